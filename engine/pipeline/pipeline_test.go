@@ -81,6 +81,10 @@ func TestTextThatWouldNotStayTextIsRefused(t *testing.T) {
 		{func(s *Spec) { s.Stacks = []string{"$HOME"} }, words.InitBadCharacter},
 		{func(s *Spec) { s.Stacks = []string{"a b"} }, words.InitBadCharacter},
 		{func(s *Spec) { s.Stacks = []string{""} }, words.InitEmptyStack},
+		{func(s *Spec) { s.Context = []string{"a=${{x}}"} }, words.InitBadCharacter},
+		{func(s *Spec) { s.Context = []string{"a=b\nc=d"} }, words.InitBadCharacter},
+		{func(s *Spec) { s.Folder = "apps/[id]" }, words.InitBadCharacter},
+		{func(s *Spec) { s.Folder = "../other" }, words.InitBadFolder},
 		{func(s *Spec) { s.Environment = "*" }, words.InitBadEnvironment},
 		{func(s *Spec) { s.Repository.ID = "*" }, words.InitBadRepository},
 		{func(s *Spec) { s.Regions = []string{"*"} }, words.InitBadScope},
@@ -123,12 +127,17 @@ func TestWhomTheRolesTrust(t *testing.T) {
 func TestEveryWorkflowIsYAMLWithValuesOutsideItsScripts(t *testing.T) {
 	const odd = `odd"'; #:` + "`"
 	apps := []App{
-		{FromCDK, NPMBuild, odd, ""}, {FromCDK, CustomBuild, odd, ""}, {FromSAM, SAMBuild, odd, "python3.13"},
-		{FromTemplates, SAMBuild, odd, ""}, {FromTemplates, NoBuild, "", ""},
+		{Source: FromSAM, Build: SAMBuild, Output: odd, Runtime: "python3.13"},
+		{Source: FromTemplates, Build: SAMBuild, Output: odd},
+		{Source: FromTemplates, Build: NoBuild},
 	}
+	for _, build := range []Build{NPMBuild, PNPMBuild, YarnBuild, UVBuild, PipBuild, CustomBuild} {
+		apps = append(apps, App{Source: FromCDK, Build: build, Output: odd})
+	}
+	intact := []string{odd, odd + "\n" + odd, odd + "/" + odd, odd + "/ci.plan", odd + "/planned.tar.gz"}
 	var checkValues func(node *yaml.Node)
 	checkValues = func(node *yaml.Node) {
-		isMangled := strings.Contains(node.Value, "odd") && node.Value != odd
+		isMangled := strings.Contains(node.Value, "odd") && !slices.Contains(intact, node.Value)
 		if isMangled || strings.Contains(node.Value, "__") {
 			t.Errorf("line %d has the value %q", node.Line, node.Value)
 		}
@@ -140,8 +149,9 @@ func TestEveryWorkflowIsYAMLWithValuesOutsideItsScripts(t *testing.T) {
 		exampleSpec(GitHub, Production), exampleSpec(GitHub, Preview), exampleSpec(GitLab, "test"), exampleSpec(GitLab, Preview),
 	} {
 		s.Branch, s.ConfigEnv, s.Stacks = odd, odd, []string{odd}
+		s.Folder, s.Context = odd, []string{odd, odd}
 		for _, app := range apps {
-			files, err := s.Workflows(app)
+			files, err := Setup{Spec: s}.Workflows(app)
 			if err != nil {
 				t.Fatal(err)
 			}

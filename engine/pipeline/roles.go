@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -25,10 +24,6 @@ var Roles = []Role{Planner, Deployer}
 var logicalIDs = map[Role]string{Planner: "Plan", Deployer: "Deploy"}
 
 func (s Spec) roleName(role Role) string { return s.Name + "-" + string(role) }
-
-func (s Spec) roleARN(role Role) string {
-	return fmt.Sprintf("arn:%s:iam::%s:role/%s", s.Home().Partition, s.Account, s.roleName(role))
-}
 
 // Policies holds what each role is allowed, or needs to be allowed.
 type Policies map[Role][]access.Statement

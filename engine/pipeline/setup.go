@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/value"
@@ -25,16 +26,21 @@ type Setup struct {
 // mistake them for the app's templates.
 const SetupPattern = ".{github,gitlab}/reclaim-setup-*.json"
 
-// SetupPath returns the path of the pipeline's setup template.
+// SetupPath returns the path of the pipeline's setup template, from the repository's root.
 func (s Spec) SetupPath() string {
 	return fmt.Sprintf(".%s/reclaim-setup-%s.json", s.System, s.Environment)
 }
 
+// setupPathFromApp returns SetupPath for a command that runs in the app's folder.
+func (s Spec) setupPathFromApp() string {
+	if s.Folder == "" {
+		return s.SetupPath()
+	}
+	return strings.Repeat("../", strings.Count(s.Folder, "/")+1) + s.SetupPath()
+}
+
 // audience is the audience of the jobs' OIDC tokens.
 const audience = "sts.amazonaws.com"
-
-// keptProperties are the properties of a role that users may add to the template, and that NewSetup keeps.
-var keptProperties = []string{"MaxSessionDuration", "PermissionsBoundary"}
 
 type object = map[string]any
 
@@ -45,6 +51,9 @@ var lintSettings = object{"config": object{"ignore_checks": []string{"W3037"}}}
 // NewSetup generates the template that replaces former. It takes the bucket from storeTemplate, which is the output of
 // "store init --print".
 func NewSetup(s Spec, needed Policies, storeTemplate []byte, former Setup) (Setup, error) {
+	if err := former.checkRolePaths(); err != nil {
+		return Setup{}, err
+	}
 	resources := object{}
 	if s.OwnsBucket {
 		var store struct{ Resources object }

@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"cmp"
+	"io/fs"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
@@ -42,6 +44,8 @@ type Spec struct {
 	Branch     string
 	Account    string
 	Regions    []string // the setup stack is in the first
+	Folder     string   `json:",omitempty"` // of the app, from the repository's root; empty for the root
+	Context    []string `json:",omitempty"` // KEY=VALUE, for a CDK app
 	Stacks     []string `json:",omitempty"` // empty for all
 	ConfigEnv  string   `json:",omitempty"`
 	Store      string   // an s3:// URL
@@ -105,6 +109,11 @@ func (s Spec) Scope() string {
 	return s.Account + "/" + strings.Join(s.Regions, ","+s.Account+"/")
 }
 
+// SelectsStacks reports whether any argument chooses the environment's stacks.
+func (s Spec) SelectsStacks() bool {
+	return len(s.Stacks) > 0 || len(s.Context) > 0 || s.ConfigEnv != ""
+}
+
 // Home returns the account and Region of the setup stack. The jobs use that Region for stacks that specify none.
 func (s Spec) Home() resource.Scope {
 	home := resource.Scope{Partition: "aws", Account: s.Account, Region: s.Regions[0]}
@@ -143,11 +152,35 @@ func (s Spec) Check() error {
 		checkText("the branch", s.Branch, patternCharacters),
 		checkText("--config-env", s.ConfigEnv, ""),
 		checkStore(s.Store),
+		checkFolder(s.Folder),
+	}
+	for _, pair := range s.Context {
+		errs = append(errs, checkContext(pair))
 	}
 	for _, stack := range s.Stacks {
 		errs = append(errs, checkText("the stack", stack, " "))
 	}
 	return cmp.Or(errs...)
+}
+
+// checkFolder also refuses what has a meaning at the start of an artifact's path.
+func checkFolder(folder string) error {
+	if folder != "" && (!fs.ValidPath(folder) || folder != strings.TrimSpace(folder)) {
+		return words.InitBadFolder.With(strconv.Quote(folder))
+	}
+	return checkText("the app's folder", folder, patternCharacters+"~#")
+}
+
+// checkContext does not repeat a malformed pair in its error, because that text may be a secret without its key.
+func checkContext(pair string) error {
+	key, _, hasValue := strings.Cut(pair, "=")
+	switch {
+	case key == "" || !hasValue:
+		return words.InitBadContext.With()
+	case command.SuggestsSecret(key):
+		return words.InitSecretContext.With(strconv.Quote(key))
+	}
+	return checkText("--context", pair, "")
 }
 
 // checkText refuses invisible characters, the forbidden ones, and $, which CI systems expand even inside quotes.

@@ -1,7 +1,9 @@
 package pipeline
 
 import (
+	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/model/value"
@@ -11,10 +13,12 @@ import (
 
 // Result is what "reclaim init" did, and what is left for people to do.
 type Result struct {
-	SetupStack string `json:"setupStack"`
-	Store      string `json:"store"`
-	Files      []File `json:"files"`
-	Settings   []Step `json:"settings,omitempty"` // the lines added to reclaim.yaml, each with its effect
+	SetupStack string   `json:"setupStack"`
+	Store      string   `json:"store"`
+	Folder     string   `json:"folder,omitempty"` // of the app, from the repository's root
+	Stacks     []string `json:"stacks,omitempty"` // that the jobs select today
+	Files      []File   `json:"files"`
+	Settings   []Step   `json:"settings,omitempty"` // the lines added to reclaim.yaml, each with its effect
 	// Added and Removed compare the roles with those of the earlier setup template, if there was one.
 	Added    []Permission   `json:"added,omitempty"`
 	Removed  []Permission   `json:"removed,omitempty"`
@@ -64,9 +68,24 @@ func (s Spec) RepositorySteps() []Step {
 	return append(steps, NewStep(words.InitPinRelease.With()))
 }
 
+// RenameSteps returns what lets a renamed repository deploy the stacks that it deployed under its former name. The jobs
+// never accept that name automatically, because a copy of the repository has the same setup template.
+func (s Spec) RenameSteps(former Setup) []Step {
+	keepsName := strings.EqualFold(path.Base(s.Repository.Path), path.Base(former.Repository.Path))
+	if !former.Exists() || keepsName {
+		return nil
+	}
+	job := "reclaim-plan-" + s.Environment
+	if s.Environment == Preview {
+		job = "reclaim-deploy-preview"
+	}
+	addRemote := command.Shell("git", "config", "remote.former.url", "https://"+former.Repository.String())
+	return []Step{NewStep(words.InitFormerName.With(former.Repository.Path, job), addRemote)}
+}
+
 // AccountSteps returns what an administrator does in AWS. localStore is the folder of a store to move, or "".
 func (s Setup) AccountSteps(app App, localStore string) []Step {
-	steps := []Step{NewStep(words.InitReview.With(s.SetupPath(), s.Account))}
+	steps := []Step{NewStep(words.InitReview.With(s.setupPathFromApp(), s.Account))}
 	add := func(message words.Message, args ...string) {
 		steps = append(steps, NewStep(message, command.Shell(args...)))
 	}
@@ -96,12 +115,12 @@ func (s Setup) UpdateSteps(former Setup) []Step {
 	if !hasSameSteps {
 		return nil
 	}
-	return []Step{NewStep(words.InitReviewUpdate.With(s.SetupPath(), s.Account)), s.deployStep()}
+	return []Step{NewStep(words.InitReviewUpdate.With(s.setupPathFromApp(), s.Account)), s.deployStep()}
 }
 
 func (s Setup) deployStep() Step {
-	deploy := command.Shell("aws", "cloudformation", "deploy", "--stack-name", s.Name, "--template-file", s.SetupPath(),
-		"--capabilities", "CAPABILITY_NAMED_IAM", "--region", s.Home().Region)
+	deploy := command.Shell("aws", "cloudformation", "deploy", "--stack-name", s.Name,
+		"--template-file", s.setupPathFromApp(), "--capabilities", "CAPABILITY_NAMED_IAM", "--region", s.Home().Region)
 	if len(s.Text) > maxTemplateBytes {
 		return NewStep(words.InitDeployLargeSetup.With(), deploy+" --s3-bucket BUCKET")
 	}
@@ -120,8 +139,31 @@ func (s Setup) Warnings(former Setup) (warnings words.Messages) {
 			warnings = append(warnings, words.InitManyPolicies.With(role, count, maxRolePolicies))
 		}
 	}
+	if dropped := s.droppedEdits(former); len(dropped) > 0 {
+		warnings = append(warnings, words.InitDropsEdits.With(strings.Join(dropped, ", "), strings.Join(keptProperties, ", ")))
+	}
+	if len(s.Context) > 0 && !slices.Equal(s.Context, former.Context) {
+		warnings = append(warnings, words.InitCommitsContext.With(command.Shell(s.Context...)))
+	}
 	if reads := SecretReads(s.Granted().Beyond(former.Granted())); len(reads) > 0 {
 		warnings = append(warnings, words.PlannerReadsSecrets.With(strings.Join(reads, ", ")))
+	}
+	return warnings
+}
+
+// KeptWorkflowWarnings returns what is outdated in the user's version of a workflow, whose text is kept.
+func (s Setup) KeptWorkflowWarnings(former Setup, workflow File, kept string) words.Messages {
+	warnings := words.Messages{words.InitWorkflowKept.With(workflow.Path)}
+	if former.Exists() && s.Folder != former.Folder {
+		warnings = append(warnings, words.InitKeptFolder.With(workflow.Path, strconv.Quote(path.Clean(former.Folder))))
+	}
+	if former.Exists() && workflow.RunsApp && !slices.Equal(s.Context, former.Context) {
+		warnings = append(warnings, words.InitKeptContext.With(workflow.Path))
+	}
+	for _, role := range Roles {
+		if s.rolePath(role) != "/" && strings.Contains(kept, ":role/"+s.roleName(role)) {
+			warnings = append(warnings, words.InitKeptRole.With(workflow.Path, role, s.roleARN(role)))
+		}
 	}
 	return warnings
 }
@@ -145,14 +187,16 @@ func (s Setup) Compare(needed Policies) Check {
 	return check
 }
 
-// regenerateCommands starts with the jobs' sam build, because init reads the built template.
-func (s Spec) regenerateCommands() []string {
-	regenerate := command.Shell("reclaim", "init", string(s.System), "--environment", s.Environment)
+// regenerateCommands includes the jobs' sam build, because init reads the built template.
+func (s Spec) regenerateCommands() (commands []string) {
+	if s.Folder != "" {
+		commands = append(commands, command.Shell("cd", "./"+s.Folder))
+	}
 	switch {
 	case s.ConfigEnv != "":
-		return []string{command.Shell("sam", "build", "--config-env", s.ConfigEnv), regenerate}
+		commands = append(commands, command.Shell("sam", "build", "--config-env", s.ConfigEnv))
 	case s.RunsSAMBuild:
-		return []string{"sam build", regenerate}
+		commands = append(commands, "sam build")
 	}
-	return []string{regenerate}
+	return append(commands, command.Shell("reclaim", "init", string(s.System), "--environment", s.Environment))
 }

@@ -3,6 +3,7 @@ package pipeline
 import (
 	"cmp"
 	"embed"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,8 +11,9 @@ import (
 	"reclaim/engine/support/invariant"
 )
 
-// workflows holds ordinary YAML files with two additions. __NAME__ stands for a value, and never occurs in a script.
-// The lines between the comments "#if A B" and "#end" are kept only if the app has the trait A or B.
+// workflows holds ordinary YAML files with three additions. __NAME__ stands for a value, and never occurs in a script.
+// The lines between the comments "#if A B" and "#end" are kept only if the app has the trait A or B. The comment
+// "#include FILE" stands for the lines of another file.
 //
 // Package text/template is not used, because it makes the linker keep every method of the AWS SDK.
 //
@@ -35,6 +37,10 @@ type Build string
 const (
 	NoBuild     Build = "no-build"
 	NPMBuild    Build = "npm"
+	PNPMBuild   Build = "pnpm"
+	YarnBuild   Build = "yarn"
+	UVBuild     Build = "uv"
+	PipBuild    Build = "pip"
 	SAMBuild    Build = "sam-build"
 	CustomBuild Build = "custom-build" // a step that fails until the user edits it
 )
@@ -43,8 +49,10 @@ const (
 type App struct {
 	Source  Source
 	Build   Build
-	Output  string // the folder that the plan job passes to the deploy job; "" with NoBuild
+	Output  string // the folder that the plan job passes to the deploy job, from the app's folder; "" with NoBuild
 	Runtime string // the Lambda runtime that sam build needs, or "" if unknown
+	// LockFolder is the folder with the lock file of a CDK app, from the repository's root. It is "" for the root.
+	LockFolder string
 }
 
 // A File is a generated file.
@@ -52,6 +60,7 @@ type File struct {
 	Path    string     `json:"path"` // from the repository's root
 	Status  FileStatus `json:"status"`
 	Content string     `json:"-"`
+	RunsApp bool       `json:"-"` // set for the workflow that builds and plans the app
 }
 
 // FileStatus says what happened to a generated file.
@@ -97,7 +106,7 @@ func GitLabInclude(workflow File) []string {
 }
 
 // Workflows generates the pipeline's workflows. The Spec must have passed Check.
-func (s Spec) Workflows(app App) (files []File, _ error) {
+func (s Setup) Workflows(app App) (files []File, _ error) {
 	if err := checkText("the app's output folder", app.Output, patternCharacters); err != nil {
 		return nil, err
 	}
@@ -105,16 +114,21 @@ func (s Spec) Workflows(app App) (files []File, _ error) {
 	if app.Build != NoBuild {
 		traits = append(traits, "output")
 	}
+	if s.Folder != "" {
+		traits = append(traits, "subfolder")
+	}
+	if app.Source == FromCDK && app.LockFolder != s.Folder {
+		traits = append(traits, "lock-above")
+	}
 	values := s.values(app)
-	for _, w := range s.workflows() {
-		source := invariant.Must(workflows.ReadFile("workflows/" + w.source))
-		files = append(files, File{Path: w.path, Content: values.Replace(selectLines(string(source), traits))})
+	for i, w := range s.workflows() {
+		files = append(files, File{Path: w.path, Content: values.Replace(selectLines(w.source, traits)), RunsApp: i == 0})
 	}
 	return files, nil
 }
 
 // values replaces the placeholders. Go and YAML quote printable text in the same way.
-func (s Spec) values(app App) *strings.Replacer {
+func (s Setup) values(app App) *strings.Replacer {
 	return strings.NewReplacer(
 		"__ENV__", s.Environment, // only inside longer names, where CheckEnvironment makes quotes unnecessary
 		"__ENVIRONMENT__", strconv.Quote(s.Environment),
@@ -126,14 +140,21 @@ func (s Spec) values(app App) *strings.Replacer {
 		"__STACKS__", strconv.Quote(strings.Join(s.Stacks, " ")),
 		"__CONFIG_ENV__", strconv.Quote(s.ConfigEnv),
 		"__BUILD_OUTPUT__", strconv.Quote(app.Output),
+		"__CONTEXT__", strconv.Quote(strings.Join(s.Context, "\n")),
+		"__FOLDER__", strconv.Quote(path.Clean(s.Folder)),
+		"__LOCK_FOLDER__", strconv.Quote(path.Clean(app.LockFolder)),
+		"__PLANNED_ARCHIVE__", strconv.Quote(path.Join(s.Folder, "planned.tar.gz")),
+		"__PLAN_ARTIFACT__", strconv.Quote(path.Join(s.Folder, "ci.plan")),
+		"__BUILD_ARTIFACT__", strconv.Quote(path.Join(s.Folder, app.Output)),
 		"__SAM_IMAGE__", strconv.Quote("public.ecr.aws/sam/build-"+cmp.Or(app.Runtime, "provided.al2023")),
 		"__PLAN_ROLE__", strconv.Quote(s.roleARN(Planner)),
 		"__DEPLOY_ROLE__", strconv.Quote(s.roleARN(Deployer)),
 	)
 }
 
-// selectLines applies a file's "#if" comments, which cannot be nested.
-func selectLines(source string, traits []string) string {
+// selectLines applies the "#if" and "#include" comments of an embedded file. Neither can be inside an "#if".
+func selectLines(name string, traits []string) string {
+	source := string(invariant.Must(workflows.ReadFile("workflows/" + name)))
 	var selected strings.Builder
 	hasTrait := func(trait string) bool { return slices.Contains(traits, trait) }
 	keeps := true
@@ -144,6 +165,8 @@ func selectLines(source string, traits []string) string {
 			keeps = slices.ContainsFunc(strings.Fields(rest), hasTrait)
 		case first == "#end":
 			keeps = true
+		case first == "#include":
+			selected.WriteString(selectLines(rest, traits))
 		case keeps:
 			selected.WriteString(line)
 		}

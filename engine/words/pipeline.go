@@ -3,14 +3,22 @@ package words
 // These messages say why reclaim init refuses to write a pipeline.
 var (
 	InitNoRepository = define("init.no-repository",
-		"this folder is not in a git repository. Run init in the root of a clone of your repository")
-	InitBelowRoot = define("init.below-root",
-		"init supports only an app in the repository's root, %1, with its reclaim.yaml in that folder. Run init "+
-			"there, or write the jobs yourself, as in the manual's \"Run Reclaim in a pipeline\"")
+		"this folder is not in a git repository. Run init in your app's folder, in a clone of your repository")
+	InitBelowStacks = define("init.below-root",
+		"%1 lists stacks, and also applies to this folder. To deploy those stacks, run init in that file's folder. "+
+			"To deploy an app in this folder, give the app its own reclaim.yaml")
+	InitSettingsOutside = define("init.settings-outside",
+		"%1 applies to this folder, but the jobs cannot read a file outside the repository. Give the app its own "+
+			"reclaim.yaml")
+	InitOtherFolder = define("init.other-folder",
+		"the environment %1 already deploys the app in %2. Run init in that folder, or pass another --environment "+
+			"for this app. If the app has moved, first remove it from its old folder")
+	InitBadFolder = define("init.bad-folder",
+		"the app's folder %1 must be inside the repository, and must not start or end with a space")
 	InitNoApp = define("init.no-app",
-		"the repository's root has no cdk.json, no samconfig.toml, and no reclaim.yaml that lists stacks. An app "+
-			"in a subfolder is not supported. For SAM, set stack_name in samconfig.toml. For a plain template, add "+
-			"this to reclaim.yaml: stacks: {NAME: {template: FILE}}")
+		"this folder has no cdk.json, no samconfig.toml, and no reclaim.yaml that lists stacks. Run init in your "+
+			"app's folder. For SAM, set stack_name in samconfig.toml. For a plain template, add this to reclaim.yaml: "+
+			"stacks: {NAME: {template: FILE}}")
 	InitNoOrigin = define("init.no-origin",
 		"the remote origin is missing, or is not a repository on %1. Pass --repository OWNER/NAME, or the "+
 			"project's URL for your own GitLab server. GitHub Enterprise Server is not supported")
@@ -42,6 +50,17 @@ var (
 		"expected a STACK, got an empty argument")
 	InitBadCharacter = define("init.bad-character",
 		"%1 %2 contains %3, which a pipeline would not treat as plain text. Use a name without that character")
+	InitBadContext = define("init.bad-context",
+		"--context takes KEY=VALUE, such as --context stage=prod")
+	InitSecretContext = define("init.secret-context",
+		"the context key %1 looks like a secret, and init would write its value to files that you commit. Use "+
+			"Secrets Manager or a NoEcho parameter. If the value is not secret, put it in cdk.json")
+	InitContextOfCDK = define("init.context-of-cdk",
+		"--context is for CDK apps, but the jobs would deploy the stacks of reclaim.yaml or samconfig.toml. Omit "+
+			"the flag, and remove any Context from the setup template's Metadata")
+	InitBadRolePath = define("init.bad-role-path",
+		"%1: the Path of the %2 role must be plain text, such as \"/ci/\", because the workflows contain the role's "+
+			"ARN. Use only letters, digits and the characters /+=,.@_-")
 	InitBadStore = define("init.bad-store",
 		"a pipeline needs a team store at s3://BUCKET/PREFIX, with no options other than region and owner. Pass "+
 			"such a URL with --store. If your store is elsewhere, first move it with reclaim store move, and update "+
@@ -63,8 +82,8 @@ var (
 		"the store %1 belongs to the environment %2 (see %3). Pass another --store, or omit --store and "+
 			"RECLAIM_STORE to get a new one")
 	InitNeedsStacks = define("init.needs-stacks",
-		"specify which stacks belong to the environment %1: pass their names or patterns, or --config-env for a "+
-			"SAM app")
+		"specify which stacks belong to the environment %1: pass their names or patterns, --context for a CDK app, "+
+			"or --config-env for a SAM app")
 	InitStacksOfSAM = define("init.stacks-of-sam",
 		"a SAM app takes its stack from samconfig.toml. Omit STACK, and choose the stack with --config-env")
 	InitNoStackName = define("init.no-stack-name",
@@ -76,7 +95,7 @@ var (
 		"the stack %1 belongs in %2, which is not in --scope %3. Add its Region to --scope, or pass only the "+
 			"stacks of this account")
 	InitOutputOutside = define("init.output-outside",
-		"the CDK app writes to %1, but the jobs can only pass on a folder inside the repository. Change output in "+
+		"the CDK app writes to %1, but the jobs can only pass on a folder inside the app's folder. Change output in "+
 			"cdk.json")
 	InitNeedsParameters = define("init.needs-parameters",
 		"init cannot expand the template of %1 without a value for each parameter. Set %2 in the environment, here "+
@@ -129,8 +148,20 @@ var (
 	InitWorkflowKept = define("init.workflow-kept",
 		"%1 differs from what init would write, and stays as it is. To get the current version, delete the file "+
 			"and run init again.")
+	InitKeptFolder = define("init.kept-folder",
+		"%1 still runs in the app's old folder, %2. Edit that workflow, or delete it and run init again.")
+	InitKeptContext = define("init.kept-context",
+		"%1 still deploys the app with the old context. Edit that workflow, or delete it and run init again.")
+	InitKeptRole = define("init.kept-role",
+		"%1 lacks the Path of the %2 role, so its jobs cannot sign in. Change the role's ARN there to %3.")
+	InitCommitsContext = define("init.commits-context",
+		"The context is written to files that you commit, so everyone who can read the repository sees it: %1")
+	InitDropsEdits = define("init.drops-edits",
+		"The new setup template drops these additions: %1. Restore any that you need before the template is "+
+			"deployed. init keeps only these properties of a role: %2.")
 	InitEditBuild = define("init.edit-build",
-		"The app does not use npm, so the build step in %1 fails until you edit it.")
+		"The app does not use npm, pnpm, yarn, uv or requirements.txt, so the build step in %1 fails until you edit "+
+			"it.")
 	InitOwnCredentials = define("init.own-credentials",
 		"The stack %1 specifies an AWS profile or a role, but the jobs can use only the pipeline's roles. Remove "+
 			"that setting from reclaim.yaml, samconfig.toml or cdk.json.")
@@ -164,6 +195,11 @@ var (
 		"Add these lines to %1. If that file lists stages, the list must contain deploy. If it has workflow rules, "+
 			"they must allow merge request pipelines. If it has none, merge request pipelines omit your jobs that have "+
 			"no rules, such as tests, so add rules to those jobs.")
+	InitFormerName = define("init.former-name",
+		"Stacks that were deployed from %1 refuse a deploy from a repository with another name. If you renamed the "+
+			"repository, add this command to the job %2, before Reclaim runs, and run it in each clone. If an earlier "+
+			"rename already uses the remote former, choose another name for this remote. A copy of the repository "+
+			"must not use the command, because the copy would then change the original's stacks:")
 	InitProtectGitHub = define("init.protect-github",
 		"In the repository's settings, create the environment %1, restrict it to the branch %2, and add required "+
 			"reviewers. Do this first, because GitHub creates a missing environment unprotected. Without reviewers, "+
@@ -178,7 +214,9 @@ var (
 		"Protect the branch %1 first, because every job on that branch can assume the deploy role.")
 	InitCommentToken = define("init.comment-token",
 		"Set the CI/CD variable COMMENT_TOKEN to a project access token with the role Reporter and the scope api. "+
-			"Mask the variable, but do not protect it.")
+			"Mask the variable, but do not protect it. Anyone who can push can read the token, so never use your own. "+
+			"Without project access tokens, use the token of a separate account that is only a Reporter of this "+
+			"project.")
 	InitPipelineVariables = define("init.pipeline-variables",
 		"In the CI/CD settings, set the minimum role to use pipeline variables to Maintainer. The jobs take their "+
 			"inputs from those variables.")
@@ -189,9 +227,9 @@ var (
 		"Leave the environment preview unprotected. Its jobs deploy unreviewed code, so anyone who can push a "+
 			"branch controls the account %1. Use that account only for previews.")
 	InitPinRelease = define("init.pin-release",
-		"Run make dist in Reclaim's source, and host the archive for Linux on amd64 where the jobs can download "+
-			"it. Set the repository's variable RECLAIM_URL to the archive's URL, and RECLAIM_SHA256 to its hash from "+
-			"checksums.txt. Do not make them secret or protected.")
+		"Run make archive in Reclaim's source, and host the archive at a URL that needs no sign-in. Set the "+
+			"repository's variable RECLAIM_URL to that URL, and RECLAIM_SHA256 to the hash that the command prints. Do "+
+			"not make them secret or protected.")
 	InitReview = define("init.review",
 		"Review %1. The deploy role is usually as powerful as an administrator. Run the following commands in this "+
 			"folder, with credentials for the account %2.")

@@ -14,7 +14,8 @@ var initCommand = spec{
 	short: "Write a pipeline for GitHub Actions or GitLab CI",
 	long: `Writes the workflows, a CloudFormation template with their IAM roles and the
 store's bucket, and any missing settings of reclaim.yaml. It then prints the
-steps that remain. Run it in the root of your repository.
+steps that remain. Run it in your app's folder. The workflows and the template
+go to the repository's root.
 
 Run it again when the app gains a resource type. It remembers its arguments,
 regenerates the template, and never overwrites a workflow.
@@ -23,9 +24,10 @@ It creates no store, and changes nothing in AWS, except to expand SAM and macros
 with --transform. To use an existing team store, pass --store.`,
 	example: `  reclaim init github --scope 123456789012/eu-west-1
   reclaim init gitlab 'Test/*' --environment test --scope 210987654321/eu-west-1`,
-	flags: "scope repository environment config-env transform",
+	flags: "scope repository environment context config-env transform",
 	flagHelp: flagHelp{
 		"scope":      "`ACCOUNT/REGION` that the pipeline deploys to; separate several with commas",
+		"context":    "pass `KEY=VALUE` to the CDK app in the jobs; the value is committed",
 		"config-env": "deploy the SAM app with `ENV` of samconfig.toml",
 	},
 	completes: "github|gitlab STACK",

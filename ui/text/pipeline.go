@@ -45,6 +45,13 @@ func (w *page) pipelineChanges(r *pipeline.Result) {
 	for _, file := range r.Files {
 		w.labelledLines(2, 11).commands(string(file.Status), file.Path)
 	}
+	if r.Folder != "" {
+		w.para(2, plain, "These paths start at the repository's root. The jobs run in "+r.Folder+".")
+	}
+	if len(r.Stacks) > 0 {
+		w.section(plain, "Selected stacks:")
+		w.para(2, plain, strings.Join(r.Stacks, ", "))
+	}
 	if len(r.Settings) > 0 {
 		w.section(plain, "Added to reclaim.yaml:")
 		w.pipelineSteps(r.Settings)

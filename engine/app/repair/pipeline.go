@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/pipeline"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
 
@@ -25,12 +26,14 @@ type initializer struct {
 	repair  *Repair
 	request InitRequest
 	origin  project.Origin
+	dir     string   // the app's folder, where init runs
 	root    *os.Root // the repository; no symbolic link can lead a write out of it
 	project project.File
 
 	former     pipeline.Setup   // this environment's existing setup template
 	others     []pipeline.Setup // the setup templates of the other environments
 	spec       pipeline.Spec
+	setup      pipeline.Setup // the new setup template
 	app        pipeline.App
 	localStore string // the folder of a local store that must move to the team store, or ""
 	result     pipeline.Result
@@ -49,6 +52,7 @@ func (rp *Repair) InitPipeline(ctx context.Context, r InitRequest) (*pipeline.Re
 		in.applyArguments,
 		in.refuseOtherPipeline,
 		in.findSource,
+		in.chooseFolder,
 		func() error { return in.chooseRepository(ctx) },
 		in.chooseStore,
 		in.checkSpec,
@@ -75,7 +79,7 @@ func (rp *Repair) newInitializer(ctx context.Context, r InitRequest) (*initializ
 	if err != nil {
 		return nil, err
 	}
-	in := &initializer{repair: rp, request: r, origin: project.OriginOf(ctx, dir)}
+	in := &initializer{repair: rp, request: r, dir: dir, origin: project.OriginOf(ctx, dir)}
 	in.project, err = rp.Project()
 	hasSettingsElsewhere := in.project.Path != "" && filepath.Dir(in.project.Path) != dir
 	switch {
@@ -83,10 +87,12 @@ func (rp *Repair) newInitializer(ctx context.Context, r InitRequest) (*initializ
 		return nil, err
 	case in.origin.Root == "":
 		return nil, words.InitNoRepository.With()
-	case in.origin.Root != dir, hasSettingsElsewhere:
-		return nil, words.InitBelowRoot.With(in.origin.Root)
+	case hasSettingsElsewhere && !fileutil.IsInside(in.origin.Root, in.project.Path):
+		return nil, words.InitSettingsOutside.With(in.project.Path)
+	case hasSettingsElsewhere && len(in.project.Stacks) > 0:
+		return nil, words.InitBelowStacks.With(in.project.Path)
 	}
-	in.root, err = os.OpenRoot(dir)
+	in.root, err = os.OpenRoot(in.origin.Root)
 	return in, err
 }
 
@@ -108,10 +114,12 @@ func (in *initializer) generateSetup() error {
 	if err != nil {
 		return err
 	}
+	in.setup = setup
 	in.warn(setup.Warnings(in.former)...)
 	in.result.SetupStack = setup.Name
 	in.result.Store = setup.Store
-	in.result.RepositorySteps = setup.RepositorySteps()
+	in.result.Folder = setup.Folder
+	in.result.RepositorySteps = append(setup.RenameSteps(in.former), setup.RepositorySteps()...)
 	in.result.AccountSteps = setup.AccountSteps(in.app, in.localStore)
 	if in.localStore == "" {
 		in.result.UpdateSteps = setup.UpdateSteps(in.former)
@@ -120,24 +128,23 @@ func (in *initializer) generateSetup() error {
 		in.result.Added = setup.Granted().Beyond(in.former.Granted())
 		in.result.Removed = in.former.Granted().Beyond(setup.Granted())
 	}
-	_, err = in.addFile(pipeline.File{Path: setup.SetupPath(), Content: setup.Text}, pipeline.Updated)
+	_, _, err = in.addFile(pipeline.File{Path: setup.SetupPath(), Content: setup.Text}, pipeline.Updated)
 	return err
 }
 
 func (in *initializer) generateWorkflows() error {
-	workflows, err := in.spec.Workflows(in.app)
+	workflows, err := in.setup.Workflows(in.app)
 	if err != nil {
 		return err
 	}
-	for i, workflow := range workflows {
-		status, err := in.addFile(workflow, pipeline.Kept)
-		runsApp := i == 0
+	for _, workflow := range workflows {
+		status, existing, err := in.addFile(workflow, pipeline.Kept)
 		switch {
 		case err != nil:
 			return err
 		case status == pipeline.Kept:
-			in.warn(words.InitWorkflowKept.With(workflow.Path))
-		case runsApp && in.app.Build == pipeline.CustomBuild:
+			in.warn(in.setup.KeptWorkflowWarnings(in.former, workflow, string(existing))...)
+		case workflow.RunsApp && in.app.Build == pipeline.CustomBuild:
 			in.warn(words.InitEditBuild.With(workflow.Path))
 		}
 	}

@@ -3,6 +3,8 @@ package repair
 import (
 	"cmp"
 	"context"
+	"errors"
+	"io/fs"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -21,17 +23,16 @@ import (
 // examplePreview stands for a pull request while init runs a CDK app for the environment preview.
 const examplePreview = "pr-1"
 
-// findSource decides which kind of app the repository has, in the same order as a plan without arguments.
+// findSource decides which kind of app the folder has, in the same order as a plan without arguments.
 func (in *initializer) findSource() error {
-	dir := in.origin.Root
 	switch {
 	case in.spec.ConfigEnv != "":
 		in.app.Source = pipeline.FromSAM
 	case len(in.project.Stacks) > 0:
 		in.app.Source = pipeline.FromTemplates
-	case assembly.IsApp(dir):
+	case assembly.IsApp(in.dir):
 		in.app.Source = pipeline.FromCDK
-	case samconfig.In(dir) != "":
+	case samconfig.In(in.dir) != "":
 		in.app.Source = pipeline.FromSAM
 		in.spec.ConfigEnv = samconfig.DefaultEnv
 	default:
@@ -42,6 +43,8 @@ func (in *initializer) findSource() error {
 	switch {
 	case in.spec.Environment == pipeline.Preview && (in.app.Source != pipeline.FromCDK || selectsStacks):
 		return words.InitPreviewOfCDK.With()
+	case in.app.Source != pipeline.FromCDK && len(in.spec.Context) > 0:
+		return words.InitContextOfCDK.With()
 	case in.app.Source != pipeline.FromSAM:
 		return nil
 	case selectsStacks:
@@ -50,8 +53,31 @@ func (in *initializer) findSource() error {
 	return in.checkSAMConfig()
 }
 
+// chooseFolder records the app's folder. An environment has one app, so its folder changes only if that app has moved.
+func (in *initializer) chooseFolder() error {
+	in.spec.Folder = in.fromRoot(in.dir)
+	changes := in.former.Exists() && in.former.Folder != in.spec.Folder
+	formerDir := filepath.Join(in.origin.Root, in.former.Folder)
+	if changes && hasApp(formerDir) {
+		return words.InitOtherFolder.With(in.spec.Environment, formerDir)
+	}
+	return nil
+}
+
+// fromRoot returns the path of one of the repository's folders, or "" for the root.
+func (in *initializer) fromRoot(dir string) string {
+	return strings.TrimPrefix(filepath.ToSlash(strings.TrimPrefix(dir, in.origin.Root)), "/")
+}
+
+// hasApp reports whether a folder has an app. A reclaim.yaml that cannot be read may list stacks, so it counts too.
+func hasApp(dir string) bool {
+	file, err := project.Load(filepath.Join(dir, project.FileName))
+	isUnreadable := err != nil && !errors.Is(err, fs.ErrNotExist)
+	return isUnreadable || len(file.Stacks) > 0 || assembly.IsApp(dir) || samconfig.In(dir) != ""
+}
+
 func (in *initializer) checkSAMConfig() error {
-	path := samconfig.In(in.origin.Root)
+	path := samconfig.In(in.dir)
 	if path == "" {
 		return words.ConfigMissing.With()
 	}
@@ -82,6 +108,7 @@ func (in *initializer) readApp(ctx context.Context) error {
 		if err != nil {
 			return explainMissingParameters(t, err)
 		}
+		in.result.Stacks = append(in.result.Stacks, t.Name)
 		in.warnOfParameters(t)
 		in.warn(rp.selector.WarnOfOldBuild(t, words.PolicyOfOldBuild)...)
 		err = cmp.Or(in.findBuild(t), in.warnOfOwnCredentials(t))
@@ -100,6 +127,7 @@ func (in *initializer) selectStacks(ctx context.Context) ([]*prepare.Member, err
 	switch in.app.Source {
 	case pipeline.FromCDK:
 		inv.Targets = append([]string{"."}, in.spec.Stacks...)
+		inv.Context = slices.Clone(in.spec.Context)
 	case pipeline.FromTemplates:
 		inv.Targets = append([]string{project.FileName}, in.spec.Stacks...)
 	case pipeline.FromSAM:
@@ -107,7 +135,7 @@ func (in *initializer) selectStacks(ctx context.Context) ([]*prepare.Member, err
 	}
 	isPreview := in.spec.Environment == pipeline.Preview
 	if isPreview {
-		inv.Context = []string{"preview=" + examplePreview}
+		inv.Context = append(inv.Context, "preview="+examplePreview)
 	}
 	selection, err := in.repair.selector.Select(ctx, inv, prepare.Use{Offline: true, Scope: in.spec.Home()})
 	if err != nil {
@@ -145,24 +173,31 @@ func (in *initializer) checkScope(t *prepare.Target) error {
 	return nil
 }
 
+var installerBuilds = map[project.Installer]pipeline.Build{
+	project.NPM:            pipeline.NPMBuild,
+	project.PNPM:           pipeline.PNPMBuild,
+	project.Yarn:           pipeline.YarnBuild,
+	project.UV:             pipeline.UVBuild,
+	project.Pip:            pipeline.PipBuild,
+	project.OtherInstaller: pipeline.CustomBuild,
+}
+
 // findBuild records how the jobs build a loaded target, if it needs a build.
 func (in *initializer) findBuild(t *prepare.Target) error {
-	dir := in.origin.Root
 	switch {
 	case in.app.Source == pipeline.FromCDK:
-		in.app.Build = pipeline.CustomBuild
-		if project.UsesNPM(dir) {
-			in.app.Build = pipeline.NPMBuild
-		}
+		installer, lockFolder := project.FindInstaller(in.origin.Root, in.dir)
+		in.app.Build = installerBuilds[installer]
+		in.app.LockFolder = in.fromRoot(lockFolder)
 		output := strings.TrimSuffix(t.CDK.Assembly.Dir, "/"+assembly.OfflineFolder)
-		if !fileutil.IsInside(dir, output) {
+		if !fileutil.IsInside(in.dir, output) {
 			return words.InitOutputOutside.With(output)
 		}
 		in.app.Output = fileutil.Relative(output)
 	case in.app.Source == pipeline.FromSAM, samconfig.IsBuilt(fileutil.Absolute(t.File)):
 		in.app.Build = pipeline.SAMBuild
 		in.app.Output = samconfig.WorkFolder
-		in.app.Runtime = project.SAMRuntime(dir)
+		in.app.Runtime = project.SAMRuntime(in.dir)
 	}
 	return nil
 }

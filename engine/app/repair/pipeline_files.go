@@ -71,20 +71,21 @@ func (in *initializer) refuseOtherPipeline() error {
 
 // addFile adds a file to the result, without writing it. The file's status is ifDifferent if the repository has
 // another version.
-func (in *initializer) addFile(file pipeline.File, ifDifferent pipeline.FileStatus) (pipeline.FileStatus, error) {
-	existing, err := fileutil.ReadInRoot(in.root, file.Path, maxPipelineFileSize)
+func (in *initializer) addFile(file pipeline.File, ifDifferent pipeline.FileStatus) (
+	status pipeline.FileStatus, existing []byte, err error) {
+	existing, err = fileutil.ReadInRoot(in.root, file.Path, maxPipelineFileSize)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		file.Status = pipeline.Created
 	case err != nil:
-		return "", fmt.Errorf("read %s: %w", file.Path, err)
+		return "", nil, fmt.Errorf("read %s: %w", file.Path, err)
 	case string(existing) == file.Content:
 		file.Status = pipeline.Unchanged
 	default:
 		file.Status = ifDifferent
 	}
 	in.result.Files = append(in.result.Files, file)
-	return file.Status, nil
+	return file.Status, existing, nil
 }
 
 // includeInGitLab adds .gitlab-ci.yml to the result or, if that file exists, a step with the lines to add.

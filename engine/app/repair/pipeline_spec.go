@@ -18,12 +18,13 @@ func (in *initializer) applyArguments() error {
 	in.spec.System = in.request.System
 	in.spec.Environment = in.request.Environment
 	in.spec.Stacks = lists.Or(in.request.Stacks, in.former.Stacks)
+	in.spec.Context = lists.Or(in.repair.Asked.Context, in.former.Context)
 	in.spec.ConfigEnv = cmp.Or(in.repair.Asked.ConfigEnv, in.former.ConfigEnv)
 
 	isNew := !in.former.Exists()
 	mustSelect := isNew && in.spec.Environment != pipeline.Preview && in.hasSeveralStages()
 	switch {
-	case mustSelect && len(in.spec.Stacks) == 0 && in.spec.ConfigEnv == "":
+	case mustSelect && !in.spec.SelectsStacks():
 		return words.InitNeedsStacks.With(in.spec.Environment)
 	case in.repair.Scope != "":
 		return in.spec.SetScope(in.repair.Scope)
@@ -86,7 +87,7 @@ func (in *initializer) checkSpec() error {
 		return words.InitKeepsScope.With(former.SetupPath(), former.Account+"/"+former.Home().Region)
 	}
 	for _, other := range in.others {
-		selectsAll := other.Environment != pipeline.Preview && len(other.Stacks) == 0 && other.ConfigEnv == ""
+		selectsAll := other.Environment != pipeline.Preview && !other.SelectsStacks()
 		switch {
 		case other.Account == spec.Account:
 			return words.InitSharedAccount.With(other.Environment, other.Account, other.SetupPath())

@@ -72,7 +72,7 @@ func (in *initializer) hasNewStore() bool {
 // openLocalStore sets localStore if a local store belongs to the environment. Otherwise it leaves no store open.
 func (in *initializer) openLocalStore(ctx context.Context) error {
 	rp := in.repair
-	dir, found := rp.Discover(in.origin.Root)
+	dir, found := rp.Discover(in.dir)
 	isNamed := rp.NamedStore() != "" && !project.IsURL(rp.NamedStore())
 	if isNamed {
 		dir, found = fileutil.Absolute(rp.NamedStore()), true

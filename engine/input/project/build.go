@@ -1,21 +1,11 @@
 package project
 
 import (
-	"path/filepath"
-	"slices"
-
 	"reclaim/engine/input/samconfig"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/optional"
 )
-
-// UsesNPM reports whether npm installs the dependencies of the app in a folder.
-func UsesNPM(dir string) bool {
-	has := func(name string) bool { return isFile(filepath.Join(dir, name)) }
-	usesOtherManager := slices.ContainsFunc([]string{"yarn.lock", "pnpm-lock.yaml", "bun.lock", "bun.lockb"}, has)
-	return has("package-lock.json") || (has("package.json") && !usesOtherManager)
-}
 
 var runtimeProperty = lazy.Regexp(`(?m)^[^#\n]*\bRuntime"?: *["']?([a-z][a-z0-9.]+)`)
 

@@ -1,6 +1,7 @@
 package project
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -18,10 +19,34 @@ func folderWithFiles(t *testing.T, content string, names ...string) string {
 	return dir
 }
 
-func TestAnotherPackageManagerIsNotNPM(t *testing.T) {
-	for files, want := range map[string]bool{"package.json": true, "package.json yarn.lock": false, "app.py": false} {
-		if got := UsesNPM(folderWithFiles(t, "", strings.Fields(files)...)); got != want {
-			t.Errorf("%s: got %t", files, got)
+func TestTheNearestLockFileOfTheAppsLanguageChoosesTheInstaller(t *testing.T) {
+	for _, c := range []struct {
+		command, files string // the files are relative to the app, which is in the repository's folder infra
+		want           Installer
+		folder         string
+	}{
+		{"npx ts-node bin/app.ts", "package.json requirements.txt ../pnpm-lock.yaml", PNPM, ".."},
+		{"node app.js", "yarn.lock ../package-lock.json", Yarn, "."},
+		{"node app.js", "package.json ../../yarn.lock", NPM, "."},
+		{"bun app.ts", "package.json bun.lock ../package-lock.json", OtherInstaller, "."},
+		{"python3 app.py", "package-lock.json requirements.txt ../uv.lock", Pip, "."},
+		{"uv run app", "../uv.lock ../requirements.txt", UV, ".."},
+		{"python3 app.py", "poetry.lock ../requirements.txt", OtherInstaller, "."},
+		{"python3 app.py", "package.json package-lock.json", OtherInstaller, "."},
+		{"mvn -q exec:java", "../package-lock.json", OtherInstaller, "."},
+		{"make synth", "requirements.txt ../package-lock.json", Pip, "."},
+	} {
+		dir := filepath.Join(t.TempDir(), "repository", "infra")
+		err := os.MkdirAll(dir, 0o700)
+		for _, name := range append(strings.Fields(c.files), CDKFile) {
+			err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), []byte(`{"app": "`+c.command+`"}`), 0o600))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, folder := FindInstaller(filepath.Dir(dir), dir)
+		if got != c.want || folder != filepath.Join(dir, c.folder) {
+			t.Errorf("%s with %s: got the installer %d in %s", c.command, c.files, got, folder)
 		}
 	}
 }

@@ -11,6 +11,9 @@ env:
   #if cdk templates
   STACKS: __STACKS__ # separated by spaces; empty for all stacks
   #end
+  #if cdk
+  CDK_CONTEXT: __CONTEXT__ # KEY=VALUE pairs, separated by \n
+  #end
   #if sam
   CONFIG_ENV: __CONFIG_ENV__
   #end
@@ -47,6 +50,18 @@ on:
       probably-yours:
         description: Resources that may be deleted or reverted although they are only probably yours
 
+# A run plans only after the previous run has ended, whose deploy would make the plan stale. A run that waits for
+# approval holds up the later runs, so reject it if it is obsolete.
+concurrency:
+  group: reclaim-__ENV__-${{ github.ref }}
+  queue: max
+
+#if subfolder
+defaults:
+  run:
+    working-directory: __FOLDER__
+
+#end
 jobs:
   reclaim-plan-__ENV__:
     # A pull request from a fork gets no credentials.
@@ -56,20 +71,10 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
-      #if npm
-      - uses: actions/setup-node@v5
-        with: {node-version: 24}
-      - run: npm ci
-      #end
-      #if custom-build
-      - name: Install the app's dependencies
-        run: |
-          echo "Edit this step, so that it installs the language and the dependencies of your CDK app." >&2
-          exit 1
-      #end
+      #include github-dependencies.yml
       #if sam-build
       # If the runner lacks the runtime of your functions, install it here.
-      - uses: aws-actions/setup-sam@v2
+      - uses: aws-actions/setup-sam@v3
         with: {use-installer: true}
       - run: sam build ${CONFIG_ENV:+--config-env="$CONFIG_ENV"}
       #end
@@ -86,7 +91,7 @@ jobs:
           echo "$RECLAIM_SHA256  reclaim.tar.gz" | sha256sum --check
           tar -xzf reclaim.tar.gz reclaim
           echo "$PWD" >>"$GITHUB_PATH"
-      - uses: aws-actions/configure-aws-credentials@v5
+      - uses: aws-actions/configure-aws-credentials@v6
         with:
           role-to-assume: __PLAN_ROLE__
           aws-region: ${{ env.AWS_REGION }}
@@ -109,6 +114,7 @@ jobs:
             read -ra stacks <<<"$STACKS"
             #end
             #if cdk
+            while IFS= read -r pair; do flags+=(${pair:+--context="$pair"}); done <<<"$CDK_CONTEXT"
             flags+=(-- . "${stacks[@]}")
             #end
             #if templates
@@ -182,9 +188,10 @@ jobs:
           #end
       # A plan file can contain private values. Anyone who can read the repository can download this artifact.
       - if: github.event_name != 'pull_request'
-        uses: actions/upload-artifact@v4
-        with: {name: planned, path: planned.tar.gz, retention-days: 7}
+        uses: actions/upload-artifact@v7
+        with: {name: planned, path: __PLANNED_ARCHIVE__, retention-days: 7}
 
+  # Do not skip this job for a plan without changes, which can still have to finish an earlier deploy.
   reclaim-deploy-__ENV__:
     if: github.event_name != 'pull_request'
     needs: reclaim-plan-__ENV__
@@ -195,10 +202,10 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
-      - uses: actions/download-artifact@v5
-        with: {name: planned}
+      - uses: actions/download-artifact@v7
+        with: {name: planned, path: __FOLDER__}
       - *install
-      - uses: aws-actions/configure-aws-credentials@v5
+      - uses: aws-actions/configure-aws-credentials@v6
         with:
           role-to-assume: __DEPLOY_ROLE__
           aws-region: ${{ env.AWS_REGION }}

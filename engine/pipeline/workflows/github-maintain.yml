@@ -29,6 +29,12 @@ on:
       overwrite:
         description: Resources whose later changes a rollback may overwrite
 
+#if subfolder
+defaults:
+  run:
+    working-directory: __FOLDER__
+
+#end
 jobs:
   reclaim-maintain-__ENV__:
     environment: __ENVIRONMENT__
@@ -50,7 +56,7 @@ jobs:
           echo "$RECLAIM_SHA256  reclaim.tar.gz" | sha256sum --check
           tar -xzf reclaim.tar.gz reclaim
           echo "$PWD" >>"$GITHUB_PATH"
-      - uses: aws-actions/configure-aws-credentials@v5
+      - uses: aws-actions/configure-aws-credentials@v6
         with:
           role-to-assume: __DEPLOY_ROLE__
           aws-region: ${{ env.AWS_REGION }}

@@ -6,6 +6,7 @@ env:
   RECLAIM_STORE: __STORE__
   AWS_REGION: __REGION__
   SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
+  CDK_CONTEXT: __CONTEXT__ # KEY=VALUE pairs, separated by \n
   PREVIEW: pr-${{ github.event.pull_request.number }}
 
 on:
@@ -22,20 +23,15 @@ jobs:
     if: github.event.action != 'closed' && github.event.pull_request.head.repo.full_name == github.repository
     environment: preview
     runs-on: ubuntu-24.04
+    #if subfolder
+    defaults:
+      run:
+        working-directory: __FOLDER__
+    #end
     steps:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
-      #if npm
-      - uses: actions/setup-node@v5
-        with: {node-version: 24}
-      - run: npm ci
-      #end
-      #if custom-build
-      - name: Install the app's dependencies
-        run: |
-          echo "Edit this step, so that it installs the language and the dependencies of your CDK app." >&2
-          exit 1
-      #end
+      #include github-dependencies.yml
       - &install
         name: Install Reclaim
         env:
@@ -50,7 +46,7 @@ jobs:
           tar -xzf reclaim.tar.gz reclaim
           echo "$PWD" >>"$GITHUB_PATH"
       - &sign-in
-        uses: aws-actions/configure-aws-credentials@v5
+        uses: aws-actions/configure-aws-credentials@v6
         with:
           role-to-assume: __DEPLOY_ROLE__
           aws-region: ${{ env.AWS_REGION }}
@@ -66,7 +62,9 @@ jobs:
             done
       - name: Deploy the preview
         run: |
-          exec reclaim deploy "$PREVIEW-*" --exclusively --context "preview=$PREVIEW" --throwaway "$PREVIEW-*" \
+          flags=()
+          while IFS= read -r pair; do flags+=(${pair:+--context="$pair"}); done <<<"$CDK_CONTEXT"
+          exec reclaim deploy "$PREVIEW-*" --exclusively "${flags[@]}" --context "preview=$PREVIEW" --throwaway "$PREVIEW-*" \
             --yes --scope "$SCOPE" --allow-delete '*' --allow-replace '*'
 
   reclaim-tear-down-preview:
@@ -78,4 +76,11 @@ jobs:
       - *sign-in
       - *recover
       - name: Delete the preview with its data
-        run: exec reclaim destroy --throwaway "$PREVIEW-*@$SCOPE"
+        run: |
+          status=$(reclaim status --json)
+          count=$(jq '[.result[] | select(.stack | startswith(env.PREVIEW + "-"))] | length' <<<"$status")
+          if [ "$count" = 0 ]; then
+            echo "$PREVIEW has no stacks, so there is nothing to delete."
+          else
+            exec reclaim destroy --throwaway "$PREVIEW-*@$SCOPE"
+          fi

@@ -7,8 +7,17 @@
     AWS_REGION: __REGION__
     SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
     SETUP_STACK: __SETUP_STACK__
+    #if subfolder
+    APP_FOLDER: __FOLDER__
+    #end
+    #if lock-above
+    LOCK_FOLDER: __LOCK_FOLDER__ # where the dependencies are installed
+    #end
     #if cdk templates
     STACKS: __STACKS__ # separated by spaces; empty for all stacks
+    #end
+    #if cdk
+    CDK_CONTEXT: __CONTEXT__ # KEY=VALUE pairs, separated by \n
     #end
     #if sam
     CONFIG_ENV: __CONFIG_ENV__
@@ -39,6 +48,9 @@
       unset AWS_PROFILE AWS_DEFAULT_PROFILE
       printf %s "$AWS_ID_TOKEN" >"$tools/token"
       export AWS_WEB_IDENTITY_TOKEN_FILE="$tools/token" AWS_ROLE_ARN="$ROLE"
+    #if subfolder
+    - cd "$CI_PROJECT_DIR/$APP_FOLDER"
+    #end
 
 reclaim-plan-__ENV__:
   extends: .reclaim-__ENV__
@@ -51,14 +63,7 @@ reclaim-plan-__ENV__:
   #end
   variables: {ROLE: __PLAN_ROLE__}
   script:
-    #if npm
-    - npm ci
-    #end
-    #if custom-build
-    - |
-      echo "Edit this step, so that it installs the language and the dependencies of your CDK app." >&2
-      exit 1
-    #end
+    #include gitlab-dependencies.yml
     #if sam-build
     - sam build ${CONFIG_ENV:+--config-env="$CONFIG_ENV"}
     #end
@@ -75,6 +80,7 @@ reclaim-plan-__ENV__:
         read -ra stacks <<<"$STACKS"
         #end
         #if cdk
+        while IFS= read -r pair; do flags+=(${pair:+--context="$pair"}); done <<<"$CDK_CONTEXT"
         flags+=(-- . "${stacks[@]}")
         #end
         #if templates
@@ -86,6 +92,7 @@ reclaim-plan-__ENV__:
       fi
       planned=0
       reclaim plan --out ci.plan --markdown "${flags[@]}" >plan.md || planned=$?
+      if [ -f ci.plan ]; then reclaim show ci.plan || planned=$?; fi
     # Only merge requests are checked, so that the check never blocks a deploy during an incident.
     - |
       if [ -n "$CI_MERGE_REQUEST_IID" ]; then
@@ -108,6 +115,9 @@ reclaim-plan-__ENV__:
     #end
     - exit "$planned"
   after_script: # it also runs if the plan is blocked
+    #if subfolder
+    - cd "$CI_PROJECT_DIR/$APP_FOLDER"
+    #end
     - |
       printf '## Reclaim: %s\n\n' "$ENVIRONMENT" >comment.md
       if [ -s permissions.txt ]; then
@@ -123,7 +133,7 @@ reclaim-plan-__ENV__:
       if [ -f permissions.txt ] && [ ! -s permissions.txt ]; then
         printf '\nThe permissions were not checked, because of an error. See the log of the job.\n' >>comment.md
       fi
-      cat plan.md
+      [ -f ci.plan ] || cat plan.md
       if [ -n "$CI_MERGE_REQUEST_IID" ]; then
         curl --fail --silent --show-error --output /dev/null \
           --header "PRIVATE-TOKEN: $COMMENT_TOKEN" --data-urlencode body@comment.md \
@@ -131,9 +141,9 @@ reclaim-plan-__ENV__:
       fi
   artifacts: # the deploy job gets what was planned, and does not run the app
     paths:
-      - ci.plan
+      - __PLAN_ARTIFACT__
       #if output
-      - __BUILD_OUTPUT__
+      - __BUILD_ARTIFACT__
       #end
     access: developer # a plan file can contain private values
     expire_in: 1 week

@@ -6,6 +6,13 @@
     AWS_REGION: __REGION__
     SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
     ROLE: __DEPLOY_ROLE__
+    #if subfolder
+    APP_FOLDER: __FOLDER__
+    #end
+    #if lock-above
+    LOCK_FOLDER: __LOCK_FOLDER__ # where the dependencies are installed
+    #end
+    CDK_CONTEXT: __CONTEXT__ # KEY=VALUE pairs, separated by \n
     PREVIEW: mr-$CI_MERGE_REQUEST_IID
   stage: deploy
   # The including file's scripts, caches and variables must not reach a job that has AWS credentials.
@@ -40,14 +47,10 @@ reclaim-deploy-preview:
   resource_group: reclaim-preview-$CI_MERGE_REQUEST_IID
   timeout: 1h
   script:
-    #if npm
-    - npm ci
+    #if subfolder
+    - cd "$CI_PROJECT_DIR/$APP_FOLDER"
     #end
-    #if custom-build
-    - |
-      echo "Edit this step, so that it installs the language and the dependencies of your CDK app." >&2
-      exit 1
-    #end
+    #include gitlab-dependencies.yml
     - &recover | # the stacks that a cancelled job left locked
       command -v jq || (apt-get update && apt-get install --yes jq)
       set -o pipefail
@@ -58,7 +61,9 @@ reclaim-deploy-preview:
           reclaim recover --take-lock="$run" --yes --scope "$SCOPE" -- "$stack" </dev/null
         done
     - |
-      reclaim deploy "$PREVIEW-*" --exclusively --context "preview=$PREVIEW" --throwaway "$PREVIEW-*" \
+      flags=()
+      while IFS= read -r pair; do flags+=(${pair:+--context="$pair"}); done <<<"$CDK_CONTEXT"
+      reclaim deploy "$PREVIEW-*" --exclusively "${flags[@]}" --context "preview=$PREVIEW" --throwaway "$PREVIEW-*" \
         --yes --scope "$SCOPE" --allow-delete '*' --allow-replace '*'
 
 reclaim-tear-down-preview:
@@ -76,4 +81,11 @@ reclaim-tear-down-preview:
     GIT_STRATEGY: none # the branch may be gone
   script:
     - *recover
-    - reclaim destroy --throwaway "$PREVIEW-*@$SCOPE"
+    - |
+      status=$(reclaim status --json)
+      count=$(jq '[.result[] | select(.stack | startswith(env.PREVIEW + "-"))] | length' <<<"$status")
+      if [ "$count" = 0 ]; then
+        echo "$PREVIEW has no stacks, so there is nothing to delete."
+      else
+        reclaim destroy --throwaway "$PREVIEW-*@$SCOPE"
+      fi

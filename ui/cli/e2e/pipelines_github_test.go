@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"io/fs"
 	"maps"
 	"os"
@@ -18,13 +19,17 @@ type gitHub struct {
 }
 
 type workflow struct {
-	On   workflowEvents
-	Env  map[string]string
-	Jobs map[string]workflowJob
+	On       workflowEvents
+	Env      map[string]string
+	Defaults workflowDefaults
+	Jobs     map[string]workflowJob
 }
+
+type workflowDefaults struct{ Run workflowStep }
 
 type workflowJob struct {
 	Environment string
+	Defaults    workflowDefaults
 	Steps       []workflowStep
 }
 
@@ -43,6 +48,7 @@ func (e *workflowEvents) UnmarshalYAML(node *yaml.Node) error {
 
 type workflowStep struct {
 	If, Uses, Run string
+	Folder        string `yaml:"working-directory"`
 	With, Env     map[string]string
 }
 
@@ -128,9 +134,10 @@ func (g *gitHub) runSteps(w workflow, job workflowJob, on trigger) (int, string)
 		case step.Uses != "":
 			g.use(r, step.Uses, g.expand(step.With, contexts), g.subject(job, on))
 		default:
+			r.folder = cmp.Or(step.Folder, job.Defaults.Run.Folder, w.Defaults.Run.Folder)
 			exit = max(exit, r.shell(step.Run, g.expand(step.Env, contexts)))
 			if added, err := os.ReadFile(r.variables["GITHUB_PATH"]); err == nil {
-				r.variables["PATH"] = strings.TrimSpace(string(added)) + ":" + r.variables["PATH"]
+				r.variables["PATH"] = strings.ReplaceAll(strings.TrimSpace(string(added)), "\n", ":") + ":" + r.variables["PATH"]
 			}
 		}
 	}
@@ -142,13 +149,17 @@ func (g *gitHub) use(r *runner, action string, with map[string]string, subject s
 	switch name, _, _ := strings.Cut(action, "@"); name {
 	case "actions/checkout":
 		r.checkOut()
-	case "actions/setup-node", "aws-actions/setup-sam":
+	case "actions/setup-node":
+		if exists(filepath.Join(r.workspace, "pnpm-lock.yaml")) && with["package-manager-cache"] != "false" {
+			g.t.Fatal("the automatic cache of setup-node fails before pnpm is installed")
+		}
+	case "aws-actions/setup-sam":
 	case "actions/upload-artifact":
 		artifact := filepath.Join(g.artifacts, with["name"])
 		must(g.t, os.MkdirAll(artifact, 0o700))
 		r.copyFile(with["path"], r.workspace, artifact)
 	case "actions/download-artifact":
-		must(g.t, os.CopyFS(r.workspace, os.DirFS(filepath.Join(g.artifacts, with["name"]))))
+		must(g.t, os.CopyFS(filepath.Join(r.workspace, with["path"]), os.DirFS(filepath.Join(g.artifacts, with["name"]))))
 	case "aws-actions/configure-aws-credentials":
 		if strings.HasSuffix(with["role-to-assume"], "/reclaim-review") { // The user creates this role by hand.
 			r.variables["AWS_ACCESS_KEY_ID"] = "simulated"

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -71,7 +72,7 @@ func (g *gitLab) run(name string, on trigger) (int, string) {
 	r := g.newRunner()
 	maps.Copy(r.variables, map[string]string{
 		"CI_API_V4_URL": g.api, "CI_MERGE_REQUEST_PROJECT_ID": "42", "CI_MERGE_REQUEST_IID": on.request,
-		"RECLAIM_URL": g.releaseURL, "RECLAIM_SHA256": g.release, "COMMENT_TOKEN": "secret",
+		"RECLAIM_URL": g.releaseURL, "RECLAIM_SHA256": g.release, "COMMENT_TOKEN": "secret", "CI_PROJECT_DIR": r.workspace,
 		// The project has these variables for its other jobs. Reclaim's jobs must use their roles instead.
 		"AWS_ACCESS_KEY_ID": "other", "AWS_SECRET_ACCESS_KEY": "other", "AWS_PROFILE": "other",
 	})
@@ -102,7 +103,9 @@ func (g *gitLab) run(name string, on trigger) (int, string) {
 	if exit == 0 {
 		g.artifacts[name] = g.t.TempDir()
 		for _, path := range job.Artifacts.Paths {
-			r.copyFile(path, r.workspace, g.artifacts[name])
+			parent := filepath.Join(g.artifacts[name], filepath.Dir(path))
+			must(g.t, os.MkdirAll(parent, 0o700))
+			r.copyFile(path, r.workspace, parent)
 		}
 	}
 	return exit, r.log.String()

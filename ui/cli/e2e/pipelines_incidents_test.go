@@ -187,6 +187,7 @@ func (p *teamProject) maintain(exit int, entered inputs) string {
 func (p *teamProject) printed(log, flag, separator string) string {
 	p.t.Helper()
 	log = html.UnescapeString(log) // as the plan's Markdown is rendered
+	log = strings.ReplaceAll(log, "instead of "+flag, "")
 	withoutStack := strings.NewReplacer("Data:", "")
 	var values []string
 	for _, match := range regexp.MustCompile(flag+`\s+'?([\w:=/*-]*[\w*])`).FindAllStringSubmatch(log, -1) {

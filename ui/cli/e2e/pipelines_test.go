@@ -325,6 +325,7 @@ func (p *teamProject) readPipeline(file string, into any) {
 type runner struct {
 	*teamProject
 	workspace string
+	folder    string // of the current step, from the workspace
 	variables map[string]string
 	log       strings.Builder
 }
@@ -342,14 +343,15 @@ func (p *teamProject) newRunner() *runner {
 // checkOut copies the repository, without the files that nobody commits.
 func (r *runner) checkOut() {
 	must(r.t, os.CopyFS(r.workspace, os.DirFS(r.repository)))
+	app := strings.TrimPrefix(r.laptop.dir, r.repository)
 	for _, ignored := range []string{"node_modules", "cdk.out", ".aws-sam", ".reclaim"} {
-		must(r.t, os.RemoveAll(filepath.Join(r.workspace, ignored)))
+		must(r.t, os.RemoveAll(filepath.Join(r.workspace, app, ignored)))
 	}
 }
 
 // shell runs a script that stops at its first failure, and returns the exit code.
 func (r *runner) shell(script string, more map[string]string) int {
-	machine := &world{t: r.t, dir: r.workspace}
+	machine := &world{t: r.t, dir: filepath.Join(r.workspace, r.folder)}
 	for _, variables := range []map[string]string{r.variables, more} {
 		for name, value := range variables {
 			machine.env = append(machine.env, name+"="+value)
