@@ -208,20 +208,27 @@ func (s *Server) listStacks(c *call) (any, *failure) {
 	return tree{"StackSummaries": summaries}, nil
 }
 
-// describeStackResources serves only the search by physical ID.
+// describeStackResources serves only the search by physical ID. As at AWS, the response lists the first 100 resources
+// of the stack, which need not include the requested resource.
 func (s *Server) describeStackResources(c *call) (any, *failure) {
 	physical := c.str("PhysicalResourceId")
 	for _, r := range s.resources(c, stackType) {
-		for id, item := range asObject(r.Parts["Resources"]) {
-			if made := asObject(item); made["Ref"] == any(physical) {
-				return tree{"StackResources": []any{tree{
-					"StackId":            r.ID,
-					"LogicalResourceId":  id,
-					"PhysicalResourceId": physical,
-					"ResourceType":       made["Type"],
-					"ResourceStatus":     orText(made["Status"], "CREATE_COMPLETE"),
-				}}}, nil
-			}
+		resources := asObject(r.Parts["Resources"])
+		var listed []any
+		hasPhysical := false
+		for _, id := range sortedKeys(resources) {
+			made := asObject(resources[id])
+			hasPhysical = hasPhysical || made["Ref"] == any(physical)
+			listed = append(listed, tree{
+				"StackId":            r.ID,
+				"LogicalResourceId":  id,
+				"PhysicalResourceId": made["Ref"],
+				"ResourceType":       made["Type"],
+				"ResourceStatus":     orText(made["Status"], "CREATE_COMPLETE"),
+			})
+		}
+		if hasPhysical {
+			return tree{"StackResources": listed[:min(len(listed), 100)]}, nil
 		}
 	}
 	return nil, invalid(c.service, "Stack for %s does not exist", physical)

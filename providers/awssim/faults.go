@@ -34,6 +34,7 @@ const (
 
 	// Outcomes of an accepted Cloud Control request. Delay makes it take longer.
 	// On ExecuteChangeSet, HandlerFails rolls an import or an update back before it has done anything, and HalfMade after it has done all.
+	// On TagResources and UntagResources, HandlerFails reports Code for each object in a successful response.
 	HandlerFails    FaultKind = "handler-fails"     // FAILED with Code, and nothing was done
 	HalfMade        FaultKind = "half-made"         // FAILED with Code and the identifier of the object that it left
 	HalfMadeUnnamed FaultKind = "half-made-unnamed" // the same without the identifier

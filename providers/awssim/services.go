@@ -286,6 +286,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 		},
 		"tagging": {
 			common:     jsonErrors,
+			invalid:    "InvalidParameterException",
 			wire:       jsonWire{service: "tagging", prefix: "ResourceGroupsTaggingAPI_20170126."},
 			operations: table(taggingOperations()),
 		},

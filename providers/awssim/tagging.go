@@ -9,7 +9,11 @@ import (
 )
 
 func taggingOperations() []operation {
-	return []operation{{"GetResources", nil, (*Server).getResources}}
+	return []operation{
+		{"GetResources", nil, (*Server).getResources},
+		{"TagResources", nil, (*Server).tagResources},
+		{"UntagResources", nil, (*Server).untagResources},
+	}
 }
 
 // taggedObjects returns the tags of the caller's objects by ARN. As at AWS, roles are not among them.
