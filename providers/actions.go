@@ -36,6 +36,7 @@ var moreActions = map[string]map[string][]string{
 	"AWS::EC2::VPC":                      {"delete": {"ec2:DescribeInternetGateways", "ec2:DescribeRouteTables", "ec2:DescribeSubnets"}},
 	"AWS::ECR::Repository":               {"read": {"ecr:ListImages"}},
 	"AWS::ECS::Service":                  {"update": {cancelRequest}, "delete": {cancelRequest}},
+	"AWS::EFS::FileSystem":               {"update": {"elasticfilesystem:CreateTags", "elasticfilesystem:DeleteTags"}},
 	"AWS::EFS::MountTarget":              mountTargetActions,
 	"AWS::IAM::UserToGroupAddition":      members("iam:AddUserToGroup", "iam:RemoveUserFromGroup", "iam:GetGroup"),
 	"AWS::Events::Rule":                  {"list": {"events:ListEventBuses"}, "update": {"events:DisableRule", "events:EnableRule"}},

@@ -20,6 +20,9 @@ var everyStack = []string{
 	"ec2:DescribeAvailabilityZones", "ec2:DescribeSubnets", "tag:GetResources",
 }
 
+// taggingActions write the ownership tags of Cloud Control types in an import, a take-over, a move or an export.
+var taggingActions = []string{"tag:TagResources", "tag:UntagResources"}
+
 // ownBucket matches the bucket for local code and large templates, in any account and region.
 var ownBucket = asset.Bucket(resource.Scope{Account: "*", Region: "*"})
 
@@ -34,6 +37,9 @@ func Permissions(u access.Usage) []access.Statement {
 // forTypes has one statement for each service.
 func forTypes(u access.Usage) (statements []access.Statement) {
 	all := slices.Clone(everyStack)
+	if !u.PlanOnly {
+		all = append(all, taggingActions...)
+	}
 	if u.Alarms && !u.PlanOnly {
 		all = append(all, alarms.Action)
 	}

@@ -22,6 +22,7 @@ type cloudControlProvider interface {
 	resource.RequestTracker
 	resource.Bodied
 	resource.SideEffecter
+	resource.Tagger
 }
 
 type following struct {

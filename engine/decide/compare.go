@@ -27,6 +27,7 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 	in.Recorded = s.withoutSharedMembers(r.Params)
 	in.Sending = s.pending(obs)
 	if obs == nil || (s.Finding == nil && s.isStranger(obs)) { // We wrote nothing to this object, so the echo says nothing about it.
+		in.Recorded = in.Recorded.Without(in.Schema.Seeds...) // A take-over forgets them, and its plan must match its run.
 		return in
 	}
 	in.Echo = r.Echo
@@ -51,16 +52,17 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 // SetBeforeRetained returns the params that this resource had set on an unrecorded object before a policy retained the
 // object, or nil. Reclaiming the object then removes the params that the template has dropped since (S31). Only
 // readable, mutable params are returned, so that an old tombstone never causes a replacement or keeps a password from
-// being sent.
+// being sent. The type's Seeds are returned too, so that a secret is overwritten only after an edit (S85).
 func (s *Subject) SetBeforeRetained(obs *resource.Observation) value.Map {
 	tombstone := s.ownTombstone(obs)
 	if tombstone == nil {
 		return nil
 	}
+	schema := s.Provider.Schema()
 	params := maps.Clone(tombstone.Params)
 	maps.DeleteFunc(params, func(name string, _ value.Value) bool {
-		f := s.Provider.Schema().Param(name)
-		return f == nil || f.Mode != resource.Mutable || f.WriteOnly
+		f := schema.Param(name)
+		return f == nil || f.Mode != resource.Mutable || (f.WriteOnly && !slices.Contains(schema.Seeds, name))
 	})
 	return params
 }

@@ -21,7 +21,7 @@ type Remedy int
 // The remedies, in order of precedence.
 const (
 	NoFailure       Remedy = iota
-	ClearFailure           // the template has dropped the failed values, and nothing is left to send
+	ClearFailure           // the failed values are no longer needed, and nothing is left to send
 	AcceptFailure          // the user has accepted the object as it is
 	ForceDeployment        // the update asks the service for a new deployment
 	Resend                 // the update has something to send, and its success clears the failure
@@ -36,7 +36,7 @@ func (s *Subject) Remedy(it *plan.Item) Remedy {
 	}
 	canResend := s.canResend(it)
 	switch {
-	case !canResend && s.droppedFailedValues():
+	case !canResend && !s.WhyFailureIsObsolete().IsZero():
 		return ClearFailure
 	case s.runState().AcceptsFailure && s.IsDeploy():
 		return AcceptFailure
@@ -83,6 +83,17 @@ func (s *Subject) withoutTags(params []string) []string {
 	return lists.Filter(params, func(param string) bool { return param != s.Provider.Schema().TagParam })
 }
 
+// WhyFailureIsObsolete returns why the values of the failed update are no longer needed, or a zero message.
+func (s *Subject) WhyFailureIsObsolete() words.Message {
+	switch {
+	case s.droppedFailedValues():
+		return words.FailureObsolete.With()
+	case s.failedOnlyToTagMove():
+		return words.TagsFailureCleared.With()
+	}
+	return words.Message{}
+}
+
 // droppedFailedValues reports whether the template asks for none of the failed update's values. Tags count only if the
 // update changed nothing else. A failed create has no earlier state to return to.
 func (s *Subject) droppedFailedValues() bool {
@@ -96,14 +107,11 @@ func (s *Subject) droppedFailedValues() bool {
 // or a pipeline that tags each deploy with its commit would clear every failure.
 func (s *Subject) canResend(it *plan.Item) bool {
 	changed := lists.Filter(changedParams(it.Fields), s.Provider.Schema().NeedsCall)
-	if len(s.withoutTags(changed)) > 0 || s.Work(s.Look.Obs, it.Fields).starts() {
+	if len(s.withoutTags(changed)) > 0 || s.Work(s.Look.Obs, it.Fields).starts() || s.lacksOwnTags() {
 		return true
 	}
 	sent := s.failedValues()
 	onlyTagsFailed := s.Record.Incomplete == "" && len(s.withoutTags(sent.Params())) == 0
-	if len(s.missingTags(s.Look.Obs)) > 0 && (onlyTagsFailed || s.lacksOwnTags()) {
-		return true
-	}
 	return len(changed) > 0 && (onlyTagsFailed || s.leftTagsUnwritten(sent))
 }
 
@@ -137,7 +145,7 @@ func (s *Subject) OnlyUnconfirmed(it *plan.Item) []string {
 		isUnconfirmed := isUnreadable && !f.Overwrites && s.stillWants(sent, f.Path.Top())
 		return f.Changes() && !f.Immutable && !isUnconfirmed
 	}
-	if slices.ContainsFunc(it.Fields, mustBeSent) || len(s.missingTags(s.Look.Obs)) > 0 {
+	if slices.ContainsFunc(it.Fields, mustBeSent) || s.lacksOwnTags() {
 		return nil
 	}
 	return changedParams(it.Fields)
@@ -170,7 +178,7 @@ func (s *Subject) noteRemedy(it *plan.Item) {
 	remedy := s.Remedy(it)
 	switch remedy {
 	case ClearFailure:
-		it.Also(words.FailureObsolete.With())
+		it.Also(s.WhyFailureIsObsolete())
 	case ForceDeployment:
 		s.planForcedDeployment(it)
 	case Resend:

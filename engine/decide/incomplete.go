@@ -40,8 +40,7 @@ func (s *Subject) missingTags(obs *resource.Observation) resource.Tags {
 	case halfMade:
 		return recovery.Marks(s.storeID(), s.Stack, s.ID, r.Intent.Nonce)
 	}
-	// The one-time tag stays, so a moved object is provably yours throughout.
-	return resource.Tags{resource.TagStack: s.Stack.String(), resource.TagResource: s.ID}
+	return s.newAddress(obs)
 }
 
 // canRetag reports whether an object's tags were read and can be changed.

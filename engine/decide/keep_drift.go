@@ -172,7 +172,8 @@ func (s *Subject) noteSecretsNotKept(it *plan.Item) {
 // noteUnreadableNotKept warns about the write-only members of a property with kept drift, such as the client secret of
 // a listener action that somebody added. Cloud Control applies each update to a read, which lacks those members.
 func (s *Subject) noteUnreadableNotKept(it *plan.Item) {
-	sendsUpdate := it.Action == action.Update && len(it.Calls) > 0
+	onlyMoves := s.justMoved() && !it.Writes()
+	sendsUpdate := it.Action == action.Update && len(it.Calls) > 0 && !onlyMoves
 	if !sendsUpdate || !it.KeepsDrift() || !s.Provider.Schema().Patched {
 		return
 	}

@@ -74,7 +74,7 @@ func TestOnlyARealRetryClearsAFailedRequest(t *testing.T) {
 	s = given(t, tracked)
 	newTag := declares("Tags: {commit: c}")
 	s.when("the request had no values", failedUpdate("")).has(remedy, decide.NoRemedy)
-	s.when("it had only our tags", failedUpdate(""), movedFrom("Sales"), tagsBehind).has(remedy, decide.Resend)
+	s.when("it had only our tags", failedUpdate(""), movedFrom("Sales"), tagsBehind).has(remedy, decide.ClearFailure)
 	s.when("it had only tags", failedUpdate("Tags: {commit: b}"), newTag).has(remedy, decide.Resend)
 	s.when("it wrote its tags", failedUpdate("Size: 4, Tags: {commit: b}"), newTag).has(remedy, decide.NoRemedy)
 	s.when("it did not write its tags", failedUpdate("Size: 4, Tags: {commit: b}"), live("Tags: {commit: a}"), newTag).
@@ -93,7 +93,7 @@ func TestAnAcceptedFailureNamesTheValuesThatNoReadConfirms(t *testing.T) {
 	s.when("only a write-only value is left").has(unconfirmed, "Code")
 	s.when("that value is edited again", declares("Code: v3")).has(unconfirmed, "")
 	s.when("a readable value is missing", live("Size: 3")).has(unconfirmed, "")
-	s.when("our tags are missing", movedFrom("Sales"), tagsBehind).has(unconfirmed, "")
+	s.when("our tags have an old address", movedFrom("Sales"), tagsBehind).has(unconfirmed, "Code")
 	s.when("a create-only value may change", dependsOn("Role"), with("Role", resized),
 		declares("Shape: {Fn::GetAtt: Role.Hash}")).
 		has(unconfirmed, "Code")

@@ -27,6 +27,11 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		it.Block(verdict.InvalidRead, words.ImpossibleValue.With())
 		return
 	}
+	err := s.planTagsOfTakeOver(it, obs)
+	if err != nil {
+		it.Block(verdict.Unsupported, words.CannotDo.With(err))
+		return
+	}
 	if s.blockIfNameStopsSwap(it) {
 		return
 	}
@@ -61,9 +66,10 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		it.Block(verdict.Unsupported, words.NoCallForEdit.With(plan.JoinPaths(unsent)))
 		return
 	}
-	it.Calls = append(it.Calls, preview.names...)
+	calls := append(s.previewTagCalls(obs, s.TagsAfterMove(obs, preview.params)), preview.names...)
+	it.Calls = append(it.Calls, calls...)
 	s.noteOmitted(it, preview.omitted)
-	s.chooseAction(it, preview.names, work)
+	s.chooseAction(it, calls, work)
 	noteOutsideLeftOut(it, slices.Concat(preview.omitted, preview.excluded))
 	if len(res.Late) > 0 && it.Action == action.Update && !work.Supersedes { // A call that is built from a late read would write the old value back.
 		s.wait(it, words.ReadIsLate.With(strings.Join(res.Late, ", ")))
@@ -140,6 +146,7 @@ func (s *Subject) chooseAction(it *plan.Item, calls []string, work Work) {
 		it.Act(action.Update, plan.GrantChange) // noteEarlierRequest explains it.
 	case s.justMoved():
 		it.Act(action.Update, plan.GrantChange, s.whereFrom())
+		s.noteEndOfRetain(it)
 	case s.RefusedCreate != nil:
 		it.Act(action.Update, plan.GrantChange, words.AsTemplateSays.With())
 	case s.Record.Status != record.Created || s.Record.Pending != nil:

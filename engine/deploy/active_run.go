@@ -61,8 +61,11 @@ type activeRun struct {
 	interruption interruption
 	siblings     siblings
 	stackSecrets stackSecrets
+	tagFailures  tagFailures
 	turns        *Turns
 	used         sync.Map // record.Ref → when this run last changed something that depends on it
+
+	leftForDeploy sync.Map // the logical IDs of take-overs that only a deploy from the template can finish
 }
 
 // begin reads the stack's state under the lock. g is nil in a run without a template.

@@ -133,23 +133,58 @@ func (t *task) adoptObject(ctx context.Context, s *decide.Subject, rec *record.R
 	if end := t.save(ctx, rec, words.RunTakingOver.With().String(), with...); end.ended() {
 		return end
 	}
-	mark := resource.Change{Key: obs.Key, Desired: obs.Params, Observed: obs, Omit: s.OmittedPaths(obs, nil)}
-	if t.provider.Schema().HasTags() {
-		mark.Own = t.tags("")
-		if obs.Owner[resource.TagNonce] != "" { // A copy of this store would take the old nonce for a recreated object (S4).
-			mark.Disown = []string{resource.TagNonce}
-		}
-	}
-	calls, err := t.provider.Sync(mark)
-	if err != nil {
-		return failed(words.RunNotTagged.With(err))
-	}
-	if end := t.runCalls(ctx, rec, calls); end.ended() {
-		return suggestOmit(s, end)
+	end := t.tagAdopted(ctx, s, rec, obs)
+	if end.ended() {
+		return end
 	}
 	rec.Status = record.Updating
 	rec.Pending = nil
 	return t.save(ctx, rec, words.RunTakenOver.With().String())
+}
+
+// tagAdopted writes the ownership tags of an object that is taken over. A Tagger cannot reach every object, so its
+// failure is only a warning, unless the object has a former owner's tags. Those are then replaced by an update (S4).
+func (t *task) tagAdopted(ctx context.Context, s *decide.Subject, rec *record.Record, obs *resource.Observation) ending {
+	tags := s.TagsOfTakeOver(obs)
+	if !resource.IsTagger(t.provider) {
+		calls, err := resource.TagCalls(t.provider, obs, tags)
+		if err != nil {
+			return failed(words.RunNotTagged.With(err))
+		}
+		return t.runCalls(ctx, rec, calls)
+	}
+	if !s.HasFormerOwner(obs) {
+		return t.tryTags(ctx, rec, obs, tags)
+	}
+	err := t.writeTags(ctx, rec, obs, tags)
+	switch {
+	case err == nil:
+		rec.TouchedAt = t.now().UTC() // The visibility delay counts from the response (S12).
+		return proceed
+	case resource.Is(err, resource.Throttled): // A later run can still avoid the update.
+		return failed(words.RunNotTagged.With(err))
+	}
+	return t.tagByUpdate(ctx, s, rec, obs)
+}
+
+// tagByUpdate replaces a former owner's tags with an update, which repeats the template's write-only values.
+func (t *task) tagByUpdate(ctx context.Context, s *decide.Subject, rec *record.Record, obs *resource.Observation) ending {
+	lacksParams := t.mode == recovering && sentParams(rec) == nil
+	if lacksParams || value.OfMap(s.Desired).HasHash() {
+		t.leftForDeploy.Store(rec.ID, true)
+		return ends(event.Uncertain, words.TagsNeedTemplate.With())
+	}
+	resolved, err := t.withSecrets(ctx, s.Desired)
+	if err != nil {
+		return failed(err)
+	}
+	update := s.ForcedTagUpdate(obs)
+	update.Desired = resolved
+	calls, err := t.provider.Sync(update)
+	if err != nil {
+		return failed(words.RunNotTagged.With(err))
+	}
+	return suggestOmit(s, t.runCalls(ctx, rec, calls))
 }
 
 // chosen returns the finding's only remaining candidate, or nil.

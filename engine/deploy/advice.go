@@ -33,7 +33,7 @@ func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Resu
 	}
 	e := Ending{Outcome: o, Run: s.lock.Begun(), Plan: s.plan, Created: s.journal.createdAny(), AlarmStop: s.alarmStop}
 	e.HadTries = s.earlier.ChangedAny
-	e.Uncertain = s.records.Any((*record.Record).Uncertain)
+	e.Uncertain = s.records.Any(s.needsRecovery)
 	isUndoable := s.lock.Of == "" && s.lock.Verb != string(plan.VerbDestroy) && !s.live
 	hasFailed := counts[event.Failed] > 0 || s.halt.draining() == whyBlocked
 	e.CanRollBack = isUndoable && hasFailed && s.halt.stopped() == nil && s.canRollBack()
@@ -44,6 +44,12 @@ func (s *activeRun) advise(ctx context.Context, o Outcome, counts map[event.Resu
 		e.Renew = cloud.Renew()
 	}
 	return s.env.Advise(ctx, e)
+}
+
+// needsRecovery reports whether a record is uncertain, and another recovery could resolve it.
+func (s *activeRun) needsRecovery(r *record.Record) bool {
+	_, needsDeploy := s.leftForDeploy.Load(r.ID)
+	return r.Uncertain() && !needsDeploy
 }
 
 // line formats a command for a message.

@@ -6,15 +6,11 @@ import (
 	"slices"
 
 	"reclaim/engine/decide"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/state"
-	"reclaim/engine/support/crash"
-	"reclaim/engine/support/schedule"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
@@ -45,13 +41,16 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	defer s.watchDrain(ctx)()
-	items := s.tagImport(ctx, im.Records)
+	var access writeAccess
+	items := s.tagImport(ctx, im.Records, &access)
 	if err := im.Prove(ctx, s.env.forPlan()); err != nil {
 		s.out.emit(event.Warning{Text: err.Error()})
 		items = append(items, ItemResult{ID: p.Stack.Name, Action: record.VerbImport, Result: event.Stale, Reason: err.Error()})
 	}
 	s.noteOutputSources(unresolvedOutputs(im.Graph))
-	return s.finish(ctx, items, p.Outputs), nil
+	outcome := s.finish(ctx, items, p.Outputs)
+	outcome.WritesDenied = access.refusal(s.stack)
+	return outcome, nil
 }
 
 // recordImport commits the imported records, and drops those of any earlier import of the stack.
@@ -80,51 +79,6 @@ func (s *activeRun) recordImport(ctx context.Context, im *planner.Import) error 
 		return nil
 	}
 	return s.journal.commit(ctx, changes...)
-}
-
-// tagImport tags the imported objects in parallel, and returns the results.
-func (s *activeRun) tagImport(ctx context.Context, records []record.Record) []ItemResult {
-	began := event.Began{Stack: s.stack, Verb: record.VerbImport, Owner: s.lock.Owner, Epoch: s.lock.Epoch}
-	for _, r := range records {
-		began.Items = append(began.Items, event.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: action.Adopt, Physical: r.Physical})
-	}
-	s.announce(began, record.Names(records))
-	items := make([]ItemResult, len(records))
-	schedule.Each(ctx, len(records), s.taskLimit(), func(i int) {
-		r := &records[i]
-		t := &task{activeRun: s, planned: &plan.Item{ID: r.ID, Gen: r.Gen, Type: r.Type, Action: action.Adopt}}
-		t.provider, _ = s.env.Cloud.Provider(r.Type)
-		items[i] = t.end(t.tagImported(crash.With(trace.WithResource(ctx, r.ID), r.ID)))
-	})
-	return items
-}
-
-// tagImported adds the ownership tags (S4). The record works without them, so a refusal is only reported.
-func (t *task) tagImported(ctx context.Context) ending {
-	if end := t.mayContinue(ctx, 0); end.ended() {
-		return end
-	}
-	if !t.provider.Schema().HasTags() {
-		return done
-	}
-	rec := t.record()
-	l := t.read(ctx, rec.Key)
-	if l.Obs == nil || rec.Identity.Differs(l.Obs.Identity) || l.Obs.Owner[resource.TagStore] != "" {
-		return done // The proof after the import judges it.
-	}
-	calls, err := t.provider.Sync(resource.Change{Key: rec.Key, Desired: l.Obs.Params, Observed: l.Obs, Own: t.tags("")})
-	if err != nil {
-		return t.doneWith(words.ImportNotTagged.With(err))
-	}
-	var caveats words.Messages
-	if end := t.runCalls(ctx, rec, calls); end != proceed {
-		caveats = append(caveats, words.ImportNotTagged.With(end.why))
-	}
-	rec.Status = record.Created
-	if end := t.save(uncancelled(ctx, rec.ID), rec, caveats.String()); end.ended() {
-		return end
-	}
-	return t.doneWith(caveats...)
 }
 
 // tombstoneAfterTrial builds a tombstone with the params that a trial deployed to an object and the address that it moved

@@ -24,17 +24,28 @@ const (
 	stackCall     = time.Minute      // for one call
 )
 
+// LastStep is the input of LetGo.
+type LastStep struct {
+	Stack        record.StackID
+	Service      cfn.Service
+	Guards       record.Guards // those that the CloudFormation stacks have now
+	ImportedWith []string      // see record.Basis
+	// FollowsTrial is set if an earlier command has recorded the resources, and CloudFormation still has the stack.
+	FollowsTrial bool
+}
+
 // LetGo deletes the CloudFormation stacks of the last import and keeps all their resources (S50). Each step is chosen
-// from CloudFormation's current state, so a killed run can simply be run again. It stores the guards that those stacks
-// have now.
-func LetGo(ctx context.Context, env Env, stack record.StackID, service cfn.Service, guards record.Guards, importedWith []string) (Outcome, error) {
+// from CloudFormation's current state, so a killed run can simply be run again. It stores the stacks' guards.
+func LetGo(ctx context.Context, env Env, last LastStep) (Outcome, error) {
+	stack := last.Stack
 	item := event.Item{ID: stack.Name, Type: cfn.NestedType, Action: record.VerbLetGo}
 	lock := env.newLock(stack, record.VerbLetGo)
-	lock.Basis.Guards = guards
-	lock.Basis.ImportedWith = importedWith
+	lock.Basis.Guards = last.Guards
+	lock.Basis.ImportedWith = last.ImportedWith
 	return runStoreChanges(ctx, env, lock, []event.Item{item}, nil, func(ctx context.Context, s *activeRun) ending {
 		defer s.watchDrain(ctx)()
-		h := newHandover(s, service)
+		h := newHandover(s, last.Service)
+		h.followsTrial = last.FollowsTrial
 		lost, err := h.run(ctx)
 		switch {
 		case err == nil && len(lost) == 0:
@@ -65,6 +76,7 @@ type handover struct {
 	repeats bool // the run before it was stopped too, and this one has sent nothing
 	// liftsProtection is set if the stack has termination protection from an export, which this run cancels.
 	liftsProtection bool
+	followsTrial    bool          // see LastStep
 	secrets         []value.Value // see recallSecrets
 }
 
@@ -89,6 +101,12 @@ func (h *handover) run(ctx context.Context) (lost []string, _ error) {
 	}
 	if len(stacks) == 0 {
 		return nil, words.LetGoMoved.With(h.stack.Name)
+	}
+	if h.followsTrial {
+		err = h.retryImportTags(ctx)
+		if err != nil {
+			return nil, err
+		}
 	}
 	for _, imported := range stacks {
 		if err := h.letGo(ctx, imported); err != nil {

@@ -145,6 +145,7 @@ func (s *activeRun) idsWithStatus(status record.Status) (ids []string) {
 
 // conclude releases the lock, completes the outcome with the exit code and advice, and emits the run's last event.
 func (s *activeRun) conclude(ctx context.Context, o Outcome, counts map[event.Result]int) Outcome {
+	s.warnOfTags()
 	o.Exit = FirstExit(o.Exits)
 	o.Cause = event.Cause(s.problems.first())
 	released := s.unlock(context.WithoutCancel(ctx), &o, counts)

@@ -49,6 +49,7 @@ func dropLostTombstones(tx record.Tx, r *record.Record, step record.Step) error 
 func (s *activeRun) recordSurvey(tx record.Tx, sv *plan.Survey) error {
 	for _, r := range sv.Records {
 		r.CreatedBy = s.lock.Execution
+		r.Params = s.env.Sealer.SealMap(r.Params)
 		if err := tx.PutRecord(&r, s.step(record.StepPersist(r.ID), record.VerbRebuild)); err != nil {
 			return err
 		}

@@ -116,7 +116,7 @@ func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	}
 	if t.atStart.CloudFormationHas(s.Record) {
 		tombstone = t.tombstoneAfterTrial(ctx, s.Record)
-		t.untagAfterTrial(ctx, s.Record)
+		t.untag(ctx, s.Record)
 	}
 	t.mayGoWithParent = tombstone != nil && tombstone.Why == record.WhyRetained && t.hasRecordedParent(s.Record)
 	return t.dropRecord(ctx, s.Record, tombstone, it.Detail, event.Kept, t.restoreChange(s)...)

@@ -193,4 +193,6 @@ type Outcome struct {
 	Rollback  *Outcome `json:"rollback,omitempty"`  // after a failure
 	// NeededGap names the inline policy at which an export has stopped, because IAM has no room for its copy.
 	NeededGap string `json:"-"`
+	// WritesDenied is the refusal to finish an import whose run could tag nothing, or nil (S50).
+	WritesDenied error `json:"-"`
 }

@@ -147,7 +147,7 @@ func TestAnImportTagsOnlyTheObjectThatItHasRecorded(t *testing.T) {
 			return nil, nil
 		}
 		s.provider = provider
-		s.tagImported(s.ctx)
+		s.importObject(s.ctx, &writeAccess{})
 		return tags
 	}, ifRecorded("Orders"))
 	when("it has no owner", true, ifReads(showing(untagged)))

@@ -62,7 +62,7 @@ func TestAnImportEndsWithALostResourceOnlyAfterItHasSaidSo(t *testing.T) {
 				s := newSituation(t, []premise{ifReads(reading{object: ours, fails: a.read})})
 				b.env.Cloud = s.env.Cloud
 				service := &scriptedStack{s: s, moments: []stackMoment{a.stack}, deleted: []stackMoment{gone}}
-				o := invariant.Must(LetGo(t.Context(), b.env, fakes.Stack, service, nil, nil))
+				o := invariant.Must(LetGo(t.Context(), b.env, LastStep{Stack: fakes.Stack, Service: service}))
 				if got := o.Items[0]; got.Result != a.want {
 					t.Errorf("try %d: got %s (%s), want %s", n+1, got.Result, got.Reason, a.want)
 				}

@@ -43,7 +43,7 @@ func runStoreChanges(ctx context.Context, env Env, lock record.Lock, items []eve
 // lock.
 func runLocked(ctx context.Context, env Env, lock record.Lock, records *state.Stack, items []event.Item, outputs []plan.Output,
 	do func(context.Context, *activeRun) ending) Outcome {
-	s := newActiveRun(env, lock, records, 1)
+	s := newActiveRun(env, lock, records, plan.DefaultParallel)
 	s.announce(event.Began{Stack: lock.Stack, Verb: lock.Verb, Owner: lock.Owner, Epoch: lock.Epoch, Items: slices.Clone(items)},
 		record.Names(records.Records()))
 	end := do(ctx, s)

@@ -39,12 +39,16 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		u.acceptFailure(s, it)
 		rec.FailedUpdate = nil
 	case decide.ClearFailure:
-		u.caveats = words.Messages{words.FailureObsolete.With()}
+		u.caveats = words.Messages{s.WhyFailureIsObsolete()}
 		rec.FailedUpdate = nil
 	}
 	u.sent = s.ValuesToSend(u.written)
 	if len(u.calls) > 0 && value.OfMap(s.Desired).HasHash() && !s.FromSource() {
 		return t.doneWith(words.RunFinishNeedsSecrets.With())
+	}
+	end := t.tryTags(ctx, rec, s.Look.Obs, s.TagsAfterMove(s.Look.Obs, resource.ParamsOf(u.calls)))
+	if end.ended() {
+		return end
 	}
 	if end := t.beforeWrite(ctx, rec, u.work); end != proceed {
 		return end
@@ -159,7 +163,7 @@ func (t *task) callsOf(s *decide.Subject, u preparedUpdate) (calls []resource.Ca
 }
 
 // repeatsSecret reports whether a call carries a reference to a secret although no param is edited. Cloud Control needs
-// the write-only values again even to change our tags, and would mistake the reference for the secret.
+// the write-only values again even to add a missing nonce, and would mistake the reference for the secret.
 func (t *task) repeatsSecret(s *decide.Subject, u preparedUpdate) (bool, error) {
 	if !value.OfMap(s.Desired).HasReference() {
 		return false, nil

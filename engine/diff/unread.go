@@ -65,7 +65,7 @@ func (w *walker) changedSinceWrite(p place) bool {
 		return w.edited(p)
 	}
 	if !p.ours() {
-		return true
+		return !w.wouldOnlyRegenerate(p)
 	}
 	for _, written := range []value.Value{p.last, p.sent} {
 		if !written.IsNil() && w.identical(p, p.want, written) == no {
@@ -73,6 +73,13 @@ func (w *walker) changedSinceWrite(p place) bool {
 		}
 	}
 	return false
+}
+
+// wouldOnlyRegenerate reports whether p is the type's Generator, and nothing shows that the object got its content in
+// another way. Sending the param would then only replace one generated password with another (S85).
+func (w *walker) wouldOnlyRegenerate(p place) bool {
+	isRecorded := func(param string) bool { return !w.in.Recorded[param].IsNil() || !w.in.Sending[param].IsNil() }
+	return p.path.Top() == w.in.Schema.Generator && !slices.ContainsFunc(w.in.Schema.Seeds, isRecorded)
 }
 
 func reasonOf(g resource.Gap) words.Message {

@@ -13,12 +13,15 @@ type Survey struct {
 	Stores   []string       `json:"stores"`           // the store IDs in the tags of Found
 	Found    []Surveyed     `json:"found"`            // newest first
 	Untagged []Surveyed     `json:"untagged"`         // ownership is not proven by tags; Physical is a likely match
-	Missing  []Surveyed     `json:"missing"`          // not found, so the next deploy creates them
+	Missing  []Surveyed     `json:"missing"`          // not found; the next deploy creates those that are not Unproven
 	Custom   []Surveyed     `json:"custom,omitempty"` // custom resources, which no search can find
 	Unnamed  []string       `json:"unnamed"`          // ARNs with the stack's tags that are not in Found
 
 	// Records are the rebuilt records of the Found resources. The next deploy compares their objects with the template.
+	// Like Basis, their params still have unhashed secrets.
 	Records []record.Record `json:"-"`
+	// Assumed lists the unreadable values that Records have from the template, as ID.Property.
+	Assumed []string `json:"-"`
 	// Unproven lists the resources that a create could duplicate. Each gets a tombstone that blocks the create.
 	Unproven []Surveyed `json:"-"`
 	// Basis and Outputs are stored as they would be after a deploy. Their secrets are not hashed yet, because the store

@@ -1,24 +1,30 @@
 package planner
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 
 // This file detects stacks that were exported to CloudFormation through another copy of the store. An older copy still
-// has the stack's records, so only the objects' tags show the current owner (S4).
+// has the stack's records, so only the objects' tags and CloudFormation itself show the current owner (S4).
 
 // A loss is a recorded object that a plan removes or replaces.
 type loss struct {
 	id       string
+	typ      string
+	physical string // the ID under which CloudFormation would list the object, or ""
 	deletes  bool   // if false, only the record is dropped
 	taggedBy string // the CloudFormation stack ID, if that stack's tag has replaced Reclaim's tags
 	untagged bool   // the object was imported or taken over, and lacks Reclaim's tags
@@ -35,7 +41,22 @@ func lossOf(it *plan.Item, s *decide.Subject) loss {
 	if !deletes && !dropsRecord {
 		return loss{}
 	}
-	return loss{id: it.ID, deletes: deletes, taggedBy: s.CloudFormationByTags(s.Look.Obs), untagged: s.LacksAdoptionTags(s.Look.Obs)}
+	l := loss{id: it.ID, deletes: deletes, taggedBy: s.CloudFormationByTags(s.Look.Obs), untagged: s.LacksAdoptionTags(s.Look.Obs)}
+	if s.Record != nil && s.Record.Custom == nil { // A handler may return the same ID to every stack.
+		l.typ = s.Record.Type
+		l.physical = idInCloudFormation(s.Record, s.Provider.Schema())
+	}
+	return l
+}
+
+// idInCloudFormation returns the physical ID under which CloudFormation would list a record's object. That is the value
+// of Ref, such as a queue's URL. A child's Ref is not used, because the stages of two APIs can both be called "prod".
+func idInCloudFormation(r *record.Record, schema *resource.Schema) string {
+	if r.Type != schema.Type || len(schema.Key) > 1 {
+		return r.Physical
+	}
+	ref, _ := r.Output[schema.Ref].Str()
+	return cmp.Or(ref, r.Physical)
 }
 
 // lossesOfTemplate returns the objects that the template's resources replace.
@@ -80,5 +101,43 @@ func (m *maker) checkNotExported(ctx context.Context, losses []loss) error {
 			return words.CFNExportOlderStore.With(words.Some(ids, maxNamed), cfn.NameOf(stack), forget).AsRefusal()
 		}
 	}
-	return nil
+	if _, wasAsked := byStack[m.stack.Name]; wasAsked {
+		return nil
+	}
+	return m.checkNotListed(ctx, lists.Filter(losses, func(l loss) bool { return l.deletes && l.physical != "" }))
+}
+
+// checkNotListed refuses a plan that deletes an object of a CloudFormation stack, whatever the object's tags say,
+// because an export cannot always remove Reclaim's tags. It asks about the objects only if CloudFormation has a stack
+// of this name. A failed read stops nothing, so that a delete does not depend on access to CloudFormation.
+func (m *maker) checkNotListed(ctx context.Context, deletes []loss) error {
+	cloud, canAsk := m.env.Cloud.(resource.OwnerFinder)
+	if !canAsk || len(deletes) == 0 || m.stack.Scope.IsLocal() {
+		return nil
+	}
+	asking, cancel := context.WithTimeout(ctx, nameConflictGrace)
+	defer cancel()
+	hasNamesake := optional.Value(cloud.InCloudFormation(asking, m.stack.Name))
+	if !hasNamesake {
+		return nil
+	}
+	owners := make([]string, len(deletes))
+	schedule.Each(ctx, len(deletes), m.parallel(), func(i int) {
+		asking, cancel := context.WithTimeout(ctx, nameConflictGrace)
+		defer cancel()
+		owners[i] = optional.Value(cloud.OwnerInCloudFormation(asking, deletes[i].typ, deletes[i].physical))
+	})
+	owner := cmp.Or(owners...)
+	if owner == "" {
+		return nil
+	}
+	var ids []string
+	for i, l := range deletes {
+		if owners[i] == owner {
+			ids = append(ids, l.id)
+		}
+	}
+	slices.Sort(ids)
+	forget := m.env.Flags.Line("state", "forget", m.stack.String(), ids[0])
+	return words.CFNExportListed.With(words.Some(ids, maxNamed), cfn.NameOf(owner), forget).AsRefusal()
 }

@@ -49,6 +49,7 @@ func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack re
 	if err := cmp.Or(ctx.Err(), su.addUnnamed(), su.addExports(ctx)); err != nil {
 		return nil, err
 	}
+	slices.Sort(sv.Assumed)
 	slices.Sort(sv.Stores)
 	sv.Stores = slices.Compact(sv.Stores)
 	for _, list := range [][]plan.Surveyed{sv.Found, sv.Untagged, sv.Missing, sv.Custom, sv.Unproven} {
@@ -102,7 +103,8 @@ func (su *surveyor) add(s *decide.Subject) error {
 		entry.Physical = schema.Physical(obs.Key)
 		entry.CreatedAt = obs.CreatedAt
 		su.result.Found = append(su.result.Found, entry)
-		su.result.Records = append(su.result.Records, rebuilt(s, obs, su.lastParams(s, obs)))
+		params := su.assumeSeeds(s, su.lastParams(s, obs))
+		su.result.Records = append(su.result.Records, rebuilt(s, obs, params))
 		su.result.Stores = append(su.result.Stores, obs.Owner[resource.TagStore])
 		if !value.Of(s.Desired).HasUnknown() { // Otherwise the next plan may replace it, which an importer would block.
 			su.proven.Set(s.ID, schema, s.Desired, schema.Conceal(obs.Output, s.Desired))
@@ -110,8 +112,13 @@ func (su *surveyor) add(s *decide.Subject) error {
 	case s.IsCustom() && !resource.HandledByReclaim(s.Desired): // Reclaim's built-in handlers are safe to repeat.
 		su.result.Custom = append(su.result.Custom, entry)
 		su.result.Unproven = append(su.result.Unproven, entry)
-	case s.IsCustom(), searchFinds(schema):
+	case s.IsCustom():
 		su.result.Missing = append(su.result.Missing, entry)
+	case searchFinds(schema):
+		su.result.Missing = append(su.result.Missing, entry)
+		if s.MayDouble() { // An import, a take-over or a move may have been unable to tag the object.
+			su.result.Unproven = append(su.result.Unproven, entry)
+		}
 	default:
 		if obs != nil {
 			entry.Physical = schema.Physical(obs.Key)
@@ -131,8 +138,7 @@ func (su *surveyor) add(s *decide.Subject) error {
 	return nil
 }
 
-// searchFinds reports whether a survey can find every object of a type by its tags, so that an empty result proves that
-// none exists.
+// searchFinds reports whether a survey can find every object of a type that has its ownership tags.
 func searchFinds(schema *resource.Schema) bool {
 	reachable := !schema.Unlisted || schema.KeyByParams()
 	return schema.HasTags() && reachable
@@ -199,6 +205,18 @@ func (su *surveyor) lastParams(s *decide.Subject, obs *resource.Observation) (la
 		}
 	}
 	return last
+}
+
+// assumeSeeds adds the template's values for the type's Seeds to a rebuilt record's params, and lists them in the
+// survey. The next deploy would otherwise overwrite a secret that was rotated or filled in by hand (S85).
+func (su *surveyor) assumeSeeds(s *decide.Subject, params value.Map) value.Map {
+	for _, name := range s.Provider.Schema().Seeds {
+		if v := s.Desired[name]; !v.IsNil() && !v.HasUnknown() {
+			params = params.With(name, v)
+			su.result.Assumed = append(su.result.Assumed, s.ID+"."+name)
+		}
+	}
+	return params
 }
 
 func unknownAsSecret(v value.Value) value.Value {

@@ -241,13 +241,14 @@ func isSought(e *Evidence, c *resource.Candidate) bool {
 }
 
 // unprovable reports whether neither tags nor an identity can tell the object at the key from a later one. An imported
-// object never had a nonce, so a missing nonce is no evidence against it as long as it has our store's tag.
+// object never had a nonce, and may never have received our tags, so only another owner's tags are evidence against it.
 func unprovable(e *Evidence) bool {
-	hasOurTag := slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool {
+	mayBeOurs := slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool {
 		store := c.Owner[resource.TagStore]
-		return c.Key.Equal(e.Record.Key) && (store == e.StoreID || slices.Contains(e.Ancestors, store))
+		isUntagged := store == "" && c.Owner[resource.TagNonce] == ""
+		return c.Key.Equal(e.Record.Key) && (isUntagged || store == e.StoreID || slices.Contains(e.Ancestors, store))
 	})
-	tagsFit := !e.Schema.Taggable() || (e.Record.Nonce == "" && hasOurTag)
+	tagsFit := !e.Schema.Taggable() || (e.Record.Nonce == "" && mayBeOurs)
 	return tagsFit && !slices.ContainsFunc(e.Candidates, func(c resource.Candidate) bool {
 		_, known := e.Record.Identity.Same(c.Identity)
 		return known && c.Key.Equal(e.Record.Key)

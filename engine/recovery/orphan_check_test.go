@@ -131,16 +131,22 @@ func TestARetainedObjectIsUnprovenOnlyWithoutEvidenceAgainstIt(t *testing.T) {
 		class   string
 		why     record.DropReason
 		was, is string
+		nonce   string
+		tags    resource.Tags
 		want    bool
 	}{
-		{"Named untaggable", record.WhyRetained, "", "", true},
-		{"Named untaggable", record.WhyRetained, "X1", "X2", false},
-		{"Named untaggable", "abandoned", "", "", false},
-		{"Named taggable", record.WhyRetained, "", "", false},
+		{"Named untaggable", record.WhyRetained, "", "", "", nil, true},
+		{"Named untaggable", record.WhyRetained, "X1", "X2", "", nil, false},
+		{"Named untaggable", "abandoned", "", "", "", nil, false},
+		{"Named taggable", record.WhyRetained, "", "", "", resource.Tags{}, true},
+		{"Named taggable", record.WhyRetained, "", "", "n-1", resource.Tags{}, false},
+		{"Named taggable", record.WhyRetained, "", "", "", resource.Tags{resource.TagStore: "another"}, false},
+		{"Named taggable", record.WhyRetained, "", "", "", resource.Tags{resource.TagNonce: "n-2"}, false},
 	} {
 		schema := classes[c.class]
 		there := candidate(schema, c.is)
-		tombstone := &record.Tombstone{Stack: stack, ID: "Orders", Type: schema.Type, Why: c.why, Key: there.Key}
+		there.Owner = c.tags
+		tombstone := &record.Tombstone{Stack: stack, ID: "Orders", Type: schema.Type, Why: c.why, Key: there.Key, Nonce: c.nonce}
 		tombstone.Identity.UniqueID = c.was
 		r := &rig{schema: schema, there: []resource.Candidate{there}}
 		s, err := r.gatherer(t).CheckOrphan(t.Context(), &Orphan{Stack: stack, ID: "Orders", Type: schema.Type, Tombstone: tombstone})

@@ -188,6 +188,10 @@ var (
 		"nothing was changed, because the CloudFormation stack %2 seems to manage %1 now: Reclaim's tags for this "+
 			"store are gone. If this store is a copy from before an export, use the current store. Otherwise, make "+
 			"Reclaim forget each resource that CloudFormation manages, including resources without tags. For example: %3")
+	CFNExportListed = define("leave.listed",
+		"nothing was changed, because the CloudFormation stack %2 manages %1, which this plan would delete. If this "+
+			"store is a copy from before an export, use the current store. Otherwise, make Reclaim forget each resource "+
+			"that CloudFormation manages. For example: %3")
 	CFNExportOwnerUnchecked = define("leave.owner-unchecked",
 		"the tags of %1 refer to the CloudFormation stack %2 instead of this store, and Reclaim cannot check whether "+
 			"that stack exists: %3. Try again once cloudformation:DescribeStacks works")
@@ -257,10 +261,6 @@ var (
 	CFNExportExportInUse = define("leave.export-in-use",
 		"the export %1 has a different value in CloudFormation, and stack %2 imports it. Cancel the export to "+
 			"CloudFormation, write the output's current value into the template, and deploy")
-	CFNExportTagsStay = define("leave.tags-stay",
-		`%1 still has Reclaim's tags. Manually remove the tags that begin with "reclaim:": %2`)
-	CFNExportTagsLack   = define("leave.tags-lack", "could not restore Reclaim's tags on %1: %2")
-	CFNExportTagsFixed  = define("leave.tags-fixed", "its tags cannot be changed")
 	CFNExportUnrecorded = define("leave.unrecorded",
 		"the CloudFormation stack contains %1, which Reclaim has no record of, so no stack would manage that "+
 			"resource if you cancelled the export. Finish the export, or first remove the resource from the "+

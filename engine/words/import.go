@@ -70,7 +70,8 @@ var (
 	ImportOtherStore = define("import.other-store",
 		"%1 (%2) already belongs to store %3. Select that store with --store, or move its stacks into this store "+
 			"with reclaim store move. If that store is lost, rebuild the records from the deployed template with %4, "+
-			"cancel the earlier import with %5, and import again")
+			"cancel the earlier import with %5, and import again. If an export or an ended trial has left the tags "+
+			`behind, remove the tags that begin with "reclaim:" from the stack's resources, and import again`)
 	LeftUnchecked = define("import.left-unchecked",
 		"%1 was returned to CloudFormation, and Reclaim cannot check whether CloudFormation still has the stack: %2. "+
 			"Try again with the permission cloudformation:DescribeStacks. If that stack is gone, or you want a second "+
@@ -101,6 +102,9 @@ var (
 	ImportLeftAlone   = define("import.left-alone",
 		"These values may differ from the template. A deploy does not change them, because they are kept drift, "+
 			"ignored, or managed by something else: %1.")
+	ImportEndsHooks = define("import.ends-hooks",
+		"CloudFormation Hooks, including Control Tower's proactive controls, do not check Reclaim's deploys. Only hooks "+
+			"that target Cloud Control still apply, and only to the types that Reclaim deploys through Cloud Control.")
 	ImportUnchecked = define("import.unchecked",
 		"AWS does not return these values, so Reclaim assumes that they match the template: %1.")
 

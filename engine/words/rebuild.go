@@ -15,6 +15,9 @@ var (
 		"the CloudFormation stack %1 also manages these resources, so the stack is rebuilt as a trial (an "+
 			"unfinished import). Before you deploy it, end the trial with destroy, which deletes nothing, and import "+
 			"the stack again")
+	RebuildAssumed = define("rebuild.assumed",
+		"the rebuild assumes that these values were deployed as the template has them, so the next deploy does not "+
+			"overwrite the secrets: %1")
 	RebuildNothing = define("rebuild.nothing",
 		"no resource in AWS has the tags of %1. Check --stack, --region and --profile")
 	RebuildStranger = define("rebuild.stranger",

@@ -294,13 +294,15 @@ func ownershipIsApart(t *testing.T, c *Case) {
 	}
 	adopted := tags(o.n + 1)
 	delete(adopted, resource.TagNonce)
-	calls, err := c.Provider.Sync(resource.Change{
-		Key:      o.key,
-		Desired:  o.params,
-		Recorded: o.params,
-		Observed: c.read(t, o.key),
-		Own:      adopted,
-	})
+	adoption := resource.Change{Key: o.key, Desired: o.params, Recorded: o.params, Observed: c.read(t, o.key), Own: adopted}
+	calls, err := c.Provider.Sync(adoption)
+	if resource.IsTagger(c.Provider) {
+		if err != nil || len(calls) > 0 {
+			t.Errorf("ownership tags alone: %d calls, %v; want no update", len(calls), err)
+		}
+		adoption.ForceTags = true
+		calls, err = c.Provider.Sync(adoption)
+	}
 	if err != nil || len(calls) != 1 {
 		t.Fatalf("adopt: %d calls, %v; want one", len(calls), err)
 	}

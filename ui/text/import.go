@@ -25,6 +25,10 @@ func (pg Page) Import(set *handover.ImportSet) string {
 	standing := lists.Filter(set.Open(), func(im *handover.Import) bool { return !im.Gone })
 	paths := lists.Map(standing, func(im *handover.Import) string { return im.Path })
 	slices.Reverse(paths)
+	if slices.ContainsFunc(standing, func(im *handover.Import) bool { return im.Err == nil }) {
+		w.para(0, plain, words.ImportEndsHooks.With().String())
+		w.blank()
+	}
 	switch {
 	case !set.LetsGo(), len(paths) == 0:
 		return w.String()
@@ -124,7 +128,11 @@ func (pg Page) Survey(s *plan.Survey) string {
 	}
 	w.surveyed("Found by their tags:", s.Found)
 	w.surveyed("These cannot be found by tags. Take over each one that is yours; until then, creating it is blocked:", s.Untagged)
-	w.surveyed("Not found. The next deploy creates them:", s.Missing)
+	mayExist := func(r plan.Surveyed) bool { return slices.Contains(s.Unproven, r) }
+	w.surveyed("Not found, but these may exist without tags. Creating them is blocked; a plan shows how to continue:",
+		lists.Filter(s.Missing, mayExist))
+	w.surveyed("Not found by tags. The next deploy creates them, unless their names are in use:",
+		slices.DeleteFunc(slices.Clone(s.Missing), mayExist))
 	w.surveyed("Custom resources cannot be found. A deploy sends no second Create request until you allow it:", s.Custom)
 	if len(s.Unnamed) > 0 {
 		w.section(warn, "Tagged for this stack, but not matched to this template. They are left alone:")

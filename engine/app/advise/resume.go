@@ -28,6 +28,10 @@ func (a *Adviser) addResumption(ctx context.Context, advice *command.Suggestions
 	if e.Run.Verb == record.VerbRecover && len(rest) == 0 && !waitsForOther {
 		status := optional.Value(a.stackInfo.Status(ctx, e.Run.Stack))
 		rest = status.Suggestions
+		needsTemplate := len(status.Uncertain) > 0 && !e.Uncertain // The status would suggest the same recovery again.
+		if needsTemplate && status.Replan != nil {
+			rest = command.Suggestions{status.Replan.Suggest()}
+		}
 	}
 	advice.Add(rest...)
 }

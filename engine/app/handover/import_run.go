@@ -1,6 +1,7 @@
 package handover
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -39,8 +40,15 @@ func (ho *Handover) Import(ctx context.Context, set *ImportSet, controlOf func(l
 		return deploy.Import(ctx, env, im.survey, ho.Parallel)
 	}
 	letGo := func(ctx context.Context, env deploy.Env, im *Import) (deploy.Outcome, error) {
-		return deploy.LetGo(ctx, env, im.Stack, im.service, im.Guards, set.namesBeside(im))
+		return deploy.LetGo(ctx, env, deploy.LastStep{
+			Stack:        im.Stack,
+			Service:      im.service,
+			Guards:       im.Guards,
+			ImportedWith: set.namesBeside(im),
+			FollowsTrial: im.survey == nil && !im.Gone,
+		})
 	}
+	var writesDenied error
 	for _, im := range set.Stacks {
 		if im.survey == nil {
 			continue
@@ -50,6 +58,7 @@ func (ho *Handover) Import(ctx context.Context, set *ImportSet, controlOf func(l
 			label = im.Path
 		}
 		r, err := runner.Execute(ctx, ho.runner, im.opened, controlOf(label), recordStack, im)
+		writesDenied = cmp.Or(writesDenied, r.WritesDenied)
 		if r.Exit == deploy.ExitDone && im.opened.Project.Drift(im.Stack.Name) == "" {
 			r.Notes = append(r.Notes, words.ImportUndoesDrift.With().String())
 		}
@@ -59,6 +68,9 @@ func (ho *Handover) Import(ctx context.Context, set *ImportSet, controlOf func(l
 	}
 	if !set.LetsGo() {
 		return results, nil
+	}
+	if writesDenied != nil {
+		return results, writesDenied
 	}
 	for _, im := range slices.Backward(set.Open()) {
 		r, err := runner.Execute(ctx, ho.runner, im.opened, controlOf(""), letGo, im) // Its only item is the stack.

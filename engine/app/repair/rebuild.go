@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"slices"
+	"strings"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
@@ -67,6 +68,9 @@ func (rp *Repair) PrepareRebuild(ctx context.Context, m *prepare.Member, from st
 		rp.Tell(words.RebuildOnTrial.With(w.ID.Name))
 		again := decide.ImportCommand(rp.Flags(), w.ID) + " --keep-stack"
 		return &Rebuilding{survey, []string{rp.Line("destroy", w.ID.String()), again}}, nil
+	}
+	if len(survey.Assumed) > 0 {
+		rp.Tell(words.RebuildAssumed.With(strings.Join(survey.Assumed, ", ")))
 	}
 	takeOver := map[string]string{}
 	for _, u := range survey.Untagged {

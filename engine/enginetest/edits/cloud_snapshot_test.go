@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/record"
+	"reclaim/providers"
 	"reclaim/providers/aws/registry"
 )
 
@@ -47,7 +48,9 @@ func objectsOf(state map[string]any, records []record.Record) []object {
 		o := &objects[i]
 		o.owner = taggedOwner(o.fields)
 		for _, r := range records {
-			formerID := slices.ContainsFunc(r.MovedFrom, func(d record.Departure) bool { return r.TagsBehind && d.From.ID == o.owner })
+			schema, _ := providers.Lookup(r.Type)
+			mayKeepAddress := r.TagsBehind || schema.Patched // The tagging API does not reach every Cloud Control type (S4).
+			formerID := slices.ContainsFunc(r.MovedFrom, func(d record.Departure) bool { return mayKeepAddress && d.From.ID == o.owner })
 			isRule := r.Type == "AWS::EC2::SecurityGroupIngress" || r.Type == "AWS::EC2::SecurityGroupEgress"
 			inheritsRule := isRule && !o.recorded // A shared rule keeps the tags of the resource that made it (S81).
 			if (o.owner == "" || o.owner == r.ID || formerID || inheritsRule) && o.isAt(r.Physical) {

@@ -180,7 +180,7 @@ type Record struct {
 	MovedFrom []Departure `json:"movedFrom,omitempty"`
 	// DroppedFrom lists each time that the record was dropped before being restored. The list is immutable.
 	DroppedFrom []Departure `json:"droppedFrom,omitempty"`
-	// TagsBehind is set from a move until the next update, which puts the new address into the object's tags.
+	// TagsBehind is set from a move until the next update, which tries to put the new address into the object's tags.
 	TagsBehind bool `json:"tagsBehind,omitempty"`
 	// Lasting is the latest side effect of the resource's calls that no rollback undoes.
 	Lasting Lasting `json:"lasting,omitzero"`

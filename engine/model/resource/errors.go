@@ -41,6 +41,7 @@ type Error struct {
 	Kind      Kind
 	Op        string    // the operation: "CreateRole"
 	Code      string    // the service's code: "EntityAlreadyExists"
+	Relayed   bool      // a tagging service has passed the error on from the object's own service
 	RequestID string    // the service's ID of the request
 	Executed  Tri       // whether the service executed the request
 	Blockers  []string  // for InUse, what still uses the object

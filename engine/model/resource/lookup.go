@@ -103,3 +103,9 @@ type Vault interface {
 type StackFinder interface {
 	InCloudFormation(ctx context.Context, stack string) (bool, error)
 }
+
+// OwnerFinder is a StackFinder that can also return the ID of the CloudFormation stack that has an object, or "".
+type OwnerFinder interface {
+	StackFinder
+	OwnerInCloudFormation(ctx context.Context, typ, physical string) (string, error)
+}

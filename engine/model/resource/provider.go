@@ -70,6 +70,8 @@ type Change struct {
 	Own Tags
 	// Disown names the ownership tags to remove.
 	Disown []string
+	// ForceTags makes a Tagger send an update for Own and Disown, even if nothing else is to be written.
+	ForceTags bool
 	// Spare is as in Create.
 	Spare bool
 	// ForceDeployment asks for a new deployment, even if nothing is to be written; see Deployments.

@@ -134,6 +134,12 @@ type Schema struct {
 	// Patched is set if an update applies a patch to the live object, and so also sends values that are not declared.
 	Patched bool `json:"-"`
 
+	// Seeds lists the write-only params that set content which later changes outside the template, such as a secret's
+	// value. Sending such a param again overwrites that content, so a lost record alone must not cause that (S85).
+	Seeds []string `json:"-"`
+	// Generator is the one of Seeds that makes the service generate new content each time it is sent. It may be "".
+	Generator string `json:"-"`
+
 	// AwaitsPerson says what somebody must do before a create with these params can end, or returns "". It may be nil.
 	AwaitsPerson func(params value.Map) string `json:"-"`
 

@@ -81,6 +81,9 @@ type Request struct {
 	Header    map[string]string
 	Once      bool // never retried (S10, S20)
 
+	// Timeout limits each attempt, without the wait for its turn under a quota. If it is 0, only the context does.
+	Timeout time.Duration
+
 	// PresignedURL is a URL from Presign, to which the request is sent without credentials. Path then only labels the trace.
 	PresignedURL string
 }
@@ -232,6 +235,11 @@ func (c *Client) attempt(ctx context.Context, r *Request, req *smithyhttp.Reques
 		if err != nil {
 			return nil, nil, err
 		}
+	}
+	if r.Timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, r.Timeout)
+		defer cancel()
 	}
 	got, _, err := c.sender.Handle(ctx, req)
 	if network, ok := errors.AsType[*neturl.Error](err); ok && r.PresignedURL != "" {

@@ -34,7 +34,13 @@ type step struct {
 }
 
 // build returns the patch for a change. It has no params if nothing has to be sent.
+//
+// Ownership tags alone get no patch, because every patch runs the type's whole update handler. For example, the handler
+// of an RDS instance applies its pending changes, and can reboot it (S4).
 func (p *provider) build(c resource.Change) *patch {
+	if !c.ForceTags && p.changesOnlyOwnership(c) {
+		return &patch{p: p, c: c}
+	}
 	c = withDeclared(c)
 	c.Desired = p.withTexts(c.Desired)
 	b := &patch{p: p, c: c, model: value.OfMap(c.Observed.Params)}
@@ -54,7 +60,7 @@ func (p *provider) build(c resource.Change) *patch {
 	return b
 }
 
-// withDeclared fills in Declared for a caller that has no template, such as one that only sets ownership tags.
+// withDeclared fills in Declared for a caller that has no template.
 func withDeclared(c resource.Change) resource.Change {
 	if c.Declared == nil {
 		c.Declared = wire.Pick(c.Desired, c.Write)

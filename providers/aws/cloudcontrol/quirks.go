@@ -32,6 +32,9 @@ type quirk struct {
 	fields     map[string]field // by path, without "*"
 	anywhere   map[string]field // by name, for a property that the type has in many places
 
+	// seeds and generator are resource.Schema.Seeds and Generator.
+	seeds     []string
+	generator string
 	// anyCase sets resource.Field.AnyCase throughout the type.
 	anyCase bool
 	// deriveKey is resource.Schema.DeriveKey.
@@ -300,6 +303,10 @@ var quirks = map[string]quirk{
 	"AWS::SSM::MaintenanceWindowTask":            {ref: "WindowTaskId"},
 	"AWS::SSM::Parameter":                        {identity: resource.Named, attributes: []string{"Type", "Value"}}, // its put does not overwrite
 	"AWS::SageMaker::Device":                     {ref: "DeviceFleetName"},
+	"AWS::SecretsManager::Secret": {
+		seeds:     []string{"GenerateSecretString", "SecretString"},
+		generator: "GenerateSecretString",
+	},
 	"AWS::StepFunctions::StateMachine": {fields: map[string]field{
 		"LoggingConfiguration/Level":   {empty: "OFF"},
 		"TracingConfiguration/Enabled": {empty: false},

@@ -121,6 +121,8 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.KeepsData = keepsData[t.Name]
 	s.AwaitsPerson = awaitsPerson[t.Name]
 	s.Deployments = deployments[t.Name]
+	s.Seeds = q.seeds
+	s.Generator = q.generator
 	s.RefOf = q.refOf
 	s.Undeletable = q.undeletable
 	s.Obstacles = t.Name == repositoryType

@@ -171,7 +171,7 @@ func (p *provider) awaitConflict(ctx context.Context, refused error) error {
 	return refused
 }
 
-// tags writes the template's tags and, for an adoption or an export, the ownership tags. Others' tags stay (S4, S26).
+// tags writes the template's tags and, after a move or for a take-over, the ownership tags. Others' tags stay (S4, S26).
 // So do the aws: tags, exactly as they were read, because Cloud Control rejects a patch that changes one.
 func (b *patch) tags(f *resource.Field) {
 	write := slices.Contains(b.c.Write, f.Name)

@@ -3,6 +3,7 @@ package cloudformation
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -63,13 +64,23 @@ func timeOf(text string) time.Time {
 	return at
 }
 
-// Owner implements cfn.Reader. The answer lists the other resources of that stack too.
+// maxDescribed is the most resources that DescribeStackResources returns. The operation has no further pages.
+const maxDescribed = 100
+
+// Owner implements cfn.Reader. The response lists the resources of a stack that has the physical ID. A full response
+// may have left the object out, so it is treated as a match.
 func (c *Client) Owner(ctx context.Context, typ, physical string) (string, error) {
 	out, err := c.Call(ctx, "DescribeStackResources", map[string]any{"PhysicalResourceId": physical})
-	for _, item := range api.Items(out["StackResources"]) {
+	items := api.Items(out["StackResources"])
+	isSame := func(item value.Value) bool { // A table and a function may share a name.
 		r := resourceOf(item.Fields())
-		isSame := r.Type == typ && r.Physical == physical // A table and a function may share a name.
-		if isSame && r.Status != "DELETE_SKIPPED" && r.Status != "DELETE_COMPLETE" {
+		return r.Type == typ && r.Physical == physical
+	}
+	mayBeLeftOut := len(items) >= maxDescribed && !slices.ContainsFunc(items, isSame)
+	for _, item := range items {
+		status := resourceOf(item.Fields()).Status
+		isManaged := status != "DELETE_SKIPPED" && status != "DELETE_COMPLETE"
+		if isManaged && (mayBeLeftOut || isSame(item)) {
 			return item.Fields().Text("StackId"), nil
 		}
 	}

@@ -1,6 +1,6 @@
-// Package inventory finds a stack's resources in AWS without using records.
+// Package inventory finds a stack's resources in AWS without using records, and writes the tags that it finds them by.
 //
-// A deploy can go on without it, so its calls have short timeouts and no retries.
+// A deploy can continue without this package, so its calls have short timeouts and no retries.
 package inventory
 
 import (
@@ -14,14 +14,15 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-// pageTimeout bounds the wait for a service that a private network does not reach.
-const pageTimeout = 3 * time.Second
+// callTimeout bounds the wait for a service that a private network does not reach.
+const callTimeout = 3 * time.Second
 
 var (
 	tagging = api.Service{
 		ID:     "Resource Groups Tagging API",
 		Host:   "tagging",
 		Speaks: api.JSON("1.1", "ResourceGroupsTaggingAPI_20170126"),
+		Quotas: taggingQuotas,
 	}
 	iam = api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08")}
 )
@@ -60,12 +61,13 @@ func listRoles(ctx context.Context, s *session.Session) (out []resource.Listed, 
 
 // Tagged lists the objects of the region that have an ownership tag with this text.
 func Tagged(ctx context.Context, s *session.Session, name, text string) (out []resource.Listed, err error) {
-	if !s.SharesEndpoint(tagging.ID) {
-		return nil, errors.New("the tagging API has another endpoint than the other services; set AWS_ENDPOINT_URL_RESOURCE_GROUPS_TAGGING_API")
+	client, err := openTagging(s)
+	if err != nil {
+		return nil, err
 	}
 	filter := value.Map{"Key": value.Of(name), "Values": value.Of([]any{text})}
 	in := value.Map{"TagFilters": value.ListOf(value.OfMap(filter)), "ResourcesPerPage": value.Of(100)}
-	err = pages(ctx, api.Open(s, tagging), "GetResources", "PaginationToken", in, func(page value.Map) {
+	err = pages(ctx, client, "GetResources", "PaginationToken", in, func(page value.Map) {
 		for _, item := range page["ResourceTagMappingList"].Items() {
 			for _, tag := range item.Get("Tags").Items() {
 				if tag.Fields().Text("Key") == resource.TagResource {
@@ -80,10 +82,18 @@ func Tagged(ctx context.Context, s *session.Session, name, text string) (out []r
 	return out, err
 }
 
+// openTagging returns a client of the tagging API, unless that API would reach another cloud than the stack's (S1).
+func openTagging(s *session.Session) (*api.Client, error) {
+	if !s.SharesEndpoint(tagging.ID) {
+		return nil, errors.New("the tagging API has another endpoint than the other services; set AWS_ENDPOINT_URL_RESOURCE_GROUPS_TAGGING_API")
+	}
+	return api.Open(s, tagging), nil
+}
+
 // pages visits each page of a list, with one try and a short timeout for each.
 func pages(ctx context.Context, c *api.Client, operation, token string, in value.Map, visit func(value.Map)) error {
 	return session.Pages(operation, token, in, func(in value.Map) (string, error) {
-		ctx, cancel := context.WithTimeout(ctx, pageTimeout)
+		ctx, cancel := context.WithTimeout(ctx, callTimeout)
 		defer cancel()
 		page, _, err := c.Call(ctx, api.Request{Operation: operation, Members: in, Once: true})
 		visit(page)
