@@ -4,6 +4,7 @@ package operator
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -13,6 +14,7 @@ import (
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
+	"reclaim/providers/awssim"
 	"reclaim/ui/cli"
 )
 
@@ -70,10 +72,11 @@ func TestAPersonHasTimeToStopACommandThatAsksNothing(t *testing.T) {
 					t.Fatalf("the deploy failed: %v", r.problems())
 				}
 
+				sent := len(w.cloud.LogAfter(0))
 				exit, shown := w.onTerminal(c.user, c.args)
 				_, afterPlan, _ := strings.Cut(shown, "Topic")
 				pauses := testtool.Says(afterPlan, words.StartsSoon.With(10))
-				isDeleted := !w.cloud.State().Resources[0].GoneAt.IsZero()
+				isDeleted := slices.ContainsFunc(w.cloud.LogAfter(sent), func(r awssim.Request) bool { return r.Changing })
 				if exit != c.exit || pauses != c.pauses || isDeleted != (c.exit == deploy.ExitDone) {
 					t.Errorf("exit %d, pauses: %t, deleted: %t\n%s", exit, pauses, isDeleted, shown)
 				}
