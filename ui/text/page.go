@@ -131,14 +131,19 @@ func (w *page) advice(advice command.Advice) {
 	if len(advice.Moved) > 0 {
 		f.lines(plain, "moved:", []string{clean.Clean(advice.MovedList()) + "  # in reclaim.yaml, instead of --move"})
 	}
-	label := "next:"
+	w.nextCommands(f, ":", advice)
+}
+
+// nextCommands writes each suggested command, directly below what the command would lose. labelEnd follows each label.
+func (w *page) nextCommands(f labelledLines, labelEnd string, advice command.Advice) {
+	label := "next" + labelEnd
 	for i, line := range advice.Next {
 		if lost := advice.Loses[line]; lost != "" {
 			if i > 0 { // Or the loss would seem to belong to the command above.
 				w.blank()
 			}
-			f.toned(bad, "loses:", lost)
-			label = "next:"
+			f.toned(bad, "loses"+labelEnd, lost)
+			label = "next" + labelEnd
 		}
 		f.commands(label, line)
 		label = ""

@@ -122,12 +122,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 	for _, b := range s.Unreadable {
 		f.toned(bad, "unusable", b.Key+": "+b.Reason)
 	}
-	for _, line := range s.Next {
-		if lost := s.Loses[line]; lost != "" {
-			f.toned(bad, "loses", lost)
-		}
-	}
-	f.commands("next", s.Next...)
+	w.nextCommands(f, "", s.Advice)
 	return w.String()
 }
 
