@@ -19,7 +19,7 @@ func TestEIsOfferedOnceOnlyOneStackIsLeftToRestore(t *testing.T) {
 				time.Sleep(time.Hour)
 				groups := len(w.cloud.State().LogGroups)
 				u := w.open("").size(200, 40).press("Z").on("apiTwo").seesNo(asOfWord)
-				reach(u.press("D Y").finish().seesNo("revert the commit"))
+				reach(u.press("D Y").finish().seesNo("To create a deleted resource again"))
 				u.press("E").press("D Y").finish()
 				if now := len(w.cloud.State().LogGroups); now != groups+1 {
 					w.Errorf("%d log groups, want the deleted one back beside %d others", now, groups)
