@@ -137,3 +137,16 @@ func TestAResourceIsNotCalledIntactOnceItsContentsAreBeingDeleted(t *testing.T) 
 		w.open("").press("enter").sees("Audit log group not deleted").seesNo("still has")
 	})
 }
+
+func TestAPastRunIsNotCreditedWithALaterDelete(t *testing.T) {
+	inShortWorld(t, func(w *world) {
+		w.replaceSessions()
+		w.fault(awssim.Denied, retention, 1)
+		w.begin(w.Context(), "ops", "shop.yaml")()
+		failed := w.open("").m.home.stacks[0].Last
+		w.begin(w.Context(), "ops", "shop.yaml")()
+		u := w.open("")
+		u.m.openPast(failed, asList)
+		u.press("g").sees("Sessions (new) table created", "table deleted in a later run", "x ~ Audit")
+	})
+}

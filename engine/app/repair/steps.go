@@ -78,6 +78,8 @@ type Step struct {
 	Untouched bool `json:"-"`
 	// Needless is set if an update is done because the run found nothing to change.
 	Needless bool `json:"-"`
+	// ByLaterRun is set if a later run has removed the object.
+	ByLaterRun bool `json:"-"`
 	// Call is the call whose result the store lacks, or nil.
 	Call *record.InFlight `json:"-"`
 	// Rev is the revision of the record that the state is based on, or 0.

@@ -195,6 +195,7 @@ func (s *trackedStep) judgeDrop(o objectHistory) {
 	})
 	handlerHasDeleted := entries[at].Detail == words.CustomAnswered.With(resource.DeleteRequest, "SUCCESS").String()
 	s.set(StepDone, "")
+	s.ByLaterRun = at >= len(o.own)
 	switch {
 	case tombstone.Note == words.DeleteIgnored.With().String(), tombstone.Why == record.WhyCleanUpFailed:
 		s.Action = StepDelete

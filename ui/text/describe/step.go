@@ -70,6 +70,9 @@ func stepWords(s *repair.Step) string {
 	case repair.StepRunning:
 		return wording.running
 	case repair.StepDone:
+		if s.ByLaterRun {
+			return wording.done + " in a later run"
+		}
 		return wording.done
 	case repair.StepFailed:
 		return wording.failed
