@@ -17,20 +17,20 @@ import (
 )
 
 func TestANewAppGetsItsLookupAndIsStillValidated(t *testing.T) {
-	const addresses = "10.7.0.0/16"
+	const bucket = "shop-files"
 	w := newBareWorld(t, app{})
-	parameter := map[string]any{"Name": "/shop/range", "Type": "String", "Value": addresses}
+	parameter := map[string]any{"Name": "/shop/bucket", "Type": "String", "Value": bucket}
 	check(t, w.cloud.Do(awssim.Action{Op: "PutParameter", Region: homeRegion, Params: parameter}))
 	settings := map[string]string{"app": command.Shell("node", must(filepath.Abs("testdata/new_app.js")))}
 	check(t, os.WriteFile(filepath.Join(w.dir, "cdk.json"), must(json.Marshal(settings)), 0o600))
 
-	refusal := w.reclaim("deploy . -c range=mistyped"+w.unattended(), deploy.ExitError)
+	refusal := w.reclaim("deploy . -c bucket=Not/Valid"+w.unattended(), deploy.ExitError)
 	if !testtool.Says(refusal, words.AssemblyError.With()) {
 		t.Errorf("the validation error is missing from:\n%s", refusal)
 	}
 	w.apply("deploy .")
-	creates := lists.Filter(w.cloud.Log(), func(r awssim.Request) bool { return r.Operation == "CreateVpc" })
-	if len(creates) != 1 || creates[0].Params["CidrBlock"] != addresses {
-		t.Errorf("want one VPC with %s, got %+v", addresses, creates)
+	creates := lists.Filter(w.cloud.Log(), func(r awssim.Request) bool { return r.Operation == "CreateBucket" })
+	if len(creates) != 1 || creates[0].Params["Bucket"] != bucket {
+		t.Errorf("want one bucket named %s, got %+v", bucket, creates)
 	}
 }

@@ -32,12 +32,12 @@ const outageTemplate = `Resources:
 // An outageWorld has deployed release 1, and passes the calls of later commands to the cloud.
 type outageWorld struct {
 	world
-	notes   []string
-	latency time.Duration // of each response
+	notes []string
 
 	mu    sync.Mutex
-	calls int // since release 1
-	gapAt int // the call at which the network fails for ten seconds; 0 for none
+	calls int           // since release 1
+	gapAt int           // the call at which the network fails for ten seconds; 0 for none
+	stall time.Duration // delays the queue's next update
 }
 
 func newOutageWorld(t *testing.T) *outageWorld {
@@ -57,8 +57,13 @@ func (w *outageWorld) RoundTrip(r *http.Request) (*http.Response, error) {
 		w.Cloud.AddFault(awssim.Fault{Operation: "*", Kind: awssim.NotExecutedUnanswered, Times: -1})
 		time.AfterFunc(10*time.Second, w.Cloud.ClearFaults)
 	}
+	var stall time.Duration
+	if strings.HasSuffix(r.Header.Get("X-Amz-Target"), ".SetQueueAttributes") {
+		stall = w.stall
+		w.stall = 0
+	}
 	w.mu.Unlock()
-	defer time.Sleep(w.latency)
+	time.Sleep(stall)
 	return w.Cloud.RoundTrip(r)
 }
 
@@ -87,6 +92,7 @@ func planTemplate(w world, template string) *prepare.Change {
 }
 
 func TestAReleaseOutlastsATenSecondGapAtAnyCall(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	var calls int
 	synctest.Test(t, func(t *testing.T) {
@@ -118,7 +124,7 @@ func TestAnUpdateIsRetriedForHalfOfItsDeadlineAndStaysUnanswered(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := newOutageWorld(t)
-		w.latency = time.Second // The limit must count from the first attempt's start, not from its failure.
+		w.stall = 6 * time.Second // The limit must count from the first attempt's start, not from its failure.
 		w.Cloud.AddFault(awssim.Fault{Operation: "SetQueueAttributes", Kind: awssim.ExecutedUnanswered, Times: -1})
 		change := w.planRelease(3)
 		w.Apply(change, rig.Approved(change), deploy.ExitError)
@@ -131,7 +137,7 @@ func TestAnUpdateIsRetriedForHalfOfItsDeadlineAndStaysUnanswered(t *testing.T) {
 		call := unanswered[0].InFlight
 		attempts := w.sent("SetQueueAttributes")
 		last := attempts[len(attempts)-1].At.Sub(call.SentAt)
-		if last > call.Deadline/2 || last < call.Deadline/2-w.latency {
+		if last != call.Deadline/2 {
 			t.Errorf("the last attempt was sent after %s of %s", last, call.Deadline)
 		}
 	})
