@@ -22,7 +22,7 @@ import (
 //	<!-- pipeline: NAME -->  before a file of a CI system, which pipelines_test.go runs
 //
 // A command must exit 0, or end in "# exit N". One that ends in "# answer WORD" runs on a terminal, where that word is typed.
-// make and go need a checkout, so .ci/commands runs them, also those in the prose.
+// make and go need a checkout, so .ci/tasks/commands runs them, also those in the prose.
 type docPage struct {
 	steps    []docStep
 	mentions []docStep
