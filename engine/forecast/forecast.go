@@ -110,7 +110,7 @@ func (f *forecaster) addPublicWords(mask *redact.Mask) {
 	for _, s := range append([]*Stack{f.Stack}, f.before...) {
 		mask.AddDeployedTemplate(s.old)
 		if s.deployed != nil {
-			for _, stack := range s.deployed.Stacks() {
+			for _, stack := range s.deployed.Stacks() { // s.old has the templates, and knows whether an app wrote them.
 				mask.AddCloudFormationStack(stack)
 			}
 		}

@@ -108,7 +108,8 @@ func (p *pipeline) rotateKeys() {
 		p.env[name] = p.mark("the variable " + name)
 		p.Setenv(name, p.env[name])
 	}
-	p.Setenv("WEBHOOK", "hooks/"+p.env["WEBHOOK"]) // Only its length marks this value as a key.
+	// Only its length marks this value as a key. Its other word is public, so only the key itself can hide it.
+	p.Setenv("WEBHOOK", "shop/"+p.env["WEBHOOK"])
 	p.env["FROM_FILE"] = p.mark("a file")
 }
 
