@@ -41,6 +41,9 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 	switch {
 	case r.Incomplete != "":
 		// The record's params are what was found of a half-made object, so they do not count as deployed.
+		if r.Origin != record.ByAdopt && r.Intent != nil {
+			in.Requested = r.Intent.Params
+		}
 	case r.Origin != record.ByAdopt && r.Intent != nil && r.Intent.Params != nil:
 		s.addUnfinishedCreate(&in)
 	default:

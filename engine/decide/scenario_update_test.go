@@ -75,6 +75,14 @@ func TestOnlyACompleteRecordShowsAnEditOfAnUnreadableValue(t *testing.T) {
 	s.when("a take-over is unfinished", acknowledged, origin(record.ByAdopt)).plans("update")
 }
 
+// S28, S31
+func TestAHalfMadeObjectIsReplacedIfAnImmutableValueIsDropped(t *testing.T) {
+	s := given(t)
+	s.when("our create set the value", had("RoleName: a"), halfMade).plans(replacesFirst)
+	s.when("the value was only found on the object", halfMade, had("RoleName: a")).plans("update")
+	s.when("the template still has the value", deployed("RoleName: a"), halfMade).plans("update")
+}
+
 // S29
 func TestAPlanWaitsOutAStaleReadThatMayHideDrift(t *testing.T) {
 	var notices int

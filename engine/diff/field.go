@@ -184,10 +184,13 @@ type Input struct {
 	// Deployed is set if Recorded holds every property of the last deploy. Only then is a difference from Recorded
 	// treated as an edit.
 	Deployed bool
-	Echo     *record.Echo // what the service returned after the last write, or nil
-	Output   value.Map    // the record's outputs, used as the baseline for a witness that is an output
-	Filled   Filled       // what an earlier version kept in place of an echo
-	Accepted []string     // the Marks of values that were set outside and accepted
+	// Requested has the params of a create that failed and left a half-made object. Such an object is not Deployed, but
+	// it must still be replaced if it has an immutable value that the template has dropped since.
+	Requested value.Map
+	Echo      *record.Echo // what the service returned after the last write, or nil
+	Output    value.Map    // the record's outputs, used as the baseline for a witness that is an output
+	Filled    Filled       // what an earlier version kept in place of an echo
+	Accepted  []string     // the Marks of values that were set outside and accepted
 	// Own says which live values can only have come from Reclaim's create. For those values, the read is used as the
 	// echo.
 	Own Ownership

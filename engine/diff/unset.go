@@ -82,7 +82,7 @@ func (w *walker) removed(p place) {
 		w.filled(p)
 	case p.stays():
 		w.emit(p, Unverified, plain(words.FieldStays.With()))
-	case p.immutable && (mustGo || w.editsImmutable(p)): // a new object would not have this value (S28)
+	case p.immutable && (mustGo || w.editsImmutable(p) || w.dropsRequested(p)): // a new object would not have this value (S28)
 		w.emit(p, Differs, plain(words.FieldRemoved.With()))
 	case p.immutable:
 		w.emit(p, Unverified, plain(words.FieldStays.With()))
@@ -95,6 +95,16 @@ func (w *walker) removed(p place) {
 		}
 		w.judgeDrift(p)
 	}
+}
+
+// dropsRequested reports whether the create of a half-made object set a value at p, other than a default.
+func (w *walker) dropsRequested(p place) bool {
+	requested := value.OfMap(w.in.Requested).At(p.path)
+	if requested.IsNil() {
+		return false
+	}
+	isDefault, _ := comparer{sealer: w.compare.sealer, literal: true}.sameUnset(p.f, p.want, requested)
+	return isDefault == no
 }
 
 // filled handles a live value that Reclaim never set. The field is folded (hidden by default), unless it must be an
