@@ -64,7 +64,7 @@ func isRefusal(p record.Problem) bool {
 // endsWrite reports whether an entry records that an object matches its template. If an earlier release has used other
 // words, the record's status usually shows the same.
 func endsWrite(entry record.Step) bool {
-	return isPersist(entry) && entry.Detail == words.RunInSync.With().String()
+	return isPersist(entry) && words.SaysInSync(entry.Detail)
 }
 
 // hasBegunWrite reports whether the run has begun a step that is no removal. Other tasks also write to a record, for
@@ -193,14 +193,13 @@ func (s *trackedStep) judgeDrop(o objectHistory) {
 	wentWithParent := s.Action == StepRetain && slices.ContainsFunc(entries[at:], func(entry record.Step) bool {
 		return entry.Name == record.StepConfirmed(entry.ID)
 	})
-	handlerHasDeleted := entries[at].Detail == words.CustomAnswered.With(resource.DeleteRequest, "SUCCESS").String()
 	s.set(StepDone, "")
 	s.ByLaterRun = at >= len(o.own)
 	switch {
-	case tombstone.Note == words.DeleteIgnored.With().String(), tombstone.Why == record.WhyCleanUpFailed:
+	case words.SaysDeleteIgnored(tombstone.Note), tombstone.Why == record.WhyCleanUpFailed:
 		s.Action = StepDelete
 		s.set(StepFailed, tombstone.Note)
-	case entries[at].Deletes(), wentWithParent, handlerHasDeleted:
+	case entries[at].Deletes(), wentWithParent, words.SaysHandlerDeleted(entries[at].Detail):
 		s.Action = StepDelete
 	case s.Action == StepRetain, tombstone.Why == record.WhyRetained:
 		s.Action = StepRetain

@@ -1,0 +1,18 @@
+package words
+
+// The journal and the tombstones store these facts only as text. The functions compare with what releases have stored,
+// not with today's sentences, so rewording a message cannot change how an earlier run is judged. If you reword one of
+// these messages, accept both texts here.
+
+// SaysInSync reports whether the detail of a journal entry records that an object matches its template.
+func SaysInSync(detail string) bool { return detail == "matches the template" }
+
+// SaysHandlerDeleted reports whether the detail of a journal entry records a custom resource's successful Delete.
+func SaysHandlerDeleted(detail string) bool {
+	return detail == "The handler responded to the Delete with SUCCESS."
+}
+
+// SaysDeleteIgnored reports whether a tombstone's note records that the object outlived an accepted delete.
+func SaysDeleteIgnored(note string) bool {
+	return note == "AWS accepted the delete request, but the resource still exists, so it is listed as an orphan"
+}
