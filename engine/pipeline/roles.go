@@ -46,6 +46,15 @@ var secretReads = []string{
 	"ssm:GetParameter", "ssm:GetParameterHistory", "ssm:GetParameters", "ssm:GetParametersByPath",
 }
 
+// optionalActions only write tags that a deploy can do without. Roles from releases up to 9e36ea54 lack them, and the
+// pipelines with those roles must keep working.
+var optionalActions = []string{
+	"elasticfilesystem:CreateTags", "elasticfilesystem:DeleteTags", "s3:TagResource", "tag:TagResources",
+	"tag:UntagResources",
+}
+
+func (p Permission) isRequired() bool { return !slices.Contains(optionalActions, p.Action) }
+
 // Beyond returns the permissions in p that granted does not cover.
 func (p Policies) Beyond(granted Policies) []Permission {
 	beyond := []Permission{}

@@ -172,13 +172,19 @@ func (s Setup) KeptWorkflowWarnings(former Setup, workflow File, kept string) wo
 type Check struct {
 	SetupStack string       `json:"setupStack"`
 	Missing    []Permission `json:"missing"`
+	Advised    []Permission `json:"advised,omitempty"` // replaces Missing if deploys work without all of them
 	Remedy     []Step       `json:"remedy,omitempty"`
 }
 
 // Compare finds the needed permissions that the template does not grant.
 func (s Setup) Compare(needed Policies) Check {
-	check := Check{SetupStack: s.Name, Missing: needed.Beyond(s.Granted())}
-	if len(check.Missing) > 0 {
+	lacking := needed.Beyond(s.Granted())
+	check := Check{SetupStack: s.Name, Missing: lacking}
+	if !slices.ContainsFunc(lacking, Permission.isRequired) {
+		check.Missing = []Permission{}
+		check.Advised = lacking
+	}
+	if len(lacking) > 0 {
 		check.Remedy = []Step{
 			NewStep(words.PolicyCheckRegenerate.With(s.SetupPath()), s.regenerateCommands()...),
 			NewStep(words.PolicyCheckRedeploy.With()),

@@ -68,6 +68,12 @@ func (w *page) pipelineChanges(r *pipeline.Result) {
 // pull request's comment may have room for only a part of the list.
 func (pg Page) PolicyCheck(check pipeline.Check) string {
 	w := pg.open()
+	if len(check.Advised) > 0 {
+		w.para(0, warn, words.PolicyCheckAdvises.With(check.SetupStack).String())
+		w.pipelineSteps(check.Remedy)
+		w.rolePermissions("The %s role lacks, on %s:", check.Advised)
+		return w.String()
+	}
 	if len(check.Missing) == 0 {
 		w.para(0, plain, words.PolicyCheckPassed.With(check.SetupStack).String())
 		return w.String()
