@@ -16,7 +16,7 @@ import (
 // A RequestOutcome says what has become of the request that a run has left on a record.
 type RequestOutcome struct {
 	State  resource.RequestState
-	Reason string // why the request has failed, without secrets
+	Reason string // why the request has failed or its result is in doubt, without secrets
 }
 
 // CheckRequest asks AWS what has become of a record's unfinished update, delete or acknowledged create. It judges as a
@@ -112,7 +112,7 @@ func (c requestCheck) checkUpdate(ctx context.Context, leaving []*record.Record)
 	case used == "":
 		return RequestOutcome{State: resource.RequestDone}, nil
 	case mayBeLate:
-		return RequestOutcome{State: resource.RequestRunning}, nil
+		return RequestOutcome{State: resource.RequestUnknown, Reason: words.StillShowsOld.With(used).String()}, nil
 	}
 	return RequestOutcome{State: resource.RequestFailed, Reason: words.StillUsesOld.With(used).String()}, nil
 }

@@ -67,6 +67,9 @@ var (
 		"its result is unknown, and the previous %1 may still be in service")
 	StillUsesOld = define("outcome.still-uses-old",
 		"AWS reported success, but the resource still uses %1, so AWS has rolled the update back or ignored it")
+	StillShowsOld = define("outcome.still-shows-old",
+		"AWS has finished the request, but still shows %1. Either the read is late, or AWS has rolled the update "+
+			"back. Check again in a minute")
 	SwitchUnconfirmed = define("outcome.switch-unconfirmed",
 		"AWS reported success, but Reclaim could not check that the resource has stopped using %1. The next "+
 			"run checks again.")

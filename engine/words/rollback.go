@@ -53,8 +53,8 @@ var (
 	RollbackUndoesMore    = define("back.undoes-more", "this also undoes %1")
 	RollbackNotCreated    = define("back.not-created", "%1: kept, because the runs that are being undone did not create it")
 	RollbackReplacedStays = define("back.replaced-stays",
-		"%1: the old resource from a replacement is kept, because nothing shows that the runs being undone created "+
-			"it. The next deploy removes it")
+		"%1: the rollback does not touch the old resource from a replacement, which may already be gone, because "+
+			"nothing shows that the runs being undone created it. The next deploy removes what is left")
 	RollbackUpdateStays = define("back.update-stays",
 		"%1: the update is NOT rolled back, because the earlier template does not have this resource. To undo the "+
 			"update, deploy a template with the previous values")

@@ -117,8 +117,13 @@ func (s *planScreen) askDeploy() {
 func (s *planScreen) whyNothingIsSent() string {
 	for _, st := range s.stacks {
 		if waiting := st.itemsWhere(st.waits); len(waiting) > 0 {
-			needed := st.names.Of(st.selection.Waits[waiting[0]].LeftOut)
-			return "Nothing can be sent yet: " + st.nameOf(waiting[0]) + " waits for " + needed + ". Tick that too."
+			needed := st.selection.Waits[waiting[0]].LeftOut
+			why := "Nothing can be sent yet: " + st.nameOf(waiting[0]) + " waits for " + st.names.Of(needed)
+			isBlocker := func(it *plan.Item) bool { return it.ID == needed && !it.CanRun() }
+			if slices.ContainsFunc(st.selection.LeftOut, isBlocker) {
+				return why + ", which is blocked."
+			}
+			return why + ". Tick that too."
 		}
 	}
 	return "Nothing is ticked. Press space to tick a row, or B for all ordinary rows."

@@ -73,6 +73,17 @@ func TestARefreshShowsHowAnAcceptedUpdateHasEnded(t *testing.T) {
 	}
 }
 
+func TestAnUpdateThatHasJustBeenRolledBackIsNotCalledRunning(t *testing.T) {
+	inShortWorld(t, func(w *world) {
+		w.deploy("shop.yaml", service("web:1")...)
+		w.write("shop.yaml", service("web:2")...)
+		w.cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.RolledBack, Delay: 5 * time.Second})
+		w.kill("shop.yaml")
+		time.Sleep(10 * time.Second)
+		w.open("").size(200, 40).press("enter").sees("AWS has finished the request").seesNo("RUNNING IN AWS")
+	})
+}
+
 func TestAFailedReadLeavesAStepUnknown(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.killServiceUpdate(awssim.Fault{Kind: awssim.Slow})

@@ -74,6 +74,8 @@ func (c stepChecker) check(ctx context.Context, s *trackedStep) error {
 		s.set(StepFailed, outcome.Reason)
 	case outcome.State == resource.RequestDone && !s.hasWorkAfterRequest():
 		s.set(StepDone, "")
+	case outcome.Reason != "":
+		s.Reason = outcome.Reason
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ var stepWordings = map[repair.StepAction]stepWording{
 	repair.StepDelete:   {"-", "not deleted", "being deleted", "deleted", "delete failed", "may have been deleted"},
 	repair.StepRetain:   {".", "to be retained", "being retained", "retained, unmanaged", "retain failed", "may have been retained"},
 	repair.StepMove:     {"~", "not moved", "being moved", "moved", "move failed", "partly moved"},
-	repair.StepRestore:  {"~", "not restored", "being restored", "restored", "restore failed", "may have been restored"},
+	repair.StepRestore:  {"~", "not reused", "being reused", "reused", "reuse failed", "may have been reused"},
 	repair.StepTakeOver: {"~", "not taken over", "being taken over", "taken over", "take-over failed", "partly taken over"},
 	repair.StepForget:   {".", "to be forgotten", "being forgotten", "no longer tracked", "not forgotten", "may have been forgotten"},
 }
