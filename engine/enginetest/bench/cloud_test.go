@@ -99,10 +99,11 @@ func (s shape) floor(ordered bool, calls func(kind) (blocking, trailing int)) in
 func (s shape) floors() map[string]int {
 	plan := 1 + s.floor(false, func(k kind) (int, int) { return k.read, 0 })
 	firstPlan := 1 + s.floor(false, func(kind) (int, int) { return 1, 0 })
+	const exportCheck = 1 // A plan with deletes asks whether CloudFormation has a stack of its name.
 	return map[string]int{
 		"deploy":  firstPlan + s.floor(s.chained, func(k kind) (int, int) { return k.create, k.afterCreate }),
 		"plan":    plan,
-		"destroy": plan + s.floor(s.chained, func(k kind) (int, int) { return k.read + k.delete, 1 }),
+		"destroy": plan + exportCheck + s.floor(s.chained, func(k kind) (int, int) { return k.read + k.delete, 1 }),
 	}
 }
 

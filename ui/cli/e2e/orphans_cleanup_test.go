@@ -80,10 +80,9 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	s.command("reclaim")
 	s.shows("4 stacks")
 	asked := w.changes()
-	s.key("o", "6 need you", "checked")
-	s.key("1", "5 need you") // reclaims the unfinished API
-	s.press("Tab")
-	s.key("1", "4 need you") // reclaims the API that was let go
+	s.key("o", "5 need you", "checked")
+	s.key("1", "4 need you") // reclaims the unfinished API
+	s.press("Down", "1")     // reclaims the API that was let go, instead of leaving it
 	s.press("Tab")
 	s.key("3", "3 need you") // deletes the file
 	s.press("Tab")

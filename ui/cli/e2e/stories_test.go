@@ -164,8 +164,8 @@ func TestStoryClearEightOrphans(t *testing.T) {
 
 		s.command("reclaim")
 		s.shows("2 stacks")
-		s.key("o", "8 need you", "checked")
-		s.press("3", "Tab", "2", "Tab", "1", "Tab", "1")
+		s.key("o", "7 need you", "leave it", "checked")
+		s.press("3", "Tab", "1", "Tab", "1")
 		s.confirms()
 		s.shows("cleaned up: 7 of 7")
 		w.wantsSent("DeleteApi", 1)

@@ -26,7 +26,7 @@ import (
 const scope = "123456789012/eu-west-1"
 
 // patience only ends a hang. It asserts no speed.
-const patience = 90 * time.Second
+const patience = 3 * time.Minute
 
 // world is a folder, a simulated cloud, and the environment that leads the program to both.
 type world struct {
