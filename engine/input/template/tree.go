@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -247,9 +248,18 @@ func (n *node) walk(visit func(*node)) {
 		return
 	}
 	visit(n)
-	for _, m := range n.items {
+	for _, m := range n.distinctItems() {
 		m.walk(visit)
 	}
+}
+
+// distinctItems returns each of the node's items once. A compiled Fn::Sub lists a variable for each of its uses, so
+// walking all items of nested substitutions would take exponential time.
+func (n *node) distinctItems() []*node {
+	if n.op != opSub {
+		return n.items
+	}
+	return lists.Unique(n.items)
 }
 
 // has reports whether n or anything inside it has an op.
