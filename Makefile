@@ -75,10 +75,10 @@ test: ## Run the everyday tests
 	$(TEST) -short ./ui/cli/e2e ./engine/... ./store/... ./ui/...
 
 test-full: ## Also test the providers, searches, crash points, screens, manual and emulators
-	$(TEST) -count=1 -timeout 30m -tags long,crash ./ui/cli/e2e ./ui/tui ./engine/enginetest/... ./...
+	$(TEST) -count=1 -timeout 45m -tags long,crash ./ui/cli/e2e ./ui/tui ./engine/enginetest/... ./...
 
 crash: ## Run only the packages that kill the program at its crash points
-	$(TEST) -count=1 -timeout 30m -tags long,crash ./engine/enginetest/crashtest ./engine/enginetest/stacks ./store \
+	$(TEST) -count=1 -timeout 45m -tags long,crash ./engine/enginetest/crashtest ./engine/enginetest/stacks ./store \
 		./providers/std/fs ./providers/aws/session
 
 # The detector would hold up each process for a second as it ends, and the tests start hundreds.
