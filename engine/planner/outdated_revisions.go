@@ -19,7 +19,7 @@ import (
 // is deleted. An API stage fails similarly if its methods switch to a new function. The CDK may create no new snapshot
 // in either case, and CloudFormation has the same problem.
 func (m *maker) noteRevisionsBehind(p *plan.Plan) {
-	if m.opts.Stored != nil { // An earlier template restores the values that the revision was published with.
+	if m.back != nil { // A rollback restores the objects that the revision was published with.
 		return
 	}
 	staying := lists.Where(p.Items, m.isServingSnapshot)
@@ -27,6 +27,10 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 		return
 	}
 	wanted := wantedByID(p.Items)
+	isCreatedAgain := func(id string) bool {
+		it := wanted[id]
+		return it != nil && it.Action == action.Replace && it.ReturnsTo == 0 && !it.ReclaimsRetained
+	}
 	outdated := m.outdatedImports()
 	for _, snapshot := range staying {
 		var leavers []*plan.Item
@@ -38,6 +42,9 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 			}
 			own := lists.Map(m.leftBy(change), func(ref record.Ref) string { return ref.ID })
 			left := slices.Concat(own, lists.Map(importsDroppedBy(change, outdated), m.nameOfImport))
+			if m.opts.Stored != nil { // An earlier template restores each reference whose object still exists.
+				left = lists.Filter(own, isCreatedAgain)
+			}
 			if len(left) > 0 {
 				leavers = append(leavers, change)
 				names = append(names, left...)
