@@ -43,7 +43,7 @@ var (
 		"%1 can be planned only after the stacks that it depends on are deployed. Deploy those stacks first, by name")
 	WholeOfOtherStore = define("approval.other-store",
 		"nothing was sent, because another store (%2) manages the stack %1, and a deploy from this store could create "+
-			"duplicates. Pass the other store to --store. If that store is lost, run reclaim state rebuild. To deploy "+
+			"duplicates. Pass the other store to --store. If that store is lost, run state rebuild. To deploy "+
 			"the resources that are not blocked anyway, pass --all-or-nothing=false")
 	WholeOvertaken = define("approval.whole-overtaken", "another run has changed %1 since the plan was made. Next: %2")
 
