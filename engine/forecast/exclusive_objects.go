@@ -1,10 +1,10 @@
 package forecast
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
+	"reclaim/engine/forecast/identity"
 	"reclaim/engine/inspect"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
@@ -29,13 +29,13 @@ func (f *forecaster) checkPlace(r *row, changing []*row) {
 		if !isRival {
 			continue
 		}
-		old := withKeyOf(r.schema, other.schema, textsOf(f.paramsBefore(other)))
-		next := withKeyOf(other.schema, r.schema, textsOf(f.paramsAfter(r)))
+		old := identity.WithKeyOf(r.schema, other.schema, textsOf(f.paramsBefore(other)))
+		next := identity.WithKeyOf(other.schema, r.schema, textsOf(f.paramsAfter(r)))
 		if f.isGone(other.ID) {
 			other.deleteByKey(r, other.sharedAddress(old, next))
 			continue
 		}
-		switch param := contested(r.schema, old, next); {
+		switch param := identity.Contested(r.schema, old, next); {
 		case param == "", other == r && r.rereadsOneOf(slices.Concat(r.schema.Key, r.schema.Natural, []string{param})):
 			continue
 		case other == r && !value.Equal(old[param], next[param]):
@@ -57,7 +57,7 @@ func (f *forecaster) checkStrayPolicy(r *row) {
 	for _, id := range r.DependsOn {
 		live := f.live[id]
 		hasOne := live != nil && live.StrayPolicyType == r.Type && !f.isFreed(r, live.Physical)
-		if hasOne && haveItemInCommon(f.paramsAfter(r)[r.schema.Key[0]], value.Of(live.Physical)) {
+		if hasOne && identity.HaveItemInCommon(f.paramsAfter(r)[r.schema.Key[0]], value.Of(live.Physical)) {
 			r.mayFail(words.ForecastHasPolicy.With(id))
 		}
 	}
@@ -72,16 +72,6 @@ func (r *row) editsHolders() bool {
 	return r.Action == action.Update && r.schema != nil && slices.ContainsFunc(r.schema.Key, isEditedList)
 }
 
-// withKeyOf adds to one type's params their key as another type spells it that makes the same objects (Schema.SameAs).
-func withKeyOf(other, own *resource.Schema, params value.Map) value.Map {
-	for i := range min(len(other.Key), len(own.Key)) {
-		if other.Key[i] != own.Key[i] {
-			params = params.With(other.Key[i], params[own.Key[i]])
-		}
-	}
-	return params
-}
-
 // deleteByKey marks the clean-up of an object that is gone, if a new one has its key, which may be "". That one is deleted in its place.
 func (r *row) deleteByKey(successor *row, key string) {
 	if key == "" || !r.deletesOld() {
@@ -92,22 +82,6 @@ func (r *row) deleteByKey(successor *row, key string) {
 }
 
 func textsOf(params value.Map) value.Map { return inspect.AsTexts(value.OfMap(params)).Fields() }
-
-// contested returns the params in which two declarations have one key, or share something else that only one object can have. It is ""
-// if both can exist. Scalars must be texts.
-func contested(schema *resource.Schema, old, next value.Map) string {
-	old = withOwnKey(schema, old)
-	next = withOwnKey(schema, next)
-	return cmp.Or(sharedKey(schema, old, next), schema.Contested(old, next))
-}
-
-// withOwnKey adds the parts of the key that no template writes, as those of a DNS record.
-func withOwnKey(schema *resource.Schema, params value.Map) value.Map {
-	if schema.DeriveKey == nil {
-		return params
-	}
-	return schema.DeriveKey(params)
-}
 
 // uniqueName is the name that a new object is to have for itself, or "". A stage's counts too, which CloudFormation cannot make up.
 func (r *row) uniqueName() string {
@@ -137,24 +111,7 @@ func (r *row) keyParam() string {
 	return ""
 }
 
-// sharedKey returns the params by which two declarations mean the very same object, or "". A list in the key stands for one object on
-// each of its holders, so one holder in common is enough.
-func sharedKey(schema *resource.Schema, old, next value.Map) string {
-	shared := lists.Filter(schema.Key, func(param string) bool { return next[param].IsSet() && haveItemInCommon(old[param], next[param]) })
-	isShared := func(param string) bool { return slices.Contains(shared, param) }
-	differs := func(param string) bool {
-		if slices.Contains(schema.AnyOf, param) {
-			return !slices.ContainsFunc(schema.AnyOf, isShared)
-		}
-		return !isShared(param) && (old[param].IsSet() || next[param].IsSet())
-	}
-	isNamed := schema.Name == nil || next[schema.Name.Param].IsSet()
-	if !schema.KeyByParams() || !isNamed || slices.ContainsFunc(schema.Key, differs) {
-		return ""
-	}
-	return strings.Join(shared, " and ")
-}
-
-func haveItemInCommon(a, b value.Value) bool {
-	return slices.ContainsFunc(a.AsList(), func(item value.Value) bool { return !item.HasUnknown() && slices.ContainsFunc(b.AsList(), item.Equal) })
+// sharedAddress returns the params by which a new object would get the physical ID of the row's object, or "".
+func (r *row) sharedAddress(old, next value.Map) string {
+	return identity.SharedAddress(r.schema, r.Physical, old, next)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/forecast/identity"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
@@ -175,7 +176,7 @@ func (f *forecaster) checkName(ctx context.Context, r *row) {
 		r.fail(words.FailsOnlyCase.With(r.uniqueName()))
 		return
 	}
-	occupant, err := f.deployed.Occupant(ctx, r.Type, withOwnKey(r.schema, r.next.Sketch(f.attributesForNames)))
+	occupant, err := f.deployed.Occupant(ctx, r.Type, identity.WithOwnKey(r.schema, r.next.Sketch(f.attributesForNames)))
 	switch {
 	case err != nil:
 		r.Outlook.Unchecked = append(r.Outlook.Unchecked, words.ForecastNameUnread.With(err))

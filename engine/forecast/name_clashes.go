@@ -3,6 +3,7 @@ package forecast
 import (
 	"slices"
 
+	"reclaim/engine/forecast/identity"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -72,7 +73,7 @@ func (f *forecaster) findNameClashes(rows []*row) {
 
 func (f *forecaster) checkNameClash(r *row, own claim) {
 	for _, other := range f.claimsSoFar(f.space(r)) {
-		if param := contested(r.schema, other.params, own.params); param != "" {
+		if param := identity.Contested(r.schema, other.params, own.params); param != "" {
 			r.fail(words.FailsDuplicate.With(f.nameOf(other), param))
 			return
 		}

@@ -3,6 +3,7 @@ package forecast
 import (
 	"slices"
 
+	"reclaim/engine/forecast/identity"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -43,7 +44,7 @@ func (f *forecaster) checkEarlierStacks(r *row) {
 	}
 	old := textsOf(f.paramsBefore(r))
 	for _, other := range rivals {
-		switch param := contested(r.schema, old, other.params); {
+		switch param := identity.Contested(r.schema, old, other.params); {
 		case param == "":
 			continue
 		case r.Action == action.Noop:
@@ -85,7 +86,7 @@ func (f *forecaster) checkSurvivors(r *row) {
 	}
 	old := textsOf(f.paramsBefore(r))
 	for _, other := range f.claimsSoFar(f.space(r)) {
-		if other.physical != "" && sharedKey(r.schema, old, other.params) != "" {
+		if other.physical != "" && identity.SharedKey(r.schema, old, other.params) != "" {
 			r.fail(words.FailsDeletesShared.With(f.nameOf(other)))
 			return
 		}

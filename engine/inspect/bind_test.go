@@ -1,44 +1,74 @@
-package inspect
+package inspect_test
 
 import (
+	"context"
 	"os"
 	"testing"
 
 	"reclaim/engine/input/cfn"
-	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
-	"reclaim/providers"
+	"reclaim/engine/inspect"
+	"reclaim/engine/support/lists"
 )
 
-func bound(t *testing.T, described *cfn.Stack) *Inspection {
-	t.Helper()
-	in := &Inspection{env: Env{Schemas: providers.Lookup}, stacks: []*stack{{Stack: described}}}
-	in.Scope = resource.Scope{Partition: "aws", Account: "123456789012", Region: "eu-west-1"}
-	in.bindAll()
-	if err := in.top().unbound; err != nil {
-		t.Fatal(err)
+// withSSMParameters describes the simulated cloud's stack with another template, and with the ResolvedValue of its SSM
+// parameters, which the simulated cloud does not report.
+type withSSMParameters struct {
+	cfn.Reader
+	template             []byte
+	parameters, resolved map[string]string
+}
+
+func (r withSSMParameters) Find(ctx context.Context, name string) (*cfn.Stack, error) {
+	stack, err := r.Reader.Find(ctx, name)
+	if stack != nil {
+		stack.Parameters = r.parameters
+		stack.Resolved = r.resolved
 	}
-	return in
+	return stack, err
+}
+
+func (r withSSMParameters) Template(context.Context, string) ([]byte, error) { return r.template, nil }
+
+// inspectAs inspects the stack shop, whose template must bind without a problem.
+func (w *world) inspectAs(stacks withSSMParameters) *inspect.Findings {
+	w.Helper()
+	env := w.env()
+	stacks.Reader = env.Stacks
+	env.Stacks = stacks
+	in, err := inspect.Diagnose(w.Context(), env, "shop")
+	w.must(err)
+	found, err := in.Check(w.Context())
+	w.must(err)
+	w.equal("notes", lists.Map(found.Notes, func(note inspect.Remark) string { return note.Text }))
+	return found
 }
 
 func TestACDKStackIsBoundWithoutItsAssembly(t *testing.T) {
-	source, err := os.ReadFile("../../testdata/library/out/first/Library.template.json")
-	if err != nil {
-		t.Fatal(err)
-	}
-	in := bound(t, &cfn.Stack{Name: "Library", Template: source,
-		Parameters: map[string]string{"BootstrapVersion": "/cdk-bootstrap/hnb659fds/version"}, Resolved: map[string]string{"BootstrapVersion": "30"}})
-	if name := in.names.Of("Lend7E861951"); name != "Lend" {
-		t.Errorf("the function is called %s", name)
-	}
+	inWorld(t, func(w *world) {
+		source, err := os.ReadFile("../../testdata/library/out/first/Library.template.json")
+		w.must(err)
+		w.build(resources(group("Lend7E861951")))
+		found := w.inspectAs(withSSMParameters{
+			template:   source,
+			parameters: map[string]string{"BootstrapVersion": "/cdk-bootstrap/hnb659fds/version"},
+			resolved:   map[string]string{"BootstrapVersion": "30"},
+		})
+		if name := w.resource(found, "Lend7E861951").Name; name != "Lend" {
+			w.Errorf("the resource is called %s", name)
+		}
+	})
 }
 
 func TestAParameterFromSSMKeepsItsValueOfTheLastDeploy(t *testing.T) {
-	in := bound(t, &cfn.Stack{Name: "shop", Parameters: map[string]string{"Name": "/names/logs"}, Resolved: map[string]string{"Name": "/then"},
-		Template: []byte(`{"Parameters": {"Name": {"Type": "AWS::SSM::Parameter::Value<String>"}},
-			"Resources": {"Logs": {"Type": "AWS::Logs::LogGroup", "Properties": {"LogGroupName": {"Ref": "Name"}}}}}`)})
-	params := in.top().graph.Resource("Logs").Sketch(func(string, string) (value.Value, bool) { return value.Value{}, false })
-	if name := params.Text("LogGroupName"); name != "/then" {
-		t.Errorf("got %v", params)
-	}
+	inWorld(t, func(w *world) {
+		w.build(resources(group("Logs")))
+		w.do("PutParameter", "Name", "/days", "Type", "String", "Value", "30")
+		found := w.inspectAs(withSSMParameters{
+			template: []byte(`{"Parameters": {"Days": {"Type": "AWS::SSM::Parameter::Value<String>"}}, "Resources": {"Logs":
+				{"Type": "AWS::Logs::LogGroup", "Properties": {"LogGroupName": "/Logs", "RetentionInDays": {"Ref": "Days"}}}}}`),
+			parameters: map[string]string{"Days": "/days"},
+			resolved:   map[string]string{"Days": "14"},
+		})
+		w.equal("Logs", fields(w.resource(found, "Logs")), "RetentionInDays 14 - 7")
+	})
 }

@@ -133,6 +133,20 @@ func TestAFailedExpansionIsExplainedAndCleanedUp(t *testing.T) {
 	}
 }
 
+// S32
+func TestASecretThatContainsAnotherIsHiddenWhole(t *testing.T) {
+	w := newWorld(t)
+	w.sim.AddMacro("Echo", func(string, map[string]string) (string, error) { return "", errors.New("bad: admin-hunter2") })
+	x := request("", false)
+	x.Parameters = value.Of(map[string]string{"A": "admin", "B": "admin-hunter2", "C": "admin"}).AsSensitive().Fields()
+	for range 20 { // Maps have no order.
+		_, err := w.plan(x)
+		if err == nil || !strings.Contains(err.Error(), "bad: (sensitive)") || strings.Contains(err.Error(), "hunter2") {
+			t.Fatalf("want the macro's error without the secret, got %v", err)
+		}
+	}
+}
+
 // S53
 func TestOnlyTheStacksOfDeadPlansAreCleanedUp(t *testing.T) {
 	w := newWorld(t)

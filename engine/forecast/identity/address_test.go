@@ -1,4 +1,4 @@
-package forecast
+package identity
 
 import (
 	"testing"
@@ -22,13 +22,11 @@ func TestAPhysicalIDMayFollowFromTheParams(t *testing.T) {
 		"nor a web ACL":      {"live|0f3a-77|REGIONAL", "REGIONAL", ""},
 		"nor what has no ID": {"", "", ""},
 	} {
-		r := &row{schema: schema}
-		r.Physical = c.physical
 		old := value.Map{"Parent": value.Of(c.parent), "Name": value.Of("live")}
-		if got := r.sharedAddress(old, old); got != c.want {
+		if got := SharedAddress(schema, c.physical, old, old); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
-		if got := r.sharedAddress(old, old.With("Parent", value.Of("other"))); got != "" {
+		if got := SharedAddress(schema, c.physical, old, old.With("Parent", value.Of("other"))); got != "" {
 			t.Errorf("%s: one of another parent shares its %s", name, got)
 		}
 	}

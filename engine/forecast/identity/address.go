@@ -1,4 +1,4 @@
-package forecast
+package identity
 
 import (
 	"cmp"
@@ -11,40 +11,39 @@ import (
 	"reclaim/engine/support/lazy"
 )
 
-// The clean-up deletes by physical ID. No schema says how an ARN is made, so the old ID must show whether a new object gets it again.
-
-// sharedAddress returns the params by which a new object would get the physical ID of the row's, or "".
-func (r *row) sharedAddress(old, next value.Map) string {
-	key := sharedKey(r.schema, withOwnKey(r.schema, old), withOwnKey(r.schema, next))
-	return cmp.Or(key, r.sharedName(old, next), r.sharedSpelling(old, next))
+// SharedAddress returns the params by which a new object would get the old object's physical ID, or "". CloudFormation's
+// clean-up deletes by that ID. No schema says how an ARN is built, so the old ID must show whether a new object gets it too.
+func SharedAddress(schema *resource.Schema, physical string, old, next value.Map) string {
+	key := SharedKey(schema, WithOwnKey(schema, old), WithOwnKey(schema, next))
+	return cmp.Or(key, sharedName(schema, physical, old, next), sharedSpelling(schema, physical, old, next))
 }
 
 // sharedName is for an ID that ends in the object's name, as a queue's URL does.
-func (r *row) sharedName(old, next value.Map) string {
-	if r.schema.Name == nil {
+func sharedName(schema *resource.Schema, physical string, old, next value.Map) string {
+	if schema.Name == nil {
 		return ""
 	}
-	param := r.schema.Name.Param
+	param := schema.Name.Param
 	name := next.Text(param)
-	if name != "" && name == old.Text(param) && strings.HasSuffix(r.Physical, name) {
+	if name != "" && name == old.Text(param) && strings.HasSuffix(physical, name) {
 		return param
 	}
 	return ""
 }
 
 // sharedSpelling is for an ID that is put together from params, as an alias's is from its function and its name.
-func (r *row) sharedSpelling(old, next value.Map) string {
+func sharedSpelling(schema *resource.Schema, physical string, old, next value.Map) string {
 	makesAnother := func(param resource.Field) bool {
 		isFixed := param.Mode == resource.Immutable || param.Mode == resource.KeyParam
 		return isFixed && (next[param.Name].HasUnknown() || !value.Equal(old[param.Name], next[param.Name]))
 	}
-	if contested(r.schema, old, next) != "" {
-		return spelledBy(r.Physical, old)
+	if Contested(schema, old, next) != "" {
+		return spelledBy(physical, old)
 	}
-	if slices.ContainsFunc(r.schema.Params, makesAnother) {
+	if slices.ContainsFunc(schema.Params, makesAnother) {
 		return ""
 	}
-	return spelledBy(r.Physical, next)
+	return spelledBy(physical, next)
 }
 
 // spelledBy returns the param in which an ID ends, or "" if the service has made up a part of the ID. A part that no param has counts as
