@@ -22,7 +22,6 @@ var (
 	heading     = regexp.MustCompile(`(?m)^#+ (.+)$`)
 	notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
 	statedRule  = regexp.MustCompile(`(?m)^### (S\d+) `)
-	comment     = regexp.MustCompile(`(?m)(?:^#|// ).*`)
 	citedRule   = regexp.MustCompile(`\bS\d{1,2}\b`)
 	citedPage   = regexp.MustCompile(`\bdocs/[\w/-]+\.md\b`)
 )
@@ -100,13 +99,24 @@ func comments(t *testing.T) map[string]string {
 			return err
 		}
 		text, err := fs.ReadFile(checkout, file)
-		byFile[file] = strings.Join(comment.FindAllString(string(text), -1), "\n")
+		byFile[file] = commentsIn(string(text))
 		return err
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return byFile
+}
+
+func commentsIn(text string) string {
+	var found strings.Builder
+	for line := range strings.Lines(text) {
+		if !strings.HasPrefix(line, "#") {
+			_, line, _ = strings.Cut(line, "// ")
+		}
+		found.WriteString(line)
+	}
+	return found.String()
 }
 
 // prose returns a page with its code blocks blanked, so that line numbers stay right.

@@ -39,10 +39,8 @@ type wire interface {
 }
 
 var (
-	accountShape    = pattern(`^\d{12}$`)
-	keyWithAccount  = pattern(`^AKIA(\d{12})`)
-	credentialShape = pattern(`^AWS4-HMAC-SHA256 Credential=([^/,\s]+)/\d{8}/([^/,\s]+)/([^/,\s]+)/aws4_request, ?` +
-		`SignedHeaders=[^,\s]+, ?Signature=[0-9a-f]+$`)
+	accountShape   = pattern(`^\d{12}$`)
+	keyWithAccount = pattern(`^AKIA(\d{12})`)
 )
 
 // readExchange reads, authenticates and decodes a request. Any error is left in refused.
@@ -112,16 +110,16 @@ func (s *Server) authenticate(r *http.Request, c *call) (key string, f *failure)
 	if header == "" {
 		return "", common(c.service, "missing")
 	}
-	m := credentialShape().FindStringSubmatch(header)
-	if m == nil {
+	signer, ok := parseAuthorization(header)
+	if !ok {
 		return "", common(c.service, "unsigned")
 	}
-	if _, known := services[m[3]]; !known {
-		return "", reject("InvalidAction", "The simulated cloud does not serve %s.", m[3])
+	if _, known := services[signer.service]; !known {
+		return "", reject("InvalidAction", "The simulated cloud does not serve %s.", signer.service)
 	}
-	key = m[1]
-	c.region = m[2]
-	c.service = m[3]
+	key = signer.key
+	c.region = signer.region
+	c.service = signer.service
 	if a := keyWithAccount().FindStringSubmatch(key); a != nil {
 		c.account = a[1]
 	}

@@ -365,7 +365,11 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
 	}
-	s.rollback = rollbackOfUnfinished(v, s, runs, stopped)
+	// A locked stack gets no advice to roll back. Finding the rollback decodes every plan of the release, and the UI reads
+	// the status every second during a run.
+	if s.Lock == nil {
+		s.rollback = rollbackOfUnfinished(v, s, runs, stopped)
+	}
 	return cmp.Or(err, si.addInterrupted(v, s, runs, stopped))
 }
 

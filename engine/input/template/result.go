@@ -51,7 +51,7 @@ func (r result) parts() []result {
 	if r.items != nil {
 		return r.items
 	}
-	var out []result
+	out := slices.Grow([]result(nil), len(r.v.Items())+len(r.v.Fields()))
 	for _, v := range r.v.Items() {
 		out = append(out, result{v: v, at: r.at})
 	}

@@ -104,7 +104,8 @@ func (s *Service) classify(operation string, err error, w *watch) error {
 		e.Kind, e.Executed = s.kindOf(api.ErrorCode(), w.last.Status)
 		if !noCode[api.ErrorCode()] {
 			e.Code = api.ErrorCode()
-			e.Final = Final(operation, e.Code, api.ErrorMessage())
+			isAbsence := read && e.Kind == resource.NotFound // This frequent answer is no refusal, and the patterns are slow.
+			e.Final = !isAbsence && Final(operation, e.Code, api.ErrorMessage())
 			e.Conflict = ConflictIn(e.Code, api.ErrorMessage())
 			e.ExplicitDeny = DeniesExplicitly(api.ErrorMessage())
 			e.Err = &serviceError{e.Err, api.ErrorMessage(), w.last.RequestID}
