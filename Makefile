@@ -16,7 +16,9 @@ USER_FLAGS := $(shell $(GO) env GOFLAGS)
 QUICK      := -dwarf=false -c=1
 # Only lint runs vet.
 LEAN       := -trimpath -vet=off '-gcflags=all=$(QUICK)' '-gcflags=github.com/aws/aws-sdk-go-v2/service/...=$(QUICK) -l'
-export GOFLAGS := $(LEAN) '-gcflags=work=$(QUICK) -l' $(USER_FLAGS)
+# The tests inline only the standard library, without its network and TLS code. For each package, the last match applies.
+TEST_FLAGS := '-gcflags=all=$(QUICK) -l' '-gcflags=std=$(QUICK)' '-gcflags=net/...=$(QUICK) -l' '-gcflags=crypto/...=$(QUICK) -l'
+export GOFLAGS := $(LEAN) $(TEST_FLAGS) $(USER_FLAGS)
 export GOGC := 400
 export CGO_ENABLED := 0
 # Tests compare paths, and on macOS the path of the temporary folder contains a symbolic link.
@@ -72,7 +74,7 @@ test test-full race mutants: export RAPID_SEED ?= 1
 
 # The slowest packages go first, so that no core idles at the end. The providers' tests would compile seven more SDK clients.
 test: ## Run the everyday tests
-	$(TEST) -short ./ui/cli/e2e ./engine/... ./store/... ./ui/...
+	$(TEST) -short ./ui/cli/e2e ./ui/tui ./store/... ./engine/... ./ui/...
 
 test-full: ## Also test the providers, searches, crash points, screens, manual and emulators
 	$(TEST) -count=1 -timeout 45m -tags long,crash ./ui/cli/e2e ./ui/tui ./engine/enginetest/... ./...
