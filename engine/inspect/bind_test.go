@@ -47,15 +47,14 @@ func TestACDKStackIsBoundWithoutItsAssembly(t *testing.T) {
 	inWorld(t, func(w *world) {
 		source, err := os.ReadFile("../../testdata/library/out/first/Library.template.json")
 		w.must(err)
-		w.build(resources(group("Lend7E861951")))
+		w.build(resources(group("Lend7E861951"), group("LendServiceRoleB4095CAA")))
 		found := w.inspectAs(withSSMParameters{
 			template:   source,
 			parameters: map[string]string{"BootstrapVersion": "/cdk-bootstrap/hnb659fds/version"},
 			resolved:   map[string]string{"BootstrapVersion": "30"},
 		})
-		if name := w.resource(found, "Lend7E861951").Name; name != "Lend" {
-			w.Errorf("the resource is called %s", name)
-		}
+		names := []string{w.resource(found, "Lend7E861951").Name, w.resource(found, "LendServiceRoleB4095CAA").Name}
+		w.equal("names", names, "Lend", "Lend/ServiceRole")
 	})
 }
 
