@@ -123,6 +123,8 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	case it.Action == action.Replace && it.ReturnsTo == 0:
 		it.Lose()
 		it.OldFate = ""
+		it.Physical = s.Record.Physical // The item is now about the object that stays, and not about a new one.
+		it.Key = s.Record.Key
 		why := words.RollbackWouldReplace.With(words.Settings(it.Cause))
 		if s.replacesTarget() || len(it.Cause) == 0 {
 			why = s.whereIsOldOne(words.RollbackOldOneGone.With())
