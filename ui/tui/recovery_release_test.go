@@ -254,3 +254,19 @@ func TestAFinishedRowAnnouncesNoWait(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTopLineSaysThatARollbackIsRunning(t *testing.T) {
+	inWorld(t, func(w *world) {
+		for n := range 2 {
+			w.writeRelease(n + 1)
+			w.deployWithYes()
+			time.Sleep(time.Hour)
+		}
+		u := w.open("").on("web")
+		release := current[*stack](&u.m.home.view).Live
+		w.slow(20*time.Second, "UpdateRole")
+		wait := w.beginCommand(w.Context(), command.ReleaseRollback(release.ID))
+		defer wait()
+		u.wait(2 * time.Second).sees("1 rolling back").seesNo("deploying")
+	})
+}

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"fmt"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -145,12 +146,22 @@ func (s *stacksScreen) hasStackOf(t project.Template) bool {
 	})
 }
 
+// activity counts the running stacks by what they are doing, such as "2 deploying, 1 rolling back".
+func (s *stacksScreen) activity() string {
+	busy := lists.Filter(s.stacks, func(st *stack) bool { return st.state() == running })
+	doing := func(st *stack) string { return describe.Doing(st.Lock.Verb) }
+	var counts []string
+	for _, group := range lists.GroupBy(busy, doing) {
+		counts = append(counts, fmt.Sprintf("%d %s", len(group), doing(group[0])))
+	}
+	return strings.Join(counts, ", ")
+}
+
 func (s *stacksScreen) frame() widget.Frame {
 	needy := needYou(len(lists.Filter(s.stacks, (*stack).needsUser)))
-	deploying := len(lists.Filter(s.stacks, func(st *stack) bool { return st.state() == running }))
 	scopes := lists.Map(s.stacks, func(st *stack) string { return where(st.ID) })
 	f := widget.Frame{Title: "Stacks", Status: dim(someScopes(scopes))}
-	f.Place = place("reclaim", plain(words.Count(len(s.stacks), "stack")), warn(needy), plain(counted("%d deploying", deploying)))
+	f.Place = place("reclaim", plain(words.Count(len(s.stacks), "stack")), warn(needy), plain(s.activity()))
 	switch {
 	case s.byID == nil:
 		return widget.Frame{Title: f.Title, Place: place("reclaim")}
