@@ -152,12 +152,18 @@ func (s *Subject) decideExisting(it *plan.Item) {
 		it.Act(action.Wait, plan.GrantChange, words.AwaitsDelete.With(r.InFlight.DeleteRequest))
 	case r.DeleteBegun() && s.inWindow() && !s.plansReplacement():
 		s.wait(it, words.BeingDeleted.With())
+	case s.isBeingDeletedOutside() && !s.mustReplace():
+		it.Block(verdict.Deleting, words.DeletingOutside.With())
 	default:
 		s.planSync(it, obs)
 		s.noteIncomplete(it, r.Incomplete)
 		s.noteFailed(it, obs)
 	}
 }
+
+// isBeingDeletedOutside reports whether the read shows a running delete that Reclaim has not sent. The object may still
+// match its template, but must not count as deployed (S41).
+func (s *Subject) isBeingDeletedOutside() bool { return s.Look.Obs.Deleting && !s.Record.DeleteBegun() }
 
 // whyGone returns the message that explains why a recorded object is missing. A link is a resource that connects two
 // others, and updating a link removes it first. If such an update is unfinished, the message names that update as the

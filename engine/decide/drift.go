@@ -42,6 +42,8 @@ func (s *Subject) judgeDrift(it *plan.DriftItem) {
 		it.Set(verdict.NotVisible, words.TagsNotVisible.With())
 	case s.isStranger(obs):
 		it.Set(verdict.DriftAnother, s.whyStranger(obs))
+	case s.isBeingDeletedOutside():
+		it.Set(verdict.DriftDiffers, words.DeletingOutside.With())
 	default:
 		s.compareWithRecord(it, obs)
 		if obs.Failed {

@@ -20,6 +20,8 @@ type Observation struct {
 	Ready     bool
 	NotReady  string // why it is not Ready yet, or has failed
 	Failed    bool   // the service has given up: waiting will not make it Ready
+	// Deleting is set if the read shows that the service is deleting the object. Most types have no such status.
+	Deleting bool `json:"-"`
 	// Backfilling names an index that the service is filling, if nothing else keeps the object from being Ready.
 	Backfilling string `json:"-"`
 	// Holds is the service's latest count of the object's data, or "". The count may be stale, so it is only displayed.

@@ -32,6 +32,9 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	if err := p.checkProtection(o); err != nil {
 		return &resource.Error{Kind: resource.InUse, Op: op.Name, Executed: resource.No, Err: err}
 	}
+	if o.Deleting {
+		return nil
+	}
 	if p.BeforeDelete != nil {
 		if underWay, err := p.BeforeDelete(ctx, o, answer); underWay || err != nil {
 			return err

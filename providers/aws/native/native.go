@@ -74,6 +74,8 @@ type Type struct {
 	Unavailable func(answer value.Map, part value.Path, err error) string
 	// Ready reports whether the service has finished its work. It is nil if changes are immediate.
 	Ready func(answer value.Map) (ready bool, why string)
+	// Deleting reports whether the service is deleting the object. It is nil if no read shows that.
+	Deleting func(answer value.Map) bool
 	// Adjust completes an observation, such as its Holds or Failed, before its parts are read; ReadMore adds what no Part can describe.
 	Adjust   func(o *resource.Observation, answer value.Map)
 	ReadMore func(ctx context.Context, o *resource.Observation, answer value.Map) error

@@ -123,6 +123,7 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 	if t.Ready != nil {
 		o.Ready, o.NotReady = t.Ready(answer)
 	}
+	o.Deleting = t.Deleting != nil && t.Deleting(answer)
 	if t.Adjust != nil {
 		t.Adjust(o, answer)
 	}

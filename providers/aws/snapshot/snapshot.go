@@ -87,7 +87,7 @@ func Calls(s *session.Session, schema *resource.Schema, d resource.Delete, obser
 
 // beingDeleted reports whether an earlier run has sent the delete, and so has completed its snapshot.
 func beingDeleted(o *resource.Observation) bool {
-	return o.NotReady == "deleting" || o.Output.Text("DBInstanceStatus") == "deleting"
+	return o.Deleting || o.Output.Text("DBInstanceStatus") == "deleting"
 }
 
 // nameFor makes a name that says what the snapshot is of, and when it was taken.

@@ -1,7 +1,6 @@
 package catalog
 
 import (
-	"context"
 	"slices"
 	"strings"
 	"time"
@@ -138,9 +137,7 @@ func followStatus(t *native.Type, member string) {
 		status := answer.Text(member)
 		o.Failed = status == "failed" || strings.HasPrefix(status, "inaccessible-") || strings.HasPrefix(status, "incompatible-")
 	}
-	t.BeforeDelete = func(_ context.Context, _ *resource.Observation, answer value.Map) (underWay bool, err error) {
-		return answer.Text(member) == "deleting", nil
-	}
+	t.Deleting = func(answer value.Map) bool { return answer.Text(member) == "deleting" }
 }
 
 // atOnce applies a change now, as CloudFormation does, and not in the next maintenance window.

@@ -89,6 +89,7 @@ func domain(*api.Client) native.Type {
 			busy := m["Processing"].IsTrue() || m["UpgradeProcessing"].IsTrue() || m["Deleted"].IsTrue()
 			return !busy && wire.Set(domainEndpoint(m)), "the domain is processing"
 		},
+		Deleting: func(m value.Map) bool { return m["Deleted"].IsTrue() },
 	}
 }
 

@@ -93,6 +93,7 @@ func stream(*api.Client) native.Type {
 		FromAPI:      streamFromAPI,
 		Normalize:    everyMetric,
 		Ready:        func(m value.Map) (bool, string) { return m.Text("StreamStatus") == "ACTIVE", m.Text("StreamStatus") },
+		Deleting:     func(m value.Map) bool { return m.Text("StreamStatus") == "DELETING" },
 	}
 }
 

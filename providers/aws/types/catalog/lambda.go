@@ -103,6 +103,7 @@ func mapping(c *api.Client) native.Type {
 		Ready: func(m value.Map) (bool, string) {
 			return m.Text("State") == "Enabled" || m.Text("State") == "Disabled", m.Text("State")
 		},
+		Deleting: func(m value.Map) bool { return m.Text("State") == "Deleting" },
 	}
 }
 

@@ -71,6 +71,7 @@ func newTable(c *api.Client, s *resource.Schema) resource.Provider {
 		FromAPI:      fromAPI,
 		ToAPI:        toAPI,
 		Ready:        ready,
+		Deleting:     func(m value.Map) bool { return m.Text("TableStatus") == "DELETING" },
 		Adjust:       adjust,
 		Unavailable:  unavailable,
 		Validate:     keepsKeyTypes,
@@ -135,14 +136,11 @@ func (p *table) refused(ctx context.Context, err error, _ int, params value.Map)
 }
 
 // beforeDelete waits for a busy table, because DynamoDB deletes only an idle one.
-func (p *table) beforeDelete(ctx context.Context, o *resource.Observation, answer value.Map) (underWay bool, err error) {
-	switch {
-	case answer.Text("TableStatus") == "DELETING":
-		return true, nil
-	case !o.Ready:
-		return false, p.awaitIdle(ctx, "DeleteTable", o.Key, o.Identity)
+func (p *table) beforeDelete(ctx context.Context, o *resource.Observation, _ value.Map) (underWay bool, err error) {
+	if o.Ready {
+		return false, nil
 	}
-	return false, nil
+	return false, p.awaitIdle(ctx, "DeleteTable", o.Key, o.Identity)
 }
 
 // awaitIdle waits until the table takes a change. It fails if another table has taken the name meanwhile.

@@ -2,7 +2,6 @@ package ec2
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"strings"
 
@@ -45,15 +44,13 @@ func natSchema(s *resource.Schema) {
 
 func natGateway(c *api.Client) native.Type {
 	table := natGateways.complete(native.Type{
-		Create:  native.Op{Name: "CreateNatGateway", In: "natGateway", Members: natMembers},
-		Delete:  native.Op{Name: "DeleteNatGateway"},
-		Writes:  []native.Write{natAddressWrite(c)},
-		FromAPI: natProperties,
-		Ready:   natReady,
-		Adjust:  func(o *resource.Observation, gateway value.Map) { o.Failed = gateway.Text("state") == "failed" },
-		BeforeDelete: func(_ context.Context, _ *resource.Observation, gateway value.Map) (bool, error) {
-			return gateway.Text("state") == "deleting", nil
-		},
+		Create:   native.Op{Name: "CreateNatGateway", In: "natGateway", Members: natMembers},
+		Delete:   native.Op{Name: "DeleteNatGateway"},
+		Writes:   []native.Write{natAddressWrite(c)},
+		FromAPI:  natProperties,
+		Ready:    natReady,
+		Adjust:   func(o *resource.Observation, gateway value.Map) { o.Failed = gateway.Text("state") == "failed" },
+		Deleting: func(gateway value.Map) bool { return gateway.Text("state") == "deleting" },
 	})
 	listed := table.Read.Pick
 	table.Read.Pick = func(answer, at value.Map) value.Map {
