@@ -65,7 +65,11 @@ func (s *Subject) SetBeforeRetained(obs *resource.Observation) value.Map {
 	params := maps.Clone(tombstone.Params)
 	maps.DeleteFunc(params, func(name string, _ value.Value) bool {
 		f := schema.Param(name)
-		return f == nil || f.Mode != resource.Mutable || (f.WriteOnly && !slices.Contains(schema.Seeds, name))
+		if f == nil || f.Mode != resource.Mutable {
+			return true
+		}
+		isSeed := slices.Contains(schema.Seeds, name)
+		return f.WriteOnly && !isSeed
 	})
 	return params
 }

@@ -87,7 +87,8 @@ func (s *Subject) driftToKeep(by string) *diff.Keep {
 // flag would make it, because only the comparison knows which values an unfinished update may have written (S66).
 func (s *Subject) markKeepable(it *plan.Item) {
 	changesObject := it.Action == action.Update || it.Action == action.Replace
-	if s.run != nil || !changesObject || !s.canKeepDrift() || it.KeepsDrift() {
+	plansChange := s.run == nil && changesObject
+	if !plansChange || !s.canKeepDrift() || it.KeepsDrift() {
 		return
 	}
 	overwritten := lists.Where(it.Fields, func(f *diff.Field) bool { return f.RestoresUnedited() || f.OverwritesByEdit() })

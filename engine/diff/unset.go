@@ -76,13 +76,14 @@ func (w *walker) removed(p place) {
 	mustGo := isDefault == no || p.f.Unfilled
 	inCollection := p.isItem || p.inMap
 	mustLeaveCollection := inCollection && (p.inTags() || !p.loose)
+	newObjectLacksIt := func() bool { return mustGo || w.editsImmutable(p) || w.dropsRequested(p) }
 	switch {
 	case isDefault == yes && !p.namesObject:
 		p.then = p.read // The object has the default already, which must not count as a change since the echo.
 		w.filled(p)
 	case p.stays():
 		w.emit(p, Unverified, plain(words.FieldStays.With()))
-	case p.immutable && (mustGo || w.editsImmutable(p) || w.dropsRequested(p)): // a new object would not have this value (S28)
+	case p.immutable && newObjectLacksIt(): // S28
 		w.emit(p, Differs, plain(words.FieldRemoved.With()))
 	case p.immutable:
 		w.emit(p, Unverified, plain(words.FieldStays.With()))

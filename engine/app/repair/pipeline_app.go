@@ -73,7 +73,8 @@ func (in *initializer) fromRoot(dir string) string {
 func hasApp(dir string) bool {
 	file, err := project.Load(filepath.Join(dir, project.FileName))
 	isUnreadable := err != nil && !errors.Is(err, fs.ErrNotExist)
-	return isUnreadable || len(file.Stacks) > 0 || assembly.IsApp(dir) || samconfig.In(dir) != ""
+	mayListStacks := isUnreadable || len(file.Stacks) > 0
+	return mayListStacks || assembly.IsApp(dir) || samconfig.In(dir) != ""
 }
 
 func (in *initializer) checkSAMConfig() error {

@@ -135,7 +135,9 @@ func (s *trackedStep) stateOfFound(f *recovery.Finding) StepState {
 
 func (c stepChecker) findingOf(ctx context.Context, rec *record.Record) (recovery.Finding, error) {
 	for i := range c.known {
-		if f := &c.known[i]; f.Stack == rec.Stack && f.ID == rec.ID && f.Gen == rec.Gen && f.Rev == rec.Rev {
+		f := &c.known[i]
+		isSameObject := f.Stack == rec.Stack && f.ID == rec.ID && f.Gen == rec.Gen
+		if isSameObject && f.Rev == rec.Rev {
 			return *f, nil
 		}
 	}

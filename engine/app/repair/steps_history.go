@@ -172,5 +172,6 @@ func isRejection(entry record.Step) bool {
 
 // isWork reports whether an entry is about a request to AWS, or about the wait for its result.
 func isWork(entry record.Step) bool {
-	return entry.IsCreate() || entry.IsCall() || entry.IsSettle() || entry.IsFollow()
+	isRequest := entry.IsCreate() || entry.IsCall()
+	return isRequest || entry.IsSettle() || entry.IsFollow()
 }

@@ -131,7 +131,8 @@ func (h *stackHistory) replacedGeneration(it *plan.Item, find func(id string, ge
 	for _, gen := range h.generations[it.ID] {
 		o := h.objects[record.Ref{ID: it.ID, Gen: gen}]
 		hadRecord := o.record != nil || o.wasDropped()
-		if hadRecord && gen < it.Gen && gen != it.ReturnsTo && find(it.ID, gen) == nil {
+		hasOwnItem := gen == it.ReturnsTo || find(it.ID, gen) != nil
+		if hadRecord && gen < it.Gen && !hasOwnItem {
 			replaced = max(replaced, gen)
 		}
 	}

@@ -50,5 +50,8 @@ func TagCalls(p Provider, observed *Observation, c TagChange) ([]Call, error) {
 // may not use the tagging service, because that says nothing about the permission to change the object.
 func DeniedByOwnService(p Provider, err error) bool {
 	e, ok := errors.AsType[*Error](err)
-	return ok && e.Kind == AccessDenied && (e.Relayed || !IsTagger(p))
+	if !ok || e.Kind != AccessDenied {
+		return false
+	}
+	return e.Relayed || !IsTagger(p)
 }
