@@ -50,7 +50,7 @@ var (
 		"After the deploy, this stack manages the existing resource.")
 	DeletedOutside = defineRow("change.deleted-outside", "deleted since, drift",
 		"The resource was deleted outside Reclaim. The deploy creates it again.")
-	DeletingOutside = defineRow("change.deleting-outside", "being deleted outside Reclaim",
+	DeletingOutside = defineRow("change.deleting-outside", "being deleted, drift",
 		"The resource is being deleted outside Reclaim. Plan again once AWS has finished the delete.")
 	BeingDeleted = defineRow("change.being-deleted", "being deleted",
 		"A delete request was sent, and may still take effect.")
