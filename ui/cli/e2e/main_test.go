@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
 	"os/signal"
 	"path/filepath"
 	"runtime"
@@ -24,6 +25,10 @@ var buildProgram = sync.OnceValues(func() (string, error) {
 	path, err := testtool.Build(fmt.Sprint("-race=", testtool.Racing))
 	if err != nil {
 		return "", err
+	}
+	// Fail at once if the program cannot start. Otherwise many tests would wait minutes for its first request.
+	if out, err := exec.Command(path, "--version").CombinedOutput(); err != nil {
+		return "", fmt.Errorf("the built program does not start: %w\n%s", err, out)
 	}
 	return path, os.Setenv("PATH", filepath.Dir(path)+string(os.PathListSeparator)+os.Getenv("PATH"))
 })
