@@ -168,9 +168,13 @@ func (w *walker) setFieldOutside(f *Field, p place, added []value.Value) {
 			continue
 		}
 		f.Outside = true
-		if added != nil {
-			f.Added = append(f.Added, v)
+		if added == nil {
+			continue
 		}
+		if f.Observed.HasSensitive() {
+			v = v.AsSensitive()
+		}
+		f.Added = append(f.Added, v)
 	}
 	if !f.Outside {
 		f.Accepted = true

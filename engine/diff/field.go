@@ -27,6 +27,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -83,7 +84,7 @@ type Field struct {
 	// reason. For a field that IsKept, it says why the outside change stays.
 	ManagedBy string `json:"managedBy,omitempty"`
 	// Added holds the new list items, if adding them is the field's only outside change. Another resource of the stack
-	// may turn out to declare those items.
+	// may turn out to declare those items. They are sensitive if any part of Observed is.
 	Added []value.Value `json:"-"`
 	// Marks holds the hash of the value that was set outside Reclaim, or one hash per added item. The change is accepted
 	// if the record contains all of these hashes.
@@ -132,9 +133,12 @@ func (f Field) Changes() bool {
 	return slices.Contains([]Verdict{Differs, Changed, Removed, Unknown}, f.Verdict)
 }
 
-// ConcealRead replaces the field's observed value with a hash, and clears Normalized.
+// ConcealRead replaces the field's observed value with a hash, marks Added as sensitive, and clears Normalized.
 func (f *Field) ConcealRead(s value.Sealer) {
 	f.Observed = s.Seal(f.Observed.AsSensitive())
+	if f.Added != nil {
+		f.Added = lists.Map(f.Added, value.Value.AsSensitive)
+	}
 	f.Normalized = value.Value{}
 }
 
@@ -223,4 +227,10 @@ type Result struct {
 	// Late lists the params whose live value may be stale, from before Reclaim's last write. Callers must not build a
 	// request from such a value.
 	Late []string
+}
+
+// RevealAdded returns the added items in plain text, so that they can be compared with other resources' records. The
+// result must not be shown or stored (S32).
+func (f *Field) RevealAdded() []value.Value {
+	return lists.Map(f.Added, func(item value.Value) value.Value { return value.Of(item.Plain()) })
 }

@@ -57,3 +57,14 @@ func TestSealedDesired(t *testing.T) {
 		t.Errorf("-want +got\n%s", d)
 	}
 }
+
+// S32: a rule that somebody edits in the console becomes an added item, and may still contain the template's secret.
+func TestAnItemAddedBesideASecretIsSensitive(t *testing.T) {
+	result := Compare(Input{Schema: role, Sealer: sealer(t),
+		Desired:  obj(t, `{"ManagedPolicyArns":["secret:hunter2"]}`),
+		Observed: &resource.Observation{Params: obj(t, `{"ManagedPolicyArns":["hunter2-copy"]}`)}})
+	added := result.Fields[len(result.Fields)-1].Added
+	if len(added) != 1 || !added[0].Sensitive() {
+		t.Errorf("the added items are %v, want one sensitive item", added)
+	}
+}

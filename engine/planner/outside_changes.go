@@ -106,7 +106,8 @@ func (m *maker) attributeEdited(all []comparison) {
 			p, _ := m.env.Cloud.Provider(c.record.Type) // Only a known type has fields.
 			list := p.Schema().Param(f.Path.Top())
 			for _, by := range edited.ByText[strings.ToLower(c.record.Physical)] {
-				if edited.sharesItem(by, c.record, list, f.Observed) {
+				isItsItem := func(item value.Value) bool { return edited.sharesItem(by, c.record, list, item) }
+				if slices.ContainsFunc(f.RevealAdded(), isItsItem) || isItsItem(f.Observed) {
 					markDeclared(f, by.ID)
 				}
 			}
@@ -163,8 +164,9 @@ func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resourc
 	adders := func(members ...value.Value) (ids []string) {
 		for _, member := range members {
 			i := slices.IndexFunc(neighbours, func(by *record.Record) bool {
-				return state.AddsMember(s.withoutOwnTags(by), holder, member) ||
+				matches := state.AddsMember(s.withoutOwnTags(by), holder, member) ||
 					declaresItem(by, holder, param, member) || s.sharesItem(by, holder, param, member)
+				return matches && !s.differsInSecret(by, member)
 			})
 			if i < 0 {
 				return nil
@@ -179,7 +181,7 @@ func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resourc
 			return ids
 		}
 	}
-	return adders(f.Added...)
+	return adders(f.RevealAdded()...)
 }
 
 // withoutOwnTags returns a record without its tags, because those declare nothing on another object. An instance's tag
@@ -204,6 +206,20 @@ func (s Siblings) sharesItem(by, holder *record.Record, list *resource.Field, it
 	of := p.Schema().MemberOf
 	inThatList := of.Param == list.Name && by.Params.Text(of.Owner) == holder.Physical
 	return inThatList && decide.SameMember(p.Schema(), s.Sealer, by.Params, item.Fields())
+}
+
+// differsInSecret reports whether a standalone rule (by) is identified by a secret that a list item does not have. A
+// rule for a secret address range must not account for a rule that opens the same port to everybody.
+func (s Siblings) differsInSecret(by *record.Record, item value.Value) bool {
+	p, known := s.Cloud.Provider(by.Type)
+	if !known || p.Schema().Sharing == nil {
+		return false
+	}
+	params := state.SentParams(by)
+	return slices.ContainsFunc(p.Schema().MemberOf.By, func(name string) bool {
+		_, isKeyedHash := s.Sealer.Matches(params[name], item.Get(name))
+		return isKeyedHash && !diff.Equal(p.Schema().Param(name), params[name], item.Get(name), s.Sealer)
+	})
 }
 
 // declaresItem reports whether the resource by declares an item of holder's list. That resource must refer to holder
@@ -240,8 +256,7 @@ func memberOf(f *diff.Field, param *resource.Field) (_ value.Value, addable bool
 	}
 	// A value without readable parts would match any record.
 	readable := len(state.Scalars(f.Observed)) > 0
-	sharedList := param.Shared && param.Type == resource.TList
-	return f.Observed, f.Member != diff.OfOwn && (readable || sharedList)
+	return f.Observed, f.Member != diff.OfOwn && readable
 }
 
 // noteNotKept warns about values set outside Reclaim that a change discards. A replacement discards all of them, and an

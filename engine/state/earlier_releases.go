@@ -37,13 +37,3 @@ func normalizedParams(recorded value.Map, normalize func(value.Map) value.Map) v
 	}
 	return recorded
 }
-
-func countHashes(v value.Value) (n int) {
-	v.Walk("", func(_ value.Path, part value.Value) bool {
-		if part.Kind() == value.Hash {
-			n++
-		}
-		return true
-	})
-	return n
-}

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // ByText indexes all records by each string in their physical ID, params and outputs, in lower case.
@@ -60,12 +61,10 @@ func AddsMember(by, holder *record.Record, member value.Value) bool {
 		return true
 	}
 	known := values(by)
-	named := NamedIn(known)
 	parts := Scalars(member)
-	if known.HasHash() && len(parts) > 1 { // A secret part cannot be compared, so one matching part must do.
-		return slices.ContainsFunc(parts, named)
-	}
-	return !slices.ContainsFunc(parts, func(text string) bool { return !named(text) })
+	matching := len(lists.Filter(parts, NamedIn(known)))
+	// The record has only the hashes of its secrets, so each secret may stand for one part that does not match.
+	return matching > 0 && len(parts)-matching <= countHashes(known)
 }
 
 // Service returns the middle part of a type's name, such as "IAM" for AWS::IAM::Role.
@@ -89,4 +88,14 @@ func Scalars(v value.Value) []string {
 		out = append(out, Scalars(member)...)
 	}
 	return out
+}
+
+func countHashes(v value.Value) (n int) {
+	v.Walk("", func(_ value.Path, part value.Value) bool {
+		if part.Kind() == value.Hash {
+			n++
+		}
+		return true
+	})
+	return n
 }

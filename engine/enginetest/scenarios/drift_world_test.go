@@ -178,10 +178,16 @@ func (w *driftWorld) wantKept(id string, paths ...value.Path) {
 	w.want("drift", w.drift(id), fmt.Sprint(paths))
 }
 
-func (w *driftWorld) drift(id string) []value.Path {
+func (w *driftWorld) driftOf(id string) plan.DriftItem {
 	w.Helper()
 	drift, _, err := w.App.Repair.Drift(w.Context(), w.stack)
 	w.Must(err)
-	it := drift.Items[slices.IndexFunc(drift.Items, func(it plan.DriftItem) bool { return it.ID == id })]
-	return lists.Map(lists.Filter(it.Fields, diff.Field.Changes), func(f diff.Field) value.Path { return f.Path })
+	return drift.Items[slices.IndexFunc(drift.Items, func(it plan.DriftItem) bool { return it.ID == id })]
+}
+
+// drift returns the paths at which a resource differs from its record.
+func (w *driftWorld) drift(id string) []value.Path {
+	w.Helper()
+	changed := lists.Filter(w.driftOf(id).Fields, diff.Field.Changes)
+	return lists.Map(changed, func(f diff.Field) value.Path { return f.Path })
 }
