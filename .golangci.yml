@@ -42,10 +42,12 @@ linters:
       # The first result of errors.AsType is the error that was passed in. exclude-functions cannot name a generic function.
       - {linters: [errcheck], source: '= errors\.AsType\['}
       # Message codes may be read outside the engine, which only displays them, and by the predicates beside each type.
-      - {linters: [forbidigo], path-except: ^engine/}
-      - {linters: [forbidigo], path: '^engine/(words|enginetest)/|(_test|_codes|/earlier_releases)\.go$'}
+      - {linters: [forbidigo], text: messages must not, path-except: ^engine/}
+      - {linters: [forbidigo], text: messages must not, path: '^engine/(words|enginetest)/|(_test|_codes|/earlier_releases)\.go$'}
       # Copying a code decides nothing.
       - {linters: [forbidigo], source: '\bCode: +[\w.]+\.Code\b|\.(Code|NoteCodes) = '}
+      # This package wraps rapid.Check.
+      - {linters: [forbidigo], path: ^engine/enginetest/seeded/}
 
   settings:
     forbidigo:
@@ -55,6 +57,8 @@ linters:
           msg: &codes messages must not decide behaviour; use a typed field, or a predicate in the type's *_codes.go
         - pattern: '^(words\.Message|diff\.Field|template\.(Problem|Notice)|cfnexport\.Obstacle|inspect\.Remark|recovery\.Line)\.Code$'
           msg: *codes
+        - pattern: '^rapid\.(Check|MakeCheck)$'
+          msg: use seeded.Check, which draws the same cases on every run
 
     errcheck:
       check-blank: true
@@ -91,7 +95,9 @@ linters:
           deny: [{pkg: reclaim/, desc: "the engine gets its stores, providers and screens from main"}]
         value:
           files: ["${base-path}/engine/model/value/**"]
-          deny: [{pkg: reclaim/, desc: "everything builds on value, so it imports nothing of ours, not even in tests"}]
+          list-mode: lax
+          allow: [reclaim/engine/enginetest/seeded$]
+          deny: [{pkg: reclaim/, desc: "everything builds on value, so it imports nothing of the program, not even in tests"}]
         words:
           files: ["${base-path}/engine/words/**", "!$test"]
           deny: [{pkg: reclaim/, desc: "every layer uses words, so it imports nothing of ours"}]

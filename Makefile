@@ -69,8 +69,6 @@ publish-as: ## Set the module's address: make publish-as HOST/OWNER/reclaim
 # Tests with real processes mostly wait, so one more package runs than there are cores, and several tests in each.
 # The parsing of certificates would only cost time.
 TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -p $(shell expr $$(nproc 2>/dev/null || sysctl -n hw.ncpu) + 1) -parallel 8
-# The same cases are drawn on every run. For others: make test-full RAPID_SEED=2
-test test-full race mutants: export RAPID_SEED ?= 1
 
 # The slowest packages go first, so that no core idles at the end. The providers' tests would compile seven more SDK clients.
 test: ## Run the everyday tests

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 )
@@ -26,7 +27,7 @@ func TestAPlainNameAvoidsWhatServicesRefuse(t *testing.T) {
 
 func TestGeneratedNamesFitTheirType(t *testing.T) {
 	letters := rapid.StringMatching(`[A-Za-z0-9][A-Za-z0-9._-]{0,127}`)
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		name, id := letters.Draw(t, "stack"), rapid.StringMatching(`[A-Za-z0-9]{1,255}`).Draw(t, "id")
 		rule := &resource.NameRule{Max: rapid.IntRange(16, 512).Draw(t, "max"), Lower: rapid.Bool().Draw(t, "lower"),
 			NoDot: rapid.Bool().Draw(t, "plain"), Fixed: rapid.SampledFrom([]string{"", "/reclaim/"}).Draw(t, "fixed")}

@@ -14,6 +14,7 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -28,7 +29,7 @@ import (
 func TestExplore(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()
-	rapid.Check(t, func(rt *rapid.T) { rapid.SyncTest(rt, explore) })
+	seeded.Check(t, func(rt *rapid.T) { rapid.SyncTest(rt, explore) })
 }
 
 // explore runs on synctest's clock, so that a delayed request always arrives between the same two others.

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
@@ -106,7 +107,7 @@ func drawParams(t *rapid.T, s *resource.Schema, of func(*resource.Field) *rapid.
 
 func TestComparedWithItselfEverythingMatches(t *testing.T) {
 	s := sealer(t)
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		schema := rapid.SampledFrom(schemas).Draw(t, "schema")
 		x := drawParams(t, schema, fitting, "params")
 		res := Compare(Input{Schema: schema, Desired: x, Recorded: s.SealMap(x), Sealer: s, Observed: &resource.Observation{Params: x}})
@@ -127,7 +128,7 @@ func TestComparedWithItselfEverythingMatches(t *testing.T) {
 
 func TestEqualIsSymmetric(t *testing.T) {
 	s := sealer(t)
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		schema := rapid.SampledFrom(schemas).Draw(t, "schema")
 		f := rapid.SampledFrom(schema.Params).Draw(t, "field")
 		either := rapid.OneOf(anything(3), fitting(&f))
@@ -144,7 +145,7 @@ func TestEqualIsSymmetric(t *testing.T) {
 // S32: no input causes a panic or puts a secret in a Field.
 func TestNothingSensitiveIsShown(t *testing.T) {
 	s := sealer(t)
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		schema := rapid.SampledFrom(schemas).Draw(t, "schema")
 		mixed := func(f *resource.Field) *rapid.Generator[value.Value] { return rapid.OneOf(anything(3), fitting(f)) }
 		desired := drawParams(t, schema, mixed, "desired")

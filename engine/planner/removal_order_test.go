@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -37,7 +38,7 @@ func TestRemovalsComeAfterTheirDependents(t *testing.T) {
 }
 
 func TestEachRemovalWaitsForItsDependents(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(0, 12).Draw(t, "n")
 		items := make([]plan.Item, n)
 		for i := range items {

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -72,7 +73,7 @@ func anyCandidate(t *rapid.T, s *resource.Schema, id string) resource.Candidate 
 }
 
 func TestInvariantsForAnyEvidence(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	seeded.Check(t, func(rt *rapid.T) {
 		e := anyEvidence(rt, t)
 		f := Judge(e)
 		if d := cmp.Diff(f, Judge(e)); d != "" {
@@ -125,7 +126,7 @@ func TestInvariantsForAnyEvidence(t *testing.T) {
 
 // S17
 func TestTheInputHashChangesOnlyWithTheEvidence(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	seeded.Check(t, func(rt *rapid.T) {
 		e := anyEvidence(rt, t)
 		before := Judge(e).InputHash
 		by := time.Duration(rapid.IntRange(1, 1e6).Draw(rt, "seconds")) * time.Second

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
 )
@@ -52,7 +53,7 @@ func search(t *testing.T, stories *rapid.Generator[story]) {
 			t.Log(explain(t, failing, *failed, happened))
 		}
 	}()
-	rapid.Check(t, func(rt *rapid.T) {
+	seeded.Check(t, func(rt *rapid.T) {
 		s := stories.Draw(rt, "story")
 		if got, log := play(t, s); got != nil {
 			failing = s

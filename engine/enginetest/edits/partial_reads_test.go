@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 )
@@ -21,7 +22,7 @@ func TestAPlanThatReadsLessPlansTheSame(t *testing.T) { // S69
 	t.Parallel()
 	about := subject{kinds: catalog, mishaps: []mishapKind{killed}, rollbackEvery: 1}
 	stories := rapid.Custom(about.drawStory)
-	rapid.Check(t, func(rt *rapid.T) {
+	seeded.Check(t, func(rt *rapid.T) {
 		s := stories.Draw(rt, "story")
 		var difference string
 		synctest.Test(t, func(*testing.T) { difference = compareReadings(s) })

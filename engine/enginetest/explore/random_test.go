@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"reclaim/engine/enginetest/seeded"
 )
 
 // Draws stacks of up to six resources and up to six faults. Repeat a failure with -rapid.seed=N.
@@ -25,7 +27,7 @@ func TestRandomSchedules(t *testing.T) {
 	for i := range workers {
 		t.Run(fmt.Sprintf("%d", i+1), func(t *testing.T) {
 			t.Parallel()
-			rapid.Check(t, randomSchedule)
+			seeded.Check(t, randomSchedule)
 		})
 	}
 }

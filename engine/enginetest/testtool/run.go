@@ -1,7 +1,6 @@
 package testtool
 
 import (
-	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -30,9 +29,6 @@ var programs string
 // Run calls the setup functions and runs the tests in a temporary folder of their own, which it removes afterwards.
 // The folder is in memory if possible: a kill loses no unsynced writes, so a disk would only be slower.
 func Run(m *testing.M, setup ...func() error) {
-	if flag.Lookup("rapid.seed") != nil && !flag.Parsed() {
-		flag.Set("rapid.seed", fmt.Sprint(Seed()))
-	}
 	programs = newFolder(os.TempDir())
 	defer os.RemoveAll(programs)
 	dir := newFolder(MemoryFolder())

@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
@@ -242,7 +243,7 @@ func TestNoValueRemovesProperties(t *testing.T) {
 }
 
 func TestJoinUndoesSplit(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`[a-c,;{}$: ]{0,20}`).Draw(t, "text")
 		by := rapid.SampledFrom([]string{",", ";", "ab", "$"}).Draw(t, "by")
 		src := format(`{"Parameters": {"T": {"Type": "String"}}, "Resources": {"R": {"Type": "Test::Any",

@@ -7,10 +7,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"reclaim/engine/enginetest/seeded"
 )
 
 func TestOrderIsTopologicalAndStable(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 30).Draw(t, "n")
 		rank := rapid.Permutation(seq(n)).Draw(t, "rank") // edges go from a higher rank to a lower one
 		ids := make([]string, n)
@@ -62,7 +64,7 @@ func ready(needs map[string]*node, done map[string]bool) bool {
 }
 
 func TestEveryCycleIsFound(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		ids := []string{"A", "B", "C", "D", "E"}
 		needs := map[string]map[string]*node{}
 		for _, id := range ids {

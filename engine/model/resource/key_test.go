@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/value"
 )
 
@@ -101,7 +102,7 @@ func TestKeyOfNeedsKnownPlainProperties(t *testing.T) {
 
 // Every physical ID that is shown can be parsed back.
 func TestAPhysicalIDIsReadBackAsItsKey(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		for _, s := range []*Schema{role, file, api} {
 			name := rapid.StringN(1, 20, -1).Draw(t, "name")
 			if !s.Local {

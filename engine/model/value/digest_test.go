@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"reclaim/engine/enginetest/seeded"
 )
 
 func TestADigestDoesNotDependOnTheOrderOfAMap(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		m := rapid.MapOfN(texts, anyValues(), 0, 20).Draw(t, "map")
 		keys := rapid.Permutation(slices.Sorted(maps.Keys(m))).Draw(t, "order")
 		again := Map{}

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"reclaim/engine/enginetest/seeded"
 )
 
 func TestSealedValuesSurviveJSON(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		v := keyed(t, "k").Seal(anyValues().Draw(t, "value"))
 		var back Value
 		if err := json.Unmarshal(marshal(t, v), &back); err != nil {
@@ -25,7 +27,7 @@ func TestSealedValuesSurviveJSON(t *testing.T) {
 
 // ParseJSON reads outside documents, so it ignores our markers.
 func TestParsedDocumentsHaveNoMarkers(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		v := plainValues().Draw(t, "document")
 		text := string(marshalData(t, v))
 		got, err := ParseJSON([]byte(text))

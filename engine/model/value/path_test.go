@@ -8,6 +8,8 @@ import (
 	"unicode/utf8"
 
 	"pgregory.net/rapid"
+
+	"reclaim/engine/enginetest/seeded"
 )
 
 func TestPathFormatting(t *testing.T) {
@@ -47,7 +49,7 @@ func steps(t *rapid.T) (p Path, top string) {
 }
 
 func TestPathTopAndWithin(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		p, top := steps(t)
 		if p.Top() != top {
 			t.Fatalf("the top of %s is %q, want %q", p, p.Top(), top)
@@ -70,7 +72,7 @@ func TestPathTopAndWithin(t *testing.T) {
 }
 
 func TestDifferentPlacesHaveDifferentPaths(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		a, b := texts.Draw(t, "a"), texts.Draw(t, "b")
 		all := map[Path]string{}
 		for _, s := range []string{a, b} {
@@ -87,7 +89,7 @@ func TestDifferentPlacesHaveDifferentPaths(t *testing.T) {
 
 // Paths are printed unescaped, so they must have no control characters.
 func TestPathsArePrintable(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		s := string(rapid.SliceOf(rapid.Byte()).Draw(t, "key"))
 		p := string(Path("").Child(s).Item("Key", s))
 		if !utf8.ValidString(p) || strings.ContainsFunc(p, func(r rune) bool { return !unicode.IsPrint(r) }) {

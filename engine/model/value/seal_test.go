@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"reclaim/engine/enginetest/seeded"
 )
 
 const secret = "hunter2-7f3a9c21"
@@ -113,7 +115,7 @@ func TestPlainValuesArePrintedAndEncoded(t *testing.T) {
 
 func TestAHashMatchesOnlyItsValue(t *testing.T) {
 	s := keyed(t, "k")
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		a, b := plainValues().Draw(t, "a"), plainValues().Draw(t, "b")
 		h := s.Seal(a.AsSensitive())
 		for _, other := range []Value{a, b, a.AsSensitive(), b.AsSensitive(), s.Seal(b.AsSensitive())} {
@@ -162,7 +164,7 @@ func TestAHashWithoutAKeyCannotBeCompared(t *testing.T) {
 
 func TestSealingKeepsPlainValues(t *testing.T) {
 	s := keyed(t, "k")
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		v := anyValues().Draw(t, "value")
 		sealed := s.Seal(v)
 		if !v.HasSensitive() && !v.HasUnknown() && !Equal(v, sealed) {

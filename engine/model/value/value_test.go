@@ -8,6 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"reclaim/engine/enginetest/seeded"
 )
 
 func marshal(t interface{ Fatal(...any) }, v any) []byte {
@@ -44,7 +46,7 @@ func alike(a, b Value) bool {
 }
 
 func TestEqualIsReflexiveAndSymmetric(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		a, b := anyValues().Draw(t, "a"), anyValues().Draw(t, "b")
 		if Equal(a, a) == a.HasUnknown() {
 			t.Fatalf("%v equals itself: %v; an unknown equals nothing, everything else itself", a, Equal(a, a))
@@ -74,7 +76,7 @@ func TestWalkVisitsEverythingOnceInOrder(t *testing.T) {
 }
 
 func TestContainersReportUnknownAndSensitiveParts(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		v := anyValues().Draw(t, "value")
 		var unknown, sensitive bool
 		waits := map[string]bool{}

@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/support/command"
 	"reclaim/ui/text/clean"
 )
@@ -49,7 +50,7 @@ func TestPathsInAnyScriptNeedOnlyPlainQuotes(t *testing.T) {
 }
 
 func TestShellLinesHaveNoControlCharacters(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		word := string(rapid.SliceOf(rapid.Byte()).Draw(t, "word"))
 		if line := command.Shell("reclaim", word); clean.Clean(line) != line {
 			t.Fatalf("%q", line)

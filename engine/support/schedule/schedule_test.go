@@ -11,11 +11,13 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"reclaim/engine/enginetest/seeded"
 )
 
 // Every node runs once, after its dependencies, within the parallel limit.
 func TestRunKeepsOrderAndBound(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 40).Draw(t, "n")
 		parallel := rapid.IntRange(1, 8).Draw(t, "parallel")
 		nodes := make([]Node, n)

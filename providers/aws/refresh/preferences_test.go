@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
@@ -13,7 +14,7 @@ import (
 
 // AWS rounds the instances that must stay up, and those that may exist down.
 func TestTheHealthyRangeKeepsWhatARollingUpdateKeeps(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		desired := rapid.OneOf(rapid.Int64Range(0, 120), rapid.Int64Range(0, 5000)).Draw(t, "desired")
 		b := batches{
 			size:          rapid.Int64Range(1, desired+3).Draw(t, "size"),

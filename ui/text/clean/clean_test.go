@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/ui/text/clean"
 )
 
@@ -46,7 +47,7 @@ func TestLinesSplitsBeforeItCleans(t *testing.T) {
 }
 
 func TestCleanOfAnyBytes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		in := string(rapid.SliceOf(rapid.Byte()).Draw(t, "bytes")) + rapid.String().Draw(t, "text")
 		out := clean.Clean(in)
 		if !utf8.ValidString(out) {

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/value"
 )
 
@@ -161,7 +162,7 @@ func sideOf(n Node, other Op) (value.Value, bool) {
 
 // Both sides can be rebuilt from the delta, except for the order of named items.
 func TestBothSidesCanBeRebuilt(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		old, new := anyValue(3).Draw(t, "old"), anyValue(3).Draw(t, "new")
 		for _, side := range []struct {
 			other Op

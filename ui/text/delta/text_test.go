@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/engine/model/value"
 )
 
@@ -18,7 +19,7 @@ func TestLinesAreCountedByKind(t *testing.T) {
 }
 
 func TestPiecesJoinToTheOriginalText(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		text := rapid.OneOf(rapid.String(), rapid.StringOf(rapid.RuneFrom([]rune("ab é注-: ")))).Draw
 		old, new := text(t, "old"), text(t, "new")
 		if rapid.Bool().Draw(t, "long") {
@@ -45,7 +46,7 @@ func TestPiecesJoinToTheOriginalText(t *testing.T) {
 }
 
 func TestAlignFindsTheLongestCommonSubsequence(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		draw := rapid.SliceOfN(rapid.SampledFrom([]string{"a", "b", "c", "d"}), 0, 12)
 		a, b := draw.Draw(t, "a"), draw.Draw(t, "b")
 		got := align(a, b)

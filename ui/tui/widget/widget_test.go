@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 
+	"reclaim/engine/enginetest/seeded"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/tui/theme"
 )
@@ -24,7 +25,7 @@ func TestLipglossAloneEmitsHostileText(t *testing.T) {
 func TestAnyTextFitsAndWrappingLosesNothing(t *testing.T) {
 	th := theme.For(true)
 	pieces := rapid.SampledFrom([]string{"a", "word", " ", "漢", "e\u0301", "👩‍👧", "🇩🇪", "\x1b[2J", "\n", "\xff", "\u202e", "→"})
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		text, width := strings.Join(rapid.SliceOfN(pieces, 0, 80).Draw(t, "text"), ""), rapid.IntRange(8, 60).Draw(t, "width")
 		whole, joined := Line{Spans: []Span{T(theme.Bad, text)}, Hang: rapid.IntRange(0, 20).Draw(t, "hang")}, ""
 		for _, l := range whole.wrap(width) {
@@ -42,7 +43,7 @@ func TestAnyTextFitsAndWrappingLosesNothing(t *testing.T) {
 }
 
 func TestTheCursorStaysOnItsRowAndInView(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	seeded.Check(t, func(t *rapid.T) {
 		rows := []Row{{}, {}, {}, {}}
 		for _, name := range strings.Split("abcdefgh", "") {
 			rows = append(rows, Row{Key: name, Name: name})
