@@ -113,13 +113,8 @@ func (s *Subject) foreignMembers(list *resource.Field, recorded value.Value, obs
 	if obs == nil {
 		return nil
 	}
-	id := func(member value.Value) value.Value {
-		if list.ItemKey == "" || member.Sensitive() {
-			return member
-		}
-		return member.Get(list.ItemKey)
-	}
-	secret := recorded.Sensitive() || slices.ContainsFunc(recorded.Items(), func(m value.Value) bool { return id(m).Sensitive() })
+	id := func(member value.Value) value.Value { return memberID(list, member) }
+	secret := recorded.Sensitive() || slices.ContainsFunc(recorded.Items(), func(m value.Value) bool { return id(m).HasSecret() })
 	for _, member := range obs.Params[list.Name].Items() {
 		name := id(member)
 		ours := func(m value.Value) bool { return value.Equal(id(m), name) }

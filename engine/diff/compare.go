@@ -52,7 +52,7 @@ func newWalker(in Input) *walker {
 	concealed := in.Schema.Conceal(obs.Params, in.Desired, in.Recorded, in.Sending)
 	return &walker{
 		in:      in,
-		read:    maskReferences(concealed, in.Desired, in.Recorded, in.Sending),
+		read:    maskReferences(in.Schema, concealed, in.Desired, in.Recorded, in.Sending),
 		gaps:    obs.Gaps,
 		compare: comparer{sealer: in.Sealer, ignoreExtra: true, principals: obs.Principals},
 		echo:    newEchoes(in),
@@ -157,6 +157,10 @@ func setterOrder(f Field) int {
 // treated as sensitive.
 func (w *walker) emit(p place, v Verdict, why reason) {
 	desired, observed, recorded := w.markSecrets(p)
+	// Hashing a recorded value that contains a hash gives a new hash, which would make drift look like an edit.
+	if v == Differs && p.last.HasHash() && w.identical(p, p.want, p.last) == yes {
+		recorded = desired
+	}
 	seal := w.compare.sealer.Seal
 	w.fields = append(w.fields, Field{Path: p.path, Verdict: v, Desired: seal(desired), Observed: seal(observed), Recorded: seal(recorded),
 		By: ByConfig, Immutable: p.immutable})

@@ -161,6 +161,7 @@ func (w *walker) members(p place) bool {
 		c.initial = isInitial(p, o)
 		w.notSet(c)
 	}
+	allowMoveIntoSecret(p, w.fields[before:])
 	w.matchWhole(p, before)
 	return true
 }

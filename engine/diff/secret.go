@@ -10,7 +10,7 @@ import (
 // If Reclaim has deployed a reference, the reference replaces the secret in the read. The read then equals the
 // template, so rotating the secret is not a change. If the template's reference was never deployed, the live value is
 // only marked as sensitive, so it differs but is not displayed.
-func maskReferences(read, desired value.Map, sent ...value.Map) value.Map {
+func maskReferences(schema *resource.Schema, read, desired value.Map, sent ...value.Map) value.Map {
 	for name, o := range read {
 		reference := value.Value{}
 		for _, s := range sent {
@@ -18,10 +18,14 @@ func maskReferences(read, desired value.Map, sent ...value.Map) value.Map {
 				reference = s[name]
 			}
 		}
+		isReplaced := reference.IsSet() && replacesReference(schema.Param(name), reference, desired[name])
+		if isReplaced {
+			reference = desired[name]
+		}
 		switch {
-		case reference.IsSet():
+		case reference.HasReference():
 			read = read.With(name, value.Covered(o, reference))
-		case desired[name].HasReference():
+		case isReplaced, desired[name].HasReference():
 			read = read.With(name, o.AsSensitive())
 		}
 	}

@@ -3,6 +3,7 @@ package diff
 import (
 	"slices"
 
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 )
 
@@ -54,4 +55,34 @@ func secretBehind(hash, read value.Value, sealer value.Sealer) value.Value {
 		return false
 	})
 	return secret
+}
+
+// replacesReference reports whether the template drops a reference from a shared set, and adds a member whose value it
+// gives. Masking the read with the old reference would hide that the object may have this member already.
+func replacesReference(list *resource.Field, sent, desired value.Value) bool {
+	if list == nil || !list.Shared || list.ItemKey != "" {
+		return false
+	}
+	isNew := func(member value.Value) bool {
+		return !member.HasReference() && !slices.ContainsFunc(sent.Items(), member.Equal)
+	}
+	return hasOtherReference(sent, desired) && slices.ContainsFunc(desired.Items(), isNew)
+}
+
+// allowMoveIntoSecret lets the removed members of a list stay after a write that adds a reference to a secret. The
+// secret may have a removed member's value, so a member that stays does not prove that the write was lost.
+func allowMoveIntoSecret(list place, members []Field) {
+	if !hasOtherReference(list.want, list.last) {
+		return
+	}
+	for i := range members {
+		if members[i].Verdict == Removed {
+			members[i].IfUnchanged = Harmless
+		}
+	}
+}
+
+// hasOtherReference reports whether v has a reference to a secret that other lacks.
+func hasOtherReference(v, other value.Value) bool {
+	return slices.ContainsFunc(v.References(), func(ref string) bool { return !slices.Contains(other.References(), ref) })
 }

@@ -164,6 +164,7 @@ func (s Siblings) Declarers(holder *record.Record, f *diff.Field, param *resourc
 	adders := func(members ...value.Value) (ids []string) {
 		for _, member := range members {
 			i := slices.IndexFunc(neighbours, func(by *record.Record) bool {
+				by = by.WithReferencesHashed()
 				matches := state.AddsMember(s.withoutOwnTags(by), holder, member) ||
 					declaresItem(by, holder, param, member) || s.sharesItem(by, holder, param, member)
 				return matches && !s.differsInSecret(by, member)

@@ -3,8 +3,8 @@ package words
 // What a delete finds in its way, or in its place.
 var (
 	MembersInTheWay = define("delete.members-in-the-way",
-		"the resource cannot be deleted while it has attachments that this stack did not add (%1), so nothing is "+
-			"sent. Remove those attachments, or keep the resource with a Retain policy")
+		"the resource cannot be deleted while it has attachments that are not in this stack's record (%1), so "+
+			"nothing is sent. Remove those attachments, or keep the resource with a Retain policy")
 	DeletedNameReused = define("delete.came-back",
 		"deleted, but another resource now has the same name. Reclaim does not change that resource, and lists it "+
 			"as an orphan")

@@ -45,6 +45,9 @@ var (
 	SecretListHashedWhole = define("parameter.secret-list-hashed-whole",
 		"Entries that you removed from %1 stay in AWS, because an earlier release of Reclaim stored only one hash "+
 			"for that whole secret list. Remove them manually.")
+	ReferencedEntryStays = define("parameter.referenced-entry-stays",
+		"Reclaim cannot remove an entry of %1 that comes from a dynamic reference to a secret. If you drop that entry or "+
+			"rotate the secret, remove the old entry in AWS manually. A NoEcho parameter does not have this limit.")
 )
 
 // Local files of another checkout.

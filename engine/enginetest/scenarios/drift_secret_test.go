@@ -6,11 +6,12 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 const officeRange = "203.0.113.0/24"
 
-// firewall has an inline rule and a standalone rule. Each test puts a NoEcho parameter into some of them.
+// firewall has an inline rule and a standalone rule. Each test puts a secret into some of them.
 const firewall = `
   Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16}}
   Firewall:
@@ -22,6 +23,7 @@ const firewall = `
   Admin:
     Type: AWS::EC2::SecurityGroupIngress
     Properties: {GroupId: !Ref Firewall, IpProtocol: tcp, FromPort: 8443, ToPort: 8443, CidrIp: 10.0.2.0/24}
+  Range: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: !Ref Office}}
 Parameters:
   Office: {Type: String, NoEcho: true, Default: ` + officeRange + `}
   Port: {Type: Number, NoEcho: true, Default: "8443"}`
@@ -31,6 +33,7 @@ func TestASecretInARuleDoesNotHideAnOpenedPort(t *testing.T) {
 		"inline":     {"10.0.1.0/24", "!Ref Office"},
 		"standalone": {"10.0.2.0/24", "!Ref Office"},
 		"both":       {"10.0.1.0/24", "!Ref Office", "10.0.2.0/24", "!Ref Office"},
+		"reference":  {"10.0.2.0/24", `!Sub "{{resolve:secretsmanager:${Range}}}"`},
 		"port":       {"Port: 8443", "Port: !Ref Port"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -56,9 +59,16 @@ func TestAnEditedRuleBesideASecretIsReportedOnce(t *testing.T) {
 	})
 }
 
+func TestAPlanSaysThatItReopensARuleWithASecret(t *testing.T) {
+	inDriftWorld(t, noSetting, strings.Replace(firewall, "10.0.1.0/24", "!Ref Office", 1), func(w *driftWorld) {
+		w.outside("RevokeSecurityGroupIngress", w.firewallRule(22, officeRange))
+		w.want("announced", w.deploy().HasNote(words.DriftIsUndone), "true")
+		w.wantIn(w.objects("AWS::EC2::SecurityGroup"), officeRange)
+	})
+}
+
 func TestASecretPolicyDoesNotHideAnAttachedPolicy(t *testing.T) {
-	const admin = "arn:aws:iam::aws:policy/AdministratorAccess"
-	resources := strings.Replace(role, admin, "!Ref Policy", 1) + `
+	resources := strings.Replace(role, rolePolicy, "!Ref Policy", 1) + `
   Grants:
     Type: AWS::IAM::ManagedPolicy
     Properties:
@@ -68,7 +78,7 @@ Parameters:
   Policy: {Type: String, NoEcho: true, Default: "arn:aws:iam::aws:policy/ReadOnlyAccess"}`
 	inDriftWorld(t, noSetting, resources, func(w *driftWorld) {
 		w.wantAdded("Role", "0")
-		w.outside("AttachRolePolicy", members{"RoleName": "worker", "PolicyArn": admin})
+		w.outside("AttachRolePolicy", members{"RoleName": "worker", "PolicyArn": rolePolicy})
 		w.wantAdded("Role", "1")
 	})
 }
@@ -76,9 +86,14 @@ Parameters:
 // openPort adds a rule to the firewall, outside Reclaim.
 func (w *driftWorld) openPort(port int, cidr string) {
 	w.Helper()
+	w.outside("AuthorizeSecurityGroupIngress", w.firewallRule(port, cidr))
+}
+
+// firewallRule returns the parameters of a request that adds or revokes a rule.
+func (w *driftWorld) firewallRule(port int, cidr string) members {
+	w.Helper()
 	rule := members{"IpProtocol": "tcp", "FromPort": port, "ToPort": port, "IpRanges": []any{members{"CidrIp": cidr}}}
-	group := w.driftOf("Firewall").Physical
-	w.outside("AuthorizeSecurityGroupIngress", members{"GroupId": group, "IpPermissions": []any{rule}})
+	return members{"GroupId": w.driftOf("Firewall").Physical, "IpPermissions": []any{rule}}
 }
 
 // wantAdded checks how many outside additions the drift report and a new plan list, and that neither has the secret range.

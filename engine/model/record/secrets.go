@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"reclaim/engine/model/value"
 )
 
 // pendingHash is the prefix of an entry in Record.Resolved whose write has not finished, so that the object may have the
@@ -31,4 +33,21 @@ func (r *Record) SecretsInDoubt() (params []string) {
 	}
 	slices.Sort(params)
 	return params
+}
+
+// WithReferencesHashed returns a copy of the record in which each string param that refers to a secret is the hash of
+// the value that was sent, as a NoEcho value would be. The hash is empty if that value is unknown or in doubt.
+func (r *Record) WithReferencesHashed() *Record {
+	hashed := *r
+	for param, v := range r.Params {
+		if !v.IsScalar() || !v.HasReference() {
+			continue
+		}
+		hash := r.Resolved[param]
+		if strings.HasPrefix(hash, pendingHash) {
+			hash = ""
+		}
+		hashed.Params = hashed.Params.With(param, value.HashOf(hash))
+	}
+	return &hashed
 }

@@ -1,0 +1,88 @@
+package scenarios
+
+import (
+	"strings"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/words"
+)
+
+const (
+	rolePolicy      = "arn:aws:iam::aws:policy/AdministratorAccess"
+	secretReference = `"{{resolve:secretsmanager:config}}"`
+)
+
+// withStoredSecret deploys some resources, and then creates the secret to which secretReference refers.
+func withStoredSecret(t *testing.T, secret, resources string, test func(*driftWorld)) {
+	inDriftWorld(t, noSetting, resources, func(w *driftWorld) {
+		state := w.json(members{"Name": "config", "SecretString": secret})
+		w.outside("CreateResource", members{"TypeName": "AWS::SecretsManager::Secret", "DesiredState": state})
+		test(w)
+	})
+}
+
+func TestASubscriptionFromASecretIsNotDriftOfItsTopic(t *testing.T) {
+	withStoredSecret(t, "https://example.com/hook", "\n  Topic: {Type: AWS::SNS::Topic}", func(w *driftWorld) {
+		w.resources += `
+  Hook:
+    Type: AWS::SNS::Subscription
+    Properties: {TopicArn: !Ref Topic, Protocol: https, Endpoint: ` + secretReference + `}`
+		w.deploy()
+		w.wantIn(w.objects("AWS::SNS::Subscription"), "https://example.com/hook")
+		w.wantAdded("Topic", "0")
+	})
+}
+
+func TestMovingAPolicyIntoASecretSettles(t *testing.T) {
+	withStoredSecret(t, rolePolicy, role, func(w *driftWorld) {
+		w.deploy(rolePolicy, secretReference)
+		w.wantIn(w.Cloud.State().Roles, rolePolicy)
+		w.wantKept("Role")
+	})
+}
+
+func TestANoEchoParameterTakesOverAPolicyFromASecret(t *testing.T) {
+	withStoredSecret(t, rolePolicy, role, func(w *driftWorld) {
+		w.deploy(rolePolicy, secretReference)
+		w.outside("AttachRolePolicy", members{"RoleName": "worker", "PolicyArn": "arn:aws:iam::aws:policy/SecurityAudit"})
+		w.resources += "\nParameters: {Policy: {Type: String, NoEcho: true, Default: '" + rolePolicy + "'}}"
+		w.deploy(secretReference, "!Ref Policy")
+		w.wantIn(w.Cloud.State().Roles, rolePolicy)
+		w.wantKept("Role")
+
+		w.deploy("!Ref Policy", "")
+		w.want("the policy is attached", strings.Contains(w.json(w.Cloud.State().Roles), rolePolicy), "false")
+		w.wantIn(w.Cloud.State().Roles, "SecurityAudit")
+		w.wantAdded("Role", "1")
+	})
+}
+
+func TestAPlanWarnsThatAPolicyFromASecretIsNotDetached(t *testing.T) {
+	withStoredSecret(t, rolePolicy, jobsQueue, func(w *driftWorld) {
+		w.resources += strings.Replace(role, rolePolicy, secretReference, 1)
+		w.wantWhy(w.deploy(), "Role", words.ReferencedEntryStays, "ManagedPolicyArns")
+		w.wantWhy(w.deploy(secretReference, ""), "Role", words.ReferencedEntryStays, "ManagedPolicyArns")
+		w.wantIn(w.Cloud.State().Roles, rolePolicy)
+
+		w.outside("DetachRolePolicy", members{"RoleName": "worker", "PolicyArn": rolePolicy})
+		w.deploy()
+		w.wantKept("Role")
+	})
+}
+
+// S32
+func TestABlockedDeleteDoesNotNameAPolicyFromASecret(t *testing.T) {
+	withStoredSecret(t, rolePolicy, jobsQueue, func(w *driftWorld) {
+		w.resources += strings.Replace(role, rolePolicy, secretReference, 1)
+		w.deploy()
+		w.resources = jobsQueue
+		blocked := w.plan().Plan
+		w.wantWhy(blocked, "Role", words.ReferencedEntryStays)
+		w.want("the plan has the secret", strings.Contains(w.json(blocked), rolePolicy), "false")
+
+		w.outside("DetachRolePolicy", members{"RoleName": "worker", "PolicyArn": rolePolicy})
+		w.run(w.plan(), deploy.ExitDone)
+		w.wantSent("DeleteRole", 1)
+	})
+}
