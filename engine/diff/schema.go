@@ -68,3 +68,8 @@ func inheritEmpty(parent, f *resource.Field) *resource.Field {
 
 // isDocument reports whether a field is free-form JSON, or lies inside such a field.
 func isDocument(f *resource.Field) bool { return f.Type == resource.TJSON || f.Type == "" }
+
+// isSharedSet reports whether a param is a list that others may add to, and whose items have no key. f may be nil.
+func isSharedSet(f *resource.Field) bool {
+	return f != nil && f.Shared && f.Type == resource.TList && f.ItemKey == ""
+}

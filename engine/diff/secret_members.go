@@ -60,7 +60,7 @@ func secretBehind(hash, read value.Value, sealer value.Sealer) value.Value {
 // replacesReference reports whether the template drops a reference from a shared set, and adds a member whose value it
 // gives. Masking the read with the old reference would hide that the object may have this member already.
 func replacesReference(list *resource.Field, sent, desired value.Value) bool {
-	if list == nil || !list.Shared || list.ItemKey != "" {
+	if !isSharedSet(list) {
 		return false
 	}
 	isNew := func(member value.Value) bool {

@@ -129,8 +129,13 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 			r.addParam(echo, f)
 		}
 	}
-	echo.Lacks = append(echo.Lacks, r.kept...)
+	// An item that somebody adds later may get the position of a kept item, and must still count as drift.
+	echo.Lacks = append(echo.Lacks, slices.DeleteFunc(slices.Clone(r.kept), w.isItemOfSharedSet)...)
 	return echo
+}
+
+func (w Write) isItemOfSharedSet(path value.Path) bool {
+	return isSharedSet(w.Schema.Param(path.Top())) && len(path.Steps()) == 2
 }
 
 // KeepsEcho reports whether records of a type store an echo. Local types need none, because a file is read back

@@ -71,6 +71,23 @@ func TestAPlanWarnsThatAPolicyFromASecretIsNotDetached(t *testing.T) {
 	})
 }
 
+func TestADroppedRuleFromASecretDoesNotHideALaterRule(t *testing.T) {
+	const rule = "{IpProtocol: tcp, FromPort: 22, ToPort: 22, CidrIp: " + secretReference + "}"
+	withStoredSecret(t, officeRange, jobsQueue, func(w *driftWorld) {
+		w.resources += `
+  Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16}}
+  Firewall:
+    Type: AWS::EC2::SecurityGroup
+    Properties: {GroupDescription: web, VpcId: !Ref Vpc, SecurityGroupIngress: [` + rule + `]}`
+		w.deploy()
+		w.deploy(rule, "")
+		w.outside("RevokeSecurityGroupIngress", w.firewallRule(22, officeRange))
+		w.wantAdded("Firewall", "0")
+		w.openPort(3389, "0.0.0.0/0")
+		w.wantAdded("Firewall", "1")
+	})
+}
+
 // S32
 func TestABlockedDeleteDoesNotNameAPolicyFromASecret(t *testing.T) {
 	withStoredSecret(t, rolePolicy, jobsQueue, func(w *driftWorld) {
