@@ -158,7 +158,8 @@ func setterOrder(f Field) int {
 func (w *walker) emit(p place, v Verdict, why reason) {
 	desired, observed, recorded := w.markSecrets(p)
 	// Hashing a recorded value that contains a hash gives a new hash, which would make drift look like an edit.
-	if v == Differs && p.last.HasHash() && w.identical(p, p.want, p.last) == yes {
+	secretDiffers := v == Differs && p.last.HasHash()
+	if secretDiffers && w.identical(p, p.want, p.last) == yes {
 		recorded = desired
 	}
 	seal := w.compare.sealer.Seal

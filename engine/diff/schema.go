@@ -71,5 +71,9 @@ func isDocument(f *resource.Field) bool { return f.Type == resource.TJSON || f.T
 
 // isSharedSet reports whether a param is a list that others may add to, and whose items have no key. f may be nil.
 func isSharedSet(f *resource.Field) bool {
-	return f != nil && f.Shared && f.Type == resource.TList && f.ItemKey == ""
+	if f == nil {
+		return false
+	}
+	isUnkeyedList := f.Type == resource.TList && f.ItemKey == ""
+	return f.Shared && isUnkeyedList
 }

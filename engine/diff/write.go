@@ -135,7 +135,8 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 }
 
 func (w Write) isItemOfSharedSet(path value.Path) bool {
-	return isSharedSet(w.Schema.Param(path.Top())) && len(path.Steps()) == 2
+	isWholeItem := len(path.Steps()) == 2 // as in SecurityGroupIngress[0]
+	return isWholeItem && isSharedSet(w.Schema.Param(path.Top()))
 }
 
 // KeepsEcho reports whether records of a type store an echo. Local types need none, because a file is read back
