@@ -2,7 +2,6 @@ package store
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -11,17 +10,7 @@ import (
 
 func TestGitSeesNothingOfAStoreButTheFilesBesideIt(t *testing.T) {
 	dir := t.TempDir()
-	git := func(args ...string) string {
-		cmd := exec.Command(testtool.Need(t, "git"), args...)
-		cmd.Dir = dir
-		cmd.Env = []string{"GIT_CONFIG_GLOBAL=" + os.DevNull, "GIT_CONFIG_NOSYSTEM=1"}
-		out, err := cmd.Output()
-		if err != nil {
-			t.Fatal(err)
-		}
-		return string(out)
-	}
-	git("init")
+	testtool.Git(t, dir, "init")
 	if err := os.WriteFile(filepath.Join(dir, "app.yaml"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +22,7 @@ func TestGitSeesNothingOfAStoreButTheFilesBesideIt(t *testing.T) {
 	if _, err := s.Backup(t.Context(), "", "before-destroy"); err != nil {
 		t.Fatal(err)
 	}
-	if got := git("ls-files", "--others", "--exclude-standard"); got != "app.yaml\n" {
+	if got := testtool.Git(t, dir, "ls-files", "--others", "--exclude-standard"); got != "app.yaml" {
 		t.Errorf("git would add:\n%s", got)
 	}
 }

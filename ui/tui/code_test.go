@@ -4,11 +4,11 @@ import (
 	"bytes"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"reclaim/engine/enginetest/library"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/command"
 )
 
@@ -27,13 +27,12 @@ func TestNewCodeOfACDKAppNamesItsFilesIfTheOldFolderIsStillThere(t *testing.T) {
 	})
 }
 
-func (w *world) commit(subject string) {
-	for _, args := range [][]string{{"init"}, {"add", "shop.yaml", "src"}, {"commit", "-m", subject}} {
-		options := []string{"-c", "user.name=dev", "-c", "user.email=dev@example.com"}
-		if out, err := exec.Command("git", append(options, args...)...).CombinedOutput(); err != nil {
-			w.Fatalf("git %v: %v\n%s", args, err, out)
-		}
-	}
+// commit commits shop.yaml and its code, and returns the commit's ID.
+func (w *world) commit(subject string) string {
+	testtool.Git(w, ".", "init")
+	testtool.Git(w, ".", "add", "shop.yaml", "src")
+	testtool.Git(w, ".", "commit", "--message", subject)
+	return testtool.Git(w, ".", "rev-parse", "HEAD")
 }
 
 func TestNewCodeOfATemplateNamesItsFilesAndCommitsUnlessSomeAreNotCommitted(t *testing.T) {
@@ -64,14 +63,12 @@ func TestARollbackNamesItsCommitAndTheEarlierCode(t *testing.T) {
 			"Pay: {Type: AWS::Lambda::Function, Properties: {Runtime: python3.12, Handler: pay.run, Role: !GetAtt PayRole.Arn, Code: src}}"}
 		w.write("shop.yaml", resources...)
 		w.write("src/pay.py")
-		w.commit("Take payments")
-		good, err := exec.Command("git", "rev-parse", "HEAD").Output()
-		w.must(err)
+		good := w.commit("Take payments")
 		w.deploy("shop.yaml", resources...)
 		w.write("src/vat.py")
 		w.commit("Add VAT")
 		w.deploy("shop.yaml", resources...)
-		w.open("").press("Z").sees("Roll back to "+string(good[:8]), "earlier code").seesNo("new code")
+		w.open("").press("Z").sees("Roll back to "+good[:8], "earlier code").seesNo("new code")
 	})
 }
 

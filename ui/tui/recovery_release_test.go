@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"testing"
 	"time"
 
@@ -37,11 +36,11 @@ func (w *world) writeRelease(n int) {
 	})
 }
 
-// commitAll commits the templates. The dates are fixed, so that the pictures keep their commits.
+// commitAll commits the templates.
 func (w *world) commitAll() {
-	git := exec.Command("sh", "-c", "git init -q && git add *.yaml && git -c user.name=dev -c user.email=dev@example.com commit -qm edit")
-	git.Env = append(os.Environ(), "GIT_AUTHOR_DATE=2026-03-02T12:00:00Z", "GIT_COMMITTER_DATE=2026-03-02T12:00:00Z")
-	w.must(git.Run())
+	testtool.Git(w, ".", "init")
+	testtool.Git(w, ".", "add", ":(glob)*.yaml")
+	testtool.Git(w, ".", "commit", "--message", "edit")
 }
 
 // killRelease deploys the first release, and kills the second while it waits for the response to an operation.
@@ -138,6 +137,8 @@ func TestAFailureBeforeTheKillIsListedWithOrWithoutEvents(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
 		w.write("shop.yaml", logs("PayLogs", 30), role("Pay", "Description: new"))
+		// The retry waits on the simulated clock, so the other update starts before the denial stops the run.
+		w.fault(awssim.Throttled, "UpdateRole", 1)
 		w.fault(awssim.Denied, "UpdateRole", 1)
 		w.kill("shop.yaml", retention)
 		w.open("").press("enter").sees("FAILED >x ~ PayRole", "IN FLIGHT ? ~ PayLogs")

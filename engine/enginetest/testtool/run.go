@@ -28,6 +28,7 @@ var programs string
 
 // Run calls the setup functions and runs the tests in a temporary folder of their own, which it removes afterwards.
 // The folder is in memory if possible: a kill loses no unsynced writes, so a disk would only be slower.
+// A package whose code starts git needs Run, which hides the contributor's repository and git settings.
 func Run(m *testing.M, setup ...func() error) {
 	programs = newFolder(os.TempDir())
 	defer os.RemoveAll(programs)
@@ -38,6 +39,9 @@ func Run(m *testing.M, setup ...func() error) {
 	debug.SetGCPercent(400)      // these tests leave much garbage and keep little
 	os.Unsetenv("GOGC")          // the program under test uses its own setting
 	os.Unsetenv("GOMEMLIMIT")
+	if err := isolateGit(); err != nil {
+		panic(err)
+	}
 	for _, f := range setup {
 		if err := f(); err != nil {
 			panic(err)

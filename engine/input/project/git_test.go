@@ -2,25 +2,16 @@ package project
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"reclaim/engine/enginetest/testtool"
 )
 
+func TestMain(m *testing.M) { testtool.Run(m) }
+
 func TestTheCommitOfATemplateIsMarkedIfItDoesNotTellAll(t *testing.T) {
 	dir := t.TempDir()
-	git := func(args ...string) string {
-		t.Helper()
-		options := []string{"-C", dir, "-c", "user.name=test", "-c", "user.email=test@example.test", "-c", "commit.gpgsign=false"}
-		out, err := exec.Command(testtool.Need(t, "git"), append(options, args...)...).CombinedOutput()
-		if err != nil {
-			t.Fatalf("git %v: %v\n%s", args, err, out)
-		}
-		return strings.TrimSpace(string(out))
-	}
 	write := func(name, text string) {
 		t.Helper()
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
@@ -35,12 +26,12 @@ func TestTheCommitOfATemplateIsMarkedIfItDoesNotTellAll(t *testing.T) {
 	}
 	write("shop.yaml", "one")
 	write(".gitignore", "generated.json")
-	git("init", "--quiet")
+	testtool.Git(t, dir, "init", "--quiet")
 	check("before the first commit", "shop.yaml", "", false)
 
-	git("add", ".")
-	git("commit", "--quiet", "--message", "First")
-	head := git("rev-parse", "HEAD")
+	testtool.Git(t, dir, "add", ".")
+	testtool.Git(t, dir, "commit", "--quiet", "--message", "First")
+	head := testtool.Git(t, dir, "rev-parse", "HEAD")
 	write("new.yaml", "two")
 	write("generated.json", "three")
 	check("beside a new file", "shop.yaml", head, false)

@@ -14,6 +14,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 const repository = "../../.."
@@ -130,8 +132,8 @@ func TestGoInstallWorksAfterPublishAs(t *testing.T) {
 	clone, bin := t.TempDir(), t.TempDir()
 	run(t, repository, "git", "clone", "--quiet", "--no-tags", ".", clone)
 	run(t, clone, "make", "publish-as", address)
-	run(t, clone, "git", "-c", "user.name=test", "-c", "user.email=test@example.test", "commit", "-am", "Publish")
-	run(t, clone, "git", "tag", version)
+	testtool.Git(t, clone, "commit", "-am", "Publish")
+	testtool.Git(t, clone, "tag", version)
 	run(t, clone, "go", "mod", "download")
 	downloaded := strings.TrimSpace(run(t, clone, "go", "env", "GOMODCACHE")) + "/cache/download"
 	run(t, bin, "env", "GOBIN="+bin, "GOMODCACHE="+t.TempDir(), "GOPROXY=file://"+downloaded, "GONOPROXY="+address, "GOSUMDB=off",
