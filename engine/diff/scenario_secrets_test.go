@@ -1,10 +1,12 @@
 package diff_test
 
 import (
+	"fmt"
 	"testing"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 )
 
 // S32
@@ -73,4 +75,43 @@ func TestASecretIsComparedByItsHash(t *testing.T) {
 	recognized := diff.RecognizeMembers(in.Recorded, in.Observed.Params, in.Sealer)
 	s.when("a secret member is removed").equal(recognized["Members"].Items()[0].Reveal(), "ours").
 		equal(recognized["Plain"].HasHash(), true)
+}
+
+// S32
+func TestEveryReferenceMasksTheRead(t *testing.T) {
+	const (
+		secret = "hunter2"
+		first  = "'{{resolve:secretsmanager:db}}'"
+		second = "'{{resolve:secretsmanager:mail}}'"
+	)
+	awaitingSecond := func(in *diff.Input) {
+		in.Desired = value.OfMap(in.Desired).Rewrite(func(v value.Value) value.Value {
+			if v.Equal(parse(second)) {
+				return value.OfParts(value.Part{Text: "{{resolve:secretsmanager:"}, value.Part{Waits: []string{"Mail"}})
+			}
+			return v
+		}).Fields()
+	}
+	for name, format := range map[string]string{
+		"a map":                     "Variables: {a: %s, b: %s}",
+		"a document":                "JSON: {a: %s, b: [%s]}",
+		"a list beside a reference": "Config: {Value: %s, Command: [run, %s]}",
+		"a list item":               "Items: [{Name: a, Value: %s}, {Name: b, Value: %s}]",
+		"a keyed list":              "Indexes: [{Name: a, Value: %s}, {Name: b, Value: %s}]",
+	} {
+		withSecond := fmt.Sprintf(format, first, second)
+		live := fmt.Sprintf(format, "swordfish", secret)
+		s := deployed(t, fmt.Sprintf(format, first, "plain")).reads(live)
+		s.when(name + " has it in the template").declares(withSecond).hides(secret).hides("swordfish")
+		s.when(name + " has it in an unfinished write").sending(withSecond).hides(secret)
+		s.when(name + " awaits it").declares(withSecond).with(awaitingSecond).hides(secret)
+		found(t, live).when(name + " awaits it without a record").declares(fmt.Sprintf(format, "plain", second)).
+			with(awaitingSecond).hides(secret)
+	}
+
+	deployed(t, "Variables: {a: "+first+", c: old}").when("a neighbour is edited").
+		declares("Variables: {a: " + first + ", b: " + second + ", c: new}").
+		reads("Variables: {a: swordfish, b: hunter2, c: typed}").hides(secret).shows("typed")
+	found(t, "Variables: {a: typed}").when("an unknown value is no reference").declares("Variables: {a: later}").
+		shows("typed")
 }

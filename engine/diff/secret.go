@@ -1,6 +1,9 @@
 package diff
 
 import (
+	"cmp"
+	"slices"
+
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 )
@@ -8,25 +11,75 @@ import (
 // maskReferences hides the secrets in a read that come from dynamic references such as {{resolve:secretsmanager:…}}.
 //
 // If Reclaim has deployed a reference, the reference replaces the secret in the read. The read then equals the
-// template, so rotating the secret is not a change. If the template's reference was never deployed, the live value is
-// only marked as sensitive, so it differs but is not displayed.
-func maskReferences(schema *resource.Schema, read, desired value.Map, sent ...value.Map) value.Map {
-	for name, o := range read {
-		reference := value.Value{}
-		for _, s := range sent {
-			if !reference.IsSet() && s[name].HasReference() {
-				reference = s[name]
-			}
+// template, so rotating the secret is not a change. At every other reference of the template, the record or an
+// unfinished write, the live value is only marked as sensitive, so it differs but is not displayed (S32).
+func maskReferences(schema *resource.Schema, read, desired, recorded, sending value.Map) value.Map {
+	for name, live := range read {
+		sources := []value.Value{desired[name], recorded[name], sending[name]}
+		if !slices.ContainsFunc(sources, refersToSecret) {
+			continue
 		}
-		isReplaced := reference.IsSet() && replacesReference(schema.Param(name), reference, desired[name])
+		f := cmp.Or(schema.Param(name), free)
+		cover := recorded[name]
+		if !cover.HasReference() {
+			cover = sending[name]
+		}
+		isReplaced := replacesReference(f, cover, desired[name])
 		if isReplaced {
-			reference = desired[name]
+			cover = desired[name]
 		}
 		switch {
-		case reference.HasReference():
-			read = read.With(name, value.Covered(o, reference))
+		case cover.HasReference():
+			live = value.Covered(live, cover)
 		case isReplaced, desired[name].HasReference():
-			read = read.With(name, o.AsSensitive())
+			live = live.AsSensitive()
+		}
+		for _, source := range sources {
+			live = markUncovered(f, live, source, cover)
+		}
+		read = read.With(name, live)
+	}
+	return read
+}
+
+func refersToSecret(v value.Value) bool { return v.HasReference() || v.AwaitsReference() }
+
+// markUncovered marks live as sensitive wherever source refers to a secret, unless value.Covered has already masked
+// that part with cover. It descends through objects, so that the neighbours of a secret stay readable. It marks a list
+// whole, because a service may reorder the items.
+//
+// A document without a cover is marked whole too. A run marks all of it once the reference is known, and could not
+// compare that hash with a plan that had hashed only a part.
+func markUncovered(f *resource.Field, live, source, cover value.Value) value.Value {
+	if live.Sensitive() || !refersToSecret(source) {
+		return live
+	}
+	isComparedByMember := f.Type == resource.TObject || f.Type == resource.TMap
+	isUncoveredDocument := !isComparedByMember && !cover.HasReference()
+	switch {
+	case both(live, source, value.Object) && !isUncoveredDocument:
+		members := make(value.Map, len(live.Fields()))
+		for name, v := range live.Fields() {
+			members[name] = markUncovered(member(f, name), v, source.Get(name), cover.Get(name))
+		}
+		return value.OfMap(members)
+	case cover.HasReference() && live.Kind() != value.Object:
+		return live
+	}
+	return live.AsSensitive()
+}
+
+// ConcealPending marks a read as sensitive wherever an unfinished write was sending a secret that the record lacks. It
+// is for a comparison with the record alone, which has no Input.Sending to mask the read (S32).
+func ConcealPending(read, recorded, pending value.Map) value.Map {
+	for name, sent := range pending {
+		switch {
+		case !sent.HasSecret() || value.Equal(sent, recorded[name]):
+		case both(read[name], sent, value.Object) && !read[name].Sensitive():
+			members := ConcealPending(read[name].Fields(), recorded[name].Fields(), sent.Fields())
+			read = read.With(name, value.OfMap(members))
+		default:
+			read = read.With(name, read[name].AsSensitive())
 		}
 	}
 	return read

@@ -128,10 +128,11 @@ func (i *Item) Manages(path value.Path) bool { return resource.Manages(i.Managed
 // SameInputs reports whether a later decision has the same inputs as the planned item, so that the approval still
 // applies (S17).
 //
-// It tolerates three differences. First, a param's paths can change once its unknown parts are resolved: Policies[0]
+// It tolerates four differences. First, a param's paths can change once its unknown parts are resolved: Policies[0]
 // becomes Policies[PolicyName=jobs]. For such a param, only the paths in both items must agree. Second, a policy may
 // now show a principal's unique ID instead of its ARN, because the deploy itself may have deleted that role to replace
-// it. Third, an item that keeps drift depends only on the values that it writes.
+// it. Third, an item that keeps drift depends only on the values that it writes. Fourth, a live value may be hashed in
+// only one of the items: an unknown value may resolve to a secret reference, and earlier versions hashed less.
 func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 	if planned.InputHash == now.InputHash {
 		return true
@@ -146,11 +147,13 @@ func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 		planned, now = withOnlyWritten(*planned, *now)
 	}
 	now, respelled := spelledAs(planned, now)
-	hashMayDiffer := len(awaited) > 0 || respelled || planned.KeepsDrift()
+	planned, concealed := hiddenAs(now, planned, sealer)
+	hashMayDiffer := len(awaited) > 0 || respelled || concealed || planned.KeepsDrift()
 	if !hashMayDiffer || planned.Finding != nil || now.Finding != nil {
 		return false
 	}
-	moved := Moved(hiddenAs(now, planned, sealer), now)
+	now, _ = hiddenAs(planned, now, sealer) // An apparent reference may turn out to be none, as inside Fn::Base64.
+	moved := Moved(planned, now)
 	return len(moved) == 0 && slices.Equal(comparedPaths(planned, awaited), comparedPaths(now, awaited))
 }
 
@@ -173,21 +176,38 @@ func spelledAs(planned, now *Item) (spelled *Item, respelled bool) {
 	return spelled, respelled
 }
 
-// hiddenAs returns a copy of planned whose observed values are hashed wherever they are secret in now, so that the two
-// can be compared. An unknown value may resolve to a secret reference, which makes its whole param secret.
-func hiddenAs(now, planned *Item, sealer value.Sealer) *Item {
-	secret := map[value.Path]bool{}
-	for _, f := range now.Fields {
-		secret[f.Path] = f.Observed.Sensitive()
-	}
-	hidden := *planned
-	hidden.Fields = slices.Clone(planned.Fields)
-	for i, f := range hidden.Fields {
-		if secret[f.Path] && !f.Observed.HasSensitive() {
-			hidden.Fields[i].ConcealRead(sealer)
+// hiddenAs returns a copy of it whose observed values are hashed wherever they are secret in model, so that the two
+// items can be compared. concealed reports whether that hashed anything.
+func hiddenAs(model, it *Item, sealer value.Sealer) (hidden *Item, concealed bool) {
+	observed := map[value.Path]value.Value{}
+	for _, f := range model.Fields {
+		if f.By == diff.ByConfig {
+			observed[f.Path] = f.Observed
 		}
 	}
-	return &hidden
+	hidden = new(*it)
+	hidden.Fields = slices.Clone(it.Fields)
+	for i, f := range it.Fields {
+		hashed := hashedAs(observed[f.Path], f.Observed, sealer)
+		hidden.Fields[i].Observed = hashed
+		concealed = concealed || !value.Equal(hashed, f.Observed)
+	}
+	return hidden, concealed
+}
+
+// hashedAs hashes v, or those of its members that are secret in model.
+func hashedAs(model, v value.Value, sealer value.Sealer) value.Value {
+	if model.Sensitive() && !v.HasSensitive() {
+		return sealer.Seal(v.AsSensitive())
+	}
+	if !model.HasSensitive() || v.Kind() != value.Object {
+		return v
+	}
+	members := make(value.Map, len(v.Fields()))
+	for name, member := range v.Fields() {
+		members[name] = hashedAs(model.Get(name), member, sealer)
+	}
+	return value.OfMap(members)
 }
 
 // comparedPaths returns the sorted paths of the fields that the template sets, without managed fields and the params in

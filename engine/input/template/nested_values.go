@@ -54,7 +54,9 @@ func (e *evaluation) argument(n *node) result {
 		if neededToPlan && e.tooLate(n, p.Name, r.v, words.HintPlainValue) {
 			r.v = value.Wait()
 		}
-		if p.NoEcho || p.IsList() || p.FromSSM() { // the text is a secret, or not what Ref gives
+		// A reference to a secret is not secret itself, and it shows which live values must be masked.
+		isSecret := p.NoEcho && !r.v.AwaitsReference()
+		if isSecret || p.IsList() || p.FromSSM() { // the text is a secret, or not what Ref gives
 			r.v = r.v.WithoutParts()
 		}
 		if p.FromSSM() && e.comparedWith != "" { // The ID names an SSM parameter, which can have any value but "".

@@ -325,11 +325,13 @@ func (s *Schema) Gives(attr string) bool {
 // Conceal marks the values of a read as sensitive if they repeat, or are Derived from, a secret in the known params. The
 // provider cannot do that, because it does not know which params came from secrets.
 func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
-	if !slices.ContainsFunc(known, func(m value.Map) bool { return value.OfMap(m).HasSecret() }) {
+	if !slices.ContainsFunc(known, func(m value.Map) bool { return suppliesSecret(value.OfMap(m)) }) {
 		return read
 	}
 	return s.concealDerived(s.concealRepeated(read, known), known)
 }
+
+func suppliesSecret(v value.Value) bool { return v.HasSecret() || v.AwaitsReference() }
 
 // concealRepeated marks the outputs that repeat a secret param of the same name.
 func (s *Schema) concealRepeated(read value.Map, known []value.Map) value.Map {
@@ -339,7 +341,7 @@ func (s *Schema) concealRepeated(read value.Map, known []value.Map) value.Map {
 			for step := range strings.SplitSeq(o.Name, ".") {
 				sent = sent.Get(step)
 			}
-			if v := read[o.Name]; v.Kind() == value.String && sent.HasSecret() && !slices.Contains(s.Key, o.Name) {
+			if v := read[o.Name]; v.Kind() == value.String && suppliesSecret(sent) && !slices.Contains(s.Key, o.Name) {
 				read = read.With(o.Name, v.AsSensitive())
 			}
 		}

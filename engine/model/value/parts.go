@@ -25,7 +25,8 @@ func (p Part) MarshalJSON() ([]byte, error) {
 // awaited is the content of an Unknown.
 type awaited struct {
 	refs []string
-	// parts are only for display, so no comparison or digest reads them. They are nil if no text is known, or if the value is sensitive.
+	// parts only affect what is displayed or masked, so no equality check or digest reads them. They are nil if no text
+	// is known, or if the value is sensitive.
 	parts []Part
 }
 

@@ -6,8 +6,12 @@ import (
 	"strings"
 )
 
+const referencePrefix = `\{\{resolve:(?:ssm-secure|secretsmanager):`
+
 // reference matches a dynamic reference to a secret. Only the target service gets the secret itself (S32).
-var reference = regexp.MustCompile(`\{\{resolve:(?:ssm-secure|secretsmanager):[^{}]+\}\}`)
+var reference = regexp.MustCompile(referencePrefix + `[^{}]+\}\}`)
+
+var referenceStart = regexp.MustCompile(referencePrefix)
 
 // References returns the references to secrets in v, sorted, without repeats.
 func (v Value) References() []string {
@@ -30,6 +34,13 @@ func (v Value) HasReference() bool { return v.any(Value.refersToSecret) }
 
 func (v Value) refersToSecret() bool {
 	return v.kind == String && strings.Contains(v.Reveal(), "{{resolve:") && reference.MatchString(v.Reveal())
+}
+
+// AwaitsReference reports whether v has an unknown value whose known text opens a reference to a secret, as
+// {{resolve:secretsmanager:${Login}}} does while the ARN of Login is unknown.
+func (v Value) AwaitsReference() bool {
+	opensReference := func(p Part) bool { return referenceStart.MatchString(p.Text) }
+	return v.any(func(e Value) bool { return e.kind == Unknown && slices.ContainsFunc(e.Parts(), opensReference) })
 }
 
 // HasSecret reports whether anything in v is sensitive or refers to a secret.
