@@ -68,7 +68,7 @@ func forTemplates(u access.Usage) []access.Statement {
 	if u.Parameters {
 		values = append(values, "ssm:GetParameter", "ssm:GetParameters")
 	}
-	if u.Secrets {
+	if u.Secrets && !u.PlanOnly { // Only a deploy resolves a reference to a secret.
 		values = append(values, "secretsmanager:GetSecretValue")
 	}
 	for _, name := range u.BootstrapVersions {
