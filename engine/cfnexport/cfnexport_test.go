@@ -85,7 +85,7 @@ func TestObstacles(t *testing.T) {
 		{"a large mapping", logs + "\nMappings:\n  Large: " + entries(201, "{b: c}"), Consent{}, "leave.over-limit"},
 		{"a long description", logs + "\nDescription: " + strings.Repeat("a", 1025), Consent{}, "leave.over-limit"},
 		{"a transform", logs + "\nTransform: AWS::LanguageExtensions", Consent{}, "leave.transforms"},
-		{"a secret as text", "\n  Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: hunter22}}", Consent{}, "leave.secret-text"},
+		{"a secret as text", "\n  Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: hunter22}}", Consent{}, "Key leave.secret-text"},
 		{"an API with a body", "\n  Api: {Type: AWS::ApiGatewayV2::Api, Properties: {Body: {info: {title: a}, paths: {/a: {get: {}}}}}}",
 			Consent{}, "Api leave.openapi"},
 		{"a schedule in a group", "\n  Nightly: {Type: AWS::Scheduler::Schedule, Properties: {GroupName: jobs, ScheduleExpression: rate(1 day), " +

@@ -1,6 +1,7 @@
 package cfnexport
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -94,8 +95,8 @@ func (r *Route) checkWhole() {
 	if r.portable.Transforms {
 		r.Block("", words.CFNExportTransforms.With())
 	}
-	if r.portable.Secrets {
-		r.Block("", words.CFNExportSecretText.With())
+	for _, secret := range r.portable.Secrets {
+		r.Block(secret.ID, words.CFNExportSecretText.With(cmp.Or(secret.Path, "Properties")))
 	}
 	r.checkNames()
 	r.checkSizes()

@@ -28,8 +28,9 @@ var (
 		"The template uses AWS::LanguageExtensions or AWS::Include, which CloudFormation cannot expand during an "+
 			"import. Replace them with their expanded result")
 	CFNExportSecretText = define("leave.secret-text",
-		"The template contains a secret as plain text. The store keeps only the secret's hash, so Reclaim cannot "+
-			"send the template to CloudFormation. Use a dynamic reference, or a NoEcho parameter without a default")
+		"%1 contains literal text that may be a secret. The store keeps only a hash of that text, so Reclaim cannot "+
+			"send the template to CloudFormation. Move each literal value into a parameter without a default, and use "+
+			"NoEcho for a secret. Then deploy the stack, so that Reclaim stores the template again")
 	CFNExportNothing = define("leave.nothing", "The stack has no resource that CloudFormation could import")
 	CFNExportTooMany = define("leave.too-many",
 		"The template has %1 resources, and a CloudFormation stack allows %2. Split the stack")

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/input/asset"
+	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 )
 
@@ -17,8 +18,14 @@ type Portable struct {
 	Declared []PortableResource
 	// Transforms is set if it still has a transform that Reclaim runs itself, such as AWS::Include.
 	Transforms bool
-	// Secrets is set if it has a secret as text. A stored source has only the hash of that (S32).
-	Secrets bool
+	// Secrets are the places that have a possible secret as literal text. A stored source has only its hash (S32).
+	Secrets []SecretPlace
+}
+
+// SecretPlace says where a template has a possible secret as literal text.
+type SecretPlace struct {
+	ID   string     // the resource, or "" if the text is not in a resource's properties
+	Path value.Path // within the resource's properties, or else within the template, as in Parameters.Key.Default
 }
 
 // PortableResource is a resource as it is written, with both branches of each condition.
@@ -34,8 +41,7 @@ type PortableResource struct {
 // Portable returns the top template. It has the secrets that the graph has, so it must not be shown or stored.
 func (g *Graph) Portable() Portable {
 	file := g.read.templates[""]
-	p := Portable{Tags: g.read.tags}
-	p.Secrets = bytes.Contains(file.text, []byte(markStart)) || len(file.copiedSecrets)+len(g.secretTexts()) > 0
+	p := Portable{Tags: g.read.tags, Secrets: secretPlaces(file, g.secretTexts())}
 
 	root := (&parser{path: file.path}).read(file.text)
 	root.walk(func(n *node) {
@@ -55,6 +61,35 @@ func (g *Graph) Portable() Portable {
 		}
 	}
 	return p
+}
+
+// secretPlaces returns the places at which the stored form of a file has a mark instead of a secret.
+func secretPlaces(file readFile, secrets map[string]bool) (places []SecretPlace) {
+	stored := withoutSecrets(file, secrets, value.Sealer{})
+	if !strings.Contains(stored, markStart) {
+		return nil
+	}
+	var visit func(n *node, at SecretPlace, inFunction bool)
+	visit = func(n *node, at SecretPlace, inFunction bool) {
+		if strings.Contains(n.text, markStart) {
+			places = append(places, at)
+		}
+		isResource := at == SecretPlace{Path: value.Path("Resources").Child(n.key)}
+		for i, item := range n.items {
+			switch {
+			case inFunction || strings.HasPrefix(item.key, "Fn::"):
+				visit(item, at, true)
+			case n.op == opList:
+				visit(item, SecretPlace{ID: at.ID, Path: at.Path.At(i)}, false)
+			case isResource && item.key == "Properties":
+				visit(item, SecretPlace{ID: n.key}, false)
+			default:
+				visit(item, SecretPlace{ID: at.ID, Path: at.Path.Child(item.key)}, false)
+			}
+		}
+	}
+	visit((&parser{path: file.path}).read([]byte(stored)), SecretPlace{}, false)
+	return slices.Compact(places)
 }
 
 // pointToUploads replaces the local paths of a resource that is not compiled.

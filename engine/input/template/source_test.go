@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -121,6 +122,53 @@ func TestAStoredSourceHasNoSecret(t *testing.T) { // S32
 				t.Errorf("it depends on %v, want %v", last.DependsOn, want)
 			}
 		})
+	}
+}
+
+func TestAStoredSourceKeepsOnlyTheBoilerplateAroundASecret(t *testing.T) { // S32
+	const uses = "Resources: {A: {Type: T}, R: {Type: T, Properties: {Password: %s}}}"
+	for password, isWithheld := range map[string]bool{
+		`!Sub '{"key": "${A}"}'`:                        false,
+		`!Sub '{ "a b" : ["${A}"],"c\"d":{"e":${A}} }'`: false,
+		`!Sub "{\n\t\"key\": \"${A}\"\n}\n"`:            false,
+		`!Join ["", ['{"a":"', !Ref A, '","b":""}']]`:   false,
+		`!Sub 'Bearer ${A}'`:                            false,
+		`!Sub 'Basic ${A}'`:                             false,
+		`days`:                                          false,
+		`!Sub '{"key": "${A}", "password": "hunter2"}'`: true,
+		`!Sub '{"user": "hunter2", "key": "${A}"}'`:     true,
+		`!Sub '["${A}", "hunter2"]'`:                    true,
+		`!Sub '{"key": "${A}hunter2"}'`:                 true,
+		`!Sub '{"pin": 1234, "key": "${A}"}'`:           true,
+		`!Sub '"hunter2": ${A}'`:                        true,
+		`!Join ["", ['{"password": "', hunter2, '"}']]`: true,
+		`Bearer hunter2`:                                true,
+		`"{}\nhunter2"`:                                 true,
+		`holidays`:                                      true,
+	} {
+		_, _, stored, err := storeAndBind(t, fileSet{"main.yaml": format(uses, password)}, nil, nil)
+		if err != nil || strings.Contains(stored, markStart) != isWithheld || strings.Contains(stored, "hunter2") {
+			t.Errorf("%s: %v: %s", password, err, stored)
+		}
+	}
+}
+
+func TestAPortableTemplateSaysWhereItsSecretsAre(t *testing.T) {
+	was, is, _, err := storeAndBind(t, fileSet{"main.yaml": `
+Parameters: {P: {Type: String, NoEcho: true, Default: hunter1}}
+Mappings: {M: {prod: {pw: hunter2}}}
+Resources:
+  A: {Type: T, Properties: {Password: !Join ["", [hunter3, !Ref P, hunter4]]}}
+  B: {Type: T, Properties: {Password: !Sub 'hunter5${P}'}}
+  C: {Type: T, Properties: {Password: !FindInMap [M, prod, pw]}}`}, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []SecretPlace{{"", "Parameters.P.Default"}, {"", "Mappings.M.prod.pw"}, {"A", "Password"}, {"B", "Password"}}
+	for _, g := range []*Graph{was, is} {
+		if got := g.Portable().Secrets; !slices.Equal(got, want) {
+			t.Errorf("stored: %v: got %v, want %v", g.Stored(), got, want)
+		}
 	}
 }
 

@@ -104,7 +104,7 @@ func (g *Graph) secretTexts() map[string]bool {
 	secret := map[string]bool{}
 	open := map[string]bool{}
 	g.bound.sortTexts(secret, open)
-	maps.DeleteFunc(secret, func(text string, _ bool) bool { return open[text] || text == "" })
+	maps.DeleteFunc(secret, func(text string, _ bool) bool { return open[text] })
 	return secret
 }
 
@@ -130,12 +130,25 @@ func (b *bound) sortTexts(secret, open map[string]bool) {
 	}
 	b.walk(func(n *node) {
 		hiddenLiteral := hidden[n] && n.op == opLiteral
-		if hiddenLiteral && !n.isArgument() && !n.namesSecret() {
+		if hiddenLiteral && !n.isArgument() && !n.namesSecret() && !isBoilerplate(n.text) {
 			secret[n.text] = true
 		} else {
 			open[n.text] = true
 		}
 	})
+}
+
+// jsonFrame matches a literal that has only JSON's punctuation, white space and member names, such as `{"key": "`.
+var jsonFrame = lazy.Regexp(`^(?:[{,]\s*"(?:[^"\\]|\\.)*"\s*:|[{}\[\]:,"\s])*$`)
+
+// boilerplateWords are the schemes of an Authorization header, and the units in Cognito's TokenValidityUnits, whose
+// members are sensitive only because of their names.
+var boilerplateWords = []string{"Bearer ", "Basic ", "seconds", "minutes", "hours", "days"}
+
+// isBoilerplate reports whether all of a literal in a sensitive property is known to be no secret. Any other literal
+// could be a password, even the value in `"username": "admin"`.
+func isBoilerplate(text string) bool {
+	return slices.Contains(boilerplateWords, text) || jsonFrame().MatchString(text)
 }
 
 // hideSelected hides the entries of the mappings that a hidden Fn::FindInMap may select.
