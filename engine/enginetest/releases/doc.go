@@ -18,6 +18,7 @@
 //   - requests has an ECS service whose create failed, and one whose update was killed.
 //   - incidents has an ECS service whose update failed, and a stack whose rollback kept a queue and exited 4.
 //   - pending has a saved plan that keeps drift, and one that waits for a delete which AWS has accepted.
+//   - references has a saved plan that adds a second reference to a secret, and a template with JSON around a secret.
 //   - moved has a stack that was imported from CloudFormation before its store was moved.
 //
 // testdata/networks has networks that earlier releases created through Cloud Control, and whose types are now native.
