@@ -91,13 +91,16 @@ func (h *hider) text(at place, text string) string {
 	return strings.Join(lists.Map(lines, func(line string) string { return h.text(nil, line) }), "\n")
 }
 
+// standIn replaces a private parameter or a dynamic reference while the rest of a text is judged. It is a public word,
+// and it keeps the shape of an ARN.
+const standIn = "-aws-"
+
 // isPublic reports whether a text is public apart from the private parameters that were found in it.
 func (h *hider) isPublic(text string, parameters []match) bool {
 	if len(parameters) == 0 {
 		return h.mask.public.shows(text)
 	}
-	// A public word in place of each parameter keeps the shape of an ARN.
-	rest := replaced(text, lists.Map(parameters, func(m match) match { return match{m.start, m.end, "-aws-"} }))
+	rest := replaced(text, lists.Map(parameters, func(m match) match { return match{m.start, m.end, standIn} }))
 	return h.mask.public.shows(rest) || h.mask.public.shows(text)
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // A template's words are public because the repository shows them. That does not hold for all of a synthesized
@@ -85,8 +86,9 @@ func environmentKeys() (keys []string) {
 	return keys
 }
 
-// SuspectKeysIn makes Text mask the keys that a CDK app has copied from the environment into a template. An error may
-// quote such a key before any plan has it, or without the text around it.
+// SuspectKeysIn makes Text mask the keys that a CDK app has copied from the environment into a template, and the
+// connection strings with a password. An error may quote either before any plan has it, or a key without the text
+// around it.
 func (m *Mask) SuspectKeysIn(t *template.Template) {
 	if m == nil {
 		return
@@ -96,6 +98,7 @@ func (m *Mask) SuspectKeysIn(t *template.Template) {
 	for _, v := range texts.Variables {
 		all = append(all, v.Text)
 	}
+	m.Suspect(lists.Filter(all, hasPassword)...)
 	for _, key := range needlesOf(environmentKeys()) {
 		if slices.ContainsFunc(all, func(text string) bool { return len(key.find(text)) > 0 }) {
 			m.Suspect(key.text)

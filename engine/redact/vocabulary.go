@@ -106,5 +106,8 @@ func (v *vocabulary) shows(text string) bool {
 		signs := strings.TrimSpace(text)
 		return signs == "" || signs == "*" || v.has(signs)
 	}
+	if hasPassword(text) {
+		return false
+	}
 	return v.hasAll(text) || v.hasAll(withoutIdentifiers(text))
 }
