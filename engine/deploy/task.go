@@ -236,6 +236,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 	if end := t.resolveEarlierUpdate(ctx, s, &it); end != proceed {
 		return end
 	}
+	if end := t.resolveBeforeReplacing(ctx, s, &it); end.ended() {
+		return end
+	}
 	if len(t.inTheWay) > 0 && it.CanRun() && it.Action != action.Wait {
 		return t.runEarlyDeletes(ctx)
 	}

@@ -119,7 +119,10 @@ var (
 		"the request was not sent, because the process stalled for %1 and another run may have taken the lock")
 	RunSecretUnread = define("run.secret-unread",
 		"cannot read a secret: %1. The secret's name is hidden, because %2 contains a NoEcho value")
-	RunNoSecrets = define("run.no-secrets", "secrets cannot be read here")
+	RunNoSecrets       = define("run.no-secrets", "secrets cannot be read here")
+	RunSameResolvedKey = define("run.same-resolved-key",
+		"not replaced: %1 resolves to the value that is already deployed, so AWS cannot create the new resource beside "+
+			"the old resource. Remove the resource from the template in one deploy, and add it again in the next")
 )
 
 // Deletes.

@@ -6,6 +6,7 @@
 //   - export: exports to CloudFormation.
 //   - leaks: no private value reaches a pull request's comment or a CI log (S32).
 //   - outage: a release outlasts a short outage.
+//   - replace: a replacement reads its secrets before it changes anything (S22).
 //   - request: a failed or unfinished request never becomes "deployed" (S88).
 //   - required: the tags that an organization requires on Reclaim's own change sets and buckets.
 //   - rollback: rollbacks to an earlier deploy, and deploys of a stored source.
