@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -27,9 +28,33 @@ func (s *Subject) noteReferencedEntries(it *plan.Item) {
 	}
 }
 
+// WithStayingEntries returns the params that an object has after an update: the desired params, and the recorded
+// entries that no update removes because a reference identifies them.
+func WithStayingEntries(schema *resource.Schema, recorded, desired value.Map) value.Map {
+	for i := range schema.Params {
+		list := &schema.Params[i]
+		for _, entry := range referencedEntries(list, recorded) {
+			entries := desired[list.Name].AsList()
+			isSame := func(other value.Value) bool { return value.Equal(memberID(list, other), memberID(list, entry)) }
+			if !slices.ContainsFunc(entries, isSame) {
+				desired = desired.With(list.Name, value.ListOf(append(slices.Clip(entries), entry)...))
+			}
+		}
+	}
+	return desired
+}
+
 func hasReferencedEntry(list *resource.Field, params value.Map) bool {
+	return len(referencedEntries(list, params)) > 0
+}
+
+// referencedEntries returns the entries of a shared list that a dynamic reference to a secret identifies.
+func referencedEntries(list *resource.Field, params value.Map) []value.Value {
+	if !list.Shared {
+		return nil
+	}
 	isReferenced := func(entry value.Value) bool { return memberID(list, entry).HasReference() }
-	return list.Shared && slices.ContainsFunc(params[list.Name].Items(), isReferenced)
+	return lists.Filter(params[list.Name].Items(), isReferenced)
 }
 
 // memberID returns the value that identifies a member of a shared list.

@@ -42,7 +42,11 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	if it.Action == action.Replace && live != nil {
 		r.Replacement = &exposure.Replacement{Actual: live.Params, GetsOutboundRule: func() bool { return m.graph.HasOutboundRuleOf(s.ID) }}
 	}
-	it.Access = exposure.Compare(rules, r)
+	edited := r
+	if recorded && it.Action != action.Replace {
+		edited.New = decide.WithStayingEntries(s.Provider.Schema(), r.Old, r.New)
+	}
+	it.Access = exposure.Compare(rules, edited)
 	if live != nil && recorded {
 		it.Access = append(it.Access, reopened(rules, r, it, withLive(r.New, it.Fields, live))...)
 	}

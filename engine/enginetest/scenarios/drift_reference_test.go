@@ -71,6 +71,18 @@ func TestAPlanWarnsThatAPolicyFromASecretIsNotDetached(t *testing.T) {
 	})
 }
 
+func TestAPlanListsNoRemovalOfAPolicyFromASecret(t *testing.T) {
+	const both = "arn:aws:iam::aws:policy/SecurityAudit, " + secretReference
+	withStoredSecret(t, rolePolicy, jobsQueue, func(w *driftWorld) {
+		w.resources += strings.Replace(role, rolePolicy, both, 1)
+		w.deploy()
+		w.edit(both, "")
+		access := w.json(w.plan().Plan.Item("Role", 0).Access)
+		w.wantText(access, "SecurityAudit")
+		w.want("the policy from the secret is listed", strings.Contains(access, "resolve:"), "false")
+	})
+}
+
 func TestADroppedRuleFromASecretDoesNotHideALaterRule(t *testing.T) {
 	const rule = "{IpProtocol: tcp, FromPort: 22, ToPort: 22, CidrIp: " + secretReference + "}"
 	withStoredSecret(t, officeRange, jobsQueue, func(w *driftWorld) {
@@ -80,7 +92,10 @@ func TestADroppedRuleFromASecretDoesNotHideALaterRule(t *testing.T) {
     Type: AWS::EC2::SecurityGroup
     Properties: {GroupDescription: web, VpcId: !Ref Vpc, SecurityGroupIngress: [` + rule + `]}`
 		w.deploy()
-		w.deploy(rule, "")
+		w.edit(rule, "", "GroupDescription: web", "GroupDescription: new")
+		w.want("access changes of a replacement", len(w.plan().Plan.Item("Firewall", 0).Access), "1")
+		update := w.deploy("GroupDescription: new", "GroupDescription: web")
+		w.want("access changes of an update", len(update.Item("Firewall", 0).Access), "0")
 		w.outside("RevokeSecurityGroupIngress", w.firewallRule(22, officeRange))
 		w.wantAdded("Firewall", "0")
 		w.openPort(3389, "0.0.0.0/0")
