@@ -19,13 +19,25 @@ type RequestOutcome struct {
 	Reason string // why the request has failed or its result is in doubt, without secrets
 }
 
-// CheckRequest asks AWS what has become of a record's unfinished update, delete or acknowledged create. It judges as a
-// run does (S88), but neither waits nor writes. leaving has the stack's objects that await deletion.
+// A RequestCheck asks AWS about the request that a run has left on a record. It reads the object at most once.
+type RequestCheck struct {
+	reader resource.Reader
+	rec    *record.Record
+	now    time.Time
+	look   *decide.Look // nil until the object is read
+}
+
+// NewRequestCheck returns the check of a record at the given time.
+func NewRequestCheck(reader resource.Reader, rec *record.Record, now time.Time) *RequestCheck {
+	return &RequestCheck{reader: reader, rec: rec, now: now}
+}
+
+// Outcome says what has become of the record's unfinished update, delete or acknowledged create. It judges as a run
+// does (S88), but neither waits nor writes. leaving has the stack's objects that await deletion.
 //
 // An update without a request ID stays unknown, because matching values prove no success.
-func CheckRequest(ctx context.Context, reader resource.Reader, rec *record.Record, leaving []*record.Record,
-	now time.Time) (RequestOutcome, error) {
-	c := requestCheck{reader: reader, rec: rec, now: now}
+func (c *RequestCheck) Outcome(ctx context.Context, leaving []*record.Record) (RequestOutcome, error) {
+	rec := c.rec
 	hasSentAllParams := len(rec.Pending.Without(rec.Params.Keys()...)) == 0
 	switch {
 	case rec.Custom != nil:
@@ -34,7 +46,7 @@ func CheckRequest(ctx context.Context, reader resource.Reader, rec *record.Recor
 	case rec.InFlight.Accepted():
 		return c.checkUpdate(ctx, leaving)
 	case rec.Running != "":
-		status, err := reader.Request(ctx, rec.Running)
+		status, err := c.reader.Request(ctx, rec.Running)
 		return c.outcomeOf(status), err
 	case rec.Status == record.Acknowledged && rec.InFlight == nil && hasSentAllParams:
 		return c.checkReadiness(ctx)
@@ -42,13 +54,7 @@ func CheckRequest(ctx context.Context, reader resource.Reader, rec *record.Recor
 	return RequestOutcome{}, nil
 }
 
-type requestCheck struct {
-	reader resource.Reader
-	rec    *record.Record
-	now    time.Time
-}
-
-func (c requestCheck) outcomeOf(status resource.Request) RequestOutcome {
+func (c *RequestCheck) outcomeOf(status resource.Request) RequestOutcome {
 	outcome := RequestOutcome{State: status.State}
 	if status.State == resource.RequestFailed {
 		outcome.Reason = bounded(reasonOf(withoutSecrets(c.rec, status.Err)))
@@ -57,7 +63,7 @@ func (c requestCheck) outcomeOf(status resource.Request) RequestOutcome {
 }
 
 // status returns the status of an accepted update or delete. It is unknown if the type has become native since.
-func (c requestCheck) status(ctx context.Context, request resource.AcceptedRequest) (resource.Request, error) {
+func (c *RequestCheck) status(ctx context.Context, request resource.AcceptedRequest) (resource.Request, error) {
 	tracker, tracks := c.reader.Provider.(resource.RequestTracker)
 	if !tracks {
 		return resource.Request{}, nil
@@ -65,24 +71,36 @@ func (c requestCheck) status(ctx context.Context, request resource.AcceptedReque
 	return tracker.RequestStatus(ctx, request)
 }
 
-func (c requestCheck) read(ctx context.Context) decide.Look {
-	return decide.At(ctx, c.reader.Cloud, c.reader.Provider, c.reader.Scope, c.rec.Key)
+// Read reads the record's object, or returns the check's earlier read.
+func (c *RequestCheck) Read(ctx context.Context) decide.Look {
+	if c.look == nil {
+		c.look = new(decide.At(ctx, c.reader.Cloud, c.reader.Provider, c.reader.Scope, c.rec.Key))
+	}
+	return *c.look
+}
+
+// MayBeLateUntil returns the end of the visibility delay of the record's last write, or zero if that delay is over.
+func (c *RequestCheck) MayBeLateUntil() time.Time {
+	if end := windowEnd(c.rec, c.reader.Provider.Schema()); c.now.Before(end) {
+		return end
+	}
+	return time.Time{}
 }
 
 // checkDelete uses the status of an accepted delete. Without one, only a read after the visibility delay proves the
 // delete (S2, S21).
-func (c requestCheck) checkDelete(ctx context.Context) (RequestOutcome, error) {
+func (c *RequestCheck) checkDelete(ctx context.Context) (RequestOutcome, error) {
 	if c.rec.InFlight.DeleteAccepted() {
 		status, err := c.status(ctx, acceptedDelete(c.rec))
 		if err != nil || status.State != resource.RequestUnknown {
 			return c.outcomeOf(status), err
 		}
 	}
-	look := c.read(resource.Briefly(ctx))
+	look := c.Read(resource.Briefly(ctx))
 	if look.Err != nil {
 		return RequestOutcome{}, look.Err
 	}
-	isAbsent := look.Obs == nil && !c.now.Before(windowEnd(c.rec, c.reader.Provider.Schema()))
+	isAbsent := look.Obs == nil && c.MayBeLateUntil().IsZero()
 	isAnother := look.Obs != nil && c.rec.Identity.Differs(look.Obs.Identity)
 	if isAbsent || isAnother {
 		return RequestOutcome{State: resource.RequestDone}, nil
@@ -92,12 +110,12 @@ func (c requestCheck) checkDelete(ctx context.Context) (RequestOutcome, error) {
 
 // checkUpdate uses the status of an accepted update. Like confirmSwitch, it fails a successful request after which the
 // object still uses what the update was to abandon.
-func (c requestCheck) checkUpdate(ctx context.Context, leaving []*record.Record) (RequestOutcome, error) {
+func (c *RequestCheck) checkUpdate(ctx context.Context, leaving []*record.Record) (RequestOutcome, error) {
 	status, err := c.status(ctx, acceptedUpdate(c.rec))
 	if err != nil || status.State != resource.RequestDone {
 		return c.outcomeOf(status), err
 	}
-	look := c.read(ctx)
+	look := c.Read(ctx)
 	if look.Obs == nil {
 		return RequestOutcome{}, look.Err
 	}
@@ -107,7 +125,7 @@ func (c requestCheck) checkUpdate(ctx context.Context, leaving []*record.Record)
 	dependencies := lists.Filter(leaving, func(old *record.Record) bool { return slices.Contains(c.rec.DependsOn, old.Ref()) })
 	abandoned := slices.Concat(abandonedNames(dependencies, desired), replacedRevisions(schema, desired, c.rec, look.Obs, sent))
 	used := firstUsed(abandoned, sent.Params(), desired, look.Obs)
-	mayBeLate := c.now.Before(windowEnd(c.rec, schema))
+	mayBeLate := !c.MayBeLateUntil().IsZero()
 	switch {
 	case used == "":
 		return RequestOutcome{State: resource.RequestDone}, nil
@@ -131,8 +149,8 @@ func requestedParams(rec *record.Record) value.Map {
 
 // checkReadiness reads an object whose create only had to wait until the object is ready. It omits the service's reason
 // for a failure, which may quote a secret (S32).
-func (c requestCheck) checkReadiness(ctx context.Context) (RequestOutcome, error) {
-	switch look := c.read(ctx); {
+func (c *RequestCheck) checkReadiness(ctx context.Context) (RequestOutcome, error) {
+	switch look := c.Read(ctx); {
 	case look.Obs == nil, c.rec.Identity.Differs(look.Obs.Identity):
 		return RequestOutcome{}, look.Err
 	case look.Obs.Failed:

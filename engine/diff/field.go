@@ -209,6 +209,9 @@ type Input struct {
 	// Stored is set if the result will be saved. Variables that were set outside Reclaim are then hashed too, because
 	// they may be secrets.
 	Stored bool
+	// Whole lists paths that are not compared member by member. How far a comparison descends depends on the read, so
+	// a caller that needs the fields of an earlier comparison again passes their paths.
+	Whole []value.Path
 }
 
 // Ownership says which values of a newly created object cannot have been changed by anyone else.

@@ -57,7 +57,8 @@ func (w *walker) item(p place, key string, id itemID) {
 	if w.handleIfUnread(p) {
 		return
 	}
-	if id.secret || !both(p.want, p.read, value.Object) || len(p.f.Fields) == 0 {
+	isWhole := id.secret || slices.Contains(w.in.Whole, p.path)
+	if isWhole || !both(p.want, p.read, value.Object) || len(p.f.Fields) == 0 {
 		p.required = true
 		w.leaf(p)
 		return

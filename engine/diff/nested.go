@@ -11,7 +11,7 @@ import (
 // descend compares a value member by member, and reports whether it did. It skips documents, secrets and unexpected
 // shapes.
 func (w *walker) descend(p place) bool {
-	if p.comparedWhole() {
+	if p.comparedWhole() || slices.Contains(w.in.Whole, p.path) {
 		return false
 	}
 	switch p.f.Type {

@@ -43,7 +43,7 @@ func learn[T any](m *Mask, data T) {
 // types, must stay intact, because pages look things up by them.
 var textFields = []string{
 	"Answer", "Args", "Calls", "Detail", "Errors", "Incomplete", "Log", "Loss", "Message", "Note", "Notes", "OldFate",
-	"Physical", "Reason", "Refusals", "Refused", "Result", "RuledOutWhy", "Summary", "Text",
+	"Physical", "ReadError", "Reason", "Refusals", "Refused", "Result", "RuledOutWhy", "Summary", "Text",
 }
 
 // copier replaces data with a masked copy. It is passed by value, so that a setting applies only below where it is made.
@@ -99,7 +99,7 @@ func (c copier) copyOf(v reflect.Value, isText bool) reflect.Value {
 
 // visitFields masks a struct. Its values are the sides of one property, which its Path names if it has one.
 func (c copier) visitFields(v reflect.Value) {
-	var at place
+	var path value.Path
 	var sides []*value.Value
 	for i := range v.NumField() {
 		field := v.Field(i)
@@ -111,14 +111,17 @@ func (c copier) visitFields(v reflect.Value) {
 			sides = append(sides, member)
 			continue
 		case *value.Path:
-			at = placeOf(*member)
+			path = *member
 		}
 		c.visit(field, slices.Contains(textFields, v.Type().Field(i).Name))
 	}
 	h := c.hider()
 	h.numbered = len(sides) > 1
 	for _, side := range sides {
-		*side = h.value(at, *side)
+		*side = h.value(placeOf(path), *side)
+	}
+	if len(sides) > 0 {
+		h.itemKeys(path)
 	}
 	c.note(h)
 }

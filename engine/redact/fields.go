@@ -31,13 +31,18 @@ func (h *hider) field(f diff.Field) diff.Field {
 	f.Desired = hide(f.Desired)
 	f.Recorded = hide(f.Recorded)
 	f.Added = lists.Map(f.Added, hide)
-	for _, step := range f.Path.Steps() {
+	h.itemKeys(f.Path)
+	return f
+}
+
+// itemKeys hides the values that identify list items in a path.
+func (h *hider) itemKeys(path value.Path) {
+	for _, step := range path.Steps() {
 		isName := slices.Contains(nameMembers, step.Field) || strings.HasSuffix(step.Field, "Name")
 		if step.Field != "" && !isName { // Mask.path masks what is hidden here, as in Subscription[Endpoint=…].
 			h.text(place{step.Field}, step.Name)
 		}
 	}
-	return f
 }
 
 // path masks the values that identify list items.

@@ -23,10 +23,11 @@ import (
 var recoverCommand = spec{
 	use:   "recover STACK",
 	short: "Find out what a killed deploy created, and decide what to keep",
-	long: `Lists the steps of the interrupted run, and how far each step has got. Checks
-each uncertain resource in AWS and shows whether it is yours, why, and what you
-can do. On a terminal, it asks about each resource. Otherwise it prints the
-evidence and exits 3, unless --yes or --decide say what to do.
+	long: `Lists the steps of a failed or interrupted run, and how far each step has got.
+For an unfinished update, it shows each property before, as requested and in
+AWS. Checks each uncertain resource in AWS and shows whether it is yours, why,
+and what you can do. On a terminal, it asks about each resource. Otherwise it
+prints the evidence and exits 3, unless --yes or --decide say what to do.
 
 --yes takes only the steps that need no decision. It reclaims resources that
 have your one-time tag (reclaim:nonce), finishes take-overs, repeats requests
@@ -114,7 +115,8 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 		e.findings, err = s.app.Repair.Findings(ctx, id, false)
 	}
 	if run := status.Interrupted; run != nil && err == nil { // A damaged journal must not prevent the recovery.
-		e.steps = optional.Value(s.app.Repair.StepStatesIn(ctx, id, run, check, e.findings...))
+		checksSteps := check || e.isEmpty() // With nothing to recover, no run will ask AWS instead.
+		e.steps = optional.Value(s.app.Repair.StepStatesIn(ctx, id, run, checksSteps, e.findings...))
 	}
 	return e, err
 }

@@ -6,11 +6,12 @@ import (
 
 	"reclaim/engine/app/repair"
 	"reclaim/engine/redact"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
-// StepStates lists what an interrupted run has done, the most urgent steps first. It is "" without steps.
+// StepStates lists what an unfinished run has done, the most urgent steps first. It is "" without steps.
 func (pg Page) StepStates(steps []repair.Step) string {
 	if len(steps) == 0 {
 		return ""
@@ -19,20 +20,60 @@ func (pg Page) StepStates(steps []repair.Step) string {
 		return cmp.Compare(describe.StepStage(&a), describe.StepStage(&b))
 	})
 	var rows [][]string
-	var reasons []string
 	for i := range steps {
 		s := &steps[i]
-		name := describe.StepName(s, cmp.Or(s.Name, s.ID))
-		rows = append(rows, []string{string(s.State), name, describe.Noun(s.Type) + " " + describe.StepResult(s)})
-		if s.State == repair.StepFailed || s.Unread {
-			reasons = append(reasons, words.Join(": ", name, describe.StepReason(s)))
-		}
+		result := words.Join("; ", describe.Noun(s.Type)+" "+describe.StepResult(s), describe.InAWS(s))
+		rows = append(rows, []string{string(s.State), stepName(s), result})
 	}
 	w := pg.open()
-	w.line(bold, "Steps of the interrupted run:")
+	w.line(bold, "Steps of the unfinished run:")
 	w.table(2, rows)
-	for _, reason := range reasons {
-		w.para(0, warn, reason)
+	var readErrors []string
+	for i := range steps {
+		w.stepDetails(&steps[i])
+		if steps[i].ReadError != "" {
+			readErrors = append(readErrors, steps[i].ReadError)
+		}
+	}
+	for _, readError := range lists.Unique(readErrors) { // Without credentials, all steps have the same error.
+		w.para(0, warn, describe.NotRead+": "+readError)
+	}
+	if len(lists.Where(steps, describe.MayLookFinished)) > 0 {
+		w.para(0, plain, describe.MatchIsNoProof)
 	}
 	return w.String()
+}
+
+func stepName(s *repair.Step) string { return describe.StepName(s, cmp.Or(s.Name, s.ID)) }
+
+// stepDetails prints why a step has failed, and the properties that the step was changing.
+func (w *page) stepDetails(s *repair.Step) {
+	isLate := len(s.Fields) == 0 && !s.RecheckAt.IsZero()
+	switch {
+	case s.State == repair.StepFailed:
+		w.para(0, warn, words.Join(": ", stepName(s), s.Reason))
+	case len(s.Fields) > 0, isLate:
+		w.line(plain, stepName(s)+":")
+	}
+	if isLate {
+		w.para(2, plain, describe.StepRead(s))
+	}
+	if len(s.Fields) == 0 {
+		return
+	}
+	rows := [][]string{describe.StepFieldColumns}
+	for _, f := range s.Fields {
+		rows = append(rows, lists.Map(describe.StepFieldCells(f), shortenCell))
+	}
+	w.table(2, rows)
+}
+
+// shortenCell cuts the middle out of a long value. The JSON output has the whole value.
+func shortenCell(text string) string {
+	const half = 24
+	runes := []rune(text)
+	if len(runes) <= 2*half+1 {
+		return text
+	}
+	return string(runes[:half]) + "…" + string(runes[len(runes)-half:])
 }

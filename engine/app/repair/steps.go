@@ -3,6 +3,7 @@ package repair
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
@@ -69,7 +70,16 @@ type Step struct {
 	Reason   string          `json:"reason,omitempty"`
 	// Unread is set if the state is unknown because AWS could not be read. Reason then has the error.
 	Unread bool `json:"unread,omitempty"`
+	// Fields has the properties that an unfinished update was changing. Their values never affect State (S88).
+	Fields []StepField `json:"fields,omitempty"`
+	// Exists says whether a read has found the object of an unfinished step. It is nil without a read, and if the read
+	// has found another object under the same name.
+	Exists *bool `json:"exists,omitempty"`
+	// ReadError says why AWS could not be asked about an unfinished step.
+	ReadError string `json:"readError,omitempty"`
 
+	// RecheckAt is the end of the visibility delay if the read may be late, and otherwise zero.
+	RecheckAt time.Time `json:"-"`
 	// ItemGen is the generation of the plan item that the step belongs to, or 0 if no item has announced the step.
 	ItemGen int `json:"-"`
 	// Data names what an object of the type holds, such as "items". It is "" for a type without data.
@@ -106,8 +116,8 @@ type trackedStep struct {
 // (S37). The states come from the journal, the records and the tombstones. Events are never used, because a kill can
 // lose the last events, and another machine has none.
 //
-// With check, StepStates asks AWS about the unknown steps. A caller that has just gathered findings passes them as
-// known, so that AWS is not asked twice.
+// With check, StepStates asks AWS about the failed and unknown steps. A caller that has just gathered findings passes
+// them as known, so that AWS is not asked twice.
 func (rp *Repair) StepStates(ctx context.Context, run *record.Execution, check bool, known ...recovery.Finding) ([]Step, error) {
 	return rp.stepStatesWhere(ctx, run, check, known, func(*trackedStep) bool { return true })
 }
@@ -152,13 +162,26 @@ func (rp *Repair) storedSteps(v record.View, run *record.Execution) ([]*trackedS
 		histories = append(histories, h)
 		isOvertaken = isOvertaken || stack.Overtaken
 		if h.run != nil {
-			steps = append(steps, h.steps()...)
+			steps = append(steps, rp.stepsWithFields(h)...)
 		}
 	}
 	for _, s := range steps {
 		s.Untouched = s.Untouched && !isOvertaken
 	}
 	return append(moveSteps(histories), steps...), nil
+}
+
+// stepsWithFields returns the steps of one stack's run, with the properties that the unfinished updates were changing.
+func (rp *Repair) stepsWithFields(h *stackHistory) []*trackedStep {
+	steps := h.steps()
+	for _, s := range lists.Filter(steps, (*trackedStep).isReadable) {
+		schema, isKnown := rp.Types.Lookup(s.Type)
+		isChangedSince := len(h.objects[s.Ref()].later) > 0
+		if isKnown && !isChangedSince {
+			s.Fields = s.plannedFields(schema)
+		}
+	}
+	return steps
 }
 
 // StepsNotStarted returns the steps of a plan that has got no run. Only the process that made such a plan knows it.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/diff"
@@ -16,22 +17,22 @@ import (
 	"reclaim/engine/support/schedule"
 )
 
-// stepChecker asks AWS about the unknown steps of one stack.
+// stepChecker asks AWS about the failed and unknown steps of one stack.
 type stepChecker struct {
 	gatherer *recovery.Gatherer
 	known    []recovery.Finding
 	leaving  []*record.Record // the objects that the run has yet to delete
 }
 
-// checkSteps asks AWS about the unknown steps among those of one stack. A failed read leaves its step unknown.
+// checkSteps asks AWS about the failed and unknown steps among those of one stack. A failed read changes no state.
 func (rp *Repair) checkSteps(ctx context.Context, steps []*trackedStep, known []recovery.Finding) {
-	unknown := lists.Filter(steps, func(s *trackedStep) bool { return s.State == StepUnknown && s.record != nil })
-	if len(unknown) == 0 {
+	open := lists.Filter(steps, func(s *trackedStep) bool { return s.needsOutcome() || s.needsRead() })
+	if len(open) == 0 {
 		return
 	}
-	w, err := rp.Connect(ctx, unknown[0].Stack)
+	w, err := rp.Connect(ctx, open[0].Stack)
 	if err != nil {
-		for _, s := range unknown {
+		for _, s := range open {
 			s.markUnread(err)
 		}
 		return
@@ -42,29 +43,110 @@ func (rp *Repair) checkSteps(ctx context.Context, steps []*trackedStep, known []
 			c.leaving = append(c.leaving, s.record)
 		}
 	}
-	schedule.Each(ctx, len(unknown), cmp.Or(rp.Parallel, schedule.DefaultParallel), func(i int) {
-		err := c.check(ctx, unknown[i])
-		if err != nil {
-			unknown[i].markUnread(err)
-		}
-	})
+	schedule.Each(ctx, len(open), cmp.Or(rp.Parallel, schedule.DefaultParallel), func(i int) { c.check(ctx, open[i]) })
 }
 
+// needsOutcome reports whether AWS may know how the step has ended.
+func (s *trackedStep) needsOutcome() bool { return s.State == StepUnknown && s.record != nil }
+
+// isReadable reports whether the step has begun without succeeding, and has an object that is known to be ours.
+func (s *trackedStep) isReadable() bool {
+	rec := s.record
+	if rec == nil || !s.State.HasStarted() || s.State == StepDone {
+		return false
+	}
+	return !resource.IsCustom(rec.Type) && !rec.Uncertain() && !rec.Refused()
+}
+
+// needsRead reports whether a read would say something about the step: its values, or whether its object exists.
+func (s *trackedStep) needsRead() bool {
+	changesExistence := s.Action == StepCreate || s.Action == StepDelete
+	return s.isReadable() && (changesExistence || len(s.Fields) > 0)
+}
+
+// markUnread records that AWS could not be asked. A failed step keeps the reason for its failure.
 func (s *trackedStep) markUnread(err error) {
-	s.Unread = true
-	s.Reason = err.Error()
+	s.ReadError = err.Error()
+	if s.State == StepUnknown {
+		s.Unread = true
+		s.Reason = err.Error()
+	}
 }
 
-func (c stepChecker) check(ctx context.Context, s *trackedStep) error {
+func (c stepChecker) check(ctx context.Context, s *trackedStep) {
 	provider, isSupported := c.gatherer.Cloud.Provider(s.record.Type)
 	if !isSupported {
-		return nil
-	}
-	if recovery.NeedsVerdict(s.record, provider.Schema()) {
-		return c.checkUncertain(ctx, s)
+		return
 	}
 	reader := resource.Reader{Cloud: c.gatherer.Cloud, Provider: provider, Scope: s.Stack.Scope}
-	outcome, err := deploy.CheckRequest(ctx, reader, s.record, c.leaving, c.gatherer.Now())
+	request := deploy.NewRequestCheck(reader, s.record, c.gatherer.Now())
+	hasFinding := recovery.NeedsVerdict(s.record, provider.Schema())
+	var err error
+	switch {
+	case !s.needsOutcome():
+	case hasFinding:
+		err = c.checkUncertain(ctx, s)
+	default:
+		err = c.checkRequest(ctx, s, request)
+	}
+	if err != nil {
+		s.markUnread(err)
+	}
+	if hasFinding || !s.needsRead() {
+		s.Fields = nil
+		return
+	}
+	c.readObject(ctx, s, request, provider.Schema())
+}
+
+// readObject adds to a step what AWS shows of its object.
+func (c stepChecker) readObject(ctx context.Context, s *trackedStep, request *deploy.RequestCheck, schema *resource.Schema) {
+	if len(s.Fields) == 0 {
+		ctx = resource.Briefly(ctx)
+	}
+	look := request.Read(ctx)
+	switch {
+	case look.Err != nil:
+		s.ReadError = look.Err.Error()
+		return
+	case look.Obs == nil:
+		s.Fields = nil
+	case isAnotherObject(s.record, schema, look.Obs):
+		s.Fields = nil
+		return
+	case len(s.Fields) > 0:
+		s.compareFields(schema, look.Obs, c.gatherer.Sealer)
+	}
+	s.Exists = new(look.Obs != nil)
+	if until := request.MayBeLateUntil(); !until.IsZero() {
+		s.markLate(until)
+	}
+}
+
+// isAnotherObject reports whether a read has found another object under a record's name. If the type has no identity,
+// the one-time tag decides.
+func isAnotherObject(rec *record.Record, schema *resource.Schema, obs *resource.Observation) bool {
+	if isSame, isKnown := rec.Identity.Same(obs.Identity); isKnown {
+		return !isSame
+	}
+	hasReadTags := schema.Taggable() && obs.Owner != nil
+	return hasReadTags && rec.Nonce != "" && obs.Owner[resource.TagNonce] != rec.Nonce
+}
+
+// markLate marks the results of a read that may still change before the visibility delay ends.
+func (s *trackedStep) markLate(until time.Time) {
+	if s.Action == StepDelete || !*s.Exists {
+		s.RecheckAt = until
+	}
+	for _, f := range lists.Where(s.Fields, func(f *StepField) bool { return f.Shows == ShowsBefore }) {
+		f.MayBeLate = true
+		s.RecheckAt = until
+	}
+}
+
+// checkRequest judges a step by the outcome of the request on its record.
+func (c stepChecker) checkRequest(ctx context.Context, s *trackedStep, request *deploy.RequestCheck) error {
+	outcome, err := request.Outcome(ctx, c.leaving)
 	switch {
 	case err != nil:
 		return err
