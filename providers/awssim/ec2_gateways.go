@@ -70,7 +70,11 @@ func (k attachable) describe(s *Server, c *call, member string) ([]any, *failure
 		gateways = append(gateways, &Resource{ID: id})
 	}
 	all := mapped(gateways, func(r *Resource) tree { return k.show(s, c, r, member) })
-	filters := map[string]string{"attachment.vpc-id": member + ".vpcId"}
+	filters := map[string]string{"attachment.vpc-id": member + ".vpcId", "attachment.state": member + ".state"}
+	if k == vpnGateways { // An internet gateway has no state of its own.
+		filters["state"] = "state"
+		all = mapped(all, func(gateway tree) tree { return merged(gateway, tree{"state": "available"}) })
+	}
 	return selected(c, k.idParam, lowerFirst(k.idParam), ec2Missing[k.typeName], filters, all)
 }
 

@@ -48,6 +48,9 @@ func (s *Server) createRouteTable(c *call) (any, *failure) {
 
 func (s *Server) describeRouteTables(c *call) (any, *failure) {
 	tables := s.ec2Listed(c, routeTableType)
+	if !s.cfg.used() { // EC2 shows the default VPC in an empty account too; see listedVpcs.
+		tables = append(tables, partsOfVpc[routeTableType](c, defaultVpc(c)))
+	}
 	for _, id := range s.outsideIDs(c, routeTableType, "RouteTableId", routeType, tableAssociationType) {
 		tables = append(tables, &Resource{ID: id})
 	}

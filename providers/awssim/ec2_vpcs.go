@@ -89,6 +89,7 @@ func (s *Server) describeVpcs(c *call) (any, *failure) {
 		"vpc-id":     "vpcId",
 		"is-default": "isDefault",
 		"isDefault":  "isDefault",
+		"owner-id":   "ownerId",
 		"cidr":       "cidrBlock",
 	}
 	found, f := selected(c, "VpcId", "vpcId", ec2Missing[vpcType], filters, all)

@@ -45,7 +45,7 @@ var (
 
 // readExchange reads, authenticates and decodes a request. Any error is left in refused.
 func (s *Server) readExchange(w http.ResponseWriter, r *http.Request) *exchange {
-	x := &exchange{call: &call{account: s.cfg.Account, region: s.cfg.Region}}
+	x := &exchange{call: &call{account: s.cfg.Account, region: s.cfg.Region, host: r.Host}}
 	x.entry = Request{RequestID: requestID(), UserAgent: r.UserAgent()}
 	x.call.requestID = x.entry.RequestID
 	body, tooLarge := readBody(w, r)

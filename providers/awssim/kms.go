@@ -1,7 +1,31 @@
 package awssim
 
+import (
+	"path"
+
+	"reclaim/providers/awssim/models"
+)
+
 func keyOperations() []operation {
-	return []operation{{"ScheduleKeyDeletion", []string{"KeyId"}, (*Server).scheduleKeyDeletion}}
+	return []operation{
+		{"ListAliases", nil, (*Server).listKeyAliases},
+		{"ScheduleKeyDeletion", []string{"KeyId"}, (*Server).scheduleKeyDeletion},
+	}
+}
+
+func (s *Server) listKeyAliases(c *call) (any, *failure) {
+	limit := c.integer("Limit", 50, 1, 100)
+	if f := c.violations(); f != nil {
+		return nil, f
+	}
+	aliases, next, ok := page(s.visible(c, "AWS::KMS::Alias"), func(r *Resource) string { return r.ID }, c.str("Marker"), limit)
+	if !ok {
+		return nil, reject("InvalidMarkerException", "The marker is not valid.")
+	}
+	shown := mapped(aliases, func(r *Resource) map[string]any {
+		return map[string]any{"AliasName": r.ID, "TargetKeyId": path.Base(models.Text(r.Model, "TargetKeyId"))}
+	})
+	return merged(listing("Aliases", shown, "NextMarker", next), map[string]any{"Truncated": next != ""}), nil
 }
 
 // scheduleKeyDeletion removes the key at once, since Cloud Control does not find one that waits for its deletion.

@@ -41,6 +41,7 @@ func on[T any](find func(*Server, *call) (T, *failure), serve func(*Server, *cal
 type call struct {
 	service, account, region string
 	session                  *session // of a caller that assumed a role
+	host                     string   // to which the request was sent
 	params                   map[string]any
 	broken                   []string // constraints that the params read so far violate
 	now                      time.Time

@@ -11,7 +11,7 @@ import (
 // Restrict gives callers only what an identity policy allows; "" lifts that. Strangers and assumed roles stay free.
 //
 // It checks each operation's own action, and for Cloud Control also the actions that the registry lists for the handler. It knows the resource only
-// for S3, STS, lists of SSM parameters and CloudFormation's stacks; any other call needs "*".
+// for S3, STS, applications, lists of SSM parameters and CloudFormation's stacks; any other call needs "*".
 // It does not check what AWS demands on the side, such as iam:PassRole.
 func (s *Server) Restrict(policy string) {
 	s.mu.Lock()
@@ -55,7 +55,7 @@ func (s *Server) permits(c *call, o operation) bool {
 	if c.session != nil {
 		r = c.session.restriction
 	}
-	if r == nil || o.name == "GetCallerIdentity" || o.name == webIdentityOperation {
+	if r == nil || o.name == "GetCallerIdentity" || o.name == webIdentityOperation || c.isApplicationDownload() {
 		return true
 	}
 	allowed := true
@@ -88,6 +88,8 @@ func resourceOf(c *call) string {
 	switch c.service {
 	case "s3":
 		return "arn:aws:s3:::" + strings.TrimSuffix(c.str("Bucket")+"/"+c.str("Key"), "/")
+	case "serverlessrepo":
+		return c.str("applicationId")
 	case "sts":
 		return c.str("RoleArn")
 	case "cloudformation":

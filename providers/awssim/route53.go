@@ -79,13 +79,14 @@ func (s *Server) createZone(c *call) (any, *failure) {
 }
 
 func (s *Server) getZone(c *call, r *Resource) (any, *failure) {
-	return reply{
-		root: "GetHostedZoneResponse",
-		body: tree{
-			"HostedZone":    showZone(r),
-			"DelegationSet": tree{"NameServers": list{"NameServer", anyList(texts(r.Model["NameServers"]))}},
-		},
-	}, nil
+	body := tree{
+		"HostedZone":    showZone(r),
+		"DelegationSet": tree{"NameServers": list{"NameServer", anyList(texts(r.Model["NameServers"]))}},
+	}
+	if vpcs, isPrivate := r.Model["VPCs"].([]any); isPrivate {
+		body["VPCs"] = list{"VPC", vpcs}
+	}
+	return reply{root: "GetHostedZoneResponse", body: body}, nil
 }
 
 func (s *Server) deleteZone(c *call, r *Resource) (any, *failure) {

@@ -19,7 +19,7 @@ func objectOperations() []operation {
 	key := []string{"Key", "Bucket"}
 	return []operation{
 		{"PutObject", key, on((*Server).bucket, (*Server).putObject)},
-		{"GetObject", key, on((*Server).bucket, (*Server).getObject)},
+		{"GetObject", key, orApplicationDownload(on((*Server).bucket, (*Server).getObject))},
 		{"HeadObject", key, on((*Server).bucket, (*Server).getObject)},
 		{"DeleteObject", key, on((*Server).bucket, (*Server).deleteObject)},
 		{"DeleteObjects", key, on((*Server).bucket, (*Server).deleteObjects)},

@@ -21,6 +21,10 @@ try:
 except ImportError:
     sys.exit("the simulated cloud needs SAM's translator: pip install aws-sam-translator")
 template, parameters = json.load(sys.stdin)
+for r in template.get("Resources", {}).values():
+    is_application = isinstance(r, dict) and r.get("Type") == "AWS::Serverless::Application"
+    if is_application and isinstance(r.get("Properties", {}).get("Location"), dict):  # The translator would call AWS.
+        sys.exit("the simulated transform takes only a URL as an application's Location")
 try:
     json.dump(transform(template, parameters, types.SimpleNamespace(load=dict)), sys.stdout)
 except Exception as e:
@@ -30,9 +34,6 @@ except Exception as e:
 // translateSAM runs AWS's own translator, a Python library.
 func translateSAM(region string) Macro {
 	return func(template string, parameters map[string]string) (string, error) {
-		if strings.Contains(template, "AWS::Serverless::Application") && strings.Contains(template, "SemanticVersion") {
-			return "", errors.New("the simulated cloud has no application repository") // the translator would call the real one
-		}
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 		defer cancel()
 		values, _ := json.Marshal(parameters) // strings always encode

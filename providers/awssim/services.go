@@ -250,6 +250,13 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 			wire:       jsonWire{service: "secretsmanager", prefix: "secretsmanager."},
 			operations: table(secretOperations()),
 		},
+		"serverlessrepo": {
+			common:     lambdaErrors,
+			invalid:    "BadRequestException",
+			lowerCase:  true,
+			wire:       restWire{"serverlessrepo", applicationRoutes},
+			operations: table(applicationOperations()),
+		},
 		"servicediscovery": {
 			common:     jsonErrors,
 			invalid:    "InvalidInput",

@@ -25,6 +25,8 @@ type State struct {
 	Revisions map[string]int `json:"revisions,omitempty"`
 	// EC2Tokens has what each client token of EC2 was first used for. Only the state file has it, too.
 	EC2Tokens map[string]tokenUse `json:"ec2Tokens,omitempty"`
+	// Applications has the templates in the Serverless Application Repository, by ARN@VERSION.
+	Applications map[string]string `json:"applications,omitempty"`
 }
 
 func emptyState(id string) State {
