@@ -8,10 +8,9 @@ var (
 	AssemblyStage      = define("assembly.bad-stage", "%1: the stage %2 has no folder of its own. Run cdk synth again")
 	AssemblyDependency = define("assembly.bad-dependency",
 		"%1 depends on %2, which is not in the cloud assembly. Run cdk synth again")
-	AssemblyArtifact = define("assembly.artifact", "%1: the artifact %2 has the type %3, which Reclaim does not support")
-	AssemblyNewer    = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
-	AssemblyMissing  = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. "+
-		"Run cdk synth with credentials and commit cdk.context.json")
+	AssemblyArtifact     = define("assembly.artifact", "%1: the artifact %2 has the type %3, which Reclaim does not support")
+	AssemblyNewer        = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
+	AssemblyMissing      = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. %2")
 	AssemblyPluginFailed = define("assembly.plugin-failed",
 		"a validation plugin of the app failed (%1), so no stack can be deployed. See %2, fix the cause, and run the app again")
 	AssemblyError     = define("assembly.error", "%1: the app reports an error: %2")
@@ -52,6 +51,27 @@ var (
 		"these stacks are planned and reviewed later, once the values that they read are deployed: %1")
 	StackRemoved = define("assembly.stack-removed",
 		"%1 is no longer in the app, but is still deployed. If you no longer need that stack: %2")
+)
+
+// These hints end AssemblyMissing.
+const (
+	HintLookUpWithCDK  = "Run cdk synth with credentials and commit cdk.context.json"
+	HintLookUpWithPlan = "Run reclaim plan in the app's folder, with credentials for that account. The plan saves the " +
+		"result in cdk.context.json"
+	HintLookupFailed = "The lookup failed, so correct the cause and try again, or commit a cdk.context.json with the result"
+)
+
+// These messages say why a CDK app's lookup failed.
+var (
+	LookupNoMatch        = define("app.lookup-no-match", "no %1 matches. Check the lookup's options, account and Region")
+	LookupSeveralMatches = define("app.lookup-several-matches",
+		"more than one %1 matches: %2. Add options to the lookup, so that only one matches")
+	LookupSubnetType = define("app.lookup-subnet-type",
+		"the tag %2 of the subnet %1 is %3, but must be Public, Private or Isolated")
+	LookupSubnetUnnamed = define("app.lookup-subnet-unnamed",
+		"the subnet %1 lacks the tag %2, which subnetGroupNameTag requires on every subnet")
+	LookupSubnetUnrouted = define("app.lookup-subnet-unrouted",
+		"the subnet %1 has no route table, and its VPC has no main route table")
 )
 
 // Stacks that a pipeline of their app deploys.

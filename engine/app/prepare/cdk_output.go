@@ -15,7 +15,13 @@ func (sl *Selector) synthesizeWatched(ctx context.Context, cdk *assembly.App, an
 	cdk.Output = output
 	all, err := cdk.Synthesize(ctx)
 	output.end(err)
-	return all, err
+	if err != nil {
+		return nil, err
+	}
+	for _, failure := range all.FailedLookups {
+		sl.Tell(failure)
+	}
+	return all, nil
 }
 
 // lineWriter splits the output of a program into lines for a watcher.

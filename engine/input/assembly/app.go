@@ -78,13 +78,15 @@ func (a *App) synthesize(ctx context.Context) (*Assembly, error) {
 	if info, err := os.Stat(a.path(command)); err == nil && info.IsDir() {
 		return Read(a.path(command))
 	}
-	answers := map[string]json.RawMessage{}
+	results := lookupResults{answers: map[string]json.RawMessage{}, failures: map[string]error{}}
 	for {
-		out, err := a.run(ctx, command, answers)
+		out, err := a.run(ctx, command, results.answers)
 		if err != nil {
 			return nil, err
 		}
-		if progress, err := a.answer(ctx, out.Missing, answers); !progress || err != nil {
+		progress, err := a.answer(ctx, out.Missing, results)
+		if !progress || err != nil {
+			a.explainMissing(out, results)
 			return out, err
 		}
 	}

@@ -27,6 +27,8 @@ type Assembly struct {
 	Stacks  []*Stack // each after those that it depends on
 	Missing []Lookup
 	Notes   []words.Message
+	// FailedLookups says why some of Missing could not be looked up.
+	FailedLookups words.Messages
 	// AppDir and Context say how the app was run. They are empty for an assembly that was only read.
 	AppDir  string
 	Context []string

@@ -1,6 +1,7 @@
 package assembly
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -14,7 +15,7 @@ import (
 func (a *Assembly) missingFor(stacks []*Stack) (errs []error) {
 	for _, l := range a.Missing {
 		if slices.ContainsFunc(stacks, l.mayAffect) {
-			errs = append(errs, words.AssemblyMissing.With(l.Key))
+			errs = append(errs, l.refusal())
 		}
 	}
 	return errs
@@ -25,10 +26,19 @@ func (a *Assembly) missingFor(stacks []*Stack) (errs []error) {
 func (s *Stack) CheckLookups(account string) error {
 	for _, l := range s.Assembly.Missing {
 		if l.Props.Account == account {
-			return &RefusedError{[]error{words.AssemblyMissing.With(l.Key)}}
+			return &RefusedError{[]error{l.refusal()}}
 		}
 	}
 	return nil
+}
+
+// refusal says that the lookup's result is missing, and how to get the result.
+func (l Lookup) refusal() error {
+	hint := words.HintLookUpWithCDK
+	if l.isSupported() {
+		hint = words.HintLookUpWithPlan
+	}
+	return words.AssemblyMissing.With(l.Key, cmp.Or(l.hint, hint))
 }
 
 // mayAffect reports whether a stack may have been synthesized with the lookup's dummy value (S52). Any stack in the lookup's
@@ -47,7 +57,7 @@ func (s *Stack) mayContain(wanted []string) bool {
 		return slices.ContainsFunc(wanted, func(w string) bool { return strings.Contains(text, w) })
 	}
 	texts := slices.Concat(slices.Collect(maps.Values(s.Parameters)), slices.Collect(maps.Values(s.Tags)))
-	for _, file := range s.templateFiles() {
+	for _, file := range s.TemplateFiles() {
 		var template any
 		content, err := fileutil.ReadAtMost(file, maxFileSize)
 		if err != nil || json.Unmarshal(content, &template) != nil {

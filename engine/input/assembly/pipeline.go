@@ -67,7 +67,7 @@ func (a *Assembly) deployedByPipelines() map[string]*Stack {
 // resourcesBesidePipelines returns the resources of those of a stack's templates that have a pipeline.
 // It skips a template that cannot be read, because no pipeline can be deployed from such a template.
 func (s *Stack) resourcesBesidePipelines() (resources []value.Value) {
-	for _, file := range s.templateFiles() {
+	for _, file := range s.TemplateFiles() {
 		text, err := fileutil.ReadAtMost(file, maxFileSize)
 		if err != nil || !bytes.Contains(text, []byte(pipelineType)) {
 			continue

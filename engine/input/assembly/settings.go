@@ -179,6 +179,9 @@ func (s *Settings) CheckConnection(getenv func(string) string, accountIsNamed bo
 	return nil
 }
 
+// HasBuild reports whether cdk.json has a command that runs before the app.
+func (s *Settings) HasBuild() bool { return s.build != "" }
+
 // OutputDir returns the folder into which the app will write its assembly.
 func (s *Settings) OutputDir() string { return s.output }
 

@@ -2,7 +2,6 @@ package assembly
 
 import (
 	"context"
-	"encoding/json"
 	"os"
 	"path/filepath"
 	"strings"
@@ -77,7 +76,7 @@ func TestSwitchesReachTheApp(t *testing.T) {
 		t.Errorf("got %s, %v", got, err)
 	}
 	app.Lookup = func(context.Context, Lookup) (any, error) { return "an answer", nil }
-	if progress, err := app.answer(t.Context(), []Lookup{{Key: "zones"}}, map[string]json.RawMessage{}); progress || err != nil {
+	if progress, err := app.answer(t.Context(), []Lookup{{Key: "zones"}}, lookupResults{}); progress || err != nil {
 		t.Errorf("a lookup was answered: %v", err)
 	}
 }

@@ -128,8 +128,8 @@ func (s *Stack) addAsset(dir, id string, e assetEntry) {
 	}
 }
 
-// templateFiles returns the stack's template and those of its nested stacks, which are assets.
-func (s *Stack) templateFiles() []string {
+// TemplateFiles returns the stack's template and those of its nested stacks, which are assets.
+func (s *Stack) TemplateFiles() []string {
 	files := []string{s.Template}
 	for _, a := range s.Assets {
 		if strings.HasSuffix(a.Path, ".nested.template.json") {

@@ -3,15 +3,27 @@ package lookup
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/session"
 )
+
+// ContextActions are the IAM actions for looking up VPCs, hosted zones and keys. They omit images and SSM parameters,
+// whose results a team must commit, because a newer image replaces an instance.
+var ContextActions = []string{
+	"ec2:DescribeRouteTables", "ec2:DescribeSubnets", "ec2:DescribeVpcs", "ec2:DescribeVpnGateways", "kms:ListAliases",
+	"route53:GetHostedZone", "route53:ListHostedZonesByName",
+}
 
 // ContextValue implements assembly.Resolver.
 func (r *Reader) ContextValue(ctx context.Context, l assembly.Lookup) (any, error) {
@@ -20,11 +32,17 @@ func (r *Reader) ContextValue(ctx context.Context, l assembly.Lookup) (any, erro
 		return nil, err
 	}
 	switch l.Provider {
-	case "availability-zones":
+	case assembly.ZonesProvider:
 		return r.availableZones(ctx)
-	case "ami":
+	case assembly.ImageProvider:
 		return r.newestImage(ctx, l.Props.Owners, l.Props.Filters)
-	case "ssm":
+	case assembly.VPCProvider:
+		return withQuery(ctx, l, r.vpc)
+	case assembly.HostedZoneProvider:
+		return withQuery(ctx, l, r.hostedZone)
+	case assembly.KeyProvider:
+		return withQuery(ctx, l, r.key)
+	case assembly.ParameterProvider:
 		q := resource.Lookup{Kind: resource.LookupParameter, Name: l.Props.ParameterName}
 		answers, err := r.Answer(ctx, []resource.Lookup{q})
 		if !answers[q].Value.IsSet() {
@@ -33,6 +51,58 @@ func (r *Reader) ContextValue(ctx context.Context, l assembly.Lookup) (any, erro
 		return answers[q].Value.Reveal(), nil
 	}
 	return nil, errors.ErrUnsupported
+}
+
+// withQuery decodes a lookup's props, and passes them to find.
+func withQuery[Q any](ctx context.Context, l assembly.Lookup, find func(context.Context, Q) (any, error)) (any, error) {
+	var query Q
+	err := json.Unmarshal(l.Query, &query)
+	if err != nil {
+		return nil, fmt.Errorf("read the lookup's options: %w", err)
+	}
+	return find(ctx, query)
+}
+
+// onlyMatch returns the single result of a search. The error for several results lists their idMember.
+func onlyMatch(found []value.Map, what, idMember string) (value.Map, error) {
+	const maxListed = 5
+	switch len(found) {
+	case 0:
+		return nil, words.LookupNoMatch.With(what)
+	case 1:
+		return found[0], nil
+	}
+	ids := lists.Map(found, func(m value.Map) string { return m.Text(idMember) })
+	return nil, words.LookupSeveralMatches.With(what, words.Some(ids, maxListed))
+}
+
+// objectsIn returns the items of a list of objects in a response.
+func objectsIn(list value.Value) []value.Map { return lists.Map(api.Items(list), value.Value.Fields) }
+
+// hasItem reports whether a list in a response has an object whose member equals text.
+func hasItem(list value.Value, member, text string) bool {
+	return slices.ContainsFunc(objectsIn(list), func(item value.Map) bool { return item.Text(member) == text })
+}
+
+type keyQuery struct{ AliasName string }
+
+// key returns the ID of the KMS key that has an alias, or nil if there is no such alias.
+func (r *Reader) key(ctx context.Context, q keyQuery) (any, error) {
+	var aliases []value.Map
+	err := session.Pages("ListAliases", "Marker", value.Map{}, func(in value.Map) (string, error) {
+		reply, _, err := r.call(ctx, kms, api.Request{Operation: "ListAliases", Members: in})
+		aliases = append(aliases, objectsIn(reply["Aliases"])...)
+		return reply.Text("NextMarker"), err
+	})
+	at := slices.IndexFunc(aliases, func(alias value.Map) bool { return alias.Text("AliasName") == q.AliasName })
+	if err != nil || at < 0 {
+		return nil, err
+	}
+	id := aliases[at].Text("TargetKeyId")
+	if id == "" { // An alias such as alias/aws/s3 has no key until its first use.
+		return nil, words.LookupNoMatch.With("key")
+	}
+	return map[string]string{"keyId": id}, nil
 }
 
 func (r *Reader) availableZones(ctx context.Context) ([]string, error) {

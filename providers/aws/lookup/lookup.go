@@ -1,6 +1,7 @@
-// Package lookup reads what templates refer to in an account: parameters, zones, exports, outputs, files and secrets.
+// Package lookup reads what templates refer to in an account: parameters, zones, exports, outputs, files, secrets and
+// published applications. It also performs a CDK app's context lookups.
 //
-// It never writes. It reports a value as missing only if the service says so; any other failure is an error.
+// It changes nothing in the account. It reports a value as missing only if the service says so; any other failure is an error.
 package lookup
 
 import (
@@ -15,6 +16,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/session"
 )
@@ -40,6 +42,8 @@ var (
 	ssm     = api.Service{ID: "SSM", Host: "ssm", Speaks: api.JSON("1.1", "AmazonSSM")}
 	ec2     = api.Service{ID: "EC2", Host: "ec2", Speaks: api.EC2Query("2016-11-15")}
 	stacks  = api.Service{ID: "CloudFormation", Host: "cloudformation", Speaks: api.Query("2010-05-15")}
+	kms     = api.Service{ID: "KMS", Host: "kms", Speaks: api.JSON("1.1", "TrentService")}
+	route53 = api.Service{ID: "Route 53", Host: "route53", Speaks: api.RESTXML}
 	secrets = api.Service{
 		ID:     "Secrets Manager",
 		Host:   "secretsmanager",
@@ -177,14 +181,16 @@ func (r *Reader) zones(ctx context.Context, region string) (resource.Answer, err
 	if err != nil {
 		return resource.Answer{}, err
 	}
-	all, err := r.ec2Texts(ctx, "DescribeAvailabilityZones", "zoneName", ec2Filter("zone-type", "availability-zone"))
+	listed, err := r.ec2List(ctx, "DescribeAvailabilityZones", "availabilityZoneInfo", ec2Filters{"zone-type": "availability-zone"})
 	if err != nil {
 		return resource.Answer{}, err
 	}
-	used, err := r.ec2Texts(ctx, "DescribeSubnets", "availabilityZone", ec2Filter("default-for-az", "true"))
+	subnets, err := r.ec2List(ctx, "DescribeSubnets", "subnetSet", ec2Filters{"default-for-az": "true"})
 	if err != nil {
 		return resource.Answer{}, err
 	}
+	all := distinctTexts(listed, "zoneName")
+	used := distinctTexts(subnets, "availabilityZone")
 	zones := slices.DeleteFunc(slices.Clone(all), func(z string) bool { return !slices.Contains(used, z) })
 	if len(zones) == 0 {
 		zones = all
@@ -192,26 +198,28 @@ func (r *Reader) zones(ctx context.Context, region string) (resource.Answer, err
 	return resource.Answer{Value: value.Of(zones)}, nil
 }
 
-func ec2Filter(name, text string) value.Map {
-	return value.Map{"Filter": value.Of([]any{map[string]any{"Name": name, "Value": []string{text}}})}
-}
+// ec2Filters has the value that each filter must match, by the filter's name.
+type ec2Filters map[string]string
 
-// ec2Texts returns one member of every item that an operation lists, sorted and without repeats.
-func (r *Reader) ec2Texts(ctx context.Context, operation, member string, request value.Map) ([]string, error) {
-	var out []string
-	err := session.Pages(operation, "NextToken", request, func(in value.Map) (string, error) {
+// ec2List returns the items of an operation's list, from all pages and in EC2's order.
+func (r *Reader) ec2List(ctx context.Context, operation, list string, filters ec2Filters) (all []value.Map, _ error) {
+	var encoded []any
+	for _, name := range lists.SortedKeys(filters) {
+		encoded = append(encoded, map[string]any{"Name": name, "Value": []string{filters[name]}})
+	}
+	err := session.Pages(operation, "NextToken", value.Map{"Filter": value.Of(encoded)}, func(in value.Map) (string, error) {
 		reply, _, err := r.call(ctx, ec2, api.Request{Operation: operation, Members: in})
-		for _, v := range reply {
-			for _, item := range api.Items(v) {
-				if text := item.Fields().Text(member); text != "" {
-					out = append(out, text)
-				}
-			}
-		}
+		all = append(all, objectsIn(reply[list])...)
 		return reply.Text("nextToken"), err
 	})
-	slices.Sort(out)
-	return slices.Compact(out), err
+	return all, err
+}
+
+// distinctTexts returns one member of every item, sorted and without repeats.
+func distinctTexts(items []value.Map, member string) []string {
+	texts := lists.Map(items, func(item value.Map) string { return item.Text(member) })
+	slices.Sort(texts)
+	return slices.Compact(texts)
 }
 
 // exports answers questions about the exports of CloudFormation's stacks, from one list of them all.
