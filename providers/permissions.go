@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/support/lists"
 	"reclaim/providers/aws/alarms"
 	"reclaim/providers/aws/custom"
+	"reclaim/providers/aws/lookup"
 )
 
 // everyStack are the reads that any stack in AWS may cause: a look for a CloudFormation stack of its name and for its tags, the schema of a
@@ -40,6 +41,9 @@ func forTypes(u access.Usage) (statements []access.Statement) {
 	if !u.PlanOnly {
 		all = append(all, taggingActions...)
 	}
+	if u.CDKLookups {
+		all = append(all, lookup.ContextActions...)
+	}
 	if u.Alarms && !u.PlanOnly {
 		all = append(all, alarms.Action)
 	}
@@ -62,7 +66,7 @@ func forTypes(u access.Usage) (statements []access.Statement) {
 	return statements
 }
 
-// forTemplates allows what reading the templates takes: their parameters, secrets, files and macros.
+// forTemplates allows what reading the templates takes: their parameters, secrets, files, applications and macros.
 func forTemplates(u access.Usage) []access.Statement {
 	var values, versions, objects []string
 	if u.Parameters {
@@ -82,6 +86,7 @@ func forTemplates(u access.Usage) []access.Statement {
 		access.Allow("TemplateValues", values, "*"),
 		access.Allow("BootstrapVersion", []string{"ssm:GetParameters"}, versions...),
 		access.Allow("TemplateFiles", []string{"s3:GetObject", "s3:GetObjectVersion"}, objects...),
+		access.Allow("Applications", lookup.ApplicationActions, u.Applications...),
 	}
 	if u.Macros {
 		expand := []string{"cloudformation:CreateChangeSet", "cloudformation:DeleteStack", "cloudformation:DescribeChangeSet", "cloudformation:GetTemplate"}

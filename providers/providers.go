@@ -49,7 +49,8 @@ func Refused(typ string) string {
 		return "After Custom:: use 1 to 60 letters, digits, _, @ and -"
 	}
 	if t, ok := registry.Lookup(typ); ok && !t.Managed() {
-		return "Only CloudFormation can create this type. Create it separately and pass it as a parameter"
+		return "Cloud Control could not create this type when this version of Reclaim was built. If a plan refuses the " +
+			"type too, create the resource separately and pass it as a parameter"
 	}
 	return ""
 }

@@ -102,7 +102,7 @@ func (f *forecaster) findProblems(rows []*row) {
 func (f *forecaster) findUnreadValues() {
 	unread := lists.Filter(f.next.Lookups, func(q resource.Lookup) bool {
 		isInUse := f.old != nil && slices.Contains(f.old.Lookups, q)
-		return !isInUse && q.Kind != resource.LookupObject
+		return !isInUse && !q.IsFile()
 	})
 	if len(unread) > 0 {
 		f.addOwnRow(uncheckedRow(f.Name(), stackType, words.ForecastValueUnread.With(words.Some(lists.Map(unread, resource.Lookup.String), maxNamed))))

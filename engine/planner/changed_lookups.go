@@ -11,10 +11,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// ChangedLookups lists the SSM parameters and S3 objects that a plan has read from AWS, and that have changed since.
+// ChangedLookups lists the SSM parameters, S3 objects and applications that a plan has read from AWS, and that have
+// changed since. Reading an application again also renews the repository's copy of its code, which may have expired.
 func ChangedLookups(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.Answered, error) {
 	read := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool {
-		isFromAWS := (a.Kind == resource.LookupParameter && !a.IsPredicted()) || a.Kind == resource.LookupObject
+		isFromAWS := (a.Kind == resource.LookupParameter && !a.IsPredicted()) || a.IsFile()
 		return isFromAWS && a.Name != resource.SecretName
 	})
 	cloud, canAsk := env.Cloud.(resource.Answerer)

@@ -152,6 +152,21 @@ var (
 		"%1 still runs in the app's old folder, %2. Edit that workflow, or delete it and run init again.")
 	InitKeptContext = define("init.kept-context",
 		"%1 still deploys the app with the old context. Edit that workflow, or delete it and run init again.")
+	InitKeptBuild = define("init.kept-build",
+		"%1 does not run %2, so it may deploy code that was never built. Delete that workflow, and run init again.")
+	InitSkipsBuild = define("init.skips-build",
+		"The jobs do not run the build script of package.json, because it calls cdk or projen. If that script also "+
+			"compiles code that you deploy, add those commands to the job %1.")
+	InitNoPackageManager = define("init.no-package-manager",
+		"%1 has no packageManager, so the jobs may use a version of pnpm that rejects your lock file. Set "+
+			"packageManager to pnpm@VERSION, with the version that pnpm --version prints.")
+	InitAppVariables = define("init.app-variables",
+		"The templates contain the values of these environment variables: %1. Unless the job %2 has them too, a "+
+			"deploy changes or empties those values. The app may also read variables that init cannot detect. Anyone "+
+			"who can push can read that job's variables, so keep keys in Secrets Manager instead.")
+	PolicyUnknownTypes = define("policy.unknown-types",
+		"warning: the permissions do not cover %1, because Reclaim has no schema that lists the actions. If a stack "+
+			"has or had such a resource, repeat this command with credentials for the stack's account")
 	InitKeptRole = define("init.kept-role",
 		"%1 lacks the Path of the %2 role, so its jobs cannot sign in. Change the role's ARN there to %3.")
 	InitCommitsContext = define("init.commits-context",
@@ -195,6 +210,12 @@ var (
 		"Add these lines to %1. If that file lists stages, the list must contain deploy. If it has workflow rules, "+
 			"they must allow merge request pipelines. If it has none, merge request pipelines omit your jobs that have "+
 			"no rules, such as tests, so add rules to those jobs.")
+	InitInstallsOnly = define("init.installs-only",
+		"The job %1 installs the dependencies, and runs the commands in cdk.json. Copy your app's other build steps "+
+			"and environment variables to that job, or the pipeline deploys the app without them.")
+	InitInstallsAndBuilds = define("init.installs-and-builds",
+		"The job %1 installs the dependencies, and runs %2 and the command in cdk.json. Copy your app's other build "+
+			"steps and environment variables to that job, or the pipeline deploys the app without them.")
 	InitFormerName = define("init.former-name",
 		"Stacks that were deployed from %1 refuse a deploy from a repository with another name. If you renamed the "+
 			"repository, add this command to the job %2, before Reclaim runs, and run it in each clone. If an earlier "+

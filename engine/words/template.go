@@ -56,7 +56,7 @@ var (
 			"therefore refuses to create the resource, although it still deploys one that already exists. Remove NoEcho, "+
 			"or use another name")
 	SecretInLookup = define("template.secret-in-lookup",
-		"%1 cannot take a NoEcho value, because Reclaim stores the name that the function looks up")
+		"%1 cannot take a NoEcho value, because Reclaim stores the name that it looks up")
 	OutputSecret = define("lookup.output-secret",
 		"the %1 cannot be read, because it contains a secret and the store keeps only its hash. Pass the value as a "+
 			"parameter")

@@ -17,7 +17,8 @@ var policyCommand = spec{
 	short: "Print the IAM policy that a deploy needs",
 	long: `Prints the IAM policy for planning, deploying, recovering and destroying a
 template, including its uploads and a team store. It calls AWS only to read a
-team store, to expand macros, and to read templates in S3.
+team store or remote templates, to expand macros, and to fetch the schemas of
+newer and private types.
 
 For a CDK app, pass its folder or cdk.out, then stacks such as Api or 'Prod/*'.
 They share one policy.

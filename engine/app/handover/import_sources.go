@@ -17,7 +17,7 @@ func (ho *Handover) checkSources(ctx context.Context, set *ImportSet, selected [
 		return
 	}
 	for _, m := range selected {
-		err := ho.selector.ValidateQuietly(ctx, m)
+		err := ho.selector.ValidateForImport(ctx, m)
 		if err == nil {
 			continue
 		}

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/release"
@@ -379,6 +380,8 @@ func (pl *Planner) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 		return false, err
 	}
 	moved, err := planner.ChangedLookups(ctx, env, s.Change.Plan)
+	// An earlier stack cannot have changed an application, so the reviewed template stays valid.
+	moved = slices.DeleteFunc(moved, func(a resource.Answered) bool { return a.Kind == resource.LookupApplication })
 	if err != nil || s.Saved == nil {
 		return len(moved) > 0, err
 	}

@@ -58,10 +58,10 @@ func (rp *Repair) storeAdmin() workspace.StoreAdmin {
 	return rp.NewStoreAdmin(rp.StoreOptions(workspace.StoreOptions{}))
 }
 
-// addUsage adds the resource types and AWS features that one stack uses to u. It calls AWS only if the template has
-// macros or parts in S3.
+// addUsage adds the resource types and AWS features that one stack uses to u. It calls AWS only for macros, for
+// remote parts of the template, and for schemas that are not built in.
 func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Target) error {
-	g, err := rp.selector.BindOffline(t)
+	g, err := rp.selector.BindWithCurrentSchemas(ctx, t)
 	if err != nil {
 		return t.Relabel(err)
 	}
@@ -77,19 +77,20 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Targ
 		g = w.Graph
 	}
 
-	u.Types = slices.Concat(u.Types, t.Template.Types(), rp.recordedTypes(ctx, t.Name))
+	inUse := rp.recordedTypes(ctx, t.Name)
+	for _, declared := range g.Resources {
+		inUse = append(inUse, declared.Type)
+	}
+	// This type stands for a nested template or a macro's output, whose resources Reclaim deploys itself. Its actions
+	// would let a deployer change every CloudFormation stack, including a pipeline's setup stack.
+	u.Types = lists.Without(slices.Concat(u.Types, t.Template.Types(), inUse), cfn.NestedType)
+	rp.fetchActions(ctx, lists.Without(inUse, cfn.NestedType), t)
 	listed, err := rp.Listed(t.Name)
 	if err != nil {
 		return err
 	}
 	u.Alarms = u.Alarms || rp.watchesAlarms(ctx, t.Name, listed.Guards.Guards)
 	u.InAWS = u.InAWS || t.CDK != nil
-	for _, declared := range g.Resources {
-		u.Types = append(u.Types, declared.Type)
-	}
-	// This type stands for a nested template or a macro's output, whose resources Reclaim deploys itself. Its actions
-	// would let a deployer change every CloudFormation stack, including a pipeline's setup stack.
-	u.Types = lists.Without(u.Types, cfn.NestedType)
 	uses := g.AccountUse()
 	u.Parameters = u.Parameters || uses.Parameters
 	u.BootstrapVersions = append(u.BootstrapVersions, uses.BootstrapVersions...)
@@ -97,8 +98,12 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Targ
 	u.LocalCode = u.LocalCode || uses.LocalCode
 	u.Macros = u.Macros || len(t.Expansions) > 0
 	for _, answer := range g.Answers {
-		if answer.Kind == resource.LookupObject {
+		switch answer.Kind {
+		case resource.LookupObject:
 			u.Objects = append(u.Objects, answer.Name)
+		case resource.LookupApplication:
+			arn, _ := answer.Application()
+			u.Applications = append(u.Applications, arn)
 		}
 	}
 	for _, file := range g.Assets {
@@ -110,6 +115,17 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Targ
 		u.Uploads = append(u.Uploads, access.Upload{Store: file.Store, Image: file.Image != nil, Role: file.Role})
 	}
 	return nil
+}
+
+// fetchActions fetches the missing schemas of some types, because a schema lists its type's IAM actions. A private type
+// may exist in only one of the targets' Regions. A failure is only a warning, because the type may be out of use.
+func (rp *Repair) fetchActions(ctx context.Context, types []string, targets ...*prepare.Target) {
+	for _, inRegion := range lists.GroupBy(targets, (*prepare.Target).FallbackRegion) {
+		rp.selector.FetchUnknownTypes(ctx, inRegion[0], types)
+	}
+	for _, typ := range rp.Types.Unknown(types) {
+		rp.TellOnce(words.PolicyUnknownTypes.With(typ))
+	}
 }
 
 // watchesAlarms reports whether a stack has alarms among its listed guards or in the store. The store is optional,

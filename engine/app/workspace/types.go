@@ -41,6 +41,14 @@ func (t Types) Schemas(names []string) []*resource.Schema {
 	return out
 }
 
+// Unknown returns those of the types that have no schema, sorted and without repeats.
+func (t Types) Unknown(types []string) []string {
+	return lists.Filter(slices.Compact(slices.Sorted(slices.Values(types))), func(typ string) bool {
+		_, isKnown := t.Lookup(typ)
+		return !isKnown
+	})
+}
+
 // Generic returns the types that go through Cloud Control.
 func (t Types) Generic() []string {
 	native := t.Native()

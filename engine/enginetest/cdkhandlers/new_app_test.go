@@ -16,13 +16,18 @@ import (
 	"reclaim/providers/awssim"
 )
 
+// useApp writes a cdk.json that runs a script.
+func (w *world) useApp(script string) {
+	settings := map[string]string{"app": command.Shell("node", must(filepath.Abs(script)))}
+	check(w.t, os.WriteFile(filepath.Join(w.dir, "cdk.json"), must(json.Marshal(settings)), 0o600))
+}
+
 func TestANewAppGetsItsLookupAndIsStillValidated(t *testing.T) {
 	const bucket = "shop-files"
 	w := newBareWorld(t, app{})
 	parameter := map[string]any{"Name": "/shop/bucket", "Type": "String", "Value": bucket}
 	check(t, w.cloud.Do(awssim.Action{Op: "PutParameter", Region: homeRegion, Params: parameter}))
-	settings := map[string]string{"app": command.Shell("node", must(filepath.Abs("testdata/new_app.js")))}
-	check(t, os.WriteFile(filepath.Join(w.dir, "cdk.json"), must(json.Marshal(settings)), 0o600))
+	w.useApp("testdata/new_app.js")
 
 	refusal := w.reclaim("deploy . -c bucket=Not/Valid"+w.unattended(), deploy.ExitError)
 	if !testtool.Says(refusal, words.AssemblyError.With()) {

@@ -321,6 +321,8 @@ type gathered struct {
 	repeats Problems                      // see repeatedKeys
 	stacks  int                           // how many nested stacks were bound so far
 	err     error                         // why Binding.Expand failed
+
+	applications Problems // see Graph.CheckNoApplications
 }
 
 func newGathered() *gathered {
@@ -348,6 +350,7 @@ func (b *binder) finish(g *Graph) {
 	g.stored = b.Source
 	g.synthesized = b.Synthesized
 	g.Unread = b.unread
+	g.applications = b.applications
 	g.Refused = b.refused
 	g.Assets = b.assets
 	for _, a := range b.Assets {

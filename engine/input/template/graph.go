@@ -91,8 +91,9 @@ type Graph struct {
 	read   *reading // of the top graph
 	stored *Source  // of the top graph, if it was bound from one
 
-	codeGuards  CodeGuards
-	synthesized bool
+	codeGuards   CodeGuards
+	applications Problems // see CheckNoApplications
+	synthesized  bool
 }
 
 // Resource is one resource of the graph.

@@ -15,7 +15,7 @@ func LocalPaths(file string) []string { return appendLocalPaths(nil, file) }
 
 func appendLocalPaths(paths []string, file string) []string {
 	src, err := os.ReadFile(file)
-	if err != nil || len(src) > maxBytes || slices.Contains(paths, file) {
+	if err != nil || len(src) > MaxBytes || slices.Contains(paths, file) {
 		return paths
 	}
 	paths = append(paths, file)

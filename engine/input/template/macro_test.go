@@ -25,10 +25,10 @@ func TestSAMIsCheckedOfflineAsFarAsPossible(t *testing.T) {
 		t.Errorf("%+v", g)
 	}
 	for code, main := range map[words.Code]string{
-		words.CodeUnreadable:      samApp,
-		words.UnknownProperty:     samApp + "  B: {Type: T, Properties: {W: 1}}",
-		words.NotSupportedYet:     samApp + "  B: {Type: AWS::Serverless::Application, Properties: {Location: {ApplicationId: a}}}",
-		words.SAMWithoutTransform: "Resources: {R: {Type: AWS::Serverless::Api}}",
+		words.CodeUnreadable:         samApp,
+		words.UnknownProperty:        samApp + "  B: {Type: T, Properties: {W: 1}}",
+		words.ApplicationBadLocation: samApp + "  B: {Type: AWS::Serverless::Application, Properties: {Location: {ApplicationId: a, SemanticVersion: 1.0.0}}}",
+		words.SAMWithoutTransform:    "Resources: {R: {Type: AWS::Serverless::Api}}",
 	} {
 		_, err := bindFiles(t, fileSet{"main.yaml": main}, nil)
 		wantProblem(t, err, code)

@@ -168,7 +168,7 @@ func (b *binder) nestedTemplate(location *node, prefix string) *Template {
 	return t
 }
 
-// nestedSource reads what a TemplateURL names: an asset of the assembly, an object in S3, or a local file.
+// nestedSource reads what a TemplateURL names: an asset of the assembly, an application, an object in S3, or a local file.
 func (b *binder) nestedSource(location *node, prefix string) (path string, src []byte, ok bool) {
 	if b.Deployed != nil { // What the URL named then may have changed since, or be gone.
 		return b.top + "/" + strings.TrimSuffix(prefix, "/"), b.Deployed[prefix], len(b.Deployed[prefix]) > 0
@@ -188,6 +188,9 @@ func (b *binder) nestedSource(location *node, prefix string) (path string, src [
 	}
 	if !strings.Contains(text, "://") && !b.remote() {
 		return b.nestedFile(location, b.localPath(text))
+	}
+	if q, isPlaceholder := applicationAt(text); isPlaceholder && !m.sensitive {
+		return b.applicationSource(location, q)
 	}
 	path, ok = s3Location(text)
 	if !ok {
@@ -215,8 +218,10 @@ func (b *binder) nestedFile(location *node, path string) (string, []byte, bool) 
 	return path, src, err == nil
 }
 
-// remote reports whether the template came from S3. Such a template may not touch this machine's files.
-func (b *bound) remote() bool { return strings.HasPrefix(b.path, "s3://") }
+// remote reports whether the template came from AWS. Such a template may not touch this machine's files.
+func (b *bound) remote() bool { return isRemote(b.path) }
+
+func isRemote(path string) bool { return strings.HasPrefix(path, "s3://") || isApplication(path) }
 
 // localPath returns the absolute path of a file that is about to be read.
 func (b *bound) localPath(path string) string {

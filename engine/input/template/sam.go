@@ -16,7 +16,7 @@ const (
 // localTemplateURL carries the path of a nested template through CloudFormation, which takes only URLs. Nothing reads from it.
 const localTemplateURL = "https://s3.amazonaws.com/reclaim_local/"
 
-// prepareSAM replaces the local paths of a template that goes to CloudFormation.
+// prepareSAM replaces the local paths and the applications of a template that goes to CloudFormation.
 func (p *parser) prepareSAM(root *node) {
 	for _, global := range root.get("Globals").members() {
 		p.localCode(samPrefix+global.key, global)
@@ -40,9 +40,7 @@ func (p *parser) prepareSAM(root *node) {
 			hidePath(props.get("TemplateURL"))
 		case samPrefix + "Application":
 			hidePath(props.get("Location"))
-			if id := props.get("Location").get("ApplicationId"); id != nil {
-				p.refuse(id, "the Serverless Application Repository is", words.HintDownloadApplication)
-			}
+			p.hideApplication(props.get("Location"))
 		case samPrefix + "Function", samPrefix + "LayerVersion":
 			p.checkBuilt(n)
 		}

@@ -32,7 +32,7 @@ type Source struct {
 }
 
 type sourceFile struct {
-	Path string `json:"path"` // from the top template's folder, or an s3:// URL
+	Path string `json:"path"` // from the top template's folder, unless it is remote
 	Text string `json:"text"`
 }
 
@@ -68,7 +68,7 @@ func (g *Graph) Source(sealer value.Sealer) *Source {
 	secrets := g.secretTexts()
 	for prefix, f := range g.read.templates {
 		path := f.path
-		if relative, err := filepath.Rel(filepath.Dir(g.Path), path); err == nil && !strings.HasPrefix(path, "s3://") {
+		if relative, err := filepath.Rel(filepath.Dir(g.Path), path); err == nil && !isRemote(path) {
 			path = relative
 		}
 		s.Templates[prefix] = sourceFile{Path: path, Text: withoutSecrets(f, secrets, sealer)}
@@ -118,7 +118,7 @@ func (s *Source) nested(prefix, top string) (*Template, error) {
 		return nil, words.SourceLacks.With(prefix)
 	}
 	path := f.Path
-	if !filepath.IsAbs(path) && !strings.HasPrefix(path, "s3://") {
+	if !filepath.IsAbs(path) && !isRemote(path) {
 		path = filepath.Join(filepath.Dir(top), path)
 	}
 	return parseText(path, []byte(f.Text), true)

@@ -35,7 +35,7 @@ import (
 
 // Bounds of a template.
 const (
-	maxBytes     = 64 << 20
+	MaxBytes     = 64 << 20 // of one file
 	maxResources = 100_000
 )
 
@@ -71,7 +71,7 @@ func Parse(path string, src []byte) (*Template, error) { return parseText(path, 
 
 // parseText is Parse, also of a template from a Source.
 func parseText(path string, src []byte, stored bool) (*Template, error) {
-	if len(src) > maxBytes {
+	if len(src) > MaxBytes {
 		return nil, Problems{tooLarge(path)}
 	}
 	p := &parser{path: path, stored: stored}
@@ -134,7 +134,7 @@ func ParseFile(path string) (*Template, error) {
 		return nil, fmt.Errorf("read template: %w", err)
 	}
 	defer f.Close()
-	src, err := io.ReadAll(io.LimitReader(f, maxBytes+1))
+	src, err := io.ReadAll(io.LimitReader(f, MaxBytes+1))
 	if err != nil {
 		return nil, fmt.Errorf("read template: %w", err)
 	}

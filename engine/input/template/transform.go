@@ -157,9 +157,9 @@ func readBounded(path string) ([]byte, error) {
 		return nil, err
 	}
 	defer f.Close()
-	src, err := io.ReadAll(io.LimitReader(f, maxBytes+1))
-	if err == nil && len(src) > maxBytes {
-		err = fmt.Errorf("%s is larger than %d MiB", path, maxBytes>>20)
+	src, err := io.ReadAll(io.LimitReader(f, MaxBytes+1))
+	if err == nil && len(src) > MaxBytes {
+		err = fmt.Errorf("%s is larger than %d MiB", path, MaxBytes>>20)
 	}
 	return src, err
 }

@@ -15,14 +15,16 @@ import (
 // Usage is what some stacks use of an account. A pipeline's setup template stores its JSON form, so the fields must
 // keep their names.
 type Usage struct {
-	PlanOnly bool     `json:"-"` // nothing is changed
-	Export   bool     `json:"-"` // the stacks are handed to CloudFormation
-	Types    []string `json:",omitempty"`
-	InAWS    bool     `json:",omitempty"` // the stacks are in AWS whatever their types, as those of a CDK app are
+	PlanOnly   bool     `json:"-"` // nothing is changed
+	Export     bool     `json:"-"` // the stacks are handed to CloudFormation
+	CDKLookups bool     `json:"-"` // a CDK app may look up VPCs, hosted zones and keys
+	Types      []string `json:",omitempty"`
+	InAWS      bool     `json:",omitempty"` // the stacks are in AWS whatever their types, as those of a CDK app are
 	// What the templates read from the account.
 	Parameters, Secrets bool     `json:",omitempty"`
 	BootstrapVersions   []string `json:",omitempty"` // names of the SSM parameters with the CDK's bootstrap version
 	Objects             []string `json:",omitempty"` // as s3://BUCKET/KEY
+	Applications        []string `json:",omitempty"` // ARNs in the Serverless Application Repository
 	Macros              bool     `json:",omitempty"`
 	Alarms              bool     `json:",omitempty"` // a deploy watches some
 	LocalCode           bool     `json:",omitempty"` // it goes to Reclaim's own bucket
@@ -34,6 +36,7 @@ func (u Usage) Compact() Usage {
 	u.Types = set(u.Types)
 	u.BootstrapVersions = set(u.BootstrapVersions)
 	u.Objects = set(u.Objects)
+	u.Applications = set(u.Applications)
 	byText := func(a, b Upload) int { return cmp.Compare(fmt.Sprint(a), fmt.Sprint(b)) }
 	u.Uploads = slices.Compact(slices.SortedFunc(slices.Values(u.Uploads), byText))
 	return u

@@ -3,6 +3,7 @@ package resource
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"reclaim/engine/model/value"
 )
@@ -10,7 +11,7 @@ import (
 // Lookup requests an external value that a template needs, such as an SSM parameter or an exported output.
 type Lookup struct {
 	Kind   LookupKind `json:"kind"`
-	Name   string     `json:"name,omitempty"`   // the name of the parameter, export, stack or S3 object
+	Name   string     `json:"name,omitempty"`   // the name of the parameter, export, stack, S3 object or application
 	Output string     `json:"output,omitempty"` // the output's name, for LookupOutput
 	Region string     `json:"region,omitempty"` // "" for the stack's own Region
 	Role   string     `json:"role,omitempty"`   // a role to assume for the lookup
@@ -31,6 +32,15 @@ func (l Lookup) Hidden() Lookup {
 // RealName is the name to ask the service for.
 func (l Lookup) RealName() string { return cmp.Or(l.Secret, l.Name) }
 
+// IsFile reports whether the lookup returns a nested template or an included file.
+func (l Lookup) IsFile() bool { return l.Kind == LookupObject || l.Kind == LookupApplication }
+
+// Application returns the parts of a LookupApplication's name.
+func (l Lookup) Application() (arn, version string) {
+	arn, version, _ = strings.Cut(l.Name, "@")
+	return arn, version
+}
+
 // LookupKind says what a Lookup asks for.
 type LookupKind string
 
@@ -40,6 +50,8 @@ const (
 	LookupExport    LookupKind = "export"             // returns a string
 	LookupOutput    LookupKind = "stack-output"       // returns a string
 	LookupObject    LookupKind = "s3-object"          // returns the content of s3://BUCKET/KEY
+	// LookupApplication returns a template from the Serverless Application Repository. Its Name is ARN@VERSION.
+	LookupApplication LookupKind = "application"
 	// LookupNestedID is the AWS::StackId of a nested stack such as "Network/". An import supplies it without a call.
 	LookupNestedID LookupKind = "nested-stack-id"
 )
@@ -55,6 +67,8 @@ func (l Lookup) String() string {
 		return "export " + l.Name
 	case LookupOutput:
 		return "output " + l.Output + " of " + l.Name
+	case LookupApplication:
+		return "application " + l.Name
 	default:
 		return l.Name
 	}

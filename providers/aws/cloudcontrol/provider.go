@@ -89,6 +89,7 @@ func (p *provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 		return resource.Created{}, err
 	}
 	created, err := p.create(ctx, c)
+	err = wire.ExplainApplicationCode(err, c.Params["Content"])
 	err = wire.Conceal(err, c.Params)
 	if e, ok := errors.AsType[*resource.Error](err); ok && len(created.Key) > 0 {
 		created.Incomplete = e.Err.Error()

@@ -104,6 +104,8 @@ func (r *Reader) Answer(ctx context.Context, questions []resource.Lookup) (map[r
 			out[q], err = r.zones(ctx, q.Region)
 		case resource.LookupOutput:
 			out[q], err = r.output(ctx, q)
+		case resource.LookupApplication:
+			out[q], err = r.application(ctx, q)
 		case resource.LookupObject:
 			out[q], err = r.object(session.ForTemplate(ctx), q.RealName())
 			err = discreet(err, q)

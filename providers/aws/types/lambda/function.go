@@ -68,8 +68,9 @@ func newFunction(c *api.Client, s *resource.Schema) resource.Provider {
 	return p
 }
 
-// refused tells a function that exists from other refusals.
+// refused tells a function that exists from other refusals, and explains code that Lambda cannot read.
 func (p *function) refused(ctx context.Context, err error, _ int, params value.Map) error {
+	err = wire.ExplainApplicationCode(err, params["Code"])
 	if session.Typed(err).Op != "CreateFunction" {
 		return err
 	}
