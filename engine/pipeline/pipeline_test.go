@@ -130,6 +130,7 @@ func TestEveryWorkflowIsYAMLWithValuesOutsideItsScripts(t *testing.T) {
 		{Source: FromSAM, Build: SAMBuild, Output: odd, Runtime: "python3.13"},
 		{Source: FromTemplates, Build: SAMBuild, Output: odd},
 		{Source: FromTemplates, Build: NoBuild},
+		{Source: FromCDK, Build: NPMBuild, Output: odd, RunsBuildScript: true},
 	}
 	for _, build := range []Build{NPMBuild, PNPMBuild, YarnBuild, UVBuild, PipBuild, CustomBuild} {
 		apps = append(apps, App{Source: FromCDK, Build: build, Output: odd})

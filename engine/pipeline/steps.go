@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
 )
 
@@ -68,6 +69,17 @@ func (s Spec) RepositorySteps() []Step {
 	return append(steps, NewStep(words.InitPinRelease.With()))
 }
 
+// BuildSteps says what the jobs run for a CDK app, and that the team must add whatever else the app needs.
+func (s Spec) BuildSteps(app App) []Step {
+	switch {
+	case app.Source != FromCDK:
+		return nil
+	case app.RunsBuildScript:
+		return []Step{NewStep(words.InitInstallsAndBuilds.With(s.AppJob(), app.buildCommand()))}
+	}
+	return []Step{NewStep(words.InitInstallsOnly.With(s.AppJob()))}
+}
+
 // RenameSteps returns what lets a renamed repository deploy the stacks that it deployed under its former name. The jobs
 // never accept that name automatically, because a copy of the repository has the same setup template.
 func (s Spec) RenameSteps(former Setup) []Step {
@@ -75,12 +87,8 @@ func (s Spec) RenameSteps(former Setup) []Step {
 	if !former.Exists() || keepsName {
 		return nil
 	}
-	job := "reclaim-plan-" + s.Environment
-	if s.Environment == Preview {
-		job = "reclaim-deploy-preview"
-	}
 	addRemote := command.Shell("git", "config", "remote.former.url", "https://"+former.Repository.String())
-	return []Step{NewStep(words.InitFormerName.With(former.Repository.Path, job), addRemote)}
+	return []Step{NewStep(words.InitFormerName.With(former.Repository.Path, s.AppJob()), addRemote)}
 }
 
 // AccountSteps returns what an administrator does in AWS. localStore is the folder of a store to move, or "".
@@ -151,14 +159,20 @@ func (s Setup) Warnings(former Setup) (warnings words.Messages) {
 	return warnings
 }
 
+// buildScriptCall matches a line that runs a package's build script, outside a comment.
+var buildScriptCall = lazy.Regexp(`(?m)^[^#\n]*\b(npm|pnpm|yarn)\b[^#\n]* build\b`)
+
 // KeptWorkflowWarnings returns what is outdated in the user's version of a workflow, whose text is kept.
-func (s Setup) KeptWorkflowWarnings(former Setup, workflow File, kept string) words.Messages {
+func (s Setup) KeptWorkflowWarnings(former Setup, app App, workflow File, kept string) words.Messages {
 	warnings := words.Messages{words.InitWorkflowKept.With(workflow.Path)}
 	if former.Exists() && s.Folder != former.Folder {
 		warnings = append(warnings, words.InitKeptFolder.With(workflow.Path, strconv.Quote(path.Clean(former.Folder))))
 	}
 	if former.Exists() && workflow.RunsApp && !slices.Equal(s.Context, former.Context) {
 		warnings = append(warnings, words.InitKeptContext.With(workflow.Path))
+	}
+	if workflow.RunsApp && app.RunsBuildScript && !buildScriptCall().MatchString(kept) {
+		warnings = append(warnings, words.InitKeptBuild.With(workflow.Path, app.buildCommand()))
 	}
 	for _, role := range Roles {
 		if s.rolePath(role) != "/" && strings.Contains(kept, ":role/"+s.roleName(role)) {

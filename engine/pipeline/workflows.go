@@ -11,9 +11,9 @@ import (
 	"reclaim/engine/support/invariant"
 )
 
-// workflows holds ordinary YAML files with three additions. __NAME__ stands for a value, and never occurs in a script.
-// The lines between the comments "#if A B" and "#end" are kept only if the app has the trait A or B. The comment
-// "#include FILE" stands for the lines of another file.
+// workflows holds ordinary YAML files with three additions. __NAME__ stands for a value, and a user's value never
+// occurs in a script. The lines between the comments "#if A B" and "#end" are kept only if the app has the trait A or
+// B. The comment "#include FILE" stands for the lines of another file.
 //
 // Package text/template is not used, because it makes the linker keep every method of the AWS SDK.
 //
@@ -53,7 +53,12 @@ type App struct {
 	Runtime string // the Lambda runtime that sam build needs, or "" if unknown
 	// LockFolder is the folder with the lock file of a CDK app, from the repository's root. It is "" for the root.
 	LockFolder string
+	// RunsBuildScript is set if the jobs run the build script of package.json. Build is then npm, pnpm or yarn.
+	RunsBuildScript bool
 }
+
+// buildCommand returns the command for RunsBuildScript.
+func (a App) buildCommand() string { return string(a.Build) + " run build" }
 
 // A File is a generated file.
 type File struct {
@@ -95,6 +100,14 @@ func (s Spec) workflows() []workflow {
 	}
 }
 
+// AppJob returns the name of the only job that builds and runs the app.
+func (s Spec) AppJob() string {
+	if s.Environment == Preview {
+		return "reclaim-deploy-preview"
+	}
+	return "reclaim-plan-" + s.Environment
+}
+
 // HasWorkflow reports whether path is one of the pipeline's workflows.
 func (s Spec) HasWorkflow(path string) bool {
 	return slices.ContainsFunc(s.workflows(), func(w workflow) bool { return w.path == path })
@@ -113,6 +126,9 @@ func (s Setup) Workflows(app App) (files []File, _ error) {
 	traits := []string{string(app.Source), string(app.Build)}
 	if app.Build != NoBuild {
 		traits = append(traits, "output")
+	}
+	if app.RunsBuildScript {
+		traits = append(traits, "build-script")
 	}
 	if s.Folder != "" {
 		traits = append(traits, "subfolder")
@@ -139,6 +155,7 @@ func (s Setup) values(app App) *strings.Replacer {
 		"__SETUP_STACK__", strconv.Quote(s.Name),
 		"__STACKS__", strconv.Quote(strings.Join(s.Stacks, " ")),
 		"__CONFIG_ENV__", strconv.Quote(s.ConfigEnv),
+		"__BUILD_COMMAND__", app.buildCommand(),
 		"__BUILD_OUTPUT__", strconv.Quote(app.Output),
 		"__CONTEXT__", strconv.Quote(strings.Join(s.Context, "\n")),
 		"__FOLDER__", strconv.Quote(path.Clean(s.Folder)),

@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -41,7 +42,7 @@ func (m *Mask) addTexts(texts template.Texts, private []string, mayHoldKey func(
 	}
 	private = slices.Concat(private, withheld) // The app may use the same key in other properties.
 	if texts.Synthesized {
-		private = append(private, environmentKeys()...)
+		private = slices.AppendSeq(private, maps.Values(environmentKeys()))
 	}
 	needles := needlesOf(private)
 	for _, text := range rest {
@@ -72,15 +73,16 @@ func needlesOf(values []string) (needles []*needle) {
 // shortestUnnamedKey is the length from which a value in the environment may be a key, whatever its name.
 const shortestUnnamedKey = 20
 
-// environmentKeys returns the possible keys in the environment that a CDK app inherits from this process. The long
-// values that CI systems set, such as a commit's hash, are public.
-func environmentKeys() (keys []string) {
+// environmentKeys returns the possible keys in the environment that a CDK app inherits from this process, by the
+// names of their variables. The long values that CI systems set, such as a commit's hash, are public.
+func environmentKeys() map[string]string {
+	keys := map[string]string{}
 	for _, variable := range os.Environ() {
 		name, text, _ := strings.Cut(variable, "=")
 		text = strings.TrimSpace(text)
 		describesJob := strings.HasPrefix(name, "GITHUB_") || strings.HasPrefix(name, "CI_")
 		if command.SuggestsSecret(name) || (len(text) >= shortestUnnamedKey && !describesJob) {
-			keys = append(keys, text)
+			keys[name] = text
 		}
 	}
 	return keys
@@ -93,15 +95,31 @@ func (m *Mask) SuspectKeysIn(t *template.Template) {
 	if m == nil {
 		return
 	}
+	texts := allTexts(t)
+	m.Suspect(lists.Filter(texts, hasPassword)...)
+	for _, key := range keysIn(texts) {
+		m.Suspect(key)
+	}
+}
+
+// VariablesIn returns the names of the environment variables whose values SuspectKeysIn finds in a template.
+func VariablesIn(t *template.Template) []string { return lists.SortedKeys(keysIn(allTexts(t))) }
+
+func allTexts(t *template.Template) []string {
 	texts := t.Texts()
 	all := texts.Others
 	for _, v := range texts.Variables {
 		all = append(all, v.Text)
 	}
-	m.Suspect(lists.Filter(all, hasPassword)...)
-	for _, key := range needlesOf(environmentKeys()) {
-		if slices.ContainsFunc(all, func(text string) bool { return len(key.find(text)) > 0 }) {
-			m.Suspect(key.text)
-		}
+	return all
+}
+
+// keysIn returns those of environmentKeys that occur in one of the texts.
+func keysIn(texts []string) map[string]string {
+	occurs := func(key *needle) bool {
+		return slices.ContainsFunc(texts, func(text string) bool { return len(key.find(text)) > 0 })
 	}
+	keys := environmentKeys()
+	maps.DeleteFunc(keys, func(_, key string) bool { return !slices.ContainsFunc(needlesOf([]string{key}), occurs) })
+	return keys
 }

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/project"
 	"reclaim/engine/pipeline"
 	"reclaim/engine/support/fileutil"
@@ -35,7 +36,8 @@ type initializer struct {
 	spec       pipeline.Spec
 	setup      pipeline.Setup // the new setup template
 	app        pipeline.App
-	localStore string // the folder of a local store that must move to the team store, or ""
+	targets    []*prepare.Target // the selected stacks, with their templates loaded
+	localStore string            // the folder of a local store that must move to the team store, or ""
 	result     pipeline.Result
 }
 
@@ -58,6 +60,8 @@ func (rp *Repair) InitPipeline(ctx context.Context, r InitRequest) (*pipeline.Re
 		in.checkSpec,
 		func() error { return in.openStore(ctx) },
 		func() error { return in.readApp(ctx) },
+		in.findCDKBuild,
+		in.warnOfVariables,
 		in.generateSetup,
 		in.generateWorkflows,
 		in.chooseSettings,
@@ -119,7 +123,7 @@ func (in *initializer) generateSetup() error {
 	in.result.SetupStack = setup.Name
 	in.result.Store = setup.Store
 	in.result.Folder = setup.Folder
-	in.result.RepositorySteps = append(setup.RenameSteps(in.former), setup.RepositorySteps()...)
+	in.result.RepositorySteps = slices.Concat(setup.RenameSteps(in.former), setup.RepositorySteps(), setup.BuildSteps(in.app))
 	in.result.AccountSteps = setup.AccountSteps(in.app, in.localStore)
 	if in.localStore == "" {
 		in.result.UpdateSteps = setup.UpdateSteps(in.former)
@@ -143,7 +147,7 @@ func (in *initializer) generateWorkflows() error {
 		case err != nil:
 			return err
 		case status == pipeline.Kept:
-			in.warn(in.setup.KeptWorkflowWarnings(in.former, workflow, string(existing))...)
+			in.warn(in.setup.KeptWorkflowWarnings(in.former, in.app, workflow, string(existing))...)
 		case workflow.RunsApp && in.app.Build == pipeline.CustomBuild:
 			in.warn(words.InitEditBuild.With(workflow.Path))
 		}

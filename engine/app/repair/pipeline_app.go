@@ -109,15 +109,19 @@ func (in *initializer) readApp(ctx context.Context) error {
 		if err != nil {
 			return explainMissingParameters(t, err)
 		}
+		in.targets = append(in.targets, t)
 		in.result.Stacks = append(in.result.Stacks, t.Name)
 		in.warnOfParameters(t)
 		in.warn(rp.selector.WarnOfOldBuild(t, words.PolicyOfOldBuild)...)
-		err = cmp.Or(in.findBuild(t), in.warnOfOwnCredentials(t))
+		err = cmp.Or(in.findOutput(t), in.warnOfOwnCredentials(t))
 		if err != nil {
 			return err
 		}
 	}
 	in.spec.Usage = in.spec.Usage.Compact()
+	rp.fetchActions(ctx, in.spec.Usage.Types, in.targets...) // The setup template also remembers removed types.
+	// Only init grants these reads. If the check demanded them, it would fail the pipelines that work without them.
+	in.spec.Usage.CDKLookups = in.app.Source == pipeline.FromCDK
 	in.spec.RunsSAMBuild = in.app.Build == pipeline.SAMBuild
 	return nil
 }
@@ -174,22 +178,10 @@ func (in *initializer) checkScope(t *prepare.Target) error {
 	return nil
 }
 
-var installerBuilds = map[project.Installer]pipeline.Build{
-	project.NPM:            pipeline.NPMBuild,
-	project.PNPM:           pipeline.PNPMBuild,
-	project.Yarn:           pipeline.YarnBuild,
-	project.UV:             pipeline.UVBuild,
-	project.Pip:            pipeline.PipBuild,
-	project.OtherInstaller: pipeline.CustomBuild,
-}
-
-// findBuild records how the jobs build a loaded target, if it needs a build.
-func (in *initializer) findBuild(t *prepare.Target) error {
+// findOutput records the folder to which a loaded target is built, and whether sam build writes that folder.
+func (in *initializer) findOutput(t *prepare.Target) error {
 	switch {
 	case in.app.Source == pipeline.FromCDK:
-		installer, lockFolder := project.FindInstaller(in.origin.Root, in.dir)
-		in.app.Build = installerBuilds[installer]
-		in.app.LockFolder = in.fromRoot(lockFolder)
 		output := strings.TrimSuffix(t.CDK.Assembly.Dir, "/"+assembly.OfflineFolder)
 		if !fileutil.IsInside(in.dir, output) {
 			return words.InitOutputOutside.With(output)

@@ -62,3 +62,22 @@ func TestOnlyALiteralRuntimeChoosesTheBuildImage(t *testing.T) {
 		}
 	}
 }
+
+func TestABuildScriptThatCallsTheCDKIsRecognized(t *testing.T) {
+	for scripts, want := range map[string]bool{
+		`"build": "tsc", "cdk": "cdk", "//": ["a comment"]`:                      false,
+		`"build": "rm -rf cdk.out dist/cdk * && node cdk/b.js", "cdk": "cdk"`:    false,
+		`"build": "tsc -p cdk && cd cdk && npm run build", "cdk": "cdk"`:         false,
+		`"build": "tsc&&cdk synth"`:                                              true,
+		`"build": "npx aws-cdk@2 synth"`:                                         true,
+		`"build": "./node_modules/.bin/cdk synth"`:                               true,
+		`"build": "npx projen build"`:                                            true,
+		`"build": "tsc", "postbuild": "npm run synth", "synth": "cdk synth"`:     true,
+		`"build": "run-s 'build:*'", "build:ts": "tsc", "build:app": "cdk list"`: true,
+	} {
+		pkg, err := ReadNodePackage(folderWithFiles(t, `{"scripts": {`+scripts+`}}`, NodePackageFile))
+		if err != nil || !pkg.HasBuild() || pkg.BuildCallsCDK() != want {
+			t.Errorf("%s: calls the CDK: %t, error: %v", scripts, pkg.BuildCallsCDK(), err)
+		}
+	}
+}

@@ -23,6 +23,9 @@ const (
 	Pip
 )
 
+// IsForNode reports whether the installer is a package manager of Node.js.
+func (i Installer) IsForNode() bool { return i == NPM || i == PNPM || i == Yarn }
+
 type lockFile struct {
 	name      string
 	installer Installer
@@ -71,7 +74,7 @@ func FindInstaller(root, dir string) (installer Installer, folder string) {
 			break
 		}
 	}
-	if !isPython && isFile(filepath.Join(dir, "package.json")) {
+	if !isPython && isFile(filepath.Join(dir, NodePackageFile)) {
 		return NPM, dir
 	}
 	return OtherInstaller, dir

@@ -72,6 +72,12 @@ jobs:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       #include github-dependencies.yml
+      #if build-script
+      - name: Build the app
+        env:
+          AS_OF: ${{ inputs.as-of }} # an earlier run's templates need no build
+        run: if [ -z "$AS_OF" ]; then __BUILD_COMMAND__; fi
+      #end
       #if sam-build
       # If the runner lacks the runtime of your functions, install it here.
       - uses: aws-actions/setup-sam@v3

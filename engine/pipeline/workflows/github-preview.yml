@@ -32,6 +32,10 @@ jobs:
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       #include github-dependencies.yml
+      #if build-script
+      - name: Build the app
+        run: __BUILD_COMMAND__
+      #end
       - &install
         name: Install Reclaim
         env:

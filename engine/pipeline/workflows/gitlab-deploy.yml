@@ -64,6 +64,9 @@ reclaim-plan-__ENV__:
   variables: {ROLE: __PLAN_ROLE__}
   script:
     #include gitlab-dependencies.yml
+    #if build-script
+    - if [ -z "$AS_OF" ]; then __BUILD_COMMAND__; fi # an earlier run's templates need no build
+    #end
     #if sam-build
     - sam build ${CONFIG_ENV:+--config-env="$CONFIG_ENV"}
     #end

@@ -51,6 +51,9 @@ reclaim-deploy-preview:
     - cd "$CI_PROJECT_DIR/$APP_FOLDER"
     #end
     #include gitlab-dependencies.yml
+    #if build-script
+    - __BUILD_COMMAND__
+    #end
     - &recover | # the stacks that a cancelled job left locked
       command -v jq || (apt-get update && apt-get install --yes jq)
       set -o pipefail

@@ -21,6 +21,9 @@ func TestPipelinesOfAnAppInASubfolder(t *testing.T) {
 			"deploys with context":     (*teamProject).deployWithContext,
 			"previews with context":    (*teamProject).previewWithContext,
 			"uses each installer":      (*teamProject).useEachInstaller,
+			"builds before a plan":     (*teamProject).buildBeforePlan,
+			"builds before a preview":  (*teamProject).buildBeforePreview,
+			"looks up a VPC":           (*teamProject).lookUpInJob,
 			"signs in with a path":     (*teamProject).signInWithRolePath,
 			"continues after a rename": (*teamProject).renameRepository,
 		} {
@@ -101,6 +104,30 @@ func (p *teamProject) useEachInstaller() {
 		p.job(0, "plan", trigger{})
 		must(p.t, os.Remove(lock))
 	}
+}
+
+// setUpWithBuild makes the app fail unless the build script has run in the app's folder, after an install in the root.
+func (p *teamProject) setUpWithBuild(args ...string) {
+	p.onLaptop("mv package-lock.json ..")
+	write(p.t, p.laptop.dir, "package.json", `{"scripts": {"build": "tsc"}}`)
+	p.setUp(args...)
+	write(p.t, p.laptop.dir, "app.sh", "test -f node_modules/built || exit 1\n"+cdkApp)
+	p.standIn("npm", `case "$*" in ci) mkdir infra/node_modules ;; "run build") touch node_modules/built ;; esac`)
+}
+
+func (p *teamProject) buildBeforePlan() {
+	p.setUpWithBuild()
+	p.planAndDeploy(0, nil)
+	p.hasTables(1)
+
+	p.standIn("npm", `[ "$*" = ci ]`) // A broken build must not block the return to an earlier run.
+	p.planAndDeploy(0, inputs{"as-of": p.lastRun("Data")})
+}
+
+func (p *teamProject) buildBeforePreview() {
+	p.setUpWithBuild("--environment", "preview")
+	p.job(0, "preview", trigger{request: "7"})
+	p.hasTables(1)
 }
 
 func (p *teamProject) regenerateWorkflows() {
