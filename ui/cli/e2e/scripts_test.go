@@ -3,7 +3,6 @@ package e2e
 import (
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 
@@ -93,9 +92,12 @@ func scriptParams(t *testing.T, folder string, connect func(*testscript.Env, *cl
 		ContinueOnError:    true,
 		RequireUniqueNames: true,
 		Setup: func(env *testscript.Env) error {
-			env.Setenv("HOME", filepath.Join(env.WorkDir, "home"))
+			home := filepath.Join(env.WorkDir, "home")
+			env.Setenv("HOME", home)
+			env.Setenv("XDG_CONFIG_HOME", configFolder(home))
+			env.Setenv("GIT_CONFIG_NOSYSTEM", "1")
 			env.Setenv("MACHINE", store.MachineID())
-			if err := copyMachineID(env.Getenv("HOME")); err != nil {
+			if err := copyMachineID(home); err != nil {
 				return err
 			}
 			env.Setenv("AWS_EC2_METADATA_DISABLED", "true")
@@ -124,21 +126,4 @@ func scriptsIn(t *testing.T, folders ...string) (scripts []string) {
 		scripts = append(scripts, files...)
 	}
 	return scripts
-}
-
-// copyMachineID copies this user's machine ID into a script's home folder, so that $MACHINE is valid there.
-// Only macOS needs the copy, because Linux has one ID for the whole system.
-func copyMachineID(home string) error {
-	if runtime.GOOS != "darwin" {
-		return nil
-	}
-	const file = "Library/Application Support/reclaim/machine-id"
-	id, err := os.ReadFile(filepath.Join(os.Getenv("HOME"), file))
-	if err != nil {
-		return err
-	}
-	if err := os.MkdirAll(filepath.Join(home, filepath.Dir(file)), 0o700); err != nil {
-		return err
-	}
-	return os.WriteFile(filepath.Join(home, file), id, 0o600)
 }

@@ -58,6 +58,7 @@ func newShortWorld(t *testing.T) *world {
 	cloud.listen()
 	t.Cleanup(cloud.stop)
 	must(t, os.Mkdir(w.path("tmp"), 0o700))
+	must(t, copyMachineID(w.dir))
 	builtProgram(t) // It must be on PATH before the environment is copied.
 	w.env = append(cleanEnv(w.dir), "TMPDIR="+w.path("tmp"))
 	cloud.export(func(name, value string) { w.env = append(w.env, name+"="+value) })
@@ -68,6 +69,7 @@ func newShortWorld(t *testing.T) *world {
 func (w *world) enter() *world {
 	w.export(w.t.Setenv)
 	w.t.Setenv("HOME", w.dir)
+	w.t.Setenv("XDG_CONFIG_HOME", configFolder(w.dir))
 	w.t.Setenv("AWS_PROFILE", "")
 	return w
 }
@@ -77,9 +79,9 @@ func cleanEnv(home string) []string {
 	env := slices.DeleteFunc(os.Environ(), func(v string) bool {
 		name, _, _ := strings.Cut(v, "=")
 		return strings.HasPrefix(name, "AWS_") || strings.HasPrefix(name, "RECLAIM_") || strings.HasPrefix(name, "TMUX") ||
-			slices.Contains([]string{"CI", "NO_COLOR", "HOME", "TERM", "TMPDIR"}, name)
+			slices.Contains([]string{"CI", "NO_COLOR", "HOME", "TERM", "TMPDIR", "XDG_CONFIG_HOME"}, name)
 	})
-	return append(env, "HOME="+home, "TERM=xterm-256color", "LC_ALL=C.UTF-8")
+	return append(env, "HOME="+home, "XDG_CONFIG_HOME="+configFolder(home), "TERM=xterm-256color", "LC_ALL=C.UTF-8")
 }
 
 func (w *world) file(name, content string) string {
