@@ -23,6 +23,8 @@ export GOGC := 400
 export CGO_ENABLED := 0
 # Tests compare paths, and on macOS the path of the temporary folder contains a symbolic link.
 export TMPDIR := $(realpath $(or $(TMPDIR),/tmp))
+# A hook or `git rebase --exec` can set these variables, which would override the scratch repositories of the checks.
+unexport GIT_DIR GIT_COMMON_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_OBJECT_DIRECTORY
 build install archive bench: GOFLAGS := $(LEAN) $(USER_FLAGS)
 dist test-dist: GOFLAGS := $(USER_FLAGS)
 bench dist test-dist: GOGC :=

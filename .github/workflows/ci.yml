@@ -32,6 +32,20 @@ jobs:
           init-shell: none
       - run: .ci/run
 
+  # The README's first commands, as a newcomer runs them: without a build cache, a machine ID or the tools of .ci/run.
+  readme:
+    runs-on: ubuntu-24.04
+    container: golang:1.26
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # The checkout belongs to the runner's user, so git would refuse to tell go build the commit.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: make demo
+      - run: make test
+
   macos:
     runs-on: macos-15
     timeout-minutes: 45
