@@ -74,7 +74,7 @@ TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -p $(shell expr $$(nproc 2>/de
 
 # The slowest packages go first, so that no core idles at the end. The providers' tests would compile seven more SDK clients.
 test: ## Run the everyday tests
-	$(TEST) -short ./ui/cli/e2e ./ui/tui ./store/... ./engine/... ./ui/...
+	$(TEST) -short -timeout 30m ./ui/cli/e2e ./ui/tui ./store/... ./engine/... ./ui/...
 
 test-full: ## Also test the providers, searches, crash points, screens, manual and emulators
 	$(TEST) -count=1 -timeout 45m -tags long,crash ./ui/cli/e2e ./ui/tui ./engine/enginetest/... ./...
@@ -120,7 +120,7 @@ hosts: ## Regenerate AWS's host names
 answers: ## Compare the recorded reads in FILE with their templates
 stacks: ## Deploy, kill, update and destroy each stack in FOLDER
 cdk-handlers: ## Run the CDK's custom resource handlers against the simulated cloud
-mutants: ## Drop a sample of the engine's conditions, and list the drops that make test misses
+mutants: ## Drop a sample of the engine's conditions, and list the drops that the tests miss
 fuzz: ## Fuzz each parser for FUZZTIME
 bench: ## Run the benchmarks that match BENCH
 $(notdir $(wildcard .ci/tasks/*)):

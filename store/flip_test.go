@@ -172,6 +172,7 @@ func classifyDamage(t *testing.T, file []byte, f record.Fence, truth content, wh
 
 // A page with a wrong element count would hide or invent records, so it is refused.
 func TestAPageThatMiscountsIsRefused(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	dir, _ := sampleStore(t)
 	whole := usedPages(t, dir)

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/store"
 	"reclaim/store/bucket"
@@ -95,6 +96,7 @@ func TestTeamRoleLimitedToItsStackCannotCancelAClaim(t *testing.T) { // S55
 }
 
 func TestTeamSnapshotsSaveRequests(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	team := newShared(t)
 	run := lock(t, team.machine(t), "a")

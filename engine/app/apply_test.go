@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -28,6 +29,7 @@ import (
 
 // S28, S32, S59
 func TestADeployAfterARebuildSucceedsAndShowsNoSecret(t *testing.T) {
+	testtool.Long(t)
 	synctest.Test(t, deployAfterRebuild)
 }
 

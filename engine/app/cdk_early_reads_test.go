@@ -220,6 +220,7 @@ func joinTeam(a *App, copyDir string) store.Place {
 
 // A colleague deploys the same edit while the app runs. The early read would make that look like drift, and an old copy like an edit.
 func TestADeployWhileTheAppRunsVoidsTheReadsOfItsScope(t *testing.T) {
+	testtool.Long(t)
 	for name, team := range map[string]bool{"local store": false, "team store": true} {
 		t.Run(name, func(t *testing.T) {
 			prepare := func(w *world) {

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -89,6 +90,7 @@ func (w *world) onlyOrphan() repair.Orphan {
 
 // S18, S21: the note has no key, and the resource appears after it was written.
 func TestATombstoneFindsAResourceWhoseKeyWasNeverAnswered(t *testing.T) {
+	testtool.Long(t)
 	for _, typ := range providers.Native() {
 		if s, _ := providers.Lookup(typ); !s.Taggable() || s.KeyByParams() {
 			continue

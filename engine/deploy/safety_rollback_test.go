@@ -342,6 +342,7 @@ func TestWhatCannotBeRolledBack(t *testing.T) {
 
 // S23, S24: a rollback resumes from records after a crash at any step.
 func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
+	testtool.Long(t)
 	for n := 0; ; n++ {
 		w := newWorld(t)
 		w.deploy(stack(api))

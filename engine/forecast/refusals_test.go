@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -133,6 +134,7 @@ func TestTheCDKsHandlerEmptiesOnlyABucketThatKeepsItsTag(t *testing.T) {
 }
 
 func TestNestedSubstitutionsDoNotExhaustTheForecast(t *testing.T) {
+	testtool.Long(t)
 	inWorld(t, func(w *world) {
 		nested := func(text string) string {
 			for range 14 {

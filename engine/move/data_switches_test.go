@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
@@ -41,6 +42,7 @@ func (w *world) wantNothingUnderYes(change *prepare.Change, only ...string) {
 
 // S74
 func TestAnEmptySuccessorWaitsForConsent(t *testing.T) {
+	testtool.Long(t)
 	output := func(name, id string) string { return "\nOutputs: {" + name + ": {Value: !Ref " + id + "}}" }
 	carts := retainedTable("Carts", "id", standard)
 	baskets := retainedTable("Baskets", "id", infrequent)
@@ -122,6 +124,7 @@ func TestANewTableWaitsWhereThePlanNamesAMove(t *testing.T) {
 
 // S74
 func TestOrdinaryReleasesDoNotWait(t *testing.T) {
+	testtool.Long(t)
 	retained := func(id, typ, properties string) string {
 		return id + ": {Type: " + typ + ", DeletionPolicy: Retain, Properties: {" + properties + "}}"
 	}

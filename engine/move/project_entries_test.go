@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -77,6 +78,7 @@ func TestAMisspeltEntryHoldsBothEnds(t *testing.T) {
 
 // S25, S67
 func TestNoPatternCoversWhatMayHaveMoved(t *testing.T) {
+	testtool.Long(t)
 	wantUncovered := func(w *world, p *plan.Plan, id string) {
 		w.Helper()
 		grants := plan.Grants{}
@@ -143,6 +145,7 @@ func TestAChainMayNameAStackByItsPath(t *testing.T) {
 }
 
 func TestALongChainOfEntriesIsFollowed(t *testing.T) {
+	testtool.Long(t)
 	inWorld(t, func(w *world) {
 		w.write("api", role("R0"))
 		w.deploy("api")
@@ -248,6 +251,7 @@ func TestALaggingEnvironmentFollowsTheEntriesInTheirOrder(t *testing.T) {
 
 // S67, S74
 func TestUsersDoNotFollowAnEntryThatIsNotCarriedOut(t *testing.T) {
+	testtool.Long(t)
 	a := retainedTable("A", "id", standard)
 	b := retainedTable("B", "id", standard)
 	function := func(orders, carts string) string {

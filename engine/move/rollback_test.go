@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/repair"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -90,6 +91,7 @@ func (w *world) wantItem(change *prepare.Change, id string, a action.Kind, why w
 
 // S73
 func TestGoingBackTakesARetainedTableBack(t *testing.T) {
+	testtool.Long(t)
 	for name, bad := range map[string]func(w *world) string{
 		"renamed":            func(w *world) string { return w.release("Baskets", "id", infrequent) },
 		"replaced":           func(w *world) string { return w.release("Carts", "other", standard) },
@@ -130,6 +132,7 @@ func TestGoingBackTakesARetainedTableBack(t *testing.T) {
 
 // S72
 func TestEachRunGetsItsOwnTableBack(t *testing.T) {
+	testtool.Long(t)
 	inWorld(t, func(w *world) {
 		var runs, tables []string
 		remember := func(run string) {
@@ -165,6 +168,7 @@ func TestARollbackTakesARetainedVersionBack(t *testing.T) {
 
 // S72, S73
 func TestOnlyAProvenTableIsTakenBack(t *testing.T) {
+	testtool.Long(t)
 	for name, c := range map[string]struct {
 		meddle awssim.Action
 		why    words.Code
@@ -212,6 +216,7 @@ func TestOnlyWhatIsKnownToBeDeletedIsCalledSo(t *testing.T) {
 
 // S67
 func TestGoingBackReversesARenameThatCanThenBeRepeated(t *testing.T) {
+	testtool.Long(t)
 	eachReverseMove(t, func(w *world, back func(good, bad string) *prepare.Change) {
 		tables := func(first, second string) {
 			w.write("api", retainedTable(first, "id", standard), retainedTable(second, "id", infrequent), parameter("Name", "!Ref "+first))
@@ -325,6 +330,7 @@ func TestTheEarlierTemplateReturnsToTheReplacedTable(t *testing.T) {
 
 // S23
 func TestGoingBackReturnsToTheReplacedTableIfItsSuccessorIsGone(t *testing.T) {
+	testtool.Long(t)
 	eachReverseMove(t, func(w *world, back func(good, bad string) *prepare.Change) {
 		good := w.release("Carts", "id", standard)
 		first := w.tableInUse()

@@ -27,9 +27,13 @@ const (
 
 // scriptsByTest has the scripts that each test runs. Each script is treated as a test of its own.
 var scriptsByTest = map[string]string{
-	"TestScripts":              "testdata/scripts/*.txtar",
-	"TestScriptsWithProcesses": "testdata/scripts/process/*.txtar",
+	"TestScripts":               "testdata/scripts/*.txtar",
+	"TestScriptsOfTheFullSuite": "testdata/scripts/full/*.txtar",
+	"TestScriptsWithProcesses":  "testdata/scripts/process/*.txtar",
 }
+
+// scenarioFolders have the whole runs of the application on a simulated clock.
+var scenarioFolders = []string{"engine/app", "engine/enginetest/scenarios", "engine/move"}
 
 // A build compiles and runs tests with the instrumented sources.
 type build struct {
@@ -41,6 +45,14 @@ type build struct {
 type test struct{ folder, name string }
 
 func (t test) String() string { return t.folder + " " + t.name }
+
+// runsEvenIfSlow reports whether a test runs without -short. Scenarios and scripts do, because many conditions have no
+// other test.
+func (t test) runsEvenIfSlow() bool {
+	parent, _, _ := strings.Cut(t.name, "/")
+	_, isScript := scriptsByTest[parent]
+	return isScript || slices.Contains(scenarioFolders, t.folder)
+}
 
 func (b build) overlay() string    { return filepath.Join(b.dir, "overlay.json") }
 func (b build) program() string    { return filepath.Join(b.dir, "reclaim") }
@@ -126,7 +138,8 @@ func (b build) trace(ctx context.Context, t test, conditions []condition) (decis
 // runTest reports whether a test passes with a setting of the switch. See switchSource.
 func (b build) runTest(ctx context.Context, t test, setting string) (bool, error) {
 	pattern := "^" + strings.ReplaceAll(t.name, "/", "$/^") + "$"
-	cmd := b.command(ctx, t.folder, "-test.run", pattern, "-test.failfast", "-test.timeout=3m")
+	short := "-test.short=" + strconv.FormatBool(!t.runsEvenIfSlow())
+	cmd := b.command(ctx, t.folder, "-test.run", pattern, short, "-test.failfast", "-test.timeout=3m")
 	cmd.Env = append(cmd.Env, testtool.MutantsVariable+"="+setting)
 	// A test that panics leaves its child processes running, so end the whole process group.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
@@ -142,7 +155,7 @@ func (b build) runTest(ctx context.Context, t test, setting string) (bool, error
 }
 
 func (b build) command(ctx context.Context, folder string, flags ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, "sh", append([]string{"-c", withLimits, b.testBinary(), "-test.short"}, flags...)...)
+	cmd := exec.CommandContext(ctx, "sh", append([]string{"-c", withLimits, b.testBinary()}, flags...)...)
 	cmd.Dir = folder
 	cmd.Env = append(cmd.Environ(), testtool.ProgramVariable+"="+b.program(), "TMPDIR="+b.dir,
 		"RAPID_NOFAILFILE=true", "RAPID_SHRINKTIME=0s")

@@ -57,6 +57,7 @@ func TestASavedPlanThatUndoesDriftIsStaleOnceTheSettingIsKeep(t *testing.T) {
 }
 
 func TestWhatACustomResourceMayHaveWrittenIsKeptWithoutASetting(t *testing.T) {
+	testtool.Long(t)
 	custom := func(typ, properties string) string {
 		return "\n  Setup: {Type: " + typ + ", DependsOn: Jobs, Properties: {ServiceToken: !GetAtt Api.Arn, " + properties + "}}"
 	}

@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -28,6 +29,7 @@ func (w *driftWorld) uploadCode(file string) string {
 const versionType = "AWS::Lambda::Version"
 
 func TestAVersionCopiesKeptValuesAlsoInARollback(t *testing.T) {
+	testtool.Long(t)
 	inDriftWorld(t, keep, publishedAPI+jobsQueue, func(w *driftWorld) {
 		w.patch(queueType, "/VisibilityTimeout", 120)
 		w.configure("MemorySize", 512)
@@ -62,6 +64,7 @@ func TestAReplacementGetsTheTemplatesValues(t *testing.T) {
 }
 
 func TestADeleteIsBlockedWhileAKeptValueRefersToItsObject(t *testing.T) {
+	testtool.Long(t)
 	for name, edit := range map[string][]string{"removal": {jobsQueue, ""}, "replacement": {"QueueName: jobs", "QueueName: tasks"}} {
 		t.Run(name, func(t *testing.T) {
 			inDriftWorld(t, keep, apiFunction+jobsQueue, func(w *driftWorld) {
@@ -105,6 +108,7 @@ func TestADeletedRevisionIsCreatedAgain(t *testing.T) {
 }
 
 func TestASavedPlanDependsOnlyOnWhatItWritesOrPublishes(t *testing.T) {
+	testtool.Long(t)
 	moreMemory := func(w *driftWorld) { w.configure("MemorySize", 1024) }
 	otherHandler := func(w *driftWorld) { w.configure("Handler", "other.handler") }
 	otherBuild := func(w *driftWorld) {
@@ -137,6 +141,7 @@ func TestASavedPlanDependsOnlyOnWhatItWritesOrPublishes(t *testing.T) {
 }
 
 func TestARollbackRestoresAVariableBesideOneThatWasSetOutside(t *testing.T) {
+	testtool.Long(t)
 	for _, setting := range []string{keep, undo} {
 		t.Run(setting, func(t *testing.T) {
 			inDriftWorld(t, setting, apiFunction, func(w *driftWorld) {
@@ -161,6 +166,7 @@ func TestARollbackRestoresAVariableBesideOneThatWasSetOutside(t *testing.T) {
 }
 
 func TestUndoingDriftWarnsOfAVersionThatCopiedIt(t *testing.T) {
+	testtool.Long(t)
 	inDriftWorld(t, keep, publishedAPI, func(w *driftWorld) {
 		warns := func(flags rig.Request) bool { return w.planWith(flags).Plan.HasNote(words.RevisionKeepsDrift) }
 		w.configure("MemorySize", 512)

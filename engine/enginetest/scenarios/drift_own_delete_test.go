@@ -6,10 +6,12 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 )
 
 func TestWhatReclaimsOwnDeleteRemovedIsCreatedAgain(t *testing.T) {
+	testtool.Long(t)
 	const day = 24 * time.Hour // longer than a deploy waits
 	const typ = "AWS::ECS::Cluster"
 	const cluster = "\n  Cluster: {Type: AWS::ECS::Cluster, Properties: {ClusterName: web}}"

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 )
 
@@ -84,6 +85,7 @@ func TestAPlanListsNoRemovalOfAPolicyFromASecret(t *testing.T) {
 }
 
 func TestADroppedRuleFromASecretDoesNotHideALaterRule(t *testing.T) {
+	testtool.Long(t)
 	const rule = "{IpProtocol: tcp, FromPort: 22, ToPort: 22, CidrIp: " + secretReference + "}"
 	withStoredSecret(t, officeRange, jobsQueue, func(w *driftWorld) {
 		w.resources += `

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -29,6 +30,7 @@ Parameters:
   Port: {Type: Number, NoEcho: true, Default: "8443"}`
 
 func TestASecretInARuleDoesNotHideAnOpenedPort(t *testing.T) {
+	testtool.Long(t)
 	for name, edits := range map[string][]string{
 		"inline":     {"10.0.1.0/24", "!Ref Office"},
 		"standalone": {"10.0.2.0/24", "!Ref Office"},

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -79,6 +80,7 @@ func TestTheItemsOfAKeyedListAreKeptSeparately(t *testing.T) {
 }
 
 func TestAValueThatARequestHasNotAppliedIsNeverKept(t *testing.T) {
+	testtool.Long(t)
 	const typ = "AWS::ECS::Service"
 	const service = `
   Cluster: {Type: AWS::ECS::Cluster}

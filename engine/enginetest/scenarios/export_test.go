@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
@@ -85,6 +86,7 @@ func TestARoleKeepsItsRightsThroughout(t *testing.T) {
 }
 
 func TestARefusedCopyNeedsConsentToAGap(t *testing.T) {
+	testtool.Long(t)
 	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", shop)
 		before := w.records("shop")
@@ -134,6 +136,7 @@ func TestAGapDoesNotCoverADeniedCopy(t *testing.T) {
 }
 
 func TestAFailedStageIsRetriedOrCancelled(t *testing.T) {
+	testtool.Long(t)
 	for after, stage := range []string{"import", "complete", "restore"} {
 		for _, cancels := range []bool{false, true} {
 			t.Run(fmt.Sprint(stage, " ", cancels), func(t *testing.T) {
@@ -269,6 +272,7 @@ Resources:
 }
 
 func TestACustomResourceGetsASecondCreateAndNoDelete(t *testing.T) {
+	testtool.Long(t)
 	inExportWorld(t, func(w exportWorld) {
 		requests := make(chan string, 10)
 		w.Cloud.HandleCustomResources(func(r *awssim.CustomRequest) {
@@ -290,6 +294,7 @@ func TestACustomResourceGetsASecondCreateAndNoDelete(t *testing.T) {
 }
 
 func TestANewValueOfASecretStopsTheExportOnce(t *testing.T) {
+	testtool.Long(t)
 	inExportWorld(t, func(w exportWorld) {
 		w.deploy("shop", shop)
 		secret := w.records("shop")[2].Physical
@@ -320,6 +325,7 @@ Resources: {Key: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: 
 }
 
 func TestLocalCodeIsExportedAsItsUpload(t *testing.T) {
+	testtool.Long(t)
 	inExportWorld(t, func(w exportWorld) {
 		w.WriteFile("index.py", "pass")
 		w.deploy("shop", strings.Replace(shop, "{ZipFile: pass}", "index.py", 1))
@@ -339,6 +345,7 @@ func TestANestedStackIsAnObstacle(t *testing.T) {
 }
 
 func TestProducersGoFirst(t *testing.T) {
+	testtool.Long(t)
 	inExportWorld(t, func(w exportWorld) {
 		const api = "Resources: {Url: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue jobs}}}"
 		w.WriteFile("reclaim.yaml", "stacks: {api: {template: api.yaml}, shop: {template: shop.yaml}}")
@@ -362,6 +369,7 @@ func TestProducersGoFirst(t *testing.T) {
 }
 
 func TestMoreResourcesThanOneImportTakes(t *testing.T) {
+	testtool.Long(t)
 	inExportWorld(t, func(w exportWorld) {
 		template := "Resources:\n  First: {Type: AWS::Logs::LogGroup, DependsOn: Group200}\n"
 		for i := range 201 {

@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 )
 
 // synthesizedShop is the output of a CDK app. Each $NAME is a value that the app has read from its environment, except
@@ -36,6 +37,7 @@ var jobSecrets = []string{"PARTNER_SECRET", "PAYMENT_KEY", "MAIL_TOKEN", "CI_DEP
 
 // S32. The test sets the environment of the process, which a CDK app inherits, so it cannot run in parallel.
 func TestNoKeyOfACDKAppReachesACommentOrALog(t *testing.T) {
+	testtool.Long(t)
 	for seed := range uint64(2) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) { newPipeline(t, seed).playCDK(seed&1 != 0) })

@@ -17,6 +17,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 	"reclaim/ui/cli"
 )
@@ -88,7 +89,8 @@ type pipeline struct {
 
 // S32
 func TestNoMarkedValueReachesACommentOrALog(t *testing.T) {
-	for _, seed := range []uint64{0b000, 0b011, 0b101, 0b110} { // Each pair of choices occurs; see play.
+	seeds := []uint64{0b000, 0b011, 0b101, 0b110} // Each pair of choices occurs; see play.
+	for _, seed := range testtool.Sample(t, len(seeds), seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) { newPipeline(t, seed).play(seed) })
@@ -138,6 +140,7 @@ func (p *pipeline) play(seed uint64) {
 }
 
 func TestACommentNamesTheRunInsteadOfItsError(t *testing.T) {
+	testtool.Long(t)
 	synctest.Test(t, func(t *testing.T) {
 		p := newPipeline(t, 0)
 		p.release("one")

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -18,6 +19,7 @@ func withoutService() string {
 }
 
 func TestACreateWaitsOnceAndAnUnchangedRerunCancelsNothing(t *testing.T) {
+	testtool.Long(t)
 	inRequestWorld(t, func(w *requestWorld) {
 		w.timeout = timeout
 		w.failNext("CreateResource", hang)
@@ -33,6 +35,7 @@ func TestACreateWaitsOnceAndAnUnchangedRerunCancelsNothing(t *testing.T) {
 }
 
 func TestAHangingCreateIsCancelled(t *testing.T) {
+	testtool.Long(t)
 	for name, c := range map[string]struct {
 		next     func(w *requestWorld, run string) report
 		services int
@@ -91,6 +94,7 @@ func TestARevertCreatesWhatAnEarlierRunHasDeleted(t *testing.T) {
 }
 
 func TestARepeatedRemovalSendsNoSecondDelete(t *testing.T) {
+	testtool.Long(t)
 	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveDeleting(awssim.Slow, "GetResourceRequestStatus")
 		w.deploy(withoutService(), deploy.ExitDone)
@@ -100,6 +104,7 @@ func TestARepeatedRemovalSendsNoSecondDelete(t *testing.T) {
 }
 
 func TestARevertKeepsWhatADeleteHasNotRemoved(t *testing.T) {
+	testtool.Long(t)
 	for name, c := range map[string]struct {
 		killAfter string
 		pause     time.Duration

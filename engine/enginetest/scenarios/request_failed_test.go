@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -96,6 +97,7 @@ func TestAFailedCreateCanBeAcceptedOrReplaced(t *testing.T) {
 }
 
 func TestAFixInAnotherResourceIsDeployedAndStays(t *testing.T) {
+	testtool.Long(t)
 	inRequestWorld(t, func(w *requestWorld) {
 		withSetting := func(count, setting string) string {
 			return external("DesiredCount: "+count) + "    DependsOn: Setting\n" +
@@ -112,6 +114,7 @@ func TestAFixInAnotherResourceIsDeployedAndStays(t *testing.T) {
 }
 
 func TestOnlyUnwrittenTagsAreARetry(t *testing.T) {
+	testtool.Long(t)
 	tagged := func(count, commit string) string {
 		return external("DesiredCount: " + count + ", Tags: [{Key: commit, Value: " + commit + "}]")
 	}
@@ -130,6 +133,7 @@ func TestOnlyUnwrittenTagsAreARetry(t *testing.T) {
 }
 
 func TestACircuitBreakerRollsBackByItself(t *testing.T) {
+	testtool.Long(t)
 	for name, code := range map[string]string{"the request fails": "GeneralServiceException", "the request succeeds": ""} {
 		t.Run(name, func(t *testing.T) {
 			inRequestWorld(t, func(w *requestWorld) {
@@ -150,6 +154,7 @@ func TestACircuitBreakerRollsBackByItself(t *testing.T) {
 }
 
 func TestARepeatedRollbackForcesADeployment(t *testing.T) {
+	testtool.Long(t)
 	inRequestWorld(t, func(w *requestWorld) {
 		failed := w.failUpdate(service("v1"), service("v2"))
 		w.failNext("UpdateResource", 0)
@@ -160,6 +165,7 @@ func TestARepeatedRollbackForcesADeployment(t *testing.T) {
 }
 
 func TestARollbackWithoutARemedyContinuesButIsNotDone(t *testing.T) {
+	testtool.Long(t)
 	withDependent := func(count string) string {
 		return external("DesiredCount: "+count) +
 			"  Count: {Type: AWS::SSM::Parameter, DependsOn: Web, Properties: {Type: String, Value: n" + count + "}}\n"
@@ -182,6 +188,7 @@ func TestARollbackWithoutARemedyContinuesButIsNotDone(t *testing.T) {
 }
 
 func TestAReturnToARetainedTaskDefinitionIsAFailure(t *testing.T) {
+	testtool.Long(t)
 	retaining := func(image string) string {
 		return service(image, "  Task:\n", "  Task:\n    UpdateReplacePolicy: Retain\n")
 	}
@@ -211,6 +218,7 @@ func TestAChangeThatTheRunBlocksIsRolledBack(t *testing.T) {
 }
 
 func TestAStoredReasonHasNoSecret(t *testing.T) {
+	testtool.Long(t)
 	const secret = "hunter2zebra"
 	withSecret := func(count string) string {
 		return "Parameters: {Key: {Type: String, NoEcho: true, Default: " + secret + "}}\n" +
@@ -235,6 +243,7 @@ func TestAStoredReasonHasNoSecret(t *testing.T) {
 }
 
 func TestNoLaterAutomaticRollbackUndoesASkippedHotfix(t *testing.T) {
+	testtool.Long(t)
 	release := func(setting, count string) string {
 		return external("DesiredCount: "+count) + "    DependsOn: Setting\n" +
 			"  Setting: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: " + setting + "}}\n"

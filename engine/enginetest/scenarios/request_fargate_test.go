@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -25,6 +26,7 @@ func (w *requestWorld) deployLibrary(version string, exit int, edits ...string) 
 }
 
 func TestTheLifeOfAFargateService(t *testing.T) {
+	testtool.Long(t)
 	inRequestWorld(t, func(w *requestWorld) {
 		w.Log("The first deploy fails, and so does its rerun until the cause is gone.")
 		w.failNext("CreateResource", time.Minute)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -65,6 +66,7 @@ func TestNoWaitLeavesAnEarlierUpdateRunningOnlyIfNothingIsSent(t *testing.T) {
 }
 
 func TestNoWaitStillAwaitsTheRunningRetryOfAFailedUpdate(t *testing.T) {
+	testtool.Long(t)
 	inRequestWorld(t, func(w *requestWorld) {
 		w.failUpdate(external("DesiredCount: 2"), external("DesiredCount: 3"))
 		w.failNext("UpdateResource", 5*time.Minute)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
@@ -45,6 +46,7 @@ func TestAHangingUpdateIsCancelled(t *testing.T) {
 }
 
 func TestARefusedCancelMeansAWait(t *testing.T) {
+	testtool.Long(t)
 	inRequestWorld(t, func(w *requestWorld) {
 		w.leaveHanging()
 		w.Cloud.AddFault(awssim.Fault{Operation: "CancelResourceRequest", Kind: awssim.Denied})
@@ -65,6 +67,7 @@ func TestAnUnreadableOutcomeKeepsTheRequest(t *testing.T) {
 }
 
 func TestAnUnknownOutcomeKeepsTheLastWorkingRelease(t *testing.T) {
+	testtool.Long(t)
 	for name, c := range map[string]struct{ operation, killAfter, template, kept string }{
 		"the update's token is not stored": {"UpdateResource", "UpdateResource", service("v2"), taskType},
 		"the update's token has expired":   {"UpdateResource", "GetResourceRequestStatus", service("v2"), taskType},
@@ -107,6 +110,7 @@ func domain(size string) string {
 }
 
 func TestAnUnawaitedChangeIsCheckedLater(t *testing.T) {
+	testtool.Long(t)
 	for kind, exit := range map[awssim.FaultKind]int{awssim.Slow: deploy.ExitDone, awssim.NotStabilized: deploy.ExitBlocked} {
 		t.Run(string(kind), func(t *testing.T) {
 			inRequestWorld(t, func(w *requestWorld) {
@@ -140,6 +144,7 @@ func TestARetryIsAwaitedDespiteNoWait(t *testing.T) {
 }
 
 func TestABackfillOutlastsItsDeadlineWithAWarning(t *testing.T) {
+	testtool.Long(t)
 	const table = `Resources:
   Orders:
     Type: AWS::DynamoDB::Table

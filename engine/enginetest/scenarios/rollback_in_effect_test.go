@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -100,6 +101,7 @@ const newFunction = `
 
 // S24, S38
 func TestANewFunctionIsRolledBackAndReleasedAgain(t *testing.T) {
+	testtool.Long(t)
 	const before = "Resources:" + newTopic
 	inRollbackWorld(t, func(w rollbackWorld) {
 		asksForDecision := func(template string, why words.Code) bool {

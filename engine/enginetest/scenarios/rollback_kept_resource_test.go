@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -22,6 +23,7 @@ func (w rollbackWorld) applyWithout(change *prepare.Change, id string) string {
 
 // S24
 func TestADeployWithAnUnapprovedDeleteIsATarget(t *testing.T) {
+	testtool.Long(t)
 	for name, undoNextRelease := range map[string]func(rollbackWorld){
 		"requested": func(w rollbackWorld) { w.rollBack(w.applyWithout(w.plan(withLevel, "Level=next"), "Inbox")) },
 		"automatic": func(w rollbackWorld) {
@@ -62,6 +64,7 @@ func published(release int) string {
 
 // S24
 func TestARollbackReturnsToTheVersionOfAnUnfinishedRollback(t *testing.T) {
+	testtool.Long(t)
 	inRollbackWorld(t, func(w rollbackWorld) {
 		served := func() any { return w.objects("AWS::Lambda::Alias")[0].Model["FunctionVersion"] }
 		w.deploy(published(1))

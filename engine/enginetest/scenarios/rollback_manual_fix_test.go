@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -37,6 +38,7 @@ func TestARollbackWarnsIfItRestoresAValueThatWasFixedByHand(t *testing.T) {
 
 // S24. The rollback recreates the task definition, so its plan does not know the value that the service returns to.
 func TestARollbackWarnsIfItRecreatesARevisionThatWasReplacedByHand(t *testing.T) {
+	testtool.Long(t)
 	const template = `Parameters: {Image: {Type: String}}
 Resources:
   Cluster: {Type: AWS::ECS::Cluster}
@@ -93,6 +95,7 @@ Resources:
 
 // S24
 func TestARollbackToTheValueThatWasLiveWarnsOfNoManualFix(t *testing.T) {
+	testtool.Long(t)
 	for name, release := range map[string]func(w rollbackWorld) (run string){
 		"an ordinary release": func(w rollbackWorld) string { return w.deploy(withLevel, "Level=bad") },
 		"another property had drifted": func(w rollbackWorld) string {

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
@@ -121,6 +122,7 @@ func TestOldCodeGoesBackWhileItsUploadExists(t *testing.T) { // S51
 }
 
 func TestAnAppGoesBackWithoutItsAssembly(t *testing.T) {
+	testtool.Long(t)
 	inRollbackWorld(t, func(w rollbackWorld) {
 		w.Deploy(library.First, library.Stack)
 		run := w.apply(w.Plan(library.NewCode, library.Stack), deploy.ExitDone)

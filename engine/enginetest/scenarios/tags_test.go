@@ -19,6 +19,7 @@ import (
 
 // S4
 func TestOwnershipTagsNeverRunAnUpdateHandler(t *testing.T) {
+	testtool.Long(t)
 	for name, denied := range map[string][]string{"allowed": nil, "denied": {"TagResources", "UntagResources"}} {
 		t.Run(name, func(t *testing.T) {
 			inTagWorld(t, func(w tagWorld) { playOwnershipChanges(w, denied) })

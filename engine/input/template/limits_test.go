@@ -6,6 +6,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 )
 
@@ -20,6 +21,7 @@ func nest(function, inner string, times int) string {
 const eightTimes = `{"Fn::Sub": ["${a}${a}${a}${a}${a}${a}${a}${a}", {a: %s}]}`
 
 func TestNoFunctionBuildsATextWithoutEnd(t *testing.T) {
+	testtool.Long(t)
 	for name, text := range map[string]string{
 		"Sub":          nest(eightTimes, "x", 20),
 		"Join":         nest(`{"Fn::Join": [xxxxxxxx, {"Fn::Split": [x, %s]}]}`, "x", 20),

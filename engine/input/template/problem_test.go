@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 )
 
@@ -91,6 +92,7 @@ func TestMessagesNeverCarryControlCharacters(t *testing.T) {
 }
 
 func TestTheNumberOfProblemsIsLimited(t *testing.T) {
+	testtool.Long(t)
 	ps := problems(t, "Resources: {A: {Type: Test::Any, Properties: {List: ["+strings.Repeat("~,", 200_000)+"]}}}\n")
 	if len(ps) != maxProblems || !says(ps[len(ps)-1:], words.MoreProblems.With()) {
 		t.Errorf("%d problems, last %v", len(ps), ps[len(ps)-1])

@@ -55,9 +55,10 @@ type inProcess struct {
 }
 
 var (
-	envLine       = regexp.MustCompile(`(?m)^(\[\S+\] )*env .*`)
-	assignment    = regexp.MustCompile(`(\w+)=`)
-	startsProcess = regexp.MustCompile(`(?m)^(! )?(exec reclaim|interrupts|loses-store|(exec|exits \d+) sh .*\breclaim [a-z]).*`)
+	envLine        = regexp.MustCompile(`(?m)^(\[\S+\] )*env .*`)
+	shortCondition = regexp.MustCompile(`(?m)^\[!?short\]`)
+	assignment     = regexp.MustCompile(`(\w+)=`)
+	startsProcess  = regexp.MustCompile(`(?m)^(! )?(exec reclaim|interrupts|loses-store|(exec|exits \d+) sh .*\breclaim [a-z]).*`)
 )
 
 // newInProcess reads the names of the variables from the script's text, because testscript cannot list them.
@@ -69,6 +70,10 @@ func newInProcess(file string, env *testscript.Env, cloud *cloud) (*inProcess, e
 	script := string(archive.Comment)
 	if line := startsProcess.FindString(script); line != "" {
 		return nil, fmt.Errorf("%q needs a process; use the script command reclaim, or move the script to testdata/scripts/process", line)
+	}
+	// CI runs TestScripts only with -short, so it would never run what [short] skips.
+	if shortCondition.MatchString(script) {
+		return nil, errors.New("only process scripts may use [short]; a slow script belongs in testdata/scripts/full")
 	}
 	p := &inProcess{cloud: cloud}
 	cloud.export(func(name, _ string) { p.variables = append(p.variables, name) })
