@@ -114,7 +114,7 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 		e.unreachable = err
 		e.findings, err = s.app.Repair.Findings(ctx, id, false)
 	}
-	if run := status.Interrupted; run != nil && err == nil { // A damaged journal must not prevent the recovery.
+	if run := status.RunWithOpenSteps(); run != nil && err == nil { // A damaged journal must not prevent the recovery.
 		checksSteps := check || e.isEmpty() // With nothing to recover, no run will ask AWS instead.
 		e.steps = optional.Value(s.app.Repair.StepStatesIn(ctx, id, run, checksSteps, e.findings...))
 	}

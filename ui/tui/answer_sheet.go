@@ -21,7 +21,8 @@ type sheet struct {
 	verb      string // what D does
 	listRows  func() []widget.Row
 	sameAs    func() string
-	spent     func() // called when the answers have gone to a run
+	spent     func()        // called when the answers have gone to a run
+	applyKey  func() string // names the key that applies the answers; nil for D
 	topics    []*topic
 	checkedAt time.Time
 }
@@ -30,6 +31,7 @@ type sheet struct {
 type topic struct {
 	finding *recovery.Finding
 	orphan  *plan.CheckedOrphan
+	edit    *editRow // of a failed create, the edit whose row has the answers; otherwise nil
 
 	describe.Text
 	headline          string // the short form of Full
@@ -114,7 +116,9 @@ func (t *topic) choose(a *answer) {
 
 // take shows the result of a check. It keeps the answers whose input hashes are still the same, also those from before an esc.
 func (s *sheet) take(topics []*topic) {
-	s.uncover()
+	if len(s.topics)+len(topics) > 0 {
+		s.uncover()
+	}
 	before := map[string]*topic{}
 	for _, t := range s.answers[s.stack] {
 		before[t.key] = t
@@ -283,7 +287,11 @@ func (s *sheet) choose(row []*topic, a *answer) {
 	}
 	notice := "Nothing has changed yet. Press tab for the next unanswered row."
 	if s.unanswered() == 0 {
-		notice = "All rows are answered. Press D to review and apply the answers."
+		apply := "D"
+		if s.applyKey != nil {
+			apply = s.applyKey()
+		}
+		notice = "All rows are answered. Press " + apply + " to review and apply the answers."
 	}
 	if changed {
 		notice = "You changed your answer for " + first.name + ". " + notice

@@ -73,7 +73,9 @@ func (s *stacksScreen) newsOf(a *appRow) string {
 	rollingBack := lists.Filter(a.in(running), func(st *stack) bool { return st.Lock.Verb == string(plan.VerbRollback) })
 	switch st := a.toRecover(); {
 	case st != nil && st.Interrupted != nil:
-		return s.howItStopped(st.Interrupted, describe.Commit(st.Interrupted).Row)
+		stopped := s.lookup(st.Interrupted.Stack)
+		cause := labelled(": "+stopped.ID.Name+":", briefCause(stopped.cause()))
+		return s.howItStopped(st.Interrupted, describe.Commit(st.Interrupted).Row) + cause
 	case st != nil:
 		return st.ID.Name + ": " + s.summary(st)
 	case len(rollingBack) > 0:
@@ -86,10 +88,10 @@ func (s *stacksScreen) newsOf(a *appRow) string {
 	return ""
 }
 
-// subject is the stack that R and w act on: the most urgent one, if any is locked or needs the user.
+// subject is the stack that R and w act on: the most urgent one, if any is locked, needs the user or has an unfinished release.
 func (a *appRow) subject() record.StackID {
 	if len(a.stacks) == 0 || a.stacks[0].state() > running {
-		return record.StackID{}
+		return cmp.Or(a.toRecover(), &stack{}).ID
 	}
 	return a.stacks[0].ID
 }
@@ -113,7 +115,7 @@ func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 		{Names: "P p", Help: "plan all its stacks", Do: func() { s.planApp(a) }},
 		{Names: "h", Word: "history", Help: "its releases", Off: undeployed, Do: func() { s.openReleases(a.Path, lists.Map(a.stacks, stackID)) }},
 		rollBack,
-		{Names: "X", Word: "destroy…", Help: "destroy all: shows the plan", Effect: widget.Acts, Off: undeployed,
+		{Names: "X", Help: "destroy all: shows the plan", Effect: widget.Acts, Off: undeployed,
 			Do: func() { s.openNamed(record.StackID{}, destroy) }},
 		{Names: "i", Help: "what is deployed", Off: ofOneStack, Do: func() { s.openDeployed(a.stacks[0].ID, false) }},
 		{Names: "d", Help: "check for drift", Off: cmp.Or(ofOneStack, s.waiting()), Do: func() { s.openDeployed(a.stacks[0].ID, true) }},

@@ -138,7 +138,7 @@ func TestAFailedImporterOffersTheRollbackOfItsExporter(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.replaceExported()
 		w.fault(awssim.Denied, "TagResource", 1)
-		u.press("D").settle().press("Y").finish().sees("shop failed", "deletes wait data").press("Z").settle().sees("data Events")
+		u.press("D").settle().press("Y").finish().sees("deploy failed", "old topic not deleted").press("Z").settle().sees("data Events")
 	})
 }
 
@@ -180,7 +180,7 @@ func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.fault(awssim.Denied, "CreateTopic", 1)
-		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", "data:Events", "x + data Events", ". + api Logs log group not created: /api not started")
+		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", "data:Events", "x + data Events", ". api the whole stack")
 		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("shop deployed")
 	})
 }

@@ -38,7 +38,7 @@ func TestAnEditWithAFailedResourceIsNotCompleted(t *testing.T) {
 		u := w.openWith(new(command.PlanOf(library.Assembly, ""))).sees("Api/Deployment").seesNo("Deployment@", "ORDINARY")
 		w.fault(awssim.Denied, "AddPermission", 1)
 		u.press("D").seesNo("ORDINARY").press("Y").finish()
-		u.sees("in part", "completed 0 of 3 edits", testScope).seesOnce("try again")
+		u.sees("none finished, 1 failed", testScope).seesOnce("try again")
 	})
 }
 

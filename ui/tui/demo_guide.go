@@ -134,6 +134,8 @@ func adviceOnRecovery(s *recoveryScreen) string {
 	switch _, t := s.selected(); {
 	case len(s.topics) == 0:
 		return ""
+	case next < 0 && s.keyThatApplies() == "P" && s.stack.Name == demoStack:
+		return "Press `P` to recover, and then " + s.restWord() + "."
 	case next < 0:
 		return adviceToApply(s)
 	case t != s.topics[next]:
@@ -209,7 +211,7 @@ func (g *demoGuide) onRun(r *runScreen) string {
 	case r.anyLive():
 		return "Wait for the run to end."
 	case g.step == demoRelease && r.verb == verbRecover && r.stack.Name == demoStack && r.control != nil:
-		return "Recovered. Press `D` to plan the rest, with the next release."
+		return "Recovered. Press `P` to plan the rest, with the next release."
 	}
 	return adviceFromAnywhere[g.step]
 }

@@ -76,6 +76,7 @@ func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
 		"delete the log group":         "enter down 3",
 		"leave the API for later":      "enter 0 D Y",
 		"plan right after recovering":  "enter 1 D P",
+		"only recover":                 "enter 1 D Y",
 		"plan before recovering":       "P",
 		"recover the preview first":    "down enter D Y",
 		"let the preview's API go":     "o G 2 D Y",

@@ -47,11 +47,11 @@ func (l *editList) rows(headingOf func(describe.Class) string, isLive bool) []wi
 
 // row draws the mark of a stage where the review has the tick.
 func (e *editRow) row(stage describe.Stage, state string) widget.Row {
-	role := stageRoles[stage]
+	role := e.parts[0].roleAt(stage)
 	return widget.Row{
 		Key:    e.key,
 		Role:   role,
-		Change: outcomeRole(e.sign, stage),
+		Change: cmp.Or(role, changeRole(e.sign, theme.Plain)),
 		Mark:   stageMark(stage.Mark(), e.sign),
 		Place:  e.place,
 		Name:   e.name,
@@ -61,6 +61,14 @@ func (e *editRow) row(stage describe.Stage, state string) widget.Row {
 		Values: e.searchText,
 		Data:   e,
 	}
+}
+
+// roleAt is the colour of a stage. A step that a stopped release never started is dimmed, so that it does not look done.
+func (p *editPart) roleAt(stage describe.Stage) theme.Role {
+	if p.step != nil && stage == describe.StageQueued {
+		return theme.Dim
+	}
+	return stageRoles[stage]
 }
 
 // textAt returns the review's text, unless that text only announces a wait that is over.
@@ -151,7 +159,8 @@ func (e *editRow) partsText(clock func(time.Time) string) (out widget.Text) {
 			sign = p.entry.Sign
 		}
 		head := stageMark(p.stage.Mark(), sign) + " " + widget.CutPath(names[i], longestName)
-		out.Pair(widget.T(outcomeRole(sign, p.stage), head), column, widget.T(stateRole(p.stage), p.state(clock)))
+		role := cmp.Or(p.roleAt(p.stage), changeRole(sign, theme.Plain))
+		out.Pair(widget.T(role, head), column, widget.T(stateRole(p.stage), p.state(clock)))
 	}
 	out.Say(theme.Dim, counted("and %d more", len(e.parts)-len(parts)))
 	return out
@@ -214,23 +223,19 @@ func (p *editPart) reason() string {
 	return ""
 }
 
-// leadsWithReason reports whether the row has a failure that no run's screen shows as its cause. A short pane keeps its lead.
-func (e *editRow) leadsWithReason() bool {
-	worst := e.worst()
-	return worst.stage == describe.StageFailed && worst.story == nil
-}
-
-// editRowDetail describes a row: the state of each of its resources, why it is not done, and its diff.
+// editRowDetail describes a row of a run: the state of each of its resources, why it is not done, and its diff.
 func (m *model) editRowDetail(e *editRow) widget.Detail {
 	d := widget.Detail{Title: e.title(), Body: e.partsText(m.clock)}
-	if reason := e.worst().reason(); reason != "" && !e.leadsWithReason() {
-		d.Body.Section("", paragraphs(reason))
-	} else {
-		d.Lead.Say(theme.Bad, reason)
-	}
-	isOldObject := cmp.Or(e.parts[0].step, &repair.Step{}).Side == repair.OldObject // The diff describes its successor.
-	if e.entry != nil && e.entry.Item().Intended() != action.Create && !isOldObject {
-		d.Body.Section("", m.paneDiff(e.entry))
-	}
+	d.Body.Section("", paragraphs(e.worst().reason()))
+	d.Body.Section("", m.plannedDiff(e))
 	return d
+}
+
+// plannedDiff is the diff that the review has for a row. It may be empty.
+func (m *model) plannedDiff(e *editRow) widget.Text {
+	isOldObject := cmp.Or(e.parts[0].step, &repair.Step{}).Side == repair.OldObject // The diff describes its successor.
+	if e.entry == nil || e.entry.Item().Intended() == action.Create || isOldObject {
+		return nil
+	}
+	return m.paneDiff(e.entry)
 }

@@ -91,6 +91,7 @@ func (s *recoveryScreen) openEvidence() {
 	f := t.finding
 	p := s.openPage(func(p *page) widget.Detail {
 		d := s.reasons()
+		d.Lead.Say(theme.Bad, s.selectedResource().failure)
 		d.Body = append(d.Body, s.candidates(f)...)
 		d.Body.Section("", fullComparison(f, s.canvas.Width, p.unfolded))
 		d.Body.Section("", s.why(f))

@@ -5,28 +5,38 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"reclaim/engine/app"
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
-	"reclaim/ui/tui/theme"
-	"reclaim/ui/tui/widget"
 )
 
-// interruptedRelease is the list of a release that did not finish, grouped by how far each row has got.
+// interruptedRelease is what the store has about a release that failed, was stopped or was killed.
 type interruptedRelease struct {
 	*stackinfo.Interruption
-	steps   []repair.Step // as the store shows them
-	list    *editList
-	isLocal bool   // it ran on this machine
-	summary string // "2 edits live, 1 in flight"; set by rows
+	own       stepList
+	undoing   stepList                       // of its automatic rollbacks
+	timelines map[string]*runevents.Timeline // by run; empty for a run of another machine
+	isLocal   bool                           // it ran on this machine
+}
+
+// A stepList has the steps of a release's runs that have the same verb.
+type stepList struct {
+	run   *record.Execution // one of those runs, or nil if there is none
+	steps []repair.Step     // as the store shows them
+	edits *editList
 }
 
 func readInterrupted(ctx context.Context, a *app.App, run *record.Execution) (*interruptedRelease, error) {
@@ -34,29 +44,57 @@ func readInterrupted(ctx context.Context, a *app.App, run *record.Execution) (*i
 	if err != nil {
 		return nil, err
 	}
-	var plans plan.Bundle
+	r := &interruptedRelease{Interruption: in, timelines: map[string]*runevents.Timeline{}}
+	r.isLocal = a.IsAlive(run.Owner) != resource.Perhaps
+	r.own.run = in.Run
+	var plans, rollbackPlans plan.Bundle
 	for _, st := range in.Stacks {
-		if st.Plan != nil {
-			plans = append(plans, plan.Entry{Path: st.Path, Plan: st.Plan})
+		plans = append(plans, plan.Entry{Path: st.Path, Plan: st.Plan})
+		if st.Rollback != nil {
+			r.undoing.run = st.Rollback.Run
+			rollbackPlans = append(rollbackPlans, plan.Entry{Path: st.Path, Plan: st.Rollback.Plan})
 		}
 	}
-	steps, err := a.Repair.StepStates(ctx, run, false)
+	for _, run := range r.runs() { // Events only add warnings and calls, so a damaged file must not hide the release.
+		r.timelines[run.ID] = cmp.Or(optional.Value(a.StackInfo.RecordedTimeline(run.ID)), &runevents.Timeline{})
+	}
+	err = cmp.Or(r.own.read(ctx, a, plans), r.undoing.read(ctx, a, rollbackPlans))
 	if err != nil {
 		return nil, err
 	}
-	isLocal := a.IsAlive(run.Owner) != resource.Perhaps
-	return &interruptedRelease{Interruption: in, steps: steps, list: storedEditList(ctx, a, plans), isLocal: isLocal}, nil
+	return r, nil
 }
 
-// showChecked shows the stored steps with what AWS has said about them. An answer is void once its record has changed.
-func (r *interruptedRelease) showChecked(checked []repair.Step) {
-	answers := map[string]repair.Step{}
-	for _, s := range checked {
-		answers[stepKey(&s)] = s
+func (l *stepList) read(ctx context.Context, a *app.App, plans plan.Bundle) (err error) {
+	l.edits = storedEditList(ctx, a, lists.Filter(plans, func(e plan.Entry) bool { return e.Plan != nil }))
+	if l.run != nil {
+		l.steps, err = a.Repair.StepStates(ctx, l.run, false)
 	}
-	r.list.showSteps(lists.Map(r.steps, func(s repair.Step) repair.Step {
-		if answer, wasChecked := answers[stepKey(&s)]; wasChecked && s.State == repair.StepUnknown && answer.Rev == s.Rev {
-			return answer
+	return err
+}
+
+// checkedSteps is what AWS has said about the steps of a release and of its automatic rollbacks.
+type checkedSteps struct{ own, undoing []repair.Step }
+
+// check asks AWS about the failed and the unknown steps.
+func (r *interruptedRelease) check(ctx context.Context, a *app.App, known []recovery.Finding) (c checkedSteps, err error) {
+	c.own, err = a.Repair.StepStates(ctx, r.own.run, true, known...)
+	if err == nil && r.undoing.run != nil {
+		c.undoing, err = a.Repair.StepStates(ctx, r.undoing.run, true, known...)
+	}
+	return c, err
+}
+
+// show shows the stored steps with what AWS has said about them. A response is void once its record has changed.
+func (l *stepList) show(checked []repair.Step) {
+	responses := map[string]repair.Step{}
+	for _, s := range checked {
+		responses[stepKey(&s)] = s
+	}
+	l.edits.showSteps(lists.Map(l.steps, func(s repair.Step) repair.Step {
+		isOpen := s.State == repair.StepUnknown || s.State == repair.StepFailed
+		if response, wasChecked := responses[stepKey(&s)]; wasChecked && isOpen && response.Rev == s.Rev {
+			return response
 		}
 		return s
 	}))
@@ -72,149 +110,111 @@ func (r *interruptedRelease) pathOf(id record.StackID) string {
 	return id.Name
 }
 
-// lacksWatch reports whether the release has started a stack, and has not finished watching that stack's alarms.
+// lacksWatch reports whether the release was cut off in a stack before it had finished watching that stack's alarms.
 func (r *interruptedRelease) lacksWatch() bool {
 	return slices.ContainsFunc(r.Stacks, func(st stackinfo.InterruptedStack) bool {
-		return st.Run.Basis.NeedsWatch && !st.Run.WatchPassed
+		return st.Run.Basis.NeedsWatch && !st.Run.WatchPassed && !st.Overtaken && !hasFailure(st.Run)
 	})
 }
 
 func (r *interruptedRelease) hasSeveralStacks() bool { return len(r.Stacks)+len(r.NeverStarted) > 1 }
 
-// isLive reports whether the finished changes are live: a deploy made them, and no later run may have changed them.
-func (r *interruptedRelease) isLive() bool { return r.Run.Verb == record.VerbDeploy && !r.Overtaken }
+// stackOf returns a stack that the release has started, or the zero value.
+func (r *interruptedRelease) stackOf(id record.StackID) stackinfo.InterruptedStack {
+	at := slices.IndexFunc(r.Stacks, func(st stackinfo.InterruptedStack) bool { return st.Run.Stack == id })
+	if at < 0 {
+		return stackinfo.InterruptedStack{}
+	}
+	return r.Stacks[at]
+}
 
-// word names a stage.
-func (r *interruptedRelease) word(stage describe.Stage) string {
+// isLiveIn reports whether the finished changes in a stack are live: a deploy made them, and no later run may have
+// changed them.
+func (r *interruptedRelease) isLiveIn(id record.StackID) bool {
+	return r.Run.Verb == record.VerbDeploy && !r.stackOf(id).Overtaken
+}
+
+// pathsWhere names the started stacks that match. It is "" if there are none.
+func (r *interruptedRelease) pathsWhere(matches func(stackinfo.InterruptedStack) bool) string {
+	return some(lists.Map(lists.Filter(r.Stacks, matches), func(st stackinfo.InterruptedStack) string { return st.Path }))
+}
+
+// runs returns all runs of the release, including its automatic rollbacks.
+func (r *interruptedRelease) runs() []*record.Execution {
+	return slices.Concat(lists.Map(r.Stacks, stackinfo.InterruptedStack.Runs)...)
+}
+
+// took is the time from the start of the first run until the end of the last run, or "" if a run has no end.
+func (r *interruptedRelease) took() string {
+	runs := append(r.runs(), r.Run)
+	ends := lists.Map(runs, func(run *record.Execution) time.Time { return run.Ended })
+	if slices.ContainsFunc(ends, time.Time.IsZero) {
+		return ""
+	}
+	starts := lists.Map(runs, func(run *record.Execution) time.Time { return run.Began })
+	return describe.Stopwatch(slices.MaxFunc(ends, time.Time.Compare).Sub(slices.MinFunc(starts, time.Time.Compare)))
+}
+
+// failureOf returns the failure that a run of the release has stored for a resource, or nil. The release may be nil.
+func (r *interruptedRelease) failureOf(stack record.StackID, id string) *record.Problem {
+	if r == nil {
+		return nil
+	}
+	for _, run := range slices.Backward(r.runs()) {
+		at := slices.IndexFunc(run.Problems, func(p record.Problem) bool { return p.ID == id && p.Result == string(event.Failed) })
+		if run.Stack == stack && at >= 0 {
+			return &run.Problems[at]
+		}
+	}
+	return nil
+}
+
+// hasFailure reports whether a run has failed, even if an uncertain resource has decided its exit code.
+func hasFailure(run *record.Execution) bool {
+	return describe.Failed(run) || run.Counts[string(event.Failed)] > 0
+}
+
+// causeOf says why a run has failed, or is "". It uses the stored problems and not the steps, because an alarm is no step.
+func causeOf(run *record.Execution) string {
 	switch {
-	case stage == describe.StageUncertain:
-		return "in flight"
-	case stage == describe.StageStopped:
-		return "unfinished"
-	case stage == describe.StageRunning:
-		return "running in AWS"
-	case stage == describe.StageDone && r.isLive():
-		return "live"
+	case event.Cause(run.Problems) != nil:
+		return describe.Cause(event.Cause(run.Problems))
+	case run.Exit == deploy.ExitError: // The credentials have expired, or an output could not be resolved.
+		return run.Result
 	}
-	return stageWords[stage]
+	return ""
 }
 
-// rows returns the groups, the most urgent first, and sets the summary. The resources of topics have rows already.
-func (r *interruptedRelease) rows(topics []*topic) (rows []widget.Row) {
-	byStage := map[describe.Stage][]widget.Row{}
-	counts := map[describe.Stage]int{}
-	var removed []widget.Row // What a deploy has removed is done, but not live.
-	for _, e := range r.editsBeside(topics) {
-		if r.hasSeveralStacks() && e.place == "" {
-			e.place = r.pathOf(e.parts[0].stack())
+// causeIn says why the release has stopped in a stack, or is "". A blocked change starts an automatic rollback too.
+func causeIn(run *record.Execution, rollback *stackinfo.AutomaticRollback) string {
+	if rollback != nil && len(run.Problems) > 0 {
+		return describe.Cause(&run.Problems[0])
+	}
+	return causeOf(run)
+}
+
+// causes has a sentence for each run that has failed.
+func (r *interruptedRelease) causes() (all []string) {
+	for _, st := range r.Stacks {
+		var place string
+		if r.hasSeveralStacks() {
+			place = st.Path + ":"
 		}
-		stage, state := groupOf(e)
-		row := e.row(stage, state)
-		row.Urgent = false // tab leads to the rows that need an answer.
-		if stage == describe.StageDone && r.isLive() && e.leavesStack() {
-			removed = append(removed, row)
-			continue
-		}
-		byStage[stage] = append(byStage[stage], row)
-		if r.list.review.Size.Edits > 0 {
-			counts[stage]++
-			continue
-		}
-		for _, ofResource := range lists.GroupBy(e.parts, func(p *editPart) *describe.Entry { return p.entry }) {
-			counts[slices.MinFunc(ofResource, compareStages).stage]++
+		all = append(all, labelled(place, causeIn(st.Run, st.Rollback)))
+		if st.Rollback != nil {
+			all = append(all, labelled("The rollback failed too: "+place, causeOf(st.Rollback.Run)))
 		}
 	}
-	for _, m := range r.NeverStarted {
-		byStage[describe.StageQueued] = append(byStage[describe.StageQueued], widget.Row{
-			Key: m.Stack.String(), Mark: stageMark(describe.StageQueued.Mark(), ""), Place: m.Path, Name: "the whole stack", Data: &m,
-		})
-	}
-	for _, stage := range lists.SortedKeys(byStage) {
-		rows = append(rows, widget.Heading(cmp.Or(stageRoles[stage], theme.Strong), strings.ToUpper(r.word(stage)), ""))
-		rows = append(rows, byStage[stage]...)
-	}
-	if len(removed) > 0 {
-		rows = append(rows, widget.Heading(theme.Strong, "DONE", ""))
-		rows = append(rows, removed...)
-	}
-	r.summary = r.sumUp(counts, len(topics), len(removed))
-	return rows
+	return lists.Without(all, "")
 }
 
-// editsBeside returns the rows without the steps that topics ask about.
-func (r *interruptedRelease) editsBeside(topics []*topic) []*editRow {
-	asked := map[string]bool{}
-	for _, t := range topics {
-		asked[t.task] = true
+// stepOf returns the stored step that a finding is about, or the zero step. The release may be nil.
+func (r *interruptedRelease) stepOf(f *recovery.Finding) *repair.Step {
+	if r == nil {
+		return &repair.Step{}
 	}
-	isAsked := func(p *editPart) bool {
-		return p.step.Action != repair.StepMove && asked[refKey(p.step.Stack, p.step.ID, p.step.Gen)]
-	}
-	others := lists.Filter(r.list.others, func(e *editRow) bool { return !isAsked(e.parts[0]) })
-	return slices.Concat(r.list.shown(r.list.edits, isAsked), others)
-}
-
-// nameOf returns the name of an uncertain resource, with "(new)" if it replaces another.
-func (r *interruptedRelease) nameOf(f *recovery.Finding) string {
-	for i := range r.steps {
-		if s := &r.steps[i]; s.ID == f.ID && s.Gen == f.Gen && s.Stack == f.Stack {
-			return describe.StepName(s, f.Label())
-		}
-	}
-	return f.Label()
-}
-
-// leavesStack reports whether the row's own resource is deleted, retained, or only moved away.
-func (e *editRow) leavesStack() bool {
-	first := e.parts[0].step.Action
-	return first.IsRemoval() || (first == repair.StepMove && len(e.parts) == 1)
-}
-
-// groupOf returns the group of a row, and the remark at its right edge.
-func groupOf(e *editRow) (describe.Stage, string) {
-	worst := e.worst()
-	switch {
-	case lackOnlyCleanUp(e.parts):
-		return describe.StageDone, "clean-up left"
-	case worst.step.Unread:
-		return worst.stage, describe.NotRead
-	case e.isDoneInPart() && worst.stage >= describe.StageQueued:
-		return describe.StageStopped, e.partsDone() + " done"
-	case e.isDoneInPart():
-		return worst.stage, e.partsDone() + " done"
-	case worst.stage != describe.StageUncertain, worst.step.Call == nil:
-		return worst.stage, ""
-	case worst.step.Call.Unanswered():
-		return worst.stage, "no response"
-	}
-	return worst.stage, "accepted"
-}
-
-func (r *interruptedRelease) sumUp(counts map[describe.Stage]int, uncertain, removed int) string {
-	var parts []string
-	if done := counts[describe.StageDone]; done > 0 {
-		parts = append(parts, words.Count(done, r.list.unit)+" "+r.word(describe.StageDone))
-	}
-	if removed > 0 {
-		parts = append(parts, counted("%d done", removed))
-	}
-	if len(parts) == 0 { // What is in flight or unfinished may be live in part.
-		parts = append(parts, "none finished")
-	}
-	parts = append(parts, counted("%d uncertain", uncertain))
-	for stage := range describe.StageQueued {
-		parts = append(parts, counted("%d "+r.word(stage), counts[stage]))
-	}
-	waiting := counted("%d", counts[describe.StageQueued])
-	if stacks := len(r.NeverStarted); stacks > 0 && waiting != "" {
-		waiting = words.Count(counts[describe.StageQueued], r.list.unit) + " and " + words.Count(stacks, "stack")
-	} else if stacks > 0 {
-		waiting = words.Count(stacks, "stack")
-	}
-	if waiting != "" {
-		parts = append(parts, waiting+" not started")
-	}
-	return words.Join(", ", append(parts, counted("%d left out", counts[describe.StageLeftOut]))...)
+	isOfFinding := func(s *repair.Step) bool { return s.ID == f.ID && s.Gen == f.Gen && s.Stack == f.Stack }
+	return cmp.Or(append(lists.Where(r.own.steps, isOfFinding), &repair.Step{})...)
 }
 
 // commits says "c9dc8998 → 9472021b", as far as git knows them.
@@ -236,5 +236,5 @@ func otherCommitWarning(interrupted *record.Execution, checkout record.Git) stri
 		commit := cmp.Or(describe.Commit(&record.Execution{Basis: record.Basis{Git: git}}).Row, "an unknown commit")
 		return strings.Replace(commit, "*", " with uncommitted changes", 1)
 	}
-	return "This folder has " + name(checkout) + ". The interrupted deploy was of " + name(was) + "."
+	return "This folder has " + name(checkout) + ". The unfinished deploy was of " + name(was) + "."
 }

@@ -27,7 +27,7 @@ func TestWithoutItsPlanAReleaseListsTheResourcesOfItsJournal(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.small()
 		w.kill("shop.yaml", retention)
-		u := w.open("").press("enter D Y").finish()
+		u := w.open("").press("enter D Y").finish().press("esc enter")
 		killed := u.m.home.stacks[0].Interrupted
 		w.fault(awssim.Denied, "UpdateRole", -1)
 		for n := range 25 {
@@ -38,7 +38,7 @@ func TestWithoutItsPlanAReleaseListsTheResourcesOfItsJournal(t *testing.T) {
 			w.Fatalf("the plan was not pruned: %v", err)
 		}
 		w.must(os.RemoveAll(".reclaim/events"))
-		w.open("").press("enter").sees("IN FLIGHT >? ~ PayLogs log group may have been updated no response")
+		u.press("r").sees("RESULT UNKNOWN >? ~ PayLogs log group may have been updated no response")
 	})
 }
 

@@ -125,7 +125,7 @@ func (m *model) placeKeys(s screen) widget.Keys {
 	st := m.home.lookup(id)
 	noStack := whyNoStack(id)
 	first := len(m.screens) == 1
-	recovery := widget.Key{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts,
+	recovery := widget.Key{Names: "R", Word: "recover", Help: "open an unfinished deploy", Effect: widget.Acts,
 		Off: cmp.Or(noStack, st.whyNoRecovery()), Do: func() { m.openRecovery(id, "") }}
 	stop := widget.Key{Names: "S", Help: "stop your deploy", Effect: widget.Acts, Do: func() { cmp.Or(m.runOf(id), m.runs[0]).askStop() }}
 	history := widget.Key{Names: "h", Word: "history", Help: "history of this stack", Off: noStack, Do: func() { m.openHistory(id) }}

@@ -64,7 +64,11 @@ func (m *model) zoom() {
 		d := below.Detail
 		d.Lead = slices.Concat(below.Banner.Lead, d.Lead) // The banner may have been cut too.
 		if err := p.below.base().err; err != nil {
+			known := d
 			d = m.errorDetail(err)
+			if len(below.Banner.Lead) > 0 { // The cause of a failure must be readable without credentials.
+				d.Body.Section("", slices.Concat(known.Lead, known.Body))
+			}
 		}
 		if m.canvas.Short() { // the choices must not be a page away
 			d.Body, d.Choices = d.Choices, d.Body

@@ -6,10 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"reclaim/engine/app/prepare"
-	"reclaim/engine/app/repair"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -20,57 +18,54 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
 
-// recoveryScreen shows how far an interrupted release has got, and collects an answer for each uncertain resource.
+// recoveryScreen shows how far a failed, stopped or killed release has got, and collects an answer for each uncertain
+// resource.
 type recoveryScreen struct {
 	sheet
 	stacks []record.StackID  // those that a recovery would run in
 	first  func(*topic) bool // matches the row to start on; nil once the cursor is there
 
-	run          *record.Execution   // of the release; nil if there is none
-	release      *interruptedRelease // nil until it is read
+	run     *record.Execution   // of the release; nil if there is none
+	release *interruptedRelease // nil until it is read
+	series  *series             // nil unless the release has just run in this UI
+	summary string              // "2 edits live, 1 unknown"; set by rows
+
 	releasePoll  poller
-	checkedSteps []repair.Step // from the last refresh
-	locksSeen    int           // at the last check
+	revisionSeen string // of the store, at the last read of the release
+	runsSeen     string // see runsNow
+
+	checked   checkedSteps
+	stopCheck context.CancelFunc // nil unless the steps are being read from AWS
 }
 
 // Groups of findings.
 const (
-	needsYou = iota
-	ready    // answered in advance
+	needsYou     = iota
+	ready        // answered in advance
+	failedCreate // left to the next plan, unless the user answers
 )
 
 var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "-+", action.Abandon: ".", action.Wait: "?"}
 
 // openRecovery starts on the row of the logical ID first, if there is such a row.
 func (m *model) openRecovery(id record.StackID, first string) {
-	s := &recoveryScreen{stacks: m.home.interruptedWith(id), run: m.home.lookup(id).Interrupted}
+	s := m.newRecovery(id, m.home.lookup(id).Interrupted)
 	s.first = func(t *topic) bool { return t.finding.Stack == id && t.id == first }
-	s.sheet = sheet{view: m.newView(s.stacks[0]), verb: verbRecover, listRows: s.rows, sameAs: s.commandLine, spent: m.back}
 	m.open(s)
 	s.refresh()
 }
 
-// readRelease reads only the store, so the release shows before AWS has responded, and also without credentials.
-func (s *recoveryScreen) readRelease() {
-	run := s.run
-	if run == nil {
-		return
-	}
-	read := func(ctx context.Context) (*interruptedRelease, error) { return readInterrupted(ctx, s.app, run) }
-	poll(&s.view, &s.releasePoll, read, func(release *interruptedRelease, err error) {
-		if err != nil {
-			s.err = err
-			return
-		}
-		s.release = release
-		s.arrange()
-	})
+// newRecovery returns the screen of a stack and of a run's release. The run may be nil.
+func (m *model) newRecovery(id record.StackID, run *record.Execution) *recoveryScreen {
+	s := &recoveryScreen{stacks: m.home.interruptedWith(id), run: run}
+	s.sheet = sheet{view: m.newView(s.stacks[0]), verb: verbRecover, listRows: s.rows, sameAs: s.commandLine, spent: m.back}
+	s.applyKey = s.keyThatApplies
+	return s
 }
 
 // qualified puts the stack before a name where there are several.
@@ -86,85 +81,24 @@ func (s *recoveryScreen) name() string {
 }
 
 func (s *recoveryScreen) subject() record.StackID {
-	if _, t := s.selected(); t.finding != nil {
-		return t.finding.Stack
-	}
-	return s.stack
+	return cmp.Or(stackOfRow(s.list.Current()), s.stack)
 }
 
-// recoveryCheck is what a refresh has learned from AWS.
-type recoveryCheck struct {
-	findings []recovery.Finding
-	steps    []repair.Step
+// stackOfRow returns the stack of a row of the recovery screen, or the zero ID.
+func stackOfRow(row widget.Row) record.StackID {
+	switch data := row.Data.(type) {
+	case []*topic:
+		return data[0].finding.Stack
+	case *editRow:
+		return data.worst().stack()
+	case wholeStack:
+		return data.id
+	}
+	return record.StackID{}
 }
 
-// refresh asks AWS about every uncertain create and every unknown step, and about each ID that the user has entered.
-func (s *recoveryScreen) refresh() {
-	s.locksSeen = len(s.locks())
-	s.releasePoll.due = time.Time{}
-	s.readRelease()
-	entered := map[string]string{}
-	for _, t := range s.answers[s.stack] {
-		entered[t.key] = t.finding.Entered
-	}
-	run := s.run
-	load(&s.view, "checking AWS", func(ctx context.Context) (check recoveryCheck, _ error) {
-		for _, stack := range s.stacks {
-			found, err := s.findings(ctx, stack, entered)
-			if err != nil {
-				return check, err
-			}
-			check.findings = append(check.findings, found...)
-		}
-		if run != nil { // A damaged journal must not prevent the recovery, and readRelease reports the error.
-			check.steps = optional.Value(s.app.Repair.StepStates(ctx, run, true, check.findings...))
-		}
-		return check, nil
-	}, func(check recoveryCheck) {
-		s.checkedSteps = check.steps
-		s.take(lists.Map(check.findings, s.topicOf))
-		s.list.Seek(1, func(r *widget.Row) bool {
-			same, _ := r.Data.([]*topic)
-			return s.first != nil && slices.ContainsFunc(same, s.first)
-		})
-		s.first = nil
-	})
-}
-
-// findings are those of one stack, by name. entered has the typed IDs, by the key of their topics.
-func (s *recoveryScreen) findings(ctx context.Context, stack record.StackID, entered map[string]string) ([]recovery.Finding, error) {
-	found, err := s.app.Repair.Findings(ctx, stack, true)
-	for i := 0; i < len(found) && err == nil; i++ {
-		if id := entered[refKey(stack, found[i].ID, found[i].Gen)]; id != "" {
-			var checked identified
-			checked, err = s.identify(ctx, &found[i], id)
-			found[i] = checked.finding
-		}
-	}
-	slices.SortStableFunc(found, func(a, b recovery.Finding) int { return cmp.Compare(a.Label(), b.Label()) })
-	return found, err
-}
-
-// tick follows a run that may still be alive on another machine, and checks again when a wait is over or a lock has changed.
-func (s *recoveryScreen) tick() {
-	if run := s.home.lookup(s.stack).Interrupted; s.run == nil && run != nil && s.idle() {
-		s.run = run
-		s.refresh()
-	}
-	mayBeRunning := slices.ContainsFunc(s.locks(), func(st *stack) bool { return !st.lockedBy(resource.No) })
-	if s.idle() && (mayBeRunning || s.release == nil) {
-		s.readRelease()
-	}
-	locksChanged := s.idle() && len(s.locks()) != s.locksSeen
-	if locksChanged {
-		s.stacks = s.home.interruptedWith(s.stack)
-	}
-	if locksChanged || s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.finding.Until })) {
-		s.refresh()
-	}
-}
-
-// topicOf starts with the answer that recover --yes would give (S19).
+// topicOf starts with the answer that recover --yes would give (S19). A create that has failed gets no answer, because
+// a recovery repeats the recorded request, whereas the next plan uses the corrected template.
 func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 	key := refKey(f.Stack, f.ID, f.Gen)
 	t := &topic{
@@ -184,11 +118,18 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 	if len(describe.Contenders(&f)) > 1 { // The comparison has their IDs.
 		t.physical = ""
 	}
+	if f.NeverRan || f.Refused || s.release.failureOf(f.Stack, f.ID) != nil {
+		t.group = failedCreate
+		t.optional = true
+	}
 	for _, offered := range describe.Answers(&f) {
 		a := s.answerOf(&f, offered)
+		if t.group == failedCreate && a.Option.Choice == action.Retry {
+			a.consequence = "repeats the same request, even if the template has changed"
+		}
 		t.answers = append(t.answers, a)
 		automatic := f.Auto && a.Option.Choice == f.Default && a.typed == ""
-		if automatic && t.chosen == nil {
+		if automatic && t.group == needsYou {
 			t.chosen = a
 			t.group = ready
 		}
@@ -281,34 +222,27 @@ func (s *recoveryScreen) identify(ctx context.Context, before *recovery.Finding,
 	return identified{finding: f}, nil
 }
 
-func (s *recoveryScreen) copies() []clip {
-	_, t := s.selected()
-	candidates := cmp.Or(t.finding, &recovery.Finding{}).Candidates
-	return append(lists.Map(candidates, func(c recovery.Candidate) clip { return clip{fmt.Sprint("ID ", c.N), c.Physical} }), nameClips(t.name, t.id)...)
+// uncertain returns the topics other than failed creates.
+func (s *recoveryScreen) uncertain() []*topic {
+	return lists.Filter(s.topics, func(t *topic) bool { return t.group != failedCreate })
 }
 
-func (s *recoveryScreen) keys() widget.Keys {
-	only := widget.Key{Names: "D s R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts, Off: s.whyNotNow(),
-		Do: func() { s.askRecover(nil) }}
-	sequels := s.sequelKeys()
-	if s.unanswered() > 0 { // The last line then needs its room for the answers.
-		sequels = lists.Map(sequels, func(k widget.Key) widget.Key { return k.InFooterIf(s.canvas.Width >= widget.TwoPanes) })
+// hasUncertainCreate reports whether a create needs an answer. Until AWS has been checked, the store decides.
+func (s *recoveryScreen) hasUncertainCreate() bool {
+	if !s.checkedAt.IsZero() {
+		return len(s.uncertain()) > 0
 	}
-	if slices.ContainsFunc(sequels, func(k widget.Key) bool { return k.Word != "" }) {
-		only.Word = "only recover…"
-	}
-	own := append(sequels, only.InFooterIf(len(s.topics)+len(s.locks()) > 0))
-	if row, _ := s.selected(); row != nil {
-		own = append(own, widget.Key{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Do: s.openEvidence})
-	}
-	keys := s.keysAround(append(own, widget.Key{Names: "p", Do: func() { s.list.Move(-1) }}, s.refreshKey(s.refresh))...)
-	if s.unanswered() == 0 { // The ways to continue now matter more than the answers.
-		return append(own, keys...)
-	}
-	return keys
+	return slices.ContainsFunc(s.stacks, func(stack record.StackID) bool {
+		return slices.ContainsFunc(s.home.lookup(stack).Uncertain, func(id string) bool { return s.release.failureOf(stack, id) == nil })
+	})
 }
 
-// whyNotNow never lets the lock be taken from a run that is alive (S33).
+// needsRecovery reports whether there is a lock, an uncertain create or an answer to apply.
+func (s *recoveryScreen) needsRecovery() bool {
+	return len(s.locks()) > 0 || s.hasUncertainCreate() || len(s.decided()) > 0
+}
+
+// whyNotNow says why no recovery can start, or is "". The lock is never taken from a run that is alive (S33).
 func (s *recoveryScreen) whyNotNow() string {
 	switch {
 	case s.waiting() != "":
@@ -316,12 +250,24 @@ func (s *recoveryScreen) whyNotNow() string {
 	case s.checkedAt.IsZero():
 		return "AWS was not checked. Press r to retry."
 	}
-	for _, st := range s.locks() {
-		if st.lockedBy(resource.Yes) {
-			return st.whyLocked()
-		}
+	return s.whyRunning()
+}
+
+// whyRunning names a run that is alive in one of the release's stacks, or is "".
+func (s *recoveryScreen) whyRunning() string { return cmp.Or(s.runningStack(), &stack{}).whyLocked() }
+
+// runningStack returns a stack of the release in which a run is alive, or nil.
+func (s *recoveryScreen) runningStack() *stack {
+	return cmp.Or(lists.Filter(s.members(), func(st *stack) bool { return st.lockedBy(resource.Yes) })...)
+}
+
+// members returns the stacks of the release, and any others that a recovery would run in.
+func (s *recoveryScreen) members() []*stack {
+	ids := append([]record.StackID{s.stack}, s.stacks...)
+	if s.run != nil {
+		ids = slices.Concat([]record.StackID{s.run.Stack}, s.run.Release.Pending(), ids)
 	}
-	return ""
+	return lists.Map(lists.Unique(ids), s.home.lookup)
 }
 
 // locks returns the stacks that are locked now.
@@ -356,7 +302,12 @@ func decision(d record.Decision, table *names.Table) string {
 	return table.Typed(d.ID) + "=" + text.Choice(d.Choice, d.Physical)
 }
 
-func (s *recoveryScreen) commandLine() string { return s.commandLineOf(s.answersBefore(nil)) }
+func (s *recoveryScreen) commandLine() string {
+	if !s.needsRecovery() { // With --yes, the command would repeat a failed create.
+		return s.app.Line("recover", s.home.lookup(s.stack).word)
+	}
+	return s.commandLineOf(s.answersBefore(nil))
+}
 
 func (s *recoveryScreen) commandLineOf(answers recoveryAnswers) string {
 	return strings.Join(lists.Map(s.stacks, func(id record.StackID) string { return s.commandOf(id, answers) }), " ; ")

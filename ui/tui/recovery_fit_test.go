@@ -25,7 +25,7 @@ const verdictRows = "0 1 10 10r 11 12 13 14 14r 14w 1b 2 3 4 4h 5 5w 6 7 7w 8 9 
 
 // The questions have long IDs and many differences, and share the screen with a long list.
 func TestEveryRecoveryQuestionFitsASmallTerminal(t *testing.T) {
-	inShortWorld(t, func(w *world) {
+	inWorld(t, func(w *world) {
 		w.crash()
 		u := w.open("").size(80, 24).press("enter")
 		s := u.m.top().(*recoveryScreen)

@@ -37,6 +37,7 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 			return s.app.Repair.RecoverEach(ctx, requests, ctl)
 		})
 	run.command = s.commandLineOf(answers)
+	run.planRest = s.rest().open
 	q.where = someScopes(lists.Map(requests, func(r deploy.RecoverRequest) string { return whereExactly(r.Stack) }))
 	if len(s.stacks) > 1 {
 		run.several = s.name()

@@ -68,8 +68,8 @@ func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
 		w.killRelease(updateFunction)
 		u := w.open("").picture("stacks-interrupted").sees("1 needs you", "is partly live", "not started", "+ 2d ci")
 		u.press("enter").picture("recovery-release", tiny, wide)
-		u.sees("deploy died 4m ago", "2 edits live, 1 in flight, 1 edit and 1 stack not started", "checked just now",
-			"IN FLIGHT >? ~ api CheckoutFn", "no response", "web the whole stack", "LIVE ✓ ~ data BackupRole",
+		u.sees("deploy died 4m ago", "2 edits live, 1 unknown, 1 edit and 1 stack not started", "checked just now",
+			"RESULT UNKNOWN >? ~ api CheckoutFn", "AWS shows 1 of 1", "web the whole stack", "LIVE ✓ ~ data BackupRole",
 			updateFunction+" sent", "function version is still 1", "P continue…")
 		u.press("P").asked(true).sent().press("Y").finish().sees("Plan: ", "SiteRole").seesNo("BackupRole", "This folder has")
 		u.on("CheckoutFn").sees("The function itself needs no change").seesNo("Nothing needs to be sent")
@@ -78,7 +78,7 @@ func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
 }
 
 func TestAnInterruptedReleaseNeedsTheUserUntilItIsRolledBack(t *testing.T) {
-	inShortWorld(t, func(w *world) {
+	inWorld(t, func(w *world) {
 		w.killRelease("UpdateApi")
 		u := w.open("").press("enter").sees("3 edits live", "clean-up left").press("D Y").finish()
 		u.press("D").sees("Plan: ").press("esc").sees("1 needs you").press("enter").sees("deploy interrupted", "3 edits live")
@@ -91,7 +91,7 @@ func TestAnInterruptedReleaseNeedsTheUserUntilItIsRolledBack(t *testing.T) {
 }
 
 func TestAnotherMachineSeesTheSameRowsFromTheJournal(t *testing.T) {
-	inShortWorld(t, func(w *world) {
+	inWorld(t, func(w *world) {
 		w.job = "https://ci.example.com/jobs/7"
 		w.killRelease(updateFunction)
 		w.must(os.RemoveAll(".reclaim/events"))
@@ -99,9 +99,9 @@ func TestAnotherMachineSeesTheSameRowsFromTheJournal(t *testing.T) {
 		w.writeRelease(3)
 		w.commitAll()
 		u := w.open("").seesNo("died").press("enter").picture("recovery-elsewhere").seesNo("died")
-		u.sees("2 edits live, 1 in flight, 1 edit and 1 stack not started", "it may still be running", w.job,
+		u.sees("2 edits live, 1 unknown, 1 edit and 1 stack not started", "it may still be running", w.job,
 			"pipeline again", takeLockHint, "P plan this folder…")
-		killed := "The interrupted deploy was of " + describe.Commit(u.m.home.stacks[0].Interrupted).Row
+		killed := "The unfinished deploy was of " + describe.Commit(u.m.home.stacks[0].Interrupted).Row
 		u.press("P Y").enters("runner-7").finish().sees("This folder has", killed).press("D").sees(killed).sent()
 	})
 }
@@ -124,12 +124,13 @@ func TestEqualEditsAreListedByHowFarTheyGot(t *testing.T) {
 		w.write("shop.yaml", inTurn(30)...)
 		w.cloud.AddFault(awssim.Fault{Operation: retention, Skip: 1, Kind: awssim.AnsweredLate, Delay: time.Hour})
 		w.kill("shop.yaml")
-		u := w.open("").press("enter").sees("IN FLIGHT >? ~ B", "NOT STARTED . ~ C", "LIVE ✓ ~ A")
-		u.on("C").sees("is still 7").press("D Y").finish()
+		u := w.open("").press("enter").sees("RESULT UNKNOWN >? ~ B", "NOT STARTED . ~ C", "LIVE ✓ ~ A")
+		u.on("C").sees("is still 7").press("D Y").finish().press("esc enter")
 
 		w.fault(awssim.Denied, retention, -1)
 		w.deploy("shop.yaml", inTurn(60)...)
-		w.open("").sees("1 needs you").press("enter").sees("DONE ✓ ~ A", "A later run").seesNo("LIVE")
+		u.wait(3*time.Second).sees("DONE ✓ ~ A", "A later run").seesNo("LIVE")
+		w.open("").sees("1 needs you").press("enter").sees("FAILED >x ~ A", "An earlier attempt")
 	})
 }
 
@@ -141,9 +142,9 @@ func TestAFailureBeforeTheKillIsListedWithOrWithoutEvents(t *testing.T) {
 		w.fault(awssim.Throttled, "UpdateRole", 1)
 		w.fault(awssim.Denied, "UpdateRole", 1)
 		w.kill("shop.yaml", retention)
-		w.open("").press("enter").sees("FAILED >x ~ PayRole", "IN FLIGHT ? ~ PayLogs")
+		w.open("").press("enter").sees("FAILED >x ~ PayRole", "RESULT UNKNOWN ? ~ PayLogs")
 		w.must(os.RemoveAll(".reclaim/events"))
-		w.open("").press("enter").sees("FAILED >x ~ PayRole", "IN FLIGHT ? ~ PayLogs")
+		w.open("").press("enter").sees("FAILED >x ~ PayRole", "RESULT UNKNOWN ? ~ PayLogs")
 	})
 }
 
@@ -169,7 +170,7 @@ func service(image string) []string {
 // S19: the create may end during the wait, or while the user still reads the question.
 func TestASuccessfulWaitEndsTheRecovery(t *testing.T) {
 	for _, reading := range []time.Duration{0, 5 * time.Minute} {
-		inShortWorld(t, func(w *world) {
+		inWorld(t, func(w *world) {
 			w.deploy("shop.yaml", service("web:1")[:2]...)
 			w.write("shop.yaml", service("web:1")...)
 			w.cloud.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Slow, Delay: 3 * time.Minute})
@@ -194,7 +195,7 @@ func (w *world) killRollback() *record.Execution {
 }
 
 func TestAKilledRollbackIsNotLive(t *testing.T) {
-	inShortWorld(t, func(w *world) {
+	inWorld(t, func(w *world) {
 		bad := w.killRollback()
 		u := w.open("").sees("1 needs you", "web "+describe.Commit(bad).Row+"+", "ci 2 rollback not started")
 		u.on("data").press("enter").sees("rollback died", "P continue the rollback…").press("P Y").finish()

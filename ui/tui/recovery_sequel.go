@@ -49,21 +49,30 @@ func (t *topic) suitsRollback() bool {
 	return t.decided() && t.byHand && !slices.Contains(mayCreate, t.chosen.Option.Choice)
 }
 
-// sequelKeys continue the interrupted release, or roll it back.
-func (s *recoveryScreen) sequelKeys() widget.Keys {
-	r := s.release
-	if r == nil {
-		return nil
+// sequelKeys returns the two keys that follow an unfinished run on every screen: P plans the rest, and Z a rollback.
+func sequelKeys(restWord, verb string, planRest, planRollback func()) (rest, back widget.Key) {
+	rest = widget.Key{Names: "P D", Word: restWord + "…", Help: "plan the rest", Effect: widget.Acts, Do: planRest}
+	back = widget.Key{Names: "Z", Word: "roll back…", Help: "plan a rollback", Effect: widget.Acts, Do: planRollback}
+	return rest, back.OffIf(verb != record.VerbDeploy, "Only a deploy can be rolled back.")
+}
+
+// sequelKeys recover first, if that is necessary. Otherwise they do not wait for AWS.
+func (s *recoveryScreen) sequelKeys() (rest, back widget.Key) {
+	run := s.release.Run
+	rollback := sequel{label: "plan the rollback", rollsBack: true, open: func() { s.openRollback(run.Stack, run.ID) }}
+	rest, back = sequelKeys(s.restWord(), run.Verb, func() { s.recoverThen(s.rest()) }, func() { s.recoverThen(rollback) })
+	off := s.whyRunning()
+	afterCleanUp := "Press o to continue the clean-up."
+	if s.needsRecovery() {
+		off = s.whyNotNow()
+		afterCleanUp = "Press D to recover, and then o to continue the clean-up."
+		rest.Names = "P"
+		rest.Help = "recover, then plan the rest"
+		back.Help = "unlock, then roll back"
 	}
-	back := sequel{label: "plan the rollback", rollsBack: true, open: func() { s.openRollback(r.Run.Stack, r.Run.ID) }}
-	rest := widget.Key{Names: "P", Word: s.restWord() + "…", Help: "recover, then plan the rest", Effect: widget.Acts,
-		Off: cmp.Or(s.whyNotNow(), s.whyNoCheckout()), Do: func() { s.recoverThen(s.rest()) }}
-	rollBack := widget.Key{Names: "Z", Word: "roll back…", Help: "unlock, then roll back", Effect: widget.Acts,
-		Off: s.whyNotNow(), Do: func() { s.recoverThen(back) }}
-	return widget.Keys{
-		rest.OffIf(stackinfo.IsCleanUp(r.Run), "Press D to recover, and then o to continue the clean-up."),
-		rollBack.OffIf(r.Run.Verb != record.VerbDeploy, "Only a deploy can be rolled back."),
-	}
+	rest.Off = cmp.Or(off, s.whyNoCheckout())
+	back.Off = cmp.Or(off, back.Off)
+	return rest.OffIf(stackinfo.IsCleanUp(run), afterCleanUp), back
 }
 
 // restVerb is the verb of the plan that P opens. A later destroy or rollback that is unfinished comes before the release.
@@ -83,9 +92,11 @@ func (s *recoveryScreen) deploysCheckout() bool {
 // restWord names P. It promises to continue a deploy only if the checkout is known to have the same source.
 func (s *recoveryScreen) restWord() string {
 	switch verb := s.restVerb(); {
+	case verb == s.release.Run.Verb && s.hasFailed():
+		return "try again"
 	case verb != record.VerbDeploy:
 		return "continue the " + verb
-	case s.deploysCheckout() && !s.release.IsCheckedOut():
+	case s.series == nil && s.deploysCheckout() && !s.release.IsCheckedOut():
 		return "plan this folder"
 	}
 	return "continue"
@@ -93,7 +104,7 @@ func (s *recoveryScreen) restWord() string {
 
 // whyNoCheckout shows the command that continues a deploy whose templates this checkout lacks, or is "".
 func (s *recoveryScreen) whyNoCheckout() string {
-	if !s.deploysCheckout() || s.release.Checkout != nil {
+	if s.series != nil || !s.deploysCheckout() || s.release.Checkout != nil {
 		return ""
 	}
 	run := s.release.Run
@@ -113,6 +124,8 @@ func (s *recoveryScreen) whyNoCheckout() string {
 func (s *recoveryScreen) rest() sequel {
 	return sequel{label: "plan the rest", open: func() {
 		switch r := s.release; {
+		case s.series != nil: // It has the parameters and the choices that the user has entered.
+			s.series.again()
 		case r == nil:
 			s.openRest(s.stack)
 		case r.Destroy != nil:
@@ -125,11 +138,8 @@ func (s *recoveryScreen) rest() sequel {
 
 // recoverThen asks to recover, and then opens a review. If there is nothing to recover, the review opens at once.
 func (s *recoveryScreen) recoverThen(next sequel) {
-	open := s.topics
-	if next.rollsBack {
-		open = s.answersBefore(&next).applied
-	}
-	if len(open)+len(s.locks()) > 0 {
+	lacksAnswer := s.unanswered() > 0 && !next.rollsBack
+	if lacksAnswer || len(s.answersBefore(&next).applied)+len(s.locks()) > 0 {
 		s.askRecover(&next)
 		return
 	}

@@ -32,7 +32,7 @@ func TestTheOldTableHasARowBesideAnUncertainCreate(t *testing.T) {
 
 		w.fault(awssim.Denied, retention, -1)
 		w.begin(w.Context(), "ops", "shop.yaml")()
-		w.open("").press("enter").sees("A later run", "table not deleted").seesNo("still")
+		u.press("r").sees("A later run", "table not deleted").seesNo("still")
 	})
 }
 
@@ -88,7 +88,7 @@ func TestAFailedReadLeavesAStepUnknown(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.killServiceUpdate(awssim.Fault{Kind: awssim.Slow})
 		w.fault(awssim.Denied, "GetResourceRequestStatus", -1)
-		w.open("").press("enter").sees("IN FLIGHT", "AWS not read", "AWS accepted it").press("D").asked(true)
+		w.open("").press("enter").sees("RESULT UNKNOWN", "AWS not read", "AWS accepted it").press("D").asked(true)
 	})
 }
 
@@ -103,7 +103,7 @@ func (w *world) killBeforeCreate() {
 
 func TestRollingBackSendsNoCreate(t *testing.T) {
 	for _, answer := range []string{"", "U C"} { // The retry is preselected, or chosen by hand.
-		inShortWorld(t, func(w *world) {
+		inWorld(t, func(w *world) {
 			w.killBeforeCreate()
 			u := w.open("").press("enter "+answer).sees("all answered").press("Z").sees("Unlock shop?", "later DebugRole")
 			u.picture("recovery-unlock").press("Y").sent().sees("Roll back")
@@ -154,10 +154,8 @@ func TestAPastRunIsNotCreditedWithALaterDelete(t *testing.T) {
 		w.replaceSessions()
 		w.fault(awssim.Denied, retention, 1)
 		w.begin(w.Context(), "ops", "shop.yaml")()
-		failed := w.open("").m.home.stacks[0].Last
+		u := w.open("").press("enter")
 		w.begin(w.Context(), "ops", "shop.yaml")()
-		u := w.open("")
-		u.m.openPast(failed, asList)
-		u.press("g").sees("Sessions (new) table created", "table deleted in a later run", "x ~ Audit")
+		u.wait(3*time.Second).size(120, 35).sees("A later run", "Sessions (new) table created", "table deleted in a later run", "x ~ Audit")
 	})
 }

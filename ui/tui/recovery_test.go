@@ -159,7 +159,7 @@ func TestAResourceThatAnotherRecordOwnsIsNoCandidate(t *testing.T) {
 	layer := func(archive string) string {
 		return "Layer: {Type: AWS::Lambda::LayerVersion, Properties: {LayerName: rules, Content: {S3Bucket: code, S3Key: " + archive + "}}}"
 	}
-	inShortWorld(t, func(w *world) {
+	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", layer("1.zip"))
 		w.write("shop.yaml", layer("2.zip"))
 		w.kill("shop.yaml", "CreateResource")

@@ -5,72 +5,89 @@ import (
 	"math/rand/v2"
 	"os"
 	"reflect"
-	"regexp"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"reclaim/engine/app/repair"
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
-	"reclaim/ui/tui/widget"
 )
 
-// A killedCommand follows the first release of writeEveryAction.
-type killedCommand struct {
+// A secondCommand follows the first release of writeEveryAction.
+type secondCommand struct {
 	name    string
 	prepare func(*world) command.Invocation
+	cause   string // of its failure, if it fails without a mishap
 }
 
-var killedCommands = []killedCommand{
-	{"deploy", func(w *world) command.Invocation { return w.secondRelease(releaseVariant{}) }},
-	{"failing", func(w *world) command.Invocation { return w.secondRelease(releaseVariant{fails: true}) }},
+var secondCommands = []secondCommand{
+	{"deploy", func(w *world) command.Invocation { return w.secondRelease(releaseVariant{}) }, ""},
+	{"failing", func(w *world) command.Invocation { return w.secondRelease(releaseVariant{fails: true}) }, "OutOfMemory"},
+	{"custom", func(w *world) command.Invocation { return w.secondRelease(releaseVariant{seeds: true}) }, "migration crashed"},
+	{"automatic", func(w *world) command.Invocation {
+		inv := w.secondRelease(releaseVariant{fails: true, reversible: true})
+		inv.OnFailure = "rollback"
+		inv.UndoUpdates = true
+		return inv
+	}, "OutOfMemory"},
 	{"rollback", func(w *world) command.Invocation {
 		began := time.Now()
-		w.runUntil(noKill, w.secondRelease(releaseVariant{fails: true, reversible: true}))
+		w.runUntil(mishap{}, w.secondRelease(releaseVariant{fails: true, reversible: true}), nil)
 		time.Sleep(time.Hour)
 		return command.ReleaseRollback(w.runSince(began).ID)
-	}},
-	{"destroy", func(*world) command.Invocation { return wholeApp(command.Destroy) }},
+	}, ""},
+	{"destroy", func(*world) command.Invocation { return wholeApp(command.Destroy) }, ""},
 }
 
-// A kill is one occasion at which a command dies.
-type kill struct {
-	killedCommand
-	occasion int
-	isLate   bool       // AWS has time to finish before anybody looks
-	goal     cloudTruth // the cloud after the same command without a kill
+// An incident is a command with the way in which it ends.
+type incident struct {
+	secondCommand
+	mishap
+	isLate    bool       // AWS has time to finish before anybody looks
+	isWatched bool       // a colleague watches the command from its start
+	goal      cloudTruth // the cloud after the same command without a mishap, and before any automatic rollback
 }
 
-// A subtest's name has the command and the occasion, so -run and RAPID_SEED repeat a failure.
-func TestEveryRowIsTrueAfterAnyKill(t *testing.T) {
-	const killsIfShort = 30
+// A subtest's name has the command, the ending and the occasion, so -run and RAPID_SEED repeat a failure.
+func TestEveryRowIsTrueAfterAnyEnding(t *testing.T) {
+	const incidentsIfShort = 30
+	const sharedKills = 25 // A deploy that will fail begins like one that will succeed.
 	t.Logf("RAPID_SEED=%d", testtool.Seed())
 	dice := rand.New(rand.NewPCG(testtool.Seed(), 0))
 	seen := map[string]bool{}
-	var kills []kill
-	for _, c := range killedCommands {
+	var incidents []incident
+	for _, c := range secondCommands {
 		inShortWorld(t, func(w *world) {
-			whole := w.play(kill{killedCommand: c, occasion: noKill})
+			whole := w.play(incident{secondCommand: c, isWatched: c.cause != ""})
+			t.Logf("%s has these occasions: %v", c.name, whole.occasions)
 			whole.goal = whole.cloudNow()
-			whole.checkSteps(false, seen)
-			t.Logf("%s has %d occasions", c.name, whole.occasions)
-			for n := range whole.occasions {
-				kills = append(kills, kill{killedCommand: c, occasion: n + 1, isLate: dice.IntN(2) == 0, goal: whole.goal})
+			if whole.undone != nil {
+				whole.goal = whole.atStart
+			}
+			whole.check(seen)
+			for _, end := range lists.SortedKeys(whole.occasions) {
+				for n := range whole.occasions[end] {
+					if end == killed && c.cause != "" && n < sharedKills {
+						continue
+					}
+					incidents = append(incidents, incident{secondCommand: c, mishap: mishap{end, n + 1},
+						isLate: dice.IntN(2) == 0, isWatched: dice.IntN(4) == 0, goal: whole.goal})
+				}
 			}
 		})
 	}
 	played := 0
-	for _, k := range testtool.Sample(t, len(kills)/killsIfShort, kills) {
-		t.Run(fmt.Sprint(k.name, "-", k.occasion), func(t *testing.T) {
+	for _, in := range testtool.Sample(t, len(incidents)/incidentsIfShort, incidents) {
+		t.Run(fmt.Sprint(in.name, "-", in.ending, "-", in.occasion), func(t *testing.T) {
 			played++
-			inShortWorld(t, func(w *world) { w.play(k).check(seen) })
+			inShortWorld(t, func(w *world) { w.play(in).check(seen) })
 		})
 	}
-	if played < len(kills) {
+	if played < len(incidents) {
 		return
 	}
 	for _, action := range []repair.StepAction{repair.StepCreate, repair.StepUpdate, repair.StepDelete, repair.StepRetain,
@@ -83,29 +100,53 @@ func TestEveryRowIsTrueAfterAnyKill(t *testing.T) {
 	}
 }
 
-// aftermath is the world after a kill.
+// aftermath is the world after an incident.
 type aftermath struct {
 	*world
-	kill
-	occasions int
-	run       *record.Execution
-	atStart   cloudTruth
-	cloudNow  func() cloudTruth
+	incident
+	occasions map[ending]int
+	watcher   *user // may be nil
+
+	// These describe the command or, once that has begun, its automatic rollback.
+	run      *record.Execution
+	atStart  cloudTruth
+	cloudNow func() cloudTruth
+	undone   *aftermath // the deploy before the automatic rollback, or nil
 }
 
-func (w *world) play(k kill) *aftermath {
+func (w *world) play(in incident) *aftermath {
 	w.writeEveryAction(1, releaseVariant{})
-	w.runUntil(noKill, wholeApp(command.Deploy))
+	w.runUntil(mishap{}, wholeApp(command.Deploy), nil)
 	firstRelease := len(w.cloud.Log())
 	time.Sleep(time.Hour)
-	inv := k.prepare(w)
-	before := len(w.cloud.Log())
-	a := &aftermath{world: w, kill: k, cloudNow: func() cloudTruth { return w.truth(firstRelease, before) }}
-	a.atStart = a.cloudNow()
+	inv := in.prepare(w)
+	a := &aftermath{world: w, incident: in}
+	startNow := func() {
+		before := len(w.cloud.Log())
+		a.cloudNow = func() cloudTruth { return w.truth(firstRelease, before) }
+		a.atStart = a.cloudNow()
+	}
+	startNow()
+	if in.ending == undisturbed {
+		a.checkWordsBeforeRun(w.openWith(&inv))
+	}
 	began := time.Now()
-	a.occasions = w.runUntil(k.occasion, inv)
+	a.occasions = w.runUntil(in.mishap, inv, func(run event.Began) {
+		if in.isWatched && a.watcher == nil {
+			a.watcher = w.open("").on(run.Stack.Name).press("w")
+			a.checkWordsBeforeRun(a.watcher)
+		}
+		if run.Verb == record.VerbRollback && inv.RollsBack() {
+			a.undone = new(*a)
+			startNow()
+		}
+	})
 	a.run = w.runSince(began)
-	if k.isLate {
+	if a.undone != nil {
+		a.undone.run = a.run
+		a.run = lists.Where(w.runsSince(began), func(run *record.Execution) bool { return run.Of != "" })[0]
+	}
+	if in.isLate {
 		time.Sleep(time.Hour)
 	}
 	return a
@@ -115,12 +156,13 @@ func (a *aftermath) check(seen map[string]bool) {
 	sent := len(a.cloudNow().calls)
 	stored := a.checkSteps(false, seen)
 	checked := a.checkSteps(true, seen)
+	isOfPlan := a.run.Plan != "" // Otherwise the command ended in its first move.
+	if isOfPlan && (a.run.HasStoppedShort() || a.undone != nil) {
+		a.checkScreen(checked)
+	}
 	a.must(os.RemoveAll(".reclaim/events"))
 	if again := a.steps(false); !reflect.DeepEqual(again, stored) {
 		a.Errorf("without events, the steps are\n%+v\ninstead of\n%+v", again, stored)
-	}
-	if a.run.Plan != "" { // Otherwise the command died in its first move, and only has locks.
-		a.checkScreen(checked)
 	}
 	if calls := a.cloudNow().calls; len(calls) > sent {
 		a.Errorf("looking has sent %v", calls[sent:])
@@ -174,9 +216,9 @@ func (a *aftermath) isTrue(s repair.Step, cloud cloudTruth, check bool) bool {
 	case repair.StepRunning:
 		return wasSent && cloud.busy[id.subject]
 	case repair.StepFailed:
-		return wasSent && cloud.failed[id.subject]
+		return cloud.failed[callOfStep(s)]
 	case repair.StepUnknown:
-		wasUnderWay := a.occasion != noKill && (!wasSent || cloud.calls[len(cloud.calls)-1] == callOfStep(s))
+		wasUnderWay := a.ending != undisturbed && (!wasSent || cloud.calls[len(cloud.calls)-1] == callOfStep(s))
 		return wasUnderWay && (!check || !a.hasRequestID(s))
 	case repair.StepDone:
 		return a.hasEffect(s, cloud)
@@ -200,7 +242,11 @@ func (a *aftermath) hasEffect(s repair.Step, cloud cloudTruth) bool {
 
 // isLive reports whether an object is as the whole command would have left it.
 func (a *aftermath) isLive(id objectID, cloud cloudTruth) bool {
-	return cloud.has(id) && cloud.settings[id] == a.goal.settings[id] && !cloud.failed[id.subject]
+	goal := a.goal
+	if a.undone != nil {
+		goal = a.undone.atStart
+	}
+	return cloud.hasAsIn(goal, id) && !cloud.failed[changingCall{subject: id.subject}]
 }
 
 func (a *aftermath) recordOf(s repair.Step) (found *record.Record) {
@@ -216,73 +262,5 @@ func (a *aftermath) recordOf(s repair.Step) (found *record.Record) {
 
 func (a *aftermath) hasRequestID(s repair.Step) bool {
 	r := a.recordOf(s)
-	return r != nil && (r.AwaitsOutcome() || r.InFlight.DeleteAccepted())
-}
-
-// checkScreen opens the recovery, and reads each row with its pane.
-func (a *aftermath) checkScreen(steps []repair.Step) {
-	u := a.open("")
-	u.m.openRecovery(a.run.Stack, "")
-	u.send(step(func() {})) // Any message starts the screen's reads.
-	screen := u.settle().m.top().(*recoveryScreen)
-	cloud := a.cloudNow()
-	var shown []repair.Step
-	var heading string
-	for _, row := range screen.list.Rows() {
-		if row.Key == "" {
-			heading = row.Name
-			continue
-		}
-		screen.list.Seek(1, func(other *widget.Row) bool { return other.Key == row.Key })
-		shown = append(shown, a.checkRow(heading, row, screen.frame().Detail, steps, cloud)...)
-	}
-	for _, s := range steps {
-		isSame := func(other repair.Step) bool { return stepKey(&other) == stepKey(&s) && other.State == s.State }
-		if !slices.ContainsFunc(shown, isSame) {
-			a.Errorf("the screen lacks the %s of %s/%d", s.Action, s.ID, s.Gen)
-		}
-	}
-	if a.Failed() {
-		a.Log("\n" + u.size(120, 35).screen())
-	}
-}
-
-// checkRow checks the words of a row and of its pane, and returns the steps that they show.
-func (a *aftermath) checkRow(heading string, row widget.Row, pane widget.Detail, steps []repair.Step,
-	cloud cloudTruth) (shown []repair.Step) {
-	switch data := row.Data.(type) {
-	case []*topic:
-		f := data[0].finding
-		a.checkWords(row.Text, objectID{subjectOf(f.ID), f.Gen}, cloud)
-		return lists.Filter(steps, func(s repair.Step) bool { return s.ID == f.ID && s.Gen == f.Gen })
-	case *editRow:
-		a.checkWords(heading+" "+row.Text, objectOfStep(*data.parts[0].step), cloud)
-		for i, p := range data.parts {
-			text := strings.Join(lists.Map(pane.Body[i].Spans, func(s widget.Span) string { return s.Text }), " ")
-			a.checkWords(text, objectOfStep(*p.step), cloud)
-			shown = append(shown, *p.step)
-		}
-	}
-	return shown
-}
-
-// claims matches the words that state a fact about an object, with a preceding word that negates or weakens them.
-var claims = regexp.MustCompile(`\b(not |being |been |partly )?(created|live|deleted|lost|still)\b`)
-
-func (a *aftermath) checkWords(text string, id objectID, cloud cloudTruth) {
-	isGone := a.atStart.has(id) && !cloud.has(id)
-	facts := map[string]bool{
-		"created":     cloud.has(id),
-		"not created": !cloud.has(id),
-		"live":        a.isLive(id, cloud),
-		"deleted":     isGone,
-		"not deleted": cloud.has(id),
-		"lost":        isGone,
-		"still":       cloud.has(id) && cloud.settings[id] == a.atStart.settings[id],
-	}
-	for _, claim := range claims.FindAllString(strings.ToLower(text), -1) {
-		if isTrue, isFact := facts[claim]; isFact && !isTrue {
-			a.Errorf("%q is not true of %v: %s", claim, id, text)
-		}
-	}
+	return r != nil && r.Custom == nil && (r.AwaitsOutcome() || r.InFlight.DeleteAccepted())
 }

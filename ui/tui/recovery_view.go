@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
@@ -14,22 +15,74 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// rows lists the uncertain creates, and then the rest of the interrupted release.
+// rows lists the uncertain creates, and then the rest of the release. It also sets the summary.
 func (s *recoveryScreen) rows() (rows []widget.Row) {
-	if open := s.unanswered(); open > 0 {
-		answered := counted(", %d answered", len(s.topics)-open)
-		rows = append(rows, widget.Heading(theme.Warn, "UNCERTAIN: "+needYou(open)+answered, "choose with a number"))
-	} else if len(s.topics) > 0 {
-		rows = append(rows, widget.Heading(theme.Strong, "UNCERTAIN: all answered", ""))
+	uncertain := len(s.uncertain())
+	open := s.unanswered()
+	if open > 0 {
+		answered := counted(", %d answered", uncertain-open)
+		rows = append(rows, widget.Heading(theme.Warn, "UNCERTAIN CREATES: "+needYou(open)+answered, "choose with a number"))
+	} else if uncertain > 0 {
+		rows = append(rows, widget.Heading(theme.Strong, "UNCERTAIN CREATES: all answered", ""))
 	}
-	for _, group := range []int{needsYou, ready} {
-		rows = append(rows, lists.Map(lists.Filter(s.topics, func(t *topic) bool { return t.group == group }), s.topicRow)...)
+	var groups fateGroups
+	var unit string
+	var warnings []widget.Row
+	if r := s.release; r != nil {
+		r.own.show(s.checked.own)
+		r.undoing.show(s.checked.undoing)
+		r.addRows(&groups, s.topics)
+		unit = r.own.edits.unit
+		warnings = r.warningRows()
 	}
-	if s.release != nil {
-		s.release.showChecked(s.checkedSteps)
-		rows = append(rows, s.release.rows(s.topics)...)
+	s.addFailedCreates(&groups)
+	s.summary = groups.summary(unit, uncertain)
+	rest := groups.rows()
+	for i := range rest { // tab leads to the rows that need an answer, and only then to the failures.
+		rest[i].Urgent = rest[i].Urgent && open == 0
 	}
-	return rows
+	return slices.Concat(rows, s.topicRows(needsYou), s.topicRows(ready), rest, warnings)
+}
+
+// addFailedCreates puts the answers for a failed create on the row of its edit. Splitting that row would list the rest
+// of the edit as live. A create gets its own row if it has no edit, or shares the edit with another failed create.
+func (s *recoveryScreen) addFailedCreates(g *fateGroups) {
+	creates := lists.Filter(s.topics, func(t *topic) bool { return t.group == failedCreate })
+	unlisted := map[string]*topic{}
+	for _, t := range creates {
+		t.edit = nil
+		unlisted[t.task] = t
+	}
+	var rows []widget.Row
+	for _, row := range g[fateFailed].rows {
+		e, _ := row.Data.(*editRow)
+		var own []*topic
+		failed := lists.Filter(e.parts, func(p *editPart) bool { return p.stage == describe.StageFailed })
+		for _, p := range failed {
+			if t := unlisted[refKey(p.step.Stack, p.step.ID, p.step.Gen)]; t != nil {
+				own = append(own, t)
+				delete(unlisted, t.task)
+			}
+		}
+		if len(own) != 1 || len(failed) != 1 {
+			rows = append(rows, row)
+			rows = append(rows, lists.Map(own, s.topicRow)...)
+			continue
+		}
+		own[0].edit = e
+		row.Data = own
+		if own[0].chosen != nil {
+			row.Aside = s.topicRow(own[0]).Aside
+		}
+		rows = append(rows, row)
+	}
+	rest := lists.Filter(creates, func(t *topic) bool { return unlisted[t.task] != nil })
+	g[fateFailed].rows = append(lists.Map(rest, s.topicRow), rows...)
+	g[fateFailed].units += len(rest)
+}
+
+func (s *recoveryScreen) topicRows(group int) []widget.Row {
+	return lists.Map(lists.Filter(s.topics, func(t *topic) bool { return t.group == group }), s.topicRow)
 }
 
 // topicRow fits a question into the columns of the release's rows.
@@ -39,6 +92,12 @@ func (s *recoveryScreen) topicRow(t *topic) widget.Row {
 		row.Note = row.Mark + " " + row.Note
 	}
 	row.Mark = stageMark(describe.StageUncertain.Mark(), cmp.Or(t.chosen, &answer{}).sign)
+	if t.group == failedCreate {
+		row.Mark = stageMark(describe.StageFailed.Mark(), cmp.Or(t.chosen, &answer{sign: "+"}).sign)
+		row.Role = theme.Bad
+		row.Change = theme.Bad
+		row.Urgent = true
+	}
 	row.Text = row.Type + ": " + row.Text
 	row.Aside = widget.Aside{Role: row.Role, Full: row.Note, Short: row.Note}
 	row.Type = ""
@@ -46,7 +105,7 @@ func (s *recoveryScreen) topicRow(t *topic) widget.Row {
 	if s.release == nil {
 		return row
 	}
-	row.Name = s.release.nameOf(t.finding)
+	row.Name = describe.StepName(s.release.stepOf(t.finding), t.finding.Label())
 	if s.release.hasSeveralStacks() {
 		row.Place = s.release.pathOf(t.finding.Stack)
 	}
@@ -55,21 +114,55 @@ func (s *recoveryScreen) topicRow(t *topic) widget.Row {
 
 func (s *recoveryScreen) frame() widget.Frame {
 	f := s.sheet.frame()
-	f.Question = len(s.topics) > 0
+	f.Question = len(s.uncertain()) > 0
+	f.Table = true
 	f.Title = "Recover"
 	f.Place = place(s.name(), plain("recover"))
 	if r := s.release; r != nil {
-		f.Title = r.summary
-		f.Place = place(s.releaseName(), warn(s.howItStopped(r.Run, "")), plain(r.commits()))
+		f.Title = s.summary
+		f.Place = place(s.releaseName(), s.ending(), plain(r.commits()))
 		f.Count = "by " + describe.Who(r.Run.Owner)
 		if r.isLocal {
-			f.Count = "on this machine"
+			f.Count = cmp.Or(labelled("took ", r.took()), "on this machine")
 		}
 	}
+	if s.stopCheck != nil {
+		f.Status = dim("reading AWS…")
+	}
 	s.placeStatus(&f)
-	f.Banner = widget.Detail{Title: "Before you continue", Lead: s.cautions()}
+	f.Banner = s.banner()
 	s.describeRow(&f.Detail)
 	return f
+}
+
+// hasFailed reports whether the release has ended with a failure, as opposed to a signal or a kill.
+func (s *recoveryScreen) hasFailed() bool {
+	return slices.ContainsFunc(s.release.runs(), hasFailure) || len(s.series.failuresBeforeRuns()) > 0
+}
+
+func (s *recoveryScreen) ending() widget.Span {
+	text := s.howItStopped(s.release.Run, "")
+	if s.hasFailed() && !s.release.Run.WentLive() {
+		return bad(text)
+	}
+	return warn(text)
+}
+
+func (s *recoveryScreen) causes() []string {
+	if s.release == nil {
+		return nil
+	}
+	return append(s.release.causes(), s.series.failuresBeforeRuns()...)
+}
+
+func (s *recoveryScreen) banner() widget.Detail {
+	d := widget.Detail{Title: "Before you continue"}
+	for _, cause := range s.causes() {
+		d.Title = "Cause"
+		d.Lead.Say(theme.Bad, cause)
+	}
+	d.Lead = append(d.Lead, s.cautions()...)
+	return d
 }
 
 // releaseName is the name of the app in this folder if the release is of that app, and otherwise names the stacks.
@@ -106,41 +199,31 @@ func (s *recoveryScreen) cautions() (out widget.Text) {
 		out.Say(theme.Plain, "Press w to watch the run. "+takeLockHint)
 		job = st.Lock.Owner.Job
 	}
+	if st := s.runningStack(); st != nil {
+		out.Say(theme.Warn, "The run continues: "+st.lock().Row+" "+st.ID.Name+". Press w to watch.")
+	}
 	r := s.release
-	if r != nil && r.Run.Owner.Job != "" {
+	if r == nil {
+		out.Say(theme.Info, job)
+		return out
+	}
+	if r.Run.Owner.Job != "" && s.needsRecovery() {
 		out.Say(theme.Plain, "A CI job started this. To finish it, recover and run the pipeline again.")
-		job = cmp.Or(job, r.Run.Owner.Job)
 	}
-	out.Say(theme.Info, job)
-	if r != nil && r.Overtaken {
-		out.Say(theme.Warn, "A later run may have changed these resources. Press h for the history.")
+	out.Say(theme.Info, cmp.Or(job, r.Run.Owner.Job))
+	isOvertaken := func(st stackinfo.InterruptedStack) bool { return st.Overtaken }
+	if paths := r.pathsWhere(isOvertaken); paths != "" {
+		out.Say(theme.Warn, "A later run may have changed "+paths+". Press h for the history.")
 	}
-	if r != nil && !r.Overtaken && r.lacksWatch() {
+	isRetry := func(st stackinfo.InterruptedStack) bool {
+		return st.FollowsUnfinished && st.Run.Verb == record.VerbDeploy && !st.Rollback.HasRestoredStack()
+	}
+	if paths := r.pathsWhere(isRetry); paths != "" {
+		out.Say(theme.Plain, "An earlier attempt may have changed more in "+paths+". Press h for the history.")
+	}
+	if r.lacksWatch() {
 		out.Say(theme.Plain, "The deploy has not finished watching its alarms.")
 	}
 	out.Say(theme.Plain, s.whyNoCheckout())
 	return out
-}
-
-func (s *recoveryScreen) describeRow(d *widget.Detail) {
-	switch row := s.list.Current().Data.(type) {
-	case []*topic:
-		finding := row[0].finding
-		if left := finding.Until.Sub(s.now()); left > 0 {
-			d.Lead.Say(theme.Info, "Reclaim checks again automatically in "+describe.Countdown(left)+".")
-		}
-		d.Body = s.briefComparison(finding)
-	case *editRow:
-		*d = s.editRowDetail(row)
-	case *record.Member:
-		d.Title = row.Path
-		d.Lead.Say(theme.Plain, "The "+s.release.Run.Verb+" has not started this stack. The next plan lists its changes.")
-	default: // The run had no plan, as an import has none.
-		for _, st := range s.locks() {
-			d.Lead.Say(theme.Plain, st.lock().Full+" Press D to unlock the stack.")
-		}
-		if len(d.Lead) == 0 && s.busy == "" {
-			d.Lead.Say(theme.Plain, "Nothing to recover in "+s.name()+".")
-		}
-	}
 }

@@ -88,7 +88,7 @@ func TestAFailedReleaseIsTakenBackInAllItsStacks(t *testing.T) {
 			"Link: {Type: AWS::SSM::Parameter, Properties: {Type: String, Name: api, Value: !ImportValue data}}"+
 				"\nOutputs: {Link: {Value: !Ref Link, Export: {Name: api}}}")
 		w.fault(awssim.Denied, "CreateRole", 1)
-		u := w.openApp().press("D Y").finish().sees("shop failed").press("Z")
+		u := w.openApp().press("D Y").finish().sees("deploy failed").press("Z")
 		u.on("apiNew").press("space").enters("/shop/apinew").press("D Y").finish().sees("rolled back").seesNo("in part")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")

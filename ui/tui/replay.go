@@ -31,12 +31,16 @@ type pastView int
 
 const (
 	asTimeline pastView = iota
-	asList              // the rows of its review
 	asFilm              // played from its start
 )
 
 // openPast shows a run that is over.
 func (m *model) openPast(e *record.Execution, how pastView) {
+	read := func(ctx context.Context) (stackinfo.Past, error) { return m.app.StackInfo.Past(ctx, *e) }
+	loadOver(m.top().base(), read, func(past stackinfo.Past) { m.showPast(e, past, how) })
+}
+
+func (m *model) showPast(e *record.Execution, past stackinfo.Past, how pastView) *runScreen {
 	st := m.home.lookup(e.Stack)
 	r := m.newRun(e.Stack, e.Verb, m.app.Line("history", st.word, e.ID))
 	r.outcome.Outcome = deploy.Outcome{Execution: e.ID, Exit: e.Exit, Summary: e.Result, Outputs: e.Outputs}
@@ -44,22 +48,17 @@ func (m *model) openPast(e *record.Execution, how pastView) {
 	if e.Ended.IsZero() {
 		r.failure = &runevents.DiedError{Execution: e.ID}
 	}
-	read := func(ctx context.Context) (stackinfo.Past, error) { return m.app.StackInfo.Past(ctx, *e) }
-	loadOver(m.top().base(), read, func(past stackinfo.Past) {
-		m.open(r)
-		r.plan = describe.ReviewOfRun(past.Plan)
-		r.gaps = describe.Gaps(e, &past)
-		if how == asFilm {
-			r.film = &film{events: past.Events, playing: true}
-			r.play()
-			return
-		}
-		r.timeline = past.Timeline()
-		r.arrange()
-		if how == asList {
-			r.listPlan(e.Plan)
-		}
-	})
+	m.open(r)
+	r.plan = describe.ReviewOfRun(past.Plan)
+	r.gaps = describe.Gaps(e, &past)
+	if how == asFilm {
+		r.film = &film{events: past.Events, playing: true}
+		r.play()
+		return r
+	}
+	r.timeline = past.Timeline()
+	r.arrange()
+	return r
 }
 
 func (r *runScreen) play() {

@@ -9,8 +9,6 @@ import (
 	"sync"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/model/event"
@@ -18,7 +16,6 @@ import (
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
-	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -33,6 +30,7 @@ type runScreen struct {
 	asked    map[string]intention // by task, in a run without a plan
 	leftOut  map[string]bool
 	then     func()    // opens the screen that follows a success; may be nil
+	planRest func()    // opens the plan of what the run has left to do
 	series   *series   // nil unless it is ours and has a plan
 	edits    *editList // shared by the runs of a series; nil if the screen has only a timeline
 
@@ -42,6 +40,10 @@ type runScreen struct {
 	stopAsked bool
 	control   *control // nil unless the run is ours
 	film      *film    // nil unless it is played again
+
+	watched      *record.Execution // nil unless the run is of another process
+	recovery     *recoveryScreen   // nil unless the run is a timeline of that screen
+	recoveryPoll poller            // see yieldToRecovery
 
 	superseded bool   // it is a past run, and others have followed it
 	gaps       string // what is no longer known of a past run
@@ -63,6 +65,7 @@ type intention struct{ sign, text string }
 func (m *model) newRun(id record.StackID, verb, command string) *runScreen {
 	r := &runScreen{view: m.newView(id), verb: verb, asked: map[string]intention{}, leftOut: map[string]bool{}}
 	r.command = command
+	r.planRest = func() { m.openRest(id) }
 	r.timeline = &runevents.Timeline{Began: event.Began{Stack: id}}
 	r.arrange()
 	return r
@@ -153,6 +156,7 @@ func (m *model) watch(st *stack) {
 	r := m.newRun(st.ID, st.Lock.Verb, m.app.Line("status", st.word, "--follow"))
 	r.timeline.Began.Owner = st.Lock.Owner
 	r.timeline.Since = st.Lock.Since
+	r.watched = new(st.Lock.Begun())
 	r.listPlan(st.Lock.Plan)
 	r.open(r)
 	r.follow(func(sink event.Sink) (runner.Result, error) {
@@ -185,6 +189,7 @@ func (r *runScreen) end(result runner.Result, err error) {
 	if r.series == nil {
 		r.showResult()
 		r.readSteps()
+		r.yieldToRecovery()
 	} else {
 		r.series.arrange()
 	}
@@ -212,6 +217,7 @@ func (r *runScreen) tick() {
 	if r.anyLive() {
 		r.arrange()
 	}
+	r.yieldToRecovery()
 }
 
 func (r *runScreen) died() bool {
@@ -285,20 +291,24 @@ func (r *runScreen) keys() widget.Keys {
 }
 
 // failureKeys work on the row of a failure.
-func (r *runScreen) failureKeys() (keys widget.Keys) {
+func (r *runScreen) failureKeys() widget.Keys {
 	t, run := r.task()
 	if t == nil || !t.Result.Fails() || t.LeftOpen() {
 		return nil
 	}
-	if run.plan != nil && run.plan.Plan.Template.Path != "" {
-		template := run.plan.Plan.Template.Path
-		keys = append(keys, widget.Key{Names: "e", Word: "edit", Help: "edit the template", Do: func() { r.editTemplate(template, 0, t.ID) }})
+	var template string
+	if run.plan != nil {
+		template = run.plan.Plan.Template.Path
 	}
-	return append(keys, widget.Key{Names: "y", Word: "copy the error", Help: "copy the error", Do: func() {
-		failure := t.Label() + ": " + t.Reason
-		r.do(tea.SetClipboard(clean.Clean(failure)))
-		r.tell("Copied: " + failure)
-	}})
+	return r.keysOfFailure(template, t.ID, t.Label()+": "+t.Reason)
+}
+
+// keysOfFailure edit a failed resource, and copy its error. template is "" if there is no file to edit.
+func (m *model) keysOfFailure(template, id, failure string) (keys widget.Keys) {
+	if template != "" {
+		keys = widget.Keys{{Names: "e", Word: "edit", Help: "edit the template", Do: func() { m.editTemplate(template, 0, id) }}}
+	}
+	return append(keys, widget.Key{Names: "y", Word: "copy the error", Help: "copy the error", Do: func() { m.copyText(failure) }})
 }
 
 func (r *runScreen) enter() {

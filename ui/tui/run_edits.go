@@ -22,7 +22,7 @@ func (r *runScreen) showsEdits() bool { return r.edits != nil && !r.unfolded }
 // showsApp reports whether the screen lists the rows of several stacks.
 func (r *runScreen) showsApp() bool { return r.showsEdits() && r.series.hasSeveralStacks() }
 
-// listPlan shows the rows of a plan that another process runs or has run. Without that plan, the screen keeps its timeline.
+// listPlan shows the rows of a plan that another process runs. Without that plan, the screen keeps its timeline.
 func (r *runScreen) listPlan(fingerprint string) {
 	background(&r.view, func(ctx context.Context) (*editList, error) {
 		p, err := r.app.StackInfo.PlanOfRun(ctx, fingerprint)
@@ -188,6 +188,9 @@ func (r *runScreen) shownOutputs() []record.Output {
 
 // viewKeys switch between the list and a timeline, and between the stacks.
 func (r *runScreen) viewKeys() widget.Keys {
+	if r.recovery != nil {
+		return widget.Keys{{Names: "x", Word: "list", Help: "back to the list", Do: r.back}}
+	}
 	if r.edits == nil {
 		return widget.Keys{r.foldKey("show all").InFooterIf(r.live)}
 	}
@@ -204,6 +207,8 @@ func (r *runScreen) viewKeys() widget.Keys {
 		widget.Key{Names: "]", Show: "] [", Word: "other stack", Help: "next, previous stack", Do: func() { r.turn(1) }},
 		widget.Key{Names: "[", Do: func() { r.turn(-1) }})
 }
+
+const noOtherStack = "No other stack has a row of its own."
 
 // turn shows the timeline of the next or previous stack, or selects the first row of the next stack that has a row.
 func (r *runScreen) turn(by int) {
@@ -222,5 +227,5 @@ func (r *runScreen) turn(by int) {
 			return
 		}
 	}
-	r.tell("No other stack has a row of its own.")
+	r.tell(noOtherStack)
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
@@ -63,16 +64,20 @@ func (r *runScreen) arrange() {
 
 func (r *runScreen) warningRows() (rows []widget.Row) {
 	for _, run := range r.shownRuns() {
+		var place string
+		if r.showsApp() {
+			place = run.plan.Path
+		}
 		for _, w := range run.timeline.Warnings {
-			text := words.Join(": ", run.timeline.Label(w.ID), w.Text)
-			row := widget.Row{Key: run.name() + text, Mark: "!   ", Name: "warning", Text: text, Data: text}
-			if r.showsApp() {
-				row.Place = run.plan.Path
-			}
-			rows = append(rows, row)
+			rows = append(rows, warningRow(w, run.timeline, place))
 		}
 	}
 	return group(theme.Warn, "WARNINGS", len(rows), "", rows)
+}
+
+func warningRow(w event.Warning, timeline *runevents.Timeline, place string) widget.Row {
+	text := words.Join(": ", timeline.Label(w.ID), w.Text)
+	return widget.Row{Key: place + text, Mark: "!   ", Place: place, Name: "warning", Text: text, Data: text}
 }
 
 // focus is the task that the cursor stands on until the user moves it, or nil.

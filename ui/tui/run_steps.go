@@ -1,8 +1,10 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"reclaim/engine/app"
@@ -13,11 +15,11 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// readSteps makes the result of an unfinished release show the steps that the store has. Events cannot say what is
+// readSteps makes a result with unapproved rows show the steps that the store has. Events cannot say what is
 // left, because a run announces the delete of a replaced object only when it reaches that delete.
 func (r *runScreen) readSteps() {
 	edits := r.edits
-	if edits == nil || r.anyLive() || !slices.ContainsFunc(r.siblings(), (*runScreen).hasWorkLeft) {
+	if edits == nil || r.anyLive() || r.stoppedRun() != nil || !slices.ContainsFunc(r.siblings(), (*runScreen).hasWorkLeft) {
 		return
 	}
 	runs := lists.Map(r.siblings(), func(run *runScreen) plannedRun { return plannedRun{run.plan.Plan, run.execution()} })
@@ -70,10 +72,18 @@ func stepsOfRuns(ctx context.Context, a *app.App, runs []plannedRun) (steps []re
 }
 
 func stepsOfRelease(ctx context.Context, a *app.App, run plannedRun) ([]repair.Step, error) {
-	stored, err := a.Runs(ctx, run.plan.Stack)
-	at := slices.IndexFunc(stored, func(e record.Execution) bool { return e.ID == run.id })
-	if at < 0 {
+	stored, err := storedRun(ctx, a, run.plan.Stack, run.id)
+	if err != nil {
 		return nil, err
 	}
-	return a.Repair.StepStates(ctx, &stored[at], false)
+	return a.Repair.StepStates(ctx, stored, false)
+}
+
+func storedRun(ctx context.Context, a *app.App, stack record.StackID, id string) (*record.Execution, error) {
+	runs, err := a.Runs(ctx, stack)
+	at := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })
+	if at < 0 {
+		return nil, cmp.Or(err, fmt.Errorf("the store has no run %s of %s", id, stack.Name))
+	}
+	return &runs[at], nil
 }

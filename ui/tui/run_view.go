@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/runevents"
@@ -140,7 +139,7 @@ func (r *runScreen) addProgress(f *widget.Frame, name string) {
 	_, selected := r.task()
 	f.Side = func() widget.Detail {
 		calls := selected.timeline.Calls
-		return widget.Detail{Title: "Last calls", Body: selected.logText(calls[max(len(calls)-r.canvas.Height/2, 0):], true, false)}
+		return widget.Detail{Title: "Last calls", Body: selected.logText(calls[max(len(calls)-r.canvas.Height/2, 0):], selected.timeline, false)}
 	}
 	lead := r.leading()
 	barWidth := min(max(r.canvas.Width-70, 0), 24)
@@ -211,21 +210,20 @@ func (r *runScreen) activity() widget.Span {
 
 // ending says in the first line how a run has ended.
 func (r *runScreen) ending() widget.Span {
-	var total, soFar string
+	var total string
 	if r.story.UpTo(describe.StageDone) > 0 {
 		total = ": " + r.count() + " done"
 		if r.countsEdits() {
 			total = ": " + r.count() + counted(", %d left out", r.edits.leftOut())
 		}
-		soFar = "; completed " + r.count() // After "failed:", the number would read as the number of failures.
 	}
 	switch {
 	case r.died():
-		return warn("died" + soFar)
+		return warn("died")
 	case r.failure != nil && len(r.timeline.Tasks) == 0:
-		return bad("not started" + soFar)
+		return bad("not started")
 	case r.failure != nil:
-		return bad("failed" + soFar)
+		return bad("failed")
 	case r.succeeded() && len(r.leftForLater()) > 0:
 		return good(fmt.Sprintf("%s: %d done, %d left for later",
 			describe.Success(r.verb, r.timeline.Tasks), r.in(describe.StageDone), len(r.leftForLater())))
@@ -242,7 +240,7 @@ func (r *runScreen) ending() widget.Span {
 	case r.in(describe.StageFailed) > 0:
 		return bad(fmt.Sprintf("%d failed, %s done", r.in(describe.StageFailed), r.count()))
 	}
-	return warn(describe.Ending(r.verb, r.outcome.Exit) + soFar)
+	return warn(describe.Ending(r.verb, r.outcome.Exit))
 }
 
 func (r *runScreen) detail() (d widget.Detail) {
@@ -314,7 +312,7 @@ func (r *runScreen) taskDetail(t *runevents.Task, whole bool) widget.Detail {
 		now = describe.Phase(t.Phase, r.story.Now).Full
 	}
 	d.Lead.Say(stageRoles[r.story.StageOf(t)], capital(now))
-	d.Body.Section("", r.logText(t.Log, false, whole))
+	d.Body.Section("", r.logText(t.Log, nil, whole))
 	if whole && t.Name != "" {
 		d.Body.Labelled("logical ID", t.ID)
 	}
@@ -326,20 +324,21 @@ func (r *runScreen) changedText(t *runevents.Task) widget.Text {
 	return lists.Map(r.story.Diff(t), diffLine)
 }
 
-func (r *runScreen) logText(log []event.Envelope, names, requestIDs bool) (out widget.Text) {
+// logText lists calls and phases. If names is not nil, each call begins with the name of its resource.
+func (m *model) logText(log []event.Envelope, names *runevents.Timeline, requestIDs bool) (out widget.Text) {
 	for _, env := range log {
 		switch e := env.Event.(type) {
 		case event.Phase:
-			out.Labelled(r.clock(env.At), describe.Phase(e, env.At).Row+labelled(": ", e.Detail))
+			out.Labelled(m.clock(env.At), describe.Phase(e, env.At).Row+labelled(": ", e.Detail))
 		case event.Called:
 			call := strings.TrimSpace(e.Call+" "+e.Detail) + ": " + cmp.Or(e.Code, e.Outcome)
-			if names {
-				call = r.timeline.Label(e.ID) + " " + call
+			if names != nil {
+				call = names.Label(e.ID) + " " + call
 			}
 			if requestIDs {
 				call += labelled(", request ", e.RequestID)
 			}
-			out.Labelled(r.clock(env.At), call)
+			out.Labelled(m.clock(env.At), call)
 		}
 	}
 	return out
@@ -412,73 +411,4 @@ func (r *runScreen) outputs() []record.Output {
 		return nil
 	}
 	return r.outcome.Outputs
-}
-
-// nextSteps are the ways to continue after the runs on the screen.
-func (r *runScreen) nextSteps() (widget.Keys, widget.Text) { return r.leading().stepsFrom(r) }
-
-// stepsFrom returns the ways to continue after a run. Each closes the screen that shows the run.
-func (r *runScreen) stepsFrom(shown *runScreen) (keys widget.Keys, offers widget.Text) {
-	finished := r.succeeded() && r.verb != verbRecover && r.series.complete()
-	bygone := r.film != nil || r.superseded
-	if r.anyLive() || bygone || r.stack.IsZero() {
-		return nil, nil
-	}
-	add := func(name, word, effect string, open func()) {
-		offer(&offers, name, word+"…", plain(effect))
-		keys = append(keys, widget.Key{Names: name, Word: word + "…", Help: word, Effect: widget.Acts, Do: func() {
-			r.close(shown)
-			open()
-		}})
-	}
-	if blocked := r.series.rollbackNeedingAsOf(); blocked != nil {
-		add(asOfKey, asOfWord, asOfEffect, func() { r.openAsOf(blocked) })
-	}
-	if finished {
-		return keys, offers
-	}
-	if r.died() || r.in(describe.StageUncertain) > 0 || slices.Contains(r.outcome.Exits, deploy.ExitUncertain) {
-		stack := r.stack
-		if open := r.story.In(describe.StageUncertain); len(open) > 0 {
-			stack = cmp.Or(open[0].Stack, stack)
-		}
-		add("R", "recover", "checks the uncertain resources in AWS", func() { r.openRecovery(stack, "") })
-	}
-	if r.died() {
-		return keys, offers
-	}
-	again := "try again"
-	if r.verb == verbRecover {
-		again = "plan the rest"
-	}
-	add("D", again, "plans the remaining changes, and asks before applying them", r.planAgain)
-	if run := r.runToRollBack(); run != "" {
-		effect := "plans a rollback to the previous release"
-		if r.series.hasSeveralStacks() {
-			effect = "plans the rollback of the whole release"
-		}
-		add("Z", "roll back", effect, func() { r.openRollback(r.stack, run) })
-	}
-	return keys, offers
-}
-
-// runToRollBack returns the run that the advice names, or else this one if it has created something. It may be "".
-func (r *runScreen) runToRollBack() string {
-	created := func(t *runevents.Task) bool { return t.Action == action.Create || t.Action == action.Replace }
-	tried := slices.Concat(r.story.In(describe.StageDone), r.story.In(describe.StageFailed))
-	isLive := r.outcome.HasLooseEnds() && !r.keptForOthers()               // What it has replaced is being deleted.
-	hasAdvice := len(r.outcome.Next) > 0 && r.in(describe.StageFailed) > 0 // That has a rollback unless none would get through.
-	if isLive || hasAdvice || !slices.ContainsFunc(tried, created) {
-		return r.outcome.RunToRollBack
-	}
-	return cmp.Or(r.outcome.RunToRollBack, r.outcome.Execution)
-}
-
-// planAgain opens the plan of what the run has left to do.
-func (r *runScreen) planAgain() {
-	if r.series == nil {
-		r.openRest(r.stack)
-		return
-	}
-	r.series.again()
 }

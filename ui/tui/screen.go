@@ -103,6 +103,15 @@ func background[T any](v *view, work func(context.Context) (T, error), then func
 
 // load is background work with a spinner. The screen shows its error.
 func load[T any](v *view, doing string, work func(context.Context) (T, error), then func(T)) {
+	attempt(v, doing, work, func(result T, err error) {
+		if err == nil {
+			then(result)
+		}
+	})
+}
+
+// attempt is load for a caller that also continues after an error.
+func attempt[T any](v *view, doing string, work func(context.Context) (T, error), then func(T, error)) {
 	v.app.ReloadProject()
 	progress := new(schedule.Progress)
 	v.busy = doing
@@ -112,9 +121,7 @@ func load[T any](v *view, doing string, work func(context.Context) (T, error), t
 	background(v, func(ctx context.Context) (T, error) { return work(progress.Watch(ctx)) }, func(result T, err error) {
 		v.busy = ""
 		v.err = err
-		if err == nil {
-			then(result)
-		}
+		then(result, err)
 	})
 }
 

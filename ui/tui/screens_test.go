@@ -42,7 +42,7 @@ func TestScreensOfStacks(t *testing.T) {
 		w.begin(w.Context(), "ops", "search.yaml")
 		u := w.open("").wait(2*time.Second).picture("stacks", tiny)
 		u.on("search").press("enter").picture("run-watched").press("S").sees("only watching").wait(time.Minute).sees("deployed: 3 of 3")
-		u.press("esc").on("billing").press("enter").sees("x + BillingRole", "D try again")
+		u.press("esc").on("billing").press("enter").sees("x + BillingRole", "P try again")
 	})
 }
 
@@ -129,7 +129,7 @@ func TestScreensOfARecovery(t *testing.T) {
 		u.press("1 tab").picture("recovery-not-yours").press("1").on("Orders").press("enter").picture("recovery-why")
 		u.press("D").picture("recovery-question").sent().press("Y").sent("CreateRole").picture("recovered")
 		u.press("D D Y").sent("CreateRole", "CreateFunction").press("h").picture("history")
-		u.press("down v").sees("OrdersApi").press("esc up p home").sees("step 1 of").press("space").wait(time.Minute).sees("1 of")
+		u.press("down v").sees("OrdersApi").press("esc up p home").sees("step 1 of").press("space").wait(time.Minute).sees("partly blocked")
 	})
 }
 

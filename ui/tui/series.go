@@ -62,6 +62,7 @@ func (s *planScreen) deploy(p *runner.Proposal, sending []*stackPlan) {
 			screen.command = ""
 		}
 		screen.series = all
+		screen.planRest = all.again
 		screen.edits = edits
 		screen.enlist(shared)
 		all.runs = append(all.runs, &seriesRun{runScreen: screen, step: st.step})
@@ -134,6 +135,7 @@ func (s *series) finish(ran runner.Ran, err error) {
 	s.advice = ran.Advice
 	if shown := s.runs[0].openScreen(); shown != nil {
 		shown.showResult()
+		shown.yieldToRecovery()
 	}
 	s.runs[0].readSteps()
 }
@@ -143,6 +145,21 @@ func (s *series) paths(match func(*seriesRun) bool) []string {
 		return nil
 	}
 	return lists.Map(lists.Filter(s.runs, match), (*seriesRun).path)
+}
+
+// failuresBeforeRuns returns the errors that kept stacks from beginning their runs. The store does not have these.
+func (s *series) failuresBeforeRuns() (all []string) {
+	if s == nil {
+		return nil
+	}
+	for _, r := range lists.Filter(s.runs, func(r *seriesRun) bool { return r.execution() == "" }) {
+		if r.failure != nil {
+			all = append(all, r.path()+": "+r.failure.Error())
+		} else if r.story.Cause != nil {
+			all = append(all, r.path()+":"+describe.Failure(r.story.Cause))
+		}
+	}
+	return all
 }
 
 // left names the stacks that have not started.
@@ -187,9 +204,9 @@ func (s *series) ending(shown *runScreen) widget.Span {
 	case s.complete():
 		return good(describe.Success(shown.verb, s.tasks()) + ": " + cmp.Or(s.destroyed, done))
 	case slices.ContainsFunc(s.runs, hasFailed):
-		return bad("failed; completed " + done)
+		return bad("failed")
 	}
-	return warn("not finished; completed " + done)
+	return warn("not finished")
 }
 
 // took is the time from the start of the first run until now, or until the end of the last run.

@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/stackinfo"
@@ -33,6 +34,7 @@ const (
 	cutShort    // a destroy or rollback
 	elsewhere   // locked by a run on another machine, which may be alive or not
 	running
+	rolledBack // automatically and completely, after a failure
 	planned
 	partlyDeleted // on purpose
 	deployed
@@ -50,9 +52,11 @@ func (s *stack) state() state {
 		return elsewhere
 	case s.Lock != nil || len(s.Uncertain) > 0:
 		return uncertain
-	case s.lastRunFailed() || s.storedFailure() != "":
+	case s.AutomaticRollback.HasRestoredStack() && s.storedFailure() == "":
+		return rolledBack
+	case s.lastRunFailed() || s.releaseFailedHere() || s.storedFailure() != "":
 		return failed
-	case s.wasCutOff():
+	case s.releaseStoppedHere():
 		return interrupted
 	case s.Unfinished != nil && !s.plannedLast():
 		if describe.Partial(s.Unfinished) {
@@ -82,9 +86,29 @@ func (s *stack) storedFailure() string {
 	return ""
 }
 
-// wasCutOff reports whether a release was interrupted during its run in this stack.
-func (s *stack) wasCutOff() bool {
+// releaseStoppedHere reports whether a release failed, was stopped or was killed during its run in this stack.
+func (s *stack) releaseStoppedHere() bool {
 	return s.Interrupted != nil && s.Interrupted.Stack == s.ID && s.Interrupted.HasStoppedShort()
+}
+
+func (s *stack) releaseFailedHere() bool {
+	return s.releaseStoppedHere() && (hasFailure(s.Interrupted) || s.AutomaticRollback != nil)
+}
+
+// cause says why the stack's last release or run has failed in this stack, or is "".
+func (s *stack) cause() string {
+	switch {
+	case s.releaseStoppedHere():
+		return causeIn(s.Interrupted, s.AutomaticRollback)
+	case s.lastRunFailed():
+		return causeOf(s.Last)
+	}
+	return ""
+}
+
+// keepsFailedRelease reports whether the stack still has a release that has failed and was rolled back in another stack.
+func (s *stack) keepsFailedRelease() bool {
+	return s.Interrupted != nil && s.Interrupted.Verb == record.VerbDeploy && s.KeepsUndoneRelease()
 }
 
 // howLive continues a sentence about the deploy that was cut off. Another machine's progress is only in the journal.
@@ -99,12 +123,12 @@ func (s *stack) howLive() string {
 // needsUser reports whether the first line counts the stack. If a release stopped between two stacks, no other stack
 // stands for it, so those that it has not started need the user.
 func (s *stack) needsUser() bool {
-	return s.state() < elsewhere || (s.NotReached && !s.Interrupted.HasStoppedShort())
+	return s.state() < elsewhere || s.keepsFailedRelease() || (s.NotReached && !s.Interrupted.HasStoppedShort())
 }
 
 // hasWorkLeft reports whether the last plan has changes that were not made, or the last run stopped short and no plan has followed it.
 func (s *stack) hasWorkLeft() bool {
-	if s.Last == nil || s.Resume != nil || s.HalfImported || s.NotReached {
+	if s.Last == nil || s.Resume != nil || s.HalfImported || s.NotReached || s.keepsFailedRelease() {
 		return true
 	}
 	stoppedShort := (s.StoppedShort || s.IsRolledBack() || s.IsPending()) && !s.plannedLast()
@@ -167,10 +191,37 @@ func (m *model) howItStopped(run *record.Execution, commit string) string {
 		return "locked by " + run.Owner.User
 	case run.Ended.IsZero():
 		return verb + " interrupted " + when
-	case st.Interrupted == nil: // It has ended while the user was looking.
+	case st.AutomaticRollback != nil && st.AutomaticRollback.Run.Of == run.ID:
+		return verb + " failed, " + m.howRolledBack(st) + " " + when
+	case hasFailure(run) && run.Complete(): // "live, clean-up failed"
+		return verb + " " + describe.Ended(run) + " " + when
+	case hasFailure(run):
+		return verb + " failed " + when
+	case st.Interrupted == nil && !run.HasStoppedShort(): // It has ended while the user was looking.
 		return describe.Ended(run) + " " + when
 	}
 	return verb + " stopped " + when
+}
+
+// howRolledBack says what a stack's automatic rollback has left of its release, in any stack.
+func (m *model) howRolledBack(st *stack) string {
+	keepsRelease := func(other *stack) bool {
+		keepsOwnPart := other.releaseStoppedHere() && !other.AutomaticRollback.HasRestoredStack()
+		return stackinfo.IsSameRelease(other.Interrupted, st.Interrupted) && (keepsOwnPart || other.keepsFailedRelease())
+	}
+	switch rollback := st.AutomaticRollback.Run; {
+	case rollback.Ended.IsZero() && st.lockedBy(resource.No):
+		return "rollback died"
+	case stackinfo.IsCutOff(*rollback):
+		return "rollback unfinished"
+	case hasFailure(rollback):
+		return "rollback failed"
+	case rollback.Refused:
+		return "not rolled back"
+	case slices.ContainsFunc(m.home.stacks, keepsRelease):
+		return describe.RolledBackInPart
+	}
+	return "rolled back"
 }
 
 // whyLocked refuses a change while another run has the lock.
@@ -209,16 +260,15 @@ func (m *model) summary(s *stack) string {
 		return words.Count(len(s.Unreadable), "record") + " cannot be read"
 	case uncertain:
 		if s.Lock == nil {
-			return unsure
+			return words.Join(", ", m.howItFailed(s), unsure)
 		}
 		return s.lock().Row + " " + m.lastSign(s) + labelled(", ", unsure)
 	case interrupted:
 		return m.howItStopped(s.Interrupted, "")
+	case rolledBack:
+		return "deploy failed, rolled back " + m.ago(s.AutomaticRollback.Run.Ended)
 	case failed:
-		if stored := s.storedFailure(); stored != "" {
-			return stored
-		}
-		return fmt.Sprintf("%s failed %s on %d of %d", s.Last.Verb, m.ago(s.Last.Ended), s.Last.Counts[string(event.Failed)], total(s.Last.Counts))
+		return m.howItFailed(s)
 	case cutShort, partlyDeleted:
 		return describe.Unfinished(s.Unfinished) + ", " + m.ago(cmp.Or(s.Unfinished.Ended, s.Unfinished.Began))
 	case elsewhere:
@@ -233,6 +283,17 @@ func (m *model) summary(s *stack) string {
 	return ""
 }
 
+// howItFailed names a stack's failure, or is "".
+func (m *model) howItFailed(s *stack) string {
+	switch {
+	case s.releaseFailedHere():
+		return m.howItStopped(s.Interrupted, "")
+	case s.storedFailure() == "" && s.lastRunFailed():
+		return s.Last.Verb + " failed " + m.ago(s.Last.Ended)
+	}
+	return s.storedFailure()
+}
+
 func (m *model) pendingWork(s *stack) string {
 	switch c := s.planned; {
 	case s.HalfImported && s.Resume == nil:
@@ -245,6 +306,8 @@ func (m *model) pendingWork(s *stack) string {
 		return "rollback not started"
 	case s.NotReached:
 		return cmp.Or(describe.Commit(s.Interrupted).Row, s.Interrupted.Verb) + " not started"
+	case s.keepsFailedRelease():
+		return "still has the failed release"
 	case s.plannedLast():
 		parts := []string{words.Count(c.Changes+c.Blocked, "resource") + " to change"}
 		if c.Losses > 0 {

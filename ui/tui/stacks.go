@@ -244,10 +244,10 @@ func (s *stacksScreen) enterStack(st *stack) {
 		s.watch(st)
 	case state == damaged:
 		s.zoom()
-	case state == uncertain, state == elsewhere, st.wasCutOff(), st.NotReached:
+	case state == uncertain, state == elsewhere, st.releaseStoppedHere(), st.NotReached, st.keepsFailedRelease():
 		s.openRecovery(st.ID, "")
 	case st.lastRunFailed():
-		s.openPast(st.Last, asList)
+		s.openPast(st.Last, asTimeline)
 	case state == planned && (st.plannedLast() || st.Last == nil):
 		s.openSavedPlan(st.ID)
 	case state == deployed:

@@ -9,7 +9,7 @@ import (
 
 func TestAStoredFailureNeedsTheUserAfterAPlan(t *testing.T) {
 	testtool.Concurrent(t)
-	for operation, failure := range map[string]string{"CreateResource": "create failed", "UpdateResource": "update failed"} {
+	for _, operation := range []string{"CreateResource", "UpdateResource"} {
 		inWorld(t, func(w *world) {
 			w.cloud.AddFault(awssim.Fault{Operation: operation, Target: "AWS::ECS::Service", Kind: awssim.NotStabilized})
 			w.deploy("shop.yaml", service("web:1")...)
@@ -17,7 +17,7 @@ func TestAStoredFailureNeedsTheUserAfterAPlan(t *testing.T) {
 				w.deploy("shop.yaml", service("web:2")...)
 			}
 			w.plan(w.as("dev"), "shop.yaml")
-			w.open("").sees("1 needs you", "Service: "+failure)
+			w.open("").sees("1 needs you", "deploy failed", "Service: The resource")
 		})
 	}
 }

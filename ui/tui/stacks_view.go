@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -35,6 +36,7 @@ var stateStyles = [...]struct {
 	cutShort:      {"!", theme.Warn},
 	elsewhere:     {"*", theme.Warn},
 	running:       {"*", theme.Plain},
+	rolledBack:    {"x", theme.Plain},
 	planned:       {"~", theme.Plain},
 	partlyDeleted: {"-", theme.Plain},
 	deployed:      {"=", theme.Plain},
@@ -93,9 +95,15 @@ func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 	style := stateStyles[st.state()]
 	text := s.summary(st)
 	isUnfinished := st.state() == uncertain || st.state() == interrupted
-	if hasAppRow && isUnfinished && st.wasCutOff() && st.Interrupted.Verb == record.VerbDeploy {
+	if hasAppRow && isUnfinished && st.releaseStoppedHere() && st.Interrupted.Verb == record.VerbDeploy {
 		release := cmp.Or(describe.Commit(st.Interrupted).Row, "deploy")
 		text = words.Join(", ", release+st.howLive(), counted("%d uncertain", len(st.Uncertain)))
+	}
+	if !hasAppRow && st.releaseFailedHere() {
+		text = words.Join(": ", text, briefCause(st.cause()))
+	}
+	if st.keepsFailedRelease() && st.state() == planned {
+		style = stateStyles[interrupted]
 	}
 	if st.word != st.ID.Name { // another stack has the same name
 		text = words.Join(": ", where(st.ID), text)
@@ -110,6 +118,16 @@ func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 		Data:   st,
 		Values: func() string { return st.ID.String() + " " + st.Template },
 	}
+}
+
+// deniedCaller matches the caller's ARN, with which AWS begins a denial, and which would fill a row.
+var deniedCaller = regexp.MustCompile(`User: \S+ is `)
+
+// briefCause shortens a cause for a row. The detail pane has the whole text.
+func briefCause(cause string) string {
+	const longest = 120
+	first, _, _ := strings.Cut(cause, "\n")
+	return startOf(deniedCaller.ReplaceAllString(first, ""), longest)
 }
 
 // starters are the templates that have no stack yet, and the demo for somebody without any stack.
@@ -228,8 +246,9 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	case st.Lock != nil:
 		d.Lead.Say(theme.Plain, st.lock().Full)
 		d.Body.Labelled("job", st.Lock.Owner.Job)
-	case st.lastRunFailed():
-		d.Lead.Say(theme.Bad, describe.Cause(event.Cause(st.Last.Problems)))
+	}
+	if st.state() != running {
+		d.Lead.Say(theme.Bad, st.cause())
 	}
 	if len(st.Uncertain) > 0 {
 		d.Lead.Say(theme.Plain, "These resources may or may not exist: "+some(st.Names.OfEach(st.Uncertain))+".")

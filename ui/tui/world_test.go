@@ -53,7 +53,7 @@ func inWorld(t *testing.T, story func(*world)) {
 	inShortWorld(t, story)
 }
 
-// inShortWorld also runs under -short. The tests of the recovery screen use it.
+// inShortWorld also runs under -short. The quicker tests of the recovery screen use it.
 func inShortWorld(t *testing.T, story func(*world)) {
 	testtool.SkipUnlessConcurrent(t)
 	dir, err := filepath.EvalSymlinks(t.TempDir())

@@ -23,12 +23,17 @@ func (si *Reader) eachEvent(run string, visit func(event.Envelope)) error {
 	return runevents.Replay(st, run, visit)
 }
 
-func (si *Reader) addProgress(s *Status) (err error) {
+// RecordedTimeline returns the timeline of the events that a run has written on this machine. It is never nil.
+func (si *Reader) RecordedTimeline(run string) (*runevents.Timeline, error) {
+	timeline := &runevents.Timeline{}
+	return timeline, si.eachEvent(run, timeline.Add)
+}
+
+func (si *Reader) addProgress(s *Status) error {
 	if s.Lock == nil {
 		return nil
 	}
-	var timeline runevents.Timeline
-	err = si.eachEvent(s.Lock.Execution, timeline.Add)
+	timeline, err := si.RecordedTimeline(s.Lock.Execution)
 	if p := timeline.Progress(); p.Events > 0 {
 		s.Progress = p
 	}

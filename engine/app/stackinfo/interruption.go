@@ -1,6 +1,7 @@
 package stackinfo
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -17,12 +18,10 @@ import (
 
 // An Interruption describes an unfinished release: the stacks that it has started, and how it can be continued.
 type Interruption struct {
-	Run          *record.Execution // the run by which the release was found
+	Run          *record.Execution // the run by which the release was found; never an automatic rollback
 	Before       *record.Execution // the newest run that was live in one of its stacks when it began, or nil
 	Stacks       []InterruptedStack
 	NeverStarted []record.Member
-	// Overtaken is set if a later run may have changed one of its stacks.
-	Overtaken bool
 	// Checkout is the commit that a deploy would use now. It is nil if this checkout lacks the templates, and empty without git.
 	Checkout *record.Git
 	// Destroy repeats the command if that was the destroy of an app. Otherwise it is nil.
@@ -31,9 +30,23 @@ type Interruption struct {
 
 // An InterruptedStack is a stack that an unfinished release has started.
 type InterruptedStack struct {
-	Path string
-	Plan *plan.Plan // nil if the store no longer keeps it
-	Run  *record.Execution
+	Path     string
+	Plan     *plan.Plan // nil if the store no longer keeps it
+	Run      *record.Execution
+	Rollback *AutomaticRollback // may be nil
+	Template string             // the file of Plan in this checkout, or ""
+	// Overtaken is set if a later run, other than Rollback, may have changed the stack.
+	Overtaken bool
+	// FollowsUnfinished is set if the stack may also have changes of an earlier run that did not finish.
+	FollowsUnfinished bool
+}
+
+// Runs returns the stack's runs in the release, oldest first.
+func (st InterruptedStack) Runs() []*record.Execution {
+	if st.Rollback == nil {
+		return []*record.Execution{st.Run}
+	}
+	return []*record.Execution{st.Run, st.Rollback.Run}
 }
 
 // IsCheckedOut reports whether a deploy would certainly use the same source as the release did.
@@ -45,8 +58,13 @@ func (in *Interruption) IsCheckedOut() bool {
 
 // Interruption describes the release of a run, such as Status.Interrupted. It reads the store and the checkout.
 func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Interruption, error) {
-	in := &Interruption{Run: run}
+	in := &Interruption{}
 	members, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]member, error) {
+		runs, err := v.Executions(run.Stack)
+		if err := record.SkipDamaged(err); err != nil {
+			return nil, err
+		}
+		run = cmp.Or(undoneAutomaticallyBy(run, runs), run)
 		if run.Verb == record.VerbDestroy && run.Request != nil {
 			in.Destroy = new(si.invocationOfRun(v, run))
 		}
@@ -55,24 +73,28 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Int
 	if err != nil {
 		return nil, err
 	}
-	isAutomaticRollback := run.Of != "" && !run.Release.IsRollback() // The pending stacks are those of its deploy.
+	in.Run = run
 	source := &plan.Plan{Basis: run.Basis, Template: plan.TemplateRef{Path: run.Template}}
 	for _, m := range members {
 		if m.run == nil {
-			if m.Pending && !isAutomaticRollback {
+			if m.Pending {
 				in.NeverStarted = append(in.NeverStarted, m.Member)
 			}
 			continue
 		}
-		p, err := workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return plan.LoadUsable(v, m.run.Plan) })
+		st, err := workspace.Read(ctx, si.Workspace, m.readInterrupted)
 		if err != nil {
 			return nil, err
 		}
-		in.Stacks = append(in.Stacks, InterruptedStack{Path: m.Path, Plan: p, Run: m.run})
-		in.addHistory(m)
-		if m.Stack == run.Stack && p != nil {
-			source = withItsApp(si.InThisCheckout(p))
+		if st.Plan != nil {
+			here := si.InThisCheckout(st.Plan)
+			st.Template = here.Template.Path
+			if m.Stack == run.Stack {
+				source = withItsApp(here)
+			}
 		}
+		in.Stacks = append(in.Stacks, st)
+		in.addHistory(m)
 	}
 	if !si.isOfOtherCheckout(source) {
 		in.Checkout = checkoutOf(ctx, sourceFile(source))
@@ -80,12 +102,35 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Int
 	return in, nil
 }
 
-// addHistory notes what has run in a stack before and after the release.
+// readInterrupted describes a member that has a run.
+func (m member) readInterrupted(v record.View) (InterruptedStack, error) {
+	p, planErr := plan.LoadUsable(v, m.run.Plan)
+	rollback, rollbackErr := m.readRollback(v)
+	st := InterruptedStack{Path: m.Path, Plan: p, Run: m.run, Rollback: rollback}
+	st.Overtaken = slices.ContainsFunc(m.runs[m.at+1:], func(later record.Execution) bool {
+		return mayHaveChangedStack(later) && !isAutomaticRollbackOf(&later, m.run)
+	})
+	st.FollowsUnfinished = m.followsUnfinished()
+	return st, cmp.Or(planErr, rollbackErr)
+}
+
+func (m member) followsUnfinished() bool {
+	for _, earlier := range slices.Backward(m.runs[:m.at]) {
+		if finishesStack(&earlier) {
+			return false
+		}
+		if mayHaveChangedStack(earlier) && earlier.HasStoppedShort() {
+			return true
+		}
+	}
+	return false
+}
+
+// addHistory notes what was live in a stack before the release.
 func (in *Interruption) addHistory(m member) {
 	if m.run.ID == in.Run.ID { // The run may have ended since the caller read it.
 		in.Run = m.run
 	}
-	in.Overtaken = in.Overtaken || m.isOvertaken()
 	at := liveBefore(m.runs, m.at)
 	if at >= 0 && (in.Before == nil || m.runs[at].Began.After(in.Before.Began)) {
 		in.Before = &m.runs[at]

@@ -33,10 +33,12 @@ type Status struct {
 	Unfinished *record.Execution
 	// Pending lists the stacks that an unfinished release of the app never started. It may include this stack.
 	Pending []record.StackID
-	// Interrupted is a run of the release that was killed or stopped, in this stack or in another stack of the release.
-	// It is nil once a later deploy, rollback or destroy has finished, and while the release is known to be running.
-	Interrupted *record.Execution
-	NotReached  bool // Interrupted was to change this stack, and never started it
+	// Interrupted is a run of the release that failed, was stopped or was killed, in this stack or in another stack of the
+	// release. It is nil once a later deploy, requested rollback or destroy has finished, and while the release is known
+	// to be running.
+	Interrupted       *record.Execution
+	NotReached        bool               // Interrupted was to change this stack, and never started it
+	AutomaticRollback *AutomaticRollback // of Interrupted in this stack, or nil
 	// Live is the last complete run, or a later rollback that ran to its end, or nil. LiveIsMixed is set if the stack
 	// has only a part of that run, or also a part of a later run.
 	Live        *record.Execution

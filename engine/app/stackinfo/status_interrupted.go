@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -42,6 +43,13 @@ func IsCutOff(run record.Execution) bool {
 	return run.Plan != "" && (run.Ended.IsZero() || run.Exit == deploy.ExitInterrupted)
 }
 
+// hasFailedOrUnknownResult reports whether a run of a plan has ended with an error, or with a change that got no result.
+// The exit code alone does not tell, because "blocked" outranks "failed".
+func hasFailedOrUnknownResult(run record.Execution) bool {
+	hasSuchItem := run.Counts[string(event.Failed)]+run.Counts[string(event.Uncertain)] > 0
+	return run.Plan != "" && (run.Exit == deploy.ExitError || hasSuchItem)
+}
+
 // mayHaveChangedStack reports whether a run has applied some of a plan, other than the removal of orphans.
 func mayHaveChangedStack(run record.Execution) bool {
 	return run.Plan != "" && !run.Refused && !IsCleanUp(&run)
@@ -52,10 +60,11 @@ func IsCleanUp(run *record.Execution) bool {
 	return run.Verb == record.VerbDestroy && len(run.Only) > 0
 }
 
-// addInterrupted sets s.Interrupted and s.NotReached. stopped is a run of the app's unfinished request, or nil.
+// addInterrupted sets s.Interrupted, s.NotReached and s.AutomaticRollback. stopped is a run of the app's unfinished
+// request, or nil.
 func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Execution, stopped *record.Execution) error {
 	own := s.ownInterruptedRun(runs)
-	rollback, err := rollbackCutOffBefore(v, s.ID, runs)
+	rollback, err := rollbackStoppedBefore(v, s.ID, runs)
 	if err != nil {
 		return err
 	}
@@ -68,15 +77,15 @@ func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Executi
 		return err
 	}
 	isEmpty := s.Lock == nil && len(s.Counts) == 0
-	if isEmpty && len(members) == 1 { // Nothing of the release is live.
+	if isEmpty && len(members) == 1 && !hasFailedOrUnknownResult(*known) { // Nothing is live, and no cause is to be shown.
 		return nil
 	}
 	s.Interrupted = own
 	everyRunSucceeded := true
 	for _, m := range members {
-		cutOff := lastCutOff(m.runs)
-		if cutOff != nil && IsSameRelease(cutOff, known) {
-			s.Interrupted = cmp.Or(s.Interrupted, cutOff)
+		unfinished := lastUnfinished(m.runs)
+		if unfinished != nil && IsSameRelease(unfinished, known) {
+			s.Interrupted = cmp.Or(s.Interrupted, unfinished)
 		}
 		if m.run != nil && m.run.HasStoppedShort() {
 			everyRunSucceeded = false
@@ -90,12 +99,28 @@ func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Executi
 		s.Interrupted = nil
 	}
 	s.NotReached = s.Interrupted != nil && (s.IsPending() || known == rollback)
-	return nil
+	at := slices.IndexFunc(members, func(m member) bool { return m.Stack == s.ID })
+	if s.Interrupted != nil && at >= 0 {
+		s.AutomaticRollback, err = members[at].readRollback(v)
+	}
+	return err
 }
 
-// rollbackCutOffBefore returns the run in which a rollback of the stack's last release was cut off before it reached
+// RunWithOpenSteps returns the run whose steps say what is unfinished in the stack, or nil. An automatic rollback makes
+// the steps of its deploy outdated.
+func (s *Status) RunWithOpenSteps() *record.Execution {
+	switch {
+	case s.AutomaticRollback == nil:
+		return s.Interrupted
+	case s.AutomaticRollback.HasRestoredStack():
+		return nil
+	}
+	return s.AutomaticRollback.Run
+}
+
+// rollbackStoppedBefore returns the run in which a rollback of the stack's last release stopped before it reached
 // the stack, or nil.
-func rollbackCutOffBefore(v record.View, stack record.StackID, runs []record.Execution) (*record.Execution, error) {
+func rollbackStoppedBefore(v record.View, stack record.StackID, runs []record.Execution) (*record.Execution, error) {
 	deployed := record.LastDeploy(runs)
 	if deployed == nil {
 		return nil, nil
@@ -109,16 +134,16 @@ func rollbackCutOffBefore(v record.View, stack record.StackID, runs []record.Exe
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}
-		cutOff := lastCutOff(theirs)
-		if cutOff == nil || !cutOff.Release.IsRollback() {
+		unfinished := lastUnfinished(theirs)
+		if unfinished == nil || !unfinished.Release.IsRollback() {
 			continue
 		}
-		pending, err := release.StillPending(v, cutOff)
+		pending, err := release.StillPending(v, unfinished)
 		if err != nil {
 			return nil, err
 		}
 		if slices.Contains(pending, stack) {
-			return cutOff, nil
+			return unfinished, nil
 		}
 	}
 	return nil, nil
@@ -134,11 +159,11 @@ func wasRolledBackWithout(members []member, stack record.StackID) bool {
 	})
 }
 
-// ownInterruptedRun returns the stack's run that was cut off, or that has left a resource uncertain. It may return nil.
+// ownInterruptedRun returns the stack's run that failed, was cut off, or has left a resource uncertain. It may return nil.
 func (s *Status) ownInterruptedRun(runs []record.Execution) *record.Execution {
-	cutOff := lastCutOff(runs)
-	if cutOff != nil || len(s.Uncertain) == 0 {
-		return cutOff
+	unfinished := lastUnfinished(runs)
+	if unfinished != nil || len(s.Uncertain) == 0 {
+		return unfinished
 	}
 	for i, run := range slices.Backward(runs) {
 		if run.Plan != "" && run.Exit == deploy.ExitUncertain && !run.Refused {
@@ -148,17 +173,24 @@ func (s *Status) ownInterruptedRun(runs []record.Execution) *record.Execution {
 	return nil
 }
 
-// lastCutOff returns the newest run that was cut off. It returns nil if a later run has finished the stack.
-// A clean-up is no release, so it counts only until its recovery.
-func lastCutOff(runs []record.Execution) *record.Execution {
+// lastUnfinished returns the newest run that failed or was cut off, or nil if a later run has finished the stack.
+//
+// An automatic rollback stands for its deploy. A failure applies only until the next run that changes the stack, because
+// that run may have fixed the cause. A clean-up is no release, so it applies only until its recovery.
+func lastUnfinished(runs []record.Execution) *record.Execution {
+	isNewest := true
 	for i, run := range slices.Backward(runs) {
+		undone := undoneAutomaticallyBy(&run, runs)
+		hasFailed := undone != nil || hasFailedOrUnknownResult(run)
 		isEarlierCleanUp := IsCleanUp(&run) && i < len(runs)-1
 		switch {
+		case isEarlierCleanUp:
+		case hasFailed && isNewest, IsCutOff(run) && !finishesStack(&run):
+			return cmp.Or(undone, &runs[i])
 		case finishesStack(&run):
 			return nil
-		case IsCutOff(run) && !isEarlierCleanUp:
-			return &runs[i]
 		}
+		isNewest = isNewest && !mayHaveChangedStack(run)
 	}
 	return nil
 }
@@ -186,10 +218,11 @@ func IsSameRelease(a, b *record.Execution) bool {
 // member is one stack of a release, with its history.
 type member struct {
 	record.Member
-	runs []record.Execution
-	run  *record.Execution // its run in the release, or nil
-	at   int               // the index of run in runs
-	lock *workspace.Lock   // nil unless run still has the lock
+	runs     []record.Execution
+	run      *record.Execution // its run in the release, or nil
+	at       int               // the index of run in runs
+	rollback *record.Execution // the automatic rollback of run, or nil
+	lock     *workspace.Lock   // nil unless run or rollback still has the lock
 }
 
 func (m member) isRunning() bool { return m.lock != nil && m.lock.Alive == resource.Yes }
@@ -213,9 +246,12 @@ func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, erro
 			if run := &runs[at]; run.Verb == of.Verb && IsSameRelease(run, of) {
 				m.run = run
 				m.at = at
+				m.rollback = nil
+			} else if m.run != nil && isAutomaticRollbackOf(run, m.run) {
+				m.rollback = run
 			}
 		}
-		if m.run != nil && lock != nil && lock.Execution == m.run.ID {
+		if m.run != nil && lock != nil && lock.Execution == cmp.Or(m.rollback, m.run).ID {
 			m.lock = lock
 		}
 	}

@@ -124,7 +124,7 @@ func StepsRow(e *Entry, steps []*repair.Step) string {
 		return words.Join("; ", result, e.lossRow())
 	case own.Action == repair.StepCreate && isDone && slices.ContainsFunc(steps, isOpenWrite) && e.HasParts():
 		return words.Join(": ", e.Noun+" partly created", e.settingsRow())
-	case own.Action == repair.StepCreate && own.Side == "":
+	case own.Action == repair.StepCreate && own.Side == "" && own.State.HasStarted():
 		return words.Join(": ", result, e.settingsRow())
 	case own.Action == repair.StepMove:
 		return words.Join("; ", result, changesRow(e.Item(), e.Resources()[0].changes, e.Stack.Names))

@@ -38,6 +38,8 @@ type Frame struct {
 	Diff bool
 	// Question says that the detail has a question with its answers, so it gets its width and height before the list does.
 	Question bool
+	// Table says that the detail may have a table, which needs Canvas.DetailWidth columns.
+	Table bool
 	// Wide says that the rows use any width. Only the widest terminals have the detail beside them.
 	Wide   bool
 	Asking bool // the detail has a text field, so it must be in view
@@ -133,7 +135,7 @@ func (c Canvas) detail(f Frame, d Detail, width, height int) string {
 
 // lineWidth is the width at which a detail's text wraps.
 func (c Canvas) lineWidth(f Frame, pane int) int {
-	if f.Diff || f.Question || (pane == c.Width && pane >= TwoPanes) {
+	if f.Diff || f.Question || f.Table || (pane == c.Width && pane >= TwoPanes) {
 		return min(pane-2, longestWideLine)
 	}
 	return min(pane-2, longestLine)

@@ -55,6 +55,8 @@ func (c Canvas) listWidth(f Frame) int {
 		return c.Width * 2 / 3
 	case f.Question && c.Width >= ThreePanes:
 		return c.Width * 2 / 5
+	case f.Table:
+		return c.listWidthBesideTable()
 	case (f.Wide || f.Question) && mayStack:
 		return c.Width
 	}
@@ -64,6 +66,23 @@ func (c Canvas) listWidth(f Frame) int {
 		return c.Width
 	}
 	return min(max(all+asideRoom, c.Width*2/5), most)
+}
+
+func (c Canvas) listWidthBesideTable() int {
+	mayStack := c.Height >= detailHeight && c.Width < ThreePanes
+	if c.Width < TwoPanes || mayStack {
+		return c.Width
+	}
+	return c.Width / 2
+}
+
+// DetailWidth is the width at which the detail of a frame with a table wraps.
+func (c Canvas) DetailWidth() int {
+	pane := c.Width
+	if list := c.listWidthBesideTable(); list < c.Width {
+		pane -= list + 1
+	}
+	return c.lineWidth(Frame{Table: true}, pane)
 }
 
 // neededWidths returns the width that the rows outside folds need, and the width that all visible rows and the title need.
@@ -92,7 +111,7 @@ const leastBody = 3
 // stacked draws the detail below the list.
 func (c Canvas) stacked(f Frame, height int) string {
 	share := height * 3 / 5
-	if f.Diff {
+	if f.Diff || f.Table {
 		share = height / 2
 	}
 	width := c.lineWidth(f, c.Width)

@@ -1,0 +1,164 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/model/record"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/widget"
+)
+
+func (s *recoveryScreen) keys() widget.Keys {
+	own := slices.Concat(s.actionKeys(), s.rowKeys())
+	up := widget.Key{Names: "p", Do: func() { s.list.Move(-1) }}
+	keys := s.keysAround(slices.Concat(own, s.stackKeys(), widget.Keys{up, s.refreshKey(s.refresh)})...)
+	if s.unanswered() == 0 { // The ways to continue now matter more than the answers.
+		return append(own, keys...)
+	}
+	if s.canvas.Short() { // The pane with the answers is not in view.
+		return keys
+	}
+	next, _ := keys.Find("tab")
+	return slices.Concat(widget.Keys{next}, own, keys)
+}
+
+// actionKeys continue the release, roll it back or only recover it. With nothing to recover, D means P.
+func (s *recoveryScreen) actionKeys() widget.Keys {
+	only := widget.Key{Names: "D s R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts,
+		Off: s.whyNotNow(), Do: func() { s.askRecover(nil) }}
+	if s.release == nil {
+		return widget.Keys{only.InFooterIf(s.needsRecovery())}
+	}
+	rest, back := s.sequelKeys()
+	if !s.needsRecovery() {
+		only.Names = "R s"
+		return widget.Keys{rest, back, only.InFooterIf(false)}
+	}
+	if rest.Off == "" {
+		only.Word = "only recover…"
+	}
+	return widget.Keys{rest, back, only.InFooterIf(s.hasUncertainCreate() || rest.Off != "")}
+}
+
+// keyThatApplies names the key to press once all rows are answered.
+func (s *recoveryScreen) keyThatApplies() string {
+	if first := s.actionKeys()[0]; first.Off == "" {
+		return first.Name()
+	}
+	return "D"
+}
+
+// A rowResource is the resource of the selected row, or of that row's worst step.
+type rowResource struct {
+	id, name, physical string
+	failure            string // AWS's reason, or ""
+}
+
+func (s *recoveryScreen) selectedResource() (r rowResource) {
+	if _, t := s.selected(); t.finding != nil {
+		r = rowResource{id: t.id, name: t.name, physical: t.physical}
+		if t.group == failedCreate {
+			r.failure = cmp.Or(s.release.stepOf(t.finding).Reason, t.finding.Incomplete)
+		}
+	}
+	if e := current[*editRow](&s.view); e != nil {
+		worst := e.worst()
+		r = rowResource{id: worst.step.ID, name: worst.name(), physical: worst.step.Physical}
+		if worst.stage == describe.StageFailed {
+			r.failure = worst.reason()
+		}
+	}
+	return r
+}
+
+// rowKeys work on the selected row.
+func (s *recoveryScreen) rowKeys() (keys widget.Keys) {
+	if selected := s.selectedResource(); selected.failure != "" && s.release != nil {
+		var template string
+		if s.release.Checkout != nil {
+			template = s.release.stackOf(s.subject()).Template
+		}
+		keys = s.keysOfFailure(template, selected.id, selected.name+": "+selected.failure)
+	}
+	timeline := widget.Key{Names: "x", Word: "timeline", Help: "timeline of the row's stack", Do: s.openTimeline}.
+		OffIf(s.selectedRun() == nil, "The release has no run in this stack.")
+	switch row := s.list.Current().Data.(type) {
+	case []*topic:
+		reasons := widget.Key{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Do: s.openEvidence}
+		return append(keys, timeline.InFooterIf(row[0].group == failedCreate), reasons)
+	case *editRow:
+		return append(keys, timeline, widget.Key{Names: "enter z", Help: "changes and calls of the row", Do: s.openEdit})
+	}
+	return append(keys, timeline)
+}
+
+// stackKeys lead to another stack of the release.
+func (s *recoveryScreen) stackKeys() (keys widget.Keys) {
+	if st := s.runningStack(); st != nil {
+		keys = widget.Keys{{Names: "w", Word: "watch", Help: "watch the running deploy", Do: func() { s.watch(st) }}}
+	}
+	if s.release == nil || !s.release.hasSeveralStacks() {
+		return keys
+	}
+	return append(keys,
+		widget.Key{Names: "]", Show: "] [", Help: "next, previous stack", Do: func() { s.turn(1) }},
+		widget.Key{Names: "[", Do: func() { s.turn(-1) }})
+}
+
+// turn selects the first row of the next or the previous stack.
+func (s *recoveryScreen) turn(by int) {
+	rows := s.list.Rows()
+	ofRows := lists.Map(rows, stackOfRow)
+	stacks := lists.Without(lists.Unique(ofRows), record.StackID{})
+	if len(stacks) < 2 {
+		s.tell(noOtherStack)
+		return
+	}
+	next := stacks[(slices.Index(stacks, s.subject())+by+len(stacks))%len(stacks)]
+	s.goTo(rows[slices.Index(ofRows, next)].Key)
+}
+
+// selectedRun returns the release's run in the stack of the selected row, or nil.
+func (s *recoveryScreen) selectedRun() *record.Execution {
+	if s.release == nil {
+		return nil
+	}
+	return s.release.stackOf(s.subject()).Run
+}
+
+// openTimeline does not wait for AWS, unlike other screens that open over a busy one.
+func (s *recoveryScreen) openTimeline() {
+	run := s.selectedRun()
+	read := func(ctx context.Context) (stackinfo.Past, error) { return s.app.StackInfo.Past(ctx, *run) }
+	background(&s.view, read, func(past stackinfo.Past, err error) {
+		if err != nil {
+			s.tell(capital(err.Error()))
+		} else if s.top() == screen(s) && s.field == nil {
+			timeline := s.showPast(run, past, asTimeline)
+			timeline.recovery = s
+			timeline.show(true)
+		}
+	})
+}
+
+func (s *recoveryScreen) copies() []clip {
+	_, t := s.selected()
+	selected := s.selectedResource()
+	ids := lists.Map(cmp.Or(t.finding, &recovery.Finding{}).Candidates, func(c recovery.Candidate) clip {
+		return clip{fmt.Sprint("ID ", c.N), c.Physical}
+	})
+	run := cmp.Or(s.selectedRun(), &record.Execution{})
+	clips := slices.Concat([]clip{{"error", strings.Join(s.causes(), "; ")}}, lists.Or(ids, []clip{{"ID", selected.physical}}),
+		nameClips(selected.name, selected.id), []clip{{"run", run.ID}})
+	if run.WentLive() {
+		clips = append(clips, outputClips(run.Outputs)...)
+	}
+	return append(clips, lists.Map(s.home.lookup(s.stack).Next, func(command string) clip { return clip{"next", command} })...)
+}

@@ -1,0 +1,153 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/deploy"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/widget"
+)
+
+// This file has what follows a run: the recovery screen if its release has stopped, and otherwise the keys of its result.
+
+// hasExit reports whether one of some exit codes applies to the run.
+func (r *runScreen) hasExit(codes ...int) bool {
+	applies := func(code int) bool { return code == r.outcome.Exit || slices.Contains(r.outcome.Exits, code) }
+	return slices.ContainsFunc(codes, applies)
+}
+
+// hasStopped reports whether the run failed, was cancelled or was killed, even before it began.
+func (r *runScreen) hasStopped() bool {
+	wasCalledOff := r.stopAsked && r.timeline.Since.IsZero()
+	return r.failure != nil || wasCalledOff || r.hasExit(deploy.ExitError, deploy.ExitUncertain, deploy.ExitInterrupted)
+}
+
+// stoppedRun returns the run whose recovery screen replaces this screen, or nil. A release that never began has no
+// such run. Neither has one of ours that could not write the store, because its result has what the store lacks.
+func (r *runScreen) stoppedRun() *runScreen {
+	runs := r.siblings()
+	isOfPlan := r.series != nil || (r.watched != nil && r.watched.Plan != "")
+	if !isOfPlan || r.anyLive() {
+		return nil
+	}
+	hasStoreError := slices.ContainsFunc(runs, func(run *runScreen) bool { return run.hasExit(deploy.ExitStore) })
+	stoppedOnScreen := slices.ContainsFunc(runs, (*runScreen).hasStopped) && !hasStoreError
+	stoppedInStore := stackinfo.IsSameRelease(r.watched, r.home.lookup(r.stack).Interrupted) // perhaps in another stack
+	if !stoppedOnScreen && !stoppedInStore {
+		return nil
+	}
+	begun := lists.Filter(runs, func(run *runScreen) bool { return run.execution() != "" })
+	return cmp.Or(append(lists.Filter(begun, (*runScreen).hasStopped), begun...)...)
+}
+
+// yieldToRecovery replaces the screen of a release that has stopped, as soon as no other screen lies over it.
+func (r *runScreen) yieldToRecovery() {
+	stopped := r.stoppedRun()
+	if stopped == nil || !r.idle() {
+		return
+	}
+	type result struct {
+		stacks  []stackinfo.Status // The first screen may still show the release as running.
+		release *interruptedRelease
+	}
+	id := stopped.execution()
+	poll(&r.view, &r.recoveryPoll, func(ctx context.Context) (result, error) {
+		run, runErr := storedRun(ctx, r.app, stopped.stack, id)
+		stacks, stacksErr := r.app.StackInfo.Stacks(ctx)
+		if err := cmp.Or(runErr, stacksErr); err != nil {
+			return result{}, err
+		}
+		for _, st := range stacks {
+			if st.ID == run.Stack && stackinfo.IsSameRelease(st.Interrupted, run) {
+				run = st.Interrupted
+				break
+			}
+		}
+		release, err := readInterrupted(ctx, r.app, run)
+		return result{stacks, release}, err
+	}, func(now result, err error) {
+		if err != nil {
+			r.tell(capital(err.Error()))
+		} else if r.idle() {
+			r.home.take(now.stacks)
+			r.showRecovery(now.release)
+		}
+	})
+}
+
+func (r *runScreen) showRecovery(release *interruptedRelease) {
+	r.close(r)
+	if earlier, isRecovery := r.top().(*recoveryScreen); isRecovery { // The user has watched the run from there.
+		r.close(earlier)
+	}
+	s := r.newRecovery(release.Run.Stack, release.Run)
+	s.series = r.series
+	if r.stopAsked { // The notice about stopping is outdated.
+		r.notice = ""
+	}
+	r.open(s)
+	s.showRelease(release, nil)
+	s.refresh()
+}
+
+var sequelEffects = map[string]string{
+	asOfKey: asOfEffect,
+	"R":     "checks the uncertain resources in AWS",
+	"P":     "plans the remaining changes, and asks before applying them",
+	"Z":     "plans a rollback to the previous release",
+}
+
+// nextSteps are the ways to continue after the runs on the screen. Each closes the screen.
+func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
+	if r.recovery != nil {
+		rest, back := r.recovery.sequelKeys()
+		keys = widget.Keys{rest, back}
+	} else {
+		keys = r.leading().waysToContinue()
+	}
+	for i, k := range keys {
+		if k.Off == "" {
+			offer(&offers, k.Name(), k.Word, plain(sequelEffects[k.Name()]))
+		}
+		keys[i].Do = func() {
+			r.close(r)
+			k.Do()
+		}
+	}
+	return keys, offers
+}
+
+func (r *runScreen) waysToContinue() (keys widget.Keys) {
+	finished := r.succeeded() && r.verb != verbRecover && r.series.complete()
+	bygone := r.film != nil || r.superseded
+	if blocked := r.series.rollbackNeedingAsOf(); blocked != nil && !r.anyLive() {
+		keys = widget.Keys{{Names: asOfKey, Word: asOfWord + "…", Help: asOfWord, Effect: widget.Acts, Do: func() { r.openAsOf(blocked) }}}
+	}
+	if r.anyLive() || finished || bygone || r.stack.IsZero() {
+		return keys
+	}
+	if open := r.story.In(describe.StageUncertain); r.died() || len(open) > 0 || r.hasExit(deploy.ExitUncertain) {
+		stack := r.stack
+		if len(open) > 0 {
+			stack = cmp.Or(open[0].Stack, stack)
+		}
+		keys = append(keys, widget.Key{Names: "R", Word: "recover…", Help: "recover", Effect: widget.Acts,
+			Do: func() { r.openRecovery(stack, "") }})
+	}
+	if r.died() {
+		return keys
+	}
+	word := "try again"
+	run := &record.Execution{ID: r.execution(), Stack: r.stack, Verb: r.verb}
+	if r.verb == verbRecover {
+		word = "plan the rest"
+		run = cmp.Or(r.home.lookup(r.stack).Interrupted, run)
+	}
+	rest, back := sequelKeys(word, run.Verb, r.planRest, func() { r.openRollback(run.Stack, run.ID) })
+	return append(keys, rest, back.OffIf(run.ID == "", "The deploy never began, so there is nothing to roll back."))
+}
