@@ -206,7 +206,7 @@ func isDenied(obs *resource.Observation, path value.Path) bool {
 }
 
 func (f *StepField) hasSecret() bool {
-	return value.ListOf(f.Before, f.Requested, f.planned.Recorded).HasSecret()
+	return value.ListOf(f.Before, f.Requested, f.planned.Recorded).HasSecret() || f.Requested.AwaitsReference()
 }
 
 // usesReference reports whether a property refers to a secret, or did before. The plan may have only a hash of the
