@@ -105,7 +105,7 @@ func (r *runScreen) frame() widget.Frame {
 	f.Status = dim(describe.Stopwatch(r.story.Took))
 	name := r.name()
 	if r.showsApp() {
-		name = r.series.review.App
+		name = r.series.review.Subject
 		f.Count = r.series.review.CountStacks()
 		f.Status = dim(describe.Stopwatch(r.series.took()))
 	} else if !r.showsEdits() {

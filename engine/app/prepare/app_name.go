@@ -1,8 +1,16 @@
 package prepare
 
 import (
+	"context"
 	"os"
 	"path/filepath"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // AppName returns the display name of the selected app, which is the name of its folder. It returns "" for a standalone
@@ -20,6 +28,46 @@ func (s *Selection) AppName() string {
 		return ""
 	}
 	return filepath.Base(absolute)
+}
+
+// Subject returns what a result calls the selection: the app if all of its stacks are selected, and otherwise the
+// selected stacks. "shop destroyed" must not describe the teardown of a preview. It is "" for a standalone template.
+func (s *Selection) Subject() string {
+	if !s.OfApp || len(s.Members) == 0 || s.isWholeApp() {
+		return s.AppName()
+	}
+	return workspace.ShortList(Paths(s.Members))
+}
+
+func (s *Selection) isWholeApp() bool {
+	var all []string
+	switch first := s.Members[0]; {
+	case s.undoesWholeApp:
+		return true
+	case first.Saved != nil:
+		all = first.Saved.Basis.AppStacks
+	case first.Request.CDK != nil:
+		all = lists.Map(first.Request.CDK.Assembly.Stacks, func(stack *assembly.Stack) string { return stack.Name })
+	default:
+		all = s.Project.Names()
+	}
+	return coversApp(lists.Map(s.Members, func(m *Member) string { return m.Name }), all)
+}
+
+// selectedWholeApp reports whether the release of a stack's run had selected every stack of its app.
+func (sl *Selector) selectedWholeApp(ctx context.Context, stack record.StackID, runID string) bool {
+	for _, run := range optional.Value(sl.Runs(ctx, stack)) {
+		if run.ID == runID && run.Release != nil {
+			selected := lists.Map(run.Release.Stacks, func(m record.Member) string { return m.Stack.Name })
+			return coversApp(selected, run.Basis.AppStacks)
+		}
+	}
+	return false
+}
+
+func coversApp(selected, all []string) bool {
+	isLeftOut := func(name string) bool { return !slices.Contains(selected, name) }
+	return len(all) > 0 && !slices.ContainsFunc(all, isLeftOut)
 }
 
 // appFolder returns the app folder for a command-line argument. For a file or a cloud assembly, that is the parent

@@ -48,6 +48,7 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 	s.Asked.UndoUpdates = true
 	s.release.Undoes = run
 	s.hotfixed = rollback.Hotfixed
+	s.undoesWholeApp = sl.selectedWholeApp(ctx, stack, run)
 	s.Members = recordedMembers(lists.Map(rollback.Stacks, func(part *release.StackRollback) record.StackID { return part.Stack }))
 	if err := sl.distributeFlags(ctx, s); err != nil {
 		return err

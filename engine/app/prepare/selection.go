@@ -58,6 +58,8 @@ type Selection struct {
 	release *record.Release
 	// hotfixed names the stacks that the rollback of a release leaves out; see release.Rollback.
 	hotfixed []string
+	// undoesWholeApp is set in the rollback of a release that had selected every stack of its app.
+	undoesWholeApp bool
 }
 
 func newSelection(inv command.Invocation, now time.Time) *Selection {

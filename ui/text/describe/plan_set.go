@@ -15,6 +15,7 @@ import (
 // A PlanSet is the plans of an app's stacks, in the order of their runs. It has at least one.
 type PlanSet struct {
 	App         string // what people call it; "" for a template that is no part of an app
+	Subject     string // App, or the stacks if only a part of the app is selected
 	Plans       plan.Bundle
 	OnlyOutputs map[string]bool // by path: no resource changes, but an output does
 	Deferred    []string        // stacks that can be planned only once the others are deployed
@@ -51,6 +52,7 @@ func (d PlanSet) Unfinished() plan.Bundle {
 // PlanSetOf describes a plan set with the given parts of its plans.
 func PlanSetOf(r *prepare.PlanSet, shown plan.Bundle) PlanSet {
 	d := PlanSet{App: r.Selection.AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
+	d.Subject = r.Selection.Subject()
 	d.Dropped = r.Dropped
 	d.source = r
 	d.changes = map[string]*prepare.Change{}

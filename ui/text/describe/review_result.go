@@ -14,10 +14,10 @@ import (
 
 // A Tally is what the result of a run needs of its review. The rows of a large one take too much memory to be kept for so long.
 type Tally struct {
-	app   string
-	verb  plan.Verb
-	size  Size
-	edits [][]StackItem
+	subject string
+	verb    plan.Verb
+	size    Size
+	edits   [][]StackItem
 	// unchanged counts the resources that WithoutUnchanged has removed.
 	unchanged int
 }
@@ -32,7 +32,7 @@ type StackItem struct {
 func (r *Review) Tally() Tally {
 	itemOf := func(e *Entry) StackItem { return StackItem{e.Stack.Path, e.Item()} }
 	edits := lists.Map(byEdit(r.Edits()), func(edit []*Entry) []StackItem { return lists.Map(edit, itemOf) })
-	return Tally{app: r.App, verb: r.Verb(), size: r.Size, edits: edits}
+	return Tally{subject: r.Subject, verb: r.Verb(), size: r.Size, edits: edits}
 }
 
 // WithoutUnchanged returns a tally that counts separately the planned changes which turned out to be unnecessary.
@@ -70,5 +70,5 @@ func (t Tally) Result(done func(StackItem) bool, leavesUpdates bool) string {
 	if t.unchanged > 0 {
 		count += fmt.Sprintf("; %d needed no change", t.unchanged)
 	}
-	return words.Join(" ", t.app, ending) + ": " + count
+	return words.Join(" ", t.subject, ending) + ": " + count
 }
