@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 )
 
 var orphansCommand = spec{
@@ -54,7 +55,7 @@ func (s *session) orphans(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.reportOrphans(list, s.opt.check)
+	s.reportOrphans(ctx, list, s.opt.check)
 	return nil
 }
 
@@ -79,7 +80,7 @@ func (s *session) findOrphans(ctx context.Context, stack string) (*repair.Orphan
 	return s.app.Repair.Orphans(ctx, q)
 }
 
-func (s *session) reportOrphans(list *repair.OrphanList, checked bool) {
+func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, checked bool) {
 	j := orphansJSON{Checked: checked, Orphans: []orphanJSON{}, Hidden: list.Hidden, Next: []string{},
 		Confirmed: list.Confirmed, Unconfirmed: len(list.Unconfirmed)}
 	for _, o := range list.Orphans {
@@ -96,7 +97,14 @@ func (s *session) reportOrphans(list *repair.OrphanList, checked bool) {
 		s.rep.stack = list.Stack.String()
 	}
 	s.rep.result = j
+	needsDecision := func(o repair.Orphan) bool { return !s.app.Repair.NeedsNoDecision(o) }
+	saysNoOrphans := list.Hidden == 0 && !slices.ContainsFunc(list.Orphans, needsDecision)
 	s.rep.text = s.orphansText(list, &j)
+	if saysNoOrphans {
+		for _, status := range s.app.Repair.StatusOfLeftReplacements(ctx, list.Stack) {
+			s.printf("%s", describe.LeftReplacement(status))
+		}
+	}
 	if j.Confirmed > 0 {
 		s.printf("Confirmed: %s gone.", words.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
 	}

@@ -28,6 +28,8 @@ import (
 type orphansScreen struct {
 	sheet
 	runsSeen int // model.runsEnded at the last check
+	// leftReplacements has the commands that explain what rollbacks have left, if there are no orphans.
+	leftReplacements []string
 }
 
 // Groups of orphans.
@@ -37,7 +39,7 @@ const (
 	notOwned
 	unclear
 	gone
-	routine // see repair.NeedsNoDecision
+	routine // still in use, rejected by AWS, or see repair.NeedsNoDecision
 )
 
 var orphanHeadings = []string{
@@ -78,7 +80,19 @@ func (m *model) openOrphans() {
 
 func (s *orphansScreen) refresh() {
 	s.runsSeen = s.runsEnded
-	load(&s.view, "checking AWS", s.read(true), s.take)
+	load(&s.view, "checking AWS", s.read(true), func(topics []*topic) {
+		s.take(topics)
+		if len(topics) == 0 {
+			s.findLeftReplacements()
+		}
+	})
+}
+
+func (s *orphansScreen) findLeftReplacements() {
+	find := func(ctx context.Context) ([]string, error) {
+		return s.app.Repair.StatusOfLeftReplacements(ctx, record.StackID{}), nil
+	}
+	background(&s.view, find, func(commands []string, _ error) { s.leftReplacements = commands })
 }
 
 // dropAnswers lets the screen stay below its clean-up. It checks again when that has ended.
@@ -143,9 +157,11 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	}
 	switch {
 	case o.Refused():
-		t.group = gone
+		t.group = routine
 	case o.Kind == recovery.OrphanUnfinished:
 		t.group = unfinished
+	case len(o.Users) > 0:
+		t.group = routine
 	case copied(o):
 		t.group = notOwned
 		t.Row = "probably a copy"
@@ -153,7 +169,6 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		t.headline = "It may be somebody's copy: a recovery chose another " + describe.Noun(o.Type) + "."
 	case s.app.Repair.NeedsNoDecision(repair.Orphan{Orphan: o.Orphan, Seen: &o.Seen}):
 		t.group = routine
-		t.optional = true
 		t.Full += " There is nothing to do."
 	case state == verdict.OrphanFound:
 		t.group = leftOver
@@ -162,6 +177,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	case state == verdict.OrphanAbsent || state == verdict.OrphanClaimed:
 		t.group = gone
 	}
+	t.optional = t.group == routine
 	t.chosen = preselectedAnswer(t)
 	t.kind = string(o.Kind) + t.Row
 	return t
@@ -182,7 +198,10 @@ func preselectedAnswer(t *topic) *answer {
 type routineOrphans struct{}
 
 func (s *orphansScreen) rows() (rows []widget.Row) {
-	isFolded := func(t *topic) bool { return t.optional && t.chosen == nil && !s.showsAll() }
+	isFolded := func(t *topic) bool {
+		isRoutineTombstone := t.optional && t.orphan.Tombstone != nil && len(t.orphan.Users) == 0
+		return isRoutineTombstone && t.chosen == nil && !s.showsAll()
+	}
 	isOfSeveralStacks := slices.ContainsFunc(s.topics, func(t *topic) bool { return t.orphan.Stack != s.topics[0].orphan.Stack })
 	rowOf := func(same []*topic) widget.Row {
 		row := s.row(same)
@@ -329,6 +348,9 @@ func (s *orphansScreen) frame() widget.Frame {
 	}
 	if len(s.topics) == 0 && s.busy == "" {
 		f.Detail.Lead.Say(theme.Plain, "No orphans. Every resource belongs to a stack.")
+		for _, status := range s.leftReplacements {
+			f.Detail.Lead.Say(theme.Warn, describe.LeftReplacement(status))
+		}
 	}
 	if _, t := s.selected(); !strings.Contains(t.headline, whyNoDelete(o)) {
 		f.Detail.Lead.Say(theme.Warn, whyNoDelete(o))

@@ -85,7 +85,7 @@ func TestAnOrphanInUseCannotBeDeleted(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", api("Api", origin), role("Pay", "Description: !Ref Api"))
 		w.deployCreates("shop.yaml", role("Pay", ""), logs("PayLogs", 7))
-		w.open("shop.yaml").press("o").refused("3").sees("PayRole", "1 needs you")
+		w.open("shop.yaml").press("o").refused("3").sees("PayRole", "NOTHING TO DO 1")
 	})
 }
 

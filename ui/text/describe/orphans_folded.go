@@ -21,3 +21,8 @@ func NothingToDo(tombstones []*record.Tombstone) string {
 	}
 	return "nothing to do: " + strings.Join(parts, ", ")
 }
+
+// LeftReplacement points from an empty list of orphans to the status of a stack whose rollback has left a resource.
+func LeftReplacement(statusCommand string) string {
+	return "A rollback has left the new resource of a replacement. For the next step, run: " + statusCommand
+}
