@@ -30,7 +30,7 @@ func TestDestroyingAnAppTakesOneTypedConfirmation(t *testing.T) {
 func TestAnUntickedLossIsLeftOutOfADestroy(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", table("Stock", "id"), logs("PayLogs", 7), with(retain, table("Users", "id")))
-		u := w.open("").press("X").on("Stock").press("space r D").sees("LOSES DATA 1").seesNo("all items lost")
+		u := w.open("").press("X").on("Stock").press("space r D").sees("LOSES DATA 1").seesNo("all items")
 		u.press("Y").enters("shop").sent("DeleteLogGroup").sees("1 resource deleted, 1 retained, 1 left")
 	})
 }

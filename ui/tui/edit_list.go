@@ -57,6 +57,8 @@ type editPart struct {
 	story *describe.Story // nil if its stack has no run
 	task  *runevents.Task // the task that has the stage, or nil; a replacement has two tasks
 	took  time.Duration
+	// hasDeleteTask is set once a run has announced a delete of the resource, or of its replaced generation.
+	hasDeleteTask bool
 
 	step  *repair.Step // nil if the part is a whole resource
 	steps []*editPart  // of a whole resource; see showSteps
@@ -139,6 +141,7 @@ func (l *editList) addTask(story *describe.Story, t *runevents.Task) {
 		stage = describe.StageDone
 	}
 	p.took += story.TookOf(t)
+	p.hasDeleteTask = p.hasDeleteTask || t.Action == action.Delete
 	if p.task == nil || stage < p.stage {
 		p.task = t
 		p.stage = stage

@@ -71,14 +71,22 @@ func (p *editPart) roleAt(stage describe.Stage) theme.Role {
 	return stageRoles[stage]
 }
 
-// textAt returns the review's text, unless that text only announces a wait that is over.
+// textAt returns the row's text, which changes to the past tense once the row is done.
 func (e *editRow) textAt(stage describe.Stage) string {
-	hasWaited := stage == describe.StageDone && e.entry != nil && e.entry.Item().Action == action.Wait
-	if hasWaited && e.parts[0].step == nil && len(describe.Changes(e.entry.Item())) == 0 {
+	hasReviewText := e.entry != nil && e.parts[0].step == nil
+	switch {
+	case stage != describe.StageDone || !hasReviewText || e.isDoneInPart():
+		return e.text
+	case slices.ContainsFunc(e.parts, (*editPart).awaitsDelete):
+		return e.text
+	case e.entry.Item().Action == action.Wait && len(describe.Changes(e.entry.Item())) == 0:
 		return "finished after waiting for AWS"
 	}
-	return e.text
+	return e.entry.SaysOnceDone()
 }
+
+// awaitsDelete reports whether a replaced object still has its data. A run announces that delete only when it gets there.
+func (p *editPart) awaitsDelete() bool { return p.entry.LosesDataInCleanUp() && !p.hasDeleteTask }
 
 func stageMark(mark, sign string) string { return mark + " " + (sign + "  ")[:2] }
 

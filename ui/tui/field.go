@@ -1,11 +1,13 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/engine/model/names"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -72,10 +74,10 @@ func (v *view) askFilter() {
 	f.changed = func(text string) { v.search(v.sought, text) }
 }
 
-// askTyped calls then once name was typed.
-func (v *view) askTyped(prompt, word, name string, then func()) *field {
+// askTyped calls then once name or one of its aliases was typed.
+func (v *view) askTyped(prompt, word, name string, then func(), aliases ...string) *field {
 	f := v.ask(prompt, word, func(text string) bool {
-		if text != clean.Clean(name) {
+		if text != clean.Clean(name) && !slices.Contains(lists.Map(aliases, clean.Clean), text) {
 			v.tell("That does not match. Type " + name + ", or press esc to cancel.")
 			return false
 		}
@@ -87,8 +89,8 @@ func (v *view) askTyped(prompt, word, name string, then func()) *field {
 }
 
 // askName asks for a typed consent, with what it costs in sight (S25).
-func (m *model) askName(title, cost, name string, then func()) {
-	f := m.top().base().askTyped("To confirm, type "+name, "confirm", name, then)
+func (m *model) askName(title, cost, name string, then func(), aliases ...string) {
+	f := m.top().base().askTyped("To confirm, type "+name, "confirm", name, then, aliases...)
 	f.about = &widget.Detail{Title: title}
 	f.about.Lead.Say(theme.Bad, cost)
 	f.about.Body.Say(theme.Dim, "Nothing changes yet. D shows a summary and asks you to confirm.")

@@ -20,6 +20,9 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
+// undoRelease labels the key that rolls back a row of a history. "roll back" could mean a return to that row.
+const undoRelease = "undo this release…"
+
 // historyScreen lists the runs of a stack.
 type historyScreen struct {
 	view
@@ -141,7 +144,7 @@ func (s *historyScreen) keys() widget.Keys {
 	if off == "" && e == nil {
 		off = "No run is selected."
 	}
-	back := "roll back…"
+	back := undoRelease
 	if e != nil && e.Of != "" { // it is a rollback itself
 		back = "resume…"
 	}

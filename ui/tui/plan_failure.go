@@ -28,7 +28,7 @@ func (s *stackPlan) failureChoices(it *plan.Item) []choice {
 		chosen: s.acceptsFailure[it], do: func() { choose(true) }}
 	if needsName(it) { // Accepting also ticks the row.
 		accept.do = func() {
-			s.askName(s.objectTitle(it), cost(it), nameToConfirm(s.names, it.ID, it.ExistingID()), func() { choose(true) })
+			s.askRowName(it, cost(it), func() { choose(true) })
 		}
 	}
 	return append(choices, accept)

@@ -73,5 +73,5 @@ func (s *stackPlan) tickReplacing(old *plan.Item, both []*plan.Item) {
 		tick()
 		return
 	}
-	s.askName(s.objectTitle(old), cost(old), nameToConfirm(s.names, old.ID, old.ExistingID()), tick)
+	s.askRowName(old, cost(old), tick)
 }

@@ -46,7 +46,7 @@ func TestANewResourceInsteadOfARenameAsksForTheOldName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", unnamedLogs("Pay"))
 		w.write("shop.yaml", unnamedLogs("Billing"))
-		u := w.open("shop.yaml").on("Pay").sees("a new log group").press("2").sees("To confirm, type shop-Pay-")
+		u := w.open("shop.yaml").on("Pay").sees("a new log group").press("2").sees("To confirm, type Pay")
 		u.enters(w.cloud.State().LogGroups[0].Name).press("D Y").finish().sent("CreateLogGroup", "DeleteLogGroup")
 	})
 }
@@ -73,7 +73,7 @@ func TestTheRowThatWarnsOfAnEmptyTableKeepsItWithOneKey(t *testing.T) {
 	})
 	t.Run("a new one", func(t *testing.T) {
 		inWorld(t, func(w *world) {
-			u := renamed(w).press("2").sees("To confirm, type shop-Carts-")
+			u := renamed(w).press("2").sees("To confirm, type Carts")
 			u.enters(w.cloud.State().Tables[0].Name).press("D Y").finish().sent("CreateTable", "PutParameter")
 		})
 	})

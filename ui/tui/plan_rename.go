@@ -50,7 +50,7 @@ func (s *planScreen) confirmParts(row *describe.Entry, tick func()) {
 	for _, part := range slices.Backward(row.Resources()) {
 		st, it, next := s.stackOf[part.Stack], part.Item(), tick
 		if needsName(it) {
-			tick = func() { s.askName(st.objectTitle(it), cost(it), nameToConfirm(st.names, it.ID, it.ExistingID()), next) }
+			tick = func() { st.askRowName(it, cost(it), next) }
 		}
 	}
 	tick()

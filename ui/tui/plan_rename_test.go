@@ -105,8 +105,8 @@ func TestRenamingAConstructWithTwoFunctionsIsOneQuestion(t *testing.T) {
 func TestDecliningARenameAsksForTheNameOfEachLoss(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkFunction("Report", "pass", "Name"), cdkFunction("Daily", "pass", "Name"))
-		u.sees("LogGroup: all log events lost").press("2").sees("To confirm, type Report/LogGroup")
-		u.enters("Report/LogGroup").sees("1 of 1 ticked").press("D").sees("not renamed to Daily", "all log events lost").press("Y").finish()
+		u.sees("LogGroup: loses all log events").press("2").sees("To confirm, type Report/LogGroup")
+		u.enters("Report/LogGroup").sees("1 of 1 ticked").press("D").sees("not renamed to Daily", "loses all log events").press("Y").finish()
 		w.open(".").sees("Nothing to change")
 	})
 }
@@ -142,7 +142,7 @@ func TestConfirmingARenameDoesNotTickALossOfData(t *testing.T) {
 func TestAFunctionThatGoesAndAnotherThatComesAreNoRename(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkFunction("Cancel", "pass", "CancelName"), cdkFunction("Track", "other", "TrackName"))
-		u.sees("new function", "function deleted").seesNo("renamed")
+		u.sees("new function", "deletes the function").seesNo("renamed")
 	})
 }
 

@@ -71,7 +71,7 @@ func (s *stackPlan) toggle() {
 	case on && row.Kind == describe.OneEdit:
 		s.confirmParts(row.Entry, flip)
 	case on && needsName(it):
-		s.askName(s.objectTitle(it), cost(it), nameToConfirm(s.names, it.ID, it.ExistingID()), flip)
+		s.askRowName(it, cost(it), flip)
 	default:
 		flip()
 	}
@@ -298,7 +298,7 @@ func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 			if needsName(it) {
 				price += " " + cost(it)
 			}
-			s.askName(s.objectTitle(it), price, nameToConfirm(s.names, it.ID, it.ExistingID()), func() { allow(true) })
+			s.askRowName(it, price, func() { allow(true) })
 		}},
 	}
 }
@@ -323,4 +323,11 @@ func (s *stackPlan) replacementCost(it *plan.Item) string {
 // chosenRows returns what D would send of the stack.
 func (s *stackPlan) chosenRows() runner.Ticked {
 	return runner.Ticked{Step: s.step, Items: s.selection.Ready, MayReplace: s.mayReplace, AcceptsFailure: s.acceptsFailure}
+}
+
+// askRowName asks for the name in an item's row, which --allow-data-loss takes too (S25). It also accepts the name in
+// AWS. A recovery and the orphans screen must not do the same, because several objects there can share a row's name.
+func (s *stackPlan) askRowName(it *plan.Item, cost string, then func()) {
+	inAWS := nameToConfirm(s.names, it.ID, it.ExistingID())
+	s.askName(s.objectTitle(it), cost, s.names.Typed(it.ID), then, s.outline.Entry(it).Name, inAWS)
 }

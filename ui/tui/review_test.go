@@ -19,8 +19,8 @@ func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
 		w.deployLibrary()
 		w.release(library.Mixed)
 		w.openLibrary().size(80, 24).sees("6 edits",
-			"Catalog LOSES DATA: database replaced, all rows", "Waitlist LOSES DATA: table deleted", "+ in tcp 5432", "EVERYONE",
-			"+ dynamodb:*", "Search/Task replaced: image", "2.8.0", "Overdue Grace.Seconds 259200 → 604800", "+ StorageEncrypted true forces replacement",
+			"Catalog LOSES DATA: replaces the database, loses", "Waitlist LOSES DATA: deletes the table", "+ in tcp 5432", "EVERYONE",
+			"+ dynamodb:*", "Search/Task replaces it: image", "2.8.0", "Overdue Grace.Seconds 259200 → 604800", "+ StorageEncrypted true forces replacement",
 			"? UNVERIFIED MasterUserPassword")
 	})
 }
@@ -81,7 +81,7 @@ func TestABlockedRowKeepsItsSignAndItsChange(t *testing.T) {
 		w.byHand("CreateLogGroup", named("/shop/audit"), auditTeam)
 		w.deploy("shop.yaml", table("Stock", "id"))
 		w.write("shop.yaml", logs("AuditLogs", 14), with("DependsOn: AuditLogs", table("Stock", "sku")))
-		w.open("shop.yaml").size(200, 40).sees("! -+ Stock table replaced, all items lost: key id → sku",
+		w.open("shop.yaml").size(200, 40).sees("! -+ Stock replaces the table, loses all items: key id → sku",
 			"! + AuditLogs new log group: /shop/audit the name is taken").on("Stock").sees("AuditLogs", "id → sku")
 	})
 }

@@ -278,7 +278,7 @@ func (m *model) summary(s *stack) string {
 	case planned:
 		return m.pendingWork(s)
 	case empty:
-		return "empty"
+		return "empty" + counted(", %d retained in AWS", s.Retained)
 	}
 	return ""
 }

@@ -18,11 +18,11 @@ func TestADeletedTriggerSaysWhatStops(t *testing.T) {
 		"Http: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: shop, ProtocolType: HTTP}}")
 	for want, trigger := range map[string][]string{
 		"To delete 2 resources; rate(1 day) no longer invokes function Report; with permission": {rule("Nightly"), permission},
-		"event source deleted: queue Jobs no longer invokes function Report": {cdkResource("Report/Source", "Lambda::EventSourceMapping",
+		"deletes the event source: queue Jobs no longer invokes function Report": {cdkResource("Report/Source", "Lambda::EventSourceMapping",
 			"FunctionName: !Ref "+cdkID("Report")+", EventSourceArn: !GetAtt "+cdkID("Jobs")+".Arn")},
-		"subscription deleted: topic News no longer delivers to ops@example.com": {cdkResource("Mail", "SNS::Subscription",
+		"deletes the subscription: topic News no longer delivers to ops@example.com": {cdkResource("Mail", "SNS::Subscription",
 			"Protocol: email, Endpoint: ops@example.com, TopicArn: !Ref "+cdkID("News"))},
-		"GET /a route deleted: no longer invokes function Report": {
+		"GET /a deletes the route: no longer invokes function Report": {
 			cdkResource("GET--a", "ApiGatewayV2::Route", api+", RouteKey: GET /a, Target: !Sub 'integrations/${"+cdkID("GET--a/Call")+"}'"),
 			cdkResource("GET--a/Call", "ApiGatewayV2::Integration",
 				api+", IntegrationType: AWS_PROXY, PayloadFormatVersion: '2.0', IntegrationUri: !GetAtt "+function),

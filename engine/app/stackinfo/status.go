@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 )
 
@@ -53,6 +54,7 @@ type Status struct {
 	Names       *names.Table // for the five lists above; nil if they are empty
 	Uncompared  int          // how many updating records are uncompared; see record.Record.Uncompared
 	Tombstones  int
+	Retained    int // the tombstones whose objects a policy has left in AWS
 	Unconfirmed int // accepted deletes that no read has confirmed
 	Unreadable  []record.BadRecord
 	Moving      []record.Move // to and from other stacks, unfinished
@@ -169,6 +171,7 @@ func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) 
 	tombstones, ownerErr := recovery.WithoutTakenOver(v, si.Types.Lookup, recovery.OrphanTombstones(tombstones, records),
 		func(t *record.Tombstone) *record.Tombstone { return t })
 	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Tombstones: len(tombstones), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
+	s.Retained = len(lists.Filter(tombstones, func(t record.Tombstone) bool { return t.Why == record.WhyRetained }))
 	s.mayHaveOrphans = slices.ContainsFunc(tombstones, func(t record.Tombstone) bool { return !t.Deleted() || t.Note != record.NoteUnanswered })
 	for i := range records {
 		r := &records[i]

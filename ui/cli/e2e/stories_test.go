@@ -74,7 +74,7 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 
 		s.command("reclaim shop.yaml")
 		s.shows("0 of 1 ticked")
-		s.key("Space", "ALL ITEMS", "type shop-stock")
+		s.key("Space", "ALL ITEMS", "type Stock")
 		s.types("shop-stock")
 		s.key("Enter", "1 of 1 ticked")
 		s.confirms()

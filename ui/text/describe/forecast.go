@@ -154,7 +154,7 @@ func forecastRow(it *plan.Item, change string) string {
 		change = ""
 	}
 	if it.Action == action.Replace && o.WouldFail() {
-		change = "needs a replacement" + strings.TrimPrefix(change, "replaced")
+		change = "needs a replacement" + strings.TrimPrefix(change, replacesIt)
 	}
 	repeatsName := it.Action == action.Create && o.Fails.Has(words.FailsNameTaken) && change == chosenName(it)
 	if repeatsName || change == o.Unchecked.Row() || change == it.Detail {

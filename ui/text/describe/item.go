@@ -82,6 +82,12 @@ func unguardedRow(it *plan.Item) string {
 	return "without " + it.SkippedSafeguards()
 }
 
+// What a row says of a delete or a replacement that loses no data.
+const (
+	deletesIt  = "deletes it"
+	replacesIt = "replaces it"
+)
+
 // ownRow is what a row says of the resource itself.
 func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 	name := cmp.Or(it.Physical, it.Name)
@@ -91,11 +97,7 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 		why = ""
 		otherwise = names.In(whyBlocked(it))
 	}
-	var loss string
-	if it.Loss != "" {
-		loss, _ = lost(it)
-		loss = names.In(loss)
-	}
+	loss := names.In(lossOf(it).planned)
 	edits := changesRow(it, changes, names)
 	switch it.Intended() {
 	case action.Noop:
@@ -107,14 +109,14 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 		if loss != "" {
 			return words.Join("; ", loss, opened, why)
 		}
-		return cmp.Or(words.Join("; ", opened, words.Join(": ", why, name)), "deleted")
+		return cmp.Or(words.Join("; ", opened, words.Join(": ", why, name)), deletesIt)
 	case action.Retain:
 		if renamed := lists.Filter(it.Why, func(f words.Message) bool { return f.Code == words.MaybeRenamedTo }); len(renamed) > 0 {
 			why = names.In(words.Join("; ", it.Why.Without(words.MaybeRenamedTo).Row(), renamed[0].Row()))
 		}
 	case action.Replace:
 		cause := cmp.Or(edits, why, words.Settings(it.Cause))
-		return words.Join(": ", cmp.Or(loss, "replaced"), words.Join(", ", cause, copiedDriftRow(it)))
+		return words.Join(": ", cmp.Or(loss, replacesIt), words.Join(", ", cause, copiedDriftRow(it)))
 	}
 	if it.Why.Has(words.NotedOnly) && slices.ContainsFunc(it.Access, endsRetain) { // The edits name the policy already.
 		why = words.RetainEnds.With("").Row()

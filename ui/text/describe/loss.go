@@ -15,7 +15,8 @@ func Loss(it *plan.Item) Text {
 	if it.Loss == "" || !it.CanRun() {
 		return Text{}
 	}
-	row, what := lost(it)
+	loss := lossOf(it)
+	row, what := loss.planned, loss.what
 	switch {
 	case it.LeavesData:
 		return Text{row, what}
@@ -59,35 +60,61 @@ func newOne(it *plan.Item) string {
 	return "an empty one"
 }
 
-// lost names what is destroyed, for a row and for a sentence.
-func lost(it *plan.Item) (row, what string) {
-	if len(it.Lost) == 0 { // a plan of an older version has no codes
-		return it.Loss + " lost", it.Loss
+// lossWords names what an item destroys.
+type lossWords struct {
+	planned string // for a row that is not done: "loses all items"
+	done    string // "all items lost"
+	what    string // for a sentence: "ALL ITEMS"
+}
+
+const loses = "loses "
+
+// lossOf returns empty words for an item without a loss.
+func lossOf(it *plan.Item) lossWords {
+	if it.Loss == "" {
+		return lossWords{}
 	}
-	var rows, parts []string
-	for _, f := range it.Lost {
-		if from := source(it); from != "" && f.Code == words.StartsEmpty && len(f.Args) == 2 {
-			f = words.StartsFrom.With(f.Args[0], f.Args[1], from)
-		}
-		short := f.Row()
-		if (f.Code == words.LosesData || f.Code == words.LosesCountedData) && len(f.Args) > 0 {
-			short = "all data lost"
-			if all := words.All(f.Args[0]); all != f.Args[0] {
-				short = all + " lost"
-				f.Args = slices.Concat([]string{strings.ToUpper(all)}, f.Args[1:])
-			}
-		}
-		if f.Code == words.LosesByUpdate && endsInClause(f.String()) {
-			short = "deletes " + f.String()
-		}
-		rows = append(rows, short)
-		parts = append(parts, f.String())
+	if len(it.Lost) == 0 { // a plan of an older version has no codes
+		return lossWords{loses + it.Loss, it.Loss + " lost", it.Loss}
+	}
+	var planned, done, parts []string
+	for _, message := range it.Lost {
+		part := partOfLoss(it, message)
+		planned = append(planned, part.planned)
+		done = append(done, part.done)
+		parts = append(parts, part.what)
 	}
 	between := " and "
 	if it.LeavesData { // Its parts are whole sentences.
 		between = " "
 	}
-	return strings.Join(lists.Unique(rows), ", "), strings.Join(parts, between)
+	return lossWords{
+		planned: strings.Join(lists.Unique(planned), ", "),
+		done:    strings.Join(lists.Unique(done), ", "),
+		what:    strings.Join(parts, between),
+	}
+}
+
+func partOfLoss(it *plan.Item, m words.Message) lossWords {
+	losesAllData := m.Code == words.LosesData || m.Code == words.LosesCountedData
+	switch {
+	case losesAllData && len(m.Args) > 0:
+		data := "all data"
+		if all := words.All(m.Args[0]); all != m.Args[0] {
+			data = all
+			m.Args = slices.Concat([]string{strings.ToUpper(all)}, m.Args[1:])
+		}
+		return lossWords{loses + data, data + " lost", m.String()}
+	case m.Code == words.LosesByUpdate && endsInClause(m.String()):
+		return lossWords{"deletes " + m.String(), "deleted " + m.String(), m.String()}
+	case m.Code == words.LosesByUpdate:
+		return lossWords{loses + m.String(), m.Row(), m.String()}
+	case m.Code == words.LosesInside && len(m.Args) == 2:
+		return lossWords{"also loses " + m.Args[1] + " inside it", m.Row(), m.String()}
+	case m.Code == words.StartsEmpty && len(m.Args) == 2 && source(it) != "":
+		m = words.StartsFrom.With(m.Args[0], m.Args[1], source(it))
+	}
+	return lossWords{m.Row(), m.Row(), m.String()}
 }
 
 // endsInClause reports whether the name of some data ends in a relative clause, after which "lost" would be misread.

@@ -86,13 +86,13 @@ func TestRowsAndSentencesStartWithTheLoss(t *testing.T) {
 	it := update("KeySchema[0].AttributeName", value.Of("id"), value.Of("sku"))
 	it.Type, it.Old, it.Action, it.Order, it.Cause = "AWS::DynamoDB::Table", "stock", action.Replace, plan.DeleteFirst, []value.Path{"KeySchema"}
 	it.Needs, it.Loss, it.Lost = []plan.Grant{plan.GrantDataLoss}, "items", words.Messages{words.LosesCountedData.With("items", 12)}
-	if got := Row(&it); got != "all items lost: key id → sku" {
+	if got := Row(&it); got != "loses all items: key id → sku" {
 		t.Error(got)
 	}
 	if got := Sentences(&it)[0]; !strings.HasPrefix(got, "Deletes the table stock with ALL ITEMS (AWS last counted 12)") {
 		t.Error(got)
 	}
-	if it.Lost = nil; !strings.HasPrefix(Row(&it), "items lost") {
+	if it.Lost = nil; !strings.HasPrefix(Row(&it), "loses items") {
 		t.Errorf("in a plan without codes: %s", Row(&it))
 	}
 }
@@ -142,7 +142,8 @@ func TestAPlanFromBeforeCodesKeepsItsFingerprintAndItsLoss(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if g := NewReview(Alone(p)).Sections[0].Entries[0]; g.Class != LosesData || !strings.HasSuffix(g.Change, "lost: retention 30 → 14 days") {
+	const row = "loses log events older than the new retention: retention 30 → 14 days"
+	if g := NewReview(Alone(p)).Sections[0].Entries[0]; g.Class != LosesData || g.Change != row {
 		t.Errorf("%q under %s", g.Change, g.Class.Title())
 	}
 }

@@ -86,7 +86,7 @@ func TestRiskOrdersTheWholeAppAndOneEditIsOneRow(t *testing.T) {
 		[]plan.Item{tagged("Mails", "SQS::Queue"), tagged("Mailer", "Lambda::Function", memory), loss},
 	)
 	want := []string{
-		"LOSES DATA, Jobs, Carts, deleted: items lost, 1",
+		"LOSES DATA, Jobs, Carts, deletes it: loses items, 1",
 		"OPENS ACCESS, Api, GET /refunds, new: without authorisation, 6",
 		"ORDINARY, 2 stacks, 3 resources, + tag team=shop, 3",
 		"ORDINARY, Jobs, Mailer, memory 128 → 512, + tag team=shop, 1",
@@ -108,7 +108,7 @@ func TestARemovedRouteIsNamedByItsMethodAndPath(t *testing.T) {
 		construct("Http/DELETE--orders--{id}", "ApiGatewayV2::Route", action.Delete),
 		construct("Http/DELETE--orders--{id}/Cancel", "ApiGatewayV2::Integration", action.Delete),
 	})
-	if got, want := rowsOf(r), "DELETES OR REPLACES, , DELETE /orders/{id}, deleted, 2"; !slices.Equal(got, []string{want}) {
+	if got, want := rowsOf(r), "DELETES OR REPLACES, , DELETE /orders/{id}, deletes it, 2"; !slices.Equal(got, []string{want}) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -196,7 +196,7 @@ func TestALossThatEndsInAClauseBeginsWithItsVerb(t *testing.T) {
 	for data, want := range map[string]string{
 		"objects that the new lifecycle rules expire": "deletes objects that the new lifecycle rules expire",
 		"items whose time to live has passed":         "deletes items whose time to live has passed",
-		"older log events":                            "older log events lost",
+		"older log events":                            "loses older log events",
 	} {
 		it := plan.Item{Action: action.Update, Loss: data, Lost: words.Messages{words.LosesByUpdate.With(data)}}
 		if got := Loss(&it).Row; got != want {

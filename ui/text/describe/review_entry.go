@@ -171,19 +171,28 @@ func (e *Entry) Says() string {
 		return e.Change
 	case meant == action.Create && e.Change != "new":
 		return words.Join(": ", "new", e.Change)
-	case meant == action.Delete && e.saysOnlyDeleted():
-		return "deleted"
-	case meant == action.Delete && strings.HasPrefix(e.Change, "with "):
-		return "deleted, " + e.Change
+	case meant == action.Delete && strings.HasPrefix(e.Change, loses+"all "):
+		return deletesIt + " and " + strings.TrimPrefix(e.Change, loses)
 	case meant == action.Delete:
-		return words.Join(": ", "deleted", e.Change)
+		return deletesIt + e.afterDelete()
 	}
 	return e.Change
 }
 
+// afterDelete returns what the row of a delete says after its verb, with the punctuation. It may be "".
+func (e *Entry) afterDelete() string {
+	switch {
+	case e.Change == "", e.saysOnlyDeleted():
+		return ""
+	case strings.HasPrefix(e.Change, "with "):
+		return ", " + e.Change
+	}
+	return ": " + e.Change
+}
+
 // saysOnlyDeleted reports whether the row of a delete has no loss, reason or readable ID to show.
 func (e *Entry) saysOnlyDeleted() bool {
-	return e.Change == "deleted" || (e.Change == e.Item().Physical && !isReadable(e.Change))
+	return e.Change == deletesIt || (e.Change == e.Item().Physical && !isReadable(e.Change))
 }
 
 // SaysWithNoun is Says for a list that has no column of types either. What comes or goes is not known by its name yet, or any more.
@@ -194,11 +203,47 @@ func (e *Entry) SaysWithNoun() string {
 	case meant == action.Create:
 		return "new " + e.Noun + strings.TrimPrefix(says, "new")
 	case meant == action.Delete:
-		return e.Noun + " " + says
+		return "deletes the " + e.Noun + strings.TrimPrefix(says, deletesIt)
 	case meant == action.Replace && e.Item().Loss != "":
-		return e.Noun + " replaced, " + says
+		return "replaces the " + e.Noun + ", " + says
 	}
 	return says
+}
+
+// SaysOnceDone is SaysOnceApproved for a row whose changes are all made. Only such a row uses the past tense, because
+// "all items lost" would be untrue of a table that still exists.
+func (e *Entry) SaysOnceDone() string {
+	says := e.SaysOnceApproved()
+	switch meant := e.Item().Intended(); {
+	case e.Kind == SameChange, e.Kind == OneEdit:
+	case meant == action.Delete:
+		says = e.Noun + " deleted" + e.afterDelete()
+	case meant == action.Replace && e.Item().Loss != "":
+		says = e.Noun + " replaced, " + e.Change
+	}
+	return e.inPastTense(strings.TrimPrefix(says, StillToDo))
+}
+
+// LosesDataInCleanUp reports whether the entry is a replacement whose data is lost only by a later delete of the old object.
+func (e *Entry) LosesDataInCleanUp() bool {
+	it := e.Item()
+	return it.Order == plan.CreateFirst && it.Loss != "" && !it.LeavesData
+}
+
+// inPastTense rewords the verb and the losses in the text of a row.
+func (e *Entry) inPastTense(text string) string {
+	if text == deletesIt {
+		return "deleted"
+	}
+	if rest, isReplacement := strings.CutPrefix(text, replacesIt); isReplacement {
+		text = "replaced" + rest
+	}
+	for _, part := range e.Resources() {
+		if loss := lossOf(part.Item()); loss.planned != "" {
+			text = strings.Replace(text, part.Stack.Names.In(loss.planned), part.Stack.Names.In(loss.done), 1)
+		}
+	}
+	return text
 }
 
 // SaysEveryChange reports whether a diff would add nothing to the entry's row. It would for a policy, a rule, a document or inline code.

@@ -268,6 +268,8 @@ func (s *Story) Says(t *runevents.Task) string {
 	case e == nil, t.Action == action.Create:
 	case t.Action == action.Delete && e.saysOnlyDeleted():
 		return e.Noun
+	case t.Result.Succeeded() && !e.LosesDataInCleanUp():
+		return e.inPastTense(e.Change)
 	default:
 		return e.Change
 	}

@@ -137,8 +137,7 @@ func (e *Entry) lossRow() string {
 	if it := e.Item(); it.Loss == "" || it.LeavesData {
 		return ""
 	}
-	row, _ := lost(e.Item())
-	return e.Stack.Names.In(row)
+	return e.Stack.Names.In(lossOf(e.Item()).done)
 }
 
 // settingsRow is Change without what was true only of the plan, such as a loss, a wait or an earlier failure. It may be "".
@@ -153,5 +152,5 @@ func (e *Entry) settingsRow() string {
 	if e.Change == "new" {
 		return ""
 	}
-	return strings.TrimPrefix(strings.TrimPrefix(e.Change, StillToDo), "replaced: ")
+	return strings.TrimPrefix(strings.TrimPrefix(e.Change, StillToDo), replacesIt+": ")
 }

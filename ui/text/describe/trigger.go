@@ -155,7 +155,7 @@ func (t triggers) reword(row *Entry) {
 		source = cmp.Or(source, trigger.route(), trigger.Name)
 	}
 	rest := row.Change
-	if rest == "deleted" || rest == row.Item().Physical {
+	if rest == deletesIt || rest == row.Item().Physical {
 		rest = ""
 	}
 	row.Change = words.Join("; ", words.Join(" ", source, t.stops[trigger].effect), rest)
