@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 )
 
@@ -23,6 +24,7 @@ func (w *driftWorld) failsWithoutAChange(edits ...string) string {
 
 // S22
 func TestAReplacementReadsItsSecretsBeforeItDeletes(t *testing.T) {
+	testtool.Long(t)
 	const permission = `
   Invoke:
     Type: AWS::Lambda::Permission
@@ -56,6 +58,7 @@ Parameters: {Url: {Type: String, NoEcho: true, Default: '` + hookURL + `'}}`
 }
 
 func TestAReplacementFailsIfItsKeyResolvesToTheDeployedKey(t *testing.T) {
+	testtool.Long(t)
 	for name, c := range map[string]struct{ from, to string }{
 		"from a literal":       {`"` + hookURL + `"`, secretReference},
 		"to a literal":         {secretReference, `"` + hookURL + `"`},
