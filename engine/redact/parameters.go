@@ -71,6 +71,11 @@ func (m *Mask) findParameters(text string) (found []match) {
 // nameParameters puts the name of each private parameter in place of its value.
 func (m *Mask) nameParameters(text string) string { return replaced(text, m.findParameters(text)) }
 
+// HidesParameter reports whether public text must list a parameter without its value.
+func HidesParameter(t *plan.TemplateRef, name string) bool {
+	return t.Origins[name].IsPrivate() || hasPassword(parameterText(t.Parameters[name]))
+}
+
 // addAssignments notes which of a plan's arguments for --parameters are private.
 func (m *Mask) addAssignments(p *plan.Plan) {
 	t := &p.Template
@@ -82,7 +87,7 @@ func (m *Mask) addAssignments(p *plan.Plan) {
 	defer m.mu.Unlock()
 	for _, assignment := range assignments {
 		name := command.NameOf(assignment)
-		if t.Parameters[name].IsSet() && t.Origins[name].IsPrivate() {
+		if t.Parameters[name].IsSet() && HidesParameter(t, name) {
 			m.assignments[assignment] = true
 		} else {
 			delete(m.assignments, assignment)

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"reclaim/engine/plan"
+	"reclaim/engine/redact"
 	"reclaim/engine/words"
 )
 
@@ -52,7 +53,7 @@ func (r *Review) parameters(p *plan.Plan, names []string) string {
 		for _, name := range names {
 			switch {
 			case p.Template.Origins[name] != o.origin:
-			case r.isPublic && o.origin.IsPrivate():
+			case r.isPublic && redact.HidesParameter(&p.Template, name):
 				assignments = append(assignments, name)
 			default:
 				assignments = append(assignments, plan.Assignments(p.Template.Parameters, []string{name}))
