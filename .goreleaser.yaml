@@ -11,7 +11,7 @@ builds:
     goos: [linux, darwin]
     goarch: [amd64, arm64]
     flags: [-trimpath]
-    ldflags: ['-s -w -X main.version={{ .Env.VERSION }} -X main.commit={{ .ShortCommit }} -X main.date={{ .CommitDate }}']
+    ldflags: ['-s -w -X main.commit={{ .ShortCommit }} -X main.date={{ .CommitDate }}']
     mod_timestamp: '{{ .CommitTimestamp }}'
 
 archives:

@@ -2,7 +2,7 @@
 
 export GO   ?= go
 GORELEASER  := github.com/goreleaser/goreleaser/v2@v2.17.0
-RELEASE     := v0.1.0
+VERSION     := $(shell awk -F '"' '/^const version = / { print $$2 }' main.go)
 
 # The first run compiles each of these. To use a copy that you have installed: make lint GOLANGCI=golangci-lint
 GOLANGCI    ?= $(GO) run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
@@ -33,20 +33,20 @@ bench dist test-dist: GOGC :=
 .PHONY: $(shell awk -F : '/^[a-z-]+:.* \043\043 / { print $$1 }' Makefile)
 
 build: ## Build bin/reclaim
-	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/reclaim .
+	$(GO) build -o bin/reclaim .
 
 help: ## List these targets
 	@awk -F ':.* ## ' '/^[a-z-]+:.* ## / { printf "  %-16s %s\n", $$1, $$2 }' Makefile
 
 install: ## Install reclaim with go install
-	$(GO) install -ldflags '-X main.version=$(RELEASE)' .
+	$(GO) install .
 
 demo: ## Take a tour in the simulated cloud
-	$(GO) build -ldflags '-X main.version=$(RELEASE)' -o bin/demo/reclaim .
+	$(GO) build -o bin/demo/reclaim .
 	bin/demo/reclaim demo
 
 archive: ## Build only the archive that a pipeline installs, for Linux on amd64, and print its SHA-256
-	GOOS=linux GOARCH=amd64 $(GO) build -ldflags '-s -w -X main.version=$(RELEASE)' -o bin/linux_amd64/reclaim .
+	GOOS=linux GOARCH=amd64 $(GO) build -ldflags '-s -w' -o bin/linux_amd64/reclaim .
 	tar -czf bin/reclaim_linux_amd64.tar.gz LICENSE -C bin/linux_amd64 reclaim
 	@$(if $(shell command -v sha256sum),sha256sum,shasum -a 256) bin/reclaim_linux_amd64.tar.gz
 
@@ -54,10 +54,10 @@ dist: build ## Build the release archives and packages in bin/dist
 	rm -rf bin/share && mkdir -p bin/share/completions
 	bin/reclaim man --dir bin/share/man && gzip -n bin/share/man/*
 	for shell in bash zsh fish; do bin/reclaim completion $$shell > bin/share/completions/reclaim.$$shell || exit 1; done
-	VERSION=$(RELEASE) ADDRESS=$$($(GO) list -m) $(GO) run $(GORELEASER) release --snapshot --clean
+	VERSION=$(VERSION) ADDRESS=$$($(GO) list -m) $(GO) run $(GORELEASER) release --snapshot --clean
 
 test-dist: dist ## Install and run those packages; needs root
-	VERSION=$(RELEASE) $(GO) test -tags release -count=1 -timeout 20m ./ui/cli/release
+	VERSION=$(VERSION) $(GO) test -tags release -count=1 -timeout 20m ./ui/cli/release
 
 # make takes the word after publish-as for a target, so give it an empty rule.
 ifeq ($(firstword $(MAKECMDGOALS)),publish-as)

@@ -20,8 +20,11 @@ import (
 	"reclaim/ui/program"
 )
 
-// Set by the linker: -X main.version=1.2.3.
-var version, commit, date string
+// version is what every build reports. The Makefile reads this line to name the packages.
+const version = "v0.2.0"
+
+// The linker sets commit and date for the packages of make dist. Other builds get them from Go's build information.
+var commit, date string
 
 // gcPercent replaces Go's default of 100. Commands are short, so they trade some memory for fewer garbage collections.
 const gcPercent = 200
@@ -74,9 +77,6 @@ func build() cli.Build {
 		case s.Key == "vcs.time" && b.Date == "":
 			b.Date = s.Value
 		}
-	}
-	if b.Version == "" {
-		b.Version = info.Main.Version
 	}
 	return b
 }
