@@ -255,18 +255,20 @@ func TestAnAcceptedUpdateIsReadOnce(t *testing.T) {
 	})
 }
 
-func TestEachOfManyFailedUpdatesIsReadOnce(t *testing.T) {
+func TestEachOfManyUnfinishedUpdatesIsReadOnce(t *testing.T) {
 	inWorld(t, func(w *world) {
 		roles := func(description string) []string {
-			return many(40, func(n string) string { return role("Job"+n, "Description: "+description) })
+			return many(16, func(n string) string { return role("Job"+n, "Description: "+description) })
 		}
 		w.deploy("shop.yaml", roles("old")...)
-		w.deployDenied("UpdateRole", roles("new")...)
+		w.write("shop.yaml", roles("new")...)
+		w.cloud.AddFault(awssim.Fault{Operation: "UpdateRole", Kind: awssim.AnsweredLate, Delay: time.Hour, Times: -1})
+		w.kill("shop.yaml")
 		calls := len(w.cloud.Log())
 		steps := w.stepsOfRun(w.as("ops"), 1)
-		compared := lists.Where(steps, func(s *repair.Step) bool { return describe.InAWS(s) == "AWS shows 0 of 1" })
-		if reads := w.countCalls(calls, "GetRole"); reads != 40 || len(compared) != 40 {
-			w.Errorf("%d reads have compared %d of 40 steps", reads, len(compared))
+		compared := lists.Where(steps, func(s *repair.Step) bool { return describe.InAWS(s) == "AWS shows 1 of 1" })
+		if reads := w.countCalls(calls, "GetRole"); reads != 16 || len(compared) != 16 {
+			w.Errorf("%d reads have compared %d of 16 steps", reads, len(compared))
 		}
 	})
 }
