@@ -19,6 +19,7 @@ const (
 	NotExecutedUnanswered FaultKind = "not-executed-unanswered" // closes the connection and never executes
 	ExecutedLate          FaultKind = "executed-late"           // closes the connection now, executes after Delay
 	AnsweredLate          FaultKind = "answered-late"           // executes now, answers after Delay
+	Disconnected          FaultKind = "disconnected"            // executes and answers, then refuses all connections for Delay
 	Refused               FaultKind = "error"                   // answers Code and Status (default: the service's internal failure), executes nothing
 	ErrorAfterExecute     FaultKind = "error-after-execute"     // executes, then answers Code and Status anyway
 	Throttled             FaultKind = "throttled"               // the service's throttling code, executes nothing
@@ -47,7 +48,7 @@ const (
 func FaultKinds() []FaultKind {
 	return []FaultKind{ExecutedUnanswered, NotExecutedUnanswered, ExecutedLate, AnsweredLate, Refused, ErrorAfterExecute,
 		Throttled, Denied, Expired, Malformed, Lag, Untagged, OverlapRefused, OverlapLost, NeverReady, HandlerFails, HalfMade, HalfMadeUnnamed,
-		NotStabilized, RolledBack, Slow}
+		NotStabilized, RolledBack, Slow, Disconnected}
 }
 
 // Fault says what goes wrong, for which requests, and how often.
@@ -150,6 +151,8 @@ func (s *Server) outcome(x *exchange) answer {
 		a := s.answer(x)
 		a.wait = s.scaled(fault.Delay)
 		return a
+	case Disconnected:
+		s.disconnect(s.scaled(fault.Delay))
 	case ErrorAfterExecute:
 		s.execute(x) // the client gets the fault's error
 		return x.wire.encodeFailure(fault.failure(x), x.entry.RequestID)

@@ -3,7 +3,9 @@ package awssim
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -53,6 +55,7 @@ func TestEachFaultEndsACreateAsItSays(t *testing.T) {
 		HalfMadeUnnamed:   {Fault{}, end{refusal{}, "ok", true, true, 1}},
 		NotStabilized:     {Fault{}, end{refusal{}, "ok", true, true, 1}},
 		RolledBack:        {Fault{}, end{refusal{}, "ok", true, true, 1}},
+		Disconnected:      {Fault{}, end{refusal{}, "ok", true, true, 1}},
 		Slow:              {Fault{}, end{refusal{}, "ok", true, true, 1}},
 	}
 	for _, kind := range FaultKinds() {
@@ -79,6 +82,22 @@ func TestEachFaultEndsACreateAsItSays(t *testing.T) {
 				t.Errorf("the fault hits once, but the next create fails too: %v", err)
 			}
 		})
+	}
+}
+
+func TestADisconnectedCloudRefusesConnectionsUntilItIsBack(t *testing.T) {
+	s, url := newCloud(t, Config{})
+	k := newClients(t, url, plainKey, region)
+	s.AddFault(Fault{Operation: "CreateRole", Kind: Disconnected, Delay: time.Hour})
+	if _, err := k.role(nil); err != nil {
+		t.Fatalf("before the gap: %v", err)
+	}
+	if _, err := k.role(nil); !errors.Is(err, syscall.ECONNREFUSED) {
+		t.Errorf("during the gap: %v", err)
+	}
+	s.reconnect()
+	if _, err := k.role(nil); err != nil {
+		t.Errorf("after the gap: %v", err)
 	}
 }
 

@@ -34,8 +34,14 @@ func (s *Server) Listen(addr string) (url string, err error) {
 		return "", fmt.Errorf("listen on %q: already serving on another address", addr)
 	}
 	s.http = &http.Server{Handler: s, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: 2 * time.Minute}
-	go s.http.Serve(l) //nolint:errcheck // ends with ErrServerClosed when Close is called
+	s.serveOn(l)
 	return "http://" + l.Addr().String(), nil
+}
+
+// serveOn accepts a listener's connections in a goroutine. The caller holds the lock.
+func (s *Server) serveOn(l net.Listener) {
+	s.socket = l
+	go s.http.Serve(l) //nolint:errcheck // ends when the server or the listener is closed
 }
 
 // ServeHTTP answers the services' operations, and the admin paths under /_sim/.
@@ -57,6 +63,9 @@ func (s *Server) RoundTrip(r *http.Request) (*http.Response, error) {
 	defer in.Body.Close()
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
+	}
+	if s.isOffline() {
+		return nil, errConnectionRefused
 	}
 	if trace := httptrace.ContextClientTrace(ctx); trace != nil && trace.GotConn != nil {
 		trace.GotConn(httptrace.GotConnInfo{}) // tells the client that the request may have arrived

@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -70,6 +71,10 @@ type Server struct {
 	once    sync.Once
 	late    sync.WaitGroup
 	http    *http.Server
+
+	socket    net.Listener // nil until Listen
+	offline   bool         // see disconnect
+	listenErr error        // a failure to listen again after a disconnect, returned by Close
 }
 
 // New creates a simulated cloud and loads its state file, if there is one. A state file of another version is an error.
@@ -143,7 +148,7 @@ func (s *Server) Close() error {
 	defer s.mu.Unlock()
 	s.settle(s.cfg.Now().Add(time.Hour)) // accepted requests finish too
 	s.save()
-	return errors.Join(err, s.saveErr)
+	return errors.Join(err, s.saveErr, s.listenErr)
 }
 
 func (s *Server) scaled(d time.Duration) time.Duration {

@@ -9,12 +9,27 @@ import (
 
 const defaultOutageLimit = 30 * time.Second
 
-// MarkReached records that the cloud has responded to a call.
-func (c *Control) MarkReached() { c.reached.Store(true) }
+// MarkReached records that one of the cloud's hosts has responded to a call.
+func (c *Control) MarkReached(host string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.reached[host] = true
+}
+
+// HasResponded reports whether a host has responded to any call of this process.
+func (c *Control) HasResponded(host string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.reached[host]
+}
 
 // WasReached reports whether the cloud has responded to any call of this process. Until then, a connection error is
 // more likely a wrong endpoint or proxy than an outage.
-func (c *Control) WasReached() bool { return c.reached.Load() }
+func (c *Control) WasReached() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.reached) > 0
+}
 
 // ReportOutage calls OnOutage, at most once per OutageLimit for each service, because many calls fail together.
 func (c *Control) ReportOutage(service string) {

@@ -10,7 +10,6 @@ import (
 	"context"
 	"errors"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/semaphore"
@@ -32,10 +31,10 @@ type Control struct {
 
 	underWay *semaphore.Weighted
 	ordinary *semaphore.Weighted // held by ordinary calls that are under way, or next in line
-	reached  atomic.Bool         // see WasReached
 
 	mu       sync.Mutex
 	lanes    map[Route]*Lane
+	reached  map[string]bool      // the hosts that have responded
 	reported map[string]time.Time // when each service's outage was last reported
 }
 
@@ -46,6 +45,7 @@ func New(parallel int) *Control {
 		underWay:    semaphore.NewWeighted(int64(parallel)),
 		ordinary:    semaphore.NewWeighted(int64(parallel)),
 		lanes:       map[Route]*Lane{},
+		reached:     map[string]bool{},
 		reported:    map[string]time.Time{},
 	}
 }

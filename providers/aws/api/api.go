@@ -1,7 +1,7 @@
 // Package api calls AWS operations by name, with plain values as members.
 //
 // Describe a [Service], [Open] a client and send a [Request]. The package knows protocols but no service.
-// It never retries a request that is marked Once, because a repeated create may make a second object.
+// A request that is marked Once reaches the service at most once, because a repeated create may make a second object.
 // Credentials, signing, retries and HTTP come from the SDK. Its generated clients do not fit, because a type's table names its calls as text.
 package api
 
@@ -16,7 +16,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/retry"
 	v4 "github.com/aws/aws-sdk-go-v2/aws/signer/v4"
 	"github.com/aws/smithy-go"
@@ -79,7 +78,7 @@ type Request struct {
 	Stream    io.ReadSeeker // REST XML only: Size bytes to send in place of Body
 	Size      int64
 	Header    map[string]string
-	Once      bool // never retried (S10, S20)
+	Once      bool // retried only until an attempt gets a connection (S10, S20)
 
 	// Timeout limits each attempt, without the wait for its turn under a quota. If it is 0, only the context does.
 	Timeout time.Duration
@@ -121,9 +120,9 @@ func (c *Client) send(ctx context.Context, r *Request) (value.Map, error) {
 	if err != nil {
 		return nil, err
 	}
-	var retryer aws.Retryer = aws.NopRetryer{}
-	if !r.Once {
-		retryer = c.Session.Retryer(ctx, c.ID)
+	retryer := c.Session.Retryer(ctx, c.ID)
+	if r.Once {
+		retryer = session.WhileUnsent(ctx, retryer)
 	}
 	attempts := retry.NewAttemptMiddleware(retryer, smithyhttp.RequestCloner)
 	var answer value.Map

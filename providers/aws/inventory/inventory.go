@@ -90,7 +90,7 @@ func openTagging(s *session.Session) (*api.Client, error) {
 	return api.Open(s, tagging), nil
 }
 
-// pages visits each page of a list, with one try and a short timeout for each.
+// pages visits each page of a list. Each request has a short timeout, and reaches the service at most once.
 func pages(ctx context.Context, c *api.Client, operation, token string, in value.Map, visit func(value.Map)) error {
 	return session.Pages(operation, token, in, func(in value.Map) (string, error) {
 		ctx, cancel := context.WithTimeout(ctx, callTimeout)

@@ -85,6 +85,9 @@ func (w *watch) attempt(connected bool, resp *http.Response) {
 	}
 }
 
+// nothingWasSent reports whether no attempt so far has had a connection or a response. The caller locks w.
+func (w *watch) nothingWasSent() bool { return !w.unanswered && w.last.Status == 0 }
+
 // nothingTookEffect reports whether each attempt so far was refused, or never left this machine. The caller locks w.
 func (w *watch) nothingTookEffect() bool {
 	refused := w.last.Status/100 == 4

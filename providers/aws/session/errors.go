@@ -186,7 +186,7 @@ func (s *Service) Entry(operation, code string, r Reply, done resource.Tri, caus
 // withoutCode classifies a failure that is not an error response.
 func withoutCode(w *watch, read bool) (resource.Kind, resource.Tri) {
 	switch {
-	case !w.answered && !w.unanswered && w.last.Status == 0: // nothing left this machine: validation, signing, DNS, connection refused
+	case w.nothingWasSent(): // validation, signing, DNS, connection refused
 		if read {
 			return resource.Uncertain, resource.No
 		}

@@ -3,6 +3,7 @@ package session
 import (
 	"context"
 	"errors"
+	"net"
 	"net/http"
 	"time"
 
@@ -14,14 +15,37 @@ import (
 	"reclaim/engine/support/pace"
 )
 
-// Retryer returns the retryer for a single repeatable call to a service. Unless the user has set AWS_MAX_ATTEMPTS, the
+// Retryer returns the retryer for a single call to a service. Unless the user has set AWS_MAX_ATTEMPTS, the
 // retryer outlasts a short outage.
-func (s *Session) Retryer(ctx context.Context, service string) aws.Retryer {
+func (s *Session) Retryer(ctx context.Context, service string) aws.RetryerV2 {
 	usual := newRetryer(s.cfg.RetryMode, s.cfg.RetryMaxAttempts)
 	if s.cfg.RetryMaxAttempts != 0 {
 		return usual
 	}
 	return &outageRetryer{retryer: usual, ctx: ctx, session: s, service: service}
+}
+
+// WhileUnsent restricts a retryer for a call that is not safe to repeat. The call is retried only while none of its
+// attempts has had a connection, because the service cannot have received it then (S10). ctx is the context that
+// Service.Call passes on.
+func WhileUnsent(ctx context.Context, r aws.RetryerV2) aws.RetryerV2 {
+	w, isWatched := ctx.Value(watchKey{}).(*watch)
+	if !isWatched {
+		return aws.NopRetryer{}
+	}
+	return unsentRetryer{RetryerV2: r, watch: w}
+}
+
+type unsentRetryer struct {
+	aws.RetryerV2
+	watch *watch
+}
+
+// IsErrorRetryable implements aws.Retryer.
+func (r unsentRetryer) IsErrorRetryable(err error) bool {
+	r.watch.mu.Lock()
+	defer r.watch.mu.Unlock()
+	return r.watch.nothingWasSent() && r.RetryerV2.IsErrorRetryable(err)
 }
 
 // outageRetryer adds retries after connection errors and server errors. It limits them by time instead of by number,
@@ -83,6 +107,9 @@ func (s *Session) isOutage(err error) bool {
 	if !s.pace.WasReached() || throttled(err) {
 		return false
 	}
+	if _, isLost := errors.AsType[lostHostError](err); isLost {
+		return true
+	}
 	response, ok := errors.AsType[*smithyhttp.ResponseError](err)
 	if !ok || response.HTTPStatusCode() < http.StatusInternalServerError {
 		return retry.RetryableConnectionError{}.IsErrorRetryable(err) == aws.TrueTernary
@@ -90,4 +117,18 @@ func (s *Session) isOutage(err error) bool {
 	// Emulators such as moto respond with status 500 to an operation that they do not implement.
 	isAWS := customHost(s.sts.Options().BaseEndpoint) == ""
 	return isAWS || response.HTTPStatusCode() != http.StatusInternalServerError
+}
+
+// lostHostError is "no such host" for a host that has responded before. Some resolvers report that while the network is
+// down. For any other host, the error more likely means that the Region lacks the service, so the SDK does not retry it.
+type lostHostError struct{ error }
+
+func (e lostHostError) Unwrap() error { return e.error }
+
+// RetryableError makes the SDK retry the call.
+func (lostHostError) RetryableError() bool { return true }
+
+func isNoSuchHost(err error) bool {
+	lookup, ok := errors.AsType[*net.DNSError](err)
+	return ok && lookup.IsNotFound
 }

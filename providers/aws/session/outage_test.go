@@ -94,7 +94,7 @@ func TestStatus500FromAWSGetsAFourthAttempt(t *testing.T) {
 	env(t, nil)
 	synctest.Test(t, func(t *testing.T) {
 		control := pace.New(1)
-		control.MarkReached()
+		control.MarkReached("sqs")
 		retryer := open(t, session.Config{Pace: control}).Retryer(t.Context(), "SQS")
 		response := &smithyhttp.Response{Response: &http.Response{StatusCode: http.StatusInternalServerError}}
 		_, err := retryer.RetryDelay(3, &smithyhttp.ResponseError{Response: response, Err: io.EOF})

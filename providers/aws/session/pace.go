@@ -72,10 +72,13 @@ func (a admitted) Do(r *http.Request) (*http.Response, error) {
 	resp, err := a.next.Do(r)
 	if err != nil {
 		leave()
+		if isNoSuchHost(err) && a.pace.HasResponded(r.URL.Host) {
+			return nil, lostHostError{err}
+		}
 		return nil, err
 	}
 	if resp.StatusCode < http.StatusInternalServerError { // A proxy that cannot reach AWS sends a server error.
-		a.pace.MarkReached()
+		a.pace.MarkReached(r.URL.Host)
 	}
 	resp.Body = afterClose{resp.Body, leave}
 	return resp, nil
