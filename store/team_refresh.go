@@ -63,7 +63,7 @@ func (t *team) beforeRead(ctx context.Context) error {
 	case latest && len(own) > 0 && !record.WantsAll(ctx):
 		return t.refreshEach(ctx, own)
 	case latest:
-		return t.await(ctx, t.refreshAll)
+		return t.refreshAll(ctx) // The short limit of await could end a release between two of its stacks.
 	}
 	t.poll()
 	t.mu.Lock()
