@@ -1,11 +1,6 @@
 package custom_test
 
 import (
-	"crypto/ecdsa"
-	"crypto/elliptic"
-	"crypto/rand"
-	"crypto/x509"
-	"encoding/pem"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -16,27 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aws/aws-sdk-go-v2/credentials/logincreds"
-
 	"reclaim/providers/providertest"
 )
-
-// writeLoginCache writes the file that `aws login` leaves, with keys that last five more minutes, and returns its path.
-func writeLoginCache(t *testing.T, session string) string {
-	dir := t.TempDir()
-	t.Setenv("AWS_LOGIN_CACHE_DIRECTORY", dir)
-	path, err := logincreds.StandardCachedTokenFilepath(session, dir)
-	must(t, err)
-	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	must(t, err)
-	der, err := x509.MarshalECPrivateKey(key)
-	must(t, err)
-	content := fmt.Appendf(nil, `{"clientId": "cli", "refreshToken": "first-token", "dpopKey": %q, "accessToken":
-		{"accessKeyId": "OLD", "secretAccessKey": "x", "sessionToken": "x", "accountId": "111122223333", "expiresAt": %q}}`,
-		pem.EncodeToMemory(&pem.Block{Type: "EC PRIVATE KEY", Bytes: der}), time.Now().Add(5*time.Minute).Format(time.RFC3339))
-	must(t, os.WriteFile(path, content, 0o600))
-	return path
-}
 
 func TestLoginKeysAreRenewedBeforeTheyExpire(t *testing.T) {
 	providertest.Sim(t).Listen(t)
@@ -51,7 +27,7 @@ func TestLoginKeysAreRenewedBeforeTheyExpire(t *testing.T) {
 	}))
 	t.Cleanup(server.Close)
 	t.Setenv("AWS_ENDPOINT_URL_SIGNIN", server.URL)
-	cache := writeLoginCache(t, "alice")
+	cache := providertest.WriteLoginCache(t, "alice", 5*time.Minute)
 	c := signIn(t, "[profile deploy]\nlogin_session = alice\n")
 
 	for _, want := range []struct {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/config"
+	"github.com/aws/aws-sdk-go-v2/credentials/logincreds"
 	"github.com/aws/smithy-go/logging"
 	"github.com/aws/smithy-go/middleware"
 
@@ -41,5 +42,9 @@ func Load(ctx context.Context, c Config, opts ...func(*config.LoadOptions) error
 	}
 	at.base = cfg.BaseEndpoint
 	cfg.Logger = logging.Nop{} // the SDK's logger would write into the UI
+	if aws.IsCredentialsProvider(cfg.Credentials, (*logincreds.Provider)(nil)) {
+		// The SDK's provider would renew the keys of `aws login` only in the Region of the other calls.
+		cfg.Credentials = aws.NewCredentialsCache(newCredentials(c, cfg).login)
+	}
 	return cfg, nil
 }

@@ -57,7 +57,7 @@ func newCredentials(c Config, cfg aws.Config) *credentials {
 				out.signIn = "aws sso login"
 			case root.LoginSession != "":
 				out.signIn = "aws login"
-				out.login = login{session: root.LoginSession, cfg: cfg}
+				out.login = login{session: root.LoginSession, region: root.Region, cfg: cfg}
 			}
 		}
 	}
@@ -114,11 +114,12 @@ func (c *credentials) explain(ctx context.Context, err error) error {
 	source, _ := c.source.Load().(string)
 	api, answered := errors.AsType[smithy.APIError](err)
 	_, process := errors.AsType[*processcreds.ProviderError](err)
+	_, loginFailed := errors.AsType[loginError](err)
 	// Credentials that worked before have lapsed, and so has a sign-in that fails without asking a service.
 	workedBefore := source != ""
 	signInEnded := c.signIn != "" && !answered
 	switch {
-	case workedBefore, signInEnded, answered && expiredCodes[api.ErrorCode()]:
+	case workedBefore, signInEnded, loginFailed, answered && expiredCodes[api.ErrorCode()]:
 		return &resource.Error{
 			Kind:     resource.Expired,
 			Executed: resource.No,

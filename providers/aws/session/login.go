@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,6 +12,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/credentials/logincreds"
 	"github.com/aws/aws-sdk-go-v2/service/signin"
+	"github.com/aws/aws-sdk-go-v2/service/signin/types"
 )
 
 const (
@@ -22,7 +24,54 @@ const (
 // login is a session of `aws login`, whose keys and refresh token are in a cache file that all AWS tools share.
 type login struct {
 	session string // the profile's login_session
+	region  string // the profile's Region, or ""
 	cfg     aws.Config
+}
+
+func (l login) cacheFile() (string, error) {
+	return logincreds.StandardCachedTokenFilepath(l.session, os.Getenv("AWS_LOGIN_CACHE_DIRECTORY"))
+}
+
+// Retrieve implements aws.CredentialsProvider. It renews the keys in the cache file if they have expired.
+func (l login) Retrieve(ctx context.Context) (aws.Credentials, error) {
+	path, err := l.cacheFile()
+	if err != nil {
+		return aws.Credentials{}, err
+	}
+	keys, err := logincreds.New(l, path).Retrieve(ctx)
+	if err != nil {
+		return aws.Credentials{}, loginError{err}
+	}
+	return keys, nil
+}
+
+// loginError is a failure to get the keys of a login. The advice is to log in again, whatever the error code.
+type loginError struct{ error }
+
+func (e loginError) Unwrap() error { return e.error }
+
+// CreateOAuth2Token implements logincreds.TokenAPIClient. Only the Region of the login renews its keys
+// (aws/aws-cli#10613). That is usually the profile's Region. After `aws login --region`, it may be the Region of the
+// other calls, which is asked second.
+func (l login) CreateOAuth2Token(ctx context.Context, in *signin.CreateOAuth2TokenInput,
+	opts ...func(*signin.Options)) (*signin.CreateOAuth2TokenOutput, error) {
+	first := cmp.Or(l.region, l.cfg.Region)
+	out, firstErr := l.client(first).CreateOAuth2Token(ctx, in, opts...)
+	if firstErr == nil || first == l.cfg.Region {
+		return out, firstErr
+	}
+	out, err := l.client(l.cfg.Region).CreateOAuth2Token(ctx, in, opts...)
+	if _, isUnknownThere := errors.AsType[*types.ValidationException](err); isUnknownThere {
+		return nil, firstErr // The first error has the cause, such as the end of the session.
+	}
+	return out, err
+}
+
+func (l login) client(region string) *signin.Client {
+	return signin.NewFromConfig(l.cfg, func(o *signin.Options) {
+		o.Region = region
+		o.Credentials = nil
+	})
 }
 
 // renew replaces the keys in the cache file before they expire. The SDK renews only expired keys, so renew gives the
@@ -32,7 +81,7 @@ func (l login) renew(ctx context.Context) error {
 	// Cancelling a request that AWS has already received would lose the new refresh token.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), loginTimeout)
 	defer cancel()
-	path, err := logincreds.StandardCachedTokenFilepath(l.session, os.Getenv("AWS_LOGIN_CACHE_DIRECTORY"))
+	path, err := l.cacheFile()
 	if err != nil {
 		return err
 	}
@@ -49,8 +98,7 @@ func (l login) renew(ctx context.Context) error {
 	if err := errors.Join(err, draft.Close()); err != nil {
 		return err
 	}
-	client := signin.NewFromConfig(l.cfg, func(o *signin.Options) { o.Credentials = nil })
-	if _, err := logincreds.New(client, draft.Name()).Retrieve(ctx); err != nil {
+	if _, err := logincreds.New(l, draft.Name()).Retrieve(ctx); err != nil {
 		return err
 	}
 	return os.Rename(draft.Name(), path)
