@@ -141,11 +141,37 @@ func (p *provider) createFailed(s status) *resource.Error {
 // createdByOneCall lists the types whose create handler only overwrites a setting of the account, with a single call.
 var createdByOneCall = []string{"AWS::ApiGateway::Account"}
 
-// rejectedOnlyCall reports whether the service has rejected the only call of a create. Such a create has left nothing,
-// even if its status has an identifier, so it is safe to repeat.
+// createdByOneChange lists types for which no search can settle a rejected create, and which need no search. Each
+// handler makes one change, and either reads nothing afterwards or cannot make a second object. A handler's permissions
+// do not prove that, so this list cannot be derived from the registry.
+var createdByOneChange = []string{
+	"AWS::ApplicationAutoScaling::ScalingPolicy",
+	"AWS::IAM::ServiceLinkedRole",
+	"AWS::Lambda::LayerVersion",
+}
+
+// rejectedOnlyCall reports whether the service has rejected the only change that a create makes. Such a create has left
+// nothing, so it is safe to repeat (S10).
 func (p *provider) rejectedOnlyCall(s status) bool {
-	hasFailed := s.event.Text("OperationStatus") == "FAILED"
-	return hasFailed && slices.Contains(createdByOneCall, p.schema.Type) && p.failed("CreateResource", s).Executed == resource.No
+	switch {
+	case s.event.Text("OperationStatus") != "FAILED":
+		return false
+	case slices.Contains(createdByOneCall, p.schema.Type):
+		return p.failed("CreateResource", s).Executed == resource.No
+	case slices.Contains(createdByOneChange, p.schema.Type):
+		// A denial, a throttle or a status such as 404 may come from a read after the change.
+		isRejected := p.failed("CreateResource", s).Kind == resource.Rejected
+		return isRejected && s.event.Text("Identifier") == "" && !quotesOtherStatusThan400(s.event.Text("StatusMessage"))
+	}
+	return false
+}
+
+// quotedStatus matches an HTTP status in the error messages of the SDKs for Java and Go.
+var quotedStatus = lazy.Regexp(`(?i)status ?code: (\d+)`)
+
+func quotesOtherStatusThan400(message string) bool {
+	quotes := quotedStatus().FindAllStringSubmatch(message, -1)
+	return slices.ContainsFunc(quotes, func(quote []string) bool { return quote[1] != "400" })
 }
 
 // updateFailed is the error of an accepted update that did not succeed. A handler makes several calls and undoes none, so some of the
