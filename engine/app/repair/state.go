@@ -83,9 +83,12 @@ type ImportedStore struct {
 	Locked    []string `json:"held"`
 }
 
+// maxExportSize limits the files that ImportStore reads, so that a wrong file cannot exhaust the memory.
+const maxExportSize = 1 << 30
+
 // ImportStore fills an empty or new store from an export. It checks the whole file first.
 func (rp *Repair) ImportStore(ctx context.Context, file string) (*ImportedStore, error) {
-	b, err := os.ReadFile(file)
+	b, err := fileutil.ReadAtMost(file, maxExportSize)
 	if err != nil {
 		return nil, fmt.Errorf("read export: %w", err)
 	}
@@ -155,7 +158,7 @@ func (rp *Repair) SaveKey(ctx context.Context, beside string) (string, error) {
 // keyOfExport reads the hash key file beside a store export. If that file is missing, it returns nil. It then warns if
 // the export has hashed secrets and the destination is a local store without a key.
 func (rp *Repair) keyOfExport(file string, export *record.Export) ([]byte, error) {
-	keys, err := os.ReadFile(file + keySuffix)
+	keys, err := fileutil.ReadAtMost(file+keySuffix, maxExportSize)
 	if !errors.Is(err, fs.ErrNotExist) {
 		return keys, err
 	}
