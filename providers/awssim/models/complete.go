@@ -148,8 +148,11 @@ func (m *maker) need(path string) {
 	}
 	m.busy[path] = true
 	parts := strings.Split(path, "/")
-	if len(parts) > 1 && Get(m.model, parts[0]) == nil && !m.allReadOnly(parts[0]) {
-		return // part of something that the caller did not ask for
+	for depth := 1; depth < len(parts); depth++ {
+		parent := strings.Join(parts[:depth], "/")
+		if Get(m.model, parent) == nil && !m.allReadOnly(parent) {
+			return // part of something that the caller did not ask for
+		}
 	}
 	m.generate(path)
 }
@@ -170,13 +173,13 @@ func (m *maker) generate(path string) {
 }
 
 // allReadOnly reports whether all fields of an object are read-only.
-func (m *maker) allReadOnly(name string) bool {
-	p := m.t.Root.Field(name)
+func (m *maker) allReadOnly(path string) bool {
+	p := m.t.Root.Field(strings.Split(path, "/")...)
 	if p == nil || len(p.Fields) == 0 {
 		return false
 	}
 	for field := range p.Fields {
-		if !m.assigned(name + "/" + field) {
+		if !m.assigned(path + "/" + field) {
 			return false
 		}
 	}
