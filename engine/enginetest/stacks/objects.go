@@ -25,8 +25,8 @@ func objects(state awssim.State) ([]string, error) {
 	var out []string
 	for _, kind := range slices.Sorted(maps.Keys(lists)) {
 		var list []struct {
-			Type, Name, ID, ApiID, ARN string
-			CreatedAt, GoneAt          time.Time
+			Type, Name, TableName, ID, ApiID, ARN string
+			CreatedAt, GoneAt                     time.Time
 		}
 		if err := json.Unmarshal(lists[kind], &list); err != nil {
 			continue // not a list of objects
@@ -40,7 +40,7 @@ func objects(state awssim.State) ([]string, error) {
 			}
 			isGone := !o.GoneAt.IsZero() && !o.GoneAt.After(time.Now())
 			if !o.CreatedAt.IsZero() && !isGone {
-				out = append(out, fmt.Sprintf("%s %s%s%s", cmp.Or(o.Type, kind), o.Name, o.ID, o.ApiID))
+				out = append(out, fmt.Sprintf("%s %s%s%s", cmp.Or(o.Type, kind), cmp.Or(o.Name, o.TableName), o.ID, o.ApiID))
 			}
 		}
 	}

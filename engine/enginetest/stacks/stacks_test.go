@@ -3,8 +3,12 @@
 package main
 
 import (
+	"slices"
 	"strings"
 	"testing"
+	"time"
+
+	"reclaim/providers/awssim"
 )
 
 const stacks = "../../../testdata/stacks/"
@@ -17,6 +21,15 @@ func TestOnlyThisMachineIsACloud(t *testing.T) {
 		if err := onThisMachine(address); (err == nil) != allowed {
 			t.Errorf("onThisMachine(%q) = %v", address, err)
 		}
+	}
+}
+
+func TestALeftoverTableIsNamed(t *testing.T) {
+	table := &awssim.Table{Name: "orders"}
+	table.CreatedAt = time.Now()
+	got, err := objects(awssim.State{Tables: []*awssim.Table{table}})
+	if err != nil || !slices.Equal(got, []string{"tables orders"}) {
+		t.Errorf("got %q, %v", got, err)
 	}
 }
 
