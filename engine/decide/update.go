@@ -70,11 +70,22 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	it.Calls = append(it.Calls, calls...)
 	s.noteOmitted(it, preview.omitted)
 	s.chooseAction(it, calls, work)
+	for _, warning := range DoubtfulRemovals(s.Provider.Schema(), res.Fields) {
+		it.Also(warning)
+	}
+	markInPlace(it, s.Provider.Schema())
 	noteOutsideLeftOut(it, slices.Concat(preview.omitted, preview.excluded))
 	if len(res.Late) > 0 && it.Action == action.Update && !work.Supersedes { // A call that is built from a late read would write the old value back.
 		s.wait(it, words.ReadIsLate.With(strings.Join(res.Late, ", ")))
 	}
 	s.requireDataLossApproval(it, obs, write)
+}
+
+// markInPlace marks the changed fields for which a plan need not warn of a replacement.
+func markInPlace(it *plan.Item, schema *resource.Schema) {
+	for i, f := range it.Fields {
+		it.Fields[i].InPlace = f.Changes() && slices.Contains(schema.InPlace, f.Path.Top())
+	}
 }
 
 // noteReconnect warns of an update that interrupts traffic by disconnecting a link. As in CloudFormation, such an

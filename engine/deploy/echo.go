@@ -115,7 +115,8 @@ func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *reso
 	}
 }
 
-// unmovedValues returns caveats about the values that the service left unchanged although it acknowledged the write.
+// unmovedValues returns caveats about the values that the service left unchanged, or may have, although it acknowledged
+// the write.
 func unmovedValues(w diff.Write) (caveats words.Messages) {
 	for _, message := range []words.Message{
 		words.RemovalIgnored.With(plan.JoinPaths(w.Unmoved(diff.Kept))),
@@ -125,5 +126,5 @@ func unmovedValues(w diff.Write) (caveats words.Messages) {
 			caveats = append(caveats, message)
 		}
 	}
-	return caveats
+	return append(caveats, decide.DoubtfulRemovals(w.Schema, w.Fields)...)
 }

@@ -70,6 +70,9 @@ type Field struct {
 	Normalized value.Value `json:"normalized,omitzero"`
 	// Immutable is set if the field cannot be changed in place. See Replaces.
 	Immutable bool `json:"immutable,omitempty"`
+	// InPlace is set if the service is known to change the field in place, although its schema allows for a replacement.
+	// It is only for display, and only a plan sets it.
+	InPlace bool `json:"inPlace,omitempty"`
 	// Folded is set for values that the cloud filled in, which are shown only on request.
 	Folded bool `json:"folded,omitempty"`
 	// Outside is set if neither the template nor the service set the value, so somebody else did.

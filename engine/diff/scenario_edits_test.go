@@ -193,3 +193,21 @@ func TestARecordWithoutAnEchoShowsValuesThatWereAddedLater(t *testing.T) {
 	s.when("it is beside a declared member").declares("Config: {Port: 1}").
 		reads("Config: {Port: 1, New: 1, Public: false}").wants("")
 }
+
+// S85
+func TestAnUnrecordedOriginIsNotSent(t *testing.T) {
+	conditional := func(s *resource.Schema) { s.Param("Seed").Mode = resource.MaybeMutable }
+	s := found(t, "Seed: a").reads("Seed: null").withSchema(conditional)
+	s.when("the value is no origin").wants("write Seed")
+
+	s = s.withSchema(func(s *resource.Schema) {
+		conditional(s)
+		s.Origins = []string{"Seed"}
+	})
+	requested := func(seed string) func(*diff.Input) {
+		return func(in *diff.Input) { in.Requested = value.Map{"Seed": value.Of(seed)} }
+	}
+	s.when("nothing is recorded").wants("unverified Seed")
+	s.when("a failed create had this origin").with(requested("a")).wants("unverified Seed")
+	s.when("a failed create had another origin").with(requested("b")).wants("write Seed")
+}

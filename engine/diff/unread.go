@@ -65,7 +65,7 @@ func (w *walker) changedSinceWrite(p place) bool {
 		return w.edited(p)
 	}
 	if !p.ours() {
-		return !w.wouldOnlyRegenerate(p)
+		return !w.wouldOnlyRegenerate(p) && !w.isPresumedOrigin(p)
 	}
 	for _, written := range []value.Value{p.last, p.sent} {
 		if !written.IsNil() && w.identical(p, p.want, written) == no {
@@ -80,6 +80,15 @@ func (w *walker) changedSinceWrite(p place) bool {
 func (w *walker) wouldOnlyRegenerate(p place) bool {
 	isRecorded := func(param string) bool { return !w.in.Recorded[param].IsNil() || !w.in.Sending[param].IsNil() }
 	return p.path.Top() == w.in.Schema.Generator && !slices.ContainsFunc(w.in.Schema.Seeds, isRecorded)
+}
+
+// isPresumedOrigin reports whether p is one of the type's Origins, and nothing shows that the object was created from
+// something else. The value is then only recorded, because the service would demand a replacement for it (S85).
+func (w *walker) isPresumedOrigin(p place) bool {
+	if !slices.Contains(w.in.Schema.Origins, p.path.Top()) {
+		return false
+	}
+	return w.in.Requested == nil || w.identical(p, p.want, w.in.Requested[p.path.Top()]) != no
 }
 
 func reasonOf(g resource.Gap) words.Message {

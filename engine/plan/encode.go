@@ -165,6 +165,7 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 		it.Fields = slices.Clone(it.Fields)
 		for j := range it.Fields {
 			it.Fields[j].Keepable = false
+			it.Fields[j].InPlace = false
 		}
 		if err := enc.Encode(&it); err != nil {
 			return sum, err

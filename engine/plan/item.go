@@ -350,18 +350,27 @@ func (i *Item) TakesKey() bool {
 	return i.Action == action.Create || i.Action == action.Adopt
 }
 
+// ReplacementRisks returns those of MaybeReplace that a plan warns about. It omits the fields that the service is known to
+// change in place. Approvals and the order of a run still allow for a refusal of those.
+func (i *Item) ReplacementRisks() []value.Path {
+	return lists.Filter(i.MaybeReplace, func(path value.Path) bool {
+		return !slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.InPlace && f.Path == path })
+	})
+}
+
 // WhyMayReplace says why the item may turn out to be a replacement. It is zero otherwise.
 func (i *Item) WhyMayReplace() words.Message {
-	if len(i.MaybeReplace) == 0 || i.Action == action.Replace {
+	risks := i.ReplacementRisks()
+	if len(risks) == 0 || i.Action == action.Replace {
 		return words.Message{}
 	}
 	if resource.IsCustom(i.Type) {
 		return words.CustomMaybeNew.With()
 	}
-	if slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.Verdict == diff.Unknown && slices.Contains(i.MaybeReplace, f.Path) }) {
-		return words.MaybeUnknown.With(JoinPaths(i.MaybeReplace))
+	if slices.ContainsFunc(i.Fields, func(f diff.Field) bool { return f.Verdict == diff.Unknown && slices.Contains(risks, f.Path) }) {
+		return words.MaybeUnknown.With(JoinPaths(risks))
 	}
-	return words.MaybeRefused.With(JoinPaths(i.MaybeReplace))
+	return words.MaybeRefused.With(JoinPaths(risks))
 }
 
 // LossText joins what an item destroys into one line.

@@ -430,6 +430,7 @@ func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
 		p.Locked = true
 		p.Note(words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
 	}
+	m.noteReboots(p)
 	return p
 }
 

@@ -33,3 +33,15 @@ var (
 	DataWithoutConsent = define("data-without-consent",
 		"deleting the resource destroys %1. That data loss was not approved, so nothing was deleted")
 )
+
+// Updates that may have less effect than the template suggests.
+var (
+	RemovalMayBeIgnored = define("removal.may-be-ignored",
+		"AWS may keep %1 although the template no longer sets it, and Reclaim cannot read that property. %2")
+	CheckRemoval = define("removal.check", "Check the resource in AWS after the deploy.")
+	HowToPromote = define("removal.promote-replica",
+		"A read replica stays read-only until you run aws rds promote-read-replica.")
+	NeedsReboot = define("parameter-group.needs-reboot",
+		"If the edit of %1 changes a static parameter, reboot the databases that use this group after the deploy. The "+
+			"parameter takes effect only then, and Reclaim does not reboot them.")
+)

@@ -23,7 +23,7 @@ var (
 		"%1 may still have the outside changes of %2 that this deploy undoes (%3), because a published version or "+
 			"deployment cannot change. To give its callers the template's values, publish a new one.")
 	SecretNotKept = define("keep.not-secrets",
-		"The update resolves the secret in %1 again, so an outside change of that value is not kept.")
+		"The update resolves the secret in %1 again, so an outside change of that value may not be kept.")
 	UnreadableNotKept = define("keep.not-write-only",
 		"AWS does not return %1, so this update cannot keep a value that was set there outside Reclaim. To keep such "+
 			"a value, add it to the template.")

@@ -85,7 +85,8 @@ func (r review) reasons(e *describe.Entry, omit ...words.Code) (out []detail) {
 	for _, reason := range describe.Reasons(it, append(omit, words.WaitsForBlocked)...) {
 		out = append(out, detail{text: e.Stack.Names.In(reason)})
 	}
-	if flags := it.ReplacementFlags(); flags != nil && !r.IsForecast() {
+	warnsOfReplacement := len(it.ReplacementRisks()) > 0 && !r.IsForecast()
+	if flags := it.ReplacementFlags(); flags != nil && warnsOfReplacement {
 		text := "A replacement would need " + e.Stack.Names.In(command.Shell(flags...))
 		if r.coveredByYes(e.Stack, &plan.Item{ID: it.ID, Action: action.Replace, Needs: it.ReplacementGrants()}) {
 			text = "A replacement is allowed by reclaim.yaml."

@@ -139,6 +139,15 @@ type Schema struct {
 	Seeds []string `json:"-"`
 	// Generator is the one of Seeds that makes the service generate new content each time it is sent. It may be "".
 	Generator string `json:"-"`
+	// Origins lists the write-only params that say what the object was created from, such as a snapshot. The service
+	// refuses them in an update even if they are unchanged, so a lost record alone must not send them (S85).
+	Origins []string `json:"-"`
+	// MayStay has the write-only params whose removal the service may ignore, each with advice for the user.
+	MayStay map[string]string `json:"-"`
+	// NeedsReboot is the param whose edit may take effect only when the databases that use the object reboot, or "".
+	NeedsReboot string `json:"-"`
+	// InPlace lists the MaybeMutable params that the service is known to change in place. It affects only a plan's text.
+	InPlace []string `json:"-"`
 
 	// AwaitsPerson says what somebody must do before a create with these params can end, or returns "". It may be nil.
 	AwaitsPerson func(params value.Map) string `json:"-"`

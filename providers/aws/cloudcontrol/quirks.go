@@ -113,6 +113,16 @@ var accountWide = []string{"Billing", "Budgets", "CE", "CUR", "Chatbot", "CloudF
 	"Organizations", "Route53",
 	"Route53RecoveryControl", "Route53RecoveryReadiness", "SSO", "Shield"}
 
+// parameterGroups lists the types whose Parameters include static parameters, which a database applies when it reboots.
+var parameterGroups = []string{
+	"AWS::DocDB::DBClusterParameterGroup",
+	"AWS::Neptune::DBClusterParameterGroup",
+	"AWS::Neptune::DBParameterGroup",
+	"AWS::RDS::DBClusterParameterGroup",
+	"AWS::RDS::DBParameterGroup",
+	"AWS::Redshift::ClusterParameterGroup",
+}
+
 // spaceOf says where the key of a type is unique.
 func spaceOf(name string, q quirk) resource.NameSpace {
 	switch {

@@ -38,6 +38,7 @@ func Schema(name string) (*resource.Schema, bool) {
 	return cached(&managed, t, func() *resource.Schema {
 		s := schemaOf(t)
 		s.Patched = true
+		describeConditional(t, s)
 		return s
 	}), true
 }
@@ -129,6 +130,10 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Check = q.check
 	s.DeriveKey = q.deriveKey
 	s.FreedLate = slices.Contains(freedLate, t.Name)
+	s.InPlace = t.InPlace()
+	if slices.Contains(parameterGroups, t.Name) {
+		s.NeedsReboot = "Parameters"
+	}
 	revision.Describe(s)
 	auxiliary.Describe(s)
 	trigger.Describe(s)

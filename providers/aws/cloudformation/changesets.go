@@ -74,8 +74,8 @@ func (c *Client) Replacing(typ string) cfn.Replacing {
 	if !known {
 		return cfn.Replacing{}
 	}
-	maybe := slices.DeleteFunc(slices.Clone(t.MaybeCreateOnly), func(path string) bool { return slices.Contains(inPlace[typ], path) })
-	rules := cfn.Replacing{Known: true, Always: t.CreateOnly, Maybe: maybe, InPlace: inPlace[typ], DeleteFirst: t.DeleteFirst}
+	maybe := slices.DeleteFunc(slices.Clone(t.MaybeCreateOnly), func(path string) bool { return slices.Contains(t.InPlace(), path) })
+	rules := cfn.Replacing{Known: true, Always: t.CreateOnly, Maybe: maybe, InPlace: t.InPlace(), DeleteFirst: t.DeleteFirst}
 	rules.Snapshots = slices.Contains(snapshotTypes, typ)
 	rules.Unversioned, rules.NeedsEdit = unversioned[typ]
 	if typ == "AWS::SSM::Parameter" {
@@ -92,14 +92,6 @@ var snapshotTypes = []string{
 
 // unversioned has the edits after which a new version still fails with "A version for this Lambda function exists".
 var unversioned = map[string][]string{"AWS::Lambda::Version": {"ReservedConcurrentExecutions", "Tags"}}
-
-// inPlace has the properties that the registry calls conditional although they never replace. CloudFormation replaces for such a
-// property only if the type's handler refuses the update, and the published handler of RDS (ImmutabilityHelper) refuses none of these.
-var inPlace = map[string][]string{
-	"AWS::RDS::DBInstance": {
-		"AutoMinorVersionUpgrade", "BackupRetentionPeriod", "DBParameterGroupName", "MultiAZ", "PreferredMaintenanceWindow", "StorageType",
-	},
-}
 
 func (c *Client) describeChangeSet(ctx context.Context, request map[string]any) (cfn.ChangeSet, error) {
 	changes, page, err := c.list(ctx, "DescribeChangeSet", "Changes", request)

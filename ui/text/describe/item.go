@@ -121,7 +121,7 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 	if it.Why.Has(words.NotedOnly) && slices.ContainsFunc(it.Access, endsRetain) { // The edits name the policy already.
 		why = words.RetainEnds.With("").Row()
 	}
-	if len(it.MaybeReplace) > 0 {
+	if len(it.ReplacementRisks()) > 0 {
 		why = cmp.Or(why, "may be replaced")
 	}
 	why = words.Join(", ", why, copiedDriftRow(it))

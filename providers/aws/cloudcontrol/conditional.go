@@ -1,0 +1,25 @@
+package cloudcontrol
+
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/providers/aws/registry"
+)
+
+// describeConditional describes the properties that are both write-only and conditionally create-only. A handler
+// compares their previous and desired values, but under Cloud Control the previous state is a read, which lacks them.
+// So the handler takes an unchanged value for an edit, and does not notice a removal.
+func describeConditional(t *registry.Type, s *resource.Schema) {
+	names := lists.Filter(t.MaybeCreateOnly, func(name string) bool { return slices.Contains(t.WriteOnly, name) })
+	s.MayStay = map[string]string{}
+	for _, name := range names {
+		s.MayStay[name] = words.CheckRemoval.With().String()
+	}
+	if t.Name == "AWS::RDS::DBInstance" {
+		s.Origins = names
+		s.MayStay["SourceDBInstanceIdentifier"] = words.HowToPromote.With().String()
+	}
+}
