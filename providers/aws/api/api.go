@@ -11,6 +11,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"math"
 	"net/http"
 	neturl "net/url"
 	"strings"
@@ -82,6 +83,9 @@ type Request struct {
 
 	// Timeout limits each attempt, without the wait for its turn under a quota. If it is 0, only the context does.
 	Timeout time.Duration
+
+	// ReadLimit is the number of bytes after which a response is cut off. If it is 0, the whole response is read.
+	ReadLimit int64
 
 	// PresignedURL is a URL from Presign, to which the request is sent without credentials. Path then only labels the trace.
 	PresignedURL string
@@ -249,7 +253,7 @@ func (c *Client) attempt(ctx context.Context, r *Request, req *smithyhttp.Reques
 	}
 	resp := got.(*smithyhttp.Response)
 	defer resp.Body.Close()
-	text, err := io.ReadAll(resp.Body)
+	text, err := io.ReadAll(io.LimitReader(resp.Body, cmp.Or(r.ReadLimit, math.MaxInt64)))
 	if err != nil {
 		return nil, resp.Response, &smithy.DeserializationError{Err: err}
 	}

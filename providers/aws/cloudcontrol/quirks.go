@@ -192,6 +192,7 @@ var quirks = map[string]quirk{
 	"AWS::Config::ConfigRule":                {texts: "InputParameters"},
 	"AWS::DynamoDB::GlobalTable":             {stages: indexStages, refuses: otherExpiry},
 	"AWS::EC2::EIP":                          {ref: "PublicIp"},
+	"AWS::EC2::FlowLog":                      {anyCase: true}, // The CDK writes fileFormat.
 	"AWS::EC2::Instance": {fields: map[string]field{
 		"MetadataOptions":     {stays: true},
 		"Volumes":             shared,

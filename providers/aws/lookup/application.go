@@ -10,6 +10,7 @@ import (
 
 	"github.com/aws/smithy-go/encoding/httpbinding"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
@@ -93,6 +94,7 @@ func (r *Reader) downloadApplication(ctx context.Context, signedURL string) (res
 		Path:         "serverlessrepo/template",
 		PresignedURL: signedURL,
 		Timeout:      applicationTimeout,
+		ReadLimit:    template.MaxBytes + 1,
 	})
 	if err != nil {
 		failure := words.ApplicationDownload.With(cmp.Or(session.Typed(err).Code, "no valid response"))
