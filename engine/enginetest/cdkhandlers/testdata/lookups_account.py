@@ -34,8 +34,8 @@ add_vpc(Name="empty")
 
 tagged = add_vpc(Name="tagged")
 for zone in "cab":
-    for name, kind in ("web", "Private"), ("edge", "Public"), ("app", "Private"), ("app", "Isolated"):
-        add_subnet(tagged, zone, {"aws-cdk:subnet-name": name, "aws-cdk:subnet-type": kind, "tier": "shared"})
+    for name, kind in ("web", "Private"), ("edge", "Public"), ("app", "Private"), ("data", "Isolated"):
+        add_subnet(tagged, zone, {"aws-cdk:subnet-name": name, "aws-cdk:subnet-type": kind, "tier": kind.lower()})
 vpn = ec2.create_vpn_gateway(Type="ipsec.1")["VpnGateway"]["VpnGatewayId"]
 ec2.attach_vpn_gateway(VpcId=tagged, VpnGatewayId=vpn)
 
