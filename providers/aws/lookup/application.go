@@ -10,7 +10,6 @@ import (
 
 	"github.com/aws/smithy-go/encoding/httpbinding"
 
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
@@ -38,6 +37,9 @@ const (
 	firstPollDelay     = 100 * time.Millisecond
 	maxPollDelay       = 2 * time.Second
 )
+
+// maxApplicationBytes equals template.MaxBytes, which a provider may not import. A test compares the two.
+const maxApplicationBytes = 64 << 20
 
 // application returns a template from the Serverless Application Repository. A missing application is an error, so
 // that it also stops the deploy of a saved plan before any change.
@@ -94,7 +96,7 @@ func (r *Reader) downloadApplication(ctx context.Context, signedURL string) (res
 		Path:         "serverlessrepo/template",
 		PresignedURL: signedURL,
 		Timeout:      applicationTimeout,
-		ReadLimit:    template.MaxBytes + 1,
+		ReadLimit:    maxApplicationBytes + 1,
 	})
 	if err != nil {
 		failure := words.ApplicationDownload.With(cmp.Or(session.Typed(err).Code, "no valid response"))
