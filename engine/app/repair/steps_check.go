@@ -101,10 +101,7 @@ func (c stepChecker) check(ctx context.Context, s *trackedStep) {
 
 // readObject adds to a step what AWS shows of its object.
 func (c stepChecker) readObject(ctx context.Context, s *trackedStep, request *deploy.RequestCheck, schema *resource.Schema) {
-	if len(s.Fields) == 0 {
-		ctx = resource.Briefly(ctx)
-	}
-	look := request.Read(ctx)
+	look := request.Read(resource.Needing(ctx, resource.Need{Brief: len(s.Fields) == 0, Param: s.changesParam}))
 	switch {
 	case look.Err != nil:
 		s.ReadError = look.Err.Error()
@@ -121,6 +118,12 @@ func (c stepChecker) readObject(ctx context.Context, s *trackedStep, request *de
 	if until := request.MayBeLateUntil(); !until.IsZero() {
 		s.markLate(until)
 	}
+}
+
+// changesParam reports whether the step's plan changes a param. A read may skip the calls for all other params.
+func (s *trackedStep) changesParam(name string) bool {
+	changes := func(f diff.Field) bool { return f.Changes() && f.Path.Top() == name }
+	return s.item != nil && slices.ContainsFunc(s.item.Fields, changes)
 }
 
 // isAnotherObject reports whether a read has found another object under a record's name. If the type has no identity,
