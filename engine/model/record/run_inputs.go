@@ -105,8 +105,9 @@ type CDK struct {
 	HasAssets bool   `json:"hasAssets,omitempty"` // the stack uses the bucket or repository of cdk bootstrap
 }
 
-// LastDeploy returns the newest deploy that was not rolled back, even if it failed. It returns nil if the stack was
-// destroyed or exported since.
+// LastDeploy returns the newest deploy, even if it failed, or the complete import or rollback that came after it. Only a
+// complete rollback undoes a deploy here: after one that exits 4, LastDeploy returns the rolled-back deploy. It
+// returns nil if the stack was destroyed or exported since.
 func LastDeploy(runs []Execution) *Execution { return lastInEffect(runs, (*Execution).deploys) }
 
 // LastWholeDeploy is LastDeploy without the deploys that were refused, or limited to some resources.
