@@ -70,6 +70,8 @@ type Shared struct {
 	undone      []string
 	requested   bool                       // see SetRequested
 	published   map[string]resource.Copies // see SetRequested
+	recreates   bool                       // see SetRecreating
+	deleted     map[string]bool            // see SetRecreating
 	history     *state.History             // see UseHistory
 
 	awaits func(user record.StackID, r *record.Record) bool // see AwaitUsers; may be nil
@@ -131,6 +133,7 @@ type RunState struct {
 	RefusedInPlace    []value.Path       // fields that the service refused to change in place during this run
 	Creates           bool               // the plan has shown a new object for the resource
 	Publishes         bool               // the plan has shown that the resource may get a new revision
+	CreatesAgain      bool               // the plan has shown that a rollback may create the resource again
 	MayRemake         bool               // the user approved deleting a half-made object and creating it again
 	ShownAsFailed     bool               // the plan showed this very object as failed, and the run has not changed it since
 	AcceptsFailure    bool               // the user accepts the object even if its last request has failed

@@ -14,7 +14,7 @@ import (
 
 // swapsFor reports whether the UpdatePolicy requires a new object for a change at this path.
 //
-// In a rollback, which creates nothing, the result is true only for an object that the undone runs swapped in. Any
+// In a rollback, the result is true only for an object that the undone runs swapped in. Any
 // other object gets its old values in place. Otherwise a rollback could never return to a group, whose launch template
 // has a new version number even after its content is rolled back.
 func (s *Subject) swapsFor(path value.Path) bool {

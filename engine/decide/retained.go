@@ -130,7 +130,7 @@ func (s *Subject) mayReclaim(tombstone *record.Tombstone) bool {
 	r := s.Record
 	takesOver := s.adopt != nil && (*s.adopt != "" || s.Look.Obs != nil) // Without a name or a find, the flag means no object.
 	switch {
-	case !s.Wanted, s.IsCustom(), takesOver && s.namedPredecessor() == nil, s.RefusedCreate != nil:
+	case !s.Wanted, s.IsCustom(), takesOver && s.namedPredecessor() == nil, s.RefusedCreate != nil, s.copiesRecreated():
 		return false
 	case r == nil:
 		return true
@@ -300,7 +300,7 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	if s.retained == nil || s.retained.obstacle.IsZero() {
 		return
 	}
-	if s.retained.reason == verdict.Foreign && s.mayRecreate() {
+	if s.retained.reason == verdict.Foreign && s.mayRecreateRevision() {
 		// A new revision can stand in for a revision that cannot be reclaimed.
 		return
 	}

@@ -20,9 +20,9 @@ func (sh *Shared) SetRequested(published map[string]resource.Copies) {
 	sh.published = published
 }
 
-// mayRecreate reports whether a rollback may create a revision of the subject's type. A run does so only if its plan
+// mayRecreateRevision reports whether a rollback may create a revision of the subject's type. A run does so only if its plan
 // says so.
-func (s *Subject) mayRecreate() bool {
+func (s *Subject) mayRecreateRevision() bool {
 	if !s.shared.isRollback() || !s.Provider.Schema().Revision {
 		return false
 	}
@@ -35,7 +35,7 @@ func (s *Subject) mayRecreate() bool {
 
 // recreatesRevision reports whether an item of a rollback may run although it creates an object.
 func (s *Subject) recreatesRevision(it *plan.Item) bool {
-	if !s.mayRecreate() {
+	if !s.mayRecreateRevision() {
 		return false
 	}
 	switch it.Action {

@@ -107,8 +107,8 @@ func (s *Subject) mayBeStrippedByUs() bool {
 	return s.Record.DeleteBegun() || dropsAll
 }
 
-// blockCreatesInRollback blocks the actions that a rollback never takes: creating anything but a revision, and taking
-// an object over.
+// blockCreatesInRollback blocks the creates and replacements that a rollback may not make, and every take-over. It
+// marks those that the rollback may make.
 func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	if !s.shared.isRollback() || !s.Wanted {
 		return
@@ -120,6 +120,8 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	switch {
 	case s.recreatesRevision(it):
 		it.Explain(words.RollbackRecreates.With())
+	case s.mayCreateAgain(it):
+		s.markCreatedAgain(it)
 	case it.Action == action.Replace && it.ReturnsTo == 0:
 		it.Lose()
 		it.OldFate = ""
@@ -138,7 +140,7 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	case it.Action == action.Create, it.Action == action.Adopt:
 		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.RollbackGone.With()), instead)
 	case s.Provider.Schema().Revision: // One that matches the earlier template is as good as the one that it replaced.
-	case s.replacesTarget() && slices.ContainsFunc(s.retired, func(old record.Record) bool { return old.Status == record.Deleting }):
+	case s.replacesTarget() && s.needsHalfDeletedOne():
 		it.Block(verdict.NotRolledBack, words.RollbackOldOneGoing.With(), instead)
 	case s.replacesTarget() && it.Action != action.Blocked && it.ReturnsTo == 0:
 		it.Also(s.whereIsOldOne(words.RollbackKeepsNewOne.With()))
@@ -154,6 +156,18 @@ func (s *Subject) replacesTarget() bool {
 		return false
 	}
 	return s.shared.MadeByUndone(s.Record) && s.Record.Made().Replaces > 0
+}
+
+// needsHalfDeletedOne reports whether the rollback would have to return to a generation whose delete has begun. With
+// --recreate, a newer object takes that generation's place. A requested run leaves this check to its plan.
+func (s *Subject) needsHalfDeletedOne() bool {
+	isCheckedByPlan := s.run != nil && s.shared.requested
+	if s.shared.recreates || isCheckedByPlan {
+		return false
+	}
+	return slices.ContainsFunc(s.retired, func(old record.Record) bool {
+		return old.Status == record.Deleting && !s.shared.MadeByUndone(&old)
+	})
 }
 
 // ChangedSince returns the fields that an item would write although their current values are neither the last deployed

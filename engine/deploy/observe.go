@@ -54,6 +54,7 @@ func (t *task) runState() *decide.RunState {
 		Overwrites:     overwrittenBy(t.planned),
 		Creates:        t.planned.Action == action.Create || t.planned.Action == action.Replace,
 		Publishes:      t.planned.MayCreate() && t.planned.Action != action.Wait && !t.keptSnapshot,
+		CreatesAgain:   t.planned.MayCreateAgain(),
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,
 		AcceptsFailure: slices.Contains(t.grants, plan.GrantReclaim),

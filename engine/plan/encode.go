@@ -92,6 +92,9 @@ func Decode(b []byte) (*Plan, error) {
 		return nil, words.PlanDamaged.With(fmt.Sprintf("%.12s", p.Fingerprint))
 	}
 	p.addMissingNoteCodes()
+	for i := range p.Items {
+		p.Items[i].MarkRestoredAccess()
+	}
 	return &p, nil
 }
 

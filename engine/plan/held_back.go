@@ -101,17 +101,26 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) ma
 	}
 	held := map[*Item]string{}
 	ties := p.ties(chosen)
+	hold := func(it *Item, by string) {
+		if runs(it) && held[it] == "" {
+			held[it] = by
+			stopped = append(stopped, it)
+		}
+	}
 	// A stopped item holds back the items that wait for it. Those items are appended to stopped, so that the loop also
 	// holds back their waiters.
 	for i := 0; i < len(stopped); i++ {
 		cause := stopped[i]
 		for _, it := range slices.Concat(ties.waiters[cause], ties.groups[cause.Group]) {
-			if runs(it) && held[it] == "" {
-				held[it] = cause.ID
-				stopped = append(stopped, it)
-			}
+			hold(it, cause.ID)
 		}
 		delete(ties.groups, cause.Group)
+		if cause.DelaysDeletes() {
+			for _, it := range ties.needDeletes {
+				hold(it, cause.ID)
+			}
+			ties.needDeletes = nil
+		}
 	}
 	if i := slices.IndexFunc(stopped, (*Item).DelaysDeletes); i >= 0 {
 		starts := func(it *Item) bool { return runs(it) && held[it] == "" }
@@ -130,6 +139,8 @@ type ties struct {
 	groups     map[string][]*Item // for each group, the members that the user did not select explicitly
 	removals   []*Item
 	deletedFor map[record.Ref][]*Item // for each generation, the items that need it deleted first
+	// needDeletes has the recreated resources that must not run if the deletes are delayed; see Item.Succeeds.
+	needDeletes []*Item
 }
 
 // ties builds the index in a single pass over the items, because the terminal UI calls it often.
@@ -154,6 +165,9 @@ func (p *Plan) ties(chosen func(*Item) bool) ties {
 		}
 		for _, ref := range slices.Concat(it.DeletesFirst, it.Succeeds) {
 			waitsFor(it, ref)
+		}
+		if len(it.Succeeds) > 0 && it.MayCreateAgain() {
+			t.needDeletes = append(t.needDeletes, it)
 		}
 		if it.Group != "" && !chosen(it) {
 			t.groups[it.Group] = append(t.groups[it.Group], it)
@@ -188,6 +202,8 @@ func (p *Plan) WhyHeld(i *Item, by string) words.Message {
 	switch {
 	case i.Removal && i.MovesTo.ID == "":
 		return words.RunDeletesComeLast.With(by)
+	case succeeds && i.MayCreateAgain():
+		return words.RollbackAwaitsDelete.With(by)
 	case succeeds && p.Any(func(it *Item) bool { return it.ID == by && it.Forbidden() }):
 		return words.RunAwaitsGuarded.With(by)
 	case succeeds && p.Any(func(it *Item) bool { return it.ID == by && it.Action == action.Blocked }): // No approval would help.

@@ -183,7 +183,8 @@ type Item struct {
 	// RetainedObject.
 	BesideRetained bool `json:"besideRetained,omitempty"`
 	// Succeeds lists the resources with data that the plan removes, and for which this item substitutes a new resource.
-	// The item waits until their removal is approved.
+	// The item waits until their removal is approved. In a rollback, it lists the deletes that a recreated resource
+	// waits for.
 	Succeeds []record.Ref `json:"succeeds,omitempty"`
 	// OtherStore is set if the object's tags name this stack but a different store. It is that store's ID.
 	OtherStore string `json:"otherStore,omitempty"`

@@ -84,6 +84,13 @@ func (i *Item) DropAdvice(advice words.Code) {
 	}
 }
 
+// ReplaceAdvice exchanges a suggestion in the item's explanation for another, if the explanation has it.
+func (i *Item) ReplaceAdvice(advice words.Code, instead words.Message) {
+	if i.Why.Has(advice) {
+		i.Explain(append(i.Why.Without(advice), instead)...)
+	}
+}
+
 // SuggestsMoveIfRenamed reports whether the item's explanation suggests a move in case the resource was only renamed.
 func (i *Item) SuggestsMoveIfRenamed() bool { return i.Why.Has(words.MoveIfRenamed) }
 
@@ -108,5 +115,5 @@ func (i *Item) IsRetainedUntilParentGoes() bool {
 		return policy == record.PolicyRetain || policy == record.PolicyRetainOnCreate
 	}
 	isRetained := retains(i.PolicyDelete) || retains(i.PolicyReplace)
-	return isRetained && i.Why.Has(words.GoesWithParent)
+	return isRetained && i.GoesWithParent()
 }

@@ -49,6 +49,9 @@ func (i *Item) LossesElsewhere() []LossElsewhere {
 
 // shows reports whether the losses that the item lists include lost, either exactly or as part of a larger loss.
 func (i *Item) shows(lost words.Message) bool {
+	if isUnrestoredData(lost) {
+		return len(i.UnrestoredData()) > 0
+	}
 	return lost.Code == words.LosesAddress || slices.ContainsFunc(i.Lost, func(shown words.Message) bool {
 		switch {
 		case isWholeData(shown) && isWholeData(lost): // Ignore AWS's count, which may have changed.

@@ -150,13 +150,14 @@ func importsDroppedBy(it *plan.Item, outdated []resource.Answered) []resource.An
 // replaced too.
 //
 // An update that might turn into a replacement is not grouped, because the deploy may succeed without approval to
-// replace. A rollback creates no replacement, so its updates have nothing to wait for.
+// replace. In a rollback, updates wait only for a resource that is created again, because other replacements are
+// revisions or can never run.
 func (m *maker) holdForcingUpdates(items []plan.Item) {
-	if m.back != nil {
-		return
-	}
 	wanted := sync.OnceValue(func() map[string]*plan.Item { return wantedByID(items) })
 	for _, it := range lists.Where(items, isReplacementToApprove) {
+		if m.back != nil && !it.MayCreateAgain() {
+			continue
+		}
 		var held []string
 		for _, source := range forcingUpdates(it, wanted()) {
 			if it.Group == "" || source.Group != it.Group {

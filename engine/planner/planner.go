@@ -249,6 +249,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	blockDependents(items)
 	if m.back != nil {
 		m.keepWhole(items, m.since...)
+		m.fitRecreated(items)
 	}
 
 	// These steps only group and annotate the items.
@@ -375,6 +376,9 @@ func (m *maker) use(records *state.Stack) {
 	}
 	if m.back != nil && m.back.Requested {
 		m.decisions.SetRequested(m.back.published)
+	}
+	if m.back != nil && m.back.Recreate {
+		m.decisions.SetRecreating(m.back.deleted)
 	}
 	m.byText = sync.OnceValue(records.ByText)
 	m.importAliases = sync.OnceValue(m.replacedImports)

@@ -74,7 +74,8 @@ func (m *maker) revisionMadeFrom(ctx context.Context, old resource.Answered) (st
 		return was == nil || !value.Equal(value.OfMap(was.Sketch(placeholder)), value.OfMap(m.graph.Resource(id).Sketch(placeholder)))
 	}
 	for _, r := range m.graph.Resources {
-		if createsObject(m.items[r.ID]) && (differs(r.ID) || slices.ContainsFunc(m.decisions.CopiedBy(r.ID), differs)) {
+		isNewRevision := r.Schema.Revision && createsObject(m.items[r.ID])
+		if isNewRevision && (differs(r.ID) || slices.ContainsFunc(m.decisions.CopiedBy(r.ID), differs)) {
 			return r.ID, nil
 		}
 	}

@@ -3,6 +3,7 @@ package planner
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
@@ -10,6 +11,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner/movecheck"
 	"reclaim/engine/release"
@@ -24,16 +26,17 @@ import (
 // A deadValue is an earlier value of an SSM parameter that names an object which the parameter's stack has since deleted.
 type deadValue struct {
 	resource.Answered
-	writer   record.StackID
-	deleted  *plan.Item        // the item that deleted or replaced the object
-	ids      state.Identifiers // the deleted object's identifiers
-	run      *record.Execution // the first run whose plan had that item
-	isUndone bool              // a rollback has undone that run, or is planned to
+	writer    record.StackID
+	deleted   *plan.Item        // the item that deleted or replaced the object
+	ids       state.Identifiers // the deleted object's identifiers
+	run       *record.Execution // the first run whose plan had that item
+	isUndone  bool              // a rollback has undone that run, or is planned to
+	isRemoved bool              // the writer has deleted the parameter too
 }
 
-// WithRecreatedParameters returns an earlier deploy's basis with updated SSM values. A value is updated if it refers to
+// withRevisionsInParameters returns an earlier deploy's basis with updated SSM values. A value is updated if it refers to
 // a deleted revision that the rollback of the parameter's stack has recreated or will recreate.
-func WithRecreatedParameters(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
+func withRevisionsInParameters(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
 	dead, err := findDeadValues(ctx, env, stack, basis)
 	if err != nil {
 		return basis, err
@@ -44,7 +47,7 @@ func WithRecreatedParameters(ctx context.Context, env decide.Env, stack record.S
 		if err != nil {
 			return basis, err
 		}
-		isRecreated, err := namesRecreated(ctx, env, d.writer, now[d.Lookup].Value)
+		isRecreated, err := namesRecreatedRevision(ctx, env, d.writer, now[d.Lookup].Value)
 		if err != nil {
 			return basis, err
 		}
@@ -65,10 +68,19 @@ func WithoutDeadParameters(ctx context.Context, env decide.Env, stack record.Sta
 	return basis, err
 }
 
+// blockIfSendsRemoved blocks an item that would send the dead value of a deleted SSM parameter. The rest of the stack can
+// still be rolled back.
+func (m *maker) blockIfSendsRemoved(it *plan.Item) {
+	for _, d := range m.back.dead {
+		if d.isRemoved && d.isSentBy(it) {
+			it.Block(verdict.NotRolledBack, words.RollbackValueIsDead.With(d.Lookup, d.writer.Name, d.deleted.ID))
+		}
+	}
+}
+
 // checkSendsNoDeleted refuses a rollback that would send an SSM value which refers to a deleted object. A resource that
 // already has the value may keep it.
-func checkSendsNoDeleted(ctx context.Context, env decide.Env, p *plan.Plan) error {
-	dead, err := findDeadValues(ctx, env, p.Stack, p.Basis)
+func checkSendsNoDeleted(env decide.Env, p *plan.Plan, dead []deadValue) error {
 	for _, d := range dead {
 		if !p.Any(d.isSentBy) {
 			continue
@@ -80,7 +92,7 @@ func checkSendsNoDeleted(ctx context.Context, env decide.Env, p *plan.Plan) erro
 		}
 		return words.RollbackParameterDeleted.With(d.Lookup, d.writer.Name, d.deleted.ID).AsRefusal()
 	}
-	return err
+	return nil
 }
 
 func (d deadValue) isLookupOf(a resource.Answered) bool { return a.Lookup == d.Lookup }
@@ -109,35 +121,97 @@ func findDeadValues(ctx context.Context, env decide.Env, reader record.StackID, 
 	return dead, err
 }
 
+// isParameterValue reports whether an answer is the value of an SSM parameter that another stack may have written.
+// Skipping those of AWS and of "cdk bootstrap" spares most rollbacks a search of all stacks.
 func isParameterValue(a resource.Answered) bool {
-	return a.Kind == resource.LookupParameter && a.Value.IsScalar()
+	isProvided := strings.HasPrefix(a.Name, "/aws/") || strings.HasPrefix(a.Name, "/cdk-bootstrap/")
+	return a.Kind == resource.LookupParameter && a.Value.IsScalar() && !isProvided
+}
+
+// A parameterWriter is a stack that may write SSM parameters which another stack reads.
+type parameterWriter struct {
+	id      record.StackID
+	records []record.Record
+}
+
+// otherStacksOf returns the other stacks in the reader's scope.
+func otherStacksOf(v record.View, reader record.StackID) (writers []parameterWriter, _ error) {
+	stacks, err := v.Stacks()
+	for _, id := range lists.Filter(stacks, func(s record.StackID) bool { return s.Scope == reader.Scope && s != reader }) {
+		records, err := record.UsableRecords(v, id)
+		if err != nil {
+			return nil, err
+		}
+		writers = append(writers, parameterWriter{id: id, records: records})
+	}
+	return writers, err
+}
+
+func (w parameterWriter) parameterOf(read resource.Answered) resource.Parameter {
+	return resource.Parameter{Region: w.id.Scope.Region, Name: read.Name}
+}
+
+func (w parameterWriter) valueOf(read resource.Answered) (_ value.Value, isWritten bool) {
+	return release.RecordedParameter(w.records, w.parameterOf(read))
+}
+
+// hasPlannedDelete reports whether the plan of one of the stack's runs deletes the parameter.
+func (w parameterWriter) hasPlannedDelete(v record.View, read resource.Answered) (bool, error) {
+	runs, err := v.Executions(w.id)
+	for _, run := range runs {
+		p, err := plan.LoadUsable(v, run.Plan)
+		if err != nil {
+			return false, err
+		}
+		if p != nil && release.DeletesParameter([]*plan.Plan{p}, w.parameterOf(read)) {
+			return true, nil
+		}
+	}
+	return false, record.SkipDamaged(err)
+}
+
+// deadValue returns nil unless the stack has changed or deleted a parameter, and has deleted the object that the old
+// value names. The value is not dead if an object of that name exists again, or if an earlier plan creates one.
+func (w parameterWriter) deadValue(v record.View, old resource.Answered, earlier plan.Earlier) (*deadValue, error) {
+	now, isWritten := w.valueOf(old)
+	comesBack := func(p *plan.Plan) bool { return p.Stack == w.id && len(p.RecreatedIn(old.Value)) > 0 }
+	if value.Equal(now, old.Value) || slices.ContainsFunc(earlier, comesBack) {
+		return nil, nil
+	}
+	if !isWritten {
+		wasOurs, err := w.hasPlannedDelete(v, old)
+		if !wasOurs {
+			return nil, err
+		}
+	}
+	d, err := findDelete(v, w.id, old, earlier)
+	hasItsName := func(r record.Record) bool { return r.Type == d.deleted.Type && r.Physical == givenUp(d.deleted) }
+	if d == nil || slices.ContainsFunc(w.records, hasItsName) {
+		return nil, err
+	}
+	d.isRemoved = !isWritten
+	return d, nil
 }
 
 // deadValuesIn returns the SSM values in basis that refer to objects which other stacks have deleted.
 func deadValuesIn(v record.View, reader record.StackID, basis record.Basis, earlier plan.Earlier) (dead []deadValue, _ error) {
-	read := lists.Filter(basis.Answers, isParameterValue)
-	stacks, err := v.Stacks()
-	if err != nil {
-		return nil, err
-	}
-	for _, writer := range lists.Filter(stacks, func(s record.StackID) bool { return s.Scope == reader.Scope && s != reader }) {
-		records, err := record.UsableRecords(v, writer)
-		if err != nil {
-			return nil, err
-		}
-		isRewritten := func(a resource.Answered) bool { return release.HasRewritten(records, reader.Scope.Region, a) }
-		for _, old := range lists.Filter(read, isRewritten) {
-			d, err := findDelete(v, writer, old, earlier)
+	stacks, err := otherStacksOf(v, reader)
+	for _, old := range lists.Filter(basis.Answers, isParameterValue) {
+		writers := lists.Filter(stacks, func(w parameterWriter) bool {
+			_, isWritten := w.valueOf(old)
+			return isWritten
+		})
+		for _, writer := range lists.Or(writers, stacks) { // Any stack may have deleted a parameter that none has now.
+			d, err := writer.deadValue(v, old, earlier)
 			if err != nil {
 				return nil, err
 			}
-			hasItsName := func(r record.Record) bool { return r.Type == d.deleted.Type && r.Physical == givenUp(d.deleted) }
-			if d != nil && !slices.ContainsFunc(records, hasItsName) {
+			if d != nil {
 				dead = append(dead, *d)
 			}
 		}
 	}
-	return dead, nil
+	return dead, err
 }
 
 // findDelete searches a stack's history for the delete of an object that a value names. It returns nil if there is none.

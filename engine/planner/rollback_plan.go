@@ -30,6 +30,8 @@ type RollbackTarget struct {
 	// Requested is set if the user asked for the rollback, and is false for an automatic rollback. Only a requested
 	// rollback recreates revisions (S24).
 	Requested bool
+	// Recreate lets a requested rollback also create the other resources that the undone runs deleted.
+	Recreate bool
 	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
 	BindWith func(context.Context, resource.Answered) (*template.Graph, error)
 
@@ -108,15 +110,17 @@ type rollbackPlanner struct {
 	touched  map[string]bool // the IDs in the journal of the undone runs, and of those that Target only partly undid
 	restores map[string]int  // by ID: the replaced generation that becomes current again
 	plans    undonePlans
-	started  startedItems // only for an automatic rollback
+	started  startedItems    // only for an automatic rollback
+	deleted  map[string]bool // by ID; see readDeleted
+	dead     []deadValue     // among the SSM values that the rollback uses
 
 	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
 	published map[string]resource.Copies // by ID; see driftToOverwrite
 }
 
 // MakeRollbackTo plans a rollback to target.Target. g is the graph of that deploy's stored template. Unlike an ordinary
-// deploy, the rollback changes only what the undone runs touched, creates only revisions, and removes only what those
-// runs created (S23, S24).
+// deploy, the rollback changes only what the undone runs touched, creates only what they deleted, and removes only what
+// they created (S23, S24).
 func MakeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, target RollbackTarget, o Options) (*plan.Plan, error) {
 	return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target}, o)
 }
@@ -135,6 +139,13 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 		return nil, err
 	}
 	b.plans, err = readUndonePlans(ctx, env.Store, target.Undone)
+	if err != nil {
+		return nil, err
+	}
+	if err := b.readDeleted(ctx, env.Store, stack); err != nil {
+		return nil, err
+	}
+	b.dead, err = findDeadValues(ctx, env, stack, basis(env, g))
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +180,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := RecheckImports(ctx, env, p); err != nil {
 		return nil, err
 	}
-	if err := checkSendsNoDeleted(ctx, env, p); err != nil {
+	if err := checkSendsNoDeleted(env, p, b.dead); err != nil {
 		return nil, err
 	}
 	if err := m.reviewChangedOutputs(ctx, p); err != nil {
@@ -244,6 +255,7 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 		it.Explain(words.RollbackUntouched.With())
 		return
 	}
+	m.blockIfSendsRemoved(it)
 	if it.Action == action.Update {
 		m.noteSkippedReader(ctx, it, s)
 		m.guardRepairs(it, s)

@@ -3,6 +3,7 @@ package planner
 import (
 	"context"
 	"slices"
+	"time"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
@@ -69,10 +70,10 @@ func (m *maker) guardLastingDrift(snapshot *plan.Item, schema *resource.Schema) 
 	}
 }
 
-// WithRecreatedImports returns an earlier deploy's basis with updated imports. An import is updated if it refers to a
+// withRevisionsInImports returns an earlier deploy's basis with updated imports. An import is updated if it refers to a
 // deleted revision, such as a layer version, that the exporting stack recreates in this rollback or has recreated in an
 // earlier one.
-func WithRecreatedImports(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
+func withRevisionsInImports(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis) (record.Basis, error) {
 	basis.Answers = slices.Clone(basis.Answers)
 	for i := range basis.Answers {
 		imported := &basis.Answers[i]
@@ -86,7 +87,7 @@ func WithRecreatedImports(ctx context.Context, env decide.Env, stack record.Stac
 		if value.Equal(coming.Value, imported.Value) {
 			continue
 		}
-		isRecreated, err := namesRecreated(ctx, env, record.StackID{Name: coming.From, Scope: stack.Scope}, coming.Value)
+		isRecreated, err := namesRecreatedRevision(ctx, env, record.StackID{Name: coming.From, Scope: stack.Scope}, coming.Value)
 		if err != nil {
 			return basis, err
 		}
@@ -123,21 +124,17 @@ func exportAfterRollback(ctx context.Context, env decide.Env, scope resource.Sco
 	return answer, err
 }
 
-// namesRecreated reports whether an exported value names a revision that the exporter's rollback is going to create, or that an
+// namesRecreatedRevision reports whether an exported value names a revision that the exporter's rollback is going to create, or that an
 // earlier attempt of the rollback has created.
-func namesRecreated(ctx context.Context, env decide.Env, exporter record.StackID, exported value.Value) (found bool, _ error) {
-	isRevision := func(typ string) bool {
-		p, known := env.Cloud.Provider(typ)
-		return known && p.Schema().Revision
-	}
+func namesRecreatedRevision(ctx context.Context, env decide.Env, exporter record.StackID, exported value.Value) (found bool, _ error) {
 	// A killed rollback may have left the create unfinished. The record then lacks the ID that the plan has found.
 	finishesRevision := func(it *plan.Item) bool {
-		return it.Status == record.Creating && !it.Removal && it.CanRun() && isRevision(it.Type)
+		return it.Status == record.Creating && !it.Removal && it.CanRun() && isRevision(env, it.Type)
 	}
 	if awaited := plan.Awaited(exported); len(awaited) > 0 {
 		isNoNewRevision := func(id string) bool {
 			source := env.Earlier.Source(id)
-			if source == nil || !isRevision(source.Type) {
+			if source == nil || !isRevision(env, source.Type) {
 				return true
 			}
 			return !createsObject(source) && !finishesRevision(source)
@@ -151,16 +148,14 @@ func namesRecreated(ctx context.Context, env decide.Env, exporter record.StackID
 		}
 	}
 	err := env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(exporter)
-		if err != nil {
-			return err
-		}
-		records, _, err := v.Records(exporter)
-		found = slices.ContainsFunc(records, func(r record.Record) bool {
-			isMaker := func(e record.Execution) bool { return e.Verb == record.VerbRollback && e.ID == r.CreatedBy }
-			return isRevision(r.Type) && state.Mentions(exported, &r) && slices.ContainsFunc(runs, isMaker)
-		})
+		made, err := madeByRollbacks(v, exporter, time.Time{})
+		found = slices.ContainsFunc(made, func(r record.Record) bool { return isRevision(env, r.Type) && state.Mentions(exported, &r) })
 		return err
 	})
 	return found, err
+}
+
+func isRevision(env decide.Env, typ string) bool {
+	p, isKnown := env.Cloud.Provider(typ)
+	return isKnown && p.Schema().Revision
 }

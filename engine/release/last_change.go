@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -29,19 +31,11 @@ func runsOfLastChange(v record.View, stacks []record.StackID) ([]*record.Executi
 	return nil, err
 }
 
-// DescribeLastChange returns a message that names the LastChange of a stack's app, or the zero message if there is none.
+// DescribeLastChange returns a message that names the LastChange of some stacks, or the zero message if there is none.
 // The message ends with that release's rollback command, unless the release is the first or is already rolled back. The
 // command is not the message's Next, because a script may run that, and the release may be good.
-func DescribeLastChange(v record.View, flags command.Flags, stack record.StackID) (words.Message, error) {
-	own, err := v.Executions(stack)
-	if err != nil {
-		return words.Message{}, err
-	}
-	stacks := []record.StackID{stack}
-	for _, name := range StacksOfApp(own, nil) {
-		stacks = append(stacks, record.StackID{Name: name, Scope: stack.Scope})
-	}
-	changes, err := runsOfLastChange(v, lists.Unique(stacks))
+func DescribeLastChange(v record.View, flags command.Flags, stacks ...record.StackID) (words.Message, error) {
+	changes, err := runsOfLastChange(v, stacks)
 	if len(changes) == 0 {
 		return words.Message{}, err
 	}
@@ -56,6 +50,57 @@ func DescribeLastChange(v record.View, flags command.Flags, stack record.StackID
 		}
 	}
 	return words.LastChangeWas.With(Label(changes[0])), nil
+}
+
+// WithItsApp returns a stack, followed by the other stacks of its app.
+func WithItsApp(v record.View, stack record.StackID) []record.StackID {
+	stacks := []record.StackID{stack}
+	for _, name := range StacksOfApp(optional.Value(v.Executions(stack)), nil) {
+		stacks = append(stacks, record.StackID{Name: name, Scope: stack.Scope})
+	}
+	return lists.Unique(stacks)
+}
+
+// IsFirstOf reports whether a deploy's release has no predecessor in any of the stacks, so that its rollback would only
+// delete them.
+func IsFirstOf(v record.View, deployed *record.Execution, stacks []record.StackID) (bool, error) {
+	l, err := readDeployLog(v, deployed.Stack)
+	if err != nil {
+		return false, err
+	}
+	if l.attemptOf[deployed.ID] == nil {
+		runs := l.runs[deployed.Stack]
+		return record.CompleteBefore(runs, indexOf(runs, deployed.ID)) < 0, nil
+	}
+	attempts := l.releaseOf(l.attemptOf[deployed.ID])
+	return !slices.ContainsFunc(stacks, func(stack record.StackID) bool {
+		part := l.partOf(attempts, stack)
+		return part != nil && !part.IsAdded()
+	}), nil
+}
+
+// StacksWithCommitOf returns the app's other stacks whose last change is still live, and came from the commit that a
+// rollback undoes. A pipeline that deploys each stack with a separate command makes several releases of one commit.
+func StacksWithCommitOf(v record.View, rollback *plan.Plan) []record.StackID {
+	runs := optional.Value(v.Executions(rollback.Stack))
+	commitOf := func(id string) string {
+		if at := indexOf(runs, id); at >= 0 {
+			return OriginOf(&runs[at], runs).Basis.Git.Commit
+		}
+		return ""
+	}
+	commit := commitOf(rollback.RolledBackRun)
+	if commit == "" || commit == commitOf(rollback.Basis.AsOf) {
+		return nil
+	}
+	return lists.Filter(WithItsApp(v, rollback.Stack)[1:], func(stack record.StackID) bool {
+		last := optional.Value(LastChange(v, []record.StackID{stack}))
+		if last == nil || last.Basis.Git.Commit != commit {
+			return false
+		}
+		live := deploysInEffect(optional.Value(v.Executions(stack)))
+		return slices.ContainsFunc(live, func(e *record.Execution) bool { return e.ID == last.ID })
+	})
 }
 
 // IsIdleNewestDeploy reports whether a run is the newest deploy among a stack's runs, and changed no resource. A user

@@ -36,7 +36,7 @@ func inRollbackOrder(v record.View, deployed []*StackRollback) ([]*StackRollback
 			return nil, err
 		}
 		for j, reader := range reversed {
-			needsProducer := reader.needsValueOf(producer, parameters) || histories[reader].readsChangeOf(histories[producer])
+			needsProducer := reader.needsValueOf(histories[producer], parameters) || histories[reader].readsChangeOf(histories[producer])
 			if j == i || !needsProducer {
 				continue
 			}
@@ -59,13 +59,16 @@ func (s *StackRollback) releaseReadsFrom(producer *StackRollback) bool {
 
 // needsValueOf reports whether the deploy that this stack returns to has read a value that a producer has since changed
 // or removed. parameters are the producer's writtenParameters.
-func (s *StackRollback) needsValueOf(producer *StackRollback, parameters []record.Record) bool {
+func (s *StackRollback) needsValueOf(history *parameterHistory, parameters []record.Record) bool {
+	producer := history.part
 	if s.IsAdded() || producer.IsAdded() {
 		return false
 	}
 	return slices.ContainsFunc(s.target.Basis.Answers, func(a resource.Answered) bool {
 		if a.Kind == resource.LookupParameter {
-			return producer.Stack.Scope.Account == s.Stack.Scope.Account && HasRewritten(parameters, s.Stack.Scope.Region, a)
+			region := s.Stack.Scope.Region
+			isDeleted := DeletesParameter(history.plans, resource.Parameter{Region: region, Name: a.Name})
+			return producer.Stack.Scope.Account == s.Stack.Scope.Account && (isDeleted || hasRewritten(parameters, region, a))
 		}
 		return a.IsFromStack() && producerOf(s.Stack, a) == producer.Stack && producer.hasChangedOutput(a.Lookup)
 	})
@@ -83,11 +86,17 @@ func (s *StackRollback) writtenParameters(v record.View) ([]record.Record, error
 	return lists.Filter(records, func(r record.Record) bool { return changed[r.ID] }), err
 }
 
-// HasRewritten reports whether one of the records writes an SSM parameter that no longer has the value which a stack in
+// hasRewritten reports whether one of the records writes an SSM parameter that no longer has the value which a stack in
 // region has read.
-func HasRewritten(records []record.Record, region string, old resource.Answered) bool {
-	now, isWritten := parametersOf(records...)[resource.Parameter{Region: region, Name: old.Name}]
+func hasRewritten(records []record.Record, region string, old resource.Answered) bool {
+	now, isWritten := RecordedParameter(records, resource.Parameter{Region: region, Name: old.Name})
 	return isWritten && !value.Equal(now, old.Value)
+}
+
+// RecordedParameter returns the value that one of the records has written to an SSM parameter.
+func RecordedParameter(records []record.Record, parameter resource.Parameter) (v value.Value, isWritten bool) {
+	v, isWritten = parametersOf(records...)[parameter]
+	return v, isWritten
 }
 
 // hasChangedOutput reports whether any run since the target has changed, withdrawn or removed an output. The result stays

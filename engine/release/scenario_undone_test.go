@@ -53,7 +53,9 @@ func TestARequestedRollbackIsRecentUntilADeployChangesTheStack(t *testing.T) {
 }
 
 func TestTheLastChangeGetsARollbackCommandWhileItCanBeUndone(t *testing.T) {
-	when := rule(t, func(s *store) words.Code { return invariant.Must(release.DescribeLastChange(s, nil, db)).Code })
+	when := rule(t, func(s *store) words.Code {
+		return invariant.Must(release.DescribeLastChange(s, nil, release.WithItsApp(s, db)...)).Code
+	})
 	back := rollback("db3", "db2", "db1")
 	when("the release is the first", words.LastChangeWas)
 	when("the release changed another stack", words.LastChangeRollsBack, deploy("web2"))

@@ -41,7 +41,7 @@ var (
 	StaysOfOtherRun = define("rollback.stays-of-other-run",
 		"%1: kept, because %2 only started to create it, and another run may have created it")
 	StaysDeleted = define("rollback.stays-deleted",
-		"%1: removed by %2. The rollback does not create it again")
+		"%1: removed by %2. This rollback does not create it again")
 	StaysChanged = define("rollback.stays-changed",
 		"%1: changed in place by %2. This rollback does not restore old values; to restore them, deploy the earlier "+
 			"template")
@@ -87,11 +87,14 @@ var (
 		"%1 has changed since the last deploy. Someone may have applied a hotfix, which the rollback would overwrite.")
 	RollbackReadsSecrets = define("back.reads-secrets",
 		"References to secrets resolve to their current values, so the rollback does not undo a rotation.")
-	RollbackGone       = defineRow("back.gone", "was deleted", "This resource was deleted, and a rollback does not create it again.")
+	RollbackGone = defineRow("back.gone", "was deleted",
+		"This resource was deleted. A rollback creates it again only with --recreate, and only if the release deleted it.")
 	RollbackOldOneGone = defineRow("back.old-one-gone", "old one is gone",
-		"The resource that this one replaced is gone, and a rollback does not create it again.")
+		"The resource that this one replaced is gone. A rollback creates it again only with --recreate, and only if the "+
+			"release deleted it.")
 	RollbackWouldReplace = defineRow("back.would-replace", "needs a new one",
-		"Restoring this resource's %1 needs a replacement, and a rollback does not replace this resource.")
+		"Restoring this resource's %1 needs a replacement. A rollback replaces a resource only with --recreate, and "+
+			"only if the release created it.")
 	RollbackIDTaken = defineRow("back.id-taken", "was moved to %1",
 		"The rollback cannot move %1 back to this logical ID, because a newer resource now uses the ID. First deploy "+
 			"a template without the newer resource.")

@@ -10,7 +10,11 @@ var (
 	LastChangeWas         = define("back.last-change", "The last release that changed a resource was %1.")
 	LastChangeRollsBack   = define("back.last-change-command",
 		"The last release that changed a resource was %1. To roll back that release: %2")
-	RollbackSuperseded = define("back.superseded",
+	RollbackOfFirstRelease = define("back.first-release",
+		"%1 has no earlier release to return to, so a rollback would delete its resources. If you want that, use reclaim destroy")
+	RollbackOfNoRelease = define("back.no-release", "no deploy has changed %1, so there is nothing to roll back")
+	RollbackSubject     = define("back.subject", "This rolls back %1, deployed %2, in %3.")
+	RollbackSuperseded  = define("back.superseded",
 		"the rollback of %1 would deploy %2 again, which %3 has since rolled back. If you do want that release, run %4. %5")
 	SupersededRepeat = define("back.superseded-repeat",
 		"To delete leftover resources, repeat the later rollback. Next: %1")

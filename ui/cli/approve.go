@@ -103,6 +103,7 @@ func (s *session) askConsent(ctx context.Context, p proposal) error {
 		return err
 	}
 	s.rep.text += s.page().WorstChange(p.review) + s.page().Reminders(p.review.Reminders)
+	s.sayWhatRollsBack(p.PlanSet)
 	return s.askGrants(ctx, p)
 }
 
@@ -228,10 +229,14 @@ func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:
-		if it.LeavesData {
+		unrestored := it.UnrestoredData().String()
+		switch {
+		case it.LeavesData && unrestored != "":
+			return fmt.Sprintf("Create %s again? %s", table.Of(it.ID), table.In(it.Lost.String()))
+		case it.LeavesData:
 			return fmt.Sprintf("Stop using %s? %s", name, table.In(it.Loss))
 		}
-		return dataQuestion(table.Of(it.ID), it.ExistingID(), it.Loss)
+		return words.Join(" ", unrestored, dataQuestion(table.Of(it.ID), it.ExistingID(), it.Loss))
 	}
 }
 

@@ -33,6 +33,7 @@ func (s *session) change(ctx context.Context, verb string) error {
 			err = s.checkSources(ctx, r)
 		}
 		if err != nil {
+			s.adviseOnRefusedRollback(ctx, sel, err)
 			return s.reportUnplanned(sel, err)
 		}
 		todo, err = s.apply(ctx, sel, r, sel.IsSaved() && s.opt.Yes)

@@ -117,6 +117,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringSliceVar(&o.Unguarded, "allow-unguarded", nil, "allow changing `ID`, a type or a pattern without its rollout, signals or cfn-init; an exact name also overrides a guard that this deploy removes, or an alarm that is already firing")
 	f.StringSliceVar(&o.Overwrites, "allow-overwrite", nil, "allow the rollback of `ID` to overwrite a value that was changed after the deploy")
 	f.BoolVar(&o.Release, "release", false, "roll back every stack that the run's release changed; implies --undo-updates")
+	f.BoolVar(&o.Recreate, "recreate", false, "create deleted resources again, without their data; implies --undo-updates")
 	f.BoolVar(&o.UndoUpdates, "undo-updates", false, "let the rollback undo updates too")
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")

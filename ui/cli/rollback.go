@@ -3,33 +3,40 @@ package cli
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 )
 
 var rollbackCommand = spec{
-	use:   "rollback RUN",
-	short: "Roll back to the last good deploy before a run",
-	long: `Returns the stack to the release that was live before RUN, as a plan that you
-review. Old values are restored, replaced resources become current again, and
-resources created since are deleted. Deleted revisions, such as a function's
-version, are created again. To recreate any other deleted resource, use
-"deploy --as-of RUN".
+	use:   "rollback STACK|RUN",
+	short: "Undo the last release of a stack, or an earlier run",
+	long: `Returns to the previous release, as a plan that you review. Old values are
+restored, and resources created since are deleted. Resources that the release
+deleted are created again, but without their data.
+
+On a terminal, name a stack or an app to undo the last release that changed it.
+With --yes, --json, an --allow flag or CI set, or without a terminal, name a RUN
+instead, and add --recreate to create anything but revisions again.
 
 With --release, it rolls back every stack that RUN's release changed, in any of
 the release's attempts. All updates come before any delete.
 
 With --yes, or without a terminal, it only deletes what RUN created, unless you
-add --release or --undo-updates, or write "undo-updates: true" in reclaim.yaml.
+add --release, --recreate or --undo-updates, or write "undo-updates: true" in
+reclaim.yaml.
 
 Secrets are not stored. If a change needs a secret, pass its earlier value.
 
 If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`,
-	example: `  reclaim rollback e-5c6b32bd
+	example: `  reclaim rollback shop
   reclaim rollback e-5c6b32bd --undo-updates --yes --scope $SCOPE
-  reclaim rollback e-5c6b32bd --release --allow-revisions`,
-	flags: deleteFlags + "release undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded parameters only timeout resume take-lock",
+  reclaim rollback e-5c6b32bd --release --recreate --allow-revisions`,
+	flags: deleteFlags + "release recreate undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded " +
+		"parameters only timeout resume take-lock",
 	flagHelp: flagHelp{
 		"allow-unguarded": "allow changing `ID` despite a guard that was just removed from reclaim.yaml",
 		"resume":          "take a dead run's lock, then roll back",
@@ -42,6 +49,13 @@ If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`
 func (s *session) rollback(ctx context.Context) error {
 	isReviewed := s.interactive() && !s.opt.Yes
 	s.opt.UndoUpdates = s.opt.UndoUpdates || isReviewed
+	isSureToAsk := s.interactive() && s.Getenv("CI") == "" && s.opt.Allow.IsEmpty()
+	if isSureToAsk {
+		s.opt.Recreate = true
+		if err := s.chooseLastRelease(ctx); err != nil {
+			return err
+		}
+	}
 	err := s.change(ctx, command.Rollback)
 	if errors.Is(err, prepare.ErrReleaseIsGone) {
 		s.printf("%s", err)
@@ -49,4 +63,36 @@ func (s *session) rollback(ctx context.Context) error {
 		return nil
 	}
 	return err
+}
+
+// chooseLastRelease replaces an argument that names a stack or an app with "RUN --release".
+func (s *session) chooseLastRelease(ctx context.Context) error {
+	last, err := s.app.Selector.LastReleaseOf(ctx, s.arg(0))
+	if last == nil || err != nil {
+		return err
+	}
+	s.args = []string{last.ID}
+	isWholeRelease := last.Release != nil && len(s.opt.Only) == 0
+	s.opt.Release = s.opt.Release || isWholeRelease
+	return nil
+}
+
+// adviseOnRefusedRollback adds the command that gets further, if a rollback could not be planned without --recreate.
+func (s *session) adviseOnRefusedRollback(ctx context.Context, sel *selection, why error) {
+	if sel.Asked.Verb != command.Rollback || !sel.Asked.UndoUpdates || !words.IsRefusal(why) {
+		return
+	}
+	sel.result.Advice = s.app.Adviser.OnRefusedRollback(ctx, sel.Asked)
+	if len(sel.result.Next) > 0 {
+		s.rep.result = sel.result
+		s.rep.text += s.page().Advice(sel.result.Advice)
+	}
+}
+
+// sayWhatRollsBack names the release directly above a rollback's first question, because the user may only have named a stack.
+func (s *session) sayWhatRollsBack(r *prepare.PlanSet) {
+	if undone := r.RolledBackDeploy(); undone != nil {
+		age := words.Age(s.app.Now(), undone.Began)
+		s.printf("%s", words.RollbackSubject.With(release.Label(undone), age, strings.Join(prepare.Paths(r.Selection.Members), ", ")))
+	}
 }

@@ -26,7 +26,7 @@ func (s *session) run(ctx context.Context, sel *selection, p *runner.Proposal, t
 	}
 	steps := p.PlanSet.Steps
 	report := &runReport{session: s, sel: sel, unreported: steps, ended: map[*prepare.Step]*runner.StackRun{},
-		several: len(steps) > 1, overlaps: s.app.Planner.Overlap(steps)}
+		several: len(steps) > 1, advisedTogether: p.PlanSet.IsAdvisedTogether(), overlaps: s.app.Planner.Overlap(steps)}
 	ran, err := s.app.Runner.Run(ctx, p, runner.Hooks{
 		Began: func(step *prepare.Step) event.Sink { return output.sink(report.begin(step)) },
 		Ended: report.end,
@@ -67,6 +67,8 @@ type runReport struct {
 	running    int
 	exits      []int
 	heldUp     bool // a stack has kept the later ones from starting
+
+	advisedTogether bool // the suggested commands follow the last outcome
 }
 
 // begin returns the name that a stack has in its lines of progress.
@@ -224,7 +226,7 @@ func (r *runReport) reportStack(run *runner.StackRun, needsHeading bool) error {
 			run.Result.Summary = describe.NothingToChange + "."
 		}
 		pg := r.page()
-		pg.AdviceFollows = r.several
+		pg.AdviceFollows = r.advisedTogether
 		pg.ResultFollows = r.watching == nil && run.Part.Plan.HasChanges()
 		if r.several {
 			pg.Stack = run.Step.Path
@@ -243,7 +245,7 @@ func (r *runReport) reportAdvice(advice command.Advice) {
 	r.sel.result.Advice = advice
 	isInOutcome := false // The outcome of a single stack ends with the advice, but a stack that never ran has no outcome.
 	for _, run := range r.ended {
-		isInOutcome = !r.several && run.Result != nil
+		isInOutcome = !r.advisedTogether && run.Result != nil
 		if run.SharesAdvice() { // Its reply has this very result, and is encoded at the command's end.
 			run.Result.SetAdvice(advice)
 		}

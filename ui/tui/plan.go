@@ -366,7 +366,7 @@ func (s *planScreen) keys() widget.Keys {
 	if s.planSet == nil {
 		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. Press r to retry.")}}
 	}
-	return append(s.focused().rowKeys(), s.asOfKeys()...)
+	return s.focused().rowKeys()
 }
 
 // rowKeys act on the row under the cursor, or on its stack. D and U act on all stacks.

@@ -116,10 +116,14 @@ func (w *world) releaseInBoth(apiLogs ...string) {
 func TestABlockedRollbackSaysWhatStays(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.releaseInBoth(logs("apiOne", 7))
-		w.openApp().on("apiTwo").press("space").enters("/shop/apitwo").press("D Y").finish()
+		if err := w.cloud.Do(awssim.Action{Op: "DeleteLogGroup", Params: map[string]any{"logGroupName": "/shop/apitwo"}}); err != nil {
+			w.Fatal(err)
+		}
+		time.Sleep(time.Hour)
+		w.deployWithYes()
 		time.Sleep(time.Hour)
 		u := w.open("").press("Z").sees("apiTwo").press("D Y").finish()
-		u.sees("rolled back in part", "Not rolled back in api: apiTwo.", asOfWord).seesNo("you left out")
+		u.sees("rolled back in part", "Not rolled back in api: apiTwo.").seesNo("you left out").on("dataRole").picture("rollback-blocked")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}

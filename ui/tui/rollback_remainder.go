@@ -3,7 +3,6 @@ package tui
 import (
 	"slices"
 
-	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -69,10 +68,6 @@ func (r *runScreen) remnantText() (text widget.Text) {
 			lead += " in " + rest.path
 		}
 		text.Say(theme.Warn, lead+": "+some(rest.names)+".")
-	}
-	lacksResource := func(e plan.Entry) bool { return stackinfo.NeedsDeployAsOf(e.Plan) }
-	if slices.ContainsFunc(r.series.review.Plans, lacksResource) && r.series.rollbackNeedingAsOf() == nil {
-		text.Say(theme.Plain, "To create a deleted resource again, revert the commit and deploy the app.")
 	}
 	if ahead := r.stacksAhead(); len(ahead) > 0 {
 		text.Say(theme.Warn, "The release is still in "+some(ahead)+".")

@@ -7,35 +7,28 @@ import (
 	"reclaim/providers/awssim"
 )
 
-func TestEIsOfferedOnceOnlyOneStackIsLeftToRestore(t *testing.T) {
-	for name, reach := range map[string]func(*user){
-		"on the result":      func(u *user) { u.on("dataRole").picture("rollback-blocked") },
-		"in the next review": func(u *user) { u.press("esc Z").sees("planned just now") },
-	} {
-		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w *world) {
-				w.releaseInBoth(logs("apiOne", 7))
-				w.openApp().on("apiTwo").press("space").enters("/shop/apitwo").press("D Y").finish()
-				time.Sleep(time.Hour)
-				groups := len(w.cloud.State().LogGroups)
-				u := w.open("").size(200, 40).press("Z").on("apiTwo").seesNo(asOfWord)
-				reach(u.press("D Y").finish().seesNo("To create a deleted resource again"))
-				u.press("E").press("D Y").finish()
-				if now := len(w.cloud.State().LogGroups); now != groups+1 {
-					w.Errorf("%d log groups, want the deleted one back beside %d others", now, groups)
-				}
-			})
-		})
-	}
-}
-
-func TestEIsNotOfferedWhileAnotherStackHasTheRelease(t *testing.T) {
+func TestARollbackCreatesADeletedResourceAgain(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.releaseInBoth(logs("apiOne", 7))
 		w.openApp().on("apiTwo").press("space").enters("/shop/apitwo").press("D Y").finish()
 		time.Sleep(time.Hour)
-		w.cloud.AddFault(awssim.Fault{Operation: "UpdateRole", Target: "shop-data", Kind: awssim.Denied, Times: -1})
-		w.open("").size(200, 40).press("Z").press("D Y").finish().sees("failed").seesNo(asOfWord)
+		groups := len(w.cloud.State().LogGroups)
+		w.open("").press("Z").on("apiTwo").sees("created again").press("D Y").finish().seesNo("in part")
+		if now := len(w.cloud.State().LogGroups); now != groups+1 || w.hasNewRole() {
+			w.Errorf("%d log groups, want the deleted one back beside %d others, and the earlier roles", now, groups)
+		}
+	})
+}
+
+// S25
+func TestAQueueComesBackOnlyOnceItsNameIsTyped(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", "Jobs: {Type: AWS::SQS::Queue, Properties: {QueueName: jobs}}", role("Pay", "Description: !Ref Jobs"))
+		time.Sleep(time.Hour)
+		w.deploy("shop.yaml", role("Pay", "Description: none"))
+		time.Sleep(time.Hour)
+		u := w.open("").press("Z").on("Jobs").press("space").sees("comes back empty").picture("rollback-comes-back-empty")
+		u.enters("jobs").press("D Y").finish().sees("rolled back").seesNo("in part")
 	})
 }
 

@@ -96,10 +96,9 @@ func (r *runScreen) showRecovery(release *interruptedRelease) {
 }
 
 var sequelEffects = map[string]string{
-	asOfKey: asOfEffect,
-	"R":     "checks the uncertain resources in AWS",
-	"P":     "plans the remaining changes, and asks before applying them",
-	"Z":     "plans a rollback to the previous release",
+	"R": "checks the uncertain resources in AWS",
+	"P": "plans the remaining changes, and asks before applying them",
+	"Z": "plans a rollback to the previous release",
 }
 
 // nextSteps are the ways to continue after the runs on the screen. Each closes the screen.
@@ -125,11 +124,8 @@ func (r *runScreen) nextSteps() (keys widget.Keys, offers widget.Text) {
 func (r *runScreen) waysToContinue() (keys widget.Keys) {
 	finished := r.succeeded() && r.verb != verbRecover && r.series.complete()
 	bygone := r.film != nil || r.superseded
-	if blocked := r.series.rollbackNeedingAsOf(); blocked != nil && !r.anyLive() {
-		keys = widget.Keys{{Names: asOfKey, Word: asOfWord + "…", Help: asOfWord, Effect: widget.Acts, Do: func() { r.openAsOf(blocked) }}}
-	}
 	if r.anyLive() || finished || bygone || r.stack.IsZero() {
-		return keys
+		return nil
 	}
 	if open := r.story.In(describe.StageUncertain); r.died() || len(open) > 0 || r.hasExit(deploy.ExitUncertain) {
 		stack := r.stack

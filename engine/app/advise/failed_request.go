@@ -67,7 +67,7 @@ func (a *Adviser) addUndoingFailure(ctx context.Context, advice *command.Suggest
 	run := at.ending.Run.ID
 	back, plans := a.releaseRollback(ctx, at.Change, run)
 	if back == nil {
-		preview, err := a.planner.PreviewRollback(ctx, at.Change, run, true)
+		preview, err := a.planner.PreviewRollback(ctx, at.Change, run, command.Run{UndoUpdates: true})
 		undoesFailed := func(it *plan.Item) bool { return slices.Contains(failed, it.ID) && it.CanRun() && len(it.Calls) > 0 }
 		if err != nil || !preview.Any(undoesFailed) {
 			return

@@ -173,6 +173,11 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.AfterRenamingLetGo, workspace.ShortList(letGo)))
 		return advice
 	}
+	if merged.Verb == plan.VerbRollback && merged.Any(stackinfo.CannotRestore) {
+		if recreating := a.onRecreating(ctx, run, p.changes...); len(recreating) > 0 {
+			return append(advice, recreating...)
+		}
+	}
 	a.addEndingTrials(ctx, &advice, p)
 	a.addRetainedTakeOvers(ctx, &advice, p)
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
@@ -206,17 +211,11 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if len(advice) == 0 {
 		a.addDependentStacks(ctx, &advice, p)
 	}
-	if len(p.parts) == 1 {
-		advice.Add(a.onRecreating(ctx, p.parts[0].Plan)...)
-	}
 	if len(advice) == 0 {
 		a.addFinishingTrials(ctx, &advice, p)
 	}
 	if len(advice) == 0 && merged.Verb == plan.VerbRollback {
 		a.addFixForward(ctx, &advice, p)
-	}
-	if len(p.parts) > 1 { // This follows the revert, because --as-of leaves the other stacks' remaining deletes.
-		a.addDeployAsOf(ctx, &advice, p.parts)
 	}
 	stoppedAtBlock := p.begun && isStuck && p.inv.Verb == command.Deploy
 	if stoppedAtBlock && len(advice) == 0 {
@@ -250,7 +249,7 @@ func (a *Adviser) addUndoingUpdates(ctx context.Context, advice *command.Suggest
 	inv.UndoUpdates = true
 	c, part := p.changes[0], p.parts[0].Plan
 	if c.Stack != nil && len(inv.Only) == 0 {
-		further, err := a.planner.PreviewRollback(ctx, c, part.RolledBackRun, true)
+		further, err := a.planner.PreviewRollback(ctx, c, part.RolledBackRun, inv.Run)
 		if _, isSuperseded := errors.AsType[prepare.SupersededError](err); isSuperseded {
 			return false
 		}
@@ -424,44 +423,6 @@ func (a *Adviser) suggestReplan(inv command.Invocation, p *plan.Plan) command.Su
 		return inv.As(command.Plan).Suggest()
 	}
 	return a.suggestWithApprovals(inv, p)
-}
-
-// addDeployAsOf suggests "deploy --as-of" if only that command can restore the last stack of a rollback.
-func (a *Adviser) addDeployAsOf(ctx context.Context, advice *command.Suggestions, rest plan.Bundle) {
-	blocked := stackinfo.LeftForDeployAsOf(rest)
-	if blocked == nil {
-		return
-	}
-	for _, s := range a.onRecreating(ctx, blocked) {
-		if s.Remark == nil {
-			s = stackinfo.Remarked(s, words.AsOfRecreates)
-		}
-		advice.Add(s)
-	}
-}
-
-// onRecreating suggests "deploy --as-of" for a rollback that is blocked because it would have to recreate a resource. It
-// returns nil for any other plan.
-func (a *Adviser) onRecreating(ctx context.Context, p *plan.Plan) command.Suggestions {
-	if !stackinfo.NeedsDeployAsOf(p) {
-		return nil
-	}
-	var r prepare.Request
-	r.AsOf = p.Basis.AsOf
-	c, err := a.planner.MakeAsOf(ctx, r)
-	if prepare.LacksValue(err) || words.IsRefusal(err) { // The stack cannot be restored without other stacks.
-		return nil
-	}
-	if err != nil { // The suggested command will report what is missing, such as a secret.
-		return command.Suggestions{command.Words("deploy", "--as-of", r.AsOf)}
-	}
-	inv := command.Invocation{Verb: command.Deploy, Inputs: r.Inputs} // A rollback's flags do not apply to a deploy.
-	isBackAlready := !c.Plan.HasChanges() && c.Plan.CountBlocked() == 0
-	if isBackAlready || c.OnlySaved {
-		// Suggest a plan: it shows that the stack is already restored, or becomes the saved plan to deploy.
-		return command.Suggestions{inv.As(command.Plan).Suggest()}
-	}
-	return a.onProspect(ctx, prospectOf(inv, c, c.Plan), inv)
 }
 
 // ReplanCommand returns the command that plans a plan set again. It does no I/O.

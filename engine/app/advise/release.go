@@ -48,12 +48,17 @@ func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run st
 	if offered == "" {
 		return nil, nil
 	}
-	var deployed []*prepare.Step
+	var deployed []*prepare.Change
 	if c.PlanSet != nil {
-		deployed = c.PlanSet.Planned()
+		deployed = lists.Map(c.PlanSet.Planned(), func(s *prepare.Step) *prepare.Change { return s.Change })
 	}
 	back := command.ReleaseRollback(offered)
 	r, err := a.planner.PlanWholeRollback(ctx, back, deployed)
+	if words.IsRefusal(err) || (err == nil && r.Selected().Merged().Any(stackinfo.CannotRestore)) {
+		if plans := a.previewRecreating(ctx, back, deployed); plans != nil {
+			return new(back.Recreating()), plans
+		}
+	}
 	switch {
 	case words.IsRefusal(err):
 		return nil, nil

@@ -51,9 +51,9 @@ func mayHaveUpdated(it deploy.ItemResult) bool {
 }
 
 // onOwnRollback previews the rollback of one stack, and suggests it unless it would be refused, empty or blocked. For a
-// blocked rollback it may suggest "deploy --as-of" instead.
+// blocked rollback it may add --recreate.
 func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back command.Invocation) command.Suggestions {
-	p, err := a.planner.PreviewRollback(ctx, c, back.Targets[0], back.UndoUpdates)
+	p, err := a.planner.PreviewRollback(ctx, c, back.Targets[0], back.Run)
 	switch {
 	case words.IsRefusal(err):
 		return nil
@@ -62,9 +62,48 @@ func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back com
 	case len(p.Items) == 0, p.Any((*plan.Item).HasConflictingClaim):
 		return nil
 	case a.isFullyBlocked(back, p):
-		return a.onRecreating(ctx, p)
+		return a.onRecreating(ctx, back, c)
 	}
 	return command.Suggestions{back.Suggest()}
+}
+
+// OnRefusedRollback returns the suggestions after a rollback could not be planned, as when a stack would lack an import.
+func (a *Adviser) OnRefusedRollback(ctx context.Context, back command.Invocation) command.Advice {
+	back.Parameters = nil // They are secrets, and the suggested command asks for those that it needs.
+	return a.Advice(a.onRecreating(ctx, back)...)
+}
+
+// onRecreating suggests repeating a rollback with --recreate, if that would get further. changes supply the secrets.
+func (a *Adviser) onRecreating(ctx context.Context, back command.Invocation, changes ...*prepare.Change) command.Suggestions {
+	plans := a.previewRecreating(ctx, back, changes)
+	if plans == nil {
+		return nil
+	}
+	return a.suggestHarmlessFirst(back.Recreating(), plans)
+}
+
+// previewRecreating returns the plans of a rollback with --recreate added, or nil if that would create nothing more.
+func (a *Adviser) previewRecreating(ctx context.Context, back command.Invocation, changes []*prepare.Change) plan.Bundle {
+	if back.Recreate {
+		return nil
+	}
+	back.Parameters = nil
+	back.Allow = command.Allow{}
+	r, err := a.planner.PlanWholeRollback(ctx, back.Recreating(), changes)
+	if err != nil || r.IsRefused() {
+		return nil
+	}
+	plans := r.Selected()
+	for i, e := range plans {
+		ready := e.Plan.Approve((*plan.Item).CanRun, plan.NoneChosen).Ready
+		if slices.ContainsFunc(ready, (*plan.Item).MayCreateAgain) {
+			return plans
+		}
+		if r.Steps[i].Change.BlocksOthers(e.Plan) {
+			break
+		}
+	}
+	return nil
 }
 
 // addRollbackAfterReaders handles a rollback that cannot delete a resource because other stacks read its value with
@@ -95,8 +134,9 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 // addFixForward suggests deploying a revert or a fix, if no approval or retry can unblock the rest of a rollback.
 func (a *Adviser) addFixForward(ctx context.Context, advice *command.Suggestions, p prospect) {
 	isOfRelease := slices.ContainsFunc(p.changes, (*prepare.Change).RollsBackRelease)
-	releaseIsBlocked := isOfRelease && p.parts.Merged().Any((*plan.Item).IsBlockedForGood)
-	if !releaseIsBlocked && !stackinfo.OnlyKeepsNewResources(p.parts) {
+	merged := p.parts.Merged()
+	isBlocked := merged.Any(stackinfo.CannotRestore) || (isOfRelease && merged.Any((*plan.Item).IsBlockedForGood))
+	if !isBlocked && !stackinfo.OnlyKeepsNewResources(p.parts) {
 		return
 	}
 	// A failed read only omits advice.

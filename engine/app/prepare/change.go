@@ -92,6 +92,7 @@ type Change struct {
 	// storedOutputs are the stack's outputs in the store at the time when the plan was made or loaded.
 	storedOutputs []record.Output
 	runs          []record.Execution // the stack's runs when the template was bound
+	recreates     bool               // the change is a rollback with --recreate
 	Release       *record.Release    // the release that this change is part of
 	// movedAtStart lists a saved plan's lookups whose values had already changed when the command began. The deploy uses
 	// the saved values.

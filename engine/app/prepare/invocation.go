@@ -82,6 +82,7 @@ func (pl *Planner) InvocationOfPlanSet(r *PlanSet) command.Invocation {
 	}
 	inv.Run = typed.Run
 	inv.UndoUpdates = inv.UndoUpdates || inv.Verb == command.Rollback // A multi-stack rollback always undoes updates.
+	inv.Recreate = inv.Recreate || slices.ContainsFunc(plans, (*plan.Plan).Recreates)
 	inv.IgnoreCloudFormation = typed.IgnoreCloudFormation
 	inv.IgnoreProtection = typed.IgnoreProtection
 	inv.NoRefresh = typed.NoRefresh

@@ -296,6 +296,7 @@ func (pl *Planner) replan(ctx context.Context, c *Change, more command.Once) (*C
 		var r Request
 		r.Targets = []string{p.RolledBackRun}
 		r.UndoUpdates = p.HasTemplate()
+		r.Recreate = c.recreates
 		again, err := pl.planRollbackOf(ctx, p.Stack, r)
 		if err != nil {
 			return nil, err

@@ -124,13 +124,14 @@ func (pl *Planner) connectForRollback(ctx context.Context, stack record.StackID,
 type rollbackRequest struct {
 	run         string
 	undoUpdates bool
+	recreate    bool
 	automatic   bool // the rollback starts when a deploy fails, and nobody reviews its plan
 	known       Secrets
 	ofRelease   *release.StackRollback // set in the rollback of a whole release
 }
 
 func (r Request) rollback(known Secrets) rollbackRequest {
-	return rollbackRequest{run: r.Targets[0], undoUpdates: r.UndoUpdates, known: known, ofRelease: r.ofRelease}
+	return rollbackRequest{run: r.Targets[0], undoUpdates: r.UndoUpdates, recreate: r.Recreate, known: known, ofRelease: r.ofRelease}
 }
 
 // planRollback plans the rollback of one stack. With undoUpdates, it binds w to the template of the last complete
@@ -144,6 +145,7 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 	}
 	var notes []words.Message
 	target.Requested = !r.automatic
+	target.Recreate = r.recreate
 	if r.ofRelease != nil {
 		return pl.planPartOfRelease(ctx, w, target, r)
 	}
@@ -184,10 +186,7 @@ func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, targe
 	}
 	basis, err := planner.WithPresentOutputs(ctx, pl.PlanEnv(w), w.ID, target.Target.Basis)
 	if err == nil {
-		basis, err = planner.WithRecreatedImports(ctx, pl.PlanEnv(w), w.ID, basis)
-	}
-	if err == nil {
-		basis, err = planner.WithRecreatedParameters(ctx, pl.PlanEnv(w), w.ID, basis)
+		basis, err = planner.WithRecreatedValues(ctx, pl.PlanEnv(w), w.ID, basis, target.Target.Began)
 	}
 	if err == nil {
 		err = pl.BindStored(ctx, w, s, basis)
@@ -207,7 +206,7 @@ func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, targe
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
-	c := &Change{Plan: p, Stack: w, stored: s, runs: target.Runs, params: s.Params.Values}
+	c := &Change{Plan: p, Stack: w, stored: s, runs: target.Runs, params: s.Params.Values, recreates: target.Recreate}
 	return c, c.findImpacts(ctx)
 }
 
@@ -222,9 +221,9 @@ func (pl *Planner) RollbackAfter(c *Change, undoUpdates bool) func(context.Conte
 	}
 }
 
-// PreviewRollback returns the plan that the rollback command would make for a run of a change's stack. It saves nothing.
-func (pl *Planner) PreviewRollback(ctx context.Context, c *Change, run string, undoUpdates bool) (*plan.Plan, error) {
-	back, err := pl.planRollbackAfter(ctx, c, rollbackRequest{run: run, undoUpdates: undoUpdates})
+// PreviewRollback returns the plan that a rollback command would make for a run of a change's stack. It saves nothing.
+func (pl *Planner) PreviewRollback(ctx context.Context, c *Change, run string, flags command.Run) (*plan.Plan, error) {
+	back, err := pl.planRollbackAfter(ctx, c, rollbackRequest{run: run, undoUpdates: flags.UndoUpdates, recreate: flags.Recreate})
 	if err != nil {
 		return nil, err
 	}
@@ -254,4 +253,42 @@ func (r *PlanSet) RollbackTarget() (newest *record.Execution) {
 		}
 	}
 	return newest
+}
+
+// RolledBackDeploy returns the newest deploy that the user has asked to roll back. Like RollbackTarget, it may be nil.
+func (r *PlanSet) RolledBackDeploy() (newest *record.Execution) {
+	for _, s := range r.Planned() {
+		isUndone := func(e *record.Execution) bool { return e.ID == s.Change.Plan.RolledBackRun }
+		for _, run := range lists.Where(s.Change.runs, isUndone) {
+			if newest == nil || run.Began.After(newest.Began) {
+				newest = run
+			}
+		}
+	}
+	return newest
+}
+
+// CheckRecreated refuses to start a stack's rollback if it uses a resource that an earlier stack was to create again,
+// and has not. The stack's plan has a predicted name, which nothing in AWS has (S24).
+func (pl *Planner) CheckRecreated(ctx context.Context, reader *Step) error {
+	if reader.Change == nil || reader.Change.Plan.Verb != plan.VerbRollback {
+		return nil
+	}
+	for _, producer := range reader.predecessors() {
+		p := producer.Change.Plan
+		for _, it := range p.RecreatedFor(reader.Change.Plan) {
+			records, err := workspace.Read(ctx, pl.Workspace, func(v record.View) ([]record.Record, error) {
+				return record.UsableRecords(v, p.Stack)
+			})
+			if err != nil {
+				return err
+			}
+			isBack := func(r record.Record) bool { return r.ID == it.ID && r.Gen >= it.Gen && r.Status == record.Created }
+			if !slices.ContainsFunc(records, isBack) {
+				missing := plan.Qualified(producer.Path, p.Names().Typed(it.ID))
+				return workspace.BlockedBy(words.RollbackAwaitsRecreated.With(reader.Path, missing))
+			}
+		}
+	}
+	return nil
 }

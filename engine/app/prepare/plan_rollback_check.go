@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
@@ -39,15 +40,15 @@ func (r *PlanSet) CanRollBack() bool {
 var errNoRollback = errors.New("there is no run to roll back")
 
 // PlanWholeRollback plans the rollback that inv requests for all stacks involved, without saving the plans. It reuses
-// the deployed steps' secret parameters where they match the earlier values.
-func (pl *Planner) PlanWholeRollback(ctx context.Context, inv command.Invocation, deployed []*Step) (*PlanSet, error) {
+// the given changes' secret parameters where they match the earlier values.
+func (pl *Planner) PlanWholeRollback(ctx context.Context, inv command.Invocation, deployed []*Change) (*PlanSet, error) {
 	s := newSelection(inv, pl.Now())
 	if inv.Targets[0] == "" || pl.selector.selectRun(ctx, s) != nil {
 		return nil, errNoRollback
 	}
 	known := map[record.StackID]Secrets{}
-	for _, step := range deployed {
-		known[step.PlannedStack()] = Secrets{inMemory: step.Change.params}
+	for _, c := range lists.Filter(deployed, func(c *Change) bool { return c.Plan != nil }) {
+		known[c.Plan.Stack] = Secrets{inMemory: c.params}
 	}
 	r := s.planSet()
 	err := r.planInTurn(ctx, func(ctx context.Context, stack record.StackID, request Request) (*Change, error) {

@@ -22,11 +22,10 @@ func (c *Change) IsHeldUpBy(it *plan.Item) bool {
 
 // mayBeLeft reports whether an item may stay undone without stopping later stacks. In a deploy, that applies to
 // clean-up items. In the rollback of a release, it applies to any removal, and to a deleted resource that the rollback
-// cannot recreate. An update that needs such a resource is blocked too, and does stop later stacks.
+// does not recreate. An update that needs such a resource waits too, and does stop later stacks. See also CheckRecreated.
 func (c *Change) mayBeLeft(it *plan.Item) bool {
 	if c.RollsBackRelease() {
-		staysDeleted := it.IsBlockedForGood() && it.Rev == 0
-		return it.Removal || staysDeleted
+		return it.Removal || it.IsOfDeletedResource()
 	}
 	return c.Plan.Verb == plan.VerbDeploy && it.IsCleanUp()
 }

@@ -147,13 +147,13 @@ func (pl *Planner) OpenRollback(ctx context.Context, run string) (*PlanSet, erro
 		return nil, err
 	}
 	if isOfSeveral {
-		r, err := pl.Open(ctx, command.ReleaseRollback(run))
+		r, err := pl.Open(ctx, command.ReleaseRollback(run).Recreating())
 		if !words.IsRefusal(err) {
 			return r, err
 		}
 		pl.Tell(words.ReleaseOnlyOneStack.With(stack.Name, err))
 	}
-	return pl.Open(ctx, stackinfo.Undoing(run))
+	return pl.Open(ctx, stackinfo.Undoing(run).Recreating())
 }
 
 // RestoresOutputs reports whether the change is part of a release's rollback and restores earlier outputs. Such a

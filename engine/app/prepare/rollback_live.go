@@ -35,7 +35,7 @@ func (pl *Planner) noteWhatStaysLive(ctx context.Context, run string, changes []
 			notes = append(notes, words.RollbackLeavesRelease.With(strings.Join(stacks, ", ")))
 		}
 		if !changesAny && release.IsIdleNewestDeploy(optional.Value(v.Executions(p.Stack)), run) {
-			lastChange := optional.Value(release.DescribeLastChange(v, pl.Flags(), p.Stack))
+			lastChange := optional.Value(release.DescribeLastChange(v, pl.Flags(), release.WithItsApp(v, p.Stack)...))
 			notes = append(notes, words.RollbackMisses.With(run, lastChange))
 		}
 		return notes, nil
@@ -49,17 +49,19 @@ func (pl *Planner) noteWhatStaysLive(ctx context.Context, run string, changes []
 	return err
 }
 
-// stacksLeftOut names the stacks that have the release which own undoes, and that none of the changes rolls back.
-func stacksLeftOut(v record.View, own *Change, changes []*Change) (stacks []string) {
-	if own.RollsBackRelease() {
-		return nil
+// stacksLeftOut names the stacks that have the release or the commit which own undoes, and that none of the changes
+// rolls back.
+func stacksLeftOut(v record.View, own *Change, changes []*Change) (names []string) {
+	var stacks []record.StackID
+	if !own.RollsBackRelease() {
+		stacks = lists.Map(release.StillInEffect(v, own.Plan), func(e record.Execution) record.StackID { return e.Stack })
 	}
-	for _, deployed := range release.StillInEffect(v, own.Plan) {
-		if !slices.ContainsFunc(changes, func(c *Change) bool { return c.Plan.Stack == deployed.Stack }) {
-			stacks = append(stacks, deployed.Stack.Name)
+	for _, stack := range lists.Unique(append(stacks, release.StacksWithCommitOf(v, own.Plan)...)) {
+		if !slices.ContainsFunc(changes, func(c *Change) bool { return c.Plan.Stack == stack }) {
+			names = append(names, stack.Name)
 		}
 	}
-	return stacks
+	return names
 }
 
 // A SupersededError refuses a rollback whose target a later rollback has undone.
@@ -92,22 +94,42 @@ func (pl *Planner) checkNotSuperseded(ctx context.Context, target planner.Rollba
 	return SupersededError{refusal.AsRefusal()}
 }
 
-// findRunToRollBack returns the stack of a run. If the user passed a stack instead of a run, the error also shows how to
-// roll back the last release.
+// findRunToRollBack returns the stack of a run. If the user passed a stack or an app instead of a run, the error also
+// shows how to roll back its last release.
 func (sl *Selector) findRunToRollBack(ctx context.Context, run string) (record.StackID, error) {
 	stack, err := sl.stackInfo.FindRun(ctx, run)
 	if err == nil || run == "" {
 		return stack, err
 	}
-	named := lists.Filter(optional.Value(sl.StackIDs(ctx)), func(id record.StackID) bool { return id.Matches(run) })
-	if len(named) != 1 {
-		return stack, err
-	}
+	named := optional.Value(sl.stackInfo.StacksMeantBy(ctx, run))
 	lastChange := optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (words.Message, error) {
-		return release.DescribeLastChange(v, sl.Flags(), named[0])
+		return release.DescribeLastChange(v, sl.Flags(), named...)
 	}))
 	if lastChange.IsZero() {
 		return stack, err
 	}
 	return stack, fmt.Errorf("%w\n%s", err, lastChange.String())
+}
+
+// LastReleaseOf returns a deploy of the newest release that changed a stack, or any stack of an app, even if that release
+// is already rolled back. It returns nil if name is neither a stack nor an app, and refuses a first release.
+func (sl *Selector) LastReleaseOf(ctx context.Context, name string) (*record.Execution, error) {
+	stacks, err := sl.stackInfo.StacksMeantBy(ctx, name)
+	if len(stacks) == 0 || err != nil {
+		return nil, err
+	}
+	return workspace.Read(ctx, sl.Workspace, func(v record.View) (*record.Execution, error) {
+		last, err := release.LastChange(v, stacks)
+		if err != nil {
+			return nil, err
+		}
+		if last == nil {
+			return nil, words.RollbackOfNoRelease.With(name)
+		}
+		isFirst, err := release.IsFirstOf(v, last, stacks)
+		if isFirst {
+			return nil, words.RollbackOfFirstRelease.With(last.Stack.Name).AsRefusal()
+		}
+		return last, err
+	})
 }

@@ -142,7 +142,7 @@ func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use)
 		return nil, err
 	}
 	if inv.Verb == command.Deploy || inv.Verb == command.Rollback {
-		inv.UndoUpdates = inv.UndoUpdates || file.UndoUpdates
+		inv.UndoUpdates = inv.UndoUpdates || inv.Recreate || file.UndoUpdates
 	}
 	s := newSelection(inv, sl.Now())
 	s.Project = file

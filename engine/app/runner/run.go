@@ -247,6 +247,9 @@ func aftermathOf(ended []*StackRun, wasInterrupted bool) advise.Aftermath {
 // the other stacks continue.
 func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control) {
 	r.Outdated, r.Err = rn.planner.NeedsNewPlan(ctx, r.Step)
+	if r.Err == nil {
+		r.Err = rn.planner.CheckRecreated(ctx, r.Step)
+	}
 	switch {
 	case r.Outdated || r.Err != nil:
 	case r.Step.OnlyPlanned:

@@ -1,34 +1,43 @@
 package stackinfo
 
 import (
+	"slices"
+
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
 )
 
-// NeedsDeployAsOf reports whether a rollback is blocked because it would have to create a resource, which requires
-// "deploy --as-of" instead. It returns false if an item has a conflicting claim, which would block that deploy too.
-func NeedsDeployAsOf(p *plan.Plan) bool {
-	hasTarget := p.Verb == plan.VerbRollback && p.Basis.AsOf != ""
-	needsNewOne := func(it *plan.Item) bool { return !it.Removal && it.IsBlockedForGood() }
-	return hasTarget && p.Any(needsNewOne) && !p.Any((*plan.Item).HasConflictingClaim)
+// CannotRestore reports whether a rollback is blocked for a resource of the earlier template, so that no approval helps.
+func CannotRestore(it *plan.Item) bool {
+	return !it.Removal && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 }
 
-// LeftForDeployAsOf returns the plan of the only stack that a rollback has not restored, if that stack needs
-// "deploy --as-of". Otherwise it returns nil. rest has the unfinished items of each stack.
-//
-// That command deploys a single stack, which could import the bad release's values from a stack that is not restored
-// yet. The removals of other stacks are ignored, because they may be waiting for this stack.
-func LeftForDeployAsOf(rest plan.Bundle) *plan.Plan {
-	unrestored := lists.Filter(rest, func(e plan.Entry) bool { return e.Plan.Any(needsRestoring) })
-	if len(unrestored) != 1 || !NeedsDeployAsOf(unrestored[0].Plan) {
+// recreatingRollback returns the command that repeats a rollback with --recreate, or nil unless the rest of that rollback
+// is blocked by a resource that the undone runs deleted. Only a new plan can show which approvals the command needs.
+func recreatingRollback(v record.View, run *record.Execution, rest plan.Bundle) *command.Suggestion {
+	lacksDeleted := func(e plan.Entry) bool {
+		if !e.Plan.Any(CannotRestore) {
+			return false
+		}
+		deleted := optional.Value(release.DeletedBy(v, e.Plan.Stack, e.Plan.Undone))
+		return e.Plan.Any(func(it *plan.Item) bool { return CannotRestore(it) && deleted[it.ID] })
+	}
+	if !slices.ContainsFunc(rest, lacksDeleted) {
 		return nil
 	}
-	return unrestored[0].Plan
+	back := Undoing(run.Of)
+	back.Only = run.Only
+	if run.Release.IsRollback() {
+		back = command.ReleaseRollback(run.Release.Undoes)
+	}
+	return new(Remarked(back.Recreating().Suggest(), words.RollbackNeedsRecreate))
 }
 
 // needsRestoring reports whether a rollback's item is for a resource that differs from the earlier template.

@@ -31,8 +31,13 @@ func OnlyKeepsNewResources(rest plan.Bundle) bool {
 }
 
 // IsReleaseStuck reports whether the rest of a release's rollback can send nothing, because the next stack's updates are
-// blocked for good. The later stacks and the removals wait for those updates.
+// blocked for good. The later stacks and the removals wait for those updates. It is also true if everything that is left
+// waits for a blocked item of its own stack.
 func IsReleaseStuck(rest plan.Bundle) bool {
+	canStart := func(e plan.Entry) bool { return len(e.Plan.Approve((*plan.Item).CanRun, plan.NoneChosen).Ready) > 0 }
+	if !slices.ContainsFunc(rest, canStart) {
+		return rest.Merged().Any((*plan.Item).IsBlockedForGood)
+	}
 	canUpdate := func(it *plan.Item) bool { return needsRestoring(it) && it.Action != action.Blocked }
 	next := slices.IndexFunc(rest, func(e plan.Entry) bool { return e.Plan.Any(holdsUpRelease) })
 	return next >= 0 && rest[next].Plan.Any((*plan.Item).IsBlockedForGood) && !rest[next].Plan.Any(canUpdate)
@@ -40,8 +45,7 @@ func IsReleaseStuck(rest plan.Bundle) bool {
 
 // holdsUpRelease reports whether the later stacks of a release's rollback wait for an item.
 func holdsUpRelease(it *plan.Item) bool {
-	staysDeleted := it.IsBlockedForGood() && it.Rev == 0
-	return needsRestoring(it) && !staysDeleted
+	return needsRestoring(it) && !it.IsOfDeletedResource()
 }
 
 // FixForward suggests planning a reverted or corrected app. rest is the remaining work of a rollback that cannot finish.

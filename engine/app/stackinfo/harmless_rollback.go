@@ -3,6 +3,7 @@ package stackinfo
 import (
 	"slices"
 
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 )
@@ -39,10 +40,14 @@ func routineGrants(p *plan.Plan) plan.Grants {
 
 // restoresRoutinely reports whether a rollback with only routineGrants restores a resource before a stack stops it.
 func restoresRoutinely(rest plan.Bundle, ofRelease bool) bool {
-	for _, e := range rest {
+	for i, e := range rest {
+		isAwaited := func(earlier plan.Entry) bool { return len(earlier.Plan.RecreatedFor(e.Plan)) > 0 }
+		if slices.ContainsFunc(rest[:i], isAwaited) {
+			return false
+		}
 		ready := e.Plan.Approve(routineGrants(e.Plan).Covers, plan.NoneChosen).Ready
 		if slices.ContainsFunc(ready, needsRestoring) {
-			return true
+			return !slices.ContainsFunc(rest[i+1:], func(later plan.Entry) bool { return cannotFollow(later.Plan, e.Plan) })
 		}
 		hasWork := e.Plan.HasChanges() || e.Plan.CountBlocked() > 0
 		stopsLaterStacks := e.Plan.Any(holdsUpRelease) || (hasWork && !ofRelease)
@@ -51,4 +56,14 @@ func restoresRoutinely(rest plan.Bundle, ofRelease bool) bool {
 		}
 	}
 	return false
+}
+
+// cannotFollow reports whether an importer needs an approval to recreate a resource. The whole rollback is refused without
+// that approval, if the exporter's values change (S62).
+func cannotFollow(importer, exporter *plan.Plan) bool {
+	imports := func(a resource.Answered) bool {
+		return a.Kind == resource.LookupExport && a.From == exporter.Stack.Name
+	}
+	needsApproval := func(it *plan.Item) bool { return it.MayCreateAgain() && !it.NeedsOnlyYes() }
+	return slices.ContainsFunc(importer.Basis.Answers, imports) && importer.Any(needsApproval)
 }

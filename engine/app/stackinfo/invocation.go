@@ -37,6 +37,7 @@ func (si *Reader) InvocationOf(p *plan.Plan) command.Invocation {
 	case plan.VerbRollback:
 		inv.Targets = []string{p.RolledBackRun}
 		inv.UndoUpdates = p.HasTemplate()
+		inv.Recreate = inv.Recreate || p.Recreates()
 		inv.Parameters = p.Template.Given
 	case plan.VerbDestroy:
 		if si.DestroysThrowaway() {

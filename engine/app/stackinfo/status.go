@@ -85,7 +85,7 @@ type Status struct {
 	undoneRelease  string              // the run that deployed a release which another stack has rolled back, or ""
 	rollback       *command.Suggestion // undoes a failed, cancelled or partly undone release
 	restoring      command.Suggestions // resumes a rollback with fewer approvals than Resume
-	recreating     *command.Suggestion // deploys the target of a rollback that is blocked because a resource is gone
+	recreating     *command.Suggestion // repeats a blocked rollback with --recreate
 	fixForward     *command.Suggestion // plans a reverted or corrected app after a rollback that cannot finish
 	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
 }
@@ -405,8 +405,8 @@ func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) e
 // had a plan.
 func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	rest := restOfRollbackRun(v, r)
-	isAlone := r.Release == nil || len(r.Release.Stacks) <= 1 // --as-of deploys a single stack.
-	isStuck := !isAlone && r.Release.IsRollback() && IsReleaseStuck(rest)
+	s.recreating = recreatingRollback(v, r, rest)
+	isStuck := r.Release.IsRollback() && IsReleaseStuck(rest)
 	if isStuck || OnlyKeepsNewResources(rest) {
 		s.fixForward = new(si.FixForward(v, rest))
 		return
@@ -420,9 +420,7 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	if deletesAll && leftWork && !neverBegan && blocked == nil {
 		s.Unfinished = r
 	}
-	if blocked != nil && isAlone && NeedsDeployAsOf(blocked) {
-		s.recreating = new(DeployAsOf(blocked).Suggest())
-	} else if blocked != nil && r.Release.IsRollback() {
+	if blocked != nil && (r.Release.IsRollback() || blocked.Any(CannotRestore)) {
 		s.fixForward = new(si.FixForward(v, rest))
 	}
 	leftStacks := r.Release.IsRollback() && blocked == nil && len(optional.Value(release.StillPending(v, r))) > 0

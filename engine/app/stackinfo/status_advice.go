@@ -1,6 +1,8 @@
 package stackinfo
 
 import (
+	"cmp"
+
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -89,16 +91,13 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 	case s.destroy != nil:
 		advice.Add(*s.destroy)
 	case s.fixForward != nil && !s.IsRolledBack():
-		advice.Add(*s.fixForward)
+		advice.Add(*cmp.Or(s.recreating, s.fixForward))
 	case s.HasStoppedDeploy():
 		advice.Add(s.Retry.As(command.Plan).Suggest())
 		s.addUndoingRelease(&advice)
 	case s.givenUp && s.mayHaveOrphans:
 		advice.Add(command.Words("orphans", "--stack", name))
 	case s.Replan != nil && !s.Removed && !s.givenUp:
-		if s.recreating != nil {
-			advice.Add(Remarked(*s.recreating, words.RollbackNeedsDeploy))
-		}
 		planning := s.Replan.Suggest()
 		if s.undoneRelease != "" && s.rollback == nil {
 			// This stack's last run succeeded, so nothing else would mention the undone release.
@@ -163,6 +162,9 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 		rest := restOfRollback(v, p)
 		if run.Release.IsRollback() {
 			rest = restOfReleaseRollback(v, run.Release).Merged()
+		}
+		if p.Recreates() || rest.Recreates() {
+			resume = command.Words(append(args, "--recreate")...)
 		}
 		resume.Approvals = plan.Grants{}.MissingFlags(rest)
 		resume.Loses = Losses(rest)

@@ -9,6 +9,7 @@
 //	-run Random -releases 1                        only stories of releases
 //	-run Random -publishing 1                      only stories of aliases and stages
 //	-run UnderKeep                                 only stories with drift: keep; -run 'RandomEdits$' has the others
+//	-run OneRollback -first-undo 100 -undos 500    other releases that are undone, and more of them
 //	-run Every/Function/Environment                each value of one property, openly and as a NoEcho parameter
 //
 // # Stories
@@ -59,6 +60,15 @@
 // code 0, every edit is live, the next plan is empty, and both the result and drift report what was kept. The user then
 // deploys with --undo-drift, after which the checks below apply.
 //
+// # Releases that are undone
+//
+// A third search deploys a release that removes, replaces or renames a resource, and runs "rollback --release --recreate"
+// with the approvals that its plan lists. In half of the stories, a second stack imports the resources' IDs. The
+// rollback is killed at each changing call in turn, and resumed. The cloud must then equal that of the earlier release,
+// apart from generated IDs and retained objects, and neither a second rollback nor a plan has changes. Without
+// --recreate, only revisions are created, and without --allow-data-loss, nothing with data. skipExceptions lists the
+// releases that cannot be undone.
+//
 // # Checks
 //
 //   - The plan is blocked, or deletes before it creates, only if a new object needs a unique value that an old object
@@ -81,8 +91,8 @@
 //   - A hotfix is drift, and a deploy undoes it. Only a hotfix that no read shows may remain, until the template edits
 //     that value.
 //   - A resource that a deploy has written has the current value of a rotated secret.
-//   - A rollback creates only revisions, and deletes nothing that the earlier deploy had. It is blocked only if another
-//     object is gone or in doubt, or if it would need a secret or a new object that is not a revision.
+//   - A rollback without --recreate creates only revisions, and deletes nothing that the earlier deploy had. It is blocked
+//     only if another object is gone or in doubt, or if it would need a secret or a new object that is not a revision.
 //   - After a rollback, the cloud matches the earlier deploy, apart from the resources that the rollback's plan
 //     reported and the resources with a hotfix. Each alias and stage serves what it served after the earlier deploy.
 //   - The destroy leaves only retained objects.

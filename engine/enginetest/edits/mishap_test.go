@@ -35,6 +35,7 @@ const (
 	unstable        mishapKind = "a resource does not stabilize"         // a create or an update through Cloud Control
 	deniedAfterCode mishapKind = "the call after the code is denied"     // a changing call that follows a function's new code
 	codeFails       mishapKind = "new code is accepted and then fails"   // a call that sends a function's code
+	killedAfterCall mishapKind = "the process is killed after a call"    // a changing call
 	failsAfterWrite mishapKind = "a write is applied and fails"          // a changing call
 )
 

@@ -46,6 +46,11 @@ type player struct {
 
 // play returns how a story failed, or nil, and what happened in it.
 func play(t *testing.T, s story) (failed *failure, log string) {
+	return inWorld(t, func(pl *player) { pl.play(s) })
+}
+
+// inWorld calls run with a player in a new world. It returns the failure, or nil, and what happened.
+func inWorld(t *testing.T, run func(*player)) (failed *failure, log string) {
 	synctest.Test(t, func(*testing.T) {
 		pl := &player{world: newWorld()}
 		defer func() {
@@ -60,7 +65,7 @@ func play(t *testing.T, s story) (failed *failure, log string) {
 				panic(cause)
 			}
 		}()
-		pl.play(s)
+		run(pl)
 	})
 	return failed, log
 }

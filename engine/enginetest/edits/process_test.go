@@ -140,6 +140,9 @@ func (p *process) write(r *http.Request) (*http.Response, error) {
 		p.cloud.AddFault(fault)
 		defer p.cloud.ClearFaults()
 	}
+	if p.due(killedAfterCall) {
+		defer p.life.End()
+	}
 	if p.mishap.kind == lagging {
 		p.mu.Lock()
 		p.replica.fallBehind()

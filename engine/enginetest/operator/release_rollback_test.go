@@ -41,19 +41,15 @@ func (op *operator) rollBackRelease(s step, before commit) {
 	w := choose(wishes, s.target)
 	rollbackBegan := time.Now()
 	isBack := op.pursue(w)
-	// A blocked rollback may suggest deploy --as-of. The rollback is then refused, as after any later deploy.
-	wasRedeployed := slices.ContainsFunc(stacks, func(stack string) bool {
-		return len(op.deploysSince(stack, rollbackBegan)) > 0
-	})
 	mayHaveDeleted := slices.ContainsFunc(s.edits, func(e edit) bool { return e.kind == replace })
 	switch {
 	case !wasSettled, mayHaveDeleted && !isBack:
 		return
-	case !isBack, wasRedeployed && !mayHaveDeleted:
+	case !isBack:
 		fail("the rollback of an ordinary release does not get through", "")
 	case op.served() != served:
 		fail("the rollback of a release does not restore the service", "%s, and before the release %s", op.served(), served)
-	case !wasRedeployed && !op.change(shop, w.run, mishap{}).succeeded():
+	case !op.change(shop, w.run, mishap{}).succeeded():
 		fail("a finished rollback of a release cannot be repeated", "")
 	}
 	op.write(shop, op.project.files(before))

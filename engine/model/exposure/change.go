@@ -60,6 +60,9 @@ type Change struct {
 	Broad bool `json:"broad,omitempty"`
 	// Initial is set if the plan creates the subject, so that there was no access to compare with.
 	Initial bool `json:"initial,omitempty"`
+	// Restored is set if a rollback creates the resource again. Such access is never routine, because the release may
+	// have revoked it on purpose. A saved plan derives the field from its item.
+	Restored bool `json:"-"`
 	// ExistingData lists those of an Initial statement's Resources that hold data and that the plan does not create.
 	ExistingData []string `json:"existingData,omitempty"`
 	// EffectAlone and BroadAlone are set on a removal that another resource's change makes up for. They apply if that is left out.
@@ -89,7 +92,7 @@ type Change struct {
 func (c Change) Opens() bool {
 	mayWiden := c.Effect == Wider || c.Effect == Unclear
 	routine := (c.Initial && len(c.ExistingData) == 0) || c.isWiring()
-	return mayWiden && (c.Broad || !routine)
+	return mayWiden && (c.Broad || c.Restored || !routine)
 }
 
 // ownSource matches a condition that only the template's own resource fulfils: the source's ARN is that resource's, or lies below it.

@@ -190,6 +190,8 @@ type Schema struct {
 	// Auxiliary is set if the object only supports other objects, as a key does. Construct libraries rename such
 	// resources in ordinary releases (S74).
 	Auxiliary bool `json:"-"`
+	// EncryptsData is set for a key. A new key cannot decrypt what a deleted key has encrypted.
+	EncryptsData bool `json:"-"`
 	// LogsTo has the params that say where the object writes its logs, with dots between the levels.
 	LogsTo []string `json:"-"`
 	// Trigger is set if the object passes events or requests on to a target.

@@ -70,7 +70,7 @@ func (in *Input) MarkSuspectedMoves(items []plan.Item) {
 	in.markCustomDeletes(own)
 	in.markWithheldDeletes(own)
 	in.warnOfMovedRevisions(own)
-	if !in.NothingMoved {
+	if !in.NothingMoved && !in.IsRollback {
 		in.hintAtMoves(items, own)
 	}
 	in.blockMovedAway(items)

@@ -63,6 +63,7 @@ type Once struct {
 type Run struct {
 	OnFailure    string   `json:"onFailure,omitempty"` // "" stands for stop
 	UndoUpdates  bool     `json:"undoUpdates,omitempty"`
+	Recreate     bool     `json:"-"`                      // The items of a rollback's plan show this; see plan.Item.MayCreateAgain.
 	AllOrNothing *bool    `json:"allOrNothing,omitempty"` // nil leaves it to reclaim.yaml
 	Strict       bool     `json:"strict,omitempty"`
 	NoWait       bool     `json:"noWait,omitempty"`
@@ -78,6 +79,12 @@ type Allow struct {
 
 	// These name resources.
 	Deletes, Replaces, Losses, ProbablyYours, Overwrites, Unguarded, Decide, Gaps, Recreates []string
+}
+
+// IsEmpty reports whether no flag approves anything.
+func (a Allow) IsEmpty() bool {
+	named := slices.Concat(a.Deletes, a.Replaces, a.Losses, a.ProbablyYours, a.Overwrites, a.Unguarded, a.Decide, a.Gaps, a.Recreates)
+	return !a.Yes && !a.Revisions && len(named) == 0
 }
 
 // RollsBack reports whether a failed run is rolled back.
@@ -107,7 +114,8 @@ func (i *Invocation) flags() []flag {
 		{"plan", "deploy", i.SavedPlan},
 		{"on-failure", planning, i.OnFailure},
 		{"release", "rollback", i.Release},
-		{"undo-updates", "plan deploy rollback", i.UndoUpdates && !i.Release},
+		{"undo-updates", "plan deploy rollback", i.UndoUpdates && !i.Release && !i.Recreate},
+		{"recreate", "rollback", i.Recreate},
 		{"parameters", "plan deploy rollback export", i.Parameters},
 		{"tags", planning, i.Tags},
 		{"config-env", planning, i.ConfigEnv},
@@ -174,6 +182,13 @@ func PlanOf(target, stack string) Invocation {
 // ReleaseRollback returns the invocation that rolls back the whole release of a run.
 func ReleaseRollback(run string) Invocation {
 	return Invocation{Verb: Rollback, Targets: []string{run}, Inputs: Inputs{Release: true}, Run: Run{UndoUpdates: true}}
+}
+
+// Recreating returns a rollback's invocation with --recreate, which implies --undo-updates.
+func (i Invocation) Recreating() Invocation {
+	i.Recreate = true
+	i.UndoUpdates = true
+	return i
 }
 
 // As returns the invocation with another verb.

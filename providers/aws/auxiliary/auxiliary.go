@@ -10,7 +10,10 @@ import (
 	"reclaim/engine/model/resource"
 )
 
-var types = []string{"AWS::KMS::Key", "AWS::KMS::ReplicaKey", "AWS::Logs::LogGroup", "AWS::Logs::LogStream"}
+var (
+	keys = []string{"AWS::KMS::Key", "AWS::KMS::ReplicaKey"}
+	logs = []string{"AWS::Logs::LogGroup", "AWS::Logs::LogStream"}
+)
 
 // logsTo has the properties in which a type names the bucket for its logs.
 var logsTo = map[string][]string{
@@ -29,6 +32,7 @@ var logsTo = map[string][]string{
 
 // Describe marks the schema of such an object, or of one that writes logs.
 func Describe(s *resource.Schema) {
-	s.Auxiliary = slices.Contains(types, s.Type)
+	s.EncryptsData = slices.Contains(keys, s.Type)
+	s.Auxiliary = s.EncryptsData || slices.Contains(logs, s.Type)
 	s.LogsTo = logsTo[s.Type]
 }

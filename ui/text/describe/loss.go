@@ -84,6 +84,7 @@ func lossOf(it *plan.Item) lossWords {
 		done = append(done, part.done)
 		parts = append(parts, part.what)
 	}
+	planned = append(planned, lists.Map(it.UnrestoredData(), words.Message.Row)...)
 	between := " and "
 	if it.LeavesData { // Its parts are whole sentences.
 		between = " "

@@ -38,17 +38,6 @@ func (d PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool)
 	return d.source != nil && d.source.StrandsReader(isApproved)
 }
 
-// Unfinished returns the plans without the items that their runs have finished.
-func (d PlanSet) Unfinished() plan.Bundle {
-	if d.source == nil {
-		return d.Plans
-	}
-	return lists.Map(d.Plans, func(e plan.Entry) plan.Entry {
-		e.Plan = d.source.LeftOf(e.Plan)
-		return e
-	})
-}
-
 // PlanSetOf describes a plan set with the given parts of its plans.
 func PlanSetOf(r *prepare.PlanSet, shown plan.Bundle) PlanSet {
 	d := PlanSet{App: r.Selection.AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}

@@ -1,0 +1,106 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// With --recreate, a rollback creates again what the undone runs deleted or replaced (S24). The plan marks each such
+// item, and the run may create only what has that mark.
+
+// SetRecreating lets the plan of a rollback create resources again. deleted has the logical IDs that the undone runs
+// deleted, or began to delete. Call it before the first decision.
+func (sh *Shared) SetRecreating(deleted map[string]bool) {
+	sh.recreates = true
+	sh.deleted = deleted
+}
+
+// mayCreateAgain reports whether a rollback's item creates a resource other than a revision, or may come to do so, and
+// is allowed to.
+func (s *Subject) mayCreateAgain(it *plan.Item) bool {
+	isAsked := s.shared.recreates || s.runState().CreatesAgain
+	if !isAsked || s.Provider.Schema().Revision || s.wasKeptElsewhere() {
+		return false
+	}
+	isOfUndone := s.Record != nil && s.shared.MadeByUndone(s.Record)
+	switch it.Action {
+	case action.Create, action.Wait:
+		return s.run != nil || s.wasDeletedByUndone()
+	case action.Replace: // The replaced object is deleted, so the undone runs must have created it.
+		return isOfUndone && it.ReturnsTo == 0
+	case action.Reclaim: // A killed run has left the create unfinished.
+		return isOfUndone && s.wasDeletedByUndone()
+	case action.Update:
+		return isOfUndone && it.MayBeReplaced() && !s.IsCustom()
+	}
+	return false
+}
+
+// wasKeptElsewhere reports whether the earlier object was retained, let go or moved, or may have been.
+func (s *Subject) wasKeptElsewhere() bool {
+	return !slices.Contains([]state.FateKind{state.Unknown, state.Here, state.Deleted}, s.fate().Kind)
+}
+
+// wasDeletedByUndone reports whether the undone runs are the reason why the resource lacks an object. If its record is
+// complete, somebody has deleted the object outside Reclaim.
+func (s *Subject) wasDeletedByUndone() bool {
+	r := s.Record
+	return s.shared.deleted[s.ID] && (r == nil || r.DeleteBegun() || r.Status == record.Creating)
+}
+
+// markCreatedAgain explains an item for which mayCreateAgain is true, and adds the approval that its data needs.
+func (s *Subject) markCreatedAgain(it *plan.Item) {
+	switch it.Action {
+	case action.Create, action.Replace:
+		it.Explain(slices.Concat(words.Messages{words.RollbackCreatesAgain.With()}, it.Why)...)
+		s.requireNameIfEmpty(it)
+	case action.Wait:
+		it.Also(words.RollbackMayCreateAgain.With())
+		s.requireNameIfEmpty(it)
+	default:
+		it.Also(words.RollbackMayCreateAgain.With())
+	}
+}
+
+// requireNameIfEmpty makes a resource need --allow-data-loss if it comes back without its data. Otherwise --yes would
+// switch a function from a table with data to an empty table (S25).
+func (s *Subject) requireNameIfEmpty(it *plan.Item) {
+	var warning words.Message
+	switch schema := s.Provider.Schema(); {
+	case schema.EncryptsData:
+		warning = words.RollbackNewKey.With()
+	case move.HoldsAppData(schema):
+		warning = words.RollbackComesBackEmpty.With(schema.Data)
+	default:
+		return
+	}
+	if len(it.Lost) > 0 { // The replacement deletes the present data, which is the greater loss.
+		it.Also(warning)
+	} else {
+		it.LeavesData = true
+		it.Lose(warning)
+	}
+	it.Needs = lists.Without(it.Needs, plan.GrantChange) // Otherwise --yes alone would start the item.
+	it.Need(plan.GrantDataLoss)
+}
+
+// copiesRecreated reports whether the subject is a snapshot of a resource that may get the values of a recreated
+// resource. A retained snapshot would still have the old values, such as the name of a deleted table.
+func (s *Subject) copiesRecreated() bool {
+	if !s.shared.recreates || s.planned == nil {
+		return false
+	}
+	isRecreated := func(id string) bool { return s.planned(id).MayCreateAgain() }
+	inOtherStack := slices.ContainsFunc(s.shared.env.Earlier, (*plan.Plan).Recreates)
+	return slices.ContainsFunc(s.shared.CopiedBy(s.ID), func(id string) bool {
+		copied := s.planned(id)
+		return copied.CanRun() && (inOtherStack || slices.ContainsFunc(copied.DependsOn, isRecreated))
+	})
+}

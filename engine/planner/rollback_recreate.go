@@ -1,0 +1,157 @@
+package planner
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/release"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// With --recreate, a rollback creates again what the undone runs deleted (S24). Package decide marks those items. This
+// file relates them to the stack's deletes, and gives their new values to other stacks.
+
+// readDeleted finds the resources that the rollback may create again.
+func (b *rollbackPlanner) readDeleted(ctx context.Context, st record.Store, stack record.StackID) error {
+	if !b.Recreate {
+		return nil
+	}
+	return st.Read(ctx, func(v record.View) (err error) {
+		b.deleted, err = release.DeletedBy(v, stack, runIDs(b.Undone))
+		return err
+	})
+}
+
+// fitRecreated completes the items of a rollback with --recreate.
+func (m *maker) fitRecreated(items []plan.Item) {
+	if !m.back.Recreate {
+		return
+	}
+	byDeploy := words.RollbackTakesNothingOver.With(m.env.Flags.Line(command.Plan, "--as-of", m.back.Target.ID))
+	deletes := lists.Where(items, m.isDeleteWithoutData)
+	for i := range items {
+		it := &items[i]
+		it.ReplaceAdvice(words.TakeOverWith, byDeploy)
+		it.MarkRestoredAccess()
+		addsObject := it.Action == action.Create || it.Action == action.Wait
+		if addsObject && it.MayCreateAgain() {
+			it.Succeeds = lists.Map(deletesOfRivals(it, deletes), (*plan.Item).Ref)
+		}
+	}
+}
+
+// isDeleteWithoutData reports whether an item deletes a resource that is no revision and has no data, or would if it
+// were not blocked.
+func (m *maker) isDeleteWithoutData(it *plan.Item) bool {
+	p, isKnown := m.env.Cloud.Provider(it.Type)
+	switch {
+	case !it.Removal, !isKnown, p.Schema().Revision:
+		return false
+	case it.Action == action.Blocked:
+		return it.Intended() == action.Delete && !p.Schema().DataBearing
+	}
+	return it.Asks(plan.GrantDelete) && !it.Asks(plan.GrantDataLoss)
+}
+
+// deletesOfRivals returns the deletes of a recreated resource's type, and the deletes that those wait for. The release
+// may only have renamed the resource, and a schedule that exists under both names runs twice.
+func deletesOfRivals(recreated *plan.Item, deletes []*plan.Item) []*plan.Item {
+	rivals := lists.Filter(deletes, func(it *plan.Item) bool { return it.Type == recreated.Type })
+	return lists.Postorder(rivals, func(used *plan.Item) []*plan.Item {
+		return lists.Filter(deletes, func(user *plan.Item) bool { return user.ID != used.ID && slices.Contains(used.DependsOn, user.ID) })
+	})
+}
+
+// WithRecreatedValues returns an earlier deploy's basis in which imports and SSM values refer to the resources and
+// revisions that other stacks' rollbacks create again. deployed is the time at which that deploy began.
+func WithRecreatedValues(ctx context.Context, env decide.Env, stack record.StackID, basis record.Basis, deployed time.Time) (record.Basis, error) {
+	basis.Answers = slices.Clone(basis.Answers)
+	for i, old := range basis.Answers {
+		coming, err := valueAfterRollback(ctx, env, stack, old)
+		if err != nil {
+			return basis, err
+		}
+		if coming.From == "" {
+			continue
+		}
+		isRecreated, err := namesCreatedAgain(ctx, env, stack.Scope, old.Value, coming, deployed)
+		if err != nil {
+			return basis, err
+		}
+		if isRecreated {
+			basis.Answers[i].Answer = coming
+		}
+	}
+	basis, err := withRevisionsInImports(ctx, env, stack, basis)
+	if err != nil {
+		return basis, err
+	}
+	return withRevisionsInParameters(ctx, env, stack, basis)
+}
+
+// valueAfterRollback returns what an import or SSM parameter will be once the earlier stacks are rolled back. The
+// answer's From is "" unless another stack provides the value.
+func valueAfterRollback(ctx context.Context, env decide.Env, reader record.StackID, old resource.Answered) (resource.Answer, error) {
+	if old.Kind == resource.LookupExport {
+		return exportAfterRollback(ctx, env, reader.Scope, old)
+	}
+	if !isParameterValue(old) {
+		return resource.Answer{}, nil
+	}
+	coming, isComing := env.Earlier.Answer(reader.Scope, old.Lookup)
+	if isComing {
+		return coming, nil
+	}
+	err := env.Store.Read(ctx, func(v record.View) error {
+		writers, err := otherStacksOf(v, reader)
+		for _, writer := range writers {
+			if written, isWritten := writer.valueOf(old); isWritten {
+				coming = resource.Answer{Value: written, From: writer.id.Name}
+			}
+		}
+		return err
+	})
+	return coming, err
+}
+
+// namesCreatedAgain reports whether another stack's value refers to a resource, other than a revision, that an earlier
+// plan creates again, or that a rollback has created since the reader was deployed with the old value.
+func namesCreatedAgain(ctx context.Context, env decide.Env, scope resource.Scope, old value.Value, coming resource.Answer, since time.Time,
+) (found bool, _ error) {
+	if slices.ContainsFunc(env.Earlier, func(p *plan.Plan) bool { return len(p.RecreatedIn(coming.Value)) > 0 }) {
+		return true, nil
+	}
+	if value.Equal(old, coming.Value) {
+		return false, nil
+	}
+	err := env.Store.Read(ctx, func(v record.View) error {
+		made, err := madeByRollbacks(v, record.StackID{Name: coming.From, Scope: scope}, since)
+		found = slices.ContainsFunc(made, func(r record.Record) bool {
+			attributes := state.Identifiers(state.Scalars(value.OfMap(r.Output))) // such as an endpoint
+			return !isRevision(env, r.Type) && (state.Mentions(coming.Value, &r) || attributes.In(coming.Value))
+		})
+		return err
+	})
+	return found, err
+}
+
+// madeByRollbacks returns the records that a stack's rollbacks have created since a time.
+func madeByRollbacks(v record.View, stack record.StackID, since time.Time) ([]record.Record, error) {
+	runs, runErr := v.Executions(stack)
+	records, _, recordErr := v.Records(stack)
+	isRollback := func(e record.Execution) bool { return e.Verb == record.VerbRollback && !e.Began.Before(since) }
+	rollbacks := runIDs(lists.Filter(runs, isRollback))
+	made := lists.Filter(records, func(r record.Record) bool { return slices.Contains(rollbacks, r.CreatedBy) })
+	return made, cmp.Or(runErr, recordErr)
+}
