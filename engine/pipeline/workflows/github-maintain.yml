@@ -20,6 +20,9 @@ on:
         description: "take-lock, destroy: the name of the stack"
       decide:
         description: "take-lock: answers for uncertain resources, as ID=CHOICE, separated by spaces"
+      recreate:
+        description: Let a rollback create the resources that the release deleted, including permissions
+        type: boolean
       delete:
         description: Resources that may be deleted, separated by commas
       replace:
@@ -65,6 +68,7 @@ jobs:
           RUN: ${{ inputs.run }}
           STACK: ${{ inputs.stack }}
           DECIDE: ${{ inputs.decide }}
+          RECREATE: ${{ inputs.recreate }}
           DELETE: ${{ inputs.delete }}
           REPLACE: ${{ inputs.replace }}
           DATA_LOSS: ${{ inputs.data-loss }}
@@ -76,6 +80,7 @@ jobs:
             roll-back-release | roll-back)
               : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
               if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
+              if [ "$RECREATE" = true ]; then flags+=(--recreate); fi
               exec reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
                 ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
                 ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;

@@ -194,6 +194,7 @@ reclaim-maintain-__ENV__:
         roll-back-release | roll-back)
           : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
           if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
+          if [ "$RECREATE" = true ]; then flags+=(--recreate); fi
           reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
             ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
             ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
