@@ -50,7 +50,7 @@ func TestTheWayToARealAccountOnThisMachine(t *testing.T) {
 	for _, c := range []accountCase{{
 		name:  "all goes well",
 		files: []string{weatherAPI, "sam/notes.yaml", "unproven/custom-resource.yaml", "typical/network.yaml"},
-		says: []string{"4 of 4 lived", ", answered", " 3 updated", "plan after the round trip",
+		says: []string{"4 of 4 lived", ", answered", " 2 updated", " 3 updated", "plan after the round trip",
 			"--log-group-name /aws/lambda/try-"},
 		traces:     []string{`"Action":"Import","LogicalResourceId":"ForecastFunction"`, "CreateVpc", exampleAccount},
 		neverCalls: "CreateNatGateway",
