@@ -43,7 +43,7 @@ var (
 		"the last deploy set the NoEcho parameter %1, and the store keeps no secrets. Pass it again with "+
 			"--parameters %1=…, or use its default with --reset-parameter %1")
 	SecretListHashedWhole = define("parameter.secret-list-hashed-whole",
-		"Entries that you removed from %1 stay in AWS, because an earlier release of Reclaim stored only one hash "+
+		"Entries that you removed from %1 stay in AWS, because an earlier version of Reclaim stored only one hash "+
 			"for that whole secret list. Remove them manually.")
 	ReferencedEntryStays = define("parameter.referenced-entry-stays",
 		"Reclaim cannot remove an entry of %1 that comes from a dynamic reference to a secret. If you drop that entry or "+
@@ -82,6 +82,6 @@ var (
 	PlanWasDeployed      = define("plan.was-deployed", "%1  # the saved plan is already deployed")
 	PlanHasRun           = define("plan.has-run", "run %1 has already applied some or all of it")
 	PlanLacksPolicyOrder = define("plan.lacks-policy-order",
-		"an earlier release of Reclaim made it, so %1 does not wait for %2, which its policy refers to")
+		"an earlier version of Reclaim made it, so %1 does not wait for %2, which its policy refers to")
 	NowIgnored = define("plan.now-ignored", "it changes %1 of %2, which reclaim.yaml now ignores")
 )

@@ -7,7 +7,6 @@ import (
 	"context"
 	"encoding/json"
 	"io"
-	"strings"
 	"sync"
 	"time"
 
@@ -26,7 +25,7 @@ type Tracer struct {
 
 // New returns a Tracer for this version of the program. It writes nothing before Start.
 func New(version string) *Tracer {
-	return &Tracer{version: strings.Trim(version, "()")} // Go calls a build without a version "(devel)"
+	return &Tracer{version: version}
 }
 
 // Start writes a line that names the command, and from then on one for each call.
