@@ -64,7 +64,8 @@ func (s *recoveryScreen) editDetail(e *editRow, width, maxRows int) widget.Detai
 	var caveat string
 	for _, p := range e.parts {
 		comparison := stepComparison(p.step, width, maxRows)
-		if len(comparison) > 0 && p != e.parts[0] {
+		isNamedInTitle := p == e.parts[0] && (e.entry == nil || e.entry.Kind != describe.SameChange)
+		if len(comparison) > 0 && !isNamedInTitle {
 			d.Body.Say(theme.Strong, p.name())
 		}
 		d.Body = append(d.Body, comparison...)

@@ -157,7 +157,11 @@ func (a *aftermath) checkFields(s *repair.Step, pane widget.Text, cloud cloudTru
 		if describe.Value(f.Before) != before || describe.Value(shown[f.Shows]) != now {
 			a.Errorf("%s of %s was %q and is %q, but the table has %q", f.Path, s.ID, before, now, describe.StepFieldCells(f))
 		}
-		if cells := strings.Join(describe.StepFieldCells(f), " "); !strings.Contains(flat(pane), cells) {
+		cells := describe.StepFieldCells(f)
+		isItsLine := func(l widget.Line) bool { // A long value in between may be cut.
+			return strings.HasPrefix(l.String(), cells[0]) && strings.HasSuffix(strings.TrimSpace(l.String()), cells[3])
+		}
+		if !slices.ContainsFunc(pane, isItsLine) {
 			a.Errorf("the pane of %s lacks %q", s.ID, cells)
 		}
 	}
@@ -191,6 +195,9 @@ func (a *aftermath) checkWordsBeforeRun(u *user) {
 	rows := u.m.top().base().list.Rows()
 	if len(rows) == 0 {
 		a.Errorf("no rows:\n%s", u.screen())
+	}
+	for _, row := range lists.Filter(rows, func(row widget.Row) bool { return subjectOf(row.Name) != "" }) {
+		a.checkWords(row.Text, objectID{subjectOf(row.Name), 1}, a.atStart)
 	}
 }
 

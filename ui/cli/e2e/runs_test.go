@@ -41,8 +41,7 @@ func TestAWatchedDeployThatIsKilledLeadsToItsRecovery(t *testing.T) {
 	s.shows("1 deploying")
 	s.key("Enter", watching, "+  CheckoutRole")
 	p.kill()
-	s.shows("died", "? +  CheckoutRole", "R recover")
-	s.key("R", "CheckoutRole", "reclaim it")
+	s.shows("died", "UNCERTAIN CREATES", "CheckoutRole", "reclaim it")
 	s.press("C-c")
 	s.restored(0)
 }
