@@ -37,7 +37,9 @@ func (r *runScreen) stoppedRun() *runScreen {
 	}
 	hasStoreError := slices.ContainsFunc(runs, func(run *runScreen) bool { return run.hasExit(deploy.ExitStore) })
 	stoppedOnScreen := slices.ContainsFunc(runs, (*runScreen).hasStopped) && !hasStoreError
-	stoppedInStore := stackinfo.IsSameRelease(r.watched, r.home.lookup(r.stack).Interrupted) // perhaps in another stack
+	stoppedInStore := slices.ContainsFunc(r.home.stacks, func(st *stack) bool { // A watched stack may itself have succeeded.
+		return stackinfo.IsSameRelease(r.watched, st.Interrupted)
+	})
 	if !stoppedOnScreen && !stoppedInStore {
 		return nil
 	}
@@ -62,11 +64,9 @@ func (r *runScreen) yieldToRecovery() {
 		if err := cmp.Or(runErr, stacksErr); err != nil {
 			return result{}, err
 		}
-		for _, st := range stacks {
-			if st.ID == run.Stack && stackinfo.IsSameRelease(st.Interrupted, run) {
-				run = st.Interrupted
-				break
-			}
+		at := slices.IndexFunc(stacks, func(st stackinfo.Status) bool { return stackinfo.IsSameRelease(st.Interrupted, run) })
+		if at >= 0 && !hasFailure(run) {
+			run = stacks[at].Interrupted
 		}
 		release, err := readInterrupted(ctx, r.app, run)
 		return result{stacks, release}, err
