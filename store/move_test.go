@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/store"
 	"reclaim/store/bucket"
@@ -97,6 +98,7 @@ func TestMoveThatIsRefusedChangesNothing(t *testing.T) { // S57
 }
 
 func TestMoveContinuesAfterAnyFailedWrite(t *testing.T) { // S57
+	testtool.Long(t)
 	t.Parallel()
 	original := newShared(t)
 	want := stacksOf(t, deployed(t, original.machine(t), "a", "b"))

@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/providers/awssim"
@@ -15,6 +16,7 @@ import (
 const sdkCall = `'{"service": "SSM", "action": "getParameter"}'`
 
 func TestOnlyAHarmfulDeleteNeedsApprovalForDataLoss(t *testing.T) { // S25, S48
+	testtool.Long(t)
 	for _, c := range []struct {
 		typ, properties     string
 		losesData, keepsOld bool
@@ -67,6 +69,7 @@ func TestAReplacedIDIsJudgedByItsOwnProperties(t *testing.T) { // S48
 }
 
 func TestAFailedDeleteOfAFailedCreateBecomesAnOrphan(t *testing.T) { // S48
+	testtool.Long(t)
 	for next, want := range map[string][]string{
 		thingOfSize("good"): {"Create bad", "Delete bad", "Create good", "Delete good"},
 		function:            {"Create bad", "Delete bad"},

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -197,6 +198,7 @@ func (w *defaultIDWorld) wantDeleted(oldSize string) {
 }
 
 func TestAnOldDefaultID(t *testing.T) { // S48
+	testtool.Long(t)
 	for name, test := range map[string]func(*defaultIDWorld){
 		"is deleted if that is approved": func(w *defaultIDWorld) {
 			approval := plan.Approval{ID: "Thing", Grants: []plan.Grant{plan.GrantChange, plan.GrantReplace, plan.GrantDataLoss}}

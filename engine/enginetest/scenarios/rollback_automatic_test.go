@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
@@ -64,6 +65,7 @@ func (w rollbackWorld) wantRecords(run string, want ...string) {
 }
 
 func TestAnAutomaticRollbackKeepsWhatAnEarlierRunCreated(t *testing.T) { // S24
+	testtool.Long(t)
 	for name, policy := range map[string]string{"deleted": "Delete", "let go": "Retain"} {
 		t.Run("it is not "+name, func(t *testing.T) {
 			inRollbackWorld(t, func(w rollbackWorld) {
@@ -88,6 +90,7 @@ func TestAnAutomaticRollbackKeepsWhatAnEarlierRunCreated(t *testing.T) { // S24
 }
 
 func TestAnAutomaticRollbackSkipsAnEarlierUpdateAndStillUndoesItsDependents(t *testing.T) { // S24
+	testtool.Long(t)
 	const user = "\n  Url: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Sub '%s ${Queue}'}}"
 	for name, timeout := range map[string]int{"changed only earlier": 10, "changed by both": 20} {
 		t.Run(name, func(t *testing.T) {
@@ -150,6 +153,7 @@ func TestAnAutomaticRollbackDeletesNoReplacementThatThePlanDidNotList(t *testing
 }
 
 func TestALossThatTheDeployNeedsDoesNotReachItsRollback(t *testing.T) { // S25
+	testtool.Long(t)
 	const named = "Resources:\n  Queue: {Type: AWS::SQS::Queue, Properties: {QueueName: %s}}"
 	t.Run("the new half of a replacement stays", func(t *testing.T) {
 		inRollbackWorld(t, func(w rollbackWorld) {
