@@ -28,7 +28,7 @@ func TestAQueueComesBackOnlyOnceItsNameIsTyped(t *testing.T) {
 		w.deploy("shop.yaml", role("Pay", "Description: none"))
 		time.Sleep(time.Hour)
 		u := w.open("").press("Z").on("Jobs").press("space").sees("comes back empty").picture("rollback-comes-back-empty")
-		u.enters("jobs").press("D Y").finish().sees("rolled back").seesNo("in part")
+		u.enters("Jobs").press("D Y").finish().sees("rolled back").seesNo("in part")
 	})
 }
 
