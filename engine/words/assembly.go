@@ -55,11 +55,15 @@ var (
 
 // These hints end AssemblyMissing.
 const (
-	HintLookUpWithCDK  = "Run cdk synth with credentials and commit cdk.context.json"
-	HintLookUpWithPlan = "Run reclaim plan in the app's folder, with credentials for that account. The plan saves the " +
-		"result in cdk.context.json"
-	HintLookupFailed = "The lookup failed, so correct the cause and try again, or commit a cdk.context.json with the result"
+	HintLookUpWithCDK = "Run cdk synth with credentials and commit cdk.context.json"
+	HintLookupFailed  = "The lookup failed, so correct the cause and try again, or commit a cdk.context.json with the result"
 )
+
+// HintLookUpWithPlan ends AssemblyMissing if the plan command can perform the lookup.
+func HintLookUpWithPlan(plan string) string {
+	return "Run " + plan + " in the app's folder, with credentials for that account. The plan saves the result in " +
+		"cdk.context.json"
+}
 
 // These messages say why a CDK app's lookup failed.
 var (

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/words"
 )
@@ -36,7 +37,7 @@ func (s *Stack) CheckLookups(account string) error {
 func (l Lookup) refusal() error {
 	hint := words.HintLookUpWithCDK
 	if l.isSupported() {
-		hint = words.HintLookUpWithPlan
+		hint = words.HintLookUpWithPlan(command.Flags{}.Line(command.Plan))
 	}
 	return words.AssemblyMissing.With(l.Key, cmp.Or(l.hint, hint))
 }
