@@ -92,6 +92,9 @@ func (c Change) invisible() string {
 	if old.HasSensitive() || new.HasSensitive() || !IsSet(old) {
 		return c.Old + arrow.Text + c.New
 	}
+	if new.HasReference() {
+		return "sent again, with the secret's current value"
+	}
 	return "the same content, written again"
 }
 

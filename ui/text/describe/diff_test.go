@@ -132,6 +132,9 @@ func TestDiffsAndRows(t *testing.T) {
 + Description  Sends the invoices of all shops every «morning» at two`},
 		"other spacing is no edit": {"Body", of(`{"a":1}`), of(`{ "a": 1 }`), "body changes", `
 ~ Body  the same content, written again`},
+		"an unchanged reference may have a new secret": {"Body", of("{{resolve:secretsmanager:key}}"),
+			of("{{resolve:secretsmanager:key}}"), "body sent again", `
+~ Body  sent again, with the secret's current value`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			it := withGaps(c.path, c.old, c.new)

@@ -42,6 +42,8 @@ func (c Change) summary() string {
 	}
 	parts = slices.Compact(parts)
 	switch {
+	case len(parts) == 0 && new.HasReference(): // A plan does not know whether the secret was rotated.
+		return label + " sent again"
 	case len(parts) == 0:
 		return label + " changes"
 	case len(edits) > summarized:
