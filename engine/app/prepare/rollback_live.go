@@ -44,9 +44,28 @@ func (pl *Planner) noteWhatStaysLive(ctx context.Context, run string, changes []
 		return nil
 	}
 	p.Note(notes...)
-	var err error
-	p.Fingerprint, err = plan.Fingerprint(p)
-	return err
+	return renewFingerprints(changes[own:])
+}
+
+// renewFingerprints computes the fingerprints of some consecutive plans again, after the first plan was edited. A later
+// plan names the plan whose value it awaits by its fingerprint, and would otherwise refuse to run.
+func renewFingerprints(changes []*Change) error {
+	renewed := map[string]string{}
+	for _, c := range changes {
+		p := c.Plan
+		for i, answer := range p.Basis.Answers {
+			if fingerprint, isRenewed := renewed[answer.Version]; isRenewed {
+				p.Basis.Answers[i].Version = fingerprint
+			}
+		}
+		fingerprint, err := plan.Fingerprint(p)
+		if err != nil {
+			return err
+		}
+		renewed[p.Fingerprint] = fingerprint
+		p.Fingerprint = fingerprint
+	}
+	return nil
 }
 
 // stacksLeftOut names the stacks that have the release or the commit which own undoes, and that none of the changes
