@@ -180,6 +180,12 @@ func (s *activeRun) exits(counts map[event.Result]int, uncertain []record.Record
 	return codes
 }
 
+// WasCancelled reports whether somebody stopped a run. It reads the stored summary, because the exit codes of a failed
+// or blocked item outrank that of an interrupt. Use the result only for display.
+func WasCancelled(run *record.Execution) bool {
+	return strings.Contains(run.Result, words.RunStoppedEarly.With("", words.Stopping(whyInterrupted)).String())
+}
+
 func summary(counts map[event.Result]int, why string) string {
 	var parts []string
 	for _, r := range []event.Result{event.Done, event.Kept, event.Unchanged,

@@ -191,3 +191,15 @@ func TestNoKeyWaitsForTheReadsOfManyFailures(t *testing.T) {
 		}
 	})
 }
+
+func TestACancelledDeploySaysSoBesideABlockedRow(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.must(os.WriteFile("reclaim.yaml", []byte("stacks: {shop: {template: shop.yaml}}"), 0o600))
+		w.deploy("other.yaml", logs("AuditLogs", 7))
+		w.write("shop.yaml", logs("AuditLogs", 7), role("Pay", ""), with("DependsOn: PayRole", api("Api", origin)))
+		// The slow response lets the run reach the blocked row before it is cancelled.
+		w.cloud.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.AnsweredLate, Delay: time.Second})
+		w.runUntil(mishap{cancelled, 2}, wholeApp(command.Deploy), nil)
+		w.open("").on("shop").press("enter").sees("deploy stopped", "Somebody cancelled this deploy", "Z roll back…")
+	})
+}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/deploy"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
@@ -206,6 +207,9 @@ func (s *recoveryScreen) cautions() (out widget.Text) {
 	if r == nil {
 		out.Say(theme.Info, job)
 		return out
+	}
+	if r.Run.Exit != deploy.ExitInterrupted && deploy.WasCancelled(r.Run) { // Otherwise the top line says so.
+		out.Say(theme.Warn, "Somebody cancelled this "+r.Run.Verb+" before it had finished.")
 	}
 	if r.Run.Owner.Job != "" && s.needsRecovery() {
 		out.Say(theme.Plain, "A CI job started this. To finish it, recover and run the pipeline again.")

@@ -182,10 +182,11 @@ func lastUnfinished(runs []record.Execution) *record.Execution {
 	for i, run := range slices.Backward(runs) {
 		undone := undoneAutomaticallyBy(&run, runs)
 		hasFailed := undone != nil || hasFailedOrUnknownResult(run)
+		wasCancelled := run.Plan != "" && run.Exit == deploy.ExitBlocked && deploy.WasCancelled(&run)
 		isEarlierCleanUp := IsCleanUp(&run) && i < len(runs)-1
 		switch {
 		case isEarlierCleanUp:
-		case hasFailed && isNewest, IsCutOff(run) && !finishesStack(&run):
+		case (hasFailed || wasCancelled) && isNewest, IsCutOff(run) && !finishesStack(&run):
 			return cmp.Or(undone, &runs[i])
 		case finishesStack(&run):
 			return nil
