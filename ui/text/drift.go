@@ -115,7 +115,8 @@ func setting(f diff.Field) string {
 
 func (w *page) outside(list []outsider) {
 	if w.listOutside(list) {
-		w.para(3, faint, "No deploy undoes this. Set it in the template, undo it by hand, or keep it with drift --accept. drift --all shows all but secrets.")
+		w.para(3, faint, "No deploy undoes this. Set it in the template, undo it by hand, or keep it with drift --accept. "+
+			"drift --all shows added values, even a secret that somebody copied there.")
 	}
 }
 
