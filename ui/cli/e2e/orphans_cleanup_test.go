@@ -89,7 +89,7 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	s.key("1", "all answered")
 	w.exits(0, "orphans", "resolve", "notes", "B", "forget", "--yes") // makes our answer for it stale
 	s.confirms()
-	s.shows("completed 5 of 6", ">! ")
+	s.shows("partly blocked", "took", ">! ")
 	w.wantsOrphans()
 	if w.changes() != asked || exists(w.path("sums")) || !exists(w.path("out/page.html")) {
 		t.Errorf("%d changing calls were sent, or the wrong file was deleted", w.changes()-asked)
