@@ -5,7 +5,6 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -76,7 +75,7 @@ func (s *Subject) requireNameIfEmpty(it *plan.Item) {
 	switch schema := s.Provider.Schema(); {
 	case schema.EncryptsData:
 		warning = words.RollbackNewKey.With()
-	case move.HoldsAppData(schema):
+	case schema.HoldsAppData():
 		warning = words.RollbackComesBackEmpty.With(schema.Data)
 	default:
 		return

@@ -150,9 +150,6 @@ func (f *switchFinder) addLeftOver(pairs []record.Move, unpaired map[record.Addr
 
 func holdsData(schema *resource.Schema) bool { return schema.DataBearing && KeepsItsObject(schema) }
 
-// HoldsAppData reports whether a type holds application data, which would be missing from a new resource.
-func HoldsAppData(schema *resource.Schema) bool { return holdsData(schema) && !schema.Auxiliary }
-
 func newUsedStack(s Stack) *usedStack {
 	u := &usedStack{Stack: s, state: state.New(s.Records, nil), recent: map[string]bool{}}
 	if last := plan.LastWithOutputs(s.Runs); last != nil {

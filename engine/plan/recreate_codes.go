@@ -3,10 +3,6 @@ package plan
 import (
 	"slices"
 
-	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
-	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -45,24 +41,4 @@ func (i *Item) MarkRestoredAccess() {
 	for j := range i.Access {
 		i.Access[j].Restored = i.MayCreateAgain()
 	}
-}
-
-// RecreatedIn returns the resources that the plan creates again, and that another stack's value refers to.
-func (p *Plan) RecreatedIn(v value.Value) []*Item {
-	awaited := lists.Map(Awaited(v), AwaitedAddress)
-	return lists.Where(p.Items, func(it *Item) bool {
-		if !it.MayCreateAgain() {
-			return false
-		}
-		predicted := state.Identifiers{it.Name, it.Physical, state.OwnName(it.Physical)}
-		return slices.Contains(awaited, record.Address{Stack: p.Stack.Name, ID: it.ID}) || predicted.In(v)
-	})
-}
-
-// RecreatedFor returns the resources that the plan must create again before reader, another stack's rollback, may run.
-func (p *Plan) RecreatedFor(reader *Plan) (needed []*Item) {
-	for _, a := range lists.Filter(reader.Basis.Answers, func(a resource.Answered) bool { return a.From == p.Stack.Name }) {
-		needed = append(needed, p.RecreatedIn(a.Value)...)
-	}
-	return needed
 }

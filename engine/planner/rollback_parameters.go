@@ -174,7 +174,7 @@ func (w parameterWriter) hasPlannedDelete(v record.View, read resource.Answered)
 // value names. The value is not dead if an object of that name exists again, or if an earlier plan creates one.
 func (w parameterWriter) deadValue(v record.View, old resource.Answered, earlier plan.Earlier) (*deadValue, error) {
 	now, isWritten := w.valueOf(old)
-	comesBack := func(p *plan.Plan) bool { return p.Stack == w.id && len(p.RecreatedIn(old.Value)) > 0 }
+	comesBack := func(p *plan.Plan) bool { return p.Stack == w.id && len(release.RecreatedIn(p, old.Value)) > 0 }
 	if value.Equal(now, old.Value) || slices.ContainsFunc(earlier, comesBack) {
 		return nil, nil
 	}

@@ -129,7 +129,7 @@ func valueAfterRollback(ctx context.Context, env decide.Env, reader record.Stack
 // plan creates again, or that a rollback has created since the reader was deployed with the old value.
 func namesCreatedAgain(ctx context.Context, env decide.Env, scope resource.Scope, old value.Value, coming resource.Answer, since time.Time,
 ) (found bool, _ error) {
-	if slices.ContainsFunc(env.Earlier, func(p *plan.Plan) bool { return len(p.RecreatedIn(coming.Value)) > 0 }) {
+	if slices.ContainsFunc(env.Earlier, func(p *plan.Plan) bool { return len(release.RecreatedIn(p, coming.Value)) > 0 }) {
 		return true, nil
 	}
 	if value.Equal(old, coming.Value) {

@@ -109,7 +109,7 @@ func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.S
 func (pl *Planner) hasAppData(records []record.Record) bool {
 	return slices.ContainsFunc(records, func(r record.Record) bool {
 		schema, isKnown := pl.Types.Lookup(r.Type)
-		return isKnown && move.HoldsAppData(schema)
+		return isKnown && schema.HoldsAppData()
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 )
 
@@ -41,7 +42,7 @@ func routineGrants(p *plan.Plan) plan.Grants {
 // restoresRoutinely reports whether a rollback with only routineGrants restores a resource before a stack stops it.
 func restoresRoutinely(rest plan.Bundle, ofRelease bool) bool {
 	for i, e := range rest {
-		isAwaited := func(earlier plan.Entry) bool { return len(earlier.Plan.RecreatedFor(e.Plan)) > 0 }
+		isAwaited := func(earlier plan.Entry) bool { return len(release.RecreatedFor(earlier.Plan, e.Plan)) > 0 }
 		if slices.ContainsFunc(rest[:i], isAwaited) {
 			return false
 		}

@@ -18,7 +18,6 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	model "reclaim/engine/model/resource"
-	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -213,7 +212,7 @@ func (u *undoer) picture() lines {
 func (u *undoer) rollBackInStages() {
 	u.checkCreatesOnly(u.rollback.Args(), "without --recreate", func(s *model.Schema) bool { return s.Revision })
 	withoutData := u.approved(u.rollback.Recreating(), plan.GrantDataLoss)
-	u.checkCreatesOnly(withoutData, "without --allow-data-loss", func(s *model.Schema) bool { return !move.HoldsAppData(s) })
+	u.checkCreatesOnly(withoutData, "without --allow-data-loss", func(s *model.Schema) bool { return !s.HoldsAppData() })
 	u.checkUndone(u.run(u.approved(u.rollback.Recreating())...))
 }
 

@@ -333,6 +333,11 @@ func (s *Schema) Gives(attr string) bool {
 	return rest == "" || f.Type == TMap || f.Type == TAny
 }
 
+// HoldsAppData reports whether the type holds application data, which would be missing from a new resource.
+func (s *Schema) HoldsAppData() bool {
+	return s.DataBearing && !s.Auxiliary && !s.Revision && !IsCustom(s.Type)
+}
+
 // Conceal marks the values of a read as sensitive if they repeat, or are Derived from, a secret in the known params. The
 // provider cannot do that, because it does not know which params came from secrets.
 func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {

@@ -369,7 +369,7 @@ func (in *Input) isWorthWaitingFor(at record.Address) bool {
 func (in *Input) couldBecome(removal, create *plan.Item) bool {
 	r := in.State.Generation(removal.Ref())
 	schema := in.schemaOf(removal.Type)
-	if r == nil || !move.HoldsAppData(schema) {
+	if r == nil || !schema.HoldsAppData() {
 		return false
 	}
 	was := schema.CreateOnly(r.Params)

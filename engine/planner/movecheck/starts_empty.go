@@ -272,7 +272,7 @@ func (in *Input) restoreAdvice(tombstone *record.Tombstone, id, run string) word
 
 func (in *Input) holdsAppData(typ string) bool {
 	p, known := in.Provider(typ)
-	return known && move.HoldsAppData(p.Schema())
+	return known && p.Schema().HoldsAppData()
 }
 
 // noteRetainedVersion flags a replacement whose dependents leave data behind in the retained object. Approving the

@@ -1,0 +1,32 @@
+package release
+
+import (
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+)
+
+// RecreatedIn returns the resources that a plan creates again, and that another stack's value refers to.
+func RecreatedIn(p *plan.Plan, v value.Value) []*plan.Item {
+	awaited := lists.Map(plan.Awaited(v), plan.AwaitedAddress)
+	return lists.Where(p.Items, func(it *plan.Item) bool {
+		if !it.MayCreateAgain() {
+			return false
+		}
+		predicted := state.Identifiers{it.Name, it.Physical, state.OwnName(it.Physical)}
+		return slices.Contains(awaited, record.Address{Stack: p.Stack.Name, ID: it.ID}) || predicted.In(v)
+	})
+}
+
+// RecreatedFor returns the resources that a plan must create again before reader, another stack's rollback, may run.
+func RecreatedFor(p, reader *plan.Plan) (needed []*plan.Item) {
+	for _, a := range lists.Filter(reader.Basis.Answers, func(a resource.Answered) bool { return a.From == p.Stack.Name }) {
+		needed = append(needed, RecreatedIn(p, a.Value)...)
+	}
+	return needed
+}
