@@ -11,7 +11,8 @@ var (
 	LastChangeRollsBack   = define("back.last-change-command",
 		"The last release that changed a resource was %1. To roll back that release: %2")
 	RollbackOfFirstRelease = define("back.first-release",
-		"%1 has no earlier release to return to, so a rollback would delete its resources. If you want that, use reclaim destroy")
+		"%1 has no earlier release to return to, so a rollback would delete its resources. If you want that, "+
+			"use the destroy command")
 	RollbackOfNoRelease = define("back.no-release", "no deploy has changed %1, so there is nothing to roll back")
 	RollbackSubject     = define("back.subject", "This rolls back %1, deployed %2, in %3.")
 	RollbackSuperseded  = define("back.superseded",

@@ -132,9 +132,6 @@ func TestDiffsAndRows(t *testing.T) {
 + Description  Sends the invoices of all shops every «morning» at two`},
 		"other spacing is no edit": {"Body", of(`{"a":1}`), of(`{ "a": 1 }`), "body changes", `
 ~ Body  the same content, written again`},
-		"an unchanged reference may have a new secret": {"Body", of("{{resolve:secretsmanager:key}}"),
-			of("{{resolve:secretsmanager:key}}"), "body sent again", `
-~ Body  sent again, with the secret's current value`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			it := withGaps(c.path, c.old, c.new)
@@ -145,6 +142,17 @@ func TestDiffsAndRows(t *testing.T) {
 				t.Errorf("the row is %q, want %q", got, c.row)
 			}
 		})
+	}
+}
+
+func TestAResentReferenceMayHaveANewSecret(t *testing.T) {
+	reference := value.Of("{{resolve:secretsmanager:key}}")
+	it := withGaps("Body", reference, reference)
+	if got := diffOf(it, false); !strings.Contains(got, "sent again, with the secret's current value") {
+		t.Errorf("the diff is%s", got)
+	}
+	if got := Changes(it)[0].Row; got != "body sent again" {
+		t.Errorf("the row is %q", got)
 	}
 }
 
