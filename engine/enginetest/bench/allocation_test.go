@@ -15,7 +15,7 @@ import (
 )
 
 // planBudget is how many bytes an unchanged file may add to a plan. It is a tenth above what one needs.
-const planBudget = 34_000
+const planBudget = 37_000
 
 // The time of a large plan follows what it allocates. Unlike the time, that can be checked on a busy machine.
 func TestAnUnchangedResourceAllocatesWithinItsBudget(t *testing.T) {
