@@ -88,16 +88,22 @@ func environmentKeys() map[string]string {
 	return keys
 }
 
-// SuspectKeysIn makes Text mask the keys that a CDK app has copied from the environment into a template, and the
-// connection strings with a password. An error may quote either before any plan has it, or a key without the text
-// around it.
+// SuspectPasswordsIn makes Text mask a template's connection strings that contain a password. An error may quote such a
+// string before any plan has it.
+func (m *Mask) SuspectPasswordsIn(t *template.Template) {
+	if m == nil {
+		return
+	}
+	m.Suspect(lists.Filter(allTexts(t), hasPassword)...)
+}
+
+// SuspectKeysIn makes Text mask the keys that a CDK app has copied from the environment into a template. An error may
+// quote a key before any plan has it, or without the text around it.
 func (m *Mask) SuspectKeysIn(t *template.Template) {
 	if m == nil {
 		return
 	}
-	texts := allTexts(t)
-	m.Suspect(lists.Filter(texts, hasPassword)...)
-	for _, key := range keysIn(texts) {
+	for _, key := range keysIn(allTexts(t)) {
 		m.Suspect(key)
 	}
 }

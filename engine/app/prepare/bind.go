@@ -35,9 +35,7 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	if t.Template == nil {
 		return err
 	}
-	if t.CDK != nil {
-		sl.Mask.SuspectKeysIn(t.Template)
-	}
+	sl.maskSecretsIn(t, t.Template)
 	t.project, err = sl.Project()
 	if err != nil {
 		return err
@@ -191,6 +189,14 @@ func (sl *Selector) OfflineBinding(t *Target) template.Binding {
 	return sl.Binding(t, scope)
 }
 
+// maskSecretsIn keeps the passwords and keys in one of a target's templates out of the errors in a CI log.
+func (sl *Selector) maskSecretsIn(t *Target, parsed *template.Template) {
+	sl.Mask.SuspectPasswordsIn(parsed)
+	if t.CDK != nil {
+		sl.Mask.SuspectKeysIn(parsed)
+	}
+}
+
 // Binding returns the inputs, such as parameters, tags and schemas, for binding a target's template in an account and
 // Region.
 func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
@@ -202,6 +208,7 @@ func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
 		Schemas:    sl.Types.Lookup,
 		Known:      sl.Types.Names,
 		Refused:    sl.Types.Refused,
+		OnNested:   func(nested *template.Template) { sl.maskSecretsIn(t, nested) },
 	}
 	if c := t.samGuards(); c != nil {
 		in.CodeGuards = c.Code

@@ -25,6 +25,8 @@ type Binding struct {
 	Answers map[resource.Lookup]resource.Answer
 	// Reading is told the path of each nested template, included file and piece of local code before it is read. It may be nil.
 	Reading func(path string)
+	// OnNested receives each nested template before it is checked. It may be nil.
+	OnNested func(*Template)
 	// Expand runs the macros of a template. Without it, what they make is Unread.
 	Expand func(Expansion) ([]byte, error)
 

@@ -86,6 +86,9 @@ func (b *binder) child(d *declared, exports map[string]OutputDef, exportsPending
 	if t == nil || !known {
 		return nil
 	}
+	if b.OnNested != nil {
+		b.OnNested(t)
+	}
 	b.sources = append(b.sources, t.sha)
 	in := b.bindingOfChild(d)
 	place := nesting{parent: b.bound, prefix: b.prefix + d.id + "/", args: args, tagsNode: d.props.get("Tags"), exports: exports,
