@@ -35,6 +35,7 @@ func (rp *Repair) CheckOrphans(ctx context.Context, list *OrphanList, progress f
 	checks.SetLimit(cmp.Or(rp.Parallel, plan.DefaultParallel))
 	var mu sync.Mutex
 	done := 0
+	listed := list.recordedOrphans()
 	for i := range list.Orphans {
 		o := &list.Orphans[i]
 		if _, tried := workspaces[o.Stack]; !tried {
@@ -46,7 +47,7 @@ func (rp *Repair) CheckOrphans(ctx context.Context, list *OrphanList, progress f
 			continue
 		}
 		checks.Go(func() error {
-			err := rp.checkOrphan(ctx, w, o, &list.query)
+			err := rp.checkOrphan(ctx, w, o, &list.query, listed[o.Stack])
 			mu.Lock()
 			defer mu.Unlock()
 			done++
@@ -59,7 +60,21 @@ func (rp *Repair) CheckOrphans(ctx context.Context, list *OrphanList, progress f
 	return checks.Wait()
 }
 
-func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan, q *OrphanQuery) error {
+// recordedOrphans returns the listed orphans that still have a record, by stack.
+func (l *OrphanList) recordedOrphans() map[record.StackID][]record.Ref {
+	refs := map[record.StackID][]record.Ref{}
+	for _, o := range l.Orphans {
+		if o.Record != nil {
+			refs[o.Stack] = append(refs[o.Stack], o.Record.Ref())
+		}
+	}
+	return refs
+}
+
+// checkOrphan fills in an orphan's Seen and Next. listed has the orphans of the same stack.
+func (rp *Repair) checkOrphan(
+	ctx context.Context, w *workspace.Stack, o *Orphan, q *OrphanQuery, listed []record.Ref,
+) error {
 	seen, err := rp.Gatherer(w).CheckOrphan(ctx, &o.Orphan)
 	if err != nil {
 		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
@@ -76,6 +91,9 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 		o.Physical = seen.Physical // The tombstone may name the deleted resource instead of the duplicate.
 	}
 	_, stays, err := rp.whyStays(ctx, &o.Orphan)
+	if err == nil && stays == nil {
+		stays, err = rp.whyUsedInStack(ctx, &o.Orphan, listed)
+	}
 	if err != nil {
 		return fmt.Errorf("read what keeps %s of %s: %w", o.ID, o.Stack, err)
 	}

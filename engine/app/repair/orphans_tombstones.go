@@ -46,7 +46,7 @@ func (rp *Repair) CheckTombstones(ctx context.Context, tombstones []Orphan, to a
 	why := words.TombstoneCheckedGone
 	for i := range tombstones {
 		orphan := &tombstones[i]
-		if err := rp.checkOrphan(ctx, w, orphan, &OrphanQuery{}); err != nil {
+		if err := rp.checkOrphan(ctx, w, orphan, &OrphanQuery{}, nil); err != nil {
 			return c, err
 		}
 		if offered := orphan.Resolutions(orphan.Seen); slices.Contains(offered, action.Delete) {

@@ -3,6 +3,7 @@ package repair
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
@@ -35,6 +36,24 @@ func (rp *Repair) whyStays(ctx context.Context, o *recovery.Orphan) (verdict.Kin
 		return "", nil, err
 	}
 	return verdict.Forbidden, words.Messages{plan.WhyForbidden(guards[0]), words.LiftAndDeploy.With()}, err
+}
+
+// whyUsedInStack returns a message that names a resource of the orphan's own stack which depends on it, or nil. The
+// listed orphans do not count, because the user can delete those first.
+func (rp *Repair) whyUsedInStack(ctx context.Context, o *recovery.Orphan, listed []record.Ref) (words.Messages, error) {
+	if o.Record == nil {
+		return nil, nil
+	}
+	found, err := rp.Records(ctx, o.Stack)
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range found.Records {
+		if slices.Contains(r.DependsOn, o.Record.Ref()) && !slices.Contains(listed, r.Ref()) {
+			return words.Messages{words.RunStillUsed.With(r.ID)}, nil
+		}
+	}
+	return nil, nil
 }
 
 // guardsOfOrphan returns the guards that forbid deleting an orphan. Guards do not apply to an unfinished create.
