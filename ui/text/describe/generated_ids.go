@@ -16,8 +16,10 @@ var hashedTypes = []string{functionVersion, "AWS::Lambda::LayerVersion", "AWS::A
 
 var (
 	samHash      = lazy.Regexp(`\B[0-9a-f]{10}$`)
-	hexRun       = lazy.Regexp(`[0-9a-f]{8}|[0-9A-F]{8}`)
 	containsDate = lazy.Regexp(`20[0-9]{2}[01][0-9][0-3][0-9]`)
+	// generatedSuffix matches the hex digits after a separator or a logical ID. Hex digits alone are not enough,
+	// because a random ID, such as an API's, sometimes contains eight of them.
+	generatedSuffix = lazy.Regexp(`([-_]|[A-Z]\w*)([0-9a-f]{8}|[0-9A-F]{8})`)
 )
 
 // HideGeneratedIDs removes hashes and generated physical IDs from the rows. It is meant for screens, where a row's
@@ -81,7 +83,7 @@ func (e *Entry) hidePhysicalID() {
 	case meant == action.Delete:
 		unnamed.Physical = ""
 		unnamed.Name = ""
-	case meant == action.Create && hexRun().MatchString(chosenName(&unnamed)):
+	case meant == action.Create && generatedSuffix().MatchString(chosenName(&unnamed)):
 		unnamed.Name = chosenName(&unnamed) // Name holds a generated name, which a row omits.
 	default:
 		return
