@@ -167,7 +167,7 @@ const Moves = "move"
 // Says is Change for a list that has no column of actions. It says in words that something comes or goes.
 func (e *Entry) Says() string {
 	switch meant := e.Item().Intended(); {
-	case e.Kind == SameChange, e.Kind == OneEdit:
+	case e.Kind == SameChange, e.Kind == OneEdit, e.hasNothingToDelete():
 		return e.Change
 	case meant == action.Create && e.Change != "new":
 		return words.Join(": ", "new", e.Change)
@@ -177,6 +177,12 @@ func (e *Entry) Says() string {
 		return deletesIt + e.afterDelete()
 	}
 	return e.Change
+}
+
+// hasNothingToDelete reports whether the row only drops the record of a create that left no resource.
+func (e *Entry) hasNothingToDelete() bool {
+	why := e.Item().Why
+	return why.Has(words.NothingToDelete) || why.Has(words.NeverCreated)
 }
 
 // afterDelete returns what the row of a delete says after its verb, with the punctuation. It may be "".
@@ -199,7 +205,7 @@ func (e *Entry) saysOnlyDeleted() bool {
 func (e *Entry) SaysWithNoun() string {
 	says := e.Says()
 	switch meant := e.Item().Intended(); {
-	case e.Kind == SameChange, e.Kind == OneEdit:
+	case e.Kind == SameChange, e.Kind == OneEdit, e.hasNothingToDelete():
 	case meant == action.Create:
 		return "new " + e.Noun + strings.TrimPrefix(says, "new")
 	case meant == action.Delete:
@@ -215,7 +221,7 @@ func (e *Entry) SaysWithNoun() string {
 func (e *Entry) SaysOnceDone() string {
 	says := e.SaysOnceApproved()
 	switch meant := e.Item().Intended(); {
-	case e.Kind == SameChange, e.Kind == OneEdit:
+	case e.Kind == SameChange, e.Kind == OneEdit, e.hasNothingToDelete():
 	case meant == action.Delete:
 		says = e.Noun + " deleted" + e.afterDelete()
 	case meant == action.Replace && e.Item().Loss != "":

@@ -165,3 +165,15 @@ func TestARowThatSendsNothingHidesNoRequest(t *testing.T) {
 		t.Errorf("the alias is folded: %s", got)
 	}
 }
+
+func TestARowWithNothingToDeleteClaimsNoDelete(t *testing.T) {
+	for _, why := range []words.Message{words.NothingToDelete.With(), words.NeverCreated.With()} {
+		absent := plan.Item{ID: "Pay", Type: "AWS::IAM::Role", Removal: true, Action: action.Delete}
+		absent.Explain(why)
+		row := NewReview(Alone(&plan.Plan{Verb: plan.VerbRollback, Items: []plan.Item{absent}})).Sections[0].Entries[0]
+		got := []string{row.Says(), row.SaysWithNoun(), row.SaysOnceDone()}
+		if want := slices.Repeat([]string{"nothing to delete"}, len(got)); !slices.Equal(got, want) {
+			t.Errorf("%q, want %q", got, want)
+		}
+	}
+}
