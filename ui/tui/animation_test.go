@@ -3,13 +3,24 @@ package tui
 import (
 	"fmt"
 	"html"
+	"os"
 	"strings"
 	"testing"
 )
 
 // The README's animation is a film of this test, which takes the tour of reclaim demo.
 func TestScreensOfTheAnimation(t *testing.T) {
+	if os.Getenv("RECLAIM_SCREENS") != "" {
+		// Saving a screen resizes the terminal, which affects the layout of later scenes, so it needs a separate tour.
+		(&animation{savesScreens: true}).takeTour(t)
+	}
 	var a animation
+	a.takeTour(t)
+	compareWithFile(t, "docs/screens/demo.svg", a.svg(), func() string { return a.generated })
+}
+
+// takeTour records the scenes of the demo.
+func (a *animation) takeTour(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.openDemo()
 		typeName := func() { u.enters(askedName.FindStringSubmatch(u.screen())[1]) }
@@ -29,7 +40,6 @@ func TestScreensOfTheAnimation(t *testing.T) {
 		a.shoot(u.press("Y").finish().press("o").sees("PreviewApi"), 4.5, "Orphans: what no stack manages stays listed until you decide")
 		a.generated += w.generated()
 	})
-	compareWithFile(t, "docs/screens/demo.svg", a.svg(), func() string { return a.generated })
 }
 
 const (
@@ -39,8 +49,9 @@ const (
 
 // An animation shows screens one after the other, each with a caption.
 type animation struct {
-	scenes    []scene
-	generated string // what was chosen at random in its world
+	scenes       []scene
+	generated    string // what was chosen at random in its world
+	savesScreens bool   // whether each scene is also saved in colour
 }
 
 type scene struct {
@@ -49,7 +60,9 @@ type scene struct {
 }
 
 func (a *animation) shoot(u *user, seconds float64, caption string) {
-	u.saveInColour(fmt.Sprint("demo-", len(a.scenes)+1))
+	if a.savesScreens {
+		u.saveInColour(fmt.Sprint("demo-", len(a.scenes)+1))
+	}
 	drawing := drawCells(u.steady(u.size(sceneColumns, sceneRows).m.View().Content), sceneColumns, sceneRows)
 	a.scenes = append(a.scenes, scene{drawing, caption, seconds})
 }
