@@ -51,7 +51,8 @@ func (s *Subject) wasKeptElsewhere() bool {
 // complete, somebody has deleted the object outside Reclaim.
 func (s *Subject) wasDeletedByUndone() bool {
 	r := s.Record
-	return s.shared.deleted[s.ID] && (r == nil || r.DeleteBegun() || r.Status == record.Creating)
+	lacksCompleteRecord := r == nil || r.DeleteBegun() || r.Status == record.Creating
+	return s.shared.deleted[s.ID] && lacksCompleteRecord
 }
 
 // markCreatedAgain explains an item for which mayCreateAgain is true, and adds the approval that its data needs.

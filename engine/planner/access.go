@@ -233,7 +233,8 @@ func (m *maker) isNew(id string) bool {
 	it := m.items[id]
 	r := m.state.Current(id)
 	neverMade := r == nil || (r.Status == record.Creating && r.Gen == 1)
-	return it != nil && it.Action != action.Adopt && neverMade && !it.MayCreateAgain()
+	mayHaveExisted := it == nil || it.Action == action.Adopt || it.MayCreateAgain()
+	return neverMade && !mayHaveExisted
 }
 
 // existsAlready reports whether the Resource of a policy statement names something that neither the items nor the plans

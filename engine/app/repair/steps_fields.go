@@ -123,7 +123,9 @@ func withField(outer value.Value, path []value.Step, v value.Value) value.Value 
 func namesUnkeyedItem(step value.Step, v value.Value) bool {
 	isPosition := strings.Trim(step.Name, "0123456789") == ""
 	text, _ := v.Str()
-	return step.Bracketed && step.Field == "" && (isPosition || step.Name == text)
+	isValue := step.Name == text
+	hasNoKeyField := step.Bracketed && step.Field == ""
+	return hasNoKeyField && (isPosition || isValue)
 }
 
 // IsUnkeyedItem reports whether the field is a whole item of a list without keys, such as a security group's rule.

@@ -15,7 +15,11 @@ type AutomaticRollback struct {
 
 // HasRestoredStack reports whether the rollback has undone the whole deploy. The rollback may be nil.
 func (r *AutomaticRollback) HasRestoredStack() bool {
-	return r != nil && !r.Run.HasStoppedShort() && r.Plan != nil && !r.Plan.LeavesUpdates
+	if r == nil {
+		return false
+	}
+	undoesUpdates := r.Plan != nil && !r.Plan.LeavesUpdates
+	return undoesUpdates && !r.Run.HasStoppedShort()
 }
 
 // isAutomaticRollbackOf reports whether a run is a rollback that a deploy has started itself.

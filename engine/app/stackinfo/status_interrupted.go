@@ -183,10 +183,12 @@ func lastUnfinished(runs []record.Execution) *record.Execution {
 		undone := undoneAutomaticallyBy(&run, runs)
 		hasFailed := undone != nil || hasFailedOrUnknownResult(run)
 		wasCancelled := run.Plan != "" && run.Exit == deploy.ExitBlocked && deploy.WasCancelled(&run)
+		isCurrentFailure := isNewest && (hasFailed || wasCancelled)
+		wasCutOffEarly := IsCutOff(run) && !finishesStack(&run)
 		isEarlierCleanUp := IsCleanUp(&run) && i < len(runs)-1
 		switch {
 		case isEarlierCleanUp:
-		case (hasFailed || wasCancelled) && isNewest, IsCutOff(run) && !finishesStack(&run):
+		case isCurrentFailure, wasCutOffEarly:
 			return cmp.Or(undone, &runs[i])
 		case finishesStack(&run):
 			return nil

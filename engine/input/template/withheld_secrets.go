@@ -108,6 +108,11 @@ func (g *Graph) secretTexts() map[string]bool {
 	return secret
 }
 
+// mayBeSecretText reports whether a literal in a sensitive place can be the secret itself, and not just text around it.
+func (n *node) mayBeSecretText() bool {
+	return !n.isArgument() && !n.namesSecret() && !isBoilerplate(n.text)
+}
+
 // sortTexts adds each text of a template and its nested stacks to secret or open.
 func (b *bound) sortTexts(secret, open map[string]bool) {
 	hidden := b.sensitiveNodes()
@@ -130,7 +135,7 @@ func (b *bound) sortTexts(secret, open map[string]bool) {
 	}
 	b.walk(func(n *node) {
 		hiddenLiteral := hidden[n] && n.op == opLiteral
-		if hiddenLiteral && !n.isArgument() && !n.namesSecret() && !isBoilerplate(n.text) {
+		if hiddenLiteral && n.mayBeSecretText() {
 			secret[n.text] = true
 		} else {
 			open[n.text] = true

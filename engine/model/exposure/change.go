@@ -92,7 +92,8 @@ type Change struct {
 func (c Change) Opens() bool {
 	mayWiden := c.Effect == Wider || c.Effect == Unclear
 	routine := (c.Initial && len(c.ExistingData) == 0) || c.isWiring()
-	return mayWiden && (c.Broad || c.Restored || !routine)
+	isNotable := c.Broad || c.Restored || !routine
+	return mayWiden && isNotable
 }
 
 // ownSource matches a condition that only the template's own resource fulfils: the source's ARN is that resource's, or lies below it.

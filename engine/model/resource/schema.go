@@ -335,7 +335,8 @@ func (s *Schema) Gives(attr string) bool {
 
 // HoldsAppData reports whether the type holds application data, which would be missing from a new resource.
 func (s *Schema) HoldsAppData() bool {
-	return s.DataBearing && !s.Auxiliary && !s.Revision && !IsCustom(s.Type)
+	onlySupportsApp := s.Auxiliary || s.Revision
+	return s.DataBearing && !onlySupportsApp && !IsCustom(s.Type)
 }
 
 // Conceal marks the values of a read as sensitive if they repeat, or are Derived from, a secret in the known params. The
