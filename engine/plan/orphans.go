@@ -31,6 +31,24 @@ func (o *CheckedOrphan) InputHash() string {
 
 func (o *CheckedOrphan) ref() record.Ref { return record.Ref{ID: o.ID, Gen: o.Gen} }
 
+// UsersOfOrphans returns the IDs of the resources that depend on each of a stack's orphans. Other orphans do not count,
+// because they can be deleted first.
+func UsersOfOrphans[O any](orphans map[record.Ref]O, records []record.Record) map[record.Ref][]string {
+	users := map[record.Ref][]string{}
+	for i := range records {
+		r := &records[i]
+		if _, isOrphan := orphans[r.Ref()]; isOrphan {
+			continue
+		}
+		for _, ref := range r.DependsOn {
+			if _, isOrphan := orphans[ref]; isOrphan {
+				users[ref] = append(users[ref], r.ID)
+			}
+		}
+	}
+	return users
+}
+
 // AllowAnswers fills in each orphan's dependent resources (Users) and the actions that the user may choose (Allowed).
 // It excludes actions that conflict with the rest of the stack, such as deleting an orphan that still has dependents.
 func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
@@ -46,13 +64,10 @@ func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 		}
 	}
 	for i := range records {
-		r := &records[i]
-		recorded[r.ID] = true
-		for _, ref := range r.DependsOn {
-			if o := orphaned[ref]; o != nil && orphaned[r.Ref()] == nil {
-				o.Users = append(o.Users, r.ID)
-			}
-		}
+		recorded[records[i].ID] = true
+	}
+	for ref, users := range UsersOfOrphans(orphaned, records) {
+		orphaned[ref].Users = users
 	}
 	for _, o := range orphans {
 		refused := map[action.Kind]bool{

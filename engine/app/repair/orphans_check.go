@@ -29,13 +29,16 @@ import (
 // CheckOrphans asks AWS about each orphan and fills in Seen and Next. progress may be nil; its calls never overlap.
 // An orphan in a stack that cannot be reached is unknown, never gone (S2).
 func (rp *Repair) CheckOrphans(ctx context.Context, list *OrphanList, progress func(done int)) error {
+	users, err := rp.usersInOwnStack(ctx, list.Orphans)
+	if err != nil {
+		return err
+	}
 	workspaces := map[record.StackID]*workspace.Stack{}
 	unreachable := map[record.StackID]error{}
 	var checks errgroup.Group
 	checks.SetLimit(cmp.Or(rp.Parallel, plan.DefaultParallel))
 	var mu sync.Mutex
 	done := 0
-	listed := list.recordedOrphans()
 	for i := range list.Orphans {
 		o := &list.Orphans[i]
 		if _, tried := workspaces[o.Stack]; !tried {
@@ -47,7 +50,7 @@ func (rp *Repair) CheckOrphans(ctx context.Context, list *OrphanList, progress f
 			continue
 		}
 		checks.Go(func() error {
-			err := rp.checkOrphan(ctx, w, o, &list.query, listed[o.Stack])
+			err := rp.checkOrphan(ctx, w, o, &list.query, users[o.Record])
 			mu.Lock()
 			defer mu.Unlock()
 			done++
@@ -60,21 +63,8 @@ func (rp *Repair) CheckOrphans(ctx context.Context, list *OrphanList, progress f
 	return checks.Wait()
 }
 
-// recordedOrphans returns the listed orphans that still have a record, by stack.
-func (l *OrphanList) recordedOrphans() map[record.StackID][]record.Ref {
-	refs := map[record.StackID][]record.Ref{}
-	for _, o := range l.Orphans {
-		if o.Record != nil {
-			refs[o.Stack] = append(refs[o.Stack], o.Record.Ref())
-		}
-	}
-	return refs
-}
-
-// checkOrphan fills in an orphan's Seen and Next. listed has the orphans of the same stack.
-func (rp *Repair) checkOrphan(
-	ctx context.Context, w *workspace.Stack, o *Orphan, q *OrphanQuery, listed []record.Ref,
-) error {
+// checkOrphan fills in an orphan's Seen and Next. users are the resources of its own stack that depend on it.
+func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan, q *OrphanQuery, users []string) error {
 	seen, err := rp.Gatherer(w).CheckOrphan(ctx, &o.Orphan)
 	if err != nil {
 		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
@@ -91,11 +81,11 @@ func (rp *Repair) checkOrphan(
 		o.Physical = seen.Physical // The tombstone may name the deleted resource instead of the duplicate.
 	}
 	_, stays, err := rp.whyStays(ctx, &o.Orphan)
-	if err == nil && stays == nil {
-		stays, err = rp.whyUsedInStack(ctx, &o.Orphan, listed)
-	}
 	if err != nil {
 		return fmt.Errorf("read what keeps %s of %s: %w", o.ID, o.Stack, err)
+	}
+	if stays == nil && len(users) > 0 {
+		stays = words.Messages{words.RunStillUsed.With(users[0])}
 	}
 	o.Seen.NotEmpty = whyNotEmpty(ctx, w, o)
 	if stays == nil {

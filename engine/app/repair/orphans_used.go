@@ -3,7 +3,7 @@ package repair
 import (
 	"cmp"
 	"context"
-	"slices"
+	"fmt"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -38,22 +39,24 @@ func (rp *Repair) whyStays(ctx context.Context, o *recovery.Orphan) (verdict.Kin
 	return verdict.Forbidden, words.Messages{plan.WhyForbidden(guards[0]), words.LiftAndDeploy.With()}, err
 }
 
-// whyUsedInStack returns a message that names a resource of the orphan's own stack which depends on it, or nil. The
-// listed orphans do not count, because the user can delete those first.
-func (rp *Repair) whyUsedInStack(ctx context.Context, o *recovery.Orphan, listed []record.Ref) (words.Messages, error) {
-	if o.Record == nil {
-		return nil, nil
-	}
-	found, err := rp.Records(ctx, o.Stack)
-	if err != nil {
-		return nil, err
-	}
-	for _, r := range found.Records {
-		if slices.Contains(r.DependsOn, o.Record.Ref()) && !slices.Contains(listed, r.Ref()) {
-			return words.Messages{words.RunStillUsed.With(r.ID)}, nil
+// usersInOwnStack returns the IDs of the resources that depend on an orphan, by the orphan's record.
+func (rp *Repair) usersInOwnStack(ctx context.Context, orphans []Orphan) (map[*record.Record][]string, error) {
+	users := map[*record.Record][]string{}
+	recorded := lists.Filter(orphans, func(o Orphan) bool { return o.Record != nil })
+	for _, ofStack := range lists.GroupBy(recorded, func(o Orphan) record.StackID { return o.Stack }) {
+		found, err := rp.Records(ctx, ofStack[0].Stack)
+		if err != nil {
+			return nil, fmt.Errorf("read the records of %s: %w", ofStack[0].Stack, err)
+		}
+		byRef := map[record.Ref]*record.Record{}
+		for _, o := range ofStack {
+			byRef[o.Record.Ref()] = o.Record
+		}
+		for ref, ids := range plan.UsersOfOrphans(byRef, found.Records) {
+			users[byRef[ref]] = ids
 		}
 	}
-	return nil, nil
+	return users, nil
 }
 
 // guardsOfOrphan returns the guards that forbid deleting an orphan. Guards do not apply to an unfinished create.
