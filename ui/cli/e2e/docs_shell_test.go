@@ -42,7 +42,7 @@ func newShell(t *testing.T) *shell {
 	w.sim.AddMacro(awssim.SAM, awssim.Recorded(checkout+"/testdata/stacks/sam/notes.yaml.expanded"))
 	c := exec.Command("sh")
 	c.Dir = s.dir
-	c.Env = append(w.env, "HOME="+s.home, "XDG_CACHE_HOME=", "SETUP="+setup)
+	c.Env = append(w.env, "HOME="+s.home, "SETUP="+setup)
 	c.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	stdin, err := c.StdinPipe()
 	if err != nil {

@@ -71,7 +71,6 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := newSlowWorld(t)
-			w.env = append(w.env, "XDG_CACHE_HOME=")
 			shared := t.TempDir()
 			const stacks = "stacks: {data: {template: data.yaml}, api: {template: api.yaml}, web: {template: web.yaml}}\n"
 			w.file("reclaim.yaml", stacks)
@@ -134,7 +133,6 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 func TestStoryAKilledCDKReleaseIsContinuedFromAFreshClone(t *testing.T) {
 	t.Parallel()
 	w := newSlowWorld(t)
-	w.env = append(w.env, "XDG_CACHE_HOME=")
 	w.file("reclaim.yaml", "store: {url: 'file://"+t.TempDir()+"'}\n")
 	w.file("cdk.json", `{"app": "cp manifest.json data.yaml api.yaml $CDK_OUTDIR"}`)
 	w.file("manifest.json", `{"artifacts": {

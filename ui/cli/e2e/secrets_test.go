@@ -164,7 +164,7 @@ func newSecretWorld(t *testing.T, team bool) *secretWorld {
 	w.env = append(w.env, "RECLAIM_TRACE="+w.path("calls.ndjson"), "RECLAIM_STORE="+w.path("store"),
 		"AWS_SECRET_ACCESS_KEY="+canary+"credential", "AWS_SESSION_TOKEN="+canary+"session")
 	if team {
-		w.env = append(w.env, "RECLAIM_STORE=file://"+w.path("bucket"), "XDG_CACHE_HOME=")
+		w.env = append(w.env, "RECLAIM_STORE=file://"+w.path("bucket"))
 		w.says(0, "store", "init", "--yes")
 	}
 	w.sim.AddMacro("Copy", func(template string, parameters map[string]string) (string, error) {

@@ -22,7 +22,7 @@ const teamTemplate = `Resources:
 // teammate is another machine with the same cloud and a checkout that names the store.
 func (w *world) teammate(server, prefix string) *world {
 	m := &world{t: w.t, dir: w.t.TempDir(), cloud: w.cloud}
-	m.env = append(slices.Clone(w.env), "HOME="+m.dir, "XDG_CACHE_HOME=", "RECLAIM_JOB_URL=https://ci.example.com/jobs/7",
+	m.env = append(slices.Clone(w.env), "HOME="+m.dir, "RECLAIM_JOB_URL=https://ci.example.com/jobs/7",
 		"AWS_ACCESS_KEY_ID="+s3test.AccessKey, "AWS_SECRET_ACCESS_KEY="+s3test.SecretKey)
 	m.file("reclaim.yaml", "store: {url: 's3://team/"+prefix+"', endpoint: '"+server+"'}\n")
 	m.file("app.yaml", teamTemplate)

@@ -69,17 +69,18 @@ func newShortWorld(t *testing.T) *world {
 func (w *world) enter() *world {
 	w.export(w.t.Setenv)
 	w.t.Setenv("HOME", w.dir)
+	w.t.Setenv("XDG_CACHE_HOME", "")
 	w.t.Setenv("XDG_CONFIG_HOME", configFolder(w.dir))
 	w.t.Setenv("AWS_PROFILE", "")
 	return w
 }
 
-// cleanEnv has no AWS account, store or preferences.
+// cleanEnv has no AWS account, store, cache or preferences.
 func cleanEnv(home string) []string {
 	env := slices.DeleteFunc(os.Environ(), func(v string) bool {
 		name, _, _ := strings.Cut(v, "=")
 		return strings.HasPrefix(name, "AWS_") || strings.HasPrefix(name, "RECLAIM_") || strings.HasPrefix(name, "TMUX") ||
-			slices.Contains([]string{"CI", "NO_COLOR", "HOME", "TERM", "TMPDIR", "XDG_CONFIG_HOME"}, name)
+			slices.Contains([]string{"CI", "NO_COLOR", "HOME", "TERM", "TMPDIR", "XDG_CACHE_HOME", "XDG_CONFIG_HOME"}, name)
 	})
 	return append(env, "HOME="+home, "XDG_CONFIG_HOME="+configFolder(home), "TERM=xterm-256color", "LC_ALL=C.UTF-8")
 }
