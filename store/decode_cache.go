@@ -35,7 +35,7 @@ type cachedValue[T any] struct {
 }
 
 // decodeOnce calls decode unless the cache has its result. The cache may be nil.
-func decodeOnce[T any, Text string | []byte](c *decodeCache[T], key string, stored Text, decode func(string, Text) (T, error)) (T, error) {
+func decodeOnce[T any](c *decodeCache[T], key string, stored []byte, decode func(string, []byte) (T, error)) (T, error) {
 	if c == nil {
 		return decode(key, stored)
 	}

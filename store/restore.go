@@ -112,7 +112,7 @@ func (t *team) recordsAfter(ctx context.Context, id record.StackID, at teamlog.P
 				switch was := later[c.Key]; {
 				case c.Table != bucketRecords:
 				case !c.Delete:
-					r, err := decodeRecord(stackKey(id)+c.Key, string(c.Value))
+					r, err := decodeRecord(stackKey(id)+c.Key, c.Value)
 					if err != nil {
 						return later, errors.Join(teamlog.ErrCorrupt, err)
 					}

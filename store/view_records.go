@@ -29,7 +29,8 @@ func (v *view) decodeRecords(s record.StackID, workers int) (list []record.Recor
 	var found []encoded
 	err = v.scan(bucketRecords, stackKey(s), "", func(key string, stored []byte) error {
 		value, err := stripSum(bucketRecords, key, stored)
-		found = append(found, encoded{key, string(value), err})
+		// The workers get copies, because only scan guards against a fault in the mapped file.
+		found = append(found, encoded{key, bytes.Clone(value), err})
 		return nil
 	})
 	if err == nil {
@@ -60,8 +61,9 @@ func (v *view) decodeRecords(s record.StackID, workers int) (list []record.Recor
 
 // encoded is a record's key and value, or why there is no value.
 type encoded struct {
-	key, value string
-	err        error
+	key   string
+	value []byte
+	err   error
 }
 
 // decodeAll works in parallel, because decoding is nearly all the time of a large read. The results line up with all.
@@ -144,7 +146,7 @@ func (v *view) recordAt(key string) (r record.Record, found bool, err error) {
 	if err != nil || value == nil {
 		return r, false, err
 	}
-	r, err = decodeRecord(key, string(value))
+	r, err = decodeRecord(key, value)
 	if err != nil {
 		return record.Record{}, false, v.undecodable(bucketRecords, key, err)
 	}
@@ -168,9 +170,9 @@ func (v *view) headAt(key string) (h record.Head, found bool, err error) {
 }
 
 // decodeRecord decodes a record and compares it with its key.
-func decodeRecord(key, value string) (record.Record, error) {
+func decodeRecord(key string, value []byte) (record.Record, error) {
 	var r record.Record
-	if err := json.Unmarshal([]byte(value), &r); err != nil {
+	if err := json.Unmarshal(value, &r); err != nil {
 		return r, fmt.Errorf("it cannot be decoded: %w", err)
 	}
 	return r, checkHead(r.Head(), key)
@@ -203,7 +205,7 @@ func decodeStored(key string, stored []byte) (record.Record, error) {
 	if err != nil {
 		return record.Record{}, err
 	}
-	return decodeRecord(key, string(value))
+	return decodeRecord(key, value)
 }
 
 // Tombstones returns what is left of a stack's dropped records.

@@ -27,6 +27,7 @@ type Mask struct {
 	schemas Schemas
 	public  vocabulary
 	added   sync.Map // see isFirst
+	types   sync.Map // the results of addType, by type
 
 	mu          sync.Mutex
 	parameters  map[string]*needle // the private parameters of plans, by value
@@ -48,7 +49,7 @@ func New(schemas Schemas) *Mask {
 	return m
 }
 
-// isFirst reports whether this is the first call for a stack, a run or a type.
+// isFirst reports whether this is the first call for a stack or a run.
 func (m *Mask) isFirst(key any) bool {
 	_, wasAdded := m.added.LoadOrStore(key, true)
 	return !wasAdded

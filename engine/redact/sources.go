@@ -96,14 +96,17 @@ func (m *Mask) addType(typ string) *resource.Field {
 	if m.schemas == nil {
 		return nil
 	}
+	stored, _ := m.types.Load(typ)
+	if properties, isAdded := stored.(*resource.Field); isAdded {
+		return properties
+	}
 	schema, known := m.schemas(typ)
 	if !known {
 		return nil
 	}
 	properties := &resource.Field{Type: resource.TObject, Fields: schema.Params}
-	if m.isFirst(typ) {
-		m.addEnums(properties, map[*resource.Field]bool{})
-	}
+	m.addEnums(properties, map[*resource.Field]bool{})
+	m.types.Store(typ, properties)
 	return properties
 }
 

@@ -14,8 +14,9 @@ import (
 	"reclaim/engine/enginetest/rig"
 )
 
-// planBudget is how many bytes an unchanged file may add to a plan. It is a tenth above what one needs.
-const planBudget = 37_000
+// planBudget is how many bytes an unchanged file may add to a plan. It is 5% above what a CI run measured.
+// If a change exceeds the budget, profile the plan and remove waste, instead of raising the budget.
+const planBudget = 33_200
 
 // The time of a large plan follows what it allocates. Unlike the time, that can be checked on a busy machine.
 func TestAnUnchangedResourceAllocatesWithinItsBudget(t *testing.T) {
