@@ -118,6 +118,7 @@ func TestMoveContinuesAfterAnyFailedWrite(t *testing.T) { // S57
 	}
 	_, _, all, err := moveUntil(t, math.MaxInt32)
 	must(t, err)
+	testtool.WantPlayed(t, "writes", int(all), 4)
 	for allowed := range all {
 		t.Run(fmt.Sprint(allowed), func(t *testing.T) {
 			t.Parallel()

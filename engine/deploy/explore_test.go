@@ -29,11 +29,17 @@ import (
 func TestExplore(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()
-	seeded.Check(t, func(rt *rapid.T) { rapid.SyncTest(rt, explore) })
+	var drawn, crashes int
+	seeded.Check(t, func(rt *rapid.T) {
+		drawn++
+		rapid.SyncTest(rt, func(rt *rapid.T) { crashes += explore(rt) })
+	})
+	testtool.WantPlayed(t, "crashes", crashes, drawn/4)
 }
 
 // explore runs on synctest's clock, so that a delayed request always arrives between the same two others.
-func explore(rt *rapid.T) {
+// It returns how many runs lasted until their crash.
+func explore(rt *rapid.T) int {
 	w := newWorld(rt, func(c *awssim.Config) { c.Latency = time.Millisecond })
 	x := &explorer{world: w, rt: rt, strangers: map[string]string{}, edited: map[string]bool{}}
 	x.begin()
@@ -41,6 +47,7 @@ func explore(rt *rapid.T) {
 		x.step()
 	}
 	x.converge()
+	return x.crashes
 }
 
 // explorer is a world with a changing template. It remembers who created each object.
@@ -51,6 +58,7 @@ type explorer struct {
 	strangers map[string]string // what strangers made, as they left it: kind and name → JSON
 	edited    map[string]bool   // files of ours that a stranger wrote to
 	dying     *mortal           // the next run dies
+	crashes   int               // how many runs have died
 	adopt     map[string]string // which of several objects with our tags the operator means
 	log       []string
 }
@@ -207,11 +215,15 @@ func (x *explorer) note(format string, a ...any) {
 func (x *explorer) ours(verb func(deploy.Env)) {
 	before := x.foreign()
 	e := x.env()
-	if m := x.dying; m != nil {
-		x.dying = nil
-		m.wrap(&e)
+	dying := x.dying
+	x.dying = nil
+	if dying != nil {
+		dying.wrap(&e)
 	}
 	verb(e)
+	if dying != nil && dying.left < 0 {
+		x.crashes++
+	}
 	x.check(before)
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 )
@@ -50,6 +51,9 @@ func TestAReplaceThatDiesAtAnyCommitEndsWithOneObject(t *testing.T) {
 			w.elapse()
 			first := w.findings()["Api"].Physical
 			died = w.replaceUntil(commits)
+			if !died {
+				testtool.WantPlayed(t, "crash points", commits, 4)
+			}
 			if w.state().Lock != nil {
 				w.recover(deploy.RecoverRequest{TakeLock: w.lockedBy(), Auto: true})
 			}

@@ -223,6 +223,9 @@ func TestTheWholeAppSurvivesACrashAnywhere(t *testing.T) {
 					dying.wrap(&e)
 					w.to(e, text)
 					alive = dying.left >= 0
+					if alive {
+						testtool.WantPlayed(t, "crash points", n-dying.left, 10)
+					}
 					o := w.settle(end)
 					if o.Exit == deploy.ExitBlocked && end == wholeApp { // the old generation keeps the name until it is deleted
 						w.settle(text)
@@ -267,14 +270,15 @@ func TestTheWholeAppWithEveryAnswerLost(t *testing.T) {
 				want, _ := w.census()
 				ops := map[string]bool{}
 				for _, r := range w.sim.Log()[began:] {
-					ops[r.Operation] = ops[r.Operation] || r.Changing
+					if r.Changing {
+						ops[r.Operation] = true
+					}
 				}
+				testtool.WantPlayed(t, "changing operations", len(ops), 2)
 				w = worldBeforeMove(t, m.from)
 				_, theirs := w.census()
-				for op, changing := range ops {
-					if changing {
-						w.sim.AddFault(awssim.Fault{Operation: op, Kind: kind})
-					}
+				for op := range ops {
+					w.sim.AddFault(awssim.Fault{Operation: op, Kind: kind})
 				}
 				w.to(w.env(), text)
 				if o := w.settle(text); o.Exit != 0 {

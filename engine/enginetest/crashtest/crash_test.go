@@ -285,10 +285,13 @@ func (w *simWorld) killAtPoints(text string, command []string, then func(point s
 	if w.t.Log(points); len(points) < 4 {
 		w.t.Fatal("too few points")
 	}
+	continued := 0
 	for _, point := range points {
 		w.restore(start)
 		if w.killAnew(point, command) {
 			then(point)
+			continued++
 		}
 	}
+	testtool.WantPlayed(w.t, "distinct kills", continued, 2)
 }

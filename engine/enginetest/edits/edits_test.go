@@ -55,15 +55,23 @@ func search(t *testing.T, stories *rapid.Generator[story]) {
 			t.Log(explain(t, failing, *failed, happened))
 		}
 	}()
+	var drawn, deployed int
 	seeded.Check(t, func(rt *rapid.T) {
 		s := stories.Draw(rt, "story")
-		if got, log := play(t, s); got != nil {
+		drawn++
+		got, log := inWorld(t, func(pl *player) {
+			pl.play(s)
+			deployed += pl.checkedDeploys
+		})
+		if got != nil {
 			failing = s
 			happened = log
 			failed = got
 			rt.Fatal(got.check)
 		}
 	})
+	// A blocked plan passes too. On average, a story must get further than its first deploy and its destroy.
+	testtool.WantPlayed(t, "complete deploys", deployed, 2*drawn+1)
 }
 
 // chosenSubject returns the subject that the flags name.
@@ -105,6 +113,7 @@ func TestEveryValueOfEveryProperty(t *testing.T) {
 			}
 		}
 	}
+	testtool.WantPlayed(t, "properties", len(tours), 200)
 	for _, name := range testtool.Sample(t, 30, slices.Sorted(maps.Keys(tours))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

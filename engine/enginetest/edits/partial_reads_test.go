@@ -13,8 +13,10 @@ import (
 
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/seeded"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 )
 
 // Where nobody has meddled, reading less must not change what is planned, also after a failure or a kill.
@@ -22,14 +24,18 @@ func TestAPlanThatReadsLessPlansTheSame(t *testing.T) { // S69
 	t.Parallel()
 	about := subject{kinds: catalog, mishaps: []mishapKind{killed}, rollbackEvery: 1}
 	stories := rapid.Custom(about.drawStory)
+	var drawn, compared int
 	seeded.Check(t, func(rt *rapid.T) {
 		s := stories.Draw(rt, "story")
+		drawn++
+		compared += len(lists.Filter(s, func(st step) bool { return !st.changesStack }))
 		var difference string
 		synctest.Test(t, func(*testing.T) { difference = compareReadings(s) })
 		if difference != "" {
 			rt.Fatalf("%s\n%s", difference, s)
 		}
 	})
+	testtool.WantPlayed(t, "compared plans", compared, 2*drawn)
 }
 
 // compareReadings deploys a story's templates in turn, and returns the first difference between the plans of one, or "".

@@ -28,6 +28,8 @@ type player struct {
 	tried []template
 	// all has every template so far.
 	all []template
+	// checkedDeploys counts the deploys that were complete, and were compared with the cloud.
+	checkedDeploys int
 	// good is the last complete deploy, to which a rollback returns. It is nil if the story does not know it.
 	good *goodDeploy
 	// rollsBack is set if a step of the story is rolled back. No other story needs good.
@@ -187,6 +189,7 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 		} else {
 			pl.checkDeployed(t, before)
 		}
+		pl.checkedDeploys++
 		pl.tried = []template{t}
 		if pl.rollsBack && result.Execution != "" { // a plan without changes makes no run
 			pl.rememberGood(t)

@@ -30,6 +30,7 @@ func TestEveryValueOfEveryPropertyAsASecret(t *testing.T) {
 			}
 		}
 	}
+	testtool.WantPlayed(t, "properties", len(tours), 100)
 	for _, name := range testtool.Sample(t, 50, slices.Sorted(maps.Keys(tours))) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

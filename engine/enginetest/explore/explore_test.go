@@ -202,6 +202,14 @@ func TestEverySchedule(t *testing.T) {
 	}
 	all, start := explorers(t, only), time.Now()
 	t.Logf("repeat with -order %d", *order)
+	if len(all) == 0 {
+		t.Fatalf("no scenario matches %s", only)
+	}
+	played, minimum := 0, len(all)
+	if *faults > 0 && *places == "" {
+		minimum *= 2 // The first schedule of each scenario has no fault.
+	}
+	defer func() { testtool.WantPlayed(t, "schedules", played, minimum) }()
 	for level := 0; len(all) > 0; level++ {
 		if level == 1 { // the later levels vary only these
 			for _, e := range all {
@@ -212,6 +220,7 @@ func TestEverySchedule(t *testing.T) {
 		for queued(all) > 0 && !t.Failed() && (level < 2 || *long == 0 || time.Since(start) < *long) {
 			schedule.Each(t.Context(), len(all), runtime.GOMAXPROCS(0), func(i int) { all[i].turn(t, batch) })
 		}
+		played += total - queued(all)
 		t.Logf("level %d: %d of %d schedules, after %v", level, total-queued(all), total, time.Since(start).Round(time.Second))
 		if queued(all) > 0 || t.Failed() {
 			return

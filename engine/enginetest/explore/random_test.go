@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"reclaim/engine/enginetest/seeded"
+	"reclaim/engine/enginetest/testtool"
 )
 
 // Draws stacks of up to six resources and up to six faults. Repeat a failure with -rapid.seed=N.
@@ -27,12 +28,20 @@ func TestRandomSchedules(t *testing.T) {
 	for i := range workers {
 		t.Run(fmt.Sprintf("%d", i+1), func(t *testing.T) {
 			t.Parallel()
-			seeded.Check(t, randomSchedule)
+			var drawn, disturbed int
+			seeded.Check(t, func(rt *rapid.T) {
+				drawn++
+				if playRandomSchedule(rt) {
+					disturbed++
+				}
+			})
+			testtool.WantPlayed(t, "disturbed schedules", disturbed, drawn/4)
 		})
 	}
 }
 
-func randomSchedule(rt *rapid.T) {
+// playRandomSchedule reports whether the run reached a drawn choice that differs from the default.
+func playRandomSchedule(rt *rapid.T) (isDisturbed bool) {
 	e, err := newExplorer(drawScenario(rt))
 	if err != nil {
 		rt.Fatal(err)
@@ -46,7 +55,9 @@ func randomSchedule(rt *rapid.T) {
 		at++
 		for _, h := range happens {
 			if h[0] == at {
-				return h[1] % n
+				option := h[1] % n
+				isDisturbed = isDisturbed || option != 0
+				return option
 			}
 		}
 		return 0
@@ -57,6 +68,7 @@ func randomSchedule(rt *rapid.T) {
 	if len(x.failures) > 0 {
 		rt.Fatalf("%v\n\nfrom\n%v\nto (%s)\n%v\nthe schedule:\n%v", broken(x), e.scenario.from, e.verb, e.to, &x.choices)
 	}
+	return isDisturbed
 }
 
 // drawScenario draws a stack and a change to it.

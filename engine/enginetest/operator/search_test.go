@@ -30,7 +30,10 @@ func TestStories(t *testing.T) {
 	if testing.Short() {
 		s.stories = cmp.Or(*stories, 8)
 	}
-	t.Cleanup(func() { t.Logf("detours: %d", s.detours.Load()) })
+	t.Cleanup(func() {
+		t.Logf("detours: %d", s.detours.Load())
+		testtool.WantPlayed(t, "steps", int(s.steps.Load()), int(s.stories))
+	})
 	for worker := range runtime.GOMAXPROCS(0) {
 		t.Run(fmt.Sprint(worker), func(t *testing.T) {
 			t.Parallel()
@@ -57,6 +60,7 @@ func TestSeedsThatFoundABug(t *testing.T) {
 type search struct {
 	stories uint64
 	begun   atomic.Uint64
+	steps   atomic.Int64 // of the stories that were played to their end
 	detours atomic.Int64
 	told    sync.Map // the checks whose failure is told already
 	over    atomic.Bool
@@ -76,6 +80,7 @@ func (s *search) work(t *testing.T) {
 			pin(t, seed, log)
 		}
 		if failed == nil {
+			s.steps.Add(int64(len(drawn.steps)))
 			if s.stories == 1 {
 				t.Log("\n" + log)
 			}

@@ -100,6 +100,7 @@ func TestAReleaseOutlastsATenSecondGapAtAnyCall(t *testing.T) {
 		w.deployNext(prepare.Control{})
 		calls = w.calls
 	})
+	testtool.WantPlayed(t, "calls", calls, 10)
 	for n := 2; n <= calls; n++ { // A command's first call gets only three attempts.
 		synctest.Test(t, func(t *testing.T) {
 			w := newOutageWorld(t)

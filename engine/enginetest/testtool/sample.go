@@ -11,6 +11,9 @@ import (
 // Sample returns all cases, or with -short a random one in n of them. RAPID_SEED changes the choice, as it does for the property tests.
 func Sample[T any](t testing.TB, n int, cases []T) []T {
 	t.Helper()
+	if len(cases) == 0 {
+		t.Fatal("there is no case to play")
+	}
 	if !testing.Short() {
 		return cases
 	}
