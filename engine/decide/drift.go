@@ -57,7 +57,7 @@ func (s *Subject) judgeDrift(it *plan.DriftItem) {
 func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observation) {
 	r := s.Record
 	obs = new(*obs)
-	obs.Params = diff.ConcealPending(obs.Params, r.Params, r.Pending)
+	obs.Params = diff.ConcealPending(s.Provider.Schema(), obs.Params, r.Params, r.Pending)
 	res := diff.Compare(diff.Input{
 		Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Observed: obs, Sealer: s.Sealer,
 		Deployed: hasAllParams(r), Echo: r.Echo, Output: r.Output, Filled: r.Filled, Accepted: r.Accepted, Recent: s.inWindow(), Managed: s.managed,

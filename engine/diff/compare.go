@@ -74,6 +74,9 @@ func (w *walker) top(f *resource.Field) place {
 		sent:        w.in.Sending[f.Name],
 		read:        w.read[f.Name],
 	}
+	if f.Name == w.in.Schema.Witness.Name {
+		p.sensitive = HasSecretWitness(w.in.Schema, w.in.Desired, w.in.Recorded, w.in.Sending)
+	}
 	if echo, ok := w.echo.of(f); ok {
 		p.echoed = true
 		p.then = w.echo.align(f, echo, p.read)

@@ -65,8 +65,8 @@ type Field struct {
 	Code     words.Code  `json:"code,omitempty"`   // the message code of Reason
 	By       Setter      `json:"by"`
 	// Normalized is Observed with the service's normalization undone: added defaults are removed, and unchanged parts
-	// have the form and order in which they were deployed. It is only for display. It is set only for a list or object
-	// that changes, and only if it differs from Observed.
+	// have the form and order in which they were deployed. It is only for display. It is set only for a list, an object
+	// or a derived witness that changes, and only if it differs from Observed.
 	Normalized value.Value `json:"normalized,omitzero"`
 	// Immutable is set if the field cannot be changed in place. See Replaces.
 	Immutable bool `json:"immutable,omitempty"`

@@ -10,12 +10,16 @@ import (
 
 // normalizedRead returns the value of Field.Normalized for a place, with its secrets sealed.
 func (w *walker) normalizedRead(p place) value.Value {
-	hasParts := both(p.last, p.read, value.List) || both(p.last, p.read, value.Object)
-	if !w.in.Deployed || !hasParts || isDocument(p.f) || p.hidden() {
+	if !w.in.Deployed || p.hidden() {
 		return value.Value{}
 	}
+	hasParts := both(p.last, p.read, value.List) || both(p.last, p.read, value.Object)
 	normalized := p.read
 	switch {
+	case w.isDerivedAsDeployed(p):
+		normalized = p.last
+	case !hasParts, isDocument(p.f):
+		return value.Value{}
 	case p.echoed:
 		normalized = w.asDeployed(p.f, p.last, p.then, p.read)
 	case w.mayShow(p.f, p.last, p.read):
@@ -27,6 +31,13 @@ func (w *walker) normalizedRead(p place) value.Value {
 	p.read = normalized
 	_, observed, _ := w.markSecrets(p)
 	return w.compare.sealer.Seal(observed)
+}
+
+// isDerivedAsDeployed reports whether p is a witness that the service has derived from the deployed values, and that
+// has not drifted. A diff against its read would show each of a definition's substitutions as a change.
+func (w *walker) isDerivedAsDeployed(p place) bool {
+	isUnmoved := p.echoed && !p.drifted()
+	return isUnmoved && !p.last.IsNil() && IsDerived(w.in.Schema, p.path, w.in.Recorded)
 }
 
 // asDeployed returns a read in which each part that still equals its echo is replaced by what was deployed there. That

@@ -21,7 +21,7 @@ type place struct {
 
 	immutable  bool
 	mayReplace bool // a change here or in an outer field can cause a replacement
-	sensitive  bool // an outer field is sensitive, or a sibling's secret may have moved here
+	sensitive  bool // an outer field is sensitive, or another field's secret may show here
 	writeOnly  bool // an outer field is write-only
 	loose      bool // an outer field is Loose
 

@@ -71,12 +71,20 @@ func markUncovered(f *resource.Field, live, source, cover value.Value) value.Val
 
 // ConcealPending marks a read as sensitive wherever an unfinished write was sending a secret that the record lacks. It
 // is for a comparison with the record alone, which has no Input.Sending to mask the read (S32).
-func ConcealPending(read, recorded, pending value.Map) value.Map {
+func ConcealPending(schema *resource.Schema, read, recorded, pending value.Map) value.Map {
+	if pending != nil && HasSecretWitness(schema, recorded, pending) {
+		name := schema.Witness.Name
+		read = read.With(name, read[name].AsSensitive())
+	}
+	return concealPendingMembers(read, recorded, pending)
+}
+
+func concealPendingMembers(read, recorded, pending value.Map) value.Map {
 	for name, sent := range pending {
 		switch {
 		case !sent.HasSecret() || value.Equal(sent, recorded[name]):
 		case both(read[name], sent, value.Object) && !read[name].Sensitive():
-			members := ConcealPending(read[name].Fields(), recorded[name].Fields(), sent.Fields())
+			members := concealPendingMembers(read[name].Fields(), recorded[name].Fields(), sent.Fields())
 			read = read.With(name, value.OfMap(members))
 		default:
 			read = read.With(name, read[name].AsSensitive())

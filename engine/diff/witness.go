@@ -45,7 +45,6 @@ func (w *walker) visitWitness(p place) {
 	if p.read.IsNil() {
 		return
 	}
-	p.sensitive = w.anyOfWitness(func(source place) bool { return source.hidden() || source.want.HasReference() })
 	w.emitCloud(p, plain(words.FieldDerived.With(w.mainSource())), true)
 	if w.wasAcceptedEarlier(p) {
 		w.lastField().Marks = []string{w.mark(p.path, p.read)}

@@ -168,9 +168,10 @@ func fillUnknown(planned, sent value.Value) value.Value {
 
 // compareFields adds the values in AWS to the step's fields.
 func (s *trackedStep) compareFields(schema *resource.Schema, obs *resource.Observation, sealer value.Sealer) {
+	requested := s.requestedParams()
 	live := diff.Compare(diff.Input{
 		Schema:   schema,
-		Desired:  s.requestedParams(),
+		Desired:  requested,
 		Recorded: s.record.Params,
 		Sending:  s.record.Pending,
 		Observed: obs,
@@ -194,6 +195,9 @@ func (s *trackedStep) compareFields(schema *resource.Schema, obs *resource.Obser
 			}
 			f.Observed = now.Observed.At(f.pathWithin(now))
 			f.Shows = f.judge(now)
+			if f.Shows == ShowsOther && diff.IsDerived(schema, f.Path, requested, s.record.Params, s.record.Pending) {
+				f.Shows = ShowsUnverified // The read may be the requested value with its substitutions filled in.
+			}
 		}
 	}
 }
