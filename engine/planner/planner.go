@@ -119,7 +119,8 @@ type maker struct {
 	referenced map[string]bool               // IDs that another resource or an output refers to
 	byText     func() map[string][]*record.Record
 
-	importAliases func() exposure.Aliases // see replacedImports
+	importAliases func() exposure.Aliases     // see replacedImports
+	withSecrets   func() []*template.Resource // see resourcesWithSecrets
 
 	mu          sync.Mutex
 	restored    map[record.Ref]bool            // replaced generations that are current again; see decide.Observed.RefusedCreate
@@ -382,6 +383,7 @@ func (m *maker) use(records *state.Stack) {
 	}
 	m.byText = sync.OnceValue(records.ByText)
 	m.importAliases = sync.OnceValue(m.replacedImports)
+	m.withSecrets = sync.OnceValue(m.resourcesWithSecrets)
 }
 
 // readHistory loads the history of moved, retained and deleted objects. Call it after choosing the moves, which it

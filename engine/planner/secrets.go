@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -39,14 +40,14 @@ func (m *maker) hide(fields []diff.Field, secret string) {
 
 // hideBorrowed masks the list members that other resources added to an object, if one of those resources has a secret.
 // For example, reading a topic returns the endpoints of its subscriptions. Reclaim does not know every secret's value,
-// so it masks all such members (S32).
+// so it masks all such members (S32). r is nil if the object has no record.
 func (m *maker) hideBorrowed(r *record.Record, schema *resource.Schema, fields []diff.Field) {
 	borrowed := lists.Where(fields, func(f *diff.Field) bool {
 		param := schema.Param(f.Path.Top())
 		sharedList := param != nil && param.Shared && param.Name != schema.TagParam
 		return sharedList && f.By == diff.ByCloud && f.Observed.IsSet()
 	})
-	if r == nil || len(borrowed) == 0 || !m.mayBorrowSecret(r) {
+	if len(borrowed) == 0 || !m.mayBorrowSecret(r, schema.Type) {
 		return
 	}
 	for _, f := range borrowed {
@@ -54,13 +55,33 @@ func (m *maker) hideBorrowed(r *record.Record, schema *resource.Schema, fields [
 	}
 }
 
-// mayBorrowSecret reports whether another resource of the same service names the record's object, and has a secret.
-func (m *maker) mayBorrowSecret(r *record.Record) bool {
-	lendsSecret := func(by *record.Record) bool {
-		related := by.Type != r.Type && state.Service(by.Type) == state.Service(r.Type)
-		return related && value.OfMap(state.SentParams(by)).HasSecret()
+// mayBorrowSecret reports whether a resource with a secret may have added a member to an object of type typ. Such a
+// resource has another type of the same service. If the object has a record, the resource must also refer to the object.
+// In all other cases the members stay readable, because the plan of a take-over must show a role's foreign policies.
+func (m *maker) mayBorrowSecret(r *record.Record, typ string) bool {
+	isRelated := func(other string) bool { return other != typ && state.Service(other) == state.Service(typ) }
+	declaresSecret := func(by *template.Resource) bool {
+		mayRefer := r == nil || slices.Contains(by.DependsOn, r.ID)
+		return mayRefer && isRelated(by.Type)
 	}
-	return slices.ContainsFunc(state.NamesOf(r), func(name string) bool {
-		return slices.ContainsFunc(m.byText()[strings.ToLower(name)], lendsSecret)
+	if slices.ContainsFunc(m.withSecrets(), declaresSecret) {
+		return true
+	}
+	sentSecret := func(by *record.Record) bool {
+		return isRelated(by.Type) && value.OfMap(state.SentParams(by)).HasSecret()
+	}
+	return r != nil && slices.ContainsFunc(state.NamesOf(r), func(name string) bool {
+		return slices.ContainsFunc(m.byText()[strings.ToLower(name)], sentSecret)
+	})
+}
+
+// resourcesWithSecrets returns the template's resources that have a secret in a property.
+func (m *maker) resourcesWithSecrets() []*template.Resource {
+	if m.graph == nil {
+		return nil
+	}
+	return lists.Filter(m.graph.Resources, func(r *template.Resource) bool {
+		params := value.OfMap(r.Sketch(nil))
+		return params.HasSecret() || params.AwaitsReference()
 	})
 }
