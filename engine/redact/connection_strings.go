@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"regexp"
 	"strings"
 
 	"reclaim/engine/support/command"
@@ -8,8 +9,19 @@ import (
 )
 
 var (
-	// urlPassword captures the password in ://USER:PASSWORD@. Generated passwords often have an unescaped slash.
-	urlPassword = lazy.Regexp(`://[^\s:/"]*:(@*\S*?)@`)
+	// passwordForms each capture the password in one form of connection string.
+	passwordForms = []func() *regexp.Regexp{
+		// A URL has ://USER:PASSWORD@. Generated passwords often have an unescaped slash.
+		lazy.Regexp(`://[^\s:/"]*:(@*\S*?)@`),
+		// PostgreSQL separates its options with spaces, and Redis clients with commas. An == is a comparison in code.
+		lazy.Regexp(`(?i)(?:^|[\s,"'])(?:password|pwd)=([^\s;=][^\s,;]*)`),
+		// .NET allows spaces around a name.
+		lazy.Regexp(`(?i); *(?:password|pwd) *= *([^\s;=][^\s,;]*)`),
+		// Go's driver for MySQL has USER:PASSWORD@tcp(HOST).
+		lazy.Regexp(`:([^\s:]+:*)@(?:tcp|unix)\(`),
+		// Oracle's JDBC driver has jdbc:oracle:thin:USER/PASSWORD@HOST.
+		lazy.Regexp(`:thin:[^\s/@]+/(@*\S*?)@`),
+	}
 	// urlOption captures the name and the value of an option in a URL's query, or in an ODBC or JDBC string.
 	urlOption = lazy.Regexp(`[?&;]([\w.-]+)=([^&;\s][^?&;\s]*)`)
 	// dynamicReference also matches the start of a reference whose remainder is not known yet.
@@ -23,9 +35,11 @@ func hasPassword(text string) bool {
 		return false
 	}
 	text = dynamicReference().ReplaceAllLiteralString(text, standIn)
-	for _, found := range urlPassword().FindAllStringSubmatch(text, -1) {
-		if isLiteral(found[1]) {
-			return true
+	for _, form := range passwordForms {
+		for _, found := range form().FindAllStringSubmatch(text, -1) {
+			if isLiteral(found[1]) {
+				return true
+			}
 		}
 	}
 	for _, found := range urlOption().FindAllStringSubmatch(text, -1) {

@@ -25,6 +25,15 @@ func TestAConnectionStringWithAPasswordIsNeverPublic(t *testing.T) {
 		"https://proxy?to=https://api?token=hunter2":    true,
 		"Server=db;PWD=hunter2;":                        true,
 		"Server=db;Password='hunter2'":                  true,
+		"password=hunter2 host=db":                      true,
+		"host=db password=hunter2 dbname=shop":          true,
+		"host=db password='hunter2 x'":                  true,
+		"cache:6379,password=hunter2,ssl=true":          true,
+		"dsn 'Pwd=hunter2'":                             true,
+		"Server=db; Password = hunter2;":                true,
+		"shop:hunter2@tcp(db:3306)/shop":                true,
+		"shop:hun:t@er2@unix(/run/db)/shop":             true,
+		"jdbc:oracle:thin:shop/hunter2@db:1521/shop":    true,
 
 		"https://db:5432/shop?sslmode=require":              false,
 		"ssh://git@example.com:22/shop":                     false,
@@ -35,6 +44,16 @@ func TestAConnectionStringWithAPasswordIsNeverPublic(t *testing.T) {
 		"Server=db;Password={{resolve:secretsmanager:":      false,
 		"postgres://shop:prod@db":                           false, // prod is a private parameter
 		"https://api/v1?token=prod":                         false,
+		"host=db dbname=shop":                               false,
+		"host=db password='' dbname=shop":                   false,
+		"Server=db; Password = ;":                           false,
+		"if password==typed":                                false,
+		"use_password=true":                                 false,
+		"shop@tcp(db:3306)/shop":                            false,
+		"jdbc:oracle:thin:@//db:1521/shop":                  false,
+		"cache,password=" + reference + ",ssl=true":         false,
+		"shop:" + reference + "@tcp(db)/shop":               false,
+		"jdbc:oracle:thin:shop/" + reference + "@db":        false,
 	} {
 		p := shopPlan()
 		p.Disclosure.Words = slices.Collect(wordsOf(text))
