@@ -41,13 +41,14 @@ func (d *deployment) outputs() []plan.Output {
 func (d *deployment) reportFailedOutputs(failed map[string]error) {
 	failsRun := d.live && d.halt.draining() == ""
 	for _, name := range lists.SortedKeys(failed) {
-		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(failed[name]).String()})
+		err := template.OnOneLine(failed[name])
+		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})
 		if !failsRun {
 			continue
 		}
 		d.failedOutputs = append(d.failedOutputs, name)
 		d.problems.add(record.Problem{ID: outputPrefix + name, Result: string(event.Failed),
-			Reason: bounded(failed[name].Error()), At: d.now().UTC()})
+			Reason: bounded(err.Error()), At: d.now().UTC()})
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -521,7 +522,7 @@ func (d *deployment) source(it *plan.Item) *source {
 			p, _ := d.env.Cloud.Provider(r.Type)
 			resolved, err := decide.Resolve(ctx, p, r, d.known.Attribute, d.stack.Name, name, nil)
 			if err != nil {
-				return resolved, err
+				return resolved, template.OnOneLine(err)
 			}
 			return d.decisions.KeepDeployed(r, resolved, d.known.Attribute), nil
 		}}

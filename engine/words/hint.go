@@ -14,6 +14,9 @@ const (
 	HintGuardReference  = "Wrap the reference in an Fn::If with that condition"
 	HintCustomAttribute = "Correct the attribute's name. If the name is right, fix the handler, and change a " +
 		"property so that the handler runs again"
+	HintSimulatedAttribute = "No handler ran, because the simulated cloud runs no code. Set the handler function's " +
+		`environment variable RECLAIM_SIM_ANSWER to {"Data": {"ATTRIBUTE": "VALUE"}}, and change a property of the ` +
+		"custom resource"
 	HintReadAgain          = "Plan again, because AWS did not return the value"
 	HintNoValue            = "AWS::NoValue can only leave out a property or list item"
 	HintAddMapping         = "Add it to Mappings"

@@ -32,7 +32,7 @@ func howToReach(wanted, current resource.Scope) words.Message {
 	switch {
 	case wanted.Endpoint == current.Endpoint:
 		return words.ReachByRegion.With()
-	case workspace.IsSimulated(wanted):
+	case wanted.IsSimulated():
 		return words.ReachInSimulation.With(command.Flags(nil).Line("sim", "--state", "FILE"))
 	default:
 		return words.ReachByEndpoint.With()

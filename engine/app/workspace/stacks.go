@@ -9,7 +9,6 @@ import (
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
@@ -129,14 +128,11 @@ func (ws *Workspace) Narrow(v record.View, ids []record.StackID) ([]record.Stack
 // simulated stack from making a real stack's name ambiguous, and vice versa.
 func (ws *Workspace) InThisCloud(id record.StackID) bool {
 	if ws.Getenv("AWS_ENDPOINT_URL") == "" {
-		return !IsSimulated(id.Scope)
+		return !id.Scope.IsSimulated()
 	}
 	sim := ws.Getenv("RECLAIM_SIM")
 	return sim == "" || id.Scope.Endpoint == sim
 }
-
-// IsSimulated reports whether a scope is that of "reclaim sim".
-func IsSimulated(scope resource.Scope) bool { return strings.HasPrefix(scope.Endpoint, "sim-") }
 
 // OnlyPlanned reports whether a stack has no runs, records or tombstones, so that the store has at most its plans.
 func OnlyPlanned(v record.View, id record.StackID) (bool, error) {

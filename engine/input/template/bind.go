@@ -28,6 +28,8 @@ type bound struct {
 	excluded map[string]string                   // the resources that do not exist: their ID to the condition that is false
 	schemas  map[string]*resource.Schema         // by type
 	answers  map[resource.Lookup]resource.Answer // what earlier lookups have found
+
+	isSimulated bool // the stack is in the simulated cloud
 }
 
 // binder collects the problems of one Bind.
@@ -50,6 +52,8 @@ func newBinder(in Binding, place nesting, all *gathered) *binder {
 			conds:    map[string]value.Value{},
 			excluded: map[string]string{},
 			schemas:  map[string]*resource.Schema{},
+
+			isSimulated: in.Scope.IsSimulated(),
 		},
 	}
 }

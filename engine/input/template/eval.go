@@ -205,7 +205,7 @@ func (e *evaluation) resourceAttribute(n *node) result {
 	if e.attributes != nil {
 		if v, ok := e.attributes(e.prefix+n.text, n.attr); ok {
 			if !v.IsSet() && resource.IsCustom(e.byID[n.text].typ) {
-				return e.badOfKind(MissingCustomAttribute, n, words.HintCustomAttribute, words.CustomNoAttribute.With(n.text, quote(n.attr)))
+				return e.missingCustomAttribute(n)
 			}
 			if v.IsNil() {
 				return e.bad(n, words.HintReadAgain, words.ValueNotRead.With(n.source()))
@@ -214,6 +214,15 @@ func (e *evaluation) resourceAttribute(n *node) result {
 		}
 	}
 	return result{v: value.Wait(e.prefix + n.source()), at: n, hasID: e.isDistinctID(n)}
+}
+
+// missingCustomAttribute reports a reference to an attribute that a custom resource's handler has not returned.
+func (e *evaluation) missingCustomAttribute(n *node) result {
+	hint := words.HintCustomAttribute
+	if e.isSimulated {
+		hint = words.HintSimulatedAttribute
+	}
+	return e.badOfKind(MissingCustomAttribute, n, hint, words.CustomNoAttribute.With(n.text, quote(n.attr)))
 }
 
 // scalar returns the text of a part.

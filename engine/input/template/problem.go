@@ -2,6 +2,7 @@ package template
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -113,6 +114,31 @@ func (ps Problems) Error() string {
 	}
 	return strings.Join(lines, "\n")
 }
+
+// OnOneLine returns an error that prints the Problems in err on a single line, which is all that a run's result has. A
+// hint that consecutive problems share follows only the last of them. Any other error is returned unchanged.
+func OnOneLine(err error) error {
+	problems, _ := errors.AsType[Problems](err)
+	if len(problems) < 2 {
+		return err
+	}
+	parts := make([]string, len(problems))
+	for i, p := range problems {
+		if i+1 < len(problems) && problems[i+1].Hint == p.Hint {
+			p.Hint = ""
+		}
+		parts[i] = p.String()
+	}
+	return rewordedError{strings.Replace(err.Error(), problems.Error(), strings.Join(parts, "; "), 1), err}
+}
+
+type rewordedError struct {
+	text  string
+	cause error
+}
+
+func (e rewordedError) Error() string { return e.text }
+func (e rewordedError) Unwrap() error { return e.cause }
 
 // maxProblems is how many problems are collected; a broken file can have millions.
 const maxProblems = 1000

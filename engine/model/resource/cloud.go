@@ -2,6 +2,7 @@ package resource
 
 import (
 	"context"
+	"strings"
 	"time"
 )
 
@@ -44,6 +45,9 @@ const LocalPartition = "local"
 
 // IsLocal reports whether the scope is a machine.
 func (s Scope) IsLocal() bool { return s.Partition == LocalPartition }
+
+// IsSimulated reports whether the scope is that of "reclaim sim".
+func (s Scope) IsSimulated() bool { return strings.HasPrefix(s.Endpoint, "sim-") }
 
 // String formats the scope as ACCOUNT/REGION, ACCOUNT/REGION+ENDPOINT or local/MACHINE.
 func (s Scope) String() string {
