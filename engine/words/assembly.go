@@ -8,9 +8,12 @@ var (
 	AssemblyStage      = define("assembly.bad-stage", "%1: the stage %2 has no folder of its own. Run cdk synth again")
 	AssemblyDependency = define("assembly.bad-dependency",
 		"%1 depends on %2, which is not in the cloud assembly. Run cdk synth again")
-	AssemblyArtifact     = define("assembly.artifact", "%1: the artifact %2 has the type %3, which Reclaim does not support")
-	AssemblyNewer        = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
-	AssemblyMissing      = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. %2")
+	AssemblyArtifact      = define("assembly.artifact", "%1: the artifact %2 has the type %3, which Reclaim does not support")
+	AssemblyNewer         = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
+	AssemblyMissing       = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. %2")
+	AssemblyBesideMissing = define("assembly.beside-missing-lookup",
+		"the app ran without the results of these lookups: %1. The planned templates contain none of their dummy "+
+			"values, but can still be wrong if your code branches on those values.")
 	AssemblyPluginFailed = define("assembly.plugin-failed",
 		"a validation plugin of the app failed (%1), so no stack can be deployed. See %2, fix the cause, and run the app again")
 	AssemblyError     = define("assembly.error", "%1: the app reports an error: %2")
@@ -53,11 +56,27 @@ var (
 		"%1 is no longer in the app, but is still deployed. If you no longer need that stack: %2")
 )
 
-// These hints end AssemblyMissing.
+// These hints end AssemblyMissing, or follow AppLookupEmpty.
 const (
 	HintLookUpWithCDK = "Run cdk synth with credentials and commit cdk.context.json"
 	HintLookupFailed  = "The lookup failed, so correct the cause and try again, or commit a cdk.context.json with the result"
+	HintLookupAbsent  = "Create what the app looks up, or correct the lookup"
+
+	HintLookupDefaultWaits = "This lookup found nothing. Its default is not used while a required lookup also finds " +
+		"nothing, because one stack may create both values. To use the default now, add it to cdk.context.json " +
+		"under the lookup's key"
 )
+
+// HintLookupOrder extends HintLookupAbsent if the first stack that makes the lookup is known. usable lists the earlier
+// stacks that can be deployed, and may be empty.
+func HintLookupOrder(first, usable string) string {
+	if usable == "" {
+		return HintLookupAbsent + ". Until then, a stack in that account can be deployed only if the app defines it " +
+			"before " + first + ", and it contains no dummy value"
+	}
+	return HintLookupAbsent + ". The app defines these stacks before " + first + ", which needs the value, so you can " +
+		"deploy them first by name: " + usable
+}
 
 // HintLookUpWithPlan ends AssemblyMissing if the plan command can perform the lookup.
 func HintLookUpWithPlan(plan string) string {

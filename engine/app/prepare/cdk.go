@@ -68,7 +68,8 @@ func (sl *Selector) removedStacks(ctx context.Context, all *assembly.Assembly) (
 // IsDroppedFrom reports whether a stack was deployed from the assembly, is no longer in it, and still has resources
 // that no other stack needs.
 func (sl *Selector) IsDroppedFrom(ctx context.Context, all *assembly.Assembly, id record.StackID) bool {
-	if all.Has(id.Name) {
+	mayReturn := all.LacksLookupIn(id.Scope.Account) // A dummy value can make the app skip or rename a stack.
+	if all.Has(id.Name) || mayReturn {
 		return false
 	}
 	last := optional.Value(sl.LastDeploy(ctx, id))
@@ -264,11 +265,12 @@ func (t *Target) checkCDKStack(id record.StackID) error {
 	return cmp.Or(t.CDK.CheckScope(id.Scope), t.CDK.CheckLookups(id.Scope.Account))
 }
 
+// cdkAnnotations returns the notes about the CDK app for the target's plan.
 func (t *Target) cdkAnnotations() []words.Message {
 	if t.CDK == nil {
 		return nil
 	}
-	return t.CDK.Annotations
+	return append(t.CDK.Assembly.LookupNotes(), t.CDK.Annotations...)
 }
 
 // CDKBasis returns the information about the target's CDK app that a run stores. It is zero for a plain template.

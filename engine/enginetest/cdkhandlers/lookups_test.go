@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
 
@@ -58,6 +59,34 @@ func TestAnAppWithLookupsAndRotationDeploysFromAFreshClone(t *testing.T) {
 		t.Errorf("want the VPC and the zone in cdk.context.json, got %v", saved)
 	}
 	w.reclaim("plan . --transform --detailed-exitcode", deploy.ExitDone)
+}
+
+func TestAnAppDeploysInANewAccountWithoutADummyValue(t *testing.T) { // S52
+	t.Parallel()
+	w := newBareWorld(t, app{})
+	w.useApp("testdata/new_account.js")
+
+	w.reclaim("plan . Beta/Shared --out shared.plan", deploy.ExitDone)
+	for _, stack := range []string{"Beta/Borrower", "Beta/Reader", "Beta/Reader/Inner", "Beta/Branch", "Prod/Shared"} {
+		refusal := w.reclaim("plan cdk.out "+stack, deploy.ExitError)
+		if !testtool.Says(refusal, words.AssemblyMissing.With()) || testtool.Says(refusal, words.AssemblyError.With()) {
+			t.Errorf("want only missing lookups for %s, got:\n%s", stack, refusal)
+		}
+	}
+	w.apply("deploy shared.plan")
+	w.apply("deploy . 'Beta/**'")
+
+	written := map[any]any{}
+	for _, request := range w.cloud.Log() {
+		if request.Operation == "PutParameter" {
+			written[request.Params["Name"]] = request.Params["Value"]
+		}
+	}
+	for name, want := range map[string]string{"allowed": `["a"]`, "alarms": "on", "backups": "on"} {
+		if written[name] != want {
+			t.Errorf("the parameter %s is %v, want %s", name, written[name], want)
+		}
+	}
 }
 
 // run runs a program in the app's folder. Its environment keeps the CDK CLI from contacting anything but the endpoint.

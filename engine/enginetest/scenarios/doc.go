@@ -5,6 +5,7 @@
 //   - expired: credentials that expire during a wait.
 //   - export: exports to CloudFormation.
 //   - leaks: no private value reaches a pull request's comment or a CI log (S32).
+//   - lookups: a CDK lookup without a result lets no wrong value reach the cloud, and stops no unrelated stack (S52).
 //   - outage: a release outlasts a short outage.
 //   - replace: a replacement reads its secrets before it changes anything (S22).
 //   - request: a failed or unfinished request never becomes "deployed" (S88).

@@ -1,16 +1,12 @@
 package scenarios
 
 import (
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
-	"reclaim/engine/enginetest/rig"
 	"reclaim/providers/awssim"
-	"reclaim/ui/cli"
 )
 
 const (
@@ -66,16 +62,7 @@ func (w tagWorld) createStack(resources ...string) {
 // reclaim runs a command, checks its exit code, and returns its stdout and stderr.
 func (w tagWorld) reclaim(exit int, args ...string) string {
 	w.Helper()
-	var stdout, stderr strings.Builder
-	program := cli.App{Env: rig.NewApp(w.Dir, w.Cloud).Env, Stdin: strings.NewReader(""), Stdout: &stdout, Stderr: &stderr}
-	program.Signals = func() (<-chan os.Signal, func()) { return nil, func() {} }
-	got := program.Run(w.Context(), slices.Concat(args, []string{"--store", filepath.Join(w.Dir, w.store)}))
-	out := stdout.String() + stderr.String()
-	if got != exit {
-		w.Fatalf("%s exits %d, want %d:\n%s", args, got, exit, out)
-	}
-	time.Sleep(time.Hour)
-	return out
+	return w.runCommand(w.Cloud, exit, slices.Concat(args, []string{"--store", filepath.Join(w.Dir, w.store)}))
 }
 
 // approved runs a command with --yes.

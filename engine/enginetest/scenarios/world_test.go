@@ -3,6 +3,8 @@ package scenarios
 import (
 	"encoding/json"
 	"fmt"
+	"net/http"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +15,7 @@ import (
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
+	"reclaim/ui/cli"
 )
 
 func TestMain(m *testing.M) { rig.Main(m) }
@@ -30,6 +33,21 @@ type world struct{ *library.World }
 // inWorld runs a parallel test in a new world.
 func inWorld(t *testing.T, test func(world)) {
 	library.In(t, func(w *library.World) { test(world{w}) })
+}
+
+// runCommand runs a command against a cloud, checks its exit code, and returns its stdout and stderr.
+func (w world) runCommand(cloud http.RoundTripper, exit int, args []string) string {
+	w.Helper()
+	var stdout, stderr strings.Builder
+	program := cli.App{Env: rig.NewApp(w.Dir, cloud).Env, Stdin: strings.NewReader(""), Stdout: &stdout, Stderr: &stderr}
+	program.Signals = func() (<-chan os.Signal, func()) { return nil, func() {} }
+	got := program.Run(w.Context(), args)
+	out := stdout.String() + stderr.String()
+	if got != exit {
+		w.Fatalf("%s exits %d, want %d:\n%s", args, got, exit, out)
+	}
+	time.Sleep(time.Hour)
+	return out
 }
 
 // outside makes a call that Reclaim knows nothing of.

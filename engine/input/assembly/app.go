@@ -21,10 +21,7 @@ import (
 	"reclaim/engine/words"
 )
 
-const (
-	projectFile = "cdk.json"
-	contextFile = "cdk.context.json"
-)
+const projectFile = "cdk.json"
 
 // App is a folder with a cdk.json.
 type App struct {
@@ -78,18 +75,13 @@ func (a *App) synthesize(ctx context.Context) (*Assembly, error) {
 	if info, err := os.Stat(a.path(command)); err == nil && info.IsDir() {
 		return Read(a.path(command))
 	}
-	results := lookupResults{answers: map[string]json.RawMessage{}, failures: map[string]error{}}
-	for {
-		out, err := a.run(ctx, command, results.answers)
-		if err != nil {
-			return nil, err
-		}
-		progress, err := a.answer(ctx, out.Missing, results)
-		if !progress || err != nil {
-			a.explainMissing(out, results)
-			return out, err
-		}
+	results := lookupResults{}
+	out, err := a.runWithLookups(ctx, command, results)
+	if err != nil {
+		return nil, err
 	}
+	a.explainMissing(out, results)
+	return out, nil
 }
 
 func (a *App) path(name string) string { return inFolder(a.Dir, name) }
@@ -147,8 +139,8 @@ const maxVariable = 120 << 10
 
 // context merges the app's context, weakest source first.
 func (a *App) context(answers map[string]json.RawMessage) ([]byte, error) {
-	var saved map[string]json.RawMessage
-	if err := skipMissing(readJSON(a.path(contextFile), &saved)); err != nil {
+	saved, err := a.savedContext()
+	if err != nil {
 		return nil, err
 	}
 	all := a.Settings.switches()
@@ -220,7 +212,7 @@ func hideAssembly(dir string) (undo func() error, _ error) {
 	return func() error {
 		after, err := fileStamps(dir)
 		if cmp.Or(readErr, listErr, err) != nil || !slices.Equal(before, after) {
-			return skipMissing(os.Remove(filepath.Join(dir, manifestName)))
+			return discardManifest(dir)
 		}
 		for _, file := range slices.Backward(hidden) {
 			err = os.WriteFile(file.path, file.content, 0o644)
@@ -230,6 +222,11 @@ func hideAssembly(dir string) (undo func() error, _ error) {
 		}
 		return nil
 	}, nil
+}
+
+// discardManifest makes the assembly in a folder unusable.
+func discardManifest(dir string) error {
+	return skipMissing(os.Remove(filepath.Join(dir, manifestName)))
 }
 
 // fileStamps lists the name, size and time of an assembly's files.

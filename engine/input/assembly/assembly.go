@@ -33,7 +33,8 @@ type Assembly struct {
 	AppDir  string
 	Context []string
 
-	errors []error // validation errors that belong to no stack, and so refuse every stack
+	defined []*Stack // see read
+	errors  []error  // validation errors that belong to no stack, and so refuse every stack
 
 	findPipelines sync.Once
 	pipelines     map[string]*Stack // see deployedByPipelines
@@ -51,20 +52,26 @@ func Read(dir string) (*Assembly, error) {
 		return nil, words.NoAssembly.With(dir)
 	}
 	a := &Assembly{Dir: dir}
-	if err := a.read(dir); err != nil {
+	defined, err := a.read(dir)
+	if err != nil {
 		return nil, err
 	}
+	a.defined = defined
 	if len(a.Stacks) == 0 {
 		return nil, words.AssemblyEmpty.With(dir)
 	}
-	return a, a.readReport()
+	err = a.readReport()
+	a.locateMarks()
+	return a, err
 }
 
-func (a *Assembly) read(dir string) error {
+// read adds the stacks of the app or stage in a folder. If a lookup is missing, it also returns those stacks in the
+// order in which the app defines them. Stacks come before stages, because a manifest does not record how they mix.
+func (a *Assembly) read(dir string) (defined []*Stack, _ error) {
 	var m manifest
 	file := filepath.Join(dir, manifestName)
 	if err := readJSON(file, &m); err != nil {
-		return err
+		return nil, err
 	}
 	major, _, _ := strings.Cut(m.Version, ".")
 	if n, err := strconv.Atoi(major); err == nil && n > newestVersion && dir == a.Dir {
@@ -76,6 +83,7 @@ func (a *Assembly) read(dir string) error {
 		}
 	}
 	added := map[string]*Stack{}
+	stages := map[string][]*Stack{}
 	for _, id := range slices.Sorted(maps.Keys(m.Artifacts)) {
 		var err error
 		switch art := m.Artifacts[id]; art.Type {
@@ -83,18 +91,29 @@ func (a *Assembly) read(dir string) error {
 			_, err = a.add(dir, &m, id, added)
 		case assemblyArtifact:
 			if name := art.Properties.DirectoryName; !filepath.IsLocal(name) || filepath.Clean(name) == "." {
-				return words.AssemblyStage.With(file, id)
+				return nil, words.AssemblyStage.With(file, id)
 			}
-			err = a.read(filepath.Join(dir, art.Properties.DirectoryName))
+			stages[id], err = a.read(filepath.Join(dir, art.Properties.DirectoryName))
 		case assetsArtifact, "cdk:tree", "cdk:feature-flag-report":
 		default:
 			err = words.AssemblyArtifact.With(file, id, art.Type)
 		}
 		if err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return nil
+	if len(a.Missing) == 0 { // Only marks need the order, which costs a second pass over the manifest.
+		return nil, nil
+	}
+	ids, err := artifactOrder(file)
+	var staged []*Stack
+	for _, id := range ids {
+		if s := added[id]; s != nil {
+			defined = append(defined, s)
+		}
+		staged = append(staged, stages[id]...)
+	}
+	return append(defined, staged...), err
 }
 
 // add appends a stack after its dependencies. In added, nil marks the stacks that are still waiting for theirs.
@@ -105,7 +124,7 @@ func (a *Assembly) add(dir string, m *manifest, id string, added map[string]*Sta
 		return nil, words.AssemblyCycle.With(id)
 	}
 	added[id] = nil
-	s, err := newStack(dir, id, m.Artifacts[id])
+	s, err := a.newStack(dir, id, m.Artifacts[id])
 	for _, name := range m.Artifacts[id].Dependencies {
 		switch dep, known := m.Artifacts[name]; {
 		case err != nil:
@@ -119,7 +138,6 @@ func (a *Assembly) add(dir string, m *manifest, id string, added map[string]*Sta
 			s.Needs = append(s.Needs, before)
 		}
 	}
-	s.Assembly = a
 	s.Notes = append(s.Notes, s.assetsOutside()...)
 	added[id] = s
 	a.Stacks = append(a.Stacks, s)
@@ -129,7 +147,7 @@ func (a *Assembly) add(dir string, m *manifest, id string, added map[string]*Sta
 // Owning returns the assembly and the stack that a template file belongs to, or nil.
 func Owning(template string) (*Assembly, *Stack, error) {
 	dir := filepath.Dir(template)
-	if !lists(dir, filepath.Base(template)) {
+	if !manifestLists(dir, filepath.Base(template)) {
 		return nil, nil, nil
 	}
 	a, err := Read(outermost(dir))
@@ -146,14 +164,15 @@ func Owning(template string) (*Assembly, *Stack, error) {
 
 // outermost returns the folder of the assembly that a folder is a stage of, however deep, or else that folder.
 func outermost(dir string) string {
-	for dir != filepath.Dir(dir) && lists(filepath.Dir(dir), filepath.Base(dir)) {
+	for dir != filepath.Dir(dir) && manifestLists(filepath.Dir(dir), filepath.Base(dir)) {
 		dir = filepath.Dir(dir)
 	}
 	return dir
 }
 
-// lists reports whether dir has a manifest with this template or stage. Other tools also write files named manifest.json.
-func lists(dir, name string) bool {
+// manifestLists reports whether dir has a manifest with this template or stage. Other tools also write files named
+// manifest.json.
+func manifestLists(dir, name string) bool {
 	var m manifest
 	optional.Step(readJSON(filepath.Join(dir, manifestName), &m)) // What could be decoded is enough to tell.
 	for _, art := range m.Artifacts {

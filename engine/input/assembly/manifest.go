@@ -1,7 +1,9 @@
 package assembly
 
 import (
+	"bytes"
 	"encoding/json"
+	"fmt"
 	"os"
 
 	"reclaim/engine/input/asset"
@@ -27,6 +29,37 @@ type manifest struct {
 	Version   string
 	Artifacts map[string]artifact
 	Missing   []Lookup
+}
+
+// artifactOrder returns the IDs of a manifest's artifacts in the order of the file.
+func artifactOrder(file string) ([]string, error) {
+	var m struct{ Artifacts memberNames }
+	err := readJSON(file, &m)
+	return m.Artifacts, err
+}
+
+// memberNames are the names in a JSON object, in their order.
+type memberNames []string
+
+// UnmarshalJSON reads an object, and discards its values.
+func (names *memberNames) UnmarshalJSON(text []byte) error {
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	_, err := decoder.Token() // the opening brace
+	if err != nil {
+		return err
+	}
+	for decoder.More() {
+		name, err := decoder.Token()
+		if err != nil {
+			return err
+		}
+		err = decoder.Decode(new(json.RawMessage))
+		if err != nil {
+			return err
+		}
+		*names = append(*names, fmt.Sprint(name))
+	}
+	return nil
 }
 
 type artifact struct {

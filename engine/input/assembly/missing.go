@@ -2,89 +2,122 @@ package assembly
 
 import (
 	"cmp"
-	"encoding/json"
-	"maps"
+	"fmt"
 	"slices"
-	"strings"
+	"sync"
 
 	"reclaim/engine/support/command"
-	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
+// maxListed is how many lookups or stacks a message names.
+const maxListed = 5
+
 // missingFor returns an error for each missing lookup that may have affected one of the stacks.
-func (a *Assembly) missingFor(stacks []*Stack) (errs []error) {
-	for _, l := range a.Missing {
-		if slices.ContainsFunc(stacks, l.mayAffect) {
-			errs = append(errs, l.refusal())
+func (a *Assembly) missingFor(stacks []*Stack) []error {
+	affects := map[string]bool{}
+	for _, s := range stacks {
+		for _, l := range s.affectingLookups() {
+			affects[l.Key] = true
 		}
 	}
-	return errs
+	return a.refusals(lists.Filter(a.Missing, func(l Lookup) bool { return affects[l.Key] }))
 }
 
-// CheckLookups refuses a stack if a lookup is missing for the account that it is deployed to. Assembly.Check cannot do this for
-// a stack that leaves its account to the caller.
+// CheckLookups refuses a stack because of the lookups that are missing for the account that it is deployed to.
+// Assembly.Check cannot do this for a stack that leaves its account to the caller.
 func (s *Stack) CheckLookups(account string) error {
-	for _, l := range s.Assembly.Missing {
-		if l.Props.Account == account {
-			return &RefusedError{[]error{l.refusal()}}
-		}
+	affecting := lists.Filter(s.Assembly.Missing, func(l Lookup) bool { return l.mayBeReadBy(s, account) })
+	if len(affecting) == 0 {
+		return nil
 	}
-	return nil
+	return &RefusedError{s.Assembly.refusals(affecting)}
 }
 
-// refusal says that the lookup's result is missing, and how to get the result.
-func (l Lookup) refusal() error {
-	hint := words.HintLookUpWithCDK
-	if l.isSupported() {
-		hint = words.HintLookUpWithPlan(command.Flags{}.Line(command.Plan))
-	}
-	return words.AssemblyMissing.With(l.Key, cmp.Or(l.hint, hint))
+// LacksLookupIn reports whether the result of a lookup in an account is missing.
+func (a *Assembly) LacksLookupIn(account string) bool {
+	return slices.ContainsFunc(a.Missing, func(l Lookup) bool { return l.Props.Account == account })
 }
 
-// mayAffect reports whether a stack may have been synthesized with the lookup's dummy value (S52). Any stack in the lookup's
-// account may have requested it, and the app can pass the value to a stack in another account. If the manifest does not say
-// enough to rule that out, every stack is affected.
-func (l Lookup) mayAffect(s *Stack) bool {
-	dummies := stringsIn(l.Props.DummyValue)
-	isUndescribed := l.Props.Account == "" || len(dummies) == 0
-	return isUndescribed || l.Props.Account == s.Account || s.mayContain(dummies)
+// LookupNotes names the missing lookups, for the plan of a stack that they have not refused. Such a stack can still
+// depend on a dummy value without containing it (S52).
+func (a *Assembly) LookupNotes() words.Messages {
+	if len(a.Missing) == 0 {
+		return nil
+	}
+	return words.Messages{words.AssemblyBesideMissing.With(words.Some(keysOf(a.Missing), maxListed))}
 }
 
-// mayContain reports whether one of the strings occurs in the stack's templates, parameters or tags. It is true if a
-// template cannot be read.
-func (s *Stack) mayContain(wanted []string) bool {
-	occursIn := func(text string) bool {
-		return slices.ContainsFunc(wanted, func(w string) bool { return strings.Contains(text, w) })
-	}
-	texts := slices.Concat(slices.Collect(maps.Values(s.Parameters)), slices.Collect(maps.Values(s.Tags)))
-	for _, file := range s.TemplateFiles() {
-		var template any
-		content, err := fileutil.ReadAtMost(file, maxFileSize)
-		if err != nil || json.Unmarshal(content, &template) != nil {
+// affectingLookups returns the missing lookups with whose dummy values the stack may have been synthesized (S52). The
+// app can pass a value to any stack, even in another account. If the manifest does not say enough to rule that out,
+// every stack is affected.
+func (s *Stack) affectingLookups() []Lookup {
+	readText := sync.OnceValues(s.searchableText)
+	return lists.Filter(s.Assembly.Missing, func(l Lookup) bool {
+		hasDummy := l.dummyMatcher()
+		isUndescribed := l.Props.Account == "" || hasDummy == nil
+		if isUndescribed || l.mayBeReadBy(s, s.Account) {
 			return true
 		}
-		texts = append(texts, string(content)) // It includes the keys, but its values are escaped.
-		texts = append(texts, stringsIn(template)...)
-	}
-	return slices.ContainsFunc(texts, occursIn)
+		texts, err := readText()
+		return err != nil || slices.ContainsFunc(texts, hasDummy)
+	})
 }
 
-// stringsIn returns the non-empty strings in a JSON value, without the keys of objects.
-func stringsIn(v any) (found []string) {
-	switch v := v.(type) {
-	case string:
-		if v != "" {
-			found = append(found, v)
-		}
-	case []any:
-		for _, item := range v {
-			found = append(found, stringsIn(item)...)
-		}
-	case map[string]any:
-		for _, member := range v {
-			found = append(found, stringsIn(member)...)
+// mayBeReadBy reports whether a stack that is deployed to an account may have requested the lookup, or branched on its
+// value. In the lookup's account, only a mark can rule that out.
+func (l Lookup) mayBeReadBy(s *Stack, account string) bool {
+	isDefinedEarlier := slices.Contains(l.earlierStacks, s.Path)
+	return s.isMarkedFor(l) || (l.Props.Account == account && !isDefinedEarlier)
+}
+
+// refusals says for each lookup that its result is missing, and how to get the result. Required lookups come first,
+// because the optional lookups may only be waiting for them.
+func (a *Assembly) refusals(lookups []Lookup) []error {
+	usableStacks := sync.OnceValue(a.usableStacks)
+	var required, optional []error
+	for _, l := range lookups {
+		if l.isOptional() {
+			optional = append(optional, l.refusal(usableStacks))
+		} else {
+			required = append(required, l.refusal(usableStacks))
 		}
 	}
-	return found
+	return append(required, optional...)
+}
+
+// usableStacks returns the stacks that no missing lookup refuses.
+func (a *Assembly) usableStacks() []*Stack {
+	return lists.Filter(a.Stacks, func(s *Stack) bool { return len(s.affectingLookups()) == 0 })
+}
+
+func (l Lookup) refusal(usableStacks func() []*Stack) error {
+	hint := l.hint(usableStacks)
+	if l.outcome == absent && !l.findsResource() {
+		return fmt.Errorf("%w. %s", words.AppLookupEmpty.With(l.Key), hint)
+	}
+	return words.AssemblyMissing.With(l.Key, hint)
+}
+
+// hint says how to get the lookup's result.
+func (l Lookup) hint(usableStacks func() []*Stack) string {
+	isMarked := l.firstMarked != ""
+	switch {
+	case l.outcome == defaulted, isMarked && l.isOptional():
+		return words.HintLookupDefaultWaits
+	case isMarked:
+		mayCreateValue := func(s *Stack) bool {
+			return cmp.Or(s.Account, l.Props.Account) == l.Props.Account && slices.Contains(l.earlierStacks, s.Path)
+		}
+		candidates := Paths(lists.Filter(usableStacks(), mayCreateValue))
+		return words.HintLookupOrder(l.firstMarked, words.Some(candidates, maxListed))
+	case l.outcome == absent:
+		return words.HintLookupAbsent
+	case l.outcome == failed:
+		return words.HintLookupFailed
+	case l.outcome == untried && l.isSupported():
+		return words.HintLookUpWithPlan(command.Flags{}.Line(command.Plan))
+	}
+	return words.HintLookUpWithCDK
 }

@@ -10,10 +10,11 @@ import (
 )
 
 func TestAMissingLookupRefusesOnlyTheStacksThatItMayAffect(t *testing.T) { // S52
-	const zonesOfProd = `'account': 'prod', 'dummyValue': ['dummy1a', 'dummy1b']`
+	const ofProd = `'account': 'prod'`
+	const zonesOfProd = ofProd + `, 'dummyValue': ['dummy1a', 'dummy1b']`
 	for name, c := range map[string]struct {
-		props, template, nested, tags string
-		refused                       bool
+		provider, props, template, nested, tags string
+		refused                                 bool
 	}{
 		"another account":            {props: zonesOfProd},
 		"an empty string is no sign": {props: `'account': 'prod', 'dummyValue': {'id': 'DUMMY', 'name': ''}`},
@@ -27,10 +28,19 @@ func TestAMissingLookupRefusesOnlyTheStacksThatItMayAffect(t *testing.T) { // S5
 		"no account":                 {props: `'dummyValue': 'dummy'`, refused: true},
 		"no dummy value":             {props: `'account': 'prod'`, refused: true},
 		"a dummy without strings":    {props: `'account': 'prod', 'dummyValue': 3`, refused: true},
+
+		"a real VPC":          {provider: VPCProvider, props: ofProd, template: `'A': 'vpc-12345678 logs-123456789012'`},
+		"a dummy subnet":      {provider: VPCProvider, props: ofProd, template: `'A': 'p-67890'`, refused: true},
+		"a dummy route table": {provider: VPCProvider, props: ofProd, template: `'A': 'rtb-57890p'`, refused: true},
+		"a dummy CIDR block":  {provider: VPCProvider, props: ofProd, template: `'A': '1.2.3.4/5'`, refused: true},
+		"a real image":        {provider: ImageProvider, props: ofProd, template: `'A': 'ami-12345678'`},
+		"brackets in JSON":    {props: ofProd + `, 'dummyValue': '[]'`, template: `'A': [], 'B': 'x = []'`},
+		"braces in JSON":      {props: ofProd + `, 'dummyValue': '{}'`, template: `'A': {}`, nested: `'A': 'f() {}'`},
+		"brackets as a value": {props: ofProd + `, 'dummyValue': '[]'`, template: `'A': '[]'`, refused: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a, err := Read(folder(t, map[string]string{
-				manifestName: `{'missing': [{'key': 'k', 'props': {` + c.props + `}}], 'artifacts': {
+				manifestName: `{'missing': [{'key': 'k', 'provider': '` + c.provider + `', 'props': {` + c.props + `}}], 'artifacts': {
 					'a': {'type': 'cdk:asset-manifest', 'properties': {'file': 'a.json'}},
 					'Dev': {STACK, 'environment': 'aws://dev/r', 'dependencies': ['a'],
 						'properties': {'templateFile': 'dev.json', 'tags': {` + c.tags + `}}}}}`,

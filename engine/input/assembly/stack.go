@@ -30,13 +30,14 @@ type Stack struct {
 	Assembly        *Assembly
 
 	errors     []error
+	marks      []string          // the error annotations that are marks of missing lookups
 	constructs map[string]string // by logical ID
 	traces     map[string][]any  // by construct: the calls that have made it, the innermost first
 }
 
-func newStack(dir, id string, art artifact) (*Stack, error) {
+func (a *Assembly) newStack(dir, id string, art artifact) (*Stack, error) {
 	p := art.Properties
-	s := &Stack{Name: cmp.Or(p.StackName, id), Template: filepath.Join(dir, p.TemplateFile),
+	s := &Stack{Assembly: a, Name: cmp.Or(p.StackName, id), Template: filepath.Join(dir, p.TemplateFile),
 		Parameters: p.Parameters, Tags: p.Tags, Protected: p.TerminationProtection, LookupRole: p.LookupRole.Arn,
 		constructs: map[string]string{}, traces: map[string][]any{}}
 	s.Path = strings.TrimSuffix(cmp.Or(art.DisplayName, id), " ("+s.Name+")")
@@ -83,10 +84,14 @@ func (s *Stack) readMetadata(m metadata) {
 }
 
 func (s *Stack) annotate(construct string, message any, isError bool) {
-	if isError {
-		s.errors = append(s.errors, words.AssemblyError.With(construct, message))
-	} else {
-		s.Annotations = append(s.Annotations, words.AssemblyWarning.With(construct, oneLine(message)))
+	text := fmt.Sprint(message)
+	switch {
+	case !isError:
+		s.Annotations = append(s.Annotations, words.AssemblyWarning.With(construct, oneLine(text)))
+	case s.Assembly.isMark(text):
+		s.marks = append(s.marks, text)
+	default:
+		s.errors = append(s.errors, words.AssemblyError.With(construct, text))
 	}
 }
 

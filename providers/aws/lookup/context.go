@@ -68,7 +68,7 @@ func onlyMatch(found []value.Map, what, idMember string) (value.Map, error) {
 	const maxListed = 5
 	switch len(found) {
 	case 0:
-		return nil, words.LookupNoMatch.With(what)
+		return nil, assembly.NoMatchError{Kind: what}
 	case 1:
 		return found[0], nil
 	}
@@ -100,7 +100,7 @@ func (r *Reader) key(ctx context.Context, q keyQuery) (any, error) {
 	}
 	id := aliases[at].Text("TargetKeyId")
 	if id == "" { // An alias such as alias/aws/s3 has no key until its first use.
-		return nil, words.LookupNoMatch.With("key")
+		return nil, assembly.NoMatchError{Kind: "key"}
 	}
 	return map[string]string{"keyId": id}, nil
 }
