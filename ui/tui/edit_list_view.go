@@ -56,6 +56,7 @@ func (e *editRow) row(stage describe.Stage, state string) widget.Row {
 		Place:  e.place,
 		Name:   e.name,
 		Text:   e.textAt(stage),
+		Fit:    e.entry.Fit,
 		Aside:  widget.Aside{Role: stateRole(stage), Full: state, Short: state},
 		Urgent: stage < describe.StageRunning,
 		Values: e.searchText,

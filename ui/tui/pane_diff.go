@@ -17,9 +17,12 @@ import (
 )
 
 // paneDiff is the diff of a row in the detail pane. An edited value gets a red line and a green line if the pane has
-// room for that, and one line otherwise.
+// room for that, and one line otherwise. A long diff omits its context, which would push edits out of view.
 func (m *model) paneDiff(e *describe.Entry) widget.Text {
 	lines := e.Diff()
+	if len(lines) > m.canvas.Height/4 {
+		lines = slices.DeleteFunc(lines, describe.Line.IsContext)
+	}
 	markForcing(lines, e.Item())
 	tall := slices.Concat(lists.Map(lines, oldAboveNew)...)
 	if room := m.canvas.Height / 5; len(tall) <= room {

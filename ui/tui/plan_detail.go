@@ -99,7 +99,7 @@ func (s *stackPlan) itemDetail(e *describe.Entry) widget.Detail {
 		explanation = paragraphs(s.names.In(strings.Join(others, "\n")))
 		explanation.Say(theme.Plain, "The "+e.Noun+" itself needs no change. These changes remain:")
 	}
-	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Body: s.changeText(it)}
+	d := widget.Detail{Title: s.itemTitle(it), Lead: s.warnings(it), Body: s.paneDiff(e)}
 	if it.Reason == verdict.Foreign { // its tags may say whom to ask
 		d.Body = settings(it.Fields, func(f diff.Field) bool { return !matches(f) && !f.Folded }, false)
 	} else {
@@ -159,27 +159,6 @@ func matches(f diff.Field) bool     { return f.Verdict == diff.Match }
 
 // withheld stands for a value that only the resource's own page shows.
 const withheld = "… enter shows it"
-
-// changeText is the diff of an item. A create has only new values, so it lists its settings.
-func (s *stackPlan) changeText(it *plan.Item) widget.Text {
-	if it.Action != action.Create {
-		return s.paneDiff(s.outline.Entry(it))
-	}
-	changes := describe.Changes(it)
-	column := 10
-	for _, c := range changes {
-		column = max(column, min(len(c.Field.Path), 28))
-	}
-	var out widget.Text
-	for _, c := range changes {
-		shown := dim(withheld)
-		if c.FitsOnALine() {
-			shown = plain(c.New)
-		}
-		out.Pair(dim(string(c.Field.Path)), column+2, shown)
-	}
-	return out
-}
 
 // driftText is what a forecast has found changed by somebody.
 func driftText(it *plan.Item, all bool) (out widget.Text) {

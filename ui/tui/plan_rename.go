@@ -76,7 +76,7 @@ func (s *stackPlan) editDetail(row *describe.Entry) widget.Detail {
 	parts := row.Entries
 	if hasOwnResource {
 		parts = parts[1:]
-		d.Body = s.changeText(lead.Item())
+		d.Body = s.paneDiff(lead)
 		d.Body.Section("", s.explanation(lead.Item()))
 		d.Body.Gap()
 	}

@@ -22,19 +22,7 @@ const listedInRow = 3
 // AccessRow says in a few words what an item opens, the broadest first: "+ in tcp 22 from EVERYONE". It is "" unless the item
 // opens access. nameOf gives the name of a logical ID.
 func AccessRow(it *plan.Item, nameOf func(id string) string) string {
-	opened := lists.Filter(it.Access, exposure.Change.Opens)
-	if len(opened) == 0 {
-		return ""
-	}
-	broadest := slices.IndexFunc(opened, func(c exposure.Change) bool { return c.Broad })
-	if broadest < 0 {
-		broadest = slices.IndexFunc(opened, func(c exposure.Change) bool { return c.Condition == "" })
-	}
-	row := accessSummary(opened[max(broadest, 0)])
-	if len(opened) > 1 {
-		row += fmt.Sprintf(" and %d more", len(opened)-1)
-	}
-	return arnHead().ReplaceAllString(exposure.Named(row, nameOf), " …$1")
+	return grantMentions(lists.Filter(it.Access, exposure.Change.Opens), nameOf).merged().String()
 }
 
 // OpeningCount is "2 open access", or "" if nothing does. A row has only one heading, so those under the others count too,

@@ -189,7 +189,7 @@ func accessNote(c exposure.Change) string {
 	}
 	switch {
 	case c.Effect == exposure.Same && c.Removed:
-		covered = "(removed, but another rule covers it)"
+		covered = "(removed, but another rule covers it once this deploy finishes)"
 	case c.Effect == exposure.Same:
 		covered = "(added, but was covered before)"
 	}

@@ -27,10 +27,13 @@ type Change struct {
 	steps []value.Step // of Field.Path, with names for the items that have one
 	gaps  gaps
 
+	mentions    mentions // the parts of Row
+	switchedOff []Switch
+
 	oldIsRecorded bool // Old comes from the record, because no read shows the property
 }
 
-// Changes lists what an item changes. For a create, these are all its settings.
+// Changes lists what an item changes. For a create, these are all its properties, short values first.
 func Changes(it *plan.Item) []Change {
 	if it.Action == action.Create {
 		var out []Change
@@ -38,12 +41,13 @@ func Changes(it *plan.Item) []Change {
 			f := &diff.Field{Path: value.Path("").Child(name), Verdict: diff.Differs, Desired: it.Desired[name]}
 			out = append(out, changeOf(f, f.Path.Steps(), it.Gaps))
 		}
-		return out
+		return matchesFirst(withoutChecksum(out), Change.setsShortValue)
 	}
 	if it.Why.Has(words.FinishesOnly) { // its fields differ only from the incomplete record
 		return nil
 	}
 	out := fieldChanges(it.Fields, it.Gaps)
+	markSwitches(it, out)
 	for i := range out {
 		c := &out[i]
 		if !it.Undoes(*c.Field) {
@@ -69,9 +73,18 @@ func fieldChanges(fields []diff.Field, g gaps) []Change {
 	for _, f := range lists.Where(fields, (*diff.Field).Changes) {
 		out = append(out, changeOf(f, namedSteps(f.Path, fields), g))
 	}
-	// A checksum says nothing new where the content itself is listed.
-	hasContent := slices.ContainsFunc(out, func(c Change) bool { return isContent(c.Field.Path) })
-	return slices.DeleteFunc(out, func(c Change) bool { return hasContent && isChecksum(c.Field.Path) })
+	return withoutChecksum(out)
+}
+
+// withoutChecksum removes a checksum if the content itself is listed.
+func withoutChecksum(changes []Change) []Change {
+	hasContent := slices.ContainsFunc(changes, func(c Change) bool { return isContent(c.Field.Path) })
+	return slices.DeleteFunc(changes, func(c Change) bool { return hasContent && isChecksum(c.Field.Path) })
+}
+
+func (c Change) setsShortValue() bool {
+	kind := c.Field.Desired.Kind()
+	return kind != value.Object && kind != value.List && isShort(c.New)
 }
 
 // namedSteps takes a path apart. An item of an ordered list goes by its name, if that stays: Rules[0] becomes Rules[block-bots].
@@ -114,11 +127,6 @@ func BlockedFields(fields []diff.Field) []Change {
 	return changesWhere(fields, func(f *diff.Field) bool { return isUnread(*f) })
 }
 
-// FitsOnALine reports whether the new value is short enough for a list of settings.
-func (c Change) FitsOnALine() bool {
-	return isShort(c.New) || (c.Field.Desired.Kind() == value.Unknown && !strings.Contains(c.New, " "))
-}
-
 // Label is what people call a setting.
 func Label(path value.Path) string { return words.Setting(string(path)) }
 
@@ -152,18 +160,22 @@ func isContent(p value.Path) bool {
 	return p == "Content" || (p.Top() == "Code" && !isChecksum(p))
 }
 
-// sides returns the old and the new value of a field in the form in which people know them: inline code, a tag's value, a decoded script.
-// The recorded value stands for the old one where a read does not return it.
-func sides(f *diff.Field) (old, new value.Value) {
-	if isSeenByWitness(f) {
-		return f.Recorded, f.Recorded
-	}
+// rawSides returns the old and the new value of a field. The recorded value stands for the old value if no read returns it.
+func rawSides(f *diff.Field) (old, new value.Value) {
 	old = shownRead(f)
-	new = f.Desired
 	comparedWithRecord := f.Verdict == diff.Changed || f.Verdict == diff.Removed || f.Verdict == diff.Unknown
 	if !IsSet(old) && comparedWithRecord {
 		old = f.Recorded
 	}
+	return old, f.Desired
+}
+
+// sides is rawSides in the form in which people know the values: inline code, a tag's value, a decoded script.
+func sides(f *diff.Field) (old, new value.Value) {
+	if isSeenByWitness(f) {
+		return f.Recorded, f.Recorded
+	}
+	old, new = rawSides(f)
 	wasInline := old.Get("ZipFile").IsSet() || !IsSet(old)
 	if f.Path == "Code" && new.Get("ZipFile").IsSet() && wasInline {
 		return old.Get("ZipFile"), new.Get("ZipFile")
@@ -252,7 +264,7 @@ func changeOf(f *diff.Field, steps []value.Step, g gaps) Change {
 	case diff.Invalid:
 		c.Row = c.Label + " has an impossible value"
 	default:
-		c.Row = c.summary()
+		c.setMentions(c.summary())
 	}
 	return c
 }

@@ -23,7 +23,7 @@ const (
 	Unguarded // goes without what the template asks for
 	Blocked
 	TakesOver      // needs any other approval of its own
-	NeedsAttention // needs only --yes, but is not routine; see concernOf
+	NeedsAttention // needs only --yes, but is not routine; see needsAttention
 	UndoesDrift
 	DriftStays // a section only in a forecast; see KeptDrift
 	Ordinary
@@ -99,13 +99,12 @@ func letsIn(it *plan.Item) bool {
 }
 
 func routineClass(it *plan.Item, changes []Change) Class {
-	isConcern := func(c Change) bool { return concernOf(it, c) != "" }
 	switch {
 	case letsIn(it):
 		return OpensAccess
 	case it.OpensAccess():
 		return DropsProtection
-	case it.Why.Has(words.DataStaysInRetained), slices.ContainsFunc(changes, isConcern):
+	case it.Why.Has(words.DataStaysInRetained), needsAttention(it, changes):
 		return NeedsAttention
 	case it.Why.Has(words.DeletedOutside), it.Why.Has(words.OverwritesRelease):
 		return UndoesDrift

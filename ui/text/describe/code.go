@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/asset"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/delta"
 )
@@ -72,12 +73,19 @@ func isBundle(c *prepare.Change, id string, files []asset.FileChange) bool {
 // setCode rewords a change of the entry, also in the row that it is a part of.
 func (e *Entry) setCode(c *Change, news *codeNews, row *Entry) {
 	e.code = news
+	edits := e.edits
+	edits.list = edits.list.reworded(func(text string) string {
+		if text == c.Row {
+			return news.row()
+		}
+		return text
+	})
 	isLead := row.Kind == OneEdit && row.Entries[0] == e
 	if row != e && (isLead || row.Change == e.Change) {
-		row.Change = strings.Replace(row.Change, c.Row, news.row(), 1)
+		row.setEdits(edits)
 	}
-	e.Change = strings.Replace(e.Change, c.Row, news.row(), 1)
-	c.Row = news.row()
+	e.setEdits(edits)
+	c.setMentions(c.asWhole(news.row()))
 }
 
 // isNewArchive reports a change of a function's or a layer's content that is only another object in the same bucket.
@@ -157,7 +165,10 @@ func (e *Entry) Diff() []Line {
 		}
 		lines = append(lines, Line{Kind: Remark, Depth: 1, Pieces: unmarked(since)})
 	}
-	lines = append(lines, Lines(slices.DeleteFunc(changes, Change.isNewArchive), false)...)
+	others := slices.DeleteFunc(changes, Change.isNewArchive)
+	above := lists.Filter(others, func(c Change) bool { return c.diffPart() < codePart })
+	below := lists.Filter(others, func(c Change) bool { return c.diffPart() >= codePart })
+	lines = slices.Concat(Lines(above, false), lines, Lines(below, false))
 	alignLabels(lines)
 	return e.Stack.shortenNames(lines)
 }

@@ -8,15 +8,15 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lazy"
-	"reclaim/engine/words"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/delta"
 )
 
-// concernOf returns the row for a change that needs no approval of its own, but that a reviewer must not overlook. It
-// returns "" for any other change. A concern only affects how a plan is shown.
-func concernOf(it *plan.Item, c Change) string {
+// concernOf mentions the edits of a change that needs no approval of its own, but that a reviewer must not overlook. It
+// returns nil for any other change. A concern only affects how a plan is shown.
+func concernOf(it *plan.Item, c Change) mentions {
 	if it.Intended() != action.Update {
-		return ""
+		return nil
 	}
 	service, _, _ := strings.Cut(strings.TrimPrefix(it.Type, "AWS::"), "::")
 	switch service {
@@ -27,36 +27,55 @@ func concernOf(it *plan.Item, c Change) string {
 	case "NetworkFirewall", "Route53Resolver", "WAF", "WAFRegional", "WAFv2":
 		return endedBlocking(c)
 	}
-	return ""
+	return nil
+}
+
+// needsAttention reports whether an item has a concern, switches something off, or has a side effect that no rollback undoes.
+func needsAttention(it *plan.Item, changes []Change) bool {
+	hasConcern := slices.ContainsFunc(changes, func(c Change) bool { return len(concernOf(it, c)) > 0 })
+	isLasting := func(e plan.SideEffect) bool { return e.Kind == plan.Sent && e.Lasting }
+	return hasConcern || consequenceOf(it, changes) != "" || slices.ContainsFunc(it.SideEffects, isLasting)
+}
+
+// withOtherEdits appends to some warnings the edits that those warnings do not cover. It returns nil without warnings.
+func (c Change) withOtherEdits(warnings mentions, isCovered func(edit) bool) mentions {
+	if len(warnings) == 0 {
+		return nil
+	}
+	others := lists.Filter(c.edits(false), func(e edit) bool { return e.IsEdit() && !isCovered(e) })
+	return append(warnings, lists.Map(others, c.mentionOf)...)
 }
 
 // droppedIndexes names the indexes that a change removes from a table. Queries of such an index fail at once.
-func droppedIndexes(c Change) string {
+func droppedIndexes(c Change) mentions {
 	old, new := sides(c.Field)
 	if !c.isIndexEdit() || new.Kind() == value.Unknown {
-		return ""
+		return nil
 	}
-	var dropped []string
+	var dropped mentions
 	for _, index := range old.AsList() {
 		name := index.Fields().Text("IndexName")
 		stays := slices.ContainsFunc(new.AsList(), func(other value.Value) bool { return other.Fields().Text("IndexName") == name })
 		if name != "" && !stays {
-			dropped = append(dropped, "drops index "+name)
+			dropped = append(dropped, warning("drops index "+name))
 		}
 	}
-	return strings.Join(dropped, ", ")
+	return c.withOtherEdits(dropped, func(e edit) bool {
+		isWholeIndex := len(e.steps) == 1 || e.Old.Get("IndexName").IsSet()
+		return e.Op == delta.Gone && isWholeIndex
+	})
 }
 
 // majorUpgrade describes a change of a database's major version, which interrupts the database and cannot be undone.
-func majorUpgrade(c Change, service, engine string) string {
+func majorUpgrade(c Change, service, engine string) mentions {
 	if c.Field.Path != "EngineVersion" && c.Field.Path != "ElasticsearchVersion" {
-		return ""
+		return nil
 	}
 	old, new := sides(c.Field)
 	from, knowsOld := old.Str()
 	to, knowsNew := new.Str()
 	if !knowsOld || !knowsNew {
-		return ""
+		return nil
 	}
 	a := strings.Split(from, ".")
 	b := strings.Split(to, ".")
@@ -67,9 +86,9 @@ func majorUpgrade(c Change, service, engine string) string {
 		majorParts = min(2, len(a), len(b))
 	}
 	if slices.Equal(a[:majorParts], b[:majorParts]) {
-		return ""
+		return nil
 	}
-	return "major version " + from + " → " + to
+	return mentions{warning("major version " + from + " → " + to)}
 }
 
 // These patterns match a value of a firewall, written as PATH=TEXT.
@@ -82,18 +101,18 @@ var (
 )
 
 // endedBlocking names the rules of a firewall that stop blocking, because they get another action or are removed.
-func endedBlocking(c Change) string {
-	var rules []string
-	for _, e := range c.edits(false) {
-		path := pathOf(e.steps)
-		losesBlock := hasMatch(path, e.Old, blockingAction().MatchString) && !hasMatch(path, e.New, blockingAction().MatchString)
-		isNewRule := e.Op == delta.Added && !strings.Contains(string(path), ".Statement.")
-		getsExemption := !isNewRule && hasMatch(path, e.New, exemption().MatchString)
-		if !e.IsMoved() && (losesBlock || getsExemption) {
-			rules = append(rules, ruleOf(e)+" stops blocking")
-		}
-	}
-	return words.Some(slices.Compact(rules), summarized)
+func endedBlocking(c Change) mentions {
+	ended := lists.Filter(c.edits(false), endsBlocking)
+	rules := lists.Map(ended, func(e edit) mention { return warning(ruleOf(e) + " stops blocking") })
+	return c.withOtherEdits(rules, endsBlocking)
+}
+
+func endsBlocking(e edit) bool {
+	path := pathOf(e.steps)
+	losesBlock := hasMatch(path, e.Old, blockingAction().MatchString) && !hasMatch(path, e.New, blockingAction().MatchString)
+	isNewRule := e.Op == delta.Added && !strings.Contains(string(path), ".Statement.")
+	getsExemption := !isNewRule && hasMatch(path, e.New, exemption().MatchString)
+	return !e.IsMoved() && (losesBlock || getsExemption)
 }
 
 // hasMatch reports whether a value at a path, or a part of that value, matches when it is written as PATH=TEXT.

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,17 +20,38 @@ const (
 	inlineWidth  = 60 // of an old and a new value that share a line
 )
 
-// Lines is the diff of some changes, edits before what follows from other resources. Documents are compared by path, policies by
+// Lines is the diff of some changes, in the order of their diffPart. Documents are compared by path, policies by
 // statement, lists by item and code by line. Unless all is set, equal parts are left out and long diffs are cut.
 func Lines(changes []Change, all bool) []Line {
-	follows := func(c Change) bool { return len(c.Field.Follows) > 0 }
-	edited := slices.DeleteFunc(slices.Clone(changes), follows)
+	byPart := func(a, b Change) int { return cmp.Compare(a.diffPart(), b.diffPart()) }
 	d := differ{all: all}
-	for _, c := range append(edited, lists.Filter(changes, follows)...) {
+	for _, c := range slices.SortedStableFunc(slices.Values(changes), byPart) {
 		d.change(c)
 	}
 	alignLabels(d.lines)
 	return d.lines
+}
+
+// A diffPart orders a diff, so that a short pane shows the edits that matter most.
+type diffPart int
+
+const (
+	switchedOffPart diffPart = iota
+	propertyPart
+	codePart
+	followingPart // changes only because of other resources
+)
+
+func (c Change) diffPart() diffPart {
+	switch {
+	case len(c.switchedOff) > 0:
+		return switchedOffPart
+	case len(c.Field.Follows) > 0:
+		return followingPart
+	case isContent(c.Field.Path), delta.IsCode(sides(c.Field)):
+		return codePart
+	}
+	return propertyPart
 }
 
 // differ collects the lines of a diff.
@@ -248,7 +270,7 @@ func (d *differ) code(n delta.Node) []Line {
 	equal := 0                   // lines left out since the last one shown
 	foldEqual := func() {
 		if equal > 0 {
-			lines = append(lines, Line{Kind: Folded, Pieces: unmarked("… " + words.Count(equal, "equal line"))})
+			lines = append(lines, Line{Kind: Folded, foldsEqual: true, Pieces: unmarked("… " + words.Count(equal, "equal line"))})
 		}
 		equal = 0
 	}

@@ -106,7 +106,7 @@ func TestDiffsAndRows(t *testing.T) {
 		"named items are matched by name": {"ContainerDefinitions",
 			parse(t, `[{"Name":"log"},{"Name":"web","Image":"public.ecr.aws/acme/storefront:1.41.3","Environment":[{"Name":"A","Value":"1"}]}]`),
 			parse(t, `[{"Name":"web","Image":"public.ecr.aws/acme/storefront:1.42.0","Environment":[{"Name":"B","Value":"2"},{"Name":"A","Value":"1"}]},
-				{"Name":"log"}]`), "+ env B=2, image 1.41.3 → 1.42.0 and 1 more", `
+				{"Name":"log"}]`), "+ env B=2, image 1.41.3 → 1.42.0, container definitions web moved", `
   ContainerDefinitions[web]
 +   env B  2
 ~   Image  public.ecr.aws/acme/storefront:1.41.3 → …:1.42.0

@@ -16,8 +16,8 @@ type edit struct {
 	steps []value.Step // from the resource's properties
 }
 
-// edits takes a change apart. Equal parts are left out unless all is set. The move of a list item is an edit of its own,
-// and comes after the edits of values.
+// edits takes a change apart. Unless all is set, equal parts are left out and switched-off parts come first. The move of
+// a list item is an edit of its own, and comes after the edits of values.
 func (c Change) edits(all bool) []edit {
 	old, new := sides(c.Field)
 	var out, moves []edit
@@ -41,7 +41,14 @@ func (c Change) edits(all bool) []edit {
 	for _, n := range c.gaps.earlier().Between(old, new) {
 		add(edit{Node: n, steps: c.steps})
 	}
+	if len(c.switchedOff) > 0 && !all {
+		out = matchesFirst(out, c.switchesOff)
+	}
 	return append(out, moves...)
+}
+
+func (c Change) switchesOff(e edit) bool {
+	return slices.ContainsFunc(c.switchedOff, func(s Switch) bool { return s.isEditedBy(e) })
 }
 
 // movedItem names the item of a move. It is "" if the edit's label has the item's name already.

@@ -31,7 +31,7 @@ func (r *Review) HideGeneratedIDs() {
 	for _, e := range r.Resources(changes) {
 		e.hidePhysicalID()
 		e.Label = e.Stack.withoutHashes(e.Label)
-		e.Change = e.Stack.withoutHashes(e.Change)
+		e.reword(e.Stack.withoutHashes)
 		e.Causes = lists.Map(e.Causes, e.Stack.withoutHashes)
 	}
 }
@@ -88,8 +88,8 @@ func (e *Entry) hidePhysicalID() {
 	default:
 		return
 	}
-	if e.Change == row(e.Item(), e.changes, e.Stack.Names) {
-		e.Change = row(&unnamed, e.changes, e.Stack.Names)
+	if e.Change == row(e.Item(), e.edits, e.Stack.Names) {
+		e.Change = row(&unnamed, e.edits, e.Stack.Names)
 	}
 }
 

@@ -49,7 +49,7 @@ func intendedSign(it *plan.Item, changes []Change) string {
 }
 
 // Row says in a few words what an item changes, or would if it were not blocked. A loss comes first.
-func Row(it *plan.Item) string { return row(it, rowChanges(it), nil) }
+func Row(it *plan.Item) string { return row(it, editsOf(it, rowChanges(it), nil), nil) }
 
 // rowChanges are the changes that an item's row may name. A create has none: all of it is new.
 func rowChanges(it *plan.Item) []Change {
@@ -59,11 +59,11 @@ func rowChanges(it *plan.Item) []Change {
 	return Changes(it)
 }
 
-func row(it *plan.Item, changes []Change, names *names.Table) string {
+func row(it *plan.Item, edits rowEdits, names *names.Table) string {
 	if hasForecastNews(it) {
-		return names.In(forecastRow(it, ownRow(it, changes, names)))
+		return names.In(forecastRow(it, ownRow(it, edits.String(), names)))
 	}
-	own := ownRow(it, changes, names)
+	own := ownRow(it, edits.String(), names)
 	more := words.Join("; ", thenRow(it), unguardedRow(it), sideEffects(it).Row())
 	if more != "" && own == names.In(it.Detail) { // A sentence loses its full stop, but a value such as a DNS name keeps its dot.
 		own = strings.TrimSuffix(own, ".")
@@ -89,7 +89,7 @@ const (
 )
 
 // ownRow is what a row says of the resource itself.
-func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
+func ownRow(it *plan.Item, edits string, names *names.Table) string {
 	name := cmp.Or(it.Physical, it.Name)
 	why := names.In(it.Why.Without(words.KeptIsPublished).Row())
 	otherwise := names.In(it.Detail)
@@ -98,7 +98,6 @@ func ownRow(it *plan.Item, changes []Change, names *names.Table) string {
 		otherwise = names.In(whyBlocked(it))
 	}
 	loss := names.In(lossOf(it).planned)
-	edits := changesRow(it, changes, names)
 	switch it.Intended() {
 	case action.Noop:
 		return cmp.Or(name, "does not change")
@@ -166,50 +165,6 @@ func chosenName(it *plan.Item) string {
 
 // whyBlocked says in a few words why an item is blocked.
 func whyBlocked(it *plan.Item) string { return cmp.Or(it.Why.Row(), it.Detail) }
-
-// changesRow names an item's first changes: what forces a replacement, what it opens, what needs attention, what undoes drift, its
-// other edits, what follows from others, and last its tags.
-func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
-	var forcing, urgent, edited, following, tagged []string
-	if row := AccessRow(it, names.Of); row != "" {
-		urgent = append(urgent, row)
-	}
-	editsIndex := slices.ContainsFunc(changes, Change.isIndexEdit)
-	for _, c := range changes {
-		opens := func(a exposure.Change) bool { return a.Opens() && a.Path != "" && c.Field.Path.Overlaps(a.Path) }
-		row := names.In(c.Row)
-		concern := concernOf(it, c)
-		switch {
-		case c.Drift:
-			urgent = append(urgent, cmp.Or(concern, row)+", drift")
-		case concern != "":
-			urgent = append(urgent, concern)
-		case slices.ContainsFunc(it.Access, opens): // the row about access has said it
-		case len(c.Field.Follows) > 0:
-			following = append(following, row)
-		case slices.ContainsFunc(it.Cause, c.Field.Path.Within):
-			forcing = append(forcing, row)
-		case c.Field.Path.Top() == "AttributeDefinitions" && editsIndex: // The index needs them, and says more.
-		case c.isTagEdit():
-			tagged = append(tagged, row)
-		default:
-			edited = append(edited, row)
-		}
-	}
-	return someWithin(slices.Concat(forcing, slices.Compact(urgent), edited, following, tagged), rowLength)
-}
-
-// rowLength is the length up to which a row names further changes.
-const rowLength = 90
-
-// someWithin lists as many texts as fit in a length, but at least two, and counts the rest.
-func someWithin(texts []string, length int) string {
-	shown := 2
-	for shown < len(texts) && len(strings.Join(texts[:shown+1], ", ")) <= length {
-		shown++
-	}
-	return words.Some(texts, shown)
-}
 
 // Sentences say what an item does and why. A loss comes first.
 func Sentences(it *plan.Item) []string {

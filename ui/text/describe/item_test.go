@@ -16,7 +16,7 @@ func TestTheRowOfARevisionListsTheDriftThatItCopies(t *testing.T) {
 		"published again, copies drift: Handler":              {Action: action.Create, Why: words.Messages{again, copies}},
 		"replaces it: published again, copies drift: Handler": {Action: action.Replace, Why: words.Messages{again, copies}},
 	} {
-		if got := ownRow(&it, nil, new(plan.Plan).Names()); got != want {
+		if got := ownRow(&it, "", new(plan.Plan).Names()); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

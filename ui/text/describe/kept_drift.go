@@ -33,14 +33,16 @@ func (r *Review) KeptDrift() []KeptDrift {
 func KeptDriftOf(e *Entry) KeptDrift {
 	it := e.Item()
 	k := KeptDrift{Of: e, changes: lists.Map(it.KeptDrift(), keptChange)}
+	var kept mentions
 	for i := range k.changes {
 		c := &k.changes[i]
+		kept = append(kept, c.asWhole(c.Row)...)
 		if isRepeated := i+1 < len(k.changes) && k.changes[i+1].Why == c.Why; isRepeated {
 			c.Why = ""
 		}
 		c.Why = e.Stack.Names.In(c.Why)
 	}
-	k.Summary = someWithin(lists.Map(k.changes, func(c Change) string { return c.Row }), rowLength)
+	k.Summary = kept.merged().String()
 	for _, why := range it.Why {
 		if why.Code == words.KeptOpensAccess {
 			k.Warning = why.String()

@@ -23,6 +23,14 @@ type Line struct {
 
 	// OnlyNamesSource marks a remark that says no more than that the old value is the recorded one.
 	OnlyNamesSource bool
+
+	foldsEqual bool // the line stands for unchanged lines of code
+}
+
+// IsContext reports whether a diff still shows every edit without the line.
+func (l Line) IsContext() bool {
+	isUnchangedCode := l.Kind == Code && l.Op == delta.Same
+	return isUnchangedCode || l.foldsEqual || l.OnlyNamesSource
 }
 
 // LineKind says what a line holds.

@@ -41,7 +41,7 @@ func (r *Review) nameObjects() {
 				e.Label = owner + "'s policy"
 			}
 			if e.Item().Action == action.Create || e.Item().Action == action.Update {
-				e.Change = own.in(e.Change)
+				e.reword(own.in)
 			}
 		}
 	}

@@ -58,6 +58,7 @@ func (d derivation) fold() *Entry {
 		row.Noun = constructNoun
 	}
 	row.Change = d.change
+	row.edits = lead.edits
 	row.Renames = d.renames
 	for _, part := range d.parts {
 		part.Causes = nil // The row is their cause.

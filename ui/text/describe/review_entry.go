@@ -50,6 +50,7 @@ type Entry struct {
 	Renames []Rename
 
 	changes []Change
+	edits   rowEdits  // the part of Change that lists edits; a fold has those of the resource that speaks for it
 	code    *codeNews // see nameCode; may be nil
 	tags    string    // see tagEdit
 	broad   bool      // it opens something to everyone, or allows all actions of a service
@@ -61,6 +62,7 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		return e
 	}
 	changes := rowChanges(it)
+	edits := editsOf(it, changes, s.Names)
 	unverified := Unverified(it.Fields)
 	e := &Entry{
 		Key:        s.Path + " " + it.ID + "/" + strconv.Itoa(it.Gen) + "/" + strconv.FormatBool(it.Removal),
@@ -70,12 +72,13 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		Sign:       intendedSign(it, changes),
 		Name:       s.Names.Of(it.ID),
 		Noun:       Noun(it.Type),
-		Change:     row(it, changes, s.Names),
+		Change:     row(it, edits, s.Names),
 		Causes:     lists.Map(it.CausedBy, s.Names.Of),
 		Unverified: len(unverified),
 		SameCode:   len(lists.Filter(unverified, Change.IsUneditedCode)),
 		Unreadable: len(BlockedFields(it.Fields)),
 		changes:    changes,
+		edits:      edits,
 		tags:       tagEdit(changes),
 		broad:      slices.ContainsFunc(it.Access, func(c exposure.Change) bool { return c.Opens() && c.Broad }),
 	}
@@ -266,7 +269,7 @@ func (e *Entry) SaysEveryChange() bool {
 		isLong := func(e edit) bool {
 			return e.isStatement() || e.isRule() || e.single().hasMembers() || delta.IsCode(e.Old, e.New)
 		}
-		return len(edits) > summarized || slices.ContainsFunc(edits, isLong)
+		return len(edits) > leastValues || slices.ContainsFunc(edits, isLong)
 	}
 	return !slices.ContainsFunc(first.changes, needsDiff)
 }

@@ -45,6 +45,7 @@ func equalEntry(same []*Entry) *Entry {
 	}
 	fold.Label = fold.Name
 	fold.Change = first.Change
+	fold.edits = first.edits
 	fold.nameRemainingWork()
 	if it.Action == action.Create {
 		fold.Change = cmp.Or(words.Join(": ", it.Why.Row(), AccessRow(it, first.Stack.Names.Of)), "new, identical except for the name")
@@ -67,7 +68,7 @@ func (e *Entry) changeKey(tags map[string]bool) sameChange {
 		return sameChange{values: e.tags}
 	}
 	it := e.Item()
-	key := sameChange{typ: it.Type, action: it.Action, class: e.Class, why: it.Why.String()}
+	key := sameChange{typ: it.Type, action: it.Action, class: e.Class, why: it.Why.String() + e.edits.consequence}
 	if it.Action == action.Create {
 		digest := value.DigestMap(withoutOwnName(it))
 		key.values = string(digest[:])

@@ -120,7 +120,8 @@ func (t indexedTables) leadWithOwnAccess(e *Entry) {
 	own := *e.Item()
 	own.Access = slices.DeleteFunc(slices.Clone(own.Access), isOnlyOfIndexes)
 	if len(own.Access) < len(e.Item().Access) && own.OpensAccess() {
-		e.Change = row(&own, e.changes, e.Stack.Names) + "; also the new index"
+		e.edits = editsOf(&own, e.changes, e.Stack.Names)
+		e.Change = row(&own, e.edits, e.Stack.Names) + "; also the new index"
 	}
 }
 

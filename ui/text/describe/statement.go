@@ -142,7 +142,7 @@ func (g gaps) statementSummary(statement delta.Node) string {
 	if slices.ContainsFunc(changed, term.IsEdit) {
 		changed = lists.Filter(changed, term.IsEdit)
 	}
-	return words.Some(lists.Map(changed, func(t term) string { return g.movement(t.Node) }), 2)
+	return listSummary(lists.Map(changed, func(t term) itemEdit { return itemEdit{op: t.Op, text: g.movement(t.Node)} }))
 }
 
 func denies(statement value.Value) string {

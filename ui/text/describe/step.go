@@ -115,6 +115,9 @@ func StepsRow(e *Entry, steps []*repair.Step) string {
 	isOtherSide := func(s *repair.Step) bool { return s.ID == own.ID && s.Side != own.Side }
 	isWholeReplacement := e.Item().Intended() == action.Replace && slices.ContainsFunc(steps, isOtherSide)
 	isOpenWrite := func(s *repair.Step) bool { return !s.Action.IsRemoval() && s.State != repair.StepDone }
+	if slices.ContainsFunc(steps, isOpenWrite) {
+		e = e.withoutConsequence()
+	}
 	switch isDone := own.State == repair.StepDone; {
 	case own.Action == repair.StepUpdate && isDone:
 		return cmp.Or(words.Join(": ", e.lossRow(), e.settingsRow()), result)

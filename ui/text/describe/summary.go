@@ -2,7 +2,6 @@ package describe
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,8 +18,9 @@ const rowValue = 24
 
 var units = map[value.Path]string{"RetentionInDays": " days"}
 
-// summary is the row of a change: "image 1.41.3 → 1.42.0". If a field has an edit, it leaves out what only follows other resources.
-func (c Change) summary() string {
+// summary mentions each edit of a change: "image 1.41.3 → 1.42.0". If a field has an edit, the summary leaves out what
+// only follows other resources.
+func (c Change) summary() mentions {
 	old, new := sides(c.Field)
 	label := rowLabel(c.steps)
 	unit := units[c.Field.Path]
@@ -28,28 +28,40 @@ func (c Change) summary() string {
 	secret := old.Sensitive() || new.Sensitive()
 	switch {
 	case isChecksum(c.Field.Path) || c.isPackagedCode() || secret: // the values would tell the reader nothing
-		return label + " changes"
+		return c.asWhole(label + " changes")
 	case unit != "" && newScalar:
-		return label + " " + c.Old + " → " + c.New + unit
+		return c.asWhole(label + " " + c.Old + " → " + c.New + unit)
 	}
 	edits := c.edits(false)
 	if slices.ContainsFunc(edits, edit.IsEdit) {
 		edits = lists.Filter(edits, edit.IsEdit)
 	}
-	var parts []string
-	for _, e := range edits[:min(len(edits), summarized)] {
-		parts = append(parts, c.editSummary(e))
-	}
-	parts = slices.Compact(parts)
 	switch {
-	case len(parts) == 0 && new.HasReference(): // A plan does not know whether the secret was rotated.
-		return label + " sent again"
-	case len(parts) == 0:
-		return label + " changes"
-	case len(edits) > summarized:
-		return fmt.Sprintf("%s and %d more", strings.Join(parts, ", "), len(edits)-summarized)
+	case len(edits) == 0 && new.HasReference(): // A plan does not know whether the secret was rotated.
+		return c.asWhole(label + " sent again")
+	case len(edits) == 0:
+		return c.asWhole(label + " changes")
 	}
-	return strings.Join(parts, ", ")
+	return lists.Map(edits, c.mentionOf)
+}
+
+// asWhole mentions a change as a single edit.
+func (c Change) asWhole(text string) mentions {
+	return mentions{{full: text, name: rowLabel(c.steps), property: propertyOf(c.steps)}}
+}
+
+func (c *Change) setMentions(edits mentions) {
+	c.mentions = edits
+	c.Row = edits.merged().String()
+}
+
+// propertyOf returns the label under which a row counts an edit. A container's variables are counted apart from the
+// container's other edits.
+func propertyOf(steps []value.Step) string {
+	if slices.ContainsFunc(steps, func(s value.Step) bool { return slices.Contains(variableLists, s.Name) }) {
+		return "env"
+	}
+	return rowLabel(steps[:min(len(steps), 1)])
 }
 
 // isPackagedCode reports a change of where a function's code is, as opposed to code that stands in the template.
@@ -58,16 +70,27 @@ func (c Change) isPackagedCode() bool {
 	return c.Field.Path == "Code" && len(new.Parts()) == 0 && IsSet(new)
 }
 
-// summarized is how many edits of one field a row names.
-const summarized = 2
-
-// editSummary says one edit in a few words.
-func (c Change) editSummary(e edit) string {
+// mentionOf describes one edit for a row.
+func (c Change) mentionOf(e edit) mention {
 	isField := len(e.steps) == len(c.steps)
 	if single := e.single(); single.isStatement() || single.last().Name == "Value" || single.isRule() {
 		e = single
 	}
 	label := c.labelOf(e)
+	m := mention{full: c.editSummary(e, label, isField), name: label, property: propertyOf(e.steps)}
+	text, startsWithLabel := strings.CutPrefix(m.full, label+" ")
+	isItem := e.isStatement() || e.isRule() || len(e.place()) < len(e.steps)
+	switch {
+	case isItem && startsWithLabel:
+		m.item = itemEdit{op: e.Op, text: text}
+	case e.Op == delta.Added, e.Op == delta.Gone:
+		m.name = Line{Op: e.Op}.Sign() + " " + label
+	}
+	return m
+}
+
+// editSummary says one edit in a few words. isField says that the edit is the whole change.
+func (c Change) editSummary(e edit, label string, isField bool) string {
 	text := c.gaps.brief(e.Value())
 	isCode := delta.IsCode(e.Old, e.New)
 	needsNoValue := e.hasMembers() || isCode || strings.HasSuffix(label, " "+text) // it is too long, or the label has it

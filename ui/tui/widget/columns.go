@@ -134,14 +134,34 @@ func (c columns) draw(r *Row, fold string, width, height int) Text {
 		text := min(room-note-columnGap, c.text)
 		return Text{head.With(Cell(r.Role, r.Text, text), T(theme.Plain, spaces(columnGap)+Cut(r.Note, note)))}
 	}
-	lines, isCut := c.wrap(r, head, fold, width, height)
+	if r.Fit == nil {
+		lines, _ := c.wrapWarning(r, head, fold, width, height)
+		return lines
+	}
+	// The room that wrapping leaves unused depends on the words, so try ever shorter texts.
+	fitted := *r
+	limit := max(Width(r.Text), room-padded(Width(r.Aside.Full))-padded(Width(fold)))
+	for {
+		fitted.Text = r.Fit(r.Text, limit)
+		lines, isCut := c.wrapWarning(&fitted, head, fold, width, height)
+		isShortest := Width(fitted.Text) > limit
+		if !isCut || isShortest {
+			return lines
+		}
+		limit = Width(fitted.Text) - 1
+	}
+}
+
+// wrapWarning is wrap, but drops an optional aside instead of cutting a warning.
+func (c columns) wrapWarning(r *Row, head Line, fold string, width, height int) (lines Text, isCut bool) {
+	lines, isCut = c.wrap(r, head, fold, width, height)
 	isWarning := r.Role == theme.Warn || r.Role == theme.Bad
 	if isCut && isWarning && r.Aside.Optional {
 		bare := *r
 		bare.Aside = Aside{}
-		lines, _ = c.wrap(&bare, head, fold, width, height)
+		return c.wrap(&bare, head, fold, width, height)
 	}
-	return lines
+	return lines, isCut
 }
 
 // wrap lays out a row's text after its head, and reports whether the end of the text is cut off.

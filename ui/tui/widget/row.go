@@ -24,6 +24,9 @@ type Row struct {
 	Note       string // in a column after the text: a heading's hint, or a row's answer
 	Aside      Aside  // at the right edge
 
+	// Fit rewords the text for a width. A result that is still too wide is cut. Fit may be nil.
+	Fit func(text string, width int) string
+
 	// Draw draws the whole line, instead of the columns. The line must begin with a space, for the cursor. Draw may be nil.
 	Draw func(width int) Line
 

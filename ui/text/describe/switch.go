@@ -1,0 +1,148 @@
+package describe
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+)
+
+// A Switch is a property that can stop a resource's work or remove a safety net, although the edit loses no data and
+// grants no permission.
+type Switch struct {
+	Type        string
+	Path        value.Path // passes through lists, unless it selects an item by its key
+	Off         []string   // the values that switch it off, which may include Unset
+	Consequence string
+}
+
+// Unset stands for a property that is omitted or empty.
+const Unset = ""
+
+// markSwitches notes in an item's changes what they switch off.
+func markSwitches(it *plan.Item, changes []Change) {
+	if len(changes) == 0 || !lasts(it) {
+		return
+	}
+	for _, s := range Switches {
+		if s.Type != it.Type || !s.goesOff(it.Fields) {
+			continue
+		}
+		for i := range changes {
+			c := &changes[i]
+			if slices.ContainsFunc(c.edits(false), s.isEditedBy) {
+				c.switchedOff = append(c.switchedOff, s)
+				c.setMentions(c.summary())
+			}
+		}
+	}
+}
+
+// goesOff reports whether the switch was not off, and will be. It judges all fields together, because a list may have a
+// field for each item. Alone, the old field of a renamed target would look like the removal of the last target.
+func (s Switch) goesOff(fields []diff.Field) bool {
+	var before, after []value.Value
+	for i := range fields {
+		f := &fields[i]
+		if f.Path.Top() != s.Path.Top() {
+			continue
+		}
+		old, new := rawSides(f)
+		if !f.Changes() {
+			if !IsSet(old) {
+				old = new
+			}
+			new = old
+		}
+		before = append(before, valuesAt(nested(f.Path, old), s.Path.Steps())...)
+		after = append(after, valuesAt(nested(f.Path, new), s.Path.Steps())...)
+	}
+	return !s.isOff(before) && s.isOff(after)
+}
+
+func (s Switch) isOff(values []value.Value) bool {
+	if len(values) == 0 {
+		return slices.Contains(s.Off, Unset)
+	}
+	return slices.ContainsFunc(values, func(v value.Value) bool {
+		text, isReadable := v.Str()
+		if number, err := strconv.ParseFloat(text, 64); err == nil {
+			text = strconv.FormatFloat(number, 'f', -1, 64)
+		}
+		return isReadable && slices.Contains(s.Off, text)
+	})
+}
+
+// isEditedBy reports whether an edit is of the switch, of a part of the switch, or of something that contains it.
+func (s Switch) isEditedBy(e edit) bool {
+	selectsItem := strings.Contains(string(s.Path), "[")
+	steps := lists.Filter(e.steps, func(step value.Step) bool { return selectsItem || !step.Bracketed })
+	return pathOf(steps).Overlaps(pathOf(s.Path.Steps()))
+}
+
+// nested returns the properties of a resource that has only one value, at a path.
+func nested(path value.Path, v value.Value) value.Value {
+	if v.IsNil() {
+		return v
+	}
+	for _, step := range slices.Backward(path.Steps()) {
+		switch {
+		case !step.Bracketed:
+			v = value.OfMap(value.Map{step.Name: v})
+		case step.Field != "" && v.Kind() == value.Object && !v.Sensitive():
+			v = value.ListOf(value.OfMap(v.Fields().With(step.Field, value.Of(step.Name))))
+		default:
+			v = value.ListOf(v)
+		}
+	}
+	return v
+}
+
+// valuesAt returns the scalars at and below a path, apart from empty strings. An unknown, secret or masked value on the
+// way is returned too, because it may contain the rest of the path.
+func valuesAt(v value.Value, path []value.Step) (found []value.Value) {
+	text, isReadable := v.Str()
+	switch {
+	case v.IsNil(), isReadable && text == "":
+	case v.Sensitive(), v.Kind() != value.List && v.Kind() != value.Object:
+		return []value.Value{v}
+	case v.Kind() == value.List:
+		for _, item := range v.Items() {
+			found = append(found, valuesAt(item, path)...)
+		}
+	case len(path) == 0:
+		for _, member := range v.Fields() {
+			found = append(found, valuesAt(member, nil)...)
+		}
+	case !path[0].Bracketed:
+		return valuesAt(v.Get(path[0].Name), path[1:])
+	case v.Fields().Text(path[0].Field) == path[0].Name:
+		return valuesAt(v, path[1:])
+	}
+	return found
+}
+
+// consequenceOf says what an item switches off, or is "".
+func consequenceOf(it *plan.Item, changes []Change) string {
+	var all []string
+	for _, c := range changes {
+		for _, s := range c.switchedOff {
+			all = append(all, s.Consequence)
+		}
+	}
+	if lasts(it) && slices.ContainsFunc(it.Access, endsOpenEgress) {
+		all = append(all, "restricts outbound traffic")
+	}
+	return strings.Join(lists.Unique(all), ", ")
+}
+
+// endsOpenEgress reports whether a change removes the rule that allows all outbound traffic.
+func endsOpenEgress(c exposure.Change) bool {
+	allowsAll := c.Outbound && c.Ports == "all traffic" && exposure.Everywhere(c.Peer)
+	return allowsAll && c.Removed && c.Effect == exposure.Narrower
+}

@@ -1,0 +1,92 @@
+package describe
+
+var (
+	ifUnset        = []string{Unset}
+	ifFalse        = []string{"false"}
+	ifFalseOrUnset = []string{"false", Unset}
+	ifZero         = []string{"0"}
+	ifDisabled     = []string{"DISABLED"}
+	ifAnyOrigin    = []string{"*", "https://*", "http://*"}
+)
+
+// Switches lists the properties that put a row under NEEDS ATTENTION when they are switched off. The table only affects
+// the display, unlike the rules of providers/aws/exposed, which reach a plan's JSON and exit codes.
+//
+// List Unset only with a source in docs/dev/aws.md, because some services keep the value of an omitted property.
+var Switches = []Switch{
+	// Work that stops.
+	{"AWS::Events::Rule", "State", ifDisabled, "stops running"},
+	{"AWS::Events::Rule", "Targets", ifUnset, "invokes nothing"},
+	{"AWS::Scheduler::Schedule", "State", ifDisabled, "stops running"},
+	{"AWS::Pipes::Pipe", "DesiredState", []string{"STOPPED"}, "stops running"},
+	{"AWS::IoT::TopicRule", "TopicRulePayload.RuleDisabled", []string{"true"}, "stops running"},
+	{"AWS::Lambda::EventSourceMapping", "Enabled", ifFalse, "stops polling"},
+	{"AWS::Lambda::Function", "ReservedConcurrentExecutions", ifZero, "stops running"},
+	{"AWS::ECS::Service", "DesiredCount", ifZero, "stops all tasks"},
+	{"AWS::AutoScaling::AutoScalingGroup", "MaxSize", ifZero, "scales to zero"},
+	{"AWS::AutoScaling::AutoScalingGroup", "DesiredCapacity", ifZero, "scales to zero"},
+	{"AWS::ApplicationAutoScaling::ScalableTarget", "MaxCapacity", ifZero, "scales to zero"},
+	{"AWS::Batch::JobQueue", "State", ifDisabled, "accepts no jobs"},
+	{"AWS::CloudFront::Distribution", "DistributionConfig.Enabled", ifFalse, "stops serving"},
+	{"AWS::ApiGatewayV2::Stage", "DefaultRouteSettings.ThrottlingRateLimit", ifZero, "rejects requests"},
+	{"AWS::ApiGatewayV2::Stage", "DefaultRouteSettings.ThrottlingBurstLimit", ifZero, "rejects requests"},
+	{"AWS::ApiGateway::Stage", "MethodSettings.ThrottlingRateLimit", ifZero, "rejects requests"},
+	{"AWS::ApiGateway::Stage", "MethodSettings.ThrottlingBurstLimit", ifZero, "rejects requests"},
+	{"AWS::KMS::Key", "Enabled", ifFalse, "stops decrypting"},
+	{"AWS::DynamoDB::Table", "StreamSpecification.StreamViewType", ifUnset, "ends its stream"},
+	{"AWS::SES::ConfigurationSet", "SendingOptions.SendingEnabled", ifFalse, "stops sending"},
+	{"AWS::S3::Bucket", "NotificationConfiguration", ifUnset, "sends no events"},
+
+	// Alerts.
+	{"AWS::CloudWatch::Alarm", "AlarmActions", ifUnset, "mutes the alarm"},
+	{"AWS::CloudWatch::Alarm", "ActionsEnabled", ifFalse, "mutes the alarm"},
+	{"AWS::CloudWatch::CompositeAlarm", "AlarmActions", ifUnset, "mutes the alarm"},
+	{"AWS::CloudWatch::CompositeAlarm", "ActionsEnabled", ifFalse, "mutes the alarm"},
+	{"AWS::GuardDuty::Detector", "Enable", ifFalse, "stops detecting"},
+
+	// Failed events.
+	{"AWS::SQS::Queue", "RedrivePolicy", ifUnset, "no dead-letter queue"},
+	{"AWS::SNS::Subscription", "RedrivePolicy", ifUnset, "no dead-letter queue"},
+	{"AWS::Lambda::Function", "DeadLetterConfig.TargetArn", ifUnset, "no dead-letter queue"},
+	{"AWS::Events::Rule", "Targets.DeadLetterConfig.Arn", ifUnset, "no dead-letter queue"},
+	{"AWS::Scheduler::Schedule", "Target.DeadLetterConfig.Arn", ifUnset, "no dead-letter queue"},
+	{"AWS::Lambda::EventSourceMapping", "DestinationConfig.OnFailure.Destination", ifUnset, "no failure destination"},
+	{"AWS::Lambda::EventInvokeConfig", "DestinationConfig.OnFailure.Destination", ifUnset, "no failure destination"},
+
+	// Resilience.
+	{"AWS::ElasticLoadBalancingV2::LoadBalancer", "LoadBalancerAttributes[Key=deletion_protection.enabled].Value",
+		ifFalse, "no deletion protection"},
+	{"AWS::RDS::DBInstance", "MultiAZ", ifFalse, "drops Multi-AZ"},
+	{"AWS::ElastiCache::ReplicationGroup", "AutomaticFailoverEnabled", ifFalseOrUnset, "no failover"},
+	{"AWS::ECS::Service", "DeploymentConfiguration.DeploymentCircuitBreaker.Enable", ifFalse, "drops the circuit breaker"},
+	{"AWS::S3::Bucket", "ReplicationConfiguration.Rules.Status", []string{"Disabled", Unset}, "replication off"},
+
+	// Hardening.
+	{"AWS::KinesisFirehose::DeliveryStream", "DeliveryStreamEncryptionConfigurationInput.KeyType",
+		ifUnset, "encryption off"},
+	{"AWS::CloudFront::Distribution", "DistributionConfig.CacheBehaviors.ViewerProtocolPolicy",
+		[]string{"allow-all"}, "allows HTTP"},
+	{"AWS::EC2::LaunchTemplate", "LaunchTemplateData.MetadataOptions.HttpTokens",
+		[]string{"optional"}, "IMDSv2 not required"},
+	{"AWS::ECR::Repository", "ImageScanningConfiguration.ScanOnPush", ifFalseOrUnset, "scan on push off"},
+	{"AWS::ECR::Repository", "ImageTagMutability", []string{"MUTABLE", Unset}, "tags can be overwritten"},
+
+	// Logs.
+	{"AWS::S3::Bucket", "LoggingConfiguration", ifUnset, "access logs off"},
+	{"AWS::CloudFront::Distribution", "DistributionConfig.Logging.Bucket", ifUnset, "access logs off"},
+	{"AWS::ElasticLoadBalancingV2::LoadBalancer", "LoadBalancerAttributes[Key=access_logs.s3.enabled].Value",
+		ifFalse, "access logs off"},
+	{"AWS::ApiGatewayV2::Stage", "AccessLogSettings.DestinationArn", ifUnset, "access logs off"},
+	{"AWS::ApiGateway::Stage", "AccessLogSetting.DestinationArn", ifUnset, "access logs off"},
+	{"AWS::ApiGateway::Stage", "MethodSettings.LoggingLevel", []string{"OFF", Unset}, "logging off"},
+	{"AWS::StepFunctions::StateMachine", "LoggingConfiguration.Level", []string{"OFF", Unset}, "logging off"},
+	{"AWS::AppSync::GraphQLApi", "LogConfig.FieldLogLevel", []string{"NONE", Unset}, "field logs off"},
+	{"AWS::RDS::DBInstance", "EnableCloudwatchLogsExports", ifUnset, "log exports off"},
+	{"AWS::RDS::DBCluster", "EnableCloudwatchLogsExports", ifUnset, "log exports off"},
+	{"AWS::EKS::Cluster", "Logging.ClusterLogging.EnabledTypes", ifUnset, "logging off"},
+
+	// CORS.
+	{"AWS::Lambda::Url", "Cors.AllowOrigins", ifAnyOrigin, "allows any origin"},
+	{"AWS::ApiGatewayV2::Api", "CorsConfiguration.AllowOrigins", ifAnyOrigin, "allows any origin"},
+	{"AWS::S3::Bucket", "CorsConfiguration.CorsRules.AllowedOrigins", ifAnyOrigin, "allows any origin"},
+}
