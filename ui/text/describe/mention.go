@@ -26,6 +26,7 @@ type mention struct {
 	property string   // "env"; a mention without a property is never reduced to a count
 	item     itemEdit // set if name is a list, and the edit concerns one of its items
 	repeats  int      // how many further edits read alike
+	derived  bool     // the change only results from another edit
 }
 
 // warning returns a mention that a row never shortens.
@@ -38,8 +39,21 @@ type mentions []mention
 func (ms mentions) String() string { return ms.dropValues(rowLength, leastValues) }
 
 // fit lists the edits within a width. It drops values from the end, and then counts edits by property. The result is
-// too wide if that is not enough.
+// too wide if that is not enough. Derived changes are left out before an edit loses its value.
 func (ms mentions) fit(width int) string {
+	if len(ms) == 1 { // A cut at the end of the value hides no name.
+		return ms.String()
+	}
+	isOwn := func(m mention) bool { return !m.derived }
+	own := mentions(lists.Filter(ms, isOwn))
+	if len(own) > 0 && len(own) < len(ms) {
+		const omitted = ", …"
+		whole := mentions(matchesFirst(ms, isOwn)).dropValues(width, len(own))
+		if ansi.StringWidth(whole) <= width {
+			return whole
+		}
+		return own.fit(width-ansi.StringWidth(omitted)) + omitted
+	}
 	text := ms.dropValues(width, 0)
 	for most := mostNames - 1; most > 0 && ansi.StringWidth(text) > width; most-- {
 		text = ms.names(most)
@@ -128,7 +142,8 @@ func (ms mentions) merged() mentions {
 	}
 	for i, m := range out {
 		if m.isOfItem() {
-			out[i] = mention{full: m.name + " " + listSummary(items[m.name]), name: m.name, property: m.property}
+			out[i].full = m.name + " " + listSummary(items[m.name])
+			out[i].item = itemEdit{}
 		}
 	}
 	return out.countAlike(func(m mention) string { return m.full })
@@ -155,17 +170,20 @@ type itemEdit struct {
 // listSummary describes the edits of one list: "+ *, 2 removed". Additions come first, because a row that starts with
 // removals reads like a restriction.
 func listSummary(items []itemEdit) string {
-	var added, edited, removed []string
+	var added, edited, following, removed []string
 	for _, item := range items {
 		switch item.op {
 		case delta.Added:
 			added = append(added, item.text)
 		case delta.Gone:
 			removed = append(removed, item.text)
+		case delta.Follows:
+			following = append(following, item.text)
 		default:
 			edited = append(edited, item.text)
 		}
 	}
+	edited = append(edited, lists.Unique(following)...)
 	added = matchesFirst(added, func(text string) bool { return strings.HasSuffix(text, "*") })
 	removals := someItems(removed, "removed")
 	if len(removed) > 1 && len(removed) < len(items) {

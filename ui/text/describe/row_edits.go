@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -44,10 +45,12 @@ func editsOf(it *plan.Item, changes []Change, names *names.Table) rowEdits {
 			urgent = append(urgent, own...)
 		case access.describes(c):
 		case len(c.Field.Follows) > 0:
-			following = append(following, own...)
+			following = append(following, asDerived(own)...)
 		case slices.ContainsFunc(it.Cause, c.Field.Path.Within):
 			forcing = append(forcing, own...)
 		case c.Field.Path.Top() == "AttributeDefinitions" && editsIndex: // The index needs them, and says more.
+		case c.Field.Path.Top() == "AttributeDefinitions":
+			edited = append(edited, asDerived(own)...)
 		case c.isTagEdit():
 			tagged = append(tagged, own...)
 		default:
@@ -73,13 +76,20 @@ func asDrift(edits mentions) (marked mentions) {
 	return marked
 }
 
+func asDerived(edits mentions) mentions {
+	return lists.Map(edits, func(m mention) mention {
+		m.derived = true
+		return m
+	})
+}
+
 func asConditionEdit(edits mentions) mentions {
 	const lead = "condition edited: "
 	return mentions{{full: lead + edits.merged().String(), name: lead + edits[0].name}}
 }
 
 // Fit adapts the entry's edits within a text, such as that of Says, so that the text fits a width and still names every
-// edit. The result may be too wide. A single edit keeps its value, because a cut at its end hides no name.
+// edit. The result may be too wide. e may be nil.
 func (e *Entry) Fit(text string, width int) string {
 	if e == nil || len(e.edits.list) < 2 {
 		return text

@@ -78,6 +78,7 @@ func (c Change) mentionOf(e edit) mention {
 	}
 	label := c.labelOf(e)
 	m := mention{full: c.editSummary(e, label, isField), name: label, property: propertyOf(e.steps)}
+	m.derived = !e.IsEdit()
 	text, startsWithLabel := strings.CutPrefix(m.full, label+" ")
 	isItem := e.isStatement() || e.isRule() || len(e.place()) < len(e.steps)
 	switch {
