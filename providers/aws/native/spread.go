@@ -123,7 +123,7 @@ func (p *spread) Create(ctx context.Context, c resource.Create) (resource.Create
 	if len(places) == 0 {
 		return resource.Created{}, Rejected(p.schema.Create, "it has no target")
 	}
-	reply, err := p.put(ctx, places[0], c.Params)
+	reply, err := p.put(ctx, places[0], c.Params, true)
 	if err != nil {
 		return resource.Created{}, err
 	}
@@ -144,7 +144,7 @@ func (p *spread) Sync(c resource.Change) (calls []resource.Call, err error) {
 				Detail: at.Name,
 				Params: c.Write,
 				Run: func(ctx context.Context) error {
-					_, err := p.put(ctx, at, c.Desired)
+					_, err := p.put(ctx, at, c.Desired, false)
 					return err
 				},
 			})
@@ -185,8 +185,9 @@ func (p *spread) leave(ctx context.Context, c resource.Change, at Place) error {
 	return err
 }
 
-// put writes the document on one object. If that is not found, it may not be visible yet.
-func (p *spread) put(ctx context.Context, at Place, params value.Map) (session.Reply, error) {
+// put writes the document on one object. If that is not found, it may not be visible yet. once turns retries off,
+// which a create needs (S10). An update is safe to repeat, because it overwrites the whole document.
+func (p *spread) put(ctx context.Context, at Place, params value.Map, once bool) (session.Reply, error) {
 	op := p.Put(at, "").Operation
 	if err := wire.Whole(op, params); err != nil {
 		return session.Reply{}, err
@@ -195,7 +196,9 @@ func (p *spread) put(ctx context.Context, at Place, params value.Map) (session.R
 	if err != nil {
 		return session.Reply{}, Rejected(op, document+" is not a JSON document")
 	}
-	reply, err := sendOnce(ctx, p.client, p.Put(at, text))
+	request := p.Put(at, text)
+	request.Once = once
+	_, reply, err := p.client.Call(ctx, request)
 	if session.Gone(err) {
 		session.Typed(err).Kind = resource.NotReady
 	}
