@@ -213,7 +213,9 @@ func (ws *Workspace) OpenCloudOf(ctx context.Context, stack string, listed proje
 func (ws *Workspace) sharedPace() *pace.Control {
 	ws.pacing.Do(func() {
 		ws.pace = pace.New(cmp.Or(ws.Parallel, pace.DefaultParallel))
-		ws.pace.OnOutage = func(service string) { ws.Tell(words.ServiceOutage.With(service, ws.pace.OutageLimit)) }
+		ws.pace.OnOutage = func(service string, limit time.Duration) {
+			ws.Tell(words.ServiceOutage.With(service, max(limit.Round(time.Second), time.Second)))
+		}
 	})
 	return ws.pace
 }

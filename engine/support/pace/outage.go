@@ -32,7 +32,7 @@ func (c *Control) WasReached() bool {
 }
 
 // ReportOutage calls OnOutage, at most once per OutageLimit for each service, because many calls fail together.
-func (c *Control) ReportOutage(service string) {
+func (c *Control) ReportOutage(service string, limit time.Duration) {
 	c.mu.Lock()
 	isNew := time.Since(c.reported[service]) >= c.OutageLimit
 	if isNew {
@@ -40,7 +40,7 @@ func (c *Control) ReportOutage(service string) {
 	}
 	c.mu.Unlock()
 	if isNew && c.OnOutage != nil {
-		c.OnOutage(service)
+		c.OnOutage(service, limit)
 	}
 }
 

@@ -26,8 +26,9 @@ var ErrQueued = errors.New("not sent, because it waited too long behind other ca
 type Control struct {
 	// OutageLimit is how long a call is retried after its first connection error or server error.
 	OutageLimit time.Duration
-	// OnOutage is called when calls to a service are retried because of an outage. It may be nil.
-	OnOutage func(service string)
+	// OnOutage is called when calls to a service are retried because of an outage. limit is how long the reporting
+	// call is retried, which its deadline can make shorter than OutageLimit. OnOutage may be nil.
+	OnOutage func(service string, limit time.Duration)
 
 	underWay *semaphore.Weighted
 	ordinary *semaphore.Weighted // held by ordinary calls that are under way, or next in line

@@ -56,8 +56,9 @@ type outageRetryer struct {
 	session *Session
 	service string
 
-	deadline time.Time // of the last additional attempt; zero before the outage
-	added    int       // the number of additional attempts so far
+	deadline time.Time     // of the last additional attempt; zero before the outage
+	limit    time.Duration // from the first failure to the deadline
+	added    int           // the number of additional attempts so far
 }
 
 // MaxAttempts implements aws.Retryer. Zero means no limit, which leaves the decision to RetryDelay.
@@ -68,6 +69,7 @@ func (r *outageRetryer) RetryDelay(attempt int, err error) (time.Duration, error
 	isOutage := r.session.isOutage(err)
 	if isOutage && r.deadline.IsZero() {
 		r.deadline = r.session.pace.RetryDeadline(r.ctx)
+		r.limit = time.Until(r.deadline)
 	}
 	usualAttempts := attempt - r.added
 	switch {
@@ -91,7 +93,7 @@ func (r *outageRetryer) pause(attempt int, failure error) error {
 	if err != nil {
 		return errors.Join(failure, err)
 	}
-	r.session.pace.ReportOutage(r.service)
+	r.session.pace.ReportOutage(r.service, r.limit)
 	hasSlept := pace.AwaitRetry(r.ctx, min(delay, remaining))
 	switch {
 	case r.ctx.Err() != nil:
