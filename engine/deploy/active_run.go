@@ -57,6 +57,7 @@ type activeRun struct {
 	neededGap string     // see Outcome
 
 	leftOut      atomic.Int64 // see record.Execution
+	notChanged   refList      // see record.Execution
 	problems     problems
 	interruption interruption
 	siblings     siblings

@@ -31,6 +31,7 @@ func (t *task) reclaim(ctx context.Context, s *decide.Subject, it *plan.Item) en
 	}
 	rec := s.Record
 	createdInThisRun := t.acted
+	t.executed = t.executed || t.attempts > 0 // The object shows that the unanswered create was executed.
 	rec.Incomplete = t.failureOfCreate(s)
 	t.attach(rec, c.Observation)
 	if s.Finding.Circumstantial {

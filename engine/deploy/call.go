@@ -134,6 +134,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		//seed:failed-midway
 		if failedMidway { // The request is over, but any of its values may have been written, so they stay pending (S86).
 			t.beforeUpdate = nil
+			t.executed = true
 		}
 		rec.InFlight = nil
 		if end := retries.await(ctx, t.withRetainedUser(rec, err)); end.ended() {

@@ -185,12 +185,16 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 			t.attempts--
 			t.renewIntent(rec, s.Desired)
 		}
-		if !retry {
-			return t.settleConflict(ctx, s, rec, err, end)
+		if retry && retries.awaitRetry(ctx, err) {
+			continue
 		}
-		if !retries.pause(ctx, err) {
+		if !retry {
+			end = t.settleConflict(ctx, s, rec, err, end)
+		}
+		if !rec.MadeNothing() {
 			return end
 		}
+		return t.skipIfNotChanged(rec, err, end)
 	}
 }
 

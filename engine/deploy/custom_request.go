@@ -77,15 +77,18 @@ func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
 		answer, end, err := c.sendOnce(ctx, &q)
 		refused := resource.DefinitelyNotExecuted(err)
 		safeToRepeat := refused || resource.HandledByReclaim(q.Properties)
+		if safeToRepeat && !refused && !end.ended() { // Reclaim's own handler may have done a part of its work.
+			c.executed = true
+		}
 		switch {
 		case end.ended():
 			return end
 		case answer != nil:
 			return c.apply(ctx, answer)
-		case safeToRepeat && retries.shouldRetry(err) && retries.pause(ctx, err):
+		case safeToRepeat && retries.shouldRetry(err) && retries.awaitRetry(ctx, err):
 			continue
 		case refused:
-			return c.undoRefused(ctx, before, err)
+			return c.skipIfNotChanged(retries.rec, err, c.undoRefused(ctx, before, err))
 		case resource.HandledByReclaim(q.Properties):
 			return failed(err)
 		default:

@@ -34,7 +34,8 @@ func (c *customStep) awaitTarget(ctx context.Context, lock turn) ending {
 	}
 	c.phase("wait", words.CustomQueued.With().String(), time.Time{})
 	interrupt := c.env.Drain
-	if c.acted { // A resource whose change has begun is finished, even after Ctrl-C.
+	isUnderWay := c.acted || c.hasBegun()
+	if isUnderWay { // A resource whose change has begun is finished, even after Ctrl-C.
 		interrupt = nil
 	}
 	stopped := ends(event.Skipped, words.RunStopped.With())
@@ -46,7 +47,7 @@ func (c *customStep) awaitTarget(ctx context.Context, lock turn) ending {
 		c.halt.drain(whyInterrupted)
 		return stopped
 	}
-	startsNothingNew := c.halt.draining() != "" && !c.acted
+	startsNothingNew := c.halt.draining() != "" && !isUnderWay
 	if startsNothingNew || ctx.Err() != nil {
 		lock.release()
 		return stopped

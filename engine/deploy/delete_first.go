@@ -59,10 +59,11 @@ func (t *task) runEarlyDeletes(ctx context.Context) ending {
 		return notApproved(t.planned, t.lacking(t.planned.Needs))
 	}
 	for _, ref := range t.inTheWay {
-		d.early[ref].once(func() bool { return d.deleteEarly(ctx, ref) })
+		d.early[ref].once(func() bool { return d.deleteEarly(ctx, ref, t.closesGap()) })
 		if d.records.Has(ref) {
 			return ends(event.Skipped, words.RunWaitsForDelete.With(ref.ID))
 		}
+		t.madeRoom = t.madeRoom || d.hasRemoved(ref)
 	}
 	t.inTheWay = nil
 	t.acted = true
@@ -70,8 +71,9 @@ func (t *task) runEarlyDeletes(ctx context.Context) ending {
 }
 
 // deleteEarly removes one generation before the clean-up, and reports whether it attempted to. The plan has already
-// ordered the dependents: those that remain stay in the stack, and do not prevent the delete.
-func (d *deployment) deleteEarly(ctx context.Context, ref record.Ref) bool {
+// ordered the dependents: those that remain stay in the stack, and do not prevent the delete. madeRoom says
+// that something else is already deleted for the same successor, in which case even a stopping run sends the delete.
+func (d *deployment) deleteEarly(ctx context.Context, ref record.Ref, madeRoom bool) bool {
 	it := d.remover(ref)
 	old := d.records.Generation(ref)
 	if it == nil || old == nil {
@@ -93,8 +95,14 @@ func (d *deployment) deleteEarly(ctx context.Context, ref record.Ref) bool {
 		return true
 	}
 	t.deletesFirst = true
+	t.madeRoom = madeRoom
 	d.addResult(t.planned, t.reconcile(ctx))
 	return true
+}
+
+// hasRemoved reports whether this run has dropped a generation's record.
+func (d *deployment) hasRemoved(ref record.Ref) bool {
+	return d.atStart.Has(ref) && !d.records.Has(ref)
 }
 
 // wentFirst reports whether the first phase has handled a generation's delete. Call it only after that phase.

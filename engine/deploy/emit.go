@@ -31,9 +31,10 @@ func (e *emitter) emit(ev event.Event) {
 	}
 }
 
-// emitCall emits the result of a changing call.
+// emitCall notes the result of a changing call in the task, and emits that result.
 func (t *task) emitCall(call, detail string, began time.Time, err error) {
 	t.drainExpired(err)
+	t.executed = t.executed || err == nil
 	c := event.Called{ID: t.planned.ID, Gen: t.planned.Gen, Call: call, Detail: detail, Outcome: "ok", Took: t.now().Sub(began)}
 	if err != nil {
 		c.Outcome = string(resource.KindOf(err))

@@ -3,6 +3,7 @@ package deploy
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 
 	"reclaim/engine/model/record"
@@ -65,6 +66,11 @@ func (h *halt) draining() string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.why
+}
+
+// isByFailure reports whether a failed resource, a blocked change or an alarm has stopped the run.
+func (h *halt) isByFailure() bool {
+	return slices.Contains([]string{whyFailed, whyBlocked, whyAlarm}, h.draining())
 }
 
 // stopped returns the error after which nothing more may be sent, or nil.

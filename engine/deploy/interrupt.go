@@ -6,11 +6,11 @@ import (
 	"time"
 )
 
-// An interrupt lets changes that are under way finish, so a task goes on polling while AWS or a handler works on its change.
-// Every other wait ends, since the next run would only repeat it. Cancelling the context ends them all.
+// After an interrupt, a task that has begun keeps waiting until its change is finished; see mustFinish. Every other wait
+// ends, because the next run would only repeat it. Cancelling the context ends all waits.
 
-// interruptGrace is how long a task that has changed something may still wait after an interrupt. Mostly that lets it end with a
-// clear result, and it is less than CI systems allow before they kill a job.
+// interruptGrace is how long a task that has only sent or recorded something, such as an unanswered create, may still
+// wait after an interrupt. That mostly gives a clear result, and is less than CI systems allow before they kill a job.
 const interruptGrace = 5 * time.Second
 
 // interruption is the time at which a task first noticed an interrupt.
@@ -33,10 +33,27 @@ func (s *activeRun) interrupted() bool {
 	}
 }
 
-// sleep waits for a duration. It returns false if the run was stopped or interrupted first.
+// sleep waits for a duration. It returns false if the run was cancelled first, or was interrupted and need not
+// finish the task.
 func (t *task) sleep(ctx context.Context, d time.Duration) bool {
-	closesGap := t.deletedGen > 0 || t.deletesFirst // The stack lacks a resource until the successor exists.
-	if t.env.Drain == nil || closesGap {
+	if t.mustFinish() {
+		return t.env.Clock.Sleep(ctx, d) == nil
+	}
+	return t.sleepWithGrace(ctx, d)
+}
+
+// sleepInLongWait is sleep for a wait that can take hours, such as for network interfaces that a deleted function still
+// holds. That wait outlasts an interrupt only if the stack would otherwise lack a resource.
+func (t *task) sleepInLongWait(ctx context.Context, d time.Duration) bool {
+	if t.closesGap() || t.deletesFirst {
+		return t.env.Clock.Sleep(ctx, d) == nil
+	}
+	return t.sleepWithGrace(ctx, d)
+}
+
+// sleepWithGrace waits for a duration, but not beyond an interrupt and its grace. It reports whether the duration passed.
+func (t *task) sleepWithGrace(ctx context.Context, d time.Duration) bool {
+	if t.env.Drain == nil {
 		return t.env.Clock.Sleep(ctx, d) == nil
 	}
 	until := t.now().Add(d)

@@ -38,7 +38,7 @@ func (t *task) awaitRelease(ctx context.Context, rec *record.Record) ending {
 			return proceed
 		}
 		t.phase("confirm", words.StillHeld.With(held).String(), deadline)
-		if !t.sleep(ctx, pace.Pause(n)) {
+		if !t.sleepInLongWait(ctx, pace.Pause(n)) {
 			return ends(event.Skipped, words.RunStoppedDeleting.With())
 		}
 	}

@@ -95,7 +95,7 @@ func (t *task) refresh(ctx context.Context, rec *record.Record, input func() dec
 			if !t.awaitLateRead(ctx, n) {
 				return s, context.Canceled
 			}
-		case !mayCatchUp || !retries.pause(ctx, s.Look.Err):
+		case !mayCatchUp || !t.sleep(ctx, retries.nextPause(s.Look.Err)):
 			return s, nil
 		}
 	}

@@ -241,6 +241,7 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	e.Counts = map[string]int{}
 	e.LeftOut = int(s.leftOut.Load())
 	e.Problems = s.problems.first()
+	e.NotChanged = s.notChanged.all()
 	for r, n := range counts {
 		e.Counts[string(r)] = n
 	}

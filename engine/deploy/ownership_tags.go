@@ -62,7 +62,7 @@ func (t *task) sendTagCall(ctx context.Context, rec *record.Record, c resource.C
 		if !isTransient || !retries.shouldRetry(err) {
 			return err
 		}
-		hasWaited := retries.pause(ctx, err)
+		hasWaited := retries.awaitRetry(ctx, err)
 		if !hasWaited {
 			return err
 		}

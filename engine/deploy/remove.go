@@ -208,7 +208,7 @@ func sameObject(a, b *record.Record) bool {
 // passed. If the delete was not acknowledged and a read still shows the object, the delete is sent again (S21).
 func (t *task) confirmGone(ctx context.Context, s *decide.Subject, sent *sentDelete, visible time.Time) ending {
 	rec := s.Record
-	retries := &retrier{t: t, rec: rec}
+	retries := &retrier{t: t, rec: rec, endsAtStop: t.provider.Schema().FreedLate && !t.closesGap()}
 	deadline := later(visible, t.now()).Add(crash.Scale(t.provider.Schema().Deadlines.Delete))
 	for n := 0; ; n++ {
 		l := t.read(resource.Briefly(ctx), rec.Key)
@@ -251,7 +251,7 @@ func (t *task) deleteAgain(ctx context.Context, rec *record.Record, sent *sentDe
 	if !schema.FreedLate && retries.refusedFor() > crash.Scale(max(notFoundBudget, schema.Window)) {
 		return failed(words.DeleteMissesResource.With(sent.notFound))
 	}
-	if !retries.pause(ctx, sent.notFound) {
+	if !retries.awaitRetry(ctx, sent.notFound) {
 		return ends(event.Skipped, words.RunStoppedDeleting.With())
 	}
 	return proceed

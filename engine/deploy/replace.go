@@ -159,6 +159,7 @@ func (t *task) deleteFirst(ctx context.Context, s *decide.Subject) ending {
 	if len(s.KeptFor()) > 0 { // The successor will share it too (S81).
 		return proceed
 	}
+	t.deletesFirst = true
 	visible := windowEnd(s.Record, t.provider.Schema())
 	sent, end := t.sendDelete(ctx, s)
 	if end.ended() {

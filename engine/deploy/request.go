@@ -161,6 +161,8 @@ type ItemResult struct {
 	KeptDrift []value.Path `json:"keptDrift,omitempty"`
 	// Moved is set if the resource went to another stack. Action is then Retain, since that is all that this stack does.
 	Moved bool `json:"-"`
+	// NotChanged is for event.Settled.
+	NotChanged bool `json:"-"`
 	// SameRevision is for record.Problem.
 	SameRevision bool `json:"-"`
 	// AwaitsParameter is set if a rollback skipped a custom resource, because another stack must restore an SSM parameter first.

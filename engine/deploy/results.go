@@ -60,14 +60,14 @@ func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 		r.Reason = s.maskSecrets(r.Reason)
 		r.Answer = s.maskSecrets(r.Answer)
 	}
-	neverBegan := r.Result == event.Skipped && !acted
+	neverBegan := r.NotChanged || (r.Result == event.Skipped && !acted)
 	isNoProblem := neverBegan || r.Replicated || event.LeftOpen(r.Action, r.Result)
 	if !r.Result.Succeeded() && !isNoProblem {
 		s.problems.add(record.Problem{ID: r.ID, Gen: r.Gen, Name: r.Name, Result: string(r.Result),
 			Reason: bounded(r.Reason), Answer: bounded(r.Answer), At: s.now().UTC(), SameRevision: r.SameRevision})
 	}
 	s.out.emit(event.Settled{ID: r.ID, Gen: r.Gen, Action: r.Action, Result: r.Result, Physical: r.Physical, Reason: r.Reason, Answer: r.Answer,
-		Moved: r.Moved})
+		Moved: r.Moved, NotChanged: r.NotChanged})
 	return r
 }
 

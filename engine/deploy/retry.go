@@ -29,7 +29,7 @@ const (
 //
 // Every service takes time to see the new objects of other services, and reports that with the same error code as any
 // invalid value. So while a dependency is new, a call that certainly did not run is retried whatever its code (S14).
-// The cost is that a mistake in the template can take about a minute to fail, which is why pause shows the service's
+// The cost is that a mistake in the template can take about a minute to fail, which is why a pause shows the service's
 // reason from the first attempt. A provider marks an error as Final if no dependency can cause it, such as an exceeded
 // quota or a retired runtime.
 //
@@ -42,16 +42,31 @@ type retrier struct {
 	since   time.Time // of the first refusal that refusedFor was asked about
 	tries   int
 	paused  time.Duration
+	// endsAtStop is set if a stopping run never repeats the call, because the call starts or awaits very slow work.
+	endsAtStop bool
+}
+
+// outlastsStop reports whether even a stopping run retries the refused call.
+func (r *retrier) outlastsStop(refusal error) bool {
+	return r.t.mustFinish() && !r.endsAtStop && !r.t.isFreedLate(refusal)
+}
+
+// isStopped reports whether the run is stopping, and therefore does not retry the refused call.
+func (r *retrier) isStopped(refusal error) bool { return r.t.isStopping() && !r.outlastsStop(refusal) }
+
+// isFreedLate reports whether a refusal says that the object is in use, and AWS may take very long to release it.
+func (t *task) isFreedLate(refusal error) bool {
+	return resource.Is(refusal, resource.InUse) && t.provider.Schema().FreedLate
 }
 
 // shouldRetry reports whether a refused call may succeed if it is retried later.
 func (r *retrier) shouldRetry(err error) bool {
 	e, ok := errors.AsType[*resource.Error](err)
-	if !ok || r.t.halt.draining() != "" {
+	if !ok || r.isStopped(err) {
 		return false
 	}
-	if schema := r.t.provider.Schema(); e.Kind == resource.InUse && schema.FreedLate {
-		return r.refusedFor() < crash.Scale(schema.Deadlines.Delete)
+	if r.t.isFreedLate(err) {
+		return r.refusedFor() < crash.Scale(r.t.provider.Schema().Deadlines.Delete)
 	}
 	if r.paused >= retryBudget {
 		return false
@@ -77,7 +92,7 @@ func (r *retrier) shouldRetry(err error) bool {
 // withRetainedUser turns an "in use" refusal, for which the run would wait a long time, into a final error if a
 // retained dependent still uses the object.
 func (t *task) withRetainedUser(rec *record.Record, refusal error) error {
-	if !resource.Is(refusal, resource.InUse) || !t.provider.Schema().FreedLate {
+	if !t.isFreedLate(refusal) {
 		return refusal
 	}
 	if user := t.records.RetainedDependent(rec); user != "" {
@@ -135,8 +150,18 @@ func (r *retrier) freshDependency() bool {
 	return false
 }
 
-// pause reports the refusal and sleeps until the next attempt. It returns false if the run was stopped.
-func (r *retrier) pause(ctx context.Context, refusal error) bool {
+// awaitRetry sleeps until the next attempt of a refused call, and reports whether that attempt may still be sent.
+func (r *retrier) awaitRetry(ctx context.Context, refusal error) bool {
+	sleep := r.t.sleepUntilInterrupt
+	if r.outlastsStop(refusal) {
+		sleep = r.t.sleep
+	}
+	hasSlept := sleep(ctx, r.nextPause(refusal))
+	return !r.isStopped(refusal) && hasSlept
+}
+
+// nextPause reports the refusal, and returns the pause before the next attempt. It deducts the pause from the budget.
+func (r *retrier) nextPause(refusal error) time.Duration {
 	d := r.t.backoff(r.tries, r.longestPause(refusal))
 	r.tries++
 	r.paused += d
@@ -144,7 +169,7 @@ func (r *retrier) pause(ctx context.Context, refusal error) bool {
 		r.shown = e // A repeat differs only in its request ID, and would fill the log.
 	}
 	r.t.phase("wait", words.Retrying.With(r.shown).String(), r.t.now().Add(crash.Scale(d)))
-	return r.t.sleep(ctx, crash.Scale(d))
+	return crash.Scale(d)
 }
 
 // longestPause returns the upper limit of the next pause. The limit is low while a new dependency propagates, which
@@ -160,7 +185,7 @@ func (r *retrier) longestPause(refusal error) time.Duration {
 	return min(max(r.paused/4, time.Second), longestPause)
 }
 
-// countWait deducts time that passed outside of pause from the retry budget.
+// countWait deducts time that passed outside of pauses from the retry budget.
 func (r *retrier) countWait(d time.Duration) { r.paused += d }
 
 // awaitLateRead sleeps before a stale read is repeated, after n earlier pauses. It returns false if the run was stopped
@@ -195,12 +220,12 @@ var stillThere = []resource.Kind{resource.Throttled, resource.Cooldown, resource
 func (r *retrier) await(ctx context.Context, refusal error) ending {
 	t := r.t
 	schema := r.t.provider.Schema()
-	for r.shouldRetry(refusal) && r.pause(ctx, refusal) {
+	for r.shouldRetry(refusal) && r.awaitRetry(ctx, refusal) {
 		var obs *resource.Observation
 		switch kind := resource.KindOf(refusal); {
 		case kind == resource.Busy && schema.Settles: // The earlier change may take longer than the budget.
 			var end ending
-			obs, end = t.awaitReady(ctx, r.rec)
+			obs, end = t.pollUntilReady(ctx, r.rec, &readyPoll{isNeedless: func() bool { return r.isStopped(refusal) }})
 			deletesFailed := obs != nil && r.rec.Status == record.Deleting // A failed object can still be deleted.
 			if end.ended() && !deletesFailed {
 				return end
@@ -210,7 +235,7 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 		default: // It may really be gone, and somebody may have taken its name.
 			obs = t.read(resource.Needing(ctx, onlyOwner), r.rec.Key).Obs
 		}
-		if obs == nil {
+		if obs == nil || r.isStopped(refusal) {
 			continue
 		}
 		if store := obs.Owner[resource.TagStore]; t.isNewOwner(store) {
@@ -227,7 +252,7 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 			return failed(words.ReplacedMeanwhile.With(refusal))
 		}
 	}
-	return failed(refusal)
+	return t.skipIfNotChanged(r.rec, refusal, failed(refusal))
 }
 
 // isNewOwner reports whether another store has tagged the object since the task decided to change it (S4).

@@ -49,8 +49,7 @@ func (d *deployment) needsRollback(ctx context.Context, o *Outcome) bool {
 	if !hasStopped || !undoable || d.live {
 		return false
 	}
-	endedByFailure := slices.Contains([]string{whyFailed, whyBlocked, whyAlarm}, d.halt.draining())
-	if ctx.Err() != nil || d.halt.stopped() != nil || !endedByFailure {
+	if ctx.Err() != nil || d.halt.stopped() != nil || !d.halt.isByFailure() {
 		o.Summary = words.RunNotRolledBack.With(o.Summary).String()
 		return false
 	}

@@ -78,7 +78,7 @@ func (t *task) afterWrite(ctx context.Context, rec *record.Record, w decide.Work
 // started nothing (S40). f is the record's rollout with its secrets. If the response is lost, the record has no rollout
 // ID, and a poll searches for the rollout.
 func (t *task) startWork(ctx context.Context, rec *record.Record, f resource.FollowUp) ending {
-	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt}
+	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt, endsAtStop: true}
 	for {
 		before, end := t.prepareWork(ctx, f)
 		if end != proceed {
@@ -108,8 +108,8 @@ func (t *task) startWork(ctx context.Context, rec *record.Record, f resource.Fol
 		if end := t.recordRefusedStart(ctx, rec, err); end.ended() {
 			return end
 		}
-		if !retries.shouldRetry(err) || !retries.pause(ctx, err) {
-			return failed(words.WorkNotStarted.With(decide.NameOfWork(f.Kind), err))
+		if !retries.shouldRetry(err) || !retries.awaitRetry(ctx, err) {
+			return t.skipIfNotChanged(rec, err, failed(words.WorkNotStarted.With(decide.NameOfWork(f.Kind), err)))
 		}
 	}
 }

@@ -71,7 +71,7 @@ func (t *task) stopWork(ctx context.Context, rec *record.Record) ending {
 		if err == nil {
 			return end
 		}
-		// A second stop does no harm, so even a lost answer is worth another try. A failing run tries too, unlike for other calls.
+		// A second stop does no harm, so even a lost answer is worth another try. A failing run always tries.
 		mayPass := resource.Is(err, resource.Throttled) || resource.Is(err, resource.Busy) || resource.Is(err, resource.Uncertain)
 		if !mayPass || tries == maxStopTries || !t.sleep(ctx, crash.Scale(t.backoff(tries, longestPause))) {
 			return failed(words.WorkNotStopped.With(name, err))

@@ -74,7 +74,7 @@ func (w *workWait) givesUp(err error) bool {
 func (t *task) prepareWork(ctx context.Context, f resource.FollowUp) (before value.Map, _ ending) {
 	name := decide.NameOfWork(f.Kind)
 	wait := &workWait{t: t}
-	retries := &retrier{t: t, rec: t.record(), changed: t.record().TouchedAt}
+	retries := &retrier{t: t, rec: t.record(), changed: t.record().TouchedAt, endsAtStop: true}
 	shown := ""
 	for {
 		if why := t.halt.workCancelled(); why != nil {
@@ -85,7 +85,7 @@ func (t *task) prepareWork(ctx context.Context, f resource.FollowUp) (before val
 		t.withSlot(func() { p, err = t.rolloutProvider().Prepare(ctx, f) })
 		t.drainExpired(err)
 		switch {
-		case err != nil && retries.shouldRetry(err) && retries.pause(ctx, err):
+		case err != nil && retries.shouldRetry(err) && retries.awaitRetry(ctx, err):
 			continue
 		case err != nil:
 			return nil, failed(words.WorkNotStarted.With(name, err))

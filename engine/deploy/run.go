@@ -488,6 +488,7 @@ func (d *deployment) newTask(it *plan.Item) (*task, error) {
 	t.auto = !d.req.Strict
 	t.inTheWay = it.DeletesFirst
 	t.deletedGen = d.deletedEarly(it)
+	t.madeRoom = slices.ContainsFunc(it.DeletesFirst, d.hasRemoved)
 	t.acted = t.deletedGen > 0
 	p, ok := d.env.Cloud.Provider(it.Type)
 	if !ok {

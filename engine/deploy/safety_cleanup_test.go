@@ -76,7 +76,7 @@ func TestAReplacementDeletesOnlyTheObjectThatItsPlanNamed(t *testing.T) {
 	}, ifRecorded("Orders", asReplaced))
 	removes("the new object is unfinished", event.Skipped, ifRecorded("Orders", inStatus(record.Acknowledged)))
 
-	deletesFirst := safetyRule(t, func(s *situation) bool { return s.deployment.deleteEarly(s.ctx, s.planned.Ref()) })
+	deletesFirst := safetyRule(t, func(s *situation) bool { return s.deployment.deleteEarly(s.ctx, s.planned.Ref(), false) })
 	first := ifPlanned(action.Replace, func(it *plan.Item) { it.Order = plan.DeleteFirst })
 	deletesFirst("the plan creates first", false, ifPlanned(action.Replace), ifRecorded("Orders"))
 	deletesFirst("the record is newer than the plan", false, first,

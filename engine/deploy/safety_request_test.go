@@ -142,13 +142,15 @@ func TestOnlyAReadOfOurReadyObjectConfirmsAWrite(t *testing.T) {
 func TestAnInterruptEndsOnlyWaitsThatCanBeLeft(t *testing.T) {
 	oldDeleted := ifSoFar(func(s *situation) { s.deletedGen = 1 })
 	long := safetyRule(t, func(s *situation) bool { return s.sleep(s.ctx, time.Minute) }, ifInterrupted, ifActed)
-	long("a change has begun", false)
-	long("the old object is being deleted first", true, ifSoFar(func(s *situation) { s.deletesFirst = true }))
+	executed := ifSoFar(func(s *situation) { s.executed = true })
+	long("no call is known to be executed", false)
+	long("a call was executed", true, executed)
+	long("the old object is being deleted first", true, executed, ifSoFar(func(s *situation) { s.deletesFirst = true }))
 	long("the old object is gone, and the new one is missing", true, oldDeleted)
 
 	short := safetyRule(t, func(s *situation) bool { return s.sleep(s.ctx, time.Second) }, ifInterrupted)
 	short("nothing has begun", false)
-	short("a change has begun", true, ifActed)
+	short("a call was sent", true, ifActed)
 	short("the user interrupts again", false, ifActed, ifCancelled)
 
 	starts := safetyRule(t, func(s *situation) event.Result { return s.mayContinue(s.ctx, 0).result },

@@ -42,7 +42,8 @@ func (t *task) awaitTurn(rec *record.Record) (release func(), end ending) {
 			lock.release()
 		}
 	}
-	if why := t.halt.draining(); why != "" && len(held) > 0 && !t.acted { // A long queue must not outlast Ctrl-C.
+	isUnderWay := t.acted || t.hasBegun()
+	if why := t.halt.draining(); why != "" && len(held) > 0 && !isUnderWay { // A long queue must not outlast Ctrl-C.
 		release()
 		return nil, ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}

@@ -86,6 +86,7 @@ type making struct {
 	keptSnapshot   bool           // the service has refused that replacement as needless; see keepSnapshot
 	inTheWay       []record.Ref   // what is still to be deleted before the task's first change
 	deletedGen     int            // the version that this run has deleted ahead of its replacement, or 0
+	madeRoom       bool           // this run has deleted something for the sake of the task, or of its successor
 	lostStarts     int            // starts of work after a write that got no answer
 	workDeadline   time.Time      // see workWait.deadline
 
@@ -106,6 +107,8 @@ type deleting struct {
 // progress is what any task carries from one round to the next.
 type progress struct {
 	acted        bool               // this run has changed the resource or its record
+	executed     bool               // AWS has executed one of the task's calls, at least in part
+	refusedAll   record.Ref         // the generation that the task has left alone; see skipIfNotChanged
 	firstAction  action.Kind        // the first action that was neither a wait nor nothing
 	sameRevision bool               // the create was refused because an earlier revision has the same content
 	editedParams []string           // params that the template changed, found after a planned wait
@@ -259,7 +262,7 @@ func (t *task) mayContinue(ctx context.Context, round int) ending {
 	if ctx.Err() != nil {
 		return ends(event.Skipped, words.RunStopped.With())
 	}
-	if why := t.halt.draining(); why != "" && round == 0 && t.deletedGen == 0 {
+	if why := t.halt.draining(); why != "" && round == 0 && !t.hasBegun() {
 		return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
 	if round == 0 && !t.postponed {
@@ -343,6 +346,10 @@ func (t *task) end(e ending) ItemResult {
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
 		Replicated: t.replicated, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure}
+	if e.result == event.Skipped && t.refusedAll.ID != "" {
+		r.NotChanged = true
+		t.notChanged.add(t.refusedAll)
+	}
 	if !t.replaced {
 		r.KeptDrift = t.drift.kept
 	}

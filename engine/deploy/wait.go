@@ -120,11 +120,6 @@ func outputsMove(schema *resource.Schema) bool {
 	return slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool { return len(o.Follows) > 0 })
 }
 
-// awaitReady reads until the object is Ready or has failed, and returns that read.
-func (t *task) awaitReady(ctx context.Context, rec *record.Record) (*resource.Observation, ending) {
-	return t.pollUntilReady(ctx, rec, &readyPoll{})
-}
-
 // A readyPoll says how to read an object while waiting for it to be ready.
 type readyPoll struct {
 	// last is a read that was made just before the wait, and that serves as the first poll. It may be nil.
@@ -135,6 +130,8 @@ type readyPoll struct {
 	// allSent is set if no call waits for the object. A backfill, which can take hours, then ends the wait without a
 	// failure once the deadline has passed since the last call of any run.
 	allSent bool
+	// isNeedless ends the wait without an object once it returns true. It may be nil.
+	isNeedless func() bool
 }
 
 func (t *task) nextPoll(ctx context.Context, rec *record.Record, poll *readyPoll) decide.Look {
@@ -190,6 +187,9 @@ func (t *task) pollUntilReady(ctx context.Context, rec *record.Record, poll *rea
 		}
 		if err := t.halt.stopped(); err != nil {
 			return nil, ends(event.Skipped, err)
+		}
+		if poll.isNeedless != nil && poll.isNeedless() {
+			return nil, proceed
 		}
 		if !t.poll(ctx, n) {
 			return nil, ends(event.Skipped, words.RunStoppedUnready.With())

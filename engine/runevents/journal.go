@@ -258,6 +258,10 @@ func (j *journal) end(run record.Execution) {
 		}
 		j.settle(j.taskOf(p), p.At, event.Settled{Result: result, Reason: p.Reason, Answer: p.Answer})
 	}
+	for _, ref := range run.NotChanged {
+		t := j.taskOf(record.Problem{ID: ref.ID, Gen: ref.Gen})
+		j.settle(t, cmp.Or(t.last.At, run.Ended), event.Settled{Result: event.Skipped, NotChanged: true})
+	}
 	for _, t := range j.started {
 		switch {
 		case t.settled:

@@ -43,6 +43,7 @@ type Task struct {
 	Stack      record.StackID   `json:"-"`
 	Phase      event.Phase      `json:"-"`
 	PhaseSince time.Time        `json:"-"`
+	NotChanged bool             `json:"-"` // see event.Settled
 	Lost       string           `json:"-"` // why its last call got no answer
 	Log        []event.Envelope `json:"-"` // its last phases and calls
 
@@ -165,6 +166,7 @@ func (l *Timeline) recoveryOf(id string) *Task {
 func (l *Timeline) Settle(e event.Settled) *Task {
 	t := l.settledBy(e)
 	t.Result = e.Result
+	t.NotChanged = e.NotChanged
 	t.Reason = cmp.Or(e.Reason, t.Reason)
 	t.Answer = cmp.Or(e.Answer, t.Answer)
 	t.Action = cmp.Or(e.Action, t.Action)

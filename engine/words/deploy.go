@@ -20,6 +20,7 @@ var (
 		"You stopped the run before Reclaim had confirmed that the resource is yours.")
 	RunStoppedDeleting = define("run.stopped-deleting", "You stopped the run before the delete was confirmed.")
 	RunStoppedUnready  = define("run.stopped-unready", "You stopped the run before the resource was ready.")
+	RunRetryLeftOut    = define("run.retry-left-out", "AWS was too busy to accept the change, and the run stopped before it could retry.")
 	RunNotStarted      = define("run.not-started", "Not started: %1.")
 	RunWaitsFor        = define("run.waits-for", "It waits for %1.")
 	RunMissingValue    = define("run.missing-value", "This resource needs a value from %1 that is not known yet.")

@@ -23,7 +23,7 @@ func (pg Page) StepStates(steps []repair.Step) string {
 	for i := range steps {
 		s := &steps[i]
 		result := words.Join("; ", describe.Noun(s.Type)+" "+describe.StepResult(s), describe.InAWS(s))
-		rows = append(rows, []string{string(s.State), stepName(s), result})
+		rows = append(rows, []string{describe.StepState(s), stepName(s), result})
 	}
 	w := pg.open()
 	w.line(bold, "Steps of the unfinished run:")
@@ -50,6 +50,8 @@ func stepName(s *repair.Step) string { return describe.StepName(s, cmp.Or(s.Name
 func (w *page) stepDetails(s *repair.Step) {
 	isLate := len(s.Fields) == 0 && !s.RecheckAt.IsZero()
 	switch {
+	case s.NotChanged:
+		return
 	case s.State == repair.StepFailed:
 		w.para(0, warn, words.Join(": ", stepName(s), s.Reason))
 	case len(s.Fields) > 0, isLate:

@@ -178,6 +178,8 @@ func groupOf(e *editRow) (describe.Stage, string) {
 		return describe.StageStopped, e.partsDone() + " done"
 	case e.isDoneInPart():
 		return worst.stage, e.partsDone() + " done"
+	case worst.step.NotChanged:
+		return worst.stage, describe.StepState(worst.step)
 	case worst.stage != describe.StageUncertain, worst.step.Call == nil:
 		return worst.stage, ""
 	case worst.step.Call.Unanswered():

@@ -48,7 +48,9 @@ func (s *recoveryScreen) rows() (rows []widget.Row) {
 // addFailedCreates puts the answers for a failed create on the row of its edit. Splitting that row would list the rest
 // of the edit as live. A create gets its own row if it has no edit, or shares the edit with another failed create.
 func (s *recoveryScreen) addFailedCreates(g *fateGroups) {
-	creates := lists.Filter(s.topics, func(t *topic) bool { return t.group == failedCreate })
+	creates := lists.Filter(s.topics, func(t *topic) bool {
+		return t.group == failedCreate && !s.release.stepOf(t.finding).NotChanged
+	})
 	unlisted := map[string]*topic{}
 	for _, t := range creates {
 		t.edit = nil

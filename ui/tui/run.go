@@ -182,7 +182,8 @@ func (r *runScreen) end(result runner.Result, err error) {
 	r.outcome = result
 	r.failure = err
 	for _, it := range result.Items {
-		t := r.timeline.Settle(event.Settled{ID: it.ID, Gen: it.Gen, Action: it.Action, Result: it.Result, Reason: it.Reason})
+		t := r.timeline.Settle(event.Settled{ID: it.ID, Gen: it.Gen, Action: it.Action, Result: it.Result, Reason: it.Reason,
+			NotChanged: it.NotChanged})
 		t.Type = cmp.Or(t.Type, it.Type)
 	}
 	r.retell()

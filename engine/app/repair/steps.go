@@ -68,6 +68,9 @@ type Step struct {
 	From     record.Address  `json:"movedFrom,omitzero"`
 	State    StepState       `json:"state"`
 	Reason   string          `json:"reason,omitempty"`
+	// NotChanged is set if the state is failed only because AWS was busy, and a stopping run did not retry. AWS has
+	// executed none of the step's calls.
+	NotChanged bool `json:"notChanged,omitempty"`
 	// Unread is set if the state is unknown because AWS could not be read. Reason then has the error.
 	Unread bool `json:"unread,omitempty"`
 	// Fields has the properties that an unfinished update was changing. Their values never affect State (S88).

@@ -20,6 +20,8 @@ func (h *stackHistory) judge(s *trackedStep) {
 	s.record = o.record
 	problem := h.problemOf(s)
 	switch {
+	case h.wasSkippedAfterRefusal(s, o):
+		h.judgeSkipped(s, o)
 	case s.Action.IsRemoval():
 		s.judgeRemoval(o, problem)
 	case s.hasBegunWrite(o):
@@ -31,6 +33,24 @@ func (h *stackHistory) judge(s *trackedStep) {
 		s.judgeRecord(o, problem)
 	default:
 		s.judgeUnsent(o, problem)
+	}
+}
+
+// wasSkippedAfterRefusal reports whether the stopping run did not retry a step's first call, and neither a recovery nor
+// a later removal has continued the step.
+func (h *stackHistory) wasSkippedAfterRefusal(s *trackedStep, o objectHistory) bool {
+	hasLastEntry := len(o.own) > 0 && o.own[len(o.own)-1].Execution == h.run.ID
+	mayBeRemoved := s.Action.IsRemoval() && len(o.later) > 0
+	return hasLastEntry && !mayBeRemoved && slices.Contains(h.run.NotChanged, s.Ref())
+}
+
+// judgeSkipped judges a step for which wasSkippedAfterRefusal is true. The state is failed, because "not started"
+// promises that nothing was sent. An earlier attempt may have changed the object.
+func (h *stackHistory) judgeSkipped(s *trackedStep, o objectHistory) {
+	s.set(StepFailed, words.RunRetryLeftOut.With().String())
+	s.NotChanged = !o.has(func(entry record.Step) bool { return entry.Execution != h.run.ID })
+	if len(o.later) > 0 {
+		s.record = nil
 	}
 }
 

@@ -11,6 +11,7 @@
 //   - request: a failed or unfinished request never becomes "deployed" (S88).
 //   - required: the tags that an organization requires on Reclaim's own change sets and buckets.
 //   - rollback: rollbacks to an earlier deploy, and deploys of a stored source.
+//   - stop: a stopping run finishes each resource that it has begun, and leaves the others alone (S40).
 //
 // The topics share one package, because each test package costs a link of the whole program. world_test.go has what
 // they have in common. Package edits rolls back random edits, and package crashtest kills exports and rollbacks.

@@ -159,3 +159,22 @@ func TestAnInterruptEndsTheRetriesAndStartsNoRollback(t *testing.T) {
 		}
 	})
 }
+
+func TestAPolicyUpdateOutlastsServerErrorsAndSaysForHowLong(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	operations := map[string]string{"Policy": "PutRolePolicy", "QueuePolicy": "SetQueueAttributes", "TopicPolicy": "SetTopicAttributes"}
+	for id, operation := range operations {
+		t.Run(id, func(t *testing.T) {
+			inStopWorld(t, func(w *stopWorld) {
+				var notes []string
+				w.App.Notify = func(note string) { notes = append(notes, note) }
+				w.deploy(sampleResources(id, 1))
+				w.Cloud.AddFault(awssim.Fault{Operation: operation, Kind: awssim.Refused, Status: 503, Times: 3})
+				w.deploy(sampleResources(id, 2))
+				w.wantLive(sampleResources(id, 2))
+				w.wantText(strings.Join(notes, "\n"), "retrying for up to 15s")
+			})
+		})
+	}
+}

@@ -104,6 +104,8 @@ type Settled struct {
 	Reason   string      `json:"reason,omitempty"` // for a person: what happened and what to do next
 	Answer   string      `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
 	Moved    bool        `json:"moved,omitempty"`  // the resource went to another stack; Action is then retain
+	// NotChanged is set if a stopping run skipped the resource after AWS had refused all its calls.
+	NotChanged bool `json:"notChanged,omitempty"`
 }
 
 // Judged is a verdict reached during a run.

@@ -100,6 +100,9 @@ type Execution struct {
 	LeftOut int `json:"leftOut,omitempty"`
 	// Problems are the first resources that the run could not finish, failures before the others.
 	Problems []Problem `json:"problems,omitempty"`
+	// NotChanged lists the generations that a stopping run skipped after AWS had refused all their calls, for example
+	// by throttling them.
+	NotChanged []Ref `json:"notChanged,omitempty"`
 	// Outputs are the stack's outputs after the run, sealed. If nil, those of an earlier run still apply.
 	Outputs []Output `json:"outputs"`
 	// OutputSources maps each output to the generations that its value refers to. Earlier releases stored none.
@@ -116,6 +119,7 @@ func (e *Execution) Clone() Execution {
 	c.Withheld = slices.Clone(e.Withheld)
 	c.Counts = maps.Clone(e.Counts)
 	c.Problems = slices.Clone(e.Problems)
+	c.NotChanged = slices.Clone(e.NotChanged)
 	c.Outputs = slices.Clone(e.Outputs)
 	c.OutputSources = maps.Clone(e.OutputSources)
 	c.StaleOutputs = slices.Clone(e.StaleOutputs)

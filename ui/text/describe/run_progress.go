@@ -107,7 +107,7 @@ func (s *Story) StageOf(t *runevents.Task) Stage {
 		return StageRunning
 	case t.Busy():
 		return StageUncertain
-	case !t.Started.IsZero():
+	case !t.Started.IsZero() && !t.NotChanged:
 		return StageStopped
 	}
 	return StageQueued

@@ -35,7 +35,20 @@ var stepStages = map[repair.StepState]Stage{
 const NotRead = "AWS not read"
 
 // StepStage is the stage that a step is listed under.
-func StepStage(s *repair.Step) Stage { return stepStages[s.State] }
+func StepStage(s *repair.Step) Stage {
+	if s.NotChanged {
+		return StageQueued
+	}
+	return stepStages[s.State]
+}
+
+// StepState is the word for a step's state.
+func StepState(s *repair.Step) string {
+	if s.NotChanged {
+		return "not changed"
+	}
+	return string(s.State)
+}
 
 // StepSign is the sign of a step's action.
 func StepSign(s *repair.Step) string { return stepWordings[s.Action].sign }
@@ -75,6 +88,9 @@ func stepWords(s *repair.Step) string {
 		}
 		return wording.done
 	case repair.StepFailed:
+		if s.NotChanged {
+			return wording.notStarted
+		}
 		return wording.failed
 	default:
 		return wording.unknown

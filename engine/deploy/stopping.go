@@ -1,0 +1,81 @@
+package deploy
+
+import (
+	"slices"
+	"sync"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/words"
+)
+
+// A stopping run finishes each resource that it has begun to change, and leaves the others alone (S40). For example, a
+// function that has its new handler name still gets its new code, although Lambda refuses that call for some seconds.
+
+// isStopping reports whether the run starts no further changes. It notices an interrupt before watchDrain does.
+func (s *activeRun) isStopping() bool {
+	if s.interrupted() {
+		s.halt.drain(whyInterrupted)
+	}
+	return s.halt.draining() != ""
+}
+
+// closesGap reports whether the stack lacks a resource until the task, or the successor that waits for it, is done.
+func (t *task) closesGap() bool {
+	return t.madeRoom || t.deletedGen > 0 || (t.deletesFirst && t.executed)
+}
+
+// hasBegun reports whether AWS has executed one of the task's calls, or something was deleted to make room for it.
+func (t *task) hasBegun() bool { return t.executed || t.closesGap() }
+
+// mustFinish reports whether the task keeps waiting and retrying while the run stops. Finishing a change would only
+// delay a rollback that undoes the change, but no rollback brings back a deleted resource.
+func (t *task) mustFinish() bool {
+	if t.halt.stopped() != nil {
+		return false
+	}
+	return t.closesGap() || (t.executed && !t.awaitsRollback())
+}
+
+// awaitsRollback reports whether an automatic rollback will undo the run's updates.
+func (t *task) awaitsRollback() bool {
+	if t.deployment == nil || t.interrupted() {
+		return false
+	}
+	onFailure := t.deployment.req.OnFailure
+	return onFailure != nil && onFailure.UndoUpdates && t.halt.isByFailure()
+}
+
+// temporary are the refusals that do not point to a mistake in the request.
+var temporary = []resource.Kind{resource.Throttled, resource.Busy, resource.Cooldown}
+
+// skipIfNotChanged returns the ending of a task that will not repeat a refused call. The task is skipped if it has
+// changed nothing, and only the stop of the run prevents the retry. Otherwise the task ends with failure.
+func (t *task) skipIfNotChanged(rec *record.Record, refusal error, failure ending) ending {
+	isTemporary := slices.Contains(temporary, resource.KindOf(refusal))
+	stopsInOrder := t.isStopping() && t.halt.stopped() == nil
+	if failure.result != event.Failed || !isTemporary || !stopsInOrder || t.hasBegun() {
+		return failure
+	}
+	t.refusedAll = rec.Ref()
+	return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(t.halt.draining())))
+}
+
+// refList collects generations. It is safe for concurrent use.
+type refList struct {
+	mu   sync.Mutex
+	refs []record.Ref
+}
+
+func (l *refList) add(ref record.Ref) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.refs = append(l.refs, ref)
+}
+
+func (l *refList) all() []record.Ref {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.Clone(l.refs)
+}
