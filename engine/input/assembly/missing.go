@@ -14,11 +14,14 @@ import (
 // maxListed is how many lookups or stacks a message names.
 const maxListed = 5
 
-// missingFor returns an error for each missing lookup that may have affected one of the stacks.
+// missingFor returns an error for each missing lookup that may have affected one of the stacks. If lookups in a
+// stack's own account refuse the stack, it reports only those, because every account has the same dummy values.
 func (a *Assembly) missingFor(stacks []*Stack) []error {
 	affects := map[string]bool{}
 	for _, s := range stacks {
-		for _, l := range s.affectingLookups() {
+		all := s.affectingLookups()
+		own := lists.Filter(all, func(l Lookup) bool { return l.Props.Account == s.Account })
+		for _, l := range lists.Or(own, all) {
 			affects[l.Key] = true
 		}
 	}

@@ -74,6 +74,20 @@ func TestAStackWithoutAnAccountIsCheckedWhereItIsDeployed(t *testing.T) {
 	wantCode(t, a.Stacks[0].CheckLookups("prod"), words.AssemblyMissing)
 }
 
+func TestAStackWithItsOwnDummyDoesNotBlameAnotherAccount(t *testing.T) {
+	a, err := Read(folder(t, map[string]string{"t.json": `{'A': 'vpc-12345'}`, manifestName: `{
+		'missing': [{'key': 'prod-vpc', 'provider': 'vpc-provider', 'props': {'account': 'prod'}},
+			{'key': 'dev-vpc', 'provider': 'vpc-provider', 'props': {'account': 'dev'}}],
+		'artifacts': {'Dev': {STACK, 'environment': 'aws://dev/r', 'properties': {'templateFile': 't.json'}}}}`}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = a.Check(a.Stacks...)
+	if err == nil || !strings.Contains(err.Error(), "dev-vpc") || strings.Contains(err.Error(), "prod-vpc") {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestAHugeManifestIsRefused(t *testing.T) {
 	dir := folder(t, map[string]string{manifestName: `{}`})
 	if err := os.Truncate(filepath.Join(dir, manifestName), maxFileSize+1); err != nil {
