@@ -50,6 +50,11 @@ func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	return c.run(ctx, c.inDoubt()), nil
 }
 
+// Unlocking returns the request that only takes a run's lock and releases it. It neither changes a resource nor waits.
+func Unlocking(stack record.StackID, run string) RecoverRequest {
+	return RecoverRequest{Stack: stack, TakeLock: run, AllLater: true}
+}
+
 // recoveryRun is one run of recover.
 type recoveryRun struct {
 	*activeRun
@@ -175,7 +180,7 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 // the record waits instead (S33).
 func (c *recoveryRun) isPostponed(rec *record.Record) bool {
 	answersOthers := !c.req.Auto && len(c.req.Decide) > 0
-	return c.decision(rec) == nil && (answersOthers || slices.Contains(c.req.Later, rec.ID))
+	return c.decision(rec) == nil && (answersOthers || c.req.AllLater || slices.Contains(c.req.Later, rec.ID))
 }
 
 // decision returns the user's decision about a record, or nil.

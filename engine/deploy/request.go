@@ -139,6 +139,7 @@ type RecoverRequest struct {
 	Auto     bool              // recover automatically where that is safe (S19)
 	Decide   []record.Decision // bound to revision and input hash
 	Later    []string          // the IDs that the user has postponed; Auto does not apply to them
+	AllLater bool              // every record without a decision is postponed
 	// OnlyDecided forbids the automatic step that follows a decision to wait.
 	OnlyDecided bool
 	// AllowDataLoss are the IDs for which a decision to delete may destroy data (S25).

@@ -57,6 +57,11 @@ type Orphan struct {
 // Refused reports whether the orphan is only the record of a create that the service refused.
 func (o *Orphan) Refused() bool { return o.Record != nil && o.Record.Refused() }
 
+// IsUnfinishedIn reports whether the orphan is an unfinished create or take-over of a stack.
+func (o *Orphan) IsUnfinishedIn(stack record.StackID) bool {
+	return o.Kind == OrphanUnfinished && o.Stack == stack
+}
+
 // Named has the logical IDs of a stack's template.
 type Named struct {
 	IDs    map[string]bool

@@ -38,6 +38,11 @@ type OrphanCheck struct {
 	namesake *resource.Candidate // of verdict.OrphanAnother: what has the orphan's name
 }
 
+// FoundNothing reports whether a search that could have found the object has not. The object may still appear.
+func (s *OrphanCheck) FoundNothing() bool {
+	return s.State == verdict.OrphanAbsent || s.State == verdict.NotVisible
+}
+
 // CheckOrphan searches for an orphan's object by its key and all its nonces. An error means that the store could not be read.
 func (g *Gatherer) CheckOrphan(ctx context.Context, o *Orphan) (OrphanCheck, error) {
 	if o.Record != nil && g.needsVerdict(o.Record) {

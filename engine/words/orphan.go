@@ -4,8 +4,8 @@ package words
 var (
 	OrphanRefused = define("orphan.refused",
 		"AWS rejected the request to create this resource, so nothing was created. The next deploy tries again.")
-	OrphanUncertain     = define("orphan.uncertain", "A deploy stopped while it was creating this resource.")
-	OrphanHalfTakenOver = define("orphan.half-taken-over", "A deploy stopped while it was taking over this resource.")
+	OrphanUncertain     = define("orphan.uncertain", "A deploy began to create this resource, and has recorded no result.")
+	OrphanHalfTakenOver = define("orphan.half-taken-over", "A deploy began to take over this resource, and has recorded no result.")
 	OrphanDeleteRefused = define("orphan.delete-refused", "AWS rejected the request to delete this resource.")
 	OrphanHalfDeleted   = define("orphan.half-deleted",
 		"Reclaim started to delete this resource, but never confirmed that it is gone.")

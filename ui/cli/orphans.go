@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/app/repair"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
@@ -55,8 +56,21 @@ func (s *session) orphans(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.reportOrphans(ctx, list, s.opt.check)
+	deploys, err := s.unendedDeploys(ctx, list)
+	if err != nil {
+		return err
+	}
+	s.reportOrphans(ctx, list, s.opt.check, deploys)
 	return nil
+}
+
+// unendedDeploys returns the deploys that the text of a list shows. A filter keeps those that have a matching create.
+func (s *session) unendedDeploys(ctx context.Context, list *repair.OrphanList) ([]stackinfo.AdvisedDeploy, error) {
+	deploys, err := s.app.StackInfo.UnendedDeploys(ctx, list.Stack)
+	return lists.Filter(deploys, func(d stackinfo.AdvisedDeploy) bool {
+		isOwnCreate := func(o repair.Orphan) bool { return o.IsUnfinishedIn(d.Run.Stack) }
+		return !s.opt.orphans.HasFilter() || slices.ContainsFunc(list.Orphans, isOwnCreate)
+	}), err
 }
 
 func (s *session) findOrphans(ctx context.Context, stack string) (*repair.OrphanList, error) {
@@ -80,7 +94,7 @@ func (s *session) findOrphans(ctx context.Context, stack string) (*repair.Orphan
 	return s.app.Repair.Orphans(ctx, q)
 }
 
-func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, checked bool) {
+func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, checked bool, deploys []stackinfo.AdvisedDeploy) {
 	j := orphansJSON{Checked: checked, Orphans: []orphanJSON{}, Hidden: list.Hidden, Next: []string{},
 		Confirmed: list.Confirmed, Unconfirmed: len(list.Unconfirmed)}
 	for _, o := range list.Orphans {
@@ -99,7 +113,7 @@ func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, ch
 	s.rep.result = j
 	needsDecision := func(o repair.Orphan) bool { return !s.app.Repair.NeedsNoDecision(o) }
 	saysNoOrphans := list.Hidden == 0 && !slices.ContainsFunc(list.Orphans, needsDecision)
-	s.rep.text = s.orphansText(list, &j)
+	s.rep.text = s.orphansText(list, deploys, &j)
 	if saysNoOrphans {
 		for _, status := range s.app.Repair.StatusOfLeftReplacements(ctx, list.Stack) {
 			s.printf("%s", describe.LeftReplacement(status))
@@ -119,17 +133,17 @@ func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, ch
 }
 
 // orphansText lists the orphans. Unless the user asks for a type, those that need no decision get one line for each type.
-func (s *session) orphansText(list *repair.OrphanList, j *orphansJSON) string {
+func (s *session) orphansText(list *repair.OrphanList, deploys []stackinfo.AdvisedDeploy, j *orphansJSON) string {
 	isFolded := func(o repair.Orphan) bool { return s.opt.orphans.Type == "" && s.app.Repair.NeedsNoDecision(o) }
 	folded := lists.Filter(list.Orphans, isFolded)
 	listed := slices.DeleteFunc(list.Orphans, isFolded)
 	cleared := lists.Filter(listed, repair.Orphan.Cleared)
 	text := s.page().FoldedOrphans(folded, func(typ string) string { return s.app.Line(list.ArgsOfType(typ, j.Checked)...) })
-	isAllFolded := len(folded) > 0 && len(listed)+list.Hidden == 0
+	isAllFolded := len(folded) > 0 && len(listed)+len(deploys)+list.Hidden == 0
 	if isAllFolded {
 		return "No orphans need a decision.\n" + text
 	}
-	text += s.page().Orphans(slices.DeleteFunc(listed, repair.Orphan.Cleared), list.Hidden, j.Next)
+	text += s.page().Orphans(slices.DeleteFunc(listed, repair.Orphan.Cleared), list.Hidden, j.Next, deploys...)
 	return text + s.page().ClearedTombstones(cleared, len(cleared) == len(j.Orphans)+j.Hidden+j.Unconfirmed)
 }
 

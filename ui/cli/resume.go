@@ -41,6 +41,9 @@ func (s *session) planResuming(ctx context.Context, verb string, stacks *prepare
 			if locked.Lock.Alive == resource.No && s.opt.takeLock == "" && !isLeaving {
 				s.app.Notify(words.ResumeKeepsRequest.With().String())
 			}
+			if locked.Lock.Alive == resource.Perhaps && verb == command.Destroy && !isLeaving {
+				s.app.Notify(words.LockTakeToDestroy.With(locked.Lock.Execution).String())
+			}
 			return r, err
 		case resumeErr != nil:
 			return r, resumeErr

@@ -1,12 +1,16 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"reclaim/engine/app/repair"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -18,11 +22,19 @@ var sightTone = map[verdict.Kind]tone{
 	verdict.OrphanAbsent: good, verdict.OrphanClaimed: good,
 }
 
-// Orphans lists orphans with their reasons and check results. hidden counts those that filters left out.
-func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
+// Orphans lists orphans with their reasons and check results. hidden counts those that filters left out. Each of
+// deploys comes first, with its unfinished creates.
+func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string, deploys ...stackinfo.AdvisedDeploy) string {
 	w := pg.open()
-	if len(list) == 0 {
+	if len(list)+len(deploys) == 0 {
 		w.para(0, plain, "No orphans.")
+	}
+	for i, d := range deploys {
+		w.unendedDeploy(d, lists.Filter(list, func(o repair.Orphan) bool { return o.IsUnfinishedIn(d.Run.Stack) }))
+		list = lists.Filter(list, func(o repair.Orphan) bool { return !o.IsUnfinishedIn(d.Run.Stack) })
+		if i < len(deploys)-1 || len(list)+len(next) > 0 {
+			w.blank()
+		}
 	}
 	f := w.labelledLines(2, 7)
 	for _, same := range orphanRows(list) {
@@ -52,6 +64,46 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string) string {
 	}
 	w.next(next)
 	return w.String()
+}
+
+// unendedDeploy writes a deploy, one line for each of its unfinished creates, and the commands that resolve them all.
+func (w *page) unendedDeploy(d stackinfo.AdvisedDeploy, creates []repair.Orphan) {
+	run := d.Run
+	fate := "it died"
+	if d.MayBeRunning() {
+		run = new(d.Lock.Begun()) // A recovery may have taken the deploy's lock.
+		fate = "it may still be running"
+	}
+	w.line(bold, d.Stack, fmt.Sprintf("  %s %s by %s, last active %s; %s",
+		run.Verb, run.ID, run.Owner.User, words.Age(w.Now, d.LastActive), fate))
+	w.createRows(creates)
+	if d.MayBeRunning() {
+		w.linef("  Once %s has ended:", cmp.Or(run.Owner.Job, "that run on "+run.Owner.Host))
+	}
+	if d.Abandon == "" {
+		w.labelledLines(2, 7).commands("next", d.Keep)
+		return
+	}
+	choices := w.labelledLines(2, 12)
+	choices.commands("keep it", d.Keep)
+	choices.commands("abandon it", d.Abandon)
+}
+
+// createRows writes a table of unfinished creates, and then explains each result that needs attention.
+func (w *page) createRows(creates []repair.Orphan) {
+	table := w.open()
+	table.table(2, lists.Map(creates, func(o repair.Orphan) []string {
+		physical := cmp.Or(cmp.Or(o.Seen, &recovery.OrphanCheck{}).Physical, o.Physical)
+		return []string{o.Label(), describe.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, physical}
+	}))
+	for line := range strings.Lines(table.String()) {
+		w.write(strings.TrimRight(line, ", \n")) // A create without an ID ends with an empty cell.
+	}
+	for _, o := range creates {
+		if o.Seen != nil && sightTone[o.Seen.State] == bad {
+			w.para(2, bad, o.Label()+": "+o.Names.In(o.Seen.Summary))
+		}
+	}
 }
 
 // orphanRows groups the orphans that share a row. Those are the old default IDs of one custom resource, which gets another

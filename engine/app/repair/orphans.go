@@ -20,7 +20,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
@@ -43,7 +42,7 @@ func (o Orphan) Cleared() bool {
 	if o.Tombstone == nil || !o.Tombstone.Deleted() || o.Seen == nil {
 		return false
 	}
-	return o.Seen.State == verdict.OrphanAbsent || o.Seen.State == verdict.NotVisible
+	return o.Seen.FoundNothing()
 }
 
 // OrphanQuery selects orphans. The zero value selects all.
@@ -156,6 +155,9 @@ func isSuperseded(o *recovery.Orphan, generations []*record.Record) bool {
 	isSuccessor := func(r *record.Record) bool { return r.Gen != o.Gen && r.Current() && !r.Uncertain() }
 	return !o.Record.Uncertain() && slices.ContainsFunc(generations, isSuccessor)
 }
+
+// HasFilter reports whether the query leaves out some orphans of the stacks that it selects.
+func (q *OrphanQuery) HasFilter() bool { return q.Type != "" || q.Status != "" || q.Age != 0 }
 
 func (q *OrphanQuery) matches(o *recovery.Orphan, now time.Time) bool {
 	typeFits := q.Type == "" || o.Type == q.Type

@@ -1,7 +1,6 @@
 package repair
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +24,8 @@ import (
 type Answer struct {
 	*plan.CheckedOrphan
 	To action.Kind
+	// TakeLock is the run whose lock the user has agreed to take, or "". It is the same in all answers for a stack.
+	TakeLock string
 }
 
 // CleanUp applies answers for orphans, one stack after another. It checks each orphan again first. A stack that fails does not stop
@@ -64,7 +65,10 @@ type cleaner struct {
 
 func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer) error {
 	w, err := cl.Connect(ctx, id)
-	if err := cmp.Or(err, cl.CheckUnlocked(ctx, id)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := cl.unlock(ctx, id, answers[0].TakeLock); err != nil {
 		return err
 	}
 	if err := cl.resolveRecords(ctx, id, answers); err != nil {
@@ -87,6 +91,18 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer)
 		}
 	}
 	return cl.deleteAsApproved(ctx, id)
+}
+
+// unlock takes the lock of a run, unless run is "". It fails if the stack is locked afterwards. The recovery reports no
+// events, because they would list resources that the user has not answered for.
+func (cl *cleaner) unlock(ctx context.Context, id record.StackID, run string) error {
+	if run != "" && !cl.ctl.IsInterrupted(ctx) {
+		_, err := cl.Recover(ctx, deploy.Unlocking(id, run), prepare.Control{Stop: cl.ctl.Stop})
+		if err != nil {
+			return err
+		}
+	}
+	return cl.CheckUnlocked(ctx, id)
 }
 
 // skips reports whether the user has stopped the clean-up. If so, it adds a "skipped" outcome for the orphan.

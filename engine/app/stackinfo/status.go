@@ -44,6 +44,7 @@ type Status struct {
 	// has only a part of that run, or also a part of a later run.
 	Live        *record.Execution
 	LiveIsMixed bool
+	Unended     *UnendedDeploy // nil unless the latest change is a deploy that has no end, and is not known to be running
 
 	Counts      map[record.Status]int
 	Uncertain   []string     // logical IDs
@@ -64,6 +65,7 @@ type Status struct {
 	Exporting    bool // its export to CloudFormation is unfinished
 	HandedOver   bool // that export has finished
 	Destroyed    bool // nothing is left of it but its history, and it has not been planned again
+	Emptied      bool // its latest change is a destroy, finished or not, and it has no record left
 	TrialEnded   bool // a destroy ended its trial, and it has not been planned again
 	Removed      bool // its app no longer has it
 	Unlisted     bool // it is Removed, and that app is a reclaim.yaml
@@ -200,7 +202,8 @@ func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) 
 	}
 	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
 	s.Advice = si.Advice(s.Suggestions...)
-	return s, nil
+	err := s.addLatestChange(v, records)
+	return s, err
 }
 
 // inProgress reports whether a running process is creating or taking over the resource.

@@ -9,14 +9,25 @@ import (
 	"reclaim/engine/words"
 )
 
-// NothingToDo counts orphans that need no decision: "nothing to do: 8 deleted, 40 retained versions".
+const notFound = "not found"
+
+// wasGivenUp reports whether a tombstone stands for a create that a run or a person gave up. t may be nil.
+func wasGivenUp(t *record.Tombstone) bool {
+	return t != nil && (t.Why == record.WhyNotFound || t.Why == record.WhyLetGo)
+}
+
+// NothingToDo counts orphans that need no decision: "nothing to do: 8 deleted, 2 not found, 40 retained versions".
 func NothingToDo(tombstones []*record.Tombstone) string {
 	var parts []string
 	deleted := len(lists.Filter(tombstones, (*record.Tombstone).Deleted))
 	if deleted > 0 {
 		parts = append(parts, fmt.Sprint(deleted, " deleted"))
 	}
-	if retained := len(tombstones) - deleted; retained > 0 {
+	givenUp := len(lists.Filter(tombstones, wasGivenUp))
+	if givenUp > 0 {
+		parts = append(parts, fmt.Sprint(givenUp, " ", notFound))
+	}
+	if retained := len(tombstones) - deleted - givenUp; retained > 0 {
 		parts = append(parts, words.Count(retained, "retained version"))
 	}
 	return "nothing to do: " + strings.Join(parts, ", ")

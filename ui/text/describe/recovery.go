@@ -158,8 +158,9 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	if o.AddedInTrial {
 		t.Row = "added in a trial"
 	}
-	if o.Tombstone != nil && o.Tombstone.Why == record.WhyNotFound {
-		t.Row = "create given up"
+	wasNotFound := o.Tombstone != nil && o.Tombstone.Why == record.WhyNotFound
+	if wasNotFound {
+		t.Row = notFound
 	}
 	deleted := o.Tombstone != nil && o.Tombstone.Deleted()
 	if deleted {
@@ -172,6 +173,10 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 		t.Row = Finding(seen.Finding).Row
 	case seen.Duplicate:
 		t.Row = "duplicate"
+	case wasGivenUp(o.Tombstone) && seen.FoundNothing():
+		t.Row = notFound
+	case wasNotFound && seen.State == verdict.OrphanFound:
+		t.Row = "created late"
 	case deleted && seen.State == verdict.OrphanFound:
 		t.Row = "exists after its delete"
 	case deleted && seen.State == verdict.NotVisible: // "deleted" still holds
