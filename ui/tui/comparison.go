@@ -20,6 +20,7 @@ const (
 	mostCompared    = 3  // candidates; more are listed instead
 	mostDifferences = 3  // rows
 	widestTable     = 92 // fits the detail pane beside a list
+	widestJSON      = 24 // a longer object would be cut
 	tableGap        = 3
 )
 
@@ -81,16 +82,51 @@ func (m *model) briefComparison(f *recovery.Finding) widget.Text {
 	}
 	properties := compareCandidates(candidates)
 	differing := lists.Filter(properties, func(p *comparedProperty) bool { return p.anyField(differs) })
+	var inWords []string
 	for _, p := range differing[:min(len(differing), mostDifferences)] {
+		if changes := p.changesInWords(candidates); changes != nil {
+			inWords = append(inWords, changes...)
+			continue
+		}
 		row := []widget.Span{dim(describe.Label(p.path)), plain(describe.BriefValue(p.requested))}
 		rows = append(rows, append(row, lists.Map(p.fields, briefCell)...))
 	}
 	var out widget.Text
+	width := min(m.canvas.Width-4, widestTable)
 	if len(rows) > 1 || len(candidates) > 1 {
-		out = cutTable(rows, min(m.canvas.Width-4, widestTable))
+		out = cutTable(rows, width)
+	}
+	for _, change := range inWords {
+		out.Say(theme.Warn, startOf(change, width))
 	}
 	out.Say(theme.Dim, countUnlisted(properties))
 	return out
+}
+
+// changesInWords says what reclaiming each candidate would change, as a plan does. It is for a property whose JSON would
+// be cut in the table. It returns nil for any other property, and for one whose cells must say more or hide a value.
+func (p *comparedProperty) changesInWords(candidates []recovery.Candidate) (lines []string) {
+	hasLongJSON := isLongJSON(p.requested) || p.anyField(func(f *diff.Field) bool { return isLongJSON(f.Observed) })
+	if !hasLongJSON || p.anyField(describe.MayBeSecret) || p.anyField(isBlocked) {
+		return nil
+	}
+	for _, c := range candidates {
+		subject := "if reclaimed: "
+		if len(candidates) > 1 {
+			subject = fmt.Sprintf("if no. %d is reclaimed: ", c.N)
+		}
+		for _, change := range describe.FieldChanges(c.Fields) {
+			if change.Field.Path == p.path {
+				lines = append(lines, subject+change.Row)
+			}
+		}
+	}
+	return lines
+}
+
+func isLongJSON(v value.Value) bool {
+	text := describe.BriefValue(v)
+	return strings.HasPrefix(text, "{") && widget.Width(text) > widestJSON
 }
 
 func briefCell(f *diff.Field) widget.Span {

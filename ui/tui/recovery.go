@@ -164,11 +164,13 @@ func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) 
 	default:
 		a.sign = "="
 	}
-	mayDestroy := o.Data != "" || a.section == deletes
+	isOneOfSeveral := len(describe.Contenders(f)) > 1 // For an unproven resource, o.Typed is set.
+	mayDestroy := o.Data != "" || (a.section == deletes && isOneOfSeveral)
 	if o.Typed != "" || mayDestroy || o.Choice == action.Adopt {
 		a.typed = nameToConfirm(f.Names, f.ID, cmp.Or(o.Typed, o.Physical))
 	}
-	if o.Choice == f.Default && len(f.Candidates) < 2 && a.typed == "" {
+	isHarmless := a.typed == "" && a.section != deletes
+	if o.Choice == f.Default && len(f.Candidates) < 2 && isHarmless {
 		a.alias = "C"
 	}
 	return a

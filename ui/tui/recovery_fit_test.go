@@ -62,7 +62,10 @@ func (u *user) showsWholeQuestion(asked *topic) {
 		isUnexplained := a.consequence == "" && a.Option.Choice != action.Later
 		hidesDelete := a.section == deletes && !strings.Contains(a.consequence, "deletes")
 		overwrites := a.Option.Effect.Has(words.TakesOverAs) || a.Option.Effect.Has(words.ThenUpdated)
-		if isUnexplained || hidesDelete || (overwrites && !strings.Contains(a.consequence, "overwrites")) {
+		statesChange := slices.ContainsFunc([]string{"overwrites", "changes", "→"}, func(word string) bool {
+			return strings.Contains(a.consequence, word)
+		})
+		if isUnexplained || hidesDelete || (overwrites && !statesChange) {
 			u.Fatalf("answer %d does not say what it does:\n%s", a.Key, screen)
 		}
 	}

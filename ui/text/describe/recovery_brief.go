@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
@@ -139,13 +140,9 @@ func fieldsOf(f *recovery.Finding, o recovery.Option) []diff.Field {
 }
 
 func reclaimConsequence(o recovery.Option, fields []diff.Field) string {
-	const longestLabel = 30
+	const longestRow = 54 // fits beside the longest name of an answer at 80 columns
 	changes := FieldChanges(fields)
 	isUnconfirmed := func(f diff.Field) bool { return f.Verdict != diff.Match && !f.Folded }
-	changed := words.Plural(len(changes), "property", "properties")
-	if len(changes) == 1 && len(changes[0].Label) <= longestLabel {
-		changed = "its " + changes[0].Label
-	}
 	switch {
 	case o.Effect.Has(words.ReplacedNext):
 		return "the next plan asks to replace it"
@@ -157,10 +154,10 @@ func reclaimConsequence(o recovery.Option, fields []diff.Field) string {
 		return "it matches the request, and stays as it is"
 	case len(changes) == 0:
 		return "it stays as it is"
-	case slices.ContainsFunc(changes, func(c Change) bool { return c.Old != None }):
-		return "overwrites " + changed
+	case len(changes) == 1 && !MayBeSecret(changes[0].Field) && utf8.RuneCountInString(changes[0].Row) <= longestRow:
+		return changes[0].Row
 	}
-	return "sets " + changed
+	return "changes " + words.Plural(len(changes), "property", "properties")
 }
 
 func letGoConsequence(candidates int) string {
