@@ -149,7 +149,7 @@ func ownPath() (string, error) {
 	return filepath.Abs(self)
 }
 
-// crash runs the demo's deploys. They are strict, so that they leave a lost response for the user to resolve.
+// crash runs the demo's deploys.
 func (d *demoRun) crash(ctx context.Context) (story []string, err error) {
 	log, err := os.Create(filepath.Join(d.dir, "deploy.log"))
 	if err != nil {
@@ -157,7 +157,7 @@ func (d *demoRun) crash(ctx context.Context) (story []string, err error) {
 	}
 	defer log.Close()
 	story, err = d.cloud.Crash(ctx, d.dir, func(file string) *exec.Cmd {
-		child := d.command("deploy", file, "--yes", "--strict", "--scope", "123456789012/"+simRegion)
+		child := d.command("deploy", file, "--yes", "--scope", "123456789012/"+simRegion)
 		child.Stdout = log
 		child.Stderr = log
 		return child

@@ -37,7 +37,9 @@ func (a *animation) takeTour(t *testing.T) {
 		a.shoot(u.sees("BLOCKED", "UNVERIFIED"), 4.5, "A diff also shows what could not be compared")
 		a.shoot(u.press("D").asked(true), 3, "You deploy what you have ticked, and nothing else")
 		a.generated = w.generated()
-		a.shoot(u.press("Y").finish().press("o").sees("PreviewApi"), 4.5, "Orphans: what no stack manages stays listed until you decide")
+		a.shoot(u.press("Y").finish().press("o down").sees("PreviewApi", "delete it"), 4.5, "Orphans: each unfinished create has its evidence and its answers")
+		a.shoot(u.press("up").sees("X destroy"), 3, "Or abandon the whole preview whose deploy was killed")
+		a.shoot(u.press("X Y").sees("PreviewAlerts"), 3.5, "X unlocks the stack and plans its destroy. Nothing is created")
 		a.generated += w.generated()
 	})
 }

@@ -24,6 +24,7 @@ type sheet struct {
 	spent     func()        // called when the answers have gone to a run
 	applyKey  func() string // names the key that applies the answers; nil for D
 	topics    []*topic
+	deploys   []*stack // the stacks that have a row of their own; see unendedDeploys
 	checkedAt time.Time
 }
 
@@ -41,6 +42,7 @@ type topic struct {
 	terms             string // for find and filter
 	group             int
 	optional          bool     // it may be answered, but does not need the user
+	belowStack        bool     // it is listed below the row of its stack, which needs the user in its place
 	inputHash         string   // an answer is void once these change (S17)
 	kind              string   // B answers all of one kind
 	fold              string   // equal ones share a row; "" for a row of its own
@@ -74,7 +76,7 @@ const (
 func (t *topic) decided() bool { return t.chosen != nil && t.chosen.section != "" }
 
 // isOpen reports whether the topic still needs an answer.
-func (t *topic) isOpen() bool { return t.chosen == nil && !t.optional }
+func (t *topic) isOpen() bool { return t.chosen == nil && !t.optional && !t.belowStack }
 
 // title names the resource in one line of a given width.
 func (t *topic) title(width int) string {
@@ -179,7 +181,7 @@ func (s *sheet) row(same []*topic) widget.Row {
 	case t.optional:
 		row.Mark = "="
 		row.Note = ""
-	case s.whyLocked(t) != "":
+	case t.belowStack, s.whyLocked(t) != "":
 		row.Note = ""
 	case t.finding != nil:
 		row.Role = theme.Warn
@@ -208,12 +210,17 @@ func (s *sheet) selected() (row []*topic, first *topic) {
 
 func (s *sheet) decided() []*topic { return lists.Filter(s.topics, (*topic).decided) }
 
-// whyLocked refuses answers for the orphans of a locked stack. A recovery takes the lock instead.
+// whyLocked refuses answers for the orphans of a locked stack, because a rollback may need them. An unfinished create
+// has its answers unless the run is known to be alive.
 func (s *sheet) whyLocked(t *topic) string {
 	if t.orphan == nil {
 		return ""
 	}
-	return s.home.lookup(t.orphan.Stack).whyLocked()
+	st := s.home.lookup(t.orphan.Stack)
+	if st.canUnlock() && t.orphan.Kind != recovery.OrphanUnfinished {
+		return "Not now: " + st.ID.Name + " is locked, and a rollback may need this. Press R to recover."
+	}
+	return st.whyLocked()
 }
 
 func (s *sheet) frame() widget.Frame {
@@ -291,7 +298,11 @@ func (s *sheet) choose(row []*topic, a *answer) {
 		if s.applyKey != nil {
 			apply = s.applyKey()
 		}
-		notice = "All rows are answered. Press " + apply + " to review and apply the answers."
+		state := "All rows are answered."
+		if len(s.deploys) > 0 {
+			state = "Nothing has changed yet."
+		}
+		notice = state + " Press " + apply + " to review and apply the answers."
 	}
 	if changed {
 		notice = "You changed your answer for " + first.name + ". " + notice
@@ -300,6 +311,7 @@ func (s *sheet) choose(row []*topic, a *answer) {
 }
 
 // chooseAlike gives the row's answer to the open rows of its kind that pass the filter, where it can mean only one resource.
+// It leaves out other locked stacks, because such a stack may be production in the middle of a release.
 func (s *sheet) chooseAlike() {
 	_, like := s.selected()
 	to := like.chosen.Option.Choice
@@ -308,7 +320,9 @@ func (s *sheet) chooseAlike() {
 		same, _ := row.Data.([]*topic)
 		for _, t := range same {
 			isLeftByDefault := t.orphan != nil && !t.byHand
-			open := (t.chosen == nil || isLeftByDefault) && t.kind == like.kind && s.whyLocked(t) == ""
+			isOfOtherStack := t.orphan != nil && t.orphan.Stack != like.orphan.Stack
+			isLocked := s.whyLocked(t) != "" || (isOfOtherStack && s.home.lookup(t.orphan.Stack).Lock != nil)
+			open := (t.chosen == nil || isLeftByDefault) && t.kind == like.kind && !isLocked
 			if a := t.answerTo(to, ""); open && a != nil && a.typed == "" {
 				t.choose(a)
 				answered++
@@ -326,7 +340,7 @@ func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
 	next := widget.Key{Names: "tab n", Word: "next", Help: "next unanswered row", Do: s.next}
 	alike := widget.Key{Names: "B", Word: "all like it", Help: "same answer for similar rows", Effect: widget.Chooses, Off: s.waiting(), Do: s.chooseAlike}
 	undo := widget.Key{Names: "U", Help: "take the answer back", Effect: widget.Chooses, Off: s.waiting(), Do: func() { s.choose(row, nil) }}
-	more := s.unanswered() > 0
+	more := s.unanswered()+len(s.deploys) > 0
 	return slices.Concat(choiceKeys(s.choices(), s.waiting()), widget.Keys{next.InFooterIf(more)}, own, widget.Keys{
 		alike.InFooterIf(more).OffIf(t.chosen == nil, unanswered),
 		undo.OffIf(t.chosen == nil, unanswered),

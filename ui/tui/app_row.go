@@ -61,7 +61,9 @@ func (a *appRow) toRecover() *stack {
 	if len(a.in(running)) > 0 && len(a.in(uncertain)) == 0 { // Somebody is continuing the release.
 		return nil
 	}
-	return cmp.Or(lists.Filter(a.stacks, func(st *stack) bool { return st.state() == uncertain || st.Interrupted != nil })...)
+	return cmp.Or(lists.Filter(a.stacks, func(st *stack) bool {
+		return st.state() == uncertain || (st.Interrupted != nil && !st.Emptied)
+	})...)
 }
 
 // newsOf says how the app's last release stands, unless there is nothing to do about it.
@@ -109,13 +111,14 @@ func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 	if len(a.stacks) != 1 {
 		ofOneStack = "Select one of the app's stacks first."
 	}
+	locked := cmp.Or(lists.Map(a.stacks, (*stack).whyLocked)...)
 	rollBack := s.rollbackKey(undeployed, lists.Map(a.stacks, stackID)...)
 	rollBack.Word = "roll back…"
 	return widget.Keys{
 		{Names: "P p", Help: "plan all its stacks", Do: func() { s.planApp(a) }},
 		{Names: "h", Word: "history", Help: "its releases", Off: undeployed, Do: func() { s.openReleases(a.Path, lists.Map(a.stacks, stackID)) }},
-		rollBack,
-		{Names: "X", Help: "destroy all: shows the plan", Effect: widget.Acts, Off: undeployed,
+		rollBack.InFooterIf(!slices.ContainsFunc(a.stacks, (*stack).canUnlock)), // After a kill, R and o need the room.
+		{Names: "X", Help: "destroy all: shows the plan", Effect: widget.Acts, Off: cmp.Or(undeployed, locked),
 			Do: func() { s.openNamed(record.StackID{}, destroy) }},
 		{Names: "i", Help: "what is deployed", Off: ofOneStack, Do: func() { s.openDeployed(a.stacks[0].ID, false) }},
 		{Names: "d", Help: "check for drift", Off: cmp.Or(ofOneStack, s.waiting()), Do: func() { s.openDeployed(a.stacks[0].ID, true) }},

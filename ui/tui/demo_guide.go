@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -16,7 +17,7 @@ import (
 const demoStory = `A real deploy to a simulated cloud was killed. Two of its edits are live, and it was creating an API and a log group. ` +
 	`Since then, somebody has copied the API, and a load test has changed the log group.
 
-In three steps, you recover that deploy, review the next release, and clear an orphan. Nothing here reaches AWS.
+In three steps, you recover that deploy, review the next release, and clear the orphans of a killed preview. Nothing here reaches AWS.
 
 The line marked "demo", at the bottom, always names the next key.`
 
@@ -40,28 +41,32 @@ const (
 // demoGuide names the next step of the demo. It follows the state of the stacks instead of the user's keys, so it has a
 // hint whatever the user answers, and in whichever order.
 type demoGuide struct {
-	step     demoStep // zero until the store was read
-	released bool     // a deploy has followed the recovery
+	step      demoStep // zero until the store was read
+	released  bool     // a deploy has followed the recovery
+	sawOrphan bool     // the cursor has been on the unfinished create of the preview
 }
 
 func (g *demoGuide) follow(stacks []*stack) {
-	unresolved := map[string]bool{}
+	var needsRecovery, hasPreview bool
 	for _, st := range stacks {
 		if st.lockedBy(resource.Yes) { // A step ends with its run.
 			return
 		}
-		unresolved[st.ID.Name] = st.state() == uncertain
-		wasDeployedLast := st.Last != nil && st.Last.Verb == string(plan.VerbDeploy)
-		if st.ID.Name == demoStack && wasDeployedLast && !unresolved[demoStack] {
-			g.released = true
+		switch st.ID.Name {
+		case demoStack:
+			needsRecovery = st.state() == uncertain
+			wasDeployedLast := st.Last != nil && st.Last.Verb == string(plan.VerbDeploy)
+			g.released = g.released || (wasDeployedLast && !needsRecovery)
+		case demoPreviewStack:
+			hasPreview = st.Unended != nil && st.Unended.MayAbandon
 		}
 	}
 	switch {
-	case unresolved[demoStack]:
+	case needsRecovery:
 		g.step = demoRecovery
 	case !g.released:
 		g.step = demoRelease
-	case unresolved[demoPreviewStack]:
+	case hasPreview:
 		g.step = demoOrphan
 	default:
 		g.step = demoEnd
@@ -103,7 +108,7 @@ func (g *demoGuide) advice(top screen) string {
 		advice = g.onRun(s)
 	case *question:
 		if s.refusal() == "" {
-			advice = "Nothing has changed yet. Press `Y` to " + s.verb + "."
+			advice = "Nothing has changed. Press `Y` to " + s.verb + "."
 		}
 	}
 	return cmp.Or(advice, "Press `esc` to go back to the tour.")
@@ -124,7 +129,7 @@ func (g *demoGuide) onStacks(s *stacksScreen) string {
 	case s.subject().Name != demoStack:
 		return s.adviceToSelect(demoStack)
 	case g.step == demoRecovery:
-		return "Press `enter` to open the stack whose deploy was killed."
+		return "Press `enter` to open the stack whose release was killed."
 	}
 	return "Press `P` to plan the next release."
 }
@@ -158,7 +163,7 @@ func adviceToApply(s screen) string {
 func (v *view) adviceToSelect(name string) string {
 	rows := v.list.Rows()
 	cursor := slices.IndexFunc(rows, func(r widget.Row) bool { return r.Key == v.list.Current().Key })
-	if slices.IndexFunc(rows, func(r widget.Row) bool { return r.Name == name }) < cursor {
+	if slices.IndexFunc(rows, func(r widget.Row) bool { return strings.TrimSpace(r.Name) == name }) < cursor {
 		return "Press `↑` to select " + name + "."
 	}
 	return "Press `↓` to select " + name + "."
@@ -166,6 +171,10 @@ func (v *view) adviceToSelect(name string) string {
 
 func (g *demoGuide) onPlan(s *planScreen) string {
 	st := s.focused()
+	destroysPreview := st != nil && st.stack.Name == demoPreviewStack && st.destroysStack()
+	if destroysPreview && s.whyNoDeploy() == "" {
+		return "The plan has all that the preview created. Press `D` to destroy."
+	}
 	if g.step != demoRelease || st == nil || st.stack.Name != demoStack || st.plan.Verb != plan.VerbDeploy {
 		return ""
 	}
@@ -189,21 +198,25 @@ func (g *demoGuide) onPlan(s *planScreen) string {
 	return "Read the changes with `↑↓`. Then press `D` to deploy."
 }
 
+// onOrphans first shows the preview's unfinished create with its evidence and answers, and then destroys the whole stack.
 func (g *demoGuide) onOrphans(s *orphansScreen) string {
-	next := slices.IndexFunc(s.topics, func(t *topic) bool { return t.group == unfinished })
+	orphan := cmp.Or(lists.Filter(s.topics, func(t *topic) bool { return t.belowStack })...)
 	switch _, t := s.selected(); {
 	case g.step == demoEnd:
 		return adviceFromAnywhere[demoEnd]
-	case g.step != demoOrphan || next < 0:
+	case g.step != demoOrphan:
 		return ""
-	case s.topics[next].decided():
+	case t == orphan && t.decided():
 		return adviceToApply(s)
-	case t != s.topics[next]:
-		return s.adviceToSelect(s.topics[next].name)
-	case t.answerTo(action.Delete, "") != nil:
-		return fmt.Sprintf("A forgotten preview left this API. Press `%d` to delete it.", t.answerTo(action.Delete, "").Key)
+	case t == orphan:
+		g.sawOrphan = true
+		return "These answers are for one orphan. Press `↑` to select its stack."
+	case orphan != nil && !g.sawOrphan:
+		return "A killed preview left an API. " + s.adviceToSelect(orphan.name)
+	case s.selectedDeploy() == nil || s.subject().Name != demoPreviewStack:
+		return s.adviceToSelect(demoPreviewStack)
 	}
-	return "Press the number of an answer."
+	return "Nobody needs this preview. Press `X` to destroy all of it."
 }
 
 func (g *demoGuide) onRun(r *runScreen) string {

@@ -29,7 +29,7 @@ func (w *world) openDemo() *user {
 var (
 	hintLine   = regexp.MustCompile(`demo \d/3 .*\. ─`)
 	hintedKey  = regexp.MustCompile(`[Pp]ress (\S+) to`)
-	askedName  = regexp.MustCompile(`To confirm, type (\S+)`)
+	askedName  = regexp.MustCompile(`To (?:confirm|destroy), type ([^\s:]+)`)
 	arrowNames = strings.NewReplacer("↑", "up", "↓", "down")
 )
 
@@ -79,7 +79,9 @@ func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
 		"only recover":                 "enter 1 D Y",
 		"plan before recovering":       "P",
 		"recover the preview first":    "down enter D Y",
-		"let the preview's API go":     "o G 2 D Y",
+		"let the preview's API go":     "o down 2 D Y",
+		"delete the preview's API":     "o down 3 D Y",
+		"destroy the preview first":    "o X Y",
 		"wander to the preview's past": "down h",
 	} {
 		t.Run(detour, func(t *testing.T) {

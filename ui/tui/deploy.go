@@ -42,11 +42,25 @@ func (r *review) savesGuards() bool {
 	return r.plan.Verb == plan.VerbDeploy && r.plan.Unchanged() && r.plan.ChangesGuards()
 }
 
+// stackToUnlock returns a stack whose lock D must take before anything can be sent, or nil. If no stack sends anything,
+// all stacks count, because a lock may be the reason.
+func (s *planScreen) stackToUnlock(sending []*stackPlan) *stack {
+	for _, planned := range lists.Or(sending, s.stacks) {
+		if st := s.home.lookup(planned.stack); st.canUnlock() {
+			return st
+		}
+	}
+	return nil
+}
+
 func (s *planScreen) whyNoDeploy() string {
 	if why := s.waiting(); why != "" {
 		return why
 	}
 	sending := s.sending()
+	if s.stackToUnlock(sending) != nil { // D unlocks and plans again, so these plans may be outdated.
+		return ""
+	}
 	if !s.ofApp() {
 		if why := s.stacks[0].whyOutdated(); why != "" {
 			return why
@@ -81,6 +95,10 @@ func (s *stackPlan) whyOutdated() string {
 // askDeploy lists all that would be sent, whatever the filter shows, and asks once for all stacks.
 func (s *planScreen) askDeploy() {
 	sending := s.sending()
+	if st := s.stackToUnlock(sending); st != nil {
+		s.unlockAndReplan(st)
+		return
+	}
 	if len(sending) == 0 {
 		if !s.pointToOpenRename() {
 			s.tell(s.whyNothingIsSent())
@@ -96,6 +114,8 @@ func (s *planScreen) askDeploy() {
 		switch why := s.whyNoDeploy(); {
 		case why != "":
 			return why
+		case s.stackToUnlock(sending) != nil:
+			return lockHasChanged
 		case s.staleCount() != stale:
 			return deployedMeanwhile
 		case q.err != nil:

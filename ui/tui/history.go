@@ -144,6 +144,7 @@ func (s *historyScreen) keys() widget.Keys {
 	if off == "" && e == nil {
 		off = "No run is selected."
 	}
+	isDestroy := e != nil && e.Verb == record.VerbDestroy // Z must not take its lock for a plan that is then refused.
 	back := undoRelease
 	if e != nil && e.Of != "" { // it is a rollback itself
 		back = "resume…"
@@ -152,8 +153,9 @@ func (s *historyScreen) keys() widget.Keys {
 		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(e) }},
 		{Names: "v", Word: "steps", Help: "every step of its journal", Off: off, Do: func() { s.openSteps(e) }},
 		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, asFilm) }},
-		{Names: "Z B", Word: back, Help: "plan a rollback", Effect: widget.Acts,
-			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.rollBackOrResume(e) }},
+		widget.Key{Names: "Z B", Word: back, Help: "plan a rollback", Effect: widget.Acts,
+			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.rollBackOrResume(e) }}.
+			OffIf(isDestroy, "A destroy can be continued, but not rolled back."),
 		{Names: "r l h", Help: "refresh", Do: s.tick},
 	}
 }

@@ -57,7 +57,8 @@ func TestEveryScreenCopiesItsNames(t *testing.T) {
 			{"h", "run", "e-"},
 			{"enter", "name", "OrdersApi"},
 			{"enter enter", "name", "OrdersApi"},
-			{"o", "name", "Orders"},
+			{"o", "stack", "orders"},
+			{"o down", "name", "Orders"},
 			{"t", "type", "AWS::ApiGatewayV2::Api"},
 		} {
 			w.open("").press(c.keys + " y").on(c.row).press("enter").sees("Copied: " + c.want)

@@ -27,7 +27,8 @@ import (
 // orphansScreen collects answers for what no stack manages.
 type orphansScreen struct {
 	sheet
-	runsSeen int // model.runsEnded at the last check
+	runsSeen    int    // model.runsEnded at the last check
+	deploysSeen string // deploysNow at the last check
 	// leftReplacements has the commands that explain what rollbacks have left, if there are no orphans.
 	leftReplacements []string
 }
@@ -80,6 +81,7 @@ func (m *model) openOrphans() {
 
 func (s *orphansScreen) refresh() {
 	s.runsSeen = s.runsEnded
+	s.deploysSeen = s.deploysNow()
 	load(&s.view, "checking AWS", s.read(true), func(topics []*topic) {
 		s.take(topics)
 		if len(topics) == 0 {
@@ -104,8 +106,11 @@ func (s *orphansScreen) dropAnswers() {
 }
 
 func (s *orphansScreen) tick() {
-	runHasEnded := s.idle() && s.runsSeen != s.runsEnded
-	if runHasEnded || s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.orphan.Seen.Until })) {
+	if len(s.deploys)+len(s.unendedDeploys()) > 0 { // Their rows follow the store, without waiting for AWS.
+		s.arrange()
+	}
+	storeHasChanged := s.runsSeen != s.runsEnded || s.deploysSeen != s.deploysNow()
+	if (s.idle() && storeHasChanged) || s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.orphan.Seen.Until })) {
 		s.refresh()
 	}
 }
@@ -197,22 +202,28 @@ func preselectedAnswer(t *topic) *answer {
 // routineOrphans is the data of the row that stands for the orphans which need no decision.
 type routineOrphans struct{}
 
-func (s *orphansScreen) rows() (rows []widget.Row) {
+func (s *orphansScreen) rows() []widget.Row {
+	s.groupByDeploy()
+	rows := s.deployRows()
 	isFolded := func(t *topic) bool {
 		isRoutineTombstone := t.optional && t.orphan.Tombstone != nil && len(t.orphan.Users) == 0
 		return isRoutineTombstone && t.chosen == nil && !s.showsAll()
 	}
-	isOfSeveralStacks := slices.ContainsFunc(s.topics, func(t *topic) bool { return t.orphan.Stack != s.topics[0].orphan.Stack })
+	stacks := append(lists.Map(s.deploys, stackID), lists.Map(s.topics, stackOfOrphan)...)
+	isOfSeveralStacks := slices.ContainsFunc(stacks, func(id record.StackID) bool { return id != stacks[0] })
 	rowOf := func(same []*topic) widget.Row {
 		row := s.row(same)
 		row.Cells = s.age(same[0].orphan.Since)
-		if isOfSeveralStacks {
-			row.Place = s.home.lookup(same[0].orphan.Stack).word
+		switch stack := s.home.lookup(same[0].orphan.Stack).word; {
+		case isOfSeveralStacks && len(s.deploys) > 0: // A column of stacks would be empty beside the deploys.
+			row.Name = plan.Qualified(stack, row.Name)
+		case isOfSeveralStacks:
+			row.Place = stack
 		}
 		return row
 	}
 	for i, heading := range orphanHeadings {
-		members := lists.Filter(s.topics, func(t *topic) bool { return t.group == i && !isFolded(t) })
+		members := lists.Filter(s.topics, func(t *topic) bool { return t.group == i && !t.belowStack && !isFolded(t) })
 		rows = append(rows, group(theme.Strong, heading, len(members), "", lists.Map(lists.GroupBy(members, s.rowKey), rowOf))...)
 	}
 	folded := lists.Map(lists.Filter(s.topics, isFolded), func(t *topic) *record.Tombstone { return t.orphan.Tombstone })
@@ -222,6 +233,8 @@ func (s *orphansScreen) rows() (rows []widget.Row) {
 	}
 	return rows
 }
+
+func stackOfOrphan(t *topic) record.StackID { return t.orphan.Stack }
 
 // rowKey is equal for the topics that share a row.
 func (s *orphansScreen) rowKey(t *topic) string {
@@ -326,9 +339,18 @@ func (s *orphansScreen) orphan() *plan.CheckedOrphan {
 	return cmp.Or(t.orphan, &plan.CheckedOrphan{})
 }
 
-func (s *orphansScreen) subject() record.StackID { return s.orphan().Stack }
+func (s *orphansScreen) subject() record.StackID {
+	if st := s.selectedDeploy(); st != nil {
+		return st.ID
+	}
+	return s.orphan().Stack
+}
 
 func (s *orphansScreen) copies() []clip {
+	if st := s.selectedDeploy(); st != nil {
+		run := st.Unended.Run
+		return []clip{{"stack", st.ID.Name}, {"run", run.ID}, {"job", run.Owner.Job}}
+	}
 	o := s.orphan()
 	return append(nameClips(o.Label(), o.ID), clip{"ID", o.Name()})
 }
@@ -337,16 +359,20 @@ func (s *orphansScreen) frame() widget.Frame {
 	o := s.orphan()
 	f := s.sheet.frame()
 	f.Title = "Orphans: what no stack manages"
-	f.Place = place("orphans", plain("of all stacks"), warn(needYou(s.unanswered())))
-	if s.unanswered() == 0 && slices.ContainsFunc(s.topics, func(t *topic) bool { return t.chosen != nil }) {
+	f.Place = place("orphans", plain("of all stacks"), warn(s.attention()))
+	if st := s.selectedDeploy(); st != nil {
+		f.Detail = s.deployDetail(st)
+		return f
+	}
+	if s.attention() == "" && slices.ContainsFunc(s.topics, func(t *topic) bool { return t.chosen != nil }) {
 		f.Count = "all answered"
 	}
 	if current[*routineOrphans](&s.view) != nil {
 		f.Detail.Title = "Nothing to do"
-		f.Detail.Lead.Say(theme.Plain, "Reclaim remembers a deleted resource in case a request to create it runs late. "+
-			"A retained version stays in AWS, as its policy asks.")
+		f.Detail.Lead.Say(theme.Plain, "Reclaim remembers a resource that was deleted or not found, in case a request "+
+			"to create it runs late. A retained version stays in AWS, as its policy asks.")
 	}
-	if len(s.topics) == 0 && s.busy == "" {
+	if len(s.topics)+len(s.deploys) == 0 && s.busy == "" {
 		f.Detail.Lead.Say(theme.Plain, "No orphans. Every resource belongs to a stack.")
 		for _, status := range s.leftReplacements {
 			f.Detail.Lead.Say(theme.Warn, describe.LeftReplacement(status))
@@ -390,10 +416,15 @@ func (s *orphansScreen) keys() widget.Keys {
 		enter.Do = func() { s.openRecovery(t.orphan.Stack, t.id) }
 	}
 	cleanUp := widget.Key{Names: "D s", Word: "clean up…", Help: "clean up as answered", Effect: widget.Acts, Off: s.waiting(), Do: s.askCleanUp}
+	st := s.selectedDeploy()
+	isOnOrphan := st == nil && len(s.topics) > 0
 	keys := s.keysAround(
-		cleanUp.InFooterIf(len(s.topics) > 0),
+		cleanUp.InFooterIf(isOnOrphan || len(s.decided()) > 0),
 		widget.Key{Names: "a o", Off: s.waiting(), Do: s.refresh},
 		enter, s.refreshKey(s.refresh), s.foldKey(""))
+	if st != nil {
+		return append(s.deployKeys(st), keys...)
+	}
 	if why := whyNoDelete(s.orphan()); why != "" {
 		keys = slices.Insert(keys, 0, widget.Key{Names: "3 X", Effect: widget.Chooses, Off: why})
 	}
@@ -413,7 +444,23 @@ func (s *orphansScreen) commandLine() string {
 		}
 		return s.app.Line(append(args, prepare.ScopeArgs(o.Stack.Scope)...)...)
 	})
-	return cmp.Or(strings.Join(slices.Compact(lines), " && "), s.app.Line("orphans", "--check"))
+	if len(lines) == 0 {
+		return s.app.Line("orphans", "--check")
+	}
+	return strings.Join(append(s.unlockCommands(), strings.Join(slices.Compact(lines), " && ")), " ; ")
+}
+
+// unlockCommands take the locks that the answers need. Their exit code says that resources are still uncertain.
+func (s *orphansScreen) unlockCommands() (lines []string) {
+	for _, own := range lists.GroupBy(s.decided(), stackOfOrphan) {
+		o := own[0].orphan
+		if st := s.home.lookup(o.Stack); st.canUnlock() {
+			later := decision(record.Decision{ID: o.ID, Choice: action.Later}, o.Names)
+			args := []string{"recover", st.word, "--take-lock", st.Lock.Execution, "--decide", later}
+			lines = append(lines, s.app.Line(append(args, prepare.ScopeArgs(o.Stack.Scope)...)...))
+		}
+	}
+	return lines
 }
 
 func (s *orphansScreen) askCleanUp() {
@@ -423,13 +470,19 @@ func (s *orphansScreen) askCleanUp() {
 		return
 	}
 	answers := lists.Map(decided, func(t *topic) repair.Answer {
-		return repair.Answer{CheckedOrphan: t.orphan, To: t.chosen.Option.Choice}
+		lockedRun := s.home.lookup(t.orphan.Stack).fence().Execution
+		return repair.Answer{CheckedOrphan: t.orphan, To: t.chosen.Option.Choice, TakeLock: lockedRun}
 	})
 	q, _ := s.question("Clean up "+words.Count(len(decided), "orphan")+"?", func(t *topic) string { return "stack " + s.home.lookup(t.orphan.Stack).word },
 		func(ctx context.Context, ctl prepare.Control) (runner.Result, error) {
 			return s.app.Repair.CleanUp(ctx, answers, ctl)
 		})
 	q.refusal = func() string { return cmp.Or(lists.Map(decided, s.whyLocked)...) }
+	stacks := lists.Map(lists.Unique(lists.Map(decided, stackOfOrphan)), s.home.lookup)
+	s.guardLocks(q, stacks)
+	if locked := lists.Filter(stacks, (*stack).canUnlock); len(locked) > 0 {
+		q.verb = "unlock " + some(lists.Map(locked, stackName)) + ", then " + q.verb
+	}
 	q.where = someScopes(lists.Map(decided, func(t *topic) string { return whereExactly(t.orphan.Stack) }))
 	q.body.Labelled("first", "checks each resource again, and skips any that has changed")
 	s.confirm(q)

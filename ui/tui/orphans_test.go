@@ -56,10 +56,10 @@ func TestAnAnswerForAnOrphanIsBoundToItsEvidence(t *testing.T) {
 	})
 }
 
-func TestOrphansOfALockedStackAreLeftToRecovery(t *testing.T) {
+func TestTheRowOfAKilledDeployLeadsToItsRecovery(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
-		w.open("").press("o 1 2 3").sees("4 need you").press("enter").sees("4 uncertain")
+		w.open("").press("o 1 2 3").sees("1 needs you").press("enter").sees("4 uncertain")
 	})
 }
 
@@ -77,7 +77,7 @@ func TestARecoveryLeavesNoMisleadingOrphans(t *testing.T) {
 		w.crash()
 		time.Sleep(time.Hour)
 		u := w.open("").press("enter 1 tab 1").on("Orders").press("3").enters("shop-orders").press("D Y").finish()
-		u.press("o").on("OrdersApi").sees("somebody's copy", "2 need you").seesNo(orphanHeadings[leftOver], "reclaim it")
+		u.press("o").on("OrdersApi").sees("somebody's copy", "3 need you").seesNo(orphanHeadings[leftOver], "reclaim it")
 	})
 }
 
@@ -101,7 +101,7 @@ func TestEveryTombstoneOfOneResourceCanBeAnswered(t *testing.T) {
 		w.crash()
 		w.copyAPI("OrdersApi")
 		time.Sleep(time.Hour)
-		w.open("").press("enter 1 tab 1 D Y").finish().press("o 2 tab 2 tab 1").sees("all answered")
+		w.open("").press("enter 1 tab 1 D Y").finish().press("o tab 2 tab 2 tab 1").seesNo("what to do?")
 	})
 }
 
@@ -138,7 +138,7 @@ func TestAnAnswerHasTheSameNumberInRecoveryAndInOrphans(t *testing.T) {
 				numbers[asked.id][a.Key] = a.Option.Choice
 			}
 		}
-		u.press("D Y").finish().press("esc o").sees("4 need you")
+		u.press("D Y").finish().press("esc o").sees("1 needs you", "OrdersApi")
 		for _, asked := range u.m.top().(*orphansScreen).topics {
 			for _, a := range asked.answers {
 				want, isUsed := numbers[asked.id][a.Key]
@@ -161,8 +161,12 @@ func TestAnOrphansRowDoesNotSayThatItsLiveSuccessorIsDeleted(t *testing.T) {
 			w.kill("orders.yaml", operation)
 			u := w.open("").press("enter")
 			_, asked := u.m.top().(*recoveryScreen).selected()
-			u.press("4").enters(asked.answerTo(action.Replace, "").typed).press("D Y").finish().press("o")
-			u.sees("nothing to do: 1 deleted").press("x").sees("earlier "+describe.Noun(asked.typ)+": deleted", "not the current Orders")
+			u.press("4")
+			if name := asked.answerTo(action.Replace, "").typed; name != "" {
+				u.enters(name)
+			}
+			u.press("D Y").finish().press("o G")
+			u.sees("nothing to do: 1 deleted").press("x G").sees("earlier "+describe.Noun(asked.typ)+": deleted", "not the current Orders")
 		})
 	}
 }

@@ -33,6 +33,7 @@ const onlyOutputsTitle = "Only outputs or parameters change"
 type planScreen struct {
 	view
 	planner planner
+	goal    string // names the planner in the question that unlocks for it, such as planTheDestroy
 	listing listing
 
 	interrupted *record.Execution // the run that the plans are to continue, or nil

@@ -1,11 +1,13 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
@@ -19,21 +21,30 @@ import (
 // planner makes or reads the plans of some stacks.
 type planner func(context.Context) (*prepare.PlanSet, error)
 
-func (m *model) openPlan(id record.StackID, first planner) *planScreen {
-	s := &planScreen{view: m.newView(id), planner: first}
+func (m *model) openPlan(id record.StackID, goal string, first planner) *planScreen {
+	return m.openPlanAfter(nil, id, goal, first)
+}
+
+// openPlanAfter is openPlan for plans that continue an interrupted run, which may be nil.
+func (m *model) openPlanAfter(interrupted *record.Execution, id record.StackID, goal string, first planner) *planScreen {
+	s := &planScreen{view: m.newView(id), planner: first, goal: goal, interrupted: interrupted}
 	m.open(s)
 	s.refresh()
 	return s
 }
 
+var goalOfVerb = map[string]string{command.Destroy: planTheDestroy, command.Rollback: planTheRollback}
+
 // openNamed plans what an invocation names. id is its stack, if that is known already.
 func (m *model) openNamed(id record.StackID, inv command.Invocation) *planScreen {
-	return m.openPlan(id, func(ctx context.Context) (*prepare.PlanSet, error) { return m.app.Planner.Open(ctx, inv) })
+	return m.openPlan(id, cmp.Or(goalOfVerb[inv.Verb], planAgain), func(ctx context.Context) (*prepare.PlanSet, error) {
+		return m.app.Planner.Open(ctx, inv)
+	})
 }
 
 // openChange opens a plan that only the store can name.
 func (m *model) openChange(id record.StackID, find func(context.Context, record.StackID) (*prepare.Change, error)) {
-	m.openPlan(id, func(ctx context.Context) (*prepare.PlanSet, error) {
+	m.openPlan(id, planAgain, func(ctx context.Context) (*prepare.PlanSet, error) {
 		c, err := find(ctx, id)
 		if err != nil {
 			return nil, err
@@ -60,15 +71,15 @@ func (m *model) openStackPlan(id record.StackID) { m.openChange(id, m.app.Planne
 
 // openRest plans what the last run of a stack has left to do.
 func (m *model) openRest(id record.StackID) {
-	s := &planScreen{view: m.newView(id), interrupted: m.home.lookup(id).Interrupted}
-	s.planner = func(ctx context.Context) (*prepare.PlanSet, error) { return m.app.Planner.PlanRest(ctx, id) }
-	m.open(s)
-	s.refresh()
+	m.openPlanAfter(m.home.lookup(id).Interrupted, id, planTheRest, func(ctx context.Context) (*prepare.PlanSet, error) {
+		return m.app.Planner.PlanRest(ctx, id)
+	})
 }
 
 // compareCommits returns the warning for plans that deploy another commit than the interrupted deploy did, or "".
 func (s *planScreen) compareCommits(ctx context.Context, p *plan.Plan) string {
-	if s.interrupted == nil || p.Verb != plan.VerbDeploy || p.Basis.AsOf != "" {
+	followsDeploy := s.interrupted != nil && s.interrupted.Verb == record.VerbDeploy
+	if !followsDeploy || p.Verb != plan.VerbDeploy || p.Basis.AsOf != "" {
 		return ""
 	}
 	commit, dirty := project.Commit(ctx, p.Template.Path)
@@ -93,7 +104,10 @@ type reviewed struct {
 	whole       *describe.Review
 	reviews     []*review
 	otherCommit string
-	dead        *workspace.Lock // in place of all that: a stack that must be recovered first
+
+	// If a lock keeps the plans from being made, only these two are set. The first screen may not have seen that lock yet.
+	locked   *workspace.LockedError
+	statuses []stackinfo.Status
 }
 
 // replan replaces the plans. It first waits until the last ticks are saved, since the new reviews read them from the store.
@@ -106,7 +120,8 @@ func (s *planScreen) replan(makePlans planner) {
 			return reviewed{}, consentError{text}
 		}
 		if locked, ok := errors.AsType[*workspace.LockedError](err); ok && isFirst && locked.Lock.Alive != resource.Yes {
-			return reviewed{dead: locked.Lock}, nil
+			statuses, err := s.app.StackInfo.Stacks(ctx)
+			return reviewed{locked: locked, statuses: statuses}, err
 		}
 		if err != nil {
 			return reviewed{}, err
@@ -126,19 +141,33 @@ func (s *planScreen) replan(makePlans planner) {
 		}
 		return plans, nil
 	}, func(plans reviewed) {
-		if plans.dead != nil {
-			s.recoverFirst(plans.dead.Stack)
+		if plans.locked != nil {
+			s.home.take(plans.statuses)
+			s.unlockFirst(plans.locked)
 		} else {
 			s.show(plans)
 		}
 	})
 }
 
-// recoverFirst leads to the recovery of a stack whose lock keeps the plans from being made.
-func (s *planScreen) recoverFirst(id record.StackID) {
+// unlockFirst replaces the screen with the question that takes the lock in its way. A yes opens the same planner again.
+func (s *planScreen) unlockFirst(err *workspace.LockedError) {
+	st := s.home.lookup(err.Lock.Stack)
+	if !st.canUnlock() || s.top() != screen(s) { // The lock has changed, or the user has moved on.
+		s.err = err
+		return
+	}
 	s.close(s)
-	s.openRecovery(id, "")
-	s.tell(id.Name + " must be recovered too, before the rest can be planned.")
+	reopen := func() { s.openPlanAfter(cmp.Or(s.interrupted, st.Interrupted), s.stack, s.goal, s.planner) }
+	s.askUnlock(st, sequel{label: s.goal, open: reopen})
+}
+
+// unlockAndReplan asks to take a lock that keeps the plans on the screen from running. The screen stays, with its ticks.
+func (s *planScreen) unlockAndReplan(st *stack) {
+	s.askUnlock(st, sequel{label: planAgain, open: func() {
+		s.interrupted = cmp.Or(s.interrupted, st.Interrupted)
+		s.refresh()
+	}})
 }
 
 // show puts new plans on the screen. A stack that was planned before keeps the ticks that still hold.

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -10,7 +9,6 @@ import (
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -46,21 +44,9 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 		q.title = "Unlock " + s.name() + "?"
 		q.verb = "unlock"
 	}
-	q.refusal = func() string {
-		why := s.whyNotNow()
-		hasOtherLock := func(r deploy.RecoverRequest) bool { return s.lockedRun(r.Stack) != r.TakeLock }
-		if why == "" && slices.ContainsFunc(requests, hasOtherLock) {
-			return "The lock has changed. Go back and press r to check again."
-		}
-		return why
-	}
-	var lockWarning widget.Text
-	if unproven := lists.Filter(s.locks(), func(st *stack) bool { return !st.lockedBy(resource.No) }); len(unproven) > 0 {
-		st := unproven[0] // One process has them all.
-		lockWarning = widget.Text{line(bad(st.lock().Full + " If that run is still alive, two runs will change the stack at once."))}
-		q.typed = cmp.Or(st.Lock.Owner.Host, st.Lock.Execution)
-	}
 	fullDangers := q.dangers
+	q.refusal = s.whyNotNow
+	lockWarning := s.guardLocks(q, lists.Map(s.stacks, s.home.lookup))
 	fullRest := slices.Concat(q.rest, laterText(answers.later), s.stepsText())
 	q.update = func() {
 		if q.unfolded {
@@ -71,12 +57,13 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 		}
 		q.dangers = slices.Concat(lockWarning, q.dangers)
 	}
-	switch st := s.home.lookup(s.stack); {
+	st := s.home.lookup(s.stack)
+	canReplan := st.Replan != nil && st.Resume == nil && s.whyNoCheckout() == ""
+	switch rest := s.rest(); {
 	case next != nil:
 		q.verb += ", then " + next.label
 		run.then = next.open
-	case st.Replan != nil && st.Resume == nil && s.whyNoCheckout() == "":
-		rest := s.rest()
+	case canReplan && !rest.removes:
 		q.offer("P", capital(q.verb)+", then "+rest.label, func() {
 			run.then = rest.open
 			q.yes()

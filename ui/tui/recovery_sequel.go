@@ -18,9 +18,9 @@ import (
 
 // A sequel is the review that opens after a recovery.
 type sequel struct {
-	label     string // continues "recover, then"
-	open      func()
-	rollsBack bool
+	label   string // continues "recover, then"
+	open    func()
+	removes bool // it is a destroy or a rollback
 }
 
 // recoveryAnswers divides the topics into those whose answers a recovery applies, and those that it leaves as they are.
@@ -29,8 +29,8 @@ type recoveryAnswers struct{ applied, later []*topic }
 // answersBefore returns the answers that suit what follows a recovery. next may be nil.
 func (s *recoveryScreen) answersBefore(next *sequel) (answers recoveryAnswers) {
 	applies := (*topic).decided
-	if next != nil && next.rollsBack {
-		applies = (*topic).suitsRollback
+	if next != nil && next.removes {
+		applies = (*topic).suitsRemoval
 	}
 	for _, t := range s.topics {
 		if applies(t) {
@@ -42,9 +42,9 @@ func (s *recoveryScreen) answersBefore(next *sequel) (answers recoveryAnswers) {
 	return answers
 }
 
-// suitsRollback reports whether the user has chosen an answer that sends no create. A preselected answer would continue
-// the release, and a wait can end in a retry. The rollback judges the other resources itself (S24).
-func (t *topic) suitsRollback() bool {
+// suitsRemoval reports whether the user has chosen an answer that sends no create. A preselected answer would continue
+// the release, and a wait can end in a retry. A destroy or rollback judges the other resources itself (S24).
+func (t *topic) suitsRemoval() bool {
 	mayCreate := []action.Kind{action.Retry, action.Replace, action.Wait}
 	return t.decided() && t.byHand && !slices.Contains(mayCreate, t.chosen.Option.Choice)
 }
@@ -59,7 +59,7 @@ func sequelKeys(restWord, verb string, planRest, planRollback func()) (rest, bac
 // sequelKeys recover first, if that is necessary. Otherwise they do not wait for AWS.
 func (s *recoveryScreen) sequelKeys() (rest, back widget.Key) {
 	run := s.release.Run
-	rollback := sequel{label: "plan the rollback", rollsBack: true, open: func() { s.openRollback(run.Stack, run.ID) }}
+	rollback := sequel{label: planTheRollback, removes: true, open: func() { s.openRollback(run.Stack, run.ID) }}
 	rest, back = sequelKeys(s.restWord(), run.Verb, func() { s.recoverThen(s.rest()) }, func() { s.recoverThen(rollback) })
 	off := s.whyRunning()
 	afterCleanUp := "Press o to continue the clean-up."
@@ -122,7 +122,12 @@ func (s *recoveryScreen) whyNoCheckout() string {
 }
 
 func (s *recoveryScreen) rest() sequel {
-	return sequel{label: "plan the rest", open: func() {
+	label := planTheRest
+	removes := s.release != nil && s.restVerb() != record.VerbDeploy
+	if removes {
+		label += " of the " + s.restVerb()
+	}
+	return sequel{label: label, removes: removes, open: func() {
 		switch r := s.release; {
 		case s.series != nil: // It has the parameters and the choices that the user has entered.
 			s.series.again()
@@ -138,7 +143,7 @@ func (s *recoveryScreen) rest() sequel {
 
 // recoverThen asks to recover, and then opens a review. If there is nothing to recover, the review opens at once.
 func (s *recoveryScreen) recoverThen(next sequel) {
-	lacksAnswer := s.unanswered() > 0 && !next.rollsBack
+	lacksAnswer := s.unanswered() > 0 && !next.removes
 	if lacksAnswer || len(s.answersBefore(&next).applied)+len(s.locks()) > 0 {
 		s.askRecover(&next)
 		return

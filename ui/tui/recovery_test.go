@@ -49,9 +49,9 @@ func TestTakingALock(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.write("orders.yaml", role("Orders", ""))
 		w.kill("orders.yaml", "CreateRole")
-		w.open("orders.yaml").press("D").sees("Not now").asked(false)
+		w.open("orders.yaml").press("D").sees("Unlock, then plan again").asked(true)
 		w.alive.Store("ci", resource.Yes)
-		u := w.open("").press("R").sees("Not now")
+		u := w.open("").press("R").sees("Not now").refused("X").refused("Z")
 		w.alive.Store("ci", resource.Perhaps)
 		u.wait(6 * time.Second).seesNo("died").press("R D Y").refused("enter").enters("runner-7").finish().sees("recovered")
 	})

@@ -20,7 +20,9 @@ var errNothingDeployed = errors.New("nothing has been deployed here, so there is
 
 // openRollback plans the rollback of a run, with the other stacks of its release unless that is refused.
 func (m *model) openRollback(id record.StackID, run string) {
-	m.openPlan(id, func(ctx context.Context) (*prepare.PlanSet, error) { return m.app.Planner.OpenRollback(ctx, run) })
+	m.openPlan(id, planTheRollback, func(ctx context.Context) (*prepare.PlanSet, error) {
+		return m.app.Planner.OpenRollback(ctx, run)
+	})
 }
 
 // rollBackOrResume plans the rollback of a run or, if the run is itself a rollback, the rest of that rollback.
@@ -54,7 +56,7 @@ func (s *stacksScreen) rollbackKey(off string, stacks ...record.StackID) widget.
 		return s.app.Planner.Open(ctx, wholeRollback(run))
 	}
 	return widget.Key{Names: "Z", Help: "rollback: shows the plan", Effect: widget.Acts, Off: cmp.Or(off, locked),
-		Do: func() { s.openPlan(record.StackID{}, planLast) }}
+		Do: func() { s.openPlan(record.StackID{}, planTheRollback, planLast) }}
 }
 
 // rollbackTarget names what a rollback returns to, such as " to 1a2b3c4d (2h ago)". It uses the run's ID if the commit is not known.

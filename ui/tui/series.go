@@ -52,7 +52,7 @@ func (s *planScreen) deploy(p *runner.Proposal, sending []*stackPlan) {
 	all := &series{review: s.whole, headingOf: s.headingOf, live: true}
 	all.remnants = s.remnants()
 	all.destroyed = s.destroyedCount()
-	all.again = func() { s.openPlan(stack, again) }
+	all.again = func() { s.openPlan(stack, planTheRest, again) }
 	s.upload.Store(nil)
 	edits := newEditList(s.whole, func(e *describe.Entry) bool { return !s.isSent(e) })
 	ctx, shared := s.newControl()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/stackinfo"
@@ -48,10 +49,12 @@ func (s *stack) state() state {
 		return damaged
 	case s.lockedBy(resource.Yes):
 		return running
-	case s.Lock != nil && !s.lockedBy(resource.No):
+	case s.mayBeRunning():
 		return elsewhere
 	case s.Lock != nil || len(s.Uncertain) > 0:
 		return uncertain
+	case s.Emptied && !s.plannedLast():
+		return empty
 	case s.AutomaticRollback.HasRestoredStack() && s.storedFailure() == "":
 		return rolledBack
 	case s.lastRunFailed() || s.releaseFailedHere() || s.storedFailure() != "":
@@ -88,7 +91,8 @@ func (s *stack) storedFailure() string {
 
 // releaseStoppedHere reports whether a release failed, was stopped or was killed during its run in this stack.
 func (s *stack) releaseStoppedHere() bool {
-	return s.Interrupted != nil && s.Interrupted.Stack == s.ID && s.Interrupted.HasStoppedShort()
+	isOwn := s.Interrupted != nil && s.Interrupted.Stack == s.ID
+	return isOwn && s.Interrupted.HasStoppedShort() && !s.Emptied
 }
 
 func (s *stack) releaseFailedHere() bool {
@@ -161,13 +165,15 @@ func (s *stack) howFar() string {
 	return fmt.Sprintf(": %d of %d", s.Progress.Done(), s.Progress.Total)
 }
 
-// lastSign is when the run that has the lock was last heard of.
-func (m *model) lastSign(s *stack) string {
+// lastActive is when the run that has the lock was last heard of.
+func (s *stack) lastActive() time.Time {
 	if s.Progress != nil {
-		return m.ago(s.Progress.At)
+		return s.Progress.At
 	}
-	return m.ago(cmp.Or(s.Lock.LastWrite, s.Lock.Since))
+	return cmp.Or(s.Lock.LastWrite, s.Lock.Since)
 }
+
+func (m *model) lastSign(s *stack) string { return m.ago(s.lastActive()) }
 
 const takeLockHint = "If its process is gone, press R to take the lock."
 
@@ -224,17 +230,12 @@ func (m *model) howRolledBack(st *stack) string {
 	return "rolled back"
 }
 
-// whyLocked refuses a change while another run has the lock.
+// whyLocked refuses a change while a run that is known to be alive has the lock. A question can take any other lock.
 func (s *stack) whyLocked() string {
-	switch {
-	case s.Lock == nil:
+	if !s.lockedBy(resource.Yes) {
 		return ""
-	case s.lockedBy(resource.Yes):
-		return "Not now: " + s.lock().Row + " this stack. Press w to watch."
-	case s.lockedBy(resource.No):
-		return "Not now: a " + s.Lock.Verb + " of this stack died. Press R to recover."
 	}
-	return "Not now: " + describe.Who(s.Lock.Owner) + " has the lock. " + takeLockHint
+	return "Not now: " + s.lock().Row + " this stack. Press w to watch."
 }
 
 // openCreates counts the records that a recovery would check.

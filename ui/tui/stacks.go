@@ -214,7 +214,8 @@ func (s *stacksScreen) stackKeys(id record.StackID) widget.Keys {
 		{Names: "i", Help: "what is deployed", Off: none, Do: func() { s.openDeployed(id, false) }},
 		{Names: "d", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDeployed(id, true) }},
 		s.rollbackKey(none, id),
-		{Names: "X", Help: "destroy: shows the plan", Effect: widget.Acts, Off: none, Do: func() { s.openDestroy(id) }},
+		{Names: "X", Help: "destroy: shows the plan", Effect: widget.Acts, Off: cmp.Or(none, s.lookup(id).whyLocked()),
+			Do: func() { s.openDestroy(id) }},
 	}
 }
 

@@ -239,7 +239,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	d := widget.Detail{Title: st.ID.Name}
 	history := s.extras[st.ID].history
 	switch {
-	case s.guide != nil && st.lockedBy(resource.No):
+	case s.guide != nil && st.ID.Name == demoStack && st.lockedBy(resource.No):
 		return widget.Detail{Title: "What just happened", Lead: paragraphs(demoStory)}
 	case st.state() == damaged:
 		d.Lead.Say(theme.Bad, "The store has records that cannot be read, so nothing can be deployed. Run: "+s.app.Line("state", "check"))

@@ -158,7 +158,7 @@ func (u *user) on(name string) *user {
 	list := &u.m.top().base().list
 	u.types("g")
 	for range list.Rows() {
-		if list.Current().Name == name {
+		if strings.TrimSpace(list.Current().Name) == name {
 			return u
 		}
 		u.types("j")

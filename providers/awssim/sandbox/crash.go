@@ -15,9 +15,6 @@ func (s *Sandbox) Crash(ctx context.Context, dir string, deploy func(file string
 	})
 }
 
-// exitUncertain is the exit code of a deploy that has left a resource uncertain.
-const exitUncertain = 3
-
 // runUntil runs a deploy to its end, or kills it as soon as killWhen reports true. killWhen may be nil.
 func runUntil(ctx context.Context, deploy *exec.Cmd, killWhen func() bool) error {
 	if err := deploy.Start(); err != nil {
@@ -37,9 +34,6 @@ func runUntil(ctx context.Context, deploy *exec.Cmd, killWhen func() bool) error
 		case err := <-ended:
 			if killWhen != nil {
 				return errors.New("the deploy did not reach its creates")
-			}
-			if deploy.ProcessState.ExitCode() == exitUncertain {
-				return nil
 			}
 			return err
 		case <-time.After(5 * time.Millisecond):

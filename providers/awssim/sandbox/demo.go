@@ -37,12 +37,11 @@ var nextRelease = strings.NewReplacer(
 	"Timeout: 3", "Timeout: 10",
 )
 
-// A Deployer deploys a template file without resolving a lost response. Unless killWhen is nil, it kills the deploy
-// once killWhen reports true.
+// A Deployer deploys a template file. Unless killWhen is nil, it kills the deploy once killWhen reports true.
 type Deployer func(file string, killWhen func() bool) error
 
-// StageDemo leaves a killed deploy, the template of the next release and an orphan in an empty cloud and in dir. It
-// returns what happened, step by step.
+// StageDemo leaves a killed release, a killed preview and the template of the next release in an empty cloud and in
+// dir. It returns what happened, step by step.
 func StageDemo(cloud *awssim.Server, dir string, deploy Deployer) (story []string, err error) {
 	d := demo{cloud: cloud, dir: dir, deployer: deploy}
 	for _, step := range []struct {
@@ -50,7 +49,7 @@ func StageDemo(cloud *awssim.Server, dir string, deploy Deployer) (story []strin
 		tell string
 	}{
 		{d.deployFirstRelease, "deployed checkout.yaml to the simulated cloud"},
-		{d.abandonPreview, "a deploy of preview.yaml got no response to CreateApi, and was forgotten"},
+		{d.killPreview, "the first deploy of preview.yaml created a topic, sent CreateApi, and was killed"},
 		{d.killSecondRelease, "the next deploy of checkout.yaml made two edits, sent CreateApi and CreateLogGroup, and was killed with SIGKILL"},
 		{d.meddle, "someone copied the new API with its tags, and a load test changed the new log group"},
 		{d.raiseQueueTimeout, "an operator raised the queue's visibility timeout"},
@@ -92,9 +91,9 @@ func (d demo) deployFirstRelease() error {
 	return d.deploy("checkout.yaml", firstRelease.Replace(first), nil)
 }
 
-func (d demo) abandonPreview() error {
-	d.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.ExecutedUnanswered})
-	return d.deploy("preview.yaml", previewTemplate, nil)
+func (d demo) killPreview() error {
+	d.cloud.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.AnsweredLate, Delay: time.Hour})
+	return d.deploy("preview.yaml", previewTemplate, func() bool { return len(d.cloud.State().Apis) > 0 })
 }
 
 func (d demo) killSecondRelease() error {

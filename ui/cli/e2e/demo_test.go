@@ -34,10 +34,15 @@ func TestStoryTheDemoLeadsThroughRecoveryReviewAndOrphans(t *testing.T) {
 	s.confirms()
 	s.shows("deployed: ", "demo 3/3", "press o")
 
-	s.key("o", "PreviewApi", "Press 3")
-	s.key("3", "Press D")
+	s.key("o", "PreviewApi", "Press ↓")
+	s.key("Down", "3 delete it", "Press ↑")
+	s.key("Up", "Press X")
+	s.confirmsAfter("X")
+	s.shows("Destroy: ", "Press D")
 	s.confirms()
-	s.shows("cleaned up: 1 of 1", "That was the tour")
+	s.shows("type preview")
+	s.command("preview")
+	s.shows("destroyed", "That was the tour")
 	s.key("C-c", "To return to the demo")
 	s.restored(0)
 
