@@ -119,7 +119,7 @@ func seen(l Look) map[string]string {
 	case l.Obs != nil:
 		out[plan.SeenObject] = "there"
 		if !l.Obs.Identity.IsZero() {
-			out["its identity"] = identityWords(l.Obs.Identity)
+			out[plan.SeenIdentity] = identityWords(l.Obs.Identity)
 		}
 		if o := tagWords(l.Obs.Owner); o != "" {
 			out["its marking"] = o

@@ -14,10 +14,10 @@ import (
 // With --recreate, a rollback creates again what the undone runs deleted or replaced (S24). The plan marks each such
 // item, and the run may create only what has that mark.
 
-// SetRecreating lets the plan of a rollback create resources again. deleted has the logical IDs that the undone runs
-// deleted, or began to delete. Call it before the first decision.
-func (sh *Shared) SetRecreating(deleted map[string]bool) {
-	sh.recreates = true
+// SetRecreating says whether the plan of a rollback may create resources again. deleted has the logical IDs that the
+// undone runs deleted, or began to delete. Call it before the first decision.
+func (sh *Shared) SetRecreating(recreates bool, deleted map[string]bool) {
+	sh.recreates = recreates
 	sh.deleted = deleted
 }
 
@@ -25,7 +25,12 @@ func (sh *Shared) SetRecreating(deleted map[string]bool) {
 // is allowed to.
 func (s *Subject) mayCreateAgain(it *plan.Item) bool {
 	isAsked := s.shared.recreates || s.runState().CreatesAgain
-	if !isAsked || s.Provider.Schema().Revision || s.wasKeptElsewhere() {
+	return isAsked && s.canCreateAgain(it)
+}
+
+// canCreateAgain reports whether --recreate would let a rollback's item create a resource.
+func (s *Subject) canCreateAgain(it *plan.Item) bool {
+	if s.Provider.Schema().Revision || s.wasKeptElsewhere() {
 		return false
 	}
 	isOfUndone := s.Record != nil && s.shared.MadeByUndone(s.Record)
@@ -44,7 +49,27 @@ func (s *Subject) mayCreateAgain(it *plan.Item) bool {
 
 // wasKeptElsewhere reports whether the earlier object was retained, let go or moved, or may have been.
 func (s *Subject) wasKeptElsewhere() bool {
-	return !slices.Contains([]state.FateKind{state.Unknown, state.Here, state.Deleted}, s.fate().Kind)
+	isKept := !slices.Contains([]state.FateKind{state.Unknown, state.Here, state.Deleted}, s.fate().Kind)
+	return isKept && s.outdatedLogGroup() == ""
+}
+
+// outdatedLogGroup returns the name of the log group that an undone run retained, if the template now gives the group
+// another name, and otherwise "". The CDK names a log group after its function, and a recreated function has a new name.
+// The retained group is then of no use, so it is treated as deleted.
+func (s *Subject) outdatedLogGroup() string {
+	schema := s.Provider.Schema()
+	if !schema.HoldsLogs || s.Generated {
+		return ""
+	}
+	fate := s.fate()
+	if fate.Kind != state.Retained || !fate.Undone || fate.Tombstone == nil {
+		return ""
+	}
+	retained := schema.Physical(fate.Tombstone.Key)
+	if wanted, _ := s.Desired[schema.Name.Param].Str(); wanted == retained {
+		return ""
+	}
+	return retained
 }
 
 // wasDeletedByUndone reports whether the undone runs are the reason why the resource lacks an object. If its record is
@@ -52,7 +77,8 @@ func (s *Subject) wasKeptElsewhere() bool {
 func (s *Subject) wasDeletedByUndone() bool {
 	r := s.Record
 	lacksCompleteRecord := r == nil || r.DeleteBegun() || r.Status == record.Creating
-	return s.shared.deleted[s.ID] && lacksCompleteRecord
+	isDeleted := s.shared.deleted[s.ID] || s.outdatedLogGroup() != ""
+	return isDeleted && lacksCompleteRecord
 }
 
 // markCreatedAgain explains an item for which mayCreateAgain is true, and adds the approval that its data needs.
@@ -60,6 +86,10 @@ func (s *Subject) markCreatedAgain(it *plan.Item) {
 	switch it.Action {
 	case action.Create, action.Replace:
 		it.Explain(slices.Concat(words.Messages{words.RollbackCreatesAgain.With()}, it.Why)...)
+		isGone := s.retained != nil && s.retained.gone
+		if old := s.outdatedLogGroup(); old != "" && !isGone {
+			it.Also(words.RollbackOldLogsStay.With(old))
+		}
 		s.requireNameIfEmpty(it)
 	case action.Wait:
 		it.Also(words.RollbackMayCreateAgain.With())

@@ -113,9 +113,8 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	if !s.shared.isRollback() || !s.Wanted {
 		return
 	}
-	instead := words.RollbackDeployAsOf.With(s.flags.Line("deploy", "--as-of", s.shared.target))
-	if s.shared.withOthers { // --as-of is of one stack.
-		instead = words.RollbackDeployApp.With()
+	block := func(why words.Message) {
+		it.Block(verdict.NotRolledBack, append(words.Messages{why}, s.adviceToDeploy(it)...)...)
 	}
 	switch {
 	case s.recreatesRevision(it):
@@ -131,23 +130,34 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 		if s.replacesTarget() || len(it.Cause) == 0 {
 			why = s.whereIsOldOne(words.RollbackOldOneGone.With())
 		}
-		it.Block(verdict.NotRolledBack, why, instead)
+		block(why)
 	case it.Action == action.Update && len(s.swapEdits(it)) > 0:
 		// Even a rollback gives a launch template a new version number.
+		block(s.whereIsOldOne(words.RollbackOldOneGone.With()))
 		it.MaybeReplace = nil
 		it.MayNeed = nil
-		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.RollbackOldOneGone.With()), instead)
 	case it.Action == action.Create, it.Action == action.Adopt:
-		it.Block(verdict.NotRolledBack, s.whereIsOldOne(words.RollbackGone.With()), instead)
+		block(s.whereIsOldOne(words.RollbackGone.With()))
 	case s.Provider.Schema().Revision: // One that matches the earlier template is as good as the one that it replaced.
 	case s.replacesTarget() && s.needsHalfDeletedOne():
-		it.Block(verdict.NotRolledBack, words.RollbackOldOneGoing.With(), instead)
+		block(words.RollbackOldOneGoing.With())
 	case s.replacesTarget() && it.Action != action.Blocked && it.ReturnsTo == 0:
 		it.Also(s.whereIsOldOne(words.RollbackKeepsNewOne.With()))
 	}
 	if len(it.Calls) > 0 && value.OfMap(s.Desired).HasReference() {
 		it.Also(words.RollbackReadsSecrets.With())
 	}
+}
+
+// adviceToDeploy suggests a deploy for an item that a rollback is about to block, unless --recreate would be enough.
+func (s *Subject) adviceToDeploy(it *plan.Item) words.Messages {
+	switch {
+	case s.run == nil && s.canCreateAgain(it):
+		return nil
+	case s.shared.withOthers: // --as-of is of one stack.
+		return words.Messages{words.RollbackDeployApp.With()}
+	}
+	return words.Messages{words.RollbackDeployAsOf.With(s.flags.Line("deploy", "--as-of", s.shared.target))}
 }
 
 // replacesTarget reports whether the subject's object is a replacement that the undone runs made, and whose predecessor stays replaced.

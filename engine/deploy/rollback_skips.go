@@ -37,6 +37,13 @@ func (s skips) has(id string) bool {
 	return false
 }
 
+// staysInPlace reports whether a rollback leaves a resource's update undone, and still rolls back its dependents.
+func (d *deployment) staysInPlace(id string) bool {
+	it := d.remover(record.Ref{ID: id})
+	keepsLogs := it != nil && it.MayKeepLogs() && !d.approved(it)
+	return keepsLogs || d.req.skips.inPlace[id]
+}
+
 // failedRun tells a failed run's work from that of the runs before it.
 type failedRun struct {
 	listed         map[string]bool   // the IDs for which its plan showed a new object

@@ -161,6 +161,8 @@ type deployment struct {
 	others    otherStacks
 	owesWatch bool // an earlier deploy has not passed the watch of its alarms
 
+	stalled map[*plan.Item]plan.Wait // see plan.Plan.Stalled
+
 	unfinished string                // during the clean-up: the resource that deletes wait for, or ""
 	stripping  map[*plan.Item]string // during the clean-up: see strippingDeletes
 
@@ -181,7 +183,8 @@ func newDeployment(sh *activeRun, r Request) *deployment {
 	}
 	d.published = sh.publishedBy(d.part)
 	d.remover = d.part.Remover()
-	letsOthersRun := func(it *plan.Item) bool { return d.approved(it) || (!it.Removal && r.skips.inPlace[it.ID]) }
+	d.stalled = d.part.Stalled(r.splits())
+	letsOthersRun := func(it *plan.Item) bool { return d.approved(it) || (!it.Removal && d.staysInPlace(it.ID)) }
 	d.held = d.part.HeldBack(letsOthersRun, func(*plan.Item) bool { return r.splits() })
 	return d
 }
@@ -250,7 +253,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 		d.publishUnchanged(ctx, it)
 		return
 	}
-	if !it.Removal && d.req.skips.inPlace[it.ID] {
+	if !it.Removal && d.staysInPlace(it.ID) {
 		d.publishUnchanged(ctx, it)
 	}
 	if it.MovesTo.ID != "" {
@@ -370,8 +373,11 @@ func (d *deployment) ownObstacle(t *task) ending {
 	return d.keptForOther(it)
 }
 
-// leaveOut ends an item that lacks approvals, and counts it.
+// leaveOut ends an item that lacks approvals, and counts it unless no approval would have helped.
 func (d *deployment) leaveOut(it *plan.Item, missing []plan.Grant) ending {
+	if wait, isStalled := d.stalled[it]; isStalled {
+		return ends(event.Skipped, d.req.Plan.WhyHeld(it, wait.For))
+	}
 	d.leftOut.Add(1)
 	return notApproved(it, missing)
 }
@@ -438,7 +444,7 @@ func (d *deployment) failedDependency(it *plan.Item) string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, id := range it.RunsAfter() {
-		if r, ran := d.results[id]; ran && !succeeded(r) && !d.req.skips.inPlace[id] {
+		if r, ran := d.results[id]; ran && !succeeded(r) && !d.staysInPlace(id) {
 			return id
 		}
 	}

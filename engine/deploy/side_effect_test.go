@@ -175,21 +175,25 @@ func TestTheDefaultGroupOfOurNetworkIsOurs(t *testing.T) {
 }
 
 func TestARollbackSaysThatTheDefaultOutboundRuleStaysAway(t *testing.T) {
-	for name, refused := range map[string]bool{"the rule was created": false, "the rule was refused after the revoke": true} {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			w.deploysRules(firewall(), allOut)
-			if refused {
-				w.sim.AddFault(awssim.Fault{Operation: "AuthorizeSecurityGroupEgress", Kind: awssim.Denied})
-			}
-			back := w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution)
-			w.wantSideEffects(back, "Mail", plan.NotUndone)
-			said := reason(w.run(approved(back, nil)), "Mail")
-			if !testtool.Says(said, words.DefaultEgressGone.With(w.records()["Firewall"].Physical)) {
-				t.Errorf("the result says %q", said)
-			}
-		})
-	}
+	t.Run("the rule was created", func(t *testing.T) {
+		w := newWorld(t)
+		w.deploysRules(firewall(), allOut)
+		back := w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution)
+		if rule := back.Item("Mail", 0); rule.CanRun() || !rule.KeepsOutboundRules() {
+			t.Errorf("the plan would %s the only outbound rule: %s", rule.Action, rule.Detail)
+		}
+	})
+	t.Run("the rule was refused after the revoke", func(t *testing.T) {
+		w := newWorld(t)
+		w.deploysRules(firewall(), allOut)
+		w.sim.AddFault(awssim.Fault{Operation: "AuthorizeSecurityGroupEgress", Kind: awssim.Denied})
+		back := w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution)
+		w.wantSideEffects(back, "Mail", plan.NotUndone)
+		said := reason(w.run(approved(back, nil)), "Mail")
+		if !testtool.Says(said, words.DefaultEgressGone.With(w.records()["Firewall"].Physical)) {
+			t.Errorf("the result says %q", said)
+		}
+	})
 	t.Run("the group goes too", func(t *testing.T) {
 		w := newWorld(t)
 		w.wantSideEffects(w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution), "Mail")

@@ -18,3 +18,6 @@ func (f Field) IsLostWithOld() bool { return f.Code == words.FieldLostWithOld }
 
 // OverwritesByEdit reports whether the template has edited a value that was also changed outside Reclaim.
 func (f Field) OverwritesByEdit() bool { return f.Code == words.FieldOverwrites }
+
+// Stays reports whether the template no longer sets the field, and AWS cannot remove its value.
+func (f Field) Stays() bool { return f.Code == words.FieldStays }

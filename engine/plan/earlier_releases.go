@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"maps"
 	"slices"
 
 	"reclaim/engine/support/lists"
@@ -21,4 +22,17 @@ func (p *Plan) addMissingNoteCodes() {
 	if len(p.NoteCodes) != len(p.Notes) {
 		p.NoteCodes = lists.Map(p.Notes, words.CodeOfOldNote)
 	}
+}
+
+// withoutNewIdentity returns now without its object's identity, if the plan saw an object that had none. Versions up to
+// 0.2 did not read the ID of a global table. If the record has an identity, every decision still compares with that.
+func withoutNewIdentity(planned, now *Item) (_ *Item, isNew bool) {
+	sawNoIdentity := planned.Seen[SeenObject] != "" && planned.Seen[SeenIdentity] == ""
+	if !sawNoIdentity || now.Seen[SeenIdentity] == "" {
+		return now, false
+	}
+	anonymous := *now
+	anonymous.Seen = maps.Clone(now.Seen)
+	delete(anonymous.Seen, SeenIdentity)
+	return &anonymous, true
 }

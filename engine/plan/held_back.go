@@ -95,7 +95,7 @@ func (p *Plan) leftOut(approved func(*Item) bool) []*Item {
 
 func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) map[*Item]string {
 	runs := func(it *Item) bool { return it.CanRun() && approved(it) }
-	stopped := slices.Clip(leftOut)
+	stopped := lists.Filter(leftOut, func(it *Item) bool { return !it.MayKeepLogs() })
 	if len(stopped) == 0 || !p.HasTemplate() {
 		return nil
 	}

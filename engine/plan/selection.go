@@ -42,23 +42,37 @@ func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
 	return rest
 }
 
+// Stalled returns the changes of a rollback that would wait even with every approval. isSelected is set if the user has
+// selected the items explicitly. The result is nil for any other plan.
+func (p *Plan) Stalled(isSelected bool) map[*Item]Wait {
+	if p.Verb != VerbRollback {
+		return nil
+	}
+	return p.Approve((*Item).CanRun, func(*Item) bool { return isSelected }).Waits
+}
+
 func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 	leftOut := p.leftOut(approved)
 	s := Selection{Ready: make([]*Item, 0, len(p.Items)-len(leftOut)), Waits: map[*Item]Wait{}, LeftOut: leftOut}
 	held := p.heldBackBy(leftOut, approved, chosen)
 	missing := make(map[string]bool, len(leftOut))
-	next := map[string]string{} // by ID: what a resource waits for
+	keepsLogs := map[string]bool{} // only the removals of what such a log group uses wait for it
+	next := map[string]string{}    // by ID: what a resource waits for
 	for i := range p.Items {
 		it := &p.Items[i]
 		waitsFor := held[it]
 		deletesEarly := it.Removal && it.Order == DeleteFirst // It does not wait for its dependents.
-		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return missing[id] }); j >= 0 && waitsFor == "" && !deletesEarly {
+		isMissing := func(id string) bool { return missing[id] && (it.Removal || !keepsLogs[id]) }
+		if j := slices.IndexFunc(it.DependsOn, isMissing); j >= 0 && waitsFor == "" && !deletesEarly {
 			waitsFor = it.DependsOn[j]
 		}
 		switch {
 		case len(leftOut) > 0 && leftOut[0] == it:
 			leftOut = leftOut[1:]
 			missing[it.ID] = true
+			if it.MayKeepLogs() {
+				keepsLogs[it.ID] = true
+			}
 		case it.Action == action.Noop: // An unchanged resource never makes its dependents wait.
 		case waitsFor != "":
 			missing[it.ID] = true

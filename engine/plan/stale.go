@@ -18,7 +18,8 @@ import (
 
 // Keys of Item.Seen. Saved plans contain these keys, so they must not change.
 const (
-	SeenObject = "the object"
+	SeenObject   = "the object"
+	SeenIdentity = "its identity"
 	// SeenHotfix identifies an outside change that the item overwrites, if only a resource.Witness, such as a code hash,
 	// reveals that change (S84).
 	SeenHotfix = "its hotfix"
@@ -128,11 +129,12 @@ func (i *Item) Manages(path value.Path) bool { return resource.Manages(i.Managed
 // SameInputs reports whether a later decision has the same inputs as the planned item, so that the approval still
 // applies (S17).
 //
-// It tolerates four differences. First, a param's paths can change once its unknown parts are resolved: Policies[0]
+// It tolerates five differences. First, a param's paths can change once its unknown parts are resolved: Policies[0]
 // becomes Policies[PolicyName=jobs]. For such a param, only the paths in both items must agree. Second, a policy may
 // now show a principal's unique ID instead of its ARN, because the deploy itself may have deleted that role to replace
 // it. Third, an item that keeps drift depends only on the values that it writes. Fourth, a live value may be hashed in
 // only one of the items: an unknown value may resolve to a secret reference, and earlier versions hashed less.
+// Fifth, an earlier version may not have read the object's identity.
 func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 	if planned.InputHash == now.InputHash {
 		return true
@@ -148,7 +150,8 @@ func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 	}
 	now, respelled := spelledAs(planned, now)
 	planned, concealed := hiddenAs(now, planned, sealer)
-	hashMayDiffer := len(awaited) > 0 || respelled || concealed || planned.KeepsDrift()
+	now, identified := withoutNewIdentity(planned, now)
+	hashMayDiffer := len(awaited) > 0 || respelled || identified || concealed || planned.KeepsDrift()
 	if !hashMayDiffer || planned.Finding != nil || now.Finding != nil {
 		return false
 	}

@@ -80,6 +80,19 @@ func (p *Plan) Filter(keep func(*Item) bool) *Plan {
 	return &part
 }
 
+// WithOnlyChanges is like Filter, but shows the other items as unchanged. The resources thus keep their names, each of
+// which depends on all other items.
+func (p *Plan) WithOnlyChanges(keep func(*Item) bool) *Plan {
+	part := *p
+	part.Items = slices.Clone(p.Items)
+	for i := range p.Items {
+		if !keep(&p.Items[i]) {
+			part.Items[i].Action = action.Noop
+		}
+	}
+	return &part
+}
+
 // TakeOvers maps the resources that the plan takes over to their physical IDs.
 func (p *Plan) TakeOvers() map[string]string {
 	out := map[string]string{}

@@ -282,6 +282,11 @@ func (m *maker) publish(it *plan.Item, s *decide.Subject) {
 		m.desired[it.ID] = desired
 		m.mu.Unlock()
 	}
+	// A rollback must know the source of a consumer that does not come back; see release.FindUnreadSource.
+	mayStayAway := it.Action == action.Blocked || it.Action == action.Wait
+	if m.back != nil && mayStayAway && s.Provider.Schema().Consumer.Source != "" {
+		return
+	}
 	if !m.opts.Exporting { // An export must see the values that were accepted or ignored too, and its plan is never saved.
 		trim(it, s.Provider.Schema())
 	}

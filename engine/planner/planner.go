@@ -247,6 +247,12 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 		return nil, err
 	}
 	m.noteForbiddenMoves(items)
+	if m.back != nil {
+		undone := slices.Concat(record.PartlyUndone(m.back.Runs, m.back.Target.ID), m.since)
+		if err := m.keepOutboundRules(ctx, items, undone); err != nil {
+			return nil, err
+		}
+	}
 	blockDependents(items)
 	if m.back != nil {
 		m.keepWhole(items, m.since...)
@@ -378,8 +384,8 @@ func (m *maker) use(records *state.Stack) {
 	if m.back != nil && m.back.Requested {
 		m.decisions.SetRequested(m.back.published)
 	}
-	if m.back != nil && m.back.Recreate {
-		m.decisions.SetRecreating(m.back.deleted)
+	if m.back != nil {
+		m.decisions.SetRecreating(m.back.Recreate, m.back.deleted)
 	}
 	m.byText = sync.OnceValue(records.ByText)
 	m.importAliases = sync.OnceValue(m.replacedImports)

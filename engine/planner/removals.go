@@ -132,7 +132,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 		}
 	}
 	if m.undo != nil {
-		keepUsed(out, m.isNewWithRetainPolicy, m.isOnlyNamedAfter)
+		keepUsed(out, m.isNewWithRetainPolicy, m.keepsDependency)
 	}
 	return afterDependents(out, m.userTest())
 }

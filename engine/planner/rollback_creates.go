@@ -24,6 +24,7 @@ import (
 // rollback is the state of planning one rollback.
 type rollback struct {
 	execution string
+	recreates bool                // see RollbackTarget.Recreate
 	made      map[record.Ref]bool // the generations to remove, because the undone runs created them
 	onlyNoted map[string]bool     // see onlyNotedSince
 }
@@ -103,7 +104,8 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 		return nil, err
 	}
 	steps := lists.Filter(since, func(s record.Step) bool { return s.Execution == execution })
-	m.undo = &rollback{execution: execution, made: map[record.Ref]bool{}, onlyNoted: onlyNotedSince(since, execution)}
+	m.undo = &rollback{execution: execution, recreates: target.Recreate, made: map[record.Ref]bool{},
+		onlyNoted: onlyNotedSince(since, execution)}
 	var made []*record.Record
 	for i := range m.state.Records() {
 		if r := &m.state.Records()[i]; m.undo.add(r) {
@@ -137,7 +139,7 @@ func MakeUndoStack(ctx context.Context, env decide.Env, stack record.StackID, ta
 	}
 	m.opts.Others = others
 	m.decisions.SetRollback("", target.since, len(others) > 0)
-	m.undo = &rollback{execution: target.Run, made: map[record.Ref]bool{}}
+	m.undo = &rollback{execution: target.Run, recreates: target.Recreate, made: map[record.Ref]bool{}}
 	made := m.createdSince(lists.Where(m.state.Records(), m.decisions.MadeByUndone))
 	p, err := m.planUndoing(ctx, made, target.since...)
 	if err != nil {
@@ -173,6 +175,9 @@ func (m *maker) planUndoing(ctx context.Context, made []*record.Record, undone .
 		}
 	}
 	m.obeyNever(items)
+	if err := m.keepOutboundRules(ctx, items, undone); err != nil {
+		return nil, err
+	}
 	blockDependents(items)
 	m.keepWhole(items, undone...)
 	p := m.newPlan(plan.VerbRollback, items)
@@ -290,17 +295,25 @@ func (m *maker) isOnlyNamedAfter(user, dependency record.Ref) bool {
 	return known && p.Schema().NamedAfter == namesake.Type && strings.Contains(named.Physical, namesake.Physical)
 }
 
+// keepsDependency reports whether a retained resource keeps a rollback from removing one of its dependencies. With
+// --recreate, a version goes with its function, as in a deploy. SAM retains every version, so a new function would
+// otherwise stay, and hold back the function that it has replaced.
+func (m *maker) keepsDependency(retained, dependency record.Ref) bool {
+	r := m.state.Generation(retained)
+	goesWithParent := m.undo.recreates && state.IsVersionOf(r.Type, r.Key, m.state.Generation(dependency))
+	return !goesWithParent && !m.isOnlyNamedAfter(retained, dependency)
+}
+
 // keepUsed blocks a rollback's removal of the resources that a retained resource depends on. If the retained resource
-// is new, keepUsed blocks dropping its record too. For example, a retained table keeps its encryption key. A retained
-// resource does not keep a dependency that it is only named after.
-func keepUsed(items []plan.Item, isNew func(id string) bool, isOnlyNamedAfter func(user, dependency record.Ref) bool) {
+// is new, keepUsed blocks dropping its record too. For example, a retained table keeps its encryption key.
+func keepUsed(items []plan.Item, isNew func(id string) bool, keeps func(retained, dependency record.Ref) bool) {
 	retained := map[string]*plan.Item{}
 	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Action == action.Retain }) {
 		retained[it.ID] = it
 	}
 	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
 		users := lists.Filter(it.DependsOn, func(id string) bool {
-			return retained[id] != nil && id != it.ID && !isOnlyNamedAfter(retained[id].Ref(), it.Ref())
+			return retained[id] != nil && id != it.ID && keeps(retained[id].Ref(), it.Ref())
 		})
 		if len(users) > 0 {
 			it.Block(verdict.StillUsed, words.StillUsed.With(users[0]))

@@ -14,7 +14,7 @@ func TestARetainedObjectsDependenciesAreNotRolledBack(t *testing.T) {
 	items := []plan.Item{{ID: "Kept", Action: action.Retain},
 		{ID: "Role", Action: action.Delete, DependsOn: []string{"Kept"}, Needs: []plan.Grant{plan.GrantDelete}},
 		{ID: "Key", Action: action.Delete, DependsOn: []string{"Role"}}, {ID: "Free", Action: action.Delete}}
-	keepUsed(items, func(string) bool { return false }, func(_, _ record.Ref) bool { return false })
+	keepUsed(items, func(string) bool { return false }, func(_, _ record.Ref) bool { return true })
 	blockDependents(items)
 	var got []string
 	for _, it := range items {

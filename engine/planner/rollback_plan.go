@@ -169,7 +169,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 		return nil, err
 	}
 	m.assumeRestored()
-	m.undo = &rollback{execution: target.Run, made: map[record.Ref]bool{}}
+	m.undo = &rollback{execution: target.Run, recreates: target.Recreate, made: map[record.Ref]bool{}}
 	p, err := m.planDeploy(ctx)
 	if err != nil {
 		return nil, err
@@ -191,6 +191,9 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	p.Undone = undone
 	m.noteRollbackTarget(p)
 	m.noteKeptUpdates(p, steps)
+	m.markKeepableLogs(p)
+	noteStayingProperties(p)
+	noteRecreated(p, steps)
 	if err := m.noteRejectedTarget(ctx, p); err != nil {
 		return nil, err
 	}
@@ -403,6 +406,28 @@ func (m *maker) noteKeptUpdates(p *plan.Plan, steps []record.Step) {
 	}
 	if len(updated) > 0 {
 		p.Note(words.RollbackUpdateStays.With(strings.Join(updated, ", ")))
+	}
+}
+
+// noteStayingProperties adds a plan note for each property that the undone runs set and that AWS cannot remove.
+func noteStayingProperties(p *plan.Plan) {
+	keepsObject := func(it *plan.Item) bool { return it.Action == action.Update || it.Action == action.Noop }
+	for _, it := range lists.Where(p.Items, keepsObject) {
+		for _, f := range lists.Filter(it.Fields, diff.Field.Stays) {
+			p.Note(words.RollbackPropertyStays.With(it.ID, f.Path))
+		}
+	}
+}
+
+// markKeepableLogs marks the items for which plan.Item.MayKeepLogs is true. No other type qualifies, because the earlier
+// code may need the rest of, for example, a table's update.
+func (m *maker) markKeepableLogs(p *plan.Plan) {
+	for _, it := range lists.Where(p.Items, isUpdate) {
+		losesLogs := it.Asks(plan.GrantDataLoss) && m.graph.Resource(it.ID).Schema.HoldsLogs
+		keepsObject := it.Restores == 0 && it.MovedFrom.ID == "" && !it.MayBeReplaced()
+		if losesLogs && keepsObject && it.Group == "" {
+			it.Also(words.RollbackMayKeepLogs.With())
+		}
 	}
 }
 

@@ -22,11 +22,8 @@ import (
 // With --recreate, a rollback creates again what the undone runs deleted (S24). Package decide marks those items. This
 // file relates them to the stack's deletes, and gives their new values to other stacks.
 
-// readDeleted finds the resources that the rollback may create again.
+// readDeleted finds the resources that --recreate may create again.
 func (b *rollbackPlanner) readDeleted(ctx context.Context, st record.Store, stack record.StackID) error {
-	if !b.Recreate {
-		return nil
-	}
 	return st.Read(ctx, func(v record.View) (err error) {
 		b.deleted, err = release.DeletedBy(v, stack, runIDs(b.Undone))
 		return err
@@ -47,6 +44,25 @@ func (m *maker) fitRecreated(items []plan.Item) {
 		addsObject := it.Action == action.Create || it.Action == action.Wait
 		if addsObject && it.MayCreateAgain() {
 			it.Succeeds = lists.Map(deletesOfRivals(it, deletes), (*plan.Item).Ref)
+		}
+	}
+}
+
+// noteRecreated adds a plan note about the resources that are created again. For each that comes back empty, it names the
+// final snapshot in steps, which is the journal of the undone runs.
+func noteRecreated(p *plan.Plan, steps []record.Step) {
+	if p.Recreates() {
+		p.Note(words.RollbackCreatesSome.With())
+	}
+	oldest := map[string]string{} // by logical ID; a later snapshot is of an object that the undone runs created
+	for _, step := range slices.Backward(steps) {
+		if snapshot, found := words.FinalSnapshotIn(step.Detail); found {
+			oldest[step.ID] = snapshot
+		}
+	}
+	for _, it := range lists.Where(p.Items, (*plan.Item).MayCreateAgain) {
+		if snapshot := oldest[it.ID]; snapshot != "" && len(it.UnrestoredData()) > 0 {
+			it.Also(words.RollbackFinalSnapshot.With(snapshot))
 		}
 	}
 }

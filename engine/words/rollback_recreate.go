@@ -6,6 +6,9 @@ var (
 		"The release deleted or replaced this resource, so the rollback creates it again. Its name, ID or address may be new.")
 	RollbackMayCreateAgain = define("back.may-create-again",
 		"The rollback creates this resource again if that turns out to be necessary. Its name, ID or address may then be new.")
+	RollbackCreatesSome   = define("back.creates-some", "a resource that is created again may get a new name, ID or address")
+	RollbackFinalSnapshot = define("back.final-snapshot",
+		"The earlier data is in the final snapshot %1. To restore that data, deploy a template that names the snapshot instead.")
 	RollbackComesBackEmpty = defineRow("back.comes-back-empty", "comes back empty",
 		"The resource comes back empty, because a rollback cannot restore its earlier data (%1).")
 	RollbackNewKey = defineRow("back.new-key", "cannot decrypt old data",

@@ -1,5 +1,7 @@
 package words
 
+import "strings"
+
 // The journal and the tombstones store these facts only as text. The functions compare with what releases have stored,
 // not with today's sentences, so rewording a message cannot change how an earlier run is judged. If you reword one of
 // these messages, accept both texts here.
@@ -10,6 +12,11 @@ func SaysInSync(detail string) bool { return detail == "matches the template" }
 // SaysHandlerDeleted reports whether the detail of a journal entry records a custom resource's successful Delete.
 func SaysHandlerDeleted(detail string) bool {
 	return detail == "The handler responded to the Delete with SUCCESS."
+}
+
+// FinalSnapshotIn returns the ID of the final snapshot that the detail of a journal entry records.
+func FinalSnapshotIn(detail string) (id string, found bool) {
+	return strings.CutPrefix(detail, "its final snapshot is ")
 }
 
 // SaysDeleteIgnored reports whether a tombstone's note records that the object outlived an accepted delete.

@@ -53,8 +53,7 @@ func (p *properties) UnmarshalJSON(raw []byte) error {
 
 // nameCooldown is how long a service refuses the name of an object that was deleted.
 var nameCooldown = map[string]time.Duration{
-	"AWS::SQS::Queue":             time.Minute,
-	"AWS::SecretsManager::Secret": 7 * 24 * time.Hour,
+	"AWS::SQS::Queue": time.Minute,
 }
 
 // regionOf returns the region in which the call finds objects of a type, or "" for a global service.
@@ -112,7 +111,7 @@ func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (
 			return other, alreadyExists(other)
 		case c.now.Before(other.GoneAt.Add(s.scaled(nameCooldown[t.Name]))):
 			return nil, fail("InvalidRequest", 0,
-				"The name of '%s' was deleted recently, or is scheduled for deletion, and cannot be used again yet.", other.ID)
+				"The name of '%s' was deleted recently, and cannot be used again yet.", other.ID)
 		}
 	}
 	if made := handlerOf(t.Name).made; made != nil {

@@ -28,7 +28,7 @@ func (s *session) approve(ctx context.Context, p proposal, reviewed bool) error 
 		}
 		return s.askToLift(ctx, p.Plan)
 	}
-	asksNothing := !p.Plan.Any(func(it *plan.Item) bool { return it.CanRun() && !p.Given.Covers(it) })
+	asksNothing := !p.Approvable.Any(func(it *plan.Item) bool { return it.CanRun() && !p.Given.Covers(it) })
 	if err := s.askConsent(ctx, p); err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func (s *session) askConsent(ctx context.Context, p proposal) error {
 
 // askGrants asks once for routine changes, once for other deletions, and then for each other risk by itself.
 func (s *session) askGrants(ctx context.Context, shown proposal) error {
-	p := shown.Plan
+	p := shown.Approvable
 	g := shown.Given
 	asked := []plan.Grant{plan.GrantChange, plan.GrantDelete}
 	if err := s.askForRoutine(ctx, shown); err != nil {
@@ -147,7 +147,7 @@ var questionVerbs = map[plan.Verb]string{plan.VerbDeploy: "Deploy", plan.VerbDes
 
 // askForRoutine asks one question for all that a plain yes covers.
 func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
-	p := shown.Plan
+	p := shown.Approvable
 	g := shown.Given
 	covered := shown.CoveredByYes()
 	items := shown.ItemsToConfirm()
@@ -229,10 +229,10 @@ func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
 	case plan.GrantPresumed:
 		return fmt.Sprintf("%s is only probably yours. Continue anyway?", name)
 	default:
-		unrestored := it.UnrestoredData().String()
+		unrestored := slices.Concat(it.UnrestoredData(), it.FinalSnapshot()).String()
 		switch {
 		case it.LeavesData && unrestored != "":
-			return fmt.Sprintf("Create %s again? %s", table.Of(it.ID), table.In(it.Lost.String()))
+			return fmt.Sprintf("Create %s again? %s", table.Of(it.ID), table.In(slices.Concat(it.Lost, it.FinalSnapshot()).String()))
 		case it.LeavesData:
 			return fmt.Sprintf("Stop using %s? %s", name, table.In(it.Loss))
 		}

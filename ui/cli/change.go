@@ -177,9 +177,9 @@ func (s *session) rememberRefusal(ctx context.Context, r *prepare.PlanSet, why e
 	}
 }
 
-// isRefusal reports whether an unattended run was refused for what it would do. A person who says no needs no advice.
+// isRefusal reports whether a run was refused for what it would do, without a question. A person who says no needs no advice.
 func (s *session) isRefusal(err error) bool {
 	isUnattended := s.opt.Yes && s.watching == nil
 	isRefused := workspace.ExitCode(err) == deploy.ExitBlocked || errors.Is(err, runner.ErrNotApproved)
-	return isUnattended && isRefused
+	return (isUnattended && isRefused) || errors.Is(err, runner.ErrAllStalled)
 }

@@ -219,7 +219,8 @@ func (r review) sends() string {
 // startedByYes leaves out the stacks that would wait for one which --yes does not finish.
 func (r review) startedByYes() (started []*describe.Stack) {
 	staysBehind := func(s *describe.Stack) bool {
-		return slices.Contains(r.Followers, s.Path) && len(r.withYes[s].LeftOut) > 0
+		isNeeded := func(it *plan.Item) bool { return !it.MayKeepLogs() }
+		return slices.Contains(r.Followers, s.Path) && slices.ContainsFunc(r.withYes[s].LeftOut, isNeeded)
 	}
 	importerStays := slices.ContainsFunc(r.Stacks, staysBehind)
 	isApproved := func(stack record.StackID, it *plan.Item) bool {
@@ -532,7 +533,7 @@ func (w *page) construct(r review, e *describe.Entry) {
 func (w *page) sumsUp(r review, e *describe.Entry) bool {
 	needsMore := func(it *plan.Item) bool {
 		plainCreate := it.Action == action.Create && it.Finding == nil && len(it.DeletesFirst) == 0
-		return !plainCreate || len(describe.Reasons(it)) > 0
+		return !plainCreate || len(describe.Reasons(it, words.RollbackCreatesAgain)) > 0
 	}
 	abridged := w.Preview && !w.All && r.Size.Resources > screenful
 	return abridged && len(e.Followers) == 0 && !slices.ContainsFunc(e.Items, needsMore)

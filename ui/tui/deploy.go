@@ -109,6 +109,9 @@ func (s *planScreen) askDeploy() {
 	stale := s.staleCount()
 	q := s.askAbout(sending)
 	proposal := runner.ProposeTicked(s.planSet, ticked)
+	for _, st := range s.stacks {
+		proposal.NoteUnsent(st.step, st.itemsWhere(st.waits), st.itemsWhere(func(it *plan.Item) bool { return st.declined[it] }))
+	}
 	q.yes = func() { s.deploy(proposal, sending) }
 	q.refusal = func() string {
 		switch why := s.whyNoDeploy(); {

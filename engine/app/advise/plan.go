@@ -184,7 +184,8 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *prepare.Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
 	isStuck := len(advice) == 0 && p.isStuck() // A command suggested above may remove the block.
-	getsFurther := hasWork && !a.isFullyBlocked(run, merged) && !isStuck
+	isRefused := merged.Verb == plan.VerbRollback && a.stackInfo.AlwaysLeavesSourceUnread(p.parts, run.Release)
+	getsFurther := hasWork && !a.isFullyBlocked(run, merged) && !isRefused && !isStuck
 	if getsFurther {
 		a.addReaders(ctx, &advice, p)
 	}
@@ -202,7 +203,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		advice.Add(a.suggestReplan(p.inv, merged))
 	case getsFurther:
 		full := a.suggestPartsWithApprovals(run, p.parts)
-		advice.Add(stackinfo.HarmlessRollback(full, p.parts, run.Release)...)
+		advice.Add(a.stackInfo.HarmlessRollback(full, p.parts, run.Release)...)
 		advice.Add(full)
 		a.addAcceptingFailures(&advice, run, merged)
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
@@ -319,7 +320,7 @@ func (a *Adviser) isFullyBlocked(inv command.Invocation, p *plan.Plan) bool {
 	whole := optional.Value(a.planner.MustRunWhole(inv.Run, p))
 	restoresEarlier := p.Verb == plan.VerbRollback || inv.AsOf != ""
 	mayStall := restoresEarlier || p.Any((*plan.Item).Forbidden)
-	return whole || (mayStall && AllWaitsForBlocked(p))
+	return whole || (mayStall && allWaitsForBlocked(p))
 }
 
 // isStuck reports whether a blocked resource makes running the prospect pointless or harmful: either no change could
@@ -336,7 +337,7 @@ func (p prospect) isStuck() bool {
 	}
 	first := p.parts[0].Plan
 	mayBePassed := p.changes[0].MayBePassed(first)
-	if first.Verb == plan.VerbRollback && AllWaitsForBlocked(first) && !mayBePassed {
+	if first.Verb == plan.VerbRollback && allWaitsForBlocked(first) && !mayBePassed {
 		// The other stacks of the rollback wait for the first.
 		return true
 	}
@@ -356,7 +357,7 @@ func (p prospect) allChangesWait() bool {
 	for i, e := range p.parts {
 		comesAfterBlock := slices.ContainsFunc(e.After, func(earlier string) bool { return holdsUp[earlier] })
 		neverStarts := comesAfterBlock || p.heldUp[p.changes[i]]
-		if e.Plan.HasChanges() && !neverStarts && !AllWaitsForBlocked(e.Plan) {
+		if e.Plan.HasChanges() && !neverStarts && !allWaitsForBlocked(e.Plan) {
 			return false
 		}
 		holdsUp[e.Path] = neverStarts || p.changes[i].BlocksOthers(e.Plan)
@@ -364,8 +365,8 @@ func (p prospect) allChangesWait() bool {
 	return slices.ContainsFunc(p.plans(), (*plan.Plan).HasChanges)
 }
 
-// AllWaitsForBlocked reports whether a plan has blocked resources and no step could start, even with every approval.
-func AllWaitsForBlocked(p *plan.Plan) bool {
+// allWaitsForBlocked reports whether a plan has blocked resources and no step could start, even with every approval.
+func allWaitsForBlocked(p *plan.Plan) bool {
 	approved := func(*plan.Item) bool { return true }
 	return p.CountBlocked() > 0 && len(p.Approve(approved, plan.NoneChosen).Ready) == 0
 }

@@ -75,7 +75,7 @@ func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run st
 // suggestHarmlessFirst suggests a rollback with all the approvals that its plans need, after any HarmlessRollback.
 func (a *Adviser) suggestHarmlessFirst(back command.Invocation, plans plan.Bundle) command.Suggestions {
 	full := a.suggestWithApprovals(back, plans.Merged())
-	return append(stackinfo.HarmlessRollback(full, plans, back.Release), full)
+	return append(a.stackInfo.HarmlessRollback(full, plans, back.Release), full)
 }
 
 // addRestOfRelease suggests rolling back the whole release, if one stack was rolled back and others still run the

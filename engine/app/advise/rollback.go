@@ -94,6 +94,9 @@ func (a *Adviser) previewRecreating(ctx context.Context, back command.Invocation
 		return nil
 	}
 	plans := r.Selected()
+	if a.stackInfo.AlwaysLeavesSourceUnread(plans, back.Release) {
+		return nil
+	}
 	for i, e := range plans {
 		ready := e.Plan.Approve((*plan.Item).CanRun, plan.NoneChosen).Ready
 		if slices.ContainsFunc(ready, (*plan.Item).MayCreateAgain) {
@@ -136,7 +139,8 @@ func (a *Adviser) addFixForward(ctx context.Context, advice *command.Suggestions
 	isOfRelease := slices.ContainsFunc(p.changes, (*prepare.Change).RollsBackRelease)
 	merged := p.parts.Merged()
 	isBlocked := merged.Any(stackinfo.CannotRestore) || (isOfRelease && merged.Any((*plan.Item).IsBlockedForGood))
-	if !isBlocked && !stackinfo.OnlyKeepsNewResources(p.parts) {
+	isRefused := a.stackInfo.AlwaysLeavesSourceUnread(p.parts, isOfRelease)
+	if !isBlocked && !isRefused && !stackinfo.OnlyKeepsNewResources(p.parts) {
 		return
 	}
 	// A failed read only omits advice.

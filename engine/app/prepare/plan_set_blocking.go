@@ -23,7 +23,11 @@ func (c *Change) IsHeldUpBy(it *plan.Item) bool {
 // mayBeLeft reports whether an item may stay undone without stopping later stacks. In a deploy, that applies to
 // clean-up items. In the rollback of a release, it applies to any removal, and to a deleted resource that the rollback
 // does not recreate. An update that needs such a resource waits too, and does stop later stacks. See also CheckRecreated.
+// In any rollback, it applies to a log group that keeps its logs.
 func (c *Change) mayBeLeft(it *plan.Item) bool {
+	if it.MayKeepLogs() {
+		return true
+	}
 	if c.RollsBackRelease() {
 		return it.Removal || it.IsOfDeletedResource()
 	}

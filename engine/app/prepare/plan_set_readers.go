@@ -11,15 +11,20 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // StrandsReader reports whether running only the approved items would give an attribute a new value, without replacing
-// a resource in another stack that reads the attribute. Such a run is refused; see checkReaderOfRenewed.
+// a resource in another stack that reads the attribute. Such a run is refused; see checkReaderOfRenewed. So is a
+// rollback with an UnreadSource, for which the result is true as well.
 func (r *PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool) bool {
 	runs := func(s *Step, it *plan.Item) bool { return it.CanRun() && isApproved(s.PlannedStack(), it) }
-	return slices.ContainsFunc(r.Planned(), func(s *Step) bool {
+	unread := r.UnreadSource(func(s *Step, choice *release.StackChoice) {
+		choice.Approved = func(it *plan.Item) bool { return runs(s, it) }
+	})
+	return unread != nil || slices.ContainsFunc(r.Planned(), func(s *Step) bool {
 		strands := func(i planner.Impact) bool { return r.checkReaderOfRenewed(s, i, runs) != nil }
 		return slices.ContainsFunc(s.Change.Impacts, strands)
 	})

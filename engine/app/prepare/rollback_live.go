@@ -114,13 +114,18 @@ func (pl *Planner) checkNotSuperseded(ctx context.Context, target planner.Rollba
 }
 
 // findRunToRollBack returns the stack of a run. If the user passed a stack or an app instead of a run, the error also
-// shows how to roll back its last release.
+// shows how to roll back its last release. For an unknown name, the error lists the stacks.
 func (sl *Selector) findRunToRollBack(ctx context.Context, run string) (record.StackID, error) {
 	stack, err := sl.stackInfo.FindRun(ctx, run)
 	if err == nil || run == "" {
 		return stack, err
 	}
-	named := optional.Value(sl.stackInfo.StacksMeantBy(ctx, run))
+	named, nameErr := sl.stackInfo.StacksMeantBy(ctx, run)
+	all := optional.Value(workspace.Read(ctx, sl.Workspace, record.View.Stacks))
+	if isUnknown := len(named) == 0 && nameErr == nil; isUnknown && len(all) > 0 {
+		names := lists.Unique(lists.Map(all, func(id record.StackID) string { return id.Name }))
+		err = fmt.Errorf("%w\n%s", err, words.RollbackStacks.With(workspace.ShortList(names)).String())
+	}
 	lastChange := optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (words.Message, error) {
 		return release.DescribeLastChange(v, sl.Flags(), named...)
 	}))

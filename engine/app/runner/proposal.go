@@ -23,11 +23,14 @@ type Proposal struct {
 	Parts   []*Part
 	Plan    *plan.Plan  // all parts as one; see plan.Bundle.Merged
 	Given   plan.Grants // the approvals so far, keyed by the item IDs in Plan
+	// Approvable is Plan with only the changes that an approval can make run; see findStalled.
+	Approvable *plan.Plan
 
 	steps    []*prepare.Step // the stacks to run, including those without a plan yet
 	standing plan.Grants     // the approvals from reclaim.yaml, which apply once the user confirms
 	whole    bool            // all or nothing (S61)
 	picked   bool
+	unsent   map[*prepare.Step]unsentRows // see NoteUnsent
 }
 
 // A Part is one stack's share of a Proposal.
@@ -42,6 +45,7 @@ type Part struct {
 
 	bound   *prepare.Change     // see Runner.bind; nil until first used
 	deleted map[record.Ref]bool // the deletes of a saved plan that have happened since
+	stalled map[record.Ref]bool // see findStalled
 
 	only        []string
 	alarms      []string        // see deploy.Request.PassedAlarms
@@ -92,6 +96,7 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 		parts[i].Plan = part.toApprove()
 	}
 	p.Plan = parts.Merged()
+	p.findStalled()
 	for i, e := range parts {
 		for id, grants := range consents[i].given {
 			p.Given[parts.Qualify(e, id)] = grants
@@ -188,7 +193,7 @@ func (t Ticked) Approvals() []plan.Approval {
 // ProposeTicked builds a proposal from the items that the user selected in the UI. All-or-nothing does not apply, because
 // the user chose the subset deliberately (S61).
 func ProposeTicked(r *prepare.PlanSet, stacks []Ticked) *Proposal {
-	p := &Proposal{PlanSet: r, picked: true}
+	p := &Proposal{PlanSet: r, picked: true, unsent: map[*prepare.Step]unsentRows{}}
 	for _, t := range stacks {
 		p.steps = append(p.steps, t.Step)
 		p.Parts = append(p.Parts, &Part{Step: t.Step, Plan: t.Step.Change.Plan, approvals: t.Approvals(), picked: true})
@@ -248,8 +253,8 @@ func (p *Proposal) CoveredByYes() plan.Grants {
 	revisions := plan.Grants{}
 	revisions.Allow(p.Plan, plan.Allowance{Revisions: true})
 	covered := plan.Grants{}
-	for i := range p.Plan.Items {
-		it := &p.Plan.Items[i]
+	for i := range p.Approvable.Items {
+		it := &p.Approvable.Items[i]
 		open := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given.Has(it.ID, need) })
 		beyond := slices.ContainsFunc(open, func(need plan.Grant) bool {
 			return need != plan.GrantChange && !revisions.Has(it.ID, need) && !p.standing.Has(it.ID, need)

@@ -22,12 +22,13 @@ var ErrNotApproved = workspace.Sentinel(words.NotApproved)
 
 // Check returns an error if the proposal must not start: too little is approved, an all-or-nothing deploy would run
 // only in part, only one of an exporting and an importing stack would change, or a suspected move between stacks is
-// unanswered. It also refuses a stack that another store manages. Run also calls Check.
+// unanswered. It also refuses a stack that another store manages, and a rollback that would switch a producer without
+// its consumer. Run also calls Check.
 func (p *Proposal) Check() error {
 	if err := cmp.Or(p.checkNoOtherStore(), p.checkEnoughApproved()); err != nil {
 		return err
 	}
-	return cmp.Or(p.checkValuesTicked(), p.checkImportersFollow(), p.checkMovesAnswered())
+	return cmp.Or(p.checkValuesTicked(), p.checkImportersFollow(), p.checkMovesAnswered(), p.checkConsumersReturn())
 }
 
 func (p *Proposal) checkEnoughApproved() error {
@@ -46,10 +47,18 @@ func (p *Proposal) checkEnoughApproved() error {
 		return p.checkAllApproved()
 	case asked.Release && asked.Yes: // Each stack restores its outputs, or reports the deletes that it has left.
 		return nil
-	case !isWorthARun(p.Given, p.Plan):
-		return ErrNotApproved
+	case isWorthARun(p.Given, p.Plan):
+		return nil
+	case !p.Approvable.HasChanges():
+		return workspace.BlockedBy(ErrAllStalled)
 	}
-	return nil
+	return ErrNotApproved
+}
+
+// leavesOut reports whether a stack has changes, but too few of them are approved to start its run.
+func (p *Proposal) leavesOut(part *Part) bool {
+	needsApproval := !part.picked && part.toApprove().HasChanges()
+	return needsApproval && !part.Change.RestoresOutputs() && !isWorthARun(plan.GrantsOf(p.Approvals(part)), part.Plan)
 }
 
 func isWorthARun(g plan.Grants, p *plan.Plan) bool {
@@ -123,7 +132,7 @@ func (p *Proposal) LeftOut() string {
 	if runsWhole || p.HowToAllow() == "" {
 		return ""
 	}
-	missing := p.howToAllow(advise.WithLastingSuggestions(p.Plan, p.Given))
+	missing := p.howToAllow(advise.WithLastingSuggestions(p.Approvable, p.Given))
 	if missing == "" {
 		return ""
 	}
@@ -142,13 +151,10 @@ func (p *Part) seemsToMoveOutOfTrial() bool {
 // HowToAllow returns the flags that would let the unapproved changes run, with any hints. It returns "" if no flag
 // helps.
 func (p *Proposal) HowToAllow() string {
-	if p.Plan.Verb == plan.VerbRollback && advise.AllWaitsForBlocked(p.Plan) {
-		return ""
-	}
 	if prepare.WereDeployed(lists.Map(p.Parts, func(part *Part) *prepare.Change { return part.Change })) {
 		return ""
 	}
-	how := p.howToAllow(p.Plan)
+	how := p.howToAllow(p.Approvable)
 	if onTrial := lists.Filter(p.Parts, (*Part).endsTrial); how != "" && len(onTrial) > 0 {
 		paths := lists.Map(onTrial, func(part *Part) string { return part.Path })
 		return how + "\n" + words.TrialNeedsNoApproval.With(strings.Join(paths, ", ")).String()

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -16,10 +17,15 @@ func (p *Proposal) checkImportersFollow() error {
 		return nil
 	}
 	granted := map[*prepare.Step]plan.Grants{}
+	stalled := map[*prepare.Step]map[record.Ref]bool{}
 	for _, part := range p.Parts {
 		granted[part.Step] = plan.GrantsOf(p.Approvals(part))
+		stalled[part.Step] = part.stalled
 	}
-	runs := func(s *prepare.Step, it *plan.Item) bool { return it.CanRun() && granted[s].Covers(it) }
+	runs := func(s *prepare.Step, it *plan.Item) bool {
+		wasNotAsked := stalled[s][it.Ref()] && !s.Request.Yes
+		return granted[s].Covers(it) || wasNotAsked || it.MayKeepLogs()
+	}
 	for _, part := range p.Parts {
 		if err := p.PlanSet.CheckImportersOf(part.Step, runs); err != nil {
 			return err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"reclaim/engine/app/advise"
@@ -73,8 +74,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	for _, part := range p.Parts {
 		part.approvals = p.Approvals(part)
 		part.Reviewed = cmp.Or(part.Reviewed, part.Plan)
-		needsApproval := !part.picked && part.toApprove().HasChanges()
-		part.leftOut = needsApproval && !part.Change.RestoresOutputs() && !isWorthARun(plan.GrantsOf(part.approvals), part.Plan)
+		part.leftOut = p.leavesOut(part)
 		runs[part.Step].Part = part
 	}
 	for step, run := range runs {
@@ -148,7 +148,8 @@ func (r *StackRun) isPending() bool {
 	case r.Part == nil:
 		return true
 	case r.LeftOut():
-		return r.isUnattended() && !r.Step.Change.MayBePassed(r.Part.Plan)
+		isUnasked := r.isUnattended() || r.Part.isStalled()
+		return isUnasked && !r.Step.Change.MayBePassed(r.Part.Plan)
 	}
 	changesOutputs := r.Step.Change.OnlyOutputs && len(r.Part.only) == 0
 	return r.Part.Plan.HasChanges() || changesOutputs
@@ -256,6 +257,9 @@ func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control
 		r.Result, r.Err = rn.removeIfOnlyPlanned(ctx, r.Part.Plan.Stack)
 	case r.Part.Spent:
 		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan)}
+	case r.LeftOut() && r.Part.isStalled():
+		r.Err = workspace.BlockedBy(fmt.Errorf("%s: %w", r.Step.Path, ErrAllStalled))
+		r.mayBePassed = r.Step.Change.MayBePassed(r.Part.Plan)
 	case r.LeftOut() && r.isUnattended():
 		r.Err = workspace.BlockedBy(words.StackNotApproved.With(r.Step.Path))
 		r.mayBePassed = r.Step.Change.MayBePassed(r.Part.Plan)

@@ -15,8 +15,10 @@ import (
 )
 
 // CannotRestore reports whether a rollback is blocked for a resource of the earlier template, so that no approval helps.
+// A standalone outbound rule that must stay is treated as a part of its group.
 func CannotRestore(it *plan.Item) bool {
-	return !it.Removal && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
+	isOfEarlierTemplate := !it.Removal || it.KeepsOutboundRules()
+	return isOfEarlierTemplate && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 }
 
 // recreatingRollback returns the command that repeats a rollback with --recreate, or nil unless the rest of that rollback

@@ -45,7 +45,7 @@ func IsReleaseStuck(rest plan.Bundle) bool {
 
 // holdsUpRelease reports whether the later stacks of a release's rollback wait for an item.
 func holdsUpRelease(it *plan.Item) bool {
-	return needsRestoring(it) && !it.IsOfDeletedResource()
+	return needsRestoring(it) && !it.IsOfDeletedResource() && !it.MayKeepLogs()
 }
 
 // FixForward suggests planning a reverted or corrected app. rest is the remaining work of a rollback that cannot finish.
@@ -57,6 +57,9 @@ func (si *Reader) FixForward(v record.View, rest plan.Bundle) command.Suggestion
 		}
 	}
 	planning := si.PlanOfUndoneApp(v, rest)
+	if rest.Merged().Any((*plan.Item).KeepsOutboundRules) {
+		return Remarked(planning, words.RollbackNeedsOutboundRule)
+	}
 	if len(restored) > 0 && OnlyKeepsNewResources(rest) {
 		return Remarked(planning, words.RollbackKeepsNewResources, workspace.ShortList(restored))
 	}

@@ -7,15 +7,16 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // HarmlessRollback returns the command to suggest before full, which is a rollback with all the approvals that rest
 // needs. The command approves only revisions, so it restores the earlier code without deleting, for example, a new table.
 // ofRelease is set for a rollback with --release.
 //
-// The result is empty if full approves nothing more, or if the command would restore nothing. A user who keeps following
-// the first suggestion therefore reaches full.
-func HarmlessRollback(full command.Suggestion, rest plan.Bundle, ofRelease bool) command.Suggestions {
+// The result is empty if full approves nothing more, or if the command would restore nothing or be refused. A user who
+// keeps following the first suggestion therefore reaches full.
+func (si *Reader) HarmlessRollback(full command.Suggestion, rest plan.Bundle, ofRelease bool) command.Suggestions {
 	merged := rest.Merged()
 	if merged.Verb != plan.VerbRollback {
 		return nil
@@ -25,10 +26,28 @@ func HarmlessRollback(full command.Suggestion, rest plan.Bundle, ofRelease bool)
 	if !needsMore || full.Approvals == "" || !restoresRoutinely(rest, ofRelease) {
 		return nil
 	}
+	if si.leavesSourceUnread(rest, ofRelease, func(p *plan.Plan) func(*plan.Item) bool { return routineGrants(p).Covers }) {
+		return nil
+	}
 	harmless := full
 	harmless.Approvals = plan.RevisionsFlag
 	harmless.Loses = Losses(merged.Filter(routine.Covers))
 	return command.Suggestions{harmless}
+}
+
+// AlwaysLeavesSourceUnread reports whether a rollback would be refused even with every approval, because a consumer
+// cannot come back. ofRelease is set for a rollback with --release.
+func (si *Reader) AlwaysLeavesSourceUnread(rest plan.Bundle, ofRelease bool) bool {
+	return si.leavesSourceUnread(rest, ofRelease, func(*plan.Plan) func(*plan.Item) bool { return (*plan.Item).CanRun })
+}
+
+// leavesSourceUnread reports whether an unattended rollback with some approvals has a release.UnreadSource.
+func (si *Reader) leavesSourceUnread(rest plan.Bundle, ofRelease bool, approvedIn func(*plan.Plan) func(*plan.Item) bool) bool {
+	holdsUp := func(it *plan.Item) bool { return holdsUpRelease(it) || (!ofRelease && it.IsOfDeletedResource()) }
+	stacks := lists.Map(rest, func(e plan.Entry) release.StackChoice {
+		return release.StackChoice{Entry: e, Approved: approvedIn(e.Plan), Chosen: plan.NoneChosen, HoldsUp: holdsUp}
+	})
+	return release.FindUnreadSource(stacks, si.Types.Lookup) != nil
 }
 
 // routineGrants returns the approvals of --yes and --allow-revisions.

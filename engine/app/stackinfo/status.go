@@ -431,7 +431,7 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 		s.Resume = si.Resumption(v, r, workspace.ShortName(v, s.ID))
 	}
 	if s.Resume != nil {
-		s.restoring = HarmlessRollback(*s.Resume, rest, r.Release.IsRollback())
+		s.restoring = si.HarmlessRollback(*s.Resume, rest, r.Release.IsRollback())
 	}
 }
 

@@ -105,7 +105,8 @@ func (op *operator) mustRevertRelease(c *course) bool {
 	givesReason := func(p problem) bool {
 		return slices.ContainsFunc(reasons, func(code words.Code) bool { return testtool.Says(p.Message, code.With()) })
 	}
-	isGone := func(it item) bool { return it.says(words.RollbackDeployApp) }
+	gone := []words.Code{words.RollbackDeployApp, words.RollbackGone, words.RollbackOldOneGone, words.RollbackWouldReplace}
+	isGone := func(it item) bool { return slices.ContainsFunc(gone, it.says) }
 	return slices.ContainsFunc(r.problems(), givesReason) || slices.ContainsFunc(planIn(r).items, isGone)
 }
 

@@ -19,6 +19,7 @@
 //   - incidents has an ECS service whose update failed, and a stack whose rollback kept a queue and exited 4.
 //   - pending has a saved plan that keeps drift, and one that waits for a delete which AWS has accepted.
 //   - references has a saved plan that adds a second reference to a secret, and a template with JSON around a secret.
+//   - global-table has a global table whose ID was not recorded, and a saved plan that updates the table.
 //   - moved has a stack that was imported from CloudFormation before its store was moved.
 //
 // testdata/networks has networks that earlier releases created through Cloud Control, and whose types are now native.

@@ -192,10 +192,14 @@ type Schema struct {
 	Auxiliary bool `json:"-"`
 	// EncryptsData is set for a key. A new key cannot decrypt what a deleted key has encrypted.
 	EncryptsData bool `json:"-"`
+	// HoldsLogs is set for a log group. Its dependents need only its name, and work without its earlier data.
+	HoldsLogs bool `json:"-"`
 	// LogsTo has the params that say where the object writes its logs, with dots between the levels.
 	LogsTo []string `json:"-"`
 	// Trigger is set if the object passes events or requests on to a target.
 	Trigger Trigger `json:"-"`
+	// Consumer is set if the object may be needed to process a source's messages.
+	Consumer Consumer `json:"-"`
 	// EntryPointOf names the param with the API or function that the object gives access to, as a route does. It may be "".
 	EntryPointOf string `json:"-"`
 

@@ -47,6 +47,9 @@ func observe(s *resource.Schema, identifier string, properties []byte, served ti
 		}
 	}
 	address(s, o, identifier)
+	if attribute := quirks[s.Type].uniqueID; attribute != "" {
+		o.Identity.UniqueID = o.Output.Text(attribute)
+	}
 	splitTags(s, o)
 	return o, nil
 }

@@ -211,8 +211,9 @@ func (p *provider) findLeftover(ctx context.Context, c resource.Create, key reso
 	nonce := o.Owner[resource.TagNonce]
 	ours := nonce != "" && nonce == c.Tags[resource.TagNonce]
 	unmarked := nonce == "" && len(o.Owner.Foreign()) == 0
-	// An ID that the service generated at random for this request cannot belong to someone else's object.
-	drawnForUs := unmarked && !o.Identity.IsZero()
+	// An ID that the service generated at random for this request cannot belong to someone else's object. That does not
+	// apply to the ID of an object that was found by its name.
+	drawnForUs := unmarked && !o.Identity.IsZero() && !p.schema.KeyByParams()
 	if !ours && !drawnForUs {
 		return resource.Created{}, failed
 	}

@@ -14,7 +14,8 @@ type quirk struct {
 	refOf    func(params, output value.Map) (value.Value, bool) // where it is neither
 	identity resource.Class                                     // what a second create does
 	space    resource.NameSpace
-	counted  bool // the identifier ends in a number that the service never gives again
+	counted  bool   // the identifier ends in a number that the service never gives again
+	uniqueID string // the attribute that tells an object from a later one with the same name
 	// undeletable is set where the delete handler cannot work with the identifier alone, and the object goes with its parent.
 	undeletable bool
 
@@ -190,7 +191,7 @@ var quirks = map[string]quirk{
 	"AWS::Cognito::UserPoolUser":             {ref: "Username"},
 	"AWS::Config::AggregationAuthorization":  {ref: "AggregationAuthorizationArn"},
 	"AWS::Config::ConfigRule":                {texts: "InputParameters"},
-	"AWS::DynamoDB::GlobalTable":             {stages: indexStages, refuses: otherExpiry},
+	"AWS::DynamoDB::GlobalTable":             {uniqueID: "TableId", stages: indexStages, refuses: otherExpiry},
 	"AWS::EC2::EIP":                          {ref: "PublicIp"},
 	"AWS::EC2::FlowLog":                      {anyCase: true}, // The CDK writes fileFormat.
 	"AWS::EC2::Instance": {fields: map[string]field{

@@ -1,4 +1,5 @@
 // Package trigger says which types pass events or requests on to a target, so that a plan can show what stops when one is deleted.
+// It also says which types a rollback must restore before anything sends to their sources.
 //
 // The source is AWS's resource schemas.
 package trigger
@@ -30,8 +31,9 @@ var entryPoints = map[string]string{
 	"AWS::Lambda::Permission":        "FunctionName",
 }
 
-// Describe marks the schema of a trigger or an entry point.
+// Describe marks the schema of a trigger, a consumer or an entry point.
 func Describe(s *resource.Schema) {
 	s.Trigger = byType[s.Type]
+	s.Consumer = consumers[s.Type]
 	s.EntryPointOf = entryPoints[s.Type]
 }

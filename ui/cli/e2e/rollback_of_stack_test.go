@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -110,4 +111,26 @@ func TestARollbackNamesTheOtherStacksOfItsCommit(t *testing.T) {
 	if shown := a.exits(0, "rollback", "blog"); testtool.Says(shown, words.RollbackLeavesRelease.With()) {
 		t.Errorf("no stack has the commit any more:\n%s", shown)
 	}
+}
+
+// The release retains a file that somebody then deletes. That blocks the file's return, for which every delete waits.
+func TestARollbackAsksNothingAboutADeleteThatMustWait(t *testing.T) {
+	a := newTwoSites(t)
+	release := func(content, id, policy string) {
+		file := "  %s: {Type: Std::FS::File, DeletionPolicy: %s, Properties: {Path: %[1]s.txt, Content: %[3]s}}\n"
+		write(t, a.dir, "wiki.yaml", "Resources:\n"+fmt.Sprintf(file, "Home", "Delete", content)+fmt.Sprintf(file, id, policy, id))
+		a.exits(0, "deploy", "wiki.yaml", "--yes", "--move", "none")
+	}
+	release("good", "Archive", "Retain")
+	release("bad", "Draft", "Delete")
+	must(t, os.Remove(filepath.Join(a.dir, "Archive.txt")))
+
+	shown := a.exits(4, "rollback", "wiki")
+	if strings.Contains(shown, "Delete 1 resource") || strings.Contains(shown, "not approved") {
+		t.Errorf("the rollback wants an approval that would not help:\n%s", shown)
+	}
+	a.says(shown, words.RunDeletesComeLast.With("Archive"))
+	shown = a.exits(4, "rollback", "wiki")
+	a.says(shown, words.RollbackAllWaits.With())
+	a.says(shown, words.RollbackCannotFinish.With())
 }

@@ -56,6 +56,7 @@ var quietNotes = []struct {
 }{
 	{words.ChangeTogether, Explains, ""},
 	{words.VersionKept, Explains, ""},
+	{words.RollbackCreatesSome, Explains, ""},
 	{words.PlanAwaits, Explains, ""},
 	{words.ParametersKept, Explains, ""},
 	{words.ParametersImported, Explains, ""},
@@ -77,7 +78,7 @@ var (
 	minorNotes   = []words.Code{words.AssetsToUpload, words.AssemblyWarning, words.NoBootstrap}
 	warningNotes = []words.Code{words.RevisionStaysBehind, words.StageStaysBehind, words.RouteStaysServed,
 		words.RollbackToRejected, words.RollbackLosesManualFix, words.RollbackUndoesMore, words.RollbackLeavesRelease,
-		words.RollbackMisses, words.DeployAfterRollback}
+		words.RollbackMisses, words.RollbackPropertyStays, words.DeployAfterRollback}
 )
 
 func (r *Review) newNote(s *Stack, text string, code words.Code) Note {

@@ -1,0 +1,81 @@
+package runner
+
+import (
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/release"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// unsentRows are the rows of one stack that the UI does not send.
+type unsentRows struct {
+	waiting  map[record.Ref]bool
+	unticked map[string]bool
+}
+
+// NoteUnsent tells a proposal from the UI why some rows of a stack are not sent: they are ticked but wait for another
+// row, or the user has unticked them. The stack need not be among the proposal's parts.
+func (p *Proposal) NoteUnsent(step *prepare.Step, waiting, unticked []*plan.Item) {
+	rows := unsentRows{waiting: map[record.Ref]bool{}, unticked: map[string]bool{}}
+	for _, it := range waiting {
+		rows.waiting[it.Ref()] = true
+	}
+	for _, it := range unticked {
+		rows.unticked[it.ID] = true
+	}
+	p.unsent[step] = rows
+}
+
+// checkConsumersReturn refuses a rollback that would switch a producer to a source whose consumer stays away (S24).
+func (p *Proposal) checkConsumersReturn() error {
+	unread := p.PlanSet.UnreadSource(p.enterChoice)
+	if unread == nil {
+		return nil
+	}
+	why := words.RollbackUnreadSource.With(unread.Producer, unread.Source, unread.Consumer, p.howToRestoreConsumer(unread))
+	return workspace.BlockedBy(why)
+}
+
+// enterChoice enters the user's approvals for one stack.
+func (p *Proposal) enterChoice(step *prepare.Step, choice *release.StackChoice) {
+	var granted plan.Grants
+	for _, part := range lists.Filter(p.Parts, func(part *Part) bool { return part.Step == step }) {
+		granted = plan.GrantsOf(p.Approvals(part))
+		isSkippedByUser := !p.picked && !step.Request.Yes && p.leavesOut(part) && !part.isStalled()
+		if isSkippedByUser {
+			choice.HoldsUp = func(*plan.Item) bool { return false }
+		}
+	}
+	rows := p.unsent[step]
+	choice.Approved = func(it *plan.Item) bool { return granted.Covers(it) || rows.waiting[it.Ref()] }
+	choice.Declined = rows.unticked
+	if p.picked {
+		choice.Chosen = granted.Covers
+	}
+}
+
+// howToRestoreConsumer says what the user must approve, in the way in which the user gives approvals.
+func (p *Proposal) howToRestoreConsumer(unread *release.UnreadSource) words.Message {
+	if unread.Blocked != "" {
+		return words.ConsumerIsBlocked.With(unread.Blocked)
+	}
+	how := words.AllowByAnswers.With()
+	switch {
+	case p.picked:
+		how = words.AllowByTicks.With()
+	case p.PlanSet.Selection.Asked.Yes:
+		how = words.AllowByFlags.With(p.Given.MissingFlags(unread.Needs))
+	}
+	table := unread.Needs.Names()
+	needed := lists.Where(unread.Needs.Items, (*plan.Item).CanRun)
+	changes := lists.Map(needed, func(it *plan.Item) string { return string(it.Action) + " " + table.Typed(it.ID) })
+	if slices.ContainsFunc(needed, func(it *plan.Item) bool { return it.Asks(plan.GrantDataLoss) }) {
+		return words.ConsumerNeeds.With(workspace.ShortList(changes), how)
+	}
+	return words.ConsumerNeedsHarmless.With(workspace.ShortList(changes), how)
+}

@@ -1,0 +1,49 @@
+package runner
+
+import (
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A change of a rollback is stalled if it would wait for a blocked resource even with every approval. The user is not
+// asked about such a change, and no message calls it unapproved.
+
+// ErrAllStalled means that every change of a rollback, or of one of its stacks, is stalled.
+var ErrAllStalled = workspace.Sentinel(words.RollbackAllWaits)
+
+// findStalled finds the stalled changes, and sets Approvable.
+func (p *Proposal) findStalled() {
+	p.Approvable = p.Plan
+	if p.Plan.Verb != plan.VerbRollback {
+		return
+	}
+	parts := p.Bundle()
+	unfinished := map[*prepare.Step]bool{}
+	stalled := map[record.Ref]bool{} // by the IDs in p.Plan
+	for i, part := range p.Parts {
+		neverStarts := slices.ContainsFunc(part.After, func(earlier *prepare.Step) bool { return unfinished[earlier] })
+		waits := part.Plan.Stalled(len(part.only) > 0)
+		items := lists.Where(part.Plan.Items, func(it *plan.Item) bool {
+			return it.CanRun() && (neverStarts || waits[it].For != "")
+		})
+		holdsUp := part.Change.BlocksOthers(part.Plan) || slices.ContainsFunc(items, part.Change.IsHeldUpBy)
+		unfinished[part.Step] = neverStarts || holdsUp
+		part.stalled = map[record.Ref]bool{}
+		for _, it := range items {
+			part.stalled[it.Ref()] = true
+			stalled[record.Ref{ID: parts.Qualify(parts[i], it.ID), Gen: it.Gen}] = true
+		}
+	}
+	p.Approvable = p.Plan.WithOnlyChanges(func(it *plan.Item) bool { return !stalled[it.Ref()] })
+}
+
+// isStalled reports whether the part has changes, and all of them are stalled.
+func (p *Part) isStalled() bool {
+	return len(p.stalled) > 0 && !p.Plan.Any(func(it *plan.Item) bool { return it.CanRun() && !p.stalled[it.Ref()] })
+}

@@ -1,0 +1,27 @@
+package trigger
+
+import (
+	"strings"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+)
+
+// consumers has the types without which the messages of a source are lost, or pile up until they expire.
+var consumers = map[string]resource.Consumer{
+	"AWS::Events::Rule":               {Source: "EventBusName", When: isOnCustomBus},
+	"AWS::Lambda::EventSourceMapping": {Source: "EventSourceArn"},
+	"AWS::Lambda::Permission":         {Source: "SourceArn", When: isForTopic},
+	"AWS::Pipes::Pipe":                {Source: "Source"},
+	"AWS::SNS::Subscription":          {Source: "TopicArn"},
+}
+
+func isOnCustomBus(rule value.Map) bool {
+	bus, _ := rule["EventBusName"].Str()
+	return bus != "default" && !strings.HasSuffix(bus, ":event-bus/default")
+}
+
+func isForTopic(permission value.Map) bool {
+	principal, _ := permission["Principal"].Str()
+	return principal == "sns.amazonaws.com"
+}
