@@ -3,7 +3,7 @@ package words
 // Why a rollback does not switch a producer to a source that would lack its consumer, and how to continue.
 var (
 	RollbackUnreadSource = define("back.unread-source",
-		"nothing was sent: %1 would switch to %2, but %3 would not come back to read from it. %4")
+		"the rollback does not start, because %1 would switch to %2, and %3 would not come back to read from it. %4")
 	ConsumerIsBlocked = define("back.consumer-blocked",
 		"No approval helps while %1 is blocked. To roll back other resources, select them with --only, or by their ticks")
 	ConsumerNeeds         = define("back.consumer-needs", "That consumer comes back only with these changes: %1. %2")

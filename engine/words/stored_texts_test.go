@@ -12,4 +12,7 @@ func TestTheTextsThatARunStoresAreRecognized(t *testing.T) {
 			t.Errorf("stored_texts.go does not accept %q; add it beside the former wording", text)
 		}
 	}
+	if id, _ := FinalSnapshotIn(SnapshotTaken.With("last").String()); id != "last" {
+		t.Errorf("stored_texts.go finds the snapshot %q; accept the new wording beside the former one", id)
+	}
 }

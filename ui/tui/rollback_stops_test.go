@@ -20,7 +20,7 @@ func (w *world) switchTopics() {
 func TestARollbackNamesTheTickThatAConsumerNeeds(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.switchTopics()
-		u := w.open("").press("Z").press("D").sees("Sender would switch to Old").sees("delete FromNew")
+		u := w.open("").press("Z").press("D").sees("because SenderRole").sees("delete FromNew")
 		u.press("esc").on("FromNew").press("space").press("D Y").finish().sees("rolled back").seesNo("in part")
 	})
 }
@@ -28,7 +28,7 @@ func TestARollbackNamesTheTickThatAConsumerNeeds(t *testing.T) {
 func TestARollbackRunsWithoutAConsumerThatIsUnticked(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.switchTopics()
-		w.open("").press("Z").on("FromOld").press("space").press("D").seesNo("would switch").press("Y").finish().sees("in part")
+		w.open("").press("Z").on("FromOld").press("space").press("D").seesNo("Nothing can be sent").press("Y").finish().sees("in part")
 	})
 }
 

@@ -184,7 +184,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *prepare.Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
 	isStuck := len(advice) == 0 && p.isStuck() // A command suggested above may remove the block.
-	isRefused := merged.Verb == plan.VerbRollback && a.stackInfo.AlwaysLeavesSourceUnread(p.parts, run.Release)
+	isRefused := a.stackInfo.AlwaysLeavesSourceUnread(p.parts, run.Release)
 	getsFurther := hasWork && !a.isFullyBlocked(run, merged) && !isRefused && !isStuck
 	if getsFurther {
 		a.addReaders(ctx, &advice, p)

@@ -66,8 +66,9 @@
 // with the approvals that its plan lists. In half of the stories, a second stack imports the resources' IDs. The
 // rollback is killed at each changing call in turn, and resumed. The cloud must then equal that of the earlier release,
 // apart from generated IDs and retained objects, and neither a second rollback nor a plan has changes. Without
-// --recreate, only revisions are created, and without --allow-data-loss, nothing with data. skipExceptions lists the
-// releases that cannot be undone.
+// --recreate, only revisions are created, and without --allow-data-loss, nothing with data. Functions have the retained
+// log groups and versions of the CDK and SAM. A third of the stories have a producer, whose queue keeps a consumer even
+// if no delete is approved. skipExceptions lists the releases that cannot be undone; another story is then drawn.
 //
 // # Checks
 //

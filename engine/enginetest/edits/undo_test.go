@@ -35,22 +35,30 @@ type undoStory struct {
 
 func (about subject) drawUndo(t *rapid.T) undoStory {
 	a := &author{t: t, kinds: about.kinds}
-	a.addAny()
+	edits := []func(){a.remove, a.remove, a.replace, a.rename}
+	if a.oneIn(3) {
+		edits = []func(){a.addWorker(), a.remove, a.rename}
+	} else {
+		a.addAny()
+	}
 	a.addAny()
 	s := undoStory{hasReader: a.oneIn(2)}
 	for i := range a.template {
 		a.template[i].exported = a.template[i].exported || s.hasReader
 	}
-	s.good = a.template.published()
+	s.good = a.template.withDefaults()
 	a.earlier = []template{a.template}
 	a.template = a.template.clone()
-	pick(t, []func(){a.remove, a.remove, a.replace, a.rename})()
+	pick(t, edits)()
 	a.edit()
-	s.bad = a.template.published()
+	s.bad = a.template.withDefaults()
 	return s
 }
 
-// S24, S25
+// maxDraws is how many stories in a row may be exceptions.
+const maxDraws = 10
+
+// Each subtest draws stories until one has played (S24, S25).
 func TestOneRollbackUndoesARandomRelease(t *testing.T) {
 	t.Parallel()
 	stories := rapid.Custom(chosenSubject(t).drawUndo)
@@ -58,7 +66,16 @@ func TestOneRollbackUndoesARandomRelease(t *testing.T) {
 		seed := *firstUndo + i
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			t.Parallel()
-			stories.Example(seed).playWithEachKill(t)
+			for draw := range maxDraws {
+				drawn := seed + draw*(*undos)
+				t.Logf("-first-undo %d -undos 1", drawn)
+				exception := stories.Example(drawn).playWithEachKill(t)
+				if exception == "" {
+					return
+				}
+				t.Log(exception)
+			}
+			t.Fatalf("none of %d stories has played", maxDraws)
 		})
 	}
 }
@@ -71,25 +88,37 @@ func TestAKilledRollbackOfAReplacementIsResumed(t *testing.T) {
 		r.exported = true
 		return template{r}
 	}
-	undoStory{good: queue(settings{"QueueName": "jobs"}), bad: queue(settings{"QueueName": "orders"}), hasReader: true}.playWithEachKill(t)
+	undoStory{good: queue(settings{"QueueName": "jobs"}), bad: queue(settings{"QueueName": "orders"}), hasReader: true}.mustPlay(t)
 }
 
-// playWithEachKill plays the story once with the rollbacks that lack an approval, and then once for each changing call of
-// the approved rollback.
-func (s undoStory) playWithEachKill(t *testing.T) {
+// mustPlay plays a fixed story, which may not be an exception.
+func (s undoStory) mustPlay(t *testing.T) {
+	if exception := s.playWithEachKill(t); exception != "" {
+		t.Fatalf("the story was not played: %s", exception)
+	}
+}
+
+// playWithEachKill plays the story with the rollbacks that lack an approval, and then once for each changing call of
+// the approved rollback. It returns the reason why the story cannot be played, or "".
+func (s undoStory) playWithEachKill(t *testing.T) (exception string) {
 	mustUndo := func(run func(*undoer)) {
 		failed, log := inWorld(t, func(pl *player) { run(s.release(pl)) })
 		if failed != nil && failed.check == isException {
-			t.Skip(failed.detail)
+			exception = failed.detail
+			return
 		}
 		if failed != nil {
 			t.Fatalf("BROKEN: %s\n%s\n%s\n%s", failed.check, failed.detail, story{{template: s.good}, {template: s.bad}}, log)
 		}
 	}
 	mustUndo((*undoer).rollBackInStages)
-	for call, wasKilled := 1, true; wasKilled; call++ {
+	if exception == "" {
+		mustUndo((*undoer).rollBackBeforeDeleting)
+	}
+	for call, wasKilled := 1, true; wasKilled && exception == ""; call++ {
 		mustUndo(func(u *undoer) { wasKilled = u.rollBackWithKill(call) })
 	}
+	return exception
 }
 
 // isException is the check of a failure that only skips its story.
@@ -101,6 +130,7 @@ type undoer struct {
 	story    undoStory
 	rollback command.Invocation // without --recreate
 	want     lines              // the cloud after the good release
+	isRead   bool               // in both releases, each producer has a consumer
 }
 
 // release deploys both releases.
@@ -112,7 +142,13 @@ func (s undoStory) release(pl *player) *undoer {
 	}
 	u.want = u.picture()
 	earlier := len(u.runs())
-	if u.run(u.approved(u.checkOut(s.bad))...) != deploy.ExitDone || len(u.runs()) == earlier {
+	unread := u.unreadQueues()
+	exit := u.run(u.approved(u.checkOut(s.bad))...)
+	if exit != deploy.ExitDone && exit != deploy.ExitBlocked {
+		fail("the deploy of the bad release failed", "exit %d", exit)
+	}
+	u.isRead = len(unread)+len(u.unreadQueues()) == 0
+	if exit == deploy.ExitBlocked || len(u.runs()) == earlier {
 		fail(isException, "the bad release is blocked, or changes nothing")
 	}
 	u.rollback = command.ReleaseRollback(u.runs()[earlier].ID)
@@ -125,6 +161,7 @@ func (u *undoer) skipExceptions() {
 	exceptions := map[words.Code]string{
 		words.SecretNotStored:       "the template had a password as plain text, which is not stored",
 		words.RollbackKeepsRetained: "a new resource has a Retain policy, and keeps what it uses",
+		words.RollbackKeepsOutbound: "the release revoked a group's default outbound rule",
 		words.KeptUnproven:          "a retained resource has no tags that prove its owner",
 	}
 	for _, r := range u.story.good {
@@ -216,9 +253,25 @@ func (u *undoer) rollBackInStages() {
 	u.checkUndone(u.run(u.approved(u.rollback.Recreating())...))
 }
 
+// rollBackBeforeDeleting lets everything come back but approves no delete, and then rolls back with all approvals.
+func (u *undoer) rollBackBeforeDeleting() {
+	u.rollBackInPart(u.approved(u.rollback.Recreating(), plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst))
+	u.checkUndone(u.run(u.approved(u.rollback.Recreating())...))
+}
+
+// rollBackInPart runs a rollback that may lack an approval, and checks that no producer has lost its consumer.
+func (u *undoer) rollBackInPart(args []string) {
+	if exit := u.run(args...); exit != deploy.ExitDone && exit != deploy.ExitBlocked {
+		fail("a rollback without some approvals failed", "exit %d", exit)
+	}
+	if unread := u.unreadQueues(); u.isRead && len(unread) > 0 {
+		fail("a producer has lost its consumer", "%v", unread)
+	}
+}
+
 func (u *undoer) checkCreatesOnly(args []string, how string, mayCreate func(*model.Schema) bool) {
 	earlier := len(u.runs())
-	u.run(args...)
+	u.rollBackInPart(args)
 	for _, run := range u.runs()[earlier:] {
 		for _, r := range u.records(u.stack) {
 			schema, _ := providers.Lookup(r.Type)

@@ -166,3 +166,28 @@ func TestAFailedPollEndsTheWaitOnlyIfTheRunHasLostItsStore(t *testing.T) {
 		}
 	}
 }
+
+// A global table has no tags, and its ID proves nothing if the table was found by its name (S10).
+func TestAFailedCreateDoesNotClaimAnotherGlobalTableOfItsName(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		sim, p := open(t, "AWS::DynamoDB::GlobalTable", nil)
+		params, err := value.ParseJSON([]byte(`{"TableName": "orders", "BillingMode": "PAY_PER_REQUEST",
+			"AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],
+			"KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}], "Replicas": [{"Region": "eu-west-1"}]}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		create := resource.Create{Key: resource.Key{"TableName": "orders"}, Params: params.Fields(), Token: "of-somebody-else"}
+		if _, err := p.Create(t.Context(), create); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Hour)
+
+		sim.Sim.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.HandlerFails, Code: "InternalFailure"})
+		create.Token = "of-this-stack"
+		made, err := p.Create(t.Context(), create)
+		if err == nil || len(made.Key) > 0 {
+			t.Errorf("the create claims %+v, with the error %v", made, err)
+		}
+	})
+}

@@ -119,7 +119,7 @@ func TestARollbackAsksNothingAboutADeleteThatMustWait(t *testing.T) {
 	release := func(content, id, policy string) {
 		file := "  %s: {Type: Std::FS::File, DeletionPolicy: %s, Properties: {Path: %[1]s.txt, Content: %[3]s}}\n"
 		write(t, a.dir, "wiki.yaml", "Resources:\n"+fmt.Sprintf(file, "Home", "Delete", content)+fmt.Sprintf(file, id, policy, id))
-		a.exits(0, "deploy", "wiki.yaml", "--yes", "--move", "none")
+		a.exits(0, "deploy", filepath.Join(a.dir, "wiki.yaml"), "--yes", "--move", "none")
 	}
 	release("good", "Archive", "Retain")
 	release("bad", "Draft", "Delete")
