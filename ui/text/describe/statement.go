@@ -65,6 +65,8 @@ func elementOrder(name string) int {
 type term struct {
 	delta.Node
 	lead string // "Service ", "StringEquals aws:SourceAccount "
+
+	isCondition bool // only statementSummary sets it
 }
 
 func termsOf(lead string, n delta.Node) []term {
@@ -136,13 +138,24 @@ func (g gaps) statementSummary(statement delta.Node) string {
 			actions := lists.Map(termsOf("", member), func(t term) string { return g.brief(t.Value()) })
 			return Line{Op: statement.Op}.Sign() + " " + denies(statement.Value()) + actionsByKind(actions)
 		}
-		changed = append(changed, termsOf("", member)...)
+		for _, t := range termsOf("", member) {
+			t.isCondition = member.Name == "Condition"
+			changed = append(changed, t)
+		}
 	}
 	changed = lists.Filter(changed, func(t term) bool { return t.Op != delta.Same })
 	if slices.ContainsFunc(changed, term.IsEdit) {
 		changed = lists.Filter(changed, term.IsEdit)
 	}
-	return listSummary(lists.Map(changed, func(t term) itemEdit { return itemEdit{op: t.Op, text: g.movement(t.Node)} }))
+	return listSummary(lists.Map(changed, g.termEdit))
+}
+
+// termEdit says if a term that comes or goes is a condition. A bare "- 123456789012" would read like revoked access.
+func (g gaps) termEdit(t term) itemEdit {
+	if t.isCondition && (t.Op == delta.Added || t.Op == delta.Gone) {
+		return itemEdit{op: t.Op, text: Line{Op: t.Op}.Sign() + " if " + t.lead + shorten(g.brief(t.Value()))}
+	}
+	return itemEdit{op: t.Op, text: g.movement(t.Node)}
 }
 
 func denies(statement value.Value) string {
