@@ -12,6 +12,7 @@
 //   - required: the tags that an organization requires on Reclaim's own change sets and buckets.
 //   - rollback: rollbacks to an earlier deploy, and deploys of a stored source.
 //   - stop: a stopping run finishes each resource that it has begun, and leaves the others alone (S40).
+//   - switches: plans, forecasts and comments rank each property that gets switched off.
 //
 // The topics share one package, because each test package costs a link of the whole program. world_test.go has what
 // they have in common. Package edits rolls back random edits, and package crashtest kills exports and rollbacks.

@@ -1,0 +1,229 @@
+# A resource of each type in describe.Switches, with every switch on. The test deploys one resource at a time, together
+# with the resources that it refers to. Harmless has edits that switch nothing off.
+Role:
+  Type: AWS::IAM::Role
+  Properties:
+    AssumeRolePolicyDocument:
+      Statement:
+        - Effect: Allow
+          Action: sts:AssumeRole
+          Principal:
+            Service: [appsync.amazonaws.com, eks.amazonaws.com, firehose.amazonaws.com, lambda.amazonaws.com,
+              pipes.amazonaws.com, s3.amazonaws.com, scheduler.amazonaws.com, states.amazonaws.com]
+Topic: {Type: AWS::SNS::Topic}
+Logs: {Type: AWS::Logs::LogGroup}
+Queue:
+  Type: AWS::SQS::Queue
+  Properties:
+    RedrivePolicy: {deadLetterTargetArn: &failed {Fn::GetAtt: Failed.Arn}, maxReceiveCount: 3}
+  Harmless: {DelaySeconds: 5, VisibilityTimeout: 90, ReceiveMessageWaitTimeSeconds: 10, MaximumMessageSize: 2048}
+Failed: {Type: AWS::SQS::Queue}
+Rule:
+  Type: AWS::Events::Rule
+  Properties:
+    ScheduleExpression: rate(1 hour)
+    Targets: [{Id: jobs, Arn: &queue {Fn::GetAtt: Queue.Arn}, DeadLetterConfig: {Arn: *failed}}]
+  Harmless: {Description: edited, ScheduleExpression: rate(2 hours)}
+Schedule:
+  Type: AWS::Scheduler::Schedule
+  Properties:
+    ScheduleExpression: rate(1 hour)
+    FlexibleTimeWindow: {Mode: "OFF"}
+    Target: {Arn: *queue, RoleArn: &role {Fn::GetAtt: Role.Arn}, DeadLetterConfig: {Arn: *failed}}
+  Harmless: {Description: edited, ScheduleExpression: rate(2 hours)}
+Pipe:
+  Type: AWS::Pipes::Pipe
+  Properties: {RoleArn: *role, Source: *failed, Target: *queue, DesiredState: RUNNING}
+  Harmless: {Description: edited}
+Sensors:
+  Type: AWS::IoT::TopicRule
+  Properties:
+    TopicRulePayload: {Sql: SELECT * FROM 'sensors', Actions: [{Sns: {RoleArn: *role, TargetArn: {Ref: Topic}}}]}
+  Harmless: &tags {Tags: [{Key: team, Value: shop}]}
+Worker:
+  Type: AWS::Lambda::Function
+  Properties:
+    Role: *role
+    Runtime: python3.13
+    Handler: index.run
+    Code: {ZipFile: pass}
+    DeadLetterConfig: {TargetArn: *failed}
+  Harmless: {Description: edited, MemorySize: 512, Timeout: 20, Handler: index.main, Environment: {Variables: {MODE: fast}}}
+Orders:
+  Type: AWS::DynamoDB::Table
+  Properties:
+    BillingMode: PAY_PER_REQUEST
+    AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
+    KeySchema: [{AttributeName: id, KeyType: HASH}]
+    StreamSpecification: {StreamViewType: NEW_IMAGE}
+  Harmless: *tags
+Poller:
+  Type: AWS::Lambda::EventSourceMapping
+  Properties:
+    FunctionName: {Ref: Worker}
+    EventSourceArn: {Fn::GetAtt: Orders.StreamArn}
+    StartingPosition: LATEST
+    DestinationConfig: {OnFailure: {Destination: *failed}}
+  Harmless: {BatchSize: 7, ParallelizationFactor: 2}
+Retries:
+  Type: AWS::Lambda::EventInvokeConfig
+  Properties: {FunctionName: {Ref: Worker}, Qualifier: $LATEST, DestinationConfig: {OnFailure: {Destination: *failed}}}
+  Harmless: {MaximumRetryAttempts: 1}
+Url:
+  Type: AWS::Lambda::Url
+  Properties: {TargetFunctionArn: {Fn::GetAtt: Worker.Arn}, AuthType: AWS_IAM, Cors: {AllowOrigins: ["https://a.example"]}}
+  Harmless: {InvokeMode: RESPONSE_STREAM}
+Cluster: {Type: AWS::ECS::Cluster}
+Task: {Type: AWS::ECS::TaskDefinition, Properties: {ContainerDefinitions: [{Name: web, Image: nginx, Memory: 128}]}}
+Service:
+  Type: AWS::ECS::Service
+  Properties:
+    Cluster: {Ref: Cluster}
+    TaskDefinition: {Ref: Task}
+    DesiredCount: 2
+    DeploymentConfiguration: {DeploymentCircuitBreaker: {Enable: true, Rollback: false}}
+  Harmless: *tags
+Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16}}
+ZoneA: {Type: AWS::EC2::Subnet, Properties: {VpcId: {Ref: Vpc}, CidrBlock: 10.0.0.0/24, AvailabilityZone: eu-west-1a}}
+ZoneB: {Type: AWS::EC2::Subnet, Properties: {VpcId: {Ref: Vpc}, CidrBlock: 10.0.1.0/24, AvailabilityZone: eu-west-1b}}
+Launch:
+  Type: AWS::EC2::LaunchTemplate
+  Properties:
+    LaunchTemplateData: {ImageId: ami-12345678, InstanceType: t3.micro, MetadataOptions: {HttpTokens: required}}
+  Harmless: {VersionDescription: edited}
+Fleet:
+  Type: AWS::AutoScaling::AutoScalingGroup
+  Properties:
+    MinSize: "0"
+    MaxSize: "2"
+    VPCZoneIdentifier: &subnets [{Ref: ZoneA}, {Ref: ZoneB}]
+    LaunchTemplate: {LaunchTemplateId: {Ref: Launch}, Version: "1"}
+  Harmless: {Cooldown: "60", HealthCheckGracePeriod: 45}
+Scaling:
+  Type: AWS::ApplicationAutoScaling::ScalableTarget
+  Properties:
+    ServiceNamespace: ecs
+    ScalableDimension: ecs:service:DesiredCount
+    ResourceId: {Fn::Join: [/, [service, {Ref: Cluster}, {Fn::GetAtt: Service.Name}]]}
+    MinCapacity: 0
+    MaxCapacity: 4
+Batch:
+  Type: AWS::Batch::JobQueue
+  Properties: {Priority: 1, ComputeEnvironmentOrder: [{Order: 1, ComputeEnvironment: spot}]}
+  Harmless: {Priority: 2}
+Site:
+  Type: AWS::CloudFront::Distribution
+  Properties:
+    DistributionConfig:
+      Enabled: true
+      Logging: {Bucket: logs.s3.amazonaws.com}
+      Origins: [{Id: web, DomainName: a.example, CustomOriginConfig: {OriginProtocolPolicy: https-only}}]
+      DefaultCacheBehavior: &behavior {TargetOriginId: web, ViewerProtocolPolicy: https-only, ForwardedValues: {QueryString: false}}
+      CacheBehaviors: [{<<: *behavior, PathPattern: /api/*}]
+  Harmless: *tags
+Http:
+  Type: AWS::ApiGatewayV2::Api
+  Properties: {Name: shop, ProtocolType: HTTP, CorsConfiguration: {AllowOrigins: ["https://a.example", "https://b.example"]}}
+  Harmless: {Description: edited}
+HttpStage:
+  Type: AWS::ApiGatewayV2::Stage
+  Properties:
+    ApiId: {Ref: Http}
+    StageName: live
+    DefaultRouteSettings: {ThrottlingRateLimit: 10, ThrottlingBurstLimit: 20}
+    AccessLogSettings: &accessLogs {DestinationArn: {Fn::GetAtt: Logs.Arn}, Format: $context.requestId}
+  Harmless: {Description: edited}
+Rest:
+  Type: AWS::ApiGateway::RestApi
+  Properties:
+    Name: shop
+    Body: {openapi: 3.0.1, info: {title: shop}, paths: {/: {get: {x-amazon-apigateway-integration: {type: mock}}}}}
+Snapshot: {Type: AWS::ApiGateway::Deployment, Properties: {RestApiId: {Ref: Rest}}}
+RestStage:
+  Type: AWS::ApiGateway::Stage
+  Properties:
+    RestApiId: {Ref: Rest}
+    DeploymentId: {Ref: Snapshot}
+    StageName: live
+    AccessLogSetting: *accessLogs
+    MethodSettings: [{ResourcePath: /*, HttpMethod: "*", LoggingLevel: INFO, ThrottlingRateLimit: 10, ThrottlingBurstLimit: 20}]
+  Harmless: {Description: edited, TracingEnabled: true}
+Key: {Type: AWS::KMS::Key, Properties: {Enabled: true}, Harmless: {Description: edited}}
+Mail: {Type: AWS::SES::ConfigurationSet, Properties: {SendingOptions: {SendingEnabled: true}}}
+Files:
+  Type: AWS::S3::Bucket
+  Properties:
+    VersioningConfiguration: {Status: Enabled}
+    NotificationConfiguration: {EventBridgeConfiguration: {EventBridgeEnabled: true}}
+    LoggingConfiguration: {DestinationBucketName: logs}
+    ReplicationConfiguration: {Role: *role, Rules: [{Status: Enabled, Destination: {Bucket: "arn:aws:s3:::copy"}}]}
+    CorsConfiguration: {CorsRules: [{AllowedMethods: [GET], AllowedOrigins: ["https://a.example"]}]}
+  Harmless: *tags
+Errors:
+  Type: AWS::CloudWatch::Alarm
+  Properties: {Namespace: shop, MetricName: Errors, Statistic: Sum, Period: 60, EvaluationPeriods: 1, Threshold: 1,
+    ComparisonOperator: GreaterThanThreshold, AlarmActions: [{Ref: Topic}]}
+  Harmless: {AlarmDescription: edited, Threshold: 5, Period: 300, EvaluationPeriods: 2, Statistic: Maximum}
+Outage:
+  Type: AWS::CloudWatch::CompositeAlarm
+  Properties: {AlarmName: outage, AlarmRule: "FALSE", AlarmActions: [{Ref: Topic}]}
+  Harmless: {AlarmDescription: edited}
+Threats: {Type: AWS::GuardDuty::Detector, Properties: {Enable: true}, Harmless: *tags}
+Subscription:
+  Type: AWS::SNS::Subscription
+  Properties: {TopicArn: {Ref: Topic}, Protocol: sqs, Endpoint: *queue, RedrivePolicy: {deadLetterTargetArn: *failed}}
+  Harmless: {RawMessageDelivery: true}
+Balancer:
+  Type: AWS::ElasticLoadBalancingV2::LoadBalancer
+  Properties:
+    Scheme: internal
+    Subnets: *subnets
+    LoadBalancerAttributes:
+      - {Key: routing.http2.enabled, Value: "false"}
+      - {Key: deletion_protection.enabled, Value: "true"}
+      - {Key: access_logs.s3.enabled, Value: "true"}
+      - {Key: access_logs.s3.bucket, Value: logs}
+  Harmless: *tags
+Database:
+  Type: AWS::RDS::DBInstance
+  Properties: {Engine: postgres, DBInstanceClass: db.t4g.small, AllocatedStorage: "20", MasterUsername: app,
+    ManageMasterUserPassword: true, MultiAZ: true, EnableCloudwatchLogsExports: [postgresql, upgrade]}
+  Harmless: {CopyTagsToSnapshot: true}
+Aurora:
+  Type: AWS::RDS::DBCluster
+  Properties: {Engine: aurora-postgresql, MasterUsername: app, ManageMasterUserPassword: true,
+    EnableCloudwatchLogsExports: [postgresql]}
+  Harmless: {CopyTagsToSnapshot: true}
+Cache:
+  Type: AWS::ElastiCache::ReplicationGroup
+  Properties: {ReplicationGroupDescription: carts, Engine: redis, CacheNodeType: cache.t4g.small, NumCacheClusters: 2,
+    AutomaticFailoverEnabled: true}
+  Harmless: *tags
+Clicks:
+  Type: AWS::KinesisFirehose::DeliveryStream
+  Properties:
+    DeliveryStreamEncryptionConfigurationInput: {KeyType: AWS_OWNED_CMK}
+    ExtendedS3DestinationConfiguration: {BucketARN: "arn:aws:s3:::clicks", RoleARN: *role}
+  Harmless: *tags
+Images:
+  Type: AWS::ECR::Repository
+  Properties: {ImageTagMutability: IMMUTABLE, ImageScanningConfiguration: {ScanOnPush: true}}
+  Harmless: *tags
+Flow:
+  Type: AWS::StepFunctions::StateMachine
+  Properties:
+    RoleArn: *role
+    DefinitionString: '{"StartAt": "End", "States": {"End": {"Type": "Succeed"}}}'
+    LoggingConfiguration: {Level: ALL, Destinations: [{CloudWatchLogsLogGroup: {LogGroupArn: {Fn::GetAtt: Logs.Arn}}}]}
+  Harmless: *tags
+Graph:
+  Type: AWS::AppSync::GraphQLApi
+  Properties: {Name: shop, AuthenticationType: AWS_IAM, LogConfig: {FieldLogLevel: ALL, CloudWatchLogsRoleArn: *role}}
+  Harmless: {XrayEnabled: true}
+Kubernetes:
+  Type: AWS::EKS::Cluster
+  Properties:
+    RoleArn: *role
+    ResourcesVpcConfig: {SubnetIds: *subnets}
+    Logging: {ClusterLogging: {EnabledTypes: [{Type: api}, {Type: audit}]}}
+  Harmless: *tags
