@@ -69,6 +69,11 @@ func (b *Bucket) badCredentials(why string) error {
 	return fmt.Errorf("%w (%s). Sign in to AWS and try again", bucket.ErrCredentials, why)
 }
 
+// signInError is a bucket.ErrCredentials that has its own explanation and next step.
+type signInError struct{ error }
+
+func (e signInError) Unwrap() []error { return []error{e.error, bucket.ErrCredentials} }
+
 // regionIn returns the bucket's region if an error response names it.
 func regionIn(err error) string {
 	if e, ok := errors.AsType[*smithyhttp.ResponseError](err); ok && e.Response != nil && e.Response.Response != nil {

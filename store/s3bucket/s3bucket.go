@@ -23,6 +23,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 	"github.com/aws/aws-sdk-go-v2/service/s3/types"
 
+	"reclaim/engine/support/signin"
 	"reclaim/providers/aws/session"
 	"reclaim/store/bucket"
 )
@@ -32,7 +33,6 @@ const (
 	// S3 answers small requests in tens of milliseconds, so it is quicker to repeat a slow one than to wait.
 	attemptTimeout = 5 * time.Second
 	slowestRate    = 32 << 10 // bytes a second
-	signInTimeout  = 2 * time.Minute
 )
 
 // Bucket is a prefix of an S3 bucket.
@@ -43,6 +43,7 @@ type Bucket struct {
 	at       Location
 	owner    *string
 	client   atomic.Pointer[s3.Client] // replaced when S3 names the bucket's region
+	keys     keyCache
 	signedIn atomic.Bool
 
 	encryption atomic.Pointer[types.ServerSideEncryptionByDefault] // nil until it has been read
@@ -50,18 +51,22 @@ type Bucket struct {
 	signInCommand string // renews the profile's credentials; may be empty
 }
 
+// keyCache is implemented by session.KeyCache.
+type keyCache interface {
+	aws.CredentialsProvider
+	Reject(aws.Credentials)
+}
+
 // Open reads the AWS configuration. It sends no request.
 func Open(ctx context.Context, at Location) (*Bucket, error) {
 	transport := awshttp.NewBuildableClient().WithTransportOptions(func(t *http.Transport) { t.MaxIdleConnsPerHost = t.MaxIdleConns })
 	chosen := session.Config{Region: at.Region, Profile: at.Profile}
-	cfg, err := session.Load(ctx, chosen,
-		config.WithDefaultRegion(defaultRegion), config.WithHTTPClient(transport),
-		config.WithCredentialsCacheOptions(func(o *aws.CredentialsCacheOptions) { o.ExpiryWindow = time.Minute }))
+	cfg, err := session.Load(ctx, chosen, config.WithDefaultRegion(defaultRegion), config.WithHTTPClient(transport))
 	if err != nil {
 		return nil, err
 	}
-	b := &Bucket{at: at, owner: optional(at.Owner), signInCommand: session.SignInCommand(chosen, cfg)}
-	b.client.Store(s3.NewFromConfig(cfg, func(o *s3.Options) {
+	b := &Bucket{at: at, owner: optional(at.Owner), keys: cfg.Keys, signInCommand: session.SignInCommand(chosen, cfg)}
+	b.client.Store(s3.NewFromConfig(cfg.Config, func(o *s3.Options) {
 		o.BaseEndpoint = cmp.Or(optional(at.Endpoint), o.BaseEndpoint)
 		o.UsePathStyle = o.BaseEndpoint != nil
 		o.Retryer = aws.NopRetryer{}
@@ -177,14 +182,15 @@ func (r request) allow(size int64) {
 // attempt sends a request, and once more if S3 says that the bucket is in another region.
 func (b *Bucket) attempt(ctx context.Context, permission, key string, send func(context.Context, request) error) error {
 	client := b.client.Load()
-	if err := b.signIn(ctx); err != nil { // before the timer starts: a sign-in can take long
+	keys, err := b.signIn(ctx) // before the timer starts: a sign-in can take long
+	if err != nil {
 		return err
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	timer := time.AfterFunc(attemptTimeout, func() { cancel(errors.New("the request timed out")) })
 	defer timer.Stop()
-	err := send(ctx, request{client, timer})
+	err = send(ctx, request{client, timer})
 	if region := regionIn(err); region != "" && region != client.Options().Region {
 		client = s3.New(client.Options(), func(o *s3.Options) { o.Region = region })
 		b.client.Store(client)
@@ -193,24 +199,32 @@ func (b *Bucket) attempt(ctx context.Context, permission, key string, send func(
 	if err != nil && ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
-	return b.classify(err, permission, key)
+	err = b.classify(err, permission, key)
+	if errors.Is(err, bucket.ErrCredentials) {
+		b.keys.Reject(keys)
+	}
+	return err
 }
 
-// signIn gets or renews the credentials. Once it has worked, a network error is an outage like any other.
-func (b *Bucket) signIn(ctx context.Context) error {
+// signIn gets or renews the credentials. Once it has worked, an outage of a sign-in service is retried like any other.
+func (b *Bucket) signIn(ctx context.Context) (aws.Credentials, error) {
 	defer bucket.SigningIn(ctx)()
-	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
-	defer cancel()
-	_, err := b.client.Load().Options().Credentials.Retrieve(ctx)
+	keys, err := b.keys.Retrieve(ctx)
 	if err == nil {
 		b.signedIn.Store(true)
-		return nil
+		return keys, nil
 	}
-	if network, ok := errors.AsType[*url.Error](err); ok && b.signedIn.Load() {
-		return fmt.Errorf("renew credentials: %w", network.Err)
+	network, isUnreachable := errors.AsType[*url.Error](err)
+	failure, hasAdvice := errors.AsType[*session.SignInError](err)
+	switch {
+	case isUnreachable && b.signedIn.Load():
+		return keys, fmt.Errorf("renew credentials: %w", network.Err)
+	case hasAdvice && failure.IsOutage && b.signedIn.Load():
+		return keys, fmt.Errorf("renew credentials: %w", err)
+	case hasAdvice:
+		return keys, signInError{fmt.Errorf("%w; next: %s", err, failure.Next)}
+	case errors.Is(err, signin.ErrNeedsPrompt):
+		return keys, signInError{err}
 	}
-	if ctx.Err() != nil {
-		return b.badCredentials("the sign-in did not finish in time")
-	}
-	return b.badCredentials(err.Error())
+	return keys, b.badCredentials(err.Error())
 }

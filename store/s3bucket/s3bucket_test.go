@@ -153,28 +153,29 @@ func TestProvisionAcceptsABucketThatAColleagueJustCreated(t *testing.T) {
 	}
 }
 
+// slowKeys is a cache whose user takes an hour to answer the first prompt.
+type slowKeys struct {
+	keyCache
+	answeredAt time.Time
+}
+
+func (k slowKeys) Retrieve(ctx context.Context) (aws.Credentials, error) {
+	time.Sleep(time.Until(k.answeredAt))
+	return k.keyCache.Retrieve(ctx)
+}
+
+// The store sets no limit on a sign-in, because package session does.
 func TestASlowSignInIsNoOutage(t *testing.T) {
 	b := servedBy(t, nil)
-	for takes, want := range map[time.Duration]error{50 * time.Second: nil, time.Hour: bucket.ErrCredentials} {
-		synctest.Test(t, func(t *testing.T) {
-			signedIn, finish := context.WithTimeout(t.Context(), takes)
-			defer finish()
-			b.signedIn.Store(false)
-			b.client.Store(s3.New(b.client.Load().Options(), func(o *s3.Options) {
-				o.HTTPClient = smithyhttp.ClientDoFunc(func(*http.Request) (*http.Response, error) { return httptest.NewRecorder().Result(), nil })
-				o.Credentials = aws.CredentialsProviderFunc(func(ctx context.Context) (aws.Credentials, error) {
-					select {
-					case <-signedIn.Done():
-					case <-ctx.Done():
-					}
-					return aws.Credentials{AccessKeyID: "test", SecretAccessKey: "test"}, ctx.Err()
-				})
-			}))
-			r := bucket.Retry(b, 30*time.Second)
-			err := r.UntilSilent(t.Context(), 10*time.Second, func(ctx context.Context) error { return r.Create(ctx, "key", nil) })
-			if !errors.Is(err, want) {
-				t.Errorf("a sign-in of %s: got %v, want %v", takes, err, want)
-			}
-		})
-	}
+	synctest.Test(t, func(t *testing.T) {
+		b.keys = slowKeys{keyCache: b.keys, answeredAt: time.Now().Add(time.Hour)}
+		b.client.Store(s3.New(b.client.Load().Options(), func(o *s3.Options) {
+			o.HTTPClient = smithyhttp.ClientDoFunc(func(*http.Request) (*http.Response, error) { return httptest.NewRecorder().Result(), nil })
+		}))
+		r := bucket.Retry(b, 30*time.Second)
+		err := r.UntilSilent(t.Context(), 10*time.Second, func(ctx context.Context) error { return r.Create(ctx, "key", nil) })
+		if err != nil {
+			t.Error(err)
+		}
+	})
 }

@@ -22,6 +22,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/names"
+	"reclaim/engine/support/signin"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
@@ -86,7 +87,7 @@ func (a *App) newSession() *session {
 	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), notes: &noteWriter{stderr: a.Stderr}}
 	s.interrupt = &interrupts{stderr: s.notes}
 	s.app = app.New(&workspace.Workspace{Env: a.Env, Options: workspace.Options{ReadOnly: true}, Notify: s.notify,
-		WatchApp: s.watchApp, WatchUploads: s.reportUpload, Tracer: trace.New(a.Build.Version)})
+		WatchApp: s.watchApp, WatchUploads: s.reportUpload, Tracer: trace.New(a.Build.Version), SignIns: signin.New()})
 	return s
 }
 
@@ -96,6 +97,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	defer s.app.Close()
 	signals, stop := a.Signals()
 	defer stop()
+	ctx = signin.With(ctx, s.app.SignIns)
 	ctx, cancel := context.WithCancel(trace.With(ctx, s.app.Tracer))
 	defer cancel()
 	go s.interrupt.listen(ctx, signals, cancel)
@@ -111,6 +113,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	root.SetFlagErrorFunc(s.unknownFlag)
 	root.PersistentPreRunE = s.missingValue
 	cmd, err := root.ExecuteContextC(ctx)
+	s.app.SignIns.Close()
 	if s.cmd == nil {
 		s.cmd = cmd
 		// Parsing may have stopped before --json. Words that a shell is completing are not flags.

@@ -12,6 +12,7 @@ import (
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
+	"reclaim/engine/support/signin"
 	"reclaim/engine/support/trace"
 	"reclaim/providers"
 	"reclaim/store"
@@ -49,7 +50,8 @@ func Env(transport http.RoundTripper) workspace.Env {
 
 func openStore(location string, o workspace.StoreOptions) (workspace.Store, error) {
 	admin := storeAdmin(o)
-	place, err := admin.Place(trace.With(context.Background(), o.Tracer), location)
+	ctx := signin.With(trace.With(context.Background(), o.Tracer), o.SignIns)
+	place, err := admin.Place(ctx, location)
 	if err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/signin"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
@@ -66,6 +67,7 @@ type StoreOptions struct {
 	Background      bool   // open the local copy at once, and refresh it in the background
 	Region, Profile string // used unless the store's URL specifies them
 	Tracer          *trace.Tracer
+	SignIns         *signin.Coordinator
 	BucketTags      map[string]string // for the store's bucket, if a StoreAdmin creates it
 }
 
@@ -143,6 +145,7 @@ func (ws *Workspace) StoreOptions(o StoreOptions) StoreOptions {
 	o.Region = ws.Region
 	o.Profile = ws.Profile
 	o.Tracer = ws.Tracer
+	o.SignIns = ws.SignIns
 	o.Note = ws.PassOn
 	return o
 }

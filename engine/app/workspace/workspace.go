@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/pace"
+	"reclaim/engine/support/signin"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
@@ -30,6 +31,8 @@ type Workspace struct {
 	WatchUploads func(progress words.Message)
 	// Tracer is the tracer that the request contexts carry. It may be nil.
 	Tracer *trace.Tracer
+	// SignIns is the coordinator that the request contexts carry. It may be nil.
+	SignIns *signin.Coordinator
 	// Mask learns the public words and private values of each opened stack. It is nil unless the output is public.
 	Mask *redact.Mask
 

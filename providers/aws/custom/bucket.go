@@ -66,11 +66,11 @@ func (c *Client) bucket(ctx context.Context, name string) (string, error) {
 
 // Mailbox implements resource.Handler. A signed URL dies with its credentials, so they are renewed first if they would not last.
 func (c *Client) Mailbox(ctx context.Context, bucket, requestID string, timeout time.Duration) (resource.Mailbox, error) {
-	ctx, cancel := context.WithTimeout(ctx, 2*callLimit) // The renewal can take a minute of its own.
-	defer cancel()
 	if err := c.session.AwaitRenewal(ctx, timeout*9/10); err != nil {
 		return resource.Mailbox{}, err
 	}
+	ctx, cancel := context.WithTimeout(ctx, 2*callLimit) // The limit starts after the renewal, which may wait for a person.
+	defer cancel()
 	bucket, err := c.bucket(ctx, bucket)
 	if err != nil {
 		return resource.Mailbox{}, err
@@ -85,6 +85,7 @@ func (c *Client) Mailbox(ctx context.Context, bucket, requestID string, timeout 
 
 // PutSecrets implements resource.Handler.
 func (c *Client) PutSecrets(ctx context.Context, name string, encrypted []byte) (string, error) {
+	c.session.AwaitSignIn(ctx)
 	ctx, cancel := context.WithTimeout(ctx, callLimit)
 	defer cancel()
 	bucket, err := c.bucket(ctx, "")

@@ -22,7 +22,7 @@ import (
 // Service classifies the errors of one service.
 type Service struct {
 	codes map[string]resource.Kind // the service's own error codes, before the common ones
-	renew func() string            // what renews the credentials
+	creds *credentials
 
 	readOnly *atomic.Bool // see Session.ForbidWrites
 }
@@ -45,6 +45,9 @@ func (s *Service) Call(ctx context.Context, operation string, send func(context.
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if err != nil {
+		if w.answered && rejectsKeys(err) {
+			s.creds.cache.Reject(w.keys)
+		}
 		return w.last, s.classify(operation, err, w)
 	}
 	return w.last, nil
@@ -57,9 +60,17 @@ type watch struct {
 	answered   bool  // the last attempt got a response
 	unanswered bool  // some attempt may have reached the service and got no response
 	throttled  error // the last throttle that was retried
+
+	keys aws.Credentials // that signed the last attempt
 }
 
 type watchKey struct{}
+
+func (w *watch) sign(keys aws.Credentials) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.keys = keys
+}
 
 func (w *watch) throttle(err error) {
 	w.mu.Lock()

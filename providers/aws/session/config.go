@@ -1,50 +1,56 @@
 package session
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"os"
+	"net/http"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/config"
-	"github.com/aws/aws-sdk-go-v2/credentials/logincreds"
 	"github.com/aws/smithy-go/logging"
 	"github.com/aws/smithy-go/middleware"
 
-	"reclaim/engine/support/command"
+	"reclaim/engine/support/signin"
 	"reclaim/engine/support/trace"
 )
 
-// Load reads the SDK's configuration. It calls no service. Clients made from it report to the tracer of ctx.
-func Load(ctx context.Context, c Config, opts ...func(*config.LoadOptions) error) (aws.Config, error) {
-	at := &endpoint{}
+// Loaded is the SDK's configuration, with Reclaim's cache as its Credentials.
+type Loaded struct {
+	aws.Config
+	Keys *KeyCache
+
+	needsMFA bool
+}
+
+// Load reads the SDK's configuration. It calls no service. Clients made from it report to the tracer of ctx, and sign
+// in through the signin.Coordinator of ctx.
+func Load(ctx context.Context, c Config, opts ...func(*config.LoadOptions) error) (Loaded, error) {
+	links := &chain{}
 	opts = append(opts,
 		config.WithRegion(c.Region),
 		config.WithSharedConfigProfile(c.Profile),
-		config.WithAssumeRoleCredentialOptions(at.assume),
-		config.WithWebIdentityRoleCredentialOptions(at.assumeByToken),
+		config.WithWebIdentityRoleCredentialOptions(links.at.assumeByToken),
 		config.WithAPIOptions([]func(*middleware.Stack) error{traceSDK(trace.From(ctx))}),
+		config.WithLogger(logging.Nop{}), // the SDK's logger would write into the UI
 	)
-	cfg, err := config.LoadDefaultConfig(ctx, opts...)
+	cfg, err := config.LoadDefaultConfig(ctx, append(opts, links.recorders()...)...)
 	if missing, ok := errors.AsType[config.SharedConfigProfileNotExistError](err); ok {
-		return cfg, fmt.Errorf("read AWS configuration: %w; pass an existing profile with --profile", missing)
-	}
-	if errors.Is(err, config.AssumeRoleTokenProviderNotSetError{}) {
-		profile := cmp.Or(c.Profile, os.Getenv("AWS_PROFILE"), os.Getenv("AWS_DEFAULT_PROFILE"), "default")
-		return cfg, fmt.Errorf("the profile %s has mfa_serial, and Reclaim cannot prompt for an MFA code. Add a second profile "+
-			"with this line to your AWS config file, and use that profile instead: "+
-			"credential_process = aws configure export-credentials --profile %s", profile, command.Quote(profile))
+		return Loaded{}, fmt.Errorf("read AWS configuration: %w; pass an existing profile with --profile", missing)
 	}
 	if err != nil {
-		return cfg, fmt.Errorf("read AWS configuration: %w", err)
+		return Loaded{}, fmt.Errorf("read AWS configuration: %w", err)
 	}
-	at.base = cfg.BaseEndpoint
-	cfg.Logger = logging.Nop{} // the SDK's logger would write into the UI
-	if aws.IsCredentialsProvider(cfg.Credentials, (*logincreds.Provider)(nil)) {
-		// The SDK's provider would renew the keys of `aws login` only in the Region of the other calls.
-		cfg.Credentials = aws.NewCredentialsCache(newCredentials(c, cfg).login)
+	signIns := signin.From(ctx)
+	if links.needsMFA() && signIns.Terminal() == nil {
+		return Loaded{}, cannotPrompt(chosenProfile(cfg).Profile)
 	}
-	return cfg, nil
+	links.at.base = cfg.BaseEndpoint
+	if c.Transport != nil {
+		cfg.HTTPClient = &http.Client{Transport: c.Transport}
+		links.at.network = cfg.HTTPClient
+	}
+	keys := links.build(cfg, signIns)
+	cfg.Credentials = keys
+	return Loaded{Config: cfg, Keys: keys, needsMFA: links.needsMFA()}, nil
 }

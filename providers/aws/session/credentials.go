@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/config"
@@ -20,59 +21,42 @@ import (
 	"reclaim/engine/support/command"
 )
 
-// credentials wraps the SDK's chain to tell its failures from those of a call.
+// credentials wraps a KeyCache to tell its failures from those of a call, and to explain them.
 type credentials struct {
-	next    aws.CredentialsProvider
-	profile string // for messages only; may be empty
-	root    string // the first profile of a role chain, which is the one to sign in to
-	signIn  string // the root's sign-in command, if any: "aws sso login"
-	login   login  // set if the root uses `aws login`
+	cache    *KeyCache
+	profile  string // for messages only; may be empty
+	root     string // the first profile of a role chain, which is the one to sign in to
+	signIn   string // the root's sign-in command, if any: "aws sso login"
+	needsMFA bool
 
 	// Where Reclaim itself assumes a role, these replace the fields above.
 	role        string
 	assumedWith *credentials
 
-	source atomic.Value                    // name of the provider that gave the last credentials
-	spare  atomic.Pointer[aws.Credentials] // used until they expire, during an early renewal and after a failed one
-
-	// renewing is held during an early renewal. A sync.Mutex would stop a simulated clock.
-	renewing chan struct{}
+	failure atomic.Pointer[credentialsError] // of the last attempt to get credentials; nil after a success
 }
 
-func newCredentials(c Config, cfg aws.Config) *credentials {
-	out := &credentials{next: cfg.Credentials, profile: c.Profile, renewing: make(chan struct{}, 1)}
-	for _, src := range cfg.ConfigSources {
-		switch src := src.(type) {
-		case config.EnvConfig:
-			out.profile = cmp.Or(out.profile, src.SharedConfigProfile)
-		case config.SharedConfig:
-			out.profile = cmp.Or(out.profile, src.Profile)
-			root := &src
-			for root.Source != nil { // follow source_profile to the profile that has its own credentials
-				root = root.Source
-			}
-			out.root = root.Profile
-			switch {
-			case root.SSOSessionName != "" || root.SSOStartURL != "":
-				out.signIn = "aws sso login"
-			case root.LoginSession != "":
-				out.signIn = "aws login"
-				out.login = login{session: root.LoginSession, region: root.Region, cfg: cfg}
-			}
-		}
+func newCredentials(c Config, cfg Loaded) *credentials {
+	profile := cmp.Or(c.Profile, chosenProfile(cfg.Config).Profile)
+	root := rootProfile(cfg.Config)
+	out := &credentials{cache: cfg.Keys, profile: profile, root: cmp.Or(root.Profile, profile), needsMFA: cfg.needsMFA}
+	switch {
+	case root.SSOSessionName != "" || root.SSOStartURL != "":
+		out.signIn = "aws sso login"
+	case root.LoginSession != "":
+		out.signIn = "aws login"
 	}
-	out.root = cmp.Or(out.root, out.profile)
 	return out
 }
 
 // SignInCommand returns the command that renews a configuration's credentials, such as "aws sso login --profile dev".
 // It returns "" if the profile does not use a sign-in.
-func SignInCommand(c Config, cfg aws.Config) string {
+func SignInCommand(c Config, cfg Loaded) string {
 	creds := newCredentials(c, cfg)
 	if creds.signIn == "" {
 		return ""
 	}
-	return creds.renew()
+	return creds.renewRoot()
 }
 
 // credentialsError is a failure to get credentials: nothing was sent.
@@ -83,15 +67,22 @@ func (e *credentialsError) Unwrap() error { return e.err }
 
 // Retrieve implements aws.CredentialsProvider.
 func (c *credentials) Retrieve(ctx context.Context) (aws.Credentials, error) {
-	if spare := c.spare.Load(); spare != nil && spare.HasKeys() && !spare.Expired() {
-		return *spare, nil
-	}
-	creds, err := c.next.Retrieve(ctx)
+	return c.get(ctx, callReserve)
+}
+
+// get calls KeyCache.get, and records the result for later advice.
+func (c *credentials) get(ctx context.Context, reserve time.Duration) (aws.Credentials, error) {
+	keys, err := c.cache.get(ctx, reserve)
 	if err != nil {
-		return creds, &credentialsError{err}
+		failure := &credentialsError{err}
+		c.failure.Store(failure)
+		return keys, failure
 	}
-	c.source.Store(creds.Source)
-	return creds, nil
+	c.failure.Store(nil)
+	if w, ok := ctx.Value(watchKey{}).(*watch); ok {
+		w.sign(keys)
+	}
+	return keys, nil
 }
 
 // expiredCodes mean that the source credentials have expired.
@@ -104,26 +95,32 @@ var expiredCodes = map[string]bool{
 
 // explain classifies a failed Retrieve and adds the next step. Lapsed credentials and a missing or ended sign-in are Expired.
 // A refused role is denied. A failing process, or no credentials at all, is a configuration error.
-func (c *credentials) explain(ctx context.Context, err error) error {
+func (c *credentials) explain(err error) error {
 	if resource.Interrupted(err) {
 		return err
 	}
-	if c.assumedWith != nil {
-		return c.explainRole(ctx, err)
+	workedBefore := c.cache.sourceName() != ""
+	if failure, ok := errors.AsType[*SignInError](err); ok {
+		err = fmt.Errorf("%w; next: %s", err, failure.Next)
+		if workedBefore {
+			return &resource.Error{Kind: resource.Expired, Executed: resource.No, Err: err}
+		}
+		return err
 	}
-	source, _ := c.source.Load().(string)
+	if c.assumedWith != nil {
+		return c.explainRole(err)
+	}
 	api, answered := errors.AsType[smithy.APIError](err)
 	_, process := errors.AsType[*processcreds.ProviderError](err)
 	_, loginFailed := errors.AsType[loginError](err)
 	// Credentials that worked before have lapsed, and so has a sign-in that fails without asking a service.
-	workedBefore := source != ""
 	signInEnded := c.signIn != "" && !answered
 	switch {
 	case workedBefore, signInEnded, loginFailed, answered && expiredCodes[api.ErrorCode()]:
 		return &resource.Error{
 			Kind:     resource.Expired,
 			Executed: resource.No,
-			Err:      fmt.Errorf("%w; next: %s", err, c.renew()),
+			Err:      fmt.Errorf("%w; next: %s", err, c.renewRoot()),
 		}
 	case answered:
 		setting := "profile " + c.profile
@@ -144,9 +141,9 @@ func (c *credentials) explain(ctx context.Context, err error) error {
 }
 
 // explainRole tells a role that refuses from a failure of the credentials that were to assume it.
-func (c *credentials) explainRole(ctx context.Context, err error) error {
-	if _, sourceErr := c.assumedWith.Retrieve(ctx); sourceErr != nil {
-		return c.assumedWith.explain(ctx, sourceErr)
+func (c *credentials) explainRole(err error) error {
+	if source, ok := errors.AsType[sourceError](err); ok {
+		return c.assumedWith.explain(&credentialsError{source.error})
 	}
 	api, answered := errors.AsType[smithy.APIError](err)
 	switch {
@@ -171,12 +168,31 @@ func (c *credentials) explainRole(ctx context.Context, err error) error {
 
 // renew tells the user how to renew the credentials.
 func (c *credentials) renew() string {
-	if c.assumedWith != nil {
-		return c.assumedWith.renew()
+	failure := c.failure.Load()
+	if failure == nil && c.own().needsMFA {
+		return "enter a new MFA code when Reclaim asks for one"
 	}
+	if failure != nil {
+		if cause, ok := errors.AsType[*SignInError](failure); ok {
+			return cause.Next
+		}
+	}
+	return c.own().renewRoot()
+}
+
+// own returns the user's own credentials, without the roles that Reclaim itself assumes.
+func (c *credentials) own() *credentials {
+	for c.assumedWith != nil {
+		c = c.assumedWith
+	}
+	return c
+}
+
+// renewRoot tells the user how to renew the credentials at the start of the profile's chain.
+func (c *credentials) renewRoot() string {
 	signIn := c.signIn
 	profile := c.root
-	switch source, _ := c.source.Load().(string); source {
+	switch c.cache.sourceName() {
 	case ssocreds.ProviderName:
 		signIn = "aws sso login"
 	case logincreds.ProviderName:

@@ -117,7 +117,7 @@ func (s *Service) classify(operation string, err error, w *watch) error {
 		}
 	}
 	if e.Kind == resource.Expired {
-		e.Err = fmt.Errorf("%w; next: %s", e.Err, s.renew())
+		e.Err = fmt.Errorf("%w; next: %s", e.Err, s.creds.renew())
 	}
 	if w.unanswered {
 		e.Executed = resource.Perhaps // an earlier attempt got no response, whatever this one says

@@ -11,8 +11,11 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/credentials/logincreds"
-	"github.com/aws/aws-sdk-go-v2/service/signin"
+	awssignin "github.com/aws/aws-sdk-go-v2/service/signin"
 	"github.com/aws/aws-sdk-go-v2/service/signin/types"
+
+	"reclaim/engine/support/optional"
+	"reclaim/engine/support/signin"
 )
 
 const (
@@ -26,21 +29,28 @@ type login struct {
 	session string // the profile's login_session
 	region  string // the profile's Region, or ""
 	cfg     aws.Config
+	signIns *signin.Coordinator
 }
 
-func (l login) cacheFile() (string, error) {
-	return logincreds.StandardCachedTokenFilepath(l.session, os.Getenv("AWS_LOGIN_CACHE_DIRECTORY"))
-}
-
-// Retrieve implements aws.CredentialsProvider. It renews the keys in the cache file if they have expired.
-func (l login) Retrieve(ctx context.Context) (aws.Credentials, error) {
-	path, err := l.cacheFile()
+// fetch returns the keys in the cache file, and renews them first if they would not last.
+func (l login) fetch(ctx context.Context, r keyRequest) (aws.Credentials, error) {
+	path, err := logincreds.StandardCachedTokenFilepath(l.session, os.Getenv("AWS_LOGIN_CACHE_DIRECTORY"))
 	if err != nil {
 		return aws.Credentials{}, err
 	}
-	keys, err := logincreds.New(l, path).Retrieve(ctx)
+	unlock, err := l.signIns.LockTokens(ctx)
 	if err != nil {
-		return aws.Credentials{}, loginError{err}
+		return aws.Credentials{}, err
+	}
+	defer unlock()
+	file := logincreds.New(l, path)
+	keys, err := file.Retrieve(ctx)
+	if err == nil && expiresWithin(keys, min(r.life, freshLoginLife)) {
+		optional.Step(l.renew(ctx, path)) // After a failure, the file still has the old keys.
+		keys, err = file.Retrieve(ctx)
+	}
+	if err != nil {
+		return aws.Credentials{}, markOutage("AWS Sign-In", loginError{err})
 	}
 	return keys, nil
 }
@@ -53,8 +63,8 @@ func (e loginError) Unwrap() error { return e.error }
 // CreateOAuth2Token implements logincreds.TokenAPIClient. Only the Region of the login renews its keys
 // (aws/aws-cli#10613). That is usually the profile's Region. After `aws login --region`, it may be the Region of the
 // other calls, which is asked second.
-func (l login) CreateOAuth2Token(ctx context.Context, in *signin.CreateOAuth2TokenInput,
-	opts ...func(*signin.Options)) (*signin.CreateOAuth2TokenOutput, error) {
+func (l login) CreateOAuth2Token(ctx context.Context, in *awssignin.CreateOAuth2TokenInput,
+	opts ...func(*awssignin.Options)) (*awssignin.CreateOAuth2TokenOutput, error) {
 	first := cmp.Or(l.region, l.cfg.Region)
 	out, firstErr := l.client(first).CreateOAuth2Token(ctx, in, opts...)
 	if firstErr == nil || first == l.cfg.Region {
@@ -67,8 +77,8 @@ func (l login) CreateOAuth2Token(ctx context.Context, in *signin.CreateOAuth2Tok
 	return out, err
 }
 
-func (l login) client(region string) *signin.Client {
-	return signin.NewFromConfig(l.cfg, func(o *signin.Options) {
+func (l login) client(region string) *awssignin.Client {
+	return awssignin.NewFromConfig(l.cfg, func(o *awssignin.Options) {
 		o.Region = region
 		o.Credentials = nil
 	})
@@ -77,14 +87,9 @@ func (l login) client(region string) *signin.Client {
 // renew replaces the keys in the cache file before they expire. The SDK renews only expired keys, so renew gives the
 // SDK a copy of the file in which the keys have expired. The renewed copy then replaces the file, because a renewal
 // also issues a new refresh token. After a failure, the file is unchanged.
-func (l login) renew(ctx context.Context) error {
-	// Cancelling a request that AWS has already received would lose the new refresh token.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), loginTimeout)
+func (l login) renew(ctx context.Context, path string) error {
+	ctx, cancel := context.WithTimeout(ctx, loginTimeout)
 	defer cancel()
-	path, err := l.cacheFile()
-	if err != nil {
-		return err
-	}
 	token, err := readAsExpired(path)
 	if err != nil {
 		return err

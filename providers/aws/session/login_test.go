@@ -48,8 +48,8 @@ func TestALoginIsRenewedInItsProfilesRegionFirst(t *testing.T) {
 		"a login in the stack's Region": {refusals: 1, wantRegions: []string{home, stack}},
 		"an early renewal there":        {life: 5 * time.Minute, refusals: 1, wantRegions: []string{home, stack}},
 		"both Regions refuse":           {refusals: 2, wantRegions: []string{home, stack}, wantNext: "aws login --profile dev"},
-		"both refuse, with a role": { // The session asks again, to tell a refused login from a refused role.
-			role: role, refusals: 4, wantRegions: []string{home, stack, home, stack}, wantNext: "aws login --profile dev",
+		"both refuse, with a role": {
+			role: role, refusals: 2, wantRegions: []string{home, stack}, wantNext: "aws login --profile dev",
 		},
 		"the only Region refuses": {
 			profile: "local", refusals: 1, wantRegions: []string{stack}, wantNext: "aws login --profile local",

@@ -5,54 +5,57 @@ import (
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/credentials/logincreds"
 
 	"reclaim/engine/support/optional"
 )
 
-// longestRenewalWait is how long AwaitRenewal waits for credentials to expire.
-const longestRenewalWait = time.Minute
-
 // RenewBefore asks for new credentials if the current ones expire within d. If that fails, as it does after a sign-in
-// has ended, the current credentials stay in use.
+// has ended, the current credentials stay in use. RenewBefore never prompts, or every custom resource would ask for a code.
 func (s *Session) RenewBefore(ctx context.Context, d time.Duration) {
-	c := s.creds
-	c.renewing <- struct{}{}
-	defer func() { <-c.renewing }()
-	cache, cached := c.next.(*aws.CredentialsCache)
-	old, err := c.Retrieve(ctx)
-	if err != nil || !cached || !expiresWithin(old, d) {
+	r := s.creds.cache.renewEarly(d)
+	if r == nil {
 		return
 	}
-	c.spare.Store(&old)
-	if old.Source == logincreds.ProviderName && expiresWithin(old, freshLoginLife) {
-		optional.Step(c.login.renew(ctx))
-	}
-	cache.Invalidate()
-	if _, err := cache.Retrieve(ctx); err == nil {
-		c.spare.Store(nil)
-	}
-}
-
-// AwaitRenewal is like RenewBefore, but also handles a source that renews only expired credentials. If less than a
-// minute remains, AwaitRenewal waits until the credentials have expired, so that the next call gets new ones or fails.
-func (s *Session) AwaitRenewal(ctx context.Context, d time.Duration) error {
-	s.RenewBefore(ctx, max(d, longestRenewalWait))
-	current, err := s.creds.Retrieve(ctx)
-	if err != nil {
-		return s.creds.explain(ctx, err)
-	}
-	if !expiresWithin(current, longestRenewalWait) {
-		return nil
-	}
 	select {
-	case <-time.After(time.Until(current.Expires) + time.Second): // The source's clock may be slightly behind.
-		return nil
+	case <-r.done:
 	case <-ctx.Done():
-		return ctx.Err()
 	}
 }
 
+// AwaitRenewal is like RenewBefore, but never settles for credentials in their last minute. It waits for their renewal,
+// which may prompt. If the source renews only expired credentials, AwaitRenewal waits until they have expired.
+func (s *Session) AwaitRenewal(ctx context.Context, d time.Duration) error {
+	s.RenewBefore(ctx, d)
+	current, err := s.creds.get(ctx, renewalLead)
+	if err == nil && expiresWithin(current, renewalLead) {
+		select {
+		case <-time.After(time.Until(current.Expires) + time.Second): // The source's clock may be slightly behind.
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+		_, err = s.creds.Retrieve(ctx)
+	}
+	if err != nil {
+		return s.creds.explain(err)
+	}
+	return nil
+}
+
+// promptReserve is how much time the keys must have left for a change to begin while a prompt is open. The change needs
+// that time for its commit and its requests.
+const promptReserve = 40 * time.Second
+
+// AwaitSignIn waits for a renewal that would otherwise use up the deadline of the next call. If the renewal fails, that
+// call reports the failure.
+func (s *Session) AwaitSignIn(ctx context.Context) {
+	reserve := callReserve
+	if s.creds.cache.isPromptDue() {
+		reserve = promptReserve
+	}
+	optional.Value(s.creds.get(ctx, reserve))
+}
+
+// expiresWithin compares wall-clock times, because the monotonic clock stops while a laptop sleeps.
 func expiresWithin(c aws.Credentials, d time.Duration) bool {
-	return c.CanExpire && time.Until(c.Expires) < d
+	return c.CanExpire && time.Until(c.Expires.Round(0)) < d
 }

@@ -20,7 +20,7 @@ func TestAwaitRenewalWaitsOnlyForKeysThatExpireWithinAMinute(t *testing.T) {
 				}
 				return keys, nil
 			})
-			s := &Session{creds: newCredentials(Config{}, aws.Config{Credentials: aws.NewCredentialsCache(renewsOnlyExpired)})}
+			s := &Session{creds: &credentials{cache: cacheOf(aws.NewCredentialsCache(renewsOnlyExpired))}}
 			if err := s.AwaitRenewal(t.Context(), time.Hour); err != nil {
 				t.Fatal(err)
 			}

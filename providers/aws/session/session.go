@@ -70,15 +70,13 @@ type Session struct {
 
 // Open reads the configuration. It calls no service; Verify does.
 func Open(ctx context.Context, c Config) (*Session, error) {
-	cfg, err := Load(ctx, c)
+	loaded, err := Load(ctx, c)
 	if err != nil {
 		return nil, err
 	}
+	cfg := loaded.Config
 	if cfg.Region == "" {
 		return nil, errors.New("no AWS region: pass --region, set AWS_REGION, or set region in the profile (aws configure)")
-	}
-	if c.Transport != nil {
-		cfg.HTTPClient = &http.Client{Transport: c.Transport}
 	}
 	cfg.Retryer = func() aws.Retryer { return newRetryer(cfg.RetryMode, cfg.RetryMaxAttempts) }
 	s := &Session{
@@ -90,7 +88,7 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 		bucketTags: c.BucketTags,
 	}
 	s.pace = cmp.Or(c.Pace, pace.New(pace.DefaultParallel))
-	s.creds = newCredentials(c, cfg)
+	s.creds = newCredentials(c, loaded)
 	s.cfg.Credentials = s.creds
 	// The SDK sets its socket timeouts only on a client that is not wrapped, so let it build one first.
 	network := limited{keepingConnections(sts.NewFromConfig(cfg).Options().HTTPClient), readLimit}
@@ -120,14 +118,14 @@ func (s *Session) Service(name string, endpoint *string, codes map[string]resour
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.endpoints[name] = customHost(endpoint)
-	return &Service{codes: codes, renew: s.creds.renew, readOnly: s.readOnly}
+	return &Service{codes: codes, creds: s.creds, readOnly: s.readOnly}
 }
 
 // Verify returns the scope that calls go to. It asks STS again whenever the credentials change (S2).
 func (s *Session) Verify(ctx context.Context) (resource.Scope, error) {
 	creds, err := s.creds.Retrieve(ctx)
 	if err != nil {
-		return resource.Scope{}, s.creds.explain(ctx, err)
+		return resource.Scope{}, s.creds.explain(err)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -163,11 +161,7 @@ func (s *Session) Caller() string {
 
 // Expires returns when the current credentials expire, or false if that is unknown. A role lasts as long as those that assume it again.
 func (s *Session) Expires(ctx context.Context) (time.Time, bool) {
-	source := s.creds
-	for source.assumedWith != nil {
-		source = source.assumedWith
-	}
-	creds, err := source.Retrieve(ctx)
+	creds, err := s.creds.own().Retrieve(ctx)
 	return creds.Expires, err == nil && creds.CanExpire
 }
 

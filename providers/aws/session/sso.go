@@ -1,0 +1,78 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/credentials/ssocreds"
+	"github.com/aws/aws-sdk-go-v2/service/sso"
+	"github.com/aws/aws-sdk-go-v2/service/ssooidc"
+	"github.com/aws/smithy-go"
+
+	"reclaim/engine/support/signin"
+)
+
+const ssoService = "IAM Identity Center"
+
+var errSSOEnded = errors.New("your SSO session has ended")
+
+// ssoSession is a profile's sso_session. Unlike the SDK's provider, it renews the token in a step of its own, so that
+// connections take turns only for that step.
+type ssoSession struct {
+	role    ssocreds.Options
+	tokens  ssocreds.SSOTokenProviderOptions // empty if the profile has no sso_session
+	network aws.HTTPClient                   // replaces the network; may be nil
+	signIns *signin.Coordinator
+}
+
+func (s ssoSession) fetch(ctx context.Context, _ keyRequest) (aws.Credentials, error) {
+	token, err := s.token(ctx)
+	if err != nil {
+		return aws.Credentials{}, err
+	}
+	in := &sso.GetRoleCredentialsInput{AccessToken: &token, AccountId: &s.role.AccountID, RoleName: &s.role.RoleName}
+	out, err := s.role.Client.GetRoleCredentials(ctx, in, func(o *sso.Options) {
+		if s.network != nil {
+			o.HTTPClient = s.network
+		}
+	})
+	if api, ok := errors.AsType[smithy.APIError](err); ok && expiredCodes[api.ErrorCode()] {
+		return aws.Credentials{}, errSSOEnded
+	}
+	if err != nil {
+		return aws.Credentials{}, markOutage(ssoService, err)
+	}
+	if out.RoleCredentials == nil {
+		return aws.Credentials{}, errors.New(ssoService + " returned no keys")
+	}
+	return aws.Credentials{
+		Source:          ssocreds.ProviderName,
+		AccountID:       s.role.AccountID,
+		AccessKeyID:     aws.ToString(out.RoleCredentials.AccessKeyId),
+		SecretAccessKey: aws.ToString(out.RoleCredentials.SecretAccessKey),
+		SessionToken:    aws.ToString(out.RoleCredentials.SessionToken),
+		Expires:         time.UnixMilli(out.RoleCredentials.Expiration).UTC(),
+		CanExpire:       true,
+	}, nil
+}
+
+// token reads the token file, and renews the token if it has expired.
+func (s ssoSession) token(ctx context.Context) (string, error) {
+	unlock, err := s.signIns.LockTokens(ctx)
+	if err != nil {
+		return "", err
+	}
+	defer unlock()
+	file := ssocreds.NewSSOTokenProvider(s.tokens.Client, s.tokens.CachedTokenFilepath, func(o *ssocreds.SSOTokenProviderOptions) {
+		if s.network != nil {
+			o.ClientOptions = append(o.ClientOptions, func(o *ssooidc.Options) { o.HTTPClient = s.network })
+		}
+	})
+	token, err := file.RetrieveBearerToken(ctx)
+	if _, hasResponded := errors.AsType[smithy.APIError](err); hasResponded && !isUnavailable(err) {
+		return "", errSSOEnded
+	}
+	return token.Value, markOutage(ssoService, err)
+}
