@@ -211,6 +211,13 @@ func (c *Cloud) Expires(ctx context.Context) (time.Time, bool) {
 	return c.aws.Expires(ctx)
 }
 
+// AwaitSignIn implements deploy.SignInWaiter.
+func (c *Cloud) AwaitSignIn(ctx context.Context) {
+	if c.aws != nil {
+		c.aws.AwaitSignIn(ctx)
+	}
+}
+
 // Caller returns the ARN of the signed-in user or role, once Verify has run.
 func (c *Cloud) Caller() string {
 	if c.aws == nil {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/signin"
 	"reclaim/store/bucket"
 	"reclaim/store/teamlog"
 )
@@ -87,9 +88,13 @@ func (t *team) poll() {
 	if t.polled.IsZero() || t.problem != nil || time.Since(t.asOf) > pollAll {
 		refresh = t.refreshAll
 	}
+	ctx := t.ctx
+	if t.Background { // A UI polls while the user types.
+		ctx = signin.InBackground(ctx)
+	}
 	t.polling = true
 	t.background.Go(func() {
-		t.noteRefresh(t.await(t.ctx, refresh))
+		t.noteRefresh(t.await(ctx, refresh))
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.polling = false
@@ -101,6 +106,9 @@ func (t *team) noteRefresh(err error) {
 	defer t.mu.Unlock()
 	t.polled = time.Now()
 	t.problem = err
+	if errors.Is(err, signin.ErrNeedsPrompt) { // It does not matter which request has failed.
+		t.problem = signin.ErrNeedsPrompt
+	}
 }
 
 func (t *team) refreshLocked(ctx context.Context) error {

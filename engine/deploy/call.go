@@ -46,6 +46,7 @@ func (t *task) journalAndSend(ctx context.Context, op string, note func() (at ti
 	if !t.provider.Schema().Local {
 		t.slots <- struct{}{}
 		defer leave()
+		t.awaitSignIn(ctx)
 	}
 	at, ok := note()
 	if !ok {
@@ -56,6 +57,19 @@ func (t *task) journalAndSend(ctx context.Context, op string, note func() (at ti
 		defer leave()
 	}
 	return t.sendInTime(resource.WithSlot(ctx, leave), op, at, send)
+}
+
+// A SignInWaiter is a resource.Cloud whose credentials may need a slow renewal, such as a prompt for an MFA code.
+type SignInWaiter interface {
+	// AwaitSignIn returns when a call would not have to wait for a renewal.
+	AwaitSignIn(ctx context.Context)
+}
+
+// awaitSignIn comes before a call is journaled, because the call's deadline starts then and is never extended (S33).
+func (t *task) awaitSignIn(ctx context.Context) {
+	if cloud, ok := t.env.Cloud.(SignInWaiter); ok {
+		cloud.AwaitSignIn(ctx)
+	}
 }
 
 // lockRecheck is how long a journaled local call may wait before the lock is checked again.

@@ -80,14 +80,13 @@ func TestWrongClockIsCorrected(t *testing.T) {
 
 func TestNetworkErrorWhileRenewingCredentialsIsRetried(t *testing.T) {
 	b, failures := servedBy(t, func(http.ResponseWriter, *http.Request) {}), 0
-	b.client.Store(s3.New(b.client.Load().Options(), func(o *s3.Options) {
-		o.Credentials = aws.CredentialsProviderFunc(func(context.Context) (aws.Credentials, error) {
-			if failures--; failures >= 0 {
-				return aws.Credentials{}, &url.Error{Op: "Post", Err: io.EOF}
-			}
-			return aws.Credentials{AccessKeyID: "test", SecretAccessKey: "test"}, nil
-		})
-	}))
+	b.keys = hookedKeys{b.keys, func() error {
+		failures--
+		if failures >= 0 {
+			return &url.Error{Op: "Post", Err: io.EOF}
+		}
+		return nil
+	}}
 	for i, step := range []struct {
 		failures int
 		want     error
@@ -153,14 +152,16 @@ func TestProvisionAcceptsABucketThatAColleagueJustCreated(t *testing.T) {
 	}
 }
 
-// slowKeys is a cache whose user takes an hour to answer the first prompt.
-type slowKeys struct {
+// hookedKeys delays a sign-in or makes it fail.
+type hookedKeys struct {
 	keyCache
-	answeredAt time.Time
+	before func() error
 }
 
-func (k slowKeys) Retrieve(ctx context.Context) (aws.Credentials, error) {
-	time.Sleep(time.Until(k.answeredAt))
+func (k hookedKeys) Retrieve(ctx context.Context) (aws.Credentials, error) {
+	if err := k.before(); err != nil {
+		return aws.Credentials{}, err
+	}
 	return k.keyCache.Retrieve(ctx)
 }
 
@@ -168,7 +169,10 @@ func (k slowKeys) Retrieve(ctx context.Context) (aws.Credentials, error) {
 func TestASlowSignInIsNoOutage(t *testing.T) {
 	b := servedBy(t, nil)
 	synctest.Test(t, func(t *testing.T) {
-		b.keys = slowKeys{keyCache: b.keys, answeredAt: time.Now().Add(time.Hour)}
+		b.keys = hookedKeys{b.keys, func() error {
+			time.Sleep(time.Hour)
+			return nil
+		}}
 		b.client.Store(s3.New(b.client.Load().Options(), func(o *s3.Options) {
 			o.HTTPClient = smithyhttp.ClientDoFunc(func(*http.Request) (*http.Response, error) { return httptest.NewRecorder().Result(), nil })
 		}))

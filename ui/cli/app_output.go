@@ -21,7 +21,7 @@ func (s *session) watchApp(announcement words.Message) workspace.AppWatcher {
 	if !personWatches || s.opt.all {
 		return nil
 	}
-	progress := text.NewAppProgress(s.Stderr, s.page(), announcement.String())
+	progress := text.NewAppProgress(s.notes.stderr, s.page(), announcement.String())
 	s.notes.app.Store(progress)
 	return appProgress{AppProgress: progress, session: s, announcement: announcement}
 }

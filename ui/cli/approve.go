@@ -59,6 +59,11 @@ func (s *session) pauseBeforeStart(ctx context.Context) error {
 	if isUnattended || s.watching != nil {
 		return nil
 	}
+	release, err := s.app.SignIns.Reserve(ctx) // A prompt would hide the plan while the time runs.
+	if err != nil {
+		return err
+	}
+	defer release()
 	s.flushText()
 	fmt.Fprintln(s.Stderr, s.page().Wrap(words.StartsSoon.With(int(startPause.Seconds())).String()))
 	return s.Clock.Sleep(ctx, startPause)

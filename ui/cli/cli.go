@@ -77,6 +77,7 @@ type session struct {
 	in          *bufio.Scanner
 	out         *bufio.Writer // keeps its first error, so a closed pipe neither ends a run nor passes for success
 	notes       *noteWriter
+	gate        outputGate
 	interrupt   *interrupts
 	inputEnded  bool
 	wroteEvents bool // the --events file has a run of this command
@@ -84,10 +85,13 @@ type session struct {
 }
 
 func (a *App) newSession() *session {
-	s := &session{App: a, in: bufio.NewScanner(a.Stdin), out: bufio.NewWriter(a.Stdout), notes: &noteWriter{stderr: a.Stderr}}
-	s.interrupt = &interrupts{stderr: s.notes}
+	s := &session{App: a, in: bufio.NewScanner(a.Stdin)}
+	s.out = bufio.NewWriter(s.gate.wrap(a.Stdout, a.Terminal.Out))
+	s.notes = &noteWriter{stderr: s.gate.wrap(a.Stderr, a.Terminal.Err)}
+	signIns := signin.New()
+	s.interrupt = &interrupts{stderr: s.notes, signIns: signIns}
 	s.app = app.New(&workspace.Workspace{Env: a.Env, Options: workspace.Options{ReadOnly: true}, Notify: s.notify,
-		WatchApp: s.watchApp, WatchUploads: s.reportUpload, Tracer: trace.New(a.Build.Version), SignIns: signin.New()})
+		WatchApp: s.watchApp, WatchUploads: s.reportUpload, Tracer: trace.New(a.Build.Version), SignIns: signIns})
 	return s
 }
 
@@ -100,7 +104,8 @@ func (a *App) Run(ctx context.Context, args []string) int {
 	ctx = signin.With(ctx, s.app.SignIns)
 	ctx, cancel := context.WithCancel(trace.With(ctx, s.app.Tracer))
 	defer cancel()
-	go s.interrupt.listen(ctx, signals, cancel)
+	s.interrupt.cancel = cancel
+	go s.interrupt.listen(ctx, signals)
 
 	var help strings.Builder
 	s.typed = repeatTagsFlag(doubleDashes(args))
@@ -133,8 +138,9 @@ func (s *session) page() text.Page {
 	return text.Page{
 		Width: s.Terminal.Width, Words: s.plain, Color: s.usesColor(), All: s.opt.all, Brief: s.isBrief(),
 		Names: s.names, Now: s.Clock.Now(), Standing: s.standingGrants, RunsWhole: s.app.Runner.RunsWhole,
-		Mask:  s.app.Mask,
-		Piped: !s.Terminal.Out,
+		Mask:   s.app.Mask,
+		Piped:  !s.Terminal.Out,
+		Paused: &s.gate.pausesProgress,
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/params"
+	"reclaim/engine/support/signin"
 )
 
 func TestParametersAreSplitFromOtherArguments(t *testing.T) {
@@ -35,9 +36,9 @@ func TestParametersAreSplitFromOtherArguments(t *testing.T) {
 func TestTheFirstSignalDrainsAndTheSecondStops(t *testing.T) {
 	var out strings.Builder
 	stopped := false
-	in := &interrupts{stderr: &out}
+	in := &interrupts{stderr: &out, signIns: signin.New(), cancel: func() { stopped = true }}
 	drain := in.graceful()
-	in.signal(syscall.SIGTERM, func() { stopped = true })
+	in.signal(syscall.SIGTERM)
 	select {
 	case <-drain:
 	default:
@@ -46,7 +47,7 @@ func TestTheFirstSignalDrainsAndTheSecondStops(t *testing.T) {
 	if stopped || !strings.Contains(out.String(), "Ctrl-C") {
 		t.Errorf("stopped %v, out %q", stopped, &out)
 	}
-	in.signal(os.Interrupt, func() { stopped = true })
+	in.signal(os.Interrupt)
 	if !stopped || in.Code() != exitTerminated {
 		t.Errorf("after the second: stopped %v, code %d; the code is the first signal's", stopped, in.Code())
 	}

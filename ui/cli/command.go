@@ -85,6 +85,7 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 		if err := s.startTrace(); err != nil {
 			return err
 		}
+		s.allowSignInPrompts(c.Context())
 		return sp.run(s, c.Context())
 	}
 	for _, sub := range sp.subcommands {

@@ -5,42 +5,52 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync"
 	"sync/atomic"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/support/signin"
 )
 
 // exitTerminated is the exit code after SIGTERM or SIGHUP.
 const exitTerminated = 143
 
-// interrupts handles signals. By default the first one cancels the command's context.
+// interrupts handles signals. By default the first one cancels the command's context. Each signal also withdraws
+// the prompts of sign-ins.
 type interrupts struct {
 	code    atomic.Int32
 	stderr  io.Writer
 	handler atomic.Pointer[func(os.Signal) bool]
+	signIns *signin.Coordinator
+	cancel  context.CancelFunc // of the command
+
+	handling sync.Mutex // a prompt reports Ctrl-C from its own goroutine
 }
 
 // listen handles signals until the command ends.
-func (in *interrupts) listen(ctx context.Context, signals <-chan os.Signal, cancel context.CancelFunc) {
+func (in *interrupts) listen(ctx context.Context, signals <-chan os.Signal) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case sig := <-signals:
-			in.signal(sig, cancel)
+			in.signal(sig)
 		}
 	}
 }
 
-func (in *interrupts) signal(sig os.Signal, cancel context.CancelFunc) {
+func (in *interrupts) signal(sig os.Signal) {
+	in.handling.Lock()
+	defer in.handling.Unlock()
 	code := int32(exitTerminated)
 	if sig == os.Interrupt {
 		code = deploy.ExitInterrupted
 	}
 	in.code.CompareAndSwap(0, code)
 	if handle := in.handler.Load(); handle == nil || !(*handle)(sig) {
-		cancel()
+		in.cancel()
 	}
+	in.signIns.Withdraw()
 }
 
 // Code returns the exit code for the first signal, or 0.

@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/model/event"
 	"reclaim/engine/runevents"
+	"reclaim/engine/support/signin"
 	"reclaim/ui/text"
 )
 
@@ -30,6 +31,9 @@ func (n *noteWriter) Write(p []byte) (int, error) {
 	return n.stderr.Write(p)
 }
 
+// eraseProgress takes the progress off the terminal until its next redraw, as every write does.
+func (n *noteWriter) eraseProgress() { fmt.Fprint(n) }
+
 // mayRedraw reports whether lines on stdout may be redrawn. That needs a capable terminal, and is off in plain mode,
 // because a screen reader would read out every redraw.
 func (s *session) mayRedraw() bool {
@@ -42,12 +46,14 @@ type runOutput struct {
 	live   *text.Live
 	file   *os.File          // nil without --events
 	events *runevents.Writer // of that file
+
+	signIns *signin.Coordinator
 }
 
 // openRunOutput prints the text so far, and starts showing progress. The caller closes the result.
 func (s *session) openRunOutput() (*runOutput, error) {
 	s.flushText()
-	out := &runOutput{}
+	out := &runOutput{signIns: s.app.SignIns}
 	if s.opt.events != "" {
 		file, err := s.openEvents()
 		if err != nil {
@@ -60,7 +66,7 @@ func (s *session) openRunOutput() (*runOutput, error) {
 	pg.Color = pg.Color && s.Terminal.Err
 	pg.Brief = pg.Brief && s.Terminal.Together
 	pg.Redraws = s.mayRedraw() && s.Terminal.Err
-	out.live = text.NewLive(s.Stderr, pg)
+	out.live = text.NewLive(s.notes.stderr, pg)
 	s.notes.live.Store(out.live)
 	return out, nil
 }
@@ -83,7 +89,10 @@ func (o *runOutput) sink(label string) event.Sink {
 	return runevents.Tee(o.events, o.live.Stack(label))
 }
 
+// close also withdraws a prompt that the run no longer needs. Whatever the command does next may prompt again.
 func (o *runOutput) close() error {
+	o.signIns.Withdraw()
+	o.signIns.AllowRetry()
 	o.live.Close()
 	if o.file == nil {
 		return nil

@@ -23,6 +23,11 @@ import (
 
 // ask reads one line. The end of input counts as an empty line.
 func (s *session) ask(ctx context.Context, prompt string) (string, error) {
+	release, err := s.app.SignIns.Reserve(ctx)
+	if err != nil {
+		return "", err
+	}
+	defer release()
 	line, err := s.askWith(ctx, prompt, func() (string, bool) {
 		ok := s.in.Scan()
 		return s.in.Text(), ok
@@ -36,6 +41,11 @@ func (s *session) askSecret(ctx context.Context, prompt string) (string, error) 
 	if !ok {
 		return s.ask(ctx, prompt)
 	}
+	release, err := s.app.SignIns.Reserve(ctx)
+	if err != nil {
+		return "", err
+	}
+	defer release()
 	s.flushText()
 	before, err := term.MakeRaw(int(in.Fd())) // term.ReadPassword would leave the echo off after a signal
 	if err != nil {
@@ -73,6 +83,7 @@ func (s *session) askWith(ctx context.Context, prompt string, read func() (line 
 	select {
 	case line, ok := <-answer:
 		s.inputEnded = !ok
+		s.app.SignIns.AllowRetry()
 		return line, nil
 	case <-ctx.Done():
 		fmt.Fprintln(s.Stderr)
@@ -120,7 +131,7 @@ func (s *session) confirmSome(ctx context.Context, question, all string, ids []s
 	for i, id := range picked {
 		picked[i] = s.names.Typed(id)
 		if !slices.Contains(ids, picked[i]) {
-			fmt.Fprintf(s.Stderr, "  %s is not in the list; all are skipped\n", clean.Clean(id))
+			fmt.Fprintf(s.notes, "  %s is not in the list; all are skipped\n", clean.Clean(id))
 			return nil, nil
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/signin"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 )
@@ -103,7 +104,8 @@ func (s *session) fail(err error) {
 		s.rep.stack = locked.Lock.Stack.String()
 		s.rep.result = lockedJSON{locked.Lock, locked.Next}
 	}
-	if code := s.interrupt.Code(); code != 0 && p.Exit == deploy.ExitError && errors.Is(err, context.Canceled) {
+	wasCancelled := errors.Is(err, context.Canceled) || errors.Is(err, signin.ErrWithdrawn)
+	if code := s.interrupt.Code(); code != 0 && p.Exit == deploy.ExitError && wasCancelled {
 		p.Exit = code
 		p.Message = "interrupted"
 	}

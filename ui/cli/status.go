@@ -119,7 +119,10 @@ func (s *session) follow(ctx context.Context, id record.StackID) error {
 	s.app.MaskStacks(ctx, id)
 	pg := s.page()
 	pg.Redraws = s.mayRedraw()
-	live := text.NewLive(s.Stdout, pg)
+	live := text.NewLive(s.gate.wrap(s.Stdout, s.Terminal.Out), pg)
+	if pg.Redraws && s.Terminal.Together {
+		s.notes.live.Store(live)
+	}
 	defer live.Close()
 	o, err := s.app.StackInfo.Follow(ctx, lock.Lock, live)
 	if died, ok := errors.AsType[*runevents.DiedError](err); ok {

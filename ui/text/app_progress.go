@@ -72,6 +72,9 @@ func (p *AppProgress) pulse() {
 }
 
 func (p *AppProgress) redraw() {
+	if p.page.isPaused() {
+		return
+	}
 	lines := []string{describe.Stopwatch(time.Since(p.started)) + "  " + p.title}
 	for _, line := range p.lines[max(len(p.lines)-appLinesShown, 0):] {
 		lines = append(lines, "      "+describe.AppLine(line))

@@ -116,6 +116,9 @@ func (l *Live) pulse() {
 		return
 	}
 	l.beat.Reset(l.interval())
+	if l.page.isPaused() {
+		return
+	}
 	if l.page.Redraws {
 		l.redraw()
 		return

@@ -118,3 +118,5 @@ func eraser(drawn int) string {
 	}
 	return "\r" + ansi.CursorUp(drawn-1) + ansi.EraseScreenBelow
 }
+
+func (pg Page) isPaused() bool { return pg.Paused != nil && pg.Paused.Load() }

@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"text/tabwriter"
 	"time"
 
@@ -42,6 +43,8 @@ type Page struct {
 	AdviceFollows bool
 	Names         *names.Table // for the reasons that a run gives; may be nil
 	Now           time.Time    // for ages; zero leaves ages out
+	// Paused is true while a prompt has the terminal, so that progress is not drawn. It may be nil.
+	Paused *atomic.Bool
 	// Standing returns what reclaim.yaml approves of a plan. It may be nil.
 	Standing func(*plan.Plan) plan.Grants
 	// RunsWhole reports whether a plan is all or nothing. It may be nil.

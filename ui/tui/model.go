@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/signin"
 	"reclaim/engine/words"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -35,6 +36,7 @@ type model struct {
 	forecast *forecastScreen // nil unless it is the first screen
 	ctx      context.Context
 	app      *app.App
+	signIns  *signin.Coordinator
 	folder   string   // the working folder
 	screens  []screen // the stacks first, the visible one last
 	home     *stacksScreen
@@ -114,6 +116,7 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case step:
 		msg()
 	case tea.KeyPressMsg:
+		m.signIns.AllowRetry()
 		m.press(msg)
 	case tea.PasteMsg:
 		if f := m.top().base().field; f != nil && f.mustType {
@@ -204,7 +207,7 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 		f.Message = m.guide.hint(m.top())
 	}
 	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {
-		urgent(warn("The team store cannot be reached. Showing its state as of " + m.clock(c.AsOf) + ": " + c.Problem))
+		urgent(warn(m.staleCopyWarning(c)))
 	}
 	if v.err != nil && len(v.list.Rows()) == 0 {
 		f.Detail = m.errorDetail(v.err)
@@ -221,6 +224,13 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 	if m.notice != "" && m.now().Before(m.noticeUntil) {
 		urgent(warn(m.notice))
 	}
+}
+
+func (m *model) staleCopyWarning(c *record.Copy) string {
+	if c.Problem == signin.ErrNeedsPrompt.Error() {
+		return "Your AWS session has expired. Plan a stack (P) to sign in. State as of " + m.clock(c.AsOf) + "."
+	}
+	return "The team store cannot be reached. Showing its state as of " + m.clock(c.AsOf) + ": " + c.Problem
 }
 
 func (m *model) errorDetail(err error) widget.Detail {

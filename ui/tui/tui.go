@@ -27,6 +27,7 @@ import (
 	"reclaim/engine/app/handover"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/signin"
 	"reclaim/engine/words"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -77,7 +78,7 @@ func Run(ctx context.Context, a *app.App, o Options) error {
 	defer passNotesOn()
 	stopWatching := context.AfterFunc(ctx, func() { p.Send(step(m.leave)) })
 	defer stopWatching()
-	_, err = p.Run()
+	err = runWithSignIns(p, m.signIns, signin.TTY{In: o.In, Out: o.Out})
 	m.finish()
 	if lines := m.appOutput.Load().failureLines(); len(lines) > 0 && shell != nil {
 		shell(strings.Join(lines, "\n")) // The user needs the app's error while fixing it.
@@ -136,6 +137,7 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 	m := &model{
 		ctx:       ctx,
 		app:       a,
+		signIns:   signin.From(ctx),
 		folder:    folder,
 		autoTheme: name == theme.Auto,
 		ascii:     needsASCII(a.Getenv),

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/deploy"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/input/cfn"
@@ -29,6 +30,7 @@ type Cloud interface {
 	resource.Cloud
 	resource.Expirer
 	resource.Learner
+	deploy.SignInWaiter
 	assembly.Resolver
 	// Caller returns the ARN of the signed-in user or role, once Verify has run.
 	Caller() string

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -45,13 +44,22 @@ func (c *Coordinator) Run(ctx context.Context, run Process, onPrompt func()) err
 	// Commands lend the real terminal, because some password managers remember an approval for each terminal.
 	return c.Prompt(ctx, func(ctx context.Context, console Console) error {
 		in, out := console.Files()
-		before, stateErr := term.GetState(int(in.Fd()))
-		err := run(ctx, attach(in, out))
-		if err != nil && stateErr == nil { // A program that was killed may have left the echo off.
-			optional.Step(term.Restore(int(in.Fd()), before))
-		}
-		return err
+		defer guardModes(in)()
+		return run(ctx, attach(in, out))
 	})
+}
+
+// guardModes returns a function that undoes changes to a terminal's modes, because a program that is killed may leave
+// the echo off. Unchanged modes are not set again, because that would suspend a background job.
+func guardModes(terminal *os.File) (restore func()) {
+	fd := int(terminal.Fd())
+	before := optional.Value(term.GetState(fd))
+	return func() {
+		after := optional.Value(term.GetState(fd))
+		if before != nil && after != nil && *after != *before {
+			optional.Step(term.Restore(fd, before))
+		}
+	}
 }
 
 func attach(in, out *os.File) func(*exec.Cmd) {
@@ -68,17 +76,21 @@ const lastOutputWait = 100 * time.Millisecond
 // runOnPseudoTerminal borrows the real terminal only when the process prints something, so that a silent process causes
 // no flicker.
 func (c *Coordinator) runOnPseudoTerminal(ctx context.Context, run Process, onPrompt func()) error {
+	output, sink, err := os.Pipe() // The pipe keeps the output until the real terminal is free.
+	if err != nil {
+		return fmt.Errorf("open a pipe: %w", err)
+	}
+	defer output.Close()
+	defer sink.Close()
 	master, tty, err := pty.Open()
 	if err != nil {
 		return fmt.Errorf("open a pseudo-terminal: %w", err)
 	}
 	defer master.Close()
 	optional.Step(pty.Setsize(master, &pty.Winsize{Rows: 24, Cols: 80}))
-	output, sink := io.Pipe()
-	defer output.Close()
 	go func() {
-		_, err := io.Copy(sink, master)
-		sink.CloseWithError(err)
+		defer sink.Close()
+		optional.Value(io.Copy(sink, master)) // Linux ends the output of a pseudo-terminal with an error.
 	}()
 
 	running, kill := context.WithCancel(ctx)
@@ -95,8 +107,8 @@ func (c *Coordinator) runOnPseudoTerminal(ctx context.Context, run Process, onPr
 		time.AfterFunc(lastOutputWait, func() { sink.Close() })
 	}()
 
-	first := make([]byte, 32<<10)
-	size, err := output.Read(first)
+	first := make([]byte, 1)
+	_, err = output.Read(first)
 	if err != nil { // The process has printed nothing.
 		return <-exited
 	}
@@ -104,7 +116,7 @@ func (c *Coordinator) runOnPseudoTerminal(ctx context.Context, run Process, onPr
 	promptErr := c.Prompt(ctx, func(ctx context.Context, console Console) error {
 		stop := context.AfterFunc(ctx, kill)
 		defer stop()
-		return relay(ctx, console, master, io.MultiReader(bytes.NewReader(first[:size]), output))
+		return relay(ctx, console, master, io.MultiReader(bytes.NewReader(first), output))
 	})
 	if promptErr != nil {
 		kill()
@@ -127,9 +139,6 @@ func relay(ctx context.Context, console Console, master *os.File, output io.Read
 		_, err := io.Copy(out, output)
 		stopTyping()
 		typist.Wait()
-		if errors.Is(err, syscall.EIO) { // Linux ends the output of a pseudo-terminal with this error.
-			return nil
-		}
 		return err
 	})
 }

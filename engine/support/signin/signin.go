@@ -13,10 +13,10 @@ import (
 
 // A Coordinator has what the connections of one command share. It is safe for concurrent use.
 type Coordinator struct {
-	shared      sync.Map
-	userActions atomic.Uint64
-	tokenTurn   turn
-	promptTurn  turn
+	shared     sync.Map
+	round      atomic.Uint64
+	tokenTurn  turn
+	promptTurn turn
 
 	mu       sync.Mutex
 	terminal Terminal        // nil if there is nobody to ask
@@ -61,12 +61,12 @@ func (c *Coordinator) LockTokens(ctx context.Context) (unlock func(), err error)
 	return c.tokenTurn.take(ctx)
 }
 
-// NoteUserAction records that the user has done something, such as pressing a key. A prompt that has just failed may
-// then appear again.
-func (c *Coordinator) NoteUserAction() { c.userActions.Add(1) }
+// AllowRetry lets a sign-in that has just failed start again at once. Call it when the user may have asked for new
+// work, such as by pressing a key.
+func (c *Coordinator) AllowRetry() { c.round.Add(1) }
 
-// UserActions counts the calls of NoteUserAction.
-func (c *Coordinator) UserActions() uint64 { return c.userActions.Load() }
+// Round counts the calls of AllowRetry. A failure from an earlier round does not delay a sign-in.
+func (c *Coordinator) Round() uint64 { return c.round.Load() }
 
 // closeWait is how long Close waits for a token's renewal.
 const closeWait = 3 * time.Second

@@ -54,8 +54,8 @@ type keyState struct {
 
 type renewal struct {
 	keyRequest
-	began       time.Time
-	userActions uint64 // when the renewal began
+	began time.Time
+	round uint64 // of the coordinator, when the renewal began
 
 	done chan struct{} // closed once err is set
 	err  error
@@ -187,10 +187,10 @@ func (c *KeyCache) start(request keyRequest) *renewal {
 	request.isRenewal = c.keys.HasKeys()
 	request.onPrompt = func() { c.hasPrompted.Store(true) }
 	c.running = &renewal{
-		keyRequest:  request,
-		began:       time.Now(),
-		userActions: c.signIns.UserActions(),
-		done:        make(chan struct{}),
+		keyRequest: request,
+		began:      time.Now(),
+		round:      c.signIns.Round(),
+		done:       make(chan struct{}),
 	}
 	go c.renew(c.running)
 	return c.running
@@ -210,7 +210,7 @@ func (c *KeyCache) isPaused() bool { return time.Now().Before(c.pausedUntil) }
 
 // wasJustTried reports whether a renewal has just ended, and the user has done nothing since that could ask for another.
 func (c *KeyCache) wasJustTried() bool {
-	return c.isPaused() && c.last.userActions == c.signIns.UserActions()
+	return c.isPaused() && c.last.round == c.signIns.Round()
 }
 
 func (c *KeyCache) renewalPrompts() bool {

@@ -122,7 +122,7 @@ func TestRejectedKeysAreReplacedOnce(t *testing.T) {
 		first := expect("1", "at first")
 		cache.Reject(first)
 		expect("1", "while the source has only just returned the rejected keys")
-		cache.signIns.NoteUserAction()
+		cache.signIns.AllowRetry()
 		second := expect("2", "when the user retries")
 		time.Sleep(time.Minute)
 		cache.Reject(first)

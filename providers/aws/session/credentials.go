@@ -170,7 +170,7 @@ func (c *credentials) explainRole(err error) error {
 func (c *credentials) renew() string {
 	failure := c.failure.Load()
 	if failure == nil && c.own().needsMFA {
-		return "enter a new MFA code when Reclaim asks for one"
+		return "start Reclaim again, and enter a new MFA code"
 	}
 	if failure != nil {
 		if cause, ok := errors.AsType[*SignInError](failure); ok {

@@ -18,11 +18,8 @@ import (
 	"reclaim/engine/support/signin"
 )
 
-const (
-	// The keys of `aws login` last 15 minutes, so keys that have freshLoginLife left are not worth renewing.
-	freshLoginLife = 14 * time.Minute
-	loginTimeout   = 15 * time.Second
-)
+// The keys of `aws login` last 15 minutes, so keys that have freshLoginLife left are not worth renewing.
+const freshLoginLife = 14 * time.Minute
 
 // login is a session of `aws login`, whose keys and refresh token are in a cache file that all AWS tools share.
 type login struct {
@@ -88,8 +85,6 @@ func (l login) client(region string) *awssignin.Client {
 // SDK a copy of the file in which the keys have expired. The renewed copy then replaces the file, because a renewal
 // also issues a new refresh token. After a failure, the file is unchanged.
 func (l login) renew(ctx context.Context, path string) error {
-	ctx, cancel := context.WithTimeout(ctx, loginTimeout)
-	defer cancel()
 	token, err := readAsExpired(path)
 	if err != nil {
 		return err

@@ -43,7 +43,7 @@ func (r role) fetchWithMFA(ctx context.Context, request keyRequest) (aws.Credent
 	request.onPrompt()
 	var notice []string
 	if request.isRenewal {
-		notice = []string{"Reclaim needs a new code to renew your AWS session."}
+		notice = []string{"Reclaim needs a new code to renew your AWS session.", "If you cancel, a running deploy may need recovery."}
 	}
 	for try := 1; ; try++ {
 		code, err := r.askForCode(ctx, request, notice)

@@ -9,6 +9,10 @@ import (
 	"reclaim/engine/support/optional"
 )
 
+// earlyPatience is how long RenewBefore waits. The renewal then continues, because cancelling a request that AWS has
+// received would lose the new refresh token.
+const earlyPatience = 15 * time.Second
+
 // RenewBefore asks for new credentials if the current ones expire within d. If that fails, as it does after a sign-in
 // has ended, the current credentials stay in use. RenewBefore never prompts, or every custom resource would ask for a code.
 func (s *Session) RenewBefore(ctx context.Context, d time.Duration) {
@@ -18,6 +22,7 @@ func (s *Session) RenewBefore(ctx context.Context, d time.Duration) {
 	}
 	select {
 	case <-r.done:
+	case <-time.After(time.Until(r.began.Add(earlyPatience))):
 	case <-ctx.Done():
 	}
 }

@@ -61,6 +61,9 @@ type Session struct {
 	rateLimited *atomic.Bool // the endpoint is AWS, or simulates its rate limits
 	bucketTags  func() map[string]string
 
+	// verifying is held while Verify asks STS. It is no mutex, because that call may wait for a prompt.
+	verifying chan struct{}
+
 	mu        sync.Mutex
 	endpoints map[string]string // service name to the host of its endpoint, or "" if it is AWS's own
 	verified  resource.Scope
@@ -100,6 +103,7 @@ func Open(ctx context.Context, c Config) (*Session, error) {
 }
 
 func (s *Session) openSTS() {
+	s.verifying = make(chan struct{}, 1)
 	s.sts = sts.NewFromConfig(s.cfg)
 	s.stsCalls = s.Service("STS", s.sts.Options().BaseEndpoint, nil)
 }
@@ -127,22 +131,42 @@ func (s *Session) Verify(ctx context.Context) (resource.Scope, error) {
 	if err != nil {
 		return resource.Scope{}, s.creds.explain(err)
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	key := creds.AccessKeyID + "\x00" + creds.SessionToken
+	s.mu.Lock()
 	host, err := oneHost(s.endpoints)
+	s.mu.Unlock()
 	if err != nil {
 		return resource.Scope{}, err
 	}
-	if s.key != key {
-		scope, err := s.ask(ctx, host)
-		if err != nil {
-			return resource.Scope{}, err
-		}
-		s.key = key
-		s.verified = scope
+	if scope, ok := s.scopeOf(key); ok {
+		return scope, nil
 	}
-	return s.verified, nil
+	select {
+	case s.verifying <- struct{}{}:
+		defer func() { <-s.verifying }()
+	case <-ctx.Done():
+		return resource.Scope{}, ctx.Err()
+	}
+	if scope, ok := s.scopeOf(key); ok { // Another call has asked meanwhile.
+		return scope, nil
+	}
+	scope, caller, err := s.ask(ctx, host)
+	if err != nil {
+		return resource.Scope{}, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.key = key
+	s.verified = scope
+	s.caller = caller
+	return scope, nil
+}
+
+// scopeOf returns the scope of the credentials with this key, if those were verified last.
+func (s *Session) scopeOf(key string) (resource.Scope, bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.verified, s.key == key
 }
 
 // Verified returns the scope that was verified last, without asking; false before the first time.
@@ -169,7 +193,7 @@ func (s *Session) Expires(ctx context.Context) (time.Time, bool) {
 func (s *Session) Renew() string { return s.creds.renew() }
 
 // ask reads the scope from STS. host is "" for AWS. A simulator gives a stable name instead of host and port.
-func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) {
+func (s *Session) ask(ctx context.Context, host string) (_ resource.Scope, caller string, _ error) {
 	var out *sts.GetCallerIdentityOutput
 	reply, err := s.stsCalls.Call(ctx, "GetCallerIdentity", func(ctx context.Context) (err error) {
 		withRetries := func(o *sts.Options) { o.Retryer = s.Retryer(ctx, "STS") }
@@ -181,14 +205,13 @@ func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) 
 		e.Err = fmt.Errorf("%w. Is the server at AWS_ENDPOINT_URL running?", e.Err)
 	}
 	if err != nil {
-		return resource.Scope{}, err
+		return resource.Scope{}, "", err
 	}
 	id, err := arn.Parse(aws.ToString(out.Arn))
 	complete := err == nil && id.Partition != "" && id.AccountID != ""
 	if !complete || id.AccountID != aws.ToString(out.Account) {
-		return resource.Scope{}, Invalid("GetCallerIdentity", "account and ARN do not say who the caller is")
+		return resource.Scope{}, "", Invalid("GetCallerIdentity", "account and ARN do not say who the caller is")
 	}
-	s.caller = id.String()
 	if reply.Header.Get(SimLimitsHeader) != "" {
 		s.rateLimited.Store(true)
 	}
@@ -196,7 +219,7 @@ func (s *Session) ask(ctx context.Context, host string) (resource.Scope, error) 
 	if sim := reply.Header.Get(SimHeader); host != "" && simID().MatchString(sim) {
 		scope.Endpoint = "sim-" + strings.TrimPrefix(sim, "sim-")
 	}
-	return scope, nil
+	return scope, id.String(), nil
 }
 
 // oneHost requires all services to share an endpoint, because one caller identity cannot verify several.
