@@ -11,6 +11,7 @@
 //   - request: a failed or unfinished request never becomes "deployed" (S88).
 //   - required: the tags that an organization requires on Reclaim's own change sets and buckets.
 //   - rollback: rollbacks to an earlier deploy, and deploys of a stored source.
+//   - signin: keys that expire during a deploy, and prompts for MFA codes.
 //   - stop: a stopping run finishes each resource that it has begun, and leaves the others alone (S40).
 //   - switches: plans, forecasts and comments rank each property that gets switched off.
 //
