@@ -93,7 +93,11 @@ func (w *page) unendedDeploy(d stackinfo.AdvisedDeploy, creates []repair.Orphan)
 func (w *page) createRows(creates []repair.Orphan) {
 	table := w.open()
 	table.table(2, lists.Map(creates, func(o repair.Orphan) []string {
-		physical := cmp.Or(cmp.Or(o.Seen, &recovery.OrphanCheck{}).Physical, o.Physical)
+		seen := cmp.Or(o.Seen, &recovery.OrphanCheck{})
+		physical := cmp.Or(seen.Physical, o.Physical)
+		if seen.FoundNothing() {
+			physical = ""
+		}
 		return []string{o.Label(), describe.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, physical}
 	}))
 	for line := range strings.Lines(table.String()) {

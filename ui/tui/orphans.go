@@ -373,7 +373,7 @@ func (s *orphansScreen) frame() widget.Frame {
 			"to create it runs late. A retained version stays in AWS, as its policy asks.")
 	}
 	if len(s.topics)+len(s.deploys) == 0 && s.busy == "" {
-		f.Detail.Lead.Say(theme.Plain, "No orphans. Every resource belongs to a stack.")
+		f.Detail.Lead.Say(theme.Plain, s.whyEmpty())
 		for _, status := range s.leftReplacements {
 			f.Detail.Lead.Say(theme.Warn, describe.LeftReplacement(status))
 		}
@@ -390,6 +390,14 @@ func (s *orphansScreen) frame() widget.Frame {
 		f.Detail.Body.Labelled("since", s.clock(o.Since))
 	}
 	return f
+}
+
+// whyEmpty explains an empty list. The records of a stack are not listed during a run, which may yet leave orphans.
+func (s *orphansScreen) whyEmpty() string {
+	if len(s.runs) > 0 {
+		return "No orphans so far. Still running: " + some(lists.Map(s.runs, (*runScreen).name)) + "."
+	}
+	return "No orphans. Every resource belongs to a stack."
 }
 
 func (s *orphansScreen) openReasons() {

@@ -57,9 +57,7 @@ func TestKilledPreviewsAreDestroyedOneAfterAnotherWithoutWaiting(t *testing.T) {
 		for _, name := range previews {
 			u.press("X Y D Y").enters(name).press("esc").seesNo(name + " stack")
 		}
-		if len(u.m.runs) != len(previews) {
-			w.Errorf("%d destroys are running", len(u.m.runs))
-		}
+		u.sees("Still running: pr-9, pr-10")
 		u.sent("DeleteBucket", "DeleteBucket", "DeleteTopic", "DeleteTopic").wait(time.Second).settle()
 		u.sees("nothing to do:", "2 not found").seesNo("need").press("esc").seesNo("need")
 	})

@@ -50,18 +50,19 @@ const firstDeploy, laterDeploy = "first deploy", "later deploy"
 type route struct {
 	name, keys string
 	answer     action.Kind
+	button     string // the key that confirms a question, if the question has that key beside Y
 }
 
 var sweptRoutes = []route{
-	{"stacks", "", ""},
-	{"plan", "P", ""},
-	{"history", "h", ""},
-	{"watch", "w", ""},
-	{"recovery", "R", ""},
-	{"recovery with a delete", "R", action.Delete},
-	{"orphans", "o", ""},
-	{"orphans with a delete", "o", action.Delete},
-	{"orphans with a reclaim", "o", action.Reclaim},
+	{name: "stacks"},
+	{name: "plan", keys: "P"},
+	{name: "history", keys: "h"},
+	{name: "watch", keys: "w"},
+	{name: "recovery", keys: "R"},
+	{name: "recovery with a delete", keys: "R", answer: action.Delete, button: "P"},
+	{name: "orphans", keys: "o"},
+	{name: "orphans with a delete", keys: "o", answer: action.Delete},
+	{name: "orphans with a reclaim", keys: "o", answer: action.Reclaim},
 }
 
 // resourceOfService names the one resource that the stack has in each service.
@@ -109,7 +110,7 @@ func (s lockedScreen) pressEveryKey(t *testing.T) (confirmed int) {
 			acting := lists.Filter(u.m.activeKeys().Listed(), func(k widget.Key) bool { return k.Effect == widget.Acts && k.Off == "" })
 			keys = len(acting)
 			if n < keys {
-				confirmed += u.followKey(acting[n], s.lock)
+				confirmed += u.followKey(acting[n], s)
 			}
 			awaitRun()
 			last := w.statusOf("shop").Last
@@ -204,7 +205,7 @@ func (u *user) take(r route) *user {
 var removalWord = regexp.MustCompile(`destroy|roll`)
 
 // followKey presses a key, confirms its question, and runs the plan that it leads to. It returns how many questions got a yes.
-func (u *user) followKey(first widget.Key, lock lockCase) (confirmed int) {
+func (u *user) followKey(first widget.Key, s lockedScreen) (confirmed int) {
 	u.Logf("key %s: %s", first.Name(), first.Help)
 	promised := removalWord.FindString(first.Word + first.Help)
 	key := first.Name()
@@ -219,7 +220,7 @@ func (u *user) followKey(first widget.Key, lock lockCase) (confirmed int) {
 			u.Fatalf("without a yes, %s has changed the lock or sent %v", key, sent)
 		}
 		if isAsked {
-			if !u.confirmAndCompare(promised, lock) {
+			if !u.confirmAndCompare(promised, s) {
 				break
 			}
 			confirmed++
@@ -254,26 +255,30 @@ var verbOfPlan = map[string]string{
 
 // confirmAndCompare says yes to the open question, unless that needs a host name which the user does not type.
 // promised is a word that the key has used, and that the button must repeat.
-func (u *user) confirmAndCompare(promised string, lock lockCase) (saidYes bool) {
+func (u *user) confirmAndCompare(promised string, s lockedScreen) (saidYes bool) {
 	q := u.m.top().(*question)
 	shown := u.screen()
-	if !strings.Contains(q.verb, promised) {
+	yes, label := "Y", q.verb
+	if other, isOffered := q.other.Find(s.route.button); isOffered {
+		yes, label = other.Name(), other.Help
+	}
+	if !strings.Contains(label, promised) {
 		u.Fatalf("the key has promised %q:\n%s", promised, shown)
 	}
-	needsHost := u.statusOf("shop").Lock != nil && lock.seen != resource.No
+	needsHost := u.statusOf("shop").Lock != nil && s.lock.seen != resource.No
 	if needsHost != (q.typed == "runner-7") {
 		u.Fatalf("the question asks to type %q:\n%s", q.typed, shown)
 	}
 	logged := len(u.cloud.Log())
-	u.press("Y")
-	if needsHost && !lock.typesHost {
+	u.press(yes)
+	if needsHost && !s.lock.typesHost {
 		u.enters("shop").press("esc esc")
 		return false
 	}
 	if q.typed != "" {
 		u.enters(q.typed)
 	}
-	verb, next, _ := strings.Cut(strings.TrimPrefix(q.verb, "unlock shop, then "), ", then ")
+	verb, next, _ := strings.Cut(strings.TrimPrefix(label, "unlock shop, then "), ", then ")
 	if verb == "unlock" && len(u.wait(2*time.Second).m.runs) > 0 {
 		u.Fatalf("unlocking waits:\n%s", u.screen())
 	}
@@ -284,7 +289,7 @@ func (u *user) confirmAndCompare(promised string, lock lockCase) (saidYes bool) 
 	review, isPlan := u.m.top().(*planScreen)
 	isNamedPlan := isPlan && review.err == nil && string(review.stacks[0].plan.Verb) == verbOfPlan[next]
 	if next != "" && !isNamedPlan {
-		u.Fatalf("%q has led to:\n%s", q.verb, u.screen())
+		u.Fatalf("%q has led to:\n%s", label, u.screen())
 	}
 	return true
 }
