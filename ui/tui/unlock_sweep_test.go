@@ -87,16 +87,19 @@ func TestEveryKeyDoesWhatItSaysOnALockedStack(t *testing.T) {
 		}
 	}
 	if !*allLocks {
-		const sample = 20
+		const sample = 40
 		dice := rand.New(rand.NewPCG(testtool.Seed(), 0))
 		dice.Shuffle(len(screens), func(i, j int) { screens[i], screens[j] = screens[j], screens[i] })
 		screens = screens[:sample]
 	}
-	confirmed := 0
+	var played, confirmed int
 	for _, s := range screens {
-		t.Run(fmt.Sprint(s.lock.name, ",", s.run, ",", s.route.name), func(t *testing.T) { confirmed += s.pressEveryKey(t) })
+		t.Run(fmt.Sprint(s.lock.name, ",", s.run, ",", s.route.name), func(t *testing.T) {
+			played++
+			confirmed += s.pressEveryKey(t)
+		})
 	}
-	testtool.WantPlayed(t, "confirmed questions", confirmed, len(screens)/2)
+	testtool.WantPlayed(t, "confirmed questions", confirmed, played/2)
 }
 
 // pressEveryKey gives each key its own world, and returns how many questions got a yes.
