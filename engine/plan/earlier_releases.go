@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -35,4 +36,14 @@ func withoutNewIdentity(planned, now *Item) (_ *Item, isNew bool) {
 	anonymous.Seen = maps.Clone(now.Seen)
 	delete(anonymous.Seen, SeenIdentity)
 	return &anonymous, true
+}
+
+// becameSecret reports whether the later decision hashes a template value that the plan has in plain text. The live
+// value may be hashed in both items although their input hashes differ: version 0.2 masked a NoEcho value in a state
+// machine's definition only after it had computed the input hash.
+func becameSecret(planned, now *Item) bool {
+	return slices.ContainsFunc(now.Fields, func(f diff.Field) bool {
+		wasPlain := func(old diff.Field) bool { return old.Path == f.Path && !old.Desired.Sensitive() }
+		return f.Desired.Sensitive() && slices.ContainsFunc(planned.Fields, wasPlain)
+	})
 }

@@ -150,6 +150,7 @@ func SameInputs(planned, now *Item, sealer value.Sealer) bool {
 	}
 	now, respelled := spelledAs(planned, now)
 	planned, concealed := hiddenAs(now, planned, sealer)
+	concealed = concealed || becameSecret(planned, now)
 	now, identified := withoutNewIdentity(planned, now)
 	hashMayDiffer := len(awaited) > 0 || respelled || identified || concealed || planned.KeepsDrift()
 	if !hashMayDiffer || planned.Finding != nil || now.Finding != nil {

@@ -20,6 +20,7 @@
 //   - pending has a saved plan that keeps drift, and one that waits for a delete which AWS has accepted.
 //   - references has a saved plan that adds a second reference to a secret, and a template with JSON around a secret.
 //   - global-table has a global table whose ID was not recorded, and a saved plan that updates the table.
+//   - substitutions has a saved plan that edits state machines with secrets in their substitutions.
 //   - moved has a stack that was imported from CloudFormation before its store was moved.
 //
 // testdata/networks has networks that earlier releases created through Cloud Control, and whose types are now native.
