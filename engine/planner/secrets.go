@@ -38,6 +38,17 @@ func (m *maker) hide(fields []diff.Field, secret string) {
 	}
 }
 
+// hideUnrecorded masks the live values that an incomplete record lacks. A check for drift has no template, so after a
+// rebuild of the store any of those values may be a secret (S32).
+func (m *maker) hideUnrecorded(r *record.Record, fields []diff.Field) {
+	if !state.LacksParams(r) {
+		return
+	}
+	for _, f := range lists.Where(fields, func(f *diff.Field) bool { return f.By == diff.ByCloud }) {
+		f.ConcealRead(m.env.Sealer)
+	}
+}
+
 // hideBorrowed masks the list members that other resources added to an object, if one of those resources has a secret.
 // For example, reading a topic returns the endpoints of its subscriptions. Reclaim does not know every secret's value,
 // so it masks all such members (S32). r is nil if the object has no record.

@@ -27,6 +27,13 @@ func RecordedKey(r *record.Record) resource.Key {
 	return r.Key
 }
 
+// LacksParams reports whether a record was made from an existing object, as by a rebuild of the store, and has not been
+// deployed since. Such a record does not say which of the object's values are secrets (S32).
+func LacksParams(r *record.Record) bool {
+	wasWritten := r.Made() != nil || r.Echo != nil || r.Pending != nil
+	return r.Status == record.Updating && !wasWritten
+}
+
 // SentParams returns a record's params, merged with the pending params of an unfinished write. If the record has no
 // params yet, SentParams returns the params of its create request.
 func SentParams(r *record.Record) value.Map {

@@ -23,6 +23,9 @@ func (ws *Workspace) ShowToTracer(ctx context.Context, w *Stack) {
 	var all []value.Map
 	for _, r := range append(recorded.Records(), recorded.Others...) {
 		all = append(all, valuesOf(r)...)
+		if state.LacksParams(&r) {
+			ws.Tracer.AssumeSecrets()
+		}
 	}
 	for _, tombstone := range append(recorded.Tombstones(), recorded.Unconfirmed...) {
 		all = append(all, tombstone.Params, tombstone.Output)

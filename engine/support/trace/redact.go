@@ -53,7 +53,7 @@ func (f *filter) notice(all []value.Map) {
 	}
 	for _, m := range all {
 		v := value.OfMap(m)
-		if v.HasSensitive() || v.HasHash() || v.HasReference() {
+		if v.HasSecret() || v.HasHash() || v.AwaitsReference() {
 			f.seenSecret = true
 		}
 		v.Walk("", func(_ value.Path, part value.Value) bool {
