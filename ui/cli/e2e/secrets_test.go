@@ -328,18 +328,27 @@ func (w *secretWorld) searchFiles() {
 	wants(w.t, "the list of files", strings.Join(searched, " "), "store.db", "app.plan", "calls.ndjson", "events-")
 }
 
-// search fails if content has a secret: as it is, in hex or Base64, or in a part that is compressed with gzip.
+// search fails if content has a secret.
 func (w *secretWorld) search(where string, content []byte) {
 	w.t.Helper()
+	for _, excerpt := range findSecrets(content, secretMarks...) {
+		w.t.Errorf("%s has a secret: %q", where, excerpt)
+	}
+}
+
+// findSecrets returns the text around each mark that content has: as it is, in hex or Base64, or in a part that is
+// compressed with gzip.
+func findSecrets(content []byte, marks ...string) (excerpts [][]byte) {
 	for _, part := range append(unzippedParts(content), content) {
-		for _, mark := range secretMarks {
+		for _, mark := range marks {
 			for _, form := range spellings(mark) {
 				if i := bytes.Index(part, []byte(form)); i >= 0 {
-					w.t.Errorf("%s has a secret: %q", where, part[max(0, i-150):min(len(part), i+60)])
+					excerpts = append(excerpts, part[max(0, i-150):min(len(part), i+60)])
 				}
 			}
 		}
 	}
+	return excerpts
 }
 
 // spellings returns a text, its hex, and the Base64 that it has at each of the three offsets in a longer text.
