@@ -17,7 +17,7 @@ import (
 
 var sweepAll = flag.Bool("sweep-all", false, "plant a secret in every property of the samples, instead of in a random few")
 
-const sampledProperties = 20
+const sampledProperties = 40
 
 // visibleNames are the properties that cannot be secret, because they identify a resource or a part of one.
 // docs/how-to/parameters.md lists them for users.
@@ -92,26 +92,37 @@ func TestASecretStaysHiddenInAnyProperty(t *testing.T) {
 			t.Run(p.String()+"/"+way.name, func(t *testing.T) {
 				played++
 				runSecretTrial(t, p, way, func(trial *secretTrial) {
-					trial.mayLeak = slices.Contains(visibleNames, p.String())
-					if strings.HasSuffix(p.String(), "Status") { // A trace shows every status value.
-						trial.stopTracing()
+					if trial.sweep() {
+						deployed++
 					}
-					if !trial.create() { // Many properties reject an arbitrary string. The error has been searched.
-						return
-					}
-					deployed++
-					trial.inspect()
-					trial.rebuild()
-					trial.deploy(way.second)
-					trial.deploy(noSecret)
-					trial.stopTracing() // The stack has no secret now, but a shared list may have kept one in AWS.
-					trial.destroy()
 				})
 			})
 		}
 	}
 	t.Logf("%d trials; RAPID_SEED=%d repeats them", played, testtool.Seed())
 	testtool.WantPlayed(t, "trials deployed their secret", deployed, played/3)
+}
+
+// sweep deploys a secret, changes it, replaces it with a literal, and destroys the stack. It reports whether the first
+// deploy succeeded. Many properties reject an arbitrary string, and then only that deploy is searched.
+func (s *secretTrial) sweep() (deployed bool) {
+	name := s.property.String()
+	s.mayLeak = slices.Contains(visibleNames, name)
+	if strings.HasSuffix(name, "Status") { // A trace shows every status value.
+		s.stopTracing()
+	}
+	if !s.create() {
+		return false
+	}
+	s.inspect()
+	if !strings.HasSuffix(name, "Tags.Key") { // A tag that the record lacks is listed by its key.
+		s.rebuild()
+	}
+	s.deploy(s.way.second)
+	s.deploy(noSecret)
+	s.stopTracing() // The stack has no secret now, but a shared list may have kept one in AWS.
+	s.destroy()
+	return true
 }
 
 func TestTheSamplesHaveEverySourceOfAWitness(t *testing.T) {
