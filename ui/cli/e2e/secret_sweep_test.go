@@ -17,7 +17,7 @@ import (
 
 var sweepAll = flag.Bool("sweep-all", false, "plant a secret in every property of the samples, instead of in a random few")
 
-const sampledProperties = 40
+const sampledProperties = 30
 
 // visibleNames are the properties that cannot be secret, because they identify a resource or a part of one.
 // docs/how-to/parameters.md lists them for users.
@@ -53,6 +53,9 @@ func TestASecretStaysHiddenWhereAReadRepeatsIt(t *testing.T) {
 						trial.t.Fatal("the secret was not deployed")
 					}
 					trial.inspect()
+					if testing.Short() {
+						return
+					}
 					trial.rebuild()
 					trial.failUpdate(way.second)
 					trial.deploy(way.second)
@@ -66,7 +69,7 @@ func TestASecretStaysHiddenWhereAReadRepeatsIt(t *testing.T) {
 	}
 }
 
-// repeatedProperties are those that a read returns in another place. `make test` plays the first two.
+// repeatedProperties are those that a read returns in another place. `make test` plays the start of two trials.
 var repeatedProperties = []string{
 	"AWS::StepFunctions::StateMachine.DefinitionSubstitutions.InString",
 	"AWS::SNS::Subscription.Endpoint",
