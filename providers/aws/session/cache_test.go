@@ -3,6 +3,9 @@ package session
 import (
 	"context"
 	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"strconv"
 	"sync"
 	"sync/atomic"
@@ -11,6 +14,8 @@ import (
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/credentials/endpointcreds"
+	smithyhttp "github.com/aws/smithy-go/transport/http"
 
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/signin"
@@ -129,5 +134,30 @@ func TestRejectedKeysAreReplacedOnce(t *testing.T) {
 		expect("2", "after a late rejection of earlier keys")
 		cache.Reject(second)
 		expect("3", "after a rejection")
+	})
+}
+
+func TestAContainersRoleKeepsTheCacheOfTheSDK(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		requests := 0
+		agent := smithyhttp.ClientDoFunc(func(*http.Request) (*http.Response, error) {
+			requests++
+			response := httptest.NewRecorder()
+			expiry := time.Now().Add(time.Hour).Format(time.RFC3339)
+			fmt.Fprintf(response, `{"AccessKeyId": "TASK", "SecretAccessKey": "x", "Expiration": %q}`, expiry)
+			return response.Result(), nil
+		})
+		provider := endpointcreds.New("http://127.0.0.1:9", func(o *endpointcreds.Options) { o.HTTPClient = agent })
+		cache := cacheOf(aws.NewCredentialsCache(provider))
+		retrieve(t, cache)
+		time.Sleep(time.Hour - 30*time.Second)
+		retrieve(t, cache)
+		if requests != 1 {
+			t.Errorf("%d requests before the SDK's cache was due, want 1", requests)
+		}
+		<-cache.renewEarly(time.Hour).done
+		if requests != 2 {
+			t.Errorf("%d requests after an early renewal, want 2", requests)
+		}
 	})
 }

@@ -1,0 +1,91 @@
+package session_test
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/signin"
+	"reclaim/providers/aws/session"
+)
+
+// withProcess configures the profile "tool", whose process logs whether it has a terminal. The process prints the key
+// that is in the file "key". The mfa_serial is for the process, so Reclaim must not ask for a code.
+func withProcess(t *testing.T, key string) (home string) {
+	url, err := simulated(t).Listen("127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	home = configured(t, url, `[profile tool]
+credential_process = sh $HOME/tool.sh
+mfa_serial = arn:aws:iam::123456789012:mfa/ops
+`)
+	writeIn(t, home, "key", key)
+	writeIn(t, home, "tool.sh", `cd "$HOME"
+if (: </dev/tty) 2>/dev/null; then echo terminal; else echo none; fi >>runs
+printf '{"Version": 1, "AccessKeyId": "%s", "SecretAccessKey": "x", "Expiration": "`+
+		time.Now().Add(time.Hour).Format(time.RFC3339)+`"}' "$(cat key)"`)
+	return home
+}
+
+func writeIn(t *testing.T, dir, name, content string) {
+	if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func verifyTool(ctx context.Context, t *testing.T) (*session.Session, error) {
+	s, err := session.Open(ctx, session.Config{Profile: "tool"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = s.Verify(ctx)
+	return s, err
+}
+
+// undisturbedScreen is a UI that must never be suspended.
+type undisturbedScreen struct{ t *testing.T }
+
+func (undisturbedScreen) IsFullScreen() bool { return true }
+
+func (s undisturbedScreen) Lend(context.Context, func(signin.Console) error) error {
+	s.t.Error("the UI was suspended")
+	return signin.ErrWithdrawn
+}
+
+func TestASilentProcessRunsOnceAndAnEarlyRenewalHasNoTerminal(t *testing.T) {
+	testtool.Concurrent(t)
+	home := withProcess(t, "GOOD")
+	signIns := signin.New()
+	signIns.SetTerminal(undisturbedScreen{t})
+	ctx := signin.With(t.Context(), signIns)
+	for _, needed := range []time.Duration{time.Minute, 2 * time.Hour} {
+		s, err := verifyTool(ctx, t)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.RenewBefore(ctx, needed)
+	}
+	runs, err := os.ReadFile(filepath.Join(home, "runs"))
+	if err != nil || string(runs) != "terminal\nnone\n" {
+		t.Errorf("the process ran with %q (error: %v)", runs, err)
+	}
+}
+
+func TestSharedKeysThatAWSRejectsAreForgotten(t *testing.T) {
+	home := withProcess(t, "EXPIREDKEY")
+	signIns := signin.New()
+	ctx := signin.With(t.Context(), signIns)
+	if _, err := verifyTool(ctx, t); !resource.Is(err, resource.Expired) {
+		t.Fatalf("got %v, want expired credentials", err)
+	}
+	writeIn(t, home, "key", "GOOD")
+	signIns.AllowRetry()
+	if _, err := verifyTool(ctx, t); err != nil {
+		t.Error(err)
+	}
+}
