@@ -2,7 +2,7 @@ package words
 
 import "strings"
 
-// The journal and the tombstones store these facts only as text. The functions compare with what releases have stored,
+// The journal, runs and tombstones store these facts only as text. The functions compare with what releases have stored,
 // not with today's sentences, so rewording a message cannot change how an earlier run is judged. If you reword one of
 // these messages, accept both texts here.
 
@@ -22,4 +22,9 @@ func FinalSnapshotIn(detail string) (id string, found bool) {
 // SaysDeleteIgnored reports whether a tombstone's note records that the object outlived an accepted delete.
 func SaysDeleteIgnored(note string) bool {
 	return note == "AWS accepted the delete request, but the resource still exists, so it is listed as an orphan"
+}
+
+// SaysInterrupted reports whether the summary of a run records that somebody stopped the run.
+func SaysInterrupted(summary string) bool {
+	return strings.Contains(summary, "; stopped early: interrupted")
 }
