@@ -338,7 +338,8 @@ func explains(p *plan.Plan, it *plan.Item, now diff.Field) bool {
 func (m *maker) noteRollbackTarget(p *plan.Plan) {
 	var others []string
 	for _, run := range m.back.Undone {
-		if run.Verb == string(plan.VerbDeploy) && run.ID != m.back.Run && !run.Refused {
+		isSameRelease := run.ID == m.back.Run || release.AreRetries(&run, m.back.run)
+		if run.Verb == string(plan.VerbDeploy) && !isSameRelease && !run.Refused {
 			others = append(others, release.Label(&run))
 		}
 	}

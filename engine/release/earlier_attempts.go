@@ -28,6 +28,12 @@ func earlierAttempts(runs []record.Execution, run *record.Execution) (tries []re
 	return tries
 }
 
+// AreRetries reports whether two deploys of a stack had the same commit and inputs, and at least one did not finish.
+func AreRetries(x, y *record.Execution) bool {
+	isSame := hasSource(x) && haveSameInputs(x, y) && x.Basis.Git.Commit == y.Basis.Git.Commit
+	return isSame && !readsOtherValues(x, y) && (x.HasStoppedShort() || y.HasStoppedShort())
+}
+
 // before returns the runs that precede run, or all runs if run has not begun.
 func before(runs []record.Execution, run *record.Execution) []record.Execution {
 	if i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run.ID }); i >= 0 {
