@@ -6,7 +6,7 @@
 // Start with same_command.go, which says which runs belong together. stopped.go finds the request to repeat, and in_effect.go
 // what is left of a failed release. pending.go finds the stacks that a release never reached. attempts.go finds the
 // commands of one release, and rollback.go what its rollback must undo. earlier_attempts.go and withheld_removals.go find what a repeated
-// deploy must know about earlier attempts.
+// deploy must know about earlier attempts. span.go finds the runs that the list of an unfinished release shows.
 //
 // # A rollback, step by step
 //

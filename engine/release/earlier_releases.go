@@ -26,6 +26,15 @@ func isSincePlanOf(v record.View, run, other *record.Execution) bool {
 	return p != nil && !other.Began.Before(p.MadeAt)
 }
 
+// addAttemptWithoutRelease adds a deploy that has no record.Release to the log, as a command of one stack.
+func (l *deployLog) addAttemptWithoutRelease(deployed *record.Execution) *attempt {
+	stacks := []record.StackID{deployed.Stack}
+	a := &attempt{members: stacks, pending: stacks, runs: []*record.Execution{deployed}}
+	l.attempts = append(l.attempts, a)
+	l.attemptOf[deployed.ID] = a
+	return a
+}
+
 // nameAtPath is the name that the CDK gives a stack unless the app chooses another.
 func nameAtPath(path string) string { return strings.ReplaceAll(path, "/", "-") }
 

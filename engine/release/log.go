@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // An Entry is one command in the history of some stacks.
@@ -49,6 +50,35 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 	slices.Reverse(entries)
 	slices.SortStableFunc(entries, func(a, b *Entry) int { return b.Runs[0].Began.Compare(a.Runs[0].Began) })
 	return entries, nil
+}
+
+// CountAdjacentAttempts returns how many entries of a Log belong to each release, the newest release first. Attempts
+// are counted together only if no other command ran between them.
+func CountAdjacentAttempts(v record.View, entries []*Entry) (counts []int, err error) {
+	logs := map[record.StackID]*deployLog{}
+	l := &deployLog{}
+	var attempts []*attempt // of the release that is being counted
+	for _, entry := range entries {
+		deployed := cmp.Or(lists.Where(entry.Runs, isDeployOfRelease)...)
+		if deployed != nil && slices.Contains(attempts, l.attemptOf[deployed.ID]) {
+			counts[len(counts)-1]++
+			continue
+		}
+		counts = append(counts, 1)
+		attempts = nil
+		if deployed == nil {
+			continue
+		}
+		if logs[deployed.Stack] == nil {
+			logs[deployed.Stack], err = readDeployLog(v, deployed.Stack)
+		}
+		if err != nil {
+			return nil, err
+		}
+		l = logs[deployed.Stack]
+		attempts = l.releaseOf(l.attemptOf[deployed.ID])
+	}
+	return counts, nil
 }
 
 // turnOf returns the index of a run's stack in its release, or -1.

@@ -48,7 +48,7 @@ type evidence struct {
 	stack       record.StackID
 	lock        *workspace.Lock
 	findings    []recovery.Finding
-	steps       []repair.Step // of the interrupted run, in this stack
+	steps       []repair.Step // in this stack; see stepsOf
 	moving      []record.Move // between stacks, unfinished
 	unreachable error         // why AWS could not be asked
 }
@@ -116,9 +116,19 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 	}
 	if run := status.RunWithOpenSteps(); run != nil && err == nil { // A damaged journal must not prevent the recovery.
 		checksSteps := check || e.isEmpty() // With nothing to recover, no run will ask AWS instead.
-		e.steps = optional.Value(s.app.Repair.StepStatesIn(ctx, id, run, checksSteps, e.findings...))
+		e.steps = optional.Value(s.stepsOf(ctx, e, run, checksSteps))
 	}
 	return e, err
+}
+
+// stepsOf returns the steps of all attempts of a run's release. JSON has only the run's own steps, because scripts rely
+// on that.
+func (s *session) stepsOf(ctx context.Context, e *evidence, run *record.Execution, check bool) ([]repair.Step, error) {
+	if s.json {
+		return s.app.Repair.StepStatesIn(ctx, e.stack, run, check, e.findings...)
+	}
+	s.app.MaskHistories(ctx, e.stack) // An earlier attempt's error may quote a private value.
+	return s.app.Repair.ListReleaseIn(ctx, e.stack, run, check, e.findings...)
 }
 
 // reportEvidence makes the evidence the reply, with an exit code for each thing that is still open.

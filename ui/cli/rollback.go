@@ -72,9 +72,12 @@ func (s *session) chooseLastRelease(ctx context.Context) error {
 		return err
 	}
 	s.args = []string{last.ID}
-	isWholeRelease := last.Release != nil && len(s.opt.Only) == 0
-	s.opt.Release = s.opt.Release || isWholeRelease
-	return nil
+	if last.Release == nil || len(s.opt.Only) > 0 {
+		return nil
+	}
+	s.opt.Release = true
+	s.args[0], err = s.app.StackInfo.RunOfWholeRelease(ctx, last.Stack, last.ID)
+	return err
 }
 
 // adviseOnRefusedRollback adds the command that gets further, if a rollback could not be planned without --recreate.

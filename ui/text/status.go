@@ -73,9 +73,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 	if s.Last != nil {
 		f.toned(bad, "cause", describe.Cause(event.Cause(s.Last.Problems)))
 	}
-	if len(s.Pending) > 0 {
-		f.toned(warn, "release", "unfinished: "+describe.NeverStarted(s.Pending))
-	}
+	f.toned(warn, "release", unfinishedRelease(&s))
 	count := func(status record.Status) string {
 		word := describe.Status(status)
 		if status == record.Updating && s.Uncompared == s.Counts[status] { // none of them is being written
@@ -122,8 +120,21 @@ func (pg Page) stack(s stackinfo.Status) string {
 	for _, b := range s.Unreadable {
 		f.toned(bad, "unusable", b.Key+": "+b.Reason)
 	}
+	s.Next = lists.Without(s.Next, s.OnlyForScripts)
 	w.nextCommands(f, "", s.Advice)
 	return w.String()
+}
+
+// unfinishedRelease says how often a release was tried, and which stacks it never started. It may be "".
+func unfinishedRelease(s *stackinfo.Status) string {
+	var attempts string
+	if s.Attempt > 1 {
+		attempts = fmt.Sprint("unfinished after attempt ", s.Attempt)
+	}
+	if len(s.Pending) == 0 {
+		return attempts
+	}
+	return cmp.Or(attempts, "unfinished") + ": " + describe.NeverStarted(s.Pending)
 }
 
 func (pg Page) lastRun(e *record.Execution) string {

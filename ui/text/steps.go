@@ -23,6 +23,9 @@ func (pg Page) StepStates(steps []repair.Step) string {
 	for i := range steps {
 		s := &steps[i]
 		result := words.Join("; ", describe.Noun(s.Type)+" "+describe.StepResult(s), describe.InAWS(s))
+		if s.RolloutUnfinished {
+			result += "; " + describe.RolloutUnfinished
+		}
 		rows = append(rows, []string{describe.StepState(s), stepName(s), result})
 	}
 	w := pg.open()

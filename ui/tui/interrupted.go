@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -32,11 +33,10 @@ type interruptedRelease struct {
 	isLocal   bool                           // it ran on this machine
 }
 
-// A stepList has the steps of a release's runs that have the same verb.
+// A stepList has the steps of a release, or of its automatic rollbacks.
 type stepList struct {
-	run   *record.Execution // one of those runs, or nil if there is none
-	steps []repair.Step     // as the store shows them
-	edits *editList
+	*repair.Listing
+	layers []*editList // one for each of Listing.Layers, and at least one
 }
 
 func readInterrupted(ctx context.Context, a *app.App, run *record.Execution) (*interruptedRelease, error) {
@@ -46,58 +46,63 @@ func readInterrupted(ctx context.Context, a *app.App, run *record.Execution) (*i
 	}
 	r := &interruptedRelease{Interruption: in, timelines: map[string]*runevents.Timeline{}}
 	r.isLocal = a.IsAlive(run.Owner) != resource.Perhaps
-	r.own.run = in.Run
-	var plans, rollbackPlans plan.Bundle
-	for _, st := range in.Stacks {
-		plans = append(plans, plan.Entry{Path: st.Path, Plan: st.Plan})
+	r.own, err = readStepList(ctx, a, in.Run)
+	if err != nil {
+		return nil, err
+	}
+	var rollback *record.Execution
+	runs := lists.Map(r.runs(), func(run *record.Execution) string { return run.ID })
+	for _, st := range r.own.Stacks {
 		if st.Rollback != nil {
-			r.undoing.run = st.Rollback.Run
-			rollbackPlans = append(rollbackPlans, plan.Entry{Path: st.Path, Plan: st.Rollback.Plan})
+			rollback = st.Rollback.Run
 		}
 	}
-	for _, run := range r.runs() { // Events only add warnings and calls, so a damaged file must not hide the release.
-		r.timelines[run.ID] = cmp.Or(optional.Value(a.StackInfo.RecordedTimeline(run.ID)), &runevents.Timeline{})
+	for i := range r.own.Steps {
+		runs = append(runs, r.own.Steps[i].Run)
 	}
-	err = cmp.Or(r.own.read(ctx, a, plans), r.undoing.read(ctx, a, rollbackPlans))
+	for _, id := range lists.Without(lists.Unique(runs), "") {
+		// Events only add warnings and calls, so a damaged file must not hide the release.
+		r.timelines[id] = cmp.Or(optional.Value(a.StackInfo.RecordedTimeline(id)), &runevents.Timeline{})
+	}
+	r.undoing, err = readStepList(ctx, a, rollback)
 	if err != nil {
 		return nil, err
 	}
 	return r, nil
 }
 
-func (l *stepList) read(ctx context.Context, a *app.App, plans plan.Bundle) (err error) {
-	l.edits = storedEditList(ctx, a, lists.Filter(plans, func(e plan.Entry) bool { return e.Plan != nil }))
-	if l.run != nil {
-		l.steps, err = a.Repair.StepStates(ctx, l.run, false)
+// readStepList returns an empty list if run is nil.
+func readStepList(ctx context.Context, a *app.App, run *record.Execution) (l stepList, err error) {
+	l.Listing = &repair.Listing{}
+	if run != nil {
+		l.Listing, err = a.Repair.ListRelease(ctx, run)
 	}
-	return err
+	if err != nil {
+		return stepList{}, err
+	}
+	for _, plans := range lists.Or(l.Layers, []plan.Bundle{nil}) {
+		l.layers = append(l.layers, storedEditList(ctx, a, plans))
+	}
+	return l, nil
 }
 
 // checkedSteps is what AWS has said about the steps of a release and of its automatic rollbacks.
 type checkedSteps struct{ own, undoing []repair.Step }
 
 // check asks AWS about the failed and the unknown steps.
-func (r *interruptedRelease) check(ctx context.Context, a *app.App, known []recovery.Finding) (c checkedSteps, err error) {
-	c.own, err = a.Repair.StepStates(ctx, r.own.run, true, known...)
-	if err == nil && r.undoing.run != nil {
-		c.undoing, err = a.Repair.StepStates(ctx, r.undoing.run, true, known...)
+func (r *interruptedRelease) check(ctx context.Context, a *app.App, known []recovery.Finding) checkedSteps {
+	return checkedSteps{
+		own:     a.Repair.CheckListing(ctx, r.own.Listing, known...),
+		undoing: a.Repair.CheckListing(ctx, r.undoing.Listing, known...),
 	}
-	return c, err
 }
 
-// show shows the stored steps with what AWS has said about them. A response is void once its record has changed.
+// show shows the stored steps with what AWS has said about them.
 func (l *stepList) show(checked []repair.Step) {
-	responses := map[string]repair.Step{}
-	for _, s := range checked {
-		responses[stepKey(&s)] = s
+	steps := l.With(checked)
+	for layer, edits := range l.layers {
+		edits.showSteps(lists.Filter(steps, func(s repair.Step) bool { return s.Layer == layer }))
 	}
-	l.edits.showSteps(lists.Map(l.steps, func(s repair.Step) repair.Step {
-		isOpen := s.State == repair.StepUnknown || s.State == repair.StepFailed
-		if response, wasChecked := responses[stepKey(&s)]; wasChecked && isOpen && response.Rev == s.Rev {
-			return response
-		}
-		return s
-	}))
 }
 
 // pathOf returns a stack's name on the command line.
@@ -107,7 +112,7 @@ func (r *interruptedRelease) pathOf(id record.StackID) string {
 			return m.Path
 		}
 	}
-	return id.Name
+	return cmp.Or(r.listedStack(id).Path, id.Name)
 }
 
 // lacksWatch reports whether the release was cut off in a stack before it had finished watching that stack's alarms.
@@ -117,9 +122,31 @@ func (r *interruptedRelease) lacksWatch() bool {
 	})
 }
 
-func (r *interruptedRelease) hasSeveralStacks() bool { return len(r.Stacks)+len(r.NeverStarted) > 1 }
+func (r *interruptedRelease) hasSeveralStacks() bool {
+	hasOtherPlans := func(st stackinfo.SpannedStack) bool { return st.Stack != r.Run.Stack && len(st.Planned) > 0 }
+	return len(r.Stacks)+len(r.NeverStarted) > 1 || slices.ContainsFunc(r.own.Stacks, hasOtherPlans)
+}
 
-// stackOf returns a stack that the release has started, or the zero value.
+// listedStack returns a stack in which any attempt has run, or the zero value.
+func (r *interruptedRelease) listedStack(id record.StackID) stackinfo.SpannedStack {
+	at := slices.IndexFunc(r.own.Stacks, func(st stackinfo.SpannedStack) bool { return st.Stack == id })
+	if at < 0 {
+		return stackinfo.SpannedStack{}
+	}
+	return r.own.Stacks[at]
+}
+
+// hasStepsIn reports whether a stack has listed steps, other than moves.
+func (r *interruptedRelease) hasStepsIn(id record.StackID) bool {
+	return slices.ContainsFunc(r.own.Steps, func(s repair.Step) bool { return s.Stack == id && s.Action != repair.StepMove })
+}
+
+// runOf returns the run that has given a step its state. It returns nil for a move, and for an automatic rollback.
+func (r *interruptedRelease) runOf(s *repair.Step) *record.Execution {
+	return cmp.Or(lists.Filter(r.listedStack(s.Stack).Planned, func(run *record.Execution) bool { return run.ID == s.Run })...)
+}
+
+// stackOf returns a stack that the command itself has started, or the zero value.
 func (r *interruptedRelease) stackOf(id record.StackID) stackinfo.InterruptedStack {
 	at := slices.IndexFunc(r.Stacks, func(st stackinfo.InterruptedStack) bool { return st.Run.Stack == id })
 	if at < 0 {
@@ -131,15 +158,38 @@ func (r *interruptedRelease) stackOf(id record.StackID) stackinfo.InterruptedSta
 // isLiveIn reports whether the finished changes in a stack are live: a deploy made them, and no later run may have
 // changed them.
 func (r *interruptedRelease) isLiveIn(id record.StackID) bool {
-	return r.Run.Verb == record.VerbDeploy && !r.stackOf(id).Overtaken
+	return r.Run.Verb == record.VerbDeploy && !r.listedStack(id).Overtaken
 }
 
-// pathsWhere names the started stacks that match. It is "" if there are none.
-func (r *interruptedRelease) pathsWhere(matches func(stackinfo.InterruptedStack) bool) string {
-	return some(lists.Map(lists.Filter(r.Stacks, matches), func(st stackinfo.InterruptedStack) string { return st.Path }))
+// pathsWhere names the listed stacks that match. It is "" if there are none.
+func (r *interruptedRelease) pathsWhere(matches func(stackinfo.SpannedStack) bool) string {
+	return some(lists.Map(lists.Filter(r.own.Stacks, matches), func(st stackinfo.SpannedStack) string { return st.Path }))
 }
 
-// runs returns all runs of the release, including its automatic rollbacks.
+// attemptsNote says what the list has besides the command's own changes, or is "". For example: "Attempt 3. The list
+// includes 3b73cce5 by ci."
+func (r *interruptedRelease) attemptsNote() string {
+	var sentences []string
+	if r.own.Attempt > 1 {
+		sentences = append(sentences, fmt.Sprintf("Attempt %d.", r.own.Attempt))
+	}
+	others := lists.Map(r.own.Others, func(run record.Execution) string {
+		return cmp.Or(describe.Commit(&run).Row, "another deploy") + " by " + run.Owner.User
+	})
+	if len(others) > 0 {
+		sentences = append(sentences, "The list includes "+some(lists.Unique(others))+".")
+	}
+	isLeftByRollback := func(st stackinfo.SpannedStack) bool { return st.Outside && r.hasStepsIn(st.Stack) }
+	if paths := r.pathsWhere(isLeftByRollback); paths != "" {
+		sentences = append(sentences, "Z does not roll back "+paths+".")
+	}
+	if r.own.LacksValues {
+		sentences = append(sentences, "Some values are missing, because the store no longer has their plans.")
+	}
+	return strings.Join(sentences, " ")
+}
+
+// runs returns all runs of the command, including its automatic rollbacks.
 func (r *interruptedRelease) runs() []*record.Execution {
 	return slices.Concat(lists.Map(r.Stacks, stackinfo.InterruptedStack.Runs)...)
 }
@@ -214,16 +264,17 @@ func (r *interruptedRelease) stepOf(f *recovery.Finding) *repair.Step {
 		return &repair.Step{}
 	}
 	isOfFinding := func(s *repair.Step) bool { return s.ID == f.ID && s.Gen == f.Gen && s.Stack == f.Stack }
-	return cmp.Or(append(lists.Where(r.own.steps, isOfFinding), &repair.Step{})...)
+	found := slices.Concat(lists.Where(r.own.Steps, isOfFinding), lists.Where(r.own.Undone, isOfFinding))
+	return cmp.Or(append(found, &repair.Step{})...)
 }
 
 // commits says "c9dc8998 → 9472021b", as far as git knows them.
 func (r *interruptedRelease) commits() string {
 	own := describe.Commit(r.Run).Row
-	if r.Run.Verb != record.VerbDeploy || r.Before == nil || own == "" {
+	if r.Run.Verb != record.VerbDeploy || r.own.Before == nil || own == "" {
 		return labelled("→ ", own)
 	}
-	return words.Join(" ", describe.Commit(r.Before).Row, "→", own)
+	return words.Join(" ", describe.Commit(r.own.Before).Row, "→", own)
 }
 
 // otherCommitWarning names both commits, unless a deploy of the checkout continues an interrupted deploy or git knows neither.

@@ -1,10 +1,12 @@
 package tui
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"reclaim/engine/app/repair"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -80,23 +82,18 @@ func (r *interruptedRelease) addRows(g *fateGroups, topics []*topic) {
 	for _, t := range topics {
 		asked[t.task] = t
 	}
-	hasOtherRow := func(s *repair.Step) bool {
+	isAsked := func(s *repair.Step) bool {
 		t := asked[refKey(s.Stack, s.ID, s.Gen)]
 		sharesRow := t != nil && t.group == failedCreate && s.State == repair.StepFailed
-		isAsked := t != nil && s.Action != repair.StepMove && !sharesRow
-		return isAsked || r.stackOf(s.Stack).Rollback.HasRestoredStack()
+		return t != nil && s.Action != repair.StepMove && !sharesRow
 	}
-	undone := map[record.Address]bool{} // The rollback's step is the newer fact about these resources.
-	for _, s := range r.undoing.steps {
-		undone[record.Address{Stack: s.Stack.Name, ID: s.ID}] = true
-		undone[s.From] = true
-	}
-	isOutdated := func(s *repair.Step) bool {
-		return hasOtherRow(s) || undone[record.Address{Stack: s.Stack.Name, ID: s.ID}]
-	}
-	for _, e := range r.own.rowsWithout(isOutdated) {
+	hasOtherRow := func(s *repair.Step) bool { return isAsked(s) || r.listedStack(s.Stack).Rollback.HasRestoredStack() }
+	isOutdated := func(s *repair.Step) bool { return isAsked(s) || r.isUndoneMove(s) }
+	own := r.own.rowsWithout(isOutdated)
+	slices.SortStableFunc(own, func(x, y *editRow) int { return r.failureRank(x) - r.failureRank(y) })
+	for _, e := range own {
 		r.addEdit(g, e, func(stage describe.Stage) fate {
-			isLive := func(p *editPart) bool { return r.isLiveIn(p.stack()) }
+			isLive := func(p *editPart) bool { return r.isLiveIn(p.stack()) && !p.step.MovedAway }
 			if stage == describe.StageDone && !e.leavesStack() && len(lists.Filter(e.parts, isLive)) == len(e.parts) {
 				return fateLive
 			}
@@ -109,13 +106,31 @@ func (r *interruptedRelease) addRows(g *fateGroups, topics []*topic) {
 	}
 	for _, m := range r.NeverStarted {
 		mark := stageMark(describe.StageQueued.Mark(), "")
-		g.addStack(fateNotStarted, m.Stack, widget.Row{Role: theme.Dim, Change: theme.Dim, Mark: mark, Place: m.Path})
+		r.addStack(g, fateNotStarted, m.Stack, widget.Row{Role: theme.Dim, Change: theme.Dim, Mark: mark, Place: m.Path})
 	}
-	for _, st := range r.Stacks {
+	for _, st := range r.own.Stacks {
 		if st.Rollback.HasRestoredStack() {
-			g.addStack(fateRolledBack, st.Run.Stack, widget.Row{Mark: stageMark("=", ""), Place: st.Path, Text: "rolled back"})
+			r.addStack(g, fateRolledBack, st.Stack, widget.Row{Mark: stageMark("=", ""), Place: st.Path, Text: "rolled back"})
 		}
 	}
+}
+
+// isUndoneMove reports whether a step is a move about which an automatic rollback is the newer fact.
+func (r *interruptedRelease) isUndoneMove(s *repair.Step) bool {
+	if s.Action != repair.StepMove {
+		return false
+	}
+	movesBack := func(back repair.Step) bool { return back.From == record.Address{Stack: s.Stack.Name, ID: s.ID} }
+	return r.listedStack(s.Stack).Rollback.HasRestoredStack() || slices.ContainsFunc(r.undoing.Steps, movesBack)
+}
+
+// failureRank puts the failures of other attempts after those of the command, whose cause is in the banner.
+func (r *interruptedRelease) failureRank(e *editRow) int {
+	worst := e.worst()
+	if worst.stage == describe.StageFailed && !stackinfo.IsSameRelease(r.runOf(worst.step), r.Run) {
+		return 1
+	}
+	return 0
 }
 
 func (r *interruptedRelease) addEdit(g *fateGroups, e *editRow, fateOf func(describe.Stage) fate) {
@@ -125,28 +140,47 @@ func (r *interruptedRelease) addEdit(g *fateGroups, e *editRow, fateOf func(desc
 	stage, remark := groupOf(e)
 	own := &g[fateOf(stage)]
 	own.rows = append(own.rows, e.row(stage, remark))
-	if r.own.edits.review.Size.Edits > 0 {
+	if r.own.layers[0].review.Size.Edits > 0 {
 		own.units++
 		return
 	}
 	for _, ofResource := range lists.GroupBy(e.parts, func(p *editPart) *describe.Entry { return p.entry }) {
-		g[fateOf(slices.MinFunc(ofResource, compareStages).stage)].units++
+		stage := slices.MinFunc(ofResource, compareStages).stage
+		if stage == describe.StageDone && ofResource[0].step.RolloutUnfinished {
+			stage = describe.StageStopped
+		}
+		g[fateOf(stage)].units++
 	}
 }
 
-func (g *fateGroups) addStack(f fate, id record.StackID, row widget.Row) {
+func (r *interruptedRelease) addStack(g *fateGroups, f fate, id record.StackID, row widget.Row) {
 	row.Key = id.String()
 	row.Name = "the whole stack"
+	if r.hasStepsIn(id) { // The changes of other attempts have their own rows.
+		row.Name = "this attempt"
+	}
 	row.Data = wholeStack{id}
 	g[f].rows = append(g[f].rows, row)
 	g[f].stacks++
 }
 
 // rowsWithout returns the rows without some steps.
-func (l *stepList) rowsWithout(omits func(*repair.Step) bool) []*editRow {
+func (l *stepList) rowsWithout(omits func(*repair.Step) bool) (rows []*editRow) {
 	isHidden := func(p *editPart) bool { return omits(p.step) }
-	others := lists.Filter(l.edits.others, func(e *editRow) bool { return !isHidden(e.parts[0]) })
-	return slices.Concat(l.edits.shown(l.edits.edits, isHidden), others)
+	for i, layer := range l.layers {
+		others := lists.Filter(layer.others, func(e *editRow) bool { return !isHidden(e.parts[0]) })
+		for _, e := range slices.Concat(layer.shown(layer.edits, isHidden), others) {
+			row := *e
+			row.key = fmt.Sprint(i, " ", e.key)
+			rows = append(rows, &row)
+		}
+	}
+	return rows
+}
+
+// awaitsRollout reports whether the row has a new revision that may not be in service.
+func (e *editRow) awaitsRollout() bool {
+	return slices.ContainsFunc(e.parts, func(p *editPart) bool { return p.step.RolloutUnfinished })
 }
 
 // leavesStack reports whether the row's own resource is deleted, retained, or only moved away.
@@ -166,6 +200,8 @@ func groupOf(e *editRow) (describe.Stage, string) {
 	worst := e.worst()
 	inAWS := describe.InAWS(lists.Map(e.parts, func(p *editPart) *repair.Step { return p.step })...)
 	switch {
+	case e.awaitsRollout() && (worst.isDone() || lackOnlyCleanUp(e.parts)):
+		return describe.StageStopped, describe.RolloutUnfinished
 	case lackOnlyCleanUp(e.parts):
 		return describe.StageDone, "clean-up left"
 	case e.hasMadeItsWrites() && worst.stage == describe.StageFailed:

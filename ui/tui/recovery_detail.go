@@ -131,7 +131,7 @@ func (s *recoveryScreen) warningsOfRow() (out widget.Text) {
 func (s *recoveryScreen) wholeStackDetail(id record.StackID) widget.Detail {
 	r := s.release
 	d := widget.Detail{Title: r.pathOf(id)}
-	if r.stackOf(id).Rollback == nil {
+	if r.listedStack(id).Rollback == nil {
 		d.Lead.Say(theme.Plain, "The "+r.Run.Verb+" has not started this stack. The next plan lists its changes.")
 		return d
 	}

@@ -125,12 +125,16 @@ func (s *recoveryScreen) turn(by int) {
 	s.goTo(rows[slices.Index(ofRows, next)].Key)
 }
 
-// selectedRun returns the release's run in the stack of the selected row, or nil.
+// selectedRun returns the run behind the selected row, or else the command's run in that row's stack, or nil.
 func (s *recoveryScreen) selectedRun() *record.Execution {
 	if s.release == nil {
 		return nil
 	}
-	return s.release.stackOf(s.subject()).Run
+	own := s.release.stackOf(s.subject()).Run
+	if e := current[*editRow](&s.view); e != nil {
+		return cmp.Or(s.release.runOf(e.worst().step), own)
+	}
+	return own
 }
 
 // openTimeline does not wait for AWS, unlike other screens that open over a busy one.

@@ -101,13 +101,12 @@ func (s *recoveryScreen) checkSteps(known []recovery.Finding) {
 	}
 	ctx, stop := context.WithCancel(s.ctx)
 	s.stopCheck = stop
-	check := func(context.Context) (checkedSteps, error) { return release.check(ctx, s.app, known) }
-	background(&s.view, check, func(checked checkedSteps, err error) {
+	check := func(context.Context) (checkedSteps, error) { return release.check(ctx, s.app, known), nil }
+	background(&s.view, check, func(checked checkedSteps, _ error) {
 		if ctx.Err() != nil { // A newer refresh has begun.
 			return
 		}
 		s.endStepCheck()
-		s.err = cmp.Or(s.err, err)
 		s.checked = checked
 		s.arrange()
 	})

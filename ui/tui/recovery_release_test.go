@@ -130,7 +130,7 @@ func TestEqualEditsAreListedByHowFarTheyGot(t *testing.T) {
 		w.fault(awssim.Denied, retention, -1)
 		w.deploy("shop.yaml", inTurn(60)...)
 		u.wait(3*time.Second).sees("DONE ✓ ~ A", "A later run").seesNo("LIVE")
-		w.open("").sees("1 needs you").press("enter").sees("FAILED >x ~ A", "An earlier attempt")
+		w.open("").sees("1 needs you").press("enter").sees("FAILED >x ~ A", "Attempt 2.", "✓ ~ A retention 7 → 30")
 	})
 }
 

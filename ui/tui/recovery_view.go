@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/project"
-	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -33,7 +32,7 @@ func (s *recoveryScreen) rows() (rows []widget.Row) {
 		r.own.show(s.checked.own)
 		r.undoing.show(s.checked.undoing)
 		r.addRows(&groups, s.topics)
-		unit = r.own.edits.unit
+		unit = r.own.layers[0].unit
 		warnings = r.warningRows()
 	}
 	s.addFailedCreates(&groups)
@@ -217,16 +216,11 @@ func (s *recoveryScreen) cautions() (out widget.Text) {
 		out.Say(theme.Plain, "A CI job started this. To finish it, recover and run the pipeline again.")
 	}
 	out.Say(theme.Info, cmp.Or(job, r.Run.Owner.Job))
-	isOvertaken := func(st stackinfo.InterruptedStack) bool { return st.Overtaken }
+	isOvertaken := func(st stackinfo.SpannedStack) bool { return st.Overtaken }
 	if paths := r.pathsWhere(isOvertaken); paths != "" {
 		out.Say(theme.Warn, "A later run may have changed "+paths+". Press h for the history.")
 	}
-	isRetry := func(st stackinfo.InterruptedStack) bool {
-		return st.FollowsUnfinished && st.Run.Verb == record.VerbDeploy && !st.Rollback.HasRestoredStack()
-	}
-	if paths := r.pathsWhere(isRetry); paths != "" {
-		out.Say(theme.Plain, "An earlier attempt may have changed more in "+paths+". Press h for the history.")
-	}
+	out.Say(theme.Plain, r.attemptsNote())
 	if r.lacksWatch() {
 		out.Say(theme.Plain, "The deploy has not finished watching its alarms.")
 	}

@@ -3,6 +3,8 @@ package tui
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"strings"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
@@ -12,7 +14,8 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// releasesScreen is the history of an app: one row for each command, over all its stacks.
+// releasesScreen is the history of an app: one row for each command, over all its stacks. Adjacent attempts of one
+// release share a row.
 type releasesScreen struct {
 	view
 	name     string
@@ -38,6 +41,10 @@ func (s *releasesScreen) refresh() {
 	s.runsSeen = s.runsEnded
 	load(&s.view, "reading the store", func(ctx context.Context) ([]*describe.Release, error) {
 		releases, err := s.app.StackInfo.Releases(ctx, s.stacks)
+		if err != nil {
+			return nil, err
+		}
+		releases, err = s.app.StackInfo.FoldAttempts(ctx, releases)
 		return lists.Map(releases, describe.TellRelease), err
 	}, func(releases []*describe.Release) { s.list.Set(lists.Map(releases, s.row)) })
 }
@@ -50,10 +57,21 @@ func (s *releasesScreen) row(r *describe.Release) widget.Row {
 	}
 	row.Key = r.Runs[0].ID
 	row.Type = r.Runs[0].Owner.User
-	row.Text = words.Join(": ", r.Ending, r.What())
-	row.Values = r.RunIDs
+	ending := r.Ending
+	if len(r.Attempts) > 0 {
+		ending += fmt.Sprintf(" (%d attempts)", len(r.Attempts)+1)
+	}
+	row.Text = words.Join(": ", ending, r.What())
+	row.Values = func() string { return r.RunIDs() + " " + strings.Join(lists.Map(r.Attempts, s.attemptLine), " ") }
 	row.Data = r
 	return row
+}
+
+// attemptLine describes an earlier attempt of a release.
+func (s *releasesScreen) attemptLine(r *describe.Release) string {
+	first := &r.Runs[0]
+	who := words.Join(" ", s.ago(first.Began), r.Commit, "by", first.Owner.User)
+	return who + ", " + words.Join(": ", r.Ending, r.What()) + " (" + r.RunIDs() + ")"
 }
 
 func (s *releasesScreen) subject() record.StackID {
@@ -84,6 +102,11 @@ func (s *releasesScreen) frame() widget.Frame {
 	})
 	d.Body.Section("ITS PLAN", entryText(edits))
 	d.Body.Say(theme.Dim, counted("and %d more", len(r.Edits)-listedInDetail))
+	var attempts widget.Text
+	for _, attempt := range r.Attempts {
+		attempts.Say(theme.Plain, s.attemptLine(attempt))
+	}
+	d.Body.Section("EARLIER ATTEMPTS", attempts)
 	return f
 }
 
@@ -95,6 +118,9 @@ func (s *releasesScreen) keys() widget.Keys {
 		off = cmp.Or(off, "No release is selected.")
 	} else {
 		undoable = r.Undoable()
+		for _, attempt := range r.Attempts {
+			undoable = append(undoable, attempt.Undoable()...)
+		}
 	}
 	locked := cmp.Or(lists.Map(undoable, func(e record.Execution) string { return s.home.lookup(e.Stack).whyLocked() })...)
 	back := widget.Key{Names: "Z B", Word: undoRelease, Help: "plan the release's rollback", Effect: widget.Acts,

@@ -19,12 +19,19 @@ func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, e
 	if err != nil {
 		return nil, err
 	}
+	recreates, err := pl.stackInfo.ResumesWithRecreate(ctx, status.Unfinished)
+	if err != nil {
+		return nil, err
+	}
 	var c *Change
 	switch e := status.Unfinished; {
 	case e != nil && e.Release.IsRollback():
-		return pl.Open(ctx, command.ReleaseRollback(e.Release.Undoes))
+		back := command.ReleaseRollback(e.Release.Undoes)
+		back.Recreate = recreates
+		return pl.Open(ctx, back)
 	case e != nil && !status.IsRolledBack():
-		c, err = pl.replan(ctx, &Change{Plan: &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}}, command.Once{})
+		stopped := &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}
+		c, err = pl.replan(ctx, &Change{Plan: stopped, recreates: recreates}, command.Once{})
 	case pl.canRetry(ctx, &status):
 		return pl.Open(ctx, pl.attended(*status.Retry))
 	default:

@@ -147,7 +147,11 @@ func (pl *Planner) OpenRollback(ctx context.Context, run string) (*PlanSet, erro
 		return nil, err
 	}
 	if isOfSeveral {
-		r, err := pl.Open(ctx, command.ReleaseRollback(run).Recreating())
+		whole, err := pl.stackInfo.RunOfWholeRelease(ctx, stack, run)
+		if err != nil {
+			return nil, err
+		}
+		r, err := pl.Open(ctx, command.ReleaseRollback(whole).Recreating())
 		if !words.IsRefusal(err) {
 			return r, err
 		}

@@ -97,6 +97,17 @@ type Step struct {
 	Call *record.InFlight `json:"-"`
 	// Rev is the revision of the record that the state is based on, or 0.
 	Rev uint64 `json:"-"`
+
+	// The remaining fields are set only in a Listing.
+
+	// Run is the ID of the run that gives the step its state. It is "" for a move.
+	Run string `json:"-"`
+	// Layer is the index in Listing.Layers of the plans that describe the step.
+	Layer int `json:"-"`
+	// RolloutUnfinished is set if the step has created a revision that may not be in service.
+	RolloutUnfinished bool `json:"-"`
+	// MovedAway is set if the object has got another address since the step, under which it may have changed again.
+	MovedAway bool `json:"-"`
 }
 
 // Ref returns the generation that the step works on.
@@ -113,9 +124,15 @@ type trackedStep struct {
 	item *plan.Item // nil if no item has announced the step
 	// record is nil if the record is gone, or if a later run has overwritten what the step left there.
 	record *record.Record
+
+	shown   *plan.Item // describes the step's changes: item, or item joined with those of earlier attempts
+	planned StepAction // the action before judge has corrected it
+
+	isRevision    bool         // set only in a Listing, as is revisionsUsed
+	revisionsUsed []record.Ref // the revisions that the object uses once the step is done
 }
 
-// StepStates returns every step of a run's release, except those of the stacks that never started. It writes nothing
+// StepStates returns every step of a run's command, except those of the stacks that never started. It writes nothing
 // (S37). The states come from the journal, the records and the tombstones. Events are never used, because a kill can
 // lose the last events, and another machine has none.
 //
@@ -141,9 +158,7 @@ func (rp *Repair) stepStatesWhere(ctx context.Context, run *record.Execution, ch
 	}
 	steps = lists.Filter(steps, isWanted)
 	if check {
-		for _, ofStack := range lists.GroupBy(steps, func(s *trackedStep) record.StackID { return s.Stack }) {
-			rp.checkSteps(ctx, ofStack, known)
-		}
+		rp.checkByStack(ctx, steps, known)
 	}
 	return lists.Map(steps, rp.withData), nil
 }
@@ -177,14 +192,20 @@ func (rp *Repair) storedSteps(v record.View, run *record.Execution) ([]*trackedS
 // stepsWithFields returns the steps of one stack's run, with the properties that the unfinished updates were changing.
 func (rp *Repair) stepsWithFields(h *stackHistory) []*trackedStep {
 	steps := h.steps()
-	for _, s := range lists.Filter(steps, (*trackedStep).isReadable) {
-		schema, isKnown := rp.Types.Lookup(s.Type)
-		isChangedSince := len(h.objects[s.Ref()].later) > 0
-		if isKnown && !isChangedSince {
-			s.Fields = s.plannedFields(schema)
-		}
+	for _, s := range steps {
+		rp.addFields(s, h.objects[s.Ref()])
 	}
 	return steps
+}
+
+// addFields adds the properties that an unfinished update was changing, unless a later run has written to its object.
+func (rp *Repair) addFields(s *trackedStep, o objectHistory) {
+	if !s.isReadable() || len(o.later) > 0 {
+		return
+	}
+	if schema, isKnown := rp.Types.Lookup(s.Type); isKnown {
+		s.Fields = s.plannedFields(schema)
+	}
 }
 
 // StepsNotStarted returns the steps of a plan that has got no run. Only the process that made such a plan knows it.

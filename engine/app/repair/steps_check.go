@@ -24,6 +24,12 @@ type stepChecker struct {
 	leaving  []*record.Record // the objects that the run has yet to delete
 }
 
+func (rp *Repair) checkByStack(ctx context.Context, steps []*trackedStep, known []recovery.Finding) {
+	for _, ofStack := range lists.GroupBy(steps, func(s *trackedStep) record.StackID { return s.Stack }) {
+		rp.checkSteps(ctx, ofStack, known)
+	}
+}
+
 // checkSteps asks AWS about the failed and unknown steps among those of one stack. A failed read changes no state.
 func (rp *Repair) checkSteps(ctx context.Context, steps []*trackedStep, known []recovery.Finding) {
 	open := lists.Filter(steps, func(s *trackedStep) bool { return s.needsOutcome() || s.needsRead() })
@@ -123,7 +129,7 @@ func (c stepChecker) readObject(ctx context.Context, s *trackedStep, request *de
 // changesParam reports whether the step's plan changes a param. A read may skip the calls for all other params.
 func (s *trackedStep) changesParam(name string) bool {
 	changes := func(f diff.Field) bool { return f.Changes() && f.Path.Top() == name }
-	return s.item != nil && slices.ContainsFunc(s.item.Fields, changes)
+	return s.shown != nil && slices.ContainsFunc(s.shown.Fields, changes)
 }
 
 // isAnotherObject reports whether a read has found another object under a record's name. If the type has no identity,

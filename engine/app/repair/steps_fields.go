@@ -52,7 +52,7 @@ func (s *trackedStep) plannedFields(schema *resource.Schema) (fields []StepField
 		return nil
 	}
 	requested := value.OfMap(s.requestedParams())
-	changing := lists.Filter(s.item.Fields, diff.Field.Changes)
+	changing := changedFields(s.shown)
 	for _, planned := range changing {
 		f := StepField{Path: planned.Path, Before: valueBefore(schema, planned), Shows: ShowsUnread, planned: planned}
 		f.Requested = fillUnknown(planned.Desired, requested.At(planned.Path))
@@ -86,16 +86,22 @@ func isDerivedFrom(schema *resource.Schema, path value.Path, fields []diff.Field
 // requestedParams returns the plan's params, with the values that only the run knew. The record's pending params merge
 // all unfinished attempts, so unknown values stay unknown if the plan has found an earlier attempt.
 func (s *trackedStep) requestedParams() value.Map {
-	var planned value.Value // A stored plan has an update's params only in its fields.
-	for _, f := range s.item.Fields {
-		if !f.Desired.IsNil() {
-			planned = withField(planned, f.Path.Steps(), f.Desired)
+	planned := paramsOf(s.item.Fields, func(f diff.Field) value.Value { return f.Desired })
+	if s.item.Status.Unfinished() {
+		return planned
+	}
+	return fillUnknown(value.OfMap(planned), value.OfMap(s.record.Pending)).Fields()
+}
+
+// paramsOf puts one side of some fields together. A stored plan has an update's params only in its fields.
+func paramsOf(fields []diff.Field, side func(diff.Field) value.Value) value.Map {
+	var params value.Value
+	for _, f := range fields {
+		if !side(f).IsNil() {
+			params = withField(params, f.Path.Steps(), side(f))
 		}
 	}
-	if s.item.Status.Unfinished() {
-		return planned.Fields()
-	}
-	return fillUnknown(planned, value.OfMap(s.record.Pending)).Fields()
+	return params.Fields()
 }
 
 // withField adds a field's value at its path. Unlike Value.WithAt, it creates list items, which must come in order.
@@ -130,9 +136,12 @@ func namesUnkeyedItem(step value.Step, v value.Value) bool {
 
 // IsUnkeyedItem reports whether the field is a whole item of a list without keys, such as a security group's rule.
 func (f *StepField) IsUnkeyedItem() bool {
-	steps := f.Path.Steps()
-	last := steps[len(steps)-1]
-	return namesUnkeyedItem(last, f.planned.Desired) || namesUnkeyedItem(last, f.planned.Observed)
+	return isUnkeyedItem(diff.Field{Path: f.Path, Desired: f.planned.Desired, Observed: f.planned.Observed})
+}
+
+func isUnkeyedItem(f diff.Field) bool {
+	step := last(f.Path.Steps())
+	return namesUnkeyedItem(step, f.Desired) || namesUnkeyedItem(step, f.Observed)
 }
 
 func namesLastItem(step value.Step, items []value.Value) bool {

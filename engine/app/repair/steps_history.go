@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 )
 
 // stackHistory is what the store has about one stack since a release began.
@@ -37,29 +38,64 @@ type objectHistory struct {
 	own, later []record.Step
 }
 
+// A stackLog is what one read of the store has found about a stack. It serves the histories of several runs.
+type stackLog struct {
+	stack       record.StackID
+	runs        []record.Execution
+	releaseRuns map[string]bool // see stackHistory
+	entries     []record.Step   // of the runs that one of those histories may need
+	records     []record.Record
+	tombstones  []record.Tombstone
+}
+
 func readStackHistory(v record.View, stack stackinfo.ReleaseStack, of *record.Execution) (*stackHistory, error) {
-	h := &stackHistory{stack: stack.ID, run: stack.Run}
+	releaseRuns := lists.Filter(stack.Runs, func(run record.Execution) bool {
+		return stackinfo.IsSameRelease(&run, of) && (run.Verb == of.Verb || run.Verb == record.VerbMove)
+	})
+	log, err := readStackLog(v, stack.ID, stack.Runs, releaseRuns)
+	if err != nil {
+		return nil, err
+	}
+	p, err := plan.LoadUsable(v, cmp.Or(stack.Run, &record.Execution{}).Plan)
+	return log.historyOf(stack.Run, p), err
+}
+
+// readStackLog reads what is needed to judge releaseRuns, which are some of a stack's runs.
+func readStackLog(v record.View, stack record.StackID, runs, releaseRuns []record.Execution) (*stackLog, error) {
+	log := &stackLog{stack: stack, runs: runs, releaseRuns: map[string]bool{}}
+	if len(releaseRuns) == 0 {
+		return log, nil
+	}
+	for _, run := range releaseRuns {
+		log.releaseRuns[run.ID] = true
+	}
+	own, later := runsSince(runs, &releaseRuns[0])
+	journalErr := stackinfo.EachStep(v, stack, func(entry *record.Step) {
+		if run := entry.Execution; own[run] || later[run] || log.releaseRuns[run] {
+			log.entries = append(log.entries, *entry)
+		}
+	})
+	var recordsErr, tombstonesErr error
+	log.records, recordsErr = record.UsableRecords(v, stack)
+	log.tombstones, tombstonesErr = v.Tombstones(stack)
+	return log, cmp.Or(journalErr, recordsErr, record.SkipDamaged(tombstonesErr))
+}
+
+// historyOf returns the history since a run began. The run and its plan may be nil.
+func (log *stackLog) historyOf(run *record.Execution, p *plan.Plan) *stackHistory {
+	h := &stackHistory{stack: log.stack, run: run, plan: p, releaseRuns: log.releaseRuns}
 	h.objects = map[record.Ref]objectHistory{}
 	h.generations = map[string][]int{}
 	h.moveEntries = map[record.Ref]bool{}
-	h.releaseRuns = map[string]bool{}
-	for i := range stack.Runs {
-		if run := &stack.Runs[i]; stackinfo.IsSameRelease(run, of) && (run.Verb == of.Verb || run.Verb == record.VerbMove) {
-			h.releaseRuns[run.ID] = true
-		}
-	}
-	if len(h.releaseRuns) == 0 {
-		return h, nil
-	}
 	var laterRuns map[string]bool
-	var planErr error
-	if h.run != nil {
-		h.ownRuns, laterRuns = runsSince(stack.Runs, h.run)
-		h.plan, planErr = plan.LoadUsable(v, h.run.Plan)
+	if run != nil {
+		h.ownRuns, laterRuns = runsSince(log.runs, run)
 	}
-	journalErr := stackinfo.EachStep(v, h.stack, func(entry *record.Step) { h.addEntry(*entry, laterRuns[entry.Execution]) })
-	recordsErr := h.readRecords(v)
-	return h, cmp.Or(planErr, journalErr, recordsErr)
+	for _, entry := range log.entries {
+		h.addEntry(entry, laterRuns[entry.Execution])
+	}
+	h.addRecords(log.records, log.tombstones)
+	return h
 }
 
 // runsSince returns the IDs of a run's own runs, and of all later runs. Its own runs are the run itself, the recoveries
@@ -107,9 +143,7 @@ func (h *stackHistory) addEntry(entry record.Step, isLater bool) {
 	}
 }
 
-func (h *stackHistory) readRecords(v record.View) error {
-	records, recordsErr := record.UsableRecords(v, h.stack)
-	tombstones, tombstonesErr := v.Tombstones(h.stack)
+func (h *stackHistory) addRecords(records []record.Record, tombstones []record.Tombstone) {
 	h.records = records
 	for i := range records {
 		h.edit(records[i].Ref(), func(o *objectHistory) { o.record = &records[i] })
@@ -122,7 +156,6 @@ func (h *stackHistory) readRecords(v record.View) error {
 	if h.plan != nil {
 		h.names = h.plan.Names()
 	}
-	return cmp.Or(recordsErr, record.SkipDamaged(tombstonesErr))
 }
 
 func (h *stackHistory) edit(ref record.Ref, change func(*objectHistory)) {

@@ -25,6 +25,7 @@ func (h *stackHistory) steps() []*trackedStep {
 		}
 	}
 	for _, s := range steps {
+		s.planned = s.Action
 		h.judge(s)
 	}
 	markReplacements(steps)
@@ -44,6 +45,7 @@ func (h *stackHistory) plannedSteps() (steps []*trackedStep) {
 		isSelected := len(h.run.Only) == 0 || selected[it.ID]
 		for _, s := range h.stepsOfItem(it, find) {
 			s.item = it
+			s.shown = it
 			s.ItemGen = it.Gen
 			s.Type = cmp.Or(s.Type, it.Type)
 			if it.Action == action.Blocked {

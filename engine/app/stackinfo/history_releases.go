@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 )
 
@@ -19,6 +20,8 @@ type Release struct {
 	Lock  *workspace.Lock // a lock that one of its runs still holds, or nil
 	// Missing are the stacks that the command meant to run, and never started.
 	Missing []record.StackID
+	// Earlier has the attempts that FoldAttempts has folded into this one, the newest first.
+	Earlier []Release
 }
 
 // Releases lists the commands that have run in some stacks, the newest first. It reads only the store.
@@ -47,6 +50,20 @@ func (si *Reader) Releases(ctx context.Context, stacks []record.StackID) ([]Rele
 		}
 		return releases, nil
 	})
+}
+
+// FoldAttempts moves the adjacent attempts of each release into the newest one. all is the result of Releases.
+func (si *Reader) FoldAttempts(ctx context.Context, all []Release) (folded []Release, _ error) {
+	counts, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]int, error) {
+		return release.CountAdjacentAttempts(v, lists.Map(all, func(r Release) *release.Entry { return r.Entry }))
+	})
+	for _, count := range counts {
+		newest := all[0]
+		newest.Earlier = all[1:count]
+		folded = append(folded, newest)
+		all = all[count:]
+	}
+	return folded, err
 }
 
 // RunsAsReleases returns each run of a stack's history as a release of its own, in the same order.
@@ -111,4 +128,12 @@ func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Re
 // It reads only the store.
 func (si *Reader) LastChange(ctx context.Context, stacks []record.StackID) (*record.Execution, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) { return release.LastChange(v, stacks) })
+}
+
+// RunOfWholeRelease returns the run to name in "rollback --release", so that the rollback also covers the attempts that
+// have corrected a deploy. The result may be another stack's run. Use it only for a rollback that the user reviews.
+func (si *Reader) RunOfWholeRelease(ctx context.Context, stack record.StackID, run string) (string, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (string, error) {
+		return cmp.Or(release.RunToOffer(v, stack, run), run), nil
+	})
 }

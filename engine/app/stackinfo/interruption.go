@@ -19,7 +19,6 @@ import (
 // An Interruption describes an unfinished release: the stacks that it has started, and how it can be continued.
 type Interruption struct {
 	Run          *record.Execution // the run by which the release was found; never an automatic rollback
-	Before       *record.Execution // the newest run that was live in one of its stacks when it began, or nil
 	Stacks       []InterruptedStack
 	NeverStarted []record.Member
 	// Checkout is the commit that a deploy would use now. It is nil if this checkout lacks the templates, and empty without git.
@@ -37,8 +36,6 @@ type InterruptedStack struct {
 	Template string             // the file of Plan in this checkout, or ""
 	// Overtaken is set if a later run, other than Rollback, may have changed the stack.
 	Overtaken bool
-	// FollowsUnfinished is set if the stack may also have changes of an earlier run that did not finish.
-	FollowsUnfinished bool
 }
 
 // Runs returns the stack's runs in the release, oldest first.
@@ -94,7 +91,9 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Int
 			}
 		}
 		in.Stacks = append(in.Stacks, st)
-		in.addHistory(m)
+		if m.run.ID == run.ID { // The run may have ended since the caller read it.
+			in.Run = m.run
+		}
 	}
 	if !si.isOfOtherCheckout(source) {
 		in.Checkout = checkoutOf(ctx, sourceFile(source))
@@ -110,31 +109,7 @@ func (m member) readInterrupted(v record.View) (InterruptedStack, error) {
 	st.Overtaken = slices.ContainsFunc(m.runs[m.at+1:], func(later record.Execution) bool {
 		return mayHaveChangedStack(later) && !isAutomaticRollbackOf(&later, m.run)
 	})
-	st.FollowsUnfinished = m.followsUnfinished()
 	return st, cmp.Or(planErr, rollbackErr)
-}
-
-func (m member) followsUnfinished() bool {
-	for _, earlier := range slices.Backward(m.runs[:m.at]) {
-		if finishesStack(&earlier) {
-			return false
-		}
-		if mayHaveChangedStack(earlier) && earlier.HasStoppedShort() {
-			return true
-		}
-	}
-	return false
-}
-
-// addHistory notes what was live in a stack before the release.
-func (in *Interruption) addHistory(m member) {
-	if m.run.ID == in.Run.ID { // The run may have ended since the caller read it.
-		in.Run = m.run
-	}
-	at := liveBefore(m.runs, m.at)
-	if at >= 0 && (in.Before == nil || m.runs[at].Began.After(in.Before.Began)) {
-		in.Before = &m.runs[at]
-	}
 }
 
 // sourceFile returns a file that a new plan of p's stack needs. A CDK app writes its templates again.

@@ -38,6 +38,7 @@ type Status struct {
 	// release. It is nil once a later deploy, requested rollback or destroy has finished, and while the release is known
 	// to be running.
 	Interrupted       *record.Execution
+	Attempt           int                // the position of Interrupted among the attempts of a deploy, from 1; otherwise 0
 	NotReached        bool               // Interrupted was to change this stack, and never started it
 	AutomaticRollback *AutomaticRollback // of Interrupted in this stack, or nil
 	// Live is the last complete run, or a later rollback that ran to its end, or nil. LiveIsMixed is set if the stack
@@ -75,6 +76,9 @@ type Status struct {
 	Resume   *command.Suggestion // resumes an unfinished destroy, rollback, import or export, or is nil
 	command.Advice
 
+	// OnlyForScripts is a command of Advice that pages omit, because the next command completes it. It may be "".
+	OnlyForScripts string
+
 	Suggestions command.Suggestions // the commands behind Advice
 	PresentPlan *command.Invocation // plans the template in reclaim.yaml, if Replan plans a stored one
 	Retry       *command.Invocation // repeats an unfinished deploy of the stack or its app, or is nil
@@ -85,7 +89,7 @@ type Status struct {
 	finish         *command.Suggestion // finishes the import of a stack on trial
 	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
 	undoneRelease  string              // the run that deployed a release which another stack has rolled back, or ""
-	rollback       *command.Suggestion // undoes a failed, cancelled or partly undone release
+	rollback       command.Suggestions // see rollbackOfUnfinished
 	restoring      command.Suggestions // resumes a rollback with fewer approvals than Resume
 	recreating     *command.Suggestion // repeats a blocked rollback with --recreate
 	fixForward     *command.Suggestion // plans a reverted or corrected app after a rollback that cannot finish
@@ -376,7 +380,10 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	// A locked stack gets no advice to roll back. Finding the rollback decodes every plan of the release, and the UI reads
 	// the status every second during a run.
 	if s.Lock == nil {
-		s.rollback = rollbackOfUnfinished(v, s, runs, stopped)
+		s.rollback = si.rollbackOfUnfinished(v, s, runs, stopped)
+	}
+	if len(s.rollback) > 1 {
+		s.OnlyForScripts = si.Flags().Write(s.rollback[0])
 	}
 	return cmp.Or(err, si.addInterrupted(v, s, runs, stopped))
 }

@@ -2,6 +2,7 @@ package stackinfo
 
 import (
 	"cmp"
+	"context"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
@@ -118,9 +119,7 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 // addUndoingRelease suggests the rollback of an unfinished release, if there is one. Callers add it after the plan
 // command, because the store alone cannot always tell whether the rollback would succeed.
 func (s *Status) addUndoingRelease(advice *command.Suggestions) {
-	if s.rollback != nil {
-		advice.Add(*s.rollback)
-	}
+	advice.Add(s.rollback...)
 }
 
 // retryOf returns the command that repeats an unfinished deploy, or nil if that needs a plan which the store no longer
@@ -159,11 +158,8 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 	switch p := optional.Value(plan.Load(v, run.Plan)); {
 	case p == nil: // The store keeps only the newest plans.
 	case p.Verb == plan.VerbRollback:
-		rest := restOfRollback(v, p)
-		if run.Release.IsRollback() {
-			rest = restOfReleaseRollback(v, run.Release).Merged()
-		}
-		if p.Recreates() || rest.Recreates() {
+		rest, recreates := resumedRollback(v, run, p)
+		if recreates {
 			resume = command.Words(append(args, "--recreate")...)
 		}
 		resume.Approvals = plan.Grants{}.MissingFlags(rest)
@@ -172,4 +168,30 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 		resume.Loses = LostData(p.Filter(func(it *plan.Item) bool { return it.LeavesData }))
 	}
 	return &resume
+}
+
+// resumedRollback returns what is left of a rollback with the plan p, and whether that rollback creates deleted
+// resources again.
+func resumedRollback(v record.View, run *record.Execution, p *plan.Plan) (rest *plan.Plan, recreates bool) {
+	rest = restOfRollback(v, p)
+	if run.Release.IsRollback() {
+		rest = restOfReleaseRollback(v, run.Release).Merged()
+	}
+	return rest, p.Recreates() || rest.Recreates()
+}
+
+// ResumesWithRecreate reports whether a run, which may be nil, is a rollback whose rest needs --recreate. Resuming a
+// rollback never creates more than the user asked for at first (S24).
+func (si *Reader) ResumesWithRecreate(ctx context.Context, run *record.Execution) (bool, error) {
+	if run == nil || run.Of == "" {
+		return false, nil
+	}
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) {
+		p, err := plan.LoadUsable(v, run.Plan)
+		if p == nil {
+			return false, err
+		}
+		_, recreates := resumedRollback(v, run, p)
+		return recreates, nil
+	})
 }

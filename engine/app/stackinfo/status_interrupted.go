@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // This file finds the run that is live in a stack, and the interrupted release that still needs the user.
@@ -97,6 +98,9 @@ func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Executi
 	isRecovered := s.Lock == nil && len(s.Uncertain) == 0
 	if s.Interrupted != nil && isRecovered && wasRolledBackWithout(members, s.Interrupted.Stack) {
 		s.Interrupted = nil
+	}
+	if s.Interrupted != nil && s.Interrupted.Verb == record.VerbDeploy {
+		s.Attempt = optional.Value(release.SpanOf(v, s.Interrupted)).Attempt
 	}
 	s.NotReached = s.Interrupted != nil && (s.IsPending() || known == rollback)
 	at := slices.IndexFunc(members, func(m member) bool { return m.Stack == s.ID })

@@ -20,28 +20,45 @@ import (
 // rollback of the whole release if the store shows no obstacle. Otherwise it is the stack's own rollback, if another stack
 // has rolled the release back, or if this stack's automatic rollback did not run. stopped is a run of the app's
 // unfinished deploy, or nil.
-func rollbackOfUnfinished(v record.View, s *Status, runs []record.Execution, stopped *record.Execution) *command.Suggestion {
+//
+// If the release has deleted more than revisions, the same command follows with --recreate. It comes second, because
+// scripts run the first rollback that a status suggests.
+func (si *Reader) rollbackOfUnfinished(v record.View, s *Status, runs []record.Execution,
+	stopped *record.Execution) command.Suggestions {
 	own := cmp.Or(s.undoneRelease, missedRollback(v, runs))
 	var whole string
+	stack := s.ID
 	if own != "" {
-		whole = release.RunToOffer(v, s.ID, own)
+		whole = release.RunToOffer(v, stack, own)
 	} else if release.IsOfDeploy(stopped) && (len(s.Pending) > 0 || !release.HasMadeItsChanges(stopped)) {
-		whole = release.RunToOffer(v, stopped.Stack, stopped.ID)
+		stack = stopped.Stack
+		whole = release.RunToOffer(v, stack, stopped.ID)
 	}
 	var back command.Suggestion
+	var needsRecreate bool
 	switch {
-	case whole != "":
-		back = command.ReleaseRollback(whole).Suggest()
+	case whole != "": // Use the same line for all stacks, so that an app's status shows it only once.
+		back = Remarked(command.ReleaseRollback(whole).Suggest(), words.ReleaseUndoInstead)
+		needsRecreate = release.WholeNeedsRecreate(v, stack, whole, si.IsRevision)
 	case own != "" && release.MayRollBack(v, s.ID, runs, own):
-		back = Undoing(own).Suggest()
+		back = Remarked(Undoing(own).Suggest(), words.ReleaseStaysIn, workspace.ShortName(v, s.ID))
+		needsRecreate = release.NeedsRecreate(v, s.ID, own, si.IsRevision)
 	default:
 		return nil
 	}
 	back.Approvals = plan.RevisionsFlag
-	if whole != "" { // Use the same line for all stacks, so that an app's status shows it only once.
-		return new(Remarked(back, words.ReleaseUndoInstead))
+	if !needsRecreate {
+		return command.Suggestions{back}
 	}
-	return new(Remarked(back, words.ReleaseStaysIn, workspace.ShortName(v, s.ID)))
+	recreating := back
+	recreating.Invocation = new(back.Invocation.Recreating())
+	return command.Suggestions{back, recreating}
+}
+
+// IsRevision reports whether the objects of a type are revisions, such as task definitions.
+func (si *Reader) IsRevision(typ string) bool {
+	schema, isKnown := si.Types.Lookup(typ)
+	return isKnown && schema.Revision
 }
 
 // missedRollback returns the ID of a failed deploy whose automatic rollback did not run, or "". It also returns ""

@@ -27,11 +27,13 @@ type Release struct {
 	Ending string            // "died, recovered"
 	Commit string            // "" if it is not known, or if Ending has the commits
 	Edits  []*Entry          // that its plans had, the most dangerous first; none once the store has dropped those
+	// Attempts has the earlier attempts that are folded into this one, the newest first.
+	Attempts []*Release
 }
 
 // TellRelease puts a command of the history into words.
 func TellRelease(of stackinfo.Release) *Release {
-	r := &Release{Release: of, Worst: &of.Runs[0]}
+	r := &Release{Release: of, Worst: &of.Runs[0], Attempts: lists.Map(of.Earlier, TellRelease)}
 	for _, says := range []func(record.Execution) bool{
 		func(e record.Execution) bool { return e.Exit != deploy.ExitDone },
 		func(e record.Execution) bool { return Failed(&e) },

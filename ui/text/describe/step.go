@@ -34,6 +34,9 @@ var stepStages = map[repair.StepState]Stage{
 // NotRead marks a step that is unknown because a read has failed.
 const NotRead = "AWS not read"
 
+// RolloutUnfinished marks a new revision that may not be in service.
+const RolloutUnfinished = "rollout unfinished"
+
 // StepStage is the stage that a step is listed under.
 func StepStage(s *repair.Step) Stage {
 	if s.NotChanged {
@@ -165,11 +168,21 @@ func (e *Entry) settingsRow() string {
 	losses := lists.Filter(e.Resources(), func(part *Entry) bool { return part.Item().Loss != "" })
 	isPlain := slices.Contains([]action.Kind{action.Create, action.Update, action.Replace}, it.Action)
 	followsFailure := it.Action == action.Update && it.Status.Unfinished() && it.Why.Row() != ""
-	if len(losses) > 0 || !isPlain || followsFailure {
+	mayBeReplaced := it.Action == action.Update && len(it.ReplacementRisks()) > 0
+	if len(losses) > 0 || !isPlain || followsFailure || mayBeReplaced || it.Unread {
 		return e.Stack.withoutHashes(changesRow(it, e.Resources()[0].changes, e.Stack.Names))
 	}
-	if e.Change == "new" {
+	change := e.Change
+	if guess := e.Stack.Names.In(it.Why.Only(onlyTrueOfPlan...).Row()); guess != "" {
+		change = strings.TrimLeft(strings.TrimPrefix(change, guess), ":;, ")
+	}
+	if change == "new" {
 		return ""
 	}
-	return strings.TrimPrefix(strings.TrimPrefix(e.Change, StillToDo), replacesIt+": ")
+	change = strings.TrimPrefix(strings.TrimPrefix(change, StillToDo), replacesIt)
+	return strings.TrimPrefix(change, ": ")
 }
+
+// onlyTrueOfPlan has the reasons that a run makes outdated: "may be replaced", "renamed from…?" and "not created".
+var onlyTrueOfPlan = []words.Code{words.MayFollowAnew, words.MaybeRenamedFrom, words.RenamedIfFrom,
+	words.AllRefused, words.NotCreated, words.NotWritten, words.NoTrace}
