@@ -84,14 +84,24 @@ func (l *deployLog) withUnfinishedReleases(attempts []*attempt) []*attempt {
 	newest := attempts[len(attempts)-1]
 	all := slices.Clone(attempts)
 	for _, stack := range newest.pending {
-		for _, run := range l.spanIn(stack, attempts).Listed() {
-			other := l.attemptOf[cmp.Or(run.Of, run.ID)] // An unfinished rollback leaves a part of its release.
-			if other != nil && run.HasStoppedShort() && !slices.Contains(all, other) {
+		for _, run := range l.spanIn(stack, attempts).unfinishedRuns() {
+			other := l.attemptOf[cmp.Or(run.Of, run.ID)]
+			if other != nil && !slices.Contains(all, other) {
 				all = append(all, l.releaseOf(other)...)
 			}
 		}
 	}
 	return upTo(l.inOrder(all), newest)
+}
+
+// unfinishedRuns returns the deploys and rollbacks that show that a release may be live in part. That includes an
+// automatic rollback just before the span, because it has restored only its own stack.
+func (st StackSpan) unfinishedRuns() []*record.Execution {
+	unfinished := lists.Where(st.Listed(), (*record.Execution).HasStoppedShort)
+	if st.From > 0 && isAutomatic(&st.Runs[st.From-1], st.Runs) {
+		unfinished = append(unfinished, &st.Runs[st.From-1])
+	}
+	return unfinished
 }
 
 // spanIn returns a stack's runs since the last run that went live outside some attempts, until the newest attempt.

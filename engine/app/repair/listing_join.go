@@ -6,7 +6,6 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
@@ -43,8 +42,7 @@ func (s *listedStep) isDone() bool { return s.State == StepDone }
 
 // wasRefused reports whether the step has failed without AWS executing any of its calls.
 func (s *listedStep) wasRefused() bool {
-	mayHaveRun := resource.IsCustom(s.Type) || release.ChangedBy(lists.Filter(s.object.own, isWork))[s.ID]
-	return s.State == StepFailed && !mayHaveRun
+	return s.State == StepFailed && (s.NotChanged || !release.ChangedBy(s.object.own)[s.ID])
 }
 
 // isOfReplacement reports whether the step is shown as a part of a replacement.

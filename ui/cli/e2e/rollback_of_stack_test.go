@@ -73,6 +73,17 @@ func TestTheRollbackOfAStackUndoesOnlyItsLastChange(t *testing.T) {
 	a.serves("good", "new")
 }
 
+func TestTheRollbackOfAStackCoversTheAttemptsThatCorrectedItsRelease(t *testing.T) {
+	a := newTwoSites(t)
+	write(t, filepath.Join(a.dir, "out"), "taken", "by somebody else")
+	a.edit("bad", "first")
+	write(t, a.dir, "shop.yaml", strings.NewReplacer("page.html", "taken").Replace(page))
+	a.exits(4, "deploy", "reclaim.yaml", "--yes", "--all-or-nothing=false")
+	a.release("bad", "corrected")
+	a.exits(0, "rollback", "blog")
+	a.serves("first", "first")
+}
+
 func TestTheRollbackOfAnAppUndoesItsLastRelease(t *testing.T) {
 	a := newTwoSites(t)
 	for _, name := range []string{a.dir, filepath.Base(a.dir), filepath.Join(a.dir, "reclaim.yaml")} {
