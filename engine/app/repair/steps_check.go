@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/engine/deploy"
@@ -177,7 +178,10 @@ func (s *trackedStep) hasWorkAfterRequest() bool {
 		return false
 	}
 	hasPlannedCalls := s.Action == StepUpdate && s.item != nil && len(s.item.Calls) > 0
-	if hasPlannedCalls && s.Call != nil && s.item.Calls[len(s.item.Calls)-1] != s.Call.Call {
+	isSentCall := func(planned string) bool { // A plan may add a detail, as in "UpdateResource (DesiredCount)".
+		return planned == s.Call.Call || strings.HasPrefix(planned, s.Call.Call+" (")
+	}
+	if hasPlannedCalls && s.Call != nil && slices.IndexFunc(s.item.Calls, isSentCall) != len(s.item.Calls)-1 {
 		return true
 	}
 	return s.record.PendingRollout != nil
