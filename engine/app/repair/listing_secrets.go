@@ -1,6 +1,7 @@
 package repair
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,7 +17,7 @@ import (
 
 // concealSecrets hides the values in a stack's listed plans that are known to be secret by now (S32):
 //
-//   - a value of an earlier plan, if the resource's record has since got a secret there
+//   - a value of an earlier plan, if the resource's record or the newest plan has a secret there
 //   - a witness, if any of the plans has a secret in one of its sources; version 0.2 stored such a witness in plain text
 func concealSecrets(histories []*stackHistory, records []record.Record, schemaOf func(string) (*resource.Schema, bool)) {
 	recorded := map[string][]value.Map{}
@@ -32,8 +33,12 @@ func concealSecrets(histories []*stackHistory, records []record.Record, schemaOf
 			isEarlier[it] = h != last(histories)
 		}
 	}
+	findNewest := cmp.Or(last(histories).plan, &plan.Plan{}).Finder()
 	for _, same := range lists.GroupBy(items, func(it *plan.Item) [2]string { return [2]string{it.ID, it.Type} }) {
 		params := recorded[same[0].ID]
+		if newest := findNewest(same[0].ID, 0); newest != nil && isEarlier[same[0]] {
+			params = append(params, desiredParams(newest))
+		}
 		var witness string
 		if schema, isKnown := schemaOf(same[0].Type); isKnown {
 			witness = secretWitness(schema, same, params)
