@@ -126,7 +126,8 @@ func TestTheFieldsOfAttemptsAreJoined(t *testing.T) {
 		"shifting rules":  {[]string{group(7001, 7002), group(7003, 7004), group(7005, 7004, 7002)}, "7001 7004 7005", "7002 7003"},
 		"part of a whole": {[]string{handler(""), handler("SKY: amber, SOIL: brown"), handler("SKY: azure, SOIL: brown")}, "azure brown", "amber"},
 		"whole of a part": {[]string{handler("SKY: amber"), handler("SKY: azure"), handler("")}, "amber", "azure"},
-		"new secret":      {[]string{handler("SKY: amber"), handler("SKY: " + noEchoValue), handler("SKY: !Ref Pin")}, "LIVE", noEchoValue},
+		"new secret": {[]string{handler("SKY: amber"), handler("SKY: " + noEchoValue), handler("SKY: !Ref Pin, SOIL: brown")},
+			"LIVE", noEchoValue},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w *world) {

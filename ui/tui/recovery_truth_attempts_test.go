@@ -26,27 +26,28 @@ import (
 
 // This file extends recovery_truth_test.go to a release that ends badly several times in a row.
 
-var badDays = flag.Int("days", 40, "the number of days that TestEveryRowIsTrueAfterSeveralEndings plays")
+var retriesToCheck = flag.Int("retries", 40, "how many unfinished retries TestEveryRowIsTrueAfterSeveralEndings checks")
 
 // A subtest's name is its seed, so -run and RAPID_SEED repeat a failure.
 func TestEveryRowIsTrueAfterSeveralEndings(t *testing.T) {
-	days := *badDays
+	const spareDays = 10 // On some days, the first or second attempt succeeds.
+	want := *retriesToCheck
 	if testing.Short() {
-		days = 2
+		want = 1
 	}
 	t.Logf("RAPID_SEED=%d", testtool.Seed())
-	var played, retriesChecked int
-	for n := range days {
-		t.Run(fmt.Sprint(n), func(t *testing.T) {
+	var days, played, checked int
+	for ; checked < want && days < want+spareDays; days++ {
+		t.Run(fmt.Sprint(days), func(t *testing.T) {
 			inShortWorld(t, func(w *world) {
-				day := &badDay{world: w, dice: rand.New(rand.NewPCG(testtool.Seed(), uint64(n))), versions: map[string]int{}}
+				day := &badDay{world: w, dice: rand.New(rand.NewPCG(testtool.Seed(), uint64(days))), versions: map[string]int{}}
 				played++
-				retriesChecked += day.play()
+				checked += day.play()
 			})
 		})
 	}
 	if played == days {
-		testtool.WantPlayed(t, "unfinished retries", retriesChecked, days/2)
+		testtool.WantPlayed(t, "unfinished retries", checked, want)
 	}
 }
 
@@ -148,8 +149,9 @@ func (d *badDay) play() (retries int) {
 	d.editSome(1, 7)
 	run := d.endBadly(wholeApp(command.Deploy), 10)
 	for attempt := 1; run != nil && !release.HasMadeItsChanges(run); attempt++ {
-		d.checkScreens()
-		retries = attempt - 1
+		if screens := d.checkScreens(); screens > 0 && attempt > 1 {
+			retries++
+		}
 		if attempt == 3 || d.Failed() {
 			break
 		}
@@ -232,7 +234,8 @@ func (w *world) unlockAll() {
 }
 
 // checkScreens checks the recovery screen of each stack, because the stacks may have stopped in different attempts.
-func (d *badDay) checkScreens() {
+// It returns the number of screens.
+func (d *badDay) checkScreens() int {
 	u := d.open("").size(160, 50)
 	isChecked := map[string]bool{}
 	for _, st := range u.m.home.stacks {
@@ -242,9 +245,12 @@ func (d *badDay) checkScreens() {
 		}
 		isChecked[run.Release.ID] = true
 		d.checkList(u.on(st.ID.Name).press("R").recovery())
-		d.Log("\n" + strings.Join(lists.Unique(strings.Split(u.screen(), "\n")), "\n"))
+		if d.Failed() {
+			d.Log("\n" + u.screen())
+		}
 		u.press("esc")
 	}
+	return len(isChecked)
 }
 
 // checkList checks that every difference from the good release has a row, and that the LIVE rows are true.
