@@ -28,7 +28,7 @@ func (s *session) approve(ctx context.Context, p proposal, reviewed bool) error 
 		}
 		return s.askToLift(ctx, p.Plan)
 	}
-	asksNothing := !p.Approvable.Any(func(it *plan.Item) bool { return it.CanRun() && !p.Given.Covers(it) })
+	asksNothing := !p.Approvable().Any(func(it *plan.Item) bool { return it.CanRun() && !p.Given.Covers(it) })
 	if err := s.askConsent(ctx, p); err != nil {
 		return err
 	}
@@ -114,7 +114,7 @@ func (s *session) askConsent(ctx context.Context, p proposal) error {
 
 // askGrants asks once for routine changes, once for other deletions, and then for each other risk by itself.
 func (s *session) askGrants(ctx context.Context, shown proposal) error {
-	p := shown.Approvable
+	p := shown.Approvable()
 	g := shown.Given
 	asked := []plan.Grant{plan.GrantChange, plan.GrantDelete}
 	if err := s.askForRoutine(ctx, shown); err != nil {
@@ -152,7 +152,7 @@ var questionVerbs = map[plan.Verb]string{plan.VerbDeploy: "Deploy", plan.VerbDes
 
 // askForRoutine asks one question for all that a plain yes covers.
 func (s *session) askForRoutine(ctx context.Context, shown proposal) error {
-	p := shown.Approvable
+	p := shown.Approvable()
 	g := shown.Given
 	covered := shown.CoveredByYes()
 	items := shown.ItemsToConfirm()

@@ -23,14 +23,13 @@ type Proposal struct {
 	Parts   []*Part
 	Plan    *plan.Plan  // all parts as one; see plan.Bundle.Merged
 	Given   plan.Grants // the approvals so far, keyed by the item IDs in Plan
-	// Approvable is Plan with only the changes that an approval can make run; see findStalled.
-	Approvable *plan.Plan
 
 	steps    []*prepare.Step // the stacks to run, including those without a plan yet
 	standing plan.Grants     // the approvals from reclaim.yaml, which apply once the user confirms
 	whole    bool            // all or nothing (S61)
 	picked   bool
 	unsent   map[*prepare.Step]unsentRows // see NoteUnsent
+	stalled  map[record.Ref]bool          // by the IDs in Plan; see findStalled
 }
 
 // A Part is one stack's share of a Proposal.
@@ -253,14 +252,14 @@ func (p *Proposal) CoveredByYes() plan.Grants {
 	revisions := plan.Grants{}
 	revisions.Allow(p.Plan, plan.Allowance{Revisions: true})
 	covered := plan.Grants{}
-	for i := range p.Approvable.Items {
-		it := &p.Approvable.Items[i]
+	for i := range p.Plan.Items {
+		it := &p.Plan.Items[i]
 		open := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given.Has(it.ID, need) })
 		beyond := slices.ContainsFunc(open, func(need plan.Grant) bool {
 			return need != plan.GrantChange && !revisions.Has(it.ID, need) && !p.standing.Has(it.ID, need)
 		})
 		switch {
-		case !it.CanRun() || len(open) == 0:
+		case !it.CanRun() || len(open) == 0 || p.stalled[it.Ref()]:
 		case !beyond:
 			covered.Give(it.ID, open...)
 		case slices.Contains(open, plan.GrantChange):

@@ -49,7 +49,7 @@ func (p *Proposal) checkEnoughApproved() error {
 		return nil
 	case isWorthARun(p.Given, p.Plan):
 		return nil
-	case !p.Approvable.HasChanges():
+	case !p.Approvable().HasChanges():
 		return workspace.BlockedBy(ErrAllStalled)
 	}
 	return ErrNotApproved
@@ -132,7 +132,7 @@ func (p *Proposal) LeftOut() string {
 	if runsWhole || p.HowToAllow() == "" {
 		return ""
 	}
-	missing := p.howToAllow(advise.WithLastingSuggestions(p.Approvable, p.Given))
+	missing := p.howToAllow(advise.WithLastingSuggestions(p.Approvable(), p.Given))
 	if missing == "" {
 		return ""
 	}
@@ -154,7 +154,7 @@ func (p *Proposal) HowToAllow() string {
 	if prepare.WereDeployed(lists.Map(p.Parts, func(part *Part) *prepare.Change { return part.Change })) {
 		return ""
 	}
-	how := p.howToAllow(p.Approvable)
+	how := p.howToAllow(p.Approvable())
 	if onTrial := lists.Filter(p.Parts, (*Part).endsTrial); how != "" && len(onTrial) > 0 {
 		paths := lists.Map(onTrial, func(part *Part) string { return part.Path })
 		return how + "\n" + words.TrialNeedsNoApproval.With(strings.Join(paths, ", ")).String()

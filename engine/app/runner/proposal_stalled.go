@@ -17,15 +17,14 @@ import (
 // ErrAllStalled means that every change of a rollback, or of one of its stacks, is stalled.
 var ErrAllStalled = workspace.Sentinel(words.RollbackAllWaits)
 
-// findStalled finds the stalled changes, and sets Approvable.
+// findStalled finds the stalled changes of the proposal and of each part.
 func (p *Proposal) findStalled() {
-	p.Approvable = p.Plan
 	if p.Plan.Verb != plan.VerbRollback {
 		return
 	}
 	parts := p.Bundle()
 	unfinished := map[*prepare.Step]bool{}
-	stalled := map[record.Ref]bool{} // by the IDs in p.Plan
+	p.stalled = map[record.Ref]bool{}
 	for i, part := range p.Parts {
 		neverStarts := slices.ContainsFunc(part.After, func(earlier *prepare.Step) bool { return unfinished[earlier] })
 		waits := part.Plan.Stalled(len(part.only) > 0)
@@ -37,10 +36,17 @@ func (p *Proposal) findStalled() {
 		part.stalled = map[record.Ref]bool{}
 		for _, it := range items {
 			part.stalled[it.Ref()] = true
-			stalled[record.Ref{ID: parts.Qualify(parts[i], it.ID), Gen: it.Gen}] = true
+			p.stalled[record.Ref{ID: parts.Qualify(parts[i], it.ID), Gen: it.Gen}] = true
 		}
 	}
-	p.Approvable = p.Plan.WithOnlyChanges(func(it *plan.Item) bool { return !stalled[it.Ref()] })
+}
+
+// Approvable returns Plan without its stalled changes.
+func (p *Proposal) Approvable() *plan.Plan {
+	if len(p.stalled) == 0 {
+		return p.Plan
+	}
+	return p.Plan.WithOnlyChanges(func(it *plan.Item) bool { return !p.stalled[it.Ref()] })
 }
 
 // isStalled reports whether the part has changes, and all of them are stalled.
