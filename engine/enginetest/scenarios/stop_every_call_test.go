@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -38,19 +39,24 @@ func TestEveryNativeTypeHasASampleToStop(t *testing.T) {
 func TestAStopAtAnyCallLeavesAResourceUntouchedOrFinished(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()
-	const sampleSize = 10
+	const sampleSize = 25
 	ids := slices.Sorted(maps.Keys(stopSamples))
 	if !*everyStop {
 		rand.New(rand.NewPCG(1, 1)).Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
 		ids = ids[:sampleSize]
 	}
+	var trials atomic.Int64
+	t.Cleanup(func() { testtool.WantPlayed(t, "stops", int(trials.Load()), 6*len(ids)) })
 	for _, id := range ids {
-		t.Run(id+"/create", sampleChange{id, action.Create}.stopAtEveryCall)
+		run := func(kind action.Kind) {
+			t.Run(id+"/"+string(kind), func(t *testing.T) { sampleChange{id, kind}.stopAtEveryCall(t, &trials) })
+		}
+		run(action.Create)
 		if strings.Contains(stopSamples[id].properties, "%n") {
-			t.Run(id+"/update", sampleChange{id, action.Update}.stopAtEveryCall)
+			run(action.Update)
 		}
 		if schema, _ := providers.Lookup(stopSamples[id].typ); !schema.Undeletable {
-			t.Run(id+"/delete", sampleChange{id, action.Delete}.stopAtEveryCall)
+			run(action.Delete)
 		}
 	}
 }
@@ -92,7 +98,7 @@ func (c sampleChange) rehearse(w *stopWorld) (calls int, operations []string) {
 	return calls, lists.Unique(w.executed())
 }
 
-func (c sampleChange) stopAtEveryCall(t *testing.T) {
+func (c sampleChange) stopAtEveryCall(t *testing.T, trials *atomic.Int64) {
 	t.Parallel()
 	var calls int
 	var operations []string
@@ -100,6 +106,7 @@ func (c sampleChange) stopAtEveryCall(t *testing.T) {
 	for n := range calls {
 		for name, stop := range map[string]func(*stopWorld){"failure": stopByFailure, "interrupt": stopByInterrupt} {
 			t.Run(fmt.Sprintf("%s after %d calls", name, n), func(t *testing.T) {
+				trials.Add(1)
 				synctest.Test(t, func(t *testing.T) { c.stopAfter(newStopWorld(t), n, operations, stop) })
 			})
 		}
@@ -122,6 +129,7 @@ func (c sampleChange) stopAfter(w *stopWorld, n int, operations []string, stop f
 	if n == 0 {
 		w.wantSays(w.wantResult(result, c.id, event.Skipped), words.RunNotStarted)
 		w.want("executed changes", w.executed(), "[]")
+		w.wantOnlyNotChanged(change, c.id)
 		return
 	}
 	w.wantResult(result, c.id, event.Done)

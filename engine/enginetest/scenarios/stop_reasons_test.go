@@ -183,14 +183,29 @@ func TestAStopFinishesACreateThatWasFoundAfterALostResponse(t *testing.T) {
 	})
 }
 
-func TestAStopStillReportsADeniedFirstCallAsAFailure(t *testing.T) {
+func TestAStopStillReportsARejectedFirstCallAsAFailure(t *testing.T) {
 	testtool.Long(t)
 	inStopWorld(t, func(w *stopWorld) {
 		w.deploy("")
-		w.Cloud.AddFault(awssim.Fault{Operation: "CreateFunction", Kind: awssim.Denied, Times: -1})
+		// The role is new, so a run that does not stop would retry this refusal (S14).
+		w.Cloud.AddFault(awssim.Fault{Operation: "CreateFunction", Kind: awssim.Refused,
+			Code: "InvalidParameterValueException", Status: 400, Times: -1})
 		result := w.runAndStop(w.plan(sampleResources("Function", 1), 2), "Function", stopByFailure, nil)
 		w.wantResult(result, "Function", event.Failed)
 		w.wantNoRetryOf("CreateFunction")
+	})
+}
+
+func TestAStopSkipsACustomResourceWhoseHandlerIsThrottled(t *testing.T) {
+	testtool.Long(t)
+	inStopWorld(t, func(w *stopWorld) {
+		const seed = "  Seed: {Type: Custom::Seed, Properties: {ServiceToken: !GetAtt Function.Arn, Rows: %d}}\n"
+		handler := sampleResources("Function", 1)
+		w.deploy(handler + fmt.Sprintf(seed, 1))
+		w.throttle("Invoke")
+		change := w.plan(handler+fmt.Sprintf(seed, 2), 2)
+		w.wantResult(w.runAndStop(change, "Seed", stopByFailure, nil), "Seed", event.Skipped)
+		w.wantOnlyNotChanged(change, "Seed")
 	})
 }
 

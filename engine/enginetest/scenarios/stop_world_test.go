@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/repair"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/library"
@@ -160,6 +161,19 @@ func (w *stopWorld) wantResult(run runner.Result, id string, want event.Result) 
 		w.Fatalf("%s is not %s after %v: %+v", id, want, w.executed(), run.Items)
 	}
 	return run.Items[at].Reason
+}
+
+// wantOnlyNotChanged checks that the recovery's list marks a resource as not changed, and marks no other resource.
+func (w *stopWorld) wantOnlyNotChanged(change *prepare.Change, id string) {
+	w.Helper()
+	runs, err := w.App.Runs(w.Context(), change.Plan.Stack)
+	w.Must(err)
+	steps, err := w.App.Repair.StepStates(w.Context(), &runs[len(runs)-1], true)
+	w.Must(err)
+	marked := lists.Filter(steps, func(s repair.Step) bool { return s.NotChanged })
+	if len(marked) != 1 || marked[0].ID != id || marked[0].State != repair.StepFailed {
+		w.Errorf("%s is not the only step that is marked as not changed: %+v", id, steps)
+	}
 }
 
 // wantLive checks that the cloud matches some resources.
