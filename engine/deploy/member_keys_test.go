@@ -113,8 +113,9 @@ func TestTheTargetsOfAPolicyChangeInPlace(t *testing.T) {
 	} {
 		t.Run("after a lost answer it "+name, func(t *testing.T) {
 			w := start(t)
-			w.sim.AddFault(awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.ExecutedUnanswered})
+			w.sim.AddFault(awssim.Fault{Operation: "PutRolePolicy", Kind: awssim.ExecutedUnanswered, Times: -1})
 			w.deploy(after)
+			w.sim.ClearFaults()
 			w.wantPolicyOn("a", "b", "c")
 			w.elapse()
 			next(t, w)
