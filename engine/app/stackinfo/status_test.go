@@ -161,7 +161,8 @@ func TestAStatusLeadsOnFromAReleaseThatHasStopped(t *testing.T) {
 		"nobody has asked for the rest of an automatic rollback": {
 			Status{Retry: &rollingBack, Last: &rollback, Resume: new(command.Words("rollback", "e-1"))},
 			[]string{"plan reclaim.yaml --on-failure rollback", "rollback e-1"}},
-		"another stack has gone back": {Status{Replan: own, undoneRelease: "e-1", rollback: new(command.ReleaseRollback("e-1").Suggest())},
+		"another stack has gone back": {
+			Status{Replan: own, undoneRelease: "e-1", rollback: command.Suggestions{command.ReleaseRollback("e-1").Suggest()}},
 			[]string{"plan shop", "rollback e-1 --release"}},
 		"this one cannot follow": {Status{Replan: own, undoneRelease: "e-1"}, []string{"plan shop"}},
 		"it has left the app since": {Status{Replan: own, Retry: app, Removed: true, destroy: new(command.Words("destroy", "shop"))},
