@@ -292,6 +292,10 @@ func (u *undoer) rollBackWithKill(n int) (wasKilled bool) {
 	if p.struck() {
 		exit = u.run(append(args, "--resume")...)
 	}
+	// If the killed create had failed because its role was new, repeating its token only returns that failure.
+	if p.struck() && exit == deploy.ExitError && strings.Contains(u.log.String(), "not authorized to assume") {
+		exit = u.run(args...)
+	}
 	u.checkUndone(exit)
 	return p.struck()
 }

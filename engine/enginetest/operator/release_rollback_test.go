@@ -106,7 +106,7 @@ func (op *operator) mustRevertRelease(c *course) bool {
 		return slices.ContainsFunc(reasons, func(code words.Code) bool { return testtool.Says(p.Message, code.With()) })
 	}
 	gone := []words.Code{words.RollbackDeployApp, words.RollbackGone, words.RollbackOldOneGone, words.RollbackWouldReplace}
-	isGone := func(it item) bool { return slices.ContainsFunc(gone, it.says) }
+	isGone := func(it item) bool { return it.says(gone...) }
 	return slices.ContainsFunc(r.problems(), givesReason) || slices.ContainsFunc(planIn(r).items, isGone)
 }
 
