@@ -127,7 +127,7 @@ $(notdir $(wildcard .ci/tasks/*)):
 	@.ci/tasks/$@
 
 # `make -j3 explore` runs three searches side by side.
-explore: $(addprefix explore-,schedules mutants edits stops operator secrets kills lives faults flips locks power-cut) ## Run the long searches, which take hours
+explore: $(addprefix explore-,schedules mutants edits stops operator secrets kills lives faults flips attempts locks power-cut) ## Run the long searches, which take hours
 explore-%: GOFLAGS := $(LEAN) $(USER_FLAGS)
 explore-%:
 	@.ci/explore $*

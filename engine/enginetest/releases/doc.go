@@ -15,6 +15,7 @@
 //   - lost-code, in release 9a74cc00, has functions whose records refer to code that never reached AWS. This is the
 //     only case in which an upgrade plans a change. The script pin generates it.
 //   - failed-release has a deploy that published a function's version and then failed at the alias.
+//   - attempts has a failed deploy that edited a state machine with a secret in its substitutions.
 //   - requests has an ECS service whose create failed, and one whose update was killed.
 //   - incidents has an ECS service whose update failed, and a stack whose rollback kept a queue and exited 4.
 //   - pending has a saved plan that keeps drift, and one that waits for a delete which AWS has accepted.
