@@ -80,13 +80,15 @@ func TestARerunWithAnAutomaticRollbackListsTheOtherStacks(t *testing.T) {
 func TestAnUnlockBetweenTwoAttemptsDoesNotSplitTheRelease(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
-		w.write("shop.yaml", logs("PayLogs", 30), with("DependsOn: PayLogs", role("Pay", "")), with("DependsOn: PayRole", api("Api", origin)))
+		w.write("shop.yaml", logs("PayLogs", 30), with("DependsOn: PayLogs", role("Pay", "")),
+			with("DependsOn: PayRole", api("Api", origin)))
 		w.kill("shop.yaml", "CreateRole")
 		time.Sleep(time.Hour)
 		w.open("").press("enter Z").sees("Unlock shop?").press("Y").sent()
 		w.fault(awssim.Denied, "CreateApi", -1)
 		w.attempt(deployShop)
-		u := w.open("").size(120, 35).press("enter").sees("Attempt 2.", "✓ ~ PayLogs retention 7 → 30", "✓ + PayRole role created")
+		u := w.open("").size(120, 35).press("enter")
+		u.sees("Attempt 2.", "✓ ~ PayLogs retention 7 → 30", "✓ + PayRole role created")
 		u.press("Z").sees("Roll back", "30 → 7", "PayRole").seesNo("also undoes")
 	})
 }
@@ -121,10 +123,12 @@ func TestTheFieldsOfAttemptsAreJoined(t *testing.T) {
 		versions       []string // the good release, and then each attempt
 		shows, omitted string
 	}{
-		"revert":          {[]string{queue("DelaySeconds: 11"), queue("DelaySeconds: 22"), queue("DelaySeconds: 11")}, "FAILED", "Subject"},
-		"default again":   {[]string{queue(""), queue("VisibilityTimeout: 99"), queue("")}, "FAILED", "Subject"},
-		"shifting rules":  {[]string{group(7001, 7002), group(7003, 7004), group(7005, 7004, 7002)}, "7001 7004 7005", "7002 7003"},
-		"part of a whole": {[]string{handler(""), handler("SKY: amber, SOIL: brown"), handler("SKY: azure, SOIL: brown")}, "azure brown", "amber"},
+		"revert": {[]string{queue("DelaySeconds: 11"), queue("DelaySeconds: 22"), queue("DelaySeconds: 11")},
+			"FAILED", "Subject"},
+		"default again":  {[]string{queue(""), queue("VisibilityTimeout: 99"), queue("")}, "FAILED", "Subject"},
+		"shifting rules": {[]string{group(7001, 7002), group(7003, 7004), group(7005, 7004, 7002)}, "7001 7004 7005", "7002 7003"},
+		"part of a whole": {[]string{handler(""), handler("SKY: amber, SOIL: brown"), handler("SKY: azure, SOIL: brown")},
+			"azure brown", "amber"},
 		"whole of a part": {[]string{handler("SKY: amber"), handler("SKY: azure"), handler("")}, "amber", "azure"},
 		"new secret": {[]string{handler("SKY: amber"), handler("SKY: " + noEchoValue), handler("SKY: !Ref Pin, SOIL: brown")},
 			"LIVE", noEchoValue},
@@ -149,7 +153,8 @@ func TestAnUnsentCorrectionHasARowBesideTheLiveValue(t *testing.T) {
 		w.failAfter(role("Pay", "Description: old"), subject(14))
 		w.fault(awssim.Denied, "UpdateRole", -1)
 		w.failAfter(role("Pay", "Description: new"), subject(30))
-		w.open("").size(80, 40).press("enter").sees(live, "NOT STARTED . ~ Subject retention 14 → 30", "FAILED >x ~ PayRole", "x + Api")
+		w.open("").size(80, 40).press("enter").sees(live, "NOT STARTED . ~ Subject retention 14 → 30",
+			"FAILED >x ~ PayRole", "x + Api")
 
 		w.fault(awssim.Denied, retention, -1)
 		w.failAfter(role("Pay", "Description: old"), subject(30))
@@ -202,7 +207,30 @@ func TestSuccessiveVersionsOfAFunctionAreLiveOnceTheAliasHasMoved(t *testing.T) 
 		w.open("").size(80, 40).press("enter").sees("LIVE ✓ ~ PayFn memory 128 → 512", "1 edit live").seesNo("PARTLY")
 		w.fault(awssim.Denied, "UpdateFunctionConfiguration", -1)
 		w.failAfter(versioned(1024)...)
-		w.open("").size(80, 40).press("enter").sees("LIVE ✓ ~ PayFn memory 128 → 512", "x ~ PayFn memory 512 → 1024").seesNo("PARTLY")
+		w.open("").size(80, 40).press("enter").sees("LIVE ✓ ~ PayFn memory 128 → 512",
+			"x ~ PayFn memory 512 → 1024").seesNo("PARTLY")
+	})
+}
+
+func TestARowOmitsTheGuessesOfItsPlan(t *testing.T) {
+	inWorld(t, func(w *world) {
+		const topic = ": {Type: AWS::SNS::Topic, Properties: {DisplayName: alerts}}"
+		w.deploy("shop.yaml", "Alerts"+topic)
+		w.write("shop.yaml", "Subject"+topic)
+		w.open("shop.yaml").size(160, 50).sees("renamed")
+		w.failAfter("Subject" + topic)
+		w.open("").size(160, 50).press("enter").sees("Subject topic created").seesNo("renamed from")
+	})
+}
+
+func TestAnAutomaticRollbackOfAFirstDeployLeavesTheCreatesOfAnEarlierAttemptListed(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.failAfter(logs("Subject", 7))
+		w.write("shop.yaml", logs("Subject", 7), role("Pay", ""), with("DependsOn: PayRole", api("Api", origin)))
+		retry := deployShop
+		retry.OnFailure = command.Rollback
+		w.attempt(retry)
+		w.open("").size(120, 35).press("R").sees("LIVE ✓ + Subject log group created", "ROLLED BACK").seesNo("the whole stack")
 	})
 }
 

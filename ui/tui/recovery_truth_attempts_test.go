@@ -69,7 +69,8 @@ func (d *badDay) writeApp() {
 		tags += fmt.Sprintf(", {Key: extra, Value: v%d}", 120+v["extraTag"])
 	}
 	queue := func(id string, timeout int, more string) string {
-		return fmt.Sprintf("%s: {Type: AWS::SQS::Queue, Properties: {QueueName: %[1]s, VisibilityTimeout: %d, %s}}", id, timeout, more)
+		return fmt.Sprintf("%s: {Type: AWS::SQS::Queue, Properties: {QueueName: %[1]s, VisibilityTimeout: %d, %s}}",
+			id, timeout, more)
 	}
 	audit := fmt.Sprint("DelaySeconds: ", 140+v["delay"])
 	if v["secrets"] > 0 {

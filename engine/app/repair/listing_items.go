@@ -2,6 +2,7 @@ package repair
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -26,7 +27,7 @@ func joinItems(older, newer *listedStep, isNewest bool) (joined *plan.Item, isRe
 		it = withoutExplanation(older.shown)
 	}
 	it.Fields = joinFields(older, newer, isNewest)
-	it.Gaps = newer.shown.Gaps
+	it.Gaps = joinGaps(older.shown, newer.shown)
 	it.MovedFrom = cmp.Or(newer.shown.MovedFrom, older.shown.MovedFrom)
 	if params := desiredParams(newer.shown); len(params) > 0 {
 		it.Desired = params
@@ -49,6 +50,7 @@ func joinReplacements(older, newer *listedStep) *plan.Item {
 	}
 	it := withoutExplanation(newer.shown)
 	it.Fields = joinFields(older, newer, true)
+	it.Gaps = joinGaps(older.shown, newer.shown)
 	if older.shown.Action == action.Create {
 		it.Action = action.Create
 		it.Desired = desiredParams(newer.shown)
@@ -56,6 +58,13 @@ func joinReplacements(older, newer *listedStep) *plan.Item {
 	}
 	it.Cause = nil
 	return it
+}
+
+func joinGaps(older, newer *plan.Item) map[string]plan.Gap {
+	gaps := map[string]plan.Gap{}
+	maps.Copy(gaps, older.Gaps)
+	maps.Copy(gaps, newer.Gaps)
+	return gaps
 }
 
 // withoutExplanation returns a copy of an item without the texts that are true only of the item's own fields.

@@ -197,7 +197,8 @@ func joinStarted(started []*listedStep) []*listedStep {
 		return nil
 	}
 	isOpenUpdate := func(s *listedStep) bool { return s.planned == StepUpdate && !s.isDone() }
-	if creation, updates := cutEnd(started, isOpenUpdate); started[0].planned != StepUpdate && len(updates) > 0 {
+	creation, updates := cutEnd(started, isOpenUpdate)
+	if started[0].planned != StepUpdate && len(updates) > 0 {
 		if !last(creation).isDone() {
 			return joinStarted(updates)
 		}

@@ -169,7 +169,8 @@ func (e *Entry) settingsRow() string {
 	isPlain := slices.Contains([]action.Kind{action.Create, action.Update, action.Replace}, it.Action)
 	followsFailure := it.Action == action.Update && it.Status.Unfinished() && it.Why.Row() != ""
 	mayBeReplaced := it.Action == action.Update && len(it.ReplacementRisks()) > 0
-	if len(losses) > 0 || !isPlain || followsFailure || mayBeReplaced || it.Unread {
+	hasOutdatedRemark := followsFailure || mayBeReplaced || it.Unread
+	if len(losses) > 0 || !isPlain || hasOutdatedRemark {
 		return e.Stack.withoutHashes(changesRow(it, e.Resources()[0].changes, e.Stack.Names))
 	}
 	change := e.Change
