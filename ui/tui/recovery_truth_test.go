@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"reclaim/engine/app/repair"
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -157,7 +158,9 @@ func (a *aftermath) check(seen map[string]bool) {
 	stored := a.checkSteps(false, seen)
 	checked := a.checkSteps(true, seen)
 	isOfPlan := a.run.Plan != "" // Otherwise the command ended in its first move.
-	if isOfPlan && (a.run.HasStoppedShort() || a.undone != nil) {
+	// A destroy that is cancelled in its last call leaves an empty stack, which needs nobody.
+	isEmptied := a.run.Verb == record.VerbDestroy && a.ending == cancelled && !a.hasRecords()
+	if isOfPlan && !isEmptied && (a.run.HasStoppedShort() || a.undone != nil) {
 		a.checkScreen(checked)
 	}
 	a.must(os.RemoveAll(".reclaim/events"))
@@ -167,6 +170,13 @@ func (a *aftermath) check(seen map[string]bool) {
 	if calls := a.cloudNow().calls; len(calls) > sent {
 		a.Errorf("looking has sent %v", calls[sent:])
 	}
+}
+
+// hasRecords reports whether any stack still manages a resource.
+func (a *aftermath) hasRecords() bool {
+	stacks, err := a.as("dev").StackInfo.Stacks(a.Context())
+	a.must(err)
+	return slices.ContainsFunc(stacks, func(s stackinfo.Status) bool { return len(s.Counts) > 0 })
 }
 
 func (a *aftermath) steps(check bool) []repair.Step {
