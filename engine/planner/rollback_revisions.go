@@ -141,8 +141,12 @@ func namesRecreatedRevision(ctx context.Context, env decide.Env, exporter record
 		}
 		return !slices.ContainsFunc(awaited, isNoNewRevision), nil
 	}
-	for _, it := range lists.Where(env.Earlier.ItemsOf(exporter), finishesRevision) {
-		ids := state.Identifiers{it.Physical}
+	hasKnownID := func(it *plan.Item) bool {
+		hasPredictedName := it.Name != "" && createsObject(it) && isRevision(env, it.Type) // as a launch configuration has
+		return hasPredictedName || finishesRevision(it)
+	}
+	for _, it := range lists.Where(env.Earlier.ItemsOf(exporter), hasKnownID) {
+		ids := state.Identifiers{it.Physical, it.Name}
 		if ids.In(exported) {
 			return true, nil
 		}

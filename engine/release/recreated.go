@@ -2,7 +2,9 @@ package release
 
 import (
 	"slices"
+	"strings"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -19,6 +21,9 @@ func RecreatedIn(p *plan.Plan, v value.Value) []*plan.Item {
 			return false
 		}
 		predicted := state.Identifiers{it.Name, it.Physical, state.OwnName(it.Physical)}
+		if it.Action == action.Reclaim { // A killed run has created the object, and its Ref can be any part of its ID.
+			predicted = append(predicted, strings.Split(it.Physical, "|")...)
+		}
 		return slices.Contains(awaited, record.Address{Stack: p.Stack.Name, ID: it.ID}) || predicted.In(v)
 	})
 }

@@ -91,6 +91,19 @@ func TestAKilledRollbackOfAReplacementIsResumed(t *testing.T) {
 	undoStory{good: queue(settings{"QueueName": "jobs"}), bad: queue(settings{"QueueName": "orders"}), hasReader: true}.mustPlay(t)
 }
 
+// The Ref of an address is the first part of its ID, and a launch configuration is a revision with a predicted name.
+func TestAnImporterGetsARecreatedAddressAndLaunchConfiguration(t *testing.T) {
+	t.Parallel()
+	good := template{
+		resourceOf("Topic", "Topic1", nil),
+		resourceOf("Address", "Address2", nil),
+		resourceOf("LaunchConfiguration", "LaunchConfiguration3", settings{"ImageId": "ami-22222222", "InstanceType": "t3.micro"}),
+	}
+	good[1].exported = true
+	good[2].exported = true
+	undoStory{good: good, bad: good[:1], hasReader: true}.mustPlay(t)
+}
+
 // mustPlay plays a fixed story, which may not be an exception.
 func (s undoStory) mustPlay(t *testing.T) {
 	if exception := s.playWithEachKill(t); exception != "" {
