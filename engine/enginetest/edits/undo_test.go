@@ -175,9 +175,13 @@ func (u *undoer) skipExceptions() {
 		words.SecretNotStored:       "the template had a password as plain text, which is not stored",
 		words.RollbackKeepsRetained: "a new resource has a Retain policy, and keeps what it uses",
 		words.RollbackKeepsOutbound: "the release revoked a group's default outbound rule",
+		words.RollbackWouldReplace:  "dropping a create-only property would replace a resource that is older than the release",
 		words.KeptUnproven:          "a retained resource has no tags that prove its owner",
 	}
 	for _, r := range u.story.good {
+		if name := r.settings["DBSubnetGroupName"]; u.story.hasReader && name != strings.ToLower(name) {
+			fail(isException, "AWS lowercases the predicted name, so the importer's plan is stale and must be made again")
+		}
 		if bad := u.story.bad.find(r.id); u.story.hasReader && bad != nil && bad.sets(naming) && !r.sets(naming) {
 			fail(isException, "a resource keeps a name that its template drops, so its importer cannot get the old name back")
 		}
