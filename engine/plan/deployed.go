@@ -9,9 +9,9 @@ import (
 // Deployed describes the resources that a stack should have, according to its past runs. Plans that never ran are
 // ignored.
 type Deployed struct {
-	Run *record.Execution // the last deploy of the whole stack
-	// Items holds the items of that run's plan, followed by the items of later partial deploys and unfinished
-	// rollbacks. The removals of those later runs are omitted.
+	Run *record.Execution // the last deploy of the whole stack, or a later rollback that left only deletes
+	// Items holds the items of that deploy's plan, followed by the items of later partial deploys and unfinished
+	// rollbacks. The removals of a later run are omitted, unless the run is a rollback that left only deletes.
 	Items []Item
 }
 
@@ -37,9 +37,26 @@ func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
 		if err != nil || p == nil { // Without this plan, the wanted resources are unknown.
 			return nil, err
 		}
+		leftOnlyDeletes := later.IsRollbackInEffect() && !later.Ended.IsZero() && !later.ChangesLeft
+		if leftOnlyDeletes {
+			deployed.addRollback(&later, p)
+			continue
+		}
 		deployed.Items = append(deployed.Items, slices.DeleteFunc(p.Items, func(it Item) bool { return it.Removal })...)
 	}
 	return deployed, nil
+}
+
+// addRollback replaces the items of the resources that a rollback's plan covers. The other items stay, because a
+// rollback's plan omits what earlier deploys have left over.
+func (d *Deployed) addRollback(run *record.Execution, p *Plan) {
+	covered := map[string]bool{}
+	for i := range p.Items {
+		covered[p.Items[i].ID] = true
+	}
+	others := slices.DeleteFunc(d.Items, func(it Item) bool { return covered[it.ID] })
+	d.Run = run
+	d.Items = slices.Concat(others, p.Items)
 }
 
 // Dropped returns the logical IDs that the last deploy planned to remove because its template no longer declares them.
