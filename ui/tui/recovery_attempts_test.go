@@ -284,3 +284,27 @@ func TestTryingARollbackAgainRecreatesOnlyIfThatRollbackDid(t *testing.T) { // S
 		}
 	}
 }
+
+func TestAFoldOfEqualEditsOmitsTheStackThatWasRolledBack(t *testing.T) {
+	inWorld(t, func(w *world) {
+		queue := func(delay int) string {
+			return fmt.Sprintf("Jobs: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: %d}}", delay)
+		}
+		const (
+			stacks   = "stacks: {east: {template: jobs.yaml}, west: {template: jobs.yaml}, web: {template: web.yaml}}"
+			export   = "\nOutputs: {Name: {Value: jobs, Export: {Name: !Ref AWS::StackName}}}"
+			importer = "News: {Type: AWS::SNS::Topic, Properties: {TopicName: !ImportValue east, DisplayName: !ImportValue west}}"
+		)
+		w.must(os.WriteFile("reclaim.yaml", []byte(stacks), 0o600))
+		w.write("jobs.yaml", queue(11)+export)
+		w.write("web.yaml", queue(11), importer)
+		w.attempt(wholeApp(command.Deploy))
+		w.write("jobs.yaml", queue(22)+export)
+		w.write("web.yaml", queue(22), importer, with("DependsOn: Jobs", api("Api", origin)))
+		w.fault(awssim.Denied, "CreateApi", -1)
+		w.attempt(rollingBack(true))
+		u := w.open("").size(120, 35).press("R")
+		u.sees("✓ ~ east Jobs delay seconds 11 → 22", "✓ ~ west Jobs delay seconds 11 → 22", "ROLLED BACK")
+		u.seesNo("3 queues", "web Jobs")
+	})
+}

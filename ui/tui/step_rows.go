@@ -87,9 +87,11 @@ func (l *editList) shown(edits []*editRow, isHidden func(*editPart) bool) (rows 
 	}
 	for _, e := range edits {
 		steps := slices.Concat(lists.Map(e.parts, func(p *editPart) []*editPart { return p.steps })...)
-		switch rest := slices.DeleteFunc(slices.Clone(steps), isHidden); {
+		rest := slices.DeleteFunc(slices.Clone(steps), isHidden)
+		isWhole := len(rest) == len(steps) && !slices.ContainsFunc(e.parts, (*editPart).lacksSteps)
+		switch {
 		case len(rest) == 0:
-		case len(rest) == len(steps) && fitOneRow(e.entry, steps):
+		case isWhole && fitOneRow(e.entry, steps):
 			rows = append(rows, l.rowOfSteps(e.entry, steps))
 		default:
 			rows = append(rows, l.split(e.entry, rest)...)
@@ -97,6 +99,10 @@ func (l *editList) shown(edits []*editRow, isHidden func(*editPart) bool) (rows 
 	}
 	return rows
 }
+
+// lacksSteps reports whether the list omits a resource, for example because an automatic rollback has undone its
+// change. A resource that moves to another stack has its step where it arrives.
+func (p *editPart) lacksSteps() bool { return len(p.steps) == 0 && p.entry.Item().MovesTo.ID == "" }
 
 func hidesNothing(*editPart) bool { return false }
 
