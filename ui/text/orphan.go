@@ -86,7 +86,7 @@ func (w *page) unendedDeploy(d stackinfo.AdvisedDeploy, creates []repair.Orphan)
 	}
 	choices := w.labelledLines(2, 12)
 	choices.commands("keep it", d.Keep)
-	choices.commands("abandon it", d.Abandon)
+	choices.commands("destroy it", d.Abandon)
 }
 
 // createRows writes a table of unfinished creates, and then explains each result that needs attention.
