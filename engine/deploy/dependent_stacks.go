@@ -26,6 +26,8 @@ type otherStacks struct {
 	// behind names an awaited stack that has not deployed the release. The whole clean-up then waits, because the app
 	// may still be rolled back.
 	behind string
+	// usedByLogs maps a generation to a log group of another stack that still uses it after a release's rollback.
+	usedByLogs map[record.Ref]string
 }
 
 func (d *deployment) isInDeploy(stack record.StackID) bool {
@@ -84,6 +86,9 @@ func (d *deployment) awaitRestOfRollback(ctx context.Context) error {
 		return err
 	}
 	d.others.behind = d.req.AwaitOthers(d.req.Fellows)
+	if err := d.findUsedByLogs(ctx); err != nil {
+		return err
+	}
 	return d.findKept(ctx)
 }
 
@@ -161,6 +166,8 @@ func (d *deployment) keptForOther(it *plan.Item) ending {
 	switch {
 	case it.Removal && d.others.behind != "" && d.req.Release.IsRollback():
 		return ends(event.Skipped, words.ReleaseDeleteWaits.With(d.others.behind))
+	case it.Removal && d.others.usedByLogs[it.Ref()] != "":
+		return ends(event.Skipped, words.RunStillUsed.With(d.others.usedByLogs[it.Ref()]))
 	case !it.Removal, !isKept && !mayGoBack:
 		return proceed
 	case !isKept:

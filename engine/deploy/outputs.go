@@ -73,12 +73,14 @@ func (s *activeRun) noteOutputSources(unresolved []template.ResolvedOutput) {
 	}
 }
 
-// firstUnfinished returns the ID of a resource that does not match the template yet, or "".
+// firstUnfinished returns the ID of a resource that does not match the template yet, or "". A log group that keeps
+// its logs does not count, because neither the outputs nor the clean-up wait for that update (S25).
 func (d *deployment) firstUnfinished() string {
 	for i := range d.req.Plan.Items {
 		it := &d.req.Plan.Items[i]
 		_, skipped := d.req.skips.why[it.Ref()] // An earlier run's outputs stay with its resources.
-		if skipped || (!it.Removal && it.Action != action.Noop && !succeeded(d.results[it.ID])) {
+		isAwaited := !it.Removal && it.Action != action.Noop && !d.keepsLogs(it)
+		if skipped || (isAwaited && !succeeded(d.results[it.ID])) {
 			return it.ID
 		}
 	}

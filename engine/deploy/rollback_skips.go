@@ -40,8 +40,7 @@ func (s skips) has(id string) bool {
 // staysInPlace reports whether a rollback leaves a resource's update undone, and still rolls back its dependents.
 func (d *deployment) staysInPlace(id string) bool {
 	it := d.remover(record.Ref{ID: id})
-	keepsLogs := it != nil && it.MayKeepLogs() && !d.approved(it)
-	return keepsLogs || d.req.skips.inPlace[id]
+	return (it != nil && d.keepsLogs(it)) || d.req.skips.inPlace[id]
 }
 
 // failedRun tells a failed run's work from that of the runs before it.

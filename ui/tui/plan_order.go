@@ -23,8 +23,11 @@ func (s *stackPlan) findHoldUp() {
 	if len(unopposed.LeftOut) == 0 || !s.whole.WouldHoldUp(s.outline, unopposed) {
 		return
 	}
-	first := max(slices.IndexFunc(unopposed.LeftOut, func(it *plan.Item) bool { return !it.IsCleanUp() }), 0)
-	s.holdsUp = s.qualified(unopposed.LeftOut[first])
+	blocker := slices.IndexFunc(unopposed.LeftOut, s.step.Change.IsHeldUpBy)
+	if blocker < 0 { // Later stacks wait indirectly, for example for a delete that a ticked row needs.
+		blocker = slices.IndexFunc(unopposed.LeftOut, func(it *plan.Item) bool { return !it.IsCleanUp() && !it.MayKeepLogs() })
+	}
+	s.holdsUp = s.qualified(unopposed.LeftOut[max(blocker, 0)])
 }
 
 func (s *stackPlan) comesAfter(other *stackPlan) bool {

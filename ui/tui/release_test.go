@@ -162,3 +162,26 @@ func TestTheHistorySaysThatOnlyTheFailedStackWentBack(t *testing.T) {
 		w.open("").size(120, 40).press("h").sees("deploy failed, rolled back in part")
 	})
 }
+
+func TestKeptLogsAreNoBlockerOfARollback(t *testing.T) {
+	inWorld(t, func(w *world) {
+		release := func(name string, days int) {
+			topic := "apiTopic: {Type: AWS::SNS::Topic, Properties: {TopicName: topic-" + name + "}}"
+			w.chain(map[string][]string{
+				"data": {role("data", "Description: "+name)},
+				"api":  {logs("apiLogs", days), topic, role("api", "Description: "+name)},
+			})
+		}
+		release("old", 7)
+		w.deployWithYes()
+		time.Sleep(time.Hour)
+		release("new", 30)
+		w.openApp().on("apiTopic").press("space D Y").finish()
+		time.Sleep(time.Hour)
+		u := w.open("").press(":").enters("rollback").sees("waits for api:apiTopic")
+		u.on("apiTopic").press("space D Y").finish().sees("rolled back in part")
+		if w.hasNewRole() || strings.Contains(asJSON(w.cloud.State().Resources), "topic-new") {
+			w.Error("a role or the topic still has the release")
+		}
+	})
+}
