@@ -48,15 +48,17 @@ func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
 }
 
 // addRollback replaces the items of the resources that a rollback's plan covers. The other items stay, because a
-// rollback's plan omits what earlier deploys have left over.
+// rollback's plan omits what earlier deploys have left over. A resource whose removal is blocked is still needed, such
+// as the last outbound rule of a security group.
 func (d *Deployed) addRollback(run *record.Execution, p *Plan) {
+	items := slices.DeleteFunc(p.Items, func(it Item) bool { return it.Removal && !it.CanRun() })
 	covered := map[string]bool{}
-	for i := range p.Items {
-		covered[p.Items[i].ID] = true
+	for i := range items {
+		covered[items[i].ID] = true
 	}
 	others := slices.DeleteFunc(d.Items, func(it Item) bool { return covered[it.ID] })
 	d.Run = run
-	d.Items = slices.Concat(others, p.Items)
+	d.Items = slices.Concat(others, items)
 }
 
 // Dropped returns the logical IDs that the last deploy planned to remove because its template no longer declares them.
