@@ -53,7 +53,9 @@ func TestASavedPlanWithASecondReferenceIsStaleIfTheLiveValueHasChanged(t *testin
 func TestADeployWithoutChangesStoresTheJSONAroundASecret(t *testing.T) {
 	eachWithReferences(t, func(p *pinned) {
 		export := []string{"export", "api", "--to-cloudformation", "--dry-run"}
-		p.exits(deploy.ExitBlocked, export...)
+		if p.release == "fab9b27c" { // Later versions store that JSON at once.
+			p.exits(deploy.ExitBlocked, export...)
+		}
 		p.approved(deploy.ExitDone, "deploy", p.path("api.yaml"))
 		p.wantSent()
 		p.exits(deploy.ExitDone, export...)

@@ -182,12 +182,13 @@ func TestAnOldVersionWhoseDeleteWasRefusedComesBack(t *testing.T) { // S23
 	})
 }
 
-func TestWhatIsGoneComesBackOnlyByADeploy(t *testing.T) { // S24
+func TestWhatIsGoneNeedsRecreateOrADeploy(t *testing.T) { // S24
 	inRollbackWorld(t, func(w rollbackWorld) {
 		good := w.deploy(replaced("a"))
 		back := w.planRollback(w.deploy(replaced("b")))
-		if it := w.wantItem(back, "Queue", action.Blocked, words.RollbackOldOneGone); !strings.Contains(it.Detail, "--as-of "+good) {
-			w.Error(it.Detail)
+		it := w.wantItem(back, "Queue", action.Blocked, words.RollbackOldOneGone)
+		if !strings.Contains(it.Detail, "--recreate") || strings.Contains(it.Detail, "--as-of") {
+			w.Errorf("want only the advice to recreate: %s", it.Detail)
 		}
 		w.wantItem(back, "Url", action.Blocked)
 
