@@ -127,7 +127,8 @@ $(notdir $(wildcard .ci/tasks/*)):
 	@.ci/tasks/$@
 
 # `make -j3 explore` runs three searches side by side.
-explore: $(addprefix explore-,schedules mutants edits stops operator secrets kills lives faults flips attempts locks power-cut) ## Run the long searches, which take hours
+SEARCHES := schedules mutants edits stops operator secrets kills lives faults flips attempts locks power-cut
+explore: $(addprefix explore-,$(SEARCHES)) ## Run the long searches, which take hours
 explore-%: GOFLAGS := $(LEAN) $(USER_FLAGS)
 explore-%:
 	@.ci/explore $*

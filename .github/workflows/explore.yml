@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        search: [operator, edits, schedules, mutants]
+        search: [operator, edits, schedules, mutants, stops, secrets, attempts, locks]
     steps:
       - uses: actions/checkout@v5
         with:
