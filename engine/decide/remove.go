@@ -161,7 +161,11 @@ func (s *Subject) planDelete(it *plan.Item, obs *resource.Observation) {
 	// A record that was restored from a tombstone for deletion (ToDelete) is not part of a replacement. It is retired
 	// only because its logical ID has another record.
 	if s.replaced() && !s.Record.ToDelete {
-		it.Explain(words.OldOneDeleted.With())
+		why := words.OldOneDeleted
+		if s.Record.RolledBack {
+			why = words.OrphanRolledBack
+		}
+		it.Explain(why.With())
 	}
 	calls, err := s.deleteCalls(obs, it.Order)
 	it.Calls = calls

@@ -160,6 +160,8 @@ func TestTheRightPolicyDecidesARemoval(t *testing.T) {
 	s.when("the template still wants that successor", successor(refused, declared)).plans(deletes)
 	s.when("another generation's successor was refused", generation(4, "sales", refused)).plans(deletes)
 	s.when("it was rolled back", generation(1, "old")).plans(deletes)
+	s.when("a rollback has left it", generation(1, "old"), func(w *world) { w.record.RolledBack = true }).
+		plans(deletes).says(words.OrphanRolledBack).omits(words.OldOneDeleted)
 	s.when("the user deletes it as an orphan", successor(), selectedOrphan).plans(deletes).omits(words.OldOneDeleted)
 }
 
