@@ -4,15 +4,18 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
@@ -119,6 +122,7 @@ func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, ch
 			s.printf("%s", describe.LeftReplacement(status))
 		}
 	}
+	s.reportRunningStacks(ctx, list)
 	if j.Confirmed > 0 {
 		s.printf("Confirmed: %s gone.", words.Plural(j.Confirmed, "deleted resource is", "deleted resources are"))
 	}
@@ -129,6 +133,20 @@ func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, ch
 	case j.Unconfirmed > 0:
 		s.printf("%s deleted. The next run checks that AWS has finished. To check without a run: %s",
 			words.Plural(j.Unconfirmed, "resource is", "resources are"), s.app.Line(list.CheckArgs()...))
+	}
+}
+
+// reportRunningStacks names the stacks whose records the list omits.
+func (s *session) reportRunningStacks(ctx context.Context, list *repair.OrphanList) {
+	var running []string
+	for _, lock := range optional.Value(s.app.Locks(ctx, "")) {
+		isListed := list.Stack.IsZero() || lock.Stack == list.Stack
+		if isListed && lock.Alive == resource.Yes {
+			running = append(running, lock.Stack.Name)
+		}
+	}
+	if len(running) > 0 {
+		s.printf("%s", describe.StillRunning(strings.Join(running, ", ")))
 	}
 }
 

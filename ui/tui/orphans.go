@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
@@ -27,8 +28,9 @@ import (
 // orphansScreen collects answers for what no stack manages.
 type orphansScreen struct {
 	sheet
-	runsSeen    int    // model.runsEnded at the last check
-	deploysSeen string // deploysNow at the last check
+	runsSeen    int      // model.runsEnded at the last check
+	deploysSeen string   // deploysNow at the last check
+	runningSeen []string // the stacks that have been running since the last check
 	// leftReplacements has the commands that explain what rollbacks have left, if there are no orphans.
 	leftReplacements []string
 }
@@ -82,6 +84,7 @@ func (m *model) openOrphans() {
 func (s *orphansScreen) refresh() {
 	s.runsSeen = s.runsEnded
 	s.deploysSeen = s.deploysNow()
+	s.runningSeen = s.runningStacks()
 	load(&s.view, "checking AWS", s.read(true), func(topics []*topic) {
 		s.take(topics)
 		if len(topics) == 0 {
@@ -109,7 +112,10 @@ func (s *orphansScreen) tick() {
 	if len(s.deploys)+len(s.unendedDeploys()) > 0 { // Their rows follow the store, without waiting for AWS.
 		s.arrange()
 	}
-	storeHasChanged := s.runsSeen != s.runsEnded || s.deploysSeen != s.deploysNow()
+	running := s.runningStacks()
+	s.runningSeen = lists.Unique(append(s.runningSeen, running...))
+	runHasEnded := s.runsSeen != s.runsEnded || len(s.runningSeen) > len(running)
+	storeHasChanged := runHasEnded || s.deploysSeen != s.deploysNow()
 	if (s.idle() && storeHasChanged) || s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.orphan.Seen.Until })) {
 		s.refresh()
 	}
@@ -360,6 +366,11 @@ func (s *orphansScreen) frame() widget.Frame {
 	f := s.sheet.frame()
 	f.Title = "Orphans: what no stack manages"
 	f.Place = place("orphans", plain("of all stacks"), warn(s.attention()))
+	running := s.runningStacks()
+	if len(running) > 0 {
+		f.Banner.Title = "Incomplete list"
+		f.Banner.Lead.Say(theme.Plain, describe.StillRunning(some(running)))
+	}
 	if st := s.selectedDeploy(); st != nil {
 		f.Detail = s.deployDetail(st)
 		return f
@@ -372,8 +383,8 @@ func (s *orphansScreen) frame() widget.Frame {
 		f.Detail.Lead.Say(theme.Plain, "Reclaim remembers a resource that was deleted or not found, in case a request "+
 			"to create it runs late. A retained version stays in AWS, as its policy asks.")
 	}
-	if len(s.topics)+len(s.deploys) == 0 && s.busy == "" {
-		f.Detail.Lead.Say(theme.Plain, s.whyEmpty())
+	if len(s.topics)+len(s.deploys)+len(running) == 0 && s.busy == "" {
+		f.Detail.Lead.Say(theme.Plain, "No orphans. Every resource belongs to a stack.")
 		for _, status := range s.leftReplacements {
 			f.Detail.Lead.Say(theme.Warn, describe.LeftReplacement(status))
 		}
@@ -392,12 +403,10 @@ func (s *orphansScreen) frame() widget.Frame {
 	return f
 }
 
-// whyEmpty explains an empty list. The records of a stack are not listed during a run, which may yet leave orphans.
-func (s *orphansScreen) whyEmpty() string {
-	if len(s.runs) > 0 {
-		return "No orphans so far. Still running: " + some(lists.Map(s.runs, (*runScreen).name)) + "."
-	}
-	return "No orphans. Every resource belongs to a stack."
+// runningStacks names the stacks that a live process is changing. Their records are not listed meanwhile.
+func (s *orphansScreen) runningStacks() []string {
+	running := lists.Filter(s.home.stacks, func(st *stack) bool { return st.lockedBy(resource.Yes) || s.isDestroying(st.ID) })
+	return slices.Sorted(slices.Values(lists.Map(running, func(st *stack) string { return st.word })))
 }
 
 func (s *orphansScreen) openReasons() {

@@ -57,9 +57,19 @@ func TestKilledPreviewsAreDestroyedOneAfterAnotherWithoutWaiting(t *testing.T) {
 		for _, name := range previews {
 			u.press("X Y D Y").enters(name).press("esc").seesNo(name + " stack")
 		}
-		u.sees("Still running: pr-9, pr-10")
+		u.sees("Still running: pr-10, pr-9").picture("orphans-running")
 		u.sent("DeleteBucket", "DeleteBucket", "DeleteTopic", "DeleteTopic").wait(time.Second).settle()
 		u.sees("nothing to do:", "2 not found").seesNo("need").press("esc").seesNo("need")
+	})
+}
+
+func TestTheOrphansFollowARunOfAnotherProcess(t *testing.T) {
+	inWorld(t, func(w *world) {
+		awaitRun := w.interruptShop(firstDeploy, lockCase{isLive: true, seen: resource.Yes})
+		defer awaitRun()
+		u := w.open("").press("o").sees("Still running: shop").seesNo("Absent", "Every resource")
+		awaitRun()
+		u.wait(3 * time.Second).settle().sees("Absent").seesNo("Still running")
 	})
 }
 

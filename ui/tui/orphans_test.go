@@ -92,7 +92,7 @@ func TestAnOrphanInUseCannotBeDeleted(t *testing.T) {
 func TestOrphansFollowARunThatEndsBehindThem(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
-		w.open("").press("enter 1 tab 1 D Y esc o").sees("No orphans").finish().wait(time.Second).settle().sees("TrailLogs")
+		w.open("").press("enter 1 tab 1 D Y esc o").sees("Still running: orders").finish().wait(time.Second).settle().sees("TrailLogs")
 	})
 }
 

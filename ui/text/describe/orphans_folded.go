@@ -37,3 +37,8 @@ func NothingToDo(tombstones []*record.Tombstone) string {
 func LeftReplacement(statusCommand string) string {
 	return "A rollback has left the new resource of a replacement. For the next step, run: " + statusCommand
 }
+
+// StillRunning says that a list of orphans omits the records of some stacks, because a run is changing those stacks.
+func StillRunning(stacks string) string {
+	return "Still running: " + stacks + ". More orphans may be listed afterwards."
+}
