@@ -20,7 +20,8 @@ const (
 	maxInline  = 4 << 20  // characters
 )
 
-// Expand implements resource.Expander. It adds the archive's hash. Code in S3 and images get none, since that would take a download.
+// Expand implements resource.Expander. It adds the archive's hash. Code in S3 and images get none, since that would take
+// a download. Nor does code that refers to a secret, because the secret is filled in only when the code is sent (S32).
 func (p *function) Expand(_ context.Context, params value.Map) (value.Map, error) {
 	params = params.Without("CodeSha256")
 	code := params["Code"]
@@ -34,7 +35,7 @@ func (p *function) Expand(_ context.Context, params value.Map) (value.Map, error
 	if err != nil { // a dependency may still have to build it
 		return params.With("CodeSha256", value.Wait("Code")), err
 	}
-	if content == nil {
+	if content == nil || code.HasReference() {
 		return params, nil
 	}
 	sum := value.Of(hash(content))
