@@ -51,7 +51,7 @@ func (t *task) owe(s *decide.Subject, w decide.Work) {
 	rec := s.Record
 	t.beforeUpdate = cmp.Or(t.beforeUpdate, rec.Clone())
 	rec.PendingRollout = w.ToRecord(s)
-	rec.Pending = state.NextPending(rec, t.env.Sealer.SealMap(s.Desired))
+	rec.Pending = state.NextPending(rec, s.Desired, t.env.Sealer)
 	rec.DependsOn = union(rec.DependsOn, s.Refs) // Until the work ends, the object uses both the old and the new dependencies.
 	if rec.Status == record.Created || rec.Status == record.Retired {
 		rec.Status = record.Updating

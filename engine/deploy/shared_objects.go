@@ -128,7 +128,7 @@ func (t *task) announceUnlisting(ctx context.Context, s *decide.Subject) ending 
 	areKept := func() []bool { return lists.Map(dropped, func(m plan.Member) bool { return len(s.Keepers(m)) > 0 }) }
 	decided := areKept()
 	s.Record.Status = record.Updating
-	s.Record.Pending = state.NextPending(s.Record, t.env.Sealer.SealMap(s.Desired))
+	s.Record.Pending = state.NextPending(s.Record, s.Desired, t.env.Sealer)
 	if end := t.commitLeaving(ctx, s); end.ended() {
 		return end
 	}

@@ -62,7 +62,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		if len(it.SideEffects) > 0 {
 			s.NoteLasting(rec, resource.WithUpdate)
 		}
-		rec.Pending = state.NextPending(rec, t.env.Sealer.SealMap(s.Desired))
+		rec.Pending = state.NextPending(rec, s.Desired, t.env.Sealer)
 		//seed:pending-secrets
 		rec.AddPendingSecrets(t.secretHashes(s.Desired, u.resolved, u.written, nil))
 		rec.DependsOn = union(rec.DependsOn, s.Refs) // Until the update ends, the object may use both the old and the new dependencies.

@@ -44,12 +44,32 @@ func SentParams(r *record.Record) value.Map {
 }
 
 // NextPending returns the pending params to record when a write of desired begins. An earlier unfinished write may have
-// been applied, so its pending value is kept where desired merely restores the deployed value (S31).
-func NextPending(r *record.Record, desired value.Map) value.Map {
+// been applied, so its pending value is kept where desired merely restores the deployed value (S31). The result is sealed.
+func NextPending(r *record.Record, desired value.Map, sealer value.Sealer) value.Map {
+	desired = sealer.SealMap(desired)
 	if len(r.Pending) > 0 {
 		desired = changedParams(desired, r.Params, r.Pending)
+		desired = sealer.SealMap(markReplacedSecrets(desired, r.Pending))
 	}
 	return JoinMembers(r.Pending, desired)
+}
+
+// markReplacedSecrets marks each value of desired as sensitive that replaces a pending secret. AWS may have that secret
+// until a write succeeds, and only the pending params can tell a comparison to hide the read (S32). Lists need no mark,
+// because JoinMembers keeps their pending members.
+func markReplacedSecrets(desired, pending value.Map) value.Map {
+	for name, v := range desired {
+		earlier := pending[name]
+		switch {
+		case !earlier.HasSecret():
+		case earlier.Kind() == value.List && v.Kind() == value.List:
+		case earlier.Kind() == value.Object && v.Kind() == value.Object:
+			desired = desired.With(name, value.OfMap(markReplacedSecrets(v.Fields(), earlier.Fields())))
+		case !v.HasSecret():
+			desired = desired.With(name, v.AsSensitive())
+		}
+	}
+	return desired
 }
 
 // changedParams returns the parts of desired that differ from deployed.
