@@ -62,10 +62,12 @@ func guardModes(terminal *os.File) (restore func()) {
 	}
 }
 
+// attach lets a command prompt on these files, and makes a cancellation reach the command's children too.
 func attach(in, out *os.File) func(*exec.Cmd) {
 	return func(cmd *exec.Cmd) {
 		cmd.Stdin = in
 		cmd.Stderr = out
+		cmd.Cancel = func() error { return terminateTree(cmd.Process) }
 	}
 }
 

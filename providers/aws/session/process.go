@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"os/exec"
-	"syscall"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -45,7 +44,6 @@ const exitGrace = 2 * time.Second
 
 func (p process) run(ctx context.Context, connect func(*exec.Cmd)) (aws.Credentials, error) {
 	cmd := exec.CommandContext(ctx, "sh", "-c", p.command)
-	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	cmd.WaitDelay = exitGrace
 	connect(cmd)
 	builder := processcreds.NewCommandBuilderFunc(func(context.Context) (*exec.Cmd, error) { return cmd, nil })

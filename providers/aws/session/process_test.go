@@ -1,9 +1,12 @@
 package session_test
 
 import (
+	"bufio"
 	"context"
+	"errors"
 	"os"
 	"path/filepath"
+	"syscall"
 	"testing"
 	"time"
 
@@ -87,5 +90,62 @@ func TestSharedKeysThatAWSRejectsAreForgotten(t *testing.T) {
 	signIns.AllowRetry()
 	if _, err := verifyTool(ctx, t); err != nil {
 		t.Error(err)
+	}
+}
+
+// lentTerminal is a command's terminal, on which nobody types.
+type lentTerminal struct{ signin.TTY }
+
+func (lentTerminal) IsFullScreen() bool { return false }
+
+func (l lentTerminal) Lend(_ context.Context, use func(signin.Console) error) error {
+	return use(l.TTY)
+}
+
+// A program that outlived its prompt would read the user's next password, or the next command for the shell.
+func TestAWithdrawnPromptEndsTheChildrenOfItsProcess(t *testing.T) {
+	testtool.Need(t, "ps")
+	home := withProcess(t, "GOOD")
+	writeIn(t, home, "tool.sh", `cd "$HOME"; sh ask.sh; exit 1`)
+	writeIn(t, home, "ask.sh", `trap 'echo ended >events; exit 1' TERM
+sleep 30 &
+echo asks >events
+wait
+echo "was left running" >events`)
+	events := filepath.Join(home, "events")
+	if err := syscall.Mkfifo(events, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	pipe, err := os.OpenFile(events, os.O_RDWR, 0) // As a writer too, the test never reads the end of the file.
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer pipe.Close()
+	null, err := os.OpenFile(os.DevNull, os.O_RDWR, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer null.Close()
+	signIns := signin.New()
+	signIns.SetTerminal(lentTerminal{signin.TTY{In: null, Out: null}})
+	s, err := session.Open(signin.With(t.Context(), signIns), session.Config{Profile: "tool"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	verified := make(chan error)
+	go func() {
+		_, err := s.Verify(t.Context())
+		verified <- err
+	}()
+
+	lines := bufio.NewScanner(pipe)
+	lines.Scan()
+	signIns.Withdraw()
+	if err := <-verified; !errors.Is(err, signin.ErrWithdrawn) {
+		t.Errorf("got %v, want a cancelled sign-in", err)
+	}
+	lines.Scan()
+	if lines.Text() != "ended" {
+		t.Errorf("the child %s", lines.Text())
 	}
 }
