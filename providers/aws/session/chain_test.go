@@ -122,6 +122,26 @@ func TestASignInThatEndsInTheMiddleNamesTheLogin(t *testing.T) {
 	}
 }
 
+// Signing in again would not help, because SSO issues a token to users who have no access to the profile's role.
+func TestAnUnassignedSSORoleNamesTheProfilesSettings(t *testing.T) {
+	portal := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("X-Amzn-Errortype", "ForbiddenException")
+		w.WriteHeader(http.StatusForbidden)
+		fmt.Fprint(w, `{"message": "No access"}`)
+	}))
+	t.Cleanup(portal.Close)
+	home := configured(t, portal.URL, corporate)
+	t.Setenv("AWS_ENDPOINT_URL_SSO", portal.URL)
+	signedIn(t, home, "corp", time.Now().Add(time.Hour))
+	for _, profile := range []string{"people", "chain"} {
+		_, err := open(t, session.Config{Profile: profile}).Verify(t.Context())
+		text := fmt.Sprint(err)
+		if !strings.Contains(text, "Deploy in account 123456789012") || !strings.Contains(text, "sso_role_name") {
+			t.Errorf("%s: got %v", profile, err)
+		}
+	}
+}
+
 // simulated is a cloud with a chain of two assumable roles.
 func simulated(t *testing.T) *awssim.Server {
 	t.Helper()

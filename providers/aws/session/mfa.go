@@ -28,7 +28,7 @@ type sentCodes struct{ sync.Map }
 
 func cannotPrompt(profile string) error {
 	return fmt.Errorf("the profile %s needs an MFA code, which Reclaim asks for only at a terminal, without --json or CI. "+
-		`Export the profile's keys, and then run Reclaim without a profile: `+
+		`Export the profile's keys, and then run Reclaim without a profile in its flags, variables or files: `+
 		`eval "$(aws configure export-credentials --profile %s --format env)"`, profile, command.Quote(profile))
 }
 

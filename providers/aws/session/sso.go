@@ -3,6 +3,7 @@ package session
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -38,11 +39,8 @@ func (s ssoSession) fetch(ctx context.Context, _ keyRequest) (aws.Credentials, e
 			o.HTTPClient = s.network
 		}
 	})
-	if api, ok := errors.AsType[smithy.APIError](err); ok && expiredCodes[api.ErrorCode()] {
-		return aws.Credentials{}, errSSOEnded
-	}
 	if err != nil {
-		return aws.Credentials{}, markOutage(ssoService, err)
+		return aws.Credentials{}, s.explain(err)
 	}
 	if out.RoleCredentials == nil {
 		return aws.Credentials{}, errors.New(ssoService + " returned no keys")
@@ -56,6 +54,22 @@ func (s ssoSession) fetch(ctx context.Context, _ keyRequest) (aws.Credentials, e
 		Expires:         time.UnixMilli(out.RoleCredentials.Expiration).UTC(),
 		CanExpire:       true,
 	}, nil
+}
+
+// explain tells an ended session from a role that the user lacks, and from an outage.
+func (s ssoSession) explain(err error) error {
+	api, hasResponded := errors.AsType[smithy.APIError](err)
+	switch {
+	case hasResponded && expiredCodes[api.ErrorCode()]:
+		return errSSOEnded
+	case hasResponded && api.ErrorCode() == "ForbiddenException":
+		return &SignInError{
+			Err: fmt.Errorf("%s gives you no access to the role %s in account %s",
+				ssoService, s.role.RoleName, s.role.AccountID),
+			Next: "check the profile's sso_account_id and sso_role_name, or ask for that permission set",
+		}
+	}
+	return markOutage(ssoService, err)
 }
 
 // token reads the token file, and renews the token if it has expired.
