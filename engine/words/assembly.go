@@ -12,8 +12,8 @@ var (
 	AssemblyNewer         = define("assembly.newer", "the assembly has version %1. Reclaim knows versions up to %2 and ignores newer fields")
 	AssemblyMissing       = define("assembly.missing-lookup", "the app used a dummy value for the lookup %1. %2")
 	AssemblyBesideMissing = define("assembly.beside-missing-lookup",
-		"the app ran without the results of these lookups: %1. The planned templates contain none of their dummy "+
-			"values, but can still be wrong if your code branches on those values.")
+		"the app ran without the results of these lookups: %1. Reclaim found none of their dummy values in the "+
+			"planned templates, which can still be wrong if your code transforms those values or branches on them.")
 	AssemblyPluginFailed = define("assembly.plugin-failed",
 		"a validation plugin of the app failed (%1), so no stack can be deployed. See %2, fix the cause, and run the app again")
 	AssemblyError     = define("assembly.error", "%1: the app reports an error: %2")
@@ -76,6 +76,12 @@ func HintLookupOrder(first, usable string) string {
 	}
 	return HintLookupAbsent + ". The app defines these stacks before " + first + ", which needs the value, so you can " +
 		"deploy them first by name: " + usable
+}
+
+// HintLookUpInAccount ends AssemblyMissing if the lookup is for another account than the caller's.
+func HintLookUpInAccount(wanted, caller string) string {
+	return "The lookup is for account " + wanted + ", but your credentials are for " + caller + ". Plan with a " +
+		"--profile or --role-arn for " + wanted + ", and commit cdk.context.json"
 }
 
 // HintLookUpWithPlan ends AssemblyMissing if the plan command can perform the lookup.

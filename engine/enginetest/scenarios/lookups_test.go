@@ -126,7 +126,7 @@ func (w *lookupWorld) playDenied() {
 
 func (w *lookupWorld) playForeign() {
 	w.writeApp("210987654321")
-	w.wantRefused(words.AssemblyMissing, words.HintLookUpWithCDK, "Borrower", "Reader")
+	w.wantRefused(words.AssemblyMissing, words.HintLookUpInAccount("210987654321", "123456789012"), "Borrower", "Reader")
 	w.deploy(deploy.ExitDone, "Shared")
 	w.wantSays(w.reclaim(deploy.ExitDone, "plan", w.Dir, "Branch"), words.AssemblyBesideMissing) // a limit of S52
 	w.WriteFile("cdk.context.json", `{"wanted": "from cdk synth"}`)

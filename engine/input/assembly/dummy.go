@@ -17,19 +17,23 @@ var libraryDummies = map[string]string{
 	HostedZoneProvider: `DUMMY`,
 	ZonesProvider:      `dummy1[a-c]`,
 	ImageProvider:      `ami-1234\b`,
-	ParameterProvider:  `dummy-value-for-`,
+	ParameterProvider:  `(?i)dummy[-_]value[-_]for[-_]`,
 	KeyProvider:        `1234abcd-12ab-34cd-56ef-1234567890ab`,
 }
 
 // dummyMatcher returns a function that reports whether a string contains the lookup's dummy value. It returns nil if
 // that value cannot be recognized.
+//
+// The library's own dummies are matched by their pattern, even if the manifest declares them. The rest of such a dummy
+// is a real name: any stack may use a hosted zone's domain, and an app may rewrite the slashes of a parameter's path.
 func (l Lookup) dummyMatcher() func(text string) bool {
-	// The declared dummy of a hosted zone includes the real domain name, which any stack may use.
-	needsPattern := l.Props.DummyValue == nil || l.Provider == HostedZoneProvider
-	if pattern := libraryDummies[l.Provider]; needsPattern && pattern != "" {
-		return regexp.MustCompile(pattern).MatchString
-	}
 	dummies := stringsIn(l.Props.DummyValue)
+	if pattern, isKnown := libraryDummies[l.Provider]; isKnown {
+		hasLibraryDummy := regexp.MustCompile(pattern).MatchString
+		if l.Props.DummyValue == nil || slices.ContainsFunc(dummies, hasLibraryDummy) {
+			return hasLibraryDummy
+		}
+	}
 	if len(dummies) == 0 {
 		return nil
 	}

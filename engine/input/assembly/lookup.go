@@ -27,6 +27,7 @@ type Lookup struct {
 	Query json.RawMessage `json:"-"`
 
 	outcome       outcome
+	callerAccount string   // set only if the outcome is foreign
 	firstMarked   string   // the path of the first stack that requested the lookup, or "" if no stack is marked
 	earlierStacks []string // the paths of the stacks that the app defines before every marked stack
 }
@@ -94,7 +95,8 @@ type outcome uint8
 
 const (
 	untried   outcome = iota // The assembly was only read, or the app ran offline.
-	skipped                  // The lookup is unsupported, turned off, or for another account.
+	skipped                  // The lookup is unsupported or turned off.
+	foreign                  // The lookup is for another account than the caller's.
 	found                    // AWS has the value.
 	defaulted                // AWS has no such value, and the lookup is optional.
 	absent                   // AWS has no such value, and the app requires it.
@@ -206,6 +208,10 @@ func (a *App) explainMissing(out *Assembly, results lookupResults) {
 		l := &out.Missing[i]
 		result := results[l.Key]
 		l.outcome = cmp.Or(result.outcome, skipped)
+		if a.Settings.lookups && l.isSupported() && l.Props.Account != a.Account {
+			l.outcome = foreign
+			l.callerAccount = a.Account
+		}
 		if !result.reason.IsZero() {
 			out.FailedLookups = append(out.FailedLookups, result.reason)
 		}

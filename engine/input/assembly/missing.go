@@ -119,6 +119,8 @@ func (l Lookup) hint(usableStacks func() []*Stack) string {
 		return words.HintLookupAbsent
 	case l.outcome == failed:
 		return words.HintLookupFailed
+	case l.outcome == foreign:
+		return words.HintLookUpInAccount(l.Props.Account, l.callerAccount)
 	case l.outcome == untried && l.isSupported():
 		return words.HintLookUpWithPlan(command.Flags{}.Line(command.Plan))
 	}

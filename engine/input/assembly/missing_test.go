@@ -12,6 +12,7 @@ import (
 func TestAMissingLookupRefusesOnlyTheStacksThatItMayAffect(t *testing.T) { // S52
 	const ofProd = `'account': 'prod'`
 	const zonesOfProd = ofProd + `, 'dummyValue': ['dummy1a', 'dummy1b']`
+	const parameterOfProd = ofProd + `, 'dummyValue': 'dummy-value-for-/org/Id'`
 	for name, c := range map[string]struct {
 		provider, props, template, nested, tags string
 		refused                                 bool
@@ -37,6 +38,14 @@ func TestAMissingLookupRefusesOnlyTheStacksThatItMayAffect(t *testing.T) { // S5
 		"brackets in JSON":    {props: ofProd + `, 'dummyValue': '[]'`, template: `'A': [], 'B': 'x = []'`},
 		"braces in JSON":      {props: ofProd + `, 'dummyValue': '{}'`, template: `'A': {}`, nested: `'A': 'f() {}'`},
 		"brackets as a value": {props: ofProd + `, 'dummyValue': '[]'`, template: `'A': '[]'`, refused: true},
+
+		"a real parameter": {provider: ParameterProvider, props: parameterOfProd, template: `'A': '/org/Id'`},
+		"a dummy that the app made a name of": {provider: ParameterProvider, props: parameterOfProd,
+			template: `'A': 'jobs-dummy-value-for--org-id'`, refused: true},
+		"a dummy that the app made a variable of": {provider: ParameterProvider, props: parameterOfProd,
+			template: `'A': 'DUMMY_VALUE_FOR__ORG_ID'`, refused: true},
+		"a parameter's own default": {provider: ParameterProvider, props: ofProd + `, 'dummyValue': 'basic'`,
+			template: `'A': 'basic'`, refused: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a, err := Read(folder(t, map[string]string{
