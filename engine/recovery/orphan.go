@@ -76,8 +76,8 @@ func (n *Named) renamed(id, typ string, key resource.Key) bool {
 }
 
 // Orphans lists a stack's orphans from the store alone, sorted by ID and generation. named is nil if the template is
-// unknown. While the lock's process is alive, the stack's records are not orphans.
-func Orphans(v record.View, stack record.StackID, named *Named, alive func(record.Owner) resource.Tri) ([]Orphan, error) {
+// unknown. While the lock's run is alive, the stack's records are not orphans.
+func Orphans(v record.View, stack record.StackID, named *Named, alive func(record.Lock) resource.Tri) ([]Orphan, error) {
 	records, _, err := v.Records(stack)
 	if err != nil {
 		return nil, err
@@ -94,7 +94,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	if err != nil {
 		return nil, err
 	}
-	f := orphanFinder{named: named, running: held && alive(lock.Owner) == resource.Yes}
+	f := orphanFinder{named: named, running: held && alive(lock) == resource.Yes}
 	if !held {
 		f.destroyed = destroyedBy(runs)
 	}

@@ -58,8 +58,8 @@ func TestWhichRecordsAreOrphans(t *testing.T) {
 		"a destroy crashed":     {lock: dead, runs: []record.Execution{{ID: "e-2", Verb: "destroy"}}, want: unfinished},
 	} {
 		v := orphanView{memoryView{records: all}, c.lock, c.runs}
-		list, err := Orphans(v, stack, c.named, func(o record.Owner) resource.Tri {
-			return map[string]resource.Tri{"dead": resource.No, "alive": resource.Yes, "far": resource.Perhaps}[o.Host]
+		list, err := Orphans(v, stack, c.named, func(h record.Lock) resource.Tri {
+			return map[string]resource.Tri{"dead": resource.No, "alive": resource.Yes, "far": resource.Perhaps}[h.Owner.Host]
 		})
 		var got []string
 		for _, o := range list {
@@ -81,7 +81,7 @@ func TestAnOldVersionWithoutASuccessorIsNotAnOrphan(t *testing.T) {
 		"the new one was refused or is uncertain": {records: []record.Record{of("Table", 1, record.Retired), of("Table", 2, record.Creating)}},
 		"the new one was given up":                {records: []record.Record{of("Table", 1, record.Retired)}, tombstones: tombstones},
 	} {
-		list, err := Orphans(orphanView{memoryView: v}, stack, nil, func(record.Owner) resource.Tri { return resource.No })
+		list, err := Orphans(orphanView{memoryView: v}, stack, nil, func(record.Lock) resource.Tri { return resource.No })
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -98,7 +98,7 @@ func TestATombstoneIsAnOrphan(t *testing.T) {
 	v := orphanView{memoryView: memoryView{tombstones: []record.Tombstone{{Stack: stack, ID: "Api", Type: "T", Gen: 1, Why: "abandoned",
 		Note: "ticket 7", Who: "ann", At: t0}}},
 		lock: &record.Lock{Stack: stack}}
-	list, err := Orphans(v, stack, nil, func(record.Owner) resource.Tri { return resource.Yes })
+	list, err := Orphans(v, stack, nil, func(record.Lock) resource.Tri { return resource.Yes })
 	if err != nil || len(list) != 1 || list[0].Kind != OrphanTombstone ||
 		list[0].Why != (words.Messages{words.OrphanDropped.With("ann", "let go"), words.OrphanNote.With("ticket 7")}).String() ||
 		list[0].Tombstone == nil {

@@ -29,6 +29,16 @@ func Replay(files Files, run string, visit func(event.Envelope)) error {
 	return err
 }
 
+// HasLeftLock reports whether a run has ended without releasing its lock.
+func HasLeftLock(files Files, run string) (bool, error) {
+	var lastLine []byte
+	_, err := files.ReadSpool(run, 0, func(line []byte) { lastLine = line })
+	var last event.Event
+	decode(func(e event.Envelope) { last = e.Event })(lastLine)
+	ended, hasEnded := last.(event.Ended)
+	return hasEnded && !ended.Released, err
+}
+
 // decode skips lines that it cannot decode: a newer version may have written them.
 func decode(visit func(event.Envelope)) func([]byte) {
 	return func(line []byte) {

@@ -108,7 +108,7 @@ func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, erro
 
 // StoredOrphans returns the result of recovery.Orphans, without the resources that another stack has taken over.
 func (rp *Repair) StoredOrphans(v record.View, id record.StackID, named *recovery.Named) ([]recovery.Orphan, error) {
-	found, err := recovery.Orphans(v, id, named, rp.IsAlive)
+	found, err := recovery.Orphans(v, id, named, rp.IsRunAlive)
 	if err != nil {
 		return nil, err
 	}

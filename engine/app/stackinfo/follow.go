@@ -56,7 +56,7 @@ func (si *Reader) Follow(ctx context.Context, lock record.Lock, sink event.Sink)
 		}
 		source = runevents.Journal(st, lock)
 	}
-	end, err := source.Follow(ctx, func() bool { return si.IsAlive(lock.Owner) == resource.No }, sink)
+	end, err := source.Follow(ctx, func() bool { return si.IsRunAlive(lock) == resource.No }, sink)
 	if end != nil {
 		o.Summary = end.Summary
 		o.Exit = end.Exit

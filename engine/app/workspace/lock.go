@@ -8,7 +8,9 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -87,10 +89,21 @@ func (ws *Workspace) LockOf(v record.View, id record.StackID) (*Lock, error) {
 	return ws.WithLiveness(h), nil
 }
 
-// WithLiveness returns a stored lock together with whether the lock's process still exists. For a team store, it also
-// sets LastWrite.
+// IsRunAlive reports whether a lock's run continues. A live process does not prove that, because a UI outlives a run
+// that could not release its lock, as after a team store's credentials have expired.
+func (ws *Workspace) IsRunAlive(h record.Lock) resource.Tri {
+	alive := ws.IsAlive(h.Owner)
+	st := ws.TeamStore()
+	if alive == resource.Yes && st != nil && optional.Value(runevents.HasLeftLock(st, h.Execution)) {
+		return resource.No
+	}
+	return alive
+}
+
+// WithLiveness returns a stored lock together with whether the lock's run continues. For a team store, it also sets
+// LastWrite.
 func (ws *Workspace) WithLiveness(h record.Lock) *Lock {
-	lock := &Lock{Lock: h, Alive: ws.IsAlive(h.Owner)}
+	lock := &Lock{Lock: h, Alive: ws.IsRunAlive(h)}
 	if st := ws.TeamStore(); st != nil {
 		lock.LastWrite = st.LastWrite(h.Stack)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/creack/pty"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/providers/awssim"
 	"reclaim/providers/providertest"
 	"reclaim/ui/cli"
 )
@@ -257,4 +258,28 @@ func (w *world) startAtTerminal(args []string) (keyboard *os.File, shown *output
 		code <- a.Run(ctx, args)
 	}()
 	return master, shown, code
+}
+
+// The UI's process outlives its run, so the process does not prove that the run continues.
+func TestTheUIRecoversItsOwnDeployThatCouldNotReleaseItsLock(t *testing.T) {
+	t.Parallel()
+	w := newSlowWorld(t)
+	w.file("app.yaml", teamTemplate)
+	w.withTeamStore()
+	s := w.terminal(120, 40)
+	respond := w.stall("CreateRole")
+	s.command("reclaim app.yaml")
+	s.shows("1 of 1 ticked")
+	s.confirms()
+	w.until("the create is sent", func() bool { return w.sent("CreateRole") == 1 })
+	w.sim.AddFault(awssim.Fault{Operation: "PutObject", Kind: awssim.Expired, Times: -1})
+	respond()
+	s.shows("store not writable", "R recover")
+	w.sim.ClearFaults()
+	wants(t, "the status in another terminal", w.run("status", "app").stdout, "--take-lock")
+	s.key("R", "deploy died", "all answered")
+	s.confirms()
+	s.shows("recovered: 1 of 1")
+	w.wantsSent("CreateRole", 1)
+	w.exits(0, "plan", "app.yaml", "--detailed-exitcode")
 }
