@@ -81,7 +81,7 @@ func HintLookupOrder(first, usable string) string {
 // HintLookUpInAccount ends AssemblyMissing if the lookup is for another account than the caller's.
 func HintLookUpInAccount(wanted, caller string) string {
 	return "The lookup is for account " + wanted + ", but your credentials are for " + caller + ". Plan with a " +
-		"--profile or --role-arn for " + wanted + ", and commit cdk.context.json"
+		"--profile or --role-arn for " + wanted + ", which saves the result in cdk.context.json, and commit that file"
 }
 
 // HintLookUpWithPlan ends AssemblyMissing if the plan command can perform the lookup.
