@@ -1,6 +1,6 @@
 //go:build long
 
-// Package bench times the real binary against baselines that do only the unavoidable work; see docs/performance.md. It reports ratios and
+// Package bench times the real binary against baselines that do only the unavoidable work; see docs/dev/benchmarks.md. It reports ratios and
 // asserts none in real time, so a busy machine fails no build. Baselines run as separate processes, to start as cold as the program.
 package bench
 

@@ -12,7 +12,7 @@ import (
 	"reclaim/store/s3test"
 )
 
-// BenchmarkTeamRequests counts what first deploys of orders.yaml ask of S3, for the costs in docs/performance.md.
+// BenchmarkTeamRequests counts what first deploys of orders.yaml ask of S3, for docs/dev/benchmarks.md.
 func BenchmarkTeamRequests(b *testing.B) {
 	binary(b)
 	orders, err := filepath.Abs("../../../testdata/stacks/orders.yaml")

@@ -1,6 +1,6 @@
 //go:build long
 
-// Package bench measures the terminal UI on a real store. docs/performance.md has the figures.
+// Package bench measures the terminal UI on a real store. docs/dev/benchmarks.md has the figures.
 package bench
 
 import (
