@@ -34,7 +34,7 @@ func TestMarkdownListsLossesFirst(t *testing.T) {
 	got := new(Page).Markdown(alone(p), command.Advice{Next: []string{"reclaim deploy --plan ci.plan"}}, "")
 	at := 0
 	for _, want := range []string{"**1 loses data**", "**1 blocked**", "**1 replace**", "**1 delete**", "1 unchanged", "1 unverified",
-		"#### LOSES DATA (1)", "loses log events", "#### " + describe.ClassOf(&p.Items[3]).Title() + " (1)", "name</code>",
+		"#### LOSES DATA (1)", "loses log events", "#### " + describe.ClassOf(&p.Items[3], "").Title() + " (1)", "name</code>",
 		"#### BLOCKED (1)", "Stuck=s-1", "#### ORDINARY (2)", "Made", "1 → 2",
 		"<details>", "<code>--allow-delete Gone --allow-data-loss Gone</code>", "<code>fate of swap-1</code>",
 		"<code>--allow-replace Swap=delete-first</code>", "</details>",

@@ -45,7 +45,7 @@ func (s *stackPlan) objectTitle(it *plan.Item) string {
 func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 	var out widget.Text
 	above, _ := sentences(it)
-	role := roleOf(describe.ClassOf(it)) // for the first sentence, which says what happens
+	role := roleOf(describe.ClassOf(it, s.outline.Account())) // for the first sentence, which says what happens
 	for _, sentence := range above {
 		out.Say(role, s.names.In(describe.WithShortID(it, sentence)))
 		role = theme.Plain

@@ -20,21 +20,26 @@ const everyone = "EVERYONE"
 const listedInRow = 3
 
 // AccessRow says in a few words what an item opens, the broadest first: "+ in tcp 22 from EVERYONE". It is "" unless the item
-// opens access. nameOf gives the name of a logical ID.
-func AccessRow(it *plan.Item, nameOf func(id string) string) string {
-	return grantMentions(lists.Filter(it.Access, exposure.Change.Opens), nameOf).merged().String()
+// opens access. account is that of the item's stack, or "". nameOf gives the name of a logical ID.
+func AccessRow(it *plan.Item, account string, nameOf func(id string) string) string {
+	opened := lists.Filter(it.Access, func(c exposure.Change) bool { return standsOut(c, account) })
+	return grantMentions(opened, account, nameOf).merged().String()
 }
+
+// accessRow is AccessRow for the entry's first resource.
+func (e *Entry) accessRow() string { return AccessRow(e.Item(), e.Stack.Account(), e.Stack.Names.Of) }
 
 // OpeningCount is "2 open access", or "" if nothing does. A row has only one heading, so those under the others count too,
 // such as the delete of a policy with a Deny.
 func (r *Review) OpeningCount() string {
+	opens := func(e *Entry) bool { return letsIn(e.Item(), e.Stack.Account()) }
 	count := 0
 	for _, s := range r.Sections {
 		if s.Class == OpensAccess {
 			count += s.Count
 			continue
 		}
-		count += len(lists.Filter(s.Entries, func(e *Entry) bool { return slices.ContainsFunc(e.Items, letsIn) }))
+		count += len(lists.Filter(s.Entries, func(row *Entry) bool { return slices.ContainsFunc(row.Resources(), opens) }))
 	}
 	if count == 0 {
 		return ""

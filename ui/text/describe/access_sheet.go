@@ -40,6 +40,8 @@ type AccessLine struct {
 	What, Reach  string
 	Note         string
 	Details      []AccessDetail // what the other members shorten or leave out
+
+	reach exposure.Reach
 }
 
 // AccessDetail is a labelled text.
@@ -66,7 +68,7 @@ func (r *Review) Access() AccessSheet {
 		for _, c := range e.Item().Access {
 			byArea[c.Area] = append(byArea[c.Area], r.accessLine(e, c))
 			counts[c.Effect]++
-			sheet.Opens = sheet.Opens || c.Opens()
+			sheet.Opens = sheet.Opens || standsOut(c, e.Stack.Account())
 		}
 	}
 	for _, a := range accessAreas {
@@ -106,7 +108,7 @@ func (r *Review) openedByDrift() (lines []AccessLine) {
 }
 
 func (r *Review) accessLine(e *Entry, c exposure.Change) AccessLine {
-	line := accessLine(e.Item(), c, e.Stack.Names.Of)
+	line := accessLine(e.Item(), c, e.Stack.Account(), e.Stack.Names.Of)
 	line.Stack = e.Stack
 	line.Subject = r.Qualified(e.Stack, line.Subject)
 	return line
@@ -143,8 +145,8 @@ func (l AccessLine) EffectWord() string { return effectWords[l.Effect] }
 // rank orders the lines of a section: the further a change opens access, the earlier it comes.
 func (l AccessLine) rank() int {
 	switch {
-	case l.Broad:
-		return 0
+	case l.reach > exposure.Limited:
+		return -int(l.reach)
 	case l.Opens:
 		return 1
 	case l.Effect != exposure.Same:
@@ -153,11 +155,12 @@ func (l AccessLine) rank() int {
 	return 3
 }
 
-func accessLine(it *plan.Item, c exposure.Change, nameOf func(id string) string) AccessLine {
+func accessLine(it *plan.Item, c exposure.Change, account string, nameOf func(id string) string) AccessLine {
 	named := func(text string) string { return exposure.Named(text, nameOf) }
 	what, reach := accessCells(c)
-	l := AccessLine{Item: it, Effect: c.Effect, Opens: c.Opens(), Broad: c.Broad, Sign: accessSigns[c.Effect],
+	l := AccessLine{Item: it, Effect: c.Effect, Opens: standsOut(c, account), Broad: c.Broad, Sign: accessSigns[c.Effect],
 		Subject: named(c.Subject), What: named(what), Reach: named(reach), Note: named(accessNote(c))}
+	l.reach = c.Reach(account)
 	l.Grants = (!c.Initial || len(c.ExistingData) > 0) && (c.Effect == exposure.Wider || c.Effect == exposure.Unclear)
 	detail := func(label, text string) {
 		if text != "" {

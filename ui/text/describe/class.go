@@ -56,20 +56,20 @@ func (c Class) Title() string {
 }
 
 // ClassOf returns the class of an item. One that needs an approval of its own goes by that approval, whatever else it does.
-// A superseded revision is as ordinary as an update.
-func ClassOf(it *plan.Item) Class { return classOf(it, rowChanges(it)) }
+// A superseded revision is as ordinary as an update. account is that of the item's stack.
+func ClassOf(it *plan.Item, account string) Class { return classOf(it, rowChanges(it), account) }
 
-func classOf(it *plan.Item, changes []Change) Class {
+func classOf(it *plan.Item, changes []Change, account string) Class {
 	if it.Outlook != nil {
-		return forecastClass(it, plannedClass(it, changes))
+		return forecastClass(it, plannedClass(it, changes, account))
 	}
 	if isNotCompared(it) {
 		return PartlyRead
 	}
-	return plannedClass(it, changes)
+	return plannedClass(it, changes, account)
 }
 
-func plannedClass(it *plan.Item, changes []Change) Class {
+func plannedClass(it *plan.Item, changes []Change, account string) Class {
 	switch {
 	case it.Action == action.Noop:
 		return Unchanged
@@ -78,7 +78,7 @@ func plannedClass(it *plan.Item, changes []Change) Class {
 	case it.LeavesData, slices.Contains(it.Needs, plan.GrantDataLoss):
 		return LosesData
 	case it.Superseded && it.Routine():
-		return routineClass(it, changes)
+		return routineClass(it, changes, account)
 	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
 		return Deletes
 	case slices.Contains(it.Needs, plan.GrantDeleteFirst): // A create that needs the place of a removed resource.
@@ -90,17 +90,19 @@ func plannedClass(it *plan.Item, changes []Change) Class {
 	case !it.NeedsOnlyYes():
 		return TakesOver
 	}
-	return routineClass(it, changes)
+	return routineClass(it, changes, account)
 }
 
 // letsIn reports whether an item opens access. Dropping a protection does not count.
-func letsIn(it *plan.Item) bool {
-	return slices.ContainsFunc(it.Access, func(c exposure.Change) bool { return c.Opens() && c.Area != exposure.Protection })
+func letsIn(it *plan.Item, account string) bool {
+	return slices.ContainsFunc(it.Access, func(c exposure.Change) bool {
+		return standsOut(c, account) && c.Area != exposure.Protection
+	})
 }
 
-func routineClass(it *plan.Item, changes []Change) Class {
+func routineClass(it *plan.Item, changes []Change, account string) Class {
 	switch {
-	case letsIn(it):
+	case letsIn(it, account):
 		return OpensAccess
 	case it.OpensAccess():
 		return DropsProtection

@@ -38,7 +38,7 @@ func TestAChangeThatNeedsAttentionIsNotOrdinary(t *testing.T) {
 		it := update(value.Path(c.path), quoted(t, c.old), quoted(t, c.new))
 		it.Type = "AWS::" + c.typ
 		var row string
-		if ClassOf(&it) == NeedsAttention {
+		if ClassOf(&it, "") == NeedsAttention {
 			row = Row(&it)
 		}
 		if row != c.row {

@@ -80,7 +80,7 @@ func DeployedRow(r *stackinfo.Resource, table *names.Table) string {
 // driftRow names what somebody has changed. Access that was opened matters more than the rest.
 func driftRow(it *plan.DriftItem, table *names.Table) string {
 	changes := append(DriftChanges(it.Fields), OutsideChanges(it.Fields, false)...)
-	if opened := AccessRow(&plan.Item{Access: it.Access}, table.Of); opened != "" {
+	if opened := AccessRow(&plan.Item{Access: it.Access}, "", table.Of); opened != "" {
 		if more := len(changes) - len(it.Access); more > 0 {
 			return opened + ", and " + words.Count(more, "other change")
 		}

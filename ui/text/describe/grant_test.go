@@ -21,7 +21,7 @@ func TestTheRowOfAGrantSaysTheKindOfAccessAndHidesNoOtherAction(t *testing.T) {
 	} {
 		grant := exposure.Change{Kind: exposure.Statement, Effect: exposure.Wider, Actions: strings.Fields(actions),
 			Resources: []string{"${Orders}", "${Orders}/index/*"}}
-		if got := AccessRow(&plan.Item{Access: []exposure.Change{grant}}, strings.Clone); got != want {
+		if got := AccessRow(&plan.Item{Access: []exposure.Change{grant}}, "", strings.Clone); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

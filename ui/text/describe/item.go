@@ -49,7 +49,7 @@ func intendedSign(it *plan.Item, changes []Change) string {
 }
 
 // Row says in a few words what an item changes, or would if it were not blocked. A loss comes first.
-func Row(it *plan.Item) string { return row(it, editsOf(it, rowChanges(it), nil), nil) }
+func Row(it *plan.Item) string { return row(it, editsOf(it, rowChanges(it), "", nil), nil) }
 
 // rowChanges are the changes that an item's row may name. A create has none: all of it is new.
 func rowChanges(it *plan.Item) []Change {
@@ -104,7 +104,7 @@ func ownRow(it *plan.Item, edits string, names *names.Table) string {
 	case action.Create:
 		return cmp.Or(loss, createRow(it, edits, names))
 	case action.Delete:
-		opened := AccessRow(it, names.Of)
+		opened := AccessRow(it, "", names.Of) // A delete grants nothing to another account.
 		if loss != "" {
 			return words.Join("; ", loss, opened, why)
 		}
@@ -178,7 +178,7 @@ func openedByDelete(it *plan.Item) string {
 	if it.Action != action.Delete || !it.OpensAccess() {
 		return ""
 	}
-	return "This opens access: " + AccessRow(it, func(id string) string { return id }) + "."
+	return "This opens access: " + AccessRow(it, "", func(id string) string { return id }) + "."
 }
 
 // Reasons are the sentences that say more than an item's action, loss and list of changes. Messages with a code in omit are left out.

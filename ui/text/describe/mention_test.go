@@ -71,7 +71,7 @@ func TestASwitchIsJudgedByAllItsReadableValues(t *testing.T) {
 		it := update("", value.Value{}, value.Value{})
 		it.Type = c.typ
 		it.Fields = c.fields
-		if got := ClassOf(&it); got != c.want {
+		if got := ClassOf(&it, ""); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got.Title(), c.want.Title())
 		}
 	}

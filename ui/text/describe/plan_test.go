@@ -55,8 +55,8 @@ func TestARowSaysWhatChangesOldBeforeNew(t *testing.T) {
 		"policy t - s3:Put":       {"Policies[PolicyName=t].PolicyDocument", allow(`"s3:Get","s3:Put"`), allow(`"s3:Get"`), Ordinary},
 	} {
 		it := update(c.path, parse(t, c.old), parse(t, c.new))
-		if got := Row(&it); got != want || ClassOf(&it) != c.class {
-			t.Errorf("%q under %s, want %q under %s", got, ClassOf(&it).Title(), want, c.class.Title())
+		if got := Row(&it); got != want || ClassOf(&it, "") != c.class {
+			t.Errorf("%q under %s, want %q under %s", got, ClassOf(&it, "").Title(), want, c.class.Title())
 		}
 	}
 }
@@ -76,7 +76,7 @@ func TestDriftIsNamedOnlyWhereItIsCertain(t *testing.T) {
 		it := update("P", value.Of(c.now), value.Of(c.template))
 		it.Fields[0].Recorded, it.Status = value.Of(c.recorded), c.status
 		it.Fields[0].Code = c.reason
-		if got := ClassOf(&it); got != c.want {
+		if got := ClassOf(&it, ""); got != c.want {
 			t.Errorf("%s: under %s", why, got.Title())
 		}
 	}

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -166,18 +167,15 @@ func sections(entries []*Entry, count func([]*Entry) int) []Section {
 		s := &byClass[class]
 		s.Class = Class(class)
 		s.Count = count(s.Entries)
-		slices.SortStableFunc(s.Entries, broadFirst)
+		slices.SortStableFunc(s.Entries, widestFirst)
 	}
 	return lists.Filter(byClass[:], func(s Section) bool { return len(s.Entries) > 0 })
 }
 
-// broadFirst puts what opens something to everyone before a grant to somebody.
-func broadFirst(a, b *Entry) int {
-	switch {
-	case a.Class != OpensAccess || a.broad == b.broad:
+// widestFirst orders the rows that open access: access for everyone comes first, and then access for outsiders.
+func widestFirst(a, b *Entry) int {
+	if a.Class != OpensAccess {
 		return 0
-	case a.broad:
-		return -1
 	}
-	return 1
+	return cmp.Compare(b.reach, a.reach)
 }

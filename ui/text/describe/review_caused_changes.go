@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -166,11 +167,12 @@ func (s *Stack) causesAcross(it *plan.Item) (causes []*Entry) {
 	return causes
 }
 
-// mayBeFolded reports whether a consequence needs no attention of its own. A permission that moves to a successor is no news unless it is broad.
+// mayBeFolded reports whether a consequence needs no attention of its own. A permission that moves to a successor is no
+// news unless it is broad or for outsiders.
 func mayBeFolded(e *Entry) bool {
 	it := e.Item()
 	mayDestroy := it.Loss != "" || it.MayBeReplaced()
-	hasOwnRisk := e.broad || mayDestroy || reachesFurther(it)
+	hasOwnRisk := e.reach > exposure.Limited || mayDestroy || reachesFurther(it)
 	hasOwnNews := hasForecastNews(it) || e.Unreadable > 0 || makesSecondOne(it) || it.MayAcceptFailure()
 	switch {
 	case hasOwnRisk, hasOwnNews:

@@ -53,7 +53,7 @@ type Entry struct {
 	edits   rowEdits  // the part of Change that lists edits; a fold has those of the resource that speaks for it
 	code    *codeNews // see nameCode; may be nil
 	tags    string    // see tagEdit
-	broad   bool      // it opens something to everyone, or allows all actions of a service
+	reach   exposure.Reach
 }
 
 // Entry returns the entry of one of the stack's items.
@@ -62,11 +62,11 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		return e
 	}
 	changes := rowChanges(it)
-	edits := editsOf(it, changes, s.Names)
+	edits := editsOf(it, changes, s.Account(), s.Names)
 	unverified := Unverified(it.Fields)
 	e := &Entry{
 		Key:        s.Path + " " + it.ID + "/" + strconv.Itoa(it.Gen) + "/" + strconv.FormatBool(it.Removal),
-		Class:      classOf(it, changes),
+		Class:      classOf(it, changes, s.Account()),
 		Stack:      s,
 		Items:      []*plan.Item{it},
 		Sign:       intendedSign(it, changes),
@@ -80,7 +80,7 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		changes:    changes,
 		edits:      edits,
 		tags:       tagEdit(changes),
-		broad:      slices.ContainsFunc(it.Access, func(c exposure.Change) bool { return c.Opens() && c.Broad }),
+		reach:      reachOf(it, s.Account()),
 	}
 	for _, cause := range s.causesAcross(it) {
 		e.Causes = append(e.Causes, plan.Qualified(cause.Stack.Path, cause.Name))

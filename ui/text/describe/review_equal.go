@@ -48,7 +48,7 @@ func equalEntry(same []*Entry) *Entry {
 	fold.edits = first.edits
 	fold.nameRemainingWork()
 	if it.Action == action.Create {
-		fold.Change = cmp.Or(words.Join(": ", it.Why.Row(), AccessRow(it, first.Stack.Names.Of)), "new, identical except for the name")
+		fold.Change = cmp.Or(words.Join(": ", it.Why.Row(), first.accessRow()), "new, identical except for the name")
 	}
 	return fold
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -34,7 +35,7 @@ func newFold(kind EntryKind, key string, parts []*Entry) *Entry {
 		fold.Unverified += e.Unverified
 		fold.SameCode += e.SameCode
 		fold.Unreadable += e.Unreadable
-		fold.broad = fold.broad || e.broad
+		fold.reach = max(fold.reach, e.reach)
 		fold.Followers = append(fold.Followers, e.Followers...)
 		e.Followers = nil
 	}
@@ -144,11 +145,9 @@ const constructNoun = "construct"
 // describeConstruct names a fold after its route or its own resource, and says what it opens, its main settings, and what else it has.
 func (e *Entry) describeConstruct(path string) {
 	parts := e.Resources()
-	var opened, main string
+	opened := openedBy(parts)
+	var main string
 	for _, part := range parts {
-		if opened == "" || part.broad {
-			opened = cmp.Or(AccessRow(part.Item(), e.Stack.Names.Of), opened)
-		}
 		main = cmp.Or(main, keyProperties(part.Item(), mainParams))
 	}
 	if route := routeOf(parts); route != "" {
@@ -171,6 +170,23 @@ func (e *Entry) describeConstruct(path string) {
 		return strings.TrimPrefix(Nouns(len(same), same[0].Item().Type), "1 ")
 	})
 	e.Change = words.Join("; ", opened, main, lead+someTypes(counts))
+}
+
+// openedBy says what the parts of a construct open. It names all access for outsiders, and the widest of the rest.
+func openedBy(parts []*Entry) string {
+	var forOutsiders []string
+	var other string
+	widest := exposure.Powerful
+	for _, part := range parts {
+		switch {
+		case part.reach == exposure.ToOutsiders:
+			forOutsiders = append(forOutsiders, part.accessRow())
+		case other == "", part.reach >= widest:
+			other = cmp.Or(part.accessRow(), other)
+			widest = max(widest, part.reach)
+		}
+	}
+	return words.Join("; ", append(lists.Unique(forOutsiders), other)...)
 }
 
 // someTypes names the first types of a construct. The row opens to show all.

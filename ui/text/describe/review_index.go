@@ -70,7 +70,7 @@ func (d *derivations) findIndexEdits(resources []*Entry) {
 // onlyCauseOf returns the table for whose indexes alone a policy changes, or nil if the policy has another edit.
 func (t indexedTables) onlyCauseOf(e *Entry) (table *Entry) {
 	isRoutine := e.Class == Ordinary || e.Class == OpensAccess
-	if !isRoutine || e.broad || e.Unreadable > 0 {
+	if !isRoutine || e.reach > exposure.Limited || e.Unreadable > 0 {
 		return nil
 	}
 	for _, c := range e.changes {
@@ -120,7 +120,7 @@ func (t indexedTables) leadWithOwnAccess(e *Entry) {
 	own := *e.Item()
 	own.Access = slices.DeleteFunc(slices.Clone(own.Access), isOnlyOfIndexes)
 	if len(own.Access) < len(e.Item().Access) && own.OpensAccess() {
-		e.edits = editsOf(&own, e.changes, e.Stack.Names)
+		e.edits = editsOf(&own, e.changes, e.Stack.Account(), e.Stack.Names)
 		e.Change = row(&own, e.edits, e.Stack.Names) + "; also the new index"
 	}
 }

@@ -205,7 +205,7 @@ func unlessRenamed(from string, parts []*Entry) string {
 	}
 	risks := []string{otherwise}
 	for _, e := range parts {
-		risk := cmp.Or(e.Stack.Names.In(Loss(e.Item()).Row), AccessRow(e.Item(), e.Stack.Names.Of))
+		risk := cmp.Or(e.Stack.Names.In(Loss(e.Item()).Row), e.accessRow())
 		switch {
 		case risk == "":
 		case e.path() == from:

@@ -79,7 +79,7 @@ func TestARowNamesAGrantWithoutAConditionFirst(t *testing.T) {
 	always := exposure.Change{Kind: exposure.Statement, Effect: exposure.Wider, Actions: []string{"kms:Decrypt"}}
 	limited := exposure.Change{Kind: exposure.Statement, Effect: exposure.Wider, Actions: []string{"kms:Encrypt"}, Condition: "from one bucket"}
 	it := plan.Item{Access: []exposure.Change{limited, always}}
-	if got, want := AccessRow(&it, strings.Clone), "+ kms:Decrypt, + kms:Encrypt under a condition"; got != want {
+	if got, want := AccessRow(&it, "", strings.Clone), "+ kms:Decrypt, + kms:Encrypt under a condition"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 
 	"reclaim/engine/model/exposure"
@@ -12,19 +13,20 @@ import (
 
 // accessEdits decides which of an item's changes its row describes as access, instead of as edited properties.
 type accessEdits struct {
+	account       string // of the item's stack
 	changes       []Change
 	opened        []exposure.Change
 	narrowed      []exposure.Change
 	reconditioned []exposure.Change // grants that existed before, under another condition
 }
 
-func accessEditsOf(it *plan.Item, changes []Change) accessEdits {
-	a := accessEdits{changes: changes}
+func accessEditsOf(it *plan.Item, changes []Change, account string) accessEdits {
+	a := accessEdits{account: account, changes: changes}
 	for _, access := range it.Access {
 		if access.Effect == exposure.Narrower && access.Kind != exposure.Setting {
 			a.narrowed = append(a.narrowed, access)
 		}
-		if !access.Opens() {
+		if !standsOut(access, account) {
 			continue
 		}
 		editsItsCondition := func(c Change) bool { return c.affects(access) && c.editsCondition() }
@@ -85,7 +87,7 @@ func (a accessEdits) editsAffecting(access exposure.Change) (count int) {
 
 // mentions names the opened access, and counts the rules that the same properties revoke.
 func (a accessEdits) mentions(nameOf func(id string) string) mentions {
-	out := grantMentions(a.opened, nameOf)
+	out := grantMentions(a.opened, a.account, nameOf)
 	revoked := lists.Filter(a.narrowed, func(rule exposure.Change) bool {
 		return slices.ContainsFunc(a.changes, func(c Change) bool {
 			isListed := c.Drift || a.isConditionEdit(c)
@@ -100,13 +102,13 @@ func (a accessEdits) mentions(nameOf func(id string) string) mentions {
 
 // grantMentions names opened access, the broadest first. A row may shorten or count only the further grants that are
 // limited to some resources or addresses.
-func grantMentions(opened []exposure.Change, nameOf func(id string) string) (out mentions) {
+func grantMentions(opened []exposure.Change, account string, nameOf func(id string) string) (out mentions) {
 	opened = matchesFirst(opened, func(c exposure.Change) bool { return c.Condition == "" })
-	opened = matchesFirst(opened, func(c exposure.Change) bool { return c.Broad })
+	slices.SortStableFunc(opened, func(a, b exposure.Change) int { return cmp.Compare(b.Reach(account), a.Reach(account)) })
 	for i, c := range opened {
-		m := warning(accessSummary(c))
+		m := warning(grantSummary(c, account))
 		switch {
-		case i == 0, c.Broad, c.Deny:
+		case i == 0, c.Reach(account) > exposure.Limited, c.Deny:
 		case c.Kind == exposure.Statement:
 			m.name = "+ " + actionsByKind(c.Actions)
 			m.property = "access"

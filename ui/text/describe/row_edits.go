@@ -22,10 +22,10 @@ func (r rowEdits) String() string { return words.Join(": ", r.consequence, r.lis
 
 // editsOf orders an item's edits: what forces a replacement, what opens access, what is switched off, what needs
 // attention or undoes drift, other edits, what follows from other resources, and last the tags.
-func editsOf(it *plan.Item, changes []Change, names *names.Table) rowEdits {
+func editsOf(it *plan.Item, changes []Change, account string, names *names.Table) rowEdits {
 	var forcing, conditions, switched, urgent, edited, following, tagged mentions
 	editsIndex := slices.ContainsFunc(changes, Change.isIndexEdit)
-	access := accessEditsOf(it, changes)
+	access := accessEditsOf(it, changes, account)
 	for _, c := range changes {
 		own := c.mentions
 		concern := concernOf(it, c)
@@ -61,9 +61,9 @@ func editsOf(it *plan.Item, changes []Change, names *names.Table) rowEdits {
 	return rowEdits{consequence: consequenceOf(it, changes), list: list.merged()}
 }
 
-// changesRow lists an item's edits without their consequence.
-func changesRow(it *plan.Item, changes []Change, names *names.Table) string {
-	return editsOf(it, changes, names).list.String()
+// changesRow lists the edits of the entry's first resource without their consequence.
+func (e *Entry) changesRow() string {
+	return editsOf(e.Item(), e.Resources()[0].changes, e.Stack.Account(), e.Stack.Names).list.String()
 }
 
 // asDrift marks the edits of a property whose outside change is undone.

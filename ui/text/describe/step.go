@@ -149,7 +149,7 @@ func StepsRow(e *Entry, steps []*repair.Step) string {
 	case own.Action == repair.StepCreate && own.Side == "" && own.State.HasStarted():
 		return words.Join(": ", result, e.settingsRow())
 	case own.Action == repair.StepMove:
-		return words.Join("; ", result, changesRow(e.Item(), e.Resources()[0].changes, e.Stack.Names))
+		return words.Join("; ", result, e.changesRow())
 	}
 	return result
 }
@@ -171,7 +171,7 @@ func (e *Entry) settingsRow() string {
 	mayBeReplaced := it.Action == action.Update && len(it.ReplacementRisks()) > 0
 	hasOutdatedRemark := followsFailure || mayBeReplaced || it.Unread
 	if len(losses) > 0 || !isPlain || hasOutdatedRemark {
-		return e.Stack.withoutHashes(changesRow(it, e.Resources()[0].changes, e.Stack.Names))
+		return e.Stack.withoutHashes(e.changesRow())
 	}
 	change := e.Change
 	if guess := e.Stack.Names.In(it.Why.Only(onlyTrueOfPlan...).Row()); guess != "" {
