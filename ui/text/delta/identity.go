@@ -1,6 +1,7 @@
 package delta
 
 import (
+	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
@@ -16,6 +17,14 @@ var usualIdentities = []identity{
 	{"Name", "Type", "SetIdentifier"}, {"PathPattern"}, {"ErrorCode"},
 }
 
+// actionTypes are the types of a load balancer's actions. In other lists, a Type is an ordinary property of an item.
+var actionTypes = []string{"authenticate-cognito", "authenticate-oidc", "fixed-response", "forward", "jwt-validation", "redirect"}
+
+// NamesItem reports whether a member with some text names its list item, whatever the other items are.
+func NamesItem(member, text string) bool {
+	return member == "Name" || member == "PathPattern" || (member == "Type" && slices.Contains(actionTypes, text))
+}
+
 // identityOf returns an identity that is unique in both lists, or nil.
 func identityOf(a, b []value.Value) identity {
 	if len(a) == 0 || len(b) == 0 {
@@ -27,7 +36,8 @@ func identityOf(a, b []value.Value) identity {
 		}
 	}
 	for _, name := range a[0].Fields().Keys() {
-		mayIdentify := strings.HasSuffix(name, "Name") || strings.HasSuffix(name, "Id") || strings.HasSuffix(name, "Key")
+		hasKeySuffix := strings.HasSuffix(name, "Name") || strings.HasSuffix(name, "Id") || strings.HasSuffix(name, "Key")
+		mayIdentify := hasKeySuffix || NamesItem(name, a[0].Fields().Text(name))
 		if id := (identity{name}); mayIdentify && id.isUniqueIn(a) && id.isUniqueIn(b) {
 			return id
 		}

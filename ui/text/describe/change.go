@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/text/delta"
 )
 
 // Change is one setting of a resource, as it is now and as it will be.
@@ -95,13 +96,15 @@ func namedSteps(path value.Path, fields []diff.Field) []value.Step {
 		if !step.Bracketed || step.Field != "" {
 			continue
 		}
-		namePath := pathOf(steps[:i+1]).Child("Name")
-		at := slices.IndexFunc(fields, func(f diff.Field) bool { return f.Path == namePath && f.Verdict == diff.Match })
-		if at < 0 {
-			continue
-		}
-		if name, plain := fields[at].Desired.Str(); plain {
-			named[i] = value.Step{Name: name, Field: "Name", Bracketed: true}
+		item := string(pathOf(steps[:i+1])) + "."
+		for j := range fields {
+			f := &fields[j]
+			member, isOfItem := strings.CutPrefix(string(f.Path), item)
+			name, isPlain := f.Desired.Str()
+			if isOfItem && isPlain && f.Verdict == diff.Match && delta.NamesItem(member, name) {
+				named[i] = value.Step{Name: name, Field: member, Bracketed: true}
+				break
+			}
 		}
 	}
 	return named

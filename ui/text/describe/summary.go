@@ -179,16 +179,21 @@ func (c Change) labelOf(e edit) string {
 // longLabel is how many characters of a label a row has room for.
 const longLabel = 28
 
-// rowLabel is what people call a setting. While that is long, what the setting lies in is left out.
+// rowLabel is what people call a setting. While that is long, what the setting lies in is left out. The path
+// pattern of a cache behaviour and the type of a listener's action stay, because their settings all read alike.
 func rowLabel(steps []value.Step) string {
 	label := words.Setting(string(pathOf(steps)))
+	var item string
 	for i := 1; i < len(steps) && len(label) > longLabel; i++ {
+		if outer := steps[i-1]; outer.Field == "PathPattern" || outer.Field == "Type" {
+			item = outer.Name
+		}
 		usersOwn := steps[i].Bracketed || steps[i-1].Name == "Variables"
 		if !usersOwn && !slices.Contains([]string{"Value", "Variables", "PolicyDocument"}, steps[i].Name) {
 			label = words.Setting(string(pathOf(steps[i:])))
 		}
 	}
-	return label
+	return words.Join(" ", item, label)
 }
 
 func pathOf(steps []value.Step) (path value.Path) {
@@ -230,8 +235,13 @@ func (g gaps) movement(n delta.Node) string {
 	return cmp.Or(old, `""`) + " → " + cmp.Or(new, `""`)
 }
 
-// distinctEnds leaves out the start that two ARNs, paths, images or generated names share.
+var uuid = lazy.Regexp(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
+
+// distinctEnds leaves out the start that two ARNs, paths, images or generated names share. Of two UUIDs it keeps the start.
 func distinctEnds(old, new string) (oldEnd, newEnd string) {
+	if uuid().MatchString(old) && uuid().MatchString(new) && old[:shortHashWidth] != new[:shortHashWidth] {
+		return shortHash(old) + "…", shortHash(new) + "…"
+	}
 	shared := sharedStart(old, new, ":/")
 	oldEnd = withShortHashes(old[shared:])
 	newEnd = withShortHashes(new[shared:])
