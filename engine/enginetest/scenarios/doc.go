@@ -4,6 +4,7 @@
 //   - drift: which outside changes a deploy keeps, and what its plan says about the others (S66).
 //   - expired: credentials that expire during a wait.
 //   - export: exports to CloudFormation.
+//   - grants: the heading of each kind of grant, on a new resource and on an existing one.
 //   - leaks: no private value reaches a pull request's comment or a CI log (S32).
 //   - lookups: a CDK lookup without a result lets no wrong value reach the cloud, and stops no unrelated stack (S52).
 //   - outage: a release outlasts a short outage.
