@@ -57,6 +57,14 @@ Orders:
     KeySchema: [{AttributeName: id, KeyType: HASH}]
     StreamSpecification: {StreamViewType: NEW_IMAGE}
   Harmless: *tags
+Carts:
+  Type: AWS::DynamoDB::GlobalTable
+  Properties:
+    BillingMode: PAY_PER_REQUEST
+    AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
+    KeySchema: [{AttributeName: id, KeyType: HASH}]
+    Replicas: [{Region: eu-west-1}]
+    StreamSpecification: {StreamViewType: NEW_IMAGE}
 Poller:
   Type: AWS::Lambda::EventSourceMapping
   Properties:
@@ -118,7 +126,8 @@ Site:
       Enabled: true
       Logging: {Bucket: logs.s3.amazonaws.com}
       Origins: [{Id: web, DomainName: a.example, CustomOriginConfig: {OriginProtocolPolicy: https-only}}]
-      DefaultCacheBehavior: &behavior {TargetOriginId: web, ViewerProtocolPolicy: https-only, ForwardedValues: {QueryString: false}}
+      DefaultCacheBehavior: &behavior {TargetOriginId: web, ViewerProtocolPolicy: https-only, ForwardedValues: {QueryString: false},
+        TrustedKeyGroups: [members]}
       CacheBehaviors: [{<<: *behavior, PathPattern: /api/*}]
   Harmless: *tags
 Http:
@@ -184,6 +193,31 @@ Balancer:
       - {Key: access_logs.s3.enabled, Value: "true"}
       - {Key: access_logs.s3.bucket, Value: logs}
   Harmless: *tags
+Staff:
+  Type: AWS::Cognito::UserPool
+  Properties: {AdminCreateUserConfig: {AllowAdminCreateUserOnly: true}}
+  Harmless: {EmailVerificationSubject: Welcome}
+Listener:
+  Type: AWS::ElasticLoadBalancingV2::Listener
+  Properties:
+    LoadBalancerArn: {Ref: Balancer}
+    Port: 443
+    Protocol: HTTPS
+    Certificates: [{CertificateArn: "arn:aws:acm:eu-west-1:123456789012:certificate/shop"}]
+    DefaultActions: &signedIn
+      - Type: authenticate-cognito
+        Order: 1
+        AuthenticateCognitoConfig: {UserPoolArn: {Fn::GetAtt: Staff.Arn}, UserPoolClientId: web, UserPoolDomain: staff}
+      - {Type: fixed-response, Order: 2, FixedResponseConfig: {StatusCode: "200"}}
+  Harmless: {Port: 8443}
+AdminPages:
+  Type: AWS::ElasticLoadBalancingV2::ListenerRule
+  Properties:
+    ListenerArn: {Ref: Listener}
+    Priority: 1
+    Conditions: [{Field: path-pattern, Values: [/admin/*]}]
+    Actions: *signedIn
+  Harmless: {Priority: 2}
 Database:
   Type: AWS::RDS::DBInstance
   Properties: {Engine: postgres, DBInstanceClass: db.t4g.small, AllocatedStorage: "20", MasterUsername: app,

@@ -107,11 +107,12 @@ func withValue(t *testing.T, old any, schema *registry.Property, path []value.St
 		return text
 	case isList:
 		edited := lists.Map(items, func(item any) any { return withValue(t, item, schema.Elem, path, text) })
-		if edited[0] == nil {
+		edited = slices.DeleteFunc(edited, func(item any) bool { return item == nil })
+		if len(edited) == 0 {
 			return nil
 		}
 		return edited
-	case path[0].Bracketed && old.(members)[path[0].Field] == path[0].Name:
+	case path[0].Bracketed && strings.HasPrefix(old.(members)[path[0].Field].(string), strings.TrimSuffix(path[0].Name, "*")):
 		return withValue(t, old, schema, path[1:], text)
 	case path[0].Bracketed:
 		return old

@@ -16,7 +16,7 @@ import (
 // grants no permission.
 type Switch struct {
 	Type        string
-	Path        value.Path // passes through lists, unless it selects an item by its key
+	Path        value.Path // passes through lists, unless it selects items by their key; a Type may end in *
 	Off         []string   // the values that switch it off, which may include Unset
 	Consequence string
 }
@@ -30,17 +30,38 @@ func markSwitches(it *plan.Item, changes []Change) {
 		return
 	}
 	for _, s := range Switches {
-		if s.Type != it.Type || !s.goesOff(it.Fields) {
+		if s.Type != it.Type {
 			continue
+		}
+		isAllOff := s.goesOff(it.Fields)
+		switchesOff := func(e edit) bool {
+			if !s.isEditedBy(e) {
+				return false
+			}
+			ofItem, isInItem := s.inItemOf(e)
+			return isAllOff || (isInItem && ofItem.goesOff(it.Fields))
 		}
 		for i := range changes {
 			c := &changes[i]
-			if slices.ContainsFunc(c.edits(false), s.isEditedBy) {
+			if slices.ContainsFunc(c.edits(false), switchesOff) {
 				c.switchedOff = append(c.switchedOff, s)
 				c.setMentions(c.summary())
 			}
 		}
 	}
+}
+
+// inItemOf limits the switch to the named list item that an edit of the switch lies in, such as one cache behaviour.
+// Otherwise any other item would keep the switch on.
+func (s Switch) inItemOf(e edit) (ofItem Switch, ok bool) {
+	at := slices.IndexFunc(e.steps, func(step value.Step) bool { return step.Bracketed })
+	path := s.Path.Steps()
+	staysInList := at >= 0 && at < len(e.steps)-1 && e.steps[at].Field != ""
+	if !staysInList || at >= len(path) || path[at].Bracketed {
+		return Switch{}, false
+	}
+	s.Path = pathOf(slices.Insert(path, at, e.steps[at]))
+	return s, true
 }
 
 // goesOff reports whether the switch was not off, and will be. It judges all fields together, because a list may have a
@@ -59,8 +80,9 @@ func (s Switch) goesOff(fields []diff.Field) bool {
 			}
 			new = old
 		}
-		before = append(before, valuesAt(nested(f.Path, old), s.Path.Steps())...)
-		after = append(after, valuesAt(nested(f.Path, new), s.Path.Steps())...)
+		steps := namedSteps(f.Path, fields)
+		before = append(before, valuesAt(nested(steps, old), s.Path.Steps())...)
+		after = append(after, valuesAt(nested(steps, new), s.Path.Steps())...)
 	}
 	return !s.isOff(before) && s.isOff(after)
 }
@@ -80,17 +102,34 @@ func (s Switch) isOff(values []value.Value) bool {
 
 // isEditedBy reports whether an edit is of the switch, of a part of the switch, or of something that contains it.
 func (s Switch) isEditedBy(e edit) bool {
-	selectsItem := strings.Contains(string(s.Path), "[")
-	steps := lists.Filter(e.steps, func(step value.Step) bool { return selectsItem || !step.Bracketed })
-	return pathOf(steps).Overlaps(pathOf(s.Path.Steps()))
+	path := s.Path.Steps()
+	for _, step := range e.steps {
+		switch {
+		case len(path) == 0:
+			return true
+		case step.Bracketed && !path[0].Bracketed: // The switch passes through this list.
+		case step.Bracketed && step.Field == "", selects(path[0], step.Name): // An item without a name may be any item.
+			path = path[1:]
+		default:
+			return false
+		}
+	}
+	return true
+}
+
+// selects reports whether a step of a switch's path matches the name of a member or an item.
+func selects(step value.Step, name string) bool {
+	start, isPattern := strings.CutSuffix(step.Name, "*")
+	isOfType := step.Field == "Type" // The * in a cache behaviour's name is literal.
+	return name == step.Name || (isPattern && isOfType && strings.HasPrefix(name, start))
 }
 
 // nested returns the properties of a resource that has only one value, at a path.
-func nested(path value.Path, v value.Value) value.Value {
+func nested(path []value.Step, v value.Value) value.Value {
 	if v.IsNil() {
 		return v
 	}
-	for _, step := range slices.Backward(path.Steps()) {
+	for _, step := range slices.Backward(path) {
 		switch {
 		case !step.Bracketed:
 			v = value.OfMap(value.Map{step.Name: v})
@@ -121,7 +160,7 @@ func valuesAt(v value.Value, path []value.Step) (found []value.Value) {
 		}
 	case !path[0].Bracketed:
 		return valuesAt(v.Get(path[0].Name), path[1:])
-	case v.Fields().Text(path[0].Field) == path[0].Name:
+	case selects(path[0], v.Fields().Text(path[0].Field)):
 		return valuesAt(v, path[1:])
 	}
 	return found

@@ -34,6 +34,7 @@ var Switches = []Switch{
 	{"AWS::ApiGateway::Stage", "MethodSettings.ThrottlingBurstLimit", ifZero, "rejects requests"},
 	{"AWS::KMS::Key", "Enabled", ifFalse, "stops decrypting"},
 	{"AWS::DynamoDB::Table", "StreamSpecification.StreamViewType", ifUnset, "ends its stream"},
+	{"AWS::DynamoDB::GlobalTable", "StreamSpecification.StreamViewType", ifUnset, "ends its stream"},
 	{"AWS::SES::ConfigurationSet", "SendingOptions.SendingEnabled", ifFalse, "stops sending"},
 	{"AWS::S3::Bucket", "NotificationConfiguration", ifUnset, "sends no events"},
 
@@ -60,6 +61,14 @@ var Switches = []Switch{
 	{"AWS::ElastiCache::ReplicationGroup", "AutomaticFailoverEnabled", ifFalseOrUnset, "no failover"},
 	{"AWS::ECS::Service", "DeploymentConfiguration.DeploymentCircuitBreaker.Enable", ifFalse, "drops the circuit breaker"},
 	{"AWS::S3::Bucket", "ReplicationConfiguration.Rules.Status", []string{"Disabled", Unset}, "replication off"},
+
+	// Sign-ins.
+	{"AWS::ElasticLoadBalancingV2::Listener", "DefaultActions[Type=authenticate-*]", ifUnset, "no sign-in"},
+	{"AWS::ElasticLoadBalancingV2::ListenerRule", "Actions[Type=authenticate-*]", ifUnset, "no sign-in"},
+	{"AWS::CloudFront::Distribution", "DistributionConfig.DefaultCacheBehavior.TrustedKeyGroups",
+		ifUnset, "no signed URLs"},
+	{"AWS::CloudFront::Distribution", "DistributionConfig.CacheBehaviors.TrustedKeyGroups", ifUnset, "no signed URLs"},
+	{"AWS::Cognito::UserPool", "AdminCreateUserConfig.AllowAdminCreateUserOnly", ifFalseOrUnset, "allows self sign-up"},
 
 	// Hardening.
 	{"AWS::KinesisFirehose::DeliveryStream", "DeliveryStreamEncryptionConfigurationInput.KeyType",
