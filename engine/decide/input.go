@@ -145,6 +145,7 @@ type RunState struct {
 	Replaced          bool               // the record is deleted for a replacement, although its successor does not exist yet
 	Managed           []resource.Managed // as the plan has found them
 	Overwrites        []value.Path       // the values that the plan sets although the resource keeps its drift
+	LetGo             words.Messages     // set if the user lets go of the removed resource: the plan's explanation
 	TypedID           string             // what the user typed for an unfinished create; it is read too
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -67,11 +68,13 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 // missingParents returns the absent dependencies without which an object cannot be the one that the template
 // describes (S38). If the user has asked to take the object over, a revision is left out if the object can be switched
 // to it in place, as an alias can to a new version. The resource's own retained object has outlived its dependencies,
-// so none is missing unless a property awaits its value.
+// so none is missing unless a property awaits its value. Its own retained policy may await a value too, because a
+// policy only mentions other resources, and its key identifies what it is attached to.
 func (s *Subject) missingParents(obs *resource.Observation) []string {
 	awaited := plan.Awaited(value.OfMap(s.Desired))
 	awaitsParent := slices.ContainsFunc(s.absentDeps, func(id string) bool { return slices.Contains(awaited, id) })
-	if !awaitsParent && s.ownTombstone(obs) != nil {
+	isOwnObject := !awaitsParent && s.ownTombstone(obs) != nil
+	if isOwnObject || s.isOwnRetainedPolicy(obs) {
 		return nil
 	}
 	isNamed := s.userAskedToTakeOver(s.Provider.Schema().Physical(obs.Key))
@@ -83,6 +86,12 @@ func (s *Subject) missingParents(obs *resource.Observation) []string {
 		isTiedTo := func(f diff.Field) bool { return f.Immutable && slices.Contains(plan.Awaited(f.Desired), id) }
 		return !s.shared.graph.Resource(id).Schema.Revision || slices.ContainsFunc(fields, isTiedTo)
 	})
+}
+
+// isOwnRetainedPolicy reports whether an object is a policy at the key where this logical ID has retained one.
+func (s *Subject) isOwnRetainedPolicy(obs *resource.Observation) bool {
+	isIt := func(tombstone record.Tombstone) bool { return tombstone.ID == s.ID && tombstone.Key.Equal(obs.Key) }
+	return exposure.IsAttachedPolicy(s.Provider.Schema().Exposure) && slices.ContainsFunc(s.retainedOfType(), isIt)
 }
 
 func takeOver(id, physical string) words.Message {

@@ -17,8 +17,16 @@ import (
 
 // decideRemoval handles a resource that left the template, was replaced, or is being destroyed. It chooses the policy
 // that decides between deleting and retaining: UpdateReplacePolicy for a replaced generation, and otherwise
-// DeletionPolicy. Neither applies if the user has asked to delete this object after it was retained (S23).
+// DeletionPolicy. Neither applies if the user has asked to delete this object after it was retained (S23), or has let
+// go of it (S25).
 func (s *Subject) decideRemoval(it *plan.Item) {
+	if why := s.runState().LetGo; len(why) > 0 {
+		s.remove(it, record.PolicyRetain)
+		if it.Action == action.Retain {
+			it.Explain(why...)
+		}
+		return
+	}
 	policy := s.Record.DeletionPolicy
 	if s.replaced() && (s.IsCustom() || !s.needsVerdict()) {
 		policy = s.Record.UpdateReplacePolicy

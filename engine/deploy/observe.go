@@ -66,6 +66,9 @@ func (t *task) runState() *decide.RunState {
 	if t.planned.ReclaimsRetained && !t.acted {
 		run.RetainedToReclaim = t.planned.Key
 	}
+	if t.planned.LetsGo() {
+		run.LetGo = t.planned.Why
+	}
 	if t.deployment != nil {
 		run.FoundGone = t.deployment.foundGone
 	}

@@ -67,7 +67,7 @@ func (d *deployment) changeNodes() (nodes []node) {
 func (d *deployment) cleanupNodes() (nodes []node) {
 	afterUsers := func(ref record.Ref) schedule.Node {
 		n := schedule.Node{Name: cleanupName(ref)}
-		for _, user := range d.records.Dependents(ref) {
+		for _, user := range slices.Concat(d.awaitedUsers(ref), d.letGoBefore(d.removalOf(ref))) {
 			before := cleanupName(user)
 			if it := d.remover(user); it != nil && it.Removal && d.releasesEarly(it) {
 				before = released(before)

@@ -207,7 +207,7 @@ func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, e
 
 // userOf returns the ID of a resource in the stack that still depends on a generation, or "" (S22).
 func (d *deployment) userOf(version record.Ref) string {
-	if users := d.records.Dependents(version); len(users) > 0 {
+	if users := d.awaitedUsers(version); len(users) > 0 {
 		return users[0].ID
 	}
 	for _, id := range d.users[version.ID] {

@@ -174,6 +174,8 @@ type ItemResult struct {
 	KeepsFailure bool `json:"-"`
 	// AwaitsParent is set while the result of a retained version is not reported yet; see settleRetainedVersions.
 	AwaitsParent bool `json:"-"`
+	// Demanded is the replacement that AWS demanded instead of the planned update, if that replacement lacks an approval.
+	Demanded *plan.Item `json:"-"`
 }
 
 // Outcome is the result of a run.

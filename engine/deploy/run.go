@@ -84,6 +84,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	o.noteDeniedReads(r.Plan)
 	o.noteRollbackLimits(r.Plan)
 	d.noteUndoneDrift(&o)
+	d.noteUnconsumed(ctx, &o)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
 		o.addRollback(rollBack(ctx, env, r, o.Execution, d.earlier))
 		o.Outputs = d.outputsAfter(o.Rollback)
@@ -161,7 +162,8 @@ type deployment struct {
 	others    otherStacks
 	owesWatch bool // an earlier deploy has not passed the watch of its alarms
 
-	stalled map[*plan.Item]plan.Wait // see plan.Plan.Stalled
+	stalled      map[*plan.Item]plan.Wait // see plan.Plan.Stalled
+	waitingParts map[*plan.Item]bool      // see plan.Plan.WaitingParts
 
 	unfinished string                // during the clean-up: the resource that deletes wait for, or ""
 	stripping  map[*plan.Item]string // during the clean-up: see strippingDeletes
@@ -184,6 +186,7 @@ func newDeployment(sh *activeRun, r Request) *deployment {
 	d.published = sh.publishedBy(d.part)
 	d.remover = d.part.Remover()
 	d.stalled = d.part.Stalled(r.splits())
+	d.waitingParts = d.part.WaitingParts(d.approved)
 	letsOthersRun := func(it *plan.Item) bool { return d.approved(it) || (!it.Removal && d.staysInPlace(it.ID)) }
 	d.held = d.part.HeldBack(letsOthersRun, func(*plan.Item) bool { return r.splits() })
 	return d
@@ -354,6 +357,8 @@ func (d *deployment) ownObstacle(t *task) ending {
 		return ends(event.Blocked, it.Why.Without(words.MoveIfRenamed))
 	case it.Action == action.Blocked:
 		return ends(event.Blocked, errors.New(it.Detail))
+	case d.waitingParts[it] && t.record() != nil:
+		return ends(event.Skipped, it.WhyPartStays())
 	case slices.Contains(d.req.inUse, it.Ref()):
 		d.leftOut.Add(1)
 		return ends(event.Blocked, words.RollbackInUse.With())

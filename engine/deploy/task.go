@@ -82,6 +82,7 @@ type making struct {
 	createdWith    value.Map      // the params of the last create, with their secrets
 	beforeUpdate   *record.Record // the record to restore if no call of the update is executed
 	refusedInPlace []value.Path   // fields that the service refused to change in place
+	demanded       *plan.Item     // the replacement that those fields call for
 	replaced       bool           // this run has begun to replace the resource
 	keptSnapshot   bool           // the service has refused that replacement as needless; see keepSnapshot
 	inTheWay       []record.Ref   // what is still to be deleted before the task's first change
@@ -215,6 +216,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 	}
 	t.drift = driftSeen{kept: it.KeptPaths(), inSync: it.Action == action.Noop}
 	t.reportWhatRemains(&it)
+	if it.Action == action.Replace && len(t.refusedInPlace) > 0 {
+		t.demanded = &it
+	}
 	if end := t.permitByGuards(&it); end.ended() {
 		return end
 	}
@@ -345,7 +349,7 @@ func (t *task) end(e ending) ItemResult {
 	}
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
-		Replicated: t.replicated, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure}
+		Replicated: t.replicated, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure, Demanded: t.demandedReplacement(e)}
 	if e.result == event.Skipped && t.refusedAll.ID != "" {
 		r.NotChanged = true
 		t.notChanged.add(t.refusedAll)

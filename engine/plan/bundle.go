@@ -72,6 +72,9 @@ func (b Bundle) Merged() *Plan {
 			if it.Group != "" {
 				it.Group = qualify(it.Group)
 			}
+			if it.IsPart() {
+				it.Serves = qualify(it.Serves)
+			}
 			all.Items = append(all.Items, it)
 		}
 	}

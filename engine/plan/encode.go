@@ -51,16 +51,30 @@ func Encode(p *Plan) ([]byte, error) {
 	return bytes.Join(parts, []byte(",")), nil
 }
 
-// RequiredFormat returns the format version for a finished plan. Release 11847877 must refuse a plan that keeps drift or
-// awaits an accepted delete, because that release could overwrite the drift, or report a resource as deployed while AWS
-// deletes it. Other plans keep their format, so that the older release can still use them for history and rollbacks.
+// RequiredFormat returns the format version for a finished plan. It is the lowest that makes every Reclaim version
+// which would misread the plan refuse it, so that older versions can still use other plans for history and rollbacks.
 func (p *Plan) RequiredFormat() int {
-	asksToKeep := p.Drift.Setting == command.DriftKeep || len(p.Drift.KeepDrift) > 0
-	wouldBeMisread := func(it *Item) bool { return len(it.KeptDrift()) > 0 || it.awaitsAcceptedDelete() }
-	if asksToKeep || p.Any(wouldBeMisread) {
-		return newestFormat
+	switch {
+	case p.Any((*Item).needsFormat6):
+		return 6
+	case p.needsFormat5():
+		return 5
 	}
 	return FormatVersion
+}
+
+// needsFormat6 reports whether version 0.3 would misread the item. That version would delete a part whose data stays,
+// and cannot let go of a resource.
+func (i *Item) needsFormat6() bool {
+	return i.IsPart() || i.LetsGo()
+}
+
+// needsFormat5 reports whether the plan keeps drift or awaits an accepted delete. Release 11847877 could overwrite the
+// drift, or report a resource as deployed while AWS deletes it.
+func (p *Plan) needsFormat5() bool {
+	asksToKeep := p.Drift.Setting == command.DriftKeep || len(p.Drift.KeepDrift) > 0
+	wouldBeMisread := func(it *Item) bool { return len(it.KeptDrift()) > 0 || it.awaitsAcceptedDelete() }
+	return asksToKeep || p.Any(wouldBeMisread)
 }
 
 // noItems is how nil items are encoded.

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
 	"reclaim/engine/words"
 )
 
@@ -16,6 +17,9 @@ func TestAnItemThatAnOlderReleaseWouldMisreadRaisesTheFormat(t *testing.T) {
 		"kept drift":             {Item{Fields: []diff.Field{{Code: words.FieldKept}}}, 5},
 		"drift that may be kept": {Item{Fields: []diff.Field{{Code: words.FieldMayBeKept}}}, 5},
 		"an accepted delete":     {Item{Why: words.Messages{words.AwaitsDelete.With("token")}}, 5},
+		"a supporting update":    {Item{Action: action.Update, Serves: "Worker"}, 4},
+		"a part of data":         {Item{Action: action.Delete, Removal: true, Serves: "Jobs"}, 6},
+		"a resource let go":      {Item{Action: action.Retain, Removal: true, Needs: []Grant{GrantLetGo}}, 6},
 	} {
 		p := &Plan{Items: []Item{c.item}}
 		if got := p.RequiredFormat(); got != c.want {

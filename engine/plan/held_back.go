@@ -200,6 +200,8 @@ func NoneChosen(*Item) bool { return false }
 func (p *Plan) WhyHeld(i *Item, by string) words.Message {
 	succeeds := slices.ContainsFunc(i.Succeeds, func(ref record.Ref) bool { return ref.ID == by })
 	switch {
+	case i.IsPart() && i.Serves == by:
+		return words.PartStays.With(by)
 	case i.Removal && i.MovesTo.ID == "":
 		return words.RunDeletesComeLast.With(by)
 	case succeeds && i.MayCreateAgain():

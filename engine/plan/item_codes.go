@@ -108,6 +108,19 @@ func (i *Item) MayAcceptFailure() bool {
 // the earlier failure; see MayAcceptFailure.
 func (i *Item) CannotRetry() bool { return i.Why.Has(words.WillBeBlocked) }
 
+// waitsForBlocked reports whether the item is blocked only because the resource with this logical ID is.
+func (i *Item) waitsForBlocked(id string) bool {
+	return i.Action == action.Blocked && slices.ContainsFunc(i.Why, words.WaitsForBlocked.With(id).Equal)
+}
+
+// whomItAllows returns the message that lists the principals to whom a part allows access, if there are any.
+func (i *Item) whomItAllows() words.Messages { return i.Why.Only(words.PartAllows) }
+
+// WhyPartStays explains the result of a part that waits for its data.
+func (i *Item) WhyPartStays() words.Messages {
+	return append(words.Messages{words.PartStays.With(i.Serves)}, i.whomItAllows()...)
+}
+
 // IsRetainedUntilParentGoes reports whether a policy retains the item's object, but AWS deletes the object with its
 // parent.
 func (i *Item) IsRetainedUntilParentGoes() bool {

@@ -22,6 +22,9 @@ func (p *Plan) HasNote(code words.Code) bool { return slices.Contains(p.NoteCode
 // EndsTrial reports whether the plan only drops the records of a stack that CloudFormation still has.
 func (p *Plan) EndsTrial() bool { return p.HasNote(words.TrialEnds) }
 
+// IsThrowaway reports whether the plan is of a throwaway stack.
+func (p *Plan) IsThrowaway() bool { return p.HasNote(words.IsThrowaway) }
+
 // NotesOf returns the texts of the notes that have one of the codes, for repeating them in a result.
 func (p *Plan) NotesOf(codes ...words.Code) []string {
 	var notes []string

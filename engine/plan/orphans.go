@@ -17,6 +17,9 @@ type CheckedOrphan struct {
 	Removal *Item         // what deleting it would do
 	Users   []string      // live resources that still depend on it
 	Allowed []action.Kind // the actions that the user may choose
+	// LetGo has the items that letting go of a leftover with data would retain, including its own. It is nil for any
+	// other orphan.
+	LetGo []*Item
 }
 
 // Name returns the orphan's name or ID in AWS.
@@ -74,6 +77,10 @@ func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 			action.Delete:  o.Removal == nil || !o.Removal.CanRun() || len(o.Users) > 0,
 			action.Reclaim: o.Tombstone != nil && recorded[o.ID],
 			action.Forget:  tombstoneStays[o.ref()], // A generation's tombstones are forgotten together.
+		}
+		if o.LetGo != nil && len(o.Users) == 0 {
+			o.Allowed = append(o.Allowed, action.Abandon)
+			refused[action.Noop] = true // Both would have the same key, and "later" leaves the orphan alone too.
 		}
 		o.Allowed = slices.DeleteFunc(o.Allowed, func(to action.Kind) bool { return refused[to] })
 	}

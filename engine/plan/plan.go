@@ -81,7 +81,7 @@ type Plan struct {
 const FormatVersion = 4
 
 // newestFormat is the highest version that this program reads and writes; see RequiredFormat.
-const newestFormat = 5
+const newestFormat = 6
 
 // oldestFormat is the first version that was released.
 const oldestFormat = 2

@@ -55,6 +55,7 @@ func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 	leftOut := p.leftOut(approved)
 	s := Selection{Ready: make([]*Item, 0, len(p.Items)-len(leftOut)), Waits: map[*Item]Wait{}, LeftOut: leftOut}
 	held := p.heldBackBy(leftOut, approved, chosen)
+	waitingParts := p.WaitingParts(approved)
 	missing := make(map[string]bool, len(leftOut))
 	keepsLogs := map[string]bool{} // only the removals of what such a log group uses wait for it
 	next := map[string]string{}    // by ID: what a resource waits for
@@ -69,11 +70,13 @@ func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 		switch {
 		case len(leftOut) > 0 && leftOut[0] == it:
 			leftOut = leftOut[1:]
-			missing[it.ID] = true
+			missing[it.ID] = missing[it.ID] || !waitingParts[it]
 			if it.MayKeepLogs() {
 				keepsLogs[it.ID] = true
 			}
 		case it.Action == action.Noop: // An unchanged resource never makes its dependents wait.
+		case waitingParts[it]:
+			s.Waits[it] = Wait{For: it.Serves}
 		case waitsFor != "":
 			missing[it.ID] = true
 			next[it.ID] = waitsFor

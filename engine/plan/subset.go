@@ -130,16 +130,23 @@ func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unkno
 	// If a rollback restores an earlier generation, find returns the newer generation's removal. So collect the restored
 	// generation's dependencies separately.
 	restoredAfter := map[string][]string{}
+	// What a deploy lets go with a resource is selected with it, or the next deploy would delete it. A destroy's
+	// selection does not grow, because the rest of its stack may stay in service.
+	staysWith := map[string][]string{}
 	for i := range p.Items {
-		if it := &p.Items[i]; it.Restores > 0 {
+		it := &p.Items[i]
+		if it.Restores > 0 {
 			restoredAfter[it.ID] = it.RunsAfter()
+		}
+		if it.LetsGo() && p.HasTemplate() {
+			staysWith[it.Serves] = append(staysWith[it.Serves], it.ID)
 		}
 	}
 	var add func(id string)
 	add = func(id string) {
 		if it := find(id, 0); it != nil && !selected[id] {
 			selected[id] = true
-			for _, dep := range slices.Concat(it.RunsAfter(), restoredAfter[id]) {
+			for _, dep := range slices.Concat(it.RunsAfter(), restoredAfter[id], staysWith[id]) {
 				add(dep)
 			}
 			for _, ref := range slices.Concat(it.DeletesFirst, it.Succeeds) {

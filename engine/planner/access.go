@@ -102,19 +102,29 @@ func findEndOfRetain(it *plan.Item, s *decide.Subject) {
 	compare("UpdateReplacePolicy", s.Record.UpdateReplacePolicy, s.Policies.UpdateReplace)
 }
 
-// findLostAccess sets the access changes caused by removing a resource from the template. It skips destroy plans, which
-// also remove everything that the resource protects.
+// findLostAccess sets the access changes caused by removing a resource. A plan without a template, such as a destroy,
+// lists only the Deny statements that a retained resource loses.
 func (m *maker) findLostAccess(it *plan.Item, r *record.Record, schema *resource.Schema) {
-	leaves := m.graph != nil && !m.inTemplate(r.ID) && m.state.IsCurrent(r.Ref())
+	leaves := !m.inTemplate(r.ID) && m.state.IsCurrent(r.Ref())
 	if !leaves || it.Action == action.Retain || len(r.Params) == 0 {
 		return
 	}
-	it.Access = exposure.Compare(schema.Exposure, exposure.Resource{ID: r.ID, Aliases: m.aliases(r.ID, nil), Old: r.Params})
-	it.Access = slices.DeleteFunc(it.Access, func(c exposure.Change) bool {
+	it.Access = slices.DeleteFunc(m.declaredAccess(r, schema), func(c exposure.Change) bool {
 		subject, ours := exposure.Mentioned(c.Subject)
 		gone := ours && !m.inTemplate(subject) && m.isDeletedWithRecord(subject)
+		if m.graph == nil {
+			return !c.Deny || !ours || gone || !c.IsPolicyOf(subject)
+		}
 		return c.Deny && gone // Removing a Deny opens nothing if its subject is deleted too.
 	})
+}
+
+// declaredAccess returns the access that a record's params declare, as the changes that its delete would make.
+func (m *maker) declaredAccess(r *record.Record, schema *resource.Schema) []exposure.Change {
+	if len(schema.Exposure) == 0 {
+		return nil
+	}
+	return exposure.Compare(schema.Exposure, exposure.Resource{ID: r.ID, Aliases: m.aliases(r.ID, nil), Old: r.Params})
 }
 
 // isDeletedWithRecord reports whether removing a resource deletes its object too.

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -200,8 +201,12 @@ func (m *maker) inheritBlock(it *plan.Item) {
 
 // blockDependents blocks the dependents of items that were blocked after their own decision. items must be in
 // dependency order. It also blocks the removal of an old generation whose successor must itself be replaced by a later
-// plan.
+// plan. A part that stays with blocked data blocks nothing; see plan.Plan.WaitingParts.
 func blockDependents(items []plan.Item) {
+	stays := map[string]bool{}
+	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Removal && it.Action == action.Blocked }) {
+		stays[it.ID] = true
+	}
 	blocked := map[string]bool{}
 	replacedNext := map[string]bool{}
 	for i := range items {
@@ -218,7 +223,8 @@ func blockDependents(items []plan.Item) {
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
 			it.Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(it.DependsOn[j]))
 		}
-		if it.Action == action.Blocked {
+		staysWithData := it.IsPart() && stays[it.Serves]
+		if it.Action == action.Blocked && !staysWithData {
 			blocked[it.ID] = true
 		}
 	}

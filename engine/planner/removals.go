@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/state"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -124,7 +123,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 		losses[i] = lossOf(it, s)
 	})
 	m.fail(m.checkNotExported(ctx, slices.Concat(losses, m.lossesOfTemplate())))
-	keepParts(records, items)
+	m.keepParts(records, items)
 	var out []plan.Item
 	for _, it := range items {
 		if it != nil {
@@ -243,25 +242,6 @@ func afterDependents(items []plan.Item, uses func(user, used *plan.Item) bool) [
 		visit(i)
 	}
 	return out
-}
-
-// keepParts blocks the deletes of resources attached to an object that cannot be deleted, such as the policy of a
-// non-empty bucket (S42). items[i] belongs to records[i].
-func keepParts(records []*record.Record, items []*plan.Item) {
-	for i, holder := range records {
-		if items[i] == nil || items[i].Reason != verdict.Unsupported {
-			continue
-		}
-		for j, part := range records {
-			if items[j] == nil || items[j].Action != action.Delete {
-				continue
-			}
-			sameService := state.Service(part.Type) == state.Service(holder.Type)
-			if sameService && slices.Contains(part.DependsOn, holder.Ref()) && state.RefersTo(part, holder) {
-				items[j].Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(holder.ID))
-			}
-		}
-	}
 }
 
 // noteLost warns, in a plan with deletes, about resources that will not be deleted because their records were lost. The

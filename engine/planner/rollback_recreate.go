@@ -81,8 +81,10 @@ func (m *maker) isDeleteWithoutData(it *plan.Item) bool {
 }
 
 // deletesOfRivals returns the deletes of a recreated resource's type, and the deletes that those wait for. The release
-// may only have renamed the resource, and a schedule that exists under both names runs twice.
+// may only have renamed the resource, and a schedule that exists under both names runs twice. A part is never
+// waited for, because it may stay with its data, and the recreated data would then serve without its own policy.
 func deletesOfRivals(recreated *plan.Item, deletes []*plan.Item) []*plan.Item {
+	deletes = lists.Filter(deletes, func(it *plan.Item) bool { return !it.IsPart() })
 	rivals := lists.Filter(deletes, func(it *plan.Item) bool { return it.Type == recreated.Type })
 	return lists.Postorder(rivals, func(used *plan.Item) []*plan.Item {
 		return lists.Filter(deletes, func(user *plan.Item) bool { return user.ID != used.ID && slices.Contains(used.DependsOn, user.ID) })

@@ -51,7 +51,7 @@ var (
 		"%1 %2: this flag takes the name of each resource, and does not accept a pattern")
 	ApprovalOrder     = define("approval.order", "--allow-replace %1=%2: expected ID or ID=%3")
 	DecideOnlyReclaim = define("approval.decide-choice",
-		"--decide %1: deploy accepts only the answer reclaim. Use the recover command for other answers")
+		"--decide %1: deploy accepts only the answers reclaim and let-go. Use the recover command for other answers")
 	DecideOtherObject = define("approval.decide-object",
 		"--decide %1: you specified %3, but the resource that the plan would add to the stack is %2")
 	ApprovalSpent   = define("approval.spent", "skipping the approval for %1, because no change is left for that resource")

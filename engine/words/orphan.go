@@ -18,7 +18,7 @@ var (
 	OrphanUnused     = define("orphan.unused", "The template no longer declares this resource (%1).")
 	OrphanDropped    = define("orphan.dropped",
 		"Reclaim no longer manages this resource. Its record was dropped by %1: %2.")
-	OrphanRetained  = define("orphan.retained", "A Retain policy kept this resource when the stack removed or replaced it.")
+	OrphanRetained  = define("orphan.retained", "A Retain policy or the answer let-go kept this resource when it left the stack.")
 	OrphanNote      = define("orphan.note", "Note: %1")
 	OrphanUsedAgain = define("orphan.used-again", "%1 exists, and is managed again as %2 of stack %3.")
 	OrphanCopy      = define("orphan.copy",

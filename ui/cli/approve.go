@@ -123,7 +123,7 @@ func (s *session) askGrants(ctx context.Context, shown proposal) error {
 	if err := s.askForDeletes(ctx, p, g); err != nil {
 		return err
 	}
-	for _, grant := range []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantAdopt, plan.GrantReclaim,
+	for _, grant := range []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantAdopt, plan.GrantReclaim, plan.GrantLetGo,
 		plan.GrantPresumed, plan.GrantOverwrite, plan.GrantUnguarded, plan.GrantDataLoss} {
 		open := lists.Filter(g.Lacking(p, grant), func(it *plan.Item) bool {
 			refused := slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return slices.Contains(asked, need) && !g.Has(it.ID, need) })
@@ -227,6 +227,8 @@ func grantQuestion(grant plan.Grant, it *plan.Item, table *names.Table) string {
 		return fmt.Sprintf("Take over %s? Nothing proves that it is yours.", name)
 	case plan.GrantReclaim:
 		return fmt.Sprintf("Reclaim %s? %s", name, table.In(it.Detail))
+	case plan.GrantLetGo:
+		return fmt.Sprintf("Let go of %s? %s", name, words.LetsGo.With())
 	case plan.GrantOverwrite:
 		return fmt.Sprintf("Rolling back %s also undoes changes that the deploy did not make. Overwrite them?", name)
 	case plan.GrantUnguarded:

@@ -41,10 +41,11 @@ To deploy a stack from a different source than last time, pass --stack once.` + 
   reclaim deploy orders.yaml --resume`,
 	flags: planFlags + mannerFlags + deleteFlags +
 		"allow-replace allow-revisions allow-unguarded allow-probably-yours decide plan resume take-lock",
-	flagHelp: flagHelp{"decide": "confirm a resource that the plan found, or accept one whose last request failed: `ID=reclaim`[:PHYSICAL]"},
-	anyArgs:  true,
-	writes:   true,
-	run:      (*session).deploy,
+	flagHelp: flagHelp{"decide": "`ID=reclaim`[:PHYSICAL] confirms a resource that the plan found, or accepts one whose last request failed; " +
+		"ID=let-go keeps a removed resource in AWS, unmanaged"},
+	anyArgs: true,
+	writes:  true,
+	run:     (*session).deploy,
 }
 
 func (s *session) deploy(ctx context.Context) error {

@@ -14,6 +14,7 @@ var destroyCommand = spec{
 	long: `Deletes the stack's resources, newest first, following each DeletionPolicy. It
 needs no template. Reclaim reads each resource first, and skips it if it is not
 the resource that was recorded. Data is deleted only with --allow-data-loss ID.
+To keep the data and still finish, pass --decide ID=let-go.
 
 "destroy --throwaway NAME@ACCOUNT/REGION" implies --yes, --scope and
 --allow-delete '*'. If the stack was first deployed with --throwaway, this also
@@ -29,8 +30,9 @@ its last plan found that another store deployed it, the exit code is 4.` + appHe
   reclaim destroy cdk.out 'Test/*'
   reclaim destroy orders --allow-delete '*' --allow-data-loss Table
   reclaim destroy --throwaway 'pr-7-*@123456789012/eu-west-1'`,
-	flags: deleteFlags + "allow-probably-yours all-or-nothing only throwaway context ignore-protection full-wait timeout resume take-lock",
+	flags: deleteFlags + "allow-probably-yours decide all-or-nothing only throwaway context ignore-protection full-wait timeout resume take-lock",
 	flagHelp: flagHelp{
+		"decide":    "keep a resource in AWS, unmanaged, instead of deleting it: `ID=let-go`",
 		"resume":    "take a dead run's lock, then destroy",
 		"throwaway": "destroy `STACK`, or all throwaway stacks that match a pattern, without asking",
 	},

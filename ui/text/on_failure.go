@@ -20,21 +20,29 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 	p = redact.Apply(pg.Mask, p)
 	mayLose := p.UnusedLosses(losses)
 	var deleted, kept, undone []string
+	var keptData []*plan.Item
 	for _, it := range lists.Where(p.Items, (*plan.Item).MayCreate) {
 		schema, known := schemaOf(it.Type)
+		holder := slices.IndexFunc(keptData, func(data *plan.Item) bool {
+			return known && slices.Contains(it.DependsOn, data.ID) && plan.IsPartOf(schema, it.Access, data.ID, data.Type)
+		})
 		switch {
 		case it.PolicyDelete == record.PolicyRetain:
 			kept = append(kept, it.ID+" (DeletionPolicy: Retain)")
 		case it.Order == plan.DeleteFirst || len(it.DeletesFirst) > 0:
 			kept = append(kept, it.ID+" (the original is deleted first, so the replacement and its dependencies stay)")
+		case holder >= 0:
+			kept = append(kept, it.ID+" (stays with "+keptData[holder].ID+")")
 		case !known || !schema.DeleteLosesData(desiredParams(it)) || slices.Contains(mayLose, it.ID):
 			deleted = append(deleted, it.ID)
 		case resource.IsCustom(it.Type) || (schema.Revision && undoesUpdates): // only the rollback's own plan can tell
 			deleted = append(deleted, it.ID+" (unless that loses data)")
 		case it.Asks(plan.GrantDataLoss):
 			kept = append(kept, it.ID+" (the replacement may have "+schema.Data+")")
+			keptData = append(keptData, it)
 		default:
 			kept = append(kept, it.ID+" (has "+schema.Data+": "+command.Shell(it.Approval(plan.GrantDataLoss)...)+")")
+			keptData = append(keptData, it)
 		}
 	}
 	for i := range p.Items {

@@ -71,7 +71,7 @@ func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	given := plan.Grants{}
 	given.GiveAll(p, plan.GrantAdopt)
 	for _, it := range given.Lacking(p, plan.GrantReclaim) {
-		namesObject := func(value string) bool { return strings.HasSuffix(value, "="+it.Physical) }
+		namesObject := func(value string) bool { return namesItem(p, value, it) && strings.HasSuffix(value, "="+it.Physical) }
 		if slices.ContainsFunc(inv.TakeOver, namesObject) { // --take-over also approves this; see runner.grantsByName.
 			given.Give(it.ID, plan.GrantReclaim)
 		}
@@ -86,6 +86,15 @@ func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	}
 	given.Allow(p, revisions)
 	return words.Join(" ", plan.RevisionsFlag, given.MissingFlags(p))
+}
+
+// namesItem reports whether a flag's value, [STACK:]NAME[=VALUE], is for an item. The physical ID cannot tell, because
+// a bucket shares it with its policy.
+func namesItem(p *plan.Plan, value string, it *plan.Item) bool {
+	name := command.NameOf(value)
+	table := p.Names()
+	isInStack := func(qualified string) bool { return strings.HasSuffix(qualified, plan.Qualified("", name)) }
+	return slices.Contains(table.Lookup(name), it.ID) || isInStack(it.ID) || isInStack(table.Typed(it.ID))
 }
 
 // withReplacements returns a copy of p that also asks for approval to replace two kinds of resources. One is a failed resource

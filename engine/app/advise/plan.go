@@ -197,6 +197,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if merged.LeavesUpdates || (removalIsBlocked && !run.UndoUpdates) {
 		mayUndoUpdates = a.addUndoingUpdates(ctx, &advice, run, p)
 	}
+	approving := len(advice)
 	switch {
 	case mayUndoUpdates:
 	case getsFurther && needsPlanFile && run.SavedPlan == "":
@@ -205,6 +206,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		full := a.suggestPartsWithApprovals(run, p.parts)
 		advice.Add(a.stackInfo.HarmlessRollback(full, p.parts, run.Release)...)
 		advice.Add(full)
+		advice.Add(a.insteadOfLosingRollback(ctx, advice[approving:], p.parts)...)
 		a.addAcceptingFailures(&advice, run, merged)
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.selector.AddIgnoringProtection(&advice, run, merged)
@@ -222,6 +224,9 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if stoppedAtBlock && len(advice) == 0 {
 		// The same deploy would stop at the same block, and removing the block changes the plan.
 		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.AfterUnblocking, Blockers(merged)))
+	}
+	if canRun := !needsPlanFile || run.SavedPlan != ""; canRun {
+		a.addLettingGo(ctx, &advice, approving, run, p)
 	}
 	return advice
 }

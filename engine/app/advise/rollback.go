@@ -79,7 +79,8 @@ func (a *Adviser) onRecreating(ctx context.Context, back command.Invocation, cha
 	if plans == nil {
 		return nil
 	}
-	return a.suggestHarmlessFirst(back.Recreating(), plans)
+	rollbacks := a.suggestHarmlessFirst(back.Recreating(), plans)
+	return append(rollbacks, a.insteadOfLosingRollback(ctx, rollbacks, plans)...)
 }
 
 // previewRecreating returns the plans of a rollback with --recreate added, or nil if that would create nothing more.

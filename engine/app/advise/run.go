@@ -32,6 +32,9 @@ type Attempt struct {
 // End records how the run ended, and reports the remaining work to the plan set.
 func (at *Attempt) End(e deploy.Ending) {
 	at.ending = e
+	if !at.wasRolledBack() {
+		at.Part = withDemandedReplacements(at.Part, e.Items)
+	}
 	at.Change.PlanSet.NoteLeft(at.left())
 }
 

@@ -135,7 +135,7 @@ func giveReplacements(p *plan.Plan, g plan.Grants, values []string) error {
 	return err
 }
 
-// giveReclaims handles deploy's --decide, which can only confirm what the plan proposes to reclaim.
+// giveReclaims handles the values of --decide other than let-go. They can only confirm what the plan proposes to reclaim.
 func giveReclaims(p *plan.Plan, g plan.Grants, decisions []string) error {
 	for _, d := range decisions {
 		id, choice, physical, err := ParseDecision(d)

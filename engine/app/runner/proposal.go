@@ -63,13 +63,17 @@ func (p *Part) Flags() command.Run { return p.Request.Run }
 // Propose applies --only, the approving flags and reclaim.yaml to the plans of a plan set. It asks nothing. It reports
 // problems of later stacks now, before any stack has changed.
 func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, error) {
+	letGo, err := rn.letGoAsDecided(ctx, r)
+	if err != nil {
+		return nil, err
+	}
 	if err := rn.checkAllPlanned(ctx, r); err != nil {
 		return nil, err
 	}
 	p := &Proposal{PlanSet: r, Given: plan.Grants{}, standing: plan.Grants{}, steps: r.Steps}
 	var consents []planApprovals
 	for _, step := range r.Planned() {
-		part, given, err := rn.proposePart(ctx, step)
+		part, given, err := rn.proposePart(ctx, step, letGo[step])
 		if err != nil && len(r.Steps) > 1 {
 			err = fmt.Errorf("%s: %w", step.Path, err)
 		}
@@ -104,7 +108,6 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 			p.standing[parts.Qualify(e, id)] = grants
 		}
 	}
-	var err error
 	if p.Plan.HasChanges() {
 		p.whole, err = rn.planner.MustRunWhole(r.Selection.Asked.Run, p.Plan)
 	}
@@ -114,12 +117,16 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 	return p, err
 }
 
-func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step) (*Part, planApprovals, error) {
+// proposePart applies the flags to one stack's plan. letGo has the logical IDs that the user lets go.
+func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step, letGo []string) (*Part, planApprovals, error) {
 	whole := step.Change.Plan
 	if err := step.Change.CheckStoreCurrent(ctx); err != nil {
 		return nil, planApprovals{}, err
 	}
-	inv := step.Request.Invocation
+	inv, err := withoutLetGo(step.Request.Invocation)
+	if err != nil {
+		return nil, planApprovals{}, err
+	}
 	only, err := rn.withoutSpentSelection(ctx, whole, inv.Only)
 	if err != nil {
 		return nil, planApprovals{}, err
@@ -143,15 +150,21 @@ func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step) (*Part, p
 		return nil, planApprovals{}, err
 	}
 	c, err := rn.approvalsFor(part.Plan, inv)
+	if err != nil {
+		return nil, planApprovals{}, err
+	}
+	for _, id := range letGo {
+		c.given.Give(id, plan.GrantLetGo)
+	}
 	part.AllowDataLoss = c.losses
 	part.alarms = c.alarms
-	if step.Reviewed != nil && err == nil {
+	if step.Reviewed != nil {
 		part.AllowDataLoss = step.Reviewed.UnusedLosses(c.losses)
 		for _, flag := range c.given.WithdrawOutdated(step.Reviewed, part.Plan) {
 			rn.Tell(words.ApprovalOutdated.With(flag))
 		}
 	}
-	return part, c, err
+	return part, c, nil
 }
 
 func (rn *Runner) updatedEarlier(ctx context.Context, part *Part) ([]string, error) {

@@ -96,6 +96,11 @@ func (c Change) Opens() bool {
 	return mayWiden && isNotable
 }
 
+// IsPolicyOf reports whether the change is a statement in the resource policy of the resource with this logical ID.
+func (c Change) IsPolicyOf(id string) bool {
+	return c.Kind == Statement && c.Subject == Mention(id) && len(c.Principals) > 0
+}
+
 // ownSource matches a condition that only the template's own resource fulfils: the source's ARN is that resource's, or lies below it.
 var ownSource = lazy.Regexp(`^((ArnEquals|ArnLike|StringEquals|StringLike) (?i:aws):)?SourceArn = (arn:([^: ]*:){4})?` +
 	mentionForm + `([/:]\S*)?$`)

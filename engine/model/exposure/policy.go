@@ -22,6 +22,14 @@ type Policy struct {
 // Paths implements Rule.
 func (p Policy) Paths() []string { return append([]string{p.Path}, p.Holders...) }
 
+// IsAttachedPolicy reports whether the rules are those of a type that only sets the policy of other resources.
+func IsAttachedPolicy(rules []Rule) bool {
+	return slices.ContainsFunc(rules, func(rule Rule) bool {
+		policy, isPolicy := rule.(Policy)
+		return isPolicy && len(policy.Holders) > 0
+	})
+}
+
 func (p Policy) compare(r Resource) []Change {
 	before, oldUnread := p.read(r, r.Old)
 	after, newUnread := p.read(r, r.New)

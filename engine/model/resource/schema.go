@@ -192,6 +192,10 @@ type Schema struct {
 	Auxiliary bool `json:"-"`
 	// EncryptsData is set for a key. A new key cannot decrypt what a deleted key has encrypted.
 	EncryptsData bool `json:"-"`
+	// PartOf is the type of the data that the object stays with, because a new object would have another ID (S25). It may be "".
+	PartOf string `json:"-"`
+	// ExpiresUnread is set for a queue or a stream, whose data expires unless a consumer reads it.
+	ExpiresUnread bool `json:"-"`
 	// HoldsLogs is set for a log group. Its dependents need only its name, and work without its earlier data.
 	HoldsLogs bool `json:"-"`
 	// LogsTo has the params that say where the object writes its logs, with dots between the levels.

@@ -30,9 +30,13 @@ var logsTo = map[string][]string{
 	"AWS::WAFv2::LoggingConfiguration":          {"LogDestinationConfigs"},
 }
 
-// Describe marks the schema of such an object, or of one that writes logs.
+// partOf has the types whose IDs are built into the apps that use some data, each with the type of that data.
+var partOf = map[string]string{"AWS::Cognito::UserPoolClient": "AWS::Cognito::UserPool"}
+
+// Describe marks the schema of such an object, of one that writes logs, or of a part of some data.
 func Describe(s *resource.Schema) {
 	s.EncryptsData = slices.Contains(keys, s.Type)
 	s.Auxiliary = s.EncryptsData || slices.Contains(logs, s.Type)
 	s.LogsTo = logsTo[s.Type]
+	s.PartOf = partOf[s.Type]
 }

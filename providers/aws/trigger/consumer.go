@@ -16,6 +16,9 @@ var consumers = map[string]resource.Consumer{
 	"AWS::SNS::Subscription":          {Source: "TopicArn"},
 }
 
+// expiring has the sources that store their messages, but only for a retention period.
+var expiring = map[string]bool{"AWS::Kinesis::Stream": true, "AWS::SQS::Queue": true}
+
 func isOnCustomBus(rule value.Map) bool {
 	bus, _ := rule["EventBusName"].Str()
 	return bus != "default" && !strings.HasSuffix(bus, ":event-bus/default")

@@ -31,9 +31,10 @@ var entryPoints = map[string]string{
 	"AWS::Lambda::Permission":        "FunctionName",
 }
 
-// Describe marks the schema of a trigger, a consumer or an entry point.
+// Describe marks the schema of a trigger, a consumer, its source or an entry point.
 func Describe(s *resource.Schema) {
 	s.Trigger = byType[s.Type]
 	s.Consumer = consumers[s.Type]
+	s.ExpiresUnread = expiring[s.Type]
 	s.EntryPointOf = entryPoints[s.Type]
 }

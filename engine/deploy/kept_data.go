@@ -1,0 +1,91 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file handles removed data that stays in AWS, because its loss is not approved or the user lets go of it (S25).
+
+// removalOf returns the item that removes a generation, or an empty item.
+func (d *deployment) removalOf(ref record.Ref) *plan.Item {
+	if it := d.remover(ref); it != nil && it.Removal {
+		return it
+	}
+	return &plan.Item{}
+}
+
+// awaitedUsers returns the recorded dependents that a generation's removal must wait for. A part that stays with its
+// data is not among them. Nor does one resource that is let go wait for another that uses it; see letGoBefore.
+func (d *deployment) awaitedUsers(ref record.Ref) []record.Ref {
+	letsGo := d.removalOf(ref).LetsGo()
+	return slices.DeleteFunc(d.records.Dependents(ref), func(user record.Ref) bool {
+		it := d.removalOf(user)
+		return d.waitingParts[it] || (letsGo && it.LetsGo())
+	})
+}
+
+// letGoBefore returns the generations that are let go because the item's resource is. They go first, even if the
+// resource uses them. After a kill, the resource that the user named therefore still has its record, and the same
+// answer lets go of the rest. Otherwise the next deploy would delete the key of a queue that has already been let go.
+func (d *deployment) letGoBefore(it *plan.Item) []record.Ref {
+	if !it.LetsGo() {
+		return nil
+	}
+	followers := lists.Where(d.part.Items, func(other *plan.Item) bool { return other.LetsGo() && other.Serves == it.ID })
+	return lists.Map(followers, (*plan.Item).Ref)
+}
+
+// noteUnconsumed adds a note for each removed queue or stream that stays, and that nothing in the store uses any more.
+func (d *deployment) noteUnconsumed(ctx context.Context, o *Outcome) {
+	unconsumed := lists.Where(d.part.Items, d.staysWithoutConsumer)
+	if len(unconsumed) == 0 {
+		return
+	}
+	uses, err := state.ReadUses(context.WithoutCancel(ctx), d.env.Store, d.stack)
+	if err != nil { // Another stack may read it, so the note could be untrue.
+		return
+	}
+	for _, it := range unconsumed {
+		r := d.atStart.Generation(it.Ref())
+		if !slices.ContainsFunc(uses, func(u state.Use) bool { return u.Names(r) }) {
+			p, _ := d.env.Cloud.Provider(it.Type)
+			o.Notes = append(o.Notes, words.KeptUnconsumed.With(d.req.Plan.Names().Of(it.ID), p.Schema().Data).String())
+		}
+	}
+}
+
+// staysWithoutConsumer reports whether the item is the removal of a queue or stream that the run has left in AWS, and
+// on which only parts still depend.
+func (d *deployment) staysWithoutConsumer(it *plan.Item) bool {
+	if !it.Removal || it.MovesTo.ID != "" || it.DropsOnlyRecord() {
+		return false
+	}
+	p, isKnown := d.env.Cloud.Provider(it.Type)
+	before := d.atStart.Generation(it.Ref())
+	if !isKnown || !p.Schema().ExpiresUnread || before == nil || d.atStart.CloudFormationHas(before) {
+		return false
+	}
+	isRetained := func(t record.Tombstone) bool { return t.ID == it.ID && t.Gen == it.Gen && t.Why == record.WhyRetained }
+	now := d.records.Generation(it.Ref())
+	keepsRecord := now != nil && !now.Uncertain() && !now.DeleteBegun()
+	stays := keepsRecord || slices.ContainsFunc(d.records.Tombstones(), isRetained)
+	mayConsume := func(user record.Ref) bool { return !d.removalOf(user).IsPart() }
+	return stays && !slices.ContainsFunc(d.records.Dependents(it.Ref()), mayConsume)
+}
+
+// demandedReplacement returns the replacement that AWS demanded instead of the planned update, if the task has ended
+// for lack of its approval. Otherwise it returns nil.
+func (t *task) demandedReplacement(e ending) *plan.Item {
+	if e.result != event.Blocked || t.replaced {
+		return nil
+	}
+	return t.demanded
+}
