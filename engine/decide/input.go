@@ -142,6 +142,7 @@ type RunState struct {
 	ReturnsTo         int                // the replaced generation that the plan makes current again, or 0
 	RetainedToReclaim resource.Key       // the key of the retained object that the plan reclaims, or nil
 	Restores          bool               // a rollback is about to make the record current again
+	Retains           bool               // the plan has shown that only the record is dropped
 	Replaced          bool               // the record is deleted for a replacement, although its successor does not exist yet
 	Managed           []resource.Managed // as the plan has found them
 	Overwrites        []value.Path       // the values that the plan sets although the resource keeps its drift

@@ -35,6 +35,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 		s.correctForNewObject()
 	}
 	s.checkParents(ctx)
+	s.observeStage(ctx)
 	err = cmp.Or(s.findSideEffects(ctx), s.findEarlier(ctx))
 	return s, err
 }

@@ -68,6 +68,8 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 		it.Act(action.Retain, plan.GrantChange, words.OnOtherMachine.With())
 	case s.Look.Err != nil:
 		s.BlockUnread(it)
+	case s.stage.serves && s.sharesStage():
+		s.leaveToStage(it)
 	case obs == nil && s.inWindow() && s.Record.DeleteBegun():
 		s.wait(it, words.BeingDeleted.With())
 	case obs == nil && s.inWindow(), s.tagsLag(obs):
@@ -81,6 +83,8 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 		it.Block(verdict.Foreign, words.NothingToTellBy.With())
 	case s.outsideChanges(obs) != "":
 		it.Block(verdict.Foreign, words.EditedSince.With(s.outsideChanges(obs)))
+	case s.stage.err != nil:
+		s.blockUnreadStage(it)
 	default:
 		s.planDelete(it, obs)
 	}

@@ -26,6 +26,9 @@ func (s *Subject) SupersededBy() string {
 		}
 		return s.ID
 	}
+	if heir := s.stageHeir(); heir != "" && s.isSupersededBy(graph.Resource(heir), schema) {
+		return heir
+	}
 	// The CDK and SAM give each revision a logical ID of its own.
 	for _, r := range graph.Resources {
 		if r.Type == schema.Type && s.isSupersededBy(r, schema) {
@@ -33,15 +36,6 @@ func (s *Subject) SupersededBy() string {
 		}
 	}
 	return ""
-}
-
-// successor returns the existing revision that takes the place of the record's object, or nil.
-func (s *Subject) successor() *resource.Successor {
-	next := s.shared.records.Peek(s.SupersededBy())
-	if next == nil || len(next.Key) == 0 || next.Key.Equal(s.Record.Key) {
-		return nil
-	}
-	return &resource.Successor{Key: next.Key, Params: next.Params}
 }
 
 // isSupersededBy reports whether the record's object and r are revisions of the same thing, and r may take the object's place.

@@ -68,6 +68,9 @@ func (s *Subject) createdByThisRun(r *record.Record) bool {
 const needless plan.SideEffectKind = ""
 
 func (s *Subject) judgeSideEffect(ctx context.Context, effect resource.SideEffect) (plan.SideEffectKind, error) {
+	if effect.With == resource.WithDelete && s.sharesStage() {
+		return needless, nil
+	}
 	for _, object := range effect.Removes {
 		if declared, err := s.claimantOf(ctx, object); declared != nil || err != nil {
 			return needless, err
@@ -234,9 +237,10 @@ func writes(it *plan.Item, param string) bool {
 	return param == "" || slices.Contains(it.Calls, callLater(param)) || slices.Contains(ClassifyChanges(it.Fields).Write, param)
 }
 
-// undoesLasting reports whether a rollback undoes the run of the record's lasting side effect.
+// undoesLasting reports whether a rollback undoes the run of the record's lasting side effect. A revision's effect on
+// its stage does not last if the rollback's template has another revision for that stage.
 func (s *Subject) undoesLasting() bool {
-	if s.Record == nil || s.Record.Lasting.Run == "" {
+	if s.Record == nil || s.Record.Lasting.Run == "" || s.stageHeir() != "" {
 		return false
 	}
 	return s.Undo != nil || slices.Contains(s.shared.undone, s.Record.Lasting.Run)

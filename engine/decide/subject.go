@@ -102,6 +102,7 @@ type Observed struct {
 	parentMayBeOurs bool               // one of lostParents has an ancestor store's tags; see mayBeInherited
 	parentErr       error              // why a parent could not be read
 	sideEffects     sideEffects
+	stage           stageState
 }
 
 // Policies are a resource's DeletionPolicy and UpdateReplacePolicy.

@@ -125,11 +125,11 @@ func TestADeploymentTakesTheStageThatItMadeWithIt(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, instantCloud)
 			wantDone(t, w.deploy(stack("  It: {Type: AWS::ApiGateway::Deployment, Properties: {RestApiId: a1b2c3, StageName: Stage}}\n")))
-			deployment, want := w.records()["It"].Key["DeploymentId"], 0
+			want := 0
 			if movedOn {
-				deployment, want = "other1", 1
+				want = 1
+				w.strangerSends("CreateResource", "AWS::ApiGateway::Deployment", "DesiredState", `{"RestApiId":"a1b2c3","StageName":"Stage"}`)
 			}
-			w.strangerSends("CreateResource", stageType, "DesiredState", `{"RestApiId":"a1b2c3","StageName":"Stage","DeploymentId":"`+deployment+`"}`)
 			w.pass(time.Minute)
 			wantDone(t, w.destroy())
 			if n := w.living(stageType); n != want {

@@ -61,6 +61,7 @@ func (t *task) runState() *decide.RunState {
 		DeletesFirst:   t.inTheWay,
 		ReturnsTo:      t.planned.ReturnsTo,
 		Restores:       t.planned.Restores > 0,
+		Retains:        t.planned.Action == action.Retain,
 		Replaced:       t.deletesFirst && t.mode == removingReplaced,
 	}
 	if t.planned.ReclaimsRetained && !t.acted {

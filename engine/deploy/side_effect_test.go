@@ -208,7 +208,7 @@ func TestADeploymentSparesAStageThatATemplateDeclares(t *testing.T) {
 
 	stage := "  Stage: {Type: AWS::ApiGateway::Stage, Properties: {RestApiId: a1b2c3, StageName: live, DeploymentId: " +
 		w.records()["It"].Key["DeploymentId"] + "}}\n"
-	wantDone(t, w.deploy(stack(deployment, stage)))
+	wantDone(t, w.adopting(stack(deployment, stage), "Stage"))
 	removal := w.plan(w.graph(stack(stage)))
 	w.wantSideEffects(removal, "It")
 	if removal.Any(func(it *plan.Item) bool { return strings.Contains(strings.Join(it.Calls, " "), "stage live") }) {

@@ -113,7 +113,7 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 		}
 	}
 	sortByFirstStep(made, steps)
-	p, err := m.planUndoing(ctx, made, execution)
+	p, err := m.planUndoing(ctx, target, made, execution)
 	if err != nil {
 		return nil, err
 	}
@@ -141,7 +141,7 @@ func MakeUndoStack(ctx context.Context, env decide.Env, stack record.StackID, ta
 	m.decisions.SetRollback("", target.since, len(others) > 0)
 	m.undo = &rollback{execution: target.Run, recreates: target.Recreate, made: map[record.Ref]bool{}}
 	made := m.createdSince(lists.Where(m.state.Records(), m.decisions.MadeByUndone))
-	p, err := m.planUndoing(ctx, made, target.since...)
+	p, err := m.planUndoing(ctx, target, made, target.since...)
 	if err != nil {
 		return nil, err
 	}
@@ -164,7 +164,8 @@ func newRollbackMaker(ctx context.Context, env decide.Env, stack record.StackID,
 }
 
 // planUndoing plans the removal of the records that some undone runs have made.
-func (m *maker) planUndoing(ctx context.Context, made []*record.Record, undone ...string) (*plan.Plan, error) {
+func (m *maker) planUndoing(ctx context.Context, target RollbackTarget, made []*record.Record, undone ...string,
+) (*plan.Plan, error) {
 	items := m.removals(ctx, made)
 	if m.err != nil {
 		return nil, m.err
@@ -178,6 +179,7 @@ func (m *maker) planUndoing(ctx context.Context, made []*record.Record, undone .
 	if err := m.keepOutboundRules(ctx, items, undone); err != nil {
 		return nil, err
 	}
+	m.keepStages(ctx, items, target)
 	blockDependents(items)
 	m.keepWhole(items, undone...)
 	p := m.newPlan(plan.VerbRollback, items)

@@ -34,6 +34,8 @@ type RollbackTarget struct {
 	Recreate bool
 	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
 	BindWith func(context.Context, resource.Answered) (*template.Graph, error)
+	// BindEarlier returns the graph of Target's stored template, for a rollback that does not deploy it. It may be nil.
+	BindEarlier func(context.Context) (*template.Graph, error)
 
 	run   *record.Execution // the execution whose ID is Run
 	since []string          // Run, and the runs after it

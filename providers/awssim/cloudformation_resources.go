@@ -75,6 +75,7 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 	}
 	r.setIdentifier(id, made.ID)
 	r.markAsOfStack(made, id)
+	r.tagNamedStage(made, id)
 	return refOf(made), merged(made.Model, nil)
 }
 
@@ -312,6 +313,7 @@ func (r *stackRun) delete(id string, made map[string]any) {
 		}
 	case generic != nil && typ == stackType:
 		r.s.dropStack(r.c, generic)
+	case generic != nil && r.s.isServedByNamedStage(r.c, generic):
 	case generic != nil:
 		if f := r.s.dropResource(r.c, generic, r.c.now); f != nil {
 			r.fail("%s", f.Message)

@@ -10,6 +10,46 @@ const (
 	restStageType      = "AWS::ApiGateway::Stage"
 )
 
+// deployAPI completes a new deployment, and points the stage in its StageName to it. It creates that stage if it is
+// missing. Source: CreateDeployment in API Gateway's API model.
+func (s *Server) deployAPI(c *call, deployment *Resource) {
+	s.freezeAPI(c, deployment)
+	if models.Text(deployment.Model, "StageName") == "" {
+		return
+	}
+	if stage := s.namedStage(c, deployment); stage != nil {
+		stage.Model["DeploymentId"] = deployment.Model["DeploymentId"]
+		return
+	}
+	id := models.Text(deployment.Model, "RestApiId") + "|" + models.Text(deployment.Model, "StageName")
+	stage, _ := s.store(c, restStageType, id, nil)
+	stage.Model = copyOf(deployment.Model, "RestApiId", "StageName", "DeploymentId")
+}
+
+// namedStage returns the stage in a deployment's StageName, or nil. It returns nil for an object of any other type.
+func (s *Server) namedStage(c *call, deployment *Resource) *Resource {
+	if deployment.Type != restDeploymentType {
+		return nil
+	}
+	id := models.Text(deployment.Model, "RestApiId") + "|" + models.Text(deployment.Model, "StageName")
+	return s.resource(c, restStageType, id)
+}
+
+// tagNamedStage gives CloudFormation's tags to the stage in the StageName of a stack's new deployment.
+// Source: serverless/serverless#9223.
+func (r *stackRun) tagNamedStage(made *Resource, id string) {
+	if stage := r.s.namedStage(r.c, made); stage != nil {
+		stage.StackTags = r.ownerTags(id)
+	}
+}
+
+// isServedByNamedStage reports whether an object is a deployment that the stage in its StageName serves. A stack that
+// deletes such a deployment leaves both until their API is deleted. Source: serverless/serverless#6091.
+func (s *Server) isServedByNamedStage(c *call, object *Resource) bool {
+	stage := s.namedStage(c, object)
+	return stage != nil && stage.Model["DeploymentId"] == object.Model["DeploymentId"]
+}
+
 // freezeAPI gives a new deployment the body and the methods that its REST API has now.
 // Later changes to the API, including the delete of a method, do not reach a stage that serves the deployment.
 func (s *Server) freezeAPI(c *call, deployment *Resource) {

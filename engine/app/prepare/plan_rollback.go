@@ -161,11 +161,28 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 		notes = []words.Message{words.RollbackNoSource.With(target.Target.ID, lacking, r.run)}
 		target.Target = nil
 	}
+	if target.HasSource() {
+		target.BindEarlier = func(ctx context.Context) (*template.Graph, error) { return pl.bindEarlier(ctx, *w, target) }
+	}
 	p, err := planner.MakeUndoCreates(ctx, env, w.ID, target, notes)
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
 	return &Change{Plan: p, Stack: w}, nil
+}
+
+// bindEarlier returns the graph of the deploy before the undone runs. It takes a copy of the stack, because binding
+// sets the stack's graph.
+func (pl *Planner) bindEarlier(ctx context.Context, w workspace.Stack, target planner.RollbackTarget) (*template.Graph, error) {
+	s, err := pl.LoadStored(ctx, &w, target.Runs, target.Target)
+	if err != nil {
+		return nil, err
+	}
+	err = pl.BindStored(ctx, &w, s, target.Target.Basis)
+	if err != nil {
+		return nil, err
+	}
+	return w.Graph, nil
 }
 
 // planRollbackTo plans a rollback to the stored template and parameters of an earlier deploy.

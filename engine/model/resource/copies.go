@@ -18,9 +18,3 @@ type Copies struct {
 
 // Includes reports whether a snapshot copies the value at a path.
 func (c Copies) Includes(path value.Path) bool { return !slices.Contains(c.Except, path.Top()) }
-
-// A Successor is the new revision that replaces a revision which is being deleted.
-type Successor struct {
-	Key    Key
-	Params value.Map
-}

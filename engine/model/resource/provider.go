@@ -126,7 +126,7 @@ type Delete struct {
 	// Throwaway is set if a throwaway stack created the object empty. With Consent, the provider then also deletes
 	// content that would block the delete.
 	Throwaway bool
-	// Successor is set if the object is a revision that an existing newer revision replaces.
+	// Successor is set if the object is a revision, and the template has another revision for its Stage.
 	Successor *Successor `json:"-"`
 	// Left gets a sentence about each thing that the delete leaves in the account, such as a snapshot. It may be nil.
 	Left func(note string) `json:"-"`

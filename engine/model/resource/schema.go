@@ -184,6 +184,8 @@ type Schema struct {
 	Captures bool `json:"-"`
 	// Copies says which of those dependencies such a revision copies.
 	Copies Copies `json:"-"`
+	// Stage is set if the revision's create also creates or repoints a stage.
+	Stage *Stage `json:"-"`
 	// OnePerEdit is set if the service answers "exists" to a second revision of something that has not changed.
 	OnePerEdit bool `json:"-"`
 

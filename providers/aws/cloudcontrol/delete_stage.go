@@ -14,6 +14,15 @@ const (
 	stageType      = "AWS::ApiGateway::Stage"
 )
 
+// stages has the types whose create also creates or repoints a stage.
+var stages = map[string]*resource.Stage{
+	deploymentType: {Type: stageType, Param: "StageName", Serves: "DeploymentId", DeleteCommand: deleteStageCommand},
+}
+
+func deleteStageCommand(key resource.Key) []string {
+	return []string{"aws", "apigateway", "delete-stage", "--rest-api-id", key["RestApiId"], "--stage-name", key["StageName"]}
+}
+
 // SideEffects implements resource.SideEffecter. The only ones that are known are those of a deployment on the stage that it names.
 func (p *provider) SideEffects(_ context.Context, w resource.Work) (effects []resource.SideEffect) {
 	if p.schema.Type != deploymentType {
@@ -24,9 +33,10 @@ func (p *provider) SideEffects(_ context.Context, w resource.Work) (effects []re
 			Does: words.PointsStage.With(name).String(), Stays: words.StageNotPointed.With(name).String()})
 	}
 	name := w.Recorded["StageName"]
-	switch successorID := successorOfStage(w.Recorded, w.Successor); {
+	switch successorID := idOf(w.Successor); {
 	case successorID != "":
 		effects = append(effects, resource.SideEffect{With: resource.WithDelete, Routine: true, Does: words.PointsStageBack.With(name, successorID).String()})
+	case w.Successor != nil: // Its create takes the stage.
 	case !name.IsNil():
 		effects = append(effects, resource.SideEffect{With: resource.WithDelete, Routine: true,
 			Does: words.DeletesStage.With(name).String(), Removes: []resource.Object{{Type: stageType, Key: stageKey(w.Recorded)}}})
@@ -34,9 +44,9 @@ func (p *provider) SideEffects(_ context.Context, w resource.Work) (effects []re
 	return effects
 }
 
-// successorOfStage returns the ID of the successor of a deployment if both name the same stage, and otherwise "".
-func successorOfStage(deployment value.Map, successor *resource.Successor) string {
-	if successor == nil || deployment.Text("StageName") == "" || !stageKey(deployment).Equal(stageKey(successor.Params)) {
+// idOf returns the ID of a deployment's successor, or "" if none exists.
+func idOf(successor *resource.Successor) string {
+	if successor == nil {
 		return ""
 	}
 	return successor.Key["DeploymentId"]
@@ -56,27 +66,29 @@ func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 	if p.schema.Type != deploymentType || name == "" || d.Spare {
 		return nil
 	}
-	successorID := successorOfStage(d.Recorded, d.Successor)
+	successorID := idOf(d.Successor)
 	run := func(ctx context.Context) error {
 		schema, _ := Schema(stageType)
-		stages := Provider(p.session, schema).(*provider)
+		handler := Provider(p.session, schema).(*provider)
 		key := resource.Key{"RestApiId": d.Key["RestApiId"], "StageName": name}
-		stage, err := stages.Read(ctx, key)
+		stage, err := handler.Read(ctx, key)
 		if err != nil {
 			return session.SkipGone(err)
 		}
 		movedOn := stage.Params.Text("DeploymentId") != d.Key["DeploymentId"]
-		if movedOn || len(stage.Owner) > 0 { // a stage with ownership tags is a resource of its own
+		// Only Reclaim's tags show a resource of its own. CloudFormation also tags the stage that a StageName creates.
+		isDeclared := stage.Owner[resource.TagStore] != ""
+		if movedOn || isDeclared {
 			return nil
 		}
 		if successorID == "" {
-			return session.SkipGone(stages.deleteByHandler(ctx, key))
+			return session.SkipGone(handler.deleteByHandler(ctx, key))
 		}
 		identifier, err := identifierOf(schema, key)
 		if err != nil {
 			return err
 		}
-		return stages.update(ctx, identifier, []step{{Op: "add", Path: "/DeploymentId", Value: successorID}})
+		return handler.update(ctx, identifier, []step{{Op: "add", Path: "/DeploymentId", Value: successorID}})
 	}
 	if successorID != "" {
 		return []resource.Call{{Name: "UpdateResource", Detail: "stage " + name, Run: run}}

@@ -122,6 +122,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.KeepsData = keepsData[t.Name]
 	s.AwaitsPerson = awaitsPerson[t.Name]
 	s.Deployments = deployments[t.Name]
+	s.Stage = stages[t.Name]
 	s.Seeds = q.seeds
 	s.Generator = q.generator
 	s.RefOf = q.refOf

@@ -1,0 +1,178 @@
+package decide
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// AWS refuses to delete a revision that a stage serves, so the delete must first repoint or delete the stage. This file
+// decides which of the two is right, or whether the revision must stay (S25).
+
+// stageState is what is known of the stage that a revision names, if the revision is to be removed.
+type stageState struct {
+	serves    bool          // the stage serves the record's object; known only if the stage was read
+	otherUser words.Message // who else needs the stage; zero if nobody is known to
+	err       error         // why the stage could not be read
+}
+
+// stageKey returns the key of the stage that a revision with these params names, or nil.
+func stageKey(schema *resource.Schema, params value.Map) resource.Key {
+	if schema.Stage == nil {
+		return nil
+	}
+	parent := params.Text(schema.RevisionOf)
+	name := params.Text(schema.Stage.Param)
+	if parent == "" || name == "" {
+		return nil
+	}
+	return resource.Key{schema.RevisionOf: parent, schema.Stage.Param: name}
+}
+
+// recordedStage returns the key of the stage that the record names, or nil.
+func (s *Subject) recordedStage() resource.Key {
+	if s.Record == nil {
+		return nil
+	}
+	return stageKey(s.recordedSchema(), state.SentParams(s.Record))
+}
+
+// stageHeir returns the logical ID of the template's revision that names the same stage as the record, or "".
+func (s *Subject) stageHeir() string {
+	key := s.recordedStage()
+	if key == nil || s.shared.graph == nil {
+		return ""
+	}
+	for _, r := range s.shared.graph.Resources {
+		if r.Type == s.Record.Type && key.Equal(s.declaredStage(r)) {
+			return r.ID
+		}
+	}
+	return ""
+}
+
+// declaredStage returns the key of the stage that a template's revision names, or nil if that is not known yet.
+func (s *Subject) declaredStage(r *template.Resource) resource.Key {
+	currentAttribute := func(id, attribute string) (value.Value, bool) {
+		return RecordedAttribute(s.shared.env.Cloud, s.shared.records.Peek(id), attribute)
+	}
+	return stageKey(r.Schema, r.Sketch(currentAttribute))
+}
+
+// successor returns the revision that gets the stage of the record's object, or nil.
+func (s *Subject) successor() *resource.Successor {
+	heir := s.stageHeir()
+	if heir == "" {
+		return nil
+	}
+	next := s.shared.records.Peek(heir)
+	if next == nil || next.Key.Equal(s.Record.Key) {
+		return &resource.Successor{}
+	}
+	return &resource.Successor{Key: next.Key}
+}
+
+// observeStage reads the stage that a revision's delete would take offline, if the stage may have to stay.
+func (s *Subject) observeStage(ctx context.Context) {
+	key := s.recordedStage()
+	if key == nil || s.Wanted || s.stageHeir() != "" {
+		return
+	}
+	parent := s.OwnParent()
+	parentStays := parent == nil || s.shared.inTemplate(parent.ID)
+	undoesWithoutTemplate := s.Undo != nil && s.shared.graph == nil
+	if !parentStays && !undoesWithoutTemplate { // The stage goes with its API.
+		return
+	}
+	stage := s.recordedSchema().Stage
+	p, ok := s.shared.env.Cloud.Provider(stage.Type)
+	if !ok {
+		return
+	}
+	l := At(ctx, s.shared.env.Cloud, p, s.Stack.Scope, key)
+	s.stage.err = l.Err
+	if l.Obs == nil {
+		return
+	}
+	id := s.Record.Key[stage.Serves] // An unanswered create has none, and may have repointed the stage.
+	s.stage.serves = id == "" || id == l.Obs.Params.Text(stage.Serves)
+	if parentStays {
+		s.stage.otherUser = s.otherUserOfStage(l.Obs, parent != nil)
+	}
+}
+
+// OwnParent returns this stack's record of what the subject is a revision of, or nil.
+func (s *Subject) OwnParent() *record.Record {
+	for _, r := range s.shared.parents.ParentsOf(s.Record) {
+		if r.Stack == s.Stack {
+			return r
+		}
+	}
+	return nil
+}
+
+// otherUserOfStage says who else needs a stage. CloudFormation's tags are no sign of another user in the stack that has
+// the API, because they are then from that stack's time in CloudFormation.
+func (s *Subject) otherUserOfStage(stage *resource.Observation, ownsParent bool) words.Message {
+	schema := s.recordedSchema()
+	usesStage := func(r record.Record) bool {
+		declaresIt := r.Type == schema.Stage.Type && r.Key.Equal(stage.Key)
+		namesIt := r.Type == schema.Type && stage.Key.Equal(stageKey(schema, state.SentParams(&r)))
+		return declaresIt || namesIt
+	}
+	others := s.shared.atStart.Others
+	switch i := slices.IndexFunc(others, usesStage); {
+	case i >= 0:
+		return words.StageOfOtherStack.With(others[i].Stack.Name)
+	case !ownsParent && stage.Owner[resource.TagCloudFormation] != "":
+		return words.StageOfCFNStack.With()
+	case s.runState().Retains: // The same command may have destroyed the other stack since.
+		return words.StageWasShared.With()
+	}
+	return words.Message{}
+}
+
+// sharesStage reports whether somebody else needs the record's stage, so that no delete may remove the stage.
+func (s *Subject) sharesStage() bool { return !s.stage.otherUser.IsZero() }
+
+// blockUnreadStage blocks the delete of a revision whose stage could not be read.
+func (s *Subject) blockUnreadStage(it *plan.Item) {
+	it.Block(verdict.OfError(s.stage.err), words.StageUnread.With(s.StageName(), s.stage.err))
+}
+
+// leaveToStage drops only the record of a revision that a shared stage serves.
+func (s *Subject) leaveToStage(it *plan.Item) {
+	args := append(s.recordedSchema().Stage.DeleteCommand(s.recordedStage()), "--region", s.Stack.Scope.Region)
+	s.NoLongerOurs = true
+	it.Act(action.Retain, plan.GrantChange,
+		words.StageKeepsServing.With(s.StageName(), s.stage.otherUser, command.Shell(args...)))
+}
+
+// StageName returns the name of the stage that the record names. The type must have a Stage.
+func (s *Subject) StageName() string { return s.recordedStage()[s.recordedSchema().Stage.Param] }
+
+// EndsStage reports whether an item deletes a revision together with the stage that serves it.
+func (s *Subject) EndsStage(it *plan.Item) bool { return s.stage.serves && it.MayUse(plan.GrantDelete) }
+
+// MayNameStage reports whether a revision in a template may have the record's stage.
+func (s *Subject) MayNameStage(g *template.Graph) bool {
+	nothingKnown := func(string, string) (value.Value, bool) { return value.Value{}, false }
+	return slices.ContainsFunc(g.Resources, func(r *template.Resource) bool {
+		if r.Type != s.Record.Type {
+			return false
+		}
+		name := r.Sketch(nothingKnown)[r.Schema.Stage.Param]
+		text, isPlain := name.Str()
+		return !name.IsNil() && (!isPlain || text == s.StageName())
+	})
+}

@@ -1,0 +1,20 @@
+package resource
+
+// A Stage describes the object that a revision's create also creates, or points to the new revision. For example, a
+// REST API's deployment does that to the stage in its StageName. The stage is no resource of the template, and several
+// revisions, also of different stacks, may name the same stage.
+//
+// The stage's key consists of the revision's RevisionOf and Param. Its Serves param has the ID of the revision in
+// service.
+type Stage struct {
+	Type   string
+	Param  string // the revision's param that has the stage's name
+	Serves string // also the part of the revision's key that has its ID
+	// DeleteCommand returns the arguments of an AWS CLI command that deletes a stage.
+	DeleteCommand func(Key) []string
+}
+
+// A Successor is the revision that gets the stage of a revision which is being deleted.
+type Successor struct {
+	Key Key // empty until the successor is created
+}

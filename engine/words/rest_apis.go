@@ -1,0 +1,17 @@
+package words
+
+// Why a REST API's stage outlives the deployment that it serves.
+var (
+	StageKeepsServing = defineRow("stage.keeps-serving", "stage %1 keeps serving it",
+		"The stage %1 keeps serving this deployment, because %2. Reclaim only stops tracking the deployment. To take "+
+			"the stage offline for all its users, run: %3")
+	StageOfOtherStack = define("stage.of-other-stack", "the stack %1 also uses the stage")
+	StageOfCFNStack   = define("stage.of-cloudformation",
+		"the stage has CloudFormation's tags, so another stack may use it")
+	StageWasShared = define("stage.was-shared", "another stack used the stage when the plan was made")
+	StageUnread    = define("stage.unread",
+		"Reclaim cannot tell whether deleting this deployment takes the stage %1 offline: %2")
+	RollbackKeepsStage = defineRow("back.keeps-stage", "stage %1 would go offline",
+		"The stage %1 serves this deployment, so deleting the deployment would take the API offline. To give the "+
+			"stage a deployment of the earlier template, add --undo-updates, or deploy that template.")
+)
