@@ -62,12 +62,15 @@ const (
 	FromCDKApp      Origin = "cdk-app"
 	FromLastDeploy  Origin = "last-deploy"
 	FromDefault     Origin = "default"
+	FromServerless  Origin = "serverless" // a default in a template of the Serverless Framework, which may be a secret
 )
 
 // IsPrivate reports whether a value of this origin might be unknown to people who can read the repository. Public
 // text hides such a value, because many templates take API keys in parameters without NoEcho. The values of
 // an earlier deploy, as in a plan with --as-of, have no origin and are private too.
-func (o Origin) IsPrivate() bool { return o == FromEnvironment || o == FromLastDeploy || o == "" }
+func (o Origin) IsPrivate() bool {
+	return o == FromEnvironment || o == FromServerless || o == FromLastDeploy || o == ""
+}
 
 // CompareParameters sets Unchanged and FormerPrivate from the parameters and origins of the last deploy.
 func (t *TemplateRef) CompareParameters(last TemplateRef) {

@@ -38,7 +38,7 @@ func noteTrialParameters(p *plan.Plan, left value.Map) {
 	texts := params.Readable(left)
 	for _, name := range left.Keys() {
 		now, origin := p.Template.Parameters[name], p.Template.Origins[name]
-		isOmitted := origin == plan.FromLastDeploy || origin == plan.FromDefault
+		isOmitted := origin == plan.FromLastDeploy || origin == plan.FromDefault || origin == plan.FromServerless
 		switch {
 		case !isOmitted, slices.Contains(p.Template.Reset, name), value.Equal(now, left[name]):
 		case now.HasSensitive() || left[name].HasSensitive():

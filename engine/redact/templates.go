@@ -2,6 +2,7 @@ package redact
 
 import (
 	"maps"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -17,6 +18,8 @@ import (
 //   - the values in Reclaim's own environment that may be keys;
 //   - the values of functions' and containers' variables whose names suggest a secret;
 //   - the values of all such variables if another job may have run the app, because this job may lack the key.
+//
+// The Serverless Framework can put a decrypted secret anywhere, so none of its literals are public (Texts.Resolved).
 
 // AddDeployedTemplate makes the words of a template public, with its nested stacks and pseudo parameters. The template
 // is deployed, or is about to be. A new template's remaining words come from its plan; see Disclose. g may be nil.
@@ -108,12 +111,23 @@ func (m *Mask) SuspectKeysIn(t *template.Template) {
 	}
 }
 
+// SuspectResolvedIn makes Text mask the literals of a Serverless Framework template where an error quotes them. Outside
+// quotes, a literal such as "Allow" would match by accident.
+func (m *Mask) SuspectResolvedIn(t *template.Template) {
+	if m == nil || !t.IsResolved() {
+		return
+	}
+	texts := t.Texts()
+	m.public.add(texts.Others...)
+	m.suspect(math.MaxInt, texts.Resolved)
+}
+
 // VariablesIn returns the names of the environment variables whose values SuspectKeysIn finds in a template.
 func VariablesIn(t *template.Template) []string { return lists.SortedKeys(keysIn(allTexts(t))) }
 
 func allTexts(t *template.Template) []string {
 	texts := t.Texts()
-	all := texts.Others
+	all := slices.Concat(texts.Others, texts.Resolved)
 	for _, v := range texts.Variables {
 		all = append(all, v.Text)
 	}

@@ -51,6 +51,6 @@ var (
 		"Reclaim does not support signing_profiles, so it uploads the code unsigned. To deploy signed code, deploy "+
 			"the template that sam package writes.")
 	NoEncryption = defineRow("guard.no-encryption", "your key for the code",
-		"Reclaim does not support kms_key_id, so it uploads the code without that key. To use the key, deploy the "+
-			"template that sam package writes.")
+		"Reclaim does not support kms_key_id or a deployment bucket's sseKMSKeyId, so it uploads the code without "+
+			"that key. To use the key with SAM, deploy the template that sam package writes.")
 )

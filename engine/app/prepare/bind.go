@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -27,8 +28,9 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	if err := sl.joinCDKSettings(t); err != nil {
 		return err
 	}
+	t.File = serverless.StateIn(t.File)
 	sl.readsTemplate(t)
-	if err := t.checkBuildExists(); err != nil {
+	if err := cmp.Or(t.checkBuildExists(), t.checkPackageExists()); err != nil {
 		return err
 	}
 	t.Template, err = template.ParseFile(fileutil.Absolute(t.File))
@@ -38,6 +40,9 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	sl.maskSecretsIn(t, t.Template)
 	t.project, err = sl.Project()
 	if err != nil {
+		return err
+	}
+	if err := sl.joinPackage(t); err != nil {
 		return err
 	}
 	t.listedTags = t.project.Tags(t.Name)
@@ -192,6 +197,7 @@ func (sl *Selector) OfflineBinding(t *Target) template.Binding {
 // maskSecretsIn keeps the passwords and keys in one of a target's templates out of the errors in a CI log.
 func (sl *Selector) maskSecretsIn(t *Target, parsed *template.Template) {
 	sl.Mask.SuspectPasswordsIn(parsed)
+	sl.Mask.SuspectResolvedIn(parsed)
 	if t.CDK != nil {
 		sl.Mask.SuspectKeysIn(parsed)
 	}
@@ -212,6 +218,9 @@ func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
 	}
 	if c := t.samGuards(); c != nil {
 		in.CodeGuards = c.Code
+	}
+	if p := t.Package(); p != nil && p.Encrypts {
+		in.CodeGuards.Encrypts = true
 	}
 	if t.CDK != nil {
 		in.Assets = t.CDK.Assets

@@ -161,6 +161,8 @@ func (t *Target) originOf(name string) plan.Origin {
 	_, inherited := set.Inherited[name]
 	listed, isListed := set.Listed[name]
 	switch {
+	case !hasValue && t.Template.IsResolved():
+		return plan.FromServerless
 	case !hasValue:
 		return plan.FromDefault
 	case slices.Contains(set.Kept, name):

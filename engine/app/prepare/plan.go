@@ -171,7 +171,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.NoRefresh = pl.Asked.NoRefresh
 	o.Template.Expansions = t.Expansions
 	o.CDK = t.CDKBasis()
-	w.Guards = t.CDKGuards()
+	w.Guards = t.AppGuards(w.Graph)
 	o.AppStacks = t.appStacks()
 	o.Template.App = t.appRef(w.Graph)
 	o.Source = pl.selector.SourceOf(ctx, w, w.Graph.Path)
@@ -182,6 +182,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Tags = t.StoredTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
 	o.Notes = slices.Concat(o.Notes, t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), t.warnOfCDKGC())
+	o.Notes = append(o.Notes, pl.selector.packageNotes(t)...)
 	pl.addCloudFormationOptions(&o, w)
 	if err := pl.makePlan(ctx, c, t, moves, o); err != nil {
 		for _, note := range renamed { // A rename may explain the error, as when the former stack still owns the exports.

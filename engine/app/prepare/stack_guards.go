@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -19,9 +20,12 @@ import (
 	"reclaim/engine/words"
 )
 
-// CDKGuards returns a CDK stack's termination protection as a guard. If the app does not set it, protection is treated
-// as explicitly off.
-func (t *Target) CDKGuards() (given record.GivenGuards) {
+// AppGuards returns the guards of a Serverless package, or a CDK stack's termination protection. If a CDK app does not
+// set protection, it is treated as explicitly off.
+func (t *Target) AppGuards(g *template.Graph) (given record.GivenGuards) {
+	if t.Package() != nil {
+		return t.packageGuards(g)
+	}
 	if t.CDK == nil {
 		return given
 	}

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/samconfig"
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
@@ -59,7 +60,7 @@ type Target struct {
 	parameterFiles []params.File
 	plannedFor     record.StackID // set if it is the target of an earlier plan
 
-	appTags    map[string]string // from cdk.json
+	appTags    map[string]string // from cdk.json or a Serverless package
 	givenTags  map[string]string // from --tags; nil without that flag
 	TagArgs    []string          // the --tags values as typed
 	listedTags map[string]string // from reclaim.yaml
@@ -188,11 +189,16 @@ func (t *Target) resolveListed(listed project.Stack) {
 
 // resolveFile points t at a template file.
 func (t *Target) resolveFile(r Request, file project.File) error {
-	t.File = r.Target
+	t.File = serverless.StateIn(r.Target)
 	t.Name = cmp.Or(r.Stack, fileutil.Stem(r.Target))
 	t.namedByFile = r.Stack == ""
 	t.typed = []string{r.Target}
 	t.typedStack = r.Stack
+	if serverless.IsState(t.File) && r.Stack == "" {
+		if err := t.nameByPackage(); err != nil {
+			return err
+		}
+	}
 	info, err := os.Stat(t.File)
 	switch listed := file.Stacks[t.Name].Template; {
 	case err == nil && info.IsDir():
@@ -234,6 +240,8 @@ func (sl *Selector) soleTarget(ctx context.Context, listed []string) (file, stac
 	switch {
 	case err != nil:
 		return "", "", err
+	case len(paths) == 0 && serverless.IsService("."):
+		return "", "", words.PackageMissing.With(serverless.StateIn(serverless.DefaultFolder))
 	case len(paths) == 0:
 		return "", "", words.NameFileNoneHere.With()
 	case len(paths) == 1 && len(stacks) > 0:

@@ -269,7 +269,7 @@ func (t *Target) stayWith(known []stackinfo.Status, c *samconfig.Config) {
 func (sl *Selector) useSAMConfig(t *Target, c *samconfig.Config) {
 	t.sam = c
 	if c.Profile != "" {
-		sl.SetSAMProfile(t.Name, c.Profile)
+		sl.SetToolProfile(t.Name, c.Profile)
 	}
 	if len(c.Unused) > 0 {
 		t.notes = append(t.notes, words.ConfigIgnored.With(fileutil.Relative(c.Path), strings.Join(c.Unused, ", ")))

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/samconfig"
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/pipeline"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
@@ -35,6 +36,8 @@ func (in *initializer) findSource() error {
 	case samconfig.In(in.dir) != "":
 		in.app.Source = pipeline.FromSAM
 		in.spec.ConfigEnv = samconfig.DefaultEnv
+	case serverless.IsService(in.dir):
+		return words.InitOfPackage.With()
 	default:
 		return words.InitNoApp.With()
 	}
@@ -100,6 +103,9 @@ func (in *initializer) readApp(ctx context.Context) error {
 		t, err := rp.selector.ResolveTarget(ctx, m.Request)
 		if err != nil {
 			return err
+		}
+		if serverless.IsState(t.File) {
+			return words.InitOfPackage.With()
 		}
 		t.DefaultToRegion(in.spec.Home().Region)
 		if err := in.checkScope(t); err != nil {

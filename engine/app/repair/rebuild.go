@@ -56,7 +56,7 @@ func (rp *Repair) PrepareRebuild(ctx context.Context, m *prepare.Member, from st
 	if err != nil {
 		return nil, err
 	}
-	survey.Basis.Guards = listed.Guards.And(t.CDKGuards().Guards...)
+	survey.Basis.Guards = listed.Guards.And(t.AppGuards(w.Graph).Guards...)
 	for name := range t.Params.Values {
 		survey.Basis.Parameters = survey.Basis.Parameters.With(name, w.Graph.Parameters[name])
 	}

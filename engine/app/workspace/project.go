@@ -31,7 +31,7 @@ func (ws *Workspace) ListedGuards(id record.StackID) (none record.GivenGuards, _
 }
 
 // givenGuards returns the function for decide.Env.Guards, which reads a stack's guards from reclaim.yaml. For w's own
-// stack, it adds the guards from the CDK app or from an import.
+// stack, it adds the guards from the CDK app, a Serverless package or an import.
 func (ws *Workspace) givenGuards(w *Stack) func(record.StackID) (record.GivenGuards, error) {
 	return func(id record.StackID) (record.GivenGuards, error) {
 		given, err := ws.ListedGuards(id)
@@ -44,7 +44,7 @@ func (ws *Workspace) givenGuards(w *Stack) func(record.StackID) (record.GivenGua
 }
 
 // Listed returns a stack's entry in reclaim.yaml. If the entry has no profile, the result has the profile from the
-// stack's samconfig.toml, if SetSAMProfile has recorded one.
+// stack's samconfig.toml or Serverless package, if SetToolProfile has recorded one.
 func (ws *Workspace) Listed(stack string) (project.Stack, error) {
 	file, err := ws.Project()
 	return ws.entryOf(file, stack), err
@@ -52,14 +52,14 @@ func (ws *Workspace) Listed(stack string) (project.Stack, error) {
 
 func (ws *Workspace) entryOf(file project.File, stack string) project.Stack {
 	entry := file.Entry(stack)
-	if profile, ok := ws.samProfiles.Load(stack); ok && entry.Profile == "" {
+	if profile, ok := ws.toolProfiles.Load(stack); ok && entry.Profile == "" {
 		entry.Profile = profile.(string)
 	}
 	return entry
 }
 
-// SetSAMProfile remembers the profile from a stack's samconfig.toml.
-func (ws *Workspace) SetSAMProfile(stack, profile string) { ws.samProfiles.Store(stack, profile) }
+// SetToolProfile remembers the profile from a stack's samconfig.toml or Serverless package.
+func (ws *Workspace) SetToolProfile(stack, profile string) { ws.toolProfiles.Store(stack, profile) }
 
 // bucketTags returns the tags for a new bucket of Reclaim's own. Stacks share those buckets, so a single stack's tags do
 // not apply. A destroy can need a bucket although reclaim.yaml has errors, and the bucket then gets no tags.

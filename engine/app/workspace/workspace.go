@@ -38,9 +38,9 @@ type Workspace struct {
 
 	projects projectFiles
 
-	samProfiles sync.Map // stack name → the profile in its samconfig.toml
-	cdkRoutes   sync.Map // stack name → the choice between its cdk.json and the shell
-	said        sync.Map // the lines that TellOnce has shown
+	toolProfiles sync.Map // stack name → the profile in its samconfig.toml or Serverless package
+	cdkRoutes    sync.Map // stack name → the choice between its cdk.json and the shell
+	said         sync.Map // the lines that TellOnce has shown
 
 	notifying  sync.Mutex
 	warnedOfCI sync.Once

@@ -12,7 +12,9 @@ import (
 
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/samconfig"
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/input/template"
+	"reclaim/engine/support/optional"
 )
 
 // Template is a template that can be planned.
@@ -63,17 +65,18 @@ const (
 const maxScanned = 8 << 20
 
 // Templates lists the file's stacks, then those of the CDK app in dir, then the other templates in dir.
-// A template that sam build has written stands for its source.
+// A template that sam build has written stands for its source. The Serverless package in dir is listed only if there is
+// nothing else.
 // local reports whether resources of these types need no AWS account.
 func (f File) Templates(ctx context.Context, dir string, local func(types []string) bool) (found []Template, _ error) {
 	seen := map[string]bool{}
 	add := func(path, stack string) {
-		if types := resourceTypes(path); len(types) > 0 {
+		if count, types := resourcesOf(serverless.StateIn(path)); count > 0 {
 			rel, err := filepath.Rel(dir, path)
 			if err != nil { // The template is on another volume.
 				rel = path
 			}
-			found = append(found, Template{rel, stack, len(types), local(types)})
+			found = append(found, Template{rel, stack, count, local(types)})
 			seen[path] = true
 		}
 	}
@@ -95,7 +98,22 @@ func (f File) Templates(ctx context.Context, dir string, local func(types []stri
 			add(path, "")
 		}
 	}
+	if len(found) == 0 {
+		add(filepath.Join(dir, serverless.DefaultFolder), "")
+	}
 	return found, cmp.Or(err, ctx.Err())
+}
+
+// resourcesOf returns the number and the types of the resources in a template or in a package's state file.
+func resourcesOf(path string) (count int, types []string) {
+	if !serverless.IsState(path) {
+		types = resourceTypes(path)
+		return len(types), types
+	}
+	if t := optional.Value(template.ParseFile(path)); t != nil {
+		return t.Size(), t.Types()
+	}
+	return 0, nil
 }
 
 func hasSourceName(path string) bool {
@@ -169,7 +187,7 @@ func (f File) FindCDK(args []string) (dir string, stacks []string, ok bool) {
 	}
 	first := args[0]
 	switch {
-	case f.Stacks[first].Name != "":
+	case f.Stacks[first].Name != "", serverless.IsState(serverless.StateIn(first)):
 		return "", nil, false
 	case filepath.Base(first) == CDKFile:
 		return filepath.Dir(first), args[1:], true

@@ -44,7 +44,7 @@ type Binding struct {
 	// Withheld has the hashes of the secret parameters that the source's deploy was given, and that are not given again.
 	Withheld value.Map
 
-	CodeGuards CodeGuards // of samconfig.toml
+	CodeGuards CodeGuards // of samconfig.toml or a Serverless package
 
 	// A CDK assembly adds these.
 	Tags        map[string]string // for every taggable resource

@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// CodeGuards are what sam's settings ask for when local code is uploaded. Reclaim can carry out neither.
+// CodeGuards are what the settings of sam or the Serverless Framework ask for when local code is uploaded. Reclaim can carry out neither.
 type CodeGuards struct {
 	Signed   []string // the logical IDs whose code is to be signed
 	Encrypts bool     // all code is to be encrypted with the user's key

@@ -29,6 +29,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -60,6 +61,8 @@ type Template struct {
 	broken      Problems         // found by Parse; Bind reports them with its own
 	from        map[*node]string // files that parts of it were included from
 
+	packaged *serverless.Package // set if the file is a package's state file
+
 	late   []byte   // the file's text, if it must be parsed again once the parameters are given
 	looped []string // the types of resources in loops whose items are not known yet
 	open   bool     // not everything that it declares is known
@@ -71,10 +74,14 @@ func Parse(path string, src []byte) (*Template, error) { return parseText(path, 
 
 // parseText is Parse, also of a template from a Source.
 func parseText(path string, src []byte, stored bool) (*Template, error) {
+	return (&parser{path: path, stored: stored}).parseFirst(src)
+}
+
+// parseFirst parses a file before its parameters are given.
+func (p *parser) parseFirst(src []byte) (*Template, error) {
 	if len(src) > MaxBytes {
-		return nil, Problems{tooLarge(path)}
+		return nil, Problems{tooLarge(p.path)}
 	}
-	p := &parser{path: path, stored: stored}
 	t := p.parse(src)
 	if t == nil {
 		return nil, p.problems.sorted()
@@ -91,12 +98,18 @@ func parseText(path string, src []byte, stored bool) (*Template, error) {
 // parse reads a whole template, nil where its syntax is broken.
 func (p *parser) parse(src []byte) *Template {
 	root := p.read(src)
+	if root != nil && p.isState {
+		root = p.unpack(root)
+	}
 	if root == nil {
 		return nil
 	}
 	mayHaveComment := bytes.ContainsRune(src, '#')
 	repeatsKey := slices.ContainsFunc(p.notices, func(n Notice) bool { return n.repeatsKey })
 	p.file = readFile{path: p.path, text: src, allInTree: !mayHaveComment && !repeatsKey}
+	if p.isState { // The rest of the state file has secrets that no resource uses.
+		p.file = expansionOf(p.path, root)
+	}
 	var t *Template
 	if macros := macrosOf(root); len(macros) > 0 {
 		t = p.withMacros(root, macros)
@@ -109,6 +122,7 @@ func (p *parser) parse(src []byte) *Template {
 	t.notices = p.notices
 	t.looped = p.types
 	t.file = p.file
+	t.packaged = p.packaged
 	t.stored = p.stored
 	if p.stored {
 		t.withholdMarks()
@@ -121,13 +135,13 @@ func (t *Template) reparse(b *binder) *Template {
 	if t.late == nil {
 		return t
 	}
-	p := &parser{path: t.path, binder: b, stored: t.stored}
+	p := &parser{path: t.path, binder: b, stored: t.stored, isState: t.packaged != nil}
 	made := p.parse(t.late)
 	made.sha = t.sha
 	return made
 }
 
-// ParseFile is Parse of a file.
+// ParseFile is Parse of a file, which may also be the state file of a Serverless package (serverless.go).
 func ParseFile(path string) (*Template, error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -138,7 +152,7 @@ func ParseFile(path string) (*Template, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read template: %w", err)
 	}
-	return Parse(path, src)
+	return (&parser{path: path, isState: serverless.IsState(path)}).parseFirst(src)
 }
 
 func tooLarge(path string) Problem {
@@ -168,6 +182,9 @@ func (t *Template) Types() []string {
 	}
 	return lists.SortedKeys(types)
 }
+
+// Size returns the number of resources that the template declares, whatever their conditions.
+func (t *Template) Size() int { return len(t.resources) }
 
 // Line returns the line that declares a resource, or the nested stack that it is in. It is 0 if the template has neither.
 func (t *Template) Line(id string) int {

@@ -3,7 +3,7 @@ package template
 import (
 	"strings"
 
-	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // Texts holds the keys and literals of some templates. It omits secrets, and the values of parameters and lookups.
@@ -13,6 +13,12 @@ type Texts struct {
 	Others    []string
 	// Synthesized is set if a CDK app wrote the templates.
 	Synthesized bool
+	// Resolved has all literals, those of variables too, if the Serverless Framework wrote the templates. Others then
+	// has only keys, types and names, and the text of serverless.yml. See Template.IsResolved.
+	Resolved []string
+
+	literals   []string // until finish knows where they belong
+	isResolved bool
 }
 
 // A VariableText is the value of an environment variable, or a literal part of that value.
@@ -20,8 +26,8 @@ type VariableText struct{ Name, Text string }
 
 // Texts returns the texts of a template that is not bound yet.
 func (t *Template) Texts() (texts Texts) {
-	texts.addNodes(t.walk)
-	return texts
+	texts.addTemplate(t)
+	return texts.finish()
 }
 
 // Texts returns the texts of the expanded templates, the pseudo parameters, the stack's tags and the assets' locations.
@@ -31,7 +37,7 @@ func (g *Graph) Texts() Texts {
 	for _, a := range g.Assets {
 		texts.add(a.Store, a.Key)
 	}
-	return texts
+	return texts.finish()
 }
 
 // Texts is Graph.Texts for stored templates. They have no pseudo parameters.
@@ -44,12 +50,22 @@ func (s *Source) Texts() Texts {
 		texts.addFile(text)
 	}
 	for key, text := range s.Tags {
-		texts.add(key, text)
+		texts.add(key)
+		texts.addLiteral(text)
 	}
 	for _, u := range s.Uploads {
 		texts.add(u.Store, u.Key)
 	}
-	return texts
+	return texts.finish()
+}
+
+// finish moves the literals to Resolved or Others.
+func (t Texts) finish() Texts {
+	if !t.isResolved {
+		return Texts{Variables: t.Variables, Others: append(t.Others, t.literals...), Synthesized: t.Synthesized}
+	}
+	variables := lists.Map(t.Variables, func(v VariableText) string { return v.Text })
+	return Texts{Others: t.Others, Resolved: append(t.literals, variables...), Synthesized: t.Synthesized}
 }
 
 // isSynthesized reports whether the source came from a CDK assembly. No other deployed template may be empty.
@@ -63,16 +79,33 @@ func (t *Texts) add(texts ...string) {
 	}
 }
 
+func (t *Texts) addLiteral(text string) {
+	if text != "" {
+		t.literals = append(t.literals, text)
+	}
+}
+
+func (t *Texts) addTemplate(parsed *Template) {
+	t.addNodes(parsed.walk)
+	if parsed.packaged != nil {
+		t.isResolved = true
+		t.add(parsed.packaged.ConfigText())
+	}
+}
+
 func (t *Texts) addFile(text string) { t.addNodes((&parser{}).read([]byte(text)).walk) }
 
 func (t *Texts) addBound(b *bound) {
 	t.add(b.base)
-	t.addNodes(b.walk)
-	for _, values := range []map[string]value.Value{b.pseudo, b.tags} {
-		for name, v := range values {
-			text, _ := v.Str()
-			t.add(name, text)
-		}
+	t.addTemplate(b.Template)
+	for name, v := range b.pseudo {
+		text, _ := v.Str()
+		t.add(name, text)
+	}
+	for name, v := range b.tags {
+		text, _ := v.Str()
+		t.add(name)
+		t.addLiteral(text)
 	}
 	for _, child := range b.children {
 		t.addBound(child.bound)
@@ -90,14 +123,22 @@ func (t *Texts) addNodes(walk func(visit func(*node))) {
 			v.walk(func(part *node) { variableOf[part] = name })
 		})
 		t.Synthesized = t.Synthesized || n.isCDKMarker()
+		t.isResolved = t.isResolved || (n.up == nil && n.hasServerlessMarker())
 		t.add(n.key, n.attr)
 		name, isInVariable := variableOf[n]
-		if isInVariable && n.isText() {
+		switch {
+		case isInVariable && n.isText():
 			t.Variables = append(t.Variables, VariableText{name, n.text})
-		} else {
+		case n.op == opLiteral && !n.isResourceType():
+			t.addLiteral(n.text)
+		default:
 			t.add(n.text)
 		}
 	})
+}
+
+func (n *node) isResourceType() bool {
+	return n.key == "Type" && n.up != nil && n.up.up != nil && n.up.up.key == "Resources"
 }
 
 // isCDKMarker recognizes a synthesized template without its assembly, such as a template from CloudFormation.

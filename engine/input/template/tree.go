@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -182,6 +183,9 @@ type parser struct {
 	looped  int              // values that loops made
 	notices []Notice
 	count   map[string]int // problems that stand for several places: feature to index
+
+	isState  bool                // the file is the state file of a Serverless package
+	packaged *serverless.Package // what unpack has read from that file
 }
 
 // fail records a problem at n.

@@ -41,6 +41,7 @@ var parameterOrigins = []struct {
 	{plan.FromProject, "from reclaim.yaml"},
 	{plan.FromSAMConfig, "from samconfig.toml"},
 	{plan.FromCDKApp, "from the CDK app"},
+	{plan.FromServerless, "from the Serverless package"},
 	{plan.FromLastDeploy, "as last deployed"},
 	{plan.FromDefault, "default"},
 }

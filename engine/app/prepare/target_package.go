@@ -1,0 +1,122 @@
+package prepare
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/params"
+	"reclaim/engine/input/serverless"
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/words"
+)
+
+// A package of the Serverless Framework is a template file, its state file, with some settings. The framework has put
+// the stage and the Region into names and ARNs, so a package can be deployed as only one stack.
+
+// Package returns the package of a loaded target, or nil.
+func (t *Target) Package() *serverless.Package {
+	if t.Template == nil {
+		return nil
+	}
+	return t.Template.Package()
+}
+
+// checkPackageExists returns an error if the target is a package that does not exist yet, as in a fresh checkout.
+func (t *Target) checkPackageExists() error {
+	_, err := os.Stat(t.File)
+	if serverless.IsState(t.File) && errors.Is(err, fs.ErrNotExist) {
+		return words.PackageMissing.With(t.File)
+	}
+	return nil
+}
+
+// nameByPackage gives the target the stack name in its package. Suggested commands repeat that name, so that they are
+// refused after the user has packaged another stage.
+func (t *Target) nameByPackage() error {
+	if err := t.checkPackageExists(); err != nil {
+		return err
+	}
+	parsed, err := template.ParseFile(fileutil.Absolute(t.File))
+	if parsed == nil { // Binding reports the problems of a template that could be parsed.
+		return t.Relabel(err)
+	}
+	t.Name = parsed.Package().Stack
+	t.typedStack = t.Name
+	t.namedByFile = false
+	return nil
+}
+
+// joinPackage checks a loaded target's package, and applies the package's settings.
+func (sl *Selector) joinPackage(t *Target) error {
+	p := t.Package()
+	if p == nil {
+		return nil
+	}
+	folder := filepath.Dir(fileutil.Relative(fileutil.Absolute(t.File)))
+	listed := t.project.Entry(t.Name)
+	t.DefaultToRegion(p.Region)
+	region := cmp.Or(sl.Region, listed.Region, t.region)
+	if t.Name != p.Stack || region != p.Region {
+		return workspace.BlockedBy(words.PackageOfOtherStack.With(folder, p.Stack, p.Region, t.Name, region))
+	}
+	if err := params.CheckTags(p.Tags); err != nil {
+		return fmt.Errorf("provider.stackTags in %s: %w", folder, err)
+	}
+	t.appTags = p.Tags
+	t.Params.KeepLast = false // The last deploy's values would hide an edit of stackParameters.
+	if sl.usesProfileOf(t) {
+		sl.SetToolProfile(t.Name, p.Profile)
+	}
+	return p.CheckArchives()
+}
+
+// usesProfileOf reports whether provider.profile of a target's package applies. As in the framework, credentials or a
+// profile in the environment override that setting, so that it does not break a pipeline.
+func (sl *Selector) usesProfileOf(t *Target) bool {
+	others := cmp.Or(sl.Profile, t.project.Entry(t.Name).Profile, sl.Getenv("AWS_PROFILE"), sl.Getenv("AWS_ACCESS_KEY_ID"))
+	return t.Package().Profile != "" && others == ""
+}
+
+// packageGuards returns the guards that a target's package adds. They have no keys, so they remove no stored guard:
+// CloudFormation also keeps a policy that leaves serverless.yml.
+func (t *Target) packageGuards(g *template.Graph) record.GivenGuards {
+	types := map[string]string{}
+	for _, r := range g.Resources {
+		types[r.ID] = r.Type
+	}
+	return record.GivenGuards{Guards: t.Package().Guards(types)}
+}
+
+// packageNotes returns a plan's notes about the target's package, or about a package that the target is only a part of.
+func (sl *Selector) packageNotes(t *Target) (notes words.Messages) {
+	file := fileutil.Relative(fileutil.Absolute(t.File))
+	folder := filepath.Dir(file)
+	p := t.Package()
+	if p == nil {
+		if filepath.Base(file) == serverless.TemplateFile && serverless.IsState(serverless.StateIn(folder)) {
+			notes = append(notes, words.PackagePassedOver.With(file, folder))
+		}
+		return notes
+	}
+	if sl.usesProfileOf(t) {
+		notes = append(notes, words.SettingsFollowed.With(folder, "profile "+p.Profile))
+	}
+	if len(p.Unapplied) > 0 {
+		notes = append(notes, words.PackageUnapplied.With(strings.Join(p.Unapplied, ", ")))
+	}
+	if len(p.Plugins) > 0 {
+		notes = append(notes, words.PackagePlugins.With(strings.Join(p.Plugins, ", ")))
+	}
+	if edited := p.EditedSource(); edited != "" {
+		notes = append(notes, words.PackageOutdated.With(folder, fileutil.Relative(edited)))
+	}
+	return notes
+}

@@ -1,0 +1,149 @@
+package serverless
+
+import (
+	"archive/zip"
+	"encoding/json"
+	"errors"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"reclaim/engine/input/asset"
+	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// artifacts returns the paths of the archives that the user has built. The framework does not copy those into the
+// package's folder. For the whole service, only the initial configuration has more than the file's name.
+func (r *reader) artifacts() (paths []string) {
+	for _, owner := range []string{"service.initialServerlessConfig", "service.functions.*", "service.layers.*"} {
+		for _, text := range r.state(owner + ".package.artifact") {
+			var artifact string
+			err := json.Unmarshal(text, &artifact)
+			r.require(owner+".package.artifact", err == nil)
+			paths = append(paths, artifact)
+		}
+	}
+	return paths
+}
+
+// IsUpload reports whether a key in S3 is among the uploads of the package's stage. The framework gives an unchanged
+// layer the key from an earlier deploy, so the time in the key may differ.
+func (p *Package) IsUpload(key string) bool { return strings.HasPrefix(key, path.Dir(p.uploads)+"/") }
+
+// MentionsUpload reports whether a text names an upload, as the URL of a split stack does. A policy's pattern names none.
+func (p *Package) MentionsUpload(text string) bool {
+	return (p.IsUpload(text) || strings.Contains(text, p.uploads)) && !strings.Contains(text, "*")
+}
+
+// Archive returns the path of the file that the framework would upload under a key, relative to the package's folder.
+// The error is a words.Message.
+func (p *Package) Archive(key string) (string, error) {
+	name := path.Base(key)
+	if !slices.Contains([]string{".zip", ".jar"}, path.Ext(name)) { // Any other local code would be zipped again.
+		return "", words.ArchiveExtension.With(name)
+	}
+	candidates := []string{filepath.Join(p.dir, name)}
+	for _, artifact := range p.artifacts {
+		switch {
+		case filepath.Base(artifact) != name:
+		case filepath.IsAbs(artifact): // The path is on the machine that packaged.
+		case !filepath.IsLocal(artifact):
+			return "", words.ArchiveOutside.With(artifact)
+		default:
+			candidates = append(candidates, filepath.Join(p.serviceDir, artifact))
+		}
+	}
+	found := lists.Filter(lists.Unique(candidates), isRegular)
+	switch {
+	case len(found) == 0:
+		return "", words.ArchiveMissing.With(name)
+	case len(found) > 1:
+		return "", words.ArchiveAmbiguous.With(name, strings.Join(lists.Map(found, fileutil.Relative), ", "))
+	}
+	archive := found[0]
+	relative, err := filepath.Rel(p.dir, archive)
+	if err != nil || !p.contains(archive) {
+		return "", words.ArchiveOutside.With(fileutil.Relative(archive))
+	}
+	p.archives = append(p.archives, archive)
+	return relative, nil
+}
+
+// contains reports whether a file is in the service's or the package's folder, after following symbolic links.
+func (p *Package) contains(file string) bool {
+	target, err := filepath.EvalSymlinks(file)
+	isInside := func(dir string) bool { return fileutil.IsInside(optional.Value(filepath.EvalSymlinks(dir)), target) }
+	return err == nil && (isInside(p.serviceDir) || isInside(p.dir))
+}
+
+// CheckArchives refuses an archive that contains a store, a saved plan or a run's log. The framework packs the whole
+// service's folder by default, and Reclaim cannot remove files, because a function's version has the archive's hash.
+func (p *Package) CheckArchives() error {
+	for _, path := range lists.Unique(p.archives) {
+		archive, err := openArchive(path)
+		if err != nil {
+			return words.ArchiveUnreadable.With(fileutil.Relative(path), err)
+		}
+		own := asset.OwnFilesIn(&archive.Reader)
+		archive.Close()
+		if len(own) > 0 {
+			patterns := lists.Map(own, func(pattern string) string { return "'!" + pattern + "'" })
+			return words.ArchiveHasOwnFiles.With(fileutil.Relative(path), words.Some(patterns, 10))
+		}
+	}
+	return nil
+}
+
+// openArchive accepts entries with any names, because nothing is extracted.
+func openArchive(path string) (*zip.ReadCloser, error) {
+	archive, err := zip.OpenReader(path)
+	if errors.Is(err, zip.ErrInsecurePath) {
+		return archive, nil
+	}
+	return archive, err
+}
+
+// EditedSource returns a source file that is newer than the package, or "". The sources are serverless.yml and the
+// service's files that the archives contain. Other files do not count, because a job may write its logs there.
+func (p *Package) EditedSource() string {
+	state, err := os.Stat(filepath.Join(p.dir, StateFile))
+	if err != nil { // The service is being packaged again.
+		return ""
+	}
+	sources := []string{p.config}
+	for _, path := range lists.Unique(p.archives) {
+		sources = append(sources, p.sourcesOf(path)...)
+	}
+	for _, source := range sources {
+		if isNewer(source, state.ModTime()) {
+			return source
+		}
+	}
+	return ""
+}
+
+// sourcesOf returns the paths that an archive's files would have in the service's folder, without the dependencies.
+func (p *Package) sourcesOf(path string) (sources []string) {
+	archive := optional.Value(openArchive(path))
+	if archive == nil {
+		return nil
+	}
+	defer archive.Close()
+	for _, f := range archive.File {
+		if filepath.IsLocal(f.Name) && !strings.Contains(f.Name, "node_modules/") {
+			sources = append(sources, filepath.Join(p.serviceDir, f.Name))
+		}
+	}
+	return sources
+}
+
+func isNewer(file string, than time.Time) bool {
+	info, err := os.Stat(file)
+	return err == nil && info.Mode().IsRegular() && info.ModTime().After(than)
+}

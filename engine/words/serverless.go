@@ -1,0 +1,59 @@
+package words
+
+// The state file of a Serverless Framework package.
+var (
+	PackageMissing    = define("serverless.missing", "%1 does not exist. Run serverless package first")
+	PackageSetting    = define("serverless.bad-setting", "%1 is missing, or does not have the form that Reclaim knows")
+	PackageBadPointer = define("serverless.bad-pointer", "this $ref points to nothing in the file")
+	PackageEndless    = define("serverless.endless-pointers",
+		"the file's $ref pointers form a cycle, or expand to more than a template may contain")
+	PackagePreviousValue = define("serverless.previous-value",
+		"provider.stackParameters has UsePreviousValue for %1, which Reclaim does not support. Set a ParameterValue")
+	PackageUndeclared = define("serverless.undeclared-parameter",
+		"provider.stackParameters sets %1, but the template has no such parameter")
+	PackageOtherFile = define("serverless.other-file",
+		"this value refers to a file that serverless deploy would upload. Reclaim uploads only the archives of "+
+			"functions and layers")
+)
+
+// Hints for problems in the state file.
+const (
+	HintPackageAgain  = "Check serverless.yml, and run serverless package again"
+	HintPackagePlugin = "Remove the plugin that adds the file, such as one that splits the stack"
+)
+
+// The archives of a package.
+var (
+	ArchiveMissing = define("serverless.archive-missing",
+		"the archive %1 is neither in the package's folder, nor at a relative package.artifact")
+	ArchiveAmbiguous = define("serverless.archive-ambiguous",
+		"several archives have the name %1: %2. Give each archive its own name")
+	ArchiveOutside = define("serverless.archive-outside",
+		"the archive %1 is outside the service's folder, or links to a file outside. Copy the archive into that folder")
+	ArchiveExtension  = define("serverless.archive-extension", "the name of the archive %1 must end in .zip or .jar")
+	ArchiveUnreadable = define("serverless.archive-unreadable",
+		"%1 is not a readable zip archive: %2. Run serverless package again")
+	ArchiveHasOwnFiles = define("serverless.archive-has-store",
+		"%1 contains Reclaim's own files, which may hold keys and secrets. Add %2 to package.patterns in "+
+			"serverless.yml, and run serverless package again")
+)
+
+// Deploying a package.
+var (
+	PackageOfOtherStack = define("serverless.other-stack",
+		"%1 was packaged for %2 in %3, not for %4 in %5. Run serverless package with that stack's --stage and "+
+			"--region. Nothing was changed")
+	PackageUnapplied = define("serverless.unapplied", "Reclaim does not apply %1. AWS keeps what it has now")
+	PackagePlugins   = define("serverless.plugins",
+		"Reclaim deploys what plugins have added to the package, but does not run their steps of a deploy: %1")
+	PackageOutdated = define("serverless.outdated",
+		"warning: %1 is older than %2, so a deploy would not include your latest edit. Run serverless package first")
+	PackagePassedOver = define("serverless.passed-over",
+		"warning: %1 is only the template of a Serverless package, so Reclaim uploads no code and applies no "+
+			"settings. To deploy the package, specify its folder, %2")
+	PackageNotLive = define("serverless.not-live",
+		"To get a new deployment from a Serverless package, edit a function's description.")
+	InitOfPackage = define("init.serverless",
+		"init does not write pipelines for the Serverless Framework. The manual has one to copy, in "+
+			"docs/how-to/serverless.md")
+)
