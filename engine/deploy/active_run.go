@@ -53,6 +53,8 @@ type activeRun struct {
 	awaitImport   []record.Ref // see removalsAwaitingImport
 	watchPassed   bool
 
+	inputCaveats []plan.Caveat // see Request.Caveats
+
 	alarmStop *AlarmStop // nil unless the alarms have failed the deploy
 	neededGap string     // see Outcome
 

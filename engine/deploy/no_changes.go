@@ -120,9 +120,9 @@ func EndsRollback(runs []record.Execution, p *plan.Plan) bool {
 	return last.Of == "" || !last.Complete() || last.Basis.AsOf != p.Basis.AsOf
 }
 
-// NoChanges returns the outcome of a plan in which nothing can run.
-func NoChanges(p *plan.Plan) Outcome {
-	o := Outcome{Items: []ItemResult{}, Outputs: p.Outputs, Summary: "No changes."}
+// NoChanges returns the outcome of a plan in which nothing can run. For caveats, see Request.Caveats.
+func NoChanges(p *plan.Plan, caveats ...plan.Caveat) Outcome {
+	o := Outcome{Items: []ItemResult{}, Outputs: p.Outputs, Summary: "No changes.", Caveats: caveats}
 	if p.Verb == plan.VerbRollback && len(p.Items) == 0 {
 		o.Exits = []int{}
 		o.Summary = "Nothing to roll back: the stack has nothing that " + p.RolledBackRun + " created."
@@ -157,6 +157,7 @@ func NoChanges(p *plan.Plan) Outcome {
 	o.noteKeptDrift(p)
 	o.noteDeniedReads(p)
 	o.noteRollbackLimits(p)
+	o.countCaveats()
 	slices.Sort(o.Exits)
 	o.Exits = slices.Compact(o.Exits)
 	o.Exit = FirstExit(o.Exits)

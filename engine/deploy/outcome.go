@@ -58,6 +58,7 @@ func Join(list ...Outcome) Outcome {
 		all.Outputs = append(all.Outputs, o.Outputs...)
 		all.Exits = append(all.Exits, o.Exits...)
 		all.Notes = append(all.Notes, o.Notes...)
+		all.Caveats = append(all.Caveats, o.Caveats...)
 		all.Join(o.Advice)
 		all.Cause = cmp.Or(all.Cause, o.Cause)
 		all.Emergency = cmp.Or(all.Emergency, o.Emergency)
@@ -69,12 +70,13 @@ func Join(list ...Outcome) Outcome {
 	all.Exits = slices.Compact(all.Exits)
 	all.Exit = FirstExit(all.Exits)
 	all.Summary = summary(counts, "")
+	all.countCaveats()
 	return all
 }
 
 // finish releases the lock and builds the outcome.
 func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []plan.Output) Outcome {
-	o := Outcome{Execution: s.lock.Execution, Items: items, Outputs: outputs}
+	o := Outcome{Execution: s.lock.Execution, Items: items, Outputs: outputs, Caveats: s.collectCaveats(items)}
 	counts := asPlanned(items)
 	uncertain := s.records.Find((*record.Record).Uncertain)
 	o.Exits = s.exits(counts, uncertain, leftToReplicas(items))
@@ -149,6 +151,7 @@ func (s *activeRun) conclude(ctx context.Context, o Outcome, counts map[event.Re
 	o.Exit = FirstExit(o.Exits)
 	o.Cause = event.Cause(s.problems.first())
 	released := s.unlock(context.WithoutCancel(ctx), &o, counts)
+	o.countCaveats() // The stored summary lacks the number, because history could not say what the caveats were.
 	o.Advice = s.advise(context.WithoutCancel(ctx), o, counts)
 	s.out.emit(event.Ended{Counts: counts, Exit: o.Exit, Exits: o.Exits, Summary: o.Summary, Advice: o.Advice, Released: released})
 	return o

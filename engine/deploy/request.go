@@ -94,6 +94,12 @@ type Request struct {
 	// PassedAlarms are the entries under alarms that --allow-unguarded names.
 	PassedAlarms []string
 
+	// CheckCurrent refuses the plan if another run has overtaken it (S17). The run calls it under the lock and before any
+	// change, with its own ID. It may be nil for a plan that was made just now.
+	CheckCurrent func(ctx context.Context, run string) error
+	// Caveats are those that are known before the run, and that apply even if it changes nothing.
+	Caveats []plan.Caveat
+
 	// Only an automatic rollback has these.
 	automatic bool
 	skips     skips
@@ -106,6 +112,13 @@ func (r *Request) limits() []string {
 		return r.Selected
 	}
 	return r.Plan.Limits()
+}
+
+func (r *Request) checkCurrent(ctx context.Context, run string) error {
+	if r.CheckCurrent == nil {
+		return nil
+	}
+	return r.CheckCurrent(ctx, run)
 }
 
 // splits reports whether the user has explicitly selected a part of the plan.
@@ -160,6 +173,8 @@ type ItemResult struct {
 	Answer   string       `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
 	// KeptDrift has the paths of the outside changes that stay, and so differ from the template.
 	KeptDrift []value.Path `json:"keptDrift,omitempty"`
+	// Caveats are for Outcome.Caveats. Reason has their text too.
+	Caveats []plan.Caveat `json:"-"`
 	// Moved is set if the resource went to another stack. Action is then Retain, since that is all that this stack does.
 	Moved bool `json:"-"`
 	// NotChanged is for event.Settled.
@@ -193,6 +208,8 @@ type Outcome struct {
 	FailedOutputs []string `json:"failedOutputs,omitempty"`
 	// Notes say which outside changes the run has kept or undone, and which updates a rollback has left.
 	Notes []string `json:"notes,omitempty"`
+	// Caveats say what the run leaves to do or to check, although that does not change its exit code.
+	Caveats []plan.Caveat `json:"caveats,omitempty"`
 	command.Advice
 	Emergency string   `json:"emergency,omitempty"` // file of S36
 	Rollback  *Outcome `json:"rollback,omitempty"`  // after a failure

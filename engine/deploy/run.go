@@ -59,7 +59,11 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
+	if err := r.checkCurrent(ctx, lock.Execution); err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
+	}
 	sh.journal.wrote.Store(moved)
+	sh.inputCaveats = r.Caveats
 	sh.plan = r.part()
 	sh.atStart.Removes = r.Plan.Removes
 	sh.atStart.Disowned = planner.DisownedIn(r.Plan)
@@ -287,15 +291,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 
 // mustReadAgain reports whether the run must read a resource although the plan found it unchanged.
 func (d *deployment) mustReadAgain(it *plan.Item) bool {
-	return d.awaitsSuccess(it) || d.isAboutToBePublished(it) || d.publishesKeptDrift(it)
-}
-
-// awaitsSuccess reports whether the item's record has a failed or unfinished request. A saved plan may be older than
-// that request, and must not report the resource as unchanged (S88).
-func (d *deployment) awaitsSuccess(it *plan.Item) bool {
-	rec := d.records.Peek(it.ID)
-	changedSincePlan := rec != nil && rec.Rev != it.Rev
-	return changedSincePlan && (rec.AwaitsSuccess() || rec.DeleteBegun())
+	return d.isAboutToBePublished(it) || d.publishesKeptDrift(it)
 }
 
 // isAboutToBePublished reports whether the run will publish a version of a resource's code. The resource is then read

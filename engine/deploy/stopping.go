@@ -29,23 +29,9 @@ func (t *task) closesGap() bool {
 // hasBegun reports whether AWS has executed one of the task's calls, or something was deleted to make room for it.
 func (t *task) hasBegun() bool { return t.executed || t.closesGap() }
 
-// mustFinish reports whether the task keeps waiting and retrying while the run stops. Finishing a change would only
-// delay a rollback that undoes the change, but no rollback brings back a deleted resource.
-func (t *task) mustFinish() bool {
-	if t.halt.stopped() != nil {
-		return false
-	}
-	return t.closesGap() || (t.executed && !t.awaitsRollback())
-}
-
-// awaitsRollback reports whether an automatic rollback will undo the run's updates.
-func (t *task) awaitsRollback() bool {
-	if t.deployment == nil || t.interrupted() {
-		return false
-	}
-	onFailure := t.deployment.req.OnFailure
-	return onFailure != nil && onFailure.UndoUpdates && t.halt.isByFailure()
-}
+// mustFinish reports whether the task keeps waiting and retrying while the run stops. It does so even before an automatic
+// rollback, because that rollback may skip the resource, or never start.
+func (t *task) mustFinish() bool { return t.hasBegun() && t.halt.stopped() == nil }
 
 // temporary are the refusals that do not point to a mistake in the request.
 var temporary = []resource.Kind{resource.Throttled, resource.Busy, resource.Cooldown}

@@ -156,7 +156,7 @@ func failed(why error) ending { return ending{event.Failed, why} }
 func ends(result event.Result, why error) ending { return ending{result, why} }
 
 // doneWith ends a task as done, with caveats that the user must see, such as a change that is still running. The line
-// of a done item shows no reason, so task.end prints each caveat as a warning.
+// of a done item shows no reason, so task.end emits each caveat as a warning, and the run's outcome counts it.
 func (t *task) doneWith(caveats ...words.Message) ending {
 	t.caveats = caveats
 	return ends(event.Done, t.caveats)
@@ -331,7 +331,7 @@ func (t *task) end(e ending) ItemResult {
 	}
 	reason := words.Join("; ", append([]string{e.reason()}, t.leftBehind...)...)
 	if e.result == event.Done {
-		warnings := snapshotWarnings(t.planned)
+		warnings := t.planned.Warnings()
 		t.warn(slices.Concat(t.caveats, warnings)...)
 		for _, note := range t.leftBehind {
 			t.out.emit(event.Warning{ID: t.planned.ID, Text: note})
@@ -350,6 +350,7 @@ func (t *task) end(e ending) ItemResult {
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
 		Replicated: t.replicated, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure, Demanded: t.demandedReplacement(e)}
+	r.Caveats = t.caveatsAfter(e.result)
 	if e.result == event.Skipped && t.refusedAll.ID != "" {
 		r.NotChanged = true
 		t.notChanged.add(t.refusedAll)

@@ -71,9 +71,3 @@ func (t *task) leaveRevision() ending {
 func leftToReplicas(items []ItemResult) int {
 	return len(lists.Filter(items, func(it ItemResult) bool { return it.Replicated }))
 }
-
-// snapshotWarnings returns the plan's warnings that an alias or stage keeps serving what an item changes or deletes.
-// The run repeats them once the item is done.
-func snapshotWarnings(it *plan.Item) words.Messages {
-	return it.Why.Only(words.RouteStaysServed, words.RevisionStaysBehind, words.StageStaysBehind)
-}

@@ -96,7 +96,7 @@ func recheckExports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	return (&maker{env: env, stack: p.Stack}).checkExports(ctx, p)
 }
 
-// RecheckImports refuses a plan if an export that it imports has changed or been removed since planning, or if a
+// RecheckImports refuses a plan if an export or output that it reads has changed or been removed since planning, or if a
 // predicted SSM value is wrong. It also makes the check of checkAwaited.
 func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	if err := checkAwaited(ctx, env, p); err != nil {
@@ -115,12 +115,16 @@ type StaleImportError struct {
 func (e StaleImportError) Unwrap() error { return e.Message }
 
 // CheckImportedValues returns a StaleImportError if an imported or predicted value that was known at planning time has
-// changed.
+// changed. The results of Fn::GetStackOutput count as imported.
 func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	if err := checkPredictedParameters(ctx, env, p); err != nil {
 		return err
 	}
-	imports := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && !a.Value.HasUnknown() })
+	imports := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool {
+		// A stored template may keep an output's old value on purpose, and a secret name cannot be looked up from the plan.
+		isPresentOutput := a.Kind == resource.LookupOutput && p.Basis.AsOf == "" && a.Name != resource.SecretName
+		return (a.Kind == resource.LookupExport || isPresentOutput) && !a.Value.HasUnknown()
+	})
 	if len(imports) == 0 {
 		return nil
 	}

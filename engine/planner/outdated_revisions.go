@@ -17,15 +17,16 @@ import (
 //
 // If a function switches to a new queue, its published version keeps the old queue, so the alias fails once that queue
 // is deleted. An API stage fails similarly if its methods switch to a new function. The CDK may create no new snapshot
-// in either case, and CloudFormation has the same problem.
-func (m *maker) noteRevisionsBehind(p *plan.Plan) {
+// in either case, and CloudFormation has the same problem. The result has the IDs of those snapshots.
+func (m *maker) noteRevisionsBehind(p *plan.Plan) (warned map[string]bool) {
 	if m.back != nil { // A rollback restores the objects that the revision was published with.
-		return
+		return nil
 	}
 	staying := lists.Where(p.Items, m.isServingSnapshot)
 	if len(staying) == 0 {
-		return
+		return nil
 	}
+	warned = map[string]bool{}
 	wanted := wantedByID(p.Items)
 	isCreatedAgain := func(id string) bool {
 		it := wanted[id]
@@ -60,7 +61,9 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) {
 		}
 		leavers[0].Also(warning) // The result of that item repeats the warning.
 		p.Note(warning)
+		warned[snapshot.ID] = true
 	}
+	return warned
 }
 
 // nameOfImport returns the stack-qualified name of the resource behind an outdated import, such as Data:Jobs. If no

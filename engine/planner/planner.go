@@ -318,7 +318,11 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	m.noteMissingAlarms(ctx, p)
 	m.search.addNotes(p)
 	m.noteLost(p)
-	m.noteRevisionsBehind(p)
+	warned := m.noteRevisionsBehind(p)
+	if err := m.noteNotLive(ctx, p, warned); err != nil {
+		return nil, err
+	}
+	m.noteRecreatedRoles(p)
 	m.noteServedRoutes(p)
 	noteGroups(p)
 	noteInit(p, g)

@@ -83,6 +83,9 @@ func (r *runReport) begin(step *prepare.Step) (label string) {
 func (r *runReport) end(run *runner.StackRun) {
 	r.running--
 	r.ended[run.Step] = run
+	if run.Result != nil {
+		r.sel.caveats += len(run.Result.Caveats)
+	}
 	r.heldUp = r.heldUp || !run.Succeeded()
 	if r.running == 0 {
 		r.printDue()
@@ -140,14 +143,16 @@ func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 	switch {
 	case r.watching != nil: // It has a last line of its own.
 	case !ranAny && r.several && !p.Plan.HasChanges():
-		r.rep.text += r.page().Idle(withReview(p).review)
+		r.rep.text += r.page().Idle(withReview(p).review, r.sel.caveats)
 	case ranAny && p.Plan.HasChanges():
 		counts := func(s describe.StackItem) bool { return isDone(done, s.Stack, s.Item) }
 		tally = tally.WithoutUnchanged(func(s describe.StackItem) bool {
 			// A removal also ends as unchanged if another task of the run has deleted its resource.
 			return counts(s) && !s.Item.Removal && !changed[plan.Qualified(s.Stack, s.Item.ID)]
 		})
-		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesUpdates), runs)
+		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesUpdates), r.sel.caveats, runs)
+	case r.sel.OfApp && r.sel.caveats > 0:
+		r.rep.text += r.page().Result(describe.NoResourceChanged, r.sel.caveats, runs)
 	}
 }
 
@@ -223,7 +228,7 @@ func (r *runReport) reportStack(run *runner.StackRun, needsHeading bool) error {
 	if run.Result != nil {
 		foundNothingToDo := run.Result.Execution == "" && run.Result.Exit == deploy.ExitDone
 		if foundNothingToDo && run.Part.Plan.Any(describe.HasUnread) {
-			run.Result.Summary = describe.NothingToChange + "."
+			run.Result.Summary = words.WithCaveats(describe.NothingToChange+".", len(run.Result.Caveats))
 		}
 		pg := r.page()
 		pg.AdviceFollows = r.advisedTogether

@@ -31,6 +31,8 @@ type selection struct {
 
 	merged reply
 	result stacksJSON
+
+	caveats int // of all stacks and rounds so far
 }
 
 func newSelection(stacks *prepare.Selection) *selection {

@@ -276,6 +276,9 @@ func markdownCounts(r review) string {
 		counts = append(counts, strong(words.Plural(n, "stack has", "stacks have")+" no plan"))
 	}
 	counts = append(counts, lists.Map(dangerCounts(r), strong)...)
+	if n := r.CountCaveats(); n > 0 {
+		counts = append(counts, strong(words.Count(n, "caveat")))
+	}
 	actions := countActions(r.Review, func(a action.Kind, count string) string {
 		if a == action.Noop {
 			return count

@@ -47,7 +47,9 @@ func (pg Page) StackHeading(path string) string {
 // IdleNotes is all that is shown of a stack that had nothing to do while other stacks changed.
 func (pg Page) IdleNotes(stack string, o *deploy.Outcome) string {
 	w := pg.open()
-	w.notes(lists.Map(redact.Apply(pg.Mask, o).Notes, func(note string) string { return stack + ": " + note }))
+	o = redact.Apply(pg.Mask, o)
+	w.notes(lists.Map(o.Notes, func(note string) string { return stack + ": " + note }))
+	w.caveats(stack, o.Caveats)
 	return w.String()
 }
 
@@ -81,7 +83,8 @@ func (w *page) outcome(o *deploy.Outcome) {
 		}
 	}
 	w.notes(o.Notes)
-	t := good
+	w.caveats(w.Stack, o.Caveats)
+	t := unlessCaveats(good, len(o.Caveats))
 	if o.Exit != deploy.ExitDone {
 		t = bad
 	}
@@ -185,12 +188,13 @@ func tried(what action.Kind, moved bool, r event.Result) string {
 }
 
 // Result is the last line of a command whose runs have all succeeded. On a terminal, no other line has named an only run.
-func (pg Page) Result(summary string, runs []string) string {
+func (pg Page) Result(summary string, caveats int, runs []string) string {
 	w := pg.open()
+	summary = words.WithCaveats(summary, caveats)
 	if pg.Brief && len(runs) == 1 {
 		summary += " (run " + runs[0] + ")"
 	}
-	w.para(0, good, summary)
+	w.para(0, unlessCaveats(good, caveats), summary)
 	return w.String()
 }
 

@@ -444,7 +444,7 @@ func (pg Page) NotBegun(p *plan.Plan) string {
 }
 
 // Idle is all that a deploy says of an app in which nothing changes.
-func (pg Page) Idle(of *describe.Review) string {
+func (pg Page) Idle(of *describe.Review, caveats int) string {
 	of = of.ForPublic(pg.Mask)
 	w := pg.open()
 	r := pg.review(of)
@@ -452,9 +452,9 @@ func (pg Page) Idle(of *describe.Review) string {
 	w.keptDrift(of)
 	w.outside(outsideOf(of))
 	if stacks := words.Count(len(r.Stacks), "stack"); r.Unread.Any() {
-		w.para(0, plain, describe.NothingToChange+" of "+stacks+".")
+		w.para(0, unlessCaveats(plain, caveats), words.WithCaveats(describe.NothingToChange+" of "+stacks+".", caveats))
 	} else {
-		w.para(0, good, "No changes in "+stacks+".")
+		w.para(0, unlessCaveats(good, caveats), words.WithCaveats("No changes in "+stacks+".", caveats))
 	}
 	w.unread(r.Unread)
 	w.rest(r)
@@ -464,11 +464,16 @@ func (pg Page) Idle(of *describe.Review) string {
 // notes writes a plan's notes. In a pipe, each note stays on one line, so that a search finds all of it.
 func (w *page) notes(notes []string) {
 	for _, note := range notes {
-		if w.Piped {
-			w.line(warn, "note: "+note)
-		} else {
-			w.para(0, warn, "note: "+note)
-		}
+		w.remark("note: " + note)
+	}
+}
+
+// remark writes a note or a caveat. In a pipe it stays on one line, so that a script can search for it.
+func (w *page) remark(text string) {
+	if w.Piped {
+		w.line(warn, text)
+	} else {
+		w.para(0, warn, text)
 	}
 }
 

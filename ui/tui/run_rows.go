@@ -62,17 +62,22 @@ func (r *runScreen) arrange() {
 	r.list.StartAt(func(row *widget.Row) bool { return row.Data == r.focus() })
 }
 
-func (r *runScreen) warningRows() (rows []widget.Row) {
+// warningRows lists the caveats of the runs that have ended, and then the other warnings.
+func (r *runScreen) warningRows() []widget.Row {
+	var caveats, warnings []widget.Row
 	for _, run := range r.shownRuns() {
 		var place string
 		if r.showsApp() {
 			place = run.plan.Path
 		}
+		caveats = append(caveats, run.caveatRows(place)...)
 		for _, w := range run.timeline.Warnings {
-			rows = append(rows, warningRow(w, run.timeline, place))
+			if !run.hasCaveat(w) {
+				warnings = append(warnings, warningRow(w, run.timeline, place))
+			}
 		}
 	}
-	return group(theme.Warn, "WARNINGS", len(rows), "", rows)
+	return append(group(theme.Warn, "CAVEATS", len(caveats), "", caveats), group(theme.Warn, "WARNINGS", len(warnings), "", warnings)...)
 }
 
 func warningRow(w event.Warning, timeline *runevents.Timeline, place string) widget.Row {

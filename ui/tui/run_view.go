@@ -232,7 +232,7 @@ func (r *runScreen) ending() widget.Span {
 	case r.succeeded() && r.series.retainsInOneStack():
 		return good(describe.Success(r.verb, r.timeline.Tasks) + ": " + r.series.destroyed)
 	case r.succeeded():
-		return good(describe.Success(r.verb, r.timeline.Tasks) + total)
+		return success(describe.Success(r.verb, r.timeline.Tasks)+total, len(r.outcome.Caveats))
 	case len(r.outcome.FailedOutputs) > 0:
 		return warn(describe.OutputFailed)
 	case len(r.outcome.LeftToDelete) > 0:
@@ -381,6 +381,9 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 		d.Lead.Say(theme.Plain, capital(r.outcome.Summary))
 	case r.verb == verbRecover:
 		d.Lead.Say(theme.Plain, "Nothing is uncertain any more.")
+	case len(r.outcome.Caveats) > 0:
+		d.Title = "Result"
+		d.Lead.Say(theme.Warn, "Done, with "+words.Count(len(r.outcome.Caveats), "caveat")+".")
 	default:
 		d.Title = "Result"
 		d.Lead.Say(theme.Plain, "All done.")

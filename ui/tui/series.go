@@ -202,7 +202,7 @@ func (s *series) ending(shown *runScreen) widget.Span {
 	case s.complete() && shown.leavesRelease():
 		return warn(describe.RolledBackInPart + ": " + done)
 	case s.complete():
-		return good(describe.Success(shown.verb, s.tasks()) + ": " + cmp.Or(s.destroyed, done))
+		return success(describe.Success(shown.verb, s.tasks())+": "+cmp.Or(s.destroyed, done), s.countCaveats())
 	case slices.ContainsFunc(s.runs, hasFailed):
 		return bad("failed")
 	}

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/command"
+	"reclaim/engine/words"
 )
 
 // TakeOvers maps the logical IDs of the resources to take over to their physical IDs. It includes the values of
@@ -97,6 +98,9 @@ type Change struct {
 	// movedAtStart lists a saved plan's lookups whose values had already changed when the command began. The deploy uses
 	// the saved values.
 	movedAtStart []resource.Answered
+	// OutdatedValues has a message for each lookup whose planned value is already out of date, or will be once a later
+	// stack is deployed.
+	OutdatedValues words.Messages
 
 	// The following fields are used to suggest next commands to the user.
 	Asked         command.Invocation // the user's command; has no verb if only the plan is known

@@ -82,10 +82,10 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 		return nil, err
 	}
 	changed, err := pl.recheckSaved(ctx, w, p)
-	for _, a := range changed {
-		pl.Tell(words.AnswerMoved.With(a.Lookup))
-	}
 	c := &Change{Plan: p, Stack: w, Target: t, params: t.Params.Values, takeOver: takeOver, OnlySaved: t.deploysOnlySaved()}
+	for _, a := range changed {
+		pl.warnOfOutdatedValue(c, words.AnswerMoved.With(a.Lookup))
+	}
 	c.movedAtStart = changed
 	c.runs = t.runs
 	c.storedOutputs = record.LastOutputs(t.runs)

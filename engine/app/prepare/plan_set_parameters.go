@@ -56,9 +56,15 @@ func tieToWriters(steps []*Step) (needsNewPlans bool) {
 func (pl *Planner) warnOfLateWriters(steps []*Step) {
 	for _, read := range outdatedReads(steps) {
 		if !slices.Contains(read.reader.predecessors(), read.writer) {
-			pl.Tell(words.ParameterWrittenLater.With(read.lookup, read.reader.Path, read.writer.Path))
+			pl.warnOfOutdatedValue(read.reader.Change, words.ParameterWrittenLater.With(read.lookup, read.reader.Path, read.writer.Path))
 		}
 	}
+}
+
+// warnOfOutdatedValue tells the user before the approval, and keeps the message for the caveats of the change's run.
+func (pl *Planner) warnOfOutdatedValue(c *Change, warning words.Message) {
+	pl.Tell(warning)
+	c.OutdatedValues = append(c.OutdatedValues, warning)
 }
 
 // checkNoneMovedByDeploy rejects a saved plan if one of the lookups in moved changed after the command began. An

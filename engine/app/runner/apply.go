@@ -55,6 +55,7 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 	}
 	w := c.Stack
 	grants := plan.GrantsOf(approved.approvals)
+	caveats := inputCaveats(c, part, only)
 	if !part.HasChanges() {
 		needed, err := workspace.Read(ctx, rn.Workspace, func(v record.View) (bool, error) {
 			runs, err := v.Executions(c.Plan.Stack)
@@ -74,8 +75,11 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 		// would otherwise look unfinished.
 		isExpected := awaitsImports || approved.Change.Release.IsPending(c.Plan.Stack)
 		needed = needed || (isExpected && part.IsLive())
+		if !needed && err == nil {
+			err = rn.checkIdleNotOvertaken(ctx, approved, c)
+		}
 		if !needed || err != nil {
-			o := deploy.NoChanges(part)
+			o := deploy.NoChanges(part, caveats...)
 			o.Advice = rn.Advice(rn.adviser.OnIdle(ctx, c, part)...)
 			return Result{Outcome: o}, err
 		}
@@ -103,6 +107,9 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 		Waits:     rn.Types.Wait,
 
 		PassedAlarms: approved.alarms,
+
+		CheckCurrent: func(ctx context.Context, run string) error { return rn.checkNotOvertaken(ctx, approved, c, run) },
+		Caveats:      caveats,
 
 		Others:      approved.others,
 		AwaitOthers: approved.awaitOthers,

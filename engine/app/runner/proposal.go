@@ -46,6 +46,7 @@ type Part struct {
 	deleted map[record.Ref]bool // the deletes of a saved plan that have happened since
 	stalled map[record.Ref]bool // see findStalled
 
+	planFile    string // the file that has the saved plan, or ""
 	only        []string
 	alarms      []string        // see deploy.Request.PassedAlarms
 	approvals   []plan.Approval // set by ProposeTicked, or else by Run
@@ -91,8 +92,14 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 		if err != nil {
 			return nil, err
 		}
+		if step.Saved != nil {
+			part.planFile = r.Selection.PlanFile()
+		}
 		p.Parts = append(p.Parts, part)
 		consents = append(consents, given)
+	}
+	if err := rn.checkSavedPlansCurrent(ctx, p); err != nil {
+		return nil, err
 	}
 	parts := p.Bundle()
 	for i, part := range p.Parts {

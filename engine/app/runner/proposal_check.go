@@ -208,16 +208,16 @@ func (rn *Runner) checkAllPlanned(ctx context.Context, r *prepare.PlanSet) error
 		if step.Deferred {
 			return nothingSent(words.WholeDeferred.With(step.Path))
 		}
-		if err := rn.checkNotOvertaken(ctx, step.Change, r.Selection.PlanFile()); err != nil {
+		if err := rn.checkNoRecordChanged(ctx, step.Change, r.Selection.PlanFile()); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// checkNotOvertaken refuses a saved plan if records have changed since it was made, because the run would skip those
+// checkNoRecordChanged refuses a saved plan if records have changed since it was made, because the run would skip those
 // resources as stale.
-func (rn *Runner) checkNotOvertaken(ctx context.Context, c *prepare.Change, file string) error {
+func (rn *Runner) checkNoRecordChanged(ctx context.Context, c *prepare.Change, file string) error {
 	since, err := rn.stackInfo.ChangedSince(ctx, c.Plan)
 	if len(since.Changed) == 0 || err != nil {
 		return err

@@ -204,7 +204,8 @@ func (rn *Runner) recordHoldUps(ctx context.Context, runs []*StackRun) {
 func (r *StackRun) hasRun() bool { return r.Result != nil && r.Result.Execution != "" }
 
 // holdUp returns the reason why a stack stopped a deploy or destroy before the stack's own run began, or nil. Either
-// all of the stack's changes are blocked or unapproved, or its saved plan has an outdated value from another stack.
+// all of the stack's changes are blocked or unapproved, its saved plan has an outdated value from another stack, or its
+// plan has no changes and is overtaken.
 //
 // For a rollback, holdUp returns a reason only if a release's rollback can never finish, because status then needs the
 // blocked plan even after the stack is planned again.
@@ -215,10 +216,11 @@ func (r *StackRun) holdUp() error {
 	blocksRelease := r.Part.Change.RollsBackRelease() && r.Part.Plan.Any((*plan.Item).IsBlockedForGood)
 	concernsStatus := r.Part.Plan.Verb != plan.VerbRollback || blocksRelease
 	_, isStale := errors.AsType[planner.StaleImportError](r.Err)
+	_, isOvertaken := errors.AsType[idleOvertakenError](r.Err)
 	switch {
 	case !concernsStatus, r.hasRun(), r.state() != prepare.StepFailed:
 		return nil
-	case r.LeftOut(), isStale:
+	case r.LeftOut(), isStale, isOvertaken:
 		return r.Err
 	case r.Result != nil:
 		return errors.New(r.Result.Summary)
@@ -256,7 +258,8 @@ func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control
 	case r.Step.OnlyPlanned:
 		r.Result, r.Err = rn.removeIfOnlyPlanned(ctx, r.Part.Plan.Stack)
 	case r.Part.Spent:
-		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan)}
+		caveats := inputCaveats(r.Part.Change, r.Part.Plan, r.Step.Request.Only)
+		r.Result = &Result{Outcome: deploy.NoChanges(r.Part.Plan, caveats...)}
 	case r.LeftOut() && r.Part.isStalled():
 		r.Err = workspace.BlockedBy(fmt.Errorf("%s: %w", r.Step.Path, ErrAllStalled))
 		r.mayBePassed = r.Step.Change.MayBePassed(r.Part.Plan)

@@ -145,10 +145,12 @@ func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
 	return nil
 }
 
-// StackIDOf returns a stack's AWS::StackId, or "" if the stack was destroyed or never had one.
+// StackIDOf returns a stack's AWS::StackId, or "" if the stack was destroyed or never had one. It skips refused runs,
+// whose plans may be of a stack that has been destroyed and created again.
 func StackIDOf(runs []Execution) string {
 	for _, e := range slices.Backward(runs) {
-		if e.endsStack() || e.Basis.StackID != "" {
+		hasID := e.Basis.StackID != "" && !e.Refused
+		if e.endsStack() || hasID {
 			return e.Basis.StackID
 		}
 	}

@@ -14,7 +14,12 @@ type Copies struct {
 	Except []string
 	// Route is the entry of Types that defines an API's routes, or "".
 	Route string
+	// Automatic is the switch with which a stage gets every change without a snapshot in the template. It may be zero.
+	Automatic AutoDeploy
 }
+
+// AutoDeploy names a boolean param of a stage's type.
+type AutoDeploy struct{ Type, Param string }
 
 // Includes reports whether a snapshot copies the value at a path.
 func (c Copies) Includes(path value.Path) bool { return !slices.Contains(c.Except, path.Top()) }

@@ -186,6 +186,8 @@ type Schema struct {
 	Copies Copies `json:"-"`
 	// Stage is set if the revision's create also creates or repoints a stage.
 	Stage *Stage `json:"-"`
+	// RoleGrant is set if the object stops working when its role is created again.
+	RoleGrant RoleGrant `json:"-"`
 	// OnePerEdit is set if the service answers "exists" to a second revision of something that has not changed.
 	OnePerEdit bool `json:"-"`
 

@@ -37,6 +37,8 @@ var snapshots = map[string]resource.Copies{
 		},
 		Except: []string{"Tags"},
 		Route:  "AWS::ApiGatewayV2::Route",
+
+		Automatic: resource.AutoDeploy{Type: "AWS::ApiGatewayV2::Stage", Param: "AutoDeploy"},
 	},
 	"AWS::Lambda::Version":                    {Types: []string{"AWS::Lambda::Function"}, Except: []string{"ReservedConcurrentExecutions", "Tags"}},
 	"AWS::StepFunctions::StateMachineVersion": {Types: []string{"AWS::StepFunctions::StateMachine"}, Except: []string{"Tags"}},

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -24,7 +25,7 @@ type Note struct {
 	Text  string
 	// Minor is set if a page for a terminal only counts it, even in a first plan.
 	Minor bool
-	// Warns is set if it says that the deploy may break something, or leaves a deleted route in service.
+	// Warns is set if it says that the deploy may break something, or leaves something to do.
 	Warns bool
 
 	code  words.Code
@@ -73,11 +74,10 @@ var quietNotes = []struct {
 	{words.AssemblyNewer, Repeats, ""},
 }
 
-// The codes of the notes that are Minor, and of those that warn.
+// The codes of the notes that are Minor, and of those that warn without being caveats.
 var (
 	minorNotes   = []words.Code{words.AssetsToUpload, words.AssemblyWarning, words.NoBootstrap}
-	warningNotes = []words.Code{words.RevisionStaysBehind, words.StageStaysBehind, words.RouteStaysServed,
-		words.RollbackToRejected, words.RollbackLosesManualFix, words.RollbackUndoesMore, words.RollbackLeavesRelease,
+	warningNotes = []words.Code{words.RollbackToRejected, words.RollbackLosesManualFix, words.RollbackUndoesMore, words.RollbackLeavesRelease,
 		words.RollbackMisses, words.RollbackPropertyStays, words.DeployAfterRollback}
 )
 
@@ -90,7 +90,7 @@ func (r *Review) newNote(s *Stack, text string, code words.Code) Note {
 		}
 	}
 	note.Minor = slices.Contains(minorNotes, code)
-	note.Warns = slices.Contains(warningNotes, code)
+	note.Warns = plan.IsCaveat(code) || slices.Contains(warningNotes, code)
 	// A first plan repeats nothing yet, and before a destroy it matters again that a stack is throwaway.
 	isRelease := r.Size.Edits > 0 || r.Size.Resources == 0
 	if note.Kind == Repeats && !isRelease {

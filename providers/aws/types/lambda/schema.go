@@ -48,6 +48,7 @@ func functionSchema() *resource.Schema {
 		Tags:      resource.TagList,
 		Derived:   map[string][]string{"CodeSha256": {"Code"}},
 		Witness:   resource.Witness{Name: "CodeSha256", Sources: []string{"Code"}},
+		RoleGrant: resource.RoleGrant{RoleType: "AWS::IAM::Role", Role: "Role", Decrypts: "Environment.Variables"},
 		Losses:    []resource.Loss{{Param: "DurableConfig", What: "older execution history", When: shorterHistory}},
 		Serial:    resource.Serial{Of: FunctionType, By: []string{"FunctionName"}},
 		Window:    10 * time.Second,

@@ -1,0 +1,33 @@
+package runner
+
+import (
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// inputCaveats returns the reasons why a new plan will show changes even if all of part is deployed: the change's plan
+// has an outdated value, or --only leaves something out. part is what the values of that flag, only, select of the plan.
+func inputCaveats(c *prepare.Change, part *plan.Plan, only []string) []plan.Caveat {
+	if c.Plan.Verb != plan.VerbDeploy {
+		return nil
+	}
+	caveats := plan.CaveatsOf("", c.OutdatedValues...)
+	if len(only) == 0 {
+		return caveats
+	}
+	selected := part.Finder()
+	isLeftOut := func(it *plan.Item) bool { return it.Action != action.Noop && selected(it.ID, 0) == nil }
+	ids := lists.Map(lists.Where(c.Plan.Items, isLeftOut), func(it *plan.Item) string { return it.ID })
+	leftOut := c.Plan.Names().OfEach(lists.Unique(ids))
+	if c.Plan.LoosensGuards() { // Only a deploy of the whole stack removes a guard.
+		leftOut = append(leftOut, "the stack's guards")
+	}
+	if len(leftOut) == 0 {
+		return caveats
+	}
+	return append(caveats, plan.CaveatsOf("", words.OnlyLeavesOut.With(workspace.ShortList(leftOut)))...)
+}

@@ -1,0 +1,116 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/move"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A plan is overtaken if another run has changed a resource that the plan found unchanged, or has added one. The plan's
+// run would not look at that resource, and so would report a stack as deployed that differs from its template (S17).
+//
+// A later run alone is no reason to refuse a plan. The plan of a second merge includes the changes of the first merge,
+// and a deploy that was rolled back has left nothing behind.
+
+// checkSavedPlansCurrent refuses saved plans before any of them runs if one is overtaken, so that no part of a stale
+// release is sent. Plans with moves are left to their runs, because their items assume that the moves are done.
+func (rn *Runner) checkSavedPlansCurrent(ctx context.Context, p *Proposal) error {
+	hasMoves := slices.ContainsFunc(p.Parts, func(part *Part) bool { return len(part.Plan.Moves) > 0 })
+	if hasMoves {
+		return nil
+	}
+	for _, part := range p.Parts {
+		if part.Saved == nil || part.Change.Stack == nil || part.Spent {
+			continue
+		}
+		if err := rn.checkNotOvertaken(ctx, part, part.Change, ""); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkNotOvertaken refuses a part's plan if it is overtaken. c is the part's change, with its stack open. ownRun is the
+// run that has locked the stack for this plan, or "".
+func (rn *Runner) checkNotOvertaken(ctx context.Context, part *Part, c *prepare.Change, ownRun string) error {
+	ids, err := rn.overtaken(ctx, c, part.only, ownRun)
+	if err != nil {
+		return fmt.Errorf("check that the plan of %s is current: %w", c.Plan.Stack, err)
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	again := rn.planner.Invocation(c)
+	if part.Saved != nil {
+		again = again.As(command.Plan)
+		again.Out = part.planFile
+	}
+	why := words.PlanOvertaken.With(workspace.ShortList(c.Plan.Names().OfEach(ids)), c.Plan.Stack.Name)
+	return words.SavedPlanStale.With(why, rn.Command(again)).AsRefusal()
+}
+
+// overtaken returns the logical IDs for which the selected part of a plan is out of date.
+func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, only []string, ownRun string) ([]string, error) {
+	selected, err := c.Plan.Select(only)
+	if err != nil {
+		return nil, err
+	}
+	var rewritten, added []string
+	err = c.Stack.Store.Read(ctx, func(v record.View) error {
+		records, bad, recordsErr := v.Records(c.Plan.Stack)
+		runs, runsErr := v.Executions(c.Plan.Stack)
+		if err := cmp.Or(recordsErr, runsErr); err != nil || len(bad) > 0 { // A run refuses unusable records itself.
+			return err
+		}
+		runs = lists.Filter(runs, func(e record.Execution) bool { return e.ID != ownRun && !e.Refused })
+		pending, err := move.Pending(v, c.Plan.Stack.Scope, c.Plan.Moves)
+		if err != nil || len(pending) > 0 || completedLast(c.Plan, runs) {
+			return err
+		}
+		rewritten = selected.Rewritten(records, record.StackIDOf(runs))
+		if len(only)+len(c.Plan.Selected) == 0 {
+			added = c.Plan.Unplanned(records, rewritten)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	changed, err := planner.NoLongerUnchanged(ctx, rn.PlanEnv(c.Stack), c.Stack.Graph, c.Plan, rewritten)
+	return slices.Concat(changed, added), err
+}
+
+// completedLast reports whether the last of the runs has applied all of a plan, as when a pipeline repeats a job.
+func completedLast(p *plan.Plan, runs []record.Execution) bool {
+	if len(runs) == 0 {
+		return false
+	}
+	last := &runs[len(runs)-1]
+	return stackinfo.IsRunOf(last, p) && last.Complete()
+}
+
+// idleOvertakenError is the refusal of an overtaken plan that has no changes. No run has recorded that refusal.
+type idleOvertakenError struct{ error }
+
+func (e idleOvertakenError) Unwrap() error { return e.error }
+
+// checkIdleNotOvertaken is checkNotOvertaken for a plan that needs no run, and so takes no lock.
+func (rn *Runner) checkIdleNotOvertaken(ctx context.Context, part *Part, c *prepare.Change) error {
+	err := rn.checkNotOvertaken(ctx, part, c, "")
+	if words.IsRefusal(err) {
+		return idleOvertakenError{err}
+	}
+	return err
+}

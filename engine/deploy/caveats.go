@@ -1,0 +1,43 @@
+package deploy
+
+import (
+	"slices"
+
+	"reclaim/engine/model/event"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// A result without caveats promises that a new plan of the same inputs shows nothing, and that callers get the new
+// values. Whatever a run knows to the contrary is a caveat. A caveat does not change the exit code.
+
+// caveatsAfter returns what a task that has ended with a result leaves to do or to check.
+func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
+	var messages words.Messages
+	if result == event.Done {
+		messages = slices.Clone(t.caveats)
+	}
+	if result.Succeeded() && t.earlierRequest.unknown {
+		messages = append(messages, words.OutcomeUnknown.With())
+	}
+	if t.replicated {
+		messages = append(messages, words.ReplicasRemain.With())
+	}
+	return plan.CaveatsOf(t.planned.ID, messages...)
+}
+
+// collectCaveats returns the caveats of a run. Those of the plan come first, because they matter most to callers.
+func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
+	hasChanged := slices.ContainsFunc(items, func(it ItemResult) bool { return it.Result == event.Done || it.Result == event.Kept })
+	if s.plan != nil && hasChanged {
+		caveats = s.plan.Caveats()
+	}
+	caveats = append(caveats, s.inputCaveats...)
+	for i := range items {
+		caveats = append(caveats, items[i].Caveats...)
+	}
+	return caveats
+}
+
+// countCaveats adds the number of caveats to the summary.
+func (o *Outcome) countCaveats() { o.Summary = words.WithCaveats(o.Summary, len(o.Caveats)) }

@@ -1,0 +1,54 @@
+package plan
+
+import (
+	"slices"
+
+	"reclaim/engine/words"
+)
+
+// caveatNotes are the notes which say that a deploy leaves something to do, although it succeeds. A run repeats them
+// as caveats. A note that most deploys would have does not belong here, because it would teach people to skip the others.
+var caveatNotes = []words.Code{
+	words.RouteStaysServed,
+	words.RevisionStaysBehind,
+	words.StageStaysBehind,
+	words.RevisionKeepsDrift,
+	words.NeedsReboot,
+	words.StageNotLive,
+	words.VersionNotLive,
+	words.RoleCreatedAgain,
+}
+
+// IsCaveat reports whether a plan's note with this code becomes a caveat of the run.
+func IsCaveat(code words.Code) bool { return slices.Contains(caveatNotes, code) }
+
+// A Caveat is something that a run leaves to do or to check, although the run does not fail because of it.
+type Caveat struct {
+	ID      string     `json:"id,omitempty"` // the logical ID, unless Message names the resources itself
+	Code    words.Code `json:"code"`
+	Message string     `json:"message"`
+}
+
+// CaveatsOf turns messages into caveats. id may be "".
+func CaveatsOf(id string, messages ...words.Message) (caveats []Caveat) {
+	for _, m := range messages {
+		caveats = append(caveats, Caveat{ID: id, Code: m.Code, Message: m.String()})
+	}
+	return caveats
+}
+
+// Caveats returns the notes that become caveats once the plan's run has changed anything.
+func (p *Plan) Caveats() (caveats []Caveat) {
+	for i, code := range p.NoteCodes {
+		if IsCaveat(code) {
+			caveats = append(caveats, Caveat{Code: code, Message: p.Notes[i]})
+		}
+	}
+	return caveats
+}
+
+// Warnings returns those of the plan's Caveats that the item's explanation has too.
+func (i *Item) Warnings() words.Messages { return i.Why.Only(caveatNotes...) }
+
+// IsNotLive reports whether callers do not get the item's change, because an alias or stage keeps its snapshot.
+func (i *Item) IsNotLive() bool { return i.Why.Has(words.EditNotLive) }

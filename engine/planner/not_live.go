@@ -1,0 +1,175 @@
+package planner
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// noteNotLive warns of the edits that callers do not get, because an alias or stage keeps its snapshot and the plan
+// creates no newer one. For example, a method that gets an authorizer stays open until its API is deployed again.
+//
+// Only the plan that makes an edit warns of it, because a fixed version may be deliberate. warned has the snapshots that
+// already have a graver note with the same remedy.
+func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan, warned map[string]bool) error {
+	if m.back != nil || m.opts.importing {
+		return nil
+	}
+	staying := lists.Where(p.Items, m.isServingSnapshot)
+	if len(staying) == 0 || !p.HasChanges() {
+		return nil
+	}
+	changes := m.changesByType(p)
+	for _, snapshot := range staying {
+		edits := m.editsMissedBy(snapshot, changes)
+		if len(edits) == 0 || !m.keepsCallers(snapshot, changes[snapshot.Type]) {
+			continue
+		}
+		reverts, err := m.revertsUnfinishedRelease(ctx, p)
+		if reverts || err != nil {
+			return err
+		}
+		for _, it := range lists.Filter(edits, func(it *plan.Item) bool { return !it.IsNotLive() }) {
+			it.Also(words.EditNotLive.With(snapshot.ID))
+		}
+		if !warned[snapshot.ID] {
+			p.Note(m.notLiveNote(snapshot, edits))
+		}
+	}
+	return nil
+}
+
+func (m *maker) notLiveNote(snapshot *plan.Item, edits []*plan.Item) words.Message {
+	edited := words.Some(lists.Map(edits, func(it *plan.Item) string { return it.ID }), maxNamed)
+	if m.isDeployment(snapshot) {
+		return words.StageNotLive.With(snapshot.ID, edited)
+	}
+	return words.VersionNotLive.With(snapshot.ID, edited)
+}
+
+// changesByType returns the items that write a resource of the template. It leaves out the items that --only does not
+// select, except new snapshots: the run reports those as left out.
+func (m *maker) changesByType(p *plan.Plan) map[string][]*plan.Item {
+	selected, _ := p.WithDependencies(p.Selected)
+	changes := map[string][]*plan.Item{}
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal && it.Action != action.Noop }) {
+		runs := it.CanRun() && (len(p.Selected) == 0 || selected[it.ID])
+		if runs || m.schemaOf(it.Type).Captures {
+			changes[it.Type] = append(changes[it.Type], it)
+		}
+	}
+	return changes
+}
+
+// editsMissedBy returns the items that edit or add something which a new snapshot would copy. They need not be the
+// snapshot's dependencies, because a deployment copies every method of its API.
+func (m *maker) editsMissedBy(snapshot *plan.Item, changes map[string][]*plan.Item) (edits []*plan.Item) {
+	copies := m.schemaOf(snapshot.Type).Copies
+	for _, typ := range copies.Types {
+		edits = append(edits, lists.Filter(changes[typ], func(it *plan.Item) bool { return editsCopy(it, copies) })...)
+	}
+	if len(edits) == 0 {
+		return nil
+	}
+	return lists.Filter(edits, m.sharesOriginalWith(snapshot))
+}
+
+// editsCopy reports whether the template edits a part of the item's resource that a snapshot copies. Undoing drift is
+// no edit; see noteDriftInSnapshots.
+func editsCopy(it *plan.Item, copies resource.Copies) bool {
+	if it.Action == action.Create {
+		return !it.RecreatesDeleted()
+	}
+	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
+		isEdit := f.Edited || !it.Undoes(f)
+		return f.Changes() && isEdit && copies.Includes(f.Path)
+	})
+}
+
+// sharesOriginalWith returns a function that reports whether an item is the function or API that a snapshot was taken
+// of, or belongs to it.
+func (m *maker) sharesOriginalWith(snapshot *plan.Item) func(*plan.Item) bool {
+	param := m.schemaOf(snapshot.Type).RevisionOf
+	original := m.paramsOf(snapshot.ID)[param]
+	return func(it *plan.Item) bool {
+		if !original.IsSet() || original.HasUnknown() {
+			return false
+		}
+		recorded := m.state.Peek(it.ID)
+		isOriginal := recorded != nil && state.Mentions(original, recorded)
+		return isOriginal || value.Equal(m.paramsOf(it.ID)[param], original)
+	}
+}
+
+// paramsOf returns the params that a resource of the template will have, as far as they are known.
+func (m *maker) paramsOf(id string) value.Map { return m.graph.Resource(id).Sketch(m.known.Attribute) }
+
+// keepsCallers reports whether a snapshot that stays is the last word for its callers. That is not so if the plan brings
+// a newer snapshot, switches callers to this one, or if AWS deploys the API automatically. siblings are the changes of
+// the snapshot's type.
+func (m *maker) keepsCallers(snapshot *plan.Item, siblings []*plan.Item) bool {
+	sharesOriginal := m.sharesOriginalWith(snapshot)
+	isNewer := func(it *plan.Item) bool { return it.Intended() != action.Update && sharesOriginal(it) }
+	if slices.ContainsFunc(siblings, isNewer) {
+		return false
+	}
+	automatic := m.schemaOf(snapshot.Type).Copies.Automatic
+	var staying, others int
+	for _, r := range m.graph.Resources {
+		isAutomatic := r.Type == automatic.Type && isTrue(m.paramsOf(r.ID)[automatic.Param]) && sharesOriginal(m.items[r.ID])
+		isUser := slices.Contains(r.DependsOn, snapshot.ID)
+		switch {
+		case isAutomatic, isUser && m.switchesTo(m.items[r.ID], snapshot):
+			others++
+		case isUser:
+			staying++
+		}
+	}
+	return staying > 0 || others == 0
+}
+
+func isTrue(v value.Value) bool { return v.IsSet() && v.Reveal() == "true" }
+
+// switchesTo reports whether an item points an existing alias or stage from another snapshot to this one, as a revert does.
+func (m *maker) switchesTo(user, snapshot *plan.Item) bool {
+	recorded := m.state.Peek(user.ID)
+	if recorded == nil || !user.CanRun() {
+		return false
+	}
+	return !slices.ContainsFunc(recorded.DependsOn, func(ref record.Ref) bool { return ref.ID == snapshot.ID })
+}
+
+// revertsUnfinishedRelease reports whether the plan has the inputs of the last complete deploy, after which a run has
+// stopped short. Its edits then restore what the snapshots have.
+func (m *maker) revertsUnfinishedRelease(ctx context.Context, p *plan.Plan) (bool, error) {
+	at := record.LastComplete(m.runs)
+	if at < 0 || at == len(m.runs)-1 {
+		return false, nil
+	}
+	var last *plan.Plan
+	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
+		last, err = plan.LoadUsable(v, m.runs[at].Plan)
+		return err
+	})
+	if err != nil {
+		return false, fmt.Errorf("read the last deploy of %s: %w", m.stack, err)
+	}
+	return last != nil && hasSameInputs(last, p), nil
+}
+
+func hasSameInputs(a, b *plan.Plan) bool {
+	sameAnswer := func(x, y resource.Answered) bool { return x.Lookup == y.Lookup && value.Equal(x.Value, y.Value) }
+	sameFiles := a.Template.SHA256 == b.Template.SHA256 && a.Template.Sources == b.Template.Sources
+	sameParameters := value.Equal(value.OfMap(a.Template.Parameters), value.OfMap(b.Template.Parameters))
+	return sameFiles && sameParameters && slices.EqualFunc(a.Basis.Answers, b.Basis.Answers, sameAnswer)
+}

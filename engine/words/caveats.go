@@ -1,0 +1,30 @@
+package words
+
+import "strings"
+
+// What a successful deploy leaves to do, and why a plan is no longer current.
+var (
+	StageNotLive = define("revision.stage-not-live",
+		"NOT LIVE: a stage keeps serving the deployment %1, so callers do not get the edit of %2. Give the deployment "+
+			"a new logical ID.")
+	VersionNotLive = define("revision.version-not-live",
+		"NOT LIVE: the published version %1 stays in use, so its callers do not get the edit of %2. Give the version "+
+			"a new logical ID. In SAM, set AutoPublishAliasAllProperties.")
+	EditNotLive = define("revision.edit-not-live", "Callers of %1 do not get this change.")
+
+	RoleCreatedAgain = define("role.created-again",
+		"MAY BREAK: if the role %1 is created again under its old name, %2 can no longer decrypt its environment "+
+			"variables. Give the role a new name, or switch %2 to another role and back.")
+
+	OnlyLeavesOut = define("run.only-leaves-out", "--only left out the changes to %1. Deploy without --only to apply them.")
+
+	PlanOvertaken = define("plan.overtaken", "another run has changed %1 in stack %2, so nothing was sent to that stack")
+)
+
+// WithCaveats adds the number of caveats to a result, if there are any: "deployed: 1 edit; 2 caveats".
+func WithCaveats(result string, caveats int) string {
+	if caveats == 0 {
+		return result
+	}
+	return strings.TrimSuffix(result, ".") + "; " + Count(caveats, "caveat")
+}
