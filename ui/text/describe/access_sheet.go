@@ -57,7 +57,9 @@ var accessAreas = []struct {
 	{exposure.Protection, "Protection of data"},
 }
 
-var accessSigns = map[exposure.Effect]string{exposure.Wider: "+", exposure.Narrower: "-", exposure.Unclear: "?", exposure.Same: "="}
+var accessSigns = map[exposure.Effect]string{
+	exposure.Wider: "+", exposure.Narrower: "-", exposure.Unclear: "?", exposure.Same: "=", notLive: "!",
+}
 
 // Access returns the sheet of all stacks.
 func (r *Review) Access() AccessSheet {
@@ -66,6 +68,7 @@ func (r *Review) Access() AccessSheet {
 	counts := map[exposure.Effect]int{}
 	for _, e := range r.Resources(func(it *plan.Item) bool { return len(it.Access) > 0 }) {
 		for _, c := range e.Item().Access {
+			c.Effect = effectOnCallers(e.Item(), c)
 			byArea[c.Area] = append(byArea[c.Area], r.accessLine(e, c))
 			counts[c.Effect]++
 			sheet.Opens = sheet.Opens || standsOut(c, e.Stack.Account())
@@ -85,7 +88,7 @@ func (r *Review) Access() AccessSheet {
 		sheet.Opens = true
 	}
 	var parts []string
-	for _, effect := range []exposure.Effect{exposure.Wider, exposure.Unclear, exposure.Narrower, exposure.Same} {
+	for _, effect := range []exposure.Effect{exposure.Wider, exposure.Unclear, exposure.Narrower, notLive, exposure.Same} {
 		if counts[effect] > 0 {
 			parts = append(parts, fmt.Sprint(counts[effect], " ", effectWords[effect]))
 		}
@@ -137,6 +140,7 @@ func joinLookalikes(lines []AccessLine) []AccessLine {
 
 var effectWords = map[exposure.Effect]string{
 	exposure.Wider: "wider", exposure.Narrower: "narrower", exposure.Unclear: "unclear", exposure.Same: "rewritten",
+	notLive: notLiveRow,
 }
 
 // EffectWord says the line's sign in a word.
@@ -191,6 +195,8 @@ func accessNote(c exposure.Change) string {
 		note = words.Join(" ", c.Condition, note)
 	}
 	switch {
+	case c.Effect == notLive:
+		covered = "(" + notLiveRow + ")"
 	case c.Effect == exposure.Same && c.Removed:
 		covered = "(removed, but another rule covers it once this deploy finishes)"
 	case c.Effect == exposure.Same:
