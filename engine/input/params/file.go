@@ -55,6 +55,8 @@ func (s parsed) addFile(path string) (File, error) {
 		for i, item := range v.Items() {
 			err = cmp.Or(err, s.addItem(i+1, item))
 		}
+	case v.IsNil():
+		err = errors.New("the file is empty. " + fileForms)
 	default:
 		err = errors.New("expected an object or a list. " + fileForms)
 	}
@@ -68,6 +70,9 @@ func readFile(path string) (value.Value, error) {
 		return value.Value{}, err
 	}
 	b = template.AsUTF8(b)
+	if len(bytes.TrimSpace(b)) == 0 {
+		return value.Value{}, nil
+	}
 	v, err := value.ParseJSON(b)
 	if err == nil {
 		return v, nil

@@ -47,7 +47,8 @@ func TestAFilesTagsArriveUnchanged(t *testing.T) {
 
 func TestMistakesInAFileAreExplainedWithoutItsValues(t *testing.T) { // S32
 	for text, want := range map[string]string{
-		"":                             "expected an object",
+		"":                             "the file is empty",
+		"# A: swordfish":               "the file is empty",
 		"A=swordfish":                  "expected an object",
 		"A:":                           "A: expected a string",
 		"A: *swordfish":                "in quotes",

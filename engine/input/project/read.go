@@ -212,6 +212,9 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 				r.fail(v, in, "Write its ARN, such as "+RoleExample, "expected a role, found %s", describe(v))
 			}
 		case "parameters":
+			if v.Tag == "!!null" { // Commenting out the last parameter leaves the key without a value.
+				return
+			}
 			r.members(v, in, nil, func(p string, _, v *yaml.Node) { out.Parameters[p] = r.parameter(v, in+"."+p) })
 		default:
 			r.guard(&out, key, v, in)

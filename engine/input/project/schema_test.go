@@ -26,6 +26,7 @@ var acceptedExamples = []string{
 	`stacks: {api: {template: api.yaml}}`,
 	`stacks: {a.b_c-1: {template: a.yaml, profile: prod, scope: 123456789012/eu-west-1}}`,
 	`stacks: {api: {template: a.yaml, scope: local}}`,
+	`stacks: {api: {template: a.yaml, parameters: }}`,
 	`stacks: {api: {template: a.yaml, parameters: {Stage: prod, Count: 3, On: true, Zones: [a, b]}}}`,
 	`stacks: {api: {template: a.yaml, ignore: {Web: DesiredCount}, allow: {delete: Api/*}, tags: {team: shop}}}`,
 	`stacks: {Prod-Api: {role: "arn:aws:iam::123456789012:role/deploy"}}`,
