@@ -180,7 +180,10 @@ func TestTheReferenceHasEveryKeyOfTheSchema(t *testing.T) {
 		}
 		page.WriteString("\n| Key | Meaning |\n|---|---|\n")
 		for i, key := range d.keys() {
-			var property struct{ Description, Type, Const string }
+			var property struct {
+				Description, Const string
+				Type               any // a name, or a list of names
+			}
 			if err := d.Properties.Content[2*i+1].Decode(&property); err != nil || property.Description == "" {
 				t.Errorf("%s needs a description in %s: %v", key, schemaFile, err)
 			}
