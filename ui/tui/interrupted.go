@@ -268,13 +268,17 @@ func (r *interruptedRelease) stepOf(f *recovery.Finding) *repair.Step {
 	return cmp.Or(append(found, &repair.Step{})...)
 }
 
-// commits says "c9dc8998 → 9472021b", as far as git knows them.
+// commits says "c9dc8998 → 9472021b", as far as git knows them. It names a commit once if both are equal.
 func (r *interruptedRelease) commits() string {
 	own := describe.Commit(r.Run).Row
 	if r.Run.Verb != record.VerbDeploy || r.own.Before == nil || own == "" {
 		return labelled("→ ", own)
 	}
-	return words.Join(" ", describe.Commit(r.own.Before).Row, "→", own)
+	before := describe.Commit(r.own.Before).Row
+	if before == own {
+		return own
+	}
+	return words.Join(" ", before, "→", own)
 }
 
 // otherCommitWarning names both commits, unless a deploy of the checkout continues an interrupted deploy or git knows neither.
