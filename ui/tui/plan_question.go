@@ -249,7 +249,7 @@ func (s *planScreen) circumstances(sending []*stackPlan) widget.Text {
 	for _, reminder := range s.whole.Reminders {
 		out.Say(theme.Warn, reminder.String())
 	}
-	out.Labelled("not compared", s.whole.Unread.What())
+	out.Labelled("not read", s.whole.Unread.What())
 	out.Labelled("also", s.whole.Rest(s.whole.NotesOf(describe.Repeats)))
 	return out
 }
