@@ -160,6 +160,9 @@ func chosenName(it *plan.Item) string {
 		return ""
 	}
 	natural := lists.Filter(it.Why, func(f words.Message) bool { return f.Code == words.AssignedIDOf })
+	if stage := it.Desired.Text("StageName"); stage != "" && strings.HasSuffix(it.Type, "::Stage") {
+		return stage // Its physical ID starts with the random ID of its API.
+	}
 	return cmp.Or(it.Physical, words.Messages(natural).Row(), it.Desired.Text("Name"))
 }
 
