@@ -29,6 +29,19 @@ func AccessRow(it *plan.Item, account string, nameOf func(id string) string) str
 // accessRow is AccessRow for the entry's first resource.
 func (e *Entry) accessRow() string { return AccessRow(e.Item(), e.Stack.Account(), e.Stack.Names.Of) }
 
+// removedRule describes a deleted resource that is a single firewall rule: "in tcp 443 from 10.0.0.0/16, of Web". It is
+// "" for any other item, and for a rule whose removal opens access, because AccessRow describes that rule.
+func removedRule(it *plan.Item, nameOf func(id string) string) string {
+	for _, c := range it.Access {
+		isWholeResource := c.Kind == exposure.Traffic && c.Path == ""
+		if isWholeResource && c.Removed && !c.Opens() {
+			ports, peer := accessCells(c)
+			return exposure.Named(ports+" "+peer+", of "+c.Subject, nameOf)
+		}
+	}
+	return ""
+}
+
 // OpeningCount is "2 open access", or "" if nothing does. A row has only one heading, so those under the others count too,
 // such as the delete of a policy with a Deny.
 func (r *Review) OpeningCount() string {

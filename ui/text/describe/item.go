@@ -108,7 +108,7 @@ func ownRow(it *plan.Item, edits string, names *names.Table) string {
 		if loss != "" {
 			return words.Join("; ", loss, opened, why)
 		}
-		return cmp.Or(words.Join("; ", opened, words.Join(": ", why, name)), deletesIt)
+		return cmp.Or(words.Join("; ", opened, words.Join(": ", why, cmp.Or(removedRule(it, names.Of), name))), deletesIt)
 	case action.Retain:
 		if renamed := lists.Filter(it.Why, func(f words.Message) bool { return f.Code == words.MaybeRenamedTo }); len(renamed) > 0 {
 			why = names.In(words.Join("; ", it.Why.Without(words.MaybeRenamedTo).Row(), renamed[0].Row()))
