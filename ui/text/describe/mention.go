@@ -27,6 +27,7 @@ type mention struct {
 	item     itemEdit // set if name is a list, and the edit concerns one of its items
 	repeats  int      // how many further edits read alike
 	derived  bool     // the change only results from another edit
+	isOfTag  bool
 }
 
 // warning returns a mention that a row never shortens.

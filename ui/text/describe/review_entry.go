@@ -49,11 +49,12 @@ type Entry struct {
 	// Renames are the new names that the row's construct may have got. Only a row that asks about a rename has any.
 	Renames []Rename
 
-	changes []Change
-	edits   rowEdits  // the part of Change that lists edits; a fold has those of the resource that speaks for it
-	code    *codeNews // see nameCode; may be nil
-	tags    string    // see tagEdit
-	reach   exposure.Reach
+	changes   []Change
+	edits     rowEdits  // the part of Change that lists edits; a fold has those of the resource that speaks for it
+	code      *codeNews // see nameCode; may be nil
+	tags      string    // see tagEdit
+	omitsTags bool      // see mentionTagsOnce
+	reach     exposure.Reach
 }
 
 // Entry returns the entry of one of the stack's items.
@@ -259,6 +260,9 @@ func (e *Entry) inPastTense(text string) string {
 func (e *Entry) SaysEveryChange() bool {
 	first := e.Resources()[0]
 	needsDiff := func(c Change) bool {
+		if e.omitsTags && c.isTagEdit() {
+			return false
+		}
 		if !strings.Contains(e.Change, first.Stack.Names.In(c.Row)) {
 			return true
 		}

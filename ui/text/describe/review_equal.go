@@ -128,6 +128,40 @@ func widespreadTags(resources []*Entry) map[string]bool {
 	return widespread
 }
 
+// mentionTagsOnce leaves a widespread edit of tags to the fold of the resources that have no other edit. The other rows
+// then have room for their own values, and only their diffs show the tags.
+func mentionTagsOnce(rows []*Entry, tags map[string]bool) {
+	for _, fold := range rows {
+		if fold.Kind != SameChange || !fold.Entries[0].onlyRetags(tags) {
+			continue
+		}
+		shared := fold.Entries[0].tags
+		others := lists.Filter(rows, func(row *Entry) bool { return row.Resources()[0].tags == shared && row.hasEditBesideTags() })
+		for _, row := range others {
+			row.omitTags()
+			for _, e := range row.Resources() {
+				if e.tags == shared && e.hasEditBesideTags() {
+					e.omitTags()
+				}
+			}
+		}
+		if len(others) > 0 {
+			fold.Change += "; also in " + words.Count(len(others), "other row")
+		}
+	}
+}
+
+func (e *Entry) hasEditBesideTags() bool {
+	return slices.ContainsFunc(e.edits.list, func(m mention) bool { return !m.isOfTag })
+}
+
+func (e *Entry) omitTags() {
+	edits := e.edits
+	edits.list = lists.Filter(edits.list, func(m mention) bool { return !m.isOfTag })
+	e.setEdits(edits)
+	e.omitsTags = true
+}
+
 // onlyRetags reports whether a widespread edit of tags is all that happens to a resource.
 func (e *Entry) onlyRetags(tags map[string]bool) bool {
 	onlyTags := !slices.ContainsFunc(e.changes, func(c Change) bool { return !c.isTagEdit() })

@@ -23,7 +23,9 @@ func foldEdits(resources []*Entry) []*Entry {
 	for _, ofStack := range lists.GroupBy(tops, func(e *Entry) *Stack { return e.Stack }) {
 		rows = append(rows, ofStack[0].Stack.foldConstructs(ofStack)...)
 	}
-	return foldEqual(rows, tags)
+	rows = foldEqual(rows, tags)
+	mentionTagsOnce(rows, tags)
+	return rows
 }
 
 // newFold makes an entry of several. It has the class of the most dangerous one, and takes over their followers.

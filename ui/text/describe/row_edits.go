@@ -52,7 +52,7 @@ func editsOf(it *plan.Item, changes []Change, account string, names *names.Table
 		case c.Field.Path.Top() == "AttributeDefinitions":
 			edited = append(edited, asDerived(own)...)
 		case c.isTagEdit():
-			tagged = append(tagged, own...)
+			tagged = append(tagged, asTagEdit(own)...)
 		default:
 			edited = append(edited, own...)
 		}
@@ -79,6 +79,13 @@ func asDrift(edits mentions) (marked mentions) {
 func asDerived(edits mentions) mentions {
 	return lists.Map(edits, func(m mention) mention {
 		m.derived = true
+		return m
+	})
+}
+
+func asTagEdit(edits mentions) mentions {
+	return lists.Map(edits, func(m mention) mention {
+		m.isOfTag = true
 		return m
 	})
 }
