@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -71,6 +72,9 @@ type Plan struct {
 	Disclosure *Disclosure `json:"disclosure,omitempty"`
 	// Locked is set if a run held the stack's lock while the plan was made. It is not saved.
 	Locked bool `json:"-"`
+	// UnreadEdits has the template's edits of each resource that is blocked because its read failed, by logical ID. They
+	// are only for display, and are not saved.
+	UnreadEdits map[string][]diff.Field `json:"-"`
 	// TrialParameters are the --parameters arguments that would keep the values deployed during an earlier trial
 	// (an import from CloudFormation that was abandoned).
 	TrialParameters []string `json:"-"`

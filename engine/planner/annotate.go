@@ -3,13 +3,17 @@ package planner
 import (
 	"cmp"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 )
 
 // annotate adds display details to each changed item: its location in the template, and descriptions of its unknown
@@ -31,6 +35,33 @@ func (m *maker) annotate(p *plan.Plan) {
 			it.Source = m.sourceOf(it, r)
 		}
 		it.Gaps = t.gapsOf(it, table)
+		m.addUnreadEdits(p, it)
+	}
+}
+
+// addUnreadEdits compares the template with the record for an item whose read has failed, and which therefore has no
+// fields. A property that contains a secret is hashed whole, because its other side may have that secret in plain text.
+func (m *maker) addUnreadEdits(p *plan.Plan, it *plan.Item) {
+	s := m.subjects[it.Ref()]
+	isUnread := s != nil && s.Look.Err != nil && it.Action == action.Blocked && len(it.Fields) == 0
+	if !isUnread || len(s.Record.Params) == 0 || state.LacksParams(s.Record) || s.Record.Type != it.Type {
+		return
+	}
+	sealer := m.env.Sealer
+	desired := sealer.SealMap(s.Desired)
+	for _, name := range lists.Unique(slices.Concat(desired.Keys(), s.Record.Params.Keys())) {
+		f := diff.Field{Path: value.Path("").Child(name), Verdict: diff.Changed, Recorded: s.Record.Params[name], Desired: desired[name]}
+		if value.Equal(f.Recorded, f.Desired) {
+			continue
+		}
+		if value.ListOf(f.Recorded, f.Desired).HasSecret() {
+			f.Recorded = sealer.Seal(f.Recorded.AsSensitive())
+			f.Desired = sealer.Seal(f.Desired.AsSensitive())
+		}
+		if p.UnreadEdits == nil {
+			p.UnreadEdits = map[string][]diff.Field{}
+		}
+		p.UnreadEdits[it.ID] = append(p.UnreadEdits[it.ID], f)
 	}
 }
 

@@ -136,6 +136,7 @@ func (c copier) visitKnown(data any) bool {
 			c.mask.addPlan(data)
 		}
 		c.onlyParameters = data.Disclosure == nil
+		data.UnreadEdits = withoutStrings(data.UnreadEdits)
 		c.visitFields(reflect.ValueOf(data).Elem())
 	case *plan.Item:
 		data.Name = c.text(data.Name)

@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -33,6 +34,28 @@ func (h *hider) field(f diff.Field) diff.Field {
 	f.Added = lists.Map(f.Added, hide)
 	h.itemKeys(f.Path)
 	return f
+}
+
+// withoutStrings hides every string of the edits of unread resources. A plan's Disclosure does not cover those edits,
+// so it would not withhold a key that they replace.
+func withoutStrings(edits map[string][]diff.Field) map[string][]diff.Field {
+	edits = maps.Clone(edits)
+	for id, fields := range edits {
+		edits[id] = lists.Map(fields, func(f diff.Field) diff.Field {
+			h := hider{numbered: true}
+			hide := func(v value.Value) value.Value {
+				hasText := v.Kind() == value.String || v.Kind() == value.Unknown
+				if !hasText || v.Sensitive() {
+					return v
+				}
+				return value.Of(h.hide(v.String()))
+			}
+			f.Recorded = f.Recorded.Rewrite(hide)
+			f.Desired = f.Desired.Rewrite(hide)
+			return f
+		})
+	}
+	return edits
 }
 
 // itemKeys hides the values that identify list items in a path.

@@ -53,7 +53,7 @@ func (pg Page) below(r review, e *describe.Entry, detailed bool) []detail {
 	if it.Action == action.Create {
 		out = append(out, pg.newSettings(e)...)
 	} else {
-		out = append(out, pg.fields(it.Fields, describe.Changes(it))...)
+		out = append(out, pg.fields(it.Fields, e.Stack.ChangesOf(it))...)
 	}
 	for _, part := range describe.DriftOf(it, pg.All) {
 		out = append(out, detail{text: part.Title, diff: part.Lines})

@@ -231,7 +231,7 @@ func (s *stackPlan) openItem(it *plan.Item) {
 func (s *stackPlan) itemText(it *plan.Item, all bool) widget.Text {
 	out := s.warnings(it)
 	out.Section("", choiceText(s.waysOut(it)))
-	out.Section("", diffText(describe.Lines(describe.Changes(it), all), s.canvas.Width))
+	out.Section("", diffText(describe.Lines(s.outline.ChangesOf(it), all), s.canvas.Width))
 	out.Section("", s.explanation(it))
 	out.Section("", s.undoneDriftText(s.outline.Entry(it)))
 	out.Section("", driftText(it, all))

@@ -145,7 +145,7 @@ func (n *codeNews) fileList(most int) string {
 // the S3 keys of new code, which are hashes.
 func (e *Entry) Diff() []Line {
 	first := e.Resources()[0]
-	changes := Changes(first.Item())
+	changes := first.Stack.ChangesOf(first.Item())
 	if !slices.ContainsFunc(changes, Change.isNewArchive) {
 		return e.Stack.shortenNames(Lines(changes, false))
 	}

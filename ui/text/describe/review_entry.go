@@ -62,7 +62,7 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 	if e := s.entries[it]; e != nil {
 		return e
 	}
-	changes := rowChanges(it)
+	changes := append(rowChanges(it), s.unreadEdits(it)...)
 	edits := editsOf(it, changes, s.Account(), s.Names)
 	unverified := Unverified(it.Fields)
 	e := &Entry{

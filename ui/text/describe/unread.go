@@ -57,6 +57,17 @@ func HasUnread(it *plan.Item) bool {
 	return it.IsUnreadByDenial() || slices.ContainsFunc(it.Fields, isUnread) || slices.ContainsFunc(it.Why, isFailedRead)
 }
 
+// unreadEdits lists the template's edits of an item that is blocked because its read failed.
+func (s *Stack) unreadEdits(it *plan.Item) []Change {
+	if it.Removal {
+		return nil
+	}
+	return FieldChanges(s.Plan.UnreadEdits[it.ID])
+}
+
+// ChangesOf is Changes for one of the stack's items, and includes the edits of a resource that could not be read.
+func (s *Stack) ChangesOf(it *plan.Item) []Change { return append(Changes(it), s.unreadEdits(it)...) }
+
 // HasUnreadDrift is HasUnread for a check for drift.
 func HasUnreadDrift(it *plan.DriftItem) bool {
 	return it.Unreadable() || slices.ContainsFunc(it.Fields, hidesDrift)
