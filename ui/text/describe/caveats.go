@@ -8,6 +8,14 @@ import (
 // notLiveRow labels a change that callers do not get.
 const notLiveRow = "not live"
 
+// notLiveLabel returns notLiveRow for an item that needs it, or "".
+func notLiveLabel(it *plan.Item) string {
+	if it.IsNotLive() {
+		return notLiveRow
+	}
+	return ""
+}
+
 // notLive is shown in place of exposure.Narrower for such a change.
 const notLive exposure.Effect = "not-live"
 

@@ -64,7 +64,7 @@ func row(it *plan.Item, edits rowEdits, names *names.Table) string {
 		return names.In(forecastRow(it, ownRow(it, edits.String(), names)))
 	}
 	own := ownRow(it, edits.String(), names)
-	more := words.Join("; ", thenRow(it), unguardedRow(it), sideEffects(it).Row())
+	more := words.Join("; ", thenRow(it), unguardedRow(it), sideEffects(it).Row(), notLiveLabel(it))
 	if more != "" && own == names.In(it.Detail) { // A sentence loses its full stop, but a value such as a DNS name keeps its dot.
 		own = strings.TrimSuffix(own, ".")
 	}
