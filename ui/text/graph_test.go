@@ -1,6 +1,7 @@
 package text
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -29,6 +30,17 @@ func TestAGraphOfChangesKeepsTheirDependencies(t *testing.T) {
 	}
 	if page := new(Page).Markdown(alone(p), command.Advice{}, ""); !strings.Contains(page, want.Mermaid()) {
 		t.Errorf("the picture is missing from\n%s", page)
+	}
+}
+
+func TestACommentFoldsOnlyALargeGraph(t *testing.T) {
+	p := &plan.Plan{Items: []plan.Item{{ID: "Role", Action: action.Create}}}
+	for nodes := 2; nodes <= 16; nodes++ {
+		p.Items = append(p.Items, plan.Item{ID: fmt.Sprint("Job", nodes), Action: action.Create, DependsOn: []string{"Role"}})
+		page := new(Page).Markdown(alone(p), command.Advice{}, "")
+		if isFolded := strings.Contains(page, "</summary>\n\n```mermaid"); isFolded != (nodes == 16) {
+			t.Errorf("a graph of %d nodes is folded: %t", nodes, isFolded)
+		}
 	}
 }
 

@@ -362,6 +362,9 @@ func (m *markdown) details(r review, e *describe.Entry) {
 // Larger pictures are unreadable in a pull request, and Mermaid refuses over 500 edges.
 const maxGraphNodes, maxGraphEdges = 60, 300
 
+// maxOpenGraphNodes is the size above which a picture is folded, because it would fill the reader's screen.
+const maxOpenGraphNodes = 15
+
 // graph adds the picture of what changes, if it shows a dependency and fits.
 func (m *markdown) graph(r review, s *describe.Stack) {
 	g := GraphOf(s.Plan, true)
@@ -371,6 +374,9 @@ func (m *markdown) graph(r review, s *describe.Stack) {
 	picture := "```mermaid\n" + g.Mermaid() + "```"
 	if isApp(r.Review) {
 		picture = "In " + code(s.Path) + ":\n\n" + picture
+	}
+	if len(g.Nodes) > maxOpenGraphNodes {
+		picture = fmt.Sprintf("<details><summary>Graph of %d resources</summary>\n\n%s\n\n</details>", len(g.Nodes), picture)
 	}
 	if m.b.Len()+len(picture) < markdownLists {
 		m.linef("\n%s", picture)
