@@ -1,11 +1,13 @@
 package planner
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/input/asset"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -52,9 +54,9 @@ func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan, warned map[string
 func (m *maker) notLiveNote(snapshot *plan.Item, edits []*plan.Item) words.Message {
 	edited := words.Some(lists.Map(edits, func(it *plan.Item) string { return it.ID }), maxNamed)
 	if m.isDeployment(snapshot) {
-		return words.StageNotLive.With(snapshot.ID, edited)
+		return words.StageNotLive.With(snapshot.ID, edited, cmp.Or(m.opts.NewSnapshot, words.RenameDeployment).With())
 	}
-	return words.VersionNotLive.With(snapshot.ID, edited)
+	return words.VersionNotLive.With(snapshot.ID, edited, cmp.Or(m.opts.NewSnapshot, words.RenameVersion).With())
 }
 
 // changesByType returns the items that write a resource of the template. It leaves out the items that --only does not
@@ -81,7 +83,25 @@ func (m *maker) editsMissedBy(snapshot *plan.Item, changes map[string][]*plan.It
 	if len(edits) == 0 {
 		return nil
 	}
-	return lists.Filter(edits, m.sharesOriginalWith(snapshot))
+	edits = lists.Filter(edits, m.sharesOriginalWith(snapshot))
+	return slices.DeleteFunc(edits, func(it *plan.Item) bool { return m.onlyMovesCode(it, snapshot) })
+}
+
+// onlyMovesCode reports whether an item's only edit for a snapshot is a new location of the code that the snapshot has
+// already. For example, the first deploy after an import uploads the same archive to Reclaim's bucket. The template
+// proves that if it gives the snapshot the archive's hash, as with the CodeSha256 of a version.
+func (m *maker) onlyMovesCode(it, snapshot *plan.Item) bool {
+	witness := m.schemaOf(it.Type).Witness
+	declared := m.paramsOf(snapshot.ID).Text(witness.Name)
+	withoutCode := m.schemaOf(snapshot.Type).Copies
+	withoutCode.Except = slices.Concat(withoutCode.Except, witness.Names())
+	if declared == "" || editsCopy(it, withoutCode) {
+		return false
+	}
+	code := state.Scalars(m.paramsOf(it.ID)[witness.Sources[0]])
+	return slices.ContainsFunc(m.graph.Assets, func(a asset.Asset) bool {
+		return slices.Contains(code, a.Key) && a.HasSHA256(declared)
+	})
 }
 
 // editsCopy reports whether the template edits a part of the item's resource that a snapshot copies. Undoing drift is

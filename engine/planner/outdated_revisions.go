@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -42,6 +43,7 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) (warned map[string]bool) {
 				continue
 			}
 			own := lists.Map(m.leftBy(change), func(ref record.Ref) string { return ref.ID })
+			own = slices.DeleteFunc(own, func(used string) bool { return m.onlyHeldCode(used, change, snapshot) })
 			left := slices.Concat(own, lists.Map(importsDroppedBy(change, outdated), m.nameOfImport))
 			if m.opts.Stored != nil { // An earlier template restores each reference whose object still exists.
 				left = lists.Filter(own, isCreatedAgain)
@@ -64,6 +66,19 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) (warned map[string]bool) {
 		warned[snapshot.ID] = true
 	}
 	return warned
+}
+
+// onlyHeldCode reports whether a resource's only use for the one with the ID used was to fetch code from it, as from a
+// bucket. A published version has its own copy of the code.
+func (m *maker) onlyHeldCode(used string, user, snapshot *plan.Item) bool {
+	fetched := m.schemaOf(snapshot.Type).Copies.Fetched
+	usedRecord, userRecord := m.state.Peek(used), m.state.Peek(user.ID)
+	if fetched == "" || usedRecord == nil || userRecord == nil {
+		return false
+	}
+	ids := state.IdentifiersOf(usedRecord)
+	params := value.OfMap(userRecord.Params)
+	return ids.InDependent(params.At(fetched)) && !ids.InDependent(params.WithAt(fetched, value.Of("")))
 }
 
 // nameOfImport returns the stack-qualified name of the resource behind an outdated import, such as Data:Jobs. If no

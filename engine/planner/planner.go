@@ -46,6 +46,8 @@ type Options struct {
 	Throwaway bool
 	// Notes are added to Plan.Notes.
 	Notes []words.Message
+	// NewSnapshot is the advice on how to get a new deployment or version, if the user cannot edit logical IDs.
+	NewSnapshot words.Code
 	// Selected lists the resources passed to --only. Other resources are read only if the selected ones need them.
 	Selected []string
 	// NoRefresh skips reading unedited resources, and assumes that they match their records.

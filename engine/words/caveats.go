@@ -5,11 +5,12 @@ import "strings"
 // What a successful deploy leaves to do, and why a plan is no longer current.
 var (
 	StageNotLive = define("revision.stage-not-live",
-		"NOT LIVE: a stage keeps serving the deployment %1, so callers do not get the edit of %2. Give the deployment "+
-			"a new logical ID.")
+		"NOT LIVE: a stage keeps serving the deployment %1, so callers do not get the edit of %2. %3")
 	VersionNotLive = define("revision.version-not-live",
-		"NOT LIVE: the published version %1 stays in use, so its callers do not get the edit of %2. Give the version "+
-			"a new logical ID. In SAM, set AutoPublishAliasAllProperties.")
+		"NOT LIVE: the published version %1 stays in use, so its callers do not get the edit of %2. %3")
+	RenameDeployment = define("revision.rename-deployment", "Give the deployment a new logical ID.")
+	RenameVersion    = define("revision.rename-version",
+		"Give the version a new logical ID. In SAM, set AutoPublishAliasAllProperties.")
 	EditNotLive = define("revision.edit-not-live", "Callers of %1 do not get this change.")
 
 	RoleCreatedAgain = define("role.created-again",

@@ -51,8 +51,8 @@ var (
 	PackagePassedOver = define("serverless.passed-over",
 		"warning: %1 is only the template of a Serverless package, so Reclaim uploads no code and applies no "+
 			"settings. To deploy the package, specify its folder, %2")
-	PackageNotLive = define("serverless.not-live",
-		"To get a new deployment from a Serverless package, edit a function's description.")
+	PackageNewSnapshot = define("serverless.new-snapshot",
+		"Edit a function's description in serverless.yml, and run serverless package again.")
 	InitOfPackage = define("init.serverless",
 		"init does not write pipelines for the Serverless Framework. The manual has one to copy, in "+
 			"docs/how-to/serverless.md")

@@ -8,7 +8,10 @@ package asset
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"encoding/base64"
 	"fmt"
+	"io"
 	"os"
 	"strings"
 	"sync"
@@ -35,6 +38,18 @@ type Asset struct {
 	Store, Key       string // bucket and object key, or repository and tag
 	Region           string
 	Role, ExternalID string // to assume for the upload, if possible
+}
+
+// HasSHA256 reports whether the asset is a local file that is uploaded as it is, and has this hash in Base64.
+func (a Asset) HasSHA256(want string) bool {
+	f, err := os.Open(a.Path)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	hash := sha256.New()
+	_, err = io.Copy(hash, f)
+	return err == nil && !a.Zip && base64.StdEncoding.EncodeToString(hash.Sum(nil)) == want
 }
 
 // Publisher is the ability of a Cloud to take assets.

@@ -10,6 +10,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/input/template"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
@@ -226,7 +227,7 @@ func (r *reader) stack(name string, at, n *yaml.Node) Stack {
 	saysHow := len(out.tags) > 0 || saysWhatStays || !out.allow.isZero() || len(out.Guards.Keys) > 0
 	ofCDKApp := (saysWhere || saysHow) && len(out.Parameters) == 0
 	if out.Template != "" {
-		out.Template = r.absolute(out.Template)
+		out.Template = serverless.StateIn(r.absolute(out.Template))
 	} else if n.Kind == yaml.MappingNode && !ofCDKApp {
 		r.fail(at, where, "Write template: and the path of its file", "the stack has no template")
 	}

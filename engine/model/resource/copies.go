@@ -12,6 +12,9 @@ type Copies struct {
 	Types []string
 	// Except names the params of those resources that stay outside the snapshot, such as tags.
 	Except []string
+	// Fetched is the param that names the place from which the service has copied a resource's code, or "". A snapshot
+	// does not need that place again.
+	Fetched value.Path
 	// Route is the entry of Types that defines an API's routes, or "".
 	Route string
 	// Automatic is the switch with which a stage gets every change without a snapshot in the template. It may be zero.

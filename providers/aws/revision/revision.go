@@ -40,7 +40,11 @@ var snapshots = map[string]resource.Copies{
 
 		Automatic: resource.AutoDeploy{Type: "AWS::ApiGatewayV2::Stage", Param: "AutoDeploy"},
 	},
-	"AWS::Lambda::Version":                    {Types: []string{"AWS::Lambda::Function"}, Except: []string{"ReservedConcurrentExecutions", "Tags"}},
+	"AWS::Lambda::Version": {
+		Types:   []string{"AWS::Lambda::Function"},
+		Except:  []string{"ReservedConcurrentExecutions", "Tags"},
+		Fetched: "Code.S3Bucket",
+	},
 	"AWS::StepFunctions::StateMachineVersion": {Types: []string{"AWS::StepFunctions::StateMachine"}, Except: []string{"Tags"}},
 }
 
