@@ -88,8 +88,8 @@ func TestRiskOrdersTheWholeAppAndOneEditIsOneRow(t *testing.T) {
 	want := []string{
 		"LOSES DATA, Jobs, Carts, deletes it: loses items, 1",
 		"OPENS ACCESS, Api, GET /refunds, new: without authorisation, 6",
-		"ORDINARY, 2 stacks, 3 resources, + tag team=shop, 3",
-		"ORDINARY, Jobs, Mailer, memory 128 → 512, + tag team=shop, 1",
+		"ORDINARY, 2 stacks, 3 resources, + tag team=shop; also in 1 other row, 3",
+		"ORDINARY, Jobs, Mailer, memory 128 → 512, 1",
 	}
 	if got := rowsOf(r); !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
