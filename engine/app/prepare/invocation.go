@@ -115,7 +115,11 @@ func (r *PlanSet) driftFlags() (all command.DriftFlags) {
 // nameSavedStacks returns an invocation that selects a plan file's stacks by their paths in the app, with the context,
 // moves and tags of their plans.
 func (pl *Planner) nameSavedStacks(r *PlanSet) command.Invocation {
-	first := pl.stackInfo.InvocationOf(r.Steps[0].Saved)
+	here := r.Steps[0].Saved
+	if c := r.Steps[0].Change; c != nil { // The bound plan has the paths of this checkout.
+		here = c.Plan
+	}
+	first := pl.stackInfo.InvocationOf(here)
 	var inv command.Invocation
 	inv.Context = first.Context
 	inv.Tags = first.Tags
