@@ -76,7 +76,7 @@ func rejectsKeys(err error) bool {
 	}
 	switch api.ErrorCode() {
 	case "ExpiredToken", "ExpiredTokenException", "InvalidClientTokenId", "UnrecognizedClientException",
-		"InvalidAccessKeyId":
+		"InvalidAccessKeyId", "RequestExpired":
 		return true
 	}
 	return false
