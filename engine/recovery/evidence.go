@@ -31,6 +31,7 @@ type Evidence struct {
 	Partial       bool                     // a search may have missed objects
 	Searches      int                      // how often the searches were made
 	OwnEnds       bool                     // the create is of a link, and records prove all objects that it connects to be ours
+	OwnParent     bool                     // the create is of a child without tags, and a record proves its parent to be ours
 	Claims        map[string]record.Record // by physical ID: the other record that claims it
 	Retired       []record.Record          // earlier generations of this resource
 	Rivals        []record.Record          // other unfinished records of the type, which a candidate may fit as well (S13)

@@ -181,6 +181,9 @@ func readStore(v record.View, e *Evidence) error {
 	if err := findEnds(v, e); err != nil {
 		return err
 	}
+	if err := findParent(v, e); err != nil {
+		return err
+	}
 	if e.Schema == nil || e.Schema.Taggable() || e.Schema.KeyByParams() {
 		return nil // Tags or the key tell whose an object is, so no other create can be mistaken for ours.
 	}

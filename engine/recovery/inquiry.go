@@ -22,6 +22,7 @@ type object struct {
 	hasAcknowledgedID bool            // has the unique ID that the acknowledgement gave
 	madeByRequest     bool            // the service says that our create made it
 	isOwnLink         bool            // it is the link that our create asked for, between objects of ours
+	isOwnChild        bool            // our failed create has left it inside a parent of ours
 	maybeHalfMade     bool            // our create failed on it, and the only sign for us is that it is new
 	tagged            bool            // carries our stack and resource tags
 	equal             bool            // is equal to what was sent
@@ -38,7 +39,7 @@ type object struct {
 // proven reports whether the current intent has certainly created the object. If exactly one object is proven, it is
 // reclaimed without asking.
 func (o *object) proven() bool {
-	return o.hasNonce || o.hasAcknowledgedID || o.madeByRequest || o.isOwnLink
+	return o.hasNonce || o.hasAcknowledgedID || o.madeByRequest || o.isOwnLink || o.isOwnChild
 }
 
 // inquiry holds the evidence and the values derived from it.
@@ -132,6 +133,7 @@ func (q *inquiry) examine(c resource.Candidate) *object {
 	q.compare(o)
 	q.matchRequests(o)
 	o.isOwnLink = q.isOwnLink(o)
+	o.isOwnChild = q.isOwnChild(o)
 	return o
 }
 

@@ -100,7 +100,7 @@ func (q *inquiry) reportOurs(f *Finding) {
 	o := q.proven[0]
 	f.Physical = o.physical
 	switch {
-	case q.answer.failed() && q.answer.made(o.Key):
+	case o.isOwnChild, q.answer.failed() && q.answer.made(o.Key):
 		f.Incomplete = q.answer.why()
 		f.setWhy(words.HalfMadeKept.With(resource.Recorded(f.Incomplete), q.Record.ID))
 	case !o.hasNonce && o.madeByRequest:
