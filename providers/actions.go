@@ -27,6 +27,7 @@ const cancelRequest = "cloudformation:CancelResourceRequest"
 
 // moreActions are those that the registry does not name.
 var moreActions = map[string]map[string][]string{
+	"AWS::ApiGateway::Account":           {"read": {"iam:GetRole"}},
 	"AWS::AppSync::GraphQLSchema":        {"create": {"s3:GetObject"}, "update": {"s3:GetObject"}},
 	"AWS::AutoScaling::AutoScalingGroup": refreshActions,
 	"AWS::CloudFront::Distribution":      {"delete": {"lambda:DisableReplication*"}},

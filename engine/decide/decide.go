@@ -32,6 +32,7 @@ func Decide(s *Subject) plan.Item {
 	s.spareStrangersChild(&it)
 
 	s.requireGuardConsent(&it)
+	s.noteLeftSetting(&it)
 	s.noteWork(&it)
 	s.noteMayFollow(&it)
 	s.noteEarlierRequest(&it)

@@ -24,6 +24,7 @@ func (sh *Shared) Drift(ctx context.Context, r *record.Record, p resource.Provid
 	s.Desired = s.Record.Params
 	s.hideOwnWork()
 	s.hideRemarks()
+	s.findOthersSetting(ctx)
 	s.managed = s.findManaged()
 	it.ReadAt = s.Look.At
 	it.Rev = r.Rev

@@ -17,12 +17,12 @@ import (
 type Ignored func(id, construct string, schema *resource.Schema) []resource.Managed
 
 // findManaged returns the paths whose values something other than Reclaim manages. A deploy takes them from its plan,
-// so that it does what was approved.
+// so that it does what was approved, and adds only a setting that somebody else has written since.
 func (s *Subject) findManaged() []resource.Managed {
 	if s.run != nil && s.shared.graph != nil {
-		return s.run.Managed
+		return append(s.leftSetting(), s.run.Managed...)
 	}
-	managed := slices.Concat(s.handedOver(), s.ignored())
+	managed := slices.Concat(s.leftSetting(), s.handedOver(), s.ignored())
 	witness := s.Provider.Schema().Witness.For(s.Desired)
 	managed = witness.Spread(managed)
 	if by := s.whyDriftIsKept(); by != "" {

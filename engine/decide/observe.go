@@ -31,6 +31,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 	s.keptChildren = s.shared.parents.KeptChildren(s.shared.records, s.Record, s.shared.inTemplate, s.goesWithEarlierStack)
 	s.remake = s.mayRemake()
 	if s.Wanted {
+		s.findOthersSetting(ctx)
 		s.managed = s.findManaged()
 		s.correctForNewObject()
 	}
@@ -132,6 +133,7 @@ func (s *Subject) observeObject(ctx context.Context) error {
 		}
 	case !schema.KeyByParams():
 		s.Look = s.search(ctx)
+		s.findParentSetting(ctx)
 	}
 	if rec == nil {
 		return s.explainUnrecorded(ctx)
@@ -154,6 +156,7 @@ func (s *Subject) explainUnrecorded(ctx context.Context) error {
 	}
 	var err error
 	s.claimant, err = record.ClaimantIn(ctx, s.shared.env.Store, s.Provider.Schema().Claim(s.Stack.Scope, s.Look.Obs.Key))
+	s.hideEqualSetting()
 	return err
 }
 

@@ -50,6 +50,9 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 			taken = words.LetGoBefore
 		}
 		it.Block(verdict.Foreign, taken.With(it.Physical), s.owner(obs))
+		if schema.Setting.OfParent() {
+			it.Explain(words.SettingTaken.With(schema.Setting.Value, it.Physical))
+		}
 		if s.TaggedByAStore(obs.Owner) && s.shared.atStart.Empty() {
 			it.Also(words.StoreMoveAdvised.With())
 			it.Also(words.RebuildAdvised.With())

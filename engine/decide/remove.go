@@ -62,6 +62,8 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 		}
 	case policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
 		it.Block(verdict.Unsupported, words.WantsSnapshot.With(it.Type))
+	case s.Provider.Schema().Setting.OfRegion():
+		it.Act(action.Delete, plan.GrantChange, words.LogRoleStays.With())
 	case s.Provider.Schema().Undeletable:
 		it.Act(action.Delete, plan.GrantChange, words.GoesWithParent.With())
 	case state.OnAnotherMachine(s.Record, s.Look.Machine):

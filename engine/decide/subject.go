@@ -101,6 +101,7 @@ type Observed struct {
 	leftDrift       []resource.Managed // those of them that have drifted, and that a rollback leaves alone
 	parentMayBeOurs bool               // one of lostParents has an ancestor store's tags; see mayBeInherited
 	parentErr       error              // why a parent could not be read
+	othersSetting   string             // the Region's value, if somebody else has set it; see findOthersSetting
 	sideEffects     sideEffects
 	stage           stageState
 }

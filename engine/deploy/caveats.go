@@ -20,6 +20,9 @@ func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
 	if result.Succeeded() && t.earlierRequest.unknown {
 		messages = append(messages, words.OutcomeUnknown.With())
 	}
+	if result == event.Kept {
+		messages = append(messages, t.planned.StageCaveats()...)
+	}
 	if t.replicated {
 		messages = append(messages, words.ReplicasRemain.With())
 	}

@@ -216,14 +216,18 @@ func (t *task) callCreate(ctx context.Context, s *decide.Subject, rec *record.Re
 		return resource.Created{}, err
 	}
 	t.createdWith = params
-	c := recovery.CreateOf(rec.Intent, t.tags(rec.Intent.Nonce), params)
+	c := recovery.AsFirstSent(t.provider, t.env.Sealer, rec.Intent, t.tags(rec.Intent.Nonce), s.Desired)
+	c.Params = params
+	c.RecordOnly = s.LeavesSetting()
 	c.Spare = s.Spares(resource.WithCreate)
 	//seed:token
 	c.Accepted = t.onAccepted(ctx, rec)
 	created, err := t.provider.Create(ctx, c)
 	err = maskedError(err, t.maskSecrets)
 	created.Incomplete = t.maskSecrets(created.Incomplete)
-	t.emitCall(t.provider.Schema().CreateCall(s.Desired), "", began, err)
+	if !c.RecordOnly {
+		t.emitCall(t.provider.Schema().CreateCall(s.Desired), "", began, err)
+	}
 	return created, err
 }
 

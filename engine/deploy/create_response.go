@@ -99,7 +99,8 @@ func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.R
 	rec.Running = created.Running
 	//seed:acknowledge
 	trusted := conclusive(schema, rec)
-	applied := trusted && len(created.Unsent) == 0 && rec.Running == ""
+	sentAll := len(created.Unsent) == 0 && !s.LeavesSetting()
+	applied := trusted && sentAll && rec.Running == ""
 	complete := applied && hasAllOutputs(schema, created.Output)
 	if complete {
 		rec.Status = record.Created

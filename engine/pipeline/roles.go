@@ -46,10 +46,10 @@ var secretReads = []string{
 	"ssm:GetParameter", "ssm:GetParameterHistory", "ssm:GetParameters", "ssm:GetParametersByPath",
 }
 
-// optionalActions only write tags that a deploy can do without. Roles from releases up to 9e36ea54 lack them, and the
-// pipelines with those roles must keep working.
+// optionalActions are those that a deploy can do without, and that the roles of earlier versions may lack. The pipelines
+// with those roles must keep working. All write tags, except that iam:GetRole shows whether a log role is deleted.
 var optionalActions = []string{
-	"elasticfilesystem:CreateTags", "elasticfilesystem:DeleteTags", "s3:TagResource", "tag:TagResources",
+	"elasticfilesystem:CreateTags", "elasticfilesystem:DeleteTags", "iam:GetRole", "s3:TagResource", "tag:TagResources",
 	"tag:UntagResources",
 }
 

@@ -64,9 +64,9 @@ func (p *Plan) RequiredFormat() int {
 }
 
 // needsFormat6 reports whether version 0.3 would misread the item. That version would delete a part whose data stays,
-// and cannot let go of a resource.
+// cannot let go of a resource, and would overwrite the Region's log role.
 func (i *Item) needsFormat6() bool {
-	return i.IsPart() || i.LetsGo()
+	return i.IsPart() || i.LetsGo() || i.LeavesSetting()
 }
 
 // needsFormat5 reports whether the plan keeps drift or awaits an accepted delete. Release 11847877 could overwrite the

@@ -130,3 +130,10 @@ func (i *Item) IsRetainedUntilParentGoes() bool {
 	isRetained := retains(i.PolicyDelete) || retains(i.PolicyReplace)
 	return isRetained && i.GoesWithParent()
 }
+
+// LeavesSetting reports whether the item creates or edits only its record, because somebody else has set the Region's
+// value.
+func (i *Item) LeavesSetting() bool { return i.Why.Has(words.LogRoleLeft) }
+
+// StageCaveats returns the message that a stage keeps serving the revision whose record the item drops, or nil.
+func (i *Item) StageCaveats() words.Messages { return i.Why.Only(words.StageKeepsServing) }

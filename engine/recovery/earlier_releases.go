@@ -3,6 +3,7 @@ package recovery
 import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 
@@ -27,4 +28,19 @@ func SchemaFor(r *record.Record, s *resource.Schema) *resource.Schema {
 // Tombstone.Note.
 func disownedByEarlierRelease(t *record.Tombstone) bool {
 	return words.CodeOfOldNote(t.Note) == words.Disowned
+}
+
+// AsFirstSent builds the create request of an intent as the version that stored the intent did. Version 0.3 added no
+// name to the requests of some types, and a token protects only an identical request (S11).
+func AsFirstSent(p resource.Provider, s value.Sealer, in *record.Intent, marks resource.Tags, params value.Map) resource.Create {
+	named := CreateOf(in, marks, params)
+	if in.Body == "" || BodyOf(p, s, named) == in.Body {
+		return named
+	}
+	unnamed := named
+	unnamed.Unnamed = true
+	if BodyOf(p, s, unnamed) == in.Body {
+		return unnamed
+	}
+	return named
 }

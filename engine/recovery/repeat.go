@@ -54,7 +54,7 @@ func Identical(p resource.Provider, s value.Sealer, store string, r *record.Reco
 		params = now
 	}
 	if _, hasBody := p.(resource.Bodied); hasBody {
-		body := BodyOf(p, s, CreateOf(in, Marks(store, r.Stack, r.ID, in.Nonce), params))
+		body := BodyOf(p, s, AsFirstSent(p, s, in, Marks(store, r.Stack, r.ID, in.Nonce), params))
 		//seed:same-body
 		return params, body != "" && body == in.Body
 	}

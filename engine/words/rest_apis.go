@@ -15,3 +15,18 @@ var (
 		"The stage %1 serves this deployment, so deleting the deployment would take the API offline. To give the "+
 			"stage a deployment of the earlier template, add --undo-updates, or deploy that template.")
 )
+
+// What happens to a setting that a parent or a Region has only once.
+var (
+	SettingTaken = defineRow("setting.taken", "%1 is already set",
+		"%2 already has a value for %1, which this stack has not set. Creating the resource would overwrite that value.")
+	LogRoleLeft = defineRow("setting.log-role-left", "leaves the Region's log role",
+		"The Region's APIs log through %1, which another stack or team has set. Reclaim sets this template's role "+
+			"only if that role is unset or deleted.")
+	LogRoleNotSet = define("setting.log-role-not-set",
+		"The Region's APIs still log through %1, which another stack or team has set. To switch all of them to this "+
+			"template's role, run: %2")
+	LogRoleStays = defineRow("setting.log-role-stays", "the Region's log role stays",
+		"All APIs of the Region use this setting, so it stays as it is. Reclaim only stops tracking it.")
+	ByOtherStackOrTeam = define("setting.managed-by", "another stack or team")
+)

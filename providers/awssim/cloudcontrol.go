@@ -121,10 +121,14 @@ func (s *Server) getResource(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	if s.overRestAPILimit(c, t.Name, 1) {
+		return nil, reject("ThrottlingException", tooManyRequests)
+	}
 	r, f := s.addressed(c, t, id)
 	if f != nil {
 		return nil, f
 	}
+	r = asAddressed(r, id)
 	return struct {
 		TypeName            string
 		ResourceDescription resourceDescription

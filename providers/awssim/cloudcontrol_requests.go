@@ -234,6 +234,8 @@ func (s *Server) startHandler(r *ResourceRequest) {
 	switch {
 	case r.Fate != nil && r.Fate.Kind == HandlerFails:
 		// The handler fails before it changes anything.
+	case s.overRestAPILimit(c, t.Name, restAPICalls(r.Model)):
+		f = fail("Throttling", 0, tooManyRequests)
 	case r.Operation == "CREATE":
 		f = s.runCreate(c, t, r)
 	case r.Operation == "UPDATE":

@@ -85,7 +85,7 @@ func (s *Server) resource(c *call, typeName, id string) *Resource {
 	region := c.regionOf(typeName)
 	folds := len(models.Of(typeName).Lower) > 0
 	return find(s.state.Resources, func(r *Resource) bool {
-		sameID := r.ID == id || (folds && strings.EqualFold(r.ID, id))
+		sameID := r.ID == id || (folds && strings.EqualFold(r.ID, id)) || typeName == apiAccountType
 		return sameID && r.isIn(c.account, region, typeName) && r.exists(c.now)
 	})
 }
@@ -100,6 +100,11 @@ func (s *Server) makeResource(c *call, t *registry.Type, model map[string]any) (
 	r.ID = models.Identifier(t, model)
 	if s.hasDedicated(c, t.Name, r.ID) {
 		return r, alreadyExists(r)
+	}
+	if setting := s.resource(c, t.Name, r.ID); setting != nil && slices.Contains(settingTypes, t.Name) {
+		setting.ID = r.ID
+		setting.Model = model
+		return setting, nil
 	}
 	for _, other := range s.state.Resources {
 		sharesNames := other.Account == r.Account || t.Name == bucketType // the names of buckets span all accounts

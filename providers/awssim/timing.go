@@ -134,9 +134,35 @@ func (s *Server) overLimit(x *exchange) bool {
 	if limit.calls == each {
 		name.calls = x.op.name
 	}
+	return !s.take(name, limit, x.call.now, 1)
+}
+
+// take removes n tokens from a bucket, and reports whether the bucket had them.
+func (s *Server) take(name bucket, limit rateLimit, now time.Time, n int) bool {
 	if s.buckets[name] == nil {
 		s.buckets[name] = rate.NewLimiter(rate.Limit(float64(limit.perSecond)/s.cfg.Scale), limit.burst)
 	}
-	allowed := s.buckets[name].AllowN(x.call.now, 1)
-	return !allowed
+	return s.buckets[name].AllowN(now, n)
+}
+
+const tooManyRequests = "Too Many Requests (Service: ApiGateway, Status Code: 429)"
+
+// restAPICalls returns how many calls a handler needs at least to write a model. API Gateway has separate operations
+// for a method, its integration, and each response of either.
+func restAPICalls(model map[string]any) int {
+	calls := 1 + len(several(model, "MethodResponses"))
+	if integration := asObject(model["Integration"]); len(integration) > 0 {
+		calls += 1 + len(several(integration, "IntegrationResponses"))
+	}
+	return calls
+}
+
+// overRestAPILimit takes a token for each call that a type's handler makes to API Gateway, and reports whether there
+// were too few. The caller holds the lock.
+func (s *Server) overRestAPILimit(c *call, typeName string, calls int) bool {
+	if !s.cfg.LikeAWS || !strings.HasPrefix(typeName, "AWS::ApiGateway::") {
+		return false
+	}
+	limit := timing().rates[slices.IndexFunc(timing().rates, func(l rateLimit) bool { return l.service == "rest-api-handlers" })]
+	return !s.take(bucket{c.account, c.region, limit.service, limit.calls}, limit, c.now, calls)
 }

@@ -29,6 +29,10 @@ type Create struct {
 	Token  string
 	// Spare suppresses the side effects that change or remove another object; see SideEffecter.
 	Spare bool `json:"-"`
+	// RecordOnly asks for an ID without any call, because somebody else has set the Region's value; see Setting.
+	RecordOnly bool `json:"-"`
+	// Unnamed keeps a Bodied provider from adding a name to the request, as in the requests of version 0.3.
+	Unnamed bool `json:"-"`
 	// Accepted gets the ID of an asynchronous request before any waiting, so that it can be journaled. It may be nil.
 	Accepted func(request string) `json:"-"`
 }

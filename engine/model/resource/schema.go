@@ -211,7 +211,10 @@ type Schema struct {
 	// EntryPointOf names the param with the API or function that the object gives access to, as a route does. It may be "".
 	EntryPointOf string `json:"-"`
 
-	// Undeletable is set if the object can only be deleted with its parent. Removing it just drops the record.
+	// Setting is set if the object is the one value that its parent or its Region has.
+	Setting *Setting `json:"-"`
+	// Undeletable is set if the object can only be deleted with its parent, or is a Setting of the Region. Removing it
+	// just drops the record.
 	Undeletable bool `json:",omitempty"`
 	// Normalize is the part of Expand that depends only on the params, so it also applies to records. It may be nil.
 	Normalize func(params value.Map) value.Map `json:"-"`

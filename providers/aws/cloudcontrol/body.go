@@ -15,7 +15,7 @@ import (
 // Body implements resource.Bodied. Keys are sorted at every depth, so the same create always has the same bytes.
 func (p *provider) Body(c resource.Create) ([]byte, error) {
 	state := map[string]any{}
-	for name, v := range p.withTexts(c.Params) {
+	for name, v := range p.withTexts(p.withName(c)) {
 		if wire.Set(v) {
 			state[name] = typed(p.schema.Param(name), v)
 		}

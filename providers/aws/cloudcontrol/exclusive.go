@@ -102,6 +102,7 @@ var exclusives = map[string][]resource.Exclusive{
 	"AWS::CloudFront::OriginRequestPolicy":     {uniqueNameIn("OriginRequestPolicyConfig")},
 	"AWS::CloudFront::ResponseHeadersPolicy":   {uniqueNameIn("ResponseHeadersPolicyConfig")},
 	"AWS::Cognito::IdentityPoolRoleAttachment": {unique("IdentityPoolId")},
+	"AWS::Cognito::LogDeliveryConfiguration":   {unique("UserPoolId")},
 	"AWS::Cognito::UserPoolDomain":             {domainOfPool, unique("Domain")},
 	"AWS::EC2::NetworkInterfaceAttachment":     {unique("NetworkInterfaceId"), unique("DeviceIndex", "InstanceId")},
 	"AWS::EC2::VPCDHCPOptionsAssociation":      {unique("VpcId")},

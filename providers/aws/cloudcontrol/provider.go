@@ -3,6 +3,7 @@ package cloudcontrol
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -32,6 +33,25 @@ var (
 // Waiting for a throttle is not enough here, since a handler that is throttled fails a request that was accepted.
 var quotas = session.ReadAndChangeQuotas(pace.Ceiling{PerSecond: 20, Burst: 20}, pace.Ceiling{PerSecond: 5, Burst: 10})
 
+// restAPIQuotas keep the handlers of API Gateway near that service's own limit, which is 10 calls a second in bursts of
+// 40. A change takes several calls, and a poll takes none.
+func restAPIQuotas(operation string) session.Quota {
+	switch operation {
+	case "CreateResource", "UpdateResource", "DeleteResource":
+		return session.Quota{Name: "API Gateway changes", Ceiling: pace.Ceiling{PerSecond: 1.5, Burst: 5}}
+	case "GetResource", "ListResources":
+		return session.Quota{Name: "API Gateway reads", Ceiling: pace.Ceiling{PerSecond: 8, Burst: 20}}
+	}
+	return quotas(operation)
+}
+
+func quotasOf(typ string) session.Quotas {
+	if strings.HasPrefix(typ, "AWS::ApiGateway::") {
+		return restAPIQuotas
+	}
+	return quotas
+}
+
 // Provider returns the provider for a schema.
 func Provider(s *session.Session, schema *resource.Schema) resource.Provider {
 	facts, ok := registry.Lookup(schema.Type)
@@ -43,7 +63,7 @@ func Provider(s *session.Session, schema *resource.Schema) resource.Provider {
 		Host:   "cloudcontrolapi",
 		Speaks: api.JSON("1.0", "CloudApiService"),
 		Codes:  codes(),
-		Quotas: quotas,
+		Quotas: quotasOf(schema.Type),
 	}
 	p := &provider{schema: schema, facts: facts, session: s, client: api.Open(s, service)}
 	if schema.Normalize != nil {
@@ -87,6 +107,9 @@ func (p *provider) get(ctx context.Context, identifier string) (*resource.Observ
 func (p *provider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
 	if err := wire.Whole("CreateResource", c.Params); err != nil {
 		return resource.Created{}, err
+	}
+	if c.RecordOnly {
+		return p.withoutCall(c), nil
 	}
 	created, err := p.create(ctx, c)
 	err = wire.ExplainApplicationCode(err, c.Params["Content"])

@@ -126,7 +126,8 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Seeds = q.seeds
 	s.Generator = q.generator
 	s.RefOf = q.refOf
-	s.Undeletable = q.undeletable
+	s.Setting = settings[t.Name]
+	s.Undeletable = q.undeletable || s.Setting.OfRegion()
 	s.Obstacles = t.Name == repositoryType
 	s.Check = q.check
 	s.DeriveKey = q.deriveKey
