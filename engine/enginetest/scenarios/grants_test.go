@@ -9,7 +9,7 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// A grantee is a resource whose policy has a routine statement, and room for more at the %s.
+// A grantee is a resource whose policy has a routine statement, and room for more at the %s. NAME stands for its logical ID.
 type grantee string
 
 const (
@@ -20,6 +20,9 @@ const (
     Policies: [{PolicyName: work, PolicyDocument: {Statement: [{Effect: Allow, Action: "xray:PutTraceSegments", Resource: "*"}, %s]}}]}}`
 	keyPolicy grantee = `{Type: AWS::KMS::Key, Properties: {KeyPolicy: {Statement: [
     {Effect: Allow, Action: "kms:*", Resource: "*", Principal: {AWS: "arn:aws:iam::123456789012:root"}}, %s]}}}`
+	bucketPolicy grantee = `{Type: AWS::S3::BucketPolicy, Properties: {Bucket: {Ref: NAMEFiles}, PolicyDocument: {Statement: [
+    {Effect: Allow, Action: "s3:GetBucketAcl", Resource: "*", Principal: {Service: s3.amazonaws.com}}, %s]}}}
+  NAMEFiles: {Type: AWS::S3::Bucket}`
 )
 
 const (
@@ -41,6 +44,8 @@ var grantKinds = map[string]struct {
 		"kms:Decrypt for account 210987654321 (role/audit)"},
 	"another account in a condition": {keyPolicy,
 		decrypt + `Principal: "*", Condition: {StringEquals: {"kms:CallerAccount": "210987654321"}}`, "for account 210987654321"},
+	"another account's uploads": {bucketPolicy,
+		`Action: "s3:PutObject", Principal: {AWS: "210987654321"}, Resource: "arn:aws:s3:::files/*"`, "for account 210987654321"},
 	"subjects of an OIDC provider": {trustPolicy,
 		webIdentity + ciProvider + `, Condition: {StringLike: {"ci.example:sub": "repo:*"}}`, "for repo:* at ci.example"},
 	"all but one subject": {trustPolicy,
@@ -56,7 +61,9 @@ var grantKinds = map[string]struct {
     Resource: "arn:aws:iam::123456789012:role/*"`, "can raise its own permissions: + iam:Put*"},
 
 	"the own account": {trustPolicy, assume + `Principal: {AWS: "123456789012"}`, ""},
-	"a service":       {trustPolicy, assume + `Principal: {Service: states.amazonaws.com}`, ""},
+	"a load balancer's logs": {bucketPolicy, `Action: "s3:PutObject", Principal: {AWS: "156460612806"},
+    Resource: "arn:aws:s3:::files/AWSLogs/123456789012/*"`, ""},
+	"a service": {trustPolicy, assume + `Principal: {Service: states.amazonaws.com}`, ""},
 	"one identity pool": {trustPolicy,
 		webIdentity + anyPool + `, Condition: {StringEquals: {"cognito-identity.amazonaws.com:aud": "eu-west-1:shop"}}`, ""},
 	"passing one role": {inlinePolicy, `Action: "iam:PassRole", Resource: "arn:aws:iam::123456789012:role/task"`, ""},
@@ -70,18 +77,18 @@ func TestAGrantGetsTheSameHeadingOnANewResourceUnlessItIsRoutine(t *testing.T) {
 			inWorld(t, func(w world) {
 				var commands switchEdit
 				allow := "{Effect: Allow, " + kind.statement + "}"
-				writeGrantees(w, "Old: "+kind.to.with(""))
+				writeGrantees(w, kind.to.with("Old", ""))
 				commands.deploy(w)
-				writeGrantees(w, "Old: "+kind.to.with(allow), "New: "+kind.to.with(allow),
-					"Denying: "+kind.to.with("{Effect: Deny, "+kind.statement+"}"))
+				writeGrantees(w, kind.to.with("Old", allow), kind.to.with("New", allow),
+					kind.to.with("Denying", "{Effect: Deny, "+kind.statement+"}"))
 
 				page := commands.run(w, "plan")
-				wantOpening(w, page, "update   Old", true, kind.says)
-				wantOpening(w, page, "create   New", kind.says != "", kind.says)
-				wantOpening(w, page, "create   Denying", false, "")
+				wantOpening(w, page, "update   Old ", true, kind.says)
+				wantOpening(w, page, "create   New ", kind.says != "", kind.says)
+				wantOpening(w, page, "create   Denying ", false, "")
 				comment := commands.run(w, "plan", "--markdown")
-				wantOpening(w, comment, "update <code>Old", true, "")
-				wantOpening(w, comment, "create <code>New", kind.says != "", "")
+				wantOpening(w, comment, "update <code>Old<", true, "")
+				wantOpening(w, comment, "create <code>New<", kind.says != "", "")
 			})
 		})
 	}
@@ -91,7 +98,7 @@ func TestAGrantGetsTheSameHeadingOnANewResourceUnlessItIsRoutine(t *testing.T) {
 func TestAccessForOutsidersComesFirstAndPassesTheGate(t *testing.T) {
 	inWorld(t, func(w world) {
 		var commands switchEdit
-		vendor := "Vendor: " + trustPolicy.with("{Effect: Allow, "+grantKinds["another account"].statement+"}")
+		vendor := trustPolicy.with("Vendor", "{Effect: Allow, "+grantKinds["another account"].statement+"}")
 		w.Must(w.Cloud.BuildStack("shop", nil, `{"Resources": {"Jobs": {"Type": "AWS::SQS::Queue"}}}`))
 		w.WriteFile("shop.yaml", "Resources:\n  Jobs: {Type: AWS::SQS::Queue}\n  "+vendor)
 		forecast := tagWorld{w, "store"}
@@ -99,14 +106,17 @@ func TestAccessForOutsidersComesFirstAndPassesTheGate(t *testing.T) {
 		wantOpening(w, page, "create   Vendor", true, "210987654321")
 
 		w.WriteFile("shop.yaml", "Resources:\n  Jobs: {Type: AWS::SQS::Queue}\n  "+vendor+
-			"\n  Admin: "+inlinePolicy.with(`{Effect: Allow, Action: "sqs:*", Resource: "*"}`))
+			"\n  "+inlinePolicy.with("Admin", `{Effect: Allow, Action: "sqs:*", Resource: "*"}`))
 		page = commands.run(w, "review")
 		before, _, _ := strings.Cut(page, "create   Admin")
 		wantOpening(w, before, "create   Vendor", true, "")
 	})
 }
 
-func (g grantee) with(statement string) string { return strings.Replace(string(g), "%s", statement, 1) }
+// with declares the resource under a logical ID.
+func (g grantee) with(id, statement string) string {
+	return id + ": " + strings.NewReplacer("%s", statement, "NAME", id).Replace(string(g))
+}
 
 func writeGrantees(w world, resources ...string) {
 	const issuer = `Issuer: {Type: AWS::IAM::OIDCProvider, Properties: {Url: "https://own.example", ClientIdList: [shop]}}`

@@ -54,7 +54,7 @@ var principalKeys = []string{"aws:principalaccount", "aws:principalarn", "kms:ca
 
 // OtherAccounts returns the principals outside an account that the change grants access to.
 func (c Change) OtherAccounts(own string) (outsiders []Outsider) {
-	if own == "" || !c.allowsMore() {
+	if own == "" || !c.allowsMore() || c.onlyDeliversLogs(own) {
 		return nil
 	}
 	for _, principal := range c.Principals {
@@ -70,6 +70,15 @@ func (c Change) OtherAccounts(own string) (outsiders []Outsider) {
 		}
 	}
 	return outsiders
+}
+
+// onlyDeliversLogs reports whether the change only lets its principals write an account's logs to a bucket. In older
+// Regions, Elastic Load Balancing does that from an account of AWS, instead of as a service principal.
+func (c Change) onlyDeliversLogs(account string) bool {
+	isOtherAction := func(action string) bool { return action != "s3:PutObject" }
+	isOtherPlace := func(resource string) bool { return !strings.Contains(resource, "/AWSLogs/"+account+"/") }
+	onlyWrites := !slices.ContainsFunc(c.Actions, isOtherAction)
+	return onlyWrites && len(c.Resources) > 0 && !slices.ContainsFunc(c.Resources, isOtherPlace)
 }
 
 // A Federation is a role's trust in OIDC or SAML providers.
