@@ -44,7 +44,7 @@ on:
       take-over:
         description: Existing resources to manage, as ID=PHYSICAL, separated by spaces
       decide:
-        description: Answers, as ID=reclaim, separated by spaces
+        description: Answers, as ID=reclaim or ID=let-go, separated by spaces
       unguarded:
         description: Resources that may change without their guard, separated by commas
       probably-yours:

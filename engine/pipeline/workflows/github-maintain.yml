@@ -19,7 +19,7 @@ on:
       stack:
         description: "take-lock, destroy: the name of the stack"
       decide:
-        description: "take-lock: answers for uncertain resources, as ID=CHOICE, separated by spaces"
+        description: "Answers, separated by spaces. take-lock: ID=CHOICE. destroy: ID=let-go keeps a resource in AWS"
       recreate:
         description: Let a rollback create the resources that the release deleted, including permissions
         type: boolean
@@ -91,6 +91,7 @@ jobs:
             destroy)
               : "${STACK:?this action needs the name of a stack}"
               reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
+              for value in $DECIDE; do flags+=(--decide="$value"); done
               exec reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
             *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;
           esac

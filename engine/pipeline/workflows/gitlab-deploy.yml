@@ -205,6 +205,7 @@ reclaim-maintain-__ENV__:
         destroy)
           : "${STACK:?this action needs the name of a stack}"
           reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
+          for value in $DECIDE; do flags+=(--decide="$value"); done
           reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
         *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;
       esac

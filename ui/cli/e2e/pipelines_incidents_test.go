@@ -101,6 +101,8 @@ func (p *teamProject) destroyStack() {
 	p.maintain(0, destroy)
 	p.wantsSent("DeleteLogGroup", 1)
 	p.hasTables(1)
+	p.maintain(0, inputs{"action": "destroy", "stack": "Data", "delete": "*", "decide": "Orders=let-go"})
+	p.hasTables(1)
 	if _, err := os.Stat(ran); err == nil {
 		p.t.Error("the app ran with the deploy role")
 	}
