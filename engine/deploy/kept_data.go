@@ -84,8 +84,13 @@ func (d *deployment) staysWithoutConsumer(it *plan.Item) bool {
 // demandedReplacement returns the replacement that AWS demanded instead of the planned update, if the task has ended
 // for lack of its approval. Otherwise it returns nil.
 func (t *task) demandedReplacement(e ending) *plan.Item {
-	if e.result != event.Blocked || t.replaced {
+	if t.demanded == nil || e.result != event.Blocked || t.replaced {
 		return nil
+	}
+	// A retained object loses no data, but the app does. For a planned replacement, the planner adds this loss (S74).
+	if schema := t.provider.Schema(); schema.HoldsAppData() && len(t.demanded.Lost) == 0 {
+		t.demanded.LeavesData = true
+		t.demanded.Lose(words.StartsEmpty.With(t.demanded.Old, schema.Data))
 	}
 	return t.demanded
 }

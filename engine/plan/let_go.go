@@ -61,6 +61,15 @@ func (p *Plan) LetGo(ids []string) (*Plan, error) {
 	return &rewritten, nil
 }
 
+// StayingWith returns the items that are let go because the resource with this logical ID is, directly or not.
+func (p *Plan) StayingWith(id string) []*Item {
+	var staying []*Item
+	for _, it := range lists.Where(p.Items, func(it *Item) bool { return it.LetsGo() && it.Serves == id }) {
+		staying = slices.Concat(staying, []*Item{it}, p.StayingWith(it.ID))
+	}
+	return staying
+}
+
 // deletesIfApproved reports whether the item is a removal that deletes an object, or would if it were not blocked.
 func (i *Item) deletesIfApproved() bool {
 	return i.Removal && i.Action != action.Retain && !i.DropsOnlyRecord()

@@ -34,7 +34,7 @@ var (
 	drops = map[string]string{
 		"":                  "let go",
 		"abandoned":         "let go",
-		"retained":          "kept by its policy",
+		"retained":          "kept on purpose",
 		"not ours any more": "no longer yours",
 	}
 )

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -47,6 +48,7 @@ type topic struct {
 	kind              string   // B answers all of one kind
 	fold              string   // equal ones share a row; "" for a row of its own
 	siblings          []*topic // tombstones that can only be dropped together
+	keepers           []*topic // the leftovers with which it stays if they are let go
 
 	answers []*answer
 	chosen  *answer // nil while it is open
@@ -76,7 +78,19 @@ const (
 func (t *topic) decided() bool { return t.chosen != nil && t.chosen.section != "" }
 
 // isOpen reports whether the topic still needs an answer.
-func (t *topic) isOpen() bool { return t.chosen == nil && !t.optional && !t.belowStack }
+func (t *topic) isOpen() bool {
+	return t.chosen == nil && !t.optional && !t.belowStack && t.keeper() == nil
+}
+
+// keeper returns a leftover that the user lets go, and with which the topic's resource therefore stays. It may be nil.
+func (t *topic) keeper() *topic {
+	for _, leftover := range t.keepers {
+		if leftover.chosen != nil && leftover.chosen.Option.Choice == action.Abandon {
+			return leftover
+		}
+	}
+	return nil
+}
 
 // title names the resource in one line of a given width.
 func (t *topic) title(width int) string {
@@ -170,6 +184,9 @@ func (s *sheet) row(same []*topic) widget.Row {
 		Values: func() string { return strings.Join([]string{t.id, t.physical, t.Full, t.terms, typeTerms(t.typ)}, " ") },
 	}
 	switch {
+	case t.keeper() != nil:
+		row.Mark = "✓"
+		row.Note = words.PartStays.With(t.keeper().name).Row()
 	case t.chosen != nil:
 		row.Role = sectionRole(t.chosen.section)
 		row.Change = changeRole(t.chosen.sign, row.Role)

@@ -133,7 +133,23 @@ func (s *orphansScreen) read(check bool) func(context.Context) ([]*topic, error)
 				t.inputHash = fmt.Sprint(t.inputHash, len(siblings))
 			}
 		}
+		linkKeepers(topics)
 		return topics, err
+	}
+}
+
+// linkKeepers tells each topic which leftovers would keep its resource if they were let go.
+func linkKeepers(topics []*topic) {
+	byTask := map[string]*topic{}
+	for _, t := range lists.Filter(topics, func(t *topic) bool { return t.orphan.Record != nil }) {
+		byTask[t.task] = t
+	}
+	for _, leftover := range topics {
+		for _, it := range leftover.orphan.LetGo {
+			if t := byTask[refKey(leftover.orphan.Stack, it.ID, it.Gen)]; t != nil && t != leftover {
+				t.keepers = append(t.keepers, leftover)
+			}
+		}
 	}
 }
 
@@ -308,12 +324,19 @@ func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.T
 		if copied(o) {
 			t.Full = "This resource may belong to somebody else. " + t.Full
 		}
+	case to == action.Abandon && len(o.LetGo) > 1:
+		t.Full += " The same goes for " + some(namesStayingWith(o)) + "."
 	case to == action.Noop && o.Kind == recovery.OrphanUnnamed:
 		t.Full += " To use it again, add it to the template."
 	case offered:
 		t.Full = option.Follows
 	}
 	return t
+}
+
+// namesStayingWith returns the names of the other orphans that are let go together with a leftover.
+func namesStayingWith(o *plan.CheckedOrphan) []string {
+	return o.Names.OfEach(lists.Map(o.LetGo[1:], itemID))
 }
 
 var orphanConsequences = map[action.Kind]string{
@@ -327,6 +350,8 @@ func (s *orphansScreen) consequence(o *plan.CheckedOrphan, to action.Kind) strin
 	switch option, offered := o.Option(to, &o.Seen); {
 	case offered:
 		return describe.Consequence(o.Seen.Finding, option)
+	case to == action.Abandon:
+		return letGoConsequence(namesStayingWith(o))
 	case to != action.Delete:
 		return orphanConsequences[to]
 	case o.Tombstone != nil:
@@ -458,6 +483,9 @@ func (s *orphansScreen) commandLine() string {
 			args = []string{"recover", stack, "--decide", decision(d, o.Names)}
 		} else if to == action.Delete {
 			args = append(args, o.Removal.Approvals(nil)...)
+		} else if to == action.Abandon {
+			only := strings.Join(lists.Map(o.LetGo, itemID), ",")
+			args = slices.Concat([]string{"destroy", stack, "--only", only, "--yes"}, o.LetGo[0].Approvals(nil))
 		}
 		return s.app.Line(append(args, prepare.ScopeArgs(o.Stack.Scope)...)...)
 	})
@@ -501,6 +529,8 @@ func (s *orphansScreen) askCleanUp() {
 		q.verb = "unlock " + some(lists.Map(locked, stackName)) + ", then " + q.verb
 	}
 	q.where = someScopes(lists.Map(decided, func(t *topic) string { return whereExactly(t.orphan.Stack) }))
+	staying := lists.Filter(s.topics, func(t *topic) bool { return t.keeper() != nil })
+	q.body.Labelled("also let go", some(lists.Map(staying, topicName)))
 	q.body.Labelled("first", "checks each resource again, and skips any that has changed")
 	s.confirm(q)
 }

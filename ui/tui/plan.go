@@ -46,6 +46,7 @@ type planScreen struct {
 	rowOf     map[*describe.Entry]*planRow // made on first use
 	units     units
 	confirmed renameAnswer
+	letGo     letGoAnswers
 	switched  []*describe.Entry // the resources on which K was pressed, until the new plans are shown
 	revision  int               // of the ticks
 	tally     *tally            // of that revision; made on first use

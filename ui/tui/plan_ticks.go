@@ -31,7 +31,8 @@ func plainDelete(it *plan.Item) bool {
 // needsName reports whether the user must type a name to approve an item. That applies to data loss, to a resource that
 // may belong to someone else, and to any other grant that is not listed here.
 func needsName(it *plan.Item) bool {
-	return !needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantReclaim)
+	return !needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantReclaim,
+		plan.GrantLetGo)
 }
 
 func (r *review) needsOwnTick(it *plan.Item) bool { return !r.startsTicked(it) }
@@ -254,13 +255,17 @@ func sameChange(a, b *plan.Item) bool {
 	})
 }
 
-// waysOut are the numbered choices for a name that is taken, a failed request, or a change that may need a replacement.
+// waysOut are the numbered choices for removed data, a name that is taken, a failed request, or a change that may need a
+// replacement.
 func (s *stackPlan) waysOut(it *plan.Item) []choice {
 	if s.whole.IsForecast() {
 		return nil
 	}
 	if len(it.LooksMoved) > 0 {
 		return s.moveChoices(it)
+	}
+	if choices := s.dataChoices(it); choices != nil {
+		return choices
 	}
 	if it.MayAcceptFailure() && s.plan.Verb == plan.VerbDeploy {
 		return s.failureChoices(it)

@@ -199,7 +199,11 @@ func (s *planScreen) show(plans reviewed) {
 	}
 	moved := !slices.Equal(movesOf(old), movesOf(s.stacks))
 	for _, st := range s.stacks {
-		if i := slices.IndexFunc(old, func(o *stackPlan) bool { return o.stack == st.stack }); i >= 0 {
+		switch i := slices.IndexFunc(old, func(o *stackPlan) bool { return o.stack == st.stack }); {
+		case i < 0:
+		case s.letGo.rewritten == r:
+			st.carryTicksOverLetGo(old[i].review)
+		default:
 			st.carryTicks(old[i].review, moved)
 		}
 	}

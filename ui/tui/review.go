@@ -46,7 +46,8 @@ type review struct {
 	// completesEarlier is set if no resource changes, but a run would store a deploy, rollback or destroy as complete.
 	completesEarlier bool
 
-	acceptsFailure map[*plan.Item]bool // see failureChoices
+	acceptsFailure map[*plan.Item]bool     // see failureChoices
+	staysWith      map[*plan.Item][]string // the results of whatStaysWith
 }
 
 func itemID(it *plan.Item) string { return it.ID }
@@ -94,6 +95,7 @@ func newReview(c *prepare.Change, outline *describe.Stack, unticked []string, re
 		was:        map[*plan.Item]string{},
 
 		acceptsFailure: map[*plan.Item]bool{},
+		staysWith:      map[*plan.Item][]string{},
 	}
 	for i := range records {
 		if records[i].Current() {

@@ -31,14 +31,15 @@ func (pl *Planner) LetGo(ctx context.Context, r *PlanSet, ids map[*Step][]string
 		return err
 	}
 	for i, step := range steps {
-		if changes[i].Plan.Fingerprint == step.Change.Plan.Fingerprint {
+		_, isAnswered := ids[step] // If its answers were withdrawn, its own plan must be the newest again.
+		if !isAnswered && changes[i].Plan.Fingerprint == step.Change.Plan.Fingerprint {
 			continue
 		}
 		step.Change = changes[i]
 		if step.Saved != nil {
 			step.Change.wasDeployed = wasDeployed(step.Change.Plan, step.Change.runs)
 		}
-		if err := pl.SaveIfDeploy(ctx, step.Change); err != nil {
+		if err := pl.saveIfDeploy(ctx, step.Change); err != nil {
 			return err
 		}
 	}
@@ -54,8 +55,8 @@ func (c *Change) withCopyOf(p *plan.Plan) *Change {
 	return &copied
 }
 
-// SaveIfDeploy stores the plan of a deploy as its stack's newest plan. The store keeps no plan of a destroy.
-func (pl *Planner) SaveIfDeploy(ctx context.Context, c *Change) error {
+// saveIfDeploy stores the plan of a deploy as its stack's newest plan. The store keeps no plan of a destroy.
+func (pl *Planner) saveIfDeploy(ctx context.Context, c *Change) error {
 	if c.Plan.Verb != plan.VerbDeploy || pl.StoreAwaitsUpgrade() {
 		return nil
 	}

@@ -254,6 +254,7 @@ func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans [
 			o.Removal = &plan.Item{Action: action.Blocked, Detail: err.Error()}
 		} else {
 			o.Removal = c.Plan.Item(o.ID, o.Gen)
+			o.LetGo = rp.itemsToLetGo(o, c.Plan)
 		}
 	}
 }

@@ -59,7 +59,8 @@ type cleaner struct {
 	*Repair
 	ctl      prepare.Control
 	outcomes []deploy.Outcome
-	deletes  []record.Ref
+	deletes  []record.Ref // includes what is let go
+	letGo    []string     // the logical IDs of the leftovers that the user lets go
 	consents map[record.Ref]*plan.Item
 }
 
@@ -119,6 +120,9 @@ func (cl *cleaner) skips(ctx context.Context, c Answer) bool {
 
 func (cl *cleaner) deleteLater(c Answer, gen int) {
 	ref := record.Ref{ID: c.ID, Gen: gen}
+	if slices.Contains(cl.deletes, ref) { // It stays with data that is let go.
+		return
+	}
 	cl.deletes = append(cl.deletes, ref)
 	cl.consents[ref] = c.Removal
 }
@@ -132,16 +136,20 @@ func (cl *cleaner) resolveRecords(ctx context.Context, id record.StackID, answer
 	}
 	request := deploy.RecoverRequest{Stack: id}
 	for _, c := range answers {
+		letsGo := c.To == action.Abandon && c.LetGo != nil
+		isSame := func(o Orphan) bool { return o.Record != nil && o.Record.Ref() == c.Record.Ref() }
 		switch option, offered := c.Option(c.To, &c.Seen); {
 		case c.Tombstone != nil, cl.skips(ctx, c):
 		case offered:
 			request.Decide = append(request.Decide, cl.Decision(c.Seen.Finding, option))
-		case c.To != action.Delete:
+		case c.To != action.Delete && !letsGo:
 			return words.AnswerNotOffered.With(c.ID)
-		case slices.ContainsFunc(current, func(o Orphan) bool { return o.Record != nil && o.Record.Ref() == c.Record.Ref() }):
-			cl.deleteLater(c, c.Gen)
-		default:
+		case !slices.ContainsFunc(current, isSame):
 			cl.outcomes = append(cl.outcomes, notStarted(&c.Orphan, event.Stale, deploy.ExitBlocked, words.NoLongerOrphan.With().String()))
+		case letsGo:
+			cl.letGoLater(c)
+		default:
+			cl.deleteLater(c, c.Gen)
 		}
 	}
 	if len(request.Decide) == 0 {
@@ -223,7 +231,7 @@ func (cl *cleaner) deleteAsApproved(ctx context.Context, id record.StackID) erro
 	if len(cl.deletes) == 0 {
 		return nil
 	}
-	c, err := cl.planner.PlanRemoval(ctx, id, cl.deletes...)
+	c, err := cl.planRemoval(ctx, id)
 	if err != nil {
 		return err
 	}
@@ -234,8 +242,12 @@ func (cl *cleaner) deleteAsApproved(ctx context.Context, id record.StackID) erro
 		if saw == nil || saw.Physical != it.Physical {
 			continue
 		}
+		grants := saw.Needs
+		if saw.LetsGo() && it.LetsGo() { // It may now stay with another answered leftover, and so need another grant.
+			grants = it.Needs
+		}
 		if saw.Rev == 0 || saw.Rev == it.Rev {
-			approvals = append(approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: saw.Needs})
+			approvals = append(approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants})
 		}
 	}
 	return cl.add(cl.runner.RunAlone(ctx, c, approvals, cl.ctl))

@@ -87,7 +87,7 @@ func plannedClass(it *plan.Item, changes []Change, account string) Class {
 		return Unguarded
 	case slices.Contains(it.Needs, plan.GrantOverwrite):
 		return UndoesDrift
-	case !it.NeedsOnlyYes():
+	case !it.NeedsOnlyYes() && !it.LetsGo():
 		return TakesOver
 	}
 	return routineClass(it, changes, account)

@@ -1,0 +1,133 @@
+package tui
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
+)
+
+// This file has the three answers for a row that removes data: keep it for now, let it go, or delete it.
+
+// letGoAnswers are the resources that the user has let go on a plan screen.
+type letGoAnswers struct {
+	ids       map[record.StackID][]string
+	asPlanned *prepare.PlanSet // without the answers
+	rewritten *prepare.PlanSet // with them; the answers lapse once the screen shows other plans
+}
+
+// dataChoices returns the answers for an item, or nil unless it can be let go. They have the numbers of the orphans
+// screen.
+func (s *stackPlan) dataChoices(it *plan.Item) []choice {
+	isLetGo := slices.Contains(it.Needs, plan.GrantLetGo)
+	stay := s.whatStaysWith(it)
+	if !isLetGo && stay == nil {
+		return nil
+	}
+	keep := choice{number: 1, name: "keep for now", effect: "it stays in the stack, and every plan asks again",
+		chosen: !s.ticked[it], do: func() { s.setTicks([]*plan.Item{it}, false) }}
+	letGo := choice{number: 2, name: describe.Resolution(action.Abandon).Row, effect: letGoConsequence(s.names.OfEach(stay)),
+		do: func() { s.answerLetGo(it, true) }}
+	if isLetGo {
+		keep.do = func() { s.answerLetGo(it, false) }
+		letGo.chosen = s.ticked[it]
+		letGo.do = func() { s.setTicks([]*plan.Item{it}, true) }
+		return []choice{keep, letGo}
+	}
+	if !it.CanRun() {
+		return []choice{keep, letGo}
+	}
+	tick := func() { s.setTicks([]*plan.Item{it}, true) }
+	remove := choice{number: 3, name: describe.Resolution(action.Delete).Row, effect: describe.Deletion(s.app.Types.Data(it.Type)),
+		risky: true, chosen: s.ticked[it], do: tick}
+	if s.needsOwnTick(it) {
+		remove.do = func() { s.askRowName(it, cost(it), tick) }
+	}
+	return []choice{keep, letGo, remove}
+}
+
+// letGoConsequence says what letting go does. others are the names of the resources that stay too.
+func letGoConsequence(others []string) string {
+	if len(others) == 0 {
+		return "it stays in AWS, unmanaged"
+	}
+	return "it stays in AWS, unmanaged, with " + some(others)
+}
+
+// whatStaysWith returns the logical IDs of the other resources that stay if an item's data is let go. The result is nil
+// if the item removes no data, or cannot be let go.
+func (s *stackPlan) whatStaysWith(it *plan.Item) []string {
+	hasData := func(typ string) bool { return s.app.Types.Data(typ) != "" }
+	takesAnswer := s.plan.Verb == plan.VerbDeploy || s.destroysStack()
+	mayLetGo := it.LosesDataByRemoval(hasData) || it.LetsGo()
+	if !takesAnswer || !mayLetGo {
+		return nil
+	}
+	if ids, isKnown := s.staysWith[it]; isKnown {
+		return ids
+	}
+	s.staysWith[it] = nil
+	if rewritten, err := s.plan.LetGo([]string{it.ID}); err == nil && (!it.LetsGo() || it.Serves == "") {
+		s.staysWith[it] = append([]string{}, lists.Map(rewritten.StayingWith(it.ID), itemID)...)
+	}
+	return s.staysWith[it]
+}
+
+// answerLetGo shows the plans with or without the answer let-go for an item. It reads nothing from AWS.
+func (s *stackPlan) answerLetGo(it *plan.Item, on bool) {
+	answers := s.letGo
+	if answers.rewritten != s.planSet {
+		answers = letGoAnswers{ids: map[record.StackID][]string{}, asPlanned: s.planSet}
+	}
+	if !on && !slices.Contains(answers.ids[s.stack], it.ID) { // The plan was saved with the answer.
+		s.refresh()
+		return
+	}
+	answers.ids = maps.Clone(answers.ids)
+	answers.ids[s.stack] = lists.Without(answers.ids[s.stack], it.ID)
+	if on {
+		answers.ids[s.stack] = append(answers.ids[s.stack], it.ID)
+	}
+	answers.rewritten = answers.asPlanned.Clone()
+	s.letGo = answers
+	s.replan(func(ctx context.Context) (*prepare.PlanSet, error) {
+		ids := map[*prepare.Step][]string{}
+		for _, step := range answers.rewritten.Planned() {
+			ids[step] = answers.ids[step.PlannedStack()]
+		}
+		return answers.rewritten, s.app.Planner.LetGo(ctx, answers.rewritten, ids)
+	})
+}
+
+// carryTicksOverLetGo keeps the ticks of a plan that answerLetGo has rewritten, and the cursor on the answered row.
+// What is let go starts ticked, and what is no longer let go starts unticked.
+func (s *stackPlan) carryTicksOverLetGo(old *review) {
+	find := old.plan.Finder()
+	var answered *plan.Item
+	for i := range s.plan.Items {
+		it := &s.plan.Items[i]
+		before := find(it.ID, it.Gen)
+		s.ticked[it] = old.ticked[before]
+		s.chosen[it] = old.chosen[before]
+		s.byRename[it] = old.byRename[before]
+		s.mayReplace[it] = old.mayReplace[before]
+		s.acceptsFailure[it] = old.acceptsFailure[before]
+		if it.LetsGo() != before.LetsGo() {
+			s.ticked[it] = it.LetsGo()
+			delete(s.declined, it)
+		}
+		if slices.Contains(it.Needs, plan.GrantLetGo) != slices.Contains(before.Needs, plan.GrantLetGo) {
+			answered = it
+		}
+	}
+	s.arrange()
+	if answered != nil {
+		s.goTo(answered)
+	}
+}

@@ -1,0 +1,51 @@
+package tui
+
+import "testing"
+
+const (
+	jobsQueue  = `Jobs: {Type: AWS::SQS::Queue, Properties: {QueueName: shop-jobs}}`
+	jobsPolicy = `JobsPolicy: {Type: AWS::SQS::QueuePolicy, Properties: {Queues: [!Ref Jobs], PolicyDocument: {Statement: [
+    {Effect: Allow, Principal: {Service: sns.amazonaws.com}, Action: "sqs:SendMessage", Resource: !GetAtt Jobs.Arn},
+    {Effect: Deny, Principal: "*", Action: "sqs:*", Resource: !GetAtt Jobs.Arn, Condition: {Bool: {"aws:SecureTransport": "false"}}}]}}}`
+)
+
+// S25
+func TestOneKeyLetsGoOfRemovedDataWithItsPolicy(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""), jobsQueue, jobsPolicy)
+		w.write("shop.yaml", logs("PayLogs", 7))
+
+		// No tick deletes the policy without its queue.
+		u := w.open("shop.yaml").on("JobsPolicy").press("space").on("JobsPolicy").sees("It stays with Jobs")
+		u.on("PayRole").press("space").on("Jobs").picture("plan-keep-data")
+
+		u.press("2").sees("let it go ✓").press("1").sees("LOSES DATA 1", "keep for now ✓")
+		u.press("2").picture("plan-let-go").press("D").sees("stays with Jobs").press("Y").sent("DeleteRole")
+		u.sees("Nothing that Reclaim manages reads Jobs")
+		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
+			w.Error("the next plan has changes")
+		}
+	})
+}
+
+func TestADestroyLetsGoOfData(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.appWithData()
+		u := w.open("").press("X").on("Stock").press("2 D").sees("LOSES DATA 2").seesNo("all items")
+		u.press("Y").enters("shop").sent("DeleteLogGroup", "DeleteLogGroup", "DeleteRole").sees("2 retained")
+	})
+}
+
+func TestTheOrphansScreenLetsGoOfALeftoverWithItsPolicy(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("PayLogs", 7), jobsQueue, jobsPolicy)
+		w.write("shop.yaml", logs("PayLogs", 14))
+		w.open("shop.yaml").press("D Y").sent("PutRetentionPolicy")
+
+		u := w.open("").press("o").on("Jobs").press("2").sees("stays with Jobs", "all answered").picture("orphans-let-go")
+		u.press("D").sees("JobsPolicy").press("Y").sent()
+		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
+			w.Error("the next plan has changes")
+		}
+	})
+}
