@@ -282,8 +282,9 @@ var (
 		"cannot read the setup stack %1: %2. Check the stack's name and Region, and that an administrator has "+
 			"deployed the template from reclaim init")
 	PolicyCheckAdvises = define("policy.check-advises",
-		"The roles of %1 can deploy the app, but may not write some tags. A renamed resource can then keep outdated "+
-			"ownership tags, and a new bucket of Reclaim's gets no tags.")
+		"The roles of %1 can deploy the app, but lack optional permissions. Without those for tags, a renamed resource "+
+			"can keep outdated ownership tags, and a new bucket of Reclaim's gets no tags. Without iam:GetRole, Reclaim "+
+			"does not replace a deleted API log role.")
 	PolicyCheckPassed = define("policy.check-passed",
 		"The roles of %1 have every permission that the app needs. The check cannot see permissions boundaries or "+
 			"organization policies.")
