@@ -33,7 +33,9 @@ func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
 func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 	hasChanged := slices.ContainsFunc(items, func(it ItemResult) bool { return it.Result == event.Done || it.Result == event.Kept })
 	if s.plan != nil && hasChanged {
-		caveats = s.plan.Caveats()
+		caveats = s.plan.CaveatsAfter(func(id string) bool {
+			return slices.ContainsFunc(items, func(it ItemResult) bool { return it.ID == id && it.Sent })
+		})
 	}
 	caveats = append(caveats, s.inputCaveats...)
 	for i := range items {

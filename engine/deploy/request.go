@@ -175,6 +175,8 @@ type ItemResult struct {
 	KeptDrift []value.Path `json:"keptDrift,omitempty"`
 	// Caveats are for Outcome.Caveats. Reason has their text too.
 	Caveats []plan.Caveat `json:"-"`
+	// Sent is set if AWS has executed one of the item's calls.
+	Sent bool `json:"-"`
 	// Moved is set if the resource went to another stack. Action is then Retain, since that is all that this stack does.
 	Moved bool `json:"-"`
 	// NotChanged is for event.Settled.

@@ -351,6 +351,7 @@ func (t *task) end(e ending) ItemResult {
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
 		Replicated: t.replicated, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure, Demanded: t.demandedReplacement(e)}
 	r.Caveats = t.caveatsAfter(e.result)
+	r.Sent = t.executed
 	if e.result == event.Skipped && t.refusedAll.ID != "" {
 		r.NotChanged = true
 		t.notChanged.add(t.refusedAll)

@@ -47,6 +47,16 @@ func (p *Plan) Caveats() (caveats []Caveat) {
 	return caveats
 }
 
+// CaveatsAfter returns the Caveats of a run that has ended. wasSent reports whether AWS has executed a call for a logical
+// ID. An update that only followed unknown values may have needed no call, and then callers miss nothing.
+func (p *Plan) CaveatsAfter(wasSent func(id string) bool) []Caveat {
+	isMissed := func(it *Item) bool { return it.IsNotLive() && (len(it.MayFollow) == 0 || wasSent(it.ID)) }
+	if p.Any(isMissed) {
+		return p.Caveats()
+	}
+	return slices.DeleteFunc(p.Caveats(), func(c Caveat) bool { return c.Code == words.StageNotLive || c.Code == words.VersionNotLive })
+}
+
 // Warnings returns those of the plan's Caveats that the item's explanation has too.
 func (i *Item) Warnings() words.Messages { return i.Why.Only(caveatNotes...) }
 

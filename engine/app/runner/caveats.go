@@ -23,7 +23,7 @@ func inputCaveats(c *prepare.Change, part *plan.Plan, only []string) []plan.Cave
 	isLeftOut := func(it *plan.Item) bool { return it.Action != action.Noop && selected(it.ID, 0) == nil }
 	ids := lists.Map(lists.Where(c.Plan.Items, isLeftOut), func(it *plan.Item) string { return it.ID })
 	leftOut := c.Plan.Names().OfEach(lists.Unique(ids))
-	if c.Plan.LoosensGuards() { // Only a deploy of the whole stack removes a guard.
+	if len(c.Plan.Basis.Lifts) > 0 { // Only a deploy of the whole stack removes a guard.
 		leftOut = append(leftOut, "the stack's guards")
 	}
 	if len(leftOut) == 0 {
