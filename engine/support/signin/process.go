@@ -102,8 +102,7 @@ func (c *Coordinator) runOnPseudoTerminal(ctx context.Context, run Process, onPr
 		defer tty.Close()
 		exited <- run(running, func(cmd *exec.Cmd) {
 			attach(tty, tty)(cmd)
-			detach(cmd)
-			cmd.SysProcAttr.Setctty = true
+			leadSession(cmd)
 			cmd.Env = append(cmd.Environ(), "GPG_TTY="+tty.Name()) // GnuPG's agent opens the terminal by its name.
 		})
 		time.AfterFunc(lastOutputWait, func() { sink.Close() })
@@ -127,6 +126,15 @@ func (c *Coordinator) runOnPseudoTerminal(ctx context.Context, run Process, onPr
 		return cmp.Or(promptErr, err)
 	}
 	return nil
+}
+
+// leadSession runs a command as the foreground job of a shell, whose controlling terminal is the command's input. When
+// the leader of a session exits, the kernel hangs up the foreground job. The shell takes the foreground back first, so
+// the command's children, such as a browser, keep running.
+func leadSession(cmd *exec.Cmd) {
+	cmd.Args = append([]string{"sh", "-m", "-c", `"$@"; exit $?`, "sh", cmd.Path}, cmd.Args[1:]...)
+	cmd.Path = "/bin/sh"
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
 }
 
 // relay shows a pseudo-terminal's output on the console, and passes the user's keys on until that output ends.

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"syscall"
@@ -112,15 +113,7 @@ sleep 30 &
 echo asks >events
 wait
 echo "was left running" >events`)
-	events := filepath.Join(home, "events")
-	if err := syscall.Mkfifo(events, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	pipe, err := os.OpenFile(events, os.O_RDWR, 0) // As a writer too, the test never reads the end of the file.
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer pipe.Close()
+	pipe := openFIFO(t, filepath.Join(home, "events"))
 	null, err := os.OpenFile(os.DevNull, os.O_RDWR, 0)
 	if err != nil {
 		t.Fatal(err)
@@ -148,4 +141,46 @@ echo "was left running" >events`)
 	if lines.Text() != "ended" {
 		t.Errorf("the child %s", lines.Text())
 	}
+}
+
+// The child stands for a browser that the sign-in has opened. The child keeps the process's output open, and answers
+// only after the keys have been accepted.
+func TestAChildOutlivesASuccessfulProcess(t *testing.T) {
+	for name, terminal := range map[string]signin.Terminal{"command": nil, "UI": undisturbedScreen{t}} {
+		t.Run(name, func(t *testing.T) {
+			home := withProcess(t, "GOOD")
+			writeIn(t, home, "tool.sh", `cd "$HOME"
+(read -r question <&4; echo "a late line"; echo "$question" >&3) 3>answers 4<questions &
+echo '{"Version": 1, "AccessKeyId": "GOOD", "SecretAccessKey": "x"}'`)
+			questions := openFIFO(t, filepath.Join(home, "questions"))
+			answers := openFIFO(t, filepath.Join(home, "answers"))
+			signIns := signin.New()
+			signIns.SetTerminal(terminal)
+			if _, err := verifyTool(signin.With(t.Context(), signIns), t); err != nil {
+				t.Fatal(err)
+			}
+
+			fmt.Fprintln(questions, "alive")
+			giveUp := time.AfterFunc(time.Minute, func() { fmt.Fprintln(answers, "ended") })
+			defer giveUp.Stop()
+			lines := bufio.NewScanner(answers)
+			lines.Scan()
+			if lines.Text() != "alive" {
+				t.Errorf("the child has %s", lines.Text())
+			}
+		})
+	}
+}
+
+// openFIFO creates a named pipe, and opens both its ends, so that a reader never reaches the end of the file.
+func openFIFO(t *testing.T, path string) *os.File {
+	if err := syscall.Mkfifo(path, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	pipe, err := os.OpenFile(path, os.O_RDWR, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { pipe.Close() })
+	return pipe
 }
