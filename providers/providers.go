@@ -226,6 +226,9 @@ func (c *Cloud) Caller() string {
 	return c.aws.Caller()
 }
 
+// AsksForCode implements resource.Expirer.
+func (c *Cloud) AsksForCode() bool { return c.aws != nil && c.aws.AsksForCode() }
+
 // Renew implements resource.Expirer.
 func (c *Cloud) Renew() string {
 	if c.aws == nil {

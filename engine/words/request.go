@@ -104,6 +104,8 @@ var (
 	CredentialsMayBeShort = define("credentials.may-be-short", "%1, and this plan may take up to %2")
 	CredentialsRenewal    = define("credentials.renewal",
 		"%1. If the SDK cannot renew them, the run records its progress and stops. To renew them first: %2")
+	CredentialsNeedCode = define("credentials.need-code",
+		"%1. Reclaim then asks for a new MFA code, and the run waits for that code")
 )
 
 // Arguments and flags that do not go together.

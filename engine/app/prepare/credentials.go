@@ -40,5 +40,8 @@ func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals 
 	case span.Most == 0 || left >= span.Most+time.Minute: // a prompt or a retry can take a minute
 		return ""
 	}
+	if w.Cloud.AsksForCode() {
+		return words.CredentialsNeedCode.With(expiry).String()
+	}
 	return words.CredentialsRenewal.With(expiry, w.Cloud.Renew()).String()
 }

@@ -23,6 +23,8 @@ type Expirer interface {
 	Expires(ctx context.Context) (at time.Time, known bool)
 	// Renew returns instructions for renewing the credentials, or "".
 	Renew() string
+	// AsksForCode reports whether expired credentials are renewed by asking the user for an MFA code.
+	AsksForCode() bool
 }
 
 // Learner is a Cloud that can fetch the current schema of a type.

@@ -192,6 +192,9 @@ func (s *Session) Expires(ctx context.Context) (time.Time, bool) {
 // Renew tells the user how to renew the credentials.
 func (s *Session) Renew() string { return s.creds.renew() }
 
+// AsksForCode reports whether renewing the credentials needs an MFA code.
+func (s *Session) AsksForCode() bool { return s.creds.own().needsMFA }
+
 // ask reads the scope from STS. host is "" for AWS. A simulator gives a stable name instead of host and port.
 func (s *Session) ask(ctx context.Context, host string) (_ resource.Scope, caller string, _ error) {
 	var out *sts.GetCallerIdentityOutput

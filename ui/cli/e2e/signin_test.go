@@ -158,6 +158,9 @@ func TestADeployAsksForANewCodeWhenItsSessionEnds(t *testing.T) {
 	time.Sleep(briefSession)
 	respond()
 	s.shows(renewal)
+	if text := s.text(); strings.Contains(text, "start Reclaim again") {
+		t.Errorf("the warning asks for a needless restart:\n%s", text)
+	}
 	time.Sleep(time.Second) // Progress would draw over the prompt meanwhile.
 	s.entersCode(goodCode)
 	s.shows("deployed: 1 new resource")
