@@ -14,6 +14,7 @@ func networkOperations() []operation {
 	acl := []string{"NetworkAclId"}
 	own := []operation{
 		{"DescribeAvailabilityZones", nil, (*Server).describeZones},
+		{"DescribeImages", nil, (*Server).describeMachineImages},
 		{"DescribeNetworkInterfaces", nil, (*Server).describeNetworkInterfaces},
 		{"DescribeLaunchTemplateVersions", nil, (*Server).describeLaunchTemplateVersions},
 		{"DescribeNetworkAcls", acl, (*Server).describeNetworkAcls},
