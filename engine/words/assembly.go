@@ -56,6 +56,10 @@ var (
 		"%1 is no longer in the app, but is still deployed. If you no longer need that stack: %2")
 )
 
+// HintNameOtherStacks follows StackInOtherScope if a destroy has selected several stacks.
+const HintNameOtherStacks = "To destroy only the stacks that these credentials reach, list their names after the " +
+	"app's folder"
+
 // These hints end AssemblyMissing, or follow AppLookupEmpty.
 const (
 	HintLookUpWithCDK = "Run cdk synth with credentials and commit cdk.context.json"
@@ -70,12 +74,12 @@ const (
 // HintLookupOrder extends HintLookupAbsent if the first stack that makes the lookup is known. usable lists the earlier
 // stacks that can be deployed, and may be empty.
 func HintLookupOrder(first, usable string) string {
+	hint := HintLookupAbsent + ". The lookup waits for the value, and so does each stack of that account that the app " +
+		"defines after " + first + ". If such a stack creates the value, define that stack before " + first
 	if usable == "" {
-		return HintLookupAbsent + ". Until then, a stack in that account can be deployed only if the app defines it " +
-			"before " + first + ", and it contains no dummy value"
+		return hint
 	}
-	return HintLookupAbsent + ". The app defines these stacks before " + first + ", which needs the value, so you can " +
-		"deploy them first by name: " + usable
+	return hint + ". The app already defines these stacks earlier, so you can deploy them first by name: " + usable
 }
 
 // HintLookUpInAccount ends AssemblyMissing if the lookup is for another account than the caller's.

@@ -3,6 +3,7 @@ package prepare
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -210,6 +211,10 @@ func (pl *Planner) planDestroys(ctx context.Context, s *Selection) (*PlanSet, er
 	stacks := map[*Step]record.StackID{}
 	for _, m := range slices.Backward(s.Members) {
 		id, recorded, err := pl.selector.RecordedID(ctx, m)
+		isElsewhere := !id.IsZero() && m.CheckScope(id.Scope) != nil
+		if isElsewhere && len(s.Members) > 1 {
+			return nil, fmt.Errorf("%w. %s", err, words.HintNameOtherStacks)
+		}
 		if err != nil {
 			return nil, err
 		}

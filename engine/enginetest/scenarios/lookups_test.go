@@ -108,6 +108,7 @@ func TestAStackStopsOrEndsAsIfItsLookupHadSucceeded(t *testing.T) {
 
 func (w *lookupWorld) playAbsent() {
 	w.wantRefused(w.kind.ifAbsent, "first by name: Shared\n", "Borrower", "Reader", "Branch")
+	w.wantRefused(w.kind.ifAbsent, "define that stack before Reader", "Branch")
 	saved := filepath.Join(w.Dir, "shared.plan")
 	w.wantSays(w.reclaim(deploy.ExitDone, "plan", w.Dir, "Shared", "--out", saved), words.AssemblyBesideMissing)
 	w.reclaim(deploy.ExitDone, "deploy", saved, "--yes", lookupScope)
@@ -116,10 +117,8 @@ func (w *lookupWorld) playAbsent() {
 
 func (w *lookupWorld) playDenied() {
 	w.deployShared()
-	w.isDenied = true
 	w.Cloud.AddFault(awssim.Fault{Operation: w.kind.operation, Kind: awssim.Denied, Times: -1})
 	w.wantRefused(words.AppLookup, w.kind.operation, "Shared", "Borrower", "Reader", "Branch")
-	w.isDenied = false
 	w.Cloud.ClearFaults()
 	w.deploy(deploy.ExitDone)
 }
@@ -131,6 +130,7 @@ func (w *lookupWorld) playForeign() {
 	w.wantSays(w.reclaim(deploy.ExitDone, "plan", w.Dir, "Branch"), words.AssemblyBesideMissing) // a limit of S52
 	w.WriteFile("cdk.context.json", `{"wanted": "from cdk synth"}`)
 	w.deploy(deploy.ExitDone, "Borrower", "Branch")
+	w.wantText(w.reclaim(deploy.ExitError, "destroy", w.Dir), words.HintNameOtherStacks)
 }
 
 const lookupScope = "--scope=123456789012/eu-west-1"
@@ -138,8 +138,7 @@ const lookupScope = "--scope=123456789012/eu-west-1"
 // lookupWorld is a world with lookupApp.
 type lookupWorld struct {
 	world
-	kind     lookupKind
-	isDenied bool
+	kind lookupKind
 }
 
 func newLookupWorld(base world, kind lookupKind) *lookupWorld {
@@ -195,7 +194,7 @@ func (w *lookupWorld) settings() members {
 	return values
 }
 
-// RoundTrip adds machine images to the simulated cloud. An image exists once Shared is deployed.
+// RoundTrip hides the simulated cloud's machine images until Shared is deployed.
 func (w *lookupWorld) RoundTrip(request *http.Request) (*http.Response, error) {
 	if request.Body == nil {
 		return w.Cloud.RoundTrip(request)
@@ -204,18 +203,11 @@ func (w *lookupWorld) RoundTrip(request *http.Request) (*http.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	response := httptest.NewRecorder()
-	switch {
-	case !strings.Contains(string(body), "Action=DescribeImages"):
-		request.Body = io.NopCloser(strings.NewReader(string(body)))
-		return w.Cloud.RoundTrip(request)
-	case w.isDenied:
-		response.WriteHeader(http.StatusForbidden)
-		fmt.Fprint(response, "<Response><Errors><Error><Code>UnauthorizedOperation</Code></Error></Errors></Response>")
-	case w.settings()["Shared"] == nil:
+	if strings.Contains(string(body), "Action=DescribeImages") && w.settings()["Shared"] == nil {
+		response := httptest.NewRecorder()
 		fmt.Fprint(response, "<R><imagesSet/></R>")
-	default:
-		fmt.Fprint(response, "<R><imagesSet><item><imageId>ami-0abc</imageId></item></imagesSet></R>")
+		return response.Result(), nil
 	}
-	return response.Result(), nil
+	request.Body = io.NopCloser(strings.NewReader(string(body)))
+	return w.Cloud.RoundTrip(request)
 }
