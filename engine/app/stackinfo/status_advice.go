@@ -3,6 +3,9 @@ package stackinfo
 import (
 	"cmp"
 	"context"
+	"errors"
+	"io/fs"
+	"os"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
@@ -10,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
@@ -94,12 +98,12 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 	case s.fixForward != nil && !s.IsRolledBack():
 		advice.Add(*cmp.Or(s.recreating, s.fixForward))
 	case s.HasStoppedDeploy():
-		advice.Add(s.Retry.As(command.Plan).Suggest())
+		advice.Add(s.byName(name, s.Retry.As(command.Plan)).Suggest())
 		s.addUndoingRelease(&advice)
 	case s.givenUp && s.mayHaveOrphans:
 		advice.Add(command.Words("orphans", "--stack", name))
 	case s.Replan != nil && !s.Removed && !s.givenUp:
-		planning := s.Replan.Suggest()
+		planning := s.byName(name, *s.Replan).Suggest()
 		if s.undoneRelease != "" && s.rollback == nil {
 			// This stack's last run succeeded, so nothing else would mention the undone release.
 			planning = Remarked(planning, words.ReleaseNeedsTemplates, name)
@@ -114,6 +118,22 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 		}
 	}
 	return advice
+}
+
+// byName makes a command select the stack by its name instead of its template, where the name finds that template. The
+// store does not know which profile or role reaches the stack. Without them, the name is refused, but the template
+// would plan a second copy in the default account. shortName is longer than the name if other stacks share the name.
+func (s *Status) byName(shortName string, inv command.Invocation) command.Invocation {
+	namesTemplate := len(inv.Targets) == 1 && fileutil.Absolute(inv.Targets[0]) == s.Template && inv.ConfigEnv == ""
+	isInAWS := !s.ID.Scope.IsLocal()
+	isInThisFolder := fileutil.IsInside(fileutil.Absolute("."), s.Template)
+	_, err := os.Stat(s.ID.Name)
+	isUnambiguous := shortName == s.ID.Name && errors.Is(err, fs.ErrNotExist)
+	if namesTemplate && isInAWS && isInThisFolder && isUnambiguous {
+		inv.Targets = []string{s.ID.Name}
+		inv.Stack = ""
+	}
+	return inv
 }
 
 // addUndoingRelease suggests the rollback of an unfinished release, if there is one. Callers add it after the plan
