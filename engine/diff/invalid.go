@@ -14,7 +14,8 @@ import (
 // invalid returns why a live value violates its schema, or the zero Message. The reason never contains the value. Loose
 // schemas are too inexact to check.
 func invalid(f *resource.Field, v value.Value) words.Message {
-	opaque := v.Kind() == value.Hash || v.Kind() == value.Unknown
+	standsForSecret := v.IsScalar() && v.HasReference() // See maskReferences.
+	opaque := v.Kind() == value.Hash || v.Kind() == value.Unknown || standsForSecret
 	if f.Loose || v.IsNil() || opaque {
 		return words.Message{}
 	}
