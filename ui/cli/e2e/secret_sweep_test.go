@@ -3,12 +3,14 @@ package e2e
 import (
 	"flag"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/providers"
 )
 
@@ -89,33 +91,29 @@ func TestASecretStaysHiddenInAnyProperty(t *testing.T) {
 		chosen := dice.Perm(len(properties))[:sampledProperties]
 		properties = lists.Map(chosen, func(i int) sampleProperty { return properties[i] })
 	}
-	var played, deployed int
+	played := 0
 	for _, p := range properties {
 		for _, way := range plantings {
 			t.Run(p.String()+"/"+way.name, func(t *testing.T) {
 				played++
-				runSecretTrial(t, p, way, func(trial *secretTrial) {
-					if trial.sweep() {
-						deployed++
-					}
-				})
+				runSecretTrial(t, p, way, (*secretTrial).sweep)
 			})
 		}
 	}
 	t.Logf("%d trials; RAPID_SEED=%d repeats them", played, testtool.Seed())
-	testtool.WantPlayed(t, "trials deployed their secret", deployed, played/3)
 }
 
-// sweep deploys a secret, changes it, replaces it with a literal, and destroys the stack. It reports whether the first
-// deploy succeeded. Many properties reject an arbitrary string, and then only that deploy is searched.
-func (s *secretTrial) sweep() (deployed bool) {
+// sweep deploys a secret, changes it, replaces it with a literal, and destroys the stack. Many properties reject an
+// arbitrary string, and then only the first deploy is searched.
+func (s *secretTrial) sweep() {
 	name := s.property.String()
 	s.mayLeak = slices.Contains(visibleNames, name)
 	if strings.HasSuffix(name, "Status") { // A trace shows every status value.
 		s.stopTracing()
 	}
 	if !s.create() {
-		return false
+		s.wantValueRejected()
+		return
 	}
 	s.inspect()
 	if !strings.HasSuffix(name, "Tags.Key") { // A tag that the record lacks is listed by its key.
@@ -125,7 +123,28 @@ func (s *secretTrial) sweep() (deployed bool) {
 	s.deploy(noSecret)
 	s.stopTracing() // The stack has no secret now, but a shared list may have kept one in AWS.
 	s.destroy()
-	return true
+}
+
+// rejectedValue matches a service's validation error, and a template's error at a property.
+var rejectedValue = regexp.MustCompile(
+	`\((Validation|MalformedPolicy|InvalidParameter|BadRequest|NoSuchEntity)\w*\)|app\.yaml:\d+:\d+: Resources\.\w+\.Properties`)
+
+// wantValueRejected checks why a deploy has failed. Either the property is a name, which cannot be secret, or the
+// property rejects a literal in the same way as the secret.
+func (s *secretTrial) wantValueRejected() {
+	failure := s.lastOutput
+	for _, refusal := range []words.Code{words.SecretName, words.SecretAsName, words.NoEchoAsName} {
+		if testtool.Says(failure, refusal.With()) {
+			return
+		}
+	}
+	if !rejectedValue.MatchString(failure) {
+		s.t.Fatalf("the deploy failed, but not because of the value:\n%s", failure)
+	}
+	s.plant(noSecret)
+	if s.change(0, "deploy", "app.yaml", "--allow-replace", "*") {
+		s.t.Errorf("the property accepts a literal, but not a secret:\n%s", failure)
+	}
 }
 
 func TestTheSamplesHaveEverySourceOfAWitness(t *testing.T) {

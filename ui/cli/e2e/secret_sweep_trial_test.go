@@ -59,6 +59,7 @@ type secretTrial struct {
 	mustSucceed bool     // a command with an unexpected exit code fails the test
 	mayLeak     bool     // the property is a known limit
 	leaks       []string // where the secret was found
+	lastOutput  string
 }
 
 // runSecretTrial plays a trial in this process, with its own folder, cloud and simulated clock.
@@ -198,6 +199,7 @@ func (s *secretTrial) run(args ...string) (exit int, printed string) {
 	app.Stderr = &out
 	exit = app.Run(s.t.Context(), args)
 	time.Sleep(time.Hour)
+	s.lastOutput = out.String()
 	s.search(fmt.Sprint("the output of ", args), []byte(out.String()))
 	return exit, out.String()
 }
