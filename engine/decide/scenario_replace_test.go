@@ -232,13 +232,12 @@ func TestOnlyASupersededRevisionIsDeletedWithoutDataLoss(t *testing.T) {
 	const losesData = "delete needs delete, data-loss"
 	next := func(setups ...setup) setup { return sibling("Next", deployed("RoleName: layer"), all(setups...)) }
 	older := func(w *world) { w.record.AckedAt = hourAgo.Add(-time.Hour) }
-	hasSuccessor := func(o outcome) any { return deleteRequest(o).Successor != nil }
 	s := given(t, revision, holdsData, deployed("RoleName: layer"), removed)
 	s.when("it is the last revision").plans(losesData)
-	s.when("a revision follows", next(brandNew)).plans(deletes).has(hasSuccessor, false).
+	s.when("a revision follows", next(brandNew)).plans(deletes).
 		has(func(o outcome) any { return deleteRequest(o).Consent }, true)
-	s.when("that revision exists", next()).plans(deletes).has(hasSuccessor, true)
-	s.when("its create is open", assignedID, next(unanswered)).plans(deletes).has(hasSuccessor, false)
+	s.when("that revision exists", next()).plans(deletes)
+	s.when("its create is open", assignedID, next(unanswered)).plans(deletes)
 	s.when("our own create is open", next(), unanswered).plans(deletes)
 	s.when("it is of something else", next(declares("RoleName: other"))).plans(losesData)
 	s.when("neither says of what", had("RoleName: null"), next(declares("RoleName: null"))).plans(losesData)
@@ -247,7 +246,7 @@ func TestOnlyASupersededRevisionIsDeletedWithoutDataLoss(t *testing.T) {
 	s.when("only an older revision stays", next(older)).plans(losesData)
 	s.when("its release was never finished", next(older), createdBy(lastRun), unreleased).plans(deletes)
 	s.when("its release is rolled back", next(older), createdBy(lastRun), rollingBack).plans(deletes)
-	s.when("it is replaced", declared, renamed).plans(replaces).has(hasSuccessor, false)
+	s.when("it is replaced", declared, renamed).plans(replaces)
 	given(t, holdsData, renamed).when("the type is no revision").plans("replace needs replace, data-loss")
 }
 

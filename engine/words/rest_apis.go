@@ -2,7 +2,7 @@ package words
 
 // Why a REST API's stage outlives the deployment that it serves.
 var (
-	StageKeepsServing = defineRow("stage.keeps-serving", "stage %1 keeps serving it",
+	StageKeepsServing = defineRow("stage.keeps-serving", "its stage keeps serving",
 		"The stage %1 keeps serving this deployment, because %2. Reclaim only stops tracking the deployment. To take "+
 			"the stage offline for all its users, run: %3")
 	StageOfOtherStack = define("stage.of-other-stack", "the stack %1 also uses the stage")
@@ -11,7 +11,7 @@ var (
 	StageWasShared = define("stage.was-shared", "another stack used the stage when the plan was made")
 	StageUnread    = define("stage.unread",
 		"Reclaim cannot tell whether deleting this deployment takes the stage %1 offline: %2")
-	RollbackKeepsStage = defineRow("back.keeps-stage", "stage %1 would go offline",
+	RollbackKeepsStage = defineRow("back.keeps-stage", "stage would go offline",
 		"The stage %1 serves this deployment, so deleting the deployment would take the API offline. To give the "+
 			"stage a deployment of the earlier template, add --undo-updates, or deploy that template.")
 )
@@ -20,13 +20,13 @@ var (
 var (
 	SettingTaken = defineRow("setting.taken", "%1 is already set",
 		"%2 already has a value for %1, which this stack has not set. Creating the resource would overwrite that value.")
-	LogRoleLeft = defineRow("setting.log-role-left", "leaves the Region's log role",
+	LogRoleLeft = defineRow("setting.log-role-left", "leaves the log role",
 		"The Region's APIs log through %1, which another stack or team has set. Reclaim sets this template's role "+
 			"only if that role is unset or deleted.")
 	LogRoleNotSet = define("setting.log-role-not-set",
 		"The Region's APIs still log through %1, which another stack or team has set. To switch all of them to this "+
 			"template's role, run: %2")
-	LogRoleStays = defineRow("setting.log-role-stays", "the Region's log role stays",
+	LogRoleStays = defineRow("setting.log-role-stays", "the log role stays",
 		"All APIs of the Region use this setting, so it stays as it is. Reclaim only stops tracking it.")
 	ByOtherStackOrTeam = define("setting.managed-by", "another stack or team")
 )
