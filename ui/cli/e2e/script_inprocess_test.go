@@ -51,6 +51,7 @@ func (simulatedT) Verbose() bool { return testing.Verbose() }
 // inProcess runs a script's reclaim commands inside the test's process.
 type inProcess struct {
 	cloud     *cloud
+	workDir   string
 	variables []string // the names of the environment variables that the script may have
 }
 
@@ -75,7 +76,7 @@ func newInProcess(file string, env *testscript.Env, cloud *cloud) (*inProcess, e
 	if shortCondition.MatchString(script) {
 		return nil, errors.New("only process scripts may use [short]; a slow script belongs in testdata/scripts/full")
 	}
-	p := &inProcess{cloud: cloud}
+	p := &inProcess{cloud: cloud, workDir: env.WorkDir}
 	cloud.export(func(name, _ string) { p.variables = append(p.variables, name) })
 	settings := append(envLine.FindAllString(script, -1), env.Vars...)
 	for _, match := range assignment.FindAllStringSubmatch(strings.Join(settings, "\n"), -1) {
@@ -95,9 +96,15 @@ func (p *inProcess) run(ts *testscript.TestScript, args []string) result {
 	app := newApp(p)
 	app.Stdout = &stdout
 	app.Stderr = &stderr
+	deploy := p.watchDeploy(app, args)
 	code := app.Run(context.Background(), args)
 	time.Sleep(commandTime)
-	return result{code, stdout.String(), stderr.String()}
+	r := result{code, stdout.String(), stderr.String()}
+	if err := deploy.checkNothingLeft(r); err != nil {
+		publish(ts, r)
+		ts.Fatalf("%v", err)
+	}
+	return r
 }
 
 func (p *inProcess) environment(ts *testscript.TestScript) []string {
