@@ -77,8 +77,8 @@ func (m *maker) onlyHeldCode(used string, user, snapshot *plan.Item) bool {
 		return false
 	}
 	ids := state.IdentifiersOf(usedRecord)
-	params := value.OfMap(userRecord.Params)
-	return ids.InDependent(params.At(fetched)) && !ids.InDependent(params.WithAt(fetched, value.Of("")))
+	params := userRecord.Params
+	return ids.InDependent(value.OfMap(params).At(fetched)) && !ids.InDependent(value.OfMap(params.Without(fetched.Top())))
 }
 
 // nameOfImport returns the stack-qualified name of the resource behind an outdated import, such as Data:Jobs. If no

@@ -2,7 +2,9 @@ package words
 
 // The state file of a Serverless Framework package.
 var (
-	PackageMissing    = define("serverless.missing", "%1 does not exist. Run serverless package first")
+	PackageMissing   = define("serverless.missing", "%1 does not exist. Run serverless package first")
+	PackageNotConfig = define("serverless.not-a-template",
+		"%1 is not a template. For the Serverless Framework, run serverless package, and specify the folder %2")
 	PackageSetting    = define("serverless.bad-setting", "%1 is missing, or does not have the form that Reclaim knows")
 	PackageBadPointer = define("serverless.bad-pointer", "this $ref points to nothing in the file")
 	PackageEndless    = define("serverless.endless-pointers",

@@ -37,6 +37,9 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	if t.Template == nil {
 		return err
 	}
+	if err := t.checkNotServiceConfig(err); err != nil {
+		return err
+	}
 	sl.maskSecretsIn(t, t.Template)
 	t.project, err = sl.Project()
 	if err != nil {

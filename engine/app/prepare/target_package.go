@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -51,6 +52,24 @@ func (t *Target) nameByPackage() error {
 	t.Name = parsed.Package().Stack
 	t.typedStack = t.Name
 	t.namedByFile = false
+	return nil
+}
+
+// StackOfFile returns the stack that a template file or a package's folder means without --stack.
+func StackOfFile(file string) string {
+	t := &Target{File: serverless.StateIn(file), Name: fileutil.Stem(file)}
+	if serverless.IsState(t.File) {
+		optional.Step(t.nameByPackage()) // Loading the template reports the error.
+	}
+	return t.Name
+}
+
+// checkNotServiceConfig returns an error if the user has passed serverless.yml instead of its package. A template may
+// have that name too, so the file's problems decide. parseErr has those.
+func (t *Target) checkNotServiceConfig(parseErr error) error {
+	if parseErr != nil && t.Template.Size() == 0 && fileutil.Stem(t.File) == "serverless" {
+		return words.PackageNotConfig.With(t.File, filepath.Join(filepath.Dir(t.File), serverless.DefaultFolder))
+	}
 	return nil
 }
 

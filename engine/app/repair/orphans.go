@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/params"
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -76,7 +77,7 @@ func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, erro
 	list.query.Parameters = nil
 	ids, err := rp.StackIDs(ctx)
 	if err == nil && q.Stack+q.File != "" {
-		list.Stack, err = rp.FindStack(ctx, cmp.Or(q.Stack, fileutil.Stem(q.File)))
+		list.Stack, err = rp.FindStack(ctx, cmp.Or(q.Stack, prepare.StackOfFile(q.File)))
 		ids = []record.StackID{list.Stack}
 	}
 	var wanted *recovery.Named
@@ -254,7 +255,7 @@ func (rp *Repair) namedByFile(ctx context.Context, id record.StackID, q OrphanQu
 	values, parseErr := params.Parse(q.Parameters)
 	listed, err := rp.Listed(id.Name)
 	t := &prepare.Target{File: q.File, Name: id.Name, Params: params.Set{Values: values, Given: q.Parameters, KeepLast: true}}
-	if listed.Template == fileutil.Absolute(q.File) {
+	if listed.Template == serverless.StateIn(fileutil.Absolute(q.File)) {
 		t.Params.Listed = listed.Parameters
 	}
 	if err := cmp.Or(parseErr, err); err != nil {

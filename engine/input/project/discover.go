@@ -20,7 +20,7 @@ import (
 // Template is a template that can be planned.
 type Template struct {
 	Path      string // relative to the current folder
-	Stack     string // its stack in reclaim.yaml or in the CDK app, or ""
+	Stack     string // its stack in reclaim.yaml, the CDK app or the Serverless package, or ""
 	Resources int
 	Local     bool // it needs no AWS account
 }
@@ -71,12 +71,12 @@ const maxScanned = 8 << 20
 func (f File) Templates(ctx context.Context, dir string, local func(types []string) bool) (found []Template, _ error) {
 	seen := map[string]bool{}
 	add := func(path, stack string) {
-		if count, types := resourcesOf(serverless.StateIn(path)); count > 0 {
+		if t := summarize(serverless.StateIn(path), local); t.Resources > 0 {
 			rel, err := filepath.Rel(dir, path)
 			if err != nil { // The template is on another volume.
 				rel = path
 			}
-			found = append(found, Template{rel, stack, count, local(types)})
+			found = append(found, Template{rel, cmp.Or(stack, t.Stack), t.Resources, t.Local})
 			seen[path] = true
 		}
 	}
@@ -104,16 +104,17 @@ func (f File) Templates(ctx context.Context, dir string, local func(types []stri
 	return found, cmp.Or(err, ctx.Err())
 }
 
-// resourcesOf returns the number and the types of the resources in a template or in a package's state file.
-func resourcesOf(path string) (count int, types []string) {
+// summarize describes a template, or a package and the stack that it is for. The result has no Path.
+func summarize(path string, local func(types []string) bool) Template {
 	if !serverless.IsState(path) {
-		types = resourceTypes(path)
-		return len(types), types
+		types := resourceTypes(path)
+		return Template{Resources: len(types), Local: len(types) > 0 && local(types)}
 	}
-	if t := optional.Value(template.ParseFile(path)); t != nil {
-		return t.Size(), t.Types()
+	t := optional.Value(template.ParseFile(path))
+	if t == nil {
+		return Template{}
 	}
-	return 0, nil
+	return Template{Stack: t.Package().Stack, Resources: t.Size()}
 }
 
 func hasSourceName(path string) bool {

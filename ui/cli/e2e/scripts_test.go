@@ -36,6 +36,7 @@ var scriptCommands = map[string]func(*testscript.TestScript, bool, []string){
 	"lock":        makeLock,
 	"loses-store": losesStore,
 	"mode":        hasMode,
+	"packages":    packages,
 	"pastes":      pastes,
 	"reclaim":     runReclaim,
 	"repeats":     repeats,
@@ -105,6 +106,7 @@ func scriptParams(t *testing.T, folder string, connect func(*testscript.Env, *cl
 			env.Setenv(testtool.MutantsVariable, os.Getenv(testtool.MutantsVariable))
 			env.Setenv("LIBRARY", filepath.Join(testdata, "library/out"))
 			env.Setenv("CANARY", filepath.Join(testdata, "canary"))
+			env.Setenv("SERVERLESS", filepath.Join(testdata, "serverless"))
 			env.Setenv("ROLLING", filepath.Join(testdata, "rolling"))
 			cloud, err := newCloud("sim-script")
 			if err != nil {
