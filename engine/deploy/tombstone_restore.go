@@ -23,8 +23,8 @@ type RestoreRequest struct {
 // the store. It returns an error only if the run did not start.
 func Restore(ctx context.Context, env Env, r RestoreRequest) (Outcome, error) {
 	tomb := r.Tombstone
-	item := event.Item{ID: tomb.ID, Gen: tomb.Gen, Type: tomb.Type, Action: "restore"}
-	return runStoreChange(ctx, env, tomb.Stack, "restore", item, func(ctx context.Context, s *activeRun) (ending, event.Item) {
+	item := event.Item{ID: tomb.ID, Gen: tomb.Gen, Type: tomb.Type, Action: record.VerbRestore}
+	return runStoreChange(ctx, env, tomb.Stack, record.VerbRestore, item, func(ctx context.Context, s *activeRun) (ending, event.Item) {
 		rec, end := s.findTombstoned(ctx, &tomb)
 		if end.ended() {
 			return end, item

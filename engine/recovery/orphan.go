@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -96,7 +97,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	}
 	f := orphanFinder{named: named, running: held && alive(lock) == resource.Yes}
 	if !held {
-		f.destroyed = destroyedBy(runs)
+		f.findOpenDestroy(runs)
 	}
 	versions := map[string][]*record.Record{}
 	for i := range records {
@@ -207,21 +208,37 @@ var unfinished = map[record.Status]words.Code{
 
 // orphanFinder classifies the records of one stack.
 type orphanFinder struct {
-	named     *Named
-	running   bool   // a run is under way
-	destroyed string // the last run, if it was a destroy
+	named   *Named
+	running bool // a run is under way
+
+	destroy   *record.Execution // the stack's open destroy, or nil
+	laterVerb map[string]string // by the ID of each run after destroy
 }
 
-// destroyedBy returns the ID of the last run if it was a destroy of the whole stack, and otherwise "".
-func destroyedBy(runs []record.Execution) string {
-	if len(runs) == 0 {
-		return ""
+// findOpenDestroy sets f.destroy if the newest open request is a destroy. It skips refused runs, because a destroy that
+// never began must not make orphans of resources that are in service.
+func (f *orphanFinder) findOpenDestroy(runs []record.Execution) {
+	hasBegun := func(run *record.Execution) bool { return run.IsRequest() && !run.Refused }
+	newest := cmp.Or(lists.Filter(record.OpenRuns(runs), hasBegun)...)
+	if newest == nil || newest.Verb != record.VerbDestroy {
+		return
 	}
-	last := runs[len(runs)-1]
-	if last.Verb != record.VerbDestroy || len(last.Only) > 0 {
-		return ""
+	f.destroy = newest
+	f.laterVerb = map[string]string{}
+	for _, run := range slices.Backward(runs) {
+		if run.ID == newest.ID {
+			break
+		}
+		f.laterVerb[run.ID] = run.Verb
 	}
-	return last.ID
+}
+
+// isLeft reports whether an open destroy has left a record. The user wants a resource that was reclaimed or moved into
+// the stack since.
+func (f *orphanFinder) isLeft(r *record.Record) bool {
+	isLaterMove := func(d record.Departure) bool { return f.laterVerb[d.Execution] == record.VerbMove }
+	isWanted := f.laterVerb[r.CreatedBy] == record.VerbRestore || slices.ContainsFunc(r.MovedFrom, isLaterMove)
+	return f.destroy != nil && !isWanted
 }
 
 // orphan returns a record as an orphan, or false if it is not one. versions holds all records of its logical ID.
@@ -256,9 +273,9 @@ func (f *orphanFinder) orphan(r *record.Record, versions []*record.Record) (Orph
 	case r.RolledBack && r.Status == record.Retired:
 		o.Kind = OrphanReplaced
 		o.Why = words.OrphanRolledBack.With().String()
-	case f.destroyed != "":
+	case f.isLeft(r):
 		o.Kind = OrphanLeft
-		o.Why = words.OrphanLeft.With(f.destroyed).String()
+		o.Why = words.OrphanLeft.With(f.destroy.ID).String()
 	case f.named != nil && !f.named.IDs[r.ID]:
 		o.Kind = OrphanUnnamed
 		o.Why = words.OrphanUnused.With(f.named.Source).String()

@@ -3,8 +3,9 @@
 //
 // The package never calls AWS. Functions that only serve advice skip unreadable data, which "state check" reports.
 //
-// Start with same_command.go, which says which runs belong together. stopped.go finds the request to repeat, and in_effect.go
-// what is left of a failed release. pending.go finds the stacks that a release never reached. attempts.go finds the
+// Start with same_command.go, which says which runs belong together. open.go defines the work that is still open, and
+// open_ends.go what ends that work. stopped.go chooses the request to repeat, and in_effect.go finds what is left of a
+// failed release. pending.go finds the stacks that a release never reached. attempts.go finds the
 // commands of one release, and rollback.go what its rollback must undo. earlier_attempts.go and withheld_removals.go find what a repeated
 // deploy must know about earlier attempts. span.go finds the runs that the list of an unfinished release shows.
 //

@@ -1,8 +1,6 @@
 package release
 
 import (
-	"slices"
-
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 )
@@ -44,8 +42,5 @@ func stackAt(run *record.Execution, path string) (stack record.StackID, found bo
 
 // isAutomatic reports whether a rollback was started by the deploy that it undoes.
 func isAutomatic(rollback *record.Execution, runs []record.Execution) bool {
-	return slices.ContainsFunc(runs, func(r record.Execution) bool {
-		askedForRollback := r.Request != nil && r.Request.RollsBack()
-		return r.ID == rollback.Of && askedForRollback && areOfSameCommand(&r, rollback)
-	})
+	return record.UndoneAutomaticallyBy(rollback, runs) != nil
 }

@@ -13,17 +13,10 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-func TestAStackIsPendingUntilAPlanOfItHasRun(t *testing.T) {
-	when := rule(t, func(s *store) int { return len(invariant.Must(release.StillPending(s, s.run("db2")))) })
-	first := deploy("db2", webPending)
-	when("the command never reached it", 1, first)
-	when("the command ran it earlier", 0, deploy("web2"), first)
-	when("a later command has run it", 0, first, deploy("web3"))
-	when("only a recovery has run", 1, first, recovery("web3"))
-
-	when = rule(t, func(s *store) int {
+func TestHistoryNamesTheStacksThatACommandNeverStarted(t *testing.T) {
+	when := rule(t, func(s *store) int {
 		return len(invariant.Must((&release.Entry{Runs: []record.Execution{*s.run("db2")}}).NeverStarted(s)))
-	}, first)
+	}, deploy("db2", webPending))
 	when("the command has run it", 0, deploy("web2"))
 	when("only a later command has run it", 1, deploy("web3"))
 	when("the command has only moved a resource", 1, deploy("web2", noPlan))
@@ -63,7 +56,8 @@ func TestAPlanWithoutChangesIsStoredOnlyIfItFinishesARequest(t *testing.T) {
 		func(s *store) { clear(s.plans) })
 	when("that rollback was of one stack", false, deploy("web2"),
 		refusedFor(plan.Item{Action: action.Blocked, Reason: verdict.NotRolledBack}), changing("web3", noRelease))
-	when("a destroy has failed", false, deploy("web2", verb(record.VerbDestroy), failed))
+	when("a destroy has failed", true, deploy("web2", verb(record.VerbDestroy), failed), recorded(record.Record{Stack: web}))
+	when("a part has succeeded since", true, deploy("web2", failed), deploy("web3", only("Api")), cleanUp("web4"))
 	when("the stack is pending", true, deploy("db2", webPending))
 	rule(t, isStored(db, unchanged))("another stack is pending", false, deploy("db2", webPending))
 	rule(t, isStored(db, unchanged, db.Name))("that stack has left the app", true, deploy("db2", webPending))
@@ -79,7 +73,7 @@ func TestAPlanWithoutChangesIsStoredOnlyIfItFinishesARequest(t *testing.T) {
 
 func TestStatusRepeatsOnlyTheNewestUnfinishedCommand(t *testing.T) {
 	when := rule(t, func(s *store) string {
-		return idOf(invariant.Must(release.StoppedInApp(s, web, s.of(web), appStacks)))
+		return idOf(invariant.Must(s.openWork().StoppedInApp(s, web)))
 	})
 	when("both stacks have failed", "web2", deploy("web2", failed), deploy("db2", failed))
 	when("a later command has failed", "db3", deploy("web2", failed), deploy("db3", failed))
@@ -109,7 +103,7 @@ func TestAStackWithAnOutdatedImportIsFound(t *testing.T) {
 	when("a deploy has changed the value", false, deploy("db2", exports("v2")))
 
 	stopped := rule(t, func(s *store) string {
-		return idOf(invariant.Must(release.StoppedInApp(s, web, s.of(web), appStacks)))
+		return idOf(invariant.Must(s.openWork().StoppedInApp(s, web)))
 	}, common...)
 	stopped("the deploy did not reach the importer", "db2", deploy("db2", exports("v2")))
 	stopped("the exporter was destroyed", "", deploy("db2", verb(record.VerbDestroy)))

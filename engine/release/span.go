@@ -17,6 +17,8 @@ type Span struct {
 	Stacks  []StackSpan
 	// Others has the listed deploys that are of another commit or of another release, oldest first.
 	Others []record.Execution
+	// Later is the deploy that must be rolled back before the release, or nil; see NextToUndo.
+	Later *record.Execution
 }
 
 // A StackSpan is one stack's part of a Span.
@@ -26,27 +28,32 @@ type StackSpan struct {
 	// Runs has all runs of the stack, of which Runs[From:To] are in the span.
 	Runs     []record.Execution
 	From, To int
-	// Outside is set if the release has not changed the stack, so that the release's rollback skips the stack.
-	Outside bool
+	// KeepsChanges is set if the rollback of NextToUndo leaves some of the span's runs in effect.
+	KeepsChanges bool
 }
 
 // SpanOf returns the span that leads up to a deploy. It includes the later commands that stopped before they reached
-// the deploy's stack, because that stack still shows the deploy as its failure.
+// the deploy's stack, because that stack still shows the deploy as its failure. While the deploy has open work, the span
+// also includes every deploy since the oldest open command began.
 func SpanOf(v record.View, deployed *record.Execution) (Span, error) {
-	l, err := readDeployLog(v, deployed.Stack)
+	l, own, err := readAttempt(v, deployed)
 	if err != nil {
 		return Span{}, err
 	}
-	own := l.attemptOf[deployed.ID]
-	if own == nil {
-		own = l.addAttemptWithoutRelease(deployed)
+	work, err := ReadOpenWork(v, deployed.Stack, nil)
+	if err != nil {
+		return Span{}, err
 	}
 	attempts := upTo(l.releaseOf(own), own)
 	listed := l.withUnfinishedReleases(slices.Concat(attempts, l.laterStoppedBefore(deployed.Stack, own)))
-	span := Span{Attempt: len(attempts)}
+	listed = l.withOpenWork(listed, own, work)
+	span := Span{Attempt: len(attempts), Later: l.laterDeploy(own)}
+	undone := l.releaseOf(l.newestSuccessor(l.attemptOf[cmp.Or(span.Later, deployed).ID]))
 	for _, stack := range stacksOf(listed) {
 		st := l.spanIn(stack, listed)
-		st.Outside = stack != deployed.Stack && l.partOf(attempts, stack) == nil
+		st.To = l.pastRollbacks(st, listed, own)
+		st.From = l.startOf(st, listed)
+		st.KeepsChanges = l.keepsChanges(st, undone)
 		span.Stacks = append(span.Stacks, st)
 		span.Others = append(span.Others, lists.Filter(st.Listed(), func(run record.Execution) bool {
 			a := l.attemptOf[run.ID]
@@ -56,6 +63,91 @@ func SpanOf(v record.View, deployed *record.Execution) (Span, error) {
 	}
 	slices.SortStableFunc(span.Others, byStart)
 	return span, nil
+}
+
+// readAttempt returns the log of a deploy's app, and the deploy's command.
+func readAttempt(v record.View, deployed *record.Execution) (*deployLog, *attempt, error) {
+	l, err := readDeployLog(v, deployed.Stack)
+	if err != nil {
+		return nil, nil, err
+	}
+	if l.attemptOf[deployed.ID] == nil {
+		l.addAttemptWithoutRelease(deployed)
+	}
+	return l, l.attemptOf[deployed.ID], nil
+}
+
+// NextToUndo returns a run of the command that goes first if an unfinished deploy is rolled back. That is the newest
+// later deploy that may rely on the release, or else the release's last attempt. One rollback never undoes both (S24).
+func NextToUndo(v record.View, deployed *record.Execution) (*record.Execution, error) {
+	l, own, err := readAttempt(v, deployed)
+	if err != nil {
+		return nil, err
+	}
+	return cmp.Or(l.laterDeploy(own), l.newestSuccessor(own).runs[0]), nil
+}
+
+// laterDeploy returns the newest deploy that prevents the rollback of an attempt's release, or nil.
+func (l *deployLog) laterDeploy(own *attempt) *record.Execution {
+	later := l.laterDeploys(l.releaseOf(l.newestSuccessor(own)))
+	later = lists.Filter(later, func(run record.Execution) bool { return l.attemptOf[run.ID] != nil })
+	if len(later) == 0 {
+		return nil
+	}
+	return new(slices.MaxFunc(later, byStart))
+}
+
+// keepsChanges reports whether the rollback of some attempts skips a stack, or returns it to one of the span's runs.
+func (l *deployLog) keepsChanges(st StackSpan, attempts []*attempt) bool {
+	part := l.partOf(attempts, st.Stack)
+	if part == nil || slices.ContainsFunc(l.deploysAfter(attempts, st.Stack), (*record.Execution).WentLive) {
+		return true
+	}
+	return !part.IsAdded() && indexOf(st.Listed(), part.target.ID) >= 0
+}
+
+// withOpenWork adds the open releases that meant to run one of own's stacks, and all later deploys of their stacks.
+// Otherwise a successful fix of one stack would hide what the release has changed. It adds nothing once own has ended.
+func (l *deployLog) withOpenWork(listed []*attempt, own *attempt, work *OpenWork) []*attempt {
+	isRecent := func(a *attempt) bool {
+		r := work.requestOf[commandID(a.runs[0])]
+		return r != nil && !r.isOld
+	}
+	isOpen := func(a *attempt) bool {
+		run := a.runs[0]
+		return isRecent(a) && (len(work.WaitingFor(run)) > 0 || slices.ContainsFunc(work.RunsWith(run), owesChanges))
+	}
+	if !isOpen(own) {
+		return listed
+	}
+	open := lists.Filter(l.attempts, func(a *attempt) bool { return a.meantToRunAny(own.pending) && isOpen(a) })
+	listed = l.inOrder(slices.Concat(listed, open, l.releaseOf(open[0])))
+	var meant []record.StackID
+	for _, a := range listed {
+		meant = append(meant, a.pending...)
+	}
+	meant = lists.Unique(meant)
+	oldest := listed[slices.IndexFunc(listed, isRecent)]
+	since := lists.Filter(l.attempts[slices.Index(l.attempts, oldest):], func(a *attempt) bool { return a.meantToRunAny(meant) })
+	return l.inOrder(slices.Concat(listed, since))
+}
+
+func (a *attempt) meantToRunAny(stacks []record.StackID) bool {
+	return slices.ContainsFunc(a.pending, func(stack record.StackID) bool { return slices.Contains(stacks, stack) })
+}
+
+// pastRollbacks returns the end of a span that includes the finished rollbacks of the deploys after own. The user has
+// undone those deploys in order to roll own back next, so the list must show what is left.
+func (l *deployLog) pastRollbacks(st StackSpan, listed []*attempt, own *attempt) int {
+	later := listed[slices.Index(listed, own)+1:]
+	to := st.To
+	for i := st.To; i < len(st.Runs); i++ {
+		run := &st.Runs[i]
+		if run.WentLive() && slices.Contains(later, l.attemptOf[run.Of]) && !isAutomatic(run, st.Runs[:i]) {
+			to = i + 1
+		}
+	}
+	return to
 }
 
 // Listed returns the stack's runs in the span, oldest first.
@@ -115,11 +207,17 @@ func (l *deployLog) spanIn(stack record.StackID, attempts []*attempt) StackSpan 
 			st.To = i + 1
 		}
 	}
-	st.From = st.To
-	for st.From > 0 && !l.isBaseline(&st.Runs[st.From-1], attempts) {
-		st.From--
-	}
+	st.From = l.startOf(st, attempts)
 	return st
+}
+
+// startOf returns the index of the run after the last baseline before a span's end.
+func (l *deployLog) startOf(st StackSpan, attempts []*attempt) int {
+	from := st.To
+	for from > 0 && !l.isBaseline(&st.Runs[from-1], attempts) {
+		from--
+	}
+	return from
 }
 
 // isBaseline reports whether a run has left its stack in a state that the changes of some attempts are measured from.

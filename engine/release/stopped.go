@@ -11,15 +11,15 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// This file finds the unfinished deploy or destroy that a status suggests repeating.
+// This file chooses the unfinished deploy or destroy that a status suggests repeating, and finds the plans without
+// changes that must be stored because they end open work.
 
 // lastAsked returns the last run in which the user asked to change a stack, or nil. It skips automatic rollbacks, and
 // rollbacks that leave the stack with outdated imported values, because the deploy before them is still unfinished.
 func lastAsked(v record.View, runs []record.Execution) (*record.Execution, error) {
 	for i, r := range slices.Backward(runs) {
-		wasAsked := r.Plan != "" || r.Request != nil // A move between stacks has the request of its deploy, but no plan.
 		isRollback := r.Of != ""
-		if !wasAsked || (isRollback && isAutomatic(&r, runs)) {
+		if !r.IsRequest() || isAutomatic(&r, runs[:i]) {
 			continue
 		}
 		if !isRollback {
@@ -36,34 +36,48 @@ func lastAsked(v record.View, runs []record.Execution) (*record.Execution, error
 	return nil, nil
 }
 
-// CompletesEarlierRequest reports whether a plan without changes finishes a deploy or destroy that was left unfinished.
-// The plan must then be stored as an empty run. Otherwise status would repeat the old request forever, and a later
-// rollback would return to a state before this release.
+// CompletesEarlierRequest reports whether a plan without changes ends open work. The plan must then be stored as an
+// empty run. Otherwise status would repeat the old request forever, and a later rollback would return to a state before
+// this release.
 func CompletesEarlierRequest(v record.View, runs []record.Execution, p *plan.Plan) (bool, error) {
-	last, err := lastAsked(v, runs)
-	if err != nil {
-		return false, err
-	}
-	if p.DestroysStack() && p.Unchanged() {
-		return last != nil && last.Verb == record.VerbDestroy && last.HasStoppedShort(), nil
+	if p.DestroysStack() && p.Unchanged() { // Only a run marks the stack as destroyed.
+		return slices.ContainsFunc(record.OpenRuns(runs), isDestroy), nil
 	}
 	if !p.IsComplete() {
 		return false, nil
 	}
-	if completesDeploy(p, last) || isImpossibleRollback(v, last) {
+	last, err := lastAsked(v, runs)
+	if err != nil {
+		return false, err
+	}
+	wasLimited := IsOfDeploy(last) && len(last.Only) > 0
+	if wasLimited || isImpossibleRollback(v, last) {
 		return true, nil
 	}
-	return endsPending(v, p, runs)
+	work, err := ReadOpenWork(v, p.Stack, p.Basis.AppStacks)
+	if err != nil {
+		return false, err
+	}
+	isEnded := func(open *record.Execution) bool {
+		isRefusedRollback := open.Refused && open.Verb == record.VerbRollback
+		getsNoFurther := open.Complete() && !p.Unchanged() // The same clean-up is left.
+		return !isRefusedRollback && !getsNoFurther
+	}
+	if slices.ContainsFunc(work.RunsOf(p.Stack), isEnded) || work.AwaitedBy(p.Stack) != nil {
+		return true, nil
+	}
+	return work.awaitsRemovedStack(p), nil
 }
 
-// completesDeploy reports whether a complete plan follows a deploy that has stopped, or was limited to some resources.
-// last may be nil.
-func completesDeploy(p *plan.Plan, last *record.Execution) bool {
-	if !IsOfDeploy(last) {
-		return false
-	}
-	getsNoFurther := last.Complete() && !p.Unchanged() // The same clean-up is left.
-	return !getsNoFurther && (last.HasStoppedShort() || len(last.Only) > 0)
+func isDestroy(run *record.Execution) bool { return run.Verb == record.VerbDestroy && run.IsRequest() }
+
+// awaitsRemovedStack reports whether a command of a plan's stack has a waiting stack that the app no longer has.
+func (w *OpenWork) awaitsRemovedStack(p *plan.Plan) bool {
+	app := p.Basis.AppStacks
+	isRemoved := func(stack record.StackID) bool { return len(app) > 0 && !slices.Contains(app, stack.Name) }
+	return slices.ContainsFunc(w.requests, func(r *request) bool {
+		return slices.ContainsFunc(r.waiting, isRemoved) && r.runs[0].Release.Has(p.Stack)
+	})
 }
 
 // isImpossibleRollback reports whether a run is a release's rollback that was refused, and that no approval can finish.
@@ -82,63 +96,55 @@ func outdatedImports(v record.View, stack record.StackID) (state.Uses, error) {
 	return lists.Filter(uses, func(u state.Use) bool { return u.IsOutdatedImportFrom(u.Of) }), record.SkipDamaged(err)
 }
 
-// StoppedInApp returns a run of the newest request that is unfinished for a stack, or nil. That is the stack's own
-// unfinished deploy, or a deploy or destroy of the app that has stopped in another stack since.
-func StoppedInApp(v record.View, stack record.StackID, runs []record.Execution, appStacks []string) (newest *record.Execution, _ error) {
-	own, err := lastAsked(v, runs)
+// StoppedInApp returns a run of the newest deploy or destroy to repeat for a stack, or nil. That is the stack's own open
+// deploy, a command that the stack waits for, or a command that is open in another stack and was the last to select this one.
+func (w *OpenWork) StoppedInApp(v record.View, stack record.StackID) (*record.Execution, error) {
+	own, err := lastAsked(v, w.runs[stack])
 	if err != nil {
 		return nil, err
 	}
 	own = cmp.Or(own, &record.Execution{})
-	if IsOfDeploy(own) {
-		unfinished, err := isUnfinished(v, own)
-		if err != nil {
-			return nil, err
-		}
-		if unfinished {
-			newest = own
-		}
-	}
 	outdated, err := outdatedImports(v, stack)
 	if err != nil {
 		return nil, err
 	}
-	for _, name := range appStacks {
-		last, err := lastAskedOf(v, record.StackID{Name: name, Scope: stack.Scope})
+	var newest *record.Execution
+	consider := func(run *record.Execution) {
+		if newest == nil || (!areOfSameCommand(run, newest) && run.Began.After(newest.Began)) {
+			newest = run
+		}
+	}
+	if open := cmp.Or(lists.Filter(w.open[stack], (*record.Execution).IsRequest)...); IsOfDeploy(open) {
+		consider(open)
+	}
+	lacksValues := own.HasStoppedShort() && len(outdated) > 0 // Its rollback has not restored the imported values.
+	if IsOfDeploy(own) && (lacksValues || len(w.WaitingFor(own)) > 0) {
+		consider(own)
+	}
+	wasLeftBehind := func(run *record.Execution) bool { return run.Began.After(own.Began) && selects(run, stack) }
+	for _, r := range w.requests {
+		run := w.leadingRun(r)
+		isOpen := len(r.waiting) > 0 || w.IsOpen(run)
+		if !isOpen || run.Of != "" || !IsOfSeveral(run) {
+			continue
+		}
+		isTogether := own.Verb == record.VerbDeploy && IsOfDeploy(run) && areOfSameCommand(run, own)
+		if isTogether || wasLeftBehind(run) || slices.Contains(r.waiting, stack) {
+			consider(run)
+		}
+	}
+	// Older Reclaim versions marked no stack as pending. For their runs, an outdated imported value shows that the
+	// deploy stopped between two stacks.
+	for _, use := range outdated {
+		last, err := lastAsked(v, w.runs[use.Of])
 		if err != nil {
 			return nil, err
 		}
-		if last == nil || last.Of != "" || !IsOfSeveral(last) {
-			continue
-		}
-		isNewerRequest := newest == nil || (!areOfSameCommand(last, newest) && last.Began.After(newest.Began))
-		isTogether := own.Verb == record.VerbDeploy && IsOfDeploy(last) && areOfSameCommand(last, own)
-		wasLeftBehind := last.Began.After(own.Began) && selects(last, stack)
-		concernsStack := isTogether || wasLeftBehind
-		if !isNewerRequest || !concernsStack {
-			continue
-		}
-		unfinished, err := isUnfinished(v, last)
-		if err != nil {
-			return nil, err
-		}
-		// Older Reclaim versions marked no stack as pending. For their runs, an outdated imported value shows that the
-		// deploy stopped between two stacks.
-		isOnOldValue := slices.ContainsFunc(outdated, func(u state.Use) bool { return u.Of == last.Stack })
-		if unfinished || (wasLeftBehind && IsOfDeploy(last) && isOnOldValue) {
-			newest = last
+		if IsOfDeploy(last) && IsOfSeveral(last) && wasLeftBehind(last) {
+			consider(last)
 		}
 	}
 	return newest, nil
-}
-
-// lastAskedOf is lastAsked for a stack whose runs are not read yet. It skips damaged runs.
-func lastAskedOf(v record.View, stack record.StackID) (*record.Execution, error) {
-	runs, err := v.Executions(stack)
-	if err := record.SkipDamaged(err); err != nil {
-		return nil, err
-	}
-	return lastAsked(v, runs)
 }
 
 // StacksOfApp returns the names of the stacks in a stack's app, as recorded by its last deploy. For a stack that was

@@ -27,7 +27,11 @@ func TestAStackRepeatsTheRequestThatStoppedInItsApp(t *testing.T) {
 		"an earlier version's part": {[]record.Execution{deployed("db2", "shop-db", 1, nil, naming("out", "shop-db"))}, ""},
 	} {
 		h := inOrder(append([]record.Execution{deployed("db1", "shop-db", 0, first), deployed("web1", "shop-web", 0, first)}, c.later...)...)
-		stopped, err := StoppedInApp(h, stack("shop-web"), h.of("shop-web"), appStacks)
+		work, err := ReadOpenWork(h, stack("shop-web"), appStacks)
+		if err != nil {
+			t.Fatal(err)
+		}
+		stopped, err := work.StoppedInApp(h, stack("shop-web"))
 		if err != nil {
 			t.Fatal(err)
 		}

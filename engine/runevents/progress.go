@@ -49,11 +49,11 @@ func (l *Timeline) Progress() *Progress {
 	return p
 }
 
-// Done counts the finished items.
+// Done counts the finished items. A skipped item was never started, so it is not among them.
 func (p *Progress) Done() int {
 	n := 0
 	for _, c := range p.Settled {
 		n += c
 	}
-	return n
+	return n - p.Settled[event.Skipped]
 }

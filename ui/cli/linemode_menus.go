@@ -52,7 +52,7 @@ func stackLabel(stack *stackinfo.Status) string {
 	if stack.Lock != nil {
 		label += ", " + describe.Lock(&stack.Lock.Lock, stack.Lock.Alive).Row
 	} else if stack.Unfinished != nil {
-		label += ", " + describe.Unfinished(stack.Unfinished)
+		label += ", " + describe.Unfinished(stack.Unfinished, stack.Resources())
 	}
 	return label
 }

@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 )
 
 var recoverCommand = spec{
@@ -49,6 +50,7 @@ type evidence struct {
 	lock        *workspace.Lock
 	findings    []recovery.Finding
 	steps       []repair.Step // in this stack; see stepsOf
+	verb        string        // of the run that has the steps
 	moving      []record.Move // between stacks, unfinished
 	unreachable error         // why AWS could not be asked
 }
@@ -116,6 +118,7 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 	}
 	if run := status.RunWithOpenSteps(); run != nil && err == nil { // A damaged journal must not prevent the recovery.
 		checksSteps := check || e.isEmpty() // With nothing to recover, no run will ask AWS instead.
+		e.verb = describe.Verb(run)
 		e.steps = optional.Value(s.stepsOf(ctx, e, run, checksSteps))
 	}
 	return e, err
@@ -147,7 +150,7 @@ func (s *session) reportEvidence(ctx context.Context, e *evidence) {
 		s.fail(fmt.Errorf("AWS was not checked: %w", e.unreachable))
 	}
 	s.rep.result = evidenceJSON{e.lock, e.unreachable == nil, orEmpty(e.findings), orEmpty(e.steps), orEmpty(next)}
-	s.rep.text += s.page().Findings(e.stack, e.lock, e.steps, e.findings, next)
+	s.rep.text += s.page().Findings(e.stack, e.lock, e.verb, e.steps, e.findings, next)
 }
 
 // nextAfterEvidence lists the ways to continue. None of them chooses an answer for the user.

@@ -22,9 +22,9 @@ var errUndecided = errors.New("nothing was decided, and nothing was changed")
 // askRecovery fills in a request by asking about each finding. It ends with a list to confirm.
 func (s *session) askRecovery(ctx context.Context, e *evidence, r *deploy.RecoverRequest) error {
 	if len(e.findings) == 0 {
-		s.rep.text = s.page().Findings(e.stack, e.lock, e.steps, nil, nil)
+		s.rep.text = s.page().Findings(e.stack, e.lock, e.verb, e.steps, nil, nil)
 	} else {
-		s.rep.text = s.page().StepStates(e.steps)
+		s.rep.text = s.page().StepStates(e.verb, e.steps)
 		s.printf("Recover %s: %s.", e.stack, describe.Unresolved(e.findings))
 	}
 	var answers []describe.Answered

@@ -101,7 +101,7 @@ func (s *session) refuseDataLoss(ctx context.Context, e *evidence, decisions []r
 	}
 	next := []string{s.recoverLine(ctx, e.stack, losses)}
 	s.rep.result = evidenceJSON{e.lock, true, e.findings, orEmpty(e.steps), next}
-	s.rep.text += s.page().Findings(e.stack, e.lock, nil, lacking, next)
+	s.rep.text += s.page().Findings(e.stack, e.lock, "", nil, lacking, next)
 	return true
 }
 

@@ -53,7 +53,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	pg := Page{All: true, Now: noon}
 	for page, got := range map[string]string{
 		"plan": pg.Plan(alone(p), command.Advice{Next: []string{evil}}),
-		"findings": pg.Findings(stack, &h, []repair.Step{{ID: evil, State: repair.StepFailed, Reason: evil}},
+		"findings": pg.Findings(stack, &h, record.VerbDeploy, []repair.Step{{ID: evil, State: repair.StepFailed, Reason: evil}},
 			[]recovery.Finding{f}, []string{evil}),
 		"held": pg.Lock(h, record.Owner{}, nil), "record": pg.Record(&rec, nil),
 		"records": pg.Records([]record.Record{rec}, []record.BadRecord{{Key: evil, Reason: evil}}),

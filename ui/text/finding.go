@@ -17,9 +17,9 @@ import (
 )
 
 // Findings shows the steps of the interrupted run, each uncertain create with its evidence and options, and then what
-// --yes would do. lock may be nil.
-func (pg Page) Findings(stack record.StackID, lock *workspace.Lock, steps []repair.Step, list []recovery.Finding,
-	next []string) string {
+// --yes would do. lock may be nil, and verb is the run's.
+func (pg Page) Findings(stack record.StackID, lock *workspace.Lock, verb string, steps []repair.Step,
+	list []recovery.Finding, next []string) string {
 	list = redact.Apply(pg.Mask, list)
 	w := pg.open()
 	w.line(bold, "recover  "+stack.String())
@@ -28,7 +28,7 @@ func (pg Page) Findings(stack record.StackID, lock *workspace.Lock, steps []repa
 	} else {
 		w.linef("lock: none")
 	}
-	w.b.WriteString(pg.StepStates(steps))
+	w.b.WriteString(pg.StepStates(verb, steps))
 	if len(list) == 0 {
 		w.para(0, plain, "No create is uncertain.")
 	}

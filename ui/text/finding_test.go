@@ -16,7 +16,7 @@ func TestLikeFindingsAreFolded(t *testing.T) {
 		list[i].ID, list[i].Auto, list[i].Candidates, list[i].SameName = fmt.Sprintf("File%03d", i), true, nil, nil
 	}
 	list[7].Auto, list[9].Row = false, "other"
-	got := Page{Now: noon}.Findings(record.StackID{Name: "s"}, nil, nil, list, nil)
+	got := Page{Now: noon}.Findings(record.StackID{Name: "s"}, nil, "", nil, list, nil)
 	wanted := []string{"(1 of 350)", "(8 of 350)", "(10 of 350)", "File000 and 347 more"}
 	for _, f := range list {
 		wanted = append(wanted, f.ID)

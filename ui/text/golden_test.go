@@ -46,7 +46,7 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 		"plan-brief.golden": Page{Now: noon, Brief: true, Width: 100}.Plan(alone(samplePlan()), command.Advice{}),
 		"plan-all.golden":   Page{Now: noon, All: true, Width: 120}.Plan(alone(samplePlan()), command.Advice{}),
 		"plan-color.golden": Page{Now: noon, Color: true}.Plan(alone(samplePlan()), command.Advice{}),
-		"findings.golden": pg.Findings(stack, &lock, nil, []recovery.Finding{sampleFinding()},
+		"findings.golden": pg.Findings(stack, &lock, "", nil, []recovery.Finding{sampleFinding()},
 			[]string{"reclaim recover orders-prod --take-lock e-9c41"}),
 		"lock.golden": pg.Lock(lock, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
 		"status.golden": pg.Status([]stackinfo.Status{{ID: stack, Lock: &lock, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},

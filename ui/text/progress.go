@@ -15,7 +15,7 @@ import (
 // howFar says how far the run is: "3 of 10 finished (1 failed, 2 done)".
 func howFar(p *runevents.Progress) string {
 	text := fmt.Sprintf("%d of %d finished", p.Done(), p.Total)
-	if p.Done() > 0 {
+	if len(p.Settled) > 0 {
 		text += bracketed(describe.Counts(p.Settled))
 	}
 	return text

@@ -74,6 +74,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 		f.toned(bad, "cause", describe.Cause(event.Cause(s.Last.Problems)))
 	}
 	f.toned(warn, "release", unfinishedRelease(&s))
+	f.toned(warn, "destroy", unfinishedDestroy(&s))
 	count := func(status record.Status) string {
 		word := describe.Status(status)
 		if status == record.Updating && s.Uncompared == s.Counts[status] { // none of them is being written
@@ -135,6 +136,18 @@ func unfinishedRelease(s *stackinfo.Status) string {
 		return attempts
 	}
 	return cmp.Or(attempts, "unfinished") + ": " + describe.NeverStarted(s.Pending)
+}
+
+// unfinishedDestroy says how far an open destroy has got in a stack, or is "".
+func unfinishedDestroy(s *stackinfo.Status) string {
+	hasBegun := s.Unfinished != nil && s.Unfinished.Verb == record.VerbDestroy && !s.Unfinished.Refused
+	switch {
+	case hasBegun && !s.Lock.Runs(s.Unfinished):
+		return "unfinished: " + words.Count(s.Resources(), "resource") + " left"
+	case s.NotReached && s.Interrupted.Verb == record.VerbDestroy:
+		return "unfinished: not started in this stack"
+	}
+	return ""
 }
 
 func (pg Page) lastRun(e *record.Execution) string {

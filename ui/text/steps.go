@@ -11,8 +11,8 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// StepStates lists what an unfinished run has done, the most urgent steps first. It is "" without steps.
-func (pg Page) StepStates(steps []repair.Step) string {
+// StepStates lists what an unfinished run with a verb has done, the most urgent steps first. It is "" without steps.
+func (pg Page) StepStates(verb string, steps []repair.Step) string {
 	if len(steps) == 0 {
 		return ""
 	}
@@ -29,7 +29,7 @@ func (pg Page) StepStates(steps []repair.Step) string {
 		rows = append(rows, []string{describe.StepState(s), stepName(s), result})
 	}
 	w := pg.open()
-	w.line(bold, "Steps of the unfinished run:")
+	w.line(bold, "Steps of the unfinished "+verb+":")
 	w.table(2, rows)
 	var readErrors []string
 	for i := range steps {

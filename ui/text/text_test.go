@@ -39,7 +39,7 @@ func TestWordModeUsesNoSymbols(t *testing.T) {
 	f := recovery.Finding{ID: "A", Verdict: verdict.Ours, Default: action.Reclaim,
 		Offered: []recovery.Option{{Choice: action.Reclaim}, {Choice: action.Abandon}}}
 	pg := Page{Words: true}
-	got := pg.Plan(alone(p), command.Advice{}) + pg.Findings(record.StackID{Name: "s"}, nil, nil, []recovery.Finding{f}, nil)
+	got := pg.Plan(alone(p), command.Advice{}) + pg.Findings(record.StackID{Name: "s"}, nil, "", nil, []recovery.Finding{f}, nil)
 	for _, want := range []string{"1 blocked, 1 create, 1 unchanged", "\ncreate   A", "add P  x", "\n  reclaim, which is the usual choice",
 		"\n  let-go", " against  none"} {
 		if !strings.Contains(got, want) {

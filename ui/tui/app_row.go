@@ -66,6 +66,15 @@ func (a *appRow) toRecover() *stack {
 	})...)
 }
 
+// unfinishedDeploy returns a run of the release that the row reports as unfinished, or nil.
+func (a *appRow) unfinishedDeploy() *record.Execution {
+	run := cmp.Or(a.toRecover(), &stack{}).Interrupted
+	if run == nil || run.Verb != record.VerbDeploy {
+		return nil
+	}
+	return run
+}
+
 // newsOf says how the app's last release stands, unless there is nothing to do about it.
 func (s *stacksScreen) newsOf(a *appRow) string {
 	names := func(stacks []*stack) string {
@@ -75,8 +84,10 @@ func (s *stacksScreen) newsOf(a *appRow) string {
 	rollingBack := lists.Filter(a.in(running), func(st *stack) bool { return st.Lock.Verb == string(plan.VerbRollback) })
 	switch st := a.toRecover(); {
 	case st != nil && st.Interrupted != nil:
-		stopped := s.lookup(st.Interrupted.Stack)
-		cause := labelled(": "+stopped.ID.Name+":", briefCause(stopped.cause()))
+		var cause string
+		if stopped := s.lookup(st.Interrupted.Stack); stopped.IsOpen(st.Interrupted) {
+			cause = labelled(": "+stopped.ID.Name+":", briefCause(stopped.cause()))
+		}
 		return s.howItStopped(st.Interrupted, describe.Commit(st.Interrupted).Row) + cause
 	case st != nil:
 		return st.ID.Name + ": " + s.summary(st)
@@ -112,7 +123,7 @@ func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 		ofOneStack = "Select one of the app's stacks first."
 	}
 	locked := cmp.Or(lists.Map(a.stacks, (*stack).whyLocked)...)
-	rollBack := s.rollbackKey(undeployed, lists.Map(a.stacks, stackID)...)
+	rollBack := s.rollbackKey(undeployed, a.unfinishedDeploy(), lists.Map(a.stacks, stackID)...)
 	rollBack.Word = "roll back…"
 	return widget.Keys{
 		{Names: "P p", Help: "plan all its stacks", Do: func() { s.planApp(a) }},

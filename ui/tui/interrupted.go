@@ -179,14 +179,38 @@ func (r *interruptedRelease) attemptsNote() string {
 	if len(others) > 0 {
 		sentences = append(sentences, "The list includes "+some(lists.Unique(others))+".")
 	}
-	isLeftByRollback := func(st stackinfo.SpannedStack) bool { return st.Outside && r.hasStepsIn(st.Stack) }
+	if later := r.own.Later; later != nil {
+		sentences = append(sentences, "Z first rolls back the later deploy of "+r.pathsOfCommand(later)+".")
+	}
+	isLeftByRollback := func(st stackinfo.SpannedStack) bool { return st.KeepsChanges && r.hasStepsIn(st.Stack) }
 	if paths := r.pathsWhere(isLeftByRollback); paths != "" {
-		sentences = append(sentences, "Z does not roll back "+paths+".")
+		sentences = append(sentences, "Z leaves changes in "+paths+".")
 	}
 	if r.own.LacksValues {
 		sentences = append(sentences, "Some values are missing, because the store no longer has their plans.")
 	}
 	return strings.Join(sentences, " ")
+}
+
+// pathsOfCommand names the stacks in which the command of a run has listed runs, or else the run's own stack.
+func (r *interruptedRelease) pathsOfCommand(run *record.Execution) string {
+	isOfCommand := func(other *record.Execution) bool { return stackinfo.IsSameRelease(other, run) }
+	paths := r.pathsWhere(func(st stackinfo.SpannedStack) bool { return slices.ContainsFunc(st.Planned, isOfCommand) })
+	return cmp.Or(paths, r.pathOf(run.Stack))
+}
+
+// openStacks returns the stacks whose runs in the command have open work.
+func (r *interruptedRelease) openStacks() []stackinfo.InterruptedStack {
+	return lists.Filter(r.Stacks, func(st stackinfo.InterruptedStack) bool { return st.IsOpen })
+}
+
+// stackToContinue returns a stack whose status says how to continue the command. A stack that a later run has finished
+// no longer does.
+func (r *interruptedRelease) stackToContinue() record.StackID {
+	if len(r.NeverStarted) > 0 && r.stackOf(r.Run.Stack).Overtaken && !r.stackOf(r.Run.Stack).IsOpen {
+		return r.NeverStarted[0].Stack
+	}
+	return r.Run.Stack
 }
 
 // runs returns all runs of the command, including its automatic rollbacks.
@@ -243,9 +267,9 @@ func causeIn(run *record.Execution, rollback *stackinfo.AutomaticRollback) strin
 	return causeOf(run)
 }
 
-// causes has a sentence for each run that has failed.
+// causes has a sentence for each open run that has failed.
 func (r *interruptedRelease) causes() (all []string) {
-	for _, st := range r.Stacks {
+	for _, st := range r.openStacks() {
 		var place string
 		if r.hasSeveralStacks() {
 			place = st.Path + ":"

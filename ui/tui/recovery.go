@@ -29,6 +29,8 @@ type recoveryScreen struct {
 	sheet
 	stacks []record.StackID  // those that a recovery would run in
 	first  func(*topic) bool // matches the row to start on; nil once the cursor is there
+	// beforeRemoval is set if the user has come from the plan of a destroy or rollback, and so wants nothing created.
+	beforeRemoval bool
 
 	run     *record.Execution   // of the release; nil if there is none
 	release *interruptedRelease // nil until it is read
@@ -56,8 +58,15 @@ var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", 
 func (m *model) openRecovery(id record.StackID, first string) {
 	s := m.newRecovery(id, m.home.lookup(id).Interrupted)
 	s.first = func(t *topic) bool { return t.finding.Stack == id && t.id == first }
+	from, isPlan := m.top().(*planScreen)
+	s.beforeRemoval = isPlan && from.removes()
 	m.open(s)
 	s.refresh()
+}
+
+// removes reports whether the screen shows the plans of a destroy or rollback.
+func (s *planScreen) removes() bool {
+	return slices.ContainsFunc(s.stacks, func(st *stackPlan) bool { return st.plan.Verb != plan.VerbDeploy })
 }
 
 // newRecovery returns the screen of a stack and of a run's release. The run may be nil.
@@ -129,7 +138,8 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 		}
 		t.answers = append(t.answers, a)
 		automatic := f.Auto && a.Option.Choice == f.Default && a.typed == ""
-		if automatic && t.group == needsYou {
+		isUnwanted := s.beforeRemoval && a.mayCreate()
+		if automatic && !isUnwanted && t.group == needsYou {
 			t.chosen = a
 			t.group = ready
 		}

@@ -56,7 +56,7 @@ func TestAFixOfOneStackListsTheRestOfTheFailedRelease(t *testing.T) {
 		w.failClinic(wholeApp(command.Deploy))
 		w.writeClinic(30, 512, "fixed")
 		w.attempt(command.Invocation{Verb: command.Deploy, Targets: []string{"api"}})
-		w.open("").on("api").press("enter").sees(liveJobLogs, "another deploy by ci", "Z does not roll back data.")
+		w.open("").on("api").press("enter").sees(liveJobLogs, "another deploy by ci", "Z leaves changes in data.")
 	})
 }
 

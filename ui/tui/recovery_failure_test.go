@@ -121,13 +121,13 @@ func TestTryingAgainDoesNotRepeatARejectedCreate(t *testing.T) {
 	}
 }
 
-func TestALaterRunCastsDoubtOnlyOnItsOwnStack(t *testing.T) {
+func TestAColleaguesFixJoinsTheOpenList(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.prepareHalfUpdate()
 		w.runUntil(mishap{}, wholeApp(command.Deploy), nil)
 		u := w.open("").press("enter")
 		w.begin(w.Context(), "ops", "api.yaml")()
-		u.press("r").sees("A later run may have changed api.", "LIVE ✓ ~ data JobLogs")
+		u.press("r").sees("deploy unfinished", "LIVE ✓ ~ data JobLogs", "✓ ~ api PayFn").seesNo("Cause")
 	})
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
@@ -43,10 +42,12 @@ func (s *recoveryScreen) answersBefore(next *sequel) (answers recoveryAnswers) {
 }
 
 // suitsRemoval reports whether the user has chosen an answer that sends no create. A preselected answer would continue
-// the release, and a wait can end in a retry. A destroy or rollback judges the other resources itself (S24).
-func (t *topic) suitsRemoval() bool {
-	mayCreate := []action.Kind{action.Retry, action.Replace, action.Wait}
-	return t.decided() && t.byHand && !slices.Contains(mayCreate, t.chosen.Option.Choice)
+// the release. A destroy or rollback judges the other resources itself (S24).
+func (t *topic) suitsRemoval() bool { return t.decided() && t.byHand && !t.chosen.mayCreate() }
+
+// mayCreate reports whether an answer can send a create. A wait can end in a retry.
+func (a *answer) mayCreate() bool {
+	return slices.Contains([]action.Kind{action.Retry, action.Replace, action.Wait}, a.Option.Choice)
 }
 
 // sequelKeys returns the two keys that follow an unfinished run on every screen: P plans the rest, and Z a rollback.
@@ -59,7 +60,8 @@ func sequelKeys(restWord, verb string, planRest, planRollback func()) (rest, bac
 // sequelKeys recover first, if that is necessary. Otherwise they do not wait for AWS.
 func (s *recoveryScreen) sequelKeys() (rest, back widget.Key) {
 	run := s.release.Run
-	rollback := sequel{label: planTheRollback, removes: true, open: func() { s.openRollback(run.Stack, run.ID) }}
+	undone := cmp.Or(s.release.own.Later, run)
+	rollback := sequel{label: planTheRollback, removes: true, open: func() { s.openRollback(undone.Stack, undone.ID) }}
 	rest, back = sequelKeys(s.restWord(), run.Verb, func() { s.recoverThen(s.rest()) }, func() { s.recoverThen(rollback) })
 	off := s.whyRunning()
 	afterCleanUp := "Press o to continue the clean-up."
@@ -72,12 +74,12 @@ func (s *recoveryScreen) sequelKeys() (rest, back widget.Key) {
 	}
 	rest.Off = cmp.Or(off, s.whyNoCheckout())
 	back.Off = cmp.Or(off, back.Off)
-	return rest.OffIf(stackinfo.IsCleanUp(run), afterCleanUp), back
+	return rest.OffIf(run.IsCleanUp(), afterCleanUp), back
 }
 
 // restVerb is the verb of the plan that P opens. A later destroy or rollback that is unfinished comes before the release.
 func (s *recoveryScreen) restVerb() string {
-	st := s.home.lookup(s.release.Run.Stack)
+	st := s.home.lookup(s.release.stackToContinue())
 	if st.Unfinished != nil && !st.IsRolledBack() {
 		return st.Unfinished.Verb
 	}
@@ -108,7 +110,7 @@ func (s *recoveryScreen) whyNoCheckout() string {
 		return ""
 	}
 	run := s.release.Run
-	st := s.home.lookup(run.Stack)
+	st := s.home.lookup(s.release.stackToContinue())
 	inv := cmp.Or(st.Retry, st.Replan, &command.Invocation{}).As(command.Deploy)
 	theirRoot := strings.TrimSuffix(run.Template, run.Basis.Template)
 	inv.Targets = lists.Map(inv.Targets, func(target string) string {
@@ -136,7 +138,7 @@ func (s *recoveryScreen) rest() sequel {
 		case r.Destroy != nil:
 			s.openNamed(r.Run.Stack, *r.Destroy)
 		default:
-			s.openRest(r.Run.Stack)
+			s.openRest(r.stackToContinue())
 		}
 	}}
 }

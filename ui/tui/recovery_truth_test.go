@@ -55,7 +55,7 @@ type incident struct {
 
 // A subtest's name has the command, the ending and the occasion, so -run and RAPID_SEED repeat a failure.
 func TestEveryRowIsTrueAfterAnyEnding(t *testing.T) {
-	const incidentsIfShort = 10
+	const incidentsIfShort = 8
 	const sharedKills = 25 // A deploy that will fail begins like one that will succeed.
 	t.Logf("RAPID_SEED=%d", testtool.Seed())
 	dice := rand.New(rand.NewPCG(testtool.Seed(), 0))

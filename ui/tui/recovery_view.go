@@ -128,6 +128,9 @@ func (s *recoveryScreen) frame() widget.Frame {
 			f.Count = cmp.Or(labelled("took ", r.took()), "on this machine")
 		}
 	}
+	if s.release != nil && !s.checkedAt.IsZero() {
+		f.Status = s.whatWasChecked(f.Place)
+	}
 	if s.stopCheck != nil {
 		f.Status = dim("reading AWS…")
 	}
@@ -139,7 +142,8 @@ func (s *recoveryScreen) frame() widget.Frame {
 
 // hasFailed reports whether the release has ended with a failure, as opposed to a signal or a kill.
 func (s *recoveryScreen) hasFailed() bool {
-	return slices.ContainsFunc(s.release.runs(), hasFailure) || len(s.series.failuresBeforeRuns()) > 0
+	hasFailedRun := func(st stackinfo.InterruptedStack) bool { return slices.ContainsFunc(st.Runs(), hasFailure) }
+	return slices.ContainsFunc(s.release.openStacks(), hasFailedRun) || len(s.series.failuresBeforeRuns()) > 0
 }
 
 func (s *recoveryScreen) ending() widget.Span {
@@ -176,10 +180,27 @@ func (s *recoveryScreen) releaseName() string {
 	return s.name()
 }
 
+// whatWasChecked says that only the failed and unknown rows were read from AWS, because the others come from the store.
+// It has a short form for a first line that is nearly full.
+func (s *recoveryScreen) whatWasChecked(place widget.Line) widget.Span {
+	long := dim("x and ? rows checked " + s.ago(s.checkedAt))
+	short := dim("x, ? checked " + s.ago(s.checkedAt))
+	fits := func(status widget.Span) bool { return s.canvas.FitsHeader(place, s.withScope(status)) }
+	if !fits(long) && fits(short) {
+		return short
+	}
+	return long
+}
+
+// withScope puts the account and Region before a status, which may be empty.
+func (s *recoveryScreen) withScope(status widget.Span) widget.Span {
+	return dim(words.Join("   ", someScopes(lists.Map(s.stacks, where)), status.Text))
+}
+
 // placeStatus adds the account and Region to the first line. What does not fit there moves to the line above the keys.
 func (s *recoveryScreen) placeStatus(f *widget.Frame) {
-	scope := dim(someScopes(lists.Map(s.stacks, where)))
-	both := dim(words.Join("   ", scope.Text, f.Status.Text))
+	scope := s.withScope(widget.Span{})
+	both := s.withScope(f.Status)
 	switch {
 	case s.canvas.FitsHeader(f.Place, both):
 		f.Status = both
@@ -209,7 +230,8 @@ func (s *recoveryScreen) cautions() (out widget.Text) {
 		out.Say(theme.Info, job)
 		return out
 	}
-	if r.Run.Exit != deploy.ExitInterrupted && deploy.WasCancelled(r.Run) { // Otherwise the top line says so.
+	wasCancelled := r.stackOf(r.Run.Stack).IsOpen && deploy.WasCancelled(r.Run)
+	if wasCancelled && r.Run.Exit != deploy.ExitInterrupted { // Otherwise the top line says so.
 		out.Say(theme.Warn, "Somebody cancelled this "+r.Run.Verb+" before it had finished.")
 	}
 	if r.Run.Owner.Job != "" && s.needsRecovery() {

@@ -42,11 +42,18 @@ func wholeRollback(run *record.Execution) command.Invocation {
 	return command.ReleaseRollback(run.ID).Recreating()
 }
 
-// rollbackKey plans the rollback of the last release that has changed one of some stacks.
-func (s *stacksScreen) rollbackKey(off string, stacks ...record.StackID) widget.Key {
+// rollbackKey plans the rollback of the last release that has changed one of some stacks. If they have an unfinished
+// deploy, it goes back one command towards the release before that deploy. unfinished may be nil.
+func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, stacks ...record.StackID) widget.Key {
 	locked := cmp.Or(lists.Map(stacks, func(id record.StackID) string { return s.lookup(id).whyLocked() })...)
+	findRun := func(ctx context.Context) (*record.Execution, error) {
+		if unfinished != nil {
+			return s.app.StackInfo.NextToUndo(ctx, unfinished)
+		}
+		return s.app.StackInfo.LastChange(ctx, stacks)
+	}
 	planLast := func(ctx context.Context) (*prepare.PlanSet, error) {
-		run, err := s.app.StackInfo.LastChange(ctx, stacks)
+		run, err := findRun(ctx)
 		switch {
 		case run == nil:
 			return nil, cmp.Or(err, errNothingDeployed)

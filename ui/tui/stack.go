@@ -68,14 +68,18 @@ func (s *stack) state() state {
 		return cutShort
 	case s.hasWorkLeft():
 		return planned
-	case s.resources() == 0:
+	case s.Resources() == 0:
 		return empty
 	}
 	return deployed
 }
 
+// lastRunFailed is false for a request whose work has ended without another run.
 func (s *stack) lastRunFailed() bool {
-	return s.Last != nil && (describe.Failed(s.Last) || s.Last.Exit == deploy.ExitStore)
+	if s.Last == nil || (s.Last.IsRequest() && !s.IsOpen(s.Last)) {
+		return false
+	}
+	return describe.Failed(s.Last) || s.Last.Exit == deploy.ExitStore
 }
 
 // storedFailure names the resources whose create or update has failed in AWS, or is "".
@@ -91,8 +95,7 @@ func (s *stack) storedFailure() string {
 
 // releaseStoppedHere reports whether a release failed, was stopped or was killed during its run in this stack.
 func (s *stack) releaseStoppedHere() bool {
-	isOwn := s.Interrupted != nil && s.Interrupted.Stack == s.ID
-	return isOwn && s.Interrupted.HasStoppedShort() && !s.Emptied
+	return s.IsOpen(s.Interrupted) && !s.Emptied
 }
 
 func (s *stack) releaseFailedHere() bool {
@@ -124,10 +127,10 @@ func (s *stack) howLive() string {
 	return " may be partly live"
 }
 
-// needsUser reports whether the first line counts the stack. If a release stopped between two stacks, no other stack
-// stands for it, so those that it has not started need the user.
+// needsUser reports whether the first line counts the stack. A waiting stack needs the user unless another
+// row shows why the command has stopped.
 func (s *stack) needsUser() bool {
-	return s.state() < elsewhere || s.keepsFailedRelease() || (s.NotReached && !s.Interrupted.HasStoppedShort())
+	return s.state() < elsewhere || s.keepsFailedRelease() || (s.NotReached && s.OnlyWaits)
 }
 
 // hasWorkLeft reports whether the last plan has changes that were not made, or the last run stopped short and no plan has followed it.
@@ -144,15 +147,6 @@ func (s *stack) lockedBy(alive resource.Tri) bool { return s.Lock != nil && s.Lo
 // plannedLast reports whether a plan was made after the last run.
 func (s *stack) plannedLast() bool {
 	return !s.planned.PlannedAt.IsZero() && (s.Last == nil || s.planned.PlannedAt.After(cmp.Or(s.Last.Ended, s.Last.Began)))
-}
-
-func (s *stack) resources() int { return total(s.Counts) - s.Counts[record.Creating] }
-
-func total[K comparable](counts map[K]int) (n int) {
-	for _, c := range counts {
-		n += c
-	}
-	return n
 }
 
 func (s *stack) lock() describe.Text { return describe.Lock(&s.Lock.Lock, s.Lock.Alive) }
@@ -195,6 +189,8 @@ func (m *model) howItStopped(run *record.Execution, commit string) string {
 		return verb + " died " + m.lastSign(st)
 	case hasLock:
 		return "locked by " + run.Owner.User
+	case run.HasStoppedShort() && !st.IsOpen(run) && m.isAwaited(run): // A later run has finished this stack, but not the others.
+		return verb + " unfinished"
 	case run.Ended.IsZero():
 		return verb + " interrupted " + when
 	case st.AutomaticRollback != nil && st.AutomaticRollback.Run.Of == run.ID:
@@ -207,6 +203,13 @@ func (m *model) howItStopped(run *record.Execution, commit string) string {
 		return describe.Ended(run) + " " + when
 	}
 	return verb + " stopped " + when
+}
+
+// isAwaited reports whether any stack waits for the command of a run.
+func (m *model) isAwaited(run *record.Execution) bool {
+	return slices.ContainsFunc(m.home.stacks, func(st *stack) bool {
+		return st.NotReached && stackinfo.IsSameRelease(st.Interrupted, run)
+	})
 }
 
 // howRolledBack says what a stack's automatic rollback has left of its release, in any stack.
@@ -271,7 +274,7 @@ func (m *model) summary(s *stack) string {
 	case failed:
 		return m.howItFailed(s)
 	case cutShort, partlyDeleted:
-		return describe.Unfinished(s.Unfinished) + ", " + m.ago(cmp.Or(s.Unfinished.Ended, s.Unfinished.Began))
+		return describe.Unfinished(s.Unfinished, s.Resources()) + ", " + m.ago(cmp.Or(s.Unfinished.Ended, s.Unfinished.Began))
 	case elsewhere:
 		return m.lockedElsewhere(s)
 	case running:
@@ -305,6 +308,8 @@ func (m *model) pendingWork(s *stack) string {
 		return "export unfinished"
 	case s.NotReached && s.Interrupted.Release.IsRollback():
 		return "rollback not started"
+	case s.NotReached && s.Interrupted.Verb == record.VerbDestroy:
+		return "destroy not started"
 	case s.NotReached:
 		return cmp.Or(describe.Commit(s.Interrupted).Row, s.Interrupted.Verb) + " not started"
 	case s.keepsFailedRelease():

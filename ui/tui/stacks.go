@@ -213,7 +213,7 @@ func (s *stacksScreen) stackKeys(id record.StackID) widget.Keys {
 		{Names: "P", Help: "plan its template", Off: none, Do: func() { s.openStackPlan(id) }},
 		{Names: "i", Help: "what is deployed", Off: none, Do: func() { s.openDeployed(id, false) }},
 		{Names: "d", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDeployed(id, true) }},
-		s.rollbackKey(none, id),
+		s.rollbackKey(none, nil, id),
 		{Names: "X", Help: "destroy: shows the plan", Effect: widget.Acts, Off: cmp.Or(none, s.lookup(id).whyLocked()),
 			Do: func() { s.openDestroy(id) }},
 	}

@@ -30,7 +30,7 @@ func (s *stacksScreen) liveColumns() (titles string, stacks []string) {
 
 func (s *stacksScreen) liveCells(st *stack) []string {
 	const longestUser = 10
-	resources := strconv.Itoa(st.resources())
+	resources := strconv.Itoa(st.Resources())
 	run := st.Live
 	if run == nil {
 		return []string{"-", "-", "-", resources}

@@ -19,12 +19,12 @@ func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, e
 	if err != nil {
 		return nil, err
 	}
-	recreates, err := pl.stackInfo.ResumesWithRecreate(ctx, status.Unfinished)
+	recreates, err := pl.stackInfo.ResumesWithRecreate(ctx, status.RemovalToResume())
 	if err != nil {
 		return nil, err
 	}
 	var c *Change
-	switch e := status.Unfinished; {
+	switch e := status.RemovalToResume(); {
 	case e != nil && e.Release.IsRollback():
 		back := command.ReleaseRollback(e.Release.Undoes)
 		back.Recreate = recreates

@@ -82,6 +82,9 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 			p.PlanSet.MarkPending(step)
 		}
 	}
+	if err := rn.keepOpenWork(ctx, p, runs); err != nil {
+		return Ran{}, err
+	}
 	control := prepare.Control{Stop: h.Stop}
 	ctx = pace.WithInterrupt(ctx, h.Stop) // Alarms and assets are read before a stack's run begins.
 	for _, part := range lists.Filter(p.Parts, p.readsAlarmsFirst) {

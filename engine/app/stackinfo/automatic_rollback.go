@@ -1,8 +1,6 @@
 package stackinfo
 
 import (
-	"slices"
-
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 )
@@ -20,23 +18,6 @@ func (r *AutomaticRollback) HasRestoredStack() bool {
 	}
 	undoesUpdates := r.Plan != nil && !r.Plan.LeavesUpdates
 	return undoesUpdates && !r.Run.HasStoppedShort()
-}
-
-// isAutomaticRollbackOf reports whether a run is a rollback that a deploy has started itself.
-func isAutomaticRollbackOf(run, deployed *record.Execution) bool {
-	return run.Of == deployed.ID && IsSameRelease(run, deployed)
-}
-
-// undoneAutomaticallyBy returns the deploy that has started a run as its rollback, or nil. runs are those of its stack.
-func undoneAutomaticallyBy(run *record.Execution, runs []record.Execution) *record.Execution {
-	if run.Of == "" {
-		return nil
-	}
-	at := slices.IndexFunc(runs, func(deployed record.Execution) bool { return isAutomaticRollbackOf(run, &deployed) })
-	if at < 0 {
-		return nil
-	}
-	return &runs[at]
 }
 
 // readRollback returns the automatic rollback of the member's run, or nil.

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 )
@@ -20,7 +21,7 @@ import (
 type Interruption struct {
 	Run          *record.Execution // the run by which the release was found; never an automatic rollback
 	Stacks       []InterruptedStack
-	NeverStarted []record.Member
+	NeverStarted []record.Member // the stacks that wait for the release
 	// Checkout is the commit that a deploy would use now. It is nil if this checkout lacks the templates, and empty without git.
 	Checkout *record.Git
 	// Destroy repeats the command if that was the destroy of an app. Otherwise it is nil.
@@ -36,6 +37,7 @@ type InterruptedStack struct {
 	Template string             // the file of Plan in this checkout, or ""
 	// Overtaken is set if a later run, other than Rollback, may have changed the stack.
 	Overtaken bool
+	IsOpen    bool // Run has stopped short, and its work has not ended
 }
 
 // Runs returns the stack's runs in the release, oldest first.
@@ -56,14 +58,19 @@ func (in *Interruption) IsCheckedOut() bool {
 // Interruption describes the release of a run, such as Status.Interrupted. It reads the store and the checkout.
 func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Interruption, error) {
 	in := &Interruption{}
+	var work *release.OpenWork
 	members, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]member, error) {
 		runs, err := v.Executions(run.Stack)
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}
-		run = cmp.Or(undoneAutomaticallyBy(run, runs), run)
+		run = cmp.Or(record.UndoneAutomaticallyBy(run, runs), run)
 		if run.Verb == record.VerbDestroy && run.Request != nil {
 			in.Destroy = new(si.invocationOfRun(v, run))
+		}
+		work, err = release.ReadOpenWork(v, run.Stack, run.Basis.AppStacks)
+		if err != nil {
+			return nil, err
 		}
 		return si.membersOf(v, run)
 	})
@@ -74,7 +81,7 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Int
 	source := &plan.Plan{Basis: run.Basis, Template: plan.TemplateRef{Path: run.Template}}
 	for _, m := range members {
 		if m.run == nil {
-			if m.Pending {
+			if slices.Contains(work.WaitingFor(run), m.Stack) {
 				in.NeverStarted = append(in.NeverStarted, m.Member)
 			}
 			continue
@@ -83,6 +90,7 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Int
 		if err != nil {
 			return nil, err
 		}
+		st.IsOpen = work.IsOpen(m.run)
 		if st.Plan != nil {
 			here := si.InThisCheckout(st.Plan)
 			st.Template = here.Template.Path
@@ -107,7 +115,7 @@ func (m member) readInterrupted(v record.View) (InterruptedStack, error) {
 	rollback, rollbackErr := m.readRollback(v)
 	st := InterruptedStack{Path: m.Path, Plan: p, Run: m.run, Rollback: rollback}
 	st.Overtaken = slices.ContainsFunc(m.runs[m.at+1:], func(later record.Execution) bool {
-		return mayHaveChangedStack(later) && !isAutomaticRollbackOf(&later, m.run)
+		return mayHaveChangedStack(later) && !later.IsAutomaticRollbackOf(m.run)
 	})
 	return st, cmp.Or(planErr, rollbackErr)
 }

@@ -12,6 +12,7 @@ import (
 type Span struct {
 	Attempt int                // see release.Span; 0 unless the command is a deploy
 	Others  []record.Execution // see release.Span
+	Later   *record.Execution  // see release.Span
 	Before  *record.Execution  // the newest run that was live before the span, or nil
 	Stacks  []SpannedStack
 }
@@ -42,7 +43,7 @@ func (si *Reader) SpanOf(v record.View, run *record.Execution) (Span, error) {
 	if err := record.SkipDamaged(err); err != nil {
 		return Span{}, err
 	}
-	span := Span{Attempt: found.Attempt, Others: found.Others}
+	span := Span{Attempt: found.Attempt, Others: found.Others, Later: found.Later}
 	for _, st := range lists.Or(found.Stacks, lists.Map(members, member.ownSpan)) {
 		if st.From == st.To {
 			continue
@@ -79,8 +80,7 @@ func readSpanned(v record.View, st release.StackSpan, of *record.Execution) (spa
 	var rollback *record.Execution
 	for i := st.To; i < len(st.Runs); i++ {
 		later := &st.Runs[i]
-		undoes := func(deployed *record.Execution) bool { return isAutomaticRollbackOf(later, deployed) }
-		if slices.ContainsFunc(spanned.Planned, undoes) {
+		if slices.ContainsFunc(spanned.Planned, later.IsAutomaticRollbackOf) {
 			rollback = later
 		} else if mayHaveChangedStack(*later) {
 			spanned.Overtaken = true

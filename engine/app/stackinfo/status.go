@@ -27,19 +27,20 @@ type Status struct {
 	Lock     *workspace.Lock     // nil if it is not locked
 	Progress *runevents.Progress // of the run that has the lock, or nil
 	Last     *record.Execution
-	// StoppedShort is set if the stack's last run died or left work unfinished. A later recovery does not clear it,
-	// because a recovery does not finish a deploy.
+	// Open has the stack's runs with open work, the newest first; see release.OpenWork.
+	Open []*record.Execution
+	// StoppedShort is set if the stack has an open run, or if its last run has stopped short and is no request, such as an import.
 	StoppedShort bool
-	// Unfinished is the destroy or rollback that still has resources to delete, or nil.
+	// Unfinished is the open destroy or rollback that still has resources to delete, or nil.
 	Unfinished *record.Execution
-	// Pending lists the stacks that an unfinished release of the app never started. It may include this stack.
+	// Pending lists the stacks that wait for the deploy that Retry repeats. It may include this stack.
 	Pending []record.StackID
-	// Interrupted is a run of the release that failed, was stopped or was killed, in this stack or in another stack of the
-	// release. It is nil once a later deploy, requested rollback or destroy has finished, and while the release is known
-	// to be running.
+	// Interrupted is the stack's newest open run that failed, was stopped or was killed. Otherwise it is such a run in another
+	// stack of the same command, or any run of a command that has waiting stacks. It is nil while that command is known to be running.
 	Interrupted       *record.Execution
+	OnlyWaits         bool               // the command of Interrupted has waiting stacks, and no open run that shows why
 	Attempt           int                // the position of Interrupted among the attempts of a deploy, from 1; otherwise 0
-	NotReached        bool               // Interrupted was to change this stack, and never started it
+	NotReached        bool               // the stack waits for the command of Interrupted
 	AutomaticRollback *AutomaticRollback // of Interrupted in this stack, or nil
 	// Live is the last complete run, or a later rollback that ran to its end, or nil. LiveIsMixed is set if the stack
 	// has only a part of that run, or also a part of a later run.
@@ -98,6 +99,30 @@ type Status struct {
 
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
 func (s *Status) HasStoppedDeploy() bool { return s.Retry != nil && !s.Removed }
+
+// Resources counts the stack's records, except those of creates that AWS has not acknowledged.
+func (s *Status) Resources() (n int) {
+	for _, count := range s.Counts {
+		n += count
+	}
+	return n - s.Counts[record.Creating]
+}
+
+// IsOpen reports whether a run, which may be nil, is one of the stack's open runs or the automatic rollback of one.
+func (s *Status) IsOpen(run *record.Execution) bool {
+	return run != nil && slices.ContainsFunc(s.Open, func(open *record.Execution) bool {
+		return open.ID == run.ID || run.IsAutomaticRollbackOf(open)
+	})
+}
+
+// RemovalToResume returns a run of the destroy or rollback that is to be continued for the stack, or nil. The run is
+// another stack's if this stack waits for a rollback.
+func (s *Status) RemovalToResume() *record.Execution {
+	if s.Unfinished == nil && s.NotReached && s.Interrupted.Release.IsRollback() {
+		return s.Interrupted
+	}
+	return s.Unfinished
+}
 
 // IsPending reports whether an unfinished release was to deploy this stack, and never started it.
 func (s *Status) IsPending() bool { return slices.Contains(s.Pending, s.ID) }
@@ -239,7 +264,8 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	var planned *record.Execution
 	for i, r := range runs {
 		s.Last = &runs[i]
-		s.StoppedShort = r.HasStoppedShort() || (s.StoppedShort && r.Verb == record.VerbRecover)
+		hasStopped := r.HasStoppedShort() && !r.IsRequest()
+		s.StoppedShort = hasStopped || (s.StoppedShort && r.Verb == record.VerbRecover)
 		if !r.Refused || s.Template == "" {
 			use(r.Template, r.Plan)
 		}
@@ -256,11 +282,24 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 			planned = &runs[i]
 		}
 	}
-	if planned != nil {
-		si.addRest(v, s, planned)
-	}
 	if s.Lock != nil {
 		use(s.Lock.Template, s.Lock.Plan)
+	}
+	var onlyPlan *plan.Plan
+	if record.LastDeploy(runs) == nil || s.Template == "" {
+		onlyPlan, err = plan.LastUsable(v, s.ID)
+		if err != nil {
+			return err
+		}
+	}
+	work, err := release.ReadOpenWork(v, s.ID, release.StacksOfApp(runs, onlyPlan))
+	if err != nil {
+		return err
+	}
+	s.Open = work.RunsOf(s.ID)
+	s.StoppedShort = s.StoppedShort || len(s.Open) > 0
+	if run := cmp.Or(openRemoval(work, s.ID), planned); run != nil {
+		si.addRest(v, s, work, run)
 	}
 	s.addLive(runs)
 	custody := record.CustodyOf(runs)
@@ -285,16 +324,9 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	if s.HandedOver {
 		return nil
 	}
-	var onlyPlan *plan.Plan
-	if record.LastDeploy(runs) == nil || s.Template == "" {
-		onlyPlan, err = plan.LastUsable(v, s.ID)
-		if err != nil {
-			return err
-		}
-	}
 	s.Replan = si.replanning(v, s, onlyPlan)
 	s.undoneRelease = release.UndoneReleaseRun(v, s.ID, runs)
-	if err := si.addStoppedRequest(v, s, runs, release.StacksOfApp(runs, onlyPlan)); err != nil {
+	if err := si.addStoppedRequest(v, s, runs, work); err != nil {
 		return err
 	}
 	if err := si.markEnded(v, s, runs); err != nil {
@@ -367,12 +399,12 @@ func basisAfterRollback(v record.View, runs []record.Execution) *record.Executio
 
 // addStoppedRequest sets the commands that retry or roll back an unfinished deploy of this stack or its app. It also sets
 // the command that finishes an app's destroy which has not reached this stack.
-func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Execution, appStacks []string) error {
-	stopped, err := release.StoppedInApp(v, s.ID, runs, appStacks)
+func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Execution, work *release.OpenWork) error {
+	stopped, err := work.StoppedInApp(v, s.ID)
 	switch {
 	case stopped == nil:
 	case release.IsOfDeploy(stopped):
-		s.Pending, err = release.StillPending(v, stopped)
+		s.Pending = work.WaitingFor(stopped)
 		s.Retry = si.retryOf(v, stopped, s.Pending)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
@@ -380,12 +412,12 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	// A locked stack gets no advice to roll back. Finding the rollback decodes every plan of the release, and the UI reads
 	// the status every second during a run.
 	if s.Lock == nil {
-		s.rollback = si.rollbackOfUnfinished(v, s, runs, stopped)
+		s.rollback = si.rollbackOfUnfinished(v, s, runs, work, stopped)
 	}
 	if len(s.rollback) > 1 {
 		s.OnlyForScripts = si.Flags().Write(s.rollback[0])
 	}
-	return cmp.Or(err, si.addInterrupted(v, s, runs, stopped))
+	return cmp.Or(err, si.addInterrupted(v, s, work, stopped))
 }
 
 func (s *Status) leavesNothing() bool {
@@ -397,7 +429,9 @@ func (s *Status) leavesNothing() bool {
 func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) error {
 	wasDestroyed := record.DestroyedLast(runs)
 	trialHasEnded := record.CustodyOf(runs).Holder == record.TrialEnded
-	if !wasDestroyed && !trialHasEnded {
+	// A clean-up has deleted the last resources that a destroy had left.
+	wasEmptied := latestChange(runs).Verb == record.VerbDestroy && len(s.Counts) == 0 && !s.HalfImported && !s.StoppedShort
+	if !wasDestroyed && !trialHasEnded && !wasEmptied {
 		return nil
 	}
 	p, err := si.CurrentPlanIn(v, s.ID)
@@ -405,15 +439,29 @@ func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) e
 	if plannedSince || err != nil {
 		return err
 	}
-	s.givenUp = wasDestroyed
+	s.givenUp = wasDestroyed || wasEmptied
 	s.Destroyed = wasDestroyed && s.leavesNothing()
 	s.TrialEnded = trialHasEnded
 	return nil
 }
 
-// addRest records in s the work that r left unfinished, and the command that resumes it. r is the stack's last run that
-// had a plan.
-func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
+// openRemoval returns the stack's newest open request if that is a destroy or rollback. Otherwise it returns a run of
+// the rollback that the stack waits for, unless another stack still offers to resume that rollback. It may return nil.
+func openRemoval(work *release.OpenWork, stack record.StackID) *record.Execution {
+	open := cmp.Or(lists.Filter(work.RunsOf(stack), (*record.Execution).IsRequest)...)
+	if open != nil && (open.Verb == record.VerbDestroy || open.Verb == record.VerbRollback) {
+		return open
+	}
+	awaited := work.AwaitedBy(stack)
+	if awaited != nil && awaited.Release.IsRollback() && !work.IsOpen(awaited) {
+		return awaited
+	}
+	return nil
+}
+
+// addRest records in s the work that r left unfinished, and the command that resumes it. r is the result of openRemoval,
+// or else the stack's last run that had a plan.
+func (si *Reader) addRest(v record.View, s *Status, work *release.OpenWork, r *record.Execution) {
 	rest := restOfRollbackRun(v, r)
 	s.recreating = recreatingRollback(v, r, rest)
 	isStuck := r.Release.IsRollback() && IsReleaseStuck(rest)
@@ -425,7 +473,7 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	// A refused rollback would be refused again, so do not offer to resume it. A release's rollback is the exception,
 	// because it runs even if it can only restore outputs.
 	neverBegan := r.Of != "" && r.Refused && !r.Release.IsRollback()
-	leftWork := r.HasStoppedShort() && len(s.Counts) > 0
+	leftWork := r.HasStoppedShort() && work.IsOpen(r) && len(s.Counts) > 0
 	blocked := blockedRollback(v, r)
 	if deletesAll && leftWork && !neverBegan && blocked == nil {
 		s.Unfinished = r
@@ -433,7 +481,7 @@ func (si *Reader) addRest(v record.View, s *Status, r *record.Execution) {
 	if blocked != nil && (r.Release.IsRollback() || blocked.Any(CannotRestore)) {
 		s.fixForward = new(si.FixForward(v, rest))
 	}
-	leftStacks := r.Release.IsRollback() && blocked == nil && len(optional.Value(release.StillPending(v, r))) > 0
+	leftStacks := r.Release.IsRollback() && blocked == nil && len(work.WaitingFor(r)) > 0
 	if r.Ended.IsZero() || s.Unfinished != nil || leftStacks {
 		s.Resume = si.Resumption(v, r, workspace.ShortName(v, s.ID))
 	}

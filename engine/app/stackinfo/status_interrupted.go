@@ -53,23 +53,26 @@ func hasFailedOrUnknownResult(run record.Execution) bool {
 
 // mayHaveChangedStack reports whether a run has applied some of a plan, other than the removal of orphans.
 func mayHaveChangedStack(run record.Execution) bool {
-	return run.Plan != "" && !run.Refused && !IsCleanUp(&run)
+	return run.Plan != "" && !run.Refused && !run.IsCleanUp()
 }
 
-// IsCleanUp reports whether a run deletes only selected resources, such as orphans.
-func IsCleanUp(run *record.Execution) bool {
-	return run.Verb == record.VerbDestroy && len(run.Only) > 0
+// needsRecoveryScreen reports whether an open run has failed or was cut off. A run that was only blocked has not.
+func (s *Status) needsRecoveryScreen(run *record.Execution) bool {
+	wasCancelled := run.Plan != "" && run.Exit == deploy.ExitBlocked && deploy.WasCancelled(run)
+	leftUncertain := run.Plan != "" && run.Exit == deploy.ExitUncertain && !run.Refused && len(s.Uncertain) > 0
+	return IsCutOff(*run) || hasFailedOrUnknownResult(*run) || wasCancelled || leftUncertain
 }
 
-// addInterrupted sets s.Interrupted, s.NotReached and s.AutomaticRollback. stopped is a run of the app's unfinished
-// request, or nil.
-func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Execution, stopped *record.Execution) error {
-	own := s.ownInterruptedRun(runs)
-	rollback, err := rollbackStoppedBefore(v, s.ID, runs)
-	if err != nil {
-		return err
+// addInterrupted sets s.Interrupted and the fields that describe it. stopped is a run of the command to repeat, or nil.
+func (si *Reader) addInterrupted(v record.View, s *Status, work *release.OpenWork, stopped *record.Execution) error {
+	firstInterrupted := func(open []*record.Execution) *record.Execution {
+		return cmp.Or(lists.Filter(open, func(run *record.Execution) bool {
+			return s.needsRecoveryScreen(run) || work.WasRolledBackAutomatically(run)
+		})...)
 	}
-	known := cmp.Or(own, rollback, stopped)
+	own := firstInterrupted(s.Open)
+	awaited := work.AwaitedBy(s.ID)
+	known := cmp.Or(own, awaited, stopped)
 	if known == nil {
 		return nil
 	}
@@ -81,30 +84,24 @@ func (si *Reader) addInterrupted(v record.View, s *Status, runs []record.Executi
 	if isEmpty && len(members) == 1 && !hasFailedOrUnknownResult(*known) { // Nothing is live, and no cause is to be shown.
 		return nil
 	}
-	s.Interrupted = own
-	everyRunSucceeded := true
-	for _, m := range members {
-		unfinished := lastUnfinished(m.runs)
-		if unfinished != nil && IsSameRelease(unfinished, known) {
-			s.Interrupted = cmp.Or(s.Interrupted, unfinished)
-		}
-		if m.run != nil && m.run.HasStoppedShort() {
-			everyRunSucceeded = false
-		}
+	open := work.RunsWith(known)
+	waiting := work.WaitingFor(known)
+	s.Interrupted = cmp.Or(own, firstInterrupted(open))
+	s.OnlyWaits = len(waiting) > 0 && !slices.ContainsFunc(open, func(run *record.Execution) bool {
+		return !run.LeftOnlyCleanUp() || s.needsRecoveryScreen(run)
+	})
+	if s.Interrupted == nil && (known == awaited || s.OnlyWaits) {
+		s.Interrupted = work.LeadingRun(known)
 	}
-	if everyRunSucceeded && len(s.Pending) > 0 { // The release stopped between two stacks.
-		s.Interrupted = cmp.Or(s.Interrupted, stopped)
+	if s.Interrupted == nil {
+		return nil
 	}
-	isRecovered := s.Lock == nil && len(s.Uncertain) == 0
-	if s.Interrupted != nil && isRecovered && wasRolledBackWithout(members, s.Interrupted.Stack) {
-		s.Interrupted = nil
-	}
-	if s.Interrupted != nil && s.Interrupted.Verb == record.VerbDeploy {
+	if s.Interrupted.Verb == record.VerbDeploy {
 		s.Attempt = optional.Value(release.SpanOf(v, s.Interrupted)).Attempt
 	}
-	s.NotReached = s.Interrupted != nil && (s.IsPending() || known == rollback)
+	s.NotReached = slices.Contains(waiting, s.ID)
 	at := slices.IndexFunc(members, func(m member) bool { return m.Stack == s.ID })
-	if s.Interrupted != nil && at >= 0 {
+	if at >= 0 && s.IsOpen(members[at].run) {
 		s.AutomaticRollback, err = members[at].readRollback(v)
 	}
 	return err
@@ -120,95 +117,6 @@ func (s *Status) RunWithOpenSteps() *record.Execution {
 		return nil
 	}
 	return s.AutomaticRollback.Run
-}
-
-// rollbackStoppedBefore returns the run in which a rollback of the stack's last release stopped before it reached
-// the stack, or nil.
-func rollbackStoppedBefore(v record.View, stack record.StackID, runs []record.Execution) (*record.Execution, error) {
-	deployed := record.LastDeploy(runs)
-	if deployed == nil {
-		return nil, nil
-	}
-	deployed = release.OriginOf(deployed, runs)
-	if deployed.Release == nil {
-		return nil, nil
-	}
-	for _, other := range deployed.Release.Stacks {
-		theirs, err := v.Executions(other.Stack)
-		if err := record.SkipDamaged(err); err != nil {
-			return nil, err
-		}
-		unfinished := lastUnfinished(theirs)
-		if unfinished == nil || !unfinished.Release.IsRollback() {
-			continue
-		}
-		pending, err := release.StillPending(v, unfinished)
-		if err != nil {
-			return nil, err
-		}
-		if slices.Contains(pending, stack) {
-			return unfinished, nil
-		}
-	}
-	return nil, nil
-}
-
-// wasRolledBackWithout reports whether the whole release was rolled back, and that rollback had nothing to do in one
-// stack. Such a stack gets no run that would end its interruption.
-func wasRolledBackWithout(members []member, stack record.StackID) bool {
-	return slices.ContainsFunc(members, func(m member) bool {
-		return m.run != nil && slices.ContainsFunc(m.runs[m.at+1:], func(run record.Execution) bool {
-			return run.Release.IsRollback() && finishesStack(&run) && !run.Release.IsPending(stack)
-		})
-	})
-}
-
-// ownInterruptedRun returns the stack's run that failed, was cut off, or has left a resource uncertain. It may return nil.
-func (s *Status) ownInterruptedRun(runs []record.Execution) *record.Execution {
-	unfinished := lastUnfinished(runs)
-	if unfinished != nil || len(s.Uncertain) == 0 {
-		return unfinished
-	}
-	for i, run := range slices.Backward(runs) {
-		if run.Plan != "" && run.Exit == deploy.ExitUncertain && !run.Refused {
-			return &runs[i]
-		}
-	}
-	return nil
-}
-
-// lastUnfinished returns the newest run that failed or was cut off, or nil if a later run has finished the stack.
-//
-// An automatic rollback stands for its deploy. A failure applies only until the next run that changes the stack, because
-// that run may have fixed the cause. A clean-up is no release, so it applies only until its recovery.
-func lastUnfinished(runs []record.Execution) *record.Execution {
-	isNewest := true
-	for i, run := range slices.Backward(runs) {
-		undone := undoneAutomaticallyBy(&run, runs)
-		hasFailed := undone != nil || hasFailedOrUnknownResult(run)
-		wasCancelled := run.Plan != "" && run.Exit == deploy.ExitBlocked && deploy.WasCancelled(&run)
-		isCurrentFailure := isNewest && (hasFailed || wasCancelled)
-		wasCutOffEarly := IsCutOff(run) && !finishesStack(&run)
-		isEarlierCleanUp := IsCleanUp(&run) && i < len(runs)-1
-		switch {
-		case isEarlierCleanUp:
-		case isCurrentFailure, wasCutOffEarly:
-			return cmp.Or(undone, &runs[i])
-		case finishesStack(&run):
-			return nil
-		}
-		isNewest = isNewest && !mayHaveChangedStack(run)
-	}
-	return nil
-}
-
-// finishesStack reports whether a run has brought the whole stack into the state that the user asked for. The run
-// may have left resources whose deletes were not approved.
-func finishesStack(run *record.Execution) bool {
-	removes := run.Verb == record.VerbRollback || run.Verb == record.VerbDestroy
-	ranToItsEnd := !run.Ended.IsZero() && (run.Exit == deploy.ExitDone || run.Exit == deploy.ExitBlocked)
-	hasRemoved := removes && ranToItsEnd && !run.Refused && len(run.Only) == 0
-	return run.WentLive() || run.HandsOver() || hasRemoved
 }
 
 // IsSameRelease reports whether two runs belong to one command. Either may be nil.
@@ -254,7 +162,7 @@ func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, erro
 				m.run = run
 				m.at = at
 				m.rollback = nil
-			} else if m.run != nil && isAutomaticRollbackOf(run, m.run) {
+			} else if m.run != nil && run.IsAutomaticRollbackOf(m.run) {
 				m.rollback = run
 			}
 		}
@@ -265,8 +173,8 @@ func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, erro
 	return members, nil
 }
 
-// CompletesEarlierRequest reports whether a plan without changes must run, so that an unfinished deploy or destroy is
-// stored as complete, or a rollback is stored or superseded.
+// CompletesEarlierRequest reports whether a plan without changes must run, so that open work
+// ends, or a rollback is stored or superseded.
 func (si *Reader) CompletesEarlierRequest(ctx context.Context, p *plan.Plan) (bool, error) {
 	if p.HasChanges() {
 		return false, nil

@@ -20,7 +20,7 @@ func TestADeployWithBlockedDeletesIsLiveAndEndsAnInterruption(t *testing.T) {
 	if s.Live.ID != "revert" || s.LiveIsMixed {
 		t.Errorf("%s is live, mixed: %t", s.Live.ID, s.LiveIsMixed)
 	}
-	if run := lastUnfinished(runs); run != nil {
-		t.Errorf("%s still needs the user", run.ID)
+	if open := record.OpenRuns(runs); len(open) != 1 || s.needsRecoveryScreen(open[0]) {
+		t.Errorf("these runs are open: %v", open)
 	}
 }

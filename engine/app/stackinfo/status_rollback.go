@@ -23,14 +23,15 @@ import (
 //
 // If the release has deleted more than revisions, the same command follows with --recreate. It comes second, because
 // scripts run the first rollback that a status suggests.
-func (si *Reader) rollbackOfUnfinished(v record.View, s *Status, runs []record.Execution,
+func (si *Reader) rollbackOfUnfinished(v record.View, s *Status, runs []record.Execution, work *release.OpenWork,
 	stopped *record.Execution) command.Suggestions {
 	own := cmp.Or(s.undoneRelease, missedRollback(v, runs))
+	mayUndoStopped := release.IsOfDeploy(stopped) && work.IsLastDeploySomewhere(stopped)
 	var whole string
 	stack := s.ID
 	if own != "" {
 		whole = release.RunToOffer(v, stack, own)
-	} else if release.IsOfDeploy(stopped) && (len(s.Pending) > 0 || !release.HasMadeItsChanges(stopped)) {
+	} else if mayUndoStopped && (len(s.Pending) > 0 || !release.HasMadeItsChanges(stopped)) {
 		stack = stopped.Stack
 		whole = release.RunToOffer(v, stack, stopped.ID)
 	}

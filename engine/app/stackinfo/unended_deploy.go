@@ -41,7 +41,7 @@ func (d *UnendedDeploy) CompareSilence(other *UnendedDeploy) int {
 // latestChange returns the newest run that may have changed a stack, or an empty run.
 func latestChange(runs []record.Execution) *record.Execution {
 	for i, run := range slices.Backward(runs) {
-		if mayHaveChangedStack(run) || finishesStack(&run) {
+		if mayHaveChangedStack(run) || run.WentLive() || run.HandsOver() {
 			return &runs[i]
 		}
 	}

@@ -90,10 +90,10 @@ func (ws *Workspace) LockOf(v record.View, id record.StackID) (*Lock, error) {
 }
 
 // IsRunAlive reports whether a lock's run continues. A live process does not prove that, because a UI outlives a run
-// that could not release its lock, as after a team store's credentials have expired.
+// that could not release its lock, as after a team store's credentials have expired, or while a local store was busy.
 func (ws *Workspace) IsRunAlive(h record.Lock) resource.Tri {
 	alive := ws.IsAlive(h.Owner)
-	st := ws.TeamStore()
+	st := ws.openedStore()
 	if alive == resource.Yes && st != nil && optional.Value(runevents.HasLeftLock(st, h.Execution)) {
 		return resource.No
 	}

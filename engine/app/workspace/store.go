@@ -119,6 +119,13 @@ func (ws *Workspace) StoreWith(o StoreOptions) (Store, error) {
 	return st, nil
 }
 
+// openedStore returns the store, or nil if it is not open.
+func (ws *Workspace) openedStore() Store {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	return ws.store
+}
+
 // StoreAwaitsUpgrade reports whether the team store was opened read-only because its format is older. Plans cannot be
 // saved until the store is upgraded.
 func (ws *Workspace) StoreAwaitsUpgrade() bool { return ws.awaitsUpgrade.Load() }

@@ -151,6 +151,9 @@ func TestTheFailedReleaseOfAnAppIsFinished(t *testing.T) {
 			"--allow-delete", "Queue", "--allow-data-loss", "Queue")
 		p.wantSent("SetTopicAttributes", "DeleteQueue")
 		p.wantReleased("two")
+		if jobs := p.status("jobs"); jobs.Interrupted != nil || jobs.Retry != nil {
+			p.Errorf("the release is still open: %+v", jobs)
+		}
 	})
 }
 
@@ -216,4 +219,23 @@ func (p *pinned) status(stack string) stackinfo.Status {
 	status, err := p.app.StackInfo.Status(p.Context(), p.stack(stack))
 	must(p.T, err)
 	return status
+}
+
+// Only the killed deploy of jobs, and the failed release of the app that has jobs, are unfinished in these stores.
+func TestNoFinishedReleaseIsOpen(t *testing.T) {
+	wantOpen := func(want ...string) func(*pinned) {
+		return func(p *pinned) {
+			stacks, err := p.app.StackInfo.Stacks(p.Context())
+			must(p.T, err)
+			for _, s := range stacks {
+				isOpen := len(s.Open) > 0 || s.NotReached
+				if isOpen && !slices.Contains(want, s.ID.Name) {
+					p.Errorf("%s has open work: %+v", s.ID.Name, s.Open)
+				}
+			}
+		}
+	}
+	t.Run("stacks", func(t *testing.T) { eachPinned(t, wantOpen("jobs")) })
+	t.Run("app", func(t *testing.T) { eachApp(t, wantOpen()) })
+	t.Run("underway", func(t *testing.T) { eachUnderway(t, wantOpen("jobs")) })
 }

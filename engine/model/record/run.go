@@ -163,6 +163,7 @@ const (
 	VerbLetGo    = "let-go"  // finishes an import by deleting the CloudFormation stack
 	VerbMove     = "move"    // locks both stacks while records go from one to the other
 	VerbForget   = "forget"  // drops a record, and leaves its object
+	VerbRestore  = "restore" // turns a tombstone back into a record
 	VerbExport   = "export"  // hands the resources to CloudFormation, and drops their records
 	VerbCancel   = "cancel"  // ends an unfinished export, and keeps the records
 )

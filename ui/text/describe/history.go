@@ -86,11 +86,15 @@ func RunCounts(e *record.Execution) string {
 }
 
 // Unfinished says why a destroy or rollback still has resources to delete.
-func Unfinished(e *record.Execution) string {
-	if Partial(e) {
-		return e.Verb + " left " + words.Count(e.LeftOut+count(e, event.Skipped), "resource")
+// The stack has some resources now. A destroy has left all of those, because a clean-up may have deleted others since.
+func Unfinished(e *record.Execution, resources int) string {
+	if !Partial(e) {
+		return e.Verb + " " + Ended(e)
 	}
-	return e.Verb + " " + Ended(e)
+	if e.Verb != record.VerbDestroy {
+		resources = e.LeftOut + count(e, event.Skipped)
+	}
+	return e.Verb + " left " + words.Count(resources, "resource")
 }
 
 // Gaps says what is no longer known of a past run, or "".

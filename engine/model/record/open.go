@@ -1,0 +1,144 @@
+package record
+
+import "slices"
+
+// This file finds the work that a stack's own runs have left open. Package release adds what other stacks' runs show.
+
+// IsCleanUp reports whether a run deletes only selected resources, such as orphans.
+func (e *Execution) IsCleanUp() bool { return e.Verb == VerbDestroy && len(e.Only) > 0 }
+
+// IsRequest reports whether a run belongs to a deploy, a rollback or a destroy, as a move between stacks may. An answer,
+// such as a recovery or a clean-up, is no request.
+func (e *Execution) IsRequest() bool {
+	isMoveOfDeploy := e.Verb == VerbMove && e.Request != nil
+	return isMoveOfDeploy || (e.appliesPlan() && !e.IsCleanUp())
+}
+
+func (e *Execution) appliesPlan() bool {
+	return e.Verb == VerbDeploy || e.Verb == VerbRollback || e.Verb == VerbDestroy
+}
+
+// CoversStack reports whether a run replaces all that earlier runs asked of its stack. Such a run either finishes
+// their work, or takes that work over.
+func (e *Execution) CoversStack() bool {
+	isForWholeStack := e.appliesPlan() && len(e.Only) == 0
+	return !e.Refused && (isForWholeStack || e.Verb == VerbImport || e.HandsOver())
+}
+
+// LeftOnlyCleanUp reports whether a deploy or rollback has stopped short, but has made all its creates and updates. A
+// team may keep an old table for months, so the list of orphans reports what is left.
+func (e *Execution) LeftOnlyCleanUp() bool {
+	if e.Verb == VerbRollback {
+		hasFailed := e.Counts["failed"]+e.Counts["uncertain"] > 0
+		return e.Counts["blocked"] > 0 && !hasFailed && !e.ChangesLeft && !e.Refused
+	}
+	isLive := e.WentLive() || e.DeletesBlocked || e.CleanUpLeft || e.OutputsFailed
+	return e.Verb == VerbDeploy && e.HasStoppedShort() && isLive
+}
+
+func (e *Execution) hasSucceeded() bool { return !e.HasStoppedShort() || e.LeftOnlyCleanUp() }
+
+// IsSuccessfulDeploy reports whether a deploy has made the creates and updates of all resources that it selected.
+func (e *Execution) IsSuccessfulDeploy() bool { return e.Verb == VerbDeploy && e.hasSucceeded() }
+
+// IsAutomaticRollbackOf reports whether a run is a rollback that a deploy has started itself.
+func (e *Execution) IsAutomaticRollbackOf(deployed *Execution) bool {
+	askedForRollback := deployed.Request != nil && deployed.Request.RollsBack()
+	if e.Of != deployed.ID || !askedForRollback {
+		return false
+	}
+	if e.Release == nil || deployed.Release == nil { // Releases up to 9a74cc00 stored none.
+		return e.Release == deployed.Release && e.Owner == deployed.Owner
+	}
+	return e.Release.ID == deployed.Release.ID
+}
+
+// UndoneAutomaticallyBy returns the deploy that has started a run as its rollback, or nil. runs are those of its stack.
+func UndoneAutomaticallyBy(run *Execution, runs []Execution) *Execution {
+	if run.Of == "" {
+		return nil
+	}
+	for i := range slices.Backward(runs) {
+		if run.IsAutomaticRollbackOf(&runs[i]) {
+			return &runs[i]
+		}
+	}
+	return nil
+}
+
+// RecentRuns returns a stack's runs from its fifth newest successful deploy on. Any work from before that deploy is
+// given up, because a team that has moved on must not be reminded of it, and the store may no longer have its templates.
+func RecentRuns(runs []Execution) []Execution {
+	deploys := 0
+	for i := range slices.Backward(runs) {
+		if runs[i].IsSuccessfulDeploy() {
+			deploys++
+		}
+		if deploys == KeptDeploys {
+			return runs[i:]
+		}
+	}
+	return runs
+}
+
+// OpenRuns returns the runs that have stopped short, and whose work no later run of the stack has ended or taken over,
+// the newest first. An automatic rollback belongs to its deploy, so it is never returned and ends nothing.
+func OpenRuns(runs []Execution) (open []*Execution) {
+	runs = RecentRuns(runs)
+	var later laterRuns
+	for i := range slices.Backward(runs) {
+		run := &runs[i]
+		if UndoneAutomaticallyBy(run, runs[:i]) != nil {
+			continue
+		}
+		if run.HasStoppedShort() && !later.end(run) {
+			open = append(open, run)
+		}
+		if run.CoversStack() {
+			break
+		}
+		later.add(run)
+	}
+	return open
+}
+
+// laterRuns sums up the runs that follow a run, none of which covers the stack.
+type laterRuns struct {
+	exist      bool
+	hasRequest bool       // even a refused one
+	hasChange  bool       // a plan has run, even that of a clean-up
+	hasDeploy  bool       // a deploy has run
+	finished   [][]string // the resources of each successful request
+}
+
+func (l *laterRuns) add(run *Execution) {
+	hasRun := run.appliesPlan() && !run.Refused
+	l.exist = true
+	l.hasRequest = l.hasRequest || run.IsRequest()
+	l.hasChange = l.hasChange || hasRun
+	l.hasDeploy = l.hasDeploy || (hasRun && run.Verb == VerbDeploy)
+	if hasRun && run.IsRequest() && run.hasSucceeded() {
+		l.finished = append(l.finished, run.Only)
+	}
+}
+
+// end reports whether the later runs end the work of a run that has stopped short.
+func (l *laterRuns) end(run *Execution) bool {
+	removes := run.Verb == VerbDestroy || run.Verb == VerbRollback
+	includesRun := func(only []string) bool {
+		return !slices.ContainsFunc(run.Only, func(id string) bool { return !slices.Contains(only, id) })
+	}
+	switch {
+	case run.IsCleanUp(): // It needs a recovery at most, because its resources are still listed as orphans.
+		return l.exist
+	case !run.IsRequest():
+		return true
+	case run.Refused:
+		return l.hasRequest
+	case run.LeftOnlyCleanUp():
+		return l.hasChange
+	case removes && l.hasDeploy:
+		return true
+	}
+	return len(run.Only) > 0 && slices.ContainsFunc(l.finished, includesRun)
+}

@@ -1,0 +1,198 @@
+package release
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+)
+
+// This file has the rules by which later commands end open work. record.OpenRuns has those that need only one stack.
+
+// laterRequests sums up the commands that follow a command. ReadOpenWork adds them from the newest to the oldest.
+type laterRequests struct {
+	v    record.View
+	work *OpenWork
+
+	isCovered   map[record.StackID]bool      // a run has covered the stack
+	unchangedAt map[record.StackID]time.Time // when a command without --only last found the stack unchanged
+	isDeployed  map[record.StackID]bool      // even with --only, and whatever the result
+	successes   map[record.StackID]int       // the number of successful deploys
+	appStacks   map[record.StackID][]string  // as the stack's newest deploy recorded them
+	undoneSince map[record.StackID]time.Time // a rollback or destroy has undone the runs that began after this time
+	undoneRuns  []string                     // those passed to "rollback --release"
+
+	log *deployLog // nil until it is needed
+}
+
+func newLaterRequests(v record.View, work *OpenWork) *laterRequests {
+	return &laterRequests{
+		v:           v,
+		work:        work,
+		isCovered:   map[record.StackID]bool{},
+		unchangedAt: map[record.StackID]time.Time{},
+		isDeployed:  map[record.StackID]bool{},
+		successes:   map[record.StackID]int{},
+		appStacks:   map[record.StackID][]string{},
+		undoneSince: map[record.StackID]time.Time{},
+	}
+}
+
+func (l *laterRequests) add(r *request) {
+	for _, run := range lists.Filter(r.runs, func(run *record.Execution) bool { return !run.Refused }) {
+		l.addRun(run)
+	}
+	// A stack without changes gets no run. Any other stack is pending, or has at least a refused run.
+	if !r.runs[0].IsRequest() || r.isLimited() {
+		return
+	}
+	for _, m := range r.membersWithout(r.runs) {
+		if !m.Pending && r.began().After(l.unchangedAt[m.Stack]) {
+			l.unchangedAt[m.Stack] = r.began()
+		}
+	}
+}
+
+func (l *laterRequests) addRun(run *record.Execution) {
+	stack := run.Stack
+	l.isCovered[stack] = l.isCovered[stack] || run.CoversStack()
+	if run.IsSuccessfulDeploy() {
+		l.successes[stack]++
+	}
+	if run.Verb == record.VerbDeploy && !l.isDeployed[stack] {
+		l.isDeployed[stack] = true
+		l.appStacks[stack] = run.Basis.AppStacks
+	}
+	if run.Release.IsRollback() {
+		l.undoneRuns = append(l.undoneRuns, run.Release.Undoes)
+	}
+	removes := run.Verb == record.VerbRollback || run.Verb == record.VerbDestroy
+	if removes && run.CoversStack() {
+		since := returnsTo(run, l.work.runs[stack])
+		if known, isKnown := l.undoneSince[stack]; !isKnown || since.Before(known) {
+			l.undoneSince[stack] = since
+		}
+	}
+}
+
+// returnsTo returns when the deploy began that a rollback returns to. It is zero if there is none, as for a destroy.
+func returnsTo(run *record.Execution, runs []record.Execution) time.Time {
+	runs = record.RecentRuns(runs)
+	target := indexOf(runs, run.Basis.AsOf)
+	if run.Basis.AsOf == "" {
+		target = record.CompleteBefore(runs, indexOf(runs, run.Of))
+	}
+	if target < 0 {
+		return time.Time{}
+	}
+	return runs[target].Began
+}
+
+// judge finds the stacks that still wait for a command.
+func (l *laterRequests) judge(r *request) error {
+	r.isOld = slices.ContainsFunc(r.members(), func(m record.Member) bool { return l.successes[m.Stack] >= record.KeptDeploys })
+	if r.isOld {
+		return nil
+	}
+	var waiting []record.StackID
+	for _, m := range r.membersWithout(lists.Filter(r.runs, ranPlan)) {
+		if !m.Pending || l.hasReached(r, m.Stack) {
+			continue
+		}
+		isGone, err := l.isDestroyed(r.verb(), m.Stack)
+		if err != nil {
+			return err
+		}
+		if !isGone {
+			waiting = append(waiting, m.Stack)
+		}
+	}
+	if len(waiting) == 0 {
+		return nil
+	}
+	isGivenUp, err := l.givesUp(r)
+	if isGivenUp || err != nil {
+		return err
+	}
+	for _, m := range r.members() {
+		if app := l.appStacks[m.Stack]; len(app) > 0 {
+			waiting = lists.Filter(waiting, func(stack record.StackID) bool { return slices.Contains(app, stack.Name) })
+		}
+	}
+	r.waiting = waiting
+	return nil
+}
+
+// hasReached reports whether a later command has done in a stack what a command never started. The store does not say
+// which of that stack's resources a command with --only had selected, so any deploy stands in for such a command.
+func (l *laterRequests) hasReached(r *request, stack record.StackID) bool {
+	wasUnchanged := l.unchangedAt[stack].After(r.runs[0].Began)
+	return l.isCovered[stack] || wasUnchanged || (l.isDeployed[stack] && r.isLimited())
+}
+
+// isDestroyed reports whether a command with a verb is a destroy that has nothing left to do in a stack.
+func (l *laterRequests) isDestroyed(verb string, stack record.StackID) (bool, error) {
+	if verb != record.VerbDestroy {
+		return false, nil
+	}
+	records, bad, err := l.v.Records(stack)
+	if err != nil || len(records)+len(bad) > 0 {
+		return false, err
+	}
+	_, isLocked, err := l.v.Lock(stack)
+	return !isLocked && err == nil, record.SkipDamaged(err)
+}
+
+// givesUp reports whether the later commands show that the user no longer wants the rest of a command.
+func (l *laterRequests) givesUp(r *request) (bool, error) {
+	if r.verb() != record.VerbDeploy {
+		return slices.ContainsFunc(r.members(), func(m record.Member) bool { return l.isDeployed[m.Stack] }), nil
+	}
+	isUndone := func(run *record.Execution) bool {
+		since, isKnown := l.undoneSince[run.Stack]
+		return isKnown && run.Began.After(since)
+	}
+	staysLive := func(run *record.Execution) bool { return run.IsSuccessfulDeploy() && !isUndone(run) }
+	if slices.ContainsFunc(r.runs, isUndone) && !slices.ContainsFunc(r.runs, staysLive) {
+		return true, nil
+	}
+	return l.rollsBackReleaseOf(r)
+}
+
+// rollsBackReleaseOf reports whether a later "rollback --release" has named any attempt of a deploy's release.
+func (l *laterRequests) rollsBackReleaseOf(r *request) (bool, error) {
+	deployed := cmp.Or(lists.Filter(r.runs, isDeployOfRelease)...)
+	if len(l.undoneRuns) == 0 || deployed == nil {
+		return false, nil
+	}
+	if l.log == nil || l.log.attemptOf[deployed.ID] == nil {
+		log, err := readDeployLog(l.v, deployed.Stack)
+		if err != nil {
+			return false, record.SkipDamaged(err)
+		}
+		l.log = log
+	}
+	return slices.ContainsFunc(l.undoneRuns, func(id string) bool {
+		undone := l.log.attemptOf[id]
+		return undone != nil && slices.Contains(l.log.releaseOf(undone), l.log.attemptOf[deployed.ID])
+	}), nil
+}
+
+// dropEndedRuns removes a stack's open runs whose work has ended without a later run. All commands must have been added.
+func (l *laterRequests) dropEndedRuns(stack record.StackID) error {
+	var open []*record.Execution
+	for _, run := range l.work.open[stack] {
+		wasUnchanged := l.unchangedAt[stack].After(run.Began) && owesChanges(run)
+		isGone, err := l.isDestroyed(run.Verb, stack)
+		if err != nil {
+			return err
+		}
+		if !wasUnchanged && !isGone {
+			open = append(open, run)
+		}
+	}
+	l.work.open[stack] = open
+	return nil
+}
