@@ -13,7 +13,7 @@ import (
 // known reports whether a type is supported; nil accepts all.
 func (s *Store) Check(ctx context.Context, known func(typ string) bool) ([]record.Flaw, error) {
 	c := &checker{known: known, records: map[string]record.Record{}, live: map[string]bool{}, ids: map[string]bool{},
-		steps: map[uint64]bool{}, runs: map[string]bool{}}
+		removed: map[string]bool{}, steps: map[uint64]bool{}, runs: map[string]bool{}}
 	err := s.readSnapshot(ctx, func(v *view) error {
 		c.view = v
 		for _, check := range []func() error{c.checkRecords, c.checkClaims, c.checkClaimIndex, c.checkTombstones, c.checkJournal,
@@ -40,6 +40,7 @@ type checker struct {
 	records map[string]record.Record // readable records by key, without their values
 	live    map[string]bool          // resources with a record, readable or not
 	ids     map[string]bool          // resources that ever had a record
+	removed map[string]bool          // resources whose last step is a run's drop of a record
 	steps   map[uint64]bool          // numbers of the journal
 	runs    map[string]bool          // runs that the store mentions
 }

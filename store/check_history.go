@@ -61,6 +61,7 @@ func (c *checker) checkJournal() error {
 		func(f record.Flaw, s record.StackID, rest string, step *record.Step) {
 			c.runs[step.Execution] = true
 			c.ids[resourceName(s, step.ID)] = true
+			c.removed[resourceName(s, step.ID)] = step.Name == record.StepDropped(step.ID)
 			f.Kind = record.FlawJournal
 			f.ID = step.ID
 			f.Gen = step.Gen

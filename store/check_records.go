@@ -152,7 +152,8 @@ func describeRecord(key string) string {
 	return fmt.Sprintf("%s generation %d of stack %s", id, gen, s)
 }
 
-// checkReferences verifies each record's dependencies and its journal step.
+// checkReferences verifies each record's dependencies and its journal step. A dependency that a run has removed is no
+// flaw, because a policy that stays with its data outlives the other resources that it mentions (S25).
 func (c *checker) checkReferences() error {
 	return c.scan(bucketRecords, "", "", func(key string, _ []byte) error {
 		r, usable := c.records[key]
@@ -160,7 +161,7 @@ func (c *checker) checkReferences() error {
 			return nil
 		}
 		for _, d := range r.DependsOn {
-			if c.live[resourceName(r.Stack, d.ID)] {
+			if name := resourceName(r.Stack, d.ID); c.live[name] || c.removed[name] {
 				continue
 			}
 			f := flawAt(record.FlawDependency, bucketRecords, key)
