@@ -102,7 +102,7 @@ func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 	if !hasAppRow && st.releaseFailedHere() {
 		text = words.Join(": ", text, briefCause(st.cause()))
 	}
-	if st.keepsFailedRelease() && st.state() == planned {
+	if st.needsUser() && st.state() == planned {
 		style = stateStyles[interrupted]
 	}
 	if st.word != st.ID.Name { // another stack has the same name
