@@ -98,12 +98,12 @@ func TestATimeoutLetsAFunctionGetItsNewCode(t *testing.T) {
 	})
 }
 
-func TestARollbackOfUpdatesDoesNotWaitForAFunctionsNewCode(t *testing.T) {
+func TestAFunctionGetsItsNewCodeBeforeARollbackOfUpdates(t *testing.T) {
 	testtool.Long(t)
 	inStopWorld(t, func(w *stopWorld) {
 		w.flags = undoOnFailure
 		result := w.stopBeforeNewCode(stopByFailure, "")
-		w.wantResult(result, "Function", event.Failed)
+		w.wantResult(result, "Function", event.Done)
 		w.wantLive(sampleResources("Function", 1))
 	})
 }

@@ -1,0 +1,100 @@
+package scenarios
+
+import (
+	"fmt"
+	"testing"
+
+	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// planTopics plans a stack that has one topic for each display name.
+func (w world) planTopics(stack string, titles ...string) *prepare.Change {
+	w.Helper()
+	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.writeTopics(stack, titles...)})
+	w.Must(err)
+	return change
+}
+
+func (w world) writeTopics(stack string, titles ...string) (path string) {
+	text := "Resources:\n"
+	for i, title := range titles {
+		text += fmt.Sprintf("  Topic%d: {Type: AWS::SNS::Topic, Properties: {DisplayName: %s}}\n", i, title)
+	}
+	return w.WriteFile(stack+".yaml", text)
+}
+
+func (w world) deployTopics(stack string, titles ...string) record.StackID {
+	w.Helper()
+	change := w.planTopics(stack, titles...)
+	w.Apply(change, rig.Approved(change), deploy.ExitDone)
+	return change.Plan.Stack
+}
+
+// wantOvertaken checks the refusal of a plan, and that the stack has exactly one refused run, which is its last.
+func (w world) wantOvertaken(err error, stack record.StackID, id string) {
+	w.Helper()
+	if err == nil || workspace.ExitCode(err) != deploy.ExitBlocked {
+		w.Fatalf("the plan was not refused: %v", err)
+	}
+	w.wantText(err.Error(), words.PlanOvertaken.With(id, stack.Name).String())
+	runs, err := w.App.Runs(w.Context(), stack)
+	w.Must(err)
+	if !runs[len(runs)-1].Refused || runs[len(runs)-2].Refused {
+		w.Errorf("the runs do not end with one refusal: %+v", runs)
+	}
+}
+
+// S17
+func TestAPlanThatIsOvertakenAtThePromptSendsNothing(t *testing.T) {
+	inWorld(t, func(w world) {
+		stack := w.deployTopics("club", "a", "a")
+		mine := w.planTopics("club", "mine", "a")
+		w.deployTopics("club", "a", "theirs")
+		_, err := rig.Apply(w.Context(), w.App, mine, rig.Approved(mine), prepare.Control{})
+		w.wantOvertaken(err, stack, "Topic1")
+		w.wantText(err.Error(), "Next: reclaim deploy ")
+		w.wantSent("SetTopicAttributes", 1)
+	})
+}
+
+// S17
+func TestADestroyIsRefusedIfTheStackHasGainedAResource(t *testing.T) {
+	inWorld(t, func(w world) {
+		stack := w.deployTopics("club", "a")
+		destroy, err := rig.PlanDestroy(w.Context(), w.App, stack)
+		w.Must(err)
+		w.deployTopics("club", "a", "theirs")
+		_, err = rig.Apply(w.Context(), w.App, destroy, rig.Approved(destroy), prepare.Control{})
+		w.wantOvertaken(err, stack, "Topic1")
+		w.wantSent("DeleteTopic", 0)
+	})
+}
+
+// S17
+func TestAnOvertakenStackWithoutChangesLeavesItsReleaseUnfinished(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.deployTopics("data", "a")
+		web := w.deployTopics("web", "a")
+		w.writeTopics("data", "mine")
+		app := w.WriteFile("reclaim.yaml", "stacks: {data: {template: data.yaml}, web: {template: web.yaml}}")
+		w.App.Parallel = 1 // The stacks run in order.
+		inv := command.Invocation{Verb: command.Deploy, Targets: []string{app}, Allow: command.Allow{Yes: true}}
+		plans, err := w.App.Planner.Open(w.Context(), inv)
+		w.Must(err)
+		proposal, err := w.App.Runner.Propose(w.Context(), plans)
+		w.Must(err)
+
+		w.deployTopics("web", "theirs")
+		var last *runner.StackRun
+		_, err = w.App.Runner.Run(w.Context(), proposal, runner.Hooks{Ended: func(r *runner.StackRun) { last = r }})
+		w.Must(err)
+		w.wantOvertaken(last.Err, web, "Topic0")
+	})
+}
