@@ -95,9 +95,9 @@ func TestTheScreenAfterEachAnswerOfARecoveryAgreesWithStatusAndTheCloud(t *testi
 			want[id] = "?"
 		}
 		got := u.rowsOfRun()
-		if got["warning"] != "" { // The only expected warning is about a kept resource that differs from its template.
+		if got["caveat"] != "" { // The only expected caveat is about a kept resource that differs from its template.
 			u.sees("The resource is kept")
-			want["warning"] = "!"
+			want["caveat"] = "!"
 		}
 		if fmt.Sprint(got) != fmt.Sprint(want) {
 			u.Errorf("rows %v, want %v", got, want)
