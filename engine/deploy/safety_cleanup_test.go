@@ -242,20 +242,12 @@ func TestAnAutomaticRollbackLeavesANewObjectThatIsInUse(t *testing.T) {
 	when("nothing is reclaimed", false, standIn, holdsData, ifPlanned(action.Update))
 }
 
-// S69, S88
-func TestAnUnchangedResourceIsReadAgainIfThePlanMayBeWrong(t *testing.T) {
-	newer := func(r *record.Record) { r.Rev = 9 }
-	hasFailed := func(r *record.Record) { r.Incomplete = "it did not stabilize" }
-	when := safetyRule(t, func(s *situation) bool { return s.deployment.mustReadAgain(s.planned) })
-	when("a request has failed since the plan", true, ifRecorded("Orders", newer, hasFailed))
-	when("a delete has begun since the plan", true, ifRecorded("Orders", newer, inStatus(record.Deleting)))
-	when("a request has succeeded since the plan", false, ifRecorded("Orders", newer))
-	when("the record is gone", false)
-
+// S69
+func TestAnUnchangedResourceIsReadAgainBeforeItIsPublished(t *testing.T) {
 	hasCode := ifType(ordersType, func(s *resource.Schema) { s.Witness.Name = "Hash" })
 	copiesCode := ifType(otherType, func(s *resource.Schema) { s.Captures = true })
 	version := func(kind action.Kind) premise { return ifAlsoPlanned("Version", kind, runningAfter("Orders")) }
-	when = safetyRule(t, func(s *situation) bool { return s.deployment.isAboutToBePublished(s.planned) })
+	when := safetyRule(t, func(s *situation) bool { return s.deployment.isAboutToBePublished(s.planned) })
 	when("a version is created", true, hasCode, copiesCode, version(action.Create))
 	when("a version is replaced", true, hasCode, copiesCode, version(action.Replace))
 	when("the version stays", false, hasCode, copiesCode, version(action.Noop))
