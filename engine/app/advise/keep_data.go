@@ -29,8 +29,8 @@ func (a *Adviser) addLettingGo(ctx context.Context, advice *command.Suggestions,
 		return
 	}
 	merged := rewritten.Merged()
-	stay := lists.Where(merged.Items, (*plan.Item).LetsGo)
-	slices.SortStableFunc(stay, func(x, y *plan.Item) int { return min(len(x.Serves), 1) - min(len(y.Serves), 1) })
+	answered := lists.Where(merged.Items, func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantLetGo) })
+	stay := slices.Concat(answered, lists.Where(merged.Items, (*plan.Item).LetsGo)) // The data is listed before its parts.
 	table := merged.Names()
 	names := lists.Unique(lists.Map(stay, func(it *plan.Item) string { return table.Typed(it.ID) }))
 	keeping := stackinfo.Remarked(a.suggestPartsWithApprovals(run, rewritten), words.LeavesUnmanaged, workspace.ShortList(names))
