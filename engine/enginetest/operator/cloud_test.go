@@ -68,7 +68,8 @@ func pictureOf(cloud *awssim.Server) picture {
 		if r.Type == "AWS::CloudFormation::Stack" {
 			continue
 		}
-		p[r.ID] = object{madeBy: r.MadeBy, settings: encode(r.Model), hasData: r.Type == "AWS::SecretsManager::Secret", user: userOf(r)}
+		hasData := r.Type == "AWS::SecretsManager::Secret" || r.Type == "AWS::SQS::Queue"
+		p[r.ID] = object{madeBy: r.MadeBy, settings: encode(r.Model), hasData: hasData, user: userOf(r)}
 	}
 	return p
 }

@@ -60,6 +60,11 @@
 // step, the operator may then state which resources have moved, and that no others have. The operator stops at a
 // suggestion that asks for a revert or a fix first, because that commit is a person's decision.
 //
+// In every third story, the operator keeps the data that it removes, and takes a suggestion that lets go wherever there
+// is one. Such a story ends with a queue that is released and removed again. The pipeline must get that release and the
+// next through, and the queue must keep its Deny policy and be listed as an orphan. In the other stories, the operator
+// passes over those suggestions.
+//
 // # Checks
 //
 // After each command, safety_checks_test.go checks the cloud:

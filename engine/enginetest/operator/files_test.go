@@ -22,6 +22,7 @@ type project struct {
 	guarded  bool // the first commit forbids to replace or delete a table, and all later ones lift that
 
 	hasService bool // see service
+	keepsData  bool // the operator lets go of removed data where it can
 }
 
 // namePrefix stands before the path in the name of a stack of a named project.
@@ -58,6 +59,9 @@ func (p project) files(c commit, broken ...string) map[string]tree {
 		template := c.template(p, stack)
 		if slices.Contains(broken, stack) {
 			template["Outputs"].(tree)["Typo"] = tree{"Value": tree{"Ref": "Nothing"}}
+		}
+		if c.hasQueue && stack == queueStack {
+			addQueue(template)
 		}
 		if p.hasService {
 			c.addService(template, stack)

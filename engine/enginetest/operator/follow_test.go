@@ -69,6 +69,8 @@ type course struct {
 	opening line   // the first command, which may only plan
 	own     line   // the operator's command to carry the wish out, without approvals
 
+	keepsData bool // see project
+
 	planned  []move   // the moves of the last plan, which a deploy of its file does not name again
 	hasTried bool     // some command was to change something
 	futile   []string // the commands that have changed nothing, since the last one that did
@@ -77,7 +79,7 @@ type course struct {
 
 // newCourse writes the operator's own commands. more are flags for both the plan and the deploy.
 func (op *operator) newCourse(w wish, more []string) *course {
-	c := &course{wish: w, own: w.run, opening: w.run}
+	c := &course{wish: w, own: w.run, opening: w.run, keepsData: op.project.keepsData}
 	if w.isRollback() {
 		return c
 	}
@@ -178,7 +180,7 @@ func (op *operator) carryOut(c *course, s suggestion) ending {
 
 // choose returns the command to run after the last one, or else how the course ends.
 func (c *course) choose() (suggestion, ending) {
-	offered := c.last.advice().suggestions()
+	offered := c.preferred(c.last.advice().suggestions())
 	if c.saved && c.hasTried {
 		offered = lists.Or(offered, c.last.newPlans())
 	}

@@ -54,7 +54,7 @@ var unattended = []string{"--yes", "--scope", scope}
 // its edits did not mean to lose, or moves what they did not move.
 func (op *operator) consider(c *course, s suggestion) (o order, isAccepted bool) {
 	records := op.records()
-	p := planIn(op.read(s.preview()))
+	p := planIn(op.read(s.preview())).withLetGo(s)
 	o = order{args: s.line, source: c.source, moves: slices.Concat(s.moves(c.stack), c.planned), licence: licence{app: shop, shown: p}}
 	if c.goesBack() {
 		earlier := op.releaseOf(c.stack, p.asOf[c.stack])

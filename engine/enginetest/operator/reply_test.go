@@ -103,7 +103,8 @@ func (a advice) suggestions() []suggestion {
 }
 
 func asksForCommit(text string) bool {
-	return testtool.Says(text, words.RollbackCannotFinish.With()) || testtool.Says(text, words.RollbackKeepsNewResources.With())
+	remarks := []words.Code{words.RollbackCannotFinish, words.RollbackKeepsNewResources, words.RevertToKeep}
+	return slices.ContainsFunc(remarks, func(remark words.Code) bool { return testtool.Says(text, remark.With()) })
 }
 
 // An outcome is the result of a run.

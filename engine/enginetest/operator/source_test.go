@@ -82,11 +82,12 @@ func (m move) String() string { return m.from.String() + "=" + m.to.String() }
 type commit struct {
 	resources []resource
 	moved     []move // the entries of reclaim.yaml
+	hasQueue  bool   // see addQueue
 	service
 }
 
 func (c commit) clone() commit {
-	return commit{slices.Clone(c.resources), slices.Clone(c.moved), c.service}
+	return commit{slices.Clone(c.resources), slices.Clone(c.moved), c.hasQueue, c.service}
 }
 
 // find returns the resource with a number, or nil.

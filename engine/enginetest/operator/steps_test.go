@@ -92,6 +92,8 @@ func (op *operator) take(s step) {
 		op.releaseAndUndo(s)
 	case releaseAndRevert:
 		op.releaseAndRevert(s)
+	case keepQueue:
+		op.keepQueue(s)
 	case savePlan:
 		op.saved = op.savePlan(op.deploying("", s.manner))
 	case deploySaved:

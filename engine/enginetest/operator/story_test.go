@@ -47,6 +47,7 @@ const (
 	releaseAndUndo   // likewise, but the operator approves no loss of data
 	failAndUndo      // likewise, after a deploy that fails and rolls back automatically
 	releaseAndRevert // the app is deployed, and then the previous commit, without an approval to lose data
+	keepQueue        // a queue is released and removed, and the operator keeps it
 )
 
 // A manner is how a command is given, and how it fares. The zero value is a careful operator on a good day.
@@ -126,6 +127,10 @@ func drawStory(seed uint64) story {
 	}
 	if d.oneIn(2) {
 		s.steps = slices.Insert(s.steps, choose([]int{0, 0, len(s.steps)}, d.Int()), d.incident(s.hasService)...)
+	}
+	s.keepsData = seed%3 == 0
+	if s.keepsData {
+		s.steps = append(s.steps, step{action: keepQueue, target: d.Int()})
 	}
 	return s
 }
