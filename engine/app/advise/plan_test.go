@@ -45,7 +45,8 @@ func TestWhichCommandsFollowAPlan(t *testing.T) {
 		"what may have moved goes only with --move none": {items: []plan.Item{inDoubt}, replanned: []plan.Item{removal("Topic")},
 			want: []string{"deploy shop.yaml --move none --allow-delete Topic"}},
 		"a possible rename comes before the loss": {items: []plan.Item{create("Baskets"), edited},
-			want: []string{"plan shop.yaml --move Carts=Baskets", "deploy shop.yaml --allow-data-loss Carts --allow-delete Carts"}},
+			want: []string{"plan shop.yaml --move Carts=Baskets", "deploy shop.yaml --allow-data-loss Carts --allow-delete Carts",
+				"deploy shop.yaml --decide Carts=let-go"}},
 	} {
 		change := deployOf(c.items...)
 		change.PlanWith = func(context.Context, prepare.Variation) (*plan.Plan, error) {
