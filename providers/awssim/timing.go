@@ -145,6 +145,9 @@ func (s *Server) take(name bucket, limit rateLimit, now time.Time, n int) bool {
 	return s.buckets[name].AllowN(now, n)
 }
 
+// restAPILimit is that of all operations together, from "Amazon API Gateway quotas" in the developer guide.
+var restAPILimit = rateLimit{service: "apigateway", calls: "of handlers", perSecond: 10, burst: 40}
+
 const tooManyRequests = "Too Many Requests (Service: ApiGateway, Status Code: 429)"
 
 // restAPICalls returns how many calls a handler needs at least to write a model. API Gateway has separate operations
@@ -163,6 +166,5 @@ func (s *Server) overRestAPILimit(c *call, typeName string, calls int) bool {
 	if !s.cfg.LikeAWS || !strings.HasPrefix(typeName, "AWS::ApiGateway::") {
 		return false
 	}
-	limit := timing().rates[slices.IndexFunc(timing().rates, func(l rateLimit) bool { return l.service == "rest-api-handlers" })]
-	return !s.take(bucket{c.account, c.region, limit.service, limit.calls}, limit, c.now, calls)
+	return !s.take(bucket{c.account, c.region, restAPILimit.service, restAPILimit.calls}, restAPILimit, c.now, calls)
 }
