@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -98,11 +99,13 @@ func (d *watchedDeploy) readRuns(ws *workspace.Workspace) (runs []record.Executi
 			return nil, record.SkipDamaged(err)
 		}
 		for _, run := range runs {
-			p, err := plan.Find(v, run.Plan)
+			p, err := plan.Load(v, run.Plan)
 			if err != nil {
 				return nil, err
 			}
-			plans = append(plans, p)
+			// A team store that awaits its upgrade saves no plan.
+			unsaved := &plan.Plan{Stack: run.Stack, MadeAt: run.Began, Template: plan.TemplateRef{Path: run.Template}}
+			plans = append(plans, cmp.Or(p, unsaved))
 		}
 		return plans, nil
 	})
