@@ -211,8 +211,9 @@ type orphanFinder struct {
 	named   *Named
 	running bool // a run is under way
 
-	destroy   *record.Execution // the stack's open destroy, or nil
-	laterVerb map[string]string // by the ID of each run after destroy
+	destroy  *record.Execution // the stack's open destroy, or nil
+	restores []string          // the runs that have reclaimed a tombstone since
+	hasMoved bool              // a move between stacks has run since
 }
 
 // findOpenDestroy sets f.destroy if the newest open request is a destroy. It skips refused runs, because a destroy that
@@ -224,20 +225,21 @@ func (f *orphanFinder) findOpenDestroy(runs []record.Execution) {
 		return
 	}
 	f.destroy = newest
-	f.laterVerb = map[string]string{}
 	for _, run := range slices.Backward(runs) {
 		if run.ID == newest.ID {
 			break
 		}
-		f.laterVerb[run.ID] = run.Verb
+		if run.Verb == record.VerbRestore {
+			f.restores = append(f.restores, run.ID)
+		}
+		f.hasMoved = f.hasMoved || run.Verb == record.VerbMove
 	}
 }
 
 // isLeft reports whether an open destroy has left a record. The user wants a resource that was reclaimed or moved into
 // the stack since.
 func (f *orphanFinder) isLeft(r *record.Record) bool {
-	isLaterMove := func(d record.Departure) bool { return f.laterVerb[d.Execution] == record.VerbMove }
-	isWanted := f.laterVerb[r.CreatedBy] == record.VerbRestore || slices.ContainsFunc(r.MovedFrom, isLaterMove)
+	isWanted := slices.Contains(f.restores, r.CreatedBy) || (f.hasMoved && r.MovedIn())
 	return f.destroy != nil && !isWanted
 }
 
