@@ -34,8 +34,8 @@ func (i *Item) isUndeletable() bool {
 }
 
 // LetGo returns a copy of the plan that retains the resources with these logical IDs, their parts, and the removed
-// resources that they use. It returns p itself if nothing changes. A copy has no fingerprint yet. The error is a refusal
-// that gives the reason.
+// resources that they use. It returns p itself if nothing changes. A copy has no fingerprint yet. The error gives the
+// reason. It is a refusal, unless the plan would keep the resource anyway.
 func (p *Plan) LetGo(ids []string) (*Plan, error) {
 	if len(ids) == 0 {
 		return p, nil
@@ -49,9 +49,14 @@ func (p *Plan) LetGo(ids []string) (*Plan, error) {
 		}
 		isChanged = true
 		why := rewritten.retain(it, nil)
-		if !why.IsZero() {
-			return nil, words.CannotLetGo.With(it.ID, why).AsRefusal()
+		if why.IsZero() {
+			continue
 		}
+		err := words.CannotLetGo.With(it.ID, why)
+		if !it.Removal && it.Intended() != action.Replace { // The answer is a mistake, like the name of no resource.
+			return nil, err
+		}
+		return nil, err.AsRefusal()
 	}
 	if !isChanged {
 		return p, nil

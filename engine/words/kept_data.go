@@ -15,7 +15,8 @@ var (
 	DecideOnlyLetGo = define("approval.decide-destroy", "--decide %1: destroy accepts only the answer let-go")
 	CannotLetGo     = define("kept.refused", "%1 cannot be let go, so nothing was sent. %2")
 	NotRemoved      = define("kept.not-removed",
-		"The template still has %1. To stop managing it, remove it from the template too")
+		"The template still has %1. To stop managing it, remove it from the template too. To give an "+
+			"answer for an uncertain create, use reclaim recover")
 	LetGoOfReplaced = define("kept.replaced",
 		"%1 is replaced. To keep the old resource, deploy UpdateReplacePolicy: Retain before the replacement")
 	LetGoOfGuarded = define("kept.guarded",
