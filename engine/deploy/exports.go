@@ -35,7 +35,8 @@ func (d *deployment) guardExports(ctx context.Context) error {
 	if err := d.readHistory(ctx); err != nil {
 		return fmt.Errorf("read the outputs of %s: %w", d.stack, err)
 	}
-	if err := planner.RecheckImports(record.LatestOfAll(ctx), d.env.forPlan(), d.req.Plan); err != nil {
+	// Acquire has refreshed every stack since it stored the lock, so this read sees each earlier withdrawal (S62).
+	if err := planner.RecheckImports(ctx, d.env.forPlan(), d.req.Plan); err != nil {
 		return err
 	}
 	doomed := d.doomed()
