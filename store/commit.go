@@ -219,7 +219,7 @@ func (c *committer) call(b *batch, j *job) (err error) {
 			b.dirty = true
 		}
 	}()
-	t := &tx{view: view{tx: b.btx, path: c.store.path, caches: decodeCaches{runs: c.store.caches.runs}}, batch: b, fence: j.fence}
+	t := &tx{view: view{tx: b.btx, path: c.store.path, caches: decodeCaches{lists: c.store.caches.lists}}, batch: b, fence: j.fence}
 	if err := t.check(c.store); err != nil {
 		return err
 	}

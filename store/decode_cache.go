@@ -10,44 +10,34 @@ import (
 // tombstones of all other stacks, so decoding them every time would make its cost grow with the square of the app. The
 // zero value keeps nothing.
 type decodeCaches struct {
-	runs       *decodeCache[record.Execution]
-	records    *decodeCache[record.Record]
-	tombstones *decodeCache[record.Tombstone]
+	records *recordCache
+	lists   *listCache
 }
 
-func newDecodeCaches() decodeCaches {
-	return decodeCaches{
-		runs:       &decodeCache[record.Execution]{clone: (*record.Execution).Clone},
-		records:    &decodeCache[record.Record]{clone: func(r *record.Record) record.Record { return *r.Clone() }},
-		tombstones: &decodeCache[record.Tombstone]{clone: (*record.Tombstone).Clone},
-	}
+// A recordCache uses a record again only while its stored bytes are the same, so it is never out of date.
+type recordCache struct {
+	byKey sync.Map // of *cachedRecord
 }
 
-// A decodeCache uses a value again only while its stored bytes are the same, so it is never out of date. Each reader gets a clone.
-type decodeCache[T any] struct {
-	clone func(*T) T
-	byKey sync.Map // of *cachedValue[T]
-}
-
-type cachedValue[T any] struct {
+type cachedRecord struct {
 	stored string
-	value  T
+	record record.Record
 }
 
-// decodeOnce calls decode unless the cache has its result. The cache may be nil.
-func decodeOnce[T any](c *decodeCache[T], key string, stored []byte, decode func(string, []byte) (T, error)) (T, error) {
+// decode is decodeRecord, but decodes the same bytes only once. Each caller gets a clone. The cache may be nil.
+func (c *recordCache) decode(key string, stored []byte) (record.Record, error) {
 	if c == nil {
-		return decode(key, stored)
+		return decodeRecord(key, stored)
 	}
 	found, _ := c.byKey.Load(key)
-	known, _ := found.(*cachedValue[T])
+	known, _ := found.(*cachedRecord)
 	if known == nil || known.stored != string(stored) {
-		value, err := decode(key, stored)
+		r, err := decodeRecord(key, stored)
 		if err != nil {
-			return value, err
+			return r, err
 		}
-		known = &cachedValue[T]{stored: string(stored), value: value}
+		known = &cachedRecord{stored: string(stored), record: r}
 		c.byKey.Store(key, known)
 	}
-	return c.clone(&known.value), nil
+	return *known.record.Clone(), nil
 }

@@ -35,6 +35,9 @@
 //
 // A process that has locked a stack reads too often for copies. It uses the open handle instead.
 //
+// All readers share one decoded list of each stack's runs, tombstones and journal; see shared_lists.go. In tests, Close panics if a
+// reader has changed such a list.
+//
 // # Damage
 //
 // bbolt's pages have no checksums, so every value ends in a CRC-32C of its bucket, key and content. A changed byte then affects one record,

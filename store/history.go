@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // PutStep appends a step of the fence's execution and returns its sequence number.
@@ -35,9 +36,14 @@ func (t *tx) PutStep(step record.Step) (uint64, error) {
 	return step.Seq, t.put(bucketJournal, key, &step)
 }
 
-// Steps returns the stack's journal.
+var stepTable = table[record.Step]{bucket: bucketJournal, stackOf: func(s *record.Step) record.StackID { return s.Stack }}
+
+// Steps returns the stack's journal. Pages are not cached, so that reading a large journal in pages takes little memory.
 func (v *view) Steps(s record.StackID, from uint64, limit int) ([]record.Step, error) {
-	return list(v, bucketJournal, s, number(from), limit, func(t *record.Step) record.StackID { return t.Stack })
+	if from == 0 && limit == 0 {
+		return sharedRows(v, stepTable, s)
+	}
+	return list(v, bucketJournal, s, number(from), limit, stepTable.stackOf)
 }
 
 // PutExecution writes the summary of an execution of the fence's stack.
@@ -55,24 +61,35 @@ func (t *tx) putExecution(e record.Execution) error {
 	return t.put(bucketExecutions, executionKey(e.Stack, e.ID), e)
 }
 
+var runTable = table[record.Execution]{
+	bucket:  bucketExecutions,
+	stackOf: func(e *record.Execution) record.StackID { return e.Stack },
+	order:   oldestFirst,
+}
+
 // Executions returns the stack's executions, oldest first.
 func (v *view) Executions(s record.StackID) ([]record.Execution, error) {
-	out, err := listThrough(v.caches.runs, v, bucketExecutions, s, "", 0, func(e *record.Execution) record.StackID { return e.Stack })
-	slices.SortStableFunc(out, func(a, b record.Execution) int { return a.Began.Compare(b.Began) })
-	// Clocks can disagree, so lock numbers decide (S12). Runs of older versions have none, and keep their place.
-	byEpoch := func(a, b record.Execution) int { return cmp.Compare(a.Epoch, b.Epoch) }
-	if slices.IsSortedFunc(out, byEpoch) {
-		return out, err
+	return sharedRows(v, runTable, s)
+}
+
+// oldestFirst returns the indexes of runs in the order in which they began. It sorts indexes, because a run is large.
+func oldestFirst(runs []record.Execution) []int {
+	order := make([]int, len(runs))
+	for i := range order {
+		order[i] = i
 	}
-	numbered := slices.DeleteFunc(slices.Clone(out), func(e record.Execution) bool { return e.Epoch == 0 })
-	slices.SortStableFunc(numbered, byEpoch)
-	for i := range out {
-		if out[i].Epoch != 0 {
-			out[i] = numbered[0]
+	slices.SortStableFunc(order, func(a, b int) int { return runs[a].Began.Compare(runs[b].Began) })
+	// Clocks can disagree, so lock numbers decide (S12). Runs of older versions have none, and keep their place.
+	isNumbered := func(i int) bool { return runs[i].Epoch != 0 }
+	numbered := lists.Filter(order, isNumbered)
+	slices.SortStableFunc(numbered, func(a, b int) int { return cmp.Compare(runs[a].Epoch, runs[b].Epoch) })
+	for place, i := range order {
+		if isNumbered(i) {
+			order[place] = numbered[0]
 			numbered = numbered[1:]
 		}
 	}
-	return out, err
+	return order
 }
 
 // SaveDecision keeps a decision before it is carried out.

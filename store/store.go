@@ -73,6 +73,7 @@ func (s *Store) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.dropSnapshot()
+	s.caches.lists.guard.check()
 	return err
 }
 

@@ -45,6 +45,31 @@ func newTx(btx *bolt.Tx, path string) *tx {
 	return &tx{view: view{tx: btx, path: path}, batch: &batch{btx: btx}}
 }
 
+// Executions returns clones, because a job may edit a run in order to store it, and may run more than once.
+func (t *tx) Executions(s record.StackID) ([]record.Execution, error) {
+	runs, err := t.view.Executions(s)
+	return cloneEach(runs, (*record.Execution).Clone), err
+}
+
+// Tombstones returns clones; see Executions.
+func (t *tx) Tombstones(s record.StackID) ([]record.Tombstone, error) {
+	tombstones, err := t.view.Tombstones(s)
+	return cloneEach(tombstones, (*record.Tombstone).Clone), err
+}
+
+// Steps decodes the steps again, so that they belong to the caller; see Executions.
+func (t *tx) Steps(s record.StackID, from uint64, limit int) ([]record.Step, error) {
+	return list(&t.view, bucketJournal, s, number(from), limit, stepTable.stackOf)
+}
+
+func cloneEach[T any](rows []T, clone func(*T) T) []T {
+	clones := slices.Grow([]T(nil), len(rows))
+	for i := range rows {
+		clones = append(clones, clone(&rows[i]))
+	}
+	return clones
+}
+
 // put writes a value as JSON.
 func (t *tx) put(bucket, key string, value any) error {
 	b, err := json.Marshal(value)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	bolt "go.etcd.io/bbolt"
@@ -19,7 +20,7 @@ type view struct {
 	tx     *bolt.Tx
 	path   string
 	ahead  *ahead       // set only on a snapshot
-	caches decodeCaches // set only for Store.Read, and for the runs in a commit
+	caches decodeCaches // set for Store.Read; a commit has only the lists
 	scans  *scans       // nil for a view that can write
 }
 
@@ -27,6 +28,7 @@ type view struct {
 type scans struct {
 	stacks   atomic.Pointer[[]record.StackID]
 	suspects atomic.Pointer[map[string][]byte]
+	lists    sync.Map // from listKey to *decodedList[T]
 }
 
 // scanOnce returns the result that is kept, or else scans and keeps that.
@@ -129,27 +131,33 @@ func (v *view) scan(bucket, prefix, from string, visit func(key string, stored [
 	return nil
 }
 
-// list decodes a stack's values in key order. One unreadable or misplaced value fails it; only records are usable one by one.
-func list[T any](v *view, bucket string, s record.StackID, from string, limit int, stack func(*T) record.StackID) ([]T, error) {
-	return listThrough(nil, v, bucket, s, from, limit, stack)
+// A table describes the rows of one bucket.
+type table[T any] struct {
+	bucket  string
+	stackOf func(*T) record.StackID
+	order   func([]T) []int // returns the indexes of the rows in a shared list's order; nil for the order of their keys
 }
 
-// listThrough is list with a cache, which may be nil.
-func listThrough[T any](cache *decodeCache[T], v *view, bucket string, s record.StackID, from string, limit int,
-	stack func(*T) record.StackID) ([]T, error) {
-	decode := func(key string, stored []byte) (one T, _ error) {
-		err := unmarshal(bucket, key, stored, &one)
-		return one, err
+// decode decodes a row that was found among the keys of a stack, and refuses a row of another stack.
+func (t table[T]) decode(v *view, s record.StackID, key string, stored []byte, row *T) error {
+	if err := unmarshal(t.bucket, key, stored, row); err != nil {
+		return v.undecodable(t.bucket, key, err)
 	}
+	if in := t.stackOf(row); in != s {
+		return v.undecodable(t.bucket, key, fmt.Errorf("it belongs to stack %s", in))
+	}
+	return nil
+}
+
+// list decodes a stack's values in key order. One unreadable or misplaced value fails it; only records are usable one by one.
+func list[T any](v *view, bucket string, s record.StackID, from string, limit int, stack func(*T) record.StackID) ([]T, error) {
+	t := table[T]{bucket: bucket, stackOf: stack}
 	var out []T
 	prefix := stackKey(s)
 	err := v.scan(bucket, prefix, prefix+from, func(key string, stored []byte) error {
-		one, err := decodeOnce(cache, key, stored, decode)
-		if err != nil {
-			return v.undecodable(bucket, key, err)
-		}
-		if in := stack(&one); in != s {
-			return v.undecodable(bucket, key, fmt.Errorf("it belongs to stack %s", in))
+		var one T
+		if err := t.decode(v, s, key, stored, &one); err != nil {
+			return err
 		}
 		out = append(out, one)
 		if len(out) == limit {

@@ -67,7 +67,7 @@ type encoded struct {
 }
 
 // decodeAll works in parallel, because decoding is nearly all the time of a large read. The results line up with all.
-func decodeAll(all []encoded, cache *decodeCache[record.Record], workers int) ([]record.Record, []error) {
+func decodeAll(all []encoded, cache *recordCache, workers int) ([]record.Record, []error) {
 	records := schedule.Results[record.Record](len(all))
 	errs := make([]error, len(all))
 	share := max(len(all)/workers+1, 128)
@@ -75,7 +75,7 @@ func decodeAll(all []encoded, cache *decodeCache[record.Record], workers int) ([
 		for i := from; i < min(from+share, len(all)); i++ {
 			errs[i] = all[i].err
 			if errs[i] == nil {
-				records[i], errs[i] = decodeOnce(cache, all[i].key, all[i].value, decodeRecord)
+				records[i], errs[i] = cache.decode(all[i].key, all[i].value)
 			}
 		}
 	}
@@ -208,7 +208,12 @@ func decodeStored(key string, stored []byte) (record.Record, error) {
 	return decodeRecord(key, value)
 }
 
+var tombstoneTable = table[record.Tombstone]{
+	bucket:  bucketTombstones,
+	stackOf: func(t *record.Tombstone) record.StackID { return t.Stack },
+}
+
 // Tombstones returns what is left of a stack's dropped records.
 func (v *view) Tombstones(s record.StackID) ([]record.Tombstone, error) {
-	return listThrough(v.caches.tombstones, v, bucketTombstones, s, "", 0, func(t *record.Tombstone) record.StackID { return t.Stack })
+	return sharedRows(v, tombstoneTable, s)
 }

@@ -93,6 +93,7 @@ func (v previewView) Claimant(claim string) (record.Record, bool, error) {
 func (v previewView) Tombstones(stack record.StackID) ([]record.Tombstone, error) {
 	tombstones, err := v.View.Tombstones(stack)
 	if stack.Scope == v.preview.scope {
+		tombstones = slices.Clone(tombstones)
 		for i := range tombstones {
 			tombstones[i], _ = Tombstone(tombstones[i], tombstones, v.preview.moves)
 		}

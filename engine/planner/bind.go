@@ -30,7 +30,6 @@ func Bind(ctx context.Context, env decide.Env, t *template.Template, in template
 		}
 		return g, err
 	}
-	env.Store = record.WithRuns(env.Store, stack, runs)
 	return bindTo(ctx, env, t, in, stack, basisOf(stack, runs, planned))
 }
 

@@ -95,7 +95,7 @@ func (m *maker) movableStacks(ctx context.Context, neighbours Neighbours) ([]mov
 // was exported to CloudFormation or has ended a trial.
 func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
 	s.Runs, err = v.Executions(s.ID)
-	hadTrial := slices.ContainsFunc(s.Runs, func(e record.Execution) bool { return e.Verb == record.VerbDestroy && record.EndsTrial(s.Runs, e.ID) })
+	hadTrial := len(record.TrialDestroys(s.Runs)) > 0
 	needsMore := m.moveIsTyped() || record.CustodyOf(s.Runs).Holder == record.HandedOver || hadTrial
 	if err != nil || !needsMore {
 		return err

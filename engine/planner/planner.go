@@ -367,11 +367,10 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 	if len(records.Moving) > 0 {
 		return nil, words.MoveInterrupted.With(records.Moving[0], env.Flags.Line("recover", stack.String())).AsRefusal()
 	}
-	runs, err := records.Runs()
+	_, err = records.Runs() // A repair can do without damaged runs, but a plan cannot.
 	if err != nil {
 		return nil, fmt.Errorf("read the runs of %s: %w", stack, err)
 	}
-	env.Store = record.WithRuns(env.Store, stack, runs)
 	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}, unmoved: env.Store}
 	m.use(records)
 	m.guards, err = m.readGuards(records)

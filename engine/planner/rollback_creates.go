@@ -263,7 +263,7 @@ func stepsOf(ctx context.Context, st record.Store, stack record.StackID, executi
 	var out []record.Step
 	err := st.Read(ctx, func(v record.View) error {
 		all, err := v.Steps(stack, 0, 0)
-		out = slices.DeleteFunc(all, func(s record.Step) bool { return !slices.Contains(executions, s.Execution) })
+		out = lists.Filter(all, func(s record.Step) bool { return slices.Contains(executions, s.Execution) })
 		return err
 	})
 	if err != nil {

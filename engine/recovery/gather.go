@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/support/trace"
 )
@@ -172,7 +173,7 @@ func readStore(v record.View, e *Evidence) error {
 	if err != nil {
 		return err
 	}
-	e.Tombstones = slices.DeleteFunc(tombs, func(t record.Tombstone) bool { return t.ID != r.ID || t.Type != r.Type || t.Unconfirmed() })
+	e.Tombstones = lists.Filter(tombs, func(t record.Tombstone) bool { return t.ID == r.ID && t.Type == r.Type && !t.Unconfirmed() })
 	stray, err := v.Evidence(r.Stack)
 	if err != nil {
 		return err

@@ -109,6 +109,8 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 			out = append(out, o)
 		}
 	}
+	stackLeft := record.CustodyOf(runs).IsLeftToCloudFormation()
+	trialDestroys := record.TrialDestroys(runs)
 	tombs = OrphanTombstones(tombs, records)
 	for i := range tombs {
 		t := &tombs[i]
@@ -116,11 +118,11 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 			continue
 		}
 		o := OrphanOf(t)
-		o.StackLeft = record.CustodyOf(runs).IsLeftToCloudFormation()
+		o.StackLeft = stackLeft
 		switch {
 		case t.Disowned || disownedByEarlierRelease(t):
 			o.Why = t.Note
-		case t.Why == record.WhyRetained && record.EndsTrial(runs, t.DroppedBy()):
+		case t.Why == record.WhyRetained && slices.Contains(trialDestroys, t.DroppedBy()):
 			o.AddedInTrial = true
 			o.Why = words.OrphanAddedInTrial.With().String()
 		}

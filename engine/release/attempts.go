@@ -15,6 +15,7 @@ import (
 
 // An attempt is one deploy command.
 type attempt struct {
+	index   int              // in deployLog.attempts
 	members []record.StackID // all selected stacks, in plan order
 	pending []record.StackID // the stacks that it meant to run
 	runs    []*record.Execution
@@ -22,6 +23,8 @@ type attempt struct {
 	// retries are the later attempts that deployed the same templates and parameters to a stack that this one left unfinished.
 	// corrections did so with other templates or parameters, and kept what this attempt had done to the other stacks.
 	retries, corrections []*attempt
+	// continued are the earlier attempts that this one retries or corrects.
+	continued []*attempt
 }
 
 // A deployLog has the runs and the deploy commands of all stacks that have ever been deployed together with one stack.
@@ -43,7 +46,9 @@ func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
 		l.runs[stacks[i]] = runs
 		for _, run := range lists.Where(runs, isDeployOfRelease) {
 			deploys = append(deploys, run)
-			stacks = lists.Unique(append(stacks, membersOf(run.Release)...))
+			for _, member := range run.Release.Stacks {
+				stacks = appendNew(stacks, member.Stack)
+			}
 		}
 	}
 	slices.SortStableFunc(deploys, func(x, y *record.Execution) int { return x.Began.Compare(y.Began) })
@@ -51,11 +56,11 @@ func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
 	for _, run := range deploys {
 		a := byRelease[run.Release.ID]
 		if a == nil {
-			a = &attempt{members: membersOf(run.Release)}
+			a = l.addAttempt(membersOf(run.Release))
 			byRelease[run.Release.ID] = a
-			l.attempts = append(l.attempts, a)
 		}
-		a.pending = lists.Unique(slices.Concat(a.pending, run.Release.Pending(), []record.StackID{run.Stack}))
+		a.pending = appendNew(a.pending, run.Release.Pending()...)
+		a.pending = appendNew(a.pending, run.Stack)
 		a.runs = append(a.runs, run)
 		l.attemptOf[run.ID] = a
 	}
@@ -65,6 +70,23 @@ func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
 		}
 	}
 	return l, nil
+}
+
+// addAttempt adds an attempt that has no runs yet, as the newest one.
+func (l *deployLog) addAttempt(members []record.StackID) *attempt {
+	a := &attempt{index: len(l.attempts), members: members}
+	l.attempts = append(l.attempts, a)
+	return a
+}
+
+// appendNew appends the stacks that a list lacks.
+func appendNew(list []record.StackID, stacks ...record.StackID) []record.StackID {
+	for _, stack := range stacks {
+		if !slices.Contains(list, stack) {
+			list = append(list, stack)
+		}
+	}
+	return list
 }
 
 func isDeployOfRelease(run *record.Execution) bool {
@@ -110,8 +132,10 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 		}
 		if isRetry {
 			a.retries = append(a.retries, next)
+			next.continued = append(next.continued, a)
 		} else if next.covers(a) && !hasHotfix && !onlyDeletesLeft {
 			a.corrections = append(a.corrections, next)
+			next.continued = append(next.continued, a)
 		}
 		if onlyDeletesLeft {
 			return
@@ -165,21 +189,19 @@ func haveSameCommit(x, y *record.Execution) bool {
 // releaseOf returns all attempts of the release that start belongs to, oldest first. They include the earlier attempts
 // that start corrects, because none of those was ever completely deployed. A later correction is a new release.
 func (l *deployLog) releaseOf(start *attempt) []*attempt {
-	found := lists.Postorder([]*attempt{start}, func(a *attempt) []*attempt {
-		continued := lists.Filter(l.attempts, func(earlier *attempt) bool { return slices.Contains(earlier.successors(), a) })
-		return slices.Concat(a.retries, continued)
-	})
-	return l.inOrder(found)
+	found := lists.Postorder([]*attempt{start}, func(a *attempt) []*attempt { return slices.Concat(a.retries, a.continued) })
+	return oldestFirst(found)
 }
 
 // newestSuccessor returns the last attempt that retries or corrects an attempt, however indirectly, or else that attempt.
 func (l *deployLog) newestSuccessor(start *attempt) *attempt {
-	found := l.inOrder(lists.Postorder([]*attempt{start}, (*attempt).successors))
+	found := oldestFirst(lists.Postorder([]*attempt{start}, (*attempt).successors))
 	return found[len(found)-1]
 }
 
 func (a *attempt) successors() []*attempt { return slices.Concat(a.retries, a.corrections) }
 
-func (l *deployLog) inOrder(some []*attempt) []*attempt {
-	return lists.Filter(l.attempts, func(a *attempt) bool { return slices.Contains(some, a) })
+// oldestFirst returns each of some attempts once, oldest first.
+func oldestFirst(some []*attempt) []*attempt {
+	return slices.Compact(slices.SortedFunc(slices.Values(some), func(x, y *attempt) int { return x.index - y.index }))
 }

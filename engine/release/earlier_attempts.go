@@ -36,7 +36,7 @@ func AreRetries(x, y *record.Execution) bool {
 
 // before returns the runs that precede run, or all runs if run has not begun.
 func before(runs []record.Execution, run *record.Execution) []record.Execution {
-	if i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run.ID }); i >= 0 {
+	if i := indexOf(runs, run.ID); i >= 0 {
 		return runs[:i]
 	}
 	return runs

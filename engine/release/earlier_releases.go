@@ -29,8 +29,9 @@ func isSincePlanOf(v record.View, run, other *record.Execution) bool {
 // addAttemptWithoutRelease adds a deploy that has no record.Release to the log, as a command of one stack.
 func (l *deployLog) addAttemptWithoutRelease(deployed *record.Execution) *attempt {
 	stacks := []record.StackID{deployed.Stack}
-	a := &attempt{members: stacks, pending: stacks, runs: []*record.Execution{deployed}}
-	l.attempts = append(l.attempts, a)
+	a := l.addAttempt(stacks)
+	a.pending = stacks
+	a.runs = []*record.Execution{deployed}
 	l.attemptOf[deployed.ID] = a
 	return a
 }

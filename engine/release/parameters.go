@@ -1,7 +1,6 @@
 package release
 
 import (
-	"slices"
 	"strings"
 
 	"reclaim/engine/model/record"
@@ -58,7 +57,7 @@ func GivenAtDeploy(v record.View, stack record.StackID) ([]string, error) {
 // OriginOf returns the run whose templates and parameters run uses. For a rollback or a deploy with --as-of, that is the
 // original deploy. Otherwise it is run itself.
 func OriginOf(run *record.Execution, runs []record.Execution) *record.Execution {
-	for i := range slices.Backward(runs) {
+	for i := len(runs) - 1; i >= 0 && run.Basis.AsOf != ""; i-- {
 		if runs[i].ID == run.Basis.AsOf {
 			run = &runs[i]
 		}

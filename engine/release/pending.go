@@ -1,8 +1,6 @@
 package release
 
 import (
-	"slices"
-
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 )
@@ -18,12 +16,17 @@ func (e *Entry) NeverStarted(v record.View) ([]record.StackID, error) {
 	}
 	var missing []record.StackID
 	for _, stack := range lists.Unique(pending) {
-		runs, err := v.Executions(stack)
+		isOfCommand := func(run *record.Execution) bool {
+			return run.Stack == stack && ranPlan(run) && areOfSameCommand(run, &e.Runs[0])
+		}
+		if newestMatch(e.Runs, isOfCommand) != nil {
+			continue
+		}
+		runs, err := v.Executions(stack) // The entry may come from a log of fewer stacks.
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}
-		isOfCommand := func(run record.Execution) bool { return ranPlan(&run) && areOfSameCommand(&run, &e.Runs[0]) }
-		if !slices.ContainsFunc(runs, isOfCommand) {
+		if newestMatch(runs, isOfCommand) == nil {
 			missing = append(missing, stack)
 		}
 	}

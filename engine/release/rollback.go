@@ -219,13 +219,16 @@ func deploysInEffect(runs []record.Execution) (deploys []*record.Execution) {
 // deploysAfter returns the deploys in effect that have changed a stack since the last run of some attempts, the newest first.
 func (l *deployLog) deploysAfter(attempts []*attempt, stack record.StackID) []*record.Execution {
 	runs := l.runs[stack]
-	last := l.lastRunOf(attempts, stack)
+	laterIndexes := map[string]int{}
+	for i := l.lastRunOf(attempts, stack) + 1; i < len(runs); i++ {
+		laterIndexes[runs[i].ID] = i
+	}
 	return lists.Filter(deploysInEffect(runs), func(e *record.Execution) bool {
-		earlier := before(runs, e)
-		if len(earlier) <= last {
+		at, isLater := laterIndexes[e.ID]
+		if !isLater {
 			return false
 		}
-		previous := record.LastWithParameters(earlier)
+		previous := record.LastWithParameters(runs[:at])
 		repeatsPrevious := previous != nil && haveSameInputs(previous, e)
 		return !repeatsPrevious || mayHaveChanged(e)
 	})
@@ -291,8 +294,24 @@ func (s *StackRollback) check(v record.View) error {
 
 func (s *StackRollback) undoes(run string) bool { return indexOf(s.since, run) >= 0 }
 
+// indexOf returns the index of a run, or -1. It starts at the end, because most searches are for a recent run.
 func indexOf(runs []record.Execution, id string) int {
-	return slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })
+	for i := len(runs) - 1; i >= 0; i-- {
+		if runs[i].ID == id {
+			return i
+		}
+	}
+	return -1
+}
+
+// newestMatch returns the last run that matches, or nil.
+func newestMatch(runs []record.Execution, match func(*record.Execution) bool) *record.Execution {
+	for i := len(runs) - 1; i >= 0; i-- {
+		if match(&runs[i]) {
+			return &runs[i]
+		}
+	}
+	return nil
 }
 
 func runIDs(runs []record.Execution) []string {

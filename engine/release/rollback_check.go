@@ -6,7 +6,6 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/state"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 )
 
@@ -24,11 +23,10 @@ func MayRollBack(v record.View, stack record.StackID, runs []record.Execution, r
 // MissedRollback returns a stack's last deploy if that deploy has failed, and its changes are still in service although it asked for
 // an automatic rollback. Otherwise it returns nil. A rollback that is refused stores no run.
 func MissedRollback(v record.View, runs []record.Execution) *record.Execution {
-	runs = lists.Filter(runs, func(e record.Execution) bool { return ranPlan(&e) && !e.Refused })
-	if len(runs) == 0 {
+	last := newestMatch(runs, func(e *record.Execution) bool { return ranPlan(e) && !e.Refused })
+	if last == nil {
 		return nil
 	}
-	last := &runs[len(runs)-1]
 	hasFailed := last.Verb == record.VerbDeploy && !last.WentLive() && last.Counts[string(event.Failed)] > 0
 	if !hasFailed || !IsOfDeploy(last) || !last.Request.RollsBack() {
 		return nil

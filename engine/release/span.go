@@ -121,7 +121,7 @@ func (l *deployLog) withOpenWork(listed []*attempt, own *attempt, work *OpenWork
 		return listed
 	}
 	open := lists.Filter(l.attempts, func(a *attempt) bool { return a.meantToRunAny(own.pending) && isOpen(a) })
-	listed = l.inOrder(slices.Concat(listed, open, l.releaseOf(open[0])))
+	listed = oldestFirst(slices.Concat(listed, open, l.releaseOf(open[0])))
 	var meant []record.StackID
 	for _, a := range listed {
 		meant = append(meant, a.pending...)
@@ -129,7 +129,7 @@ func (l *deployLog) withOpenWork(listed []*attempt, own *attempt, work *OpenWork
 	meant = lists.Unique(meant)
 	oldest := listed[slices.IndexFunc(listed, isRecent)]
 	since := lists.Filter(l.attempts[slices.Index(l.attempts, oldest):], func(a *attempt) bool { return a.meantToRunAny(meant) })
-	return l.inOrder(slices.Concat(listed, since))
+	return oldestFirst(slices.Concat(listed, since))
 }
 
 func (a *attempt) meantToRunAny(stacks []record.StackID) bool {
@@ -183,7 +183,7 @@ func (l *deployLog) withUnfinishedReleases(attempts []*attempt) []*attempt {
 			}
 		}
 	}
-	return upTo(l.inOrder(all), newest)
+	return upTo(oldestFirst(all), newest)
 }
 
 // unfinishedRuns returns the deploys and rollbacks that show that a release may be live in part. That includes an

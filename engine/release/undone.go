@@ -55,10 +55,10 @@ type RecentRollback struct {
 // RecentRollbacks returns the requested rollbacks that are a stack's last changes, oldest first. There can be several,
 // as when a second run deletes what the first has left.
 func RecentRollbacks(v record.View, runs []record.Execution) ([]RecentRollback, error) {
-	changes := lists.Filter(runs, func(e record.Execution) bool { return mayChangeRelease(e) && mayHaveChanged(&e) })
+	changes := lists.Where(runs, func(e *record.Execution) bool { return mayChangeRelease(*e) && mayHaveChanged(e) })
 	isRequestedRollback := func(e *record.Execution) bool { return indexOf(runs, e.Of) >= 0 && !isAutomatic(e, runs) }
 	first := len(changes)
-	for first > 0 && isRequestedRollback(&changes[first-1]) {
+	for first > 0 && isRequestedRollback(changes[first-1]) {
 		first--
 	}
 	if first == len(changes) {
@@ -69,7 +69,7 @@ func RecentRollbacks(v record.View, runs []record.Execution) ([]RecentRollback, 
 		return nil, err
 	}
 	calls := lists.Filter(steps, record.Step.IsCall)
-	return lists.Map(changes[first:], func(e record.Execution) RecentRollback {
-		return RecentRollback{Run: e, Undone: &runs[indexOf(runs, e.Of)], Changed: ChangedBy(stepsOf(calls, []string{e.ID}))}
+	return lists.Map(changes[first:], func(e *record.Execution) RecentRollback {
+		return RecentRollback{Run: *e, Undone: &runs[indexOf(runs, e.Of)], Changed: ChangedBy(stepsOf(calls, []string{e.ID}))}
 	}), nil
 }

@@ -275,7 +275,7 @@ func UsesOf(v record.View, stack record.StackID) (Uses, error) {
 		if id == stack || id.Scope.Account != stack.Scope.Account {
 			continue
 		}
-		uses := l.usesBy(id, l.runsOf(id))
+		uses := l.usesBy(id, record.AnyRun)
 		if exchanged && id.Scope == stack.Scope {
 			l.markMovedOut(stack, uses)
 		}
@@ -332,8 +332,8 @@ func (l *runReader) hasExchanged(stack record.StackID) bool {
 // values were still available.
 func UsesBy(v record.View, stack record.StackID) (Uses, error) {
 	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
-	checked := lists.Filter(l.runsOf(stack), func(e record.Execution) bool { return !e.Ended.IsZero() && (e.Exit == 0 || len(e.Counts) > 0) })
-	all := l.usesBy(stack, checked)
+	hasChecked := func(e *record.Execution) bool { return !e.Ended.IsZero() && (e.Exit == 0 || len(e.Counts) > 0) }
+	all := l.usesBy(stack, hasChecked)
 	return all, l.err
 }
 
@@ -369,8 +369,10 @@ func (l *runReader) mayHaveUsers(stack record.StackID) bool {
 	return hadOutputs || l.hasExchanged(stack)
 }
 
-func (l *runReader) usesBy(stack record.StackID, runs []record.Execution) (all Uses) {
-	needed, inLeftovers := record.UsedApart(runs)
+// usesBy returns the uses of a stack, according to those of its runs that count.
+func (l *runReader) usesBy(stack record.StackID, counts func(*record.Execution) bool) (all Uses) {
+	runs := l.runsOf(stack)
+	needed, inLeftovers := record.UsedApartAmong(runs, counts)
 	if len(needed)+len(inLeftovers) == 0 || !l.isInForce(stack) {
 		return nil
 	}
@@ -383,7 +385,7 @@ func (l *runReader) usesBy(stack record.StackID, runs []record.Execution) (all U
 	for _, a := range slices.Concat(needed, l.stillInRecords(stack, inLeftovers)) {
 		u, ok := l.trace(stack, a, 0)
 		if ok && !slices.ContainsFunc(all, u.Same) {
-			u.OutlastedRollbacks = u.rollbacksOutlasted(l.runsOf(u.Of), runs)
+			u.OutlastedRollbacks = u.rollbacksOutlasted(l.runsOf(u.Of), runs, counts)
 			all = append(all, u)
 		}
 	}
@@ -392,7 +394,7 @@ func (l *runReader) usesBy(stack record.StackID, runs []record.Execution) (all U
 
 // rollbacksOutlasted computes OutlastedRollbacks from the runs of both stacks. A rollback counts if the importer still
 // needed the value when the exporter's next run began, or if the rollback returned to another one that counts.
-func (u *Use) rollbacksOutlasted(exporter, importer []record.Execution) (ids []string) {
+func (u *Use) rollbacksOutlasted(exporter, importer []record.Execution, counts func(*record.Execution) bool) (ids []string) {
 	if u.IsWeak() {
 		return nil
 	}
@@ -401,8 +403,8 @@ func (u *Use) rollbacksOutlasted(exporter, importer []record.Execution) (ids []s
 		if !rollback.IsRollbackInEffect() {
 			continue
 		}
-		isEarlier := func(e record.Execution) bool { return e.Began.Before(exporter[next].Began) }
-		needed, _ := record.UsedApart(lists.Filter(importer, isEarlier))
+		isEarlier := func(e *record.Execution) bool { return e.Began.Before(exporter[next].Began) && counts(e) }
+		needed, _ := record.UsedApartAmong(importer, isEarlier)
 		if u.IsAmong(needed) || slices.Contains(ids, rollback.Basis.AsOf) {
 			ids = append(ids, rollback.ID)
 		}

@@ -118,7 +118,7 @@ type Change struct {
 
 // findImpacts sets c.Impacts to the plan's effects on other stacks.
 func (c *Change) findImpacts(ctx context.Context) (err error) {
-	c.Impacts, err = planner.Impacts(ctx, record.WithRuns(c.Stack.Store, c.Stack.ID, c.runs), c.Plan)
+	c.Impacts, err = planner.Impacts(ctx, c.Stack.Store, c.Plan)
 	return err
 }
 

@@ -96,7 +96,7 @@ func (r *ForgetRequest) matches(id string, gen int) bool {
 
 func (r *ForgetRequest) candidates(state workspace.State) (found []*Forgetting) {
 	if r.Tombstones {
-		tombstones := slices.DeleteFunc(state.Tombstones, func(t record.Tombstone) bool { return !r.matches(t.ID, t.Gen) })
+		tombstones := lists.Filter(state.Tombstones, func(t record.Tombstone) bool { return r.matches(t.ID, t.Gen) })
 		for _, version := range lists.GroupBy(tombstones, func(t record.Tombstone) int { return t.Gen }) {
 			found = append(found, forgettingTombstones(r.Stack, version))
 		}

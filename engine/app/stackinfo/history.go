@@ -137,6 +137,7 @@ func (si *Reader) Outputs(ctx context.Context, id record.StackID) (Outputs, erro
 		case !stands:
 			return out, words.NoOutputsLeft.With(id, si.Line("history", workspace.ShortName(v, id)))
 		}
+		out.Run = new(*out.Run) // The stored run is shared.
 		out.Run.Outputs = record.LastOutputs(runs)
 		out.Since = lists.Filter(runs, func(run record.Execution) bool { return run.Began.After(out.Run.Began) })
 		return out, nil

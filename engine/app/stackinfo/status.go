@@ -152,7 +152,6 @@ func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, erro
 		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
 		stacks := make([]Status, len(ids))
 		apps := assembly.Cache{}
-		v = runsReadOnce{v, map[record.StackID][]record.Execution{}}
 		for i := 0; i < len(ids) && err == nil; i++ {
 			stacks[i], err = si.status(v, ids[i], apps)
 		}
@@ -162,23 +161,6 @@ func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, erro
 		err = si.addProgress(&stacks[i])
 	}
 	return stacks, err
-}
-
-// runsReadOnce is a view that caches each stack's runs, because every status reads the runs of all stacks of its app.
-type runsReadOnce struct {
-	record.View
-	runs map[record.StackID][]record.Execution
-}
-
-func (v runsReadOnce) Executions(id record.StackID) ([]record.Execution, error) {
-	if runs, known := v.runs[id]; known {
-		return runs, nil
-	}
-	runs, err := v.View.Executions(id)
-	if err == nil {
-		v.runs[id] = runs
-	}
-	return runs, err
 }
 
 // Status returns the status of one stack.

@@ -36,16 +36,17 @@ func CheckNoRunMissing(ctx context.Context, st Store, stack record.StackID) erro
 	return WithExit(deploy.ExitBlocked, *outdated)
 }
 
-// Runs returns a stack's runs, oldest first.
+// Runs returns a stack's runs, oldest first. They are shared: do not change them.
 func (ws *Workspace) Runs(ctx context.Context, id record.StackID) ([]record.Execution, error) {
 	return Read(ctx, ws, func(v record.View) ([]record.Execution, error) { return v.Executions(id) })
 }
 
-// RunsOf returns a stack's runs, newest first.
+// RunsOf returns a stack's runs, newest first. The list is the caller's own, but the runs' maps and slices are shared.
 func RunsOf(v record.View, id record.StackID) ([]record.Execution, error) {
 	runs, err := v.Executions(id)
-	slices.Reverse(runs)
-	return runs, err
+	newestFirst := slices.Clone(runs)
+	slices.Reverse(newestFirst)
+	return newestFirst, err
 }
 
 // LastDeploy returns a stack's newest deploy that was not rolled back, even if that deploy failed. It returns the zero

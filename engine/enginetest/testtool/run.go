@@ -91,7 +91,8 @@ func Build(flags ...string) (string, error) {
 		return prebuilt, nil
 	}
 	program := filepath.Join(programs, "reclaim")
-	args := slices.Concat([]string{"build", "-ldflags=-s", "-buildvcs=false"}, flags, []string{"-o", program, mainPackage})
+	const linkerFlags = "-ldflags=-s -X reclaim/store.guardsLists=yes" // The store then checks its shared lists, as in a test.
+	args := slices.Concat([]string{"build", linkerFlags, "-buildvcs=false"}, flags, []string{"-o", program, mainPackage})
 	if out, err := Go(args...); err != nil {
 		return "", fmt.Errorf("build the program: %w\n%s", err, out)
 	}

@@ -148,9 +148,19 @@ func (e *Execution) givesUpTrial(earlier []Execution) bool {
 }
 
 // EndsTrial reports whether a run was a destroy of a stack on trial, which retains everything whatever its policy says.
-func EndsTrial(runs []Execution, run string) bool {
-	i := slices.IndexFunc(runs, func(e Execution) bool { return e.ID == run })
-	return i >= 0 && runs[i].Verb == VerbDestroy && CustodyOf(runs[:i]).IsOnTrial()
+func EndsTrial(runs []Execution, run string) bool { return slices.Contains(TrialDestroys(runs), run) }
+
+// TrialDestroys returns the IDs of all runs for which EndsTrial holds.
+func TrialDestroys(runs []Execution) (ids []string) {
+	var custody Custody
+	for i := range runs {
+		run := &runs[i]
+		if run.Verb == VerbDestroy && custody.IsOnTrial() {
+			ids = append(ids, run.ID)
+		}
+		custody = custody.after(run)
+	}
+	return ids
 }
 
 // BeginsTrial reports whether the run records objects that a CloudFormation stack also manages. An import does that, and

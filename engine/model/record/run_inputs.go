@@ -167,8 +167,20 @@ func Used(runs []Execution) []resource.Answered {
 // not refused. inLeftovers has older lookups whose values a resource may still contain, because that deploy left deletes
 // undone or was a rollback, which changes only some resources.
 func UsedApart(runs []Execution) (needed, inLeftovers []resource.Answered) {
+	return UsedApartAmong(runs, AnyRun)
+}
+
+// AnyRun is the filter that accepts every run.
+func AnyRun(*Execution) bool { return true }
+
+// UsedApartAmong is UsedApart for only those runs that count.
+func UsedApartAmong(runs []Execution, counts func(*Execution) bool) (needed, inLeftovers []resource.Answered) {
 	into := &needed
-	for _, e := range slices.Backward(runs) {
+	for i := len(runs) - 1; i >= 0; i-- {
+		e := &runs[i]
+		if !counts(e) {
+			continue
+		}
 		if e.endsStack() {
 			break
 		}

@@ -62,7 +62,11 @@ func (e *ClaimedError) Error() string {
 	return fmt.Sprintf("it already belongs to %s of stack %s (generation %d)", e.ID, e.By, e.Gen)
 }
 
-// View is a consistent snapshot of the store. Its methods return copies, which stay valid after the read.
+// View is a consistent snapshot of the store. Its results stay valid after the read.
+//
+// All readers share the results of Executions, Tombstones and Steps, because those lists grow with every release. Do
+// not change such a list, its elements, or their maps and slices: clone before you sort, reverse, delete or edit. In
+// tests, closing the store panics if a list has changed. The other methods, and those of a Tx, return copies.
 type View interface {
 	StoreID() string
 	Ancestors() []string // IDs of the stores this one was imported or restored from
@@ -127,7 +131,8 @@ type Store interface {
 	Write(ctx context.Context, fence Fence, f func(Tx) error) error
 
 	// Acquire locks the stack and returns the lock with its epoch, or a *LockedError. The same transaction stores the
-	// lock's Source, and deletes the stack's other sources except its KeptSources.
+	// lock's Source, and deletes the stack's other sources except its KeptSources. Later reads see everything that any
+	// stack had committed before the lock.
 	Acquire(ctx context.Context, h Lock) (Lock, error)
 	// Take replaces the lock that the run with the ID from holds with h, and increases the epoch.
 	Take(ctx context.Context, from string, h Lock) (Lock, error)
