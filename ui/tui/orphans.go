@@ -33,6 +33,8 @@ type orphansScreen struct {
 	runningSeen []string // the stacks that have been running since the last check
 	// leftReplacements has the commands that explain what rollbacks have left, if there are no orphans.
 	leftReplacements []string
+	// wantedScope includes retained versions once the user has unfolded the list. checkedScope is that of the last check.
+	wantedScope, checkedScope repair.CheckScope
 }
 
 // Groups of orphans.
@@ -71,10 +73,10 @@ var orphanAnswers = []struct {
 
 // openOrphans shows what the store knows at once, and then asks AWS.
 func (m *model) openOrphans() {
-	s := &orphansScreen{}
+	s := &orphansScreen{wantedScope: repair.CheckExceptVersions}
 	s.sheet = sheet{view: m.newView(record.StackID{}), verb: verbCleanUp, listRows: s.rows, sameAs: s.commandLine, spent: s.dropAnswers}
 	m.open(s)
-	load(&s.view, "reading the store", s.read(false), func(topics []*topic) {
+	load(&s.view, "reading the store", s.read(repair.CheckNone), func(topics []*topic) {
 		s.topics = topics
 		s.arrange()
 		s.refresh()
@@ -85,7 +87,8 @@ func (s *orphansScreen) refresh() {
 	s.runsSeen = s.runsEnded
 	s.deploysSeen = s.deploysNow()
 	s.runningSeen = s.runningStacks()
-	load(&s.view, "checking AWS", s.read(true), func(topics []*topic) {
+	s.checkedScope = s.wantedScope
+	load(&s.view, "checking AWS", s.read(s.checkedScope), func(topics []*topic) {
 		s.take(topics)
 		if len(topics) == 0 {
 			s.findLeftReplacements()
@@ -116,15 +119,40 @@ func (s *orphansScreen) tick() {
 	s.runningSeen = lists.Unique(append(s.runningSeen, running...))
 	runHasEnded := s.runsSeen != s.runsEnded || len(s.runningSeen) > len(running)
 	storeHasChanged := runHasEnded || s.deploysSeen != s.deploysNow()
-	if (s.idle() && storeHasChanged) || s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.orphan.Seen.Until })) {
+	isOutdated := storeHasChanged || s.awaitsCheckOfVersions()
+	if (s.idle() && isOutdated) || s.refreshDue(lists.Map(s.topics, func(t *topic) time.Time { return t.orphan.Seen.Until })) {
 		s.refresh()
 	}
 }
 
-// read returns the work that lists the orphans. With check, it asks AWS about each.
-func (s *orphansScreen) read(check bool) func(context.Context) ([]*topic, error) {
+// unfoldKey also turns on the check of retained versions, until the screen closes. If a check is under way, tick starts
+// the next one.
+func (s *orphansScreen) unfoldKey() widget.Key {
+	key := s.foldKey("")
+	toggle := key.Do
+	key.Do = func() {
+		toggle()
+		s.wantedScope = repair.CheckAll
+		if s.idle() && s.awaitsCheckOfVersions() {
+			s.refresh()
+		}
+	}
+	return key
+}
+
+// awaitsCheckOfVersions reports whether the user has asked for retained versions that the last check has skipped.
+func (s *orphansScreen) awaitsCheckOfVersions() bool {
+	return s.checkedScope != s.wantedScope && slices.ContainsFunc(s.topics, s.isUncheckedVersion)
+}
+
+func (s *orphansScreen) isUncheckedVersion(t *topic) bool {
+	return t.orphan != nil && t.orphan.Seen.State == "" && s.app.Repair.IsRetainedVersion(&t.orphan.Orphan)
+}
+
+// read returns the work that lists the orphans, and asks AWS about those in scope.
+func (s *orphansScreen) read(scope repair.CheckScope) func(context.Context) ([]*topic, error) {
 	return func(ctx context.Context) (topics []*topic, _ error) {
-		orphans, err := s.app.Repair.AllOrphans(ctx, check)
+		orphans, err := s.app.Repair.AllOrphans(ctx, scope)
 		topics = lists.Map(orphans, s.topicOf)
 		notes := lists.Filter(topics, func(t *topic) bool { return t.orphan.Tombstone != nil })
 		for _, siblings := range lists.GroupBy(notes, func(t *topic) string { return t.task }) {
@@ -405,8 +433,10 @@ func (s *orphansScreen) frame() widget.Frame {
 	}
 	if current[*routineOrphans](&s.view) != nil {
 		f.Detail.Title = "Nothing to do"
-		f.Detail.Lead.Say(theme.Plain, "Reclaim remembers a resource that was deleted or not found, in case a request "+
-			"to create it runs late. A retained version stays in AWS, as its policy asks.")
+		f.Detail.Lead.Say(theme.Plain, s.whyNothingToDo())
+	}
+	if _, t := s.selected(); s.isUncheckedVersion(t) && s.wantedScope != repair.CheckAll { // A search has found it.
+		f.Detail.Lead.Say(theme.Plain, uncheckedVersions)
 	}
 	if len(s.topics)+len(s.deploys)+len(running) == 0 && s.busy == "" {
 		f.Detail.Lead.Say(theme.Plain, "No orphans. Every resource belongs to a stack.")
@@ -426,6 +456,17 @@ func (s *orphansScreen) frame() widget.Frame {
 		f.Detail.Body.Labelled("since", s.clock(o.Since))
 	}
 	return f
+}
+
+const uncheckedVersions = "Retained versions were not checked in AWS. Press x to list and check them."
+
+// whyNothingToDo explains the folded row.
+func (s *orphansScreen) whyNothingToDo() string {
+	if slices.ContainsFunc(s.topics, s.isUncheckedVersion) {
+		return uncheckedVersions
+	}
+	return "Reclaim remembers a resource that was deleted or not found, in case a request to create it runs late. " +
+		"A retained version stays in AWS, as its policy asks."
 }
 
 // runningStacks names the stacks that a live process is changing. Their records are not listed meanwhile.
@@ -452,7 +493,7 @@ func (s *orphansScreen) keys() widget.Keys {
 	if row, t := s.selected(); len(row) > 1 || current[*routineOrphans](&s.view) != nil {
 		enter.Off = ""
 		enter.Word = "open"
-		enter.Do = s.foldKey("").Do
+		enter.Do = s.unfoldKey().Do
 	} else if t.group == unfinished {
 		enter.Word = "recover"
 		enter.Do = func() { s.openRecovery(t.orphan.Stack, t.id) }
@@ -463,7 +504,7 @@ func (s *orphansScreen) keys() widget.Keys {
 	keys := s.keysAround(
 		cleanUp.InFooterIf(isOnOrphan || len(s.decided()) > 0),
 		widget.Key{Names: "a o", Off: s.waiting(), Do: s.refresh},
-		enter, s.refreshKey(s.refresh), s.foldKey(""))
+		enter, s.refreshKey(s.refresh), s.unfoldKey())
 	if st != nil {
 		return append(s.deployKeys(st), keys...)
 	}

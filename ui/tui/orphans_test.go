@@ -188,7 +188,7 @@ func TestARetainedBucketWithObjectsIsRefusedBeforeItsNameIsAskedFor(t *testing.T
 	})
 }
 
-func TestRetainedVersionsAreFoldedUnlessTheyCannotBeRead(t *testing.T) {
+func TestRetainedVersionsAreFoldedAndCheckedOnRequest(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", with(retain, table("Coupons", "id")))
 		for n := 1; n <= 3; n++ {
@@ -197,8 +197,12 @@ func TestRetainedVersionsAreFoldedUnlessTheyCannotBeRead(t *testing.T) {
 		}
 		u := w.open("").sees("orphans 1;").press("o").picture("orphans-folded")
 		u.sees("all answered", "Coupons", "nothing to do: 2 retained versions").seesNo("Version1")
-		u.press("x").sees("all answered", "Version1", "Version2").press("x")
+		u.press("G").sees("were not checked in AWS")
+		u.press("/").enters("Version1").sees("Version1", "were not checked in AWS").seesNo("delete it").press("esc")
+		u.press("x").sees("all answered", "Version1", "Version2").on("Version1").sees("3 delete it").press("x G")
+		u.sees("nothing to do: 2 retained versions").seesNo("were not checked")
 		w.fault(awssim.Denied, "GetResource", -1)
 		u.press("r").sees("2 need you", "Version1").seesNo("nothing to do")
+		u.press("esc o").sees("all answered", "nothing to do: 2 retained versions")
 	})
 }

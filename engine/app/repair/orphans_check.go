@@ -29,6 +29,11 @@ import (
 // CheckOrphans asks AWS about each orphan and fills in Seen and Next. progress may be nil; its calls never overlap.
 // An orphan in a stack that cannot be reached is unknown, never gone (S2).
 func (rp *Repair) CheckOrphans(ctx context.Context, list *OrphanList, progress func(done int)) error {
+	return rp.checkOrphansExcept(ctx, list, nil, progress)
+}
+
+// checkOrphansExcept is CheckOrphans, but leaves the orphans of the skipped generations unchecked.
+func (rp *Repair) checkOrphansExcept(ctx context.Context, list *OrphanList, skipped map[generation]bool, progress func(done int)) error {
 	users, err := rp.usersInOwnStack(ctx, list.Orphans)
 	if err != nil {
 		return err
@@ -41,6 +46,9 @@ func (rp *Repair) CheckOrphans(ctx context.Context, list *OrphanList, progress f
 	done := 0
 	for i := range list.Orphans {
 		o := &list.Orphans[i]
+		if skipped[o.generation()] {
+			continue
+		}
 		if _, tried := workspaces[o.Stack]; !tried {
 			workspaces[o.Stack], unreachable[o.Stack] = rp.Connect(ctx, o.Stack)
 		}
@@ -194,11 +202,25 @@ func (rp *Repair) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
 	return nil
 }
 
-// AllOrphans lists the orphans of all stacks. Without check it reads only the store, and offers no action for any orphan.
-func (rp *Repair) AllOrphans(ctx context.Context, check bool) (all []*plan.CheckedOrphan, _ error) {
+// A CheckScope says which orphans AllOrphans checks in AWS.
+type CheckScope int
+
+// The scopes of a check.
+const (
+	CheckNone           CheckScope = iota // reads only the store
+	CheckExceptVersions                   // skips retained versions, of which each release can add several
+	CheckAll
+)
+
+// AllOrphans lists the orphans of all stacks. It offers no action for an orphan that it has not checked.
+func (rp *Repair) AllOrphans(ctx context.Context, scope CheckScope) (all []*plan.CheckedOrphan, _ error) {
 	list, err := rp.Orphans(ctx, OrphanQuery{})
-	if err == nil && check {
-		err = cmp.Or(rp.CheckOrphans(ctx, list, nil), rp.FindDuplicates(ctx, list))
+	if err == nil && scope != CheckNone {
+		var skipped map[generation]bool
+		if scope == CheckExceptVersions {
+			skipped = rp.onlyRetainedVersions(list.Orphans)
+		}
+		err = cmp.Or(rp.checkOrphansExcept(ctx, list, skipped, nil), rp.FindDuplicates(ctx, list))
 	}
 	if errors.Is(err, record.ErrNoStore) {
 		return nil, nil
@@ -206,13 +228,15 @@ func (rp *Repair) AllOrphans(ctx context.Context, check bool) (all []*plan.Check
 	if err != nil {
 		return nil, err
 	}
+	var checked []*plan.CheckedOrphan
 	for _, o := range list.Orphans {
-		all = append(all, &plan.CheckedOrphan{Orphan: o.Orphan, Seen: *cmp.Or(o.Seen, &recovery.OrphanCheck{})})
+		listed := &plan.CheckedOrphan{Orphan: o.Orphan, Seen: *cmp.Or(o.Seen, &recovery.OrphanCheck{})}
+		all = append(all, listed)
+		if o.Seen != nil {
+			checked = append(checked, listed)
+		}
 	}
-	if !check {
-		return all, nil
-	}
-	for _, orphans := range lists.GroupBy(all, func(o *plan.CheckedOrphan) record.StackID { return o.Stack }) {
+	for _, orphans := range lists.GroupBy(checked, func(o *plan.CheckedOrphan) record.StackID { return o.Stack }) {
 		state, err := rp.Records(ctx, orphans[0].Stack)
 		if err != nil {
 			return nil, err

@@ -25,9 +25,38 @@ func (rp *Repair) NeedsNoDecision(o Orphan) bool {
 	case o.Tombstone.Why == record.WhyLetGo:
 		return seen.FoundNothing()
 	}
+	return rp.IsRetainedVersion(&o.Orphan) && seen.State != verdict.Unknown
+}
+
+// IsRetainedVersion reports whether an orphan is a revision that a policy has retained.
+func (rp *Repair) IsRetainedVersion(o *recovery.Orphan) bool {
+	if o.Tombstone == nil || o.Tombstone.Why != record.WhyRetained {
+		return false
+	}
 	schema, isKnown := rp.Types.Lookup(o.Type)
-	isRetainedRevision := isKnown && schema.Revision && o.Tombstone.Why == record.WhyRetained
-	return isRetainedRevision && seen.State != verdict.Unknown
+	return isKnown && schema.Revision
+}
+
+// A generation identifies the orphans that one record has left.
+type generation struct {
+	stack record.StackID
+	ref   record.Ref
+}
+
+func (o *Orphan) generation() generation {
+	return generation{o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}}
+}
+
+// onlyRetainedVersions returns the generations that have no orphans other than retained versions. The tombstones of
+// any other generation must all be checked, because they are forgotten together.
+func (rp *Repair) onlyRetainedVersions(orphans []Orphan) map[generation]bool {
+	only := map[generation]bool{}
+	for i := range orphans {
+		o := &orphans[i]
+		soFar, isKnown := only[o.generation()]
+		only[o.generation()] = (soFar || !isKnown) && rp.IsRetainedVersion(&o.Orphan)
+	}
+	return only
 }
 
 // ArgsOfType returns the arguments of the command that lists only the list's orphans of one type.
