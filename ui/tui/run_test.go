@@ -90,7 +90,7 @@ func TestADestroyedStackHasNoOutputs(t *testing.T) {
 	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", "")+"\nOutputs: {Payer: {Value: !Ref PayRole}}")
-		w.open("").sees("Payer").press("X D Y").enters("shop").finish().press("esc").sees("0 empty").seesNo("Payer")
+		w.open("").sees("Payer").press("X D Y").enters("shop").finish().press("esc").sees("0 destroyed just now").seesNo("Payer")
 	})
 }
 

@@ -282,6 +282,9 @@ func (m *model) summary(s *stack) string {
 	case planned:
 		return m.pendingWork(s)
 	case empty:
+		if s.hasOnlyHistory() {
+			return "destroyed " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
+		}
 		return "empty" + counted(", %d retained in AWS", s.Retained)
 	}
 	return ""

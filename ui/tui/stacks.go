@@ -201,6 +201,7 @@ func (s *stacksScreen) keys() widget.Keys {
 	}
 	return slices.Concat(widget.Keys{{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter}}, own, widget.Keys{
 		s.switchKey("v", "", "sort by name or age", &s.byAge),
+		s.destroyedKey(),
 		{Names: "r l", Help: "refresh", Do: s.refresh},
 		{Names: "D", Off: "Press enter to open the plan first."},
 	})
@@ -224,6 +225,8 @@ func (s *stacksScreen) enter() {
 	switch row := s.list.Current().Data.(type) {
 	case *stack:
 		s.enterStack(row)
+	case *destroyedStacks:
+		s.destroyedKey().Do()
 	case project.Template:
 		s.openNamed(record.StackID{}, s.app.Planner.PlanOfFound(row.Path, row.Stack))
 	case *appRow:

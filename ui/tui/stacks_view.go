@@ -50,28 +50,30 @@ func (s *stacksScreen) arrange() {
 	for _, st := range s.stacks {
 		st.planned = s.extras[st.ID].counts
 	}
-	many := len(s.stacks) >= manyStacks
+	listed, folded := splitDestroyed(s.stacks)
 	rank := func(st *stack) state {
-		if many {
+		if len(listed) >= manyStacks {
 			return min(st.state(), planned)
 		}
 		return st.state()
 	}
-	slices.SortFunc(s.stacks, func(a, b *stack) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), s.compareInGroup(a, b)) })
+	slices.SortFunc(listed, func(a, b *stack) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), s.compareInGroup(a, b)) })
+	slices.SortFunc(folded, s.compareInGroup)
+	s.stacks = slices.Concat(listed, folded)
 
 	var rows []widget.Row
 	titles, cells := s.liveColumns()
-	if len(s.stacks) > 0 {
+	if len(listed) > 0 || (len(folded) > 0 && s.showsAll()) {
 		rows = append(rows, widget.Row{Role: theme.Dim, Name: "STACK", Cells: titles})
 	}
 	apps := s.apps()
 	rows = append(rows, lists.Map(apps, s.rowOfApp)...)
-	for i, st := range s.stacks {
+	for i, st := range listed {
 		row := s.stackRow(st, slices.ContainsFunc(apps, func(a *appRow) bool { return slices.Contains(a.stacks, st) }))
 		row.Cells = cells[i]
 		rows = append(rows, row)
 	}
-	s.list.Set(append(rows, s.starters()...))
+	s.list.Set(slices.Concat(rows, s.destroyedRows(folded, cells[len(listed):]), s.starters()))
 }
 
 func (s *stacksScreen) compareInGroup(a, b *stack) int {
@@ -176,10 +178,11 @@ func (s *stacksScreen) activity() string {
 }
 
 func (s *stacksScreen) frame() widget.Frame {
+	listed, _ := splitDestroyed(s.stacks)
 	needy := needYou(len(lists.Filter(s.stacks, (*stack).needsUser)))
-	scopes := lists.Map(s.stacks, func(st *stack) string { return where(st.ID) })
+	scopes := lists.Map(lists.Or(listed, s.stacks), func(st *stack) string { return where(st.ID) })
 	f := widget.Frame{Title: "Stacks", Status: dim(someScopes(scopes))}
-	f.Place = place("reclaim", plain(words.Count(len(s.stacks), "stack")), warn(needy), plain(s.activity()))
+	f.Place = place("reclaim", plain(words.Count(len(listed), "stack")), warn(needy), plain(s.activity()))
 	switch {
 	case s.byID == nil:
 		return widget.Frame{Title: f.Title, Place: place("reclaim")}
@@ -191,7 +194,7 @@ func (s *stacksScreen) frame() widget.Frame {
 	if s.snapshot.teamCopy != nil {
 		f.Count = "team store, read " + s.ago(s.snapshot.teamCopy.AsOf)
 	}
-	if len(s.stacks) >= manyStacks {
+	if len(listed) >= manyStacks {
 		f.Count = words.Join("; ", f.Count, s.orderHint())
 	}
 	f.Detail, s.command = s.detail()
@@ -209,6 +212,8 @@ func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 	switch row := s.list.Current().Data.(type) {
 	case *stack:
 		return s.stackDetail(row), s.app.Line("status")
+	case *destroyedStacks:
+		return destroyedDetail(), s.app.Line("status")
 	case project.Template:
 		target := "AWS"
 		if row.Local {
