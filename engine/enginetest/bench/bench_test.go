@@ -80,20 +80,29 @@ func run(b *testing.B, dir string, args ...string) cost {
 	return cost{wall: took, cpu: ended.UserTime() + ended.SystemTime(), peakMemory: ended.SysUsage().(*syscall.Rusage).Maxrss * 1024}
 }
 
-// TestMain runs a baseline if the environment names one: NAME FOLDER N.
+// TestMain runs a baseline if the environment names one: NAME FOLDER N. It can also act as a launcher; see launch.
 func TestMain(m *testing.M) {
-	words := strings.Fields(os.Getenv(envBaseline))
-	if len(words) != 3 {
+	var err error
+	switch baseline := strings.Fields(os.Getenv(envBaseline)); {
+	case os.Getenv(envCostFile) != "":
+		err = runAsLauncher(os.Getenv(envCostFile))
+	case len(baseline) == 3:
+		err = runNamedBaseline(baseline[0], baseline[1], baseline[2])
+	default:
 		os.Exit(runAll(m))
-	}
-	n, err := strconv.Atoi(words[2])
-	if err == nil {
-		err = map[string]func(string, int) error{bareFiles: writeAndSync, durableFiles: writeDurably, parseHash: parseAndHash}[words[0]](words[1], n)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
+}
+
+func runNamedBaseline(name, folder, size string) error {
+	n, err := strconv.Atoi(size)
+	if err != nil {
+		return err
+	}
+	return map[string]func(string, int) error{bareFiles: writeAndSync, durableFiles: writeDurably, parseHash: parseAndHash}[name](folder, n)
 }
 
 // scratch is the parent of the folders that lastingDir returns.
