@@ -26,7 +26,7 @@ var releaseBudgets = map[string]int64{
 	"status":          77_000,
 	"history":         105_000,
 	"orphans":         92_000,
-	"orphans --check": 715_000,
+	"orphans --check": 315_000,
 	"plan":            80_000,
 	"deploy":          115_000,
 	"rollback":        120_000,
