@@ -179,6 +179,8 @@ type ItemResult struct {
 	Sent bool `json:"-"`
 	// Moved is set if the resource went to another stack. Action is then Retain, since that is all that this stack does.
 	Moved bool `json:"-"`
+	// RemovedEarlier is set if the item is a removal whose record was gone before the run began.
+	RemovedEarlier bool `json:"-"`
 	// NotChanged is for event.Settled.
 	NotChanged bool `json:"-"`
 	// SameRevision is for record.Problem.

@@ -352,6 +352,7 @@ func (t *task) end(e ending) ItemResult {
 		Replicated: t.replicated, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure, Demanded: t.demandedReplacement(e)}
 	r.Caveats = t.caveatsAfter(e.result)
 	r.Sent = t.executed
+	r.RemovedEarlier = t.planned.Removal && e.result == event.Unchanged && !t.atStart.Has(record.Ref{ID: r.ID, Gen: t.gen})
 	if e.result == event.Skipped && t.refusedAll.ID != "" {
 		r.NotChanged = true
 		t.notChanged.add(t.refusedAll)

@@ -125,6 +125,7 @@ func (r *runReport) printRest() {
 // printResult counts what the runs have done in the words of the review.
 func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 	done := map[doneItem]bool{}
+	removedEarlier := map[doneItem]bool{}
 	changed := map[string]bool{} // by qualified ID, in any generation
 	var runs []string
 	for step, run := range r.ended {
@@ -133,7 +134,9 @@ func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 		}
 		runs = append(runs, run.Result.Execution)
 		for _, it := range run.Result.Items {
-			done[doneItem{step.Path, record.Ref{ID: it.ID, Gen: it.Gen}}] = it.Result.Succeeded()
+			item := doneItem{step.Path, record.Ref{ID: it.ID, Gen: it.Gen}}
+			done[item] = it.Result.Succeeded()
+			removedEarlier[item] = it.RemovedEarlier
 			if it.Result != event.Unchanged {
 				changed[plan.Qualified(step.Path, it.ID)] = true
 			}
@@ -146,9 +149,12 @@ func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 		r.rep.text += r.page().Idle(withReview(p).review, r.sel.caveats)
 	case ranAny && p.Plan.HasChanges():
 		counts := func(s describe.StackItem) bool { return isDone(done, s.Stack, s.Item) }
+		isDestroy := p.Parts[0].Plan.Verb == plan.VerbDestroy // Its result says what has become of all resources.
 		tally = tally.WithoutUnchanged(func(s describe.StackItem) bool {
-			// A removal also ends as unchanged if another task of the run has deleted its resource.
-			return counts(s) && !s.Item.Removal && !changed[plan.Qualified(s.Stack, s.Item.ID)]
+			if s.Item.Removal { // It also ends as unchanged if another task of the run has deleted its resource.
+				return !isDestroy && removedEarlier[doneItem{s.Stack, s.Item.Ref()}]
+			}
+			return counts(s) && !changed[plan.Qualified(s.Stack, s.Item.ID)]
 		})
 		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesUpdates), r.sel.caveats, runs)
 	case r.sel.OfApp && r.sel.caveats > 0:
