@@ -509,7 +509,7 @@ func (d *deployment) newTask(it *plan.Item) (*task, error) {
 		t.newName = it.Name
 	}
 	if it.Removal {
-		t.gen = it.Gen
+		t.gen = d.req.Plan.GenerationNow(it, d.atStart.Records())
 		t.undo = d.req.Plan.RolledBackRun
 		return t, nil
 	}

@@ -42,7 +42,7 @@ func (p *Plan) Unplanned(records []record.Record, plannedAgain []string) (ids []
 	decidedAgain := map[string]bool{}
 	for i := range p.Items {
 		it := &p.Items[i]
-		planned[it.Ref()] = true
+		planned[record.Ref{ID: it.ID, Gen: p.GenerationNow(it, records)}] = true
 		if !it.Removal && it.Action != action.Noop {
 			decidedAgain[it.ID] = true
 		}
@@ -54,4 +54,28 @@ func (p *Plan) Unplanned(records []record.Record, plannedAgain []string) (ids []
 		}
 	}
 	return slices.Compact(ids)
+}
+
+// GenerationNow returns the generation that an item applies to. That is the planned one, unless the item retains an
+// object that another run has retained too, and that a rollback has then taken back as a new generation (S73).
+func (p *Plan) GenerationNow(it *Item, records []record.Record) int {
+	leavesStack := it.Removal && it.Action == action.Retain && p.Verb != VerbRollback && len(p.Removes) == 0
+	if !leavesStack || it.Physical == "" {
+		return it.Gen
+	}
+	gen := it.Gen
+	for i := range records {
+		r := &records[i]
+		if r.Ref() == it.Ref() {
+			return it.Gen
+		}
+		if r.ID == it.ID && r.Type == it.Type && r.Physical == it.Physical {
+			gen = r.Gen
+		}
+	}
+	hasOtherItem := func(other *Item) bool { return other.ID == it.ID && (!other.Removal || other.Gen == gen) }
+	if gen == it.Gen || p.Any(hasOtherItem) {
+		return it.Gen
+	}
+	return gen
 }
