@@ -45,13 +45,18 @@ func (p *Plan) OutputsDiffer(v record.View, runs []record.Execution) (bool, erro
 // OnlyOutputsChange reports whether a deploy would change no resource, but would change an output or export, or stop
 // importing a value.
 func (p *Plan) OnlyOutputsChange(runs []record.Execution) bool {
-	var stored []record.Output
-	if last := LastWithOutputs(runs); last != nil && !record.DestroyedLast(runs) {
-		stored = last.Outputs
-	}
 	used, _ := record.UsedApart(runs)
 	dropsImport := p.IsComplete() && importsMore(used, p.Basis.Answers)
-	return p.outputsAreFinal() && (dropsImport || !sameOutputs(stored, p.Outputs))
+	return p.outputsAreFinal() && (dropsImport || !sameOutputs(storedOutputs(runs), p.Outputs))
+}
+
+// storedOutputs returns the outputs that the runs have stored last, including those that a later run has invalidated.
+func storedOutputs(runs []record.Execution) []Output {
+	last := LastWithOutputs(runs)
+	if last == nil || record.DestroyedLast(runs) {
+		return nil
+	}
+	return last.Outputs
 }
 
 // outputsAreFinal reports whether the outputs are those that a deploy would store, because nothing is left to change.

@@ -20,6 +20,7 @@ import (
 
 // A plan is overtaken if another run has changed a resource that the plan found unchanged, or has added one. The plan's
 // run would not look at that resource, and so would report a stack as deployed that differs from its template (S17).
+// A plan is also overtaken if its run would undo another run's change of an output.
 //
 // A later run alone is no reason to refuse a plan. The plan of a second merge includes the changes of the first merge,
 // and a deploy that was rolled back has left nothing behind.
@@ -61,13 +62,14 @@ func (rn *Runner) checkNotOvertaken(ctx context.Context, part *Part, c *prepare.
 	return words.SavedPlanStale.With(why, rn.Command(again)).AsRefusal()
 }
 
-// overtaken returns the logical IDs for which the selected part of a plan is out of date.
+// overtaken returns the logical IDs, and the outputs as "Outputs.NAME", for which the selected part of a plan is out of
+// date.
 func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, only []string, ownRun string) ([]string, error) {
 	selected, err := c.Plan.Select(only)
 	if err != nil {
 		return nil, err
 	}
-	var rewritten, added []string
+	var rewritten, added, outputs []string
 	err = c.Stack.Store.Read(ctx, func(v record.View) error {
 		records, bad, recordsErr := v.Records(c.Plan.Stack)
 		runs, runsErr := v.Executions(c.Plan.Stack)
@@ -83,13 +85,16 @@ func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, only []strin
 		if len(only)+len(c.Plan.Selected) == 0 {
 			added = c.Plan.Unplanned(records, rewritten)
 		}
+		declared := func() []plan.Output { return plan.OutputsNow(c.Stack.Graph, records, c.Stack.Sealer) }
+		outputs = c.Plan.UndoneOutputs(selected, runs, rn.Now(), declared)
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
 	changed, err := planner.NoLongerUnchanged(ctx, rn.PlanEnv(c.Stack), c.Stack.Graph, c.Plan, rewritten)
-	return slices.Concat(changed, added), err
+	outputs = lists.Map(outputs, func(name string) string { return "Outputs." + name })
+	return slices.Concat(changed, added, outputs), err
 }
 
 // completedLast reports whether the last of the runs has applied all of a plan, as when a pipeline repeats a job.
