@@ -3,6 +3,7 @@ package deploy
 import (
 	"slices"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -32,7 +33,7 @@ func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
 // collectCaveats returns the caveats of a run. Those of the plan come first, because they matter most to callers.
 func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 	hasChanged := slices.ContainsFunc(items, func(it ItemResult) bool { return it.Result == event.Done || it.Result == event.Kept })
-	if s.plan != nil && hasChanged {
+	if s.plan != nil && (hasChanged || s.plan.Any(isLeftByFailedAttempt)) {
 		caveats = s.plan.CaveatsAfter(func(id string) bool {
 			return slices.ContainsFunc(items, func(it ItemResult) bool { return it.ID == id && it.Sent })
 		})
@@ -43,6 +44,10 @@ func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 	}
 	return caveats
 }
+
+// isLeftByFailedAttempt reports whether an item is unchanged only because an earlier attempt of the release has made its
+// edit, which callers do not get.
+func isLeftByFailedAttempt(it *plan.Item) bool { return it.Action == action.Noop && it.IsNotLive() }
 
 // countCaveats adds the number of caveats to the summary.
 func (o *Outcome) countCaveats() { o.Summary = words.WithCaveats(o.Summary, len(o.Caveats)) }

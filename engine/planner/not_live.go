@@ -21,19 +21,23 @@ import (
 // noteNotLive warns of the edits that callers do not get, because an alias or stage keeps its snapshot and the plan
 // creates no newer one. For example, a method that gets an authorizer stays open until its API is deployed again.
 //
-// Only the plan that makes an edit warns of it, because a fixed version may be deliberate. warned has the snapshots that
-// already have a graver note with the same remedy.
+// Only the release that makes an edit warns of it, in each of its attempts, because a fixed version may be deliberate.
+// warned has the snapshots that already have a graver note with the same remedy.
 func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan, warned map[string]bool) error {
 	if m.back != nil || m.opts.importing {
 		return nil
 	}
 	staying := lists.Where(p.Items, m.isServingSnapshot)
-	if len(staying) == 0 || !p.HasChanges() {
+	if len(staying) == 0 {
 		return nil
+	}
+	attempts, err := m.failedAttempts(ctx)
+	if err != nil {
+		return err
 	}
 	changes := m.changesByType(p)
 	for _, snapshot := range staying {
-		edits := m.editsMissedBy(snapshot, changes)
+		edits := lists.Unique(slices.Concat(m.editsMissedBy(snapshot, changes), m.editsLeftBy(attempts, snapshot, p)))
 		if len(edits) == 0 || !m.keepsCallers(snapshot, changes[snapshot.Type]) {
 			continue
 		}
