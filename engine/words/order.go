@@ -27,7 +27,7 @@ var (
 			"resources")
 	RevisionStaysBehind = define("order.revision-stays-behind",
 		"MAY BREAK: %1 may still need the old %2. %3 is updated, but a published version never changes. Publish a "+
-			"new version in this deploy: change its logical ID, or in the CDK change the function's description")
+			"new version in this deploy: change its logical ID, or in the CDK change the function's description.")
 	ReturnsToOld = defineRow("order.returns-to-old", "back to the old one",
 		"%1 was replaced and has not been deleted yet. It matches the template, so the stack uses it again.")
 	SuccessorGone = define("order.successor-gone",
