@@ -17,7 +17,7 @@ import (
 )
 
 // AWS refuses to delete a revision that a stage serves, so the delete must first repoint or delete the stage. This file
-// decides which of the two is right, or whether the revision must stay (S25).
+// decides which of the two is right, or whether the revision must stay (S25). A retained revision gives up its stage too.
 
 // stageState is what is known of the stage that a revision names, if the revision is to be removed.
 type stageState struct {
@@ -75,11 +75,40 @@ func (s *Subject) successor() *resource.Successor {
 	if heir == "" {
 		return nil
 	}
-	next := s.shared.records.Peek(heir)
-	if next == nil || next.Key.Equal(s.Record.Key) {
+	key := s.keyOfHeir(heir)
+	if key.Equal(s.Record.Key) {
 		return &resource.Successor{}
 	}
-	return &resource.Successor{Key: next.Key}
+	return &resource.Successor{Key: key}
+}
+
+// keyOfHeir returns the key of the heir's object, or nil if that object has yet to be created. In a plan, the object
+// may be a retained one that the run takes back (S73).
+func (s *Subject) keyOfHeir(heir string) resource.Key {
+	if next := s.shared.records.Peek(heir); next != nil {
+		return next.Key
+	}
+	if s.shared.history == nil {
+		return nil
+	}
+	if fate := s.shared.history.Fate(heir, s.Record.Type); fate.Undone && fate.Tombstone != nil {
+		return fate.Tombstone.Key
+	}
+	return nil
+}
+
+// CallsBeforeRetain returns the calls that take the stage away from a revision that a policy retains. After a rollback or
+// a revert, the successor is an older revision, so no create points the stage to it.
+func (s *Subject) CallsBeforeRetain(it *plan.Item) []resource.Call {
+	p, canPoint := s.Provider.(resource.StagePointer)
+	if !canPoint || !it.IsRetainedByPolicy() {
+		return nil
+	}
+	successor := s.successor()
+	if successor == nil || s.createdByThisRun(s.shared.records.Peek(s.stageHeir())) {
+		return nil
+	}
+	return p.PointStage(s.Record.Key, s.Record.Params, *successor)
 }
 
 // observeStage reads the stage that a revision's delete would take offline, if the stage may have to stay.

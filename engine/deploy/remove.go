@@ -109,6 +109,11 @@ func (t *task) dropUnwanted(ctx context.Context, s *decide.Subject) ending {
 
 // retain keeps the object and replaces its record by a tombstone.
 func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
+	for _, c := range s.CallsBeforeRetain(it) {
+		if end := t.runCall(ctx, s.Record, c); end.ended() {
+			return end
+		}
+	}
 	tombstone := t.stayingTombstone(s, record.WhyRetained, it.Detail)
 	tombstone.Disowned = slices.Contains(t.atStart.Disowned, it.Ref())
 	if s.NoLongerOurs {

@@ -6,7 +6,7 @@ var (
 		"This resource captures an older state of %1, from a release that did not finish or is being rolled back. "+
 			"Reclaim creates the resource again from the current state of %1.")
 	PointsStageBack = define("side-effect.points-stage-back",
-		"points the stage %1 to the deployment %2, if the stage still uses the deployment that is being deleted")
+		"points the stage %1 to the deployment %2, if the stage still uses the deployment that is being removed")
 	RunSnapshotKept   = define("run.revision-kept", "%1 is kept, because AWS reports that nothing has changed since it was published.")
 	RollbackRecreates = defineRow("back.recreates", "published again",
 		"The stack no longer has the earlier revision (such as a function version or an API deployment), so the "+

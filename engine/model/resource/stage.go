@@ -1,5 +1,7 @@
 package resource
 
+import "reclaim/engine/model/value"
+
 // A Stage describes the object that a revision's create also creates, or points to the new revision. For example, a
 // REST API's deployment does that to the stage in its StageName. The stage is no resource of the template, and several
 // revisions, also of different stacks, may name the same stage.
@@ -17,4 +19,11 @@ type Stage struct {
 // A Successor is the revision that gets the stage of a revision which is being deleted.
 type Successor struct {
 	Key Key // empty until the successor is created
+}
+
+// A StagePointer is a Provider that can give a revision's Stage to its successor without deleting the revision.
+type StagePointer interface {
+	// PointStage returns the calls that point the stage to an existing successor, if the stage still serves the revision
+	// with this key and these recorded params.
+	PointStage(key Key, recorded value.Map, successor Successor) []Call
 }

@@ -56,6 +56,14 @@ func stageKey(deployment value.Map) resource.Key {
 	return resource.Key{"RestApiId": deployment.Text("RestApiId"), "StageName": deployment.Text("StageName")}
 }
 
+// PointStage implements resource.StagePointer.
+func (p *provider) PointStage(key resource.Key, recorded value.Map, successor resource.Successor) []resource.Call {
+	if idOf(&successor) == "" { // stageCalls would delete the stage.
+		return nil
+	}
+	return p.stageCalls(resource.Delete{Key: key, Recorded: recorded, Successor: &successor})
+}
+
 // stageCalls deletes the stage that a deployment made through its StageName, as SAM's do. API Gateway refuses to delete a deployment
 // while a stage points to it, and the handler is not told the name.
 //
