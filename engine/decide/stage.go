@@ -26,8 +26,8 @@ type stageState struct {
 	err       error         // why the stage could not be read
 }
 
-// stageKey returns the key of the stage that a revision with these params names, or nil.
-func stageKey(schema *resource.Schema, params value.Map) resource.Key {
+// StageKey returns the key of the stage that a revision with these params names, or nil.
+func StageKey(schema *resource.Schema, params value.Map) resource.Key {
 	if schema.Stage == nil {
 		return nil
 	}
@@ -44,7 +44,7 @@ func (s *Subject) recordedStage() resource.Key {
 	if s.Record == nil {
 		return nil
 	}
-	return stageKey(s.recordedSchema(), state.SentParams(s.Record))
+	return StageKey(s.recordedSchema(), state.SentParams(s.Record))
 }
 
 // stageHeir returns the logical ID of the template's revision that names the same stage as the record, or "".
@@ -66,7 +66,7 @@ func (s *Subject) declaredStage(r *template.Resource) resource.Key {
 	currentAttribute := func(id, attribute string) (value.Value, bool) {
 		return RecordedAttribute(s.shared.env.Cloud, s.shared.records.Peek(id), attribute)
 	}
-	return stageKey(r.Schema, r.Sketch(currentAttribute))
+	return StageKey(r.Schema, r.Sketch(currentAttribute))
 }
 
 // successor returns the revision that gets the stage of the record's object, or nil.
@@ -156,7 +156,7 @@ func (s *Subject) otherUserOfStage(stage *resource.Observation, ownsParent bool)
 	schema := s.recordedSchema()
 	usesStage := func(r record.Record) bool {
 		declaresIt := r.Type == schema.Stage.Type && r.Key.Equal(stage.Key)
-		namesIt := r.Type == schema.Type && stage.Key.Equal(stageKey(schema, state.SentParams(&r)))
+		namesIt := r.Type == schema.Type && stage.Key.Equal(StageKey(schema, state.SentParams(&r)))
 		return declaresIt || namesIt
 	}
 	others := s.shared.atStart.Others

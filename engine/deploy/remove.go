@@ -119,6 +119,9 @@ func (t *task) retain(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if s.NoLongerOurs {
 		tombstone = t.tombstone(s.Record, record.WhyNoLongerOurs, it.Detail)
 	}
+	if s.NoLongerOurs && t.provider.Schema().Stage != nil { // Only the params name the stage, which a check of the orphan reads.
+		tombstone.Params = s.Record.Params
+	}
 	if t.atStart.CloudFormationHas(s.Record) {
 		tombstone = t.tombstoneAfterTrial(ctx, s.Record)
 		t.untag(ctx, s.Record)

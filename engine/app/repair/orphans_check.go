@@ -95,7 +95,7 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 	if stays == nil && len(users) > 0 {
 		stays = words.Messages{words.RunStillUsed.With(users[0])}
 	}
-	o.Seen.NotEmpty = whyNotEmpty(ctx, w, o)
+	o.Seen.NotEmpty = lists.Or(whyNotEmpty(ctx, w, o), whyServed(ctx, w, o))
 	if stays == nil {
 		stays = o.Seen.NotEmpty
 	}

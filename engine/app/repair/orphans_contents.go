@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/decide"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/words"
 )
@@ -28,4 +30,28 @@ func whyNotEmpty(ctx context.Context, w *workspace.Stack, o *Orphan) words.Messa
 		}
 	}
 	return nil
+}
+
+// whyServed reports the shared stage that still serves a dropped deployment, because AWS refuses to delete such a
+// deployment (S25). It returns nil if the read fails, because the delete checks again.
+func whyServed(ctx context.Context, w *workspace.Stack, o *Orphan) words.Messages {
+	provider, isSupported := w.Cloud.Provider(o.Type)
+	isLeftToOthers := o.Tombstone != nil && o.Tombstone.Why == record.WhyNoLongerOurs && o.Seen.Object != nil
+	if !isSupported || !isLeftToOthers {
+		return nil
+	}
+	schema := provider.Schema()
+	key := decide.StageKey(schema, o.Tombstone.Params)
+	if key == nil {
+		return nil
+	}
+	stages, isSupported := w.Cloud.Provider(schema.Stage.Type)
+	if !isSupported {
+		return nil
+	}
+	stage := decide.At(ctx, w.Cloud, stages, o.Stack.Scope, key).Obs
+	if stage == nil || stage.Params.Text(schema.Stage.Serves) != o.Tombstone.Key[schema.Stage.Serves] {
+		return nil
+	}
+	return words.Messages{words.RunStillUsed.With(schema.Stage.Type + " " + key[schema.Stage.Param])}
 }
