@@ -5,6 +5,7 @@ package edits
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -102,6 +103,18 @@ func TestAnImporterGetsARecreatedAddressAndLaunchConfiguration(t *testing.T) {
 	good[1].exported = true
 	good[2].exported = true
 	undoStory{good: good, bad: good[:1], hasReader: true}.mustPlay(t)
+}
+
+// The first create of the state machine fails, because its role is new. A kill hides that failure until --resume.
+func TestAKilledCreateWithANewRoleIsFinishedAsSuggested(t *testing.T) {
+	t.Parallel()
+	role := tour(kindNamed("Role"), property{})[0].template[0]
+	machine := resourceOf("Machine", "Machine2", settings{
+		"RoleArn":    "!GetAtt <Role1>.Arn",
+		"Definition": "DefinitionString: '" + definition("one") + "'",
+	})
+	topic := resourceOf("Topic", "Topic3", nil)
+	undoStory{good: template{role, machine, topic}, bad: template{topic}}.mustPlay(t)
 }
 
 // mustPlay plays a fixed story, which may not be an exception.
@@ -311,10 +324,21 @@ func (u *undoer) rollBackWithKill(n int) (wasKilled bool) {
 	}
 	// If the killed create had failed because its role was new, repeating its token only returns that failure.
 	if p.struck() && exit == deploy.ExitError && strings.Contains(u.log.String(), "not authorized to assume") {
-		exit = u.run(args...)
+		exit = u.run(u.firstSuggestion()...)
 	}
 	u.checkUndone(exit)
 	return p.struck()
+}
+
+// firstSuggestion returns the arguments of the first command that the last run has suggested.
+func (u *undoer) firstSuggestion() []string {
+	log := u.log.String()
+	lastRun := log[strings.LastIndex(log, "$ reclaim "):]
+	match := regexp.MustCompile(`next: +reclaim ([^#\n]*)`).FindStringSubmatch(lastRun)
+	if match == nil {
+		fail("a failed rollback suggests no command", "%s", lastRun)
+	}
+	return lists.Map(strings.Fields(match[1]), func(word string) string { return strings.Trim(word, "'") })
 }
 
 func (u *undoer) checkUndone(exit int) {
