@@ -126,7 +126,8 @@ func (d *watchedDeploy) planOfInputs(info *stackinfo.Reader, run record.Executio
 	inv.Run = command.Run{}
 	inv.Transform = true
 	inv.IgnoreCloudFormation = true
-	inv.Parameters = lists.Map(inv.Parameters, d.withSecret)
+	// The deploy of a saved plan may have typed no secret, because the store keeps the value.
+	inv.Parameters = slices.DeleteFunc(lists.Map(inv.Parameters, d.withSecret), command.IsSecret)
 	return inv.As(command.Plan)
 }
 
