@@ -119,8 +119,11 @@ func (si *Reader) InvocationOfSaved(p *plan.Plan, name string) command.Invocatio
 }
 
 // invocationOfRun returns the command that repeats a run's stored request, with this checkout's paths. It returns the
-// zero Invocation if it needs a plan that the store no longer has.
+// zero Invocation if the run has stored no request, or if the command needs a plan that the store no longer has.
 func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.Invocation {
+	if run.Request == nil {
+		return command.Invocation{}
+	}
 	inv := *run.Request
 	asked := run.Stack.Scope
 	asked.Region = inv.Region // Use the command's Region, because this stack's Region may not apply to the others.
