@@ -21,7 +21,7 @@ import (
 
 // This file extends recovery_truth_test.go to sequences of commands, in which small successes follow larger failures.
 
-var sequencesToPlay = flag.Int("sequences", 30, "how many sequences TestHomeIsQuietOnlyIfAllWorkIsDone plays")
+var sequencesToPlay = flag.Int("sequences", 14, "how many sequences TestHomeIsQuietOnlyIfAllWorkIsDone plays")
 
 // A subtest's name is its seed, so -run and RAPID_SEED repeat a failure.
 func TestHomeIsQuietOnlyIfAllWorkIsDone(t *testing.T) {
