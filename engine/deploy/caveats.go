@@ -49,5 +49,22 @@ func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 // edit, which callers do not get.
 func isLeftByFailedAttempt(it *plan.Item) bool { return it.Action == action.Noop && it.IsNotLive() }
 
+// dropUndoneCaveats removes the caveats about edits that are not live, if the automatic rollback has left none of those
+// edits. p is the plan of the failed run.
+func (o *Outcome) dropUndoneCaveats(p *plan.Plan) {
+	stays := func(edit *plan.Item) bool {
+		isSent := func(it ItemResult) bool { return it.ID == edit.ID && it.Sent }
+		isUndone := func(it ItemResult) bool { return isSent(it) && it.Result == event.Done }
+		wasMade := isLeftByFailedAttempt(edit) || slices.ContainsFunc(o.Items, isSent)
+		return edit.IsNotLive() && wasMade && !slices.ContainsFunc(o.Rollback.Items, isUndone)
+	}
+	if p.Any(stays) {
+		return
+	}
+	o.Summary = words.WithoutCaveats(o.Summary, len(o.Caveats))
+	o.Caveats = slices.DeleteFunc(o.Caveats, plan.Caveat.IsNotLive)
+	o.countCaveats()
+}
+
 // countCaveats adds the number of caveats to the summary.
 func (o *Outcome) countCaveats() { o.Summary = words.WithCaveats(o.Summary, len(o.Caveats)) }

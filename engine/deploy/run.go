@@ -91,6 +91,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	d.noteUnconsumed(ctx, &o)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
 		o.addRollback(rollBack(ctx, env, r, o.Execution, d.earlier))
+		o.dropUndoneCaveats(r.Plan)
 		o.Outputs = d.outputsAfter(o.Rollback)
 	}
 	return o, nil

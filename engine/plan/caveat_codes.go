@@ -29,6 +29,11 @@ type Caveat struct {
 	Message string     `json:"message"`
 }
 
+// IsNotLive reports whether the caveat says that callers do not get an edit.
+func (c Caveat) IsNotLive() bool {
+	return c.Code == words.StageNotLive || c.Code == words.VersionNotLive
+}
+
 // CaveatsOf turns messages into caveats. id may be "".
 func CaveatsOf(id string, messages ...words.Message) (caveats []Caveat) {
 	for _, m := range messages {
@@ -54,7 +59,7 @@ func (p *Plan) CaveatsAfter(wasSent func(id string) bool) []Caveat {
 	if p.Any(isMissed) {
 		return p.Caveats()
 	}
-	return slices.DeleteFunc(p.Caveats(), func(c Caveat) bool { return c.Code == words.StageNotLive || c.Code == words.VersionNotLive })
+	return slices.DeleteFunc(p.Caveats(), Caveat.IsNotLive)
 }
 
 // Warnings returns those of the plan's Caveats that the item's explanation has too.

@@ -29,3 +29,8 @@ func WithCaveats(result string, caveats int) string {
 	}
 	return strings.TrimSuffix(result, ".") + "; " + Count(caveats, "caveat")
 }
+
+// WithoutCaveats removes the number that WithCaveats has added to a result.
+func WithoutCaveats(result string, caveats int) string {
+	return strings.TrimSuffix(result, WithCaveats("", caveats))
+}

@@ -120,8 +120,9 @@ var (
 	ReleaseStaysIn        = define("back.release-stays-in", "%1  # the release is still in %2")
 	ImportDidNotReturn    = define("back.import-did-not-return", "%1  # %2 still imports a value that was not restored")
 	ReleaseCannotRollBack = define("back.release-cannot-go-back",
-		"a rollback of %1 would not succeed, so the release stays deployed there. To restore the previous "+
-			"release, check out the app's earlier templates, and plan them with their parameters")
+		"the release stays deployed in %1, and a rollback of the whole release would not succeed now. Roll back the "+
+			"remaining stacks one by one. If that is refused, check out the app's earlier templates, and plan them "+
+			"with their parameters")
 	ReleaseNeedsTemplates = define("back.release-needs-templates",
 		"%1  # %2 still has the release. To restore the previous release instead, check out the earlier "+
 			"templates, and plan them with their parameters")

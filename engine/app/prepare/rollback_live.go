@@ -72,8 +72,14 @@ func renewFingerprints(changes []*Change) error {
 // rolls back.
 func stacksLeftOut(v record.View, own *Change, changes []*Change) (names []string) {
 	var stacks []record.StackID
-	if !own.RollsBackRelease() {
-		stacks = lists.Map(release.StillInEffect(v, own.Plan), func(e record.Execution) record.StackID { return e.Stack })
+	undoing := []*Change{own}
+	if own.RollsBackRelease() { // The changes cover that release, but not a failed release before it.
+		undoing = lists.Filter(changes, undoesOtherRuns)
+	}
+	for _, c := range undoing {
+		for _, run := range release.StillInEffect(v, c.Plan) {
+			stacks = append(stacks, run.Stack)
+		}
 	}
 	for _, stack := range lists.Unique(append(stacks, release.StacksWithCommitOf(v, own.Plan)...)) {
 		if !slices.ContainsFunc(changes, func(c *Change) bool { return c.Plan.Stack == stack }) {
@@ -81,6 +87,11 @@ func stacksLeftOut(v record.View, own *Change, changes []*Change) (names []strin
 		}
 	}
 	return names
+}
+
+// undoesOtherRuns reports whether a stack's rollback undoes more than the run that it was asked to undo.
+func undoesOtherRuns(c *Change) bool {
+	return slices.ContainsFunc(c.Plan.Undone, func(run string) bool { return run != c.Plan.RolledBackRun })
 }
 
 // A SupersededError refuses a rollback whose target a later rollback has undone.
