@@ -16,7 +16,7 @@ var (
 	CannotLetGo     = define("kept.refused", "%1 cannot be let go, so nothing was sent. %2")
 	NotRemoved      = define("kept.not-removed",
 		"The template still has %1. To stop managing it, remove it from the template too. To give an "+
-			"answer for an uncertain create, use reclaim recover")
+			"answer for an uncertain create, use the recover command")
 	LetGoOfReplaced = define("kept.replaced",
 		"%1 is replaced. To keep the old resource, deploy UpdateReplacePolicy: Retain before the replacement")
 	LetGoOfGuarded = define("kept.guarded",
