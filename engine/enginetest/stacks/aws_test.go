@@ -116,7 +116,9 @@ func (c accountCase) check(t *testing.T, program string) {
 
 	left, err := objects(cloud.Sim.State())
 	must(t, err)
-	for _, object := range left {
+	// SAM's deployment creates the stage "Stage", which has no record of its own and is deleted with the deployment.
+	isOfDeployment := func(object string) bool { return strings.HasSuffix(object, "|Stage") }
+	for _, object := range slices.DeleteFunc(left, isOfDeployment) {
 		wantAll(t, printed, object[strings.LastIndex(object, " ")+1:])
 	}
 	if c.leaves {
