@@ -70,7 +70,9 @@ func (d *deployment) staysWithoutConsumer(it *plan.Item) bool {
 	}
 	p, isKnown := d.env.Cloud.Provider(it.Type)
 	before := d.atStart.Generation(it.Ref())
-	if !isKnown || !p.Schema().ExpiresUnread || before == nil || d.atStart.CloudFormationHas(before) {
+	expiresUnread := isKnown && p.Schema().ExpiresUnread
+	wasManaged := before != nil && !d.atStart.CloudFormationHas(before)
+	if !expiresUnread || !wasManaged {
 		return false
 	}
 	isRetained := func(t record.Tombstone) bool { return t.ID == it.ID && t.Gen == it.Gen && t.Why == record.WhyRetained }

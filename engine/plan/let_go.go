@@ -16,7 +16,9 @@ import (
 
 // LetsGo reports whether the item retains a resource because the user has let go of it, or of the resource in Serves.
 func (i *Item) LetsGo() bool {
-	return i.Removal && i.Action == action.Retain && (i.Serves != "" || slices.Contains(i.Needs, GrantLetGo))
+	isRetained := i.Removal && i.Action == action.Retain
+	followsAnswer := i.Serves != "" || slices.Contains(i.Needs, GrantLetGo)
+	return isRetained && followsAnswer
 }
 
 // LosesDataByRemoval reports whether the item removes a resource with data: either it asks to destroy the data, or the

@@ -138,7 +138,8 @@ func (t *Texts) addNodes(walk func(visit func(*node))) {
 }
 
 func (n *node) isResourceType() bool {
-	return n.key == "Type" && n.up != nil && n.up.up != nil && n.up.up.key == "Resources"
+	hasGrandparent := n.up != nil && n.up.up != nil
+	return n.key == "Type" && hasGrandparent && n.up.up.key == "Resources"
 }
 
 // isCDKMarker recognizes a synthesized template without its assembly, such as a template from CloudFormation.

@@ -30,7 +30,9 @@ func (e *Execution) CoversStack() bool {
 func (e *Execution) LeftOnlyCleanUp() bool {
 	if e.Verb == VerbRollback {
 		hasFailed := e.Counts["failed"]+e.Counts["uncertain"] > 0
-		return e.Counts["blocked"] > 0 && !hasFailed && !e.ChangesLeft && !e.Refused
+		wasOnlyBlocked := e.Counts["blocked"] > 0 && !hasFailed
+		restoredAll := !e.ChangesLeft && !e.Refused
+		return wasOnlyBlocked && restoredAll
 	}
 	isLive := e.WentLive() || e.DeletesBlocked || e.CleanUpLeft || e.OutputsFailed
 	return e.Verb == VerbDeploy && e.HasStoppedShort() && isLive
