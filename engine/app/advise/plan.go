@@ -278,7 +278,7 @@ func (a *Adviser) unlockCommands(ctx context.Context, p prospect) (lines command
 		}
 		lock := optional.Value(a.Lock(ctx, part.Stack))
 		// Ignore this process's own locks, which are released before the user can run a command.
-		if lock != nil && lock.Owner != a.Owner() {
+		if lock != nil && lock.Owner != a.RunOwner() {
 			lines = append(lines, a.AfterLock(ctx, lock))
 		}
 	}

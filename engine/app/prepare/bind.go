@@ -258,8 +258,9 @@ func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Targ
 	if err := t.checkCDKStack(w.ID); err != nil {
 		return err
 	}
+	t.reminders = nil
 	if len(t.runs) == 0 {
-		sl.warnOfSameName(ctx, w.ID)
+		sl.warnOfSameName(ctx, w.ID, t)
 	}
 	sl.warnOfSettingsNearTemplate(w.ID.Name, t.File)
 	sl.warnOfSameFile(ctx, w.ID, t)

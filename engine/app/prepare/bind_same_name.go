@@ -16,13 +16,13 @@ import (
 
 // warnOfSameName warns if a new stack has the same name as a stack in another account or Region, because the user may
 // have chosen the wrong Region or profile.
-func (sl *Selector) warnOfSameName(ctx context.Context, stack record.StackID) {
+func (sl *Selector) warnOfSameName(ctx context.Context, stack record.StackID, t *Target) {
 	for _, id := range optional.Value(sl.StacksNamed(ctx, stack.Name)) {
 		if id == stack {
 			continue
 		}
 		if state := optional.Value(sl.Records(ctx, id)); len(state.Records)+len(state.Unreadable) > 0 {
-			sl.Tell(words.NewStackOfSameName.With(stack, id, howToReach(id.Scope, stack.Scope)))
+			sl.warnAndRemind(t, words.NewStackOfSameName.With(stack, id, howToReach(id.Scope, stack.Scope)))
 			return
 		}
 	}
@@ -42,7 +42,6 @@ func howToReach(wanted, current resource.Scope) words.Message {
 // warnOfSameFile warns if a new stack would be named after its template file, although reclaim.yaml or the store
 // already has other stacks for that file.
 func (sl *Selector) warnOfSameFile(ctx context.Context, stack record.StackID, t *Target) {
-	t.sameFile = nil
 	if !t.namedByFile {
 		return
 	}
@@ -61,10 +60,14 @@ func (sl *Selector) warnOfSameFile(ctx context.Context, stack record.StackID, t 
 		return
 	}
 	if state := optional.Value(sl.Records(ctx, stack)); len(state.Records) == 0 {
-		warning := words.NewOfSameFile.With(stack.Name, workspace.ShortList(names))
-		t.sameFile = words.Messages{warning}
-		sl.Tell(warning)
+		sl.warnAndRemind(t, words.NewOfSameFile.With(stack.Name, workspace.ShortList(names)))
 	}
+}
+
+// warnAndRemind shows a warning now, and keeps it for Reminders.
+func (sl *Selector) warnAndRemind(t *Target, warning words.Message) {
+	t.reminders = append(t.reminders, warning)
+	sl.Tell(warning)
 }
 
 // Reminders returns the warnings to repeat directly above the question or the suggested command, because a long plan
@@ -73,5 +76,5 @@ func (c *Change) Reminders() words.Messages {
 	if c.Target == nil {
 		return nil
 	}
-	return c.Target.sameFile
+	return c.Target.reminders
 }

@@ -40,7 +40,7 @@ type Target struct {
 	File, Name  string
 	region      string         // used unless a flag or reclaim.yaml names one
 	namedByFile bool           // the name comes from the file's name alone
-	sameFile    words.Messages // see Change.Reminders
+	reminders   words.Messages // see Change.Reminders
 	typed       []string       // the arguments that name it on a command line
 	typedStack  string         // the value of --stack
 	recorded    record.StackID // set if the request named a stack in the store

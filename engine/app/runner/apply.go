@@ -150,7 +150,7 @@ func (rn *Runner) recordRefusal(ctx context.Context, refused *prepare.Change, wh
 		return err
 	}
 	w := c.Stack
-	env := deploy.Env{Store: w.Store, Clock: rn.Clock, Sealer: w.Sealer, Owner: rn.Owner()}
+	env := deploy.Env{Store: w.Store, Clock: rn.Clock, Sealer: w.Sealer, Owner: rn.RunOwner()}
 	return deploy.Refuse(ctx, env, deploy.Request{Plan: c.Plan, Asked: rn.planner.StoredRequest(c), Release: refused.Release}, why)
 }
 

@@ -85,6 +85,7 @@ type Status struct {
 	Retry       *command.Invocation // repeats an unfinished deploy of the stack or its app, or is nil
 	Fingerprint string              // of the last plan of Template, or ""
 
+	signedIn       *record.Execution   // a run of the stopped command, or else the result of lastSignedIn
 	givenUp        bool                // it was destroyed and not planned again, though it may have left tombstones
 	mayHaveOrphans bool                // it has a tombstone, other than one that only detects a late create
 	finish         *command.Suggestion // finishes the import of a stack on trial
@@ -212,7 +213,7 @@ func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) 
 		return s, err
 	}
 	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
-	s.Advice = si.Advice(s.Suggestions...)
+	s.Advice = si.flagsFor(&s).Advice(s.Suggestions)
 	err := s.addLatestChange(v, records)
 	return s, err
 }
@@ -237,6 +238,7 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 	if err != nil {
 		return err
 	}
+	s.signedIn = lastSignedIn(runs)
 	use := func(file, fingerprint string) { // a recovery names a template but no plan
 		if file != "" && (fingerprint != "" || file != s.Template) {
 			s.Template = file
@@ -386,9 +388,11 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	switch {
 	case stopped == nil:
 	case release.IsOfDeploy(stopped):
+		s.signedIn = stopped
 		s.Pending = work.WaitingFor(stopped)
 		s.Retry = si.retryOf(v, stopped, s.Pending)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
+		s.signedIn = stopped
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
 	}
 	// A locked stack gets no advice to roll back. Finding the rollback decodes every plan of the release, and the UI reads
@@ -397,7 +401,7 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 		s.rollback = si.rollbackOfUnfinished(v, s, runs, work, stopped)
 	}
 	if len(s.rollback) > 1 {
-		s.OnlyForScripts = si.Flags().Write(s.rollback[0])
+		s.OnlyForScripts = si.flagsFor(s).Write(s.rollback[0])
 	}
 	return cmp.Or(err, si.addInterrupted(v, s, work, stopped))
 }

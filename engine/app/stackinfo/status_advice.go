@@ -3,9 +3,6 @@ package stackinfo
 import (
 	"cmp"
 	"context"
-	"errors"
-	"io/fs"
-	"os"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
@@ -13,7 +10,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
-	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
@@ -118,22 +114,6 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 		}
 	}
 	return advice
-}
-
-// byName makes a command select the stack by its name instead of its template, where the name finds that template. The
-// store does not know which profile or role reaches the stack. Without them, the name is refused, but the template
-// would plan a second copy in the default account. shortName is longer than the name if other stacks share the name.
-func (s *Status) byName(shortName string, inv command.Invocation) command.Invocation {
-	namesTemplate := len(inv.Targets) == 1 && fileutil.Absolute(inv.Targets[0]) == s.Template && inv.ConfigEnv == ""
-	isInAWS := !s.ID.Scope.IsLocal()
-	isInThisFolder := fileutil.IsInside(fileutil.Absolute("."), s.Template)
-	_, err := os.Stat(s.ID.Name)
-	isUnambiguous := shortName == s.ID.Name && errors.Is(err, fs.ErrNotExist)
-	if namesTemplate && isInAWS && isInThisFolder && isUnambiguous {
-		inv.Targets = []string{s.ID.Name}
-		inv.Stack = ""
-	}
-	return inv
 }
 
 // addUndoingRelease suggests the rollback of an unfinished release, if there is one. Callers add it after the plan

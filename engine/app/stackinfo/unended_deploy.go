@@ -149,11 +149,12 @@ func (si *Reader) UnendedDeploys(ctx context.Context, only record.StackID) ([]Ad
 
 func (si *Reader) adviseOnUnended(stack string, s *Status) AdvisedDeploy {
 	takeLock := command.Optional("--take-lock", cmp.Or(s.Lock, &workspace.Lock{}).Execution)
-	line := func(verb string) string { return si.Line(append([]string{verb, stack}, takeLock...)...) }
+	flags := si.flagsFor(s)
+	line := func(verb string) string { return flags.Line(append([]string{verb, stack}, takeLock...)...) }
 	d := AdvisedDeploy{UnendedDeploy: s.Unended, Stack: stack, Keep: line(record.VerbRecover)}
 	isRecovered := s.Lock == nil && len(s.Uncertain) == 0
 	if isRecovered && s.HasStoppedDeploy() {
-		d.Keep = si.Command(*s.Retry)
+		d.Keep = flags.Line(s.Retry.Args()...)
 	}
 	if d.MayAbandon {
 		d.Abandon = line(record.VerbDestroy)

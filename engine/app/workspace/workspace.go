@@ -104,6 +104,14 @@ func (ws *Workspace) Now() time.Time { return ws.Clock.Now() }
 
 func (ws *Workspace) sleep(ctx context.Context, d time.Duration) error { return ws.Clock.Sleep(ctx, d) }
 
+// RunOwner returns this process as its runs record it, with the flags that select its credentials.
+func (ws *Workspace) RunOwner() record.Owner {
+	o := ws.Owner()
+	o.Profile = ws.Profile
+	o.Role = ws.Role
+	return o
+}
+
 // Who returns USER@HOST, as the journal records it.
 func (ws *Workspace) Who() string {
 	o := ws.Owner()

@@ -17,6 +17,8 @@ type Owner struct {
 	StartTick string `json:"startTick,omitempty"` // the process's start time, which reveals a reused PID
 	Space     string `json:"space,omitempty"`     // PID namespace, since each container has its own PIDs
 	Job       string `json:"job,omitempty"`       // link to the CI job
+	Profile   string `json:"profile,omitempty"`   // the value of --profile, which suggested commands repeat
+	Role      string `json:"role,omitempty"`      // the value of --role-arn, likewise
 }
 
 // Lock is a stack's lock. It survives a crash and never expires.
