@@ -123,21 +123,49 @@ func (s *Subject) observeStage(ctx context.Context) {
 	if !parentStays && !undoesWithoutTemplate { // The stage goes with its API.
 		return
 	}
+	stage := s.readStage(ctx, key)
+	if stage != nil && parentStays {
+		s.stage.otherUser = s.otherUserOfStage(stage, parent != nil)
+	}
+}
+
+// readStage reads the record's stage, and sets stage.serves or stage.err. It returns nil unless it found the stage.
+func (s *Subject) readStage(ctx context.Context, key resource.Key) *resource.Observation {
 	stage := s.recordedSchema().Stage
 	p, ok := s.shared.env.Cloud.Provider(stage.Type)
 	if !ok {
-		return
+		return nil
 	}
 	l := At(ctx, s.shared.env.Cloud, p, s.Stack.Scope, key)
 	s.stage.err = l.Err
 	if l.Obs == nil {
-		return
+		return nil
 	}
 	id := s.Record.Key[stage.Serves] // An unanswered create has none, and may have repointed the stage.
 	s.stage.serves = id == "" || id == l.Obs.Params.Text(stage.Serves)
-	if parentStays {
-		s.stage.otherUser = s.otherUserOfStage(l.Obs, parent != nil)
+	return l.Obs
+}
+
+// OutdatedStage returns the name of the stage that still serves a revision which a run could not remove, although the
+// template has another revision for that stage. Otherwise it returns "". An unreadable stage is treated as outdated,
+// unless the other revision is the newer one, whose create has taken the stage.
+func (sh *Shared) OutdatedStage(ctx context.Context, left *record.Record) string {
+	p, isKnown := sh.env.Cloud.Provider(left.Type)
+	if !isKnown {
+		return ""
 	}
+	s := Subject{ID: left.ID, Provider: p, Stack: left.Stack, Record: left, shared: sh}
+	heir := sh.records.Peek(s.stageHeir())
+	if heir == nil {
+		return ""
+	}
+	s.readStage(ctx, s.recordedStage())
+	heirIsNewer := heir.Made() != nil && heir.AckedAt.After(left.AckedAt)
+	mayServe := s.stage.err != nil && !heirIsNewer
+	if s.stage.serves || mayServe {
+		return s.StageName()
+	}
+	return ""
 }
 
 // OwnParent returns this stack's record of what the subject is a revision of, or nil.
@@ -192,6 +220,12 @@ func (s *Subject) StageName() string { return s.recordedStage()[s.recordedSchema
 
 // EndsStage reports whether an item deletes a revision together with the stage that serves it.
 func (s *Subject) EndsStage(it *plan.Item) bool { return s.stage.serves && it.MayUse(plan.GrantDelete) }
+
+// RetainsServed reports whether a rollback's item retains a new revision that its stage still serves.
+func (s *Subject) RetainsServed(it *plan.Item) bool {
+	isNew := s.Undo != nil && s.Undo.Old == nil && !s.Record.Uncertain()
+	return isNew && s.stage.serves && !s.sharesStage() && it.IsRetainedByPolicy()
+}
 
 // MayNameStage reports whether a revision in a template may have the record's stage.
 func (s *Subject) MayNameStage(g *template.Graph) bool {

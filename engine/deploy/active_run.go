@@ -25,26 +25,27 @@ import (
 
 // activeRun is a run that has its stack's lock. All its tasks share it.
 type activeRun struct {
-	env           Env
-	stack         record.StackID
-	stores        []string            // our store ID and its ancestors
-	plan          *plan.Plan          // nil if the run has none
-	canGoBack     bool                // an earlier deploy has a source that a rollback of this run could return to
-	earlier       release.EarlierWork // of the tries before a deploy
-	changesLeft   bool                // see record.Execution
-	live          bool                // during the clean-up: all changes of a deploy have succeeded
-	awaitedOthers bool                // the other stacks of the deploy have had their turn
-	lock          record.Lock
-	journal       *journal
-	out           *emitter
-	halt          *halt
-	known         *plan.Known
-	names         *names.Table // from announce on
-	records       *state.Stack // as committed
-	atStart       *state.Stack
-	decisions     *decide.Shared          // nil in a run that changes only the store
-	hosts         map[string]record.Owner // of earlier runs; see loadHosts
-	slots         chan struct{}           // one slot for each of --parallel
+	env            Env
+	stack          record.StackID
+	stores         []string            // our store ID and its ancestors
+	plan           *plan.Plan          // nil if the run has none
+	canGoBack      bool                // an earlier deploy has a source that a rollback of this run could return to
+	earlier        release.EarlierWork // of the tries before a deploy
+	changesLeft    bool                // see record.Execution
+	live           bool                // during the clean-up: all changes of a deploy have succeeded
+	outdatedStages []string            // after the clean-up: see findOutdatedStages
+	awaitedOthers  bool                // the other stacks of the deploy have had their turn
+	lock           record.Lock
+	journal        *journal
+	out            *emitter
+	halt           *halt
+	known          *plan.Known
+	names          *names.Table // from announce on
+	records        *state.Stack // as committed
+	atStart        *state.Stack
+	decisions      *decide.Shared          // nil in a run that changes only the store
+	hosts          map[string]record.Owner // of earlier runs; see loadHosts
+	slots          chan struct{}           // one slot for each of --parallel
 
 	// For the run's summary; see record.Execution.
 	outputSources map[string][]record.Ref

@@ -93,6 +93,9 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 		}
 		o.Summary = sentence.With(o.Summary, words.Some(left, 5)).String()
 	}
+	if len(s.outdatedStages) > 0 {
+		o.Summary = words.RunStageOutdated.With(o.Summary, words.Some(s.outdatedStages, 5)).String()
+	}
 	if len(s.failedOutputs) > 0 {
 		o.failOutputs(s.failedOutputs)
 	}
@@ -113,7 +116,8 @@ func (o *Outcome) failOutputs(names []string) {
 
 // rollbackLimits are the codes of the notes which say that a bad value may be live after a rollback.
 var rollbackLimits = []words.Code{words.RollbackUpdateStays, words.RollbackToRejected, words.RollbackLosesManualFix,
-	words.StaysWithoutFlag, words.RollbackLeavesRelease, words.RollbackMisses, words.RollbackPropertyStays}
+	words.StaysWithoutFlag, words.RollbackLeavesRelease, words.RollbackMisses, words.RollbackPropertyStays,
+	words.RollbackLeavesStage}
 
 // noteRollbackLimits repeats the plan's rollbackLimits, so that the result does not imply that a good release is live.
 func (o *Outcome) noteRollbackLimits(p *plan.Plan) {

@@ -39,7 +39,7 @@ func (d *deployment) outputs() []plan.Output {
 // reportFailedOutputs warns of each output that cannot be resolved. If the release is live, those outputs also fail the run.
 // Like a failed clean-up, that causes no rollback, because the resources are as the template says.
 func (d *deployment) reportFailedOutputs(failed map[string]error) {
-	failsRun := d.live && d.halt.draining() == ""
+	failsRun := d.isServing() && d.halt.draining() == ""
 	for _, name := range lists.SortedKeys(failed) {
 		err := template.OnOneLine(failed[name])
 		d.out.emit(event.Warning{Text: words.RunOutputsFailed.With(err).String()})

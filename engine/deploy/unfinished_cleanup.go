@@ -2,6 +2,7 @@ package deploy
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"reclaim/engine/decide"
@@ -33,6 +34,23 @@ func (d *deployment) isUnfinishedChange(it *plan.Item) bool {
 	return !it.Removal && !succeeded(d.results[it.ID])
 }
 
+// findOutdatedStages returns the stages that the clean-up has not switched to the template's deployment. After a revert
+// or a rollback, that deployment already exists, so only the removal of the newer one points the stage back (S25).
+func (d *deployment) findOutdatedStages(ctx context.Context) (stages []string) {
+	if d.part.Any(d.isUnfinishedChange) {
+		return nil
+	}
+	for _, it := range lists.Where(d.part.Items, func(it *plan.Item) bool { return it.Removal }) {
+		if left := d.records.Generation(it.Ref()); left != nil {
+			stages = append(stages, d.decisions.OutdatedStage(ctx, left))
+		}
+	}
+	return lists.Without(lists.Unique(stages), "")
+}
+
+// isServing reports whether a deploy has made all its changes, and its stages serve them.
+func (s *activeRun) isServing() bool { return s.live && len(s.outdatedStages) == 0 }
+
 func (d *deployment) removalsAwaitingImport() []record.Ref {
 	return lists.Map(lists.Where(d.part.Items, (*plan.Item).AwaitsImport), (*plan.Item).Ref)
 }
@@ -40,7 +58,7 @@ func (d *deployment) removalsAwaitingImport() []record.Ref {
 // leftToDelete returns the names of the resources that the clean-up of a live release could not remove. It returns nil
 // if the user must still approve or fix a part of the plan, or has stopped the run.
 func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
-	if !s.live || s.halt.draining() != "" {
+	if !s.isServing() || s.halt.draining() != "" {
 		return nil
 	}
 	for _, it := range items {

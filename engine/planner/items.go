@@ -158,7 +158,8 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 
 // keepSubject saves the subject of an item that changes a recorded resource, for the checks that compare items.
 func (m *maker) keepSubject(it *plan.Item, s *decide.Subject) {
-	isCompared := m.graph != nil || len(it.Leaves) > 0 || s.EndsStage(it)
+	affectsStage := s.EndsStage(it) || s.RetainsServed(it)
+	isCompared := m.graph != nil || len(it.Leaves) > 0 || affectsStage
 	if !isCompared || s.Record == nil || it.Action == action.Noop {
 		return
 	}

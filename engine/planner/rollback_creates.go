@@ -179,10 +179,11 @@ func (m *maker) planUndoing(ctx context.Context, target RollbackTarget, made []*
 	if err := m.keepOutboundRules(ctx, items, undone); err != nil {
 		return nil, err
 	}
-	m.keepStages(ctx, items, target)
+	items, stageNotes := m.keepStages(ctx, items, target)
 	blockDependents(items)
 	m.keepWhole(items, undone...)
 	p := m.newPlan(plan.VerbRollback, items)
+	p.Note(stageNotes...)
 	m.noteGuards(p)
 	p.RolledBackRun = m.undo.execution
 	return p, nil

@@ -12,30 +12,44 @@ import (
 	"reclaim/engine/words"
 )
 
-// keepStages blocks the deletes with which a rollback without a template would take a live stage offline (S24). A stage
-// may go if the undone run has created it: the run created its API, or no earlier deploy named the stage.
-func (m *maker) keepStages(ctx context.Context, items []plan.Item, target RollbackTarget) {
+// keepStages protects the live stages in a rollback without a template, which cannot point a stage back (S24). It blocks
+// a delete that would take a stage offline. It leaves out a retain, with a note, because a later run needs the revision's
+// record to point the stage back.
+func (m *maker) keepStages(ctx context.Context, items []plan.Item, target RollbackTarget,
+) (rest []plan.Item, notes words.Messages) {
+	mustStay := m.stageMustStay(ctx, target)
+	rest = items[:0]
+	for _, it := range items {
+		switch s := m.subjects[it.Ref()]; {
+		case s == nil:
+		case s.EndsStage(&it) && mustStay(s):
+			it.Lose()
+			it.Block(verdict.StillUsed, words.RollbackKeepsStage.With(s.StageName()))
+		case s.RetainsServed(&it) && mustStay(s):
+			notes = append(notes, words.RollbackLeavesStage.With(it.ID, s.StageName()))
+			continue
+		}
+		rest = append(rest, it)
+	}
+	return rest, notes
+}
+
+// stageMustStay returns a function that reports whether a revision's stage may be older than the undone run. The stage
+// is new if that run created its API, or if no earlier deploy named the stage.
+func (m *maker) stageMustStay(ctx context.Context, target RollbackTarget) func(*decide.Subject) bool {
 	earlier := sync.OnceValue(func() *template.Graph {
 		if target.BindEarlier == nil {
 			return nil
 		}
 		return optional.Value(target.BindEarlier(ctx))
 	})
-	isNew := func(s *decide.Subject) bool {
-		isFirstDeploy := len(target.Undone) == 0
-		return isFirstDeploy || (earlier() != nil && !s.MayNameStage(earlier()))
-	}
-	for i := range items {
-		it := &items[i]
-		s := m.subjects[it.Ref()]
-		if s == nil || !s.EndsStage(it) {
-			continue
-		}
+	return func(s *decide.Subject) bool {
 		api := s.OwnParent()
 		removesAPI := api != nil && m.undo.made[api.Ref()]
-		if !removesAPI && !isNew(s) {
-			it.Lose()
-			it.Block(verdict.StillUsed, words.RollbackKeepsStage.With(s.StageName()))
+		isFirstDeploy := len(target.Undone) == 0
+		if removesAPI || isFirstDeploy {
+			return false
 		}
+		return earlier() == nil || s.MayNameStage(earlier())
 	}
 }

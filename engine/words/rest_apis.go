@@ -14,6 +14,12 @@ var (
 	RollbackKeepsStage = defineRow("back.keeps-stage", "stage would go offline",
 		"The stage %1 serves this deployment, so deleting the deployment would take the API offline. To give the "+
 			"stage a deployment of the earlier template, add --undo-updates, or deploy that template.")
+	RollbackLeavesStage = define("back.stage-keeps-release",
+		"%1 stays in the stack, because the stage %2 still serves that deployment. To point the stage back, add "+
+			"--undo-updates, or deploy the earlier template")
+	RunStageOutdated = define("run.stage-outdated",
+		"%1. The stage %2 may still serve a deployment that the template no longer has. The removal of that "+
+			"deployment switches the stage")
 )
 
 // What happens to a setting that a parent or a Region has only once.
