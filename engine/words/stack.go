@@ -35,10 +35,11 @@ var (
 	NewOfSameFile = define("stack.new-of-same-file",
 		"%1 is a new stack, and gets its own resources. If you mean %2, which uses the same template, specify it "+
 			"with --stack")
-	NewStackOfSameName = define("stack.new-namesake", "%1 is a new stack; if you mean %2, %3")
-	ReachByRegion      = define("stack.reach-by-region", "choose it with --region, --profile or --role-arn")
-	ReachByEndpoint    = define("stack.reach-by-endpoint", "choose it with --region, --profile or AWS_ENDPOINT_URL")
-	ReachInSimulation  = define("stack.reach-in-simulation",
+	NewStackOfSameName   = define("stack.new-namesake", "%1 is a new stack; if you mean %2, %3")
+	EmptyStackOfSameName = define("stack.empty-namesake", "%1 has no resources; if you mean %2, %3")
+	ReachByRegion        = define("stack.reach-by-region", "choose it with --region, --profile or --role-arn")
+	ReachByEndpoint      = define("stack.reach-by-endpoint", "choose it with --region, --profile or AWS_ENDPOINT_URL")
+	ReachInSimulation    = define("stack.reach-in-simulation",
 		"that stack is in another simulated cloud. Each simulation starts empty, unless you save its state with: %1")
 )
 

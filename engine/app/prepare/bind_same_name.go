@@ -17,15 +17,31 @@ import (
 // warnOfSameName warns if a new stack has the same name as a stack in another account or Region, because the user may
 // have chosen the wrong Region or profile.
 func (sl *Selector) warnOfSameName(ctx context.Context, stack record.StackID, t *Target) {
+	if other, found := sl.deployedNamesake(ctx, stack); found {
+		sl.warnAndRemind(t, words.NewStackOfSameName.With(stack, other, howToReach(other.Scope, stack.Scope)))
+	}
+}
+
+// warnOfEmptyNamesake gives the same warning for the destroy of an empty stack, such as one that was only planned.
+func (sl *Selector) warnOfEmptyNamesake(ctx context.Context, stack record.StackID) {
+	if other, found := sl.deployedNamesake(ctx, stack); found && !sl.hasRecords(ctx, stack) {
+		sl.Tell(words.EmptyStackOfSameName.With(stack, other, howToReach(other.Scope, stack.Scope)))
+	}
+}
+
+// deployedNamesake finds a stack with the same name in another account or Region that has resources.
+func (sl *Selector) deployedNamesake(ctx context.Context, stack record.StackID) (_ record.StackID, found bool) {
 	for _, id := range optional.Value(sl.StacksNamed(ctx, stack.Name)) {
-		if id == stack {
-			continue
-		}
-		if state := optional.Value(sl.Records(ctx, id)); len(state.Records)+len(state.Unreadable) > 0 {
-			sl.warnAndRemind(t, words.NewStackOfSameName.With(stack, id, howToReach(id.Scope, stack.Scope)))
-			return
+		if id != stack && sl.hasRecords(ctx, id) {
+			return id, true
 		}
 	}
+	return record.StackID{}, false
+}
+
+func (sl *Selector) hasRecords(ctx context.Context, stack record.StackID) bool {
+	state := optional.Value(sl.Records(ctx, stack))
+	return len(state.Records)+len(state.Unreadable) > 0
 }
 
 func howToReach(wanted, current resource.Scope) words.Message {
