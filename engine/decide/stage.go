@@ -146,28 +146,6 @@ func (s *Subject) readStage(ctx context.Context, key resource.Key) *resource.Obs
 	return l.Obs
 }
 
-// OutdatedStage returns the name of the stage that still serves a revision which a run could not remove, although the
-// template has another revision for that stage. Otherwise it returns "". An unreadable stage is treated as outdated,
-// unless the other revision is the newer one, whose create has taken the stage.
-func (sh *Shared) OutdatedStage(ctx context.Context, left *record.Record) string {
-	p, isKnown := sh.env.Cloud.Provider(left.Type)
-	if !isKnown {
-		return ""
-	}
-	s := Subject{ID: left.ID, Provider: p, Stack: left.Stack, Record: left, shared: sh}
-	heir := sh.records.Peek(s.stageHeir())
-	if heir == nil {
-		return ""
-	}
-	s.readStage(ctx, s.recordedStage())
-	heirIsNewer := heir.Made() != nil && heir.AckedAt.After(left.AckedAt)
-	mayServe := s.stage.err != nil && !heirIsNewer
-	if s.stage.serves || mayServe {
-		return s.StageName()
-	}
-	return ""
-}
-
 // OwnParent returns this stack's record of what the subject is a revision of, or nil.
 func (s *Subject) OwnParent() *record.Record {
 	for _, r := range s.shared.parents.ParentsOf(s.Record) {

@@ -33,7 +33,8 @@ type activeRun struct {
 	earlier        release.EarlierWork // of the tries before a deploy
 	changesLeft    bool                // see record.Execution
 	live           bool                // during the clean-up: all changes of a deploy have succeeded
-	outdatedStages []string            // after the clean-up: see findOutdatedStages
+	outdatedStages []string            // after the clean-up: see checkStages
+	stageCaveats   []plan.Caveat       // likewise
 	awaitedOthers  bool                // the other stacks of the deploy have had their turn
 	lock           record.Lock
 	journal        *journal

@@ -38,7 +38,7 @@ func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 			return slices.ContainsFunc(items, func(it ItemResult) bool { return it.ID == id && it.Sent })
 		})
 	}
-	caveats = append(caveats, s.inputCaveats...)
+	caveats = slices.Concat(caveats, s.stageCaveats, s.inputCaveats)
 	for i := range items {
 		caveats = append(caveats, items[i].Caveats...)
 	}

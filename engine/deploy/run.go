@@ -223,8 +223,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.awaitDependents(ctx)
 	d.changesLeft = d.hasChangesLeft()
 	d.runNodes(ctx, d.cleanupNodes())
-	d.outdatedStages = d.findOutdatedStages(ctx)
-	d.changesLeft = d.changesLeft || len(d.outdatedStages) > 0
+	d.checkStages(ctx)
 	d.settleRetainedVersions()
 	at := map[string]int{}
 	for i := range d.req.Plan.Items {

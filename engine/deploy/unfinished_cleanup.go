@@ -34,18 +34,22 @@ func (d *deployment) isUnfinishedChange(it *plan.Item) bool {
 	return !it.Removal && !succeeded(d.results[it.ID])
 }
 
-// findOutdatedStages returns the stages that the clean-up has not switched to the template's deployment. After a revert
-// or a rollback, that deployment already exists, so only the removal of the newer one points the stage back (S25).
-func (d *deployment) findOutdatedStages(ctx context.Context) (stages []string) {
+// checkStages finds the stages that the clean-up has not pointed back to the template's deployment. If another attempt
+// would switch such a stage, the run is unfinished. Otherwise the run gets a caveat (S25).
+func (d *deployment) checkStages(ctx context.Context) {
 	if d.part.Any(d.isUnfinishedChange) {
-		return nil
+		return
 	}
 	for _, it := range lists.Where(d.part.Items, func(it *plan.Item) bool { return it.Removal }) {
-		if left := d.records.Generation(it.Ref()); left != nil {
-			stages = append(stages, d.decisions.OutdatedStage(ctx, left))
+		handover := d.decisions.CheckStageHandover(ctx, it.Ref())
+		if handover.Outdated != "" {
+			d.outdatedStages = append(d.outdatedStages, handover.Outdated)
+			d.changesLeft = true
 		}
+		d.stageCaveats = append(d.stageCaveats, handover.Caveats...)
 	}
-	return lists.Without(lists.Unique(stages), "")
+	d.outdatedStages = lists.Unique(d.outdatedStages)
+	d.stageCaveats = lists.Unique(d.stageCaveats)
 }
 
 // isServing reports whether a deploy has made all its changes, and its stages serve them.
