@@ -85,7 +85,7 @@ type Status struct {
 	Retry       *command.Invocation // repeats an unfinished deploy of the stack or its app, or is nil
 	Fingerprint string              // of the last plan of Template, or ""
 
-	signedIn       *record.Execution   // a run of the stopped command, or else the result of lastSignedIn
+	signedIn       record.Execution    // a run of the stopped command, or else the result of lastSignedIn
 	givenUp        bool                // it was destroyed and not planned again, though it may have left tombstones
 	mayHaveOrphans bool                // it has a tombstone, other than one that only detects a late create
 	finish         *command.Suggestion // finishes the import of a stack on trial
@@ -388,11 +388,11 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	switch {
 	case stopped == nil:
 	case release.IsOfDeploy(stopped):
-		s.signedIn = stopped
+		s.signedIn = *stopped
 		s.Pending = work.WaitingFor(stopped)
 		s.Retry = si.retryOf(v, stopped, s.Pending)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
-		s.signedIn = stopped
+		s.signedIn = *stopped
 		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
 	}
 	// A locked stack gets no advice to roll back. Finding the rollback decodes every plan of the release, and the UI reads

@@ -15,13 +15,13 @@ import (
 // names a template or an app would plan a second copy of the stack.
 
 // lastSignedIn returns the newest run whose credentials are known to have reached its stack, or an empty run.
-func lastSignedIn(runs []record.Execution) *record.Execution {
-	for i, run := range slices.Backward(runs) {
+func lastSignedIn(runs []record.Execution) record.Execution {
+	for _, run := range slices.Backward(runs) {
 		if run.Plan != "" || run.Verb == record.VerbImport {
-			return &runs[i]
+			return run
 		}
 	}
-	return &record.Execution{}
+	return record.Execution{}
 }
 
 // flagsFor returns the flags of the commands that a status suggests. They include the --role-arn and --profile of the
