@@ -393,7 +393,7 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 		s.Retry = si.retryOf(v, stopped, s.Pending)
 	case stopped.Verb == record.VerbDestroy && len(s.Counts) > 0:
 		s.signedIn = *stopped
-		s.destroy = new(si.invocationOfRun(v, stopped).Suggest())
+		s.destroy = new(si.destroyAgain(v, stopped))
 	}
 	// A locked stack gets no advice to roll back. Finding the rollback decodes every plan of the release, and the UI reads
 	// the status every second during a run.

@@ -153,7 +153,7 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 	}
 	resume := command.Words(args...)
 	if run.Request != nil { // It is the destroy of an app.
-		resume = si.invocationOfRun(v, run).Suggest()
+		resume = si.destroyAgain(v, run)
 	}
 	switch p := optional.Value(plan.Load(v, run.Plan)); {
 	case p == nil: // The store keeps only the newest plans.

@@ -5,10 +5,13 @@ import (
 	"io/fs"
 	"os"
 	"slices"
+	"strings"
 
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 )
 
 // This file keeps the commands that status suggests in the stack's account. With other credentials, a command that
@@ -38,6 +41,23 @@ func (si *Reader) flagsFor(s *Status) command.Flags {
 	profile := command.Optional("--profile", earlier.Profile)
 	role := command.Optional("--role-arn", earlier.Role)
 	return slices.Concat(si.Flags(), profile, role)
+}
+
+// destroyAgain suggests repeating the destroy of an app. If the store has one of its stacks in another account or Region
+// too, the command gets --scope, because other credentials would otherwise destroy that copy.
+func (si *Reader) destroyAgain(v record.View, run *record.Execution) command.Suggestion {
+	again := si.invocationOfRun(v, run).Suggest()
+	stacks := []record.StackID{run.Stack}
+	if run.Release != nil {
+		stacks = append(stacks, lists.Map(run.Release.Stacks, func(m record.Member) record.StackID { return m.Stack })...)
+	}
+	inAWS := lists.Filter(stacks, func(id record.StackID) bool { return !id.Scope.IsLocal() })
+	hasNamesake := func(id record.StackID) bool { return workspace.ShortName(v, id) != id.Name }
+	if slices.ContainsFunc(inAWS, hasNamesake) {
+		scopes := lists.Map(inAWS, func(id record.StackID) string { return id.Scope.String() })
+		again.Approvals = command.Shell("--scope", strings.Join(lists.Unique(scopes), ","))
+	}
+	return again
 }
 
 // byName makes a command select the stack by its name instead of its template, where the name finds that template.
