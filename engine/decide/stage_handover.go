@@ -8,6 +8,8 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -16,40 +18,58 @@ import (
 
 // A StageHandover says why a stage does not serve the template's revision after a run. It is zero if nothing is wrong.
 type StageHandover struct {
-	// Outdated is the stage's name if the stage may still serve the revision that the run was to remove.
+	// Outdated is the stage's name if the stage may still serve a revision that the run has failed to remove.
 	Outdated string
-	// Caveats is set if somebody else has repointed or deleted the stage, which a removal then leaves alone.
+	// Caveats is set if the stage is gone, or serves a revision that the stack does not have. No run switches such a stage.
 	Caveats []plan.Caveat
 }
 
-// CheckStageHandover reads the stage of a revision that the run has removed or failed to remove. It reads nothing
-// unless the template has an older revision for that stage, because the create of a newer one takes the stage.
-func (sh *Shared) CheckStageHandover(ctx context.Context, removal record.Ref) StageHandover {
-	removed := sh.atStart.Generation(removal)
-	if removed == nil {
+// CheckStageHandover reads the stage of a template's revision, if the run has returned to that revision: the run was to
+// remove a newer one, or has changed what the revision copies. id may be any resource that the run has not created.
+func (sh *Shared) CheckStageHandover(ctx context.Context, id string, hasChanged func(id string) bool) StageHandover {
+	wanted := sh.records.Peek(id)
+	if wanted == nil {
 		return StageHandover{}
 	}
-	p, isKnown := sh.env.Cloud.Provider(removed.Type)
+	p, isKnown := sh.env.Cloud.Provider(wanted.Type)
 	if !isKnown {
 		return StageHandover{}
 	}
-	s := Subject{ID: removed.ID, Provider: p, Stack: removed.Stack, Record: removed, shared: sh}
-	heir := sh.records.Peek(s.stageHeir())
-	if heir == nil || wasCreatedAfter(heir, removed) {
+	s := Subject{ID: id, Provider: p, Stack: wanted.Stack, Record: wanted, shared: sh}
+	key := s.recordedStage()
+	if key == nil {
 		return StageHandover{}
 	}
-	stage := s.readStage(ctx, s.recordedStage())
-	isLeft := sh.records.Generation(removal) != nil
-	mayServeRemoved := s.stage.serves || s.stage.err != nil
+	beforeAndAfter := slices.Concat(sh.atStart.Records(), sh.records.Records())
+	ofStage := lists.Where(beforeAndAfter, func(r *record.Record) bool {
+		return r.Type == wanted.Type && key.Equal(StageKey(p.Schema(), state.SentParams(r)))
+	})
+	newer := lists.Filter(ofStage, func(r *record.Record) bool { return !sh.inTemplate(r.ID) && !wasCreatedAfter(wanted, r) })
+	if len(newer) == 0 && !slices.ContainsFunc(sh.CopiedBy(id), hasChanged) {
+		return StageHandover{}
+	}
+	left := lists.Filter(newer, func(r *record.Record) bool { return sh.records.Generation(r.Ref()) != nil })
+	return s.judgeStage(s.readStage(ctx, key), ofStage, left)
+}
+
+// judgeStage compares a read of the record's stage, which may be nil, with the stack's revisions for that stage. A read
+// that shows a revision which the run has removed is taken to lag, because that removal has switched the stage.
+func (s *Subject) judgeStage(stage *resource.Observation, own, left []*record.Record) StageHandover {
+	id := s.recordedSchema().Stage.Serves
+	mayBeServed := func(r *record.Record) bool {
+		isServed := stage != nil && r.Key[id] == stage.Params.Text(id)
+		return isServed || s.stage.err != nil
+	}
+	isOwnResource := stage != nil && stage.Owner[resource.TagStore] != ""
 	switch {
-	case mayServeRemoved && isLeft:
-		return StageHandover{Outdated: s.StageName()}
-	case mayServeRemoved: // The removal has switched the stage, and this read has failed or lags.
+	case isOwnResource:
 		return StageHandover{}
-	case stage == nil || !s.followsTemplate(stage, heir):
-		return StageHandover{Caveats: plan.CaveatsOf(heir.ID, words.StageChangedOutside.With(s.StageName()))}
+	case slices.ContainsFunc(left, mayBeServed):
+		return StageHandover{Outdated: s.StageName()}
+	case mayBeServed(s.Record), slices.ContainsFunc(own, mayBeServed):
+		return StageHandover{}
 	}
-	return StageHandover{}
+	return StageHandover{Caveats: plan.CaveatsOf(s.ID, words.StageChangedOutside.With(s.StageName()))}
 }
 
 // wasCreatedAfter reports whether the create of x is known to have followed that of y. A record that was imported or
@@ -57,12 +77,4 @@ func (sh *Shared) CheckStageHandover(ctx context.Context, removal record.Ref) St
 func wasCreatedAfter(x, y *record.Record) bool {
 	ackedOrSent := cmp.Or(y.AckedAt, y.TouchedAt)
 	return x.Made() != nil && x.AckedAt.After(ackedOrSent)
-}
-
-// followsTemplate reports whether a stage serves one of the stack's revisions, or is a resource of its own.
-func (s *Subject) followsTemplate(stage *resource.Observation, heir *record.Record) bool {
-	id := s.recordedSchema().Stage.Serves
-	isServed := func(r record.Record) bool { return r.Type == heir.Type && r.Key[id] == stage.Params.Text(id) }
-	isDeclared := stage.Owner[resource.TagStore] != ""
-	return isDeclared || isServed(*heir) || slices.ContainsFunc(s.shared.atStart.Records(), isServed)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -37,19 +38,24 @@ func (d *deployment) isUnfinishedChange(it *plan.Item) bool {
 // checkStages finds the stages that the clean-up has not pointed back to the template's deployment. If another attempt
 // would switch such a stage, the run is unfinished. Otherwise the run gets a caveat (S25).
 func (d *deployment) checkStages(ctx context.Context) {
-	if d.part.Any(d.isUnfinishedChange) {
+	isWhole := len(d.lock.Only) == 0
+	if !isWhole || d.part.Any(d.isUnfinishedChange) {
 		return
 	}
-	for _, it := range lists.Where(d.part.Items, func(it *plan.Item) bool { return it.Removal }) {
-		handover := d.decisions.CheckStageHandover(ctx, it.Ref())
+	hasChanged := func(id string) bool {
+		return slices.ContainsFunc(d.items, func(it ItemResult) bool { return it.ID == id && it.Sent })
+	}
+	existed := func(it *plan.Item) bool {
+		return !it.Removal && it.Action != action.Create && it.Action != action.Replace
+	}
+	for _, it := range lists.Where(d.part.Items, existed) {
+		handover := d.decisions.CheckStageHandover(ctx, it.ID, hasChanged)
 		if handover.Outdated != "" {
 			d.outdatedStages = append(d.outdatedStages, handover.Outdated)
 			d.changesLeft = true
 		}
 		d.stageCaveats = append(d.stageCaveats, handover.Caveats...)
 	}
-	d.outdatedStages = lists.Unique(d.outdatedStages)
-	d.stageCaveats = lists.Unique(d.stageCaveats)
 }
 
 // isServing reports whether a deploy has made all its changes, and its stages serve them.

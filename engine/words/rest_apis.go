@@ -18,8 +18,8 @@ var (
 		"%1 stays in the stack, because the stage %2 still serves that deployment. To point the stage back, add "+
 			"--undo-updates, or deploy the earlier template")
 	StageChangedOutside = define("stage.changed-outside",
-		"NOT LIVE: the stage %1 was redeployed or deleted outside this stack, so Reclaim did not point it back to "+
-			"this deployment. To switch the stage, give the deployment a new logical ID, and deploy.")
+		"NOT LIVE: the stage %1 is gone, or serves a deployment that this stack does not manage, so Reclaim left it "+
+			"alone. To switch the stage, give this deployment a new logical ID, and deploy.")
 	RunStageOutdated = define("run.stage-outdated",
 		"%1. The stage %2 may still serve a deployment that the template no longer has. The removal of that "+
 			"deployment switches the stage")

@@ -120,7 +120,7 @@ var (
 	ReleaseStaysIn        = define("back.release-stays-in", "%1  # the release is still in %2")
 	ImportDidNotReturn    = define("back.import-did-not-return", "%1  # %2 still imports a value that was not restored")
 	ReleaseCannotRollBack = define("back.release-cannot-go-back",
-		"the release stays deployed in %1, and a rollback of the whole release would not succeed now. Roll back the "+
+		"the release stays deployed in %1. If the status command suggests no rollback of the whole release, roll back the "+
 			"remaining stacks one by one. If that is refused, check out the app's earlier templates, and plan them "+
 			"with their parameters")
 	ReleaseNeedsTemplates = define("back.release-needs-templates",
