@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
@@ -242,7 +243,22 @@ func (s *Subject) provesRetained(ctx context.Context, obs *resource.Observation)
 		return slices.Contains(s.stores, obs.Owner[resource.TagStore]) && !s.isMarkedByOther(ctx, obs.Owner)
 	}
 	hasOurNonce := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
-	return hasOurNonce || r.Identity.Matches(obs.Identity)
+	return hasOurNonce || r.Identity.Matches(obs.Identity) || s.isUnchangedPolicyOfOwnData(obs)
+}
+
+// isUnchangedPolicyOfOwnData reports whether an object is a resource policy that still has the recorded document, and
+// depends on data of this stack. A policy has no tags or ID, so its owner is the owner of that data. If the data is
+// blocked, so is the policy.
+func (s *Subject) isUnchangedPolicyOfOwnData(obs *resource.Observation) bool {
+	schema := s.Provider.Schema()
+	if !exposure.IsAttachedPolicy(schema.Exposure) || len(s.Record.Params) == 0 {
+		return false
+	}
+	isItsData := func(id string) bool {
+		data := s.shared.graph.Resource(id).Schema
+		return data.HoldsAppData() && state.Service(data.Type) == state.Service(schema.Type)
+	}
+	return slices.ContainsFunc(s.DependsOn, isItsData) && s.outsideChanges(obs) == ""
 }
 
 // isMarkedByOther reports whether another tool's tags claim an object. CloudFormation's tags remain on an imported

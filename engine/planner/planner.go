@@ -259,6 +259,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	if m.back != nil {
 		m.keepWhole(items, m.since...)
 		m.fitRecreated(items)
+		m.adviseTakeOverByDeploy(items)
 	}
 
 	// These steps only group and annotate the items.

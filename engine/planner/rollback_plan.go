@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/state"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -451,5 +452,13 @@ func (m *maker) guardQuestionMarks(it *plan.Item) {
 		if cfn.Mangle(deployed) != deployed {
 			it.Need(plan.GrantOverwrite)
 		}
+	}
+}
+
+// adviseTakeOverByDeploy replaces the advice to pass --take-over, because a rollback does not have that flag.
+func (m *maker) adviseTakeOverByDeploy(items []plan.Item) {
+	byDeploy := words.RollbackTakesNothingOver.With(m.env.Flags.Line(command.Plan, "--as-of", m.back.Target.ID))
+	for i := range items {
+		items[i].ReplaceAdvice(words.TakeOverWith, byDeploy)
 	}
 }

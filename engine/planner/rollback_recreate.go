@@ -14,7 +14,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/state"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -35,11 +34,9 @@ func (m *maker) fitRecreated(items []plan.Item) {
 	if !m.back.Recreate {
 		return
 	}
-	byDeploy := words.RollbackTakesNothingOver.With(m.env.Flags.Line(command.Plan, "--as-of", m.back.Target.ID))
 	deletes := lists.Where(items, m.isDeleteWithoutData)
 	for i := range items {
 		it := &items[i]
-		it.ReplaceAdvice(words.TakeOverWith, byDeploy)
 		it.MarkRestoredAccess()
 		addsObject := it.Action == action.Create || it.Action == action.Wait
 		if addsObject && it.MayCreateAgain() {

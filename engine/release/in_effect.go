@@ -100,18 +100,34 @@ func IsUndoneBy(rollback *plan.Plan, run record.Execution) bool {
 	return run.ID == rollback.RolledBackRun || slices.Contains(rollback.Undone, run.ID)
 }
 
-// lastRollbacksInApp returns the plans of the rollbacks that are the last runs of their stacks, in the app of a deploy.
+// lastRollbacksInApp returns the plans of the closing rollbacks of the stacks in the app of a deploy.
 func lastRollbacksInApp(v record.View, deployed *record.Execution) (rollbacks []*plan.Plan) {
 	for _, name := range deployed.Basis.AppStacks {
 		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: deployed.Stack.Scope}))
-		if len(runs) == 0 || runs[len(runs)-1].Of == "" {
+		rollback := closingRollback(runs)
+		if rollback == nil {
 			continue
 		}
-		if p := optional.Value(plan.Load(v, runs[len(runs)-1].Plan)); p != nil { // the store keeps only the newest plans
+		if p := optional.Value(plan.Load(v, rollback.Plan)); p != nil { // the store keeps only the newest plans
 			rollbacks = append(rollbacks, p)
 		}
 	}
 	return rollbacks
+}
+
+// closingRollback returns the rollback that a stack's runs end with, or nil. It looks past a "deploy --as-of" of the
+// rollback's target, because such a deploy finishes the rollback instead of giving it up.
+func closingRollback(runs []record.Execution) *record.Execution {
+	for i, run := range slices.Backward(runs) {
+		if run.Of != "" {
+			return &runs[i]
+		}
+		hasSameTarget := i > 0 && run.Basis.AsOf == runs[i-1].Basis.AsOf
+		if run.Basis.AsOf == "" || !hasSameTarget {
+			break
+		}
+	}
+	return nil
 }
 
 // withoutRolledBack returns the runs up to and including the rollback's target, if the stack's last run is a rollback.

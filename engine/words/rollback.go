@@ -115,6 +115,10 @@ var (
 		"The resource was not created. A rollback has begun, so the create is not retried.")
 	RollbackOnlyOrders = define("back.only-orders",
 		"record only: removed its ordering dependencies on resources that the rollback deletes")
+	RollbackTakesNothingOver = define("back.takes-nothing-over",
+		"A rollback cannot take over an existing resource, but a deploy of the earlier template can: %1")
+	TakeOverAfterRollback = define("back.take-over-by-deploy",
+		"%1  # a deploy of the earlier template can take over %2")
 	OutputsStayWithdrawn = define("back.outputs-withdrawn",
 		"the rollback leaves the stack without these outputs: %1. To restore them too: %2")
 	ReleaseStaysIn        = define("back.release-stays-in", "%1  # the release is still in %2")

@@ -18,8 +18,6 @@ var (
 		"This resource is created again only if the rollback can also delete %1, so that the stack is not left with both")
 	RollbackAwaitsRecreated = define("back.awaits-recreated",
 		"%1 is not rolled back, because it needs %2, which has not been created again")
-	RollbackTakesNothingOver = define("back.takes-nothing-over",
-		"A rollback cannot take over an existing resource, but a deploy of the earlier template can: %1")
 	RollbackValueIsDead = defineRow("back.value-is-dead", "needs a deleted value",
 		"The earlier value of the %1 refers to %3, which stack %2 has deleted. Roll back that stack with --recreate.")
 	RollbackNeedsRecreate = define("back.needs-recreate", "%1  # also creates the deleted resources again, without their data")

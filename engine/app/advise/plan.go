@@ -179,7 +179,9 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		}
 	}
 	a.addEndingTrials(ctx, &advice, p)
-	a.addRetainedTakeOvers(ctx, &advice, p)
+	if merged.Verb != plan.VerbRollback {
+		a.addRetainedTakeOvers(ctx, &advice, p)
+	}
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
 	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *prepare.Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
@@ -211,6 +213,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	case merged.Verb == plan.VerbDestroy && len(merged.Removes) == 0 && merged.Any((*plan.Item).Forbidden):
 		a.selector.AddIgnoringProtection(&advice, run, merged)
 	}
+	advice.Add(takeOversAfterRollback(p.parts)...)
 	if len(advice) == 0 {
 		a.addDependentStacks(ctx, &advice, p)
 	}

@@ -135,6 +135,20 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 	}
 }
 
+// takeOversAfterRollback suggests planning the earlier template of each stack whose rollback is blocked by a retained
+// resource. Unlike a rollback, a deploy of that template can take the resource over.
+func takeOversAfterRollback(plans plan.Bundle) (advice command.Suggestions) {
+	needsTakeOver := func(it *plan.Item) bool { return it.Action == action.Blocked && it.RetainedObject() != "" }
+	for _, e := range plans {
+		if e.Plan.Verb == plan.VerbRollback && e.Plan.Any(needsTakeOver) {
+			earlier := command.Invocation{Verb: command.Plan, Inputs: command.Inputs{AsOf: e.Plan.Basis.AsOf}}
+			names := Blockers(e.Plan.Filter(needsTakeOver))
+			advice.Add(stackinfo.Remarked(earlier.Suggest(), words.TakeOverAfterRollback, names))
+		}
+	}
+	return advice
+}
+
 // addFixForward suggests deploying a revert or a fix, if no approval or retry can unblock the rest of a rollback.
 func (a *Adviser) addFixForward(ctx context.Context, advice *command.Suggestions, p prospect) {
 	isOfRelease := slices.ContainsFunc(p.changes, (*prepare.Change).RollsBackRelease)

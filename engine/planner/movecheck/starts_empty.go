@@ -56,6 +56,11 @@ func existsAlready(it *plan.Item) bool {
 	return it != nil && it.Status == "" && (it.Action == action.Reclaim || it.Action == action.Adopt)
 }
 
+// staysInPlace reports whether an item, which may be nil, keeps its recorded object.
+func staysInPlace(it *plan.Item) bool {
+	return it != nil && (it.Action == action.Noop || it.Action == action.Update)
+}
+
 // isGone reports whether an item, which may be nil, only drops the record of an object that no longer exists.
 func isGone(it *plan.Item) bool { return it != nil && it.DropsOnlyRecord() }
 
@@ -217,7 +222,9 @@ func (in *Input) offerRetainedPart(own ends, it *plan.Item) {
 	schema := in.schemaOf(it.Type)
 	isItsData := func(id string) bool {
 		data := own[in.address(id)]
-		if !existsAlready(data) || !in.holdsAppData(data.Type) {
+		hasReturnedEarlier := nameIsTaken && staysInPlace(data)
+		isManagedAgain := existsAlready(data) || hasReturnedEarlier
+		if !isManagedAgain || !in.holdsAppData(data.Type) {
 			return false
 		}
 		isPolicy := exposure.IsAttachedPolicy(schema.Exposure) && state.Service(data.Type) == state.Service(it.Type)
