@@ -87,11 +87,7 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	}
 	if left := s.leftToDelete(items); !slices.ContainsFunc(o.Exits, isBeyondCleanUp) && len(left) > 0 {
 		o.LeftToDelete = left
-		sentence := words.RunIsLive
-		if len(o.Exits) == 0 { // Nothing has failed here, so it is the importers that lack the release.
-			sentence = words.RunKeepsForOthers
-		}
-		o.Summary = sentence.With(o.Summary, words.Some(left, 5)).String()
+		o.Summary = o.cleanUpSentence().With(o.Summary, words.Some(left, 5)).String()
 	}
 	if len(s.outdatedStages) > 0 {
 		o.Summary = words.RunStageOutdated.With(o.Summary, words.Some(s.outdatedStages, 5)).String()
@@ -103,6 +99,17 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 		o.Summary = s.idleRecoverySummary()
 	}
 	return s.conclude(ctx, o, counts)
+}
+
+// cleanUpSentence returns the sentence for a run that has left only deletes.
+func (o *Outcome) cleanUpSentence() words.Code {
+	switch {
+	case len(o.Exits) == 0: // Nothing has failed here, so it is the importers that lack the release.
+		return words.RunKeepsForOthers
+	case len(o.Caveats) > 0: // A caveat may say that a part of the release is not live.
+		return words.RunLeavesDeletes
+	}
+	return words.RunIsLive
 }
 
 // failOutputs records that some outputs of a live release could not be resolved.

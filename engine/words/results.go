@@ -3,6 +3,7 @@ package words
 // What a release has left undone, and the values that its stacks pass on through SSM.
 var (
 	RunOutputsUnresolved = define("run.outputs-unresolved", "%1. The release is live, but these outputs could not be resolved: %2")
+	RunLeavesDeletes     = define("run.leaves-deletes", "%1. These resources are still to be deleted: %2")
 	NeverStarted         = define("release.never-started", "%1 did not start")
 
 	ParameterUnexpected = define("lookup.parameter-unexpected",
