@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lazy"
@@ -30,8 +31,10 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	r := exposure.Resource{ID: it.ID, Aliases: m.aliases(it.ID, s.DependsOn), New: exposure.WithTexts(m.env.Sealer.SealMap(s.Desired), m.standIn)}
 	live := s.Look.Object()
 	recorded := s.Record != nil && len(s.Record.Params) > 0
+	awaitsTakeOver := it.Reason == verdict.Foreign && it.Retained != ""
+	wouldCreate := it.Action == action.Blocked && !recorded && !awaitsTakeOver
 	switch {
-	case it.Action == action.Create, it.OldType != "", it.Action == action.Blocked && !recorded:
+	case it.Action == action.Create, it.OldType != "", wouldCreate:
 		live = nil
 	case recorded:
 		r.Old = s.Record.Params
