@@ -20,6 +20,8 @@ type attempt struct {
 	pending []record.StackID // the stacks that it meant to run
 	runs    []*record.Execution
 
+	cleanUps map[record.StackID]string // see record.Member.CleanUp
+
 	// retries are the later attempts that deployed the same templates and parameters to a stack that this one left unfinished.
 	// corrections did so with other templates or parameters, and kept what this attempt had done to the other stacks.
 	retries, corrections []*attempt
@@ -61,12 +63,16 @@ func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
 		}
 		a.pending = appendNew(a.pending, run.Release.Pending()...)
 		a.pending = appendNew(a.pending, run.Stack)
+		a.addCleanUps(run.Release)
 		a.runs = append(a.runs, run)
 		l.attemptOf[run.ID] = a
 	}
 	for i, a := range l.attempts {
 		for _, stack := range a.pending {
 			a.findSuccessors(stack, l.attempts[i+1:])
+		}
+		for _, stack := range a.leftOutCleanUps() {
+			a.findCleanUp(stack, l.attempts[i+1:])
 		}
 	}
 	return l, nil
@@ -77,6 +83,25 @@ func (l *deployLog) addAttempt(members []record.StackID) *attempt {
 	a := &attempt{index: len(l.attempts), members: members}
 	l.attempts = append(l.attempts, a)
 	return a
+}
+
+func (a *attempt) addCleanUps(r *record.Release) {
+	for _, m := range r.Stacks {
+		if m.CleanUp == "" {
+			continue
+		}
+		if a.cleanUps == nil {
+			a.cleanUps = map[record.StackID]string{}
+		}
+		a.cleanUps[m.Stack] = m.CleanUp
+	}
+}
+
+// leftOutCleanUps returns the stacks that the attempt did not run, because they had only unapproved removals.
+func (a *attempt) leftOutCleanUps() []record.StackID {
+	return lists.Filter(a.members, func(stack record.StackID) bool {
+		return a.cleanUps[stack] != "" && !slices.Contains(a.pending, stack)
+	})
 }
 
 // appendNew appends the stacks that a list lacks.
@@ -147,6 +172,20 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 	}
 }
 
+// findCleanUp finds the retry that runs a clean-up which the attempt has left out. Only the next attempt that selects
+// the stack counts, because any number of releases can leave out the same clean-up.
+func (a *attempt) findCleanUp(stack record.StackID, later []*attempt) {
+	i := slices.IndexFunc(later, func(next *attempt) bool { return slices.Contains(next.members, stack) })
+	if i < 0 {
+		return
+	}
+	next := later[i]
+	if next.runIn(stack) != nil && next.repeats(a) {
+		a.retries = append(a.retries, next)
+		next.continued = append(next.continued, a)
+	}
+}
+
 // covers reports whether the attempt has selected every stack that an earlier one meant to run.
 func (a *attempt) covers(earlier *attempt) bool {
 	return !slices.ContainsFunc(earlier.pending, func(stack record.StackID) bool { return !slices.Contains(a.members, stack) })
@@ -157,6 +196,9 @@ func (a *attempt) repeats(earlier *attempt) bool {
 	return !slices.ContainsFunc(a.runs, func(run *record.Execution) bool {
 		if before := earlier.runIn(run.Stack); hasSource(before) {
 			return !haveSameInputs(before, run)
+		}
+		if slices.Contains(earlier.leftOutCleanUps(), run.Stack) {
+			return a.cleanUps[run.Stack] != earlier.cleanUps[run.Stack]
 		}
 		return !slices.Contains(earlier.pending, run.Stack) || run.Basis.Git.Commit != earlier.runs[0].Basis.Git.Commit
 	})

@@ -115,8 +115,8 @@ func lastRollbacksInApp(v record.View, deployed *record.Execution) (rollbacks []
 	return rollbacks
 }
 
-// closingRollback returns the rollback that a stack's runs end with, or nil. It looks past a "deploy --as-of" of the
-// rollback's target, because such a deploy finishes the rollback instead of giving it up.
+// closingRollback returns the rollback that a stack's runs end with, or nil. It looks past each "deploy --as-of" of
+// that rollback's target.
 func closingRollback(runs []record.Execution) *record.Execution {
 	for i, run := range slices.Backward(runs) {
 		if run.Of != "" {
@@ -128,6 +128,12 @@ func closingRollback(runs []record.Execution) *record.Execution {
 		}
 	}
 	return nil
+}
+
+// finishesRollback reports whether the last of some runs is a "deploy --as-of" of the target of the rollback before it.
+// Such a deploy does what the rollback could not, such as a take-over, and is no new release.
+func finishesRollback(runs []record.Execution) bool {
+	return runs[len(runs)-1].Verb == record.VerbDeploy && closingRollback(runs) != nil
 }
 
 // withoutRolledBack returns the runs up to and including the rollback's target, if the stack's last run is a rollback.

@@ -200,7 +200,7 @@ func deploysInEffect(runs []record.Execution) (deploys []*record.Execution) {
 	for i := len(runs) - 1; i >= 0; i-- {
 		e := &runs[i]
 		switch {
-		case e.Refused:
+		case e.Refused, finishesRollback(runs[:i+1]):
 		case e.Verb == record.VerbDeploy, e.Verb == record.VerbImport:
 			deploys = append(deploys, e)
 		case e.Of == "":

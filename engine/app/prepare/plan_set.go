@@ -189,6 +189,18 @@ func (r *PlanSet) MarkPending(s *Step) {
 	}
 }
 
+// MarkCleanUp records a step's template in the release, if the step is a deploy whose only changes are removals. Call
+// it before any stack starts.
+func (r *PlanSet) MarkCleanUp(s *Step) {
+	whole := r.Selection.release
+	stack, isMember := whole.At(s.Path)
+	p := s.Change.Plan
+	onlyRemoves := p.Verb == plan.VerbDeploy && p.HasChanges() && s.Change.MayBePassed(p)
+	if isMember && onlyRemoves {
+		whole.Put(record.Member{Path: s.Path, Stack: stack, CleanUp: p.Template.SHA256})
+	}
+}
+
 // NoteLeft records the part of a stack's plan that its run did not finish. It does nothing for a nil plan set.
 func (r *PlanSet) NoteLeft(left *plan.Plan) {
 	if r != nil {

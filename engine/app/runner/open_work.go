@@ -20,7 +20,8 @@ func (rn *Runner) keepOpenWork(ctx context.Context, p *Proposal, runs map[*prepa
 		isPending := run != nil && run.isPending()
 		hasOnly := len(step.Request.Only) > 0 // Such a command ends no other work.
 		hasChanges := !step.Change.Plan.IsLive() && !step.Change.MayBePassed(step.Change.Plan)
-		return !isPending && !hasOnly && (hasChanges || step.Saved != nil)
+		isInDoubt := hasChanges || step.Saved != nil
+		return isInDoubt && !isPending && !hasOnly
 	}
 	doubtful := lists.Filter(p.PlanSet.Planned(), mayDiffer)
 	if len(p.PlanSet.Steps) < 2 || len(doubtful) == 0 {

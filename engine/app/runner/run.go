@@ -76,6 +76,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		part.Reviewed = cmp.Or(part.Reviewed, part.Plan)
 		part.leftOut = p.leavesOut(part)
 		runs[part.Step].Part = part
+		p.PlanSet.MarkCleanUp(part.Step)
 	}
 	for step, run := range runs {
 		if run.isPending() {

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -25,6 +26,9 @@ type Member struct {
 	// Pending is set if the command meant to run this stack, because the stack had changes or no plan yet. Unchanged stacks get no run,
 	// so only this flag tells them from a stack that the command never reached. It is not set in a release of one stack.
 	Pending bool `json:"pending,omitempty"`
+	// CleanUp is the SHA-256 of the stack's template if the stack's only changes were removals. Without an approval, such
+	// a stack gets no run and is not pending, so only this value links the command to the one that finishes its work.
+	CleanUp string `json:"cleanUp,omitempty"`
 }
 
 // Has reports whether the command selected a stack.
@@ -57,7 +61,8 @@ func (r *Release) At(path string) (stack StackID, found bool) {
 	return r.Stacks[i].Stack, true
 }
 
-// Put adds a member, or replaces the one that has its path. A pending member stays pending, since earlier runs have stored that.
+// Put adds a member, or replaces the one that has its path. Pending and CleanUp stay set, since earlier runs have
+// stored them.
 func (r *Release) Put(member Member) {
 	i := slices.IndexFunc(r.Stacks, func(m Member) bool { return m.Path == member.Path })
 	if i < 0 {
@@ -65,5 +70,6 @@ func (r *Release) Put(member Member) {
 		return
 	}
 	member.Pending = member.Pending || r.Stacks[i].Pending
+	member.CleanUp = cmp.Or(member.CleanUp, r.Stacks[i].CleanUp)
 	r.Stacks[i] = member
 }
