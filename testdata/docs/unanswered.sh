@@ -9,4 +9,4 @@ curl -fsS -d '{"operation": "CreateLogGroup", "kind": "not-executed-unanswered",
   "then": [{"op": "CreateLogGroup", "params": {"logGroupName": "/orders"}}]}' $AWS_ENDPOINT_URL/_sim/faults
 reclaim deploy orders.yaml --yes --strict --parallel 1 --scope 123456789012/eu-west-1 || test $? = 3
 # The finding about the log group changes when the visibility delay ends, which would make an answer to it stale.
-while [[ $(reclaim recover orders 2>&1) == *'too early to say'* ]]; do sleep 2; done
+while reclaim recover orders 2>&1 | grep 'too early to say' >/dev/null; do sleep 2; done
