@@ -24,6 +24,7 @@ const sampledProperties = 30
 // visibleNames are the properties that cannot be secret, because they identify a resource or a part of one.
 // docs/how-to/parameters.md lists them for users.
 var visibleNames = []string{
+	"AWS::ApiGateway::Deployment.StageName",
 	"AWS::AppSync::FunctionConfiguration.ApiId",
 	"AWS::AppSync::Resolver.ApiId",
 	"AWS::AppSync::Resolver.FieldName",
@@ -127,7 +128,8 @@ func (s *secretTrial) sweep() {
 
 // rejectedValue matches a service's validation error, and a template's error at a property.
 var rejectedValue = regexp.MustCompile(
-	`\((Validation|MalformedPolicy|InvalidParameter|BadRequest|NoSuchEntity)\w*\)|app\.yaml:\d+:\d+: Resources\.\w+\.Properties`)
+	`\((Validation|MalformedPolicy|InvalidParameter|InvalidChangeBatch|BadRequest|NoSuchEntity)\w*\)|` +
+		`app\.yaml:\d+:\d+: Resources\.\w+\.Properties`)
 
 // wantValueRejected checks why a deploy has failed. Either the property is a name, which cannot be secret, or the
 // property rejects a literal in the same way as the secret.
