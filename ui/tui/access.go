@@ -51,7 +51,7 @@ func (m *model) openAccess(plans *planScreen) {
 
 func accessRow(key string, l *describe.AccessLine) widget.Row {
 	return widget.Row{Key: key, Role: accessRole(l), Mark: l.Sign, Name: l.Subject, Text: words.Join(" ", l.What, l.Reach, l.Note),
-		Urgent: l.Opens, Data: l, Values: func() string { return fmt.Sprint(l.Item.ID, l.Details) }}
+		Wraps: l.Opens, Urgent: l.Opens, Data: l, Values: func() string { return fmt.Sprint(l.Item.ID, l.Details) }}
 }
 
 func accessRole(l *describe.AccessLine) theme.Role {
@@ -65,6 +65,8 @@ func accessRole(l *describe.AccessLine) theme.Role {
 	}
 	return theme.Plain
 }
+
+func (s *accessScreen) crumb() string { return "access" }
 
 func (s *accessScreen) frame() widget.Frame {
 	f := s.titled("Access")

@@ -185,15 +185,15 @@ func (s *sheet) row(same []*topic) widget.Row {
 	}
 	switch {
 	case t.keeper() != nil:
-		row.Mark = "✓"
+		row.Mark = widget.Done
 		row.Note = words.PartStays.With(t.keeper().name).Row()
 	case t.chosen != nil:
 		row.Role = sectionRole(t.chosen.section)
 		row.Change = changeRole(t.chosen.sign, row.Role)
 		row.Note = t.chosen.Row
-		row.Mark = "."
+		row.Mark = widget.NotStarted
 		if t.decided() {
-			row.Mark = "✓"
+			row.Mark = widget.Done
 		}
 	case t.optional:
 		row.Mark = "="
@@ -242,7 +242,7 @@ func (s *sheet) whyLocked(t *topic) string {
 
 func (s *sheet) frame() widget.Frame {
 	row, t := s.selected()
-	f := widget.Frame{Status: dim(""), Question: true}
+	f := widget.Frame{Split: widget.Question}
 	if !s.checkedAt.IsZero() {
 		f.Status = dim("checked " + s.ago(s.checkedAt))
 	}
@@ -250,7 +250,7 @@ func (s *sheet) frame() widget.Frame {
 	f.Detail.Lead.Say(theme.Plain, t.headline)
 	f.Detail.Lead.Say(theme.Warn, s.whyLocked(t))
 	if len(row) == 1 {
-		f.Detail.Title = t.title(s.canvas.Width - 4)
+		f.Detail.Title = t.title(s.canvas.DetailWidth() - 2)
 	} else {
 		f.Detail.Body.Labelled("names", some(lists.Map(row, topicName)))
 	}
@@ -389,6 +389,7 @@ func (s *sheet) questionAbout(answered []*topic, title string, explain func(*top
 		case section != deletes:
 			titled(&q.rest, role, section, len(topics), lines)
 		case len(topics) > 0:
+			q.destructive = true
 			titled(&q.dangers, role, section, len(topics), lines)
 		default:
 			q.rest.Say(theme.Plain, "No resource is deleted.")

@@ -98,7 +98,7 @@ const (
 // lastLines returns as many of the last lines as fit on the screen beside some other lines.
 func (m *model) lastLines(lines []string, others int) widget.Text {
 	room := max(m.canvas.Height-others, 1)
-	last := paragraphs(strings.Join(lines[max(len(lines)-room, 0):], "\n")).Wrap(m.canvas.Width - 2)
+	last := paragraphs(strings.Join(lines[max(len(lines)-room, 0):], "\n")).Wrap(m.canvas.LoneDetailWidth())
 	return last[max(len(last)-room, 0):]
 }
 

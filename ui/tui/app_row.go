@@ -123,12 +123,10 @@ func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 		ofOneStack = "Select one of the app's stacks first."
 	}
 	locked := cmp.Or(lists.Map(a.stacks, (*stack).whyLocked)...)
-	rollBack := s.rollbackKey(undeployed, a.unfinishedDeploy(), lists.Map(a.stacks, stackID)...)
-	rollBack.Word = "roll back…"
 	return widget.Keys{
-		{Names: "P p", Help: "plan all its stacks", Do: func() { s.planApp(a) }},
+		{Names: "P p", Word: "plan", Help: "plan all its stacks", Do: func() { s.planApp(a) }},
 		{Names: "h", Word: "history", Help: "its releases", Off: undeployed, Do: func() { s.openReleases(a.Path, lists.Map(a.stacks, stackID)) }},
-		rollBack.InFooterIf(!slices.ContainsFunc(a.stacks, (*stack).canUnlock)), // After a kill, R and o need the room.
+		s.rollbackKey(undeployed, a.unfinishedDeploy(), lists.Map(a.stacks, stackID)...),
 		{Names: "X", Help: "destroy all: shows the plan", Effect: widget.Acts, Off: cmp.Or(undeployed, locked),
 			Do: func() { s.openNamed(record.StackID{}, destroy) }},
 		{Names: "i", Help: "what is deployed", Off: ofOneStack, Do: func() { s.openDeployed(a.stacks[0].ID, false) }},

@@ -43,10 +43,10 @@ func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		u := w.open("").on("reclaim.yaml").press("enter").settle()
-		u.sees("shop 2 stacks", "3 new resources", "data Events new topic", "api Logs new log group", "3 of 3 ticked")
+		u.sees("shop plan 2 stacks", "3 new resources", "data Events new topic", "api Logs new log group", "3 of 3 ticked")
 		u.press("end").sees("api: Days=7 (from reclaim.yaml)")
-		u.press("D").settle().sees("Deploy shop? 3 new resources").sent()
-		u.press("Y").finish().sees("shop deployed: 3 new resources", "✓ + data Events", "✓ + api Logs")
+		u.press("D").settle().sees("Deploy shop?", "3 new resources").sent()
+		u.press("Y").finish().sees("shop run deployed: 3 new resources", "✓ + data Events", "✓ + api Logs")
 		u.sent("CreateTopic", "CreateLogGroup", "PutRetentionPolicy",
 			"CreateLogGroup", "PutRetentionPolicy")
 		w.openApp().sees("Nothing to change: 3 resources")
@@ -160,7 +160,7 @@ func TestTryingAgainLaterHasTheStacksThatNeverStarted(t *testing.T) {
 		u := w.replaceExported()
 		w.fault(awssim.Denied, "CreateTopic", 1)
 		u.press("D").settle().press("Y").finish()
-		w.open("").on("data").press("enter").settle().press("D").settle().sees("shop 2 stacks")
+		w.open("").on("data").press("enter").settle().press("D").settle().sees("shop plan 2 stacks")
 	})
 }
 
@@ -180,8 +180,8 @@ func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.fault(awssim.Denied, "CreateTopic", 1)
-		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", "data:Events", "x + data Events", ". api the whole stack")
-		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("shop deployed")
+		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", "data:Events", "✗ + data Events", "· api the whole stack")
+		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("shop run deployed")
 	})
 }
 
@@ -199,7 +199,7 @@ func TestIndependentStacksRunTogetherAndStopTogether(t *testing.T) {
 			w.cloud.AddFault(awssim.Fault{Operation: create, Kind: awssim.AnsweredLate, Delay: 5 * time.Second})
 		}
 		u := w.openApp().size(120, 35).press("D").settle().sees("independent ones together").press("Y").settle()
-		u.sees("of 3 resources", ">* + api Queue", "* + data Events").press("]").sees(">* + data Events")
+		u.sees("of 3 resources", ">⡷ + api Queue", "⡷ + data Events").press("]").sees(">⡷ + data Events")
 		u.press("S").sees("Stop the deploy of 2 stacks?").press("Y").finish().seesNo("under way")
 	})
 }
@@ -213,7 +213,7 @@ func TestTheResultOfAnAppBeginsWithWhatFailed(t *testing.T) {
 		u := w.openApp().size(120, 35).press("D").settle()
 		// The delay lets the log group finish before the topic's failure stops their stack.
 		w.cloud.AddFault(awssim.Fault{Operation: "GetTopicAttributes", Kind: awssim.AnsweredLate, Delay: time.Second})
-		u.press("Y").finish().sees("Cause", ">x + data Events", "✓ + api Queue", "try again").picture("app-failed")
+		u.press("Y").finish().sees("Cause", ">✗ + data Events", "✓ + api Queue", "try again").picture("app-failed")
 	})
 }
 
@@ -246,7 +246,7 @@ func TestALossInTheLastStackComesFirstAndOneRowTicksSeveralStacks(t *testing.T) 
 		u := w.openApp().size(80, 24).sees("2 edits, 22 resources", "LOSES DATA 1 you confirm each by its name >[ ] ~ last Audit", "[x] ~ all 21 roles")
 		u.on("21 roles").press("space").sees("[ ] ~ all 21 roles").press("D").sees("Nothing is ticked")
 		u.on("21 roles").press("space").on("Audit").press("space").enters("/shop/audit")
-		u.press("D").sees("2 edits, 22 resources").press("Y").finish().sees("shop deployed: 2 edits, 22 resources")
+		u.press("D").sees("2 edits, 22 resources").press("Y").finish().sees("shop run deployed: 2 edits, 22 resources")
 	})
 }
 
@@ -264,10 +264,10 @@ func TestTheRowsOfAReviewStayThroughItsRun(t *testing.T) {
 		}
 		reviewed := names()
 		w.slow(10*time.Second, updateFunction)
-		u.press("D Y").wait(3*time.Second).picture("app-run").sees("2 of 5 edits", ">* ~ api CheckoutFn", "0 of 4")
+		u.press("D Y").wait(3*time.Second).picture("app-run").sees("2 of 5 edits", ">⡷ ~ api CheckoutFn", "0 of 4")
 		running := names()
-		u.press("]").sees(">. ~ web SiteRole").press("[").sees(">✓ ~ api AuditLogs")
-		u.press("x").sees("api deploying", "Deploy: timeline").press("x").finish().sees("shop deployed: 5 edits")
+		u.press("]").sees(">· ~ web SiteRole").press("[").sees(">✓ ~ api AuditLogs")
+		u.press("x").sees("api run deploying", "Deploy: timeline").press("x").finish().sees("shop run deployed: 5 edits")
 		if !slices.Equal(running, reviewed) || !slices.Equal(names(), reviewed) {
 			w.Errorf("rows %q in the review, %q in the run, and %q in the result", reviewed, running, names())
 		}

@@ -19,7 +19,7 @@ import (
 const (
 	mostCompared    = 3  // candidates; more are listed instead
 	mostDifferences = 3  // rows
-	widestTable     = 92 // fits the detail pane beside a list
+	widestTable     = 92 // columns
 	widestJSON      = 24 // a longer object would be cut
 	tableGap        = 3
 )
@@ -92,7 +92,7 @@ func (m *model) briefComparison(f *recovery.Finding) widget.Text {
 		rows = append(rows, append(row, lists.Map(p.fields, briefCell)...))
 	}
 	var out widget.Text
-	width := min(m.canvas.Width-4, widestTable)
+	width := min(m.canvas.DetailWidth(), widestTable)
 	if len(rows) > 1 || len(candidates) > 1 {
 		out = cutTable(rows, width)
 	}

@@ -54,6 +54,6 @@ func TestTheRowOfUnchangedResourcesTakesOneLine(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deployLibrary()
 		w.release(library.Mixed)
-		w.openLibrary().sees("do not change; 1 note").size(40, 100).sees("resources do not change").seesNo("1 note")
+		w.openLibrary().press("G").sees("do not change; 1 note").size(40, 100).sees("resources do not change").seesNo("1 note")
 	})
 }

@@ -73,7 +73,7 @@ func (g *demoGuide) follow(stacks []*stack) {
 	}
 }
 
-// hint is the line above the keys.
+// hint is the message in the last border.
 func (g *demoGuide) hint(top screen) widget.Line {
 	if g.step == 0 || top.base().busy != "" {
 		return line()

@@ -187,8 +187,11 @@ func (s *deployedScreen) selected() *stackinfo.Resource {
 	return ownResource(current[resourceNode](&s.view))
 }
 
+func (s *deployedScreen) crumb() string { return s.stack.Name + " resources" }
+
 func (s *deployedScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Resources", Place: place(s.stack.Name, plain("resources"), s.scope())}
+	f := widget.Frame{Title: "Resources"}
+	f.Scope = s.scope()
 	args := []string{"resources", s.home.lookup(s.stack).word}
 	if d := s.deployed; d != nil {
 		f.Title = words.Count(len(d.Resources), "resource")

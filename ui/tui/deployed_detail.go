@@ -37,7 +37,7 @@ func (s *deployedScreen) detail() (d widget.Detail) {
 	case r != nil:
 		d.Title = r.Name + "   " + s.tabBar()
 		d.Lead = append(d.Lead, s.finding(r)...)
-		d.Body = sectionText(s.tabSections(r, false)[s.tab], s.canvas.Width)
+		d.Body = sectionText(s.tabSections(r, false)[s.tab], s.canvas.DetailWidth())
 	default:
 		d.Title = node.Path
 		d.Body.Say(theme.Plain, kindsOf(node.Things))

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -47,12 +48,13 @@ func (l *editList) rows(headingOf func(describe.Class) string, isLive bool) []wi
 
 // row draws the mark of a stage where the review has the tick.
 func (e *editRow) row(stage describe.Stage, state string) widget.Row {
-	role := e.parts[0].roleAt(stage)
+	role := stageRoles[stage]
 	return widget.Row{
 		Key:    e.key,
 		Role:   role,
+		State:  markRole(stage),
 		Change: cmp.Or(role, changeRole(e.sign, theme.Plain)),
-		Mark:   stageMark(stage.Mark(), e.sign),
+		Mark:   stageMark(markOf(stage), e.sign),
 		Place:  e.place,
 		Name:   e.name,
 		Text:   e.textAt(stage),
@@ -62,14 +64,6 @@ func (e *editRow) row(stage describe.Stage, state string) widget.Row {
 		Values: e.searchText,
 		Data:   e,
 	}
-}
-
-// roleAt is the colour of a stage. A step that a stopped release never started is dimmed, so that it does not look done.
-func (p *editPart) roleAt(stage describe.Stage) theme.Role {
-	if p.step != nil && stage == describe.StageQueued {
-		return theme.Dim
-	}
-	return stageRoles[stage]
 }
 
 // textAt returns the row's text, which changes to the past tense once the row is done.
@@ -91,12 +85,7 @@ func (p *editPart) awaitsDelete() bool { return p.entry.LosesDataInCleanUp() && 
 
 func stageMark(mark, sign string) string { return mark + " " + (sign + "  ")[:2] }
 
-func stateRole(stage describe.Stage) theme.Role {
-	if stage == describe.StageRunning {
-		return theme.Info
-	}
-	return cmp.Or(stageRoles[stage], theme.Dim)
-}
+func stateRole(stage describe.Stage) theme.Role { return cmp.Or(stageRoles[stage], theme.Dim) }
 
 func (e *editRow) searchText() string {
 	return strings.Join(lists.Map(e.parts, func(p *editPart) string {
@@ -167,9 +156,11 @@ func (e *editRow) partsText(clock func(time.Time) string) (out widget.Text) {
 		} else if p.entry != nil {
 			sign = p.entry.Sign
 		}
-		head := stageMark(p.stage.Mark(), sign) + " " + widget.CutPath(names[i], longestName)
-		role := cmp.Or(p.roleAt(p.stage), changeRole(sign, theme.Plain))
-		out.Pair(widget.T(role, head), column, widget.T(stateRole(p.stage), p.state(clock)))
+		head := fmt.Sprintf(" %-2s %s", sign, widget.CutPath(names[i], longestName))
+		role := cmp.Or(stageRoles[p.stage], changeRole(sign, theme.Plain))
+		gap := strings.Repeat(" ", column-1-widget.Width(head))
+		out = append(out, widget.Line{Hang: column, Spans: []widget.Span{
+			widget.T(markRole(p.stage), markOf(p.stage)), widget.T(role, head+gap), widget.T(stateRole(p.stage), p.state(clock))}})
 	}
 	out.Say(theme.Dim, counted("and %d more", len(e.parts)-len(parts)))
 	return out

@@ -13,13 +13,16 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
+// paletteField is the width of the field in the command palette.
+const paletteField = 60
+
 // field is a text field that has the keyboard.
 type field struct {
 	*widget.Input
 	prompt   string
 	keys     widget.Keys
 	changed  func(text string) // may be nil
-	about    *widget.Detail    // puts the field into the detail pane; nil for the line above the keys
+	dialog   *widget.Dialog    // a dialog of its own; may be nil
 	mustType bool              // pasted text does not count
 }
 
@@ -30,14 +33,19 @@ func (f *field) edit(msg tea.Msg) {
 	}
 }
 
-func (f *field) show(frame *widget.Frame, width int) {
-	if f.about == nil {
-		frame.Message = f.Line(f.prompt, width-4)
-		return
+// show puts the field into the frame's dialog, or else into its last border.
+func (f *field) show(frame *widget.Frame, c widget.Canvas) {
+	if f.dialog != nil {
+		frame.Dialog = new(*f.dialog)
 	}
-	frame.Detail = *f.about
-	frame.Asking = true
-	frame.Detail.Choices = widget.Text{line(plain(f.prompt)), f.Line("   > ", 38)}
+	switch d := frame.Dialog; {
+	case d == nil:
+		frame.Message = f.Line(f.prompt, c.MessageWidth())
+	case d.List != nil:
+		d.Prompt = f.Line(f.prompt, min(c.DialogWidth(), paletteField))
+	default:
+		d.Pinned = append(d.Pinned, line(strong(f.prompt)), f.Line("> ", c.DialogWidth()))
+	}
 }
 
 // ask opens a field. accept returns whether the text will do.
@@ -91,9 +99,10 @@ func (v *view) askTyped(prompt, word, name string, then func(), aliases ...strin
 // askName asks for a typed consent, with what it costs in sight (S25).
 func (m *model) askName(title, cost, name string, then func(), aliases ...string) {
 	f := m.top().base().askTyped("To confirm, type "+name, "confirm", name, then, aliases...)
-	f.about = &widget.Detail{Title: title}
-	f.about.Lead.Say(theme.Bad, cost)
-	f.about.Body.Say(theme.Dim, "Nothing changes yet. D shows a summary and asks you to confirm.")
+	f.dialog = &widget.Dialog{Title: title, Dangerous: true, Pager: widget.NewPager()}
+	f.dialog.Text.Say(theme.Bad, cost)
+	f.dialog.Text.Gap()
+	f.dialog.Text.Say(theme.Dim, "Nothing changes yet. D shows a summary and asks you to confirm.")
 }
 
 // nameToType is the name in AWS, or the one in the template where that is a long path, URL or ARN, or hard to type.

@@ -84,18 +84,31 @@ func (s *planScreen) caveatRows() []widget.Row {
 
 func (s *forecastScreen) tick() {}
 
+func (s *forecastScreen) crumb() string {
+	switch st := s.focused(); {
+	case st == nil:
+		return "reclaim"
+	case s.whole.Several():
+		return s.whole.App
+	default:
+		return st.stack.Name
+	}
+}
+
 func (s *forecastScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Forecast", Place: place("reclaim", dim(describe.ForecastTitle)), Diff: true}
+	f := widget.Frame{Title: "Forecast", Split: widget.Review}
+	f.Facts = []widget.Span{plain(describe.ForecastTitle)}
 	st := s.focused()
 	if st == nil {
 		f.Detail.Lead.Say(theme.Plain, "Comparing with what CloudFormation has deployed. This only reads.")
 		return f
 	}
-	name, status := st.stack.Name, describe.StackStatus(st.plan)
+	status := describe.StackStatus(st.plan)
 	if s.whole.Several() {
-		name, status = s.whole.App, s.whole.CountStacks()
+		status = s.whole.CountStacks()
 	}
-	f.Place = place(name, plain(describe.ForecastTitle), plain(status), dim(st.stack.Scope.Region))
+	f.Facts = append(f.Facts, plain(status))
+	f.Scope = st.stack.Scope.Region
 	f.Title = "Forecast: no changes"
 	switch {
 	case s.whole.Size.Resources > 0:

@@ -137,23 +137,12 @@ func whereExactly(id record.StackID) string {
 	return where(id) + labelled(" at ", id.Scope.Endpoint)
 }
 
-// place is the left half of the first line.
-func place(name string, parts ...widget.Span) widget.Line {
-	out := line(strong(name))
-	for _, p := range parts {
-		if p.Text != "" {
-			out = out.With(widget.T(p.Role, "   "+p.Text))
-		}
-	}
-	return out
-}
-
 // scope names the account and Region of the screen's stack.
-func (v *view) scope() widget.Span {
+func (v *view) scope() string {
 	if v.stack.IsZero() {
-		return dim("")
+		return ""
 	}
-	return dim(where(v.stack))
+	return where(v.stack)
 }
 
 // someScopes lists the first few different accounts and Regions, and counts the rest.

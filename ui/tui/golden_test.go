@@ -21,15 +21,16 @@ import (
 func (u *user) picture(name string, moreSizes ...[2]int) *user {
 	u.Helper()
 	for _, size := range append(moreSizes, [2]int{120, 40}, [2]int{80, 24}) {
-		u.golden(fmt.Sprintf("testdata/screens/%s-%dx%d.txt", name, size[0], size[1]), u.steady(u.size(size[0], size[1]).screen()))
+		u.golden(fmt.Sprintf("testdata/screens/%s-%dx%d.txt", name, size[0], size[1]), u.steady(u.size(size[0], size[1]).wholeScreen()))
 	}
+	u.screen() // checks for banned words
 	u.saveInColour(name)
 	block := regexp.MustCompile("(?s)(<!-- screen: " + name + " -->\n```text\n).*?```\n")
 	for _, file := range testtool.Pages(u, root) {
 		page, err := os.ReadFile(filepath.Join(root, file))
 		u.must(err)
 		if m := block.FindStringSubmatch(string(page)); m != nil {
-			compact := regexp.MustCompile("\n\n+").ReplaceAllString(u.steady(u.size(80, 24).screen()), "\n\n")
+			compact := emptyLines.ReplaceAllString(u.steady(u.size(80, 24).wholeScreen()), "$1")
 			u.golden(file, strings.Replace(string(page), m[0], m[1]+compact+"```\n", 1))
 		}
 		if strings.Contains(string(page), "screens/"+name+".svg") {
@@ -39,21 +40,26 @@ func (u *user) picture(name string, moreSizes ...[2]int) *user {
 	return u.fitsEverySize()
 }
 
+// emptyLines matches the empty lines that follow each other in a pane or on a page.
+var emptyLines = regexp.MustCompile(`(?m)(^(?:│ +│)?\n){2,}`)
+
 // saveInColour writes the screen with its colours into the folder that RECLAIM_SCREENS names, if any. cat shows such a file.
 func (u *user) saveInColour(name string) {
 	folder := os.Getenv("RECLAIM_SCREENS")
 	if folder == "" {
 		return
 	}
-	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 50}} {
-		file := filepath.Join(folder, fmt.Sprintf("%s-%dx%d.ansi", name, size[0], size[1]))
-		u.must(os.WriteFile(file, []byte(u.size(size[0], size[1]).m.View().Content+"\n"), 0o600))
+	original := u.m.canvas.Theme
+	for _, themeName := range []string{theme.Dark, theme.Light, theme.None} {
+		colours, err := theme.Load(themeName)
+		u.must(err)
+		u.m.canvas.Theme = &colours
+		for _, size := range [][2]int{{200, 50}, {120, 35}, {80, 24}} {
+			file := filepath.Join(folder, fmt.Sprintf("%s-%s-%dx%d.ansi", name, themeName, size[0], size[1]))
+			u.must(os.WriteFile(file, []byte(u.size(size[0], size[1]).m.View().Content+"\n"), 0o600))
+		}
 	}
-	none, err := theme.Load(theme.None)
-	u.must(err)
-	canvas := u.size(80, 24).m.canvas
-	canvas.Theme = &none
-	u.must(os.WriteFile(filepath.Join(folder, name+"-none-80x24.ansi"), []byte(canvas.Draw(u.m.compose())+"\n"), 0o600))
+	u.m.canvas.Theme = original
 }
 
 func (u *user) fitsEverySize() *user {
@@ -103,12 +109,16 @@ func compareWithFile(t *testing.T, file, got string, generated func() string) {
 	t.Errorf("%s differs; make screens writes it again: %v\n%s", file, err, cmp.Diff(string(want), got))
 }
 
+var spinnerFrame = regexp.MustCompile(`\p{Braille}`)
+
 var requestID = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
 
 var randomDigits = regexp.MustCompile(`(\be-|--plan |reclaim show )([0-9a-f]+)`)
 
-// steady replaces what is random by text of the same width: run IDs, fingerprints, one-time tags and the IDs of APIs.
+// steady replaces what is random by text of the same width: run IDs, fingerprints, one-time tags, the IDs of APIs and
+// the frame of the spinner.
 func (u *user) steady(text string) string {
+	text = spinnerFrame.ReplaceAllString(text, "⣾")
 	text = randomDigits.ReplaceAllStringFunc(text, func(s string) string {
 		m := randomDigits.FindStringSubmatch(s)
 		return m[1] + "55a02aae4f17"[:len(m[2])]

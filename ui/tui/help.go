@@ -8,7 +8,7 @@ const helpColumn = 39
 
 var signs = [][2]string{
 	{"+ ~ -", "create, update, delete"}, {"-+", "delete first, then create"}, {"+-", "create first, then delete"},
-	{"! =", "blocked, no change"}, {"? ✓ x", "uncertain, done, failed"}, {"* .", "running, not started"},
+	{"! =", "blocked, no change"}, {"? ✓ ✗", "uncertain, done, failed"}, {widget.Spinning + " ·", "running, not started"},
 	{"[x] [?]", "ticked, out of date"}, {"…", "more, or: asks first"},
 }
 
@@ -33,6 +33,8 @@ func (m *model) openHelp() {
 func (s *helpScreen) keys() widget.Keys {
 	return append(moveKeys(&s.view), widget.Key{Names: "esc enter ?", Word: "close", Help: "close", Do: s.back})
 }
+
+func (s *helpScreen) crumb() string { return "help" }
 
 func (s *helpScreen) frame() widget.Frame {
 	var groups [widget.Acts + 1]widget.Text

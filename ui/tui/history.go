@@ -53,7 +53,7 @@ func (s *historyScreen) tick() {
 func (m *model) runRow(e *record.Execution, commit string, lock *workspace.Lock) widget.Row {
 	row := widget.Row{
 		Key:   e.ID,
-		Mark:  "✓",
+		Mark:  widget.Done,
 		Name:  m.ago(e.Began),
 		Type:  describe.Who(e.Owner),
 		Text:  describe.Ended(e),
@@ -69,22 +69,25 @@ func (m *model) runRow(e *record.Execution, commit string, lock *workspace.Lock)
 	switch {
 	case lock != nil && lock.Execution == e.ID:
 		row.Mark = "?"
-		if lock.Alive == resource.Yes {
-			row.Mark = "*"
-		}
 		row.Role = theme.Warn
+		if lock.Alive == resource.Yes {
+			row.Mark = widget.Spinning
+			row.Role = theme.Info
+		}
 		row.Text = describe.Lock(&lock.Lock, lock.Alive).Row
 	case e.Ended.IsZero():
 		row.Mark = "?"
 		row.Text = e.Verb + " did not end"
 	case describe.Failed(e):
-		row.Mark = "x"
+		row.Mark = widget.Failed
 		row.Role = theme.Bad
 	case e.Exit != deploy.ExitDone:
 		row.Mark = "!"
+	default:
+		row.State = theme.Good
 	}
 	row.Text = words.Join(": ", row.Text, cmp.Or(describe.Cause(event.Cause(e.Problems)), describe.RunCounts(e)))
-	row.Urgent = row.Mark != "✓"
+	row.Urgent = row.Mark != widget.Done
 	return row
 }
 
@@ -101,8 +104,11 @@ func (m *model) recentRuns(h stackinfo.History) (out widget.Text) {
 	return out
 }
 
+func (s *historyScreen) crumb() string { return s.stack.Name + " history" }
+
 func (s *historyScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Deploys: newest first", Place: place(s.stack.Name, plain("history")), Status: s.scope()}
+	f := widget.Frame{Title: "Deploys: newest first"}
+	f.Scope = s.scope()
 	d := &f.Detail
 	e := current[*record.Execution](&s.view)
 	if e == nil {

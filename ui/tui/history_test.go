@@ -38,7 +38,7 @@ func TestAPastRunTellsItsCauseWithOrWithoutItsEventFile(t *testing.T) {
 		w.slow(3*time.Second, "CreateLogGroup")
 		w.fault(awssim.Denied, "CreateRole", 1)
 		w.deploy("shop.yaml", logs("Reports", 7), with("DependsOn: Reports", role("Pay", "")), function("Pay", 128, "pass"))
-		story := []string{"1 failed, 1 of 3 done", "Cause", "PayRole: User:", "(AccessDenied)", ">x + PayRole", "✓ + Reports", "0:03",
+		story := []string{"1 failed, 1 of 3 done", "Cause", "PayRole: User:", "(AccessDenied)", ">✗ + PayRole", "✓ + Reports", "0:03",
 			"1 did not start"}
 		w.open("").press("h enter").sees(story...).size(120, 40).seesNo("no recording")
 		w.must(os.RemoveAll(".reclaim/events"))
@@ -52,7 +52,7 @@ func TestASearchFindsARunByWhatAWSSaid(t *testing.T) {
 		w.fault(awssim.Denied, "CreateRole", 1)
 		w.deploy("shop.yaml", role("Pay", ""))
 		w.deploy("shop.yaml", role("Pay", ""))
-		w.open("").press("h /").enters("not authorized").sees(">x")
+		w.open("").press("h /").enters("not authorized").sees(">✗")
 	})
 }
 

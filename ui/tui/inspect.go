@@ -130,20 +130,28 @@ func (s *inspectScreen) selected() describe.Point {
 	return p
 }
 
+func (s *inspectScreen) crumb() string {
+	name := cmp.Or(cfn.NameOf(s.target.Stack), "stacks")
+	if s.target.Orphans {
+		return name + " orphans"
+	}
+	return name
+}
+
 func (s *inspectScreen) frame() widget.Frame {
 	name := cfn.NameOf(s.target.Stack)
-	f := widget.Frame{Title: cmp.Or(name, "Stacks"), Detail: s.detail(), Wide: true}
-	what := s.status
+	f := widget.Frame{Title: cmp.Or(name, "Stacks"), Detail: s.detail(), Split: widget.LongList}
+	f.Facts = []widget.Span{plain(s.status)}
 	args := []string{"inspect"}
 	if name != "" {
 		args = append(args, name)
 	}
 	if s.target.Orphans {
 		f.Title = "Orphans"
-		what = "orphans"
+		f.Facts = nil
 		args = append(args, "--orphans")
 	}
-	f.Place = place(cmp.Or(name, "stacks"), plain(what), dim(words.Join(" ", "CloudFormation", s.where.Region)))
+	f.Scope = words.Join(" ", "CloudFormation", s.where.Region)
 	if !s.readAt.IsZero() {
 		f.Status = dim("read only, " + s.ago(s.readAt))
 	}

@@ -105,7 +105,7 @@ func (r *interruptedRelease) addRows(g *fateGroups, topics []*topic) {
 		r.addEdit(g, e, func(stage describe.Stage) fate { return fatesOfStage[stage].undoing })
 	}
 	for _, m := range r.NeverStarted {
-		mark := stageMark(describe.StageQueued.Mark(), "")
+		mark := stageMark(markOf(describe.StageQueued), "")
 		r.addStack(g, fateNotStarted, m.Stack, widget.Row{Role: theme.Dim, Change: theme.Dim, Mark: mark, Place: m.Path})
 	}
 	for _, st := range r.own.Stacks {

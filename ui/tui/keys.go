@@ -52,8 +52,8 @@ func (m *model) activeKeys() widget.Keys {
 	if m.canvas.Short() && v.pager == nil { // the detail, with the choices, is not in view
 		short = widget.Keys{{Names: "z", Word: "detail", Help: "the detail alone", Do: v.zoom}}
 	}
-	return slices.Concat(matchKeys(v), short, s.keys(), moveKeys(v), readKeys(v), m.appOutputKeys(),
-		m.placeKeys(s), m.wayKeys(), m.processKeys())
+	return slices.Concat(matchKeys(v), short, s.keys(), m.appOutputKeys(), m.placeKeys(s), m.backKeys(),
+		moveKeys(v), readKeys(v), m.wayKeys(), m.processKeys())
 }
 
 // moveKeys leave to a text field the keys that type or edit.
@@ -149,12 +149,18 @@ func whyNoStack(id record.StackID) string {
 	return ""
 }
 
-// wayKeys lead back, and to the lists of keys.
-func (m *model) wayKeys() widget.Keys {
+// backKeys lead to the screen before this one, or out of the UI.
+func (m *model) backKeys() widget.Keys {
 	first := len(m.screens) == 1
 	return widget.Keys{
 		widget.Key{Names: "esc", Word: "back", Help: "one step back", Do: m.back}.OffIf(first, "This is the first screen. q quits."),
 		widget.Key{Names: "q", Word: "quit", Help: "back, or quit", Do: m.quit}.InFooterIf(first),
+	}
+}
+
+// wayKeys lead to the lists of keys, and switch the mouse.
+func (m *model) wayKeys() widget.Keys {
+	return widget.Keys{
 		{Names: ":", Word: "commands", Help: "commands, stacks and rows", Do: m.openPalette},
 		{Names: "m", Help: "mouse on or off", Do: m.toggleMouse},
 		{Names: "?", Word: "help", Help: "help", Do: m.openHelp},

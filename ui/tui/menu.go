@@ -28,15 +28,18 @@ func (m *model) newMenu(title, verb string) *menu {
 }
 
 func (s *menu) add(name, text string, do func()) {
-	s.rows = append(s.rows, widget.Row{Key: strconv.Itoa(len(s.rows)), Name: name, Text: text, Data: do})
+	s.rows = append(s.rows, widget.Row{Key: strconv.Itoa(len(s.rows)), Name: name, Text: text, OneLine: true, Data: do})
 }
 
+func (s *menu) crumb() string { return strings.ToLower(s.title) }
+
 func (s *menu) frame() widget.Frame {
-	f := s.titled(s.title)
-	row := s.list.Current()
-	if row.Key == "" {
-		row.Text = "Nothing matches."
+	if s.field != nil { // the palette
+		return s.asDialog(&widget.Dialog{Title: s.title, List: &s.list})
 	}
+	f := s.titled(s.title)
+	f.Split = widget.Copy
+	row := s.list.Current()
 	f.Detail.Title = row.Name
 	f.Detail.Lead.Say(theme.Plain, row.Text)
 	return f

@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/signin"
 	"reclaim/engine/words"
 	"reclaim/ui/tui/theme"
@@ -54,14 +55,16 @@ type model struct {
 	runsEnded int
 	exec      func(*exec.Cmd, tea.ExecCallback) tea.Cmd // lends the terminal to a program
 
-	canvas      widget.Canvas
-	colours     colorprofile.Profile
-	autoTheme   bool
-	ascii       bool
-	mouse       bool
-	spinner     spinner.Model
-	notice      string
-	noticeUntil time.Time
+	canvas       widget.Canvas
+	colours      colorprofile.Profile
+	autoTheme    bool
+	ascii        bool
+	mouse        bool
+	spinner      spinner.Model
+	spinning     bool // a tick of the spinner is on its way
+	showsSpinner bool // the last frame had one
+	notice       string
+	noticeUntil  time.Time
 
 	inspecting bool // the screens are about CloudFormation, and no store is open
 
@@ -81,7 +84,7 @@ func (m *model) after(d time.Duration, then step) {
 	m.do(tea.Tick(d, func(time.Time) tea.Msg { return then }))
 }
 
-// tell answers the last key in the line above the keys.
+// tell answers the last key in the last border.
 func (m *model) tell(notice string) {
 	m.notice = notice
 	m.noticeUntil = m.now().Add(noticeTime)
@@ -139,13 +142,25 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 			m.canvas.Theme = new(theme.For(msg.IsDark()).At(m.colours))
 		}
 	case spinner.TickMsg:
-		if slices.ContainsFunc(m.screens, func(s screen) bool { return s.base().busy != "" }) {
-			next, cmd := m.spinner.Update(msg)
-			m.spinner = next
-			m.do(cmd)
-		}
+		m.advanceSpinner(msg)
+	}
+	if !m.spinning && m.needsSpinner() {
+		m.spinning = true
+		m.do(m.spinner.Tick)
 	}
 	return m, m.flush()
+}
+
+func (m *model) needsSpinner() bool { return m.showsSpinner || m.top().base().busy != "" }
+
+// advanceSpinner asks for another tick only while a spinner is visible, so that an idle UI draws nothing.
+func (m *model) advanceSpinner(tick spinner.TickMsg) {
+	m.spinning = m.needsSpinner()
+	if m.spinning {
+		next, cmd := m.spinner.Update(tick)
+		m.spinner = next
+		m.do(cmd)
+	}
 }
 
 // View draws the screen on top.
@@ -153,6 +168,8 @@ func (m *model) View() tea.View {
 	canvas := m.canvas
 	canvas.Sought = m.top().base().sought
 	content := canvas.Draw(m.compose())
+	m.showsSpinner = strings.Contains(content, widget.Spinning)
+	content = strings.ReplaceAll(content, widget.Spinning, strings.TrimSpace(m.spinner.View()))
 	if m.ascii {
 		content = widget.ASCII.Replace(content)
 	}
@@ -167,11 +184,13 @@ func (m *model) View() tea.View {
 
 // compose adds what all screens share to the frame of the one on top.
 func (m *model) compose() widget.Frame {
-	s := m.top()
-	v := s.base()
-	f := s.frame()
-	f.List = &v.list
-	f.Pager = v.pager
+	v := m.top().base()
+	f := wholeFrame(m.top())
+	f.Steps = lists.Map(m.screens, screen.crumb)
+	if f.Dialog != nil { // The screen behind a dialog is still the visible one.
+		f.Steps = f.Steps[:len(f.Steps)-1]
+	}
+	f.Command = v.command
 	f.Keys = m.activeKeys()
 	m.addStatus(&f, v)
 	m.addAppProgress(&f, v)
@@ -179,29 +198,36 @@ func (m *model) compose() widget.Frame {
 	return f
 }
 
+// wholeFrame returns a screen's frame with its list and its pager. A dialog has those of the screen behind it.
+func wholeFrame(s screen) widget.Frame {
+	f := s.frame()
+	if f.Dialog == nil {
+		f.List = &s.base().list
+		f.Pager = s.base().pager
+	}
+	return f
+}
+
 // addStatus shows what the screen waits for. Otherwise a run of ours that is out of sight replaces a status that needs no attention.
 func (m *model) addStatus(f *widget.Frame, v *view) {
 	if v.busy != "" {
-		status := m.spinner.View() + " " + cmp.Or(v.progress.Doing(), v.busy)
+		status := widget.Spinning + " " + cmp.Or(v.progress.Doing(), v.busy)
 		if done, total := v.progress.Count(); total > 1 {
 			status += fmt.Sprintf(": %d of %d", done, total)
 		}
 		f.Status = info(status)
 	}
-	if len(m.runs) > 0 && f.Status.Role == theme.Dim && m.runs[0].openScreen() == nil {
+	needsAttention := f.Status.Text != "" && f.Status.Role != theme.Dim
+	if len(m.runs) > 0 && !needsAttention && m.runs[0].openScreen() == nil {
 		f.Status = info(m.runs[0].name() + " " + m.runs[0].count())
 	}
 }
 
-// addMessage fills the line above the keys. Each message matters more than those before it, and replaces them.
+// addMessage fills the last border. Each message matters more than those before it, and replaces them.
 func (m *model) addMessage(f *widget.Frame, v *view) {
 	urgent := func(message widget.Span) {
 		f.Message = line(message)
 		f.Urgent = true
-	}
-	sameAs := line(dim("same as: " + v.command))
-	if f.Message.Spans == nil && v.command != "" && m.canvas.FitsMessage(sameAs) { // y copies a longer command.
-		f.Message = sameAs
 	}
 	if m.guide != nil {
 		f.Message = m.guide.hint(m.top())
@@ -219,7 +245,7 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 		urgent(bad("Refresh failed, r retries: " + problem))
 	}
 	if v.field != nil {
-		v.field.show(f, m.canvas.Width)
+		v.field.show(f, m.canvas)
 	}
 	if m.notice != "" && m.now().Before(m.noticeUntil) {
 		urgent(warn(m.notice))

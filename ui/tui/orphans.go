@@ -414,11 +414,13 @@ func (s *orphansScreen) copies() []clip {
 	return append(nameClips(o.Label(), o.ID), clip{"ID", o.Name()})
 }
 
+func (s *orphansScreen) crumb() string { return "orphans" }
+
 func (s *orphansScreen) frame() widget.Frame {
 	o := s.orphan()
 	f := s.sheet.frame()
 	f.Title = "Orphans: what no stack manages"
-	f.Place = place("orphans", plain("of all stacks"), warn(s.attention()))
+	f.Facts = []widget.Span{plain("of all stacks"), warn(s.attention())}
 	running := s.runningStacks()
 	if len(running) > 0 {
 		f.Banner.Title = "Incomplete list"

@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -25,8 +26,15 @@ func (m *model) newOverlay(pager *widget.Pager) overlay {
 }
 
 func (o *overlay) titled(title string) widget.Frame {
-	below := o.below.frame()
-	return widget.Frame{Place: below.Place, Status: below.Status, Title: title}
+	return widget.Frame{Header: o.below.frame().Header, Title: title}
+}
+
+// asDialog returns the frame of the screen below, with a dialog over it.
+func (o *overlay) asDialog(d *widget.Dialog) widget.Frame {
+	f := wholeFrame(o.below)
+	f.Message = line()
+	f.Dialog = d
+	return f
 }
 
 // forward goes back and presses a key there, so that the key is judged by the state of this moment.
@@ -80,7 +88,7 @@ func (m *model) zoom() {
 // openPrinted shows what a command would print.
 func (m *model) openPrinted(title string, print func(text.Page) string) {
 	m.openPage(func(*page) widget.Detail {
-		return widget.Detail{Title: title, Lead: paragraphs(print(text.Page{Width: m.canvas.Width - 2, Now: m.now(), All: true}))}
+		return widget.Detail{Title: title, Lead: paragraphs(print(text.Page{Width: m.canvas.PageWidth(), Now: m.now(), All: true}))}
 	})
 }
 
@@ -93,6 +101,13 @@ func (p *page) tick() {
 	if p.live {
 		p.arrange()
 	}
+}
+
+// crumb is the first part of the title, which names the row.
+func (p *page) crumb() string {
+	const longest = 24
+	name, _, _ := strings.Cut(p.title, "  ")
+	return widget.Cut(cmp.Or(name, "detail"), longest)
 }
 
 func (p *page) frame() widget.Frame {

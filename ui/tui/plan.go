@@ -162,8 +162,17 @@ func (s *planScreen) noteText(note describe.Note) string {
 	return strings.ReplaceAll(s.whole.Sentence(note), " "+s.folder+"/", " ")
 }
 
+func (s *planScreen) crumb() string {
+	if s.planSet != nil && s.ofApp() {
+		return s.whole.App + " plan"
+	}
+	return words.Join(" ", s.subject().Name, "plan")
+}
+
 func (s *planScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Plan", Place: place(cmp.Or(s.stack.Name, "reclaim"), s.scope()), Diff: true}
+	const longestPath = 40
+	f := widget.Frame{Title: "Plan", Split: widget.Review}
+	f.Scope = s.scope()
 	st := s.focused()
 	if st == nil {
 		f.Detail.Lead.Say(theme.Plain, "Comparing with what exists. This only reads.")
@@ -171,9 +180,10 @@ func (s *planScreen) frame() widget.Frame {
 	}
 	s.stack = st.stack
 	f.Title = s.title()
-	f.Place = place(st.stack.Name, s.scope(), plain(st.templateShown()))
+	f.Scope = s.scope()
+	f.Facts = []widget.Span{dim(widget.CutMiddle(s.shortPath(st.plan.Template.Path), longestPath))}
 	if s.ofApp() {
-		f.Place = place(s.whole.App, plain(s.stacksShown()), s.scope())
+		f.Facts = []widget.Span{plain(s.stacksShown())}
 	} else if st.outside > 0 {
 		f.Count = text.OutsideCount(st.outside)
 	}
@@ -185,13 +195,6 @@ func (s *planScreen) frame() widget.Frame {
 		f.Count = s.counted().String()
 	}
 	return f
-}
-
-// templateShown returns the path of the template, shortened to leave room for the account, Region and status.
-func (s *stackPlan) templateShown() string {
-	const scopeAndStatus, shortest = 52, 12
-	room := s.canvas.Width - scopeAndStatus - widget.Width(s.stack.Name)
-	return widget.CutMiddle(s.shortPath(s.plan.Template.Path), max(room, shortest))
 }
 
 // stacksShown names the only stack of an app, or counts them.

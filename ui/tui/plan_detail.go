@@ -275,7 +275,7 @@ func diffText(lines []describe.Line, width int) widget.Text {
 	half := width/2 - 1
 	var out, left, right widget.Text
 	for i, l := range lines {
-		if width < widget.ThreePanes || l.Kind != describe.Code {
+		if width < widget.SideBySide || l.Kind != describe.Code {
 			out = append(out, diffLine(l))
 			continue
 		}

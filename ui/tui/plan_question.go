@@ -20,6 +20,9 @@ import (
 func (s *planScreen) askAbout(sending []*stackPlan) *question {
 	first := sending[0]
 	q := &question{verb: first.verb(), title: s.questionTitle(sending), body: s.circumstances(sending)}
+	if s.whole.Size.Runnable() > 0 {
+		q.count = fmt.Sprint(s.whole.Part(s.isSent)) + counted("; %d blocked", s.whole.Size.Blocked)
+	}
 	q.where = someScopes(lists.Map(sending, (*stackPlan).destination))
 	q.dangers.Say(theme.Warn, s.otherCommit)
 	var toType []string
@@ -66,7 +69,7 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 	if !slices.ContainsFunc(sending, doesMore) {
 		verb = "End the trial of"
 	}
-	return fmt.Sprintf("%s %s?   %s", verb, subject+s.rollbackTarget(), s.whole.Part(s.isSent)) + counted("; %d blocked", s.whole.Size.Blocked)
+	return verb + " " + subject + s.rollbackTarget() + "?"
 }
 
 // listSent fills a question with what would be sent, the dangers apart from the rest.
@@ -79,6 +82,7 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 	for _, part := range byClass {
 		all = append(all, part.lines...)
 	}
+	q.destructive = byClass[describe.LosesData].count+byClass[describe.Deletes].count > 0
 	place, name := entryColumns(all)
 	for c := range describe.Unchanged {
 		part := byClass[c]

@@ -224,7 +224,7 @@ func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
 		s.rowOf[e] = data
 	}
 	row := widget.Row{Key: e.Key, Role: roleOf(e.Class), Mark: "    " + data.sign(), Place: s.whole.Where(e), Name: e.Name,
-		Text: e.SaysWithNoun(), Fit: e.Fit, Wraps: e.Class == describe.LosesData || e.Class == describe.OpensAccess, Data: data}
+		Text: e.SaysWithNoun(), Fit: e.Fit, Wraps: e.Class < describe.UndoesDrift, Data: data}
 	row.Change = changeRole(e.Sign, row.Role)
 	speaksForItself := e.Class == describe.Ordinary || e.Class == describe.Deletes || e.Class == describe.Unchanged
 	if !speaksForItself {

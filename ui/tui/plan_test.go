@@ -25,7 +25,7 @@ func TestALossNeedsItsTypedName(t *testing.T) {
 		u := w.open("shop.yaml").press("U B").sees("1 of 3 ticked")
 		u.on("MailRole").press("B").enters("1").sees("2 of 3 ticked")
 		u.on("MailLogs").press("space").send(tea.PasteMsg{Content: "/shop/mail"})
-		u.press("ctrl+v enter").enters("/shop/mai").sees("2 of 3 ticked").enters("l").sees("3 of 3 ticked").sent()
+		u.press("ctrl+v enter").enters("/shop/mai").sees("does not match").enters("l").sees("3 of 3 ticked").sent()
 		u.press("D Y").sent(retention, "DeleteRole", "DeleteLogGroup")
 	})
 }

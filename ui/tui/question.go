@@ -16,6 +16,8 @@ const readingTime = 300 * time.Millisecond
 type question struct {
 	overlay
 	title, verb string
+	count       string      // of what it is about; may be ""
+	destructive bool        // it names a loss, or a delete that is not routine
 	dangers     widget.Text // come first, and must all have been on the screen
 	rest, body  widget.Text
 	brief       widget.Text   // replaces rest where that does not fit; may be nil
@@ -43,6 +45,8 @@ func (q *question) offer(name, label string, yes func()) {
 	q.buttons = append(q.buttons, plain("   [ "), key(name), plain(" "+label+" ]"))
 }
 
+func (q *question) crumb() string { return "confirmation" }
+
 func (q *question) frame() widget.Frame {
 	if q.shown.IsZero() && q.busy == "" && !q.canvas.TooSmall() {
 		q.shown = q.now()
@@ -50,36 +54,31 @@ func (q *question) frame() widget.Frame {
 	if q.update != nil {
 		q.update()
 	}
-	f := q.titled(q.title)
-	rest := q.rest
-	if q.brief != nil && !q.unfolded && !q.fits() {
-		rest = q.brief
+	d := &widget.Dialog{Title: q.title, Count: q.count, Dangerous: q.destructive || q.typed != "", Pager: q.pager,
+		Text: q.textWith(q.rest), Pinned: q.pinned()}
+	if q.brief != nil && !q.unfolded && !q.canvas.FitsDialog(d.Text, d.Pinned) {
+		d.Text = q.textWith(q.brief)
 	}
-	f.Text = slices.Concat(q.dangers, rest)
-	f.Text.Section("", q.body)
-	f.Pinned = q.pinned()
-	return f
+	return q.asDialog(d)
 }
 
-// pinned returns the lines that stay in view below the text. An open field shows its own keys instead of the buttons.
-func (q *question) pinned() widget.Text {
-	out := widget.Text{{}}
+func (q *question) textWith(rest widget.Text) widget.Text {
+	text := slices.Concat(q.dangers, rest)
+	text.Section("", q.body)
+	return text
+}
+
+// pinned returns the lines that stay in view below the text. An open field takes the place of the buttons.
+func (q *question) pinned() (out widget.Text) {
 	out.Labelled("where", q.where)
-	buttons := line(plain("[ "), key("enter"), plain(" Go back ]   [ "), key("Y"), plain(" "+capital(q.verb)+" ]")).With(q.buttons...)
 	switch why := q.refusal(); {
 	case why != "":
-		buttons = line(warn(why))
+		return append(out, line(warn(why)))
 	case q.field != nil:
-		buttons = line()
+		return out
 	}
-	return append(out, buttons)
-}
-
-// fits reports whether the whole question is in view without scrolling.
-func (q *question) fits() bool {
-	const frameAndGap = 5
-	room := q.canvas.Height - frameAndGap - len(q.pinned().Wrap(q.canvas.Width-2))
-	return len(q.rest) <= room && len(slices.Concat(q.dangers, q.rest, q.body).Wrap(q.canvas.Width-2)) <= room
+	buttons := line(plain("[ "), key("enter"), plain(" Go back ]   [ "), key("Y"), plain(" "+capital(q.verb)+" ]"))
+	return append(out, buttons.With(q.buttons...))
 }
 
 // keys puts a key in the footer only if no button shows it.
@@ -127,7 +126,7 @@ func (q *question) answer(do func()) {
 		do()
 	}
 	if q.typed != "" && q.whyNot() == "" {
-		q.askTyped("To "+q.verb+", type "+q.typed+": ", q.verb, q.typed, accept)
+		q.askTyped("To "+q.verb+", type "+q.typed, q.verb, q.typed, accept)
 		return
 	}
 	accept()

@@ -89,12 +89,12 @@ func isSeparator(r rune) bool {
 	return r > unicode.MaxASCII || !(unicode.IsLetter(r) || unicode.IsDigit(r))
 }
 
-// A word is a fragment if it continues a name up to a cut or the edge of its pane, or if a name continues from there.
+// A word is a fragment if it continues a name up to a cut, the edge of its pane or a dialog, or if a name continues from there.
 var (
 	beforeHead = regexp.MustCompile(`[-.:/|]$`)
-	afterHead  = regexp.MustCompile(`^(…|\s*(│|<|$))`)
-	beforeTail = regexp.MustCompile(`(…|(^|│|>)\s*)$`)
-	afterTail  = regexp.MustCompile(`^([-.:/|"]|\s*(│|<|$))`)
+	afterHead  = regexp.MustCompile(`^(…|\s*([│┃╭╰<]|$))`)
+	beforeTail = regexp.MustCompile(`(…|(^|[│╮╯>])\s*)$`)
+	afterTail  = regexp.MustCompile(`^([-.:/|"]|\s*([│┃╭╰<]|$))`)
 )
 
 func isFragment(before, after string) bool {

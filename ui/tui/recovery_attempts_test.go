@@ -153,12 +153,12 @@ func TestAnUnsentCorrectionHasARowBesideTheLiveValue(t *testing.T) {
 		w.failAfter(role("Pay", "Description: old"), subject(14))
 		w.fault(awssim.Denied, "UpdateRole", -1)
 		w.failAfter(role("Pay", "Description: new"), subject(30))
-		w.open("").size(80, 40).press("enter").sees(live, "NOT STARTED . ~ Subject retention 14 → 30",
-			"FAILED >x ~ PayRole", "x + Api")
+		w.open("").size(80, 40).press("enter").sees(live, "NOT STARTED · ~ Subject retention 14 → 30",
+			"FAILED >✗ ~ PayRole", "✗ + Api")
 
 		w.fault(awssim.Denied, retention, -1)
 		w.failAfter(role("Pay", "Description: old"), subject(30))
-		w.open("").size(80, 40).press("enter").sees(live, "x ~ Subject retention 14 → 30").seesNo("PayRole")
+		w.open("").size(80, 40).press("enter").sees(live, "✗ ~ Subject retention 14 → 30").seesNo("PayRole")
 	})
 }
 
@@ -188,7 +188,7 @@ func TestSuccessiveImagesShareOneRow(t *testing.T) {
 			w.deploy("shop.yaml", service(image)...)
 		}
 		u := w.open("").press("enter").sees("Attempt 4. The list includes "+commits[0]+" by ops.", "none finished, 1 failed ─")
-		u.sees("x +- Task image web:1 → web:3")
+		u.sees("✗ +- Task image web:1 → web:3")
 		u.size(120, 35).press("Z").sees("also undoes")
 	})
 }
@@ -208,7 +208,7 @@ func TestSuccessiveVersionsOfAFunctionAreLiveOnceTheAliasHasMoved(t *testing.T) 
 		w.fault(awssim.Denied, "UpdateFunctionConfiguration", -1)
 		w.failAfter(versioned(1024)...)
 		w.open("").size(80, 40).press("enter").sees("LIVE ✓ ~ PayFn memory 128 → 512",
-			"x ~ PayFn memory 512 → 1024").seesNo("PARTLY")
+			"✗ ~ PayFn memory 512 → 1024").seesNo("PARTLY")
 	})
 }
 

@@ -91,7 +91,7 @@ func (s *recoveryScreen) openEdit() {
 			return s.frame().Detail
 		}
 		selected := s.selectedResource()
-		d := s.editDetail(e, s.canvas.Width-2, 0)
+		d := s.editDetail(e, s.canvas.PageWidth(), 0)
 		d.Lead = s.banner().Lead
 		if s.err != nil {
 			d.Lead.Say(theme.Bad, s.err.Error())

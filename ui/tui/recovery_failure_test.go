@@ -47,7 +47,7 @@ func TestScreensOfAFailedRelease(t *testing.T) {
 		u.press("R").sees("deploy failed 2m ago", "lambda:UpdateFunctionCode", "1 edit live, 1 failed, 1 stack not started")
 		u.sees("AWS shows 1 of 2", "MemorySize 256 512 512")
 		u.sees("P try again… Z roll back… e edit y copy the error x timeline").picture("recovery-failed")
-		u.press("]").sees(">. web").press("[ y").sees("Copied: PayFn").refused("R")
+		u.press("]").sees(">· web").press("[ y").sees("Copied: PayFn").refused("R")
 		u.press("e")
 		if !strings.HasSuffix(strings.Join(u.program.Args, " "), "api.yaml") {
 			w.Errorf("e runs %v", u.program.Args)
@@ -108,7 +108,7 @@ func TestTryingAgainDoesNotRepeatARejectedCreate(t *testing.T) {
 				w.begin(w.Context(), "ops", "shop.yaml")()
 			}
 			time.Sleep(time.Hour)
-			u := w.open("").press("enter").on("PayRole").sees("FAILED >x + PayRole", "description is invalid", "1 create it").seesNo("create it ✓")
+			u := w.open("").press("enter").on("PayRole").sees("FAILED >✗ + PayRole", "description is invalid", "1 create it").seesNo("create it ✓")
 			if !isKilled {
 				u.picture("recovery-rejected-create")
 			}
@@ -136,7 +136,7 @@ func TestAReleaseWhoseDeletesFailedIsLive(t *testing.T) {
 		w.deploy("shop.yaml", role("Mail", ""), logs("PayLogs", 7))
 		w.fault(awssim.Denied, "DeleteRole", -1)
 		w.deploy("shop.yaml", logs("PayLogs", 30))
-		w.open("").press("enter").sees("live, clean-up failed", "FAILED >x - MailRole", "LIVE ✓ ~ PayLogs", "Z roll back…")
+		w.open("").press("enter").sees("live, clean-up failed", "FAILED >✗ - MailRole", "LIVE ✓ ~ PayLogs", "Z roll back…")
 	})
 }
 

@@ -29,7 +29,7 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 		}
 		return
 	}
-	title := "Recover " + s.name() + "?   " + words.Count(len(answers.applied), "answer")
+	title := "Recover " + s.name() + "?"
 	q, run := s.questionAbout(answers.applied, title, func(t *topic) string { return t.chosen.Row },
 		func(ctx context.Context, ctl prepare.Control) (runner.Result, error) {
 			return s.app.Repair.RecoverEach(ctx, requests, ctl)
@@ -43,6 +43,8 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 	if len(answers.applied) == 0 {
 		q.title = "Unlock " + s.name() + "?"
 		q.verb = "unlock"
+	} else {
+		q.count = words.Count(len(answers.applied), "answer")
 	}
 	fullDangers := q.dangers
 	q.refusal = s.whyNotNow
@@ -95,7 +97,7 @@ func (s *recoveryScreen) answerLines(answers recoveryAnswers) (dangers, rest wid
 		}
 		lines = append(lines, describe.AnswerLine{Sign: "?", Verb: "later", Name: name, Note: "left as it is"})
 	}
-	room := s.canvas.Width - 2
+	room := s.canvas.DialogWidth()
 	nameColumn := 0
 	for _, l := range lines {
 		nameColumn = max(nameColumn, min(widget.Width(l.Name), room-verbColumn-noteColumn-2))

@@ -73,7 +73,7 @@ func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
 			updateFunction+" sent", "function version is still 1", "P continue…")
 		u.press("P").asked(true).sent().press("Y").finish().sees("Plan: ", "SiteRole").seesNo("BackupRole", "This folder has")
 		u.on("CheckoutFn").sees("The function itself needs no change").seesNo("Nothing needs to be sent")
-		u.press("D Y").finish().sees("shop deployed: 3 edits").seesNo("still to do").press("esc").seesNo("needs you", "died", "+")
+		u.press("D Y").finish().sees("shop run deployed: 3 edits").seesNo("still to do").press("esc").seesNo("needs you", "died", "+")
 	})
 }
 
@@ -83,7 +83,7 @@ func TestAnInterruptedReleaseNeedsTheUserUntilItIsRolledBack(t *testing.T) {
 		u := w.open("").press("enter").sees("3 edits live", "clean-up left").press("D Y").finish()
 		u.press("D").sees("Plan: ").press("esc").sees("1 needs you").press("enter").sees("deploy interrupted", "3 edits live")
 		u.press("Z").sees("Roll back to").on("AuditLogs").press("space").enters("/shop/audit").press("D Y").finish()
-		u.sees("shop rolled back").press("esc").seesNo("needs you", "interrupted", "not started", "+")
+		u.sees("shop run rolled back").press("esc").seesNo("needs you", "interrupted", "not started", "+")
 		if live := u.m.home.stacks; live[0].Live.Basis.Git != live[len(live)-1].Live.Basis.Git {
 			w.Errorf("the stacks show different commits:\n%s", u.screen())
 		}
@@ -124,13 +124,13 @@ func TestEqualEditsAreListedByHowFarTheyGot(t *testing.T) {
 		w.write("shop.yaml", inTurn(30)...)
 		w.cloud.AddFault(awssim.Fault{Operation: retention, Skip: 1, Kind: awssim.AnsweredLate, Delay: time.Hour})
 		w.kill("shop.yaml")
-		u := w.open("").press("enter").sees("RESULT UNKNOWN >? ~ B", "NOT STARTED . ~ C", "LIVE ✓ ~ A")
+		u := w.open("").press("enter").sees("RESULT UNKNOWN >? ~ B", "NOT STARTED · ~ C", "LIVE ✓ ~ A")
 		u.on("C").sees("is still 7").press("D Y").finish().press("esc enter")
 
 		w.fault(awssim.Denied, retention, -1)
 		w.deploy("shop.yaml", inTurn(60)...)
 		u.wait(3*time.Second).sees("DONE ✓ ~ A", "A later run").seesNo("LIVE")
-		w.open("").sees("1 needs you").press("enter").sees("FAILED >x ~ A", "Attempt 2.", "✓ ~ A retention 7 → 30")
+		w.open("").sees("1 needs you").press("enter").sees("FAILED >✗ ~ A", "Attempt 2.").press("G").sees("✓ ~ A retention 7 → 30")
 	})
 }
 
@@ -142,9 +142,9 @@ func TestAFailureBeforeTheKillIsListedWithOrWithoutEvents(t *testing.T) {
 		w.fault(awssim.Throttled, "UpdateRole", 1)
 		w.fault(awssim.Denied, "UpdateRole", 1)
 		w.kill("shop.yaml", retention)
-		w.open("").press("enter").sees("FAILED >x ~ PayRole", "RESULT UNKNOWN ? ~ PayLogs")
+		w.open("").press("enter").sees("FAILED >✗ ~ PayRole", "RESULT UNKNOWN ? ~ PayLogs")
 		w.must(os.RemoveAll(".reclaim/events"))
-		w.open("").press("enter").sees("FAILED >x ~ PayRole", "RESULT UNKNOWN ? ~ PayLogs")
+		w.open("").press("enter").sees("FAILED >✗ ~ PayRole", "RESULT UNKNOWN ? ~ PayLogs")
 	})
 }
 

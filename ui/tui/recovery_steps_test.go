@@ -21,7 +21,7 @@ func (w *world) replaceSessions() {
 	w.write("shop.yaml", unnamedTable("Sessions", "token"), with("DependsOn: Sessions", logs("Audit", 30)))
 }
 
-const intactTable = ". - Sessions (old) table not deleted; it still has its items"
+const intactTable = "· - Sessions (old) table not deleted; it still has its items"
 
 func TestTheOldTableHasARowBesideAnUncertainCreate(t *testing.T) {
 	inShortWorld(t, func(w *world) {
@@ -41,7 +41,7 @@ func TestTheResultOfAFailedRunShowsBothTables(t *testing.T) {
 		w.replaceSessions()
 		w.fault(awssim.Denied, retention, -1)
 		u := w.open("shop.yaml").on("Sessions").press("space").enters(w.cloud.State().Tables[0].Name).press("D Y").finish()
-		u.sees("✓ + Sessions (new) table created", intactTable, ">x ~ Audit").seesNo("lost").picture("run-failed-replacement")
+		u.sees("✓ + Sessions (new) table created", intactTable, ">✗ ~ Audit").seesNo("lost").picture("run-failed-replacement")
 	})
 }
 
@@ -156,6 +156,6 @@ func TestAPastRunIsNotCreditedWithALaterDelete(t *testing.T) {
 		w.begin(w.Context(), "ops", "shop.yaml")()
 		u := w.open("").press("enter")
 		w.begin(w.Context(), "ops", "shop.yaml")()
-		u.wait(3*time.Second).size(120, 35).sees("A later run", "Sessions (new) table created", "table deleted in a later run", "x ~ Audit")
+		u.wait(3*time.Second).size(120, 35).sees("A later run", "Sessions (new) table created", "table deleted in a later run", "✗ ~ Audit")
 	})
 }

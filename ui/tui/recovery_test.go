@@ -121,7 +121,7 @@ func TestTheLastQuestionFitsOneScreenForFifteenAnswers(t *testing.T) {
 		w.kill("orders.yaml")
 		time.Sleep(time.Hour)
 		u := w.open("").size(80, 24).press("enter D").sees("15 answers", "Go back")
-		u.sees(lists.Map(names, func(name string) string { return name[len(name)-30:] })...)
+		u.sees(lists.Map(names, func(name string) string { return name[len(name)-28:] })...)
 		u.press("x").sees(words.RetriesSafely.With().String())
 	})
 }

@@ -9,7 +9,6 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/project"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -93,9 +92,9 @@ func (s *recoveryScreen) topicRow(t *topic) widget.Row {
 	if t.decided() { // Before the name, a tick would mean that the resource is live.
 		row.Note = row.Mark + " " + row.Note
 	}
-	row.Mark = stageMark(describe.StageUncertain.Mark(), cmp.Or(t.chosen, &answer{}).sign)
+	row.Mark = stageMark(markOf(describe.StageUncertain), cmp.Or(t.chosen, &answer{}).sign)
 	if t.group == failedCreate {
-		row.Mark = stageMark(describe.StageFailed.Mark(), cmp.Or(t.chosen, &answer{sign: "+"}).sign)
+		row.Mark = stageMark(markOf(describe.StageFailed), cmp.Or(t.chosen, &answer{sign: "+"}).sign)
 		row.Role = theme.Bad
 		row.Change = theme.Bad
 		row.Urgent = true
@@ -114,27 +113,34 @@ func (s *recoveryScreen) topicRow(t *topic) widget.Row {
 	return row
 }
 
+func (s *recoveryScreen) crumb() string {
+	if s.release == nil {
+		return s.name() + " recovery"
+	}
+	return s.releaseName() + " recovery"
+}
+
 func (s *recoveryScreen) frame() widget.Frame {
 	f := s.sheet.frame()
-	f.Question = len(s.uncertain()) > 0
-	f.Table = true
+	if len(s.uncertain()) == 0 && len(s.causes()) > 0 {
+		f.Split = widget.Failure
+	}
 	f.Title = "Recover"
-	f.Place = place(s.name(), plain("recover"))
+	f.Scope = someScopes(lists.Map(s.stacks, where))
 	if r := s.release; r != nil {
 		f.Title = s.summary
-		f.Place = place(s.releaseName(), s.ending(), plain(r.commits()))
+		f.Facts = []widget.Span{s.ending(), plain(r.commits())}
 		f.Count = "by " + describe.Who(r.Run.Owner)
 		if r.isLocal {
 			f.Count = cmp.Or(labelled("took ", r.took()), "on this machine")
 		}
 	}
-	if s.release != nil && !s.checkedAt.IsZero() {
-		f.Status = s.whatWasChecked(f.Place)
+	if s.release != nil && !s.checkedAt.IsZero() { // The other rows come from the store.
+		f.Status = dim(widget.Failed + " and ? rows checked " + s.ago(s.checkedAt))
 	}
 	if s.stopCheck != nil {
 		f.Status = dim("reading AWS…")
 	}
-	s.placeStatus(&f)
 	f.Banner = s.banner()
 	s.describeRow(&f.Detail)
 	return f
@@ -178,39 +184,6 @@ func (s *recoveryScreen) releaseName() string {
 		return filepath.Base(s.folder)
 	}
 	return s.name()
-}
-
-// whatWasChecked says that only the failed and unknown rows were read from AWS, because the others come from the store.
-// It has a short form for a first line that is nearly full.
-func (s *recoveryScreen) whatWasChecked(place widget.Line) widget.Span {
-	long := dim("x and ? rows checked " + s.ago(s.checkedAt))
-	short := dim("x, ? checked " + s.ago(s.checkedAt))
-	fits := func(status widget.Span) bool { return s.canvas.FitsHeader(place, s.withScope(status)) }
-	if !fits(long) && fits(short) {
-		return short
-	}
-	return long
-}
-
-// withScope puts the account and Region before a status, which may be empty.
-func (s *recoveryScreen) withScope(status widget.Span) widget.Span {
-	return dim(words.Join("   ", someScopes(lists.Map(s.stacks, where)), status.Text))
-}
-
-// placeStatus adds the account and Region to the first line. What does not fit there moves to the line above the keys.
-func (s *recoveryScreen) placeStatus(f *widget.Frame) {
-	scope := s.withScope(widget.Span{})
-	both := s.withScope(f.Status)
-	switch {
-	case s.canvas.FitsHeader(f.Place, both):
-		f.Status = both
-	case s.canvas.FitsHeader(f.Place, scope):
-		f.Message = line(f.Status)
-		f.Status = scope
-	default:
-		f.Message = line(both)
-		f.Status = dim("")
-	}
 }
 
 // cautions says what the user must know before continuing the release.

@@ -43,7 +43,7 @@ func TestOneRecoveryHasAllStacksInWhichAReleaseHasDied(t *testing.T) {
 		w.killApp()
 		u := w.open("").sees(">! reclaim.yaml deploy died 1h ago").picture("app-died")
 		u.press("enter").sees("api Queue", "data Events").picture("app-recovery").press("D").sees("Recover api, data?")
-		u.press("Y").finish().sees("api, data recovered: 2 of 2").press("D").sees("planned just now")
+		u.press("Y").finish().sees("api, data run recovered: 2 of 2").press("D").sees("planned just now")
 		u.press("esc h").sees("did not finish, recovered")
 		if created := len(w.cloud.State().Resources); created != 2 {
 			w.Errorf("%d objects, want the queue and the topic", created)
@@ -137,7 +137,7 @@ func TestAnUntickedDeleteHoldsBackNoStackOfARollback(t *testing.T) {
 		w.deployWithYes()
 		time.Sleep(time.Hour)
 		u := w.open("").press(":").enters("rollback").press("D Y").finish()
-		u.sees("shop rolled back in part", "Not rolled back in api: apiNew.", "loses:", "next: reclaim rollback", "--release")
+		u.sees("shop run rolled back in part", "Not rolled back in api: apiNew.", "loses:", "next: reclaim rollback", "--release")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}

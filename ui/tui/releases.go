@@ -53,6 +53,7 @@ func (s *releasesScreen) row(r *describe.Release) widget.Row {
 	row := s.runRow(r.Worst, r.Commit, r.Lock)
 	if !r.Succeeded() && !row.Urgent { // Its runs have succeeded, but a stack never started.
 		row.Mark = "!"
+		row.State = theme.Plain
 		row.Urgent = true
 	}
 	row.Key = r.Runs[0].ID
@@ -81,8 +82,11 @@ func (s *releasesScreen) subject() record.StackID {
 	return record.StackID{}
 }
 
+func (s *releasesScreen) crumb() string { return s.name + " history" }
+
 func (s *releasesScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Releases: newest first", Place: place(s.name, plain("history")), Status: dim(""), Diff: true}
+	f := widget.Frame{Title: "Releases: newest first"}
+	f.Scope = someScopes(lists.Map(s.stacks, where))
 	d := &f.Detail
 	r := current[*describe.Release](&s.view)
 	if r == nil {

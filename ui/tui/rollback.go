@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
@@ -62,8 +63,10 @@ func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, sta
 		}
 		return s.app.Planner.Open(ctx, wholeRollback(run))
 	}
-	return widget.Key{Names: "Z", Help: "rollback: shows the plan", Effect: widget.Acts, Off: cmp.Or(off, locked),
+	needsUnlock := slices.ContainsFunc(stacks, func(id record.StackID) bool { return s.lookup(id).canUnlock() })
+	rollBack := widget.Key{Names: "Z", Word: "roll back…", Help: "rollback: shows the plan", Effect: widget.Acts, Off: cmp.Or(off, locked),
 		Do: func() { s.openPlan(record.StackID{}, planTheRollback, planLast) }}
+	return rollBack.InFooterIf(!needsUnlock) // After a kill, R and o need the room.
 }
 
 // rollbackTarget names what a rollback returns to, such as " to 1a2b3c4d (2h ago)". It uses the run's ID if the commit is not known.

@@ -38,6 +38,6 @@ func TestARollbackSaysHowToRestoreOutboundTraffic(t *testing.T) {
 			w.deploy("shop.yaml", "Web: {Type: AWS::EC2::SecurityGroup, Properties: {GroupDescription: web"+rules+"}}")
 			time.Sleep(time.Hour)
 		}
-		w.open("").press("Z").on("Web").sees("would cut all traffic").sees("0.0.0.0/0")
+		w.open("").size(100, 24).press("Z").on("Web").sees("would cut all traffic").sees("0.0.0.0/0")
 	})
 }

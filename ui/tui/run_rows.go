@@ -17,10 +17,26 @@ import (
 
 var stageRoles = map[describe.Stage]theme.Role{
 	describe.StageFailed: theme.Bad, describe.StageUncertain: theme.Warn, describe.StageRefused: theme.Warn, describe.StageStopped: theme.Warn,
-	describe.StageLeftOut: theme.Dim, describe.StageUnchanged: theme.Dim,
+	describe.StageRunning: theme.Info, describe.StageQueued: theme.Dim, describe.StageLeftOut: theme.Dim, describe.StageUnchanged: theme.Dim,
 }
 
-// outcomeRole is the colour of a change in a run. A change that went wrong or was left out has the colour of that outcome instead.
+// screenMarks replace the marks that printed pages have for some stages.
+var screenMarks = map[describe.Stage]string{
+	describe.StageFailed: widget.Failed, describe.StageRunning: widget.Spinning,
+	describe.StageQueued: widget.NotStarted, describe.StageLeftOut: widget.NotStarted,
+}
+
+func markOf(stage describe.Stage) string { return cmp.Or(screenMarks[stage], stage.Mark()) }
+
+// markRole is the colour of a stage's mark. A row that is done is plain, except for its mark.
+func markRole(stage describe.Stage) theme.Role {
+	if stage == describe.StageDone {
+		return theme.Good
+	}
+	return stageRoles[stage]
+}
+
+// outcomeRole is the colour of a change in a run. A change that is not done has the colour of its stage instead.
 func outcomeRole(sign string, stage describe.Stage) theme.Role {
 	return cmp.Or(stageRoles[stage], changeRole(sign, theme.Plain))
 }
@@ -95,17 +111,17 @@ func (r *runScreen) focus() *runevents.Task {
 	return nil
 }
 
-// room is how many rows of the timeline fit above the detail, or 0 if nothing may be folded.
+// room is how many rows of the timeline fit in the list, or 0 if nothing may be folded.
 func (r *runScreen) room() int {
 	if r.showsAll() {
 		return 0
 	}
-	const frameLines, causeLines, detailLines, rulerLines = 3, 3, 9, 1
-	height := r.canvas.Height - frameLines
+	const causeLines, rulerLines = 3, 1
+	height := r.canvas.ListHeight(widget.LongList) - rulerLines
 	if r.timeline.Cause() != nil {
 		height -= causeLines
 	}
-	return max(min(height*3/5, height-detailLines)-rulerLines, 4)
+	return max(height, 4)
 }
 
 func keyOf(t *runevents.Task) string { return refKey(t.Stack, t.ID, t.Gen) }
@@ -129,8 +145,8 @@ func (r *runScreen) timelineRows(timeline []describe.TimelineRow) []widget.Row {
 }
 
 func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
-	mark := entry.Stage.Mark()
-	row := widget.Row{Role: stageRoles[entry.Stage], Name: entry.Name, Urgent: entry.Stage < describe.StageRunning}
+	mark := markOf(entry.Stage)
+	row := widget.Row{Role: stageRoles[entry.Stage], State: markRole(entry.Stage), Name: entry.Name, Urgent: entry.Stage < describe.StageRunning}
 	t := entry.Task
 	if t == nil {
 		row.Key = fmt.Sprint("folded ", entry.Stage)
@@ -194,7 +210,7 @@ func (l *timelineLayout) draw(row *widget.Row, entry *describe.TimelineRow, widt
 	out := line(plain(" ")).With(row.MarkSpans())
 	out = out.With(plain(" "), widget.Cell(row.Change, widget.CutPath(row.Name, c.Name), c.Name+2), widget.Cell(text, row.Text, c.Text))
 	bar := cmp.Or(row.Role, theme.Dim)
-	if row.Role == theme.Plain && (entry.OnPath || entry.Stage == describe.StageRunning) {
+	if row.Role == theme.Plain && entry.OnPath {
 		bar = theme.Info
 	}
 	return out.With(plain("  "), widget.T(bar, l.story.Bar(entry, c.Bar)), dim(fmt.Sprintf("%*s", describe.DurationWidth, entry.Took())))

@@ -16,7 +16,7 @@ import (
 func (w *world) deploying() *user {
 	w.write("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"))
 	w.slow(20*time.Second, "CreateRole")
-	return w.open("shop.yaml").press("D Y").sees("* + PayRole", "creating")
+	return w.open("shop.yaml").press("D Y").sees("⡷ + PayRole", "creating")
 }
 
 func TestARunGoesOnWhenItsScreenIsLeft(t *testing.T) {

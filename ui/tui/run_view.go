@@ -96,62 +96,65 @@ func (r *runScreen) waits() time.Duration {
 	return 0
 }
 
+func (r *runScreen) crumb() string {
+	if r.showsApp() {
+		return r.series.review.Subject + " run"
+	}
+	return r.name() + " run"
+}
+
 func (r *runScreen) frame() widget.Frame {
 	if r.arrangedFor != r.room() { // the terminal has another size
 		r.arrange()
 	}
-	f := widget.Frame{Title: capital(r.verb), Detail: r.detail(), Diff: r.showsEdits(), Wide: !r.showsEdits()}
+	f := widget.Frame{Title: capital(r.verb), Detail: r.detail(), Split: widget.LongList}
 	f.Banner = widget.Detail{Title: "Cause", Lead: r.causes()}
 	f.Status = dim(describe.Stopwatch(r.story.Took))
-	name := r.name()
 	if r.showsApp() {
-		name = r.series.review.Subject
 		f.Count = r.series.review.CountStacks()
 		f.Status = dim(describe.Stopwatch(r.series.took()))
 	} else if !r.showsEdits() {
 		f.Title += ": timeline"
 	}
 	if r.anyLive() {
-		r.addProgress(&f, name)
+		r.addProgress(&f)
 	} else {
-		r.addResult(&f, name)
+		r.addResult(&f)
 	}
-	r.addScope(&f, someScopes(lists.Map(r.shownRuns(), (*runScreen).scopes)))
+	f.Scope = someScopes(lists.Map(r.shownRuns(), (*runScreen).scopes))
 	return f
 }
 
-func (r *runScreen) addResult(f *widget.Frame, name string) {
+func (r *runScreen) addResult(f *widget.Frame) {
 	f.Status.Text = "took " + f.Status.Text
 	if len(f.Banner.Lead) == 0 {
 		f.Banner = outputsBanner(r.shownOutputs())
 	}
 	switch {
 	case r.showsApp():
-		f.Place = place(name, r.series.ending(r))
+		f.Facts = []widget.Span{r.series.ending(r)}
 	case r.timeline.Since.IsZero() && r.series != nil:
-		f.Place = place(name, dim("not started"))
+		f.Facts = []widget.Span{dim("not started")}
 	default:
-		f.Place = place(name, r.ending())
+		f.Facts = []widget.Span{r.ending()}
 	}
 }
 
-func (r *runScreen) addProgress(f *widget.Frame, name string) {
+func (r *runScreen) addProgress(f *widget.Frame) {
 	_, selected := r.task()
 	f.Side = func() widget.Detail {
 		calls := selected.timeline.Calls
 		return widget.Detail{Title: "Last calls", Body: selected.logText(calls[max(len(calls)-r.canvas.Height/2, 0):], selected.timeline, false)}
 	}
 	lead := r.leading()
-	barWidth := min(max(r.canvas.Width-70, 0), 24)
-	if lead.silent() { // the warning needs the room
-		barWidth = 0
-	}
 	progress, howFar := r.story.Progress, r.story.HowFar
 	if r.edits != nil {
 		progress, howFar = r.edits.progress, r.edits.howFar
 	}
 	done, all := progress()
-	f.Place = place(name, lead.activity(), widget.Bar(done, all, barWidth), plain(howFar()))
+	f.Facts = []widget.Span{lead.activity()}
+	f.Progress = &widget.Progress{Done: done, Total: all}
+	f.Count = words.Join(", ", howFar(), f.Count)
 	switch {
 	case r.film != nil:
 		position := fmt.Sprintf("replay: step %d of %d", r.film.at, len(r.film.events))
@@ -176,16 +179,6 @@ func (r *runScreen) scopes() string {
 	return someScopes(lists.Map(r.timeline.Tasks, func(t *runevents.Task) string { return where(t.Stack) }))
 }
 
-// addScope shows the account and Region on the first line, or after the title if the first line has no room.
-func (r *runScreen) addScope(f *widget.Frame, scope string) {
-	withScope := f.Place.With(dim(labelled("   ", scope)))
-	if r.canvas.FitsHeader(withScope, f.Status) {
-		f.Place = withScope
-	} else {
-		f.Title = words.Join("   ", f.Title, scope)
-	}
-}
-
 // activity says in the first line what a live run is doing.
 func (r *runScreen) activity() widget.Span {
 	verb := describe.Doing(r.verb)
@@ -205,7 +198,7 @@ func (r *runScreen) activity() widget.Span {
 	case r.control == nil:
 		return plain(r.timeline.Began.Owner.User + " is " + verb)
 	}
-	return plain(verb)
+	return info(verb)
 }
 
 // ending says in the first line how a run has ended.

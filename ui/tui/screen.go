@@ -15,6 +15,8 @@ import (
 // screen is one place in the UI. Each embeds a view.
 type screen interface {
 	base() *view
+	// crumb names the screen in the first line.
+	crumb() string
 	frame() widget.Frame
 	keys() widget.Keys
 	// tick is called every second while the screen is open, and when it comes to the top again.
@@ -117,7 +119,6 @@ func attempt[T any](v *view, doing string, work func(context.Context) (T, error)
 	v.busy = doing
 	v.progress = progress
 	v.err = nil
-	v.do(v.spinner.Tick)
 	background(v, func(ctx context.Context) (T, error) { return work(progress.Watch(ctx)) }, func(result T, err error) {
 		v.busy = ""
 		v.err = err

@@ -44,12 +44,12 @@ func TestScreensOfAWholeApp(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deployLibrary()
 		w.release(library.NewRoute)
-		u := w.openWith(new(command.PlanOf(library.Assembly, ""))).picture("whole-plan", wide).sees("shop 2 stacks", "Library POST /renewals")
+		u := w.openWith(new(command.PlanOf(library.Assembly, ""))).picture("whole-plan", wide).sees("shop plan 2 stacks", "Library POST /renewals")
 		size := u.m.top().(*planScreen).whole.Size.String()
-		u.sees("Plan: "+size).press("D").picture("whole-question", wide).sees("Deploy shop? " + size)
+		u.sees("Plan: "+size).press("D").picture("whole-question", wide).sees("Deploy shop?", size)
 		w.slow(20*time.Second, "AddPermission")
 		u.press("Y").wait(10*time.Second).picture("whole-run", wide)
-		u.finish().picture("whole-done", wide).sees("shop deployed: " + size)
+		u.finish().picture("whole-done", wide).sees("shop run deployed: " + size)
 	})
 }
 

@@ -42,7 +42,7 @@ func TestScreensOfStacks(t *testing.T) {
 		w.begin(w.Context(), "ops", "search.yaml")
 		u := w.open("").wait(2*time.Second).picture("stacks", tiny)
 		u.on("search").press("enter").picture("run-watched").press("S").sees("only watching").wait(time.Minute).sees("deployed: 3 of 3")
-		u.press("esc").on("billing").press("enter").sees("x + BillingRole", "P try again")
+		u.press("esc").on("billing").press("enter").sees("✗ + BillingRole", "P try again")
 	})
 }
 

@@ -22,7 +22,7 @@ func TestTheStackOfAnotherSourceNeedsItsNameTyped(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("blog/api.yaml", logs("Logs", 7))
 		w.write("shop/api.yaml", logs("Logs", 14))
-		u := w.open("shop/api.yaml").press("D").sees("same stack?").press("Y").sees("type api:").sent()
+		u := w.open("shop/api.yaml").press("D").sees("same stack?").press("Y").sees("type api").sent()
 		u.enters("api").finish().sent("PutRetentionPolicy")
 	})
 }

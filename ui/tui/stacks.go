@@ -211,9 +211,9 @@ func (s *stacksScreen) stackKeys(id record.StackID) widget.Keys {
 	none := whyNoStack(id)
 	return widget.Keys{
 		{Names: "p", Help: "the last saved plan", Off: none, Do: func() { s.openSavedPlan(id) }},
-		{Names: "P", Help: "plan its template", Off: none, Do: func() { s.openStackPlan(id) }},
+		{Names: "P", Word: "plan", Help: "plan its template", Off: none, Do: func() { s.openStackPlan(id) }},
 		{Names: "i", Help: "what is deployed", Off: none, Do: func() { s.openDeployed(id, false) }},
-		{Names: "d", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDeployed(id, true) }},
+		{Names: "d", Word: "drift", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDeployed(id, true) }},
 		s.rollbackKey(none, nil, id),
 		{Names: "X", Help: "destroy: shows the plan", Effect: widget.Acts, Off: cmp.Or(none, s.lookup(id).whyLocked()),
 			Do: func() { s.openDestroy(id) }},

@@ -22,6 +22,6 @@ func TestManyDestroyedStacksShareARow(t *testing.T) {
 		u := w.open("").sees("2 stacks", "shop", "1 retained in AWS", "4 destroyed stacks").seesNo("pr-1")
 		u.press("G").sees("Only their history is left")
 		u.press("enter").sees("2 stacks", "pr-1", "pr-4").press("x").seesNo("pr-1")
-		u.press("/").enters("pr-3").sees(">. pr-3")
+		u.press("/").enters("pr-3").sees(">· pr-3")
 	})
 }

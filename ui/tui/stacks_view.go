@@ -31,16 +31,16 @@ var stateStyles = [...]struct {
 }{
 	damaged:       {"!", theme.Bad},
 	uncertain:     {"?", theme.Warn},
-	failed:        {"x", theme.Bad},
+	failed:        {widget.Failed, theme.Bad},
 	interrupted:   {"!", theme.Warn},
 	cutShort:      {"!", theme.Warn},
 	elsewhere:     {"*", theme.Warn},
-	running:       {"*", theme.Plain},
-	rolledBack:    {"x", theme.Plain},
+	running:       {widget.Spinning, theme.Info},
+	rolledBack:    {widget.Failed, theme.Plain},
 	planned:       {"~", theme.Plain},
 	partlyDeleted: {"-", theme.Plain},
 	deployed:      {"=", theme.Plain},
-	empty:         {".", theme.Dim},
+	empty:         {widget.NotStarted, theme.Dim},
 }
 
 func (s *stacksScreen) arrange() {
@@ -177,18 +177,21 @@ func (s *stacksScreen) activity() string {
 	return strings.Join(counts, ", ")
 }
 
+func (s *stacksScreen) crumb() string { return "reclaim" }
+
 func (s *stacksScreen) frame() widget.Frame {
 	listed, _ := splitDestroyed(s.stacks)
 	needy := needYou(len(lists.Filter(s.stacks, (*stack).needsUser)))
 	scopes := lists.Map(lists.Or(listed, s.stacks), func(st *stack) string { return where(st.ID) })
-	f := widget.Frame{Title: "Stacks", Status: dim(someScopes(scopes))}
-	f.Place = place("reclaim", plain(words.Count(len(listed), "stack")), warn(needy), plain(s.activity()))
+	f := widget.Frame{Title: "Stacks"}
+	f.Scope = someScopes(scopes)
+	f.Facts = []widget.Span{plain(words.Count(len(listed), "stack")), warn(needy), info(s.activity())}
 	switch {
 	case s.byID == nil:
-		return widget.Frame{Title: f.Title, Place: place("reclaim")}
+		return widget.Frame{Title: f.Title}
 	case len(s.stacks) == 0:
 		f.Title = "Start here"
-		f.Place = place("reclaim", plain("no stacks yet"))
+		f.Facts = []widget.Span{plain("no stacks yet")}
 		f.Status = dim("nothing read from AWS yet")
 	}
 	if s.snapshot.teamCopy != nil {

@@ -4,11 +4,12 @@ import (
 	"fmt"
 	"html"
 	"image/color"
+	"maps"
+	"slices"
 	"strings"
 
+	uv "github.com/charmbracelet/ultraviolet"
 	"github.com/charmbracelet/x/vt"
-
-	"reclaim/ui/tui/widget"
 )
 
 // The size of one character in a picture.
@@ -30,15 +31,20 @@ func svgWindow(drawings string, columns, rows int) string {
 	return fmt.Sprintf(window, float64(columns)*cellWidth+24, rows*cellHeight+24, drawings)
 }
 
-// strokes draw the pieces of rules as paths, because fonts leave gaps between them.
-var strokes = map[rune]string{'─': "m0 9h8.5", '│': "m4.2 0v18", '┬': "m0 9h8.5m-4.3 0v9"}
+// strokes draw the pieces of borders as paths, because fonts leave gaps between them.
+var strokes = map[rune]string{
+	'─': "m0 9h8.5", '━': "m0 8h8.5m-8.5 1h8.5m-8.5 1h8.5", '│': "m4.2 0v18", '┃': "m3.2 0v18m1-18v18m1-18v18",
+	'├': "m4.2 0v18m0-9h4.3", '┤': "m4.2 0v18m0-9h-4.2",
+	'╭': "m8.5 9q-4.3 0-4.3 4v5", '╮': "m0 9q4.2 0 4.2 4v5", '╰': "m8.5 9q-4.3 0-4.3-4v-5", '╯': "m0 9q4.2 0 4.2-4v-5",
+}
 
 // drawCells draws what a terminal emulator makes of a frame, one run of equally styled cells at a time.
 func drawCells(frame string, columns, rows int) string {
 	term := vt.NewEmulator(columns, rows)
 	defer term.Close()
 	term.WriteString(strings.ReplaceAll(frame, "\n", "\r\n")) //nolint:errcheck // it fails only after Close
-	var out, rules strings.Builder
+	var out strings.Builder
+	borders := map[string]string{} // the path of each colour
 	for y := range rows {
 		top := y * cellHeight
 		for x, end := 0, 0; x < columns; x = end {
@@ -53,24 +59,33 @@ func drawCells(frame string, columns, rows int) string {
 				fmt.Fprintf(&out, `<rect x="%.1f" y="%d" width="%.1f" height="%d" fill="%s"/>`+"\n", left, top, width, cellHeight, hexColour(style.Bg))
 			}
 			attributes := ""
-			if style.Attrs != 0 {
+			if style.Attrs&uv.AttrBold != 0 {
 				attributes += ` font-weight="bold"`
 			}
+			colour := "#e6edf3"
 			if style.Fg != nil {
-				attributes += ` fill="` + hexColour(style.Fg) + `"`
+				colour = hexColour(style.Fg)
 			}
-			for i, r := range []rune(text) {
+			if style.Attrs&uv.AttrFaint != 0 {
+				colour += "80"
+			}
+			letters := []rune(text)
+			for i, r := range letters {
 				if strokes[r] != "" {
-					fmt.Fprintf(&rules, "M%.2f %d%s", left+float64(i)*cellWidth, top, strokes[r])
+					borders[colour] += fmt.Sprintf("M%.2f %d%s", left+float64(i)*cellWidth, top, strokes[r])
+					letters[i] = ' '
 				}
 			}
-			if strings.Trim(text, " ─│┬"+widget.BarEnd) != "" {
-				fmt.Fprintf(&out, `<text x="%.1f" y="%d" textLength="%.1f" xml:space="preserve"%s>%s</text>`+"\n",
-					left, top+14, width, attributes, html.EscapeString(text))
+			if text = string(letters); strings.TrimSpace(text) != "" {
+				fmt.Fprintf(&out, `<text x="%.1f" y="%d" textLength="%.1f" xml:space="preserve" fill="%s"%s>%s</text>`+"\n",
+					left, top+14, width, colour, attributes, html.EscapeString(text))
 			}
 		}
 	}
-	return out.String() + `<path stroke="#59636e" d="` + rules.String() + `"/>`
+	for _, colour := range slices.Sorted(maps.Keys(borders)) {
+		fmt.Fprintf(&out, `<path fill="none" stroke="%s" d="%s"/>`+"\n", colour, borders[colour])
+	}
+	return out.String()
 }
 
 func hexColour(c color.Color) string {

@@ -20,6 +20,6 @@ func TestAFailedDeployOfAnAppFitsOneScreen(t *testing.T) {
 		u := w.open("").on(library.Stack).press("enter D Y").finish().fitsEverySize().size(80, 24)
 		u.sees("Catalog: Cannot create more than 40 DB instances (ServiceLimitExceededException)", "PARTLY DONE").seesNo("Outputs")
 		u.press("esc h enter").sees("Deploy: timeline", "did not start")
-		u.press("G enter").seesNo("x shows them").press("/").enters("more than 40").sees(">x + Catalog")
+		u.press("G enter").seesNo("x shows them").press("/").enters("more than 40").sees(">✗ + Catalog")
 	})
 }

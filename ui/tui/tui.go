@@ -3,6 +3,7 @@
 //
 // A screen fills a list, describes the row under the cursor, and has a key table. The model keeps the open screens and adds the
 // keys that they share. Recovery and orphans are sheets of answers; pages, menus, help and questions are overlays.
+// Questions and the command palette are drawn as dialogs.
 // Reads run in the background (load, poll). Changes start only from a question, and run as a runScreen.
 // Start at screen.go and model.go, and then read history.go, which is a small screen.
 package tui
@@ -142,10 +143,13 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		autoTheme: name == theme.Auto,
 		ascii:     needsASCII(a.Getenv),
 		canvas:    widget.Canvas{Theme: &th, Width: 80, Height: 24},
-		spinner:   spinner.New(),
+		spinner:   spinner.New(spinner.WithSpinner(spinner.Dot)),
 		answers:   map[record.StackID][]*topic{},
 		exec:      tea.ExecProcess,
 		saved:     make(chan struct{}),
+	}
+	if m.ascii {
+		m.spinner.Spinner = spinner.Line
 	}
 	a.WatchApp = m.watchApp
 	a.WatchUploads = func(progress words.Message) { m.upload.Store(&progress) }

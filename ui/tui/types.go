@@ -31,8 +31,12 @@ func (m *model) openTypes() {
 	})
 }
 
+func (s *typesScreen) crumb() string { return "types" }
+
 func (s *typesScreen) frame() widget.Frame {
-	f := widget.Frame{Title: "Types", Place: place("types", plain("what templates can contain")), Status: dim(words.Count(s.total, "type"))}
+	f := widget.Frame{Title: "Types"}
+	f.Facts = []widget.Span{plain("what templates can contain")}
+	f.Status = dim(words.Count(s.total, "type"))
 	schema, ok := s.app.Types.Lookup(s.list.Current().Key)
 	if !ok {
 		return f

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"testing/synctest"
@@ -172,11 +173,29 @@ func (u *user) size(width, height int) *user {
 	return u
 }
 
-// screen returns the text on the screen. Every screen that a test reads is checked for banned words.
+// wholeScreen returns all that is on the screen, without styles.
+func (u *user) wholeScreen() string { return trimLines(ansi.Strip(u.m.View().Content)) + "\n" }
+
+func trimLines(text string) string {
+	return strings.Join(lists.Map(strings.Split(text, "\n"), func(l string) string { return strings.TrimRight(l, " ") }), "\n")
+}
+
+var (
+	sideBorders = regexp.MustCompile(`(?m)^[│╭╰├]|[│┃╮╯┤]$|[│┃╮╯][│╭╰]`)
+	anyBorder   = regexp.MustCompile(`[│┃╭╮╰╯├┤]`)
+)
+
+// screen returns what a user reads: the screen without side borders, and without what lies behind a dialog. A spinner
+// is widget.Spinning. Every screen that a test reads is checked for banned words.
 func (u *user) screen() string {
 	u.Helper()
-	text := strings.Join(lists.Map(strings.Split(ansi.Strip(u.m.View().Content), "\n"),
-		func(l string) string { return strings.TrimRight(strings.ReplaceAll(l, widget.BarEnd, " "), " ") }), "\n")
+	f := u.m.compose()
+	borders := sideBorders
+	if f.Dialog != nil {
+		f = widget.Frame{Header: f.Header, List: &widget.List{}, Dialog: f.Dialog, Message: f.Message, Urgent: f.Urgent, Command: f.Command, Keys: f.Keys}
+		borders = anyBorder
+	}
+	text := trimLines(borders.ReplaceAllString(ansi.Strip(u.m.canvas.Draw(f)), ""))
 	if found := words.Banned(text); len(found) > 0 {
 		u.Errorf("banned words %q in\n%s", found, text)
 	}

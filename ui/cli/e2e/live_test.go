@@ -158,7 +158,7 @@ func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 		s.sane()
 		s.must("resize-window", "-x", fmt.Sprint(size[0]), "-y", fmt.Sprint(size[1]))
 		s.command("fg")
-		s.shows("UNCERTAIN CREATES: 2 need you", "\n─ CheckoutApi", "\n"+strings.Repeat("─", size[0])+"\n")
+		s.shows("UNCERTAIN CREATES: 2 need you", "─ CheckoutApi", "\n╰"+strings.Repeat("─", size[0]-2)+"╯\n")
 		s.await(func() string {
 			return s.must("display-message", "-p", "alternate screen and mouse: #{alternate_on}#{mouse_any_flag}")
 		}, "mouse: 11")

@@ -193,7 +193,7 @@ func TestStorySomebodyDeploysMeanwhile(t *testing.T) {
 		s.key("r", "theirs → mine", "1 of 2 ticked", "planned ")
 		s.key("Space", "2 of 2 ticked")
 		s.confirms()
-		s.shows("type shop:") // it was last deployed from tuning.yaml
+		s.shows("type shop") // it was last deployed from tuning.yaml
 		s.press("shop", "Enter")
 		s.shows("deployed: 2 of 2")
 		w.exits(0, "plan", "shop.yaml", "--detailed-exitcode")

@@ -22,7 +22,7 @@ const (
 	Plain   Role = iota
 	Dim          // can be skipped
 	Strong       // titles and headings
-	Rule         // lines between panes
+	Rule         // the border of a pane that does not have the keys
 	Bad          // lost or failed
 	Warn         // needs a person
 	Change       // the changed part of a line in a diff
@@ -41,7 +41,7 @@ const (
 	Auto  = "auto" // asks the terminal for its background; legible on any until it answers
 	Dark  = "dark"
 	Light = "light"
-	None  = "none" // no colour: bold, underline and reverse only
+	None  = "none" // no colour: bold, faint, underline and reverse only
 )
 
 // How many colours a terminal has.
@@ -88,6 +88,7 @@ type Theme struct {
 	styles  *[roles]lipgloss.Style
 	codes   *[roles]codes
 	onBar   *[roles]codes
+	faded   codes
 }
 
 // codes switch a style on and off. A frame has hundreds of spans, and asking lipgloss for each would take half of its time.
@@ -165,6 +166,7 @@ func (p palette) at(depth int) Theme {
 		t.onBar[role] = codesOf(onBar)
 	}
 	t.onBar[Marked] = codesOf(selected.Reverse(!lacks(selectedBack)).Underline(true))
+	t.faded = codesOf(fg("rule").Faint(true))
 	return t
 }
 
@@ -202,6 +204,9 @@ func (t Theme) Style(r Role, text string) string { return t.codes[r].around(text
 
 // OnBar is Style for text on the selection bar.
 func (t Theme) OnBar(r Role, text string) string { return t.onBar[r].around(text) }
+
+// Faded returns one line of the screen behind a dialog. It is not meant to be read, so it has less contrast than any role.
+func (t Theme) Faded(text string) string { return t.faded.around(text) }
 
 func (c codes) around(text string) string {
 	if text == "" {

@@ -24,18 +24,17 @@ const (
 type columns struct {
 	mark, place, name, kind, cells, text, note, fold int
 
-	tail     int // the widest text together with its aside and its fold sign
-	sentence int // the widest text of a row that spans the columns
+	tail    int  // the widest text together with its aside and its fold sign
+	crowded bool // the last line of a warning may start further left, if that saves a line
 }
 
 // include widens the columns for a row. lead is the width of what is put before its text.
 func (c *columns) include(r *Row, lead int) {
 	c.mark = max(c.mark, quickWidth(r.Mark))
-	text := lead + quickWidth(r.Text[:min(len(r.Text), measuredText)])
 	if r.isSentence() {
-		c.sentence = max(c.sentence, text)
 		return
 	}
+	text := lead + quickWidth(r.Text[:min(len(r.Text), measuredText)])
 	fold := 0
 	if r.Within > 0 {
 		fold = 2 + len(strconv.Itoa(r.Within))
@@ -48,15 +47,6 @@ func (c *columns) include(r *Row, lead int) {
 	c.note = max(c.note, quickWidth(r.Note))
 	c.fold = max(c.fold, fold)
 	c.tail = max(c.tail, text+padded(quickWidth(r.Aside.Short))+padded(fold))
-}
-
-// join returns columns that are wide enough for the rows of both.
-func (c columns) join(o columns) columns {
-	return columns{
-		mark: max(c.mark, o.mark), place: max(c.place, o.place), name: max(c.name, o.name), kind: max(c.kind, o.kind),
-		cells: max(c.cells, o.cells), text: max(c.text, o.text), note: max(c.note, o.note), fold: max(c.fold, o.fold),
-		tail: max(c.tail, o.tail), sentence: max(c.sentence, o.sentence),
-	}
 }
 
 // quickWidth is Width for what is measured in every row of a long list. Most texts are ASCII.
@@ -76,9 +66,6 @@ func (c columns) beforeText() int {
 
 // width is the width of a list in which no column is cut, with its right margin.
 func (c columns) width() int { return c.beforeText() + c.tail + padded(c.note) + 1 }
-
-// widthWithSentences is width for a list that also has room for the rows that span the columns.
-func (c columns) widthWithSentences() int { return max(c.width(), 2+c.mark+c.sentence+1) }
 
 // share divides a line among the columns. All rows get the same, so that the columns line up whatever the longest name.
 func (c columns) share(width int) columns {
@@ -126,57 +113,67 @@ func (c columns) shrink(width int) columns {
 }
 
 // draw lays out a row that is no heading, on at most height lines. fold is its sign if it contains other rows.
-func (c columns) draw(r *Row, fold string, width, height int) Text {
+// isCut says that a further line would show more.
+func (c columns) draw(r *Row, fold string, width, height int) (lines Text, isCut bool) {
 	head := c.head(r)
 	room := width - 1 - head.Width()
 	if r.Note != "" {
 		note := min(c.note, room/2)
 		text := min(room-note-columnGap, c.text)
-		return Text{head.With(Cell(r.Role, r.Text, text), T(theme.Plain, spaces(columnGap)+Cut(r.Note, note)))}
+		return Text{head.With(Cell(r.Role, r.Text, text), T(theme.Plain, spaces(columnGap)+Cut(r.Note, note)))}, false
 	}
 	if r.Fit == nil {
-		lines, _ := c.wrapWarning(r, head, fold, width, height)
-		return lines
+		return c.wrapWarning(r, head, fold, width, height)
 	}
 	// The room that wrapping leaves unused depends on the words, so try ever shorter texts.
 	fitted := *r
 	limit := max(Width(r.Text), room-padded(Width(r.Aside.Full))-padded(Width(fold)))
 	for {
 		fitted.Text = r.Fit(r.Text, limit)
-		lines, isCut := c.wrapWarning(&fitted, head, fold, width, height)
+		lines, isCut = c.wrapWarning(&fitted, head, fold, width, height)
 		isShortest := Width(fitted.Text) > limit
 		if !isCut || isShortest {
-			return lines
+			return lines, isCut
 		}
 		limit = Width(fitted.Text) - 1
 	}
 }
 
-// wrapWarning is wrap, but drops an optional aside instead of cutting a warning.
+// wrapWarning is wrap, but before it cuts a warning, it drops an optional aside and starts the further lines at the left.
 func (c columns) wrapWarning(r *Row, head Line, fold string, width, height int) (lines Text, isCut bool) {
-	lines, isCut = c.wrap(r, head, fold, width, height)
+	hang := head.Width()
+	if width-1-hang < shortText { // The text's own column is too narrow to read.
+		hang = c.leftmost(width)
+	}
+	lines, isCut = c.wrap(r, head, fold, hang, width, height)
 	isWarning := r.Role == theme.Warn || r.Role == theme.Bad
 	if isCut && isWarning && r.Aside.Optional {
 		bare := *r
 		bare.Aside = Aside{}
-		return c.wrap(&bare, head, fold, width, height)
+		return c.wrapWarning(&bare, head, fold, width, height)
+	}
+	if isCut && r.keepsLines() {
+		return c.wrap(r, head, fold, c.leftmost(width), width, height)
 	}
 	return lines, isCut
 }
 
-// wrap lays out a row's text after its head, and reports whether the end of the text is cut off.
-func (c columns) wrap(r *Row, head Line, fold string, width, height int) (lines Text, isCut bool) {
-	room := width - 1 - head.Width()
-	first, rest, isCut := beside(r, fold, room, height > 1 && !r.OneLine)
+// leftmost is the least indent of a row's further lines.
+func (c columns) leftmost(width int) int { return min(c.mark+2, width) }
+
+// wrap lays out a row's text after its head, with further lines indented by hang. It reports whether the text is cut.
+func (c columns) wrap(r *Row, head Line, fold string, hang, width, height int) (lines Text, isCut bool) {
+	first, rest, isCut := beside(r, fold, width-1-head.Width(), height > 1 && !r.OneLine)
 	lines = Text{head.With(first.Spans...)}
-	hang := head.Width()
-	if room < shortText { // The text's own column is too narrow to read.
-		hang = min(c.mark+2, width)
-	}
 	for rest != "" {
-		isCut = Width(rest) > width-1-hang
+		isLast := len(lines)+1 >= height
+		flushRight := width - 1 - Width(rest)
+		if r.keepsLines() && (isLast || c.crowded) && flushRight >= c.leftmost(width) {
+			hang = min(hang, flushRight)
+		}
+		isCut = flushRight < hang
 		var part string
-		part, rest = breakAt(rest, width-1-hang, len(lines)+1 < height)
+		part, rest = breakAt(rest, width-1-hang, !isLast)
 		lines = append(lines, L(T(theme.Plain, spaces(hang)), T(r.Role, part)))
 	}
 	return lines, isCut

@@ -25,7 +25,8 @@ func TestANarrowRowDropsItsRemarkBeforeItCutsAWarning(t *testing.T) {
 		var layout columns
 		layout.include(&row, 0)
 		var drawn strings.Builder
-		for _, line := range layout.share(c.width).draw(&row, "", c.width, c.height) {
+		lines, _ := layout.share(c.width).draw(&row, "", c.width, c.height)
+		for _, line := range lines {
 			drawn.WriteString(line.String() + "\n")
 		}
 		text := drawn.String()

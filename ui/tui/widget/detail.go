@@ -21,23 +21,30 @@ func (d Detail) All() Text {
 	return out
 }
 
-// needs is the height of what must not be cut, with some lines of the body.
-func (d Detail) needs(width, bodyLines int) int {
-	return len(d.Lead.Wrap(width)) + len(d.Choices.Wrap(width)) + min(len(d.Body), bodyLines)
+// height returns the lines that the whole detail takes, and how many of them are gaps. It measures at most longest paragraphs of the body.
+func (d Detail) height(width, longest int) (lines, gaps int) {
+	d.Body = d.Body[:min(len(d.Body), longest)]
+	all := d.All().Wrap(width)
+	lines = len(all)
+	return lines, lines - len(slices.DeleteFunc(all, blank))
 }
 
-// height is the number of lines that the whole detail takes, up to most.
-func (d Detail) height(width, most int) int {
-	d.Body = d.Body[:min(len(d.Body), most)]
-	return min(len(d.All().Wrap(width)), most)
+// leastHeight is the number of lines that the lead and the choices take, with a line that stands for the body.
+func (d Detail) leastHeight(width int) int {
+	return len(d.Lead.Wrap(width)) + len(d.Choices.Wrap(width)) + min(len(d.Body), 1)
 }
 
-// fit wraps the detail and shortens it to height lines.
+// fit wraps the detail and shortens it to height lines. It first drops gaps, one by one from the top.
 func (d Detail) fit(width, height int) Text {
 	d.Lead = d.Lead.Wrap(width)
 	d.Body = d.Body[:min(len(d.Body), 2*height)].Wrap(width) // the rest cannot be seen, so it is not worth wrapping
 	d.Choices = d.Choices.Wrap(width)
-	if all := d.All(); len(all) <= height {
+	all := d.All()
+	for len(all) > height && slices.ContainsFunc(all, blank) {
+		gap := slices.IndexFunc(all, blank)
+		all = slices.Delete(all, gap, gap+1)
+	}
+	if len(all) <= height {
 		return all
 	}
 	top := slices.DeleteFunc(slices.Concat(d.Lead, d.Body), blank)

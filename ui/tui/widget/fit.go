@@ -1,21 +1,29 @@
 package widget
 
-import "math"
+import (
+	"slices"
+
+	"reclaim/ui/tui/theme"
+)
 
 const (
-	tallestRow  = 3  // the most lines that a row takes, unless it is marked Tall
+	tallestRow  = 3  // the most lines that a row takes, unless it is marked Tall or is a selected warning
 	wrappedText = 28 // the narrowest column in which a wrapped text is easier to read than a shortened name
 )
+
+// keepsLines reports whether the row is a warning, which gets its lines even if the list then scrolls.
+func (r *Row) keepsLines() bool { return r.Role == theme.Bad || (r.Role == theme.Warn && r.Wraps) }
 
 // A fit says how the visible rows of a list use its width and its height.
 type fit struct {
 	columns columns
-	extra   map[int]int // the further lines of a row, by its index into visible
-	spare   int         // lines that no row needs; negative if the list scrolls
-	cutText bool        // some text lacks a line
+	heights []int // by index into visible; nil if the list scrolls
+	spare   int   // lines that no row needs
+	cutText bool  // some text lacks a line
 }
 
-// fit keeps all names whole if the texts can wrap instead. Otherwise names and texts share the width.
+// fit keeps all names whole if the texts can wrap instead. Otherwise names and texts share the width. As a last resort
+// before the list scrolls, the further lines of warnings start further left.
 func (l *List) fit(width, room int) fit {
 	shared := l.columns.share(width)
 	textRoom := width - 1 - l.columns.beforeText() - padded(l.columns.fold)
@@ -24,76 +32,70 @@ func (l *List) fit(width, room int) fit {
 			return whole
 		}
 	}
+	if f := l.wrap(shared, width, room); f.heights != nil {
+		return f
+	}
+	shared.crowded = true
 	return l.wrap(shared, width, room)
 }
 
-// A linePriority says which rows get spare lines first.
-type linePriority int
-
-const (
-	forTall linePriority = iota
-	forWrapping
-	forOthers
-)
-
-func (r *Row) linePriority() linePriority {
-	switch {
-	case r.Tall:
-		return forTall
-	case r.Wraps:
-		return forWrapping
-	}
-	return forOthers
-}
-
-// wrap hands the spare lines to the rows whose text is too long, in the order of their priorities.
-// Rows that are marked Tall get the lines that remain.
+// wrap gives each row the lines that it keeps, and hands the spare lines to the rows whose text is still too long.
+// Rows that are marked Tall come first, and then those that are marked Wraps.
 func (l *List) wrap(c columns, width, room int) fit {
-	f := fit{columns: c, spare: room - len(l.visible)}
-	if f.spare <= 0 {
-		f.cutText = true
-		return f
+	scrolls := fit{columns: c, cutText: true}
+	if len(l.visible) > room {
+		return scrolls
+	}
+	f := fit{columns: c, heights: make([]int, len(l.visible)), spare: room}
+	for at := range l.visible {
+		f.heights[at] = l.keptLines(at, c, width, room)
+		f.spare -= f.heights[at]
+	}
+	if f.spare < 0 {
+		return scrolls
 	}
 	needs := make([]int, len(l.visible))
-	lacking := 0
-	for at, i := range l.visible {
-		tallest := tallestRow
-		if l.rows[i].Tall {
-			tallest = room
-		}
-		needs[at] = len(l.draw(at, c, width, tallest+1))
-		lacking += needs[at] - 1
+	for at := range l.visible {
+		lines, _ := l.draw(at, c, width, room+1)
+		needs[at] = len(lines)
 	}
-	f.extra = map[int]int{}
-	for _, priority := range []linePriority{forTall, forWrapping, forOthers} {
-		for line := 2; line <= tallestRow; line++ {
+	grow := func(tallest int, mayGrow func(*Row) bool) {
+		for height := 2; height <= tallest; height++ {
 			for at, i := range l.visible {
-				if f.spare > 0 && l.rows[i].linePriority() == priority && needs[at] >= line {
-					f.extra[at]++
+				if f.spare > 0 && f.heights[at] < min(height, needs[at]) && mayGrow(&l.rows[i]) {
+					f.heights[at]++
 					f.spare--
-					lacking--
 				}
 			}
 		}
 	}
-	for at, i := range l.visible {
-		if l.rows[i].Tall {
-			more := min(needs[at]-1-f.extra[at], f.spare)
-			f.extra[at] += more
-			f.spare -= more
-			lacking -= more
-		}
-	}
-	f.cutText = lacking > 0
+	grow(room, func(r *Row) bool { return r.Tall })
+	grow(tallestRow, func(r *Row) bool { return r.Wraps })
+	grow(tallestRow, func(*Row) bool { return true })
+	f.cutText = !slices.Equal(f.heights, needs)
 	return f
 }
 
-// furtherTallLines counts the lines that the visible rows which are marked Tall need beyond their first.
-func (l *List) furtherTallLines(width int) (n int) {
-	for _, at := range l.tall {
-		n += len(l.draw(at, l.columns.share(width), width, math.MaxInt)) - 1
+// keptLines returns the lines that a row takes even in a list that scrolls. A selected warning takes all that it needs.
+func (l *List) keptLines(at int, c columns, width, room int) int {
+	if l.isHeading(at) {
+		return 1
 	}
-	return n
+	r := l.fresh(l.visible[at])
+	if !r.keepsLines() {
+		return 1
+	}
+	tallest := tallestRow
+	if r.Tall {
+		tallest = max(tallest, room/2)
+	}
+	height := min(tallest, room)
+	lines, isCut := l.draw(at, c, width, height)
+	for isCut && at == l.at && len(lines) == height && height < room {
+		height++
+		lines, isCut = l.draw(at, c, width, height)
+	}
+	return len(lines)
 }
 
 // gaps counts the headings that have rows above them.
@@ -102,13 +104,4 @@ func (l *List) gaps() int {
 		return len(l.headings) - 1
 	}
 	return len(l.headings)
-}
-
-// lines is the height of the list. It exceeds room only if the rows do so with one line each.
-func (l *List) lines(width, room int, airy bool) int {
-	spare := l.fit(width, room).spare
-	if airy && l.gaps() <= spare {
-		spare -= l.gaps()
-	}
-	return room - spare
 }

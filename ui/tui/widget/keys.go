@@ -92,7 +92,7 @@ func (keys Keys) distinct() Keys {
 func (c Canvas) footer(keys Keys) string {
 	h := help.Model{ShortSeparator: "   ", Styles: help.Styles{ShortKey: c.Theme.Of(theme.Key)}}
 	var left, right []key.Binding
-	room := c.Width - len(" ? help")
+	room := c.Width - len(" ? help ")
 	for _, k := range keys.distinct() {
 		b := key.NewBinding(key.WithKeys(k.Names), key.WithHelp(k.Label(), k.Word))
 		need := Width(k.Label()+k.Word) + 4

@@ -1,144 +1,194 @@
 package widget
 
 import (
-	"slices"
 	"strings"
-
-	"charm.land/lipgloss/v2"
 
 	"reclaim/ui/tui/theme"
 )
 
-// Sizes by which a list and its detail share the screen.
+// Split is the kind of a screen. Together with the terminal's size, it decides where the borders are.
+type Split uint8
+
 const (
-	narrowestPane = 48  // of a detail beside a list, with the divider
-	wideList      = 120 // a list that has this many columns wraps its rows instead of pushing the detail below it
-	asideRoom     = 8   // for an aside that appears after the list was measured, such as "waits"
-	leastDetail   = 4   // lines that a long list leaves to a short detail below it
-	usefulDetail  = 10  // and to a long one
-	titleLines    = 2   // of a list and the detail below it
+	// Even gives a list above its detail half of the height.
+	Even Split = iota
+	// Review is Even, but a narrow list hides its headings if it lacks lines. Its rows then begin with their Lead.
+	Review
+	// LongList gives the list two thirds of the height.
+	LongList
+	// Failure is LongList, but the divider moves up if the lead and the choices of a detail need more lines.
+	Failure
+	// Question is Even, but the divider moves up if a detail with choices needs more lines.
+	Question
+	// Copy is Even, but the detail has no sides and always stands below the list, so that the mouse can select it.
+	Copy
 )
 
-// listAndDetail draws the detail beside the list if the list's rows fit there, and below the list otherwise.
-func (c Canvas) listAndDetail(f Frame, height int) string {
-	left := c.listWidth(f)
-	var third []Detail
-	if f.Side != nil && c.Width >= ThreePanes {
-		side := f.Side()
-		if !f.Wide && c.Width-left >= 2*narrowestPane {
-			third = []Detail{side}
-		} else {
-			f.Detail.Body.Section(strings.ToUpper(side.Title), side.Body)
-		}
+// Sizes at which the layout changes.
+const (
+	// SideBySide is the width from which the detail stands beside the list. The rows of a CDK app need about 105 columns.
+	SideBySide = 160
+
+	roomyWidth    = 100 // from which a list keeps its headings, with gaps above them
+	detailHeight  = 18  // from which a list has a detail below it
+	ownBorders    = 30  // the height from which panes share no border
+	narrowestSide = 80  // of a detail beside its list
+	longestLine   = 110 // of a detail
+
+	headerAndFooter = 2
+	fewestRows      = 3 // that a banner or a question leaves to the list
+)
+
+// Short reports whether lists are shown without their detail.
+func (c Canvas) Short() bool { return c.Height < detailHeight && c.Width < SideBySide }
+
+func (c Canvas) sharesBorders() bool { return c.Height < ownBorders }
+
+// borderLines is the number of lines that the borders of a pane take, if another pane follows below it.
+func (c Canvas) borderLines() int {
+	if c.sharesBorders() {
+		return 1
 	}
-	if left == c.Width {
-		return c.stacked(f, height)
-	}
-	panes := append([]Detail{f.Detail}, third...)
-	body := c.list(f, left, height)
-	used := left
-	for i, d := range panes {
-		width := (c.Width - left + i) / len(panes)
-		body = c.sideBySide(body, used, c.detail(f, d, width-1, height), height)
-		used += width
-	}
-	return body
+	return 2
 }
 
-// listWidth sizes the list by its content. It returns the terminal's width if the detail belongs below the list.
-func (c Canvas) listWidth(f Frame) int {
-	mayStack := c.Height >= detailHeight
-	switch {
-	case c.Width < TwoPanes:
-		return c.Width
-	case f.Wide && c.Width >= ThreePanes:
-		return c.Width * 2 / 3
-	case f.Question && c.Width >= ThreePanes:
-		return c.Width * 2 / 5
-	case f.Table:
-		return c.listWidthBesideTable()
-	case (f.Wide || f.Question) && mayStack:
-		return c.Width
-	}
-	topRows, all := f.List.neededWidths(Width(f.Title+f.Count) + titleMargins)
-	most := c.Width - max(narrowestPane, c.Width/3)
-	if mayStack && most < min(topRows, wideList) {
-		return c.Width
-	}
-	return min(max(all+asideRoom, c.Width*2/5), most)
-}
+func (c Canvas) sideWidth() int { return max(c.Width*2/5, narrowestSide) }
 
-func (c Canvas) listWidthBesideTable() int {
-	mayStack := c.Height >= detailHeight && c.Width < ThreePanes
-	if c.Width < TwoPanes || mayStack {
-		return c.Width
-	}
-	return c.Width / 2
-}
+func textWidth(pane int) int { return min(pane-textMargins, longestLine) }
 
-// DetailWidth is the width at which the detail of a frame with a table wraps.
+// DetailWidth is the width at which the detail of a row wraps.
 func (c Canvas) DetailWidth() int {
-	pane := c.Width
-	if list := c.listWidthBesideTable(); list < c.Width {
-		pane -= list + 1
+	if c.Width >= SideBySide {
+		return textWidth(c.sideWidth())
 	}
-	return c.lineWidth(Frame{Table: true}, pane)
+	return textWidth(c.Width)
 }
 
-// neededWidths returns the width that the rows outside folds need, and the width that all visible rows and the title need.
-// Neither ever shrinks, so that the panes do not jump back and forth while the user filters, ticks or folds.
-func (l *List) neededWidths(title int) (topRows, all int) {
-	l.widestTop = max(l.widestTop, l.topColumns.width())
-	l.widest = max(l.widest, l.columns.widthWithSentences(), title-asideRoom)
-	return l.widestTop, l.widest
+// LoneDetailWidth is the width at which a detail wraps on a screen without rows.
+func (c Canvas) LoneDetailWidth() int { return textWidth(c.Width) }
+
+// PageWidth is the width at which the text of a pager wraps.
+func (c Canvas) PageWidth() int { return c.Width - 2 }
+
+// body draws the height lines between the first line and the last border.
+func (c Canvas) body(f Frame, height int) (lines []string, last border) {
+	switch {
+	case f.Pager != nil:
+		page := pane{title: f.Title, count: f.Count, role: theme.Info, sideless: true, height: height - 1, margin: 1}
+		page.text, page.shown = f.Pager.view(f.Text, c.PageWidth(), page.height)
+		return c.column(c.Width, page)
+	case len(f.List.all) == 0:
+		return c.loneDetail(f, height)
+	case c.Short():
+		return c.column(c.Width, c.bannerAndList(f, c.Width, height-1)...)
+	case c.Width >= SideBySide && f.Split != Copy:
+		return c.detailBeside(f, height)
+	}
+	return c.detailBelow(f, height)
 }
 
-// sideBySide puts a divider and a pane to the right of a block. lipgloss would measure each line of both twice, in a third of a frame's time.
-func (c Canvas) sideBySide(block string, width int, pane string, height int) string {
-	border := lipgloss.NormalBorder()
-	dividers := slices.Repeat([]string{c.Theme.Style(theme.Rule, border.Left)}, height)
-	dividers[0] = c.Theme.Style(theme.Rule, border.MiddleTop)
-	lines := linesOf(block, height)
-	for i, right := range linesOf(pane, height) {
-		lines[i] += spaces(width-lipgloss.Width(lines[i])) + dividers[i] + right
-	}
-	return strings.Join(lines, "\n")
+func (c Canvas) loneDetail(f Frame, height int) ([]string, border) {
+	banner, rest := c.banner(f, c.Width, height-1)
+	f.Detail.Title = f.Title
+	detail := detailPane(f.Detail, c.Width, rest)
+	detail.role = theme.Info
+	return c.column(c.Width, append(banner, detail)...)
 }
 
-// leastBody is how many lines of the body a detail below the list keeps, unless a tall row needs them.
-const leastBody = 3
-
-// stacked draws the detail below the list.
-func (c Canvas) stacked(f Frame, height int) string {
-	share := height * 3 / 5
-	if f.Diff || f.Table {
-		share = height / 2
+func (c Canvas) detailBeside(f Frame, height int) ([]string, border) {
+	if f.Side != nil {
+		side := f.Side()
+		f.Detail.Body.Section(strings.ToUpper(side.Title), side.Body)
 	}
-	width := c.lineWidth(f, c.Width)
-	share = max(share, height-titleLines-f.List.roomForDetail(f.Detail, width, usefulDetail))
-	tall := f.List.furtherTallLines(c.Width)
-	bodyLines := max(leastBody-tall, 1) // The last line says how to see the rest.
-	most := min(share+tall, height-titleLines-f.Detail.needs(width, bodyLines))
-	if f.Question {
-		most = height - titleLines - f.List.roomForDetail(f.Detail, width, height)
+	listWidth := c.Width - c.sideWidth()
+	lines, last := c.column(listWidth, c.bannerAndList(f, listWidth, height-1)...)
+	detail, _ := c.column(c.sideWidth(), detailPane(f.Detail, c.sideWidth(), height-1))
+	for i := range lines {
+		lines[i] += detail[i]
 	}
-	rows := min(max(f.List.lines(c.Width, most, c.airy()), 1), max(most, 3)) + 1
-	return fill(c.list(f, c.Width, rows), rows) + "\n" + c.detail(f, f.Detail, c.Width, height-rows)
+	last.width = c.Width
+	last.seam = listWidth
+	return lines, last
 }
 
-// roomForDetail returns the lines that a long list leaves to the detail below it: those of the tallest detail that has been shown
-// at this width, up to most. The list thus uses the lines that short details leave empty, but does not change its height with
-// every row.
-func (l *List) roomForDetail(d Detail, width, most int) int {
-	if width != l.detailWidth {
-		l.detailWidth = width
-		l.tallestDetail = leastDetail
+// upperHeight is the number of lines above a detail that stands below its list.
+func (c Canvas) upperHeight(s Split) int {
+	if s == LongList || s == Failure {
+		return (c.Height - headerAndFooter) * 2 / 3
 	}
-	if l.tallestDetail < most {
-		l.tallestDetail = max(l.tallestDetail, d.height(width, most))
-	}
-	return l.tallestDetail
+	return (c.Height - headerAndFooter) / 2
 }
 
-// airy reports whether lists have an empty line above each heading, if their height allows it.
-func (c Canvas) airy() bool { return c.Width >= TwoPanes }
+// ListHeight is the number of lines in a list that has no banner.
+func (c Canvas) ListHeight(s Split) int {
+	if c.Short() || c.Width >= SideBySide {
+		return c.Height - headerAndFooter - 2
+	}
+	return c.upperHeight(s) - c.borderLines()
+}
+
+func (c Canvas) detailBelow(f Frame, height int) ([]string, border) {
+	upper := c.upperHeight(f.Split)
+	if question := c.questionLines(f); upper+1+question > height {
+		_, besideBanner := c.banner(f, c.Width, upper-c.borderLines())
+		least := min(upper-besideBanner+fewestRows, upper)
+		upper = max(height-1-question, least)
+	}
+	detail := detailPane(f.Detail, c.Width, height-1-upper)
+	detail.sideless = f.Split == Copy
+	return c.column(c.Width, append(c.bannerAndList(f, c.Width, upper-c.borderLines()), detail)...)
+}
+
+// questionLines returns the lines that the tallest question so far has needed at this size of the terminal. The divider
+// therefore does not move back and forth with the cursor.
+func (c Canvas) questionLines(f Frame) int {
+	l := f.List
+	if size := [2]int{c.Width, c.Height}; size != l.questionFor {
+		l.questionFor = size
+		l.questionLines = 0
+	}
+	if len(f.Detail.Choices) == 0 {
+		return l.questionLines
+	}
+	switch f.Split {
+	case Question:
+		lines, gaps := f.Detail.height(c.DetailWidth(), c.Height)
+		if !c.sharesBorders() { // On a tall terminal, gaps are no reason to move the divider.
+			lines -= gaps
+		}
+		l.questionLines = max(l.questionLines, lines)
+	case Failure:
+		l.questionLines = max(l.questionLines, f.Detail.leastHeight(c.DetailWidth()))
+	}
+	return l.questionLines
+}
+
+func detailPane(d Detail, width, height int) pane {
+	return pane{title: d.Title, role: theme.Rule, text: d.fit(textWidth(width), height), height: height, margin: 1}
+}
+
+// banner returns the pane above a list, if there is one, and how many of the list's lines are left.
+func (c Canvas) banner(f Frame, width, height int) (panes []pane, rest int) {
+	most := min(max((c.Height-headerAndFooter)/3-1, 2), height-c.borderLines()-fewestRows)
+	if len(f.Banner.Lead) == 0 || most < 1 {
+		return nil, height
+	}
+	text := shorten(f.Banner.Lead.Wrap(width-textMargins), most)
+	return []pane{{title: f.Banner.Title, role: theme.Rule, text: text, height: len(text), margin: 1}}, height - len(text) - c.borderLines()
+}
+
+// bannerAndList returns the panes that share height lines of text. They begin on the second line of the screen.
+func (c Canvas) bannerAndList(f Frame, width, height int) []pane {
+	const headerAndBorder = 2
+	banner, rows := c.banner(f, width, height)
+	l := f.List
+	l.firstLine = headerAndBorder + height - rows
+	isRoomy := c.Width >= roomyWidth
+	l.dropHeadings(f.Split == Review && !isRoomy, width-sideBorders, rows)
+	list := pane{title: f.Title, count: f.Count, progress: f.Progress, role: theme.Info, height: rows}
+	list.text, list.shown = l.view(width-sideBorders, rows, isRoomy)
+	if l.filter != "" {
+		list.title = "Filter: " + l.filter
+	}
+	return append(banner, list)
+}

@@ -1,6 +1,8 @@
 package widget
 
 import (
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -14,8 +16,25 @@ var dark = theme.For(true)
 
 // drawn returns the lines of a frame that has these rows.
 func drawn(l *List, width, height int) []string {
-	f := Frame{Title: "Plan", List: l, Detail: Detail{Title: "Detail"}, Diff: true}
+	f := Frame{Title: "Plan", List: l, Detail: Detail{Title: "Detail"}, Split: Review}
 	return strings.Split(Canvas{Theme: &dark, Width: width, Height: height}.Draw(f), "\n")
+}
+
+// plainText draws a frame without styles.
+func plainText(f Frame, width, height int) string {
+	return ansi.Strip(Canvas{Theme: &dark, Width: width, Height: height}.Draw(f))
+}
+
+// cornersOf returns the column and the line of each corner on a screen.
+func cornersOf(screen string) (at [][2]int) {
+	for y, line := range strings.Split(screen, "\n") {
+		for x, r := range []rune(line) {
+			if strings.ContainsRune("╭╮├┤╰╯", r) {
+				at = append(at, [2]int{x, y})
+			}
+		}
+	}
+	return at
 }
 
 func listOf(rows ...Row) *List {
@@ -37,27 +56,100 @@ func TestNothingIsCutWhileTheScreenHasRoom(t *testing.T) {
 	}
 }
 
-func TestTheDetailStandsBesideShortRowsAndBelowLongOnes(t *testing.T) {
-	for length, wantBeside := range map[int]bool{10: true, 60: true, 90: false} {
-		l := listOf(Row{Key: "a", Name: "a", Text: strings.Repeat("x", length)})
-		if title := drawn(l, 120, 35)[1]; strings.Contains(title, "Detail") != wantBeside {
-			t.Errorf("with a text of %d cells: %s", length, title)
+func TestNoContentMovesABorderOrHidesADanger(t *testing.T) {
+	rows := []Row{Heading(theme.Bad, "LOSES DATA", "")}
+	for i := range 60 {
+		row := Row{Key: strconv.Itoa(i), Mark: "[x] ~", Name: strings.Repeat("N", 1+i%35), Lead: "LOSES DATA",
+			Text: strings.Repeat("word ", i*7%45) + fmt.Sprintf("end%d.", i)}
+		if i%3 == 0 {
+			row.Role = theme.Bad
+		}
+		rows = append(rows, row)
+	}
+	for _, size := range [][2]int{{60, 20}, {80, 24}, {100, 30}, {120, 35}, {160, 24}, {200, 50}} {
+		for _, split := range []Split{Even, Review, LongList} {
+			want := cornersOf(plainText(Frame{Split: split, List: listOf(Row{Key: "a", Name: "a"})}, size[0], size[1]))
+			f := Frame{Split: split, List: listOf(rows...)}
+			for i := range 60 {
+				f.Detail.Body.Say(theme.Plain, strings.Repeat("fact ", i))
+				screen := plainText(f, size[0], size[1])
+				if got := cornersOf(screen); len(got) < 6 || !slices.Equal(got, want) {
+					t.Fatalf("corners at %v, want %v:\n%s", got, want, screen)
+				}
+				if f.List.Current().Role == theme.Bad && !strings.Contains(screen, fmt.Sprintf("end%d.", i)) {
+					t.Fatalf("the end of row %d is hidden:\n%s", i, screen)
+				}
+				f.List.Move(1)
+			}
 		}
 	}
 }
 
-func TestFoldsAndFiltersDoNotMoveTheDetail(t *testing.T) {
-	long := strings.Repeat("x", 90)
-	l := listOf(Row{Key: "a", Name: "a", Closed: true, Within: 1}, Row{Key: "b", Name: "b", Depth: 1, Text: long})
-	l.Open()
-	if title := drawn(l, 120, 35)[1]; !strings.Contains(title, "Detail") {
-		t.Errorf("after opening a fold: %s", title)
+func TestAListThatScrollsShowsAWarningWholeOrNotAtAll(t *testing.T) {
+	var rows []Row
+	for i := range 20 {
+		rows = append(rows, Row{Key: strconv.Itoa(i), Role: theme.Warn, Wraps: true, Name: "Firewall",
+			Text: "opens " + strings.Repeat("port ", 3*i%25) + "from EVERYONE"})
 	}
-	l = listOf(Row{Key: "a", Name: "short"}, Row{Key: "b", Name: "b", Text: long})
-	drawn(l, 120, 35)
-	l.SetFilter("short")
-	if title := drawn(l, 120, 35)[1]; strings.Contains(title, "Detail") {
-		t.Errorf("under a filter: %s", title)
+	l := listOf(rows...)
+	for range rows {
+		screen := plainText(Frame{List: l}, 80, 24)
+		if begun := strings.Count(screen, "opens"); begun < 3 || begun != strings.Count(screen, "EVERYONE") {
+			t.Fatalf("a warning is cut:\n%s", screen)
+		}
+		l.Move(1)
+	}
+}
+
+func TestAQuestionPushesTheDividerUpAndItStaysThere(t *testing.T) {
+	short := Frame{Split: Question, List: listOf(Row{Key: "a", Name: "a"})}
+	long := short
+	long.Detail.Body.Say(theme.Plain, strings.Repeat("fact\n", 11))
+	long.Detail.Choices.Say(theme.Plain, "1 reclaim\n0 later")
+	before, asked, after := plainText(short, 80, 24), plainText(long, 80, 24), plainText(short, 80, 24)
+	if strings.Count(asked, "fact") != 11 || slices.Equal(cornersOf(before), cornersOf(asked)) || !slices.Equal(cornersOf(asked), cornersOf(after)) {
+		t.Errorf("before, with and after the question:\n%s\n%s\n%s", before, asked, after)
+	}
+}
+
+func TestAClickFindsTheRowBelowABanner(t *testing.T) {
+	for _, size := range [][2]int{{80, 24}, {120, 35}, {200, 50}} {
+		f := Frame{List: listOf(Row{Key: "a", Name: "first"}, Row{Key: "b", Name: "second"})}
+		f.Banner.Lead.Say(theme.Bad, "one\ntwo")
+		lines := strings.Split(plainText(f, size[0], size[1]), "\n")
+		f.List.Click(5, slices.IndexFunc(lines, func(l string) bool { return strings.Contains(l, "second") }))
+		if f.List.Current().Key != "b" {
+			t.Errorf("at %v the click selects %q", size, f.List.Current().Key)
+		}
+	}
+}
+
+func TestTheFirstLineMakesRoomWithoutLosingTheAccount(t *testing.T) {
+	f := Frame{List: listOf(), Header: Header{Steps: []string{"reclaim", "shop history", "shop plan"},
+		Facts: []Span{T(theme.Dim, "templates/shop.yaml")}, Status: T(theme.Dim, "planned just now"), Scope: "123456789012 eu-west-1"}}
+	for width, want := range map[int][2]string{
+		120: {"reclaim › shop history › shop plan templates/shop.yaml planned just now 123456789012 eu-west-1", ""},
+		90:  {"reclaim › shop history › shop plan planned just now 123456789012 eu-west-1", ""},
+		70:  {"… › shop plan planned just now 123456789012 eu-west-1", ""},
+		50:  {"… › shop plan 123456789012 eu-west-1", "planned just now"},
+		40:  {"reclaim › shop history › shop plan", "123456789012 eu-west-1"},
+	} {
+		lines := strings.Split(plainText(f, width, 24), "\n")
+		if got := [2]string{strings.Join(strings.Fields(lines[0]), " "), strings.Trim(lines[22], "╰─╯ ")}; got != want {
+			t.Errorf("at %d columns: %q, want %q", width, got, want)
+		}
+	}
+}
+
+func TestADialogKeepsItsColumnsOverWideCharacters(t *testing.T) {
+	wide := strings.Repeat("漢", 70)
+	f := Frame{List: listOf(Row{Key: "a", Text: wide}, Row{Key: "b", Text: "x" + wide}), Dialog: &Dialog{Pager: NewPager()}}
+	f.Dialog.Text.Say(theme.Plain, strings.Repeat("text\n", 30))
+	for _, line := range strings.Split(plainText(f, 130, 24), "\n")[1:23] {
+		before, _, hasText := strings.Cut(line, "text")
+		if Width(line) != 130 || (hasText && Width(before) != 15) {
+			t.Errorf("got %q", line)
+		}
 	}
 }
 
@@ -66,12 +158,13 @@ func TestAWrappedRowIsAlignedAndSelectedToTheEdge(t *testing.T) {
 		Text: strings.Repeat("word ", 12) + "end"})
 	lines := drawn(l, 80, 24)[2:4]
 	first, second := ansi.Strip(lines[0]), ansi.Strip(lines[1])
-	if Width(first[:strings.Index(first, "word")]) != strings.Index(second, "word") {
+	if Width(first[:strings.Index(first, "word")]) != Width(second[:strings.Index(second, "word")]) {
 		t.Errorf("not aligned:\n%s\n%s", first, second)
 	}
-	for _, line := range []string{first, second} {
-		if Width(line) != 80 || !strings.HasSuffix(line, BarEnd) {
-			t.Errorf("the bar does not reach the edge: %q", line)
+	barEnd := strings.SplitAfter(dark.OnBar(theme.Plain, " "), " ")[1] + dark.Style(theme.Info, "│")
+	for _, line := range lines {
+		if Width(ansi.Strip(line)) != 80 || !strings.HasSuffix(line, barEnd) {
+			t.Errorf("the bar does not reach the border: %q", line)
 		}
 	}
 	if !strings.Contains(lines[0], dark.OnBar(theme.Deleted, "-")) {
@@ -102,22 +195,5 @@ func TestATallRowGetsSpareLinesBeforeOtherRows(t *testing.T) {
 		Row{Key: "b", Name: "b", Text: strings.Repeat("warning ", 40), Wraps: true, Tall: true})
 	if lines, _ := l.view(40, 4, false); len(lines) != 4 || !strings.Contains(lines[1].String(), "warning") {
 		t.Errorf("got %v", lines)
-	}
-}
-
-func TestALongListUsesTheLinesThatItsDetailLeavesEmpty(t *testing.T) {
-	var rows []Row
-	for i := range 30 {
-		rows = append(rows, Row{Key: strconv.Itoa(i), Name: "row"})
-	}
-	l := listOf(rows...)
-	rowsShown := func(detailLines int) int {
-		f := Frame{List: l, Diff: true}
-		f.Detail.Body.Say(theme.Plain, strings.Repeat("fact\n", detailLines))
-		return strings.Count(Canvas{Theme: &dark, Width: 80, Height: 24}.Draw(f), "row")
-	}
-	short, long, shortAgain := rowsShown(1), rowsShown(20), rowsShown(1)
-	if short != 15 || long != 10 || shortAgain != long {
-		t.Errorf("rows above a short, a long and again a short detail: %d, %d, %d", short, long, shortAgain)
 	}
 }

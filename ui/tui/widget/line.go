@@ -1,6 +1,7 @@
-// Package widget has the parts that every screen is made of: one list, one detail pane, a pager, a text field and key tables.
+// Package widget has the parts that every screen is made of: one list, one detail pane, a pager, a dialog, a text field and
+// key tables.
 //
-// Screens describe text as spans with roles. Only Line.Render turns spans into terminal output, and it escapes control
+// Screens describe text as spans with roles. Only a Line turns spans into terminal output, and it escapes control
 // characters first. lipgloss and bubbles pass escape sequences through (TestLipglossAloneEmitsHostileText), so they only get rendered lines.
 //
 // Start at [Frame], which is all that a screen hands over, and at [Canvas.Draw]. The package knows nothing of plans or stacks.
@@ -62,27 +63,30 @@ func (l Line) With(spans ...Span) Line {
 	return l
 }
 
-// BarEnd is the last cell of the selection bar, a no-break space. Trailing spaces would be sent as "erase to the end of the
-// line", which not every terminal fills with the bar's colour.
-const BarEnd = "\u00a0"
-
-// Render returns terminal output of at most width cells. A selected line takes all of them.
+// Render returns terminal output of at most width cells.
 func (l Line) Render(t *theme.Theme, width int) string {
-	style := t.Style
+	out, _ := l.render(t.Style, width)
+	return out
+}
+
+// fill returns terminal output of exactly width cells. The selection bar takes all of them.
+func (l Line) fill(t *theme.Theme, width int) string {
 	if l.selected {
-		style = t.OnBar
-		width--
+		out, used := l.render(t.OnBar, width)
+		return out + t.OnBar(theme.Plain, spaces(width-used))
 	}
+	out, used := l.render(t.Style, width)
+	return out + spaces(width-used)
+}
+
+func (l Line) render(style func(theme.Role, string) string, width int) (out string, used int) {
 	var b strings.Builder
 	for _, s := range l.Spans {
-		text := Cut(s.Text, width)
-		width -= Width(text)
+		text := Cut(s.Text, width-used)
+		used += Width(text)
 		b.WriteString(style(s.Role, text))
 	}
-	if l.selected {
-		b.WriteString(style(theme.Plain, spaces(width)+BarEnd))
-	}
-	return b.String()
+	return b.String(), used
 }
 
 // Spread puts right at the right edge. It is left out where both do not fit.

@@ -1,6 +1,7 @@
 package widget
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -23,18 +24,16 @@ type List struct {
 	at, top  int   // indexes into visible
 	moved    bool  // until then the cursor stays on the first row
 	headings []int // indexes into visible
-	tall     []int // the same for the rows that are marked Tall
 	folds    int
 	columns  columns // of the visible rows
 	full     int     // the number of visible rows, with their headings
 	bare     bool    // the headings are hidden
 
-	topColumns                 columns // of the visible rows that no fold contains
-	widest, widestTop          int     // see neededWidths
-	tallestDetail, detailWidth int     // see roomForDetail
+	questionLines int    // see Canvas.questionLines
+	questionFor   [2]int // the size of the terminal for which that was measured
 
 	width, height int
-	pushedDown    int   // lines of a banner above it
+	firstLine     int   // on the screen
 	drawn         []int // for each line in view, its index into visible, or noRow
 }
 
@@ -171,8 +170,8 @@ func (l *List) Next() bool { return l.Seek(1, func(r *Row) bool { return r.Urgen
 
 // Click moves the cursor to the row at a cell of the screen. It reports whether the cursor was there already.
 func (l *List) Click(x, y int) (again bool) {
-	line := y - linesAboveList - l.pushedDown
-	inList := x < l.width && line >= 0 && line < len(l.drawn)
+	line := y - l.firstLine
+	inList := x <= l.width && line >= 0 && line < len(l.drawn)
 	if !inList || l.drawn[line] == noRow {
 		return false
 	}
@@ -182,17 +181,26 @@ func (l *List) Click(x, y int) (again bool) {
 	return again
 }
 
-// view returns the rows in view, and how many more there are. An airy list has gaps above its headings if there is room.
-func (l *List) view(width, height int, airy bool) (out Text, position string) {
+// view returns the lines in view. An airy list has gaps above its headings if there is room.
+func (l *List) view(width, height int, airy bool) (out Text, shown window) {
 	l.width = width
 	l.height = height
-	l.scroll()
-	end := min(l.top+height, len(l.visible))
 	fit := l.fit(width, height)
-	airy = airy && l.gaps() <= fit.spare
+	linesOf := func(at int) int {
+		if fit.heights != nil {
+			return fit.heights[at]
+		}
+		return l.keptLines(at, fit.columns, width, height)
+	}
+	l.scroll(linesOf)
+	end := l.top
+	for room := height; end < len(l.visible) && linesOf(end) <= room; end++ {
+		room -= linesOf(end)
+	}
+	airy = airy && fit.heights != nil && l.gaps() <= fit.spare
 	l.drawn = l.drawn[:0]
 	for at := l.top; at < end; at++ {
-		lines := l.draw(at, fit.columns, width, 1+fit.extra[at])
+		lines, _ := l.draw(at, fit.columns, width, linesOf(at))
 		if at == l.at && !l.isHeading(at) {
 			putCursorOn(lines)
 		}
@@ -204,10 +212,23 @@ func (l *List) view(width, height int, airy bool) (out Text, position string) {
 		out = append(out, lines...)
 		l.drawn = append(l.drawn, slices.Repeat([]int{drawn}, len(lines))...)
 	}
+	if end < len(l.visible) && len(out) < height { // A warning is shown whole or not at all.
+		out = append(out, l.announce(end))
+	}
 	if len(l.rows) == 0 && l.filter != "" {
 		out.Say(theme.Dim, " No row matches. esc shows all.")
 	}
-	return out, l.position(end)
+	return out, window{from: l.top, to: end, total: len(l.visible), position: l.position(end)}
+}
+
+// announce names a row that follows below the lower edge.
+func (l *List) announce(at int) Line {
+	r := &l.rows[l.visible[at]]
+	role := r.Role
+	if r.isHeading() {
+		role = theme.Dim
+	}
+	return L(T(role, " ↓ "+cmp.Or(r.Name, "a warning")))
 }
 
 // dropHeadings hides the headings if that is allowed and the list would not fit into room lines with them.
@@ -238,7 +259,7 @@ func (l *List) wrappingRows(width int) (n int) {
 func (l *List) placeHeading(heading Line, at, end int, airy bool) Text {
 	switch {
 	case at == end-1 && end < len(l.visible):
-		return Text{L(T(theme.Dim, " ↓ "+l.rows[l.visible[at]].Name))}
+		return Text{l.announce(at)}
 	case airy && at > 0:
 		return Text{{}, heading}
 	}
@@ -261,25 +282,42 @@ func (l *List) position(end int) string {
 	return strings.Join(parts, " ")
 }
 
-// scroll brings the cursor into view, with the row above it.
-func (l *List) scroll() {
-	l.top = max(min(l.top, l.at-1, len(l.visible)-l.height), l.at-l.height+1, 0)
-	tail := l.visible[min(l.at+1, len(l.visible)):]
+// scroll brings the cursor into view, with the row above it if both fit. It leaves no lines empty below the last row.
+func (l *List) scroll(linesOf func(at int) int) {
+	if len(l.visible) == 0 {
+		l.top = 0
+		return
+	}
+	// topFor returns the first row in view if another row is the last.
+	topFor := func(last int) int {
+		top := last
+		for room := l.height - linesOf(last); top > 0 && linesOf(top-1) <= room; top-- {
+			room -= linesOf(top - 1)
+		}
+		return top
+	}
+	last := len(l.visible) - 1
+	l.top = max(min(l.top, l.at-1), 0)
+	if last-l.top < l.height {
+		l.top = min(l.top, topFor(last))
+	}
+	l.top = max(l.top, topFor(l.at))
+	tail := l.visible[l.at+1:]
 	if len(tail) < l.height && !slices.ContainsFunc(tail, func(i int) bool { return !l.rows[i].isHeading() }) {
-		l.top = max(len(l.visible)-l.height, 0) // the cursor cannot reach trailing headings
+		l.top = min(topFor(last), l.at) // the cursor cannot reach trailing headings
 	}
 }
 
-// draw lays out one row on at most height lines.
-func (l *List) draw(at int, shared columns, width, height int) Text {
+// draw lays out one row on at most height lines, and reports whether a further line would show more.
+func (l *List) draw(at int, shared columns, width, height int) (lines Text, isCut bool) {
 	i := l.visible[at]
 	switch r := &l.rows[i]; {
 	case r.Draw != nil:
-		return Text{r.Draw(width)}
+		return Text{r.Draw(width)}, false
 	case r.isHeading() && r.Cells != "":
-		return Text{L(T(r.Role, shared.head(r).String()))}
+		return Text{L(T(r.Role, shared.head(r).String()))}, false
 	case r.isHeading():
-		return Text{Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)}
+		return Text{Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)}, false
 	}
 	row := *l.fresh(i)
 	row.Text = l.lead(&row) + row.Text

@@ -3,30 +3,30 @@ package widget
 import (
 	"fmt"
 	"slices"
-
-	"charm.land/bubbles/v2/viewport"
 )
 
 // Pager scrolls through a text. Make it with NewPager.
 type Pager struct {
-	port        viewport.Model
-	text, lines Text // before and after wrapping
-	drawn       Canvas
-	found       int // the line of the last jump
-	read        int // lines from the top that were on the screen, without a gap
+	text, lines   Text // before and after wrapping
+	width, height int
+	top           int // the first line in view
+	found         int // the line of the last jump
+	read          int // lines from the top that were on the screen, without a gap
 }
 
 // NewPager makes an empty pager.
-func NewPager() *Pager { return &Pager{port: viewport.New(), found: -1} }
+func NewPager() *Pager { return &Pager{found: -1} }
 
 // Move scrolls by n lines.
 func (p *Pager) Move(n int) {
-	p.port.SetYOffset(p.port.YOffset() + n)
-	p.found = p.port.YOffset() - 1
+	p.scrollTo(p.top + n)
+	p.found = p.top - 1
 }
 
+func (p *Pager) scrollTo(line int) { p.top = max(min(line, len(p.lines)-p.height), 0) }
+
 // Height is the number of lines in view.
-func (p *Pager) Height() int { return p.port.Height() }
+func (p *Pager) Height() int { return p.height }
 
 // Find scrolls to the next line that contains query.
 func (p *Pager) Find(query string, dir int) bool {
@@ -41,36 +41,40 @@ func (p *Pager) Next() bool {
 func (p *Pager) seek(dir int, match func(int) bool) (found bool) {
 	p.found, found = next(len(p.lines), p.found, dir, match)
 	if found {
-		p.port.SetYOffset(p.found - 2)
+		p.scrollTo(p.found - 2)
 	}
 	return found
 }
 
 // Shown reports whether all of the first n paragraphs have been on the screen.
 func (p *Pager) Shown(n int) bool {
-	return n <= len(p.text) && p.read >= len(p.text[:n].Wrap(p.drawn.Width-2))
+	return n <= len(p.text) && p.read >= len(p.text[:n].Wrap(p.width))
 }
 
-// view draws text on at most height lines. It wraps and styles again only after a change.
-func (p *Pager) view(c Canvas, text Text, height int) (out, position string) {
-	if c != p.drawn || !slices.EqualFunc(text, p.text, func(a, b Line) bool { return slices.Equal(a.Spans, b.Spans) }) {
-		if c.Width != p.drawn.Width {
-			p.read = 0
-		}
+// wrap sets the text, and returns how many lines it takes. It wraps again only after a change.
+func (p *Pager) wrap(text Text, width int) int {
+	if width != p.width {
+		p.read = 0
+	}
+	if width != p.width || !slices.EqualFunc(text, p.text, func(a, b Line) bool { return slices.Equal(a.Spans, b.Spans) }) {
 		p.text = text
-		p.lines = text.Wrap(c.Width - 2)
-		p.drawn = c
-		p.port.SetWidth(c.Width)
-		p.port.SetContentLines(c.lines(p.lines, " ", c.Width))
+		p.lines = text.Wrap(width)
+		p.width = width
 	}
-	p.port.SetHeight(max(min(height, len(p.lines)), 1))
-	p.port.SetYOffset(p.port.YOffset())
-	top := p.port.YOffset()
-	if top <= p.read {
-		p.read = max(p.read, top+p.Height())
+	return len(p.lines)
+}
+
+// view returns at most height lines of a text, which then count as read.
+func (p *Pager) view(text Text, width, height int) (Text, window) {
+	total := p.wrap(text, width)
+	p.height = min(height, total)
+	p.scrollTo(p.top)
+	shown := window{from: p.top, to: p.top + p.height, total: total}
+	if p.top <= p.read {
+		p.read = max(p.read, shown.to)
 	}
-	if len(p.lines) > height {
-		position = fmt.Sprintf("%d-%d of %d", top+1, top+p.Height(), len(p.lines))
+	if total > height {
+		shown.position = fmt.Sprintf("%d-%d of %d", shown.from+1, shown.to, total)
 	}
-	return p.port.View(), position
+	return p.lines[shown.from:shown.to], shown
 }

@@ -12,14 +12,15 @@ type Row struct {
 	Key        string     // identifies the thing across refreshes; "" for a heading
 	Role       theme.Role // of the mark and the text
 	Change     theme.Role // of the name, and of the sign that ends the mark: the colour of a create, an update or a delete
+	State      theme.Role // of the sign that begins the mark, such as Done; Plain for the colour of the row
 	Mark       string
 	Place      string // in a column before the name, such as the stack
 	Name, Type string // without a name, the text spans the columns
 	Cells      string // columns that the screen has laid out, before the text; a narrow list omits them. A heading has their titles
 	Text       string
 	Lead       string // begins the text while the list has no room for its headings
-	Wraps      bool   // the text gets spare lines before the texts of other rows do
-	Tall       bool   // the text gets spare lines first, and then the lines that all other rows leave, so it is cut only if the list has no room
+	Wraps      bool   // the text gets spare lines before the texts of other rows do. A warning keeps them, as a red row does
+	Tall       bool   // the text may take more lines than other rows, and gets spare lines first
 	OneLine    bool   // the text is cut instead of wrapped
 	Note       string // in a column after the text: a heading's hint, or a row's answer
 	Aside      Aside  // at the right edge
@@ -60,7 +61,10 @@ func (r *Row) isSentence() bool { return r.Name == "" }
 // MarkSpans splits the mark before its last word, which gets the colour of the row's change.
 func (r *Row) MarkSpans() (before, sign Span) {
 	at := strings.LastIndex(strings.TrimRight(r.Mark, " "), " ") + 1
-	return T(r.Role, r.Mark[:at]), T(cmp.Or(r.Change, r.Role), r.Mark[at:])
+	if at == 0 {
+		return Span{}, T(cmp.Or(r.State, r.Change, r.Role), r.Mark)
+	}
+	return T(cmp.Or(r.State, r.Role), r.Mark[:at]), T(cmp.Or(r.Change, r.Role), r.Mark[at:])
 }
 
 // Matches reports whether the row contains every word of query.

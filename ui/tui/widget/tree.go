@@ -33,10 +33,8 @@ func (l *List) layOut() {
 	l.visible = l.visible[:0]
 	l.drawn = nil
 	l.headings = l.headings[:0]
-	l.tall = l.tall[:0]
 	l.folds = 0
-	l.topColumns = columns{}
-	var nested columns
+	l.columns = columns{}
 	l.full = 0
 	for i := 0; i < len(l.rows); i++ {
 		l.full++
@@ -47,18 +45,11 @@ func (l *List) layOut() {
 		if l.rows[i].isHeading() {
 			l.headings = append(l.headings, len(l.visible)-1)
 			if l.rows[i].Cells != "" { // Its name is the title of a column.
-				l.topColumns.include(&l.rows[i], 0)
+				l.columns.include(&l.rows[i], 0)
 			}
 			continue
 		}
-		if l.rows[i].Tall {
-			l.tall = append(l.tall, len(l.visible)-1)
-		}
-		measured := &l.topColumns
-		if l.rows[i].Depth > 0 {
-			measured = &nested
-		}
-		measured.include(l.fresh(i), len(l.lead(&l.rows[i])))
+		l.columns.include(l.fresh(i), len(l.lead(&l.rows[i])))
 		if !isFold(l.rows, i) {
 			continue
 		}
@@ -67,7 +58,6 @@ func (l *List) layOut() {
 			i = l.lastWithin(i)
 		}
 	}
-	l.columns = l.topColumns.join(nested)
 }
 
 // HasFolds reports whether any row contains others.

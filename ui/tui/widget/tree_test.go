@@ -66,8 +66,8 @@ func TestFindAndFilterLookIntoClosedFolds(t *testing.T) {
 func TestAClickSelectsARowBeforeItCounts(t *testing.T) {
 	l := sampleTree()
 	shown(l)
-	const heading, table = linesAboveList, linesAboveList + 2
-	if l.Click(5, heading) || l.Click(40, table) || l.Current().Key != "net" {
+	const heading, table = 0, 2
+	if l.Click(5, heading) || l.Click(41, table) || l.Current().Key != "net" {
 		t.Error("a click beside the rows did something")
 	}
 	if l.Click(5, table) || l.Current().Key != "table" || !l.Click(5, table) {
@@ -78,13 +78,13 @@ func TestAClickSelectsARowBeforeItCounts(t *testing.T) {
 func TestAListThatScrollsSaysSoAndLeavesNoHeadingAlone(t *testing.T) {
 	l := new(List)
 	l.Set([]Row{Heading(0, "FIRST 2", ""), {Key: "a", Name: "a"}, {Key: "b", Name: "b"}, Heading(0, "SECOND 1", ""), {Key: "c", Name: "c"}})
-	text, position := l.view(40, 4, false)
-	if last := text[3].String(); position != "↓ 1 more" || last != " ↓ SECOND 1" {
-		t.Errorf("position %q, last line %q", position, last)
+	text, shown := l.view(40, 4, false)
+	if last := text[3].String(); shown.position != "↓ 1 more" || last != " ↓ SECOND 1" {
+		t.Errorf("position %q, last line %q", shown.position, last)
 	}
 	l.Move(3)
-	if _, position := l.view(40, 3, false); position != "↑ 1 more" {
-		t.Errorf("position %q at the end", position)
+	if _, shown := l.view(40, 3, false); shown.position != "↑ 1 more" {
+		t.Errorf("position %q at the end", shown.position)
 	}
 }
 
@@ -110,7 +110,7 @@ func TestATextTakesASecondLineOnlyWhileAllRowsFit(t *testing.T) {
 	if text, _ := l.view(40, 3, false); len(text) != 3 || !strings.Contains(text[1].String(), "end") {
 		t.Errorf("with room: %v", text)
 	}
-	l.Click(5, linesAboveList+2)
+	l.Click(5, 2)
 	if l.Current().Key != "b" {
 		t.Error("a click below the long row has missed the next one")
 	}

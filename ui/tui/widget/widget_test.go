@@ -81,7 +81,7 @@ func TestAnInputTakesAPasteWholeOrNotAtAll(t *testing.T) {
 	}
 }
 
-func TestAChoiceKeepsItsColumnInTheNarrowestOfThreePanes(t *testing.T) {
+func TestAChoiceKeepsItsColumnInANarrowPane(t *testing.T) {
 	var text Text
 	text.Pair(T(theme.Key, "2 other name"), 18, T(theme.Plain, strings.Repeat("word ", 9)))
 	for _, l := range text.Wrap(42) {
