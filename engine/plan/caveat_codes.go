@@ -19,8 +19,13 @@ var caveatNotes = []words.Code{
 	words.RoleCreatedAgain,
 }
 
+// standingNotes are the notes that are caveats of every deploy, also of one that changes nothing.
+var standingNotes = []words.Code{words.PackageSkipsStep}
+
 // IsCaveat reports whether a plan's note with this code becomes a caveat of the run.
-func IsCaveat(code words.Code) bool { return slices.Contains(caveatNotes, code) }
+func IsCaveat(code words.Code) bool {
+	return slices.Contains(caveatNotes, code) || slices.Contains(standingNotes, code)
+}
 
 // A Caveat is something that a run leaves to do or to check, although the run does not fail because of it.
 type Caveat struct {
@@ -43,9 +48,14 @@ func CaveatsOf(id string, messages ...words.Message) (caveats []Caveat) {
 }
 
 // Caveats returns the notes that become caveats once the plan's run has changed anything.
-func (p *Plan) Caveats() (caveats []Caveat) {
+func (p *Plan) Caveats() []Caveat { return p.notesAsCaveats(caveatNotes) }
+
+// StandingCaveats returns the notes that are caveats whatever the plan's run does. Caveats does not include them.
+func (p *Plan) StandingCaveats() []Caveat { return p.notesAsCaveats(standingNotes) }
+
+func (p *Plan) notesAsCaveats(codes []words.Code) (caveats []Caveat) {
 	for i, code := range p.NoteCodes {
-		if IsCaveat(code) {
+		if slices.Contains(codes, code) {
 			caveats = append(caveats, Caveat{Code: code, Message: p.Notes[i]})
 		}
 	}

@@ -94,7 +94,10 @@ var (
 		"CloudFormation has created %1 again, and this import records the new resource. The resource from the "+
 			"earlier trial import, %2, still exists with its data, but no stack manages it. To use %2 instead, finish "+
 			"the import, and then plan with --take-over.")
-	ImportStackTags = define("import.stack-tags", "The stack keeps its tags (%1), and new resources get them too.")
+	ImportStackTags           = define("import.stack-tags", "The stack keeps its tags (%1), and new resources get them too.")
+	ImportEndsServerlessReads = define("import.serverless-readers",
+		"warning: once the import has deleted the CloudFormation stack %1, other Serverless services can no longer "+
+			"read its outputs with ${cf:…} or through Compose. Convert those services first, or pass --keep-stack")
 	ImportLacksTags = define("import.lacks-tags",
 		"Some of the stack's tags are missing or different on %1. The next deploy sets them.")
 	ImportPassedOver  = define("import.passed-over", "CloudFormation has no stack %1 in %2, so the import skips that stack")

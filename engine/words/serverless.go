@@ -27,11 +27,9 @@ const (
 // The archives of a package.
 var (
 	ArchiveMissing = define("serverless.archive-missing",
-		"the archive %1 is neither in the package's folder, nor at a relative package.artifact")
+		"the archive %1 is neither in the package's folder, nor at the path in package.artifact")
 	ArchiveAmbiguous = define("serverless.archive-ambiguous",
 		"several archives have the name %1: %2. Give each archive its own name")
-	ArchiveOutside = define("serverless.archive-outside",
-		"the archive %1 is outside the service's folder, or links to a file outside. Copy the archive into that folder")
 	ArchiveExtension  = define("serverless.archive-extension", "the name of the archive %1 must end in .zip or .jar")
 	ArchiveUnreadable = define("serverless.archive-unreadable",
 		"%1 is not a readable zip archive: %2. Run serverless package again")
@@ -48,6 +46,9 @@ var (
 	PackageUnapplied = define("serverless.unapplied", "Reclaim does not apply %1. AWS keeps what it has now")
 	PackagePlugins   = define("serverless.plugins",
 		"Reclaim deploys what plugins have added to the package, but does not run their steps of a deploy: %1")
+	PackageSkipsStep = define("serverless.skipped-step",
+		"Reclaim does not %1, because the plugin %2 does that only during serverless deploy. Replace the plugin as "+
+			"docs/how-to/serverless.md describes")
 	PackageOutdated = define("serverless.outdated",
 		"warning: %1 is older than %2, so a deploy would not include your latest edit. Run serverless package first")
 	PackagePassedOver = define("serverless.passed-over",

@@ -1,6 +1,6 @@
 # The service that state.json describes. The tests never run the framework: a stand-in fills in that file's %WORDS%.
 service: kiosk
-plugins: [serverless-prune-plugin]
+plugins: [serverless-offline, ./plugins/stamp]
 custom:
   unused: ${ssm:/kiosk/unused}
   tags: &tags {team: retail}

@@ -28,8 +28,8 @@ const exitHelp = `Exit codes:
   130/143  interrupted
 If several apply, the first of 6, 3, 5, 4, 1, 130/143, 2 wins.`
 
-const rootIntro = `Reclaim deploys CloudFormation, CDK and SAM templates without the CloudFormation
-service. Run it without a command to open the terminal UI.`
+const rootIntro = `Reclaim deploys CloudFormation, CDK, SAM and Serverless Framework apps without
+the CloudFormation service. Run it without a command to open the terminal UI.`
 
 const rootExamples = `  reclaim demo              # take a tour, without an AWS account
   reclaim plan orders.yaml  # show what deploying a template would change

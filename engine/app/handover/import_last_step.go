@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"reclaim/engine/input/cfn"
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/inspect"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -47,6 +48,11 @@ func (ho *Handover) checkLastStep(ctx context.Context, set *ImportSet, im *Impor
 	}
 	if top.Protected {
 		im.blockLastStep(words.ImportProtected.With(top.Name))
+	}
+	// CloudFormation does not know which services read a stack's outputs while they are packaged, so this only warns.
+	_, isServerless := top.Outputs[serverless.MarkerOutput]
+	if isServerless && !set.request.KeepStack {
+		ho.TellOnce(words.ImportEndsServerlessReads.With(top.Name))
 	}
 	if err := set.checkExports(ctx, im); err != nil {
 		return err

@@ -131,8 +131,11 @@ func (sl *Selector) packageNotes(t *Target) (notes words.Messages) {
 	if len(p.Unapplied) > 0 {
 		notes = append(notes, words.PackageUnapplied.With(strings.Join(p.Unapplied, ", ")))
 	}
-	if len(p.Plugins) > 0 {
-		notes = append(notes, words.PackagePlugins.With(strings.Join(p.Plugins, ", ")))
+	for _, step := range p.SkippedSteps {
+		notes = append(notes, words.PackageSkipsStep.With(step.Action, step.Plugin))
+	}
+	if len(p.UnknownPlugins) > 0 {
+		notes = append(notes, words.PackagePlugins.With(strings.Join(p.UnknownPlugins, ", ")))
 	}
 	if edited := p.EditedSource(); edited != "" {
 		notes = append(notes, words.PackageOutdated.With(folder, fileutil.Relative(edited)))

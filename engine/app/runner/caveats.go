@@ -9,13 +9,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// inputCaveats returns the reasons why a new plan will show changes even if all of part is deployed: the change's plan
-// has an outdated value, or --only leaves something out. part is what the values of that flag, only, select of the plan.
+// inputCaveats returns what is left to do even if all of part is deployed: Reclaim does not run a plugin's step, the
+// change's plan has an outdated value, or --only leaves something out.
+// part is what the values of that flag, only, select of the plan.
 func inputCaveats(c *prepare.Change, part *plan.Plan, only []string) []plan.Caveat {
 	if c.Plan.Verb != plan.VerbDeploy {
 		return nil
 	}
-	caveats := plan.CaveatsOf("", c.OutdatedValues...)
+	caveats := append(c.Plan.StandingCaveats(), plan.CaveatsOf("", c.OutdatedValues...)...)
 	if len(only) == 0 {
 		return caveats
 	}

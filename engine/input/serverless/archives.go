@@ -26,7 +26,7 @@ func (r *reader) artifacts() (paths []string) {
 			var artifact string
 			err := json.Unmarshal(text, &artifact)
 			r.require(owner+".package.artifact", err == nil)
-			paths = append(paths, artifact)
+			paths = append(paths, strings.ReplaceAll(artifact, `\`, "/")) // Windows may have packaged the service.
 		}
 	}
 	return paths
@@ -48,38 +48,55 @@ func (p *Package) Archive(key string) (string, error) {
 	if !slices.Contains([]string{".zip", ".jar"}, path.Ext(name)) { // Any other local code would be zipped again.
 		return "", words.ArchiveExtension.With(name)
 	}
-	candidates := []string{filepath.Join(p.dir, name)}
-	for _, artifact := range p.artifacts {
-		switch {
-		case filepath.Base(artifact) != name:
-		case filepath.IsAbs(artifact): // The path is on the machine that packaged.
-		case !filepath.IsLocal(artifact):
-			return "", words.ArchiveOutside.With(artifact)
-		default:
-			candidates = append(candidates, filepath.Join(p.serviceDir, artifact))
-		}
-	}
-	found := lists.Filter(lists.Unique(candidates), isRegular)
+	found := p.findArchives(name)
 	switch {
 	case len(found) == 0:
 		return "", words.ArchiveMissing.With(name)
 	case len(found) > 1:
 		return "", words.ArchiveAmbiguous.With(name, strings.Join(lists.Map(found, fileutil.Relative), ", "))
 	}
-	archive := found[0]
-	relative, err := filepath.Rel(p.dir, archive)
-	if err != nil || !p.contains(archive) {
-		return "", words.ArchiveOutside.With(fileutil.Relative(archive))
+	relative, err := filepath.Rel(p.dir, found[0])
+	if err != nil {
+		return "", words.ArchiveUnreadable.With(found[0], err)
 	}
-	p.archives = append(p.archives, archive)
+	p.archives = append(p.archives, found[0])
 	return relative, nil
 }
 
-// contains reports whether a file is in the service's or the package's folder, after following symbolic links.
-func (p *Package) contains(file string) bool {
-	target, err := filepath.EvalSymlinks(file)
-	isInside := func(dir string) bool { return fileutil.IsInside(optional.Value(filepath.EvalSymlinks(dir)), target) }
-	return err == nil && (isInside(p.serviceDir) || isInside(p.dir))
+// findArchives returns the different files with a name, from the first kind of place that has any. An absolute path
+// comes last, because it is a path on the machine that packaged, and may lead to another checkout.
+func (p *Package) findArchives(name string) []string {
+	nearby := []string{filepath.Join(p.dir, name)}
+	bundled := []string{filepath.Join(p.dir, "build", name)} // where the bundler of version 4 writes
+	var absolute []string
+	for _, artifact := range p.artifacts {
+		switch {
+		case path.Base(artifact) != name:
+		case filepath.IsAbs(artifact):
+			absolute = append(absolute, artifact)
+		default:
+			nearby = append(nearby, filepath.Join(p.serviceDir, artifact))
+		}
+	}
+	for _, candidates := range [][]string{nearby, bundled, absolute} {
+		if found := distinctFiles(candidates); len(found) > 0 {
+			return found
+		}
+	}
+	return nil
+}
+
+// distinctFiles returns the paths that lead to regular files. Of several paths to one file, it keeps the first.
+func distinctFiles(paths []string) (files []string) {
+	seen := map[string]bool{}
+	for _, file := range lists.Filter(paths, isRegular) {
+		target := optional.Value(filepath.EvalSymlinks(file))
+		if !seen[target] {
+			files = append(files, file)
+		}
+		seen[target] = true
+	}
+	return files
 }
 
 // CheckArchives refuses an archive that contains a store, a saved plan or a run's log. The framework packs the whole

@@ -27,6 +27,9 @@ const (
 	TemplateFile  = "cloudformation-template-update-stack.json"
 )
 
+// MarkerOutput is an output of every template that the framework writes.
+const MarkerOutput = "ServerlessDeploymentBucketName"
+
 // IsState reports whether a path names the state file of a package.
 func IsState(path string) bool { return filepath.Base(path) == StateFile }
 
@@ -58,8 +61,9 @@ type Package struct {
 	Stack, Region, Profile string
 	Tags                   map[string]string
 	Parameters             map[string]string
-	Encrypts               bool     // the framework would upload the code under the user's own key
-	Plugins                []string // they may have steps that only serverless deploy runs
+	Encrypts               bool // the framework would upload the code under the user's own key
+	SkippedSteps           []SkippedStep
+	UnknownPlugins         []string // they may have steps that only serverless deploy runs
 	Unapplied              []string // the settings that the framework applies outside the template
 
 	protections cfn.Stack // has no resources; see Guards
@@ -130,7 +134,7 @@ func Read(file string, state State) (*Package, error) {
 	p.Parameters = r.parameters()
 	p.protections = r.protections(stage)
 	p.Encrypts = r.isOn(provider+"deploymentBucketObject.sseKMSKeyId") || r.isOn(provider+"deploymentBucketObject.sseCustomerKey")
-	p.Plugins = r.plugins()
+	p.SkippedSteps, p.UnknownPlugins = r.plugins()
 	p.Unapplied = r.unapplied()
 	p.artifacts = r.artifacts()
 	if r.err != nil {

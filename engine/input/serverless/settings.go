@@ -108,16 +108,6 @@ func (p *Package) Guards(types map[string]string) record.Guards {
 	return cfn.Guards(stacks)
 }
 
-// plugins reads a list of plugins, which is either the setting itself or its member "modules".
-func (r *reader) plugins() (names []string) {
-	if len(r.state("service.plugins.*")) > 0 {
-		r.get("service.plugins.modules", &names)
-	} else if r.isOn("service.plugins") {
-		r.get("service.plugins", &names)
-	}
-	return names
-}
-
 // unappliedSettings are the members of provider that Reclaim only names. The stage's settings cannot go into the
 // deployment's StageDescription, because AWS rejects that property for an existing stage.
 var unappliedSettings = []string{

@@ -19,9 +19,6 @@ import (
 
 const compiledTemplate = "provider.compiledCloudFormationTemplate"
 
-// serverlessMarker is an output of every template that the framework writes.
-const serverlessMarker = "ServerlessDeploymentBucketName"
-
 // Package returns the package that the template came from, or nil.
 func (t *Template) Package() *serverless.Package { return t.packaged }
 
@@ -30,7 +27,7 @@ func (t *Template) Package() *serverless.Package { return t.packaged }
 func (t *Template) IsResolved() bool { return t.packaged != nil || t.root.hasServerlessMarker() }
 
 func (n *node) hasServerlessMarker() bool {
-	return n.get("Outputs").get(serverlessMarker) != nil || n.get("Metadata").get(serverlessMarker) != nil
+	return n.get("Outputs").get(serverless.MarkerOutput) != nil || n.get("Metadata").get(serverless.MarkerOutput) != nil
 }
 
 // unpack returns the template in a state file, or nil if the file is unusable. That depends on the file's text alone,
@@ -56,7 +53,7 @@ func (p *parser) unpack(state *node) *node {
 	if !root.hasServerlessMarker() { // A plugin has removed the output, but the stored template must be recognized too.
 		metadata := root.with(opObject, root.get("Metadata").members()...)
 		metadata.key = "Metadata"
-		metadata.put(root.member(serverlessMarker, ""))
+		metadata.put(root.member(serverless.MarkerOutput, ""))
 		root.put(metadata)
 	}
 	p.usePackagedCode(root)

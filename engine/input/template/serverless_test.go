@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/input/serverless"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -86,12 +87,10 @@ func TestABadPackageIsRefusedWithItsPlace(t *testing.T) {
 			words.PackageEndless},
 		"a split stack": {packed, []string{text, `"https://s3.amazonaws.com/b/serverless/kiosk/dev/1800000000000-day/part.json"`},
 			words.PackageOtherFile},
-		"no archive":          {nil, nil, words.ArchiveMissing},
-		"two archives":        {[]string{packed[0], "dist/kiosk.zip"}, artifact("dist/kiosk.zip"), words.ArchiveAmbiguous},
-		"an archive above":    {[]string{"../kiosk.zip"}, artifact("../kiosk.zip"), words.ArchiveOutside},
-		"an absolute archive": {nil, artifact("/etc/kiosk.zip"), words.ArchiveMissing},
-		"a link that leaves":  {[]string{".serverless/other", packed[0] + " -> ../kiosk.zip"}, nil, words.ArchiveOutside},
-		"no zip":              {[]string{".serverless/kiosk.tar"}, []string{"kiosk.zip", "kiosk.tar"}, words.ArchiveExtension},
+		"no archive":                 {nil, nil, words.ArchiveMissing},
+		"two archives":               {[]string{packed[0], "dist/kiosk.zip"}, artifact("dist/kiosk.zip"), words.ArchiveAmbiguous},
+		"an absent absolute archive": {nil, artifact("/etc/kiosk.zip"), words.ArchiveMissing},
+		"no zip":                     {[]string{".serverless/kiosk.tar"}, []string{"kiosk.zip", "kiosk.tar"}, words.ArchiveExtension},
 	} {
 		t.Run(name, func(t *testing.T) {
 			parsed, err := parseState(t, c.files, c.edits...)
@@ -103,6 +102,66 @@ func TestABadPackageIsRefusedWithItsPlace(t *testing.T) {
 				t.Errorf("got %v, want only %s", err, c.want)
 			}
 		})
+	}
+}
+
+func TestAnArchiveIsFoundWhereTheFrameworkLeavesIt(t *testing.T) {
+	elsewhere := filepath.Join(t.TempDir(), "kiosk.zip")
+	if err := os.WriteFile(elsewhere, nil, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	link := []string{".serverless/other", ".serverless/kiosk.zip -> ../cache/kiosk.zip"}
+	for name, c := range map[string]struct {
+		files          []string
+		artifact, want string
+	}{
+		"above the service":    {[]string{"../kiosk.zip"}, "../kiosk.zip", "../../kiosk.zip"},
+		"a link to a cache":    {link, ".serverless/kiosk.zip", "kiosk.zip"},
+		"a link to its source": {link, "../cache/kiosk.zip", "kiosk.zip"},
+		"a path from Windows":  {[]string{"dist/kiosk.zip"}, `dist\\kiosk.zip`, "../dist/kiosk.zip"},
+		"version 4's bundle":   {[]string{".serverless/build/kiosk.zip"}, elsewhere, "build/kiosk.zip"},
+		"an absolute path":     {nil, elsewhere, elsewhere},
+	} {
+		t.Run(name, func(t *testing.T) {
+			parsed, err := parseState(t, c.files,
+				`"MORE_SERVICE": 0`, `"functions": {"sell": {"package": {"artifact": "`+c.artifact+`"}}}`)
+			if err != nil || parsed.broken != nil {
+				t.Fatal(err, parsed.broken)
+			}
+			got := parsed.resources[0].node.get("Properties").get("Code").text
+			if filepath.IsAbs(c.want) {
+				got = filepath.Join(filepath.Dir(parsed.path), got)
+			}
+			if got != c.want {
+				t.Errorf("the code is %s, want %s", got, c.want)
+			}
+		})
+	}
+}
+
+func TestOnlyPluginsWithAStepOfADeployAreReported(t *testing.T) {
+	lift := func(typ string) string {
+		return `["serverless-lift"], "initialServerlessConfig": {"constructs": {"a": {"type": "queue"}, "b": {"type": "` + typ + `"}}}`
+	}
+	for plugins, want := range map[string]string{
+		`["serverless-esbuild", "serverless-offline"]`:                                 "[] []",
+		`["./local", "../node_modules/serverless-s3-sync"]`:                            "[serverless-s3-sync] [./local]",
+		`{"modules": ["serverless-domain-manager"]}`:                                   "[serverless-domain-manager] []",
+		`["serverless-prune-plugin"], "custom": {"prune": {"automatic": false}}`:       "[] []",
+		`["serverless-plugin-warmup"], "custom": {"warmup": {"a": {"prewarm": true}}}`: "[serverless-plugin-warmup] []",
+		lift("storage"):         "[] []",
+		lift("single-page-app"): "[serverless-lift] []",
+		`["serverless-lift"]`:   "[serverless-lift] []",
+	} {
+		parsed, err := parseState(t, []string{".serverless/kiosk.zip"}, `"MORE_SERVICE": 0`, `"plugins": `+plugins)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := parsed.Package()
+		skipped := lists.Map(p.SkippedSteps, func(s serverless.SkippedStep) string { return s.Plugin })
+		if got := fmt.Sprint(skipped, p.UnknownPlugins); got != want {
+			t.Errorf("%s: the skipped and the unknown plugins are %s, want %s", plugins, got, want)
+		}
 	}
 }
 

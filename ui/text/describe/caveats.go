@@ -34,7 +34,7 @@ const NoResourceChanged = "no resource changed"
 // CountCaveats returns how many notes of the plans will be caveats of their runs.
 func (r *Review) CountCaveats() (count int) {
 	for _, s := range r.Stacks {
-		count += len(s.Plan.Caveats())
+		count += len(s.Plan.Caveats()) + len(s.Plan.StandingCaveats())
 	}
 	return count
 }
