@@ -394,7 +394,7 @@ func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
 // deployedAmong returns the deployed stacks among several with the same name. If more than one is deployed, it filters
 // them with Narrow.
 func (sl *Selector) deployedAmong(ctx context.Context, sameNamed []record.StackID) ([]record.StackID, error) {
-	return workspace.Read(ctx, sl.Workspace, func(v record.View) (deployed []record.StackID, _ error) {
+	deployed, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (deployed []record.StackID, _ error) {
 		for _, id := range sameNamed {
 			runs, err := v.Executions(id)
 			if err != nil {
@@ -404,11 +404,12 @@ func (sl *Selector) deployedAmong(ctx context.Context, sameNamed []record.StackI
 				deployed = append(deployed, id)
 			}
 		}
-		if len(deployed) > 1 {
-			return sl.Narrow(v, deployed)
-		}
 		return deployed, nil
 	})
+	if err != nil {
+		return nil, err
+	}
+	return sl.Narrow(ctx, deployed)
 }
 
 // Sharing returns a context in which all AWS calls reuse the selection's connections.

@@ -28,13 +28,17 @@ func (si *Reader) InferStack(ctx context.Context, typed string) (record.StackID,
 	if here := lists.Filter(stacks, func(s Status) bool { return si.InThisCloud(s.ID) }); here != nil {
 		stacks = here
 	}
+	if err != nil {
+		return id, err
+	}
+	ids, err := si.InChosenAccount(ctx, lists.Map(stacks, func(s Status) record.StackID { return s.ID }))
 	switch {
 	case err != nil:
 		return id, err
-	case len(stacks) == 1:
-		return stacks[0].ID, nil
-	case len(stacks) > 1:
-		names := lists.Map(stacks, func(s Status) string { return si.ShortName(ctx, s.ID) })
+	case len(ids) == 1:
+		return ids[0], nil
+	case len(ids) > 1:
+		names := lists.Map(ids, func(id record.StackID) string { return si.ShortName(ctx, id) })
 		return record.StackID{}, words.NameStack.With(workspace.ShortList(names))
 	case typed == "":
 		return id, words.NoStacks.With(si.Line("plan", "FILE"))

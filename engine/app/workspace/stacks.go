@@ -47,23 +47,21 @@ func SkipNoStore(err error) error {
 }
 
 // FindStack resolves NAME or NAME@SCOPE.
-func (ws *Workspace) FindStack(ctx context.Context, typed string) (record.StackID, error) {
-	return Read(ctx, ws, func(v record.View) (none record.StackID, _ error) {
-		all, err := v.Stacks()
-		matches := lists.Filter(all, func(id record.StackID) bool { return id.Matches(typed) })
-		if err == nil && len(matches) > 1 {
-			matches, err = ws.Narrow(v, matches)
-		}
-		switch {
-		case err != nil:
-			return none, err
-		case len(matches) == 0:
-			return none, ws.unknownStack(typed, all)
-		case len(matches) > 1:
-			return none, SeveralStacks(typed, matches)
-		}
-		return matches[0], nil
-	})
+func (ws *Workspace) FindStack(ctx context.Context, typed string) (none record.StackID, _ error) {
+	all, err := ws.StackIDs(ctx)
+	if err != nil {
+		return none, err
+	}
+	matches, err := ws.Narrow(ctx, lists.Filter(all, func(id record.StackID) bool { return id.Matches(typed) }))
+	switch {
+	case err != nil:
+		return none, err
+	case len(matches) == 0:
+		return none, ws.unknownStack(typed, all)
+	case len(matches) > 1:
+		return none, SeveralStacks(typed, matches)
+	}
+	return matches[0], nil
 }
 
 // SeveralStacks is the error for a name that matches more than one stack.
@@ -89,10 +87,39 @@ func fullNames(ids []record.StackID) []string {
 	return names
 }
 
-// Narrow chooses among stacks that share a name. It first filters by --region and --scope, and returns ids unchanged if
-// no stack matches. It then prefers live stacks to destroyed stacks, and those to stacks that were only planned. Within
-// that group it prefers stacks for which InThisCloud is true.
-func (ws *Workspace) Narrow(v record.View, ids []record.StackID) ([]record.StackID, error) {
+// Narrow chooses among stacks that share a name: first by the account of --profile or --role-arn, and then by the other
+// flags and the store. Credentials that do not work are an error only if several stacks remain.
+func (ws *Workspace) Narrow(ctx context.Context, ids []record.StackID) ([]record.StackID, error) {
+	if len(ids) < 2 {
+		return ids, nil
+	}
+	ids, signInErr := ws.InChosenAccount(ctx, ids)
+	ids, err := Read(ctx, ws, func(v record.View) ([]record.StackID, error) { return ws.narrowOffline(v, ids) })
+	if err == nil && len(ids) > 1 {
+		return ids, signInErr
+	}
+	return ids, err
+}
+
+// InChosenAccount returns the stacks in the account that --profile or --role-arn leads to. It returns all of ids if
+// there is no such flag, if none is in that account, or with an error. It calls AWS only if their accounts differ.
+func (ws *Workspace) InChosenAccount(ctx context.Context, ids []record.StackID) ([]record.StackID, error) {
+	inAWS := lists.Filter(ids, func(id record.StackID) bool { return !id.Scope.IsLocal() })
+	accounts := lists.Unique(lists.Map(inAWS, func(id record.StackID) string { return id.Scope.Account }))
+	hasChosen := ws.Profile != "" || ws.Role != ""
+	if !hasChosen || len(accounts) < 2 {
+		return ids, nil
+	}
+	listed := optional.Value(ws.Listed(inAWS[0].Name)) // A mistake in reclaim.yaml must not hide a stack.
+	reached := ws.DestinationOf(ctx, Route{Profile: listed.Profile, Region: inAWS[0].Scope.Region}, listed.Role)
+	isReached := func(id record.StackID) bool { return id.Scope.Account == reached.Scope.Account }
+	return lists.Or(lists.Filter(inAWS, isReached), ids), reached.Err
+}
+
+// narrowOffline first filters by --region and --scope, and returns ids unchanged if no stack matches. It then prefers
+// live stacks to destroyed stacks, and those to stacks that were only planned. Within that group it prefers stacks for
+// which InThisCloud is true.
+func (ws *Workspace) narrowOffline(v record.View, ids []record.StackID) ([]record.StackID, error) {
 	var live, deployed, selected []record.StackID
 	for _, id := range ids {
 		otherRegion := ws.Region != "" && ws.Region != id.Scope.Region

@@ -61,7 +61,7 @@ func TestWhichOfSeveralStacksANameMeans(t *testing.T) {
 		"a flag that fits none chooses none":   {store: sameName{live: ids{eu}}, flags: Options{Region: "sa-east-1"}, want: ids{eu, us, sim}},
 	} {
 		ws := &Workspace{Options: c.flags, Env: Env{Getenv: func(string) string { return "" }}}
-		if got, err := ws.Narrow(c.store, ids{eu, us, sim}); !slices.Equal(got, c.want) || err != nil {
+		if got, err := ws.narrowOffline(c.store, ids{eu, us, sim}); !slices.Equal(got, c.want) || err != nil {
 			t.Errorf("%s: got %v, %v; want %v", why, got, err, c.want)
 		}
 	}
