@@ -123,7 +123,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
 	f.StringArrayVar(&o.TakeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
 	f.StringArrayVar(&o.Moves, "move", nil, "keep a renamed resource: `OLD=NEW`, 'STACK:*=STACK:*', detected or none")
-	f.StringArrayVar(&o.Decide, "decide", nil, "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
+	f.Var((*decisionsValue)(&o.Decide), "decide", "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
 	f.StringVar(&o.Throwaway, "throwaway", "", "mark new stacks that match the pattern `STACK` as throwaway (ephemeral)")
 	f.BoolFunc("all-or-nothing", "change nothing unless every change is approved and none is blocked", o.setAllOrNothing)
 	f.BoolVar(&o.IgnoreProtection, "ignore-protection", false, "destroy despite termination protection and never.delete")
