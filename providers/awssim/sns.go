@@ -249,7 +249,8 @@ func (s *Server) subscribe(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
-	protocol := c.need("Protocol", newShape(1, 0, `http|https|email|email-json|sms|sqs|application|lambda|firehose`))
+	protocols := newShape(1, 0, `(?i:http|https|email|email-json|sms|sqs|application|lambda|firehose)`)
+	protocol := strings.ToLower(c.need("Protocol", protocols))
 	if f := c.violations(); f != nil {
 		return nil, reject("InvalidParameter", "Invalid parameter: Does not support this protocol string: %s", protocol)
 	}

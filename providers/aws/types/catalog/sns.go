@@ -302,7 +302,8 @@ func subscriptionSchema(s *resource.Schema) {
 func subscription(c *api.Client) native.Type {
 	notAttributes := []string{"TopicArn", "Protocol", "Endpoint", "Region"}
 	return native.Type{
-		Renames: map[string]string{"Arn": "SubscriptionArn"},
+		Renames:   map[string]string{"Arn": "SubscriptionArn"},
+		Normalize: lowerCaseProtocol,
 		Create: native.Op{
 			Name: "Subscribe",
 			Members: func(m value.Map) value.Map {
@@ -333,6 +334,15 @@ func subscription(c *api.Client) native.Type {
 			return resource.Key{"Arn": arn}, err
 		},
 	}
+}
+
+// lowerCaseProtocol spells a subscription's protocol as SNS returns it. SNS accepts any case.
+func lowerCaseProtocol(params value.Map) value.Map {
+	protocol, isKnown := params["Protocol"].Str()
+	if !isKnown || params["Protocol"].Sensitive() {
+		return params
+	}
+	return params.With("Protocol", value.Of(strings.ToLower(protocol)))
 }
 
 // unconfirmed recognizes a subscription that cannot be deleted. The code is that of any bad value.
