@@ -39,7 +39,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		u.acceptFailure(s, it)
 		rec.FailedUpdate = nil
 	case decide.ClearFailure:
-		u.caveats = words.Messages{s.WhyFailureIsObsolete()}
+		t.warn(s.WhyFailureIsObsolete()) // This is no caveat, because AWS has the template's values.
 		rec.FailedUpdate = nil
 	}
 	u.sent = s.ValuesToSend(u.written)

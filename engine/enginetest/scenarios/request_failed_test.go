@@ -144,7 +144,11 @@ func TestACircuitBreakerRollsBackByItself(t *testing.T) {
 				w.deploy(service("v2"), deploy.ExitError)
 				w.deploy(service("v2"), deploy.ExitError, accept("Web")) // The decision does not cover the new failure.
 				w.wantObjects(taskType, 2)
-				w.wantSays(w.deploy(service("v1"), deploy.ExitDone).reasons(), words.FailureObsolete)
+				reverted := w.deploy(service("v1"), deploy.ExitDone)
+				w.wantSays(reverted.planned(), words.FailureObsolete)
+				if len(reverted.Caveats) > 0 {
+					t.Errorf("the revert has the caveats %v", reverted.Caveats)
+				}
 				w.wantSent("UpdateResource", 3)
 				w.wantObjects(taskType, 1)
 				w.wantNoChanges(service("v1"))
