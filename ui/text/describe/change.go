@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/base64"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -183,7 +184,7 @@ func sides(f *diff.Field) (old, new value.Value) {
 	if f.Path == "Code" && new.Get("ZipFile").IsSet() && wasInline {
 		return old.Get("ZipFile"), new.Get("ZipFile")
 	}
-	if strings.HasSuffix(string(f.Path), "]") {
+	if strings.HasSuffix(string(f.Path), "]") && !isPosition(f.Path) {
 		return tagValue(old), tagValue(new)
 	}
 	// Only the record says that what was read holds no secret.
@@ -234,6 +235,14 @@ func script(v value.Value) value.Value {
 		return v
 	}
 	return value.Of(string(text))
+}
+
+// isPosition reports whether a path ends in the position of a list's item. Such a path does not name a pair's key.
+func isPosition(path value.Path) bool {
+	steps := path.Steps()
+	last := steps[len(steps)-1]
+	_, err := strconv.Atoi(last.Name)
+	return last.Bracketed && last.Field == "" && err == nil
 }
 
 func tagValue(v value.Value) value.Value {
