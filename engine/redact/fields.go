@@ -85,7 +85,7 @@ func (h *hider) access(c exposure.Change) exposure.Change {
 	for _, texts := range []*[]string{&c.Principals, &c.Actions, &c.Resources, &c.ExistingData} {
 		*texts = lists.Map(*texts, h.mask.nameParameters)
 	}
-	c.Condition = h.condition(c.Condition)
+	c.Condition = exposure.FormatConditions(lists.Map(c.Conditions(), h.condition))
 	c.Note = h.text(nil, c.Note)
 	return c
 }

@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 )
@@ -170,17 +171,11 @@ func (h *hider) hide(text string) string {
 	return Hidden + "#" + strconv.Itoa(i+1)
 }
 
-// condition hides the values in the condition of an exposure.Change, such as "StringEquals sts:ExternalId = a or b".
-func (h *hider) condition(text string) string {
-	tests := strings.Split(text, " and ")
-	for i, test := range tests {
-		key, values, hasKey := strings.Cut(test, " = ")
-		if !hasKey {
-			tests[i] = h.text(nil, test)
-			continue
-		}
-		shown := lists.Map(strings.Split(values, " or "), func(v string) string { return h.text(place{key}, v) })
-		tests[i] = h.mask.nameParameters(key) + " = " + strings.Join(shown, " or ")
+// condition hides the values of a statement's condition, such as those of "StringEquals sts:ExternalId".
+func (h *hider) condition(c exposure.Condition) exposure.Condition {
+	if c.Values == nil {
+		return exposure.Condition{Test: h.text(nil, c.Test)}
 	}
-	return strings.Join(tests, " and ")
+	shown := lists.Map(c.Values, func(v string) string { return h.text(place{c.Test}, v) })
+	return exposure.Condition{Test: h.mask.nameParameters(c.Test), Values: shown}
 }

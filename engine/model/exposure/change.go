@@ -72,7 +72,7 @@ type Change struct {
 	Principals []string `json:"principals,omitempty"` // empty if the statement is about the subject's own permissions
 	Actions    []string `json:"actions,omitempty"`
 	Resources  []string `json:"resources,omitempty"` // empty if the statement is about the subject itself
-	Condition  string   `json:"condition,omitempty"`
+	Condition  string   `json:"condition,omitempty"` // see Conditions
 
 	Outbound bool   `json:"outbound,omitempty"`
 	Ports    string `json:"ports,omitempty"` // "tcp 443", "all traffic"
@@ -101,9 +101,16 @@ func (c Change) IsPolicyOf(id string) bool {
 	return c.Kind == Statement && c.Subject == Mention(id) && len(c.Principals) > 0
 }
 
-// ownSource matches a condition that only the template's own resource fulfils: the source's ARN is that resource's, or lies below it.
-var ownSource = lazy.Regexp(`^((ArnEquals|ArnLike|StringEquals|StringLike) (?i:aws):)?SourceArn = (arn:([^: ]*:){4})?` +
-	mentionForm + `([/:]\S*)?$`)
+// ownSourceTest and ownSourceARN match a condition that only the template's own resource fulfils: the source's ARN is
+// that resource's, or lies below it.
+var (
+	ownSourceTest = lazy.Regexp(`^((ArnEquals|ArnLike|StringEquals|StringLike) (?i:aws):)?SourceArn$`)
+	ownSourceARN  = lazy.Regexp(`^(arn:([^: ]*:){4})?` + mentionForm + `([/:]\S*)?$`)
+)
+
+func (c Condition) requiresOwnSource() bool {
+	return ownSourceTest().MatchString(c.Test) && len(c.Values) == 1 && ownSourceARN().MatchString(c.Values[0])
+}
 
 // isWiring reports whether the change only lets a service call on behalf of the template's own resource, as an API calls its function.
 // Who may reach that resource is judged where that is set.
@@ -111,7 +118,7 @@ func (c Change) isWiring() bool {
 	isNoService := func(principal string) bool { return !strings.HasSuffix(principal, ".amazonaws.com") }
 	forServices := len(c.Principals) > 0 && !slices.ContainsFunc(c.Principals, isNoService)
 	grants := c.Kind == Statement && !c.Deny && !c.Removed
-	return grants && forServices && slices.ContainsFunc(strings.Split(c.Condition, " and "), ownSource().MatchString)
+	return grants && forServices && slices.ContainsFunc(c.Conditions(), Condition.requiresOwnSource)
 }
 
 // key is equal for two changes about the same access, wherever the template declares it, and whether it comes or goes.

@@ -5,6 +5,8 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
+
+	"reclaim/engine/support/lists"
 )
 
 // A statement for every principal is public unless a condition limits it to known callers. This file follows S3's definition of a
@@ -27,25 +29,22 @@ var matchingOperators = []string{"", "arnequals", "arnlike", "bool", "ipaddress"
 
 // LimitsCallers reports whether the change's condition keeps unknown callers out.
 func (c Change) LimitsCallers() bool {
-	return slices.ContainsFunc(strings.Split(c.Condition, " and "), limitsCallers)
+	return slices.ContainsFunc(c.Conditions(), Condition.limitsCallers)
 }
 
-// limitsCallers reports whether one condition, such as "ArnLike aws:SourceArn = a or b", holds only for known callers.
-func limitsCallers(condition string) bool {
-	test, values, _ := strings.Cut(strings.ToLower(condition), " = ")
-	operator, key, hasOperator := strings.Cut(test, " ")
-	if !hasOperator {
-		operator, key = "", test
-	}
-	if values == "" || !slices.Contains(matchingOperators, strings.TrimPrefix(operator, "foranyvalue:")) {
+// limitsCallers reports whether the condition holds only for known callers.
+func (c Condition) limitsCallers() bool {
+	operator, key := c.operatorAndKey()
+	alternatives := lists.Map(c.Values, strings.ToLower)
+	hasValues := strings.Join(alternatives, "") != ""
+	if !hasValues || !slices.Contains(matchingOperators, strings.TrimPrefix(operator, "foranyvalue:")) {
 		return false
 	}
-	alternatives := strings.Split(values, " or ")
 	switch {
 	case key == "aws:sourceip":
 		return !slices.ContainsFunc(alternatives, isWideRange)
 	case key == "elasticfilesystem:accessedviamounttarget": // Only the file system's VPC reaches a mount target.
-		return values == "true"
+		return slices.Equal(alternatives, []string{"true"})
 	case key == "condition": // An event bus policy has the operator, the key and the value in one property.
 		return slices.Contains(alternatives, "aws:principalorgid")
 	default:

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lazy"
+	"reclaim/engine/support/lists"
 )
 
 // Policy reads the policy documents at or below Path, as objects or as JSON texts. A statement alone counts as a document.
@@ -150,7 +151,7 @@ func (p Policy) statementOf(r Resource, source value.Value, holder string) state
 	}
 	condition := source.Get("Condition")
 	if condition.Kind() != value.Object {
-		s.conditions = texts(condition)
+		s.conditions = lists.Map(texts(condition), func(text string) Condition { return Condition{Test: text} })
 	}
 	for _, operator := range condition.Fields().Keys() {
 		keys := condition.Get(operator)
@@ -172,12 +173,12 @@ func patterns(listed, excepted []string) []string {
 	return unnamed()
 }
 
-func (r Resource) condition(test string, values value.Value) string {
+func (r Resource) condition(test string, values value.Value) Condition {
 	named := texts(values)
 	for i := range named {
 		named[i] = r.Aliases.mention(named[i])
 	}
-	return test + " = " + strings.Join(set(named), " or ")
+	return Condition{Test: test, Values: lists.Or(set(named), []string{""})}
 }
 
 // Grant reads a resource whose params are the parts of one statement, as those of a function's permission are.

@@ -17,6 +17,7 @@ const (
 	Limited     Reach = iota // nothing that is listed below
 	Powerful                 // the subject gets all actions of a service, or can raise its own permissions
 	ToOutsiders              // another account gets access, or the users of an identity provider do
+	ToAnyTenant              // every customer of an identity provider may get access, such as any repository on GitHub
 	ToEveryone
 )
 
@@ -25,10 +26,12 @@ const (
 func (c Change) Reach(account string) Reach {
 	isBroad := c.Broad && c.Opens()
 	isOfIdentity := c.Kind == Attachment || (c.Kind == Statement && len(c.Principals) == 0)
-	_, isFederated := c.Federation()
+	federation, isFederated := c.Federation()
 	switch {
 	case isBroad && !isOfIdentity:
 		return ToEveryone
+	case isFederated && federation.mayAdmitAnyTenant:
+		return ToAnyTenant
 	case isFederated, len(c.OtherAccounts(account)) > 0:
 		return ToOutsiders
 	case isBroad, len(c.Escalations()) > 0:
@@ -88,7 +91,12 @@ type Federation struct {
 	// AnySubject is set if the trust is known to accept every subject of an OIDC provider. A trust without a readable
 	// condition is not, because a condition that a custom resource computes leaves no trace in a Change.
 	AnySubject bool
+
+	mayAdmitAnyTenant bool // no subject is required, or a pattern leaves the subject's owner open
 }
+
+// anyOwner matches a subject whose pattern begins with a wildcard, or does so after the prefix of GitHub or GitLab.
+var anyOwner = lazy.Regexp(`^(repo:|project_path:)?\*`)
 
 // identityPools issues tokens for the Cognito identity pools of all accounts.
 const identityPools = "cognito-identity.amazonaws.com"
@@ -117,16 +125,17 @@ func (c Change) Federation() (f Federation, ok bool) {
 	}
 	f.Subjects = c.requiredValues(func(key string) bool { return strings.HasSuffix(key, ":sub") })
 	f.AnySubject = isOIDC && c.Condition != "" && len(f.Subjects) == 0
+	limitsOwner := len(f.Subjects) > 0 && !slices.ContainsFunc(f.Subjects, anyOwner().MatchString)
+	f.mayAdmitAnyTenant = isOIDC && !limitsOwner
 	return f, len(f.Providers) > 0
 }
 
 // requiredValues returns the values that the condition compares some keys with. isKey gets a key in lower case.
 func (c Change) requiredValues(isKey func(string) bool) (required []string) {
-	for condition := range strings.SplitSeq(c.Condition, " and ") {
-		test, values, _ := strings.Cut(condition, " = ")
-		operator, key, _ := strings.Cut(strings.ToLower(test), " ")
+	for _, condition := range c.Conditions() {
+		operator, key := condition.operatorAndKey()
 		if isKey(key) && !strings.Contains(operator, "not") {
-			required = append(required, strings.Split(values, " or ")...)
+			required = append(required, condition.Values...)
 		}
 	}
 	return required

@@ -12,8 +12,8 @@ import (
 type statement struct {
 	subject                        string
 	deny                           bool
-	actions, resources, principals []string // patterns; never empty
-	conditions                     []string // all must hold
+	actions, resources, principals []string    // patterns; never empty
+	conditions                     []Condition // all must hold
 }
 
 // except begins the pattern of a NotAction, NotResource or NotPrincipal.
@@ -63,10 +63,11 @@ func (s statement) missingFrom(others []statement, removed bool) []Change {
 func (s statement) missingActions(others []statement, principal, resource string) (covered, uncovered []string) {
 	var listed, included []string
 	for _, o := range others {
-		if slices.Contains(o.principals, principal) && slices.Contains(o.resources, resource) && slices.Equal(o.conditions, s.conditions) {
+		asksTheSame := slices.EqualFunc(o.conditions, s.conditions, Condition.equal)
+		if asksTheSame && slices.Contains(o.principals, principal) && slices.Contains(o.resources, resource) {
 			listed = append(listed, o.actions...)
 		}
-		asksNoMore := !slices.ContainsFunc(o.conditions, func(c string) bool { return !slices.Contains(s.conditions, c) })
+		asksNoMore := !slices.ContainsFunc(o.conditions, func(c Condition) bool { return !slices.ContainsFunc(s.conditions, c.equal) })
 		if asksNoMore && anyMatches(o.principals, principal) && anyMatches(o.resources, resource) {
 			included = append(included, lists.Map(o.actions, strings.ToLower)...)
 		}
@@ -86,7 +87,7 @@ func (s statement) missingActions(others []statement, principal, resource string
 // part describes some of the statement's actions for one principal and one resource.
 func (s statement) part(principal, resource string, actions []string, removed, covered bool) Change {
 	c := Change{Area: Permissions, Kind: Statement, Effect: effectOf(removed, s.deny, covered), Subject: s.subject,
-		Removed: removed, Deny: s.deny, Actions: actions, Condition: strings.Join(s.conditions, " and ")}
+		Removed: removed, Deny: s.deny, Actions: actions, Condition: FormatConditions(s.conditions)}
 	if principal != "" {
 		c.Principals = []string{principal}
 	}

@@ -2,7 +2,6 @@ package exposure
 
 import (
 	"slices"
-	"strings"
 
 	"reclaim/engine/support/lists"
 )
@@ -42,10 +41,6 @@ func (c Change) stillAllowed(standing []Change) []string {
 }
 
 func (c Change) statement() statement {
-	s := statement{subject: c.Subject, deny: c.Deny, actions: c.Actions,
-		resources: patterns(c.Resources, nil), principals: patterns(c.Principals, nil)}
-	if c.Condition != "" {
-		s.conditions = strings.Split(c.Condition, " and ")
-	}
-	return s
+	return statement{subject: c.Subject, deny: c.Deny, actions: c.Actions,
+		resources: patterns(c.Resources, nil), principals: patterns(c.Principals, nil), conditions: c.Conditions()}
 }

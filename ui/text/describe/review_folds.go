@@ -181,7 +181,7 @@ func openedBy(parts []*Entry) string {
 	widest := exposure.Powerful
 	for _, part := range parts {
 		switch {
-		case part.reach == exposure.ToOutsiders:
+		case part.reach == exposure.ToOutsiders, part.reach == exposure.ToAnyTenant:
 			forOutsiders = append(forOutsiders, part.accessRow())
 		case other == "", part.reach >= widest:
 			other = cmp.Or(part.accessRow(), other)
