@@ -138,6 +138,7 @@ var (
 	QuoteNotClosed     = define("template.quote-not-closed", "not YAML: the quote that opens here is not closed")
 	TooDeep            = define("template.too-deep", "nested more than %1 levels deep")
 	AnchorInItself     = define("template.anchor-in-itself", "the anchor %1 contains itself")
+	TooManyValues      = define("template.too-many-values", "the template has about %1 values, but the limit is %2")
 	TooManyAliases     = define("template.too-many-aliases", "the YAML aliases expand to more than %1 values")
 	KeyWantsText       = define("template.key-wants-text", "a key must be a string")
 	MergeKey           = define("template.merge-key", "YAML merge keys (<<) are not supported")

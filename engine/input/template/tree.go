@@ -13,8 +13,9 @@ import (
 
 // Bounds of the tree. CloudFormation's own limits are far below.
 const (
-	maxDepth   = 128     // levels of nesting
-	maxAliased = 100_000 // values that YAML aliases may add
+	maxDepth   = 128       // levels of nesting
+	maxValues  = 2_000_000 // in one file, by estimateValues; each takes about 200 bytes of memory
+	maxAliased = 100_000   // values that YAML aliases may add
 )
 
 // op is what a node stands for. The order matters: all from opRef on are functions, and all from opAnd on give a condition.

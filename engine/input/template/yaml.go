@@ -26,7 +26,12 @@ func (p *parser) read(src []byte) *node {
 	}
 	var root *node
 	namedJSON := strings.HasSuffix(p.path, ".json") && !p.stored
-	if namedJSON || (head[0] == '{' && json.Valid(src)) {
+	isJSON := namedJSON || (head[0] == '{' && json.Valid(src))
+	if values := estimateValues(src, isJSON); values > maxValues {
+		p.failAt(1, 1, "", words.HintSplitStack, words.TooManyValues.With(values, maxValues))
+		return nil
+	}
+	if isJSON {
 		root = p.readJSON(src)
 	} else {
 		root = p.readYAML(src)
@@ -36,6 +41,18 @@ func (p *parser) read(src []byte) *node {
 		return nil
 	}
 	return root
+}
+
+// estimateValues returns roughly how many values a file has, without parsing it. The YAML library builds its whole tree
+// first, so a count during the parse would come too late. A value follows a comma or an opening bracket, or in YAML
+// starts a line.
+func estimateValues(src []byte, isJSON bool) int {
+	count := func(text string) int { return bytes.Count(src, []byte(text)) }
+	inBrackets := count(",") + count("[") + count("{")
+	if isJSON {
+		return inBrackets
+	}
+	return max(inBrackets, count("\n"))
 }
 
 func (p *parser) readYAML(src []byte) *node {
