@@ -28,7 +28,7 @@ func withParameters[T any](ctx context.Context, s *session, try func() (T, error
 		if answer == "" {
 			return result, cmp.Or(askErr, err)
 		}
-		s.app.Selector.Supply(missing, answer)
+		s.app.Selector.Binder.Supply(missing, answer)
 		asked = missing.Name
 	}
 }
@@ -51,7 +51,7 @@ func asking[T any](ctx context.Context, s *session, makePlan func() (T, error)) 
 	if err := s.require(ctx, question, "yes", err); err != nil {
 		return made, err
 	}
-	if err := s.app.Selector.AllowTransform(); err != nil {
+	if err := s.app.Selector.Binder.AllowTransform(); err != nil {
 		return made, err
 	}
 	return withParameters(ctx, s, makePlan)

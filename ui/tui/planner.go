@@ -221,7 +221,7 @@ func movesOf(stacks []*stackPlan) (values []string) {
 
 func (s *planScreen) askParameter(missing prepare.ParameterError) {
 	f := s.ask(missing.Name+": ", "plan", func(text string) bool {
-		s.app.Selector.Supply(missing, text)
+		s.app.Selector.Binder.Supply(missing, text)
 		s.refresh()
 		return true
 	})
@@ -239,7 +239,7 @@ func (consentError) Error() string {
 func (s *planScreen) askConsent(consent consentError) {
 	q := &question{title: "Expand the macros?", verb: "allow", refusal: s.waiting, dangers: paragraphs(consent.question)}
 	q.yes = func() {
-		allow := func(context.Context) (struct{}, error) { return struct{}{}, s.app.Selector.AllowTransform() }
+		allow := func(context.Context) (struct{}, error) { return struct{}{}, s.app.Selector.Binder.AllowTransform() }
 		load(&s.view, "saving your approval", allow, func(struct{}) { s.refresh() })
 	}
 	s.confirm(q)

@@ -187,7 +187,7 @@ func (v *exportSurvey) takeSecrets() error {
 			question = obstacle
 		}
 		if !v.dryRun {
-			return v.selector.AskFor(&s.Target, p, question)
+			return v.selector.Binder.AskFor(&s.Target, p, question)
 		}
 		v.lacking[p.Name] = obstacle
 	}

@@ -89,7 +89,7 @@ func (ho *Handover) openReview(ctx context.Context, step *ReviewStep, m *prepare
 			request.Protected = &t.CDK.Protected
 			request.StartsAgain = true
 		}
-		offline := ho.selector.OfflineBinding(t)
+		offline := ho.selector.Binder.OfflineBinding(t)
 		request.Given = template.Binding{Parameters: t.Params.Values, Tags: t.Tags(), Assets: offline.Assets,
 			MayBeEmpty: offline.MayBeEmpty, Synthesized: offline.Synthesized}
 	}
@@ -184,10 +184,10 @@ func (ho *Handover) reviewedTarget(ctx context.Context, m *prepare.Member) (*pre
 	if err != nil {
 		return nil, err
 	}
-	if err := ho.selector.LoadTemplate(t); err != nil {
+	if err := ho.selector.Binder.LoadTemplate(t); err != nil {
 		return nil, t.Relabel(err)
 	}
-	return t, ho.selector.RouteTarget(ctx, t)
+	return t, ho.selector.Binder.RouteTarget(ctx, t)
 }
 
 // Compare reads the live resources, and returns a new Review whose forecasts take them into account. It does not change

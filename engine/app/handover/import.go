@@ -238,18 +238,18 @@ func (ho *Handover) bindImport(ctx context.Context, im *Import) (err error) {
 	if err := t.Params.Import(t.Template.Parameters(), stacks[0].Parameters, ho.Getenv, im.FlagPrefix); err != nil {
 		return err
 	}
-	if _, err := ho.selector.CheckTemplate(ctx, t); err != nil {
+	if _, err := ho.selector.Binder.CheckTemplate(ctx, t); err != nil {
 		return err
 	}
 	// Record no repository for the stack, because the saved template is only a stand-in for the user's source.
-	source := planner.Source{BesideStore: ho.selector.SourceOf(ctx, w, fileutil.Absolute(t.File)).BesideStore}
+	source := planner.Source{BesideStore: prepare.SourceOf(ctx, ho.Workspace, w, fileutil.Absolute(t.File)).BesideStore}
 	im.survey.Files = im.Files
 	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.Params.Values)), Tags: t.StoredTags()}
 	runs, err := ho.Runs(ctx, w.ID)
 	if err != nil {
 		return err
 	}
-	im.survey.Graph, err = ho.selector.BindOnline(ctx, w, t, ho.selector.Binding(t, w.ID.Scope), runs)
+	im.survey.Graph, err = ho.selector.Binder.BindOnline(ctx, w, t, ho.selector.Binder.Binding(t, w.ID.Scope), runs)
 	return err
 }
 

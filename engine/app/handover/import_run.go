@@ -139,7 +139,7 @@ func (ho *Handover) linkToOwnTemplate(ctx context.Context, im *Import) {
 		p.Template.Path = s.Template
 		p.Basis.CDK = record.CDK{Stack: s.Name, Rerun: hasApp && len(s.Assembly.Context) == 0}
 	}
-	source := ho.selector.SourceOf(ctx, im.opened, p.Template.Path)
+	source := prepare.SourceOf(ctx, ho.Workspace, im.opened, p.Template.Path)
 	p.Basis.Template = source.BesideStore
 	if p.Template.Path != saved {
 		p.Basis.Repository = source.Repository()

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 
 	"reclaim/engine/app/workspace"
@@ -19,17 +18,25 @@ import (
 	"reclaim/engine/words"
 )
 
+// A Binder loads a target's template with its settings and parameters, and evaluates it into a resource graph.
+type Binder struct {
+	*workspace.Workspace
+	*sourceReporter
+
+	supplied sync.Map // parameterKey → value
+}
+
 // LoadTemplate parses the target's template, and merges in its settings and parameters. It reports only syntax errors
 // in the template; binding reports the other problems.
-func (sl *Selector) LoadTemplate(t *Target) (err error) {
+func (bd *Binder) LoadTemplate(t *Target) (err error) {
 	if err := t.joinAssembly(); err != nil {
 		return err
 	}
-	if err := sl.joinCDKSettings(t); err != nil {
+	if err := bd.joinCDKSettings(t); err != nil {
 		return err
 	}
 	t.File = serverless.StateIn(t.File)
-	sl.readsTemplate(t)
+	bd.readsTemplate(t)
 	if err := cmp.Or(t.checkBuildExists(), t.checkPackageExists()); err != nil {
 		return err
 	}
@@ -40,112 +47,88 @@ func (sl *Selector) LoadTemplate(t *Target) (err error) {
 	if err := t.checkNotServiceConfig(err); err != nil {
 		return err
 	}
-	sl.maskSecretsIn(t, t.Template)
-	t.project, err = sl.Project()
+	bd.maskSecretsIn(t, t.Template)
+	t.project, err = bd.Project()
 	if err != nil {
 		return err
 	}
-	if err := sl.joinPackage(t); err != nil {
+	if err := bd.joinPackage(t); err != nil {
 		return err
 	}
 	t.listedTags = t.project.Tags(t.Name)
 	t.listSAMParameters()
-	variables, err := t.Params.Merge(t.Template.Parameters(), sl.Getenv)
+	variables, err := t.Params.Merge(t.Template.Parameters(), bd.Getenv)
 	for _, name := range t.Params.FromEnvironment { // An error may quote a value before any plan has it.
-		sl.Mask.Suspect(t.Params.Values[name])
+		bd.Mask.Suspect(t.Params.Values[name])
 	}
 	if len(variables) > 0 {
-		sl.TellOnce(words.UsingVariables.With(workspace.ShortList(variables)))
+		bd.TellOnce(words.UsingVariables.With(workspace.ShortList(variables)))
 	}
-	for _, warning := range t.Params.Warnings(t.Template.Parameters(), sl.Getenv) {
-		sl.Tell(warning)
+	for _, warning := range t.Params.Warnings(t.Template.Parameters(), bd.Getenv) {
+		bd.Tell(warning)
 	}
-	sl.recallParameters(t)
+	bd.recallParameters(t)
 	return err
 }
 
-// Validate checks a template without calling AWS or requiring parameter values. It returns the file's name and its
-// resource graph.
-func (sl *Selector) Validate(ctx context.Context, m *Member) (file string, g *template.Graph, err error) {
-	t, err := sl.ResolveTarget(ctx, m.Request)
-	if err != nil {
-		return "", nil, err
-	}
-	g, err = sl.BindOffline(t)
-	if err == nil {
-		sl.checkMovedTargets(t)
-		sl.warnOfStrayGuardsOffline(ctx, t)
-		sl.warnOfIdleTypes(t, g)
-		sl.warnOfSettingsNearTemplate(t.Name, t.File)
-		err = sl.checkListedPatterns(t)
-	}
-	problems, _ := errors.AsType[template.Problems](err)
-	for _, typ := range sl.Types.Outdated(err) {
-		if slices.ContainsFunc(problems, func(p template.Problem) bool { return p.Type == typ && p.Kind == template.UnsupportedType }) {
-			sl.Tell(words.TypeNotOffline.With(typ))
-		}
-	}
-	return t.File, g, t.Relabel(err)
-}
-
 // BindOffline loads a template and binds it without calling AWS. Parameters may lack values.
-func (sl *Selector) BindOffline(t *Target) (*template.Graph, error) {
-	if err := sl.LoadTemplate(t); err != nil {
+func (bd *Binder) BindOffline(t *Target) (*template.Graph, error) {
+	if err := bd.LoadTemplate(t); err != nil {
 		return nil, err
 	}
-	in := sl.OfflineBinding(t)
+	in := bd.OfflineBinding(t)
 	in.MayLackParameters = true
 	return t.Template.Bind(in)
 }
 
 // OpenTemplate loads a template, opens its stack, and binds the template to that stack. It checks the template first,
 // so that a template which fails that check does not create a store.
-func (sl *Selector) OpenTemplate(ctx context.Context, t *Target) (w *workspace.Stack, err error) {
-	defer func() { err = sl.askable(t, t.Relabel(err)) }()
+func (bd *Binder) OpenTemplate(ctx context.Context, t *Target) (w *workspace.Stack, err error) {
+	defer func() { err = bd.askable(t, t.Relabel(err)) }()
 	var ahead sync.WaitGroup
 	defer ahead.Wait()
 	ahead.Go(func() { // no migration, because the template may still turn out to be invalid
-		if st, err := sl.StoreWith(workspace.StoreOptions{AsItIs: true}); err == nil {
+		if st, err := bd.StoreWith(workspace.StoreOptions{AsItIs: true}); err == nil {
 			optional.Step(st.ReadAhead(ctx, t.Name))
 		}
 	})
-	if err := sl.LoadTemplate(t); err != nil {
+	if err := bd.LoadTemplate(t); err != nil {
 		return nil, err
 	}
 	if t.storeErr != nil {
 		return nil, t.storeErr
 	}
-	if err := sl.RouteTarget(ctx, t); err != nil {
+	if err := bd.RouteTarget(ctx, t); err != nil {
 		return nil, err
 	}
-	graph, err := sl.CheckTemplate(ctx, t)
+	graph, err := bd.CheckTemplate(ctx, t)
 	if err == nil && t.Basis == nil {
-		_, err = sl.CreateStore(false)
+		_, err = bd.CreateStore(false)
 	}
 	if err != nil {
 		return nil, err
 	}
-	w, err = sl.OpenNamed(ctx, t.Name, t.FallbackRegion(), sl.typesOf(t))
+	w, err = bd.OpenNamed(ctx, t.Name, t.FallbackRegion(), bd.typesOf(t))
 	if err != nil {
 		return nil, err
 	}
 	w.Graph = graph
 	w.Earlier = t.earlier
-	if err := sl.bindToStack(ctx, w, t); err != nil {
-		return w, sl.blameUndeployed(ctx, t, err)
+	if err := bd.bindToStack(ctx, w, t); err != nil {
+		return w, bd.blameUndeployed(ctx, t, err)
 	}
-	sl.ShowToTracer(ctx, w)
-	sl.readsContents(w.Graph)
+	bd.ShowToTracer(ctx, w)
+	bd.readsContents(w.Graph)
 	return w, nil
 }
 
 // CheckTemplate binds a template before its account and Region are known, to find errors early. It returns a nil graph
 // and no error if the template binds only with the last deploy's parameters.
-func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Graph, error) {
+func (bd *Binder) CheckTemplate(ctx context.Context, t *Target) (*template.Graph, error) {
 	bind := func(t *Target) (*template.Graph, error) {
-		graph, err := t.Template.Bind(sl.OfflineBinding(t))
-		if sl.fetchSchemas(ctx, t, sl.Types.Outdated(err)) {
-			return t.Template.Bind(sl.OfflineBinding(t))
+		graph, err := t.Template.Bind(bd.OfflineBinding(t))
+		if bd.fetchSchemas(ctx, t, bd.Types.Outdated(err)) {
+			return t.Template.Bind(bd.OfflineBinding(t))
 		}
 		return graph, err
 	}
@@ -155,7 +138,7 @@ func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Gra
 	}
 	// Migrate an older store only if the template may need parameter values from it.
 	mayLack := slices.ContainsFunc(t.Template.Parameters(), func(p template.Parameter) bool { return t.Params.MayKeep(p) && !p.Default.IsSet() })
-	_, storeErr := sl.StoreWith(workspace.StoreOptions{AsItIs: !mayLack})
+	_, storeErr := bd.StoreWith(workspace.StoreOptions{AsItIs: !mayLack})
 	if mayLack && errors.Is(storeErr, record.ErrOlder) {
 		return nil, storeErr
 	}
@@ -163,15 +146,15 @@ func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Gra
 		return nil, err
 	}
 	// The account is not known yet, so try the stored parameters of each stack with this name.
-	sameNamed, storeErr := sl.StacksNamed(ctx, t.Name)
+	sameNamed, storeErr := bd.StacksNamed(ctx, t.Name)
 	if storeErr != nil {
 		return nil, storeErr
 	}
 	for _, id := range sameNamed {
 		candidate := *t
-		runs, storeErr := sl.Runs(ctx, id)
+		runs, storeErr := bd.Runs(ctx, id)
 		if storeErr == nil {
-			_, storeErr = sl.KeepParameters(ctx, id, runs, &candidate)
+			_, storeErr = bd.KeepParameters(ctx, id, runs, &candidate)
 		}
 		if record.SkipDamaged(storeErr) != nil {
 			return nil, storeErr
@@ -189,35 +172,35 @@ func (sl *Selector) CheckTemplate(ctx context.Context, t *Target) (*template.Gra
 
 // OfflineBinding returns the inputs for binding a target's template without calling AWS. The account and Region stay
 // unknown.
-func (sl *Selector) OfflineBinding(t *Target) template.Binding {
+func (bd *Binder) OfflineBinding(t *Target) template.Binding {
 	var scope resource.Scope
-	if types := sl.typesOf(t); len(types) > 0 && sl.Types.AllLocal(types) {
-		scope = sl.LocalScope()
+	if types := bd.typesOf(t); len(types) > 0 && bd.Types.AllLocal(types) {
+		scope = bd.LocalScope()
 	}
-	return sl.Binding(t, scope)
+	return bd.Binding(t, scope)
 }
 
 // maskSecretsIn keeps the passwords and keys in one of a target's templates out of the errors in a CI log.
-func (sl *Selector) maskSecretsIn(t *Target, parsed *template.Template) {
-	sl.Mask.SuspectPasswordsIn(parsed)
-	sl.Mask.SuspectResolvedIn(parsed)
+func (bd *Binder) maskSecretsIn(t *Target, parsed *template.Template) {
+	bd.Mask.SuspectPasswordsIn(parsed)
+	bd.Mask.SuspectResolvedIn(parsed)
 	if t.CDK != nil {
-		sl.Mask.SuspectKeysIn(parsed)
+		bd.Mask.SuspectKeysIn(parsed)
 	}
 }
 
 // Binding returns the inputs, such as parameters, tags and schemas, for binding a target's template in an account and
 // Region.
-func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
+func (bd *Binder) Binding(t *Target, scope resource.Scope) template.Binding {
 	in := template.Binding{
 		Stack:      t.Name,
 		Scope:      scope,
 		Parameters: t.Params.Values,
 		Tags:       t.Tags(),
-		Schemas:    sl.Types.Lookup,
-		Known:      sl.Types.Names,
-		Refused:    sl.Types.Refused,
-		OnNested:   func(nested *template.Template) { sl.maskSecretsIn(t, nested) },
+		Schemas:    bd.Types.Lookup,
+		Known:      bd.Types.Names,
+		Refused:    bd.Types.Refused,
+		OnNested:   func(nested *template.Template) { bd.maskSecretsIn(t, nested) },
 	}
 	if c := t.samGuards(); c != nil {
 		in.CodeGuards = c.Code
@@ -230,28 +213,28 @@ func (sl *Selector) Binding(t *Target, scope resource.Scope) template.Binding {
 		in.MayBeEmpty = true
 		in.Synthesized = true
 	} else {
-		in.Reading = sl.noteReading
+		in.Reading = bd.noteReading
 	}
 	return in
 }
 
 // typesOf returns the resource types that determine whether the stack needs an AWS connection. It adds an AWS type for
 // a CDK stack, which needs a connection even if it is empty.
-func (sl *Selector) typesOf(t *Target) []string {
+func (bd *Binder) typesOf(t *Target) []string {
 	if t.CDK != nil {
-		return append(t.Template.Types(), sl.Types.AnyCloudType()...)
+		return append(t.Template.Types(), bd.Types.AnyCloudType()...)
 	}
 	return t.Template.Types()
 }
 
 // bindToStack loads the stack's runs, and its previous parameters and tags. It then binds the template again if those
 // values, the scope or any lookups can change the graph.
-func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Target) error {
+func (bd *Binder) bindToStack(ctx context.Context, w *workspace.Stack, t *Target) error {
 	if t.recorded.Name != "" && t.recorded != w.ID { // Do not duplicate a recorded stack in another account or Region.
 		return workspace.WrongScope(t.recorded, w.ID.Scope)
 	}
 	var err error
-	t.runs, err = sl.Runs(ctx, w.ID)
+	t.runs, err = bd.Runs(ctx, w.ID)
 	if err != nil {
 		return err
 	}
@@ -260,11 +243,11 @@ func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Targ
 	}
 	t.reminders = nil
 	if len(t.runs) == 0 {
-		sl.warnOfSameName(ctx, w.ID, t)
+		bd.warnOfSameName(ctx, w.ID, t)
 	}
-	sl.warnOfSettingsNearTemplate(w.ID.Name, t.File)
-	sl.warnOfSameFile(ctx, w.ID, t)
-	last, err := sl.KeepParameters(ctx, w.ID, t.runs, t)
+	bd.warnOfSettingsNearTemplate(w.ID.Name, t.File)
+	bd.warnOfSameFile(ctx, w.ID, t)
+	last, err := bd.KeepParameters(ctx, w.ID, t.runs, t)
 	if err := cmp.Or(err, t.Params.CheckSecrets(t.Template.Parameters(), last, w.Sealer)); err != nil {
 		return err
 	}
@@ -274,23 +257,23 @@ func (sl *Selector) bindToStack(ctx context.Context, w *workspace.Stack, t *Targ
 	if boundToScope && !keepsValues && len(w.Graph.Lookups) == 0 {
 		return nil
 	}
-	in := sl.Binding(t, w.ID.Scope)
-	in.Expand = sl.expand(ctx, w, t)
-	w.Graph, err = sl.BindOnline(ctx, w, t, in, t.runs)
+	in := bd.Binding(t, w.ID.Scope)
+	in.Expand = bd.expand(ctx, w, t)
+	w.Graph, err = bd.BindOnline(ctx, w, t, in, t.runs)
 	if err != nil && len(t.Params.Kept) > 0 {
-		sl.Tell(words.ParametersKept.With(workspace.ShortList(t.Params.Kept)))
+		bd.Tell(words.ParametersKept.With(workspace.ShortList(t.Params.Kept)))
 	}
 	return err
 }
 
 // BindOnline binds a template with the values that it looks up. It fetches the schemas that the offline check did not
 // ask for, such as that of a resource whose condition depends on the Region.
-func (sl *Selector) BindOnline(ctx context.Context, w *workspace.Stack, t *Target, in template.Binding,
+func (bd *Binder) BindOnline(ctx context.Context, w *workspace.Stack, t *Target, in template.Binding,
 	runs []record.Execution) (*template.Graph, error) {
-	graph, err := planner.Bind(ctx, sl.PlanEnv(w), t.Template, in, w.ID, runs, t.Basis)
-	fetched := sl.fetchSchemas(ctx, t, sl.Types.Outdated(err))
+	graph, err := planner.Bind(ctx, bd.PlanEnv(w), t.Template, in, w.ID, runs, t.Basis)
+	fetched := bd.fetchSchemas(ctx, t, bd.Types.Outdated(err))
 	if fetched {
-		return planner.Bind(ctx, sl.PlanEnv(w), t.Template, in, w.ID, runs, t.Basis)
+		return planner.Bind(ctx, bd.PlanEnv(w), t.Template, in, w.ID, runs, t.Basis)
 	}
 	return graph, err
 }
@@ -309,27 +292,4 @@ func (t *Target) Relabel(err error) error {
 		}
 	}
 	return problems
-}
-
-// fetchSchemas asks AWS for current schemas, and reports whether any was new.
-func (sl *Selector) fetchSchemas(ctx context.Context, t *Target, types []string) (updated bool) {
-	if len(types) == 0 {
-		return false
-	}
-	ctx, cancel := context.WithTimeout(ctx, workspace.SchemaTimeout)
-	defer cancel()
-	var cloud workspace.Cloud
-	listed, err := sl.Listed(t.Name)
-	if err == nil {
-		cloud, err = sl.OpenCloudOf(ctx, t.Name, listed, t.region, types)
-	}
-	for i := 0; err == nil && i < len(types); i++ {
-		var learned bool
-		learned, err = cloud.Learn(ctx, types[i])
-		updated = updated || learned
-	}
-	if err != nil {
-		sl.Tell(words.TypeSchemasUnread.With(strings.Join(types, ", "), err))
-	}
-	return updated
 }

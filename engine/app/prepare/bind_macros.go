@@ -16,26 +16,26 @@ import (
 )
 
 // expander returns the stack's macro expander, or nil for a local stack.
-func (sl *Selector) expander(w *workspace.Stack) *macro.Expander {
+func (bd *Binder) expander(w *workspace.Stack) *macro.Expander {
 	if w.ID.Scope.IsLocal() {
 		return nil
 	}
 	return &macro.Expander{Service: w.Cloud.Macros, Scope: w.ID.Scope, Dir: filepath.Join(w.Store.Dir(), "macros"), Sealer: w.Sealer,
-		Owner: sl.Owner, Alive: sl.IsAlive, Now: sl.Now, Notify: sl.Tell, Results: map[string][]byte{}}
+		Owner: bd.Owner, Alive: bd.IsAlive, Now: bd.Now, Notify: bd.Tell, Results: map[string][]byte{}}
 }
 
 // CleanUpMacros deletes the temporary CloudFormation stacks that a killed process created to expand macros.
-func (sl *Selector) CleanUpMacros(ctx context.Context, w *workspace.Stack) {
-	if e := sl.expander(w); e != nil && !sl.ReadOnly {
+func (bd *Binder) CleanUpMacros(ctx context.Context, w *workspace.Stack) {
+	if e := bd.expander(w); e != nil && !bd.ReadOnly {
 		e.CleanUp(ctx)
 	}
 }
 
 // expand returns the function that expands a target's macros and collects the results in t.Expansions. It returns nil
 // for a local stack. It first calls CleanUpMacros.
-func (sl *Selector) expand(ctx context.Context, w *workspace.Stack, t *Target) func(template.Expansion) ([]byte, error) {
-	sl.CleanUpMacros(ctx, w)
-	e := sl.expander(w)
+func (bd *Binder) expand(ctx context.Context, w *workspace.Stack, t *Target) func(template.Expansion) ([]byte, error) {
+	bd.CleanUpMacros(ctx, w)
+	e := bd.expander(w)
 	if e == nil {
 		return nil
 	}
@@ -44,8 +44,8 @@ func (sl *Selector) expand(ctx context.Context, w *workspace.Stack, t *Target) f
 	e.Tags = t.Tags()
 	e.Frozen = t.Basis != nil // a saved plan keeps the results that were reviewed
 	e.Consent = func(macros string) error {
-		file, err := sl.Project() // The user may have allowed macros since the stack was opened.
-		if err != nil || sl.Asked.Transform || file.Transform {
+		file, err := bd.Project() // The user may have allowed macros since the stack was opened.
+		if err != nil || bd.Asked.Transform || file.Transform {
 			return err
 		}
 		return macroApprovalError{words.MacroConsent.With(macros, w.ID.Scope)}
@@ -65,13 +65,13 @@ func TransformQuestion(err error) (question string, ok bool) {
 }
 
 // AllowTransform saves the user's approval of macro expansion in reclaim.yaml.
-func (sl *Selector) AllowTransform() error {
-	sl.ReloadProject() // The file may have been edited while the question was shown.
-	defer sl.ReloadProject()
-	file, err := sl.Project()
+func (bd *Binder) AllowTransform() error {
+	bd.ReloadProject() // The file may have been edited while the question was shown.
+	defer bd.ReloadProject()
+	file, err := bd.Project()
 	if err != nil || file.Transform {
 		return err
 	}
-	sl.Tell(words.ConsentSaved.With(cmp.Or(fileutil.Relative(file.Path), project.FileName)))
+	bd.Tell(words.ConsentSaved.With(cmp.Or(fileutil.Relative(file.Path), project.FileName)))
 	return file.AllowTransform()
 }

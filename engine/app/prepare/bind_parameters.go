@@ -19,16 +19,16 @@ import (
 )
 
 // KeepParameters gives omitted parameters the values of a stack's last deploy, and returns that deploy's parameters.
-func (sl *Selector) KeepParameters(ctx context.Context, id record.StackID, runs []record.Execution, t *Target) (value.Map, error) {
+func (bd *Binder) KeepParameters(ctx context.Context, id record.StackID, runs []record.Execution, t *Target) (value.Map, error) {
 	declared := t.Template.Parameters()
 	if !slices.ContainsFunc(declared, t.Params.MayKeep) {
 		return nil, nil
 	}
-	basis, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, runs) })
+	basis, err := workspace.Read(ctx, bd.Workspace, func(v record.View) (record.Basis, error) { return plan.LastBasis(v, runs) })
 	if err != nil {
 		return nil, err
 	}
-	last, err := sl.decryptedParameters(ctx, id, basis.Parameters, basis)
+	last, err := bd.decryptedParameters(ctx, id, basis.Parameters, basis)
 	t.Params.Keep(declared, last)
 	return last, err
 }
@@ -37,8 +37,8 @@ func (sl *Selector) KeepParameters(ctx context.Context, id record.StackID, runs 
 // one stack never receives another stack's secret.
 type parameterKey struct{ stack, region, file, name string }
 
-func (sl *Selector) parameterKey(t *Target, name string) parameterKey {
-	return parameterKey{t.Name, cmp.Or(t.region, sl.Region, sl.ShellRegion()), fileutil.Absolute(t.File), name}
+func (bd *Binder) parameterKey(t *Target, name string) parameterKey {
+	return parameterKey{t.Name, cmp.Or(t.region, bd.Region, bd.ShellRegion()), fileutil.Absolute(t.File), name}
 }
 
 // ParameterError means that a plan needs a value that the user can be asked for.
@@ -64,27 +64,27 @@ func (e ParameterError) Unwrap() error { return e.error }
 func (e ParameterError) Stack() string { return e.key.stack }
 
 // AskFor returns the error that makes a UI ask for a parameter of a target.
-func (sl *Selector) AskFor(t *Target, p template.Parameter, why error) ParameterError {
-	return ParameterError{why, p, sl.parameterKey(t, p.Name)}
+func (bd *Binder) AskFor(t *Target, p template.Parameter, why error) ParameterError {
+	return ParameterError{why, p, bd.parameterKey(t, p.Name)}
 }
 
 // Supply records the value that the user entered for a ParameterError's parameter. The value is kept only in memory,
 // for later plans of this process.
-func (sl *Selector) Supply(e ParameterError, value string) { sl.supplied.Store(e.key, value) }
+func (bd *Binder) Supply(e ParameterError, value string) { bd.supplied.Store(e.key, value) }
 
 // forgetParameter drops a mistyped secret, so that the next attempt prompts for it again.
-func (sl *Selector) forgetParameter(t *Target, name string) {
-	sl.supplied.Delete(sl.parameterKey(t, name))
+func (bd *Binder) forgetParameter(t *Target, name string) {
+	bd.supplied.Delete(bd.parameterKey(t, name))
 }
 
 // recallParameters fills in omitted parameters with values that the user entered earlier in this process. In an
 // interactive UI, it also remembers the target's NoEcho values for later plans.
-func (sl *Selector) recallParameters(t *Target) {
+func (bd *Binder) recallParameters(t *Target) {
 	for _, p := range t.Template.Parameters() {
 		v, given := t.Params.Values[p.Name]
-		switch earlier, known := sl.supplied.Load(sl.parameterKey(t, p.Name)); {
-		case given && p.NoEcho && sl.StaysOpen:
-			sl.supplied.Store(sl.parameterKey(t, p.Name), v)
+		switch earlier, known := bd.supplied.Load(bd.parameterKey(t, p.Name)); {
+		case given && p.NoEcho && bd.StaysOpen:
+			bd.supplied.Store(bd.parameterKey(t, p.Name), v)
 		case known && t.Params.Omits(p.Name):
 			t.Params.Values[p.Name] = earlier.(string)
 			t.Params.Given = append(slices.Clip(t.Params.Given), p.Name+"="+t.Params.Values[p.Name]) // for suggested commands
@@ -94,41 +94,41 @@ func (sl *Selector) recallParameters(t *Target) {
 
 // askable converts an error about a missing parameter, or about an invalid value entered at a prompt, into a
 // ParameterError so that the UI can prompt. Other errors are returned unchanged.
-func (sl *Selector) askable(t *Target, err error) error {
+func (bd *Binder) askable(t *Target, err error) error {
 	if t.Template == nil {
 		return err
 	}
 	for _, p := range t.Template.Parameters() {
-		if sl.needsValue(t, p, err) {
-			return sl.AskFor(t, p, cmp.Or[error](err, words.SecretNeeded.With(p.Name)))
+		if bd.needsValue(t, p, err) {
+			return bd.AskFor(t, p, cmp.Or[error](err, words.SecretNeeded.With(p.Name)))
 		}
 	}
 	return err
 }
 
 // needsValue reports whether to ask the user for a parameter, after binding has ended with err.
-func (sl *Selector) needsValue(t *Target, p template.Parameter, err error) bool {
+func (bd *Binder) needsValue(t *Target, p template.Parameter, err error) bool {
 	_, given := t.Params.Values[p.Name]
 	if err == nil { // a UI that plans again must not let a secret fall back to its default
-		return sl.StaysOpen && !given && t.planned[p.Name].HasSensitive()
+		return bd.StaysOpen && !given && t.planned[p.Name].HasSensitive()
 	}
 	if needed, ok := errors.AsType[params.SecretNeededError](err); ok && needed.Name == p.Name {
 		return true
 	}
 	problems, _ := errors.AsType[template.Problems](err)
 	refused := slices.ContainsFunc(problems, func(x template.Problem) bool { return strings.TrimPrefix(x.Where, "Parameters.") == p.Name })
-	_, answeredBefore := sl.supplied.Load(sl.parameterKey(t, p.Name))
+	_, answeredBefore := bd.supplied.Load(bd.parameterKey(t, p.Name))
 	missing := !given && !p.Default.IsSet()
 	return refused && (answeredBefore || missing)
 }
 
 // decryptedParameters returns parameters with the decrypted values of basis.Encrypted added. A value that the store's
 // key cannot decrypt stays a hash, and the user must pass it again like a NoEcho value.
-func (sl *Selector) decryptedParameters(ctx context.Context, id record.StackID, parameters value.Map, basis record.Basis) (value.Map, error) {
+func (bd *Binder) decryptedParameters(ctx context.Context, id record.StackID, parameters value.Map, basis record.Basis) (value.Map, error) {
 	if len(basis.Encrypted) == 0 {
 		return parameters, nil
 	}
-	st, err := sl.Store()
+	st, err := bd.Store()
 	if err != nil {
 		return nil, err
 	}

@@ -16,31 +16,31 @@ import (
 
 // warnOfSameName warns if a new stack has the same name as a stack in another account or Region, because the user may
 // have chosen the wrong Region or profile.
-func (sl *Selector) warnOfSameName(ctx context.Context, stack record.StackID, t *Target) {
-	if other, found := sl.deployedNamesake(ctx, stack); found {
-		sl.warnAndRemind(t, words.NewStackOfSameName.With(stack, other, howToReach(other.Scope, stack.Scope)))
+func (bd *Binder) warnOfSameName(ctx context.Context, stack record.StackID, t *Target) {
+	if other, found := bd.deployedNamesake(ctx, stack); found {
+		bd.warnAndRemind(t, words.NewStackOfSameName.With(stack, other, howToReach(other.Scope, stack.Scope)))
 	}
 }
 
 // warnOfEmptyNamesake gives the same warning for the destroy of an empty stack, such as one that was only planned.
-func (sl *Selector) warnOfEmptyNamesake(ctx context.Context, stack record.StackID) {
-	if other, found := sl.deployedNamesake(ctx, stack); found && !sl.hasRecords(ctx, stack) {
-		sl.Tell(words.EmptyStackOfSameName.With(stack, other, howToReach(other.Scope, stack.Scope)))
+func (bd *Binder) warnOfEmptyNamesake(ctx context.Context, stack record.StackID) {
+	if other, found := bd.deployedNamesake(ctx, stack); found && !bd.hasRecords(ctx, stack) {
+		bd.Tell(words.EmptyStackOfSameName.With(stack, other, howToReach(other.Scope, stack.Scope)))
 	}
 }
 
 // deployedNamesake finds a stack with the same name in another account or Region that has resources.
-func (sl *Selector) deployedNamesake(ctx context.Context, stack record.StackID) (_ record.StackID, found bool) {
-	for _, id := range optional.Value(sl.StacksNamed(ctx, stack.Name)) {
-		if id != stack && sl.hasRecords(ctx, id) {
+func (bd *Binder) deployedNamesake(ctx context.Context, stack record.StackID) (_ record.StackID, found bool) {
+	for _, id := range optional.Value(bd.StacksNamed(ctx, stack.Name)) {
+		if id != stack && bd.hasRecords(ctx, id) {
 			return id, true
 		}
 	}
 	return record.StackID{}, false
 }
 
-func (sl *Selector) hasRecords(ctx context.Context, stack record.StackID) bool {
-	state := optional.Value(sl.Records(ctx, stack))
+func (bd *Binder) hasRecords(ctx context.Context, stack record.StackID) bool {
+	state := optional.Value(bd.Records(ctx, stack))
 	return len(state.Records)+len(state.Unreadable) > 0
 }
 
@@ -57,33 +57,33 @@ func howToReach(wanted, current resource.Scope) words.Message {
 
 // warnOfSameFile warns if a new stack would be named after its template file, although reclaim.yaml or the store
 // already has other stacks for that file.
-func (sl *Selector) warnOfSameFile(ctx context.Context, stack record.StackID, t *Target) {
+func (bd *Binder) warnOfSameFile(ctx context.Context, stack record.StackID, t *Target) {
 	if !t.namedByFile {
 		return
 	}
 	file := t.project
 	names := lists.Filter(file.Names(), func(name string) bool { return file.Stacks[name].Template == fileutil.Absolute(t.File) })
-	ids := optional.Value(sl.StackIDs(ctx))
+	ids := optional.Value(bd.StackIDs(ctx))
 	for _, id := range ids {
 		if id.Name == stack.Name || id.Scope != stack.Scope || slices.Contains(names, id.Name) {
 			continue
 		}
-		if last := optional.Value(sl.LastDeploy(ctx, id)); last.Template == fileutil.Absolute(t.File) {
+		if last := optional.Value(bd.LastDeploy(ctx, id)); last.Template == fileutil.Absolute(t.File) {
 			names = append(names, id.Name)
 		}
 	}
 	if len(names) == 0 {
 		return
 	}
-	if state := optional.Value(sl.Records(ctx, stack)); len(state.Records) == 0 {
-		sl.warnAndRemind(t, words.NewOfSameFile.With(stack.Name, workspace.ShortList(names)))
+	if state := optional.Value(bd.Records(ctx, stack)); len(state.Records) == 0 {
+		bd.warnAndRemind(t, words.NewOfSameFile.With(stack.Name, workspace.ShortList(names)))
 	}
 }
 
 // warnAndRemind shows a warning now, and keeps it for Reminders.
-func (sl *Selector) warnAndRemind(t *Target, warning words.Message) {
+func (bd *Binder) warnAndRemind(t *Target, warning words.Message) {
 	t.reminders = append(t.reminders, warning)
-	sl.Tell(warning)
+	bd.Tell(warning)
 }
 
 // Reminders returns the warnings to repeat directly above the question or the suggested command, because a long plan

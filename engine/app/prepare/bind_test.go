@@ -24,7 +24,7 @@ func TestAnInvalidTemplateDoesNotMigrateTheStore(t *testing.T) {
 			}
 			return nil, errMigrated
 		}}}
-	_, err := NewSelector(ws, stackinfo.New(ws)).OpenTemplate(t.Context(), &Target{File: filepath.Join(dir, "none.yaml"), Name: "none"})
+	_, err := NewSelector(ws, stackinfo.New(ws)).Binder.OpenTemplate(t.Context(), &Target{File: filepath.Join(dir, "none.yaml"), Name: "none"})
 	if err == nil || len(opened) != 1 || !opened[0].AsItIs || opened[0].ReadOnly || opened[0].Create {
 		t.Fatalf("the store was opened %+v, %v", opened, err)
 	}

@@ -104,7 +104,7 @@ func (sl *Selector) Synthesize(ctx context.Context, dir string, in command.Input
 		cdk.Offline = true
 		return sl.runApp(ctx, dir, &cdk, resource.Scope{}, nil)
 	}
-	routes, err := sl.newRouteChoice(settings, use)
+	routes, err := sl.Binder.newRouteChoice(settings, use)
 	if err != nil {
 		return nil, err
 	}
@@ -128,7 +128,7 @@ func (sl *Selector) readAssembly(ctx context.Context, dir string, in command.Inp
 	}
 	settings, err := sl.SettingsOf(dir)
 	if err == nil && settings != nil {
-		err = sl.routeAssembly(ctx, settings, all, use)
+		err = sl.Binder.routeAssembly(ctx, settings, all, use)
 	}
 	if err != nil {
 		return nil, err
@@ -225,19 +225,19 @@ func (pl *Planner) rerunApp(ctx context.Context, t *Target, c *Change, use Use) 
 
 // blameUndeployed adds a hint to a CDK stack's errors about missing imports. The hint lists the stack's dependencies
 // that are not deployed from this store, or that were exported to CloudFormation.
-func (sl *Selector) blameUndeployed(ctx context.Context, t *Target, err error) error {
+func (bd *Binder) blameUndeployed(ctx context.Context, t *Target, err error) error {
 	problems, _ := errors.AsType[template.Problems](err)
 	for i := range problems {
 		if t.CDK == nil || problems[i].Kind != template.MissingOutsideValue {
 			continue
 		}
 		undeployed := lists.Filter(t.CDK.Needs, func(s *assembly.Stack) bool {
-			return !slices.ContainsFunc(optional.Value(sl.StacksNamed(ctx, s.Name)), func(id record.StackID) bool {
-				last := optional.Value(sl.LastDeploy(ctx, id))
+			return !slices.ContainsFunc(optional.Value(bd.StacksNamed(ctx, s.Name)), func(id record.StackID) bool {
+				last := optional.Value(bd.LastDeploy(ctx, id))
 				return last.ID != ""
 			})
 		})
-		left := lists.Filter(undeployed, func(s *assembly.Stack) bool { return sl.IsLeftToCloudFormation(ctx, s.Name) })
+		left := lists.Filter(undeployed, func(s *assembly.Stack) bool { return bd.IsLeftToCloudFormation(ctx, s.Name) })
 		undeployed = lists.Filter(undeployed, func(s *assembly.Stack) bool { return !slices.Contains(left, s) })
 		switch {
 		case len(undeployed) > 0:

@@ -155,7 +155,7 @@ func (sl *Selector) lastStacksOf(ctx context.Context, cdk *assembly.App, caller 
 // deployedFrom returns the stacks that were last deployed from an app's output and with its context.
 func (sl *Selector) deployedFrom(ctx context.Context, cdk *assembly.App) (found []deployedStack) {
 	given := stackinfo.PrintableContext(cdk.Context, func(string) bool { return false })
-	for _, s := range optional.Value(sl.deployedFromFolder(ctx, cdk.Settings.OutputDir())) {
+	for _, s := range optional.Value(deployedFromFolder(ctx, sl.Workspace, cdk.Settings.OutputDir())) {
 		p := optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Load(v, s.last.Plan) }))
 		if p != nil && p.Template.App != nil && slices.Equal(p.Template.App.Context, given) {
 			s.path = p.Template.App.Stack
@@ -167,18 +167,18 @@ func (sl *Selector) deployedFrom(ctx context.Context, cdk *assembly.App) (found 
 
 // deployedFromFolder returns the stacks that were last deployed from an app's output folder, in any checkout. Their
 // path field is left empty. It neither creates nor migrates a store, because the app may still fail.
-func (sl *Selector) deployedFromFolder(ctx context.Context, outputDir string) (found []deployedStack, _ error) {
-	st, err := sl.StoreWith(workspace.StoreOptions{AsItIs: true})
+func deployedFromFolder(ctx context.Context, ws *workspace.Workspace, outputDir string) (found []deployedStack, _ error) {
+	st, err := ws.StoreWith(workspace.StoreOptions{AsItIs: true})
 	if err != nil {
 		return nil, workspace.SkipNoStore(err)
 	}
-	source := sl.SourceOf(ctx, &workspace.Stack{Store: st}, outputDir)
-	ids, err := sl.StackIDs(ctx)
+	source := SourceOf(ctx, ws, &workspace.Stack{Store: st}, outputDir)
+	ids, err := ws.StackIDs(ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range ids {
-		last, err := sl.LastDeploy(ctx, id)
+		last, err := ws.LastDeploy(ctx, id)
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}

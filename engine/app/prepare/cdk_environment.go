@@ -43,7 +43,7 @@ func reaches(d *workspace.Destination, places []place, test func(place, *workspa
 // A routeChoice chooses the route (AWS profile and Region) for a CDK app: either the route in the app's CDK settings,
 // or the shell's.
 type routeChoice struct {
-	selector *Selector
+	ws       *workspace.Workspace
 	settings *assembly.Settings
 	file     project.File
 	// only is set when an existing plan is remade or deployed. That plan's stack alone then determines the account and
@@ -57,28 +57,28 @@ type routeChoice struct {
 
 // newRouteChoice prepares to choose an app's route. It returns an error for CDK settings that would make cdk connect to
 // AWS differently from Reclaim.
-func (sl *Selector) newRouteChoice(s *assembly.Settings, use Use) (*routeChoice, error) {
-	file, err := sl.Project()
+func (bd *Binder) newRouteChoice(s *assembly.Settings, use Use) (*routeChoice, error) {
+	file, err := bd.Project()
 	if err != nil {
 		return nil, err
 	}
-	namedByCaller := cmp.Or(sl.Profile, sl.Role, sl.Scope, sl.Getenv("AWS_PROFILE")) != ""
+	namedByCaller := cmp.Or(bd.Profile, bd.Role, bd.Scope, bd.Getenv("AWS_PROFILE")) != ""
 	accountIsNamed := namedByCaller || !use.only.IsZero()
 	for _, entry := range file.AppStacks {
 		accountIsNamed = accountIsNamed || cmp.Or(entry.Profile, entry.Role, entry.Scope()) != ""
 	}
-	if err := s.CheckConnection(sl.Getenv, accountIsNamed); err != nil {
+	if err := s.CheckConnection(bd.Getenv, accountIsNamed); err != nil {
 		return nil, workspace.BlockedBy(err)
 	}
-	return &routeChoice{selector: sl, settings: s, file: file, only: use.only, forecast: use.Forecast}, nil
+	return &routeChoice{ws: bd.Workspace, settings: s, file: file, only: use.only, forecast: use.Forecast}, nil
 }
 
 // settingsRoute returns the profile and Region from the CDK settings, except where a flag overrides them.
 func (c *routeChoice) settingsRoute() (r workspace.Route) {
-	if c.selector.Profile == "" {
+	if c.ws.Profile == "" {
 		r.Profile = c.settings.Profile
 	}
-	if c.selector.Region == "" {
+	if c.ws.Region == "" {
 		r.Region = c.settings.Region
 	}
 	return r
@@ -99,15 +99,14 @@ func (c *routeChoice) source() string {
 // places returns the accounts and Regions of the stacks that were deployed from the app's folder or have one of the
 // names. --scope filters the result. If nothing remains, places returns the --scope values themselves.
 func (c *routeChoice) places(ctx context.Context, names []string) (known []place, _ error) {
-	sl := c.selector
 	add := func(stack, scope string) {
 		listed := c.file.Entry(stack)
 		account, region, inAWS := strings.Cut(scope, "/")
 		region, _, _ = strings.Cut(region, "+") // an endpoint follows
-		isSelected := sl.Scope == "" || strings.Contains(sl.Scope, account+"/"+region)
+		isSelected := c.ws.Scope == "" || strings.Contains(c.ws.Scope, account+"/"+region)
 		if inAWS && isSelected && listed.Profile == "" {
-			hasOwnRole := listed.Role != "" && sl.Role == ""
-			hasOwnRegion := listed.Region != "" && sl.Region == ""
+			hasOwnRole := listed.Role != "" && c.ws.Role == ""
+			hasOwnRegion := listed.Region != "" && c.ws.Region == ""
 			known = append(known, place{stack: stack, account: account, region: region, anyAccount: hasOwnRole, anyRegion: hasOwnRegion})
 		}
 	}
@@ -115,7 +114,7 @@ func (c *routeChoice) places(ctx context.Context, names []string) (known []place
 		add(c.only.Name, c.only.Scope.String())
 		return known, nil
 	}
-	recorded, err := sl.stacksOfApp(ctx, c.settings.OutputDir(), names)
+	recorded, err := stacksOfApp(ctx, c.ws, c.settings.OutputDir(), names)
 	if err != nil && !c.forecast {
 		return nil, err
 	}
@@ -128,7 +127,7 @@ func (c *routeChoice) places(ctx context.Context, names []string) (known []place
 	if len(known) > 0 {
 		return known, nil
 	}
-	for scope := range strings.SplitSeq(sl.Scope, ",") {
+	for scope := range strings.SplitSeq(c.ws.Scope, ",") {
 		add("", scope)
 	}
 	ownsAccount := func(name string) bool { return c.file.Entry(name).Role+c.file.Entry(name).Profile != "" }
@@ -142,7 +141,7 @@ func (c *routeChoice) places(ctx context.Context, names []string) (known []place
 // false, the caller must check the choice with confirms.
 func (c *routeChoice) choose(ctx context.Context, known []place) (d *workspace.Destination, isSure bool) {
 	if c.bySettings == nil {
-		c.bySettings = c.selector.DestinationOf(ctx, c.settingsRoute(), "")
+		c.bySettings = c.ws.DestinationOf(ctx, c.settingsRoute(), "")
 	}
 	settings := c.bySettings
 	isElsewhere := func(p place) bool { return !p.isAt(settings) }
@@ -150,7 +149,7 @@ func (c *routeChoice) choose(ctx context.Context, known []place) (d *workspace.D
 		return settings, true
 	}
 	if c.byShell == nil {
-		c.byShell = c.selector.DestinationOf(ctx, workspace.Route{}, "")
+		c.byShell = c.ws.DestinationOf(ctx, workspace.Route{}, "")
 	}
 	shell := c.byShell
 	settingsArrive := reaches(settings, known, place.isAt)
@@ -178,7 +177,7 @@ func (c *routeChoice) confirms(d *workspace.Destination, known []place, all *ass
 	for _, p := range known {
 		isMeant := func(s *assembly.Stack) bool { return p.stack == "" || p.stack == s.Name }
 		arrives := func(s *assembly.Stack) bool {
-			region := cmp.Or(c.selector.Region, c.file.Entry(s.Name).Region, s.Region, d.Scope.Region)
+			region := cmp.Or(c.ws.Region, c.file.Entry(s.Name).Region, s.Region, d.Scope.Region)
 			return isMeant(s) && p.inAccountOf(d) && p.region == region
 		}
 		switch {
@@ -206,7 +205,7 @@ func (c *routeChoice) runWithRoute(ctx context.Context, run func(*workspace.Dest
 	}
 	guess, _ := c.choose(ctx, known)
 	if guess.Err != nil && isOffered && len(known) == 0 { // An imported stack is known only by its name.
-		guess = c.selector.DestinationOf(ctx, workspace.Route{}, "")
+		guess = c.ws.DestinationOf(ctx, workspace.Route{}, "")
 	}
 	if guess.Err != nil {
 		return nil, c.failure(c.bySettings)
@@ -244,7 +243,7 @@ func (c *routeChoice) runWithRoute(ctx context.Context, run func(*workspace.Dest
 		chosen.Notes = words.Messages{words.SettingsPassedOver.With(c.source(), c.settingsRoute(), d)}
 	}
 	for _, s := range all.Stacks {
-		c.selector.SetRoute(s.Name, chosen)
+		c.ws.SetRoute(s.Name, chosen)
 	}
 	return all, nil
 }
@@ -259,8 +258,8 @@ func (c *routeChoice) failure(d *workspace.Destination) error {
 
 // routeAssembly chooses the profile and Region for an assembly that is already synthesized. It calls AWS only if the
 // CDK settings specify either.
-func (sl *Selector) routeAssembly(ctx context.Context, s *assembly.Settings, all *assembly.Assembly, use Use) error {
-	c, err := sl.newRouteChoice(s, use)
+func (bd *Binder) routeAssembly(ctx context.Context, s *assembly.Settings, all *assembly.Assembly, use Use) error {
+	c, err := bd.newRouteChoice(s, use)
 	if err != nil || c.settingsRoute() == (workspace.Route{}) {
 		return err
 	}
@@ -270,15 +269,15 @@ func (sl *Selector) routeAssembly(ctx context.Context, s *assembly.Settings, all
 
 // stacksOfApp returns the stacks at the current AWS endpoint that were deployed from outputDir, or that have resources
 // and one of the names.
-func (sl *Selector) stacksOfApp(ctx context.Context, outputDir string, names []string) ([]record.StackID, error) {
+func stacksOfApp(ctx context.Context, ws *workspace.Workspace, outputDir string, names []string) ([]record.StackID, error) {
 	// An older store is migrated here, since a stack that was overlooked would be created again elsewhere.
-	ids, err := sl.StackIDs(ctx)
+	ids, err := ws.StackIDs(ctx)
 	if err != nil {
 		return nil, workspace.SkipNoStore(err)
 	}
 	var found []record.StackID
 	for _, id := range lists.Filter(ids, func(id record.StackID) bool { return slices.Contains(names, id.Name) }) {
-		state, err := sl.Records(ctx, id)
+		state, err := ws.Records(ctx, id)
 		if err != nil {
 			return nil, err
 		}
@@ -286,14 +285,14 @@ func (sl *Selector) stacksOfApp(ctx context.Context, outputDir string, names []s
 			found = append(found, id)
 		}
 	}
-	deployed, err := sl.deployedFromFolder(ctx, outputDir)
+	deployed, err := deployedFromFolder(ctx, ws, outputDir)
 	if err != nil {
 		return nil, err
 	}
 	for _, s := range deployed {
 		found = append(found, s.id)
 	}
-	return lists.Filter(found, func(id record.StackID) bool { return !id.Scope.IsLocal() && sl.InThisCloud(id) }), nil
+	return lists.Filter(found, func(id record.StackID) bool { return !id.Scope.IsLocal() && ws.InThisCloud(id) }), nil
 }
 
 // offlineRegion returns the Region to pass to a CDK app that runs offline. Without --region, it prefers the Region in
@@ -303,7 +302,7 @@ func (sl *Selector) offlineRegion(ctx context.Context, s *assembly.Settings) str
 	if sl.Region != "" || s.Region == "" {
 		return shell
 	}
-	deployed := optional.Value(sl.stacksOfApp(ctx, s.OutputDir(), nil)) // An offline check must work without the store.
+	deployed := optional.Value(stacksOfApp(ctx, sl.Workspace, s.OutputDir(), nil)) // An offline check must work without the store.
 	regions := lists.Map(deployed, func(id record.StackID) string { return id.Scope.Region })
 	if len(regions) > 0 && !slices.Contains(regions, s.Region) {
 		return shell

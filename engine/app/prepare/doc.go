@@ -2,8 +2,10 @@
 // macros.
 //
 // A [Selector] finds the stacks that the user named (selection*.go), and each stack's template, name and parameters
-// (target*.go, cdk*.go). It then binds the template, which means evaluating it into a resource graph (bind*.go). Start
-// at [Selector.Select].
+// (target*.go, cdk*.go). Start at [Selector.Select].
+//
+// A [Binder] loads a template and binds it, which means evaluating it into a resource graph (bind*.go). Start at
+// [Binder.OpenTemplate].
 //
 // A [Planner] plans each stack, which produces a [Change] (plan.go), and orders the changes into a [PlanSet]
 // (plan_set*.go). A plan may also come from a file (plan_saved.go), an earlier deploy (plan_stored.go) or a rollback

@@ -163,10 +163,10 @@ func (pl *Planner) lackedOutputs(ctx context.Context, file project.File, s *Step
 // bindLoosely binds a template without resolving lookups or requiring all parameters. It returns nil if the template is
 // invalid.
 func (sl *Selector) bindLoosely(t *Target, scope resource.Scope) *template.Graph {
-	if sl.LoadTemplate(t) != nil {
+	if sl.Binder.LoadTemplate(t) != nil {
 		return nil
 	}
-	in := sl.Binding(t, scope)
+	in := sl.Binder.Binding(t, scope)
 	in.MayLackParameters = true
 	g, err := t.Template.Bind(in)
 	if err != nil {

@@ -44,7 +44,7 @@ func (sl *Selector) offlineStacks(targets []*Target) (stacks []move.Stack) {
 		if t.CDK != nil {
 			s.Path = t.CDK.Path
 		}
-		if g, err := sl.BindOffline(t); err == nil && len(g.Unread) == 0 {
+		if g, err := sl.Binder.BindOffline(t); err == nil && len(g.Unread) == 0 {
 			s.Graph = g
 		}
 		stacks = append(stacks, s)

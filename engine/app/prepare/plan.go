@@ -59,7 +59,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		return nil, err
 	}
 	early := r.early.take(t.Name)
-	w, err := pl.selector.OpenTemplate(ctx, t)
+	w, err := pl.selector.Binder.OpenTemplate(ctx, t)
 	if err == nil && deploys(r.Invocation) {
 		err = pl.CheckUnlocked(ctx, w.ID)
 	}
@@ -174,7 +174,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	w.Guards = t.AppGuards(w.Graph)
 	o.AppStacks = t.appStacks()
 	o.Template.App = t.appRef(w.Graph)
-	o.Source = pl.selector.SourceOf(ctx, w, w.Graph.Path)
+	o.Source = SourceOf(ctx, pl.Workspace, w, w.Graph.Path)
 	o.Source.Accepted = pl.selector.acceptsSource(w.ID, o.Template.App)
 	o.Template.Origins = t.Origins()
 	o.Template.ConfigEnv = t.configEnv()
@@ -273,8 +273,8 @@ func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earli
 func (pl *Planner) bindingAgain(ctx context.Context, c *Change) template.Binding {
 	t := *c.Target
 	t.Basis = &c.Plan.Basis
-	in := pl.selector.Binding(&t, c.Stack.ID.Scope)
-	in.Expand = pl.selector.expand(ctx, c.Stack, &t)
+	in := pl.selector.Binder.Binding(&t, c.Stack.ID.Scope)
+	in.Expand = pl.selector.Binder.expand(ctx, c.Stack, &t)
 	return in
 }
 
@@ -336,7 +336,7 @@ func (pl *Planner) replanDeploy(ctx context.Context, c *Change, more command.Onc
 	maps.Copy(t.Params.Inherited, c.params)
 	t.lastOrigins = p.Template.Origins
 	ref := t.relist(p.Template)
-	w, err := pl.selector.OpenTemplate(ctx, t)
+	w, err := pl.selector.Binder.OpenTemplate(ctx, t)
 	if err != nil {
 		return nil, err
 	}
@@ -345,7 +345,7 @@ func (pl *Planner) replanDeploy(ctx context.Context, c *Change, more command.Onc
 	}
 	for _, name := range t.planned.Keys() {
 		if now := w.Graph.Parameters[name]; set[name].HasSensitive() && now.IsSet() && !value.Equal(set[name], w.Sealer.Seal(now)) {
-			pl.selector.forgetParameter(t, name)
+			pl.selector.Binder.forgetParameter(t, name)
 			return nil, words.LastPlanSecretDiffers.With(name, pl.stackInfo.PlanCommand(p))
 		}
 	}
@@ -450,7 +450,7 @@ func (pl *Planner) planRecords(ctx context.Context, id record.StackID, build fun
 	if err != nil {
 		return nil, err
 	}
-	pl.selector.CleanUpMacros(ctx, w)
+	pl.selector.Binder.CleanUpMacros(ctx, w)
 	p, err := build(pl.PlanEnv(w))
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", id, err)

@@ -152,20 +152,20 @@ func (n *neighbourhood) add(ctx context.Context, t *Target, s move.Stack, inScop
 func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 	pl, w := n.planner, n.opened
 	stack := record.StackID{Name: t.Name, Scope: w.ID.Scope}
-	if pl.selector.LoadTemplate(t) != nil {
+	if pl.selector.Binder.LoadTemplate(t) != nil {
 		return nil
 	}
 	var err error
 	t.runs, err = pl.Runs(ctx, stack)
 	if err == nil {
-		_, err = pl.selector.KeepParameters(ctx, stack, t.runs, t)
+		_, err = pl.selector.Binder.KeepParameters(ctx, stack, t.runs, t)
 	}
 	if err != nil {
 		n.storeErr = cmp.Or(n.storeErr, record.SkipDamaged(err))
 		return nil
 	}
 	t.keepTags()
-	in := pl.selector.Binding(t, stack.Scope)
+	in := pl.selector.Binder.Binding(t, stack.Scope)
 	in.MayLackParameters = true
 	if n.expands {
 		sealer, err := w.Store.SealerOf(ctx, stack) // Use that stack's key, so that its own plan can reuse the expansion.
@@ -173,7 +173,7 @@ func (n *neighbourhood) bind(ctx context.Context, t *Target) *template.Graph {
 			n.storeErr = cmp.Or(n.storeErr, record.SkipDamaged(err))
 			return nil
 		}
-		in.Expand = pl.selector.expand(ctx, &workspace.Stack{ID: stack, Store: w.Store, Cloud: w.Cloud, Sealer: sealer}, t)
+		in.Expand = pl.selector.Binder.expand(ctx, &workspace.Stack{ID: stack, Store: w.Store, Cloud: w.Cloud, Sealer: sealer}, t)
 	}
 	g, err := planner.Bind(ctx, pl.PlanEnv(w), t.Template, in, stack, t.runs, nil)
 	if err != nil { // Retry without lookups: the other stack may import an export that is not deployed yet.

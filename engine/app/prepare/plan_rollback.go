@@ -102,7 +102,7 @@ func (pl *Planner) planRollbackOf(ctx context.Context, stack record.StackID, r R
 	if err != nil {
 		return nil, err
 	}
-	pl.selector.CleanUpMacros(ctx, w)
+	pl.selector.Binder.CleanUpMacros(ctx, w)
 	c, err := pl.planRollback(ctx, w, r.rollback(Secrets{Typed: given}))
 	if err == nil && !c.Plan.HasTemplate() {
 		pl.stackInfo.WarnIfHalfImported(ctx, stack)

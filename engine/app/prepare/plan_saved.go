@@ -62,7 +62,7 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 	if err := cmp.Or(err, pl.stackInfo.CheckTemplateUnchanged(p)); err != nil {
 		return nil, err
 	}
-	w, err := pl.selector.OpenTemplate(ctx, t)
+	w, err := pl.selector.Binder.OpenTemplate(ctx, t)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +112,7 @@ func (pl *Planner) WithImportsSettled(ctx context.Context, c *Change) (*Change, 
 
 // targetOfPlan returns the template and the settings that a plan was made from. Omitted parameters get the inherited values.
 func (pl *Planner) targetOfPlan(ctx context.Context, p *plan.Plan, inherited value.Map) (*Target, error) {
-	inherited, err := pl.selector.decryptedParameters(ctx, p.Stack, inherited, p.Basis)
+	inherited, err := pl.selector.Binder.decryptedParameters(ctx, p.Stack, inherited, p.Basis)
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +152,7 @@ func (pl *Planner) checkPlanFits(p *plan.Plan, w *workspace.Stack, t *Target) er
 		case value.Equal(now[name], planned):
 		case value.Equal(w.Graph.Parameters[name], planned): // Earlier Reclaim versions hashed only NoEcho parameters.
 		case now[name].HasSensitive():
-			pl.selector.forgetParameter(t, name)
+			pl.selector.Binder.forgetParameter(t, name)
 			return workspace.BlockedBy(words.PlanSecretDiffers.With(name, command.Secret(name)))
 		default:
 			return pl.stackInfo.StalePlan(p, words.ParameterChanged.With(name, planned, now[name]))

@@ -222,7 +222,7 @@ func (pl *Planner) planDestroys(ctx context.Context, s *Selection) (*PlanSet, er
 			pl.Tell(words.NotInStore.With(id))
 			continue
 		}
-		pl.selector.warnOfEmptyNamesake(ctx, id)
+		pl.selector.Binder.warnOfEmptyNamesake(ctx, id)
 		step := &Step{Member: m}
 		stacks[step] = id
 		r.Steps = append(r.Steps, step)

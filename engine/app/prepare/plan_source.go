@@ -17,9 +17,9 @@ import (
 
 // SourceOf identifies a template by its repository and path, so that the planner can tell whether the stack was
 // deployed from the same source.
-func (sl *Selector) SourceOf(ctx context.Context, w *workspace.Stack, template string) planner.Source {
+func SourceOf(ctx context.Context, ws *workspace.Workspace, w *workspace.Stack, template string) planner.Source {
 	checkout := project.CheckoutOf(ctx, template)
-	isLocal := sl.TeamStore() == nil
+	isLocal := ws.TeamStore() == nil
 	top := project.Root(filepath.Dir(template)) // where the project's local store would be
 	if isLocal {
 		top = filepath.Dir(fileutil.Absolute(w.Store.Dir()))

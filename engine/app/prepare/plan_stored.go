@@ -87,7 +87,7 @@ func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, runs []re
 
 // useParameters sets a stored target's parameters from basis. Secrets that are stored only as hashes go into Withheld.
 func (pl *Planner) useParameters(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) error {
-	set, err := pl.selector.decryptedParameters(ctx, w.ID, basis.Parameters, basis)
+	set, err := pl.selector.Binder.decryptedParameters(ctx, w.ID, basis.Parameters, basis)
 	s.Params.Values = params.Readable(set)
 	s.Withheld = value.Map{}
 	for _, p := range s.Template.Parameters() {
@@ -113,7 +113,7 @@ func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secret
 		if !s.Withholds(p.Name) {
 			continue
 		}
-		supplied, _ := pl.selector.supplied.Load(pl.selector.parameterKey(&s.Target, p.Name))
+		supplied, _ := pl.selector.Binder.supplied.Load(pl.selector.Binder.parameterKey(&s.Target, p.Name))
 		answered, _ := supplied.(string)
 		exported := pl.Getenv(params.Variable(p.Name))
 		candidates := []string{known.Typed[p.Name], known.inMemory[p.Name], exported, listed.Parameters[p.Name], answered}
@@ -136,7 +136,7 @@ func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *Stored
 	}
 	in := pl.storedBinding(w, s)
 	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, s.runs, &basis)
-	if pl.selector.fetchSchemas(ctx, &s.Target, pl.Types.Outdated(err)) { // this machine has never seen one of the types
+	if pl.selector.Binder.fetchSchemas(ctx, &s.Target, pl.Types.Outdated(err)) { // this machine has never seen one of the types
 		w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, s.runs, &basis)
 	}
 	if err == nil {
@@ -146,14 +146,14 @@ func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *Stored
 	needed, ok := errors.AsType[template.SecretDecidesError](err)
 	for _, p := range s.Template.Parameters() {
 		if ok && needed.Parameter == p.Name {
-			return ParameterError{err, p, pl.selector.parameterKey(&s.Target, p.Name)}
+			return ParameterError{err, p, pl.selector.Binder.parameterKey(&s.Target, p.Name)}
 		}
 	}
 	return err
 }
 
 func (pl *Planner) storedBinding(w *workspace.Stack, s *StoredTarget) template.Binding {
-	in := pl.selector.Binding(&s.Target, w.ID.Scope)
+	in := pl.selector.Binder.Binding(&s.Target, w.ID.Scope)
 	in.Source = s.Source
 	in.Withheld = s.Withheld
 	return in

@@ -219,7 +219,7 @@ func Knows(table *names.Table, typed string) bool {
 // templateNames returns the resource names of a member's template. It returns nil if the template has errors, which
 // planning reports later.
 func (sl *Selector) templateNames(m *Member) *names.Table {
-	in := sl.OfflineBinding(&Target{Name: m.Name, CDK: m.Request.CDK, Template: m.Template()})
+	in := sl.Binder.OfflineBinding(&Target{Name: m.Name, CDK: m.Request.CDK, Template: m.Template()})
 	in.MayLackParameters = true
 	g, err := m.Template().Bind(in)
 	if err != nil {

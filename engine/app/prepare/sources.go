@@ -26,67 +26,76 @@ import (
 // ErrNoSources means that "reclaim watch" has no source files to watch.
 var ErrNoSources = workspace.Sentinel(words.WatchNeedsSources)
 
+// A sourceReporter reports the sources of a Selector and of its Binder to one watcher.
+type sourceReporter struct {
+	ws *workspace.Workspace
+
+	// Reading, if not nil, is called with each file or folder before a plan reads it. It may be called from any
+	// goroutine.
+	Reading func(filewatch.Source)
+}
+
 // noteReading tells the watcher about a file or folder that a plan is about to read.
-func (sl *Selector) noteReading(path string) {
-	if sl.Reading != nil && path != "" {
-		sl.Reading(filewatch.Source{Path: fileutil.Absolute(path)})
+func (sr *sourceReporter) noteReading(path string) {
+	if sr.Reading != nil && path != "" {
+		sr.Reading(filewatch.Source{Path: fileutil.Absolute(path)})
 	}
 }
 
 // readsTemplate tells the watcher about a template and its settings files. It skips a CDK app's templates, which are
 // generated.
-func (sl *Selector) readsTemplate(t *Target) {
-	if sl.Reading == nil || t.CDK != nil {
+func (sr *sourceReporter) readsTemplate(t *Target) {
+	if sr.Reading == nil || t.CDK != nil {
 		return
 	}
-	listed := optional.Value(sl.Listed(t.Name))
+	listed := optional.Value(sr.ws.Listed(t.Name))
 	_, err := os.Stat(t.File)
 	if err != nil && listed.Template != fileutil.Absolute(t.File) { // a mistyped argument is not worth waiting for
 		return
 	}
-	sl.noteReading(t.File)
-	sl.noteReading(samconfig.Beside(fileutil.Absolute(t.File)))
-	sl.readsSettings(t.Params.Given)
+	sr.noteReading(t.File)
+	sr.noteReading(samconfig.Beside(fileutil.Absolute(t.File)))
+	sr.readsSettings(t.Params.Given)
 	if t.sam != nil {
 		for _, path := range t.sam.Files {
-			sl.noteReading(path)
+			sr.noteReading(path)
 		}
 	}
 }
 
 // readsContents tells the watcher about local files that resources use as input, such as the folder that a local
 // archive packs.
-func (sl *Selector) readsContents(g *template.Graph) {
-	if sl.Reading == nil {
+func (sr *sourceReporter) readsContents(g *template.Graph) {
+	if sr.Reading == nil {
 		return
 	}
 	for _, r := range g.Resources {
 		for _, param := range r.Schema.Params {
 			if param.LocalPath && param.WriteOnly { // any other local path is where the resource is written
-				sl.noteReading(r.Sketch(nil).Text(param.Name))
+				sr.noteReading(r.Sketch(nil).Text(param.Name))
 			}
 		}
 	}
 }
 
 // readsApp tells the watcher about a CDK app's source files and settings.
-func (sl *Selector) readsApp(dir string, settings *assembly.Settings, parameters []string) error {
-	if sl.Reading == nil {
+func (sr *sourceReporter) readsApp(dir string, settings *assembly.Settings, parameters []string) error {
+	if sr.Reading == nil {
 		return nil
 	}
 	watched, err := settings.Watched(fileutil.Absolute(dir))
-	sl.Reading(filewatch.Source{Path: fileutil.Absolute(dir), Skip: watched.Skips})
-	sl.readsSettings(parameters)
+	sr.Reading(filewatch.Source{Path: fileutil.Absolute(dir), Skip: watched.Skips})
+	sr.readsSettings(parameters)
 	return err
 }
 
-func (sl *Selector) readsSettings(parameters []string) {
-	file := optional.Value(sl.Project())
-	sl.noteReading(file.Path)
+func (sr *sourceReporter) readsSettings(parameters []string) {
+	file := optional.Value(sr.ws.Project())
+	sr.noteReading(file.Path)
 	for _, arg := range parameters {
 		stack, path, isFile := strings.Cut(arg, params.FilePrefix) // in an app, STACK: may come first
 		if isFile && !strings.Contains(stack, "=") {
-			sl.noteReading(path)
+			sr.noteReading(path)
 		}
 	}
 }

@@ -74,7 +74,7 @@ func (t *Target) checkNotServiceConfig(parseErr error) error {
 }
 
 // joinPackage checks a loaded target's package, and applies the package's settings.
-func (sl *Selector) joinPackage(t *Target) error {
+func (bd *Binder) joinPackage(t *Target) error {
 	p := t.Package()
 	if p == nil {
 		return nil
@@ -82,7 +82,7 @@ func (sl *Selector) joinPackage(t *Target) error {
 	folder := filepath.Dir(fileutil.Relative(fileutil.Absolute(t.File)))
 	listed := t.project.Entry(t.Name)
 	t.DefaultToRegion(p.Region)
-	region := cmp.Or(sl.Region, listed.Region, t.region)
+	region := cmp.Or(bd.Region, listed.Region, t.region)
 	if t.Name != p.Stack || region != p.Region {
 		return workspace.BlockedBy(words.PackageOfOtherStack.With(folder, p.Stack, p.Region, t.Name, region))
 	}
@@ -91,16 +91,16 @@ func (sl *Selector) joinPackage(t *Target) error {
 	}
 	t.appTags = p.Tags
 	t.Params.KeepLast = false // The last deploy's values would hide an edit of stackParameters.
-	if sl.usesProfileOf(t) {
-		sl.SetToolProfile(t.Name, p.Profile)
+	if bd.usesProfileOf(t) {
+		bd.SetToolProfile(t.Name, p.Profile)
 	}
 	return p.CheckArchives()
 }
 
 // usesProfileOf reports whether provider.profile of a target's package applies. As in the framework, credentials or a
 // profile in the environment override that setting, so that it does not break a pipeline.
-func (sl *Selector) usesProfileOf(t *Target) bool {
-	others := cmp.Or(sl.Profile, t.project.Entry(t.Name).Profile, sl.Getenv("AWS_PROFILE"), sl.Getenv("AWS_ACCESS_KEY_ID"))
+func (bd *Binder) usesProfileOf(t *Target) bool {
+	others := cmp.Or(bd.Profile, t.project.Entry(t.Name).Profile, bd.Getenv("AWS_PROFILE"), bd.Getenv("AWS_ACCESS_KEY_ID"))
 	return t.Package().Profile != "" && others == ""
 }
 
@@ -125,7 +125,7 @@ func (sl *Selector) packageNotes(t *Target) (notes words.Messages) {
 		}
 		return notes
 	}
-	if sl.usesProfileOf(t) {
+	if sl.Binder.usesProfileOf(t) {
 		notes = append(notes, words.SettingsFollowed.With(folder, "profile "+p.Profile))
 	}
 	if len(p.Unapplied) > 0 {

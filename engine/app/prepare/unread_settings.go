@@ -24,30 +24,30 @@ import (
 
 // unreadSettings returns all settings that may be meant for a stack, but are not applied. templateFile may be "".
 func (sl *Selector) unreadSettings(stack, templateFile string) []project.Unread {
-	return slices.Concat(sl.UnreadSettings(), sl.settingsNearTemplate(stack, templateFile))
+	return slices.Concat(sl.UnreadSettings(), sl.Binder.settingsNearTemplate(stack, templateFile))
 }
 
 // settingsNearTemplate returns the reclaim.yaml closest to the template, unless that is the file in use or has errors.
-func (sl *Selector) settingsNearTemplate(stack, templateFile string) []project.Unread {
+func (bd *Binder) settingsNearTemplate(stack, templateFile string) []project.Unread {
 	if templateFile == "" {
 		return nil
 	}
-	used := optional.Value(sl.Project())
-	nearest, err := sl.OtherProject(filepath.Dir(fileutil.Absolute(templateFile)), used)
+	used := optional.Value(bd.Project())
+	nearest, err := bd.OtherProject(filepath.Dir(fileutil.Absolute(templateFile)), used)
 	if nearest.Path == "" {
 		return nil
 	}
 	path := fileutil.Relative(nearest.Path)
 	if err != nil {
-		sl.TellOnce(words.GuardFileUnreadable.With(path, stack))
+		bd.TellOnce(words.GuardFileUnreadable.With(path, stack))
 		return nil
 	}
 	return []project.Unread{{File: nearest, Remedy: words.SettingsInOtherFolder.With(filepath.Dir(path))}}
 }
 
 // unusedGuards returns a stack's guards in unread settings, without those that the file in use also has.
-func (sl *Selector) unusedGuards(unread project.Unread, stack string) record.Guards {
-	used := optional.Value(sl.Project()) // If this file has errors, all guards of the other file are reported.
+func (bd *Binder) unusedGuards(unread project.Unread, stack string) record.Guards {
+	used := optional.Value(bd.Project()) // If this file has errors, all guards of the other file are reported.
 	return unread.Entry(stack).Guards.Guards.Without(used.Entry(stack).Guards.Guards)
 }
 
@@ -61,13 +61,13 @@ func (sl *Selector) warnOfUnreadSettings() {
 
 // warnOfSettingsNearTemplate warns about an unused reclaim.yaml near a template. A guard in that file is not an error
 // here, because the store may already have the guard.
-func (sl *Selector) warnOfSettingsNearTemplate(stack, templateFile string) {
-	for _, unread := range sl.settingsNearTemplate(stack, templateFile) {
+func (bd *Binder) warnOfSettingsNearTemplate(stack, templateFile string) {
+	for _, unread := range bd.settingsNearTemplate(stack, templateFile) {
 		path := fileutil.Relative(unread.Path)
-		if len(sl.unusedGuards(unread, stack)) > 0 {
-			sl.TellOnce(words.GuardFileUnused.With(path, stack, unread.Remedy))
+		if len(bd.unusedGuards(unread, stack)) > 0 {
+			bd.TellOnce(words.GuardFileUnused.With(path, stack, unread.Remedy))
 		} else {
-			sl.TellOnce(words.SettingsUnread.With(path, unread.Remedy))
+			bd.TellOnce(words.SettingsUnread.With(path, unread.Remedy))
 		}
 	}
 }
@@ -86,7 +86,7 @@ func (sl *Selector) checkPlanLacksNoGuard(p *plan.Plan) error {
 // holding has the guards that apply to the stack. Only the kinds of guard in keys are compared.
 func (sl *Selector) checkNoGuardUnused(id record.StackID, templateFile string, holding record.Guards, keys ...record.GuardKey) error {
 	for _, unread := range sl.unreadSettings(id.Name, templateFile) {
-		lacking := sl.unusedGuards(unread, id.Name).Under(keys...).Without(holding)
+		lacking := sl.Binder.unusedGuards(unread, id.Name).Under(keys...).Without(holding)
 		isSameStack := unread.Entry(id.Name).CheckScope(id.Scope) == nil
 		if isSameStack && len(lacking) > 0 {
 			return words.GuardFilePassedOver.With(fileutil.Relative(unread.Path), id.Name, unread.Remedy).AsRefusal()

@@ -261,15 +261,15 @@ func (rp *Repair) namedByFile(ctx context.Context, id record.StackID, q OrphanQu
 	if err := cmp.Or(parseErr, err); err != nil {
 		return nil, nil, t.Relabel(err)
 	}
-	if err := rp.selector.LoadTemplate(t); err != nil {
+	if err := rp.selector.Binder.LoadTemplate(t); err != nil {
 		return nil, nil, t.Relabel(err)
 	}
 	runs, err := rp.Runs(ctx, id)
 	if err != nil {
 		return nil, nil, err
 	}
-	last, lastErr := rp.selector.KeepParameters(ctx, id, runs, t)
-	g, err := t.Template.Bind(rp.selector.Binding(t, id.Scope))
+	last, lastErr := rp.selector.Binder.KeepParameters(ctx, id, runs, t)
+	g, err := t.Template.Bind(rp.selector.Binder.Binding(t, id.Scope))
 	if err := cmp.Or(lastErr, err); err != nil {
 		return nil, nil, t.Relabel(err)
 	}

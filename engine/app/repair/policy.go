@@ -61,7 +61,7 @@ func (rp *Repair) storeAdmin() workspace.StoreAdmin {
 // addUsage adds the resource types and AWS features that one stack uses to u. It calls AWS only for macros, for
 // remote parts of the template, and for schemas that are not built in.
 func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Target) error {
-	g, err := rp.selector.BindWithCurrentSchemas(ctx, t)
+	g, err := rp.selector.Binder.BindWithCurrentSchemas(ctx, t)
 	if err != nil {
 		return t.Relabel(err)
 	}
@@ -70,7 +70,7 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Targ
 		if err != nil {
 			return err
 		}
-		w, err := rp.selector.OpenTemplate(ctx, t)
+		w, err := rp.selector.Binder.OpenTemplate(ctx, t)
 		if err != nil {
 			return err
 		}
@@ -121,7 +121,7 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Targ
 // may exist in only one of the targets' Regions. A failure is only a warning, because the type may be out of use.
 func (rp *Repair) fetchActions(ctx context.Context, types []string, targets ...*prepare.Target) {
 	for _, inRegion := range lists.GroupBy(targets, (*prepare.Target).FallbackRegion) {
-		rp.selector.FetchUnknownTypes(ctx, inRegion[0], types)
+		rp.selector.Binder.FetchUnknownTypes(ctx, inRegion[0], types)
 	}
 	for _, typ := range rp.Types.Unknown(types) {
 		rp.TellOnce(words.PolicyUnknownTypes.With(typ))

@@ -40,7 +40,7 @@ func (rp *Repair) PrepareRebuild(ctx context.Context, m *prepare.Member, from st
 	if err != nil {
 		return nil, err
 	}
-	w, err := reader.OpenTemplate(ctx, t)
+	w, err := reader.Binder.OpenTemplate(ctx, t)
 	if err != nil {
 		return nil, err
 	}

@@ -92,7 +92,7 @@ func (rp *Repair) Recover(ctx context.Context, r deploy.RecoverRequest, ctl prep
 			return runner.Result{}, err
 		}
 	}
-	rp.selector.CleanUpMacros(ctx, w)
+	rp.selector.Binder.CleanUpMacros(ctx, w)
 	r.Parallel = rp.Parallel
 	for _, d := range r.Decide {
 		if err := w.Store.SaveDecision(ctx, d); err != nil {

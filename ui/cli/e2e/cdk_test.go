@@ -25,7 +25,7 @@ func TestTheUIFindsRunsAndRerunsACDKAppWithAMacro(t *testing.T) {
 	}
 	request := rig.Request{Target: found[0].Path, Stack: found[0].Stack}
 	_, err = rig.Plan(ctx, a, request)
-	if _, asks := prepare.TransformQuestion(err); !asks || w.changes() > 0 || a.Selector.AllowTransform() != nil {
+	if _, asks := prepare.TransformQuestion(err); !asks || w.changes() > 0 || a.Selector.Binder.AllowTransform() != nil {
 		t.Fatalf("before the consent: %v", err)
 	}
 	c, err := rig.Plan(ctx, a, request)
