@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 )
@@ -20,6 +21,9 @@ const (
 	whyLockLost    = "hold lost"
 	whyStoreFailed = "store failed"
 )
+
+// DrainsAfterFailure reports whether a run starts nothing new because a resource has failed.
+func DrainsAfterFailure(d event.Draining) bool { return d.Why == whyFailed }
 
 // halt tracks why a run starts nothing new, or stops altogether.
 type halt struct {

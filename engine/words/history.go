@@ -94,8 +94,8 @@ var (
 			"app stops using its data (%1).")
 
 	RunAwaitsData = define("run.awaits-data",
-		"This resource would replace %1, which has data. If you only renamed or moved %1, keep it with --move. "+
-			"Otherwise approve the loss of its data")
+		"This change waits for %1, whose data the app would stop using. If you only renamed or moved %1, keep it "+
+			"with --move. Otherwise approve the loss of its data")
 	RunAwaitsBlocked = define("run.awaits-blocked",
-		"This resource is not deployed, because it would replace %1, which has data and is blocked")
+		"This change waits for %1, which is blocked, and whose data the app would stop using")
 )

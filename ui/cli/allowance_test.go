@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"slices"
 	"testing"
 
 	"reclaim/engine/model/action"
@@ -14,16 +15,9 @@ func TestYesOnATerminalCoversSupersededRevisionsAndNoOtherDelete(t *testing.T) {
 		{ID: "Launch", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst}, Superseded: true},
 		{ID: "Route", Action: action.Delete, Removal: true, Needs: []plan.Grant{plan.GrantDelete}},
 	}}
-	for typed, approved := range map[string]int{"yes": 2, "no": 0} {
-		s, _ := testSession(typed, 200)
-		g := plan.Grants{}
-		if err := s.askGrants(t.Context(), proposalOf(p, g)); err != nil {
-			t.Fatal(err)
-		}
-		for i := range p.Items {
-			if it := &p.Items[i]; g.Covers(it) != (i < approved) {
-				t.Errorf("after %q, %s has %v", typed, it.ID, g[it.ID])
-			}
-		}
+	s, _ := testSession("", 200)
+	shown := proposalOf(p, plan.Grants{})
+	if got := s.typedNames(shown.BeyondYes(shown.offered())); !slices.Equal(got, []string{"Launch", "Route"}) {
+		t.Errorf("yes does not cover %v", got)
 	}
 }

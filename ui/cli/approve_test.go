@@ -1,39 +1,54 @@
 package cli
 
 import (
-	"regexp"
+	"fmt"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/ui/text/describe"
 )
 
-// S25: the question about data comes only after the delete is approved.
-func TestARefusedResourceIsNotAskedAboutAgain(t *testing.T) {
-	p := &plan.Plan{Items: []plan.Item{
-		{ID: "Integ", Action: action.Update, Needs: []plan.Grant{plan.GrantChange}},
-		{ID: "Old", Action: action.Delete, Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, Loss: "items"},
-		{ID: "Table", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantDataLoss}, Loss: "items",
-			Physical: "rows"},
-		{ID: "Queue", Action: action.Replace, Needs: []plan.Grant{plan.GrantReplace}, Physical: "jobs"},
-	}}
-	always := []string{"Integ", "Old", "Table", "Queue"}
-	for typed, more := range map[string][]string{"": nil, "yes\n\nTable": {"Table"}, "\nOld": {"Old"}} {
-		s, out := testSession(typed, 200)
-		if err := s.askGrants(t.Context(), proposalOf(p, plan.Grants{})); err != nil {
-			t.Fatal(err)
+// S25
+func TestTheWordToTypeDependsOnWhatTheFlagsLeaveOpen(t *testing.T) {
+	update := plan.Item{ID: "Mode", Action: action.Update, Needs: []plan.Grant{plan.GrantChange}}
+	removal := func(id string, more ...plan.Grant) plan.Item {
+		return plan.Item{ID: id, Action: action.Delete, Removal: true, Needs: append(more, plan.GrantDelete)}
+	}
+	jobs := removal("Jobs", plan.GrantDataLoss)
+	unproven := removal("Logs", plan.GrantDataLoss, plan.GrantPresumed)
+	for why, c := range map[string]struct {
+		verb  plan.Verb
+		items []plan.Item
+		given plan.Grants
+		want  string
+	}{
+		"an update":                     {plan.VerbDeploy, []plan.Item{update}, nil, "yes"},
+		"a delete":                      {plan.VerbDeploy, []plan.Item{update, removal("Api")}, nil, "shop"},
+		"a delete that a flag allows":   {plan.VerbDeploy, []plan.Item{update, removal("Api")}, plan.Grants{"Api": {plan.GrantDelete}}, "yes"},
+		"losses":                        {plan.VerbDeploy, []plan.Item{unproven, removal("Api"), jobs}, nil, "Jobs Logs"},
+		"a loss that a flag allows":     {plan.VerbDeploy, []plan.Item{jobs}, plan.Grants{"Jobs": {plan.GrantDataLoss}}, "shop"},
+		"a rollback's loss":             {plan.VerbRollback, []plan.Item{jobs}, nil, "Jobs"},
+		"a destroy":                     {plan.VerbDestroy, []plan.Item{jobs}, nil, "shop"},
+		"a destroy of what is unproven": {plan.VerbDestroy, []plan.Item{jobs, unproven}, nil, "shop Logs"},
+	} {
+		s, _ := testSession("", 80)
+		p := proposalOf(&plan.Plan{Stack: record.StackID{Name: "shop"}, Verb: c.verb, Items: c.items}, c.given)
+		if got := strings.Join(s.wordsToType(p, p.offered()), " "); got != c.want {
+			t.Errorf("%s: type %q, want %q", why, got, c.want)
 		}
-		var asked []string
-		for _, question := range regexp.MustCompile(`(Integ|Old|Table|Queue)[^:]*\?`).FindAllStringSubmatch(out.String(), -1) {
-			asked = append(asked, question[1])
-		}
-		if d := cmp.Diff(append(always, more...), asked); d != "" {
-			t.Errorf("after %q (-want +got): %s", typed, d)
+	}
+}
+
+func TestEveryNameMustBeTypedAndNoOther(t *testing.T) {
+	s, _ := testSession("", 80)
+	for line, want := range map[string]bool{"A,B": true, "B A": true, "B, A": true, "A": false, "A A": false, "A B C": false, "a b": false, "": false} {
+		if got := s.namesExactly(line, []string{"A", "B"}); got != want {
+			t.Errorf("%q approves: %t", line, got)
 		}
 	}
 }
@@ -44,10 +59,6 @@ func TestANearMissIsAskedOnceMoreAndApprovesNothing(t *testing.T) {
 		if got, err := s.confirm(t.Context(), "Delete it?", "Old"); got != want || err != nil {
 			t.Errorf("%q approves: %t, %v", typed, got, err)
 		}
-	}
-	s, _ := testSession("yes\n2", 80)
-	if got, err := s.confirmSome(t.Context(), "Delete them?", "2", []string{"A", "B"}); len(got) != 2 || err != nil {
-		t.Errorf("the count after yes approves %v, %v", got, err)
 	}
 }
 
@@ -70,21 +81,20 @@ func TestAQuestionBreaksAtWords(t *testing.T) {
 	}
 }
 
-// S25: an approval counts for every version of a resource, so the question must show what each one loses.
-func TestOneQuestionShowsTheLossesOfAllVersions(t *testing.T) {
-	p := &plan.Plan{Items: []plan.Item{
-		{ID: "Logs", Gen: 2, Action: action.Update, Needs: []plan.Grant{plan.GrantDataLoss}, Loss: "older log events", Physical: "/new"},
-		{ID: "Logs", Gen: 1, Action: action.Delete, Needs: []plan.Grant{plan.GrantDataLoss}, Loss: "log events", Physical: "/old"},
-	}}
-	s, out := testSession("Logs", 200)
-	if err := s.askGrants(t.Context(), proposalOf(p, plan.Grants{})); err != nil {
-		t.Fatal(err)
+// S25: the question follows the whole list of lost data, which has every version of a resource.
+func TestTheListOfLostDataIsNeverCut(t *testing.T) {
+	p := &plan.Plan{Stack: record.StackID{Name: "shop"}, Verb: plan.VerbDestroy}
+	for i := range 60 {
+		p.Items = append(p.Items, plan.Item{ID: fmt.Sprintf("Logs%02d", i/2), Gen: 2 - i%2, Action: action.Delete, Removal: true,
+			Needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss}, Loss: "log events"})
 	}
-	if question, _, _ := strings.Cut(out.String(), "\n"); !strings.Contains(question, "/new") || !strings.Contains(question, "/old") {
-		t.Errorf("the first answer approves both, after: %s", question)
+	s, _ := testSession("", 80)
+	if list := s.page().Dangers(proposalOf(p, nil).review); strings.Count(list, "Logs") != len(p.Items) {
+		t.Errorf("want %d losses:\n%s", len(p.Items), list)
 	}
 }
 
 func proposalOf(p *plan.Plan, given plan.Grants) proposal {
-	return proposal{&runner.Proposal{Plan: p, Given: given}, describe.NewReview(describe.Alone(p))}
+	r := &prepare.PlanSet{Selection: &prepare.Selection{}}
+	return proposal{&runner.Proposal{PlanSet: r, Parts: []*runner.Part{{Plan: p}}, Plan: p, Given: given}, describe.NewReview(describe.Alone(p))}
 }

@@ -36,7 +36,7 @@ func (s *session) change(ctx context.Context, verb string) error {
 			s.adviseOnRefusedRollback(ctx, sel, err)
 			return s.reportUnplanned(sel, err)
 		}
-		todo, err = s.apply(ctx, sel, r, sel.IsSaved() && s.opt.Yes)
+		_, todo, err = s.apply(ctx, sel, r, sel.IsSaved() && s.opt.Yes)
 		if err != nil {
 			return err
 		}
@@ -56,30 +56,41 @@ func (s *session) reportUnplanned(sel *selection, err error) error {
 	return nil
 }
 
-// apply shows plans, has them approved, and runs them. Those that were already reviewed get only their heading.
-// It returns the stacks that need a new plan first, or nil.
-func (s *session) apply(ctx context.Context, sel *selection, r *prepare.PlanSet, reviewed bool) (*prepare.Selection, error) {
-	p, err := s.propose(ctx, r)
+// apply shows plans, has them approved, and runs them. Those that were already reviewed get only their heading. ran has the
+// plans that were started, which the user's answers may have changed, or is nil. rest has the stacks that need a new plan first,
+// or is nil.
+func (s *session) apply(ctx context.Context, sel *selection, r *prepare.PlanSet, reviewed bool) (
+	ran *prepare.PlanSet, rest *prepare.Selection, _ error) {
+	proposed, err := s.propose(ctx, r)
 	if err != nil {
-		return nil, s.reportRefusal(ctx, sel, r, p, err)
+		return nil, nil, s.reportRefusal(ctx, sel, r, proposed, err)
 	}
-	shown := withReview(p)
-	s.preview(ctx, shown, reviewed)
-	if err := s.approve(ctx, shown, reviewed); err != nil {
-		return nil, s.reportRefusal(ctx, sel, r, p, err)
+	p := withReview(proposed)
+	isFirstRound := r.Selection == sel.Selection // Planning again would also include the stacks of earlier rounds.
+	if isFirstRound && s.asksFirst(p) {
+		p, err = s.askFirst(ctx, p)
 	}
-	return s.run(ctx, sel, p, shown.review.Tally())
+	if err == nil {
+		reviewed = reviewed && p.PlanSet == r
+		s.preview(ctx, p, reviewed)
+		p, err = s.approve(ctx, p, reviewed)
+	}
+	if err != nil {
+		return nil, nil, s.reportRefusal(ctx, sel, p.PlanSet, p.Proposal, err)
+	}
+	rest, err = s.run(ctx, sel, p.Proposal, p.review.Tally())
+	return p.PlanSet, rest, err
 }
 
 // applyAlone is apply for plans that no command line has selected.
-func (s *session) applyAlone(ctx context.Context, r *prepare.PlanSet, reviewed bool) error {
+func (s *session) applyAlone(ctx context.Context, r *prepare.PlanSet, reviewed bool) (ran *prepare.PlanSet, _ error) {
 	sel := newSelection(r.Selection)
 	defer s.endStacks(sel)
-	rest, err := s.apply(ctx, sel, r, reviewed)
+	ran, rest, err := s.apply(ctx, sel, r, reviewed)
 	if rest != nil {
 		s.note("refresh to plan %s", stackList(rest.Members))
 	}
-	return err
+	return ran, err
 }
 
 // propose applies the flags to the plans. It asks nothing.
@@ -93,6 +104,7 @@ func (s *session) propose(ctx context.Context, r *prepare.PlanSet) (*runner.Prop
 		return nil, err
 	}
 	s.names = p.Plan.Names()
+	s.withdrawTakeOvers(p)
 	if s.watching != nil {
 		err = s.watching.consider(p)
 	}

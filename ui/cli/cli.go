@@ -22,6 +22,7 @@ import (
 	"reclaim/engine/app"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
 	"reclaim/engine/support/signin"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
@@ -73,6 +74,8 @@ type session struct {
 	rep      reply
 	watching *watching    // nil unless the command is watch
 	names    *names.Table // of the stack at hand, for messages and questions; may be nil
+	// takenOver has the resources that the user has chosen to take over at a question; see withdrawTakeOvers.
+	takenOver []record.Address
 
 	in          *bufio.Scanner
 	out         *bufio.Writer // keeps its first error, so a closed pipe neither ends a run nor passes for success

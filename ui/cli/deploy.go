@@ -15,10 +15,10 @@ var deployCommand = spec{
 	use:     "deploy [FILE|STACK]",
 	aliases: []string{"apply", "up"},
 	short:   "Deploy a template or a saved plan",
-	long: `Shows the plan, asks for any approval that your flags do not provide, and
-applies the plan. If the flags approve every change, it waits ten seconds
-instead of asking. Without a terminal, pass --yes and --scope. Ctrl-C lets
-running calls finish; a second Ctrl-C stops immediately.
+	long: `Shows the plan, asks for one confirmation, and applies the plan. If your flags
+approve every change, it waits ten seconds instead of asking. Without a
+terminal, pass --yes and --scope. Ctrl-C lets running calls finish; a second
+Ctrl-C stops immediately.
 
 --yes allows creates, updates and safe recovery. Each delete, replacement,
 take-over and loss of data needs its own flag. Pipelines usually also pass

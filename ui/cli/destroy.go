@@ -13,8 +13,9 @@ var destroyCommand = spec{
 	short: "Delete a stack's resources",
 	long: `Deletes the stack's resources, newest first, following each DeletionPolicy. It
 needs no template. Reclaim reads each resource first, and skips it if it is not
-the resource that was recorded. Data is deleted only with --allow-data-loss ID.
-To keep the data and still finish, pass --decide ID=let-go.
+the resource that was recorded. On a terminal, you confirm by typing the stack's
+name. A script deletes data with --allow-data-loss ID, or keeps the data and
+still finishes with --decide ID=let-go.
 
 "destroy --throwaway NAME@ACCOUNT/REGION" implies --yes, --scope and
 --allow-delete '*'. If the stack was first deployed with --throwaway, this also

@@ -62,7 +62,7 @@ func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
 	}
 	m.shown = r
 	entries := []entry{
-		{"refresh: plan again", m.replan(command.Once{})},
+		{"refresh: plan again", m.refresh},
 		{"one resource in full", func(ctx context.Context) error { return m.showItem(ctx, r.Bundle().Merged()) }},
 	}
 	for _, e := range parts {
@@ -75,24 +75,15 @@ func (m *planMenu) entries(ctx context.Context) ([]entry, error) {
 			return nil, err
 		}
 	}
-	entries = append(entries, entry{"deploy: asks first", m.deployShown})
-	for _, e := range parts {
-		for _, suggested := range e.Plan.Suggestions() {
-			keep := command.Once{Moves: []string{suggested.From.String() + "=" + suggested.To.String()}}
-			entries = append(entries, entry{"keep it: move " + suggested.Typed.String(), m.replan(keep)})
-		}
-	}
-	return entries, nil
+	return append(entries, entry{"deploy: asks first", m.deployShown}), nil
 }
 
-func (m *planMenu) replan(more command.Once) step {
-	return func(ctx context.Context) error {
-		fresh, err := asking(ctx, m.session, func() (*prepare.PlanSet, error) { return m.app.Planner.Replan(ctx, m.planSet, more) })
-		if err == nil {
-			m.planSet = fresh
-		}
-		return err
+func (m *planMenu) refresh(ctx context.Context) error {
+	fresh, err := asking(ctx, m.session, func() (*prepare.PlanSet, error) { return m.app.Planner.Replan(ctx, m.planSet, command.Once{}) })
+	if err == nil {
+		m.planSet = fresh
 	}
+	return err
 }
 
 // deployShown first asks for a dead run's lock, after which it only plans again, and for the secrets that a saved plan lacks.
@@ -102,7 +93,7 @@ func (m *planMenu) deployShown(ctx context.Context) error {
 			if err := m.resume(ctx, locked, true); err != nil {
 				return err
 			}
-			return m.replan(command.Once{})(ctx)
+			return m.refresh(ctx)
 		}
 		bound, err := withParameters(ctx, m.session, func() (*prepare.Change, error) { return m.app.Planner.Bind(ctx, step.Change) })
 		if err != nil {
@@ -113,7 +104,12 @@ func (m *planMenu) deployShown(ctx context.Context) error {
 	if err := m.checkSources(ctx, m.planSet); err != nil {
 		return err
 	}
-	return m.applyAlone(ctx, m.planSet, true)
+	ran, err := m.applyAlone(ctx, m.planSet, true)
+	if ran != nil {
+		m.planSet = ran
+		m.shown = ran
+	}
+	return err
 }
 
 func (s *session) reportSince(ctx context.Context, p *plan.Plan) error {

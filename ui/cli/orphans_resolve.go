@@ -126,7 +126,8 @@ func (s *session) deleteOrphan(ctx context.Context, list *repair.OrphanList, ref
 	if err != nil {
 		return err
 	}
-	return s.applyAlone(ctx, prepare.Alone(c, s.opt.Invocation), false)
+	_, err = s.applyAlone(ctx, prepare.Alone(c, s.opt.Invocation), false)
+	return err
 }
 
 // resolveTombstones applies the user's answer to a resource for which the store has only tombstones.

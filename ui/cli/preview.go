@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/runner"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -66,6 +67,7 @@ func (s *session) planText(p proposal, onlyHeading bool) string {
 	r := p.review
 	pg := s.page()
 	pg.Given = p.Given
+	pg.Asks = s.interactive() && !s.opt.Yes && s.watching == nil
 	switch {
 	case s.watching.hasDeployed():
 		return pg.PlanRows(r)
@@ -77,12 +79,20 @@ func (s *session) planText(p proposal, onlyHeading bool) string {
 }
 
 // count says how much of the review some items of the proposal's merged plan are.
-func (p proposal) count(items []*plan.Item) string {
-	among := map[record.Ref]bool{}
+func (p proposal) count(items []*plan.Item) string { return p.review.Part(p.among(items)) }
+
+// among returns a function that reports whether a resource of the review is one of some items of the merged plan.
+func (p proposal) among(items []*plan.Item) func(*describe.Entry) bool {
+	refs := map[record.Ref]bool{}
 	for _, it := range items {
-		among[record.Ref{ID: it.ID, Gen: it.Gen}] = true
+		refs[it.Ref()] = true
 	}
-	return p.review.Part(func(e *describe.Entry) bool {
-		return among[record.Ref{ID: p.review.Qualified(e.Stack, e.Item().ID), Gen: e.Item().Gen}]
-	})
+	return func(e *describe.Entry) bool { return refs[p.refOf(e)] }
 }
+
+// refOf returns the ID and the generation that a resource of the review has in the merged plan.
+func (p proposal) refOf(e *describe.Entry) record.Ref {
+	return record.Ref{ID: p.review.Qualified(e.Stack, e.Item().ID), Gen: e.Item().Gen}
+}
+
+func isChange(it *plan.Item) bool { return it.Action != action.Noop }

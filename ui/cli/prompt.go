@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/clean"
 )
 
@@ -93,49 +94,54 @@ func (s *session) askWith(ctx context.Context, prompt string, read func() (line 
 
 // confirm reports whether the user types exactly want.
 func (s *session) confirm(ctx context.Context, question, want string) (bool, error) {
-	line, err := s.askFor(ctx, question, want, "to approve; anything else skips it")
-	return err == nil && line == want, err
+	wanted := []string{want}
+	instruction := "type " + clean.Clean(want) + " to approve; anything else skips it:"
+	line, err := s.askAgainAfterNearMiss(ctx, clean.Clean(question), instruction, func(line string) bool { return s.nearlyNames(line, wanted) })
+	return err == nil && s.namesExactly(line, wanted), err
 }
 
-// askFor asks once more after a near miss, such as y for yes, which would otherwise skip what the user meant to approve.
-func (s *session) askFor(ctx context.Context, question, want, effect string) (string, error) {
-	instruction := fmt.Sprintf("\n  type %s %s: ", clean.Clean(want), effect)
-	line, err := s.ask(ctx, clean.Clean(question)+instruction)
-	if s.names.Typed(line) == want { // a logical ID counts as its name
-		return want, err
+// askAgainAfterNearMiss asks once more after a near miss, such as y for yes, which would otherwise decline what the user
+// meant to approve.
+func (s *session) askAgainAfterNearMiss(ctx context.Context, question, instruction string, isNearMiss func(string) bool) (string, error) {
+	line, err := s.ask(ctx, question+"\n  "+instruction)
+	if err != nil || !isNearMiss(line) {
+		return line, err
 	}
-	typed := strings.ToLower(line)
-	nearMiss := typed == strings.ToLower(want) || typed == "y" || typed == "yes"
-	if line != want && nearMiss {
-		return s.ask(ctx, fmt.Sprintf("  %s is not accepted here.", clean.Clean(line))+instruction)
-	}
-	return line, err
+	return s.ask(ctx, fmt.Sprintf("  %s is not accepted here.\n  %s", clean.Clean(line), instruction))
 }
 
-// confirmSome returns the IDs that the user approves. One unknown ID approves nothing, since it may be a typo for another.
-func (s *session) confirmSome(ctx context.Context, question, all string, ids []string) ([]string, error) {
-	if len(ids) == 1 {
-		if yes, err := s.confirm(ctx, question, all); !yes {
-			return nil, err
+// namesExactly reports whether a line has all wanted words in any order, and no others. A logical ID counts as its name.
+func (s *session) namesExactly(line string, wanted []string) bool {
+	if line == "" {
+		return false
+	}
+	if line == strings.Join(wanted, ",") { // A name in AWS may have a space or a comma.
+		return true
+	}
+	typed := lists.Map(splitWords(line), func(word string) string {
+		if slices.Contains(wanted, word) {
+			return word
 		}
-		return ids, nil
+		return s.names.Typed(word)
+	})
+	return slices.Equal(slices.Sorted(slices.Values(lists.Unique(typed))), slices.Sorted(slices.Values(wanted)))
+}
+
+// nearlyNames reports whether a line is meant as an approval, but is not exact: it is a yes, has the wrong case, or lacks
+// some of the wanted words.
+func (s *session) nearlyNames(line string, wanted []string) bool {
+	isUnknown := func(word string) bool {
+		return !slices.ContainsFunc(wanted, func(want string) bool { return strings.EqualFold(word, want) || s.names.Typed(word) == want })
 	}
-	line, err := s.askFor(ctx, question, all, "for all, or some IDs; anything else skips them")
-	switch line {
-	case all:
-		return ids, nil
-	case "n", "no":
-		return nil, nil
-	}
-	picked := strings.FieldsFunc(line, func(r rune) bool { return r == ',' || r == ' ' })
-	for i, id := range picked {
-		picked[i] = s.names.Typed(id)
-		if !slices.Contains(ids, picked[i]) {
-			fmt.Fprintf(s.notes, "  %s is not in the list; all are skipped\n", clean.Clean(id))
-			return nil, nil
-		}
-	}
-	return picked, err
+	typed := splitWords(line)
+	hasOnlyWanted := len(typed) > 0 && !slices.ContainsFunc(typed, isUnknown)
+	return !s.namesExactly(line, wanted) && (isYes(line) || hasOnlyWanted)
+}
+
+func isYes(line string) bool { return strings.EqualFold(line, "y") || strings.EqualFold(line, "yes") }
+
+func splitWords(line string) []string {
+	return strings.FieldsFunc(line, func(r rune) bool { return r == ',' || r == ' ' })
 }
 
 // require is like confirm, but returns refused unless the user approves.

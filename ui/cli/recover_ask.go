@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
 )
@@ -134,7 +135,8 @@ func (s *session) askDataLoss(ctx context.Context, id string, o *recovery.Option
 	if o.Data == "" || slices.Contains(r.AllowDataLoss, id) {
 		return nil
 	}
-	yes, err := s.confirm(ctx, dataQuestion(s.names.Of(id), o.Physical, o.Data), s.names.Typed(id))
+	question := fmt.Sprintf("%s (%s) loses %s. Destroy this data?", s.names.Of(id), o.Physical, words.All(o.Data))
+	yes, err := s.confirm(ctx, question, s.names.Typed(id))
 	if yes {
 		r.AllowDataLoss = append(r.AllowDataLoss, id)
 	}

@@ -222,9 +222,7 @@ func (r *runReport) reportStack(run *runner.StackRun, needsHeading bool) error {
 		r.rep.text += r.page().NotBegun(run.Part.Plan)
 	case run.LeftOut():
 		r.rep.result = run.Part.Change.Plan
-		if r.watching != nil { // Nobody has chosen that, so the app is not up to date.
-			r.rep.codes = append(r.rep.codes, deploy.ExitBlocked)
-		}
+		r.rep.codes = append(r.rep.codes, deploy.ExitBlocked)
 		if run.Err == nil {
 			r.note("%s is left out: none of its changes is approved", run.Step.Path)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -181,7 +182,10 @@ func (r *liveRun) Emit(e event.Envelope) {
 	case event.Warning:
 		r.entry(warn, "warning", words.Join(": ", name(ev.ID), ev.Text))
 	case event.Draining:
-		r.entry(warn, "stopping", words.Join(": ", r.label, describe.Stopping(ev).Full))
+		isObvious := l.page.Brief && deploy.DrainsAfterFailure(ev) // The failure has its own line.
+		if !isObvious {
+			r.entry(warn, "stopping", words.Join(": ", r.label, describe.Stopping(ev).Full))
+		}
 	case event.Ended:
 		l.runs = slices.DeleteFunc(l.runs, func(other *liveRun) bool { return other == r })
 		l.erase()

@@ -3,6 +3,7 @@ package text
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
@@ -141,14 +142,26 @@ const screenful = 20
 
 func (w *page) results(r event.Result, items []deploy.ItemResult) {
 	head := "  " + fit(describe.Result(r).Row, 10)
-	folded(w, items, resultFold, head+"and %d more", func(it *deploy.ItemResult) {
-		if w.Brief && !w.All {
-			w.labelledLines(2, 10).toned(resultTone(r), describe.Result(r).Row, words.Join(": ", cmp.Or(it.Name, it.ID), w.reason(r, it.Reason)))
-			return
+	if w.Brief && !w.All {
+		w.briefResults(r, items[:min(len(items), resultFold)])
+		if len(items) > resultFold {
+			w.linef("%sand %d more", head, len(items)-resultFold)
 		}
+		return
+	}
+	folded(w, items, resultFold, head+"and %d more", func(it *deploy.ItemResult) {
 		w.line(resultTone(r), head, tried(it.Action, it.Moved, r), words.Join("  ", cmp.Or(it.Name, it.ID), it.Type, it.Physical))
 		w.para(12, plain, w.reason(r, it.Reason))
 	})
+}
+
+// briefResults lists the results that have the same reason together. A result without a reason has its own line.
+func (w *page) briefResults(r event.Result, items []deploy.ItemResult) {
+	nameOf := func(it deploy.ItemResult) string { return cmp.Or(it.Name, it.ID) }
+	for _, same := range lists.GroupBy(items, func(it deploy.ItemResult) string { return cmp.Or(w.reason(r, it.Reason), it.ID) }) {
+		names := strings.Join(lists.Map(same, nameOf), ", ")
+		w.labelledLines(2, 10).toned(resultTone(r), describe.Result(r).Row, words.Join(": ", names, w.reason(r, same[0].Reason)))
+	}
 }
 
 // reason is what a result needs in explanation. That of a failure stays as it is, because it quotes AWS.

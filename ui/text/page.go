@@ -51,6 +51,8 @@ type Page struct {
 	RunsWhole func(*plan.Plan) bool
 	// Given is what the command that shows a plan approves of it, by qualified ID. It may be nil.
 	Given plan.Grants
+	// Asks is set if a confirmation of the whole plan follows. The plan then does not say what --yes alone would send.
+	Asks bool
 	// Mask is set if the page goes to a CI log. Each page passes its data through redact.Apply before formatting it.
 	Mask *redact.Mask
 }

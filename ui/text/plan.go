@@ -92,13 +92,15 @@ type review struct {
 	*describe.Review
 	standing   map[*describe.Stack]plan.Grants // what reclaim.yaml adds to --yes
 	given      plan.Grants                     // see Page.Given
+	asks       bool                            // see Page.Asks
 	withYes    map[*describe.Stack]plan.Selection
 	failsWhole bool // it is all or nothing, and --yes would leave something out
 	column     int  // the width of the column of stacks
 }
 
 func (pg Page) review(of *describe.Review) review {
-	r := review{Review: of, given: pg.Given, standing: map[*describe.Stack]plan.Grants{}, withYes: map[*describe.Stack]plan.Selection{}}
+	r := review{Review: of, given: pg.Given, asks: pg.Asks,
+		standing: map[*describe.Stack]plan.Grants{}, withYes: map[*describe.Stack]plan.Selection{}}
 	for _, s := range of.Stacks {
 		if of.IsForecast() { // Nothing of it is approved.
 			break
@@ -134,8 +136,11 @@ func (r review) coveredByYes(s *describe.Stack, it *plan.Item) bool {
 	return it.CanRun() && !slices.ContainsFunc(it.Needs, lacking)
 }
 
-// approved is coveredByYes with the command's other approvals.
+// approved is coveredByYes with the command's other approvals. Above a question, every change that can run is offered.
 func (r review) approved(s *describe.Stack, it *plan.Item) bool {
+	if r.asks {
+		return it.CanRun()
+	}
 	lacking := func(need plan.Grant) bool {
 		return need != plan.GrantChange && !r.given.Has(r.Qualified(s, it.ID), need)
 	}
@@ -200,6 +205,9 @@ func countBeyondYes(items []*plan.Item) int {
 
 // sends says how much --yes would send. It says nothing if that is all that can run, and none of it is owed to reclaim.yaml.
 func (r review) sends() string {
+	if r.asks {
+		return ""
+	}
 	var ready, allowed int
 	for _, s := range r.startedByYes() {
 		ready += len(r.withYes[s].Ready)
@@ -652,28 +660,4 @@ func (r review) sum(count func(*plan.Plan) int) (n int) {
 		n += count(s.Plan)
 	}
 	return n
-}
-
-// WorstChange repeats the most dangerous row above a question, since a long plan has scrolled it away. It also repeats the guards
-// that are lifted. It is "" if all is ordinary.
-func (pg Page) WorstChange(r *describe.Review) string {
-	r = r.ForPublic(pg.Mask)
-	w := pg.open()
-	for _, row := range r.Guards() {
-		if row.Loosens {
-			w.para(0, warn, describe.GuardsTitle+": "+r.GuardText(row))
-		}
-	}
-	isInView := pg.isBrief(r) && len(r.Edits()) <= rowsInView
-	if len(r.Sections) == 0 || r.Sections[0].Class == describe.Ordinary || isInView {
-		return w.String()
-	}
-	s := r.Sections[0]
-	e := s.Entries[0]
-	row := words.Join("  ", r.Where(e), e.Label, e.Noun, w.spoken(e.Says()))
-	if len(s.Entries) > 1 {
-		row += fmt.Sprintf("; and %d more", r.Size.Of(s.Entries[1:]))
-	}
-	w.para(0, cmp.Or(classTones[s.Class], warn), s.Class.Title()+": "+row)
-	return w.String()
 }

@@ -182,7 +182,7 @@ func (r review) briefDetails(e *describe.Entry) (out []detail) {
 		explained, derived = explained[:1], explained[1:]
 	}
 	for _, part := range explained {
-		reasons = append(reasons, r.reasons(part, words.Retained)...)
+		reasons = append(reasons, r.reasons(part, words.Retained, words.FinishesOnly)...)
 	}
 	for _, same := range lists.GroupBy(reasons, func(d detail) string { return d.text }) {
 		repeatsLoss := it.LeavesData && same[0].text == it.OldFate

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
 
@@ -17,6 +18,11 @@ type choice struct {
 	chosen       bool
 	alias        string // a hidden key that does the same
 	do           func()
+}
+
+// choiceOf returns the choice for one of the answers that a command's questions offer too.
+func choiceOf(a describe.RowAnswer, do func()) choice {
+	return choice{number: a.Number, name: a.Name, effect: a.Effect, risky: a.Risky, do: do}
 }
 
 // hasKey reports whether one digit chooses it. The others are reached through the palette.

@@ -16,10 +16,9 @@ func (r *review) destroysStack() bool {
 	return r.plan.Verb == plan.VerbDestroy && len(r.plan.Removes) == 0
 }
 
-// confirmedWithDestroy reports whether the destroy's one confirmation approves an item. A resource that needs more, such as one
-// that is only probably the stack's, still asks for its own name.
+// confirmedWithDestroy reports whether the destroy's one confirmation approves an item.
 func (r *review) confirmedWithDestroy(it *plan.Item) bool {
-	return r.destroysStack() && needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantDataLoss)
+	return r.destroysStack() && describe.ConfirmedWithDestroy(it)
 }
 
 // startsTicked reports whether an item is sent unless the user unticks it.
@@ -32,7 +31,7 @@ func (s *planScreen) isDestroy() bool { return s.stacks[0].destroysStack() }
 func (s *planScreen) nameToConfirmStacks(stacks []string) string {
 	all := strings.Join(stacks, " ")
 	if s.isDestroy() && len(stacks) > 1 {
-		return nameToType(s.whole.App, all)
+		return describe.NameToType(s.whole.App, all)
 	}
 	return all
 }

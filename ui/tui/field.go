@@ -2,13 +2,13 @@ package tui
 
 import (
 	"slices"
-	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/engine/model/names"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/clean"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -105,19 +105,10 @@ func (m *model) askName(title, cost, name string, then func(), aliases ...string
 	f.dialog.Text.Say(theme.Dim, "Nothing changes yet. D shows a summary and asks you to confirm.")
 }
 
-// nameToType is the name in AWS, or the one in the template where that is a long path, URL or ARN, or hard to type.
-func nameToType(physical, id string) string {
-	hard := strings.ContainsFunc(physical, func(r rune) bool { return r <= ' ' || r > '~' })
-	if physical == "" || len(physical) > 32 || hard {
-		return id
-	}
-	return physical
-}
-
 // nameToConfirm is what confirms a loss: the name that a person gave the resource in a CDK app, whose names in AWS are generated.
 func nameToConfirm(table *names.Table, id, physical string) string {
 	if table.Construct(id) != "" {
 		return table.Typed(id)
 	}
-	return nameToType(physical, table.Typed(id))
+	return describe.NameToType(physical, table.Typed(id))
 }

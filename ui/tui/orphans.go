@@ -311,7 +311,7 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		a.consequence = s.consequence(o, row.to)
 		a.Option = recovery.Option{Choice: row.to, Physical: o.Name()}
 		// Another copy of the store may manage a resource for which this store has only a tombstone.
-		if row.to == action.Delete && (o.Tombstone != nil || needsName(o.Removal)) {
+		if row.to == action.Delete && (o.Tombstone != nil || describe.NeedsName(o.Removal)) {
 			a.typed = nameToConfirm(o.Names, o.ID, o.Name())
 		}
 		out = append(out, a)
@@ -379,7 +379,7 @@ func (s *orphansScreen) consequence(o *plan.CheckedOrphan, to action.Kind) strin
 	case offered:
 		return describe.Consequence(o.Seen.Finding, option)
 	case to == action.Abandon:
-		return letGoConsequence(namesStayingWith(o))
+		return describe.LetGoEffect(namesStayingWith(o))
 	case to != action.Delete:
 		return orphanConsequences[to]
 	case o.Tombstone != nil:

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"reclaim/engine/plan"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -26,7 +27,7 @@ func (s *stackPlan) failureChoices(it *plan.Item) []choice {
 	}
 	accept := choice{number: len(choices) + 1, name: "accept it", effect: "only if you have checked that it works", risky: true,
 		chosen: s.acceptsFailure[it], do: func() { choose(true) }}
-	if needsName(it) { // Accepting also ticks the row.
+	if describe.NeedsName(it) { // Accepting also ticks the row.
 		accept.do = func() {
 			s.askRowName(it, cost(it), func() { choose(true) })
 		}

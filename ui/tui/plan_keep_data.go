@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"reclaim/engine/app/prepare"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -30,51 +29,28 @@ func (s *stackPlan) dataChoices(it *plan.Item) []choice {
 	if !isLetGo && stay == nil {
 		return nil
 	}
-	keep := choice{number: 1, name: "keep for now", effect: "it stays in the stack, and every plan asks again",
-		chosen: !s.ticked[it], do: func() { s.setTicks([]*plan.Item{it}, false) }}
-	letGo := choice{number: 2, name: describe.Resolution(action.Abandon).Row, effect: letGoConsequence(s.names.OfEach(stay)),
-		do: func() { s.answerLetGo(it, true) }}
-	if isLetGo {
-		keep.do = func() { s.answerLetGo(it, false) }
-		letGo.chosen = s.ticked[it]
-		letGo.do = func() { s.setTicks([]*plan.Item{it}, true) }
-		return []choice{keep, letGo}
-	}
-	if !it.CanRun() {
-		return []choice{keep, letGo}
-	}
-	tick := func() { s.setTicks([]*plan.Item{it}, true) }
-	remove := choice{number: 3, name: describe.Resolution(action.Delete).Row, effect: describe.Deletion(s.app.Types.Data(it.Type)),
-		risky: true, chosen: s.ticked[it], do: tick}
-	if s.needsOwnTick(it) {
-		remove.do = func() { s.askRowName(it, cost(it), tick) }
-	}
-	return []choice{keep, letGo, remove}
+	return lists.Map(describe.KeepAnswers(s.outline.Entry(it), s.app.Types.Data(it.Type), stay), func(a describe.RowAnswer) choice {
+		keeps := a.Kind == describe.AnswerLeaveOut
+		setTick := func() { s.setTicks([]*plan.Item{it}, !keeps) }
+		c := choiceOf(a, setTick)
+		c.chosen = s.ticked[it] != keeps
+		switch {
+		case keeps && isLetGo:
+			c.do = func() { s.answerLetGo(it, false) }
+		case a.Kind == describe.AnswerLetGo && !isLetGo:
+			c.chosen = false
+			c.do = func() { s.answerLetGo(it, true) }
+		case a.Kind == describe.AnswerAsPlanned && s.needsOwnTick(it):
+			c.do = func() { s.askRowName(it, cost(it), setTick) }
+		}
+		return c
+	})
 }
 
-// letGoConsequence says what letting go does. others are the names of the resources that stay too.
-func letGoConsequence(others []string) string {
-	if len(others) == 0 {
-		return "it stays in AWS, unmanaged"
-	}
-	return "it stays in AWS, unmanaged, with " + some(others)
-}
-
-// whatStaysWith returns the logical IDs of the other resources that stay if an item's data is let go. The result is nil
-// if the item removes no data, or cannot be let go.
+// whatStaysWith caches describe.StaysIfLetGo, which copies the plan.
 func (s *stackPlan) whatStaysWith(it *plan.Item) []string {
-	hasData := func(typ string) bool { return s.app.Types.Data(typ) != "" }
-	takesAnswer := s.plan.Verb == plan.VerbDeploy || s.destroysStack()
-	mayLetGo := it.LosesDataByRemoval(hasData) || it.LetsGo()
-	if !takesAnswer || !mayLetGo {
-		return nil
-	}
-	if ids, isKnown := s.staysWith[it]; isKnown {
-		return ids
-	}
-	s.staysWith[it] = nil
-	if rewritten, err := s.plan.LetGo([]string{it.ID}); err == nil && (!it.LetsGo() || it.Serves == "") {
-		s.staysWith[it] = append([]string{}, lists.Map(rewritten.StayingWith(it.ID), itemID)...)
+	if _, isKnown := s.staysWith[it]; !isKnown {
+		s.staysWith[it] = describe.StaysIfLetGo(s.plan, it, s.app.Types.Data)
 	}
 	return s.staysWith[it]
 }

@@ -3,49 +3,24 @@ package tui
 import (
 	"slices"
 
-	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 )
 
 // moveChoices are the answers for a removal or a new resource that looks moved. Where several fit, each has its own number.
 func (s *stackPlan) moveChoices(it *plan.Item) []choice {
-	noun := describe.Noun(it.Type)
-	var choices []choice
-	for _, m := range it.LooksMoved {
-		c := choice{number: len(choices) + 1, name: "it is a rename", effect: "keeps the " + noun + ", unless an edit replaces it",
-			do: func() { s.confirmRename(s.outline.Entry(it), m.Move) }}
-		if m.BetweenStacks() {
-			c.name = "it has moved"
+	e := s.outline.Entry(it)
+	both := describe.MoveEnds(e)
+	choices := lists.Map(describe.MoveAnswers(e), func(a describe.RowAnswer) choice {
+		switch a.Kind {
+		case describe.AnswerMove:
+			return choiceOf(a, func() { s.confirmRename(a) })
+		case describe.AnswerNothingMoved:
+			return choiceOf(a, func() { s.replanWith(a.Replan) })
 		}
-		if m.Guessed {
-			c.name = "keep it"
-			c.effect = "the " + noun + " becomes " + m.Typed.To.In(s.stack.Name) + ", unless an edit replaces it"
-		}
-		if !m.Certain {
-			c.name = "keep it"
-			c.effect = m.Typed.From.In(s.stack.Name) + " becomes " + m.Typed.To.In(s.stack.Name)
-		}
-		choices = append(choices, c)
-	}
-	both := s.itemsWhere(func(other *plan.Item) bool {
-		return other.CanRun() && slices.ContainsFunc(other.LooksMoved, func(m plan.Suggestion) bool { return slices.Contains(it.LooksMoved, m) })
+		return choiceOf(a, func() { s.tickReplacing(a.Subject.Item(), both) })
 	})
-	another := choice{number: len(choices) + 1, name: "a new " + noun, risky: true}
-	switch old := slices.IndexFunc(both, func(other *plan.Item) bool { return other.Action == action.Delete || other.LeavesData }); {
-	case describe.AsksAboutMove(it):
-		another.effect = "plans again as if nothing had moved"
-		another.do = func() { s.replanWith(command.Once{Moves: []string{plan.MoveNone}}) }
-		choices = append(choices, another)
-	case old >= 0 && len(both) == 2:
-		another.effect = "creates one, and deletes " + s.nameOf(both[old])
-		if both[old].LeavesData {
-			another.effect = "creates an empty one; " + s.nameOf(both[old]) + " stays behind"
-		}
-		another.do = func() { s.tickReplacing(both[old], both) }
-		choices = append(choices, another)
-	}
 	return append(choices, choice{number: 0, name: "later", effect: "leaves out all related changes", do: func() { s.setTicks(both, false) }})
 }
 
@@ -69,7 +44,7 @@ func (s *stackPlan) tickReplacing(old *plan.Item, both []*plan.Item) {
 			s.tickEntries(s.outline.Entry(it).All(), true)
 		}
 	}
-	if !needsName(old) {
+	if !describe.NeedsName(old) {
 		tick()
 		return
 	}

@@ -20,21 +20,15 @@ func (s *stackPlan) rowChoices() []choice {
 
 // renameChoices are the answers for a construct that seems renamed. Each answer is for all of the construct's parts.
 func (s *stackPlan) renameChoices(row *describe.Entry) (choices []choice) {
-	for _, rename := range row.Renames {
-		c := choice{number: len(choices) + 1, name: "it is a rename", do: func() { s.confirmRename(row, rename.Moves...) },
-			effect: "keeps the " + row.Noun + "; a part is replaced only if it must be"}
-		if len(row.Renames) > 1 {
-			c.name = "keep it"
-			c.effect = row.Name + " becomes " + rename.To
-		}
-		choices = append(choices, c)
-	}
 	tickAll := func() { s.tickEntries(row.All(), true) }
-	return append(choices,
-		choice{number: len(choices) + 1, name: "not a rename", risky: true, do: func() { s.confirmParts(row, tickAll) },
-			effect: "removes " + row.Name + ", and creates the new " + row.Noun},
-		choice{number: 0, name: "later", do: func() { s.tickEntries(row.All(), false) },
-			effect: "leaves out all related changes"})
+	for _, a := range describe.RenameAnswers(row) {
+		do := func() { s.confirmParts(row, tickAll) }
+		if a.Kind == describe.AnswerMove {
+			do = func() { s.confirmRename(a) }
+		}
+		choices = append(choices, choiceOf(a, do))
+	}
+	return append(choices, choice{number: 0, name: "later", effect: "leaves out all related changes", do: func() { s.tickEntries(row.All(), false) }})
 }
 
 // tickEntries ticks or unticks resources, in whichever stacks they are.
@@ -49,7 +43,7 @@ func (s *planScreen) tickEntries(entries []*describe.Entry, on bool) {
 func (s *planScreen) confirmParts(row *describe.Entry, tick func()) {
 	for _, part := range slices.Backward(row.Resources()) {
 		st, it, next := s.stackOf[part.Stack], part.Item(), tick
-		if needsName(it) {
+		if describe.NeedsName(it) {
 			tick = func() { st.askRowName(it, cost(it), next) }
 		}
 	}

@@ -168,7 +168,7 @@ func (s *planScreen) resourceRows() []widget.Row {
 // needsNoName reports whether a row can be ticked without typing a name, as one can that only leaves data behind.
 func needsNoName(row widget.Row) bool {
 	r, isResource := row.Data.(*planRow)
-	return isResource && r.Class == describe.LosesData && r.Item().CanRun() && !needsName(r.Item())
+	return isResource && r.Class == describe.LosesData && r.Item().CanRun() && !describe.NeedsName(r.Item())
 }
 
 func isRenameQuestion(row widget.Row) bool {

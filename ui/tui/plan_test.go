@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
+	"reclaim/ui/text/describe"
 )
 
 const retention = "PutRetentionPolicy"
@@ -172,7 +173,7 @@ func TestACDKAppWithSeveralStacksIsOneList(t *testing.T) {
 // Pasting does not count, so every keyboard must have the letters.
 func TestTheNameToTypeCanBeTyped(t *testing.T) {
 	for physical, want := range map[string]string{"/shop/mail": "/shop/mail", "": "ID", "mail ": "ID", "漢字": "ID", "a\x1b": "ID"} {
-		if got := nameToType(physical, "ID"); got != want {
+		if got := describe.NameToType(physical, "ID"); got != want {
 			t.Errorf("%q: type %q, want %q", physical, got, want)
 		}
 	}

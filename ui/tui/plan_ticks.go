@@ -12,27 +12,14 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
-// needsOnly reports whether an item can run with no grants but these.
-func needsOnly(it *plan.Item, grants ...plan.Grant) bool {
-	return it.CanRun() && !slices.ContainsFunc(it.Needs, func(g plan.Grant) bool { return !slices.Contains(grants, g) })
-}
-
 // plainDelete reports a delete that loses no data, so that it needs a tick but no typed name.
 func plainDelete(it *plan.Item) bool {
-	return !it.Routine() && needsOnly(it, plan.GrantChange, plan.GrantDelete)
-}
-
-// needsName reports whether the user must type a name to approve an item. That applies to data loss, to a resource that
-// may belong to someone else, and to any other grant that is not listed here.
-func needsName(it *plan.Item) bool {
-	return !needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst, plan.GrantReclaim,
-		plan.GrantLetGo)
+	return !it.Routine() && describe.NeedsOnly(it, plan.GrantChange, plan.GrantDelete)
 }
 
 func (r *review) needsOwnTick(it *plan.Item) bool { return !r.startsTicked(it) }
@@ -71,7 +58,7 @@ func (s *stackPlan) toggle() {
 		flip()
 	case on && row.Kind == describe.OneEdit:
 		s.confirmParts(row.Entry, flip)
-	case on && needsName(it):
+	case on && describe.NeedsName(it):
 		s.askRowName(it, cost(it), flip)
 	default:
 		flip()
@@ -276,18 +263,18 @@ func (s *stackPlan) waysOut(it *plan.Item) []choice {
 	if !describe.AdvisesTakeOver(it) {
 		return nil
 	}
-	ifLeft := "it stays blocked"
-	if s.whole.Size.Runnable() > 0 {
-		ifLeft = "the rest can be deployed"
-	}
-	return []choice{
-		{number: 1, name: "leave it", effect: ifLeft,
-			do: func() { s.tell(s.nameOf(it) + " stays out of this deploy.") }},
-		{number: 2, name: "other name", effect: "opens the template: rename it under " + it.ID + ", then r", do: s.editKey().Do},
-		{number: 3, name: "take it over", effect: "shows the changes; you confirm by typing its name", alias: "A", do: func() {
-			s.replanWith(command.Once{TakeOver: []string{s.planSet.Qualify(s.step, it.ID) + "=" + it.Physical}})
-		}},
-	}
+	return lists.Map(s.whole.TakenNameAnswers(s.outline.Entry(it), s.whole.Size.Runnable() > 0), func(a describe.RowAnswer) choice {
+		c := choiceOf(a, func() { s.tell(s.nameOf(it) + " stays out of this deploy.") })
+		switch a.Kind {
+		case describe.AnswerEdit:
+			c.effect = "opens the template: rename it under " + it.ID + ", then r"
+			c.do = s.editKey().Do
+		case describe.AnswerTakeOver:
+			c.alias = "A"
+			c.do = func() { s.replanWith(a.Replan) }
+		}
+		return c
+	})
 }
 
 func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
@@ -300,7 +287,7 @@ func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 		{number: 1, name: "only change", effect: "stops if it must be replaced", chosen: !s.mayReplace[it], do: func() { allow(false) }},
 		{number: 2, name: "may replace", effect: "you confirm by typing its name", risky: true, chosen: s.mayReplace[it], do: func() {
 			price := s.replacementCost(it)
-			if needsName(it) {
+			if describe.NeedsName(it) {
 				price += " " + cost(it)
 			}
 			s.askRowName(it, price, func() { allow(true) })

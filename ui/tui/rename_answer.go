@@ -5,7 +5,6 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 )
@@ -16,15 +15,10 @@ type renameAnswer struct {
 	parts []record.Address // the resources of the row that asked
 }
 
-// confirmRename plans again with the moves of a rename. The first move is that of the row's own resource.
-func (s *planScreen) confirmRename(row *describe.Entry, moves ...record.Move) {
-	s.confirmed = renameAnswer{move: moves[0], parts: lists.Map(row.All(), addressOf)}
-	values := lists.Map(moves, func(m record.Move) string { return m.From.String() + "=" + m.To.String() })
-	s.replanWith(command.Once{Moves: values})
-}
-
-func addressOf(e *describe.Entry) record.Address {
-	return record.Address{Stack: e.Stack.Plan.Stack.Name, ID: e.Item().ID}
+// confirmRename plans again with the moves of a rename.
+func (s *planScreen) confirmRename(a describe.RowAnswer) {
+	s.confirmed = renameAnswer{move: a.Moves[0], parts: lists.Map(a.Subject.All(), (*describe.Entry).Address)}
+	s.replanWith(a.Replan)
 }
 
 // isPlanned reports whether the plans contain the rename. They do not if planning it has failed.
@@ -38,11 +32,11 @@ func (a renameAnswer) isPlanned(stacks []*stackPlan) bool {
 // replacement of the resource that the user wanted to keep.
 func (a renameAnswer) covers(e *describe.Entry) bool {
 	it := e.Item()
-	if addressOf(e) == a.move.To || addressOf(e) == a.move.From {
+	if e.Address() == a.move.To || e.Address() == a.move.From {
 		return it.Routine()
 	}
-	isPart := slices.Contains(a.parts, addressOf(e)) || slices.Contains(a.parts, it.MovedFrom)
-	onlyReplaces := needsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst)
+	isPart := slices.Contains(a.parts, e.Address()) || slices.Contains(a.parts, it.MovedFrom)
+	onlyReplaces := describe.NeedsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst)
 	return isPart && onlyReplaces && it.Loss == "" && len(it.LooksMoved) == 0 && !it.MayHaveMoved
 }
 

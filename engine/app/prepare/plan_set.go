@@ -116,6 +116,23 @@ func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*
 	return Alone(c, inv), nil
 }
 
+// ReplanCommand is Replan for a command that has asked the user a question. It plans a deploy as if its command line also
+// had the moves and take-overs in more, so that all other flags still apply, and suggested commands repeat the answer.
+func (pl *Planner) ReplanCommand(ctx context.Context, r *PlanSet, more command.Once) (*PlanSet, error) {
+	inv := r.Selection.Asked
+	if inv.Verb != command.Deploy {
+		return pl.Replan(ctx, r, more)
+	}
+	inv.TakeOver = slices.Concat(inv.TakeOver, more.TakeOver)
+	inv.Moves = slices.Concat(inv.Moves, more.Moves)
+	changes := lists.Map(r.Planned(), func(s *Step) *Change { return s.Change })
+	s, err := pl.selector.Select(ctx, inv, Use{OneTemplate: !r.Selection.OfApp, synthesized: pl.reusableAssembly(more, changes...)})
+	if err != nil {
+		return nil, err
+	}
+	return pl.Plan(ctx, s)
+}
+
 // Alone wraps one change in a plan set. Only the approval and run flags of inv are used.
 func Alone(c *Change, inv command.Invocation) *PlanSet {
 	s := newSelection(inv, c.Plan.MadeAt)

@@ -3,7 +3,6 @@ package runner
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"reclaim/engine/app/advise"
@@ -239,31 +238,29 @@ func (p *Proposal) Approvals(part *Part) []plan.Approval {
 	return own.Approvals(part.Plan)
 }
 
-// ItemsToConfirm returns the items that the first confirmation prompt covers, or nil if no prompt is needed. They include items
-// that flags already approve, because a user who declines a deploy does not expect its deletes to run (S25).
-func (p *Proposal) ItemsToConfirm() []*plan.Item {
-	covered := p.CoveredByYes()
-	if len(covered) == 0 {
-		return nil
+// IsAllOrNothing reports whether a blocked or unapproved change stops the whole run (S61).
+func (p *Proposal) IsAllOrNothing() bool { return p.whole }
+
+// Confirm approves everything that some items of Plan need.
+func (p *Proposal) Confirm(items []*plan.Item) {
+	for _, it := range items {
+		p.Given.Give(it.ID, it.Needs...)
 	}
-	return lists.Where(p.Plan.Items, func(it *plan.Item) bool {
-		needsYes := slices.ContainsFunc(it.Needs, func(need plan.Grant) bool { return covered.Has(it.ID, need) })
-		return it.CanRun() && (needsYes || p.Given.Covers(it))
-	})
 }
 
-// SayYes records the user's answer to the confirmation prompt. It approves the items in picked, and withdraws all
-// approvals from the other items that ItemsToConfirm returns.
-func (p *Proposal) SayYes(picked []*plan.Item) {
+// BeyondYes returns copies of the items that need more than the flags and a typed yes approve. Each copy needs only the
+// missing approvals.
+func (p *Proposal) BeyondYes(items []*plan.Item) (beyond []*plan.Item) {
 	covered := p.CoveredByYes()
-	approved := plan.Grants{}
-	for _, it := range picked {
-		approved[it.ID] = slices.Concat(p.Given[it.ID], covered[it.ID])
+	for _, it := range items {
+		missing := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given.Has(it.ID, need) && !covered.Has(it.ID, need) })
+		if len(missing) > 0 {
+			open := *it
+			open.Needs = missing
+			beyond = append(beyond, &open)
+		}
 	}
-	for _, it := range p.ItemsToConfirm() {
-		delete(p.Given, it.ID)
-	}
-	maps.Copy(p.Given, approved)
+	return beyond
 }
 
 // CoveredByYes returns what a person approves by typing yes: ordinary changes, superseded revisions, and what

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -107,21 +108,18 @@ func TestWhatATypedYesApproves(t *testing.T) {
 	for why, c := range map[string]struct {
 		deletes  []string    // by the flag
 		standing plan.Grants // by reclaim.yaml
-		saysNo   bool
 		want     string
 	}{
 		"ordinary changes and superseded revisions": {want: "Logs V1"},
 		"what reclaim.yaml approves":                {standing: plan.Grants{"Jobs": {plan.GrantDelete}}, want: "Logs V1 Jobs"},
 		"no loss of data":                           {deletes: []string{"*"}, want: "Logs V1 Jobs"},
-		"a no takes the flags' deletes back":        {deletes: []string{"Jobs"}, saysNo: true, want: ""},
 	} {
 		p := proposalOf(t, step, command.Allow{Deletes: c.deletes})
 		p.standing = c.standing
-		picked := p.ItemsToConfirm()
-		if c.saysNo {
-			picked = nil
-		}
-		p.SayYes(picked)
+		beyond := p.BeyondYes(lists.Where(p.Plan.Items, (*plan.Item).CanRun))
+		p.Confirm(lists.Where(p.Plan.Items, func(it *plan.Item) bool {
+			return !slices.ContainsFunc(beyond, func(open *plan.Item) bool { return open.ID == it.ID })
+		}))
 		if got := idsOf(lists.Where(p.Plan.Items, p.Given.Covers)); got != c.want {
 			t.Errorf("%s: %q would run, want %q", why, got, c.want)
 		}

@@ -61,7 +61,7 @@ func TestAPersonHasTimeToStopACommandThatAsksNothing(t *testing.T) {
 		"the pause reads no key": {approved, terminalUser{types: "no\n"}, true, deploy.ExitDone},
 		"with --yes":             {approved.with("--yes"), terminalUser{}, false, deploy.ExitDone},
 		"in CI":                  {approved, terminalUser{ci: "true"}, false, deploy.ExitDone},
-		"after a question":       {asking, terminalUser{types: "Topic\n"}, false, deploy.ExitDone},
+		"after a question":       {asking, terminalUser{types: "news\n"}, false, deploy.ExitDone},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

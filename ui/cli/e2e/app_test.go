@@ -19,7 +19,7 @@ Outputs: {Topic: {Value: !Ref Topic, Export: {Name: topic}}}`)
 	return w
 }
 
-func TestAnAppHasOneQuestionAndEachLossItsOwn(t *testing.T) { // S25
+func TestAnAppHasOneQuestionAndEachLossHasItsStack(t *testing.T) { // S25
 	testtool.Concurrent(t)
 	w := twoStacks(t)
 	w.answering("no", 1, "deploy")
@@ -30,16 +30,17 @@ func TestAnAppHasOneQuestionAndEachLossItsOwn(t *testing.T) { // S25
 	if code != 0 || strings.Count(asked, "Deploy 3 new resources?") != 1 || w.sent("CreateLogGroup") != 2 {
 		t.Fatalf("exit %d after %d creates\n%s%s", code, w.sent("CreateLogGroup"), out, asked)
 	}
-	w.answering("3 api:Logs Logs", 4, "destroy", "reclaim.yaml")
-	if deletes := w.sent("DeleteLogGroup"); deletes != 1 {
-		t.Errorf("%d log groups were deleted, want only the one that was named with its stack", deletes)
-	}
+	w.file("api.yaml", "Resources: {Other: {Type: AWS::SNS::Topic}}")
+	w.answering("Logs", 1, "deploy", "--move", "none")
+	w.wantsSent("DeleteLogGroup", 0)
+	w.answering("api:Logs", 0, "deploy", "--move", "none")
+	w.wantsSent("DeleteLogGroup", 1)
 }
 
 func TestLineModePlansAnAppAsOne(t *testing.T) {
 	testtool.Concurrent(t)
 	w := twoStacks(t)
-	code, out, asked := person(t, w.dir, []string{"3", "no", "3", "3", "q"}, "reclaim.yaml", "--plain")
+	code, out, asked := person(t, w.dir, []string{"3", "no", "3", "yes", "q"}, "reclaim.yaml", "--plain")
 	if code != 0 || strings.Count(out, "3 new resources.") != 1 || w.sent("CreateLogGroup") != 2 {
 		t.Errorf("exit %d after %d creates\n%s%s", code, w.sent("CreateLogGroup"), out, asked)
 	}

@@ -188,8 +188,8 @@ func TestAFolderWithoutAStoreOffersItsTemplates(t *testing.T) {
 	if code, out := byLines(t, dir, "q"); code != 0 || exists(".reclaim") {
 		t.Errorf("exit %d, or a store was created\n%s", code, out)
 	}
-	if _, out := byLines(t, dir, "1", "3", "Page", "q"); !exists("page") || exists("other") {
-		t.Errorf("Page alone was not deployed\n%s", out)
+	if _, out := byLines(t, dir, "1", "3", "no", "q"); !strings.Contains(out, "type yes") || exists("page") {
+		t.Errorf("the template's plan was not offered, or was deployed after a no\n%s", out)
 	}
 	if _, out, _ := person(t, dir, []string{"3", "yes", "q"}, "page.yaml", "--plain"); !exists("other") {
 		t.Errorf("reclaim FILE did not open its plan\n%s", out)

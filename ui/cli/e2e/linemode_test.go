@@ -102,7 +102,7 @@ func byLines(t *testing.T, dir string, typed ...string) (int, string) {
 	return code, out + asked
 }
 
-// Several changes need their number typed, and a delete its ID.
+// Ordinary changes need a yes, and a delete needs the stack's name.
 func TestLineModeApprovalsAreStrict(t *testing.T) {
 	testtool.Concurrent(t)
 	dir := t.TempDir()
@@ -116,8 +116,8 @@ func TestLineModeApprovalsAreStrict(t *testing.T) {
 	made := func() bool { return exists(dir+"/a") || exists(dir+"/b") }
 	for why, typed := range map[string][]string{
 		"nothing":                    {"1", "1", "3"},
-		"yes is not how many":        {"1", "1", "3", "yes"},
-		"another number":             {"1", "1", "3", "3"},
+		"the number of changes":      {"1", "1", "3", "2"},
+		"one of the IDs":             {"1", "1", "3", "A"},
 		"no such line":               {"1", "1", "9", "", "x"},
 		"back again":                 {"1", "1", "b", "b", "q"},
 		"the end of the input early": {"1"},
@@ -127,7 +127,7 @@ func TestLineModeApprovalsAreStrict(t *testing.T) {
 			t.Errorf("%s: exit %d, made %v\n%s", why, code, made(), out)
 		}
 	}
-	code, out := byLines(t, dir, "1", "1", "3", "2", "b", "q")
+	code, out := byLines(t, dir, "1", "1", "3", "yes", "b", "q")
 	if code != 0 || !exists(dir+"/a") || !exists(dir+"/b") {
 		t.Fatalf("exit %d\n%s", code, out)
 	}
@@ -142,7 +142,7 @@ func TestLineModeApprovalsAreStrict(t *testing.T) {
 	for _, c := range []struct {
 		why, typed string
 		gone       bool
-	}{{"yes deletes nothing", "yes", false}, {"the ID does", "B", true}} {
+	}{{"yes deletes nothing", "yes", false}, {"the stack's name does", "site", true}} {
 		// stack, plan, refresh, deploy
 		if code, out := byLines(t, dir, "1", "1", "1", "3", c.typed, "q"); code != 0 || exists(dir+"/b") == c.gone {
 			t.Errorf("%s: exit %d, there %v\n%s", c.why, code, exists(dir+"/b"), out)
@@ -163,7 +163,7 @@ func TestACrashedStackIsDestroyedByLines(t *testing.T) {
 		t.Fatalf("something was sent without consent:\n%s", out)
 	}
 	lockForADeadRun(t, w.dir)
-	if _, out := byLines(t, w.dir, "1", "8", "yes", "Api"); len(w.sim.State().Apis) != 0 || w.status().Lock != nil {
+	if _, out := byLines(t, w.dir, "1", "8", "yes", "api"); len(w.sim.State().Apis) != 0 || w.status().Lock != nil {
 		t.Errorf("the API or the lock is left:\n%s", out)
 	}
 }
@@ -192,7 +192,7 @@ func TestARolledBackStackIsDeployedAgainByLines(t *testing.T) {
 	testtool.Concurrent(t)
 	dir := deployedSite(t)
 	// stack, history, roll back
-	if _, out := byLines(t, dir, "1", "4", "2", "Page"); exists(dir + "/out/page.html") {
+	if _, out := byLines(t, dir, "1", "4", "2", "site"); exists(dir + "/out/page.html") {
 		t.Fatalf("not rolled back:\n%s", out)
 	}
 	lockForADeadRun(t, dir)

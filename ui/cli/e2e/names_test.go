@@ -12,8 +12,8 @@ func TestALossIsConfirmedByNameOrByLogicalID(t *testing.T) {
 	file := w.file("app.yaml", template)
 	for _, typed := range []string{"Web/Logs", "WebLogs1A2B3C4D"} {
 		w.answering("yes", 0, "deploy", file)
-		w.answering("Logs", 1, "destroy", "app")
-		w.answering(typed+" "+typed, 0, "destroy", "app")
+		w.answering("Logs", 1, "destroy", "app", "--only", typed)
+		w.answering(typed, 0, "destroy", "app", "--only", typed)
 	}
 	if n := w.sent("DeleteLogGroup"); n != 2 {
 		t.Errorf("%d deletes, want 2", n)

@@ -137,7 +137,7 @@ func TestARollbackAsksNothingAboutADeleteThatMustWait(t *testing.T) {
 	must(t, os.Remove(filepath.Join(a.dir, "Archive.txt")))
 
 	shown := a.exits(4, "rollback", "wiki")
-	if strings.Contains(shown, "Delete 1 resource") || strings.Contains(shown, "not approved") {
+	if !strings.Contains(shown, "type yes") || strings.Contains(shown, "not approved") {
 		t.Errorf("the rollback wants an approval that would not help:\n%s", shown)
 	}
 	a.says(shown, words.RunDeletesComeLast.With("Archive"))

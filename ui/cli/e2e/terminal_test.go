@@ -5,7 +5,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -86,25 +85,6 @@ func TestADeployAtATerminalRunsOnlyWhenYesIsTyped(t *testing.T) {
 	}
 	if plan, outcome := strings.Index(out, "+  Page  file"), strings.Index(out, "done      Page"); plan < 0 || outcome < plan {
 		t.Errorf("the plan stands at %d, the outcome at %d:\n%s", plan, outcome, out)
-	}
-}
-
-func TestADeletionIsApprovedApartFromTheOtherChanges(t *testing.T) {
-	dir := deployedSite(t)
-	other := write(t, dir, "other.yaml", strings.NewReplacer("Page", "Other", "page.html", "other.html").Replace(page))
-	code, _, questions := person(t, dir, []string{"yes", "no"}, "deploy", other, "--stack", "site")
-	if code != 4 || !exists(filepath.Join(dir, "out/other.html")) || !exists(filepath.Join(dir, "out/page.html")) {
-		t.Errorf("yes, no: exit %d, created %v, kept %v",
-			code, exists(filepath.Join(dir, "out/other.html")), exists(filepath.Join(dir, "out/page.html")))
-	}
-	for _, want := range []string{"(Other)", "(Page)", "type Page"} {
-		if !strings.Contains(questions, want) {
-			t.Errorf("no question %q in\n%s", want, questions)
-		}
-	}
-	code, _, _ = person(t, dir, []string{"Page"}, "deploy", other, "--stack", "site")
-	if code != 0 || exists(filepath.Join(dir, "out/page.html")) {
-		t.Errorf("the ID typed: exit %d, page still there: %v", code, exists(filepath.Join(dir, "out/page.html")))
 	}
 }
 
@@ -228,36 +208,6 @@ func TestColoursAreOnlyForTerminalsThatWantThem(t *testing.T) {
 	}
 	if !coloured("", true) {
 		t.Error("a terminal gets no colours")
-	}
-}
-
-func TestSomeOfSeveralChangesAreApprovedByTheirIDs(t *testing.T) {
-	for why, c := range map[string]struct {
-		typed string
-		made  []string
-		says  string
-	}{
-		"all":                  {"yes", []string{"a", "b", "c"}, "type yes"},
-		"two of three":         {"A, C", []string{"a", "c"}, "3 new resources"},
-		"a mistake gives none": {"A D", nil, " D "},
-		"nothing":              {"", nil, "approved"},
-	} {
-		dir := t.TempDir()
-		file := write(t, dir, "site.yaml", `Resources:
-  A: {Type: Std::FS::File, Properties: {Path: ./a, Content: x}}
-  B: {Type: Std::FS::File, Properties: {Path: ./b, Content: x}}
-  C: {Type: Std::FS::File, Properties: {Path: ./c, Content: x}}
-`)
-		_, _, questions := person(t, dir, []string{c.typed}, "deploy", file)
-		var made []string
-		for _, f := range []string{"a", "b", "c"} {
-			if exists(filepath.Join(dir, f)) {
-				made = append(made, f)
-			}
-		}
-		if !slices.Equal(made, c.made) || !strings.Contains(questions, c.says) {
-			t.Errorf("%s: made %v, want %v; stderr:\n%s", why, made, c.made, questions)
-		}
 	}
 }
 

@@ -48,8 +48,12 @@ type Section struct {
 	Entries []*Entry
 }
 
-// Title is that of the section's class, unless all that its rows do is to leave their objects behind.
+// Title is that of the section's class, except in a destroy. A destroy replaces nothing, and its ordinary rows may only
+// leave their objects behind.
 func (s Section) Title() string {
+	if s.Class == Deletes && s.Entries[0].Stack.Plan.Verb == plan.VerbDestroy {
+		return "DELETES"
+	}
 	doesMore := func(e *Entry) bool { return e.Stack.Plan.Verb != plan.VerbDestroy || e.Item().Action != action.Retain }
 	if s.Class == Ordinary && !slices.ContainsFunc(s.Entries, doesMore) {
 		return "STAYS"

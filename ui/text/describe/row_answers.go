@@ -1,0 +1,187 @@
+package describe
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// This file has the numbered answers for a row of a plan. The terminal UI, a command's questions and --plain all offer
+// these answers, with the same numbers and words. Number 1 never deletes, and no answer approves a change.
+
+// AnswerKind says what choosing a RowAnswer does.
+type AnswerKind int
+
+const (
+	AnswerLeaveOut     AnswerKind = iota // the change is not sent
+	AnswerAsPlanned                      // the change stays in the plan, and still needs its approval
+	AnswerLetGo                          // the resource leaves the stack, and stays in AWS
+	AnswerMove                           // plans again with Moves
+	AnswerNothingMoved                   // plans again without looking for moves
+	AnswerTakeOver                       // plans again with the take-over of an existing resource
+	AnswerEdit                           // the user edits the template
+)
+
+// A RowAnswer is one numbered answer for a row.
+type RowAnswer struct {
+	Number       int
+	Name, Effect string
+	Kind         AnswerKind
+	Risky        bool
+	Subject      *Entry        // the row or resource that the answer acts on
+	Moves        []record.Move // for AnswerMove; the move of the row's own resource comes first
+	Replan       command.Once  // what to pass to Planner.Replan, for the kinds that plan again
+}
+
+// numbered numbers answers from 1.
+func numbered(answers []RowAnswer) []RowAnswer {
+	for i := range answers {
+		answers[i].Number = i + 1
+	}
+	return answers
+}
+
+func moveAnswer(row *Entry, effect string, moves ...record.Move) RowAnswer {
+	values := lists.Map(moves, func(m record.Move) string { return m.From.String() + "=" + m.To.String() })
+	return RowAnswer{Name: "it is a rename", Effect: effect, Kind: AnswerMove, Subject: row, Moves: moves, Replan: command.Once{Moves: values}}
+}
+
+// RenameAnswers returns the answers for a construct that seems renamed. Each answer is for all of the construct's parts.
+func RenameAnswers(row *Entry) (answers []RowAnswer) {
+	for _, rename := range row.Renames {
+		a := moveAnswer(row, "keeps the "+row.Noun+"; a part is replaced only if it must be", rename.Moves...)
+		if len(row.Renames) > 1 {
+			a.Name = "keep it"
+			a.Effect = row.Name + " becomes " + rename.To
+		}
+		answers = append(answers, a)
+	}
+	return numbered(append(answers, RowAnswer{Name: "not a rename", Effect: "removes " + row.Name + ", and creates the new " + row.Noun,
+		Kind: AnswerAsPlanned, Risky: true, Subject: row}))
+}
+
+// MoveAnswers returns the answers for a removal or a new resource that looks moved. Each possible move has its own answer.
+// The Subject of an AnswerAsPlanned is the old resource.
+func MoveAnswers(e *Entry) (answers []RowAnswer) {
+	noun := Noun(e.Item().Type)
+	stack := e.Stack.Plan.Stack.Name
+	for _, m := range e.Item().LooksMoved {
+		a := moveAnswer(e, "keeps the "+noun+", unless an edit replaces it", m.Move)
+		switch {
+		case !m.Certain:
+			a.Name = "keep it"
+			a.Effect = m.Typed.From.In(stack) + " becomes " + m.Typed.To.In(stack)
+		case m.Guessed:
+			a.Name = "keep it"
+			a.Effect = "the " + noun + " becomes " + m.Typed.To.In(stack) + ", unless an edit replaces it"
+		case m.BetweenStacks():
+			a.Name = "it has moved"
+		}
+		answers = append(answers, a)
+	}
+	ends := MoveEnds(e)
+	old := slices.IndexFunc(ends, func(end *plan.Item) bool { return end.Action == action.Delete || end.LeavesData })
+	switch {
+	case AsksAboutMove(e.Item()):
+		answers = append(answers, nothingMovedAnswer(e))
+	case old >= 0 && len(ends) == 2:
+		oldName := e.Stack.Names.Of(ends[old].ID)
+		effect := "creates one, and deletes " + oldName
+		if ends[old].LeavesData {
+			effect = "creates an empty one; " + oldName + " stays behind"
+		}
+		answers = append(answers, RowAnswer{Name: "a new " + noun, Effect: effect, Kind: AnswerAsPlanned, Risky: true,
+			Subject: e.Stack.Entry(ends[old])})
+	}
+	return numbered(answers)
+}
+
+func nothingMovedAnswer(e *Entry) RowAnswer {
+	return RowAnswer{Name: "a new " + Noun(e.Item().Type), Effect: "plans again as if nothing had moved", Kind: AnswerNothingMoved,
+		Risky: true, Subject: e, Replan: command.Once{Moves: []string{plan.MoveNone}}}
+}
+
+// MoveEnds returns the runnable items of a resource's stack that share a suggested move with that resource.
+func MoveEnds(e *Entry) []*plan.Item {
+	isShared := func(m plan.Suggestion) bool { return slices.Contains(e.Item().LooksMoved, m) }
+	return lists.Where(e.Stack.Plan.Items, func(it *plan.Item) bool { return it.CanRun() && slices.ContainsFunc(it.LooksMoved, isShared) })
+}
+
+// TakenNameAnswers returns the answers for a resource of which AdvisesTakeOver is true. restCanRun is set if other changes
+// can be deployed without that resource.
+func (r *Review) TakenNameAnswers(e *Entry, restCanRun bool) []RowAnswer {
+	ifLeft := "it stays blocked"
+	if restCanRun {
+		ifLeft = "the rest can be deployed"
+	}
+	return numbered([]RowAnswer{
+		{Name: "leave it", Effect: ifLeft, Kind: AnswerLeaveOut, Subject: e},
+		{Name: "other name", Effect: "rename it in the template, under " + e.Item().ID, Kind: AnswerEdit, Subject: e},
+		r.takeOverAnswer(e, e.Item().Physical, "take it over", "shows the changes; you confirm by typing its name"),
+	})
+}
+
+// takeOverAnswer returns an answer that plans again with the take-over of the physical resource.
+func (r *Review) takeOverAnswer(e *Entry, physical, name, effect string) RowAnswer {
+	id := e.Item().ID
+	if r.source != nil && r.source.Selection.OfApp {
+		id = plan.Qualified(e.Stack.Path, id)
+	}
+	return RowAnswer{Name: name, Effect: effect, Kind: AnswerTakeOver, Subject: e, Replan: command.Once{TakeOver: []string{id + "=" + physical}}}
+}
+
+// KeepAnswers returns the answers for a change that the user may not want: keep the resource for now, let it go, or
+// make the change. data is what the resource's type stores, and staying is the result of StaysIfLetGo. The numbers are
+// those of the orphans screen, even if an answer is missing, so that 2 never deletes.
+func KeepAnswers(e *Entry, data string, staying []string) []RowAnswer {
+	it := e.Item()
+	keep := RowAnswer{Number: 1, Name: "keep for now", Effect: "it stays in the stack, and every plan asks again", Kind: AnswerLeaveOut, Subject: e}
+	if !it.Removal {
+		keep.Effect = "nothing about it changes, and every plan asks again"
+	}
+	answers := []RowAnswer{keep}
+	isLetGo := slices.Contains(it.Needs, plan.GrantLetGo)
+	if isLetGo || staying != nil {
+		answers = append(answers, RowAnswer{Number: 2, Name: Resolution(action.Abandon).Row,
+			Effect: LetGoEffect(e.Stack.Names.OfEach(staying)), Kind: AnswerLetGo, Subject: e})
+	}
+	if isLetGo || !it.CanRun() {
+		return answers
+	}
+	effect := words.Join("; ", e.Stack.Names.In(Loss(it).Row), "you confirm by typing its name")
+	change := RowAnswer{Number: 3, Name: "as planned", Effect: effect, Kind: AnswerAsPlanned, Risky: true, Subject: e}
+	if it.Removal && it.Action != action.Retain {
+		change.Name = Resolution(action.Delete).Row
+		change.Effect = Deletion(data)
+	}
+	return append(answers, change)
+}
+
+// LetGoEffect says what letting go does. others are the names of the resources that stay too.
+func LetGoEffect(others []string) string {
+	if len(others) == 0 {
+		return "it stays in AWS, unmanaged"
+	}
+	return "it stays in AWS, unmanaged, with " + words.Some(others, 6)
+}
+
+// StaysIfLetGo returns the logical IDs of the other resources that stay if an item's data is let go. The result is nil if
+// the item removes no data, or cannot be let go. dataOf returns what a type stores.
+func StaysIfLetGo(p *plan.Plan, it *plan.Item, dataOf func(typ string) string) []string {
+	takesAnswer := p.Verb == plan.VerbDeploy || p.DestroysStack()
+	removesData := it.LosesDataByRemoval(func(typ string) bool { return dataOf(typ) != "" })
+	isLetGoItself := it.LetsGo() && it.Serves == ""
+	if !takesAnswer || (!removesData && !isLetGoItself) {
+		return nil
+	}
+	rewritten, err := p.LetGo([]string{it.ID})
+	if err != nil { // The error only says why this answer is not available.
+		return nil
+	}
+	return append([]string{}, lists.Map(rewritten.StayingWith(it.ID), func(other *plan.Item) string { return other.ID })...)
+}
