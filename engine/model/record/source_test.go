@@ -42,30 +42,3 @@ func TestWhichRollbackIsInEffect(t *testing.T) {
 		}
 	}
 }
-
-// S24
-func TestWhichBlockedDeployWentLive(t *testing.T) {
-	deletion := []Problem{{Reason: "It was not approved; it needs --allow-delete Orders --allow-data-loss Orders"}}
-	replacement := []Problem{{Reason: "It was not approved; it needs --allow-replace Orders"}}
-	one := map[string]int{"blocked": 1}
-	for name, c := range map[string]struct {
-		run  Execution
-		want bool
-	}{
-		"a blocked delete":                  {Execution{DeletesBlocked: true}, true},
-		"with --only":                       {Execution{DeletesBlocked: true, Only: []string{"Orders"}}, false},
-		"refused":                           {Execution{DeletesBlocked: true, Refused: true}, false},
-		"earlier release, delete":           {Execution{Counts: one, Problems: deletion}, true},
-		"earlier release, changes left":     {Execution{Counts: one, Problems: deletion, ChangesLeft: true}, false},
-		"earlier release, replacement":      {Execution{Counts: one, Problems: replacement}, false},
-		"earlier release, unlisted problem": {Execution{Counts: map[string]int{"blocked": 2}, Problems: deletion}, false},
-		"earlier release, skipped step":     {Execution{Counts: map[string]int{"blocked": 1, "skipped": 1}, Problems: deletion}, false},
-	} {
-		c.run.Verb = VerbDeploy
-		c.run.Ended = time.Unix(1, 0)
-		c.run.Exit = 4
-		if c.run.WentLive() != c.want || c.run.Complete() {
-			t.Errorf("%s: went live: %t, complete: %t", name, c.run.WentLive(), c.run.Complete())
-		}
-	}
-}

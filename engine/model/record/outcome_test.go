@@ -1,0 +1,145 @@
+package record
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Parts of stored runs.
+const (
+	hasEnd           = `"ended": "2026-08-01T12:00:00Z", `
+	unapprovedDelete = `"problems": [{"reason": "It was not approved; it needs --allow-delete Old"}], `
+)
+
+// A runKind is one kind of stored run. yes lists the questions of answersFor that are true for it.
+type runKind struct {
+	name    string
+	members string
+	yes     string
+}
+
+// answersFor returns the names of the questions that are true for a run.
+func answersFor(run Execution) (yes []string) {
+	failed := Execution{ID: "failed", Verb: VerbDeploy}
+	ids := UnreleasedRuns([]Execution{failed, run})
+	for _, q := range []struct {
+		name   string
+		answer bool
+	}{
+		{"complete", run.Complete()},
+		{"went-live", run.WentLive()},
+		{"successful", run.IsSuccessfulDeploy()},
+		{"only-clean-up", run.LeftOnlyCleanUp()},
+		{"provisional", slices.Contains(ids, run.ID)},
+		{"keeps-earlier-provisional", slices.Contains(ids, failed.ID)},
+		{"partly-undoes", PartlyUndone([]Execution{failed, run}, run.ID) != nil},
+	} {
+		if q.answer {
+			yes = append(yes, q.name)
+		}
+	}
+	return yes
+}
+
+func checkKinds(t *testing.T, base Execution, kinds []runKind) {
+	t.Helper()
+	for _, kind := range kinds {
+		run := base
+		err := json.Unmarshal([]byte(`{`+kind.members+`"id": "run"}`), &run)
+		if err != nil {
+			t.Fatalf("%s: %v", kind.name, err)
+		}
+		if got := strings.Join(answersFor(run), " "); got != kind.yes {
+			t.Errorf("%s: got %q, want %q", kind.name, got, kind.yes)
+		}
+	}
+}
+
+// The answers that many kinds share.
+const (
+	unreleased = "provisional keeps-earlier-provisional"
+	live       = "went-live successful only-clean-up"
+)
+
+// S24, S60
+func TestHowFarADeployGot(t *testing.T) {
+	checkKinds(t, Execution{Verb: VerbDeploy}, []runKind{
+		{"succeeded", hasEnd, "complete went-live successful"},
+		{"succeeded with --only", hasEnd + `"only": ["Api"], `, "successful keeps-earlier-provisional"},
+		{"a delete failed", hasEnd + `"exit": 1, "cleanUpLeft": true, `, "complete " + live},
+		{"an output failed", hasEnd + `"exit": 1, "outputsFailed": true, `, "complete " + live},
+		{"an output failed with --only", hasEnd + `"exit": 1, "outputsFailed": true, "only": ["Api"], `,
+			"successful only-clean-up " + unreleased},
+		{"a delete waits for replicas", hasEnd + `"cleanUpLeft": true, `, "complete went-live successful"},
+		{"a delete waits for the end of an import", hasEnd + `"exit": 4, "cleanUpLeft": true, "deletesBlocked": true, `,
+			"complete " + live},
+		{"deletes wait for another stack", hasEnd + `"cleanUpLeft": true, "changesLeft": true, `,
+			"complete went-live successful " + unreleased},
+		{"a delete is blocked", hasEnd + `"exit": 4, "deletesBlocked": true, `, live},
+		{"a delete is blocked with --only", hasEnd + `"exit": 4, "deletesBlocked": true, "only": ["Old"], `,
+			"successful only-clean-up keeps-earlier-provisional"},
+		{"refused, with only deletes", hasEnd + `"exit": 4, "deletesBlocked": true, "refused": true, `,
+			"successful only-clean-up " + unreleased},
+		{"stopped in its clean-up", hasEnd + `"exit": 130, "counts": {"done": 2}, `, unreleased},
+		{"killed in its clean-up", ``, unreleased},
+		{"an update failed", hasEnd + `"exit": 1, "changesLeft": true, "counts": {"failed": 1}, `, unreleased},
+		{"an update is blocked", hasEnd + `"exit": 4, "changesLeft": true, "counts": {"blocked": 1}, `, unreleased},
+		{"refused before its first step", hasEnd + `"exit": 4, "refused": true, `, unreleased},
+		{"could not start", hasEnd + `"exit": 1, `, unreleased},
+		{"stopped in an update", hasEnd + `"exit": 130, "changesLeft": true, "counts": {"skipped": 1}, `, unreleased},
+		{"killed in an update", ``, unreleased},
+	})
+}
+
+// Versions up to f8d782f8 did not store changesLeft, and those up to 11847877 did not store deletesBlocked.
+func TestHowFarADeployOfAnEarlierVersionGot(t *testing.T) {
+	const blocked = hasEnd + `"exit": 4, `
+	checkKinds(t, Execution{Verb: VerbDeploy}, []runKind{
+		{"an unapproved delete", blocked + unapprovedDelete + `"counts": {"blocked": 1}, `, live},
+		{"the same with --only", blocked + unapprovedDelete + `"counts": {"blocked": 1}, "only": ["Old"], `,
+			"keeps-earlier-provisional"},
+		{"the same, with changes left", blocked + unapprovedDelete + `"counts": {"blocked": 1}, "changesLeft": true, `,
+			unreleased},
+		{"the same, with an unlisted problem", blocked + unapprovedDelete + `"counts": {"blocked": 2}, `, ""},
+		{"the same, with a skipped step", blocked + unapprovedDelete + `"counts": {"blocked": 1, "skipped": 1}, `, ""},
+		{"an unapproved replacement", blocked + `"counts": {"blocked": 1}, ` +
+			`"problems": [{"reason": "It was not approved; it needs --allow-replace Old"}], `, ""},
+		{"blocked and refused", blocked + `"counts": {"blocked": 1}, "refused": true, `, unreleased},
+		{"blocked and failed", blocked + `"counts": {"blocked": 1, "failed": 1}, `, unreleased},
+		{"blocked and uncertain", hasEnd + `"exit": 3, "counts": {"blocked": 1, "uncertain": 1}, `, unreleased},
+		{"failed", hasEnd + `"exit": 1, "counts": {"failed": 1}, `, unreleased},
+	})
+}
+
+// S24
+func TestHowFarARollbackGot(t *testing.T) {
+	const unfinished = unreleased + " partly-undoes"
+	checkKinds(t, Execution{Verb: VerbRollback, Of: "failed", Basis: Basis{AsOf: "good"}}, []runKind{
+		{"succeeded", hasEnd, "complete went-live"},
+		{"succeeded without a template", hasEnd + `"basis": {"asOf": ""}, `, unreleased},
+		{"succeeded with a selection", hasEnd + `"only": ["Api"], `, unreleased},
+		{"a delete is blocked", hasEnd + `"exit": 4, "counts": {"blocked": 1}, `, "only-clean-up " + unreleased},
+		{"a delete failed", hasEnd + `"exit": 1, "counts": {"failed": 1}, `, unreleased},
+		{"one delete is blocked, and one failed", hasEnd + `"exit": 4, "counts": {"blocked": 1, "failed": 1}, `, unreleased},
+		{"one delete is blocked, and one is uncertain", hasEnd + `"exit": 3, "counts": {"blocked": 1, "uncertain": 1}, `,
+			unreleased},
+		{"stopped in its clean-up", hasEnd + `"exit": 130, "counts": {"skipped": 1}, `, unreleased},
+		{"refused, with only deletes", hasEnd + `"exit": 4, "refused": true, "counts": {"blocked": 1}, `, unreleased},
+		{"an update is blocked", hasEnd + `"exit": 4, "changesLeft": true, "counts": {"blocked": 1}, `, unfinished},
+		{"could not start", hasEnd + `"exit": 1, `, unreleased},
+		{"killed", ``, unfinished},
+	})
+}
+
+func TestHowFarOtherRunsGot(t *testing.T) {
+	checkKinds(t, Execution{}, []runKind{
+		{"an import", hasEnd + `"verb": "import", `, "complete went-live"},
+		{"a failed import", hasEnd + `"verb": "import", "exit": 1, "counts": {"failed": 1}, `, unreleased},
+		{"a recovery", hasEnd + `"verb": "recover", `, unreleased},
+		{"a destroy", hasEnd + `"verb": "destroy", `, ""},
+		{"a destroy with an unapproved delete",
+			hasEnd + unapprovedDelete + `"verb": "destroy", "exit": 4, "counts": {"blocked": 1}, `, unreleased},
+	})
+}
