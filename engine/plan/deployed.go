@@ -37,7 +37,7 @@ func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
 		if err != nil || p == nil { // Without this plan, the wanted resources are unknown.
 			return nil, err
 		}
-		leftOnlyDeletes := later.IsRollbackInEffect() && !later.Ended.IsZero() && !later.ChangesLeft
+		leftOnlyDeletes := later.IsRollbackInEffect() && later.Outcome() >= record.RunLive
 		if leftOnlyDeletes {
 			deployed.addRollback(&later, p)
 			continue

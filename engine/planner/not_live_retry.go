@@ -21,8 +21,7 @@ import (
 func (m *maker) failedAttempts(ctx context.Context) (attempts []*plan.Plan, _ error) {
 	unreleased := record.UnreleasedRuns(m.runs)
 	failed := lists.Filter(m.runs, func(e record.Execution) bool {
-		succeeded := e.Exit == 0 && !e.Ended.IsZero() // as with --only
-		return e.Verb == record.VerbDeploy && !succeeded && !e.Refused && slices.Contains(unreleased, e.ID)
+		return e.Verb == record.VerbDeploy && e.HasStoppedShort() && !e.Refused && slices.Contains(unreleased, e.ID)
 	})
 	if len(failed) == 0 {
 		return nil, nil

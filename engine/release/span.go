@@ -223,7 +223,8 @@ func (l *deployLog) startOf(st StackSpan, attempts []*attempt) int {
 // isBaseline reports whether a run has left its stack in a state that the changes of some attempts are measured from.
 func (l *deployLog) isBaseline(run *record.Execution, attempts []*attempt) bool {
 	destroysStack := run.Verb == record.VerbDestroy && len(run.Only) == 0
-	leftOnlyBlockedDeletes := run.IsRollbackInEffect() && !run.ChangesLeft && run.Counts[string(event.Blocked)] > 0
+	hasRestoredAll := run.IsRollbackInEffect() && run.Outcome() >= record.RunLive
+	leftOnlyBlockedDeletes := hasRestoredAll && run.Counts[string(event.Blocked)] > 0
 	precedesAttempts := run.Began.Before(attempts[0].runs[0].Began)
 	switch {
 	case run.Refused:

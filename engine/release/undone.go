@@ -30,7 +30,7 @@ func rollbacksUndoing(runs []record.Execution, id string) []*record.Execution {
 // AreUpdatesUndone reports whether a rollback has undone all updates of a run. That rollback may have left deletes.
 func AreUpdatesUndone(runs []record.Execution, id string) bool {
 	return slices.ContainsFunc(rollbacksUndoing(runs, id), func(e *record.Execution) bool {
-		return !e.Ended.IsZero() && !e.ChangesLeft
+		return e.Outcome() >= record.RunLive
 	})
 }
 

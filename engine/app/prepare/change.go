@@ -138,7 +138,7 @@ func wasDeployed(p *plan.Plan, runs []record.Execution) bool {
 		if !stackinfo.IsRunOf(&e, p) {
 			return false
 		}
-		if e.Complete() && !e.CleanUpLeft && !e.OutputsFailed {
+		if e.Complete() && e.Outcome() == record.RunClean {
 			return true
 		}
 	}

@@ -25,7 +25,7 @@ func (s *Status) addLive(runs []record.Execution) {
 		return
 	}
 	s.Live = &runs[at]
-	leftUpdates := !s.Live.Complete() && s.Live.ChangesLeft
+	leftUpdates := s.Live.Outcome() == record.RunUnfinished
 	s.LiveIsMixed = leftUpdates || slices.ContainsFunc(runs[at+1:], mayHaveChangedStack)
 }
 

@@ -25,24 +25,6 @@ func (e *Execution) CoversStack() bool {
 	return !e.Refused && (isForWholeStack || e.Verb == VerbImport || e.HandsOver())
 }
 
-// LeftOnlyCleanUp reports whether a deploy or rollback has stopped short, but has made all its creates and updates. A
-// team may keep an old table for months, so the list of orphans reports what is left.
-func (e *Execution) LeftOnlyCleanUp() bool {
-	if e.Verb == VerbRollback {
-		hasFailed := e.Counts["failed"]+e.Counts["uncertain"] > 0
-		wasOnlyBlocked := e.Counts["blocked"] > 0 && !hasFailed
-		restoredAll := !e.ChangesLeft && !e.Refused
-		return wasOnlyBlocked && restoredAll
-	}
-	isLive := e.WentLive() || e.DeletesBlocked || e.CleanUpLeft || e.OutputsFailed
-	return e.Verb == VerbDeploy && e.HasStoppedShort() && isLive
-}
-
-func (e *Execution) hasSucceeded() bool { return !e.HasStoppedShort() || e.LeftOnlyCleanUp() }
-
-// IsSuccessfulDeploy reports whether a deploy has made the creates and updates of all resources that it selected.
-func (e *Execution) IsSuccessfulDeploy() bool { return e.Verb == VerbDeploy && e.hasSucceeded() }
-
 // IsAutomaticRollbackOf reports whether a run is a rollback that a deploy has started itself.
 func (e *Execution) IsAutomaticRollbackOf(deployed *Execution) bool {
 	askedForRollback := deployed.Request != nil && deployed.Request.RollsBack()
@@ -119,7 +101,8 @@ func (l *laterRuns) add(run *Execution) {
 	l.hasRequest = l.hasRequest || run.IsRequest()
 	l.hasChange = l.hasChange || hasRun
 	l.hasDeploy = l.hasDeploy || (hasRun && run.Verb == VerbDeploy)
-	if hasRun && run.IsRequest() && run.hasSucceeded() {
+	owesNoChange := !run.HasStoppedShort() || run.LeftOnlyCleanUp()
+	if hasRun && run.IsRequest() && owesNoChange {
 		l.finished = append(l.finished, run.Only)
 	}
 }

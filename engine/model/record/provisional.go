@@ -35,8 +35,7 @@ func (e *Execution) madeAllChanges() bool {
 	if e.Verb != VerbDeploy || !ranToItsEnd || e.ChangesLeft {
 		return false
 	}
-	wasOnlyBlocked := e.Counts["blocked"] > 0 && e.Counts["failed"]+e.Counts["uncertain"] == 0
-	return e.Exit == 0 || e.Complete() || e.CleanUpLeft || e.DeletesBlocked || wasOnlyBlocked
+	return e.Exit == 0 || e.Complete() || e.CleanUpLeft || e.DeletesBlocked || e.wasOnlyBlocked()
 }
 
 // RestoreSameDeploy reports whether the runs x and y are both rollbacks to one deploy, directly or through other rollbacks.

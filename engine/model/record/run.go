@@ -145,15 +145,6 @@ type Problem struct {
 	SameRevision bool `json:"sameRevision,omitempty"`
 }
 
-// HasStoppedShort reports whether a run has died, is still under way, or has ended with work left.
-func (e *Execution) HasStoppedShort() bool { return e.Ended.IsZero() || e.Exit != 0 }
-
-// completed reports whether a run succeeded and covered the whole stack.
-func (e *Execution) completed(verb string) bool {
-	succeeded := (e.Exit == 0 || e.CleanUpLeft || e.OutputsFailed) && !e.Ended.IsZero()
-	return e.Verb == verb && succeeded && len(e.Only) == 0
-}
-
 // The verbs of the runs that determine a stack's state. The values are stored, so they must not change.
 const (
 	VerbDeploy   = "deploy"

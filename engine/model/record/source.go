@@ -61,25 +61,10 @@ func lastBefore(runs []Execution, at int, matches func(*Execution) bool) int {
 	return -1
 }
 
-// Complete reports whether a run left the whole stack as its template says: a deploy, an import, or a rollback to one of these.
-func (e *Execution) Complete() bool {
-	return e.completed(VerbDeploy) || e.completed(VerbImport) || e.wentBack()
-}
-
-// WentLive reports whether a run put its template into service in the whole stack. Unlike Complete, it includes a deploy
-// whose deletes are blocked or not approved, because a team may keep an old table through many releases (S24).
-func (e *Execution) WentLive() bool {
-	isWholeDeploy := e.Verb == VerbDeploy && len(e.Only) == 0 && !e.Refused
-	return e.Complete() || (isWholeDeploy && (e.DeletesBlocked || e.listsOnlyUnapprovedDeletes()))
-}
-
-// wentBack reports whether a run is a rollback that reached an earlier deploy. One without a source only removes what a run created.
-func (e *Execution) wentBack() bool { return e.completed(VerbRollback) && e.Basis.AsOf != "" }
-
 // IsRollbackInEffect reports whether a run is a rollback of the whole stack to an earlier template, whatever it left
 // undone. The user has rejected the release that it undoes, so no later rollback may return to that release (S24).
 func (e *Execution) IsRollbackInEffect() bool {
-	return e.Verb == VerbRollback && e.Basis.AsOf != "" && len(e.Only) == 0 && !e.Refused
+	return e.Verb == VerbRollback && e.Basis.AsOf != "" && e.ranOnWholeStack()
 }
 
 func (e *Execution) isRollbackTarget() bool { return e.WentLive() || e.IsRollbackInEffect() }
@@ -89,7 +74,7 @@ func (e *Execution) isRollbackTarget() bool { return e.WentLive() || e.IsRollbac
 func PartlyUndone(runs []Execution, target string) (ids []string) {
 	for _, e := range slices.Backward(runs) {
 		if e.ID == target {
-			leftUpdates := e.IsRollbackInEffect() && (e.ChangesLeft || e.Ended.IsZero())
+			leftUpdates := e.IsRollbackInEffect() && e.Outcome() == RunUnfinished
 			if !leftUpdates {
 				break
 			}

@@ -1,0 +1,77 @@
+package record
+
+// An Outcome says how far a run got. The exit code cannot tell, because it says why the run stopped. Outcomes are
+// ordered, and are derived from a run's summary instead of being stored.
+type Outcome int
+
+// The outcomes, from the least to the most progress.
+const (
+	// RunUnfinished means that a create or an update may be left.
+	RunUnfinished Outcome = iota
+	// RunLive means that all creates and updates are done. The clean-up is blocked, cut off or under way.
+	RunLive
+	// RunComplete means that the clean-up has had its turn, but a delete or an output has failed or must wait.
+	RunComplete
+	// RunClean means that nothing is left.
+	RunClean
+)
+
+// Outcome returns how far the run got with the resources that it selected.
+func (e *Execution) Outcome() Outcome {
+	hasEnded := !e.Ended.IsZero()
+	switch {
+	case hasEnded && (e.CleanUpLeft || e.OutputsFailed):
+		return RunComplete
+	case !e.HasStoppedShort():
+		return RunClean
+	case e.Verb == VerbDeploy && (e.DeletesBlocked || (e.ranOnWholeStack() && e.listsOnlyUnapprovedDeletes())):
+		return RunLive
+	case e.Verb == VerbRollback && hasEnded && !e.ChangesLeft:
+		return RunLive
+	}
+	return RunUnfinished
+}
+
+// HasStoppedShort reports whether a run has died, is still under way, or has ended with an exit code other than 0.
+func (e *Execution) HasStoppedShort() bool { return e.Ended.IsZero() || e.Exit != 0 }
+
+// IsSuccessfulDeploy reports whether a deploy has made the creates and updates of all resources that it selected.
+func (e *Execution) IsSuccessfulDeploy() bool { return e.Verb == VerbDeploy && e.Outcome() >= RunLive }
+
+// WentLive reports whether a run put its template into service in the whole stack. Unlike Complete, it includes a deploy
+// whose clean-up has not had its turn, because a team may keep an old table through many releases (S24).
+func (e *Execution) WentLive() bool {
+	return e.Complete() || (e.IsSuccessfulDeploy() && e.ranOnWholeStack())
+}
+
+// Complete reports whether a run left the whole stack as its template says: a deploy, an import, or a rollback to one of these.
+func (e *Execution) Complete() bool {
+	return e.completed(VerbDeploy) || e.completed(VerbImport) || e.wentBack()
+}
+
+// LeftOnlyCleanUp reports whether a deploy or rollback has stopped short, but has made all its creates and updates. A
+// team may keep an old table for months, so the list of orphans reports what is left. A rollback qualifies only if its
+// deletes were blocked. If a delete failed or was cut off, the rollback is still to be resumed.
+func (e *Execution) LeftOnlyCleanUp() bool {
+	if e.Verb == VerbRollback {
+		return e.Outcome() == RunLive && !e.Refused && e.wasOnlyBlocked()
+	}
+	return e.IsSuccessfulDeploy() && e.HasStoppedShort()
+}
+
+// wasOnlyBlocked reports whether one of a run's items was blocked, and none has failed or is uncertain.
+func (e *Execution) wasOnlyBlocked() bool {
+	hasFailed := e.Counts["failed"]+e.Counts["uncertain"] > 0
+	return e.Counts["blocked"] > 0 && !hasFailed
+}
+
+// ranOnWholeStack reports whether a run had no --only, and was not refused.
+func (e *Execution) ranOnWholeStack() bool { return len(e.Only) == 0 && !e.Refused }
+
+// completed reports whether a run has the verb, had no --only, and got through its clean-up.
+func (e *Execution) completed(verb string) bool {
+	return e.Verb == verb && len(e.Only) == 0 && e.Outcome() >= RunComplete
+}
+
+// wentBack reports whether a run is a rollback that reached an earlier deploy. One without a source only removes what a run created.
+func (e *Execution) wentBack() bool { return e.completed(VerbRollback) && e.Basis.AsOf != "" }
