@@ -53,19 +53,15 @@ func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
 			}
 		}
 	}
-	slices.SortStableFunc(deploys, func(x, y *record.Execution) int { return x.Began.Compare(y.Began) })
-	byRelease := map[string]*attempt{}
-	for _, run := range deploys {
-		a := byRelease[run.Release.ID]
-		if a == nil {
-			a = l.addAttempt(membersOf(run.Release))
-			byRelease[run.Release.ID] = a
+	for _, runs := range byCommand(deploys) {
+		a := l.addAttempt(membersOf(runs[0].Release))
+		a.runs = runs
+		for _, run := range runs {
+			a.pending = appendNew(a.pending, run.Release.Pending()...)
+			a.pending = appendNew(a.pending, run.Stack)
+			a.addCleanUps(run.Release)
+			l.attemptOf[run.ID] = a
 		}
-		a.pending = appendNew(a.pending, run.Release.Pending()...)
-		a.pending = appendNew(a.pending, run.Stack)
-		a.addCleanUps(run.Release)
-		a.runs = append(a.runs, run)
-		l.attemptOf[run.ID] = a
 	}
 	for i, a := range l.attempts {
 		for _, stack := range a.pending {

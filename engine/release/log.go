@@ -19,7 +19,7 @@ type Entry struct {
 // Log returns what has run in some stacks, the newest command first. A run that names no release is a command of its own.
 func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 	var entries []*Entry
-	byRelease := map[string]*Entry{}
+	entryOf := map[string]*Entry{} // by CommandID
 	for _, stack := range stacks {
 		runs, err := v.Executions(stack)
 		if err != nil {
@@ -31,15 +31,12 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 				entry.Recoveries = append(entry.Recoveries, run)
 				continue
 			}
-			id := run.ID
-			if run.Release != nil {
-				id = run.Release.ID
+			entry = entryOf[run.CommandID()]
+			if entry == nil {
+				entry = &Entry{}
+				entryOf[run.CommandID()] = entry
+				entries = append(entries, entry)
 			}
-			if byRelease[id] == nil {
-				byRelease[id] = &Entry{}
-				entries = append(entries, byRelease[id])
-			}
-			entry = byRelease[id]
 			entry.Runs = append(entry.Runs, run)
 			entry.Reversal = newerReversal(entry.Reversal, ReversalOf(&run, runs))
 		}

@@ -18,7 +18,7 @@ type OpenWork struct {
 	runs      map[record.StackID][]record.Execution
 	open      map[record.StackID][]*record.Execution // the newest first
 	requests  []*request                             // the newest first
-	requestOf map[string]*request                    // by commandID
+	requestOf map[string]*request                    // by CommandID
 }
 
 // A request is one deploy, rollback or destroy command.
@@ -102,26 +102,12 @@ func (w *OpenWork) groupRequests() {
 			}
 		}
 	}
-	slices.SortStableFunc(relevant, func(x, y *record.Execution) int { return x.Began.Compare(y.Began) })
 	w.requestOf = map[string]*request{}
-	for _, run := range relevant {
-		r := w.requestOf[commandID(run)]
-		if r == nil {
-			r = &request{}
-			w.requestOf[commandID(run)] = r
-			w.requests = append(w.requests, r)
-		}
-		r.runs = append(r.runs, run)
+	for _, runs := range slices.Backward(byCommand(relevant)) {
+		r := &request{runs: runs}
+		w.requestOf[runs[0].CommandID()] = r
+		w.requests = append(w.requests, r)
 	}
-	slices.Reverse(w.requests)
-}
-
-// commandID identifies the command of a run. A run without a record.Release is a command of its own.
-func commandID(run *record.Execution) string {
-	if run.Release == nil {
-		return run.ID
-	}
-	return run.Release.ID
 }
 
 // RunsOf returns the open runs of a stack, the newest first.
@@ -152,7 +138,7 @@ func (w *OpenWork) WaitingFor(run *record.Execution) []record.StackID {
 }
 
 func (w *OpenWork) commandOf(run *record.Execution) *request {
-	return cmp.Or(w.requestOf[commandID(run)], &request{})
+	return cmp.Or(w.requestOf[run.CommandID()], &request{})
 }
 
 // AwaitedBy returns a run of the newest command that a stack waits for, or nil.

@@ -1,9 +1,18 @@
 package release
 
 import (
+	"slices"
+
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
+
+// byCommand sorts runs by their start, and groups them by their command. The command that began first comes first.
+func byCommand(runs []*record.Execution) [][]*record.Execution {
+	slices.SortStableFunc(runs, func(x, y *record.Execution) int { return x.Began.Compare(y.Began) })
+	return lists.GroupBy(runs, (*record.Execution).CommandID)
+}
 
 // IsOfDeploy reports whether a run, which may be nil, belongs to a deploy command. That includes a move between stacks
 // that the deploy made.
@@ -16,7 +25,8 @@ func IsOfSeveral(run *record.Execution) bool {
 	return run.Request != nil && len(run.Request.Targets) > 0
 }
 
-// areOfSameCommand reports whether two runs were parts of one command.
+// areOfSameCommand reports whether two runs were parts of one command. Unlike a comparison of CommandID, it also guesses
+// the command of runs that have no record.Release.
 func areOfSameCommand(x, y *record.Execution) bool {
 	if x.Release == nil || y.Release == nil {
 		return wereOfOneProcess(x, y)

@@ -110,7 +110,7 @@ func (l *deployLog) keepsChanges(st StackSpan, attempts []*attempt) bool {
 // Otherwise a successful fix of one stack would hide what the release has changed. It adds nothing once own has ended.
 func (l *deployLog) withOpenWork(listed []*attempt, own *attempt, work *OpenWork) []*attempt {
 	isRecent := func(a *attempt) bool {
-		r := work.requestOf[commandID(a.runs[0])]
+		r := work.requestOf[a.runs[0].CommandID()]
 		return r != nil && !r.isOld
 	}
 	isOpen := func(a *attempt) bool {

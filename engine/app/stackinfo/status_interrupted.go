@@ -121,13 +121,7 @@ func (s *Status) RunWithOpenSteps() *record.Execution {
 
 // IsSameRelease reports whether two runs belong to one command. Either may be nil.
 func IsSameRelease(a, b *record.Execution) bool {
-	switch {
-	case a == nil || b == nil:
-		return false
-	case a.Release == nil || b.Release == nil:
-		return a.ID == b.ID
-	}
-	return a.Release.ID == b.Release.ID
+	return a != nil && b != nil && a.CommandID() == b.CommandID()
 }
 
 // member is one stack of a release, with its history.

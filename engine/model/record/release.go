@@ -16,6 +16,14 @@ type Release struct {
 	Undoes string `json:"undoes,omitempty"`
 }
 
+// CommandID identifies the command of a run. A run without a Release is a command of its own.
+func (e *Execution) CommandID() string {
+	if e.Release == nil {
+		return e.ID
+	}
+	return e.Release.ID
+}
+
 // IsRollback reports whether the command is the rollback of a whole release. The release may be nil.
 func (r *Release) IsRollback() bool { return r != nil && r.Undoes != "" }
 
