@@ -214,6 +214,11 @@ linters:
             - reclaim/engine/app/runner$
             - reclaim/engine/app/repair$
           deny: [{pkg: reclaim/engine/app, desc: "no layer holds the whole App"}]
+        app-ci:
+          files: ["${base-path}/engine/app/ci/**", "!$test"]
+          list-mode: lax
+          allow: [reclaim/engine/app/workspace$, reclaim/engine/app/prepare$]
+          deny: [{pkg: reclaim/engine/app, desc: "ci reads templates and records, and runs nothing"}]
 
         providers:
           files: ["${base-path}/providers/**", "!${base-path}/providers/providertest/**", "!$test"]

@@ -2,6 +2,7 @@ package app
 
 import (
 	"reclaim/engine/app/advise"
+	"reclaim/engine/app/ci"
 	"reclaim/engine/app/handover"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/repair"
@@ -21,6 +22,7 @@ type App struct {
 	Runner    *runner.Runner
 	Repair    *repair.Repair
 	Handover  *handover.Handover
+	CI        *ci.CI
 }
 
 // New builds all layers on a workspace. The caller must close the workspace.
@@ -33,5 +35,6 @@ func New(ws *workspace.Workspace) *App {
 	a.Runner = runner.New(ws, a.StackInfo, a.Selector, a.Planner, a.Adviser)
 	a.Repair = repair.New(ws, a.StackInfo, a.Selector, a.Planner, a.Runner)
 	a.Handover = handover.New(ws, a.StackInfo, a.Selector, a.Planner, a.Adviser, a.Runner, a.Repair)
+	a.CI = ci.New(ws, a.Selector)
 	return a
 }

@@ -10,6 +10,7 @@
 //   - [runner] collects approvals, and runs what is approved.
 //   - [repair] checks and fixes records outside a deploy.
 //   - [handover] imports from CloudFormation, and exports to it.
+//   - [ci] derives IAM policies, and writes a pipeline. It needs only workspace and prepare.
 //
 // Every plan, deploy, destroy and rollback follows the same steps, for one stack or for several:
 //

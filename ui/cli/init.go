@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"reclaim/engine/app/repair"
+	"reclaim/engine/app/ci"
 	"reclaim/engine/pipeline"
 )
 
@@ -46,7 +46,7 @@ func (s *session) initPipeline(ctx context.Context) error {
 	if err := s.refuseEmptyFlags("scope", "repository", "config-env", "store"); err != nil {
 		return err
 	}
-	result, err := s.app.Repair.InitPipeline(ctx, repair.InitRequest{
+	result, err := s.app.CI.InitPipeline(ctx, ci.InitRequest{
 		System:      pipeline.System(s.arg(0)),
 		Environment: s.opt.environment,
 		Repository:  s.opt.repository,

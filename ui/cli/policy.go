@@ -53,7 +53,7 @@ func (s *session) policy(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	policy, err := s.app.Repair.Policy(ctx, sel.Members, planOnly)
+	policy, err := s.app.CI.Policy(ctx, sel.Members, planOnly)
 	if err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (s *session) checkPolicy(ctx context.Context) error {
 	if err := s.refuseEmptyFlags("check"); err != nil {
 		return err
 	}
-	setup, err := s.app.Repair.DeployedSetup(ctx, s.opt.setupStack)
+	setup, err := s.app.CI.DeployedSetup(ctx, s.opt.setupStack)
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func (s *session) checkPolicy(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	check, err := s.app.Repair.CheckPolicy(ctx, setup, sel.Members)
+	check, err := s.app.CI.CheckPolicy(ctx, setup, sel.Members)
 	if err != nil {
 		return err
 	}

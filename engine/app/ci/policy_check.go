@@ -1,4 +1,4 @@
-package repair
+package ci
 
 import (
 	"context"
@@ -11,8 +11,8 @@ import (
 
 // DeployedSetup reads a setup stack's template from CloudFormation. The repository's copy would not show whether an
 // administrator has deployed it.
-func (rp *Repair) DeployedSetup(ctx context.Context, stack string) (setup pipeline.Setup, _ error) {
-	text, err := rp.deployedTemplate(ctx, stack)
+func (ci *CI) DeployedSetup(ctx context.Context, stack string) (setup pipeline.Setup, _ error) {
+	text, err := ci.deployedTemplate(ctx, stack)
 	if err == nil {
 		setup, err = pipeline.ParseSetup(text)
 	}
@@ -22,8 +22,8 @@ func (rp *Repair) DeployedSetup(ctx context.Context, stack string) (setup pipeli
 	return setup, nil
 }
 
-func (rp *Repair) deployedTemplate(ctx context.Context, stack string) ([]byte, error) {
-	env, err := rp.Inspector(ctx)
+func (ci *CI) deployedTemplate(ctx context.Context, stack string) ([]byte, error) {
+	env, err := ci.Inspector(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -35,21 +35,21 @@ func (rp *Repair) deployedTemplate(ctx context.Context, stack string) ([]byte, e
 }
 
 // CheckPolicy compares what some stacks need with what a setup template grants to the pipeline's roles.
-func (rp *Repair) CheckPolicy(ctx context.Context, setup pipeline.Setup, stacks []*prepare.Member) (pipeline.Check, error) {
-	usage, store, err := rp.usageAndStore(ctx, stacks)
+func (ci *CI) CheckPolicy(ctx context.Context, setup pipeline.Setup, stacks []*prepare.Member) (pipeline.Check, error) {
+	usage, store, err := ci.usageAndStore(ctx, stacks)
 	if err != nil {
 		return pipeline.Check{}, err
 	}
-	needed, err := rp.rolePolicies(usage, store)
+	needed, err := ci.rolePolicies(usage, store)
 	return setup.Compare(needed), err
 }
 
 // rolePolicies returns what both roles of a pipeline need.
-func (rp *Repair) rolePolicies(usage access.Usage, store string) (pipeline.Policies, error) {
+func (ci *CI) rolePolicies(usage access.Usage, store string) (pipeline.Policies, error) {
 	needed := pipeline.Policies{}
 	for _, role := range pipeline.Roles {
 		usage.PlanOnly = role == pipeline.Planner
-		policy, err := rp.policyFor(usage, store)
+		policy, err := ci.policyFor(usage, store)
 		if err != nil {
 			return nil, err
 		}

@@ -1,4 +1,4 @@
-package repair
+package ci
 
 import (
 	"path"
@@ -45,7 +45,7 @@ func (in *initializer) findCDKBuild() error {
 // chooseBuildScript decides whether the jobs run the build script of the app's package.json. A build command in
 // cdk.json takes its place. A script that calls the CDK would run the app without the jobs' context.
 func (in *initializer) chooseBuildScript() error {
-	settings, err := in.repair.selector.SettingsOf(in.dir)
+	settings, err := in.ci.selector.SettingsOf(in.dir)
 	if err != nil || settings.HasBuild() {
 		return err
 	}

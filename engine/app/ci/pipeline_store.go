@@ -1,4 +1,4 @@
-package repair
+package ci
 
 import (
 	"cmp"
@@ -18,8 +18,8 @@ import (
 // --store is not that store, but the local store to move.
 func (in *initializer) chooseStore() error {
 	var named, listed string
-	if project.IsURL(in.repair.NamedStore()) {
-		named = pipeline.WithOwner(in.repair.NamedStore(), in.spec.Account)
+	if project.IsURL(in.ci.NamedStore()) {
+		named = pipeline.WithOwner(in.ci.NamedStore(), in.spec.Account)
 	}
 	isProduction := in.spec.Environment == pipeline.Production
 	if isProduction {
@@ -47,21 +47,21 @@ func (in *initializer) chooseStore() error {
 // openStore opens the store that has the environment's stacks today. That is a local store which has yet to move, or
 // the team store, or else an empty temporary store.
 func (in *initializer) openStore(ctx context.Context) error {
-	rp := in.repair
+	ci := in.ci
 	err := in.openLocalStore(ctx)
 	if err != nil || in.localStore != "" {
 		return err
 	}
-	rp.StorePath = in.spec.Store
+	ci.StorePath = in.spec.Store
 	if in.hasNewStore() {
-		return rp.OpenScratchStore()
+		return ci.OpenScratchStore()
 	}
-	_, err = rp.Store()
+	_, err = ci.Store()
 	if err == nil {
 		return nil
 	}
-	rp.Tell(words.PolicyWithoutStore.With(err))
-	return rp.OpenScratchStore()
+	ci.Tell(words.PolicyWithoutStore.With(err))
+	return ci.OpenScratchStore()
 }
 
 // hasNewStore reports whether init has just made up the team store's URL.
@@ -71,17 +71,17 @@ func (in *initializer) hasNewStore() bool {
 
 // openLocalStore sets localStore if a local store belongs to the environment. Otherwise it leaves no store open.
 func (in *initializer) openLocalStore(ctx context.Context) error {
-	rp := in.repair
-	dir, found := rp.Discover(in.dir)
-	isNamed := rp.NamedStore() != "" && !project.IsURL(rp.NamedStore())
+	ci := in.ci
+	dir, found := ci.Discover(in.dir)
+	isNamed := ci.NamedStore() != "" && !project.IsURL(ci.NamedStore())
 	if isNamed {
-		dir, found = fileutil.Absolute(rp.NamedStore()), true
+		dir, found = fileutil.Absolute(ci.NamedStore()), true
 	}
 	if !found || in.spec.Environment == pipeline.Preview {
 		return nil
 	}
-	rp.StorePath = dir
-	ids, err := rp.StackIDs(ctx)
+	ci.StorePath = dir
+	ids, err := ci.StackIDs(ctx)
 	isProduction := in.spec.Environment == pipeline.Production
 	hasMoved := errors.Is(err, record.ErrMoved)
 	isEmptyFolder := errors.Is(err, record.ErrNoStore) && !isNamed
@@ -89,13 +89,13 @@ func (in *initializer) openLocalStore(ctx context.Context) error {
 	case hasMoved && isProduction && in.hasNewStore(): // The error names the team store that has the stacks.
 		return err
 	case hasMoved, isEmptyFolder:
-		return rp.Close()
+		return ci.Close()
 	case err != nil:
 		return err
 	}
 	elsewhere := lists.Filter(ids, func(id record.StackID) bool { return id.Scope.Account != in.spec.Account })
 	if len(elsewhere) == len(ids) && in.hasSeveralStages() {
-		return rp.Close()
+		return ci.Close()
 	}
 	if len(elsewhere) > 0 {
 		in.warn(words.InitMixedStore.With(elsewhere[0]))

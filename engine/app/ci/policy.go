@@ -1,4 +1,4 @@
-package repair
+package ci
 
 import (
 	"context"
@@ -18,78 +18,78 @@ import (
 )
 
 // Policy returns the IAM policy that planning or deploying some stacks needs, including access to a team store.
-func (rp *Repair) Policy(ctx context.Context, stacks []*prepare.Member, planOnly bool) (access.Policy, error) {
-	usage, store, err := rp.usageAndStore(ctx, stacks)
+func (ci *CI) Policy(ctx context.Context, stacks []*prepare.Member, planOnly bool) (access.Policy, error) {
+	usage, store, err := ci.usageAndStore(ctx, stacks)
 	if err != nil {
 		return access.Policy{}, err
 	}
 	usage.PlanOnly = planOnly
-	usage.Export = rp.Asked.ToCloudFormation
-	return rp.policyFor(usage, store)
+	usage.Export = ci.Asked.ToCloudFormation
+	return ci.policyFor(usage, store)
 }
 
 // usageAndStore returns what some stacks use of an account, and the location of their store.
-func (rp *Repair) usageAndStore(ctx context.Context, stacks []*prepare.Member) (usage access.Usage, store string, err error) {
+func (ci *CI) usageAndStore(ctx context.Context, stacks []*prepare.Member) (usage access.Usage, store string, err error) {
 	for _, m := range stacks {
-		t, err := rp.selector.ResolveTarget(ctx, m.Request)
+		t, err := ci.selector.ResolveTarget(ctx, m.Request)
 		if err == nil {
-			err = rp.addUsage(ctx, &usage, t)
+			err = ci.addUsage(ctx, &usage, t)
 		}
 		if err != nil {
 			return usage, "", err
 		}
-		for _, warning := range rp.selector.WarnOfOldBuild(t, words.PolicyOfOldBuild) {
-			rp.TellOnce(warning)
+		for _, warning := range ci.selector.WarnOfOldBuild(t, words.PolicyOfOldBuild) {
+			ci.TellOnce(warning)
 		}
 	}
-	store, _, err = rp.StoreLocation()
+	store, _, err = ci.StoreLocation()
 	return usage, store, err
 }
 
 // policyFor puts the store's statements first, so that Policy.Split never moves them to another part as an app grows.
 // IAM updates the parts one by one, and a deploy that is running meanwhile must still be able to record its changes.
-func (rp *Repair) policyFor(usage access.Usage, store string) (access.Policy, error) {
-	forStore, err := rp.storeAdmin().Permissions(store, usage.PlanOnly)
-	return access.NewPolicy(slices.Concat(forStore, rp.Types.Permissions(usage))), err
+func (ci *CI) policyFor(usage access.Usage, store string) (access.Policy, error) {
+	forStore, err := ci.storeAdmin().Permissions(store, usage.PlanOnly)
+	return access.NewPolicy(slices.Concat(forStore, ci.Types.Permissions(usage))), err
 }
 
 // storeAdmin is for the operations that send no request, and so also work with --offline.
-func (rp *Repair) storeAdmin() workspace.StoreAdmin {
-	return rp.NewStoreAdmin(rp.StoreOptions(workspace.StoreOptions{}))
+func (ci *CI) storeAdmin() workspace.StoreAdmin {
+	return ci.NewStoreAdmin(ci.StoreOptions(workspace.StoreOptions{}))
 }
 
 // addUsage adds the resource types and AWS features that one stack uses to u. It calls AWS only for macros, for
 // remote parts of the template, and for schemas that are not built in.
-func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Target) error {
-	g, err := rp.selector.Binder.BindWithCurrentSchemas(ctx, t)
+func (ci *CI) addUsage(ctx context.Context, u *access.Usage, t *prepare.Target) error {
+	g, err := ci.selector.Binder.BindWithCurrentSchemas(ctx, t)
 	if err != nil {
 		return t.Relabel(err)
 	}
 	if len(g.Unread) > 0 {
-		err = rp.OpenStoreOrScratch() // OpenTemplate would otherwise create a store.
+		err = ci.OpenStoreOrScratch() // OpenTemplate would otherwise create a store.
 		if err != nil {
 			return err
 		}
-		w, err := rp.selector.Binder.OpenTemplate(ctx, t)
+		w, err := ci.selector.Binder.OpenTemplate(ctx, t)
 		if err != nil {
 			return err
 		}
 		g = w.Graph
 	}
 
-	inUse := rp.recordedTypes(ctx, t.Name)
+	inUse := ci.recordedTypes(ctx, t.Name)
 	for _, declared := range g.Resources {
 		inUse = append(inUse, declared.Type)
 	}
 	// This type stands for a nested template or a macro's output, whose resources Reclaim deploys itself. Its actions
 	// would let a deployer change every CloudFormation stack, including a pipeline's setup stack.
 	u.Types = lists.Without(slices.Concat(u.Types, t.Template.Types(), inUse), cfn.NestedType)
-	rp.fetchActions(ctx, lists.Without(inUse, cfn.NestedType), t)
-	listed, err := rp.Listed(t.Name)
+	ci.fetchActions(ctx, lists.Without(inUse, cfn.NestedType), t)
+	listed, err := ci.Listed(t.Name)
 	if err != nil {
 		return err
 	}
-	u.Alarms = u.Alarms || rp.watchesAlarms(ctx, t.Name, listed.Guards.Guards)
+	u.Alarms = u.Alarms || ci.watchesAlarms(ctx, t.Name, listed.Guards.Guards)
 	u.InAWS = u.InAWS || t.CDK != nil
 	uses := g.AccountUse()
 	u.Parameters = u.Parameters || uses.Parameters
@@ -119,40 +119,40 @@ func (rp *Repair) addUsage(ctx context.Context, u *access.Usage, t *prepare.Targ
 
 // fetchActions fetches the missing schemas of some types, because a schema lists its type's IAM actions. A private type
 // may exist in only one of the targets' Regions. A failure is only a warning, because the type may be out of use.
-func (rp *Repair) fetchActions(ctx context.Context, types []string, targets ...*prepare.Target) {
+func (ci *CI) fetchActions(ctx context.Context, types []string, targets ...*prepare.Target) {
 	for _, inRegion := range lists.GroupBy(targets, (*prepare.Target).FallbackRegion) {
-		rp.selector.Binder.FetchUnknownTypes(ctx, inRegion[0], types)
+		ci.selector.Binder.FetchUnknownTypes(ctx, inRegion[0], types)
 	}
-	for _, typ := range rp.Types.Unknown(types) {
-		rp.TellOnce(words.PolicyUnknownTypes.With(typ))
+	for _, typ := range ci.Types.Unknown(types) {
+		ci.TellOnce(words.PolicyUnknownTypes.With(typ))
 	}
 }
 
 // watchesAlarms reports whether a stack has alarms among its listed guards or in the store. The store is optional,
 // because the policy is often written before the user has access to it.
-func (rp *Repair) watchesAlarms(ctx context.Context, name string, guards record.Guards) bool {
-	for _, id := range optional.Value(rp.StacksNamed(ctx, name)) {
-		guards = guards.And(record.StoredGuards(optional.Value(rp.Runs(ctx, id)))...)
+func (ci *CI) watchesAlarms(ctx context.Context, name string, guards record.Guards) bool {
+	for _, id := range optional.Value(ci.StacksNamed(ctx, name)) {
+		guards = guards.And(record.StoredGuards(optional.Value(ci.Runs(ctx, id)))...)
 	}
 	return len(guards.Under(record.GuardAlarms)) > 0
 }
 
 // recordedTypes returns the types of the recorded resources in all stacks with the given name. The policy must cover
 // them, because a deploy deletes the resources that were removed from the template.
-func (rp *Repair) recordedTypes(ctx context.Context, name string) (types []string) {
-	ids, err := rp.StackIDs(ctx)
+func (ci *CI) recordedTypes(ctx context.Context, name string) (types []string) {
+	ids, err := ci.StackIDs(ctx)
 	for _, id := range ids {
 		if id.Name != name {
 			continue
 		}
-		recorded, readErr := rp.Records(ctx, id)
+		recorded, readErr := ci.Records(ctx, id)
 		err = errors.Join(err, readErr)
 		for _, r := range recorded.Records {
 			types = append(types, r.Type)
 		}
 	}
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
-		rp.Tell(words.PolicyWithoutStore.With(err))
+		ci.Tell(words.PolicyWithoutStore.With(err))
 	}
 	return types
 }

@@ -1,4 +1,4 @@
-package repair
+package ci
 
 import (
 	"context"
@@ -24,7 +24,7 @@ type InitRequest struct {
 
 // An initializer holds the state of one "reclaim init".
 type initializer struct {
-	repair  *Repair
+	ci      *CI
 	request InitRequest
 	origin  project.Origin
 	dir     string   // the app's folder, where init runs
@@ -43,8 +43,8 @@ type initializer struct {
 
 // InitPipeline writes the workflows and the setup template of one environment, and extends reclaim.yaml. It checks all
 // input before it writes the first file. It must be the workspace's first use of a store.
-func (rp *Repair) InitPipeline(ctx context.Context, r InitRequest) (*pipeline.Result, error) {
-	in, err := rp.newInitializer(ctx, r)
+func (ci *CI) InitPipeline(ctx context.Context, r InitRequest) (*pipeline.Result, error) {
+	in, err := ci.newInitializer(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -75,16 +75,16 @@ func (rp *Repair) InitPipeline(ctx context.Context, r InitRequest) (*pipeline.Re
 	return &in.result, nil
 }
 
-func (rp *Repair) newInitializer(ctx context.Context, r InitRequest) (*initializer, error) {
+func (ci *CI) newInitializer(ctx context.Context, r InitRequest) (*initializer, error) {
 	if err := pipeline.CheckEnvironment(r.Environment); err != nil {
 		return nil, err
 	}
-	dir, err := rp.Getwd()
+	dir, err := ci.Getwd()
 	if err != nil {
 		return nil, err
 	}
-	in := &initializer{repair: rp, request: r, dir: dir, origin: project.OriginOf(ctx, dir)}
-	in.project, err = rp.Project()
+	in := &initializer{ci: ci, request: r, dir: dir, origin: project.OriginOf(ctx, dir)}
+	in.project, err = ci.Project()
 	hasSettingsElsewhere := in.project.Path != "" && filepath.Dir(in.project.Path) != dir
 	switch {
 	case err != nil:
@@ -105,12 +105,12 @@ func (in *initializer) warn(warnings ...words.Message) {
 }
 
 func (in *initializer) generateSetup() error {
-	rp := in.repair
-	needed, err := rp.rolePolicies(in.spec.Usage, in.spec.Store)
+	ci := in.ci
+	needed, err := ci.rolePolicies(in.spec.Usage, in.spec.Store)
 	if err != nil {
 		return err
 	}
-	storeTemplate, err := rp.storeAdmin().Template(in.spec.Store)
+	storeTemplate, err := ci.storeAdmin().Template(in.spec.Store)
 	if err != nil {
 		return err
 	}

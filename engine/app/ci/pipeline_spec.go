@@ -1,4 +1,4 @@
-package repair
+package ci
 
 import (
 	"cmp"
@@ -18,16 +18,16 @@ func (in *initializer) applyArguments() error {
 	in.spec.System = in.request.System
 	in.spec.Environment = in.request.Environment
 	in.spec.Stacks = lists.Or(in.request.Stacks, in.former.Stacks)
-	in.spec.Context = lists.Or(in.repair.Asked.Context, in.former.Context)
-	in.spec.ConfigEnv = cmp.Or(in.repair.Asked.ConfigEnv, in.former.ConfigEnv)
+	in.spec.Context = lists.Or(in.ci.Asked.Context, in.former.Context)
+	in.spec.ConfigEnv = cmp.Or(in.ci.Asked.ConfigEnv, in.former.ConfigEnv)
 
 	isNew := !in.former.Exists()
 	mustSelect := isNew && in.spec.Environment != pipeline.Preview && in.hasSeveralStages()
 	switch {
 	case mustSelect && !in.spec.SelectsStacks():
 		return words.InitNeedsStacks.With(in.spec.Environment)
-	case in.repair.Scope != "":
-		return in.spec.SetScope(in.repair.Scope)
+	case in.ci.Scope != "":
+		return in.spec.SetScope(in.ci.Scope)
 	case isNew:
 		return words.InitNeedsScope.With()
 	}

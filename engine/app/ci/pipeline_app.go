@@ -1,4 +1,4 @@
-package repair
+package ci
 
 import (
 	"cmp"
@@ -94,13 +94,13 @@ func (in *initializer) checkSAMConfig() error {
 
 // readApp adds what the environment's stacks use to the Spec, and finds out how they are built.
 func (in *initializer) readApp(ctx context.Context) error {
-	rp := in.repair
+	ci := in.ci
 	members, err := in.selectStacks(ctx)
 	if err != nil {
 		return err
 	}
 	for _, m := range members {
-		t, err := rp.selector.ResolveTarget(ctx, m.Request)
+		t, err := ci.selector.ResolveTarget(ctx, m.Request)
 		if err != nil {
 			return err
 		}
@@ -111,21 +111,21 @@ func (in *initializer) readApp(ctx context.Context) error {
 		if err := in.checkScope(t); err != nil {
 			return err
 		}
-		err = rp.addUsage(ctx, &in.spec.Usage, t)
+		err = ci.addUsage(ctx, &in.spec.Usage, t)
 		if err != nil {
 			return explainMissingParameters(t, err)
 		}
 		in.targets = append(in.targets, t)
 		in.result.Stacks = append(in.result.Stacks, t.Name)
 		in.warnOfParameters(t)
-		in.warn(rp.selector.WarnOfOldBuild(t, words.PolicyOfOldBuild)...)
+		in.warn(ci.selector.WarnOfOldBuild(t, words.PolicyOfOldBuild)...)
 		err = cmp.Or(in.findOutput(t), in.warnOfOwnCredentials(t))
 		if err != nil {
 			return err
 		}
 	}
 	in.spec.Usage = in.spec.Usage.Compact()
-	rp.fetchActions(ctx, in.spec.Usage.Types, in.targets...) // The setup template also remembers removed types.
+	ci.fetchActions(ctx, in.spec.Usage.Types, in.targets...) // The setup template also remembers removed types.
 	// Only init grants these reads. If the check demanded them, it would fail the pipelines that work without them.
 	in.spec.Usage.CDKLookups = in.app.Source == pipeline.FromCDK
 	in.spec.RunsSAMBuild = in.app.Build == pipeline.SAMBuild
@@ -148,7 +148,7 @@ func (in *initializer) selectStacks(ctx context.Context) ([]*prepare.Member, err
 	if isPreview {
 		inv.Context = append(inv.Context, "preview="+examplePreview)
 	}
-	selection, err := in.repair.selector.Select(ctx, inv, prepare.Use{Offline: true, Scope: in.spec.Home()})
+	selection, err := in.ci.selector.Select(ctx, inv, prepare.Use{Offline: true, Scope: in.spec.Home()})
 	if err != nil {
 		return nil, err
 	}
@@ -202,7 +202,7 @@ func (in *initializer) findOutput(t *prepare.Target) error {
 }
 
 func (in *initializer) warnOfOwnCredentials(t *prepare.Target) error {
-	listed, err := in.repair.Listed(t.Name)
+	listed, err := in.ci.Listed(t.Name)
 	hasCDKProfile := t.CDKSettings != nil && t.CDKSettings.Profile != ""
 	if listed.Profile != "" || listed.Role != "" || hasCDKProfile {
 		in.warn(words.InitOwnCredentials.With(t.Name))
