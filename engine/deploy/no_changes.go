@@ -64,7 +64,7 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 	if !p.IsComplete() || !canStore {
 		return false, nil
 	}
-	last := record.CompleteBefore(runs, len(runs))
+	last := record.TargetBefore(runs, len(runs))
 	if last < 0 {
 		return len(p.Items) > 0, nil
 	}
@@ -83,7 +83,7 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 // SupersedesUnfinished reports whether a deploy without changes must run to take the place of an unfinished rollback.
 // It also must after a deploy with blocked deletes, because an export needs a complete deploy.
 func SupersedesUnfinished(runs []record.Execution, p *plan.Plan) bool {
-	last := record.CompleteBefore(runs, len(runs))
+	last := record.TargetBefore(runs, len(runs))
 	return p.IsComplete() && last >= 0 && !runs[last].Complete()
 }
 

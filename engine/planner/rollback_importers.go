@@ -44,7 +44,7 @@ func RunThatWithdrew(runs []record.Execution, imported resource.Answered) string
 		if e.Verb != record.VerbDeploy || e.Refused {
 			continue
 		}
-		target := record.CompleteBefore(runs, i)
+		target := record.TargetBefore(runs, i)
 		back := exportsOf{imported.From, record.LastOutputs(runs[:target+1])}
 		if back.has(imported.Lookup, imported.Value) {
 			return e.ID
@@ -168,7 +168,7 @@ func RunThatBeganToUse(runs []record.Execution, used resource.Lookup) string {
 		if e.Verb != record.VerbDeploy || e.Refused || !imported(&e).IsSet() {
 			continue
 		}
-		before := record.CompleteBefore(runs, i)
+		before := record.TargetBefore(runs, i)
 		if before < 0 || !value.Equal(imported(&runs[before]), imported(&e)) {
 			return e.ID
 		}
@@ -228,7 +228,7 @@ func (x exportsOf) importsIn(e *record.Execution) []resource.Answered {
 func (x exportsOf) runThatLeft(runs []record.Execution) string {
 	isNewer := func(a resource.Answered) bool { return !x.has(a.Lookup, a.Value) }
 	for i, e := range slices.Backward(runs) {
-		before := record.CompleteBefore(runs, i)
+		before := record.TargetBefore(runs, i)
 		if e.Verb != record.VerbDeploy || e.Refused || before < 0 {
 			continue
 		}

@@ -59,7 +59,7 @@ func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
 	if err != nil || run.Verb != record.VerbDeploy {
 		return EarlierWork{}, err
 	}
-	target := record.CompleteBefore(all, len(before(all, run)))
+	target := record.TargetBefore(all, len(before(all, run)))
 	since := before(all, run)[target+1:]
 	tries := earlierAttempts(since, run)
 	if len(tries) == 0 || target < 0 || all[target].Basis.Source == "" {

@@ -57,7 +57,7 @@ func StillInEffect(v record.View, rollback *plan.Plan) (standing []record.Execut
 		if len(lists.Where(runs[began:], mayHaveChanged)) == 0 {
 			continue
 		}
-		hasEarlierRelease := record.CompleteBefore(runs, began) >= 0
+		hasEarlierRelease := record.TargetBefore(runs, began) >= 0
 		if hasEarlierRelease || isAllCreatedBy(v, &runs[began]) {
 			standing = append(standing, runs[began])
 		}

@@ -44,7 +44,7 @@ func DescribeLastChange(v record.View, flags command.Flags, stacks ...record.Sta
 		if err != nil {
 			return words.Message{}, err
 		}
-		hasEarlierRelease := record.CompleteBefore(runs, indexOf(runs, change.ID)) >= 0
+		hasEarlierRelease := record.TargetBefore(runs, indexOf(runs, change.ID)) >= 0
 		if hasEarlierRelease && !AreUpdatesUndone(runs, change.ID) {
 			return words.LastChangeRollsBack.With(Label(change), rollbackLine(flags, change)), nil
 		}
@@ -70,7 +70,7 @@ func IsFirstOf(v record.View, deployed *record.Execution, stacks []record.StackI
 	}
 	if l.attemptOf[deployed.ID] == nil {
 		runs := l.runs[deployed.Stack]
-		return record.CompleteBefore(runs, indexOf(runs, deployed.ID)) < 0, nil
+		return record.TargetBefore(runs, indexOf(runs, deployed.ID)) < 0, nil
 	}
 	attempts := l.releaseOf(l.attemptOf[deployed.ID])
 	return !slices.ContainsFunc(stacks, func(stack record.StackID) bool {

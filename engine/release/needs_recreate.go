@@ -15,7 +15,7 @@ import (
 // resource which the rollback's target had, and which a later deploy has deleted. Without the plans, the result is false.
 func NeedsRecreate(v record.View, stack record.StackID, run string, isRevision func(typ string) bool) bool {
 	runs := optional.Value(v.Executions(stack))
-	target := record.CompleteBefore(runs, indexOf(runs, run))
+	target := record.TargetBefore(runs, indexOf(runs, run))
 	if target < 0 || AreUpdatesUndone(runs, run) {
 		return false
 	}

@@ -82,7 +82,7 @@ func returnsTo(run *record.Execution, runs []record.Execution) time.Time {
 	runs = record.RecentRuns(runs)
 	target := indexOf(runs, run.Basis.AsOf)
 	if run.Basis.AsOf == "" {
-		target = record.CompleteBefore(runs, indexOf(runs, run.Of))
+		target = record.TargetBefore(runs, indexOf(runs, run.Of))
 	}
 	if target < 0 {
 		return time.Time{}

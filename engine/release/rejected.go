@@ -15,7 +15,7 @@ import (
 // A deploy that only created resources is ignored, because later releases may use those resources.
 func UnappliedRollback(v record.View, runs []record.Execution, target string) (back command.Invocation, found bool) {
 	at := deployBehind(runs, target)
-	hasEarlierRelease := at >= 0 && record.CompleteBefore(runs, at) >= 0
+	hasEarlierRelease := at >= 0 && record.TargetBefore(runs, at) >= 0
 	if !hasEarlierRelease {
 		return back, false
 	}
@@ -24,7 +24,7 @@ func UnappliedRollback(v record.View, runs []record.Execution, target string) (b
 	back = command.ReleaseRollback(deployed.ID)
 	back.Release = hasReleaseRollback(v, deployed)
 	wasRejected := back.Release || slices.ContainsFunc(runs, isRefusedRollback)
-	withEarlierAttempts := runs[record.CompleteBefore(runs, at)+1 : at+1]
+	withEarlierAttempts := runs[record.TargetBefore(runs, at)+1 : at+1]
 	return back, wasRejected && !onlyCreated(v, withEarlierAttempts)
 }
 

@@ -176,7 +176,7 @@ func (l *deployLog) partOf(attempts []*attempt, stack record.StackID) *StackRoll
 		return nil
 	}
 	s := &StackRollback{Stack: stack, Run: runs[first].ID, since: runs[first:]}
-	if target := record.CompleteBefore(runs, first); target >= 0 {
+	if target := record.TargetBefore(runs, first); target >= 0 {
 		s.target = &runs[target]
 		s.since = runs[target+1:]
 	}
@@ -208,7 +208,7 @@ func deploysInEffect(runs []record.Execution) (deploys []*record.Execution) {
 			i = indexOf(runs[:i], e.Basis.AsOf) + 1
 		default: // A rollback that only deletes leaves the updates of an existing stack in effect.
 			undone := indexOf(runs[:i], e.Of)
-			if record.CompleteBefore(runs, undone) < 0 {
+			if record.TargetBefore(runs, undone) < 0 {
 				i = undone
 			}
 		}

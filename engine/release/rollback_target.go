@@ -10,7 +10,7 @@ import (
 // whose deletes were blocked or not approved, both are one release, and the rollback undoes both (S24).
 func TargetOf(v record.View, runs []record.Execution, id string) (int, error) {
 	at := indexOf(runs, id)
-	target := record.CompleteBefore(runs, at)
+	target := record.TargetBefore(runs, at)
 	isRepeated := func(i int) bool { return i >= 0 && repeatsForDeletes(&runs[i], &runs[at]) }
 	if !isRepeated(target) {
 		return target, nil
@@ -22,7 +22,7 @@ func TargetOf(v record.View, runs []record.Execution, id string) (int, error) {
 	}
 	attempts := l.releaseOf(l.attemptOf[id])
 	for isRepeated(target) && slices.Contains(attempts, l.attemptOf[runs[target].ID]) {
-		target = record.CompleteBefore(runs, target)
+		target = record.TargetBefore(runs, target)
 	}
 	return target, nil
 }

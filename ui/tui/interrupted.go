@@ -194,7 +194,7 @@ func (r *interruptedRelease) attemptsNote() string {
 
 // pathsOfCommand names the stacks in which the command of a run has listed runs, or else the run's own stack.
 func (r *interruptedRelease) pathsOfCommand(run *record.Execution) string {
-	isOfCommand := func(other *record.Execution) bool { return stackinfo.IsSameRelease(other, run) }
+	isOfCommand := func(other *record.Execution) bool { return stackinfo.IsSameCommand(other, run) }
 	paths := r.pathsWhere(func(st stackinfo.SpannedStack) bool { return slices.ContainsFunc(st.Planned, isOfCommand) })
 	return cmp.Or(paths, r.pathOf(run.Stack))
 }

@@ -127,7 +127,7 @@ func (r *interruptedRelease) isUndoneMove(s *repair.Step) bool {
 // failureRank puts the failures of other attempts after those of the command, whose cause is in the banner.
 func (r *interruptedRelease) failureRank(e *editRow) int {
 	worst := e.worst()
-	if worst.stage == describe.StageFailed && !stackinfo.IsSameRelease(r.runOf(worst.step), r.Run) {
+	if worst.stage == describe.StageFailed && !stackinfo.IsSameCommand(r.runOf(worst.step), r.Run) {
 		return 1
 	}
 	return 0

@@ -226,7 +226,7 @@ func (s *sequence) check() {
 		}
 	}()
 	for _, st := range u.m.home.stacks {
-		if stackinfo.IsSameRelease(st.Interrupted, s.failed) {
+		if stackinfo.IsSameCommand(st.Interrupted, s.failed) {
 			s.checkList(u.on(st.ID.Name).press("R").recovery())
 			break
 		}

@@ -38,7 +38,7 @@ func (r *runScreen) stoppedRun() *runScreen {
 	hasStoreError := slices.ContainsFunc(runs, func(run *runScreen) bool { return run.hasExit(deploy.ExitStore) })
 	stoppedOnScreen := slices.ContainsFunc(runs, (*runScreen).hasStopped) && !hasStoreError
 	stoppedInStore := slices.ContainsFunc(r.home.stacks, func(st *stack) bool { // A watched stack may itself have succeeded.
-		return stackinfo.IsSameRelease(r.watched, st.Interrupted)
+		return stackinfo.IsSameCommand(r.watched, st.Interrupted)
 	})
 	if !stoppedOnScreen && !stoppedInStore {
 		return nil
@@ -64,7 +64,7 @@ func (r *runScreen) yieldToRecovery() {
 		if err := cmp.Or(runErr, stacksErr); err != nil {
 			return result{}, err
 		}
-		at := slices.IndexFunc(stacks, func(st stackinfo.Status) bool { return stackinfo.IsSameRelease(st.Interrupted, run) })
+		at := slices.IndexFunc(stacks, func(st stackinfo.Status) bool { return stackinfo.IsSameCommand(st.Interrupted, run) })
 		if at >= 0 && !hasFailure(run) {
 			run = stacks[at].Interrupted
 		}

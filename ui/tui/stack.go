@@ -208,7 +208,7 @@ func (m *model) howItStopped(run *record.Execution, commit string) string {
 // isAwaited reports whether any stack waits for the command of a run.
 func (m *model) isAwaited(run *record.Execution) bool {
 	return slices.ContainsFunc(m.home.stacks, func(st *stack) bool {
-		return st.NotReached && stackinfo.IsSameRelease(st.Interrupted, run)
+		return st.NotReached && stackinfo.IsSameCommand(st.Interrupted, run)
 	})
 }
 
@@ -216,7 +216,7 @@ func (m *model) isAwaited(run *record.Execution) bool {
 func (m *model) howRolledBack(st *stack) string {
 	keepsRelease := func(other *stack) bool {
 		keepsOwnPart := other.releaseStoppedHere() && !other.AutomaticRollback.HasRestoredStack()
-		return stackinfo.IsSameRelease(other.Interrupted, st.Interrupted) && (keepsOwnPart || other.keepsFailedRelease())
+		return stackinfo.IsSameCommand(other.Interrupted, st.Interrupted) && (keepsOwnPart || other.keepsFailedRelease())
 	}
 	switch rollback := st.AutomaticRollback.Run; {
 	case rollback.Ended.IsZero() && st.lockedBy(resource.No):

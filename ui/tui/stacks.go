@@ -68,8 +68,8 @@ func (s *stacksScreen) interruptedWith(id record.StackID) []record.StackID {
 		return new(st.Lock.Begun())
 	}
 	stacks := lists.Map(lists.Filter(s.stacks, func(st *stack) bool {
-		isOfRelease := st == own || stackinfo.IsSameRelease(st.Interrupted, own.Interrupted) ||
-			stackinfo.IsSameRelease(lockedFor(st), lockedFor(own))
+		isOfRelease := st == own || stackinfo.IsSameCommand(st.Interrupted, own.Interrupted) ||
+			stackinfo.IsSameCommand(lockedFor(st), lockedFor(own))
 		return isOfRelease && !st.lockedBy(resource.Yes) && (st.Lock != nil || st.openCreates() > 0)
 	}), stackID)
 	slices.SortFunc(stacks, func(a, b record.StackID) int { return cmp.Compare(a.String(), b.String()) })

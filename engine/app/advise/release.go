@@ -119,7 +119,7 @@ func (a *Adviser) addImportersOfRenewed(ctx context.Context, advice *command.Sug
 		importers, err := planner.ImportersBehind(v, c.Plan.Stack)
 		for _, importer := range append(importers, c.Plan.Stack) {
 			runs := optional.Value(v.Executions(importer))
-			last := record.CompleteBefore(runs, len(runs))
+			last := record.TargetBefore(runs, len(runs))
 			if last >= 0 && !c.RunsWith(importer) && release.IsBehindARollback(v, importer) {
 				planning := command.Words("plan", "--as-of", release.OriginOf(&runs[last], runs).ID)
 				lines = append(lines, stackinfo.Remarked(planning, words.ImportDidNotReturn, importer.Name))

@@ -50,7 +50,7 @@ type stackLog struct {
 
 func readStackHistory(v record.View, stack stackinfo.ReleaseStack, of *record.Execution) (*stackHistory, error) {
 	releaseRuns := lists.Filter(stack.Runs, func(run record.Execution) bool {
-		return stackinfo.IsSameRelease(&run, of) && (run.Verb == of.Verb || run.Verb == record.VerbMove)
+		return stackinfo.IsSameCommand(&run, of) && (run.Verb == of.Verb || run.Verb == record.VerbMove)
 	})
 	log, err := readStackLog(v, stack.ID, stack.Runs, releaseRuns)
 	if err != nil {

@@ -74,7 +74,7 @@ func (m member) ownSpan() release.StackSpan {
 func readSpanned(v record.View, st release.StackSpan, of *record.Execution) (spanned SpannedStack, err error) {
 	spanned.StackSpan = st
 	spanned.Planned = lists.Where(st.Listed(), func(run *record.Execution) bool {
-		isOwn := run.Verb == of.Verb && IsSameRelease(run, of)
+		isOwn := run.Verb == of.Verb && IsSameCommand(run, of)
 		return isOwn || mayHaveChangedStack(*run)
 	})
 	var rollback *record.Execution

@@ -32,9 +32,9 @@ func (s *Status) addLive(runs []record.Execution) {
 // liveBefore returns the index of the run that was live before runs[at], or -1. It skips a rollback that was cut off,
 // which is the next rollback's target but may have restored nothing.
 func liveBefore(runs []record.Execution, at int) int {
-	at = record.CompleteBefore(runs, at)
+	at = record.TargetBefore(runs, at)
 	for at >= 0 && IsCutOff(runs[at]) {
-		at = record.CompleteBefore(runs, at)
+		at = record.TargetBefore(runs, at)
 	}
 	return at
 }
@@ -119,8 +119,8 @@ func (s *Status) RunWithOpenSteps() *record.Execution {
 	return s.AutomaticRollback.Run
 }
 
-// IsSameRelease reports whether two runs belong to one command. Either may be nil.
-func IsSameRelease(a, b *record.Execution) bool {
+// IsSameCommand reports whether two runs belong to one command. Either may be nil.
+func IsSameCommand(a, b *record.Execution) bool {
 	return a != nil && b != nil && a.CommandID() == b.CommandID()
 }
 
@@ -152,7 +152,7 @@ func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, erro
 		}
 		m.runs = runs
 		for at := range runs {
-			if run := &runs[at]; run.Verb == of.Verb && IsSameRelease(run, of) {
+			if run := &runs[at]; run.Verb == of.Verb && IsSameCommand(run, of) {
 				m.run = run
 				m.at = at
 				m.rollback = nil

@@ -69,7 +69,7 @@ func missedRollback(v record.View, runs []record.Execution) string {
 	if failed == nil {
 		return ""
 	}
-	target := record.CompleteBefore(runs, slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == failed.ID }))
+	target := record.TargetBefore(runs, slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == failed.ID }))
 	if target < 0 || runs[target].Basis.Source == "" {
 		return ""
 	}

@@ -24,7 +24,7 @@ func TestWhichRunIsTheLast(t *testing.T) {
 	rebuild := Execution{ID: "anew", Verb: VerbRebuild, Basis: Basis{Parameters: value.Map{}}}
 	destroy := Execution{ID: "gone", Verb: VerbDestroy}
 
-	// The columns are LastDeploy, LastWholeDeploy, LastWithParameters, LastComplete, and CompleteBefore of a next run.
+	// The columns are LastDeploy, LastWholeDeploy, LastWithParameters, LastComplete, and TargetBefore of a next run.
 	for _, c := range []struct {
 		want, history string
 		then          []Execution
@@ -52,7 +52,7 @@ func TestWhichRunIsTheLast(t *testing.T) {
 			return runs[i].ID
 		}
 		got := []string{id(LastDeploy(runs)), id(LastWholeDeploy(runs)), id(LastWithParameters(runs)),
-			at(LastComplete(runs)), at(CompleteBefore(runs, len(runs)))}
+			at(LastComplete(runs)), at(TargetBefore(runs, len(runs)))}
 		if !slices.Equal(got, strings.Fields(c.want)) {
 			t.Errorf("after %s: got %v, want %s", c.history, got, c.want)
 		}

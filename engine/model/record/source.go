@@ -34,13 +34,13 @@ func KeptSources(runs []Execution) []string {
 	return digests
 }
 
-// CompleteBefore returns the index of the run that a rollback of runs[at] returns to: the last run before it that went
+// TargetBefore returns the index of the run that a rollback of runs[at] returns to: the last run before it that went
 // live or is a rollback in effect. It is -1 if there is none, or if the stack was destroyed since.
-func CompleteBefore(runs []Execution, at int) int {
+func TargetBefore(runs []Execution, at int) int {
 	return lastBefore(runs, at, (*Execution).isRollbackTarget)
 }
 
-// LastComplete returns the index of the last complete run, or -1. Unlike CompleteBefore, it skips unfinished rollbacks
+// LastComplete returns the index of the last complete run, or -1. Unlike TargetBefore, it skips unfinished rollbacks
 // and deploys with blocked deletes.
 func LastComplete(runs []Execution) int { return lastBefore(runs, len(runs), (*Execution).Complete) }
 

@@ -28,7 +28,7 @@ func TestWhichRollbackIsInEffect(t *testing.T) {
 		runs := []Execution{
 			{ID: "good", Verb: VerbDeploy, Ended: ended}, {ID: "bad", Verb: VerbDeploy, Ended: ended}, c.rollback, {Verb: VerbRecover},
 		}
-		if target := runs[CompleteBefore(runs, len(runs))].ID; target != c.want || LastWithParameters(runs).ID != c.want {
+		if target := runs[TargetBefore(runs, len(runs))].ID; target != c.want || LastWithParameters(runs).ID != c.want {
 			t.Errorf("%s: the target is %s, and the parameters are from %s", name, target, LastWithParameters(runs).ID)
 		}
 		if isKept := slices.Contains(KeptSources(runs), back.Source); isKept != (c.want == "back") {
