@@ -135,7 +135,7 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 	if own != nil && !own.HasStoppedShort() {
 		return
 	}
-	onlyDeletesLeft := own != nil && HasMadeItsChanges(own)
+	onlyDeletesLeft := own != nil && own.IsSuccessfulDeploy()
 	hasHotfix := false
 	for _, next := range later {
 		run := next.runIn(stack)
@@ -161,10 +161,10 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 		if onlyDeletesLeft {
 			return
 		}
-		if HasMadeItsChanges(run) && (isRetry || next.covers(a)) {
+		if run.IsSuccessfulDeploy() && (isRetry || next.covers(a)) {
 			return
 		}
-		hasHotfix = hasHotfix || HasMadeItsChanges(run)
+		hasHotfix = hasHotfix || run.IsSuccessfulDeploy()
 	}
 }
 
@@ -198,11 +198,6 @@ func (a *attempt) repeats(earlier *attempt) bool {
 		}
 		return !slices.Contains(earlier.pending, run.Stack) || run.Basis.Git.Commit != earlier.runs[0].Basis.Git.Commit
 	})
-}
-
-// HasMadeItsChanges reports whether a deploy has finished its creates and updates. A run without counts died, or never started.
-func HasMadeItsChanges(run *record.Execution) bool {
-	return run.Complete() || (len(run.Counts) > 0 && !run.ChangesLeft)
 }
 
 // hasSource reports whether a run, which may be nil, has stored its templates.

@@ -7,7 +7,7 @@ import (
 )
 
 // TargetOf returns the index of the run that the rollback of a run returns to, or -1. If the run only repeats a deploy
-// whose deletes were blocked or not approved, both are one release, and the rollback undoes both (S24).
+// whose clean-up was blocked or cut off, both are one release, and the rollback undoes both (S24).
 func TargetOf(v record.View, runs []record.Execution, id string) (int, error) {
 	at := indexOf(runs, id)
 	target := record.TargetBefore(runs, at)
@@ -27,9 +27,8 @@ func TargetOf(v record.View, runs []record.Execution, id string) (int, error) {
 	return target, nil
 }
 
-// repeatsForDeletes reports whether next deployed the same commit and inputs as first, a deploy with blocked deletes.
+// repeatsForDeletes reports whether next is a successful retry of first, a deploy whose clean-up was blocked or cut off.
 func repeatsForDeletes(first, next *record.Execution) bool {
 	areDeploys := isDeployOfRelease(first) && isDeployOfRelease(next)
-	isSame := haveSameInputs(first, next) && first.Basis.Git.Commit == next.Basis.Git.Commit
-	return areDeploys && isSame && !first.Complete() && HasMadeItsChanges(next)
+	return areDeploys && AreRetries(first, next) && !first.Complete() && next.IsSuccessfulDeploy()
 }

@@ -17,7 +17,6 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
@@ -149,7 +148,7 @@ func (d *badDay) play() (retries int) {
 	d.versions["image"] = 1
 	d.editSome(1, 7)
 	run := d.endBadly(wholeApp(command.Deploy), 10)
-	for attempt := 1; run != nil && !release.HasMadeItsChanges(run); attempt++ {
+	for attempt := 1; run != nil && !run.IsSuccessfulDeploy(); attempt++ {
 		if screens := d.checkScreens(); screens > 0 && attempt > 1 {
 			retries++
 		}

@@ -31,7 +31,7 @@ func (si *Reader) rollbackOfUnfinished(v record.View, s *Status, runs []record.E
 	stack := s.ID
 	if own != "" {
 		whole = release.RunToOffer(v, stack, own)
-	} else if mayUndoStopped && (len(s.Pending) > 0 || !release.HasMadeItsChanges(stopped)) {
+	} else if mayUndoStopped && (len(s.Pending) > 0 || !stopped.IsSuccessfulDeploy()) {
 		stack = stopped.Stack
 		whole = release.RunToOffer(v, stack, stopped.ID)
 	}

@@ -47,3 +47,8 @@ func (e *Execution) listsOnlyUnapprovedDeletes() bool {
 	isOther := func(p Problem) bool { return !strings.HasPrefix(p.Reason, earlierUnapprovedDelete) }
 	return listsAll && !e.ChangesLeft && !slices.ContainsFunc(e.Problems, isOther)
 }
+
+// mayHaveLeftOnlyDeletes reports whether a deploy was blocked, but did not fail. For releases up to 11847877, that is
+// no proof that the deploy went live. It only keeps the deploy's revisions from being provisional, because they may be
+// in service.
+func (e *Execution) mayHaveLeftOnlyDeletes() bool { return e.Verb == VerbDeploy && e.wasOnlyBlocked() }

@@ -24,7 +24,7 @@ func (e *Execution) Outcome() Outcome {
 		return RunComplete
 	case !e.HasStoppedShort():
 		return RunClean
-	case e.Verb == VerbDeploy && (e.DeletesBlocked || (e.ranOnWholeStack() && e.listsOnlyUnapprovedDeletes())):
+	case e.Verb == VerbDeploy && (e.DeletesBlocked || e.listsOnlyUnapprovedDeletes()):
 		return RunLive
 	case e.Verb == VerbRollback && hasEnded && !e.ChangesLeft:
 		return RunLive

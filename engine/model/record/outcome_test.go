@@ -74,7 +74,7 @@ func TestHowFarADeployGot(t *testing.T) {
 		{"a delete failed", hasEnd + `"exit": 1, "cleanUpLeft": true, `, "COMPLETE complete" + live},
 		{"an output failed", hasEnd + `"exit": 1, "outputsFailed": true, `, "COMPLETE complete" + live},
 		{"an output failed with --only", hasEnd + `"exit": 1, "outputsFailed": true, "only": ["Api"], `,
-			"COMPLETE successful only-clean-up" + unreleased},
+			"COMPLETE successful only-clean-up keeps-earlier-provisional"},
 		{"a delete waits for replicas", hasEnd + `"cleanUpLeft": true, `, "COMPLETE complete went-live successful"},
 		{"a delete waits for the end of an import", hasEnd + `"exit": 4, "cleanUpLeft": true, "deletesBlocked": true, `,
 			"COMPLETE complete" + live},
@@ -102,7 +102,7 @@ func TestHowFarADeployOfAnEarlierVersionGot(t *testing.T) {
 	checkKinds(t, Execution{Verb: VerbDeploy}, []runKind{
 		{"an unapproved delete", blocked + unapprovedDelete + `"counts": {"blocked": 1}, `, "LIVE" + live},
 		{"the same with --only", blocked + unapprovedDelete + `"counts": {"blocked": 1}, "only": ["Old"], `,
-			"UNFINISHED keeps-earlier-provisional"},
+			"LIVE successful only-clean-up keeps-earlier-provisional"},
 		{"the same, with changes left", blocked + unapprovedDelete + `"counts": {"blocked": 1}, "changesLeft": true, `,
 			unfinished},
 		{"the same, with an unlisted problem", blocked + unapprovedDelete + `"counts": {"blocked": 2}, `, "UNFINISHED"},

@@ -10,32 +10,20 @@ import (
 func UnreleasedRuns(runs []Execution) (ids []string) {
 	for i := range slices.Backward(runs) {
 		e := &runs[i]
+		isOtherCompleteRun := e.Verb != VerbDeploy && e.Complete()
+		isLiveDeploy := e.IsSuccessfulDeploy() || e.mayHaveLeftOnlyDeletes()
+		// A deploy has ChangesLeft while another stack is behind, and the app may then still be rolled back.
+		isReleased := isLiveDeploy && !e.Refused && !e.ChangesLeft
 		switch {
-		case e.finishesRelease(), e.endsStack():
+		case isOtherCompleteRun, e.endsStack():
 			return ids
-		case !e.madeAllChanges():
+		case !isReleased:
 			ids = append(ids, e.ID)
+		case len(e.Only) == 0:
+			return ids
 		}
 	}
 	return ids
-}
-
-// finishesRelease reports whether the run completed all creates and updates of the whole stack. Deletes may remain.
-func (e *Execution) finishesRelease() bool {
-	if e.Verb != VerbDeploy {
-		return e.Complete()
-	}
-	return len(e.Only) == 0 && e.madeAllChanges()
-}
-
-// madeAllChanges reports whether a run is a deploy that finished all its creates and updates.
-// The counts decide for a run of an earlier release, which did not store ChangesLeft.
-func (e *Execution) madeAllChanges() bool {
-	ranToItsEnd := !e.Ended.IsZero() && !e.Refused
-	if e.Verb != VerbDeploy || !ranToItsEnd || e.ChangesLeft {
-		return false
-	}
-	return e.Exit == 0 || e.Complete() || e.CleanUpLeft || e.DeletesBlocked || e.wasOnlyBlocked()
 }
 
 // RestoreSameDeploy reports whether the runs x and y are both rollbacks to one deploy, directly or through other rollbacks.
