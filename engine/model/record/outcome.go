@@ -19,6 +19,7 @@ const (
 // Outcome returns how far the run got with the resources that it selected.
 func (e *Execution) Outcome() Outcome {
 	hasEnded := !e.Ended.IsZero()
+	hasResults := len(e.Counts) > 0 // A run has no counts if it was killed, or could not start.
 	switch {
 	case hasEnded && (e.CleanUpLeft || e.OutputsFailed):
 		return RunComplete
@@ -26,7 +27,7 @@ func (e *Execution) Outcome() Outcome {
 		return RunClean
 	case e.Verb == VerbDeploy && (e.DeletesBlocked || e.listsOnlyUnapprovedDeletes()):
 		return RunLive
-	case e.Verb == VerbRollback && hasEnded && !e.ChangesLeft:
+	case e.Verb == VerbRollback && hasResults && !e.ChangesLeft:
 		return RunLive
 	}
 	return RunUnfinished

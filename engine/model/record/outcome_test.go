@@ -135,7 +135,7 @@ func TestHowFarARollbackGot(t *testing.T) {
 		{"stopped in its clean-up", hasEnd + `"exit": 130, "counts": {"skipped": 1}, `, restored},
 		{"refused, with only deletes", hasEnd + `"exit": 4, "refused": true, "counts": {"blocked": 1}, `, restored},
 		{"an update is blocked", hasEnd + `"exit": 4, "changesLeft": true, "counts": {"blocked": 1}, `, partlyUndoes},
-		{"could not start", hasEnd + `"exit": 1, `, restored},
+		{"could not start", hasEnd + `"exit": 1, `, partlyUndoes},
 		{"killed", ``, partlyUndoes},
 	})
 }

@@ -10,12 +10,13 @@ import (
 func TestWhichRollbackIsInEffect(t *testing.T) {
 	ended := time.Unix(1, 0)
 	back := Basis{AsOf: "good", Source: "restored"}
+	blocked := map[string]int{"blocked": 1}
 	for name, c := range map[string]struct {
 		rollback     Execution
 		want         string
 		partlyUndone []string
 	}{
-		"it left a delete":   {Execution{Basis: back, Ended: ended, Exit: 4}, "back", nil},
+		"it left a delete":   {Execution{Basis: back, Ended: ended, Exit: 4, Counts: blocked}, "back", nil},
 		"it left an update":  {Execution{Basis: back, Ended: ended, Exit: 1, ChangesLeft: true}, "back", []string{"back", "bad"}},
 		"it was killed":      {Execution{Basis: back}, "back", []string{"back", "bad"}},
 		"it was refused":     {Execution{Basis: back, Ended: ended, Exit: 4, Refused: true}, "bad", nil},
