@@ -165,3 +165,19 @@ func TestTeamRunCanReadTheLatestOfOtherStacks(t *testing.T) { // S62
 		return err
 	}))
 }
+
+func TestTeamCanReadTheLatestOfOneStackWithoutRefreshingOthers(t *testing.T) { // S17
+	t.Parallel()
+	team := newShared(t)
+	reader := lock(t, team.machine(t), "own")
+	wanted, other := lock(t, team.machine(t), "a"), lock(t, team.machine(t), "b")
+	must(t, wanted.put("Role"), other.put("Queue"))
+	must(t, reader.Store.Read(record.LatestOf(ctx, wanted.Stack), func(v record.View) error {
+		ofWanted, wantedErr := record.UsableRecords(v, wanted.Stack)
+		ofOther, otherErr := record.UsableRecords(v, other.Stack)
+		if len(ofWanted) != 1 || len(ofOther) != 0 {
+			t.Errorf("it sees %d records of the wanted stack, and %d of the other", len(ofWanted), len(ofOther))
+		}
+		return errors.Join(wantedErr, otherErr)
+	}))
+}

@@ -59,6 +59,9 @@ func (t *team) beforeRead(ctx context.Context) error {
 	if err := t.refreshEach(ctx, t.where(func(s *teamStack) bool { return s.missing > 0 })); err != nil {
 		return err
 	}
+	if stack, isWanted := record.WantsLatestOf(ctx); isWanted {
+		return t.refresh(ctx, stack)
+	}
 	own := t.ownLocks()
 	switch latest := record.WantsLatest(ctx); {
 	case latest && len(own) > 0 && !record.WantsAll(ctx):

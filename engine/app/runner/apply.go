@@ -57,7 +57,8 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 	grants := plan.GrantsOf(approved.approvals)
 	caveats := inputCaveats(c, part, only)
 	if !part.HasChanges() {
-		needed, err := workspace.Read(ctx, rn.Workspace, func(v record.View) (bool, error) {
+		// Without a run, no lock refreshes this machine's copy of a team store, which may lack a colleague's deploy.
+		needed, err := workspace.Read(record.LatestOf(ctx, c.Plan.Stack), rn.Workspace, func(v record.View) (bool, error) {
 			runs, err := v.Executions(c.Plan.Stack)
 			if err != nil {
 				return false, err

@@ -12,6 +12,8 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
+	"reclaim/store"
+	"reclaim/store/bucket"
 )
 
 // planTopics plans a stack that has one topic for each display name.
@@ -96,5 +98,36 @@ func TestAnOvertakenStackWithoutChangesLeavesItsReleaseUnfinished(t *testing.T) 
 		_, err = w.App.Runner.Run(w.Context(), proposal, runner.Hooks{Ended: func(r *runner.StackRun) { last = r }})
 		w.Must(err)
 		w.wantOvertaken(last.Err, web, "Topic0")
+	})
+}
+
+// S17
+func TestAStackWithoutChangesIsOvertakenByADeployFromAnotherMachine(t *testing.T) {
+	inWorld(t, func(w world) {
+		folder := w.TempDir()
+		team := &store.Team{URL: "file://" + folder, Bucket: bucket.Folder(folder)}
+		_, err := store.Init(w.Context(), store.Place{Dir: w.TempDir(), Team: team}, nil)
+		w.Must(err)
+		plansOnNewMachine := func(title string) (apply func() error) {
+			machine := rig.NewApp(w.Dir, w.Cloud)
+			w.Cleanup(func() { w.Must(machine.Close()) })
+			machine.StorePath = team.URL
+			machine.OpenStore = func(_ string, o workspace.StoreOptions) (workspace.Store, error) {
+				return store.Open(w.TempDir(), store.Options{Team: team, ReadOnly: o.ReadOnly})
+			}
+			change, err := rig.Plan(w.Context(), machine, rig.Request{Target: w.writeTopics("web", title)})
+			w.Must(err)
+			return func() error {
+				_, err := rig.Apply(w.Context(), machine, change, rig.Approved(change), prepare.Control{})
+				return err
+			}
+		}
+		w.Must(plansOnNewMachine("a")())
+		applyUnchanged := plansOnNewMachine("a")
+		w.Must(plansOnNewMachine("theirs")())
+
+		err = applyUnchanged()
+		w.wantText(fmt.Sprint(err), words.PlanOvertaken.With("Topic0", "web").String())
+		w.wantSent("SetTopicAttributes", 1)
 	})
 }

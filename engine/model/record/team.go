@@ -38,6 +38,20 @@ func LatestOfAll(ctx context.Context) context.Context {
 
 type allKey struct{}
 
+// LatestOf returns a context in which a Read must see every earlier commit of one stack, or fail. It is for a stack that
+// the process has not locked. LatestOfAll would cost a request for each stack of the store.
+func LatestOf(ctx context.Context, stack StackID) context.Context {
+	return context.WithValue(ctx, stackKey{}, stack)
+}
+
+type stackKey struct{}
+
+// WantsLatestOf returns the stack of a ctx that comes from LatestOf.
+func WantsLatestOf(ctx context.Context) (stack StackID, isWanted bool) {
+	stack, isWanted = ctx.Value(stackKey{}).(StackID)
+	return stack, isWanted
+}
+
 // WantsAll reports whether ctx comes from LatestOfAll.
 func WantsAll(ctx context.Context) bool { return ctx.Value(allKey{}) != nil }
 
