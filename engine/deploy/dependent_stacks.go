@@ -66,7 +66,12 @@ func (d *deployment) awaitDependents(ctx context.Context) {
 	case mayWait && d.hasNewOutputs():
 		err = d.handOver(ctx)
 	}
-	if err != nil && ctx.Err() == nil { // Nothing may be removed while the dependent stacks are unknown.
+	d.stopOnStoreError(ctx, err) // Nothing may be removed while the dependent stacks are unknown.
+}
+
+// stopOnStoreError stops the run if the store has failed for another reason than a cancelled context.
+func (d *deployment) stopOnStoreError(ctx context.Context, err error) {
+	if err != nil && ctx.Err() == nil {
 		d.halt.onWrite(err)
 		d.halt.drain(whyStoreFailed)
 	}
@@ -82,7 +87,7 @@ func (d *deployment) awaitRestOfRollback(ctx context.Context) error {
 		d.others.behind = d.stack.Name
 		return nil
 	}
-	if err := d.publishOutputs(ctx); err != nil {
+	if err := d.publishOutputs(ctx, d.lock.Begun()); err != nil {
 		return err
 	}
 	d.others.behind = d.req.AwaitOthers(d.req.Fellows)
@@ -96,7 +101,7 @@ func (d *deployment) awaitRestOfRollback(ctx context.Context) error {
 func (d *deployment) hasNewOutputs() bool { return d.req.Graph != nil && d.firstUnfinished() == "" }
 
 func (d *deployment) handOver(ctx context.Context) error {
-	if err := d.publishOutputs(ctx); err != nil {
+	if err := d.publishOutputs(ctx, d.lock.Begun()); err != nil {
 		return err
 	}
 	if err := d.findKept(ctx); err != nil { // A value that has stayed is now made of the successor.
@@ -114,17 +119,6 @@ func (d *deployment) handOver(ctx context.Context) error {
 	d.others.behind = d.req.AwaitOthers(awaited)
 	d.awaitedOthers = true
 	return d.findKept(ctx)
-}
-
-// publishOutputs stores the outputs before the run has ended.
-func (d *deployment) publishOutputs(ctx context.Context) error {
-	run := d.lock.Begun()
-	run.Outputs = d.keptOutputs(d.outputs())
-	if run.Outputs == nil {
-		return nil
-	}
-	run.OutputSources = d.outputSources
-	return d.env.Store.Write(ctx, d.lock.Fence(), func(tx record.Tx) error { return tx.PutExecution(run) })
 }
 
 func (d *deployment) findKept(ctx context.Context) error {

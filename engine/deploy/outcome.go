@@ -25,7 +25,7 @@ const (
 	ExitBlocked     = 4 // something was refused, not approved, or stale
 	ExitLocked      = 5 // another run has the stack's lock
 	ExitStore       = 6 // the store could not be written
-	ExitInterrupted = 130
+	ExitInterrupted = record.ExitInterrupted
 
 	exitTerminated = 143 // what shells report after SIGTERM
 )
@@ -238,7 +238,9 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	outputsFailed := len(o.FailedOutputs) > 0 && o.Exit == ExitError
 	onlyReplicasLeft := s.live && (o.Exit == ExitDone || outputsFailed) && leftToReplicas(o.Items) > 0
 	e.CleanUpLeft = len(o.LeftToDelete) > 0 || onlyReplicasLeft
-	e.DeletesBlocked = s.live && !s.changesLeft && o.Exit == ExitBlocked
+	// A stopped clean-up is not stored as CleanUpLeft, because a complete deploy ends the doubts about renames (S25).
+	isCleanUpCutOff := o.Exit != ExitDone && !e.CleanUpLeft && !outputsFailed
+	e.DeletesBlocked = s.live && !s.changesLeft && (o.Exit == ExitBlocked || isCleanUpCutOff)
 	e.OutputsFailed = outputsFailed
 	e.ChangesLeft = s.changesLeft
 	e.Outputs = s.keptOutputs(o.Outputs)

@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"context"
 	"encoding/json"
 	"slices"
 
@@ -15,25 +16,37 @@ import (
 	"reclaim/engine/words"
 )
 
-// outputs returns the stack's outputs after the run, and stores their sources for the run's summary. It returns nil
-// without a template. An output that cannot be resolved is stored as unknown, so that no importer uses its old value.
-func (d *deployment) outputs() []plan.Output {
+// outputs returns the stack's present outputs, and keeps their sources for the run's summary. It returns nil without a
+// template. An output that cannot be resolved is listed in failed. It is unknown, so that no importer uses its old value.
+func (d *deployment) outputs() (outputs []plan.Output, failed map[string]error) {
 	d.staleOutputs = d.endedOutputs()
 	if d.req.Graph == nil {
-		return nil
+		return nil, nil
 	}
 	d.publishRecorded()
 	resolved, failed := d.req.Graph.ResolveEachOutput(d.known.Attribute)
-	d.reportFailedOutputs(failed)
-	outputs := plan.AppendOutputs([]plan.Output{}, resolved, d.env.Sealer)
+	outputs = plan.AppendOutputs([]plan.Output{}, resolved, d.env.Sealer)
 	unresolved := unresolvedOutputs(d.req.Graph)
 	if len(outputs)+len(d.stored.list) > 0 {
 		d.noteOutputSources(unresolved)
 	}
 	if unfinished := d.firstUnfinished(); unfinished != "" {
-		return d.partialOutputs(outputs, unresolved, unfinished)
+		return d.partialOutputs(outputs, unresolved, unfinished), failed
 	}
-	return outputs
+	return outputs, failed
+}
+
+// publishOutputs stores a summary of the run with its outputs, before the run has ended. Only the end of the run warns
+// of outputs that have failed or are too large.
+func (d *deployment) publishOutputs(ctx context.Context, run record.Execution) error {
+	outputs, _ := d.outputs()
+	if outputs != nil && checkOutputsFit(outputs) == nil {
+		run.Outputs = outputs
+		run.OutputSources = d.outputSources
+	} else {
+		run.StaleOutputs = d.stored.withdrawn
+	}
+	return d.env.Store.Write(ctx, d.lock.Fence(), func(tx record.Tx) error { return tx.PutExecution(run) })
 }
 
 // reportFailedOutputs warns of each output that cannot be resolved. If the release is live, those outputs also fail the run.
@@ -152,12 +165,19 @@ func (d *deployment) publishRecorded() {
 // maxOutputs limits the stored outputs, in bytes of JSON. A run's summary must fit into 1 MiB.
 const maxOutputs = 768 << 10
 
+func checkOutputsFit(outputs []plan.Output) error {
+	b, err := json.Marshal(outputs)
+	if err != nil || len(b) > maxOutputs {
+		return words.RunOutputsTooLarge.With(len(b), maxOutputs)
+	}
+	return nil
+}
+
 // keptOutputs returns the outputs to store, or nil if they are too large.
 func (s *activeRun) keptOutputs(outputs []plan.Output) []plan.Output {
-	b, err := json.Marshal(outputs)
-	if err == nil && len(b) <= maxOutputs {
-		return outputs
+	if err := checkOutputsFit(outputs); err != nil {
+		s.out.emit(event.Warning{Text: err.Error()})
+		return nil
 	}
-	s.out.emit(event.Warning{Text: words.RunOutputsTooLarge.With(len(b), maxOutputs).String()})
-	return nil
+	return outputs
 }

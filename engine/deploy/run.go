@@ -222,6 +222,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.awaitImport = d.removalsAwaitingImport()
 	d.awaitDependents(ctx)
 	d.changesLeft = d.hasChangesLeft()
+	d.storeLive(ctx)
 	d.runNodes(ctx, d.cleanupNodes())
 	d.checkStages(ctx)
 	d.settleRetainedVersions()
@@ -237,7 +238,9 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.confirmDeletes(ctx)
 	d.confirmWatch()
 	d.relabel(ctx)
-	return d.finish(ctx, d.items, d.outputs())
+	outputs, failures := d.outputs()
+	d.reportFailedOutputs(failures)
+	return d.finish(ctx, d.items, outputs)
 }
 
 func (d *deployment) emitBegan() {

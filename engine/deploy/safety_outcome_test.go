@@ -14,7 +14,7 @@ import (
 	"reclaim/engine/plan"
 )
 
-// summaryStore keeps the summary with which a run releases its lock.
+// summaryStore keeps the last summary that a run stores.
 type summaryStore struct {
 	situationStore
 	summary *record.Execution
@@ -22,6 +22,20 @@ type summaryStore struct {
 
 func (s summaryStore) Release(_ context.Context, _ record.Fence, e record.Execution) error {
 	*s.summary = e
+	return nil
+}
+
+func (s summaryStore) Write(_ context.Context, _ record.Fence, write func(record.Tx) error) error {
+	return write(summaryTx{summary: s.summary})
+}
+
+type summaryTx struct {
+	record.Tx
+	summary *record.Execution
+}
+
+func (tx summaryTx) PutExecution(e record.Execution) error {
+	*tx.summary = e
 	return nil
 }
 
@@ -52,15 +66,38 @@ func TestTheHistorySaysHowFarADeployGot(t *testing.T) {
 		}, ifLive)
 	}
 	outputFails := ifSoFar(func(s *situation) { s.failedOutputs = []string{"Arn"} })
+	isBehind := ifSoFar(func(s *situation) { s.changesLeft = true })
 
 	blocked := after(ItemResult{ID: "Old", Result: event.Blocked})
 	blocked("a delete is blocked", "exit 4, deletes blocked", ifWritten)
 	blocked("an output fails too", "exit 4, deletes blocked", ifWritten, outputFails)
-	blocked("another stack is behind", "exit 4", ifWritten, ifSoFar(func(s *situation) { s.changesLeft = true }))
+	blocked("another stack is behind", "exit 4", ifWritten, isBehind)
 	blocked("nothing was changed", "exit 4, deletes blocked, refused")
 	blocked("it ran only to store its template", "exit 4, deletes blocked", ifPlanned(action.Noop))
 	blocked("the delete awaits the end of an import", "exit 4, clean-up left, deletes blocked", ifWritten,
 		ifSoFar(func(s *situation) { s.awaitImport = []record.Ref{{ID: "Old"}} }))
+
+	stopsFor := func(why string) premise { return ifSoFar(func(s *situation) { s.halt.drain(why) }) }
+	deleted := after(ItemResult{ID: "Old", Result: event.Done})
+	deleted("the clean-up is done", "exit 0")
+	deleted("an output fails", "exit 1, outputs failed", outputFails)
+	deleted("it is stopped in its clean-up", "exit 130, deletes blocked", stopsFor(whyInterrupted))
+	deleted("its credentials expire there", "exit 1, deletes blocked", stopsFor(whyExpired))
+	deleted("it is stopped while another stack is behind", "exit 130", stopsFor(whyInterrupted), isBehind)
+	after(ItemResult{ID: "Old", Result: event.Failed})("a delete fails", "exit 1, clean-up left")
+	after(ItemResult{ID: "Old", Result: event.Uncertain})("a delete is uncertain", "exit 3, deletes blocked")
+
+	killed := safetyRule(t, func(s *situation) bool {
+		var summary record.Execution
+		s.env.Store = summaryStore{summary: &summary}
+		s.lock.Verb = record.VerbDeploy
+		s.deployment.storeLive(s.ctx)
+		return summary.WentLive()
+	}, ifRecorded("Orders"), ifPlanned(action.Delete, func(it *plan.Item) { it.Removal = true }))
+	killed("it is killed in its clean-up", true, ifLive)
+	killed("an update is left", false)
+	killed("another stack is behind", false, ifLive, isBehind)
+	killed("it has nothing to remove", false, ifLive, ifPlanned(action.Update))
 
 	replicated := after(ItemResult{ID: "Old", Result: event.Skipped, Replicated: true})
 	replicated("a revision still has replicas", "exit 0, clean-up left")

@@ -35,6 +35,35 @@ func (d *deployment) isUnfinishedChange(it *plan.Item) bool {
 	return !it.Removal && !succeeded(d.results[it.ID])
 }
 
+// storeLive stores that a deploy of the whole stack is live, before its clean-up begins. A later rollback then returns
+// to the deploy even if it is killed, and finds the outputs that importing stacks need (S24). A run that has nothing to
+// remove, or is stopping, is about to store its end instead.
+func (d *deployment) storeLive(ctx context.Context) {
+	isLive := d.live && !d.changesLeft && len(d.lock.Only) == 0
+	willCleanUp := isLive && d.halt.draining() == "" && len(d.leaving()) > 0
+	if !willCleanUp || d.mustPointStageBack(ctx) {
+		return
+	}
+	run := d.lock.Begun()
+	run.CleanUpLeft = true
+	err := d.publishOutputs(ctx, run)
+	d.stopOnStoreError(ctx, err)
+}
+
+// mustPointStageBack reports whether a stage may still serve a newer deployment than the template's. After a revert,
+// only the clean-up switches that stage (S25).
+func (d *deployment) mustPointStageBack(ctx context.Context) bool {
+	ignoreChanges := func(string) bool { return false } // They can only cause a caveat.
+	return d.part.Any(func(it *plan.Item) bool {
+		return keepsObject(it) && d.decisions.CheckStageHandover(ctx, it.ID, ignoreChanges).Outdated != ""
+	})
+}
+
+// keepsObject reports whether an item is a resource of the template that gets no new object.
+func keepsObject(it *plan.Item) bool {
+	return !it.Removal && it.Action != action.Create && it.Action != action.Replace
+}
+
 // checkStages finds the stages that the clean-up has not pointed back to the template's deployment. If another attempt
 // would switch such a stage, the run is unfinished. Otherwise the run gets a caveat (S25).
 func (d *deployment) checkStages(ctx context.Context) {
@@ -45,10 +74,7 @@ func (d *deployment) checkStages(ctx context.Context) {
 	hasChanged := func(id string) bool {
 		return slices.ContainsFunc(d.items, func(it ItemResult) bool { return it.ID == id && it.Sent })
 	}
-	existed := func(it *plan.Item) bool {
-		return !it.Removal && it.Action != action.Create && it.Action != action.Replace
-	}
-	for _, it := range lists.Where(d.part.Items, existed) {
+	for _, it := range lists.Where(d.part.Items, keepsObject) {
 		handover := d.decisions.CheckStageHandover(ctx, it.ID, hasChanged)
 		if handover.Outdated != "" {
 			d.outdatedStages = append(d.outdatedStages, handover.Outdated)

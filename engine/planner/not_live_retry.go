@@ -19,9 +19,9 @@ import (
 // failedAttempts returns the plans of the deploys that have failed or were killed since the last release. It omits a
 // plan that the store no longer has.
 func (m *maker) failedAttempts(ctx context.Context) (attempts []*plan.Plan, _ error) {
-	unreleased := record.UnreleasedRuns(m.runs)
+	unreported := unreportedRuns(m.runs)
 	failed := lists.Filter(m.runs, func(e record.Execution) bool {
-		return e.Verb == record.VerbDeploy && e.HasStoppedShort() && !e.Refused && slices.Contains(unreleased, e.ID)
+		return e.Verb == record.VerbDeploy && e.HasStoppedShort() && !e.Refused && slices.Contains(unreported, e.ID)
 	})
 	if len(failed) == 0 {
 		return nil, nil
@@ -43,6 +43,18 @@ func (m *maker) failedAttempts(ctx context.Context) (attempts []*plan.Plan, _ er
 		return nil, fmt.Errorf("read the failed deploys of %s: %w", m.stack, err)
 	}
 	return attempts, nil
+}
+
+// unreportedRuns is record.UnreleasedRuns, but goes back past each deploy that was cut off in its clean-up. Such a
+// deploy is live, but its retry has the result that people read.
+func unreportedRuns(runs []record.Execution) []string {
+	ids := record.UnreleasedRuns(runs)
+	at := record.TargetBefore(runs, len(runs))
+	wasCutOff := at >= 0 && runs[at].IsSuccessfulDeploy() && runs[at].IsCutOff()
+	if !wasCutOff {
+		return ids
+	}
+	return slices.Concat(ids, []string{runs[at].ID}, unreportedRuns(runs[:at]))
 }
 
 // editsLeftBy returns the items of p for the resources that failed attempts have edited or added without giving a

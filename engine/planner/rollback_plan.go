@@ -350,7 +350,7 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 	if !shown.WentLive() { // An unfinished rollback stands for the deploy that it was returning to.
 		shown = release.OriginOf(shown, m.back.Runs)
 	}
-	p.Note(words.RollbackTo.With(shown.ID, words.Stamp(shown.Ended)))
+	p.Note(words.RollbackTo.With(shown.ID, words.Stamp(shown.Began)))
 	reversal := release.Reversal{From: m.back.run, To: shown}
 	if from, to, ok := reversal.Commits(); ok {
 		p.Note(words.RollbackCommits.With(from, to))

@@ -89,10 +89,11 @@ func (e *Entry) Undoable() []record.Execution {
 	return slices.DeleteFunc(slices.Clone(e.Runs), func(run record.Execution) bool { return run.Verb != record.VerbDeploy || run.Refused })
 }
 
-// mayHaveChanged is false for a run that went live without changing a resource, such as one that has only confirmed
-// earlier deletes.
+// mayHaveChanged is false for a run that went live and ended without changing a resource, such as one that has only
+// confirmed earlier deletes.
 func mayHaveChanged(run *record.Execution) bool {
-	return !run.WentLive() || run.Counts[string(event.Done)]+run.Counts[string(event.Kept)] > 0
+	changes := run.Counts[string(event.Done)] + run.Counts[string(event.Kept)] + run.Counts[string(event.Uncertain)]
+	return !run.WentLive() || run.Ended.IsZero() || changes > 0
 }
 
 // StaysInSomeStack reports whether the command has deployed a stack that it has not rolled back.

@@ -133,6 +133,8 @@ func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
 	blocked := deploy("db3", deletesBlocked)
 	repeat := deploy("db4", source("db3"))
 	when("the run only finishes the deletes", "db1", blocked, repeat)
+	when("it repeats a deploy that was killed in its clean-up", "db1", deploy("db3", killedInCleanUp), repeat)
+	when("it follows such a deploy with other templates", "db3", deploy("db3", killedInCleanUp), deploy("db4"))
 	when("it repeats the first deploy", "", withoutFirstDeploy(db), blocked, repeat)
 	when("the run is of another commit", "db3", blocked,
 		deploy("db4", source("db3"), func(e *record.Execution) { e.Basis.Git.Commit = "b" }))

@@ -136,6 +136,17 @@ func cleanUpFailed(e *record.Execution) {
 	e.CleanUpLeft = true
 }
 
+func killedInCleanUp(e *record.Execution) {
+	e.Ended = time.Time{}
+	e.Counts = nil
+	e.CleanUpLeft = true
+}
+
+func stoppedInCleanUp(e *record.Execution) {
+	e.Exit = record.ExitInterrupted
+	e.DeletesBlocked = true
+}
+
 func refused(e *record.Execution) {
 	e.Exit = 4
 	e.Refused = true

@@ -101,6 +101,8 @@ func TestAStackWithAnOutdatedImportIsFound(t *testing.T) {
 	when("a rollback has removed the output", false,
 		rollback("db2", "db1", "db1", func(e *record.Execution) { e.Outputs = []record.Output{} }))
 	when("a deploy has changed the value", false, deploy("db2", exports("v2")))
+	when("the value's importer was killed in its clean-up", true, deploy("db2", exports("v2")),
+		deploy("web2", imports("v2"), killedInCleanUp), rollback("db3", "db2", "db1", exports("v1")))
 
 	stopped := rule(t, func(s *store) string {
 		return idOf(invariant.Must(s.openWork().StoppedInApp(s, web)))
@@ -135,6 +137,11 @@ func TestTheLastChangeSkipsRunsThatChangedNothing(t *testing.T) {
 	when("a destroy has run", "db2", deploy("db3", verb(record.VerbDestroy)))
 	when("a stack has only a recovery", "db2", withoutFirstDeploy(web), recovery("web3"))
 	when("a deploy has failed", "db3", deploy("db3", nothingDone, failed))
+	when("a deploy was killed in its clean-up", "db3", deploy("db3", killedInCleanUp))
+	when("a deploy was stopped in its clean-up", "db3", deploy("db3", stoppedInCleanUp))
+	when("it was stopped before its only delete", "db2", deploy("db3", nothingDone, stoppedInCleanUp))
+	when("it was stopped during that delete", "db3",
+		deploy("db3", stoppedInCleanUp, func(e *record.Execution) { e.Counts = map[string]int{"uncertain": 1} }))
 
 	stays := rule(t, func(s *store) bool { return invariant.Must(release.Log(s, stacks))[0].StaysInSomeStack() })
 	stays("the only stack is rolled back", false, deploy("web2", failed), rollback("web2back", "web2", "web1"))

@@ -327,12 +327,12 @@ func (l *runReader) hasExchanged(stack record.StackID) bool {
 	return hasMoveRun || len(lists.Where(l.recordsOf(stack), (*record.Record).MovedIn)) > 0
 }
 
-// UsesBy returns the values that the given stack reads from other stacks, newest first. It ignores runs that have not
-// ended, and runs that failed before any plan item had a result. Such a run may not have checked that its imported
-// values were still available.
+// UsesBy returns the values that the given stack reads from other stacks, newest first. It ignores an unfinished run
+// that has not ended, or that failed before any plan item had a result. Such a run may not have checked that its
+// imported values were still available.
 func UsesBy(v record.View, stack record.StackID) (Uses, error) {
 	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
-	hasChecked := func(e *record.Execution) bool { return !e.Ended.IsZero() && (e.Exit == 0 || len(e.Counts) > 0) }
+	hasChecked := func(e *record.Execution) bool { return e.Outcome() >= record.RunLive || len(e.Counts) > 0 }
 	all := l.usesBy(stack, hasChecked)
 	return all, l.err
 }

@@ -49,7 +49,7 @@ var (
 
 // What a rollback to an earlier deploy does, and what it cannot do.
 var (
-	RollbackTo            = define("back.to", "the stack is rolled back to %1, which ended at %2")
+	RollbackTo            = define("back.to", "the stack is rolled back to %1, which began at %2")
 	RollbackUndoesMore    = define("back.undoes-more", "this also undoes %1")
 	RollbackNotCreated    = define("back.not-created", "%1: kept, because the runs that are being undone did not create it")
 	RollbackReplacedStays = define("back.replaced-stays",

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -28,7 +29,7 @@ func WhyNotKnown(v value.Value) string {
 // Outputs shows the outputs that a deploy left.
 func (pg Page) Outputs(e *record.Execution) string {
 	w := pg.open()
-	w.line(bold, e.Stack.String(), "  as of ", e.ID, ", ", words.Stamp(e.Ended))
+	w.line(bold, e.Stack.String(), "  as of ", e.ID, ", ", words.Stamp(cmp.Or(e.Ended, e.Began)))
 	if len(e.Outputs) == 0 {
 		w.para(0, plain, "No outputs.")
 	}

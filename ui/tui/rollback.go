@@ -76,5 +76,5 @@ func (s *planScreen) rollbackTarget() string {
 	if target == nil {
 		return ""
 	}
-	return " to " + cmp.Or(describe.Commit(target).Row, target.ID) + " (" + s.ago(target.Ended) + ")"
+	return " to " + cmp.Or(describe.Commit(target).Row, target.ID) + " (" + s.ago(target.Began) + ")"
 }

@@ -221,7 +221,7 @@ func (m *model) howRolledBack(st *stack) string {
 	switch rollback := st.AutomaticRollback.Run; {
 	case rollback.Ended.IsZero() && st.lockedBy(resource.No):
 		return "rollback died"
-	case stackinfo.IsCutOff(*rollback):
+	case rollback.IsCutOff():
 		return "rollback unfinished"
 	case hasFailure(rollback):
 		return "rollback failed"

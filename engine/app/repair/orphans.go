@@ -193,14 +193,14 @@ func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []reco
 	return named, nil
 }
 
-// droppedBy returns the logical IDs that the stack no longer wants, and the deploy that dropped them. A resource that
-// only an interrupted deploy has dropped may still be in service, and a rollback keeps it, so it is omitted.
+// droppedBy returns the logical IDs that the stack no longer wants, and the deploy that dropped them. A resource is
+// omitted if that deploy was cut off before it went live, because it may still be in service, and a rollback keeps it.
 func droppedBy(v record.View, runs []record.Execution, last *plan.Deployed) (*record.Execution, map[string]bool, error) {
 	dropped := last.Dropped()
-	if !stackinfo.IsCutOff(*last.Run) {
+	if !stackinfo.IsCutOffEarly(*last.Run) {
 		return last.Run, dropped, nil
 	}
-	earlier, err := plan.LastDeployed(v, slices.DeleteFunc(slices.Clone(runs), stackinfo.IsCutOff))
+	earlier, err := plan.LastDeployed(v, slices.DeleteFunc(slices.Clone(runs), stackinfo.IsCutOffEarly))
 	if earlier == nil {
 		return last.Run, nil, err
 	}

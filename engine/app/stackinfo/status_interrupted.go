@@ -33,16 +33,14 @@ func (s *Status) addLive(runs []record.Execution) {
 // which is the next rollback's target but may have restored nothing.
 func liveBefore(runs []record.Execution, at int) int {
 	at = record.TargetBefore(runs, at)
-	for at >= 0 && IsCutOff(runs[at]) {
+	for at >= 0 && IsCutOffEarly(runs[at]) {
 		at = record.TargetBefore(runs, at)
 	}
 	return at
 }
 
-// IsCutOff reports whether a run of a plan has no end, or was stopped by a signal.
-func IsCutOff(run record.Execution) bool {
-	return run.Plan != "" && (run.Ended.IsZero() || run.Exit == deploy.ExitInterrupted)
-}
+// IsCutOffEarly reports whether a run was cut off before it went live.
+func IsCutOffEarly(run record.Execution) bool { return run.IsCutOff() && !run.WentLive() }
 
 // hasFailedOrUnknownResult reports whether a run of a plan has ended with an error, or with a change that got no result.
 // The exit code alone does not tell, because "blocked" outranks "failed".
@@ -60,7 +58,7 @@ func mayHaveChangedStack(run record.Execution) bool {
 func (s *Status) needsRecoveryScreen(run *record.Execution) bool {
 	wasCancelled := run.Plan != "" && run.Exit == deploy.ExitBlocked && deploy.WasCancelled(run)
 	leftUncertain := run.Plan != "" && run.Exit == deploy.ExitUncertain && !run.Refused && len(s.Uncertain) > 0
-	return IsCutOff(*run) || hasFailedOrUnknownResult(*run) || wasCancelled || leftUncertain
+	return run.IsCutOff() || hasFailedOrUnknownResult(*run) || wasCancelled || leftUncertain
 }
 
 // addInterrupted sets s.Interrupted and the fields that describe it. stopped is a run of the command to repeat, or nil.

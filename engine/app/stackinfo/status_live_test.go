@@ -24,3 +24,24 @@ func TestADeployWithBlockedDeletesIsLiveAndEndsAnInterruption(t *testing.T) {
 		t.Errorf("these runs are open: %v", open)
 	}
 }
+
+func TestOnlyADeployThatWasKilledInItsCleanUpIsLive(t *testing.T) {
+	good := record.Execution{ID: "good", Verb: record.VerbDeploy, Plan: "a", Ended: time.Unix(1, 0)}
+	for name, c := range map[string]struct {
+		killed  record.Execution
+		live    string
+		isMixed bool
+	}{
+		"in its clean-up": {record.Execution{Verb: record.VerbDeploy, CleanUpLeft: true}, "killed", false},
+		"in an update":    {record.Execution{Verb: record.VerbDeploy}, "good", true},
+		"a rollback":      {record.Execution{Verb: record.VerbRollback, Basis: record.Basis{AsOf: "older"}}, "good", true},
+	} {
+		c.killed.ID = "killed"
+		c.killed.Plan = "b"
+		var s Status
+		s.addLive([]record.Execution{good, c.killed})
+		if s.Live.ID != c.live || s.LiveIsMixed != c.isMixed {
+			t.Errorf("%s: %s is live, mixed: %t", name, s.Live.ID, s.LiveIsMixed)
+		}
+	}
+}

@@ -25,7 +25,7 @@ func (e *Execution) Outcome() Outcome {
 		return RunComplete
 	case !e.HasStoppedShort():
 		return RunClean
-	case e.Verb == VerbDeploy && (e.DeletesBlocked || e.listsOnlyUnapprovedDeletes()):
+	case e.Verb == VerbDeploy && (e.CleanUpLeft || e.DeletesBlocked || e.listsOnlyUnapprovedDeletes()):
 		return RunLive
 	case e.Verb == VerbRollback && hasResults && !e.ChangesLeft:
 		return RunLive
@@ -35,6 +35,14 @@ func (e *Execution) Outcome() Outcome {
 
 // HasStoppedShort reports whether a run has died, is still under way, or has ended with an exit code other than 0.
 func (e *Execution) HasStoppedShort() bool { return e.Ended.IsZero() || e.Exit != 0 }
+
+// ExitInterrupted is the stored exit code of a run that a signal has stopped. Package deploy has all exit codes.
+const ExitInterrupted = 130
+
+// IsCutOff reports whether a run of a plan has no end, or was stopped by a signal.
+func (e *Execution) IsCutOff() bool {
+	return e.Plan != "" && (e.Ended.IsZero() || e.Exit == ExitInterrupted)
+}
 
 // IsSuccessfulDeploy reports whether a deploy has made the creates and updates of all resources that it selected.
 func (e *Execution) IsSuccessfulDeploy() bool { return e.Verb == VerbDeploy && e.Outcome() >= RunLive }
@@ -52,7 +60,7 @@ func (e *Execution) Complete() bool {
 
 // LeftOnlyCleanUp reports whether a deploy or rollback has stopped short, but has made all its creates and updates. A
 // team may keep an old table for months, so the list of orphans reports what is left. A rollback qualifies only if its
-// deletes were blocked. If a delete failed or was cut off, the rollback is still to be resumed.
+// deletes were blocked. If a delete has failed or is uncertain, the rollback is still to be resumed.
 func (e *Execution) LeftOnlyCleanUp() bool {
 	if e.Verb == VerbRollback {
 		return e.Outcome() == RunLive && !e.Refused && e.wasOnlyBlocked()

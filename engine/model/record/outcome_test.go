@@ -85,8 +85,8 @@ func TestHowFarADeployGot(t *testing.T) {
 			"LIVE successful only-clean-up keeps-earlier-provisional"},
 		{"refused, with only deletes", hasEnd + `"exit": 4, "deletesBlocked": true, "refused": true, `,
 			"LIVE successful only-clean-up" + unreleased},
-		{"stopped in its clean-up", hasEnd + `"exit": 130, "counts": {"done": 2}, `, unfinished},
-		{"killed in its clean-up", ``, unfinished},
+		{"stopped in its clean-up", hasEnd + `"exit": 130, "deletesBlocked": true, `, "LIVE" + live},
+		{"killed in its clean-up", `"cleanUpLeft": true, `, "LIVE" + live},
 		{"an update failed", hasEnd + `"exit": 1, "changesLeft": true, "counts": {"failed": 1}, `, unfinished},
 		{"an update is blocked", hasEnd + `"exit": 4, "changesLeft": true, "counts": {"blocked": 1}, `, unfinished},
 		{"refused before its first step", hasEnd + `"exit": 4, "refused": true, `, unfinished},
@@ -113,6 +113,7 @@ func TestHowFarADeployOfAnEarlierVersionGot(t *testing.T) {
 		{"blocked and refused", blocked + `"counts": {"blocked": 1}, "refused": true, `, unfinished},
 		{"blocked and failed", blocked + `"counts": {"blocked": 1, "failed": 1}, `, unfinished},
 		{"blocked and uncertain", hasEnd + `"exit": 3, "counts": {"blocked": 1, "uncertain": 1}, `, unfinished},
+		{"stopped at an unknown point", hasEnd + `"exit": 130, "counts": {"done": 2}, `, unfinished},
 		{"failed", hasEnd + `"exit": 1, "counts": {"failed": 1}, `, unfinished},
 	})
 }

@@ -60,8 +60,8 @@ func (h Lock) Begun() Execution {
 // Fence returns the token with which the lock's owner writes to the store.
 func (h Lock) Fence() Fence { return Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch} }
 
-// Execution is the summary of one run. It is stored when the run takes the lock, and again when the run releases the
-// lock. Ended is therefore zero for a run that was killed.
+// Execution is the summary of one run. It is stored when the run takes the lock, before a deploy's clean-up, and when
+// the run releases the lock. Ended is therefore zero for a run that was killed. Outcome says how far the run got.
 type Execution struct {
 	ID       string              `json:"id"`
 	Stack    StackID             `json:"stack"`
@@ -84,9 +84,11 @@ type Execution struct {
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.
 	Refused bool `json:"refused,omitempty"`
-	// CleanUpLeft is set if a deploy finished its creates and updates, but not its deletes. The deploy is Complete.
+	// CleanUpLeft is set if a deploy finished its creates and updates, but not its deletes. The deploy is Complete
+	// if it has ended. Otherwise its clean-up is under way, or was killed.
 	CleanUpLeft bool `json:"cleanUpLeft,omitempty"`
-	// DeletesBlocked is set if a deploy finished its creates and updates, but a delete was blocked or not approved.
+	// DeletesBlocked is set if a deploy finished its creates and updates, but a delete was blocked, not approved or
+	// uncertain, or the run was stopped.
 	DeletesBlocked bool `json:"deletesBlocked,omitempty"`
 	// OutputsFailed is set if a deploy finished its creates and updates, but could not resolve an output. The deploy is
 	// Complete.
