@@ -32,9 +32,6 @@ func (i *Item) UnrestoredData() words.Messages {
 	return lists.Filter(slices.Concat(i.Lost, i.Why), isUnrestoredData)
 }
 
-// FinalSnapshot returns the message that names the snapshot with a recreated resource's earlier data, if there is one.
-func (i *Item) FinalSnapshot() words.Messages { return i.Why.Only(words.RollbackFinalSnapshot) }
-
 func isUnrestoredData(m words.Message) bool {
 	return m.Code == words.RollbackComesBackEmpty || m.Code == words.RollbackNewKey
 }
