@@ -11,7 +11,7 @@ import (
 // The README's animation is a film of this test, which takes the tour of reclaim demo.
 func TestScreensOfTheAnimation(t *testing.T) {
 	if os.Getenv("RECLAIM_SCREENS") != "" {
-		// Saving a screen resizes the terminal, which affects the layout of later scenes, so it needs a separate tour.
+		// Saving a screen resizes the terminal, which can move the divider of later scenes, so it needs a separate tour.
 		(&animation{savesScreens: true}).takeTour(t)
 	}
 	var a animation

@@ -45,6 +45,7 @@ func (s *stacksScreen) rowOfApp(a *appRow) widget.Row {
 	if news := s.newsOf(a); news != "" {
 		row.Mark = "!"
 		row.Role = theme.Warn
+		row.Wraps = true
 		row.Text = news
 	}
 	return row

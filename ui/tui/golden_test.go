@@ -24,6 +24,7 @@ func (u *user) picture(name string, moreSizes ...[2]int) *user {
 		u.golden(fmt.Sprintf("testdata/screens/%s-%dx%d.txt", name, size[0], size[1]), u.steady(u.size(size[0], size[1]).wholeScreen()))
 	}
 	u.screen() // checks for banned words
+	u.fitsASCII()
 	u.saveInColour(name)
 	block := regexp.MustCompile("(?s)(<!-- screen: " + name + " -->\n```text\n).*?```\n")
 	for _, file := range testtool.Pages(u, root) {

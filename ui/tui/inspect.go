@@ -110,7 +110,11 @@ func (s *inspectScreen) arrange() {
 }
 
 func (s *inspectScreen) pointRow(p describe.Point, role theme.Role, urgent bool) widget.Row {
-	row := widget.Row{Key: p.Key, Role: role, Mark: p.Sign, Name: p.Name, Type: p.Noun, Text: p.Text, Urgent: urgent, Data: p,
+	mark := p.Sign
+	if mark == describe.StageFailed.Mark() {
+		mark = widget.Failed
+	}
+	row := widget.Row{Key: p.Key, Role: role, Mark: mark, Name: p.Name, Type: p.Noun, Text: p.Text, Urgent: urgent, Data: p,
 		Values: func() string { return p.Physical + "\n" + strings.Join(p.Sentences, "\n") }}
 	return row
 }

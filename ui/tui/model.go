@@ -198,12 +198,17 @@ func (m *model) compose() widget.Frame {
 	return f
 }
 
-// wholeFrame returns a screen's frame with its list and its pager. A dialog has those of the screen behind it.
+// wholeFrame returns a screen's frame with its list, its pager and its error. A dialog has those of the screen behind it.
 func wholeFrame(s screen) widget.Frame {
 	f := s.frame()
-	if f.Dialog == nil {
-		f.List = &s.base().list
-		f.Pager = s.base().pager
+	if f.Dialog != nil {
+		return f
+	}
+	v := s.base()
+	f.List = &v.list
+	f.Pager = v.pager
+	if v.err != nil && len(v.list.Rows()) == 0 {
+		f.Detail = v.errorDetail(v.err)
 	}
 	return f
 }
@@ -235,9 +240,7 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {
 		urgent(warn(m.staleCopyWarning(c)))
 	}
-	if v.err != nil && len(v.list.Rows()) == 0 {
-		f.Detail = m.errorDetail(v.err)
-	} else if v.err != nil { // what was known stays on the screen
+	if v.err != nil && len(v.list.Rows()) > 0 { // what was known stays on the screen
 		problem, more, _ := strings.Cut(v.err.Error(), "\n")
 		if more != "" {
 			problem += " … z shows the rest"

@@ -122,9 +122,6 @@ func (s *recoveryScreen) crumb() string {
 
 func (s *recoveryScreen) frame() widget.Frame {
 	f := s.sheet.frame()
-	if len(s.uncertain()) == 0 && len(s.causes()) > 0 {
-		f.Split = widget.Failure
-	}
 	f.Title = "Recover"
 	f.Scope = someScopes(lists.Map(s.stacks, where))
 	if r := s.release; r != nil {
@@ -142,6 +139,9 @@ func (s *recoveryScreen) frame() widget.Frame {
 		f.Status = dim("reading AWS…")
 	}
 	f.Banner = s.banner()
+	if len(s.uncertain()) == 0 && len(f.Banner.Lead) > 0 {
+		f.Split = widget.Failure
+	}
 	s.describeRow(&f.Detail)
 	return f
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/repair"
+	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -12,10 +13,14 @@ import (
 )
 
 // stepComparison shows each property of a failed or unknown step as it was, as requested, and as AWS shows it. Without
-// such properties, it says whether the object exists. If maxRows is 0, all properties are listed and long values wrap.
+// such properties, it says whether the object exists. A policy gets a diff instead of a row. If maxRows is 0, all
+// properties are listed and long values wrap.
 func stepComparison(s *repair.Step, width, maxRows int) (out widget.Text) {
-	if len(s.Fields) > 0 {
-		out = stepFieldTable(s.Fields, min(width, widestTable), maxRows)
+	if fields := slices.DeleteFunc(slices.Clone(s.Fields), describe.IsDocument); len(fields) > 0 {
+		out = stepFieldTable(fields, min(width, widestTable), maxRows)
+	}
+	for _, f := range lists.Filter(s.Fields, describe.IsDocument) {
+		out = append(out, documentComparison(f, maxRows == 0)...)
 	}
 	role := theme.Plain
 	if s.ReadError != "" {
@@ -46,15 +51,37 @@ func stepFieldTable(fields []repair.StepField, width, maxRows int) widget.Text {
 	return out
 }
 
-// stepFieldRow never uses the colour of success, because a requested value does not prove that the step is done (S88).
 func stepFieldRow(f repair.StepField) []widget.Span {
-	style := warn
+	cells := describe.StepFieldCells(f)
+	return []widget.Span{dim(cells[0]), plain(cells[1]), plain(cells[2]), widget.T(shownRole(f), cells[3])}
+}
+
+// shownRole is never the colour of success, because a requested value does not prove that the step is done (S88).
+func shownRole(f repair.StepField) theme.Role {
 	switch f.Shows {
 	case repair.ShowsRequested:
-		style = plain
+		return theme.Plain
 	case repair.ShowsUnverified, repair.ShowsUnread:
-		style = dim
+		return theme.Dim
 	}
-	cells := describe.StepFieldCells(f)
-	return []widget.Span{dim(cells[0]), plain(cells[1]), plain(cells[2]), style(cells[3])}
+	return theme.Warn
+}
+
+// documentComparison says which version of a policy or other JSON AWS has, and shows the parts that differ as a plan
+// does. Only with context does it also show the unchanged lines around them.
+func documentComparison(f repair.StepField, withContext bool) widget.Text {
+	differences := func(from, to value.Value) widget.Text {
+		lines := describe.Lines([]describe.Change{describe.DriftChange(f.Path, from, to)}, false)
+		if !withContext {
+			lines = slices.DeleteFunc(lines, describe.Line.IsContext)
+		}
+		return diffText(lines, 0)
+	}
+	out := widget.Text{line(strong("requested change"), dim("   in AWS: "), widget.T(shownRole(f), describe.DocumentInAWS(f)))}
+	out = append(out, differences(f.Before, f.Requested)...)
+	if f.Shows == repair.ShowsOther {
+		out.Say(theme.Strong, "change in AWS")
+		out = append(out, differences(f.Before, f.Observed)...)
+	}
+	return out
 }

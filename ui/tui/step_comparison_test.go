@@ -179,12 +179,12 @@ func TestAMapKeyInQuotesIsNoListItem(t *testing.T) {
 	})
 }
 
-func TestALongValueIsCutToItsEdit(t *testing.T) {
+func TestScreensOfAFailedUpdateOfAPolicy(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", policy(`"dynamodb:GetItem"`)))
 		w.deployDenied("PutRolePolicy", role("Pay", policy(`"dynamodb:Scan"`)))
-		w.compares(1, "failed: AWS shows 0 of 1",
-			`Policies[pay].PolicyDocument | …dynamodb:GetItem"],… | …dynamodb:Scan"],… | as before`)
+		u := w.open("").press("enter").picture("recovery-policy")
+		u.sees("AWS shows 0 of 1", "in AWS: as before", "dynamodb:GetItem", "dynamodb:Scan").seesNo(`"]`, "shows the rest")
 	})
 }
 

@@ -124,6 +124,31 @@ func StepFieldCells(f repair.StepField) []string {
 	return []string{joinSegments(segments(steps)), texts[0], texts[1], inAWS}
 }
 
+// IsDocument reports whether a property is a policy or other long JSON, of which a cell would show only fragments.
+func IsDocument(f repair.StepField) bool {
+	return slices.ContainsFunc([]value.Value{f.Before, f.Requested}, func(v value.Value) bool {
+		text := cellText(f.Path, v)
+		return isLongCell(text) && (strings.HasPrefix(text, "{") || strings.HasPrefix(text, "[{"))
+	})
+}
+
+// DocumentInAWS says which version of such a property AWS shows.
+func DocumentInAWS(f repair.StepField) string {
+	text := string(f.Shows)
+	switch f.Shows {
+	case repair.ShowsBefore, repair.ShowsRequested:
+		text = "as " + text
+	case repair.ShowsOther:
+		text = "neither as before nor as requested"
+	case repair.ShowsUnread:
+		text = "not read"
+	}
+	if f.MayBeLate {
+		return text + mayBeLate
+	}
+	return text
+}
+
 func isPlainValue(v value.Value) bool { return IsSet(v) && !v.HasSecret() }
 
 // repeatCell returns the text of another cell, or its description if a reader could not tell the text from other.

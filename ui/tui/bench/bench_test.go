@@ -110,12 +110,16 @@ func reportMedian(b *testing.B, times []time.Duration, name string) {
 	b.ReportMetric(median(times).Seconds()*1000, "ms/"+name)
 }
 
-// BenchmarkKeyToFrame moves the cursor in plans of 100 and 10,000 rows, and in a tree of 5,000. They take turns, so that a busy machine
-// slows all alike.
+// BenchmarkKeyToFrame moves the cursor in plans of 100 and 10,000 rows, and in a tree of 5,000, and scrolls a confirmation. They
+// take turns, so that a busy machine slows all alike.
 func BenchmarkKeyToFrame(b *testing.B) {
 	screens := map[string]func(tea.Msg){
 		"100": review(b, template(b, 100)), "10000": review(b, template(b, 10_000)), "tree-5000": review(b, constructs(b, 5000)),
 		"bubbles-100": bubbles(100), "bubbles-10000": bubbles(10_000),
+	}
+	screens["dialog"] = review(b, template(b, 100))
+	for _, key := range []string{"D", "x"} {
+		screens["dialog"](tea.KeyPressMsg{Text: key})
 	}
 	times := map[string][]time.Duration{}
 	measure := func(name, screen string, key rune) {

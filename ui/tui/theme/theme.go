@@ -88,7 +88,6 @@ type Theme struct {
 	styles  *[roles]lipgloss.Style
 	codes   *[roles]codes
 	onBar   *[roles]codes
-	faded   codes
 }
 
 // codes switch a style on and off. A frame has hundreds of spans, and asking lipgloss for each would take half of its time.
@@ -166,7 +165,6 @@ func (p palette) at(depth int) Theme {
 		t.onBar[role] = codesOf(onBar)
 	}
 	t.onBar[Marked] = codesOf(selected.Reverse(!lacks(selectedBack)).Underline(true))
-	t.faded = codesOf(fg("rule").Faint(true))
 	return t
 }
 
@@ -205,8 +203,12 @@ func (t Theme) Style(r Role, text string) string { return t.codes[r].around(text
 // OnBar is Style for text on the selection bar.
 func (t Theme) OnBar(r Role, text string) string { return t.onBar[r].around(text) }
 
-// Faded returns one line of the screen behind a dialog. It is not meant to be read, so it has less contrast than any role.
-func (t Theme) Faded(text string) string { return t.faded.around(text) }
+// Faded returns the theme for the screen behind a dialog. Its Rule has less contrast, because that screen is not meant to be read.
+func (t Theme) Faded() Theme {
+	t.codes = new(*t.codes)
+	t.codes[Rule] = codesOf(t.styles[Rule].Faint(true))
+	return t
+}
 
 func (c codes) around(text string) string {
 	if text == "" {

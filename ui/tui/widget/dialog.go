@@ -11,7 +11,7 @@ import (
 // Sizes of a dialog, with its borders.
 const (
 	widestDialog = 104
-	widestMenu   = 72
+	widestMenu   = 76
 	tallestMenu  = 18
 	dialogInset  = 2  // the columns of the screen that stay visible on each side
 	insetFrom    = 60 // the width from which the terminal has room for that
@@ -71,15 +71,16 @@ func (c Canvas) cover(body []string, d *Dialog) []string {
 	left := (c.Width - width) / 2
 	top := (len(body) - len(box) + 1) / 2
 	margin := spaces(min(left, 1))
+	faded := c.Theme.Faded()
 	covered := make([]string, len(body))
 	for y, line := range body {
 		behind := ansi.Strip(line)
 		if y < top || y >= top+len(box) {
-			covered[y] = c.Theme.Faded(behind)
+			covered[y] = faded.Style(theme.Rule, behind)
 			continue
 		}
 		before, after := around(behind, left-len(margin), left+width+len(margin))
-		covered[y] = c.Theme.Faded(before) + margin + box[y-top] + margin + c.Theme.Faded(after)
+		covered[y] = faded.Style(theme.Rule, before) + margin + box[y-top] + margin + faded.Style(theme.Rule, after)
 	}
 	return covered
 }

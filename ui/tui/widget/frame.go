@@ -68,22 +68,18 @@ func (c Canvas) Draw(f Frame) string {
 	body, last := c.body(f, c.Height-headerAndFooter-len(message))
 	if f.Dialog != nil {
 		body = c.cover(body, f.Dialog)
+		c.Theme = new(c.Theme.Faded())
 		last.role = theme.Rule
 	}
 	closing := c.closingBorders(last, message, f.Command, displaced)
 	return strings.Join(slices.Concat([]string{header}, body, closing, []string{c.footer(f.Keys)}), "\n")
 }
 
-// closingBorders draws a border for each line of the message. The last one also gets what the first line has no room
+// closingBorders draws the message, which ends in the last border. That border also gets what the first line has no room
 // for, as far as that fits. displaced has the most important span last.
 func (c Canvas) closingBorders(last border, message Text, command string, displaced []Span) (lines []string) {
-	between := last
-	between.seam = 0
-	if last.ends != noCorners {
-		between.ends = sharedCorners
-	}
-	for _, l := range message[:len(message)-1] {
-		lines = append(lines, c.border(between, l, Line{}))
+	for i, l := range message[:len(message)-1] {
+		lines = append(lines, c.messageLine(last, l, i == 0))
 	}
 	left := message[len(message)-1]
 	for len(displaced) > 0 && !last.fits(left, spaced(displaced)) {
@@ -95,6 +91,16 @@ func (c Canvas) closingBorders(last border, message Text, command string, displa
 		left = sameAs
 	}
 	return append(lines, c.border(last, left, right))
+}
+
+// messageLine draws a line of a wrapped message above the last border. The first line closes the panes above it.
+func (c Canvas) messageLine(last border, l Line, isFirst bool) string {
+	const margin = 2
+	box := pane{role: last.role, sideless: last.ends == noCorners, text: Text{l}, height: 1, margin: margin}
+	if isFirst {
+		return c.border(box.border(c.Width, sharedCorners), l, Line{})
+	}
+	return c.inside(box, c.Width)[0]
 }
 
 // The marks of a state.

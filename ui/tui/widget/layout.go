@@ -135,7 +135,10 @@ func (c Canvas) detailBelow(f Frame, height int) ([]string, border) {
 		upper = max(height-1-question, least)
 	}
 	detail := detailPane(f.Detail, c.Width, height-1-upper)
-	detail.sideless = f.Split == Copy
+	if f.Split == Copy {
+		detail.sideless = true
+		detail.text = f.Detail.fit(c.PageWidth(), detail.height)
+	}
 	return c.column(c.Width, append(c.bannerAndList(f, c.Width, upper-c.borderLines()), detail)...)
 }
 

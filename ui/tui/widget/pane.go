@@ -56,7 +56,10 @@ func (c Canvas) border(b border, left, right Line) string {
 	case b.progress != nil:
 		done := dashes * min(b.progress.Done, b.progress.Total) / max(b.progress.Total, 1)
 		middle = c.Theme.Style(b.role, strings.Repeat("━", done)) + c.Theme.Style(theme.Rule, strings.Repeat("─", dashes-done))
-	case b.seam > 0 && beforeSeam >= 0 && beforeSeam+2 <= dashes:
+	case b.seam > 0 && beforeSeam < 0: // The label has covered the seam.
+		endRole = theme.Rule
+		middle = c.Theme.Style(endRole, strings.Repeat("─", dashes))
+	case b.seam > 0 && beforeSeam+2 <= dashes:
 		endRole = theme.Rule
 		middle = c.Theme.Style(b.role, strings.Repeat("─", beforeSeam)+b.ends.right) +
 			c.Theme.Style(endRole, b.ends.left+strings.Repeat("─", dashes-beforeSeam-2))
