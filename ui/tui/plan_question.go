@@ -21,7 +21,7 @@ func (s *planScreen) askAbout(sending []*stackPlan) *question {
 	first := sending[0]
 	q := &question{verb: first.verb(), title: s.questionTitle(sending), body: s.circumstances(sending)}
 	if s.whole.Size.Runnable() > 0 {
-		q.count = fmt.Sprint(s.whole.Part(s.isSent)) + counted("; %d blocked", s.whole.Size.Blocked)
+		q.count = s.whole.Part(s.isSent) + counted("; %d blocked", s.whole.Size.Blocked)
 	}
 	q.where = someScopes(lists.Map(sending, (*stackPlan).destination))
 	q.dangers.Say(theme.Warn, s.otherCommit)

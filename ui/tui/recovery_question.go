@@ -78,7 +78,8 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 // The columns of an answer's line. Its name gets the room that they leave.
 const verbColumn, noteColumn = 15, 22
 
-// answerLines returns the lines of the answers that can hurt, and those of all others. No line wraps.
+// answerLines returns the lines of the answers that can hurt, and those of all others. A long line is cut,
+// unless it is a danger.
 func (s *recoveryScreen) answerLines(answers recoveryAnswers) (dangers, rest widget.Text) {
 	var lines []describe.AnswerLine
 	for _, stack := range s.stacks {
@@ -105,7 +106,7 @@ func (s *recoveryScreen) answerLines(answers recoveryAnswers) (dangers, rest wid
 	for _, l := range lines {
 		text := fmt.Sprintf("%-*s%-*s  %s", verbColumn, fmt.Sprintf("%-2s %s", l.Sign, l.Verb), nameColumn, endOf(l.Name, nameColumn), l.Note)
 		if l.Risky {
-			dangers = append(dangers, line(bad(startOf(text, room))))
+			dangers = append(dangers, widget.Line{Spans: []widget.Span{bad(text)}, Hang: verbColumn})
 		} else {
 			rest = append(rest, line(plain(startOf(text, room))))
 		}

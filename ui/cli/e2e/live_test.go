@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"syscall"
 	"testing"
@@ -158,7 +159,10 @@ func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 		s.sane()
 		s.must("resize-window", "-x", fmt.Sprint(size[0]), "-y", fmt.Sprint(size[1]))
 		s.command("fg")
-		s.shows("UNCERTAIN CREATES: 2 need you", "─ CheckoutApi", "\n╰"+strings.Repeat("─", size[0]-2)+"╯\n")
+		s.shows("UNCERTAIN CREATES: 2 need you", "─ CheckoutApi")
+		s.until("is as wide as the terminal", s.text, func(text string) bool {
+			return regexp.MustCompile(fmt.Sprintf(`\n╰.{%d}╯\n`, size[0]-2)).MatchString(text)
+		})
 		s.await(func() string {
 			return s.must("display-message", "-p", "alternate screen and mouse: #{alternate_on}#{mouse_any_flag}")
 		}, "mouse: 11")

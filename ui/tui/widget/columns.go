@@ -241,7 +241,11 @@ func breakAt(text string, width int, mayBreak bool) (first, rest string) {
 	if space := strings.LastIndex(head, " "); space > 0 && !strings.HasPrefix(tail, " ") {
 		head = head[:space]
 	}
-	head = strings.TrimSuffix(head, " +") // The sign belongs to the word after it.
+	// A sign or a count belongs to the word after it.
+	head = strings.TrimSuffix(head, " +")
+	if beforeCount := strings.TrimRight(head, "0123456789"); strings.HasSuffix(beforeCount, ", ") {
+		head = strings.TrimSuffix(beforeCount, " ")
+	}
 	return head, strings.TrimLeft(text[len(head):], " ")
 }
 

@@ -73,7 +73,8 @@ func (c Canvas) breadcrumb(trail, current string, facts, right Line) (line strin
 		fits = gap >= columnGap
 	}
 	rest = rest.With(T(theme.Plain, spaces(gap))).With(right.Spans...)
-	return L(T(theme.Dim, trail)).Render(c.Theme, c.Width) + c.Theme.OnBar(theme.Plain, Cut(current, c.Width)) + rest.Render(c.Theme, room), fits
+	steps := L(T(theme.Dim, trail)).Render(c.Theme, c.Width) + c.Theme.OnBar(theme.Plain, Cut(current, c.Width))
+	return steps + rest.Render(c.Theme, room), fits
 }
 
 // spaced puts gaps between the spans that have a text.
