@@ -48,4 +48,5 @@
 //
 // [FaultKind] lists what a test can break. Three faults are always on: overlapping changes to an API are refused, overlapping changes
 // to permissions all succeed but only the first is kept, and a new table shows no tags for a second.
+// [Config.Pessimistic] adds refusals that AWS might have.
 package awssim

@@ -129,6 +129,9 @@ func (s *Server) outcome(x *exchange) answer {
 	if x.refused == nil && s.overLimit(x) {
 		x.refused = common(x.call.service, "throttled")
 	}
+	if x.refused == nil && s.cfg.Pessimistic && s.isTooEarly(x) {
+		x.refused = reject(UnknownRefusal, "The request is not valid.")
+	}
 	fault, lag := s.hit(x)
 	x.call.lag = max(s.scaled(lag), s.scaled(s.cfg.Lag[x.call.service]))
 	if !x.op.changing() {

@@ -36,6 +36,10 @@ type Config struct {
 	// LikeAWS gives the cloud the durations and rate limits of timing.txt. Without it, nearly all is quick and nothing is throttled.
 	LikeAWS bool
 
+	// Pessimistic makes the cloud refuse every call that AWS might refuse for a new or changing object, with an error
+	// that no provider knows. It is for tests. pessimistic.go has the rules.
+	Pessimistic bool
+
 	// Strangers above 0 makes the account a used one, which starts with at least that many objects of other people.
 	// It also lists its default network and AWS's own policies, and its reads have all that AWS's recorded answers have.
 	Strangers int

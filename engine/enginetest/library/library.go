@@ -95,7 +95,13 @@ type World struct {
 // New returns a world in which nothing is deployed.
 func New(t *testing.T) *World {
 	t.Helper()
-	cloud, err := awssim.New(awssim.Config{})
+	return NewWith(t, awssim.Config{})
+}
+
+// NewWith is New for another kind of cloud.
+func NewWith(t *testing.T, config awssim.Config) *World {
+	t.Helper()
+	cloud, err := awssim.New(config)
 	must(t, err)
 	w := &World{T: t, Cloud: cloud, Dir: t.TempDir()}
 	w.App = rig.NewApp(w.Dir, cloud)
