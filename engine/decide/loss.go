@@ -30,7 +30,8 @@ func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observati
 			lost = append(lost, words.LosesByUpdate.With(l.What))
 		}
 	}
-	if len(lost) > 0 && len(it.Calls) > 0 {
+	maySend := len(it.Calls) > 0 || obs.Partial // The calls are not known until the read is whole.
+	if len(lost) > 0 && maySend {
 		//seed:lossy-update
 		it.Needs = append(it.Needs, plan.GrantDataLoss)
 		it.Lose(lost...)

@@ -66,6 +66,9 @@ func (l Look) Preflight() record.Preflight {
 	return record.Preflight{At: l.At, Absent: l.Obs == nil, Existing: l.Existing, Source: l.Source}
 }
 
+// IsAbsent reports whether the read has succeeded, and found no object at the key.
+func (l Look) IsAbsent() bool { return l.Err == nil && l.Obs == nil }
+
 // Object returns the object that was found by its tags or at its key, or nil if there are none or several.
 func (l Look) Object() *resource.Observation {
 	switch len(l.Ours) {

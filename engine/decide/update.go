@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/recovery"
 	"reclaim/engine/words"
 )
 
@@ -49,6 +50,12 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		s.planReplace(it, cause)
 		return
 	}
+	if it.Action == "" && s.needsWholeRead(obs, write) {
+		it.Act(action.Wait, plan.GrantChange, words.ReadIsPartial.With(obs.NotReady))
+		markInPlace(it, s.Provider.Schema())
+		s.requireDataLossApproval(it, obs, write)
+		return
+	}
 	work := s.Work(obs, res.Fields)
 	preview, err := s.previewCalls(work.LeaveOut(s.Change(obs, write)), res.Fields)
 	if err != nil {
@@ -79,6 +86,32 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		s.wait(it, words.ReadIsLate.With(strings.Join(res.Late, ", ")))
 	}
 	s.requireDataLossApproval(it, obs, write)
+}
+
+// needsWholeRead reports whether a partial read is too little for the decision (S30). Calls that are built from such a
+// read could skip a setting, which would then look applied. Without its tags, the object may also be somebody else's.
+func (s *Subject) needsWholeRead(obs *resource.Observation, write []string) bool {
+	if !obs.Partial {
+		return false
+	}
+	r := s.Record
+	needsTags := s.justMoved() || r.Incomplete != ""
+	hasOurNonce := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
+	isProven := hasOurNonce || r.Identity.Matches(obs.Identity)
+	return len(write) > 0 || needsTags || !isProven
+}
+
+// HasPartialRead reports whether AWS has shown only a part of the object at the record's key.
+func (s *Subject) HasPartialRead() bool {
+	if s.Record == nil || len(s.Record.Key) == 0 {
+		return false
+	}
+	if s.Finding == nil {
+		return s.Look.Obs != nil && s.Look.Obs.Partial
+	}
+	return slices.ContainsFunc(s.Finding.Candidates, func(c recovery.Candidate) bool {
+		return c.Observation != nil && c.Observation.Partial
+	})
 }
 
 // markInPlace marks the changed fields for which a plan need not warn of a replacement.

@@ -114,7 +114,7 @@ func (t *task) runCalls(ctx context.Context, rec *record.Record, calls []resourc
 
 // runCall journals and sends one call on an existing object. It repeats the call only after the service has refused it (S40).
 func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call) ending {
-	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt}
+	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt, due: t.now()}
 	for {
 		release, end := t.awaitTurn(rec)
 		if end.ended() {

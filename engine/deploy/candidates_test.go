@@ -211,6 +211,9 @@ func TestAFailedReadProvesNothing(t *testing.T) {
 			for _, kind := range []awssim.FaultKind{awssim.Denied, awssim.Malformed, awssim.Refused} {
 				w.sim.AddFault(awssim.Fault{Operation: c.look, Kind: kind, Times: -1,
 					Code: map[awssim.FaultKind]string{awssim.Refused: "SomethingNew"}[kind]})
+				if kind == awssim.Refused { // Until then, the object may be too new to be read.
+					w.elapse()
+				}
 				w.wantRow(c.id, "0")
 				before := len(w.sim.Log())
 				o := w.deploy(c.text)

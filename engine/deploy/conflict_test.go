@@ -46,8 +46,7 @@ func TestAReplacementThatTheOldObjectBlocksDeletesFirstNextTime(t *testing.T) {
 			w := newWorld(t)
 			wantDone(t, w.deploy(c.before))
 			w.elapse()
-			w.sim.AddFault(c.fault)
-			o := w.deploy(c.after)
+			o := w.deployAgainst(c.fault, c.after)
 			if result(o, "It") != event.Failed || !strings.Contains(reason(o, "It"), "--allow-replace It=delete-first") {
 				t.Fatalf("the refused replacement: %s", problems(o))
 			}
@@ -89,8 +88,7 @@ func TestOtherRefusalsOfAReplacementDeleteNothingFirst(t *testing.T) {
 			w := newWorld(t)
 			wantDone(t, w.deploy(c.before))
 			w.elapse()
-			w.sim.AddFault(c.fault)
-			if o := w.deploy(c.after); result(o, "It") != event.Failed || strings.Contains(reason(o, "It"), "delete-first") {
+			if o := w.deployAgainst(c.fault, c.after); result(o, "It") != event.Failed || strings.Contains(reason(o, "It"), "delete-first") {
 				t.Fatalf("the refused replacement: %s", problems(o))
 			}
 			sent := len(w.sim.Log())

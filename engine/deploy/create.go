@@ -144,7 +144,7 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 	if end := t.share(ctx, s, rec, s.Look.Equal, with...); end.ended() {
 		return end
 	}
-	retries := &retrier{t: t, rec: rec}
+	retries := &retrier{t: t, rec: rec, due: t.now()}
 	for {
 		release, end := t.awaitTurn(rec)
 		if end.ended() {

@@ -14,7 +14,7 @@ import (
 // settleRefusal finds out whether a create that the service accepted and then rejected has left an object (S10). If
 // not, the create fails or is retried like any other refusal. Otherwise the next round judges the object.
 func (t *task) settleRefusal(ctx context.Context, rec *record.Record, refusal error, retries *retrier) (end ending, retry bool) {
-	// Asked before the wait too, because a role that was too new for the first try is no longer new afterwards.
+	// Asked before the wait too, because the search may outlast the time in which a refusal is retried.
 	retry = retries.tries == 0 && retries.shouldRetry(refusal)
 	began := t.now()
 	leftNothing, end := t.searchLeftover(ctx, rec, refusal)

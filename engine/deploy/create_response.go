@@ -188,7 +188,7 @@ func (t *task) verifyUpsert(ctx context.Context, rec *record.Record) ending {
 	schema := t.provider.Schema()
 	for n := 0; ; n++ {
 		l := t.read(resource.Expecting(ctx, rec.Output), rec.Key)
-		if l.Err != nil && !resource.Is(l.Err, resource.NotReady) {
+		if l.Err != nil && !resource.MayBeReadTooEarly(l.Err) {
 			return proceed
 		}
 		if l.Obs != nil && !schema.Untagged(l.Obs) {

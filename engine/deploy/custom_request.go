@@ -72,7 +72,7 @@ func (c *customStep) awaitPolicies(ctx context.Context) bool {
 // refused it, or if Reclaim is the handler (S47).
 func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
 	before := c.records.Generation(c.rec.Ref())
-	retries := &retrier{t: c.task, rec: c.rec}
+	retries := &retrier{t: c.task, rec: c.rec, due: c.now()}
 	for {
 		answer, end, err := c.sendOnce(ctx, &q)
 		refused := resource.DefinitelyNotExecuted(err)

@@ -79,17 +79,16 @@ func (t *task) runState() *decide.RunState {
 	return run
 }
 
-// refresh reads the object of rec, which may be nil. It retries while reads are stale, which means that they show a
-// deleted object (S44), or an object without some of its parts. The latter can happen without a change of our own: a
-// sibling may have removed a role's policy during the read. Each attempt builds its own input, because an input is
-// large, and waiting tasks should not keep copies on their stacks.
+// refresh reads the object of rec, which may be nil. It retries while reads show a deleted object (S44). It also
+// retries a refused read within the visibility delay, because the object or its parent may be too new, or a sibling may
+// have removed a role's policy during the read (S14). Each attempt builds its own input, because an input is large, and
+// waiting tasks should not keep copies on their stacks.
 func (t *task) refresh(ctx context.Context, rec *record.Record, input func() decide.Input) (s *decide.Subject, err error) {
 	retries := &retrier{t: t, rec: rec}
 	for n := 0; ; n++ {
 		t.withSlot(func() { s, err = decide.Observe(ctx, input()) })
 		t.maskRead(s.Look.Obs)
-		lacksParts := rec != nil && resource.Is(s.Look.Err, resource.NotReady)
-		mayCatchUp := lacksParts && retries.refusedFor() < crash.Scale(t.provider.Schema().Window)
+		mayCatchUp := resource.MayBeReadTooEarly(s.Look.Err) && retries.refusedFor() < crash.Scale(t.provider.Schema().Window)
 		switch {
 		case err != nil:
 			return s, err

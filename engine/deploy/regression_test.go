@@ -249,7 +249,8 @@ func TestAPresumedObjectIsNotRevertedWithoutApproval(t *testing.T) {
 // A refused create made nothing, so a new name needs no recovery first.
 func TestARefusedCreateDoesNotBlockARename(t *testing.T) {
 	w := newWorld(t)
-	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "MalformedPolicyDocument"})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "MalformedPolicyDocument",
+		Message: "Syntax errors in policy."})
 	if o := w.deploy(stack(named(role, "one"))); result(o, "Role") != event.Failed {
 		t.Fatalf("the refused create: %s", problems(o))
 	}

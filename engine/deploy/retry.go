@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -8,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -19,29 +21,30 @@ import (
 const (
 	retryBudget  = 5 * time.Minute   // the sum of one call's pauses
 	busyBudget   = 100 * time.Second // shorter, because some services give a quota the same code
+	doubtLimit   = time.Minute       // how long a create or an update is retried whatever the refusal; see mayBeTooEarly
 	firstPause   = 250 * time.Millisecond
 	longestPause = 8 * time.Second
-	// spread multiplies a dependency's window: other services learn of a new role later than IAM's own reads do.
-	spread = 2
 )
 
 // retrier decides whether one refused call is sent again, and when (S40).
 //
-// Every service takes time to see the new objects of other services, and reports that with the same error code as any
-// invalid value. So while a dependency is new, a call that certainly did not run is retried whatever its code (S14).
-// The cost is that a mistake in the template can take about a minute to fail, which is why a pause shows the service's
-// reason from the first attempt. A provider marks an error as Final if no dependency can cause it, such as an exceeded
-// quota or a retired runtime.
+// Every service takes time to see new objects, and reports that with the same error code as any invalid value. No
+// record shows what another stack or tool has just written. So for a minute, a refused create or update is retried
+// whatever its code (S14). The cost is that a mistake in the template can take that minute to fail, which is why a
+// pause shows the service's reason. A provider marks an error as Final if it certainly lasts, such as an exceeded quota
+// or a retired runtime.
 //
 // A create that got no response may have run, so it is recovered instead of retried (S10).
 type retrier struct {
 	t       *task
 	rec     *record.Record
 	changed time.Time // the object's last change before this call; zero for a create
-	shown   *resource.Error
-	since   time.Time // of the first refusal that refusedFor was asked about
+	due     time.Time // when the call was ready to be sent, or the last wait for its object ended
+	since   time.Time // of the first refusal
 	tries   int
 	paused  time.Duration
+	// shown is the reason that the pauses report, and shownCode is its error code.
+	shown, shownCode string
 	// endsAtStop is set if a stopping run never repeats the call, because the call starts or awaits very slow work.
 	endsAtStop bool
 }
@@ -78,7 +81,7 @@ func (r *retrier) shouldRetry(err error) bool {
 	case resource.Busy:
 		return r.paused < busyBudget
 	case resource.NotFound, resource.NotReady:
-		return r.recent(r.changed) || r.freshDependency()
+		return r.recent(r.changed) || r.isInDoubt()
 	case resource.InUse:
 		at, used := r.t.used.Load(r.rec.Ref())
 		dependentJustChanged := used && r.recent(at.(time.Time))
@@ -101,53 +104,40 @@ func (t *task) withRetainedUser(rec *record.Record, refusal error) error {
 	return refusal
 }
 
-// mayBeTooEarly reports whether the service may have refused the call because it does not see a new dependency
-// yet (S14). Services report that with the same codes as any bad value or denial, so any error code qualifies. An error
-// without a code comes from Reclaim itself.
+// mayBeTooEarly reports whether the service may have refused the call because it does not see something new yet (S14).
+// Services report that with the same codes as any bad value or denial, so any error code qualifies. An error without a
+// code comes from Reclaim itself.
 func (r *retrier) mayBeTooEarly(e *resource.Error) bool {
 	refused := e.Kind == resource.Rejected || e.Kind == resource.AccessDenied || e.Kind == resource.InUse
 	curable := refused && e.Code != "" && !e.Final
-	usesDependencies := r.rec.Status != record.Deleting
-	return curable && usesDependencies && r.freshDependency()
+	return curable && r.isInDoubt()
+}
+
+// isInDoubt reports whether something that a create or an update uses may still be too new. The time counts from when
+// the call was due, and not from its refusal, so that a release that took ten minutes to fail is not repeated.
+func (r *retrier) isInDoubt() bool {
+	limit := crash.Scale(max(doubtLimit, r.t.provider.Schema().Window))
+	return r.rec.Status != record.Deleting && r.t.now().Before(r.due.Add(limit))
 }
 
 // refusedFor returns the time since the call was first refused. It includes the time spent in attempts, because a
 // handler may take minutes to fail.
 func (r *retrier) refusedFor() time.Duration {
+	first := r.firstRefusal()
+	return r.t.now().Sub(first)
+}
+
+// firstRefusal returns the time of the call's first refusal. Its first call records that time.
+func (r *retrier) firstRefusal() time.Time {
 	if r.since.IsZero() {
 		r.since = r.t.now()
 	}
-	return r.t.now().Sub(r.since)
+	return r.since
 }
 
 // recent reports whether the object's visibility delay after a change has not passed yet.
 func (r *retrier) recent(change time.Time) bool {
 	return r.t.now().Before(change.Add(crash.Scale(r.t.provider.Schema().Window)))
-}
-
-// freshDependency reports whether the last change to a direct or indirect dependency, by any run, may still be
-// propagating (S14). For example, an event source needs the new permissions of its function's role, although the
-// function has not changed.
-func (r *retrier) freshDependency() bool {
-	t := r.t
-	todo := slices.Clone(r.rec.DependsOn)
-	if t.wanted != nil { // The template may depend on more than the record does.
-		todo = append(todo, t.refs(t.wanted.dependsOn)...)
-	}
-	seen := map[record.Ref]bool{}
-	for ; len(todo) > 0; todo = todo[1:] {
-		dependency := t.records.Generation(todo[0])
-		if dependency == nil || seen[todo[0]] {
-			continue
-		}
-		seen[todo[0]] = true
-		p, ok := t.env.Cloud.Provider(dependency.Type)
-		if ok && t.now().Before(dependency.TouchedAt.Add(crash.Scale(spread*p.Schema().Window))) {
-			return true
-		}
-		todo = append(todo, dependency.DependsOn...)
-	}
-	return false
 }
 
 // awaitRetry sleeps until the next attempt of a refused call, and reports whether that attempt may still be sent.
@@ -162,27 +152,25 @@ func (r *retrier) awaitRetry(ctx context.Context, refusal error) bool {
 
 // nextPause reports the refusal, and returns the pause before the next attempt. It deducts the pause from the budget.
 func (r *retrier) nextPause(refusal error) time.Duration {
-	d := r.t.backoff(r.tries, r.longestPause(refusal))
+	// The pauses are short at first, because a new role usually takes five to ten seconds to propagate.
+	longest := min(max(r.paused/4, time.Second), longestPause)
+	d := r.t.backoff(r.tries, longest)
 	r.tries++
 	r.paused += d
-	if e, ok := errors.AsType[*resource.Error](refusal); ok && (r.shown == nil || e.Code != r.shown.Code) {
-		r.shown = e // A repeat differs only in its request ID, and would fill the log.
-	}
-	r.t.phase("wait", words.Retrying.With(r.shown).String(), r.t.now().Add(crash.Scale(d)))
+	r.report(refusal, crash.Scale(d))
 	return crash.Scale(d)
 }
 
-// longestPause returns the upper limit of the next pause. The limit is low while a new dependency propagates, which
-// usually takes five to ten seconds however often the call is retried. A service that throttles or is busy needs longer
-// pauses.
-func (r *retrier) longestPause(refusal error) time.Duration {
+// report emits the service's reason for a refusal, and the pause before the next attempt.
+func (r *retrier) report(refusal error, pause time.Duration) {
 	e, ok := errors.AsType[*resource.Error](refusal)
-	missesObject := ok && (e.Kind == resource.NotReady || e.Kind == resource.NotFound)
-	spreading := (missesObject && r.freshDependency()) || (ok && r.mayBeTooEarly(e))
-	if !spreading {
-		return longestPause
+	if ok && (r.shown == "" || e.Code != r.shownCode) { // A repeat differs only in its request ID, and would fill the log.
+		r.shown = words.Retrying.With(cmp.Or(e.Op, "the call"), e.Reason()).String()
+		r.shownCode = e.Code
 	}
-	return min(max(r.paused/4, time.Second), longestPause)
+	t := r.t
+	t.out.emit(event.Phase{ID: t.planned.ID, Gen: t.planned.Gen, Phase: "wait", Detail: r.shown,
+		Until: t.now().Add(pause), RefusedSince: r.firstRefusal()})
 }
 
 // countWait deducts time that passed outside of pauses from the retry budget.
@@ -225,7 +213,10 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 		switch kind := resource.KindOf(refusal); {
 		case kind == resource.Busy && schema.Settles: // The earlier change may take longer than the budget.
 			var end ending
-			obs, end = t.pollUntilReady(ctx, r.rec, &readyPoll{isNeedless: func() bool { return r.isStopped(refusal) }})
+			obs, end = t.pollUntilReady(ctx, r.rec, &readyPoll{isNeedless: func(l decide.Look) bool {
+				return l.IsAbsent() || r.isStopped(refusal)
+			}})
+			r.due = t.now()
 			deletesFailed := obs != nil && r.rec.Status == record.Deleting // A failed object can still be deleted.
 			if end.ended() && !deletesFailed {
 				return end
@@ -242,6 +233,9 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 			return ends(event.Blocked, words.Retagged.With(store))
 		}
 		same, known := r.rec.Identity.Same(obs.Identity)
+		if obs.Partial && !known { // Its tags may yet show that it is somebody else's.
+			continue
+		}
 		nonceCanTell := r.rec.Nonce != "" && schema.Taggable() && obs.Owner != nil
 		nonceFits := !nonceCanTell || obs.Owner[resource.TagNonce] == r.rec.Nonce
 		//seed:retry-identity

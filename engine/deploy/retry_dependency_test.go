@@ -45,7 +45,7 @@ func TestAPolicyThatNamesANewRoleIsSentAgain(t *testing.T) {
 }
 
 // S14
-func TestAnyRefusalIsRetriedWhileADependencyIsNew(t *testing.T) {
+func TestAnyDoubtfulRefusalIsRetried(t *testing.T) {
 	testtool.Long(t)
 	const (
 		options = "  It: {Type: AWS::EC2::DHCPOptions, DependsOn: Role, Properties: {DomainName: example.org}}\n"
@@ -85,7 +85,7 @@ func TestAMistakeFailsSoonWithTheServicesReason(t *testing.T) {
 		retried bool
 	}{
 		"beside a new role":   {fault: mistake, retried: true},
-		"beside an old role":  {fault: mistake, roleAge: time.Hour},
+		"beside an old role":  {fault: mistake, roleAge: time.Hour, retried: true},
 		"a quota":             {fault: awssim.Fault{Kind: awssim.Refused, Code: "ServiceQuotaExceededException", Status: 400, Message: reason}},
 		"the caller's rights": {fault: awssim.Fault{Kind: awssim.Denied}},
 	} {
@@ -110,8 +110,33 @@ func TestAMistakeFailsSoonWithTheServicesReason(t *testing.T) {
 	}
 }
 
+// S14
+func TestAKeyThatIsNoARNFailsAtOnce(t *testing.T) {
+	w := newWorld(t)
+	w.exits(deploy.ExitError, w.deploy(stack("  Logs: {Type: AWS::Logs::LogGroup, Properties: {KmsKeyId: 1234abcd}}\n")))
+	if n := w.requests("CreateLogGroup"); n != 1 {
+		t.Errorf("it was sent %d times, want once", n)
+	}
+}
+
+// S14: the minute counts from when the call was due.
+func TestAnUpdateThatTookLongToFailIsNotRepeated(t *testing.T) {
+	testtool.Long(t)
+	const group = "  Group: {Type: AWS::Athena::WorkGroup, Properties: {Name: reports, Description: %s}}\n"
+	for delay, wantDone := range map[time.Duration]bool{0: true, 10 * time.Minute: false} {
+		w := newWorld(t)
+		w.exits(deploy.ExitDone, w.deploy(stack(fmt.Sprintf(group, "first"))))
+		w.elapse()
+		w.sim.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails, Code: "InvalidRequest", Delay: delay})
+		o := w.deploy(stack(fmt.Sprintf(group, "second")))
+		if sent := w.requests("UpdateResource"); (sent == 2) != wantDone || (o.Exit == deploy.ExitDone) != wantDone {
+			t.Errorf("a failure after %s: exit %d after %d updates", delay, o.Exit, sent)
+		}
+	}
+}
+
 // S14: a rollback follows its deploy at once, and must not wait for what a delete does not use.
-func TestARefusedDeleteDoesNotWaitForANewDependency(t *testing.T) {
+func TestARefusedDeleteIsNotRetried(t *testing.T) {
 	w := newWorld(t)
 	wantDone(t, w.deploy(stack(role, logsAfterRole)))
 	w.sim.AddFault(awssim.Fault{Operation: "DeleteLogGroup", Kind: awssim.Refused, Code: "InvalidParameterException", Status: 400})
@@ -133,4 +158,15 @@ func TestARefusedRepeatGetsNoNewToken(t *testing.T) {
 	if n := w.requests("CreateNatGateway"); n < 2 || len(tokens) != 1 {
 		t.Errorf("%d requests with %d tokens; want a repeat with the first token", n, len(tokens))
 	}
+}
+
+// A role is read with several calls. If a sibling removes a policy from it between two of them, the read fails, and is worth repeating.
+func TestAReadThatAnotherChangeHasTornIsRepeated(t *testing.T) {
+	w := newWorld(t)
+	wantDone(t, w.deploy(stack(role)))
+	w.pass(time.Hour)
+	edited := w.request(stack(role + "      MaxSessionDuration: 7200\n"))
+
+	w.sim.AddFault(awssim.Fault{Operation: "ListRolePolicies", Kind: awssim.Refused, Code: "NoSuchEntity"})
+	wantDone(t, w.run(edited))
 }

@@ -40,6 +40,15 @@ func refuse(op, code, message string, times int) awssim.Fault {
 	return awssim.Fault{Operation: op, Kind: awssim.Refused, Code: code, Message: message, Times: times}
 }
 
+// deployAgainst deploys while a fault hits every attempt, so that no retry overcomes it.
+func (w *world) deployAgainst(fault awssim.Fault, text string) deploy.Outcome {
+	w.t.Helper()
+	fault.Times = -1
+	w.sim.AddFault(fault)
+	defer w.sim.ClearFaults()
+	return w.deploy(text)
+}
+
 // S40
 func TestPassingRefusalsAreWaitedOut(t *testing.T) {
 	testtool.Long(t)
@@ -85,10 +94,10 @@ func TestRetriesEndWithTheServicesLastAnswer(t *testing.T) {
 		most     int
 	}{
 		"throttle": {role, "Role", refuse("PutRolePolicy", "Throttling", "Rate exceeded", -1), 80},
-		"lag":      {logs, "Logs", refuse("PutRetentionPolicy", "ResourceNotFoundException", "No such group", -1), 9},
+		"lag":      {logs, "Logs", refuse("PutRetentionPolicy", "ResourceNotFoundException", "No such group", -1), 35},
 		"quota":    {ruleWithTarget, "Rule", refuse("PutTargets", "LimitExceededException", "Too many targets", -1), 1},
 		"table quota": {table, "Table",
-			refuse("CreateTable", "LimitExceededException", "Subscriber limit exceeded: There is a limit of 2500 tables", -1), 1},
+			refuse("CreateTable", "LimitExceededException", "Subscriber limit exceeded: There is a limit of 2500 tables", -1), 45},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)

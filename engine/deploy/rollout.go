@@ -78,7 +78,7 @@ func (t *task) afterWrite(ctx context.Context, rec *record.Record, w decide.Work
 // started nothing (S40). f is the record's rollout with its secrets. If the response is lost, the record has no rollout
 // ID, and a poll searches for the rollout.
 func (t *task) startWork(ctx context.Context, rec *record.Record, f resource.FollowUp) ending {
-	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt, endsAtStop: true}
+	retries := &retrier{t: t, rec: rec, changed: rec.TouchedAt, due: t.now(), endsAtStop: true}
 	for {
 		before, end := t.prepareWork(ctx, f)
 		if end != proceed {

@@ -74,7 +74,7 @@ func (w *workWait) givesUp(err error) bool {
 func (t *task) prepareWork(ctx context.Context, f resource.FollowUp) (before value.Map, _ ending) {
 	name := decide.NameOfWork(f.Kind)
 	wait := &workWait{t: t}
-	retries := &retrier{t: t, rec: t.record(), changed: t.record().TouchedAt, endsAtStop: true}
+	retries := &retrier{t: t, rec: t.record(), changed: t.record().TouchedAt, due: t.now(), endsAtStop: true}
 	shown := ""
 	for {
 		if why := t.halt.workCancelled(); why != nil {

@@ -375,32 +375,6 @@ func TestUsersFollowWhatIsCreatedAgainAfterAWait(t *testing.T) {
 	w.wantNoop(text)
 }
 
-// S14: "not ready" is retried only while the dependency is fresh; otherwise it is a failure at once.
-func TestNotReadyIsRetriedOnlyForAFreshParent(t *testing.T) {
-	for name, age := range map[string]time.Duration{"fresh": 0, "old": time.Hour} {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t)
-			if o := w.deploy(stack(role)); o.Exit != 0 {
-				t.Fatalf("exit %d", o.Exit)
-			}
-			w.pass(age)
-			h := w.hook()
-			sent := 0
-			h.changing = only(func(string, string) error {
-				if sent++; sent < 3 {
-					return &resource.Error{Kind: resource.NotReady, Op: "CreateLogGroup",
-						Executed: resource.No, Err: errors.New("the role is not there yet")}
-				}
-				return nil
-			}, "AWS::Logs::LogGroup")
-			o := w.deploy(stack(role, strings.Replace(logs, "  Logs:", "  Logs:\n    DependsOn: Role", 1)))
-			if fresh := age == 0; (o.Exit == 0) != fresh || fresh && sent < 3 || !fresh && sent != 1 {
-				t.Errorf("exit %d after %d sendings: %s", o.Exit, sent, reason(o, "Logs"))
-			}
-		})
-	}
-}
-
 // S27: drift depends on the read, not on the record.
 func TestStateIsNoObservation(t *testing.T) {
 	w := newWorld(t)

@@ -483,7 +483,8 @@ func TestTheOldTemplateCancelsARefusedReplacement(t *testing.T) {
 		t.Run(c.why, func(t *testing.T) {
 			w := newWorld(t)
 			w.deploy(c.from)
-			w.sim.AddFault(awssim.Fault{Operation: c.op, Kind: awssim.Refused, Code: "ValidationException", Status: 400})
+			w.sim.AddFault(awssim.Fault{Operation: c.op, Kind: awssim.Refused, Code: "ValidationException", Status: 400,
+				Message: "1 validation error detected"})
 			w.exits(deploy.ExitError, w.deploy(c.to))
 			made := w.executed(c.op)
 			if c.why == "gone meanwhile" {

@@ -114,34 +114,38 @@ func tagShown(name, text string) func(*resource.Observation) {
 
 // S14, S40
 func TestOnlyARefusalThatMayPassIsRetried(t *testing.T) {
-	retries := func(refusal resource.Error) func(*situation) bool {
+	retries := func(refusal resource.Error, dueFor time.Duration) func(*situation) bool {
 		return func(s *situation) bool {
-			return (&retrier{t: s.task, rec: s.record(), changed: s.record().TouchedAt}).shouldRetry(&refusal)
+			r := &retrier{t: s.task, rec: s.record(), changed: s.record().TouchedAt, due: fakes.Now.Add(-dueFor)}
+			return r.shouldRetry(&refusal)
 		}
 	}
-	onRole := func(r *record.Record) { r.DependsOn = []record.Ref{{ID: "Role", Gen: 2}} }
-	newRole := ifRecorded("Role", justTouched)
+	longWindow := ifType(ordersType, func(s *resource.Schema) { s.Window = 2 * time.Minute })
 	for _, kind := range []resource.Kind{resource.Rejected, resource.AccessDenied, resource.InUse, resource.NotFound} {
-		when := safetyRule(t, retries(resource.Error{Kind: kind, Code: "Invalid"}), ifRecorded("Orders", onRole))
-		when(string(kind)+" follows a new role", true, newRole)
-		when(string(kind)+" follows an old role", false, ifRecorded("Role"))
-		when(string(kind)+" follows a deleted role", false)
-		when(string(kind)+" comes in a run that stops", false, newRole, ifDraining(whyFailed))
+		refusal := resource.Error{Kind: kind, Code: "Invalid"}
+		when := safetyRule(t, retries(refusal, 59*time.Second), ifRecorded("Orders"))
+		when(string(kind)+" comes within a minute", true)
+		when(string(kind)+" comes in a run that stops", false, ifDraining(whyFailed))
+		when = safetyRule(t, retries(refusal, time.Minute), ifRecorded("Orders"))
+		when(string(kind)+" comes after a minute", false)
+		when(string(kind)+" comes within a longer visibility delay", true, longWindow)
 	}
 	for name, refusal := range map[string]resource.Error{
 		"the refusal is final":       {Kind: resource.Rejected, Code: "Invalid", Final: true},
 		"Reclaim itself has refused": {Kind: resource.Rejected},
 		"the name is taken":          {Kind: resource.AlreadyExists, Code: "Exists"},
+		"the call may have run":      {Kind: resource.Uncertain, Code: "InternalFailure"},
 	} {
-		safetyRule(t, retries(refusal))(name, false, ifRecorded("Orders", onRole), newRole,
+		safetyRule(t, retries(refusal, 0))(name, false, ifRecorded("Orders"),
 			ifType(ordersType, func(s *resource.Schema) { s.FreedLate = true }))
 	}
 
 	usedAgo := func(age time.Duration) premise {
 		return ifSoFar(func(s *situation) { s.used.Store(s.planned.Ref(), fakes.Now.Add(-age)) })
 	}
-	when := safetyRule(t, retries(resource.Error{Kind: resource.InUse, Code: "InUse"}))
-	when("a delete needs no role", false, ifRecorded("Orders", onRole, inStatus(record.Deleting)), newRole)
+	when := safetyRule(t, retries(resource.Error{Kind: resource.InUse, Code: "InUse"}, 0))
+	when("a delete has no such minute", false, ifRecorded("Orders", inStatus(record.Deleting)))
+	when = safetyRule(t, retries(resource.Error{Kind: resource.InUse, Code: "InUse"}, time.Hour))
 	when("the object has just changed", true, ifRecorded("Orders", justTouched))
 	when("a dependent has just changed", true, ifRecorded("Orders"), usedAgo(time.Second))
 	when("a dependent changed long ago", false, ifRecorded("Orders"), usedAgo(time.Hour))
@@ -162,6 +166,9 @@ func TestACallIsRepeatedOnlyOnOurObject(t *testing.T) {
 	when("its tags appear later", goesOn, ifReads(showing(noUniqueIDShown, noTags), showing()))
 	when("its tags are unreadable", goesOn,
 		ifReads(showing(noUniqueIDShown, func(o *resource.Observation) { o.Owner = nil })))
+	when("it hides another nonce while it changes", event.Failed,
+		ifReads(showing(noUniqueIDShown, func(o *resource.Observation) { o.Owner, o.Partial = nil, true }),
+			showing(noUniqueIDShown, otherNonce)))
 	when("the type has no tags", goesOn, ifReads(showing(noUniqueIDShown, noTags)),
 		ifType(ordersType, func(s *resource.Schema) { s.Tags = resource.NoTags }))
 	when("a copy has another ID", event.Failed, ifReads(showing(otherUniqueIDShown)))

@@ -111,7 +111,7 @@ func TestAFailedCreateThatNamesNoObjectIsNeverDoubled(t *testing.T) {
 
 // S10
 func TestARefusalThatLeftNothingFailsWithItsReason(t *testing.T) {
-	const reason = "The maximum number has been reached. (Service: Ec2, Status Code: 400)"
+	const reason = "The maximum number of objects has been reached. (Service: Ec2, Status Code: 400)"
 	for typ, kind := range assignedKinds {
 		t.Run(typ, func(t *testing.T) {
 			w := newWorld(t, quickCloud)

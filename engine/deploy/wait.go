@@ -26,6 +26,12 @@ func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) endin
 	if f := s.Finding; f != nil && f.Request != "" {
 		return t.awaitCreate(ctx, s.Record, f.Request, t.mayCancelCreate(s, it))
 	}
+	if s.HasPartialRead() {
+		hasSettled, end := t.awaitWholeRead(ctx, s)
+		if hasSettled || end.ended() {
+			return end
+		}
+	}
 	until := t.now().Add(minWait())
 	if f := s.Finding; f != nil {
 		until = later(until, f.Until)
@@ -45,6 +51,20 @@ func (t *task) wait(ctx context.Context, s *decide.Subject, it *plan.Item) endin
 		return ends(event.Skipped, words.RunStoppedWaiting.With(it.Why))
 	}
 	return ends(event.Uncertain, words.RunStoppedWaiting.With(it.Why))
+}
+
+// awaitWholeRead polls an object that AWS shows only in part, and reports whether the object has stopped changing. It
+// returns false without ending the task if the object is gone, or the run is stopping.
+func (t *task) awaitWholeRead(ctx context.Context, s *decide.Subject) (hasSettled bool, _ ending) {
+	isNeedless := func(l decide.Look) bool { return l.IsAbsent() || (t.isStopping() && !t.mustFinish()) }
+	obs, end := t.pollUntilReady(ctx, s.Record, &readyPoll{isNeedless: isNeedless})
+	switch {
+	case s.Finding == nil || !end.ended():
+		return obs != nil, end
+	case obs != nil: // It has failed, and the next round must still find out whose it is.
+		return true, proceed
+	}
+	return false, ends(event.Uncertain, end.why)
 }
 
 // awaitResult waits until the object is ready, and returns its outputs. It sets u.After if a read shows the object after the last call.
@@ -130,8 +150,8 @@ type readyPoll struct {
 	// allSent is set if no call waits for the object. A backfill, which can take hours, then ends the wait without a
 	// failure once the deadline has passed since the last call of any run.
 	allSent bool
-	// isNeedless ends the wait without an object once it returns true. It may be nil.
-	isNeedless func() bool
+	// isNeedless ends the wait without an object once it returns true for a poll. It may be nil.
+	isNeedless func(decide.Look) bool
 }
 
 func (t *task) nextPoll(ctx context.Context, rec *record.Record, poll *readyPoll) decide.Look {
@@ -188,7 +208,7 @@ func (t *task) pollUntilReady(ctx context.Context, rec *record.Record, poll *rea
 		if err := t.halt.stopped(); err != nil {
 			return nil, ends(event.Skipped, err)
 		}
-		if poll.isNeedless != nil && poll.isNeedless() {
+		if poll.isNeedless != nil && poll.isNeedless(l) {
 			return nil, proceed
 		}
 		if !t.poll(ctx, n) {

@@ -22,9 +22,12 @@ type row struct {
 var table = []row{
 	// The service is still working on our request, so no read can be final.
 	{"10r", verdict.NotVisible, func(q *inquiry) bool { return q.readSucceeded() && q.running() != nil }, (*inquiry).reportRunning},
+	// The service may refuse any read of a new object.
+	{"7w", verdict.NotVisible, (*inquiry).readTooEarly, (*inquiry).reportReadTooEarly},
 	// A failed read proves nothing. If only the tags are unread, a repeat under the same token can still tell whose the object is.
 	{"0", verdict.Unknown, func(q *inquiry) bool { return !q.readSucceeded() }, (*inquiry).reportUnknown},
 	{"13", verdict.Replayable, func(q *inquiry) bool { return q.anyOwnerUnread() && q.replayable() }, (*inquiry).reportReplayable},
+	{"7w", verdict.NotVisible, func(q *inquiry) bool { return q.hidingItsOwner() != nil }, (*inquiry).reportPartialRead},
 	{"0", verdict.Unknown, (*inquiry).anyOwnerUnread, (*inquiry).reportUnknown},
 	// The record is of an interrupted take-over, and not of a create.
 	{"1", verdict.Adopting, func(q *inquiry) bool { return q.adopting() && q.adoptedExists() }, (*inquiry).reportAdopting},
@@ -129,6 +132,22 @@ func (q *inquiry) readSucceeded() bool {
 
 // anyOwnerUnread reports whether a candidate's owner could not be read.
 func (q *inquiry) anyOwnerUnread() bool { return slices.ContainsFunc(q.objects, q.ownershipUnread) }
+
+// readTooEarly reports whether the service may have refused the read only because our create has just made the object.
+func (q *inquiry) readTooEarly() bool {
+	isRefused := q.Wrong == "" && resource.MayBeReadTooEarly(q.LookErr)
+	return isRefused && q.intent.MaybeExecuted() && q.windowLeft() > 0
+}
+
+// hidingItsOwner returns a candidate whose tags the service does not show while the object is changing, or nil.
+func (q *inquiry) hidingItsOwner() *object {
+	for _, o := range q.objects {
+		if o.Partial && q.ownershipUnread(o) {
+			return o
+		}
+	}
+	return nil
+}
 
 func (q *inquiry) adopting() bool { return q.Record.Status == record.Adopting }
 

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
 
@@ -342,3 +343,16 @@ func (q *inquiry) reportTagsLag(f *Finding) {
 	f.setWhy(words.TagsNotVisible.With())
 	q.waitWithoutAsking(f, q.windowLeft(), recheck(), abandon())
 }
+
+func (q *inquiry) reportReadTooEarly(f *Finding) {
+	f.setWhy(words.ReadTooEarly.With(q.LookErr))
+	q.waitWithoutAsking(f, min(q.windowLeft(), crash.Scale(rereadPause)), recheck(), abandon())
+}
+
+func (q *inquiry) reportPartialRead(f *Finding) {
+	f.setWhy(words.ReadIsPartial.With(q.hidingItsOwner().NotReady))
+	q.waitWithoutAsking(f, crash.Scale(rereadPause), recheck(), abandon())
+}
+
+// rereadPause is the wait after a read that the service has refused for now.
+const rereadPause = 10 * time.Second

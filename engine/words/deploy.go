@@ -227,9 +227,13 @@ var (
 
 // Retries, and failures that a retry cannot fix.
 var (
-	Retrying          = define("retrying", "retrying, because this error is often temporary: %1")
+	Retrying          = define("retrying", "retrying %1: %2")
 	ReplacedMeanwhile = define("replaced-meanwhile",
 		"%1. Another resource now has the same name, so the call was not retried; make a new plan")
+	ReadIsPartial = defineRow("read-is-partial", "not ready yet",
+		"AWS shows only a part of the resource for now (%1). Reclaim waits until the resource is ready, and reads it again.")
+	ReadTooEarly = defineRow("read-too-early", "too early to say",
+		"AWS refused a read, which is common just after a create: %1.")
 	TagsNotVisible = defineRow("tags-not-visible", "too early to say",
 		"The resource exists, but shows no tags yet. AWS can take a while to show tags.")
 	ServiceGaveUp = defineRow("service-gave-up", "has failed",

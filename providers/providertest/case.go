@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -201,6 +202,9 @@ func (c *Case) sync(t *testing.T, key resource.Key, desired, recorded value.Map,
 // send writes params as desired and returns the calls.
 func (c *Case) send(t *testing.T, key resource.Key, desired, recorded value.Map, write ...string) []resource.Call {
 	t.Helper()
+	if c.simulated() && c.Provider.Schema().Settles { // Work that no status shows must end, because only the engine retries.
+		time.Sleep(time.Second)
+	}
 	calls, err := c.Provider.Sync(resource.Change{
 		Key:      key,
 		Desired:  desired,

@@ -29,6 +29,9 @@ const troubleLimit = 50
 // heartbeat is how often the log of a silent run reports its progress.
 const heartbeat = 10 * time.Second
 
+// quietRetries is how long a call is retried before it gets a line. Most refusals pass sooner, as that of a new role does.
+const quietRetries = 10 * time.Second
+
 // explained refusals get no line as calls: the wait or the failure that follows has their whole text.
 var explained = []resource.Kind{resource.NotReady, resource.Busy, resource.Cooldown, resource.Rejected, resource.AccessDenied}
 
@@ -156,9 +159,8 @@ func (r *liveRun) Emit(e event.Envelope) {
 			l.paragraph(warn, "  ", words.Join(" ", "waiting", howLong(e.At, ev.Waits))+": a request from the earlier run could still reach AWS")
 		}
 	case event.Phase:
-		brief := l.page.Redraws && ev.Until.Sub(e.At) < heartbeat // the progress shows it
-		if ev.Phase == "wait" && !brief && r.first("wait", ev.ID, ev.Detail) {
-			r.entry(warn, "wait", words.Join(" ", name(ev.ID), howLong(e.At, ev.Until))+": "+ev.Detail)
+		if ev.Phase == "wait" && !l.isBrief(ev, e.At) && r.first("wait", ev.ID, ev.Detail) {
+			r.waits(ev, e.At)
 		}
 		if ev.Phase == "follow" && ev.Detail != "" && r.first("follow", ev.ID, ev.Detail) {
 			r.entry(plain, "rollout", name(ev.ID)+": "+ev.Detail)
@@ -190,6 +192,23 @@ func (r *liveRun) Emit(e event.Envelope) {
 		l.runs = slices.DeleteFunc(l.runs, func(other *liveRun) bool { return other == r })
 		l.erase()
 	}
+}
+
+// isBrief reports whether a wait is too short for a line. On a terminal, the progress shows it.
+func (l *Live) isBrief(wait event.Phase, now time.Time) bool {
+	if wait.IsRetry() {
+		return now.Sub(wait.RefusedSince) < quietRetries
+	}
+	return l.page.Redraws && wait.Until.Sub(now) < heartbeat
+}
+
+// waits writes the line of a wait. That of a retry has no end, because further pauses may follow.
+func (r *liveRun) waits(wait event.Phase, now time.Time) {
+	subject := r.name(wait.ID)
+	if !wait.IsRetry() {
+		subject = words.Join(" ", subject, howLong(now, wait.Until))
+	}
+	r.entry(warn, "wait", subject+": "+wait.Detail)
 }
 
 // settled writes the line of a result. On a terminal, the reason of the first failure comes once, as the cause at the end.
@@ -225,7 +244,7 @@ func (r *liveRun) lists(result event.Result) bool {
 	return resultTone(result) == bad || len(r.timeline.Began.Items) <= screenful
 }
 
-// howLong says "for up to 1m58s, until 18:58:42 UTC". It is "" for a wait without a fixed end, or the pause before a first retry.
+// howLong says "for up to 1m58s, until 18:58:42 UTC". It is "" for a wait without a fixed end, or of less than a second.
 func howLong(now, until time.Time) string {
 	if until.Sub(now) < time.Second {
 		return ""

@@ -59,7 +59,8 @@ func longestFirst(story *describe.Story) []*runevents.Task {
 		func(a, b *runevents.Task) int { return a.Started.Compare(b.Started) })
 }
 
-// stackLines has a bar for each stack under way, and the resource that it has been busy with longest.
+// stackLines has a bar for each stack under way, and the resource that it has been busy with longest. A second line
+// has the reason for a retry.
 func (l *Live) stackLines() (lines []string) {
 	shown := l.runs[:min(len(l.runs), stacksShown)]
 	label := 0
@@ -69,10 +70,15 @@ func (l *Live) stackLines() (lines []string) {
 	for _, r := range shown {
 		story := r.story()
 		line := "  " + cellKeepingEnd(r.label, label) + "  " + barLine(story)
-		if running := longestFirst(story); len(running) > 0 {
+		running := longestFirst(story)
+		if len(running) > 0 {
 			line += "  " + running[0].Label()
 		}
 		lines = append(lines, line)
+		refused := slices.IndexFunc(running, func(t *runevents.Task) bool { return t.Phase.IsRetry() })
+		if refused >= 0 {
+			lines = append(lines, "    "+running[refused].Label()+"  "+story.Says(running[refused]))
+		}
 	}
 	if more := len(l.runs) - len(shown); more > 0 {
 		lines = append(lines, "  and "+words.Count(more, "more stack"))

@@ -236,3 +236,26 @@ func TestStacksThatRunTogetherHaveALineEachAndNameTheirResources(t *testing.T) {
 		}
 	})
 }
+
+// S14
+func TestATerminalShowsTheReasonForARetryAtOnce(t *testing.T) {
+	const reason = "retrying CreateFunction: The role cannot be assumed"
+	for _, label := range []string{"", "api"} {
+		synctest.Test(t, func(t *testing.T) {
+			var out strings.Builder
+			l := NewLive(&out, Page{Width: 80, Redraws: true})
+			defer l.Close()
+			run := l.Stack(label)
+			now := time.Now()
+			run.Emit(event.Envelope{At: now, Event: began(1)})
+			run.Emit(event.Envelope{At: now, Event: event.Phase{ID: "0", Phase: "wait", Detail: reason, RefusedSince: now}})
+			time.Sleep(time.Second)
+			l.mu.Lock()
+			got := onScreen(out.String())
+			l.mu.Unlock()
+			if strings.Count(got, reason) != 1 {
+				t.Errorf("with the label %q, the screen is:\n%s", label, got)
+			}
+		})
+	}
+}

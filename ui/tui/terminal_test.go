@@ -18,7 +18,7 @@ func TestHostileTextIsShownAndNeverEmitted(t *testing.T) {
 		w.write(hostile+".yaml", file("Other", "x"))
 		w.write("shop.yaml", role("Pay", ""))
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Refused, Code: "InvalidParameterException", Status: 400,
-			Message: hostile})
+			Message: hostile, Times: -1})
 		w.slow(20*time.Second, "CreateRole")
 		w.deploy("logs.yaml", logs("PayLogs", 7))
 		w.begin(w.Context(), hostile, "shop.yaml")

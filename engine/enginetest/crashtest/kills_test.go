@@ -23,6 +23,8 @@ var (
 	killsWanted = flag.Int("kills", 100,
 		"kills: a fifth of them against moto, of which the first twenty at moments spread over a deploy; the others at drawn moments")
 	killSeed = flag.Uint64("seed", testtool.Seed(), "of the moments; RAPID_SEED sets the default")
+
+	pessimistic = flag.Bool("pessimistic", false, "run the random kills and the lives of a network on a pessimistic simulated cloud")
 )
 
 // phase is one run in the life of a stack, killed at a drawn moment.
@@ -168,6 +170,11 @@ func killLives(t *testing.T, seed uint64, want int, clouds []func(*testing.T) *w
 // slowSim is a simulated cloud with network latency.
 func slowSim(t *testing.T) *world {
 	w := newSimWorld(t)
+	if *pessimistic {
+		must(t, w.sim.Close())
+		w.isPessimistic = true
+		w.openCloud()
+	}
 	c := w.cloud.(*simCloud)
 	c.at = withLatency(t, c.at, time.Millisecond, 4*time.Millisecond)
 	w.scale, w.parallel = "0.03", "4"

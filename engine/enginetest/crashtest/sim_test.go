@@ -26,6 +26,8 @@ const (
 	stranger = "someone-else"
 	// simScale makes the services instant. Otherwise the number of polls, and so of crash points, would vary.
 	simScale = 0.00001
+	// pessimisticScale is the program's scale in slowSim, because an instant service would have no time to refuse a call.
+	pessimisticScale = 0.03
 )
 
 // strangers are other people's objects, which must never change.
@@ -175,6 +177,8 @@ type simWorld struct {
 	sim    *awssim.Server
 	before []any // the strangers' objects as they were made
 
+	isPessimistic bool
+
 	// These are for killAnew.
 	otherWaysOn   int // how many more ways to go on from a kill the test takes in turn
 	lastAftermath string
@@ -199,7 +203,12 @@ func newSimWorld(t *testing.T) *simWorld {
 
 func (w *simWorld) openCloud() {
 	w.t.Helper()
-	sim, err := awssim.New(awssim.Config{Account: account, Region: region, ID: simID, StateFile: w.path(cloudFile), Scale: simScale})
+	config := awssim.Config{Account: account, Region: region, ID: simID, StateFile: w.path(cloudFile), Scale: simScale}
+	if w.isPessimistic {
+		config.Pessimistic = true
+		config.Scale = pessimisticScale
+	}
+	sim, err := awssim.New(config)
 	must(w.t, err)
 	url, err := sim.Listen("127.0.0.1:0")
 	must(w.t, err)

@@ -48,7 +48,8 @@ func TestLivesOfANetwork(t *testing.T) {
 
 // lateCloud starts a simulated cloud whose reads lag.
 func lateCloud(t *testing.T) *providertest.Backend {
-	sim, err := awssim.New(awssim.Config{Scale: livesScale, Lag: map[string]time.Duration{"ec2": lateReads, "iam": lateReads}})
+	sim, err := awssim.New(awssim.Config{Scale: livesScale, Pessimistic: *pessimistic,
+		Lag: map[string]time.Duration{"ec2": lateReads, "iam": lateReads}})
 	must(t, err)
 	t.Cleanup(func() { sim.Close() })
 	url, err := sim.Listen("127.0.0.1:0")

@@ -6,6 +6,7 @@
 //	-run EverySchedule -scenario Upsert -faults 2 -at 2,36     a failed schedule again, by the numbers that it printed
 //	-run Random -rapid.seed=N                                  a failed random schedule again
 //	-run Mutants -mutants S20 -faults 2                        some seeded bugs
+//	-run EverySchedule -pessimistic                            on a cloud that refuses calls on new objects
 //
 // With -short, the package runs a tenth of the schedules that `make test-full` runs.
 //

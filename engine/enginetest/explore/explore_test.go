@@ -31,6 +31,8 @@ var (
 	long   = flag.Duration("for", 0, "how long the exhaustive part may take; 0: to the end")
 	order  = flag.Uint64("order", 1, "seed for the order of the schedules in a level")
 	names  = flag.String("scenario", quick, "regular expression of the scenarios to run")
+
+	pessimistic = flag.Bool("pessimistic", false, "let the fake cloud refuse calls on new objects; see pessimistic_test.go")
 )
 
 func TestMain(m *testing.M) {
@@ -39,6 +41,8 @@ func TestMain(m *testing.M) {
 	if testtool.Racing {
 		flag.Set("rapid.checks", "15")
 	}
+	flag.Parse()
+	schemas[typeNamed].Settles = *pessimistic
 	testtool.Run(m)
 }
 

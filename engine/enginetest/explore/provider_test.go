@@ -80,6 +80,9 @@ func (b provider) Read(ctx context.Context, key resource.Key) (*resource.Observa
 		for _, o := range x.cloud.objects {
 			if v := o.seen(x.clock.now); v != nil && o.typ == b.schema.Type && o.key().Equal(key) {
 				obs := x.cloud.observe(o, v)
+				if err := x.hideParts(o, &obs); err != nil {
+					return nil, err
+				}
 				need := resource.NeedOf(ctx)
 				isPoll := need.Brief || need.UntilReady
 				if obs.Failed && isPoll && b.p.lastCall != "delete" {
@@ -316,6 +319,9 @@ func (b provider) Sync(c resource.Change) ([]resource.Call, error) {
 				if o == nil {
 					return x.failure(resource.NotFound, name, errors.New("no such object"))
 				}
+				if err := x.refuseIfNew(o, name); err != nil {
+					return err
+				}
 				x.checkWrite(b.p, o, name)
 				change(o, lag)
 				if b.schema.Tokened() {
@@ -390,6 +396,8 @@ func (b provider) Delete(_ context.Context, d resource.Delete) error {
 			return x.failure(resource.NotFound, "delete", errors.New("no such object"))
 		case !expected(d, x.cloud.observe(o, o.last()), b.schema.Taggable()):
 			return x.failure(resource.IdentityMismatch, "delete", errors.New("another object"))
+		case x.isChanging(o):
+			return x.refuseIfNew(o, "delete")
 		case len(x.cloud.children(o)) > 0 || o.blocked > 0:
 			return x.failure(resource.InUse, "delete", errors.New("it has children"))
 		}

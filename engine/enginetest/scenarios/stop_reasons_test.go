@@ -187,7 +187,7 @@ func TestAStopStillReportsARejectedFirstCallAsAFailure(t *testing.T) {
 	testtool.Long(t)
 	inStopWorld(t, func(w *stopWorld) {
 		w.deploy("")
-		// The role is new, so a run that does not stop would retry this refusal (S14).
+		// A run that does not stop would retry this refusal (S14).
 		w.Cloud.AddFault(awssim.Fault{Operation: "CreateFunction", Kind: awssim.Refused,
 			Code: "InvalidParameterValueException", Status: 400, Times: -1})
 		result := w.runAndStop(w.plan(sampleResources("Function", 1), 2), "Function", stopByFailure, nil)

@@ -66,7 +66,12 @@ type Phase struct {
 	Phase  string    `json:"phase"` // look, create, sync, settle, follow, delete, confirm, wait, judge
 	Detail string    `json:"detail,omitempty"`
 	Until  time.Time `json:"until,omitzero"` // for wait
+	// RefusedSince is set for the wait before a retry. It is the time when AWS first refused the call.
+	RefusedSince time.Time `json:"refusedSince,omitzero"`
 }
+
+// IsRetry reports whether the phase is the wait before a refused call is sent again.
+func (p Phase) IsRetry() bool { return !p.RefusedSince.IsZero() }
 
 // Called is the outcome of a changing call.
 type Called struct {

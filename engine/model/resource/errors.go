@@ -1,6 +1,7 @@
 package resource
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,7 +46,7 @@ type Error struct {
 	RequestID string    // the service's ID of the request
 	Executed  Tri       // whether the service executed the request
 	Blockers  []string  // for InUse, what still uses the object
-	Final     bool      // waiting for a new dependency cannot help, as with a quota (S14)
+	Final     bool      // a retry certainly cannot help, as with a quota (S14)
 	Conflict  Conflict  // for a refused create, how an existing object prevents it
 	ServedAt  time.Time // the Date header of the response, if any
 	Refusal   Refusal   // set if the request was accepted and then failed
@@ -61,6 +62,17 @@ type Error struct {
 func LacksPermission(err error) bool {
 	e, ok := errors.AsType[*Error](err)
 	return ok && e.Kind == AccessDenied && !e.ExplicitDeny
+}
+
+// IsUnknownRefusal reports whether the service has refused a call with an error that no provider recognizes.
+func IsUnknownRefusal(err error) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && e.Kind == Rejected && e.Code != "" && !e.Final
+}
+
+// MayBeReadTooEarly reports whether a read may have failed only because the object, or its parent, has just changed.
+func MayBeReadTooEarly(err error) bool {
+	return Is(err, NotReady) || Is(err, Busy) || IsUnknownRefusal(err)
 }
 
 // Conflict says how an existing object prevents a create. It is "" for any other error.
@@ -131,6 +143,14 @@ func (e *Error) Error() string {
 		b.WriteString("; " + TraceHint)
 	}
 	return b.String()
+}
+
+// Reason returns the Answer, or Reclaim's own reason if there was no response. Unlike Error, it begins with the cause.
+func (e *Error) Reason() string {
+	if e.Err == nil {
+		return cmp.Or(e.Code, string(e.Kind))
+	}
+	return cmp.Or(e.Answer(), e.Err.Error())
 }
 
 // Answer returns the service's message and code, such as "Rate exceeded (Throttling)", or "" without a response.

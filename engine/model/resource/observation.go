@@ -20,6 +20,9 @@ type Observation struct {
 	Ready     bool
 	NotReady  string // why it is not Ready yet, or has failed
 	Failed    bool   // the service has given up: waiting will not make it Ready
+	// Partial is set if the object is changing, and the service has refused to show its tags or another part. The
+	// refused parts are among the Gaps.
+	Partial bool `json:"-"`
 	// Deleting is set if the read shows that the service is deleting the object. Most types have no such status.
 	Deleting bool `json:"-"`
 	// Backfilling names an index that the service is filling, if nothing else keeps the object from being Ready.
@@ -35,6 +38,10 @@ type Observation struct {
 	// Sources maps "tags" and "object" to the operation that returned each, for evidence such as "ListRoleTags, 4 s ago".
 	Sources map[string]string
 }
+
+// IsChanging reports whether the service is still creating, updating or deleting the object. The service may then
+// refuse any call except the read of the object's status.
+func (o *Observation) IsChanging() bool { return o.Deleting || (!o.Ready && !o.Failed) }
 
 // Principals maps unique IDs in a policy document to the roles of one account.
 type Principals struct {

@@ -126,6 +126,9 @@ func (p *Publisher) Upload(ctx context.Context, a asset.Asset, content *os.File)
 	if kind := mime.TypeByExtension(path.Ext(a.Key)); kind != "" {
 		header["Content-Type"] = kind
 	}
+	if a.Store == asset.Bucket(scope) {
+		return objects.PutInOwnBucket(ctx, a.Store, a.Key, content, header)
+	}
 	return objects.Put(ctx, a.Store, a.Key, content, header)
 }
 

@@ -134,7 +134,7 @@ func (c *Client) stage(ctx context.Context, stack string, body []byte) (string, 
 		return "", err
 	}
 	header := objects.EncryptionHeader(ctx, bucket)
-	if err := objects.Put(ctx, bucket, stack, bytes.NewReader(body), header); err != nil {
+	if err := objects.PutInOwnBucket(ctx, bucket, stack, bytes.NewReader(body), header); err != nil {
 		return "", err
 	}
 	return objects.URL(bucket, stack)

@@ -98,7 +98,8 @@ func (t *Type) acknowledges(got value.Map, asked, made resource.Key) bool {
 // identify reads a new object's identity. If that fails, our nonce still identifies it.
 func (p *Provider) identify(ctx context.Context, key resource.Key) resource.Identity {
 	o, err := p.Read(ctx, key)
-	if err != nil || o.Owner[resource.TagNonce] != "" { // with a nonce it may be a stale read of an earlier object
+	// With a nonce, it may be a stale read of an earlier object. A partial read may hide such a nonce.
+	if err != nil || o.Partial || o.Owner[resource.TagNonce] != "" {
 		return resource.Identity{}
 	}
 	return o.Identity

@@ -48,7 +48,7 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	if err != nil && p.InUse != nil {
 		err = p.InUse(ctx, err, d.Key)
 	}
-	return err
+	return p.busyIfChanging(ctx, err, d.Key)
 }
 
 // checkProtection refuses to delete an object whose deletion protection is on.
@@ -64,15 +64,23 @@ func (p *Provider) confirm(ctx context.Context, d resource.Delete, o *resource.O
 	op := p.Type.Delete.Name
 	hasNonce := d.Nonce != "" && p.Type.Schema.Taggable()
 	if _, known := d.Expect.Same(o.Identity); !known && hasNonce {
-		if err := p.leaveGaps(ctx, o, answer, p.readTags(ctx, earlyCalls{}, o)); err != nil {
+		if err := p.leaveGaps(ctx, o, p.readTags(ctx, earlyCalls{}, o)); err != nil {
 			return err
 		}
 	}
-	if hasNonce || !o.Identity.IsZero() {
-		return session.Confirm(op, d, o)
+	hasProof := hasNonce || !o.Identity.IsZero()
+	if !hasProof {
+		if err := p.complete(ctx, earlyCalls{}, o, d.Key, answer); err != nil {
+			return err
+		}
 	}
-	if err := p.complete(ctx, earlyCalls{}, o, d.Key, answer); err != nil {
-		return err
+	switch {
+	case o.Partial && o.Deleting: // Nothing will be sent.
+		return nil
+	case o.Partial:
+		return session.NotSent(resource.Busy, op, "AWS does not show yet whose it is ("+o.NotReady+"); nothing was deleted")
+	case hasProof:
+		return session.Confirm(op, d, o)
 	}
 	if !p.asRecorded(d.Recorded, o) {
 		return changed(op)

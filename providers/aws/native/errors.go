@@ -21,6 +21,19 @@ func Retype(err error, code string, change func(*resource.Error)) error {
 	return &c
 }
 
+// busyIfChanging turns an unknown refusal of a write into Busy if the object is changing. The engine then waits until
+// the object is ready, which may take longer than a minute (S14).
+func (p *Provider) busyIfChanging(ctx context.Context, err error, key resource.Key) error {
+	if p.Ready == nil || !resource.IsUnknownRefusal(err) {
+		return err
+	}
+	o, readErr := p.Read(resource.Briefly(ctx), key)
+	if readErr != nil || !o.IsChanging() {
+		return err
+	}
+	return Retype(err, session.Typed(err).Code, func(e *resource.Error) { e.Kind = resource.Busy })
+}
+
 // Rejected is the error of a call that is invalid and was not sent.
 func Rejected(operation, why string) error { return session.NotSent(resource.Rejected, operation, why) }
 

@@ -70,8 +70,8 @@ type Type struct {
 	Hidden   []string // params that a response may leave out although they are set
 	// Unreadable corrects the error of the object's own read.
 	Unreadable func(ctx context.Context, err error, key resource.Key) error
-	// Unavailable says why a part that failed with err cannot be read for now; "" treats err as usual.
-	Unavailable func(answer value.Map, part value.Path, err error) string
+	// Unavailable says why a part that failed with err cannot be read although the object is ready; "" treats err as usual.
+	Unavailable func(part value.Path, err error) string
 	// Ready reports whether the service has finished its work. It is nil if changes are immediate.
 	Ready func(answer value.Map) (ready bool, why string)
 	// Deleting reports whether the service is deleting the object. It is nil if no read shows that.

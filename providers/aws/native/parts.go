@@ -30,12 +30,12 @@ func (p *Provider) complete(ctx context.Context, early earlyCalls, o *resource.O
 		defer wg.Wait()
 	}
 	failures := p.readParts(ctx, early, o, at, answer)
-	if err := p.leaveGaps(ctx, o, answer, failures); err != nil || p.ReadMore == nil {
+	if err := p.leaveGaps(ctx, o, failures); err != nil || p.ReadMore == nil {
 		return err
 	}
 	err = p.ReadMore(ctx, o, answer)
 	if session.Gone(err) {
-		return p.leaveGaps(ctx, o, answer, []failure{{err: err}})
+		return p.leaveGaps(ctx, o, []failure{{err: err}})
 	}
 	return err
 }
@@ -95,16 +95,22 @@ func (p *Provider) readParts(ctx context.Context, early earlyCalls, o *resource.
 	return failures
 }
 
-// leaveGaps turns failures into gaps where it can, and returns the first that it cannot.
-func (p *Provider) leaveGaps(ctx context.Context, o *resource.Observation, answer value.Map, failures []failure) error {
+// leaveGaps turns failures into gaps where it can, and returns the first that it cannot. A changing object may refuse
+// the read of any part, with any error, so such a refusal only makes the observation partial (S30).
+func (p *Provider) leaveGaps(ctx context.Context, o *resource.Observation, failures []failure) error {
 	if slices.ContainsFunc(failures, func(f failure) bool { return session.Gone(f.err) }) {
 		if _, _, err := p.Head(ctx, o.Key); err != nil { // only the object's own read may say that it is gone
 			return err
 		}
 	}
 	for _, f := range failures {
+		if o.IsChanging() && isRefusal(f.err) {
+			o.Gaps[f.path] = resource.Gap{Kind: resource.GapNotReturned, Reason: "not shown until the resource is ready: " + o.NotReady}
+			o.Partial = true
+			continue
+		}
 		if p.Unavailable != nil {
-			if why := p.Unavailable(answer, f.path, f.err); why != "" {
+			if why := p.Unavailable(f.path, f.err); why != "" {
 				o.Gaps[f.path] = resource.Gap{Kind: resource.GapNotReturned, Reason: why}
 				continue
 			}
@@ -117,4 +123,11 @@ func (p *Provider) leaveGaps(ctx context.Context, o *resource.Observation, answe
 		}
 	}
 	return nil
+}
+
+// isRefusal reports whether the service has refused a call for a reason that may lie in the object.
+func isRefusal(err error) bool {
+	e := session.Typed(err)
+	isOfEndpoint := e.Kind == resource.Expired || e.Kind == resource.Uncertain || session.Unserved(err)
+	return e.Code != "" && !isOfEndpoint
 }

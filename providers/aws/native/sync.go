@@ -215,7 +215,8 @@ func (p *Provider) change(c resource.Change, s Step) resource.Call {
 			}
 			out, reply, err := p.call(ctx, s.Op, Join(at, s.Members), false)
 			answer = out
-			return wire.Conceal(p.explain(ctx, err, reply, Join(c.Desired, s.Members)), c.Desired)
+			err = p.explain(ctx, err, reply, Join(c.Desired, s.Members))
+			return wire.Conceal(p.busyIfChanging(ctx, err, c.Key), c.Desired)
 		},
 	}
 	if s.ShowsWitness {

@@ -164,5 +164,5 @@ func (p *Provider) sendTags(ctx context.Context, c resource.Change, op Op, membe
 		return err
 	}
 	_, _, err = p.call(ctx, op, at.With(member, v), false)
-	return wire.Conceal(err, c.Desired)
+	return wire.Conceal(p.busyIfChanging(ctx, err, c.Key), c.Desired)
 }

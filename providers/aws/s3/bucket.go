@@ -3,6 +3,7 @@ package s3
 import (
 	"context"
 	"fmt"
+	"io"
 	"net/http"
 
 	"reclaim/engine/model/resource"
@@ -15,7 +16,7 @@ import (
 // CreateBucket creates a private, encrypted bucket in the session's region. It succeeds if the account already has it.
 func (c *Client) CreateBucket(ctx context.Context, bucket string) error {
 	err := session.WithOptionalTags(c.xml.Session.BucketTags(), func(tags value.Value) error {
-		return retryWhileBusy(ctx, func() error {
+		return retryWhile(ctx, isBusy, func() error {
 			_, _, err := c.raw.Call(ctx, c.createRequest(bucket, tags))
 			return err
 		})
@@ -43,21 +44,38 @@ func (c *Client) createRequest(bucket string, tags value.Value) api.Request {
 
 // configure replaces one of a bucket's settings, such as "policy".
 func (c *Client) configure(ctx context.Context, operation, bucket, setting string, body []byte) error {
-	return retryWhileBusy(ctx, func() error {
+	return retryWhile(ctx, mayBeTooEarly, func() error {
 		_, err := c.onBucket(ctx, operation, http.MethodPut, bucket, setting, body)
 		return err
 	})
 }
 
-// busyRetries limits the wait for another change of a bucket to about 40 seconds.
-const busyRetries = 40
+// PutInOwnBucket is Put for one of Reclaim's own buckets, which this or another run may just have created.
+func (c *Client) PutInOwnBucket(ctx context.Context, bucket, key string, body io.ReadSeeker, header map[string]string) error {
+	return retryWhile(ctx, mayBeTooEarly, func() error {
+		_, err := body.Seek(0, io.SeekStart)
+		if err != nil {
+			return err
+		}
+		return c.Put(ctx, bucket, key, body, header)
+	})
+}
 
-// retryWhileBusy repeats a change while S3 reports another change of the same bucket. That happens when parallel jobs
-// deploy to an account for the first time, because each job sets up Reclaim's buckets.
-func retryWhileBusy(ctx context.Context, change func() error) error {
+// mayBeTooEarly reports whether S3 may have refused a change only because its bucket is new (S14).
+func mayBeTooEarly(err error) bool { return isBusy(err) || resource.IsUnknownRefusal(err) }
+
+// isBusy reports whether S3 has refused a change because of another change of the same bucket. That happens when
+// parallel jobs deploy to an account for the first time, because each job sets up Reclaim's buckets.
+func isBusy(err error) bool { return resource.Is(err, resource.Busy) }
+
+// maxRetries limits the retries of a change to about 40 seconds.
+const maxRetries = 40
+
+// retryWhile repeats a change while its error may pass.
+func retryWhile(ctx context.Context, mayPass func(error) bool, change func() error) error {
 	for n := 0; ; n++ {
 		err := change()
-		if !resource.Is(err, resource.Busy) || n == busyRetries {
+		if !mayPass(err) || n == maxRetries {
 			return err
 		}
 		waitErr := pace.AwaitPoll(ctx, n)

@@ -10,7 +10,8 @@ var (
 	// finalCode matches how services name a quota, or an object that exists: VpcLimitExceeded, TooManyBuckets, DuplicateListener.
 	finalCode = lazy.Regexp(`Limit|Quota|TooMany|Exceeded|AlreadyExist|Duplicate`)
 	// finalText matches the same under a general code, and a request that breaks the API's model or the type's schema.
-	finalText = lazy.Regexp(`(?i)\bquota\b|limit ?exceeded|maximum number of|already exists|` +
+	// It must not match "limit exceeded", which Lambda also quotes when EC2 throttles the check of a function's network.
+	finalText = lazy.Regexp(`(?i)\bquota\b|maximum number of|already exists|` +
 		`validation errors? detected|model validation failed`)
 	// invalidContent matches a mistake inside a document, an expression or an archive. A policy that names a new principal is
 	// refused with the same codes, but as "Invalid principal", or by ECR as "failed to satisfy constraint: 'Principal
@@ -24,10 +25,10 @@ var (
 		`invalid state machine definition|(event pattern|ScheduleExpression) is not valid|XML you provided was not well-formed`)
 	deniedAction = lazy.Regexp(`not authorized to perform: [\w-]+:(\w+)`)
 	// byResource matches a denial that a setting of the resource has caused, which may just have changed.
-	byResource = lazy.Regexp(`resource-based policy|public access`)
+	byResource = lazy.Regexp(`(?i)resource-based policy|public access`)
 )
 
-// Final reports whether a service's refusal of an operation cannot be due to a dependency that is too new (S14).
+// Final reports whether a service's refusal of an operation is certain to last, so that a retry cannot help (S14).
 // A wrong "no" only delays the failure, so each pattern must be sure.
 func Final(operation, code, message string) bool {
 	isFinalText := finalText().MatchString(message) || invalidContent().MatchString(message)

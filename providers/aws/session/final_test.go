@@ -7,7 +7,7 @@ import (
 )
 
 // S14
-func TestWhichRefusalsNoNewDependencyExplains(t *testing.T) {
+func TestWhichRefusalsAreCertainToLast(t *testing.T) {
 	const denied = "User: arn:aws:sts::111122223333:assumed-role/r/s is not authorized to perform: "
 	for _, c := range []struct {
 		operation, code, message string
@@ -42,6 +42,8 @@ func TestWhichRefusalsNoNewDependencyExplains(t *testing.T) {
 		{"CreateNatGateway", "InvalidElasticIpID.NotFound", "", false},
 		{"CreateResource", "AccessDenied", denied + "sqs:ReceiveMessage on resource: q", false},
 		{"PutBucketPolicy", "AccessDenied", denied + "s3:PutBucketPolicy because of the block public access setting", false},
+		{"PutBucketPolicy", "AccessDenied", denied + "s3:PutBucketPolicy because of a setting in S3 Block Public Access.", false},
+		{"CreateFunction", "InvalidParameterValueException", "EC2 Error Code: RequestLimitExceeded. Request limit exceeded.", false},
 		{"CreateGrant", "AccessDeniedException", denied + "kms:CreateGrant because no resource-based policy allows it", false},
 	} {
 		if got := session.Final(c.operation, c.code, c.message); got != c.final {

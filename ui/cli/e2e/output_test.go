@@ -62,7 +62,8 @@ func TestTextFromOutsideNeverReachesATerminalRaw(t *testing.T) {
 	w.file("checkout.yaml", text)
 	w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.ExecutedUnanswered, Then: []awssim.Action{
 		{Op: "CreateLogGroup", Params: map[string]any{"logGroupName": groups}, Tags: map[string]string{"team": hostile, "x\x1b[5m": "y"}}}})
-	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.Refused, Code: "BadRequestException", Status: 400, Message: hostile})
+	w.sim.AddFault(awssim.Fault{Operation: "CreateApi", Kind: awssim.Refused, Code: "BadRequestException", Status: 400,
+		Message: hostile + " 1 validation error detected"})
 	calls := [][]string{
 		{"validate", "checkout.yaml"}, {"plan", "checkout.yaml"}, {"show", "--all"},
 		{"deploy", "checkout.yaml", "--yes", "--scope", scope, "--strict"},

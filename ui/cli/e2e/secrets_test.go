@@ -218,7 +218,7 @@ func (w *secretWorld) changes(exit int, args ...string) result {
 }
 
 func (w *secretWorld) failsAndQuotes() {
-	quote := w.secret("project") + " and " + w.secret("file") + " are not allowed"
+	quote := "Syntax errors in policy: " + w.secret("project") + " and " + w.secret("file") + " are not allowed"
 	w.sim.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "MalformedPolicyDocument", Message: quote})
 	wants(w.t, "the failure", w.changes(1, w.app("deploy")...).stdout, "are not allowed")
 }

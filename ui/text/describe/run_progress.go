@@ -245,6 +245,8 @@ func (s *Story) Sign(t *runevents.Task) string {
 // Says tells in a few words where a task stands, or once it is done what it has changed.
 func (s *Story) Says(t *runevents.Task) string {
 	switch stage := s.StageOf(t); {
+	case stage == StageRunning && t.Phase.IsRetry(): // AWS's reason needs the room.
+		return t.Phase.Detail
 	case stage == StageRunning && t.Phase.Phase == "wait":
 		return Phase(t.Phase, s.Now).Row + ": " + t.Phase.Detail
 	case stage == StageRunning && t.Phase.Phase == "follow" && t.Phase.Detail != "":

@@ -38,7 +38,7 @@ func regionOf(arn string) string {
 
 func init() {
 	define("AWS::SNS::Topic", sns, topicSchema, native.Table(topic))
-	define("AWS::SNS::Subscription", withTopic(sns), subscriptionSchema, native.Table(subscription))
+	define("AWS::SNS::Subscription", withTopic(sns), subscriptionSchema, openSubscription)
 	define("AWS::SNS::TopicPolicy", sns, policyOn("Topics", resource.Serial{}, "SetTopicAttributes",
 		"Who may publish to topics and subscribe to them. It takes the place of a topic's default policy."), topicPolicy.Open)
 }
@@ -343,6 +343,51 @@ func lowerCaseProtocol(params value.Map) value.Map {
 		return params
 	}
 	return params.With("Protocol", value.Of(strings.ToLower(protocol)))
+}
+
+type subscriptionProvider struct{ *native.Provider }
+
+func openSubscription(c *api.Client, s *resource.Schema) resource.Provider {
+	return subscriptionProvider{native.New(c, s, subscription(c))}
+}
+
+// Read implements resource.Provider. A subscription exists only if its topic lists it. After a topic was deleted and
+// created again, SNS shows the old subscriptions under their ARNs for hours, but delivers nothing to them.
+func (p subscriptionProvider) Read(ctx context.Context, key resource.Key) (*resource.Observation, error) {
+	o, answer, err := p.Head(ctx, key)
+	if err != nil {
+		return nil, err
+	}
+	attributes := answer["Attributes"].Fields()
+	// The list has no ARN for a pending subscription. An HTTP endpoint confirms in the background, so the list may lag.
+	mayLackARN := attributes.Text("PendingConfirmation") == "true" || strings.HasPrefix(attributes.Text("Protocol"), "http")
+	if !mayLackARN && p.isUnlisted(ctx, attributes["TopicArn"], o.Key["Arn"]) {
+		return nil, native.MissingAt(o.ServedAt, "ListSubscriptionsByTopic", "its topic does not list it")
+	}
+	return o, nil
+}
+
+// isUnlisted reports whether the complete list of a topic lacks a subscription. A list that cannot be read proves
+// nothing, and another account's topic seldom allows that call.
+func (p subscriptionProvider) isUnlisted(ctx context.Context, topicARN value.Value, arn string) bool {
+	const operation = "ListSubscriptionsByTopic"
+	isListed := false
+	err := session.Pages(operation, "NextToken", value.Map{"TopicArn": topicARN}, func(in value.Map) (string, error) {
+		answer, _, err := p.Client.Call(ctx, api.Request{Operation: operation, Members: in})
+		if err != nil {
+			return "", err
+		}
+		list, hasList := answer["Subscriptions"]
+		if !hasList {
+			return "", session.Invalid(operation, "the response has no Subscriptions")
+		}
+		isListed = native.First(list, func(s value.Map) bool { return s.Text("SubscriptionArn") == arn }) != nil
+		if isListed {
+			return "", nil
+		}
+		return answer.Text("NextToken"), nil
+	})
+	return err == nil && !isListed
 }
 
 // unconfirmed recognizes a subscription that cannot be deleted. The code is that of any bad value.

@@ -1,6 +1,6 @@
 // Package dynamodb provides AWS::DynamoDB::Table.
 //
-// DynamoDB keeps working after it responds, and takes one change at a time. So each call first waits until the table is idle.
+// DynamoDB keeps working after it responds, and takes one change at a time. So each update first waits until the table is idle.
 //
 // Start with the table in this file. read.go converts responses, sync.go plans updates, and indexes.go plans those of
 // indexes and capacity.
@@ -65,25 +65,24 @@ func newTable(c *api.Client, s *resource.Schema) resource.Provider {
 			Add:     native.Op{Name: "TagResource"},
 			Remove:  native.Op{Name: "UntagResource"},
 		},
-		UniqueID:     "TableId",
-		Created:      "CreationDateTime",
-		Required:     []string{"Arn", "CreationDateTime"},
-		FromAPI:      fromAPI,
-		ToAPI:        toAPI,
-		Ready:        ready,
-		Deleting:     func(m value.Map) bool { return m.Text("TableStatus") == "DELETING" },
-		Adjust:       adjust,
-		Unavailable:  unavailable,
-		Validate:     keepsKeyTypes,
-		Refused:      p.refused,
-		Protection:   protection,
-		BeforeDelete: p.beforeDelete,
-		InUse:        func(_ context.Context, err error, _ resource.Key) error { return overQuota(err) },
+		UniqueID:    "TableId",
+		Created:     "CreationDateTime",
+		Required:    []string{"Arn", "CreationDateTime"},
+		FromAPI:     fromAPI,
+		ToAPI:       toAPI,
+		Ready:       ready,
+		Deleting:    func(m value.Map) bool { return m.Text("TableStatus") == "DELETING" },
+		Adjust:      adjust,
+		Unavailable: unavailable,
+		Validate:    keepsKeyTypes,
+		Refused:     p.refused,
+		Protection:  protection,
 	})
 	return p
 }
 
-// Sync implements resource.Provider. It makes each call wait until the table is idle.
+// Sync implements resource.Provider. It makes each call wait until the table is idle, because DynamoDB acknowledges
+// some overlapping updates, and then drops them.
 func (p *table) Sync(c resource.Change) ([]resource.Call, error) {
 	calls, err := p.Provider.Sync(c)
 	for i, call := range calls {
@@ -91,19 +90,10 @@ func (p *table) Sync(c resource.Change) ([]resource.Call, error) {
 			if err := p.awaitIdle(ctx, call.Name, c.Key, c.Observed.Identity); err != nil {
 				return wire.Conceal(err, c.Desired)
 			}
-			return tooSoon(overQuota(call.Run(ctx)))
+			return tooSoon(call.Run(ctx))
 		}
 	}
 	return calls, err
-}
-
-// overQuota tells a limit that no retry lifts from too many operations at once. Both have the same code.
-func overQuota(err error) error {
-	return native.Retype(err, "LimitExceededException", func(e *resource.Error) {
-		if text := e.Err.Error(); strings.HasPrefix(text, "Subscriber limit exceeded") && !strings.Contains(text, "simultaneously") {
-			e.Kind = resource.Rejected
-		}
-	})
 }
 
 // tooSoon explains the refusal of a second change of time to live within an hour. No status shows that limit.
@@ -118,7 +108,7 @@ func tooSoon(err error) error {
 
 // refused reads the table to tell "exists" from "the name is not free yet". A failed read counts as "exists".
 func (p *table) refused(ctx context.Context, err error, _ int, params value.Map) error {
-	return native.Retype(overQuota(err), "ResourceInUseException", func(e *resource.Error) {
+	return native.Retype(err, "ResourceInUseException", func(e *resource.Error) {
 		if e.Op != "CreateTable" {
 			return
 		}
@@ -135,49 +125,20 @@ func (p *table) refused(ctx context.Context, err error, _ int, params value.Map)
 	})
 }
 
-// beforeDelete waits for a busy table, because DynamoDB deletes only an idle one.
-func (p *table) beforeDelete(ctx context.Context, o *resource.Observation, _ value.Map) (underWay bool, err error) {
-	if o.Ready {
-		return false, nil
-	}
-	return false, p.awaitIdle(ctx, "DeleteTable", o.Key, o.Identity)
-}
-
-// awaitIdle waits until the table takes a change. It fails if another table has taken the name meanwhile.
+// awaitIdle waits until the table takes a change. It leaves a third of ctx's time for the call that follows, and fails
+// if another table has taken the name meanwhile.
 func (p *table) awaitIdle(ctx context.Context, operation string, key resource.Key, expect resource.Identity) error {
-	return await(ctx, operation, func() (string, error) {
-		o, _, err := p.Head(ctx, key)
-		if err != nil {
-			return "", err
-		}
-		if o.Identity.Differs(expect) {
-			return "", session.NotSent(resource.IdentityMismatch, operation, "another table has this name now; nothing was sent")
-		}
-		return o.NotReady, nil
-	})
-}
-
-// afterPart returns an operation that first waits until a part of the table has stopped changing.
-func (p *table) afterPart(operation string, read native.Op, busy func(answer value.Map) string) native.Op {
-	return native.Op{
-		Name: operation,
-		Fill: func(ctx context.Context, in value.Map) (value.Map, error) {
-			return in, await(ctx, operation, func() (string, error) {
-				answer, err := p.All(ctx, read, wire.Pick(in, []string{"TableName", "IndexName"}))
-				return busy(answer), err
-			})
-		},
-	}
-}
-
-// await polls until nothing is busy. It leaves a third of ctx's time for the call that follows.
-func await(ctx context.Context, operation string, poll func() (busy string, err error)) error {
 	deadline, limited := ctx.Deadline()
 	deadline = deadline.Add(-time.Until(deadline) / 3)
 	for pause := 50 * time.Millisecond; ; pause = min(2*pause, pace.LongestPause) {
-		busy, err := poll()
-		if err != nil || busy == "" {
+		o, _, err := p.Head(ctx, key)
+		switch {
+		case err != nil:
 			return err
+		case o.Identity.Differs(expect):
+			return session.NotSent(resource.IdentityMismatch, operation, "another table has this name now; nothing was sent")
+		case o.Ready:
+			return nil
 		}
 		if !limited || time.Until(deadline) >= pause {
 			select {
@@ -186,6 +147,6 @@ func await(ctx context.Context, operation string, poll func() (busy string, err 
 			case <-ctx.Done():
 			}
 		}
-		return session.NotSent(resource.Busy, operation, busy+", so nothing was sent; deploy again to continue")
+		return session.NotSent(resource.Busy, operation, o.NotReady+", so nothing was sent; deploy again to continue")
 	}
 }

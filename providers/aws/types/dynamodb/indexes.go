@@ -108,7 +108,7 @@ func (p *table) indexSteps(c resource.Change, changed []string) (steps []native.
 		l.additions(),
 		l.throughput("on-demand limits", limits, l.newLimits),
 		l.throughput("warm throughput", warm, newWarm),
-		p.indexInsights(l))
+		indexInsights(l))
 }
 
 // additions sends each new index with exactly the attribute definitions that are in use by then.
@@ -173,7 +173,7 @@ func newWarm(live, desired value.Value) (value.Value, bool) {
 }
 
 // indexInsights switches the contributor insights of each index. Where they could not be read, the record stands in.
-func (p *table) indexInsights(l layout) (steps []native.Step) {
+func indexInsights(l layout) (steps []native.Step) {
 	mode := func(spec value.Value) string {
 		if !on(spec, "Enabled") {
 			return ""
@@ -188,7 +188,7 @@ func (p *table) indexInsights(l layout) (steps []native.Step) {
 			live = wire.Index(l.Recorded[indexes], "IndexName")[name].Get(insights)
 		}
 		if l.writes(indexes) && mode(live) != mode(desired) {
-			step := p.insightsStep(live, desired)
+			step := insightsStep(live, desired)
 			step.Detail += ", index " + shown(l.Change, indexes, name)
 			step.Params = []string{indexes}
 			step.Members["IndexName"] = index.Get("IndexName")

@@ -114,9 +114,10 @@ func storeBackups(o *resource.Observation, answer value.Map) {
 
 // storeKinesis keeps the one Kinesis stream that a template can name. With several, the param cannot be compared.
 func storeKinesis(o *resource.Observation, answer value.Map) {
-	if busy := kinesisBusy(answer); o.Ready && busy != "" {
+	changing := destinations(answer, "ENABLING", "DISABLING", "UPDATING")
+	if o.Ready && len(changing) > 0 {
 		o.Ready = false
-		o.NotReady = busy
+		o.NotReady = "its Kinesis stream is " + changing[0].Text("DestinationStatus")
 	}
 	active := destinations(answer, "ACTIVE", "ENABLING", "UPDATING")
 	switch {
@@ -138,22 +139,10 @@ func destinations(answer value.Map, statuses ...string) (found []value.Map) {
 	return found
 }
 
-func kinesisBusy(answer value.Map) string {
-	if changing := destinations(answer, "ENABLING", "DISABLING", "UPDATING"); len(changing) > 0 {
-		return "its Kinesis stream is " + changing[0].Text("DestinationStatus")
-	}
-	return ""
-}
-
-// unavailable says why a part cannot be read for now. Parts appear after the table does, and go before it.
-func unavailable(answer value.Map, part value.Path, err error) string {
-	status := answer.Text("TableStatus")
-	comingOrGoing := status == "CREATING" || status == "DELETING"
-	switch {
-	case session.Gone(err) && part == streamPolicy:
+// unavailable allows for a new stream, whose policy cannot be read at first although the table is ACTIVE.
+func unavailable(part value.Path, err error) string {
+	if session.Gone(err) && part == streamPolicy {
 		return "the stream is not visible yet"
-	case resource.Is(err, resource.Busy), session.Gone(err) && comingOrGoing:
-		return "the table is " + status
 	}
 	return ""
 }

@@ -3,7 +3,6 @@ package dynamodb
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -21,14 +20,14 @@ func (p *table) writes() []native.Write {
 		{Op: update, Params: []string{"TableClass"}},
 		{Op: update, Params: []string{encryption}},
 		{Op: update, Params: []string{stream}, Steps: p.streamSteps},
-		{Params: []string{kinesis}, AfterCreate: true, Steps: p.kinesisSteps},
-		{Params: []string{timeToLive}, AfterCreate: true, Steps: p.ttlSteps},
+		{Params: []string{kinesis}, AfterCreate: true, Steps: kinesisSteps},
+		{Params: []string{timeToLive}, AfterCreate: true, Steps: ttlSteps},
 		{Op: native.Op{Name: "UpdateContinuousBackups"}, Params: []string{backups}, AfterCreate: true, Steps: backupSteps},
 		{
 			Params:      []string{insights},
 			AfterCreate: true,
 			Steps: func(c resource.Change, _ []string) []native.Step {
-				return []native.Step{p.insightsStep(current(c, insights), c.Desired[insights])}
+				return []native.Step{insightsStep(current(c, insights), c.Desired[insights])}
 			},
 		},
 		{
@@ -146,13 +145,13 @@ func (p *table) policySteps(c resource.Change, output, detail string, live, desi
 }
 
 // kinesisSteps changes the precision of the Kinesis stream in place, and anything else by switching over.
-func (p *table) kinesisSteps(c resource.Change, _ []string) []native.Step {
+func kinesisSteps(c resource.Change, _ []string) []native.Step {
 	step := func(verb, detail, arn, unit string) native.Step {
 		members := value.Map{"StreamArn": value.Of(arn)}
 		if unit != "" {
 			members[verb+"KinesisStreamingConfiguration"] = wire.Object(precision, unit)
 		}
-		op := p.afterPart(verb+"KinesisStreamingDestination", describeKinesis, kinesisBusy)
+		op := native.Op{Name: verb + "KinesisStreamingDestination"}
 		return native.Step{Op: op, Detail: detail + shown(c, kinesis, arn), Members: members}
 	}
 	live := current(c, kinesis)
@@ -166,16 +165,6 @@ func (p *table) kinesisSteps(c resource.Change, _ []string) []native.Step {
 	return switchOver(from, to, step("Disable", "no longer to ", from, ""), step("Enable", "to ", to, unit))
 }
 
-// switching describes a feature while its status member says that it is being turned on or off.
-func switching(member, format string) func(value.Map) string {
-	return func(answer value.Map) string {
-		if status := answer.Text(member); status == "ENABLING" || status == "DISABLING" {
-			return fmt.Sprintf(format, status)
-		}
-		return ""
-	}
-}
-
 // ttlAttribute returns the attribute by which items expire, or "" if they do not.
 func ttlAttribute(spec value.Value) string {
 	if !on(spec, "Enabled") {
@@ -186,8 +175,8 @@ func ttlAttribute(spec value.Value) string {
 
 // ttlSteps never turns off what is off, which DynamoDB refuses. Turning off takes the name of the live attribute.
 // There is at most one step, because validate refuses a change that needs both.
-func (p *table) ttlSteps(c resource.Change, _ []string) []native.Step {
-	op := p.afterPart("UpdateTimeToLive", describeTTL, switching("TimeToLiveStatus", "time to live is %s, which takes up to an hour"))
+func ttlSteps(c resource.Change, _ []string) []native.Step {
+	op := native.Op{Name: "UpdateTimeToLive"}
 	step := func(detail, attribute string, enabled bool) native.Step {
 		spec := value.Of(map[string]any{"AttributeName": attribute, "Enabled": enabled})
 		return native.Step{Op: op, Detail: detail + shown(c, timeToLive, attribute), Members: value.Map{timeToLive: spec}}
@@ -220,10 +209,10 @@ func backupSteps(c resource.Change, _ []string) []native.Step {
 	return []native.Step{{Detail: "point in time recovery on", Members: value.Map{backups: value.OfMap(spec)}}}
 }
 
-// insightsStep turns contributor insights on or off, once an earlier switch has finished.
-func (p *table) insightsStep(live, desired value.Value) native.Step {
+// insightsStep turns contributor insights on or off.
+func insightsStep(live, desired value.Value) native.Step {
 	const action = "ContributorInsightsAction"
-	op := p.afterPart("UpdateContributorInsights", describeInsights, switching("ContributorInsightsStatus", "contributor insights are %s"))
+	op := native.Op{Name: "UpdateContributorInsights"}
 	if !on(desired, "Enabled") {
 		return native.Step{Op: op, Detail: "contributor insights off", Members: value.Map{action: value.Of("DISABLE")}}
 	}

@@ -271,6 +271,7 @@ func TestTimeToLiveIsTurnedOffOnceByItsLiveAttribute(t *testing.T) {
 		if got := s.read(t, "orders").Params["TimeToLiveSpecification"]; !value.Equal(got, expires("until")) {
 			t.Errorf("while it is turned on it reads %v, want on", got)
 		}
+		time.Sleep(time.Hour) // DynamoDB allows one such change per hour.
 		if d := cmp.Diff([]string{"UpdateTimeToLive: off, by until"},
 			s.sync(t, "orders", plain(off("renamed")), "TimeToLiveSpecification")); d != "" {
 			t.Errorf("calls (-want +got):\n%s", d)
@@ -300,6 +301,10 @@ func TestItemsAreLostOnlyWithConsent(t *testing.T) {
 		if items() != 1 {
 			t.Fatalf("%d items, want the one", items())
 		}
+		if err := s.delete(t, "orders", true); !resource.Is(err, resource.Busy) {
+			t.Errorf("delete during the update: %v, want busy", err)
+		}
+		providertest.AwaitReady(t, s.p, keyOf("orders"))
 		if err := s.delete(t, "orders", true); err != nil {
 			t.Fatalf("delete: %v", err)
 		}

@@ -46,7 +46,7 @@ func pickRuntime(answer, _ value.Map) value.Map {
 }
 
 // unavailable allows for emulators, which say "no such function" for a call that they lack.
-func unavailable(_ value.Map, _ value.Path, err error) string {
+func unavailable(_ value.Path, err error) string {
 	if !session.Gone(err) {
 		return ""
 	}

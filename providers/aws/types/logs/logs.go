@@ -98,7 +98,18 @@ func group(c *api.Client) native.Type {
 		Required:     []string{"CreationTime"},
 		Adjust:       adjust,
 		Protection:   deletionProtection,
+		Refused:      refusesKeyID,
 	}
+}
+
+// refusesKeyID marks the refusal of a key that is not an ARN as final, such as the ID that Ref returns for a key. The
+// error is that for a key which is too new, so it would otherwise be retried (S14).
+func refusesKeyID(_ context.Context, err error, _ int, params value.Map) error {
+	key := params.Text("KmsKeyId")
+	if key == "" || strings.HasPrefix(key, "arn:") {
+		return err
+	}
+	return native.Retype(err, "InvalidParameterException", func(e *resource.Error) { e.Final = true })
 }
 
 // byNameIfNeeded turns a tagging request into its older form where the group's name has a "#", which the newer one refuses in an ARN.
