@@ -110,6 +110,7 @@ func topic(c *api.Client) native.Type {
 		},
 		Reset:       resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
 		FromAPI:     topicFromAPI,
+		Normalize:   func(m value.Map) value.Map { return native.Edit(m, "Subscription", lowerCaseProtocol) },
 		ExistsCodes: []string{"InvalidParameter"},
 		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			arn, err := arnOf(ctx, c, q.Key["TopicName"])
