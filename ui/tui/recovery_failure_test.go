@@ -97,7 +97,7 @@ func TestTryingAgainDoesNotRepeatARejectedCreate(t *testing.T) {
 		inWorld(t, func(w *world) {
 			w.write("shop.yaml", role("Pay", "Description: invalid"))
 			w.cloud.AddFault(awssim.Fault{Operation: "CreateRole", Kind: awssim.Refused, Code: "ValidationError", Status: 400,
-				Message: "the description is invalid (1 validation error detected)"})
+				Message: "1 validation error detected: the description is invalid"})
 			keys := "P"
 			if isKilled { // The slow read lets the API's create begin before the role fails.
 				w.write("shop.yaml", role("Pay", "Description: invalid"), api("Api", origin))
