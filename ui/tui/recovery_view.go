@@ -101,6 +101,7 @@ func (s *recoveryScreen) topicRow(t *topic) widget.Row {
 	}
 	row.Text = row.Type + ": " + row.Text
 	row.Aside = widget.Aside{Role: row.Role, Full: row.Note, Short: row.Note}
+	row.Wraps = true
 	row.Type = ""
 	row.Note = ""
 	if s.release == nil {
