@@ -413,3 +413,17 @@ func TestTheRecordOfAHalfMadeObjectHasNoSecret(t *testing.T) {
 		}
 	}
 }
+
+// S30
+func TestAPartialReadIsWaitedOutOnlyIfItMatters(t *testing.T) {
+	partial := func(w *world) {
+		w.object.Ready = false
+		w.object.Partial = true
+	}
+	s := given(t, partial, tagsUnreadable)
+	s.when("there is nothing to write").plans("noop")
+	s.when("there is something to write", resized).plans("wait").says(words.ReadIsPartial).sends()
+	s.when("the write destroys data", retention, declares("Size: 1")).plans("wait needs data-loss")
+	s.when("only the hidden tags could identify it", noUniqueID).plans("wait")
+	given(t, partial, noUniqueID).when("it shows our nonce").plans("noop")
+}

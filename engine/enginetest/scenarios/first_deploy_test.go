@@ -192,25 +192,6 @@ func TestARecoveredTableGetsTheSettingThatItDoesNotShowYet(t *testing.T) {
 	})
 }
 
-// S20, S30: a stream's create returns no identity, so only its tags tell it from a stranger's.
-func TestAStrangersStreamIsLeftAloneWhileItHidesItsTags(t *testing.T) {
-	const stream = "  Clicks: {Type: AWS::Kinesis::Stream, Properties: {Name: clicks, ShardCount: 1, RetentionPeriodHours: %d}}\n"
-	inPessimisticWorld(t, func(w world) {
-		first := w.planOf(w.template(fmt.Sprintf(stream, 24)))
-		consent := rig.Approved(first)
-		consent.NoWait = true
-		w.applyAtOnce(first, consent, deploy.ExitDone)
-		time.Sleep(time.Hour)
-		w.outside("DeleteStream", members{"StreamName": "clicks"})
-		w.Must(w.Cloud.Do(awssim.Action{Op: "CreateStream", Params: members{"StreamName": "clicks", "ShardCount": 1}}))
-
-		before := len(w.Cloud.Log())
-		change := w.planOf(w.template(fmt.Sprintf(stream, 48)))
-		w.applyAtOnce(change, rig.Approved(change), deploy.ExitBlocked)
-		w.want("changes", w.sentSince(before), "[]")
-	})
-}
-
 // S14
 func TestAFunctionOutwaitsARoleThatAnotherToolHasJustMade(t *testing.T) {
 	inPessimisticWorld(t, func(w world) {
