@@ -101,6 +101,9 @@ func (p *Plan) HasTemplate() bool {
 	return p.Verb == VerbDeploy || p.Verb == VerbForecast || p.Basis.AsOf != ""
 }
 
+// DeploysFiles reports whether p deploys the user's template files, as opposed to a template from the store.
+func (p *Plan) DeploysFiles() bool { return p.Verb == VerbDeploy && p.Basis.AsOf == "" }
+
 // UseFiles turns a rollback or --as-of plan, which uses an earlier deploy's stored template, into an ordinary deploy
 // plan. A new plan with p's settings then reads the current template files.
 func (p *Plan) UseFiles() {

@@ -60,7 +60,7 @@ var (
 	ProbablyYoursChanged = define("change.probably-yours-changed",
 		"Reclaim has no proof that this resource is yours, and someone else has changed its %1.")
 	AsTemplateSays = defineRow("change.as-template-says", "does not change", "The resource matches the template.")
-	FinishesOnly   = defineRow("change.finishes-only", "nothing is sent",
+	FinishesOnly   = defineRow("change.finishes-only", "only its record changes",
 		"Reclaim only marks the resource as deployed in the store. Nothing needs to be sent to AWS.")
 	RetainEnds = defineRow("change.retain-ends", "no longer retained", "The resource will no longer be retained: %1.")
 	NotedOnly  = defineRow("change.noted-only", "only its record: %1",

@@ -16,9 +16,10 @@ import (
 var demoCommand = spec{
 	use:   "demo [FOLDER]",
 	short: "Take a three-minute tour, in the simulated cloud",
-	long: `Deploys a small stack to the simulated cloud, kills its second deploy halfway,
-and opens the UI. Hints lead you through the recovery, the review of the next
-release, and the orphans. Without a terminal, it prints commands to try.
+	long: `Opens the UI on the plan of a small stack in the simulated cloud. Hints lead
+you through its review and its deploy, which the demo kills halfway. You then
+recover the stack, and clear an orphan. Without a terminal, the demo kills a
+deploy by itself, and prints commands to try.
 
 With --inspect you find a CloudFormation stack whose rollback has failed, and
 a healthy one with an edit to review.
@@ -28,10 +29,13 @@ Everything is in FOLDER (default: reclaim-demo). Delete it when you are done.`,
 	run:   (*session).demo,
 }
 
-// demoStack is the template that the demo deploys.
-const demoStack = "checkout.yaml"
+// The template that the demo deploys, and the rename in its next release.
+const (
+	demoStack  = "checkout.yaml"
+	demoRename = "Carts=Baskets"
+)
 
-// demoDelayScale shortens the simulated cloud's delays, because the user waits for three deploys before the tour begins.
+// demoDelayScale shortens the simulated cloud's delays, because the user waits for two deploys before the tour begins.
 const demoDelayScale = 0.1
 
 // demoRun is the demo's folder and its simulated cloud.
@@ -52,16 +56,28 @@ func (s *session) demo(ctx context.Context) (err error) {
 	if s.opt.demoInspect {
 		return s.demoInspect(d)
 	}
-	s.note("preparing the demo: three deploys to a simulated cloud")
-	story, err := d.crash(ctx)
+	s.note("preparing the demo in a simulated cloud")
+	isTour := s.interactive() && !s.plain
+	story, err := d.stage(ctx, !isTour)
 	if err != nil {
 		return cmp.Or(ctx.Err(), err)
 	}
-	if s.interactive() {
-		err = s.runChild(d.command(fmt.Sprint("--plain=", s.plain), fmt.Sprint("--no-color=", s.noColor)))
-		s.rep.text = "To return to the demo:\n\n  cd " + command.Quote(d.dir) + "\n  " + d.inSim() + d.otherDemo()
-		return cmp.Or(err, s.print())
+	if !s.interactive() {
+		return s.printDemo(d, story)
 	}
+	if isTour {
+		err = s.tour(ctx, d)
+	} else {
+		s.printStory(story)
+		s.flushText()
+		err = s.runChild(d.command("--plain", fmt.Sprint("--no-color=", s.noColor)))
+	}
+	s.rep.text = "To return to the demo:\n\n  cd " + command.Quote(d.dir) + "\n  " + d.inSim() + d.otherDemo()
+	return cmp.Or(err, s.print())
+}
+
+// printDemo is the demo without a terminal.
+func (s *session) printDemo(d *demoRun, story []string) error {
 	status, err := d.command("status", "checkout").Output()
 	if err != nil {
 		return fmt.Errorf("status of the demo: %w", err)
@@ -149,21 +165,29 @@ func ownPath() (string, error) {
 	return filepath.Abs(self)
 }
 
-// crash runs the demo's deploys.
-func (d *demoRun) crash(ctx context.Context) (story []string, err error) {
+// stage runs the deploys that precede the tour. With crash, it also deploys and kills the next release, which the user
+// does in the tour.
+func (d *demoRun) stage(ctx context.Context, crash bool) (story []string, err error) {
 	log, err := os.Create(filepath.Join(d.dir, "deploy.log"))
 	if err != nil {
 		return nil, err
 	}
 	defer log.Close()
-	story, err = d.cloud.Crash(ctx, d.dir, func(file string) *exec.Cmd {
-		child := d.command("deploy", file, "--yes", "--scope", "123456789012/"+simRegion)
+	deploy := func(file string, flags ...string) *exec.Cmd {
+		child := d.command(append([]string{"deploy", file, "--yes", "--scope", "123456789012/" + simRegion}, flags...)...)
 		child.Stdout = log
 		child.Stderr = log
 		return child
-	})
+	}
+	story, err = d.cloud.StageDemo(ctx, d.dir, func(file string) *exec.Cmd { return deploy(file) })
+	if err == nil && crash {
+		err = d.cloud.Crash(ctx, deploy(demoStack, "--move", demoRename))
+		d.cloud.EndHang()
+		story = append(story, "its deploy kept the table with --move "+demoRename+
+			", changed the function, sent CreateApi and CreateLogGroup, and was killed with SIGKILL")
+	}
 	if err != nil {
-		return story, fmt.Errorf("%w; the deploy's output is in %s", err, log.Name())
+		return nil, fmt.Errorf("%w; the deploy's output is in %s", err, log.Name())
 	}
 	return story, nil
 }

@@ -18,9 +18,13 @@ type Sim interface {
 	// Env points a program at the cloud. Command runs one with no other AWS settings.
 	Env() []string
 	Command(name string, args ...string) *exec.Cmd
-	// Crash writes the demo's templates into dir, deploys them with the commands that deploy returns, kills the last
-	// deploy halfway, and says what happened.
-	Crash(ctx context.Context, dir string, deploy func(file string) *exec.Cmd) (story []string, err error)
+	// StageDemo writes the demo's templates into dir, deploys them with the commands that deploy returns, and says what
+	// happened. The deploy of the next release then hangs in two creates, until EndHang.
+	StageDemo(ctx context.Context, dir string, deploy func(file string) *exec.Cmd) (story []string, err error)
+	// Crash runs that deploy, and kills it once both creates hang. AwaitHang only waits until one does.
+	Crash(ctx context.Context, deploy *exec.Cmd) error
+	AwaitHang(ctx context.Context) error
+	EndHang()
 	// Stick leaves a CloudFormation stack in a failed rollback, and says what happened.
 	Stick(stack string) (story []string, err error)
 	// Drift leaves a CloudFormation stack that somebody has changed by hand, and returns an edit of its template.
@@ -96,14 +100,19 @@ func (s *session) sim(ctx context.Context) (err error) {
 }
 
 // runChild gives a program the terminal, and takes over its exit code.
-func (s *session) runChild(cmd *exec.Cmd) error {
+func (s *session) runChild(cmd *exec.Cmd) error { return s.runChildUntil(context.Background(), cmd) }
+
+// runChildUntil is runChild, but kills the program with SIGKILL when ctx ends.
+func (s *session) runChildUntil(ctx context.Context, cmd *exec.Cmd) error {
 	cmd.Stdin = s.Stdin
 	cmd.Stdout = s.Stdout
 	cmd.Stderr = s.Stderr
 	err := cmd.Start()
 	if err == nil {
 		s.interrupt.forward(cmd.Process)
+		spare := context.AfterFunc(ctx, func() { _ = cmd.Process.Kill() }) // fails only if it has exited
 		err = cmd.Wait()
+		spare()
 	}
 	if _, exited := errors.AsType[*exec.ExitError](err); err != nil && !exited {
 		return fmt.Errorf("run %s: %w", cmd.Args[0], err)

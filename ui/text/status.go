@@ -126,16 +126,12 @@ func (pg Page) stack(s stackinfo.Status) string {
 	return w.String()
 }
 
-// unfinishedRelease says how often a release was tried, and which stacks it never started. It may be "".
+// unfinishedRelease names the stacks that a release never started, or is "".
 func unfinishedRelease(s *stackinfo.Status) string {
-	var attempts string
-	if s.Attempt > 1 {
-		attempts = fmt.Sprint("unfinished after attempt ", s.Attempt)
-	}
 	if len(s.Pending) == 0 {
-		return attempts
+		return ""
 	}
-	return cmp.Or(attempts, "unfinished") + ": " + describe.NeverStarted(s.Pending)
+	return "unfinished: " + describe.NeverStarted(s.Pending)
 }
 
 // unfinishedDestroy says how far an open destroy has got in a stack, or is "".

@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 )
 
 // The README's animation is a film of this test, which takes the tour of reclaim demo.
@@ -23,24 +24,20 @@ func TestScreensOfTheAnimation(t *testing.T) {
 func (a *animation) takeTour(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.openDemo()
-		typeName := func() { u.enters(askedName.FindStringSubmatch(u.screen())[1]) }
-		a.shoot(u.sees("deploy died"), 3.5, "Recover: a release was killed halfway")
-		a.shoot(u.press("enter").sees("reclaim the first", "2 edits live"), 4.5, "One list shows what is live, what is uncertain and what has not started")
-		a.shoot(u.press("1 down").sees("replace it"), 4, "Reclaim a resource or replace it. An answer that deletes says so")
-		u.press("4")
-		typeName()
-		a.shoot(u.press("P").asked(true), 2.5, "P recovers and continues. Nothing changes until you confirm")
-		a.shoot(u.press("Y").finish().sees("LOSES DATA"), 4, "Review: one line for each edit, and what loses data comes first")
-		a.shoot(u.on("Receipts").press("K").sees("DRIFT THAT STAYS"), 4, "One key keeps or undoes what somebody changed outside")
-		u.press("home space")
-		typeName()
-		a.shoot(u.sees("BLOCKED", "UNVERIFIED"), 4.5, "A diff also shows what could not be compared")
-		a.shoot(u.press("D").asked(true), 3, "You deploy what you have ticked, and nothing else")
+		a.shoot(u.sees("renamed to Baskets?"), 4.5, "Review: a renamed table would lose its data, so the plan asks first")
+		a.shoot(u.press("1 down").sees("BLOCKED", "UNVERIFIED"), 4.5, "One line for each edit. A diff also shows what could not be compared")
+		a.shoot(u.press("D").asked(true), 3, "Nothing changes until you confirm")
+		a.shoot(u.press("Y").wait(3*time.Second).sees("creating"), 3.5, "The deploy is killed halfway, with SIGKILL")
+		u = u.restartDemo()
+		a.shoot(u.sees("deploy died"), 3, "Recover: Reclaim stored every request before sending it")
+		a.shoot(u.press("enter").sees("2 edits live", "2 uncertain"), 4.5, "One list shows what is live, what is uncertain and what has not started")
+		a.shoot(u.press("4 P").asked(true), 3.5, "Reclaim a resource or replace it, without creating a duplicate")
 		a.generated = w.generated()
-		a.shoot(u.press("Y").finish().press("o down").sees("PreviewApi", "delete it"), 4.5, "Orphans: each unfinished create has its evidence and its answers")
-		a.shoot(u.press("up").sees("X destroy"), 3, "Or abandon the whole preview whose deploy was killed")
-		a.shoot(u.press("X Y").sees("PreviewAlerts"), 3.5, "X unlocks the stack and plans its destroy. Nothing is created")
+		a.shoot(u.press("Y").finish().sees("CheckoutStage"), 3, "Then deploy what was left")
+		a.shoot(u.press("D Y").finish().press("o down").sees("PreviewApi", "delete it"), 4.5,
+			"Orphans: each unfinished create has its evidence and its answers")
 		a.generated += w.generated()
+		a.shoot(u.press("3 D Y").finish().sees("That was the tour"), 3, "The killed preview's API is deleted")
 	})
 }
 

@@ -42,6 +42,11 @@ func (s *stacksScreen) declares(t project.Template, st *stack) bool {
 
 func (s *stacksScreen) rowOfApp(a *appRow) widget.Row {
 	row := widget.Row{Key: "app " + a.Path, Mark: "*", Name: a.Path, Text: "plan all its stacks as one", Data: a}
+	savedFor := func(st *stack) string { return s.savedFor(st.ID) }
+	if saved := cmp.Or(lists.Map(a.stacks, savedFor)...); saved != "" {
+		row.Mark = stateStyles[planned].sign
+		row.Text = saved + notPlannedYet
+	}
 	if news := s.newsOf(a); news != "" {
 		row.Mark = "!"
 		row.Role = theme.Warn

@@ -14,26 +14,24 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-const demoStory = `A real deploy to a simulated cloud was killed. Two of its edits are live, and it was creating an API and a log group. ` +
-	`Since then, somebody has copied the API, and a load test has changed the log group.
+const demoStory = `The demo killed Reclaim with SIGKILL during your deploy, and started it again. AWS had not yet responded to the ` +
+	`requests that create the API and the log group, so these resources may or may not exist.
 
-In three steps, you recover that deploy, review the next release, and clear the orphans of a killed preview. Nothing here reaches AWS.
+Reclaim stored both requests before sending them. It can now find out what exists, without creating a duplicate.`
 
-The line marked "demo", at the bottom, always names the next key.`
-
-// The demo's stacks, and the resources that its story asks to replace and to keep. The simulator's sandbox sets them up.
+// The demo's stacks, and the resources that its hints name. The simulator's sandbox sets them up.
 const (
 	demoStack        = "checkout"
 	demoPreviewStack = "preview"
-	demoSpoiled      = "CheckoutApiLogs"
-	demoDrifted      = "Receipts"
+	demoFunction     = "Charge"
+	demoAPI          = "CheckoutApi"
 )
 
 type demoStep int
 
 const (
-	demoRecovery demoStep = iota + 1
-	demoRelease
+	demoReview demoStep = iota + 1
+	demoRecovery
 	demoOrphan
 	demoEnd
 )
@@ -41,32 +39,32 @@ const (
 // demoGuide names the next step of the demo. It follows the state of the stacks instead of the user's keys, so it has a
 // hint whatever the user answers, and in whichever order.
 type demoGuide struct {
-	step      demoStep // zero until the store was read
-	released  bool     // a deploy has followed the recovery
-	sawOrphan bool     // the cursor has been on the unfinished create of the preview
+	isBeforeKill bool     // the demo will kill this process during the deploy
+	step         demoStep // zero until the store was read
+	sawFunction  bool     // the cursor has been on the row with the blocked and the unverified field
 }
 
 func (g *demoGuide) follow(stacks []*stack) {
-	var needsRecovery, hasPreview bool
+	if g.isBeforeKill {
+		g.step = demoReview
+		return
+	}
+	var isUnfinished, hasOrphan bool
 	for _, st := range stacks {
 		if st.lockedBy(resource.Yes) { // A step ends with its run.
 			return
 		}
 		switch st.ID.Name {
 		case demoStack:
-			needsRecovery = st.state() == uncertain
-			wasDeployedLast := st.Last != nil && st.Last.Verb == string(plan.VerbDeploy)
-			g.released = g.released || (wasDeployedLast && !needsRecovery)
+			isUnfinished = st.state() == uncertain || st.Interrupted != nil
 		case demoPreviewStack:
-			hasPreview = st.Unended != nil && st.Unended.MayAbandon
+			hasOrphan = st.openCreates() > 0
 		}
 	}
 	switch {
-	case needsRecovery:
+	case isUnfinished:
 		g.step = demoRecovery
-	case !g.released:
-		g.step = demoRelease
-	case hasPreview:
+	case hasOrphan:
 		g.step = demoOrphan
 	default:
 		g.step = demoEnd
@@ -99,7 +97,7 @@ func (g *demoGuide) advice(top screen) string {
 	case *stacksScreen:
 		advice = g.onStacks(s)
 	case *recoveryScreen:
-		advice = adviceOnRecovery(s)
+		advice = g.onRecovery(s)
 	case *planScreen:
 		advice = g.onPlan(s)
 	case *orphansScreen:
@@ -129,28 +127,28 @@ func (g *demoGuide) onStacks(s *stacksScreen) string {
 	case s.subject().Name != demoStack:
 		return s.adviceToSelect(demoStack)
 	case g.step == demoRecovery:
-		return "Press `enter` to open the stack whose release was killed."
+		return "Press `enter` to open the stack whose deploy was killed."
 	}
 	return "Press `P` to plan the next release."
 }
 
-func adviceOnRecovery(s *recoveryScreen) string {
-	next := slices.IndexFunc(s.topics, func(t *topic) bool { return !t.decided() || (t.id == demoSpoiled && !t.byHand) })
+func (g *demoGuide) onRecovery(s *recoveryScreen) string {
+	next := slices.IndexFunc(s.topics, func(t *topic) bool { return !t.decided() || (t.id == demoAPI && !t.byHand) })
+	continuesTour := g.step == demoRecovery && s.stack.Name == demoStack && s.keyThatApplies() == "P"
 	switch _, t := s.selected(); {
+	case next < 0 && continuesTour:
+		rest, _ := s.sequelKeys()
+		return "Press `P` to " + strings.TrimSuffix(rest.Word, "…") + ". You see a summary first."
 	case len(s.topics) == 0:
 		return ""
-	case next < 0 && s.keyThatApplies() == "P" && s.stack.Name == demoStack:
-		return "Press `P` to recover, and then " + s.restWord() + "."
 	case next < 0:
 		return adviceToApply(s)
 	case t != s.topics[next]:
 		return s.adviceToSelect(s.topics[next].name)
-	case t.id == demoSpoiled && t.answerTo(action.Replace, "") != nil:
-		return fmt.Sprintf("A load test changed this log group. Press `%d` to replace it.", t.answerTo(action.Replace, "").Key)
-	case len(describe.Contenders(t.finding)) > 1:
-		return "The first API matches the request. Press `1` to reclaim it."
+	case t.id == demoAPI && t.answerTo(action.Replace, "") != nil:
+		return fmt.Sprintf("Both are yours. Press `%d` to replace the API, and keep the logs.", t.answerTo(action.Replace, "").Key)
 	}
-	return "Press the number of an answer."
+	return "Press `1` to choose the first answer."
 }
 
 // adviceToApply names the key that applies a sheet's answers. Its words in the footer depend on the sheet's other keys.
@@ -171,60 +169,54 @@ func (v *view) adviceToSelect(name string) string {
 
 func (g *demoGuide) onPlan(s *planScreen) string {
 	st := s.focused()
-	destroysPreview := st != nil && st.stack.Name == demoPreviewStack && st.destroysStack()
-	if destroysPreview && s.whyNoDeploy() == "" {
-		return "The plan has all that the preview created. Press `D` to destroy."
-	}
-	if g.step != demoRelease || st == nil || st.stack.Name != demoStack || st.plan.Verb != plan.VerbDeploy {
+	if g.step > demoRecovery || st == nil || st.stack.Name != demoStack || !s.plansFiles {
 		return ""
 	}
-	unticked := st.itemsWhere(func(it *plan.Item) bool { return it.Action == action.Replace && !st.ticked[it] })
-	// K comes first, because a new plan needs a new tick for the replacement.
-	undecided := st.itemsWhere(func(it *plan.Item) bool {
-		return it.ID == demoDrifted && it.UndoesDrift() && !st.plan.Drift.ChoosesDrift()
-	})
-	switch {
-	case slices.Contains(undecided, st.item()):
-		return "An operator raised this timeout. Press `K` to keep drift."
-	case len(undecided) > 0:
-		return s.adviceToSelect(demoDrifted)
-	case slices.Contains(unticked, st.item()):
-		return "A replacement needs your approval. Press `space` to tick it."
-	case len(unticked) > 0:
-		return s.adviceToSelect(st.nameOf(unticked[0]))
+	g.sawFunction = g.sawFunction || st.item().ID == demoFunction
+	isLeftOut := func(it *plan.Item) bool { return st.startsTicked(it) && !st.ticked[it] }
+	switch renames := s.openRenames(); {
+	case len(renames) > 0 && slices.Contains(renames[0].Items, st.item()):
+		return "The table was only renamed. Press `1` to keep it, with its data."
+	case len(renames) > 0:
+		return s.adviceToSelect(renames[0].Label)
+	case st.plan.Any(isLeftOut):
+		return "Press `B` to tick the remaining changes."
+	case g.step == demoRecovery:
+		return "Recovered. Press `D` to deploy what was left."
+	case !g.sawFunction && st.plan.Any(func(it *plan.Item) bool { return it.ID == demoFunction && it.CanRun() }):
+		return s.adviceToSelect(demoFunction)
 	case len(describe.BlockedFields(st.item().Fields)) > 0:
 		return "A diff also says what it could not compare. Press `D` to deploy."
 	}
-	return "Read the changes with `↑↓`. Then press `D` to deploy."
+	return "Press `D` to deploy."
 }
 
-// onOrphans first shows the preview's unfinished create with its evidence and answers, and then destroys the whole stack.
 func (g *demoGuide) onOrphans(s *orphansScreen) string {
 	orphan := cmp.Or(lists.Filter(s.topics, func(t *topic) bool { return t.belowStack })...)
 	switch _, t := s.selected(); {
 	case g.step == demoEnd:
 		return adviceFromAnywhere[demoEnd]
-	case g.step != demoOrphan:
+	case g.step != demoOrphan || orphan == nil:
 		return ""
-	case t == orphan && t.decided():
-		return adviceToApply(s)
-	case t == orphan:
-		g.sawOrphan = true
-		return "These answers are for one orphan. Press `↑` to select its stack."
-	case orphan != nil && !g.sawOrphan:
+	case t != orphan:
 		return "A killed preview left an API. " + s.adviceToSelect(orphan.name)
-	case s.selectedDeploy() == nil || s.subject().Name != demoPreviewStack:
-		return s.adviceToSelect(demoPreviewStack)
+	case t.decided():
+		return adviceToApply(s)
+	case t.answerTo(action.Delete, "") != nil:
+		return fmt.Sprintf("Nobody needs this preview. Press `%d` to delete its API.", t.answerTo(action.Delete, "").Key)
 	}
-	return "Nobody needs this preview. Press `X` to destroy all of it."
+	return "Press `1` to choose the first answer."
 }
 
 func (g *demoGuide) onRun(r *runScreen) string {
 	switch {
+	case r.anyLive() && g.isBeforeKill && r.stack.Name == demoStack:
+		return "In a moment, the demo kills Reclaim, as a crash would."
 	case r.anyLive():
 		return "Wait for the run to end."
-	case g.step == demoRelease && r.verb == verbRecover && r.stack.Name == demoStack && r.control != nil:
-		return "Recovered. Press `P` to plan the rest, with the next release."
+	case g.step <= demoRecovery && r.stack.Name == demoStack && r.control != nil:
+		rest, _ := r.keys().Find("P")
+		return "Press `P` to " + strings.TrimSuffix(rest.Word, "…") + "."
 	}
 	return adviceFromAnywhere[g.step]
 }

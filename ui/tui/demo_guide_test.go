@@ -1,12 +1,14 @@
 package tui
 
 import (
-	"os"
+	"context"
 	"regexp"
 	"strings"
 	"testing"
 	"time"
 
+	"reclaim/engine/model/resource"
+	"reclaim/engine/support/command"
 	"reclaim/providers/awssim/sandbox"
 )
 
@@ -23,7 +25,28 @@ func (w *world) openDemo() *user {
 		return nil
 	})
 	w.must(err)
-	return w.start(Options{InDemo: true})
+	return w.startAs("ana", Options{InDemo: true, Plan: new(command.PlanOf("checkout.yaml", ""))})
+}
+
+// restartDemo kills the demo's UI during its deploy, and opens the UI again.
+func (u *user) restartDemo() *user {
+	u.killRun(func(context.Context) (wait func()) {
+		return func() {
+			u.m.runs[0].control.abort()
+			u.m.finish()
+		}
+	})
+	u.alive.Store("ana", resource.No)
+	sandbox.EndHang(u.cloud)
+	return u.start(Options{InDemo: true})
+}
+
+// finishOrRestart waits for the user's runs, and kills a deploy that hangs, as the demo does.
+func (u *user) finishOrRestart() *user {
+	if u.m.guide.isBeforeKill && len(u.wait(4*time.Second).m.runs) > 0 && u.m.runs[0].stack.Name == demoStack {
+		return u.restartDemo()
+	}
+	return u.finish()
 }
 
 var (
@@ -36,7 +59,8 @@ var (
 // followHints does only what the demo's hints say, until the tour ends.
 func (u *user) followHints() *user {
 	for range 50 {
-		screen := u.finish().wait(noticeTime).screen()
+		u = u.finishOrRestart()
+		screen := u.wait(noticeTime).screen()
 		key := hintedKey.FindStringSubmatch(hintLine.FindString(screen))
 		switch name := askedName.FindStringSubmatch(screen); {
 		case name != nil:
@@ -67,29 +91,30 @@ func (u *user) wantFooterWords(hint, key string) {
 }
 
 func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
-	for detour, keys := range map[string]string{
-		"none":                         "",
-		"reclaim the copy":             "enter 2",
-		"let both APIs go":             "enter 3",
-		"reclaim the log group":        "enter down 1",
-		"let the log group go":         "enter down 2",
-		"delete the log group":         "enter down 3",
-		"leave the API for later":      "enter 0 D Y",
-		"plan right after recovering":  "enter 1 D P",
-		"only recover":                 "enter 1 D Y",
-		"plan before recovering":       "P",
-		"recover the preview first":    "down enter D Y",
-		"let the preview's API go":     "o down 2 D Y",
-		"delete the preview's API":     "o down 3 D Y",
-		"destroy the preview first":    "o X Y",
-		"wander to the preview's past": "down h",
+	const deploy = "1 D Y"
+	for detour, keys := range map[string]struct{ beforeKill, afterKill string }{
+		"none":                         {},
+		"answer the rename later":      {beforeKill: "0"},
+		"untick everything":            {beforeKill: "1 U"},
+		"leave out the log group":      {beforeKill: "1 G up up space D Y"},
+		"leave the plan":               {beforeKill: "esc"},
+		"clear the orphan first":       {beforeKill: "o down 3 D Y"},
+		"reclaim the API":              {deploy, "enter 1"},
+		"let the API go":               {deploy, "enter 2"},
+		"delete the API":               {deploy, "enter 3"},
+		"leave the API for later":      {deploy, "enter 0 D Y"},
+		"plan right after recovering":  {deploy, "enter 1 D P"},
+		"only recover":                 {deploy, "enter 1 D Y"},
+		"plan before recovering":       {deploy, "P"},
+		"recover the preview first":    {deploy, "down enter D Y"},
+		"let the preview's API go":     {deploy, "o G 2 D Y"},
+		"wander to the preview's past": {deploy, "down h"},
 	} {
 		t.Run(detour, func(t *testing.T) {
 			inWorld(t, func(w *world) {
-				w.openDemo().press(keys).followHints()
-				w.must(os.WriteFile("reclaim.yaml", []byte("drift: keep"), 0o600)) // The tour keeps one outside change.
+				u := w.openDemo().press(keys.beforeKill).finishOrRestart().press(keys.afterKill).followHints()
 				if p := w.plan(w.as("ops"), "checkout.yaml").Plan; p.HasChanges() || p.CountBlocked() > 0 {
-					w.Errorf("the release is not complete:\n%s", w.open("checkout.yaml").screen())
+					w.Errorf("the release is not complete:\n%s", u.open("checkout.yaml").screen())
 				}
 			})
 		})

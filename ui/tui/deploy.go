@@ -85,7 +85,7 @@ func (s *stackPlan) whyOutdated() string {
 	case locked != "":
 		return locked + " Your ticks stay."
 	case s.since.Edited:
-		return s.shortPath(s.plan.Template.Path) + " was edited: r plans again."
+		return s.shortPath(s.plan.Template.Path) + " was edited: P plans again."
 	case ran:
 		return "This plan has already run. Press r to plan again."
 	}
@@ -108,6 +108,7 @@ func (s *planScreen) askDeploy() {
 	ticked := lists.Map(sending, (*stackPlan).chosenRows)
 	stale := s.staleCount()
 	q := s.askAbout(sending)
+	s.warnOfSave(q)
 	proposal := runner.ProposeTicked(s.planSet, ticked)
 	for _, st := range s.stacks {
 		proposal.NoteUnsent(st.step, st.itemsWhere(st.waits), st.itemsWhere(func(it *plan.Item) bool { return st.declined[it] }))

@@ -22,7 +22,9 @@ func (r *review) confirmedWithDestroy(it *plan.Item) bool {
 }
 
 // startsTicked reports whether an item is sent unless the user unticks it.
-func (r *review) startsTicked(it *plan.Item) bool { return it.Routine() || r.confirmedWithDestroy(it) }
+func (r *review) startsTicked(it *plan.Item) bool {
+	return it.Routine() || r.confirmedWithDestroy(it) || r.removesFailedCreate(it)
+}
 
 // isDestroy reports whether the screen's plans destroy their stacks.
 func (s *planScreen) isDestroy() bool { return s.stacks[0].destroysStack() }

@@ -59,8 +59,7 @@ func (s *forecastScreen) show(v *handover.Review) {
 	s.stackOf = map[*describe.Stack]*stackPlan{}
 	s.stacks = nil
 	for _, outline := range s.whole.Stacks {
-		st := &stackPlan{planScreen: s.planScreen, review: newReview(nil, outline, nil, nil), stack: outline.Plan.Stack}
-		clear(st.ticked)
+		st := &stackPlan{planScreen: s.planScreen, review: newReview(nil, outline, nil), stack: outline.Plan.Stack}
 		s.stacks = append(s.stacks, st)
 		s.stackOf[outline] = st
 	}

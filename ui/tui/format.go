@@ -113,16 +113,19 @@ func needYou(n int) string {
 }
 
 // clock is a local time, with its day unless that is today.
-func (m *model) clock(at time.Time) string {
+func (m *model) clock(at time.Time) string { return m.dayAndTime(at, time.TimeOnly) }
+
+// dayAndTime is clock with another layout for the time of day.
+func (m *model) dayAndTime(at time.Time, layout string) string {
 	if at.IsZero() {
 		return ""
 	}
 	now := m.now()
 	at = at.In(now.Location())
 	if at.Format(time.DateOnly) == now.Format(time.DateOnly) {
-		return at.Format(time.TimeOnly)
+		return at.Format(layout)
 	}
-	return at.Format("2 Jan 15:04:05")
+	return at.Format("2 Jan " + layout)
 }
 
 func where(id record.StackID) string {

@@ -3,7 +3,6 @@ package tui
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -166,18 +165,19 @@ func (r *interruptedRelease) pathsWhere(matches func(stackinfo.SpannedStack) boo
 	return some(lists.Map(lists.Filter(r.own.Stacks, matches), func(st stackinfo.SpannedStack) string { return st.Path }))
 }
 
-// attemptsNote says what the list has besides the command's own changes, or is "". For example: "Attempt 3. The list
-// includes 3b73cce5 by ci."
+// attemptsNote says what the list has besides the command's own changes, or is "". For example: "The list includes
+// earlier attempts and 3b73cce5 by ci."
 func (r *interruptedRelease) attemptsNote() string {
 	var sentences []string
+	var attempts string
 	if r.own.Attempt > 1 {
-		sentences = append(sentences, fmt.Sprintf("Attempt %d.", r.own.Attempt))
+		attempts = "earlier attempts"
 	}
 	others := lists.Map(r.own.Others, func(run record.Execution) string {
 		return cmp.Or(describe.Commit(&run).Row, "another deploy") + " by " + run.Owner.User
 	})
-	if len(others) > 0 {
-		sentences = append(sentences, "The list includes "+some(lists.Unique(others))+".")
+	if included := words.Join(" and ", attempts, some(lists.Unique(others))); included != "" {
+		sentences = append(sentences, "The list includes "+included+".")
 	}
 	if later := r.own.Later; later != nil {
 		sentences = append(sentences, "Z first rolls back the later deploy of "+r.pathsOfCommand(later)+".")

@@ -48,6 +48,11 @@ type model struct {
 	appOutput atomic.Pointer[appOutput]     // of the latest run of a CDK app or an image build; nil until one has started
 	upload    atomic.Pointer[words.Message] // the latest progress of an upload; nil until a deploy reports any
 
+	latest     *prepare.PlanSet            // the latest plans of the user's files, which P repeats; may be nil
+	sources    *sourceWatch                // of the latest plans that have read those files; may be nil
+	reading    atomic.Pointer[sourceWatch] // of the plans that are being made; may be nil
+	watchFiles func(failed func(error)) (fileWatcher, error)
+
 	working sync.WaitGroup // the goroutines of runs
 	saved   chan struct{}  // closed once the latest ticks are saved
 
@@ -236,6 +241,9 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 	}
 	if m.guide != nil {
 		f.Message = m.guide.hint(m.top())
+	}
+	if saved := m.unplannedEdit(); saved != "" && v.busy == "" && f.Keys.Has("P") {
+		f.Message = line(warn(saved + " changed after the last plan. P plans again."))
 	}
 	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {
 		urgent(warn(m.staleCopyWarning(c)))

@@ -29,7 +29,7 @@ const largePlan = 1000
 const onlyOutputsTitle = "Only outputs or parameters change"
 
 // planScreen shows the plans of one stack or of an app as one list, and collects ticks for them.
-// Only r replaces the plans, and only from their own source.
+// Only a key replaces the plans, and only from their own source.
 type planScreen struct {
 	view
 	planner planner
@@ -39,7 +39,10 @@ type planScreen struct {
 	interrupted *record.Execution // the run that the plans are to continue, or nil
 	otherCommit string            // see otherCommitWarning
 
-	planSet   *prepare.PlanSet // nil until the first plans are there
+	plansFiles bool         // the plans deploy the user's files, or are expected to, so that P refreshes them
+	withdrawn  []*stackPlan // see withdrawIfEdited
+
+	planSet   *prepare.PlanSet // nil while there are no plans to show
 	whole     *describe.Review
 	stacks    []*stackPlan
 	stackOf   map[*describe.Stack]*stackPlan
@@ -86,17 +89,21 @@ func (s *planScreen) subject() record.StackID {
 	return s.stack
 }
 
-// tick notices what others deploy. When a wait of a plan is over it plans again, unless that would cost a tick given by hand.
+// tick notices what others deploy. When a wait of a plan is over it plans again, unless that would cost a tick given by
+// hand, or would plan an edit that the user has not asked to plan.
 func (s *planScreen) tick() {
 	if s.busy != "" {
 		return
+	}
+	if s.err != nil && s.idle() { // Planning may fail before the edit that caused the failure is noticed.
+		s.withdrawIfEdited()
 	}
 	var due []time.Time
 	for _, st := range s.stacks {
 		st.pollSince()
 		due = append(due, st.due...)
 	}
-	if s.refreshDue(due) && !slices.ContainsFunc(s.stacks, (*stackPlan).hasTicksByHand) {
+	if s.refreshDue(due) && !slices.ContainsFunc(s.stacks, (*stackPlan).hasTicksByHand) && !s.isEdited() {
 		s.refresh()
 	}
 }
@@ -245,7 +252,7 @@ func (s *stackPlan) status() widget.Span {
 	case st.Lock != nil:
 		return warn(st.lock().Row + st.howFar())
 	case s.since.Edited:
-		return warn("template edited: r plans again")
+		return warn("template edited: P plans again")
 	case len(s.since.Runs) > 0:
 		e := &s.since.Runs[0]
 		when := s.ago(cmp.Or(e.Ended, e.Began))
@@ -300,9 +307,9 @@ func (s *stackPlan) detail() (d widget.Detail) {
 		d.Lead = slices.Concat(d.Lead, widget.Text{line(dim(s.whyWaits(it, wait)))})
 	}
 	if s.startsTicked(it) && !s.ticked[it] && !asksAboutRename(r.Entry) {
-		why := "you left it out, or it changed after you ticked it"
+		why := "you left it out"
 		if s.was[it] != "" {
-			why = "this is not the change that you ticked"
+			why = "it was deployed or changed in AWS while this plan was open"
 		}
 		d.Lead = append(widget.Text{line(warn("Not ticked: " + why + ". Press space to tick it."))}, d.Lead...)
 	}
@@ -369,7 +376,7 @@ func (s *planScreen) keys() widget.Keys {
 			s.refreshKey(s.refresh), s.editKey()}
 	}
 	if s.planSet == nil {
-		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. Press r to retry.")}}
+		return widget.Keys{s.planKey(s), s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. Press r to retry.")}}
 	}
 	return s.focused().rowKeys()
 }

@@ -55,6 +55,7 @@ func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 
 // sentences divides what is said about an item into what stands above its diff and what below.
 func sentences(it *plan.Item) (above, below []string) {
+	it = withoutMoveFlags(it)
 	all := describe.Sentences(it)
 	switch {
 	case it.Action != action.Update && it.Action != action.Replace:
@@ -65,6 +66,17 @@ func sentences(it *plan.Item) (above, below []string) {
 		return nil, describe.Reasons(it, words.TakeOverWith)
 	}
 	return nil, all
+}
+
+// withoutMoveFlags returns an item without its advice to pass --move, if a numbered answer does the same.
+func withoutMoveFlags(it *plan.Item) *plan.Item {
+	if len(it.LooksMoved) == 0 || len(it.Why) == 0 {
+		return it
+	}
+	brief := *it
+	brief.Why = it.Why.Without(words.MaybeRenamedTo, words.MaybeRenamedFrom, words.RenamedIfTo, words.RenamedIfFrom, words.SeveralFitMove)
+	brief.Detail = brief.Why.String()
+	return &brief
 }
 
 // explanation is what follows an item's diff.

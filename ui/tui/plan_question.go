@@ -118,7 +118,7 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 		}
 	}
 	if !slices.ContainsFunc(sending, func(st *stackPlan) bool { return !st.harmless() }) {
-		q.dangers.Say(theme.Plain, "Deletes and replaces no resource.")
+		q.dangers.Say(theme.Plain, "Nothing is deleted or replaced.")
 	}
 }
 

@@ -3,7 +3,7 @@ package tui
 import "testing"
 
 func TestTheConfirmationDoesNotDenyAReplacedRevision(t *testing.T) {
-	const denial = "Deletes and replaces no resource."
+	const denial = "Nothing is deleted or replaced."
 	layer := func(archive string) string {
 		return "Layer: {Type: AWS::Lambda::LayerVersion, Properties: {LayerName: rules, " +
 			"Content: {S3Bucket: code, S3Key: " + archive + "}}}"

@@ -64,7 +64,7 @@ func TestAPlanStaysWithItsTemplate(t *testing.T) {
 		u.press("h esc").sees("14 → 30").press("r").sees("14 → 30").press("D")
 		w.write("shop.yaml", logs("PayLogs", 60))
 		u.wait(time.Second).press("Y").sees("was edited").sent()
-		u.press("esc r").sees("14 → 60", "0 of 3 ticked")
+		u.press("esc r").sees("14 → 60", "1 of 3 ticked")
 	})
 }
 

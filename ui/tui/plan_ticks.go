@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -190,24 +191,29 @@ func (s *stackPlan) saveTicks() {
 	})
 }
 
-// carryTicks keeps a tick only where the change is still the same, and never that of a loss.
-// moved says that the user has chosen other moves, in whichever stack.
-func (s *stackPlan) carryTicks(old *review, moved bool) {
+// carryTicks adjusts the default ticks of a new plan to the plan that it replaces. The user's own edit starts ticked,
+// because a default tick approves nothing. A row starts unticked if the user has unticked it, or if it would overwrite
+// what somebody else has changed meanwhile. A tick that a delete or a loss got by hand is never carried.
+func (s *stackPlan) carryTicks(old *review) {
 	find := old.plan.Finder()
-	edited := old.plan.Template.SHA256 != s.plan.Template.SHA256
 	isRenamed := s.confirmed.isPlanned(s.stacks)
 	var lost []*plan.Item
 	for _, it := range s.itemsWhere((*plan.Item).CanRun) {
-		before := find(it.ID, it.Gen)
-		keepsRenameTick := old.byRename[before] && old.ticked[before] && sameChange(before, it)
+		before := cmp.Or(find(it.ID, it.Gen), find(it.ID, 0))
+		keepsRenameTick := old.byRename[before] && old.ticked[before] && before.Gen == it.Gen && sameChange(before, it)
 		switch {
 		case keepsRenameTick, isRenamed && s.confirmed.covers(s.outline.Entry(it)):
 			s.ticked[it] = true
 			s.byRename[it] = true
 			delete(s.declined, it)
-		case before == nil, before.Action == action.Blocked, before.Action == action.Noop && edited: // it is new to the user, and starts like any row
-		case (moved || s.wasSwitched(it)) && !sameChange(before, it): // the user has asked for this other change
-		case !sameChange(before, it):
+		case before == nil, before.Action == action.Blocked: // The change is new to the user.
+		case old.declined[before] && s.startsTicked(it):
+			s.ticked[it] = false
+			s.declined[it] = true
+		case old.was[before] != "" && !old.ticked[before]: // The user has not accepted the overwrite yet.
+			s.ticked[it] = false
+			s.was[it] = old.was[before]
+		case s.wasChangedMeanwhile(old, before, it):
 			s.ticked[it] = false
 			lost = append(lost, it)
 			s.was[it] = "unchanged"
@@ -216,8 +222,6 @@ func (s *stackPlan) carryTicks(old *review, moved bool) {
 			}
 		case old.ticked[before] && !s.startsTicked(it):
 			lost = append(lost, it)
-		default:
-			s.ticked[it] = old.ticked[before]
 		}
 	}
 	s.arrange()
@@ -227,6 +231,31 @@ func (s *stackPlan) carryTicks(old *review, moved bool) {
 		s.goTo(lost[0])
 		s.tell("Planned again. Needs a new tick: " + s.someOf(lost) + ".")
 	}
+}
+
+// wasChangedMeanwhile reports whether an item differs from its predecessor in the old plan, and its resource was
+// deployed or changed in AWS between the two plans.
+func (s *stackPlan) wasChangedMeanwhile(old *review, before, it *plan.Item) bool {
+	if sameChange(before, it) {
+		return false
+	}
+	was, now := old.recordOf(it), s.recordOf(it)
+	wasWritten := old.isStale(it) || was.Gen != now.Gen || was.Rev != now.Rev
+	return wasWritten || (undoesNewDrift(before, it) && !s.wasSwitched(it))
+}
+
+// undoesNewDrift reports whether an item undoes an outside change that its predecessor did not show.
+func undoesNewDrift(before, it *plan.Item) bool {
+	if it.RecreatesDeleted() {
+		return !before.RecreatesDeleted()
+	}
+	shown := describe.Changes(before)
+	return slices.ContainsFunc(describe.Changes(it), func(c describe.Change) bool {
+		wasShown := slices.ContainsFunc(shown, func(old describe.Change) bool {
+			return old.Label == c.Label && value.Digest(old.Field.Observed) == value.Digest(c.Field.Observed)
+		})
+		return c.Drift && !wasShown
+	})
 }
 
 // sameChange reports whether the items of two plans do the same to the same object. Each plan generates its own name for a new one.

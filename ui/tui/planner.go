@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -28,6 +29,7 @@ func (m *model) openPlan(id record.StackID, goal string, first planner) *planScr
 // openPlanAfter is openPlan for plans that continue an interrupted run, which may be nil.
 func (m *model) openPlanAfter(interrupted *record.Execution, id record.StackID, goal string, first planner) *planScreen {
 	s := &planScreen{view: m.newView(id), planner: first, goal: goal, interrupted: interrupted}
+	s.plansFiles = goal == planAgain || goal == planTheRest
 	m.open(s)
 	s.refresh()
 	return s
@@ -53,7 +55,7 @@ func (m *model) openChange(id record.StackID, find func(context.Context, record.
 	})
 }
 
-// openSavedPlan shows the stack's last plan, or makes one if there is none.
+// openSavedPlan shows the stack's last plan, or makes one if there is none or it has run.
 func (m *model) openSavedPlan(id record.StackID) {
 	m.openChange(id, func(ctx context.Context, id record.StackID) (*prepare.Change, error) {
 		p, err := m.app.StackInfo.LastPlan(ctx, id)
@@ -63,11 +65,22 @@ func (m *model) openSavedPlan(id record.StackID) {
 		if p == nil {
 			return m.app.Planner.PlanStack(ctx, id)
 		}
+		run, err := m.app.StackInfo.RunOf(ctx, p)
+		if err != nil {
+			return nil, err
+		}
+		if run != nil {
+			return m.app.Planner.PlanStack(ctx, id)
+		}
 		return m.app.Planner.ChangeAsSaved(ctx, p), nil
 	})
 }
 
-func (m *model) openStackPlan(id record.StackID) { m.openChange(id, m.app.Planner.PlanStack) }
+// openStackPlan plans one stack, over the list of stacks.
+func (m *model) openStackPlan(id record.StackID) {
+	m.goHome()
+	m.openChange(id, m.app.Planner.PlanStack)
+}
 
 // openRest plans what the last run of a stack has left to do.
 func (m *model) openRest(id record.StackID) {
@@ -79,7 +92,7 @@ func (m *model) openRest(id record.StackID) {
 // compareCommits returns the warning for plans that deploy another commit than the interrupted deploy did, or "".
 func (s *planScreen) compareCommits(ctx context.Context, p *plan.Plan) string {
 	followsDeploy := s.interrupted != nil && s.interrupted.Verb == record.VerbDeploy
-	if !followsDeploy || p.Verb != plan.VerbDeploy || p.Basis.AsOf != "" {
+	if !followsDeploy || !p.DeploysFiles() {
 		return ""
 	}
 	commit, dirty := project.Commit(ctx, p.Template.Path)
@@ -90,7 +103,28 @@ func (m *model) openDestroy(id record.StackID) {
 	m.openNamed(id, command.Invocation{Verb: command.Destroy, Targets: []string{id.String()}})
 }
 
-func (s *planScreen) refresh() { s.replan(s.planner) }
+func (s *planScreen) refresh() {
+	s.withdrawIfEdited()
+	s.replan(s.planner)
+}
+
+// isEdited reports whether the user has saved a template or another source since the plans on the screen were made.
+func (s *planScreen) isEdited() bool {
+	return slices.ContainsFunc(s.stacks, func(st *stackPlan) bool { return st.since.Edited }) || s.savedSincePlan() != ""
+}
+
+// withdrawIfEdited takes outdated plans off the screen, so that an error in the edit gets the whole pane, and D cannot
+// deploy the earlier values. The next plans still carry their ticks.
+func (s *planScreen) withdrawIfEdited() {
+	if !s.isEdited() {
+		return
+	}
+	s.withdrawn = s.stacks
+	s.stacks = nil
+	s.planSet = nil
+	s.command = ""
+	s.list.Set(nil)
+}
 
 // replanWith plans again with a choice that the user has made. All stacks follow, since they may import from the one that it is about.
 func (s *planScreen) replanWith(chosen command.Once) {
@@ -114,8 +148,9 @@ type reviewed struct {
 func (s *planScreen) replan(makePlans planner) {
 	saved := s.saved
 	isFirst := s.planSet == nil
-	load(&s.view, "planning", func(ctx context.Context) (reviewed, error) {
-		r, err := makePlans(ctx)
+	sources := s.newSourceWatch()
+	attempt(&s.view, "planning", func(ctx context.Context) (reviewed, error) {
+		r, err := sources.record(ctx, makePlans)
 		if text, ok := prepare.TransformQuestion(err); ok {
 			return reviewed{}, consentError{text}
 		}
@@ -140,12 +175,17 @@ func (s *planScreen) replan(makePlans planner) {
 			plans.reviews = append(plans.reviews, own)
 		}
 		return plans, nil
-	}, func(plans reviewed) {
-		if plans.locked != nil {
+	}, func(plans reviewed, err error) {
+		switch {
+		case err != nil:
+			sources.stop(nil)
+		case plans.locked != nil:
+			sources.stop(nil)
 			s.home.take(plans.statuses)
 			s.unlockFirst(plans.locked)
-		} else {
+		default:
 			s.show(plans)
+			s.keepWatching(sources)
 		}
 	})
 }
@@ -173,9 +213,14 @@ func (s *planScreen) unlockAndReplan(st *stack) {
 // show puts new plans on the screen. A stack that was planned before keeps the ticks that still hold.
 func (s *planScreen) show(plans reviewed) {
 	s.uncover()
-	old := s.stacks
+	old := lists.Or(s.stacks, s.withdrawn)
+	s.withdrawn = nil
 	r := plans.planSet
 	s.planSet = r
+	s.plansFiles = r.DeploysFiles()
+	if s.plansFiles {
+		s.latest = r
+	}
 	s.planner = func(ctx context.Context) (*prepare.PlanSet, error) {
 		return s.app.Planner.Replan(ctx, r, command.Once{})
 	}
@@ -197,26 +242,18 @@ func (s *planScreen) show(plans reviewed) {
 	if len(old) == 0 && s.list.Current().Tall { // A warning says all in its row, but an edit needs the detail pane.
 		s.list.Seek(1, func(r *widget.Row) bool { return !r.Tall })
 	}
-	moved := !slices.Equal(movesOf(old), movesOf(s.stacks))
 	for _, st := range s.stacks {
 		switch i := slices.IndexFunc(old, func(o *stackPlan) bool { return o.stack == st.stack }); {
 		case i < 0:
 		case s.letGo.rewritten == r:
 			st.carryTicksOverLetGo(old[i].review)
 		default:
-			st.carryTicks(old[i].review, moved)
+			st.carryTicks(old[i].review)
 		}
 	}
 	s.confirmed = renameAnswer{}
 	s.followSwitch()
 	s.home.refresh()
-}
-
-func movesOf(stacks []*stackPlan) (values []string) {
-	for _, st := range stacks {
-		values = append(values, st.plan.MoveValues()...)
-	}
-	return values
 }
 
 func (s *planScreen) askParameter(missing prepare.ParameterError) {

@@ -92,6 +92,9 @@ func (q *question) keys() widget.Keys {
 			keys = append(keys, widget.Key{Names: name, Do: q.forward(name)})
 		}
 	}
+	if below, isPlan := q.below.(*planScreen); isPlan && below.plansFiles {
+		keys = append(keys, widget.Key{Names: "P", Help: "plan again", Do: q.forward("P")})
+	}
 	return append(keys,
 		widget.Key{Names: "enter esc q n N", Word: "go back", Help: "no, go back", Do: q.back}.InFooterIf(q.refusal() != ""),
 		q.foldKey(""),

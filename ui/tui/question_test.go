@@ -78,6 +78,8 @@ func TestARefusedKeySaysWhy(t *testing.T) {
 		w.small()
 		u := w.open("shop.yaml").press("U").refused("D").sees("Nothing is ticked")
 		u.on("MailLogs").press("space").refused("enter").sees("does not match")
-		u.press("esc").on("PayLogs").press("space D Y").finish().press("esc p").refused("D").sees("has already run")
+		u.press("esc").on("PayLogs").press("space")
+		w.open("").press("p D Y").finish()
+		u.wait(time.Second).refused("D").sees("has already run")
 	})
 }

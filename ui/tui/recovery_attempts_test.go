@@ -40,7 +40,7 @@ func TestScreensOfAReleaseOfSeveralAttempts(t *testing.T) {
 		w.attempt(wholeApp(command.Deploy))
 		w.writeClinic(30, 1024, "fixed")
 		w.attempt(wholeApp(command.Deploy))
-		u := w.open("").press("R").sees("Attempt 3.", liveJobLogs, "MemorySize 256 1024 1024").picture("recovery-attempts")
+		u := w.open("").press("R").sees("The list includes earlier attempts", liveJobLogs, "MemorySize 256 1024 1024").picture("recovery-attempts")
 		u.on("JobLogs").press("x").sees("timeline", "JobLogs")
 
 		w.open("").on("data").press("Z").sees("Roll back", "30 → 7", "1024 → 256")
@@ -88,7 +88,7 @@ func TestAnUnlockBetweenTwoAttemptsDoesNotSplitTheRelease(t *testing.T) {
 		w.fault(awssim.Denied, "CreateApi", -1)
 		w.attempt(deployShop)
 		u := w.open("").size(120, 35).press("enter")
-		u.sees("Attempt 2.", "✓ ~ PayLogs retention 7 → 30", "✓ + PayRole role created")
+		u.sees("The list includes earlier attempts", "✓ ~ PayLogs retention 7 → 30", "✓ + PayRole role created")
 		u.press("Z").sees("Roll back", "30 → 7", "PayRole").seesNo("also undoes")
 	})
 }
@@ -187,7 +187,7 @@ func TestSuccessiveImagesShareOneRow(t *testing.T) {
 			w.deploy("shop.yaml", service(image)...)
 			w.deploy("shop.yaml", service(image)...)
 		}
-		u := w.open("").press("enter").sees("Attempt 4. The list includes "+commits[0]+" by ops.", "none finished, 1 failed ─")
+		u := w.open("").press("enter").sees("The list includes earlier attempts and "+commits[0]+" by ops.", "none finished, 1 failed ─")
 		u.sees("✗ +- Task image web:1 → web:3")
 		u.size(120, 35).press("Z").sees("also undoes")
 	})
@@ -259,7 +259,7 @@ func TestAnAttemptWhosePlanIsPrunedKeepsItsRows(t *testing.T) {
 		for range 22 {
 			w.failAfter(logs("Subject", 30))
 		}
-		w.open("").press("enter").sees("Attempt 22.", "Some values are missing", "✓ ~ Subject log group updated")
+		w.open("").press("enter").sees("The list includes earlier attempts", "Some values are missing", "✓ ~ Subject log group updated")
 	})
 }
 

@@ -154,7 +154,7 @@ func TestAValueThatMayBeLateIsReadOnceMore(t *testing.T) {
 		w.write("shop.yaml", role("Pay", "Description: new"))
 		w.cloud.AddFault(awssim.Fault{Operation: "UpdateRole", Kind: awssim.ExecutedLate, Delay: 10 * time.Second, Times: -1})
 		w.kill("shop.yaml")
-		u := w.open("").press("enter").sees("may be late").picture("recovery-late-read")
+		u := w.open("").press("enter").sees("AWS may lag").picture("recovery-late-read")
 		u.wait(3*time.Minute).sees("RESULT UNKNOWN", "Description old new new")
 		reads := len(w.cloud.Log())
 		u.wait(3 * time.Minute)

@@ -66,10 +66,10 @@ func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
 	testtool.Concurrent(t)
 	inShortWorld(t, func(w *world) {
 		w.killRelease(updateFunction)
-		u := w.open("").picture("stacks-interrupted").sees("1 needs you", "is partly live", "not started", "+ 2d ci")
+		u := w.open("").picture("stacks-interrupted").sees("1 needs you", "is partly live", "not started", " mixed ci")
 		u.press("enter").picture("recovery-release", tiny, wide)
 		u.sees("deploy died 4m ago", "2 edits live, 1 unknown, 1 edit and 1 stack not started", "checked just now",
-			"RESULT UNKNOWN >? ~ api CheckoutFn", "AWS shows 1 of 1", "web the whole stack", "LIVE ✓ ~ data BackupRole",
+			"RESULT UNKNOWN >? ~ api CheckoutFn", "AWS shows the new value", "web the whole stack", "LIVE ✓ ~ data BackupRole",
 			updateFunction+" sent", "function version is still 1", "P continue…")
 		u.press("P").asked(true).sent().press("Y").finish().sees("Plan: ", "SiteRole").seesNo("BackupRole", "This folder has")
 		u.on("CheckoutFn").sees("The function itself needs no change").seesNo("Nothing needs to be sent")
@@ -130,7 +130,7 @@ func TestEqualEditsAreListedByHowFarTheyGot(t *testing.T) {
 		w.fault(awssim.Denied, retention, -1)
 		w.deploy("shop.yaml", inTurn(60)...)
 		u.wait(3*time.Second).sees("DONE ✓ ~ A", "A later run").seesNo("LIVE")
-		w.open("").sees("1 needs you").press("enter").sees("FAILED >✗ ~ A", "Attempt 2.").press("G").sees("✓ ~ A retention 7 → 30")
+		w.open("").sees("1 needs you").press("enter").sees("FAILED >✗ ~ A", "The list includes earlier attempts").press("G").sees("✓ ~ A retention 7 → 30")
 	})
 }
 
@@ -197,7 +197,7 @@ func (w *world) killRollback() *record.Execution {
 func TestAKilledRollbackIsNotLive(t *testing.T) {
 	inWorld(t, func(w *world) {
 		bad := w.killRollback()
-		u := w.open("").sees("1 needs you", "web "+describe.Commit(bad).Row+"+", "ci 2 rollback not started")
+		u := w.open("").sees("1 needs you", "web "+describe.Commit(bad).Row+" mixed", "ci 2 rollback not started")
 		u.on("data").press("enter").sees("rollback died", "P continue the rollback…").press("P Y").finish()
 		u.on("AuditLogs").press("space").enters("/shop/audit").press("D Y").finish()
 		u.press("esc").sees("Stacks").seesNo("needs you", "not started", describe.Commit(bad).Row)

@@ -69,6 +69,9 @@ func (s *recoveryScreen) sequelKeys() (rest, back widget.Key) {
 		off = s.whyNotNow()
 		afterCleanUp = "Press D to recover, and then o to continue the clean-up."
 		rest.Names = "P"
+		if s.restWord() == planThisFolder && s.hasUncertainCreate() { // D then says "only recover".
+			rest.Word = "recover and plan…"
+		}
 		rest.Help = "recover, then plan the rest"
 		back.Help = "unlock, then roll back"
 	}
@@ -91,6 +94,8 @@ func (s *recoveryScreen) deploysCheckout() bool {
 	return s.release != nil && s.restVerb() == record.VerbDeploy && s.release.Run.Basis.AsOf == ""
 }
 
+const planThisFolder = "plan this folder"
+
 // restWord names P. It promises to continue a deploy only if the checkout is known to have the same source.
 func (s *recoveryScreen) restWord() string {
 	switch verb := s.restVerb(); {
@@ -99,7 +104,7 @@ func (s *recoveryScreen) restWord() string {
 	case verb != record.VerbDeploy:
 		return "continue the " + verb
 	case s.series == nil && s.deploysCheckout() && !s.release.IsCheckedOut():
-		return "plan this folder"
+		return planThisFolder
 	}
 	return "continue"
 }

@@ -134,7 +134,7 @@ func (s *recoveryScreen) frame() widget.Frame {
 		}
 	}
 	if s.release != nil && !s.checkedAt.IsZero() { // The other rows come from the store.
-		f.Status = dim(widget.Failed + " and ? rows checked " + s.ago(s.checkedAt))
+		f.Status = dim("unfinished rows checked " + s.ago(s.checkedAt))
 	}
 	if s.stopCheck != nil {
 		f.Status = dim("reading AWS…")

@@ -72,7 +72,7 @@ func TestTheHistoryOfAnAppListsReleasesAndRollsOneBack(t *testing.T) {
 		w.deployWithYes()
 		time.Sleep(time.Hour)
 		u := w.open("").press("h").sees("deployed: ~ dataRole, ~ apiRole").picture("app-history")
-		u.press("Z").sees("Roll back to e-", "(2h ago)", "2 stacks").press("D Y").finish()
+		u.press("Z").sees("Roll back to the deploy of", "2 stacks").press("D Y").finish()
 		u.sees("rolled back").seesNo("in part")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")

@@ -29,11 +29,13 @@ type review struct {
 	due     []time.Time               // when waits end
 	outside int                       // settings made by others
 
+	neverLive map[record.Ref]bool // see stackinfo.Reader.CreatedByFailedDeploys
+
 	ticked     map[*plan.Item]bool
 	declined   map[*plan.Item]bool   // ticked at first, and unticked by the user; only these are saved
 	chosen     map[*plan.Item]bool   // ticked by hand while it was held back, which splits it from the rest of its change
 	mayReplace map[*plan.Item]bool   // allowed in case it turns out to be needed
-	was        map[*plan.Item]string // what a row said before r changed it
+	was        map[*plan.Item]string // what a row said before somebody else changed its resource
 	byRename   map[*plan.Item]bool   // ticked by the answer that confirmed a rename
 	selection  plan.Selection        // what D would send, and what waits
 	holdsUp    string                // the resource for whose approval later stacks wait, or ""
@@ -66,15 +68,20 @@ func readReview(ctx context.Context, a *app.App, c *prepare.Change, outline *des
 	if err := cmp.Or(ticksErr, sinceErr, stateErr, runErr); err != nil {
 		return nil, err
 	}
-	r := newReview(c, outline, unticked, state.Records)
+	neverLive, err := a.StackInfo.CreatedByFailedDeploys(ctx, c.Plan, state.Records)
+	if err != nil {
+		return nil, err
+	}
+	r := newReview(c, outline, state.Records)
+	r.neverLive = neverLive
+	r.tickDefaults(unticked)
 	r.setSince(since)
 	r.completesEarlier = completes
-	var err error
 	r.onlyOutputs, err = a.StackInfo.OutputsDiffer(ctx, c.Plan)
 	return r, err
 }
 
-func newReview(c *prepare.Change, outline *describe.Stack, unticked []string, records []record.Record) *review {
+func newReview(c *prepare.Change, outline *describe.Stack, records []record.Record) *review {
 	p := outline.Plan
 	r := &review{
 		change:  c,
@@ -102,14 +109,8 @@ func newReview(c *prepare.Change, outline *describe.Stack, unticked []string, re
 			r.records[records[i].ID] = &records[i]
 		}
 	}
-	slices.Sort(unticked)
 	for i := range p.Items {
 		it := &p.Items[i]
-		_, leftOut := slices.BinarySearch(unticked, it.ID)
-		r.ticked[it] = r.startsTicked(it) && !leftOut
-		if r.startsTicked(it) && leftOut {
-			r.declined[it] = true
-		}
 		for _, id := range it.DependsOn {
 			if id != it.ID {
 				r.users[id] = append(r.users[id], it.ID)
@@ -120,6 +121,18 @@ func newReview(c *prepare.Change, outline *describe.Stack, unticked []string, re
 		}
 	}
 	return r
+}
+
+// tickDefaults ticks the items that start ticked, except for the IDs that the user has unticked in an earlier plan.
+func (r *review) tickDefaults(unticked []string) {
+	slices.Sort(unticked)
+	for _, it := range r.itemsWhere(r.startsTicked) {
+		_, leftOut := slices.BinarySearch(unticked, it.ID)
+		r.ticked[it] = !leftOut
+		if leftOut {
+			r.declined[it] = true
+		}
+	}
 }
 
 func (r *review) setSince(since stackinfo.Since) {

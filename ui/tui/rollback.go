@@ -8,7 +8,9 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
@@ -69,12 +71,22 @@ func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, sta
 	return rollBack.InFooterIf(!needsUnlock) // After a kill, R and o need the room.
 }
 
-// rollbackTarget names what a rollback returns to, such as " to 1a2b3c4d (2h ago)". It uses the run's ID if the commit is not known.
-// It is "" if the plan returns to no deploy.
+// removesFailedCreate reports whether a rollback deletes a resource that never went live, and loses neither data nor an
+// address with it. Such a delete starts ticked, because the rollback would otherwise leave an orphan.
+func (r *review) removesFailedCreate(it *plan.Item) bool {
+	losesNothing := it.Action == action.Delete && plainDelete(it) && it.Loss == ""
+	return r.neverLive[it.Ref()] && losesNothing && !it.MayHaveMoved
+}
+
+// rollbackTarget names what a rollback returns to: " to 1a2b3c4d (2h ago)", or " to the deploy of 04:49" if the commit
+// is not known. It is "" if the plan returns to no deploy.
 func (s *planScreen) rollbackTarget() string {
 	target := s.planSet.RollbackTarget()
 	if target == nil {
 		return ""
 	}
-	return " to " + cmp.Or(describe.Commit(target).Row, target.ID) + " (" + s.ago(target.Began) + ")"
+	if commit := describe.Commit(target).Row; commit != "" {
+		return " to " + commit + " (" + s.ago(target.Began) + ")"
+	}
+	return " to the deploy of " + s.dayAndTime(target.Began, "15:04")
 }

@@ -288,7 +288,11 @@ func (r *runScreen) keys() widget.Keys {
 		OffIf(!r.anyLive(), "The run has ended.").
 		OffIf(r.control == nil, "You are only watching.")
 	open := widget.Key{Names: "enter", Word: "open", Help: "changes and calls of the row", Do: r.enter}
-	return slices.Concat(r.filmKeys(), next, widget.Keys{stop}, r.failureKeys(), r.viewKeys(), widget.Keys{open})
+	invitesEdit := r.series != nil && r.verb != record.VerbDestroy
+	own := slices.Concat(r.filmKeys(), next, widget.Keys{r.planKey(r).InFooterIf(invitesEdit)})
+	alias, _ := own.Find("P")
+	own = append(own, widget.Key{Names: "p r", Off: alias.Off, Do: alias.Do})
+	return slices.Concat(own, widget.Keys{stop}, r.failureKeys(), r.viewKeys(), widget.Keys{open})
 }
 
 // failureKeys work on the row of a failure.

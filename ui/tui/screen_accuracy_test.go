@@ -222,7 +222,7 @@ func TestATickThatTheProgramHasRemovedIsNotRemembered(t *testing.T) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		w.write("shop.yaml", logs("PayLogs", 14))
 		u := w.open("shop.yaml")
-		w.write("shop.yaml", logs("PayLogs", 30))
+		w.retention("/shop/pay", 5)
 		u.press("r").sees("0 of 1 ticked")
 		w.open("shop.yaml").sees("1 of 1 ticked")
 	})

@@ -22,6 +22,7 @@ type stack struct {
 	stackinfo.Status
 	word    string // names it in a command
 	planned repair.Counts
+	edit    string // says what the user has saved since the stack's last plan, or is ""
 }
 
 // state sorts stacks by what they need.
@@ -116,6 +117,13 @@ func (s *stack) cause() string {
 // keepsFailedRelease reports whether the stack still has a release that has failed and was rolled back in another stack.
 func (s *stack) keepsFailedRelease() bool {
 	return s.Interrupted != nil && s.Interrupted.Verb == record.VerbDeploy && s.KeepsUndoneRelease()
+}
+
+// showsEdit reports whether the stack's row is about an edit. Unfinished work matters more than an edit.
+func (s *stack) showsEdit() bool {
+	isUnfinished := s.needsUser() || s.NotReached || s.HalfImported || s.Exporting
+	isQuiet := s.state() == deployed || (s.state() == planned && !isUnfinished)
+	return s.edit != "" && isQuiet
 }
 
 // howLive continues a sentence about the deploy that was cut off. Another machine's progress is only in the journal.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"os/exec"
 	"slices"
 	"time"
@@ -34,13 +35,14 @@ type stacksScreen struct {
 	extrasOf  string // the revision that extras were read at
 	byAge     bool
 
-	stackPoll, extraPoll poller
+	stackPoll, extraPoll, editPoll poller
 }
 
 // stackExtra takes longer to read, so the first picture does not wait for it.
 type stackExtra struct {
 	counts  repair.Counts
 	history stackinfo.History
+	edited  bool // the template differs from that of the last plan
 }
 
 func (m *model) openStacks(o Options) {
@@ -126,6 +128,32 @@ func (s *stacksScreen) tick() {
 			s.readExtras(now.stacks, now.revision)
 		}
 	})
+	if len(s.screens) == 1 {
+		s.findEdits()
+	}
+}
+
+// findEdits compares each stack's template with that of its last plan again. It does not read the store.
+func (s *stacksScreen) findEdits() {
+	known := maps.Clone(s.extras)
+	poll(&s.view, &s.editPoll, func(context.Context) (changed []record.StackID, _ error) {
+		for id, extra := range known {
+			if extra.counts.Template.IsEdited() != extra.edited {
+				changed = append(changed, id)
+			}
+		}
+		return changed, nil
+	}, func(changed []record.StackID, _ error) {
+		for _, id := range changed {
+			if extra := s.extras[id]; extra.counts.Template == known[id].counts.Template { // Otherwise there is a newer plan.
+				extra.edited = !known[id].edited
+				s.extras[id] = extra
+			}
+		}
+		if len(changed) > 0 {
+			s.arrange()
+		}
+	})
 }
 
 func (s *stacksScreen) take(list []stackinfo.Status) {
@@ -156,7 +184,7 @@ func (s *stacksScreen) readExtras(list []stackinfo.Status, revision string) {
 		for i := range list {
 			counts, countErr := s.app.Repair.Counts(ctx, list[i].ID)
 			history, historyErr := s.app.StackInfo.History(ctx, list[i].ID)
-			extras[list[i].ID] = stackExtra{counts, history}
+			extras[list[i].ID] = stackExtra{counts, history, counts.Template.IsEdited()}
 			failure = cmp.Or(failure, countErr, historyErr)
 		}
 		return extras, failure
@@ -198,6 +226,9 @@ func (s *stacksScreen) keys() widget.Keys {
 	own := s.stackKeys(s.subject())
 	if a := current[*appRow](&s.view); a != nil {
 		own = s.appKeys(a)
+	}
+	if current[project.Template](&s.view).Path != "" {
+		own = append(widget.Keys{{Names: "P p", Word: "plan", Help: "plan this template", Do: s.enter}}, own...)
 	}
 	return slices.Concat(widget.Keys{{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter}}, own, widget.Keys{
 		s.switchKey("v", "", "sort by name or age", &s.byAge),
@@ -250,6 +281,8 @@ func (s *stacksScreen) enterStack(st *stack) {
 		s.zoom()
 	case state == uncertain, state == elsewhere, st.releaseStoppedHere(), st.NotReached, st.keepsFailedRelease():
 		s.openRecovery(st.ID, "")
+	case st.showsEdit():
+		s.openStackPlan(st.ID)
 	case st.lastRunFailed():
 		s.openPast(st.Last, asTimeline)
 	case state == planned && (st.plannedLast() || st.Last == nil):

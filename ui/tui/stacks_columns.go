@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"reclaim/engine/support/lists"
@@ -10,34 +11,41 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// liveTitles are the titles of the columns that say what is live in a stack.
-var liveTitles = []string{"LIVE", "AGE", "BY", "RESOURCES"}
-
-// liveColumns returns the line of titles, and a line of cells for each stack.
+// liveColumns returns the line of titles, and a line of cells for each stack. The column of commits is left out unless
+// some stack has a commit.
 func (s *stacksScreen) liveColumns() (titles string, stacks []string) {
-	table := append([][]string{liveTitles}, lists.Map(s.stacks, s.liveCells)...)
-	widths := make([]int, len(liveTitles))
+	table := append([][]string{{"COMMIT", "DEPLOYED", "BY", "RESOURCES"}}, lists.Map(s.stacks, s.liveCells)...)
+	if !slices.ContainsFunc(table[1:], func(cells []string) bool { return cells[0] != emptyCell }) {
+		table = lists.Map(table, func(cells []string) []string { return cells[1:] })
+	}
+	widths := make([]int, len(table[0]))
 	for _, cells := range table {
 		for i, cell := range cells {
 			widths[i] = max(widths[i], widget.Width(cell))
 		}
 	}
-	lines := lists.Map(table, func(cells []string) string {
-		return fmt.Sprintf("%-*s  %-*s  %-*s  %*s", widths[0], cells[0], widths[1], cells[1], widths[2], cells[2], widths[3], cells[3])
+	lines := lists.Map(table, func(cells []string) (line string) {
+		last := len(cells) - 1
+		for i, cell := range cells[:last] {
+			line += fmt.Sprintf("%-*s  ", widths[i], cell)
+		}
+		return line + fmt.Sprintf("%*s", widths[last], cells[last])
 	})
 	return lines[0], lines[1:]
 }
+
+const emptyCell = "-"
 
 func (s *stacksScreen) liveCells(st *stack) []string {
 	const longestUser = 10
 	resources := strconv.Itoa(st.Resources())
 	run := st.Live
 	if run == nil {
-		return []string{"-", "-", "-", resources}
+		return []string{emptyCell, emptyCell, emptyCell, resources}
 	}
-	live := cmp.Or(describe.Commit(run).Row, run.Basis.AsOf, run.ID)
+	deployed := s.ago(cmp.Or(run.Ended, run.Began))
 	if st.LiveIsMixed {
-		live += "+"
+		deployed = "mixed"
 	}
-	return []string{live, s.age(cmp.Or(run.Ended, run.Began)), widget.Cut(run.Owner.User, longestUser), resources}
+	return []string{cmp.Or(describe.Commit(run).Row, emptyCell), deployed, widget.Cut(run.Owner.User, longestUser), resources}
 }

@@ -26,9 +26,8 @@ func TestARollbackThatLeftAnUpdateIsMarkedAsUnfinished(t *testing.T) {
 	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 30), role("Pay", "Description: good"))
-		target := w.open("").m.home.stacks[0].Last.ID
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", "Description: bad"))
-		u := w.open("").seesNo(target).press("Z").on("PayRole").press("space D Y").finish().press("esc").sees(target + "+")
-		u.press("enter").on("PayRole").press("A D Y").finish().press("esc").sees(target + " ")
+		u := w.open("").seesNo("mixed").press("Z").on("PayRole").press("space D Y").finish().press("esc").sees("shop mixed")
+		u.press("enter").on("PayRole").press("A D Y").finish().press("esc").sees("= shop just now")
 	})
 }

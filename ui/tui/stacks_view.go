@@ -49,6 +49,7 @@ func (s *stacksScreen) arrange() {
 	}
 	for _, st := range s.stacks {
 		st.planned = s.extras[st.ID].counts
+		st.edit = s.editOf(st.ID)
 	}
 	listed, folded := splitDestroyed(s.stacks)
 	rank := func(st *stack) state {
@@ -74,6 +75,20 @@ func (s *stacksScreen) arrange() {
 		rows = append(rows, row)
 	}
 	s.list.Set(slices.Concat(rows, s.destroyedRows(folded, cells[len(listed):]), s.starters()))
+}
+
+const notPlannedYet = " edited, not planned yet"
+
+// editOf says what the user has saved since a stack's last plan, or is "". The save of an app's source is left to the
+// app's row, because only running the app tells which stacks the save affects.
+func (s *stacksScreen) editOf(id record.StackID) string {
+	switch saved := s.savedFor(id); {
+	case s.extras[id].edited:
+		return "template" + notPlannedYet
+	case saved != "" && !s.sources.plans.Selection.OfApp:
+		return saved + notPlannedYet
+	}
+	return ""
 }
 
 func (s *stacksScreen) compareInGroup(a, b *stack) int {
@@ -106,6 +121,10 @@ func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 	}
 	if st.needsUser() && st.state() == planned {
 		style = stateStyles[interrupted]
+	}
+	if st.showsEdit() {
+		style = stateStyles[planned]
+		text = st.edit
 	}
 	if st.word != st.ID.Name { // another stack has the same name
 		text = words.Join(": ", where(st.ID), text)
@@ -268,7 +287,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 		d.Lead.Say(theme.Plain, "Press enter to see what is left to delete, or P to plan a deploy instead.")
 	}
 	if st.LiveIsMixed {
-		d.Lead.Say(theme.Dim, "+ means that an unfinished run may have left parts of two releases live.")
+		d.Lead.Say(theme.Dim, "An unfinished run may have left parts of two releases live.")
 	}
 	d.Body.Labelled("template", s.shortPath(st.Template))
 	d.Body.Labelled("where", whereExactly(st.ID))

@@ -80,12 +80,12 @@ func TestValuesNeverFinishAKilledUpdate(t *testing.T) {
 		w.deploy("shop.yaml", role("Pay", "Description: old"))
 		w.write("shop.yaml", role("Pay", "Description: new"))
 		w.kill("shop.yaml", "UpdateRole")
-		step := w.compares(1, "unknown: AWS shows 1 of 1", "Description | old | new | new")
+		step := w.compares(1, "unknown: AWS shows the new value", "Description | old | new | new")
 		if comparisonCaveat(&step) == "" {
 			w.Error("matching values have no warning")
 		}
 		w.byHand("UpdateRole", map[string]any{"RoleName": "shop-pay", "Description": "edited"}, nil)
-		w.compares(1, "unknown: AWS shows 0 of 1", "Description | old | new | edited")
+		w.compares(1, "unknown: AWS shows no new value", "Description | old | new | edited")
 	})
 }
 
@@ -95,9 +95,9 @@ func TestAnOldValueMayBeLateOnlyWithinTheVisibilityDelay(t *testing.T) {
 		w.write("shop.yaml", logs("Audit", 30))
 		w.fault(awssim.NotExecutedUnanswered, retention, -1)
 		w.kill("shop.yaml")
-		step := w.compares(1, "unknown: AWS shows 0 of 1", "RetentionInDays | 7 | 30 | 7 (may be late)")
+		step := w.compares(1, "unknown: AWS shows no new value", "RetentionInDays | 7 | 30 | 7 (AWS may lag)")
 		time.Sleep(time.Until(step.RecheckAt))
-		step = w.compares(1, "unknown: AWS shows 0 of 1", "RetentionInDays | 7 | 30 | 7")
+		step = w.compares(1, "unknown: AWS shows no new value", "RetentionInDays | 7 | 30 | 7")
 		if !step.RecheckAt.IsZero() {
 			w.Error("the step asks for a second refresh")
 		}
@@ -163,7 +163,7 @@ func TestAComparisonFollowsTheItemsOfLists(t *testing.T) {
 			"SecurityGroupIngress | tcp 80 10.0.0.0/8 | (none) | (none)",
 			"SecurityGroupIngress | tcp 81 10.0.0.0/8 | (none) | (none)",
 			"Tags[newer] | (none) | c | c",
-			"Tags[old] | a | (none) | a (may be late)")
+			"Tags[old] | a | (none) | a (AWS may lag)")
 	})
 }
 
@@ -175,7 +175,7 @@ func TestAMapKeyInQuotesIsNoListItem(t *testing.T) {
 		w.deploy("shop.yaml", tagged("red"))
 		w.write("shop.yaml", tagged("blue"))
 		w.kill("shop.yaml", "TagResource")
-		w.compares(1, "unknown: AWS shows 1 of 1", "Tags[shop.team] | red | blue | blue")
+		w.compares(1, "unknown: AWS shows the new value", "Tags[shop.team] | red | blue | blue")
 	})
 }
 
@@ -184,7 +184,7 @@ func TestScreensOfAFailedUpdateOfAPolicy(t *testing.T) {
 		w.deploy("shop.yaml", role("Pay", policy(`"dynamodb:GetItem"`)))
 		w.deployDenied("PutRolePolicy", role("Pay", policy(`"dynamodb:Scan"`)))
 		u := w.open("").press("enter").picture("recovery-policy")
-		u.sees("AWS shows 0 of 1", "in AWS: as before", "dynamodb:GetItem", "dynamodb:Scan").seesNo(`"]`, "shows the rest")
+		u.sees("AWS shows no new value", "in AWS: as before", "dynamodb:GetItem", "dynamodb:Scan").seesNo(`"]`, "shows the rest")
 	})
 }
 
@@ -235,7 +235,7 @@ func TestNothingIsComparedWithAnotherResourceOrAfterALaterRun(t *testing.T) {
 		w.deployDenied(retention, logs("Audit", 30))
 		w.deployDenied(retention, logs("Audit", 60))
 		w.compares(1, "failed: ")
-		w.compares(2, "failed: AWS shows 0 of 1", "RetentionInDays | 7 | 60 | 7")
+		w.compares(2, "failed: AWS shows no new value", "RetentionInDays | 7 | 60 | 7")
 		w.byHand("DeleteLogGroup", named("/shop/audit"), nil)
 		w.compares(2, "failed: not found", "In AWS: not found")
 		w.byHand("CreateLogGroup", named("/shop/audit"), auditTeam)
@@ -249,7 +249,7 @@ func TestAnAcceptedUpdateIsReadOnce(t *testing.T) {
 		time.Sleep(time.Hour)
 		calls := len(w.cloud.Log())
 		steps := lists.Filter(w.stepsOfRun(w.as("ops"), 1), func(s repair.Step) bool { return s.State == repair.StepFailed })
-		if reads := w.countCalls(calls, "GetResource"); reads != 1 || describe.InAWS(&steps[0]) != "AWS shows 0 of 1" {
+		if reads := w.countCalls(calls, "GetResource"); reads != 1 || describe.InAWS(&steps[0]) != "AWS shows no new value" {
 			w.Errorf("after %d reads, the step is %+v", reads, steps[0])
 		}
 	})
@@ -266,7 +266,7 @@ func TestEachOfManyUnfinishedUpdatesIsReadOnce(t *testing.T) {
 		w.kill("shop.yaml")
 		calls := len(w.cloud.Log())
 		steps := w.stepsOfRun(w.as("ops"), 1)
-		compared := lists.Where(steps, func(s *repair.Step) bool { return describe.InAWS(s) == "AWS shows 1 of 1" })
+		compared := lists.Where(steps, func(s *repair.Step) bool { return describe.InAWS(s) == "AWS shows the new value" })
 		if reads := w.countCalls(calls, "GetRole"); reads != 16 || len(compared) != 16 {
 			w.Errorf("%d reads have compared %d of 16 steps", reads, len(compared))
 		}

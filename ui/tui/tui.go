@@ -147,10 +147,14 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		answers:   map[record.StackID][]*topic{},
 		exec:      tea.ExecProcess,
 		saved:     make(chan struct{}),
+
+		watchFiles: newFileWatcher,
 	}
 	if m.ascii {
 		m.spinner.Spinner = spinner.Line
 	}
+	a.Selector.Reading = m.noteSource
+	a.Selector.ReadingOnlyWarns = true
 	a.WatchApp = m.watchApp
 	a.WatchUploads = func(progress words.Message) { m.upload.Store(&progress) }
 	close(m.saved) // no ticks wait to be saved
@@ -163,7 +167,7 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		return m, nil
 	}
 	if o.InDemo {
-		m.guide = &demoGuide{}
+		m.guide = &demoGuide{isBeforeKill: o.Plan != nil}
 	}
 	m.openStacks(o)
 	if o.Plan != nil {
@@ -183,6 +187,7 @@ func (m *model) finish() {
 	for _, s := range m.screens {
 		s.base().cancel()
 	}
+	m.stopWatching()
 	<-m.saved
 	if m.result == nil {
 		m.stopRuns()

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing/synctest"
 	"time"
 
@@ -24,6 +25,7 @@ type user struct {
 	messages chan tea.Msg
 	before   int // requests in the cloud's log that are not this user's
 	quit     bool
+	watchers sync.Map  // has each watchedPath
 	program  *exec.Cmd // the last one that was given the terminal
 }
 
@@ -39,10 +41,12 @@ func (w *world) openWith(plan *command.Invocation) *user {
 	return w.start(Options{Plan: plan})
 }
 
-func (w *world) start(o Options) *user {
+func (w *world) start(o Options) *user { return w.startAs("dev", o) }
+
+func (w *world) startAs(name string, o Options) *user {
 	o.Theme = "dark"
 	o.Demo = func() *exec.Cmd { return exec.Command("true") }
-	m, err := newModel(w.Context(), w.as("dev"), o)
+	m, err := newModel(w.Context(), w.as(name), o)
 	w.must(err)
 	u := &user{world: w, m: m, messages: make(chan tea.Msg), before: len(w.cloud.Log())}
 	w.Cleanup(func() { m.result = nil; m.finish() })
@@ -50,6 +54,7 @@ func (w *world) start(o Options) *user {
 		u.program = program
 		return func() tea.Msg { return done(nil) }
 	}
+	m.watchFiles = u.watchFiles
 	u.run(m.Init())
 	return u.settle()
 }

@@ -133,6 +133,27 @@ func (pl *Planner) ReplanCommand(ctx context.Context, r *PlanSet, more command.O
 	return pl.Plan(ctx, s)
 }
 
+// DeploysFiles reports whether a plan set, which must have a plan, was made from the user's templates or app.
+func (r *PlanSet) DeploysFiles() bool {
+	isSaved := r.Selection.IsSaved() || r.Selection.Asked.SavedPlan != ""
+	return !isSaved && r.Planned()[0].Change.Plan.DeploysFiles()
+}
+
+// PlanAfresh plans the files of a plan set again, with the same stacks, context and parameters. Unlike Replan, it drops
+// the one-time flags, such as --move, because they belonged to a plan that has run or was abandoned.
+func (pl *Planner) PlanAfresh(ctx context.Context, r *PlanSet) (*PlanSet, error) {
+	inv := r.Selection.Asked
+	inv.Once = command.Once{}
+	if inv.Verb != "" {
+		return pl.Open(ctx, inv)
+	}
+	c, err := pl.PlanStack(ctx, r.Steps[0].PlannedStack()) // No command has named the template, so the store does.
+	if err != nil {
+		return nil, err
+	}
+	return Alone(c, inv), nil
+}
+
 // Alone wraps one change in a plan set. Only the approval and run flags of inv are used.
 func Alone(c *Change, inv command.Invocation) *PlanSet {
 	s := newSelection(inv, c.Plan.MadeAt)

@@ -19,9 +19,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// "reclaim watch" deploys whenever a source file changes. Planning reports each source to Selector.Reading just before
-// reading it. So the sources are known even if the template is invalid, and no edit is missed between the read and the
-// start of watching.
+// "reclaim watch" deploys whenever a source file changes, and the terminal UI warns that its plan is outdated. Planning
+// reports each source to Selector.Reading just before reading it. So the sources are known even if the template is
+// invalid, and no edit is missed between the read and the start of watching.
 
 // ErrNoSources means that "reclaim watch" has no source files to watch.
 var ErrNoSources = workspace.Sentinel(words.WatchNeedsSources)
@@ -33,6 +33,8 @@ type sourceReporter struct {
 	// Reading, if not nil, is called with each file or folder before a plan reads it. It may be called from any
 	// goroutine.
 	Reading func(filewatch.Source)
+	// ReadingOnlyWarns is set if no deploy depends on Reading. An invalid "watch" pattern then does not fail a plan.
+	ReadingOnlyWarns bool
 }
 
 // noteReading tells the watcher about a file or folder that a plan is about to read.
@@ -86,6 +88,9 @@ func (sr *sourceReporter) readsApp(dir string, settings *assembly.Settings, para
 	watched, err := settings.Watched(fileutil.Absolute(dir))
 	sr.Reading(filewatch.Source{Path: fileutil.Absolute(dir), Skip: watched.Skips})
 	sr.readsSettings(parameters)
+	if sr.ReadingOnlyWarns {
+		return nil
+	}
 	return err
 }
 

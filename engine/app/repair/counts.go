@@ -23,6 +23,8 @@ type Counts struct {
 	Missing   int       // resources in the plan that do not exist yet
 	Orphans   int       // not counting uncertain creates, and orphans that need no decision
 
+	Template stackinfo.PlannedTemplate // lets the list notice an edit without reading the store again
+
 	// These fields are set only if the plan is for a deploy and has not been applied.
 	Changes, Losses int
 	PlannedAt       time.Time
@@ -37,6 +39,8 @@ func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error)
 		records, _, recordErr := v.Records(id)
 		deployed, deployErr := rp.namedByDeploy(v, id, records)
 		orphans, orphanErr := rp.StoredOrphans(v, id, deployed)
+		template, templateErr := rp.stackInfo.PlannedTemplateIn(v, id, last, runs)
+		c.Template = template
 		if last != nil {
 			c.countPlan(last, deploys && stackinfo.RunOf(runs, last) == nil)
 		}
@@ -50,7 +54,7 @@ func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error)
 		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool {
 			return o.Kind == recovery.OrphanUnfinished || rp.NeedsNoDecision(Orphan{Orphan: o})
 		}))
-		return c, cmp.Or(planErr, runErr, recordErr, deployErr, orphanErr)
+		return c, cmp.Or(planErr, runErr, recordErr, deployErr, orphanErr, templateErr)
 	})
 }
 

@@ -28,7 +28,7 @@ type RecordChange struct {
 
 // ChangedSince returns what happened after a plan was made. It does not call AWS.
 func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error) {
-	since := Since{Edited: p.Verb == plan.VerbDeploy && p.Basis.AsOf == "" && si.CheckTemplateUnchanged(p) != nil}
+	since := Since{Edited: p.DeploysFiles() && si.CheckTemplateUnchanged(p) != nil}
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (Since, error) {
 		runs, err := workspace.RunsOf(v, p.Stack)
 		lock, lockErr := si.LockOf(v, p.Stack)

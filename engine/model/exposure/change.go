@@ -175,3 +175,6 @@ func comes(c *Change) bool { return !c.Removed }
 
 // mayDiffer reports whether a change with the same key can be about other access, because all secrets read alike.
 func (c Change) mayDiffer() bool { return strings.Contains(c.key(), secret) }
+
+// URLSignIn is the Setting of a change to the authentication of a function's URL. Plans store this text.
+const URLSignIn = "sign-in for the URL"

@@ -31,7 +31,7 @@ var public = map[string][]exposure.Rule{
 	"AWS::S3::AccessPoint":            {publicAccessBlock},
 	"AWS::S3::MultiRegionAccessPoint": {publicAccessBlock},
 
-	"AWS::Lambda::Url":                {signIn("sign-in for the URL", "AuthType")},
+	"AWS::Lambda::Url":                {signIn(exposure.URLSignIn, "AuthType")},
 	"AWS::ApiGateway::Method":         {authorisation("HttpMethod", isPreflight)},
 	"AWS::ApiGatewayV2::Route":        {authorisation("RouteKey", isPreflightOrMessage)},
 	"AWS::VpcLattice::Service":        {signIn("authorisation", "AuthType")},

@@ -8,12 +8,32 @@ import (
 	"time"
 )
 
-// Crash runs StageDemo with real processes. deploy returns the command that deploys a file in dir.
-func (s *Sandbox) Crash(ctx context.Context, dir string, deploy func(file string) *exec.Cmd) (story []string, err error) {
+// StageDemo runs the function StageDemo with real processes. deploy returns the command that deploys a file in dir.
+func (s *Sandbox) StageDemo(ctx context.Context, dir string, deploy func(file string) *exec.Cmd) (story []string, err error) {
 	return StageDemo(s.cloud, dir, func(file string, killWhen func() bool) error {
 		return runUntil(ctx, deploy(file), killWhen)
 	})
 }
+
+// Crash runs the deploy of the demo's next release, and kills it once both of its creates hang.
+func (s *Sandbox) Crash(ctx context.Context, deploy *exec.Cmd) error {
+	return runUntil(ctx, deploy, func() bool { return hangingCreates(s.cloud) == 2 })
+}
+
+// AwaitHang returns once a create of the demo's next release hangs.
+func (s *Sandbox) AwaitHang(ctx context.Context) error {
+	for hangingCreates(s.cloud) == 0 {
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(100 * time.Millisecond):
+		}
+	}
+	return nil
+}
+
+// EndHang runs the function EndHang.
+func (s *Sandbox) EndHang() { EndHang(s.cloud) }
 
 // runUntil runs a deploy to its end, or kills it as soon as killWhen reports true. killWhen may be nil.
 func runUntil(ctx context.Context, deploy *exec.Cmd, killWhen func() bool) error {

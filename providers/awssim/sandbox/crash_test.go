@@ -18,7 +18,7 @@ func TestADeployThatEndsEarlyIsAnError(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second)
 	defer cancel()
 	deploy := func(string) *exec.Cmd { return s.Command("false") }
-	if _, err := s.Crash(ctx, t.TempDir(), deploy); err == nil || ctx.Err() != nil {
+	if _, err := s.StageDemo(ctx, t.TempDir(), deploy); err == nil || ctx.Err() != nil {
 		t.Errorf("got %v; waited until the deadline: %v", err, ctx.Err())
 	}
 }

@@ -108,7 +108,7 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 
 			s := w.terminal(80, 24)
 			s.command("reclaim")
-			s.shows(">! reclaim.yaml", first+"+", second+" not started")
+			s.shows(">! reclaim.yaml", first+"  mixed", second+" not started")
 			s.key("Enter", state, offer, first+" → "+second, "1 edit live, 1 unknown, 1 edit and 1 stack not started",
 				"? ~  api   Role0", "· ~  api   Route", "web   the whole stack", "✓ ~  data  Schema")
 			s.confirmsAfter(c.key)

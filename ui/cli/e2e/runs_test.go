@@ -46,14 +46,14 @@ func TestAWatchedDeployThatIsKilledLeadsToItsRecovery(t *testing.T) {
 	s.restored(0)
 }
 
-func TestTheDemoStartsFromAnEmptyFolderAndTellsItsStory(t *testing.T) {
+func TestTheDemoStartsFromAnEmptyFolder(t *testing.T) {
 	testtool.Concurrent(t)
 	t.Parallel()
 	s := newWorld(t).terminal(80, 24)
 	s.command("reclaim")
 	s.shows("no stacks", "demo")
-	s.key("Enter", demoStory, "2 uncertain")
-	s.key("q", "no stacks")
+	s.key("Enter", "renamed to Baskets?", "demo 1/3")
+	s.key("C-c", "no stacks")
 	s.press("q")
 	s.restored(0)
 	if exists(s.w.path(".reclaim")) {

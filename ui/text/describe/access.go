@@ -69,7 +69,11 @@ func accessSummary(c exposure.Change) string {
 	if c.Kind == exposure.Statement {
 		what = denial(c) + actionsByKind(c.Actions)
 	}
-	if c.Kind == exposure.Setting && c.Old == "" && c.New == "none" {
+	startsWithout := c.Kind == exposure.Setting && c.Old == "" && c.New == "none"
+	if startsWithout && c.Setting == exposure.URLSignIn {
+		return publicURL
+	}
+	if startsWithout {
 		return "without " + c.Setting
 	}
 	if c.Kind == exposure.Setting || c.Deny {
@@ -138,9 +142,18 @@ func statementReach(c exposure.Change) string {
 		parts = append(parts, "on "+someOf(c.Resources, "EVERYTHING"))
 	}
 	if c.Condition != "" {
-		parts = append(parts, "under a condition")
+		parts = append(parts, cmp.Or(urlConditions[c.Condition], "under a condition"))
 	}
 	return strings.Join(parts, " ")
+}
+
+const publicURL = "public URL without sign-in"
+
+// urlConditions has the meaning of the two conditions that limit a function's permission to its URL. Calls through
+// the URL may still need a sign-in, so only the first condition proves that the URL is public.
+var urlConditions = map[string]string{
+	"FunctionUrlAuthType = NONE":   "through a " + publicURL,
+	"InvokedViaFunctionUrl = true": "through its URL",
 }
 
 // someOf lists a few patterns, or says all if one of them matches everything.

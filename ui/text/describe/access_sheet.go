@@ -18,7 +18,7 @@ const AccessCaveat = "These are the changes that Reclaim's rules detect. Conditi
 // AccessSheet is all that a review changes about access, for every form in which a plan is shown.
 type AccessSheet struct {
 	Sections []AccessSection // none is empty
-	Counts   string          // "5 wider, 1 narrower"
+	Counts   string          // "5 allow more, 1 allows less"
 	Opens    bool            // some line does
 }
 
@@ -90,7 +90,7 @@ func (r *Review) Access() AccessSheet {
 	var parts []string
 	for _, effect := range []exposure.Effect{exposure.Wider, exposure.Unclear, exposure.Narrower, notLive, exposure.Same} {
 		if counts[effect] > 0 {
-			parts = append(parts, fmt.Sprint(counts[effect], " ", effectWords[effect]))
+			parts = append(parts, countEffect(counts[effect], effect))
 		}
 	}
 	if len(opened) > 0 {
@@ -141,6 +141,16 @@ func joinLookalikes(lines []AccessLine) []AccessLine {
 var effectWords = map[exposure.Effect]string{
 	exposure.Wider: "wider", exposure.Narrower: "narrower", exposure.Unclear: "unclear", exposure.Same: "rewritten",
 	notLive: notLiveRow,
+}
+
+func countEffect(n int, effect exposure.Effect) string {
+	switch effect {
+	case exposure.Wider:
+		return words.Plural(n, "allows more", "allow more")
+	case exposure.Narrower:
+		return words.Plural(n, "allows less", "allow less")
+	}
+	return fmt.Sprint(n, " ", effectWords[effect])
 }
 
 // EffectWord says the line's sign in a word.

@@ -16,7 +16,7 @@ func TestLinesOfAccessThatLookAlikeAreOne(t *testing.T) {
 	p := &plan.Plan{Items: []plan.Item{permission("api", "GET"), permission("events", "daily"), permission("api", "POST")}}
 	sheet := NewReview(Alone(p)).Access()
 	lines := sheet.Sections[0].Lines
-	if len(lines) != 2 || sheet.Counts != "3 wider" {
+	if len(lines) != 2 || sheet.Counts != "3 allow more" {
 		t.Fatalf("%s: %+v", sheet.Counts, lines)
 	}
 	if want := []AccessDetail{{"if", "GET"}, {"if", "POST"}}; lines[0].Note != "(2 rules)" || !slices.Equal(lines[0].Details, want) {

@@ -155,7 +155,7 @@ func DeployedSummary(d *stackinfo.Deployed) string {
 	return strings.Join(parts, ", ")
 }
 
-// Unchecked counts the settings that a read of AWS could not compare: "1 blocked, 2 unverified". Row has only the
+// Unchecked counts the settings that a read of AWS could not compare: "1 field blocked, 2 unverified". Row has only the
 // first of those counts.
 func Unchecked(resources ...*stackinfo.Resource) Text {
 	var blocked, unverified int
@@ -171,7 +171,7 @@ func Unchecked(resources ...*stackinfo.Resource) Text {
 func uncheckedCounts(blocked, unverified int) Text {
 	var counts []string
 	if blocked > 0 {
-		counts = append(counts, fmt.Sprint(blocked, " blocked"))
+		counts = append(counts, words.Count(blocked, "field")+" blocked")
 	}
 	if unverified > 0 {
 		counts = append(counts, fmt.Sprint(unverified, " unverified"))

@@ -225,6 +225,8 @@ func (e *Entry) SaysWithNoun() string {
 func (e *Entry) SaysOnceDone() string {
 	says := e.SaysOnceApproved()
 	switch meant := e.Item().Intended(); {
+	case e.changesOnlyRecord():
+		return recordUpdated
 	case e.Kind == SameChange, e.Kind == OneEdit, e.hasNothingToDelete():
 	case meant == action.Delete:
 		says = e.Noun + " deleted" + e.afterDelete()
@@ -232,6 +234,13 @@ func (e *Entry) SaysOnceDone() string {
 		says = e.Noun + " replaced, " + e.Change
 	}
 	return e.inPastTense(strings.TrimPrefix(says, StillToDo))
+}
+
+const recordUpdated = "record updated"
+
+// changesOnlyRecord reports whether a row sends nothing to AWS, and only marks its resource as deployed.
+func (e *Entry) changesOnlyRecord() bool {
+	return e.Kind == OneResource && len(e.Followers) == 0 && e.Item().Why.Has(words.FinishesOnly)
 }
 
 // LosesDataInCleanUp reports whether the entry is a replacement whose data is lost only by a later delete of the old object.
@@ -310,7 +319,7 @@ func (e *Entry) Status(waitsFor func(*Entry) string) Text {
 		}
 		return Text{Row: row, Full: row + " for " + waiting[0].Stack.Names.Of(waitsFor(waiting[0]))}
 	case len(e.Causes) > 0:
-		return Text{Row: "follows", Full: "follows " + words.Some(e.Causes, 1)}
+		return Text{Row: "follows", Full: "changes with " + words.Some(e.Causes, 1)}
 	}
 	return Text{}
 }

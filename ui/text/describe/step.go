@@ -138,6 +138,8 @@ func StepsRow(e *Entry, steps []*repair.Step) string {
 		e = e.withoutConsequence()
 	}
 	switch isDone := own.State == repair.StepDone; {
+	case own.Action == repair.StepUpdate && isDone && e.changesOnlyRecord():
+		return recordUpdated
 	case own.Action == repair.StepUpdate && isDone:
 		return cmp.Or(words.Join(": ", e.lossRow(), e.settingsRow()), result)
 	case own.Action == repair.StepUpdate, isWholeReplacement:

@@ -52,7 +52,14 @@ func countRequested(fields []repair.StepField) string {
 	if !slices.ContainsFunc(fields, func(f repair.StepField) bool { return f.Shows.IsCompared() }) {
 		return "unverified"
 	}
-	return fmt.Sprintf("AWS shows %d of %d", len(lists.Filter(fields, showsRequested)), len(fields))
+	matching := len(lists.Filter(fields, showsRequested))
+	switch {
+	case len(fields) > 1:
+		return fmt.Sprintf("AWS shows %d of %d", matching, len(fields))
+	case matching == 1:
+		return "AWS shows the new value"
+	}
+	return "AWS shows no new value"
 }
 
 func showsRequested(f repair.StepField) bool { return f.Shows == repair.ShowsRequested }
@@ -80,7 +87,7 @@ func StepRead(s *repair.Step) string {
 }
 
 const (
-	mayBeLate  = " (may be late)"
+	mayBeLate  = " (AWS may lag)"
 	secretCell = "(secret)"
 	// shortCell is how many characters fit in each of four columns on a narrow screen.
 	shortCell = 18

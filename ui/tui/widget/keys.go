@@ -70,6 +70,12 @@ func (keys Keys) Find(name string) (Key, bool) {
 	return Key{}, false
 }
 
+// Has reports whether a key does something now.
+func (keys Keys) Has(name string) bool {
+	k, found := keys.Find(name)
+	return found && k.Off == ""
+}
+
 // Listed returns the rows that help shows.
 func (keys Keys) Listed() Keys {
 	return slices.DeleteFunc(keys.distinct(), func(k Key) bool { return k.Help == "" })

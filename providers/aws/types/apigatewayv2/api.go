@@ -21,6 +21,7 @@ func apiSchema() *resource.Schema {
 	return &resource.Schema{
 		Doc:      "An HTTP or WebSocket API of API Gateway. Names are not unique: a second create makes a second API.",
 		Identity: resource.Assigned,
+		Address:  "its URL",
 		Check:    checkAPI,
 		Key:      []string{"ApiId"},
 		Params:   apiParams(),

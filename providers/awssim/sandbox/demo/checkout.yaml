@@ -1,10 +1,9 @@
 Description: The checkout of a shop
 
 Resources:
-  Carts:
+  Baskets:
     Type: AWS::DynamoDB::Table
     Properties:
-      TableName: carts
       BillingMode: PAY_PER_REQUEST
       AttributeDefinitions: [{AttributeName: session, AttributeType: S}]
       KeySchema: [{AttributeName: session, KeyType: HASH}]
@@ -30,8 +29,8 @@ Resources:
       Role: !GetAtt ChargeRole.Arn
       Runtime: python3.13
       Handler: index.charge
-      MemorySize: 128
-      Timeout: 3
+      MemorySize: 512
+      Timeout: 10
       RecursiveLoop: Terminate
       Environment:
         Variables:
@@ -41,14 +40,9 @@ Resources:
           def charge(cart, context):
               return sum(cart["prices"])
 
-  Receipts:
-    Type: AWS::SQS::Queue
-    Properties:
-      VisibilityTimeout: 120
-
   CheckoutApi:
     Type: AWS::ApiGatewayV2::Api
-    DependsOn: [Charge, Receipts]
+    DependsOn: [Baskets, Charge]
     Properties:
       Name: checkout
       ProtocolType: HTTP
@@ -58,6 +52,7 @@ Resources:
 
   CheckoutApiLogs:
     Type: AWS::Logs::LogGroup
+    DependsOn: [Baskets, Charge]
     Properties:
       RetentionInDays: 30
 
