@@ -51,7 +51,6 @@ var data = map[string]string{
 	"AWS::Kinesis::Stream":                  "records",
 	"AWS::KinesisFirehose::DeliveryStream":  "records that are not delivered yet",
 	"AWS::Lambda::LayerVersion":             "the code of the version, which cannot be made again",
-	"AWS::Lambda::Version":                  "the code of the version, which cannot be made again",
 	"AWS::Logs::LogGroup":                   "log events",
 	"AWS::Logs::LogStream":                  "log events",
 	"AWS::MSK::Cluster":                     "messages",
@@ -177,7 +176,7 @@ var harmless = map[string]string{
 	"KafkaConnect":  "Connector WorkerConfiguration",
 	"Kinesis":       "ResourcePolicy StreamConsumer",
 	"LakeFormation": "DataCellsFilter DataLakeSettings Permissions PrincipalPermissions Resource Tag TagAssociation",
-	"Lambda":        "Alias CodeSigningConfig EventInvokeConfig EventSourceMapping Function LayerVersionPermission Permission Url",
+	"Lambda":        "Alias CodeSigningConfig EventInvokeConfig EventSourceMapping Function LayerVersionPermission Permission Url Version",
 	"Logs": "AccountPolicy Delivery DeliveryDestination DeliverySource Destination Integration " +
 		"LogAnomalyDetector MetricFilter QueryDefinition ResourcePolicy SubscriptionFilter Transformer",
 	"MSK":             "BatchScramSecret ClusterPolicy Configuration Replicator VpcConnection",
