@@ -20,7 +20,7 @@ import (
 
 // A plan is overtaken if another run has changed a resource that the plan found unchanged, or has added one. The plan's
 // run would not look at that resource, and so would report a stack as deployed that differs from its template (S17).
-// A plan is also overtaken if its run would undo another run's change of an output.
+// A plan is also overtaken if its run would undo another run's change of an output, or a newer plan's edit.
 //
 // A later run alone is no reason to refuse a plan. The plan of a second merge includes the changes of the first merge,
 // and a deploy that was rolled back has left nothing behind.
@@ -69,7 +69,7 @@ func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, only []strin
 	if err != nil {
 		return nil, err
 	}
-	var rewritten, added, outputs []string
+	var rewritten, edited, added, outputs []string
 	err = c.Stack.Store.Read(ctx, func(v record.View) error {
 		records, bad, recordsErr := v.Records(c.Plan.Stack)
 		runs, runsErr := v.Executions(c.Plan.Stack)
@@ -82,6 +82,10 @@ func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, only []strin
 			return err
 		}
 		rewritten = selected.Rewritten(records, record.StackIDOf(runs))
+		edited, err = selected.EditedByNewer(v, records, runs)
+		if err != nil {
+			return err
+		}
 		if len(only)+len(c.Plan.Selected) == 0 {
 			added = c.Plan.Unplanned(records, rewritten)
 		}
@@ -94,7 +98,7 @@ func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, only []strin
 	}
 	changed, err := planner.NoLongerUnchanged(ctx, rn.PlanEnv(c.Stack), c.Stack.Graph, c.Plan, rewritten)
 	outputs = lists.Map(outputs, func(name string) string { return "Outputs." + name })
-	return slices.Concat(changed, added, outputs), err
+	return slices.Concat(changed, edited, added, outputs), err
 }
 
 // completedLast reports whether the last of the runs has applied all of a plan, as when a pipeline repeats a job.

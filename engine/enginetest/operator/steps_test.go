@@ -97,9 +97,7 @@ func (op *operator) take(s step) {
 	case savePlan:
 		op.saved = op.savePlan(op.deploying("", s.manner))
 	case deploySaved:
-		if op.saved != nil {
-			op.give(*op.saved, s.mishap)
-		}
+		op.deploySaved(s)
 	case moveTooLate:
 		op.moveTooLate()
 	case deleteByHand:
@@ -114,6 +112,19 @@ func (op *operator) take(s step) {
 		settled = op.settled
 	}
 	op.settled = settled
+}
+
+// deploySaved deploys the saved plan, if there is one. That plan must not overwrite the code of a later commit.
+func (op *operator) deploySaved(s step) {
+	if op.saved == nil {
+		return
+	}
+	hasNewerCode := op.settled && op.repo.head().code > op.saved.source.code
+	before := op.served()
+	op.give(*op.saved, s.mishap)
+	if hasNewerCode && op.served() != before {
+		fail("a saved plan has overwritten newer code", "")
+	}
 }
 
 // commit makes a commit of each edit that fits, and checks the last one out.

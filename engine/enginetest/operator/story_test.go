@@ -128,11 +128,20 @@ func drawStory(seed uint64) story {
 	if d.oneIn(2) {
 		s.steps = slices.Insert(s.steps, choose([]int{0, 0, len(s.steps)}, d.Int()), d.incident(s.hasService)...)
 	}
+	if s.hasService && seed%2 == 0 {
+		s.steps = append(s.steps, overtakenRelease()...)
+	}
 	s.keepsData = seed%3 == 0
 	if s.keepsData {
 		s.steps = append(s.steps, step{action: keepQueue, target: d.Int()})
 	}
 	return s
+}
+
+// overtakenRelease saves a plan with new code, and deploys that plan after a later deploy of other code.
+func overtakenRelease() []step {
+	code := []edit{{kind: changeCode}}
+	return []step{{action: savePlan, edits: code}, {action: deployApp, edits: code}, {action: deploySaved}}
 }
 
 // addReleases inserts steps that change the service.
