@@ -117,7 +117,7 @@ func (s *Subject) canRestore(it *plan.Item) bool {
 	if s.IsCustom() && u.Old.Current() { // Nothing can read it, and its handler has answered with that ID.
 		return true
 	}
-	mayRecreate := s.shared.recreates || s.mayRecreateRevision()
+	mayRecreate := s.isRecreating() || s.mayRecreateRevision()
 	finishesCreate := s.run == nil && mayRecreate && u.Old.Status == record.Creating
 	if finishesCreate { // A killed rollback began to recreate the resource. The run checks again, after it has finished that create.
 		return true

@@ -12,7 +12,7 @@ import (
 )
 
 // With --recreate, a rollback creates again what the undone runs deleted or replaced (S24). The plan marks each such
-// item, and the run may create only what has that mark.
+// item, and the run may create only what has that mark. A route that the earlier deployment still serves needs no flag.
 
 // SetRecreating says whether the plan of a rollback may create resources again. deleted has the logical IDs that the
 // undone runs deleted, or began to delete. Call it before the first decision.
@@ -23,9 +23,14 @@ func (sh *Shared) SetRecreating(recreates bool, deleted map[string]bool) {
 
 // mayCreateAgain reports whether a rollback's item creates a resource other than a revision, or may come to do so, and
 // is allowed to.
-func (s *Subject) mayCreateAgain(it *plan.Item) bool {
-	isAsked := s.shared.recreates || s.runState().CreatesAgain
-	return isAsked && s.canCreateAgain(it)
+func (s *Subject) mayCreateAgain(it *plan.Item) bool { return s.isRecreating() && s.canCreateAgain(it) }
+
+// isRecreating reports whether the rollback creates the subject again if that is necessary. A run goes by its plan.
+func (s *Subject) isRecreating() bool {
+	if s.run != nil {
+		return s.run.CreatesAgain
+	}
+	return s.shared.recreates || s.isServedRoute()
 }
 
 // canCreateAgain reports whether --recreate would let a rollback's item create a resource.
@@ -83,6 +88,10 @@ func (s *Subject) wasDeletedByUndone() bool {
 
 // markCreatedAgain explains an item for which mayCreateAgain is true, and adds the approval that its data needs.
 func (s *Subject) markCreatedAgain(it *plan.Item) {
+	if s.isServedRoute() {
+		it.Explain(slices.Concat(words.Messages{words.RollbackRestoresRoute.With()}, it.Why)...)
+		return
+	}
 	switch it.Action {
 	case action.Create, action.Replace:
 		it.Explain(slices.Concat(words.Messages{words.RollbackCreatesAgain.With()}, it.Why)...)
@@ -127,7 +136,10 @@ func (s *Subject) copiesRecreated() bool {
 	if !s.shared.recreates || s.planned == nil {
 		return false
 	}
-	isRecreated := func(id string) bool { return s.planned(id).MayCreateAgain() }
+	isRecreated := func(id string) bool {
+		recorded := s.shared.atStart.Peek(id) // An earlier attempt of the rollback may have created it.
+		return s.planned(id).MayCreateAgain() || (recorded != nil && s.shared.MadeByUndone(recorded))
+	}
 	inOtherStack := slices.ContainsFunc(s.shared.env.Earlier, (*plan.Plan).Recreates)
 	return slices.ContainsFunc(s.shared.CopiedBy(s.ID), func(id string) bool {
 		copied := s.planned(id)

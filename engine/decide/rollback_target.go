@@ -172,7 +172,7 @@ func (s *Subject) replacesTarget() bool {
 // --recreate, a newer object takes that generation's place. A requested run leaves this check to its plan.
 func (s *Subject) needsHalfDeletedOne() bool {
 	isCheckedByPlan := s.run != nil && s.shared.requested
-	if s.shared.recreates || isCheckedByPlan {
+	if s.isRecreating() || isCheckedByPlan {
 		return false
 	}
 	return slices.ContainsFunc(s.retired, func(old record.Record) bool {

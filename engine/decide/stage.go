@@ -26,11 +26,16 @@ type stageState struct {
 	err       error         // why the stage could not be read
 }
 
-// StageKey returns the key of the stage that a revision with these params names, or nil.
+// StageKey returns the key of the stage that a revision with these params takes over, or nil. A canary takes over none.
 func StageKey(schema *resource.Schema, params value.Map) resource.Key {
-	if schema.Stage == nil {
+	if schema.Stage == nil || schema.Stage.IsCanary(params) {
 		return nil
 	}
+	return namedStage(schema, params)
+}
+
+// namedStage returns the key of the stage that a revision with these params names, or nil. The type must have a Stage.
+func namedStage(schema *resource.Schema, params value.Map) resource.Key {
 	parent := params.Text(schema.RevisionOf)
 	name := params.Text(schema.Stage.Param)
 	if parent == "" || name == "" {
@@ -63,10 +68,28 @@ func (s *Subject) stageHeir() string {
 
 // declaredStage returns the key of the stage that a template's revision names, or nil if that is not known yet.
 func (s *Subject) declaredStage(r *template.Resource) resource.Key {
-	currentAttribute := func(id, attribute string) (value.Value, bool) {
-		return RecordedAttribute(s.shared.env.Cloud, s.shared.records.Peek(id), attribute)
+	return StageKey(r.Schema, r.Sketch(s.currentAttribute))
+}
+
+func (s *Subject) currentAttribute(id, attribute string) (value.Value, bool) {
+	return RecordedAttribute(s.shared.env.Cloud, s.shared.records.Peek(id), attribute)
+}
+
+// canaryOn returns the logical ID of a template's revision that gets a share of a stage's traffic, or "".
+func (s *Subject) canaryOn(stage resource.Key) string {
+	if s.shared.graph == nil {
+		return ""
 	}
-	return StageKey(r.Schema, r.Sketch(currentAttribute))
+	for _, r := range s.shared.graph.Resources {
+		if r.Type != s.Record.Type {
+			continue
+		}
+		params := r.Sketch(s.currentAttribute)
+		if r.Schema.Stage.IsCanary(params) && stage.Equal(namedStage(r.Schema, params)) {
+			return r.ID
+		}
+	}
+	return ""
 }
 
 // successor returns the revision that gets the stage of the record's object, or nil.
@@ -162,11 +185,14 @@ func (s *Subject) otherUserOfStage(stage *resource.Observation, ownsParent bool)
 	schema := s.recordedSchema()
 	usesStage := func(r record.Record) bool {
 		declaresIt := r.Type == schema.Stage.Type && r.Key.Equal(stage.Key)
-		namesIt := r.Type == schema.Type && stage.Key.Equal(StageKey(schema, state.SentParams(&r)))
+		namesIt := r.Type == schema.Type && stage.Key.Equal(namedStage(schema, state.SentParams(&r)))
 		return declaresIt || namesIt
 	}
 	others := s.shared.atStart.Others
+	canary := s.canaryOn(stage.Key)
 	switch i := slices.IndexFunc(others, usesStage); {
+	case canary != "":
+		return words.StageOfCanary.With(canary)
 	case i >= 0:
 		return words.StageOfOtherStack.With(others[i].Stack.Name)
 	case !ownsParent && stage.Owner[resource.TagCloudFormation] != "":

@@ -33,7 +33,7 @@ func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
 // collectCaveats returns the caveats of a run. Those of the plan come first, because they matter most to callers.
 func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 	hasChanged := slices.ContainsFunc(items, func(it ItemResult) bool { return it.Result == event.Done || it.Result == event.Kept })
-	if s.plan != nil && (hasChanged || s.plan.Any(isLeftByFailedAttempt)) {
+	if s.plan != nil && (hasChanged || s.plan.Any(warnsUnchanged)) {
 		caveats = s.plan.CaveatsAfter(func(id string) bool {
 			return slices.ContainsFunc(items, func(it ItemResult) bool { return it.ID == id && it.Sent })
 		})
@@ -43,6 +43,12 @@ func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 		caveats = append(caveats, items[i].Caveats...)
 	}
 	return caveats
+}
+
+// warnsUnchanged reports whether an item has a caveat even if the run sends nothing. In a rollback, that is a resource
+// which keeps a reference that its version or deployment does not have.
+func warnsUnchanged(it *plan.Item) bool {
+	return isLeftByFailedAttempt(it) || (it.Action == action.Noop && it.LeavesSnapshotBehind())
 }
 
 // isLeftByFailedAttempt reports whether an item is unchanged only because an earlier attempt of the release has made its

@@ -94,7 +94,7 @@ func (t *task) newRecord(s *decide.Subject, gen int) *record.Record {
 	r.Throwaway = t.lock.Basis.Throwaway && t.atStart.MayBeThrowaway() // The plan may be from before another first deploy.
 	r.Intent = t.newIntent(s)
 	r.Intent.Replaces = t.deletedGen
-	r.Intent.DeleteFirst = t.deletedGen > 0 || len(t.planned.DeletesFirst) > 0 // Then no rollback may take away the only object.
+	r.Intent.DeleteFirst = t.deletedGen > 0 || t.planned.NeedsRoom() // Then no rollback may take away the only object.
 	if len(r.Intent.Key) > 0 {
 		r.SetKey(schema, r.Intent.Key)
 	} else {

@@ -58,6 +58,9 @@ func (t *task) runEarlyDeletes(ctx context.Context) ending {
 	if !d.approved(t.planned) {
 		return notApproved(t.planned, t.lacking(t.planned.Needs))
 	}
+	if t.planned.DeletesRoutesFirst() {
+		return t.deleteRoutes(ctx)
+	}
 	for _, ref := range t.inTheWay {
 		d.early[ref].once(func() bool { return d.deleteEarly(ctx, ref, t.closesGap()) })
 		if d.records.Has(ref) {
@@ -67,6 +70,26 @@ func (t *task) runEarlyDeletes(ctx context.Context) ending {
 	}
 	t.inTheWay = nil
 	t.acted = true
+	return proceed
+}
+
+// deleteRoutes deletes the routes that a new API deployment must omit. The old deployment keeps serving them, so the
+// deletes open no gap, and a run that is stopping does not create the deployment.
+func (t *task) deleteRoutes(ctx context.Context) ending {
+	d := t.deployment
+	for _, ref := range t.inTheWay {
+		if d.part.MayKeepRoutes(t.planned) && !d.approved(d.remover(ref)) {
+			continue
+		}
+		d.early[ref].once(func() bool { return d.deleteEarly(ctx, ref, false) })
+		if d.records.Has(ref) {
+			return ends(event.Skipped, words.RunWaitsForDelete.With(ref.ID))
+		}
+	}
+	t.inTheWay = nil
+	if t.isStopping() && !t.hasBegun() {
+		return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(t.halt.draining())))
+	}
 	return proceed
 }
 

@@ -122,7 +122,7 @@ func EndsRollback(runs []record.Execution, p *plan.Plan) bool {
 
 // NoChanges returns the outcome of a plan in which nothing can run. For caveats, see Request.Caveats.
 func NoChanges(p *plan.Plan, caveats ...plan.Caveat) Outcome {
-	if p.Any(isLeftByFailedAttempt) {
+	if p.Any(warnsUnchanged) {
 		caveats = slices.Concat(p.Caveats(), caveats)
 	}
 	o := Outcome{Items: []ItemResult{}, Outputs: p.Outputs, Summary: "No changes.", Caveats: caveats}

@@ -135,7 +135,7 @@ func (d *deployment) deletesWaitFor() string {
 	for i := range d.part.Items {
 		it := &d.part.Items[i]
 		result := d.results[it.ID]
-		if it.Removal || succeeded(result) {
+		if it.Removal || succeeded(result) || d.isLeftInPlace(it) {
 			continue
 		}
 		tried := it.CanRun() && d.approved(it) && result != event.Skipped

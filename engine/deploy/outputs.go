@@ -92,7 +92,7 @@ func (d *deployment) firstUnfinished() string {
 	for i := range d.req.Plan.Items {
 		it := &d.req.Plan.Items[i]
 		_, skipped := d.req.skips.why[it.Ref()] // An earlier run's outputs stay with its resources.
-		isAwaited := !it.Removal && it.Action != action.Noop && !d.keepsLogs(it)
+		isAwaited := !it.Removal && it.Action != action.Noop && !d.isLeftInPlace(it)
 		if skipped || (isAwaited && !succeeded(d.results[it.ID])) {
 			return it.ID
 		}

@@ -115,6 +115,9 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, ear
 		if slices.Contains(losses, run.presentID(it)) {
 			allowed = append(allowed, plan.GrantDataLoss)
 		}
+		if it.ReplacesServedRoute() { // The route that it replaces is one that the failed run created.
+			allowed = append(allowed, plan.GrantReplace)
+		}
 		if passed[run.presentID(it)] { // The approval to bypass a removed guard also covers the rollback.
 			allowed = append(allowed, plan.GrantUnguarded)
 		}
@@ -139,7 +142,7 @@ func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
 		return false
 	}
 	return p.Any(func(user *plan.Item) bool {
-		changes := !user.Removal && user.Restores == 0 && user.Action != action.Noop
+		changes := !user.Removal && user.Restores == 0 && !user.RestoresRoute() && user.Action != action.Noop
 		if !changes || !slices.Contains(user.DependsOn, it.ID) {
 			return false
 		}

@@ -13,9 +13,6 @@ import (
 
 // A rollback continues past a log group whose loss of logs is not approved, and keeps only what that group uses (S25).
 
-// keepsLogs reports whether the item is a log group's update that the rollback leaves undone.
-func (d *deployment) keepsLogs(it *plan.Item) bool { return it.MayKeepLogs() && !d.approved(it) }
-
 // findUsedByLogs finds the generations, such as keys, that the clean-up must keep for the log groups of the release's
 // other stacks. It searches the records for ARNs, because the stored uses lack the values that pass through SSM.
 func (d *deployment) findUsedByLogs(ctx context.Context) error {

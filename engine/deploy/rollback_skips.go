@@ -40,8 +40,11 @@ func (s skips) has(id string) bool {
 // staysInPlace reports whether a rollback leaves a resource's update undone, and still rolls back its dependents.
 func (d *deployment) staysInPlace(id string) bool {
 	it := d.remover(record.Ref{ID: id})
-	return (it != nil && d.keepsLogs(it)) || d.req.skips.inPlace[id]
+	return (it != nil && d.isLeftInPlace(it)) || d.req.skips.inPlace[id]
 }
+
+// isLeftInPlace reports whether a rollback goes on without an item that is not approved; see plan.Item.MayStayInPlace.
+func (d *deployment) isLeftInPlace(it *plan.Item) bool { return it.MayStayInPlace() && !d.approved(it) }
 
 // failedRun tells a failed run's work from that of the runs before it.
 type failedRun struct {

@@ -347,10 +347,11 @@ func (d *deployment) whyNotStart(t *task) ending {
 func (d *deployment) ownObstacle(t *task) ending {
 	it := t.planned
 	isDeletedAlready := it.Removal && it.Action == action.Delete && t.record() == nil
+	lacksOnlyApproval := it.Order == plan.DeleteFirst && !d.approved(it) // An early delete does not wait for its dependents.
 	switch {
 	case isDeletedAlready && !d.approved(it): // A saved plan runs again, and nothing is left to approve.
 		return ends(event.Unchanged, words.RunRecordGone.With())
-	case it.Removal && d.userOf(it.Ref()) != "":
+	case it.Removal && d.userOf(it.Ref()) != "" && !lacksOnlyApproval:
 		return ends(event.Skipped, words.RunStillUsed.With(d.userOf(it.Ref())))
 	case it.Action == action.Blocked && it.Finding != nil && it.Reason == verdict.Uncertain:
 		return ends(event.Uncertain, errors.New(it.Detail))
@@ -500,7 +501,7 @@ func (d *deployment) newTask(it *plan.Item) (*task, error) {
 	t.auto = !d.req.Strict
 	t.inTheWay = it.DeletesFirst
 	t.deletedGen = d.deletedEarly(it)
-	t.madeRoom = slices.ContainsFunc(it.DeletesFirst, d.hasRemoved)
+	t.madeRoom = it.NeedsRoom() && slices.ContainsFunc(it.DeletesFirst, d.hasRemoved)
 	t.acted = t.deletedGen > 0
 	p, ok := d.env.Cloud.Provider(it.Type)
 	if !ok {

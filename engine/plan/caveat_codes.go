@@ -63,9 +63,13 @@ func (p *Plan) notesAsCaveats(codes []words.Code) (caveats []Caveat) {
 }
 
 // CaveatsAfter returns the Caveats of a run that has ended. wasSent reports whether AWS has executed a call for a logical
-// ID. An update that only followed unknown values may have needed no call, and then callers miss nothing.
+// ID. An update that only followed unknown values may have needed no call, and a route's delete may not have run. Callers
+// then miss nothing.
 func (p *Plan) CaveatsAfter(wasSent func(id string) bool) []Caveat {
-	isMissed := func(it *Item) bool { return it.IsNotLive() && (len(it.MayFollow) == 0 || wasSent(it.ID)) }
+	isMissed := func(it *Item) bool {
+		isCertain := len(it.MayFollow) == 0 && !it.Removal
+		return it.IsNotLive() && (isCertain || wasSent(it.ID))
+	}
 	if p.Any(isMissed) {
 		return p.Caveats()
 	}
@@ -77,3 +81,8 @@ func (i *Item) Warnings() words.Messages { return i.Why.Only(caveatNotes...) }
 
 // IsNotLive reports whether callers do not get the item's change, because an alias or stage keeps its snapshot.
 func (i *Item) IsNotLive() bool { return i.Why.Has(words.EditNotLive) }
+
+// LeavesSnapshotBehind reports whether a version or deployment still has a reference that the item's resource has lost.
+func (i *Item) LeavesSnapshotBehind() bool {
+	return i.Why.Has(words.RevisionStaysBehind) || i.Why.Has(words.StageStaysBehind)
+}

@@ -9,9 +9,10 @@ import (
 
 // IsCleanUp reports whether the item is a removal that later stacks need not wait for. They must wait if a guard
 // forbids the removal, or if the resource moves or may have moved, because a later stack could then create a duplicate.
+// A removal that another change waits for is part of that change.
 func (it *Item) IsCleanUp() bool {
 	mayMove := it.IsSuspectedMove() || it.MovesTo.ID != ""
-	return it.Removal && !mayMove && !it.Forbidden()
+	return it.Removal && it.Order != DeleteFirst && !mayMove && !it.Forbidden()
 }
 
 // AwaitsImport reports whether the item is a removal that is blocked because CloudFormation still manages the resource.

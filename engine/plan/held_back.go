@@ -95,7 +95,7 @@ func (p *Plan) leftOut(approved func(*Item) bool) []*Item {
 
 func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) map[*Item]string {
 	runs := func(it *Item) bool { return it.CanRun() && approved(it) }
-	stopped := lists.Filter(leftOut, func(it *Item) bool { return !it.MayKeepLogs() })
+	stopped := lists.Filter(leftOut, func(it *Item) bool { return !it.MayStayInPlace() })
 	if len(stopped) == 0 || !p.HasTemplate() {
 		return nil
 	}
@@ -163,7 +163,11 @@ func (p *Plan) ties(chosen func(*Item) bool) ties {
 		for _, id := range it.RunsAfter() {
 			waitsFor(it, record.Ref{ID: id})
 		}
-		for _, ref := range slices.Concat(it.DeletesFirst, it.Succeeds) {
+		awaited := it.Succeeds
+		if !p.MayKeepRoutes(it) {
+			awaited = slices.Concat(it.DeletesFirst, awaited)
+		}
+		for _, ref := range awaited {
 			waitsFor(it, ref)
 		}
 		if len(it.Succeeds) > 0 && it.MayCreateAgain() {

@@ -91,6 +91,9 @@ func (p *Plan) retain(it, keeper *Item) words.Message {
 	}
 	followers := lists.Where(p.Items, func(other *Item) bool { return other.ID != it.ID && it.keeps(other) })
 	it.becomeRetain(keeper)
+	for _, deployment := range lists.Where(p.Items, (*Item).DeletesRoutesFirst) { // A route that stays is deployed too.
+		deployment.DeletesFirst = lists.Without(deployment.DeletesFirst, it.Ref())
+	}
 	for _, follower := range followers {
 		if follower.deletesIfApproved() && why.IsZero() {
 			why = p.retain(follower, it)
@@ -116,7 +119,7 @@ func (i *Item) keeps(other *Item) bool {
 func (p *Plan) whyNotLetGo(it, keeper *Item) words.Message {
 	wanted := p.Remover()(record.Ref{ID: it.ID})
 	successors := lists.Where(p.Items, func(other *Item) bool { return slices.Contains(other.Succeeds, it.Ref()) })
-	needRoom := lists.Where(p.Items, func(other *Item) bool { return slices.Contains(other.DeletesFirst, it.Ref()) })
+	needRoom := lists.Where(p.Items, func(other *Item) bool { return other.NeedsRoom() && slices.Contains(other.DeletesFirst, it.Ref()) })
 	followsBlock := keeper != nil && it.Reason == verdict.DependencyBlocked
 	isBlocked := it.Action == action.Blocked && !it.isUndeletable() && !followsBlock
 	isUnfinished := it.Finding != nil || (it.Action == action.Wait && it.Status != record.Created)

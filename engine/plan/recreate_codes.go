@@ -11,12 +11,15 @@ import (
 // that flag (S24).
 
 // MayCreateAgain reports whether a rollback may create the item's resource again. Revisions need no such mark.
-func (i *Item) MayCreateAgain() bool {
+func (i *Item) MayCreateAgain() bool { return i.NeedsRecreate() || i.RestoresRoute() }
+
+// NeedsRecreate reports whether a rollback may create the item's resource again only because of --recreate.
+func (i *Item) NeedsRecreate() bool {
 	return i.Why.Has(words.RollbackCreatesAgain) || i.Why.Has(words.RollbackMayCreateAgain)
 }
 
 // Recreates reports whether the plan is a rollback that needs --recreate.
-func (p *Plan) Recreates() bool { return p.Any((*Item).MayCreateAgain) }
+func (p *Plan) Recreates() bool { return p.Any((*Item).NeedsRecreate) }
 
 // IsOfDeletedResource reports whether a rollback's item is for a resource that the stack no longer has. If the item does
 // not run, the resource only stays deleted.

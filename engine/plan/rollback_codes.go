@@ -7,10 +7,12 @@ import (
 
 // This file interprets the message codes that mark what a rollback leaves as it is.
 
-// MayKeepLogs reports whether the item is a rollback's update of a log group that would lose logs. If the update is not
-// approved, it holds back neither its dependents nor later stacks, which need only the group's name (S25).
-func (i *Item) MayKeepLogs() bool {
-	return i.Action == action.Update && i.Why.Has(words.RollbackMayKeepLogs)
+// MayStayInPlace reports whether a rollback's item holds back neither its dependents nor later stacks if it is not
+// approved (S25). That holds for the update of a log group that would lose logs, because others need only the group's
+// name. It also holds for the replacement of a route, because the earlier deployment serves the earlier route anyway.
+func (i *Item) MayStayInPlace() bool {
+	losesLogs := i.Action == action.Update && i.Why.Has(words.RollbackMayKeepLogs)
+	return losesLogs || i.ReplacesServedRoute()
 }
 
 // KeepsOutboundRules reports whether a rollback's item is blocked because it would cut a group's outbound traffic.

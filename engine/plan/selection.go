@@ -57,13 +57,13 @@ func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 	held := p.heldBackBy(leftOut, approved, chosen)
 	waitingParts := p.WaitingParts(approved)
 	missing := make(map[string]bool, len(leftOut))
-	keepsLogs := map[string]bool{} // only the removals of what such a log group uses wait for it
-	next := map[string]string{}    // by ID: what a resource waits for
+	staysInPlace := map[string]bool{} // only the removals of what such a resource uses wait for it
+	next := map[string]string{}       // by ID: what a resource waits for
 	for i := range p.Items {
 		it := &p.Items[i]
 		waitsFor := held[it]
 		deletesEarly := it.Removal && it.Order == DeleteFirst // It does not wait for its dependents.
-		isMissing := func(id string) bool { return missing[id] && (it.Removal || !keepsLogs[id]) }
+		isMissing := func(id string) bool { return missing[id] && (it.Removal || !staysInPlace[id]) }
 		if j := slices.IndexFunc(it.DependsOn, isMissing); j >= 0 && waitsFor == "" && !deletesEarly {
 			waitsFor = it.DependsOn[j]
 		}
@@ -71,8 +71,8 @@ func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
 		case len(leftOut) > 0 && leftOut[0] == it:
 			leftOut = leftOut[1:]
 			missing[it.ID] = missing[it.ID] || !waitingParts[it]
-			if it.MayKeepLogs() {
-				keepsLogs[it.ID] = true
+			if it.MayStayInPlace() {
+				staysInPlace[it.ID] = true
 			}
 		case it.Action == action.Noop: // An unchanged resource never makes its dependents wait.
 		case waitingParts[it]:

@@ -203,11 +203,11 @@ func (w *prerequisites) settle(c conflict) bool {
 }
 
 // retains reports whether a removal or replacement leaves the old object where it is.
-func (w *prerequisites) retains(it *plan.Item) bool {
+func (m *maker) retains(it *plan.Item) bool {
 	if it.Action != action.Replace {
 		return it.Action == action.Retain
 	}
-	return state.Keeps(it.PolicyReplace) || state.Keeps(w.subjects[it.Ref()].Record.UpdateReplacePolicy)
+	return state.Keeps(it.PolicyReplace) || state.Keeps(m.subjects[it.Ref()].Record.UpdateReplacePolicy)
 }
 
 // addDelete schedules the early delete of a generation, after the deletes of its dependents.

@@ -22,13 +22,14 @@ import (
 // creates no newer one. For example, a method that gets an authorizer stays open until its API is deployed again.
 //
 // Only the release that makes an edit warns of it, in each of its attempts, because a fixed version may be deliberate.
+// A rollback warns only of the routes that it deletes, because its edits restore what the snapshots have.
 // warned has the snapshots that already have a graver note with the same remedy.
 func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan, warned map[string]bool) error {
-	if m.back != nil || m.opts.importing {
+	if m.opts.importing {
 		return nil
 	}
-	staying := lists.Where(p.Items, m.isServingSnapshot)
-	if len(staying) == 0 {
+	snapshots := lists.Where(p.Items, func(it *plan.Item) bool { return m.isServingSnapshot(it) || m.isWantedDeployment(it) })
+	if len(snapshots) == 0 {
 		return nil
 	}
 	attempts, err := m.failedAttempts(ctx)
@@ -36,14 +37,23 @@ func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan, warned map[string
 		return err
 	}
 	changes := m.changesByType(p)
-	for _, snapshot := range staying {
-		edits := lists.Unique(slices.Concat(m.editsMissedBy(snapshot, changes), m.editsLeftBy(attempts, snapshot, p)))
+	for _, snapshot := range snapshots {
+		edits := m.routesKeptBy(snapshot, p)
+		if m.back == nil && m.isServingSnapshot(snapshot) {
+			edits = lists.Unique(slices.Concat(m.editsMissedBy(snapshot, changes), m.editsLeftBy(attempts, snapshot, p), edits))
+		}
 		if len(edits) == 0 || !m.keepsCallers(snapshot, changes[snapshot.Type]) {
 			continue
 		}
 		reverts, err := m.revertsUnfinishedRelease(ctx, p)
-		if reverts || err != nil {
+		if err != nil {
 			return err
+		}
+		if reverts { // Its edits restore what the snapshots have.
+			edits = m.routesKeptBy(snapshot, p)
+		}
+		if len(edits) == 0 {
+			continue
 		}
 		for _, it := range lists.Filter(edits, func(it *plan.Item) bool { return !it.IsNotLive() }) {
 			it.Also(words.EditNotLive.With(snapshot.ID))
@@ -138,14 +148,19 @@ func (m *maker) sharesOriginalWith(snapshot *plan.Item) func(*plan.Item) bool {
 // paramsOf returns the params that a resource of the template will have, as far as they are known.
 func (m *maker) paramsOf(id string) value.Map { return m.graph.Resource(id).Sketch(m.known.Attribute) }
 
-// keepsCallers reports whether a snapshot that stays is the last word for its callers. That is not so if the plan brings
+// keepsCallers reports whether a snapshot is the last word for its callers. That is not so if the plan brings
 // a newer snapshot, switches callers to this one, or if AWS deploys the API automatically. siblings are the changes of
 // the snapshot's type.
 func (m *maker) keepsCallers(snapshot *plan.Item, siblings []*plan.Item) bool {
 	sharesOriginal := m.sharesOriginalWith(snapshot)
-	isNewer := func(it *plan.Item) bool { return it.Intended() != action.Update && sharesOriginal(it) }
+	isNewer := func(it *plan.Item) bool {
+		return it != snapshot && it.Intended() != action.Update && sharesOriginal(it)
+	}
 	if slices.ContainsFunc(siblings, isNewer) {
 		return false
+	}
+	if !m.isServingSnapshot(snapshot) { // It is a new deployment.
+		return true
 	}
 	automatic := m.schemaOf(snapshot.Type).Copies.Automatic
 	var staying, others int
@@ -174,7 +189,7 @@ func (m *maker) switchesTo(user, snapshot *plan.Item) bool {
 }
 
 // revertsUnfinishedRelease reports whether the plan has the inputs of the last complete deploy, after which a run has
-// stopped short. Its edits then restore what the snapshots have.
+// stopped short.
 func (m *maker) revertsUnfinishedRelease(ctx context.Context, p *plan.Plan) (bool, error) {
 	at := record.LastComplete(m.runs)
 	if at < 0 || at == len(m.runs)-1 {

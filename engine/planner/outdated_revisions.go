@@ -20,36 +20,23 @@ import (
 // is deleted. An API stage fails similarly if its methods switch to a new function. The CDK may create no new snapshot
 // in either case, and CloudFormation has the same problem. The result has the IDs of those snapshots.
 func (m *maker) noteRevisionsBehind(p *plan.Plan) (warned map[string]bool) {
-	if m.back != nil { // A rollback restores the objects that the revision was published with.
-		return nil
+	mayBeOutdated := func(it *plan.Item) bool {
+		returns := m.back != nil && it.ReclaimsRetained && it.CanRun() && m.mayServe(it)
+		return returns || m.isServingSnapshot(it)
 	}
-	staying := lists.Where(p.Items, m.isServingSnapshot)
+	staying := lists.Where(p.Items, mayBeOutdated)
 	if len(staying) == 0 {
 		return nil
 	}
 	warned = map[string]bool{}
 	wanted := wantedByID(p.Items)
-	isCreatedAgain := func(id string) bool {
-		it := wanted[id]
-		return it != nil && it.Action == action.Replace && it.ReturnsTo == 0 && !it.ReclaimsRetained
-	}
 	outdated := m.outdatedImports()
 	for _, snapshot := range staying {
 		var leavers []*plan.Item
 		var names []string
 		for _, id := range m.decisions.CopiedBy(snapshot.ID) {
-			change := wanted[id]
-			if change == nil || change.Intended() != action.Update {
-				continue
-			}
-			own := lists.Map(m.leftBy(change), func(ref record.Ref) string { return ref.ID })
-			own = slices.DeleteFunc(own, func(used string) bool { return m.onlyHeldCode(used, change, snapshot) })
-			left := slices.Concat(own, lists.Map(importsDroppedBy(change, outdated), m.nameOfImport))
-			if m.opts.Stored != nil { // An earlier template restores each reference whose object still exists.
-				left = lists.Filter(own, isCreatedAgain)
-			}
-			if len(left) > 0 {
-				leavers = append(leavers, change)
+			if left := m.referencesLeft(snapshot, id, wanted, outdated); len(left) > 0 {
+				leavers = append(leavers, wanted[id])
 				names = append(names, left...)
 			}
 		}
@@ -66,6 +53,29 @@ func (m *maker) noteRevisionsBehind(p *plan.Plan) (warned map[string]bool) {
 		warned[snapshot.ID] = true
 	}
 	return warned
+}
+
+// referencesLeft returns the names of the resources that a snapshot still uses, but that the copied resource with this
+// ID does not use after the run.
+func (m *maker) referencesLeft(snapshot *plan.Item, id string, wanted map[string]*plan.Item, outdated []resource.Answered) []string {
+	change := wanted[id]
+	switch {
+	case change == nil:
+		return nil
+	case m.back != nil:
+		return m.referencesNotRestored(snapshot, id)
+	case change.Intended() != action.Update:
+		return nil
+	}
+	own := lists.Map(m.leftBy(change), func(ref record.Ref) string { return ref.ID })
+	own = slices.DeleteFunc(own, func(used string) bool { return m.onlyHeldCode(used, change, snapshot) })
+	if m.opts.Stored == nil {
+		return slices.Concat(own, lists.Map(importsDroppedBy(change, outdated), m.nameOfImport))
+	}
+	return lists.Filter(own, func(used string) bool { // An earlier template restores each reference whose object still exists.
+		it := wanted[used]
+		return it != nil && it.Action == action.Replace && it.ReturnsTo == 0 && !it.ReclaimsRetained
+	})
 }
 
 // onlyHeldCode reports whether a resource's only use for the one with the ID used was to fetch code from it, as from a
@@ -96,12 +106,16 @@ func (m *maker) nameOfImport(a resource.Answered) string {
 	return plan.Qualified(a.From, state.OwnName(imported))
 }
 
-// isServingSnapshot reports whether an item keeps a snapshot that may receive traffic. An API deployment may receive
-// traffic even if nothing refers to it, because a deployment can create its own stage.
+// isServingSnapshot reports whether an item keeps a snapshot that may receive traffic.
 func (m *maker) isServingSnapshot(it *plan.Item) bool {
 	keepsObject := !it.Removal && (it.Action == action.Noop || it.Action == action.Update)
-	mayGetTraffic := m.referenced[it.ID] || m.isDeployment(it)
-	return keepsObject && m.schemaOf(it.Type).Captures && mayGetTraffic
+	return keepsObject && m.mayServe(it)
+}
+
+// mayServe reports whether an item is for a snapshot that may receive traffic. An API deployment may receive traffic
+// even if nothing refers to it, because a deployment can create its own stage.
+func (m *maker) mayServe(it *plan.Item) bool {
+	return m.schemaOf(it.Type).Captures && (m.referenced[it.ID] || m.isDeployment(it))
 }
 
 func (m *maker) isDeployment(it *plan.Item) bool { return m.schemaOf(it.Type).Copies.Route != "" }

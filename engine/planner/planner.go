@@ -262,13 +262,14 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 		m.adviseTakeOverByDeploy(items)
 	}
 
-	// These steps only group and annotate the items.
+	// These steps only group, order and annotate the items.
 	m.groupChanges(items)
 	m.relateAccess(items)
 	m.traceCauses(ctx, items)
 	m.markSupportingResources(items)
 	m.holdSourcesOfGuarded(items)
 	m.holdForcingUpdates(items)
+	m.orderDeployments(items) // It comes after the groups, which would tie a deployment to all that its routes used.
 	return items, nil
 }
 
@@ -326,7 +327,6 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 		return nil, err
 	}
 	m.noteRecreatedRoles(p)
-	m.noteServedRoutes(p)
 	noteGroups(p)
 	noteInit(p, g)
 	for _, notice := range g.Notices {

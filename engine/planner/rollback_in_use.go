@@ -126,7 +126,7 @@ func (s *rollbackSteps) staysInService(r *record.Record) bool {
 		return false
 	}
 	if change := s.changes[r.ID]; change != nil {
-		return change.Action != action.Noop && !s.runs[change]
+		return change.Action != action.Noop && !s.runs[change] && !change.ReplacesServedRoute()
 	}
 	isNewResource := s.created(r.Ref()) && r.Made().Replaces == 0 && !r.Made().DeleteFirst
 	return !isNewResource && !s.runs[s.removals[r.Ref()]]

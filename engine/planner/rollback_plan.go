@@ -423,8 +423,8 @@ func noteStayingProperties(p *plan.Plan) {
 	}
 }
 
-// markKeepableLogs marks the items for which plan.Item.MayKeepLogs is true. No other type qualifies, because the earlier
-// code may need the rest of, for example, a table's update.
+// markKeepableLogs marks the updates for which plan.Item.MayStayInPlace is true. No other type qualifies, because the
+// earlier code may need the rest of, for example, a table's update.
 func (m *maker) markKeepableLogs(p *plan.Plan) {
 	for _, it := range lists.Where(p.Items, isUpdate) {
 		losesLogs := it.Asks(plan.GrantDataLoss) && m.graph.Resource(it.ID).Schema.HoldsLogs

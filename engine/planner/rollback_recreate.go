@@ -39,7 +39,7 @@ func (m *maker) fitRecreated(items []plan.Item) {
 		it := &items[i]
 		it.MarkRestoredAccess()
 		addsObject := it.Action == action.Create || it.Action == action.Wait
-		if addsObject && it.MayCreateAgain() {
+		if addsObject && it.NeedsRecreate() {
 			it.Succeeds = lists.Map(deletesOfRivals(it, deletes), (*plan.Item).Ref)
 		}
 	}

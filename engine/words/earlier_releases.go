@@ -78,6 +78,10 @@ var formerSentences = map[Code][]string{
 	ParametersImported: {"kept from CloudFormation's stack: %1"},
 	ParametersKept:     {"kept from the last deploy: %1"},
 	PlanAwaits:         {"some values come from %1, and are known once that is deployed"},
+	RevisionStaysBehind: {
+		"MAY BREAK: %1 may still need the old %2. %3 is updated, but a published version never changes. Publish a " +
+			"new version in this deploy: change its logical ID, or in the CDK change the function's description.",
+	},
 	TrialEnds: {
 		"CloudFormation still manages this stack, so this only drops Reclaim's records, and " +
 			"deletes nothing. The resources keep their updates. If the trial has changed deletion policies, " +

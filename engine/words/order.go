@@ -5,7 +5,10 @@ var (
 	DeletedFirstFor = defineRow("order.makes-way", "deleted first", "This resource is deleted first, to make way for %1.")
 	AfterDeletes    = define("order.after-deletes",
 		"This resource needs the same %1 as %2, so %2 is deleted first. For a short time, neither resource exists.")
-	AfterRelease = define("order.after-release",
+	DeletedBeforeDeployment = defineRow("order.before-deployment", "deleted first",
+		"This resource is deleted before the deployment %1 is created, so that the stage stops serving the route.")
+	AfterRouteDeletes = define("order.after-route-deletes", "The deployment is created after the delete of %1.")
+	AfterRelease      = define("order.after-release",
 		"This resource needs the same %1 as %2, so the change waits until %2 no longer uses it.")
 	DeletedForPart = define("order.deleted-for-part",
 		"%1 is deleted first, because the new resource needs the same %2. For a short time, neither resource exists.")
@@ -26,8 +29,8 @@ var (
 			"Reclaim runs none of them. You can run some of the changes with --only, but that may break the other "+
 			"resources")
 	RevisionStaysBehind = define("order.revision-stays-behind",
-		"MAY BREAK: %1 may still need the old %2. %3 is updated, but a published version never changes. Publish a "+
-			"new version in this deploy: change its logical ID, or in the CDK change the function's description.")
+		"MAY BREAK: %1 may still need the old %2. %3 no longer uses that resource, but a published version never "+
+			"changes. Deploy with a new logical ID for the version. In the CDK, change the function's description.")
 	ReturnsToOld = defineRow("order.returns-to-old", "back to the old one",
 		"%1 was replaced and has not been deleted yet. It matches the template, so the stack uses it again.")
 	SuccessorGone = define("order.successor-gone",

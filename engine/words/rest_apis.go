@@ -8,6 +8,7 @@ var (
 	StageOfOtherStack = define("stage.of-other-stack", "the stack %1 also uses the stage")
 	StageOfCFNStack   = define("stage.of-cloudformation",
 		"the stage has CloudFormation's tags, so another stack may use it")
+	StageOfCanary  = define("stage.of-canary", "the canary deployment %1 needs the stage")
 	StageWasShared = define("stage.was-shared", "another stack used the stage when the plan was made")
 	StageUnread    = define("stage.unread",
 		"Reclaim cannot tell whether deleting this deployment takes the stage %1 offline: %2")

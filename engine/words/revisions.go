@@ -17,8 +17,12 @@ var (
 	RollbackOverwritesToPublish = define("back.overwrites-to-publish",
 		"The rollback publishes a new version or deployment of this resource. Unless the change made outside Reclaim "+
 			"is overwritten first, that change would be published too.")
-	RollbackNeedsDeploy = define("back.needs-deploy", "%1  # the rollback cannot finish; this recreates deleted resources, without their data")
-	RouteStaysServed    = define("revision.route-stays-served",
+	RollbackNeedsDeploy = define("back.needs-deploy",
+		"%1  # the rollback cannot finish; this recreates deleted resources, without their data")
+	RollbackRestoresRoute = defineRow("back.restores-route", "created again",
+		"The release deleted this route, but the earlier deployment still has it, so the rollback creates the route again.")
+	// RouteStaysServed is only in plans that version 0.4 or earlier has saved.
+	RouteStaysServed = define("revision.route-stays-served",
 		"The route %1 is deleted from the API, but a stage keeps serving it, because the deployment %2 is created before the delete. "+
 			"To stop serving the route, deploy again with a new logical ID for the deployment.")
 	StageStaysBehind = define("revision.stage-stays-behind",

@@ -11,19 +11,36 @@ const (
 )
 
 // deployAPI completes a new deployment, and points the stage in its StageName to it. It creates that stage if it is
-// missing. Source: CreateDeployment in API Gateway's API model.
+// missing. A canary gets only a share of the stage's traffic. Source: CreateDeployment in API Gateway's API model.
 func (s *Server) deployAPI(c *call, deployment *Resource) {
 	s.freezeAPI(c, deployment)
 	if models.Text(deployment.Model, "StageName") == "" {
 		return
 	}
-	if stage := s.namedStage(c, deployment); stage != nil {
+	stage := s.namedStage(c, deployment)
+	if canary, isCanary := deployment.Model["DeploymentCanarySettings"].(map[string]any); isCanary && stage != nil {
+		setting := copyOf(canary, "PercentTraffic", "StageVariableOverrides", "UseStageCache")
+		setting["DeploymentId"] = deployment.Model["DeploymentId"]
+		stage.Model["CanarySetting"] = setting
+		return
+	}
+	if stage != nil {
 		stage.Model["DeploymentId"] = deployment.Model["DeploymentId"]
 		return
 	}
 	id := models.Text(deployment.Model, "RestApiId") + "|" + models.Text(deployment.Model, "StageName")
-	stage, _ := s.store(c, restStageType, id, nil)
+	stage, _ = s.store(c, restStageType, id, nil)
 	stage.Model = copyOf(deployment.Model, "RestApiId", "StageName", "DeploymentId")
+}
+
+// refuseCanaryWithoutStage refuses a canary deployment that names a missing stage. Source: "Create a canary release
+// deployment" in API Gateway's developer guide, which does not quote the error.
+func (s *Server) refuseCanaryWithoutStage(c *call, model map[string]any) *failure {
+	namesStage := model["DeploymentCanarySettings"] != nil && models.Text(model, "StageName") != ""
+	if namesStage && s.namedStage(c, &Resource{Type: restDeploymentType, Model: model}) == nil {
+		return fail("InvalidRequest", 0, "A canary deployment needs an existing stage: %s", models.Text(model, "StageName"))
+	}
+	return nil
 }
 
 // namedStage returns the stage in a deployment's StageName, or nil. It returns nil for an object of any other type.

@@ -156,9 +156,9 @@ func (s *session) isBrief() bool {
 // notify prints a remark of the engine.
 func (s *session) notify(message string) { s.note("%s", message) }
 
-// reportUpload prints the progress of an upload. On a terminal, an upload gets one line, at its start.
+// reportUpload gives an upload one line, at its start.
 func (s *session) reportUpload(progress words.Message) {
-	if !s.isBrief() || progress.Code != words.AssetUploaded {
+	if progress.Code != words.AssetUploaded {
 		s.app.Tell(progress)
 	}
 }

@@ -183,7 +183,7 @@ func (s *session) deleteFromTombstone(ctx context.Context, list *repair.OrphanLi
 		return err
 	}
 	if r.Exit != deploy.ExitDone || len(r.Items) == 0 {
-		s.reportResult(s.page(), &r)
+		s.reportRepair(&r)
 		return nil
 	}
 	s.nextStep()

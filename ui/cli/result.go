@@ -24,7 +24,7 @@ func (s *session) execute(run func(prepare.Control) (runner.Result, error)) (run
 	r, err := run(prepare.Control{Sink: output.sink(""), Stop: s.interrupt.graceful()})
 	s.interrupt.reset()
 	if err == nil {
-		s.reportResult(s.page(), &r)
+		s.reportRepair(&r)
 	}
 	s.fail(output.close())
 	return r, err
@@ -32,6 +32,15 @@ func (s *session) execute(run func(prepare.Control) (runner.Result, error)) (run
 
 var exitOfResult = map[event.Result]int{
 	event.Uncertain: deploy.ExitUncertain, event.Blocked: deploy.ExitBlocked, event.Stale: deploy.ExitBlocked, event.Failed: deploy.ExitError,
+}
+
+// reportRepair is reportResult for a run that edits the store by itself, such as a recovery. A log names the store's backup.
+func (s *session) reportRepair(r *runner.Result) {
+	pg := s.page()
+	if r.Backup != "" && !pg.Brief {
+		s.printf("backup %s", r.Backup)
+	}
+	s.reportResult(pg, r)
 }
 
 // reportResult makes the outcome of a run, and of its rollback, the reply.
@@ -46,9 +55,6 @@ func (s *session) reportResult(pg text.Page, r *runner.Result) {
 	}
 	if r.Emergency != "" {
 		s.rep.shown(deploy.ExitStore, "", "the store could not be written; the evidence is in "+r.Emergency)
-	}
-	if r.Backup != "" && !pg.Brief {
-		s.printf("backup %s", r.Backup)
 	}
 	pg.AfterProgress = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
 	if s.watching != nil {

@@ -27,6 +27,9 @@ func (s *session) run(ctx context.Context, sel *selection, p *runner.Proposal, t
 	steps := p.PlanSet.Steps
 	report := &runReport{session: s, sel: sel, unreported: steps, ended: map[*prepare.Step]*runner.StackRun{},
 		several: len(steps) > 1, advisedTogether: p.PlanSet.IsAdvisedTogether(), overlaps: s.app.Planner.Overlap(steps)}
+	if report.several {
+		output.live.ShowApp()
+	}
 	ran, err := s.app.Runner.Run(ctx, p, runner.Hooks{
 		Began: func(step *prepare.Step) event.Sink { return output.sink(report.begin(step)) },
 		Ended: report.end,
@@ -102,9 +105,7 @@ func (r *runReport) printDue() {
 			r.note("%s", words.StackReadsNew.With(run.Step.Path))
 			continue
 		}
-		endedWell := run.Err == nil && run.Result != nil && run.Result.Exit == deploy.ExitDone
-		isIdle := endedWell && run.Result.Execution == ""
-		if isIdle && r.several { // Only JSON has more to say. A stack that sets the exit code must say why.
+		if isIdle(run) && r.several { // Only JSON has more to say. A stack that sets the exit code must say why.
 			r.exits = append(r.exits, r.forStack(r.sel, func() error { return r.reportIdle(run) }))
 			followsOther = true
 			continue
@@ -114,6 +115,19 @@ func (r *runReport) printDue() {
 		followsOther = true
 		r.exits = append(r.exits, exit)
 	}
+}
+
+// isIdle reports whether a stack has succeeded without changing a resource, an output or a guard. It may still have had
+// a run, such as one that stores its template.
+func isIdle(run *runner.StackRun) bool {
+	if run.Err != nil || run.Result == nil || run.Result.Exit != deploy.ExitDone {
+		return false
+	}
+	if run.Result.Execution == "" {
+		return true
+	}
+	planned := run.Part.Plan
+	return !planned.HasChanges() && !planned.ChangesGuards() && !run.Part.Change.ChangesOutputsTo(run.Result.Outputs)
 }
 
 // printRest passes over the stacks that never started.
@@ -157,7 +171,7 @@ func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 			return counts(s) && !changed[plan.Qualified(s.Stack, s.Item.ID)]
 		})
 		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesUpdates), r.sel.caveats, runs)
-	case r.sel.OfApp && r.sel.caveats > 0:
+	case r.several, r.sel.OfApp && r.sel.caveats > 0:
 		r.rep.text += r.page().Result(describe.NoResourceChanged, r.sel.caveats, runs)
 	}
 }

@@ -124,6 +124,7 @@ func (pg Page) fields(fields []diff.Field, changes []describe.Change) (out []det
 		inTemplate := !f.Folded && !f.Outside
 		switch {
 		case f.ManagedBy != "" && !pg.All: // these have a section of their own
+		case f.Verdict == diff.Unverified && !pg.All && describe.ChangeOf(f).IsUneditedCode(): // true of every function
 		case f.Verdict == diff.Unverified && (pg.All || inTemplate):
 			out = append(out, pg.uncompared(describe.ChangeOf(f), faint)...)
 		case f.Verdict == diff.Match && pg.All:

@@ -41,6 +41,7 @@ type Live struct {
 	mu    sync.Mutex
 	w     io.Writer
 	page  Page
+	ofApp bool        // see ShowApp
 	own   *liveRun    // takes the events of Emit
 	runs  []*liveRun  // under way, in the order of their starts
 	beat  *time.Timer // nil after Close
@@ -152,7 +153,8 @@ func (r *liveRun) Emit(e event.Envelope) {
 	switch ev := e.Event.(type) {
 	case event.Began:
 		followsItsPlan := l.page.Brief && ev.Plan != "" && r.begun == 1
-		if !followsItsPlan {
+		isEmptyInApp := l.ofApp && len(ev.Items) == 0
+		if !followsItsPlan && !isEmptyInApp {
 			l.paragraph(bold, "", fmt.Sprintf("%s %s: %s, run %s", ev.Verb, ev.Stack, sizeOfRun(ev), e.Execution))
 		}
 		if !ev.Waits.IsZero() {
@@ -305,3 +307,7 @@ func sizeOfRun(run event.Began) string {
 	}
 	return words.Count(len(run.Items), "resource")
 }
+
+// ShowApp says that the runs are those of several stacks, so that a run without resources gets no line. Call it before
+// the first event.
+func (l *Live) ShowApp() { l.ofApp = true }

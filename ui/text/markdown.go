@@ -242,7 +242,7 @@ func (m *markdown) entryLine(r review, e *describe.Entry) {
 		where = "in " + code(r.Where(e))
 	}
 	subject := words.Join(", ", words.Join(" ", code(e.Name), where), inert(e.Noun))
-	m.linef("- %s: %s%s", words.Join(" ", inert(e.Action()), subject), code(e.Change), bracketed(inert(r.remark(e))))
+	m.linef("- %s: %s%s", words.Join(" ", inert(e.Action()), subject), code(e.Change), bracketed(inert(r.remark(e, true))))
 }
 
 // markdown is a comment for a pull request that is being written.

@@ -29,7 +29,7 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 		switch {
 		case it.PolicyDelete == record.PolicyRetain:
 			kept = append(kept, it.ID+" (DeletionPolicy: Retain)")
-		case it.Order == plan.DeleteFirst || len(it.DeletesFirst) > 0:
+		case it.Order == plan.DeleteFirst || it.NeedsRoom():
 			kept = append(kept, it.ID+" (the original is deleted first, so the replacement and its dependencies stay)")
 		case holder >= 0:
 			kept = append(kept, it.ID+" (stays with "+keptData[holder].ID+")")

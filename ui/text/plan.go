@@ -176,13 +176,13 @@ func (r review) fates() string {
 }
 
 // remark is what stands beside an entry's change.
-func (r review) remark(e *describe.Entry) string {
+func (r review) remark(e *describe.Entry, all bool) string {
 	var parts string
 	if e.HasParts() {
 		parts = words.Count(len(e.Items), "resource")
 	}
 	waitsFor := func(part *describe.Entry) string { return r.withYes[part.Stack].Waits[part.Item()].LeftOut }
-	return words.Join(", ", parts, r.allowed(e), e.Remark(waitsFor))
+	return words.Join(", ", parts, r.allowed(e), e.Remark(waitsFor, all))
 }
 
 // allowed marks an entry that would need a flag of its own without reclaim.yaml.
@@ -227,7 +227,7 @@ func (r review) sends() string {
 // startedByYes leaves out the stacks that would wait for one which --yes does not finish.
 func (r review) startedByYes() (started []*describe.Stack) {
 	staysBehind := func(s *describe.Stack) bool {
-		isNeeded := func(it *plan.Item) bool { return !it.MayKeepLogs() }
+		isNeeded := func(it *plan.Item) bool { return !it.MayStayInPlace() }
 		return slices.Contains(r.Followers, s.Path) && slices.ContainsFunc(r.withYes[s].LeftOut, isNeeded)
 	}
 	importerStays := slices.ContainsFunc(r.Stacks, staysBehind)
@@ -573,7 +573,7 @@ func (w *page) entryLine(r review, e *describe.Entry, indent int) {
 	if r.Several() {
 		where = fit(r.Where(e)+" ", r.column+2)
 	}
-	remark := r.remark(e)
+	remark := r.remark(e, w.All)
 	if remark != "" {
 		remark = "(" + remark + ")"
 	}

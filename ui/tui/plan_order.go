@@ -25,7 +25,7 @@ func (s *stackPlan) findHoldUp() {
 	}
 	blocker := slices.IndexFunc(unopposed.LeftOut, s.step.Change.IsHeldUpBy)
 	if blocker < 0 { // Later stacks wait indirectly, for example for a delete that a ticked row needs.
-		blocker = slices.IndexFunc(unopposed.LeftOut, func(it *plan.Item) bool { return !it.IsCleanUp() && !it.MayKeepLogs() })
+		blocker = slices.IndexFunc(unopposed.LeftOut, func(it *plan.Item) bool { return !it.IsCleanUp() && !it.MayStayInPlace() })
 	}
 	s.holdsUp = s.qualified(unopposed.LeftOut[max(blocker, 0)])
 }

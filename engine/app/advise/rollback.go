@@ -100,7 +100,7 @@ func (a *Adviser) previewRecreating(ctx context.Context, back command.Invocation
 	}
 	for i, e := range plans {
 		ready := e.Plan.Approve((*plan.Item).CanRun, plan.NoneChosen).Ready
-		if slices.ContainsFunc(ready, (*plan.Item).MayCreateAgain) {
+		if slices.ContainsFunc(ready, (*plan.Item).NeedsRecreate) {
 			return plans
 		}
 		if r.Steps[i].Change.BlocksOthers(e.Plan) {

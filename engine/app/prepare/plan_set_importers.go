@@ -265,6 +265,11 @@ func (c *Change) NewOutputs(outputs []plan.Output) []plan.Output {
 	})
 }
 
+// ChangesOutputsTo reports whether these outputs differ from those that the stack had when the plan was made or loaded.
+func (c *Change) ChangesOutputsTo(outputs []plan.Output) bool {
+	return len(outputs) != len(c.storedOutputs) || len(c.NewOutputs(outputs)) > 0
+}
+
 // awaitsOthers reports whether the step's clean-up may have to wait for any of the given steps.
 func (s *Step) awaitsOthers(steps []*Step) bool {
 	if s.Request.ofRelease != nil {

@@ -237,7 +237,7 @@ func (rp *Repair) namedByItems(scope resource.Scope, items []plan.Item, source s
 		for _, it := range wanted {
 			out[claim(it.Type, it.Key)] = it.ID
 			for _, ref := range it.DeletesFirst { // These are deleted only as part of their successor's deploy.
-				if old := remover(ref); old != nil && old.Removal {
+				if old := remover(ref); old != nil && old.Removal && it.NeedsRoom() {
 					out[claim(old.Type, old.Key)] = it.ID
 				}
 			}

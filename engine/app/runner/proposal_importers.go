@@ -24,7 +24,7 @@ func (p *Proposal) checkImportersFollow() error {
 	}
 	runs := func(s *prepare.Step, it *plan.Item) bool {
 		wasNotAsked := stalled[s][it.Ref()] && !s.Request.Yes
-		return granted[s].Covers(it) || wasNotAsked || it.MayKeepLogs()
+		return granted[s].Covers(it) || wasNotAsked || it.MayStayInPlace()
 	}
 	for _, part := range p.Parts {
 		if err := p.PlanSet.CheckImportersOf(part.Step, runs); err != nil {

@@ -80,9 +80,9 @@
 //     request leaves nothing to send again, the deploy is blocked, and the user accepts the resource with --decide.
 //   - After that run, the next plan is empty, there is no drift, and retained objects still exist.
 //   - The cloud and the outputs match a fresh deploy of the same template, apart from assigned IDs and generated names.
-//   - Each alias and stage serves the same content as after a fresh deploy, apart from the routes that a run has warned
-//     about. Only a snapshot of a finished release may be out of date. Deleting the snapshot of an unfinished release
-//     is not treated as data loss.
+//   - Each alias and stage serves the same content as after a fresh deploy. A snapshot may be out of date only after a
+//     caveat, and a release that creates all its snapshots has no such caveat. Deleting the snapshot of an unfinished
+//     release is not treated as data loss.
 //   - A run that stops early has deleted nothing, unless all its creates and updates were done. No exported output
 //     refers to an object that the run deleted.
 //   - While a resource is held back by a withheld approval, no other resource stops using an object that both were to

@@ -40,10 +40,10 @@ type player struct {
 	setting string
 	// outside is the outside change that deploys must keep, or nil.
 	outside *outsideChange
-	// released has the snapshots of the last finished release. They may lag behind what they have copied.
+	// released has the snapshots of the last finished release.
 	released []object
-	// listedRoutes has the routes of which a result has said that a stage keeps serving them.
-	listedRoutes []string
+	// excused has the snapshots that the stack had when a run ended with a caveat. They may lag behind what they copy.
+	excused []object
 }
 
 // play returns how a story failed, or nil, and what happened in it.
@@ -171,7 +171,7 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 	}
 
 	pl.checkOutsideChangeStays(change.Plan, t)
-	pl.noteListedRoutes(change.Plan, result)
+	pl.noteCaveats(change.Plan, result)
 	if len(result.LeftToDelete) > 0 { // A rollback returns to this deploy, which has left more than its template says.
 		pl.good = nil
 	}

@@ -18,7 +18,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -64,6 +63,10 @@ func (g *goodDeploy) lostAmong(objects []object) []object {
 	return slices.DeleteFunc(slices.Clone(g.objects), func(o object) bool { return slices.ContainsFunc(objects, o.isSame) })
 }
 
+func (g *goodDeploy) hasSnapshot(o object) bool {
+	return o.isSnapshot() && slices.ContainsFunc(g.objects, o.isSame)
+}
+
 func (o object) isSame(other object) bool {
 	remadeByUpdates := o.fields["type"] == "AWS::Route53::RecordSet" // its update is a delete and a create in one request
 	return o.id == other.id && (o.madeBy == other.madeBy || remadeByUpdates)
@@ -100,9 +103,8 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 	time.Sleep(rest)
 	pl.checkOnlyWentBack(good, before)
 	pl.checkOutsideChangeStays(change.Plan, good.template)
-	pl.noteListedRoutes(change.Plan, result)
+	pl.noteCaveats(change.Plan, result)
 	if result.Exit == deploy.ExitDone {
-		pl.released = lists.Filter(good.objects, object.isSnapshot)
 		pl.checkServesAsBefore(good, before)
 		pl.released = pl.snapshots()
 	}
@@ -172,7 +174,8 @@ func keepsWhatItDidNotCreate(p *plan.Plan) bool {
 	})
 }
 
-// checkOnlyWentBack checks that a rollback has created nothing but revisions, and has deleted no object of the good deploy (S24).
+// checkOnlyWentBack checks that a rollback has created nothing but revisions and their routes, and has deleted no
+// object of the good deploy (S24).
 func (pl *player) checkOnlyWentBack(good *goodDeploy, before []object) {
 	p := pl.start()
 	defer p.end()
@@ -183,7 +186,8 @@ func (pl *player) checkOnlyWentBack(good *goodDeploy, before []object) {
 	for _, o := range after {
 		byHandler := slices.ContainsFunc(pl.handler.objects(), o.isSame) // it may answer an Update with a new object
 		isRevision := slices.ContainsFunc(good.template, func(r resource) bool { return r.kind.revision && r.kind.typ == o.fields["type"] })
-		if !slices.ContainsFunc(before, o.isSame) && !byHandler && !isRevision {
+		isServedRoute := o.fields["type"] == kindNamed("Get").typ && slices.ContainsFunc(before, good.hasSnapshot)
+		if !slices.ContainsFunc(before, o.isSame) && !byHandler && !isRevision && !isServedRoute {
 			fail("a rollback created something", "%s of %s", o.id, o.owner)
 		}
 	}

@@ -8,7 +8,6 @@ import (
 
 	"reclaim/engine/app/runner"
 	"reclaim/engine/deploy"
-	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -47,8 +46,7 @@ func (pl *player) snapshots() []object {
 	return lists.Filter(pl.objects(p), func(o object) bool { return o.isSnapshot() && o.recorded })
 }
 
-// followReleases is called after each deploy, before its checks. A snapshot that was replaced no longer counts as released, so a deploy
-// that returns to it must serve what its template says.
+// followReleases is called after each deploy, before its checks. A snapshot that was replaced no longer counts as released.
 func (pl *player) followReleases(t template, result runner.Result) {
 	now := pl.snapshots()
 	pl.released = slices.DeleteFunc(pl.released, func(released object) bool {
@@ -58,10 +56,6 @@ func (pl *player) followReleases(t template, result runner.Result) {
 		pl.checkServedBy(t)
 		pl.released = now
 	}
-}
-
-func (pl *player) isReleased(snapshot object) bool {
-	return slices.ContainsFunc(pl.released, snapshot.isSame)
 }
 
 // isProvisional reports whether an item removes or replaces a snapshot that no finished release has.
@@ -84,19 +78,24 @@ func (pl *player) checkRevertIsRoutine(it *plan.Item, t template) {
 	}
 }
 
-// noteListedRoutes remembers the routes that a run has warned of. If the run has stopped, its plan's warning counts.
-func (pl *player) noteListedRoutes(p *plan.Plan, result runner.Result) {
-	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.Why.Has(words.RouteStaysServed) }) {
-		repeatsIt := func(r deploy.ItemResult) bool {
-			return r.ID == it.ID && testtool.Says(r.Reason, words.RouteStaysServed.With())
-		}
-		if result.Exit != deploy.ExitDone || slices.ContainsFunc(result.Items, repeatsIt) {
-			pl.listedRoutes = append(pl.listedRoutes, versions(pl.all, it.ID)[0].settings["HttpMethod"])
-		}
+// noteCaveats excuses the stack's snapshots if a run has a caveat about them. A run that creates all its snapshots must have none.
+func (pl *player) noteCaveats(p *plan.Plan, result runner.Result) {
+	aboutSnapshots := []words.Code{words.StageNotLive, words.VersionNotLive, words.StageStaysBehind, words.RevisionStaysBehind}
+	caveats := lists.Filter(result.Caveats, func(c plan.Caveat) bool { return slices.Contains(aboutSnapshots, c.Code) })
+	if len(caveats) == 0 {
+		return
 	}
+	keepsSnapshot := func(it *plan.Item) bool {
+		isNew := it.MayCreate() && it.Action != action.Wait
+		return !it.Removal && versions(pl.all, it.ID)[0].isSnapshot() && !isNew
+	}
+	if !p.Any(keepsSnapshot) {
+		fail("a release with new snapshots has a caveat", "%s", caveats[0].Message)
+	}
+	pl.excused = append(pl.excused, pl.snapshots()...)
 }
 
-// checkServedBy compares what each alias and stage serves with a fresh deploy of a template. Only a released snapshot may differ.
+// checkServedBy compares what each alias and stage serves with a fresh deploy of a template. Only an excused snapshot may differ.
 func (pl *player) checkServedBy(t template) {
 	if !slices.ContainsFunc(t, resource.isSnapshot) {
 		return
@@ -111,19 +110,16 @@ func (pl *player) checkServedBy(t template) {
 		if len(entries) == 0 {
 			fail("an alias or stage serves nothing", "%s", id)
 		}
-		if len(entries) > 1 || pl.isReleased(*entries[0].snapshotAmong(objects)) { // The delete of a replaced alias may have failed.
+		isExcused := slices.ContainsFunc(pl.excused, entries[0].snapshotAmong(objects).isSame)
+		if len(entries) > 1 || isExcused { // The delete of a replaced alias may have failed.
 			continue
 		}
-		extra := slices.DeleteFunc(served[id].minus(want), pl.isOfListedRoute)
+		extra := served[id].minus(want)
 		if missing := want.minus(served[id]); len(extra)+len(missing) > 0 {
 			fail("an alias or stage serves something else than after a fresh deploy", "%s has:\n%sand lacks:\n%s",
 				id, indent(strings.Join(extra, "\n"), "  "), indent(strings.Join(missing, "\n"), "  "))
 		}
 	}
-}
-
-func (pl *player) isOfListedRoute(line string) bool {
-	return slices.ContainsFunc(pl.listedRoutes, func(verb string) bool { return strings.HasPrefix(line, "."+verb+" /") })
 }
 
 // checkServesAsBefore checks the aliases and stages after a rollback. Each must serve the very snapshot that it served after the good

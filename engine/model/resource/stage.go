@@ -12,9 +12,13 @@ type Stage struct {
 	Type   string
 	Param  string // the revision's param that has the stage's name
 	Serves string // also the part of the revision's key that has its ID
+	Canary string // the revision's param with which it gets only a share of an existing stage's traffic
 	// DeleteCommand returns the arguments of an AWS CLI command that deletes a stage.
 	DeleteCommand func(Key) []string
 }
+
+// IsCanary reports whether a revision with these params leaves its stage with the revision that the stage already serves.
+func (s *Stage) IsCanary(params value.Map) bool { return !params[s.Canary].IsNil() }
 
 // A Successor is the revision that gets the stage of a revision which is being deleted.
 type Successor struct {

@@ -16,7 +16,8 @@ const (
 
 // stages has the types whose create also creates or repoints a stage.
 var stages = map[string]*resource.Stage{
-	deploymentType: {Type: stageType, Param: "StageName", Serves: "DeploymentId", DeleteCommand: deleteStageCommand},
+	deploymentType: {Type: stageType, Param: "StageName", Serves: "DeploymentId", Canary: "DeploymentCanarySettings",
+		DeleteCommand: deleteStageCommand},
 }
 
 func deleteStageCommand(key resource.Key) []string {
@@ -28,11 +29,11 @@ func (p *provider) SideEffects(_ context.Context, w resource.Work) (effects []re
 	if p.schema.Type != deploymentType {
 		return nil
 	}
-	if name := w.Desired["StageName"]; !name.IsNil() {
+	if name := stageTakenBy(w.Desired); !name.IsNil() {
 		effects = append(effects, resource.SideEffect{With: resource.WithCreate, Routine: true,
 			Does: words.PointsStage.With(name).String(), Stays: words.StageNotPointed.With(name).String()})
 	}
-	name := w.Recorded["StageName"]
+	name := stageTakenBy(w.Recorded)
 	switch successorID := idOf(w.Successor); {
 	case successorID != "":
 		effects = append(effects, resource.SideEffect{With: resource.WithDelete, Routine: true, Does: words.PointsStageBack.With(name, successorID).String()})
@@ -42,6 +43,14 @@ func (p *provider) SideEffects(_ context.Context, w resource.Work) (effects []re
 			Does: words.DeletesStage.With(name).String(), Removes: []resource.Object{{Type: stageType, Key: stageKey(w.Recorded)}}})
 	}
 	return effects
+}
+
+// stageTakenBy returns the name of the stage that a deployment takes over. It is not set for a canary.
+func stageTakenBy(deployment value.Map) value.Value {
+	if stages[deploymentType].IsCanary(deployment) {
+		return value.Value{}
+	}
+	return deployment["StageName"]
 }
 
 // idOf returns the ID of a deployment's successor, or "" if none exists.
@@ -71,7 +80,7 @@ func (p *provider) PointStage(key resource.Key, recorded value.Map, successor re
 // then pointed to that deployment again, since deleting the stage would take the API offline.
 func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 	name := d.Recorded.Text("StageName")
-	if p.schema.Type != deploymentType || name == "" || d.Spare {
+	if p.schema.Type != deploymentType || name == "" || d.Spare || p.schema.Stage.IsCanary(d.Recorded) {
 		return nil
 	}
 	successorID := idOf(d.Successor)

@@ -291,8 +291,13 @@ func (e *Entry) SaysEveryChange() bool {
 func isReadable(id string) bool { return isShort(id) && !strings.Contains(id, "|") }
 
 // Remark says what stands beside an entry's change: its Status, and how many settings cannot be compared.
-func (e *Entry) Remark(waitsFor func(*Entry) string) string {
-	return words.Join(", ", e.Status(waitsFor).Full, uncheckedCounts(e.Unreadable, e.Unverified).Full)
+// It counts unedited code only if all is set.
+func (e *Entry) Remark(waitsFor func(*Entry) string, all bool) string {
+	unchecked := e.Marks()
+	if all {
+		unchecked = uncheckedCounts(e.Unreadable, e.Unverified)
+	}
+	return words.Join(", ", e.Status(waitsFor).Full, unchecked.Full)
 }
 
 // Marks counts the settings that cannot be compared, as Unchecked does. It leaves out unedited code, or every function would have a mark.

@@ -1,0 +1,47 @@
+package decide
+
+import (
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/value"
+)
+
+// DeploysAutomatically reports whether the API of a template's deployment has a stage that gets every change at once,
+// without a deployment in the template.
+func (sh *Shared) DeploysAutomatically(deploymentID string) bool {
+	deployment := sh.graph.Resource(deploymentID)
+	automatic := deployment.Schema.Copies.Automatic
+	return slices.ContainsFunc(sh.graph.Resources, func(stage *template.Resource) bool {
+		if stage.Type != automatic.Type || !sh.sharesAPI(deployment, stage) {
+			return false
+		}
+		isOn := stage.Sketch(sh.deployedAttribute)[automatic.Param]
+		return isOn.IsSet() && isOn.Reveal() == "true"
+	})
+}
+
+// sharesAPI reports whether a resource of the template belongs to the existing API of a deployment.
+func (sh *Shared) sharesAPI(deployment, r *template.Resource) bool {
+	param := deployment.Schema.RevisionOf
+	api := deployment.Sketch(sh.deployedAttribute)[param]
+	return !api.HasUnknown() && value.Equal(api, r.Sketch(sh.deployedAttribute)[param])
+}
+
+// isServedRoute reports whether the subject is a route of a rollback's template, and its API still has the deployment
+// from before the undone runs. That deployment serves the route anyway, so creating the route gives callers nothing new.
+func (s *Subject) isServedRoute() bool {
+	sh := s.shared
+	if !sh.isRollback() || !sh.inTemplate(s.ID) {
+		return false
+	}
+	route := sh.graph.Resource(s.ID)
+	return slices.ContainsFunc(sh.graph.Resources, func(deployment *template.Resource) bool {
+		if deployment.Schema.Copies.Route != route.Type {
+			return false
+		}
+		earlier := sh.atStart.Peek(deployment.ID)
+		exists := earlier != nil && !earlier.Uncertain() && !earlier.DeleteBegun() && !sh.MadeByUndone(earlier)
+		return exists && sh.sharesAPI(deployment, route) && !sh.DeploysAutomatically(deployment.ID)
+	})
+}

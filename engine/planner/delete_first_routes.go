@@ -1,0 +1,133 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// Callers see only an API's deployment, which copies the routes that the API has at that moment. So a new deployment runs
+// after the API's other changes, and after the deletes of its old routes. Until then, the old deployment serves every
+// route. Whatever a route uses, such as its path or function, is still deleted last (S60).
+
+// orderDeployments puts each new deployment after the changes and route deletes of its API. A blocked delete holds back
+// no deployment, so call it after every step that can block an item.
+func (m *maker) orderDeployments(items []plan.Item) {
+	isNew := func(it *plan.Item) bool { return createsObject(it) && m.isDeployment(it) }
+	for _, deployment := range lists.Where(items, isNew) {
+		if m.decisions.DeploysAutomatically(deployment.ID) { // Such a stage gets each delete at once.
+			continue
+		}
+		hasAllChanges := m.runAfterAPIChanges(deployment, items)
+		// If the deployment misses a change, that change may be the successor of an old route.
+		if hasAllChanges && !deployment.NeedsRoom() {
+			m.deleteRoutesFirst(deployment, items)
+		}
+	}
+}
+
+// runAfterAPIChanges makes a deployment wait for the changes that it copies. It returns false if one of those changes
+// is blocked, or itself waits for the deployment.
+func (m *maker) runAfterAPIChanges(deployment *plan.Item, items []plan.Item) (hasAllChanges bool) {
+	copied := m.schemaOf(deployment.Type).Copies.Types
+	belongsToAPI := m.sharesOriginalWith(deployment)
+	changes := lists.Where(items, func(it *plan.Item) bool {
+		return !it.Removal && it.Action != action.Noop && slices.Contains(copied, it.Type) && belongsToAPI(it)
+	})
+	waiters := waitersOf(deployment, items)
+	hasAllChanges = true
+	for _, change := range changes {
+		switch {
+		case !change.CanRun(), waiters[change.ID]:
+			hasAllChanges = false
+		case !slices.Contains(deployment.RunsAfter(), change.ID):
+			deployment.After = append(deployment.After, change.ID)
+		}
+	}
+	return hasAllChanges
+}
+
+// waitersOf returns the logical IDs of an item and of the changes that run after it, directly or not.
+func waitersOf(first *plan.Item, items []plan.Item) map[string]bool {
+	next := map[string][]string{}
+	for _, it := range lists.Where(items, func(it *plan.Item) bool { return !it.Removal }) {
+		for _, id := range it.RunsAfter() {
+			next[id] = append(next[id], it.ID)
+		}
+	}
+	waiters := map[string]bool{}
+	for _, id := range lists.Postorder([]string{first.ID}, func(id string) []string { return next[id] }) {
+		waiters[id] = true
+	}
+	return waiters
+}
+
+// deleteRoutesFirst lists the removed and replaced routes of a deployment's API in its DeletesFirst.
+func (m *maker) deleteRoutesFirst(deployment *plan.Item, items []plan.Item) {
+	remover := (&plan.Plan{Items: items}).Remover()
+	waiters := waitersOf(deployment, items)
+	canGoFirst := func(r *record.Record) bool {
+		if r.Stack != m.stack {
+			return false
+		}
+		it := remover(r.Ref())
+		return it != nil && m.recordDeletedBy(it) != nil && (it.Removal || !waiters[it.ID])
+	}
+	var routes []string
+	for _, it := range lists.Where(items, func(it *plan.Item) bool { return m.deletesRouteOf(deployment, it) }) {
+		route := m.recordDeletedBy(it)
+		doomed := append(m.subjects[it.Ref()].Children(), route) // Its children, such as a route response, go before it.
+		if len(lists.Filter(doomed, canGoFirst)) < len(doomed) {
+			continue
+		}
+		for _, r := range doomed {
+			deleteBefore(deployment, r.Ref(), remover(r.Ref()))
+		}
+		routes = append(routes, it.ID)
+	}
+	if len(routes) > 0 {
+		deployment.Also(words.AfterRouteDeletes.With(words.Some(lists.Unique(routes), maxNamed)))
+	}
+}
+
+// deleteBefore schedules the delete of a generation before a deployment. by is the item that removes or replaces it.
+func deleteBefore(deployment *plan.Item, ref record.Ref, by *plan.Item) {
+	deployment.DeletesFirst = append(deployment.DeletesFirst, ref)
+	switch {
+	case by.Removal && by.Order == "":
+		by.Order = plan.DeleteFirst
+		by.Also(words.DeletedBeforeDeployment.With(deployment.ID))
+	case !by.Removal && !slices.Contains(deployment.RunsAfter(), by.ID):
+		deployment.After = append(deployment.After, by.ID)
+	}
+}
+
+// deletesRouteOf reports whether an item deletes a route of a deployment's API.
+func (m *maker) deletesRouteOf(deployment, it *plan.Item) bool {
+	schema := m.schemaOf(deployment.Type)
+	route := m.recordDeletedBy(it)
+	if route == nil || route.Type != schema.Copies.Route {
+		return false
+	}
+	return value.Equal(m.paramsOf(deployment.ID)[schema.RevisionOf], state.SentParams(route)[schema.RevisionOf])
+}
+
+// recordDeletedBy returns the record of the object that a removal or a create-first replacement deletes, or nil.
+func (m *maker) recordDeletedBy(it *plan.Item) *record.Record {
+	s := m.subjects[it.Ref()]
+	if s == nil || s.Record == nil || s.Record.Refused() {
+		return nil
+	}
+	isRemoved := it.Removal && (it.Action == action.Delete || it.Action == action.Wait)
+	isReplaced := it.Action == action.Replace && it.Order == plan.CreateFirst && !m.retains(it)
+	if !isRemoved && !isReplaced {
+		return nil
+	}
+	return s.Record
+}
