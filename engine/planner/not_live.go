@@ -42,7 +42,7 @@ func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan, warned map[string
 		if m.back == nil && m.isServingSnapshot(snapshot) {
 			edits = lists.Unique(slices.Concat(m.editsMissedBy(snapshot, changes), m.editsLeftBy(attempts, snapshot, p), edits))
 		}
-		if len(edits) == 0 || !m.keepsCallers(snapshot, changes[snapshot.Type]) {
+		if len(edits) == 0 || !m.keepsCallers(snapshot, changes[snapshot.Type], edits) {
 			continue
 		}
 		reverts, err := m.revertsUnfinishedRelease(ctx, p)
@@ -149,9 +149,9 @@ func (m *maker) sharesOriginalWith(snapshot *plan.Item) func(*plan.Item) bool {
 func (m *maker) paramsOf(id string) value.Map { return m.graph.Resource(id).Sketch(m.known.Attribute) }
 
 // keepsCallers reports whether a snapshot is the last word for its callers. That is not so if the plan brings
-// a newer snapshot, switches callers to this one, or if AWS deploys the API automatically. siblings are the changes of
-// the snapshot's type.
-func (m *maker) keepsCallers(snapshot *plan.Item, siblings []*plan.Item) bool {
+// a newer snapshot, reverts callers to this one, or if AWS deploys the API automatically. siblings are the changes of
+// the snapshot's type, and edits are the changes that the snapshot misses.
+func (m *maker) keepsCallers(snapshot *plan.Item, siblings, edits []*plan.Item) bool {
 	sharesOriginal := m.sharesOriginalWith(snapshot)
 	isNewer := func(it *plan.Item) bool {
 		return it != snapshot && it.Intended() != action.Update && sharesOriginal(it)
@@ -163,18 +163,29 @@ func (m *maker) keepsCallers(snapshot *plan.Item, siblings []*plan.Item) bool {
 		return true
 	}
 	automatic := m.schemaOf(snapshot.Type).Copies.Automatic
+	mayRevert := !slices.ContainsFunc(edits, func(it *plan.Item) bool { return m.departsFrom(snapshot, it) })
 	var staying, others int
 	for _, r := range m.graph.Resources {
 		isAutomatic := r.Type == automatic.Type && isTrue(m.paramsOf(r.ID)[automatic.Param]) && sharesOriginal(m.items[r.ID])
 		isUser := slices.Contains(r.DependsOn, snapshot.ID)
 		switch {
-		case isAutomatic, isUser && m.switchesTo(m.items[r.ID], snapshot):
+		case isAutomatic, isUser && mayRevert && m.switchesTo(m.items[r.ID], snapshot):
 			others++
 		case isUser:
 			staying++
 		}
 	}
 	return staying > 0 || others == 0
+}
+
+// departsFrom reports whether an item updates a resource that has not been written since a snapshot copied it. Such an
+// update cannot restore what the snapshot has.
+func (m *maker) departsFrom(snapshot, it *plan.Item) bool {
+	taken, edited := m.state.Peek(snapshot.ID), m.state.Peek(it.ID)
+	if it.Action != action.Update || taken == nil || taken.FirstSend() == nil || edited == nil {
+		return false
+	}
+	return edited.Status == record.Created && !edited.EditedAt().After(taken.FirstSend().SentAt)
 }
 
 func isTrue(v value.Value) bool { return v.IsSet() && v.Reveal() == "true" }

@@ -83,8 +83,8 @@
 //   - Each alias and stage serves the same content as after a fresh deploy. A snapshot may be out of date only after a
 //     caveat, and a release that creates all its snapshots has no such caveat. Deleting the snapshot of an unfinished
 //     release is not treated as data loss.
-//   - A run that stops early has deleted nothing, unless all its creates and updates were done. No exported output
-//     refers to an object that the run deleted.
+//   - A run that stops early has deleted nothing but routes, unless all its creates and updates were done. No exported
+//     output refers to an object that the run deleted.
 //   - While a resource is held back by a withheld approval, no other resource stops using an object that both were to
 //     stop using.
 //   - A change made outside Reclaim is drift. A deploy undoes the change if the template sets the property. Otherwise

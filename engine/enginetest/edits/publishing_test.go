@@ -142,6 +142,7 @@ func (a *author) addEntry(entry *kind) resource {
 	a.add(entry)
 	if entry == kindNamed("RestStage") {
 		a.add(kindNamed(methodKinds[0]))
+		a.toggleMethod() // The first release can then remove a route.
 	}
 	snapshot := &a.template[slices.IndexFunc(a.template, resource.isSnapshot)]
 	hasLabel := slices.ContainsFunc(snapshot.kind.properties, func(p property) bool { return p.name == releaseLabel.name })

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 // versions returns a resource as each of the templates has it.
@@ -91,7 +92,10 @@ func (pl *player) checkPlan(change *prepare.Change, t template) {
 	}
 }
 
-func deletesFirst(item *plan.Item) bool { return item.Order == plan.DeleteFirst }
+// deletesFirst reports whether an item makes way for another. A route goes before its API's deployment instead (S60).
+func deletesFirst(item *plan.Item) bool {
+	return item.Order == plan.DeleteFirst && !item.Why.Has(words.DeletedBeforeDeployment)
+}
 
 // checkStopped checks what a deploy has deleted before it stopped.
 func (pl *player) checkStopped(change *prepare.Change, t template, before []object) {
@@ -108,7 +112,8 @@ func (pl *player) checkStopped(change *prepare.Change, t template, before []obje
 		if swapsGateway { // Nothing is deleted: the attachment keeps its record and its ID, and so its export.
 			continue
 		}
-		if !change.Plan.Any(deletesFirst) {
+		isEarlyRoute := o.fields["type"] == kindNamed("Get").typ && change.Plan.Any((*plan.Item).DeletesRoutesFirst)
+		if !isEarlyRoute && !change.Plan.Any(deletesFirst) {
 			pl.checkDeleteCameLast(o, after, t)
 		}
 		pl.checkNotExported(p, o)
