@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -79,8 +80,11 @@ func (s *Subject) Loss() string { return plan.LossText(s.lost()) }
 // set both in the record and in AWS, because somebody may have changed the property since the last deploy.
 func (s *Subject) deleteLosesData() bool {
 	schema := s.recordedSchema()
-	if s.Record == nil || s.Look.Obs == nil {
+	if s.Record == nil {
 		return schema.DataBearing
+	}
+	if s.Look.Obs == nil {
+		return schema.DeleteLosesData(state.SentParams(s.Record))
 	}
 	return schema.DeleteLosesData(s.Record.Params) || schema.DeleteLosesData(s.Look.Obs.Params)
 }

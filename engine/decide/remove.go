@@ -239,7 +239,7 @@ func (s *Subject) removeUnfinished(it *plan.Item, policy string) {
 		if f.Verdict == verdict.Presumed {
 			it.Needs = append(it.Needs, plan.GrantPresumed)
 		}
-		if schema := s.Provider.Schema(); schema.DataBearing && !s.Superseded() {
+		if schema := s.Provider.Schema(); schema.DeleteLosesData(state.SentParams(s.Record)) && !s.Superseded() {
 			it.Needs = append(it.Needs, plan.GrantDataLoss)
 			it.Lose(words.LosesData.With(schema.Data))
 		}

@@ -115,7 +115,7 @@ func (s *Subject) requireNameIfEmpty(it *plan.Item) {
 	switch schema := s.Provider.Schema(); {
 	case schema.EncryptsData:
 		warning = words.RollbackNewKey.With()
-	case schema.HoldsAppData():
+	case schema.HoldsAppData() && schema.DeleteLosesData(s.Desired):
 		warning = words.RollbackComesBackEmpty.With(schema.Data)
 	default:
 		return

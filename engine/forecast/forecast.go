@@ -39,6 +39,7 @@ type row struct {
 	schema    *resource.Schema   // nil for a type that Reclaim does not know
 	edits     []edit
 	foreseen  value.Map // the new params of a row that changes, by attributesForNames
+	keepsData bool      // a delete leaves the data in place, as that of an Aurora instance does
 	risksLoss bool      // see riskLoss
 	floats    bool      // it reads SSM parameters, so a read may yet show that it is replaced
 
@@ -206,6 +207,9 @@ func (f *forecaster) newRow(id string, next *template.Resource) *row {
 		r.PolicyReplace = declared.UpdateReplacePolicy
 	}
 	r.schema, _ = f.env.Schemas(r.Type)
+	if r.old != nil && r.schema != nil && r.schema.KeepsData != nil {
+		r.noteWhereDataIs(r.old.Sketch(f.attributesBefore))
+	}
 	return r
 }
 

@@ -176,14 +176,23 @@ func (r *row) startEmpty() {
 	}
 }
 
-func (r *row) holdsData() bool { return r.schema != nil && r.schema.DataBearing && !r.Superseded }
+func (r *row) holdsData() bool {
+	return r.schema != nil && r.schema.DataBearing && !r.Superseded && !r.keepsData
+}
+
+// noteWhereDataIs sets keepsData from the deployed object's params.
+func (r *row) noteWhereDataIs(params value.Map) {
+	r.keepsData = r.schema != nil && !r.schema.DeleteLosesData(params)
+}
 
 func (r *row) holdsAppData() bool { return r.holdsData() && !r.schema.Auxiliary && !r.schema.Revision }
 
 // destroy notes what is lost with the object.
 func (f *forecaster) destroy(r *row) {
 	live := f.live[r.ID]
-	wasRead := live != nil && live.Object != nil
+	if live != nil && live.Object != nil {
+		r.noteWhereDataIs(live.Object.Params)
+	}
 	blocker := f.blockerOf(r)
 	if blocker != "" && r.Order == plan.DeleteFirst {
 		r.fail(words.FailsBlocked.With(blocker))
@@ -195,7 +204,6 @@ func (f *forecaster) destroy(r *row) {
 		return
 	case resource.IsCustom(r.Type) && r.Removal && r.old != nil:
 		f.askHandlerForLoss(r)
-	case r.holdsData() && wasRead && !r.schema.DeleteLosesData(live.Object.Params):
 	case r.holdsData() && live != nil:
 		r.lose(decide.DataLoss(r.schema, live.Object))
 	case r.holdsData():

@@ -72,7 +72,8 @@ func (m *maker) isDeleteWithoutData(it *plan.Item) bool {
 	case !it.Removal, !isKnown, p.Schema().Revision:
 		return false
 	case it.Action == action.Blocked:
-		return it.Intended() == action.Delete && !p.Schema().DataBearing
+		r := m.state.Generation(it.Ref())
+		return it.Intended() == action.Delete && r != nil && !p.Schema().DeleteLosesData(r.Params)
 	}
 	return it.Asks(plan.GrantDelete) && !it.Asks(plan.GrantDataLoss)
 }

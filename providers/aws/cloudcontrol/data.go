@@ -73,10 +73,15 @@ var data = map[string]string{
 	"AWS::Timestream::Table":                "rows",
 }
 
-// keepsData has the types whose delete can be configured to leave their data in place.
+// keepsData has the types whose delete leaves their data in place if they have certain properties.
 var keepsData = map[string]func(params value.Map) bool{
 	"AWS::Bedrock::DataSource": func(params value.Map) bool {
 		return value.Equal(params["DataDeletionPolicy"], value.Of("RETAIN"))
+	},
+	// The rows of an Aurora instance are in its cluster's volume.
+	"AWS::RDS::DBInstance": func(params value.Map) bool {
+		cluster := params["DBClusterIdentifier"]
+		return !cluster.IsNil() && !value.Equal(cluster, value.Of(""))
 	},
 }
 
