@@ -22,6 +22,7 @@ func Decide(s *Subject) plan.Item {
 
 	// These rules hold for every action. They can block it or take calls away, but never add one.
 	s.blockIfDeleteIsKept(&it)
+	s.blockIfSendsDeleted(&it)
 	s.blockEmptyStandIn(&it)
 	s.blockCreatesInRollback(&it)
 	s.blockIfWithheld(&it)
@@ -133,6 +134,8 @@ func (s *Subject) decideExisting(it *plan.Item) {
 	switch {
 	case s.Look.Err != nil:
 		s.BlockUnread(it)
+	case s.releasedUser != "":
+		s.leaveDeleted(it)
 	case obs == nil && s.inWindow(), s.tagsLag(obs):
 		s.wait(it, words.NotVisibleYet.With())
 	case obs == nil && s.earlier != nil: // The replaced version still has the data, which a new one would lack.

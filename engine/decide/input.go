@@ -113,8 +113,8 @@ type Goal struct {
 	Adopt   *string // set if the user asked to take the object over: a physical ID or ""
 	// Reclaims is set if the user asked to reclaim the resource, which reverses an earlier "let go".
 	Reclaims bool
-	// Drift is what a flag says about the resource's outside changes, or "".
-	Drift command.DriftMode
+	// Drift is what the flags say about the outside changes of the template's resources, by logical ID.
+	Drift map[string]command.DriftMode
 	// Planned returns the item of a dependency. It is nil in a run, where the records say what became of the dependencies.
 	Planned func(id string) *plan.Item
 	// Attributes resolves the references of the resource's policies. It is nil in a plan, which may not have got to those resources yet.
@@ -212,7 +212,7 @@ func (s *Subject) want(g *Goal) {
 	s.adopt = g.Adopt
 	s.reclaims = g.Reclaims
 	s.planned = g.Planned
-	s.driftFlag = g.Drift
+	s.driftFlags = g.Drift
 	if sh.graph != nil {
 		r := sh.graph.Resource(s.ID)
 		s.DependsOn = r.DependsOn

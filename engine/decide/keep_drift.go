@@ -34,24 +34,31 @@ func (s *Subject) whyDriftIsKept() string {
 	if !s.canKeepDrift() {
 		return ""
 	}
-	switch setting := s.shared.env.Drift; {
-	case s.driftFlag == command.DriftKeep:
+	return s.shared.whyDriftIsKept(s.ID, s.driftFlags[s.ID])
+}
+
+// whyDriftIsKept is Subject.whyDriftIsKept for any deployed resource of the template. flag is what a flag says about it.
+func (sh *Shared) whyDriftIsKept(id string, flag command.DriftMode) string {
+	switch setting := sh.env.Drift; {
+	case flag == command.DriftKeep:
 		return keptByFlag
-	case s.driftFlag == command.DriftUndo, setting == command.DriftUndo:
+	case flag == command.DriftUndo, setting == command.DriftUndo:
 		return ""
 	case setting == command.DriftKeep:
 		return keptBySetting
 	}
-	if writers := s.shared.customWriters()[s.ID]; len(writers) > 0 {
+	if writers := sh.customWriters()[id]; len(writers) > 0 {
 		return words.KeptForCustom.With(strings.Join(writers, " or ")).String()
 	}
 	return ""
 }
 
+// placeholder is a template.AttributeFunc whose value is valid anywhere in JSON.
+func placeholder(string, string) (value.Value, bool) { return value.Of("0"), true }
+
 // findCustomWriters returns, by logical ID, the custom resources that may have changed a resource. Reading a resource
 // before and after each handler would be more exact, but would miss the stacks that are already deployed or imported.
 func (sh *Shared) findCustomWriters() map[string][]string {
-	placeholder := func(string, string) (value.Value, bool) { return value.Of("0"), true } // It is valid anywhere in JSON.
 	writers := map[string][]string{}
 	for _, r := range sh.graph.Resources {
 		if !resource.IsCustom(r.Type) || !resource.MayChangeOthers(r.Type, r.Sketch(placeholder)) {
@@ -133,7 +140,7 @@ func (s *Subject) blockIfDeleteIsKept(it *plan.Item) {
 		return
 	}
 	*it = s.newItem()
-	it.Block(verdict.DriftGone, words.DeleteIsKept.With(command.Shell(command.DriftUndo.Flag(), s.ID)))
+	it.Block(verdict.DriftGone, words.DeleteIsKept.With(undoDriftOf(s.ID)))
 }
 
 // mayBeGoneByUs reports whether a missing object needs no outside delete of its own to explain it. Reclaim's own request

@@ -35,6 +35,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 		s.managed = s.findManaged()
 		s.correctForNewObject()
 	}
+	s.findOtherRelease(ctx)
 	s.checkParents(ctx)
 	s.observeStage(ctx)
 	err = cmp.Or(s.findSideEffects(ctx), s.findEarlier(ctx))

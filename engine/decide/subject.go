@@ -46,8 +46,8 @@ type Subject struct {
 	run        *RunState     // nil while planning
 	probing    bool          // see AsNew
 	prefetched *Prefetched
-	planned    func(id string) *plan.Item // see Goal
-	driftFlag  command.DriftMode          // see Goal
+	planned    func(id string) *plan.Item   // see Goal
+	driftFlags map[string]command.DriftMode // see Goal
 
 	newName    string   // see Goal
 	adopt      *string  // see Goal
@@ -102,6 +102,7 @@ type Observed struct {
 	parentMayBeOurs bool               // one of lostParents has an ancestor store's tags; see mayBeInherited
 	parentErr       error              // why a parent could not be read
 	othersSetting   string             // the Region's value, if somebody else has set it; see findOthersSetting
+	releasedUser    string             // the dependent for which a deleted revision stays deleted; see findOtherRelease
 	sideEffects     sideEffects
 	stage           stageState
 }

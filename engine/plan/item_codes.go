@@ -137,3 +137,6 @@ func (i *Item) LeavesSetting() bool { return i.Why.Has(words.LogRoleLeft) }
 
 // StageCaveats returns the message that a stage keeps serving the revision whose record the item drops, or nil.
 func (i *Item) StageCaveats() words.Messages { return i.Why.Only(words.StageKeepsServing) }
+
+// StaysDeleted reports whether the item leaves a revision deleted, because a dependent keeps another tool's release.
+func (i *Item) StaysDeleted() bool { return i.Why.Has(words.RevisionStaysDeleted) }

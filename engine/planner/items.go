@@ -111,7 +111,7 @@ func (m *maker) observeInput(ctx context.Context, in decide.Input) (*decide.Subj
 
 // goal returns a resource's desired state, including a generated name and any requested take-over.
 func (m *maker) goal(r *template.Resource, res decide.Resolved) *decide.Goal {
-	g := &decide.Goal{Resolved: res, Reclaims: slices.Contains(m.opts.Reclaim, r.ID), Drift: m.driftFlags.modes[r.ID]}
+	g := &decide.Goal{Resolved: res, Reclaims: slices.Contains(m.opts.Reclaim, r.ID), Drift: m.driftFlags.modes}
 	if res.Generated {
 		g.NewName = decide.NewName(m.stack.Name, r.ID, r.Schema.Name.For(res.Desired))
 	}

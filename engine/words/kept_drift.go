@@ -32,6 +32,12 @@ var (
 	DeleteIsKept = defineRow("keep.deleted", "deleted outside Reclaim",
 		"The resource was deleted outside Reclaim, and this deploy keeps outside changes. To create the resource "+
 			"again, pass %1. Otherwise remove it from the template.")
+	RevisionStaysDeleted = define("keep.revision-stays-deleted",
+		"%1 was deleted outside Reclaim. It stays deleted, because a new revision would undo the outside release of "+
+			"%2. To create it again and undo that release, pass %3.")
+	NeedsDeletedRevision = defineRow("keep.needs-deleted-revision", "%1 was deleted",
+		"This change refers to %1, which was deleted outside Reclaim after an outside release. To create %1 again, "+
+			"pass %2. That also undoes the outside release.")
 	RunLosesKept = define("keep.run-would-lose",
 		"The deploy would lose the outside change of %1, which the plan did not announce. Plan again.")
 	RunPublishesOther = define("keep.run-would-publish",

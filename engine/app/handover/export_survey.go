@@ -267,6 +267,8 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		// has moved out of the stack needs only a deploy.
 		staysInStack := !it.Removal && v.records.Current(it.ID) != nil
 		switch {
+		case it.StaysDeleted(): // CloudFormation cannot import it.
+			v.Block(it.ID, it.Why[0])
 		case it.Action == action.Noop, named[it.ID]:
 		case it.Action == action.Blocked && len(v.lacking) > 0: // The missing secret may be the only cause.
 		case it.Reason == verdict.DependencyBlocked && len(v.Obstacles) > 0:
