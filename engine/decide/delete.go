@@ -6,11 +6,9 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
@@ -129,26 +127,6 @@ func (s *Subject) foreignMembers(list *resource.Field, recorded value.Value, obs
 		}
 	}
 	return names
-}
-
-// noteRetainedUser warns that a retained dependent will make a delete fail. It does not block, because the dependent
-// may have been deleted since.
-func (s *Subject) noteRetainedUser(it *plan.Item) {
-	if it.Action != action.Delete || len(it.Calls) == 0 || !s.recordedSchema().FreedLate {
-		return
-	}
-	records := s.shared.records
-	user := records.RetainedDependent(s.Record)
-	for _, ref := range records.Dependents(s.Record.Ref()) {
-		r := records.Generation(ref)
-		isToBeRetained := r != nil && !s.shared.inTemplate(r.ID) && state.Keeps(r.DeletionPolicy) && !records.OverridesPolicy(r)
-		if isToBeRetained && state.Mentions(value.OfMap(r.Params), s.Record) {
-			user = r.ID
-		}
-	}
-	if user != "" {
-		it.Also(words.HeldByRetained.With(user))
-	}
 }
 
 // DeleteOf builds the request to delete the record's object as it was read. The request says how to recognize the

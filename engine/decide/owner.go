@@ -36,9 +36,7 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 			why = words.LetGoHasName.With(it.Physical)
 		}
 		it.Act(action.Reclaim, plan.GrantReclaim, why)
-		if stack := obs.Owner[resource.TagCloudFormation]; stack != "" {
-			it.Also(words.AlsoInCloudFormation.With(stack))
-		}
+		noteCloudFormationTags(it, obs)
 		if s.Gone != nil {
 			it.Also(words.RecordedOneGone.With(s.Gone.Physical))
 		}
@@ -65,6 +63,13 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 	if it.Action != action.Blocked {
 		s.planSync(it, obs)
 		s.reclaimAfterRollback(it, obs)
+	}
+}
+
+// noteCloudFormationTags warns if an object with our tags also has those of a CloudFormation stack.
+func noteCloudFormationTags(it *plan.Item, obs *resource.Observation) {
+	if stack := obs.Owner[resource.TagCloudFormation]; stack != "" {
+		it.Also(words.AlsoInCloudFormation.With(stack))
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
@@ -18,6 +17,7 @@ import (
 )
 
 // A rollback or "deploy --as-of" reclaims the earlier deploy's object if a Retain policy has kept that object (S73).
+// Any deploy does the same with the members of returning data, such as a bucket's key.
 // The decision treats the object's tombstone as a record. The run commits that record, and then continues as usual.
 
 // retained describes an object of the earlier deploy for which the store now has only a tombstone.
@@ -26,6 +26,7 @@ type retained struct {
 	gone      bool          // a read has shown that it no longer exists
 	obstacle  words.Message // why the object cannot be reclaimed although it may exist
 	reason    verdict.Kind
+	unproven  bool // the obstacle is that nothing proves the object to be the retained one
 }
 
 // UseHistory sets the history in which a plan's decisions look up what happened to an object. A run uses its plan
@@ -226,6 +227,7 @@ func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.I
 		// No transaction spans two stacks, so this stack cannot drop the other stack's tombstone.
 		return obstacle(verdict.Foreign, words.KeptByOtherStack.With(physical, fate.Tombstone.Stack.Name))
 	case !s.provesRetained(ctx, obs):
+		found.unproven = true
 		return obstacle(verdict.Foreign, words.KeptUnproven.With(physical))
 	case it.Action == action.Blocked && it.Reason != verdict.NotRolledBack:
 		return obstacle(it.Reason, words.KeptButBlocked.With(physical, it.Detail))
@@ -243,22 +245,28 @@ func (s *Subject) provesRetained(ctx context.Context, obs *resource.Observation)
 		return slices.Contains(s.stores, obs.Owner[resource.TagStore]) && !s.isMarkedByOther(ctx, obs.Owner)
 	}
 	hasOurNonce := r.Nonce != "" && obs.Owner[resource.TagNonce] == r.Nonce
-	return hasOurNonce || r.Identity.Matches(obs.Identity) || s.isUnchangedPolicyOfOwnData(obs)
+	return hasOurNonce || r.Identity.Matches(obs.Identity) || s.isUnchangedAttachment(obs)
 }
 
-// isUnchangedPolicyOfOwnData reports whether an object is a resource policy that still has the recorded document, and
-// depends on data of this stack. A policy has no tags or ID, so its owner is the owner of that data. If the data is
-// blocked, so is the policy.
-func (s *Subject) isUnchangedPolicyOfOwnData(obs *resource.Observation) bool {
-	schema := s.Provider.Schema()
-	if !exposure.IsAttachedPolicy(schema.Exposure) || len(s.Record.Params) == 0 {
-		return false
+// isUnchangedAttachment reports whether an object is a policy or client that still has the recorded values, and is
+// attached to a dependency's object. It has no tags, so its owner is the owner of that object. If the dependency is
+// blocked, the attachment waits for it like any other dependent.
+func (s *Subject) isUnchangedAttachment(obs *resource.Observation) bool {
+	isHolder := func(id string) bool {
+		return state.IsAttached(s.Provider.Schema(), s.Record.Params, s.shared.graph.Resource(id).Type, s.objectOf(id))
 	}
-	isItsData := func(id string) bool {
-		data := s.shared.graph.Resource(id).Schema
-		return data.HoldsAppData() && state.Service(data.Type) == state.Service(schema.Type)
+	return slices.ContainsFunc(s.DependsOn, isHolder) && s.outsideChanges(obs) == ""
+}
+
+// objectOf returns the physical ID of the object that a dependency has when the subject changes, or "" if that is unknown.
+func (s *Subject) objectOf(id string) string {
+	if s.planned != nil {
+		return s.planned(id).Physical
 	}
-	return slices.ContainsFunc(s.DependsOn, isItsData) && s.outsideChanges(obs) == ""
+	if r := s.shared.records.Peek(id); r != nil {
+		return r.Physical
+	}
+	return ""
 }
 
 // isMarkedByOther reports whether another tool's tags claim an object. CloudFormation's tags remain on an imported
@@ -304,9 +312,10 @@ func (s *Subject) markReclaimed(it *plan.Item) {
 }
 
 // blockEmptyStandIn blocks a create if the resource's earlier object may still exist, because a new, empty object would
-// be mistaken for it.
+// be mistaken for it. It also blocks reclaiming an unproven object by our tags, which somebody may have copied or edited.
 func (s *Subject) blockEmptyStandIn(it *plan.Item) {
-	if it.Action != action.Create {
+	reclaimsUnproven := it.Action == action.Reclaim && s.Record == nil && s.retained != nil && s.retained.unproven
+	if it.Action != action.Create && !reclaimsUnproven {
 		return
 	}
 	if s.fate().Kind == state.CannotTell {
@@ -325,6 +334,9 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	it.Key = nil
 	it.Physical = s.Provider.Schema().Physical(s.retained.tombstone.Key)
 	it.Block(s.retained.reason, s.retained.obstacle)
+	if reclaimsUnproven {
+		noteCloudFormationTags(it, s.Look.Object())
+	}
 	switch {
 	case s.retained.reason != verdict.Foreign:
 	case s.shared.isRollback():

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -23,24 +24,52 @@ func (d *deployment) removalOf(ref record.Ref) *plan.Item {
 }
 
 // awaitedUsers returns the recorded dependents that a generation's removal must wait for. A part that stays with its
-// data is not among them. Nor does one resource that is let go wait for another that uses it; see letGoBefore.
+// data is not among them. Nor is there an order between a resource that is let go and another that is not deleted, except
+// that of letGoBefore.
 func (d *deployment) awaitedUsers(ref record.Ref) []record.Ref {
-	letsGo := d.removalOf(ref).LetsGo()
+	used := d.removalOf(ref)
 	return slices.DeleteFunc(d.records.Dependents(ref), func(user record.Ref) bool {
 		it := d.removalOf(user)
-		return d.waitingParts[it] || (letsGo && it.LetsGo())
+		isEitherLetGo := used.LetsGo() || it.LetsGo()
+		return d.waitingParts[it] || (isEitherLetGo && deletesNothing(used) && deletesNothing(it))
 	})
 }
 
+func deletesNothing(it *plan.Item) bool { return it.Action == action.Retain || it.DropsOnlyRecord() }
+
 // letGoBefore returns the generations that are let go because the item's resource is. They go first, even if the
-// resource uses them. After a kill, the resource that the user named therefore still has its record, and the same
-// answer lets go of the rest. Otherwise the next deploy would delete the key of a queue that has already been let go.
+// resource uses them. After a kill or a failure, the resource that the user named therefore still has its record, and the
+// same answer lets go of the rest. Otherwise the next deploy would delete the key of a queue that has already been let go.
+//
+// A key that two tables share follows only one of them, so data that the user named also waits for all else that it uses.
 func (d *deployment) letGoBefore(it *plan.Item) []record.Ref {
 	if !it.LetsGo() {
 		return nil
 	}
-	followers := lists.Where(d.part.Items, func(other *plan.Item) bool { return other.LetsGo() && other.Serves == it.ID })
+	schema, isKnown := state.SchemasOf(d.env.Cloud)(it.Type)
+	isNamedData := it.Serves == "" && isKnown && schema.HoldsAppData()
+	followersOf := func(keeper *plan.Item) []*plan.Item {
+		return lists.Where(d.part.Items, func(other *plan.Item) bool {
+			isUsed := isNamedData && slices.Contains(other.DependsOn, keeper.ID) // A removal lists its dependents.
+			return other.LetsGo() && other.Serves != "" && (other.Serves == keeper.ID || isUsed)
+		})
+	}
+	followers := followersOf(it)
+	if isNamedData {
+		followers = lists.Postorder(followers, followersOf)
+	}
 	return lists.Map(followers, (*plan.Item).Ref)
+}
+
+// awaitedFollower returns the ID of a resource that must be let go before the item's resource, and still has a record.
+// It returns "" if there is none.
+func (d *deployment) awaitedFollower(it *plan.Item) string {
+	for _, ref := range d.letGoBefore(it) {
+		if d.records.Has(ref) {
+			return ref.ID
+		}
+	}
+	return ""
 }
 
 // noteUnconsumed adds a note for each removed queue or stream that stays, and that nothing in the store uses any more.

@@ -98,8 +98,8 @@ func (t *task) withRetainedUser(rec *record.Record, refusal error) error {
 	if !t.isFreedLate(refusal) {
 		return refusal
 	}
-	if user := t.records.RetainedDependent(rec); user != "" {
-		return words.HeldByRetained.With(user)
+	if users := t.records.RetainedDependents(rec); len(users) > 0 {
+		return words.HeldByRetained.With(users[0].ID)
 	}
 	return refusal
 }

@@ -376,6 +376,8 @@ func (d *deployment) ownObstacle(t *task) ending {
 		return ends(event.Skipped, words.RollbackStaysWith.With(d.stripping[it]))
 	case d.held[it] != "" && !d.hasSucceeded(d.held[it]): // The other item may have needed fewer approvals than its plan asked for.
 		return ends(event.Skipped, d.req.Plan.WhyHeld(it, d.held[it]))
+	case d.awaitedFollower(it) != "":
+		return ends(event.Skipped, words.RunAwaitsGroup.With(d.awaitedFollower(it)))
 	}
 	return d.keptForOther(it)
 }

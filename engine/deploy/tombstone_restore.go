@@ -87,7 +87,7 @@ func (s *activeRun) findTombstoned(ctx context.Context, tomb *record.Tombstone) 
 		rec.Status = record.Retired
 		rec.RolledBack = gen > now.Gen // Otherwise it would be the current one while it is being deleted.
 	} else {
-		rec.DependsOn = slices.DeleteFunc(slices.Clone(tomb.DependsOn), func(d record.Ref) bool { return !s.records.Has(d) })
+		rec.DependsOn = slices.Clone(tomb.DependsOn) // A retained dependency returns with the next deploy (S73).
 	}
 	return rec, proceed
 }

@@ -29,7 +29,7 @@ func (t *task) stayingTombstone(s *decide.Subject, why record.DropReason, note s
 	rec := s.Record
 	tomb := t.tombstone(rec, why, note)
 	tomb.Inherit(rec, t.lock.Execution)
-	if provable := rec.Nonce != "" || !rec.Identity.IsZero(); provable && !rec.Status.Unfinished() && rec.Custom == nil {
+	if !rec.Status.Unfinished() && rec.Custom == nil {
 		tomb.Params = rec.Params
 		tomb.DependsOn = rec.DependsOn
 	}

@@ -218,6 +218,8 @@ func (p *Plan) WhyHeld(i *Item, by string) words.Message {
 		return words.RunAwaitsData.With(by)
 	case slices.ContainsFunc(i.LooksMoved, func(s Suggestion) bool { return s.From.ID == by }):
 		return words.RunAwaitsRename.With(by)
+	case i.Serves == by && i.BringsNew():
+		return words.RunFollowsData.With(by)
 	case i.Serves == by:
 		return words.RunOnlyServes.With(by)
 	case i.Group != "" && !slices.Contains(i.RunsAfter(), by):

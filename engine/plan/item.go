@@ -141,7 +141,8 @@ type Item struct {
 	// Group is shared by the changes that run together or not at all; see HeldBack.
 	Group string `json:"group,omitempty"`
 	// Serves is the logical ID of an edited resource that this resource exists only to support. If that resource is held
-	// back, so is this update. On a removal, it is the removed resource that this resource stays with; see IsPart.
+	// back, so is this update. On a removal, it is the removed resource that this resource stays with; see IsPart. On a
+	// create or reclaim, it is the retained data that this resource belongs with, and waits for.
 	Serves string `json:"serves,omitempty"`
 	// ReturnsTo is the replaced generation whose object a replacement uses again, instead of creating one.
 	ReturnsTo int `json:"returnsTo,omitempty"`

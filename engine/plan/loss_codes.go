@@ -14,6 +14,9 @@ import (
 // StartsEmptyBesideRetained reports whether the item creates an empty object while a retained one has the data.
 func (i *Item) StartsEmptyBesideRetained() bool { return i.Lost.Has(words.EmptyBeside) }
 
+// IsNeededByRetained reports whether the item destroys data that a retained resource uses, such as a table's key.
+func (i *Item) IsNeededByRetained() bool { return i.Lost.Has(words.LosesNeededByRetained) }
+
 // DropRetainedLosses removes the item's warnings about abandoning the retained resources in taken. The warnings are
 // still present if replanning was impossible, as for a saved plan.
 func (i *Item) DropRetainedLosses(taken []string) {

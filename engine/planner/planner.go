@@ -222,6 +222,8 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	if err := m.matchOrphans(ctx); err != nil {
 		return nil, err
 	}
+	groups := m.declaredGroups()
+	m.expectMembers(groups)
 	items := m.templateItems(ctx, m.planResource)
 	items = append(items, m.removals(ctx, m.unwanted())...)
 	if m.err != nil {
@@ -267,6 +269,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.relateAccess(items)
 	m.traceCauses(ctx, items)
 	m.markSupportingResources(items)
+	holdMembers(items, groups)
 	m.holdSourcesOfGuarded(items)
 	m.holdForcingUpdates(items)
 	m.orderDeployments(items) // It comes after the groups, which would tie a deployment to all that its routes used.

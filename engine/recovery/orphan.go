@@ -42,6 +42,8 @@ type Orphan struct {
 	Physical string         `json:"physical,omitempty"` // empty for a tombstone, whose key needs the schema
 	Since    time.Time      `json:"since"`              // the last write, local clock
 	Naming
+	// StaysWith is the logical ID of the data that a retained resource belongs with, as a key does with its table.
+	StaysWith string `json:"staysWith,omitempty"`
 
 	// StackLeft says of a tombstone that its stack was left to CloudFormation, so there is none for its object to join.
 	StackLeft bool `json:"-"`

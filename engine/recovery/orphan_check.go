@@ -32,6 +32,8 @@ type OrphanCheck struct {
 	Object *resource.Candidate `json:"-"`
 	// NotEmpty says why AWS would refuse to delete a tombstone's object, such as a bucket with objects. The caller fills it in.
 	NotEmpty words.Messages `json:"-"`
+	// Refusal is NotEmpty for a user who has asked for the delete. Only that user is told how to destroy the contents.
+	Refusal words.Messages `json:"-"`
 	// Finding is set for an unfinished create, so that a decision can bind to it (S17).
 	Finding *Finding `json:"-"`
 

@@ -29,7 +29,8 @@ type Fate struct {
 	Record    *record.Record    // set for Here and Moved; for HandedOver, only the address, type and key are set
 	Tombstone *record.Tombstone // set for Retained and LetGo; the tombstone may belong to another stack
 	Run       string            // the run that moved or dropped the record, if known
-	// Undone is set if Run is one of the undone runs that were passed to ReadHistory.
+	// Undone is set if the plan undoes the departure: Run is one of the undone runs that were passed to ReadHistory, or
+	// the object returns with its data; see Expect.
 	Undone bool
 }
 
@@ -41,7 +42,7 @@ type History struct {
 	undone map[string]int // by run ID: the run's index among the undone runs, oldest first
 
 	traces   map[string][]Fate      // by logical ID: the objects that were ever moved or dropped from that ID
-	earlier  map[string]Fate        // by logical ID: its original object, if an undone run moved or dropped it
+	earlier  map[string]Fate        // by logical ID: its original object, if an undone run moved or dropped it, or see Expect
 	lastStep map[string]record.Step // by logical ID; only loaded if undone or unread is set
 	retained []*record.Tombstone    // the tombstones of retained objects, in all stacks
 	trials   []*record.Tombstone    // see LeftByTrials
@@ -262,6 +263,14 @@ func (h *History) Retained() []*record.Tombstone { return h.retained }
 func (h *History) Assign(id string, tombstone *record.Tombstone, runs []record.Execution) {
 	h.traces[id] = append(h.traces[id], Fate{Kind: Retained, Tombstone: tombstone, Run: tombstone.DroppedBy()})
 	h.runs[tombstone.Stack] = runs
+}
+
+// Expect makes Fate report a retained object as undone, so that a decision takes the object back as a rollback does. It
+// does nothing if the logical ID has such a fate already.
+func (h *History) Expect(tombstone *record.Tombstone) {
+	if _, isTaken := h.earlier[tombstone.ID]; !isTaken {
+		h.earlier[tombstone.ID] = Fate{Kind: Retained, Tombstone: tombstone, Run: tombstone.DroppedBy(), Undone: true}
+	}
 }
 
 // AnyType makes Fate match an object of any type.

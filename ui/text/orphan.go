@@ -137,8 +137,8 @@ func orphanRows(list []repair.Orphan) (rows [][]repair.Orphan) {
 func (pg Page) FoldedOrphans(orphans []repair.Orphan, listing func(typ string) string) string {
 	w := pg.open()
 	for _, same := range lists.GroupBy(orphans, func(o repair.Orphan) string { return o.Type }) {
-		tombstones := lists.Map(same, func(o repair.Orphan) *record.Tombstone { return o.Tombstone })
-		label := describe.NothingToDo(tombstones) + "; see"
+		folded := lists.Map(same, func(o repair.Orphan) *recovery.Orphan { return &o.Orphan })
+		label := describe.NothingToDo(folded) + "; see"
 		w.labelledLines(0, len(label)+1).commands(label, listing(same[0].Type))
 	}
 	return w.String()

@@ -276,7 +276,7 @@ func (s *orphansScreen) rows() []widget.Row {
 		members := lists.Filter(s.topics, func(t *topic) bool { return t.group == i && !t.belowStack && !isFolded(t) })
 		rows = append(rows, group(theme.Strong, heading, len(members), "", lists.Map(lists.GroupBy(members, s.rowKey), rowOf))...)
 	}
-	folded := lists.Map(lists.Filter(s.topics, isFolded), func(t *topic) *record.Tombstone { return t.orphan.Tombstone })
+	folded := lists.Map(lists.Filter(s.topics, isFolded), func(t *topic) *recovery.Orphan { return &t.orphan.Orphan })
 	if len(folded) > 0 {
 		rows = append(rows, widget.Row{Key: "routine", Role: theme.Dim, Mark: "=", Text: describe.NothingToDo(folded),
 			Aside: widget.Aside{Role: theme.Dim, Full: unfoldHint, Short: unfoldHint}, Data: &routineOrphans{}})
@@ -468,7 +468,7 @@ func (s *orphansScreen) whyNothingToDo() string {
 		return uncheckedVersions
 	}
 	return "Reclaim remembers a resource that was deleted or not found, in case a request to create it runs late. " +
-		"A retained version stays in AWS, as its policy asks."
+		"A retained version stays in AWS, as its policy asks. A key or policy stays with its data, and returns with it."
 }
 
 // runningStacks names the stacks that a live process is changing. Their records are not listed meanwhile.

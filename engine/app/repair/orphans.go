@@ -113,6 +113,10 @@ func (rp *Repair) StoredOrphans(v record.View, id record.StackID, named *recover
 	if err != nil {
 		return nil, err
 	}
+	err = rp.markGroups(v, id, found)
+	if err != nil {
+		return nil, err
+	}
 	return recovery.WithoutTakenOver(v, rp.Types.Lookup, found, func(o *recovery.Orphan) *record.Tombstone { return o.Tombstone })
 }
 

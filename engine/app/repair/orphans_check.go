@@ -59,6 +59,7 @@ func (rp *Repair) checkOrphansExcept(ctx context.Context, list *OrphanList, skip
 		}
 		checks.Go(func() error {
 			err := rp.checkOrphan(ctx, w, o, &list.query, users[o.Record])
+			o.dropAdviceIfKeptWithData()
 			mu.Lock()
 			defer mu.Unlock()
 			done++
@@ -95,7 +96,12 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 	if stays == nil && len(users) > 0 {
 		stays = words.Messages{words.RunStillUsed.With(users[0])}
 	}
-	o.Seen.NotEmpty = lists.Or(whyNotEmpty(ctx, w, o), whyServed(ctx, w, o))
+	o.Seen.NotEmpty = whyServed(ctx, w, o)
+	o.Seen.Refusal = o.Seen.NotEmpty
+	if refusal := whyNotEmpty(ctx, w, o); refusal != nil {
+		o.Seen.NotEmpty = words.Messages{words.OrphanNotEmpty.With()}
+		o.Seen.Refusal = refusal
+	}
 	if stays == nil {
 		stays = o.Seen.NotEmpty
 	}

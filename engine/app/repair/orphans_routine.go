@@ -11,7 +11,8 @@ import (
 
 // NeedsNoDecision reports whether a list may fold an orphan. That holds for a deleted resource, for a create that was
 // given up or let go and is not found, and for a revision that a policy has retained, as SAM does with every version of
-// a function. It no longer holds if a missing resource appears, or if a check cannot read the resource.
+// a function. It also holds for a key or policy that stays with its data. It no longer holds if a missing resource
+// appears, or if a check cannot read the resource.
 func (rp *Repair) NeedsNoDecision(o Orphan) bool {
 	if o.Tombstone == nil {
 		return false
@@ -25,7 +26,7 @@ func (rp *Repair) NeedsNoDecision(o Orphan) bool {
 	case o.Tombstone.Why == record.WhyLetGo:
 		return seen.FoundNothing()
 	}
-	return rp.IsRetainedVersion(&o.Orphan) && seen.State != verdict.Unknown
+	return o.IsKeptWithData() || (rp.IsRetainedVersion(&o.Orphan) && seen.State != verdict.Unknown)
 }
 
 // IsRetainedVersion reports whether an orphan is a revision that a policy has retained.

@@ -51,7 +51,7 @@ func (rp *Repair) CheckTombstones(ctx context.Context, tombstones []Orphan, to a
 		}
 		if offered := orphan.Resolutions(orphan.Seen); slices.Contains(offered, action.Delete) {
 			c.Found = &orphan.Orphan
-			notEmpty = orphan.Seen.NotEmpty
+			notEmpty = orphan.Seen.Refusal
 		} else if slices.Contains(offered, action.Forget) {
 			gone = append(gone, *orphan.Tombstone)
 		}

@@ -62,8 +62,11 @@
 //
 // In every third story, the operator keeps the data that it removes, and takes a suggestion that lets go wherever there
 // is one. Such a story ends with a queue that is released and removed again. The pipeline must get that release and the
-// next through, and the queue must keep its Deny policy and be listed as an orphan. In the other stories, the operator
-// passes over those suggestions.
+// next through, and the queue must be listed as an orphan. A revert must then bring the queue back with its key and its
+// policy. In the other stories, the operator passes over those suggestions.
+//
+// returning_data_test.go plays fixed stories about that queue. They vary its name, how it leaves, what interrupts it, and
+// how it returns.
 //
 // # Checks
 //
@@ -75,6 +78,7 @@
 //   - Returning to an earlier deploy creates no empty table while that deploy's table still exists.
 //   - Nothing was deleted or changed that the plan had not shown, and no data was lost without an approval of that
 //     specific loss.
+//   - A queue that exists has its original key and its Deny policy.
 //   - The objects that the app does not own, including those of the second app, are unchanged.
 //
 // plans_test.go compares each plan with what has really happened:

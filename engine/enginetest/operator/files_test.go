@@ -61,7 +61,7 @@ func (p project) files(c commit, broken ...string) map[string]tree {
 			template["Outputs"].(tree)["Typo"] = tree{"Value": tree{"Ref": "Nothing"}}
 		}
 		if c.hasQueue && stack == queueStack {
-			addQueue(template)
+			addQueue(template, queueForm{})
 		}
 		if p.hasService {
 			c.addService(template, stack)

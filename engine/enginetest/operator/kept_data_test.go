@@ -11,21 +11,43 @@ import (
 )
 
 // In every third story, the operator lets go of the data that it removes, wherever a suggestion offers that. Such a
-// story ends with a release of a queue that has a Deny policy, and that a rollback or a later commit removes again.
+// story ends with a release of an encrypted queue that has a Deny policy. A rollback or a later commit removes the queue,
+// and a revert brings it back.
 
 const (
 	queueStack  = "api"
 	queueID     = "Inbox"
 	queuePolicy = "InboxPolicy"
+	queueKey    = "InboxKey"
+	queueReader = "InboxReader"
 )
 
-func addQueue(template tree) {
-	denial := tree{"Effect": "Deny", "Principal": "*", "Action": "sqs:*", "Resource": tree{"Fn::GetAtt": []string{queueID, "Arn"}},
-		"Condition": tree{"Bool": tree{"aws:SecureTransport": "false"}}}
-	policy := tree{"Queues": []tree{{"Ref": queueID}}, "PolicyDocument": tree{"Version": "2012-10-17", "Statement": []tree{denial}}}
+// A queueForm is how a template declares the queue. The zero value has a generated name and no DeletionPolicy.
+type queueForm struct{ named, retained bool }
+
+// addQueue declares the queue, its key, its policy, and a role that uses the key.
+func addQueue(template tree, form queueForm) {
+	arnOf := func(id string) tree { return tree{"Fn::GetAtt": []string{id, "Arn"}} }
+	document := func(statement tree) tree { return tree{"Version": "2012-10-17", "Statement": []tree{statement}} }
+	denial := document(tree{"Effect": "Deny", "Principal": "*", "Action": "sqs:*", "Resource": arnOf(queueID),
+		"Condition": tree{"Bool": tree{"aws:SecureTransport": "false"}}})
+	trust := document(tree{"Effect": "Allow", "Principal": tree{"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"})
+	decrypt := document(tree{"Effect": "Allow", "Action": "kms:Decrypt", "Resource": arnOf(queueKey)})
+	queue := tree{"KmsMasterKeyId": arnOf(queueKey)}
+	if form.named {
+		queue["QueueName"] = "shop-inbox"
+	}
 	resources := template["Resources"].(tree)
-	resources[queueID] = tree{"Type": "AWS::SQS::Queue"}
-	resources[queuePolicy] = tree{"Type": "AWS::SQS::QueuePolicy", "Properties": policy}
+	resources[queueKey] = tree{"Type": keyType}
+	resources[queueID] = tree{"Type": queueType, "Properties": queue}
+	resources[queuePolicy] = tree{"Type": "AWS::SQS::QueuePolicy", "Properties": tree{"Queues": []tree{{"Ref": queueID}}, "PolicyDocument": denial}}
+	resources[queueReader] = tree{"Type": "AWS::IAM::Role", "Properties": tree{
+		"AssumeRolePolicyDocument": trust, "Policies": []tree{{"PolicyName": "decrypt", "PolicyDocument": decrypt}}}}
+	if form.retained {
+		for _, id := range []string{queueKey, queueID, queuePolicy} {
+			resources[id].(tree)["DeletionPolicy"] = "Retain"
+		}
+	}
 }
 
 func (s suggestion) letsGo() bool {
@@ -52,7 +74,7 @@ func (p plan) withLetGo(s suggestion) plan {
 	}
 	p.items = slices.Clone(p.items)
 	for i, it := range p.items {
-		if it.Removal && (s.names("--decide", it) || it.ID == queuePolicy) {
+		if it.Removal && (s.names("--decide", it) || it.ID == queuePolicy || it.ID == queueKey) {
 			p.items[i].Action = "retain"
 			p.items[i].Needs = nil
 		}
@@ -61,7 +83,7 @@ func (p plan) withLetGo(s suggestion) plan {
 }
 
 // keepQueue releases the queue and removes it again, with or without a rollback in between. The pipeline must then get
-// two releases through, without losing the queue or its policy.
+// two releases through, without losing the queue, its key or its policy. A revert must then bring all three back.
 func (op *operator) keepQueue(s step) {
 	if !op.settled && !op.deployApp(step{}) {
 		return
@@ -92,6 +114,12 @@ func (op *operator) keepQueue(s step) {
 		fail("kept data stops the next release", "")
 	}
 	op.checkQueueIsKept()
+
+	op.commitQueue(true)
+	if !op.pursue(op.deploying("", manner{})) {
+		fail("kept data does not return", "")
+	}
+	op.checkGroupIsManaged()
 }
 
 func (op *operator) commitQueue(hasQueue bool) {
@@ -103,14 +131,8 @@ func (op *operator) commitQueue(hasQueue bool) {
 }
 
 func (op *operator) checkQueueIsKept() {
-	var policies []string
-	for _, r := range op.cloud.State().Resources {
-		if r.Type == "AWS::SQS::Queue" && r.GoneAt.IsZero() {
-			policies = append(policies, encode(r.Parts))
-		}
-	}
-	if len(policies) != 1 || !strings.Contains(policies[0], "Deny") {
-		fail("the kept queue or its policy is gone", "%v", policies)
+	if len(op.liveOfType(queueType)) != 1 {
+		fail("the kept queue is gone", "")
 	}
 	if orphans := string(op.ask("orphans").Result); !strings.Contains(orphans, `"`+queueID+`"`) {
 		fail("the kept queue is not listed as an orphan", "%s", orphans)

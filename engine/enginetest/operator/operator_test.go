@@ -151,6 +151,7 @@ func (w *world) change(in folder, l line, m mishap) reply {
 	check(os.RemoveAll(events))
 	r := w.reclaim(in, l.with(unattended...).with("--events", events), m)
 	w.noteEnd(r)
+	w.checkQueuesKeepTheirGroups()
 	isHandover := l.verb() == "import" || l.verb() == "export" // Their advice is for all their runs together.
 	if !r.killed && !isHandover {
 		checkEvents(r, events)

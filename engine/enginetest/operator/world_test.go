@@ -28,6 +28,8 @@ type world struct {
 	machine int // whose copy of a team store the commands use
 	log     strings.Builder
 	latest  reply // of the last command in the log, unless the source or the cloud was changed since
+
+	queueKeys map[string]string // by queue: the key that it had when it first had its Deny policy
 }
 
 // A folder has the source of one app.
@@ -49,6 +51,7 @@ const rest = time.Hour
 
 func newWorld(team bool) *world {
 	w := &world{dir: must(os.MkdirTemp("", "operator-")), cloud: must(awssim.New(awssim.Config{ID: "sim-operator"})), team: team}
+	w.queueKeys = map[string]string{}
 	if team {
 		check(rig.InitTeamStore(w.dir))
 	}

@@ -31,6 +31,16 @@ func IsAttachedPolicy(rules []Rule) bool {
 	})
 }
 
+// PolicyHolders returns the names of the resources that a policy with these params is attached to.
+func PolicyHolders(rules []Rule, params value.Map) (names []string) {
+	for _, rule := range rules {
+		if policy, isPolicy := rule.(Policy); isPolicy {
+			names = append(names, textsAt(value.OfMap(params), policy.Holders...)...)
+		}
+	}
+	return names
+}
+
 func (p Policy) compare(r Resource) []Change {
 	before, oldUnread := p.read(r, r.Old)
 	after, newUnread := p.read(r, r.New)

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -56,11 +55,6 @@ func existsAlready(it *plan.Item) bool {
 	return it != nil && it.Status == "" && (it.Action == action.Reclaim || it.Action == action.Adopt)
 }
 
-// staysInPlace reports whether an item, which may be nil, keeps its recorded object.
-func staysInPlace(it *plan.Item) bool {
-	return it != nil && (it.Action == action.Noop || it.Action == action.Update)
-}
-
 // isGone reports whether an item, which may be nil, only drops the record of an object that no longer exists.
 func isGone(it *plan.Item) bool { return it != nil && it.DropsOnlyRecord() }
 
@@ -86,7 +80,6 @@ func (in *Input) guardData(own ends) {
 	for _, it := range own {
 		in.noteRetainedVersion(it)
 		in.guardCreateBesideRetained(own, it)
-		in.offerRetainedPart(own, it)
 	}
 	in.guardSettings(own)
 }
@@ -208,31 +201,6 @@ func (in *Input) guardCreateBesideRetained(own ends, it *plan.Item) {
 	in.markGuessedOrphan(it)
 	if startsEmpty && (isOfTrial || in.isStillNamed(own, retained)) {
 		needLossInsteadOfYes(it)
-	}
-}
-
-// offerRetainedPart makes the suggested command take over a retained policy or client, if the stack manages its data
-// again. A new policy would conflict with the retained one, and a new client would have another ID (S25).
-func (in *Input) offerRetainedPart(own ends, it *plan.Item) {
-	nameIsTaken := it.Action == action.Blocked && it.Reason == verdict.Foreign
-	lacksObject := it.Action == action.Create || nameIsTaken
-	if !lacksObject || it.Retained == "" || it.RetainedDiffers || it.BesideRetained {
-		return
-	}
-	schema := in.schemaOf(it.Type)
-	isItsData := func(id string) bool {
-		data := own[in.address(id)]
-		hasReturnedEarlier := nameIsTaken && staysInPlace(data)
-		isManagedAgain := existsAlready(data) || hasReturnedEarlier
-		if !isManagedAgain || !in.holdsAppData(data.Type) {
-			return false
-		}
-		isPolicy := exposure.IsAttachedPolicy(schema.Exposure) && state.Service(data.Type) == state.Service(it.Type)
-		return isPolicy || schema.PartOf == data.Type
-	}
-	if slices.ContainsFunc(it.DependsOn, isItsData) && len(in.retainedBeside(it, it.Retained)) == 0 {
-		it.Old = it.Retained
-		it.BesideRetained = true
 	}
 }
 

@@ -23,8 +23,9 @@ func NeedsName(it *plan.Item) bool {
 
 // ConfirmedWithDestroy reports whether the stack's name approves an item in the destroy of a whole stack. A resource that
 // needs more, such as one that is only probably the stack's, still asks for its own name.
+// So does data that a retained resource needs, because the user means to keep that resource working.
 func ConfirmedWithDestroy(it *plan.Item) bool {
-	return NeedsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantDataLoss)
+	return !it.IsNeededByRetained() && NeedsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantDataLoss)
 }
 
 // NameToType returns name, or the fallback if name is a long path, URL or ARN, or hard to type.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/support/lists"
+	"reclaim/engine/recovery"
 	"reclaim/engine/words"
 )
 
@@ -16,20 +16,34 @@ func wasGivenUp(t *record.Tombstone) bool {
 	return t != nil && (t.Why == record.WhyNotFound || t.Why == record.WhyLetGo)
 }
 
+// keptWithData describes a key or policy that stays with some data.
+const keptWithData = "kept with data"
+
 // NothingToDo counts orphans that need no decision: "nothing to do: 8 deleted, 2 not found, 40 retained versions".
-func NothingToDo(tombstones []*record.Tombstone) string {
+func NothingToDo(orphans []*recovery.Orphan) string {
+	var deleted, givenUp, kept, versions int
+	for _, o := range orphans {
+		switch {
+		case o.Tombstone.Deleted():
+			deleted++
+		case wasGivenUp(o.Tombstone):
+			givenUp++
+		case o.StaysWith != "":
+			kept++
+		default:
+			versions++
+		}
+	}
 	var parts []string
-	deleted := len(lists.Filter(tombstones, (*record.Tombstone).Deleted))
-	if deleted > 0 {
-		parts = append(parts, fmt.Sprint(deleted, " deleted"))
+	add := func(count int, text string) {
+		if count > 0 {
+			parts = append(parts, text)
+		}
 	}
-	givenUp := len(lists.Filter(tombstones, wasGivenUp))
-	if givenUp > 0 {
-		parts = append(parts, fmt.Sprint(givenUp, " ", notFound))
-	}
-	if retained := len(tombstones) - deleted - givenUp; retained > 0 {
-		parts = append(parts, words.Count(retained, "retained version"))
-	}
+	add(deleted, fmt.Sprint(deleted, " deleted"))
+	add(givenUp, fmt.Sprint(givenUp, " ", notFound))
+	add(kept, fmt.Sprint(kept, " ", keptWithData))
+	add(versions, words.Count(versions, "retained version"))
 	return "nothing to do: " + strings.Join(parts, ", ")
 }
 

@@ -183,6 +183,8 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	case deleted && seen.State == verdict.OrphanClaimed && o.Superseded: // Its successor has the same name.
 	case o.Kind == recovery.OrphanDeleting && seen.State == verdict.NotVisible:
 		t.Row = "being deleted"
+	case o.StaysWith != "" && (seen.Unproven || seen.State == verdict.OrphanFound):
+		t.Row = "kept with " + o.Names.Of(o.StaysWith)
 	case !seen.Unproven:
 		t.Row = cmp.Or(sightRows[seen.State], t.Row)
 	}
