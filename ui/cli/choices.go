@@ -18,8 +18,8 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// This file has the numbered questions that come before a plan is shown: about a rename, a move, or a name that is taken.
-// An answer changes the plan, and approves nothing.
+// This file has the numbered questions that come before a plan is shown: about a rename, a move, retained data, or a
+// name that is taken. An answer changes the plan, and approves nothing.
 
 // asksFirst reports whether a person is there to answer questions that may change the plan. A script that has a terminal
 // and relies on its flags must not meet a question.

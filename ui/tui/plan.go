@@ -53,6 +53,8 @@ type planScreen struct {
 	switched  []*describe.Entry // the resources on which K was pressed, until the new plans are shown
 	revision  int               // of the ticks
 	tally     *tally            // of that revision; made on first use
+
+	takingBack record.Address // the data that the user has asked for, until its plan is on the screen
 }
 
 // stackPlan is one stack of a planScreen. It has all that concerns a row.

@@ -49,3 +49,44 @@ func TestTheOrphansScreenLetsGoOfALeftoverWithItsPolicy(t *testing.T) {
 		}
 	})
 }
+
+// encryptedFiles is a bucket with its key and its policy, all of which a removal retains.
+var encryptedFiles = []string{
+	with(retain, `Key: {Type: AWS::KMS::Key}`),
+	with(retain, `Files: {Type: AWS::S3::Bucket, Properties: {BucketEncryption: {ServerSideEncryptionConfiguration: [
+    {ServerSideEncryptionByDefault: {SSEAlgorithm: "aws:kms", KMSMasterKeyID: !GetAtt Key.Arn}}]}}}`),
+	with(retain, `FilesPolicy: {Type: AWS::S3::BucketPolicy, Properties: {Bucket: !Ref Files, PolicyDocument: {Statement: [
+    {Effect: Deny, Principal: "*", Action: "s3:DeleteObject", Resource: !Sub "${Files.Arn}/*"}]}}}`),
+}
+
+// revertRemovalOfFiles deploys encryptedFiles, removes them, and puts them into the template again.
+func (w *world) revertRemovalOfFiles() {
+	all := append([]string{logs("PayLogs", 7)}, encryptedFiles...)
+	w.deploy("shop.yaml", all...)
+	w.deploy("shop.yaml", logs("PayLogs", 7))
+	w.write("shop.yaml", all...)
+}
+
+// S73
+func TestOneKeyTakesDataBackWithItsGroup(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.revertRemovalOfFiles()
+		w.open("").press("o").sees("Files", "2 kept with data").seesNo("FilesPolicy", "needs you").picture("orphans-kept-with-data")
+
+		u := w.open("shop.yaml").on("Files").sees("1 take it back", "2 start empty").seesNo("start empty ✓").picture("plan-starts-empty")
+		u.press("A").sees("takes back").seesNo("LOSES DATA").picture("plan-takes-back")
+		u.press("D Y").sent()
+		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
+			w.Error("the next plan has changes")
+		}
+	})
+}
+
+func TestANewKeyWaitsUntilTheUserStartsEmpty(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.revertRemovalOfFiles()
+		u := w.open("shop.yaml").on("Key").sees("belongs with the data in Files")
+		u.on("Files").press("2").sees("start empty ✓")
+		u.press("D Y").sent("CreateResource", "CreateBucket", "PutBucketEncryption", "PutBucketPolicy")
+	})
+}

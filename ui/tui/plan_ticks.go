@@ -271,7 +271,7 @@ func sameChange(a, b *plan.Item) bool {
 	})
 }
 
-// waysOut are the numbered choices for removed data, a name that is taken, a failed request, or a change that may need a
+// waysOut are the numbered choices for removed or returning data, a name that is taken, a failed request, or a change that may need a
 // replacement.
 func (s *stackPlan) waysOut(it *plan.Item) []choice {
 	if s.whole.IsForecast() {
@@ -279,6 +279,9 @@ func (s *stackPlan) waysOut(it *plan.Item) []choice {
 	}
 	if len(it.LooksMoved) > 0 {
 		return s.moveChoices(it)
+	}
+	if describe.OffersTakeBack(it) {
+		return s.takeBackChoices(it)
 	}
 	if choices := s.dataChoices(it); choices != nil {
 		return choices

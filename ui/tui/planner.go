@@ -252,6 +252,7 @@ func (s *planScreen) show(plans reviewed) {
 		}
 	}
 	s.confirmed = renameAnswer{}
+	s.followTakeBack()
 	s.followSwitch()
 	s.home.refresh()
 }

@@ -73,6 +73,16 @@ func dialogues() map[string]dialogue {
 		must(w.t, w.sim.Do(awssim.Action{Op: "CreateLogGroup", Region: "eu-west-1", Params: map[string]any{"logGroupName": "/worker"}}))
 	}
 	release := func(w *world) { w.exits(0, "deploy", "app.yaml", "--yes", "--scope", scope) }
+	key := "Key: {Type: AWS::KMS::Key}"
+	encrypted := "Jobs: {Type: AWS::SQS::Queue, DeletionPolicy: Retain, Properties: {KmsMasterKeyId: !Ref Key}}"
+	withQueue := onlyApp(mode("a"), key, encrypted, "Name: {Type: AWS::SNS::Topic, Properties: {DisplayName: !GetAtt Jobs.QueueName}}")
+	removeAndRevert := func(w *world) {
+		w.file("app.yaml", resources(mode("a"), strings.Replace(key, "}", ", DeletionPolicy: Retain}", 1)))
+		w.exits(0, "deploy", "app.yaml", "--yes", "--scope", scope, "--allow-delete", "Name")
+		w.file("app.yaml", resources(mode("a")))
+		release(w)
+		w.file("app.yaml", withQueue["app.yaml"])
+	}
 	return map[string]dialogue{
 		"two edits": {
 			before: onlyApp(mode("a"), jobs), after: onlyApp(mode("b"), "Jobs: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 5}}"),
@@ -135,6 +145,24 @@ func dialogues() map[string]dialogue {
 			command:   "deploy reclaim.yaml",
 			exchanges: []exchange{{"take it over", "3"}, {"type api:Worker", "api:Worker"}},
 			sends:     map[string]int{"CreateLogGroup": 0},
+		},
+		"taking data back": {
+			before: withQueue, prepare: removeAndRevert,
+			command:   "deploy app.yaml",
+			exchanges: []exchange{{"uses the retained queue again, with Key", "1"}, {"type app", "app"}},
+			sends:     map[string]int{"CreateQueue": 0, "CreateResource": 0},
+		},
+		"starting empty": {
+			before: withQueue, prepare: removeAndRevert,
+			command:   "deploy app.yaml",
+			exchanges: []exchange{{"start empty", "2"}, {"type yes", "yes"}},
+			sends:     map[string]int{"CreateQueue": 1, "CreateResource": 1},
+		},
+		"a destroy of the key of a retained queue": {
+			before:    onlyApp(key, encrypted),
+			command:   "destroy app",
+			exchanges: []exchange{{"type app,Key to approve", "app Key"}},
+			sends:     map[string]int{"DeleteQueue": 0, "DeleteResource": 1},
 		},
 		"letting go": {
 			before: onlyApp(mode("a"), jobs), after: onlyApp(mode("b")),

@@ -126,6 +126,26 @@ func (r *Review) TakenNameAnswers(e *Entry, restCanRun bool) []RowAnswer {
 	})
 }
 
+// OffersTakeBack reports whether an item creates an empty resource, although the stack can take its retained data back.
+func OffersTakeBack(it *plan.Item) bool {
+	return it.Action == action.Create && it.StartsEmptyBesideRetained() && it.RetainedObject() != ""
+}
+
+// TakeBackAnswers returns the answers for a resource of which OffersTakeBack is true.
+func (r *Review) TakeBackAnswers(e *Entry) []RowAnswer {
+	it := e.Item()
+	noun := Noun(it.Type)
+	effect := "uses the retained " + noun + " again"
+	members := lists.Where(e.Stack.Plan.Items, func(other *plan.Item) bool { return other.Serves == it.ID && other.BringsNew() })
+	if len(members) > 0 {
+		effect += ", with " + words.Some(lists.Map(members, func(member *plan.Item) string { return e.Stack.Names.Of(member.ID) }), 6)
+	}
+	return numbered([]RowAnswer{
+		r.takeOverAnswer(e, it.RetainedObject(), "take it back", effect),
+		{Name: "start empty", Effect: "creates a new " + noun + "; the old one stays behind", Kind: AnswerAsPlanned, Risky: true, Subject: e},
+	})
+}
+
 // takeOverAnswer returns an answer that plans again with the take-over of the physical resource.
 func (r *Review) takeOverAnswer(e *Entry, physical, name, effect string) RowAnswer {
 	id := e.Item().ID

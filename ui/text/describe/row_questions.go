@@ -35,6 +35,12 @@ func (r *Review) FirstQuestions(isAllOrNothing bool) (questions []RowQuestion) {
 			switch {
 			case len(it.LooksMoved) > 0 && (it.IsSuspectedMove() || AsksAboutMove(it)):
 				questions = append(questions, r.moveQuestion(e))
+			case OffersTakeBack(it):
+				questions = append(questions, RowQuestion{
+					Text:    "The earlier data of " + r.subject(e) + " is still in " + it.RetainedObject() + ". Take it back?",
+					Answers: r.TakeBackAnswers(e),
+					About:   []record.Address{e.Address()},
+				})
 			case AdvisesTakeOver(it):
 				questions = append(questions, RowQuestion{
 					Text:    "The name of " + r.subject(e) + " is taken: " + it.Physical + " exists, and this stack does not own it. What now?",

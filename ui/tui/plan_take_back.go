@@ -1,0 +1,48 @@
+package tui
+
+import (
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/ui/text/describe"
+)
+
+// This file has the two answers for a new resource whose earlier data was retained: take it back, or start empty.
+
+// takeBackChoices returns the answers for an item of which describe.OffersTakeBack is true.
+func (s *stackPlan) takeBackChoices(it *plan.Item) []choice {
+	return lists.Map(s.whole.TakeBackAnswers(s.outline.Entry(it)), func(a describe.RowAnswer) choice {
+		if a.Kind == describe.AnswerTakeOver {
+			c := choiceOf(a, func() {
+				s.takingBack = a.Subject.Address()
+				s.replanWith(a.Replan)
+			})
+			c.alias = "A"
+			return c
+		}
+		tick := func() { s.setTicks([]*plan.Item{it}, true) }
+		c := choiceOf(a, tick)
+		c.chosen = s.ticked[it]
+		if describe.NeedsName(it) && !s.ticked[it] {
+			c.do = func() { s.askRowName(it, cost(it), tick) }
+		}
+		return c
+	})
+}
+
+// followTakeBack moves the cursor to the data that the user has just asked for, and ticks that data unless it needs its name.
+func (s *planScreen) followTakeBack() {
+	data := s.takingBack
+	s.takingBack = record.Address{}
+	for _, st := range lists.Filter(s.stacks, func(st *stackPlan) bool { return st.stack.Name == data.Stack }) {
+		it := st.plan.Item(data.ID, 0)
+		if it == nil {
+			continue
+		}
+		if it.Action == action.Reclaim && !describe.NeedsName(it) {
+			st.setTicks([]*plan.Item{it}, true)
+		}
+		st.goTo(it)
+	}
+}
