@@ -12,6 +12,10 @@ import (
 
 func keepingDrift(w *world) { w.env.Drift = command.DriftKeep }
 
+func driftFlag(mode command.DriftMode) func(*world) {
+	return func(w *world) { w.goal.Drift = map[string]command.DriftMode{w.record.ID: mode} }
+}
+
 func createStillRunning(w *world) { w.record.Running = "request-1" }
 
 func keptPaths(o outcome) any { return joined(o.item.KeptPaths()) }
@@ -47,7 +51,7 @@ func TestOnlyAnOutsideDeleteIsKept(t *testing.T) {
 	const kept = "blocked: gone"
 	connects := func(w *world) { w.schema.Ends = []string{"Size"} }
 	s := given(t, gone)
-	s.when("--keep-drift is given", func(w *world) { w.goal.Drift = map[string]command.DriftMode{w.record.ID: command.DriftKeep} }).plans(kept)
+	s.when("--keep-drift is given", driftFlag(command.DriftKeep)).plans(kept)
 	s.when("drift is kept only for a custom resource", writer("Label: {Ref: Orders}")).plans("create")
 
 	s = s.and(keepingDrift)
@@ -69,7 +73,7 @@ func TestOnlyAnOutsideDeleteIsKept(t *testing.T) {
 	part.when("its parent still exists").plans(kept)
 	part.when("its parent has a new object", used("Role", 1)).plans("create")
 	part.when("our delete of its parent has begun", with("Role", status(record.Deleting))).plans("create")
-	part.when("its parent is created again", with("Role", gone, func(w *world) { w.goal.Drift = map[string]command.DriftMode{w.record.ID: command.DriftUndo} })).
+	part.when("its parent is created again", with("Role", gone, driftFlag(command.DriftUndo))).
 		plans("create")
 	part.when("it has dropped another dependency", with("Queue"), used("Queue", 2)).plans(kept)
 }

@@ -511,7 +511,8 @@ func (s *orphansScreen) keys() widget.Keys {
 		return append(s.deployKeys(st), keys...)
 	}
 	if why := whyNoDelete(s.orphan()); why != "" {
-		keys = slices.Insert(keys, 0, widget.Key{Names: "3 X", Effect: widget.Chooses, Off: why})
+		refusal := cmp.Or(s.orphan().Seen.Refusal.String(), why)
+		keys = slices.Insert(keys, 0, widget.Key{Names: "3 X", Effect: widget.Chooses, Off: refusal})
 	}
 	return keys
 }

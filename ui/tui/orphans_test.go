@@ -177,7 +177,7 @@ func TestARetainedBucketWithObjectsIsRefusedBeforeItsNameIsAskedFor(t *testing.T
 		w.deploy("shop.yaml", role("Pay", ""))
 		object := map[string]any{"Bucket": "shop-files", "Key": "a"}
 		w.byHand("PutObject", object, nil)
-		u := w.open("").press("o").seesNo("3 delete it").refused("3").sees("is not empty").seesNo("s3 rm")
+		u := w.open("").press("o").seesNo("3 delete it").sees("is not empty").seesNo("has objects").refused("3").sees("has objects")
 		tombstones, err := u.m.app.Repair.Orphans(w.Context(), repair.OrphanQuery{})
 		w.must(err)
 		if _, err := u.m.app.Repair.CheckTombstones(w.Context(), tombstones.Orphans, action.Delete); workspace.ExitCode(err) != deploy.ExitBlocked {

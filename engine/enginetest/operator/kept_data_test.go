@@ -40,7 +40,8 @@ func addQueue(template tree, form queueForm) {
 	resources := template["Resources"].(tree)
 	resources[queueKey] = tree{"Type": keyType}
 	resources[queueID] = tree{"Type": queueType, "Properties": queue}
-	resources[queuePolicy] = tree{"Type": "AWS::SQS::QueuePolicy", "Properties": tree{"Queues": []tree{{"Ref": queueID}}, "PolicyDocument": denial}}
+	resources[queuePolicy] = tree{"Type": "AWS::SQS::QueuePolicy", "Properties": tree{
+		"Queues": []tree{{"Ref": queueID}}, "PolicyDocument": denial}}
 	resources[queueReader] = tree{"Type": "AWS::IAM::Role", "Properties": tree{
 		"AssumeRolePolicyDocument": trust, "Policies": []tree{{"PolicyName": "decrypt", "PolicyDocument": decrypt}}}}
 	if form.retained {

@@ -142,7 +142,8 @@ func (r *Review) TakeBackAnswers(e *Entry) []RowAnswer {
 	}
 	return numbered([]RowAnswer{
 		r.takeOverAnswer(e, it.RetainedObject(), "take it back", effect),
-		{Name: "start empty", Effect: "creates a new " + noun + "; the old one stays behind", Kind: AnswerAsPlanned, Risky: true, Subject: e},
+		{Name: "start empty", Effect: "creates a new " + noun + "; the old one stays behind", Kind: AnswerAsPlanned, Risky: true,
+			Subject: e},
 	})
 }
 
