@@ -40,7 +40,12 @@ func (w *world) terminal(columns, rows int) *screen {
 	must(w.t, err)
 	s := &screen{w: w, socket: filepath.Join(dir, "tmux")}
 	w.t.Cleanup(func() {
-		s.signal(syscall.SIGKILL)    // after a mere hangup it would still write to the folder that is being removed
+		// After a mere hangup, a program would still write to the folder that is being removed. The whole process group
+		// is killed, because sim and demo start the UI as their child.
+		for _, job := range s.jobs() {
+			syscall.Kill(job, syscall.SIGKILL)
+			syscall.Kill(-job, syscall.SIGKILL)
+		}
 		_, _ = s.tmux("kill-server") // ends the server on this socket alone
 	})
 	s.must("-f", "/dev/null", "new-session", "-d", "-x", fmt.Sprint(columns), "-y", fmt.Sprint(rows),
@@ -123,16 +128,24 @@ func (s *screen) idle() {
 
 // signal signals the programs that the terminal's shell runs, if any.
 func (s *screen) signal(sig syscall.Signal) {
+	for _, job := range s.jobs() {
+		syscall.Kill(job, sig)
+	}
+}
+
+// jobs returns the IDs of the processes that the terminal's shell has started.
+func (s *screen) jobs() (pids []int) {
 	shell, err := s.tmux("display-message", "-p", "#{pane_pid}")
 	if err != nil || strings.TrimSpace(shell) == "" {
-		return // the window is closed
+		return nil // the window is closed
 	}
 	children, _ := exec.Command("pgrep", "-P", strings.TrimSpace(shell)).Output() // fails if there is none
 	for child := range strings.FieldsSeq(string(children)) {
 		pid, err := strconv.Atoi(child)
 		must(s.w.t, err)
-		syscall.Kill(pid, sig)
+		pids = append(pids, pid)
 	}
+	return pids
 }
 
 // ask runs a shell command and returns its output, including scrollback.
