@@ -35,9 +35,12 @@ type Group struct {
 	// Tombstone is the data's tombstone, or nil if the data has a record.
 	Tombstone *record.Tombstone
 	Members   []*record.Tombstone
+	// FormerKeys are the retained keys that the data used when it left the stack earlier, and has not returned with. They
+	// are no members, but whatever was written before then still needs them.
+	FormerKeys []*record.Tombstone
 }
 
-// Groups returns the stack's groups that have members. Those whose data has a record come first. A resource can be a
+// Groups returns the stack's groups that have members or former keys. Those whose data has a record come first. A resource can be a
 // member of several groups, as a key that two tables share is.
 func (s *Stack) Groups(schemaOf SchemaFunc) []Group {
 	mayBeMember := func(t record.Tombstone) bool {
@@ -59,7 +62,14 @@ func (s *Stack) Groups(schemaOf SchemaFunc) []Group {
 				group.Members = append(group.Members, o.tombstone)
 			}
 		}
-		if len(group.Members) > 0 {
+		for _, ref := range data.formerlyUsed {
+			key := graph.byRef[ref]
+			isRetainedKey := key != nil && key.tombstone != nil && key.schema.EncryptsData
+			if isRetainedKey && !slices.Contains(group.Members, key.tombstone) {
+				group.FormerKeys = append(group.FormerKeys, key.tombstone)
+			}
+		}
+		if len(group.Members)+len(group.FormerKeys) > 0 {
 			groups = append(groups, group)
 		}
 	}
@@ -103,7 +113,8 @@ type object struct {
 	dependsOn []record.Ref
 	tombstone *record.Tombstone // nil if the object has a record
 
-	brings []*object // what belongs to every group that this object belongs to
+	formerlyUsed []record.Ref // the dependencies of its earlier generations
+	brings       []*object    // what belongs to every group that this object belongs to
 }
 
 // objectGraph has each object of a stack once, although the object may have had several generations. For example, a
@@ -142,6 +153,7 @@ func (g *objectGraph) add(o *object, drops []record.Departure) {
 	ref := o.ref
 	name := [2]string{o.schema.Type, o.physical}
 	if known := g.byName[name]; known != nil {
+		known.formerlyUsed = append(known.formerlyUsed, o.dependsOn...)
 		o = known
 	} else {
 		g.byName[name] = o

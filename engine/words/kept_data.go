@@ -13,6 +13,7 @@ var (
 	LosesNeededByRetained = defineRow("kept.needed-by-retained", "retained %1 needs it", "data that the retained %1 still needs")
 	RunAwaitsGroup        = define("kept.awaits-group", "The resource stays in the stack until %1 is let go too.")
 	RunFollowsData        = define("kept.follows-data", "This resource belongs with the data in %1, and this deploy skips %1.")
+	OrphanFormerKey       = define("kept.former-key", "%1 has another key now, but its older data may still need this key.")
 	OrphanStaysWithData   = define("kept.stays-with-data", "It stays with the data in %1, and returns to the stack with that data.")
 	OrphanExists          = define("kept.exists", "%1 exists.")
 	OrphanNotEmpty        = define("kept.not-empty", "It is not empty, so AWS would refuse to delete it.")

@@ -55,6 +55,9 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string, deploys 
 			t = warn
 		}
 		f.toned(t, "now", o.Names.In(o.Seen.Summary))
+		if o.DeleteLoses != "" {
+			f.toned(warn, "data", "A delete loses "+o.DeleteLoses+".")
+		}
 		for _, c := range o.Next {
 			f.commands("next", c)
 		}

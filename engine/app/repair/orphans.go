@@ -35,6 +35,8 @@ type Orphan struct {
 	recovery.Orphan
 	Seen *recovery.OrphanCheck // nil: the cloud was not asked
 	Next []string              // commands
+	// DeleteLoses describes the data that the delete among those commands would destroy, or is "".
+	DeleteLoses string
 }
 
 // Cleared reports whether a check found no trace of a deleted resource. The tombstone remains only to detect a create

@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
@@ -114,10 +115,26 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 		case mayBeImported && onTrial: // The delete would be refused.
 			return command.Suggestions{stackinfo.Remarked(command.Verbatim(rp.stackInfo.FinishImportCommand(ctx, o.Stack)), words.TrialFinishes)}
 		}
+		o.DeleteLoses = rp.dataOf(o)
 		return command.Suggestions{deletion}
 	}
 	o.Next = rp.Advice(rp.nextAfterCheck(o, q, deleting)...).Next
 	return nil
+}
+
+// dataOf describes the data that an orphan's delete destroys, or returns "".
+func (rp *Repair) dataOf(o *Orphan) string {
+	var params value.Map
+	if o.Record != nil {
+		params = o.Record.Params
+	} else if o.Tombstone != nil {
+		params = o.Tombstone.Params
+	}
+	schema, isKnown := rp.Types.Lookup(o.Type)
+	if !isKnown || !schema.DeleteLosesData(params) {
+		return ""
+	}
+	return words.All(cmp.Or(schema.Data, "its data"))
 }
 
 // checkTakenByCloudFormation corrects the check's result if CloudFormation has since imported a tombstone's resource,

@@ -12,7 +12,8 @@ import (
 
 // The user decides about data, so its key and its policy need no decision of their own (S25); see state.Group.
 
-// markGroups sets StaysWith on each of a stack's orphans that is a member of a group, and holds no app data itself.
+// markGroups sets StaysWith on each of a stack's orphans that is a member or a former key of a group, and holds
+// no app data itself.
 func (rp *Repair) markGroups(v record.View, id record.StackID, orphans []recovery.Orphan) error {
 	mayBeMember := func(o recovery.Orphan) bool {
 		return o.Tombstone != nil && o.Tombstone.Why == record.WhyRetained && !rp.IsRetainedVersion(&o)
@@ -28,18 +29,29 @@ func (rp *Repair) markGroups(v record.View, id record.StackID, orphans []recover
 	if err != nil {
 		return err
 	}
-	staysWith := map[uint64]string{} // by the tombstone's Seq
+	type reason struct {
+		data string
+		why  words.Code
+	}
+	reasons := map[uint64]reason{} // by the tombstone's Seq
 	for _, group := range slices.Backward(state.New(records, tombstones).Groups(rp.Types.Lookup)) {
+		for _, key := range group.FormerKeys {
+			reasons[key.Seq] = reason{group.Data.ID, words.OrphanFormerKey}
+		}
 		for _, member := range group.Members {
 			if schema, _ := rp.Types.Lookup(member.Type); !schema.HoldsAppData() {
-				staysWith[member.Seq] = group.Data.ID
+				reasons[member.Seq] = reason{group.Data.ID, words.OrphanStaysWithData}
 			}
 		}
 	}
 	for i := range orphans {
-		if o := &orphans[i]; mayBeMember(*o) && !o.AddedInTrial && staysWith[o.Tombstone.Seq] != "" {
-			o.StaysWith = staysWith[o.Tombstone.Seq]
-			o.Why = words.OrphanStaysWithData.With(o.StaysWith).String()
+		o := &orphans[i]
+		if !mayBeMember(*o) || o.AddedInTrial {
+			continue
+		}
+		if r, stays := reasons[o.Tombstone.Seq]; stays {
+			o.StaysWith = r.data
+			o.Why = r.why.With(r.data).String()
 		}
 	}
 	return nil
@@ -60,6 +72,7 @@ func (o *Orphan) dropAdviceIfKeptWithData() {
 		return
 	}
 	o.Next = nil
+	o.DeleteLoses = ""
 	if o.Seen != nil && o.Seen.Unproven {
 		o.Seen.Summary = words.OrphanExists.With(o.Seen.Physical).String()
 	}
