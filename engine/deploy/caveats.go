@@ -2,6 +2,7 @@ package deploy
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -27,7 +28,11 @@ func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
 	if t.replicated {
 		messages = append(messages, words.ReplicasRemain.With())
 	}
-	return plan.CaveatsOf(t.planned.ID, messages...)
+	caveats := plan.CaveatsOf(t.planned.ID, messages...)
+	if result == event.Done && len(t.keptRoutes) > 0 {
+		caveats = append(caveats, plan.CaveatsOf("", words.RollbackKeepsRoute.With(strings.Join(t.keptRoutes, ", ")))...)
+	}
+	return caveats
 }
 
 // collectCaveats returns the caveats of a run. Those of the plan come first, because they matter most to callers.

@@ -8,8 +8,9 @@ var (
 		"NOT LIVE: a stage keeps serving the deployment %1, so callers do not get the edit of %2. %3")
 	VersionNotLive = define("revision.version-not-live",
 		"NOT LIVE: the published version %1 stays in use, so its callers do not get the edit of %2. %3")
-	RenameDeployment = define("revision.rename-deployment", "Give the deployment a new logical ID.")
-	RenameVersion    = define("revision.rename-version",
+	RenameDeployment = define("revision.rename-deployment",
+		"Deploy with a new logical ID for the deployment. In the CDK, edit any route, or call api.latestDeployment.addToLogicalId.")
+	RenameVersion = define("revision.rename-version",
 		"Give the version a new logical ID. In SAM, set AutoPublishAliasAllProperties.")
 	EditNotLive = define("revision.edit-not-live", "Callers of %1 do not get this change.")
 

@@ -21,6 +21,9 @@ var (
 		"%1  # the rollback cannot finish; this recreates deleted resources, without their data")
 	RollbackRestoresRoute = defineRow("back.restores-route", "created again",
 		"The release deleted this route, but the earlier deployment still has it, so the rollback creates the route again.")
+	RollbackKeepsRoute = define("back.keeps-route",
+		"The stage still serves %1, because the rollback had no approval for that delete. A later delete does not take a "+
+			"route off the stage; only a new deployment of the API does.")
 	// RouteStaysServed is only in plans that version 0.4 or earlier has saved.
 	RouteStaysServed = define("revision.route-stays-served",
 		"The route %1 is deleted from the API, but a stage keeps serving it, because the deployment %2 is created before the delete. "+

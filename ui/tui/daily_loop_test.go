@@ -87,7 +87,7 @@ func TestAfterASavePDAndYDeployItFromEveryScreen(t *testing.T) {
 						w.Logf("route %q", route)
 						u.press(route).saves("shop.yaml", old+"}]", next+"}]"+typo).press("P")
 						if typo != "" {
-							u.sees("Typo").seesNo("ticked").refused("D").saves("shop.yaml", typo, "").press("P")
+							u.sees("Typo").seesNo("ticked", "changed after").refused("D").saves("shop.yaml", typo, "").press("P")
 						}
 						u.press("D Y").finish()
 						if got := w.cloud.State().LogGroups[0].Tags["round"]; got != next {

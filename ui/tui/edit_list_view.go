@@ -29,7 +29,7 @@ func (l *editList) rows(headingOf func(describe.Class) string, isLive bool) []wi
 	rows := make([]widget.Row, 0, len(l.edits)+len(l.review.Sections))
 	add := func(edits []*editRow) {
 		for _, e := range edits {
-			rows = append(rows, e.row(e.worst().stage, e.state(isLive)))
+			rows = append(rows, e.row(e.stage(), e.state(isLive)))
 		}
 	}
 	rest := l.edits
@@ -44,6 +44,15 @@ func (l *editList) rows(headingOf func(describe.Class) string, isLive bool) []wi
 	}
 	add(l.others)
 	return rows
+}
+
+// stage returns the stage that the row's mark shows. A row is not done if some of its resources are left out.
+func (e *editRow) stage() describe.Stage {
+	stage := e.worst().stage
+	if stage == describe.StageDone && e.isDoneInPart() {
+		return describe.StageStopped
+	}
+	return stage
 }
 
 // row draws the mark of a stage where the review has the tick.

@@ -92,3 +92,14 @@ func TestASuccessorIsNotSentWhileItsUserWaitsForAnotherAnswer(t *testing.T) {
 		w.open("shop.yaml").size(120, 35).on("Mail").press("2").enters("Mail").sees("2 of 3 ticked, 2 wait")
 	})
 }
+
+func TestADeclinedRenameIsNoLongerAQuestion(t *testing.T) {
+	inWorld(t, func(w *world) {
+		unnamed := ": {Type: AWS::SQS::Queue}"
+		w.deploy("shop.yaml", "Jobs"+unnamed, logs("Pay", 7))
+		w.write("shop.yaml", "Tasks"+unnamed, logs("Pay", 7))
+		u := w.open("shop.yaml").size(120, 40).sees("renamed to Tasks?").press("2").enters("Jobs")
+		u.press("D").sees("not renamed to Tasks").press("Y").finish()
+		u.sees("not renamed to Tasks").seesNo("Tasks?", "Jobs?").sent("CreateQueue", "DeleteQueue")
+	})
+}

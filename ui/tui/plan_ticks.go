@@ -155,6 +155,9 @@ func (s *planScreen) untickAll() {
 }
 
 func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
+	if !on {
+		items = s.withNeedsOfRoutes(items)
+	}
 	for _, it := range items {
 		s.ticked[it] = on
 		delete(s.declined, it)

@@ -29,7 +29,7 @@ type review struct {
 	due     []time.Time               // when waits end
 	outside int                       // settings made by others
 
-	neverLive map[record.Ref]bool // see stackinfo.Reader.CreatedByFailedDeploys
+	deletesByDefault map[*plan.Item]bool // see defaultDeletes
 
 	ticked     map[*plan.Item]bool
 	declined   map[*plan.Item]bool   // ticked at first, and unticked by the user; only these are saved
@@ -73,7 +73,7 @@ func readReview(ctx context.Context, a *app.App, c *prepare.Change, outline *des
 		return nil, err
 	}
 	r := newReview(c, outline, state.Records)
-	r.neverLive = neverLive
+	r.deletesByDefault = r.defaultDeletes(neverLive)
 	r.tickDefaults(unticked)
 	r.setSince(since)
 	r.completesEarlier = completes

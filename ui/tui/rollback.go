@@ -71,11 +71,39 @@ func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, sta
 	return rollBack.InFooterIf(!needsUnlock) // After a kill, R and o need the room.
 }
 
-// removesFailedCreate reports whether a rollback deletes a resource that never went live, and loses neither data nor an
-// address with it. Such a delete starts ticked, because the rollback would otherwise leave an orphan.
-func (r *review) removesFailedCreate(it *plan.Item) bool {
-	losesNothing := it.Action == action.Delete && plainDelete(it) && it.Loss == ""
-	return r.neverLive[it.Ref()] && losesNothing && !it.MayHaveMoved
+// defaultDeletes returns the deletes of a rollback that start ticked. None of them loses data or an address.
+//
+// A resource that never went live would otherwise be left as an orphan. A route would be copied into the recreated
+// deployment, and no later delete could take it off the stage. What a route needs goes only together with that route.
+func (r *review) defaultDeletes(neverLive map[record.Ref]bool) map[*plan.Item]bool {
+	if r.plan.Verb != plan.VerbRollback {
+		return nil
+	}
+	losesNothing := func(it *plan.Item) bool {
+		return it.Action == action.Delete && plainDelete(it) && it.Loss == "" && !it.MayHaveMoved
+	}
+	neededBy := r.plan.EarlyDeletes()
+	precedesDeployment := func(it *plan.Item) bool { return neededBy[it] != nil && neededBy[it].DeletesRoutesFirst() }
+	stays := func(route *plan.Item) bool {
+		hasReason := neverLive[route.Ref()] || precedesDeployment(route)
+		return !hasReason || !losesNothing(route)
+	}
+	deletes := map[*plan.Item]bool{}
+	for _, it := range r.itemsWhere(losesNothing) {
+		routes := r.outline.RoutesNeeding(it)
+		isPartOfRoute := r.names.Construct(it.ID) != "" && slices.ContainsFunc(routes, precedesDeployment)
+		hasReason := neverLive[it.Ref()] || precedesDeployment(it) || isPartOfRoute
+		deletes[it] = hasReason && !slices.ContainsFunc(routes, stays)
+	}
+	return deletes
+}
+
+// withNeedsOfRoutes adds to some items the default deletes that would break the routes among them.
+func (r *review) withNeedsOfRoutes(items []*plan.Item) []*plan.Item {
+	isAmongItems := func(route *plan.Item) bool { return slices.Contains(items, route) }
+	return slices.Concat(items, r.itemsWhere(func(it *plan.Item) bool {
+		return r.deletesByDefault[it] && slices.ContainsFunc(r.outline.RoutesNeeding(it), isAmongItems)
+	}))
 }
 
 // rollbackTarget names what a rollback returns to: " to 1a2b3c4d (2h ago)", or " to the deploy of 04:49" if the commit

@@ -33,6 +33,7 @@ func (r *runScreen) caveatRows(place string) []widget.Row {
 		}
 		row := warningRow(event.Warning{ID: c.ID, Text: text}, r.timeline, place)
 		row.Name = "caveat"
+		row.Tall = true // Its advice comes last.
 		return row
 	})
 }

@@ -153,7 +153,7 @@ func TestARollbackRestoresTheStageWithoutAnApprovalToDelete(t *testing.T) { // S
 		w.command(deploy.ExitDone, deployWeb, edited)
 		rollBack := "rollback " + w.lastRun().ID + undoUpdate
 
-		w.command(deploy.ExitBlocked, rollBack, "")
+		w.wantSays(w.command(deploy.ExitBlocked, rollBack, ""), words.RollbackKeepsRoute)
 		w.wantRoutes("Cart New", 2)
 		served := w.Cloud.State().ServedBy(w.objects("AWS::ApiGateway::Stage")[0])
 		if strings.Contains(w.json(served.Frozen["GET /Cart"]), "500") {

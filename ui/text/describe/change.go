@@ -52,6 +52,10 @@ func Changes(it *plan.Item) []Change {
 	markSwitches(it, out)
 	for i := range out {
 		c := &out[i]
+		oldIsUnknown := c.oldIsRecorded && it.Why.Has(words.ReadIsLate) // A read that looks late may also be true.
+		if oldIsUnknown && c.setsShortValue() && !c.Field.Desired.Sensitive() {
+			c.setMentions(c.asWhole(rowLabel(c.steps) + " set to " + c.New))
+		}
 		if !it.Undoes(*c.Field) {
 			continue
 		}
@@ -223,6 +227,12 @@ func withScripts(property string, v value.Value) value.Value {
 
 // isSeenByWitness reports whether only a derived value, such as a hash, shows that a field differs. No read has its other side.
 func isSeenByWitness(f *diff.Field) bool { return f.Code == words.FieldDisproven }
+
+// isOnlyInDoubt reports whether an unreadable field has its recorded value, which an unfinished write may have changed.
+// A run may need no call for such a field, for example if a function's hash still shows the recorded code.
+func isOnlyInDoubt(f *diff.Field) bool {
+	return f.Verdict == diff.Changed && value.Equal(f.Recorded, f.Desired)
+}
 
 // script decodes a text from Base64. Any other value stays as it is.
 func script(v value.Value) value.Value {

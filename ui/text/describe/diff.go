@@ -7,7 +7,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"reclaim/engine/diff"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -107,8 +106,8 @@ func (c Change) invisible() string {
 	if isSeenByWitness(c.Field) {
 		return "differs from the template"
 	}
-	if f := c.Field; f.Verdict == diff.Changed && value.Equal(f.Recorded, f.Desired) {
-		return "sent again, since an unfinished deploy may have changed it"
+	if isOnlyInDoubt(c.Field) {
+		return "an unfinished deploy may have changed it; sent again unless AWS still has it"
 	}
 	old, new := sides(c.Field)
 	if old.HasSensitive() || new.HasSensitive() || !IsSet(old) {

@@ -233,7 +233,7 @@ func (e *Entry) SaysOnceDone() string {
 	case meant == action.Replace && e.Item().Loss != "":
 		says = e.Noun + " replaced, " + e.Change
 	}
-	return e.inPastTense(strings.TrimPrefix(says, StillToDo))
+	return e.inPastTense(strings.TrimPrefix(e.withRenameDeclined(says), StillToDo))
 }
 
 const recordUpdated = "record updated"

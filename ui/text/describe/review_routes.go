@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 )
 
@@ -11,6 +12,8 @@ import (
 const (
 	restMethod = "AWS::ApiGateway::Method"
 	httpRoute  = "AWS::ApiGatewayV2::Route"
+
+	lambdaPermission = "AWS::Lambda::Permission"
 )
 
 const routeNoun = "route"
@@ -48,12 +51,29 @@ func routeOf(parts []*Entry) string {
 	routes := lists.Filter(parts, func(e *Entry) bool { return e.route() != "" })
 	isWholeAPI := slices.ContainsFunc(parts, func(e *Entry) bool { return slices.Contains(apiTypes, e.Item().Type) })
 	servesOnlyRoute := func(e *Entry) bool {
-		return strings.HasPrefix(e.Item().Type, "AWS::ApiGateway") || e.Item().Type == "AWS::Lambda::Permission"
+		return strings.HasPrefix(e.Item().Type, "AWS::ApiGateway") || e.Item().Type == lambdaPermission
 	}
 	if len(routes) != 1 || isWholeAPI || len(lists.Filter(parts, servesOnlyRoute)) < len(parts) {
 		return ""
 	}
 	return routes[0].route()
+}
+
+// RoutesNeeding returns the removed routes that cannot do without a removed resource. In the CDK, that resource is the
+// route itself, a step of its path, or a part such as its permission. Other templates do not say which route a function's
+// permission is for, so it may be for any.
+func (s *Stack) RoutesNeeding(it *plan.Item) []*plan.Item {
+	if !it.Removal {
+		return nil
+	}
+	isLoosePermission := it.Type == lambdaPermission && s.Names.Construct(it.ID) == ""
+	isWithin := func(inner, outer *plan.Item) bool {
+		return strings.HasPrefix(s.Names.Path(inner.ID)+"/", s.Names.Path(outer.ID)+"/")
+	}
+	return lists.Where(s.Plan.Items, func(route *plan.Item) bool {
+		isRemovedRoute := route.Removal && (route.Type == restMethod || route.Type == httpRoute)
+		return isRemovedRoute && (isLoosePermission || isWithin(it, route) || isWithin(route, it))
+	})
 }
 
 // routeAuthorisation says how the callers of a new route prove who they are, or is "".

@@ -181,10 +181,19 @@ func renameQuestion(from string, answers []Rename, parts []*Entry) string {
 
 // SaysOnceApproved is SaysWithNoun for a row that the user has approved, which answers a question about a rename with no.
 func (e *Entry) SaysOnceApproved() string {
-	if len(e.Renames) == 0 {
-		return e.SaysWithNoun()
+	if len(e.Renames) > 0 {
+		return "not renamed to " + renameTargets(e.Renames) + ", so " + unlessRenamed(e.Name, e.Entries)
 	}
-	return "not renamed to " + renameTargets(e.Renames) + ", so " + unlessRenamed(e.Name, e.Entries)
+	return e.withRenameDeclined(e.SaysWithNoun())
+}
+
+// withRenameDeclined replaces the question about a rename in a row's text with its answer.
+func (e *Entry) withRenameDeclined(says string) string {
+	for _, why := range e.Item().Why.Only(words.MaybeRenamedTo, words.MaybeRenamedFrom, words.RenamedIfTo, words.RenamedIfFrom) {
+		question := e.Stack.Names.In(why.Row())
+		says = strings.Replace(says, question, "not "+strings.TrimSuffix(question, "?"), 1)
+	}
+	return says
 }
 
 func renameTargets(answers []Rename) string {

@@ -27,6 +27,8 @@ func (c Change) summary() mentions {
 	_, newScalar := new.Str()
 	secret := old.Sensitive() || new.Sensitive()
 	switch {
+	case isOnlyInDoubt(c.Field) && !new.HasReference():
+		return c.asWhole(label + " restored if changed")
 	case isChecksum(c.Field.Path) || c.isPackagedCode() || secret: // the values would tell the reader nothing
 		return c.asWhole(label + " changes")
 	case unit != "" && newScalar:

@@ -1,0 +1,108 @@
+package tui
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/providers/awssim"
+)
+
+// cdkRestAPI returns what the CDK makes of a REST API whose paths call one function.
+func cdkRestAPI(release int, paths ...string) []string {
+	api := "RestApiId: !Ref " + cdkID("Api")
+	deployment := fmt.Sprint("Deployment", release)
+	resources := []string{role("Web", ""), function("Web", 128, "pass"), cdkResource("Api", "ApiGateway::RestApi", "Name: shop")}
+	var methods []string
+	for _, path := range paths {
+		at := "Api/Default/" + path
+		methods = append(methods, cdkID(at+"/GET"))
+		resources = append(resources,
+			cdkResource(at, "ApiGateway::Resource", api+", ParentId: !GetAtt "+cdkID("Api")+".RootResourceId, PathPart: "+path),
+			cdkResource(at+"/GET", "ApiGateway::Method", api+", ResourceId: !Ref "+cdkID(at)+", HttpMethod: GET"),
+			cdkResource(at+"/GET/Permission", "Lambda::Permission", "FunctionName: !Ref WebFn, Action: 'lambda:InvokeFunction', "+
+				"Principal: apigateway.amazonaws.com, SourceArn: 'arn:aws:execute-api:eu-west-1:123456789012:*/*/GET/"+path+"'"))
+	}
+	return append(resources,
+		deployment+": {Type: AWS::ApiGateway::Deployment, DependsOn: ["+strings.Join(methods, ", ")+"], Properties: {"+api+"}}",
+		"Stage: {Type: AWS::ApiGateway::Stage, Properties: {"+api+", StageName: prod, DeploymentId: !Ref "+deployment+"}}")
+}
+
+// wantRoutes checks which routes the stage serves, and that the function has a permission for each.
+func (w *world) wantRoutes(want ...string) {
+	w.Helper()
+	state := w.cloud.State()
+	var served []string
+	for _, r := range state.Resources {
+		if snapshot := state.ServedBy(r); snapshot != nil {
+			served = slices.Sorted(maps.Keys(snapshot.Frozen))
+		}
+	}
+	if permissions := len(state.Functions[0].Policy); !slices.Equal(served, want) || permissions != len(want) {
+		w.Errorf("the stage serves %q with %d permissions, want %q", served, permissions, want)
+	}
+}
+
+func (w *world) addRoute() *user {
+	return w.edited(cdkRestAPI(1, "notes"), cdkRestAPI(2, "notes", "tags")).size(120, 40).press("D Y").finish().wait(time.Hour)
+}
+
+func TestZDAndYTakeANewRouteOffTheStage(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.addRoute().press("Z D").sees("DELETES OR REPLACES 3 - GET /tags").seesNo("LEFT OUT")
+		u.press("Y").finish().seesNo("in part", "caveat")
+		w.wantRoutes("GET /notes")
+	})
+}
+
+func TestARouteThatIsUntickedKeepsItsPermissionAndIsReported(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.addRoute().press("esc Z right down down right down").sees(">[x] - GET deletes the route:").press("space D Y").finish()
+		u.sees("The stage still serves Api/Default/tags/GET", "new deployment of the API does.")
+		w.wantRoutes("GET /notes", "GET /tags")
+		u.press("esc Z space D Y").finish().sees("NOT LIVE", "addToLogicalId.")
+	})
+}
+
+func TestTheRollbackOfAFailureKeepsThePermissionOfARouteThatStays(t *testing.T) {
+	inWorld(t, func(w *world) {
+		isNewPermission := func(resource string) bool { return strings.Contains(resource, "tags/GET/Permission") }
+		routeOnly := slices.DeleteFunc(cdkRestAPI(1, "notes", "tags"), isNewPermission)
+		w.deploy("shop.yaml", append(cdkRestAPI(1, "notes"), logs("PayLogs", 7))...)
+		w.write("shop.yaml", append(routeOnly, logs("PayLogs", 7))...)
+		w.deployOnly("shop.yaml", cdkID("Api/Default/tags/GET"))
+		w.failWith(cdkRestAPI(1, "notes", "tags")...)
+		w.open("").size(120, 40).press("Z D Y").finish()
+		if permissions := len(w.cloud.State().Functions[0].Policy); permissions != 2 {
+			w.Errorf("the function has %d permissions for 2 routes", permissions)
+		}
+	})
+}
+
+func TestRowsClaimNeitherUnsentCodeNorAnOutdatedValue(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", role("Web", ""), function("Web", 512, "v1"))
+		w.write("shop.yaml", role("Web", ""), function("Web", 640, "v2"))
+		w.fault(awssim.Denied, "UpdateFunctionCode", -1)
+		u := w.open("shop.yaml").size(120, 40).press("D Y").finish().press("Z D Y").finish()
+		u.sent("UpdateFunctionConfiguration", "UpdateFunctionCode", "UpdateFunctionConfiguration")
+		u.sees("code restored if changed, memory 640 → 512", "sent again unless AWS still has it")
+
+		// AWS has 640 again, but so would a read that lags behind the rollback.
+		u.press("P D Y").finish().saves("shop.yaml", "v2", "v3").press("P").sees("code v1 → v3, memory set to 640")
+	})
+}
+
+func TestARowThatIsDoneInPartHasNoCheckMark(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.addRoute().press("Z right down space D Y").finish()
+		result := u.m.top().(*runScreen) // Return to the moment before the stored steps split the row.
+		result.edits.stored = nil
+		result.edits.hasSteps = false
+		result.arrange()
+		u.sees("! - GET /tags deletes the route done in part")
+	})
+}
