@@ -51,7 +51,8 @@ func (s *Subject) isUneditedDeletedRevision() bool {
 func (s *Subject) keepsOtherRelease(ctx context.Context, user *template.Resource) bool {
 	env := s.shared.env
 	deployed := s.shared.records.Peek(user.ID)
-	if deployed == nil || deployed.Type != user.Type || deployed.Uncertain() || resource.IsCustom(user.Type) {
+	isDeployed := deployed != nil && deployed.Type == user.Type && !deployed.Uncertain()
+	if !isDeployed || resource.IsCustom(user.Type) {
 		return false
 	}
 	ids := state.IdentifiersOf(s.Record)
@@ -116,7 +117,8 @@ func (s *Subject) sendsIDOf(it *plan.Item, id string) bool {
 	}
 	ids := state.IdentifiersOf(s.shared.records.Peek(id))
 	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
-		return f.Changes() && slices.Contains(properties, f.Path.Top()) && (f.Desired.HasUnknown() || ids.InDependent(f.Desired))
+		mayHaveID := f.Desired.HasUnknown() || ids.InDependent(f.Desired)
+		return f.Changes() && slices.Contains(properties, f.Path.Top()) && mayHaveID
 	})
 }
 

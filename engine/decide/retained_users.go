@@ -29,7 +29,8 @@ func (s *Subject) noteRetainedUser(it *plan.Item) {
 	}
 	// Only a plan adds this loss, because the run's own retains and deletes change the list.
 	deletesOld := it.Action == action.Delete || it.Action == action.Replace
-	if s.run != nil || !deletesOld || !it.Asks(plan.GrantDataLoss) || it.LeavesData {
+	destroysData := deletesOld && it.Asks(plan.GrantDataLoss) && !it.LeavesData
+	if s.run != nil || !destroysData {
 		return
 	}
 	if users := s.retainedUsersOfData(); len(users) > 0 {

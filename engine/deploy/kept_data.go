@@ -31,7 +31,8 @@ func (d *deployment) awaitedUsers(ref record.Ref) []record.Ref {
 	return slices.DeleteFunc(d.records.Dependents(ref), func(user record.Ref) bool {
 		it := d.removalOf(user)
 		isEitherLetGo := used.LetsGo() || it.LetsGo()
-		return d.waitingParts[it] || (isEitherLetGo && deletesNothing(used) && deletesNothing(it))
+		bothStay := isEitherLetGo && deletesNothing(used) && deletesNothing(it)
+		return d.waitingParts[it] || bothStay
 	})
 }
 
@@ -51,7 +52,8 @@ func (d *deployment) letGoBefore(it *plan.Item) []record.Ref {
 	followersOf := func(keeper *plan.Item) []*plan.Item {
 		return lists.Where(d.part.Items, func(other *plan.Item) bool {
 			isUsed := isNamedData && slices.Contains(other.DependsOn, keeper.ID) // A removal lists its dependents.
-			return other.LetsGo() && other.Serves != "" && (other.Serves == keeper.ID || isUsed)
+			isLetGoWithData := other.LetsGo() && other.Serves != ""
+			return isLetGoWithData && (other.Serves == keeper.ID || isUsed)
 		})
 	}
 	followers := followersOf(it)

@@ -77,7 +77,8 @@ func (m *maker) deleteRoutesFirst(deployment *plan.Item, items []plan.Item) {
 			return false
 		}
 		it := remover(r.Ref())
-		return it != nil && m.recordDeletedBy(it) != nil && (it.Removal || !waiters[it.ID])
+		isDeleted := it != nil && m.recordDeletedBy(it) != nil
+		return isDeleted && (it.Removal || !waiters[it.ID])
 	}
 	var routes []string
 	for _, it := range lists.Where(items, func(it *plan.Item) bool { return m.deletesRouteOf(deployment, it) }) {

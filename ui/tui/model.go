@@ -242,7 +242,8 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 	if m.guide != nil {
 		f.Message = m.guide.hint(m.top())
 	}
-	if saved := m.unplannedEdit(); saved != "" && v.busy == "" && v.err == nil && f.Keys.Has("P") {
+	canPlan := v.busy == "" && v.err == nil && f.Keys.Has("P")
+	if saved := m.unplannedEdit(); saved != "" && canPlan {
 		f.Message = line(warn(saved + " changed after the last plan. P plans again."))
 	}
 	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {

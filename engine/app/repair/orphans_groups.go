@@ -62,7 +62,8 @@ func (o Orphan) IsKeptWithData() bool {
 	if o.StaysWith == "" {
 		return false
 	}
-	return o.Seen == nil || o.Seen.State == "" || o.Seen.State == verdict.OrphanFound || o.Seen.Unproven
+	isUnchecked := o.Seen == nil || o.Seen.State == ""
+	return isUnchecked || o.Seen.State == verdict.OrphanFound || o.Seen.Unproven
 }
 
 // dropAdviceIfKeptWithData removes a check's advice from an orphan that stays with some data. A policy has no tags, so

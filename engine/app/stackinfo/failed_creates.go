@@ -41,7 +41,8 @@ func neverWentLive(r *record.Record, runs []record.Execution) bool {
 	}
 	return !slices.ContainsFunc(runs[at+1:], func(later record.Execution) bool {
 		selectsResource := len(later.Only) == 0 || slices.Contains(later.Only, r.ID)
-		return later.Verb == record.VerbDeploy && !later.Refused && selectsResource && !isBrokenOffDeploy(later)
+		hasDeployed := later.Verb == record.VerbDeploy && !later.Refused
+		return hasDeployed && selectsResource && !isBrokenOffDeploy(later)
 	})
 }
 

@@ -168,7 +168,8 @@ func (c columns) wrap(r *Row, head Line, fold string, hang, width, height int) (
 	for rest != "" {
 		isLast := len(lines)+1 >= height
 		flushRight := width - 1 - Width(rest)
-		if r.keepsLines() && (isLast || c.crowded) && flushRight >= c.leftmost(width) {
+		mayStartFurtherLeft := r.keepsLines() && (isLast || c.crowded)
+		if mayStartFurtherLeft && flushRight >= c.leftmost(width) {
 			hang = min(hang, flushRight)
 		}
 		isCut = flushRight < hang
