@@ -104,17 +104,6 @@ func (t *task) refresh(ctx context.Context, rec *record.Record, input func() dec
 	}
 }
 
-// refs returns the current generations of those resources in ids that have a record.
-func (t *task) refs(ids []string) []record.Ref {
-	var out []record.Ref
-	for _, id := range ids {
-		if r := t.records.Current(id); r != nil {
-			out = append(out, r.Ref())
-		}
-	}
-	return out
-}
-
 // reuseRead stores a read that has just found the object, so that the next round does not read it again.
 func (t *task) reuseRead(obs *resource.Observation) {
 	t.lastRead = &decide.Prefetched{Key: obs.Key, Began: t.now(), Look: decide.Look{Obs: obs, At: obs.ServedAt, Machine: t.env.Cloud.Machine()}}
