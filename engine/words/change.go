@@ -42,8 +42,8 @@ var (
 		"The resource also has the tags of the CloudFormation stack %1. If that stack still manages the resource, "+
 			"do not reclaim it, or two tools will manage it.")
 	YoursByTags = defineRow("change.yours-by-tags", "yours by its tags",
-		"The resource exists and has this stack's tags, but is missing from Reclaim's store. If you reclaim the "+
-			"resource, this stack manages it.")
+		"The resource exists and has this stack's tags, but the stack does not manage it now. If you reclaim the "+
+			"resource, the stack manages it again.")
 	RecordedOneGone = define("change.recorded-one-gone",
 		"The resource that this stack last deployed, %1, is gone.")
 	TakenOver = defineRow("change.taken-over", "to take over",
