@@ -30,9 +30,10 @@ func (sh *Shared) sharesAPI(deployment, r *template.Resource) bool {
 
 // isServedRoute reports whether the subject is a route of a rollback's template, and its API still has the deployment
 // from before the undone runs. That deployment serves the route anyway, so creating the route gives callers nothing new.
+// Call it only in a rollback.
 func (s *Subject) isServedRoute() bool {
 	sh := s.shared
-	if !sh.isRollback() || !sh.inTemplate(s.ID) {
+	if !sh.inTemplate(s.ID) {
 		return false
 	}
 	route := sh.graph.Resource(s.ID)

@@ -75,7 +75,8 @@ func (s *Subject) currentAttribute(id, attribute string) (value.Value, bool) {
 	return RecordedAttribute(s.shared.env.Cloud, s.shared.records.Peek(id), attribute)
 }
 
-// canaryOn returns the logical ID of a template's revision that gets a share of a stage's traffic, or "".
+// canaryOn returns the logical ID of a template's revision that gets a share of a stage's traffic, or "". The stage must
+// have no heir, so that every revision that names it is a canary.
 func (s *Subject) canaryOn(stage resource.Key) string {
 	if s.shared.graph == nil {
 		return ""
@@ -84,8 +85,7 @@ func (s *Subject) canaryOn(stage resource.Key) string {
 		if r.Type != s.Record.Type {
 			continue
 		}
-		params := r.Sketch(s.currentAttribute)
-		if r.Schema.Stage.IsCanary(params) && stage.Equal(namedStage(r.Schema, params)) {
+		if stage.Equal(namedStage(r.Schema, r.Sketch(s.currentAttribute))) {
 			return r.ID
 		}
 	}

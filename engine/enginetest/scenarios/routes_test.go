@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"net/http"
@@ -165,6 +166,22 @@ func TestARollbackRestoresTheStageWithoutAnApprovalToDelete(t *testing.T) { // S
 	})
 }
 
+func TestARollbackWhoseDeploymentFailsCanStillTakeARouteOffTheStage(t *testing.T) {
+	forEachRoutedAPI(t, func(w world, api routedAPI) {
+		w.command(deploy.ExitDone, deployWeb, api(1, "Cart"))
+		w.command(deploy.ExitDone, deployWeb, api(2, "Cart", "New"))
+		rollBack := "rollback " + w.lastRun().ID + undoUpdate
+
+		w.Cloud.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Denied})
+		out := w.command(deploy.ExitBlocked, rollBack, "")
+		if testtool.Says(out, words.RollbackKeepsRoute.With()) {
+			w.Errorf("the rollback created no deployment, but says that a later delete comes too late:\n%s", out)
+		}
+		w.command(deploy.ExitDone, rollBack+anyDelete, "")
+		w.wantRoutes("Cart", 1)
+	})
+}
+
 func TestTheRollbackOfAFailedReleaseRestoresTheStageWithOnlyYes(t *testing.T) { // S25
 	forEachRoutedAPI(t, func(w world, api routedAPI) {
 		w.command(deploy.ExitDone, deployWeb, api(1, "Cart", "Old"))
@@ -245,9 +262,25 @@ func (c mortalCloud) RoundTrip(r *http.Request) (*http.Response, error) {
 	return c.cloud.RoundTrip(r)
 }
 
-// killDeploy deploys a template, and kills the run at its nth commit, call or response. It returns false if the run has
-// fewer of those.
+// killDeploy is killRun for the deploy of a template.
 func (w world) killDeploy(template string, n int32) (wasKilled bool) {
+	w.Helper()
+	return w.killRun(n, func(ctx context.Context, a *app.App) (*prepare.Change, error) {
+		return rig.Plan(ctx, a, rig.Request{Target: w.WriteFile("web.yaml", template)})
+	})
+}
+
+// killRollback is killRun for the rollback of a run and its updates.
+func (w world) killRollback(run string, n int32) (wasKilled bool) {
+	w.Helper()
+	return w.killRun(n, func(ctx context.Context, a *app.App) (*prepare.Change, error) {
+		return rig.PlanRollback(ctx, a, run, true)
+	})
+}
+
+// killRun runs a plan, and kills the run at its nth commit, call or response. It returns false if the run has fewer of
+// those.
+func (w world) killRun(n int32, makePlan func(context.Context, *app.App) (*prepare.Change, error)) (wasKilled bool) {
 	w.Helper()
 	var occasions atomic.Int32
 	life, ctx := rig.NewLife(func() bool { return occasions.Add(1) == n })
@@ -255,7 +288,7 @@ func (w world) killDeploy(template string, n int32) (wasKilled bool) {
 	a := w.appOfCommands(mortalCloud{w.Cloud, life})
 	a.Parallel = 1
 	life.Bind(&a.Env)
-	change, err := rig.Plan(ctx, a, rig.Request{Target: w.WriteFile("web.yaml", template)})
+	change, err := makePlan(ctx, a)
 	w.Must(err)
 	_, err = rig.Apply(ctx, a, change, rig.Approved(change), prepare.Control{})
 	wasKilled = ctx.Err() != nil
@@ -284,13 +317,18 @@ func killAtEachPoint(t *testing.T, finish func(w world, api routedAPI, killed re
 			finish(w, api, killed)
 			return true
 		}
-		var point int32
-		for wasKilled := true; wasKilled; {
-			point++
-			synctest.Test(t, func(t *testing.T) { wasKilled = killAt(world{library.New(t)}, point) })
-		}
-		testtool.WantPlayed(t, "kills", int(point), 10)
+		forEachKillPoint(t, killAt)
 	}
+}
+
+// forEachKillPoint calls killAt with a new world and the next point, until the run ends before that point.
+func forEachKillPoint(t *testing.T, killAt func(w world, point int32) (wasKilled bool)) {
+	var point int32
+	for wasKilled := true; wasKilled; {
+		point++
+		synctest.Test(t, func(t *testing.T) { wasKilled = killAt(world{library.New(t)}, point) })
+	}
+	testtool.WantPlayed(t, "kills", int(point), 10)
 }
 
 // wantOldOrNewRelease checks that the stage serves one whole release, and that the killed run is live only with the new one.
@@ -316,6 +354,25 @@ func TestAKilledReleaseThatRemovesARouteCanBeRolledBack(t *testing.T) { // S24
 		}
 		w.command(deploy.ExitDone, rollBack, "")
 		w.wantRoutes("Cart Old", 2)
+	})
+}
+
+func TestAKilledRollbackThatRestoresAReplacedRouteCanBeRepeated(t *testing.T) { // S24
+	testtool.Long(t)
+	t.Parallel()
+	withOtherVerb := strings.Replace(withStageResource(2, "Cart"), "HttpMethod: GET", "HttpMethod: PUT", 1)
+	forEachKillPoint(t, func(w world, point int32) (wasKilled bool) {
+		w.Logf("killed at point %d", point)
+		w.command(deploy.ExitDone, deployWeb, withStageResource(1, "Cart"))
+		w.command(deploy.ExitError, deployWeb+" --allow-replace Cart", withOtherVerb+failsAfter("Release2"))
+		failed := w.lastRun().ID
+		if !w.killRollback(failed, point) {
+			return false
+		}
+		rollBack := "rollback " + failed + undoUpdate + anyDelete + " --allow-revisions --allow-replace Cart"
+		w.command(deploy.ExitDone, rollBack+" --take-lock "+w.lastRun().ID, "")
+		w.wantRoutes("Cart", 1)
+		return true
 	})
 }
 
