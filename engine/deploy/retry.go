@@ -213,11 +213,17 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 		switch kind := resource.KindOf(refusal); {
 		case kind == resource.Busy && schema.Settles: // The earlier change may take longer than the budget.
 			var end ending
+			isGone := false
 			obs, end = t.pollUntilReady(ctx, r.rec, &readyPoll{isNeedless: func(l decide.Look) bool {
-				return l.IsAbsent() || r.isStopped(refusal)
+				isGone = l.IsAbsent()
+				return isGone || r.isStopped(refusal)
 			}})
 			r.due = t.now()
-			deletesFailed := obs != nil && r.rec.Status == record.Deleting // A failed object can still be deleted.
+			isDelete := r.rec.Status == record.Deleting
+			if isDelete && isGone { // The repeated delete checks the identity (S20), and a read confirms its result (S21).
+				return proceed
+			}
+			deletesFailed := obs != nil && isDelete // A failed object can still be deleted.
 			if end.ended() && !deletesFailed {
 				return end
 			}

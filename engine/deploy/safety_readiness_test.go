@@ -109,7 +109,7 @@ func TestAnUpdateFailsIfItsObjectStillUsesWhatTheRunDeletes(t *testing.T) {
 	with(decide.NoRemedy, value.Map{"Label": value.Of("successor").AsSensitive()})("the new value is secret", goesOn)
 }
 
-func TestACallThatWaitsForABusyObjectEndsIfTheObjectFails(t *testing.T) {
+func TestACallThatWaitsForABusyObjectEndsIfTheObjectFailsOrGoes(t *testing.T) {
 	when := safetyRule(t, func(s *situation) event.Result {
 		return (&retrier{t: s.task, rec: s.record(), changed: fakes.Now}).await(s.ctx, refusedAs(resource.Busy)).result
 	}, ifType(ordersType, func(s *resource.Schema) { s.Settles = true }), ifReads(showing(func(o *resource.Observation) {
@@ -118,6 +118,12 @@ func TestACallThatWaitsForABusyObjectEndsIfTheObjectFails(t *testing.T) {
 	})))
 	when("the call is an update", event.Failed, ifRecorded("Orders"))
 	when("it is a delete", goesOn, ifRecorded("Orders", inStatus(record.Deleting)))
+
+	gone := ifReads(reading{fails: resource.NotFound})
+	when("the object of an update is gone", event.Failed, ifRecorded("Orders"), gone)
+	when("the object of a delete is gone", goesOn, ifRecorded("Orders", inStatus(record.Deleting)), gone)
+	when("another object has taken its name", event.Failed, ifRecorded("Orders", inStatus(record.Deleting)),
+		ifReads(showing(otherUniqueIDShown)))
 }
 
 // S44

@@ -164,6 +164,40 @@ func TestAPlanWaitsForATableThatShowsOnlyAPart(t *testing.T) {
 	})
 }
 
+// S30: no create is in doubt, so the result is a failure, and is not uncertain.
+func TestAnUpdateFailsIfItsTableNeverShowsInFull(t *testing.T) {
+	testtool.Long(t)
+	inPessimisticWorld(t, func(w world) {
+		w.deploysAtFirstTry(w.template(sessions("")))
+		w.Must(w.Cloud.Do(awssim.Action{Op: "UpdateTable", Params: members{"TableName": "sessions",
+			"OnDemandThroughput": members{"MaxReadRequestUnits": 5}}}))
+		change := w.planOf(w.template(sessions(expiry)))
+		w.want("the plan", change.Plan.Items[0].Action, "wait")
+
+		// The run's first read shows a part of the table, and its polls show nothing.
+		w.Cloud.AddFault(awssim.Fault{Operation: "DescribeTable", Skip: 1, Kind: awssim.Denied, Times: -1})
+		w.applyAtOnce(change, rig.Approved(change), deploy.ExitError)
+		w.wantSent("UpdateTimeToLive", 0)
+	})
+}
+
+// S40
+func TestADestroySucceedsIfSomebodyElseDeletesItsBusyTable(t *testing.T) {
+	inWorld(t, func(w world) {
+		r := w.template(sessions(""))
+		w.deploysAtFirstTry(r)
+		w.Cloud.AddFault(awssim.Fault{Operation: "DeleteTable", Kind: awssim.Refused, Code: "ResourceInUseException",
+			Then: []awssim.Action{{Op: "DeleteTable", Params: members{"TableName": "sessions"}}}})
+		start := time.Now() // The clock is simulated.
+		w.destroysAtFirstTry(r)
+		if waited := time.Since(start); waited > 5*time.Minute {
+			w.Errorf("the destroy waited %s for a table that was gone", waited)
+		}
+		w.wantSent("DeleteTable", 1)
+		w.want("tables", len(w.Cloud.State().Tables), "0")
+	})
+}
+
 // Row 7w
 func TestALostResponseIsRecoveredWhileTheTagsAreRefused(t *testing.T) {
 	for create, resources := range map[string]string{
