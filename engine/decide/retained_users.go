@@ -5,7 +5,6 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -51,7 +50,7 @@ func (s *Subject) retainedUsersOfData() (ids []string) {
 	}
 	for _, user := range users {
 		schema, isKnown := state.SchemasOf(s.shared.env.Cloud)(user.typ)
-		if isKnown && !schema.Revision && !resource.IsCustom(user.typ) && !state.IsAttachment(schema) {
+		if isKnown && state.MayJoinGroup(schema) && !state.IsAttachment(schema) {
 			ids = append(ids, user.id)
 		}
 	}

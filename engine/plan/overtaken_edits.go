@@ -46,7 +46,8 @@ func (i *Item) editsExisting() bool { return i.Action == action.Update || i.Acti
 // hasThirdValue reports whether a record has neither the value that a changed field was planned from, nor the wanted one.
 func hasThirdValue(r *record.Record, f diff.Field) bool {
 	present := value.OfMap(r.Params).At(f.Path)
-	return f.Changes() && !f.Desired.HasUnknown() && !sameJSON(present, f.Recorded) && !sameJSON(present, f.Desired)
+	isKnownEdit := f.Changes() && !f.Desired.HasUnknown()
+	return isKnownEdit && !sameJSON(present, f.Recorded) && !sameJSON(present, f.Desired)
 }
 
 // newerPlans returns the plans that were made after p and have run, in the order of their runs. It has nil for a later

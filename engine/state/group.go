@@ -45,7 +45,7 @@ type Group struct {
 func (s *Stack) Groups(schemaOf SchemaFunc) []Group {
 	mayBeMember := func(t record.Tombstone) bool {
 		schema, isKnown := schemaOf(t.Type)
-		return isRetained(&t) && isKnown && mayJoinGroup(schema)
+		return isRetained(&t) && isKnown && MayJoinGroup(schema)
 	}
 	if !slices.ContainsFunc(s.Tombstones(), mayBeMember) {
 		return nil
@@ -78,7 +78,8 @@ func (s *Stack) Groups(schemaOf SchemaFunc) []Group {
 
 func isRetained(t *record.Tombstone) bool { return t.Why == record.WhyRetained && len(t.Key) > 0 }
 
-func mayJoinGroup(schema *resource.Schema) bool {
+// MayJoinGroup reports whether a type can belong to a group. Revisions and custom resources cannot.
+func MayJoinGroup(schema *resource.Schema) bool {
 	return !schema.Revision && !resource.IsCustom(schema.Type)
 }
 
@@ -130,13 +131,13 @@ func newObjectGraph(s *Stack, schemaOf SchemaFunc) *objectGraph {
 	g := &objectGraph{byRef: map[record.Ref]*object{}, byID: map[string][]*object{}, byName: map[[2]string]*object{}}
 	for _, r := range s.Records() {
 		schema, isKnown := schemaOf(r.Type)
-		if isKnown && mayJoinGroup(schema) && r.Physical != "" && r.Status != record.Creating {
+		if isKnown && MayJoinGroup(schema) && r.Physical != "" && r.Status != record.Creating {
 			g.add(&object{ref: r.Ref(), schema: schema, physical: r.Physical, params: r.Params, dependsOn: r.DependsOn}, r.DroppedFrom)
 		}
 	}
 	for _, t := range slices.Backward(s.Tombstones()) {
 		schema, isKnown := schemaOf(t.Type)
-		if isKnown && mayJoinGroup(schema) && isRetained(&t) {
+		if isKnown && MayJoinGroup(schema) && isRetained(&t) {
 			g.add(&object{ref: record.Ref{ID: t.ID, Gen: t.Gen}, schema: schema, physical: schema.Physical(t.Key), params: t.Params,
 				dependsOn: t.DependsOn, tombstone: &t}, t.DroppedFrom)
 		}

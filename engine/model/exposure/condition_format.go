@@ -98,7 +98,9 @@ func cutAtSeparator(text string) (before, separator, after string) {
 	for _, candidate := range []string{and, or, equals} {
 		head, tail, found := strings.Cut(text, candidate)
 		if found && len(head) < len(before) {
-			before, separator, after = head, candidate, tail
+			before = head
+			separator = candidate
+			after = tail
 		}
 	}
 	return before, separator, after
