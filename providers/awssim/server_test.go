@@ -231,6 +231,23 @@ func TestStateAndLogOutliveTheServer(t *testing.T) {
 	}
 }
 
+func TestAStateFileOfVersion05KeepsItsHandlersLogLines(t *testing.T) {
+	const stored = `{"version":1,"state":{"roles":[],"logGroups":[{"name":"/aws/lambda/seed","streams":[
+		{"name":"run","events":2,"lastEvent":1700000000000,"lines":["started","failed"]}]}]}}`
+	file := filepath.Join(t.TempDir(), "cloud.json")
+	if err := os.WriteFile(file, []byte(stored), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	want := []LogEvent{{At: 1700000000000, Message: "started"}, {At: 1700000000000, Message: "failed"}}
+	for _, format := range []string{"as it was stored", "as it was saved again"} {
+		s, _ := newCloud(t, Config{StateFile: file})
+		if diff := cmp.Diff(want, s.State().LogGroups[0].Streams[0].Log); diff != "" {
+			t.Errorf("%s: %s", format, diff)
+		}
+		s.save()
+	}
+}
+
 func TestADamagedStateFileIsNotStartedFrom(t *testing.T) {
 	for claim, c := range map[string]struct{ state, log string }{
 		"no JSON":          {"{", ""},
