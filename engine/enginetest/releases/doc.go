@@ -22,6 +22,7 @@
 //   - references has a saved plan that adds a second reference to a secret, and a template with JSON around a secret.
 //   - global-table has a global table whose ID was not recorded, and a saved plan that updates the table.
 //   - substitutions has a saved plan that edits state machines with secrets in their substitutions.
+//   - outdated has a saved plan that replaces an outdated API deployment.
 //   - moved has a stack that was imported from CloudFormation before its store was moved.
 //
 // testdata/networks has networks that earlier releases created through Cloud Control, and whose types are now native.
