@@ -53,7 +53,7 @@ func newCommitter(s *Store) *committer {
 // while the write still goes on.
 func (c *committer) do(j *job) error {
 	if c.store.opts.ReadOnly {
-		return fmt.Errorf("%w: %s is open for reading only", record.ErrWrite, c.store.path)
+		return fmt.Errorf("%w: %s: %w", record.ErrWrite, c.store.path, record.ErrReadOnly)
 	}
 	if err := j.ctx.Err(); err != nil {
 		return err

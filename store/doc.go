@@ -48,8 +48,9 @@
 //
 // # Formats
 //
-// The schema rises when an older version would misread what a newer one stores; see migrate.go. Schema 3 adds the table of sources.
-// Schema 4 adds members to runs and records, and no kind of row, so the entries of a team's log still say 3.
+// The schema rises when an older version would misread or drop what a newer one stores; see migrate.go. Schema 3 adds the table
+// of sources, and schemas 4 and 5 add members to runs and records. Every older schema opens, and only the newest is written.
+// A local store is migrated when it is opened for writing. A team store is read-only until Upgrade; see upgrade.go.
 //
 // # Team stores
 //

@@ -51,9 +51,6 @@ func (s *Store) lockStack(ctx context.Context, h record.Lock, allow func(*tx) (*
 	if h.Stack.IsZero() || h.Execution == "" {
 		return record.Lock{}, errors.New("a lock needs a stack and a run")
 	}
-	if err := s.fitToSchema(ctx, &h); err != nil {
-		return record.Lock{}, err
-	}
 	keys, _ := s.keyFile() // SealerOf reports a bad key file
 	err := s.commits.do(&job{ctx: ctx, stack: h.Stack, run: h.Execution, f: func(t *tx) (err error) {
 		h.Taken, err = allow(t)
@@ -85,23 +82,6 @@ func (s *Store) lockStack(ctx context.Context, h record.Lock, allow func(*tx) (*
 		s.opts.Log("%v", err) // the lock is valid anyway, and the next run tries again
 	}
 	return h, nil
-}
-
-// fitToSchema keeps from a team store that awaits its upgrade what the releases that share it would pass over.
-func (s *Store) fitToSchema(ctx context.Context, h *record.Lock) error {
-	isPlain := !h.NeedsUpgrade && len(h.Basis.Guards) == 0
-	if s.team == nil || isPlain {
-		return nil
-	}
-	err := s.team.checkUpgraded(ctx)
-	switch {
-	case err == nil:
-		return nil
-	case errors.Is(err, errNotUpgraded) && h.HasOnlyEarlierGuard():
-		h.Basis.CDK.Protected = true
-		return nil
-	}
-	return fmt.Errorf("%s has guards or a rollout, which older versions of reclaim would ignore: %w", h.Stack.Name, err)
 }
 
 // recordStart records the start of h's run, and the fate of the run that it took the lock from.

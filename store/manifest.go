@@ -13,7 +13,7 @@ import (
 
 const manifestName = "store.json"
 
-// sealedSchema replaces the schema of a file that is moving. Older versions know nothing of moves, but they refuse a newer schema.
+// sealedSchema replaces the schema of a file that is moving. Only such a file has a seal to read.
 const sealedSchema = 1000
 
 // manifest identifies a store. A team store keeps it in store.json, a local one in its meta bucket.

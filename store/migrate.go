@@ -12,14 +12,13 @@ import (
 type migration func(*bolt.Tx) error
 
 // migrations[i] leads from schema i+1 to i+2.
-var migrations = []migration{addSums, addSources, addGuards}
+var migrations = []migration{addSums, addSources, keepRows, keepRows}
 
-// schemaWithoutGuards is the last schema whose releases would pass over a stack's guards, and over work that follows a write.
-// The next one has the same rows, so a team store needs it only for the first run that has one of these.
-const schemaWithoutGuards = 3
+// newestWithSameRows is the newest schema whose readers need no migration of a store from schemaWithoutSources on.
+const newestWithSameRows = 5
 
-// addGuards is the migration from schemaWithoutGuards. The new number alone keeps those releases out.
-func addGuards(*bolt.Tx) error { return nil }
+// keepRows is the migration to a schema that only adds members. The new number keeps out the versions that would drop them.
+func keepRows(*bolt.Tx) error { return nil }
 
 // schemaOf is the schema that a table of migrations leads to.
 func schemaOf(table []migration) int { return len(table) + 1 }

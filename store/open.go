@@ -20,7 +20,7 @@ type Options struct {
 	Import bool
 	// AsItIs refuses an older schema with record.ErrOlder instead of bringing it up to date.
 	AsItIs bool
-	// ReadOnly refuses every write with record.ErrWrite.
+	// ReadOnly refuses every write with record.ErrWrite and record.ErrReadOnly.
 	ReadOnly bool
 	// LockWait bounds every wait for another process; 0: 5 s.
 	LockWait time.Duration
@@ -111,7 +111,7 @@ func (s *Store) identify(table []migration) error {
 	case version > current:
 		return fmt.Errorf("open store: %w: %s has schema %d, this version knows %d; use a newer reclaim", record.ErrNewer,
 			s.path, version, current)
-	case version >= schemaWithoutSources && current <= schemaWithoutGuards+1 && s.opts.ReadOnly:
+	case version >= schemaWithoutSources && current <= newestWithSameRows && s.opts.ReadOnly:
 		return nil
 	case version < current && s.opts.AsItIs:
 		return fmt.Errorf("open store: %w: schema %d", record.ErrOlder, version)

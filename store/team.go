@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"reclaim/engine/model/record"
@@ -47,6 +48,8 @@ type team struct {
 	background sync.WaitGroup
 	all        coalescer // for refreshes of the whole copy
 
+	awaitsUpgrade atomic.Bool // the bucket's store had an older schema when its manifest was last read
+
 	mu      sync.Mutex
 	stacks  map[record.StackID]*teamStack
 	asOf    time.Time // when the last complete refresh began
@@ -73,7 +76,7 @@ func newTeam(s *Store, config Team) *team {
 	config.Heartbeat = cmp.Or(config.Heartbeat, time.Minute)
 	t := &team{Team: config, store: s, bucket: config.retrying(), stacks: map[record.StackID]*teamStack{}}
 	owner := Owner()
-	t.log = &teamlog.Log{Bucket: t.bucket, Schema: schemaWithoutGuards, By: owner.User + "@" + owner.Host}
+	t.log = &teamlog.Log{Bucket: t.bucket, Schema: schemaOf(migrations), By: owner.User + "@" + owner.Host}
 	t.ctx, t.cancel = context.WithCancel(context.Background())
 	return t
 }
@@ -116,7 +119,11 @@ func (t *team) manifest(ctx context.Context) (manifest, error) {
 	if err != nil {
 		return manifest{}, err
 	}
-	return decodeManifest(o.Body)
+	m, err := decodeManifest(o.Body)
+	if err == nil {
+		t.awaitsUpgrade.Store(m.Schema < schemaOf(migrations))
+	}
+	return m, err
 }
 
 // open makes the copy usable. It downloads a damaged copy again.
@@ -187,7 +194,12 @@ func (t *team) firstRefresh() error {
 		return errNoCopy
 	case t.Offline:
 		t.problem = errOffline
-	case !complete || needsLatest:
+	case needsLatest:
+		if err := t.await(t.ctx, t.refreshAll); err != nil {
+			return err
+		}
+		return t.checkMayWrite()
+	case !complete:
 		return t.await(t.ctx, t.refreshAll)
 	case t.Background:
 		t.poll()

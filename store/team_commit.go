@@ -83,7 +83,12 @@ func (c *teamCommit) prepare(ctx context.Context) error {
 		return err
 	}
 	return concurrently(
-		func() error { return c.checkManifest(ctx) },
+		func() error {
+			if err := c.checkManifest(ctx); err != nil {
+				return err
+			}
+			return c.checkMayWrite()
+		},
 		func() error { _, err := c.log.Verify(ctx, c.stack, at); return c.explain(err) },
 		func() error { _, err := c.downloadBatch(ctx, c.stack, new(at), gapBatch); return c.explain(err) })
 }

@@ -98,7 +98,7 @@ func (t *team) isDormant(id record.StackID) bool {
 // those may never reach snapshotEvery entries, and every new runner would read their whole logs.
 func (t *team) dueSnapshots() []record.StackID {
 	due := t.where(func(s *teamStack) bool { return s.snapshotDue })
-	if t.store.opts.ReadOnly || t.store.opts.transfer {
+	if t.store.opts.ReadOnly || t.store.opts.transfer || t.awaitsUpgrade.Load() {
 		return due
 	}
 	for _, id := range t.where(func(s *teamStack) bool { return s.pastSnapshot && !s.snapshotDue }) {

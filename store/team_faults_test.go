@@ -56,7 +56,7 @@ func TestTeamOpenProcessWritesOnlyTheStoresFormat(t *testing.T) {
 	t.Parallel()
 	team := newShared(t)
 	ui := team.machine(t)
-	for schema, want := range map[int]error{1: record.ErrOlder, 99: record.ErrNewer} {
+	for schema, want := range map[int]error{schema - 1: record.ErrOlder, 99: record.ErrNewer} {
 		team.setManifest(t, "team", schema)
 		wantError(t, tryLock(ui, "a"), want)
 		wantError(t, ui.SavePlan(ctx, stack, "p", nil), want)

@@ -166,27 +166,14 @@ func (t *team) refreshNew(ctx context.Context, listed, known []record.StackID) e
 	})
 }
 
-var errNotUpgraded = fmt.Errorf("%w. When the whole team has this version, run reclaim store upgrade", record.ErrOlder)
-
-// checkUpgraded returns an error unless the bucket's store has this version's schema.
-func (t *team) checkUpgraded(ctx context.Context) error {
-	m, err := t.manifest(ctx)
-	if err == nil && m.Schema < schemaOf(migrations) {
-		return errNotUpgraded
-	}
-	return err
-}
-
 // checkManifest returns an error unless the bucket still has the copy's store, and that store may be used.
 func (t *team) checkManifest(ctx context.Context) error {
 	m, err := t.manifest(ctx)
-	switch o := t.store.opts; {
+	switch {
 	case err != nil:
 		return err
 	case m.ID != t.store.id:
 		return t.explain(fmt.Errorf("%w: its ID is now %s, not %s", teamlog.ErrDiverged, m.ID, t.store.id))
-	case m.Schema < schemaWithoutGuards && !o.ReadOnly && !o.transfer:
-		return errNotUpgraded
 	}
 	if err := m.admits(t.store.opts); err != nil {
 		return err

@@ -177,6 +177,33 @@ func TestTeamLockShowsJobAndLastWrite(t *testing.T) {
 	}
 }
 
+// A UI opens the store for writing, and stays open during the upgrade.
+func TestTeamIsOnlyReadUntilItsUpgrade(t *testing.T) {
+	t.Parallel()
+	team := newShared(t)
+	want := stacksOf(t, destroyed(t, team)) // A dormant stack without a snapshot, which a writer would save.
+	team.setManifest(t, "team", schema-1)
+	laptop := team.place(t)
+	laptop.Team.Background = true
+	before := team.files(t, "*/*/*")
+
+	ui := openPlace(t, laptop)
+	must(t, ui.Refresh(ctx))
+	wantStacks(t, ui, want)
+	wantError(t, ui.SavePlan(ctx, stack, "p", nil), record.ErrReadOnly)
+	wantError(t, tryLock(ui, "a"), record.ErrOlder)
+	wantError(t, ui.CheckUpgraded(ctx), record.ErrOlder)
+	must(t, ui.Close())
+	if entries, snapshots := team.files(t, "*/*/*"), team.files(t, "snapshots/*"); len(entries) != len(before) || len(snapshots) > 0 {
+		t.Errorf("the bucket had %q, and now has %q and %q", before, entries, snapshots)
+	}
+
+	ui = openPlace(t, laptop)
+	wantError(t, tryLock(ui, "a"), record.ErrOlder)
+	_, err := store.Upgrade(ctx, team.place(t), false, t.Logf)
+	must(t, err, ui.CheckUpgraded(ctx), tryLock(ui, "a"))
+}
+
 func TestTeamIsUpgradedOnlyOnRequest(t *testing.T) {
 	t.Parallel()
 	team := newShared(t)

@@ -8,15 +8,44 @@ import (
 	"reclaim/engine/model/record"
 )
 
+var errNotUpgraded = fmt.Errorf("%w, so %w. When the whole team has this version, run reclaim store upgrade",
+	record.ErrOlder, record.ErrReadOnly)
+
+// checkUpgraded returns an error unless the bucket's store has this version's schema.
+func (t *team) checkUpgraded(ctx context.Context) error {
+	if _, err := t.manifest(ctx); err != nil {
+		return err
+	}
+	return t.checkMayWrite()
+}
+
+// checkMayWrite refuses to write to a store that was last seen with an older schema, because one entry in the new schema would
+// lock out everyone who has not updated. A transfer may open such a store, since it changes only the manifest.
+func (t *team) checkMayWrite() error {
+	if t.awaitsUpgrade.Load() && !t.store.opts.transfer {
+		return errNotUpgraded
+	}
+	return nil
+}
+
+// CheckUpgraded returns record.ErrOlder if a team store awaits its upgrade. It asks the bucket only if the store was last seen
+// with an older schema.
+func (s *Store) CheckUpgraded(ctx context.Context) error {
+	if s.team == nil || !s.team.awaitsUpgrade.Load() {
+		return nil
+	}
+	if err := s.team.await(ctx, s.team.checkUpgraded); err != nil {
+		return fmt.Errorf("%s: %w", s.Name(), err)
+	}
+	return nil
+}
+
 // Upgrade raises a store to this version's schema. A team store is never upgraded by itself: one laptop would lock out the team.
 // despiteLocks is for the lock of a dead run, which this version can take only after the upgrade.
 func Upgrade(ctx context.Context, p Place, despiteLocks bool, log Logf) (upgraded bool, err error) {
 	s, err := Open(p.Dir, Options{Team: p.Team, Log: log, AsItIs: true})
 	if err == nil {
-		if s.team != nil {
-			err = s.team.checkUpgraded(ctx)
-		}
-		err = errors.Join(err, s.Close())
+		err = s.Close()
 	}
 	if !errors.Is(err, record.ErrOlder) {
 		return false, err

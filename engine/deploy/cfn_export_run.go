@@ -52,7 +52,6 @@ func runExport(ctx context.Context, env Env, l StackExport, verb string, finishe
 	lock := env.newLock(l.Stack, verb)
 	ctx = trace.WithRun(ctx, lock.Execution)
 	lock.Basis.CFNExport = &l.CFNExport
-	lock.NeedsUpgrade = true // An earlier release would go on deploying.
 	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err

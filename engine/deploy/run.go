@@ -47,7 +47,6 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	ctx = trace.WithRun(ctx, lock.Execution)
 	env.describePlan(ctx, &lock, &r)
 	lock.Basis.NeedsWatch = r.needsWatch()
-	lock.NeedsUpgrade = r.part().Any(func(it *plan.Item) bool { return len(it.Then) > 0 })
 	lock, err = env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err

@@ -31,7 +31,7 @@ func (m *model) openAccess(plans *planScreen) {
 	s := &accessScreen{overlay: m.newOverlay(nil), plans: plans}
 	switch {
 	case plans.whole.IsForecast(): // No plan is saved that a command could show.
-	case plans.whole.Several():
+	case plans.whole.Several(), plans.stacks[0].step.Change.IsUnsaved:
 		s.command = m.app.Adviser.ReplanCommand(plans.planSet) + " --all"
 	default:
 		s.command = m.app.Line("show", words.Short(plans.stacks[0].plan.Fingerprint), "--all")

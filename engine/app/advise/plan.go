@@ -443,10 +443,10 @@ func (a *Adviser) ReplanCommand(r *prepare.PlanSet) string {
 	return a.Command(inv)
 }
 
-// ShowAllCommand returns the command that shows the whole plan with --all. If the plan could not be saved because the
-// store awaits an upgrade, that command plans again.
+// ShowAllCommand returns the command that shows the whole plan with --all. If the plan could not be saved, that
+// command plans again.
 func (a *Adviser) ShowAllCommand(c *prepare.Change) string {
-	if a.StoreAwaitsUpgrade() {
+	if c.IsUnsaved {
 		return a.Command(c.Asked) + " --all"
 	}
 	return a.Line("show", words.Short(c.Plan.Fingerprint), "--all")

@@ -57,14 +57,10 @@ func (c *Change) withCopyOf(p *plan.Plan) *Change {
 
 // saveIfDeploy stores the plan of a deploy as its stack's newest plan. The store keeps no plan of a destroy.
 func (pl *Planner) saveIfDeploy(ctx context.Context, c *Change) error {
-	if c.Plan.Verb != plan.VerbDeploy || pl.StoreAwaitsUpgrade() {
+	if c.Plan.Verb != plan.VerbDeploy {
 		return nil
 	}
-	st, err := pl.Store()
-	if err != nil {
-		return err
-	}
-	return plan.Save(ctx, st, c.Plan)
+	return pl.save(ctx, c)
 }
 
 // Clone returns a plan set with the same plans, whose steps can get other changes without affecting r.

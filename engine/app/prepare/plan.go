@@ -2,6 +2,7 @@ package prepare
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -293,11 +294,15 @@ func (pl *Planner) bindingAgain(ctx context.Context, c *Change) template.Binding
 	return in
 }
 
+// save stores a change's plan as its stack's newest plan. If the store is read-only, it marks the change as unsaved.
 func (pl *Planner) save(ctx context.Context, c *Change) error {
-	if pl.StoreAwaitsUpgrade() {
-		return nil
+	st, err := pl.Store()
+	if err != nil {
+		return err
 	}
-	if err := plan.Save(ctx, c.Stack.Store, c.Plan); err != nil {
+	err = plan.Save(ctx, st, c.Plan)
+	c.IsUnsaved = errors.Is(err, record.ErrReadOnly)
+	if err != nil && !c.IsUnsaved {
 		return fmt.Errorf("save the plan: %w", err)
 	}
 	return nil

@@ -98,7 +98,7 @@ func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) str
 	}
 	inv := command.Invocation{Verb: command.Deploy}
 	showsDriftFlags := p.Drift.ChoosesDrift() && !c.OnlySaved // The deploy of a saved plan refuses them.
-	if p.Verb == plan.VerbDeploy && !showsDriftFlags {
+	if p.Verb == plan.VerbDeploy && !showsDriftFlags && !c.IsUnsaved {
 		inv.SavedPlan = words.Short(p.Fingerprint)
 		inv.Parameters = p.Secrets(slices.Concat(p.Template.Listed, p.Template.Given))
 	} else {

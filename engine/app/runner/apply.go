@@ -134,7 +134,7 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 // RunAlone runs one change with exactly the approvals that the caller passes. Command-line flags add no approvals.
 func (rn *Runner) RunAlone(ctx context.Context, c *prepare.Change, approvals []plan.Approval, ctl prepare.Control) (Result, error) {
 	part := &Part{Step: prepare.Alone(c, command.Invocation{}).Steps[0], Plan: c.Plan, approvals: approvals}
-	if err := rn.publishImages(ctx, []*Part{part}, nil, ctl); err != nil {
+	if err := rn.beforeFirstStack(ctx, []*Part{part}, nil, ctl); err != nil {
 		return Result{}, err
 	}
 	return rn.apply(ctx, part, ctl)
@@ -167,6 +167,19 @@ func (rn *Runner) recordRefusal(ctx context.Context, refused *prepare.Change, wh
 	w := c.Stack
 	env := deploy.Env{Store: w.Store, Clock: rn.Clock, Sealer: w.Sealer, Owner: rn.RunOwner()}
 	return deploy.Refuse(ctx, env, deploy.Request{Plan: c.Plan, Asked: rn.planner.StoredRequest(c), Release: refused.Release}, why)
+}
+
+// beforeFirstStack checks that the store can record a run, and publishes the container images. A UI opens a team store
+// that awaits its upgrade, and the first lock would report that only after the uploads.
+func (rn *Runner) beforeFirstStack(ctx context.Context, parts []*Part, deferred []*prepare.Step, ctl prepare.Control) error {
+	st, err := rn.Store()
+	if err != nil {
+		return err
+	}
+	if err := st.CheckUpgraded(ctx); err != nil {
+		return err
+	}
+	return rn.publishImages(ctx, parts, deferred, ctl)
 }
 
 // beforeFirstChange checks and backs up the store, and uploads file assets. It runs after approval and before the engine

@@ -58,7 +58,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		}
 	}
 	deferred := lists.Filter(p.PlanSet.Steps, func(s *prepare.Step) bool { return s.Deferred })
-	if err := rn.publishImages(ctx, p.Parts, deferred, control); err != nil {
+	if err := rn.beforeFirstStack(ctx, p.Parts, deferred, control); err != nil {
 		return Ran{}, err
 	}
 	// The dispatcher calls begin and end on this goroutine. Only the function that begin returns runs concurrently.

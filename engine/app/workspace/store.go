@@ -35,6 +35,8 @@ type Store interface {
 	Copy() *record.Copy
 	// Refresh brings all stacks in that copy up to date.
 	Refresh(ctx context.Context) error
+	// CheckUpgraded returns record.ErrOlder if a team store awaits its upgrade.
+	CheckUpgraded(ctx context.Context) error
 	// LastWrite returns when the run that has a stack's lock last wrote to a team store.
 	LastWrite(stack record.StackID) time.Time
 	// ImportLog reads a run's printed log, and stores the record.Evidence entries that the log contains.
@@ -126,8 +128,8 @@ func (ws *Workspace) openedStore() Store {
 	return ws.store
 }
 
-// StoreAwaitsUpgrade reports whether the team store was opened read-only because its format is older. Plans cannot be
-// saved until the store is upgraded.
+// StoreAwaitsUpgrade reports whether the team store was opened read-only because its format is older. No run can
+// start until the store is upgraded.
 func (ws *Workspace) StoreAwaitsUpgrade() bool { return ws.awaitsUpgrade.Load() }
 
 func (ws *Workspace) explainOpen(location string, err error) error {

@@ -13,9 +13,9 @@ import (
 	"reclaim/engine/deploy"
 )
 
-// eachWithLostCode runs a test on stores whose records name code that never reached Lambda. A team store is not upgraded first.
+// eachWithLostCode runs a test on stores whose records name code that never reached Lambda.
 func eachWithLostCode(t *testing.T, test func(p *pinned)) {
-	eachArchive(t, "lost-code", "functions.plan", test)
+	eachArchive(t, "lost-code", "functions.plan", upgraded(test))
 }
 
 func TestAStoreWithLostCodeOpensWhole(t *testing.T) {

@@ -38,7 +38,7 @@ func TestAStoreIsReadBeforeItsUpgrade(t *testing.T) {
 
 func TestATeamStoreIsPlannedBeforeItsUpgrade(t *testing.T) {
 	eachAsItWasLeft(t, func(p *pinned) {
-		if p.place.Team == nil || p.release != beforeSources {
+		if p.place.Team == nil {
 			return
 		}
 		var notes string
@@ -77,7 +77,7 @@ func (p *pinned) bucketFiles() map[string]string {
 
 func TestATeamStoreIsUpgradedOnlyWhenAsked(t *testing.T) {
 	eachAsItWasLeft(t, func(p *pinned) {
-		if p.place.Team == nil || p.release != beforeSources {
+		if p.place.Team == nil {
 			return
 		}
 		if _, err := p.app.Store(); !errors.Is(err, record.ErrOlder) {

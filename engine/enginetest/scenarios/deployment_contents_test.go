@@ -121,87 +121,62 @@ func (tx txOfVersion05) DropRecord(r *record.Record, tombstone *record.Tombstone
 	return tx.Tx.DropRecord(r, tombstone, step)
 }
 
-// A teammate is one of the machines that share a team store.
-type teammate int
-
-const (
-	onVersion05 teammate = iota
-	onThisVersion
-)
-
-// teamCommand is like command, but uses the team store from a teammate's machine.
-func (w world) teamCommand(who teammate, exit int, line, template string) string {
+// commandOfVersion05 is like command, but stores what Reclaim 0.5 stored.
+func (w world) commandOfVersion05(exit int, line, template string) string {
 	w.Helper()
 	a := rig.NewApp(w.Dir, w.Cloud)
-	rig.JoinTeam(a, w.Dir, int(who))
-	if who == onVersion05 {
-		open := a.OpenStore
-		a.OpenStore = func(location string, o workspace.StoreOptions) (workspace.Store, error) {
-			st, err := open(location, o)
-			return storeOfVersion05{st}, err
-		}
+	open := a.OpenStore
+	a.OpenStore = func(location string, o workspace.StoreOptions) (workspace.Store, error) {
+		st, err := open(location, o)
+		return storeOfVersion05{st}, err
 	}
-	if !strings.HasPrefix(line, "history") {
-		line += " --yes --scope 123456789012/eu-west-1"
-	}
-	args := append(strings.Fields(line), "--store", a.StorePath)
-	if template != "" {
-		args = append(args, w.WriteFile("web.yaml", template))
-	}
-	return w.runCommandIn(a.Env, exit, args)
+	args := strings.Fields(line + " --yes --scope 123456789012/eu-west-1")
+	return w.runCommandIn(a.Env, exit, append(args, w.WriteFile("web.yaml", template)))
 }
 
-func TestATeamCanMixVersionsOnOneStore(t *testing.T) {
+func withAuthorization(template string) string {
+	return strings.Replace(template, "HttpMethod: GET", "HttpMethod: GET, AuthorizationType: AWS_IAM", 1)
+}
+
+func TestTheFirstEditAfterAnUpgradeGivesADeploymentItsContents(t *testing.T) {
 	forEachRoutedAPI(t, func(w world, api routedAPI) {
-		w.Must(rig.InitTeamStore(w.Dir))
-		const command = deployWeb + anyDelete
-		release := func(who teammate, template string) {
-			w.Helper()
-			w.wantNoCaveat(w.teamCommand(who, deploy.ExitDone, command, template))
-			w.wantText(w.teamCommand(1-who, deploy.ExitDone, command, template), "No changes.")
-		}
-		edited := func(template string) string {
-			return strings.Replace(template, "HttpMethod: GET", "HttpMethod: GET, AuthorizationType: AWS_IAM", 1)
-		}
-		wantCaveatUntilRevert := func(editor teammate, template string) {
-			w.Helper()
-			w.wantSays(w.teamCommand(editor, deploy.ExitDone, command, edited(template)), words.StageNotLive)
-			w.wantText(w.teamCommand(onThisVersion, deploy.ExitDone, command, edited(template)), "No changes; 1 caveat")
-			release(onThisVersion, template)
-		}
+		template := api(1, "Cart")
+		w.commandOfVersion05(deploy.ExitDone, deployWeb, template)
+		w.wantText(w.command(deploy.ExitDone, deployWeb, template), "No changes.")
+		w.wantSays(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), words.StageNotLive)
+		w.wantText(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), "No changes; 1 caveat")
+		w.wantNoCaveat(w.command(deploy.ExitDone, deployWeb, template))
+	})
+}
 
-		// The first edit gives the older version's deployment its contents.
-		release(onVersion05, api(1, "Cart", "Old"))
-		wantCaveatUntilRevert(onThisVersion, api(1, "Cart", "Old"))
-
-		// The older version keeps the contents while it does not write the deployment's record.
-		release(onThisVersion, api(2, "Cart"))
-		wantCaveatUntilRevert(onVersion05, api(2, "Cart"))
-
-		// Each version can revert the other's failed release.
-		release(onVersion05, api(3, "Cart", "New"))
-		for _, who := range []teammate{onVersion05, onThisVersion} {
-			w.teamCommand(who, deploy.ExitError, command, edited(api(4, "Cart", "New"))+failsAfter("Release4"))
-			release(1-who, api(3, "Cart", "New"))
-			w.wantRoutes("Cart New", 2)
-		}
-
-		// This version rolls back the older version's failed release.
-		w.Cloud.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Denied})
-		failed := w.teamCommand(onVersion05, deploy.ExitError, command, edited(api(5, "Cart", "New")))
-		rollBack := "rollback " + runInResult.FindStringSubmatch(failed)[1] + undoUpdate + anyDelete
-		w.wantNoCaveat(w.teamCommand(onThisVersion, deploy.ExitDone, rollBack, ""))
-		release(onThisVersion, api(3, "Cart", "New"))
+func TestAFailedReleaseFromBeforeAnUpgradeIsRevertedOrRolledBack(t *testing.T) {
+	const command = deployWeb + anyDelete
+	t.Run("reverted", func(t *testing.T) {
+		forEachRoutedAPI(t, func(w world, api routedAPI) {
+			w.commandOfVersion05(deploy.ExitDone, command, api(1, "Cart"))
+			w.commandOfVersion05(deploy.ExitError, command, withAuthorization(api(2, "Cart"))+failsAfter("Release2"))
+			w.wantNoCaveat(w.command(deploy.ExitDone, command, api(1, "Cart")))
+			w.wantRoutes("Cart", 1)
+		})
+	})
+	t.Run("rolled back", func(t *testing.T) {
+		forEachRoutedAPI(t, func(w world, api routedAPI) {
+			w.commandOfVersion05(deploy.ExitDone, command, api(1, "Cart"))
+			w.Cloud.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Denied})
+			w.commandOfVersion05(deploy.ExitError, command, withAuthorization(api(2, "Cart")))
+			w.wantNoCaveat(w.command(deploy.ExitDone, "rollback "+w.lastRun().ID+undoUpdate+anyDelete, ""))
+			w.wantNoCaveat(w.command(deploy.ExitDone, command, api(1, "Cart")))
+			w.wantText(w.command(deploy.ExitDone, command, api(1, "Cart")), "No changes.")
+		})
 	})
 }
 
 // The route's edit waits for its function, so the run has no reason to store the contents of the older version's deployment.
 func TestAnUnapprovedReleaseAfterAnUpgradeCountsAsNotStarted(t *testing.T) {
 	forEachRoutedAPI(t, func(w world, api routedAPI) {
-		w.Must(rig.InitTeamStore(w.Dir))
-		w.teamCommand(onVersion05, deploy.ExitDone, deployWeb, withCheckout(api(1, "Order")))
+		w.commandOfVersion05(deploy.ExitDone, deployWeb, withCheckout(api(1, "Order")))
 		renamed := strings.Replace(withCheckout(api(2, "Order")), "Runtime:", "FunctionName: pay, Runtime:", 1)
-		w.teamCommand(onThisVersion, deploy.ExitBlocked, deployWeb, renamed)
-		w.wantText(w.teamCommand(onThisVersion, deploy.ExitDone, "history web", ""), "not approved (exit 4)")
+		w.command(deploy.ExitBlocked, deployWeb, renamed)
+		w.wantText(w.runCommand(w.Cloud, deploy.ExitDone, []string{"history", "web"}), "not approved (exit 4)")
 	})
 }

@@ -76,8 +76,7 @@ type InFlight struct {
 	// Request is the service's ID of an update that it has accepted, and Sent has the values of that update (S88).
 	Request string     `json:"request,omitempty"`
 	Sent    SentValues `json:"sent,omitzero"`
-	// DeleteRequest is the service's ID of a delete that it has accepted. Earlier releases would take an ID in Request
-	// for that of an update.
+	// DeleteRequest is the service's ID of a delete that it has accepted.
 	DeleteRequest string `json:"deleteRequest,omitempty"`
 }
 

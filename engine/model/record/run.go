@@ -43,9 +43,6 @@ type Lock struct {
 	Withheld []Address `json:"withheld,omitempty"`
 	// Source is the packed source that Basis refers to. Store.Acquire saves it separately from the lock.
 	Source []byte `json:"-"`
-	// NeedsUpgrade tells Store.Acquire that the run stores data which releases before store schema 4 would ignore. The
-	// field itself is not stored.
-	NeedsUpgrade bool `json:"-"`
 	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
 	Taken *Lock `json:"taken,omitempty"`
 }

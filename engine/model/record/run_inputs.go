@@ -101,7 +101,7 @@ func (g Git) Short() string {
 type CDK struct {
 	Stack     string `json:"stack,omitempty"`     // the stack's name in the app
 	Rerun     bool   `json:"rerun,omitempty"`     // Reclaim ran the app, with no context from the command line
-	Protected bool   `json:"protected,omitempty"` // termination protection, as earlier releases store and read it; see Basis.Wanted
+	Protected bool   `json:"protected,omitempty"` // termination protection, as earlier releases stored it; see Basis.Wanted
 	HasAssets bool   `json:"hasAssets,omitempty"` // the stack uses the bucket or repository of cdk bootstrap
 }
 

@@ -26,6 +26,8 @@ var (
 	ErrNoStore = errors.New("no store")
 	// ErrOlder means that the store has an older schema and must not be upgraded.
 	ErrOlder = errors.New("store is from an older version")
+	// ErrReadOnly means that this process may read the store, but not write to it. Nothing was written.
+	ErrReadOnly = errors.New("it can only be read")
 	// ErrNewer means that a newer version wrote the store.
 	ErrNewer = errors.New("store is from a newer version")
 	// ErrDamaged means that the store cannot be read.
@@ -141,7 +143,8 @@ type Store interface {
 	// ClearLock removes a dead run's lock. With no run given, it removes only an unreadable lock.
 	ClearLock(ctx context.Context, s StackID, execution string) error
 
-	// SavePlan stores a plan. It is the only write of a read-only command (S37).
+	// SavePlan stores a plan. It is the only write of a read-only command (S37). After ErrReadOnly, such a command can
+	// continue without a stored plan.
 	SavePlan(ctx context.Context, s StackID, fingerprint string, plan []byte) error
 	// AddEvidence stores what a run learned after it lost the lock (S34).
 	AddEvidence(ctx context.Context, e Evidence) error
