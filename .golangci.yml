@@ -289,6 +289,8 @@ linters:
         # Libraries that are heavy, or belong to one layer.
         aws-sdk:
           files: ["!$test", "!${base-path}/providers/{aws,providertest}/**", "!${base-path}/store/s3bucket/**"]
+          list-mode: lax
+          allow: [github.com/aws/aws-sdk-go-v2/aws/arn$, github.com/aws/smithy-go/time$] # These two send nothing.
           deny: [{pkg: github.com/aws/, desc: "only providers/aws and store/s3bucket talk to AWS"}]
         bbolt:
           files: ["!$test", "!${base-path}/store/**"]

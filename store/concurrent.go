@@ -58,15 +58,3 @@ func forStacks(stacks []record.StackID, f func(record.StackID) error) error {
 	}
 	return g.Wait()
 }
-
-// sleep waits for d or for the end of ctx.
-func sleep(ctx context.Context, d time.Duration) error {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-t.C:
-		return nil
-	}
-}

@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"time"
 
+	smithytime "github.com/aws/smithy-go/time"
 	"golang.org/x/sys/unix"
 )
 
@@ -47,7 +48,7 @@ func awaitTurn(ctx context.Context, dir string, wait time.Duration) *os.File {
 		return nil
 	}
 	for end := time.Now().Add(wait); unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) == unix.EWOULDBLOCK; {
-		if time.Now().After(end) || !largeAndBusy(dir) || sleep(ctx, firstPause) != nil {
+		if time.Now().After(end) || !largeAndBusy(dir) || smithytime.SleepWithContext(ctx, firstPause) != nil {
 			f.Close()
 			return nil
 		}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"time"
 
+	smithytime "github.com/aws/smithy-go/time"
 	bolt "go.etcd.io/bbolt"
 	"golang.org/x/sys/unix"
 
@@ -123,7 +124,7 @@ func takeSnapshot(ctx context.Context, dir, path string, wait time.Duration, cac
 			asked = requestPause(dir)
 		}
 		// Copies are slow on a crowded machine, so this backs off most where retries do most harm.
-		if err := sleep(ctx, poll+min(time.Duration(try)*time.Since(began), wait)); err != nil {
+		if err := smithytime.SleepWithContext(ctx, poll+min(time.Duration(try)*time.Since(began), wait)); err != nil {
 			return nil, err
 		}
 	}

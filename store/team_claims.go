@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	smithytime "github.com/aws/smithy-go/time"
 	"golang.org/x/sync/errgroup"
 
 	"reclaim/engine/model/record"
@@ -98,7 +99,7 @@ func (t *team) settleClaim(ctx context.Context, claim teamlog.Claim) error {
 		case at.Number+1 < claim.Entry || try > 1:
 			return t.explain(teamlog.Missing(claim.Stack, at.Number+1))
 		case try == 0:
-			err = sleep(ctx, rand.N(claimGrace))
+			err = smithytime.SleepWithContext(ctx, rand.N(claimGrace))
 		default:
 			_, err = t.log.Append(ctx, claim.Stack, at, "", nil)
 		}

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 
+	smithytime "github.com/aws/smithy-go/time"
+
 	"reclaim/engine/model/record"
 )
 
@@ -39,7 +41,7 @@ func (t *team) startHeartbeat(h record.Lock) {
 
 // beat writes heartbeats for as long as the run has the lock. They are only a hint for people, so failures do not matter.
 func (t *team) beat(ctx context.Context, h record.Lock) {
-	for sleep(ctx, t.Heartbeat) == nil {
+	for smithytime.SleepWithContext(ctx, t.Heartbeat) == nil {
 		_ = t.await(ctx, func(ctx context.Context) error { return t.refresh(ctx, h.Stack) }) // never overwrite a successor's heartbeat
 		var now record.Lock
 		err := t.store.live.read(func(v *view) (err error) { now, _, err = v.Lock(h.Stack); return err })

@@ -18,6 +18,8 @@ import (
 	"sync"
 	"time"
 
+	smithytime "github.com/aws/smithy-go/time"
+
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/inspect"
@@ -130,10 +132,8 @@ func (s *Stack) readProposal(ctx context.Context) error {
 		case !p.Pending() || s.env.Now().After(deadline):
 			return words.ChangeSetUnusable.With(name, words.Join(": ", p.Status, p.Reason))
 		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(pace.Pause(polls)):
+		if err := smithytime.SleepWithContext(ctx, pace.Pause(polls)); err != nil {
+			return err
 		}
 	}
 }

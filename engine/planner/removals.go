@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -221,31 +222,21 @@ func (m *maker) userTest() func(user, used *plan.Item) bool {
 // afterDependents sorts removals so that each comes after the removals of its dependents. Unrelated items appear in
 // reverse input order.
 func afterDependents(items []plan.Item, uses func(user, used *plan.Item) bool) []plan.Item {
-	byID := map[string][]int{}
-	for i, it := range items {
-		byID[it.ID] = append(byID[it.ID], i)
+	byID := map[string][]*plan.Item{}
+	var roots []*plan.Item
+	for i := range items {
+		it := &items[i]
+		byID[it.ID] = append(byID[it.ID], it)
+		roots = append(roots, it)
 	}
-	var out []plan.Item
-	seen := make([]bool, len(items))
-	var visit func(int)
-	visit = func(i int) {
-		if seen[i] {
-			return
+	slices.Reverse(roots)
+	sorted := lists.Postorder(roots, func(used *plan.Item) (users []*plan.Item) {
+		for _, id := range used.DependsOn {
+			users = append(users, lists.Filter(byID[id], func(user *plan.Item) bool { return uses(user, used) })...)
 		}
-		seen[i] = true
-		for _, d := range items[i].DependsOn {
-			for _, j := range byID[d] {
-				if uses(&items[j], &items[i]) {
-					visit(j)
-				}
-			}
-		}
-		out = append(out, items[i])
-	}
-	for i := len(items) - 1; i >= 0; i-- {
-		visit(i)
-	}
-	return out
+		return users
+	})
+	return lists.Map(sorted, func(it *plan.Item) plan.Item { return *it })
 }
 
 // noteLost warns, in a plan with deletes, about resources that will not be deleted because their records were lost. The

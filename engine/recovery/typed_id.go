@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
 	"reclaim/engine/model/resource"
 )
 
@@ -71,20 +73,19 @@ func identifyingPart(schema *resource.Schema, known resource.Key) string {
 // end of a path such as "/hostedzone/Z123". Only an ID that AWS assigns is taken from a path, because a name may contain slashes.
 func spellings(typed string, scope resource.Scope, isAssigned bool) []string {
 	lastStep := func(path string) string { return path[strings.LastIndexAny(path, "/:")+1:] }
-	fields := strings.SplitN(typed, ":", 6)
-	if isARN := len(fields) == 6 && fields[0] == "arn"; !isARN {
+	parsed, err := arn.Parse(typed)
+	if err != nil {
 		if isAssigned && strings.HasPrefix(typed, "/") {
 			return []string{typed, lastStep(typed)}
 		}
 		return []string{typed}
 	}
-	region, account := fields[3], fields[4]
-	inOtherRegion := region != "" && region != scope.Region
-	inOtherAccount := account != "" && account != scope.Account
+	inOtherRegion := parsed.Region != "" && parsed.Region != scope.Region
+	inOtherAccount := parsed.AccountID != "" && parsed.AccountID != scope.Account
 	if inOtherRegion || inOtherAccount {
 		return []string{typed}
 	}
-	path := strings.TrimSuffix(fields[5], ":*") // The ARN of a log group ends so.
+	path := strings.TrimSuffix(parsed.Resource, ":*") // The ARN of a log group ends so.
 	withoutKind := path[strings.IndexAny(path, "/:")+1:]
 	return []string{typed, withoutKind, lastStep(path)}
 }

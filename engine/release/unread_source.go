@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -164,23 +166,20 @@ func (c consumerCheck) identify(p *plan.Plan, named value.Value) messageSource {
 	return source
 }
 
-// arnParts is the number of parts in arn:partition:service:region:account:resource.
-const arnParts = 6
-
 // nameInARN returns NAME from an ARN that ends in NAME, kind/NAME or kind/NAME/more. Other text is a name already.
 func nameInARN(text string) string {
-	parts := strings.SplitN(text, ":", arnParts)
-	if len(parts) < arnParts {
+	parsed, err := arn.Parse(text)
+	if err != nil {
 		return text
 	}
-	path := strings.Split(parts[arnParts-1], "/")
+	path := strings.Split(parsed.Resource, "/")
 	return path[min(1, len(path)-1)]
 }
 
 // mayBeOfType reports whether text is a plain name, or an ARN of the type's service.
 func mayBeOfType(text, typ string) bool {
-	parts := strings.SplitN(text, ":", arnParts)
-	return len(parts) < arnParts || strings.Contains(strings.ToLower(typ), "::"+parts[2]+"::")
+	parsed, err := arn.Parse(text)
+	return err != nil || strings.Contains(strings.ToLower(typ), "::"+parsed.Service+"::")
 }
 
 // awaitedBy returns the resources that the unknown parts of a value in plan p depend on.

@@ -12,6 +12,8 @@ import (
 	"io"
 	"time"
 
+	smithytime "github.com/aws/smithy-go/time"
+
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 )
@@ -85,10 +87,8 @@ func (s Source) Follow(ctx context.Context, dead func() bool, sink event.Sink) (
 		if last || !more {
 			return nil, nil
 		}
-		select {
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		case <-time.After(s.every):
+		if err := smithytime.SleepWithContext(ctx, s.every); err != nil {
+			return nil, err
 		}
 	}
 }

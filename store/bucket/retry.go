@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"sync"
 	"time"
+
+	smithytime "github.com/aws/smithy-go/time"
 )
 
 // ErrUnreachable means that the bucket gave no definite answer in time.
@@ -100,10 +102,8 @@ func (r *Retrying) do(ctx context.Context, request func(context.Context) error) 
 		case late:
 			return unreachable(err)
 		}
-		select {
-		case <-time.After(backoff):
-		case <-ctx.Done():
-			return ctx.Err()
+		if err := smithytime.SleepWithContext(ctx, backoff); err != nil {
+			return err
 		}
 	}
 }

@@ -54,9 +54,9 @@ func (a *App) save(values map[string]json.RawMessage) error {
 		return err
 	}
 	file := a.path(contextFile)
-	err = os.WriteFile(file+".tmp", append(text, '\n'), 0o644)
+	err = fileutil.Replace(file, append(text, '\n'))
 	if err != nil {
 		return err
 	}
-	return os.Rename(file+".tmp", file)
+	return os.Chmod(file, 0o644) // It is one of the app's sources, which a container or another user may build.
 }

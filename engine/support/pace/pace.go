@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	smithytime "github.com/aws/smithy-go/time"
 	"golang.org/x/sync/semaphore"
 )
 
@@ -100,12 +101,10 @@ func take(ctx context.Context, s *semaphore.Weighted) error {
 	return context.Cause(ctx)
 }
 
-// sleep waits for d, unless ctx ends first.
+// sleep waits for d. If ctx ends first, it returns the cause, such as ErrQueued.
 func sleep(ctx context.Context, d time.Duration) error {
-	select {
-	case <-time.After(d):
-		return nil
-	case <-ctx.Done():
+	if smithytime.SleepWithContext(ctx, d) != nil {
 		return context.Cause(ctx)
 	}
+	return nil
 }

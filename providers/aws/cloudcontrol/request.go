@@ -5,6 +5,8 @@ import (
 	"errors"
 	"time"
 
+	smithytime "github.com/aws/smithy-go/time"
+
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/crash"
@@ -64,10 +66,8 @@ func (p *provider) await(ctx context.Context, operation string, s status, limit 
 	ctx, cancel := context.WithTimeout(ctx, crash.Scale(limit))
 	defer cancel()
 	for n := 0; !s.over() && (enough == nil || !enough(s)); n++ {
-		select {
-		case <-ctx.Done():
+		if smithytime.SleepWithContext(ctx, pause(n, wire.Time(s.event["RetryAfter"]))) != nil {
 			return s, uncertain(operation, s.reply, words.StillRunning.With(request))
-		case <-time.After(pause(n, wire.Time(s.event["RetryAfter"]))):
 		}
 		next, err := p.poll(ctx, request)
 		switch {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aws/smithy-go/encoding/httpbinding"
+	smithytime "github.com/aws/smithy-go/time"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -69,10 +70,8 @@ func (r *Reader) prepareApplication(ctx context.Context, q resource.Lookup) (sig
 	reply, _, err := r.call(ctx, repository, api.Request{Operation: createTemplate, Path: templates, Members: members})
 	poll := api.Request{Operation: getTemplate, Method: http.MethodGet, Path: templates + "/" + url.PathEscape(reply.Text("templateId"))}
 	for delay := firstPollDelay; err == nil && reply.Text("status") == "PREPARING"; delay = min(2*delay, maxPollDelay) {
-		select {
-		case <-ctx.Done():
-			return "", ctx.Err()
-		case <-time.After(delay):
+		if err := smithytime.SleepWithContext(ctx, delay); err != nil {
+			return "", err
 		}
 		reply, _, err = r.call(ctx, repository, poll)
 	}

@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	smithytime "github.com/aws/smithy-go/time"
 	"golang.org/x/sys/unix"
 
 	"reclaim/engine/model/resource"
@@ -211,12 +212,7 @@ func sweepNamed(op, name string) (busy bool, err error) {
 
 // pause waits a moment. It returns false if the context ends first.
 func pause(ctx context.Context) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(2 * time.Millisecond):
-		return true
-	}
+	return smithytime.SleepWithContext(ctx, 2*time.Millisecond) == nil
 }
 
 // meter writes to a file, counts and hashes, and ends with its context.

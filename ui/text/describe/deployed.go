@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/names"
@@ -80,8 +82,8 @@ func DeployedRow(r *stackinfo.Resource, table *names.Table) string {
 	case NotFinished:
 		return words.Join(": ", RecordStatus(r.Record), r.Physical)
 	}
-	if arn := strings.SplitN(r.Physical, ":", 6); len(arn) == 6 && arn[0] == "arn" {
-		return arn[5] // the rest is the same for the whole stack
+	if parsed, err := arn.Parse(r.Physical); err == nil {
+		return parsed.Resource // the rest is the same for the whole stack
 	}
 	return r.Physical
 }

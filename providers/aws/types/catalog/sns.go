@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
@@ -28,12 +30,12 @@ func withTopic(s api.Service) api.Service {
 }
 
 // regionOf returns the region in an ARN, or "".
-func regionOf(arn string) string {
-	parts := strings.Split(arn, ":")
-	if len(parts) < 6 {
+func regionOf(text string) string {
+	parsed, err := arn.Parse(text)
+	if err != nil {
 		return ""
 	}
-	return parts[3]
+	return parsed.Region
 }
 
 func init() {
