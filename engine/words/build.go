@@ -23,8 +23,8 @@ var (
 			"that was your edit, save it again. Otherwise add the build's output to .gitignore")
 	BuildLineHint = define("build.line-hint", ". To build before every plan, add this line to reclaim.yaml: %1")
 	BuildQuestion = define("build.question",
-		"The build is older than your sources. The line '%1' in reclaim.yaml builds before every plan. Reclaim 0.5 "+
-			"refuses that line, even for a rollback, so upgrade your pipeline first. Add the line, and build now?")
+		"The build is older than your sources. The line '%1' in reclaim.yaml builds before every plan. "+
+			"Add the line, and build now?")
 	BuildLineSaved = define("build.line-saved", "added the build command to %1")
 	InitOwnBuild   = define("init.own-build",
 		"reclaim.yaml has a build command for %1, which the plan job will run. Edit the workflow, so that the plan "+

@@ -23,8 +23,6 @@ var (
 	RollbackOverwritesToPublish = define("back.overwrites-to-publish",
 		"The rollback publishes a new version or deployment of this resource. Unless the change made outside Reclaim "+
 			"is overwritten first, that change would be published too.")
-	RollbackNeedsDeploy = define("back.needs-deploy",
-		"%1  # the rollback cannot finish; this recreates deleted resources, without their data")
 	RollbackRestoresRoute = defineRow("back.restores-route", "created again",
 		"The release deleted this route, but the earlier deployment still has it, so the rollback creates the route again.")
 	RollbackKeepsRoute = define("back.keeps-route",

@@ -13,16 +13,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// flagAliases are accepted but not shown in the help.
+// flagAliases are other tools' names for flags. They are accepted but not shown in the help.
 var flagAliases = map[string]string{
-	// Earlier versions.
-	"adopt":          "take-over",
-	"allow-presumed": "allow-probably-yours",
-	"look":           "check",
-	"take-hold":      "take-lock",
-	"tombstone":      "note",
-	"window":         "visibility-delay",
-	// Other tools.
 	"auto-approve":         "yes",
 	"no-confirm-changeset": "yes",
 	"no-prompts":           "yes",

@@ -87,7 +87,7 @@ func (s *session) findOrphans(ctx context.Context, stack string) (*repair.Orphan
 	}
 	switch q.Status {
 	case "":
-	case statusTombstone, string(recovery.OrphanTombstone):
+	case statusTombstone:
 		q.Status = string(recovery.OrphanTombstone)
 	default:
 		if err := oneOf("--status", q.Status, orphanStatuses()...); err != nil {

@@ -49,7 +49,7 @@ with --region or --scope. By default, Reclaim uses the stack that has resources.
 	flags:       templateFlags + "context theme no-refresh ignore-cloudformation",
 	writes:      true,
 	run:         (*session).ui,
-	subcommands: []spec{hiddenAs("hold", lockCommand), hiddenAs("force-unlock RUN", lockClearCommand)},
+	subcommands: []spec{hiddenAs("force-unlock RUN", lockClearCommand)},
 }
 
 func (s *session) root() *cobra.Command {

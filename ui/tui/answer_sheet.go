@@ -72,7 +72,6 @@ type topic struct {
 type answer struct {
 	describe.Answer
 	consequence   string // the short form of Full
-	alias         string // a hidden key that chooses it
 	typed         string // must be typed to choose it; "" for nothing
 	sign, section string // in the question
 	instead       func() // asks for more instead of being chosen; may be nil
@@ -289,7 +288,7 @@ func (s *sheet) choices() []choice {
 		return nil
 	}
 	return lists.Map(t.answers, func(a *answer) choice {
-		c := choice{number: a.Key, name: a.Row, effect: a.consequence, alias: a.alias}
+		c := choice{number: a.Key, name: a.Row, effect: a.consequence}
 		c.risky = a.typed != "" || a.section == deletes
 		c.chosen = a == t.chosen
 		choose := func() { s.choose(row, a) }

@@ -22,7 +22,6 @@ type choice struct {
 	name, effect string
 	risky        bool
 	chosen       bool
-	alias        string // a hidden key that does the same
 	do           func()
 }
 
@@ -104,7 +103,7 @@ func choiceKeys(choices []choice, off string) widget.Keys {
 		if !c.hasKey() {
 			help = n + " " + help
 		}
-		keys = append(keys, widget.Key{Names: n + " " + c.alias, Help: help, Effect: widget.Chooses, Off: off, Do: c.do})
+		keys = append(keys, widget.Key{Names: n, Help: help, Effect: widget.Chooses, Off: off, Do: c.do})
 	}
 	wrong := "Nothing to choose for this row."
 	if len(choices) > 0 {

@@ -252,6 +252,6 @@ func (s *deployedScreen) keys() widget.Keys {
 		widget.Key{Names: "c", Word: "link", Help: "copy its console link", Do: func() { s.copyText(link) }}.
 			OffIf(link == "", "No console link is known for this row."),
 		s.switchKey("T", "", "tree or list", &s.flat),
-		{Names: "r l", Help: "refresh", Off: s.waiting(), Do: s.refresh},
+		{Names: "r", Help: "refresh", Off: s.waiting(), Do: s.refresh},
 	}, s.treeKeys("fold"))
 }

@@ -159,10 +159,10 @@ func (s *historyScreen) keys() widget.Keys {
 		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(e) }},
 		{Names: "v", Word: "steps", Help: "every step of its journal", Off: off, Do: func() { s.openSteps(e) }},
 		{Names: "p", Word: "watch again", Help: "watch its recording", Off: off, Do: func() { s.openPast(e, asFilm) }},
-		widget.Key{Names: "Z B", Word: back, Help: "plan a rollback", Effect: widget.Acts,
+		widget.Key{Names: "Z", Word: back, Help: "plan a rollback", Effect: widget.Acts,
 			Off: cmp.Or(off, s.home.lookup(s.stack).whyLocked()), Do: func() { s.rollBackOrResume(e) }}.
 			OffIf(isDestroy, "A destroy can be continued, but not rolled back."),
-		{Names: "r l h", Help: "refresh", Do: s.tick},
+		{Names: "r h", Help: "refresh", Do: s.tick},
 	}
 }
 

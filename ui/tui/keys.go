@@ -194,7 +194,7 @@ func (m *model) toggleMouse() {
 }
 
 func (v *view) refreshKey(do func()) widget.Key {
-	return widget.Key{Names: "r l", Word: "refresh", Help: "refresh", Off: v.waiting(), Do: do}
+	return widget.Key{Names: "r", Word: "refresh", Help: "refresh", Off: v.waiting(), Do: do}
 }
 
 // switchKey turns a way of showing the screen on and off.

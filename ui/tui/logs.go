@@ -231,7 +231,7 @@ func (s *logsScreen) keys() widget.Keys {
 		s.openLogs(s.target)
 	}
 	return widget.Keys{
-		widget.Key{Names: "r l", Word: "retry", Help: "read the logs again", Do: retry}.InFooterIf(s.failure != nil),
+		widget.Key{Names: "r", Word: "retry", Help: "read the logs again", Do: retry}.InFooterIf(s.failure != nil),
 		widget.Key{Names: "G end", Word: "follow", Help: "follow again", Do: s.pager.Release}.InFooterIf(s.pager.Held()),
 		{Names: "tab", Word: "errors", Help: "errors, the newest first", Do: previousError},
 		raw,

@@ -402,19 +402,19 @@ func (s *orphansScreen) keys() widget.Keys {
 		enter.Word = "recover"
 		enter.Do = func() { s.openRecovery(t.orphan.Stack, t.id) }
 	}
-	cleanUp := widget.Key{Names: "D s", Word: "clean up…", Help: "clean up as answered", Effect: widget.Acts, Off: s.waiting(), Do: s.askCleanUp}
+	cleanUp := widget.Key{Names: "D", Word: "clean up…", Help: "clean up as answered", Effect: widget.Acts, Off: s.waiting(), Do: s.askCleanUp}
 	st := s.selectedDeploy()
 	isOnOrphan := st == nil && len(s.topics) > 0
 	keys := s.keysAround(
 		cleanUp.InFooterIf(isOnOrphan || len(s.decided()) > 0),
-		widget.Key{Names: "a o", Off: s.waiting(), Do: s.refresh},
+		widget.Key{Names: "o", Off: s.waiting(), Do: s.refresh},
 		enter, s.refreshKey(s.refresh), s.unfoldKey())
 	if st != nil {
 		return append(s.deployKeys(st), keys...)
 	}
 	if why := whyNoDelete(s.orphan()); why != "" {
 		refusal := cmp.Or(s.orphan().Seen.Refusal.String(), why)
-		keys = slices.Insert(keys, 0, widget.Key{Names: "3 X", Effect: widget.Chooses, Off: refusal})
+		keys = slices.Insert(keys, 0, widget.Key{Names: "3", Effect: widget.Chooses, Off: refusal})
 	}
 	return keys
 }

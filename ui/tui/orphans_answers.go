@@ -27,16 +27,16 @@ import (
 // orphanAnswers have the numbers that a recovery gives them for a resource that is yours: 1 reclaims, 2 leaves it in AWS, 3 deletes.
 // Dropping a tombstone also has number 1, because it is never offered together with reclaiming.
 var orphanAnswers = []struct {
-	number               int
-	to                   action.Kind
-	alias, sign, section string
+	number        int
+	to            action.Kind
+	sign, section string
 }{
-	{1, action.Reclaim, "K", "~", changesOwner},
-	{1, action.Forget, "F", ".", dropsTombstones},
-	{2, action.Abandon, "", ".", changesOwner},
-	{2, action.Noop, "", "", ""},
-	{3, action.Delete, "X", "-", deletes},
-	{0, action.Later, "", "", ""},
+	{1, action.Reclaim, "~", changesOwner},
+	{1, action.Forget, ".", dropsTombstones},
+	{2, action.Abandon, ".", changesOwner},
+	{2, action.Noop, "", ""},
+	{3, action.Delete, "-", deletes},
+	{0, action.Later, "", ""},
 }
 
 func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
@@ -45,7 +45,7 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		if !slices.Contains(o.Allowed, row.to) || (row.to == action.Noop && hasNothingToLeave) {
 			continue
 		}
-		a := &answer{alias: row.alias, sign: row.sign, section: row.section}
+		a := &answer{sign: row.sign, section: row.section}
 		a.Key = numberAsInRecovery(o.Seen.Finding, row.to, row.number)
 		a.Text = s.effect(o, row.to)
 		a.consequence = s.consequence(o, row.to)

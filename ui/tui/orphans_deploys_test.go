@@ -169,7 +169,7 @@ func TestOnlyTheUnfinishedCreatesOfALockedStackHaveAnswers(t *testing.T) {
 		w.fault(awssim.NotExecutedUnanswered, "CreateQueue", 1)
 		w.kill("shop.yaml", "CreateTopic")
 		u := w.open("").press("o").on("OldApi").sees("a rollback may need").picture("orphans-locked").refused("3")
-		u.on("Alerts").press("X D").sees("Unlock shop, then clean up").press("Y").sent("DeleteTopic").sees("cleaned up: 1 of 1")
+		u.on("Alerts").press("3 D").sees("Unlock shop, then clean up").press("Y").sent("DeleteTopic").sees("cleaned up: 1 of 1")
 	})
 }
 

@@ -40,7 +40,7 @@ func TestARetainedResourceNeedsNoAnswerWhileItExists(t *testing.T) {
 func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
-		w.open("").press("o").on("LoginLogs").press("3 2 X K").sees("7 need you").press("1 D Y").sent()
+		w.open("").press("o").on("LoginLogs").press("3 2").sees("7 need you").press("1 D Y").sent()
 	})
 }
 

@@ -412,7 +412,6 @@ func (s *stackPlan) rowKeys() widget.Keys {
 	return slices.Concat(choiceKeys(s.rowChoices(), wait), widget.Keys{
 		widget.Key{Names: "space", Word: "tick", Help: "tick or untick, move down", Effect: widget.Chooses, Off: noTick, Do: s.toggle}.
 			InFooterIf(row == nil || !asksAboutRename(row.Entry)),
-		widget.Key{Names: "A", Effect: widget.Chooses, Off: noTick, Do: s.toggle}.OffIf(s.ticked[it], "It is ticked."),
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
 		{Names: "D", Word: s.verb() + "…", Help: s.verb() + " what is ticked", Effect: widget.Acts, Off: s.whyNoDeploy(), Do: s.askDeploy},
 		s.driftKey(),

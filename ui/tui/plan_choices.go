@@ -44,7 +44,6 @@ func (s *stackPlan) itemChoices(it *plan.Item) []choice {
 			c.effect = "opens the template: rename it under " + it.ID + ", then r"
 			c.do = s.editKey().Do
 		case describe.AnswerTakeOver:
-			c.alias = "A"
 			c.do = func() { s.replanWith(a.Replan) }
 		}
 		return c

@@ -20,12 +20,10 @@ import (
 func (s *stackPlan) takeBackChoices(it *plan.Item) []choice {
 	return lists.Map(s.whole.TakeBackAnswers(s.outline.Entry(it)), func(a describe.RowAnswer) choice {
 		if a.Kind == describe.AnswerTakeOver {
-			c := choiceOf(a, func() {
+			return choiceOf(a, func() {
 				s.takingBack = a.Subject.Address()
 				s.replanWith(a.Replan)
 			})
-			c.alias = "A"
-			return c
 		}
 		tick := func() { s.setTicks([]*plan.Item{it}, true) }
 		c := choiceOf(a, tick)

@@ -175,7 +175,6 @@ func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) 
 	case action.Later:
 		a.section = ""
 	case action.EnterID:
-		a.alias = "E"
 		a.instead = s.askID
 		return a
 	}
@@ -191,10 +190,6 @@ func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) 
 	mayDestroy := o.Data != "" || (a.section == deletes && isOneOfSeveral)
 	if o.Typed != "" || mayDestroy || o.Choice == action.Adopt {
 		a.typed = nameToConfirm(f.Names, f.ID, cmp.Or(o.Typed, o.Physical))
-	}
-	isHarmless := a.typed == "" && a.section != deletes
-	if o.Choice == f.Default && len(f.Candidates) < 2 && isHarmless {
-		a.alias = "C"
 	}
 	return a
 }

@@ -25,8 +25,7 @@ import (
 
 func (s *recoveryScreen) keys() widget.Keys {
 	own := slices.Concat(s.actionKeys(), s.rowKeys())
-	up := widget.Key{Names: "p", Do: func() { s.list.Move(-1) }}
-	keys := s.keysAround(slices.Concat(own, s.stackKeys(), widget.Keys{up, s.refreshKey(s.refresh)})...)
+	keys := s.keysAround(slices.Concat(own, s.stackKeys(), widget.Keys{s.refreshKey(s.refresh)})...)
 	if s.unanswered() == 0 { // The ways to continue now matter more than the answers.
 		return append(own, keys...)
 	}
@@ -39,14 +38,14 @@ func (s *recoveryScreen) keys() widget.Keys {
 
 // actionKeys continue the release, roll it back or only recover it. With nothing to recover, D means P.
 func (s *recoveryScreen) actionKeys() widget.Keys {
-	only := widget.Key{Names: "D s R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts,
+	only := widget.Key{Names: "D R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts,
 		Off: s.whyNotNow(), Do: func() { s.askRecover(nil) }}
 	if s.release == nil {
 		return widget.Keys{only.InFooterIf(s.needsRecovery())}
 	}
 	rest, back := s.sequelKeys()
 	if !s.needsRecovery() {
-		only.Names = "R s"
+		only.Names = "R"
 		return widget.Keys{rest, back, only.InFooterIf(false)}
 	}
 	if rest.Off == "" {
@@ -99,7 +98,7 @@ func (s *recoveryScreen) rowKeys() (keys widget.Keys) {
 		OffIf(s.selectedRun() == nil, "The release has no run in this stack.")
 	switch row := s.list.Current().Data.(type) {
 	case []*topic:
-		reasons := widget.Key{Names: "enter d", Word: "reasons", Help: "reasons and comparison", Do: s.openEvidence}
+		reasons := widget.Key{Names: "enter", Word: "reasons", Help: "reasons and comparison", Do: s.openEvidence}
 		return append(keys, timeline.InFooterIf(row[0].group == failedCreate), reasons)
 	case *editRow:
 		return append(keys, timeline, widget.Key{Names: "enter z", Help: "changes and calls of the row", Do: s.openEdit})

@@ -102,7 +102,7 @@ func (w *world) killBeforeCreate() {
 }
 
 func TestRollingBackSendsNoCreate(t *testing.T) {
-	for _, answer := range []string{"", "U C"} { // The retry is preselected, or chosen by hand.
+	for _, answer := range []string{"", "U 1"} { // The retry is preselected, or chosen by hand.
 		inWorld(t, func(w *world) {
 			w.killBeforeCreate()
 			u := w.open("").press("enter "+answer).sees("all answered").press("Z").sees("Unlock shop?", "later DebugRole")

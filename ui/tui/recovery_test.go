@@ -18,7 +18,7 @@ func TestUnansweredResourcesStayUncertain(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter C tab C").on("Orders").press("B").sees("2 need you")
+		u := w.open("").press("enter").on("Orders").press("B").sees("2 need you")
 		u.press("D Y").sent("CreateRole").press("esc").sees("2 uncertain")
 	})
 }

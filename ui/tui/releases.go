@@ -127,7 +127,7 @@ func (s *releasesScreen) keys() widget.Keys {
 		}
 	}
 	locked := cmp.Or(lists.Map(undoable, func(e record.Execution) string { return s.home.lookup(e.Stack).whyLocked() })...)
-	back := widget.Key{Names: "Z B", Word: undoRelease, Help: "plan the release's rollback", Effect: widget.Acts,
+	back := widget.Key{Names: "Z", Word: undoRelease, Help: "plan the release's rollback", Effect: widget.Acts,
 		Off: cmp.Or(off, locked), Do: func() { s.openNamed(record.StackID{}, wholeRollback(&undoable[0])) }}
 	return widget.Keys{
 		{Names: "enter", Word: "timeline", Help: "what it did, and when", Off: off, Do: func() { s.openRun(r.Worst) }},

@@ -103,7 +103,7 @@ func (r *runScreen) filmKeys() widget.Keys {
 		word = "pause"
 	}
 	return widget.Keys{
-		{Names: "space p", Word: word, Help: "play or pause", Do: func() {
+		{Names: "space", Word: word, Help: "play or pause", Do: func() {
 			f.playing = !f.playing
 			r.seek(f.at % len(f.events))
 		}},

@@ -77,7 +77,7 @@ func TestEPlansTheDeployThatABlockedRollbackSuggests(t *testing.T) {
 				w.deploy("shop.yaml", logs("Kept", 30), logs("Gone", 30))
 				w.deploy("shop.yaml", logs("Kept", 7))
 				time.Sleep(time.Hour)
-				keys(w.open("").press("h Z")).press("E").press("D Y").finish()
+				keys(w.open("").press("h Z")).press("D Y").finish()
 				if groups := len(w.cloud.State().LogGroups); groups != 2 {
 					w.Errorf("%d log groups, want the deleted one back", groups)
 				}

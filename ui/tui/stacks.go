@@ -234,7 +234,7 @@ func (s *stacksScreen) keys() widget.Keys {
 	return slices.Concat(widget.Keys{{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter}}, own, widget.Keys{
 		s.switchKey("v", "", "sort by name or age", &s.byAge),
 		s.destroyedKey(),
-		{Names: "r l", Help: "refresh", Do: s.refresh},
+		{Names: "r", Help: "refresh", Do: s.refresh},
 		{Names: "D", Off: "Press enter to open the plan first."},
 	})
 }

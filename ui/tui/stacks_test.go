@@ -28,6 +28,6 @@ func TestARollbackThatLeftAnUpdateIsMarkedAsUnfinished(t *testing.T) {
 		w.deploy("shop.yaml", logs("PayLogs", 30), role("Pay", "Description: good"))
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", "Description: bad"))
 		u := w.open("").seesNo("mixed").press("Z").on("PayRole").press("space D Y").finish().press("esc").sees("shop mixed")
-		u.press("enter").on("PayRole").press("A D Y").finish().press("esc").sees("= shop just now")
+		u.press("enter").on("PayRole").press("space D Y").finish().press("esc").sees("= shop just now")
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"reclaim/engine/plan"
@@ -18,8 +19,8 @@ import (
 // This file saves the user's checkbox choices for a plan. Only deselected resources are saved: ordinary changes start
 // selected, and a saved selection must never approve data loss on a later day.
 //
-// A choice ends when its resource is deployed, by anyone. The file has two entries for each resource, such as "Jobs" and
-// "Jobs@1.4". The second names the generation and revision of the record. Version 0.5 reads and writes only the first.
+// A choice ends when its resource is deployed, by anyone. An entry such as "Jobs@1.4" therefore names the generation
+// and revision of the record. Version 0.5 wrote only "Jobs", which applies to any revision. Version 0.6 wrote both.
 
 // SaveTicks remembers which resources this user left out of a plan.
 func (rn *Runner) SaveTicks(p *plan.Plan, unticked []string) error {
@@ -28,10 +29,7 @@ func (rn *Runner) SaveTicks(p *plan.Plan, unticked []string) error {
 		return err
 	}
 	find := p.Finder()
-	var entries []string
-	for _, id := range unticked {
-		entries = append(entries, id, withRevision(find(id, 0)))
-	}
+	entries := lists.Map(unticked, func(id string) string { return withRevision(find(id, 0)) })
 	b, err := json.Marshal(entries)
 	if err != nil {
 		return err
@@ -57,14 +55,17 @@ func (rn *Runner) Ticks(p *plan.Plan) (unticked []string, err error) {
 	if err := cmp.Or(err, json.Unmarshal(b, &entries)); err != nil {
 		return nil, fmt.Errorf("read your saved ticks: %w. To start without them, delete %s", err, path)
 	}
+	var ids []string
 	revisions := map[string]string{}
 	for _, entry := range entries {
-		if id, _, hasRevision := strings.Cut(entry, "@"); hasRevision {
+		id, _, hasRevision := strings.Cut(entry, "@")
+		ids = append(ids, id)
+		if hasRevision {
 			revisions[id] = entry
 		}
 	}
 	find := p.Finder()
-	return lists.Filter(entries, func(id string) bool {
+	return lists.Filter(slices.Compact(ids), func(id string) bool {
 		it := find(id, 0)
 		if it == nil || !it.CanRun() {
 			return false

@@ -213,7 +213,7 @@ func (w *world) verb(name string) []string {
 			args = append(args, "--allow-data-loss", r.ID)
 		}
 		if r.Origin == record.Presumed { // a file that was killed between its link and its acknowledgement
-			args = append(args, "--allow-presumed", r.ID)
+			args = append(args, "--allow-probably-yours", r.ID)
 		}
 	}
 	if name == "destroy" {
@@ -308,7 +308,7 @@ func (w *world) findings() []recovery.Finding {
 func (w *world) recoverArgs(lock *record.Lock) []string {
 	args := append([]string{"recover", stack}, w.consent()...)
 	if lock != nil {
-		args = append(args, "--take-hold", lock.Execution)
+		args = append(args, "--take-lock", lock.Execution)
 	}
 	return args
 }

@@ -133,7 +133,7 @@ func TestADecisionThatCameTooLateIsStale(t *testing.T) {
 	}
 }
 
-func TestTicksStayReadableForVersion05(t *testing.T) {
+func TestTicksOfEarlierVersionsAreRead(t *testing.T) {
 	w, a, _ := deployedPage(t)
 	p := planPage(w, a, "Text=new").Plan
 	must(t, a.Runner.SaveTicks(p, []string{"Page"}))
@@ -141,10 +141,19 @@ func TestTicksStayReadableForVersion05(t *testing.T) {
 	must(t, err)
 	saved, err := os.ReadFile(files[0])
 	must(t, err)
-	wants(t, "the file", string(saved), `"Page"`, `"Page@`)
-	must(t, os.WriteFile(files[0], []byte(`["Page"]`), 0o600))
-	if got, err := a.Runner.Ticks(p); err != nil || !slices.Equal(got, []string{"Page"}) {
-		t.Errorf("a file of 0.5 gives %v, %v", got, err)
+	current := strings.Trim(string(saved), "[]")
+	if !strings.HasPrefix(current, `"Page@`) || strings.Contains(current, ",") {
+		t.Fatalf("want one entry with a revision, got %s", saved)
+	}
+	for text, want := range map[string][]string{
+		`["Page"]`:                 {"Page"},
+		`["Page",` + current + `]`: {"Page"},
+		`["Page","Page@1.99"]`:     nil,
+	} {
+		must(t, os.WriteFile(files[0], []byte(text), 0o600))
+		if got, err := a.Runner.Ticks(p); err != nil || !slices.Equal(got, want) {
+			t.Errorf("%s gives %v, %v; want %v", text, got, err, want)
+		}
 	}
 }
 
