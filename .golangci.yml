@@ -54,7 +54,7 @@ linters:
       analyze-types: true
       forbid:
         - pattern: '^(words\.Messages\.Has|words\.CodeOfOldNote|plan\.Plan\.(HasNote|NoteCodes))$'
-          msg: &codes messages must not decide behaviour; use a typed field, or a predicate in the type's *_codes.go
+          msg: &codes messages must not decide behaviour; use a typed field, such as one of plan.Marks
         - pattern: '^(words\.Message|diff\.Field|template\.(Problem|Notice)|cfnexport\.Obstacle|inspect\.Remark|recovery\.Line)\.Code$'
           msg: *codes
         - pattern: '^rapid\.(Check|MakeCheck)$'

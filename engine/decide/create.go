@@ -188,6 +188,7 @@ func (s *Subject) decideUncertain(it *plan.Item) {
 	switch f.Verdict {
 	case verdict.Ours, verdict.Presumed, verdict.Adopting:
 		it.Act(action.Reclaim, plan.GrantChange, f.Why...)
+		it.Marks.FollowsFailure = f.Incomplete != ""
 		if c := f.Target(); c != nil && c.Observation != nil {
 			s.planSync(it, c.Observation)
 		}

@@ -94,6 +94,7 @@ func propertiesUsing(r *template.Resource, id string) (names []string) {
 func (s *Subject) leaveDeleted(it *plan.Item) {
 	it.Action = action.Noop
 	it.Explain(words.RevisionStaysDeleted.With(s.ID, s.releasedUser, undoDriftOf(s.ID)))
+	it.Marks.StaysDeleted = true
 }
 
 // blockIfSendsDeleted blocks a change that would send the ID of a revision that stays deleted.
@@ -102,7 +103,7 @@ func (s *Subject) blockIfSendsDeleted(it *plan.Item) {
 		return
 	}
 	for _, id := range s.DependsOn {
-		if s.planned(id).StaysDeleted() && s.sendsIDOf(it, id) {
+		if s.planned(id).Marks.StaysDeleted && s.sendsIDOf(it, id) {
 			it.Block(verdict.DependencyAbsent, words.NeedsDeletedRevision.With(id, undoDriftOf(id)))
 			return
 		}

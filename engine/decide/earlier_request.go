@@ -28,6 +28,7 @@ func (s *Subject) noteEarlierRequest(it *plan.Item) {
 	}
 	if it.Action == action.Reclaim && it.Incomplete != "" && s.canForceDeployment() {
 		it.Also(words.ForcesDeployment.With())
+		it.Marks.FollowsFailure = true
 	}
 	if s.CancelsCreate(it) {
 		it.Also(words.CancelsCreate.With())
@@ -37,6 +38,7 @@ func (s *Subject) noteEarlierRequest(it *plan.Item) {
 	}
 	if r.FailedUpdate != nil && s.Wanted {
 		it.Explain(slices.Concat(words.Messages{WhyFailed(r)}, it.Why)...)
+		it.Marks.FollowsFailure = true
 	}
 	cancels := s.CancelsUpdate(it)
 	if cancels {
@@ -53,12 +55,14 @@ func (s *Subject) noteEarlierRequest(it *plan.Item) {
 			it.Also(words.AwaitsUpdate.With())
 		}
 		it.Also(s.possibleRetry())
+		it.Marks.FollowsFailure = true
 	case r.Failure() != "":
 		s.noteRemedy(it)
 	case s.LacksOutcome():
 		it.Also(words.OutcomeNotStored.With())
 		if s.shared.PredecessorInService(r) != "" && s.canForceDeployment() {
 			it.Also(words.ForcesDeployment.With())
+			it.Marks.FollowsFailure = true
 		}
 	}
 }

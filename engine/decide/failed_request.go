@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -195,6 +194,7 @@ func (s *Subject) noteRemedy(it *plan.Item) {
 		it.Calls = nil
 		if s.IsDeploy() {
 			it.Also(words.WillBeBlocked.With())
+			it.Marks.CannotRetry = true
 		}
 		it.Also(s.RemediesForFailure()...)
 	}
@@ -208,7 +208,7 @@ func (s *Subject) planForcedDeployment(it *plan.Item) {
 	change.ForceDeployment = true
 	preview, err := s.previewCalls(change, it.Fields)
 	if err != nil {
-		it.Block(verdict.Unsupported, words.CannotDo.With(err))
+		it.BlockUnsendable(err)
 		return
 	}
 	if len(it.SideEffects) == 0 { // Otherwise the calls for the edits have listed the omitted values.
@@ -217,4 +217,5 @@ func (s *Subject) planForcedDeployment(it *plan.Item) {
 	it.Calls = preview.names
 	it.StartsWork = true
 	it.Also(words.ForcesDeployment.With())
+	it.Marks.FollowsFailure = true
 }

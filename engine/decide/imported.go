@@ -40,10 +40,12 @@ func (s *Subject) leaveToCloudFormation(it *plan.Item) {
 		it.Act(action.Retain, plan.GrantChange, whyStays(s.Record))
 	case slices.Contains(s.shared.atStart.Disowned, s.Record.Ref()):
 		it.Act(action.Retain, plan.GrantChange, words.Disowned.With())
+		it.Marks.Disowned = true
 	case s.needsVerdict():
 		s.remove(it, record.PolicyRetain)
 		if it.Action == action.Retain { // No policy is the reason.
 			it.Explain(append(it.Why.Without(words.Retained), words.AddedSinceImport.With())...)
+			it.Marks.RetainedByPolicy = false
 		}
 	case s.shared.atStart.SucceedsImported(s.Record):
 		it.Act(action.Retain, plan.GrantChange, words.RemadeSinceImport.With())
@@ -72,9 +74,10 @@ func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
 	deletes := it.Action == action.Delete && len(it.Calls) > 0
 	// The advice for such a block, as to delete the object by hand, must wait until CloudFormation has let go.
 	cannotDelete := it.Removal && it.Action == action.Blocked && (it.Reason == verdict.Foreign || it.Reason == verdict.Unsupported)
+	endsObject := deletes || cannotDelete || it.Action == action.Replace || it.Action == action.Retain
 	var why words.Code
 	switch {
-	case deletes, cannotDelete, it.Action == action.Replace, it.Action == action.Retain:
+	case endsObject:
 		why = words.StillInCloudFormation
 	case it.Action == action.Update && s.Provider.Schema().ChangesMembers(s.Record.Key, s.Desired):
 		why = words.OtherMembersOnTrial
@@ -84,6 +87,8 @@ func (s *Subject) blockIfInCloudFormation(it *plan.Item) {
 	it.Lose()
 	it.OldFate = ""
 	it.Block(verdict.Unsupported, why.With(ImportCommand(s.flags, s.Stack, s.shared.atStart.TrialImporters...)))
+	it.Marks.BlockedByTrial = true
+	it.Marks.HeldByCloudFormation = endsObject
 }
 
 // ImportCommand returns the command line that imports a stack or finishes its import. It includes the region, because a

@@ -24,6 +24,7 @@ func (s *Subject) noteIncomplete(it *plan.Item, why string) {
 		return
 	}
 	it.Incomplete = why
+	it.Marks.FollowsFailure = true
 	it.Explain(slices.Concat(words.Messages{words.HalfMade.With(why)}, it.Why)...)
 }
 

@@ -45,6 +45,7 @@ func (s *Subject) noteOneWay(it *plan.Item) {
 		return
 	}
 	notes := slices.Clone(s.keptOneWay)
+	it.Marks.KeepsOneWayValue = len(notes) > 0
 	for _, p := range s.loweredProperties() {
 		notes = append(notes, words.OneWayLowered.With(p.Path, p.have, p.want))
 	}

@@ -63,6 +63,7 @@ func (s *Subject) decideFound(it *plan.Item, obs *resource.Observation) {
 		if s.TaggedByAStore(obs.Owner) && s.shared.atStart.Empty() {
 			it.Also(words.StoreMoveAdvised.With())
 			it.Also(words.RebuildAdvised.With())
+			it.Marks.StackIsInOtherStore = true
 		}
 		s.recogniseRetained(it, obs)
 		it.Also(s.probableMaker(obs)...)

@@ -35,6 +35,7 @@ func (s *Subject) decideRemoval(it *plan.Item) {
 		s.remove(it, record.PolicyRetain)
 		if it.Action == action.Retain {
 			it.Explain(why...)
+			it.Marks.RetainedByPolicy = false
 		}
 		return
 	}
@@ -71,6 +72,7 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 		} else {
 			it.Act(action.Retain, plan.GrantChange, words.Retained.With("DeletionPolicy"))
 		}
+		it.Marks.RetainedByPolicy = true
 	case policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
 		it.Block(verdict.Unsupported, words.WantsSnapshot.With(it.Type))
 	case s.Provider.Schema().Setting.OfRegion():
@@ -78,6 +80,7 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 		it.Act(action.Delete, plan.GrantChange, words.LogRoleStays.With())
 	case s.Provider.Schema().Undeletable:
 		it.Act(action.Delete, plan.GrantChange, words.GoesWithParent.With())
+		it.Marks.GoesWithParent = true
 	case state.OnAnotherMachine(s.Record, s.Look.Machine):
 		it.Act(action.Retain, plan.GrantChange, words.OnOtherMachine.With())
 	case s.Look.Err != nil:
@@ -201,7 +204,7 @@ func (s *Subject) planDelete(it *plan.Item, obs *resource.Observation) {
 		err = words.DestroyProtected.With(protected.Property, s.ID)
 	}
 	if err != nil {
-		it.Block(verdict.Unsupported, words.CannotDo.With(err))
+		it.BlockUnsendable(err)
 		return
 	}
 	s.requireDeleteApprovals(it, true)
@@ -237,6 +240,7 @@ func (s *Subject) removeUnfinished(it *plan.Item, policy string) {
 	case ours && state.Keeps(policy):
 		it.Act(action.Retain, plan.GrantChange, f.Why...)
 		it.Also(words.Retained.With("DeletionPolicy"))
+		it.Marks.RetainedByPolicy = true
 		return
 	case ours && policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:
 		it.Block(verdict.Unsupported, words.WantsSnapshot.With(it.Type))

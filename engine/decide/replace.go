@@ -163,7 +163,7 @@ func (s *Subject) deleteOld(it *plan.Item, contested string) {
 		it.OldFate = words.DeletedForPart.With(it.Old, contested).String()
 	}
 	if err != nil {
-		it.Block(verdict.Unsupported, words.CannotDo.With(err))
+		it.BlockUnsendable(err)
 		return
 	}
 	s.requireDeleteApprovals(it, true)

@@ -405,6 +405,7 @@ func (s *Subject) mentionRetained(it *plan.Item) {
 	switch {
 	case s.fate().Kind == state.LetGo:
 		it.Explain(words.DuplicateOfLetGo.With(it.Retained), takeOver(s.ID, it.Retained))
+		it.Marks.DuplicatesLetGo = true
 	case schema.Revision: // It has no data. After any revert, SAM gives a new version the logical ID of a retained one.
 	default:
 		it.Explain(words.DuplicateOfRetained.With(it.Retained), takeOver(s.ID, it.Retained))

@@ -64,6 +64,7 @@ func (s *Subject) decideRollback(it *plan.Item) {
 		return
 	case u.UsedBy != "":
 		it.Block(verdict.StillUsed, words.StillUsed.With(u.UsedBy))
+		it.Marks.UsedAfterRollback = true
 		if u.Later == 0 && u.OldLook.Obs != nil && u.Old.Status == record.Retired {
 			it.Also(s.forgetAdvice(u.Old))
 		}

@@ -94,8 +94,10 @@ func (s *Subject) wasDeletedByUndone() bool {
 func (s *Subject) markCreatedAgain(it *plan.Item) {
 	if s.isServedRoute() {
 		it.Explain(slices.Concat(words.Messages{words.RollbackRestoresRoute.With()}, it.Why)...)
+		it.Marks.RestoresRoute = true
 		return
 	}
+	it.Marks.Recreates = true
 	switch it.Action {
 	case action.Create, action.Replace:
 		it.Explain(slices.Concat(words.Messages{words.RollbackCreatesAgain.With()}, it.Why)...)
@@ -124,6 +126,7 @@ func (s *Subject) requireNameIfEmpty(it *plan.Item) {
 	default:
 		return
 	}
+	it.Marks.ComesBackEmpty = true
 	if len(it.Lost) > 0 { // The replacement deletes the present data, which is the greater loss.
 		it.Also(warning)
 	} else {

@@ -142,6 +142,7 @@ func (s *Subject) noteLeftSetting(it *plan.Item) {
 	if creates || edits {
 		it.Calls = nil
 		it.Explain(words.LogRoleLeft.With(s.othersSetting))
+		it.Marks.LeavesSetting = true
 	}
 }
 

@@ -256,6 +256,7 @@ func (s *Subject) noteSharing(it *plan.Item) {
 	it.Leaves = s.leaves(it)
 	if it.Action == action.Update && s.takesInMember() {
 		it.Also(words.TakesIn.With())
+		it.Marks.TakesInExisting = true
 	}
 	if len(it.Calls) == 0 || !it.CanRun() {
 		return

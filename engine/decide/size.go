@@ -48,7 +48,7 @@ func (s *Subject) blockIfBodyTooLarge(it *plan.Item) {
 	tags := recovery.Marks(s.storeID(), s.Stack, s.ID, strings.Repeat("0", nonceLength))
 	body, err := p.Body(resource.Create{Params: s.Desired, Tags: tags})
 	if err != nil {
-		it.Block(verdict.Unsupported, words.CannotDo.With(err))
+		it.BlockUnsendable(err)
 		return
 	}
 	s.blockIfRequestTooLarge(it, utf8.RuneCount(body))

@@ -135,6 +135,7 @@ func (s *Subject) whyNewSnapshot(source string) words.Messages {
 // replacement deletes nothing and is an ordinary change.
 func (s *Subject) explainNewSnapshot(it *plan.Item, source string) {
 	it.Explain(s.whyNewSnapshot(source)...)
+	it.Marks.RenewsDeployment = s.Record.Contents != nil
 	policies := []string{s.Policies.Deletion, s.Policies.UpdateReplace, s.Record.DeletionPolicy, s.Record.UpdateReplacePolicy}
 	if slices.ContainsFunc(policies, state.Keeps) {
 		it.PolicyReplace = record.PolicyRetain

@@ -41,7 +41,7 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	}
 	err := s.planTagsOfTakeOver(it, obs)
 	if err != nil {
-		it.Block(verdict.Unsupported, words.CannotDo.With(err))
+		it.BlockUnsendable(err)
 		return
 	}
 	if s.blockIfNameStopsSwap(it) {
@@ -70,7 +70,7 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	work := s.Work(obs, res.Fields)
 	preview, err := s.previewCalls(work.LeaveOut(s.Change(obs, write)), res.Fields)
 	if err != nil {
-		it.Block(verdict.Unsupported, words.CannotDo.With(err))
+		it.BlockUnsendable(err)
 		return
 	}
 	if s.blockIfRequestTooLarge(it, preview.largest) {

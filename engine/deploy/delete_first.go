@@ -65,7 +65,7 @@ func (t *task) runEarlyDeletes(ctx context.Context) ending {
 	if !d.approved(t.planned) {
 		return notApproved(t.planned, t.lacking(t.planned.Needs))
 	}
-	if t.planned.DeletesRoutesFirst() {
+	if t.planned.Marks.DeletesRoutesFirst {
 		return t.deleteRoutes(ctx)
 	}
 	for _, ref := range t.inTheWay {

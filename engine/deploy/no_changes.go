@@ -142,7 +142,7 @@ func NoChanges(p *plan.Plan, caveats ...plan.Caveat) Outcome {
 	if p.Verb == plan.VerbRollback && p.HasTemplate() {
 		o.Summary = "Nothing to roll back: the stack is as " + p.Basis.AsOf + " left it."
 	}
-	if p.HasIrreversibleUpdate() {
+	if p.HasIrreversibleUpdate {
 		o.Summary = "Nothing can be rolled back."
 	}
 	table := p.Names()

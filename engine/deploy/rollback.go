@@ -151,7 +151,7 @@ func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
 		return false
 	}
 	return p.Any(func(user *plan.Item) bool {
-		changes := !user.Removal && user.Restores == 0 && !user.RestoresRoute() && user.Action != action.Noop
+		changes := !user.Removal && user.Restores == 0 && !user.Marks.RestoresRoute && user.Action != action.Noop
 		if !changes || !slices.Contains(user.DependsOn, it.ID) {
 			return false
 		}

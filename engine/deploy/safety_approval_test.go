@@ -71,7 +71,7 @@ func TestARunTakesOnlyTheActionThatItsPlanShowed(t *testing.T) {
 
 	goesWithParent := ifPlanned(action.Delete, func(it *plan.Item) {
 		it.PolicyDelete = record.PolicyRetain
-		it.Explain(words.GoesWithParent.With())
+		it.Marks.GoesWithParent = true
 	})
 	when("a version is left to its parent's delete", goesOn, goesWithParent, ifDecided(action.Retain))
 	when("that version would be deleted itself", event.Stale, goesWithParent, ifDecided(action.Delete, afterOutsideChange))

@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/words"
 )
 
 func keepingDrift(it *plan.Item) {
@@ -19,7 +18,7 @@ func keepingDrift(it *plan.Item) {
 
 // sizeKeptAt is an outside change of Size that stays.
 func sizeKeptAt(observed int) itemOption {
-	return havingField(diff.Field{Path: "Size", Verdict: diff.Match, Code: words.FieldKept, Observed: value.Of(observed)})
+	return havingField(diff.Field{Path: "Size", Verdict: diff.Match, Fate: "kept", Observed: value.Of(observed)})
 }
 
 var ifAVersionCopiesIt = ifSoFar(func(s *situation) { s.deployment.published["Orders"] = resource.Copies{} })
@@ -49,14 +48,14 @@ func TestARunLosesOrPublishesOnlyTheDriftThatItsPlanShowed(t *testing.T) {
 	readsAgain("no version does", false)
 	readsAgain("no value is kept", false, ifAVersionCopiesIt, ifPlanned(action.Noop))
 
-	differing := func(code words.Code) premise {
-		return ifPlanned(action.Update, havingField(diff.Field{Path: "Size", Verdict: diff.Differs, Code: code}))
+	differing := func(fate diff.Fate) premise {
+		return ifPlanned(action.Update, havingField(diff.Field{Path: "Size", Verdict: diff.Differs, Fate: fate}))
 	}
 	mayOverwrite := safetyRule(t, func(s *situation) bool { return len(s.runState().Overwrites) > 0 })
 	mayOverwrite("the plan has shown the write", true, ifPlanned(action.Update, sizeEdited))
 	mayOverwrite("the plan has shown no difference", false, ifPlanned(action.Update, sizeUnchanged))
-	mayOverwrite("the plan has said that the value may stay", false, differing(words.FieldMayBeKept))
-	mayOverwrite("only a replacement was to lose it", false, differing(words.FieldLostWithOld))
+	mayOverwrite("the plan has said that the value may stay", false, differing("may-be-kept"))
+	mayOverwrite("only a replacement was to lose it", false, differing("lost-with-old"))
 }
 
 // S66. A difference at an unconfirmed path may be our own failed write, so it is never kept as drift.

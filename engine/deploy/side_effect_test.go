@@ -179,7 +179,7 @@ func TestARollbackSaysThatTheDefaultOutboundRuleStaysAway(t *testing.T) {
 		w := newWorld(t)
 		w.deploysRules(firewall(), allOut)
 		back := w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution)
-		if rule := back.Item("Mail", 0); rule.CanRun() || !rule.KeepsOutboundRules() {
+		if rule := back.Item("Mail", 0); rule.CanRun() || !rule.Marks.KeepsOutboundRules {
 			t.Errorf("the plan would %s the only outbound rule: %s", rule.Action, rule.Detail)
 		}
 	})

@@ -6,7 +6,6 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lazy"
-	"reclaim/engine/words"
 )
 
 // This file detects drift, by comparing the live value (the read) with the echo: what AWS returned just after Reclaim's
@@ -186,7 +185,7 @@ func (w *walker) setFieldOutside(f *Field, p place, added []value.Value) {
 	if !f.Outside {
 		f.Accepted = true
 		f.Folded = true
-		f.setReason(plain(words.FieldAccepted.With()))
+		f.setReason(fateAccepted.reason())
 	}
 }
 

@@ -87,3 +87,13 @@ func (w *walker) wasAcceptedEarlier(witness place) bool {
 func (w *walker) isWitnessAccepted() bool {
 	return w.anyOfWitness(func(p place) bool { return w.isOnlyWitness(p) && w.wasAcceptedEarlier(p) })
 }
+
+// DeriveFate sets Fate from Code. Plans up to format 7 store a field's fate only as its message code.
+func (f *Field) DeriveFate() {
+	f.Fate = ""
+	for fate, code := range fateSentences {
+		if f.Code == code {
+			f.Fate = fate
+		}
+	}
+}

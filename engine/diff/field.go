@@ -63,6 +63,7 @@ type Field struct {
 	Recorded value.Value `json:"recorded"`
 	Reason   string      `json:"reason,omitempty"` // why it is unverified, blocked, invalid; what it waits for
 	Code     words.Code  `json:"code,omitempty"`   // the message code of Reason
+	Fate     Fate        `json:"fate,omitempty"`
 	By       Setter      `json:"by"`
 	// Normalized is Observed with the service's normalization undone: added defaults are removed, and unchanged parts
 	// have the form and order in which they were deployed. It is only for display. It is set only for a list, an object

@@ -45,7 +45,7 @@ func (f *Field) LoseWithOld() {
 		f.Verdict = Differs
 	}
 	f.ManagedBy = ""
-	f.setReason(plain(words.FieldLostWithOld.With()))
+	f.setReason(fateLostWithOld.reason())
 }
 
 // keeps reports whether the comparison keeps drift. Without a finished write, an edit cannot be told from drift.
@@ -109,11 +109,11 @@ func (w *walker) keepOrOverwriteDrift(p place) {
 		w.keep(f)
 		f.Kept = p.keptValue()
 	case sends == unsure:
-		f.setReason(plain(words.FieldMayBeKept.With()))
+		f.setReason(fateMayBeKept.reason())
 	case w.keeps() && w.isUnconfirmed(p):
 		f.setReason(plain(words.FieldUnconfirmed.With()))
 	case !isOnlyDrift && w.in.Stored:
-		f.setReason(plain(words.FieldOverwrites.With()))
+		f.setReason(fateEditedOver.reason())
 	}
 }
 
@@ -139,7 +139,7 @@ func (w *walker) keep(f *Field) {
 	f.Folded = false
 	f.Overwrites = false
 	f.IfUnchanged = Harmless
-	f.setReason(plain(words.FieldKept.With(w.in.Keep.By)))
+	f.setReason(fateKept.reason(w.in.Keep.By))
 }
 
 // keepWitness keeps an outside change that only the witness shows, such as new code. The witness's own field stands

@@ -53,13 +53,14 @@ var caveatSentences = map[Caveat]words.Code{
 	acceptedEarlier:   words.FieldAcceptedEarlier,
 }
 
-// reason explains a field's verdict. It holds a message for users, and an optional caveat that code can branch on.
+// reason explains a field's verdict. It holds a message for users, and an optional caveat or fate that code can branch on.
 type reason struct {
 	sentence words.Message
 	caveat   Caveat
+	fate     Fate
 }
 
-func (c Caveat) reason() reason { return reason{caveatSentences[c].With(), c} }
+func (c Caveat) reason() reason { return reason{sentence: caveatSentences[c].With(), caveat: c} }
 
 // plain returns a reason that has a message and no caveat.
 func plain(sentence words.Message) reason { return reason{sentence: sentence} }
@@ -69,4 +70,5 @@ func (f *Field) setReason(why reason) {
 	f.Code = why.sentence.Code
 	f.Reason = why.sentence.String()
 	f.Caveat = why.caveat
+	f.Fate = why.fate
 }

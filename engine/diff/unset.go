@@ -89,11 +89,11 @@ func (w *walker) removed(p place) {
 		p.echo = p.read // The object has the default already, which must not count as a change since the echo.
 		w.filled(p)
 	case p.stays():
-		w.emit(p, Unverified, plain(words.FieldStays.With()))
+		w.emit(p, Unverified, fateStays.reason())
 	case p.immutable && newObjectLacksIt(): // S28
 		w.emit(p, Differs, plain(words.FieldRemoved.With()))
 	case p.immutable:
-		w.emit(p, Unverified, plain(words.FieldStays.With()))
+		w.emit(p, Unverified, fateStays.reason())
 	default:
 		w.emit(p, Removed, plain(words.FieldRemoved.With()))
 		if mustGo || mustLeaveCollection {

@@ -63,9 +63,14 @@ func (f *forecaster) findFailures(ctx context.Context, rows []*row) {
 
 func (r *row) fail(why words.Message) { r.Outlook.Fails = append(r.Outlook.Fails, why) }
 
-// LacksValue reports whether a forecast fails for want of something outside the stack, such as an export.
-func LacksValue(p *plan.Plan) bool {
-	return slices.ContainsFunc(slices.Concat(p.Forecast.Obstacles, p.Items), func(it plan.Item) bool { return it.Outlook.LacksValue() })
+// lacksValue reports whether the new template uses something outside the stack that does not exist, such as an export.
+func (f *forecaster) lacksValue() bool {
+	for _, problem := range f.next.Refused {
+		if problem.Kind == template.MissingOutsideValue {
+			return true
+		}
+	}
+	return slices.ContainsFunc(f.next.Notices, template.Notice.IsMissingBootstrap)
 }
 
 func (f *forecaster) acceptsDeploy() bool {

@@ -144,7 +144,7 @@ func (f *forecaster) beginPlan() {
 		Verb:     plan.VerbForecast,
 		MadeAt:   f.env.Now().UTC(),
 		Items:    []plan.Item{},
-		Forecast: &plan.Forecast{},
+		Forecast: &plan.Forecast{LacksValue: f.lacksValue()},
 	}
 	if f.Exists() {
 		f.plan.Forecast.Status = f.top.Status

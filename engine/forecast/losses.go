@@ -163,6 +163,7 @@ func (r *row) leaveBehind(blocker string) {
 		r.startEmpty()
 	}
 	r.Also(words.ForecastLeftBehind.With(blocker, r.Physical, keep.With()))
+	r.Marks.LeftBehind = true
 }
 
 // blockerOf says why the delete of a row's resource would fail, or returns "". It ignores a blocker that a dependent

@@ -127,7 +127,7 @@ func (f *forecaster) noteFreed(rows []*row) {
 			continue
 		}
 		isRenamed := r.Action == action.Replace && !r.keepsName() && !state.Keeps(r.PolicyReplace)
-		if isDeleted := r.Action == action.Delete || isRenamed; isDeleted && !r.WouldBeLeftBehind() {
+		if isDeleted := r.Action == action.Delete || isRenamed; isDeleted && !r.Marks.LeftBehind {
 			f.after.freed[f.object(r, r.schema.Physical(live.Object.Key))] = true
 		}
 	}

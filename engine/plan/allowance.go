@@ -80,7 +80,7 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 			finishesAllowed := endsReplacement && mayReplace(it)
 			return revision || mayDelete(it) || finishesAllowed
 		case GrantReplace:
-			renewsDeletable := it.RenewsDeployment() && mayDelete(it)
+			renewsDeletable := it.Marks.RenewsDeployment && mayDelete(it)
 			return revision || mayReplace(it) || renewsDeletable
 		}
 		return mayDeleteFirst(it)

@@ -117,8 +117,8 @@ func DecodeBundle(text []byte) (Bundle, error) {
 	if err := json.Unmarshal(template.AsUTF8(text), &file); err != nil || len(file.Stacks) == 0 {
 		return nil, words.NotAPlan.With()
 	}
-	if file.Schema > newestFormat {
-		return nil, words.PlanVersion.With(file.Schema, newestFormat)
+	if file.Schema > FormatVersion {
+		return nil, words.PlanVersion.With(file.Schema, FormatVersion)
 	}
 	var b Bundle
 	for _, e := range file.Stacks {

@@ -47,3 +47,87 @@ func becameSecret(planned, now *Item) bool {
 		return f.Desired.Sensitive() && slices.ContainsFunc(planned.Fields, wasPlain)
 	})
 }
+
+// firstFormatWithMarks is the first format with typed decisions. Earlier plans have only the sentences that explain them.
+const firstFormatWithMarks = 8
+
+// deriveDecisions sets the typed decisions of an earlier format's plan from its message codes. It overwrites all of them,
+// because the plan's fingerprint covers none.
+func (p *Plan) deriveDecisions() {
+	if p.Schema >= firstFormatWithMarks {
+		return
+	}
+	p.HasIrreversibleUpdate = p.HasNote(words.RollbackUpdateStays)
+	p.IsThrowaway = p.HasNote(words.IsThrowaway)
+	p.IsOfTrial = slices.ContainsFunc([]words.Code{words.ImportUnfinished, words.TrialUnfinishedHeld, words.ImportLettingGo}, p.HasNote)
+	p.EndsTrial = p.HasNote(words.TrialEnds)
+	for i := range p.Items {
+		it := &p.Items[i]
+		it.Marks = it.marksFromCodes()
+		for j := range it.Fields {
+			it.Fields[j].DeriveFate()
+		}
+	}
+}
+
+// withoutDerivedDecisions returns a plan as its format stores it, so that a plan which was decoded keeps its fingerprint.
+func (p *Plan) withoutDerivedDecisions() *Plan {
+	if p.Schema >= firstFormatWithMarks {
+		return p
+	}
+	stored := *p
+	stored.HasIrreversibleUpdate = false
+	stored.IsThrowaway = false
+	stored.IsOfTrial = false
+	stored.EndsTrial = false
+	stored.Items = slices.Clone(p.Items)
+	for i := range stored.Items {
+		it := &stored.Items[i]
+		it.Marks = Marks{}
+		it.Fields = slices.Clone(it.Fields)
+		for j := range it.Fields {
+			it.Fields[j].Fate = ""
+		}
+	}
+	return &stored
+}
+
+// marksFromCodes returns the marks that the item's explanation and losses imply.
+func (i *Item) marksFromCodes() Marks {
+	says := func(codes ...words.Code) bool {
+		return slices.ContainsFunc(codes, i.Why.Has) || slices.ContainsFunc(codes, i.Lost.Has)
+	}
+	marks := Marks{
+		RenewsDeployment:   says(words.DeletesOnlyDeployment),
+		DeletesRoutesFirst: says(words.AfterRouteDeletes),
+		HoldsRoutes:        says(words.HoldsRoutes),
+		RetainedByPolicy:   says(words.Retained),
+		GoesWithParent:     says(words.GoesWithParent),
+		LacksRetainedData:  says(words.EmptyBeside, words.DataStaysInRetained),
+		DuplicatesLetGo:    says(words.DuplicateOfLetGo),
+		TakesInExisting:    says(words.TakesIn),
+		LeavesSetting:      says(words.LogRoleLeft),
+		StaysDeleted:       says(words.RevisionStaysDeleted),
+		KeepsOneWayValue:   says(words.OneWayKept, words.OneWayCompanionKept),
+		FollowsFailure: says(words.UpdateFailed, words.HalfMade, words.HalfMadeKept, words.HalfMadePresumed,
+			words.ForcesDeployment, words.MayForceDeployment, words.MayResend),
+		CannotRetry:          says(words.WillBeBlocked),
+		CannotBeSent:         says(words.CannotDo),
+		StackIsInOtherStore:  says(words.RebuildAdvised),
+		Disowned:             says(words.Disowned),
+		BlockedByTrial:       says(words.StillInCloudFormation, words.OtherMembersOnTrial),
+		HeldByCloudFormation: says(words.StillInCloudFormation),
+		LeftBehind:           says(words.ForecastLeftBehind),
+		Recreates:            says(words.RollbackCreatesAgain, words.RollbackMayCreateAgain),
+		RestoresRoute:        says(words.RollbackRestoresRoute),
+		ComesBackEmpty:       says(words.RollbackComesBackEmpty, words.RollbackNewKey),
+		MayKeepLogs:          says(words.RollbackMayKeepLogs),
+		KeepsOutboundRules:   says(words.RollbackKeepsOutbound),
+		UsedAfterRollback:    says(words.StillUsed),
+		KeptByRollback:       says(words.RollbackKeepsRetained),
+	}
+	if waits := i.Why.Only(words.WaitsForBlocked); len(waits) > 0 && len(waits[0].Args) > 0 {
+		marks.WaitsFor = waits[0].Args[0]
+	}
+	return marks
+}

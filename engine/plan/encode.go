@@ -14,7 +14,6 @@ import (
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -51,38 +50,10 @@ func Encode(p *Plan) ([]byte, error) {
 	return bytes.Join(parts, []byte(",")), nil
 }
 
-// RequiredFormat returns the format version for a finished plan. It is the lowest that makes every Reclaim version
-// which would misread the plan refuse it, so that older versions can still use other plans for history and rollbacks.
-func (p *Plan) RequiredFormat() int {
-	switch {
-	case p.Any((*Item).RenewsDeployment): // Version 0.5 would skip that replacement, and exit 0.
-		return 7
-	case p.Any((*Item).needsFormat6):
-		return 6
-	case p.needsFormat5():
-		return 5
-	}
-	return FormatVersion
-}
-
-// needsFormat6 reports whether version 0.3 would misread the item. That version would delete a part whose data stays,
-// cannot let go of a resource, and would overwrite the Region's log role.
-func (i *Item) needsFormat6() bool {
-	return i.IsPart() || i.LetsGo() || i.LeavesSetting()
-}
-
-// needsFormat5 reports whether the plan keeps drift or awaits an accepted delete. Release 11847877 could overwrite the
-// drift, or report a resource as deployed while AWS deletes it.
-func (p *Plan) needsFormat5() bool {
-	asksToKeep := p.Drift.Setting == command.DriftKeep || len(p.Drift.KeepDrift) > 0
-	wouldBeMisread := func(it *Item) bool { return len(it.KeptDrift()) > 0 || it.awaitsAcceptedDelete() }
-	return asksToKeep || p.Any(wouldBeMisread)
-}
-
 // noItems is how nil items are encoded.
 const noItems = `"items":null`
 
-// Decode parses the output of Encode. It refuses a format version outside the range from oldestFormat to newestFormat,
+// Decode parses the output of Encode. It refuses a format version outside the range from oldestFormat to FormatVersion,
 // and content that does not match the fingerprint.
 func Decode(b []byte) (*Plan, error) {
 	b = template.AsUTF8(b)
@@ -93,8 +64,8 @@ func Decode(b []byte) (*Plan, error) {
 	if err := json.Unmarshal(b, &head); err != nil || head.Fingerprint == "" {
 		return nil, words.NotAPlan.With()
 	}
-	if head.Schema < oldestFormat || head.Schema > newestFormat {
-		return nil, words.PlanVersion.With(head.Schema, newestFormat)
+	if head.Schema < oldestFormat || head.Schema > FormatVersion {
+		return nil, words.PlanVersion.With(head.Schema, FormatVersion)
 	}
 	var p Plan
 	if err := json.Unmarshal(b, &p); err != nil {
@@ -108,6 +79,7 @@ func Decode(b []byte) (*Plan, error) {
 		return nil, words.PlanDamaged.With(fmt.Sprintf("%.12s", p.Fingerprint))
 	}
 	p.addMissingNoteCodes()
+	p.deriveDecisions()
 	for i := range p.Items {
 		p.Items[i].MarkRestoredAccess()
 	}
@@ -120,13 +92,14 @@ const chunkSize = 256
 // Fingerprint returns a SHA-256 hash of the plan, excluding the Fingerprint field, timestamps and advisory fields.
 // Items are hashed in parallel, in chunks.
 func Fingerprint(p *Plan) (string, error) {
+	p = p.withoutDerivedDecisions()
 	c := *p
 	c.Fingerprint = ""
 	c.MadeAt = time.Time{}
 	c.Items = nil
-	c.NoRefresh = false // Notes, which is hashed, says this too. Versions without the field can still run the plan.
-	// These fields do not affect what the plan does. If they were hashed, earlier Reclaim versions would report the plan
-	// as damaged.
+	// Stored plans have the following fields, and were hashed without them. Hashing one would make those plans seem
+	// damaged. NoRefresh is covered by its note.
+	c.NoRefresh = false
 	c.AsksCloudFormation = false
 	c.NoteCodes = nil
 	c.Drift = DriftChoices{}
@@ -171,7 +144,7 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 		it = items[i]
 		it.ReadAt = time.Time{}
 		it.Finding = nil // Item.InputHash covers it.
-		// These fields are newer than Reclaim's first version, which would report the plan as damaged if they were hashed.
+		// Stored plans have the following fields, and were hashed without them.
 		it.MayNeed = nil
 		it.OldType = ""
 		it.Unread = false

@@ -24,6 +24,8 @@ type Forecast struct {
 	OnlyOutputs    bool     `json:"onlyOutputs,omitempty"`
 	RemovedOutputs []string `json:"removedOutputs,omitempty"`
 	Tags           []string `json:"tags,omitempty"` // keys of added, changed or removed stack tags
+	// LacksValue is set if the template uses something outside the stack that does not exist, such as an export.
+	LacksValue bool `json:"-"`
 }
 
 // Outlook holds a forecast's predictions for one item: risks, failures and drift.

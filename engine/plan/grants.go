@@ -126,7 +126,7 @@ func (g Grants) FinishReplacements(p *Plan) {
 // RenewDeployments grants the replacement of an outdated API deployment if its delete is approved (S23).
 func (g Grants) RenewDeployments(p *Plan) {
 	for _, it := range g.Lacking(p, GrantReplace) {
-		if it.RenewsDeployment() && g.Has(it.ID, GrantDelete) {
+		if it.Marks.RenewsDeployment && g.Has(it.ID, GrantDelete) {
 			g.Give(it.ID, GrantReplace)
 		}
 	}

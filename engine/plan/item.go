@@ -44,6 +44,7 @@ type Item struct {
 	Reason   verdict.Kind   `json:"reason,omitempty"` // when blocked, or if IsUnreadByDenial
 	Detail   string         `json:"detail"`           // why, in one line, and what to do next
 	Why      words.Messages `json:"why,omitempty"`    // Detail as codes; plans of older versions have none
+	Marks    Marks          `json:"marks,omitzero"`
 	Physical string         `json:"physical,omitempty"`
 	// Construct is the resource's CDK construct path, from the template or else from the record. Plan.Names derives
 	// display names from it.
@@ -245,14 +246,15 @@ func (i *Item) Explain(why ...words.Message) {
 // Also adds to the item's explanation.
 func (i *Item) Also(why ...words.Message) { i.Explain(slices.Concat(i.Why, why)...) }
 
-// Act sets the action, the approval that it needs, and the explanation.
+// Act sets the action, the approval that it needs, and the explanation. It clears the marks.
 func (i *Item) Act(a action.Kind, needs Grant, why ...words.Message) {
 	i.Action = a
 	i.Needs = []Grant{needs}
+	i.Marks = Marks{}
 	i.Explain(why...)
 }
 
-// Block marks the item as blocked, and clears its required approvals and planned calls.
+// Block marks the item as blocked, and clears its marks, required approvals and planned calls.
 func (i *Item) Block(r verdict.Kind, why ...words.Message) {
 	if i.Action == action.Create {
 		i.Fields = nil // There is no object to compare them with.
@@ -266,8 +268,24 @@ func (i *Item) Block(r verdict.Kind, why ...words.Message) {
 	i.Unguarded = nil
 	i.Then = nil
 	i.StartsWork = false
+	i.Marks = Marks{}
 	i.Explain(why...)
 }
+
+// BlockUnsendable blocks an item for whose change the provider has no calls. err says why.
+func (i *Item) BlockUnsendable(err error) {
+	i.Block(verdict.Unsupported, words.CannotDo.With(err))
+	i.Marks.CannotBeSent = true
+}
+
+// BlockWith blocks an item only because the resource with this logical ID is blocked.
+func (i *Item) BlockWith(id string) {
+	i.Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(id))
+	i.Marks.WaitsFor = id
+}
+
+// NeedsRoom reports whether the item takes the place of other objects, which are deleted first.
+func (i *Item) NeedsRoom() bool { return len(i.DeletesFirst) > 0 && !i.Marks.DeletesRoutesFirst }
 
 // Need adds an approval that the item needs.
 func (i *Item) Need(g Grant) {

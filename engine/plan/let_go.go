@@ -63,7 +63,7 @@ func (p *Plan) LetGo(ids []string) (*Plan, error) {
 	if !isChanged {
 		return p, nil
 	}
-	rewritten.Schema = max(p.Schema, rewritten.RequiredFormat())
+	rewritten.Schema = FormatVersion
 	rewritten.Fingerprint = ""
 	return &rewritten, nil
 }
@@ -91,7 +91,8 @@ func (p *Plan) retain(it, keeper *Item) words.Message {
 	}
 	followers := lists.Where(p.Items, func(other *Item) bool { return other.ID != it.ID && it.keeps(other) })
 	it.becomeRetain(keeper)
-	for _, deployment := range lists.Where(p.Items, (*Item).DeletesRoutesFirst) { // A route that stays is deployed too.
+	omitsRoutes := func(other *Item) bool { return other.Marks.DeletesRoutesFirst }
+	for _, deployment := range lists.Where(p.Items, omitsRoutes) { // A route that stays is deployed too.
 		deployment.DeletesFirst = lists.Without(deployment.DeletesFirst, it.Ref())
 	}
 	for _, follower := range followers {
@@ -108,7 +109,7 @@ func (i *Item) keeps(other *Item) bool {
 	switch {
 	case !other.Removal:
 		return false
-	case other.IsPart() && other.Serves == i.ID, i.isUndeletable() && other.waitsForBlocked(i.ID):
+	case other.IsPart() && other.Serves == i.ID, i.isUndeletable() && other.Marks.WaitsFor == i.ID:
 		return true
 	}
 	isUsed := slices.Contains(other.DependsOn, i.ID) // A removal lists its dependents.

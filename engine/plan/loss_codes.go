@@ -9,20 +9,16 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file interprets Item.Lost, which saved plans store as message codes.
+// This file interprets Item.Lost, the list of losses that a user approves with --allow-data-loss. The code of an entry is
+// the kind of loss, and an approval covers only the entries that the plan showed (S25).
 
-// StartsEmptyBesideRetained reports whether the item creates an empty object while a retained one has the data.
-func (i *Item) StartsEmptyBesideRetained() bool { return i.Lost.Has(words.EmptyBeside) }
+// UnrestoredData returns the warning that a recreated resource lacks its earlier data. It is empty for other items.
+func (i *Item) UnrestoredData() words.Messages {
+	return lists.Filter(slices.Concat(i.Lost, i.Why), isUnrestoredData)
+}
 
-// RetainedData returns the physical ID of the retained object with the data that the item's new object lacks, or "".
-// Unlike StartsEmptyBesideRetained, it includes creates that are no loss, because nothing refers to the resource or the
-// stack was destroyed.
-func (i *Item) RetainedData() string {
-	lacksData := i.StartsEmptyBesideRetained() || i.Why.Has(words.DataStaysInRetained)
-	if i.Action != action.Create || !lacksData {
-		return ""
-	}
-	return i.Old
+func isUnrestoredData(m words.Message) bool {
+	return m.Code == words.RollbackComesBackEmpty || m.Code == words.RollbackNewKey
 }
 
 // IsNeededByRetained reports whether the item destroys data that a retained resource uses, such as a table's key.
@@ -64,7 +60,7 @@ func (i *Item) LossesElsewhere() []LossElsewhere {
 // shows reports whether the losses that the item lists include lost, either exactly or as part of a larger loss.
 func (i *Item) shows(lost words.Message) bool {
 	if isUnrestoredData(lost) {
-		return len(i.UnrestoredData()) > 0
+		return i.Marks.ComesBackEmpty
 	}
 	return lost.Code == words.LosesAddress || slices.ContainsFunc(i.Lost, func(shown words.Message) bool {
 		switch {

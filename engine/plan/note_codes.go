@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file keeps a plan's notes and their codes together, and interprets the codes for the rest of the engine.
+// This file keeps a plan's notes and their codes together.
 
 // Note adds warnings that belong to no item.
 func (p *Plan) Note(messages ...words.Message) {
@@ -19,12 +19,6 @@ func (p *Plan) Note(messages ...words.Message) {
 // HasNote reports whether one of the plan's notes has the code.
 func (p *Plan) HasNote(code words.Code) bool { return slices.Contains(p.NoteCodes, code) }
 
-// EndsTrial reports whether the plan only drops the records of a stack that CloudFormation still has.
-func (p *Plan) EndsTrial() bool { return p.HasNote(words.TrialEnds) }
-
-// IsThrowaway reports whether the plan is of a throwaway stack.
-func (p *Plan) IsThrowaway() bool { return p.HasNote(words.IsThrowaway) }
-
 // NotesOf returns the texts of the notes that have one of the codes, for repeating them in a result.
 func (p *Plan) NotesOf(codes ...words.Code) []string {
 	var notes []string
@@ -35,11 +29,3 @@ func (p *Plan) NotesOf(codes ...words.Code) []string {
 	}
 	return notes
 }
-
-// IsOfTrial reports whether the plan was made during a trial import.
-func (p *Plan) IsOfTrial() bool {
-	return p.HasNote(words.ImportUnfinished) || p.HasNote(words.TrialUnfinishedHeld) || p.HasNote(words.ImportLettingGo)
-}
-
-// HasIrreversibleUpdate reports whether a rollback leaves an update in place because the update cannot be undone.
-func (p *Plan) HasIrreversibleUpdate() bool { return p.HasNote(words.RollbackUpdateStays) }

@@ -10,22 +10,22 @@ func TestASavedPlanIsKnownByItsNotesCodesWhateverTheirText(t *testing.T) {
 	p := &Plan{Schema: FormatVersion}
 	p.Note(words.TrialEnds.With("reclaim import"))
 	p.Notes[0] = "the wording of a later release"
-	if !saveAndOpen(t, p).EndsTrial() {
+	if !saveAndOpen(t, p).HasNote(words.TrialEnds) {
 		t.Error("the note's code was lost")
 	}
 }
 
 func TestAPlanWithoutNoteCodesGetsThemAndKeepsItsFingerprint(t *testing.T) {
-	p := &Plan{Schema: FormatVersion}
+	p := &Plan{Schema: 4}
 	p.Note(words.TrialEnds.With("reclaim import"))
 	withCodes := saveAndOpen(t, p)
 	p.NoteCodes = nil
 	older := saveAndOpen(t, p)
-	if !older.EndsTrial() {
+	if !older.EndsTrial {
 		t.Errorf("the codes are %q", older.NoteCodes)
 	}
 	if older.Fingerprint != withCodes.Fingerprint {
-		t.Error("the codes change the fingerprint, so an earlier release would reject the plan")
+		t.Error("the codes change the fingerprint, so a stored plan would seem damaged")
 	}
 }
 

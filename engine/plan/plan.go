@@ -27,7 +27,7 @@ const (
 
 // Plan describes what a run will do to one stack. A finished plan is immutable, and is identified by its Fingerprint.
 type Plan struct {
-	Schema        int            `json:"schema"` // the format version; see RequiredFormat
+	Schema        int            `json:"schema"` // the format version; see FormatVersion
 	Fingerprint   string         `json:"fingerprint"`
 	Stack         record.StackID `json:"stack"`
 	StoreID       string         `json:"storeId"`
@@ -38,6 +38,14 @@ type Plan struct {
 	// LeavesUpdates is set if this rollback only removes resources, and a full rollback to the earlier deploy would undo
 	// more.
 	LeavesUpdates bool `json:"leavesUpdates,omitempty"`
+	// HasIrreversibleUpdate is set if a rollback leaves an update in place, because the update cannot be undone.
+	HasIrreversibleUpdate bool `json:"hasIrreversibleUpdate,omitempty"`
+	// IsThrowaway is set if the plan is of a throwaway stack.
+	IsThrowaway bool `json:"isThrowaway,omitempty"`
+	// IsOfTrial is set if the plan was made during a trial import, and does not end it.
+	IsOfTrial bool `json:"isOfTrial,omitempty"`
+	// EndsTrial is set if the plan only drops the records of a stack that CloudFormation still has.
+	EndsTrial bool `json:"endsTrial,omitempty"`
 	// Removes limits a removal to these generations. Empty means the whole stack.
 	Removes  []record.Ref `json:"only,omitempty"`
 	MadeAt   time.Time    `json:"madeAt"`
@@ -80,12 +88,8 @@ type Plan struct {
 	TrialParameters []string `json:"-"`
 }
 
-// FormatVersion is the Plan.Schema that this program usually writes. Each new format only adds content that an older
-// Reclaim version must not ignore, such as the order of deletes.
-const FormatVersion = 4
-
-// newestFormat is the highest version that this program reads and writes; see RequiredFormat.
-const newestFormat = 7
+// FormatVersion is the Plan.Schema that this program writes, and the highest that it reads.
+const FormatVersion = 8
 
 // oldestFormat is the first version that was released.
 const oldestFormat = 2

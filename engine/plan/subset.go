@@ -150,7 +150,7 @@ func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unkno
 			// --only separates routes from a permission that is blocked or needs its own approval (S61).
 			after := lists.Filter(it.After, func(earlier string) bool {
 				awaited := find(earlier, 0)
-				return awaited == nil || !awaited.HoldsRoutes()
+				return awaited == nil || !awaited.Marks.HoldsRoutes
 			})
 			for _, dep := range slices.Concat(it.DependsOn, after, restoredAfter[id], staysWith[id]) {
 				add(dep)

@@ -94,6 +94,7 @@ func (m *maker) deleteRoutesFirst(deployment *plan.Item, items []plan.Item) {
 	}
 	if len(routes) > 0 {
 		deployment.Also(words.AfterRouteDeletes.With(words.Some(lists.Unique(routes), maxNamed)))
+		deployment.Marks.DeletesRoutesFirst = true
 	}
 }
 

@@ -240,7 +240,7 @@ func (im *Import) noteQuestionMarks(unchecked []string) {
 // includes an update that cannot be sent, as for a table that has gained an index, because the user's own template may
 // match the object.
 func differsInPlace(it *plan.Item) bool {
-	cannotBeSent := it.CannotBeSent() && !slices.ContainsFunc(it.Fields, diff.Field.Replaces)
+	cannotBeSent := it.Marks.CannotBeSent && !slices.ContainsFunc(it.Fields, diff.Field.Replaces)
 	return it.Action == action.Update || cannotBeSent
 }
 

@@ -199,7 +199,7 @@ func (m *maker) inheritBlock(it *plan.Item) {
 	}
 	for _, id := range it.DependsOn {
 		if m.items[id].Action == action.Blocked {
-			it.Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(id))
+			it.BlockWith(id)
 			return
 		}
 	}
@@ -227,7 +227,7 @@ func blockDependents(items []plan.Item) {
 			it.Block(verdict.DependencyBlocked, words.OldOneWaits.With())
 		}
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
-			it.Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(it.DependsOn[j]))
+			it.BlockWith(it.DependsOn[j])
 		}
 		staysWithData := it.IsPart() && stays[it.Serves]
 		if it.Action == action.Blocked && !staysWithData {

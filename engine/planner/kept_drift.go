@@ -148,7 +148,7 @@ func (m *maker) noteDrift(p *plan.Plan) {
 	if len(m.opts.Others) == 0 { // Every stack of an app gets every pattern.
 		p.Note(m.driftFlags.idle...)
 	}
-	for _, it := range lists.Where(p.Items, (*plan.Item).StaysDeleted) {
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.Marks.StaysDeleted }) {
 		p.Note(it.Why...)
 	}
 	if m.back != nil || m.opts.importing {

@@ -42,7 +42,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		return fmt.Errorf("read the last deploy of %s: %w", m.stack, err)
 	}
 	if halfImported {
-		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.TrialObstacles, m.state.LettingGo))
+		m.noteTrial(p)
 	}
 	p.Basis.AppStacks = m.opts.AppStacks
 	if m.opts.Stored != nil && last != nil { // A stored template has no app, so keep the last list of stacks.

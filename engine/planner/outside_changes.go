@@ -145,6 +145,7 @@ func markDeclared(f *diff.Field, by ...string) {
 	}
 	f.Outside = false
 	f.Accepted = false
+	f.Fate = ""
 	f.Folded = true
 	f.Code = why.Code
 	f.Reason = why.String()

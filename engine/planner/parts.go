@@ -45,7 +45,7 @@ func (m *maker) keepWith(it *plan.Item, r *record.Record, holderItem *plan.Item,
 	isBlocked := holderItem.Reason == verdict.Unsupported && state.RefersTo(r, holder)
 	deletesObject := it.DeletesObject()
 	if isBlocked {
-		it.Block(verdict.DependencyBlocked, words.WaitsForBlocked.With(holder.ID))
+		it.BlockWith(holder.ID)
 	}
 	p, isKnown := m.env.Cloud.Provider(r.Type)
 	if !isKnown || !deletesObject || it.Serves != "" || !m.mayLoseData(holderItem) {

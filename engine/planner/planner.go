@@ -460,6 +460,7 @@ func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
 	p := &plan.Plan{Schema: plan.FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
 	if m.throwaway() {
 		p.Note(words.IsThrowaway.With(m.stack.Name))
+		p.IsThrowaway = true
 	}
 	for _, b := range m.state.Bad {
 		p.Note(words.BadRecord.With(b.Key, b.Reason))
@@ -492,7 +493,6 @@ func (m *maker) throwaway() bool { return m.opts.Throwaway || m.state.Throwaway(
 func (m *maker) finish(ctx context.Context, p *plan.Plan) (*plan.Plan, error) {
 	m.showVersionsOfDeleted(p)
 	p.Disclosure = m.disclosure(ctx, p)
-	p.Schema = p.RequiredFormat()
 	var err error
 	p.Fingerprint, err = plan.Fingerprint(p)
 	return p, err

@@ -32,6 +32,7 @@ func (m *maker) showVersionsOfDeleted(p *plan.Plan) {
 		case retainsIt && losesParent(m.state.Generation(it.Ref())):
 			it.Action = action.Delete
 			it.Explain(words.GoesWithParent.With())
+			it.Marks = plan.Marks{GoesWithParent: true}
 		case retainsOld && losesParent(m.state.Peek(it.ID)):
 			it.OldFate = words.OldGoesWithParent.With(it.Old).String()
 		}

@@ -327,10 +327,12 @@ func keepUsed(items []plan.Item, isNew func(id string) bool, keeps func(retained
 		})
 		if len(users) > 0 {
 			it.Block(verdict.StillUsed, words.StillUsed.With(users[0]))
+			it.Marks.UsedAfterRollback = true
 		}
 		for _, id := range users {
 			if isNew(id) && retained[id].CanRun() {
 				retained[id].Block(verdict.StillUsed, words.RollbackKeepsRetained.With(it.ID))
+				retained[id].Marks.KeptByRollback = true
 			}
 		}
 	}

@@ -48,6 +48,7 @@ func (m *maker) keepOutboundRules(ctx context.Context, items []plan.Item, undone
 		}
 		for _, it := range removing {
 			it.Block(verdict.NotRolledBack, words.RollbackKeepsOutbound.With(list.group))
+			it.Marks.KeepsOutboundRules = true
 		}
 	}
 	return nil

@@ -324,7 +324,7 @@ func (m *maker) guardRepairs(it *plan.Item, s *decide.Subject) {
 		it.Also(words.RollbackToDriftedImport.With())
 	}
 	m.guardQuestionMarks(it)
-	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.TakesInExisting() }
+	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.Marks.TakesInExisting }
 	if len(it.Leaves) > 0 && m.back.plans.haveItem(it.ID, tookIn) {
 		it.Need(plan.GrantOverwrite)
 		it.Also(words.RollbackRevokesTakenIn.With())
@@ -418,6 +418,7 @@ func (m *maker) noteKeptUpdates(p *plan.Plan, steps []record.Step) {
 	}
 	if len(updated) > 0 {
 		p.Note(words.RollbackUpdateStays.With(strings.Join(updated, ", ")))
+		p.HasIrreversibleUpdate = true
 	}
 }
 
@@ -439,6 +440,7 @@ func (m *maker) markKeepableLogs(p *plan.Plan) {
 		keepsObject := it.Restores == 0 && it.MovedFrom.ID == "" && !it.MayBeReplaced()
 		if losesLogs && keepsObject && it.Group == "" {
 			it.Also(words.RollbackMayKeepLogs.With())
+			it.Marks.MayKeepLogs = true
 		}
 	}
 }

@@ -44,7 +44,7 @@ func (m *maker) fitRecreated(items []plan.Item) {
 		it := &items[i]
 		it.MarkRestoredAccess()
 		addsObject := it.Action == action.Create || it.Action == action.Wait
-		if addsObject && it.NeedsRecreate() {
+		if addsObject && it.Marks.Recreates {
 			it.Succeeds = lists.Map(deletesOfRivals(it, deletes), (*plan.Item).Ref)
 		}
 	}
@@ -63,7 +63,7 @@ func noteRecreated(p *plan.Plan, steps []record.Step) {
 		}
 	}
 	for _, it := range lists.Where(p.Items, (*plan.Item).MayCreateAgain) {
-		if snapshot := oldest[it.ID]; snapshot != "" && len(it.UnrestoredData()) > 0 {
+		if snapshot := oldest[it.ID]; snapshot != "" && it.Marks.ComesBackEmpty {
 			it.Also(words.RollbackFinalSnapshot.With(snapshot))
 		}
 	}

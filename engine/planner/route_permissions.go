@@ -41,6 +41,7 @@ func (m *maker) awaitPermissions(items []plan.Item) {
 		}
 		if len(held) > 0 && !permission.NeedsOnlyYes() {
 			permission.Also(words.HoldsRoutes.With(words.Some(held, maxNamed)))
+			permission.Marks.HoldsRoutes = true
 		}
 	}
 }

@@ -51,6 +51,7 @@ func (m *maker) settleShared(it *plan.Item, items []plan.Item) {
 		it.Calls = nil
 		it.Fields = nil
 		it.Leaves = nil
+		it.Marks = plan.Marks{}
 		it.Explain()
 	}
 	if len(successors) > 0 {

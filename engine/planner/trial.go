@@ -59,9 +59,16 @@ func (m *maker) noteInCloudFormation(p *plan.Plan) {
 	case !m.state.InCloudFormation():
 	case m.endsTrial():
 		p.Note(words.TrialEnds.With(decide.ImportCommand(m.env.Flags, m.stack, m.state.TrialImporters...)))
+		p.EndsTrial = true
 	default:
-		p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.TrialObstacles, m.state.LettingGo))
+		m.noteTrial(p)
 	}
+}
+
+// noteTrial marks a plan that is made during a trial, and says how to finish the import.
+func (m *maker) noteTrial(p *plan.Plan) {
+	p.IsOfTrial = true
+	p.Note(UnfinishedImport(m.env.Flags, m.stack, m.state.TrialImporters, m.state.TrialObstacles, m.state.LettingGo))
 }
 
 // MoveOnTrialError refuses a move out of a stack that CloudFormation still has.

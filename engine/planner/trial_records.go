@@ -125,7 +125,7 @@ func (m *maker) disownedBy(stacks []*cfn.Stack) (refs []record.Ref) {
 
 // DisownedIn returns the objects that a plan marks as no longer part of the CloudFormation stack.
 func DisownedIn(p *plan.Plan) []record.Ref {
-	return lists.Map(lists.Where(p.Items, (*plan.Item).IsDisowned), (*plan.Item).Ref)
+	return lists.Map(lists.Where(p.Items, func(it *plan.Item) bool { return it.Marks.Disowned }), (*plan.Item).Ref)
 }
 
 // refuseUnrecorded returns an error that lists the CloudFormation resources without a record, and explains how to

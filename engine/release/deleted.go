@@ -51,7 +51,7 @@ func showsDelete(step record.Step, it *plan.Item) bool {
 	case it.Action == action.Replace:
 		return step.IsCall() && step.Gen < it.Gen
 	}
-	return it.DeletesObject() || it.GoesWithParent()
+	return it.DeletesObject() || it.Marks.GoesWithParent
 }
 
 // DeletesParameter reports whether one of the plans deletes an SSM parameter.

@@ -23,7 +23,7 @@ func (s *stackPlan) failureChoices(it *plan.Item) []choice {
 	isDefault := !s.acceptsFailure[it] && !s.mayReplace[it]
 	first := choice{number: 1, name: "as planned", effect: "only a success counts as deployed", chosen: isDefault,
 		do: func() { choose(false) }}
-	if it.CannotRetry() {
+	if it.Marks.CannotRetry {
 		first.effect = "it ends as blocked"
 	}
 	choices := []choice{first}

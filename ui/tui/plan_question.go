@@ -78,7 +78,7 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 		return "Save the outputs and parameters of " + subject + "?"
 	}
 	verb := capital(sending[0].verb())
-	doesMore := func(st *stackPlan) bool { return !st.plan.EndsTrial() }
+	doesMore := func(st *stackPlan) bool { return !st.plan.EndsTrial }
 	if !slices.ContainsFunc(sending, doesMore) {
 		verb = "End the trial of"
 	}

@@ -32,7 +32,7 @@ func (r *review) defaultDeletes(neverLive map[record.Ref]bool) map[*plan.Item]bo
 		return it.Action == action.Delete && plainDelete(it) && it.Loss == "" && !it.MayHaveMoved
 	}
 	neededBy := r.plan.EarlyDeletes()
-	precedesDeployment := func(it *plan.Item) bool { return neededBy[it] != nil && neededBy[it].DeletesRoutesFirst() }
+	precedesDeployment := func(it *plan.Item) bool { return neededBy[it] != nil && neededBy[it].Marks.DeletesRoutesFirst }
 	stays := func(route *plan.Item) bool {
 		hasReason := neverLive[route.Ref()] || precedesDeployment(route)
 		return !hasReason || !losesNothing(route)

@@ -41,7 +41,7 @@ func withoutDeletesThatHarmMoves(p *plan.Plan) *plan.Plan {
 // if a deploy cannot retry those requests. This command must not be the first suggestion, because a script may run the
 // first suggestion unread (S88).
 func (a *Adviser) addAcceptingFailures(advice *command.Suggestions, inv command.Invocation, p *plan.Plan) {
-	failed := lists.Map(lists.Where(p.Items, (*plan.Item).CannotRetry), func(it *plan.Item) string { return it.ID })
+	failed := lists.Map(lists.Where(p.Items, func(it *plan.Item) bool { return it.Marks.CannotRetry }), func(it *plan.Item) string { return it.ID })
 	if len(failed) == 0 {
 		return
 	}

@@ -51,7 +51,7 @@ func (a *Adviser) withDataLetGo(parts plan.Bundle) plan.Bundle {
 	isChanged := false
 	for i, e := range parts {
 		isWhole := e.Plan.Verb == plan.VerbDeploy || e.Plan.DestroysStack()
-		if !isWhole || e.Plan.IsThrowaway() || a.DestroysThrowaway() {
+		if !isWhole || e.Plan.IsThrowaway || a.DestroysThrowaway() {
 			return nil
 		}
 		p, err := e.Plan.LetGo(a.removedData(e.Plan))

@@ -100,7 +100,7 @@ func (a *Adviser) previewRecreating(ctx context.Context, back command.Invocation
 	}
 	for i, e := range plans {
 		ready := e.Plan.Approve((*plan.Item).CanRun, plan.NoneChosen).Ready
-		if slices.ContainsFunc(ready, (*plan.Item).NeedsRecreate) {
+		if slices.ContainsFunc(ready, func(it *plan.Item) bool { return it.Marks.Recreates }) {
 			return plans
 		}
 		if r.Steps[i].Change.BlocksOthers(e.Plan) {

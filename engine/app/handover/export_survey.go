@@ -267,9 +267,9 @@ func (v *exportSurvey) checkDeployed(ctx context.Context) error {
 		// has moved out of the stack needs only a deploy.
 		staysInStack := !it.Removal && v.records.Current(it.ID) != nil
 		switch {
-		case it.StaysDeleted(): // CloudFormation cannot import it.
+		case it.Marks.StaysDeleted: // CloudFormation cannot import it.
 			v.Block(it.ID, it.Why[0])
-		case len(it.KeptOneWayValues()) > 0: // CloudFormation would get the stored template's lower value.
+		case it.Marks.KeepsOneWayValue: // CloudFormation would get the stored template's lower value.
 			v.blockUntilDeployed(it.ID, it.KeptOneWayValues()[0])
 		case it.Action == action.Noop, named[it.ID]:
 		case it.Action == action.Blocked && len(v.lacking) > 0: // The missing secret may be the only cause.

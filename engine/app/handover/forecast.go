@@ -218,7 +218,7 @@ func (v *Review) forecast(ctx context.Context) {
 		v.forecastStep(ctx, i)
 	}
 	for i := range v.Steps {
-		if step := &v.Steps[i]; step.Err == nil && len(v.Steps) > 1 && forecast.LacksValue(step.Plan) {
+		if step := &v.Steps[i]; step.Err == nil && len(v.Steps) > 1 && step.Plan.Forecast.LacksValue {
 			v.forecastStep(ctx, i)
 		}
 	}

@@ -241,6 +241,7 @@ func requesting(f diff.Field, desired value.Value) diff.Field {
 	f.Edited = true
 	f.Reason = ""
 	f.Code = ""
+	f.Fate = ""
 	return f
 }
 

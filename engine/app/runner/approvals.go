@@ -157,7 +157,7 @@ func giveReclaims(p *plan.Plan, g plan.Grants, decisions []string) error {
 			return p.NoSuchItem("--decide", id)
 		case choice != action.Reclaim:
 			return words.DecideOnlyReclaim.With(d)
-		case it.DuplicatesLetGo():
+		case it.Marks.DuplicatesLetGo:
 			return workspace.BlockedBy(words.DecideAfterLetGo.With(id, plan.ApprovalLine(plan.GrantAdopt, id, it.Retained)))
 		case it.Action == action.Create && it.Physical == "": // The object has gone since it was offered.
 			continue

@@ -146,7 +146,7 @@ func (rn *Runner) unusedApprovalWarnings(p *plan.Plan, given plan.Grants, inv co
 			case grant == plan.GrantChange, used.Has(id, grant), grant == plan.GrantAdopt && takesBack:
 			case grantEffects[grant] != "" && p.Any(isBlocked):
 				notes = append(notes, words.NeedlessIfBlocked.With(grant.Flag(), id))
-			case grant == plan.GrantAdopt && hasAnother && p.IsOfTrial():
+			case grant == plan.GrantAdopt && hasAnother && p.IsOfTrial:
 				notes = append(notes, words.TrialTakeOver.With(id, cmp.Or(it.Old, it.Physical)))
 			case grant == plan.GrantAdopt && hasAnother:
 				notes = append(notes, words.NeedlessTakeOver.With(id, cmp.Or(it.Old, it.Physical), rn.Line("state", "forget", p.Stack.Name, id)))
@@ -169,7 +169,7 @@ func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
 		for _, grant := range given[it.ID] {
 			// --allow-replace also approves deleting the old generation, and is the flag that approves delete-first.
 			viaReplace := (it.MayUse(plan.GrantDelete) && given.Has(it.ID, plan.GrantDelete)) || it.MayUse(plan.GrantDeleteFirst)
-			renews := grant == plan.GrantDelete && it.RenewsDeployment()
+			renews := grant == plan.GrantDelete && it.Marks.RenewsDeployment
 			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace) || renews
 			if hasUse && grant != plan.GrantChange {
 				used.Give(it.ID, grant)

@@ -149,13 +149,13 @@ func (p *Proposal) LeftOut() string {
 }
 
 // endsTrial reports whether the plan ends a trial, which is an unfinished import from CloudFormation.
-func (p *Part) endsTrial() bool { return p.Plan.EndsTrial() }
+func (p *Part) endsTrial() bool { return p.Plan.EndsTrial }
 
 func (p *Part) seemsToMoveOutOfTrial() bool {
 	movesOut := func(it *plan.Item) bool {
 		return it.Removal && slices.ContainsFunc(it.LooksMoved, plan.Suggestion.BetweenStacks)
 	}
-	return p.Plan.IsOfTrial() && p.Plan.Any(movesOut)
+	return p.Plan.IsOfTrial && p.Plan.Any(movesOut)
 }
 
 // HowToAllow returns the flags that would let the unapproved changes run, with any hints. It returns "" if no flag

@@ -17,7 +17,7 @@ import (
 // CannotRestore reports whether a rollback is blocked for a resource of the earlier template, so that no approval helps.
 // A standalone outbound rule that must stay is treated as a part of its group.
 func CannotRestore(it *plan.Item) bool {
-	isOfEarlierTemplate := !it.Removal || it.KeepsOutboundRules()
+	isOfEarlierTemplate := !it.Removal || it.Marks.KeepsOutboundRules
 	return isOfEarlierTemplate && it.Action == action.Blocked && it.Reason == verdict.NotRolledBack
 }
 

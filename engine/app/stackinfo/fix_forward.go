@@ -24,8 +24,8 @@ func OnlyKeepsNewResources(rest plan.Bundle) bool {
 	}
 	hasOtherWork := func(e plan.Entry) bool { return e.Plan.LeavesUpdates || e.Plan.Any(isOtherWork) }
 	neverFinishes := func(e plan.Entry) bool {
-		isHeldByUpdate := e.Plan.HasIrreversibleUpdate() && e.Plan.Any((*plan.Item).IsUsedAfterRollback)
-		return isHeldByUpdate || e.Plan.Any((*plan.Item).IsKeptByRollback)
+		isHeldByUpdate := e.Plan.HasIrreversibleUpdate && e.Plan.Any(func(it *plan.Item) bool { return it.Marks.UsedAfterRollback })
+		return isHeldByUpdate || e.Plan.Any(func(it *plan.Item) bool { return it.Marks.KeptByRollback })
 	}
 	return !slices.ContainsFunc(rest, hasOtherWork) && slices.ContainsFunc(rest, neverFinishes)
 }
@@ -57,7 +57,7 @@ func (si *Reader) FixForward(v record.View, rest plan.Bundle) command.Suggestion
 		}
 	}
 	planning := si.PlanOfUndoneApp(v, rest)
-	if rest.Merged().Any((*plan.Item).KeepsOutboundRules) {
+	if rest.Merged().Any(func(it *plan.Item) bool { return it.Marks.KeepsOutboundRules }) {
 		return Remarked(planning, words.RollbackNeedsOutboundRule)
 	}
 	if len(restored) > 0 && OnlyKeepsNewResources(rest) {

@@ -34,11 +34,12 @@ func TestAReleaseIsStuckOnlyIfItsNextUpdatesAreBlockedForGood(t *testing.T) {
 func TestAnUpdateThatStaysKeepsANewResourceForGood(t *testing.T) {
 	table := plan.Item{ID: "Table", Removal: true}
 	table.Block(verdict.StillUsed, words.StillUsed.With("Topic"))
+	table.Marks.UsedAfterRollback = true
 	p := &plan.Plan{Items: []plan.Item{table}}
 	if OnlyKeepsNewResources(plan.Bundle{{Plan: p}}) {
 		t.Error("the rollback is given up, although no update stays")
 	}
-	p.Note(words.RollbackUpdateStays.With("Topic"))
+	p.HasIrreversibleUpdate = true
 	if !OnlyKeepsNewResources(plan.Bundle{{Plan: p}}) {
 		t.Error("the rollback is expected to finish, although the topic keeps using the table")
 	}

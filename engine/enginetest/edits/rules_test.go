@@ -112,7 +112,7 @@ func (pl *player) checkStopped(change *prepare.Change, t template, before []obje
 		if swapsGateway { // Nothing is deleted: the attachment keeps its record and its ID, and so its export.
 			continue
 		}
-		isEarlyRoute := o.fields["type"] == kindNamed("Get").typ && change.Plan.Any((*plan.Item).DeletesRoutesFirst)
+		isEarlyRoute := o.fields["type"] == kindNamed("Get").typ && change.Plan.Any(func(it *plan.Item) bool { return it.Marks.DeletesRoutesFirst })
 		if !isEarlyRoute && !change.Plan.Any(deletesFirst) {
 			pl.checkDeleteCameLast(o, after, t)
 		}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
 
@@ -31,6 +32,7 @@ var plainTypes = map[reflect.Type]string{
 	reflect.TypeFor[time.Duration]():   "nanoseconds",
 	reflect.TypeFor[[]byte]():          "string",
 	reflect.TypeFor[json.RawMessage](): anyType,
+	reflect.TypeFor[plan.Marks]():      anyType, // Its members are no public interface.
 	reflect.TypeFor[value.Value]():     valueType,
 	reflect.TypeFor[words.Code]():      messageType,
 }

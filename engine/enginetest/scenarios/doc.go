@@ -3,6 +3,7 @@
 //
 //   - drift: which outside changes a deploy keeps, and what its plan says about the others (S66).
 //   - expired: credentials that expire during a wait.
+//   - explanations: a plan without its sentences needs the same approvals, and does the same.
 //   - export: exports to CloudFormation.
 //   - grants: the heading of each kind of grant, on a new resource and on an existing one.
 //   - leaks: no private value reaches a pull request's comment or a CI log (S32).

@@ -181,13 +181,3 @@ func TestUndoingDriftWarnsOfAVersionThatCopiedIt(t *testing.T) {
 		w.want("a warning although a new version is published", warns(undoing("Api")), "false")
 	})
 }
-
-func TestOnlyAPlanThatKeepsDriftGetsTheNewerFormat(t *testing.T) {
-	inDriftWorld(t, noSetting, jobsQueue, func(w *driftWorld) {
-		w.want("with the flag", w.planWith(rig.Request{KeepDrift: []string{"Jobs"}}).Plan.Schema, "5")
-		w.patch(queueType, "/VisibilityTimeout", 120)
-		w.want("by default", w.plan().Plan.Schema, "4")
-		w.WriteFile("reclaim.yaml", keep)
-		w.want("with the setting", w.plan().Plan.Schema, "5")
-	})
-}

@@ -203,6 +203,7 @@ func (in *Input) guardCreateBesideRetained(own itemsByAddress, it *plan.Item) {
 	case lacksData: // No deployed resource loses the data, so this is no loss.
 		it.Also(words.DataStaysInRetained.With(in.schemaOf(it.Type).Data))
 	}
+	it.Marks.LacksRetainedData = lacksData
 	it.Old = retained
 	others := in.retainedBeside(it, retained)
 	it.BesideRetained = len(others) == 0 && !it.RetainedDiffers

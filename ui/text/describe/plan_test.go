@@ -65,17 +65,17 @@ func TestDriftIsNamedOnlyWhereItIsCertain(t *testing.T) {
 	for why, c := range map[string]struct {
 		recorded, now, template any
 		status                  record.Status
-		reason                  words.Code
+		fate                    diff.Fate
 		want                    Class
 	}{
 		"the template is unchanged": {128, 192, 128, record.Created, "", UndoesDrift},
-		"both changed":              {128, 192, 512, record.Created, words.FieldOverwrites, UndoesDrift},
+		"both changed":              {128, 192, 512, record.Created, "edited-over", UndoesDrift},
 		"AWS respells it":           {"key", "arn:aws:kms:key", "other", record.Created, "", Ordinary},
 		"our own write was cut off": {512, 128, 512, record.Updating, "", Ordinary},
 	} {
 		it := update("P", value.Of(c.now), value.Of(c.template))
 		it.Fields[0].Recorded, it.Status = value.Of(c.recorded), c.status
-		it.Fields[0].Code = c.reason
+		it.Fields[0].Fate = c.fate
 		if got := ClassOf(&it, ""); got != c.want {
 			t.Errorf("%s: under %s", why, got.Title())
 		}

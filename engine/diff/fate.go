@@ -1,0 +1,48 @@
+package diff
+
+import "reclaim/engine/words"
+
+// Fate says what a deploy does with a live value that the template does not ask for. It is empty if the value is simply
+// overwritten, or if there is no such value.
+type Fate string
+
+const (
+	fateAccepted    Fate = "accepted"
+	fateKept        Fate = "kept"
+	fateMayBeKept   Fate = "may-be-kept"
+	fateLostWithOld Fate = "lost-with-old"
+	fateEditedOver  Fate = "edited-over"
+	fateStays       Fate = "stays"
+)
+
+var fateSentences = map[Fate]words.Code{
+	fateAccepted:    words.FieldAccepted,
+	fateKept:        words.FieldKept,
+	fateMayBeKept:   words.FieldMayBeKept,
+	fateLostWithOld: words.FieldLostWithOld,
+	fateEditedOver:  words.FieldOverwrites,
+	fateStays:       words.FieldStays,
+}
+
+// reason returns the reason of a field with this fate. args are those of its sentence.
+func (f Fate) reason(args ...any) reason {
+	return reason{sentence: fateSentences[f].With(args...), fate: f}
+}
+
+// IsAccepted reports whether a user has accepted the field's live value.
+func (f Field) IsAccepted() bool { return f.Fate == fateAccepted }
+
+// IsKept reports whether the field has an outside change that the deploy leaves alone.
+func (f Field) IsKept() bool { return f.Fate == fateKept }
+
+// MayBeKept is like IsKept, but also true if the answer depends on a value that is not known yet.
+func (f Field) MayBeKept() bool { return f.IsKept() || f.Fate == fateMayBeKept }
+
+// IsLostWithOld reports whether an update would keep the field's outside change, but a replacement loses it.
+func (f Field) IsLostWithOld() bool { return f.Fate == fateLostWithOld }
+
+// OverwritesByEdit reports whether the template has edited a value that was also changed outside Reclaim.
+func (f Field) OverwritesByEdit() bool { return f.Fate == fateEditedOver }
+
+// Stays reports whether the template no longer sets the field, and AWS cannot remove its value.
+func (f Field) Stays() bool { return f.Fate == fateStays }

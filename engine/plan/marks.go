@@ -1,0 +1,125 @@
+package plan
+
+import (
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+)
+
+// Marks are the details of an item's decision that affect an approval, an exit code or what is sent. Item.Why says the
+// same in words, but nothing may depend on those. Item.Act and Item.Block start a new decision, and so clear the marks.
+type Marks struct {
+	// RenewsDeployment is set if the item replaces an API deployment because of what the deployment has copied.
+	RenewsDeployment bool `json:"renewsDeployment,omitempty"`
+	// DeletesRoutesFirst is set on an API deployment whose DeletesFirst lists the routes that it must omit (S60).
+	DeletesRoutesFirst bool `json:"deletesRoutesFirst,omitempty"`
+	// HoldsRoutes is set on a permission that routes wait for, and that --yes alone does not approve.
+	HoldsRoutes bool `json:"holdsRoutes,omitempty"`
+
+	// RetainedByPolicy is set if a DeletionPolicy or an UpdateReplacePolicy is the reason why the object stays.
+	RetainedByPolicy bool `json:"retainedByPolicy,omitempty"`
+	// GoesWithParent is set if the item removes a resource that AWS deletes only together with its parent.
+	GoesWithParent bool `json:"goesWithParent,omitempty"`
+	// LacksRetainedData is set if the item creates an empty object, while the retained object Item.Old has the data.
+	LacksRetainedData bool `json:"lacksRetainedData,omitempty"`
+	// DuplicatesLetGo is set if the item creates an object beside an earlier one that a user has let go.
+	DuplicatesLetGo bool `json:"duplicatesLetGo,omitempty"`
+	// TakesInExisting is set if the item starts to manage a shareable object that already existed, such as a rule.
+	TakesInExisting bool `json:"takesInExisting,omitempty"`
+	// LeavesSetting is set if the item creates or edits only its record, because somebody else has set the Region's value.
+	LeavesSetting bool `json:"leavesSetting,omitempty"`
+	// StaysDeleted is set if the item leaves a revision deleted, because a dependent keeps another tool's release.
+	StaysDeleted bool `json:"staysDeleted,omitempty"`
+	// KeepsOneWayValue is set if the item does not roll a value back, because AWS would not lower it.
+	KeepsOneWayValue bool `json:"keepsOneWayValue,omitempty"`
+
+	// FollowsFailure is set if an earlier request for the object has failed, or may have; see Item.MayAcceptFailure.
+	FollowsFailure bool `json:"followsFailure,omitempty"`
+	// CannotRetry is set if the deploy will end as blocked, unless the user accepts that failure.
+	CannotRetry bool `json:"cannotRetry,omitempty"`
+	// CannotBeSent is set if the item is blocked because the provider has no calls that would make its change.
+	CannotBeSent bool `json:"cannotBeSent,omitempty"`
+	// StackIsInOtherStore is set if this store has no records of the stack, and Item.OtherStore has deployed it.
+	StackIsInOtherStore bool `json:"stackIsInOtherStore,omitempty"`
+	// WaitsFor is the logical ID of the blocked resource that is the only reason why the item is blocked.
+	WaitsFor string `json:"waitsFor,omitempty"`
+
+	// Disowned is set if the item ends a trial for an object that has left the CloudFormation stack.
+	Disowned bool `json:"disowned,omitempty"`
+	// BlockedByTrial is set if the item's block ends once the import from CloudFormation is finished.
+	BlockedByTrial bool `json:"blockedByTrial,omitempty"`
+	// HeldByCloudFormation is set if that block is of a removal or a replacement.
+	HeldByCloudFormation bool `json:"heldByCloudFormation,omitempty"`
+	// LeftBehind is set if a forecast expects CloudFormation to fail to delete the item's old object.
+	LeftBehind bool `json:"leftBehind,omitempty"`
+
+	// Recreates is set if a rollback may create the resource again, and the resource is no revision or served route (S24).
+	Recreates bool `json:"recreates,omitempty"`
+	// RestoresRoute is set if a rollback creates a route again that the earlier deployment still serves.
+	RestoresRoute bool `json:"restoresRoute,omitempty"`
+	// ComesBackEmpty is set if a rollback creates the resource again, but cannot restore its data.
+	ComesBackEmpty bool `json:"comesBackEmpty,omitempty"`
+	// MayKeepLogs is set on a rollback's update that would lose logs, and that nothing has to wait for.
+	MayKeepLogs bool `json:"mayKeepLogs,omitempty"`
+	// KeepsOutboundRules is set if a rollback's item is blocked because it would cut a group's outbound traffic.
+	KeepsOutboundRules bool `json:"keepsOutboundRules,omitempty"`
+	// UsedAfterRollback is set if a rollback cannot remove the object, because a resource that stays uses it.
+	// verdict.StillUsed is not enough to tell, because it has other causes too.
+	UsedAfterRollback bool `json:"usedAfterRollback,omitempty"`
+	// KeptByRollback is set if a rollback keeps the record of a new resource with a Retain policy, because that resource
+	// uses another new resource.
+	KeptByRollback bool `json:"keptByRollback,omitempty"`
+}
+
+// IsRetainedByPolicy reports whether the item retains its object because of a DeletionPolicy or an UpdateReplacePolicy.
+func (i *Item) IsRetainedByPolicy() bool {
+	return i.Action == action.Retain && i.Marks.RetainedByPolicy
+}
+
+// IsRetainedUntilParentGoes reports whether a policy retains the item's object, but AWS deletes the object with its
+// parent.
+func (i *Item) IsRetainedUntilParentGoes() bool {
+	retains := func(policy string) bool {
+		return policy == record.PolicyRetain || policy == record.PolicyRetainOnCreate
+	}
+	isRetained := retains(i.PolicyDelete) || retains(i.PolicyReplace)
+	return isRetained && i.Marks.GoesWithParent
+}
+
+// IsBlockedByTrial reports whether the item has a block that ends once the import from CloudFormation is finished.
+func (i *Item) IsBlockedByTrial() bool { return i.Marks.BlockedByTrial }
+
+// MayAcceptFailure reports whether the user can accept the resource as it is, although an earlier request failed or may
+// have failed. That takes GrantReclaim, which Needs does not list, so the grant is never given by default (S88).
+func (i *Item) MayAcceptFailure() bool {
+	keepsObject := i.Action == action.Update || i.Action == action.Reclaim
+	return keepsObject && i.Marks.FollowsFailure
+}
+
+// RetainedData returns the physical ID of the retained object with the data that the item's new object lacks, or "".
+// Unlike StartsEmptyBesideRetained, it includes creates that are no loss, because nothing refers to the resource or the
+// stack was destroyed.
+func (i *Item) RetainedData() string {
+	if i.Action != action.Create || !i.Marks.LacksRetainedData {
+		return ""
+	}
+	return i.Old
+}
+
+// StartsEmptyBesideRetained reports whether the item switches dependents to an empty object, while a retained one has
+// the data.
+func (i *Item) StartsEmptyBesideRetained() bool { return i.Marks.LacksRetainedData && i.LeavesData }
+
+// ManagedByOtherStore returns the ID of another store that has deployed the plan's stack, if this store has no records
+// of the stack and the plan takes nothing over. Otherwise it returns "". Such a plan typically comes from a second
+// checkout. Its creates would duplicate the resources that cannot be found by name or by tags.
+func (p *Plan) ManagedByOtherStore() string {
+	if p.Any(func(it *Item) bool { return it.Action == action.Adopt }) {
+		return ""
+	}
+	for i := range p.Items {
+		if it := &p.Items[i]; it.OtherStore != "" && it.Marks.StackIsInOtherStore {
+			return it.OtherStore
+		}
+	}
+	return ""
+}

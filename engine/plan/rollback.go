@@ -1,0 +1,41 @@
+package plan
+
+import "reclaim/engine/model/action"
+
+// This file says what a rollback creates again, and what it may leave as it is (S24, S91).
+
+// MayCreateAgain reports whether a rollback may create the item's resource again. Revisions need no such mark.
+func (i *Item) MayCreateAgain() bool { return i.Marks.Recreates || i.Marks.RestoresRoute }
+
+// Recreates reports whether the plan is a rollback that needs --recreate.
+func (p *Plan) Recreates() bool { return p.Any(func(it *Item) bool { return it.Marks.Recreates }) }
+
+// IsOfDeletedResource reports whether a rollback's item is for a resource that the stack no longer has. If the item does
+// not run, the resource only stays deleted.
+func (i *Item) IsOfDeletedResource() bool {
+	return i.Rev == 0 && (i.IsBlockedForGood() || i.MayCreateAgain())
+}
+
+// MarkRestoredAccess sets exposure.Change.Restored on the access of a resource that is created again.
+func (i *Item) MarkRestoredAccess() {
+	for j := range i.Access {
+		i.Access[j].Restored = i.MayCreateAgain()
+	}
+}
+
+// ReplacesServedRoute reports whether a rollback restores a route that the undone runs have replaced.
+func (i *Item) ReplacesServedRoute() bool { return i.Action == action.Replace && i.Marks.RestoresRoute }
+
+// MayStayInPlace reports whether a rollback's item holds back neither its dependents nor later stacks if it is not
+// approved. That holds for the update of a log group that would lose logs, because others need only the group's
+// name. It also holds for the replacement of a route, because the earlier deployment serves the earlier route anyway.
+func (i *Item) MayStayInPlace() bool {
+	losesLogs := i.Action == action.Update && i.Marks.MayKeepLogs
+	return losesLogs || i.ReplacesServedRoute()
+}
+
+// MayKeepRoutes reports whether an item of the plan runs although a delete in its DeletesFirst is not approved. That
+// holds for the deployment of a rollback, which must restore its stage without any approval to delete.
+func (p *Plan) MayKeepRoutes(it *Item) bool {
+	return p.Verb == VerbRollback && it.Marks.DeletesRoutesFirst
+}
