@@ -51,7 +51,7 @@ func TestAnExporterWaitsForTheStackThatLetsGoOfItsExport(t *testing.T) { // S62
 func TestAnImporterIsPlannedAgainIfTheRunChangesItsImport(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
-		w.write("reclaim.yaml", "stacks: {data: {template: data.yaml}, web: {template: web.yaml}}")
+		w.write("reclaim.yaml", "stacks: {data: {template: data.yaml, drift: undo}, web: {template: web.yaml}}")
 		w.write("data.yaml", `Resources: {Api: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: shop, ProtocolType: HTTP}}}
 Outputs: {Api: {Value: !Ref Api, Export: {Name: api}}}`)
 		w.write("web.yaml", "Resources: {Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !ImportValue api}}}")

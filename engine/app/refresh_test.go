@@ -95,7 +95,7 @@ func TestWithoutRefreshDriftStaysForTheNextFullPlan(t *testing.T) {
 	w.Asked.NoRefresh = true
 	w.apply(0, w.wantRead("G1", func() *prepare.Change { return w.plan(groups(1, 3)) }))
 	w.Asked.NoRefresh = false
-	if it := w.plan(groups(1, 3)).Plan.Item("G0", 0); it.Action == action.Noop {
+	if it := w.plan(groups(1, 3)).Plan.Item("G0", 0); len(it.KeptDrift()) == 0 {
 		t.Errorf("the drift is forgotten: %s", it.Detail)
 	}
 }

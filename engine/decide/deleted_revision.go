@@ -72,13 +72,16 @@ func (s *Subject) keepsOtherRelease(ctx context.Context, user *template.Resource
 
 // keepsLiveValue reports whether a deploy leaves an outside change of another resource's property alone.
 func (s *Subject) keepsLiveValue(user *template.Resource, property string) bool {
-	if s.shared.whyDriftIsKept(user.ID, s.driftFlags[user.ID]) != "" {
+	if s.shared.whyDriftIsKept(s.driftFlags[user.ID]) != "" {
 		return true
 	}
 	ignored := s.shared.env.Ignored
 	isInProperty := func(m resource.Managed) bool { return m.Path.Top() == property }
 	return ignored != nil && slices.ContainsFunc(ignored(user.ID, user.Construct(), user.Schema), isInProperty)
 }
+
+// placeholder is a template.AttributeFunc whose value is valid anywhere in JSON.
+func placeholder(string, string) (value.Value, bool) { return value.Of("0"), true }
 
 // propertiesUsing returns the properties of a resource that refer to the resource with the given logical ID.
 func propertiesUsing(r *template.Resource, id string) (names []string) {

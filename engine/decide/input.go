@@ -78,8 +78,6 @@ type Shared struct {
 
 	onlyRecorded func(*record.Record, value.Path) bool // see LeaveUnsent; may be nil
 
-	customWriters func() map[string][]string // see findCustomWriters
-
 	parts    func() partIndex // call it only with a template
 	expected sync.Map         // logical ID → *record.Record; see Expect
 }
@@ -88,7 +86,6 @@ type Shared struct {
 func NewShared(env Env, records, atStart *state.Stack, graph *template.Graph) *Shared {
 	sh := &Shared{env: env, records: records, atStart: atStart, graph: graph, parents: state.NewParentIndex(env.Cloud.Provider, atStart),
 		memo: &resource.Memo{}}
-	sh.customWriters = sync.OnceValue(sh.findCustomWriters)
 	sh.parts = sync.OnceValue(sh.indexParts)
 	return sh
 }

@@ -1,8 +1,8 @@
 package decide
 
 import (
+	"cmp"
 	"slices"
-	"strings"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
@@ -17,23 +17,25 @@ import (
 	"reclaim/engine/words"
 )
 
-// Drift is a change that somebody has made outside Reclaim. A deploy undoes drift by default, and this file handles the
-// deploys that keep it (S66). Start at whyDriftIsKept.
+// Drift is a change that somebody has made outside Reclaim. A deploy keeps drift, unless "drift: undo" or --undo-drift
+// says otherwise (S66). Start at whyDriftIsKept.
 //
 // For example, a template gives an SSM parameter the value "placeholder", and somebody then enters the real token by
-// hand. With "drift: keep" in reclaim.yaml, or with --keep-drift, the token stays until the template edits that value.
-// Drift is also kept on a resource that a custom resource refers to, because the handler may have made the change.
+// hand. The token stays until the template edits that value. If somebody deletes a table, the deploy does not put an
+// empty one in its place (blockIfDeleteIsKept).
 
-// The ways in which a user asks to keep drift. Saved plans contain these values, so they must not change.
+// The reasons to keep drift. Saved plans contain these values, so they must not change.
 const (
 	keptBySetting = "drift: keep"
 	keptByFlag    = "--keep-drift"
 )
 
-// canKeepDrift reports whether the subject is a deployed resource of the template that Reclaim can read from AWS.
+// canKeepDrift reports whether the subject is a deployed resource of the template that Reclaim can read from AWS. A
+// Region's setting keeps no drift: leftSetting spares another's value, and an unset or dangling one helps nobody.
 func (s *Subject) canKeepDrift() bool {
 	isDeployed := s.Wanted && s.Record != nil && s.shared.graph != nil
-	return isDeployed && !s.IsCustom() && !s.Provider.Schema().Local
+	schema := s.Provider.Schema()
+	return isDeployed && !s.IsCustom() && !schema.Local && !schema.Setting.OfRegion()
 }
 
 // whyDriftIsKept returns why a deploy leaves the subject's outside changes alone, or "" if it undoes them (S66).
@@ -41,45 +43,18 @@ func (s *Subject) whyDriftIsKept() string {
 	if !s.canKeepDrift() {
 		return ""
 	}
-	return s.shared.whyDriftIsKept(s.ID, s.driftFlags[s.ID])
+	return s.shared.whyDriftIsKept(s.driftFlags[s.ID])
 }
 
 // whyDriftIsKept is Subject.whyDriftIsKept for any deployed resource of the template. flag is what a flag says about it.
-func (sh *Shared) whyDriftIsKept(id string, flag command.DriftMode) string {
-	switch setting := sh.env.Drift; {
+func (sh *Shared) whyDriftIsKept(flag command.DriftMode) string {
+	switch {
 	case flag == command.DriftKeep:
 		return keptByFlag
-	case flag == command.DriftUndo, setting == command.DriftUndo:
-		return ""
-	case setting == command.DriftKeep:
+	case cmp.Or(flag, sh.env.Drift).Keeps():
 		return keptBySetting
 	}
-	if writers := sh.customWriters()[id]; len(writers) > 0 {
-		return words.KeptForCustom.With(strings.Join(writers, " or ")).String()
-	}
 	return ""
-}
-
-// placeholder is a template.AttributeFunc whose value is valid anywhere in JSON.
-func placeholder(string, string) (value.Value, bool) { return value.Of("0"), true }
-
-// findCustomWriters returns, by logical ID, the custom resources that may have changed a resource. Reading a resource
-// before and after each handler would be more exact, but would miss the stacks that are already deployed or imported.
-func (sh *Shared) findCustomWriters() map[string][]string {
-	writers := map[string][]string{}
-	for _, r := range sh.graph.Resources {
-		if !resource.IsCustom(r.Type) || !resource.MayChangeOthers(r.Type, r.Sketch(placeholder)) {
-			continue
-		}
-		for name, property := range r.WrittenProperties(placeholder) {
-			for _, use := range property.Uses {
-				if name != "ServiceToken" && !slices.Contains(writers[use.ID], r.ID) {
-					writers[use.ID] = append(writers[use.ID], r.ID)
-				}
-			}
-		}
-	}
-	return writers
 }
 
 // driftToKeep returns how a comparison keeps outside changes, or nil if it keeps none. Nothing is kept of an object that
@@ -134,27 +109,50 @@ func (s *Subject) renewedDependencies() (ids state.Identifiers) {
 	return ids
 }
 
-// blockIfDeleteIsKept blocks the create of a resource that somebody has deleted, if the user wants drift kept.
+// blockIfDeleteIsKept blocks the create of a resource that somebody has deleted, if its drift is kept. The new resource
+// would be empty, and would take the name that a restore needs.
 func (s *Subject) blockIfDeleteIsKept(it *plan.Item) {
-	by := resource.DriftKeptBy(s.managed)
-	isAskedFor := s.IsDeploy() && (by == keptBySetting || by == keptByFlag)
+	keepsDrift := s.IsDeploy() && it.KeepsDrift()
 	isGone := it.Action == action.Create && s.Record != nil && s.Finding == nil
-	if !isAskedFor || !isGone {
+	if !keepsDrift || !isGone {
 		return
 	}
-	isRecreatedAnyway := s.runState().Creates || s.recordedSchema().Revision
-	if isRecreatedAnyway || s.mayBeGoneByUs() {
+	if s.runState().Creates || s.isExpendable() || s.needsNewObjectAnyway() || s.mayBeGoneByUs() {
 		return
 	}
 	*it = s.newItem()
-	it.Block(verdict.DriftGone, words.DeleteIsKept.With(undoDriftOf(s.ID)))
+	it.Block(verdict.DriftGone, words.DeleteIsKept.With(), words.CreateAgainWith.With(undoDriftOf(s.ID)))
+}
+
+// isExpendable reports whether objects like the subject's disappear routinely, and nobody would restore them. Clean-up
+// jobs delete revisions, log groups and the resources of throwaway stacks, and AWS removes unconfirmed subscriptions.
+func (s *Subject) isExpendable() bool {
+	schema := s.recordedSchema()
+	expires := schema.Expires != nil && schema.Expires(s.Record.Params)
+	return schema.Revision || schema.HoldsLogs || expires || state.Disposable(s.Record)
+}
+
+// needsNewObjectAnyway reports whether the deploy would or might replace an object without data, if it still existed.
+// For example, the stage of an API that is created again gets another ApiId.
+func (s *Subject) needsNewObjectAnyway() bool {
+	schema := s.recordedSchema()
+	if schema.DataBearing {
+		return false
+	}
+	edited := diff.Edited(schema, s.Desired, s.Record.Params, s.Sealer)
+	forcesNewObject := func(f resource.Field) bool {
+		isCreateOnly := f.Mode == resource.KeyParam || f.Mode == resource.Immutable
+		return isCreateOnly && (s.Desired[f.Name].HasUnknown() || slices.Contains(edited, f.Name))
+	}
+	changesType := s.oldProvider != nil
+	return changesType || slices.ContainsFunc(schema.Params, forcesNewObject)
 }
 
 // mayBeGoneByUs reports whether a missing object needs no outside delete of its own to explain it. Reclaim's own request
 // may have removed it, or it was a part of a dependency that gets a new object, as a role's inline policy is.
 func (s *Subject) mayBeGoneByUs() bool {
 	r := s.Record
-	createMayHaveFailed := r.Running != "" || r.Incomplete != ""
+	createMayHaveFailed := r.Status == record.Acknowledged || r.Running != "" || r.Incomplete != ""
 	isBeingReconnected := len(s.recordedSchema().Ends) > 0 && r.Pending != nil
 	if r.DeleteBegun() || createMayHaveFailed || isBeingReconnected {
 		return true
@@ -168,9 +166,12 @@ func (s *Subject) mayBeGoneByUs() bool {
 }
 
 // noteSecretsNotKept warns that an update resolves secret references again. Their reads are masked, so nothing shows
-// whether somebody has changed such a value.
+// whether somebody has changed such a value. Only a resource with other drift, or a user who has asked for keep, gets
+// the warning. Otherwise every release of a function with a secret would.
 func (s *Subject) noteSecretsNotKept(it *plan.Item) {
-	if it.Action != action.Update || !it.KeepsDrift() || !slices.ContainsFunc(it.Fields, diff.Field.Changes) {
+	isAskedFor := cmp.Or(s.driftFlags[s.ID], s.shared.env.Drift) == command.DriftKeep
+	mayHaveDrift := it.KeepsDrift() && (isAskedFor || len(it.KeptDrift()) > 0)
+	if it.Action != action.Update || !mayHaveDrift || !slices.ContainsFunc(it.Fields, diff.Field.Changes) {
 		return
 	}
 	var paths []value.Path

@@ -154,7 +154,7 @@ func TestACreateWarnsOfALookalike(t *testing.T) {
 func TestAMissingObjectIsNotCreatedBesideAnUnexplainedSuccessor(t *testing.T) {
 	successor := func(setups ...setup) setup { return generation(3, "sales", unrecorded, all(setups...)) }
 	otherNonce := tag(resource.TagNonce, "other")
-	s := given(t, assignedID, gone)
+	s := given(t, undoingDrift, assignedID, gone)
 	s.when("nothing has our tags").plans("create").reads("id-orders", "search")
 	s.when("the type has no tags", untaggable).plans("create").reads("id-orders")
 	s.when("another object has our tags", successor()).plans("reclaim needs reclaim").says(words.RecordedOneGone)
@@ -194,7 +194,7 @@ func TestAReplacementChecksItsNewKey(t *testing.T) {
 	s.when("a retained object has the name", reshaped, renamed).plans("blocked: foreign")
 	s.when("no retained object has the name", reshaped, declares("Name: other")).plans("replace needs replace")
 	s.when("nothing is replaced", resized).reads("id-orders")
-	s.when("the object is gone", gone).plans("create")
+	s.when("the object is gone", undoingDrift, gone).plans("create")
 	given(t, assignedID, uniqueName, reshaped, renamed).
 		when("the retained object is gone", generation(1, "sales", retained, gone)).plans("replace needs replace")
 }

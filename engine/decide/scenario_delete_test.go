@@ -215,7 +215,7 @@ func TestADeleteIsBlockedByWhatStaysInItsWay(t *testing.T) {
 
 	s = given(t, keyInTheWay)
 	s.when("an update needs no delete", resized).plans("update").reads("orders")
-	s.when("the object is gone", gone).plans("create")
+	s.when("the object is gone", undoingDrift, gone).plans("create")
 	s.when("a replacement meets the obstacle", renamed).plans(unsupported)
 	s.when("a change of type meets the obstacle", retyped).plans(unsupported)
 	s.when("the obstacle moves to the replacement", renamed, with("Key", deletionPolicy("Retain"))).plans(replaces)
@@ -414,7 +414,7 @@ func TestATrialLeavesCloudFormationsObjectsInPlace(t *testing.T) {
 	s.when("a recovery updates it", resized, noTemplate).plans("update")
 	s.when("its members change", onMembers, had("Members: [a]"), declares("Members: [a, b]")).
 		says(words.OtherMembersOnTrial)
-	s.when("it is gone, and its members change", onMembers, had("Members: [a]"), declares("Members: [b]"), gone).
+	s.when("it is gone, and its members change", undoingDrift, onMembers, had("Members: [a]"), declares("Members: [b]"), gone).
 		plans("create")
 	s.when("it is replaced", renamed).says(words.StillInCloudFormation)
 	s.when("it is no longer ours", recreatedOutside).plans("blocked: foreign")

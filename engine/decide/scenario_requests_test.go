@@ -68,7 +68,7 @@ func TestOnlyARealRetryClearsAFailedRequest(t *testing.T) {
 	s.when("an automatic rollback does not", deployments, rollingBack).has(remedy, decide.NoRemedy)
 	s.when("a recovery forces nothing", deployments, noTemplate).has(remedy, decide.NoRemedy)
 	s.when("the resource is removed", removed).plans(deletes).omits(words.UpdateFailed)
-	s.when("the object is gone", gone).plans("create").omits(words.UpdateFailed)
+	s.when("the object is gone", undoingDrift, gone).plans("create").omits(words.UpdateFailed)
 	s.when("the object is not ours", recreatedOutside).omits(words.UpdateFailed)
 
 	s = given(t, tracked)

@@ -95,7 +95,7 @@ func TestARollbackDeletesOnlyWhatTheUndoneRunCreated(t *testing.T) {
 
 // S24
 func TestARollbackLeavesUnrelatedDrift(t *testing.T) {
-	s := given(t, rollingBack, live("Size: 9"))
+	s := given(t, undoingDrift, rollingBack, live("Size: 9"))
 	s.when("the undone run did not edit the value").plans("noop")
 	s.when("the undone run edited the value", recorded("Size: 4")).sends("PutSize")
 	s.when("the undone run was editing the value", updating("Size: 4")).sends("PutSize")
@@ -106,8 +106,9 @@ func TestARollbackLeavesUnrelatedDrift(t *testing.T) {
 		func(w *world) { w.schema.Param("Size").Required = true }).sends()
 	s.when("our update has other values", assignedID, updating("")).sends()
 	s.when("no update is unfinished", assignedID).plans("noop")
+	given(t, rollingBack, live("Size: 9")).when("drift is kept").plans("noop")
 	given(t, rollingBack, witnessed).when("others would adopt an outside version", liveOutput("Hash: h2")).sends("PutCode")
-	given(t, live("Size: 9")).when("the command is a deploy").sends("PutSize")
+	given(t, undoingDrift, live("Size: 9")).when("the command is a deploy").sends("PutSize")
 
 	recreating := func(copies resource.Copies) setup {
 		return afterStart(func(w *world) { w.shared.SetRequested(map[string]resource.Copies{"Orders": copies}) })
@@ -172,7 +173,7 @@ func TestAStoredSourceAsksForASecretOnlyIfACallNeedsIt(t *testing.T) {
 	s.when("that update waits for a read", staleRead("Size: 4"), declares("Steps: [a]")).plans("wait")
 	s.when("a call carries the secret", declares("Label: a")).plans(unsupported).says(words.SecretAgain)
 	s.when("the secret has changed since", had("Note: hunter22")).says(words.SecretAgain)
-	s.when("the secret has drifted", live("Note: other")).says(words.SecretAgain)
+	s.when("the secret has drifted", undoingDrift, live("Note: other")).says(words.SecretAgain)
 	s.when("the object is new", brandNew).says(words.SecretAgain)
 	s.when("the object is replaced", renamed).says(words.SecretAgain)
 	s.when("the calls are not known yet", resized, with("Role", resized), declares("Code: {Fn::GetAtt: Role.Hash}")).

@@ -71,7 +71,7 @@ func TestAChangeIsDeployedOnlyWithItsRollout(t *testing.T) {
 	s := given(t, rollouts, updatePolicy("Roll: true"))
 	s.when("nothing has changed").plans("noop")
 	s.when("a trigger is edited", resized).sends("PutSize", "Refresh").omits(words.ByEarlierPolicy, words.RollbackAtOnce)
-	s.when("a trigger has drifted", live("Size: 9")).sends("PutSize", "Refresh")
+	s.when("a trigger has drifted", undoingDrift, live("Size: 9")).sends("PutSize", "Refresh")
 	s.when("another value is edited", declares("Note: a")).sends("PutNote")
 	s.when("the update is blocked", resized, declares("Note: refused")).sends()
 	s.when("the object is reclaimed", resized, unrecorded).sends("PutSize", "Refresh")
@@ -124,7 +124,7 @@ func TestTheValuesOfOurOwnRolloutAreNoDrift(t *testing.T) {
 	s.when("the rollout runs", rolloutStarted).has(weight, "")
 	s.when("the rollout has failed").sends("PutNote")
 	s.when("the resource is removed", removed).has(weight, "")
-	s.when("the object is gone", rolloutStarted, gone).plans("create")
+	s.when("the object is gone", undoingDrift, rolloutStarted, gone).plans("create")
 }
 
 func TestARolloutWaitsForWhatItsPolicyNames(t *testing.T) {

@@ -106,7 +106,7 @@ func TestASharedRuleStaysForItsOtherOwners(t *testing.T) {
 // S81
 func TestOnlyOneOwnerWritesTheDescriptionOfASharedRule(t *testing.T) {
 	joinedLater := origin(record.ByShare)
-	s := given(t, ruleOf("Group"), deployed("Note: ours"), live("Note: theirs"))
+	s := given(t, undoingDrift, ruleOf("Group"), deployed("Note: ours"), live("Note: theirs"))
 	s.when("we are the only owner").sends("PutNote")
 	s.when("we created the rule", twin()).sends("PutNote")
 	s.when("another resource created it", twin(), joinedLater).plans("noop")

@@ -25,10 +25,10 @@ func TestAnUpdateThatDestroysDataNeedsApproval(t *testing.T) {
 	s := given(t, retention)
 	s.when("the retention shrinks", declares("Size: 1")).plans(losesData)
 	s.when("the retention grows", resized).plans("update")
-	s.when("it was raised outside", live("Size: 9")).plans(losesData)
+	s.when("it was raised outside", undoingDrift, live("Size: 9")).plans(losesData)
 	s.when("the raised value stays", live("Size: 9"), ignoring("Size"), declares("Note: a")).plans("update")
 	s.when("the object is reclaimed", live("Size: 9"), unrecorded).plans("reclaim needs reclaim, data-loss")
-	s.when("the object was imported", live("Size: 9"), noIntent).plans(losesData)
+	s.when("the object was imported", undoingDrift, live("Size: 9"), noIntent).plans(losesData)
 	s.when("a value that the create lacked returns to a smaller default", declares("Size: null"),
 		func(w *world) { w.schema.Param("Size").Default = value.Of(1) }).plans(losesData)
 	s = s.and(acknowledged, had("Size: null"))
@@ -92,7 +92,7 @@ func TestAPlanWaitsOutAStaleReadThatMayHideDrift(t *testing.T) {
 		must(t, err)
 		return decide.Decide(subject).Action
 	}
-	s := given(t, staleRead("Size: 4"))
+	s := given(t, undoingDrift, staleRead("Size: 4"))
 	s.when("the old value stays").plans("noop").has(conclude, action.Update)
 	s.when("another value is edited", declares("Note: a")).has(conclude, action.Wait)
 	s.when("the read has caught up", live("Size: 4")).has(conclude, action.Noop)
@@ -197,7 +197,7 @@ func noSealerKey(w *world) { w.env.Sealer = value.Sealer{} }
 
 func TestAPlanWarnsBeforeItOverwritesAnOutsideRelease(t *testing.T) {
 	released := func(param string) setup { return func(w *world) { w.schema.Released = param } }
-	s := given(t, witnessed, deployed("Label: v1"), echoed)
+	s := given(t, undoingDrift, witnessed, deployed("Label: v1"), echoed)
 	s.when("the type has no releases", liveOutput("Hash: h2")).omits(words.UndoesRelease)
 	s = s.and(released("Label"))
 	s.when("the image has changed", live("Label: v9")).says(words.UndoesRelease)
@@ -223,8 +223,8 @@ func TestAPlanWarnsBeforeALinkIsTakenApart(t *testing.T) {
 	s.when("the link is replaced", resized, renamed).omits(words.CutsTraffic)
 	s.when("the update is blocked", resized, declares("Note: refused")).omits(words.CutsTraffic)
 	s.when("our update has removed it", gone, updating("Size: 4")).says(words.LeftApart)
-	s.when("no update was sent", gone, status(record.Updating)).says(words.DeletedOutside)
-	given(t, gone, updating("Size: 4")).when("the type is no link").says(words.DeletedOutside)
+	s.when("no update was sent", undoingDrift, gone, status(record.Updating)).says(words.DeletedOutside)
+	given(t, gone, updating("Size: 4")).when("the type is no link", undoingDrift).says(words.DeletedOutside)
 }
 
 func TestAMovedObjectGetsItsNewTags(t *testing.T) {
@@ -255,7 +255,7 @@ func TestTheRecordFollowsChangesThatNeedNoCall(t *testing.T) {
 		with("User", declares("Note: {Fn::GetAtt: Orders.Hash}"))).plans("update")
 	s.when("other resources fill that output", liveOutput("Hash: h2"),
 		func(w *world) { w.schema.Output("Hash").FilledBy = []string{"Test::Shop::Key"} }).plans("noop")
-	s.when("that output shows kept drift", liveOutput("Hash: h2"), live("Size: 9"), keepingDrift).plans("noop")
+	s.when("that output shows kept drift", liveOutput("Hash: h2"), live("Size: 9")).plans("noop")
 	s.when("an unused output is new", recordedOutput("Hash: null")).plans("noop")
 	s.when("an unused output is missing", liveOutput("Hash: null")).plans("noop")
 	s.when("values are still pending", updating(""), status(record.Created)).plans("update")
@@ -300,12 +300,12 @@ func TestAnUnknownValueReplacesOnlyIfItIsCertainToChange(t *testing.T) {
 	s.when("that update may not happen", with("Key", resized),
 		source(renewed, declares("Size: {Fn::GetAtt: Key.Hash}, Note: a"))).plans("update")
 	s.when("the source gets another name", source(renamed)).plans(replaces)
-	s.when("the source is created under the same name", source(gone)).plans("update")
+	s.when("the source is created under the same name", undoingDrift, source(gone)).plans("update")
 	s.when("the source is new", source(brandNew)).plans(replaces)
 	s.when("the source gets another type", source(retyped)).plans(replaces)
-	s.when("the source gets another ID", source(assignedID, gone)).plans(replaces)
+	s.when("the source gets another ID", undoingDrift, source(assignedID, gone)).plans(replaces)
 	s.when("the source keeps its ID", source(assignedID, resized)).plans("update")
-	s.when("the source is created under the same natural key", source(naturalKey, gone)).plans("update")
+	s.when("the source is created under the same natural key", undoingDrift, source(naturalKey, gone)).plans("update")
 	s.when("the source gets another natural key", source(naturalKey, renamed)).plans(replaces)
 
 	s = given(t, dependsOn("Role"), source(resized), had("Config: {hash: h1, ports: [80, 443]}"))
@@ -363,7 +363,7 @@ func TestAnUpdateOmitsOnlyWhatTheTemplateDoesNotNeed(t *testing.T) {
 }
 
 func TestOnlyOurOwnScalingTargetManagesAValue(t *testing.T) {
-	s := given(t, live("Size: 9"), func(w *world) {
+	s := given(t, undoingDrift, live("Size: 9"), func(w *world) {
 		w.schema.ManagedProperties = []resource.ManagedProperties{{Through: "Test::Shop::Scaler", To: "auto scaling",
 			Paths: func(_, _ value.Map) []value.Path { return []value.Path{"Size"} }}}
 	})

@@ -375,6 +375,7 @@ func TestRetainKeepsTheObject(t *testing.T) {
 func TestAMissingObjectIsRecreatedButADeniedOneIsNot(t *testing.T) {
 	testtool.Concurrent(t)
 	w := newWorld(t)
+	w.undoDrift()
 	w.deploy(whole)
 	_ = w.clock.Sleep(t.Context(), time.Hour) // it fails only once the test has ended
 	w.sim.AddFault(awssim.Fault{Operation: "GetRole", Kind: awssim.Denied, Times: -1})

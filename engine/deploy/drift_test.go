@@ -106,6 +106,7 @@ func TestAPlanTellsAStaleReadFromARevertedChange(t *testing.T) {
 	const group = "  Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: shop, RetentionInDays: %d}}\n"
 	for want, catchesUp := range map[action.Kind]bool{action.Noop: true, action.Update: false} {
 		w := newWorld(t)
+		w.undoDrift()
 		show := func(days int) {
 			w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "shop", "retentionInDays": days})
 		}

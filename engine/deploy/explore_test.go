@@ -228,7 +228,7 @@ func (x *explorer) ours(verb func(deploy.Env)) {
 }
 
 func (x *explorer) planning(e deploy.Env) decide.Env {
-	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: x.clock.Now, Sleep: x.clock.Sleep}
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: x.clock.Now, Sleep: x.clock.Sleep, Drift: x.drift}
 }
 
 // deployAll deploys the approved items; nil approves all.
@@ -436,6 +436,7 @@ func (x *explorer) strange() {
 				"PolicyDocument": `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"s3:*","Resource":"*"}]}`})
 		}
 	case "retention":
+		x.undoDrift() // Otherwise the cloud never matches the template.
 		if len(state.LogGroups) > 0 {
 			act("PutRetentionPolicy", map[string]any{"logGroupName": state.LogGroups[0].Name, "retentionInDays": 90})
 		}
@@ -444,6 +445,7 @@ func (x *explorer) strange() {
 			act("DeleteLogGroup", map[string]any{"logGroupName": state.LogGroups[0].Name})
 		}
 	case "delete api":
+		x.undoDrift() // Otherwise the stack stays blocked.
 		if len(state.Apis) > 0 {
 			act("DeleteApi", map[string]any{"apiId": state.Apis[0].ID})
 		}

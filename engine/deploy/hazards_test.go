@@ -54,6 +54,7 @@ func TestAnAPIIsGoneWhileItsChildIsUncertain(t *testing.T) {
 	testtool.Concurrent(t)
 	text := stack(api, endpoint)
 	w := newWorld(t)
+	w.undoDrift()
 	wantDone(t, w.deploy(stack(api)))
 	w.killed(text, sending("Endpoint"))
 	w.stranger("DeleteApi", map[string]any{"apiId": w.sim.State().Apis[0].ID})

@@ -18,7 +18,7 @@ import (
 // This file holds a run to its plan's choice between keeping and undoing drift, and reports what stays (S66). Start at
 // permitDrift.
 //
-// For example, somebody has raised a function's Timeout by hand, and a plan with --keep-drift says that the value
+// For example, somebody has raised a function's Timeout by hand, and the plan says that the value
 // stays. The task ends as stale if the run would now overwrite that value. It also does if the Timeout has changed
 // again, and a new version (a "snapshot") would publish a value that nobody has reviewed.
 //
@@ -129,20 +129,28 @@ func confirms(it *plan.Item, r *record.Record) bool {
 	return it.Action == action.Noop && it.Rev == r.Rev && !it.Unread
 }
 
-// noteKeptDrift adds a note that names the outside changes which stay.
+// noteKeptDrift adds a note that names the outside changes which stay. Those that open access come first, because a
+// long list is cut.
 func (o *Outcome) noteKeptDrift(p *plan.Plan) {
 	keeping := lists.Where(o.Items, func(r *ItemResult) bool { return len(r.KeptDrift) > 0 })
 	if len(keeping) == 0 {
 		return
 	}
 	table := p.Names()
-	var values []string
+	find := p.Finder()
+	var opening, others []string
 	for _, r := range keeping {
 		for _, path := range r.KeptDrift {
-			values = append(values, table.Of(r.ID)+"."+string(path))
+			name := table.Of(r.ID) + "." + string(path)
+			opens := func(f diff.Field) bool { return f.Path == path && f.OpensAccess }
+			if slices.ContainsFunc(find(r.ID, 0).Fields, opens) {
+				opening = append(opening, words.KeptValueOpens.With(name).String())
+			} else {
+				others = append(others, name)
+			}
 		}
 	}
-	o.Notes = append(o.Notes, words.DriftStays.With(plan.ListDrift(values)).String())
+	o.Notes = append(o.Notes, words.DriftStays.With(plan.ListDrift(slices.Concat(opening, others))).String())
 }
 
 // noteDeniedReads adds a note that names the resources which the plan left alone without being allowed to read them.
@@ -151,18 +159,4 @@ func (o *Outcome) noteDeniedReads(p *plan.Plan) {
 	if len(ids) > 0 {
 		o.Notes = append(o.Notes, words.DeniedNotCompared.With(plan.ListDrift(p.Names().OfEach(ids))).String())
 	}
-}
-
-// noteUndoneDrift adds a note that names the resources whose drift the run has undone, unless the stack has a setting.
-func (d *deployment) noteUndoneDrift(o *Outcome) {
-	undone := lists.Where(d.part.Items, func(it *plan.Item) bool {
-		p, known := d.env.Cloud.Provider(it.Type)
-		isInCloud := known && !p.Schema().Local
-		return isInCloud && d.results[it.ID] == event.Done && it.UndoesDrift()
-	})
-	if len(undone) == 0 || !d.part.SuggestsKeepingDrift() {
-		return
-	}
-	names := d.req.Plan.Names().OfEach(lists.Map(undone, func(it *plan.Item) string { return it.ID }))
-	o.Notes = append(o.Notes, words.DriftWasUndone.With(plan.ListDrift(names)).String(), words.HowToKeepDrift.With().String())
 }

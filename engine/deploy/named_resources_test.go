@@ -49,6 +49,7 @@ func TestAPermissionIsFoundByItsStatementID(t *testing.T) {
 	})
 	t.Run("its function is gone with it: nothing is left to judge, and it is made on the new one", func(t *testing.T) {
 		w := newWorld(t)
+		w.undoDrift()
 		wantDone(t, w.deploy(base))
 		w.killed(text, sending("Permission"))
 		w.stranger("DeleteFunction", map[string]any{"FunctionName": "orders"})

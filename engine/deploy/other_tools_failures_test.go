@@ -157,6 +157,7 @@ func TestAnUnreadableNewObjectIsKept(t *testing.T) {
 	} {
 		t.Run(c.id, func(t *testing.T) {
 			w := newWorld(t)
+			w.undoDrift()
 			w.hook().answered = func(_, call string, err error) error {
 				if call == "create" {
 					w.sim.AddFault(awssim.Fault{Operation: c.read, Kind: awssim.Denied, Times: -1})

@@ -97,6 +97,7 @@ func TestUndoingAChangeDropsWhatCameInItsPlace(t *testing.T) {
 	must(t, w.sim.Do(awssim.Action{Service: "events", Op: "PutTargets", Region: "eu-west-1", Params: map[string]any{
 		"Rule": "r", "Targets": []any{map[string]any{"Id": "t", "Arn": queue, "InputTransformer": input}}}}))
 	w.elapse()
+	w.undoDrift()
 	if it := w.plan(w.graph(text)).Item("Rule", 0); !it.Why.Has(words.OutsideNotKept) {
 		t.Errorf("the plan says %q", it.Detail)
 	}

@@ -200,6 +200,7 @@ func TestAWaitIsReportedAsItsFinalAction(t *testing.T) {
 // A planned wait shows no fields, so drift found after it is left to the next plan.
 func TestAChangeToAnInvisibleObjectIsNotOverwritten(t *testing.T) {
 	w := newWorld(t)
+	w.undoDrift()
 	w.deploy(stack(logs))
 	w.sim.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.Lag, Delay: time.Hour})
 	g := w.graph(stack(logs))

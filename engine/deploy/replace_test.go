@@ -24,6 +24,7 @@ func (w *world) deleteJobsQueue() {
 // S22
 func TestAPlanAsksForTheReplacementsThatFollow(t *testing.T) {
 	w := newWorld(t)
+	w.undoDrift()
 	text := stack(role, fn, jobsQueue,
 		"  Source: {Type: AWS::Lambda::EventSourceMapping, Properties: {FunctionName: !Ref Fn, EventSourceArn: !GetAtt Jobs.Arn}}\n")
 	wantDone(t, w.deploy(text))
@@ -94,6 +95,7 @@ func TestARollbackWithdrawsTheExportsOfWhatItDeleted(t *testing.T) {
 
 func TestAnImportedExportDoesNotPreventARepair(t *testing.T) {
 	w := newWorld(t)
+	w.undoDrift()
 	text := stack(jobsQueue) + "Outputs: {Arn: {Value: !GetAtt Jobs.Arn, Export: {Name: jobs}}}\n"
 	wantDone(t, w.deploy(text))
 	wantDone(t, w.run(w.importRequest()))

@@ -91,7 +91,6 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	o.noteKeptDrift(r.Plan)
 	o.noteDeniedReads(r.Plan)
 	o.noteRollbackLimits(r.Plan)
-	d.noteUndoneDrift(&o)
 	d.noteUnconsumed(ctx, &o)
 	if r.OnFailure != nil && d.needsRollback(ctx, &o) {
 		o.addRollback(rollBack(ctx, env, r, o.Execution, d.earlier))

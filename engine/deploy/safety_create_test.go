@@ -364,6 +364,7 @@ func TestNotVisibleYetIsNotGone(t *testing.T) {
 // S12, S22: the plan showed the user as unchanged, because it could not yet tell that the object is gone.
 func TestUsersFollowWhatIsCreatedAgainAfterAWait(t *testing.T) {
 	w := newWorld(t)
+	w.undoDrift()
 	text := stack(api, setting("Address", "!Ref Api"))
 	wantDone(t, w.deploy(text))
 	w.stranger("DeleteApi", map[string]any{"apiId": w.records()["Api"].Physical})
@@ -378,6 +379,7 @@ func TestUsersFollowWhatIsCreatedAgainAfterAWait(t *testing.T) {
 // S27: drift depends on the read, not on the record.
 func TestStateIsNoObservation(t *testing.T) {
 	w := newWorld(t)
+	w.undoDrift()
 	w.deploy(stack(logs))
 	w.tamper(func(r *record.Record) { r.Params = r.Params.With("RetentionInDays", value.Of(99)) })
 	if it := w.plan(w.graph(stack(logs))).Item("Logs", 0); len(it.Calls) > 0 {

@@ -200,6 +200,7 @@ func TestPlanningLeavesTheStoreAsItIs(t *testing.T) {
 func TestFoundWithoutARecordWhileItsDependencyIsAbsent(t *testing.T) {
 	testtool.Concurrent(t)
 	w := newWorld(t)
+	w.undoDrift()
 	tags := map[string]any{"reclaim:store": w.store.ID(), "reclaim:stack": w.stack.String(), "reclaim:resource": "Logs"}
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app", "tags": tags})
 	after := "\n    DependsOn: "

@@ -488,6 +488,7 @@ func TestTheOldTemplateCancelsARefusedReplacement(t *testing.T) {
 			w.exits(deploy.ExitError, w.deploy(c.to))
 			made := w.executed(c.op)
 			if c.why == "gone meanwhile" {
+				w.undoDrift()
 				w.stranger("DeleteTable", map[string]any{"TableName": "orders"})
 				w.elapse()
 			}

@@ -5,8 +5,10 @@ import (
 	"errors"
 	"sync"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
@@ -24,7 +26,7 @@ type stackSecrets struct {
 	texts sync.Map // each secret that the run has had in plain text
 
 	mu       sync.Mutex
-	hashed   []value.Value   // the recorded values that have secrets
+	hashed   []value.Value   // the recorded and planned values that have secrets
 	searched map[string]bool // the texts in which hashes were searched, since each retry repeats its error
 
 	resolveReferences sync.Once
@@ -64,6 +66,7 @@ func (s *activeRun) recognizeSecrets(text string) {
 		for _, r := range s.atStart.Records() {
 			all = append(all, value.OfMap(r.Params), value.OfMap(r.Pending), value.OfMap(r.Output))
 		}
+		all = append(all, liveValuesIn(s.plan)...)
 		known.hashed = lists.Filter(all, value.Value.HasHash)
 	}
 	if known.searched[text] {
@@ -73,6 +76,18 @@ func (s *activeRun) recognizeSecrets(text string) {
 	for _, secret := range s.env.Sealer.Recognize(value.ListOf(known.hashed...), text) {
 		known.texts.Store(secret, true)
 	}
+}
+
+// liveValuesIn returns the values that a plan has read. A kept token is among them as a hash, and the run does not read
+// its unchanged resource again. p may be nil.
+func liveValuesIn(p *plan.Plan) (values []value.Value) {
+	if p == nil {
+		return nil
+	}
+	for i := range p.Items {
+		values = append(values, lists.Map(p.Items[i].Fields, func(f diff.Field) value.Value { return f.Observed })...)
+	}
+	return values
 }
 
 // maskedError applies a mask to an error's text, and keeps its kind and code. err may be nil.

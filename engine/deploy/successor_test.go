@@ -77,6 +77,7 @@ func TestAnUnrecordedSuccessorIsNotCreatedTwice(t *testing.T) {
 // An object with a tombstone is no successor, so the missing one is recreated.
 func TestARetainedObjectIsNoSuccessor(t *testing.T) {
 	w := newWorld(t)
+	w.undoDrift()
 	kept := strings.Replace(api, "    Properties", "    UpdateReplacePolicy: Retain\n    Properties", 1)
 	next := strings.Replace(kept, "HTTP", "WEBSOCKET, RouteSelectionExpression: $request.body.action", 1)
 	w.deploy(stack(kept))

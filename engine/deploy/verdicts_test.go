@@ -51,6 +51,7 @@ func TestEveryFieldVerdictIsMetInARealRead(t *testing.T) {
 		"match: it stands beside an edit": {change: swap("      Policies:\n", "      MaxSessionDuration: 7200\n      Policies:\n"),
 			item: "Role", path: "Policies", verdict: diff.Match, action: action.Update},
 		"differs: somebody changed it": {do: func(w *world) {
+			w.undoDrift()
 			w.stranger("PutRetentionPolicy", map[string]any{"logGroupName": "/orders/app", "retentionInDays": 30})
 		}, item: "Logs", path: "RetentionInDays", verdict: diff.Differs, action: action.Update},
 		"unknown: it waits for what is not made yet": {change: swap("Description: none", "x", "Role: !GetAtt Role.Arn",

@@ -28,6 +28,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/pace"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
@@ -43,6 +44,7 @@ type world struct {
 	clock *jumpClock
 	stack record.StackID
 	dir   string
+	drift command.DriftMode // the setting
 
 	mu     sync.Mutex
 	events []event.Envelope
@@ -196,9 +198,12 @@ func (w *world) env() deploy.Env {
 		})}
 }
 
+// undoDrift makes later plans undo outside changes.
+func (w *world) undoDrift() { w.drift = command.DriftUndo }
+
 func (w *world) planEnv() decide.Env {
 	e := w.env()
-	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now, Sleep: w.clock.Sleep}
+	return decide.Env{Store: e.Store, Cloud: e.Cloud, Sealer: e.Sealer, Now: w.clock.Now, Sleep: w.clock.Sleep, Drift: w.drift}
 }
 
 // graph binds template text.

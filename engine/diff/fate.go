@@ -25,8 +25,8 @@ var fateSentences = map[Fate]words.Code{
 }
 
 // reason returns the reason of a field with this fate. args are those of its sentence.
-func (f Fate) reason(args ...any) reason {
-	return reason{sentence: fateSentences[f].With(args...), fate: f}
+func (f Fate) reason() reason {
+	return reason{sentence: fateSentences[f].With(), fate: f}
 }
 
 // IsAccepted reports whether a user has accepted the field's live value.

@@ -82,6 +82,8 @@ type Field struct {
 	Edited bool `json:"edited,omitempty"`
 	// Keepable is set if the deploy overwrites an outside change that --keep-drift would keep. Only a plan sets it.
 	Keepable bool `json:"keepable,omitempty"`
+	// OpensAccess is set if the field's outside change stays, and opens access or drops a protection. Only a plan sets it.
+	OpensAccess bool `json:"opensAccess,omitempty"`
 	// Follows lists the resources whose changes are the only cause of this field's change. Only the planner sets it.
 	Follows []string `json:"follows,omitempty"`
 	// ManagedBy names the system that manages the value, such as auto scaling, if a deploy skips the field for that
@@ -108,6 +110,8 @@ type Field struct {
 	Keep bool `json:"-"`
 	// Kept is set if the field IsKept, and a write must carry the outside change to preserve it.
 	Kept *KeptValue `json:"-"`
+	// MayBeSecret is set if the field's outside change may stay, and gives a variable another value; see kept_variables.go.
+	MayBeSecret bool `json:"-"`
 	// LeaveOut is set if a write of other fields must omit this param, because sending the template's value would undo
 	// a change made outside Reclaim.
 	LeaveOut bool `json:"-"`

@@ -10,21 +10,19 @@ import (
 )
 
 // This file decides whether a deploy keeps or overwrites an outside change of a value that the template sets (S66). For
-// example, a queue was deployed with VisibilityTimeout 30, somebody has set 120 in the console, and the user deploys
-// with --keep-drift:
+// example, a queue was deployed with VisibilityTimeout 30, somebody has set 120 in the console, and the user deploys:
 //
 //	the template says              result
 //	30                             120 is kept
 //	60                             the edit overwrites 120, and the plan says so
 //	a value that is not known yet  120 may be kept; the run decides
 //
-// Input.Keep is set by --keep-drift, by "drift: keep", and by default for a resource that a custom resource may have
-// changed. If it is nil, the template wins. Start at keepOrOverwriteDrift, which asks mustSend. Saved plans store the
-// decision as the field's reason.
+// Under "drift: undo" or --undo-drift, Input.Keep is nil, and the template wins. Start at keepOrOverwriteDrift, which
+// asks mustSend.
 
 // Keep tells a comparison to leave outside changes alone, unless the template has edited the value.
 type Keep struct {
-	By string // why, in words that follow "because of"
+	By string // the setting or flag that asks for it
 	// Except has paths that get the template's value anyway.
 	Except []value.Path
 	// GetsNewValue reports whether a field must be sent because of what it refers to, or because the known parts of its
@@ -104,6 +102,7 @@ func (w *walker) keepOrOverwriteDrift(p place) {
 	if w.in.witness().Covers(p.path) {
 		sends = max(sends, w.mustSendWitness())
 	}
+	f.MayBeSecret = sends != yes && p.hasChangedVariable()
 	switch {
 	case sends == no:
 		w.keep(f)
@@ -139,7 +138,7 @@ func (w *walker) keep(f *Field) {
 	f.Folded = false
 	f.Overwrites = false
 	f.IfUnchanged = Harmless
-	f.setReason(fateKept.reason(w.in.Keep.By))
+	f.setReason(fateKept.reason())
 }
 
 // keepWitness keeps an outside change that only the witness shows, such as new code. The witness's own field stands

@@ -37,6 +37,28 @@ func TestADifferenceIsKeptOnlyIfSomebodyElseHasCausedIt(t *testing.T) {
 	s.equal(s.fields()[0].MayBeKept(), true)
 }
 
+// S32
+func TestOnlyAChangedVariableMayBeASecret(t *testing.T) {
+	for _, c := range []struct {
+		why, deployed, live string
+		mayBeSecret         bool
+	}{
+		{"it is an entry of a map", "Variables: {A: a}", "Variables: {A: filled-in}", true},
+		{"the registry types its map as JSON", "Document: {A: a}", "Document: {A: filled-in}", true},
+		{"its member is named Value", "Settings: {Name: a, Value: b}", "Settings: {Name: a, Value: filled-in}", true},
+		{"it is inside a list", "Items: [{Name: a, Value: b}]", "Items: [{Name: a, Value: filled-in}]", true},
+		{"it is short", "Variables: {A: a}", "Variables: {A: debug}", false},
+		{"only its neighbour has changed", "Items: [{Port: 1, Value: placeholder}]", "Items: [{Port: 2, Value: placeholder}]", false},
+		{"it is a plain property", "Plain: a", "Plain: filled-in", false},
+		{"it is a tag", "Tags: [{Key: a, Value: b}]", "Tags: [{Key: a, Value: filled-in}]", false},
+		{"it is in a document", "Document: {Rule: {A: a}}", "Document: {Rule: {A: filled-in}}", false},
+	} {
+		s := deployed(t, c.deployed).echoed().reads(c.live).keeping().when(c.why)
+		s.equal(slices.ContainsFunc(s.fields(), diff.Field.IsKept), true)
+		s.equal(slices.ContainsFunc(s.fields(), func(f diff.Field) bool { return f.MayBeSecret }), c.mayBeSecret)
+	}
+}
+
 func TestAnUpdateSendsKeptValuesInAValidForm(t *testing.T) {
 	s := deployed(t, "Settings: {Name: a, Port: 1}").reads("Settings: null").keeping()
 	s.when("an object was removed").leaves("")

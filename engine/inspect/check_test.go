@@ -222,7 +222,7 @@ func TestTheOutlookAgreesWithImport(t *testing.T) {
 		obstacle words.Code
 	}{
 		"healthy": {func(*world) {}, ""},
-		"drifted": {func(w *world) { w.do("PutRetentionPolicy", "logGroupName", "/B", "retentionInDays", 30) }, words.ImportDiffers},
+		"drifted": {func(w *world) { w.do("PutRetentionPolicy", "logGroupName", "/B", "retentionInDays", 30) }, ""},
 		"deleted": {func(w *world) { w.do("DeleteLogGroup", "logGroupName", "/A") }, words.ImportNotFound},
 		"protected": {func(w *world) {
 			w.do("UpdateTerminationProtection", "StackName", "shop", "EnableTerminationProtection", "true")

@@ -3,7 +3,6 @@ package inspect
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
@@ -39,19 +38,13 @@ func (in *Inspection) importOutlook(found *Findings) *ImportOutlook {
 			}
 		}
 	}
-	var drifted []string
-	for _, r := range found.Resources {
+	for _, r := range found.Resources { // Other drift stops no import, because deploys keep it.
 		switch {
-		case r.Object != nil && slices.ContainsFunc(r.Fields, func(f Field) bool { return f.notBefore }): // An addition that a deploy keeps stops no import.
-			drifted = append(drifted, r.ID)
 		case r.State == Gone:
 			refuse(words.ImportNotFound, r.ID, r.Type, r.Physical)
 		case r.notFound:
 			allRead = false
 		}
-	}
-	if len(drifted) > 0 {
-		refuse(words.ImportDiffers, strings.Join(drifted, ", "), words.ImportAllowDrift.With(strings.Join(drifted, ",")))
 	}
 	if !allRead {
 		refuse(words.InspectImportUnsure)

@@ -323,6 +323,7 @@ func TestASwitchThatOnlyTheCloudShowsCountsToo(t *testing.T) {
 		w.must(w.cloud.Do(awssim.Action{Op: "PutParameter", Params: sent}))
 		time.Sleep(time.Hour)
 		w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
+		w.writeFile("reclaim.yaml", "stacks:\n  api: {template: api.yaml, drift: undo}\n")
 		if it := w.plan("api").Plan.Item("Baskets", 0); !it.LeavesData {
 			w.Errorf("nothing is said to stay in Baskets: %s", it.Detail)
 		}

@@ -13,6 +13,7 @@ var caveatNotes = []words.Code{
 	words.RevisionStaysBehind,
 	words.StageStaysBehind,
 	words.RevisionKeepsDrift,
+	words.KeptHoldsRevision,
 	words.NeedsReboot,
 	words.StageNotLive,
 	words.VersionNotLive,

@@ -287,6 +287,16 @@ func (i *Item) BlockWith(id string) {
 // NeedsRoom reports whether the item takes the place of other objects, which are deleted first.
 func (i *Item) NeedsRoom() bool { return len(i.DeletesFirst) > 0 && !i.Marks.DeletesRoutesFirst }
 
+// Skip turns a removal into an item that sends nothing and keeps its record, so that the next plan decides again.
+func (i *Item) Skip(why ...words.Message) {
+	*i = Item{ID: i.ID, Type: i.Type, Gen: i.Gen, Rev: i.Rev, Status: i.Status, Physical: i.Physical, Key: i.Key,
+		Construct: i.Construct, Removal: true, Action: action.Noop}
+	i.Explain(why...)
+}
+
+// IsSkippedRemoval reports whether the item is the result of Skip.
+func (i *Item) IsSkippedRemoval() bool { return i.Removal && i.Action == action.Noop }
+
 // Need adds an approval that the item needs.
 func (i *Item) Need(g Grant) {
 	if !slices.Contains(i.Needs, g) {

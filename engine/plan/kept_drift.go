@@ -16,12 +16,9 @@ import (
 
 // DriftChoices say what the user wanted a plan to do with outside changes. The items hold the result.
 type DriftChoices struct {
-	Setting command.DriftMode `json:"setting,omitempty"` // of reclaim.yaml
+	Setting command.DriftMode `json:"setting,omitempty"` // of reclaim.yaml, or the default; plans up to 0.6 omit the default, which was undo
 	command.DriftFlags
 }
-
-// SuggestsKeepingDrift reports whether a deploy that undoes drift should mention the setting.
-func (p *Plan) SuggestsKeepingDrift() bool { return p.Verb == VerbDeploy && p.Drift.Setting == "" }
 
 // KeepsDrift reports whether the item leaves outside changes of unedited values alone, whether or not it has any.
 func (i *Item) KeepsDrift() bool { return resource.DriftKeptBy(i.Managed) != "" }
@@ -48,6 +45,11 @@ func (i *Item) Undoes(f diff.Field) bool {
 // RecreatesDeleted reports whether the item creates a resource again that was deleted outside Reclaim.
 func (i *Item) RecreatesDeleted() bool {
 	return i.Action == action.Create && i.Status == record.Created
+}
+
+// IsBlockedAsDeleted reports whether the item's resource was deleted outside Reclaim, and only --undo-drift creates it again.
+func (i *Item) IsBlockedAsDeleted() bool {
+	return i.Action == action.Blocked && i.Reason == verdict.DriftGone
 }
 
 // UndoesDrift reports whether running the item undoes an outside change.

@@ -3,12 +3,10 @@ package planner
 import (
 	"slices"
 
-	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -100,28 +98,4 @@ func resourcesMeant(g *template.Graph, table *names.Table, word string) ([]strin
 	}
 	matches := table.Matcher(word)
 	return slices.DeleteFunc(idsOf(g), func(id string) bool { return !matches(id, g.Resource(id).Type) }), byPattern
-}
-
-// DriftUndoneByDefault returns the IDs of the selected resources whose outside changes a plan undoes only because nothing
-// asks to keep them. It omits the resources that --undo-drift matches.
-func DriftUndoneByDefault(p *plan.Plan, g *template.Graph) (ids []string, _ error) {
-	flags, err := matchDriftFlags(g, p.Drift.DriftFlags)
-	if err != nil {
-		return nil, err
-	}
-	selected, err := p.Select(nil)
-	if err != nil {
-		return nil, err
-	}
-	for _, it := range lists.Where(selected.Items, (*plan.Item).UndoesDrift) {
-		declared := g.Resource(it.ID)
-		if declared == nil || flags.modes[it.ID] != "" {
-			continue
-		}
-		wouldStayDeleted := it.RecreatesDeleted() && !declared.Schema.Local && !declared.Schema.Revision
-		if wouldStayDeleted || slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Keepable }) {
-			ids = append(ids, it.ID)
-		}
-	}
-	return ids, nil
 }

@@ -13,7 +13,7 @@ import (
 
 // This file finds the differences in an import that may not be drift. For example, a template takes an image ID from
 // SSM, and the parameter has changed since CloudFormation's last deploy. The live value differs from the template's,
-// but nobody has changed the resource, so "drift: keep" must not preserve it. The same holds for a NoEcho parameter,
+// but nobody has changed the resource, so a deploy must not keep it as drift. The same holds for a NoEcho parameter,
 // whose deployed value CloudFormation does not reveal.
 
 // unconfirmedInputs returns the paths at which an imported object differs from a value that comes from SSM or from a

@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -18,8 +19,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file adds to a plan the consequences of keeping outside changes, with --keep-drift or "drift: keep" (S66). For
-// example, somebody has pointed a variable of the function Api at the queue Jobs, and the deploy keeps that value:
+// This file adds to a plan the consequences of keeping outside changes (S66). For example,
+// somebody has pointed a variable of the function Api at the queue Jobs, and the deploy keeps that value:
 //   - If the template removes Jobs, its delete is blocked, because Api still uses it (blockDeletesOfKeptTargets).
 //   - If the plan replaces Api, the value is lost, and the plan says so (explainKeptDrift).
 //   - If the plan publishes a version of Api, the version copies the value, and the plan says so (notePublishedDrift).
@@ -39,25 +40,37 @@ func explainKeptDrift(it *plan.Item, s *decide.Subject) {
 	case it.CanRun() && it.MayBeReplaced():
 		it.Also(words.KeptMayBeLost.With(plan.JoinPaths(paths)))
 	}
-	if opening := openedByKeptDrift(it, s); len(opening) > 0 {
+	var opening []value.Path
+	for _, f := range lists.Where(it.Fields, (*diff.Field).MayBeKept) {
+		f.OpensAccess = opensAccess(f, s)
+		if f.OpensAccess {
+			opening = append(opening, f.Path)
+		}
+	}
+	if len(opening) > 0 {
 		it.Also(words.KeptOpensAccess.With(plan.JoinPaths(opening)))
 	}
 }
 
-// openedByKeptDrift returns the paths of the kept values that open access or drop a protection.
-func openedByKeptDrift(it *plan.Item, s *decide.Subject) (paths []value.Path) {
+// opensAccess reports whether a kept value opens access or drops a protection.
+func opensAccess(kept *diff.Field, s *decide.Subject) bool {
 	deployed := s.Record.Params
-	for _, f := range it.KeptDrift() {
-		live := diff.WithKeptDrift(deployed, []diff.Field{f})
-		if f.Kept == nil {
-			live = withObserved(value.OfMap(deployed), "", &f).Fields()
-		}
-		changes := exposure.Compare(s.Provider.Schema().Exposure, exposure.Resource{ID: it.ID, Old: deployed, New: live})
-		if slices.ContainsFunc(changes, exposure.Change.Opens) {
-			paths = append(paths, f.Path)
+	live := diff.WithKeptDrift(deployed, []diff.Field{*kept})
+	if kept.Kept == nil {
+		live = withObserved(value.OfMap(deployed), "", kept).Fields()
+	}
+	changes := exposure.Compare(s.Provider.Schema().Exposure, exposure.Resource{ID: s.ID, Old: deployed, New: live})
+	return slices.ContainsFunc(changes, exposure.Change.Opens)
+}
+
+// hideKeptVariables hashes the kept values that may be secrets, also those that a replacement loses (S32). Call it
+// after blockDeletesOfKeptTargets, which reads them.
+func (m *maker) hideKeptVariables(items []plan.Item) {
+	for i := range items {
+		for _, f := range lists.Where(items[i].Fields, func(f *diff.Field) bool { return f.MayBeSecret }) {
+			f.ConcealRead(m.env.Sealer)
 		}
 	}
-	return paths
 }
 
 // notePublishedDrift lists the outside changes that a new snapshot, such as a function's version, copies.
@@ -82,6 +95,8 @@ func (m *maker) notePublishedDrift(snapshot *plan.Item) {
 
 // blockDeletesOfKeptTargets blocks the delete of each object that a kept value refers to. No record has that
 // dependency, because the template never had it. A "holder" is an item with a kept value.
+//
+// A superseded revision just stays, as when somebody has moved an alias back to it. A block would stop every release.
 func (m *maker) blockDeletesOfKeptTargets(items []plan.Item) {
 	holders := lists.Where(items, func(it *plan.Item) bool { return len(it.KeptDrift()) > 0 })
 	if len(holders) == 0 {
@@ -93,11 +108,17 @@ func (m *maker) blockDeletesOfKeptTargets(items []plan.Item) {
 		if deleted == nil {
 			continue
 		}
-		for _, holder := range holders {
-			if path := m.keptReferenceTo(deleted, holder); path != "" {
-				undo := command.Shell(command.DriftUndo.Flag(), holder.ID)
-				it.Block(verdict.StillUsed, words.KeptRefersToDeleted.With(holder.ID, path, undo))
-			}
+		at := slices.IndexFunc(holders, func(holder *plan.Item) bool { return m.keptReferenceTo(deleted, holder) != "" })
+		if at < 0 {
+			continue
+		}
+		holder := holders[at]
+		path := m.keptReferenceTo(deleted, holder)
+		undo := command.Shell(command.DriftUndo.Flag(), holder.ID)
+		if it.Removal && it.Superseded {
+			it.Skip(words.KeptHoldsRevision.With(it.ID, holder.ID, path, undo))
+		} else {
+			it.Block(verdict.StillUsed, words.KeptRefersToDeleted.With(holder.ID, path, undo))
 		}
 	}
 }
@@ -144,11 +165,12 @@ func (m *maker) keptReferenceTo(target *record.Record, holder *plan.Item) value.
 
 // noteDrift stores the user's choices in a plan, and names the resources whose outside changes a deploy undoes.
 func (m *maker) noteDrift(p *plan.Plan) {
-	p.Drift = plan.DriftChoices{Setting: m.env.Drift, DriftFlags: m.driftFlags.typed}
+	p.Drift = plan.DriftChoices{Setting: cmp.Or(m.env.Drift, command.DriftKeep), DriftFlags: m.driftFlags.typed}
 	if len(m.opts.Others) == 0 { // Every stack of an app gets every pattern.
 		p.Note(m.driftFlags.idle...)
 	}
-	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.Marks.StaysDeleted }) {
+	needsNote := func(it *plan.Item) bool { return it.Marks.StaysDeleted || it.IsSkippedRemoval() } // Unchanged items are not displayed.
+	for _, it := range lists.Where(p.Items, needsNote) {
 		p.Note(it.Why...)
 	}
 	if m.back != nil || m.opts.importing {
@@ -163,7 +185,4 @@ func (m *maker) noteDrift(p *plan.Plan) {
 		return
 	}
 	p.Note(words.DriftIsUndone.With(plan.ListDrift(lists.Map(undoing, func(it *plan.Item) string { return it.ID }))))
-	if p.SuggestsKeepingDrift() {
-		p.Note(words.HowToKeepDrift.With())
-	}
 }

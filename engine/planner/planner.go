@@ -248,6 +248,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.blockNamesOfOtherStacks(items)
 	m.blockNamedEarlier(items)
 	m.blockDeletesOfKeptTargets(items)
+	m.hideKeptVariables(items)
 	m.planEarlyDeletes(items)
 	if err := m.blockClaimed(ctx, items); err != nil {
 		return nil, err

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 func TestAPlanIsInDependencyOrder(t *testing.T) {
@@ -71,7 +72,7 @@ func TestAnObjectWithAMissingDependencyIsBlocked(t *testing.T) {
 	if d := cmp.Diff([]string{"A 1 create", "B 1 blocked: dependency absent", "C 1 blocked: dependency blocked"}, summary(w.plan(text))); d != "" {
 		t.Errorf("never recorded (-want +got):\n%s", d)
 	}
-	w = &world{t: t, there: found,
+	w = &world{t: t, there: found, drift: command.DriftUndo,
 		view: memoryView{records: []record.Record{created("A", named, "a"), created("B", named, "b", record.Ref{ID: "A", Gen: 2})}}}
 	if d := cmp.Diff([]string{"A 2 create", "B 1 noop", "C 1 create"}, summary(w.plan(text))); d != "" {
 		t.Errorf("recorded, and gone (-want +got):\n%s", d)

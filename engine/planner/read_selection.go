@@ -3,6 +3,7 @@ package planner
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"reclaim/engine/decide"
@@ -151,9 +152,10 @@ func (m *maker) noteChange(planned *template.Resource, it *plan.Item) {
 // a denied read which --no-refresh would have skipped, in a deploy that keeps the resource's drift. Such a deploy would
 // send nothing to the resource, whatever the read had shown (S69).
 func (m *maker) toleratesFailedRead(r *template.Resource, in decide.Input, readErr error) bool {
-	isDenied := readErr != nil && verdict.OfError(readErr) == verdict.Denied
+	_, isWrongScope := errors.AsType[*resource.WrongScope](readErr)
+	isDenied := readErr != nil && verdict.OfError(readErr) == verdict.Denied && !isWrongScope
 	isDeploy := m.back == nil && !m.opts.importing && !m.opts.Exporting
-	keepsDrift := cmp.Or(m.driftFlags.modes[r.ID], m.env.Drift) == command.DriftKeep
+	keepsDrift := cmp.Or(m.driftFlags.modes[r.ID], m.env.Drift).Keeps()
 	return isDenied && isDeploy && keepsDrift && m.skipsRead(&reading{noRefresh: true}, r, in)
 }
 

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -56,7 +55,7 @@ func (m *maker) undoneDriftIn(ctx context.Context, snapshot, source *plan.Item) 
 	case then != nil:
 		wasKept := func(path value.Path) bool { return slices.ContainsFunc(then.KeptPaths(), path.Overlaps) }
 		return lists.Filter(undone, wasKept), nil
-	case m.env.Drift == command.DriftKeep: // Without that plan, any of the values may have been copied.
+	case m.env.Drift.Keeps(): // Without that plan, any of the values may have been copied.
 		return undone, nil
 	}
 	return nil, nil

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 )
 
 // memory is a read-only store.
@@ -70,6 +71,7 @@ type world struct {
 	found  []resource.Candidate // of Assigned types
 	reads  []string
 	view   memoryView
+	drift  command.DriftMode
 	verify func() (resource.Scope, error)
 }
 
@@ -86,7 +88,7 @@ func (w *world) env() decide.Env {
 		providers[s.Type] = fakes.Finder{Provider: p, OnFind: func(resource.Query) ([]resource.Candidate, error) { return w.found, nil }}
 	}
 	return decide.Env{Store: memory{view: w.view}, Cloud: fakes.Cloud{Providers: providers, OnVerify: w.verify}, Sealer: fakes.Sealer(),
-		Now: func() time.Time { return now }, Parallel: 1}
+		Now: func() time.Time { return now }, Parallel: 1, Drift: w.drift}
 }
 
 func (w *world) make(text string, o Options) (*plan.Plan, error) {

@@ -13,8 +13,8 @@ var (
 		"AWS shows the value of %1 from before the last deploy. Either the read is outdated, or someone has reverted "+
 			"the change. Check again after %2.")
 	DriftGone = define("drift.gone",
-		"The resource was deleted outside Reclaim. A deploy that undoes drift creates it again, unless another "+
-			"resource has taken its place.")
+		"The resource was deleted outside Reclaim. A deploy that undoes drift creates it again, without any data, "+
+			"unless another resource has taken its place.")
 	DriftBroken      = define("drift.broken", "The resource is in a failed state: %1.")
 	DriftImpossible  = define("drift.impossible", "AWS returned an invalid value. Reclaim does not treat that as drift.")
 	DriftChanged     = define("drift.changed", "%1 changed since the last deploy.")

@@ -2,14 +2,13 @@ package words
 
 // Why a field's outside change is kept or lost.
 var (
-	FieldKept      = define("field.kept", "changed outside Reclaim, and kept because of %1")
+	FieldKept      = define("field.kept", "changed outside Reclaim, and kept")
 	FieldMayBeKept = define("field.may-be-kept",
 		"changed outside Reclaim, and kept unless the deploy resolves this property to a new value; a rollback could "+
 			"not restore it")
 	FieldOverwrites  = define("field.overwrites", "somebody changed it since the last deploy")
 	FieldLostWithOld = define("field.lost-with-old", "changed outside Reclaim; the replacement gets the template's value")
 	FieldUnconfirmed = define("field.unconfirmed", "not kept, because AWS may never have applied the template's value")
-	KeptForCustom    = define("keep.for-custom", "the custom resource %1")
 )
 
 // What kept drift means for a plan's item.
@@ -29,9 +28,12 @@ var (
 			"a value, add it to the template.")
 	KeptRefersToDeleted = defineRow("keep.refers-to-deleted", "drift of %1 refers to it",
 		"%2 of %1 was changed outside Reclaim, and now refers to this resource. Change that value, or pass %3.")
+	KeptHoldsRevision = define("keep.holds-revision",
+		"%1 is superseded, but is not deleted, because %3 of %2 was changed outside Reclaim and refers to it. To undo "+
+			"that change, deploy with %4.")
 	DeleteIsKept = defineRow("keep.deleted", "deleted outside Reclaim",
-		"The resource was deleted outside Reclaim, and this deploy keeps outside changes. To create the resource "+
-			"again, pass %1. Otherwise remove it from the template.")
+		"The resource was deleted outside Reclaim. Restore it, or remove it from the template.")
+	CreateAgainWith      = define("keep.create-again", "To create it again, without any data that it had, pass %1.")
 	RevisionStaysDeleted = define("keep.revision-stays-deleted",
 		"%1 was deleted outside Reclaim. It stays deleted, because a new revision would undo the outside release of "+
 			"%2. To create it again and undo that release, pass %3.")
@@ -46,17 +48,15 @@ var (
 
 // Notes and errors about the choice between keeping and undoing drift.
 var (
-	DriftStays     = define("keep.stays", "These outside changes stay, and differ from the template: %1.")
-	DriftIsUndone  = define("keep.undoes", "This deploy undoes outside changes of %1. A rollback cannot restore them.")
-	DriftWasUndone = define("keep.has-undone", "The deploy has undone outside changes of %1.")
-	HowToKeepDrift = define("keep.how",
-		"To make deploys send only what the template changed, add this to reclaim.yaml: drift: keep")
-	ImportUndoesDrift = define("keep.after-import",
-		"CloudFormation kept outside changes of unedited resources, but Reclaim's deploys will undo them. To keep "+
-			"them, add this to reclaim.yaml: drift: keep")
-	DriftNowKept      = define("keep.now-set", "it undoes an outside change of %1, and reclaim.yaml now has drift: keep")
-	DriftFlagUnknown  = define("keep.unknown-resource", "%1 %2: the template has no such resource%3")
-	DriftFlagIdle     = define("keep.idle-pattern", "%1 %2 matches no resource.")
-	DriftFlagsOverlap = define("keep.flags-overlap",
+	DriftStays = define("keep.stays",
+		"These outside changes stay, and differ from the template: %1. To undo one, deploy with --undo-drift and the "+
+			"resource's name.")
+	KeptValueOpens      = define("keep.value-opens-access", "%1 (opens access)")
+	DriftIsUndone       = define("keep.undoes", "This deploy undoes outside changes of %1. A rollback cannot restore them.")
+	CreatesDeletedAgain = define("keep.creates-again", "%1  # creates %2 again, without any data")
+	DriftNowKept        = define("keep.now-set", "it undoes an outside change of %1, and this stack's deploys now keep drift")
+	DriftFlagUnknown    = define("keep.unknown-resource", "%1 %2: the template has no such resource%3")
+	DriftFlagIdle       = define("keep.idle-pattern", "%1 %2 matches no resource.")
+	DriftFlagsOverlap   = define("keep.flags-overlap",
 		"--keep-drift and --undo-drift both match %1. Pass its exact name to only one of them")
 )

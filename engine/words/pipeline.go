@@ -105,8 +105,7 @@ var (
 			"was renamed, confirm that with --repository %6. If this repository is a copy, delete the files that init "+
 			"wrote, and store: in reclaim.yaml, so that the copy gets its own roles and store")
 	InitOtherPipeline = define("init.other-pipeline",
-		"%1 already installs Reclaim, and the version that it pins would reject the key drift: in reclaim.yaml. To "+
-			"replace that pipeline:\n"+
+		"%1 already installs Reclaim, so two pipelines would deploy the same stacks. To replace that pipeline:\n"+
 			"  1. Point RECLAIM_URL and RECLAIM_SHA256 at this version.\n"+
 			"  2. Delete that file, or its Reclaim jobs. Jobs that deploy nothing can return after step 3.\n"+
 			"  3. Run init again, and pass the file's RECLAIM_STORE as --store.\n"+
@@ -128,9 +127,6 @@ var (
 		"Every clone uses the team store.")
 	InitSetsRevisions = define("init.sets-revisions",
 		"A deploy may delete the versions, task definitions and API deployments that it supersedes.")
-	InitSetsDrift = define("init.sets-drift",
-		"A deploy sends only what the template changed, and keeps changes made outside Reclaim. Earlier versions "+
-			"of Reclaim reject this key.")
 	InitSetsTransform = define("init.sets-transform",
 		"A plan may expand SAM and macros through a temporary CloudFormation stack.")
 	InitAddRevisions = define("init.add-revisions",

@@ -2,10 +2,7 @@ package words
 
 // Settings that Reclaim has found, but does not apply.
 var (
-	SettingsUnread   = define("settings.unread", "warning: %1 has settings that are not applied. %2")
-	UnreadKeepsDrift = define("settings.unread-keeps-drift",
-		"this deploy would undo outside changes of %2, because drift: keep in %1 is not applied. %3. To undo the "+
-			"changes anyway, plan with %4")
+	SettingsUnread = define("settings.unread", "warning: %1 has settings that are not applied. %2")
 )
 
 // Why settings are not applied, and the remedy.

@@ -22,8 +22,12 @@ func (w *page) keptDrift(r *describe.Review) {
 	}
 	folded(w, kept, foldAbove, "and %d more; --all lists them", func(k *describe.KeptDrift) {
 		name := r.Qualified(k.Of.Stack, k.Of.Name)
-		w.line(warn, w.sign("=  ", "kept "), words.Join("  ", name, k.Of.Noun, w.spoken(k.Summary)))
-		w.details(detail{tone: warn, text: k.Warning, diff: k.Lines(w.All)})
+		rowTone := warn
+		if k.OpensAccess() {
+			rowTone = bad
+		}
+		w.line(rowTone, w.sign("=  ", "kept "), words.Join("  ", name, k.Of.Noun, w.spoken(k.Summary)))
+		w.details(detail{tone: rowTone, text: k.Warning, diff: k.Lines(w.All)})
 	})
 }
 
@@ -32,7 +36,7 @@ func (m *markdown) keptDrift(r review) {
 	kept := r.KeptDrift()
 	list(m, heading(describe.DriftStays.Title(), len(kept)), kept, func(k describe.KeptDrift) {
 		m.linef("- %s, %s: %s", code(r.Qualified(k.Of.Stack, k.Of.Name)), inert(k.Of.Noun), code(k.Summary))
-		if k.Warning != "" {
+		if k.OpensAccess() {
 			m.linef("  - %s", strong(inert(k.Warning)))
 		}
 	})

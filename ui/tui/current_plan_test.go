@@ -212,6 +212,7 @@ func TestEachKindOfRevertIsUntickedAndAfterARestartADanger(t *testing.T) {
 func TestAnOverwriteAndNewDriftStayUntickedUntilTheUserTicksThem(t *testing.T) {
 	inWorld(t, func(w *world) {
 		mine := []string{logs("Own", 7), logs("Fixed", 365), logs("Drifted", 180)}
+		w.undoDrift()
 		w.deploy("shop.yaml", mine...)
 		u := w.open("shop.yaml").press("esc")
 		w.deploy("shop.yaml", logs("Own", 7), logs("Fixed", 1), logs("Drifted", 180))

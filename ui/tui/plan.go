@@ -159,6 +159,9 @@ func (s *planScreen) listRows() {
 	s.listing.unchanged = s.showsAll() || (hasNoRows && !s.whole.Several())
 	s.list.Refresh = refreshPlanRow
 	s.list.Set(s.rows())
+	if current[*describe.KeptDrift](&s.view) != nil {
+		s.list.StartAt(func(r *widget.Row) bool { return isChangeRow(*r) })
+	}
 }
 
 // ticksChanged updates all that follows from the ticks, except for the rows.
@@ -334,6 +337,9 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	d.Choices = choiceText(s.itemChoices(it))
 	if it.Reason == verdict.Uncertain {
 		offer(&d.Choices, "R", "recover", plain("checks in AWS what happened to it"))
+	}
+	if it.IsBlockedAsDeleted() {
+		offer(&d.Choices, "K", createAgain, plain("without any data that it had"))
 	}
 	return d
 }

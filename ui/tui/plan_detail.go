@@ -85,7 +85,7 @@ func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 
 // sentences divides what is said about an item into what stands above its diff and what below.
 func sentences(it *plan.Item) (above, below []string) {
-	it = withoutMoveFlags(it)
+	it = withoutFlagAdvice(it)
 	all := describe.Sentences(it)
 	switch {
 	case it.Action != action.Update && it.Action != action.Replace:
@@ -98,13 +98,15 @@ func sentences(it *plan.Item) (above, below []string) {
 	return nil, all
 }
 
-// withoutMoveFlags returns an item without its advice to pass --move, if a numbered answer does the same.
-func withoutMoveFlags(it *plan.Item) *plan.Item {
-	if len(it.LooksMoved) == 0 || len(it.Why) == 0 {
+// withoutFlagAdvice returns an item without its advice to pass --move or --undo-drift, if a key does the same.
+func withoutFlagAdvice(it *plan.Item) *plan.Item {
+	hasKey := len(it.LooksMoved) > 0 || it.IsBlockedAsDeleted()
+	if !hasKey || len(it.Why) == 0 {
 		return it
 	}
 	brief := *it
-	brief.Why = it.Why.Without(words.MaybeRenamedTo, words.MaybeRenamedFrom, words.RenamedIfTo, words.RenamedIfFrom, words.SeveralFitMove)
+	brief.Why = it.Why.Without(words.MaybeRenamedTo, words.MaybeRenamedFrom, words.RenamedIfTo, words.RenamedIfFrom, words.SeveralFitMove,
+		words.CreateAgainWith)
 	brief.Detail = brief.Why.String()
 	return &brief
 }

@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/model/action"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -17,13 +15,12 @@ import (
 )
 
 // This file has the plan's rows of drift that stays, and the key K, which switches a resource between keeping and
-// undoing its drift. For example, somebody has scaled the ECS service Web from 2 tasks to 8. The plan would undo that,
-// with "desired count 8 → 2, drift". K plans again with --keep-drift, and the list then has:
+// undoing its drift. For example, somebody has scaled the ECS service Web from 2 tasks to 8, so the list has:
 //
 //	 DRIFT THAT STAYS 1                                               K undoes it
 //	>    =  Web  desired count stays 8 (template: 2)
 //
-// Start at driftKey.
+// K plans again with --undo-drift, and the row becomes "desired count 8 → 2, drift". Start at driftKey.
 
 func (s *planScreen) driftKey() widget.Key {
 	drifted, mode := s.driftedUnderCursor()
@@ -38,27 +35,70 @@ func (s *planScreen) driftKey() widget.Key {
 	}
 	key := widget.Key{Names: "K", Word: string(mode) + " drift", Help: "keep or undo its drift", Effect: widget.Chooses, Off: off,
 		Do: func() { s.switchDrift(drifted, mode) }}
+	if off == "" && drifted[0].Item().IsBlockedAsDeleted() {
+		key.Word = createAgain
+	}
 	return key.InFooterIf(off == "")
 }
 
-// keptRows have no ticks, because nothing is sent for them.
-func (s *planScreen) keptRows() []widget.Row {
+// createAgain is what K does with a resource that somebody has deleted.
+const createAgain = "create again"
+
+// keptRowsOnTop is how many rows of kept drift stand above the ordinary changes, so that a small screen shows both.
+const keptRowsOnTop = 3
+
+// aroundKeptRows puts the rows of kept drift above the ordinary rows, and any that do not fit there below them.
+func (s *planScreen) aroundKeptRows(ordinary []widget.Row) []widget.Row {
 	heading := describe.DriftStays.Title()
-	rows := lists.Map(s.whole.KeptDrift(), func(k describe.KeptDrift) widget.Row {
-		return widget.Row{Key: k.Of.Key + " kept", Role: theme.Warn, Mark: "    =", Place: s.whole.Where(k.Of), Name: k.Of.Name,
-			Lead: heading, Text: k.Summary, Wraps: k.Warning != "", Data: &k}
-	})
+	lead := "DRIFT STAYS"
 	var hint string
 	if s.whole.Verb() == plan.VerbDeploy {
+		lead += " (K undoes)"
 		hint = "K undoes it"
 	}
-	return group(theme.Warn, heading, len(rows), hint, rows)
+	kept := lists.Map(s.whole.KeptDrift(), func(k describe.KeptDrift) widget.Row { // They have no ticks, because nothing is sent.
+		return widget.Row{Key: k.Of.Key + " kept", Role: keptRole(&k), Mark: "    =", Place: s.whole.Where(k.Of), Name: k.Of.Name,
+			Lead: lead, Text: k.Summary, Wraps: k.OpensAccess(), Data: &k}
+	})
+	onTop := len(kept)
+	if slices.ContainsFunc(ordinary, isChangeRow) {
+		onTop = min(onTop, keptRowsOnTop)
+	}
+	above, below := kept[:onTop], kept[onTop:]
+	return slices.Concat(group(theme.Warn, heading, len(kept), hint, above), ordinary,
+		group(theme.Warn, "MORE "+heading, len(below), hint, below))
+}
+
+func keptRole(k *describe.KeptDrift) theme.Role {
+	if k.OpensAccess() {
+		return theme.Bad
+	}
+	return theme.Warn
+}
+
+// isChangeRow reports whether a row has a resource that changes or is blocked.
+func isChangeRow(row widget.Row) bool {
+	r, isResource := row.Data.(*planRow)
+	return isResource && !r.Class.IsIdle()
 }
 
 func (s *stackPlan) keptDetail(k *describe.KeptDrift) widget.Detail {
 	d := widget.Detail{Title: s.itemTitle(k.Of.Item()), Body: diffText(k.Lines(false), 0)}
-	d.Lead.Say(theme.Warn, k.Warning)
+	d.Lead.Say(keptRole(k), k.Warning)
 	return d
+}
+
+// keptNames lists the resources of some rows of kept drift.
+func (s *planScreen) keptNames(kept []describe.KeptDrift) string {
+	return some(lists.Map(kept, func(k describe.KeptDrift) string { return s.whole.Qualified(k.Of.Stack, k.Of.Name) }))
+}
+
+// openedByDriftWarning is the confirmation's warning about kept drift that opens access.
+func (s *planScreen) openedByDriftWarning() (out widget.Text) {
+	if opening := lists.Filter(s.whole.KeptDrift(), describe.KeptDrift.OpensAccess); len(opening) > 0 {
+		out.Say(theme.Bad, "The drift of "+s.keptNames(opening)+" opens access, and stays.")
+	}
+	return out
 }
 
 // keptText is the diff of the outside changes that an item keeps.
@@ -66,7 +106,7 @@ func (s *stackPlan) keptText(it *plan.Item, all bool) widget.Text {
 	return diffText(describe.KeptDriftOf(s.outline.Entry(it)).Lines(all), 0)
 }
 
-// undoneDriftText has the plan's notes about undone drift, for the pane of a row that undoes any.
+// undoneDriftText has the plan's note about undone drift, for the pane of a row that undoes any.
 func (s *planScreen) undoneDriftText(row *describe.Entry) (out widget.Text) {
 	undoing := lists.Filter(row.All(), func(e *describe.Entry) bool {
 		return e.Item().UndoesDrift() && e.Stack.Plan.HasNote(words.DriftIsUndone)
@@ -76,20 +116,16 @@ func (s *planScreen) undoneDriftText(row *describe.Entry) (out widget.Text) {
 	}
 	names := some(lists.Map(undoing, func(e *describe.Entry) string { return s.whole.Qualified(e.Stack, e.Name) }))
 	out.Say(theme.Plain, words.DriftIsUndone.With(names).String())
-	if undoing[0].Stack.Plan.SuggestsKeepingDrift() {
-		out.Say(theme.Dim, words.HowToKeepDrift.With().String())
-	}
 	return out
 }
 
 // otherDriftMode returns the mode to which K switches an item, or "" if both modes would do the same.
 func otherDriftMode(it *plan.Item) command.DriftMode {
 	restores := func(f diff.Field) bool { return it.Undoes(f) && (f.RestoresUnedited() || f.Verdict == diff.Unknown) }
-	staysDeleted := it.Action == action.Blocked && it.Reason == verdict.DriftGone
 	switch {
-	case len(it.KeptDrift()) > 0, staysDeleted:
+	case len(it.KeptDrift()) > 0, it.IsBlockedAsDeleted():
 		return command.DriftUndo
-	case it.RecreatesDeleted(), !it.KeepsDrift() && slices.ContainsFunc(it.Fields, restores):
+	case !it.KeepsDrift() && (it.RecreatesDeleted() || slices.ContainsFunc(it.Fields, restores)):
 		return command.DriftKeep
 	}
 	return ""
@@ -153,6 +189,8 @@ func (s *planScreen) followSwitch() {
 		switch {
 		case otherDriftMode(it) == command.DriftUndo:
 			s.tell("Keeps the drift of " + names + ", for this deploy only.")
+		case before.Item().IsBlockedAsDeleted():
+			s.tell("Creates " + names + " again, without any data.")
 		case otherDriftMode(before.Item()) == command.DriftUndo:
 			s.tell("Undoes the drift of " + names + ", for this deploy only.")
 		case it.UndoesDrift():

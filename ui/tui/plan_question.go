@@ -125,6 +125,7 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 		titled(&q.rest, roleOf(c), s.headingOf(c), part.count, lines)
 		titled(&q.brief, roleOf(c), s.headingOf(c), part.count, brief)
 	}
+	q.dangers = append(q.dangers, s.openedByDriftWarning()...)
 	for _, row := range s.whole.Guards() {
 		if slices.Contains(sending, s.stackOf[row.Stack]) {
 			q.dangers.Say(theme.Warn, capital(s.whole.GuardText(row))+", "+row.When()+".")
@@ -257,6 +258,7 @@ func (s *stackPlan) destination() string { return whereExactly(s.stack) }
 // circumstances returns the details shown below a question's list, such as the order of the stacks.
 func (s *planScreen) circumstances(sending []*stackPlan) widget.Text {
 	out := s.leftOut()
+	out.Labelled("drift stays", s.keptNames(s.whole.KeptDrift()))
 	if len(sending) > 1 {
 		order := strings.Join(lists.Map(sending, (*stackPlan).path), ", ")
 		if s.planSet.Selection.Asked.Release {

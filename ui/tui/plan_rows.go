@@ -86,7 +86,8 @@ func (s *planScreen) rows() []widget.Row {
 	news := slices.DeleteFunc(s.whole.NotesOf(describe.News), describe.Note.IsAboutUndoneDrift) // See undoneDriftText.
 	warnings := lists.Map(lists.Filter(news, func(n describe.Note) bool { return n.Warns }), s.noteRow)
 	notes := lists.Map(lists.Filter(news, func(n describe.Note) bool { return !n.Warns }), s.noteRow)
-	rows := slices.Concat(warnings, s.refusalRows(), s.guardRows(), s.resourceRows(), s.keptRows(), s.unreadRows(),
+	notable, ordinary := s.resourceRows()
+	rows := slices.Concat(warnings, s.refusalRows(), s.guardRows(), notable, s.aroundKeptRows(ordinary), s.unreadRows(),
 		notes, s.otherStackRows(), s.restRows(), s.caveatRows())
 	return s.withoutLoneHeading(rows)
 }
@@ -143,23 +144,31 @@ func (s *planScreen) guardRows() []widget.Row {
 	return group(theme.Warn, describe.GuardsTitle, len(rows), "a deploy saves them", rows)
 }
 
-func (s *planScreen) resourceRows() []widget.Row {
+// resourceRows returns the rows that need more attention than kept drift does, and then the others.
+func (s *planScreen) resourceRows() (notable, ordinary []widget.Row) {
 	listed := func(it *plan.Item) bool { return s.listing.unchanged || it.Action != action.Noop }
 	if s.listing.runOrder {
 		heading := widget.Heading(theme.Strong, "IN THE ORDER OF THE RUN", "v: danger first")
-		return append([]widget.Row{heading}, lists.Map(s.whole.Resources(listed), s.flatRow)...)
+		return nil, append([]widget.Row{heading}, lists.Map(s.whole.Resources(listed), s.flatRow)...)
 	}
 	var stale []*describe.Entry
 	for _, st := range s.stacks {
 		stale = append(stale, lists.Map(st.itemsWhere(st.isStale), st.outline.Entry)...)
 	}
-	rows := group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), "r plans again", lists.Map(stale, s.flatRow))
+	notable = group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), "r plans again", lists.Map(stale, s.flatRow))
+	addSection := func(c describe.Class, count int, rows []widget.Row) {
+		if c < describe.Ordinary {
+			notable = append(notable, s.section(c, count, rows)...)
+		} else {
+			ordinary = append(ordinary, s.section(c, count, rows)...)
+		}
+	}
 	if s.listing.flat || len(stale) > 0 { // a fold cannot do without the rows that stand on top
 		for _, section := range s.whole.Flat(listed) {
 			fresh := lists.Filter(section.Entries, func(e *describe.Entry) bool { return !s.stackOf[e.Stack].isStale(e.Item()) })
-			rows = append(rows, s.section(section.Class, len(fresh), lists.Map(fresh, s.flatRow))...)
+			addSection(section.Class, len(fresh), lists.Map(fresh, s.flatRow))
 		}
-		return rows
+		return notable, ordinary
 	}
 	sections := s.whole.Sections
 	if s.listing.unchanged {
@@ -171,9 +180,9 @@ func (s *planScreen) resourceRows() []widget.Row {
 		for _, e := range section.Entries {
 			tree = s.appendTree(tree, e, 0)
 		}
-		rows = append(rows, s.section(section.Class, section.Count, tree)...)
+		addSection(section.Class, section.Count, tree)
 	}
-	return rows
+	return notable, ordinary
 }
 
 // needsNoName reports whether a row can be ticked without typing a name, as one can that only leaves data behind.

@@ -138,6 +138,7 @@ func TestAPlanShowsWhatMayFollowAndWhatIsLeftAlone(t *testing.T) {
 // logsOfALostRole deploys a log group that is named after a role's ID, and deletes the role. It returns the group's name.
 // The role will return under its name, so the plan cannot tell whether the group must be replaced.
 func (w *world) logsOfALostRole() string {
+	w.undoDrift()
 	w.deploy("shop.yaml", role("Pay", ""), "Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !GetAtt PayRole.RoleId}}")
 	lost := w.cloud.State().Roles[0]
 	w.must(w.cloud.Do(awssim.Action{Op: "DeleteRole", Params: map[string]any{"RoleName": lost.Name}}))

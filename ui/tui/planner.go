@@ -260,7 +260,11 @@ func (s *planScreen) show(plans reviewed) {
 	}
 	s.arrange()
 	if len(old) == 0 && s.list.Current().Tall { // A warning says all in its row, but an edit needs the detail pane.
-		s.list.Seek(1, func(r *widget.Row) bool { return !r.Tall })
+		hasChanges := slices.ContainsFunc(s.list.Rows(), isChangeRow)
+		s.list.Seek(1, func(r *widget.Row) bool {
+			_, isKept := r.Data.(*describe.KeptDrift)
+			return !r.Tall && !(isKept && hasChanges)
+		})
 	}
 	s.tickTakenBack()
 	for i, st := range s.stacks {

@@ -173,6 +173,9 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.AfterRenamingLetGo, workspace.ShortList(letGo)))
 		return advice
 	}
+	if recreating := p.planRecreatingDeleted(); len(recreating) > 0 { // The deploy would stop at the same resources.
+		return append(advice, recreating...)
+	}
 	if merged.Verb == plan.VerbRollback && merged.Any(stackinfo.CannotRestore) {
 		if recreating := a.onRecreating(ctx, run, p.changes...); len(recreating) > 0 {
 			return append(advice, recreating...)

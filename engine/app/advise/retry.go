@@ -55,7 +55,7 @@ func (a *Adviser) addRetry(ctx context.Context, advice *command.Suggestions, at 
 		a.addWaysPastFailure(ctx, advice, at, p)
 		return
 	}
-	planning := command.Suggestions{p.inv.As(command.Plan).Suggest()}
+	planning := lists.Or(p.planRecreatingDeleted(), command.Suggestions{p.inv.As(command.Plan).Suggest()})
 	onlyForbidden := left.Any((*plan.Item).Forbidden) && a.isFullyBlocked(p.inv, p.parts.Merged())
 	if isDeploy && onlyForbidden { // No command helps until the user edits a file. The plan's row names that file.
 		return

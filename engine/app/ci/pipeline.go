@@ -158,11 +158,8 @@ func (in *initializer) generateWorkflows() error {
 	return nil
 }
 
-// These lines of reclaim.yaml suit every pipeline.
-const (
-	revisionsLine = "allow: {revisions: true}"
-	driftLine     = "drift: keep"
-)
+// revisionsLine is a line of reclaim.yaml that suits every pipeline.
+const revisionsLine = "allow: {revisions: true}"
 
 // chooseSettings finds the keys that reclaim.yaml lacks.
 func (in *initializer) chooseSettings() error {
@@ -181,7 +178,6 @@ func (in *initializer) chooseSettings() error {
 	if in.project.HasKeyOf(revisionsLine) && !in.project.Allowed("").Revisions {
 		in.warn(words.InitAddRevisions.With())
 	}
-	add(driftLine, words.InitSetsDrift)
 	if in.spec.Usage.Macros {
 		add(project.TransformLine, words.InitSetsTransform)
 	}

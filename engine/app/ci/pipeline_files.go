@@ -53,10 +53,10 @@ func (in *initializer) readSetups() error {
 	})
 }
 
-// refuseOtherPipeline fails if a CI file that init did not write installs Reclaim. Once the environment and the drift
-// setting exist, such a file is the team's own addition, and must not stop the regeneration of the roles.
+// refuseOtherPipeline fails if a CI file that init did not write installs Reclaim. Once the environment exists,
+// such a file is the team's own addition, and must not stop the regeneration of the roles.
 func (in *initializer) refuseOtherPipeline() error {
-	if in.former.Exists() && in.project.HasKeyOf(driftLine) {
+	if in.former.Exists() {
 		return nil
 	}
 	return in.eachFile(ciFiles, func(name string, text []byte) error {

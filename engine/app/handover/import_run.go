@@ -12,7 +12,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
-	"reclaim/engine/words"
 )
 
 // ImportResults has the combined result of each stack's runs. A stack that never started has no entry.
@@ -59,9 +58,6 @@ func (ho *Handover) Import(ctx context.Context, set *ImportSet, controlOf func(l
 		}
 		r, err := runner.Execute(ctx, ho.runner, im.opened, controlOf(label), recordStack, im)
 		writesDenied = cmp.Or(writesDenied, r.WritesDenied)
-		if r.Exit == deploy.ExitDone && im.opened.Project.Drift(im.Stack.Name) == "" {
-			r.Notes = append(r.Notes, words.ImportUndoesDrift.With().String())
-		}
 		if !results.add(im, r, err) {
 			return results, err
 		}

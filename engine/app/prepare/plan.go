@@ -255,9 +255,6 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 		err = pl.selector.checkPlanLacksNoGuard(c.Plan)
 	}
 	if err == nil {
-		err = pl.selector.checkUnreadDriftSetting(c.Plan, c.Stack)
-	}
-	if err == nil {
 		err = c.findImpacts(ctx)
 	}
 	if err != nil {

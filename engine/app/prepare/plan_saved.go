@@ -89,8 +89,8 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 // checkCanRun returns the first reason why a saved plan, bound again to w and t, must not run.
 func (pl *Planner) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace.Stack, t *Target) error {
 	return cmp.Or(pl.checkPlanFits(p, w, t), pl.checkIgnored(p, w), pl.checkDriftSetting(p, w), pl.checkDeclared(p),
-		pl.selector.checkUnreadDriftSetting(p, w), pl.CheckUnlocked(ctx, w.ID),
-		pl.selector.checkGuardsKnown(ctx, p, w), pl.checkParametersKept(p, t.lastDeploy()), pl.checkPolicyOrder(p, w.Graph))
+		pl.CheckUnlocked(ctx, w.ID), pl.selector.checkGuardsKnown(ctx, p, w), pl.checkParametersKept(p, t.lastDeploy()),
+		pl.checkPolicyOrder(p, w.Graph))
 }
 
 // ChangeAsSaved wraps a saved plan for display, without checking whether it is stale.
@@ -205,9 +205,11 @@ func (pl *Planner) checkIgnored(p *plan.Plan, w *workspace.Stack) error {
 	return nil
 }
 
-// checkDriftSetting rejects a saved plan that undoes drift, if the stack's setting has become keep since.
+// checkDriftSetting rejects a saved plan that undoes drift, if the stack's setting has become keep since. The
+// plan's own setting holds unless reclaim.yaml has one, so a plan also runs in a folder without that file.
 func (pl *Planner) checkDriftSetting(p *plan.Plan, w *workspace.Stack) error {
-	hasBecomeKeep := p.Drift.Setting != command.DriftKeep && w.Project.Drift(w.ID.Name) == command.DriftKeep
+	setting := cmp.Or(w.Project.Drift(w.ID.Name), p.Drift.Setting)
+	hasBecomeKeep := p.Drift.Setting != command.DriftKeep && setting.Keeps()
 	undoing := slices.IndexFunc(p.Items, func(it plan.Item) bool { return it.UndoesDrift() })
 	if !hasBecomeKeep || undoing < 0 {
 		return nil

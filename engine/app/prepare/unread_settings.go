@@ -3,24 +3,18 @@ package prepare
 import (
 	"path/filepath"
 	"slices"
-	"strings"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // Reclaim chooses reclaim.yaml by the current folder alone, and applies no other settings, because they could switch the
 // store or the account. But a user may rely on settings in a reclaim.yaml closer to the template, in a second YAML
-// document or in a reclaim.yml. This file warns about such settings, and refuses a command that would bypass their guards
-// or overwrite drift that they would keep.
+// document or in a reclaim.yml. This file warns about such settings, and refuses a command that would bypass their guards.
 
 // unreadSettings returns all settings that may be meant for a stack, but are not applied. templateFile may be "".
 func (sl *Selector) unreadSettings(stack, templateFile string) []project.Unread {
@@ -93,27 +87,4 @@ func (sl *Selector) checkNoGuardUnused(id record.StackID, templateFile string, h
 		}
 	}
 	return nil
-}
-
-// checkUnreadDriftSetting rejects a deploy that would overwrite drift which unread settings would keep. --undo-drift
-// overrides those settings, and so does any drift setting in the file in use.
-func (sl *Selector) checkUnreadDriftSetting(p *plan.Plan, w *workspace.Stack) error {
-	if p.Verb != plan.VerbDeploy || w.Project.Drift(w.ID.Name) != "" {
-		return nil
-	}
-	keeping := lists.Filter(sl.unreadSettings(w.ID.Name, p.Template.Path), func(unread project.Unread) bool {
-		isSameStack := unread.Entry(w.ID.Name).CheckScope(w.ID.Scope) == nil
-		return isSameStack && unread.Drift(w.ID.Name) == command.DriftKeep
-	})
-	if len(keeping) == 0 {
-		return nil
-	}
-	ids, err := planner.DriftUndoneByDefault(p, w.Graph)
-	if err != nil || len(ids) == 0 {
-		return err
-	}
-	names := lists.Map(ids, p.Names().Typed)
-	flag := command.Shell(command.DriftUndo.Flag(), strings.Join(names, ","))
-	path := fileutil.Relative(keeping[0].Path)
-	return words.UnreadKeepsDrift.With(path, workspace.ShortList(names), keeping[0].Remedy, flag).AsRefusal()
 }

@@ -15,6 +15,8 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -61,10 +63,27 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 	switch {
 	case status.Unfinished != nil: // A deploy would restore what the unfinished rollback or destroy is removing.
 		next = append(next, rp.Line("status", rp.ShortName(ctx, id)))
+	case status.Replan != nil && w.Project.Drift(id.Name).Keeps(): // A plain plan would show no change.
+		next = append(next, rp.Advice(rp.planUndoing(d, *status.Replan)).Next...)
 	case status.Replan != nil:
 		next = append(next, rp.Command(*status.Replan))
 	}
 	return d, next, err
+}
+
+// planUndoing suggests the plan that undoes the drift of the values and resources which the template declares.
+// Local files need no flag.
+func (rp *Repair) planUndoing(d *plan.Drift, replan command.Invocation) command.Suggestion {
+	table := d.Names()
+	namesOf := func(states ...verdict.Kind) []string {
+		found := lists.Filter(d.Items, func(it plan.DriftItem) bool {
+			schema, isKnown := rp.Types.Lookup(it.Type)
+			keepsDrift := isKnown && !schema.Local && it.Status != record.Retired
+			return keepsDrift && slices.Contains(states, it.State)
+		})
+		return lists.Map(found, func(it plan.DriftItem) string { return table.Typed(it.ID) })
+	}
+	return stackinfo.PlanUndoingDrift(replan, namesOf(verdict.DriftDiffers, verdict.DriftGone), namesOf(verdict.DriftGone))
 }
 
 // nameConflictTimeout is how long a check for drift waits for CloudFormation, which a private network may not reach.

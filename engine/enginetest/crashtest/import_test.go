@@ -125,7 +125,10 @@ func TestImportRefuses(t *testing.T) {
 		"import.export-used": func(w *simWorld) {
 			w.createStack("user", `{"Outputs": {"A": {"Value": {"Fn::ImportValue": "shop-table"}}}}`)
 		},
-		"import.differs":     func(w *simWorld) { w.do("UpdateFunctionConfiguration", function(w)) },
+		"import.differs": func(w *simWorld) {
+			must(w.t, os.WriteFile(w.path("stack/reclaim.yaml"), []byte("drift: undo"), 0o644))
+			w.do("UpdateFunctionConfiguration", function(w))
+		},
 		"import.not-found":   func(w *simWorld) { w.do("DeleteFunction", function(w)) },
 		"import.file-exists": func(w *simWorld) { must(w.t, os.WriteFile(w.path("stack/"+stack+".json"), []byte("mine"), 0o644)) },
 	} {

@@ -8,7 +8,7 @@
 //	-run Random -rollbacks 1                       stories in which every step is rolled back
 //	-run Random -releases 1                        only stories of releases
 //	-run Random -publishing 1                      only stories of aliases and stages
-//	-run UnderKeep                                 only stories with drift: keep; -run 'RandomEdits$' has the others
+//	-run UnderUndo                                 only stories with drift: undo; -run 'RandomEdits$' has the others
 //	-run OneRollback -first-undo 100 -undos 500    other releases that are undone, and more of them
 //	-run Stage -first-api-story 9 -api-stories 100 other stories of a REST API's stages, and more of them
 //	-run Every/Function/Environment                each value of one property, openly and as a NoEcho parameter
@@ -61,12 +61,15 @@
 // functions. A deployment's logical ID is generated, alternates or never changes, and its DependsOn may be missing. Releases
 // fail, lack the approval of a delete, and are reverted or rolled back.
 //
-// # Stories under keep
+// # Keeping and undoing drift
 //
-// A second search plays such stories with drift: keep. Before most steps, one property gets another value of the catalog
-// outside Reclaim. After every run, that change is still there, or the plan has said that it would be lost. After exit
-// code 0, every edit is live, the next plan is empty, and both the result and drift report what was kept. The user then
-// deploys with --undo-drift, after which the checks below apply.
+// The first search has no drift setting. Before most steps, one property gets another value of the catalog outside
+// Reclaim. Before a fifth of them, a resource is forgotten and taken over. After every run, the outside change is still
+// there, or the plan has said that it would be lost. After exit code 0, every edit is live, the next plan is empty, and
+// both the result and drift report what was kept, and nothing else. The user then deploys with --undo-drift, after which
+// the checks below apply.
+//
+// A second search has drift: undo. Only its stories have hotfixes, and an outside change as a mishap.
 //
 // # Releases that are undone
 //

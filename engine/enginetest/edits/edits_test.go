@@ -39,12 +39,12 @@ func TestMain(m *testing.M) {
 
 func TestRandomEdits(t *testing.T) {
 	t.Parallel()
-	search(t, rapid.Custom(chosenSubject(t).drawStory))
+	search(t, rapid.Custom(chosenSubject(t).drawKeeping))
 }
 
-func TestRandomEditsUnderKeep(t *testing.T) {
+func TestRandomEditsUnderUndo(t *testing.T) {
 	t.Parallel()
-	search(t, rapid.Custom(chosenSubject(t).drawKeeping))
+	search(t, rapid.Custom(chosenSubject(t).drawUndoing))
 }
 
 // search plays random stories, and explains the first that fails.

@@ -22,18 +22,31 @@ import (
 	"reclaim/engine/words"
 )
 
-// drawKeeping draws a story for a project with drift: keep. Its outside changes replace the hotfixes and meddlings,
-// whose checks expect a deploy to undo them.
+// drawKeeping draws a story for a project without a drift setting. Its outside changes replace the hotfixes and
+// meddlings, whose checks expect a deploy to undo them.
 func (about subject) drawKeeping(t *rapid.T) story {
 	s := about.drawStory(t)
 	for i := range s {
-		s[i].keepsDrift = true
-		s[i].team = false
 		s[i].hotfix = 0
-		s[i].outsideChange = pick(t, upTo(200))
+		if !s[0].team { // An outside change needs a copy of the store.
+			s[i].outsideChange = pick(t, upTo(200))
+		}
+		if pick(t, upTo(5)) == 0 {
+			s[i].takeOver = 1 + pick(t, upTo(12))
+		}
 		if s[i].mishap.kind == meddled {
 			s[i].mishap = mishap{}
 		}
+	}
+	return s
+}
+
+// drawUndoing draws a story for a project with drift: undo.
+func (about subject) drawUndoing(t *rapid.T) story { return about.drawStory(t).underUndo() }
+
+func (s story) underUndo() story {
+	for i := range s {
+		s[i].undoesDrift = true
 	}
 	return s
 }
@@ -224,7 +237,8 @@ func (pl *player) checkOutsideChangeStays(planned *plan.Plan, t template) {
 	}
 	r := t.numbered(c.number)
 	now, exists := pl.objectWhere(c.isSame)
-	if r == nil || planned.Item(r.id, 0).Action == action.Create {
+	withoutRecord := []action.Kind{action.Create, action.Adopt, action.Reclaim} // Nothing tells drift from an edit then.
+	if r == nil || slices.Contains(withoutRecord, planned.Item(r.id, 0).Action) {
 		c.mayBeLost = true
 		return
 	}

@@ -76,8 +76,8 @@ func (pl *player) play(s story) {
 	if s[0].team {
 		pl.useTeamStore()
 	}
-	if s[0].keepsDrift {
-		pl.setting = "drift: keep\n"
+	if s[0].undoesDrift {
+		pl.setting = "drift: undo\n"
 	}
 	pl.writeSetting()
 	pl.rollsBack = slices.ContainsFunc(s, func(st step) bool { return st.rollback != nil })
@@ -90,6 +90,9 @@ func (pl *player) play(s story) {
 		}
 		if step.outsideChange > 0 {
 			pl.changeOutside(step.outsideChange, step.template)
+		}
+		if step.takeOver > 0 {
+			pl.takeOverAgain(step.takeOver)
 		}
 		good, earlierRuns := pl.good, 0
 		if step.rollback != nil {

@@ -66,11 +66,17 @@ func fewerMishaps(s story) iter.Seq[story] {
 func fewerHandChanges(s story) iter.Seq[story] {
 	return func(yield func(story) bool) {
 		for i := range s {
-			withoutHotfix, withoutRotation := slices.Clone(s), slices.Clone(s)
-			withoutHotfix[i].hotfix = 0
-			withoutRotation[i].rotates = false
-			if !yield(withoutHotfix) || !yield(withoutRotation) {
-				return
+			for _, drop := range []func(*step){
+				func(st *step) { st.hotfix = 0 },
+				func(st *step) { st.rotates = false },
+				func(st *step) { st.outsideChange = 0 },
+				func(st *step) { st.takeOver = 0 },
+			} {
+				simpler := slices.Clone(s)
+				drop(&simpler[i])
+				if !yield(simpler) {
+					return
+				}
 			}
 		}
 	}

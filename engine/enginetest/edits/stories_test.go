@@ -225,7 +225,7 @@ func TestADefinitionWithUnfilledPlaceholdersIsAHotfix(t *testing.T) {
 	}
 	const pasted = 1
 	for _, deployed := range builds[:2] { // The second template is an edit to the pasted text, and then no edit.
-		mustPlay(t, story{{template: machine(deployed)}, {template: machine(builds[pasted]), hotfix: pasted}})
+		mustPlay(t, story{{template: machine(deployed)}, {template: machine(builds[pasted]), hotfix: pasted}}.underUndo())
 	}
 }
 

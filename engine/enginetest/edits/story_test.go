@@ -29,12 +29,14 @@ type step struct {
 	changesStack bool
 	// rollback is set if the user then goes back to the last complete deploy. It has the mishap of that rollback.
 	rollback *mishap
-	// hotfix, unless it is 0, chooses an opaque value that somebody changes by hand before the deploy.
+	// undoesDrift gives the project the setting drift: undo. All steps of a story agree in it.
+	undoesDrift bool
+	// hotfix, unless it is 0, chooses an opaque value that somebody changes by hand before the deploy. It needs undoesDrift.
 	hotfix int
-	// keepsDrift gives the project the setting drift: keep. All steps of a story agree in it.
-	keepsDrift bool
-	// outsideChange, unless it is 0, chooses a property that somebody changes before the deploy. It needs keepsDrift.
+	// outsideChange, unless it is 0, chooses a property that somebody changes before the deploy. It excludes undoesDrift.
 	outsideChange int
+	// takeOver, unless it is 0, chooses a resource that is forgotten and taken over before the deploy.
+	takeOver int
 	// rotates gives the secret outside the stack its other value before the deploy.
 	rotates bool
 	// team, in the first step, gives the story a team store.
@@ -49,8 +51,14 @@ func (s story) String() string {
 		if step.hotfix > 0 {
 			fmt.Fprintf(&out, ", after hotfix %d", step.hotfix)
 		}
-		if step.keepsDrift {
-			fmt.Fprintf(&out, ", under keep with outside change %d", step.outsideChange)
+		if step.undoesDrift {
+			out.WriteString(", under drift: undo")
+		}
+		if step.outsideChange > 0 {
+			fmt.Fprintf(&out, ", after outside change %d", step.outsideChange)
+		}
+		if step.takeOver > 0 {
+			fmt.Fprintf(&out, ", after take-over %d", step.takeOver)
 		}
 		if step.rotates {
 			out.WriteString(", after a rotation")

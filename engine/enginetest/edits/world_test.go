@@ -43,6 +43,7 @@ type world struct {
 
 	moves       []string // the values of --move for the next plans
 	undoesDrift []string // those of --undo-drift
+	takeOvers   []string // those of --take-over
 	otherStack  otherStack
 
 	objectVersions map[string]string // the IDs in the bucket of artifacts, by the catalog's names; nil until there is one
@@ -96,7 +97,8 @@ func (w *world) planText(p *process, stack, text string, moves ...string) (*prep
 	if strings.Contains(text, artifacts) {
 		w.provideArtifacts()
 	}
-	return rig.Plan(p.ctx, p.App, rig.Request{Target: w.write(stack+".yaml", w.withVersionIDs(text)), Moves: moves, UndoDrift: w.undoesDrift})
+	file := w.write(stack+".yaml", w.withVersionIDs(text))
+	return rig.Plan(p.ctx, p.App, rig.Request{Target: file, Moves: moves, UndoDrift: w.undoesDrift, TakeOver: w.takeOvers})
 }
 
 // apply runs a plan, and notes the changing calls and the result.

@@ -37,6 +37,7 @@ type object struct {
 	failed   bool   // in state Failed
 	blocked  int    // the change that added a stranger's member; 0 without one
 	survived bool   // its delete was acknowledged and not executed
+	goneLate bool   // deleted by a request that got no answer in time
 	cameBack bool   // the service created it after we deleted its namesake
 	versions []version
 }

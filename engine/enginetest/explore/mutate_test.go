@@ -115,7 +115,7 @@ var brokenStory = regexp.MustCompile(`(?s)failed after (\d+) tests.*?-rapid.seed
 // deployEdits requires a story of package edits to fail with the bug, and to pass without it.
 func (m mutant) deployEdits(t *testing.T, bin string) (stories, how string) {
 	const dir = "engine/enginetest/edits"
-	args := append([]string{"-test.run", "^TestRandomEdits$"}, strings.Fields(m.where)...)
+	args := append([]string{"-test.run", "^TestRandomEdits"}, strings.Fields(m.where)...)
 	out, _ := runWithBug(bin, dir, m.name, append(args, "-rapid.checks", maxStories)...)
 	match := brokenStory.FindStringSubmatch(out)
 	if match == nil {

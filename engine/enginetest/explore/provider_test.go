@@ -389,6 +389,7 @@ func (b provider) Delete(_ context.Context, d resource.Delete) error {
 	if target != nil && target.blocked > 0 && target.blocked <= b.p.lastRead(target.typ, d.Key) && !b.p.dead && b.p.lastCall != "delete" {
 		x.broken("S42: a delete of %s is sent, though a read showed a stranger's member", target.id)
 	}
+	answered := false
 	what, err := b.send("delete", x.objectName(b.schema.Type, d.Key), b.deleteFaults(), func(lag bool) error {
 		o := x.cloud.at(b.schema.Type, d.Key)
 		switch {
@@ -402,9 +403,11 @@ func (b provider) Delete(_ context.Context, d resource.Delete) error {
 			return x.failure(resource.InUse, "delete", errors.New("it has children"))
 		}
 		x.cloud.remove(o, lag)
+		o.goneLate = answered
 		x.checkDelete(b.p, o)
 		return nil
 	})
+	answered = true // any execution from here on is late
 	if target != nil && what == dropped {
 		target.survived = true
 	}

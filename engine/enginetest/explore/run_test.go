@@ -25,6 +25,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/state"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 	"reclaim/store"
 )
@@ -290,7 +291,19 @@ func (p *process) lastReadOfNonce(o *object, nonce string) int {
 }
 
 func (x *run) planEnv(p *process) decide.Env {
-	return decide.Env{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now, Sleep: p.Sleep, Parallel: 1}
+	return decide.Env{Store: processStore{x.store, p}, Cloud: processCloud{p}, Sealer: x.seal, Now: p.Now, Sleep: p.Sleep, Parallel: 1,
+		Drift: x.driftSetting()}
+}
+
+// driftSetting is the default until somebody has changed or deleted an object. The stack then converges only under undo.
+// A late delete looks the same, once another run has found its object intact.
+func (x *run) driftSetting() command.DriftMode {
+	for _, o := range x.cloud.objects {
+		if o.goneLate || slices.ContainsFunc(o.versions, func(v version) bool { return v.stranger }) {
+			return command.DriftUndo
+		}
+	}
+	return ""
 }
 
 // endOfTime lets the checks see times as they are stored.

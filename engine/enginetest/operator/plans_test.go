@@ -57,7 +57,7 @@ func (op *operator) checkWayBack(o order, named release, records []record) {
 func (op *operator) checkNothingIsCalledDeleted(p plan) {
 	for _, it := range p.items {
 		_, exists := op.witness.now[it.Physical]
-		if exists && it.says(words.DeletedOutside, words.DeletedByEarlierRun, words.DeletedSince) {
+		if exists && it.says(words.DeletedOutside, words.DeleteIsKept, words.DeletedByEarlierRun, words.DeletedSince) {
 			fail("an existing object is called deleted", "%s is %s: %s", it.address(), it.Physical, it.Detail)
 		}
 	}

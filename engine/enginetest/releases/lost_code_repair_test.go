@@ -19,10 +19,19 @@ import (
 // withLostCode are the functions that lack v3, although their records name it.
 var withLostCode = []string{"AfterFailure", "AfterHotfix", "AfterKill", "BehindAlias", "FromImage"}
 
+// undoingDrift is what the upgrade's steps ask for, because these records cannot tell lost code from a hotfix.
+const undoingDrift = "--undo-drift=AWS::Lambda::Function"
+
 func TestTheFirstPlanShowsLostCode(t *testing.T) {
 	eachWithLostCode(t, func(p *pinned) {
-		var planned struct{ Items []plan.Item }
-		p.result(p.exits(deploy.ExitChanges, p.ofFunctions("plan", "--detailed-exitcode", "--json")...), &planned)
+		var kept, planned struct{ Items []plan.Item }
+		p.result(p.exits(deploy.ExitDone, p.ofFunctions("plan", "--json")...), &kept)
+		for _, item := range kept.Items {
+			if slices.Contains(withLostCode, item.ID) && item.Action == action.Noop && len(item.KeptDrift()) == 0 {
+				p.Errorf("a plan that keeps drift does not list %s", item.ID)
+			}
+		}
+		p.result(p.exits(deploy.ExitChanges, p.ofFunctions("plan", undoingDrift, "--detailed-exitcode", "--json")...), &planned)
 		var changed []string
 		for _, item := range planned.Items {
 			if item.Action == action.Noop {
@@ -48,7 +57,7 @@ func isOtherCode(f diff.Field) bool {
 
 func TestLostCodeIsSentOnce(t *testing.T) {
 	eachWithLostCode(t, func(p *pinned) {
-		p.approved(deploy.ExitDone, p.ofFunctions("deploy")...)
+		p.approved(deploy.ExitDone, p.ofFunctions("deploy", undoingDrift)...)
 		p.wantCode(released("v3", "hotfix"))
 		p.exits(deploy.ExitDone, p.ofFunctions("plan", "--detailed-exitcode")...)
 		p.exits(deploy.ExitDone, "drift", "functions", "--detailed-exitcode")
@@ -63,7 +72,7 @@ func TestAcceptedCodeIsNamedAndStaysUntilItsSourceIsEdited(t *testing.T) {
 		if !strings.Contains(printed, "AcceptedHotfix") {
 			p.Errorf("the plan does not name the function:\n%s", printed)
 		}
-		p.approved(deploy.ExitDone, p.ofFunctions("deploy")...)
+		p.approved(deploy.ExitDone, p.ofFunctions("deploy", undoingDrift)...)
 		p.wantCode(released("v3", "hotfix"))
 
 		p.approved(deploy.ExitDone, p.ofFunctions("deploy", "--parameters", "OfAccepted=v3")...)

@@ -5,8 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -18,10 +20,12 @@ func TestSettingsAndFlagsChooseBetweenKeepAndUndo(t *testing.T) {
 			action                      string
 			refusal                     words.Code
 		}{
-			{setting: noSetting, action: "update"},
+			{setting: noSetting, action: "noop"},
+			{setting: undo, action: "update"},
+			{setting: noSetting, undoFlag: "Jobs", action: "update"},
 			{setting: keep, action: "noop"},
 			{setting: keep + "\nstacks: {shop: {template: shop.yaml, drift: undo}}", action: "update"},
-			{setting: "stacks: {shop: {drift: keep}}", action: "noop"},
+			{setting: undo + "\nstacks: {shop: {drift: keep}}", action: "noop"},
 			{setting: undo, keepFlag: "AWS::SQS::*", action: "noop"},
 			{setting: keep, undoFlag: "J*", action: "update"},
 			{setting: keep, undoFlag: "Other*", action: "noop"},
@@ -43,50 +47,35 @@ func TestSettingsAndFlagsChooseBetweenKeepAndUndo(t *testing.T) {
 }
 
 func TestASavedPlanThatUndoesDriftIsStaleOnceTheSettingIsKeep(t *testing.T) {
-	inDriftWorld(t, noSetting, jobsQueue, func(w *driftWorld) {
+	inDriftWorld(t, undo, jobsQueue, func(w *driftWorld) {
 		w.edit("DelaySeconds: 1", "DelaySeconds: 2")
 		harmless := w.plan()
 		w.patch(queueType, "/VisibilityTimeout", 120)
 		undoes := w.plan()
-		w.WriteFile("reclaim.yaml", keep)
-		_, err := w.reopen(harmless)
-		w.Must(err)
-		_, err = w.reopen(undoes)
-		w.want(fmt.Sprint(err), testtool.Says(fmt.Sprint(err), words.DriftNowKept.With("Jobs")), "true")
-	})
-}
-
-func TestWhatACustomResourceMayHaveWrittenIsKeptWithoutASetting(t *testing.T) {
-	testtool.Long(t)
-	custom := func(typ, properties string) string {
-		return "\n  Setup: {Type: " + typ + ", DependsOn: Jobs, Properties: {ServiceToken: !GetAtt Api.Arn, " + properties + "}}"
-	}
-	sdkCall := func(action string) string {
-		return custom("Custom::AWS", `Create: !Sub '{"service":"SQS","action":"`+action+`","parameters":{"QueueUrl":"${Jobs}"}}'`)
-	}
-	writer := custom("Custom::Setup", "Queue: !Ref Jobs")
-	inDriftWorld(t, noSetting, apiFunction+jobsQueue, func(w *driftWorld) {
-		w.patch(queueType, "/VisibilityTimeout", 120)
-		w.configure("MemorySize", 512)
 		for _, c := range []struct {
-			setting, custom, undoFlag string
-			kept                      bool
+			planned command.DriftMode // "" is what version 0.6 saved without a setting
+			now     string
+			isStale bool
 		}{
-			{noSetting, writer, "", true},
-			{noSetting, sdkCall("setQueueAttributes"), "", true},
-			{noSetting, sdkCall("GetQueueAttributes"), "", false},
-			{noSetting, custom("Custom::Setup", "Only: order"), "", false},
-			{noSetting, custom("Custom::S3BucketNotifications", "Queue: !GetAtt Jobs.Arn"), "", false},
-			{undo, writer, "", false},
-			{noSetting, writer, "Jobs", false},
+			{command.DriftUndo, undo, false},
+			{command.DriftUndo, noSetting, false},
+			{command.DriftUndo, keep, true},
+			{"", undo, false},
+			{"", noSetting, true},
+			{"", keep, true},
 		} {
-			w.WriteFile("reclaim.yaml", c.setting)
-			w.resources = apiFunction + jobsQueue + c.custom
-			p := w.planWith(undoing(strings.Fields(c.undoFlag)...)).Plan
-			w.want(fmt.Sprint(c), strings.Contains(w.json(p.Item("Jobs", 0).KeptDrift()), "custom resource Setup"), fmt.Sprint(c.kept))
-			w.want("the handler's own drift is undone", p.Item("Api", 0).UndoesDrift(), "true")
+			w.WriteFile("reclaim.yaml", c.now)
+			harmless.Plan.Drift.Setting = c.planned
+			undoes.Plan.Drift.Setting = c.planned
+			_, err := w.reopen(harmless)
+			w.Must(err)
+			_, err = w.reopen(undoes)
+			w.want(fmt.Sprint(c, err), err != nil, fmt.Sprint(c.isStale))
+			w.want(fmt.Sprint(c, err), testtool.Says(fmt.Sprint(err), words.DriftNowKept.With("Jobs")), fmt.Sprint(c.isStale))
 		}
-		w.outside("DeleteQueue", members{"QueueUrl": w.object(queueType).ID})
-		w.want("a deleted resource", w.plan().Plan.Item("Jobs", 0).Action, "create")
+
+		w.WriteFile("reclaim.yaml", noSetting)
+		w.run(w.planWith(undoing("Jobs")), deploy.ExitDone)
+		w.wantLive(queueType, "VisibilityTimeout", "30")
 	})
 }

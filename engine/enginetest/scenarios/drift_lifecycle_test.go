@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
+	"reclaim/providers/awssim"
 )
 
 // uploadCode gives the function other code, and returns the hash of that code.
@@ -26,7 +27,10 @@ func (w *driftWorld) uploadCode(file string) string {
 	return w.Cloud.State().Functions[0].CodeSha256
 }
 
-const versionType = "AWS::Lambda::Version"
+const (
+	versionType = "AWS::Lambda::Version"
+	aliasType   = "AWS::Lambda::Alias"
+)
 
 func TestAVersionCopiesKeptValuesAlsoInARollback(t *testing.T) {
 	testtool.Long(t)
@@ -79,6 +83,33 @@ func TestADeleteIsBlockedWhileAKeptValueRefersToItsObject(t *testing.T) {
 	}
 }
 
+func TestASupersededVersionStaysWhileAnAliasIsMovedBackToIt(t *testing.T) {
+	testtool.Long(t)
+	for name, publish := range map[string][]string{
+		"under a new logical ID": {"VersionOne", "VersionTwo"},
+		"as a replacement":       {"FunctionName: !Ref Api}}", "FunctionName: !Ref Api, Description: two}}"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inDriftWorld(t, noSetting, publishedAPI+jobsQueue, func(w *driftWorld) {
+				w.edit(append(publish, "BUILD: one", "BUILD: two")...)
+				w.Cloud.AddFault(awssim.Fault{Operation: "DeleteResource", Kind: awssim.Denied})
+				w.run(w.plan(), deploy.ExitError)
+				w.patch(aliasType, "/FunctionVersion", "1")
+
+				w.edit("DelaySeconds: 1", "DelaySeconds: 2")
+				w.wantIn(w.run(w.plan(), deploy.ExitDone).Caveats, string(words.KeptHoldsRevision), "--undo-drift Live")
+				w.wantLive(queueType, "DelaySeconds", "2")
+				w.wantLive(versionType, "Version", "1")
+				w.wantKept("Live", "FunctionVersion")
+
+				w.run(w.planWith(undoing("Live")), deploy.ExitDone)
+				w.wantLive(aliasType, "FunctionVersion", "2")
+				w.wantLive(versionType, "Version", "2")
+			})
+		})
+	}
+}
+
 func TestADeletedResourceIsBlockedUntilTheUserChooses(t *testing.T) {
 	for name, resolve := range map[string]func(*driftWorld){
 		"create it again": func(w *driftWorld) {
@@ -91,7 +122,7 @@ func TestADeletedResourceIsBlockedUntilTheUserChooses(t *testing.T) {
 			inDriftWorld(t, keep, role+jobsQueue, func(w *driftWorld) {
 				w.outside("DeleteQueue", members{"QueueUrl": w.object(queueType).ID})
 				c := w.plan()
-				w.wantWhy(c.Plan, "Jobs", words.DeleteIsKept, "--undo-drift Jobs")
+				w.wantWhy(c.Plan, "Jobs", words.CreateAgainWith, "--undo-drift Jobs")
 				w.run(c, deploy.ExitBlocked)
 				resolve(w)
 			})

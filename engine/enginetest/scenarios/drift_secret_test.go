@@ -62,7 +62,7 @@ func TestAnEditedRuleBesideASecretIsReportedOnce(t *testing.T) {
 }
 
 func TestAPlanSaysThatItReopensARuleWithASecret(t *testing.T) {
-	inDriftWorld(t, noSetting, strings.Replace(firewall, "10.0.1.0/24", "!Ref Office", 1), func(w *driftWorld) {
+	inDriftWorld(t, undo, strings.Replace(firewall, "10.0.1.0/24", "!Ref Office", 1), func(w *driftWorld) {
 		w.outside("RevokeSecurityGroupIngress", w.firewallRule(22, officeRange))
 		w.want("announced", w.deploy().HasNote(words.DriftIsUndone), "true")
 		w.wantIn(w.objects("AWS::EC2::SecurityGroup"), officeRange)

@@ -16,14 +16,13 @@ func TestAnEditWinsOverDriftAndThePlanSaysSo(t *testing.T) {
 	const typ = "AWS::WAFv2::IPSet"
 	const addresses = `
   Denied: {Type: AWS::WAFv2::IPSet, Properties: {Scope: REGIONAL, IPAddressVersion: IPV4, Addresses: [192.0.2.1/32]}}`
-	for _, setting := range []string{keep, undo, noSetting} {
+	for _, setting := range []string{undo, noSetting} {
 		t.Run(setting, func(t *testing.T) {
 			inDriftWorld(t, setting, addresses, func(w *driftWorld) {
 				w.want("an ordinary edit undoes drift", w.deploy("2.1/", "2.2/").HasNote(words.DriftIsUndone), "false")
 				w.patch(typ, "/Addresses", []string{"192.0.2.2/32", "198.51.100.1/32"})
 				p := w.deploy("2.2/", "2.3/")
 				w.want("announced", p.HasNote(words.DriftIsUndone), "true")
-				w.want("the setting is suggested only without one", p.HasNote(words.HowToKeepDrift) == (setting == noSetting), "true")
 				w.wantLive(typ, "Addresses", "[192.0.2.3/32]")
 				w.wantKept("Denied")
 			})

@@ -242,9 +242,9 @@ Resources:
 
 		inv := exportOf("web")
 		inv.Parameters = []string{"Token=wrong"}
-		w.wantObstacles(inv, "Code leave.type", "leave.wrong-secret", "Logs leave.differs", "leave.producer")
+		w.wantObstacles(inv, "Code leave.type", "leave.wrong-secret", "leave.producer", "Logs leave.overwrite")
 		inv.Parameters = []string{"Token=hunter22"}
-		w.wantObstacles(inv, "Code leave.type", "Logs leave.differs", "leave.producer")
+		w.wantObstacles(inv, "Code leave.type", "leave.producer", "Logs leave.overwrite")
 		if changing := lists.Filter(w.Cloud.LogAfter(calls), func(r awssim.Request) bool { return r.Changing }); len(changing) > 0 {
 			t.Errorf("the dry run sent %v", changing)
 		}

@@ -259,6 +259,7 @@ func TestASubscriptionExistsOnlyIfItsTopicListsIt(t *testing.T) {
 		w.Must(w.Cloud.Do(awssim.Action{Op: "DeleteTopic", Params: members{"TopicArn": topic}}))
 		w.Must(w.Cloud.Do(createTopic))
 		time.Sleep(15 * time.Second) // The topic's list lags, but the subscription can be read for much longer.
+		w.WriteFile("reclaim.yaml", undo)
 		w.deploysAtFirstTry(r)
 		w.want("subscriptions", len(w.objects("AWS::SNS::Subscription")), "1")
 	})

@@ -89,7 +89,7 @@ type pipeline struct {
 
 // S32
 func TestNoMarkedValueReachesACommentOrALog(t *testing.T) {
-	seeds := []uint64{0b000, 0b011, 0b101, 0b110} // Each pair of choices occurs; see play.
+	seeds := []uint64{0b000, 0b011, 0b101, 0b110, 0b111} // Each pair of choices occurs; see play.
 	for _, seed := range testtool.Sample(t, len(seeds), seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
@@ -101,10 +101,10 @@ func TestNoMarkedValueReachesACommentOrALog(t *testing.T) {
 // play deploys, fails, reruns and rolls back. The seed's lowest bits choose the variant.
 func (p *pipeline) play(seed uint64) {
 	failsInHandler, usesSavedPlan, keepsDrift := seed&1 != 0, seed&2 != 0, seed&4 != 0
-	driftHeading := "UNDOES WHAT SOMEBODY CHANGED"
-	if keepsDrift {
-		p.write("reclaim.yaml", "drift: keep\n")
-		driftHeading = "DRIFT THAT STAYS"
+	driftHeading := "DRIFT THAT STAYS"
+	if !keepsDrift {
+		p.write("reclaim.yaml", undo)
+		driftHeading = "UNDOES WHAT SOMEBODY CHANGED"
 	}
 	p.release("one")
 	p.wants(p.change(deploy.ExitDone, "deploy", "shop.yaml"), ":function:login")
@@ -176,7 +176,7 @@ func TestAStackInCloudFormationShowsNoMarkedValue(t *testing.T) {
 		p.write("next.json", strings.Replace(mail, "one", "two", 1))
 		p.wants(p.run(deploy.ExitDone, "review", "next.json", "--stack", "mail", "--markdown"), "one → two", "(hidden)")
 		p.wants(p.run(deploy.ExitDone, "inspect", "mail"), "(hidden)")
-		p.wants(p.run(deploy.ExitBlocked, "import", "--from-cloudformation", "mail", "--dry-run", "--out", p.dir), "(hidden)")
+		p.wants(p.run(deploy.ExitDone, "import", "--from-cloudformation", "mail", "--dry-run", "--out", p.dir), "(hidden)")
 	})
 }
 

@@ -82,7 +82,7 @@ func TestDriftThatTheRunsDidNotCauseStays(t *testing.T) { // S24
 				w.setOutside(queueType, "VisibilityTimeout", 99)
 				w.rollBack(run)
 				w.wantQueue(1, 99)
-				w.wantItem(w.plan(queue(1, 10)), "Queue", action.Update)
+				w.want("what a deploy keeps", w.plan(queue(1, 10)).Plan.Item("Queue", 0).KeptPaths(), "[VisibilityTimeout]")
 			})
 		})
 	}

@@ -5,6 +5,8 @@ package usedaccount
 import (
 	"encoding/json"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -30,6 +32,8 @@ type update struct {
 
 	// outside has values, by path, that change without a deploy before the edit. A deploy must try to keep such values.
 	outside map[string]any
+	// undoesDrift gives the project the setting drift: undo.
+	undoesDrift bool
 	// want has a part of the text that each path of the stored resource must have after the edit.
 	want map[string]string
 	// gone has the paths that the stored resource must no longer have after the edit.
@@ -251,8 +255,8 @@ var updates = map[string]update{
 	},
 	"a hotfix of a resolver's code is undone": {
 		typ: "AppSync::Resolver", properties: resolver + `CodeS3Location: "s3://code/one.js", MaxBatchSize: %s`, before: "1", after: "2",
-		outside: map[string]any{"Code": "a hotfix"},
-		want:    map[string]string{"Code": "one.js"},
+		outside: map[string]any{"Code": "a hotfix"}, undoesDrift: true,
+		want: map[string]string{"Code": "one.js"},
 	},
 	"a resolver goes from mapping templates in S3 to JavaScript": {
 		typ: "AppSync::Resolver", properties: resolver + `%s`,
@@ -281,8 +285,8 @@ var updates = map[string]update{
 	},
 	"a change of the policy that a REST API's body sets is undone": {
 		typ: "ApiGateway::RestApi", properties: `Body: {swagger: "2.0", x-amazon-apigateway-policy: {Id: declared}}%s`,
-		outside: map[string]any{"Policy": map[string]any{"Id": "set outside"}},
-		want:    map[string]string{"Policy": "declared"},
+		outside: map[string]any{"Policy": map[string]any{"Id": "set outside"}}, undoesDrift: true,
+		want: map[string]string{"Policy": "declared"},
 	},
 	"a REST API keeps a policy that its body does not set": {
 		typ: "ApiGateway::RestApi", properties: `Body: {swagger: "2.0", basePath: %s}`, before: "/one", after: "/two",
@@ -349,6 +353,9 @@ func (u update) template(variant string) string {
 
 // check deploys the template and its edit. A wanted value that comes from the outside change is checked only after that change.
 func (u update) check(a *account, withOutsideChange bool) {
+	if u.undoesDrift {
+		a.must(os.WriteFile(filepath.Join(a.dir, "reclaim.yaml"), []byte("drift: undo"), 0o600))
+	}
 	a.deploy(oneResource, u.template(u.before))
 	if withOutsideChange {
 		a.changeOutside(u.typ, u.outside)

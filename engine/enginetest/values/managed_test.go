@@ -127,6 +127,7 @@ func TestAManagedValueMakesNoSavedPlanStale(t *testing.T) {
 
 func TestASavedPlanWritesNothingThatIsIgnoredSince(t *testing.T) {
 	withStack(t, func(s *stack) {
+		s.undoDrift()
 		s.deploy(fmt.Sprintf(service, 1, 10))
 		s.move(serviceType, "DesiredCount", 12)
 		planned := s.plan(fmt.Sprintf(service, 1, 10))
@@ -140,6 +141,7 @@ func TestASavedPlanWritesNothingThatIsIgnoredSince(t *testing.T) {
 
 func TestAValueIsTheTemplatesAgainOnceItsHandoverIsDropped(t *testing.T) {
 	withStack(t, func(s *stack) {
+		s.undoDrift()
 		s.deploy(fmt.Sprintf(service, 1, 10) + scaling)
 		s.move(serviceType, "DesiredCount", 12)
 		s.deploy(fmt.Sprintf(service, 1, 10))
@@ -154,7 +156,7 @@ func TestAHandoverCoversOnlyItsOwnObject(t *testing.T) {
 	withStack(t, func(s *stack) {
 		s.deploy(fmt.Sprintf(service, 1, 10) + scaling + fmt.Sprintf(namesake, 1))
 		change := s.plan(fmt.Sprintf(service, 2, 10) + scaling + fmt.Sprintf(namesake, 2))
-		if web, other := change.Plan.Item("Web", 0), change.Plan.Item("Other", 0); !web.Manages("DesiredCount") || other.Managed != nil {
+		if web, other := change.Plan.Item("Web", 0), change.Plan.Item("Other", 0); !web.Manages("DesiredCount") || other.Manages("DesiredCount") {
 			s.Errorf("Web has %v, and Other %v", web.Managed, other.Managed)
 		}
 	})

@@ -59,6 +59,8 @@ func (s *stack) write(name, text string) {
 	s.app.ReloadProject() // One App stands for many commands.
 }
 
+func (s *stack) undoDrift() { s.write("reclaim.yaml", "drift: undo") }
+
 // plan plans a template, given from below its "Resources:".
 func (s *stack) plan(resources string) *prepare.Change {
 	s.Helper()

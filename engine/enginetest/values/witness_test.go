@@ -105,6 +105,7 @@ func (s *stack) rollBack(run runner.Result) {
 // S84
 func TestAPlanSaysWhoseReleaseItTakesBack(t *testing.T) {
 	withStack(t, func(s *stack) {
+		s.undoDrift()
 		const version = "\n  Live: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Fn}}"
 		s.deploy(withCode("one", ""))
 		ours := s.code()
@@ -127,7 +128,7 @@ func TestAPlanSaysWhoseReleaseItTakesBack(t *testing.T) {
 		s.write("reclaim.yaml", "ignore: {Fn: Code}")
 		s.hotfix("fix")
 		s.deploy(withCode("two", "") + version)
-		s.write("reclaim.yaml", "ignore: {}")
+		s.undoDrift()
 		notes := strings.Join(s.plan(withCode("two", "")+version).Plan.Notes, " ")
 		if !testtool.Says(notes, words.RevisionKeepsCode.With("Live", "Fn")) {
 			s.Errorf("the plan does not say that the version keeps the hotfix: %s", notes)
@@ -137,6 +138,7 @@ func TestAPlanSaysWhoseReleaseItTakesBack(t *testing.T) {
 
 func TestAPlanSaysThatItTakesBackAServicesRevision(t *testing.T) {
 	withStack(t, func(s *stack) {
+		s.undoDrift()
 		s.deploy(fmt.Sprintf(service, 1, 0))
 		s.move(serviceType, "TaskDefinition", "web:2")
 		it := s.wantAction(s.plan(fmt.Sprintf(service, 1, 0)), "Web", action.Update)
@@ -210,6 +212,7 @@ func TestAHotfixAfterThePlanIsNotUndoneUnseen(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			withStack(t, func(s *stack) {
+				s.undoDrift()
 				s.deploy(withCode("one", ""))
 				if c.hadHotfixFirst {
 					s.hotfix("first")
@@ -404,6 +407,7 @@ func TestAVersionHasTheCodeOfItsRelease(t *testing.T) {
 	for name, happen := range meanwhile {
 		t.Run("a recovery after "+name, func(t *testing.T) {
 			withStack(t, func(s *stack) {
+				s.undoDrift()
 				released, id := stopAtVersion(s, awssim.NotExecutedUnanswered)
 				happen(s)
 				result, err := s.app.Repair.Recover(s.Context(), deploy.RecoverRequest{Stack: id, Auto: true}, prepare.Control{})
@@ -418,6 +422,7 @@ func TestAVersionHasTheCodeOfItsRelease(t *testing.T) {
 	}
 	t.Run("a deploy that reads less", func(t *testing.T) {
 		withStack(t, func(s *stack) {
+			s.undoDrift()
 			released, _ := stopAtVersion(s, awssim.Denied)
 			s.hotfix("fix")
 			s.app.Asked.NoRefresh = true

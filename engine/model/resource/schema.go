@@ -156,6 +156,8 @@ type Schema struct {
 
 	// AwaitsPerson says what somebody must do before a create with these params can end, or returns "". It may be nil.
 	AwaitsPerson func(params value.Map) string `json:"-"`
+	// Expires reports whether the service may delete an object with these params by itself. It may be nil.
+	Expires func(params value.Map) bool `json:"-"`
 
 	// Derived maps computed outputs and params to their source params, whose sensitivity they inherit (S32, see Conceal). An Expander
 	// fills in such a param; a template cannot set it.

@@ -11,6 +11,9 @@ const (
 	DriftUndo DriftMode = "undo"
 )
 
+// Keeps reports whether a deploy leaves such a change alone, which is the default.
+func (m DriftMode) Keeps() bool { return m != DriftUndo }
+
 // Flag returns the flag that chooses the mode for one resource.
 func (m DriftMode) Flag() string { return "--" + string(m) + "-drift" }
 

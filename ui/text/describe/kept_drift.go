@@ -11,8 +11,8 @@ import (
 	"reclaim/engine/words"
 )
 
-// KeptDrift is the row of a resource under DRIFT THAT STAYS: somebody has changed the resource in AWS, and the user has
-// chosen to keep those values. That is no change, so a review's sections and counts omit it. A resource that is also
+// KeptDrift is the row of a resource under DRIFT THAT STAYS: somebody has changed the resource in AWS, and the deploy
+// keeps those values. That is no change, so a review's sections and counts omit it. A resource that is also
 // edited has another row for that.
 type KeptDrift struct {
 	Of      *Entry
@@ -25,10 +25,12 @@ type KeptDrift struct {
 // KeptDrift returns the resources whose outside changes stay. Those that open access come first.
 func (r *Review) KeptDrift() []KeptDrift {
 	all := lists.Map(r.Resources(func(it *plan.Item) bool { return len(it.KeptDrift()) > 0 }), KeptDriftOf)
-	opensAccess := func(k KeptDrift) bool { return k.Warning != "" }
-	opening := lists.Filter(all, opensAccess)
-	return append(opening, slices.DeleteFunc(all, opensAccess)...)
+	opening := lists.Filter(all, KeptDrift.OpensAccess)
+	return append(opening, slices.DeleteFunc(all, KeptDrift.OpensAccess)...)
 }
+
+// OpensAccess reports whether one of the kept values opens access or drops a protection.
+func (k KeptDrift) OpensAccess() bool { return k.Warning != "" }
 
 // KeptDriftOf describes the kept values of one resource.
 func KeptDriftOf(e *Entry) KeptDrift {
@@ -65,6 +67,8 @@ func keptChange(f diff.Field) Change {
 		c.Row = "other code"
 	case f.By == diff.ByCloud: // It is derived from the template's value, so there is nothing to compare it with.
 		c.Row = c.Label + " changed"
+	case f.Observed.Sensitive():
+		c.Row = rowLabel(c.steps) + " stays as set outside (hidden)"
 	case c.hasPlainSides():
 		c.Row = fmt.Sprintf("%s stays %s%s (template: %s)", rowLabel(c.steps), c.New, units[f.Path], c.Old)
 	}

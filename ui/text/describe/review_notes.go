@@ -47,10 +47,8 @@ func (n Note) IsAppWarning() bool { return n.code == words.AssemblyWarning }
 // IsAboutUploads reports whether the note only announces the upload of assets.
 func (n Note) IsAboutUploads() bool { return n.code == words.AssetsToUpload }
 
-// IsAboutUndoneDrift reports whether the note says that the deploy undoes drift, or how to keep drift instead.
-func (n Note) IsAboutUndoneDrift() bool {
-	return n.code == words.DriftIsUndone || n.code == words.HowToKeepDrift
-}
+// IsAboutUndoneDrift reports whether the note says that the deploy undoes drift.
+func (n Note) IsAboutUndoneDrift() bool { return n.code == words.DriftIsUndone }
 
 // ListsKeptParameters reports whether the note lists the parameters that keep their values, which is no change.
 func (n Note) ListsKeptParameters() bool {

@@ -327,9 +327,15 @@ func subscriptionSchema(s *resource.Schema) {
 	s.Identity = resource.Upsert
 	s.Natural = subscriptionKey
 	s.Parent = []string{"TopicArn"}
+	s.Expires = needsConfirmation
 	s.Param("Region").NeedsNoCall = true // It only says where the topic is, and another topic is a replacement.
 	documents(s, "DeliveryPolicy", "FilterPolicy", "RedrivePolicy", "ReplayPolicy")
 	defaults(s, map[string]any{"FilterPolicyScope": "MessageAttributes", "RawMessageDelivery": false})
+}
+
+// needsConfirmation reports whether a subscription's endpoint must confirm it. SNS deletes it otherwise, after two days.
+func needsConfirmation(params value.Map) bool {
+	return slices.Contains([]string{"email", "email-json", "http", "https"}, strings.ToLower(params.Text("Protocol")))
 }
 
 func subscription(c *api.Client) native.Type {
