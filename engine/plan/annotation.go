@@ -6,6 +6,8 @@ import "strconv"
 type Source struct {
 	File string `json:"file"` // relative to the folder of the plan's template
 	Line int    `json:"line"`
+	// BeforeBuild is set if the place is in the template that sam build has read. File is then relative to its folder.
+	BeforeBuild bool `json:"beforeBuild,omitempty"`
 }
 
 // String returns "app.yaml:12", or "" for the zero Source.

@@ -21,12 +21,7 @@ var caveatNotes = []words.Code{
 }
 
 // standingNotes are the notes that are caveats of every deploy, also of one that changes nothing.
-var standingNotes = []words.Code{words.PackageSkipsStep, words.BuildOutdated, words.PackageOutdated}
-
-// HasOldBuild reports whether the plan was made from a SAM build or Serverless package that lacks the user's latest edit.
-func (p *Plan) HasOldBuild() bool {
-	return p.HasNote(words.BuildOutdated) || p.HasNote(words.PackageOutdated)
-}
+var standingNotes = []words.Code{words.PackageSkipsStep}
 
 // IsCaveat reports whether a plan's note with this code becomes a caveat of the run.
 func IsCaveat(code words.Code) bool {

@@ -96,7 +96,8 @@ func sameOutput(x, y record.Output) bool {
 // basisDiffers reports whether the values that the stack imports from other stacks have changed. Other commands rely on
 // the stored imports.
 func basisDiffers(was, is record.Basis) bool {
-	return importsMore(is.Answers, was.Answers) || importsMore(was.Answers, is.Answers)
+	hasOtherOverrides := is.Overridden != nil && !maps.Equal(was.Overridden, is.Overridden)
+	return hasOtherOverrides || importsMore(is.Answers, was.Answers) || importsMore(was.Answers, is.Answers)
 }
 
 // importsMore reports whether x has a value from another stack that y lacks.

@@ -28,6 +28,8 @@ type TemplateRef struct {
 	Tags []string `json:"tags,omitempty"`
 	// ConfigEnv is the environment of samconfig.toml that was used, or "".
 	ConfigEnv string `json:"configEnv,omitempty"`
+	// ConfigKept is set if ConfigEnv comes from an earlier deploy. It has then chosen neither the stack nor the Region.
+	ConfigKept bool `json:"configKept,omitempty"`
 	// App is nil unless the template is of a CDK app.
 	App *AppRef `json:"app,omitempty"`
 	// Displaces is the template or app that the stack currently belongs to. It is set if this template comes from a

@@ -78,6 +78,11 @@ func (m *maker) sourceOf(it *plan.Item, r *template.Resource) plan.Source {
 		}
 	}
 	file, line := r.Position(cmp.Or(edit, change))
+	if m.opts.Unbuilt != nil {
+		if own, ok := m.opts.Unbuilt(file, line); ok {
+			return own
+		}
+	}
 	if relative, err := filepath.Rel(filepath.Dir(m.graph.Path), file); err == nil {
 		file = relative
 	}

@@ -71,10 +71,13 @@ type Options struct {
 	// Uploads returns the asset hashes for TemplateRef.Assets, and plan notes about the assets. It is called with the
 	// unfinished plan, once the items and the selection are set. It may be nil.
 	Uploads func(*plan.Plan) (hashes map[string]string, notes []words.Message)
-	// CDK, AppStacks and Tags are copied into the plan's Basis.
-	CDK       record.CDK
-	AppStacks []string
-	Tags      map[string]string
+	// CDK, AppStacks, Tags and Overridden are copied into the plan's Basis.
+	CDK        record.CDK
+	AppStacks  []string
+	Tags       map[string]string
+	Overridden map[string]string
+	// Unbuilt returns the place in the user's own template for a line of a built one. It may be nil.
+	Unbuilt func(file string, line int) (plan.Source, bool)
 	// Stored is set if the graph is from an earlier run's source.
 	Stored *Stored
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
@@ -309,6 +312,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Basis.CDK = o.CDK
 	p.Basis.Throwaway = m.throwaway()
 	p.Basis.Tags = o.Tags
+	p.Basis.Overridden = o.Overridden
 	p.NoRefresh = o.NoRefresh
 	p.AsksCloudFormation = o.InCloudFormation != nil && !m.stack.Scope.IsLocal()
 	if o.NoRefresh {

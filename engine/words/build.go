@@ -18,12 +18,20 @@ var (
 		"the stack %1 needs another build command or samconfig environment than Reclaim could tell from the "+
 			"arguments, so nothing was planned. Specify the stack with --stack, and its environment, if any, with "+
 			"--config-env")
+	BuildWaiting   = define("build.waiting", "waiting for another Reclaim that builds in %1")
+	BuildElsewhere = define("build.elsewhere",
+		"%1 is older than %2, and the build in reclaim.yaml has written %3 instead. Correct the build command or, to "+
+			"use what it has written, %4")
+	BuildNotWritten = define("build.not-written",
+		"%1 is older than %2, and the build in reclaim.yaml has not written it. Correct the build command, or touch "+
+			"%1 if it is current")
+	BuildOld           = define("build.old", "warning: %1 is older than %2, so it lacks your latest edit. Build it again")
 	BuildKeepsChanging = define("build.keeps-changing",
-		"warning: files changed during each of the last %1 builds, so the change of %2 starts no further build. If "+
-			"that was your edit, save it again. Otherwise add the build's output to .gitignore")
+		"warning: %1 changed during this build and the four before it, and starts no further build. If that was "+
+			"your edit, save it again. Otherwise add the build's output to .gitignore")
 	BuildLineHint = define("build.line-hint", ". To build before every plan, add this line to reclaim.yaml: %1")
 	BuildQuestion = define("build.question",
-		"The build is older than your sources. The line '%1' in reclaim.yaml builds before every plan. "+
+		"The build is out of date or incomplete. The line '%1' in reclaim.yaml builds before every plan. "+
 			"Add the line, and build now?")
 	BuildLineSaved = define("build.line-saved", "added the build command to %1")
 	InitOwnBuild   = define("init.own-build",

@@ -11,13 +11,17 @@ var (
 // The template that sam build writes.
 var (
 	BuildPassedOver = define("sam-build.passed-over",
-		"warning: %1 is the source template, so its code lacks the dependencies that sam build added in %2. To "+
-			"switch the stack to the built template, begin with %3")
-	BuildNotListed = define("sam-build.not-listed",
-		"warning: %1 is the source template, so its code lacks the dependencies that sam build added in %2. To "+
-			"switch the stack to the built template, specify it in reclaim.yaml")
-	BuildOutdated = define("sam-build.outdated",
-		"warning: %1 is older than %2, so a deploy would not include your latest edit. Run sam build first%3")
+		"%1 is the source template, so the code of %2 lacks what sam build adds. To use the built template, %3")
+	BuildNeeded = define("sam-build.needed",
+		"%1 is a source template, in which %2 has a BuildMethod. Run %3. Then, to use the built template, %4")
+	BuildSwitchInFile    = define("sam-build.not-listed", "specify %1 as the stack's template in %2")
+	BuildSwitchByCommand = define("sam-build.switch", "begin with %1")
+	BuildOutdated        = define("sam-build.outdated",
+		"%1 is older than %2 and lacks your latest edit, so nothing was planned. Run sam build first, or touch the "+
+			"built template if it is current%3")
+	BuildPartial = define("sam-build.partial",
+		"%1 is only a part of a build: the code of %2 was not built, and would lack its dependencies. Run sam "+
+			"build for all functions, or set SkipBuild: true in the Metadata of one that needs no build%3")
 	BuildMissing = define("sam-build.missing", "%1 does not exist. Run sam build first")
 )
 
@@ -35,6 +39,9 @@ var (
 		"warning: signing_profiles in %1 lists %2, which matches no resource. If that name is misspelt, Reclaim "+
 			"deploys the resource's code unsigned")
 	ConfigIgnored    = define("samconfig.ignored", "%1 sets %2, which Reclaim does not support")
+	ConfigOverridden = define("samconfig.overridden",
+		"%1 has another value for %2, which an earlier deploy has overridden. To use the file's value, pass it once "+
+			"with --parameters")
 	ConfigStackNamed = define("samconfig.stack-named",
 		"%1 was not used, because you specified the stack's name in another way. To use the file, add --config-env %2")
 	ConfigStackKnown = define("samconfig.stack-known",

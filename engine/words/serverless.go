@@ -50,9 +50,10 @@ var (
 		"Reclaim does not %1, because the plugin %2 does that only during serverless deploy. Replace the plugin as "+
 			"docs/how-to/serverless.md describes")
 	PackageOutdated = define("serverless.outdated",
-		"warning: %1 is older than %2, so a deploy would not include your latest edit. Run serverless package first")
+		"%1 is older than %2 and lacks your latest edit, so nothing was planned. Run serverless package first, or "+
+			"touch %3 if the package is current")
 	PackagePassedOver = define("serverless.passed-over",
-		"warning: %1 is only the template of a Serverless package, so Reclaim uploads no code and applies no "+
+		"%1 is only the template of a Serverless package, so a deploy would upload no code and apply no "+
 			"settings. To deploy the package, specify its folder, %2")
 	PackageNewSnapshot = define("serverless.new-snapshot",
 		"Edit a function's description in serverless.yml, and run serverless package again.")

@@ -101,7 +101,5 @@ var (
 	OpenAPIPart = define("openapi.unsupported", "%1 is not supported in the Body of an HTTP API")
 
 	CodeUnreadable = define("code.unreadable", "cannot package %1: %2")
-	CodeNotBuilt   = define("code.not-built",
-		"%1 has a BuildMethod, but Reclaim uploads the code without building it. Run sam build and deploy "+
-			".aws-sam/build/template.yaml")
+	SAMRefuses     = define("sam.invalid", "SAM refuses %1: %2")
 )

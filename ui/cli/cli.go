@@ -77,15 +77,14 @@ type session struct {
 	// takenOver has the resources that the user has chosen to take over at a question; see withdrawTakeOvers.
 	takenOver []record.Address
 
-	in           *bufio.Scanner
-	out          *bufio.Writer // keeps its first error, so a closed pipe neither ends a run nor passes for success
-	notes        *noteWriter
-	gate         outputGate
-	interrupt    *interrupts
-	inputEnded   bool
-	offeredBuild bool // see offerBuild
-	wroteEvents  bool // the --events file has a run of this command
-	exit         *int // set by a command that has already printed its reply
+	in          *bufio.Scanner
+	out         *bufio.Writer // keeps its first error, so a closed pipe neither ends a run nor passes for success
+	notes       *noteWriter
+	gate        outputGate
+	interrupt   *interrupts
+	inputEnded  bool
+	wroteEvents bool // the --events file has a run of this command
+	exit        *int // set by a command that has already printed its reply
 }
 
 func (a *App) newSession() *session {

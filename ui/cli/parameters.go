@@ -58,19 +58,18 @@ func asking[T any](ctx context.Context, s *session, makePlan func() (T, error)) 
 	return withParameters(ctx, s, makePlan)
 }
 
-// offerBuild offers to add a build command to reclaim.yaml if the plans are of an old build. It reports whether the user
-// has agreed, and the stacks were built.
-func (s *session) offerBuild(ctx context.Context, r *prepare.PlanSet) (bool, error) {
-	line := r.BuildToOffer()
+// offerBuild offers to add a build command to reclaim.yaml if planning has stopped for lack of a build. It reports
+// whether the user has agreed, and the line was added.
+func (s *session) offerBuild(ctx context.Context, stop error) (bool, error) {
+	line := prepare.BuildToOffer(stop)
 	name := commandName(s.cmd)
 	mayAsk := (name == command.Plan || name == command.Deploy) && s.interactive() && !s.opt.Yes
-	if line == "" || !mayAsk || s.offeredBuild {
+	if line == "" || !mayAsk {
 		return false, nil
 	}
-	s.offeredBuild = true
 	yes, err := s.confirm(ctx, words.BuildQuestion.With(line).String(), "yes")
 	if err != nil || !yes {
 		return false, err
 	}
-	return true, s.app.Selector.AddBuild(ctx, r.Selection, line)
+	return true, s.app.Selector.AddBuild(line)
 }

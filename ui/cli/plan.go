@@ -60,7 +60,7 @@ func (s *session) plan(ctx context.Context) error {
 	if err := cmp.Or(checkManner(s.opt.Run), checkOverwrite("--out", s.opt.out, asset.IsPlanFile)); err != nil { // before the work of planning
 		return err
 	}
-	sel, err := s.selectStacks(ctx, command.Plan, prepare.Use{Build: true})
+	sel, err := s.selectStacks(ctx, command.Plan, prepare.Use{Build: true, OnlyPlan: true})
 	if err != nil {
 		return err
 	}
@@ -75,12 +75,9 @@ func (s *session) plan(ctx context.Context) error {
 func (s *session) planAsking(ctx context.Context, stacks *prepare.Selection) (*prepare.PlanSet, error) {
 	makePlans := func() (*prepare.PlanSet, error) { return s.app.Planner.Plan(ctx, stacks) }
 	r, err := asking(ctx, s, makePlans)
-	if err != nil {
-		return r, err
-	}
-	isBuilt, err := s.offerBuild(ctx, r)
-	if err != nil || !isBuilt {
-		return r, err
+	isAdded, offerErr := s.offerBuild(ctx, err)
+	if offerErr != nil || !isAdded {
+		return r, cmp.Or(offerErr, err)
 	}
 	return asking(ctx, s, makePlans)
 }

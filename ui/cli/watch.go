@@ -21,6 +21,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/filewatch"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 var watchCommand = spec{
@@ -58,8 +59,6 @@ type watching struct {
 	unasked []record.StackID // planned stacks that still need the user's consent
 	allowed []record.StackID
 	refusal error // ends the watching
-
-	hasOldBuild bool // a plan of this round lacks the latest edit
 
 	rounds  int                        // of planning and deploying that have ended
 	outputs map[string][]record.Output // by stack: those that were printed last
@@ -122,13 +121,19 @@ func (s *session) deploySources(ctx context.Context) error {
 func (s *session) endDeploy(err error) {
 	s.fail(err)
 	ending := "up to date"
-	if s.rep.exitCode() != deploy.ExitDone || s.watching.hasOldBuild {
+	restless := slices.DeleteFunc(s.app.Selector.RestlessFiles(), s.isNoSource)
+	switch {
+	case s.rep.exitCode() != deploy.ExitDone:
 		ending = "NOT up to date"
+	case len(restless) > 0:
+		ending = "perhaps NOT up to date"
 	}
 	_ = s.print() // the output keeps its first error for the end
+	if len(restless) > 0 {
+		s.app.Tell(words.BuildKeepsChanging.With(workspace.ShortList(lists.Map(restless, s.shortPath))))
+	}
 	s.rep = reply{}
 	s.names = nil
-	s.watching.hasOldBuild = false
 	s.watching.rounds++
 	s.note("%s at %s. Watching for changes; Ctrl-C ends it", ending, s.Clock.Now().Format(time.TimeOnly))
 }
@@ -161,7 +166,6 @@ func (w *watching) consider(p *runner.Proposal) error {
 		w.refusal = prepare.ErrNoSources
 	}
 	for _, part := range p.Parts {
-		w.hasOldBuild = w.hasOldBuild || part.Change.Plan.HasOldBuild()
 		stack := part.Plan.Stack
 		known := slices.Contains(w.allowed, stack) || slices.Contains(w.unasked, stack)
 		if !known && !part.Plan.Basis.Throwaway {

@@ -45,7 +45,7 @@ func TestAFailedBuildShowsItsOutputAndPlansNothing(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("template.yaml", logs("PayLogs", 7))
 		w.buildFrom("template.yaml")
-		u := w.openBuilt().sees("PayLogs", "built template.yaml:2")
+		u := w.openBuilt().sees("PayLogs", "log group template.yaml:2")
 		u.edit("build.sh", "echo", "echo app.ts:3: no such name; exit 1; echo")
 		u.notices(".").press("P").sees("app.ts:3: no such name", "Nothing was planned").refused("D")
 		u.press("b").sees("Output of the build")
@@ -72,7 +72,7 @@ func TestTheListOfAFreshCheckoutPlansTheBuiltTemplate(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("template.yaml", logs("PayLogs", 7))
 		w.buildFrom("template.yaml")
-		w.open("").size(120, 40).ranBuilds(0).press("P").ranBuilds(1).sees("built template.yaml:2")
+		w.open("").size(120, 40).ranBuilds(0).press("P").ranBuilds(1).sees("log group template.yaml:2")
 	})
 }
 
@@ -94,14 +94,60 @@ func TestAFreshCloneBuildsATeammatesStack(t *testing.T) {
 	})
 }
 
-func TestAnOldBuildIsInTheTitleAndEOpensItsSource(t *testing.T) {
+func TestAnOldBuildStopsThePlanUntilTheLineIsAdded(t *testing.T) {
 	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy(builtTemplate, logs("PayLogs", 7))
 		w.must(os.Chtimes(builtTemplate, time.Time{}, time.Unix(0, 0)))
-		w.write("template.yaml", logs("CartLogs", 7), "Pay: {Type: AWS::Serverless::Function}\nTransform: AWS::Serverless-2016-10-31")
-		u := w.open(builtTemplate).size(120, 40).sees("Nothing to change, but the build is out of date", "build: sam build")
-		u.press("G e").edited("+3", "template.yaml")
+		w.write("template.yaml", "# The build drops this line.", logs("PayLogs", 14))
+		w.must(os.WriteFile("sam", []byte("#!/bin/sh\ngrep -v '#' template.yaml >"+builtTemplate), 0o700))
+		w.Setenv("PATH", w.dir+":"+os.Getenv("PATH"))
+		u := w.open(builtTemplate).size(120, 40).sees("Run sam build first", "1 add the line").refused("D")
+		u.press("1").sees("7 → 14", "log group template.yaml:3").press("e").edited("+3", "template.yaml")
+	})
+}
+
+func TestEOpensTheTypoThatHasFailedTheBuild(t *testing.T) {
+	testtool.Concurrent(t)
+	inWorld(t, func(w *world) {
+		w.write("template.yaml", "Pay:", "  Type: AWS::Serverless::Function", "  Properties:", "    Timout: 3")
+		const printed = "Error: [InvalidResourceException('Pay', 'property Timout not defined')]\nTraceback:\n  File click/core.py\n"
+		w.must(os.WriteFile("printed", []byte(printed), 0o600))
+		w.must(os.WriteFile("reclaim.yaml", []byte("build: cat printed; exit 1"), 0o600))
+		w.openBuilt().sees("template.yaml:5:", "property Timout not defined").seesNo("click/core.py").press("e").edited("+5", "template.yaml")
+	})
+}
+
+func TestAReviewOutlastsTheBuildOfAnotherEnvironment(t *testing.T) {
+	testtool.Concurrent(t)
+	inWorld(t, func(w *world) {
+		w.write("template.yaml", logs("PayLogs", 7))
+		w.buildFrom("template.yaml")
+		u := w.openBuilt().sees("PayLogs")
+		w.write(builtTemplate, logs("OtherLogs", 14))
+		u.m.top().tick()
+		u.settle().press("D Y").finish().sees("PayLogs")
+	})
+}
+
+func TestAnAnswerBuildsAgainAfterAnotherBuild(t *testing.T) {
+	testtool.Concurrent(t)
+	inWorld(t, func(w *world) {
+		w.write("template.yaml", logs("PayLogs", 7)+"\nParameters: {Label: {Type: String}}")
+		w.buildFrom("template.yaml")
+		u := w.openBuilt().ranBuilds(1)
+		w.write(builtTemplate, logs("OtherLogs", 14))
+		u.press("enter").enters("a").settle().ranBuilds(1).sees("PayLogs")
+	})
+}
+
+func TestMSavesAConfirmedRename(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", "Jobs: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 7}}")
+		w.write("shop.yaml", "Tasks: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 7}}")
+		u := w.open("shop.yaml").size(120, 40).sees("renamed to Tasks?").refused("M")
+		u.press("1").sees("M save rename").press("M").sees("was Jobs").seesNo("M save rename").refused("M")
+		w.open("shop.yaml").size(120, 40).sees("was Jobs").seesNo("renamed to Tasks?").press("D Y").finish()
 	})
 }
 

@@ -12,7 +12,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"reclaim/engine/input/project"
-	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/template"
 )
 
@@ -67,7 +66,8 @@ func (m *model) editTemplate(path, env string, line int, id string) {
 		path = filepath.Join(m.folder, path)
 	}
 	m.edit(func() ([]string, string, error) {
-		if source := samconfig.SourceOf(path, env); source != "" {
+		file, _ := m.app.Project() // a broken reclaim.yaml only lacks its build command
+		if source := file.SourceOf(path, env); source != "" {
 			path = source
 			line = 0
 		}

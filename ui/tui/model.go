@@ -288,6 +288,9 @@ func (m *model) errorDetail(err error) widget.Detail {
 		d.Body.Labelled(missing.Name, missing.Choices())
 		offer(&d.Choices, "enter", "type it", plain(missing.Name+" is remembered until you quit"))
 	}
+	if prepare.BuildToOffer(err) != "" {
+		offer(&d.Choices, "1", addBuildAnswer, plain("builds now, and before every plan"))
+	}
 	m.addAppFailure(&d)
 	offer(&d.Choices, "r", "retry", plain("nothing was changed"))
 	return d

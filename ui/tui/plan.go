@@ -62,6 +62,7 @@ type planScreen struct {
 	rowOf     map[*describe.Entry]*planRow // made on first use
 	units     units                        // what the count of ticks refers to; see plan_tally.go
 	confirmed renameAnswer
+	renames   []record.Move // those that the user has confirmed, and that reclaim.yaml lacks
 	letGo     letGoAnswers
 	switched  []*describe.Entry // the resources whose drift K has switched, until the new plans are shown
 	revision  int               // grows with each change of the ticks, so that rows know when to refresh
@@ -131,7 +132,7 @@ func (s *stackPlan) hasTicksByHand() bool {
 
 // pollSince keeps the review up to date with what others deploy.
 func (s *stackPlan) pollSince() {
-	poll(&s.view, &s.sincePoll, func(ctx context.Context) (stackinfo.Since, error) { return s.app.StackInfo.ChangedSince(ctx, s.plan) },
+	poll(&s.view, &s.sincePoll, func(ctx context.Context) (stackinfo.Since, error) { return s.app.Planner.ChangedSince(ctx, s.change) },
 		func(since stackinfo.Since, err error) {
 			if err != nil { // the run checks every resource again anyway
 				return
@@ -244,8 +245,6 @@ func (s *planScreen) title() string {
 		return onlyOutputsTitle
 	case size.Resources == 0 && s.editedElsewhere() != "":
 		return "Nothing to change in " + s.origin.name + "; " + s.editedElsewhere()
-	case size.Resources == 0 && slices.ContainsFunc(s.stacks, func(st *stackPlan) bool { return st.plan.HasOldBuild() }):
-		return "Nothing to change, but the build is out of date"
 	case size.Resources == 0 && s.whole.Unread.Any():
 		return words.WithCaveats(describe.NothingToChange, s.whole.CountCaveats())
 	case size.Resources == 0:
@@ -335,6 +334,9 @@ func (s *stackPlan) detail() (d widget.Detail) {
 		d.Lead = append(widget.Text{line(warn("Not ticked: " + s.whyUnticked(it) + ". Press space to tick it."))}, d.Lead...)
 	}
 	d.Choices = choiceText(s.itemChoices(it))
+	if s.isUnsavedRename(it) {
+		offer(&d.Choices, "M", saveRenamesWord, plain("adds it under moved: in reclaim.yaml, for your other environments"))
+	}
 	if it.Reason == verdict.Uncertain {
 		offer(&d.Choices, "R", "recover", plain("checks in AWS what happened to it"))
 	}
@@ -399,6 +401,10 @@ func (s *planScreen) keys() widget.Keys {
 		return widget.Keys{{Names: "enter", Word: "type " + missing.Name, Help: "type the parameter", Do: func() { s.askParameter(missing) }},
 			s.refreshKey(s.refresh), s.editKey()}
 	}
+	if line := prepare.BuildToOffer(s.err); line != "" {
+		return widget.Keys{{Names: "1", Word: addBuildAnswer, Help: "add the build command", Effect: widget.Chooses, Do: func() { s.addBuild(line) }},
+			s.refreshKey(s.refresh)}
+	}
 	if s.planSet == nil {
 		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. Press r to retry.")}}
 	}
@@ -421,6 +427,7 @@ func (s *stackPlan) rowKeys() widget.Keys {
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
 		{Names: "D", Word: s.verb() + "…", Help: s.verb() + " what is ticked", Effect: widget.Acts, Off: s.whyNoDeploy(), Do: s.askDeploy},
 		s.driftKey(),
+		s.saveRenamesKey(),
 	}, s.treeKeys(foldWord), widget.Keys{
 		s.accessKey(),
 		s.refreshKey(s.refresh).InFooterIf(s.origin == nil), // Otherwise P does the same.

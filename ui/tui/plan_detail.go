@@ -59,7 +59,8 @@ func (s *stackPlan) itemTitle(it *plan.Item) string {
 		return title(s.qualified(it), it.Type, fmt.Sprintf("  %s:%d", s.shortPath(site.File), site.Line))
 	}
 	if source := it.Source.String(); source != "" {
-		if path := s.plan.Template.Path; samconfig.IsBuilt(path) || serverless.IsState(path) {
+		isBuilt := samconfig.IsBuilt(s.plan.Template.Path) || serverless.IsState(s.plan.Template.Path)
+		if isBuilt && !it.Source.BeforeBuild {
 			source = "built " + source
 		}
 		return title(s.qualified(it), it.Type, "  "+source)

@@ -277,6 +277,7 @@ func (s *planScreen) show(plans reviewed) {
 			st.askForTicks(append(unticked[i], st.carryTicks(before)...))
 		}
 	}
+	s.noteRenames()
 	s.confirmed = renameAnswer{}
 	s.followTakeBack()
 	s.followSwitch()
@@ -291,6 +292,14 @@ func (s *planScreen) askParameter(missing prepare.ParameterError) {
 	})
 	f.Masked = missing.NoEcho
 	f.Exact = true
+}
+
+const addBuildAnswer = "add the line"
+
+// addBuild saves the build command that an error has offered, and plans with it.
+func (s *planScreen) addBuild(line string) {
+	add := func(context.Context) (struct{}, error) { return struct{}{}, s.app.Selector.AddBuild(line) }
+	load(&s.view, "saving the build command", add, func(struct{}) { s.refresh() })
 }
 
 // consentError means that a template cannot be planned until the user lets CloudFormation expand its macros.

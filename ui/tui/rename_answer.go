@@ -17,12 +17,13 @@ import (
 // renameAnswer is a rename that the user has confirmed, and whose plan is not on the screen yet.
 type renameAnswer struct {
 	move  record.Move      // of the resource that the answer promises to keep
+	all   []record.Move    // with those of its parts
 	parts []record.Address // the resources of the row that asked
 }
 
 // confirmRename plans again with the moves of a rename.
 func (s *planScreen) confirmRename(a describe.RowAnswer) {
-	s.confirmed = renameAnswer{move: a.Moves[0], parts: lists.Map(a.Subject.All(), (*describe.Entry).Address)}
+	s.confirmed = renameAnswer{move: a.Moves[0], all: a.Moves, parts: lists.Map(a.Subject.All(), (*describe.Entry).Address)}
 	s.replanWith(a.Replan)
 }
 

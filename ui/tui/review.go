@@ -75,7 +75,7 @@ func (r *review) someOf(items []*plan.Item) string { return some(lists.Map(items
 // readReview adds what the store knows to a change.
 func readReview(ctx context.Context, a *app.App, c *prepare.Change, outline *describe.Stack) (*review, error) {
 	unticked, ticksErr := a.Runner.Ticks(c.Plan)
-	since, sinceErr := a.StackInfo.ChangedSince(ctx, c.Plan)
+	since, sinceErr := a.Planner.ChangedSince(ctx, c)
 	state, stateErr := a.State(ctx, c.Plan.Stack)
 	completes, runErr := a.StackInfo.CompletesEarlierRequest(ctx, c.Plan)
 	if err := cmp.Or(ticksErr, sinceErr, stateErr, runErr); err != nil {

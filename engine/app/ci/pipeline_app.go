@@ -119,7 +119,7 @@ func (in *initializer) readApp(ctx context.Context) error {
 		in.result.Stacks = append(in.result.Stacks, t.Name)
 		in.warnOfParameters(t)
 		in.warnOfOwnBuild(t)
-		in.warn(ci.selector.OldSAMBuild(t, words.PolicyOfOldBuild)...)
+		in.warn(ci.selector.OldSAMBuild(ctx, t, words.PolicyOfOldBuild)...)
 		err = cmp.Or(in.findOutput(t), in.warnOfOwnCredentials(t))
 		if err != nil {
 			return err

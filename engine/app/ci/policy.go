@@ -38,7 +38,7 @@ func (ci *CI) usageAndStore(ctx context.Context, stacks []*prepare.Member) (usag
 		if err != nil {
 			return usage, "", err
 		}
-		for _, warning := range ci.selector.OldSAMBuild(t, words.PolicyOfOldBuild) {
+		for _, warning := range ci.selector.OldSAMBuild(ctx, t, words.PolicyOfOldBuild) {
 			ci.TellOnce(warning)
 		}
 	}

@@ -187,7 +187,7 @@ func (ho *Handover) reviewedTarget(ctx context.Context, m *prepare.Member) (*pre
 	if err := ho.selector.Binder.LoadTemplate(t); err != nil {
 		return nil, t.Relabel(err)
 	}
-	ho.selector.WarnOfOldBuild(t)
+	ho.selector.WarnOfOldBuild(ctx, t)
 	return t, ho.selector.Binder.RouteTarget(ctx, t)
 }
 

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -57,6 +58,20 @@ func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (has
 		return nil, nil
 	}
 	return asset.Hashes(missing), []words.Message{words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", "))}
+}
+
+// packBuiltCode packs the code that the plans would upload from the output of a build, so that their runs no longer
+// need that folder. It sets the error of a step whose code has changed since it was planned.
+func (pl *Planner) packBuiltCode(ctx context.Context, r *PlanSet) {
+	for _, step := range r.Planned() {
+		if step.Request.output == nil || step.Err != nil {
+			continue
+		}
+		w := step.Change.Stack
+		missing := optional.Value(pl.missingAssets(ctx, w, step.Change.Plan)) // CheckAssets reports the error.
+		step.Err = asset.PackAhead(ctx, w.Graph.Assets, missing)
+		step.Change.isPacked = true
+	}
 }
 
 // leftOutNotes returns plan notes about files that are excluded from code archives. The user is told because those

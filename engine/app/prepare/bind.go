@@ -246,6 +246,9 @@ func (bd *Binder) bindToStack(ctx context.Context, w *workspace.Stack, t *Target
 	if err != nil {
 		return err
 	}
+	if t.verifiesGuess && t.followsOtherStack(w.ID) {
+		return errWrongGuess
+	}
 	if err := t.checkCDKStack(w.ID); err != nil {
 		return err
 	}

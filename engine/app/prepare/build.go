@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/samconfig"
 	"reclaim/engine/input/serverless"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/shell"
 	"reclaim/engine/words"
@@ -22,6 +23,7 @@ import (
 //
 // The build is never skipped, because file times miss shared code, deleted files and another stage's build. It runs
 // before the template is chosen, because a fresh checkout has no built template yet. Start at buildSelection.
+// build_lock.go keeps other builds out of the folder, and build_old.go checks that the result is what gets planned.
 
 // configEnvVariable tells a build which samconfig.toml environment it is for.
 const configEnvVariable = "RECLAIM_CONFIG_ENV"
@@ -31,21 +33,26 @@ type build struct{ command, env string }
 
 // newBuild returns a stack's build. env is the value of --config-env, or "". runs are the stack's runs.
 func newBuild(file project.File, stack, env string, runs []record.Execution) build {
-	command := file.BuildOf(stack)
-	if command == "" {
+	line := file.BuildOf(stack)
+	if line == "" {
 		return build{}
 	}
-	return build{command: command, env: cmp.Or(env, lastConfigEnv(runs), samconfig.DefaultEnv)}
+	return build{command: line, env: cmp.Or(env, lastConfigEnv(runs), samconfig.DefaultEnv)}
 }
 
 // lastConfigEnv returns the samconfig.toml environment of the last deploy that had one, or "".
 func lastConfigEnv(runs []record.Execution) string {
+	return cmp.Or(lastWithConfigEnv(runs), &command.Invocation{}).ConfigEnv
+}
+
+// lastWithConfigEnv returns the request of the last deploy that had a samconfig.toml environment, or nil.
+func lastWithConfigEnv(runs []record.Execution) *command.Invocation {
 	for _, run := range slices.Backward(runs) {
 		if run.Request != nil && run.Request.ConfigEnv != "" && !run.Refused {
-			return run.Request.ConfigEnv
+			return run.Request
 		}
 	}
-	return ""
+	return nil
 }
 
 // A stackBuild is the build that one stack needs.
@@ -57,61 +64,93 @@ type stackBuild struct {
 	packaged string
 }
 
-// buildSelection runs the builds of the selected stacks, except for those in s.built. known is a selected stack
-// of the store whose account and Region are certain, or zero.
-func (sl *Selector) buildSelection(ctx context.Context, s *Selection, known record.StackID) error {
+// buildSelection runs the builds of the selected stacks, except for those whose output is still in the folder. If any
+// stack has a build, it takes the folder's lock, which the caller releases.
+func (sl *Selector) buildSelection(ctx context.Context, s *Selection, lock *folderLock) error {
+	if !s.use.Build || s.Asked.AsOf != "" {
+		return nil
+	}
+	file, err := sl.Project()
+	if err != nil {
+		return err
+	}
 	var needed []stackBuild
 	for _, m := range s.Members {
-		if m.Saved != nil || m.Request.AsOf != "" {
-			return nil
-		}
-		b, err := sl.expectedBuild(ctx, s.Project, m.Request, known)
+		b, err := sl.expectedBuild(ctx, file, m.Request, s.use.only)
 		if err != nil {
 			return err
 		}
 		m.Request.built = &b.build
 		needed = append(needed, b)
 	}
-	var err error
-	s.built, err = sl.runBuilds(ctx, s.Project, needed, s.built)
-	return err
-}
-
-// runBuilds runs each distinct build that is not done yet, and returns done with those builds added.
-func (sl *Selector) runBuilds(ctx context.Context, file project.File, needed []stackBuild, done []build) ([]build, error) {
 	hasBuild := slices.ContainsFunc(needed, func(b stackBuild) bool { return b.command != "" })
 	if !hasBuild {
-		sl.builds.leaveFolder()
-		return done, nil
+		sl.builds.setFolder(buildFolder{})
+		return nil
 	}
 	sl.readsBuildFolder(ctx, file)
 	if err := checkSharedTemplates(needed); err != nil {
+		return err
+	}
+	if err := sl.lockFolder(ctx, lock, filepath.Dir(file.Path)); err != nil {
+		return err
+	}
+	if ctx.Value(answerKey{}) != nil && s.built == nil {
+		s.built = sl.builds.latestIfUnedited()
+	}
+	s.built, err = sl.runBuilds(ctx, file, needed, s.built)
+	for _, m := range s.Members {
+		if m.Request.built.command != "" {
+			m.Request.output = s.built
+		}
+	}
+	return err
+}
+
+// runBuilds runs each distinct build, except for those that have made earlier, if that output is intact. earlier may be nil.
+func (sl *Selector) runBuilds(ctx context.Context, file project.File, needed []stackBuild, earlier *buildOutput) (*buildOutput, error) {
+	dir := filepath.Dir(file.Path)
+	output := &buildOutput{}
+	isMissing := func(b stackBuild) bool { return b.command != "" && !slices.Contains(output.builds, b.build) }
+	if earlier.isIntact(dir) {
+		output.builds = slices.Clone(earlier.builds)
+		output.began = earlier.began
+	}
+	if !slices.ContainsFunc(needed, isMissing) {
+		return earlier, nil
+	}
+	endTurn := sl.takeBuildTurn()
+	defer endTurn()
+	err := sl.builds.observe(ctx, dir, output, func() error {
+		for _, next := range needed {
+			if !isMissing(next) {
+				continue
+			}
+			if err := sl.runBuildAmong(ctx, file, next, needed, output.builds); err != nil {
+				return err
+			}
+			output.builds = append(output.builds, next.build)
+		}
+		return nil
+	})
+	if err != nil {
 		return nil, err
 	}
-	if ctx.Value(answerKey{}) != nil {
-		done = slices.Concat(done, sl.builds.latestIfUnedited())
+	return output, nil
+}
+
+// runBuildAmong runs one of the needed builds, and checks that it has not spoilt those that are done.
+func (sl *Selector) runBuildAmong(ctx context.Context, file project.File, next stackBuild, needed []stackBuild, done []build) error {
+	before := stampTemplates(needed)
+	if err := sl.runBuild(ctx, file, next); err != nil {
+		return err
 	}
-	sl.builds.setLatest(nil)
-	for _, next := range needed {
-		if next.command == "" || slices.Contains(done, next.build) {
-			continue
+	for _, other := range needed { // "make all" for the environment prod also rewrites the template of dev.
+		if slices.Contains(done, other.build) && stampOf(other.template) != before[other.template] {
+			return words.BuildOverwrote.With(next.stack, fileutil.Relative(other.template), other.stack)
 		}
-		before := stampTemplates(needed)
-		if err := sl.runBuild(ctx, file, next.build); err != nil {
-			return nil, err
-		}
-		for _, other := range needed { // "make all" for the environment prod also rewrites the template of dev.
-			if slices.Contains(done, other.build) && stampOf(other.template) != before[other.template] {
-				return nil, words.BuildOverwrote.With(next.stack, fileutil.Relative(other.template), other.stack)
-			}
-		}
-		if err := next.checkSameStage(); err != nil {
-			return nil, err
-		}
-		done = append(done, next.build)
 	}
-	sl.builds.setLatest(done)
-	return done, nil
+	return next.checkSameStage()
 }
 
 type answerKey struct{}
@@ -162,22 +201,24 @@ func packagedStack(file string) string {
 }
 
 // runBuild runs one command, and passes what it prints on to the user interface.
-func (sl *Selector) runBuild(ctx context.Context, file project.File, b build) error {
-	endTurn := sl.takeBuildTurn()
-	defer endTurn()
+func (sl *Selector) runBuild(ctx context.Context, file project.File, b stackBuild) error {
 	title, _, hasMoreLines := strings.Cut(b.command, "\n")
 	if hasMoreLines {
 		title += " …"
 	}
-	output := &lineWriter{watcher: sl.StartApp(words.BuildRunning.With(title))}
-	command := shell.Command{Line: b.command, Dir: filepath.Dir(file.Path), Output: output, Detached: true,
+	printed := &samOutput{AppWatcher: sl.StartApp(words.BuildRunning.With(title))}
+	output := &lineWriter{watcher: printed}
+	line := shell.Command{Line: b.command, Dir: filepath.Dir(file.Path), Output: output, Detached: true,
 		Env: map[string]string{configEnvVariable: b.env, "AWS_PROFILE": sl.Profile}}
-	err := sl.builds.observe(ctx, b.command, command.Run)
+	err := line.Run(ctx)
 	output.end(err)
-	if err != nil && ctx.Err() == nil {
-		return words.BuildFailed.With(title, fileutil.Relative(file.Path), err)
+	if err == nil || ctx.Err() != nil {
+		return err
 	}
-	return err
+	if problems := problemsOfBuild(file, b, printed.errorLines); len(problems) > 0 {
+		return problems
+	}
+	return words.BuildFailed.With(title, fileutil.Relative(file.Path), err)
 }
 
 // AwaitBuild returns once no build or CDK app is running. A UI calls it after cancelling its plans, so that it does not

@@ -1,176 +1,116 @@
 package prepare
 
 import (
-	"cmp"
 	"context"
-	"io/fs"
-	"os"
 	"path/filepath"
-	"slices"
-	"time"
 
-	"reclaim/engine/input/project"
-	"reclaim/engine/input/samconfig"
+	"reclaim/engine/input/serverless"
 	"reclaim/engine/input/template"
-	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
-// Without a build command in reclaim.yaml, a user may save a function's code and deploy without running sam build. AWS
-// then keeps the old code, so the deploy must not end in a bare "No changes". This file compares the times of the build
-// and its sources, and offers to add the command.
+// A user fixes a function, forgets sam build, and deploys. AWS would keep the old code, and the deploy would succeed.
+// So a plan stops unless its template is a whole, fresh build (S52). The template must not be:
+//
+//	old       a source was edited after the build (build_edits.go)
+//	partial   after "sam build Orders", the other functions point at their sources, which lack their dependencies
+//	a source  sam build would add something to its code (build_unbuilt.go)
+//	a part    it is the template of a Serverless package, without the package's code and settings
+//
+// These checks come before the template's own errors, which a new build may fix. Start at checkBuild.
 
-// oldBuildCaveats returns the caveat of a plan whose SAM build or Serverless package is older than a source, and the
-// line of reclaim.yaml to offer, if any. A pipeline gets no caveat, because it has just built, and its own files, such as
-// plan.md, would look like edits of a function with "CodeUri: ./".
-func (sl *Selector) oldBuildCaveats(t *Target) (caveats words.Messages, offer string) {
-	if t.project.BuildOf(t.Name) != "" || sl.Getenv("CI") != "" {
-		return nil, ""
+// checkBuild returns a refusal unless a resolved target's template is a whole, fresh build, or needs none.
+func (sl *Selector) checkBuild(ctx context.Context, c buildCheck) error {
+	if c.target.CDK != nil {
+		return nil
 	}
-	edited := sl.editedSinceBuild(t)
-	if edited == "" {
-		return t.warnOfOldPackage(), ""
+	sl.readsTemplate(c.target)
+	folder := filepath.Dir(c.file)
+	if filepath.Base(c.file) == serverless.TemplateFile && serverless.IsPackage(folder) {
+		return words.PackagePassedOver.With(fileutil.Relative(c.file), fileutil.Relative(folder)).AsRefusal()
 	}
-	var hint words.Message
-	offer = t.buildLine()
-	if offer != "" {
-		hint = words.BuildLineHint.With(offer)
+	if err := sl.checkFresh(ctx, c); err != nil || serverless.IsState(c.file) {
+		return err
 	}
-	return words.Messages{words.BuildOutdated.With(fileutil.Relative(fileutil.Absolute(t.File)), edited, hint)}, offer
+	if c.isOfSAM() {
+		return sl.checkWhole(c)
+	}
+	return sl.checkNotSource(c)
 }
 
-// WarnOfOldBuild warns if a loaded target is older than one of its sources. It is for commands that never build.
-func (sl *Selector) WarnOfOldBuild(t *Target) {
-	for _, warning := range slices.Concat(sl.OldSAMBuild(t, words.BuildOutdated), t.warnOfOldPackage()) {
-		sl.TellOnce(warning)
+// checkFresh skips a pipeline, which has just built or downloaded its build. Its own files, such as a test report,
+// would look like edits of a function with "CodeUri: ./".
+func (sl *Selector) checkFresh(ctx context.Context, c buildCheck) error {
+	if c.output.wrote(c.file) || sl.Getenv("CI") != "" {
+		return nil
+	}
+	edited := sl.editedSinceBuild(ctx, c)
+	file := fileutil.Relative(c.file)
+	switch {
+	case edited == "":
+		return nil
+	case c.output == nil && c.isOfSAM():
+		return sl.offeringBuild(c, func(hint words.Message) words.Message { return words.BuildOutdated.With(file, edited, hint) })
+	case c.output == nil:
+		return words.PackageOutdated.With(filepath.Dir(file), edited, file).AsRefusal()
+	}
+	isItsBuild := func(written string) bool {
+		return c.isOfSAM() && sharesID(template.ReadDraft(written), c.planned())
+	}
+	if written := lists.Filter(c.writtenTemplates(), isItsBuild); len(written) > 0 {
+		return words.BuildElsewhere.With(file, edited, fileutil.Relative(written[0]), sl.switchTo(c, written[0])).AsRefusal()
+	}
+	return words.BuildNotWritten.With(file, edited).AsRefusal()
+}
+
+func (sl *Selector) checkWhole(c buildCheck) error {
+	unbuilt := lists.Filter(c.planned().Code(), func(code template.DraftCode) bool { return code.NeedsBuild() && !c.contains(code) })
+	if len(unbuilt) == 0 {
+		return nil
+	}
+	ids := words.Some(lists.Map(unbuilt, func(code template.DraftCode) string { return code.ID }), 3)
+	return sl.offeringBuild(c, func(hint words.Message) words.Message {
+		return words.BuildPartial.With(fileutil.Relative(c.file), ids, hint)
+	})
+}
+
+// switchTo returns the sentence that tells how to make the target's stack use a built template.
+func (sl *Selector) switchTo(c buildCheck, built string) words.Message {
+	t := c.target
+	switch {
+	case c.project.Entry(t.Name).Template != "":
+		return words.BuildSwitchInFile.With(fileutil.Relative(built), fileutil.Relative(c.project.Path))
+	case t.sam != nil && t.sam.Template == c.file:
+		return words.BuildSwitchInFile.With(fileutil.Relative(built), fileutil.Relative(t.sam.Path))
+	}
+	switching := sl.stackInfo.Repeated(command.Plan)
+	switching.Targets = []string{fileutil.Relative(built)}
+	switching.Stack = t.Name
+	switching.ConfigEnv = t.typedConfigEnv()
+	if !t.recorded.IsZero() {
+		switching.Region = sl.RegionToName(t.recorded.Scope)
+	}
+	return words.BuildSwitchByCommand.With(sl.Command(switching))
+}
+
+// WarnOfOldBuild warns if a target is older than one of its sources. It is for commands that never build.
+func (sl *Selector) WarnOfOldBuild(ctx context.Context, t *Target) {
+	c := sl.newBuildCheck(t, nil)
+	if edited := sl.editedSinceBuild(ctx, c); edited != "" {
+		sl.TellOnce(words.BuildOld.With(fileutil.Relative(c.file), edited))
 	}
 }
 
 // OldSAMBuild returns the warning if the target is the output of sam build, and a source file has changed since. The
 // warning's arguments are those two files.
-func (sl *Selector) OldSAMBuild(t *Target, warning words.Code) words.Messages {
-	edited := sl.editedSinceBuild(t)
-	if edited == "" {
+func (sl *Selector) OldSAMBuild(ctx context.Context, t *Target, warning words.Code) words.Messages {
+	c := sl.newBuildCheck(t, nil)
+	edited := sl.editedSinceBuild(ctx, c)
+	if edited == "" || !c.isOfSAM() {
 		return nil
 	}
-	return words.Messages{warning.With(fileutil.Relative(fileutil.Absolute(t.File)), edited)}
-}
-
-func (t *Target) warnOfOldPackage() words.Messages {
-	if t.Package() == nil {
-		return nil
-	}
-	edited := t.Package().EditedSource(isNoBuildSource)
-	if edited == "" {
-		return nil
-	}
-	folder := filepath.Dir(fileutil.Relative(fileutil.Absolute(t.File)))
-	return words.Messages{words.PackageOutdated.With(folder, fileutil.Relative(edited))}
-}
-
-// editedSinceBuild returns a source that is newer than the target, if the target is the output of sam build, or "". It
-// also tells the watcher about the sources, so that editing one during "reclaim watch" shows the caveat.
-func (sl *Selector) editedSinceBuild(t *Target) string {
-	built := fileutil.Absolute(t.File)
-	if !samconfig.IsBuilt(built) {
-		return ""
-	}
-	info, err := os.Stat(built)
-	if err != nil { // Another build has just begun.
-		return ""
-	}
-	sources := lists.Unique(slices.Concat(t.sourcesInTemplate(), samconfig.BuiltCode(samconfig.ProjectOf(built))))
-	for _, source := range sources {
-		sl.noteReading(source)
-	}
-	for _, source := range sources {
-		if edited := editedAfter(source, info.ModTime()); edited != "" {
-			return fileutil.Relative(edited)
-		}
-	}
-	return ""
-}
-
-// sourcesInTemplate returns the template that sam build reads for the target, and the local paths in it.
-func (t *Target) sourcesInTemplate() []string {
-	return template.LocalPaths(samconfig.SourceOf(fileutil.Absolute(t.File), cmp.Or(t.configEnv(), lastConfigEnv(t.runs))))
-}
-
-// editedAfter returns the first file under source that was modified after then, or "". It skips unreadable and
-// generated files.
-func editedAfter(source string, then time.Time) (edited string) {
-	visit := func(path string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return nil
-		case entry.IsDir() && (IsNoSource(path) || entry.Name() == samconfig.WorkFolder):
-			return fs.SkipDir
-		case entry.IsDir():
-			return nil
-		}
-		info, err := entry.Info()
-		if err == nil && info.ModTime().After(then) && !isNoBuildSource(path) {
-			edited = path
-			return fs.SkipAll
-		}
-		return nil
-	}
-	optional.Step(filepath.WalkDir(source, visit))
-	return edited
-}
-
-// isNoBuildSource adds the settings that Reclaim and sam deploy --guided write after a build to IsNoSource.
-func isNoBuildSource(path string) bool {
-	return isProjectFile(path) || path == samconfig.In(filepath.Dir(path)) || IsNoSource(path)
-}
-
-// buildLine returns the line of reclaim.yaml that builds a target of sam build. It returns "" if that command might
-// build something else, or would also run for another template.
-func (t *Target) buildLine() string {
-	built := fileutil.Absolute(t.File)
-	dir := samconfig.ProjectOf(built)
-	line := "build: sam build"
-	if samconfig.BuildsByEnv(dir) {
-		line += ` --config-env "$` + configEnvVariable + `"`
-	}
-	sources := t.sourcesInTemplate()
-	isUnexplained := func(code string) bool { return !slices.Contains(sources, code) } // as after sam build -t other.yaml
-	hasOtherTemplate := func(stack string) bool { return t.project.Stacks[stack].Template != built }
-	switch {
-	case dir != filepath.Dir(fileutil.Absolute(cmp.Or(t.project.Path, project.FileName))),
-		len(sources) == 0,
-		slices.ContainsFunc(samconfig.BuiltCode(dir), isUnexplained),
-		slices.ContainsFunc(t.project.Names(), hasOtherTemplate),
-		t.project.HasBuild(),
-		t.project.CheckAppend(line) != nil:
-		return ""
-	}
-	return line
-}
-
-// BuildToOffer returns the line of reclaim.yaml that would end the plans' caveat of an old build, or "".
-func (r *PlanSet) BuildToOffer() string {
-	return cmp.Or(lists.Map(r.Planned(), func(s *Step) string { return s.Change.buildToOffer })...)
-}
-
-// AddBuild saves the line of BuildToOffer in reclaim.yaml, and builds the selected stacks.
-func (sl *Selector) AddBuild(ctx context.Context, s *Selection, line string) error {
-	sl.ReloadProject() // The file may have been edited while the question was shown.
-	file, err := sl.Project()
-	if err == nil && !file.HasBuild() {
-		err = file.Append(line)
-	}
-	if err != nil {
-		return err
-	}
-	sl.ReloadProject()
-	s.Project, err = sl.Project()
-	if err != nil {
-		return err
-	}
-	sl.Tell(words.BuildLineSaved.With(fileutil.Relative(s.Project.Path)))
-	return sl.buildSelection(s.Sharing(ctx), s, record.StackID{})
+	return words.Messages{warning.With(fileutil.Relative(c.file), edited)}
 }

@@ -1,6 +1,7 @@
 package prepare
 
 import (
+	"bytes"
 	"context"
 	"strings"
 
@@ -36,27 +37,38 @@ func (sl *Selector) isFullScreen() bool {
 	return terminal != nil && terminal.IsFullScreen()
 }
 
+// longestLine is how many bytes of a line are passed on. A bundler may print a whole minified file as one line.
+const longestLine = 16 << 10
+
 // lineWriter splits the output of a program into lines for a watcher.
 type lineWriter struct {
 	watcher    workspace.AppWatcher
-	unfinished string // the text after the last newline
+	unfinished []byte // the text after the last newline, up to one byte more than longestLine
 }
 
 func (w *lineWriter) Write(b []byte) (int, error) {
-	lines := strings.Split(w.unfinished+string(b), "\n")
-	for _, line := range lines[:len(lines)-1] {
-		w.pass(line)
+	for part := range bytes.Lines(b) {
+		text, isEnd := bytes.CutSuffix(part, []byte("\n"))
+		room := longestLine + 1 - len(w.unfinished)
+		w.unfinished = append(w.unfinished, text[:min(len(text), room)]...)
+		if isEnd {
+			w.endLine()
+		}
 	}
-	w.unfinished = lines[len(lines)-1]
 	return len(b), nil
 }
 
 func (w *lineWriter) end(err error) {
-	w.pass(w.unfinished)
+	w.endLine()
 	w.watcher.Ended(err)
 }
 
-func (w *lineWriter) pass(line string) {
+func (w *lineWriter) endLine() {
+	line := string(w.unfinished)
+	w.unfinished = w.unfinished[:0]
+	if len(line) > longestLine {
+		line = strings.ToValidUTF8(line[:longestLine], "") + " …"
+	}
 	if strings.TrimSpace(line) != "" {
 		w.watcher.Printed(line)
 	}

@@ -31,10 +31,12 @@ type Change struct {
 	takeOver map[string]string
 	Impacts  []planner.Impact // the plan's effects on other stacks
 	// storedOutputs are the stack's outputs in the store at the time when the plan was made or loaded.
-	storedOutputs []record.Output
-	runs          []record.Execution // the stack's runs when the template was bound
-	recreates     bool               // the change is a rollback with --recreate
-	Release       *record.Release    // the release that this change is part of
+	storedOutputs    []record.Output
+	runs             []record.Execution // the stack's runs when the template was bound
+	recreates        bool               // the change is a rollback with --recreate
+	isPacked         bool               // the code to upload is packed already; see packBuiltCode
+	hasBuiltTemplate bool               // the plan's own build has written the template
+	Release          *record.Release    // the release that this change is part of
 	// movedAtStart lists a saved plan's lookups whose values had already changed when the command began. The deploy uses
 	// the saved values.
 	movedAtStart []resource.Answered
@@ -51,7 +53,6 @@ type Change struct {
 	OnlySaved     bool               // samconfig.toml allows deploying only from a saved plan
 	wasDeployed   bool               // see WasDeployed
 	LacksBucket   bool               // the bucket for the stack's assets does not exist
-	buildToOffer  string             // see PlanSet.BuildToOffer
 	// PlanWith plans the same template with a Variation, without saving the result. It is set only for a newly planned
 	// deploy, and is nil for a saved plan.
 	PlanWith func(context.Context, Variation) (*plan.Plan, error)
@@ -79,6 +80,14 @@ func (pl *Planner) Bind(ctx context.Context, c *Change) (*Change, error) {
 	}
 	w, err := pl.Connect(ctx, c.Plan.Stack)
 	return &Change{Plan: c.Plan, Stack: w}, err
+}
+
+// ChangedSince returns what has happened after a change was planned. A template that the plan's own build has written
+// never counts as edited, because the build of another environment may have replaced it.
+func (pl *Planner) ChangedSince(ctx context.Context, c *Change) (stackinfo.Since, error) {
+	since, err := pl.stackInfo.ChangedSince(ctx, c.Plan)
+	since.Edited = since.Edited && !c.hasBuiltTemplate
+	return since, err
 }
 
 // CheckStoreCurrent returns an error if the store lacks some runs, as after restoring an old backup. The missing runs

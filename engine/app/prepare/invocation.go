@@ -29,7 +29,7 @@ func (sl *Selector) InvocationOfTarget(t *Target, w *workspace.Stack, takeOver m
 	inv.Stack = t.typedStack
 	inv.Parameters = t.Params.GivenArgs(w.Graph.Parameters, filepath.Clean)
 	inv.Tags = t.TagArgs
-	inv.ConfigEnv = t.configEnv()
+	inv.ConfigEnv = t.typedConfigEnv()
 	inv.Reset = t.Params.Reset
 	inv.TakeOver = stackinfo.TakeOverValues(takeOver)
 	inv.Transform = sl.Asked.Transform && len(t.Expansions) > 0
@@ -205,7 +205,10 @@ func (pl *Planner) StoredRequest(c *Change) *command.Invocation {
 		return &inv
 	case c.Plan.Verb == plan.VerbDeploy:
 		rest := &command.Invocation{Verb: inv.Verb, Once: command.Once{Moves: inv.Moves}, Run: inv.Run}
-		rest.ConfigEnv = c.Plan.Template.ConfigEnv // Later deploys obey this environment's guards; see findOwnEnvs.
+		rest.ConfigEnv = c.Plan.Template.ConfigEnv // Later deploys keep this environment; see keepConfigEnv.
+		if t := c.Target; t != nil && t.sam != nil && t.sam.Stack != t.Name {
+			rest.Stack = t.Name
+		}
 		return rest
 	}
 	return nil

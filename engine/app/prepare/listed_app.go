@@ -57,7 +57,7 @@ func (pl *Planner) withExporters(ctx context.Context, r *PlanSet) (*Selection, e
 		return nil, nil
 	}
 	inv.Targets = slices.Concat(brought, inv.Targets)
-	return pl.selector.Select(ctx, inv, Use{Build: true, built: r.Selection.built})
+	return pl.selector.Select(ctx, inv, Use{Build: true, OnlyPlan: r.Selection.use.OnlyPlan, built: r.Selection.built})
 }
 
 // checkExportersAsked returns an error that lists the deployed exporters that lack a needed output and are not

@@ -4,6 +4,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -50,4 +51,15 @@ func (sl *Selector) offlineStacks(targets []*Target) (stacks []move.Stack) {
 		stacks = append(stacks, s)
 	}
 	return stacks
+}
+
+// SaveMoves adds renames to the list under "moved:" in reclaim.yaml, so that other environments get them too.
+func (sl *Selector) SaveMoves(moves []record.Move) error {
+	sl.ReloadProject() // The file may have been edited since the plan.
+	defer sl.ReloadProject()
+	file, err := sl.Project()
+	if err != nil {
+		return err
+	}
+	return file.AddMoved(lists.Map(moves, record.Move.String))
 }

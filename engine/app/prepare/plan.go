@@ -43,6 +43,8 @@ type Request struct {
 	others  []string        // the other stacks of the same deploy or rollback
 	inApp   bool            // the stack was selected as part of a reclaim.yaml app
 	built   *build          // the build that has run for the stack; nil if the command runs no builds
+	output  *buildOutput    // of that build; nil if the stack has none
+	opened  record.StackID  // set if the request is resolved again; see errWrongGuess
 
 	from        *earlierPlan       // set if the command is rebuilt from a plan of this stack, or of one that needs it
 	synthesized *assembly.Assembly // see Use
@@ -72,6 +74,10 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		early = r.early.take(r.CDK.Name)
 	}
 	t, w, err := pl.openTarget(ctx, r)
+	if errors.Is(err, errWrongGuess) {
+		r.opened = w.ID
+		t, w, err = pl.openTarget(ctx, r)
+	}
 	if err == nil {
 		err = t.checkBuilt(r)
 	}
@@ -110,6 +116,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		Drift:    r.DriftFlags,
 		Early:    early,
 		Others:   r.others,
+		Unbuilt:  t.built.labelInSource,
 
 		Throwaway: r.isOfEarlierPlan() && r.from.declaresThrowaway(t.runs),
 	})
@@ -120,6 +127,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		return nil, err
 	}
 	c.Asked = pl.invocationOfRequest(c, r.Moves)
+	c.hasBuiltTemplate = r.output.wrote(t.built.file)
 	return c, nil
 }
 
@@ -195,13 +203,13 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Source.Accepted = pl.selector.acceptsSource(w.ID, o.Template.App)
 	o.Template.Origins = t.Origins()
 	o.Template.ConfigEnv = t.configEnv()
+	o.Template.ConfigKept = t.isConfigKept
+	o.Overridden = t.overriddenValues(w.Sealer)
 	o.Template.Tags = t.TagArgs
 	o.Tags = t.StoredTags()
 	o.CDK.HasAssets = t.hasBootstrapAssets()
-	o.Notes = slices.Concat(o.Notes, t.notes, pl.selector.warnOfBuild(w, t), ofPipeline, t.cdkAnnotations(), t.warnOfCDKGC())
-	oldBuild, offer := pl.selector.oldBuildCaveats(t)
-	c.buildToOffer = offer
-	o.Notes = slices.Concat(o.Notes, pl.selector.packageNotes(t), oldBuild)
+	o.Notes = slices.Concat(o.Notes, t.notes, t.overrideNotes(), ofPipeline, t.cdkAnnotations(), t.warnOfCDKGC())
+	o.Notes = append(o.Notes, pl.selector.packageNotes(t)...)
 	pl.addCloudFormationOptions(&o, w)
 	if err := pl.makePlan(ctx, c, t, moves, o); err != nil {
 		for _, note := range renamed { // A rename may explain the error, as when the former stack still owns the exports.
@@ -282,12 +290,16 @@ func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earli
 	return &w, err
 }
 
-// bindingAgain returns the inputs for binding a planned change's template again. It reuses the plan's macro results.
+// bindingAgain returns the inputs for binding a planned change's template again. It reuses the plan's macro
+// results, and the files of its build.
 func (pl *Planner) bindingAgain(ctx context.Context, c *Change) template.Binding {
 	t := *c.Target
 	t.Basis = &c.Plan.Basis
 	in := pl.selector.Binder.Binding(&t, c.Stack.ID.Scope)
 	in.Expand = pl.selector.Binder.expand(ctx, c.Stack, &t)
+	if c.isPacked {
+		in.Earlier = c.Stack.Graph
+	}
 	return in
 }
 

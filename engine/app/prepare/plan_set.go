@@ -66,7 +66,7 @@ type Step struct {
 	postponedAt int // the number of planned steps when this step was last postponed, or -1
 }
 
-// Plan makes and saves the deploy, destroy or rollback plans of the selected stacks. Existing saved plans are only
+// Plan builds, plans and saves the deploys, destroys or rollbacks of the selected stacks. Existing saved plans are only
 // checked. If the stacks need exports of undeployed stacks in reclaim.yaml, Plan adds those stacks to s. It returns the
 // plan set even with an *UnplannedError, because the other stacks may have plans.
 func (pl *Planner) Plan(ctx context.Context, s *Selection) (*PlanSet, error) {
@@ -79,6 +79,16 @@ func (pl *Planner) Plan(ctx context.Context, s *Selection) (*PlanSet, error) {
 	case s.IsSaved():
 		return pl.reopenAll(ctx, s)
 	}
+	var lock folderLock
+	defer lock.release()
+	return pl.buildAndPlan(ctx, s, &lock)
+}
+
+// buildAndPlan plans deploys of the user's files. A build takes the lock, so that its output stays until it is packed.
+func (pl *Planner) buildAndPlan(ctx context.Context, s *Selection, lock *folderLock) (*PlanSet, error) {
+	if err := pl.selector.buildSelection(ctx, s, lock); err != nil {
+		return nil, err
+	}
 	r := pl.planDeploys(ctx, s)
 	wider, err := pl.withExporters(ctx, r)
 	if err != nil {
@@ -88,7 +98,10 @@ func (pl *Planner) Plan(ctx context.Context, s *Selection) (*PlanSet, error) {
 		wider.release = s.release
 		wider.from = s.from
 		*s = *wider
-		return pl.Plan(ctx, s)
+		return pl.buildAndPlan(s.Sharing(ctx), s, lock)
+	}
+	if !s.use.OnlyPlan {
+		pl.packBuiltCode(ctx, r)
 	}
 	pl.findDropped(ctx, r)
 	return r, r.Err()
@@ -142,8 +155,9 @@ func (pl *Planner) open(ctx context.Context, c Command, use Use) (*PlanSet, erro
 		return nil, err
 	}
 	s.from = c.from
-	s.ReusesBuilds = len(use.built) > 0
-	return pl.Plan(ctx, s)
+	r, err := pl.Plan(ctx, s)
+	s.ReusesBuilds = use.built != nil && s.built == use.built
+	return r, err
 }
 
 // Replan runs the command of a plan set again, as if that command also had the choices in more. So it reads every file

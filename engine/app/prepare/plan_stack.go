@@ -211,7 +211,7 @@ func (from *earlierPlan) tagsBeside(files []params.File, followsDeploys bool) []
 	for _, file := range files {
 		keys = append(keys, lists.Map(file.Tags, command.NameOf)...)
 	}
-	if followsDeploys && len(keys) == 0 && from.Template.ConfigEnv == "" {
+	if followsDeploys && len(keys) == 0 && (from.Template.ConfigEnv == "" || from.Template.ConfigKept) {
 		return nil
 	}
 	return lists.Filter(from.Template.Tags, func(tag string) bool { return !slices.Contains(keys, command.NameOf(tag)) })
@@ -242,25 +242,31 @@ func (pl *Planner) checkTypedSecrets(w *workspace.Stack, t *Target, from *earlie
 	return nil
 }
 
-// openTarget resolves a request, and opens its template.
-func (pl *Planner) openTarget(ctx context.Context, r Request) (*Target, *workspace.Stack, error) {
-	if !r.isOfEarlierPlan() {
-		t, err := pl.selector.ResolveTarget(ctx, r)
-		if err != nil {
-			return nil, nil, err
-		}
-		w, err := pl.selector.Binder.OpenTemplate(ctx, t)
-		return t, w, err
+// openTarget resolves a request, checks its build, and opens its template.
+func (pl *Planner) openTarget(ctx context.Context, r Request) (t *Target, w *workspace.Stack, err error) {
+	var fromFiles []string
+	if r.isOfEarlierPlan() {
+		t, fromFiles, err = pl.selector.resolveLike(ctx, r)
+	} else {
+		t, err = pl.selector.ResolveTarget(ctx, r)
 	}
-	t, fromFiles, err := pl.selector.resolveLike(ctx, r)
 	if err != nil {
 		return nil, nil, err
 	}
-	w, err := pl.selector.Binder.OpenTemplate(ctx, t)
-	if err != nil {
+	t.verifiesGuess = true
+	t.built = pl.selector.newBuildCheck(t, r.output)
+	if r.output != nil {
+		r.output.templates.Store(t.built.file, stampOf(t.built.file))
+	}
+	if err := pl.selector.checkBuild(ctx, t.built); err != nil {
 		return nil, nil, err
 	}
-	return t, w, pl.checkTypedSecrets(w, t, r.from, fromFiles)
+	w, err = pl.selector.Binder.OpenTemplate(ctx, t)
+	t.built.moveProblems(err)
+	if err == nil && r.isOfEarlierPlan() {
+		err = pl.checkTypedSecrets(w, t, r.from, fromFiles)
+	}
+	return t, w, err
 }
 
 // isOfEarlierPlan reports whether a request is for the stack of r.from, and not for one of that stack's dependencies.

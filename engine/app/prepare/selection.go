@@ -34,7 +34,7 @@ import (
 //	reclaim deploy app.yaml         one template, or one saved plan            selection_one.go
 //	reclaim rollback RUN            stacks in the store, as for a destroy      selection_one.go
 
-// Select finds the stacks that an invocation names, and runs their CDK app or their builds.
+// Select finds the stacks that an invocation names, and runs their CDK app. Planner.Plan runs their builds.
 func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use) (*Selection, error) {
 	sl.warnOfUnreadSettings()
 	file, err := sl.projectFor(inv)
@@ -58,12 +58,8 @@ func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use)
 		err = sl.selectTemplate(ctx, s)
 		s.Members[0].Request.synthesized = use.synthesized
 	}
-	s.built = slices.Clone(use.built)
-	plansDeploy := inv.Verb == command.Plan || deploys(inv)
-	needsBuild := use.Build && plansDeploy
-	if err == nil && needsBuild {
-		err = sl.buildSelection(ctx, s, use.only)
-	}
+	s.use = use
+	s.built = use.built
 	if err != nil {
 		return nil, err
 	}
@@ -72,9 +68,11 @@ func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use)
 
 // Use holds a command's options for selecting stacks and running their app.
 type Use struct {
-	// Build runs the stacks' build commands. A build may download or publish anything, so only plan, deploy, watch and the
-	// plans of a UI set it.
+	// Build makes Planner.Plan run the stacks' build commands. A build may download or publish anything, so only plan,
+	// deploy, watch and the plans of a UI set it.
 	Build bool
+	// OnlyPlan is set if this process will not run the plans, so that their built code need not be packed.
+	OnlyPlan bool
 
 	Offline     bool // run a CDK app without an account
 	Alone       bool // like --exclusively, for a command that has no such flag
@@ -88,7 +86,7 @@ type Use struct {
 	only  record.StackID // set if the app runs for this stack of the store, whose account and Region are known
 
 	synthesized *assembly.Assembly // the output of an earlier run of the app, to use instead of running it; may be nil
-	built       []build            // the builds that have run for this command already
+	built       *buildOutput       // of the builds that have run for this command already; may be nil
 }
 
 // A Selection holds the stacks that a command line names, with known dependencies first.
@@ -112,7 +110,8 @@ type Selection struct {
 	hotfixed []string
 	// undoesWholeApp is set in the rollback of a release that had selected every stack of its app.
 	undoesWholeApp bool
-	built          []build // the builds that have run for the stacks
+	use            Use
+	built          *buildOutput // of the builds that have run for the stacks; may be nil
 }
 
 func newSelection(inv command.Invocation, now time.Time) *Selection {

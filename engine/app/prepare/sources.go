@@ -70,6 +70,7 @@ func (sr *sourceReporter) readsTemplate(t *Target) {
 	sr.noteSettings(samconfig.Beside(fileutil.Absolute(t.File)))
 	sr.readsSettings(t.Params.Given)
 	if t.sam != nil {
+		sr.noteSettings(t.sam.Path)
 		for _, path := range t.sam.Files {
 			sr.noteSettings(path)
 		}
@@ -119,6 +120,8 @@ func (sr *sourceReporter) readsSettings(parameters []string) {
 // editorFiles are the name patterns of editors' swap, backup and lock files.
 var editorFiles = []string{".*.sw?", "*~", ".#*", "#*#", ".DS_Store"}
 
+const pythonCache = "__pycache__"
+
 // IsNoSource reports whether a path inside a source folder should be ignored, because Reclaim, a CDK app, git, Python
 // or an editor generates it.
 func IsNoSource(path string) bool {
@@ -126,6 +129,6 @@ func IsNoSource(path string) bool {
 	fits := func(pattern string) bool {
 		return invariant.Must(filepath.Match(pattern, name))
 	}
-	isOutput := name == "cdk.out" || name == "__pycache__"
+	isOutput := name == "cdk.out" || name == pythonCache
 	return isOutput || slices.ContainsFunc(editorFiles, fits) || asset.IsNoCode(path)
 }

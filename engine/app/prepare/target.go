@@ -68,8 +68,16 @@ type Target struct {
 	KeptTags   map[string]string // from the last deploy
 
 	sam      *samconfig.Config // the samconfig.toml environment in use, or nil
-	usedEnvs []string          // the samconfig.toml environments of past runs; set only if sam is nil
+	usedEnvs []string          // the samconfig.toml environments of past runs; set unless the command has chosen sam
 	notes    words.Messages    // for the plan
+
+	isConfigKept  bool          // sam is the environment of an earlier deploy; see target_samconfig_kept.go
+	guess         *guessedStack // nil unless samconfig.toml may apply
+	verifiesGuess bool          // OpenTemplate may return errWrongGuess
+	overridden    []string      // the parameters whose values in sam do not apply; see target_overrides.go
+	keptTagArgs   []string      // the last --tags, which a kept environment does not replace
+
+	built buildCheck // set for the plan of a deploy
 
 	CDK         *assembly.Stack    // nil for a plain template
 	CDKSettings *assembly.Settings // nil without a cdk.json
@@ -102,6 +110,9 @@ func (sl *Selector) ResolveTarget(ctx context.Context, r Request) (*Target, erro
 	}
 	if err == nil {
 		err = t.giveFiles(r.Tags)
+	}
+	if err == nil && t.givenTags == nil {
+		err = t.giveTags(t.keptTagArgs)
 	}
 	return t, err
 }

@@ -6,9 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/stackinfo"
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/samconfig"
-	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -74,23 +72,4 @@ func (t *Target) checkBuildExists() error {
 		return words.BuildMissing.With(t.File)
 	}
 	return nil
-}
-
-// warnOfBuild warns if the target uses the source template although sam build output exists.
-func (sl *Selector) warnOfBuild(w *workspace.Stack, t *Target) words.Messages {
-	file := fileutil.Absolute(t.File)
-	dir := samconfig.ProjectOf(file)
-	built := samconfig.Built(dir)
-	if built == "" || file != samconfig.Unbuilt(dir) {
-		return nil
-	}
-	if t.project.Entry(t.Name).Template != "" {
-		return words.Messages{words.BuildNotListed.With(fileutil.Relative(file), fileutil.Relative(built))}
-	}
-	switching := sl.stackInfo.Repeated(command.Plan)
-	switching.Targets = []string{fileutil.Relative(built)}
-	switching.Stack = t.Name
-	switching.ConfigEnv = t.configEnv()
-	switching.Region = sl.RegionToName(w.ID.Scope)
-	return words.Messages{words.BuildPassedOver.With(fileutil.Relative(file), fileutil.Relative(built), sl.Command(switching))}
 }

@@ -114,16 +114,12 @@ func (t *Target) packageGuards(g *template.Graph) record.GivenGuards {
 	return record.GivenGuards{Guards: t.Package().Guards(types)}
 }
 
-// packageNotes returns a plan's notes about the target's package, or about a package that the target is only a part of.
+// packageNotes returns a plan's notes about the target's package.
 func (sl *Selector) packageNotes(t *Target) (notes words.Messages) {
-	file := fileutil.Relative(fileutil.Absolute(t.File))
-	folder := filepath.Dir(file)
+	folder := filepath.Dir(fileutil.Relative(fileutil.Absolute(t.File)))
 	p := t.Package()
 	if p == nil {
-		if filepath.Base(file) == serverless.TemplateFile && serverless.IsState(serverless.StateIn(folder)) {
-			notes = append(notes, words.PackagePassedOver.With(file, folder))
-		}
-		return notes
+		return nil
 	}
 	if sl.Binder.usesProfileOf(t) {
 		notes = append(notes, words.SettingsFollowed.With(folder, "profile "+p.Profile))

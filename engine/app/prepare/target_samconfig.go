@@ -28,33 +28,38 @@ import (
 //
 //	plan, and no stack is deployed yet           uses the file, as sam does
 //	plan --stack other                           ignores the file, and says so
-//	plan template.yaml, once notes-dev exists    still means notes-dev (stayWith), with the values of its last deploy
+//	plan template.yaml, once notes-dev exists    still means notes-dev (stayWith), which keeps its environment
 //	plan --config-env default                    always uses the file
 //
 // Start at joinSAMConfig. The file's safeguards apply even if the rest is ignored; see target_samconfig_guards.go.
 
-// joinSAMConfig applies samconfig.toml to the settings that the request does not specify. Without --config-env, it does
-// so only for a new stack that is not named otherwise, because the file must never redirect a previously working
-// command to another stack.
+// joinSAMConfig applies samconfig.toml to the settings that the request does not specify. Without --config-env, the
+// file chooses the stack only if that is new and not named otherwise, because the file must never redirect a previously
+// working command to another stack.
 func (sl *Selector) joinSAMConfig(ctx context.Context, t *Target, r Request, file project.File) error {
 	env := r.ConfigEnv
 	named := r.Stack != "" || !t.recorded.IsZero() || file.Stacks[t.Name].Name != ""
 	listsTemplate := slices.ContainsFunc(file.Names(), func(name string) bool { return file.Stacks[name].Template == fileutil.Absolute(t.File) })
 	path := samconfig.Beside(fileutil.Absolute(t.File))
 	if env != "" {
-		path = cmp.Or(path, samconfig.In(fileutil.Absolute(".")))
+		path = configFor(t.File)
 	}
 	switch {
 	case t.CDK != nil && env != "":
 		return words.ConfigEnvOfSeveral.With()
 	case path == "" && env != "":
 		return words.ConfigMissing.With()
-	case path == "" || t.CDK != nil:
+	case t.CDK != nil:
 		return nil
+	case path == "":
+		_, err := sl.keepConfigEnv(ctx, t, r)
+		return err
 	case env == "" && (named || listsTemplate):
-		t.noteStoreError(sl.findOwnEnvs(ctx, t))
-		t.notes = append(t.notes, words.ConfigStackNamed.With(fileutil.Relative(path), t.envToSuggest()))
-		return nil
+		isKept, err := sl.keepConfigEnv(ctx, t, r)
+		if !isKept {
+			t.notes = append(t.notes, words.ConfigStackNamed.With(fileutil.Relative(path), t.envToSuggest()))
+		}
+		return err
 	}
 	c, err := samconfig.Read(path, cmp.Or(env, samconfig.DefaultEnv))
 	if env == "" {
@@ -62,10 +67,12 @@ func (sl *Selector) joinSAMConfig(ctx context.Context, t *Target, r Request, fil
 		t.noteStoreError(storeErr)
 		if len(known) > 0 {
 			t.stayWith(known, c)
-			t.noteStoreError(sl.findOwnEnvs(ctx, t))
-			names := lists.Map(known, func(s stackinfo.Status) string { return s.ID.Name })
-			t.notes = append(t.notes, words.ConfigStackKnown.With(fileutil.Relative(path), workspace.ShortList(names), t.envToSuggest()))
-			return nil
+			isKept, err := sl.keepConfigEnv(ctx, t, r)
+			if !isKept {
+				names := lists.Map(known, func(s stackinfo.Status) string { return s.ID.Name })
+				t.notes = append(t.notes, words.ConfigStackKnown.With(fileutil.Relative(path), workspace.ShortList(names), t.envToSuggest()))
+			}
+			return err
 		}
 		if _, lacksEnv := errors.AsType[samconfig.NoEnvError](err); lacksEnv {
 			t.notes = append(t.notes, words.ConfigNoDefault.With(fileutil.Relative(path)))
@@ -93,6 +100,8 @@ func (sl *Selector) joinSAMConfig(ctx context.Context, t *Target, r Request, fil
 	}
 	sl.Tell(words.UsingConfigEnv.With(c.Env, fileutil.Relative(path)))
 	sl.useSAMConfig(t, c)
+	t.noteStoreError(sl.guessStack(ctx, t, r, c.Region))
+	t.noteStoreError(sl.findOverrides(ctx, t))
 	if given := sl.givenBySAM(t, file.Entry(t.Name)); len(given) > 0 {
 		t.notes = append(t.notes, words.SettingsFollowed.With(fileutil.Relative(path), strings.Join(given, ", ")))
 	}
@@ -169,7 +178,7 @@ func (t *Target) stayWith(known []stackinfo.Status, c *samconfig.Config) {
 
 func (sl *Selector) useSAMConfig(t *Target, c *samconfig.Config) {
 	t.sam = c
-	if c.Profile != "" {
+	if c.Profile != "" && (!t.isConfigKept || sl.mayUseKeptProfile(t)) {
 		sl.SetToolProfile(t.Name, c.Profile)
 	}
 	if len(c.Unused) > 0 {
@@ -180,10 +189,13 @@ func (sl *Selector) useSAMConfig(t *Target, c *samconfig.Config) {
 // rejoinSAMConfig reloads the samconfig.toml environment that an earlier plan used, for its secret parameters and
 // Region. A missing file is not an error, because the plan has the other settings.
 func (sl *Selector) rejoinSAMConfig(ctx context.Context, t *Target, ref plan.TemplateRef) error {
-	if ref.ConfigEnv == "" {
-		return sl.findOwnEnvs(ctx, t)
+	t.isConfigKept = ref.ConfigKept
+	if ref.ConfigEnv == "" || ref.ConfigKept {
+		if err := sl.findOwnEnvs(ctx, t); err != nil || ref.ConfigEnv == "" {
+			return err
+		}
 	}
-	path := cmp.Or(samconfig.Beside(t.File), samconfig.In(fileutil.Absolute(".")))
+	path := configFor(t.File)
 	if path == "" {
 		return nil
 	}
@@ -207,6 +219,8 @@ func (t *Target) listSAMParameters() {
 		switch {
 		case !slices.Contains(declared, name):
 			undeclared = append(undeclared, name)
+		case slices.Contains(t.overridden, name):
+			t.Params.AlsoKeep = append(slices.Clip(t.Params.AlsoKeep), name)
 		case !slices.Contains(t.Params.Reset, name):
 			listed[name] = t.sam.Parameters[name]
 		}
@@ -241,9 +255,17 @@ func (t *Target) configEnv() string {
 	return t.sam.Env
 }
 
+// typedConfigEnv returns the value of --config-env for a command that repeats the request, or "".
+func (t *Target) typedConfigEnv() string {
+	if t.isConfigKept {
+		return ""
+	}
+	return t.configEnv()
+}
+
 // FallbackRegion returns the Region to use if neither a flag nor reclaim.yaml specifies one.
 func (t *Target) FallbackRegion() string {
-	if t.sam == nil {
+	if t.sam == nil || t.isConfigKept {
 		return t.region
 	}
 	return cmp.Or(t.region, t.sam.Region)

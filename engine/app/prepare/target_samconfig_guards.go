@@ -14,20 +14,20 @@ import (
 	"reclaim/engine/words"
 )
 
-// Some settings of samconfig.toml are safeguards: no_execute_changeset, kms_key_id and signing_profiles. A command for
-// a deployed stack ignores that file unless it has --config-env, but must not bypass these. This file finds the
+// Some settings of samconfig.toml are safeguards: no_execute_changeset, kms_key_id and signing_profiles. A command that
+// ignores the file, or uses another environment, must not bypass these. This file finds the
 // environments that belong to a stack, and enforces their safeguards.
 
 // samGuards returns the merged samconfig.toml safeguards that apply to the target, or nil. Even if the file is not in
 // use, the safeguards of the stack's own environments apply, as do those of [default] if it names the stack. Otherwise
 // they would stop applying after the first deploy.
 func (t *Target) samGuards() *samconfig.Config {
-	if t.sam != nil {
+	if t.sam != nil && !t.isConfigKept {
 		return joinedGuards(append(t.configsBeside(t.sam), t.sam))
 	}
 	all := t.unusedConfigs()
 	isDefault := func(c *samconfig.Config) bool { return c.Env == samconfig.DefaultEnv && c.Stack == t.Name }
-	return joinedGuards(slices.Concat(t.ownConfigs(all), lists.Filter(all, isDefault)))
+	return joinedGuards(slices.Concat(t.ownConfigs(all), lists.Filter(all, isDefault), lists.Without([]*samconfig.Config{t.sam}, nil)))
 }
 
 // joinedGuards merges the safeguards of several samconfig.toml environments. It returns nil if there are no
@@ -81,7 +81,7 @@ func (sl *Selector) warnOfIdleSigning(t *Target, g *template.Graph) {
 }
 
 // findOwnEnvs sets t.usedEnvs to the samconfig.toml environments that the stack's past runs used. It is called for a
-// target that does not use samconfig.toml now.
+// target whose command has not chosen an environment.
 func (sl *Selector) findOwnEnvs(ctx context.Context, t *Target) error {
 	if samconfig.Beside(fileutil.Absolute(t.File)) == "" {
 		return nil

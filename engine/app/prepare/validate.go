@@ -18,7 +18,7 @@ func (sl *Selector) Validate(ctx context.Context, m *Member) (file string, g *te
 	}
 	g, err = sl.Binder.BindOffline(t)
 	if err == nil {
-		sl.WarnOfOldBuild(t)
+		sl.WarnOfOldBuild(ctx, t)
 		sl.checkMovedTargets(t)
 		sl.warnOfStrayGuardsOffline(ctx, t)
 		sl.warnOfIdleTypes(t, g)
@@ -31,7 +31,9 @@ func (sl *Selector) Validate(ctx context.Context, m *Member) (file string, g *te
 			sl.Tell(words.TypeNotOffline.With(typ))
 		}
 	}
-	return t.File, g, t.Relabel(err)
+	err = t.Relabel(err)
+	sl.newBuildCheck(t, nil).moveProblems(err)
+	return t.File, g, err
 }
 
 // ValidateForImport runs the checks of Validate that can fail, without its warnings. It also refuses applications from

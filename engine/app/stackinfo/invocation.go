@@ -56,7 +56,9 @@ func (si *Reader) InvocationOfDeploy(p *plan.Plan) command.Invocation {
 	inv := si.Repeated(command.Deploy)
 	si.nameSource(&inv, p)
 	inv.Tags = p.Template.Tags
-	inv.ConfigEnv = p.Template.ConfigEnv
+	if !p.Template.ConfigKept {
+		inv.ConfigEnv = p.Template.ConfigEnv
+	}
 	inv.Once = command.Once{Reset: p.Template.Reset, TakeOver: TakeOverValues(p.TakeOvers()), Only: p.Selected, Moves: p.MoveValues()}
 	inv.DriftFlags = p.Drift.DriftFlags
 	inv.Region = si.RegionToName(p.Stack.Scope)

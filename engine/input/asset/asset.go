@@ -38,6 +38,8 @@ type Asset struct {
 	Store, Key       string // bucket and object key, or repository and tag
 	Region           string
 	Role, ExternalID string // to assume for the upload, if possible
+
+	packed *os.File // see PackAhead
 }
 
 // HasSHA256 reports whether the asset is a local file that is uploaded as it is, and has this hash in Base64.
@@ -134,6 +136,9 @@ func (a Asset) check() error {
 	if a.External {
 		return words.AssetCommand.With(a.Store, a.Name)
 	}
+	if a.packed != nil {
+		return nil
+	}
 	_, err := os.Stat(a.Path)
 	if a.Zip {
 		_, err = list(a.Path, a.links())
@@ -214,6 +219,12 @@ func (u *uploads) finished(a Asset) {
 
 func (u *uploads) publish(ctx context.Context, a Asset) error {
 	u.report(words.AssetUploading.With(a.Name))
+	if a.packed != nil {
+		if _, err := a.packed.Seek(0, io.SeekStart); err != nil { // An earlier upload may have failed.
+			return err
+		}
+		return u.to.Upload(ctx, a, a.packed)
+	}
 	content, err := a.pack(ctx)
 	if err != nil {
 		return err

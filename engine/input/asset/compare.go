@@ -46,14 +46,16 @@ func Compare(oldFolder, newFolder string) (changes []FileChange, _ error) {
 	return changes, nil
 }
 
-// isSameFile is false for a file that cannot be read.
-func isSameFile(a, b entry) bool {
-	infoA, errA := os.Stat(a.path)
-	infoB, errB := os.Stat(b.path)
-	if errA != nil || errB != nil || a.mode != b.mode || infoA.Size() != infoB.Size() {
+func isSameFile(a, b entry) bool { return a.mode == b.mode && HasSameContent(a.path, b.path) }
+
+// HasSameContent reports whether two files can be read, and have the same bytes.
+func HasSameContent(a, b string) bool {
+	infoA, errA := os.Stat(a)
+	infoB, errB := os.Stat(b)
+	if errA != nil || errB != nil || infoA.Size() != infoB.Size() {
 		return false
 	}
 	sumA, sumB := sha256.New(), sha256.New()
-	wereRead := copyFile(sumA, a.path) == nil && copyFile(sumB, b.path) == nil
+	wereRead := copyFile(sumA, a) == nil && copyFile(sumB, b) == nil
 	return wereRead && slices.Equal(sumA.Sum(nil), sumB.Sum(nil))
 }

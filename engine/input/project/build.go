@@ -2,6 +2,7 @@ package project
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -22,6 +23,26 @@ func (f File) BuildOf(stack string) string { return cmp.Or(f.Entry(stack).build,
 func (f File) HasBuild() bool {
 	hasOwn := func(stack string) bool { return f.Entry(stack).build != "" }
 	return f.build != "" || slices.ContainsFunc(slices.Concat(f.Names(), lists.SortedKeys(f.AppStacks)), hasOwn)
+}
+
+var templateOption = lazy.Regexp(`\bsam build\b[^;&|\n]* (?:-t|--template|--template-file)[ =]["']?([^\s"']+)`)
+
+// SourceOf is samconfig.SourceOf, but also knows the template that a build command passes to sam build.
+func (f File) SourceOf(built, env string) string {
+	command := f.build
+	for _, name := range f.Names() {
+		if f.Stacks[name].Template == built {
+			command = f.BuildOf(name)
+		}
+	}
+	dir := samconfig.ProjectOfBuild(built)
+	if match := templateOption().FindStringSubmatch(command); match != nil && dir != "" {
+		named := filepath.Join(dir, match[1])
+		if _, err := os.Stat(named); err == nil {
+			return named
+		}
+	}
+	return samconfig.SourceOf(built, env)
 }
 
 // awaitsSAMBuild reports whether the first plan in a fresh checkout of a SAM project will write the built template.

@@ -4,12 +4,13 @@ import (
 	"archive/zip"
 	"encoding/json"
 	"errors"
+	"hash/crc32"
+	"io"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"reclaim/engine/input/asset"
 	"reclaim/engine/support/fileutil"
@@ -129,42 +130,41 @@ func openArchive(path string) (*zip.ReadCloser, error) {
 // Config returns the path of the service's serverless.yml.
 func (p *Package) Config() string { return p.config }
 
-// EditedSource returns a source file that is newer than the package, or "". The sources are serverless.yml and the
-// service's files that the archives contain. Other files do not count, because a job may write its logs there.
-// Neither do those that skip reports.
-func (p *Package) EditedSource(skip func(path string) bool) string {
-	state, err := os.Stat(filepath.Join(p.dir, StateFile))
-	if err != nil { // The service is being packaged again.
-		return ""
-	}
-	sources := []string{p.config}
-	for _, path := range lists.Unique(p.archives) {
-		sources = append(sources, p.sourcesOf(path)...)
-	}
-	for _, source := range sources {
-		if isNewer(source, state.ModTime()) && !skip(source) {
-			return source
-		}
-	}
-	return ""
+// A Source is a file of the service that an archive contains.
+type Source struct {
+	Path string // where the file would be; a bundler's output is not there
+	Name string // in the archive
+
+	checksum uint32
 }
 
-// sourcesOf returns the paths that an archive's files would have in the service's folder, without the dependencies.
-func (p *Package) sourcesOf(path string) (sources []string) {
-	archive := optional.Value(openArchive(path))
-	if archive == nil {
-		return nil
+// IsUnchanged reports whether the file has the content of its copy in the archive.
+func (s Source) IsUnchanged() bool {
+	f, err := os.Open(s.Path)
+	if err != nil {
+		return false
 	}
-	defer archive.Close()
-	for _, f := range archive.File {
-		if filepath.IsLocal(f.Name) && !strings.Contains(f.Name, "node_modules/") {
-			sources = append(sources, filepath.Join(p.serviceDir, f.Name))
+	defer f.Close()
+	sum := crc32.NewIEEE()
+	_, err = io.Copy(sum, f)
+	return err == nil && sum.Sum32() == s.checksum
+}
+
+// Sources returns the files in the package's archives, without the dependencies. Other files of the service do not
+// count, because a job may write its logs there.
+func (p *Package) Sources() (sources []Source) {
+	for _, path := range lists.Unique(p.archives) {
+		archive := optional.Value(openArchive(path))
+		if archive == nil {
+			continue
 		}
+		folder := filepath.Join(p.serviceDir, p.layers[fileutil.Stem(path)].Path)
+		for _, f := range archive.File {
+			if filepath.IsLocal(f.Name) && !strings.Contains(f.Name, "node_modules/") {
+				sources = append(sources, Source{Path: filepath.Join(folder, f.Name), Name: f.Name, checksum: f.CRC32})
+			}
+		}
+		archive.Close()
 	}
 	return sources
-}
-
-func isNewer(file string, than time.Time) bool {
-	info, err := os.Stat(file)
-	return err == nil && info.Mode().IsRegular() && info.ModTime().After(than)
 }

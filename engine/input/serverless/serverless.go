@@ -43,6 +43,9 @@ func StateIn(path string) string {
 	return state
 }
 
+// IsPackage reports whether a folder has the state file of a package.
+func IsPackage(dir string) bool { return isRegular(filepath.Join(dir, StateFile)) }
+
 // IsService reports whether a folder has the framework's configuration file, under one of its default names.
 func IsService(dir string) bool {
 	exists := func(extension string) bool { return isRegular(filepath.Join(dir, "serverless"+extension)) }
@@ -70,10 +73,14 @@ type Package struct {
 	uploads     string    // the folder in S3 to which the framework would upload: PREFIX/SERVICE/STAGE/TIME
 	dir         string    // the package's folder
 	serviceDir  string
-	config      string   // the path of serverless.yml, or "" if it was not found
-	artifacts   []string // the values of package.artifact
-	archives    []string // the paths that Archive has returned
+	config      string           // the path of serverless.yml, or "" if it was not found
+	artifacts   []string         // the values of package.artifact
+	layers      map[string]layer // by name, which is also that of the archive
+	archives    []string         // the paths that Archive has returned
 }
+
+// A layer is packed from a folder of its own.
+type layer struct{ Path string }
 
 // State returns the JSON of the values at a dotted path of the state file, in which * is every member.
 type State func(path string) []json.RawMessage
@@ -137,6 +144,9 @@ func Read(file string, state State) (*Package, error) {
 	p.SkippedSteps, p.UnknownPlugins = r.plugins()
 	p.Unapplied = r.unapplied()
 	p.artifacts = r.artifacts()
+	for _, text := range r.state("service.layers") {
+		optional.Step(json.Unmarshal(text, &p.layers)) // The paths only help to find an edit.
+	}
 	if r.err != nil {
 		return nil, r.err
 	}

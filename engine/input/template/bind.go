@@ -330,6 +330,7 @@ type gathered struct {
 	asked   map[resource.Lookup]retention // the lookups, each with how its answer may be kept
 	sources []string                      // the hashes of nested templates, included files and local code
 	sums    map[string]asset.Sum          // the hashes of local code, by path
+	files   map[string][]byte             // the local nested templates and included files, by path
 	assets  []asset.Asset                 // the local code
 	inlined map[string]bool               // the keys of assets that are nested templates
 	read    *reading                      // what a Source needs in order to stand in for the files
@@ -346,7 +347,7 @@ type gathered struct {
 
 func newGathered() *gathered {
 	return &gathered{asked: map[resource.Lookup]retention{}, sums: map[string]asset.Sum{}, inlined: map[string]bool{},
-		refused: map[string]Problem{}, read: newReading()}
+		files: map[string][]byte{}, refused: map[string]Problem{}, read: newReading()}
 }
 
 // finish puts what was gathered into the top graph.
@@ -366,6 +367,7 @@ func (b *binder) finish(g *Graph) {
 	b.read.tags = b.Tags
 	b.read.mayBeEmpty = b.MayBeEmpty
 	g.read = b.read
+	g.files = b.files
 	g.stored = b.Source
 	g.synthesized = b.Synthesized
 	g.Unread = b.unread

@@ -99,6 +99,9 @@ func (c codeProperty) point(n *node, bucket, key string) {
 // localAsset describes a local path. Offline it only checks that the path exists.
 func (b *binder) localAsset(path string, zip bool) (asset.Asset, error) {
 	a := asset.Asset{Name: path, Path: b.localPath(path), Store: asset.Bucket(b.Scope), Region: b.Scope.Region}
+	if earlier, ok := b.Earlier.assetAt(a.Path, zip); ok {
+		return earlier, nil
+	}
 	info, err := os.Stat(a.Path)
 	if err == nil && info.IsDir() && !zip {
 		err = words.AssetNotAFile.With(path)
@@ -111,11 +114,28 @@ func (b *binder) localAsset(path string, zip bool) (asset.Asset, error) {
 	}
 	a.Sum = b.sums[a.Path]
 	a.Key = b.sums[a.Path].Hash
-	a.Zip = zip && (info.IsDir() || !slices.Contains([]string{".zip", ".jar"}, filepath.Ext(path)))
+	a.Zip = zip && (info.IsDir() || !isArchive(path))
 	if a.Zip {
 		a.Key += ".zip"
 	}
 	return a, err
+}
+
+// assetAt returns the graph's local code at a path. g may be nil.
+func (g *Graph) assetAt(path string, zip bool) (_ asset.Asset, ok bool) {
+	if g == nil {
+		return asset.Asset{}, false
+	}
+	for _, a := range g.Assets {
+		if a.Path == path && (a.Zip == zip || isArchive(path)) {
+			return a, true
+		}
+	}
+	return asset.Asset{}, false
+}
+
+func isArchive(path string) bool {
+	return slices.Contains([]string{".zip", ".jar"}, filepath.Ext(path))
 }
 
 // member makes a text member for n, at n's position.

@@ -25,6 +25,9 @@ type Binding struct {
 	Answers map[resource.Lookup]resource.Answer
 	// Reading is told the path of each nested template, included file and piece of local code before it is read. It may be nil.
 	Reading func(path string)
+	// Earlier, if set, is a graph of the same template. Its nested templates, included files and local code are not read
+	// again, because another build may have replaced them.
+	Earlier *Graph
 	// OnNested receives each nested template before it is checked. It may be nil.
 	OnNested func(*Template)
 	// Expand runs the macros of a template. Without it, what they make is Unread.
@@ -90,8 +93,9 @@ type Graph struct {
 
 	bound  *bound
 	byID   map[string]*Resource
-	read   *reading // of the top graph
-	stored *Source  // of the top graph, if it was bound from one
+	read   *reading          // of the top graph
+	files  map[string][]byte // of the top graph; see gathered.files
+	stored *Source           // of the top graph, if it was bound from one
 
 	codeGuards   CodeGuards
 	isPackage    bool

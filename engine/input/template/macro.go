@@ -121,6 +121,9 @@ func (p *parser) requestExpansion(t *Template, x *Expansion, body *node, late []
 	x.Body = macroBody(body, late)
 	src, b.err = b.Expand(*x)
 	if b.err != nil {
+		if p.placeRefusals(t.root, b.err) {
+			b.err = nil
+		}
 		return nil, false
 	}
 	copied, passedThrough := splitCopied(late, src)
@@ -239,6 +242,7 @@ func (p *parser) readExpansion(src []byte, source *node, parameters value.Map, d
 		return nil
 	}
 	placeLike(root, source, 0)
+	placeGlobals(root, source)
 	markSecrets(root, parameters)
 	restoreApplications(root)
 	for _, n := range root.get("Parameters").members() {
@@ -267,6 +271,34 @@ func placeLike(n, source *node, depth int) {
 		placeLike(m, origin, depth+1)
 	}
 }
+
+// placeGlobals gives the properties that SAM has taken from the section Globals their positions in that section.
+func placeGlobals(root, source *node) {
+	var place func(n, own, global *node)
+	place = func(n, own, global *node) {
+		for _, m := range n.members() {
+			switch inherited := global.get(m.key); {
+			case inherited == nil:
+			case own.get(m.key) == nil:
+				placeLike(m, inherited, belowIDs)
+			default: // SAM merges maps, such as the variables of an environment.
+				place(m, own.get(m.key), inherited)
+			}
+		}
+	}
+	if source.get("Globals") == nil {
+		return
+	}
+	for _, r := range source.get("Resources").members() {
+		if typ := r.get("Type"); typ != nil {
+			global := source.get("Globals").get(strings.TrimPrefix(typ.text, samPrefix))
+			place(root.get("Resources").get(r.key).get("Properties"), r.get("Properties"), global)
+		}
+	}
+}
+
+// belowIDs is a depth for placeLike at which no key is a logical ID.
+const belowIDs = 2
 
 // markSecrets keeps a NoEcho value sensitive where a macro copied it into the template (S32).
 func markSecrets(root *node, parameters value.Map) {

@@ -218,7 +218,7 @@ func (b *binder) nestedSource(location *node, prefix string) (path string, src [
 }
 
 func (b *binder) nestedFile(location *node, path string) (string, []byte, bool) {
-	src, err := readBounded(path)
+	src, err := b.readLocal(path)
 	if err != nil {
 		b.fail(location, words.HintRelativePaths, words.NestedUnreadable.With(printable(err.Error())))
 	}

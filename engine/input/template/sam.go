@@ -47,8 +47,8 @@ func (p *parser) prepareSAM(root *node) {
 		case samPrefix + "Application":
 			hidePath(props.get("Location"))
 			p.hideApplication(props.get("Location"))
-		case samPrefix + "Function", samPrefix + "LayerVersion":
-			p.checkBuilt(n)
+		case samPrefix + "Function":
+			p.checkImage(n)
 		}
 	})
 }
@@ -108,16 +108,13 @@ func (p *parser) inlineDefinition(uri *node) {
 	p.include(uri, call)
 }
 
-// checkBuilt reports a function or layer that still needs sam build.
-func (p *parser) checkBuilt(n *node) {
+// checkImage refuses a function whose image still has to be built or pushed.
+func (p *parser) checkImage(n *node) {
 	metadata := n.get("Metadata")
 	image := n.get("Properties").get("ImageUri")
 	unpublished := image == nil || (image.isText() && !strings.Contains(image.text, ".ecr."))
 	if file := metadata.get("Dockerfile"); file != nil && unpublished {
 		p.refuse(file, "building the images of a SAM template is", words.HintSAMPackage)
-	}
-	if method := metadata.get("BuildMethod"); method != nil && metadata.get("SamResourceId") == nil { // sam build adds the ID
-		p.notices = append(p.notices, Notice{Message: words.CodeNotBuilt.With(n.key), Line: int(method.line), Col: int(method.col)})
 	}
 }
 

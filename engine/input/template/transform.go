@@ -151,11 +151,23 @@ func (p *parser) snippet(n *node, location string) (src []byte, ok bool) {
 		p.fail(n, words.HintLocation, words.BadLocation.With(quote(location)))
 		return nil, false
 	}
-	src, err := readBounded(p.known.localPath(location))
+	src, err := p.binder.readLocal(p.known.localPath(location))
 	if err != nil {
 		p.fail(n, words.HintRelativePaths, words.CannotInclude.With(quote(location), printable(err.Error())))
 	}
 	return src, err == nil
+}
+
+// readLocal reads a nested template or an included file, unless Binding.Earlier has read it.
+func (b *binder) readLocal(path string) (src []byte, err error) {
+	if b.Earlier != nil {
+		src = b.Earlier.files[path]
+	}
+	if src == nil {
+		src, err = readBounded(path)
+	}
+	b.files[path] = src
+	return src, err
 }
 
 // readBounded reads a file that may not be larger than a template.

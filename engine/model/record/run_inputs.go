@@ -18,6 +18,9 @@ type Basis struct {
 	Parameters value.Map `json:"parameters,omitzero"`
 	// Encrypted has the Parameters that are secret but not NoEcho, because the next deploy reuses their values.
 	Encrypted map[string][]byte `json:"encrypted,omitempty"`
+	// Overridden has a keyed hash of each value in samconfig.toml instead of which the run has deployed another. It is
+	// nil unless the run has used that file for a template with parameters.
+	Overridden map[string]string `json:"overridden,omitzero"`
 	// Template is the template's path, relative to the parent of the store's folder. Earlier releases stored none.
 	Template string `json:"template,omitempty"`
 	// Repository is where the template is kept. A plan's fingerprint does not cover it.
@@ -61,6 +64,7 @@ func (b Basis) clone() Basis {
 	b.Answers = slices.Clone(b.Answers)
 	b.Parameters = maps.Clone(b.Parameters)
 	b.Encrypted = maps.Clone(b.Encrypted)
+	b.Overridden = maps.Clone(b.Overridden)
 	b.AppStacks = slices.Clone(b.AppStacks)
 	b.Tags = maps.Clone(b.Tags)
 	b.Imported = slices.Clone(b.Imported)
