@@ -26,6 +26,7 @@ func Decide(s *Subject) plan.Item {
 	s.choose(&it)
 	s.markReclaimed(&it)
 	s.foreseeNewSnapshot(&it)
+	s.markOldCopy(&it)
 
 	// These rules hold for every action. They can block it or take calls away, but never add one.
 	s.blockIfDeleteIsKept(&it)

@@ -82,7 +82,7 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 	stays := (old.Restorable() || old.RolledBackUnfinished()) && !old.ToDelete
 	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight.Unanswered() || old.InFlight.DeleteAccepted()
 	isUsable := old.Type == s.Provider.Schema().Type && stays && !doubtful
-	return isUsable && !s.isStaleSnapshot(old)
+	return isUsable && !s.needsNewSnapshot(old)
 }
 
 // withCurrent returns a copy of the subject in which a replaced generation is current again.

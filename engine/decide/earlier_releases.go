@@ -287,3 +287,14 @@ func (s *Subject) failedOnlyToTagMove() bool {
 	sentNoParam := s.Record.Incomplete == "" && len(s.failedValues().Params()) == 0
 	return sentNoParam && s.tagsOutdated(s.Look.Obs)
 }
+
+// withResponsesAsRoutes marks the gateway responses in contents that version 0.6 has stored, which did not count them as routes.
+func (sh *Shared) withResponsesAsRoutes(copied record.Contents, schema *resource.Schema) *record.Contents {
+	copied.Parts = slices.Clone(copied.Parts)
+	for i, p := range copied.Parts {
+		if r := sh.atStart.Peek(p.ID); r != nil && !isElsewhere(p) && r.Type == schema.Copies.Response {
+			copied.Parts[i].IsRoute = true
+		}
+	}
+	return &copied
+}

@@ -78,8 +78,10 @@ type Shared struct {
 
 	onlyRecorded func(*record.Record, value.Path) bool // see LeaveUnsent; may be nil
 
-	parts    func() partIndex // call it only with a template
-	expected sync.Map         // logical ID → *record.Record; see Expect
+	parts         func() partIndex           // call it only with a template
+	standings     func() map[string]standing // likewise; see pinned.go
+	expected      sync.Map                   // logical ID → expectation; see Expect
+	changedRoutes map[string][]string        // see SetChangedRoutes
 }
 
 // NewShared prepares the decisions of a plan or run. In a plan, atStart is records. graph is nil where there is no template.
@@ -87,6 +89,7 @@ func NewShared(env Env, records, atStart *state.Stack, graph *template.Graph) *S
 	sh := &Shared{env: env, records: records, atStart: atStart, graph: graph, parents: state.NewParentIndex(env.Cloud.Provider, atStart),
 		memo: &resource.Memo{}}
 	sh.parts = sync.OnceValue(sh.indexParts)
+	sh.standings = sync.OnceValue(sh.findStandings)
 	return sh
 }
 

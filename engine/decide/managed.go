@@ -34,7 +34,8 @@ func (s *Subject) findManaged() []resource.Managed {
 	// A witness stands in for params that no read returns, as a code hash does for Code. They are managed together.
 	witness := s.Provider.Schema().Witness.For(s.Desired)
 	managed = witness.Spread(managed)
-	if by := s.whyDriftIsKept(); by != "" {
+	_, isOverwritten := s.shared.published[s.ID] // A rollback would otherwise publish that drift.
+	if by := s.whyDriftIsKept(); by != "" && !isOverwritten {
 		managed = append(managed, resource.Managed{Path: resource.AnyDrift, By: by})
 	}
 	s.leftDrift = s.otherDrift(managed)

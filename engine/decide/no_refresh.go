@@ -34,7 +34,7 @@ func (in Input) Settled() bool {
 	applied := r.Echo == nil || len(r.Echo.NotApplied) == 0
 	leftToTidy := r.TagsBehind || r.ToDelete || len(s.retired) > 0
 	isProvisional := s.Provider.Schema().Captures && s.shared.records.IsProvisional(r)
-	if isProvisional || s.isRevertedTo() { // It may have to be replaced without any edit.
+	if isProvisional || s.outdatedBy() != "" { // It may have to be replaced without any edit.
 		return false
 	}
 	return finished && applied && !leftToTidy

@@ -48,6 +48,10 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 	it.Gen = s.LastGen + 1
 	it.Needs = []plan.Grant{plan.GrantReplace}
 	it.Calls = s.createCalls(s.Desired)
+	source := s.publishesFor(cause)
+	if source != "" {
+		s.markPublishing(it)
+	}
 	if s.earlier != nil {
 		s.planReturn(it)
 		return
@@ -64,8 +68,8 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 		it.Explain(words.HalfMade.With(r.Incomplete))
 	case len(s.runState().RefusedInPlace) > 0:
 		it.Explain(words.NeedsReplacement.With(plan.JoinPaths(cause)))
-	case len(cause) == 0 && s.outdatedBy() != "":
-		s.explainNewSnapshot(it, s.outdatedBy())
+	case source != "":
+		it.Explain(s.whyPublish(source))
 	default:
 		it.Explain(s.whyNotInPlace(cause))
 	}
@@ -111,7 +115,7 @@ func (s *Subject) nameSuccessor(it *plan.Item) (sameKey bool, contested string) 
 func (s *Subject) planOldFate(it *plan.Item, contested string) {
 	it.Old = s.Record.Physical
 	it.OldFate = words.DeletedAfter.With(it.Old).String()
-	if state.Keeps(s.Record.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace) {
+	if state.Keeps(s.Record.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace) || s.Record.IsBorrowed() {
 		s.keepOld(it, contested)
 	} else {
 		s.deleteOld(it, contested)

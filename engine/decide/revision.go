@@ -49,7 +49,7 @@ func (s *Subject) isSupersededBy(r *template.Resource, schema *resource.Schema) 
 	other := s.shared.atStart.Current(r.ID)
 	isNewest := other != nil && !other.AckedAt.IsZero() && other.AckedAt.Before(s.Record.AckedAt)
 	//seed:revert
-	isDiscarded := s.isDiscarded()
+	isDiscarded := s.shared.isDiscarded(s.Record)
 	if isNewest && !isDiscarded {
 		return false
 	}

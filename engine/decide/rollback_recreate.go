@@ -148,7 +148,7 @@ func (s *Subject) copiesRecreated() bool {
 		return s.planned(id).MayCreateAgain() || (recorded != nil && s.shared.MadeByUndone(recorded))
 	}
 	inOtherStack := slices.ContainsFunc(s.shared.env.Earlier, (*plan.Plan).Recreates)
-	return slices.ContainsFunc(s.shared.CopiedBy(s.ID), func(id string) bool {
+	return slices.ContainsFunc(s.shared.PartsBefore(s.ID), func(id string) bool {
 		copied := s.planned(id)
 		return copied.CanRun() && (inOtherStack || slices.ContainsFunc(copied.DependsOn, isRecreated))
 	})

@@ -47,8 +47,8 @@ func (s *Subject) recreatesRevision(it *plan.Item) bool {
 	case action.Create:
 		fate := s.fate().Kind
 		return fate != state.Moved && fate != state.HandedOver
-	case action.Replace: // The replaced object is deleted, so the undone runs must have created it.
-		return it.ReturnsTo == 0 && s.oldProvider == nil && s.shared.MadeByUndone(s.Record)
+	case action.Replace: // The replaced object may be deleted only if the undone runs have created it; see markPublishing.
+		return it.ReturnsTo == 0 && s.oldProvider == nil && (it.Marks.Publishes || s.shared.MadeByUndone(s.Record))
 	}
 	return false
 }

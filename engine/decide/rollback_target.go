@@ -123,8 +123,6 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 		it.Block(verdict.NotRolledBack, append(words.Messages{why}, s.adviceToDeploy(it)...)...)
 	}
 	switch {
-	case s.recreatesRevision(it) && it.Marks.RenewsDeployment:
-		it.Explain(words.RollbackRecreates.With(), words.DeletesOnlyDeployment.With())
 	case s.recreatesRevision(it):
 		it.Explain(words.RollbackRecreates.With())
 	case s.mayCreateAgain(it):

@@ -1,149 +1,108 @@
 package decide
 
 import (
+	"cmp"
 	"slices"
 
-	"reclaim/engine/diff"
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // A snapshot is a revision that copies other resources when it is created, as a Lambda version copies its function. Its
 // params do not say what it has copied, so equal params do not make it current. Start at outdatedBy.
 //
-// For example, a release publishes Version2 of a function with a mistyped URL, and fails at the alias. The user
-// corrects the URL, and the version keeps its logical ID. The CDK and SAM assume that a rollback has discarded that
-// version, but Reclaim has kept it, so the alias would serve the typo. The snapshot of an unfinished release is
-// therefore "provisional", and is replaced once what it copies has changed (S23). The snapshot of a finished release
-// stays, as in CloudFormation.
+// For example, a release replaces a function's queue. The CDK keeps the version's logical ID, because only the value of
+// a reference changes, so the alias would send to the deleted queue. Reclaim therefore "publishes": it replaces a
+// snapshot that differs from the template, unless the user has pinned it (pinned.go). That acts like a new logical ID.
 //
-// An API deployment's record says what it has copied; see deployment_contents.go. Other snapshots are judged by the
-// times of writes.
+// The snapshot of an unfinished release is "provisional". CloudFormation would have discarded it, so it is replaced
+// even if it is pinned (S23).
 
-// CopiedBy returns the logical IDs of the resources that a snapshot of the template copies. Only its dependencies count, however
-// indirect, because nothing else is certain to be deployed before the snapshot is created.
-func (sh *Shared) CopiedBy(id string) (copied []string) {
-	snapshot := sh.graph.Resource(id)
-	schema := snapshot.Schema
-	if !schema.Captures {
-		return nil
-	}
-	of := snapshot.Sketch(sh.deployedAttribute)[schema.RevisionOf]
-	belongs := func(r *template.Resource) bool {
-		recorded := sh.atStart.Peek(r.ID)
-		return recorded == nil || state.Mentions(of, recorded) || value.Equal(state.SentParams(recorded)[schema.RevisionOf], of)
-	}
-	seen := map[string]bool{}
-	for todo := slices.Clone(snapshot.DependsOn); len(todo) > 0; todo = todo[1:] {
-		r := sh.graph.Resource(todo[0])
-		if seen[r.ID] {
-			continue
-		}
-		seen[r.ID] = true
-		todo = append(todo, r.DependsOn...)
-		if slices.Contains(schema.Copies.Types, r.Type) && belongs(r) {
-			copied = append(copied, r.ID)
-		}
-	}
-	return copied
-}
-
-// changedSource returns a resource that differs, or is going to differ, from what a snapshot has copied of it. It returns "" if none does.
-func (s *Subject) changedSource(snapshot *record.Record) string {
-	if snapshot.Contents != nil {
-		return s.differingPart(snapshot)
-	}
-	taken := snapshot.FirstSend()
-	for _, id := range s.shared.CopiedBy(s.ID) {
-		willChange := s.planned != nil && changesCopy(s.planned(id), s.Provider.Schema().Copies)
-		if willChange || s.wasWrittenSince(id, taken) {
-			return id
-		}
-	}
-	return ""
-}
-
-// changesCopy reports whether an item may change anything that a snapshot would copy of its resource.
-func changesCopy(it *plan.Item, copies resource.Copies) bool {
-	if it.Action != action.Update {
-		return it.Action != action.Noop
-	}
-	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && copies.Includes(f.Path) })
-}
-
-// wasWrittenSince reports whether a resource was written after a snapshot was taken. A write of only tags does not count, because no
-// snapshot copies tags. taken is nil if the snapshot's time is unknown.
-func (s *Subject) wasWrittenSince(id string, taken *record.Attempt) bool {
-	source := s.shared.records.Peek(id)
-	if source == nil || taken == nil {
-		return true
-	}
-	if s.run != nil && taken.Execution == s.run.Execution {
-		return false
-	}
-	// An earlier run may have had another machine's clock, so a write of this run counts whatever the times say.
-	before := s.shared.atStart.Peek(id)
-	writtenByThisRun := before == nil || !before.EditedAt().Equal(source.EditedAt())
-	return writtenByThisRun || source.EditedAt().After(taken.SentAt)
-}
-
-// outdatedBy returns the logical ID of the resource whose change requires a new snapshot instead of the subject's, or
+// outdatedBy returns the logical ID of a resource whose change requires a new snapshot instead of the subject's, or
 // "". A run creates a snapshot only if its plan showed that.
 func (s *Subject) outdatedBy() string {
-	isSnapshot := s.Provider.Schema().Captures && s.Record != nil && s.oldProvider == nil
-	if !isSnapshot || !s.Wanted || s.shared.graph == nil {
+	sh := s.shared
+	isRecordedSnapshot := s.Provider.Schema().Captures && s.Record != nil && s.oldProvider == nil
+	if !isRecordedSnapshot || !s.Wanted || sh.graph == nil {
 		return ""
 	}
 	if s.run != nil && !s.run.Publishes {
 		return ""
 	}
-	//seed:provisional
-	if !s.isDiscarded() && !s.isRevertedTo() {
-		return ""
-	}
-	// The snapshot of an unfinished rollback is provisional, but has exactly what a return to that rollback restores.
-	if !s.shared.MadeByUndone(s.Record) && s.shared.atStart.WasRecreatedFor(s.Record, s.shared.target) {
-		return ""
-	}
-	return s.changedSource(s.Record)
-}
-
-// isDiscarded reports whether the subject's revision is from a release that did not finish, or is being rolled back.
-func (s *Subject) isDiscarded() bool {
-	return s.shared.atStart.IsProvisional(s.Record) || s.shared.MadeByUndone(s.Record)
-}
-
-// whyNewSnapshot returns the reason to replace the subject's snapshot. source is the result of outdatedBy.
-func (s *Subject) whyNewSnapshot(source string) words.Messages {
+	mayCreate := !sh.isRollback() || s.mayRecreateRevision()
 	switch {
-	case s.Record.Contents == nil:
-		return words.Messages{words.SnapshotOutdated.With(source)}
-	case s.isDiscarded():
-		return words.Messages{words.SnapshotOutdated.With(source), words.DeletesOnlyDeployment.With()}
+	//seed:provisional
+	case sh.isDiscarded(s.Record), mayCreate && s.isRevertedTo():
+		return cmp.Or(s.missedParts(s.Record)...)
+	case !mayCreate || sh.standings()[s.ID] != following:
+		return ""
+	case s.Record.Follows():
+		return cmp.Or(slices.Concat(s.missedParts(s.Record), s.missedElsewhere())...)
 	}
-	return words.Messages{words.DeploymentOutdated.With(source), words.DeletesOnlyDeployment.With()}
+	return cmp.Or(slices.Concat(s.missedEdits(), sh.changedRoutes[s.Record.Physical])...)
 }
 
-// explainNewSnapshot explains the replacement of an outdated snapshot. If either policy retains the old snapshot, as in SAM, the
-// replacement deletes nothing and is an ordinary change.
-func (s *Subject) explainNewSnapshot(it *plan.Item, source string) {
-	it.Explain(s.whyNewSnapshot(source)...)
-	it.Marks.RenewsDeployment = s.Record.Contents != nil
+// isDiscarded reports whether a revision is from a release that did not finish, or is being rolled back.
+func (sh *Shared) isDiscarded(r *record.Record) bool {
+	return sh.atStart.IsProvisional(r) || sh.MadeByUndone(r)
+}
+
+// isRevertedTo reports whether the stack returns to the subject's snapshot: that snapshot was made from the same
+// definition, and its callers come from one that the template drops. A pinned snapshot has kept its callers.
+func (s *Subject) isRevertedTo() bool {
+	sh := s.shared
+	if s.Record.Contents == nil {
+		return false
+	}
+	snapshot := sh.graph.Resource(s.ID)
+	losesCallers := func(dropped *record.Record) bool {
+		stage := StageKey(snapshot.Schema, state.SentParams(dropped))
+		isOfPointer := func(user record.Ref) bool {
+			return sh.inTemplate(user.ID) && slices.Contains(sh.graph.Resource(user.ID).DependsOn, s.ID)
+		}
+		hasSameStage := stage != nil && stage.Equal(s.recordedStage())
+		return hasSameStage || slices.ContainsFunc(sh.atStart.Dependents(dropped.Ref()), isOfPointer)
+	}
+	takesCallers := slices.ContainsFunc(sh.droppedBeside(s.Record, snapshot.Schema), losesCallers)
+	return takesCallers && s.Record.Contents.Definition == sh.definitionOf(snapshot)
+}
+
+// publishesFor is outdatedBy for a replacement with this cause. It returns "" if the user has edited the snapshot itself.
+func (s *Subject) publishesFor(cause []value.Path) string {
+	ownEdits := lists.Without(cause, value.Path(s.Provider.Schema().Copies.State))
+	if len(ownEdits) > 0 || s.remake {
+		return ""
+	}
+	return s.outdatedBy()
+}
+
+// markPublishing turns a replacement into an ordinary change, because the user has asked only for the edit. Either policy
+// retains the old snapshot, as in SAM. So does a rollback, which deletes only what its runs have created (S24).
+func (s *Subject) markPublishing(it *plan.Item) {
+	it.Marks.Publishes = true
+	it.Needs = []plan.Grant{plan.GrantChange}
 	policies := []string{s.Policies.Deletion, s.Policies.UpdateReplace, s.Record.DeletionPolicy, s.Record.UpdateReplacePolicy}
-	if slices.ContainsFunc(policies, state.Keeps) {
+	isOlderThanUndone := s.shared.isRollback() && !s.shared.MadeByUndone(s.Record)
+	if isOlderThanUndone || slices.ContainsFunc(policies, state.Keeps) {
 		it.PolicyReplace = record.PolicyRetain
-		it.Needs = []plan.Grant{plan.GrantChange}
 	}
 }
 
-// foreseeNewSnapshot asks for the approval of a replacement if an interrupted create has left, or may return, an outdated snapshot.
+// whyPublish returns the reason to replace the subject's snapshot. source is the result of outdatedBy.
+func (s *Subject) whyPublish(source string) words.Message {
+	sh := s.shared
+	isOriginal := func(id string) bool { return sh.graph.Resource(id).Type == s.Provider.Schema().Copies.Original }
+	original := cmp.Or(lists.Filter(sh.PartsOf(s.ID), isOriginal)...)
+	return words.Publishes.With(cmp.Or(original, source), source)
+}
+
+// foreseeNewSnapshot announces a replacement if an interrupted create has left, or may return, an outdated snapshot.
 // The run first finishes that create and then replaces the snapshot, so that no alias is moved to it.
 func (s *Subject) foreseeNewSnapshot(it *plan.Item) {
 	mayGetOldOne := s.Finding != nil && (it.Action == action.Reclaim || s.Finding.Verdict == verdict.Replayable)
@@ -154,15 +113,42 @@ func (s *Subject) foreseeNewSnapshot(it *plan.Item) {
 	if source == "" {
 		return
 	}
-	it.Need(plan.GrantReplace)
+	it.Marks.Publishes = true
 	if s.Finding.Verdict == verdict.Presumed {
 		it.Need(plan.GrantPresumed)
 	}
-	it.Also(s.whyNewSnapshot(source)...)
+	it.Also(s.whyPublish(source))
 }
 
-// isStaleSnapshot reports whether a replaced generation is a snapshot that may differ from what a new one would copy.
-// A run does not ask again, since it returns only to the generation that its plan has chosen.
-func (s *Subject) isStaleSnapshot(old *record.Record) bool {
-	return s.Provider.Schema().Captures && s.run == nil && s.shared.graph != nil && s.changedSource(old) != ""
+// markOldCopy lets --yes delete a snapshot that an earlier run has replaced by publishing. Such a snapshot has the same
+// params as its successor.
+func (s *Subject) markOldCopy(it *plan.Item) {
+	schema := s.Provider.Schema()
+	isOldCopy := schema.Captures && !s.Wanted && !s.current && s.shared.inTemplate(s.ID)
+	if !isOldCopy || !slices.Contains(it.Needs, plan.GrantDelete) {
+		return
+	}
+	paramsOf := func(r *record.Record) value.Value {
+		return value.OfMap(state.SentParams(r).Without(schema.Copies.State))
+	}
+	successor := s.shared.records.Peek(s.ID)
+	if successor == nil || !value.Equal(paramsOf(s.Record), paramsOf(successor)) {
+		return
+	}
+	it.Marks.Publishes = true
+	it.Needs = lists.Without(it.Needs, plan.GrantDelete)
+	it.Need(plan.GrantChange)
+	it.Also(words.OldCopyDeleted.With())
+}
+
+// needsNewSnapshot reports whether a replaced generation is a snapshot that a deploy must not return to: it differs from
+// what a new one would copy, or it names a stage, which only a delete would then switch. A run does not ask again, since
+// it returns only to the generation that its plan has chosen.
+func (s *Subject) needsNewSnapshot(old *record.Record) bool {
+	schema := s.Provider.Schema()
+	if !schema.Captures || s.run != nil || s.shared.graph == nil {
+		return false
+	}
+	namesStage := StageKey(schema, state.SentParams(old)) != nil && !s.shared.isRollback()
+	return namesStage || len(s.missedParts(old)) > 0
 }

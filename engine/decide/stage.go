@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -13,6 +14,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -63,12 +65,12 @@ func (s *Subject) stageHeir() string {
 	if key == nil || s.shared.graph == nil {
 		return ""
 	}
-	for _, r := range s.shared.graph.Resources {
-		if r.Type == s.Record.Type && key.Equal(s.declaredStage(r)) {
-			return r.ID
-		}
+	namesStage := func(r *template.Resource) bool { return r.Type == s.Record.Type && key.Equal(s.declaredStage(r)) }
+	heirs := lists.Map(lists.Filter(s.shared.graph.Resources, namesStage), func(r *template.Resource) string { return r.ID })
+	if slices.Contains(heirs, s.ID) { // An older revision may name the stage too.
+		return s.ID
 	}
-	return ""
+	return cmp.Or(heirs...)
 }
 
 // declaredStage returns the key of the stage that a template's revision names, or nil if that is not known yet.

@@ -47,7 +47,7 @@ func (sh *Shared) CheckStageHandover(ctx context.Context, id string, hasChanged 
 		return r.Type == wanted.Type && key.Equal(StageKey(p.Schema(), state.SentParams(r)))
 	})
 	newer := lists.Filter(ofStage, func(r *record.Record) bool { return !sh.inTemplate(r.ID) && !wasCreatedAfter(wanted, r) })
-	if len(newer) == 0 && !slices.ContainsFunc(sh.CopiedBy(id), hasChanged) {
+	if len(newer) == 0 && !slices.ContainsFunc(sh.PartsBefore(id), hasChanged) {
 		return StageHandover{}
 	}
 	left := lists.Filter(newer, func(r *record.Record) bool { return sh.records.Generation(r.Ref()) != nil })

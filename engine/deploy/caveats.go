@@ -3,7 +3,6 @@ package deploy
 import (
 	"slices"
 
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
@@ -12,7 +11,7 @@ import (
 // A result without caveats promises that a new plan of the same inputs shows nothing, and that callers get the new
 // values. Whatever a run knows to the contrary is a caveat. A caveat does not change the exit code.
 //
-// For example, a deploy raises a function's Timeout without publishing a new version. Every call succeeds, but the
+// For example, a deploy raises the Timeout of a function whose version is pinned. Every call succeeds, but the
 // alias still serves the old value, so the summary ends with "1 caveat".
 
 // caveatsAfter returns what a task that has ended with a result leaves to do or to check.
@@ -47,10 +46,8 @@ func (t *task) createdEmpty() words.Message {
 // collectCaveats returns the caveats of a run. Those about stages and aliases come first, because they matter most to callers.
 func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 	hasChanged := slices.ContainsFunc(items, func(it ItemResult) bool { return it.Result == event.Done || it.Result == event.Kept })
-	if s.plan != nil && (hasChanged || s.plan.Any(warnsUnchanged)) {
-		caveats = s.plan.CaveatsAfter(func(id string) bool {
-			return slices.ContainsFunc(items, func(it ItemResult) bool { return it.ID == id && it.Sent })
-		})
+	if s.plan != nil && hasChanged {
+		caveats = slices.DeleteFunc(s.plan.Caveats(), plan.Caveat.IsNotLive) // The run has found its own.
 	}
 	caveats = slices.Concat(s.contentCaveats, caveats, s.stageCaveats, s.inputCaveats, s.outputCaveats)
 	for i := range items {
@@ -59,16 +56,6 @@ func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 	return caveats
 }
 
-// warnsUnchanged reports whether an item has a caveat even if the run sends nothing. In a rollback, that is a resource
-// which keeps a reference that its version or deployment does not have.
-func warnsUnchanged(it *plan.Item) bool {
-	return isLeftByFailedAttempt(it) || (it.Action == action.Noop && it.LeavesSnapshotBehind())
-}
-
-// isLeftByFailedAttempt reports whether an item is unchanged only because an earlier attempt of the release has made its
-// edit, which callers do not get.
-func isLeftByFailedAttempt(it *plan.Item) bool { return it.Action == action.Noop && it.IsNotLive() }
-
 // dropUndoneCaveats removes the caveats that the automatic rollback has made untrue: those about edits that are not
 // live, if it has left none of those edits, and those about an empty resource that it has removed. p is the plan of the
 // failed run.
@@ -76,8 +63,7 @@ func (o *Outcome) dropUndoneCaveats(p *plan.Plan) {
 	stays := func(edit *plan.Item) bool {
 		isSent := func(it ItemResult) bool { return it.ID == edit.ID && it.Sent }
 		isUndone := func(it ItemResult) bool { return isSent(it) && it.Result == event.Done }
-		wasMade := isLeftByFailedAttempt(edit) || slices.ContainsFunc(o.Items, isSent)
-		return edit.IsNotLive() && wasMade && !slices.ContainsFunc(o.Rollback.Items, isUndone)
+		return edit.IsNotLive() && slices.ContainsFunc(o.Items, isSent) && !slices.ContainsFunc(o.Rollback.Items, isUndone)
 	}
 	anEditStays := p.Any(stays)
 	isUntrue := func(c plan.Caveat) bool {

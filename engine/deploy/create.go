@@ -165,7 +165,7 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 		var created resource.Created
 		var committed error
 		err := t.journalAndSend(t.listening(ctx, rec), t.provider.Schema().CreateCall(s.Desired), func() (time.Time, bool) {
-			rec.Contents = t.decisions.ContentsNow(rec, t.provider.Schema())
+			rec.Contents = t.decisions.ContentsNow(rec, t.provider.Schema(), t.plannedItem)
 			at := t.addAttempt(rec)
 			//seed:record-create
 			committed = t.journal.commit(ctx, append(with, change{rec: rec, step: record.StepCreating(rec.ID, rec.Gen)})...)

@@ -1,10 +1,12 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/diff"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -18,7 +20,8 @@ import (
 
 // This file handles a create that gets "already exists", although the read before it found nothing. settleExists tells
 // the causes apart:
-//   - Lambda refuses to publish a version of an unchanged function. Nothing was created (metEarlierRevision).
+//   - Lambda refuses to publish a version of an unchanged function. Nothing was created (metEarlierRevision), and the
+//     newest version is as good as a new one (useNewestSnapshot).
 //   - An earlier attempt of ours got no response, and may have made the object. The next round's recovery judges that.
 //   - Another resource has the same security group rule, and both now share it.
 //   - The object that is being replaced is in the way; see create_conflict.go.
@@ -35,8 +38,8 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 		if end := t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), ""); end.ended() {
 			return end
 		}
-		if t.keepSnapshot(rec, newest) {
-			return replan
+		if end := t.useNewestSnapshot(ctx, s, rec, newest); end != proceed {
+			return end
 		}
 		t.sameRevision = true
 		return failed(t.explainSameRevision(rec, newest))
@@ -102,20 +105,56 @@ func hasOpenAttempt(rec *record.Record) bool {
 	return slices.ContainsFunc(rec.Intents(), func(in record.Intent) bool { return in.MaybeExecuted() })
 }
 
-// keepSnapshot abandons the replacement of a version that an unfinished release has published, and reports whether it
-// did. It does so if that version is the newest and has the refused create's params, because "already exists" then
-// proves that the version is up to date.
-func (t *task) keepSnapshot(refused *record.Record, newest string) bool {
-	old := t.records.Peek(refused.ID)
-	if old == nil || old.Gen != refused.Intent.Replaces || old.Physical != newest {
-		return false
+// useNewestSnapshot ends the publishing of a version if "already exists" has proved that the newest version is up to date.
+// If that version is the replaced one, it stays. It lets the task proceed if the newest version is of no use.
+func (t *task) useNewestSnapshot(ctx context.Context, s *decide.Subject, refused *record.Record, newest string) ending {
+	old := t.records.Current(refused.ID)
+	if old == nil || old.Gen != refused.Intent.Replaces || newest == "" {
+		return proceed
+	}
+	if old.Physical != newest {
+		return t.borrowSnapshot(ctx, s, refused, newest)
 	}
 	if value.DigestMap(old.Params) != value.DigestMap(refused.Intent.Params) {
-		return false
+		return proceed
+	}
+	return t.keepSnapshot(ctx, old, refused, old.IsBorrowed(), words.RunSnapshotKept.With(newest))
+}
+
+// borrowSnapshot records a version that somebody else has published, as with a hotfix that the template has since got too.
+func (t *task) borrowSnapshot(ctx context.Context, s *decide.Subject, refused *record.Record, physical string) ending {
+	schema := t.provider.Schema()
+	key, err := schema.ParsePhysical(physical, t.env.Cloud.Machine())
+	if err != nil {
+		return failed(err)
+	}
+	claimant, err := record.ClaimantIn(ctx, t.env.Store, schema.Claim(t.stack.Scope, key))
+	if err != nil {
+		return failed(err)
+	}
+	obs := t.read(ctx, key).Obs
+	if !t.planned.Marks.Publishes || claimant != nil || obs == nil {
+		return proceed
+	}
+	if isEqual, _ := diff.EqualParams(schema, s.Desired, obs.Params, obs.Gaps, t.env.Sealer); !isEqual {
+		return proceed
+	}
+	borrowed := t.recordFor(s, &plan.Item{ID: refused.ID, Type: refused.Type, Gen: refused.Gen}, obs)
+	borrowed.Origin = record.ByAdopt
+	borrowed.Status = record.Updating
+	borrowed.Params = refused.Intent.Params
+	return t.keepSnapshot(ctx, borrowed, refused, true, words.RunSnapshotBorrowed.With(physical))
+}
+
+// keepSnapshot gives the record of an existing version the contents that the refused create would have had.
+func (t *task) keepSnapshot(ctx context.Context, kept, refused *record.Record, isBorrowed bool, why words.Message) ending {
+	if refused.Contents != nil {
+		kept.Contents = new(*refused.Contents)
+		kept.Contents.Borrowed = isBorrowed
 	}
 	t.keptSnapshot = true
-	t.leftBehind = append(t.leftBehind, words.RunSnapshotKept.With(old.Physical).String())
-	return true
+	t.leftBehind = append(t.leftBehind, why.String())
+	return cmp.Or(t.save(ctx, kept, why.String()), replan)
 }
 
 // explainSameRevision returns the message for a create that was refused because an equal revision exists. It suggests

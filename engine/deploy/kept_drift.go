@@ -45,7 +45,7 @@ func overwrittenBy(it *plan.Item) (paths []value.Path) {
 func (s *activeRun) publishedBy(p *plan.Plan) map[string]resource.Copies {
 	published := map[string]resource.Copies{}
 	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal && it.MayCreate() }) {
-		for _, id := range s.decisions.CopiedBy(it.ID) {
+		for _, id := range s.decisions.PartsBefore(it.ID) {
 			provider, _ := s.env.Cloud.Provider(it.Type) // The graph has only supported types.
 			published[id] = provider.Schema().Copies
 		}

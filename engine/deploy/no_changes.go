@@ -41,6 +41,9 @@ func NeedsRun(v record.View, runs []record.Execution, cloud resource.Cloud, p *p
 	if p.Verb == plan.VerbRollback {
 		return EndsRollback(runs, p), nil
 	}
+	if p.Any(func(it *plan.Item) bool { return it.Marks.StopsFollowing }) { // Other stacks go by the record.
+		return true, nil
+	}
 	tombstones, err := v.Tombstones(p.Stack)
 	if err != nil || slices.ContainsFunc(tombstones, func(t record.Tombstone) bool { return Confirmable(cloud, &t, now) }) {
 		return true, err
@@ -126,11 +129,7 @@ func EndsRollback(runs []record.Execution, p *plan.Plan) bool {
 
 // NoChanges returns the outcome of a plan in which nothing can run. For caveats, see Request.Caveats.
 func NoChanges(p *plan.Plan, caveats ...plan.Caveat) Outcome {
-	ofPlan := p.StageForecast()
-	if p.Any(warnsUnchanged) {
-		ofPlan = p.Caveats()
-	}
-	caveats = slices.Concat(ofPlan, caveats)
+	caveats = slices.Concat(p.NotLiveForecast(), caveats)
 	o := Outcome{Items: []ItemResult{}, Outputs: p.Outputs, Summary: "No changes.", Caveats: caveats}
 	if p.Verb == plan.VerbRollback && len(p.Items) == 0 {
 		o.Exits = []int{}

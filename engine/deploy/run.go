@@ -72,6 +72,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	sh.atStart.Removes = r.Plan.Removes
 	sh.atStart.Disowned = planner.DisownedIn(r.Plan)
 	sh.decisions.SetRollback(r.Plan.Basis.AsOf, r.Plan.Undone, len(r.Others) > 0)
+	sh.decisions.SetChangedRoutes(r.Plan.ChangedRoutes)
 	if r.Plan.Verb == plan.VerbRollback && !r.automatic {
 		sh.decisions.SetRequested(nil)
 	}
@@ -156,14 +157,15 @@ func checkRequest(env Env, r Request) error {
 type deployment struct {
 	*activeRun
 	req       Request
-	part      *plan.Plan                  // see Request.part
-	remover   func(record.Ref) *plan.Item // of part
-	approvals map[string][]plan.Approval  // by ID
-	held      map[*plan.Item]string       // see plan.HeldBack
-	users     map[string][]string         // ID → items that depend on it
-	fillable  map[string]*fillable        // by ID
-	finished  map[string]chan struct{}    // by ID, of creates that may release their dependents early
-	published map[string]resource.Copies  // see publishedBy
+	part      *plan.Plan                          // see Request.part
+	find      func(id string, gen int) *plan.Item // of the whole plan
+	remover   func(record.Ref) *plan.Item         // of part
+	approvals map[string][]plan.Approval          // by ID
+	held      map[*plan.Item]string               // see plan.HeldBack
+	users     map[string][]string                 // ID → items that depend on it
+	fillable  map[string]*fillable                // by ID
+	finished  map[string]chan struct{}            // by ID, of creates that may release their dependents early
+	published map[string]resource.Copies          // see publishedBy
 	early     map[record.Ref]*earlyDelete
 	foundGone []record.Ref // see goneInPlan
 	stored    storedOutputs
@@ -192,6 +194,7 @@ func newDeployment(sh *activeRun, r Request) *deployment {
 		d.approvals[a.ID] = append(d.approvals[a.ID], a)
 	}
 	d.published = sh.publishedBy(d.part)
+	d.find = r.Plan.Finder()
 	d.remover = d.part.Remover()
 	d.stalled = d.part.Stalled(r.splits())
 	d.waitingParts = d.part.WaitingParts(d.approved)
@@ -216,7 +219,7 @@ func (d *deployment) approved(it *plan.Item) bool { return covers(d.grants(it), 
 func (d *deployment) run(ctx context.Context) Outcome {
 	defer d.watchDrain(ctx)()
 	d.emitBegan()
-	d.storeAssumedContents(ctx)
+	d.storeContents(ctx)
 	d.watching(ctx, func() { d.runNodes(ctx, d.changeNodes()) })
 	d.stopUnattendedWork(ctx)
 	d.leaveToSuccessors(ctx)
@@ -319,8 +322,7 @@ func (d *deployment) isAboutToBePublished(it *plan.Item) bool {
 		if !isMade || !slices.Contains(version.DependsOn, it.ID) {
 			return false
 		}
-		p, known := d.env.Cloud.Provider(version.Type)
-		return known && p.Schema().Captures
+		return d.isSnapshot(version.Type)
 	})
 }
 

@@ -30,9 +30,16 @@ func (t *task) closesGap() bool {
 // hasBegun reports whether AWS has executed one of the task's calls, or something was deleted to make room for it.
 func (t *task) hasBegun() bool { return t.executed || t.closesGap() }
 
+// permitsLiveRoutes reports whether the task creates a permission for routes that the run has already put live (S61).
+func (t *task) permitsLiveRoutes() bool {
+	return t.planned.FollowsRoutes() && slices.ContainsFunc(t.planned.After, t.deployment.wasSent)
+}
+
 // mustFinish reports whether the task keeps waiting and retrying while the run stops. It does so even before an automatic
 // rollback, because that rollback may skip the resource, or never start.
-func (t *task) mustFinish() bool { return t.hasBegun() && t.halt.stopped() == nil }
+func (t *task) mustFinish() bool {
+	return (t.hasBegun() || t.permitsLiveRoutes()) && t.halt.stopped() == nil
+}
 
 // temporary are the refusals that do not point to a mistake in the request.
 var temporary = []resource.Kind{resource.Throttled, resource.Busy, resource.Cooldown}

@@ -277,7 +277,7 @@ func (t *task) mayContinue(ctx context.Context, round int) ending {
 	if ctx.Err() != nil {
 		return ends(event.Skipped, words.RunStopped.With())
 	}
-	if why := t.halt.draining(); why != "" && round == 0 && !t.hasBegun() {
+	if why := t.halt.draining(); why != "" && round == 0 && !t.hasBegun() && !t.permitsLiveRoutes() {
 		return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
 	if round == 0 && !t.postponed {

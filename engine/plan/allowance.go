@@ -80,8 +80,7 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 			finishesAllowed := endsReplacement && mayReplace(it)
 			return revision || mayDelete(it) || finishesAllowed
 		case GrantReplace:
-			renewsDeletable := it.Marks.RenewsDeployment && mayDelete(it)
-			return revision || mayReplace(it) || renewsDeletable
+			return revision || mayReplace(it)
 		}
 		return mayDeleteFirst(it)
 	}

@@ -3,6 +3,7 @@ package plan
 import (
 	"slices"
 
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -12,11 +13,11 @@ var caveatNotes = []words.Code{
 	words.RouteStaysServed,
 	words.RevisionStaysBehind,
 	words.StageStaysBehind,
-	words.RevisionKeepsDrift,
 	words.KeptHoldsRevision,
 	words.NeedsReboot,
 	words.StageNotLive,
 	words.VersionNotLive,
+	words.RoutesNotLive,
 	words.RoleCreatedAgain,
 }
 
@@ -37,7 +38,7 @@ type Caveat struct {
 
 // IsNotLive reports whether the caveat says that callers do not get an edit.
 func (c Caveat) IsNotLive() bool {
-	return c.Code == words.StageNotLive || c.Code == words.VersionNotLive
+	return c.Code == words.StageNotLive || c.Code == words.VersionNotLive || c.Code == words.RoutesNotLive
 }
 
 // IsAboutEmptyResource reports whether the caveat says that a new resource lacks the data of a retained one.
@@ -66,34 +67,12 @@ func (p *Plan) notesAsCaveats(codes []words.Code) (caveats []Caveat) {
 	return caveats
 }
 
-// StageForecast returns those of the Caveats which say that a stage will not serve the template. They hold even if
-// nothing changes. A run finds its own instead.
-func (p *Plan) StageForecast() []Caveat { return p.notesAsCaveats([]words.Code{words.StageNotLive}) }
-
-// CaveatsAfter returns the Caveats of a run that has ended, without the StageForecast. wasSent reports whether AWS has
-// executed a call for a logical ID. An update that only followed unknown values may have needed no call, and callers then
-// miss nothing.
-func (p *Plan) CaveatsAfter(wasSent func(id string) bool) []Caveat {
-	missesEdit := p.Any(func(it *Item) bool { return it.IsNotLive() && (len(it.MayFollow) == 0 || wasSent(it.ID)) })
-	return slices.DeleteFunc(p.Caveats(), func(c Caveat) bool {
-		return c.Code == words.StageNotLive || (c.Code == words.VersionNotLive && !missesEdit)
-	})
-}
+// NotLiveForecast returns those of the Caveats which say that callers will not get what the template declares. They hold
+// even if nothing changes. A run finds its own instead.
+func (p *Plan) NotLiveForecast() []Caveat { return lists.Filter(p.Caveats(), Caveat.IsNotLive) }
 
 // Warnings returns those of the plan's Caveats that the item's explanation has too.
 func (i *Item) Warnings() words.Messages { return i.Why.Only(caveatNotes...) }
 
 // IsNotLive reports whether callers do not get the item's change, because an alias or stage keeps its snapshot.
 func (i *Item) IsNotLive() bool { return i.Why.Has(words.EditNotLive) }
-
-// LeavesSnapshotBehind reports whether a version or deployment still has a reference that the item's resource has lost.
-func (i *Item) LeavesSnapshotBehind() bool {
-	return i.Why.Has(words.RevisionStaysBehind) || i.Why.Has(words.StageStaysBehind)
-}
-
-// LeavesBehind is LeavesSnapshotBehind for the API deployment with this logical ID.
-func (i *Item) LeavesBehind(deployment string) bool {
-	return slices.ContainsFunc(i.Why.Only(words.StageStaysBehind), func(m words.Message) bool {
-		return len(m.Args) > 0 && m.Args[0] == deployment
-	})
-}

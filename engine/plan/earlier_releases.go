@@ -98,7 +98,7 @@ func (i *Item) marksFromCodes() Marks {
 		return slices.ContainsFunc(codes, i.Why.Has) || slices.ContainsFunc(codes, i.Lost.Has)
 	}
 	marks := Marks{
-		RenewsDeployment:   says(words.DeletesOnlyDeployment),
+		Publishes:          says(words.DeletesOnlyDeployment),
 		DeletesRoutesFirst: says(words.AfterRouteDeletes),
 		HoldsRoutes:        says(words.HoldsRoutes),
 		RetainedByPolicy:   says(words.Retained),
@@ -130,4 +130,13 @@ func (i *Item) marksFromCodes() Marks {
 		marks.WaitsFor = waits[0].Args[0]
 	}
 	return marks
+}
+
+// GiveEarlierPublishing adds what --yes approves in a plan of version 0.6, whose new deployments ask for GrantReplace.
+func (g Grants) GiveEarlierPublishing(p *Plan) {
+	for _, it := range g.Lacking(p, GrantReplace) {
+		if it.Marks.Publishes {
+			g.Give(it.ID, GrantReplace)
+		}
+	}
 }

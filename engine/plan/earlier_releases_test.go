@@ -22,7 +22,7 @@ func TestAnEarlierPlanGetsItsDecisionsAndCanBeSavedAgain(t *testing.T) {
 	fingerprint := opened.Fingerprint
 	for _, p := range []*Plan{opened, saveAndOpen(t, opened)} {
 		it := &p.Items[0]
-		if !p.IsThrowaway || !it.Marks.RenewsDeployment || !it.Fields[0].IsKept() {
+		if !p.IsThrowaway || !it.Marks.Publishes || !it.Fields[0].IsKept() {
 			t.Errorf("a decision is missing: %+v", p)
 		}
 		if p.Fingerprint != fingerprint {

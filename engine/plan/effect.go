@@ -84,7 +84,7 @@ func (i *Item) MayCreate() bool {
 	case i.Action == action.Create || i.Action == action.Replace || i.Action == action.Wait:
 		return true
 	}
-	return slices.Contains(i.Needs, GrantReplace)
+	return i.Marks.Publishes || slices.Contains(i.Needs, GrantReplace)
 }
 
 // WithdrawOutdated removes the grants that the user gave for the reviewed plan, if the new plan p needs them for a

@@ -123,15 +123,6 @@ func (g Grants) FinishReplacements(p *Plan) {
 	}
 }
 
-// RenewDeployments grants the replacement of an outdated API deployment if its delete is approved (S23).
-func (g Grants) RenewDeployments(p *Plan) {
-	for _, it := range g.Lacking(p, GrantReplace) {
-		if it.Marks.RenewsDeployment && g.Has(it.ID, GrantDelete) {
-			g.Give(it.ID, GrantReplace)
-		}
-	}
-}
-
 // MissingFlags returns the flags, ready to paste, that would let the rest of a plan run. It leaves out --yes.
 func (g Grants) MissingFlags(p *Plan) string {
 	values := map[string][]string{}

@@ -8,11 +8,16 @@ import (
 // Marks are the details of an item's decision that affect an approval, an exit code or what is sent. Item.Why says the
 // same in words, but nothing may depend on those. Item.Act and Item.Block start a new decision, and so clear the marks.
 type Marks struct {
-	// RenewsDeployment is set if the item replaces an API deployment because of what the deployment has copied.
-	RenewsDeployment bool `json:"renewsDeployment,omitempty"`
+	// Publishes is set if Reclaim itself replaces a snapshot, because of what the snapshot has copied. It is also set on the
+	// delete that is left of such a replacement. --yes approves both (S23).
+	Publishes bool `json:"publishes,omitempty"`
+	// StopsFollowing is set on a snapshot that has been pinned or ignored since its record was written.
+	StopsFollowing bool `json:"stopsFollowing,omitempty"`
+	// IgnoresUses is set if --allow-unguarded lets the item delete an object that is still in use.
+	IgnoresUses bool `json:"ignoresUses,omitempty"`
 	// DeletesRoutesFirst is set on an API deployment whose DeletesFirst lists the routes that it must omit (S60).
 	DeletesRoutesFirst bool `json:"deletesRoutesFirst,omitempty"`
-	// HoldsRoutes is set on a permission that routes wait for, and that --yes alone does not approve.
+	// HoldsRoutes is set on a new permission without which the routes that the plan puts live cannot call their function.
 	HoldsRoutes bool `json:"holdsRoutes,omitempty"`
 
 	// RetainedByPolicy is set if a DeletionPolicy or an UpdateReplacePolicy is the reason why the object stays.
@@ -69,6 +74,10 @@ type Marks struct {
 	// uses another new resource.
 	KeptByRollback bool `json:"keptByRollback,omitempty"`
 }
+
+// FollowsRoutes reports whether the item is a permission that can only be created once its routes are live. Item.After
+// then has the changes that put them live.
+func (i *Item) FollowsRoutes() bool { return i.Marks.HoldsRoutes && len(i.After) > 0 }
 
 // IsRetainedByPolicy reports whether the item retains its object because of a DeletionPolicy or an UpdateReplacePolicy.
 func (i *Item) IsRetainedByPolicy() bool {

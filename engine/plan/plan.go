@@ -60,6 +60,9 @@ type Plan struct {
 	Basis record.Basis `json:"basis,omitzero"`
 	// Selected limits a deploy to these resources and their dependencies. Items still lists every resource.
 	Selected []string `json:"selected,omitempty"`
+	// ChangedRoutes has the routes that the same command has already changed in other stacks, by the physical ID of the
+	// deployment that misses them.
+	ChangedRoutes map[string][]string `json:"changedRoutes,omitempty"`
 	// NoRefresh is set if the planner did not check for drift, and assumed that unedited resources match their records.
 	NoRefresh bool `json:"noRefresh,omitempty"`
 	// Drift has the setting and the flags with which the plan was made.

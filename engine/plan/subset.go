@@ -147,12 +147,7 @@ func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unkno
 	add = func(id string) {
 		if it := find(id, 0); it != nil && !selected[id] {
 			selected[id] = true
-			// --only separates routes from a permission that is blocked or needs its own approval (S61).
-			after := lists.Filter(it.After, func(earlier string) bool {
-				awaited := find(earlier, 0)
-				return awaited == nil || !awaited.Marks.HoldsRoutes
-			})
-			for _, dep := range slices.Concat(it.DependsOn, after, restoredAfter[id], staysWith[id]) {
+			for _, dep := range slices.Concat(it.DependsOn, it.After, restoredAfter[id], staysWith[id]) {
 				add(dep)
 			}
 			for _, ref := range slices.Concat(it.DeletesFirst, it.Succeeds) {
@@ -175,6 +170,13 @@ func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unkno
 		}
 		for _, id := range ids {
 			add(id)
+		}
+	}
+	// A permission that refers to a stage comes after it, so no dependency leads to that permission (S61).
+	isLeftOut := func(id string) bool { return !selected[id] }
+	for _, it := range lists.Where(p.Items, (*Item).FollowsRoutes) {
+		if !slices.ContainsFunc(it.After, isLeftOut) {
+			add(it.ID)
 		}
 	}
 	return selected, unknown

@@ -19,13 +19,17 @@ import (
 // So a new deployment runs after the API's other changes, and after the deletes of its old routes. Until then, the old
 // deployment serves every route. Whatever a route uses, such as its path or function, is still deleted last.
 
-// orderDeployments puts each new deployment after the changes and route deletes of its API. A blocked delete holds back
-// no deployment, so call it after every step that can block an item.
+// orderDeployments puts each new deployment after the changes and route deletes of its API. An old deployment that gets
+// its callers back waits for the changes too. A blocked delete holds back no deployment, so call it after every step that
+// can block an item.
 func (m *maker) orderDeployments(items []plan.Item) {
-	isNew := func(it *plan.Item) bool { return createsObject(it) && m.isDeployment(it) }
-	for _, deployment := range lists.Where(items, isNew) {
+	getsCallers := func(it *plan.Item) bool {
+		return (createsObject(it) || it.ReturnsTo > 0 || it.ReclaimsRetained) && it.CanRun() && m.isDeployment(it)
+	}
+	for _, deployment := range lists.Where(items, getsCallers) {
 		hasAllChanges := m.runAfterAPIChanges(deployment, items)
-		if m.decisions.DeploysAutomatically(deployment.ID) { // Such a stage gets each delete at once.
+		getsEachDelete := m.decisions.DeploysAutomatically(deployment.ID)
+		if getsEachDelete || !createsObject(deployment) {
 			continue
 		}
 		// If the deployment misses a change, that change may be the successor of an old route.
@@ -34,6 +38,8 @@ func (m *maker) orderDeployments(items []plan.Item) {
 		}
 	}
 }
+
+func (m *maker) isDeployment(it *plan.Item) bool { return m.schemaOf(it.Type).Copies.IsOfAPI() }
 
 // runAfterAPIChanges makes a deployment wait for the changes that it copies. It returns false if one of those changes
 // is blocked, or itself waits for the deployment.
@@ -114,7 +120,7 @@ func deleteBefore(deployment *plan.Item, ref record.Ref, by *plan.Item) {
 func (m *maker) deletesRouteOf(deployment, it *plan.Item) bool {
 	schema := m.schemaOf(deployment.Type)
 	route := m.recordDeletedBy(it)
-	if route == nil || route.Type != schema.Copies.Route {
+	if route == nil || !schema.Copies.IsRoute(route.Type) {
 		return false
 	}
 	return value.Equal(m.paramsOf(deployment.ID)[schema.RevisionOf], state.SentParams(route)[schema.RevisionOf])

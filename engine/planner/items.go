@@ -75,6 +75,9 @@ func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.It
 
 func (m *maker) planned(id string) *plan.Item { return m.items[id] }
 
+// paramsOf returns the params that a resource of the template will have, as far as they are known.
+func (m *maker) paramsOf(id string) value.Map { return m.graph.Resource(id).Sketch(m.known.Attribute) }
+
 // input resolves a resource's params into the input for package decide. planned returns the items of its dependencies.
 // If planned is nil, their records are used instead.
 func (m *maker) input(ctx context.Context, r *template.Resource, attributes template.AttributeFunc, planned func(string) *plan.Item) (decide.Input, error) {
@@ -143,7 +146,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.inheritBlock(&it)
 	s.CheckUnreadDependencies(ctx, &it)
 	m.foreseeReplacement(&it, s)
-	mayReplace := it.Action == action.Replace || it.MayBeReplaced() || slices.Contains(it.Needs, plan.GrantReplace)
+	mayReplace := it.Action == action.Replace || it.MayBeReplaced() || it.Marks.Publishes
 	it.Superseded = mayReplace && s.Superseded()
 	noteNotKept(&it, s.Provider.Schema())
 	explainKeptDrift(&it, s)
@@ -279,6 +282,7 @@ func referenced(g *template.Graph) map[string]bool {
 // publish makes the item's values available to its dependents.
 func (m *maker) publish(it *plan.Item, s *decide.Subject) {
 	m.decisions.Expect(it, s)
+	it.Marks.StopsFollowing = m.decisions.StopsFollowing(it.ID)
 	desired := s.Desired
 	if it.Name != s.Name && it.Name != "" {
 		desired = desired.With(s.Provider.Schema().Name.Param, value.Of(it.Name))

@@ -79,7 +79,7 @@ func (m *maker) notePublishedDrift(snapshot *plan.Item) {
 		return
 	}
 	copies := m.schemaOf(snapshot.Type).Copies
-	for _, id := range m.decisions.CopiedBy(snapshot.ID) {
+	for _, id := range m.decisions.PartsBefore(snapshot.ID) {
 		source := m.items[id]
 		var paths []value.Path
 		for _, f := range source.Fields {
@@ -141,7 +141,6 @@ func (m *maker) deletedBy(it *plan.Item) *record.Record {
 
 // keptReferenceTo returns the path of a kept value with which somebody has pointed a resource at an object, or "".
 func (m *maker) keptReferenceTo(target *record.Record, holder *plan.Item) value.Path {
-	isNumber := func(id string) bool { return strings.Trim(id, "0123456789") == "" }
 	for _, f := range holder.KeptDrift() {
 		if m.schemaOf(holder.Type).Derived[f.Path.Top()] != nil { // A version has the hash of its function's code too.
 			continue
@@ -154,7 +153,7 @@ func (m *maker) keptReferenceTo(target *record.Record, holder *plan.Item) value.
 		// The number 3 means a version only in a property for versions, of a resource that belongs to the same function.
 		isSibling := slices.ContainsFunc(target.DependsOn, func(ref record.Ref) bool { return slices.Contains(holder.DependsOn, ref.ID) })
 		if !isSibling || !strings.Contains(string(f.Path), "Version") {
-			ids = slices.DeleteFunc(ids, isNumber)
+			ids = ids.WithoutNumbers()
 		}
 		if ids.In(live) && !ids.In(f.Desired) {
 			return f.Path

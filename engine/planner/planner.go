@@ -66,6 +66,10 @@ type Options struct {
 	NoRefresh bool
 	// Drift overrides the stack's drift setting for some resources.
 	Drift command.DriftFlags
+	// Unguarded lists the names passed to --allow-unguarded. Such a resource may go although it is in use.
+	Unguarded []string
+	// ChangedRoutes is set in a second round; see plan.Plan.ChangedRoutes.
+	ChangedRoutes map[string][]string
 	// Early has reads that were made before the template was known. It may be nil.
 	Early *EarlyReads
 	// Uploads returns the asset hashes for TemplateRef.Assets, and plan notes about the assets. It is called with the
@@ -201,6 +205,7 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 		return nil, err
 	}
 	m.opts = o
+	m.decisions.SetChangedRoutes(o.ChangedRoutes)
 	m.search = newSearch(ctx, env.Cloud, m.state)
 	if o.Throwaway && !m.state.MayBeThrowaway() { // Nobody has agreed to lose the stack's existing data (S25).
 		return nil, words.ThrowawayTooLate.With(stack.Name)
@@ -251,7 +256,10 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.blockNamesOfOtherStacks(items)
 	m.blockNamedEarlier(items)
 	m.blockDeletesOfKeptTargets(items)
+	m.blockUnpublishedDrift(ctx, items)
 	m.hideKeptVariables(items)
+	m.markIgnoredUses(items)
+	m.keepForPinned(items)
 	m.planEarlyDeletes(items)
 	if err := m.blockClaimed(ctx, items); err != nil {
 		return nil, err
@@ -308,6 +316,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Template = m.templateRef()
 	p.Note(o.Notes...)
 	p.Selected = o.Selected
+	p.ChangedRoutes = o.ChangedRoutes
 	p.Basis = basis(env, g)
 	p.Basis.CDK = o.CDK
 	p.Basis.Throwaway = m.throwaway()
@@ -319,10 +328,6 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 		p.Note(words.NoRefresh.With())
 	}
 	noteCodeThatStays(p)
-	err = m.noteDriftInSnapshots(ctx, p)
-	if err != nil {
-		return nil, err
-	}
 	m.noteDrift(p)
 	if o.Uploads != nil {
 		hashes, notes := o.Uploads(p)
@@ -345,12 +350,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	m.noteMissingAlarms(ctx, p)
 	m.search.addNotes(p)
 	m.noteLost(p)
-	unserved := m.compareDeployments(ctx, p)
-	warned := m.noteRevisionsBehind(p, unserved)
-	m.noteStagesNotLive(p, unserved, warned)
-	if err := m.noteVersionsNotLive(ctx, p, warned); err != nil {
-		return nil, err
-	}
+	m.noteNotLive(ctx, p)
 	m.noteRecreatedRoles(p)
 	noteGroups(p)
 	noteInit(p, g)
@@ -408,6 +408,7 @@ func (m *maker) use(records *state.Stack) {
 	records.NormalizeRecords(m.env.Cloud.Provider)
 	m.state = records
 	m.decisions = decide.NewShared(m.env, records, records, m.graph)
+	m.decisions.SetChangedRoutes(m.opts.ChangedRoutes)
 	if m.back != nil {
 		m.decisions.SetRollback(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
 		m.decisions.LeaveUnsent(m.back.started.onlyRecorded)

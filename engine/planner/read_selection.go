@@ -65,11 +65,12 @@ func newReading(g *template.Graph, o Options) *reading {
 func (r *reading) widened() *reading { return &reading{noRefresh: r.noRefresh, selected: r.selected} }
 
 // needsOthers reports whether an --only plan must be made again, this time also reading the edited resources outside
-// the selection. A selected change may depend on those edits in two cases (S60):
+// the selection. A selected change may depend on those edits in three cases (S60):
 //
 //   - The change is a removal or a replacement, is blocked, or was planned without a read.
 //   - The change may need a unique value, such as a name or a route, and an unread resource of the same type has an
 //     edit that may free that value.
+//   - The change puts routes live, and an unread change is a permission that they may need (S61).
 func (r *reading) needsOthers(p *plan.Plan, g *template.Graph) bool {
 	if r == nil || !r.skipsOthers {
 		return false
@@ -82,6 +83,7 @@ func (r *reading) needsOthers(p *plan.Plan, g *template.Graph) bool {
 			editedTypes[it.Type] = true
 		}
 	}
+	hasUnreadPermission := p.Any(func(it *plan.Item) bool { return isUnreadChange(it) && g.Resource(it.ID).Schema.PermitsCaller != "" })
 	return p.Any(func(it *plan.Item) bool {
 		if !selected[it.ID] || it.Action == action.Noop {
 			return false
@@ -92,7 +94,8 @@ func (r *reading) needsOthers(p *plan.Plan, g *template.Graph) bool {
 		}
 		schema := g.Resource(it.ID).Schema
 		mayTakeSomething := it.Action != action.Update || len(schema.Exclusive)+len(schema.Natural) > 0
-		return mayTakeSomething && editedTypes[it.Type]
+		mayNeedPermission := schema.PublishesTo != "" && hasUnreadPermission
+		return mayNeedPermission || (mayTakeSomething && editedTypes[it.Type])
 	})
 }
 
@@ -120,7 +123,7 @@ func (m *maker) isAboutToBePublished(r *template.Resource) bool {
 			return false
 		}
 		recorded := m.state.Peek(version.ID)
-		return recorded == nil || recorded.Uncertain() || m.state.IsProvisional(recorded)
+		return recorded == nil || recorded.Uncertain() || m.state.IsProvisional(recorded) || len(m.decisions.Differences(version.ID)) > 0
 	})
 }
 

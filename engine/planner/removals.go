@@ -164,7 +164,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	it = decide.Decide(s)
 	it.DependsOn = waitsFor
 	it.OnlyOrders = users.onlyOrder
-	if successor := s.SupersededBy(); successor != "" && it.MayUse(plan.GrantDelete) {
+	if successor := s.SupersededBy(); successor != "" && (it.MayUse(plan.GrantDelete) || it.Marks.Publishes) {
 		it.Superseded = true
 		// Until its successor exists, this is the last revision, so deleting it is treated as data loss (S25).
 		mayBeMissing := m.undo == nil || createsObject(m.items[successor])

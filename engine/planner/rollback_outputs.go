@@ -79,7 +79,7 @@ func (m *maker) revisionMadeFrom(ctx context.Context, old resource.Answered) (st
 	}
 	for _, r := range m.graph.Resources {
 		isNewRevision := r.Schema.Revision && createsObject(m.items[r.ID])
-		if isNewRevision && (differs(r.ID) || slices.ContainsFunc(m.decisions.CopiedBy(r.ID), differs)) {
+		if isNewRevision && (differs(r.ID) || slices.ContainsFunc(m.decisions.PartsBefore(r.ID), differs)) {
 			return r.ID, nil
 		}
 	}

@@ -185,7 +185,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err != nil {
 		return nil, err
 	}
-	if drifted := m.driftToOverwrite(); len(drifted) > 0 && b.published == nil {
+	if drifted := m.driftToOverwrite(ctx); len(drifted) > 0 && b.published == nil {
 		return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target, published: drifted}, o)
 	}
 	if err := RecheckImports(ctx, env, p); err != nil {
@@ -258,7 +258,7 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 	}
 	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.items[id].CanRun() })
 	_, isPublished := m.back.published[it.ID]
-	untouched := !m.back.touched[it.ID] && !follows && !renumbersOnly(it, s) && !isPublished
+	untouched := !m.back.touched[it.ID] && !follows && !renumbersOnly(it, s) && !isPublished && !it.Marks.Publishes
 	m.noteLeftDrift(it.ID, s.LeftDrift())
 	if r := s.Record; r != nil && untouched && it.Action != action.Noop {
 		changed := lists.Filter(it.Fields, diff.Field.Changes)

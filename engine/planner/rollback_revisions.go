@@ -40,14 +40,15 @@ func (m *maker) noteLeftDrift(id string, paths []value.Path) {
 
 // driftToOverwrite returns the resources whose drift a new snapshot would copy, each with what that snapshot copies. A
 // rollback leaves all other drift alone.
-func (m *maker) driftToOverwrite() map[string]resource.Copies {
+func (m *maker) driftToOverwrite(ctx context.Context) map[string]resource.Copies {
 	drifted := map[string]resource.Copies{}
 	for _, r := range m.graph.Resources {
 		if !createsObject(m.items[r.ID]) {
 			continue
 		}
-		for _, id := range m.decisions.CopiedBy(r.ID) {
-			if slices.ContainsFunc(m.back.leftDrift[id], r.Schema.Copies.Includes) {
+		for _, id := range m.decisions.PartsBefore(r.ID) {
+			isLeft := slices.ContainsFunc(m.back.leftDrift[id], r.Schema.Copies.Includes)
+			if isLeft || len(m.unpublishedDrift(ctx, m.items[r.ID], id)) > 0 {
 				drifted[id] = r.Schema.Copies
 			}
 		}
@@ -61,7 +62,7 @@ func (m *maker) guardLastingDrift(snapshot *plan.Item, schema *resource.Schema) 
 	if !createsObject(snapshot) {
 		return
 	}
-	for _, id := range m.decisions.CopiedBy(snapshot.ID) {
+	for _, id := range m.decisions.PartsBefore(snapshot.ID) {
 		if m.items[id].KeepsDrift() { // A deploy would publish the drift too; see notePublishedDrift.
 			continue
 		}

@@ -39,9 +39,9 @@ func (m *maker) awaitPermissions(items []plan.Item) {
 			awaitPermission(publisher, permission, items)
 			held = append(held, publisher.ID)
 		}
+		permission.Marks.HoldsRoutes = len(held) > 0
 		if len(held) > 0 && !permission.NeedsOnlyYes() {
 			permission.Also(words.HoldsRoutes.With(words.Some(held, maxNamed)))
-			permission.Marks.HoldsRoutes = true
 		}
 	}
 }
@@ -64,7 +64,10 @@ func (m *maker) warnOfRestoredRoutes(permissions []*plan.Item, items []plan.Item
 func awaitPermission(publisher, permission *plan.Item, items []plan.Item) {
 	// A permission that refers to the stage, as the CDK's does, can only follow the deployment.
 	mustFollow := waitersOf(publisher, items)[permission.ID]
-	if !mustFollow && !slices.Contains(publisher.RunsAfter(), permission.ID) {
+	switch {
+	case mustFollow:
+		permission.After = lists.Unique(slices.Concat(permission.After, stagesOf(permission, publisher, items)))
+	case !slices.Contains(publisher.RunsAfter(), permission.ID):
 		publisher.After = append(publisher.After, permission.ID)
 	}
 	// An update that is left out delays no delete, so the old route would lose the old permission.
@@ -72,6 +75,12 @@ func awaitPermission(publisher, permission *plan.Item, items []plan.Item) {
 	if !permission.NeedsOnlyYes() && (mustFollow || isEditedInPlace) {
 		mergeGroups(items, permission, publisher)
 	}
+}
+
+// stagesOf returns the changes through which a permission follows a publisher, such as the update of its stage.
+func stagesOf(permission, publisher *plan.Item, items []plan.Item) []string {
+	waiters := waitersOf(publisher, items)
+	return lists.Filter(permission.DependsOn, func(id string) bool { return waiters[id] })
 }
 
 // publishesRoutes reports whether an item changes what the callers of an API get.

@@ -38,6 +38,11 @@ func (ids Identifiers) ARNs() []string {
 	return slices.Compact(slices.Sorted(slices.Values(lists.Filter(ids, isARN))))
 }
 
+// WithoutNumbers leaves out the identifiers that have only digits, such as a version's, because any number may match those.
+func (ids Identifiers) WithoutNumbers() Identifiers {
+	return lists.Filter(ids, func(id string) bool { return strings.Trim(id, "0123456789") != "" })
+}
+
 // Mentions reports whether a value refers to a record's object.
 func Mentions(v value.Value, r *record.Record) bool { return IdentifiersOf(r).In(v) }
 

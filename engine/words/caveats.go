@@ -8,12 +8,12 @@ var (
 		"NOT LIVE: a stage keeps serving the deployment %1, so callers do not get the edit of %2. %3")
 	VersionNotLive = define("revision.version-not-live",
 		"NOT LIVE: the published version %1 stays in use, so its callers do not get the edit of %2. %3")
-	RenameDeployment = define("revision.rename-deployment",
-		"Deploy with a new logical ID for the deployment. In the CDK, edit any route, or call api.latestDeployment.addToLogicalId. "+
-			"In SAM, set the API's AlwaysDeploy for one deploy.")
-	RenameVersion = define("revision.rename-version",
-		"Give the version a new logical ID. In SAM, set AutoPublishAliasAllProperties.")
-	EditNotLive = define("revision.edit-not-live", "Callers of %1 do not get this change.")
+	SnapshotPinned = define("revision.pinned",
+		"%1 is pinned. To publish the edit, give %1 a new logical ID. To end this caveat instead, list %2 under ignore:.")
+	SnapshotExported      = define("revision.pinned-by-output", "%1 is pinned. To publish the edit, give %1 a new logical ID.")
+	PublishedWithNextEdit = define("revision.published-with-next-edit", "The next edit of what it copies publishes a new one.")
+	PublishedByNextDeploy = define("revision.published-by-next-deploy", "The next deploy of stack %1 publishes a new one.")
+	EditNotLive           = define("revision.edit-not-live", "Callers of %1 do not get this change.")
 
 	RoleCreatedAgain = define("role.created-again",
 		"MAY BREAK: if the role %1 is created again under its old name, %2 can no longer decrypt its environment "+

@@ -18,9 +18,6 @@ var (
 	KeptMayBeLost   = define("keep.may-be-lost", "If the resource is replaced, the outside changes of %1 are lost.")
 	KeptIsPublished = defineRow("keep.published", "copies drift: %2",
 		"This revision copies values of %1 that were changed outside Reclaim: %2.")
-	RevisionKeepsDrift = define("keep.stays-in-revision",
-		"%1 may still have the outside changes of %2 that this deploy undoes (%3), because a published version or "+
-			"deployment cannot change. To give its callers the template's values, publish a new one.")
 	SecretNotKept = define("keep.not-secrets",
 		"The update resolves the secret in %1 again, so an outside change of that value may not be kept.")
 	UnreadableNotKept = define("keep.not-write-only",

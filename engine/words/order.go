@@ -28,6 +28,7 @@ var (
 		"%1 change together, because they all stop using the same resource. If one of these changes cannot run, "+
 			"Reclaim runs none of them. You can run some of the changes with --only, but that may break the other "+
 			"resources")
+	// RevisionStaysBehind is only in plans that version 0.6 or earlier has saved.
 	RevisionStaysBehind = define("order.revision-stays-behind",
 		"MAY BREAK: %1 may still need the old %2. %3 no longer uses that resource, but a published version never "+
 			"changes. Deploy with a new logical ID for the version. In the CDK, change the function's description.")

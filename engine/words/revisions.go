@@ -2,12 +2,21 @@ package words
 
 // Why a revision is created again, and what an alias or stage serves afterwards.
 var (
-	SnapshotOutdated = defineRow("revision.outdated", "copies an older %1",
-		"This resource captures an older state of %1, from a release that did not finish or is being rolled back. "+
-			"Reclaim creates the resource again from the current state of %1.")
-	DeploymentOutdated = defineRow("revision.deployment-outdated", "copies an older %1",
-		"The template returns to this deployment, but the deployment has copied another state of %1, such as the name "+
-			"of a function that was deleted since. Reclaim deploys the API again.")
+	Publishes = defineRow("revision.publishes", "publishes %1",
+		"This published copy of %1 differs from the template in %2, so Reclaim publishes a new one for its callers.")
+	OldCopyDeleted = define("revision.old-copy-deleted", "Reclaim has published another copy in its place, so --yes approves the delete.")
+	PinUses        = defineRow("revision.pin-uses", "%1 uses %2",
+		"The pinned %1 still uses %2. Give %1 a new logical ID, which publishes the edit, or keep %2. If %1 can do without it: %3")
+	WouldPublishDrift = defineRow("revision.would-publish-drift", "would publish drift",
+		"Callers would get an outside change of %1 (%2) that nobody has published. To drop that change: %3. To publish it: %4")
+	RunSnapshotBorrowed = define("run.revision-borrowed",
+		"Somebody else has already published this state as %1. The stack uses that version, and will never delete it.")
+	NotOursToDelete = define("revision.borrowed", "Somebody else has published this version.")
+	RoutesNotLive   = define("revision.routes-not-live",
+		"NOT LIVE: a stage keeps serving the deployment %1 of stack %2, so callers do not get the edit of %3. %4")
+	PublishedByNewID = define("revision.published-by-new-id", "To publish the edit, give that deployment a new logical ID.")
+	SecondRound      = define("run.second-round", "Planning %1 again, so that the changes of this command reach its callers.")
+	// DeletesOnlyDeployment is only in plans that version 0.6 or earlier has saved.
 	DeletesOnlyDeployment = define("revision.deletes-only-deployment",
 		"The old deployment is only a copy of the API, so an approval to delete it also approves the replacement.")
 	ItsContents     = define("revision.its-contents", "what it is taken to have copied")
@@ -32,6 +41,7 @@ var (
 	RouteStaysServed = define("revision.route-stays-served",
 		"The route %1 is deleted from the API, but a stage keeps serving it, because the deployment %2 is created before the delete. "+
 			"To stop serving the route, deploy again with a new logical ID for the deployment.")
+	// StageStaysBehind is only in plans that version 0.6 or earlier has saved.
 	StageStaysBehind = define("revision.stage-stays-behind",
 		"MAY BREAK: a stage keeps serving the deployment %1, which still refers to the old %2. The API is updated, but a deployment "+
 			"never changes, so those routes fail once that resource is deleted. Deploy with a new logical ID for the deployment. "+

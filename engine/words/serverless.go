@@ -55,8 +55,6 @@ var (
 	PackagePassedOver = define("serverless.passed-over",
 		"%1 is only the template of a Serverless package, so a deploy would upload no code and apply no "+
 			"settings. To deploy the package, specify its folder, %2")
-	PackageNewSnapshot = define("serverless.new-snapshot",
-		"Edit a function's description in serverless.yml, and run serverless package again.")
 	InitOfPackage = define("init.serverless",
 		"init does not write pipelines for the Serverless Framework. The manual has one to copy, in "+
 			"docs/how-to/serverless.md")

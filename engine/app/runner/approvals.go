@@ -94,6 +94,7 @@ func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 	g := plan.Grants{}
 	if inv.Yes {
 		g.GiveAll(p, plan.GrantChange)
+		g.GiveEarlierPublishing(p)
 	}
 	give := func(grant plan.Grant, ids []string) error {
 		for _, id := range ids {
@@ -122,7 +123,6 @@ func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 	err = cmp.Or(err, give(plan.GrantDataLoss, inv.Losses), give(plan.GrantPresumed, inv.ProbablyYours), give(plan.GrantOverwrite, inv.Overwrites),
 		give(plan.GrantUnguarded, inv.Unguarded), give(plan.GrantDelete, inv.Deletes),
 		giveReplacements(p, g, inv.Replaces), giveReclaims(p, g, inv.Decide))
-	g.RenewDeployments(p)
 	g.FinishReplacements(p)
 	return g, err
 }

@@ -169,8 +169,9 @@ func usedGrants(p *plan.Plan, given plan.Grants) plan.Grants {
 		for _, grant := range given[it.ID] {
 			// --allow-replace also approves deleting the old generation, and is the flag that approves delete-first.
 			viaReplace := (it.MayUse(plan.GrantDelete) && given.Has(it.ID, plan.GrantDelete)) || it.MayUse(plan.GrantDeleteFirst)
-			renews := grant == plan.GrantDelete && it.Marks.RenewsDeployment
-			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace) || renews
+			// Version 0.6 asked for one of these flags where --yes is now enough.
+			wasNeeded := it.Marks.Publishes && (grant == plan.GrantDelete || grant == plan.GrantReplace)
+			hasUse := it.MayUse(grant) || (grant == plan.GrantReplace && viaReplace) || wasNeeded
 			if hasUse && grant != plan.GrantChange {
 				used.Give(it.ID, grant)
 			}

@@ -10,21 +10,25 @@ import (
 type Copies struct {
 	// Types are the types of the copied resources.
 	Types []string
-	// Except names the params of those resources that stay outside the snapshot, such as tags.
+	// Original is the entry of Types for what the snapshot is taken of, such as the function or the API.
+	Original string
+	// Except names the params of the copied resources that stay outside the snapshot, such as tags.
 	Except []string
-	// Fetched is the param that names the place from which the service has copied a resource's code, or "". A snapshot
-	// does not need that place again.
-	Fetched value.Path
-
-	// The remaining fields are set only for an API's deployment.
-
-	// API and Route are the entries of Types for the API itself and for its routes.
-	API, Route string
-	// Labels names the params of the API that callers do not see.
+	// Labels names the params of the Original that callers do not see.
 	Labels []string
+	// Fetched names the params of the Original that say where the service has copied code from. A snapshot has its own
+	// copy, so it does not need those places again.
+	Fetched []string
+	// State is the snapshot's param with an ID that changes with every edit of the Original, or "".
+	State string
 	// Defaults has the values that the service gives to unset params of the copied types. A template that spells one
 	// out changes nothing for callers.
 	Defaults map[value.Path]value.Value
+
+	// The remaining fields are set only for an API's deployment.
+
+	// Route is the entry of Types for the API's routes, and Response that for the answers which the API gives by itself.
+	Route, Response string
 	// Path is zero if a route has its whole path in its own params.
 	Path  RoutePath
 	Stage ServingStage
@@ -43,6 +47,7 @@ type RoutePath struct {
 type ServingStage struct {
 	Type   string
 	Name   string // the param with a stage's name, in both a stage and a deployment
+	Canary string // the stage's param that sends some callers to another deployment, or ""
 	Serves string // the stage's param with a deployment's ID, and also that part of a deployment's key
 }
 
@@ -50,11 +55,14 @@ type ServingStage struct {
 type AutoDeploy struct{ Type, Param string }
 
 // IsOfAPI reports whether the snapshot is an API's deployment.
-func (c Copies) IsOfAPI() bool { return c.API != "" }
+func (c Copies) IsOfAPI() bool { return c.Route != "" }
+
+// IsRoute reports whether callers reach a copied type directly, so that they notice if a snapshot has one too many.
+func (c Copies) IsRoute(typ string) bool { return typ == c.Route || typ == c.Response }
 
 // ParamsOf returns those params of a copied resource that callers of the snapshot get, without the Defaults.
 func (c Copies) ParamsOf(typ string, params value.Map) value.Map {
-	if typ == c.API {
+	if typ == c.Original {
 		params = params.Without(c.Labels...)
 	}
 	copied := value.OfMap(params.Without(c.Except...))

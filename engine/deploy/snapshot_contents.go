@@ -13,35 +13,30 @@ import (
 	"reclaim/engine/words"
 )
 
-// A run ends by comparing each API deployment with the records of its API. For example, a plan expects to delete
+// A run ends by comparing each snapshot with the records of its parts. For example, a plan expects to delete
 // DELETE /orders before it creates the deployment, but the user lets go of that route, or does not approve the delete.
 // Only the records say what happened, so this result takes the place of the plan's forecast (S89).
 
-// checkContents gives the run a caveat for each deployment whose callers do not get what the template declares.
+// checkContents gives the run a caveat for each snapshot whose callers do not get what the template declares.
 func (d *deployment) checkContents(ctx context.Context) {
-	deployments := lists.Where(d.req.Plan.Items, func(it *plan.Item) bool {
-		return !it.Removal && d.isAPIDeployment(it.Type) && !d.isLeftUndone(it)
+	snapshots := lists.Where(d.req.Plan.Items, func(it *plan.Item) bool {
+		return !it.Removal && d.isSnapshot(it.Type) && !d.isLeftUndone(it)
 	})
-	if len(deployments) == 0 {
-		return
-	}
-	find := d.req.Plan.Finder()
 	hasMadeChanges := !d.part.Any(d.isUnfinishedChange)
 	// A change that the run has not made is reported as such. The exception is a delete that the clean-up has left,
 	// because the release then counts as live.
 	isLeftOut := func(id string) bool {
-		if it := find(id, 0); it != nil && !it.Removal {
+		if it := d.find(id, 0); it != nil && !it.Removal {
 			return d.isLeftUndone(it)
 		}
 		r := d.records.Peek(id)
-		if r == nil {
+		if r == nil || d.find(id, 0) == nil { // A rollback has no item for a route that its runs did not create.
 			return false
 		}
 		return !hasMadeChanges || d.remover(r.Ref()) == nil
 	}
-	for _, it := range deployments {
-		differing, _ := d.decisions.Differences(it.ID)
-		differing = slices.DeleteFunc(differing, isLeftOut)
+	for _, it := range snapshots {
+		differing := slices.DeleteFunc(d.decisions.Differences(it.ID), isLeftOut)
 		if len(differing) > 0 && d.decisions.HasCallers(ctx, it.ID, differing, d.wasSent) {
 			d.contentCaveats = append(d.contentCaveats, plan.CaveatsOf("", d.whyNotServed(it, differing)...)...)
 		}
@@ -55,7 +50,7 @@ func (d *deployment) checkRoutePermissions() {
 	}
 }
 
-// whyNotServed returns the messages for a deployment that differs in the resources with these logical IDs.
+// whyNotServed returns the messages for a snapshot that differs in the resources with these logical IDs.
 func (d *deployment) whyNotServed(it *plan.Item, differing []string) (why words.Messages) {
 	// The deployment of a rollback does not wait for the approval of a route's delete.
 	kept := lists.Map(lists.Filter(it.DeletesFirst, d.records.Has), func(ref record.Ref) string { return ref.ID })
@@ -63,10 +58,7 @@ func (d *deployment) whyNotServed(it *plan.Item, differing []string) (why words.
 		why = append(why, words.RollbackKeepsRoute.With(strings.Join(kept, ", ")))
 	}
 	rest := lists.Filter(differing, func(id string) bool { return !slices.Contains(kept, id) })
-	saysMayBreak := d.part.Any(func(user *plan.Item) bool {
-		return user.LeavesBehind(it.ID) && (user.Action == action.Noop || d.results[user.ID] == event.Done)
-	})
-	if len(rest) > 0 && !saysMayBreak {
+	if len(rest) > 0 {
 		why = append(why, d.decisions.NotLiveMessage(it.ID, rest))
 	}
 	return why
@@ -79,40 +71,40 @@ func (d *deployment) isLeftUndone(it *plan.Item) bool {
 
 // wasSent reports whether AWS has executed one of the run's calls for a resource.
 func (d *deployment) wasSent(id string) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	return slices.ContainsFunc(d.items, func(it ItemResult) bool { return it.ID == id && it.Sent })
 }
 
-func (d *deployment) isAPIDeployment(typ string) bool {
+func (d *deployment) isSnapshot(typ string) bool {
 	p, isSupported := d.env.Cloud.Provider(typ)
-	return isSupported && p.Schema().Copies.IsOfAPI()
+	return isSupported && p.Schema().Captures
 }
 
-// storeAssumedContents gives contents to the deployments that have none, because they were imported or an earlier
-// Reclaim version created them. It must run before the deploy changes the records from which the contents are taken.
-// After an unfinished run, those records may be ahead of the deployment, so nothing is stored.
-func (d *deployment) storeAssumedContents(ctx context.Context) {
-	if d.req.Plan.Verb != plan.VerbDeploy {
-		return
+// plannedItem returns the item of the task's plan for a logical ID, or nil.
+func (t *task) plannedItem(id string) *plan.Item {
+	if t.deployment == nil {
+		return nil
 	}
-	lacking := d.records.Find(func(r *record.Record) bool {
+	return t.deployment.find(id, 0)
+}
+
+// storeContents brings the records of snapshots up to date. It must run before the run changes the records of their parts.
+func (d *deployment) storeContents(ctx context.Context) {
+	snapshots := d.records.Find(func(r *record.Record) bool {
 		isSettled := r.Status == record.Created && r.InFlight == nil
-		return r.Contents == nil && isSettled && d.isAPIDeployment(r.Type)
+		return isSettled && d.isSnapshot(r.Type) && d.early[r.Ref()] == nil // An early delete needs the record as the plan saw it.
 	})
-	if len(lacking) == 0 || !d.followsCompleteRun() {
+	if len(snapshots) == 0 || d.req.Graph == nil {
 		return
 	}
+	running := lists.Where(d.part.Items, func(it *plan.Item) bool { return it.CanRun() && d.approved(it) && d.held[it] == "" })
+	isUpToDate := d.req.Plan.Verb == plan.VerbDeploy && d.followsCompleteRun()
 	var changes []change
-	for i := range lacking {
-		r := &lacking[i]
+	for i := range snapshots {
+		r := &snapshots[i]
 		p, _ := d.env.Cloud.Provider(r.Type)
-		changesPart := d.part.Any(func(it *plan.Item) bool {
-			runs := it.CanRun() && d.approved(it) && d.held[it] == ""
-			return runs && slices.Contains(p.Schema().Copies.Types, it.Type)
-		})
-		if !changesPart || d.early[r.Ref()] != nil { // An early delete needs the record as the plan saw it.
-			continue
-		}
-		r.Contents = d.decisions.AssumedContents(r, p.Schema())
+		r.Contents = d.decisions.ContentsBeforeRun(r, p.Schema(), running, isUpToDate)
 		if r.Contents != nil {
 			changes = append(changes, change{rec: r, step: record.StepPersist(r.ID), why: words.ItsContents.With().String()})
 		}

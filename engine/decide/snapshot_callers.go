@@ -1,0 +1,163 @@
+package decide
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A snapshot that differs from the template matters only while callers can reach it. For example, a team declares the
+// deployment Initial with StageName: prod, and publishes each release with "aws apigateway create-deployment". Initial
+// differs for good, but prod has long left it, so a caveat would be false (S89).
+
+// A pointer is a property that sends callers to a snapshot, such as an alias's FunctionVersion or a deployment's own StageName.
+type pointer struct {
+	user     *template.Resource
+	property string
+	ofStage  bool
+}
+
+func (p pointer) isStage() bool { return p.ofStage }
+
+// pointersTo returns the pointers of the template that lead to a snapshot.
+func (sh *Shared) pointersTo(snapshot *template.Resource) (pointers []pointer) {
+	stage := snapshot.Schema.Copies.Stage
+	for _, r := range sh.graph.Resources {
+		if !slices.Contains(r.DependsOn, snapshot.ID) || sh.isAutomatic(r, snapshot) {
+			continue
+		}
+		for _, property := range slices.Sorted(slices.Values(propertiesUsing(r, snapshot.ID))) {
+			pointers = append(pointers, pointer{user: r, property: property, ofStage: r.Type == stage.Type})
+		}
+	}
+	if isDeployment(snapshot) && sh.hasOwnStage(snapshot) {
+		pointers = append(pointers, pointer{user: snapshot, property: stage.Name, ofStage: true})
+	}
+	return pointers
+}
+
+// isInOutput reports whether an output has a resource's value, perhaps for an alias or stage in another stack.
+func (sh *Shared) isInOutput(id string) (found bool) {
+	sh.graph.VisitOutputSources(func(source, _ string) (value.Value, bool) {
+		found = found || source == id
+		return value.Value{}, false
+	})
+	return found
+}
+
+// MayHaveCallers reports whether the template sends callers to a snapshot, and the user leaves that to Reclaim.
+func (sh *Shared) MayHaveCallers(id string) bool { return sh.standings()[id] != leftAlone }
+
+// HasCallers is like MayHaveCallers, but reads the stages of a deployment. differing has the snapshot's Differences, and
+// changes reports whether the plan or run changes a resource.
+func (sh *Shared) HasCallers(ctx context.Context, id string, differing []string, changes func(id string) bool) bool {
+	if !sh.MayHaveCallers(id) {
+		return false
+	}
+	snapshot := sh.graph.Resource(id)
+	stages := lists.Filter(sh.pointersTo(snapshot), pointer.isStage)
+	recorded := sh.afterPlan(id)
+	// Nobody can have published an edit that is only made now, and a changed stage points to the template's deployment.
+	isChanged := func(p pointer) bool { return p.user != snapshot && changes(p.user.ID) }
+	if len(stages) == 0 || recorded == nil || slices.ContainsFunc(differing, changes) || slices.ContainsFunc(stages, isChanged) {
+		return true
+	}
+	return slices.ContainsFunc(stages, func(p pointer) bool {
+		if p.user == snapshot {
+			return sh.mayServeOurs(ctx, snapshot.Schema, ownStageKey(snapshot.Schema, state.SentParams(recorded)))
+		}
+		stage := sh.records.Peek(p.user.ID)
+		return stage != nil && sh.mayServeOurs(ctx, snapshot.Schema, stage.Key)
+	})
+}
+
+// ownStageKey returns the key of the stage that a deployment with these params names.
+func ownStageKey(deployment *resource.Schema, params value.Map) resource.Key {
+	api, name := deployment.RevisionOf, deployment.Copies.Stage.Name
+	return resource.Key{api: params.Text(api), name: params.Text(name)}
+}
+
+// NotLiveMessage returns the caveat for a snapshot that has callers, and differs in the resources with these IDs.
+func (sh *Shared) NotLiveMessage(id string, differing []string) words.Message {
+	snapshot := sh.graph.Resource(id)
+	notLive := words.VersionNotLive
+	if isDeployment(snapshot) {
+		notLive = words.StageNotLive
+	}
+	return notLive.With(id, words.Some(differing, maxDiffering), sh.howToPublish(snapshot))
+}
+
+// maxDiffering is how many resources a caveat names before it counts the rest.
+const maxDiffering = 10
+
+func (sh *Shared) howToPublish(snapshot *template.Resource) words.Message {
+	pointers := lists.Map(sh.pointersTo(snapshot), func(p pointer) string { return p.user.ID + "'s " + p.property })
+	switch recorded := sh.afterPlan(snapshot.ID); {
+	case sh.IsPinned(snapshot.ID) && len(pointers) == 0:
+		return words.SnapshotExported.With(snapshot.ID)
+	case sh.IsPinned(snapshot.ID):
+		return words.SnapshotPinned.With(snapshot.ID, words.Some(pointers, maxDiffering))
+	case recorded == nil || recorded.Follows():
+		return words.PublishedByNextDeploy.With(sh.records.ID.Name)
+	}
+	return words.PublishedWithNextEdit.With()
+}
+
+// extraStageOfSAM is the stage that SAM gives each deployment besides the one that the user has asked for.
+const extraStageOfSAM = "Stage"
+
+// hasOwnStage reports whether a deployment names a stage, and keeps it. The stage leaves the deployment if it deploys
+// automatically, or if a newer deployment of the template names it too.
+func (sh *Shared) hasOwnStage(deployment *template.Resource) bool {
+	nameIn := func(r *template.Resource) value.Value {
+		return r.Sketch(logicalName)[deployment.Schema.Copies.Stage.Name]
+	}
+	name := nameIn(deployment)
+	isExtra := value.Equal(name, value.Of(extraStageOfSAM)) && isGenerated().MatchString(deployment.ID)
+	if name.IsNil() || isExtra {
+		return false
+	}
+	rivals := lists.Filter(sh.graph.Resources, func(r *template.Resource) bool {
+		return sh.isAutomatic(r, deployment) || sh.takesStageFrom(r, deployment)
+	})
+	return !slices.ContainsFunc(rivals, func(r *template.Resource) bool {
+		return value.Equal(nameIn(r), name) && sh.sharesAPI(deployment, r)
+	})
+}
+
+// takesStageFrom reports whether r is a newer deployment than another one, and no canary.
+func (sh *Shared) takesStageFrom(r, deployment *template.Resource) bool {
+	older := sh.atStart.Peek(deployment.ID)
+	if r == deployment || r.Type != deployment.Type || older == nil {
+		return false
+	}
+	isCanary := r.Schema.Stage != nil && r.Schema.Stage.IsCanary(r.Sketch(logicalName))
+	newer := sh.atStart.Peek(r.ID)
+	isNewer := newer == nil || cmp.Or(newer.AckedAt, newer.TouchedAt).After(cmp.Or(older.AckedAt, older.TouchedAt))
+	return isNewer && !isCanary
+}
+
+// mayServeOurs reads a stage, and reports whether it serves one of the stack's deployments. It returns true if the read fails.
+func (sh *Shared) mayServeOurs(ctx context.Context, deployment *resource.Schema, key resource.Key) bool {
+	stage := deployment.Copies.Stage
+	p, isSupported := sh.env.Cloud.Provider(stage.Type)
+	if !isSupported || key[deployment.RevisionOf] == "" || key[stage.Name] == "" { // A record has only the hash of a secret.
+		return true
+	}
+	look := At(ctx, sh.env.Cloud, p, sh.records.ID.Scope, key)
+	if look.Obs == nil {
+		return look.Err != nil
+	}
+	isServed := func(r *record.Record) bool {
+		return r.Type == deployment.Type && r.Key[stage.Serves] == look.Obs.Params.Text(stage.Serves)
+	}
+	return sh.records.Any(isServed) || sh.atStart.Any(isServed) // A read may still show a deployment that the run has removed.
+}
