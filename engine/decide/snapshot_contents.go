@@ -22,13 +22,14 @@ import (
 
 // Differences returns the logical IDs of the parts that a template's snapshot lacks or has with other values, and of the
 // routes that it has although the API is to lose them. A plan compares with the params that it will write, and a run
-// with the records. The result is empty if nothing says what the snapshot has copied.
+// with the records. Other stacks' routes count only in a second round.
 func (sh *Shared) Differences(id string) []string {
 	snapshot := sh.afterPlan(id)
 	if snapshot == nil {
 		return nil
 	}
-	return sh.compareContents(snapshot, sh.contentsOf(snapshot, sh.graph.Resource(id).Schema), sh.afterPlan)
+	own := sh.compareContents(snapshot, sh.contentsOf(snapshot, sh.graph.Resource(id).Schema), sh.afterPlan)
+	return slices.Concat(own, sh.changedRoutes[snapshot.Physical])
 }
 
 // compareContents implements Differences. copied may be nil. recordOf returns the record that a part is going to have, or nil.

@@ -78,5 +78,12 @@ func (o *Outcome) dropUndoneCaveats(p *plan.Plan) {
 	o.countCaveats()
 }
 
+// AddCaveats adds caveats to the outcome of a run that has ended.
+func (o *Outcome) AddCaveats(caveats ...plan.Caveat) {
+	o.Summary = words.WithoutCaveats(o.Summary, len(o.Caveats))
+	o.Caveats = append(o.Caveats, caveats...)
+	o.countCaveats()
+}
+
 // countCaveats adds the number of caveats to the summary.
 func (o *Outcome) countCaveats() { o.Summary = words.WithCaveats(o.Summary, len(o.Caveats)) }

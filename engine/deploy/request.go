@@ -220,6 +220,8 @@ type Outcome struct {
 	command.Advice
 	Emergency string   `json:"emergency,omitempty"` // file of S36
 	Rollback  *Outcome `json:"rollback,omitempty"`  // after a failure
+	// Unpublished has the routes of this stack that deployments in other stacks miss.
+	Unpublished []decide.Unpublished `json:"-"`
 	// NeededGap names the inline policy at which an export has stopped, because IAM has no room for its copy.
 	NeededGap string `json:"-"`
 	// WritesDenied is the refusal to finish an import whose run could tag nothing, or nil (S50).

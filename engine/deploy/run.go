@@ -89,6 +89,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		return Outcome{}, abort(ctx, env, lock, err)
 	}
 	o := d.run(ctx)
+	o.Unpublished = d.decisions.UnpublishedRoutes()
 	o.noteKeptDrift(r.Plan)
 	o.noteDeniedReads(r.Plan)
 	o.noteRollbackLimits(r.Plan)

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"

@@ -29,23 +29,31 @@ func (e Earlier) parameter(sc resource.Scope, name string) (resource.Answer, boo
 // WrittenParameter returns the value that the plan's run writes to an SSM parameter, which may be unknown or a hash.
 // It is absent if the run leaves the value alone.
 func (p *Plan) WrittenParameter(sc resource.Scope, name string) value.Value {
+	return p.writeOf(sc, name).After
+}
+
+// WriterOf returns the logical ID of the resource whose change writes an SSM parameter, or "".
+func (p *Plan) WriterOf(sc resource.Scope, name string) string { return p.writeOf(sc, name).ID }
+
+func (p *Plan) writeOf(sc resource.Scope, name string) ParameterChange {
 	wanted := resource.Parameter{Region: sc.Region, Name: name}
 	sc.Region = p.Stack.Scope.Region // An export writer writes to another Region.
 	if p.Verb == VerbDestroy || p.Stack.Scope != sc {
-		return value.Value{}
+		return ParameterChange{}
 	}
 	for _, c := range p.ParameterChanges() {
 		if c.Parameter == wanted && c.After.IsSet() {
-			return c.After
+			return c
 		}
 	}
-	return value.Value{}
+	return ParameterChange{}
 }
 
 // A ParameterChange is a planned create, update or delete of an SSM parameter. An absent value means that the parameter
 // does not exist. Before is unknown if the parameter's resource is deleted, because a removal lists no properties.
 type ParameterChange struct {
 	resource.Parameter
+	ID            string // of the resource
 	Before, After value.Value
 }
 
@@ -76,7 +84,7 @@ func (i *Item) parameterChanges(region string) (changes []ParameterChange) {
 		// The export writer's handler writes only new names, even if the value of an existing name has changed.
 		isIgnored := i.Type == resource.ExportWriterType && before[parameter].IsSet()
 		if v.IsSet() && !isIgnored {
-			changes = append(changes, ParameterChange{Parameter: parameter, Before: before[parameter], After: v})
+			changes = append(changes, ParameterChange{Parameter: parameter, ID: i.ID, Before: before[parameter], After: v})
 		}
 	}
 	for parameter, v := range before {
@@ -84,7 +92,7 @@ func (i *Item) parameterChanges(region string) (changes []ParameterChange) {
 			v = value.Wait(i.ID)
 		}
 		if v.IsSet() && !after[parameter].IsSet() {
-			changes = append(changes, ParameterChange{Parameter: parameter, Before: v})
+			changes = append(changes, ParameterChange{Parameter: parameter, ID: i.ID, Before: v})
 		}
 	}
 	slices.SortFunc(changes, func(a, b ParameterChange) int { return cmp.Compare(a.Name, b.Name) })

@@ -14,6 +14,9 @@ var (
 		"stack %2 reads the %1, which stack %3 changes in this deploy. Because %3 cannot be deployed first, "+
 			"%2 gets the old value. Deploy again afterwards to pass on the new value")
 
+	OwnParameterWrittenLater = define("lookup.own-parameter-written-later",
+		"stack %2 both changes and reads the %1. A saved plan has the old value, so deploy again afterwards to pass on the new value")
+
 	VersionKept = define("move.version-kept",
 		"%1 keeps the existing version under its new logical ID, because AWS publishes no second version of an unchanged resource")
 )

@@ -14,8 +14,10 @@ var (
 	NotOursToDelete = define("revision.borrowed", "Somebody else has published this version.")
 	RoutesNotLive   = define("revision.routes-not-live",
 		"NOT LIVE: a stage keeps serving the deployment %1 of stack %2, so callers do not get the edit of %3. %4")
-	PublishedByNewID = define("revision.published-by-new-id", "To publish the edit, give that deployment a new logical ID.")
-	SecondRound      = define("run.second-round", "Planning %1 again, so that the changes of this command reach its callers.")
+	PublishedByNewID   = define("revision.published-by-new-id", "To publish the edit, give that deployment a new logical ID.")
+	SecondRound        = define("run.second-round", "Planning %1 again, so that the changes of this command reach its callers.")
+	SecondRoundSkipped = define("run.second-round-skipped",
+		"Callers may not get all of this command's changes until %1 is deployed again.")
 	// DeletesOnlyDeployment is only in plans that version 0.6 or earlier has saved.
 	DeletesOnlyDeployment = define("revision.deletes-only-deployment",
 		"The old deployment is only a copy of the API, so an approval to delete it also approves the replacement.")

@@ -28,6 +28,10 @@ func (s *session) change(ctx context.Context, verb string) error {
 	}
 	defer s.endStacks(sel)
 	for todo := sel.Selection; todo != nil; {
+		if todo.IsSecondRound() {
+			s.flushText()
+			s.note("%s", words.SecondRound.With(stackList(todo.Members)))
+		}
 		r, err := s.planResuming(ctx, verb, todo)
 		if err == nil {
 			err = s.checkSources(ctx, r)
@@ -36,7 +40,7 @@ func (s *session) change(ctx context.Context, verb string) error {
 			s.adviseOnRefusedRollback(ctx, sel, err)
 			return s.reportUnplanned(sel, err)
 		}
-		_, todo, err = s.apply(ctx, sel, r, sel.IsSaved() && s.opt.Yes)
+		_, todo, err = s.apply(ctx, sel, r, todo.IsSaved() && s.opt.Yes)
 		if err != nil {
 			return err
 		}

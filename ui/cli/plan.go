@@ -36,8 +36,8 @@ Exits 3 if resources are uncertain, and 4 if a change is blocked.` + appHelp,
   reclaim plan orders-prod --parameters file://prod.json
   reclaim plan cdk.out 'Prod/*'
   reclaim plan orders.yaml --out ci.plan --markdown --detailed-exitcode`,
-	flags:     planFlags + mannerFlags + "parallel all out detailed-exitcode markdown",
-	flagHelp:  flagHelp{"out": "also write the plan to `FILE`"},
+	flags:     planFlags + mannerFlags + "parallel all out detailed-exitcode markdown allow-unguarded",
+	flagHelp:  flagHelp{"out": "also write the plan to `FILE`", "allow-unguarded": "allow deleting or replacing `ID` although it is still in use"},
 	anyArgs:   true,
 	writes:    true,
 	onlyPlans: true,

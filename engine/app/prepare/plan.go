@@ -50,6 +50,7 @@ type Request struct {
 	synthesized *assembly.Assembly // see Use
 
 	ofRelease *release.StackRollback // set in the rollback of a whole release
+	second    *secondRound           // set if the stack has already run in this command
 }
 
 func requestFor(target, stack string) Request {
@@ -66,6 +67,9 @@ func deploys(inv command.Invocation) bool {
 
 // planDeploy plans the deploy of a template. It does not save the plan.
 func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
+	if r.second != nil && r.second.first.Saved != nil {
+		return pl.planPublishing(ctx, r.second)
+	}
 	if r.AsOf != "" {
 		return pl.MakeAsOf(ctx, r)
 	}
@@ -118,7 +122,9 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		Others:   r.others,
 		Unbuilt:  t.built.labelInSource,
 
-		Throwaway: r.isOfEarlierPlan() && r.from.declaresThrowaway(t.runs),
+		Unguarded:     r.Unguarded,
+		ChangedRoutes: r.changedRoutes(),
+		Throwaway:     r.isOfEarlierPlan() && r.from.declaresThrowaway(t.runs),
 	})
 	if err == nil && deploys(r.Invocation) {
 		err = pl.checkMovesUnlocked(ctx, c.Plan)

@@ -126,6 +126,7 @@ func (pl *Planner) connectForRollback(ctx context.Context, stack record.StackID,
 	}
 	w.Earlier = r.earlier
 	w.Others = r.others
+	w.ChangedRoutes = r.changedRoutes()
 	return w, nil
 }
 
@@ -222,6 +223,7 @@ func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, targe
 	}
 	o := s.Options(w)
 	o.Others = w.Others
+	o.ChangedRoutes = w.ChangedRoutes
 	o.Notes = append(o.Notes, notes...)
 	target.BindWith = func(ctx context.Context, answer resource.Answered) (*template.Graph, error) {
 		other := basis

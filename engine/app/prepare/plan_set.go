@@ -103,7 +103,9 @@ func (pl *Planner) buildAndPlan(ctx context.Context, s *Selection, lock *folderL
 	if !s.use.OnlyPlan {
 		pl.packBuiltCode(ctx, r)
 	}
-	pl.findDropped(ctx, r)
+	if !s.IsSecondRound() {
+		pl.findDropped(ctx, r)
+	}
 	return r, r.Err()
 }
 
@@ -300,6 +302,8 @@ func (s *Selection) planSet() *PlanSet {
 	for i, step := range r.Steps {
 		step.After = lists.Filter(r.Steps[:i], func(earlier *Step) bool { return slices.Contains(step.Needs, earlier.Path) })
 	}
+	s.rounds = cmp.Or(s.rounds, &rounds{})
+	s.rounds.steps = append(s.rounds.steps, r.Steps...)
 	return r
 }
 

@@ -2,10 +2,13 @@ package prepare
 
 import (
 	"slices"
+	"strings"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -41,6 +44,33 @@ func outdatedReads(steps []*Step) (reads []outdatedRead) {
 	return reads
 }
 
+// ownOutdatedReads returns the SSM parameters that a step's deploy changes, and that a resource after the writer has read
+// with the old value.
+func (s *Step) ownOutdatedReads() (lookups []resource.Lookup) {
+	if s.Change == nil || s.Change.Stack == nil || !s.Change.Plan.DeploysFiles() {
+		return nil
+	}
+	p, g := s.Change.Plan, s.Change.Stack.Graph
+	for _, read := range p.Basis.Answers {
+		if read.Kind != resource.LookupParameter {
+			continue
+		}
+		writer := p.WriterOf(p.Stack.Scope, read.Name)
+		if writer == "" || value.Equal(p.WrittenParameter(p.Stack.Scope, read.Name), read.Value) {
+			continue
+		}
+		readsAfterWriter := func(r *template.Resource) bool {
+			params := r.Sketch(func(string, string) (value.Value, bool) { return value.Of(""), true })
+			hasOldValue := func(text string) bool { return strings.Contains(text, read.Value.Reveal()) }
+			return g.Precedes(writer, r.ID) && slices.ContainsFunc(state.Scalars(value.OfMap(params)), hasOldValue)
+		}
+		if slices.ContainsFunc(g.Resources, readsAfterWriter) {
+			lookups = append(lookups, read.Lookup)
+		}
+	}
+	return lookups
+}
+
 // tieToWriters makes each reader of a changing SSM parameter wait for its writer, unless the writer waits for the reader.
 // A reclaim.yaml cannot declare such a dependency, and a CDK app does not infer it.
 //
@@ -57,7 +87,13 @@ func tieToWriters(steps []*Step) (needsNewPlans bool) {
 }
 
 // warnOfLateWriters warns of each stack that gets the old value of an SSM parameter, because the writer is deployed after it.
+// A stack that is its own writer gets a second round instead, unless its plan is saved.
 func (pl *Planner) warnOfLateWriters(steps []*Step) {
+	for _, s := range lists.Filter(steps, func(s *Step) bool { return s.Saved != nil }) {
+		for _, lookup := range s.ownOutdatedReads() {
+			pl.warnOfOutdatedValue(s.Change, words.OwnParameterWrittenLater.With(lookup, s.Path))
+		}
+	}
 	for _, read := range outdatedReads(steps) {
 		if !slices.Contains(read.reader.predecessors(), read.writer) {
 			pl.warnOfOutdatedValue(read.reader.Change, words.ParameterWrittenLater.With(read.lookup, read.reader.Path, read.writer.Path))

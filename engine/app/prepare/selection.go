@@ -106,6 +106,7 @@ type Selection struct {
 	from    *earlierPlan // see Command
 	// release is stored with each run. It keeps all stacks when only some are planned again; see joinRelease.
 	release *record.Release
+	rounds  *rounds // nil until the stacks are planned
 	// hotfixed names the stacks that the rollback of a release leaves out; see release.Rollback.
 	hotfixed []string
 	// undoesWholeApp is set in the rollback of a release that had selected every stack of its app.

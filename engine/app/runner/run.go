@@ -79,8 +79,10 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		return func() { rn.runStack(ctx, runs[step], ctl) }
 	}
 	var ended []*StackRun
+	var publishing command.Suggestions
 	end := func(step *prepare.Step) prepare.StepState {
 		ended = append(ended, runs[step])
+		publishing.Add(rn.prepareSecondRound(ctx, p, runs[step])...)
 		if h.Ended != nil {
 			h.Ended(runs[step])
 		}
@@ -96,9 +98,12 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	rn.writeOutputs(ctx, all)
 	rn.recordEarlyStops(ctx, all)
 	ran := Ran{Rest: p.restAfter(stacks, runs)}
+	if ran.Rest == nil && !control.IsInterrupted(ctx) {
+		ran.Rest = rn.secondRoundAfter(p, all)
+	}
 	switch {
 	case p.PlanSet.IsAdvisedTogether():
-		ran.Advice = rn.Advice(rn.adviser.OnApp(ctx, p.PlanSet, aftermathOf(ended, wasInterrupted))...)
+		ran.Advice = rn.Advice(append(rn.adviser.OnApp(ctx, p.PlanSet, aftermathOf(ended, wasInterrupted)), publishing...)...)
 	case len(ended) == 1 && ended[0].Result != nil:
 		ran.Advice = ended[0].Result.Advice
 	}
@@ -126,7 +131,8 @@ func (h Hooks) report(r *StackRun) {
 // Ran is the overall result of running a proposal.
 type Ran struct {
 	// Rest has the stacks that still have to run, or is nil. These stacks need a new plan or never started. If stacks
-	// need a new plan and none has failed, Rest also has the stacks that ran but postponed their deletes.
+	// need a new plan and none has failed, Rest also has the stacks that ran but postponed their deletes. Once
+	// every stack has succeeded, it has those that need a second round; see second_round.go.
 	Rest *prepare.Selection
 	// Advice covers all stacks. Each stack's Result has only the commands for that stack; see StackRun.SharesAdvice.
 	Advice command.Advice
@@ -165,7 +171,7 @@ func (rn *Runner) recordEarlyStops(ctx context.Context, runs []*StackRun) {
 
 // aftermathOf summarizes the runs for the adviser. ended lists the started stacks in the order in which they ended.
 func aftermathOf(ended []*StackRun, wasInterrupted bool) advise.Aftermath {
-	after := advise.Aftermath{HasWorkLeft: wasInterrupted || slices.ContainsFunc(ended, (*StackRun).hasStoppedShort)}
+	after := advise.Aftermath{HasWorkLeft: wasInterrupted || slices.ContainsFunc(ended, (*StackRun).hasWorkLeft)}
 	for _, run := range ended {
 		after.Reached = append(after.Reached, run.Step)
 		if run.hasRun() && run.Part.attempt != nil {

@@ -36,7 +36,8 @@ type StackRun struct {
 	Outdated bool    // the stack did not run, because it needs a new plan
 	Err      error
 
-	mayBePassed bool // later stacks may start despite Err, because only clean-up is unapproved
+	onlyUnpublished bool // the run has succeeded, but another stack must publish its routes
+	mayBePassed     bool // later stacks may start despite Err, because only clean-up is unapproved
 }
 
 // runStack runs one stack and stores the result in r. If the user declined all of its changes, the stack is skipped and
@@ -157,6 +158,9 @@ func (r *StackRun) SharesAdvice() bool {
 func (r *StackRun) hasStoppedShort() bool {
 	return r.Err != nil || (r.Result != nil && r.Result.Exit != deploy.ExitDone)
 }
+
+// hasWorkLeft is like hasStoppedShort, but ignores work that is left to another stack.
+func (r *StackRun) hasWorkLeft() bool { return r.hasStoppedShort() && !r.onlyUnpublished }
 
 func (r *StackRun) hasRun() bool { return r.Result != nil && r.Result.Execution != "" }
 

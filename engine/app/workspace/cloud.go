@@ -58,18 +58,20 @@ type CloudConfig struct {
 
 // A Stack has what the engine needs to work on one stack.
 type Stack struct {
-	Store     Store
-	Sealer    value.Sealer
-	Cloud     Cloud
-	ID        record.StackID
-	Graph     *template.Graph // nil without a template
-	Earlier   plan.Earlier
-	Others    []string     // the other stacks of the same rollback
-	Project   project.File // reclaim.yaml, as it was when the stack was opened
-	Ignores   project.Ignores
-	Guards    record.GivenGuards // in addition to the guards in reclaim.yaml
-	Publisher asset.Publisher    // nil until first used
-	Backup    string             // the path of the first store backup that its runs made
+	Store   Store
+	Sealer  value.Sealer
+	Cloud   Cloud
+	ID      record.StackID
+	Graph   *template.Graph // nil without a template
+	Earlier plan.Earlier
+	Others  []string // the other stacks of the same rollback
+	// ChangedRoutes is set in the second round of a rollback; see plan.Plan.ChangedRoutes.
+	ChangedRoutes map[string][]string
+	Project       project.File // reclaim.yaml, as it was when the stack was opened
+	Ignores       project.Ignores
+	Guards        record.GivenGuards // in addition to the guards in reclaim.yaml
+	Publisher     asset.Publisher    // nil until first used
+	Backup        string             // the path of the first store backup that its runs made
 }
 
 // NewStack opens the store for a stack, without connecting to AWS. If id has no scope yet, Sealer stays unset until
