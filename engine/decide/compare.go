@@ -24,6 +24,9 @@ import (
 func (s *Subject) compare(obs *resource.Observation) diff.Result {
 	res := diff.Compare(s.Comparison(obs))
 	s.markSwaps(res.Fields)
+	if s.live.isCodeUnsent && s.inWindow() { // The read may be from before the code was sent.
+		res.Late = append(res.Late, s.Provider.Schema().Witness.Name)
+	}
 	return res
 }
 
@@ -46,6 +49,7 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 	in.SecretsInDoubt = r.SecretsInDoubt()
 	in.Unconfirmed = r.UnconfirmedPaths()
 	in.Keep = s.driftToKeep(resource.DriftKeptBy(s.managed))
+	in.Restored = s.live.restored
 	in.Filled = r.Filled
 	in.Accepted = r.Accepted
 	in.Recent = s.inWindow()

@@ -123,7 +123,7 @@ func (s *Subject) newItem() plan.Item {
 	it := plan.Item{
 		ID: s.ID, Type: s.Provider.Schema().Type, Gen: s.LastGen + 1, DependsOn: s.DependsOn, Name: s.Name, Removal: !s.Wanted,
 		Desired: s.Sealer.SealMap(s.Desired), Managed: s.managed, ReadAt: s.Look.At,
-		PolicyDelete: s.Policies.Deletion, PolicyReplace: s.Policies.UpdateReplace,
+		PolicyDelete: s.Policies.Deletion, PolicyReplace: s.Policies.UpdateReplace, WasLive: s.wasLive,
 	}
 	if r := s.Record; r != nil {
 		it.Gen = r.Gen

@@ -69,8 +69,7 @@ type Shared struct {
 	withOthers  bool               // see SetRollback
 	undone      []string
 	requested   bool                       // see SetRequested
-	published   map[string]resource.Copies // see SetRequested
-	recreates   bool                       // see SetRecreating
+	published   map[string]resource.Copies // see SetRecreating
 	deleted     map[string]bool            // see SetRecreating
 	history     *state.History             // see UseHistory
 
@@ -121,6 +120,8 @@ type Goal struct {
 	Drift map[string]command.DriftMode
 	// Planned returns the item of a dependency. It is nil in a run, where the records say what became of the dependencies.
 	Planned func(id string) *plan.Item
+	// WasLive has the values that a rollback restores instead of the template's; see plan.Item.WasLive.
+	WasLive value.Map
 	// Attributes resolves the references of the resource's policies. It is nil in a plan, which may not have got to those resources yet.
 	Attributes template.AttributeFunc
 }
@@ -217,6 +218,7 @@ func (s *Subject) want(g *Goal) {
 	s.reclaims = g.Reclaims
 	s.planned = g.Planned
 	s.driftFlags = g.Drift
+	s.wasLive = g.WasLive
 	if sh.graph != nil {
 		r := sh.graph.Resource(s.ID)
 		s.DependsOn = r.DependsOn

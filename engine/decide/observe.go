@@ -39,6 +39,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 	s.keptChildren = s.shared.parents.KeptChildren(s.shared.records, s.Record, s.shared.inTemplate, s.goesWithEarlierStack)
 	s.remake = s.mayRemake()
 	if s.Wanted {
+		s.restoreLiveValues()
 		s.findOthersSetting(ctx)
 		s.managed = s.findManaged()
 		s.correctForNewObject()

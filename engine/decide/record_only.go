@@ -79,7 +79,7 @@ const maxShownEdit = 60
 // recorded value. latest is the newest read, or nil for an object that only a search has found. It is needed because a
 // write may clear a param that could not be removed: a stream that switches to on-demand no longer has a ShardCount.
 func (s *Subject) Deployed(fields []diff.Field, latest *resource.Observation) value.Map {
-	out := s.Sealer.SealMap(s.Desired)
+	out := s.Sealer.SealMap(s.Declared())
 	for _, f := range fields {
 		top := f.Path.Top()
 		dropped := f.By == diff.ByConfig && f.Path == value.Path(top) && !f.Desired.IsSet()

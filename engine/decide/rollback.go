@@ -51,16 +51,14 @@ func (u *Undo) readOld(ctx context.Context, cloud resource.Cloud, scope resource
 }
 
 // decideRollback handles a record in a rollback.
-// Only its nonce, or without tags a response or a recovery, proves that the run created the object (S24).
+// Only its nonce, or without tags a response or a recovery, proves that the run created the object (S24). An object
+// that is only probably ours needs its own approval (S19).
 func (s *Subject) decideRollback(it *plan.Item) {
 	r := s.Record
 	u := s.Undo
 	switch in := r.Made(); {
 	case in == nil || in.Maker() != u.Execution:
 		it.Block(verdict.NotRolledBack, words.NotFromThatDeploy.With(u.Execution))
-		return
-	case r.Origin == record.Presumed:
-		it.Block(verdict.NotRolledBack, words.RollbackNoProof.With())
 		return
 	case u.UsedBy != "":
 		it.Block(verdict.StillUsed, words.StillUsed.With(u.UsedBy))
@@ -151,13 +149,8 @@ func (s *Subject) canRestore(it *plan.Item) bool {
 	return false
 }
 
-// adaptToRollback explains a removal as part of a rollback. It blocks one whose object is only probably ours (S24).
+// adaptToRollback explains a removal as part of a rollback.
 func (s *Subject) adaptToRollback(it *plan.Item) {
-	if f := s.Finding; f != nil && it.Action == action.Delete && slices.Contains(it.Needs, plan.GrantPresumed) {
-		it.Lose()
-		it.Block(verdict.NotRolledBack, words.RollbackNoProof.With())
-		return
-	}
 	if it.Action == action.Delete && s.Finding == nil && len(it.Calls) > 0 {
 		it.Explain(words.CreatedByRun.With(s.Undo.Execution))
 	}

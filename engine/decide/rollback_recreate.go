@@ -5,24 +5,26 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// With --recreate, a rollback creates again what the undone runs deleted or replaced (S24). The plan marks each such
-// item, and the run may create only what has that mark. A route that the earlier deployment still serves needs no flag.
+// A rollback creates again what the undone runs deleted or replaced (S24). The plan marks each such item, and the run may
+// create only what has that mark.
 //
-// For example, a release has deleted the schedule Daily, and added Hourly. A plain rollback blocks Daily, and
-// --recreate creates it again. A deleted table would come back empty, so it also needs --allow-data-loss. The "undone
-// runs" are the deploys that the rollback takes back.
+// For example, a release has deleted the schedule Daily, and added Hourly. The rollback creates Daily again. A deleted
+// table would come back empty, so it also needs --allow-data-loss. The "undone runs" are the deploys that the rollback
+// takes back.
 
-// SetRecreating says whether the plan of a rollback may create resources again. deleted has the logical IDs that the
-// undone runs deleted, or began to delete. Call it before the first decision.
-func (sh *Shared) SetRecreating(recreates bool, deleted map[string]bool) {
-	sh.recreates = recreates
+// SetRecreating tells the plan of a rollback what it may create again. deleted has the logical IDs that the undone runs
+// deleted, or began to delete. published has the resources whose drift the rollback overwrites, because a new snapshot
+// would copy that drift. Call it before the first decision.
+func (sh *Shared) SetRecreating(deleted map[string]bool, published map[string]resource.Copies) {
 	sh.deleted = deleted
+	sh.published = published
 }
 
 // mayCreateAgain reports whether a rollback's item creates a resource other than a revision, or may come to do so, and
@@ -34,10 +36,10 @@ func (s *Subject) isRecreating() bool {
 	if s.run != nil {
 		return s.run.CreatesAgain
 	}
-	return s.shared.recreates || s.isServedRoute()
+	return s.shared.isRollback()
 }
 
-// canCreateAgain reports whether --recreate would let a rollback's item create a resource.
+// canCreateAgain reports whether a rollback's item creates a resource that the undone runs deleted, or may come to.
 func (s *Subject) canCreateAgain(it *plan.Item) bool {
 	if s.Provider.Schema().Revision || s.wasKeptElsewhere() {
 		return false
@@ -140,7 +142,7 @@ func (s *Subject) requireNameIfEmpty(it *plan.Item) {
 // copiesRecreated reports whether the subject is a snapshot of a resource that may get the values of a recreated
 // resource. A retained snapshot would still have the old values, such as the name of a deleted table.
 func (s *Subject) copiesRecreated() bool {
-	if !s.shared.recreates || s.planned == nil {
+	if !s.shared.isRollback() || s.planned == nil {
 		return false
 	}
 	isRecreated := func(id string) bool {

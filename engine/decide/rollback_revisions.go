@@ -10,20 +10,15 @@ import (
 )
 
 // A release has published Version2 of a function, and deleted Version1. To point the alias back, a rollback must
-// publish the earlier code again. A rollback that the user has requested may do so without --recreate, but an automatic
-// one may not.
+// publish the earlier code again. An automatic rollback does so only if the undone runs deleted Version1.
 //
 // A revision, such as a Lambda version, gathers no data, so a new one cannot be mistaken for a resource that has lost
 // its content (S24). It does copy the function as it is now, so drift would be published too, such as a Timeout that
 // was set by hand. The rollback overwrites that drift, which needs --allow-overwrite.
 
-// SetRequested marks a rollback as requested by the user, so that it may create revisions and force deployments.
+// SetRequested marks a rollback as requested by the user, so that it may create any revision and force deployments.
 // Call it before the first decision.
-// published has, by logical ID, the resources whose drift the rollback overwrites because a new snapshot would copy that drift.
-func (sh *Shared) SetRequested(published map[string]resource.Copies) {
-	sh.requested = true
-	sh.published = published
-}
+func (sh *Shared) SetRequested() { sh.requested = true }
 
 // mayRecreateRevision reports whether a rollback may create a revision of the subject's type. A run does so only if its plan
 // says so.
@@ -35,7 +30,7 @@ func (s *Subject) mayRecreateRevision() bool {
 		return s.run.Publishes
 	}
 	//seed:recreate
-	return s.shared.requested
+	return s.shared.requested || s.shared.deleted[s.ID]
 }
 
 // recreatesRevision reports whether an item of a rollback may run although it creates an object.

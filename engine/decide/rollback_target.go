@@ -15,12 +15,11 @@ import (
 )
 
 // A rollback to an earlier deploy, its target, decides as a deploy of that template would, with three exceptions (S24).
-// The "undone runs" are those since the target. Suppose that they have changed a function's MemorySize and deleted a
-// table:
+// The "undone runs" are those since the target. Suppose that they have changed a function's MemorySize:
 //   - otherDrift: somebody has also raised the Timeout by hand. A deploy would undo that, but the rollback leaves it.
 //   - ChangedSince: somebody has set MemorySize to a third value, perhaps as a fix. The plan must say that the rollback
 //     overwrites it.
-//   - blockCreatesInRollback: a deploy would create the table again, empty. The rollback blocks that create.
+//   - blockCreatesInRollback: somebody has deleted a table by hand. The rollback creates only what those runs deleted.
 
 // SetRollback makes the decisions those of a rollback that undoes these runs and returns to the deploy target. Call it
 // before the first decision. withOthers is true if other stacks roll back together with this one.
@@ -120,7 +119,7 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 		return
 	}
 	block := func(why words.Message) {
-		it.Block(verdict.NotRolledBack, append(words.Messages{why}, s.adviceToDeploy(it)...)...)
+		it.Block(verdict.NotRolledBack, why, s.adviceToDeploy())
 	}
 	switch {
 	case s.recreatesRevision(it):
@@ -145,8 +144,6 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	case it.Action == action.Create, it.Action == action.Adopt:
 		block(s.whereIsOldOne(words.RollbackGone.With()))
 	case s.Provider.Schema().Revision: // One that matches the earlier template is as good as the one that it replaced.
-	case s.replacesTarget() && s.needsHalfDeletedOne():
-		block(words.RollbackOldOneGoing.With())
 	case s.replacesTarget() && it.Action != action.Blocked && it.ReturnsTo == 0:
 		it.Also(s.whereIsOldOne(words.RollbackKeepsNewOne.With()))
 	}
@@ -155,15 +152,12 @@ func (s *Subject) blockCreatesInRollback(it *plan.Item) {
 	}
 }
 
-// adviceToDeploy suggests a deploy for an item that a rollback is about to block, unless --recreate would be enough.
-func (s *Subject) adviceToDeploy(it *plan.Item) words.Messages {
-	switch {
-	case s.run == nil && s.canCreateAgain(it):
-		return nil
-	case s.shared.withOthers: // --as-of is of one stack.
-		return words.Messages{words.RollbackDeployApp.With()}
+// adviceToDeploy suggests a deploy for an item that a rollback blocks.
+func (s *Subject) adviceToDeploy() words.Message {
+	if s.shared.withOthers { // --as-of is of one stack.
+		return words.RollbackDeployApp.With()
 	}
-	return words.Messages{words.RollbackDeployAsOf.With(s.flags.Line("deploy", "--as-of", s.shared.target))}
+	return words.RollbackDeployAsOf.With(s.flags.Line("deploy", "--as-of", s.shared.target))
 }
 
 // replacesTarget reports whether the subject's object is a replacement that the undone runs made, and whose predecessor stays replaced.
@@ -172,18 +166,6 @@ func (s *Subject) replacesTarget() bool {
 		return false
 	}
 	return s.shared.MadeByUndone(s.Record) && s.Record.Made().Replaces > 0
-}
-
-// needsHalfDeletedOne reports whether the rollback would have to return to a generation whose delete has begun. With
-// --recreate, a newer object takes that generation's place. A requested run leaves this check to its plan.
-func (s *Subject) needsHalfDeletedOne() bool {
-	isCheckedByPlan := s.run != nil && s.shared.requested
-	if s.isRecreating() || isCheckedByPlan {
-		return false
-	}
-	return slices.ContainsFunc(s.retired, func(old record.Record) bool {
-		return old.Status == record.Deleting && !s.shared.MadeByUndone(&old)
-	})
 }
 
 // ChangedSince returns the fields that an item would write although their current values are neither the last deployed

@@ -9,8 +9,8 @@ import (
 
 // A stage serves the routes that its API had when its deployment was created, unless the stage deploys automatically.
 // That matters in a rollback. For example, a release deletes the method GET /old, creates a new deployment, and fails.
-// A rollback normally creates nothing. But the earlier deployment still serves GET /old, so the rollback may create
-// that method again (isServedRoute).
+// The earlier deployment still serves GET /old, so the stage can switch back whether or not that method is created
+// again (isServedRoute).
 
 // DeploysAutomatically reports whether the API of a template's deployment has a stage that gets every change at once,
 // without a deployment in the template.

@@ -86,12 +86,21 @@ func (s *Subject) publishesFor(cause []value.Path) string {
 // retains the old snapshot, as in SAM. So does a rollback, which deletes only what its runs have created (S24).
 func (s *Subject) markPublishing(it *plan.Item) {
 	it.Marks.Publishes = true
+	it.Marks.OnlyDropsRoutes = s.shared.isRollback() && s.hasOnlyExtraRoutes()
 	it.Needs = []plan.Grant{plan.GrantChange}
 	policies := []string{s.Policies.Deletion, s.Policies.UpdateReplace, s.Record.DeletionPolicy, s.Record.UpdateReplacePolicy}
 	isOlderThanUndone := s.shared.isRollback() && !s.shared.MadeByUndone(s.Record)
 	if isOlderThanUndone || slices.ContainsFunc(policies, state.Keeps) {
 		it.PolicyReplace = record.PolicyRetain
 	}
+}
+
+// hasOnlyExtraRoutes reports whether the subject's snapshot differs only by routes that the API still has.
+func (s *Subject) hasOnlyExtraRoutes() bool {
+	sh := s.shared
+	missed := slices.Concat(s.missedParts(s.Record), s.missedElsewhere())
+	needsNewOne := func(id string) bool { return sh.inTemplate(id) || sh.records.Peek(id) == nil }
+	return len(missed) > 0 && !slices.ContainsFunc(missed, needsNewOne)
 }
 
 // whyPublish returns the reason to replace the subject's snapshot. source is the result of outdatedBy.

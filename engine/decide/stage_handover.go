@@ -63,12 +63,15 @@ func (s *Subject) judgeStage(stage *resource.Observation, own, left []*record.Re
 		isServed := stage != nil && r.Key[id] == stage.Params.Text(id)
 		return isServed || s.stage.err != nil
 	}
+	mayHaveTakenStage := func(r *record.Record) bool { // An unanswered create has no ID, and may have switched the stage.
+		return mayBeServed(r) || (r.Key[id] == "" && !r.Refused())
+	}
 	isOwnResource := stage != nil && stage.Owner[resource.TagStore] != ""
 	switch {
 	case isOwnResource:
 		// A stage with our tags is a resource of its own, whose template says what it serves.
 		return StageHandover{}
-	case slices.ContainsFunc(left, mayBeServed):
+	case slices.ContainsFunc(left, mayHaveTakenStage):
 		return StageHandover{Outdated: s.StageName()}
 	case mayBeServed(s.Record), slices.ContainsFunc(own, mayBeServed):
 		return StageHandover{}

@@ -55,6 +55,8 @@ type Subject struct {
 	planned    func(id string) *plan.Item   // see Goal
 	driftFlags map[string]command.DriftMode // see Goal
 
+	wasLive value.Map // see Goal
+
 	newName    string   // see Goal
 	adopt      *string  // see Goal
 	reclaims   bool     // see Goal
@@ -110,6 +112,7 @@ type Observed struct {
 	othersSetting   string             // the Region's value, if somebody else has set it; see findOthersSetting
 	releasedUser    string             // the dependent for which a deleted revision stays deleted; see findOtherRelease
 	keptOneWay      words.Messages     // see keepOneWayValues
+	live            liveValues
 	sideEffects     sideEffects
 	stage           stageState
 }

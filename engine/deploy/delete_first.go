@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -58,6 +59,15 @@ func goneInPlan(p *plan.Plan, records *state.Stack) []record.Ref {
 	return gone
 }
 
+// earlyDeletesOf returns the generations to delete before an item. The deployment of a rollback keeps the routes whose
+// deletes are not approved, so those routes are no reason to replace it either.
+func (d *deployment) earlyDeletesOf(it *plan.Item) []record.Ref {
+	if !d.part.MayKeepRoutes(it) {
+		return it.DeletesFirst
+	}
+	return lists.Filter(it.DeletesFirst, func(ref record.Ref) bool { return d.approved(d.remover(ref)) })
+}
+
 // runEarlyDeletes runs the deletes that must precede the task. It is called only once the task is known to be approved and not
 // stale, so that nothing is deleted needlessly.
 func (t *task) runEarlyDeletes(ctx context.Context) ending {
@@ -85,9 +95,6 @@ func (t *task) runEarlyDeletes(ctx context.Context) ending {
 func (t *task) deleteRoutes(ctx context.Context) ending {
 	d := t.deployment
 	for _, ref := range t.inTheWay {
-		if d.part.MayKeepRoutes(t.planned) && !d.approved(d.remover(ref)) {
-			continue
-		}
 		d.early[ref].once(func() bool { return d.deleteEarly(ctx, ref, false) })
 		if d.records.Has(ref) {
 			return ends(event.Skipped, words.RunWaitsForDelete.With(ref.ID))

@@ -134,7 +134,7 @@ func NoChanges(p *plan.Plan, caveats ...plan.Caveat) Outcome {
 	if p.Verb == plan.VerbRollback && len(p.Items) == 0 {
 		o.Exits = []int{}
 		o.Summary = "Nothing to roll back: the stack has nothing that " + p.RolledBackRun + " created."
-		if p.LeavesUpdates {
+		if p.LeavesRelease {
 			o.Summary = "Nothing was deleted."
 		}
 	}
@@ -165,6 +165,7 @@ func NoChanges(p *plan.Plan, caveats ...plan.Caveat) Outcome {
 	o.noteKeptDrift(p)
 	o.noteDeniedReads(p)
 	o.noteRollbackLimits(p)
+	o.failIfReleaseStays(p)
 	o.countCaveats()
 	slices.Sort(o.Exits)
 	o.Exits = slices.Compact(o.Exits)

@@ -37,6 +37,7 @@ func (t *task) observe(ctx context.Context) (*decide.Subject, error) {
 			t.newName = decide.NewName(t.stack.Name, t.planned.ID, t.provider.Schema().Name.For(resolved.Desired))
 		}
 		request.Goal = &decide.Goal{Resolved: resolved, NewName: t.newName, Adopt: t.adopt, Attributes: t.known.Attribute}
+		request.Goal.WasLive = t.planned.WasLive
 		request.Goal.Reclaims = t.planned.Action == action.Reclaim
 	}
 	t.phase("look", "", time.Time{})

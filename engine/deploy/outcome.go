@@ -129,16 +129,23 @@ func (o *Outcome) failOutputs(names []string) {
 }
 
 // rollbackLimits are the codes of the notes which say that a bad value may be live after a rollback.
-var rollbackLimits = []words.Code{words.RollbackUpdateStays, words.RollbackToRejected, words.RollbackLosesManualFix,
+var rollbackLimits = []words.Code{words.RollbackUpdateStays, words.RollbackToRejected, words.RollbackRestoresLive,
 	words.StaysWithoutFlag, words.RollbackLeavesRelease, words.RollbackMisses, words.RollbackPropertyStays,
 	words.RollbackLeavesStage, words.RollbackLeavesOneWay}
 
 // noteRollbackLimits repeats the plan's rollbackLimits, so that the result does not imply that a good release is live.
 func (o *Outcome) noteRollbackLimits(p *plan.Plan) {
 	o.Notes = append(o.Notes, p.NotesOf(rollbackLimits...)...)
-	if p.LeavesUpdates {
-		o.Summary = words.RollbackLeavesUpdates.With(strings.TrimSuffix(o.Summary, "."), p.RolledBackRun).String()
+}
+
+// failIfReleaseStays keeps a rollback that leaves a part of its release live from exiting 0 (S24). p may be nil.
+func (o *Outcome) failIfReleaseStays(p *plan.Plan) {
+	if p == nil || !p.LeavesRelease {
+		return
 	}
+	o.Summary = words.RollbackLeavesUpdates.With(strings.TrimSuffix(o.Summary, "."), p.RolledBackRun).String()
+	o.Exits = union(o.Exits, []int{ExitBlocked})
+	o.Exit = FirstExit(o.Exits)
 }
 
 // HasLooseEnds reports whether a release is live, but has left a resource to delete or an output unresolved.
@@ -169,7 +176,8 @@ func (s *activeRun) conclude(ctx context.Context, o Outcome, counts map[event.Re
 	o.Exit = FirstExit(o.Exits)
 	o.Cause = event.Cause(s.problems.first())
 	released := s.unlock(context.WithoutCancel(ctx), &o, counts)
-	o.countCaveats() // The stored summary lacks the number, because history could not say what the caveats were.
+	o.failIfReleaseStays(s.plan) // The stored run lacks this exit code, because resuming the run would get no further.
+	o.countCaveats()             // The stored summary lacks the number, because history could not say what the caveats were.
 	o.Advice = s.advise(context.WithoutCancel(ctx), o, counts)
 	s.out.emit(event.Ended{Counts: counts, Exit: o.Exit, Exits: o.Exits, Summary: o.Summary, Advice: o.Advice, Released: released})
 	return o

@@ -243,6 +243,8 @@ func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *rec
 		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunOldAwaitsNew.With())))
 	case d.unfinished != "":
 		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunDeletesComeLast.With(d.unfinished))))
+	case d.awaitedByPermission(it) != "":
+		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunDeletesComeLast.With(d.awaitedByPermission(it)))))
 	case kept.ended() && isRetained:
 		d.addResult(t.planned, t.end(ends(kept.result, words.RetainedAfterwards.With(kept.why))))
 	case kept.ended():

@@ -103,7 +103,6 @@ type Request struct {
 	// Only an automatic rollback has these.
 	automatic bool
 	skips     skips
-	inUse     []record.Ref // see movesBack
 }
 
 // limits returns the IDs that the run is limited to, by --only or because its plan removes only those. It is nil for the whole stack.

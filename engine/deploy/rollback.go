@@ -8,7 +8,6 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -102,7 +101,8 @@ func planRollback(ctx context.Context, env Env, r Request, execution string) (*p
 }
 
 // approveRollback returns a request for the steps of a rollback that the approval of the failed run r covers: deleting
-// what the run created, and plain updates. Destroying data requires an approval that the run itself did not use (S25).
+// what the run created, plain updates, and creating again what the run deleted first. Destroying data requires an
+// approval that the run itself did not use (S25), and nothing comes back empty.
 func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, earlier release.EarlierWork) (Request, error) {
 	run, err := readFailedRun(ctx, env.Store, r.part(), p, earlier)
 	if err != nil {
@@ -121,53 +121,27 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, ear
 	}
 	for _, it := range lists.Where(p.Items, (*plan.Item).CanRun) {
 		allowed := []plan.Grant{plan.GrantChange, plan.GrantDelete}
-		if slices.Contains(losses, run.presentID(it)) {
+		if slices.Contains(losses, run.presentID(it)) && !it.Marks.ComesBackEmpty {
 			allowed = append(allowed, plan.GrantDataLoss)
 		}
-		if it.ReplacesServedRoute() { // The route that it replaces is one that the failed run created.
-			allowed = append(allowed, plan.GrantReplace)
+		if it.MayCreateAgain() || it.Superseded { // The object that it replaces is one that the failed run created.
+			allowed = append(allowed, plan.GrantReplace, plan.GrantDeleteFirst)
 		}
 		if passed[run.presentID(it)] { // The approval to bypass a removed guard also covers the rollback.
 			allowed = append(allowed, plan.GrantUnguarded)
 		}
 		_, skipped := req.skips.why[it.Ref()]
-		switch {
-		case skipped:
-		case movesBack(env.Cloud, p, it):
-			req.inUse = append(req.inUse, it.Ref())
-		case covers(allowed, it.Needs):
-			req.Approvals = append(req.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: it.Needs})
+		if skipped || !covers(allowed, it.Needs) {
+			continue
 		}
+		grants := it.Needs
+		if mayReplace := it.ReplacementGrants(); covers(allowed, mayReplace) {
+			grants = union(grants, mayReplace)
+		}
+		req.Approvals = append(req.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants})
 	}
 	run.skipStepsOfObjectsInUse(&req)
 	return req, nil
-}
-
-// movesBack reports whether an item would switch dependents away from a new object that is in use. Only a person can
-// judge the data that the object has gained. The new object is the item's replacement, unless that is a revision. If
-// the item reclaims a retained object, it is any new object that holds data.
-func movesBack(cloud resource.Cloud, p *plan.Plan, it *plan.Item) bool {
-	if it.Restores == 0 && !it.ReclaimsRetained {
-		return false
-	}
-	return p.Any(func(user *plan.Item) bool {
-		changes := !user.Removal && user.Restores == 0 && !user.Marks.RestoresRoute && user.Action != action.Noop
-		if !changes || !slices.Contains(user.DependsOn, it.ID) {
-			return false
-		}
-		if it.Restores > 0 {
-			return !isRevision(cloud, it.Type)
-		}
-		return p.Any(func(left *plan.Item) bool {
-			return left.Removal && slices.Contains(left.DependsOn, user.ID) && gathersData(cloud, left.Type)
-		})
-	})
-}
-
-// gathersData reports whether an object of a type gains data while it is in use. A revision, such as a function's version, does not.
-func gathersData(cloud resource.Cloud, typ string) bool {
-	p, ok := cloud.Provider(typ)
-	return !ok || (p.Schema().DataBearing && !p.Schema().Revision)
 }
 
 func rollbackFailed(execution string, why error) Outcome {

@@ -3,15 +3,17 @@ package deploy
 import (
 	"slices"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // A rollback that cannot undo everything must not take apart what stays. For example, a failed deploy has replaced a
-// security group, switched its users to the new group, and added a rule to it. The automatic rollback leaves the new
-// group in use. Deleting that group's new rules would "strip" it, and close its ports, so those deletes are skipped too
+// security group, switched its users to the new group, and added a rule to it. One of those users cannot be rolled
+// back, so the new group stays in use. Deleting that group's new rules would "strip" it, and close its ports, so those deletes are skipped too
 // (S24).
 
 // skipStepsOfObjectsInUse skips the steps of an automatic rollback that would remove something from a new object which
@@ -55,6 +57,20 @@ func (d *deployment) strippingDeletes() map[*plan.Item]string {
 	}
 	undone := append([]string{p.RolledBackRun}, p.Undone...)
 	return planner.PartialRollback{Items: p.Items, Records: d.journal.records, Undone: undone, Runs: runs}.Stripping()
+}
+
+// awaitedByPermission returns a resource that is not rolled back, if an item of a rollback removes the release's Lambda
+// permission. Otherwise it returns "". The stage may then still serve the route that needs that permission (S91).
+func (d *deployment) awaitedByPermission(it *plan.Item) string {
+	if !it.Marks.ImpliedByYes || it.Superseded {
+		return ""
+	}
+	for _, change := range lists.Where(d.req.Plan.Items, func(it *plan.Item) bool { return !it.Removal && it.Action != action.Noop }) {
+		if !d.hasSucceeded(change.ID) && !d.isLeftInPlace(change) {
+			return change.ID
+		}
+	}
+	return ""
 }
 
 // skip removes a step's approval from an automatic rollback, and stores the reason.

@@ -74,7 +74,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	sh.decisions.SetRollback(r.Plan.Basis.AsOf, r.Plan.Undone, len(r.Others) > 0)
 	sh.decisions.SetChangedRoutes(r.Plan.ChangedRoutes)
 	if r.Plan.Verb == plan.VerbRollback && !r.automatic {
-		sh.decisions.SetRequested(nil)
+		sh.decisions.SetRequested()
 	}
 	d := newDeployment(sh, r)
 	d.owesWatch = owed
@@ -371,9 +371,6 @@ func (d *deployment) ownObstacle(t *task) ending {
 		return ends(event.Blocked, errors.New(it.Detail))
 	case d.waitingParts[it] && t.record() != nil:
 		return ends(event.Skipped, it.WhyPartStays())
-	case slices.Contains(d.req.inUse, it.Ref()):
-		d.leftOut.Add(1)
-		return ends(event.Blocked, words.RollbackInUse.With())
 	case it.PassesLifted() && !slices.Contains(t.grants, plan.GrantUnguarded):
 		return d.leaveOut(it, t.lacking(it.Needs))
 	case !mayStart(it, t.grants):
@@ -382,6 +379,8 @@ func (d *deployment) ownObstacle(t *task) ending {
 		return d.leaveOut(it, t.lacking(it.Needs))
 	case it.Removal && d.unfinished != "":
 		return ends(event.Skipped, d.req.Plan.WhyHeld(it, d.unfinished))
+	case it.Removal && d.awaitedByPermission(it) != "":
+		return ends(event.Skipped, words.RunDeletesComeLast.With(d.awaitedByPermission(it)))
 	case it.Removal && d.stripping[it] != "":
 		return ends(event.Skipped, words.RollbackStaysWith.With(d.stripping[it]))
 	case d.held[it] != "" && !d.hasSucceeded(d.held[it]): // The other item may have needed fewer approvals than its plan asked for.
@@ -511,7 +510,7 @@ func (d *deployment) whyStop(it *plan.Item, r ItemResult) string {
 func (d *deployment) newTask(it *plan.Item) (*task, error) {
 	t := &task{activeRun: d.activeRun, deployment: d, planned: it, grants: d.grants(it)}
 	t.auto = !d.req.Strict
-	t.inTheWay = it.DeletesFirst
+	t.inTheWay = d.earlyDeletesOf(it)
 	t.deletedGen = d.deletedEarly(it)
 	t.madeRoom = it.NeedsRoom() && slices.ContainsFunc(it.DeletesFirst, d.hasRemoved)
 	t.acted = t.deletedGen > 0

@@ -214,34 +214,6 @@ func TestOnlyAFailedReleaseRollsItselfBack(t *testing.T) {
 	safetyRule(t, after(event.Done), onFailure, created)("nothing has failed", false)
 }
 
-// S24
-func TestAnAutomaticRollbackLeavesANewObjectThatIsInUse(t *testing.T) {
-	restoring := func(it *plan.Item) { it.Restores = 1 }
-	user := func(kind action.Kind, options ...itemOption) premise {
-		return ifAlsoPlanned("User", kind, append(options, runningAfter("Orders"))...)
-	}
-	revision := func(s *resource.Schema) { s.Revision = true }
-	leaves := func(s *situation) bool { return movesBack(s.env.Cloud, s.plan, s.planned) }
-	when := safetyRule(t, leaves, ifPlanned(action.Update, restoring))
-	when("a dependent has switched to it", true, user(action.Update))
-	when("the dependent has not switched", false, user(action.Noop))
-	when("the dependent is new", false, user(action.Delete))
-	when("the dependent is restored too", false, user(action.Update, restoring))
-	when("an unrelated resource is updated", false, ifAlsoPlanned("User", action.Update))
-	when("the object is a revision", false, user(action.Update), ifType(ordersType, revision))
-
-	holdsData := ifType(otherType, func(s *resource.Schema) { s.DataBearing = true })
-	standIn := ifAlsoPlanned("New", action.Delete, runningAfter("User"))
-	when = safetyRule(t, leaves, ifPlanned(action.Reclaim, func(it *plan.Item) { it.ReclaimsRetained = true }),
-		user(action.Update))
-	when("a retained object's stand-in has data", true, standIn, holdsData)
-	when("the stand-in has none", false, standIn)
-	when("the stand-in is a revision", false, standIn, holdsData, ifType(otherType, revision))
-	when("the new object is unrelated", false, ifAlsoPlanned("New", action.Delete), holdsData)
-	when("the other object stays", false, ifAlsoPlanned("New", action.Noop, runningAfter("User")), holdsData)
-	when("nothing is reclaimed", false, standIn, holdsData, ifPlanned(action.Update))
-}
-
 // S69
 func TestAnUnchangedResourceIsReadAgainBeforeItIsPublished(t *testing.T) {
 	hasCode := ifType(ordersType, func(s *resource.Schema) { s.Witness.Name = "Hash" })

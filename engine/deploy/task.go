@@ -319,7 +319,7 @@ func (t *task) blocked(_ context.Context, s *decide.Subject, it *plan.Item) endi
 
 // unchanged ends a task that has nothing left to do.
 func (t *task) unchanged(_ context.Context, s *decide.Subject, _ *plan.Item) ending {
-	t.publish(s.Desired, s.Look.Obs.Output)
+	t.publish(s.Declared(), s.Look.Obs.Output)
 	if t.acted || t.earlierRequest.resolved {
 		return done
 	}

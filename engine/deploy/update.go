@@ -227,7 +227,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if rec.Pending != nil && len(u.Unmoved(diff.Lost)) == 0 {
 		t.awaitSuccessors(s)
 	}
-	t.publish(s.Desired, output)
+	t.publish(s.Declared(), output)
 	return t.doneWith(caveats...)
 }
 

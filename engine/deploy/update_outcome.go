@@ -90,7 +90,7 @@ func (t *task) keepFailure(s *decide.Subject) ending {
 		return t.doneWith(append(failure, s.RemediesForFailure()...)...)
 	}
 	if !s.IsDeploy() { // A rollback continues with the dependents.
-		t.publish(s.Desired, s.Look.Obs.Output)
+		t.publish(s.Declared(), s.Look.Obs.Output)
 	}
 	t.keepsFailure = true
 	return ends(event.Blocked, append(failure, words.NotRetried.With()))

@@ -138,7 +138,7 @@ func (t *task) releaseBeforeEcho(ctx context.Context, s *decide.Subject, u *prep
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunAccepted.With().String()); end.ended() {
 		return end
 	}
-	t.publish(s.Desired, output)
+	t.publish(s.Declared(), output)
 	t.releaseDependents()
 	return proceed
 }

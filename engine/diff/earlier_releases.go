@@ -88,9 +88,13 @@ func (w *walker) isWitnessAccepted() bool {
 	return w.anyOfWitness(func(p place) bool { return w.isOnlyWitness(p) && w.wasAcceptedEarlier(p) })
 }
 
-// DeriveFate sets Fate from Code. Plans up to format 7 store a field's fate only as its message code.
+// DeriveFate sets Fate from Code. Plans up to format 7 store a field's fate only as its message code. They have no code for
+// an edit that copied drift. If nothing was recorded, such an edit may only have spelled out the service's default.
 func (f *Field) DeriveFate() {
 	f.Fate = ""
+	if f.Verdict == Match && f.Edited && !f.Recorded.IsNil() && !value.Equal(f.Desired, f.Recorded) {
+		f.Fate = fateCopied
+	}
 	for fate, code := range fateSentences {
 		if f.Code == code {
 			f.Fate = fate

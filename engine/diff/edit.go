@@ -132,6 +132,9 @@ func (w *walker) editedLeaf(p place) {
 		return
 	}
 	w.emit(p, Match, reason{})
+	if w.in.Stored && w.isChangedOutside(p) {
+		w.lastField().Fate = fateCopied
+	}
 	revertsPending := w.in.Sending != nil && w.identical(p, p.want, p.sent) == no
 	if revertsPending && w.in.Recent { // the unfinished write may not show yet
 		w.late = append(w.late, p.path.Top())

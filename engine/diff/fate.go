@@ -13,6 +13,7 @@ const (
 	fateLostWithOld Fate = "lost-with-old"
 	fateEditedOver  Fate = "edited-over"
 	fateStays       Fate = "stays"
+	fateCopied      Fate = "copied"
 )
 
 var fateSentences = map[Fate]words.Code{
@@ -43,6 +44,9 @@ func (f Field) IsLostWithOld() bool { return f.Fate == fateLostWithOld }
 
 // OverwritesByEdit reports whether the template has edited a value that was also changed outside Reclaim.
 func (f Field) OverwritesByEdit() bool { return f.Fate == fateEditedOver }
+
+// CopiesDrift reports whether the template has been edited to the value that somebody had set outside Reclaim.
+func (f Field) CopiesDrift() bool { return f.Fate == fateCopied }
 
 // Stays reports whether the template no longer sets the field, and AWS cannot remove its value.
 func (f Field) Stays() bool { return f.Fate == fateStays }

@@ -214,6 +214,9 @@ type Input struct {
 	Keep *Keep
 	// Unconfirmed has the paths whose recorded values the service may never have applied.
 	Unconfirmed []value.Path
+	// Restored has the paths at which Desired has a value that was set outside Reclaim, and that a rollback puts back. The
+	// echo after the write gets the deployed value there, so that the restored value is drift again.
+	Restored []value.Path
 	// Stored is set if the result will be saved. Variables that were set outside Reclaim are then hashed too, because
 	// they may be secrets.
 	Stored bool

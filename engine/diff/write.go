@@ -199,10 +199,19 @@ func (r echoBuilder) addParam(echo *record.Echo, f *resource.Field) {
 	switch {
 	case known:
 		shown = r.withoutRecordOnly(echo, before, shown)
-		r.addShown(echo, f, shown)
+		r.addShown(echo, f, r.withoutRestored(f, shown))
 	case f.Loose || !after.last.IsNil():
 		echo.Lacks = append(echo.Lacks, before.path)
 	}
+}
+
+// withoutRestored returns a param's value for the echo, with the deployed value at each of the Restored paths.
+func (r echoBuilder) withoutRestored(f *resource.Field, shown value.Value) value.Value {
+	params := value.OfMap(value.Map{f.Name: shown})
+	for _, path := range r.Restored {
+		params = params.WithAt(path, value.OfMap(r.after.in.Recorded).At(path))
+	}
+	return params.Get(f.Name)
 }
 
 // addShown stores a param's live value in the echo, unless it equals the deployed value and contains no secret.

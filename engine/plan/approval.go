@@ -71,7 +71,7 @@ func (i *Item) Approvals(given []Grant) []string {
 	var args []string
 	for _, g := range i.Needs {
 		implied := g == GrantReplace && slices.Contains(i.Needs, GrantDeleteFirst) && !slices.Contains(given, GrantDeleteFirst)
-		if !slices.Contains(given, g) && !implied {
+		if !slices.Contains(given, g) && !implied && !i.YesGives(g) {
 			args = append(args, i.Approval(g)...)
 		}
 	}

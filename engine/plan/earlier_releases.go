@@ -58,6 +58,7 @@ func (p *Plan) deriveDecisions() {
 		return
 	}
 	p.HasIrreversibleUpdate = p.HasNote(words.RollbackUpdateStays)
+	p.LeavesRelease = p.LeavesUpdates || p.HasIrreversibleUpdate
 	p.IsThrowaway = p.HasNote(words.IsThrowaway)
 	p.IsOfTrial = slices.ContainsFunc([]words.Code{words.ImportUnfinished, words.TrialUnfinishedHeld, words.ImportLettingGo}, p.HasNote)
 	p.EndsTrial = p.HasNote(words.TrialEnds)
@@ -77,6 +78,7 @@ func (p *Plan) withoutDerivedDecisions() *Plan {
 	}
 	stored := *p
 	stored.HasIrreversibleUpdate = false
+	stored.LeavesRelease = false
 	stored.IsThrowaway = false
 	stored.IsOfTrial = false
 	stored.EndsTrial = false

@@ -54,6 +54,18 @@ func (g Grants) GiveAll(p *Plan, grant Grant) {
 	}
 }
 
+// GiveYes adds what --yes approves.
+func (g Grants) GiveYes(p *Plan) {
+	for _, it := range lists.Where(p.Items, (*Item).CanRun) {
+		g.Give(it.ID, it.GivenByYes()...)
+	}
+}
+
+// GivenByYes returns the grants that --yes gives the item, and that the item can use.
+func (i *Item) GivenByYes() []Grant {
+	return lists.Filter([]Grant{GrantChange, GrantDelete, GrantReplace}, func(g Grant) bool { return i.YesGives(g) && i.MayUse(g) })
+}
+
 // Lacking returns the runnable items that still need a grant.
 func (g Grants) Lacking(p *Plan, grant Grant) []*Item {
 	var out []*Item

@@ -151,6 +151,9 @@ type Item struct {
 	// Restores is the replaced generation that a rollback makes current again. A separate item removes the newer
 	// generation.
 	Restores int `json:"restores,omitempty"`
+	// WasLive has, by path, the values that somebody had set outside Reclaim before the undone release wrote them. A
+	// rollback sends them instead of the template's. The value of a witness, such as a code hash, is only compared.
+	WasLive value.Map `json:"wasLive,omitempty"`
 	// OnlyOrders lists the dependents that stay although a rollback removes this generation. They depend on it only for
 	// ordering, and use none of its values.
 	OnlyOrders []record.Ref `json:"onlyOrders,omitempty"`

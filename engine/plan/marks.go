@@ -59,6 +59,12 @@ type Marks struct {
 
 	// Recreates is set if a rollback may create the resource again, and the resource is no revision or served route (S24).
 	Recreates bool `json:"recreates,omitempty"`
+	// ImpliedByYes is set if a rollback's delete or replacement removes only a revision, or a Lambda permission that the
+	// release has put in the place of another. --yes approves that (S24).
+	ImpliedByYes bool `json:"impliedByYes,omitempty"`
+	// OnlyDropsRoutes is set if a rollback replaces an API deployment only because it has routes that are still to be
+	// deleted. The item sends nothing unless one of those deletes is approved.
+	OnlyDropsRoutes bool `json:"onlyDropsRoutes,omitempty"`
 	// RestoresRoute is set if a rollback creates a route again that the earlier deployment still serves.
 	RestoresRoute bool `json:"restoresRoute,omitempty"`
 	// ComesBackEmpty is set if a rollback creates the resource again, but cannot restore its data.

@@ -38,6 +38,9 @@ type Plan struct {
 	// LeavesUpdates is set if this rollback only removes resources, and a full rollback to the earlier deploy would undo
 	// more.
 	LeavesUpdates bool `json:"leavesUpdates,omitempty"`
+	// LeavesRelease is set if a rollback has no item for some update or delete of the release, which therefore stays. Such
+	// a rollback never exits 0.
+	LeavesRelease bool `json:"leavesRelease,omitempty"`
 	// HasIrreversibleUpdate is set if a rollback leaves an update in place, because the update cannot be undone.
 	HasIrreversibleUpdate bool `json:"hasIrreversibleUpdate,omitempty"`
 	// IsThrowaway is set if the plan is of a throwaway stack.

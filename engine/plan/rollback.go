@@ -7,7 +7,7 @@ import "reclaim/engine/model/action"
 // MayCreateAgain reports whether a rollback may create the item's resource again. Revisions need no such mark.
 func (i *Item) MayCreateAgain() bool { return i.Marks.Recreates || i.Marks.RestoresRoute }
 
-// Recreates reports whether the plan is a rollback that needs --recreate.
+// Recreates reports whether the plan is a rollback that creates a resource again, other than a revision or a served route.
 func (p *Plan) Recreates() bool { return p.Any(func(it *Item) bool { return it.Marks.Recreates }) }
 
 // IsOfDeletedResource reports whether a rollback's item is for a resource that the stack no longer has. If the item does

@@ -92,6 +92,7 @@ func (m *maker) input(ctx context.Context, r *template.Resource, attributes temp
 	}
 	goal := m.goal(r, m.decisions.KeepDeployed(r, res, attributes))
 	goal.Planned = planned
+	goal.WasLive = m.liveValuesToRestore(r, goal.Desired)
 	return m.decisions.NewInput(decide.Request{ID: r.ID, Provider: p, Goal: goal, Prefetched: m.prefetched[r.ID]}), nil
 }
 
@@ -283,7 +284,7 @@ func referenced(g *template.Graph) map[string]bool {
 func (m *maker) publish(it *plan.Item, s *decide.Subject) {
 	m.decisions.Expect(it, s)
 	it.Marks.StopsFollowing = m.decisions.StopsFollowing(it.ID)
-	desired := s.Desired
+	desired := s.Declared()
 	if it.Name != s.Name && it.Name != "" {
 		desired = desired.With(s.Provider.Schema().Name.Param, value.Of(it.Name))
 	}

@@ -287,6 +287,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	if m.back != nil {
 		m.keepWhole(items, m.since...)
 		m.fitRecreated(items)
+		m.markImpliedByYes(items)
 		m.adviseTakeOverByDeploy(items)
 	}
 
@@ -412,12 +413,10 @@ func (m *maker) use(records *state.Stack) {
 	if m.back != nil {
 		m.decisions.SetRollback(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
 		m.decisions.LeaveUnsent(m.back.started.onlyRecorded)
+		m.decisions.SetRecreating(m.back.deleted, m.back.published)
 	}
 	if m.back != nil && m.back.Requested {
-		m.decisions.SetRequested(m.back.published)
-	}
-	if m.back != nil {
-		m.decisions.SetRecreating(m.back.Recreate, m.back.deleted)
+		m.decisions.SetRequested()
 	}
 	m.byText = sync.OnceValue(records.ByText)
 	m.importAliases = sync.OnceValue(m.replacedImports)

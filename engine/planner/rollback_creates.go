@@ -50,8 +50,7 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 		return nil, err
 	}
 	steps := lists.Filter(since, func(s record.Step) bool { return s.Execution == execution })
-	m.undo = &rollback{execution: execution, recreates: target.Recreate, made: map[record.Ref]bool{},
-		onlyNoted: onlyNotedSince(since, execution)}
+	m.undo = &rollback{execution: execution, made: map[record.Ref]bool{}, onlyNoted: onlyNotedSince(since, execution)}
 	var made []*record.Record
 	for i := range m.state.Records() {
 		if r := &m.state.Records()[i]; m.undo.add(r) {
@@ -64,22 +63,27 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 		return nil, err
 	}
 	p.Note(notes...)
+	p.Basis.LacksTarget = !target.HasSource()
 	var earlier release.EarlierWork
+	var deleted map[string]bool
 	err = env.Store.Read(ctx, func(v record.View) (err error) {
 		earlier, err = release.EarlierWorkOf(v, target.run)
+		if err != nil {
+			return err
+		}
+		deleted, err = release.DeletedBy(v, stack, []string{execution})
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("read what earlier attempts have changed in %s: %w", stack, err)
+		return nil, fmt.Errorf("read what the release has changed in %s: %w", stack, err)
 	}
-	m.noteWhatStays(p, target, steps, earlier.Updated)
+	m.noteWhatStays(p, target, steps, earlier.Updated, deleted)
 	return m.finish(ctx, p)
 }
 
 // rollback is the state of planning one rollback.
 type rollback struct {
 	execution string
-	recreates bool                // see RollbackTarget.Recreate
 	made      map[record.Ref]bool // the generations to remove, because the undone runs created them
 	onlyNoted map[string]bool     // see onlyNotedSince
 }
@@ -146,13 +150,14 @@ func MakeUndoStack(ctx context.Context, env decide.Env, stack record.StackID, ta
 	}
 	m.opts.Others = others
 	m.decisions.SetRollback("", target.since, len(others) > 0)
-	m.undo = &rollback{execution: target.Run, recreates: target.Recreate, made: map[record.Ref]bool{}}
+	m.undo = &rollback{execution: target.Run, made: map[record.Ref]bool{}}
 	made := m.createdSince(lists.Where(m.state.Records(), m.decisions.MadeByUndone))
 	p, err := m.planUndoing(ctx, target, made, target.since...)
 	if err != nil {
 		return nil, err
 	}
 	p.Undone = target.since
+	p.Basis.LacksTarget = true
 	m.noteKeptRecords(p)
 	return m.finish(ctx, p)
 }
@@ -216,8 +221,9 @@ var stayingSentences = map[lastingChange]words.Code{
 }
 
 // noteWhatStays adds plan notes about the changes that a rollback without a template does not undo, including updates
-// by the run's earlier attempts.
-func (m *maker) noteWhatStays(p *plan.Plan, target RollbackTarget, steps []record.Step, updatedEarlier []string) {
+// by the run's earlier attempts. deleted has the logical IDs whose objects the run has deleted.
+func (m *maker) noteWhatStays(p *plan.Plan, target RollbackTarget, steps []record.Step, updatedEarlier []string,
+	deleted map[string]bool) {
 	staying := m.undo.notUndone(m.state, m.history, steps, p.Items)
 	if len(updatedEarlier) > 0 {
 		staying[lastingUpdate] = lists.Unique(slices.Concat(staying[lastingUpdate], updatedEarlier))
@@ -227,11 +233,13 @@ func (m *maker) noteWhatStays(p *plan.Plan, target RollbackTarget, steps []recor
 		delete(staying, lastingUpdate)
 	}
 	canUndoMore := target.HasSource() && !isUndone && target.SupersededBy() == nil
-	p.LeavesUpdates = canUndoMore && len(staying[lastingUpdate])+len(staying[lastingRetain]) > 0
+	leavesDelete := slices.ContainsFunc(staying[lastingDelete], func(id string) bool { return deleted[id] })
+	leavesChange := len(staying[lastingUpdate])+len(staying[lastingRetain]) > 0 || leavesDelete
+	p.LeavesUpdates = canUndoMore && leavesChange
 	sentences := maps.Clone(stayingSentences)
 	if canUndoMore && len(staying[lastingUpdate]) > 0 {
 		sentences[lastingUpdate] = words.StaysWithoutFlag
-		// Remove the advice to forget a record, because --undo-updates is the better option.
+		// Remove the advice to forget a record, because a full rollback is the better option.
 		for i := range p.Items {
 			p.Items[i].DropAdvice(words.RollbackByForgetting)
 		}
@@ -240,6 +248,7 @@ func (m *maker) noteWhatStays(p *plan.Plan, target RollbackTarget, steps []recor
 		p.LeavesUpdates = true
 		p.Note(words.OutputsStayWithdrawn.With(strings.Join(withdrawn, ", "), movecheck.RollbackLine(m.env.Flags, target.Run)))
 	}
+	p.LeavesRelease = p.LeavesUpdates || (leavesChange && !isUndone)
 	recorded := record.Names(m.state.Records()) // These resources have no items, so take their names from the records.
 	for _, why := range slices.Sorted(maps.Keys(staying)) {
 		p.Note(sentences[why].With(strings.Join(recorded.OfEach(staying[why]), ", "), target.Run))
@@ -305,12 +314,12 @@ func (m *maker) isOnlyNamedAfter(user, dependency record.Ref) bool {
 	return known && p.Schema().NamedAfter == namesake.Type && strings.Contains(named.Physical, namesake.Physical)
 }
 
-// keepsDependency reports whether a retained resource keeps a rollback from removing one of its dependencies. With
-// --recreate, a version goes with its function, as in a deploy. SAM retains every version, so a new function would
+// keepsDependency reports whether a retained resource keeps a rollback from removing one of its dependencies. A
+// version goes with its function, as in a deploy. SAM retains every version, so a new function would
 // otherwise stay, and hold back the function that it has replaced.
 func (m *maker) keepsDependency(retained, dependency record.Ref) bool {
 	r := m.state.Generation(retained)
-	goesWithParent := m.undo.recreates && state.IsVersionOf(r.Type, r.Key, m.state.Generation(dependency))
+	goesWithParent := state.IsVersionOf(r.Type, r.Key, m.state.Generation(dependency))
 	return !goesWithParent && !m.isOnlyNamedAfter(retained, dependency)
 }
 

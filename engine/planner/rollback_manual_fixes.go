@@ -4,92 +4,245 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// This file warns if a rollback brings back a value that somebody had fixed by hand (S24). For example:
+// This file finds the values that somebody had set by hand before the undone release, so that a rollback restores what
+// was live (S24). For example:
 //   - A deploy sets an SSM parameter to "bad", and somebody sets it to "fixed" in the console.
 //   - The next release copies "fixed" into the template, or sets yet another value.
-//   - That release is rolled back, which restores "bad", although AWS did not have that value before the release.
+//   - That release is rolled back. The earlier template says "bad", but the rollback sends "fixed".
 //
-// Only the undone release's stored plan shows the manual value.
+// Only the undone release's stored plan shows the manual value. Start at readManualChanges, and then read remedyFor.
 
-// noteLostManualFixes adds a plan note for each resource in which the rollback loses a manual fix.
-func (m *maker) noteLostManualFixes(ctx context.Context, p *plan.Plan) error {
-	ids := record.PartlyUndone(m.back.Runs, m.back.Target.ID)
-	partlyUndone := lists.Filter(m.back.Runs, func(run record.Execution) bool { return slices.Contains(ids, run.ID) })
-	earlierPlans, err := readUndonePlans(ctx, m.env.Store, partlyUndone)
+// manualChanges are the outside changes of one object that the undone deploys have overwritten or copied.
+type manualChanges struct {
+	edits []diff.Field // for each such path, the first write; its Observed is the manual value
+	read  []diff.Field // all fields of the first item that updated the object
+}
+
+// readManualChanges finds the manual changes in the undone plans. steps is the journal of the undone runs.
+func (b *rollbackPlanner) readManualChanges(ctx context.Context, st record.Store, steps []record.Step) error {
+	ids := record.PartlyUndone(b.Runs, b.Target.ID)
+	partlyUndone := lists.Filter(b.Runs, func(run record.Execution) bool { return slices.Contains(ids, run.ID) })
+	earlierPlans, err := readUndonePlans(ctx, st, partlyUndone)
 	if err != nil {
 		return err
 	}
-	earlierEdits := earlierPlans.edits()
-	edits := m.back.plans.edits()
-	for _, it := range lists.Where(p.Items, isUpdate) {
-		var lost []value.Path
-		for _, restored := range lists.Filter(it.Fields, diff.Field.Changes) {
-			if losesManualFix(restored, edits[objectOf(it)], earlierEdits[objectOf(it)]) {
-				lost = append(lost, restored.Path)
-			}
-		}
-		if len(lost) > 0 {
-			p.Note(words.RollbackLosesManualFix.With(it.ID, plan.JoinPaths(lost)))
-		}
+	type work struct{ run, id string }
+	started := map[work]bool{}
+	for _, s := range steps {
+		started[work{s.Execution, s.ID}] = true
+	}
+	earlier := earlierPlans.updates(func(string, string) bool { return true })
+	b.manual = map[plannedObject]manualChanges{}
+	for object, items := range b.plans.updates(func(run, id string) bool { return started[work{run, id}] }) {
+		isManual := func(first diff.Field) bool { return foundManualValue(first, firstWrites(earlier[object])) }
+		b.manual[object] = manualChanges{edits: lists.Filter(firstWrites(items), isManual), read: items[0].Fields}
 	}
 	return nil
-}
-
-// losesManualFix reports whether the first edit of a restored field found a manual change in AWS. Later edits show
-// nothing, because the live value may by then be the work of an undone run.
-//
-// earlier are the edits of the runs that the rollback's target has only partly undone. After a failed edit, a plan cannot
-// tell a manual value from that edit's result. The value is still manual if the failed edit had already found it.
-func losesManualFix(restored diff.Field, edits, earlier []diff.Field) bool {
-	i := slices.IndexFunc(edits, func(edit diff.Field) bool { return edit.Path == restored.Path })
-	if i < 0 {
-		return false
-	}
-	first := edits[i]
-	// Without a recorded value, the edit may only have spelled out the service's default.
-	copiedFix := first.Verdict == diff.Match && !first.Recorded.IsNil()
-	foundSameFix := func(edit diff.Field) bool {
-		isSameValue := edit.Path == first.Path && edit.Observed.IsSet() && value.Equal(edit.Observed, first.Observed)
-		return isSameValue && edit.OverwritesByEdit()
-	}
-	foundFix := copiedFix || first.OverwritesByEdit() || slices.ContainsFunc(earlier, foundSameFix)
-	// An unknown value refers to a revision that the rollback recreates, such as the earlier task definition.
-	restoresReplaced := restored.Verdict == diff.Unknown || value.Equal(first.Recorded, restored.Desired)
-	return foundFix && restoresReplaced
 }
 
 // A plannedObject identifies an item's object across plans. The logical ID does not, because a move changes it.
 type plannedObject struct{ resourceType, physical string }
 
-func objectOf(it *plan.Item) plannedObject { return plannedObject{it.Type, it.Physical} }
-
 func isUpdate(it *plan.Item) bool { return it.Action == action.Update }
 
-// edits returns the fields to which the plans gave a new value, oldest first. It stops at a plan that is pruned or
-// damaged, because that plan's run may have sent anything.
-func (plans undonePlans) edits() map[plannedObject][]diff.Field {
-	isEdit := func(f diff.Field) bool { return f.By == diff.ByConfig && !value.Equal(f.Desired, f.Recorded) }
-	edits := map[plannedObject][]diff.Field{}
+// updates returns the deploys' updates of each object, oldest first. It stops at a plan that is pruned or damaged, because
+// that plan's run may have sent anything.
+func (plans undonePlans) updates(wasStarted func(run, id string) bool) map[plannedObject][]*plan.Item {
+	mayUpdate := func(it *plan.Item) bool { return isUpdate(it) || it.Action == action.Wait }
+	updates := map[plannedObject][]*plan.Item{}
 	for _, u := range plans {
-		if u.run.Refused {
+		if u.run.Refused || u.run.Verb != record.VerbDeploy {
 			continue
 		}
 		if u.isLost() {
 			break
 		}
-		for _, it := range lists.Where(u.plan.Items, isUpdate) {
-			object := objectOf(it)
-			edits[object] = append(edits[object], lists.Filter(it.Fields, isEdit)...)
+		for _, it := range lists.Where(u.plan.Items, mayUpdate) {
+			if wasStarted(u.run.ID, it.ID) {
+				object := plannedObject{it.Type, it.Physical}
+				updates[object] = append(updates[object], it)
+			}
 		}
 	}
-	return edits
+	return updates
+}
+
+// firstWrites returns the first field that some items send or record at each path. Later ones show nothing, because the
+// live value may by then be the work of an undone run.
+func firstWrites(items []*plan.Item) (first []diff.Field) {
+	for _, it := range items {
+		isFirst := func(f diff.Field) bool {
+			isWrite := f.Changes() || (f.Verdict == diff.Match && f.Edited)
+			return isWrite && !slices.ContainsFunc(first, func(earlier diff.Field) bool { return earlier.Path.Overlaps(f.Path) })
+		}
+		first = append(first, lists.Filter(it.Fields, isFirst)...)
+	}
+	return first
+}
+
+// foundManualValue reports whether a write was an edit that met an outside change. Drift that a deploy has undone without
+// an edit was unwanted.
+//
+// earlier are the writes of the runs that the rollback's target has only partly undone. After a failed edit, a plan cannot
+// tell a manual value from that edit's result. The value is still manual if the failed edit had already found it.
+func foundManualValue(write diff.Field, earlier []diff.Field) bool {
+	foundSameValue := func(edit diff.Field) bool {
+		isSameValue := edit.Path == write.Path && edit.Observed.IsSet() && value.Equal(edit.Observed, write.Observed)
+		return isSameValue && edit.OverwritesByEdit()
+	}
+	return write.CopiesDrift() || write.OverwritesByEdit() || write.MayBeKept() || slices.ContainsFunc(earlier, foundSameValue)
+}
+
+// manualChangesOf returns the manual changes of a resource's present object. A plan that is no rollback has none.
+func (m *maker) manualChangesOf(id string) manualChanges {
+	r := m.state.Peek(id)
+	if m.back == nil || r == nil {
+		return manualChanges{}
+	}
+	return m.back.manual[plannedObject{r.Type, r.Physical}]
+}
+
+// A remedy says what a rollback does about one manual value.
+type remedy int
+
+const (
+	nothingToUndo    remedy = iota // the record has the template's value, or AWS would not lower the value anyway
+	restoreManual                  // send the manual value
+	preferTemplate                 // send the template's value, because the manual one must not go live
+	cannotBeRestored               // send the template's value, with an approval
+)
+
+// remedyFor chooses what to do about the manual value that an edit of r has met. declared has r's params.
+func (m *maker) remedyFor(r *template.Resource, declared value.Map, edit diff.Field) remedy {
+	rec := m.state.Peek(r.ID)
+	wanted := value.OfMap(m.env.Sealer.SealMap(declared))
+	differs := func(params value.Map) bool {
+		return !value.Equal(value.OfMap(params).At(edit.Path), wanted.At(edit.Path))
+	}
+	isRolledBack := !differs(rec.Params) && (rec.Pending == nil || !differs(rec.Pending))
+	copies, isPublished := m.back.published[r.ID]
+	isSecret := value.ListOf(edit.Observed, edit.Desired, edit.Recorded).HasSecret()
+	isListItem := isInList(wanted, edit.Path) || isInList(value.OfMap(state.SentParams(rec)), edit.Path)
+	switch {
+	case isRolledBack, edit.Immutable, isOneWay(r.Schema, edit.Path):
+		return nothingToUndo
+	case r.Schema.Witness.Covers(edit.Path):
+		return cannotBeRestored
+	case m.manualValueOpensAccess(r, wanted, edit), isPublished && copies.Includes(edit.Path):
+		return preferTemplate
+	case isSecret, isListItem, m.namesDeleted(r, edit.Observed):
+		return cannotBeRestored
+	}
+	return restoreManual
+}
+
+// isInList reports whether a path leads through a list of the params.
+func isInList(params value.Value, path value.Path) bool {
+	for _, step := range path.Steps() {
+		if params.Kind() == value.List {
+			return true
+		}
+		params = params.Get(step.Name)
+	}
+	return false
+}
+
+// isOneWay reports whether a path is in a param that AWS does not lower, or that must match such a param.
+func isOneWay(schema *resource.Schema, path value.Path) bool {
+	isSameParam := func(other value.Path) bool { return other.Top() == path.Top() }
+	return slices.ContainsFunc(schema.OneWay, func(p resource.OneWay) bool {
+		return isSameParam(p.Path) || slices.ContainsFunc(p.Companions, isSameParam)
+	})
+}
+
+// manualValueOpensAccess reports whether the value that an edit has met opens access that the wanted params do not.
+func (m *maker) manualValueOpensAccess(r *template.Resource, wanted value.Value, edit diff.Field) bool {
+	declared := exposure.WithTexts(wanted.Fields(), m.textForUnknown)
+	manual := withObserved(value.OfMap(declared), "", &edit).Fields()
+	changes := exposure.Compare(r.Schema.Exposure, exposure.Resource{ID: r.ID, Old: declared, New: manual})
+	return slices.ContainsFunc(changes, exposure.Change.Opens)
+}
+
+// namesDeleted reports whether a value of r refers to an object that the undone runs have deleted, as when somebody had
+// moved an alias to an old version.
+func (m *maker) namesDeleted(r *template.Resource, v value.Value) bool {
+	isNamed := func(it *plan.Item) bool {
+		if !m.back.deleted[it.ID] || (!it.DeletesObject() && it.Action != action.Replace) {
+			return false
+		}
+		ids := state.Identifiers{it.ExistingID()}
+		isOfSameType := func(id string) bool { return m.graph.Resource(id).Type == it.Type }
+		isOwnName := v.IsScalar() && v.Reveal() == state.OwnName(it.ExistingID())
+		return ids.In(v) || (isOwnName && slices.ContainsFunc(r.DependsOn, isOfSameType))
+	}
+	return slices.ContainsFunc(m.back.plans, func(u undonePlan) bool { return !u.isLost() && u.plan.Any(isNamed) })
+}
+
+// liveValuesToRestore returns the plan.Item.WasLive of a resource with these params.
+func (m *maker) liveValuesToRestore(r *template.Resource, declared value.Map) value.Map {
+	manual := m.manualChangesOf(r.ID)
+	if len(manual.edits) == 0 {
+		return nil
+	}
+	live := value.Map{}
+	for _, edit := range manual.edits {
+		switch remedy := m.remedyFor(r, declared, edit); {
+		case remedy == restoreManual && edit.Normalized.IsSet():
+			live[string(edit.Path)] = edit.Normalized
+		case remedy == restoreManual:
+			live[string(edit.Path)] = edit.Observed
+		case remedy == cannotBeRestored && r.Schema.Witness.Covers(edit.Path):
+			witness := value.Path(r.Schema.Witness.Name)
+			if hotfix := diff.ObservedAt(manual.read, witness); !hotfix.IsNil() {
+				live[string(witness)] = hotfix
+			}
+		}
+	}
+	return live
+}
+
+// guardManualValues explains each manual value that an item replaces with the template's, and asks for an approval if the
+// rollback would rather have restored that value.
+func (m *maker) guardManualValues(it *plan.Item, s *decide.Subject) {
+	paths := map[remedy][]value.Path{}
+	for _, edit := range m.manualChangesOf(it.ID).edits {
+		remedy := m.remedyFor(m.graph.Resource(it.ID), s.Declared(), edit)
+		isSent := slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && f.Path.Overlaps(edit.Path) })
+		if remedy == restoreManual || (isSent && isUpdate(it)) {
+			paths[remedy] = append(paths[remedy], edit.Path)
+		}
+	}
+	m.noteLeftDrift(it.ID, paths[restoreManual]) // A new snapshot must not publish these values.
+	if unwanted := paths[preferTemplate]; len(unwanted) > 0 {
+		it.Also(words.RollbackPrefersTemplate.With(plan.JoinPaths(unwanted)))
+	}
+	if lost := paths[cannotBeRestored]; len(lost) > 0 {
+		it.Need(plan.GrantOverwrite)
+		it.Also(words.RollbackLosesManualFix.With(it.ID, plan.JoinPaths(lost)))
+	}
+}
+
+// noteLiveValues adds a plan note for each resource in which the rollback restores manual values.
+func (m *maker) noteLiveValues(p *plan.Plan) {
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.CanRun() && len(it.WasLive) > 0 }) {
+		paths := lists.Map(it.WasLive.Keys(), func(name string) value.Path { return value.Path(name) })
+		paths = slices.DeleteFunc(paths, m.schemaOf(it.Type).Witness.Covers)
+		if len(paths) > 0 {
+			p.Note(words.RollbackRestoresLive.With(it.ID, plan.JoinPaths(paths)))
+		}
+	}
 }

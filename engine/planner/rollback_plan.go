@@ -36,11 +36,9 @@ type RollbackTarget struct {
 	Runs   []record.Execution // all runs of the stack
 	Target *record.Execution  // the run to return to, or nil; see release.TargetOf
 	Undone []record.Execution // all runs after Target
-	// Requested is set if the user asked for the rollback, and is false for an automatic rollback. Only a requested
-	// rollback recreates revisions (S24).
+	// Requested is set if the user asked for the rollback, and is false for an automatic rollback. An automatic
+	// rollback recreates only the revisions that the undone runs deleted (S24).
 	Requested bool
-	// Recreate lets a requested rollback also create the other resources that the undone runs deleted.
-	Recreate bool
 	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
 	BindWith func(context.Context, resource.Answered) (*template.Graph, error)
 	// BindEarlier returns the graph of Target's stored template, for a rollback that does not deploy it. It may be nil.
@@ -123,7 +121,8 @@ type rollbackPlanner struct {
 	plans    undonePlans
 	started  startedItems    // only for an automatic rollback
 	deleted  map[string]bool // by ID; see readDeleted
-	dead     []deadValue     // among the SSM values that the rollback uses
+	manual   map[plannedObject]manualChanges
+	dead     []deadValue // among the SSM values that the rollback uses
 
 	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
 	published map[string]resource.Copies // by ID; see driftToOverwrite
@@ -156,6 +155,9 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := b.readDeleted(ctx, env.Store, stack); err != nil {
 		return nil, err
 	}
+	if err := b.readManualChanges(ctx, env.Store, steps); err != nil {
+		return nil, err
+	}
 	b.dead, err = findDeadValues(ctx, env, stack, basis(env, g))
 	if err != nil {
 		return nil, err
@@ -180,7 +182,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 		return nil, err
 	}
 	m.assumeRestored()
-	m.undo = &rollback{execution: target.Run, recreates: target.Recreate, made: map[record.Ref]bool{}}
+	m.undo = &rollback{execution: target.Run, made: map[record.Ref]bool{}}
 	p, err := m.planDeploy(ctx)
 	if err != nil {
 		return nil, err
@@ -208,9 +210,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := m.noteRejectedTarget(ctx, p); err != nil {
 		return nil, err
 	}
-	if err := m.noteLostManualFixes(ctx, p); err != nil {
-		return nil, err
-	}
+	m.noteLiveValues(p)
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
 		return nil, err
 	}
@@ -274,6 +274,7 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 		m.noteSkippedReader(ctx, it, s)
 		m.guardRepairs(it, s)
 	}
+	m.guardManualValues(it, s)
 	if isPublished && slices.Contains(it.Needs, plan.GrantOverwrite) {
 		it.Also(words.RollbackOverwritesToPublish.With())
 	}
@@ -369,10 +370,14 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 	m.noteKeptRecords(p)
 }
 
-// noteRejectedTarget adds a plan note if the rollback returns to a deploy that the user has tried to roll back.
+// noteRejectedTarget adds a plan note if the rollback returns to a deploy that the user has tried to roll back. It
+// refuses such an automatic rollback, because the failed deploy is probably the fix (S24).
 func (m *maker) noteRejectedTarget(ctx context.Context, p *plan.Plan) error {
 	return m.env.Store.Read(ctx, func(v record.View) error {
 		back, found := release.UnappliedRollback(v, m.back.Runs, m.back.Target.ID)
+		if found && !m.back.Requested {
+			return words.RollbackAvoidsRejected.With(back.Targets[0]).AsRefusal()
+		}
 		if found {
 			noteOnce(p, words.RollbackToRejected.With(back.Targets[0], m.env.Flags.Line(back.Args()...)))
 		}
@@ -419,6 +424,7 @@ func (m *maker) noteKeptUpdates(p *plan.Plan, steps []record.Step) {
 	if len(updated) > 0 {
 		p.Note(words.RollbackUpdateStays.With(strings.Join(updated, ", ")))
 		p.HasIrreversibleUpdate = true
+		p.LeavesRelease = true
 	}
 }
 

@@ -18,15 +18,15 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file completes a rollback with --recreate, which creates again what the undone runs deleted (S24). Package
+// This file completes a rollback that creates again what the undone runs deleted (S24). Package
 // decide marks those items. For example, a release swapped the schedule Daily for Hourly. If the rollback created Daily
 // while Hourly's delete was not approved, both would run. So Daily waits for that approval, and Hourly is its "rival"
-// (fitRecreated).
+// (fitRecreated). Two roles do no harm, so a role waits for nothing.
 //
 // A recreated resource may also get a new ID. WithRecreatedValues passes that on to the stacks that imported the old
 // ID.
 
-// readDeleted finds the resources that --recreate may create again.
+// readDeleted finds the resources that the rollback may create again.
 func (b *rollbackPlanner) readDeleted(ctx context.Context, st record.Store, stack record.StackID) error {
 	return st.Read(ctx, func(v record.View) (err error) {
 		b.deleted, err = release.DeletedBy(v, stack, runIDs(b.Undone))
@@ -34,19 +34,28 @@ func (b *rollbackPlanner) readDeleted(ctx context.Context, st record.Store, stac
 	})
 }
 
-// fitRecreated completes the items of a rollback with --recreate.
+// fitRecreated completes the items that create a resource again.
 func (m *maker) fitRecreated(items []plan.Item) {
-	if !m.back.Recreate {
-		return
-	}
 	deletes := lists.Where(items, m.isDeleteWithoutData)
 	for i := range items {
 		it := &items[i]
 		it.MarkRestoredAccess()
 		addsObject := it.Action == action.Create || it.Action == action.Wait
 		if addsObject && it.Marks.Recreates {
-			it.Succeeds = lists.Map(deletesOfRivals(it, deletes), (*plan.Item).Ref)
+			it.Succeeds = lists.Map(m.deletesOfRivals(it, deletes), (*plan.Item).Ref)
 		}
+	}
+}
+
+// markImpliedByYes marks the deletes and replacements that --yes approves. Besides those of revisions, these are the
+// ones that give a function its earlier permission back, without which a restored route could not call the function.
+func (m *maker) markImpliedByYes(items []plan.Item) {
+	revisions := plan.Allowance{Revisions: true}.Grants(&plan.Plan{Items: items})
+	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
+		isRevision := it.Superseded && len(revisions[it.ID]) > 0
+		isPermission := m.inTemplate(it.ID) && m.schemaOf(it.Type).PermitsCaller != "" && it.OldType == ""
+		isReplaced := it.Removal || (it.Marks.Recreates && it.Action != action.Create)
+		it.Marks.ImpliedByYes = isRevision || (isPermission && isReplaced)
 	}
 }
 
@@ -83,15 +92,40 @@ func (m *maker) isDeleteWithoutData(it *plan.Item) bool {
 	return it.Asks(plan.GrantDelete) && !it.Asks(plan.GrantDataLoss)
 }
 
-// deletesOfRivals returns the deletes of a recreated resource's type, and the deletes that those wait for. It omits a
+// deletesOfRivals returns the deletes of a recreated resource's rivals, and the deletes that those wait for. It omits a
 // part, such as a bucket policy (parts.go). A part may stay with its data, and the recreated data would then serve
 // without its own policy.
-func deletesOfRivals(recreated *plan.Item, deletes []*plan.Item) []*plan.Item {
+func (m *maker) deletesOfRivals(recreated *plan.Item, deletes []*plan.Item) []*plan.Item {
 	deletes = lists.Filter(deletes, func(it *plan.Item) bool { return !it.IsPart() })
-	rivals := lists.Filter(deletes, func(it *plan.Item) bool { return it.Type == recreated.Type })
+	rivals := lists.Filter(deletes, func(it *plan.Item) bool { return m.areRivals(recreated, it) })
 	return lists.Postorder(rivals, func(used *plan.Item) []*plan.Item {
 		return lists.Filter(deletes, func(user *plan.Item) bool { return user.ID != used.ID && slices.Contains(used.DependsOn, user.ID) })
 	})
+}
+
+// areRivals reports whether a recreated resource and one that the rollback removes may do the same work twice.
+func (m *maker) areRivals(recreated, removal *plan.Item) bool {
+	if removal.Type != recreated.Type || m.schemaOf(recreated.Type).Passive {
+		return false
+	}
+	return !m.readOtherSources(recreated, m.state.Generation(removal.Ref()))
+}
+
+// readOtherSources reports whether a recreated resource and a record, which may be nil, are consumers of different
+// sources, so that no message reaches both.
+func (m *maker) readOtherSources(recreated *plan.Item, other *record.Record) bool {
+	consumer := m.schemaOf(recreated.Type).Consumer
+	if other == nil || !consumer.Applies(recreated.Desired) || !consumer.Applies(state.SentParams(other)) {
+		return false
+	}
+	wanted := recreated.Desired[consumer.Source]
+	read := state.SentParams(other)[consumer.Source]
+	if awaited := plan.Awaited(wanted); len(awaited) > 0 { // A source that is created again may get its old name.
+		return !slices.ContainsFunc(other.DependsOn, func(used record.Ref) bool { return slices.Contains(awaited, used.ID) })
+	}
+	wantedID, isWantedPlain := wanted.Str()
+	readID, isReadPlain := read.Str()
+	return isWantedPlain && isReadPlain && state.OwnName(wantedID) != state.OwnName(readID) // One may be an ARN, and one a name.
 }
 
 // WithRecreatedValues returns an earlier deploy's basis in which imports and SSM values refer to the resources and

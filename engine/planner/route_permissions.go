@@ -18,8 +18,7 @@ import (
 // permitted only /old.
 
 // awaitPermissions makes each change that puts routes live wait for the new permissions of those routes. Call it after
-// every other step that orders items, so that it closes no cycle. A rollback waits for no permission (S91),
-// and only warns.
+// every other step that orders items, so that it closes no cycle.
 func (m *maker) awaitPermissions(items []plan.Item) {
 	isNewPermission := func(it *plan.Item) bool {
 		return it.BringsNew() && m.inTemplate(it.ID) && m.graph.Resource(it.ID).Schema.PermitsCaller != ""
@@ -29,35 +28,60 @@ func (m *maker) awaitPermissions(items []plan.Item) {
 		return
 	}
 	if m.back != nil {
-		m.warnOfRestoredRoutes(permissions, items)
+		m.awaitRestoredPermissions(permissions, items)
 		return
 	}
 	publishers := lists.GroupBy(lists.Where(items, m.publishesRoutes), m.publishedAPI)
 	for _, permission := range permissions {
-		var held []string
-		for _, publisher := range m.publishersNeeding(permission, publishers, items) {
-			awaitPermission(publisher, permission, items)
-			held = append(held, publisher.ID)
-		}
-		permission.Marks.HoldsRoutes = len(held) > 0
-		if len(held) > 0 && !permission.NeedsOnlyYes() {
-			permission.Also(words.HoldsRoutes.With(words.Some(held, maxNamed)))
-		}
+		holdRoutes(permission, m.publishersNeeding(permission, publishers, items), items)
 	}
 }
 
-// warnOfRestoredRoutes adds a warning to each of a rollback's permissions that routes need. Unchanged routes count too,
-// because the stage may return to a deployment that still exists, or an earlier attempt may have restored the route.
-func (m *maker) warnOfRestoredRoutes(permissions []*plan.Item, items []plan.Item) {
+// holdRoutes makes the changes that put routes live wait for one of their permissions.
+func holdRoutes(permission *plan.Item, changes []*plan.Item, items []plan.Item) {
+	for _, change := range changes {
+		awaitPermission(change, permission, items)
+	}
+	permission.Marks.HoldsRoutes = len(changes) > 0
+	if len(changes) > 0 && !permission.NeedsOnlyYes() {
+		held := lists.Map(changes, func(it *plan.Item) string { return it.ID })
+		permission.Also(words.HoldsRoutes.With(words.Some(held, maxNamed)))
+	}
+}
+
+// awaitRestoredPermissions is awaitPermissions for a rollback (S91). Unchanged routes count too, because the stage may
+// return to a deployment that still exists. A permission gets a warning if its routes can be live without it: it is
+// blocked, it must follow the stage, or an earlier attempt has already restored the routes.
+func (m *maker) awaitRestoredPermissions(permissions []*plan.Item, items []plan.Item) {
 	hasRoutes := func(it *plan.Item) bool {
 		return !it.Removal && m.inTemplate(it.ID) && m.schemaOf(it.Type).PublishesTo != ""
 	}
 	publishers := lists.GroupBy(lists.Where(items, hasRoutes), m.publishedAPI)
 	for _, permission := range permissions {
-		if len(m.publishersNeeding(permission, publishers, items)) > 0 {
+		needing := m.publishersNeeding(permission, publishers, items)
+		if len(needing) == 0 {
+			continue
+		}
+		var changes []*plan.Item
+		if permission.CanRun() {
+			changes = lists.Where(items, func(it *plan.Item) bool { return m.putsLive(it, needing) })
+		}
+		holdRoutes(permission, changes, items)
+		if !permission.Marks.HoldsRoutes || permission.FollowsRoutes() {
 			permission.Also(words.RouteNeedsPermission.With(permission.ID))
 		}
 	}
+}
+
+// putsLive reports whether an item is the change of a publisher, or points a stage to an unchanged one.
+func (m *maker) putsLive(it *plan.Item, publishers []*plan.Item) bool {
+	return slices.ContainsFunc(publishers, func(publisher *plan.Item) bool {
+		if m.publishesRoutes(publisher) {
+			return it == publisher
+		}
+		isStageUpdate := it.Action == action.Update && slices.Contains(it.DependsOn, publisher.ID)
+		return m.isDeployment(publisher) && isStageUpdate
+	})
 }
 
 // awaitPermission orders a change after a permission. If an order is not enough, it groups the two changes.

@@ -18,8 +18,8 @@
 // A release changes a queue's timeout in the stack data. In the stack shop, it swaps the schedule Daily for Hourly. The
 // user types "reclaim rollback shop" at a terminal.
 //
-//  1. cli.session.rollback sets --recreate, because it will ask. prepare.Selector.LastReleaseOf finds the bad run with
-//     [LastChange], and the command continues as "rollback RUN --release".
+//  1. prepare.Selector.LastReleaseOf finds the bad run with [LastChange],
+//     and the command continues as "rollback RUN --release".
 //  2. prepare.Selector.selectRelease calls [FindRollback]. There, deployLog.releaseOf collects the release's attempts,
 //     deployLog.partOf finds each stack's target with record.TargetBefore, and inRollbackOrder puts shop before data.
 //  3. prepare.PlanSet.planInTurn plans the stacks in that order. For each, prepare.Planner.planRollbackTo loads the

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -49,7 +48,7 @@ func (l *deployLog) withStackRollbacks(refusal error, flags command.Flags, attem
 		if s == nil || !l.isInEffect(attempts, stack) || slices.ContainsFunc(l.deploysAfter(attempts, stack), isHotfix) {
 			continue
 		}
-		lines = append(lines, "  "+flags.Line(command.Rollback, s.Run, "--undo-updates", plan.RevisionsFlag))
+		lines = append(lines, "  "+flags.Line(command.Rollback, s.Run))
 	}
 	if len(lines) == 0 {
 		return refusal

@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -121,12 +122,13 @@ func (c consumerCheck) newSourceOf(it *plan.Item) value.Value {
 }
 
 // producerOf returns a change that would run and starts to use a source, or nil. A policy is such a change too, because
-// it takes the access to the present source away. But a change that grants no access is the better one to name.
+// it takes the access to the present source away. But a change that grants no access is the better one to name. A new
+// policy takes nothing away, and is ignored.
 func (c consumerCheck) producerOf(source messageSource, obstacles map[*plan.Item]*plan.Item) *plan.Item {
 	var policy *plan.Item
 	for _, s := range c.stacks {
 		switches := func(it *plan.Item) bool {
-			return it.CanRun() && obstacles[it] == nil && !it.Removal && source.isNewTo(s.Plan, it)
+			return it.CanRun() && obstacles[it] == nil && !it.Removal && !createsPolicy(it) && source.isNewTo(s.Plan, it)
 		}
 		for _, it := range lists.Where(s.Plan.Items, switches) {
 			if len(it.Access) == 0 && c.consumerOf(it).Source == "" {
@@ -136,6 +138,12 @@ func (c consumerCheck) producerOf(source messageSource, obstacles map[*plan.Item
 		}
 	}
 	return policy
+}
+
+// createsPolicy reports whether an item creates a resource that only grants permissions.
+func createsPolicy(it *plan.Item) bool {
+	isOther := func(c exposure.Change) bool { return c.Area != exposure.Permissions }
+	return it.Action == action.Create && len(it.Access) > 0 && !slices.ContainsFunc(it.Access, isOther)
 }
 
 // A messageSource has the ways in which a planned value can refer to a consumer's source.

@@ -18,9 +18,6 @@ var (
 	RollbackChangedEarlier = define("back.changed-earlier",
 		"This resource is not rolled back. An earlier run has changed it since the last complete deploy, and an "+
 			"automatic rollback undoes only the run that failed.")
-	RollbackInUse = define("back.in-use",
-		"The new resource is in use, and may already have data or other dependents, so an automatic rollback does "+
-			"not switch away from it.")
 	RollbackStaysWith = defineRow("back.stays-with", "stays with %1",
 		"This resource is not rolled back, because the new %1 stays in use and may need it.")
 	RollbackNotListed = define("back.not-listed",

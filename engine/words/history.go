@@ -34,9 +34,9 @@ var (
 			"deploy the earlier templates of both stacks with %3")
 	RollbackNoRecord = defineRow("history.back-no-record", "no record",
 		"The store no longer has a record of this resource, and a rollback does not create it again.")
-	RollbackRetakeWith = define("history.back-retake-with", "To manage it again, add --undo-updates")
+	RollbackRetakeWith = define("history.back-retake-with", "To manage it again, roll back with --undo-updates=true")
 	StaysRetained      = define("history.stays-retained",
-		"%1: retained by %2, and no longer managed. A rollback with --undo-updates manages it again")
+		"%1: retained by %2, and no longer managed. A rollback that undoes updates manages it again")
 
 	RunReclaimedRetained = define("run.taken-back", "the retained resource is managed again")
 )

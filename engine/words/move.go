@@ -107,7 +107,7 @@ var (
 	MoveNothing    = define("move.nothing", "move %1: the template of %2 has none of the resources that are deployed in %3")
 	MoveTooLate    = define("move.too-late",
 		"move %1: %2 is no longer managed, because run %3 retained it, and %4 is a different resource. To use the "+
-			"old resource again, roll that run back with --undo-updates, and then repeat this command")
+			"old resource again, roll that run back, and then repeat this command")
 	MoveOfRetained = define("move.of-retained",
 		"move %1: %2 was retained, and is no longer managed. Omit this move, and take over the resource with %3")
 

@@ -24,7 +24,7 @@ var (
 var (
 	SettingsFollowed = define("settings.followed", "%1 sets %2")
 	SettingsUnused   = define("settings.unused", "%1 sets %2, which Reclaim does not use")
-	SettingRollback  = define("settings.rollback", "%1 (to roll back, add --on-failure rollback --undo-updates)")
+	SettingRollback  = define("settings.rollback", "%1 (to roll back, add --on-failure rollback)")
 	SettingInvalid   = define("settings.invalid", "%1: %2")
 	SettingWants     = define("settings.wants", "expected %1")
 

@@ -14,10 +14,10 @@ var (
 		"Reclaim cannot tell whether deleting this deployment takes the stage %1 offline: %2")
 	RollbackKeepsStage = defineRow("back.keeps-stage", "stage would go offline",
 		"The stage %1 serves this deployment, so deleting the deployment would take the API offline. To give the "+
-			"stage a deployment of the earlier template, add --undo-updates, or deploy that template.")
+			"stage a deployment of the earlier template, roll back with --undo-updates=true, or deploy that template.")
 	RollbackLeavesStage = define("back.stage-keeps-release",
-		"%1 stays in the stack, because the stage %2 still serves that deployment. To point the stage back, add "+
-			"--undo-updates, or deploy the earlier template")
+		"%1 stays in the stack, because the stage %2 still serves that deployment. To point the stage back, roll back with "+
+			"--undo-updates=true, or deploy the earlier template")
 	StageChangedOutside = define("stage.changed-outside",
 		"NOT LIVE: the stage %1 is gone, or serves a deployment that this stack does not manage, so Reclaim left it "+
 			"alone. To switch the stage, give this deployment a new logical ID, and deploy.")

@@ -4,9 +4,6 @@ package words
 var (
 	NotFromThatDeploy = defineRow("rollback.not-from-that-deploy", "not from that deploy",
 		"Nothing shows that deploy %1 created this resource, so it is kept.")
-	RollbackNoProof = defineRow("rollback.no-proof", "no proof",
-		"Reclaim has no proof that this resource is yours, so a rollback keeps it. A destroy can delete it, with a "+
-			"separate approval.")
 	StillUsed = defineRow("rollback.still-used", "still used by %1",
 		"This resource is kept, because it is used by %1, which the rollback does not remove.")
 	RollbackKeepsRetained = defineRow("rollback.keeps-retained", "stays with %1",
@@ -61,9 +58,17 @@ var (
 	RollbackToRejected = define("back.to-rejected",
 		"this rollback returns to a REJECTED release: somebody tried to roll back %1, but that changed nothing in "+
 			"this stack. To return to the release before it, run this command afterwards: %2")
-	RollbackLosesManualFix = define("back.loses-manual-fix",
-		"%1: the rollback restores the earlier template's %2, which was NOT live before this release, because "+
-			"somebody had changed it outside Reclaim. If that change was a fix, deploy a template that has the fix")
+	RollbackAvoidsRejected = define("back.avoids-rejected",
+		"the stack would return to %1, which somebody has tried to roll back. The failed deploy may be its fix, so it stays")
+	RollbackRestoresLive = define("back.restores-live",
+		"%1: the rollback restores the %2 that somebody had set outside Reclaim before this release, instead of the "+
+			"template's. That value is drift again, so add it to the template if you want it")
+	RollbackPrefersTemplate = define("back.prefers-template",
+		"Before this release, %1 had a value that was set outside Reclaim. The rollback sends the template's value "+
+			"instead, because that value would open access or be published.")
+	RollbackLosesManualFix = defineRow("back.loses-manual-fix", "loses a manual change",
+		"The earlier template's %2 was NOT live before this release, because somebody had changed %1 outside Reclaim. "+
+			"The rollback cannot restore that change. If the change was a fix, deploy a template that has the fix.")
 	RollbackNoSource = define("back.no-source",
 		"the stack cannot be rolled back to %1, because %2. This rollback only deletes what %3 created")
 	RollbackCurrentAgain = defineRow("back.current-again", "current again", "The stack uses the old resource, %1, again.")
@@ -88,21 +93,17 @@ var (
 	RollbackReadsSecrets = define("back.reads-secrets",
 		"References to secrets resolve to their current values, so the rollback does not undo a rotation.")
 	RollbackGone = defineRow("back.gone", "was deleted",
-		"This resource was deleted. A rollback creates it again only with --recreate, and only if the release deleted it.")
+		"This resource was deleted. A rollback creates it again only if the release deleted it.")
 	RollbackOldOneGone = defineRow("back.old-one-gone", "old one is gone",
-		"The resource that this one replaced is gone. A rollback creates it again only with --recreate, and only if the "+
-			"release deleted it.")
+		"The resource that this one replaced is gone. A rollback creates it again only if the release deleted it.")
 	RollbackWouldReplace = defineRow("back.would-replace", "needs a new one",
-		"Restoring this resource's %1 needs a replacement. A rollback replaces a resource only with --recreate, and "+
-			"only if the release created it.")
+		"Restoring this resource's %1 needs a replacement. A rollback replaces a resource only if the release created it.")
 	RollbackIDTaken = defineRow("back.id-taken", "was moved to %1",
 		"The rollback cannot move %1 back to this logical ID, because a newer resource now uses the ID. First deploy "+
 			"a template without the newer resource.")
 	RollbackMoveUnfinished = defineRow("back.move-unfinished", "was moved to %1",
 		"This resource was moved to %1, and cannot move back while its create or delete is unfinished. Recover or "+
 			"deploy the stack first.")
-	RollbackOldOneGoing = defineRow("back.old-one-going", "old one is going",
-		"The resource that this one replaced is being deleted, so the rollback cannot switch back to it.")
 	RollbackAwaitsOldOne = define("back.awaits-old-one",
 		"This resource is kept until the stack has switched back to the resource that it replaced.")
 	RollbackKeepsNewOne = define("back.keeps-new-one",
@@ -132,7 +133,7 @@ var (
 			"templates, and plan them with their parameters")
 	ReleasedInPart = define("run.released-in-part",
 		"these stacks were deployed anyway: %1")
-	StaysWithoutFlag = define("back.stays-without-flag", "%1: changed in place by %2. To undo that too, add --undo-updates")
+	StaysWithoutFlag = define("back.stays-without-flag", "%1: changed in place by %2. To undo that too, roll back with --undo-updates=true")
 )
 
 // Why a deploy's stored source cannot be used, or what it lacks.

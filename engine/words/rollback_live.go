@@ -5,7 +5,7 @@ var (
 	RollbackCommits       = define("back.commits", "this rolls back %1 to %2")
 	RollbackLeavesRelease = define("back.leaves-release",
 		"the release is still live in %1, which this rollback does not include")
-	RollbackLeavesUpdates = define("back.leaves-updates", "%1; the updates of %2 are still live")
+	RollbackLeavesUpdates = define("back.leaves-updates", "%1; some changes of %2 are still live")
 	RollbackMisses        = define("back.misses", "%1 changed no resource, so this rollback restores nothing. %2")
 	LastChangeWas         = define("back.last-change", "The last release that changed a resource was %1.")
 	LastChangeRollsBack   = define("back.last-change-command",

@@ -1,6 +1,6 @@
 package words
 
-// What "rollback --recreate" creates again, and what it waits for.
+// What a rollback creates again, and what it waits for.
 var (
 	RollbackCreatesAgain = defineRow("back.creates-again", "created again",
 		"The release deleted or replaced this resource, so the rollback creates it again. Its name, ID or address may be new.")
@@ -19,6 +19,5 @@ var (
 	RollbackAwaitsRecreated = define("back.awaits-recreated",
 		"%1 is not rolled back, because it needs %2, which has not been created again")
 	RollbackValueIsDead = defineRow("back.value-is-dead", "needs a deleted value",
-		"The earlier value of the %1 refers to %3, which stack %2 has deleted. Roll back that stack with --recreate.")
-	RollbackNeedsRecreate = define("back.needs-recreate", "%1  # also creates the deleted resources again, without their data")
+		"The earlier value of the %1 refers to %3, which stack %2 has deleted. Roll back that stack first.")
 )

@@ -121,7 +121,7 @@ var (
 			"block the import's last step.")
 	ImportHasAlarms = define("guard.import-has-alarms",
 		"A firing alarm fails a deploy. Unlike CloudFormation, Reclaim then rolls back only if you pass --on-failure "+
-			"rollback --undo-updates.")
+			"rollback.")
 	LetGoPolicy = define("guard.let-go-policy",
 		"%1. The stack policy may have denied the change, and Reclaim does not modify stack policies. Allow all "+
 			"updates with aws cloudformation set-stack-policy, and import again. Reclaim has saved the policy's "+

@@ -58,6 +58,8 @@ func (s *Server) putParameter(c *call) (any, *failure) {
 			"The parameter already exists. To overwrite this value, set the overwrite option in the request to true.")
 	case r != nil && c.params["Tags"] != nil:
 		return nil, validation("Invalid request: tags and overwrite can't be used together.")
+	case r != nil && r.Model["Tier"] == "Advanced" && model["Tier"] == "Standard":
+		return nil, validation("This parameter uses the advanced-parameter tier. You can't downgrade it to the standard-parameter tier.")
 	case r != nil:
 		if kind == "" {
 			delete(model, "Type")

@@ -37,7 +37,6 @@ func (s *session) change(ctx context.Context, verb string) error {
 			err = s.checkSources(ctx, r)
 		}
 		if err != nil {
-			s.adviseOnRefusedRollback(ctx, sel, err)
 			return s.reportUnplanned(sel, err)
 		}
 		_, todo, err = s.apply(ctx, sel, r, todo.IsSaved() && s.opt.Yes)

@@ -63,7 +63,7 @@ func checkManner(o command.Run) error {
 	if o.NoWait && (o.FullWait || o.RollsBack()) {
 		return errors.New("--no-wait cannot be combined with --full-wait or --on-failure rollback")
 	}
-	if o.UndoUpdates && !o.RollsBack() {
+	if o.UndoUpdates != nil && *o.UndoUpdates && !o.RollsBack() {
 		return errors.New("--undo-updates needs --on-failure rollback")
 	}
 	return nil

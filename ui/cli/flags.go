@@ -27,6 +27,7 @@ type options struct {
 	force    bool
 	allow    string // the name that requireName needs
 	resume   bool
+	recreate bool
 	takeLock string
 	events   string
 
@@ -117,16 +118,17 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringSliceVar(&o.ProbablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
 	f.StringSliceVar(&o.Unguarded, "allow-unguarded", nil, "allow changing `ID`, a type or a pattern without its rollout, signals or cfn-init; an exact name also overrides a guard that this deploy removes, or an alarm that is already firing")
 	f.StringSliceVar(&o.Overwrites, "allow-overwrite", nil, "allow the rollback of `ID` to overwrite a value that was changed after the deploy")
-	f.BoolVar(&o.Release, "release", false, "roll back every stack that the run's release changed; implies --undo-updates")
-	f.BoolVar(&o.Recreate, "recreate", false, "create deleted resources again, without their data; implies --undo-updates")
-	f.BoolVar(&o.UndoUpdates, "undo-updates", false, "let the rollback undo updates too")
+	f.BoolVar(&o.Release, "release", false, "roll back every stack that the run's release changed")
+	f.BoolVar(&o.recreate, "recreate", false, "") // Scripts pass it, because version 0.6 needed it.
+	f.Lookup("recreate").Hidden = true
+	f.BoolFunc("undo-updates", "with =false, a rollback only deletes what the run created", setOptional(&o.UndoUpdates))
 	f.StringVar(&o.allow, "allow-forget", "", "allow forgetting `ID`; required without a terminal")
 	f.StringVar(&o.allow, "allow-rebuild", "", "allow rebuilding `STACK`; required without a terminal")
 	f.StringArrayVar(&o.TakeOver, "take-over", nil, "manage the existing resource `ID[=PHYSICAL]` from now on")
 	f.StringArrayVar(&o.Moves, "move", nil, "keep a renamed resource: `OLD=NEW`, 'STACK:*=STACK:*', detected or none")
 	f.Var((*decisionsValue)(&o.Decide), "decide", "answer for one resource: `ID=CHOICE`[:PHYSICAL]")
 	f.StringVar(&o.Throwaway, "throwaway", "", "mark new stacks that match the pattern `STACK` as throwaway (ephemeral)")
-	f.BoolFunc("all-or-nothing", "change nothing unless every change is approved and none is blocked", o.setAllOrNothing)
+	f.BoolFunc("all-or-nothing", "change nothing unless every change is approved and none is blocked", setOptional(&o.AllOrNothing))
 	f.BoolVar(&o.IgnoreProtection, "ignore-protection", false, "destroy despite termination protection and never.delete")
 	f.BoolVar(&o.IgnoreCloudFormation, "ignore-cloudformation", false, "continue even if CloudFormation or a CDK pipeline deploys this stack")
 	f.BoolVar(&o.resume, "resume", false, "take a dead run's lock, recover resources that need no decision, then deploy")
@@ -227,10 +229,13 @@ func (s *session) setTimeout(typed string) error {
 	return nil
 }
 
-func (o *options) setAllOrNothing(typed string) error {
-	whole, err := strconv.ParseBool(typed)
-	o.AllOrNothing = &whole
-	return err
+// setOptional returns the parser of a boolean flag that overrides reclaim.yaml, and stays nil unless it is typed.
+func setOptional(flag **bool) func(string) error {
+	return func(typed string) error {
+		isOn, err := strconv.ParseBool(typed)
+		*flag = &isOn
+		return err
+	}
 }
 
 // positiveInt is a flag value of at least 1.

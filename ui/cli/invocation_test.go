@@ -37,7 +37,7 @@ func TestAnInvocationIsReadBackFromItsWords(t *testing.T) {
 		Tags: []string{"t=1"}, ConfigEnv: "prod", Transform: true, IgnoreCloudFormation: true, IgnoreProtection: true, Throwaway: "pr-*", NoRefresh: true,
 		ToCloudFormation: true, Cancel: true}
 	all.Once = command.Once{Reset: []string{"B"}, TakeOver: []string{"Logs=/a"}, Only: []string{"C", "D"}, Moves: []string{"E=F"}}
-	all.Run = command.Run{OnFailure: "rollback", UndoUpdates: true, AllOrNothing: new(false), Strict: true, NoWait: true, FullWait: true, Parallel: 3}
+	all.Run = command.Run{OnFailure: "rollback", UndoUpdates: new(false), AllOrNothing: new(false), Strict: true, NoWait: true, FullWait: true, Parallel: 3}
 	for _, verb := range verbs {
 		s, root := tree()
 		words := all.As(verb).Args()

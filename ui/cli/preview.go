@@ -46,7 +46,7 @@ func (s *session) preview(ctx context.Context, p proposal, reviewed bool) {
 				s.rep.text += "\n"
 				s.printf("in %s:", part.Path)
 			}
-			s.rep.text += s.page().OnFailure(part.Plan, s.Types.Lookup, part.AllowDataLoss, part.UpdatedEarlier, flags.UndoUpdates)
+			s.rep.text += s.page().OnFailure(part.Plan, s.Types.Lookup, part.AllowDataLoss, part.UpdatedEarlier, flags.UndoesUpdates())
 		}
 		if warning := s.app.Planner.CredentialsWarning(ctx, part.Change, p.Approvals(part)); warning != "" {
 			warnings = append(warnings, warning)

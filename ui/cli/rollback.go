@@ -14,30 +14,27 @@ import (
 var rollbackCommand = spec{
 	use:   "rollback STACK|RUN",
 	short: "Undo the last release of a stack, or an earlier run",
-	long: `Returns to the previous release, as a plan that you review. Old values are
-restored, and resources created since are deleted. Resources that the release
-deleted are created again, but without their data.
+	long: `Puts back what was live before the release, as a plan that you review. Old
+values are restored, and resources that the release deleted are created again,
+but without their data.
 
 On a terminal, name a stack or an app to undo the last release that changed it.
 With --yes, --json, an --allow flag or CI set, or without a terminal, name a RUN
-instead, and add --recreate to create anything but revisions again.
+instead. Add --release to roll back every stack that RUN's release changed.
 
-With --release, it rolls back every stack that RUN's release changed, in any of
-the release's attempts. All updates come before any delete.
-
-With --yes, or without a terminal, it only deletes what RUN created, unless you
-add --release, --recreate or --undo-updates, or write "undo-updates: true" in
-reclaim.yaml.
+--yes also deletes the release's revisions, such as function versions. Any other
+delete or replacement, and each loss of data, needs its own flag.
 
 Secrets are not stored. If a change needs a secret, pass its earlier value.
 
 If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`,
 	example: `  reclaim rollback shop
-  reclaim rollback e-5c6b32bd --undo-updates --yes --scope $SCOPE
-  reclaim rollback e-5c6b32bd --release --recreate --allow-revisions`,
+  reclaim rollback e-5c6b32bd --release --yes --scope $SCOPE
+  reclaim rollback e-5c6b32bd --allow-delete Jobs --allow-data-loss Jobs`,
 	flags: deleteFlags + "release recreate undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded " +
-		"parameters only timeout resume take-lock",
+		"allow-probably-yours parameters only timeout resume take-lock",
 	flagHelp: flagHelp{
+		"allow-revisions": "allow deleting the release's revisions; --yes implies it",
 		"allow-unguarded": "allow changing `ID` despite a guard that was just removed from reclaim.yaml",
 		"resume":          "take a dead run's lock, then roll back",
 		"parameters":      "the earlier value of a secret: `NAME=VALUE`, or file://FILE",
@@ -47,11 +44,16 @@ If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`
 }
 
 func (s *session) rollback(ctx context.Context) error {
+	impliesUndoing := s.opt.Release || s.opt.recreate
+	if impliesUndoing && !s.opt.UndoesUpdates() {
+		return errors.New("--undo-updates=false cannot be combined with --release or --recreate")
+	}
 	isReviewed := s.interactive() && !s.opt.Yes
-	s.opt.UndoUpdates = s.opt.UndoUpdates || isReviewed
+	if s.opt.UndoUpdates == nil && (impliesUndoing || isReviewed) { // These override reclaim.yaml.
+		s.opt.UndoUpdates = new(true)
+	}
 	isSureToAsk := s.interactive() && s.Getenv("CI") == "" && s.opt.Allow.IsEmpty()
 	if isSureToAsk {
-		s.opt.Recreate = true
 		if err := s.chooseLastRelease(ctx); err != nil {
 			return err
 		}
@@ -72,24 +74,12 @@ func (s *session) chooseLastRelease(ctx context.Context) error {
 		return err
 	}
 	s.args = []string{last.ID}
-	if last.Release == nil || len(s.opt.Only) > 0 {
+	if last.Release == nil || len(s.opt.Only) > 0 || !s.opt.UndoesUpdates() {
 		return nil
 	}
 	s.opt.Release = true
 	s.args[0], err = s.app.StackInfo.RunOfWholeRelease(ctx, last.Stack, last.ID)
 	return err
-}
-
-// adviseOnRefusedRollback adds the command that gets further, if a rollback could not be planned without --recreate.
-func (s *session) adviseOnRefusedRollback(ctx context.Context, sel *selection, why error) {
-	if sel.Asked.Verb != command.Rollback || !sel.Asked.UndoUpdates || !words.IsRefusal(why) {
-		return
-	}
-	sel.result.Advice = s.app.Adviser.OnRefusedRollback(ctx, sel.Asked)
-	if len(sel.result.Next) > 0 {
-		s.rep.result = sel.result
-		s.rep.text += s.page().Advice(sel.result.Advice)
-	}
 }
 
 // sayWhatRollsBack names the release directly above a rollback's first question, because the user may only have named a stack.

@@ -170,7 +170,7 @@ func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 			}
 			return counts(s) && !changed[plan.Qualified(s.Stack, s.Item.ID)]
 		})
-		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesUpdates), r.sel.caveats, runs)
+		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesRelease), r.sel.caveats, runs)
 	case r.several, r.sel.OfApp && r.sel.caveats > 0:
 		r.rep.text += r.page().Result(describe.NoResourceChanged, r.sel.caveats, runs)
 	}

@@ -16,8 +16,8 @@ import (
 
 // This file tells the user, before "deploy --on-failure rollback" starts, what the rollback would delete and keep.
 //
-// For example, a deploy creates the security group App, and updates the group Db with a rule that names App. Without
-// --undo-updates, a rollback leaves that update, so it cannot delete App either. The preview lists App under "may
+// For example, a deploy creates the security group App, and updates the group Db with a rule that names App. With
+// --undo-updates=false, a rollback leaves that update, so it cannot delete App either. The preview lists App under "may
 // stay", together with the other new resources that are tied to App.
 
 // OnFailure previews an automatic rollback. losses are the IDs in --allow-data-loss. updatedEarlier are the resources
@@ -28,6 +28,7 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 	mayLose := p.UnusedLosses(losses)
 	var deleted, kept, undone []string
 	var keptData []*plan.Item
+	recreated, leavesGap := deletedFirst(p, undoesUpdates)
 	for _, it := range lists.Where(p.Items, (*plan.Item).MayCreate) {
 		schema, known := schemaOf(it.Type)
 		partOf := slices.IndexFunc(keptData, func(data *plan.Item) bool {
@@ -36,7 +37,7 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 		switch {
 		case it.PolicyDelete == record.PolicyRetain:
 			kept = append(kept, it.ID+" (DeletionPolicy: Retain)")
-		case it.Order == plan.DeleteFirst || it.NeedsRoom():
+		case leavesGap[it]:
 			kept = append(kept, it.ID+" (the original is deleted first, so the replacement and its dependencies stay)")
 		case partOf >= 0: // It belongs to a resource whose data stays.
 			kept = append(kept, it.ID+" (stays with "+keptData[partOf].ID+")")
@@ -57,6 +58,9 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 			undone = append(undone, it.ID+" (even if the old values lose data)")
 		}
 	}
+	for _, id := range recreated {
+		undone = append(undone, id+" (deleted first, so it is created again)")
+	}
 	for _, id := range updatedEarlier {
 		undone = append(undone, id+" (updated by an earlier attempt)")
 	}
@@ -75,6 +79,22 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 	return w.String()
 }
 
+// deletedFirst returns the logical IDs of the resources that a plan deletes early, and that the rollback creates again.
+// leavesGap has the items whose predecessor does not come back, because it had data, or because the rollback only deletes.
+func deletedFirst(p *plan.Plan, undoesUpdates bool) (recreated []string, leavesGap map[*plan.Item]bool) {
+	leavesGap = map[*plan.Item]bool{}
+	neededBy := p.EarlyDeletes()
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.CanRun() && neededBy[it] != nil }) {
+		if undoesUpdates && !it.Asks(plan.GrantDataLoss) {
+			recreated = append(recreated, it.ID)
+			continue
+		}
+		leavesGap[it] = true
+		leavesGap[neededBy[it]] = leavesGap[neededBy[it]] || neededBy[it].NeedsRoom()
+	}
+	return recreated, leavesGap
+}
+
 // fateOfUpdates says what an automatic rollback does with a plan's updates. It is "" if the plan has none.
 func fateOfUpdates(p *plan.Plan, undoesUpdates bool) string {
 	switch {
@@ -83,7 +103,7 @@ func fateOfUpdates(p *plan.Plan, undoesUpdates bool) string {
 	case undoesUpdates:
 		return ", including updates"
 	}
-	return "; updates stay, unless you add --undo-updates"
+	return "; updates stay, because undo-updates is false"
 }
 
 // tiedToUpdates returns the new resources that an updated resource depends on, and all new resources that are connected

@@ -66,7 +66,7 @@ func (r review) fingerprint() string {
 
 // coveredByYes reports whether --yes and reclaim.yaml together approve an item.
 func (r review) coveredByYes(s *describe.Stack, it *plan.Item) bool {
-	lacking := func(need plan.Grant) bool { return need != plan.GrantChange && !r.standing[s].Has(it.ID, need) }
+	lacking := func(need plan.Grant) bool { return !it.YesGives(need) && !r.standing[s].Has(it.ID, need) }
 	return it.CanRun() && !slices.ContainsFunc(it.Needs, lacking)
 }
 
@@ -76,7 +76,7 @@ func (r review) approved(s *describe.Stack, it *plan.Item) bool {
 		return it.CanRun()
 	}
 	lacking := func(need plan.Grant) bool {
-		return need != plan.GrantChange && !r.given.Has(r.Qualified(s, it.ID), need)
+		return !it.YesGives(need) && !r.given.Has(r.Qualified(s, it.ID), need)
 	}
 	return r.coveredByYes(s, it) || (it.CanRun() && !slices.ContainsFunc(it.Needs, lacking))
 }

@@ -132,7 +132,6 @@ func (pg Page) stack(s stackinfo.Status) string {
 	for _, b := range s.Unreadable {
 		f.toned(bad, "unusable", b.Key+": "+b.Reason)
 	}
-	s.Next = lists.Without(s.Next, s.OnlyForScripts)
 	w.nextCommands(f, "", s.Advice)
 	return w.String()
 }

@@ -263,25 +263,18 @@ func TestAnAttemptWhosePlanIsPrunedKeepsItsRows(t *testing.T) {
 	})
 }
 
-func TestTryingARollbackAgainRecreatesOnlyIfThatRollbackDid(t *testing.T) { // S24
+func TestTryingARollbackAgainRecreates(t *testing.T) { // S24
 	for _, rollbackOf := range []func(string) command.Invocation{command.ReleaseRollback, stackinfo.Undoing} {
-		for _, recreates := range []bool{true, false} {
-			inWorld(t, func(w *world) {
-				w.must(os.WriteFile("reclaim.yaml", []byte("stacks: {shop: {template: shop.yaml}}"), 0o600))
-				w.deploy("shop.yaml", logs("PayLogs", 30), with("DependsOn: PayLogs", role("Mail", "")))
-				w.write("shop.yaml", logs("PayLogs", 7))
-				began := time.Now()
-				w.attempt(wholeApp(command.Deploy))
-				back := rollbackOf(w.runSince(began).ID)
-				back.Recreate = recreates
-				w.fault(awssim.Denied, retention, 1)
-				w.attempt(back)
-				u := w.open("").press("enter P").expect(recreates, []string{"created again"})
-				if recreates {
-					u.press("D Y").sent(retention, "CreateRole")
-				}
-			})
-		}
+		inWorld(t, func(w *world) {
+			w.must(os.WriteFile("reclaim.yaml", []byte("stacks: {shop: {template: shop.yaml}}"), 0o600))
+			w.deploy("shop.yaml", logs("PayLogs", 30), with("DependsOn: PayLogs", role("Mail", "")))
+			w.write("shop.yaml", logs("PayLogs", 7))
+			began := time.Now()
+			w.attempt(wholeApp(command.Deploy))
+			w.fault(awssim.Denied, retention, 1)
+			w.attempt(rollbackOf(w.runSince(began).ID))
+			w.open("").press("enter P").sees("created again").press("D Y").sent(retention, "CreateRole")
+		})
 	}
 }
 

@@ -34,7 +34,7 @@ func (w *world) prepareHalfUpdate() {
 func rollingBack(undoUpdates bool) command.Invocation {
 	inv := wholeApp(command.Deploy)
 	inv.OnFailure = "rollback"
-	inv.UndoUpdates = undoUpdates
+	inv.UndoUpdates = &undoUpdates
 	return inv
 }
 

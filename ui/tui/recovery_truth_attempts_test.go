@@ -180,7 +180,7 @@ func (d *badDay) prepareAttempt(number int, failed *record.Execution) command.In
 		d.editSome(number, 5)
 		inv.Only = []string{"data:Audit", "web:Service"}
 	case 4:
-		d.endBadly(command.ReleaseRollback(failed.ID).Recreating(), 6)
+		d.endBadly(command.ReleaseRollback(failed.ID), 6)
 		d.unlockAll()
 	case 5:
 		d.editSome(number, 3)

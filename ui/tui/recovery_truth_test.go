@@ -32,7 +32,6 @@ var secondCommands = []secondCommand{
 	{"automatic", func(w *world) command.Invocation {
 		inv := w.secondRelease(releaseVariant{fails: true, reversible: true})
 		inv.OnFailure = "rollback"
-		inv.UndoUpdates = true
 		return inv
 	}, "OutOfMemory"},
 	{"rollback", func(w *world) command.Invocation {

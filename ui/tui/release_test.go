@@ -151,7 +151,6 @@ func TestTheHistorySaysThatOnlyTheFailedStackWentBack(t *testing.T) {
 		inv := command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}
 		inv.Yes = true
 		inv.OnFailure = "rollback"
-		inv.UndoUpdates = true
 		a := w.as("ci")
 		r, err := a.Planner.Open(w.Context(), inv)
 		w.must(err)

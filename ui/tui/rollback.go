@@ -30,7 +30,7 @@ func (m *model) openRollback(id record.StackID, run string) {
 // rollBackOrResume plans the rollback of a run or, if the run is itself a rollback, the rest of that rollback.
 func (m *model) rollBackOrResume(run *record.Execution) {
 	if run.Release.IsRollback() {
-		m.openNamed(run.Stack, command.ReleaseRollback(run.Release.Undoes).Recreating())
+		m.openNamed(run.Stack, command.ReleaseRollback(run.Release.Undoes))
 		return
 	}
 	m.openRollback(run.Stack, cmp.Or(run.Of, run.ID))
@@ -39,9 +39,9 @@ func (m *model) rollBackOrResume(run *record.Execution) {
 // wholeRollback rolls back the release of a deploy. The history shows a run without a recorded release as a release of its own.
 func wholeRollback(run *record.Execution) command.Invocation {
 	if run.Release == nil {
-		return stackinfo.Undoing(run.ID).Recreating()
+		return stackinfo.Undoing(run.ID)
 	}
-	return command.ReleaseRollback(run.ID).Recreating()
+	return command.ReleaseRollback(run.ID)
 }
 
 // rollbackKey plans the rollback of the last release that has changed one of some stacks. If they have an unfinished

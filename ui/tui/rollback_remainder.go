@@ -31,7 +31,7 @@ func (s *planScreen) remnants() (all []remnant) {
 	for _, st := range s.stacks {
 		omitted := st.itemsWhere(st.omits)
 		names := lists.Unique(lists.Map(omitted, st.nameOf))
-		if st.plan.LeavesUpdates {
+		if st.plan.LeavesRelease {
 			names = append(names, "the updates")
 		}
 		if st.plan.Verb != plan.VerbRollback || len(names) == 0 {
@@ -58,7 +58,7 @@ func (r *runScreen) stacksAhead() []string {
 // leavesRelease reports whether the run is a rollback after which some of the release is still live.
 func (r *runScreen) leavesRelease() bool {
 	if r.series == nil {
-		return r.plan != nil && r.plan.Plan.LeavesUpdates
+		return r.plan != nil && r.plan.Plan.LeavesRelease
 	}
 	return len(r.series.remnants) > 0 || len(r.stacksAhead()) > 0
 }

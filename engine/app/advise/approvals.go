@@ -81,7 +81,7 @@ func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	}
 	revisions := plan.Allowance{Revisions: true}
 	covered := lists.Filter(slices.Collect(maps.Values(revisions.Grants(p))), func(grants []plan.Grant) bool { return len(grants) > 0 })
-	if len(covered) <= maxNamedRevisions || p.Verb == plan.VerbDestroy {
+	if len(covered) <= maxNamedRevisions || p.Verb != plan.VerbDeploy {
 		return given.MissingFlags(p)
 	}
 	given.Allow(p, revisions)

@@ -67,7 +67,7 @@ func (a *Adviser) addUndoingFailure(ctx context.Context, advice *command.Suggest
 	run := at.ending.Run.ID
 	back, plans := a.releaseRollback(ctx, at.Change, run)
 	if back == nil {
-		preview, err := a.planner.PreviewRollback(ctx, at.Change, run, command.Run{UndoUpdates: true})
+		preview, err := a.planner.PreviewRollback(ctx, at.Change, run, command.Run{})
 		undoesFailed := func(it *plan.Item) bool { return slices.Contains(failed, it.ID) && it.CanRun() && len(it.Calls) > 0 }
 		if err != nil || !preview.Any(undoesFailed) {
 			return
@@ -88,6 +88,9 @@ func (a *Adviser) addAcceptingAfterRollback(advice *command.Suggestions, at *Att
 		return
 	}
 	rest := at.left().Filter(func(it *plan.Item) bool { return it.Removal || slices.Contains(failed, it.ID) })
+	for i := range rest.Items { // In a deploy, --yes deletes no revision.
+		rest.Items[i].Marks.ImpliedByYes = false
+	}
 	accepting := a.suggestWithApprovals(stackinfo.DeployAsOf(at.Part), alsoNeeding(rest, failed, acceptance))
 	advice.Add(stackinfo.Remarked(accepting, words.AcceptIfWorking, workspace.ShortList(at.Part.Names().OfEach(failed))))
 }

@@ -132,7 +132,7 @@ func harmlessRestores(plans plan.Bundle) (restores command.Suggestions) {
 			continue
 		}
 		restore := command.Invocation{Verb: command.Deploy, Inputs: command.Inputs{AsOf: p.Basis.AsOf}}.Suggest()
-		if p.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() }) {
+		if p.Any(func(it *plan.Item) bool { return it.Superseded && it.Routine() }) {
 			restore.Approvals = plan.RevisionsFlag
 		}
 		restores.Add(stackinfo.Remarked(restore, words.RestoresOnly, p.Stack.Name))

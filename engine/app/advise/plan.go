@@ -176,11 +176,6 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if recreating := p.planRecreatingDeleted(); len(recreating) > 0 { // The deploy would stop at the same resources.
 		return append(advice, recreating...)
 	}
-	if merged.Verb == plan.VerbRollback && merged.Any(stackinfo.CannotRestore) {
-		if recreating := a.onRecreating(ctx, run, p.changes...); len(recreating) > 0 {
-			return append(advice, recreating...)
-		}
-	}
 	a.addEndingTrials(ctx, &advice, p)
 	if merged.Verb != plan.VerbRollback {
 		a.addRetainedTakeOvers(ctx, &advice, p)
@@ -199,7 +194,7 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		a.addHintedMoves(&advice, p)
 	}
 	mayUndoUpdates := false
-	if merged.LeavesUpdates || (removalIsBlocked && !run.UndoUpdates) {
+	if merged.LeavesUpdates || (removalIsBlocked && !run.UndoesUpdates()) {
 		mayUndoUpdates = a.addUndoingUpdates(ctx, &advice, run, p)
 	}
 	approving := len(advice)
@@ -255,10 +250,10 @@ func Blockers(p *plan.Plan) string {
 	return workspace.ShortList(slices.Compact(lists.Map(causes, func(it *plan.Item) string { return table.Typed(it.ID) })))
 }
 
-// addUndoingUpdates suggests repeating a delete-only rollback with --undo-updates. It previews that rollback, whose plan
+// addUndoingUpdates suggests the full rollback after one that only deletes. It previews that rollback, whose plan
 // may need other approvals or be blocked. It returns false if a later rollback forbids undoing the updates.
 func (a *Adviser) addUndoingUpdates(ctx context.Context, advice *command.Suggestions, inv command.Invocation, p prospect) bool {
-	inv.UndoUpdates = true
+	inv.UndoUpdates = new(true)
 	c, part := p.changes[0], p.parts[0].Plan
 	if c.Stack != nil && len(inv.Only) == 0 {
 		further, err := a.planner.PreviewRollback(ctx, c, part.RolledBackRun, inv.Run)

@@ -19,7 +19,7 @@ import (
 )
 
 // onFailedRelease suggests "rollback --release" if a deploy of several stacks failed before the release was live. at may
-// be nil. The command approves only the deletes of revisions, which is enough to restore the earlier code.
+// be nil. The command has no approvals, because none is needed to restore the earlier code.
 func (a *Adviser) onFailedRelease(ctx context.Context, at *Attempt) command.Suggestions {
 	if at == nil || at.ending.Plan.Verb != plan.VerbDeploy {
 		return nil
@@ -28,15 +28,11 @@ func (a *Adviser) onFailedRelease(ctx context.Context, at *Attempt) command.Sugg
 	if !hasFailed {
 		return nil
 	}
-	back, plans := a.releaseRollback(ctx, at.Change, at.ending.Run.ID)
+	back, _ := a.releaseRollback(ctx, at.Change, at.ending.Run.ID)
 	if back == nil {
 		return nil
 	}
-	suggestion := back.Suggest()
-	if plans.Merged().Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() }) {
-		suggestion.Approvals = plan.RevisionsFlag
-	}
-	return command.Suggestions{suggestion}
+	return command.Suggestions{back.Suggest()}
 }
 
 // releaseRollback returns the command that rolls back the release that run belongs to, and the plans of that
@@ -54,11 +50,6 @@ func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run st
 	}
 	back := command.ReleaseRollback(offered)
 	r, err := a.planner.PlanWholeRollback(ctx, back, deployed)
-	if words.IsRefusal(err) || (err == nil && r.Selected().Merged().Any(stackinfo.CannotRestore)) {
-		if plans := a.previewRecreating(ctx, back, deployed); plans != nil {
-			return new(back.Recreating()), plans
-		}
-	}
 	switch {
 	case words.IsRefusal(err):
 		return nil, nil

@@ -119,7 +119,6 @@ func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggest
 	}
 	left := remaining(e.Plan, &e.Outcome)
 	inv := a.stackInfo.InvocationOf(left)
-	inv.Recreate = inv.Recreate || e.Plan.Recreates()
 	inv.Only = stillNamed(e.Run.Only, left)
 	wasBlocked := slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.Result == event.Blocked })
 	if wasBlocked && len(inv.Only) == 0 { // Replan, because the run may have hit a block that its plan did not predict.

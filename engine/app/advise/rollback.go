@@ -9,7 +9,6 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -28,8 +27,7 @@ func (a *Adviser) suggestRollback(ctx context.Context, e deploy.Ending, at *Atte
 	if !e.CanRollBack {
 		return nil
 	}
-	back := command.Invocation{Verb: command.Rollback, Targets: []string{e.Run.ID}}
-	back.UndoUpdates = !e.Created || e.HadTries || slices.ContainsFunc(e.Items, mayHaveUpdated) || a.Asked.UndoUpdates
+	back := stackinfo.Undoing(e.Run.ID)
 	if at == nil {
 		return command.Suggestions{back.Suggest()}
 	}
@@ -42,16 +40,7 @@ func (a *Adviser) suggestRollback(ctx context.Context, e deploy.Ending, at *Atte
 
 func movesBetweenStacks(s *prepare.Step) bool { return prepare.MovesBetweenStacks(s.Change.Plan) }
 
-// mayHaveUpdated reports whether an item may have been updated or was replaced. Existing resources or outputs may then
-// refer to resources that the run created, and only a rollback with --undo-updates reverts those references.
-func mayHaveUpdated(it deploy.ItemResult) bool {
-	wasUpdated := it.Action == action.Update && (it.Result == event.Done || it.Result == event.Failed)
-	wasReplaced := it.Action == action.Replace && it.Result == event.Done
-	return wasUpdated || wasReplaced
-}
-
-// onOwnRollback previews the rollback of one stack, and suggests it unless it would be refused, empty or blocked. For a
-// blocked rollback it may add --recreate.
+// onOwnRollback previews the rollback of one stack, and suggests it unless it would be refused, empty or blocked.
 func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back command.Invocation) command.Suggestions {
 	p, err := a.planner.PreviewRollback(ctx, c, back.Targets[0], back.Run)
 	switch {
@@ -59,55 +48,10 @@ func (a *Adviser) onOwnRollback(ctx context.Context, c *prepare.Change, back com
 		return nil
 	case err != nil: // The suggested command will report what is missing.
 		return command.Suggestions{back.Suggest()}
-	case len(p.Items) == 0, p.Any((*plan.Item).HasConflictingClaim):
+	case len(p.Items) == 0, p.Any((*plan.Item).HasConflictingClaim), a.isFullyBlocked(back, p):
 		return nil
-	case a.isFullyBlocked(back, p):
-		return a.onRecreating(ctx, back, c)
 	}
 	return command.Suggestions{back.Suggest()}
-}
-
-// OnRefusedRollback returns the suggestions after a rollback could not be planned, as when a stack would lack an import.
-func (a *Adviser) OnRefusedRollback(ctx context.Context, back command.Invocation) command.Advice {
-	back.Parameters = nil // They are secrets, and the suggested command asks for those that it needs.
-	return a.Advice(a.onRecreating(ctx, back)...)
-}
-
-// onRecreating suggests repeating a rollback with --recreate, if that would get further. changes supply the secrets.
-func (a *Adviser) onRecreating(ctx context.Context, back command.Invocation, changes ...*prepare.Change) command.Suggestions {
-	plans := a.previewRecreating(ctx, back, changes)
-	if plans == nil {
-		return nil
-	}
-	rollbacks := a.suggestHarmlessFirst(back.Recreating(), plans)
-	return append(rollbacks, a.insteadOfLosingRollback(ctx, rollbacks, plans)...)
-}
-
-// previewRecreating returns the plans of a rollback with --recreate added, or nil if that would create nothing more.
-func (a *Adviser) previewRecreating(ctx context.Context, back command.Invocation, changes []*prepare.Change) plan.Bundle {
-	if back.Recreate {
-		return nil
-	}
-	back.Parameters = nil
-	back.Allow = command.Allow{}
-	r, err := a.planner.PlanWholeRollback(ctx, back.Recreating(), changes)
-	if err != nil || r.IsRefused() {
-		return nil
-	}
-	plans := r.Selected()
-	if a.stackInfo.AlwaysLeavesSourceUnread(plans, back.Release) {
-		return nil
-	}
-	for i, e := range plans {
-		ready := e.Plan.Approve((*plan.Item).CanRun, plan.NoneChosen).Ready
-		if slices.ContainsFunc(ready, func(it *plan.Item) bool { return it.Marks.Recreates }) {
-			return plans
-		}
-		if r.Steps[i].Change.BlocksOthers(e.Plan) {
-			break
-		}
-	}
-	return nil
 }
 
 // addRollbackAfterReaders handles a rollback that cannot delete a resource because other stacks read its value with
@@ -155,7 +99,8 @@ func (a *Adviser) addFixForward(ctx context.Context, advice *command.Suggestions
 	merged := p.parts.Merged()
 	isBlocked := merged.Any(stackinfo.CannotRestore) || (isOfRelease && merged.Any((*plan.Item).IsBlockedForGood))
 	isRefused := a.stackInfo.AlwaysLeavesSourceUnread(p.parts, isOfRelease)
-	if !isBlocked && !isRefused && !stackinfo.OnlyKeepsNewResources(p.parts) {
+	leavesRelease := slices.ContainsFunc(p.plans(), func(part *plan.Plan) bool { return part.LeavesRelease })
+	if !isBlocked && !isRefused && !leavesRelease && !stackinfo.OnlyKeepsNewResources(p.parts) {
 		return
 	}
 	// A failed read only omits advice.

@@ -179,7 +179,7 @@ func (a *Adviser) addAfterRollbacks(ctx context.Context, advice *command.Suggest
 	var back, stopped []*Attempt
 	for _, at := range after.Attempts {
 		e := at.ending
-		isUnfinished := e.Exit != deploy.ExitDone || e.Plan.LeavesUpdates
+		isUnfinished := e.Exit != deploy.ExitDone
 		switch {
 		case e.Plan.Verb != plan.VerbRollback:
 		case at.wasRolledBack():
@@ -238,7 +238,7 @@ func (a *Adviser) OnIdle(ctx context.Context, c *prepare.Change, part *plan.Plan
 	if c.PlanSet != nil {
 		return nil
 	}
-	if hasWorkLeft := part.CountBlocked() > 0 || part.LeavesUpdates; !hasWorkLeft {
+	if hasWorkLeft := part.CountBlocked() > 0 || part.LeavesRelease; !hasWorkLeft {
 		if part.Verb == plan.VerbRollback {
 			a.addRestOfRelease(ctx, &advice, c, part)
 		}

@@ -33,7 +33,6 @@ type Change struct {
 	// storedOutputs are the stack's outputs in the store at the time when the plan was made or loaded.
 	storedOutputs    []record.Output
 	runs             []record.Execution // the stack's runs when the template was bound
-	recreates        bool               // the change is a rollback with --recreate
 	isPacked         bool               // the code to upload is packed already; see packBuiltCode
 	hasBuiltTemplate bool               // the plan's own build has written the template
 	Release          *record.Release    // the release that this change is part of

@@ -81,8 +81,9 @@ func (pl *Planner) InvocationOfPlanSet(r *PlanSet) command.Invocation {
 		inv.Verb = string(plans[0].Verb)
 	}
 	inv.Run = typed.Run
-	inv.UndoUpdates = inv.UndoUpdates || inv.Verb == command.Rollback // A multi-stack rollback always undoes updates.
-	inv.Recreate = inv.Recreate || slices.ContainsFunc(plans, (*plan.Plan).Recreates)
+	if inv.Verb == command.Rollback { // A multi-stack rollback always undoes updates.
+		inv.UndoUpdates = new(true)
+	}
 	inv.IgnoreCloudFormation = typed.IgnoreCloudFormation
 	inv.IgnoreProtection = typed.IgnoreProtection
 	inv.NoRefresh = typed.NoRefresh

@@ -334,8 +334,7 @@ func (pl *Planner) replanStored(ctx context.Context, c *Change, more command.Onc
 	case p.Verb == plan.VerbRollback:
 		var r Request
 		r.Targets = []string{p.RolledBackRun}
-		r.UndoUpdates = p.HasTemplate()
-		r.Recreate = c.recreates
+		r.UndoUpdates = new(p.Basis.UndoesUpdates())
 		again, err := pl.planRollbackOf(ctx, p.Stack, r)
 		if err != nil {
 			return nil, err

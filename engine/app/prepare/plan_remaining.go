@@ -19,18 +19,12 @@ func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, e
 	if err != nil {
 		return nil, err
 	}
-	recreates, err := pl.stackInfo.ResumesWithRecreate(ctx, status.RemovalToResume())
-	if err != nil {
-		return nil, err
-	}
 	switch e := status.RemovalToResume(); {
 	case e != nil && e.Release.IsRollback():
-		back := command.ReleaseRollback(e.Release.Undoes)
-		back.Recreate = recreates
-		return pl.Open(ctx, back)
+		return pl.Open(ctx, command.ReleaseRollback(e.Release.Undoes))
 	case e != nil && !status.IsRolledBack():
 		stopped := &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}
-		c, err := pl.replanStored(ctx, &Change{Plan: stopped, recreates: recreates}, command.Once{})
+		c, err := pl.replanStored(ctx, &Change{Plan: stopped}, command.Once{})
 		if err != nil {
 			return nil, err
 		}

@@ -24,9 +24,9 @@ import (
 // This file plans "reclaim rollback RUN". The flags decide how much is undone. Suppose that a release has changed a
 // parameter from "good" to "bad" in both the stacks data and api, and RUN is its run in api:
 //
-//	no flag          deletes only what RUN has created, so both parameters stay "bad"
-//	--undo-updates   also returns api to the stored template of its previous deploy
-//	--release        does that for data too; see release_rollback.go
+//	no flag                returns api to the stored template of its previous deploy
+//	--release              does that for data too; see release_rollback.go
+//	--undo-updates=false   deletes only what RUN has created, so both parameters stay "bad"
 //
 // Start at planRollbacks for a command, and at planRollback for one stack. The "target" is the deploy to return to.
 
@@ -134,14 +134,13 @@ func (pl *Planner) connectForRollback(ctx context.Context, stack record.StackID,
 type rollbackRequest struct {
 	run         string
 	undoUpdates bool
-	recreate    bool
 	automatic   bool // the rollback starts when a deploy fails, and nobody reviews its plan
 	known       Secrets
 	ofRelease   *release.StackRollback // set in the rollback of a whole release
 }
 
 func (r Request) rollback(known Secrets) rollbackRequest {
-	return rollbackRequest{run: r.Targets[0], undoUpdates: r.UndoUpdates, recreate: r.Recreate, known: known, ofRelease: r.ofRelease}
+	return rollbackRequest{run: r.Targets[0], undoUpdates: r.UndoesUpdates(), known: known, ofRelease: r.ofRelease}
 }
 
 // planRollback plans the rollback of one stack. With undoUpdates, it binds w to the template of the last complete
@@ -155,7 +154,6 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 	}
 	var notes []words.Message
 	target.Requested = !r.automatic
-	target.Recreate = r.recreate
 	if r.ofRelease != nil {
 		return pl.planPartOfRelease(ctx, w, target, r)
 	}
@@ -234,7 +232,7 @@ func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, targe
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
-	c := &Change{Plan: p, Stack: w, stored: s, runs: target.Runs, params: s.Params.Values, recreates: target.Recreate}
+	c := &Change{Plan: p, Stack: w, stored: s, runs: target.Runs, params: s.Params.Values}
 	return c, c.findImpacts(ctx)
 }
 
@@ -251,7 +249,7 @@ func (pl *Planner) RollbackAfter(c *Change, undoUpdates bool) func(context.Conte
 
 // PreviewRollback returns the plan that a rollback command would make for a run of a change's stack. It saves nothing.
 func (pl *Planner) PreviewRollback(ctx context.Context, c *Change, run string, flags command.Run) (*plan.Plan, error) {
-	back, err := pl.planRollbackAfter(ctx, c, rollbackRequest{run: run, undoUpdates: flags.UndoUpdates, recreate: flags.Recreate})
+	back, err := pl.planRollbackAfter(ctx, c, rollbackRequest{run: run, undoUpdates: flags.UndoesUpdates()})
 	if err != nil {
 		return nil, err
 	}

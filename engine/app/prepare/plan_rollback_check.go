@@ -19,13 +19,12 @@ import (
 //
 // For example, a deploy has replaced a queue in the stack data, and the stack api now imports the new queue. The
 // rollback of api alone is refused, because the old value is no longer exported. withRollbackAdvice then suggests the
-// rollback of data's run with --undo-updates, which includes api, but only if canRollBackFully finds that it can
-// proceed.
+// rollback of data's run, which includes api, but only if canRollBackFully finds that it can proceed.
 
 // withRollbackAdvice improves the error for a rollback that an import or export prevents. If rolling back another stack would
 // resolve the conflict and could proceed, the new error suggests that command.
 func (pl *Planner) withRollbackAdvice(ctx context.Context, stack record.StackID, refusal error) error {
-	line := func(run string) string { return pl.Line("rollback", run, "--undo-updates") }
+	line := func(run string) string { return pl.Line(command.Rollback, run) }
 	held, isHeld := errors.AsType[planner.ImporterAheadError](refusal)
 	if isHeld && pl.canRollBackFully(ctx, held.Run) {
 		return words.ExportRollsBack.With(held.Export, held.Importer, line(held.Run)).AsRefusal()
@@ -48,8 +47,8 @@ func MovesBetweenStacks(p *plan.Plan) bool {
 	return slices.ContainsFunc(p.Moves, record.Move.BetweenStacks)
 }
 
-// canRollBackFully reports whether a rollback of run with --undo-updates, including the other stacks involved, could
-// proceed. It returns false if run is "".
+// canRollBackFully reports whether a rollback of run, including the other stacks involved, could proceed. It
+// returns false if run is "".
 func (pl *Planner) canRollBackFully(ctx context.Context, run string) bool {
 	r, err := pl.PlanWholeRollback(ctx, stackinfo.Undoing(run), nil)
 	if err != nil { // For any other error, still suggest the rollback, which will report the error itself.

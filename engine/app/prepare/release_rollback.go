@@ -53,7 +53,7 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 		return ErrReleaseIsGone
 	}
 	s.OfApp = true
-	s.Asked.UndoUpdates = true
+	s.Asked.UndoUpdates = new(true)
 	s.release.Undoes = run
 	s.hotfixed = rollback.Hotfixed
 	s.undoesWholeApp = sl.selectedWholeApp(ctx, stack, run)
@@ -159,13 +159,13 @@ func (pl *Planner) OpenRollback(ctx context.Context, run string) (*PlanSet, erro
 		if err != nil {
 			return nil, err
 		}
-		r, err := pl.Open(ctx, command.ReleaseRollback(whole).Recreating())
+		r, err := pl.Open(ctx, command.ReleaseRollback(whole))
 		if !words.IsRefusal(err) {
 			return r, err
 		}
 		pl.Tell(words.ReleaseOnlyOneStack.With(stack.Name, err))
 	}
-	return pl.Open(ctx, stackinfo.Undoing(run).Recreating())
+	return pl.Open(ctx, stackinfo.Undoing(run))
 }
 
 // RestoresOutputs reports whether the change is part of a release's rollback and restores earlier outputs. Such a

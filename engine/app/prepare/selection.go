@@ -41,8 +41,9 @@ func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use)
 	if err != nil {
 		return nil, err
 	}
-	if inv.Verb == command.Deploy || inv.Verb == command.Rollback {
-		inv.UndoUpdates = inv.UndoUpdates || inv.Recreate || file.UndoUpdates
+	mayRollBack := inv.Verb == command.Rollback || (inv.Verb == command.Deploy && inv.RollsBack())
+	if mayRollBack && inv.UndoUpdates == nil && file.RollbacksOnlyDelete {
+		inv.UndoUpdates = new(false)
 	}
 	s := newSelection(inv, sl.Now())
 	s.Project = file

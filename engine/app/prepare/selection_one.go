@@ -89,7 +89,7 @@ func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
 	run := s.Asked.Targets[0]
 	id, err := sl.findRunToRollBack(ctx, run)
 	s.selectRecorded(id)
-	isWhole := s.Asked.UndoUpdates && len(s.Asked.Only) == 0
+	isWhole := s.Asked.UndoesUpdates() && len(s.Asked.Only) == 0
 	if err != nil || !isWhole {
 		return err
 	}

@@ -94,7 +94,7 @@ func (rp *Repair) rollbackCommandFor(orphan *Orphan) []string {
 	if run == "" {
 		return nil
 	}
-	return []string{rp.Line("rollback", run, "--undo-updates")}
+	return []string{rp.Line("rollback", run)}
 }
 
 // nextOf formats commands as the ". Next: ..." suffix of a refusal, or returns "" if there are none.

@@ -116,8 +116,8 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 	if r.RollsBack() {
 		request.OnFailure = &deploy.OnFailure{
 			AllowDataLoss: approved.AllowDataLoss,
-			UndoUpdates:   r.UndoUpdates,
-			Plan:          rn.planner.RollbackAfter(c, r.UndoUpdates),
+			UndoUpdates:   r.UndoesUpdates(),
+			Plan:          rn.planner.RollbackAfter(c, r.UndoesUpdates()),
 			Before:        func(ctx context.Context) error { return rn.BackUp(ctx, w, "rollback") },
 		}
 	}

@@ -93,7 +93,7 @@ func isPattern(value string) bool { return names.IsPattern(command.NameOf(value)
 func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 	g := plan.Grants{}
 	if inv.Yes {
-		g.GiveAll(p, plan.GrantChange)
+		g.GiveYes(p)
 		g.GiveEarlierPublishing(p)
 	}
 	give := func(grant plan.Grant, ids []string) error {

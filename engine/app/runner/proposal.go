@@ -184,7 +184,7 @@ func (rn *Runner) updatedEarlier(ctx context.Context, part *Part) ([]string, err
 	w := part.Change.Stack
 	mayFail := part.Plan.HasChanges() || part.Plan.Watch.Owed != ""
 	flags := part.Flags()
-	undoesUpdates := flags.RollsBack() && flags.UndoUpdates
+	undoesUpdates := flags.RollsBack() && flags.UndoesUpdates()
 	if !undoesUpdates || !mayFail || w == nil {
 		return nil, nil
 	}
@@ -280,7 +280,7 @@ func (p *Proposal) CoveredByYes() plan.Grants {
 		it := &p.Plan.Items[i]
 		open := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given.Has(it.ID, need) })
 		beyond := slices.ContainsFunc(open, func(need plan.Grant) bool {
-			return need != plan.GrantChange && !revisions.Has(it.ID, need) && !p.standing.Has(it.ID, need)
+			return !it.YesGives(need) && !revisions.Has(it.ID, need) && !p.standing.Has(it.ID, need)
 		})
 		switch {
 		case !it.CanRun() || len(open) == 0 || p.stalled[it.Ref()]:

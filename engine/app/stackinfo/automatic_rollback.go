@@ -16,8 +16,8 @@ func (r *AutomaticRollback) HasRestoredStack() bool {
 	if r == nil {
 		return false
 	}
-	undoesUpdates := r.Plan != nil && !r.Plan.LeavesUpdates
-	return undoesUpdates && !r.Run.HasStoppedShort()
+	undoesAll := r.Plan != nil && !r.Plan.LeavesRelease
+	return undoesAll && !r.Run.HasStoppedShort()
 }
 
 // readRollback returns the automatic rollback of the member's run, or nil.

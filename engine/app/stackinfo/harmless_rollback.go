@@ -11,7 +11,7 @@ import (
 )
 
 // HarmlessRollback returns the command to suggest before full, which is a rollback with all the approvals that rest
-// needs. The command approves only revisions, so it restores the earlier code without deleting, for example, a new table.
+// needs. The command has no approvals, so it restores the earlier code without deleting, for example, a new table.
 // ofRelease is set for a rollback with --release.
 //
 // The result is empty if full approves nothing more, or if the command would restore nothing or be refused. A user who
@@ -21,52 +21,43 @@ func (si *Reader) HarmlessRollback(full command.Suggestion, rest plan.Bundle, of
 	if merged.Verb != plan.VerbRollback {
 		return nil
 	}
-	routine := routineGrants(merged)
-	needsMore := merged.Any(func(it *plan.Item) bool { return it.CanRun() && !routine.Covers(it) })
+	needsMore := merged.Any(func(it *plan.Item) bool { return it.CanRun() && !it.Routine() })
 	if !needsMore || full.Approvals == "" || !restoresRoutinely(rest, ofRelease) {
 		return nil
 	}
-	if si.leavesSourceUnread(rest, ofRelease, func(p *plan.Plan) func(*plan.Item) bool { return routineGrants(p).Covers }) {
+	if si.leavesSourceUnread(rest, ofRelease, (*plan.Item).Routine) {
 		return nil
 	}
 	harmless := full
-	harmless.Approvals = plan.RevisionsFlag
-	harmless.Loses = Losses(merged.Filter(routine.Covers))
+	harmless.Approvals = ""
+	harmless.Loses = Losses(merged.Filter((*plan.Item).Routine))
 	return command.Suggestions{harmless}
 }
 
 // AlwaysLeavesSourceUnread reports whether a rollback would be refused even with every approval, because a consumer
 // cannot come back. ofRelease is set for a rollback with --release.
 func (si *Reader) AlwaysLeavesSourceUnread(rest plan.Bundle, ofRelease bool) bool {
-	return si.leavesSourceUnread(rest, ofRelease, func(*plan.Plan) func(*plan.Item) bool { return (*plan.Item).CanRun })
+	return si.leavesSourceUnread(rest, ofRelease, (*plan.Item).CanRun)
 }
 
 // leavesSourceUnread reports whether an unattended rollback with some approvals has a release.UnreadSource.
-func (si *Reader) leavesSourceUnread(rest plan.Bundle, ofRelease bool, approvedIn func(*plan.Plan) func(*plan.Item) bool) bool {
+func (si *Reader) leavesSourceUnread(rest plan.Bundle, ofRelease bool, approved func(*plan.Item) bool) bool {
 	holdsUp := func(it *plan.Item) bool { return holdsUpRelease(it) || (!ofRelease && it.IsOfDeletedResource()) }
 	stacks := lists.Map(rest, func(e plan.Entry) release.StackChoice {
-		return release.StackChoice{Entry: e, Approved: approvedIn(e.Plan), Chosen: plan.NoneChosen, HoldsUp: holdsUp}
+		return release.StackChoice{Entry: e, Approved: approved, Chosen: plan.NoneChosen, HoldsUp: holdsUp}
 	})
 	return release.FindUnreadSource(stacks, si.Types.Lookup) != nil
 }
 
-// routineGrants returns the approvals of --yes and --allow-revisions.
-func routineGrants(p *plan.Plan) plan.Grants {
-	grants := plan.Grants{}
-	grants.GiveAll(p, plan.GrantChange)
-	grants.Allow(p, plan.Allowance{Revisions: true})
-	return grants
-}
-
-// restoresRoutinely reports whether a rollback with only routineGrants restores a resource before a stack stops it.
+// restoresRoutinely reports whether a rollback with only --yes restores a resource before a stack stops it.
 func restoresRoutinely(rest plan.Bundle, ofRelease bool) bool {
+	sendsRoutinely := func(it *plan.Item) bool { return it.Routine() && !it.Marks.OnlyDropsRoutes }
 	for i, e := range rest {
 		isAwaited := func(earlier plan.Entry) bool { return len(release.RecreatedFor(earlier.Plan, e.Plan)) > 0 }
 		if slices.ContainsFunc(rest[:i], isAwaited) {
 			return false
 		}
-		ready := e.Plan.Approve(routineGrants(e.Plan).Covers, plan.NoneChosen).Ready
-		if slices.ContainsFunc(ready, needsRestoring) {
+		if restoresAny(e.Plan.Approve(sendsRoutinely, plan.NoneChosen)) {
 			return !slices.ContainsFunc(rest[i+1:], func(later plan.Entry) bool { return cannotFollow(later.Plan, e.Plan) })
 		}
 		hasWork := e.Plan.HasChanges() || e.Plan.CountBlocked() > 0
@@ -76,6 +67,18 @@ func restoresRoutinely(rest plan.Bundle, ofRelease bool) bool {
 		}
 	}
 	return false
+}
+
+// restoresAny reports whether a selection restores a resource. An update that only follows a change which is left out
+// sends nothing.
+func restoresAny(s plan.Selection) bool {
+	runs := func(id string) bool {
+		return !slices.ContainsFunc(s.LeftOut, func(it *plan.Item) bool { return it.ID == id && !it.Removal })
+	}
+	return slices.ContainsFunc(s.Ready, func(it *plan.Item) bool {
+		hasCause := len(it.CausedBy) == 0 || slices.ContainsFunc(it.CausedBy, runs)
+		return needsRestoring(it) && hasCause
+	})
 }
 
 // cannotFollow reports whether an importer needs an approval to recreate a resource. The whole rollback is refused without

@@ -36,8 +36,7 @@ func (si *Reader) InvocationOf(p *plan.Plan) command.Invocation {
 	switch p.Verb {
 	case plan.VerbRollback:
 		inv.Targets = []string{p.RolledBackRun}
-		inv.UndoUpdates = p.HasTemplate()
-		inv.Recreate = inv.Recreate || p.Recreates()
+		inv.UndoUpdates = new(p.Basis.UndoesUpdates())
 		inv.Parameters = p.Template.Given
 	case plan.VerbDestroy:
 		if si.DestroysThrowaway() {
@@ -212,9 +211,9 @@ func Remarked(s command.Suggestion, sentence words.Code, args ...any) command.Su
 	return s
 }
 
-// Undoing returns the command "rollback RUN --undo-updates".
+// Undoing returns the rollback of a run. It undoes updates, whatever reclaim.yaml says.
 func Undoing(run string) command.Invocation {
 	back := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
-	back.UndoUpdates = true
+	back.UndoUpdates = new(true)
 	return back
 }

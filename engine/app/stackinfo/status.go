@@ -77,9 +77,6 @@ type Status struct {
 	Resume   *command.Suggestion // resumes an unfinished destroy, rollback, import or export, or is nil
 	command.Advice
 
-	// OnlyForScripts is a command of Advice that pages omit, because the next command completes it. It may be "".
-	OnlyForScripts string
-
 	Suggestions command.Suggestions // the commands behind Advice
 	PresentPlan *command.Invocation // plans the template in reclaim.yaml, if Replan plans a stored one
 	Retry       *command.Invocation // repeats an unfinished deploy of the stack or its app, or is nil
@@ -93,7 +90,6 @@ type Status struct {
 	undoneRelease  string              // the run that deployed a release which another stack has rolled back, or ""
 	rollback       command.Suggestions // see rollbackOfUnfinished
 	restoring      command.Suggestions // resumes a rollback with fewer approvals than Resume
-	recreating     *command.Suggestion // repeats a blocked rollback with --recreate
 	fixForward     *command.Suggestion // plans a reverted or corrected app after a rollback that cannot finish
 	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
 }
@@ -400,9 +396,6 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	if s.Lock == nil {
 		s.rollback = si.rollbackOfUnfinished(v, s, runs, work, stopped)
 	}
-	if len(s.rollback) > 1 {
-		s.OnlyForScripts = si.flagsFor(s).Write(s.rollback[0])
-	}
 	return cmp.Or(err, si.addInterrupted(v, s, work, stopped))
 }
 
@@ -449,7 +442,6 @@ func openRemoval(work *release.OpenWork, stack record.StackID) *record.Execution
 // or else the stack's last run that had a plan.
 func (si *Reader) addRest(v record.View, s *Status, work *release.OpenWork, r *record.Execution) {
 	rest := restOfRollbackRun(v, r)
-	s.recreating = recreatingRollback(v, r, rest)
 	isStuck := r.Release.IsRollback() && IsReleaseStuck(rest)
 	if isStuck || OnlyKeepsNewResources(rest) {
 		s.fixForward = new(si.FixForward(v, rest))

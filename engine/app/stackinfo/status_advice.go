@@ -1,9 +1,6 @@
 package stackinfo
 
 import (
-	"cmp"
-	"context"
-
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -92,7 +89,7 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 	case s.destroy != nil:
 		advice.Add(*s.destroy)
 	case s.fixForward != nil && !s.IsRolledBack():
-		advice.Add(*cmp.Or(s.recreating, s.fixForward))
+		advice.Add(*s.fixForward)
 	case s.HasStoppedDeploy():
 		advice.Add(s.byName(name, s.Retry.As(command.Plan)).Suggest())
 		s.addUndoingRelease(&advice)
@@ -158,9 +155,9 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 	switch p := optional.Value(plan.Load(v, run.Plan)); {
 	case p == nil: // The store keeps only the newest plans.
 	case p.Verb == plan.VerbRollback:
-		rest, recreates := resumedRollback(v, run, p)
-		if recreates {
-			resume = command.Words(append(args, "--recreate")...)
+		rest := restOfRollback(v, p)
+		if run.Release.IsRollback() {
+			rest = restOfReleaseRollback(v, run.Release).Merged()
 		}
 		resume.Approvals = plan.Grants{}.MissingFlags(rest)
 		resume.Loses = Losses(rest)
@@ -168,30 +165,4 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 		resume.Loses = LostData(p.Filter(func(it *plan.Item) bool { return it.LeavesData }))
 	}
 	return &resume
-}
-
-// resumedRollback returns what is left of a rollback with the plan p, and whether that rollback creates deleted
-// resources again.
-func resumedRollback(v record.View, run *record.Execution, p *plan.Plan) (rest *plan.Plan, recreates bool) {
-	rest = restOfRollback(v, p)
-	if run.Release.IsRollback() {
-		rest = restOfReleaseRollback(v, run.Release).Merged()
-	}
-	return rest, p.Recreates() || rest.Recreates()
-}
-
-// ResumesWithRecreate reports whether a run, which may be nil, is a rollback whose rest needs --recreate. Resuming a
-// rollback never creates more than the user asked for at first (S24).
-func (si *Reader) ResumesWithRecreate(ctx context.Context, run *record.Execution) (bool, error) {
-	if run == nil || run.Of == "" {
-		return false, nil
-	}
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) {
-		p, err := plan.LoadUsable(v, run.Plan)
-		if p == nil {
-			return false, err
-		}
-		_, recreates := resumedRollback(v, run, p)
-		return recreates, nil
-	})
 }

@@ -20,40 +20,23 @@ import (
 // rollback of the whole release if the store shows no obstacle. Otherwise it is the stack's own rollback, if another stack
 // has rolled the release back, or if this stack's automatic rollback did not run. stopped is a run of the app's
 // unfinished deploy, or nil.
-//
-// If the release has deleted more than revisions, the same command follows with --recreate. It comes second, because
-// scripts run the first rollback that a status suggests.
 func (si *Reader) rollbackOfUnfinished(v record.View, s *Status, runs []record.Execution, work *release.OpenWork,
 	stopped *record.Execution) command.Suggestions {
 	own := cmp.Or(s.undoneRelease, missedRollback(v, runs))
 	mayUndoStopped := release.IsOfDeploy(stopped) && work.IsLastDeploySomewhere(stopped)
 	var whole string
-	stack := s.ID
 	if own != "" {
-		whole = release.RunToOffer(v, stack, own)
+		whole = release.RunToOffer(v, s.ID, own)
 	} else if mayUndoStopped && (len(s.Pending) > 0 || !stopped.IsSuccessfulDeploy()) {
-		stack = stopped.Stack
-		whole = release.RunToOffer(v, stack, stopped.ID)
+		whole = release.RunToOffer(v, stopped.Stack, stopped.ID)
 	}
-	var back command.Suggestion
-	var needsRecreate bool
 	switch {
 	case whole != "": // Use the same line for all stacks, so that an app's status shows it only once.
-		back = Remarked(command.ReleaseRollback(whole).Suggest(), words.ReleaseUndoInstead)
-		needsRecreate = release.WholeNeedsRecreate(v, stack, whole, si.IsRevision)
+		return command.Suggestions{Remarked(command.ReleaseRollback(whole).Suggest(), words.ReleaseUndoInstead)}
 	case own != "" && release.MayRollBack(v, s.ID, runs, own):
-		back = Remarked(Undoing(own).Suggest(), words.ReleaseStaysIn, workspace.ShortName(v, s.ID))
-		needsRecreate = release.NeedsRecreate(v, s.ID, own, si.IsRevision)
-	default:
-		return nil
+		return command.Suggestions{Remarked(Undoing(own).Suggest(), words.ReleaseStaysIn, workspace.ShortName(v, s.ID))}
 	}
-	back.Approvals = plan.RevisionsFlag
-	if !needsRecreate {
-		return command.Suggestions{back}
-	}
-	recreating := back
-	recreating.Invocation = new(back.Invocation.Recreating())
-	return command.Suggestions{back, recreating}
+	return nil
 }
 
 // IsRevision reports whether the objects of a type are revisions, such as task definitions.

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -32,7 +33,7 @@ func (ws *Workspace) ShellRegion() string {
 func (ws *Workspace) Line(args ...string) string { return ws.Flags().Line(args...) }
 
 // Flags returns the user's flags that suggested commands repeat: those that select the store and the cloud, and
-// --visibility-delay.
+// --visibility-delay. A suggested rollback also overrides "undo-updates: false".
 func (ws *Workspace) Flags() command.Flags {
 	flags := slices.Concat(
 		command.Optional("--store", ws.StorePath),
@@ -42,6 +43,9 @@ func (ws *Workspace) Flags() command.Flags {
 	)
 	if ws.VisibilityDelay != 0 {
 		flags = append(flags, "--visibility-delay", ws.VisibilityDelay.String())
+	}
+	if optional.Value(ws.Project()).RollbacksOnlyDelete {
+		flags = append(flags, command.UndoUpdatesFlag)
 	}
 	return flags
 }

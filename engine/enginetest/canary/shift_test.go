@@ -90,7 +90,6 @@ func TestAFailedShiftIsRolledBack(t *testing.T) {
 		change := w.plan(w.release(2))
 		consent := rig.Approved(change)
 		consent.OnFailure = "rollback"
-		consent.UndoUpdates = true
 		result := w.runWith(w.Context(), change, consent, prepare.Control{}, deploy.ExitError)
 		if result.Rollback == nil || result.Rollback.Exit != deploy.ExitDone {
 			w.Fatalf("the rollback ended with %+v", result.Rollback)
@@ -362,7 +361,6 @@ func TestAFailureThatIsRolledBackStopsTheShift(t *testing.T) {
 		change := w.plan(w.release(2) + "  Bad: {Type: AWS::Athena::WorkGroup, Properties: {Name: bad}}\n")
 		consent := rig.Approved(change)
 		consent.OnFailure = "rollback"
-		consent.UndoUpdates = true
 		w.wantReason(w.runWith(w.Context(), change, consent, prepare.Control{}, deploy.ExitError), words.WorkCancelled)
 		w.wantShifts("Stopped")
 		w.wantDeployed(w.first, "1")

@@ -5,6 +5,7 @@ package crashtest
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -67,6 +68,73 @@ func TestTheRollbackOfAReleaseIsKilledAtEveryPoint(t *testing.T) {
 		}
 		w.exits(0, "plan", "base", stack, "--detailed-exitcode")
 	})
+}
+
+// samLikeAPI is a REST API whose one route calls a function. %[1]s is the route's path, and %[2]d the function's timeout.
+const samLikeAPI = `Resources:
+  Role%[1]s:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Action: sts:AssumeRole, Principal: {Service: lambda.amazonaws.com}}]}
+  Fn:
+    Type: AWS::Lambda::Function
+    Properties: {Role: !GetAtt Role%[1]s.Arn, Runtime: python3.13, Handler: index.main, Code: {ZipFile: pass}, Timeout: %[2]d}
+  Api:
+    Type: AWS::ApiGateway::RestApi
+    Properties: {Name: shop, Body: {swagger: "2.0", info: {title: shop}, paths: {/%[1]s: {get: {x-amazon-apigateway-integration: {type: mock}}}}}}
+  Invoke:
+    Type: AWS::Lambda::Permission
+    Properties: {FunctionName: !Ref Fn, Action: lambda:InvokeFunction, Principal: apigateway.amazonaws.com,
+      SourceArn: !Sub "arn:aws:execute-api:${AWS::Region}:${AWS::AccountId}:${Api}/*/GET/%[1]s"}
+  Deployment%[1]s: {Type: AWS::ApiGateway::Deployment, Properties: {RestApiId: !Ref Api}}
+  Prod: {Type: AWS::ApiGateway::Stage, Properties: {RestApiId: !Ref Api, StageName: prod, DeploymentId: !Ref Deployment%[1]s}}
+`
+
+// The release has changed a path and renamed a role. Only the delete of the new role lacks an approval (S24, S91).
+func TestARollbackWithOnlyYesIsKilledAtEveryPoint(t *testing.T) {
+	t.Parallel()
+	w := newSimWorld(t)
+	withYes := func(args ...string) []string {
+		return append(args, "--yes", "--scope", w.cloud.scope(), "--parallel", "1")
+	}
+	release := func(path string, timeout int) {
+		must(t, os.WriteFile(w.path("stack/reclaim.yaml"), []byte("stacks: {orders: {template: api.yaml}}"), 0o600))
+		must(t, os.WriteFile(w.path("stack/api.yaml"), fmt.Appendf(nil, samLikeAPI, path, timeout), 0o600))
+		w.exits(0, withYes("deploy", stack, "--allow-delete", "*", "--allow-replace", "*", "--move", "none")...)
+	}
+	release("old", 30)
+	release("new", 5)
+
+	rollback := withYes("rollback", w.lastDeploy())
+	w.killAtPoints("", rollback, func(point string) {
+		t.Log("killed at", point)
+		if served, permitted := w.servedPath(); !slices.Contains(permitted, served) {
+			t.Fatalf("the stage serves %s, but the function permits %v", served, permitted)
+		}
+		w.exits(4, append(rollback, "--resume")...)
+		if served, permitted := w.servedPath(); served != "/old" || !slices.Equal(permitted, []string{"/old"}) {
+			t.Fatalf("the stage serves %s, and the function permits %v", served, permitted)
+		}
+		for typ, want := range map[string]int{"AWS::ApiGateway::Deployment": 1, "AWS::IAM::Role": 2} {
+			if got := len(w.living(typ)); got != want {
+				t.Fatalf("the cloud has %d of %s, want %d", got, typ, want)
+			}
+		}
+	})
+}
+
+// servedPath returns the path that the stage of samLikeAPI serves, and the paths that may call the function.
+func (w *simWorld) servedPath() (served string, permitted []string) {
+	state := w.sim.State()
+	path := regexp.MustCompile(`/(old|new)\b`)
+	for _, function := range state.Functions {
+		for _, statement := range function.Policy {
+			if statement.GoneAt.IsZero() {
+				permitted = append(permitted, path.FindString(statement.SourceARN))
+			}
+		}
+	}
+	return path.FindString(fmt.Sprint(state.ServedBy(w.living("AWS::ApiGateway::Stage")[0]).Frozen)), permitted
 }
 
 func (w *simWorld) writeLayeredApp(release string) {

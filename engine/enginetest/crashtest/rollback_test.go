@@ -37,8 +37,8 @@ func (w *world) rollbackArgs(execution string) []string {
 			args = append(args, "--allow-data-loss", r.ID)
 		}
 	}
-	if w.undoUpdates {
-		args = append(args, "--undo-updates")
+	if !w.undoUpdates {
+		args = append(args, "--undo-updates=false")
 	}
 	return args
 }

@@ -73,13 +73,17 @@
 //
 // # Releases that are undone
 //
-// A third search deploys a release that removes, replaces or renames a resource, and runs "rollback --release --recreate"
+// A third search deploys a release that removes, replaces or renames a resource, and runs "rollback --release"
 // with the approvals that its plan lists. In half of the stories, a second stack imports the resources' IDs. The
 // rollback is killed at each changing call in turn, and resumed. The cloud must then equal that of the earlier release,
 // apart from generated IDs and retained objects, and neither a second rollback nor a plan has changes. Without
-// --recreate, only revisions are created, and without --allow-data-loss, nothing with data. Functions have the retained
+// --allow-data-loss, nothing with data is created. Functions have the retained
 // log groups and versions of the CDK and SAM. A third of the stories have a producer, whose queue keeps a consumer even
 // if no delete is approved. skipExceptions lists the releases that cannot be undone; another story is then drawn.
+//
+// The same stories are also played with a manual edit between the releases, under both drift settings, and are rolled back
+// twice with only --yes. Each resource then has its earlier live values, or waits for a named approval. Only revisions and
+// replaced permissions are deleted, and the repeat sends nothing.
 //
 // # Checks
 //
@@ -105,8 +109,8 @@
 //   - A hotfix is drift, and a deploy undoes it. Only a hotfix that no read shows may remain, until the template edits
 //     that value.
 //   - A resource that a deploy has written has the current value of a rotated secret.
-//   - A rollback without --recreate creates only revisions, and deletes nothing that the earlier deploy had. It is blocked
-//     only if another object is gone or in doubt, or if it would need a secret or a new object that is not a revision.
+//   - A rollback deletes nothing that the earlier deploy had. It is blocked only if an object is gone or in doubt, or if it
+//     would need a secret or a replacement of an older object.
 //   - After a rollback, the cloud matches the earlier deploy, apart from the resources and properties that the
 //     rollback's plan reported and the resources with a hotfix. Each alias and stage serves what it served after the
 //     earlier deploy.

@@ -23,7 +23,7 @@ var (
 	onlyMishaps = flag.String("mishaps", ".", "regular expression of the mishaps in the random stories")
 	rollbacks   = flag.Int("rollbacks", 6, "one in this many steps of the random stories is rolled back")
 	releases    = flag.Int("releases", 2, "one in this many of the random stories is a story of releases; 0 is none")
-	undos       = flag.Int("undos", 8, "how many random releases are undone with --recreate")
+	undos       = flag.Int("undos", 8, "how many random releases are undone")
 	firstUndo   = flag.Int("first-undo", 1, "the seed of the first of those releases")
 	apiStories  = flag.Int("api-stories", 8, "how many random stories of a REST API's stages are played")
 	firstAPI    = flag.Int("first-api-story", 1, "the seed of the first of those stories")

@@ -27,11 +27,13 @@ import (
 	"reclaim/ui/cli"
 )
 
-// An undoStory is a good release, and a bad one that "rollback --recreate" undoes. See the package's documentation.
+// An undoStory is a good release, and a bad one that a rollback undoes. See the package's documentation.
 type undoStory struct {
 	good, bad template
 	// hasReader adds a second stack, which imports the ID of each exported resource.
 	hasReader bool
+	// manual is a change that somebody makes by hand between the releases, or nil.
+	manual *variant
 }
 
 func (about subject) drawUndo(t *rapid.T) undoStory {
@@ -154,7 +156,7 @@ const isException = "the story is an exception"
 type undoer struct {
 	*player
 	story    undoStory
-	rollback command.Invocation // without --recreate
+	rollback command.Invocation
 	want     lines              // the cloud after the good release
 	isRead   bool               // in both releases, each producer has a consumer
 }
@@ -165,6 +167,9 @@ func (s undoStory) release(pl *player) *undoer {
 	u.all = []template{s.good, s.bad}
 	if u.run(u.approved(u.checkOut(s.good))...) != deploy.ExitDone {
 		fail("a fresh deploy failed", "")
+	}
+	if s.manual != nil {
+		u.editByHand(*s.manual)
 	}
 	u.want = u.picture()
 	earlier := len(u.runs())
@@ -192,6 +197,9 @@ func (u *undoer) skipExceptions() {
 		words.KeptUnproven:          "a retained resource has no tags that prove its owner",
 	}
 	for _, r := range u.story.good {
+		if u.story.manual != nil && u.story.hasReader && r.kind.name == "Custom" {
+			fail(isException, "an importer's rollback is refused if a handler may return another ID")
+		}
 		if name := r.settings["DBSubnetGroupName"]; u.story.hasReader && name != strings.ToLower(name) {
 			fail(isException, "AWS lowercases the predicted name, so the importer's plan is stale and must be made again")
 		}
@@ -201,7 +209,7 @@ func (u *undoer) skipExceptions() {
 	}
 	p := u.start()
 	defer p.end()
-	plans, err := p.Planner.Open(p.ctx, u.rollback.Recreating())
+	plans, err := p.Planner.Open(p.ctx, u.rollback)
 	for code, reason := range exceptions {
 		isRefused := err != nil && testtool.Says(err.Error(), code.With())
 		isBlocked := err == nil && plans.Bundle().Merged().Any(func(it *plan.Item) bool { return it.Why.Has(code) })
@@ -217,7 +225,7 @@ func (u *undoer) checkOut(t template) command.Invocation {
 		u.provideArtifacts()
 	}
 	u.write("shop.yaml", u.withVersionIDs(t.String()))
-	stacks := "stacks:\n  shop: {template: shop.yaml}\n"
+	stacks := u.setting + "stacks:\n  shop: {template: shop.yaml}\n"
 	if u.story.hasReader {
 		stacks += "  reader: {template: reader.yaml}\n"
 		ids := []string{"ids"}
@@ -275,18 +283,17 @@ func (u *undoer) picture() lines {
 	return pictureOf(slices.DeleteFunc(u.objects(p), u.wasLetGo), u.outputs(p), u.story.good).whole()
 }
 
-// rollBackInStages rolls back without --recreate, then without --allow-data-loss, and then with all approvals.
+// rollBackInStages rolls back without --allow-data-loss, and then with all approvals.
 func (u *undoer) rollBackInStages() {
-	u.checkCreatesOnly(u.rollback.Args(), "without --recreate", func(s *model.Schema) bool { return s.Revision })
-	withoutData := u.approved(u.rollback.Recreating(), plan.GrantDataLoss)
+	withoutData := u.approved(u.rollback, plan.GrantDataLoss)
 	u.checkCreatesOnly(withoutData, "without --allow-data-loss", func(s *model.Schema) bool { return !s.HoldsAppData() })
-	u.checkUndone(u.run(u.approved(u.rollback.Recreating())...))
+	u.checkUndone(u.run(u.approved(u.rollback)...))
 }
 
 // rollBackBeforeDeleting lets everything come back but approves no delete, and then rolls back with all approvals.
 func (u *undoer) rollBackBeforeDeleting() {
-	u.rollBackInPart(u.approved(u.rollback.Recreating(), plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst))
-	u.checkUndone(u.run(u.approved(u.rollback.Recreating())...))
+	u.rollBackInPart(u.approved(u.rollback, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst))
+	u.checkUndone(u.run(u.approved(u.rollback)...))
 }
 
 // rollBackInPart runs a rollback that may lack an approval, and checks that no producer has lost its consumer.
@@ -315,7 +322,7 @@ func (u *undoer) checkCreatesOnly(args []string, how string, mayCreate func(*mod
 // rollBackWithKill kills the rollback once the cloud has run its n-th changing call, and resumes it. It returns false if the
 // rollback ends before that call.
 func (u *undoer) rollBackWithKill(n int) (wasKilled bool) {
-	args := u.approved(u.rollback.Recreating())
+	args := u.approved(u.rollback)
 	p := u.start()
 	p.mishap = mishap{kind: killedAfterCall, after: n - 1}
 	exit := u.runIn(p, append(args, "--parallel", "1"))
@@ -348,7 +355,7 @@ func (u *undoer) checkUndone(exit int) {
 	if got := u.picture(); !slices.Equal(got, u.want) {
 		fail("the cloud differs from the good release", "only now: %q\nonly then: %q", got.minus(u.want), u.want.minus(got))
 	}
-	for _, inv := range []command.Invocation{u.rollback.Recreating(), u.checkOut(u.story.good)} {
+	for _, inv := range []command.Invocation{u.rollback, u.checkOut(u.story.good)} {
 		for _, it := range lists.Where(u.planOf(inv).Items, prepare.IsChange) {
 			fail("the next "+inv.Verb+" has changes", "%s %s: %s", it.Action, it.ID, it.Detail)
 		}

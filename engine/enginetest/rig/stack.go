@@ -42,7 +42,7 @@ func PlanDestroy(ctx context.Context, a *app.App, stack record.StackID) (*prepar
 // PlanRollback plans to roll a run back. secrets are NAME=VALUE.
 func PlanRollback(ctx context.Context, a *app.App, run string, undoUpdates bool, secrets ...string) (*prepare.Change, error) {
 	inv := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
-	inv.UndoUpdates = undoUpdates
+	inv.UndoUpdates = &undoUpdates
 	inv.Parameters = secrets
 	return planOne(ctx, a, inv)
 }

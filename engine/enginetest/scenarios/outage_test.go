@@ -78,7 +78,6 @@ func (w *outageWorld) deployNext(ctl prepare.Control) runner.Result {
 	change := w.planRelease(3)
 	consent := rig.Approved(change)
 	consent.OnFailure = "rollback"
-	consent.UndoUpdates = true
 	result, err := rig.Apply(w.Context(), w.App, change, consent, ctl)
 	w.Must(err)
 	return result

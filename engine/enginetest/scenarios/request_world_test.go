@@ -190,7 +190,6 @@ func noRefresh(inv *command.Invocation) { inv.NoRefresh = true }
 func asWorkflow(inv *command.Invocation) {
 	inv.AllOrNothing = new(true)
 	inv.OnFailure = "rollback"
-	inv.UndoUpdates = true
 }
 
 func (w *requestWorld) deploy(template string, exit int, flags ...flag) report {
@@ -206,7 +205,6 @@ func (w *requestWorld) deploy(template string, exit int, flags ...flag) report {
 func (w *requestWorld) rollBack(run string, exit int) report {
 	w.Helper()
 	inv := command.Invocation{Verb: command.Rollback, Targets: []string{run}}
-	inv.UndoUpdates = true
 	return w.run(inv, exit)
 }
 

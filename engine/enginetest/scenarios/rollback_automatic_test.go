@@ -35,7 +35,6 @@ func (w rollbackWorld) failAndRollBack(change *prepare.Change, exit int, losses 
 	w.Helper()
 	r := rig.Approved(change)
 	r.OnFailure = command.Rollback
-	r.UndoUpdates = true
 	r.AllowDataLoss = losses
 	return w.Apply(change, r, exit)
 }
@@ -147,7 +146,7 @@ func TestAnAutomaticRollbackDeletesNoReplacementThatThePlanDidNotList(t *testing
 		change := w.plan(fmt.Sprintf(alarm, 2) + failsAfter("Alarm"))
 		grants := plan.GrantsOf(rig.Approved(change).Approvals)
 		grants.Give("Alarm", plan.GrantReplace)
-		r := rig.Consent{Approvals: grants.Approvals(change.Plan), Run: command.Run{OnFailure: command.Rollback, UndoUpdates: true}}
+		r := rig.Consent{Approvals: grants.Approvals(change.Plan), Run: command.Run{OnFailure: command.Rollback}}
 		w.wantRecords(w.Apply(change, r, deploy.ExitBlocked).Execution, "Alarm", "Alarm")
 	})
 }

@@ -81,7 +81,6 @@ func TestALateAlarmRollsTheReleaseBack(t *testing.T) {
 		w.fireAfter(9 * time.Minute)
 		consent := rig.Approved(change)
 		consent.OnFailure = "rollback"
-		consent.UndoUpdates = true
 		w.Apply(change, consent, deploy.ExitError)
 		if back := w.plan(titled("a") + oldTopic).Plan; !back.Unchanged() || back.Watch.Owed != "" {
 			w.Errorf("%+v, owed: %q", back.Counts(), back.Watch.Owed)

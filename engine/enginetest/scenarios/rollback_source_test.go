@@ -64,7 +64,6 @@ func TestOnlyTheEarlierValueOfASecretServes(t *testing.T) { // S32
 		change := w.plan(withSecret("one", "old")+failsAfter("Fn"), "Key=rotated-key")
 		r := rig.Approved(change)
 		r.OnFailure = command.Rollback
-		r.UndoUpdates = true
 		run := w.Apply(change, r, deploy.ExitBlocked).Execution
 		w.wantInCloud(`"KEY":"rotated-key"`)
 
@@ -84,7 +83,6 @@ func TestARollbackAfterAFailureHasTheRunsSecrets(t *testing.T) {
 		change := w.plan(withSecret("two", "old")+failsAfter("Fn"), "Key=swordfish")
 		r := rig.Approved(change)
 		r.OnFailure = command.Rollback
-		r.UndoUpdates = true
 		w.Apply(change, r, deploy.ExitError)
 		w.wantInCloud(`"KEY":"swordfish"`, `"LEVEL":"one"`)
 	})

@@ -115,7 +115,6 @@ func TestGoingBackToAShorterRetentionLosesData(t *testing.T) { // S25
 		change := w.plan(fmt.Sprintf(logs, 90) + failsAfter("Logs"))
 		r := rig.Approved(change)
 		r.OnFailure = command.Rollback
-		r.UndoUpdates = true
 		run := w.Apply(change, r, deploy.ExitBlocked).Execution
 		if it := w.wantItem(w.planRollback(run), "Logs", action.Update); !slices.Contains(it.Needs, plan.GrantDataLoss) {
 			w.Errorf("it needs only %v", it.Needs)

@@ -26,7 +26,7 @@ func inStopWorld(t *testing.T, test func(*stopWorld)) {
 	synctest.Test(t, func(t *testing.T) { test(newStopWorld(t)) })
 }
 
-var undoOnFailure = command.Run{OnFailure: "rollback", UndoUpdates: true}
+var undoOnFailure = command.Run{OnFailure: "rollback"}
 
 // stopBeforeNewCode stops a release when the function has its new handler name, and AWS throttles its new code.
 func (w *stopWorld) stopBeforeNewCode(stop func(*stopWorld), others string) runner.Result {

@@ -29,16 +29,17 @@ const FileName = "reclaim.yaml"
 
 // File is a reclaim.yaml. The zero value stands for a project without one.
 type File struct {
-	Path        string // absolute
-	Stacks      map[string]Stack
-	AppStacks   map[string]Stack // entries without a template, which have the settings of a stack of a CDK app
-	Store       string           // a URL, an absolute path, or ""
-	UndoUpdates bool             // every rollback also undoes updates
-	Transform   bool             // macros may be expanded through CloudFormation
-	Waits       Waits
-	Moved       []string // as --move takes them
+	Path      string // absolute
+	Stacks    map[string]Stack
+	AppStacks map[string]Stack // entries without a template, which have the settings of a stack of a CDK app
+	Store     string           // a URL, an absolute path, or ""
+	Transform bool             // macros may be expanded through CloudFormation
+	Waits     Waits
+	Moved     []string // as --move takes them
 	// AllOrNothing forbids a deploy or destroy to run a part of its plan.
 	AllOrNothing bool
+	// RollbacksOnlyDelete is set by "undo-updates: false".
+	RollbacksOnlyDelete bool
 
 	allow   Allow             // of every stack
 	build   string            // of every template whose stack has none of its own

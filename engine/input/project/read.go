@@ -110,7 +110,7 @@ func (r *reader) document(doc *yaml.Node, f *File) {
 		case "moved":
 			f.Moved = r.moved(v)
 		case "undo-updates":
-			f.UndoUpdates = r.boolean(v, section)
+			f.RollbacksOnlyDelete = !r.boolean(v, section)
 		case "tags":
 			f.tags = r.tags(v, section)
 		case "transform":

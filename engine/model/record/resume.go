@@ -23,7 +23,7 @@ func (e *Execution) ResumeArgs(stack string) []string {
 		return command.ReleaseRollback(e.Release.Undoes).Args()
 	case e.Of != "":
 		inv.Targets = []string{e.Of}
-		inv.UndoUpdates = e.Basis.AsOf != ""
+		inv.UndoUpdates = new(e.Basis.UndoesUpdates())
 		return inv.As(command.Rollback).Args()
 	case e.Gen > 0 && len(e.Only) > 1: // This must never become a destroy, because other generations may be the live ones.
 		return []string{"orphans", "--check", "--stack", stack}

@@ -32,6 +32,8 @@ type Basis struct {
 	Source string `json:"source,omitempty"`
 	// AsOf is the earlier run whose source this one uses instead of files. For a rollback, that is the deploy that it returns to.
 	AsOf string `json:"asOf,omitempty"`
+	// LacksTarget is set on a rollback that has no stored template to return to, as after a stack's first deploy.
+	LacksTarget bool `json:"lacksTarget,omitempty"`
 	// Git is the deployed commit. Plans omit it, because a fingerprint must not depend on the commit.
 	Git Git `json:"git,omitzero"`
 	// Throwaway is set on every deploy of a stack whose first deploy marked it as throwaway (S25).
@@ -59,6 +61,10 @@ type Basis struct {
 	// NeedsWatch is set if the deploy has alarms and may have changed something. Plans omit it; see Unwatched.
 	NeedsWatch bool `json:"needsWatch,omitempty"`
 }
+
+// UndoesUpdates reports whether the command that repeats a rollback undoes updates. It does unless the user chose to only
+// delete.
+func (b *Basis) UndoesUpdates() bool { return b.AsOf != "" || b.LacksTarget }
 
 func (b Basis) clone() Basis {
 	b.Answers = slices.Clone(b.Answers)

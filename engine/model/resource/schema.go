@@ -217,6 +217,8 @@ type Schema struct {
 	Trigger Trigger `json:"-"`
 	// Consumer is set if the object may be needed to process a source's messages.
 	Consumer Consumer `json:"-"`
+	// Passive is set if an object does nothing unless something calls or uses it, so that a second one does no harm.
+	Passive bool `json:"-"`
 	// EntryPointOf names the param with the API or function that the object gives access to, as a route does. It may be "".
 	EntryPointOf string `json:"-"`
 	// PermitsCaller names a permission's param with the ARN of what may call its function. It may be "".

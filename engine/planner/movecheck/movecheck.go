@@ -54,7 +54,7 @@ func MoveFlag(moves *move.Choice, mv record.Move) string {
 
 // RollbackLine returns the command that rolls back a run, including its updates.
 func RollbackLine(flags command.Flags, run string) string {
-	return flags.Line("rollback", run, "--undo-updates")
+	return flags.Line("rollback", run)
 }
 
 func (in *Input) address(id string) record.Address {

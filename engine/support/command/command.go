@@ -14,11 +14,20 @@ import (
 // program is the name in printed commands.
 const program = "reclaim"
 
-// Flags are the arguments that every suggested command repeats: store, region and profile.
+// Flags are the arguments that every suggested command repeats: store, region and profile. They may also have
+// UndoUpdatesFlag, which only a rollback of one run gets.
 type Flags []string
+
+// UndoUpdatesFlag overrides "undo-updates: false" in reclaim.yaml.
+const UndoUpdatesFlag = "--undo-updates"
 
 // Line is a command of this program, with the flags.
 func (f Flags) Line(words ...string) string {
+	isRollback := len(words) > 0 && words[0] == Rollback
+	saysHowFar := slices.Contains(words, "--release") || slices.Contains(words, UndoUpdatesFlag+"=false")
+	if !isRollback || saysHowFar {
+		f = slices.DeleteFunc(slices.Clone(f), func(flag string) bool { return flag == UndoUpdatesFlag })
+	}
 	return Shell(slices.Concat([]string{program}, words, f)...)
 }
 

@@ -61,9 +61,8 @@ type Once struct {
 
 // Run says how a plan is carried out.
 type Run struct {
-	OnFailure    string   `json:"onFailure,omitempty"` // "" stands for stop
-	UndoUpdates  bool     `json:"undoUpdates,omitempty"`
-	Recreate     bool     `json:"-"`                      // The items of a rollback's plan show this; see plan.Item.MayCreateAgain.
+	OnFailure    string   `json:"onFailure,omitempty"`    // "" stands for stop
+	UndoUpdates  *bool    `json:"undoUpdates,omitempty"`  // nil leaves it to reclaim.yaml
 	AllOrNothing *bool    `json:"allOrNothing,omitempty"` // nil leaves it to reclaim.yaml
 	Strict       bool     `json:"strict,omitempty"`
 	NoWait       bool     `json:"noWait,omitempty"`
@@ -90,6 +89,9 @@ func (a Allow) IsEmpty() bool {
 // RollsBack reports whether a failed run is rolled back.
 func (r Run) RollsBack() bool { return r.OnFailure == Rollback }
 
+// UndoesUpdates reports whether a rollback restores the earlier deploy, instead of only deleting what a run created.
+func (r Run) UndoesUpdates() bool { return r.UndoUpdates == nil || *r.UndoUpdates }
+
 // A flag is one row of the table from which commands are written.
 type flag struct {
 	name  string
@@ -104,6 +106,10 @@ const (
 
 // flags returns the table, in the order in which a command has its flags. A plan takes those of Run only to pass them on to its deploy.
 func (i *Invocation) flags() []flag {
+	var onlyDeletes *bool // Flags.Line adds --undo-updates to a rollback if reclaim.yaml makes that necessary.
+	if !i.UndoesUpdates() {
+		onlyDeletes = i.UndoUpdates
+	}
 	return []flag{
 		{"to-cloudformation", "export", i.ToCloudFormation},
 		{"cancel", "export", i.Cancel},
@@ -114,8 +120,8 @@ func (i *Invocation) flags() []flag {
 		{"plan", "deploy", i.SavedPlan},
 		{"on-failure", planning, i.OnFailure},
 		{"release", "rollback", i.Release},
-		{"undo-updates", "plan deploy rollback", i.UndoUpdates && !i.Release && !i.Recreate},
-		{"recreate", "rollback", i.Recreate},
+		{"undo-updates", planning, i.UndoUpdates},
+		{"undo-updates", "rollback", onlyDeletes},
 		{"parameters", "plan deploy rollback export", i.Parameters},
 		{"tags", planning, i.Tags},
 		{"config-env", planning, i.ConfigEnv},
@@ -181,14 +187,7 @@ func PlanOf(target, stack string) Invocation {
 
 // ReleaseRollback returns the invocation that rolls back the whole release of a run.
 func ReleaseRollback(run string) Invocation {
-	return Invocation{Verb: Rollback, Targets: []string{run}, Inputs: Inputs{Release: true}, Run: Run{UndoUpdates: true}}
-}
-
-// Recreating returns a rollback's invocation with --recreate, which implies --undo-updates.
-func (i Invocation) Recreating() Invocation {
-	i.Recreate = true
-	i.UndoUpdates = true
-	return i
+	return Invocation{Verb: Rollback, Targets: []string{run}, Inputs: Inputs{Release: true}, Run: Run{UndoUpdates: new(true)}}
 }
 
 // As returns the invocation with another verb.

@@ -38,6 +38,7 @@ var byType = map[string][]resource.OneWay{
 		rises("AllocatedStorage", "StorageType", "Iops", "StorageThroughput", "MaxAllocatedStorage"),
 		rises("EngineVersion", "DBParameterGroupName", "OptionGroupName"),
 	},
+	"AWS::SSM::Parameter": {{Path: "Tier", IsLower: func(a, b string) bool { return a == "Standard" && b == "Advanced" }}},
 }
 
 func rises(path value.Path, companions ...value.Path) resource.OneWay {

@@ -1,10 +1,15 @@
 // Package trigger says which types pass events or requests on to a target, so that a plan can show what stops when one is deleted.
-// It also says which types a rollback must restore before anything sends to their sources.
+// It also says which types a rollback must restore before anything sends to their sources, and which do
+// nothing on their own.
 //
 // The source is AWS's resource schemas.
 package trigger
 
-import "reclaim/engine/model/resource"
+import (
+	"slices"
+
+	"reclaim/engine/model/resource"
+)
 
 const (
 	invokes    = "invokes"
@@ -43,10 +48,28 @@ var publishers = map[string]string{
 	"AWS::ApiGatewayV2::Route":       "ApiId",
 }
 
-// Describe marks the schema of a trigger, a consumer, its source, an entry point or a publisher of routes.
+// passive has the types whose objects do nothing unless something calls or uses them. A rollback creates such a resource
+// again although the release's own may stay. It does not for a schedule, an alarm or a service, which would act twice.
+var passive = []string{
+	"AWS::ApiGateway::Authorizer", "AWS::ApiGateway::Method", "AWS::ApiGateway::Model", "AWS::ApiGateway::RequestValidator",
+	"AWS::ApiGateway::Resource", "AWS::ApiGateway::RestApi", "AWS::ApiGateway::Stage",
+	"AWS::ApiGatewayV2::Api", "AWS::ApiGatewayV2::Authorizer", "AWS::ApiGatewayV2::Integration", "AWS::ApiGatewayV2::Route",
+	"AWS::ApiGatewayV2::Stage",
+	"AWS::EC2::SecurityGroup",
+	"AWS::Events::EventBus",
+	"AWS::IAM::InstanceProfile", "AWS::IAM::ManagedPolicy", "AWS::IAM::Policy", "AWS::IAM::Role", "AWS::IAM::RolePolicy",
+	"AWS::Lambda::Alias", "AWS::Lambda::EventInvokeConfig", "AWS::Lambda::Function", "AWS::Lambda::Permission", "AWS::Lambda::Url",
+	"AWS::SNS::Topic", "AWS::SNS::TopicPolicy",
+	"AWS::SQS::QueuePolicy",
+	"AWS::SSM::Parameter",
+	"AWS::StepFunctions::StateMachine",
+}
+
+// Describe marks the schema of a trigger, a consumer, its source, an entry point, a publisher of routes or a passive type.
 func Describe(s *resource.Schema) {
 	s.Trigger = byType[s.Type]
 	s.Consumer = consumers[s.Type]
+	s.Passive = slices.Contains(passive, s.Type)
 	s.ExpiresUnread = expiring[s.Type]
 	s.EntryPointOf = entryPoints[s.Type]
 	s.PermitsCaller = permittedCallers[s.Type]

@@ -79,7 +79,7 @@ func plannedClass(it *plan.Item, changes []Change, account string) Class {
 		return Blocked
 	case it.LeavesData, slices.Contains(it.Needs, plan.GrantDataLoss):
 		return LosesData
-	case it.Superseded && it.Routine():
+	case it.Routine() && (it.Superseded || it.Marks.ImpliedByYes):
 		return routineClass(it, changes, account)
 	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
 		return Deletes
