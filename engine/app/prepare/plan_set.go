@@ -302,8 +302,7 @@ func (s *Selection) planSet() *PlanSet {
 	for i, step := range r.Steps {
 		step.After = lists.Filter(r.Steps[:i], func(earlier *Step) bool { return slices.Contains(step.Needs, earlier.Path) })
 	}
-	s.rounds = cmp.Or(s.rounds, &rounds{})
-	s.rounds.steps = append(s.rounds.steps, r.Steps...)
+	r.joinRounds()
 	return r
 }
 

@@ -48,6 +48,7 @@ func (pl *Planner) planDestroys(ctx context.Context, s *Selection) (*PlanSet, er
 	if err != nil {
 		return nil, err
 	}
+	r.joinRounds()
 	r.completeSteps()
 	return r, nil
 }

@@ -1,6 +1,7 @@
 package prepare
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -28,6 +29,13 @@ type rounds struct {
 type secondRound struct {
 	first  *Step
 	routes map[string][]string // see plan.Plan.ChangedRoutes
+}
+
+// joinRounds adds the set's steps to those of its command.
+func (r *PlanSet) joinRounds() {
+	s := r.Selection
+	s.rounds = cmp.Or(s.rounds, &rounds{})
+	s.rounds.steps = append(s.rounds.steps, r.Steps...)
 }
 
 // stepOf returns the newest step of the command for a stack, or nil.
