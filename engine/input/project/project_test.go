@@ -44,6 +44,8 @@ func TestMessagesForAnInvalidReclaimYAML(t *testing.T) {
 		"an alias":           {"stacks:\n  a: &a {template: x}\n  b: *a\n", "3:6: stacks.b: expected a map, found an alias"},
 		"a region alone":     {"stacks:\n  a: {template: x, scope: eu-west-1}\n", `2:27: stacks.a.scope: invalid scope`},
 		"a map as a value":   {"stacks:\n  a: {template: x, parameters: {K: {b: swordfish}}}\n", "2:36: stacks.a.parameters.K:"},
+		"a YAML tag":         {"stacks:\n  a: {template: x, parameters: {K: !swordfish DB_PASSWORD}}\n", "2:36: YAML tags"},
+		"a tag on a list":    {"moved: !Split [a=b]\n", "1:8: YAML tags"},
 		"ignore as a list":   {"ignore: [DesiredCount]\n", "1:9: ignore: expected a map, found a list"},
 		"tags as a list":     {"tags: [team=shop]\n", "1:7: tags: expected a map, found a list. Write lines of NAME: VALUE"},
 		"allow as a word":    {"allow: true\n", `1:8: allow: expected a map, found "true". Write lines of NAME: VALUE, such as for revisions`},

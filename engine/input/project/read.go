@@ -62,6 +62,7 @@ func parse(path string, src []byte) (File, error) {
 	} else if err := yaml.Unmarshal(text, &doc); err != nil {
 		r.problems = template.ExplainYAML(path, text, err)
 	} else {
+		r.refuseTags(&doc)
 		r.document(&doc, &f)
 	}
 	if len(r.problems) > 0 {
@@ -69,6 +70,21 @@ func parse(path string, src []byte) (File, error) {
 		return File{Path: path, source: src}, r.problems
 	}
 	return f, nil
+}
+
+// plainTags are the YAML tags that leave a value as it is written.
+var plainTags = []string{"!!str", "!!int", "!!float", "!!bool", "!!null", "!!map", "!!seq"}
+
+// refuseTags reports every other tag, such as Sceptre's !environment_variable, whose argument would become the value. It
+// does not quote the tag, which may be a password that starts with an exclamation mark.
+func (r *reader) refuseTags(n *yaml.Node) {
+	const hint = "Write the value itself, in quotes if it starts with !. To take a parameter from the environment, set RECLAIM_PARAM_NAME"
+	if n.Style&yaml.TaggedStyle != 0 && !slices.Contains(plainTags, n.Tag) {
+		r.fail(n, "", hint, "YAML tags, such as !Ref, are not supported in this file")
+	}
+	for _, child := range n.Content {
+		r.refuseTags(child)
+	}
 }
 
 func (r *reader) document(doc *yaml.Node, f *File) {
