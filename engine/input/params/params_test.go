@@ -84,3 +84,17 @@ func TestTheFirstSourceWithAValueWins(t *testing.T) {
 		t.Error(d)
 	}
 }
+
+func TestAnArgumentOverridesAFileInAnyOrder(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "p.json")
+	if err := os.WriteFile(path, []byte(`{"A": "file", "B": "file", "C": "file"}`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	got, err := Parse([]string{"A=typed", FilePrefix + path, "B=typed"})
+	if d := cmp.Diff(map[string]string{"A": "typed", "B": "typed", "C": "file"}, got); d != "" || err != nil {
+		t.Error(d, err)
+	}
+	if _, err := Parse([]string{"A=1", FilePrefix + path, "A=2"}); err == nil {
+		t.Error("two arguments set one parameter")
+	}
+}

@@ -3,6 +3,7 @@ package params
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 
 	"reclaim/engine/model/value"
@@ -52,9 +53,10 @@ func Parse(args []string) (map[string]string, error) {
 	return values, err
 }
 
-// Read reads arguments and the files that they name.
+// Read reads arguments and the files that they name. A value in an argument overrides one in a file, in any order.
 func Read(args []string) (values map[string]string, files []File, _ error) {
 	set := parsed{}
+	typed := parsed{}
 	for i, arg := range args {
 		if path, ok := strings.CutPrefix(arg, FilePrefix); ok {
 			file, err := set.addFile(path)
@@ -76,10 +78,11 @@ func Read(args []string) (values map[string]string, files []File, _ error) {
 			return nil, nil, fmt.Errorf("parameter %s is still the placeholder %s. Type its value, or leave it out if $%s or reclaim.yaml sets it",
 				name, v, envPrefix+name)
 		}
-		if err := set.add(name, value.Of(v)); err != nil {
+		if err := typed.add(name, value.Of(v)); err != nil {
 			return nil, nil, err
 		}
 	}
+	maps.Copy(set, typed)
 	return set, files, nil
 }
 
