@@ -3,6 +3,7 @@ package deploy
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -85,6 +86,10 @@ func (c *customStep) deliver(ctx context.Context, q record.Request) ending {
 	retries := &retrier{t: c.task, rec: c.rec, due: c.now()}
 	for {
 		answer, end, err := c.sendOnce(ctx, &q)
+		if errors.Is(err, context.Canceled) && c.awaitsSignals(q.Type) && c.interrupted() {
+			c.halt.drain(whyInterrupted)
+			return c.undoRequest(ctx, before, words.RunStopped.With(), ends(event.Skipped, words.RunStopped.With()))
+		}
 		refused := resource.DefinitelyNotExecuted(err)
 		safeToRepeat := refused || resource.HandledByReclaim(q.Properties)
 		if safeToRepeat && !refused && !end.ended() { // Reclaim's own handler may have done a part of its work.
@@ -122,7 +127,7 @@ func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *r
 	}, func(ctx context.Context) error {
 		return c.sendCall(ctx, c.rec, resource.Call{Name: string(q.Type), Run: func(ctx context.Context) (err error) {
 			if resource.HandledByReclaim(q.Properties) {
-				answer, err = c.handler.Run(ctx, r)
+				answer, err = c.runOwnHandler(ctx, r)
 			} else {
 				q.Delivery, err = c.handler.Send(ctx, r)
 			}
@@ -134,6 +139,21 @@ func (c *customStep) sendOnce(ctx context.Context, q *record.Request) (answer *r
 		end = c.save(ctx, words.CustomAccepted.With(q.Delivery))
 	}
 	return answer, end, err
+}
+
+// awaitsSignals reports whether a request only waits for the signals of a wait condition, and so changes nothing.
+func (c *customStep) awaitsSignals(typ resource.RequestType) bool {
+	return c.rec.Type == resource.WaitCondition && typ != resource.DeleteRequest
+}
+
+// runOwnHandler runs a request that Reclaim handles itself. An interrupt ends a wait for signals, which can take hours.
+func (c *customStep) runOwnHandler(ctx context.Context, r resource.CustomRequest) (*resource.CustomAnswer, error) {
+	if !c.awaitsSignals(r.Type) {
+		return c.handler.Run(ctx, r)
+	}
+	wait, cancel := c.untilInterrupt(resource.AfterAccepted(ctx))
+	defer cancel()
+	return c.handler.Run(resource.WithRun(ctx, wait), r)
 }
 
 // openMailbox sets the request's times and returns the URL for its response. The request's deadline is never later than
@@ -179,20 +199,28 @@ func (c *customStep) open(ctx context.Context, q record.Request) ending {
 	return c.save(ctx, words.CustomRecorded.With(q.Type, q.ID))
 }
 
-// undoRefused puts the record back as it was before a request that never arrived.
+// undoRefused fails a request that never arrived.
 func (c *customStep) undoRefused(ctx context.Context, before *record.Record, err error) ending {
 	end := failed(err)
-	switch {
-	case c.rec.OpenRequest() == nil:
+	q := c.rec.OpenRequest()
+	if q == nil {
 		return end
-	case before == nil:
-		return c.drop(ctx, nil, end)
-	case resource.Is(err, resource.NotFound) && !resource.HandledByReclaim(c.rec.OpenRequest().Properties):
+	}
+	lostHandler := before != nil && resource.Is(err, resource.NotFound) && !resource.HandledByReclaim(q.Properties)
+	if lostHandler {
 		end = failed(words.CustomNoHandler.With(err, c.line("state", "forget", c.stack.String(), c.rec.ID)))
+	}
+	return c.undoRequest(ctx, before, words.CustomRefused.With(err), end)
+}
+
+// undoRequest puts the record back as it was before a request that has had no effect. why is for the journal.
+func (c *customStep) undoRequest(ctx context.Context, before *record.Record, why words.Message, end ending) ending {
+	if before == nil {
+		return c.drop(ctx, nil, end)
 	}
 	c.rec.Status = before.Status
 	c.rec.DependsOn = before.DependsOn
 	c.rec.InFlight = nil
 	c.rec.SetRequest(before.Custom.Request)
-	return cmp.Or(c.save(ctx, words.CustomRefused.With(err)), end)
+	return cmp.Or(c.save(ctx, why), end)
 }

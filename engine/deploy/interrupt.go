@@ -73,8 +73,14 @@ func (t *task) sleepWithGrace(ctx context.Context, d time.Duration) bool {
 // sleepUntilInterrupt sleeps for d, or until the run is interrupted or ctx is cancelled. It reports whether the whole
 // duration has passed.
 func (s *activeRun) sleepUntilInterrupt(ctx context.Context, d time.Duration) bool {
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := s.untilInterrupt(ctx)
 	defer cancel()
+	return s.env.Clock.Sleep(ctx, d) == nil
+}
+
+// untilInterrupt returns a context that an interrupt cancels.
+func (s *activeRun) untilInterrupt(ctx context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
 	go func() {
 		select {
 		case <-s.env.Drain:
@@ -82,5 +88,5 @@ func (s *activeRun) sleepUntilInterrupt(ctx context.Context, d time.Duration) bo
 		case <-ctx.Done():
 		}
 	}()
-	return s.env.Clock.Sleep(ctx, d) == nil
+	return ctx, cancel
 }

@@ -30,6 +30,9 @@ func (d *deployment) withWaitOptions(ctx context.Context, it *plan.Item) context
 	if d.req.FullWait {
 		return resource.WithWaitOptions(ctx, resource.WaitOptions{Full: true})
 	}
+	if d.usersNeedFullWait(it) {
+		return resource.WithWaitOptions(ctx, resource.WaitOptions{ForUsers: true})
+	}
 	if d.req.NoWait == nil || !d.req.NoWait(it.Type) {
 		return ctx
 	}
@@ -41,6 +44,12 @@ func (d *deployment) withWaitOptions(ctx context.Context, it *plan.Item) context
 	return resource.WithWaitOptions(ctx, resource.WaitOptions{Enough: func(output value.Map) bool {
 		return !slices.ContainsFunc(used, func(name string) bool { return schema.HasOutput(name) && isBlank(output[name]) })
 	}})
+}
+
+// usersNeedFullWait reports whether a dependent may need more of an item than a deploy usually waits for. For example,
+// Cognito refuses a custom domain until the DNS record of its parent domain resolves.
+func (d *deployment) usersNeedFullWait(it *plan.Item) bool {
+	return d.req.Waits != nil && d.req.Waits(it.Type).Full != "" && d.usersNeedReady(it)
 }
 
 // isBlank reports whether an output has no value yet. An address that is not assigned may be absent or empty.
@@ -147,7 +156,9 @@ func withoutWaiting(ctx context.Context, obs *resource.Observation) bool {
 
 // patiently returns a context whose calls wait for their requests, even under --no-wait.
 func patiently(ctx context.Context) context.Context {
-	return resource.WithWaitOptions(ctx, resource.WaitOptions{Full: resource.WaitOptionsOf(ctx).Full})
+	options := resource.WaitOptionsOf(ctx)
+	options.Enough = nil
+	return resource.WithWaitOptions(ctx, options)
 }
 
 // awaitVisible waits for the visibility delay of everything that changed, so that this run can confirm its own deletes

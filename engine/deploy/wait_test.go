@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/state"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
@@ -89,6 +90,51 @@ func TestFullWaitWaitsForDNSAndConfirmsDeletes(t *testing.T) {
 	if must(t, err); w.executed("GetChange") == 0 || len(state.Unconfirmed) > 0 {
 		t.Errorf("%d checks of DNS, unconfirmed: %v", w.executed("GetChange"), state.Unconfirmed)
 	}
+}
+
+func TestOnlyADNSRecordWithADependentIsAwaited(t *testing.T) {
+	testtool.Concurrent(t)
+	w := newCustomWorld(t)
+	request := deploy.Request{Waits: providers.Wait}
+	zone := "  Zone: {Type: AWS::Route53::HostedZone, Properties: {Name: example.org}}\n"
+	record := func(id string) string {
+		return "  " + id + ": {Type: AWS::Route53::RecordSet, Properties: {HostedZoneId: !Ref Zone, Name: " + id +
+			".example.org, Type: A, TTL: 60, ResourceRecords: [192.0.2.1]}}\n"
+	}
+	withDependent := func(id string) string {
+		return record(id) + "  After" + id + ": {Type: AWS::Logs::LogGroup, DependsOn: " + id + "}\n"
+	}
+	w.exits(0, w.deployWith(stack(zone, record("a")), request))
+	if w.executed("GetChange") > 0 {
+		t.Error("the deploy has waited for a record that nothing needs")
+	}
+	w.exits(0, w.deployWith(stack(zone, record("a"), withDependent("b")), request))
+	if w.executed("GetChange") == 0 {
+		t.Error("the dependent has not waited")
+	}
+	w.sim.AddFault(awssim.Fault{Operation: "GetChange", Kind: awssim.Denied, Times: -1})
+	w.exits(0, w.deployWith(stack(zone, record("a"), withDependent("b"), withDependent("c")), request))
+}
+
+func TestAnInterruptEndsTheWaitForSignals(t *testing.T) {
+	testtool.Concurrent(t)
+	w := newCustomWorld(t)
+	text := stack(`  Handle: {Type: AWS::CloudFormation::WaitConditionHandle}
+  Wait: {Type: AWS::CloudFormation::WaitCondition, Properties: {Handle: !Ref Handle, Count: 1, Timeout: 20}}`)
+	drain := make(chan struct{})
+	env := w.env()
+	env.Drain = drain
+	env.Sink = event.SinkFunc(func(e event.Envelope) {
+		if phase, ok := e.Event.(event.Phase); ok && phase.ID == "Wait" && phase.Detail == "Create" {
+			close(drain)
+		}
+	})
+	o, err := deploy.Run(t.Context(), env, w.request(text))
+	must(t, err)
+	if _, isRecorded := w.records()["Wait"]; isRecorded || result(o, "Wait") != event.Skipped {
+		t.Fatalf("the wait ended as %s: %s", result(o, "Wait"), reason(o, "Wait"))
+	}
+	w.exits(0, w.deploy(strings.Replace(text, "Count: 1", "Count: 0", 1)))
 }
 
 func TestATimeoutSetsTheDeadlineOfItsType(t *testing.T) {

@@ -40,6 +40,8 @@ type WaitOptions struct {
 	Enough func(output value.Map) bool
 	// Full asks for Wait.Full.
 	Full bool
+	// ForUsers asks for Wait.Full too, because a dependent may need it. The provider skips that wait if it is denied.
+	ForUsers bool
 }
 
 type waitOptionsKey struct{}

@@ -30,6 +30,7 @@ var (
 	// mayPass matches a code or a message about access, or about something that is missing or unfinished.
 	mayPass = lazy.Regexp(`(?i)role|principal|permission|authoriz|denied|forbidden|assume|trust|credential|grant|` +
 		`\baccess(ed|ible)?\b|instance ?profile|insufficient|(unable to|could not|cannot) (validate|verify|deliver)|` +
+		`UnavailableEntity|n.t retrieve the resource|able to resolve a DNS|` +
 		`not ?found|no ?such|not exist|n't exist|associated|attached|propagat|throttl|(try|retry) (again|later)|` +
 		`\bbeing \w+ed\b|in ?progress|\bin use\b|\bpending\b|\byet\b|not (ready|active|available)\b|` +
 		`(incorrect|invalid)\w*state|\bin (an? |the )?\S+ state\b`)

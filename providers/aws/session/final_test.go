@@ -68,6 +68,8 @@ func TestWhatARefusalsWordsSuggest(t *testing.T) {
 			"The secret is being deleted",
 			"The instance is not in available state",
 			"Your request has been throttled by EC2",
+			"AWS WAF couldn’t retrieve the resource that you requested. Retry your request.",
+			"Was not able to resolve a DNS A record for the parent domain or domain parent is a top-level domain.",
 		},
 		"": {
 			"Invalid value for the parameter Policy.",

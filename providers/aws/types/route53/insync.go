@@ -18,8 +18,12 @@ import (
 // syncDeadline is far above the minute that Route 53 usually takes.
 const syncDeadline = 10 * time.Minute
 
-// awaitSync waits until all name servers have the change that an answer names.
+// awaitSync waits until all name servers have the change that an answer names, if the wait options ask for that.
 func (p *provider) awaitSync(ctx context.Context, answer value.Map) (err error) {
+	options := resource.WaitOptionsOf(ctx)
+	if !options.Full && !options.ForUsers {
+		return nil
+	}
 	ctx, cancel := context.WithTimeout(resource.AfterAccepted(ctx), crash.Scale(syncDeadline))
 	defer cancel()
 	id := path.Base(answer["ChangeInfo"].Fields().Text("Id"))
@@ -31,6 +35,9 @@ func (p *provider) awaitSync(ctx context.Context, answer value.Map) (err error) 
 				Method:    http.MethodGet,
 				Path:      "2013-04-01/change/" + url.PathEscape(id),
 			})
+		}
+		if resource.Is(err, resource.AccessDenied) && !options.Full { // The dependent's own retries still cover most of the delay.
+			return nil
 		}
 		if err != nil {
 			return &resource.Error{

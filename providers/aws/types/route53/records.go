@@ -167,7 +167,7 @@ func (p *provider) change(ctx context.Context, zone string, changes []recordChan
 		Path:      "2013-04-01/hostedzone/" + url.PathEscape(id) + "/rrset/",
 		Body:      batch(changes, comment),
 	})
-	if err == nil && resource.WaitOptionsOf(ctx).Full {
+	if err == nil {
 		err = p.awaitSync(ctx, answer)
 	}
 	return reply, err
