@@ -35,10 +35,11 @@ type group struct {
 	calledAt time.Time
 	retryAt  time.Time
 
-	hadFirstPass bool
-	droppedAt    time.Time // when the last selected source left the store, or zero
-	isRetired    bool      // the group is not read any more
-	isOfHandler  bool      // a deploy has made it a handler's group
+	hadFirstPass   bool
+	droppedAt      time.Time // when the last selected source left the store, or zero
+	isRetired      bool      // the group is not read any more
+	isOfHandler    bool      // a deploy has made it a handler's group
+	isUnsearchable bool      // its log class has no FilterLogEvents
 
 	problem     words.Message // why the last call failed, or zero
 	isRefused   bool          // the problem will last, as a denial does
@@ -100,6 +101,12 @@ func (g *group) fail(problem words.Message, isRefusal bool, now time.Time) {
 func isDenial(err error) bool {
 	e, ok := errors.AsType[*resource.Error](err)
 	return ok && strings.HasPrefix(e.Code, "AccessDenied")
+}
+
+// isUnsearchable reports whether a group's log class, such as Infrequent Access, does not support FilterLogEvents.
+func isUnsearchable(err error) bool {
+	e, ok := errors.AsType[*resource.Error](err)
+	return ok && e.Code == "InvalidOperationException"
 }
 
 // reasonOf leaves out the request's ID, so that the same failure has the same text each time.

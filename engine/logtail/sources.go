@@ -2,6 +2,7 @@ package logtail
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -19,6 +20,10 @@ const (
 	serviceType  = "AWS::ECS::Service"
 	machineType  = "AWS::StepFunctions::StateMachine"
 	groupType    = "AWS::Logs::LogGroup"
+
+	restStageType  = "AWS::ApiGateway::Stage"
+	deploymentType = "AWS::ApiGateway::Deployment" // with a StageName, it has a stage
+	httpStageType  = "AWS::ApiGatewayV2::Stage"    // also of a WebSocket API
 )
 
 // A destination is where a resource logs.
@@ -33,17 +38,20 @@ var destinations = map[string]func(r *record.Record, params value.Map) []destina
 		own := params["LoggingConfig"].Fields().Text("LogGroup")
 		return []destination{{cmp.Or(own, defaultGroupOf(r.Physical)), "/" + r.Physical + "["}}
 	},
-	taskType: func(r *record.Record, params value.Map) (all []destination) {
-		for _, container := range params["ContainerDefinitions"].Items() {
-			options := container.Get("LogConfiguration").Get("Options").Fields()
-			if region := options.Text("awslogs-region"); region != "" && region != r.Stack.Scope.Region {
-				continue
-			}
-			d := destination{group: options.Text("awslogs-group")}
-			if prefix := options.Text("awslogs-stream-prefix"); prefix != "" {
-				d.streamPart = "/" + prefix + "/" + container.Fields().Text("Name") + "/"
-			}
-			all = append(all, d)
+	taskType: func(r *record.Record, params value.Map) []destination {
+		return lists.Map(params["ContainerDefinitions"].Items(), func(container value.Value) destination {
+			return containerDestination(container.Fields(), r.Stack.Scope.Region)
+		})
+	},
+	restStageType: func(_ *record.Record, params value.Map) []destination { return restStageDestinations(params, params) },
+	deploymentType: func(_ *record.Record, params value.Map) []destination {
+		return restStageDestinations(params, params["StageDescription"].Fields())
+	},
+	httpStageType: func(_ *record.Record, params value.Map) []destination {
+		all := []destination{accessLogDestination(params["AccessLogSettings"])}
+		routes := slices.Collect(maps.Values(params["RouteSettings"].Fields()))
+		if slices.ContainsFunc(append(routes, params["DefaultRouteSettings"]), logsExecution) {
+			all = append(all, destination{group: "/aws/apigateway/" + params.Text("ApiId") + "/" + params.Text("StageName")})
 		}
 		return all
 	},
@@ -56,13 +64,55 @@ var destinations = map[string]func(r *record.Record, params value.Map) []destina
 	groupType: func(r *record.Record, _ value.Map) []destination { return []destination{{group: r.Physical}} },
 }
 
+// containerDestination returns where the awslogs driver, or FireLens with a CloudWatch output, sends a container's lines. The
+// group is "" if it is in another Region, or if its name has a variable such as $(ecs_cluster).
+func containerDestination(container value.Map, ownRegion string) destination {
+	options := container["LogConfiguration"].Get("Options").Fields()
+	d := destination{group: cmp.Or(options.Text("awslogs-group"), options.Text("log_group_name"))}
+	region := cmp.Or(options.Text("awslogs-region"), options.Text("region"), ownRegion)
+	if region != ownRegion || strings.Contains(d.group, "$(") {
+		return destination{}
+	}
+	if prefix := options.Text("awslogs-stream-prefix"); prefix != "" {
+		d.streamPart = "/" + prefix + "/" + container.Text("Name") + "/"
+	}
+	if prefix := options.Text("log_stream_prefix"); prefix != "" {
+		d.streamPart = "/" + prefix + container.Text("Name") + "-firelens-"
+	}
+	return d
+}
+
+// restStageDestinations returns the access log and the execution log of a REST API's stage. params name the stage.
+func restStageDestinations(params, settings value.Map) []destination {
+	all := []destination{accessLogDestination(settings["AccessLogSetting"])}
+	if logsExecution(value.OfMap(settings)) || slices.ContainsFunc(settings["MethodSettings"].Items(), logsExecution) {
+		all = append(all, destination{group: "API-Gateway-Execution-Logs_" + params.Text("RestApiId") + "/" + params.Text("StageName")})
+	}
+	return all
+}
+
+// accessLogDestination returns a stage's access log. The group is "" if the stage sends that log to Firehose.
+func accessLogDestination(setting value.Value) destination {
+	arn := setting.Fields().Text("DestinationArn")
+	if !strings.Contains(arn, ":log-group:") {
+		return destination{}
+	}
+	return destination{group: nameIn(arn, "log-group")}
+}
+
+func logsExecution(settings value.Value) bool {
+	return cmp.Or(settings.Fields().Text("LoggingLevel"), "OFF") != "OFF"
+}
+
 // RunsCode reports whether resources of a type run the user's code, or stand for a resource that does.
 func RunsCode(typ string) bool {
 	return slices.Contains([]string{functionType, aliasType, versionType, taskType, serviceType, machineType}, typ)
 }
 
 // HasLogs reports whether resources of a type can have logs.
-func HasLogs(typ string) bool { return RunsCode(typ) || typ == groupType }
+func HasLogs(typ string) bool {
+	return RunsCode(typ) || slices.Contains([]string{groupType, restStageType, httpStageType}, typ)
+}
 
 func defaultGroupOf(function string) string { return "/aws/lambda/" + function }
 

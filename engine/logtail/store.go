@@ -145,7 +145,7 @@ func (t *Tail) updateGroups() {
 		g.sources = lists.Unique(slices.Concat(f.sources, g.sources))
 		g.activeAt = latest(g.activeAt, f.changedAt)
 		g.droppedAt = time.Time{}
-		g.isRetired = g.isOfHandler
+		g.isRetired = g.isOfHandler || g.isUnsearchable
 		isFound[g] = true
 	}
 	for _, g := range t.groups {

@@ -161,6 +161,12 @@ func (t *Tail) readPage(ctx context.Context) {
 	page, err := reader.LogEvents(ctx, resource.LogQuery{
 		Group: g.name, Since: g.cursor.start, Until: t.request.Until, Pattern: t.request.Pattern, Token: g.cursor.token,
 	})
+	if isUnsearchable(err) {
+		g.isUnsearchable = true
+		g.isRetired = true
+		t.notes = append(t.notes, words.LogsUnsearchable.With(g.name, g.label()))
+		return
+	}
 	if page.ServedAt.IsZero() {
 		page.ServedAt = now
 	}

@@ -302,3 +302,35 @@ func TestWithoutAStackTheLastReleaseIncludesItsUnchangedStacks(t *testing.T) {
 		w.run(0, "logs", project, "jobs:Fnjobs").is("jobs:Fnjobs in jobs")
 	})
 }
+
+func TestStagesAndFireLensHaveLogsAndAnUnsearchableGroupIsOnlyNoted(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop", []string{
+			`Api: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: shop, ProtocolType: HTTP}}`,
+			`Stage: {Type: AWS::ApiGatewayV2::Stage, Properties: {ApiId: !Ref Api, StageName: live, AccessLogSettings:
+    {Format: $context.requestId, DestinationArn: "arn:aws:logs:eu-west-1:123456789012:log-group:/access:*"}}}`,
+			`Task: {Type: AWS::ECS::TaskDefinition, Properties: {ContainerDefinitions: [{Name: web, Image: web, Memory: 128,
+    LogConfiguration: {LogDriver: awsfirelens, Options: {Name: cloudwatch_logs, log_group_name: /tasks, log_stream_prefix: app/}}},
+    {Name: router, Image: router, Memory: 64, FirelensConfiguration: {Type: fluentbit}}]}}`,
+			`Archive: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: /archive, LogGroupClass: INFREQUENT_ACCESS}}`,
+		})
+		w.put("/access", "0a1b", 2*time.Second, "GET /orders")
+		w.put("/tasks", "app/web-firelens-0a1b", time.Second, "listening")
+		w.run(0, "logs", "shop").is("Stage GET /orders", "Task listening").says(words.LogsUnsearchable.With("/archive", "Archive"))
+	})
+}
+
+func TestConfigEnvSelectsTheStackOfSamconfig(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("notes-prod", []string{function("Prod")})
+		w.deploy("notes-dev", []string{function("Dev")})
+		w.log("prod", 0, "sold")
+		w.log("dev", 0, "tried")
+		config := "[prod.deploy.parameters]\nstack_name = 'notes-prod'\n[test.deploy.parameters]\nstack_name = 'notes-test'\n"
+		w.must(os.WriteFile(filepath.Join(w.dir, "samconfig.toml"), []byte(config), 0o600))
+		w.Chdir(w.dir)
+		w.run(0, "logs", "--config-env", "prod").is("Prod sold")
+		w.run(0, "logs", "notes-dev", "--config-env", "prod").is("Dev tried")
+		w.run(1, "logs", "--config-env", "test").says(words.ConfigEnvNotDeployed.With("test", "samconfig.toml"))
+	})
+}

@@ -33,6 +33,9 @@ func (s *Server) filterLogEvents(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	if g.Class == "INFREQUENT_ACCESS" {
+		return nil, reject("InvalidOperationException", "FilterLogEvents is not supported for the log class %s.", g.Class)
+	}
 	filterPattern := c.str("filterPattern")
 	if strings.Count(filterPattern, `"`)%2 == 1 || strings.ContainsAny(filterPattern, "{[%?") {
 		return nil, badParameter("Invalid filter pattern: the simulated cloud supports only terms and quoted phrases.")

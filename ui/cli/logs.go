@@ -27,14 +27,14 @@ and the end of each run. A NAME selects a resource or a construct.
 
 STACK can also be a template file or an app's folder. Without STACK, the command
 shows the stacks of this folder's last release. It also accepts the flags
---stack-name, -n, -t, -s, -e and --filter of "sam logs".
+--stack-name, --config-env, -n, -t, -s, -e and --filter of "sam logs".
 
 NoEcho values are hidden, and the handlers of custom resources are left out. All
 other text is shown, including secrets that your code has read and printed.`,
 	example: `  reclaim logs --follow
   reclaim logs orders Api/Handler --since 2h
   reclaim logs orders --filter-pattern ERROR`,
-	flags:     "follow:logs since filter-pattern name tail start-time end-time filter",
+	flags:     "follow:logs since filter-pattern name tail start-time end-time filter config-env",
 	completes: "STACK ID",
 	anyArgs:   true,
 	run:       (*session).logs,
@@ -212,6 +212,10 @@ func (s *session) logRequest(ctx context.Context) (r logtail.Request, err error)
 }
 
 func (s *session) stacksWithLogs(ctx context.Context) ([]record.StackID, error) {
+	if env := s.opt.ConfigEnv; env != "" {
+		id, err := s.app.StackInfo.StackOfConfigEnv(ctx, s.arg(0), env)
+		return []record.StackID{id}, err
+	}
 	if len(s.args) == 0 {
 		stacks, err := s.app.StackInfo.StacksOfLastRelease(ctx)
 		if err == nil {

@@ -41,8 +41,8 @@ func Read(ctx context.Context, s *session.Session, q resource.LogQuery) (resourc
 	request := api.Request{Operation: operation, Members: members, Timeout: attemptTimeout}
 	response, reply, err := api.Open(s, Service).Call(ctx, request)
 	page := resource.LogPage{Token: response.Text("nextToken"), ServedAt: reply.ServedAt}
-	if page.Token != "" && page.Token == q.Token {
-		return page, session.Invalid(operation, "the same page token came back twice")
+	if page.Token == q.Token { // A repeated token leads to no further page.
+		page.Token = ""
 	}
 	for _, item := range response["events"].Items() {
 		event := item.Fields()

@@ -39,7 +39,7 @@ type LogSummary struct {
 
 var (
 	routineLine = lazy.Regexp(`^(START RequestId: |END RequestId: |INIT_START Runtime)`)
-	reportField = lazy.Regexp(`\t(Duration|Max Memory Used|Init Duration|Status): ([\w.]+)`)
+	reportField = lazy.Regexp(`\t(Duration|Max Memory Used|Init Duration|Status|Error Type): ([\w.]+)`)
 	// The time, the request's ID and the level, in the order of Node.js and in that of Python.
 	nodePrefix   = lazy.Regexp(`^\d{4}-\S+Z[\t ](?:[0-9a-f-]{36}|undefined)[\t ](?:([A-Z]+)\t)?`)
 	pythonPrefix = lazy.Regexp(`^\[([A-Z]+)\]\t\d{4}-\S+Z\t[0-9a-f-]*\t`)
@@ -60,7 +60,10 @@ func SummarizeLog(message string) LogSummary {
 			fields[match[1]] = match[2]
 		}
 		if fields["Duration"] != "" {
-			return summarizeReport(fields["Duration"], fields["Max Memory Used"], fields["Init Duration"], fields["Status"])
+			return invocationReport{
+				duration: fields["Duration"], memory: fields["Max Memory Used"], coldStart: fields["Init Duration"],
+				status: fields["Status"], errorType: fields["Error Type"],
+			}.summary()
 		}
 	case strings.HasPrefix(message, "{"):
 		if object, err := value.ParseJSON([]byte(message)); err == nil {
@@ -120,8 +123,10 @@ func summarizeJSON(message string, object value.Map) LogSummary {
 	case "platform.report":
 		report := object["record"].Fields()
 		metrics := report["metrics"].Fields()
-		return summarizeReport(metrics.Text("durationMs"), metrics.Text("maxMemoryUsedMB"), metrics.Text("initDurationMs"),
-			report.Text("status"))
+		return invocationReport{
+			duration: metrics.Text("durationMs"), memory: metrics.Text("maxMemoryUsedMB"), coldStart: metrics.Text("initDurationMs"),
+			status: report.Text("status"), errorType: report.Text("errorType"),
+		}.summary()
 	}
 	level := cmp.Or(object.Text("level"), object.Text("log_level"))
 	text := cmp.Or(object.Text("message"), object.Text("errorMessage"))
@@ -138,23 +143,29 @@ func summarizeJSON(message string, object value.Map) LogSummary {
 	return withLevel(level, words.Join("\n", text, joinLines(object["stackTrace"])))
 }
 
-func summarizeReport(duration, memory, coldStart, status string) LogSummary {
+// An invocationReport has the fields of Lambda's REPORT line. Its times are in milliseconds.
+type invocationReport struct{ duration, memory, coldStart, status, errorType string }
+
+// summary counts a failed invocation as an error, because a function that times out or runs out of memory may log
+// nothing else.
+func (r invocationReport) summary() LogSummary {
 	whole := func(milliseconds string) string {
 		if n, err := strconv.ParseFloat(milliseconds, 64); err == nil {
 			return fmt.Sprintf("%.0f ms", n)
 		}
 		return milliseconds
 	}
-	parts := []string{"took " + whole(duration)}
-	if memory != "" {
-		parts = append(parts, memory+" MB")
+	var parts []string
+	hasFailed := r.status != "" && r.status != "success"
+	if hasFailed { // The cause comes first, so that a narrow screen shows it.
+		parts = append(parts, cmp.Or(r.errorType, r.status))
 	}
-	if coldStart != "" {
-		parts = append(parts, "cold start "+whole(coldStart))
+	parts = append(parts, "took "+whole(r.duration))
+	if r.memory != "" {
+		parts = append(parts, r.memory+" MB")
 	}
-	if status != "success" {
-		parts = append(parts, status)
+	if r.coldStart != "" {
+		parts = append(parts, "cold start "+whole(r.coldStart))
 	}
-	// A crash has logged its own error, but a timeout may appear only here.
-	return LogSummary{Text: words.Join(", ", parts...), IsReport: true, IsError: status == "timeout"}
+	return LogSummary{Text: strings.Join(parts, ", "), IsReport: true, IsError: hasFailed}
 }

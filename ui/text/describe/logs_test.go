@@ -9,7 +9,11 @@ func TestLogMessagesLoseWhatLambdaAdds(t *testing.T) {
 		`{"time":"` + at + `","type":"platform.start"}`:  {},
 
 		"REPORT RequestId: " + id + "\tDuration: 3000.00 ms\tBilled Duration: 3001 ms\tMax Memory Used: 74 MB\tInit Duration: 180.4 ms\tStatus: timeout\n": {
-			Text: "took 3000 ms, 74 MB, cold start 180 ms, timeout", IsReport: true, IsError: true},
+			Text: "timeout, took 3000 ms, 74 MB, cold start 180 ms", IsReport: true, IsError: true},
+		"REPORT RequestId: " + id + "\tDuration: 25.50 ms\tMax Memory Used: 128 MB\tStatus: error\tError Type: Runtime.OutOfMemory\n": {
+			Text: "Runtime.OutOfMemory, took 26 ms, 128 MB", IsReport: true, IsError: true},
+		`{"type":"platform.report","record":{"status":"error","errorType":"Runtime.ExitError","metrics":{"durationMs":9.6}}}`: {
+			Text: "Runtime.ExitError, took 10 ms", IsReport: true, IsError: true},
 		`{"type":"platform.report","record":{"status":"success","metrics":{"durationMs":9.6,"maxMemoryUsedMB":70}}}`: {
 			Text: "took 10 ms, 70 MB", IsReport: true},
 
