@@ -157,6 +157,20 @@ func (t *tx) pinKey(stack record.StackID, keys keyring) error {
 	return t.put(bucketMeta, stackKey(stack)+metaKeyID, keyID(keys[0]))
 }
 
+// Sealer returns the Sealer with the store's first key, or the zero Sealer if this user can read no key.
+func (s *Store) Sealer(ctx context.Context) (value.Sealer, error) {
+	keys, err := s.keys(ctx)
+	if len(keys) == 0 {
+		return value.Sealer{}, err
+	}
+	return sealerWith(keys[0])
+}
+
+func sealerWith(key string) (value.Sealer, error) {
+	raw, _ := hex.DecodeString(key) // parseKeyring has checked it
+	return value.NewSealer(raw)
+}
+
 // SealerOf returns the Sealer with a stack's key. If that key is missing it warns and returns the zero Sealer:
 // sensitive fields are then unverified, where another key would show them as changed (S32).
 func (s *Store) SealerOf(ctx context.Context, stack record.StackID) (value.Sealer, error) {
@@ -170,8 +184,7 @@ func (s *Store) SealerOf(ctx context.Context, stack record.StackID) (value.Seale
 	}
 	switch key, found := keys.find(id); {
 	case found:
-		raw, _ := hex.DecodeString(key) // parseKeyring has checked it
-		return value.NewSealer(raw)
+		return sealerWith(key)
 	case len(keys) == 0:
 		s.opts.Log("%s/%s is missing or not readable: sensitive values cannot be compared and are unverified", s.Name(), keyName)
 	default:

@@ -24,6 +24,21 @@ var (
 			"store.db. Nothing was changed")
 )
 
+// Encrypting and decrypting files with the store's key.
+var (
+	NoKeyForFiles = define("encrypt.no-key",
+		"the store's hash.key is missing, or you may not read it. For a team store, use credentials with the Planner "+
+			"policy, and omit --offline")
+	NewFileExists = define("encrypt.file-exists",
+		"%1 already exists, and is never overwritten. Remove that file, or choose another name")
+	FileNotEncrypted = define("encrypt.not-encrypted",
+		"%1 was not encrypted by Reclaim. Check the file's name")
+	FileOfOtherKey = define("encrypt.other-key",
+		"%1 was encrypted with the key of another store, or is damaged. Use the store with which the file was encrypted")
+	EncryptedFileDamaged = define("encrypt.damaged",
+		"%1 is incomplete or was changed, so nothing was decrypted. Download the file again, or encrypt the original again")
+)
+
 // What a check of the store finds, and the remedies.
 var (
 	LastPlanUnreadable = define("store.plan-unreadable", "its last plan cannot be read: %1")

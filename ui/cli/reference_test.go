@@ -59,6 +59,7 @@ var jsonRoots = []jsonref.Root{
 	{Name: "Records", Sample: recordsJSON{}},
 	{Name: "Store check", Sample: checkJSON{}},
 	{Name: "Written copy", Sample: copyJSON{}},
+	{Name: "New file", Sample: newFileJSON{}},
 	{Name: "Store export", Sample: record.Export{}},
 	{Name: "Imported store", Sample: importedJSON{}},
 	{Name: "Forgotten", Sample: forgottenJSON{}},

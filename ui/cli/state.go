@@ -20,7 +20,7 @@ var stateCommand = spec{
 	use:   "state",
 	short: "Inspect, check, back up and repair the store",
 	subcommands: []spec{stateListCommand, stateShowCommand, stateCheckCommand, stateBackupCommand, stateExportCommand, stateImportCommand,
-		stateRebuildCommand, stateEvidenceCommand, stateForgetCommand},
+		stateRebuildCommand, stateEvidenceCommand, stateForgetCommand, stateEncryptCommand, stateDecryptCommand},
 }
 
 var stateListCommand = spec{use: "list [STACK]", short: "List the recorded resources", run: (*session).stateList}

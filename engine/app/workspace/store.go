@@ -29,6 +29,8 @@ type Store interface {
 	ReadAhead(ctx context.Context, stack string) error
 	// SealerOf returns the sealer that hashes a stack's secrets. The sealer has no key if the stack's key is missing.
 	SealerOf(ctx context.Context, stack record.StackID) (value.Sealer, error)
+	// Sealer returns the sealer for what belongs to no stack. The sealer has no key if the store's key cannot be read.
+	Sealer(ctx context.Context) (value.Sealer, error)
 	// ExportKeys returns the content of the key file, or nil.
 	ExportKeys(ctx context.Context) ([]byte, error)
 	// Copy describes this machine's copy of a team store.

@@ -19,28 +19,37 @@ func Replace(path string, b []byte) error {
 		return err
 	}
 	defer os.Remove(f.Name())
-	if err := writeAndClose(f, b); err != nil {
+	if err := writeAndClose(f, writing(b)); err != nil {
 		return err
 	}
 	return os.Rename(f.Name(), path)
 }
 
 // Create writes a new file with mode 0600. It fails if the file exists.
-func Create(path string, b []byte) error {
+func Create(path string, b []byte) error { return CreateWith(path, writing(b)) }
+
+// CreateWith is like Create, for content that write produces in parts. If write fails, no file is left.
+func CreateWith(path string, write func(io.Writer) error) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
 	}
-	if err := writeAndClose(f, b); err != nil {
+	if err := writeAndClose(f, write); err != nil {
 		os.Remove(path)
 		return err
 	}
 	return nil
 }
 
-func writeAndClose(f *os.File, b []byte) error {
-	_, err := f.Write(b)
-	return errors.Join(err, f.Sync(), f.Close())
+func writing(b []byte) func(io.Writer) error {
+	return func(w io.Writer) error {
+		_, err := w.Write(b)
+		return err
+	}
+}
+
+func writeAndClose(f *os.File, write func(io.Writer) error) error {
+	return errors.Join(write(f), f.Sync(), f.Close())
 }
 
 // ReadAtMost reads a file, unless it is larger than limit, which is a whole number of MiB. A regular file that is too large is

@@ -23,7 +23,7 @@ var failAfterCrash = []string{"recover", "drift", "output"}
 
 // changing lists the other commands.
 var changing = []string{"plan", "deploy", "watch", "destroy", "export", "rollback", "lock clear", "sim", "demo", "orphans resolve", "state backup", "state forget",
-	"state import", "state evidence", "state rebuild", "graph", "policy", "init", "import", "store init", "store move", "store restore", "store upgrade"}
+	"state encrypt", "state decrypt", "state import", "state evidence", "state rebuild", "graph", "policy", "init", "import", "store init", "store move", "store restore", "store upgrade"}
 
 // A new command must be added to one of the lists.
 func TestReadingCommandsLeaveTheStoreAsItIs(t *testing.T) {
