@@ -59,9 +59,10 @@ var moreActions = map[string]map[string][]string{
 
 	"AWS::ElasticLoadBalancingV2::ListenerCertificate": members("elasticloadbalancing:AddListenerCertificates",
 		"elasticloadbalancing:RemoveListenerCertificates", "elasticloadbalancing:DescribeListenerCertificates"),
-	"AWS::ServiceDiscovery::HttpNamespace":       {"read": {"servicediscovery:GetOperation"}},
-	"AWS::ServiceDiscovery::PrivateDnsNamespace": namespaceWithZone,
-	"AWS::ServiceDiscovery::PublicDnsNamespace":  namespaceWithZone,
+	"AWS::SecretsManager::SecretTargetAttachment": {"read": {"secretsmanager:DescribeSecret"}},
+	"AWS::ServiceDiscovery::HttpNamespace":        {"read": {"servicediscovery:GetOperation"}},
+	"AWS::ServiceDiscovery::PrivateDnsNamespace":  namespaceWithZone,
+	"AWS::ServiceDiscovery::PublicDnsNamespace":   namespaceWithZone,
 }
 
 // unusedActions are those that the registry names for a native type, but that only serve properties which Reclaim refuses.

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 	"reclaim/providers/aws/alarms"
+	"reclaim/providers/aws/cloudcontrol"
 	"reclaim/providers/aws/custom"
 	"reclaim/providers/aws/lookup"
 )
@@ -32,7 +33,20 @@ func Permissions(u access.Usage) []access.Statement {
 	if !u.InAWS && !slices.ContainsFunc(u.Types, inAWS) {
 		return nil
 	}
-	return slices.Concat(forTypes(u), forTemplates(u), forStagedTemplates(u), forHandlers(u), forAssets(u), forExport(u))
+	allowed := slices.Concat(forTypes(u), forTemplates(u), forStagedTemplates(u), forHandlers(u), forAssets(u), forExport(u))
+	if u.PlanOnly && slices.ContainsFunc(allowed, readsAnyParameter) {
+		return slices.Insert(allowed, 0, noSecureStrings)
+	}
+	return allowed
+}
+
+// noSecureStrings keeps a planner from decrypting SSM parameters. It must be an explicit Deny, because the policy of
+// the default key, aws/ssm, lets everybody in the account decrypt.
+var noSecureStrings = access.Deny("NoSecureStrings", "kms:Decrypt", access.Condition{"StringLike": {"kms:ViaService": "ssm.*"}})
+
+func readsAnyParameter(s access.Statement) bool {
+	readsParameter := func(action string) bool { return strings.HasPrefix(action, "ssm:GetParameter") }
+	return slices.Contains(s.Resource, "*") && slices.ContainsFunc(s.Action, readsParameter)
 }
 
 // forTypes has one statement for each service.
@@ -49,7 +63,12 @@ func forTypes(u access.Usage) (statements []access.Statement) {
 	}
 	for _, typ := range u.Types {
 		for call, actions := range Actions(typ) {
-			if onlyReads(call) || !u.PlanOnly {
+			switch {
+			case !u.PlanOnly:
+				all = append(all, actions...)
+			case onlyReads(call) && cloudcontrol.PlansWithoutSecretValue(typ):
+				all = append(all, lists.Without(actions, cloudcontrol.SecretValueAction)...)
+			case onlyReads(call):
 				all = append(all, actions...)
 			}
 		}
@@ -73,7 +92,7 @@ func forTemplates(u access.Usage) []access.Statement {
 		values = append(values, "ssm:GetParameter", "ssm:GetParameters")
 	}
 	if u.Secrets && !u.PlanOnly { // Only a deploy resolves a reference to a secret.
-		values = append(values, "secretsmanager:GetSecretValue")
+		values = append(values, cloudcontrol.SecretValueAction)
 	}
 	for _, name := range u.BootstrapVersions {
 		versions = append(versions, "arn:*:ssm:*:*:parameter/"+strings.TrimPrefix(name, "/"))

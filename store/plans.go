@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/record"
+	"reclaim/store/bucket"
 )
 
 // Limits for a stack's plans. The newest always stays. Those that ran are counted apart from the others, because they say what is
@@ -18,13 +19,14 @@ const (
 	maxPlanBytes = 8 << 20
 )
 
-// SavePlan stores a plan unchanged and prunes the stack's oldest.
+// SavePlan stores a plan unchanged and prunes the stack's oldest. A denial is record.ErrReadOnly, because a planner's
+// role may only read.
 func (s *Store) SavePlan(ctx context.Context, stack record.StackID, fingerprint string, plan []byte) error {
 	if stack.IsZero() || fingerprint == "" || strings.Contains(fingerprint, "/") {
 		return errors.New("save plan: it needs a stack and a fingerprint")
 	}
 	s.ignoreChecked.Do(s.repairGitignore)
-	return s.writeUnlocked(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
+	err := s.writeUnlocked(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
 		n, err := t.next(bucketPlans)
 		if err != nil {
 			return err
@@ -38,6 +40,10 @@ func (s *Store) SavePlan(ctx context.Context, stack record.StackID, fingerprint 
 		}
 		return t.prunePlans(stack, fingerprint, key)
 	}})
+	if errors.Is(err, bucket.ErrDenied) {
+		return fmt.Errorf("%w; %w", err, record.ErrReadOnly)
+	}
+	return err
 }
 
 // prunePlans removes plans beyond the limits, and older copies of the one just saved at key.
@@ -89,9 +95,9 @@ func (t *tx) prunePlans(stack record.StackID, fingerprint, key string) error {
 func (s *Store) ForgetPlans(ctx context.Context, stack record.StackID) error {
 	return s.writeUnlocked(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
 		var plans []string
-		for _, bucket := range stackBuckets {
-			err := t.scan(bucket, stackKey(stack), "", func(key string, _ []byte) error {
-				if bucket != bucketPlans {
+		for _, table := range stackBuckets {
+			err := t.scan(table, stackKey(stack), "", func(key string, _ []byte) error {
+				if table != bucketPlans {
 					return fmt.Errorf("forget the plans of %s: %w: it has more than plans", stack, record.ErrConflict)
 				}
 				plans = append(plans, key)

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -147,12 +148,19 @@ func (t *task) onlyFinishesRequest(it *plan.Item) bool {
 
 // volatileParams returns the params that may read differently than in the plan although nobody else has changed them.
 // An earlier run's request may have ended since (S88), and an earlier task of this run may have started or stopped
-// sharing the object (S81).
+// sharing the object (S81). The plan's role may also have been unable to read a param.
 func (t *task) volatileParams() []string {
-	if sharing := t.provider.Schema().Sharing; sharing != nil {
-		return union(t.earlierRequest.params, sharing.Remarks)
+	schema := t.provider.Schema()
+	volatile := union(t.earlierRequest.params, lists.Filter(schema.HiddenFromPlanners, t.planLacksValueOf))
+	if schema.Sharing != nil {
+		return union(volatile, schema.Sharing.Remarks)
 	}
-	return t.earlierRequest.params
+	return volatile
+}
+
+// planLacksValueOf reports whether the plan's read has returned nothing for a param.
+func (t *task) planLacksValueOf(param string) bool {
+	return !slices.ContainsFunc(t.planned.Fields, func(f diff.Field) bool { return f.Path.Top() == param && !f.Observed.IsNil() })
 }
 
 // sameInputHash reports whether the inputs of a decision are the same as in the plan, apart from the volatile params.

@@ -188,7 +188,7 @@ func TestAnotherSecretIsNotReadToFindOurs(t *testing.T) {
 	w.crowd(secretType, 2)
 	w.killed(stack(secretEntry), sending("It"))
 	wantDone(t, w.deploy(stack(secretEntry)))
-	if slices.ContainsFunc(w.sim.Log(), func(r awssim.Request) bool { return strings.Contains(fmt.Sprint(r.Params["Identifier"]), "theirs") }) {
+	if slices.ContainsFunc(w.sim.Log(), func(r awssim.Request) bool { return strings.Contains(fmt.Sprint(r.Params["SecretId"]), "theirs") }) {
 		t.Error("a stranger's secret was read")
 	}
 	if n := w.living(secretType); n != 3 {

@@ -107,19 +107,44 @@ func TestWhomTheRolesTrust(t *testing.T) {
 		role        Role
 		want        string
 	}{
-		{GitHub, Production, Planner, "repo:acme/shop:pull_request repo:acme/shop:ref:refs/heads/main " +
-			"repo:acme@1/shop@2:pull_request repo:acme@1/shop@2:ref:refs/heads/main"},
-		{GitHub, "test", Deployer, "repo:acme/shop:environment:test repo:acme@1/shop@2:environment:test"},
+		{GitHub, Production, Planner, "repo:acme/shop:pull_request, repo:acme/shop:ref:refs/heads/main, " +
+			"repo:acme@1/shop@2:pull_request, repo:acme@1/shop@2:ref:refs/heads/main"},
+		{GitHub, "test", Deployer, "repo:acme/shop:environment:test, repo:acme@1/shop@2:environment:test (only on refs/heads/main)"},
+		{GitHub, Preview, Deployer, "repo:acme/shop:environment:preview, repo:acme@1/shop@2:environment:preview"},
 		{GitLab, Production, Planner, onGitLab + "*"},
 		{GitLab, Production, Deployer, onGitLab + "main"},
 		{GitLab, Preview, Deployer, onGitLab + "*"},
 	} {
 		setup := generate(t, exampleSpec(c.system, c.environment), nil, Setup{})
-		if got := strings.Join(setup.trusted(c.role), " "); got != c.want {
+		if got := setup.trusted(c.role); got != c.want {
 			t.Errorf("the %s role of %s on %s trusts %s", c.role, c.environment, c.system, got)
 		}
 		if strings.Count(setup.Text, `:aud":"sts.amazonaws.com"`) != len(Roles) {
 			t.Errorf("a role accepts any audience:\n%s", setup.Text)
+		}
+	}
+}
+
+func TestOnlyOtherPartitionsAdmitATokenWithoutItsBranch(t *testing.T) {
+	for region, want := range map[string]words.Code{"eu-west-1": words.InitRefUnconfirmed, "us-gov-west-1": words.InitRefMayBeIgnored} {
+		s := exampleSpec(GitHub, Production)
+		s.Regions = []string{region}
+		setup := generate(t, s, nil, Setup{})
+		isLenient := strings.Contains(setup.Text, "IfExists")
+		steps := setup.AccountSteps(App{}, "")
+		last := steps[len(steps)-1].Message
+		if isLenient != (want == words.InitRefMayBeIgnored) || last.Code != want || len(setup.trustedRefs(Deployer)) != 1 {
+			t.Errorf("in %s, the last step is %q, and the template is:\n%s", region, last, setup.Text)
+		}
+	}
+}
+
+func TestOnlyARoleThatCannotReadASecretMustDescribeIt(t *testing.T) {
+	allow := func(action string) Policies { return Policies{Planner: {access.Allow("A", []string{action}, "*")}} }
+	for granted, want := range map[string]int{"secretsmanager:GetSecretValue": 0, "secretsmanager:ListSecrets": 1} {
+		setup := generate(t, exampleSpec(GitHub, Production), allow(granted), Setup{})
+		if missing := setup.Compare(allow("secretsmanager:DescribeSecret")).Missing; len(missing) != want {
+			t.Errorf("a role with %s lacks %v", granted, missing)
 		}
 	}
 }
@@ -135,7 +160,7 @@ func TestEveryWorkflowIsYAMLWithValuesOutsideItsScripts(t *testing.T) {
 	for _, build := range []Build{NPMBuild, PNPMBuild, YarnBuild, UVBuild, PipBuild, CustomBuild} {
 		apps = append(apps, App{Source: FromCDK, Build: build, Output: odd})
 	}
-	intact := []string{odd, odd + "\n" + odd, odd + "/" + odd, odd + "/ci.plan", odd + "/planned.tar.gz"}
+	intact := []string{odd, odd + "\n" + odd, odd + "/planned.enc"}
 	var checkValues func(node *yaml.Node)
 	checkValues = func(node *yaml.Node) {
 		isMangled := strings.Contains(node.Value, "odd") && !slices.Contains(intact, node.Value)

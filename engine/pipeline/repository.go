@@ -92,6 +92,21 @@ func (s Spec) issuer() string {
 	return s.Repository.Host
 }
 
+// refKey is IAM's condition key for the branch of a job on GitHub.
+const refKey = "token.actions.githubusercontent.com:ref"
+
+// requiredRef returns the value that a role requires of refKey, or "". GitHub's subject for a job with an environment
+// has no branch, so the subject alone would let every branch deploy.
+func (s Spec) requiredRef(role Role) string {
+	if s.System != GitHub || role != Deployer || s.Environment == Preview {
+		return ""
+	}
+	return "refs/heads/" + s.Branch
+}
+
+// mayLackRefKey reports whether the account is in a partition for which no source says that it has refKey.
+func (s Spec) mayLackRefKey() bool { return s.Home().Partition != "aws" }
+
 // subjects returns the subjects of the OIDC tokens that may assume a role.
 func (s Spec) subjects(role Role) (subjects []string) {
 	r := s.Repository

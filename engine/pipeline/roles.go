@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/names"
+	"reclaim/engine/support/lists"
 )
 
 // Role is one of a pipeline's two IAM roles.
@@ -37,23 +38,14 @@ type Permission struct {
 	ReadsSecrets bool `json:"readsSecrets,omitempty"`
 }
 
-// secretReads are the actions that reveal secrets or data if they are allowed on every resource.
+// secretReads are the actions that reveal secrets or data if they are allowed on every resource. SSM's are not among
+// them, because a planner that has those is denied the decryption of SecureStrings.
 var secretReads = []string{
 	"apigateway:GET", "appsync:ListApiKeys", "cognito-idp:DescribeIdentityProvider", "cognito-idp:DescribeUserPoolClient",
 	"dynamodb:BatchGetItem", "dynamodb:GetItem", "dynamodb:Query", "dynamodb:Scan", "kms:Decrypt",
 	"lambda:GetFunction", "lambda:GetFunctionConfiguration", "s3:GetObject", "s3:GetObjectVersion",
 	"secretsmanager:BatchGetSecretValue", "secretsmanager:GetSecretValue",
-	"ssm:GetParameter", "ssm:GetParameterHistory", "ssm:GetParameters", "ssm:GetParametersByPath",
 }
-
-// optionalActions are those that a deploy can do without, and that the roles of earlier versions may lack. The pipelines
-// with those roles must keep working. All write tags, except that iam:GetRole shows whether a log role is deleted.
-var optionalActions = []string{
-	"elasticfilesystem:CreateTags", "elasticfilesystem:DeleteTags", "iam:GetRole", "s3:TagResource", "tag:TagResources",
-	"tag:UntagResources",
-}
-
-func (p Permission) isRequired() bool { return !slices.Contains(optionalActions, p.Action) }
 
 // Beyond returns the permissions in p that granted does not cover.
 func (p Policies) Beyond(granted Policies) []Permission {
@@ -71,7 +63,7 @@ func (p Policies) Beyond(granted Policies) []Permission {
 }
 
 func permissionsOf(role Role, statements []access.Statement) (permissions []Permission) {
-	for _, statement := range statements {
+	for _, statement := range lists.Filter(statements, access.Statement.Allows) {
 		for _, resource := range statement.Resource {
 			for _, action := range statement.Action {
 				readsSecrets := role == Planner && resource == "*" && slices.Contains(secretReads, action)

@@ -108,14 +108,19 @@ func (s Spec) roleResources(role Role, policy access.Policy, former Setup) objec
 
 func (s Spec) trustPolicy(role Role) object {
 	provider := "arn:${AWS::Partition}:iam::${AWS::AccountId}:oidc-provider/" + s.issuer()
+	equals := object{s.issuer() + ":aud": audience}
+	condition := object{"StringEquals": equals, "StringLike": object{s.issuer() + ":sub": s.subjects(role)}}
+	switch ref := s.requiredRef(role); {
+	case ref != "" && s.mayLackRefKey(): // StringEquals would lock every job out there.
+		condition["StringEqualsIfExists"] = object{refKey: ref}
+	case ref != "":
+		equals[refKey] = ref
+	}
 	return object{"Version": "2012-10-17", "Statement": []object{{
 		"Effect":    "Allow",
 		"Action":    "sts:AssumeRoleWithWebIdentity",
 		"Principal": object{"Federated": object{"Fn::Sub": provider}},
-		"Condition": object{
-			"StringEquals": object{s.issuer() + ":aud": audience},
-			"StringLike":   object{s.issuer() + ":sub": s.subjects(role)},
-		},
+		"Condition": condition,
 	}}}
 }
 
@@ -163,13 +168,35 @@ func (s Setup) Granted() Policies {
 
 func texts(v value.Value) []string { return lists.Map(v.AsList(), value.Value.Reveal) }
 
-// trusted returns the token subjects in a role's trust policy.
-func (s Setup) trusted(role Role) (subjects []string) {
+// trustConditions returns the conditions of a role's trust policy that have one of the operators.
+func (s Setup) trustConditions(role Role, operators ...string) (conditions []value.Value) {
 	for _, statement := range s.role(role).Get("AssumeRolePolicyDocument").Get("Statement").AsList() {
-		conditions := statement.Get("Condition").Get("StringLike")
-		for _, key := range conditions.Fields().Keys() {
-			subjects = append(subjects, texts(conditions.Get(key))...)
+		for _, operator := range operators {
+			conditions = append(conditions, statement.Get("Condition").Get(operator))
 		}
 	}
-	return subjects
+	return conditions
+}
+
+// trustedRefs returns the branches to which a role's trust policy restricts its subjects.
+func (s Setup) trustedRefs(role Role) (refs []string) {
+	for _, condition := range s.trustConditions(role, "StringEquals", "StringEqualsIfExists") {
+		refs = append(refs, texts(condition.Get(refKey))...)
+	}
+	return refs
+}
+
+// trusted describes the tokens that a role's trust policy admits.
+func (s Setup) trusted(role Role) string {
+	var subjects []string
+	for _, condition := range s.trustConditions(role, "StringLike") {
+		for _, key := range condition.Fields().Keys() {
+			subjects = append(subjects, texts(condition.Get(key))...)
+		}
+	}
+	described := strings.Join(subjects, ", ")
+	if refs := s.trustedRefs(role); len(refs) > 0 {
+		described += " (only on " + strings.Join(refs, ", ") + ")"
+	}
+	return described
 }

@@ -56,14 +56,12 @@ func (s Spec) RepositorySteps() []Step {
 		steps = []Step{
 			NewStep(words.InitProtectGitHub.With(s.Environment, s.Branch)),
 			NewStep(words.InitPrivateRepository.With()),
-			NewStep(words.InitGitHubArtifacts.With()),
 		}
 	default:
 		steps = []Step{
 			NewStep(words.InitProtectGitLab.With(s.Branch)),
 			NewStep(words.InitCommentToken.With()),
 			NewStep(words.InitPipelineVariables.With()),
-			NewStep(words.InitGitLabArtifacts.With()),
 		}
 	}
 	return append(steps, NewStep(words.InitPinRelease.With()))
@@ -112,7 +110,19 @@ func (s Setup) AccountSteps(app App, localStore string) []Step {
 		add(words.InitMoveStore.With(command.Quote(localStore)),
 			"reclaim", "store", "move", s.Store, "--store", localStore, "--yes")
 	}
-	return append(steps, NewStep(words.InitMerge.With()))
+	steps = append(steps, NewStep(words.InitMerge.With()))
+	return append(steps, s.refSteps()...)
+}
+
+// refSteps says what to do if AWS does not evaluate the deploy role's condition on the branch.
+func (s Setup) refSteps() []Step {
+	switch {
+	case s.requiredRef(Deployer) == "":
+		return nil
+	case s.mayLackRefKey():
+		return []Step{NewStep(words.InitRefMayBeIgnored.With(s.Branch, s.Home().Partition))}
+	}
+	return []Step{NewStep(words.InitRefUnconfirmed.With(s.Branch, refKey))}
 }
 
 // UpdateSteps returns what brings a pipeline that was set up from former up to date. It returns nil if the first-time
@@ -123,7 +133,15 @@ func (s Setup) UpdateSteps(former Setup) []Step {
 	if !hasSameSteps {
 		return nil
 	}
-	return []Step{NewStep(words.InitReviewUpdate.With(s.setupPathFromApp(), s.Account)), s.deployStep()}
+	var steps []Step
+	if former.letsPlannerWrite() {
+		steps = append(steps, NewStep(words.InitUpdateRelease.With()))
+	}
+	steps = append(steps, NewStep(words.InitReviewUpdate.With(s.setupPathFromApp(), s.Account)), s.deployStep())
+	if len(former.trustedRefs(Deployer)) == 0 {
+		steps = append(steps, s.refSteps()...)
+	}
+	return steps
 }
 
 func (s Setup) deployStep() Step {
@@ -140,8 +158,7 @@ func (s Setup) Warnings(former Setup) (warnings words.Messages) {
 	const trust = "AssumeRolePolicyDocument"
 	for _, role := range Roles {
 		if former.Exists() && !value.Equal(former.role(role).Get(trust), s.role(role).Get(trust)) {
-			warnings = append(warnings, words.InitTrustChanges.With(role,
-				strings.Join(former.trusted(role), ", "), former.issuer(), strings.Join(s.trusted(role), ", "), s.issuer()))
+			warnings = append(warnings, words.InitTrustChanges.With(role, former.trusted(role), former.issuer(), s.trusted(role), s.issuer()))
 		}
 		if count := len(s.role(role).Get("ManagedPolicyArns").Items()); count > maxRolePolicies {
 			warnings = append(warnings, words.InitManyPolicies.With(role, count, maxRolePolicies))
@@ -162,6 +179,9 @@ func (s Setup) Warnings(former Setup) (warnings words.Messages) {
 // buildScriptCall matches a line that runs a package's build script, outside a comment.
 var buildScriptCall = lazy.Regexp(`(?m)^[^#\n]*\b(npm|pnpm|yarn)\b[^#\n]* build\b`)
 
+// encryptCommand is in every workflow that encrypts its artifact.
+const encryptCommand = "state encrypt"
+
 // KeptWorkflowWarnings returns what is outdated in the user's version of a workflow, whose text is kept.
 func (s Setup) KeptWorkflowWarnings(former Setup, app App, workflow File, kept string) words.Messages {
 	warnings := words.Messages{words.InitWorkflowKept.With(workflow.Path)}
@@ -173,6 +193,9 @@ func (s Setup) KeptWorkflowWarnings(former Setup, app App, workflow File, kept s
 	}
 	if workflow.RunsApp && app.RunsBuildScript && !buildScriptCall().MatchString(kept) {
 		warnings = append(warnings, words.InitKeptBuild.With(workflow.Path, app.buildCommand()))
+	}
+	if strings.Contains(workflow.Content, encryptCommand) && !strings.Contains(kept, encryptCommand) {
+		warnings = append(warnings, words.InitKeptArtifact.With(workflow.Path))
 	}
 	for _, role := range Roles {
 		if s.rolePath(role) != "/" && strings.Contains(kept, ":role/"+s.roleName(role)) {
@@ -192,7 +215,8 @@ type Check struct {
 
 // Compare finds the needed permissions that the template does not grant.
 func (s Setup) Compare(needed Policies) Check {
-	lacking := needed.Beyond(s.Granted())
+	granted := s.Granted()
+	lacking := slices.DeleteFunc(needed.Beyond(granted), func(p Permission) bool { return p.isNeedlessWith(granted) })
 	check := Check{SetupStack: s.Name, Missing: lacking}
 	if !slices.ContainsFunc(lacking, Permission.isRequired) {
 		check.Missing = []Permission{}

@@ -150,6 +150,9 @@ var (
 		"%1 still deploys the app with the old context. Edit that workflow, or delete it and run init again.")
 	InitKeptBuild = define("init.kept-build",
 		"%1 does not run %2, so it may deploy code that was never built. Delete that workflow, and run init again.")
+	InitKeptArtifact = define("init.kept-artifact",
+		"%1 uploads plans without encrypting them, and a plan can contain private values. Delete that workflow, and run "+
+			"init again. Then delete the old artifacts, and rotate the secrets that they contained.")
 	InitSkipsBuild = define("init.skips-build",
 		"The jobs do not run the build script of package.json, because it calls cdk or projen. If that script also "+
 			"compiles code that you deploy, add those commands to the job %1.")
@@ -218,15 +221,12 @@ var (
 			"rename already uses the remote former, choose another name for this remote. A copy of the repository "+
 			"must not use the command, because the copy would then change the original's stacks:")
 	InitProtectGitHub = define("init.protect-github",
-		"In the repository's settings, create the environment %1, restrict it to the branch %2, and add required "+
-			"reviewers. Do this first, because GitHub creates a missing environment unprotected. Without reviewers, "+
-			"every merge is deployed immediately.")
+		"In the repository's settings, protect the branch %2, whose jobs can assume the deploy role. Create the "+
+			"environment %1, restrict it to that branch, and add required reviewers. Do this first, because GitHub creates "+
+			"a missing environment unprotected. Without reviewers, every merge is deployed immediately.")
 	InitPrivateRepository = define("init.private-repository",
-		"In a private repository, required reviewers need GitHub Enterprise, and the restriction to a branch needs "+
-			"a paid plan. Without that restriction, anyone who can push a branch can assume the deploy role.")
-	InitGitHubArtifacts = define("init.github-artifacts",
-		"Check who has access. Anyone who can push can assume the plan role, which writes to the store. Anyone who "+
-			"can read the repository can download the plan files, which can contain private values.")
+		"In a private repository, required reviewers need GitHub Enterprise, and protecting a branch or an environment "+
+			"needs a paid plan.")
 	InitProtectGitLab = define("init.protect-gitlab",
 		"Protect the branch %1 first, because every job on that branch can assume the deploy role.")
 	InitCommentToken = define("init.comment-token",
@@ -237,9 +237,6 @@ var (
 	InitPipelineVariables = define("init.pipeline-variables",
 		"In the CI/CD settings, set the minimum role to use pipeline variables to Maintainer. The jobs take their "+
 			"inputs from those variables.")
-	InitGitLabArtifacts = define("init.gitlab-artifacts",
-		"Check who has access. Anyone who can push can assume the plan role, which writes to the store. Every "+
-			"Developer can download the plan files, which can contain private values.")
 	InitPreviewUnprotected = define("init.preview-unprotected",
 		"Leave the environment preview unprotected. Its jobs deploy unreviewed code, so anyone who can push a "+
 			"branch controls the account %1. Use that account only for previews.")
@@ -267,6 +264,16 @@ var (
 	InitReviewUpdate = define("init.review-update",
 		"Commit %1, and have an administrator of the account %2 review it. Wait until no job is deploying, because "+
 			"an update can interrupt a role's permissions.")
+	InitUpdateRelease = define("init.update-release",
+		"First point RECLAIM_URL and RECLAIM_SHA256 at this version of Reclaim. The plan role loses its permission to "+
+			"write to the store, and earlier versions cannot plan without that permission.")
+	InitRefUnconfirmed = define("init.ref-unconfirmed",
+		"Watch the next deploy job sign in. The deploy role admits only the branch %1, through the condition key %2, "+
+			"which is not confirmed on AWS. If AWS refuses that sign-in, remove the key from the setup template, deploy "+
+			"the template again, and restrict GitHub's environment to the branch.")
+	InitRefMayBeIgnored = define("init.ref-may-be-ignored",
+		"Make sure that GitHub's environment is restricted to the branch %1. The deploy role checks the branch too, but "+
+			"the partition %2 may ignore that condition.")
 	InitMerge = define("init.merge",
 		"Commit the files, and merge them. If CloudFormation deploys the app today, merge only after you have "+
 			"imported its stacks.")

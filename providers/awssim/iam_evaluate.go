@@ -70,7 +70,8 @@ func trustsService(document, service string) bool {
 }
 
 // grantsOf evaluates an identity policy. Conditional statements grant nothing, and NotAction and NotResource are ignored.
-func grantsOf(document, action, resource string) (grants, denies bool) {
+// via is the service that calls KMS for the caller, or "". Of a Deny's conditions, only one on that service can fail.
+func grantsOf(document, action, resource, via string) (grants, denies bool) {
 	_, statements, f := parsePolicy(document)
 	if f != nil {
 		return false, false
@@ -86,12 +87,33 @@ func grantsOf(document, action, resource string) (grants, denies bool) {
 		}
 		switch {
 		case st.effect() == "Deny":
-			denies = true
+			_, isOnThisPath := st.tests("kms:ViaService", via)
+			denies = denies || isOnThisPath
 		case st["Condition"] == nil:
 			grants = true
 		}
 	}
 	return grants, denies
+}
+
+// tests reports whether a statement has a string condition on a key, and whether a value meets all those conditions.
+func (st statement) tests(key, text string) (isTested, isMet bool) {
+	isMet = true
+	for operator, keys := range jsonMembers(st["Condition"]) {
+		wanted, _ := oneOrMore(jsonMembers(keys)[key])
+		if len(wanted) == 0 {
+			continue
+		}
+		switch strings.TrimSuffix(operator, "IfExists") {
+		case "StringEquals":
+			isTested = true
+			isMet = isMet && slices.Contains(wanted, text)
+		case "StringLike":
+			isTested = true
+			isMet = isMet && slices.ContainsFunc(wanted, func(pattern string) bool { return matchesWildcards(pattern, text) })
+		}
+	}
+	return isTested, isMet
 }
 
 // assumable reports whether a trust policy allows a service to assume its role.

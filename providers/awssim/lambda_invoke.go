@@ -98,7 +98,7 @@ func (s *Server) roleMay(fn *Function, action, group string) bool {
 	}
 	resource := (&LogGroup{Account: fn.Account, Region: fn.Region, Name: group}).arn() + ":log-stream:x"
 	for _, document := range documents {
-		grants, denies := grantsOf(document, action, resource)
+		grants, denies := grantsOf(document, action, resource, "")
 		if denies {
 			return false
 		}

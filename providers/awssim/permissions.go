@@ -51,10 +51,7 @@ func newRestriction(policy string) *restriction {
 func (s *Server) permits(c *call, o operation) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	r := s.restriction
-	if c.session != nil {
-		r = c.session.restriction
-	}
+	r := s.restrictionOf(c)
 	if r == nil || o.name == "GetCallerIdentity" || o.name == webIdentityOperation || c.isApplicationDownload() {
 		return true
 	}
@@ -63,13 +60,36 @@ func (s *Server) permits(c *call, o operation) bool {
 		for _, action := range actionsOf(c, o.name) {
 			need := [2]string{action, resource}
 			if _, known := r.granted[need]; !known {
-				grants, denies := grantsOf(r.policy, action, resource)
+				grants, denies := grantsOf(r.policy, action, resource, "")
 				r.granted[need] = grants && !denies
 			}
 			allowed = allowed && r.granted[need]
 		}
 	}
 	return allowed
+}
+
+// restrictionOf returns the policy that limits a call, or nil.
+func (s *Server) restrictionOf(c *call) *restriction {
+	if c.session != nil {
+		return c.session.restriction
+	}
+	return s.restriction
+}
+
+// refuseDecryption fails if a call would decrypt a SecureString, and its policy denies that. No Allow is needed, because
+// the policy of the key aws/ssm allows everybody in the account.
+func (s *Server) refuseDecryption(c *call, parameter map[string]any) *failure {
+	r := s.restrictionOf(c)
+	decrypts := c.params["WithDecryption"] == true && parameter["Type"] == "SecureString"
+	if r == nil || !decrypts {
+		return nil
+	}
+	if _, denies := grantsOf(r.policy, "kms:Decrypt", "*", "ssm."+c.region+".amazonaws.com"); !denies {
+		return nil
+	}
+	who, _ := c.who()
+	return reject("AccessDeniedException", "User: %s is not authorized to perform: kms:Decrypt with an explicit deny in an identity-based policy", who)
 }
 
 // resourcesOf is resourceOf for a call that may specify several resources.

@@ -106,8 +106,25 @@ func secretVersion(r *Resource) string {
 	return hex.EncodeToString(sum[:16])
 }
 
+// replicationStatus describes a secret's replicas. A replica without its own key shows the default key.
+func replicationStatus(r *Resource) (statuses []any) {
+	replicas, _ := r.Model["ReplicaRegions"].([]any)
+	for _, replica := range replicas {
+		statuses = append(statuses, merged(map[string]any{"KmsKeyId": "alias/aws/secretsmanager", "Status": "InSync"}, asObject(replica)))
+	}
+	return statuses
+}
+
 func (s *Server) describeSecret(_ *call, r *Resource) (any, *failure) {
-	out := map[string]any{"ARN": r.ID, "Name": r.Model["Name"], "CreatedDate": seconds(r.CreatedAt)}
+	out := map[string]any{"ARN": r.ID, "CreatedDate": seconds(r.CreatedAt)}
+	for _, name := range []string{"Name", "Description", "KmsKeyId", "Tags", "Type"} {
+		if v := r.Model[name]; v != nil {
+			out[name] = v
+		}
+	}
+	if replicas := replicationStatus(r); len(replicas) > 0 {
+		out["ReplicationStatus"] = replicas
+	}
 	if r.Model["SecretString"] != nil {
 		out["VersionIdsToStages"] = map[string][]string{secretVersion(r): {"AWSCURRENT"}}
 	}

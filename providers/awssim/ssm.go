@@ -157,6 +157,9 @@ func (s *Server) getParameter(c *call) (any, *failure) {
 	if p == nil {
 		return nil, noParameter(name)
 	}
+	if f := s.refuseDecryption(c, p); f != nil {
+		return nil, f
+	}
 	return map[string]any{"Parameter": p}, nil
 }
 
@@ -178,7 +181,11 @@ func (s *Server) getParameters(c *call) (any, *failure) {
 	found := []any{}
 	missing := []string{}
 	for _, name := range names {
-		if p := s.shownParameter(c, name); p != nil {
+		p := s.shownParameter(c, name)
+		if f := s.refuseDecryption(c, p); f != nil {
+			return nil, f
+		}
+		if p != nil {
 			found = append(found, p)
 		} else {
 			missing = append(missing, name)

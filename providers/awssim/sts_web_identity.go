@@ -18,8 +18,7 @@ func isWebIdentityCall(body []byte) bool {
 	return err == nil && form.Get("Action") == webIdentityOperation
 }
 
-// assumeRoleWithWebIdentity signs a CI job in. The token is not a JWT, but only its subject, such as
-// repo:acme/shop:pull_request. The session is restricted to the role's policies, with the limits of Restrict.
+// assumeRoleWithWebIdentity signs a CI job in. The session is restricted to the role's policies, with the limits of Restrict.
 func (s *Server) assumeRoleWithWebIdentity(c *call) (any, *failure) {
 	arn := c.need("RoleArn", anyARNShape)
 	name := c.need("RoleSessionName", sessionNameShape)
@@ -27,27 +26,42 @@ func (s *Server) assumeRoleWithWebIdentity(c *call) (any, *failure) {
 		return nil, f
 	}
 	r := find(s.state.Roles, func(r *Role) bool { return r.ARN == arn })
-	if r == nil || !trustsSubject(r.Trust, strings.TrimSpace(c.str("WebIdentityToken"))) {
+	if r == nil || !trustsToken(r.Trust, claimsOf(c.str("WebIdentityToken"))) {
 		return nil, fail("AccessDenied", http.StatusForbidden, "Not authorized to perform sts:%s", webIdentityOperation)
 	}
 	return s.startSession(c, r, name, defaultSession, newRestriction(s.joinedPolicies(c, r))), nil
 }
 
-// trustsSubject reports whether a trust policy has a condition on the token's subject that the subject meets.
-func trustsSubject(trust, subject string) bool {
+// claimsOf reads a token, which is not a JWT. Its first line is the subject, such as repo:acme/shop:pull_request. Each
+// further line is another claim, such as ref=refs/heads/main.
+func claimsOf(token string) map[string]string {
+	lines := strings.Split(strings.TrimSpace(token), "\n")
+	claims := map[string]string{"sub": lines[0]}
+	for _, line := range lines[1:] {
+		name, text, _ := strings.Cut(line, "=")
+		claims[name] = text
+	}
+	return claims
+}
+
+// trustsToken reports whether a trust policy has a condition on the token's subject, and the token meets the conditions
+// on all of its claims.
+func trustsToken(trust string, claims map[string]string) bool {
 	_, statements, f := parsePolicy(trust)
 	return f == nil && slices.ContainsFunc(statements, func(st statement) bool {
 		actions, _ := oneOrMore(st["Action"])
 		if st.effect() != "Allow" || !matchesAction(actions, "sts:"+webIdentityOperation) {
 			return false
 		}
-		conditions := jsonMembers(st["Condition"])
-		matches := func(pattern string) bool { return matchesWildcards(pattern, subject) }
 		return slices.ContainsFunc(st.principals("Federated"), func(provider string) bool {
 			_, issuer, _ := strings.Cut(provider, ":oidc-provider/")
-			exact, _ := oneOrMore(jsonMembers(conditions["StringEquals"])[issuer+":sub"])
-			patterns, _ := oneOrMore(jsonMembers(conditions["StringLike"])[issuer+":sub"])
-			return slices.Contains(exact, subject) || slices.ContainsFunc(patterns, matches)
+			for name, text := range claims {
+				isTested, isMet := st.tests(issuer+":"+name, text)
+				if !isMet || (name == "sub" && !isTested) {
+					return false
+				}
+			}
+			return true
 		})
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"reclaim/engine/model/access"
+	"reclaim/engine/support/lists"
 )
 
 type object = map[string]any
@@ -11,27 +12,21 @@ type object = map[string]any
 // overwritten are the folders whose old object versions are of no use.
 var overwritten = []string{"snapshots", "alive"}
 
-// What plans and deploys write. Both read everything.
-var (
-	plannerWrites  = []string{"log/*", "snapshots/*"}
-	deployerWrites = []string{"log/*", "snapshots/*", "claims/*", "alive/*"}
-)
+// deployerWrites are the keys that a run writes. A planner writes none, because whoever can append to a log can change
+// its records.
+var deployerWrites = []string{"log/*", "snapshots/*", "claims/*", "alive/*"}
 
 // Permissions returns the same as the template's Planner or Deployer policy, as statements for another policy.
 func (l Location) Permissions(planOnly bool) []access.Statement {
-	keys := deployerWrites
-	if planOnly {
-		keys = plannerWrites
-	}
-	var written []string
-	for _, key := range keys {
-		written = append(written, l.arn("*", key))
-	}
-	return []access.Statement{
+	reads := []access.Statement{
 		access.Allow("StoreList", []string{readEncryption, "s3:ListBucket"}, "arn:*:s3:::"+l.Bucket),
 		access.Allow("StoreRead", []string{"s3:GetObject"}, l.arn("*", "*")),
-		access.Allow("StoreWrite", []string{"s3:PutObject"}, written...),
 	}
+	if planOnly {
+		return reads
+	}
+	written := lists.Map(deployerWrites, func(key string) string { return l.arn("*", key) })
+	return append(reads, access.Allow("StoreWrite", []string{"s3:PutObject"}, written...))
 }
 
 func (l Location) arn(partition, key string) string {
@@ -59,7 +54,7 @@ func (l Location) Template() ([]byte, error) {
 		"BucketPolicy": object{"Type": "AWS::S3::BucketPolicy",
 			"Properties": object{"Bucket": object{"Ref": "Bucket"}, "PolicyDocument": bucketPolicy(l.subARN)}},
 		"Reader":   l.managedPolicy("Read stacks and history", []string{"store.json", "log/*", "snapshots/*", "alive/*"}, nil),
-		"Planner":  l.managedPolicy("Make plans", everything, plannerWrites),
+		"Planner":  l.managedPolicy("Make plans", everything, nil),
 		"Deployer": l.managedPolicy("Deploy, recover and destroy", everything, deployerWrites),
 		"Admin":    l.managedPolicy("Run the store commands", everything, everything),
 	}

@@ -61,7 +61,7 @@ func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 		w.para(0, faint, describe.ForecastCaveat)
 	}
 	proposesNames := !r.Several() && r.Stacks[0].Plan.ProposesNames()
-	if len(next.Next) > 0 && proposesNames { // a deploy shows its own plan without next
+	if len(next.Next) > 0 && proposesNames && !r.IsUnsaved(r.Stacks[0]) { // a deploy shows its own plan without next
 		w.para(0, faint, words.NamesProposed.With(r.fingerprint()).String())
 	}
 	w.adviceWithReminders(next, of.Reminders)

@@ -34,7 +34,7 @@ func (m *model) openAccess(plans *planScreen) {
 	case plans.whole.Several(), plans.stacks[0].step.Change.IsUnsaved:
 		s.command = m.app.Adviser.ReplanCommand(plans.planSet) + " --all"
 	default:
-		s.command = m.app.Line("show", words.Short(plans.stacks[0].plan.Fingerprint), "--all")
+		s.command = m.app.Adviser.ShowAllCommand(plans.stacks[0].change)
 	}
 	sheet := plans.whole.Access()
 	s.counts = sheet.Counts

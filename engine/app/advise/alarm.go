@@ -40,7 +40,10 @@ func (a *Adviser) OnEarlyAlarm(ctx context.Context, stop *deploy.AlarmStop, at *
 		p = a.prospectOfPlanSet(c.PlanSet, nil)
 		flags = c.PlanSet.AlarmValues(c, alarms)
 	}
-	canNamePlans := c.PlanSet == nil || c.PlanSet.Selection.File != ""
+	canNamePlans := !c.IsUnsaved
+	if c.PlanSet != nil {
+		canNamePlans = c.PlanSet.Selection.File != ""
+	}
 	if p.deploysOnlySaved() && canNamePlans {
 		p.inv = a.invocationOfSamePlans(c)
 	}

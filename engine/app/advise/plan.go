@@ -86,7 +86,8 @@ func (a *Adviser) OnPlan(ctx context.Context, c *prepare.Change, file string) co
 		fresh.Out = file
 	}
 	run := fresh
-	isSaved := file != "" || c.Asked.Verb == "" || c.OnlySaved
+	needsSavedPlan := c.Asked.Verb == "" || c.OnlySaved
+	isSaved := file != "" || (needsSavedPlan && !c.IsUnsaved)
 	if isSaved && part.Verb == plan.VerbDeploy {
 		run = a.stackInfo.InvocationOfSaved(c.Plan, cmp.Or(file, words.Short(c.Plan.Fingerprint)))
 	}
@@ -434,20 +435,27 @@ func (a *Adviser) suggestReplan(inv command.Invocation, p *plan.Plan) command.Su
 
 // ReplanCommand returns the command that plans a plan set again. It does no I/O.
 func (a *Adviser) ReplanCommand(r *prepare.PlanSet) string {
-	inv := a.planner.InvocationOfPlanSet(r)
-	if inv.Verb == command.Deploy { // The other verbs show their plans before they ask.
+	return a.Command(asPlan(a.planner.InvocationOfPlanSet(r)))
+}
+
+// asPlan turns a deploy into a plan. The other verbs show their plans before they ask.
+func asPlan(inv command.Invocation) command.Invocation {
+	if inv.Verb == command.Deploy {
 		inv.Verb = command.Plan
 	}
-	return a.Command(inv)
+	return inv
 }
 
 // ShowAllCommand returns the command that shows the whole plan with --all. If the plan could not be saved, that
 // command plans again.
 func (a *Adviser) ShowAllCommand(c *prepare.Change) string {
-	if c.IsUnsaved {
-		return a.Command(c.Asked) + " --all"
+	switch {
+	case !c.IsUnsaved:
+		return a.Line("show", words.Short(c.Plan.Fingerprint), "--all")
+	case c.Asked.Verb == "":
+		return a.stackInfo.PlanCommand(c.Plan) + " --all"
 	}
-	return a.Line("show", words.Short(c.Plan.Fingerprint), "--all")
+	return a.Command(asPlan(c.Asked)) + " --all"
 }
 
 // DryImportLine is the command that shows what an import of a stack would do.

@@ -265,7 +265,7 @@ func (a *Adviser) onRefusal(ctx context.Context, c *prepare.Change, part *plan.P
 	fresh := a.planner.Invocation(c)
 	fresh.Only = lists.Or(fresh.Only, a.Asked.Only)
 	run := fresh
-	if c.Asked.Verb == "" && part.Verb == plan.VerbDeploy {
+	if c.Asked.Verb == "" && part.Verb == plan.VerbDeploy && !c.IsUnsaved {
 		run = a.stackInfo.InvocationOfSaved(c.Plan, words.Short(c.Plan.Fingerprint))
 		run.Only = a.Asked.Only
 	}

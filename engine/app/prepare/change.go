@@ -22,7 +22,7 @@ import (
 type Change struct {
 	Plan        *plan.Plan
 	OnlyOutputs bool // no resource changes, but an output or export does
-	IsUnsaved   bool // the store is read-only, so no command can find the plan by its fingerprint
+	IsUnsaved   bool // the store lacks the plan, so no command can find it by its fingerprint
 
 	Stack    *workspace.Stack  // nil until Planner.Bind, if only the plan is known
 	Target   *Target           // nil without a template, or if the template comes from an earlier run

@@ -309,14 +309,16 @@ func (pl *Planner) bindingAgain(ctx context.Context, c *Change) template.Binding
 	return in
 }
 
-// save stores a change's plan as its stack's newest plan. If the store is read-only, it marks the change as unsaved.
+// save stores a change's plan as its stack's newest plan. If the store is read-only, it marks the change as unsaved,
+// except in a deploy, which would then fail only after its approval.
 func (pl *Planner) save(ctx context.Context, c *Change) error {
 	st, err := pl.Store()
 	if err != nil {
 		return err
 	}
 	err = plan.Save(ctx, st, c.Plan)
-	c.IsUnsaved = errors.Is(err, record.ErrReadOnly)
+	runsNext := deploys(pl.Asked) && !pl.StaysOpen
+	c.IsUnsaved = errors.Is(err, record.ErrReadOnly) && !runsNext
 	if err != nil && !c.IsUnsaved {
 		return fmt.Errorf("save the plan: %w", err)
 	}

@@ -97,7 +97,14 @@ func (pl *Planner) checkCanRun(ctx context.Context, p *plan.Plan, w *workspace.S
 func (pl *Planner) ChangeAsSaved(ctx context.Context, p *plan.Plan) *Change {
 	pl.warnIfImportedSince(ctx, p)
 	runs, err := pl.Runs(ctx, p.Stack) // A copied file can be read without its store.
-	return &Change{Plan: p, OnlyOutputs: err == nil && stackinfo.ChangesOnlyOutputs(p, runs), storedOutputs: record.LastOutputs(runs)}
+	return &Change{Plan: p, OnlyOutputs: err == nil && stackinfo.ChangesOnlyOutputs(p, runs), IsUnsaved: !pl.isStored(ctx, p),
+		storedOutputs: record.LastOutputs(runs)}
+}
+
+// isStored reports whether the store can be read and has a plan.
+func (pl *Planner) isStored(ctx context.Context, p *plan.Plan) bool {
+	find := func(v record.View) ([]string, error) { return v.Fingerprints(p.Fingerprint) }
+	return len(optional.Value(workspace.Read(ctx, pl.Workspace, find))) > 0
 }
 
 // warnIfImportedSince warns if the stack's import from CloudFormation finished after the plan was made. The plan's

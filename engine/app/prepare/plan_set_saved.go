@@ -32,10 +32,25 @@ func (pl *Planner) reopenAll(ctx context.Context, s *Selection) (*PlanSet, error
 	if err != nil {
 		return nil, pl.explainStale(ctx, r, err)
 	}
+	if err := pl.inOrder(r.Steps, func(step *Step) error { return pl.saveIfMissing(ctx, step) }); err != nil {
+		return nil, err
+	}
 	r.completeSteps()
 	r.checkImporters()
 	pl.warnOfLateWriters(r.Steps)
 	return r, nil
+}
+
+// saveIfMissing stores the plan of a file, which a role that may only read has made. History and a rollback read the
+// plan of a run, and the advice after a refusal names its fingerprint.
+func (pl *Planner) saveIfMissing(ctx context.Context, step *Step) error {
+	if pl.isStored(ctx, step.Saved) {
+		return nil
+	}
+	asMade := &Change{Plan: step.Saved} // The step's own plan has the paths of this checkout, but the original fingerprint.
+	err := pl.save(ctx, asMade)
+	step.Change.IsUnsaved = asMade.IsUnsaved
+	return err
 }
 
 // AsSaved wraps the plans of a plan file for display, without checking whether they are stale.

@@ -70,7 +70,7 @@ func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(comman
 func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) string {
 	p := c.Plan
 	find := p.Finder()
-	if len(approvals) == 0 && p.Drift.ChoosesDrift() {
+	if len(approvals) == 0 && (p.Drift.ChoosesDrift() || c.IsUnsaved) {
 		return rp.stackInfo.PlanCommand(p)
 	}
 	if len(approvals) == 0 {

@@ -55,12 +55,24 @@ type Policy struct {
 	Statement []Statement
 }
 
-// Statement allows some actions on some resources.
+// Statement allows or denies some actions on some resources.
 type Statement struct {
-	Sid      string
-	Effect   string
-	Action   []string
-	Resource []string
+	Sid       string
+	Effect    string
+	Action    []string
+	Resource  []string
+	Condition Condition `json:",omitempty"`
+}
+
+// Condition has the values that a request must match, by operator and then by condition key.
+type Condition map[string]map[string]string
+
+// Allows reports whether the statement allows its actions.
+func (s Statement) Allows() bool { return s.Effect == "Allow" }
+
+// Deny returns a statement that denies an action on any resource, if the request meets a condition.
+func Deny(sid, action string, when Condition) Statement {
+	return Statement{Sid: sid, Effect: "Deny", Action: []string{action}, Resource: []string{"*"}, Condition: when}
 }
 
 // Allow returns a statement with its lists sorted and without repeats.
@@ -70,7 +82,7 @@ func Allow(sid string, actions []string, resources ...string) Statement {
 
 func set(texts []string) []string { return slices.Compact(slices.Sorted(slices.Values(texts))) }
 
-// NewPolicy returns the policy of the statements that allow anything.
+// NewPolicy returns the policy of the statements that apply to anything.
 func NewPolicy(statements []Statement) Policy {
 	p := Policy{Version: "2012-10-17", Statement: []Statement{}}
 	for _, s := range statements {
@@ -100,7 +112,9 @@ func (p Policy) Split() []Policy {
 			fitting = len(next.Action) // its resources alone are too long, which IAM will say
 		}
 		if fitting > 0 {
-			last.Statement = append(last.Statement, Allow(next.Sid, next.Action[:fitting], next.Resource...))
+			head := next
+			head.Action = next.Action[:fitting]
+			last.Statement = append(last.Statement, head)
 		}
 		if fitting == len(next.Action) {
 			todo = todo[1:]

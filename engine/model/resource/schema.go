@@ -147,6 +147,8 @@ type Schema struct {
 	// Origins lists the write-only params that say what the object was created from, such as a snapshot. The service
 	// refuses them in an update even if they are unchanged, so a lost record alone must not send them (S85).
 	Origins []string `json:"-"`
+	// HiddenFromPlanners lists the params that a run can read, but that are write-only for a role that may only plan.
+	HiddenFromPlanners []string `json:"-"`
 	// MayStay has the write-only params whose removal the service may ignore, each with advice for the user.
 	MayStay map[string]string `json:"-"`
 	// NeedsReboot is the param whose edit may take effect only when the databases that use the object reboot, or "".

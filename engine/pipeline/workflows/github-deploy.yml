@@ -183,7 +183,8 @@ jobs:
             gh api "$issues/$PULL_REQUEST/comments" --method POST --field body=@comment.md --silent
           fi
       # The deploy job gets what was planned, and does not run the app. tar keeps the modes of the assets.
-      - if: github.event_name != 'pull_request'
+      - name: Encrypt the plan, because anyone who can read the repository can download it
+        if: github.event_name != 'pull_request'
         run: |
           #if output
           mkdir -p -- "$BUILD_OUTPUT" # with as-of, the folder may not exist
@@ -192,10 +193,10 @@ jobs:
           #if no-build
           tar -czf planned.tar.gz ci.plan
           #end
-      # A plan file can contain private values. Anyone who can read the repository can download this artifact.
+          reclaim state encrypt planned.tar.gz planned.enc
       - if: github.event_name != 'pull_request'
         uses: actions/upload-artifact@v7
-        with: {name: planned, path: __PLANNED_ARCHIVE__, retention-days: 7}
+        with: {name: planned, path: __ARTIFACT__, retention-days: 7}
 
   # Do not skip this job for a plan without changes, which can still have to finish an earlier deploy.
   reclaim-deploy-__ENV__:
@@ -225,6 +226,7 @@ jobs:
           UNGUARDED: ${{ inputs.unguarded }}
           PROBABLY_YOURS: ${{ inputs.probably-yours }}
         run: |
+          reclaim state decrypt planned.enc planned.tar.gz
           tar -xzf planned.tar.gz
           set -f
           flags=()

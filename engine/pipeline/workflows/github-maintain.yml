@@ -45,6 +45,15 @@ jobs:
     runs-on: ubuntu-24.04
     permissions: {contents: read, id-token: write}
     steps:
+      - name: Check the branch
+        working-directory: .
+        env:
+          BRANCH: __BRANCH__
+        run: |
+          if [ "$GITHUB_REF" != "refs/heads/$BRANCH" ]; then
+            echo "::error::Run this workflow on the branch $BRANCH. No other branch may assume the deploy role."
+            exit 1
+          fi
       - uses: actions/checkout@v5
         with: {persist-credentials: false}
       - name: Install Reclaim

@@ -113,9 +113,18 @@ reclaim-plan-__ENV__:
         #end
         rm permissions.txt # only a failed check belongs in the comment
       fi
-    #if output
-    - mkdir -p -- "$BUILD_OUTPUT" # with AS_OF, the folder may not exist
-    #end
+    # The deploy job gets what was planned, and does not run the app. tar keeps the modes of the assets.
+    - |
+      if [ "$planned" = 0 ] && [ -z "$CI_MERGE_REQUEST_IID" ]; then
+        #if output
+        mkdir -p -- "$BUILD_OUTPUT" # with AS_OF, the folder may not exist
+        tar -czf planned.tar.gz -- ci.plan "$BUILD_OUTPUT"
+        #end
+        #if no-build
+        tar -czf planned.tar.gz ci.plan
+        #end
+        reclaim state encrypt planned.tar.gz planned.enc # a plan can contain private values
+      fi
     - exit "$planned"
   after_script: # it also runs if the plan is blocked
     #if subfolder
@@ -142,13 +151,9 @@ reclaim-plan-__ENV__:
           --header "PRIVATE-TOKEN: $COMMENT_TOKEN" --data-urlencode body@comment.md \
           "$CI_API_V4_URL/projects/$CI_MERGE_REQUEST_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
       fi
-  artifacts: # the deploy job gets what was planned, and does not run the app
-    paths:
-      - __PLAN_ARTIFACT__
-      #if output
-      - __BUILD_ARTIFACT__
-      #end
-    access: developer # a plan file can contain private values
+  artifacts: # a merge request has none, so its log says "No files to upload"
+    paths: [__ARTIFACT__]
+    access: developer
     expire_in: 1 week
 
 reclaim-deploy-__ENV__:
@@ -163,6 +168,8 @@ reclaim-deploy-__ENV__:
   variables: {ROLE: __DEPLOY_ROLE__}
   script:
     - |
+      reclaim state decrypt planned.enc planned.tar.gz
+      tar -xzf planned.tar.gz
       set -f
       flags=()
       for value in $TAKE_OVER; do flags+=(--take-over="$value"); done

@@ -96,7 +96,7 @@ func (s *search) choose(ctx context.Context, listed int) {
 // readsSecrets reports whether a read of a taggable type fetches a secret. Other people's are never read.
 func (s *search) readsSecrets() bool {
 	returned := func(f resource.Field) bool { return f.Sensitive && !f.WriteOnly }
-	fetches := slices.Contains(s.facts.Handlers["read"].Permissions, "secretsmanager:GetSecretValue")
+	fetches := slices.Contains(s.facts.Handlers["read"].Permissions, SecretValueAction)
 	return s.schema.Taggable() && (fetches || slices.ContainsFunc(s.schema.Params, returned))
 }
 

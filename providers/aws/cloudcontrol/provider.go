@@ -82,6 +82,9 @@ func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 		return nil, &resource.Error{Kind: resource.Rejected, Op: "GetResource", Executed: resource.No, Err: err}
 	}
 	o, err := p.get(ctx, identifier)
+	if p.isSecretWithheld(err) {
+		return p.readAttachmentFromOutside(ctx, identifier)
+	}
 	if err == nil && p.schema.Type == repositoryType && resource.NeedOf(ctx).Obstacles {
 		o.Obstacles = p.imagesInTheWay(ctx, o)
 	}
@@ -89,8 +92,11 @@ func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 }
 
 func (p *provider) get(ctx context.Context, identifier string) (*resource.Observation, error) {
-	if p.schema.Type == proxyTargetGroupType {
+	switch p.schema.Type {
+	case proxyTargetGroupType:
 		return p.readProxyTargetGroup(ctx, identifier)
+	case secretType:
+		return p.readSecret(ctx, identifier)
 	}
 	answer, reply, err := p.call(ctx, "GetResource", value.Map{"Identifier": value.Of(identifier)})
 	if err != nil {

@@ -136,6 +136,9 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.DeriveKey = q.deriveKey
 	s.FreedLate = slices.Contains(freedLate, t.Name)
 	s.InPlace = t.InPlace()
+	if t.Name == secretAttachmentType {
+		s.HiddenFromPlanners = attachmentParams
+	}
 	if slices.Contains(parameterGroups, t.Name) {
 		s.NeedsReboot = "Parameters"
 	}

@@ -44,12 +44,6 @@ var (
 	stacks  = api.Service{ID: "CloudFormation", Host: "cloudformation", Speaks: api.Query("2010-05-15")}
 	kms     = api.Service{ID: "KMS", Host: "kms", Speaks: api.JSON("1.1", "TrentService")}
 	route53 = api.Service{ID: "Route 53", Host: "route53", Speaks: api.RESTXML}
-	secrets = api.Service{
-		ID:     "Secrets Manager",
-		Host:   "secretsmanager",
-		Speaks: api.JSON("1.1", "secretsmanager"),
-		Codes:  map[string]resource.Kind{"ResourceNotFoundException": resource.NotFound},
-	}
 	objects = api.Service{
 		ID:     "S3",
 		Host:   "s3",

@@ -12,6 +12,14 @@ import (
 
 var _ resource.Vault = (*Reader)(nil)
 
+// SecretsManager is the service that keeps secrets.
+var SecretsManager = api.Service{
+	ID:     "Secrets Manager",
+	Host:   "secretsmanager",
+	Speaks: api.JSON("1.1", "secretsmanager"),
+	Codes:  map[string]resource.Kind{"ResourceNotFoundException": resource.NotFound},
+}
+
 // secret names one version of a secret and, optionally, one member of it.
 type secret struct{ id, stage, version, key string }
 
@@ -70,7 +78,7 @@ func (r *Reader) secret(ctx context.Context, s secret) (value.Value, error) {
 	if s.version != "" {
 		in["VersionId"] = value.Of(s.version)
 	}
-	reply, _, err := r.call(ctx, secrets, api.Request{Operation: "GetSecretValue", Members: in})
+	reply, _, err := r.call(ctx, SecretsManager, api.Request{Operation: "GetSecretValue", Members: in})
 	if err != nil {
 		return value.Value{}, fmt.Errorf("read the secret %s: %w", s.id, err)
 	}

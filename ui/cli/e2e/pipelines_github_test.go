@@ -73,6 +73,8 @@ func (g *gitHub) comments() string {
 	return string(comment)
 }
 
+func (g *gitHub) artifact() string { return filepath.Join(g.artifacts, "planned") }
+
 func (g *gitHub) run(job string, on trigger) (int, string) {
 	files, err := fs.Glob(os.DirFS(g.repository), ".github/workflows/*.yml")
 	must(g.t, err)
@@ -87,6 +89,13 @@ func (g *gitHub) run(job string, on trigger) (int, string) {
 	return 0, ""
 }
 
+func (g *gitHub) ref(on trigger) string {
+	if on.request != "" {
+		return "refs/pull/" + on.request + "/merge"
+	}
+	return "refs/heads/" + g.branchOf(on)
+}
+
 // subject returns the subject of a job's OIDC token.
 func (g *gitHub) subject(job workflowJob, on trigger) string {
 	switch {
@@ -95,7 +104,7 @@ func (g *gitHub) subject(job workflowJob, on trigger) string {
 	case on.request != "":
 		return "repo:" + g.name + ":pull_request"
 	}
-	return "repo:" + g.name + ":ref:refs/heads/" + g.branch
+	return "repo:" + g.name + ":ref:" + g.ref(on)
 }
 
 func (g *gitHub) runSteps(w workflow, job workflowJob, on trigger) (int, string) {
@@ -114,7 +123,7 @@ func (g *gitHub) runSteps(w workflow, job workflowJob, on trigger) (int, string)
 	temp := g.t.TempDir()
 	maps.Copy(r.variables, map[string]string{
 		"RUNNER_TEMP": temp, "GITHUB_PATH": filepath.Join(temp, "path"), "GITHUB_STEP_SUMMARY": filepath.Join(temp, "summary"),
-		"GITHUB_REPOSITORY": g.name,
+		"GITHUB_REPOSITORY": g.name, "GITHUB_REF": g.ref(on),
 	})
 	exit := 0
 	for _, step := range job.Steps {
@@ -132,7 +141,7 @@ func (g *gitHub) runSteps(w workflow, job workflowJob, on trigger) (int, string)
 			g.t.Fatalf("an expression in a script could run a user's text as a command:\n%s", step.Run)
 		case !runs:
 		case step.Uses != "":
-			g.use(r, step.Uses, g.expand(step.With, contexts), g.subject(job, on))
+			g.use(r, step.Uses, g.expand(step.With, contexts), g.subject(job, on)+"\nref="+g.ref(on))
 		default:
 			r.folder = cmp.Or(step.Folder, job.Defaults.Run.Folder, w.Defaults.Run.Folder)
 			exit = max(exit, r.shell(step.Run, g.expand(step.Env, contexts)))
@@ -145,7 +154,7 @@ func (g *gitHub) runSteps(w workflow, job workflowJob, on trigger) (int, string)
 	return exit, r.log.String() + string(summary)
 }
 
-func (g *gitHub) use(r *runner, action string, with map[string]string, subject string) {
+func (g *gitHub) use(r *runner, action string, with map[string]string, token string) {
 	switch name, _, _ := strings.Cut(action, "@"); name {
 	case "actions/checkout":
 		r.checkOut()
@@ -156,6 +165,7 @@ func (g *gitHub) use(r *runner, action string, with map[string]string, subject s
 	case "aws-actions/setup-sam":
 	case "actions/upload-artifact":
 		artifact := filepath.Join(g.artifacts, with["name"])
+		must(g.t, os.RemoveAll(artifact))
 		must(g.t, os.MkdirAll(artifact, 0o700))
 		r.copyFile(with["path"], r.workspace, artifact)
 	case "actions/download-artifact":
@@ -167,7 +177,7 @@ func (g *gitHub) use(r *runner, action string, with map[string]string, subject s
 			return
 		}
 		r.variables["AWS_ROLE_ARN"] = with["role-to-assume"]
-		r.variables["AWS_WEB_IDENTITY_TOKEN_FILE"] = write(g.t, g.t.TempDir(), "token", subject)
+		r.variables["AWS_WEB_IDENTITY_TOKEN_FILE"] = write(g.t, g.t.TempDir(), "token", token)
 	default:
 		g.t.Fatalf("unknown action %s", action)
 	}

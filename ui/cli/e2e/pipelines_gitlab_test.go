@@ -48,6 +48,8 @@ func newGitLab(p *teamProject) ciSystem {
 
 func (g *gitLab) comments() string { return g.notes.String() }
 
+func (g *gitLab) artifact() string { return g.artifacts[jobNames["plan"]] }
+
 // decode reads a job from the files that .gitlab-ci.yml includes.
 func (g *gitLab) decode(key string, into any) {
 	var root struct{ Include []struct{ Local string } }
@@ -82,12 +84,8 @@ func (g *gitLab) run(name string, on trigger) (int, string) {
 	for variable, value := range job.Variables {
 		r.variables[variable] = os.Expand(value, func(other string) string { return r.variables[other] })
 	}
-	branch := g.branch
-	if on.request != "" {
-		branch = "feature"
-	}
 	for variable := range job.IDTokens {
-		r.variables[variable] = "project_path:" + g.name + ":ref_type:branch:ref:" + branch
+		r.variables[variable] = "project_path:" + g.name + ":ref_type:branch:ref:" + g.branchOf(on)
 	}
 	if r.variables["GIT_STRATEGY"] != "none" {
 		r.checkOut()
@@ -103,6 +101,9 @@ func (g *gitLab) run(name string, on trigger) (int, string) {
 	if exit == 0 {
 		g.artifacts[name] = g.t.TempDir()
 		for _, path := range job.Artifacts.Paths {
+			if !exists(filepath.Join(r.workspace, path)) { // GitLab only warns.
+				continue
+			}
 			parent := filepath.Join(g.artifacts[name], filepath.Dir(path))
 			must(g.t, os.MkdirAll(parent, 0o700))
 			r.copyFile(path, r.workspace, parent)

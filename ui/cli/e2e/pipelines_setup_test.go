@@ -23,8 +23,8 @@ func (p *teamProject) addAndRemoveType() {
 	p.commit(withSecret)
 	p.job(4, "plan", trigger{request: "7"})
 	p.commentHas("ssm:PutParameter", "reclaim init "+p.system)
-	if !testtool.Says(p.ci.comments(), words.PlannerReadsSecrets.With("*ssm:GetParameters")) {
-		p.t.Errorf("the comment does not flag the read of secrets:\n%s", p.ci.comments())
+	if testtool.Says(p.ci.comments(), words.PlannerReadsSecrets.With("*")) {
+		p.t.Errorf("the comment takes plain parameters for secrets:\n%s", p.ci.comments())
 	}
 
 	// Only the deployed template counts.
@@ -113,16 +113,6 @@ func (p *teamProject) deployTwoRepositories() {
 	p.hasRetention("audit", 7)
 	p.planAndDeploy(0, nil)
 	p.hasTables(1)
-}
-
-// denyDeployRole runs the deploy job for a merge request, as an edited pipeline could.
-func (p *teamProject) denyDeployRole() {
-	p.setUp()
-	p.job(0, "plan", trigger{request: "7"})
-	if log := p.job(1, "deploy", trigger{request: "7"}); !strings.Contains(log, "AssumeRoleWithWebIdentity") {
-		p.t.Errorf("the job did not fail to sign in:\n%s", log)
-	}
-	p.hasTables(0)
 }
 
 func (p *teamProject) failUntilSetUp() {

@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"os"
@@ -27,12 +28,15 @@ type ciSystem interface {
 	run(job string, on trigger) (int, string)
 	// comments returns what was posted to pull request 7.
 	comments() string
+	// artifact returns the folder with what the last plan job has uploaded.
+	artifact() string
 }
 
 // A trigger says why a job runs.
 type trigger struct {
 	request string // the number of the pull request, or "" on the main branch
 	inputs  inputs
+	branch  string // of a manual run, if that is not the main branch
 }
 
 // inputs are the values that a person enters for a manual run, by the names that they have on GitHub.
@@ -45,6 +49,7 @@ func TestGeneratedPipelines(t *testing.T) {
 	}
 	for title, story := range map[string]func(*teamProject){
 		"reviews for CloudFormation":  (*teamProject).forecast,
+		"attaches and detaches":       (*teamProject).attachAndDetach,
 		"passes Cancel on to Reclaim": (*teamProject).cancelDeploy,
 		"edits only its own comment":  (*teamProject).editOwnComment,
 	} {
@@ -53,13 +58,12 @@ func TestGeneratedPipelines(t *testing.T) {
 			story(newCDKProject(t, "github"))
 		})
 	}
-	t.Run("gitlab denies a branch the deploy role", func(t *testing.T) {
-		t.Parallel()
-		newCDKProject(t, "gitlab").denyDeployRole()
-	})
 	for _, name := range []string{"github", "gitlab"} {
 		for title, story := range map[string]func(*teamProject){
 			"deploys the reviewed plan":     (*teamProject).reviewAndDeploy,
+			"denies a branch the role":      (*teamProject).denyDeployRole,
+			"plans with least access":       (*teamProject).planWithLeastAccess,
+			"keeps the files of 0.6":        (*teamProject).upgradePipeline,
 			"takes a lock and rolls back":   (*teamProject).takeLockAndRollBack,
 			"tears a preview down":          (*teamProject).previewAndTearDown,
 			"recovers a cancelled preview":  (*teamProject).recoverPreview,
@@ -247,6 +251,14 @@ func newCDKProject(t *testing.T, system string) *teamProject {
 	p.standIn("npm", `[ "$*" = ci ] && mkdir node_modules`)
 	p.onLaptop("npm ci")
 	return p
+}
+
+// branchOf returns the branch whose code a job runs.
+func (p *teamProject) branchOf(on trigger) string {
+	if on.request != "" {
+		return "feature"
+	}
+	return cmp.Or(on.branch, p.branch)
 }
 
 // newRepository returns an empty repository whose jobs use the world's account.

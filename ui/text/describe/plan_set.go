@@ -111,6 +111,12 @@ func (r *Review) NewOutputs(s *Stack) []plan.Output {
 	return s.Plan.Outputs
 }
 
+// IsUnsaved reports whether no command can find a stack's plan by its fingerprint.
+func (r *Review) IsUnsaved(s *Stack) bool {
+	c := r.changes[s.Path]
+	return c != nil && c.IsUnsaved
+}
+
 // WouldHoldUp reports whether later stacks would wait if only some of a stack's changes were approved.
 func (r *Review) WouldHoldUp(s *Stack, approved plan.Selection) bool {
 	change := cmp.Or(r.changes[s.Path], &prepare.Change{Plan: s.Plan})

@@ -1,0 +1,192 @@
+# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+# Pass inputs and branch names to scripts through env. An expression inside a script could run them as commands.
+name: Deploy production
+run-name: ${{ github.event_name == 'workflow_dispatch' && format('Deploy production {0}', toJSON(inputs)) || '' }}
+
+env:
+  RECLAIM_STORE: "s3://reclaim-ci-acme-shop-production-a46c994b-123456789012/store?owner=123456789012&region=eu-west-1"
+  AWS_REGION: "eu-west-1"
+  SCOPE: "123456789012/eu-west-1" # every ACCOUNT/REGION that the jobs may change, separated by commas
+  SETUP_STACK: "reclaim-ci-acme-shop-production-a46c994b"
+  STACKS: "" # separated by spaces; empty for all stacks
+  CDK_CONTEXT: "" # KEY=VALUE pairs, separated by \n
+  BUILD_OUTPUT: "cdk.out"
+  # An ECS update that takes longer is rolled back before the credentials expire, even if its rollout is healthy.
+  ECS_TIMEOUT: 25m
+
+on:
+  pull_request:
+  push:
+    branches: ["main"]
+  workflow_dispatch:
+    inputs:
+      delete:
+        description: Resources that may be deleted, separated by commas
+      replace:
+        description: Resources that may be replaced
+      data-loss:
+        description: Resources whose data may be lost
+      move:
+        description: Renamed resources, as OLD=NEW, separated by spaces
+      undo-drift:
+        description: Resources whose outside changes are undone, separated by commas
+      as-of:
+        description: An earlier run, whose templates are deployed instead of the app
+      take-over:
+        description: Existing resources to manage, as ID=PHYSICAL, separated by spaces
+      decide:
+        description: Answers, as ID=reclaim or ID=let-go, separated by spaces
+      unguarded:
+        description: Resources that may change without their guard, separated by commas
+      probably-yours:
+        description: Resources that may be deleted or reverted although they are only probably yours
+
+# A run plans only after the previous run has ended, whose deploy would make the plan stale. A run that waits for
+# approval holds up the later runs, so reject it if it is obsolete.
+concurrency:
+  group: reclaim-production-${{ github.ref }}
+  queue: max
+
+jobs:
+  reclaim-plan-production:
+    # A pull request from a fork gets no credentials.
+    if: github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name == github.repository
+    runs-on: ubuntu-24.04
+    permissions: {contents: read, id-token: write, pull-requests: write}
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - uses: actions/setup-node@v5
+        with: {node-version: 24, package-manager-cache: false}
+      - name: Install the app's dependencies
+        working-directory: "."
+        run: |
+          npm ci
+      - &install
+        name: Install Reclaim
+        env:
+          RECLAIM_URL: ${{ vars.RECLAIM_URL }}
+          RECLAIM_SHA256: ${{ vars.RECLAIM_SHA256 }}
+        run: |
+          : "${RECLAIM_URL:?set this variable in the settings of the repository}"
+          : "${RECLAIM_SHA256:?set this variable in the settings of the repository}"
+          cd "$RUNNER_TEMP"
+          curl --fail --silent --show-error --location --output reclaim.tar.gz "$RECLAIM_URL"
+          echo "$RECLAIM_SHA256  reclaim.tar.gz" | sha256sum --check
+          tar -xzf reclaim.tar.gz reclaim
+          echo "$PWD" >>"$GITHUB_PATH"
+      - uses: aws-actions/configure-aws-credentials@v6
+        with:
+          role-to-assume: "arn:aws:iam::123456789012:role/reclaim-ci-acme-shop-production-a46c994b-plan"
+          aws-region: ${{ env.AWS_REGION }}
+      - name: Plan
+        env:
+          MOVE: ${{ inputs.move }}
+          UNDO_DRIFT: ${{ inputs.undo-drift }}
+          AS_OF: ${{ inputs.as-of }}
+          TAKE_OVER: ${{ inputs.take-over }}
+        run: |
+          set -f # the shell must not expand the patterns in the variables
+          flags=()
+          for value in $MOVE; do flags+=(--move="$value"); done
+          for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
+          if [ -n "$UNDO_DRIFT" ]; then flags+=(--undo-drift="$UNDO_DRIFT"); fi
+          if [ -n "$AS_OF" ]; then
+            flags+=(--as-of="$AS_OF")
+          else
+            read -ra stacks <<<"$STACKS"
+            while IFS= read -r pair; do flags+=(${pair:+--context="$pair"}); done <<<"$CDK_CONTEXT"
+            flags+=(-- . "${stacks[@]}")
+          fi
+          # exec lets the Cancel button reach Reclaim.
+          exec reclaim plan --out ci.plan --markdown "${flags[@]}" >plan.md
+      # Only pull requests are checked, so that the check never blocks a deploy during an incident.
+      - name: Check the permissions of both roles
+        if: ${{ !cancelled() && github.event_name == 'pull_request' }}
+        run: |
+          read -ra stacks <<<"$STACKS"
+          reclaim policy --check "$SETUP_STACK" -- "$BUILD_OUTPUT" "${stacks[@]}" >permissions.txt
+          rm permissions.txt # only a failed check belongs in the comment
+      - name: Show the plan, also if it is blocked
+        if: ${{ !cancelled() }}
+        env:
+          ENVIRONMENT: "production"
+          GH_TOKEN: ${{ github.token }}
+          PULL_REQUEST: ${{ github.event.pull_request.number }}
+        run: |
+          printf '## Reclaim: %s\n\n' "$ENVIRONMENT" >comment.md
+          if [ -s permissions.txt ]; then
+            cat permissions.txt
+            {
+              printf '**The roles lack permissions.** The log of the job has the whole list.\n\n'
+              sed 's/^/    /' permissions.txt | awk '(size += length() + 1) < 4000' # leave room for the plan
+              echo
+            } >>comment.md
+          fi
+          [ -s plan.md ] || echo "There is no plan. See the log of the job." >plan.md
+          cat plan.md >>comment.md
+          if [ -f permissions.txt ] && [ ! -s permissions.txt ]; then
+            printf '\nThe permissions were not checked, because of an error. See the log of the job.\n' >>comment.md
+          fi
+          cat comment.md >>"$GITHUB_STEP_SUMMARY"
+          [ -n "$PULL_REQUEST" ] || exit 0
+          # The heading identifies this environment's earlier comment.
+          issues="repos/$GITHUB_REPOSITORY/issues"
+          own=$(gh api "$issues/$PULL_REQUEST/comments" --paginate --jq '.[]
+            | select(.user.login == "github-actions[bot]" and (.body | startswith("## Reclaim: \(env.ENVIRONMENT)\n")))
+            | .id' | tail -n 1)
+          if [ -n "$own" ]; then
+            gh api "$issues/comments/$own" --method PATCH --field body=@comment.md --silent
+          else
+            gh api "$issues/$PULL_REQUEST/comments" --method POST --field body=@comment.md --silent
+          fi
+      # The deploy job gets what was planned, and does not run the app. tar keeps the modes of the assets.
+      - if: github.event_name != 'pull_request'
+        run: |
+          mkdir -p -- "$BUILD_OUTPUT" # with as-of, the folder may not exist
+          tar -czf planned.tar.gz -- ci.plan "$BUILD_OUTPUT"
+      # A plan file can contain private values. Anyone who can read the repository can download this artifact.
+      - if: github.event_name != 'pull_request'
+        uses: actions/upload-artifact@v7
+        with: {name: planned, path: "planned.tar.gz", retention-days: 7}
+
+  # Do not skip this job for a plan without changes, which can still have to finish an earlier deploy.
+  reclaim-deploy-production:
+    if: github.event_name != 'pull_request'
+    needs: reclaim-plan-production
+    environment: "production"
+    concurrency: {group: reclaim-production, queue: max} # without the queue, a merge would cancel a waiting rollback
+    runs-on: ubuntu-24.04
+    permissions: {contents: read, id-token: write}
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - uses: actions/download-artifact@v7
+        with: {name: planned, path: "."}
+      - *install
+      - uses: aws-actions/configure-aws-credentials@v6
+        with:
+          role-to-assume: "arn:aws:iam::123456789012:role/reclaim-ci-acme-shop-production-a46c994b-deploy"
+          aws-region: ${{ env.AWS_REGION }}
+      - name: Deploy the reviewed plan
+        env:
+          DELETE: ${{ inputs.delete }}
+          REPLACE: ${{ inputs.replace }}
+          DATA_LOSS: ${{ inputs.data-loss }}
+          TAKE_OVER: ${{ inputs.take-over }}
+          DECIDE: ${{ inputs.decide }}
+          UNGUARDED: ${{ inputs.unguarded }}
+          PROBABLY_YOURS: ${{ inputs.probably-yours }}
+        run: |
+          tar -xzf planned.tar.gz
+          set -f
+          flags=()
+          for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
+          for value in $DECIDE; do flags+=(--decide="$value"); done
+          exec reclaim deploy ci.plan --yes --scope "$SCOPE" --all-or-nothing --allow-revisions \
+            --on-failure rollback --undo-updates --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
+            ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
+            ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"} ${UNGUARDED:+--allow-unguarded="$UNGUARDED"} \
+            ${PROBABLY_YOURS:+--allow-probably-yours="$PROBABLY_YOURS"}
+      - if: failure()
+        run: echo "::error::To try again, run this workflow on the default branch. A re-run would deploy this run's commit."

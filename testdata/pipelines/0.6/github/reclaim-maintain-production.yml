@@ -1,0 +1,91 @@
+# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+# Pass inputs and branch names to scripts through env. An expression inside a script could run them as commands.
+name: Maintain production
+run-name: Maintain production ${{ toJSON(inputs) }}
+
+env:
+  RECLAIM_STORE: "s3://reclaim-ci-acme-shop-production-a46c994b-123456789012/store?owner=123456789012&region=eu-west-1"
+  AWS_REGION: "eu-west-1"
+  SCOPE: "123456789012/eu-west-1" # every ACCOUNT/REGION that the jobs may change, separated by commas
+
+on:
+  workflow_dispatch:
+    inputs:
+      action:
+        type: choice
+        options: [roll-back-release, roll-back, take-lock, destroy]
+      run:
+        description: The run from the deploy's log, such as e-5c6b32bd
+      stack:
+        description: "take-lock, destroy: the name of the stack"
+      decide:
+        description: "Answers, separated by spaces. take-lock: ID=CHOICE. destroy: ID=let-go keeps a resource in AWS"
+      recreate:
+        description: Let a rollback create the resources that the release deleted, including permissions
+        type: boolean
+      delete:
+        description: Resources that may be deleted, separated by commas
+      replace:
+        description: Resources that a rollback may replace
+      data-loss:
+        description: Resources whose data may be lost
+      overwrite:
+        description: Resources whose later changes a rollback may overwrite
+
+jobs:
+  reclaim-maintain-production:
+    environment: "production"
+    concurrency: {group: reclaim-production, queue: max} # without the queue, a merge would cancel a waiting rollback
+    runs-on: ubuntu-24.04
+    permissions: {contents: read, id-token: write}
+    steps:
+      - uses: actions/checkout@v5
+        with: {persist-credentials: false}
+      - name: Install Reclaim
+        env:
+          RECLAIM_URL: ${{ vars.RECLAIM_URL }}
+          RECLAIM_SHA256: ${{ vars.RECLAIM_SHA256 }}
+        run: |
+          : "${RECLAIM_URL:?set this variable in the settings of the repository}"
+          : "${RECLAIM_SHA256:?set this variable in the settings of the repository}"
+          cd "$RUNNER_TEMP"
+          curl --fail --silent --show-error --location --output reclaim.tar.gz "$RECLAIM_URL"
+          echo "$RECLAIM_SHA256  reclaim.tar.gz" | sha256sum --check
+          tar -xzf reclaim.tar.gz reclaim
+          echo "$PWD" >>"$GITHUB_PATH"
+      - uses: aws-actions/configure-aws-credentials@v6
+        with:
+          role-to-assume: "arn:aws:iam::123456789012:role/reclaim-ci-acme-shop-production-a46c994b-deploy"
+          aws-region: ${{ env.AWS_REGION }}
+      - env:
+          ACTION: ${{ inputs.action }}
+          RUN: ${{ inputs.run }}
+          STACK: ${{ inputs.stack }}
+          DECIDE: ${{ inputs.decide }}
+          RECREATE: ${{ inputs.recreate }}
+          DELETE: ${{ inputs.delete }}
+          REPLACE: ${{ inputs.replace }}
+          DATA_LOSS: ${{ inputs.data-loss }}
+          OVERWRITE: ${{ inputs.overwrite }}
+        run: |
+          set -f
+          flags=(--yes --scope "$SCOPE" ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"})
+          case "$ACTION" in
+            roll-back-release | roll-back)
+              : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
+              if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
+              if [ "$RECREATE" = true ]; then flags+=(--recreate); fi
+              exec reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
+                ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
+                ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
+            take-lock)
+              : "${STACK:?this action needs the name of a stack}"
+              for value in $DECIDE; do flags+=(--decide="$value"); done
+              exec reclaim recover "${flags[@]}" ${RUN:+--take-lock="$RUN"} -- "$STACK" ;;
+            destroy)
+              : "${STACK:?this action needs the name of a stack}"
+              reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
+              for value in $DECIDE; do flags+=(--decide="$value"); done
+              exec reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
+            *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;
+          esac

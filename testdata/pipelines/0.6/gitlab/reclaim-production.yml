@@ -1,0 +1,157 @@
+# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+
+.reclaim-production:
+  variables:
+    ENVIRONMENT: "production"
+    RECLAIM_STORE: "s3://reclaim-ci-acme-shop-production-0ff68568-123456789012/store?owner=123456789012&region=eu-west-1"
+    AWS_REGION: "eu-west-1"
+    SCOPE: "123456789012/eu-west-1" # every ACCOUNT/REGION that the jobs may change, separated by commas
+    SETUP_STACK: "reclaim-ci-acme-shop-production-0ff68568"
+    STACKS: "" # separated by spaces; empty for all stacks
+    CDK_CONTEXT: "" # KEY=VALUE pairs, separated by \n
+    BUILD_OUTPUT: "cdk.out"
+    # An ECS update that takes longer is rolled back before the credentials expire, even if its rollout is healthy.
+    ECS_TIMEOUT: 25m
+  stage: deploy
+  # The including file's scripts, caches and variables must not reach a job that has AWS credentials.
+  inherit: {default: [tags], variables: false}
+  image: node:24
+  id_tokens:
+    AWS_ID_TOKEN: {aud: sts.amazonaws.com}
+  before_script:
+    - |
+      : "${RECLAIM_URL:?set this variable in the settings of the repository}"
+      : "${RECLAIM_SHA256:?set this variable in the settings of the repository}"
+      tools=$(mktemp -d)
+      curl --fail --silent --show-error --location --output "$tools/reclaim.tar.gz" "$RECLAIM_URL"
+      echo "$RECLAIM_SHA256  $tools/reclaim.tar.gz" | sha256sum --check
+      tar -xzf "$tools/reclaim.tar.gz" -C "$tools" reclaim
+      export PATH="$tools:$PATH"
+    - |
+      # Keys or a profile in the project's variables would take the place of the role.
+      unset AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY AWS_SESSION_TOKEN AWS_ACCESS_KEY AWS_SECRET_KEY
+      unset AWS_PROFILE AWS_DEFAULT_PROFILE
+      printf %s "$AWS_ID_TOKEN" >"$tools/token"
+      export AWS_WEB_IDENTITY_TOKEN_FILE="$tools/token" AWS_ROLE_ARN="$ROLE"
+
+reclaim-plan-production:
+  extends: .reclaim-production
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  dependencies: []
+  variables: {ROLE: "arn:aws:iam::123456789012:role/reclaim-ci-acme-shop-production-0ff68568-plan"}
+  script:
+    - npm ci
+    - |
+      set -f # the shell must not expand the patterns in the variables
+      flags=()
+      for value in $MOVE; do flags+=(--move="$value"); done
+      for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
+      if [ -n "$UNDO_DRIFT" ]; then flags+=(--undo-drift="$UNDO_DRIFT"); fi
+      if [ -n "$AS_OF" ]; then
+        flags+=(--as-of="$AS_OF")
+      else
+        read -ra stacks <<<"$STACKS"
+        while IFS= read -r pair; do flags+=(${pair:+--context="$pair"}); done <<<"$CDK_CONTEXT"
+        flags+=(-- . "${stacks[@]}")
+      fi
+      planned=0
+      reclaim plan --out ci.plan --markdown "${flags[@]}" >plan.md || planned=$?
+      if [ -f ci.plan ]; then reclaim show ci.plan || planned=$?; fi
+    # Only merge requests are checked, so that the check never blocks a deploy during an incident.
+    - |
+      if [ -n "$CI_MERGE_REQUEST_IID" ]; then
+        read -ra stacks <<<"$STACKS"
+        reclaim policy --check "$SETUP_STACK" -- "$BUILD_OUTPUT" "${stacks[@]}" >permissions.txt
+        rm permissions.txt # only a failed check belongs in the comment
+      fi
+    - mkdir -p -- "$BUILD_OUTPUT" # with AS_OF, the folder may not exist
+    - exit "$planned"
+  after_script: # it also runs if the plan is blocked
+    - |
+      printf '## Reclaim: %s\n\n' "$ENVIRONMENT" >comment.md
+      if [ -s permissions.txt ]; then
+        cat permissions.txt
+        {
+          printf '**The roles lack permissions.** The log of the job has the whole list.\n\n'
+          sed 's/^/    /' permissions.txt | awk '(size += length() + 1) < 4000' # leave room for the plan
+          echo
+        } >>comment.md
+      fi
+      [ -s plan.md ] || echo "There is no plan. See the log of the job." >plan.md
+      cat plan.md >>comment.md
+      if [ -f permissions.txt ] && [ ! -s permissions.txt ]; then
+        printf '\nThe permissions were not checked, because of an error. See the log of the job.\n' >>comment.md
+      fi
+      [ -f ci.plan ] || cat plan.md
+      if [ -n "$CI_MERGE_REQUEST_IID" ]; then
+        curl --fail --silent --show-error --output /dev/null \
+          --header "PRIVATE-TOKEN: $COMMENT_TOKEN" --data-urlencode body@comment.md \
+          "$CI_API_V4_URL/projects/$CI_MERGE_REQUEST_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
+      fi
+  artifacts: # the deploy job gets what was planned, and does not run the app
+    paths:
+      - "ci.plan"
+      - "cdk.out"
+    access: developer # a plan file can contain private values
+    expire_in: 1 week
+
+reclaim-deploy-production:
+  extends: .reclaim-production
+  needs: [reclaim-plan-production]
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+      when: manual
+  environment: "production"
+  resource_group: reclaim-production
+  timeout: 1h # the OIDC token lasts as long
+  variables: {ROLE: "arn:aws:iam::123456789012:role/reclaim-ci-acme-shop-production-0ff68568-deploy"}
+  script:
+    - |
+      set -f
+      flags=()
+      for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
+      for value in $DECIDE; do flags+=(--decide="$value"); done
+      reclaim deploy ci.plan --yes --scope "$SCOPE" --all-or-nothing --allow-revisions \
+        --on-failure rollback --undo-updates --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
+        ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
+        ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"} ${UNGUARDED:+--allow-unguarded="$UNGUARDED"} \
+        ${PROBABLY_YOURS:+--allow-probably-yours="$PROBABLY_YOURS"}
+  after_script:
+    - '[ "$CI_JOB_STATUS" = success ] || echo "To try again, run a new pipeline. This job alone would deploy the old plan."'
+
+reclaim-maintain-production:
+  extends: .reclaim-production
+  needs: []
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+      when: manual
+      allow_failure: true
+  environment: {name: "production", action: access}
+  resource_group: reclaim-production # so it waits for a deploy that is still running
+  timeout: 1h
+  variables: {ROLE: "arn:aws:iam::123456789012:role/reclaim-ci-acme-shop-production-0ff68568-deploy"}
+  script:
+    - |
+      set -f
+      flags=(--yes --scope "$SCOPE" ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"})
+      case "$ACTION" in
+        roll-back-release | roll-back)
+          : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
+          if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
+          if [ "$RECREATE" = true ]; then flags+=(--recreate); fi
+          reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
+            ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
+            ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
+        take-lock)
+          : "${STACK:?this action needs the name of a stack}"
+          for value in $DECIDE; do flags+=(--decide="$value"); done
+          reclaim recover "${flags[@]}" ${RUN:+--take-lock="$RUN"} -- "$STACK" ;;
+        destroy)
+          : "${STACK:?this action needs the name of a stack}"
+          reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
+          for value in $DECIDE; do flags+=(--decide="$value"); done
+          reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
+        *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;
+      esac
