@@ -124,7 +124,7 @@ func rollbacks() map[string]decision {
 		"an unfinished create with its nonce is deleted": {of: rolledBack(named, judgedInRun(verdict.Ours, fakes.Observation())),
 			action: action.Delete, needs: deletes},
 		"S24: so does an unfinished presumed object": {of: rolledBack(withData, judgedInRun(verdict.Presumed, fakes.Observation())),
-			action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantDataLoss, plan.GrantPresumed}},
+			action: action.Delete, needs: []plan.Grant{plan.GrantDelete, plan.GrantPresumed, plan.GrantDataLoss}},
 		"a create that made nothing drops only the record": {of: rolledBack(named, judgedInRun(verdict.NotCreated)),
 			action: action.Delete, needs: change, check: calls()},
 		"waits until the object is visible": {of: rolledBack(named, judgedInRun(verdict.NotVisible)),

@@ -254,7 +254,7 @@ func TestOnlyASupersededRevisionIsDeletedWithoutDataLoss(t *testing.T) {
 func snapshot(w *world) {
 	all(assignedID, revision, dependsOn("Function"), deployed("RoleName: 'arn:function'"))(w)
 	w.schema.Captures = true
-	w.schema.Copies = resource.Copies{Types: []string{"Test::Shop::Function"}, Except: []string{"Note"}}
+	w.schema.Copies = resource.Copies{Types: []string{"Test::Shop::Function"}, Original: "Test::Shop::Function", Except: []string{"Note"}}
 }
 
 // S23
@@ -262,29 +262,26 @@ func TestTheSnapshotOfAnUnfinishedReleaseFollowsItsSource(t *testing.T) {
 	source := func(setups ...setup) setup { return with("Function", setups...) }
 	s := given(t, snapshot, createdBy(lastRun))
 	s.when("the release was finished", source(resized)).plans("noop").has(settled, true)
-	s.when("the release is rolled back", source(resized), rollingBack, onRequest).plans(replaces)
+	s.when("the release is rolled back", source(resized), rollingBack, onRequest).plans("replace")
 	s = s.and(unreleased)
 	s.when("the source is unchanged").plans("noop").has(settled, false)
-	s.when("the source changes", source(resized)).plans(replaces).says(words.SnapshotOutdated)
+	s.when("the source changes", source(resized)).plans("replace").says(words.Publishes)
 	s.when("the snapshot is edited too", source(resized), reshaped).says(words.Immutable)
-	s.when("the source is new", source(brandNew)).plans(replaces)
-	s.when("the source was written since", source(justWritten)).plans(replaces)
+	s.when("the source is new", source(brandNew)).plans("replace")
+	s.when("the source was written since", source(justWritten)).plans("replace")
 	s.when("an uncopied value changes", source(declares("Note: a"))).plans("noop")
 	s.when("another type changes", source(resized, ofOtherType)).plans("noop")
 	s.when("another function changes", source(resized), deployed("RoleName: other")).plans("noop")
-	s.when("a part of the same API changes", source(resized, deployed("RoleName: api")), deployed("RoleName: api")).
-		plans(replaces)
 	s.when("a recovery has no template", source(justWritten), noTemplate).plans("noop")
-	s.when("its create got no response", source(resized), unanswered).plans("reclaim needs replace").
-		omits(words.ReplacedNext)
+	s.when("its create got no response", source(resized), unanswered).plans("reclaim").says(words.Publishes)
 	s.when("it has no record", source(resized), unrecorded).plans("reclaim needs reclaim")
 	s.when("the run's plan shows no new snapshot", source(justWritten), inRun).plans("noop")
 
 	s = s.and(running(decide.RunState{Publishes: true}))
 	s.when("the run has not written the source").plans("noop")
 	s.when("the run has written the source with a slow clock",
-		source(writtenByThisRun(func(w *world) { w.record.TouchedAt = hourAgo.Add(-time.Hour) }))).plans(replaces)
-	s.when("the run has created the source", source(unrecorded, writtenByThisRun())).plans(replaces)
+		source(writtenByThisRun(func(w *world) { w.record.TouchedAt = hourAgo.Add(-time.Hour) }))).plans("replace")
+	s.when("the run has created the source", source(unrecorded, writtenByThisRun())).plans("replace")
 	s.when("the run finishes the create first", source(justWritten), unanswered).plans("reclaim")
 
 	s = given(t, snapshot, had("Shape: square"), predecessor(had("RoleName: 'arn:function'")))

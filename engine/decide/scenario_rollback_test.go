@@ -17,10 +17,10 @@ import (
 const notRolledBack = "blocked: not rolled back"
 
 // onRequest makes a rollback one that the user has asked for, and not an automatic one.
-var onRequest = afterStart(func(w *world) { w.shared.SetRequested(nil) })
+var onRequest = afterStart(func(w *world) { w.shared.SetRequested() })
 
 // S24
-func TestARollbackCreatesNothingButRevisions(t *testing.T) {
+func TestARollbackCreatesOnlyWhatItsRunsDeleted(t *testing.T) {
 	s := given(t, rollingBack, onRequest)
 	s.when("nothing has changed").plans("noop").omits(words.RollbackKeepsNewOne)
 	s.when("a value has changed", resized).plans("update").omits(words.RollbackReadsSecrets)
@@ -29,9 +29,9 @@ func TestARollbackCreatesNothingButRevisions(t *testing.T) {
 	s.when("a retained object is gone", retained, gone).says(words.RollbackGone)
 	s.when("a retained object no longer fits", assignedID, retained, reshaped).says(words.RollbackStillExists)
 	s.when("the object must be replaced", renamed).plans(notRolledBack).says(words.RollbackWouldReplace)
-	s.when("the old object is deleted", renamed, replacementOfLastRun).says(words.RollbackOldOneGone)
+	s.when("the old object is deleted", renamed, replacementOfLastRun).plans(replaces).says(words.RollbackCreatesAgain)
 	s.when("the old object is left", declares("Name: old"), predecessor()).plans(replaces).omits(words.RollbackKeepsNewOne)
-	s.when("the old object is being deleted", predecessor(status(record.Deleting))).plans(notRolledBack)
+	s.when("the old object is being deleted", predecessor(status(record.Deleting))).says(words.RollbackKeepsNewOne)
 	s.when("an older leftover is being deleted", predecessor(status(record.Deleting)), createdBy(firstRun)).plans("noop")
 	s.when("the new object fits", replacementOfLastRun).plans("noop").says(words.RollbackKeepsNewOne)
 	s.when("the new object cannot be read", replacementOfLastRun, denied).omits(words.RollbackKeepsNewOne)
@@ -80,7 +80,7 @@ func TestARollbackDeletesOnlyWhatTheUndoneRunCreated(t *testing.T) {
 	s.when("the plan finishes the create of the old revision", revision).plans(deletes)
 	s.when("the run has not finished that create", revision, running(decide.RunState{Publishes: true})).
 		plans(notRolledBack)
-	s.when("the unfinished create is not of a revision").plans(notRolledBack)
+	s.when("the unfinished create is not of a revision").plans(deletes)
 
 	s = given(t, destroying, createdBy(lastRun), func(w *world) { w.undo = &decide.Rollback{Execution: lastRun} })
 	restores := func(o outcome) any { return o.item.OldFate != "" }
@@ -111,7 +111,7 @@ func TestARollbackLeavesUnrelatedDrift(t *testing.T) {
 	given(t, undoingDrift, live("Size: 9")).when("the command is a deploy").sends("PutSize")
 
 	recreating := func(copies resource.Copies) setup {
-		return afterStart(func(w *world) { w.shared.SetRequested(map[string]resource.Copies{"Orders": copies}) })
+		return afterStart(func(w *world) { w.shared.SetRecreating(nil, map[string]resource.Copies{"Orders": copies}) })
 	}
 	s.when("a recreated version would publish the value", recreating(resource.Copies{})).sends("PutSize")
 	s.when("that version does not copy the value", recreating(resource.Copies{Except: []string{"Size"}})).plans("noop")

@@ -154,8 +154,8 @@ func TestAReplacingUpdateNeverCausesAnOutage(t *testing.T) {
 	s.when("another value is edited", declares("Note: a")).plans("update").omits(words.ThenAwaitsHealth)
 	s.when("the old object is used again", had("Size: 4"), predecessor()).has(returnsTo, 1).omits(words.ThenAwaitsHealth)
 	s.when("a rollback updates an older object", resized, rollingBack).plans("update")
-	s.when("a rollback meets a swapped object", resized, rollingBack, replacementOfLastRun).plans(notRolledBack)
-	s.when("that object may have to change", mayChange, rollingBack, replacementOfLastRun).plans(notRolledBack)
+	s.when("a rollback meets a swapped object", resized, rollingBack, replacementOfLastRun).plans(replaces)
+	s.when("that object may have to change", mayChange, rollingBack, replacementOfLastRun).says(words.RollbackMayCreateAgain)
 
 	s = s.and(func(w *world) { w.record.PendingRollout = &record.PendingRollout{New: true} })
 	s.when("a successor's health is owed", replacementOfLastRun).says(words.ThenAwaitsHealth)

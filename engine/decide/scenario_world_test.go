@@ -243,6 +243,9 @@ func (w *world) planDependency(f *fixture) {
 	w.t.Helper()
 	item, subject := w.decide(f, w.input(f))
 	w.planned[item.ID] = &item
+	if w.run == nil {
+		w.shared.Expect(&item, subject)
+	}
 	w.known.Set(item.ID, f.schema, subject.Desired, decide.PlannedOutput(&item, subject))
 }
 

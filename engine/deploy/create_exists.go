@@ -123,6 +123,9 @@ func (t *task) useNewestSnapshot(ctx context.Context, s *decide.Subject, refused
 
 // borrowSnapshot records a version that somebody else has published, as with a hotfix that the template has since got too.
 func (t *task) borrowSnapshot(ctx context.Context, s *decide.Subject, refused *record.Record, physical string) ending {
+	if !t.planned.Marks.Publishes {
+		return proceed
+	}
 	schema := t.provider.Schema()
 	key, err := schema.ParsePhysical(physical, t.env.Cloud.Machine())
 	if err != nil {
@@ -133,7 +136,7 @@ func (t *task) borrowSnapshot(ctx context.Context, s *decide.Subject, refused *r
 		return failed(err)
 	}
 	obs := t.read(ctx, key).Obs
-	if !t.planned.Marks.Publishes || claimant != nil || obs == nil {
+	if claimant != nil || obs == nil {
 		return proceed
 	}
 	if isEqual, _ := diff.EqualParams(schema, s.Desired, obs.Params, obs.Gaps, t.env.Sealer); !isEqual {

@@ -172,11 +172,11 @@ func TestAnInterruptEndsOnlyWaitsThatCanBeLeft(t *testing.T) {
 func TestAnOldRevisionIsKeptOnlyIfItIsTheOneThatExists(t *testing.T) {
 	when := safetyRule(t, func(s *situation) bool {
 		refused := &record.Record{ID: "Orders", Intent: &record.Intent{Replaces: 2, Params: fakes.Params()}}
-		return s.keepSnapshot(refused, "orders")
+		return s.useNewestSnapshot(t.Context(), nil, refused, "orders") != proceed
 	})
 	when("it is the newest", true, ifRecorded("Orders"))
 	when("there is none", false)
-	when("a newer one exists", false, ifRecorded("Orders", func(r *record.Record) { r.Physical = "older" }))
+	when("a newer one exists, and the user has edited the version", false, ifRecorded("Orders", func(r *record.Record) { r.Physical = "older" }))
 	when("the create replaces another", false, ifRecorded("Orders", func(r *record.Record) { r.Gen = 1 }))
 	when("it has other properties", false, ifRecorded("Orders", func(r *record.Record) { r.Params = nil }))
 }

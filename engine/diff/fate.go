@@ -25,7 +25,7 @@ var fateSentences = map[Fate]words.Code{
 	fateStays:       words.FieldStays,
 }
 
-// reason returns the reason of a field with this fate. args are those of its sentence.
+// reason returns the reason of a field with this fate.
 func (f Fate) reason() reason {
 	return reason{sentence: fateSentences[f].With(), fate: f}
 }

@@ -205,7 +205,7 @@ func TestOnlyWhatIsKnownToBeDeletedIsCalledSo(t *testing.T) {
 		bad := w.lastRun("api")
 
 		whole := w.planRollback(bad, true)
-		w.wantItem(whole, "Deleted", action.Blocked, words.RollbackGone)
+		w.wantItem(whole, "Deleted", action.Create, words.RollbackCreatesAgain)
 		w.wantItem(whole, "Carts", action.Reclaim, words.ReclaimsRetained)
 		w.wantItem(whole, "Role", action.Blocked, words.RollbackMovedAway)
 		if part := w.planRollback(bad, false).Plan; !part.LeavesUpdates || !slices.Contains(part.Notes, words.StaysRetained.With("Carts", bad).String()) {

@@ -197,6 +197,9 @@ func (s Setup) KeptWorkflowWarnings(former Setup, app App, workflow File, kept s
 	if strings.Contains(workflow.Content, encryptCommand) && !strings.Contains(kept, encryptCommand) {
 		warnings = append(warnings, words.InitKeptArtifact.With(workflow.Path))
 	}
+	if strings.Contains(kept, "--recreate") {
+		warnings = append(warnings, words.InitKeptRecreate.With(workflow.Path))
+	}
 	for _, role := range Roles {
 		if s.rolePath(role) != "/" && strings.Contains(kept, ":role/"+s.roleName(role)) {
 			warnings = append(warnings, words.InitKeptRole.With(workflow.Path, role, s.roleARN(role)))

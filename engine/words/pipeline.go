@@ -148,6 +148,8 @@ var (
 		"%1 still runs in the app's old folder, %2. Edit that workflow, or delete it and run init again.")
 	InitKeptContext = define("init.kept-context",
 		"%1 still deploys the app with the old context. Edit that workflow, or delete it and run init again.")
+	InitKeptRecreate = define("init.kept-recreate",
+		"The recreate input of %1 no longer has an effect: every rollback creates again what the release deleted. Remove that input.")
 	InitKeptBuild = define("init.kept-build",
 		"%1 does not run %2, so it may deploy code that was never built. Delete that workflow, and run init again.")
 	InitKeptArtifact = define("init.kept-artifact",

@@ -42,12 +42,12 @@ func TestWhichCommandsFollowAnEnding(t *testing.T) {
 			[]string{"rollback e-1"}},
 		"a failed update may have written": {
 			deploy.Ending{Outcome: outcome(deploy.ExitError, result("Api", 1, action.Update, event.Failed)), CanRollBack: true, Created: true},
-			[]string{"rollback e-1 --undo-updates"}},
+			[]string{"rollback e-1"}},
 		"an earlier try has updated something": {
 			deploy.Ending{Outcome: outcome(deploy.ExitError, failedCreate), CanRollBack: true, Created: true, HadTries: true},
-			[]string{"rollback e-1 --undo-updates"}},
+			[]string{"rollback e-1"}},
 		"forgetting is the last resort": {deploy.Ending{Outcome: outcome(deploy.ExitError, failedDelete), CanRollBack: true},
-			[]string{"rollback e-1 --undo-updates", "state forget shop Jobs --gen 2"}},
+			[]string{"rollback e-1", "state forget shop Jobs --gen 2"}},
 	} {
 		a := adviserOf(workspace.Options{})
 		c.ending.Run = record.Execution{ID: "e-1", Stack: shop, Verb: record.VerbDeploy}

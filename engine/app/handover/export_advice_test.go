@@ -53,7 +53,8 @@ func TestTheAdviceOnAnExportShowsNoSecretContext(t *testing.T) {
 	s.Asked.Context = []string{"stage=prod", "dbPassword=hunter22"}
 	member := &prepare.Member{Path: "Shop", Request: prepare.Request{CDK: &assembly.Stack{}}}
 	exports := []*Export{{Route: &cfnexport.Route{}, Member: member}}
-	ho := &Handover{Workspace: &workspace.Workspace{Env: workspace.Env{Getenv: func(string) string { return "" }}}}
+	env := workspace.Env{Getenv: func(string) string { return "" }, Getwd: func() (string, error) { return t.TempDir(), nil }}
+	ho := &Handover{Workspace: &workspace.Workspace{Env: env}}
 	for _, advice := range []command.Advice{ho.AdviseOnExports(s, exports), ho.SuggestVerification(s, exports)} {
 		if next := strings.Join(advice.Next, "\n"); strings.Contains(next, "hunter22") || !strings.Contains(next, "stage=prod") {
 			t.Errorf("it suggests %s", next)

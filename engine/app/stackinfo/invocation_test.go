@@ -43,12 +43,12 @@ func TestWhichCommandRepeatsAStoredPlan(t *testing.T) {
 		"a rollback that only removes": {func(p *plan.Plan) {
 			p.Verb = plan.VerbRollback
 			p.RolledBackRun = "e-2"
-		}, "rollback e-2"},
+		}, "rollback e-2 --undo-updates=false"},
 		"a rollback to an earlier deploy": {func(p *plan.Plan) {
 			p.Verb = plan.VerbRollback
 			p.RolledBackRun = "e-2"
 			p.Basis.AsOf = "e-1"
-		}, "rollback e-2 --undo-updates"},
+		}, "rollback e-2"},
 	} {
 		p := &plan.Plan{Stack: shop, Verb: plan.VerbDeploy, Template: plan.TemplateRef{Path: "/app/shop.yaml"}}
 		c.edit(p)

@@ -127,7 +127,7 @@ func TestAStatusLeadsOnFromWhatTheStoreHas(t *testing.T) {
 		"its destroy has failed":           {shopView{runs: runs{deployed, halfDestroyed}, records: created}, []string{"destroy shop"}},
 		"only a part was to be destroyed":  {shopView{runs: runs{deployed, partDestroyed}, records: created}, []string{"plan shop.yaml"}},
 		"its rollback has failed": {shopView{runs: runs{deployed, second, halfBack}, records: created},
-			[]string{"rollback e-2 --undo-updates"}},
+			[]string{"rollback e-2"}},
 		"that would be refused once more": {shopView{runs: runs{deployed, second, refusedBack}, records: created}, []string{"plan shop.yaml"}},
 		"a stopped import may be a trial": {shopView{runs: runs{halfImported}, records: created},
 			[]string{"import --from-cloudformation shop --keep-stack"}},

@@ -13,6 +13,7 @@ import (
 func TestTheVisibilityDelayReachesTheCloudAndPrintedCommands(t *testing.T) {
 	var got CloudConfig
 	ws := &Workspace{Options: Options{VisibilityDelay: 2 * time.Minute}, Env: Env{MachineID: func() string { return "m1" },
+		Getwd: func() (string, error) { return t.TempDir(), nil },
 		OpenCloud: func(_ context.Context, c CloudConfig, _ []string) (Cloud, error) {
 			got = c
 			return nil, nil

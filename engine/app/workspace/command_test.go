@@ -21,6 +21,7 @@ func TestPrintedCommandsCanBePasted(t *testing.T) {
 		}
 	}
 	ws := &Workspace{Options: Options{StorePath: "/a b", Region: "eu-west-1"}}
+	ws.Getwd = func() (string, error) { return t.TempDir(), nil }
 	want := "reclaim recover orders --store '/a b' --region eu-west-1"
 	if got := ws.Line("recover", "orders"); got != want {
 		t.Errorf("got %s, want %s", got, want)

@@ -129,9 +129,7 @@ func (w *simWorld) servedPath() (served string, permitted []string) {
 	path := regexp.MustCompile(`/(old|new)\b`)
 	for _, function := range state.Functions {
 		for _, statement := range function.Policy {
-			if statement.GoneAt.IsZero() {
-				permitted = append(permitted, path.FindString(statement.SourceARN))
-			}
+			permitted = append(permitted, path.FindString(statement.SourceARN))
 		}
 	}
 	return path.FindString(fmt.Sprint(state.ServedBy(w.living("AWS::ApiGateway::Stage")[0]).Frozen)), permitted

@@ -47,7 +47,7 @@ func TestARevertReplacesADeploymentWhoseFunctionWasDeleted(t *testing.T) {
 				w.command(deploy.ExitDone, command, good)
 				w.command(deploy.ExitBlocked, command+"--allow-delete Order,OrderPath,Checkout,Role", api(2, "Cart"))
 
-				w.wantSays(w.command(deploy.ExitBlocked, command+"--all-or-nothing", good), words.DeploymentOutdated)
+				w.wantSays(w.command(deploy.ExitBlocked, command+"--all-or-nothing", good), words.Publishes)
 				w.wantNoCaveat(w.command(deploy.ExitDone, command+approval, good))
 				w.wantText(w.servedRoutes(), w.Cloud.State().Functions[0].Name)
 				w.wantText(w.command(deploy.ExitDone, command, good), "No changes.")

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"encoding/base64"
 	"slices"
+	"strings"
 	"testing"
 
 	"reclaim/engine/deploy"
@@ -196,19 +197,18 @@ func TestARollbackRestoresAVariableBesideOneThatWasSetOutside(t *testing.T) {
 	}
 }
 
-func TestUndoingDriftWarnsOfAVersionThatCopiedIt(t *testing.T) {
+func TestUndoingDriftPublishesOnlyIfTheVersionCopiedIt(t *testing.T) { // S66
 	testtool.Long(t)
-	inDriftWorld(t, keep, publishedAPI, func(w *driftWorld) {
-		warns := func(flags rig.Request) bool { return w.planWith(flags).Plan.HasNote(words.RevisionKeepsDrift) }
+	const first, second = "Version0123456789", "Versionabcdef0123"
+	inDriftWorld(t, keep, strings.ReplaceAll(publishedAPI, "VersionOne", first), func(w *driftWorld) {
+		publishes := func(flags rig.Request) bool {
+			return w.planWith(flags).Plan.Any(func(it *plan.Item) bool { return it.Marks.Publishes })
+		}
 		w.configure("MemorySize", 512)
-		w.want("a warning of a version from before the drift", warns(undoing("Api")), "false")
+		w.want("a version from before the drift is published", publishes(undoing("Api")), "false")
 
-		w.deploy("BUILD: one", "BUILD: two", "VersionOne", "VersionTwo")
-		w.want("a warning while the drift stays", warns(rig.Request{}), "false")
-		w.configure("Handler", "later.handler")
-		w.wantIn(w.planWith(undoing("Api")).Plan.Notes, words.RevisionKeepsDrift.With("VersionTwo", "Api", "MemorySize").String())
-
-		w.edit("VersionTwo", "VersionThree")
-		w.want("a warning although a new version is published", warns(undoing("Api")), "false")
+		w.deploy("BUILD: one", "BUILD: two", first, second)
+		w.want("it is published while the drift stays", publishes(rig.Request{}), "false")
+		w.want("it is published without the drift", publishes(undoing("Api")), "true")
 	})
 }

@@ -71,7 +71,7 @@ func TestARollbackWarnsIfTheRollbackOfItsTargetWasRefused(t *testing.T) {
 
 		back := w.planRollback(w.deploy(withLevel, "Level=next"))
 		result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
-		warning := words.RollbackToRejected.With(bad, "reclaim rollback "+bad+" --undo-updates")
+		warning := words.RollbackToRejected.With(bad, "reclaim rollback "+bad)
 		if !says(back.Plan.Notes, warning) || !says(result.Notes, warning) {
 			w.Errorf("the plan's notes are %q, and the result's are %q", back.Plan.Notes, result.Notes)
 		}

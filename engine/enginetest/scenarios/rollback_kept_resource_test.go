@@ -88,9 +88,9 @@ func TestARollbackReportsTheUpdateOfAResourceThatItsTargetLacks(t *testing.T) {
 	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(withLevel, "Level=good")
 		w.applyWithout(w.planRollback(w.deploy(withLevel+newQueue, "Level=bad")), "Inbox")
-		for _, inbox := range []string{newQueue, delayedQueue} {
+		for i, inbox := range []string{newQueue, delayedQueue} {
 			back := w.planRollback(w.deploy(withLevel+inbox, "Level=next"))
-			result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
+			result := w.Apply(back, rig.Approved(back), []int{deploy.ExitDone, deploy.ExitBlocked}[i])
 			if says(result.Notes, words.RollbackUpdateStays.With("Inbox")) != (inbox == delayedQueue) {
 				w.Errorf("the notes are %q after a release with%s", result.Notes, inbox)
 			}

@@ -17,8 +17,8 @@ const (
 )
 
 // S24
-func TestARollbackWarnsIfItRestoresAValueThatWasFixedByHand(t *testing.T) {
-	warning := words.RollbackLosesManualFix.With("Setting", "Value")
+func TestARollbackRestoresAValueThatWasFixedByHand(t *testing.T) {
+	warning := words.RollbackRestoresLive.With("Setting", "Value")
 	for _, next := range []string{"fixed", "another"} {
 		t.Run("the next release has "+next, func(t *testing.T) {
 			inRollbackWorld(t, func(w rollbackWorld) {
@@ -27,7 +27,7 @@ func TestARollbackWarnsIfItRestoresAValueThatWasFixedByHand(t *testing.T) {
 
 				back := w.planRollback(w.deploy(withLevel, "Level="+next))
 				result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
-				w.wantLevel("bad")
+				w.wantLevel("fixed")
 				if !says(back.Plan.Notes, warning) || !says(result.Notes, warning) {
 					w.Errorf("the plan's notes are %q, and the result's are %q", back.Plan.Notes, result.Notes)
 				}

@@ -3,7 +3,6 @@ package scenarios
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"reclaim/engine/app/prepare"
@@ -181,19 +180,12 @@ func TestAnOldVersionWhoseDeleteWasRefusedComesBack(t *testing.T) { // S23
 	})
 }
 
-func TestWhatIsGoneNeedsRecreateOrADeploy(t *testing.T) { // S24
+func TestARollbackCreatesAReplacedQueueAgain(t *testing.T) { // S24
 	inRollbackWorld(t, func(w rollbackWorld) {
-		good := w.deploy(replaced("a"))
+		w.deploy(replaced("a"))
 		back := w.planRollback(w.deploy(replaced("b")))
-		it := w.wantItem(back, "Queue", action.Blocked, words.RollbackOldOneGone)
-		if !strings.Contains(it.Detail, "--recreate") || strings.Contains(it.Detail, "--as-of") {
-			w.Errorf("want only the advice to recreate: %s", it.Detail)
-		}
-		w.wantItem(back, "Url", action.Blocked)
-
-		again, err := rig.Plan(w.Context(), w.App, rig.Request{AsOf: good})
-		w.Must(err)
-		w.apply(again, deploy.ExitDone)
+		w.wantItem(back, "Queue", action.Replace, words.RollbackCreatesAgain)
+		w.apply(back, deploy.ExitDone)
 		w.wantNothingToDo(w.plan(replaced("a")))
 	})
 }

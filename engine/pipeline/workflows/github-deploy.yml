@@ -233,7 +233,7 @@ jobs:
           for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
           for value in $DECIDE; do flags+=(--decide="$value"); done
           exec reclaim deploy ci.plan --yes --scope "$SCOPE" --all-or-nothing --allow-revisions \
-            --on-failure rollback --undo-updates --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
+            --on-failure rollback --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
             ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
             ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"} ${UNGUARDED:+--allow-unguarded="$UNGUARDED"} \
             ${PROBABLY_YOURS:+--allow-probably-yours="$PROBABLY_YOURS"}

@@ -20,9 +20,6 @@ on:
         description: "take-lock, destroy: the name of the stack"
       decide:
         description: "Answers, separated by spaces. take-lock: ID=CHOICE. destroy: ID=let-go keeps a resource in AWS"
-      recreate:
-        description: Let a rollback create the resources that the release deleted, including permissions
-        type: boolean
       delete:
         description: Resources that may be deleted, separated by commas
       replace:
@@ -77,7 +74,6 @@ jobs:
           RUN: ${{ inputs.run }}
           STACK: ${{ inputs.stack }}
           DECIDE: ${{ inputs.decide }}
-          RECREATE: ${{ inputs.recreate }}
           DELETE: ${{ inputs.delete }}
           REPLACE: ${{ inputs.replace }}
           DATA_LOSS: ${{ inputs.data-loss }}
@@ -89,8 +85,7 @@ jobs:
             roll-back-release | roll-back)
               : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
               if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
-              if [ "$RECREATE" = true ]; then flags+=(--recreate); fi
-              exec reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
+              exec reclaim rollback "${flags[@]}" \
                 ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
                 ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
             take-lock)

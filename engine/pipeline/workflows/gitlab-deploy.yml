@@ -175,7 +175,7 @@ reclaim-deploy-__ENV__:
       for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
       for value in $DECIDE; do flags+=(--decide="$value"); done
       reclaim deploy ci.plan --yes --scope "$SCOPE" --all-or-nothing --allow-revisions \
-        --on-failure rollback --undo-updates --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
+        --on-failure rollback --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
         ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
         ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"} ${UNGUARDED:+--allow-unguarded="$UNGUARDED"} \
         ${PROBABLY_YOURS:+--allow-probably-yours="$PROBABLY_YOURS"}
@@ -201,8 +201,7 @@ reclaim-maintain-__ENV__:
         roll-back-release | roll-back)
           : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
           if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
-          if [ "$RECREATE" = true ]; then flags+=(--recreate); fi
-          reclaim rollback "${flags[@]}" --undo-updates --allow-revisions \
+          reclaim rollback "${flags[@]}" \
             ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
             ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
         take-lock)

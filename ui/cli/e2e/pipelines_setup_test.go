@@ -37,14 +37,10 @@ func (p *teamProject) addAndRemoveType() {
 	// The roles keep a type that has left the app and the store, so a rollback can create the resource again.
 	p.commit(withTable)
 	p.planAndDeploy(0, inputs{"delete": "Key", "data-loss": "Key"})
-	back := inputs{"action": "roll-back-release", "run": p.lastRun("Data"), "recreate": "false"}
+	back := inputs{"action": "roll-back-release", "run": p.lastRun("Data")}
 	p.setUp()
 	log := p.maintain(4, back)
-	if !testtool.Says(log, words.RollbackGone.With()) {
-		p.t.Errorf("the resource is not blocked without the input:\n%s", log)
-	}
 	back["data-loss"] = p.printed(log, "--allow-data-loss", ",")
-	back["recreate"] = "true"
 	p.maintain(0, back)
 }
 
