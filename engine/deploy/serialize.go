@@ -45,7 +45,7 @@ func (t *task) awaitTurn(rec *record.Record) (release func(), end ending) {
 			lock.release()
 		}
 	}
-	isUnderWay := t.acted || t.hasBegun()
+	isUnderWay := t.acted || t.hasBegun() || t.permitsLiveRoutes()
 	if why := t.halt.draining(); why != "" && len(held) > 0 && !isUnderWay { // A long queue must not outlast Ctrl-C.
 		release()
 		return nil, ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
