@@ -267,7 +267,6 @@ func TestTheSnapshotOfAnUnfinishedReleaseFollowsItsSource(t *testing.T) {
 	s.when("the source is unchanged").plans("noop").has(settled, false)
 	s.when("the source changes", source(resized)).plans("replace").says(words.Publishes)
 	s.when("the snapshot is edited too", source(resized), reshaped).says(words.Immutable)
-	s.when("the source is new", source(brandNew)).plans("replace")
 	s.when("the source was written since", source(justWritten)).plans("replace")
 	s.when("an uncopied value changes", source(declares("Note: a"))).plans("noop")
 	s.when("another type changes", source(resized, ofOtherType)).plans("noop")
@@ -279,9 +278,7 @@ func TestTheSnapshotOfAnUnfinishedReleaseFollowsItsSource(t *testing.T) {
 
 	s = s.and(running(decide.RunState{Publishes: true}))
 	s.when("the run has not written the source").plans("noop")
-	s.when("the run has written the source with a slow clock",
-		source(writtenByThisRun(func(w *world) { w.record.TouchedAt = hourAgo.Add(-time.Hour) }))).plans("replace")
-	s.when("the run has created the source", source(unrecorded, writtenByThisRun())).plans("replace")
+	s.when("the run has written the source", source(writtenByThisRun(recorded("Size: 4")))).plans("replace")
 	s.when("the run finishes the create first", source(justWritten), unanswered).plans("reclaim")
 
 	s = given(t, snapshot, had("Shape: square"), predecessor(had("RoleName: 'arn:function'")))

@@ -236,7 +236,7 @@ func TestTheNextCommandAfterAnInterruptedRun(t *testing.T) {
 		"destroy orders":            {Verb: "destroy"},
 		"destroy orders --only Api": {Verb: "destroy", Only: []string{"Api"}},
 		"orphans resolve orders Api delete --gen 1": {Verb: "destroy", Only: []string{"Api"}, Gen: 1},
-		"rollback e-1": {Verb: "rollback", Of: "e-1"},
+		"rollback e-1 --undo-updates=false":         {Verb: "rollback", Of: "e-1"},
 	} {
 		if got := strings.Join(run.ResumeArgs("orders"), " "); got != want {
 			t.Errorf("%+v: got %q, want %q", run, got, want)

@@ -238,8 +238,8 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 	})
 }
 
-// S24, S4: a rollback never removes presumed or adopted objects.
-func TestARollbackRemovesNothingPresumedOrAdopted(t *testing.T) {
+// S24, S4: a rollback never removes an adopted object, and a presumed one only with its own approval.
+func TestARollbackRemovesNothingAdoptedOrMerelyPresumed(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/orders/app", "tags": map[string]any{"owner": "them"}})
 	h := w.hook()
@@ -258,7 +258,7 @@ func TestARollbackRemovesNothingPresumedOrAdopted(t *testing.T) {
 	if r := w.records(); r["File"].Origin != record.Presumed || r["Logs"].Origin != record.ByAdopt {
 		t.Fatalf("%+v", o.Items)
 	}
-	all := []plan.Grant{plan.GrantChange, plan.GrantDelete, plan.GrantDataLoss, plan.GrantPresumed}
+	all := []plan.Grant{plan.GrantChange, plan.GrantDelete, plan.GrantDataLoss}
 	back := w.planRollback(o.Execution)
 	r := deploy.Request{Plan: back}
 	for _, it := range back.Items {
@@ -269,6 +269,8 @@ func TestARollbackRemovesNothingPresumedOrAdopted(t *testing.T) {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
 	}
 	w.wantNames("Logs", "plain.env")
+	wantDone(t, w.rollback(o.Execution))
+	w.wantNames("Logs")
 }
 
 // S24: a rollback deletes an unfinished create found by its nonce. Otherwise it leaves a tombstone.

@@ -82,7 +82,11 @@ func TestAListKeepsARuleUntilItsSuccessorHasIt(t *testing.T) {
 			wantDone(t, w.deploy(stack(sshInline)))
 			w.elapse()
 			w.sim.AddFault(awssim.Fault{Operation: "CreateTopic", Kind: awssim.Denied})
-			w.exits(1, w.deployWith(c.failing, deploy.Request{OnFailure: c.onFailure}))
+			exit := deploy.ExitError
+			if c.onFailure != nil { // Without OnFailure.Plan, a rollback leaves the group's update.
+				exit = deploy.ExitBlocked
+			}
+			w.exits(exit, w.deployWith(c.failing, deploy.Request{OnFailure: c.onFailure}))
 			if c.then != "" {
 				wantDone(t, w.deploy(c.then))
 				w.wantNoop(c.then)

@@ -157,8 +157,8 @@ type undoer struct {
 	*player
 	story    undoStory
 	rollback command.Invocation
-	want     lines              // the cloud after the good release
-	isRead   bool               // in both releases, each producer has a consumer
+	want     lines // the cloud after the good release
+	isRead   bool  // in both releases, each producer has a consumer
 }
 
 // release deploys both releases.
