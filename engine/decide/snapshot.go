@@ -36,16 +36,23 @@ func (s *Subject) outdatedBy() string {
 		return ""
 	}
 	mayCreate := !sh.isRollback() || s.mayRecreateRevision()
+	var elsewhere []string
+	switch {
+	case mayCreate && s.Record.Follows():
+		elsewhere = s.missedElsewhere()
+	case mayCreate:
+		elsewhere = sh.changedRoutes[s.Record.Physical]
+	}
 	switch {
 	//seed:provisional
 	case sh.isDiscarded(s.Record), mayCreate && s.isRevertedTo():
-		return cmp.Or(s.missedParts(s.Record)...)
+		return cmp.Or(slices.Concat(s.missedParts(s.Record), elsewhere)...)
 	case !mayCreate || sh.standings()[s.ID] != following:
 		return ""
 	case s.Record.Follows():
-		return cmp.Or(slices.Concat(s.missedParts(s.Record), s.missedElsewhere())...)
+		return cmp.Or(slices.Concat(s.missedParts(s.Record), elsewhere)...)
 	}
-	return cmp.Or(slices.Concat(s.missedEdits(), sh.changedRoutes[s.Record.Physical])...)
+	return cmp.Or(slices.Concat(s.missedEdits(), elsewhere)...)
 }
 
 // isDiscarded reports whether a revision is from a release that did not finish, or is being rolled back.
