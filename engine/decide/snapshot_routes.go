@@ -46,6 +46,14 @@ func (sh *Shared) UnpublishedRoutes() (unpublished []Unpublished) {
 		if !isSupported || !p.Schema().Copies.IsOfAPI() || !sh.mayBeServed(deployment, p.Schema()) {
 			continue
 		}
+		rivals := sh.ownDeploymentsBeside(deployment, p.Schema())
+		stage := StageKey(p.Schema(), state.SentParams(deployment))
+		hasTakenStage := func(r *record.Record) bool {
+			return stage != nil && stage.Equal(StageKey(p.Schema(), state.SentParams(r)))
+		}
+		if slices.ContainsFunc(rivals, hasTakenStage) {
+			continue
+		}
 		all, own := sh.partsByStack(sh.records, deployment, p.Schema())
 		copied, wasOwn := sh.partsByStack(sh.atStart, deployment, p.Schema())
 		if deployment.Follows() {
@@ -53,12 +61,20 @@ func (sh *Shared) UnpublishedRoutes() (unpublished []Unpublished) {
 			wasOwn = lists.Filter(copied, func(part record.Part) bool { return part.Stack == sh.records.ID.Name })
 		}
 		missed := slices.Concat(partsNotIn(own, copied), partsNotIn(lists.Filter(wasOwn, isRoute), all))
+		follows := deployment.Follows() && len(rivals) == 0 // This stack may be trying its routes on a stage of its own.
 		if len(missed) > 0 {
 			unpublished = append(unpublished, Unpublished{Stack: deployment.Stack, ID: deployment.ID, Physical: deployment.Physical,
-				Routes: lists.Unique(lists.Map(missed, func(part record.Part) string { return part.ID })), Follows: deployment.Follows()})
+				Routes: lists.Unique(lists.Map(missed, func(part record.Part) string { return part.ID })), Follows: follows})
 		}
 	}
 	return unpublished
+}
+
+// ownDeploymentsBeside returns this stack's deployments of the API that another stack's deployment is of.
+func (sh *Shared) ownDeploymentsBeside(deployment *record.Record, schema *resource.Schema) []*record.Record {
+	return lists.Where(sh.records.Records(), func(r *record.Record) bool {
+		return r.Type == deployment.Type && hasOriginalOf(r, deployment, schema)
+	})
 }
 
 // mayBeServed reports whether another stack's deployment is current, and names a stage or has a dependent.

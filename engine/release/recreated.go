@@ -36,6 +36,12 @@ func RecreatedIn(p *plan.Plan, v value.Value) []*plan.Item {
 func RecreatedFor(p, reader *plan.Plan) (needed []*plan.Item) {
 	for _, a := range lists.Filter(reader.Basis.Answers, func(a resource.Answered) bool { return a.From == p.Stack.Name }) {
 		needed = append(needed, RecreatedIn(p, a.Value)...)
+		if a.Kind != resource.LookupParameter {
+			continue
+		}
+		if writer := p.Item(p.WriterOf(reader.Stack.Scope, a.Name), 0); writer != nil && writer.MayCreateAgain() {
+			needed = append(needed, writer)
+		}
 	}
 	return needed
 }
