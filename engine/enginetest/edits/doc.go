@@ -57,7 +57,8 @@
 // # Stories of a REST API's stages
 //
 // Another search runs commands on a REST API with one or two stages, and excuses nothing: after each exit code 0, a stage
-// differs from the template if and only if a caveat names its deployment. The routes are methods or a Body, and may call
+// differs from the template if and only if a caveat names its deployment, which must then be pinned, and no stage calls a
+// deleted function. The routes are methods or a Body, and may call
 // functions. A deployment's logical ID is generated, alternates or never changes, and its DependsOn may be missing. Releases
 // fail, lack the approval of a delete, and are reverted or rolled back.
 //

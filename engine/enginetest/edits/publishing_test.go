@@ -70,7 +70,7 @@ func (t template) copiedBy(snapshot resource) template {
 }
 
 // published gives each snapshot a hash of the code that it copies, so that each release of code publishes one. The hash is a part of
-// the logical ID, as in SAM and the CDK, or else the snapshot's description.
+// the logical ID, as in SAM and the CDK, or else the description of a snapshot that is then pinned.
 func (t template) published() template {
 	for i := range t {
 		snapshot := &t[i]
@@ -87,7 +87,7 @@ func (t template) published() template {
 		if snapshot.keepsID {
 			snapshot.settings[releaseLabel.name] = fmt.Sprintf("release-%X", hash.Sum32())
 		} else {
-			t = t.renamed(snapshot.id, fmt.Sprintf("%s%dOf%X", snapshot.kind.name, snapshot.number, hash.Sum32()))
+			t = t.renamed(snapshot.id, fmt.Sprintf("%s%dOf%032x", snapshot.kind.name, snapshot.number, hash.Sum32()))
 		}
 	}
 	return t

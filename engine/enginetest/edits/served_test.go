@@ -78,9 +78,9 @@ func (pl *player) checkRevertIsRoutine(it *plan.Item, t template) {
 	}
 }
 
-// noteCaveats excuses the stack's snapshots if a run has a caveat about them. A run that creates all its snapshots must have none.
+// noteCaveats excuses the stack's snapshots if a run has a caveat about them. After exit 0, only a pinned snapshot that stays may have one.
 func (pl *player) noteCaveats(p *plan.Plan, result runner.Result) {
-	aboutSnapshots := []words.Code{words.StageNotLive, words.VersionNotLive, words.StageStaysBehind, words.RevisionStaysBehind}
+	aboutSnapshots := []words.Code{words.StageNotLive, words.VersionNotLive}
 	caveats := lists.Filter(result.Caveats, func(c plan.Caveat) bool { return slices.Contains(aboutSnapshots, c.Code) })
 	if len(caveats) == 0 {
 		return
@@ -92,7 +92,12 @@ func (pl *player) noteCaveats(p *plan.Plan, result runner.Result) {
 	if !p.Any(keepsSnapshot) {
 		fail("a release with new snapshots has a caveat", "%s", caveats[0].Message)
 	}
-	pl.excused = append(pl.excused, pl.snapshots()...)
+	isPinned := func(r resource) bool { return r.isSnapshot() && r.keepsID }
+	if slices.ContainsFunc(slices.Concat(pl.all...), isPinned) {
+		pl.excused = append(pl.excused, pl.snapshots()...)
+	} else if result.Exit == deploy.ExitDone {
+		fail("a snapshot that is not pinned was not published", "%s", caveats[0].Message)
+	}
 }
 
 // checkServedBy compares what each alias and stage serves with a fresh deploy of a template. Only an excused snapshot may differ.

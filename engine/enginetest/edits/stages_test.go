@@ -17,7 +17,9 @@ import (
 
 	"reclaim/engine/enginetest/library"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 	"reclaim/providers/awssim/models"
 	"reclaim/ui/cli"
@@ -52,6 +54,7 @@ type apiNaming int
 
 const (
 	hashOfRoutes apiNaming = iota
+	generated              // a hash that looks like the CDK's
 	alternating
 	pinned
 )
@@ -75,7 +78,7 @@ func newAPITeam(w *library.World, seed int) *apiTeam {
 	a.hasStageName = a.oneIn(3)
 	a.lacksDependsOn = a.oneIn(3)
 	for range 1 + a.random.IntN(2) {
-		a.namings = append(a.namings, anyOf(a, hashOfRoutes, hashOfRoutes, hashOfRoutes, alternating, pinned))
+		a.namings = append(a.namings, anyOf(a, generated, generated, hashOfRoutes, alternating, pinned))
 	}
 	return a
 }
@@ -132,6 +135,8 @@ func (a *apiTeam) commit(routes map[string]apiRoute) apiCommit {
 		switch naming {
 		case hashOfRoutes:
 			suffix = fmt.Sprintf("Of%xx", crc32.ChecksumIEEE(fmt.Append(nil, routes)))
+		case generated:
+			suffix = fmt.Sprintf("Of%032x", crc32.ChecksumIEEE(fmt.Append(nil, routes)))
 		case alternating:
 			suffix = []string{"Blue", "Green"}[c.number%2]
 		case pinned:
@@ -199,7 +204,7 @@ func (a *apiTeam) release(c apiCommit) (run string) {
 		defer a.Cloud.ClearFaults()
 	}
 	if a.oneIn(4) {
-		flags += " --on-failure rollback --undo-updates"
+		flags += " --on-failure rollback"
 	}
 	_, out := a.deploy(a.template(c, failsLast), flags)
 	return runInOutput.FindString(out)
@@ -208,7 +213,7 @@ func (a *apiTeam) release(c apiCommit) (run string) {
 // rollBack rolls a release back, at first perhaps without approving the deletes of its routes.
 func (a *apiTeam) rollBack(run string) {
 	for _, flags := range anyOf(a, []string{allowsAll}, []string{keepsRoutes, allowsAll}) {
-		if exit, _ := a.command("rollback " + run + " --release --recreate " + flags); exit == 0 {
+		if exit, _ := a.command("rollback " + run + " --release " + flags); exit == 0 {
 			return
 		}
 	}
@@ -216,12 +221,33 @@ func (a *apiTeam) rollBack(run string) {
 
 // mustDeploy deploys a commit with all approvals. Deploying it again must change nothing, and has its caveats checked too.
 func (a *apiTeam) mustDeploy(c apiCommit) {
-	if exit, _ := a.deploy(a.template(c, false), allowsAll); exit != 0 {
+	exit, out := a.deploy(a.template(c, false), allowsAll)
+	if exit != 0 && testtool.Says(out, words.PinUses.With()) {
+		c = a.withPinsRenamed(c)
+		exit, _ = a.deploy(a.template(c, false), allowsAll)
+	}
+	if exit != 0 {
 		a.Fatalf("the deploy exits %d", exit)
 	}
 	if exit, out := a.deploy(a.template(c, false), ""); exit != 0 || !strings.Contains(out, "No changes") {
 		a.Fatal("the second deploy has changes")
 	}
+}
+
+// isPinned reports whether Reclaim must leave the deployment of a stage as it is.
+func (a *apiTeam) isPinned(stage int) bool {
+	return a.namings[stage] != generated && len(a.namings) > 1
+}
+
+// withPinsRenamed follows the advice of a release that a pin has stopped.
+func (a *apiTeam) withPinsRenamed(c apiCommit) apiCommit {
+	c = a.commit(c.routes)
+	for stage := range c.deployments {
+		if a.isPinned(stage) {
+			c.deployments[stage] += "Again"
+		}
+	}
+	return c
 }
 
 func (a *apiTeam) deploy(template, flags string) (exit int, out string) {
@@ -273,6 +299,14 @@ func (a *apiTeam) checkStages(caveats string) {
 		isNamed := strings.Contains(caveats, deployment)
 		if differs := !maps.Equal(got, want); differs != isNamed {
 			a.Fatalf("a caveat names %s: %t\nits stage serves  %v\nthe template has  %v", deployment, isNamed, got, want)
+		}
+		if isNamed && !a.isPinned(index) {
+			a.Fatalf("%s is not pinned, but was not published", deployment)
+		}
+		for path, route := range got {
+			if strings.HasPrefix(route.function, "arn:") {
+				a.Fatalf("%s of %s calls a deleted function", path, deployment)
+			}
 		}
 	}
 }

@@ -197,9 +197,6 @@ func (u *undoer) skipExceptions() {
 		words.KeptUnproven:          "a retained resource has no tags that prove its owner",
 	}
 	for _, r := range u.story.good {
-		if u.story.manual != nil && u.story.hasReader && r.kind.name == "Custom" {
-			fail(isException, "an importer's rollback is refused if a handler may return another ID")
-		}
 		if name := r.settings["DBSubnetGroupName"]; u.story.hasReader && name != strings.ToLower(name) {
 			fail(isException, "AWS lowercases the predicted name, so the importer's plan is stale and must be made again")
 		}

@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"testing"
 
@@ -56,25 +55,6 @@ func TestARevertReplacesADeploymentWhoseFunctionWasDeleted(t *testing.T) {
 	}
 }
 
-func TestAReleaseOfAnotherAPIIsNoRevert(t *testing.T) {
-	forEachRoutedAPI(t, func(w world, api routedAPI) {
-		template := func(host string, adminRelease int) string {
-			const proxy = "Type: HTTP_PROXY, IntegrationHttpMethod: GET, Uri: !GetAtt Backend.Value"
-			return strings.Replace(api(1, "Cart"), "Type: MOCK", proxy, 1) + fmt.Sprintf(`
-  Backend: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: "https://%s"}}
-  Admin: {Type: AWS::ApiGateway::RestApi, Properties: {Name: admin}}
-  Home:
-    Type: AWS::ApiGateway::Method
-    Properties: {RestApiId: !Ref Admin, ResourceId: !GetAtt Admin.RootResourceId, HttpMethod: GET, Integration: {Type: MOCK}}
-  AdminRelease%d: {Type: AWS::ApiGateway::Deployment, DependsOn: Home, Properties: {RestApiId: !Ref Admin}}`,
-				host, adminRelease)
-		}
-		w.command(deploy.ExitDone, deployWeb, template("old.example.com", 1))
-		w.wantSays(w.command(deploy.ExitDone, deployWeb+anyDelete, template("new.example.com", 2)), words.StageNotLive)
-		w.wantText(w.servedRoutes(), "old.example.com")
-	})
-}
-
 // The second attempt repeats the first request, so the deployment may be from before or after the fix.
 func TestAFixIsServedWhereverItsReleaseWasKilled(t *testing.T) {
 	testtool.Long(t)
@@ -90,10 +70,6 @@ func TestAFixIsServedWhereverItsReleaseWasKilled(t *testing.T) {
 		}
 		killed := w.lastRun()
 		out := w.command(deploy.ExitDone, deployWeb+" --take-lock "+killed.ID, withTimeout("7001"))
-		if killed.Outcome() != record.RunUnfinished { // The release was live, so its deployment stays.
-			w.wantSays(out, words.StageNotLive)
-			return true
-		}
 		w.wantNoCaveat(out)
 		w.wantText(w.servedRoutes(), "7001")
 		return true
@@ -138,13 +114,14 @@ func withAuthorization(template string) string {
 	return strings.Replace(template, "HttpMethod: GET", "HttpMethod: GET, AuthorizationType: AWS_IAM", 1)
 }
 
-func TestTheFirstEditAfterAnUpgradeGivesADeploymentItsContents(t *testing.T) {
+func TestAnUpgradePublishesOnlyWithTheFirstEdit(t *testing.T) {
 	forEachRoutedAPI(t, func(w world, api routedAPI) {
 		template := api(1, "Cart")
 		w.commandOfVersion05(deploy.ExitDone, deployWeb, template)
 		w.wantText(w.command(deploy.ExitDone, deployWeb, template), "No changes.")
-		w.wantSays(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), words.StageNotLive)
-		w.wantText(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), "No changes; 1 caveat")
+		w.wantSays(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), words.Publishes)
+		w.wantText(w.servedRoutes(), "AWS_IAM")
+		w.wantText(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), "No changes.")
 		w.wantNoCaveat(w.command(deploy.ExitDone, deployWeb, template))
 	})
 }

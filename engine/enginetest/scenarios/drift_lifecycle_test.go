@@ -41,7 +41,8 @@ func TestAVersionCopiesKeptValuesAlsoInARollback(t *testing.T) {
 		w.configure("Timeout", 20)
 		hash := w.uploadCode("hotfix.py")
 		w.edit("BUILD: one", "BUILD: two", "VersionOne", "VersionTwo")
-		release := w.plan()
+		w.wantWhy(w.plan().Plan, "VersionTwo", words.WouldPublishDrift)
+		release := w.planWith(rig.Request{KeepDrift: []string{"Api"}})
 		w.wantWhy(release.Plan, "VersionTwo", words.KeptIsPublished, "MemorySize", "Code", "Timeout")
 		run := w.run(release, deploy.ExitDone).Execution
 		w.wantIn(w.object(versionType), hash, ":512", `"BUILD":"two"`)

@@ -77,7 +77,7 @@ func TestAnAutomaticRollbackKeepsWhatAnEarlierRunCreated(t *testing.T) { // S24
 				if len(result.Outputs) != 1 || result.Outputs[0].Value.HasUnknown() {
 					w.Errorf("the outputs are %v", result.Outputs)
 				}
-				further := "rollback " + result.Execution + " --undo-updates"
+				further := "rollback " + result.Execution
 				if !slices.ContainsFunc(result.Next, func(line string) bool { return strings.Contains(line, further) }) {
 					w.Errorf("it suggests %q", result.Next)
 				}

@@ -37,7 +37,7 @@ func TestARollbackRestoresAValueThatWasFixedByHand(t *testing.T) {
 }
 
 // S24. The rollback recreates the task definition, so its plan does not know the value that the service returns to.
-func TestARollbackWarnsIfItRecreatesARevisionThatWasReplacedByHand(t *testing.T) {
+func TestARollbackReturnsAServiceToARevisionThatWasSetByHand(t *testing.T) {
 	testtool.Long(t)
 	const template = `Parameters: {Image: {Type: String}}
 Resources:
@@ -54,12 +54,12 @@ Resources:
 		time.Sleep(time.Hour)
 		w.setOutside(serviceType, "TaskDefinition", w.objects(taskDefinitionType)[1].ID)
 	}
-	// failing deploys a release whose update of the service fails, and whose automatic rollback does not finish.
-	failing := func(kind awssim.FaultKind, times, exit int) func(rollbackWorld) {
+	// failing deploys a release whose update of the service fails, and which is rolled back automatically.
+	failing := func(kind awssim.FaultKind, times int) func(rollbackWorld) {
 		return func(w rollbackWorld) {
 			w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Target: serviceType, Kind: kind,
 				Code: "GeneralServiceException", Times: times})
-			w.failAndRollBack(w.plan(template, "Image=failing"), exit)
+			w.failAndRollBack(w.plan(template, "Image=failing"), deploy.ExitError)
 			time.Sleep(time.Hour)
 		}
 	}
@@ -71,9 +71,9 @@ Resources:
 		{"nothing was fixed", nil, false},
 		{"the service has a hotfix", []func(rollbackWorld){fixByHand}, true},
 		{"the circuit breaker has returned to the hotfix",
-			[]func(rollbackWorld){fixByHand, failing(awssim.RolledBack, 1, deploy.ExitBlocked)}, true},
-		{"a failed release has replaced the hotfix",
-			[]func(rollbackWorld){fixByHand, failing(awssim.NotStabilized, 2, deploy.ExitError)}, false},
+			[]func(rollbackWorld){fixByHand, failing(awssim.RolledBack, 1)}, true},
+		{"a failed release has overwritten the hotfix",
+			[]func(rollbackWorld){fixByHand, failing(awssim.NotStabilized, 2)}, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			inRollbackWorld(t, func(w rollbackWorld) {
@@ -84,7 +84,7 @@ Resources:
 
 				back := w.planRollback(w.deploy(template, "Image=next"))
 				result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
-				warning := words.RollbackLosesManualFix.With("Service", "TaskDefinition")
+				warning := words.RollbackRestoresLive.With("Service", "TaskDefinition")
 				if says(back.Plan.Notes, warning) != c.warns || says(result.Notes, warning) != c.warns {
 					w.Errorf("the plan's notes are %q, and the result's are %q", back.Plan.Notes, result.Notes)
 				}

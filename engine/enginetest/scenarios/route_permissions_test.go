@@ -148,43 +148,33 @@ func TestAnHTTPRouteWaitsForNoPermissionOfAFunctionThatItDoesNotCall(t *testing.
 	})
 }
 
-func TestOnlySeparatesAStageFromAnUnapprovedPermission(t *testing.T) {
+func TestOnlySelectsAStageWithItsPermission(t *testing.T) {
 	testtool.Long(t)
 	inWorld(t, func(w world) {
 		api := restAPIWithBody("*")
 		w.command(deploy.ExitDone, deployWeb, api(1, "POST /old"))
-		out := w.command(deploy.ExitDone, deployWeb+" --only Live", api(2, "POST /new"))
-		w.wantText(out, "caveat")
-		w.wantLive("POST /new", "POST /old")
+		out := w.command(deploy.ExitBlocked, deployWeb+" --only Live", api(2, "POST /new"))
+		w.wantText(out, "--allow-replace Invoke")
+		w.wantLive("POST /old", "POST /old")
 	})
 }
 
-func TestARollbackWarnsOfARouteWithoutItsPermission(t *testing.T) { // S91
+func TestYesAloneRollsARouteBackWithItsPermission(t *testing.T) { // S91
 	for name, c := range map[string]struct {
-		api           permittedAPI
-		release       string
-		releaseExit   int
-		rollbackFlags string
+		api         permittedAPI
+		release     string
+		releaseExit int
 	}{
-		"a REST API":         {restAPIWithBody("*"), deployWeb, deploy.ExitDone, " --recreate"},
-		"without --recreate": {restAPIWithBody("*"), deployWeb, deploy.ExitDone, ""},
-		"an HTTP API":        {withEditedHTTPRoute, deployWeb, deploy.ExitDone, " --recreate"},
-		"a kept deployment":  {restAPIWithBody("*"), "deploy --stack web", deploy.ExitBlocked, " --recreate"},
+		"a REST API":        {restAPIWithBody("*"), deployWeb, deploy.ExitDone},
+		"an HTTP API":       {withEditedHTTPRoute, deployWeb, deploy.ExitDone},
+		"a kept deployment": {restAPIWithBody("*"), "deploy --stack web", deploy.ExitBlocked},
 	} {
 		t.Run(name, func(t *testing.T) {
 			testtool.Long(t)
 			inWorld(t, func(w world) {
 				w.command(deploy.ExitDone, deployWeb, c.api(1, "POST /old"))
 				w.command(c.releaseExit, c.release+anyReplacement, c.api(2, "POST /new"))
-				rollBack := "rollback " + w.lastRun().ID + " --release --allow-revisions"
-
-				out := w.command(deploy.ExitBlocked, rollBack+c.rollbackFlags, "")
-				w.wantLive("POST /old", "POST /new")
-				planned, result, _ := strings.Cut(out, "caveat:")
-				w.wantSays(planned, words.RouteNeedsPermission)
-				w.wantSays(result, words.RouteNeedsPermission)
-
-				w.wantNoCaveat(w.command(deploy.ExitDone, rollBack+" --recreate"+anyDelete+anyReplacement, ""))
+				w.wantNoCaveat(w.command(deploy.ExitDone, "rollback "+w.lastRun().ID, ""))
 				w.wantLive("POST /old", "POST /old")
 			})
 		})

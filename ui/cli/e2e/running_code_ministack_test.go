@@ -187,33 +187,3 @@ func (f *functionStory) call(method, path string, body []byte) []byte {
 	}
 	return answer
 }
-
-// aliasedFunction answers with a variable. Its version has a logical ID like SAM's, which no edit of the variable changes.
-const aliasedFunction = `
-Parameters:
-  Greeting: {Type: String}
-Resources:
-  Api:
-    Type: AWS::Lambda::Function
-    Properties:
-      FunctionName: api
-      Role: arn:aws:iam::000000000000:role/api
-      Runtime: python3.12
-      Handler: index.handler
-      Code: {ZipFile: "import os\ndef handler(event, context): return os.environ['GREETING']"}
-      Environment: {Variables: {GREETING: !Ref Greeting}}
-  ApiVersion0123456789: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Api}}
-  Live: {Type: AWS::Lambda::Alias, Properties: {Name: live, FunctionName: !Ref Api, FunctionVersion: !GetAtt ApiVersion0123456789.Version}}
-`
-
-func TestAnAliasAnswersWithAnEditedVariableOnMinistack(t *testing.T) { // S89
-	t.Parallel()
-	f := newFunctionStory(t)
-	f.file("api.yaml", aliasedFunction)
-	for _, greeting := range []string{"hello", "welcome"} {
-		f.exits(0, slices.Concat([]string{"deploy", "api.yaml", "--parameters", "Greeting=" + greeting}, ministackConsent)...)
-		if answer := f.call(http.MethodPost, apiFunction+"/invocations?Qualifier=live", []byte("{}")); string(answer) != strconv.Quote(greeting) {
-			t.Fatalf("the alias answers %s, want %q", answer, greeting)
-		}
-	}
-}
