@@ -88,6 +88,8 @@ func (f Folder) Swap(ctx context.Context, key, tag string, body []byte) error {
 	if err := unix.Flock(int(lock.Fd()), unix.LOCK_EX|unix.LOCK_NB); err != nil { // the caller retries, for a bounded time
 		return fmt.Errorf("lock %s: %w", lock.Name(), err)
 	}
+	// Closing would not be enough: a child process that is just starting, such as git, shares the open file.
+	defer func() { _ = unix.Flock(int(lock.Fd()), unix.LOCK_UN) }() // this fails only for a closed file
 	old, err := f.Get(ctx, key)
 	if err != nil {
 		return err
