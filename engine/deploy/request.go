@@ -41,6 +41,8 @@ type Env struct {
 	Alive func(record.Owner) resource.Tri
 	// Git tells which commit a template is of. It may be nil.
 	Git func(ctx context.Context, template string) record.Git
+	// WorkTree is that of the working folder, for the runs that deploy no files.
+	WorkTree string
 	// Mask learns what the run reads and records, so that a CI log can hide private values. It may be nil.
 	Mask *redact.Mask
 	// Flags are added to the commands in messages.

@@ -117,6 +117,9 @@ func (e Env) describePlan(ctx context.Context, lock *record.Lock, r *Request) {
 	if deploysFiles && p.Basis.Git.Commit == "" && e.Git != nil {
 		lock.Basis.Git = e.Git(ctx, lock.Template)
 	}
+	if !deploysFiles {
+		lock.Basis.Checkout = record.Checkout{WorkTree: e.WorkTree}
+	}
 	if len(p.Removes) > 0 {
 		lock.Gen = p.Removes[0].Gen
 	}

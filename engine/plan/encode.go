@@ -97,6 +97,7 @@ func Fingerprint(p *Plan) (string, error) {
 	c.Fingerprint = ""
 	c.MadeAt = time.Time{}
 	c.Items = nil
+	c.Basis.Checkout = record.Checkout{}
 	// Stored plans have the following fields, and were hashed without them. Hashing one would make those plans seem
 	// damaged. NoRefresh is covered by its note.
 	c.NoRefresh = false
@@ -144,6 +145,7 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 		it = items[i]
 		it.ReadAt = time.Time{}
 		it.Finding = nil // Item.InputHash covers it.
+		it.Overwrites = nil
 		// Stored plans have the following fields, and were hashed without them.
 		it.MayNeed = nil
 		it.OldType = ""

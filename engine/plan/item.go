@@ -195,6 +195,10 @@ type Item struct {
 	// OtherStore is set if the object's tags name this stack but a different store. It is that store's ID.
 	OtherStore string `json:"otherStore,omitempty"`
 
+	// Overwrites is set if the item would overwrite a run that the plan's checkout lacks. It depends on who plans, so it
+	// is outside the fingerprint and Needs; see OverwritesDeploy.
+	Overwrites *Overwrite `json:"overwrites,omitempty"`
+
 	// Outlook is set on the items of a forecast.
 	Outlook *Outlook `json:"outlook,omitempty"`
 

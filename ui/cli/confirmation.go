@@ -99,7 +99,7 @@ func (s *session) confirmationText(p proposal, c confirmation) string {
 // open, so that a yes typed out of habit never approves a delete.
 func (s *session) wordsToType(p proposal, items []*plan.Item) []string {
 	beyondYes := p.BeyondYes(items)
-	named := lists.Filter(beyondYes, describe.NeedsName)
+	named := p.needingNames(items)
 	switch {
 	case p.destroysStacks():
 		named = slices.DeleteFunc(named, describe.ConfirmedWithDestroy)
@@ -110,6 +110,12 @@ func (s *session) wordsToType(p proposal, items []*plan.Item) []string {
 		return p.nameOfStacks(beyondYes)
 	}
 	return []string{"yes"}
+}
+
+// needingNames returns the items that only their own name approves, unless a flag does.
+func (p proposal) needingNames(items []*plan.Item) []*plan.Item {
+	overwrites := lists.Filter(items, func(it *plan.Item) bool { return it.OverwritesDeploy() && !p.Given.Covers(it) })
+	return slices.Concat(lists.Filter(p.BeyondYes(items), describe.NeedsName), overwrites)
 }
 
 // typedNames returns the names that the user types for some items, sorted.

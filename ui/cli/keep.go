@@ -28,7 +28,7 @@ type keepQuestion struct {
 // has data, such as a full bucket. It omits a question whose answers add nothing to yes and no.
 func (s *session) keepQuestions(p proposal) (questions []keepQuestion) {
 	offered := p.offered()
-	needsName := p.among(lists.Filter(p.BeyondYes(offered), describe.NeedsName))
+	needsName := p.among(p.needingNames(offered))
 	for _, e := range p.review.Resources(isChange) {
 		it := e.Item()
 		if !needsName(e) && it.Action != action.Blocked {

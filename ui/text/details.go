@@ -106,6 +106,9 @@ func (pg Page) newSettings(e *describe.Entry) (out []detail) {
 // reasons say why a row is in the plan, and what it risks. Messages with a code in omit are left out.
 func (r review) reasons(e *describe.Entry, omit ...words.Code) (out []detail) {
 	it := e.Item()
+	if it.OverwritesDeploy() {
+		out = append(out, detail{tone: warn, text: it.Overwrites.Message().String()})
+	}
 	for _, reason := range describe.Reasons(it, append(omit, words.WaitsForBlocked, words.RollbackCreatesAgain)...) {
 		out = append(out, detail{text: e.Stack.Names.In(reason)})
 	}

@@ -393,7 +393,7 @@ func (w *page) construct(r review, e *describe.Entry) {
 func (w *page) sumsUp(r review, e *describe.Entry) bool {
 	needsMore := func(it *plan.Item) bool {
 		plainCreate := it.Action == action.Create && it.Finding == nil && len(it.DeletesFirst) == 0
-		return !plainCreate || len(describe.Reasons(it, words.RollbackCreatesAgain)) > 0
+		return !plainCreate || it.OverwritesDeploy() || len(describe.Reasons(it, words.RollbackCreatesAgain)) > 0
 	}
 	isLarge := r.Size.Resources > screenful
 	return w.isAbridged() && isLarge && len(e.Followers) == 0 && !slices.ContainsFunc(e.Items, needsMore)

@@ -31,9 +31,11 @@ type appRow struct {
 
 func (s *stacksScreen) apps() []*appRow {
 	return lists.Map(project.Apps(s.templates), func(app project.App) *appRow {
-		return &appRow{App: app, stacks: lists.Filter(s.stacks, func(st *stack) bool {
+		stacks := lists.Filter(s.stacks, func(st *stack) bool {
 			return slices.ContainsFunc(s.templates, func(t project.Template) bool { return t.App() == app && s.declares(t, st) })
-		})}
+		})
+		slices.SortStableFunc(stacks, compareByNeed)
+		return &appRow{App: app, stacks: stacks}
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/project"
@@ -19,17 +20,18 @@ import (
 // This file decides what P plans: the last plan command again, unless the user has since selected a stack, an app or a
 // template in the list. No screen has a say in that. For example, the stacks prod and staging share app.yaml, and the
 // user runs "reclaim app.yaml --stack staging", deploys, and presses esc. The list's first row is prod. If P took
-// whichever row is under the cursor, the next P, D and Y would deploy production. Start at planKey.
+// whichever row is under the cursor, the next P, D and Y would deploy production. Start at planKey;
+// first_target.go has the rule for a UI without any command.
 
 // currentPlan is what the UI remembers of the user's plans after their screens have closed.
 type currentPlan struct {
-	command   *planCommand // nil until the first plan
+	command   *planCommand // nil until the first plan, unless the user has usual stacks
 	chosenRow string       // the key of the row that the user has selected since that command started, or ""
 
 	sources *sourceWatch                // of the latest plans that have read the user's files; may be nil
 	reading atomic.Pointer[sourceWatch] // of the plans that are being made; may be nil
 
-	reviews map[record.StackID]*review // the last one of each stack; see plan_overwrites.go
+	plannedAt map[record.StackID]time.Time // of each stack's last plan of the user's files
 }
 
 // A planCommand plans the user's files.
@@ -50,14 +52,16 @@ const allStacks = "all"
 func (m *model) planKey(s screen) widget.Key {
 	k := widget.Key{Names: "P", Help: "plan your files", Place: widget.Reserved}
 	c := m.nextCommand()
+	if c == nil && m.home.mustAskForTarget() {
+		k.Word = "plan…"
+		k.Do = m.home.askForTarget
+		return k
+	}
 	if c == nil {
 		return k.OffIf(true, "Select a stack or a template first.")
 	}
-	const longestName = 30
-	k.Word = "plan " + widget.CutMiddle(c.name, min(longestName, m.canvas.Width/2))
-	if _, isPlan := s.(*planScreen); isPlan { // Its keys for ticks and answers matter more.
-		k.Place = widget.Right
-	}
+	const longestName = 22
+	k.Word = "plan " + widget.CutMiddle(c.name, longestName)
 	if open := m.openPlanOfFiles(); open != nil {
 		k.Off = open.waiting()
 		k.Do = func() { m.returnAndRefresh(open) }
@@ -75,7 +79,8 @@ func (m *model) nextCommand() *planCommand {
 		return open.origin
 	}
 	row := m.home.list.Current()
-	if m.current.command == nil || row.Key == m.current.chosenRow {
+	isOnlyCandidate := m.current.command == nil && !m.home.mustAskForTarget()
+	if isOnlyCandidate || row.Key == m.current.chosenRow {
 		return cmp.Or(m.commandOfRow(row), m.current.command)
 	}
 	return m.current.command
@@ -200,7 +205,8 @@ func (s *planScreen) notePlans() {
 	request, isOfFiles := s.planSet.Command()
 	if !isOfFiles {
 		s.origin = nil
-		if s.current.command == nil && s.current.chosenRow == "" { // The UI was started with this plan.
+		wasTyped := s.home.options.Plan != nil && s.current.command == nil && s.current.chosenRow == ""
+		if wasTyped {
 			s.current.chosenRow = s.stacks[0].stack.String()
 			s.home.followCommand()
 		}
@@ -224,19 +230,14 @@ func (s *planScreen) notePlans() {
 	s.origin = c
 	s.makeCurrent(c)
 	for _, st := range s.stacks {
-		s.current.reviews[st.stack] = st.review
+		s.current.plannedAt[st.stack] = st.plan.MadeAt
 	}
 }
 
-// noteSelection is called after each key or click. before is the key of the row that the list's cursor was on. Without a
-// current command, opening a screen selects that row too, because a run may move another stack to the top of the list.
-func (m *model) noteSelection(before string, wasOnList bool) {
-	now := m.home.list.Current().Key
-	hasMoved := now != before && len(m.screens) == 1
-	hasOpenedRow := wasOnList && len(m.screens) > 1 && m.current.command == nil
-	if hasMoved || hasOpenedRow {
+// noteSelection is called after each key or click. before is the key of the row that the list's cursor was on.
+func (m *model) noteSelection(before string) {
+	if now := m.home.list.Current().Key; now != before && len(m.screens) == 1 {
 		m.current.chosenRow = now
-		m.home.list.Pin()
 	}
 }
 

@@ -7,10 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/command"
-	"reclaim/engine/support/lists"
-	"reclaim/providers/awssim"
 )
 
 func (w *world) writeText(file, text string) { w.must(os.WriteFile(file, []byte(text), 0o600)) }
@@ -114,7 +111,7 @@ func TestASelectedStackKeepsItsFilesWhateverOthersDeploy(t *testing.T) {
 		w.open("").press("P").sees("7 → 14") // The plan of a rollback names no file.
 
 		w.deployCommand(withParameters(command.PlanOf("app.yaml", ""), "Days=30"))
-		u.saves("mine.json", "14", "60").sees("mine.json changed").press("P").sees("[ ] ~ Logs", "30 → 60")
+		u.saves("mine.json", "14", "60").sees("mine.json changed").press("P").sees("30 → 60")
 		w.must(os.Remove("mine.json"))
 		u.press("P").sees("Nothing to change")
 	})
@@ -162,119 +159,6 @@ func TestASavedPlanIsShownOnlyWhileItIsCurrent(t *testing.T) {
 		w.plan(w.as("ops"), "shop.yaml")
 		u := w.open("").wait(5*time.Minute).press("p").sees("planned 5m ago", "14 → 30").press("esc")
 		u.saves("shop.yaml", "Days: 30", "Days: 60").press("p").sees("planned just now", "14 → 60")
-	})
-}
-
-func queues(own, mail int) []string {
-	const queue = "%s: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: %d}}"
-	return append(lists.Map([]string{"Jobs", "Orders"}, func(id string) string { return fmt.Sprintf(queue, id, own) }),
-		fmt.Sprintf(queue, "Mail", mail))
-}
-
-func TestScreensOfAnOverwrite(t *testing.T) {
-	inWorld(t, func(w *world) {
-		for _, mail := range []int{30, 600, 900} {
-			w.deploy("shop.yaml", queues(30, mail)...)
-		}
-		w.write("shop.yaml", queues(60, 30)...)
-		w.open("shop.yaml").wait(30 * time.Second).press("D").
-			sees("OVERWRITES WHAT SOMEBODY DEPLOYED 1 ~ Mail visibility timeout 900 → 30; ops deployed it 10m ago").
-			picture("confirm-overwrite")
-	})
-}
-
-func TestEachKindOfRevertIsUntickedAndAfterARestartADanger(t *testing.T) {
-	const variables = "Environment: {Variables: {Level: a%s}}, MemorySize"
-	withVariable := func(more string) string {
-		return strings.Replace(function("Pay", 128, "old"), "MemorySize", fmt.Sprintf(variables, more), 1)
-	}
-	for name, c := range map[string]struct{ mine, theirs []string }{
-		"code":           {[]string{function("Pay", 128, "old")}, []string{function("Pay", 128, "fixed")}},
-		"a new variable": {[]string{withVariable("")}, []string{withVariable(", Topic: b")}},
-		"a new reference": {[]string{withVariable("")},
-			[]string{withVariable(", Topic: !Ref Alerts"), topicResource("Alerts")}},
-		"a delete": {[]string{function("Pay", 128, "old")}, nil},
-	} {
-		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w *world) {
-				mine := append(c.mine, role("Pay", ""))
-				w.deploy("shop.yaml", mine...)
-				u := w.open("shop.yaml").size(120, 40)
-				w.deploy("shop.yaml", append(c.theirs, role("Pay", ""))...)
-				w.write("shop.yaml", mine...)
-				u.press("P T").on("PayFn").sees("Not ticked: ops deployed it")
-				w.open("shop.yaml").size(120, 40).press("D").sees("OVERWRITES WHAT SOMEBODY DEPLOYED 1", "ops deployed it")
-			})
-		})
-	}
-}
-
-func TestAnOverwriteAndNewDriftStayUntickedUntilTheUserTicksThem(t *testing.T) {
-	inWorld(t, func(w *world) {
-		mine := []string{logs("Own", 7), logs("Fixed", 365), logs("Drifted", 180)}
-		w.undoDrift()
-		w.deploy("shop.yaml", mine...)
-		u := w.open("shop.yaml").press("esc")
-		w.deploy("shop.yaml", logs("Own", 7), logs("Fixed", 1), logs("Drifted", 180))
-		w.retention("/shop/drifted", 3)
-		w.write("shop.yaml", mine...)
-		u.saves("shop.yaml", "Days: 7", "Days: 14").press("P").sees("Needs a new tick").press("esc p")
-		u.sees("[ ] ~ Fixed", "[ ] ~ Drifted").press("D Y").finish()
-		u.saves("shop.yaml", "Days: 14", "Days: 30").press("P D Y").finish()
-		w.wantRetention("/shop/own", 30)
-		w.wantRetention("/shop/fixed", 1)
-		w.wantRetention("/shop/drifted", 3)
-
-		u.press("P B P D").asked(true)
-		dangers := fmt.Sprint(u.m.top().(*question).dangers)
-		if !strings.Contains(dangers, "1 → 365") || !strings.Contains(dangers, "3 → 180") {
-			w.Errorf("the dangers are %s", dangers)
-		}
-	})
-}
-
-func TestADeployThatTheCheckoutHasUnticksNothing(t *testing.T) {
-	for name, c := range map[string]struct {
-		isCommitted, isPulled bool
-		parameter             string
-		want                  string
-	}{
-		"a merge":             {true, true, "Unused=a", "[x] ~ Pay"},
-		"uncommitted changes": {false, true, "Unused=a", "[ ] ~ Pay"},
-		"another branch":      {true, false, "Unused=a", "[ ] ~ Pay"},
-		"another parameter":   {true, true, "Unused=b", "[ ] ~ Pay"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(w *world) {
-				w.write("shop.yaml", logs("Pay", 7)+"\nParameters: {Unused: {Type: String}}")
-				w.writeText("src", "")
-				first := w.commit("First")
-				w.deployCommand(withParameters(command.PlanOf("shop.yaml", ""), "Unused=a"))
-				u := w.open("shop.yaml")
-				w.edit("shop.yaml", "Days: 7", "Days: 14")
-				if c.isCommitted {
-					w.commit("Second")
-				}
-				w.deployCommand(withParameters(command.PlanOf("shop.yaml", ""), c.parameter))
-				if !c.isPulled {
-					testtool.Git(w, ".", "reset", first)
-				}
-				u.saves("shop.yaml", "Days: 14", "Days: 30").press("P").sees(c.want)
-			})
-		})
-	}
-}
-
-func TestARowThatFinishesOrAgreesWithTheOtherDeployStaysTicked(t *testing.T) {
-	inWorld(t, func(w *world) {
-		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", "Description: old, MaxSessionDuration: 3600"))
-		u := w.open("shop.yaml")
-		w.failWith(role("Pay", "Description: new, MaxSessionDuration: 3600"))
-		u.saves("shop.yaml", "3600", "7200").press("P").sees("[x] ~ PayLogs", "[x] ~ PayRole")
-
-		w.fault(awssim.Denied, "CreateFunction", 1)
-		w.deploy("shop.yaml", logs("PayLogs", 14), role("Pay", ""), role("Mail", ""), function("Mail", 128, "new"))
-		u.press("P").sees("[x] + MailFn")
 	})
 }
 

@@ -194,19 +194,18 @@ func TestScreensOfAnEditedTemplate(t *testing.T) {
 	})
 }
 
-func TestPlanningAgainTicksYourEditButNotOverSomebodyElsesChange(t *testing.T) {
+func TestPlanningAgainTicksYourEditButNotOverSomebodyElsesDeploy(t *testing.T) {
 	inWorld(t, func(w *world) {
 		all := func(days int) []string {
-			return []string{logs("Own", days), logs("Declined", days), logs("Drifted", days), logs("Deployed", days)}
+			return []string{logs("Own", days), logs("Declined", days), logs("Deployed", days)}
 		}
-		w.deploy("shop.yaml", append(all(7), role("Old", ""))...)
+		w.share(append(all(7), role("Old", ""))...)
 		w.write("shop.yaml", all(30)...)
 		u := w.open("shop.yaml").size(120, 40).press("T").on("Declined").press("space").on("OldRole").press("space")
-		w.byHand("PutRetentionPolicy", map[string]any{"logGroupName": "/shop/drifted", "retentionInDays": 1}, nil)
-		w.write("other/shop.yaml", append(all(7)[:3], logs("Deployed", 14), role("Old", ""))...)
-		w.deployOnly("other/shop.yaml", "Deployed")
+		w.write("other/shop.yaml", append(all(7)[:2], logs("Deployed", 14), role("Old", ""))...)
+		w.deployCommand(command.PlanOf("other/shop.yaml", "shop"))
 		u.before = len(w.cloud.Log())
-		u.saves("shop.yaml", "Days: 30", "Days: 60").press("P").on("Deployed").sees("Not ticked: ops deployed it just now")
+		u.saves("shop.yaml", "Days: 30", "Days: 60").press("P").sees("[ ] ~ Deployed", "overwrites ci")
 		u.saves("shop.yaml", "Days: 60", "Days: 90").press("P D Y").enters("shop").sent(retention)
 		if got := w.retentionOf("/shop/own"); got != "90" {
 			w.Errorf("the retention is %s", got)

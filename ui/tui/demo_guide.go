@@ -96,6 +96,8 @@ func (g *demoGuide) advice(top screen) string {
 	switch s := top.(type) {
 	case *stacksScreen:
 		advice = g.onStacks(s)
+	case *menu:
+		advice = onMenu(s)
 	case *recoveryScreen:
 		advice = g.onRecovery(s)
 	case *planScreen:
@@ -130,6 +132,16 @@ func (g *demoGuide) onStacks(s *stacksScreen) string {
 		return "Press `enter` to open the stack whose deploy was killed."
 	}
 	return "Press `P` to plan the next release."
+}
+
+func onMenu(s *menu) string {
+	switch {
+	case s.title != targetMenuTitle:
+		return "Press `esc` to close this menu."
+	case s.list.Current().Name != demoStack:
+		return s.adviceToSelect(demoStack)
+	}
+	return "Press `enter` to plan " + demoStack + "."
 }
 
 func (g *demoGuide) onRecovery(s *recoveryScreen) string {

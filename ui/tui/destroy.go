@@ -26,7 +26,8 @@ func (r *review) startsTicked(it *plan.Item) bool {
 	if it.StartsEmptyBesideRetained() { // The user probably wants the retained data back.
 		return false
 	}
-	return it.Routine() || r.confirmedWithDestroy(it) || r.deletesByDefault[it]
+	isRoutine := it.Routine() && !it.OverwritesDeploy()
+	return isRoutine || r.confirmedWithDestroy(it) || r.deletesByDefault[it]
 }
 
 // isDestroy reports whether the screen's plans destroy their stacks.

@@ -14,11 +14,12 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// menu is a list of things to do: the command palette, or what to copy.
+// menu is a list of things to do: the command palette, what to plan, or what to copy.
 type menu struct {
 	overlay
 	title, verb string
 	rows        []widget.Row
+	isDialog    bool // the screen behind it stays in view
 }
 
 func (m *model) newMenu(title, verb string) *menu {
@@ -34,7 +35,7 @@ func (s *menu) add(name, text string, do func()) {
 func (s *menu) crumb() string { return strings.ToLower(s.title) }
 
 func (s *menu) frame() widget.Frame {
-	if s.field != nil { // the palette
+	if s.isDialog {
 		return s.asDialog(&widget.Dialog{Title: s.title, List: &s.list})
 	}
 	f := s.titled(s.title)
@@ -63,6 +64,7 @@ func (s *menu) keys() widget.Keys {
 // openPalette offers every key of the screen, every stack and every row by name.
 func (m *model) openPalette() {
 	s := m.newMenu("Commands", "go")
+	s.isDialog = true
 	for _, k := range m.activeKeys().Listed() {
 		text := "key " + k.Label()
 		if k.Effect == widget.Acts {

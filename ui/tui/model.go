@@ -147,7 +147,8 @@ func (m *model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 
 // handleInput handles a key or the mouse.
 func (m *model) handleInput(msg tea.Msg) {
-	defer m.noteSelection(m.home.list.Current().Key, len(m.screens) == 1)
+	m.home.list.Pin() // From now on, only the user or a command moves the list's cursor to another row.
+	defer m.noteSelection(m.home.list.Current().Key)
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		m.signIns.AllowRetry()

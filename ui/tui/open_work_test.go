@@ -43,7 +43,7 @@ func TestAnUntickedStackKeepsWaiting(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.fixOneStack()
 		w.writeClinic(30, 2048, "new")
-		w.open("").press("P").on("SiteLogs").press("space D Y").sent("UpdateFunctionConfiguration")
+		w.open("").press("P G enter").on("SiteLogs").press("space D Y").sent("UpdateFunctionConfiguration")
 		w.open("").sees("1 needs you", "not started")
 	})
 }

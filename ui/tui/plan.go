@@ -330,8 +330,12 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	if wait := s.selection.Waits[it]; wait.For != "" {
 		d.Lead = slices.Concat(d.Lead, widget.Text{line(dim(s.whyWaits(it, wait)))})
 	}
-	if s.startsTicked(it) && !s.ticked[it] && !asksAboutRename(r.Entry) {
-		d.Lead = append(widget.Text{line(warn("Not ticked: " + s.whyUnticked(it) + ". Press space to tick it."))}, d.Lead...)
+	switch {
+	case s.ticked[it], asksAboutRename(r.Entry):
+	case it.OverwritesDeploy():
+		d.Lead = slices.Concat(d.Lead, widget.Text{line(plain("To overwrite it anyway, press space."))})
+	case s.startsTicked(it):
+		d.Lead = append(widget.Text{line(warn("Not ticked: you left it out. Press space to tick it."))}, d.Lead...)
 	}
 	d.Choices = choiceText(s.itemChoices(it))
 	if s.isUnsavedRename(it) {
@@ -350,6 +354,9 @@ func (s *stackPlan) detail() (d widget.Detail) {
 func (s *stackPlan) whyWaits(it *plan.Item, wait plan.Wait) string {
 	if row := s.openRenameOf(wait.LeftOut); row != nil {
 		return "This change waits until you answer whether " + row.Label + " was renamed."
+	}
+	if why := s.awaitedOverwrite(wait); why != "" {
+		return why
 	}
 	if wait.For == s.heldBy {
 		return "Its stack comes after " + wait.For + ", which is not sent. To send it anyway, untick it and tick it again."

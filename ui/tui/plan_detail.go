@@ -72,9 +72,12 @@ func (s *stackPlan) objectTitle(it *plan.Item) string {
 	return title(s.names.Of(it.ID), it.Type, cmp.Or(it.Old, it.Physical, it.Name))
 }
 
-// warnings stand above an item's diff: what it destroys, and why it cannot run.
+// warnings stand above an item's diff: whose deploy it overwrites, what it destroys, and why it cannot run.
 func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 	var out widget.Text
+	if it.OverwritesDeploy() {
+		out.Say(theme.Warn, it.Overwrites.Message().String())
+	}
 	above, _ := sentences(it)
 	role := roleOf(describe.ClassOf(it, s.outline.Account())) // for the first sentence, which says what happens
 	for _, sentence := range above {

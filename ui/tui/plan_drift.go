@@ -158,14 +158,6 @@ func (s *planScreen) switchDrift(resources []*describe.Entry, mode command.Drift
 	s.replanWith(command.Once{DriftFlags: flags})
 }
 
-// wasSwitched reports whether the new plans were made because of K on an item, or on a cause of the item's change.
-func (s *stackPlan) wasSwitched(it *plan.Item) bool {
-	return slices.ContainsFunc(s.switched, func(e *describe.Entry) bool {
-		id := e.Item().ID
-		return e.Stack.Plan.Stack == s.stack && (id == it.ID || slices.Contains(it.CausedBy, id))
-	})
-}
-
 // followSwitch keeps the cursor on the resource that K has moved to another heading, and says what the key did.
 func (s *planScreen) followSwitch() {
 	if len(s.switched) == 0 {

@@ -14,7 +14,8 @@ import (
 //	 [x] ~  api   Logs  retention 7 → 30 days                 waits for data:Logs
 //
 // data's holdsUp and api's heldBy are both "data:Logs". Only the user's own choice lifts the rule: a row that started
-// ticked and was unticked holds up nothing, and a waiting row that is ticked again by hand is sent anyway.
+// ticked and was unticked holds up nothing, and a waiting row that is ticked again by hand is sent anyway. Nor does
+// a stack wait for a row that only reverts somebody's deploy, which has no edit that the stack could need.
 
 // findHoldUp sets what later stacks wait for in this one.
 func (s *stackPlan) findHoldUp() {
@@ -22,9 +23,9 @@ func (s *stackPlan) findHoldUp() {
 	if !slices.ContainsFunc(s.stacks, func(later *stackPlan) bool { return later.comesAfter(s) }) {
 		return
 	}
-	unopposed := s.selection // what would be sent if the user had unticked nothing
-	if len(s.declined) > 0 || s.heldBy != "" {
-		unopposed = s.plan.Approve(func(it *plan.Item) bool { return s.wanted(it) || s.declined[it] }, s.isChosen)
+	unopposed := s.selection // what would be sent if the user had unticked nothing, and no row only reverted a deploy
+	if len(s.declined) > 0 || s.heldBy != "" || slices.ContainsFunc(unopposed.LeftOut, onlyReverts) {
+		unopposed = s.plan.Approve(func(it *plan.Item) bool { return s.wanted(it) || s.declined[it] || onlyReverts(it) }, s.isChosen)
 	}
 	if len(unopposed.LeftOut) == 0 || !s.whole.WouldHoldUp(s.outline, unopposed) {
 		return

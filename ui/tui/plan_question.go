@@ -87,7 +87,6 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 
 // listSent fills a question with what would be sent, the dangers apart from the rest.
 func (s *planScreen) listSent(q *question, sending []*stackPlan) {
-	overwrites := s.overwriteWarning()
 	var byClass [describe.Unchanged]sentPart
 	for _, e := range s.whole.Edits() {
 		s.addSent(&byClass, e)
@@ -102,9 +101,6 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 		part := byClass[c]
 		lines := alignedText(part.lines, place, name)
 		isExpected := c == describe.Deletes && s.isDestroy() // Listing these first would push the losses of data out of view.
-		if c == describe.UndoesDrift {
-			q.dangers = append(q.dangers, overwrites...)
-		}
 		if c <= describe.UndoesDrift && !isExpected {
 			titled(&q.dangers, roleOf(c), s.headingOf(c), part.count, lines)
 			continue
@@ -115,9 +111,9 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 		if (c == describe.Ordinary || isExpected) && len(summary) < len(part.lines) {
 			brief = summary
 		}
-		// The heading ORDINARY is left out if there is no list to tell it from: no other class has a line, and neither
-		// splitWarning nor overwriteWarning has any.
-		if s.isPlainHeading(c) && len(part.lines) == len(all) && !s.hasSplits() && len(overwrites) == 0 {
+		// The heading ORDINARY is left out if there is no list to tell it from: no other class has a line, and
+		// splitWarning has none.
+		if s.isPlainHeading(c) && len(part.lines) == len(all) && !s.hasSplits() {
 			q.rest = lines
 			q.brief = brief
 			continue
@@ -172,11 +168,6 @@ func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.
 	if sendsAllOwn {
 		class = e.Class
 	}
-	// overwriteWarning already lists each resource of such a row. The row would add no danger and no follower.
-	if class == describe.Ordinary && len(sent) == len(own) && s.onlyOverwrites(e) {
-		s.addReplacement(byClass, e)
-		return
-	}
 	part := &byClass[class]
 	part.items = append(part.items, lists.Map(sent, (*describe.Entry).Item)...)
 	if s.whole.Size.Edits > 0 {
@@ -204,7 +195,7 @@ func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.
 }
 
 func (s *planScreen) sentLine(e *describe.Entry, class describe.Class) listedEntry {
-	return listedEntry{roleOf(class), e.Sign, s.whole.Where(e), e.Label, e.SaysOnceApproved()}
+	return listedEntry{roleOf(class), e.Sign, s.whole.Where(e), e.Label, words.Join("; ", e.SaysOnceApproved(), s.whoDeployed(e))}
 }
 
 // addReplacement adds the replacement that the user has allowed an update to turn into. Such a resource is never within another row.

@@ -74,6 +74,7 @@ var classStyles = [describe.Unchanged + 1]struct {
 	describe.Blocked:         {theme.Warn, "these cannot be sent"},
 	describe.TakesOver:       {theme.Warn, ""},
 	describe.NeedsAttention:  {theme.Warn, ""},
+	describe.Overwrites:      {theme.Warn, ""},
 	describe.UndoesDrift:     {theme.Warn, ""},
 	describe.PartlyRead:      {theme.Warn, ""},
 	describe.Ordinary:        {theme.Plain, ""},
@@ -372,9 +373,9 @@ func (s *planScreen) isSent(e *describe.Entry) bool   { return s.stackOf[e.Stack
 
 func (s *planScreen) aside(e *describe.Entry) widget.Aside {
 	remark := e.Status(func(part *describe.Entry) string { return s.stackOf[part.Stack].selection.Waits[part.Item()].LeftOut })
-	if o, found := s.stackOf[e.Stack].overwriteOf(e.Item()); found && e.Kind == describe.OneResource {
-		remark.Full = words.Join(", ", "last plan: "+o.was, remark.Full)
-		remark.Row = words.Join(" ", "changed", remark.Row)
+	if o := overwriteOf(e); o != nil {
+		whose := "overwrites " + o.User
+		return widget.Aside{Role: theme.Warn, Full: words.Join(", ", whose, remark.Full), Short: whose}
 	}
 	marks := e.Marks()
 	hasUrgentText := e.Class == describe.LosesData || e.Blocked != ""

@@ -75,7 +75,7 @@ func TestAResourceThatChangedAfterThePlanIsSkipped(t *testing.T) {
 		w.retention("/shop/pay", 7)
 		u.press("D Y").sent().sees("! ~ PayLogs").press("D").sees("7 → 30", "drift")
 		w.retention("/shop/pay", 5)
-		u.press("r").sees("0 of 3 ticked").press("space D Y").sent(retention)
+		u.press("r").sees("1 of 3 ticked").press("D").sees("5 → 30", "drift").press("Y").sent(retention)
 		u.press("esc p").refused("D")
 	})
 }

@@ -21,15 +21,16 @@ import (
 // change, and the riskier the change, the more a tick takes:
 //
 //	an ordinary create or update               starts ticked
+//	one that overwrites somebody's deploy      needs a tick
 //	a delete that loses no data                needs a tick; B ticks several after the user has typed their number
 //	a change that loses data, as of a table    needs a tick and the resource's typed name (askRowName)
 //
 // destroy.go and rollback_ticks.go tick some deletes by default. These keys all call setTicks. When the user plans
 // again, the unticked rows stay unticked, but a delete that was ticked by hand needs a new tick (carryTicks).
 
-// plainDelete reports a delete that loses no data, so that it needs a tick but no typed name.
+// plainDelete reports a delete that loses no data and overwrites no deploy, so that B may tick it.
 func plainDelete(it *plan.Item) bool {
-	return !it.Routine() && describe.NeedsOnly(it, plan.GrantChange, plan.GrantDelete)
+	return !it.Routine() && !it.OverwritesDeploy() && describe.NeedsOnly(it, plan.GrantChange, plan.GrantDelete)
 }
 
 func (r *review) needsOwnTick(it *plan.Item) bool { return !r.startsTicked(it) }
@@ -171,7 +172,6 @@ func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 	}
 	for _, it := range items {
 		s.ticked[it] = on
-		s.acceptOverwrite(it, on)
 		delete(s.declined, it)
 		if !on && s.startsTicked(it) {
 			s.declined[it] = true

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
@@ -139,7 +140,6 @@ type reviewed struct {
 	reviews     []*review
 	otherCommit string
 	otherStacks []prepare.OtherStack
-	baselineOf  func(*plan.Plan) *baseline
 
 	// If a lock keeps the plans from being made, only these two are set. The first screen may not have seen that lock yet.
 	locked   *workspace.LockedError
@@ -151,7 +151,6 @@ func (s *planScreen) replan(makePlans planner) {
 	saved := s.saved
 	isFirst := s.planSet == nil
 	sources := s.newSourceWatch()
-	baselineOf := s.baselines()
 	attempt(&s.view, "planning", func(ctx context.Context) (reviewed, error) {
 		r, err := sources.record(ctx, makePlans)
 		if text, ok := prepare.TransformQuestion(err); ok {
@@ -165,7 +164,7 @@ func (s *planScreen) replan(makePlans planner) {
 			return reviewed{}, err
 		}
 		<-saved
-		plans := reviewed{planSet: r, baselineOf: baselineOf, whole: describe.NewReview(describe.PlanSetOf(r, r.Selected()))}
+		plans := reviewed{planSet: r, whole: describe.NewReview(describe.PlanSetOf(r, r.Selected()))}
 		plans.whole.HideGeneratedIDs()
 		plans.whole.UseOwnNames(ctx, s.app)
 		plans.whole.FoldRollbackTargets()
@@ -175,9 +174,6 @@ func (s *planScreen) replan(makePlans planner) {
 		}
 		for i, step := range r.Planned() {
 			own, err := readReview(ctx, s.app, step.Change, plans.whole.Stacks[i])
-			if err == nil {
-				err = own.findOverwrites(ctx, s.app, baselineOf(own.plan))
-			}
 			if err != nil {
 				return reviewed{}, err
 			}
@@ -228,6 +224,14 @@ func (s *planScreen) unlockAndReplan(st *stack) {
 	}})
 }
 
+func (s *planScreen) reviewsOnScreen() map[record.StackID]*review {
+	reviews := map[record.StackID]*review{}
+	for _, st := range lists.Or(s.stacks, s.withdrawn) {
+		reviews[st.stack] = st.review
+	}
+	return reviews
+}
+
 // show puts new plans on the screen. A stack that was planned before keeps the ticks that still hold.
 func (s *planScreen) show(plans reviewed) {
 	s.uncover()
@@ -251,10 +255,6 @@ func (s *planScreen) show(plans reviewed) {
 		s.stackOf[st.outline] = st
 	}
 	s.notePlans()
-	unticked := make([][]*plan.Item, len(s.stacks))
-	for i, st := range s.stacks {
-		unticked[i] = st.untickOverwrites(plans.baselineOf(st.plan))
-	}
 	if s.ofApp() {
 		s.command = s.app.Adviser.ReplanCommand(r)
 	}
@@ -267,14 +267,13 @@ func (s *planScreen) show(plans reviewed) {
 		})
 	}
 	s.tickTakenBack()
-	for i, st := range s.stacks {
+	for _, st := range s.stacks {
 		switch before := old[st.stack]; {
 		case before == nil:
-			st.askForTicks(unticked[i])
 		case s.letGo.rewritten == r:
 			st.carryTicksOverLetGo(before)
 		default:
-			st.askForTicks(append(unticked[i], st.carryTicks(before)...))
+			st.askForTicks(st.carryTicks(before))
 		}
 	}
 	s.noteRenames()

@@ -48,7 +48,7 @@ type spot struct{ stage, id string }
 
 type fix struct {
 	spot
-	before, after int
+	value int
 }
 
 type day struct {
@@ -61,9 +61,10 @@ type day struct {
 	files, live map[spot]int
 	fixes       []fix
 
-	target   string          // what P must plan: a stage, or allStacks
-	planned  map[string]bool // the stages that this process has planned
-	held     map[spot]bool   // somebody has deployed it since; false once the user has ticked its row
+	target   string        // what P must plan: a stage, or allStacks
+	unseen   map[spot]bool // it has a colleague's fix that the developer has neither had nor tried to overwrite
+	marked   map[spot]bool // the latest plan says that it overwrites a deploy
+	accepted map[spot]bool // it is marked, and the user has ticked it in that plan
 	declined map[spot]bool
 	// The next deploy of a stage settles the record of a failed update, which ends an untick. So the day unticks none.
 	mayHaveFailed map[spot]bool
@@ -71,8 +72,8 @@ type day struct {
 
 func newDay(w *world, seed uint64) *day {
 	d := &day{user: &user{world: w}, dice: rand.New(rand.NewPCG(seed, 0)), isApp: seed%2 == 0, counter: 100,
-		files: map[spot]int{}, declined: map[spot]bool{}, mayHaveFailed: map[spot]bool{}}
-	if seed%3 == 0 {
+		files: map[spot]int{}, unseen: map[spot]bool{}, declined: map[spot]bool{}, mayHaveFailed: map[spot]bool{}}
+	if seed%3 != 0 { // With a local store, deploys from this folder are the developer's own.
 		w.useTeamStore()
 		d.note("a team store")
 	}
@@ -177,8 +178,6 @@ func (d *day) restart() {
 	}
 	d.target = oneOf(d, d.targets())
 	d.note("start with %s", d.target)
-	d.planned = map[string]bool{}
-	d.held = map[spot]bool{}
 	d.user = d.openWith(new(d.invocation(d.target)))
 	d.checkRows()
 }
@@ -192,7 +191,7 @@ func (d *day) save() {
 func (d *day) pull() {
 	if len(d.fixes) > 0 && !slices.Contains(slices.Collect(maps.Values(d.declined)), true) {
 		last := d.fixes[len(d.fixes)-1]
-		d.set(last.spot, last.after)
+		d.set(last.spot, last.value)
 	}
 }
 
@@ -202,6 +201,7 @@ func (d *day) set(s spot, v int) {
 	for _, other := range spotsOf(allStacks) {
 		if other == s || (other.id == s.id && s.id != "Param") {
 			d.files[other] = v
+			d.unseen[other] = d.unseen[other] && v != d.live[other]
 		}
 	}
 	for file, text := range d.texts(d.files, s.stage) {
@@ -215,13 +215,11 @@ func (d *day) fix() {
 	s := oneOf(d, spotsOf(allStacks))
 	d.counter++
 	d.note("a colleague deploys %v = %d", s, d.counter)
-	d.fixes = append(d.fixes, fix{s, d.live[s], d.counter})
+	d.fixes = append(d.fixes, fix{s, d.counter})
 	d.live[s] = d.counter
 	d.deployAsColleague(s.stage)
 	delete(d.declined, s)
-	if d.planned[s.stage] {
-		d.held[s] = true
-	}
+	d.unseen[s] = d.team != nil
 	d.wait(2 * time.Second)
 }
 
@@ -244,9 +242,7 @@ func (d *day) wander() {
 
 func (d *day) plan() {
 	d.note("P")
-	key, _ := d.m.activeKeys().Find("P")
-	isOnPlan := key.Place == widget.Right
-	if _, isRecovery := d.m.top().(*recoveryScreen); !isRecovery && !isOnPlan {
+	if _, isRecovery := d.m.top().(*recoveryScreen); !isRecovery {
 		d.sees("P plan " + d.target + " ? help")
 	}
 	d.press("P")
@@ -267,13 +263,26 @@ func (d *day) rows() []spot {
 	return lists.Filter(spotsOf(d.target), func(s spot) bool { return d.files[s] != d.live[s] })
 }
 
-func (d *day) isTicked(s spot) bool { return !d.held[s] && !d.declined[s] }
+func (d *day) isTicked(s spot) bool { return d.accepted[s] || (!d.marked[s] && !d.declined[s]) }
 
 // checkRows compares the plan on the screen with the model, and with the plan of the same command in a shell.
 func (d *day) checkRows() {
 	screen, isPlan := d.m.top().(*planScreen)
 	if !isPlan || screen.planSet == nil {
 		d.Fatalf("no plan:\n%s", d.screen())
+	}
+	d.marked = map[spot]bool{}
+	d.accepted = map[spot]bool{}
+	for _, st := range screen.stacks {
+		for _, it := range st.itemsWhere((*plan.Item).OverwritesDeploy) {
+			d.marked[spot{st.stack.Name, it.ID}] = true
+		}
+	}
+	for _, s := range d.rows() {
+		isOwn := d.team == nil
+		if (d.unseen[s] && !d.marked[s]) || (isOwn && d.marked[s]) {
+			d.Fatalf("%v has the wrong mark:\n%s", s, d.screen())
+		}
 	}
 	describeRow := func(s spot, isTicked bool) string { return fmt.Sprint(s, d.live[s], d.files[s], isTicked) }
 	want := lists.Map(d.rows(), func(s spot) string { return describeRow(s, d.isTicked(s)) })
@@ -289,16 +298,10 @@ func (d *day) checkRows() {
 	inShell, err := d.as("dev").Planner.Open(d.Context(), d.invocation(d.target))
 	d.must(err)
 	itemsOf := func(e plan.Entry) []string {
-		return lists.Map(e.Plan.Items, func(it plan.Item) string { return e.Path + it.ID + asJSON(it.Fields) })
+		return lists.Map(e.Plan.Items, func(it plan.Item) string { return e.Path + it.ID + asJSON(it.Fields) + asJSON(it.Overwrites) })
 	}
 	if diff := gocmp.Diff(lists.Map(inShell.Bundle(), itemsOf), lists.Map(screen.planSet.Bundle(), itemsOf)); diff != "" {
 		d.Fatalf("reclaim plan has other items:\n%s", diff)
-	}
-	for _, s := range spotsOf(d.target) {
-		d.planned[s.stage] = true
-		if d.files[s] == d.live[s] {
-			delete(d.held, s)
-		}
 	}
 }
 
@@ -313,25 +316,17 @@ func (d *day) toggle(s spot) {
 		return isResource && row.Stack.Plan.Stack.Name == s.stage && row.Item().ID == s.id
 	})
 	d.press("space")
-	wasTicked := d.isTicked(s)
-	d.declined[s] = wasTicked
-	if _, overwrites := d.held[s]; overwrites {
-		d.held[s] = wasTicked
+	if d.marked[s] {
+		d.accepted[s] = !d.accepted[s]
+	} else {
+		d.declined[s] = !d.declined[s]
 	}
-}
-
-// overwritesFix reports whether the confirmation must warn of a row.
-func (d *day) overwritesFix(s spot) bool {
-	_, isHeld := d.held[s]
-	recent := lists.Filter(d.fixes, func(f fix) bool { return f.stage == s.stage })
-	recent = recent[max(len(recent)-5, 0):]
-	return isHeld || slices.Contains(recent, fix{s, d.files[s], d.live[s]})
 }
 
 func (d *day) confirm(sent []spot) {
 	d.press("D").asked(true)
 	dangers := fmt.Sprint(d.m.top().(*question).dangers.Wrap(200))
-	for _, s := range lists.Filter(sent, d.overwritesFix) {
+	for _, s := range lists.Filter(sent, func(s spot) bool { return d.marked[s] }) {
 		d.note("overwrite %v", s)
 		if !strings.Contains(dangers, fmt.Sprintf("%d → %d", d.live[s], d.files[s])) {
 			d.Fatalf("%v is not among the dangers:\n%s", s, d.screen())
@@ -363,6 +358,6 @@ func (d *day) checkCloud(sent []spot, hasFailed bool) {
 		}
 	}
 	for _, s := range sent {
-		delete(d.held, s)
+		delete(d.unseen, s)
 	}
 }

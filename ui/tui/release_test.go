@@ -27,7 +27,11 @@ func (w *world) beginApp(ctx context.Context) (wait func()) {
 
 // beginCommand starts a command with --yes that is to be killed.
 func (w *world) beginCommand(ctx context.Context, inv command.Invocation) (wait func()) {
-	a := w.as("ci")
+	return w.beginCommandAs(ctx, "ci", inv)
+}
+
+func (w *world) beginCommandAs(ctx context.Context, user string, inv command.Invocation) (wait func()) {
+	a := w.as(user)
 	inv.Yes = true
 	r, err := a.Planner.Open(ctx, inv)
 	w.must(err)

@@ -51,11 +51,6 @@ type review struct {
 	since      stackinfo.Since
 	stale      map[string]*record.Execution // who changed a resource after the plan
 
-	// See plan_overwrites.go.
-	overwrites map[string]overwrite             // by logical ID
-	reverts    map[*plan.Item]*record.Execution // the deploy that an item takes back, or nil
-	endedRuns  stackinfo.RunSet                 // when the plan was made
-
 	onlyOutputs   bool // no resource changes, but a deploy would save new outputs or parameters
 	changesAccess bool
 	// completesEarlier is set if no resource changes, but a run would store a deploy, rollback or destroy as complete.
@@ -112,8 +107,6 @@ func newReview(c *prepare.Change, outline *describe.Stack, records []record.Reco
 		chosen:     map[*plan.Item]bool{},
 		mayReplace: map[*plan.Item]bool{},
 		byRename:   map[*plan.Item]bool{},
-		overwrites: map[string]overwrite{},
-		reverts:    map[*plan.Item]*record.Execution{},
 
 		acceptsFailure: map[*plan.Item]bool{},
 		staysWith:      map[*plan.Item][]string{},

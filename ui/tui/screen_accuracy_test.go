@@ -217,17 +217,6 @@ func TestOnlyATickByHandSendsARowBeforeTheStackThatItComesAfter(t *testing.T) {
 	})
 }
 
-func TestATickThatTheProgramHasRemovedIsNotRemembered(t *testing.T) {
-	inWorld(t, func(w *world) {
-		w.deploy("shop.yaml", logs("PayLogs", 7))
-		w.write("shop.yaml", logs("PayLogs", 14))
-		u := w.open("shop.yaml")
-		w.retention("/shop/pay", 5)
-		u.press("r").sees("0 of 1 ticked")
-		w.open("shop.yaml").sees("1 of 1 ticked")
-	})
-}
-
 func TestARefusedIDLeavesTheOtherAnswersOnOffer(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", api("Shop", origin))

@@ -64,7 +64,7 @@ func TestScreensOfWhatAReleaseLeaves(t *testing.T) {
 		w.fault(awssim.Denied, "DeleteTable", 1)
 		u.press("Y").wait(5*time.Second).picture("release-run", wide).sees("1 of 2 edits")
 		u.finish().picture("release-done", wide).sees("live, clean-up failed")
-		w.open("").press("h").picture("release-history", wide)
+		w.open("").press("up h").picture("release-history", wide)
 		w.open("").press("o").picture("release-orphans", wide).sees("Loans")
 	})
 }

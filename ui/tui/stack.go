@@ -38,7 +38,7 @@ type stack struct {
 	edit    string // says what the user has saved since the stack's last plan, or is ""
 }
 
-// state sorts stacks by what they need.
+// state ranks stacks by what they need.
 type state int
 
 const (

@@ -100,17 +100,23 @@ func (s *stacksScreen) refresh() {
 type snapshot struct {
 	revision string // "" if it cannot be reused
 	stacks   []stackinfo.Status
-	teamCopy *record.Copy // nil for a local store
+	teamCopy *record.Copy              // nil for a local store
+	recent   []stackinfo.RecentCommand // as of the UI's start
 }
 
 // tick reads the stacks again, but only if the store's revision has moved.
 func (s *stacksScreen) tick() {
 	known := s.snapshot
+	isFirst := s.byID == nil
 	poll(&s.view, &s.stackPoll, func(ctx context.Context) (now snapshot, err error) {
 		now.stacks = known.stacks
 		now.revision, err = s.app.StackInfo.Revision(ctx)
 		if now.revision == "" || now.revision != known.revision {
 			now.stacks, err = s.app.StackInfo.Stacks(ctx)
+		}
+		now.recent = known.recent
+		if isFirst && err == nil {
+			now.recent, err = s.app.StackInfo.RecentCommands(ctx)
 		}
 		now.teamCopy = s.app.StoreCopy()
 		return now, err
@@ -124,6 +130,9 @@ func (s *stacksScreen) tick() {
 		}
 		s.snapshot = now
 		s.take(now.stacks)
+		if isFirst {
+			s.adoptUsualCommand()
+		}
 		if len(s.screens) == 1 && (now.revision == "" || now.revision != s.extrasOf) {
 			s.readExtras(now.stacks, now.revision)
 		}
@@ -252,7 +261,6 @@ func (s *stacksScreen) stackKeys(id record.StackID) widget.Keys {
 }
 
 func (s *stacksScreen) enter() {
-	s.list.Pin()
 	switch row := s.list.Current().Data.(type) {
 	case *stack:
 		s.enterStack(row)

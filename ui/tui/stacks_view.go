@@ -22,16 +22,16 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// This file draws the first screen, which lists the stacks with the most urgent first:
+// This file draws the first screen, which lists the stacks by name, so that each is always in the same place:
 //
 //	   STACK    DEPLOYED  BY   RESOURCES
+//	 = auth     2d ago    ops          2
 //	>? orders   -         -            0  deploy died 10m ago, 4 uncertain
 //	 ⣾ search   -         -            1  ops is deploying: 1 of 3, 0:02
-//	 = auth     2d ago    ops          2
 //
 // arrange makes the rows, and detail the pane below them. stack.go decides each stack's state and its remark.
 
-// manyStacks is the number from which quiet stacks form one group, so that each is always in the same place.
+// manyStacks is the number from which the frame names the list's order.
 const manyStacks = 30
 
 var stateStyles = [...]struct {
@@ -61,14 +61,8 @@ func (s *stacksScreen) arrange() {
 		st.edit = s.editOf(st.ID)
 	}
 	listed, folded := splitDestroyed(s.stacks)
-	rank := func(st *stack) state {
-		if len(listed) >= manyStacks {
-			return min(st.state(), planned)
-		}
-		return st.state()
-	}
-	slices.SortFunc(listed, func(a, b *stack) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), s.compareInGroup(a, b)) })
-	slices.SortFunc(folded, s.compareInGroup)
+	slices.SortFunc(listed, s.compareStacks)
+	slices.SortFunc(folded, s.compareStacks)
 	s.stacks = slices.Concat(listed, folded)
 
 	var rows []widget.Row
@@ -84,6 +78,7 @@ func (s *stacksScreen) arrange() {
 		rows = append(rows, row)
 	}
 	s.list.Set(slices.Concat(rows, s.destroyedRows(folded, cells[len(listed):]), s.starters()))
+	s.startOnUrgentRow(apps)
 	s.followCommand()
 }
 
@@ -114,11 +109,11 @@ func (s *stacksScreen) saveRemark(saved string) string {
 func (s *stacksScreen) hasNewerPlan() bool {
 	w := s.current.sources
 	return w != nil && slices.ContainsFunc(w.command.stacks, func(id record.StackID) bool {
-		return s.extras[id].counts.MadeAt.After(s.current.reviews[id].plan.MadeAt)
+		return s.extras[id].counts.MadeAt.After(s.current.plannedAt[id])
 	})
 }
 
-func (s *stacksScreen) compareInGroup(a, b *stack) int {
+func (s *stacksScreen) compareStacks(a, b *stack) int {
 	byName := cmp.Compare(a.word, b.word)
 	if !s.byAge {
 		return byName
@@ -187,18 +182,22 @@ func (s *stacksScreen) starters() (rows []widget.Row) {
 		if len(rows) == 0 {
 			rows = append(rows, widget.Heading(theme.Strong, "TEMPLATES IN THIS FOLDER", ""))
 		}
-		name := cmp.Or(t.Stack, t.Path)
-		text := words.Count(t.Resources, "resource")
-		if t.Local {
-			text += ", on this machine only"
-		}
-		rows = append(rows, widget.Row{Key: "file " + name, Mark: "+", Name: name, Text: text, Data: t})
+		rows = append(rows, rowOfTemplate(t))
 	}
 	if len(s.stacks) == 0 && s.options.Demo != nil {
 		rows = append(rows, widget.Heading(theme.Strong, "PRACTISE", ""),
 			widget.Row{Key: "demo", Mark: "?", Name: "demo", Text: "a three-minute tour, in a simulated cloud", Data: s.options.Demo})
 	}
 	return rows
+}
+
+func rowOfTemplate(t project.Template) widget.Row {
+	name := cmp.Or(t.Stack, t.Path)
+	text := words.Count(t.Resources, "resource")
+	if t.Local {
+		text += ", on this machine only"
+	}
+	return widget.Row{Key: "file " + name, Mark: "+", Name: name, Text: text, Data: t}
 }
 
 // hasStackOf reports whether the store has a template's stack: the one that it names, or else one that was planned from its file.

@@ -18,6 +18,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"charm.land/bubbles/v2/spinner"
 	tea "charm.land/bubbletea/v2"
@@ -148,7 +149,7 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		exec:      tea.ExecProcess,
 		saved:     make(chan struct{}),
 
-		current:    currentPlan{reviews: map[record.StackID]*review{}},
+		current:    currentPlan{plannedAt: map[record.StackID]time.Time{}},
 		watchFiles: newFileWatcher,
 	}
 	if m.ascii {

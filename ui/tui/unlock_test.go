@@ -54,7 +54,7 @@ func TestUnlockingForAPlanWarnsAboutAnotherCommit(t *testing.T) {
 		w.killRelease("UpdateFunctionConfiguration")
 		w.writeRelease(3)
 		w.commitAll()
-		u := w.open("").press("P D").sees("Unlock, then plan again").press("Y").sent()
+		u := w.open("").press("P G enter D").sees("Unlock, then plan again").press("Y").sent()
 		u.sees("The unfinished deploy was of").press("D").asked(true).sees("The unfinished deploy was of")
 	})
 }

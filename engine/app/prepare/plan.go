@@ -51,6 +51,8 @@ type Request struct {
 
 	ofRelease *release.StackRollback // set in the rollback of a whole release
 	second    *secondRound           // set if the stack has already run in this command
+
+	comparisons *comparisons // shared by the stacks that are planned together
 }
 
 func requestFor(target, stack string) Request {
@@ -112,6 +114,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		}
 	}
 	t.Params.GiveExported(w.Graph.Conceals)
+	compared := r.comparisons.start(ctx, inputsOf(t, w.Graph), pl.isInPipeline())
 	c, err := pl.planTemplate(ctx, w, t, r.Moves, planner.Options{
 		Adopt:    takeOver,
 		Reclaim:  decidedIDs(w, r.Decide),
@@ -128,6 +131,9 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 	})
 	if err == nil && deploys(r.Invocation) {
 		err = pl.checkMovesUnlocked(ctx, c.Plan)
+	}
+	if err == nil {
+		err = pl.markOverwrites(ctx, c, compared())
 	}
 	if err != nil {
 		return nil, err

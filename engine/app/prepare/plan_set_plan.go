@@ -25,8 +25,10 @@ import (
 // reorders the stacks if the plans reveal new dependencies. An error in one stack does not stop the others from being
 // planned; see PlanSet.Err.
 func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
+	shared := &comparisons{}
 	for _, m := range s.Members {
 		m.Request.from = s.from
+		m.Request.comparisons = shared
 	}
 	r := s.planSet()
 	pl.planInWaves(ctx, r)

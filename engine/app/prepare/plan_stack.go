@@ -68,7 +68,11 @@ func (pl *Planner) CommandOfStack(ctx context.Context, id record.StackID) (Comma
 		like.Stack = ""
 	}
 	if source := like.Targets[0]; filepath.IsAbs(source) && !pl.isInProject(source) { // It may be in a colleague's checkout.
-		return Command{}, words.NameFileOfStack.With(id.Name, command.Shell(like.Operands()...))
+		last = pl.stackInfo.OfOwnApp(ctx, last)
+		if last == nil {
+			return Command{}, words.NameFileOfStack.With(id.Name, command.Shell(like.Operands()...))
+		}
+		like = pl.stackInfo.InvocationOfDeploy(last)
 	}
 	c := commandLike(like, &earlierPlan{Plan: last})
 	c.TakeOver = like.TakeOver

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/filewatch"
 	"reclaim/engine/support/invariant"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
@@ -77,19 +78,26 @@ func (sr *sourceReporter) readsTemplate(t *Target) {
 	}
 }
 
-// readsContents tells the watcher about local files that resources use as input, such as the folder that a local
-// archive packs.
+// readsContents tells the watcher about localContents.
 func (sr *sourceReporter) readsContents(g *template.Graph) {
 	if sr.Reading == nil {
 		return
 	}
+	for _, path := range localContents(g) {
+		sr.noteReading(path)
+	}
+}
+
+// localContents returns the local files that resources use as input, such as the folder that a local archive packs.
+func localContents(g *template.Graph) (paths []string) {
 	for _, r := range g.Resources {
 		for _, param := range r.Schema.Params {
 			if param.LocalPath && param.WriteOnly { // any other local path is where the resource is written
-				sr.noteReading(r.Sketch(nil).Text(param.Name))
+				paths = append(paths, r.Sketch(nil).Text(param.Name))
 			}
 		}
 	}
+	return lists.Without(paths, "")
 }
 
 // readsApp tells the watcher about a CDK app's source files and settings.

@@ -206,7 +206,7 @@ func (rn *Runner) checkPatterns(grant plan.Grant, patterns []string) error {
 // watchGrants returns the approvals that "reclaim watch" grants for a plan: creates, updates, safe recovery, and
 // removing superseded revisions. Nobody reviews these plans, and a file may be saved halfway through an edit. So watch
 // removes no other existing resource from the stack, even if the resource would be retained, and the approvals in
-// reclaim.yaml do not apply (S70).
+// reclaim.yaml do not apply (S70). Nor does it overwrite somebody's deploy (S94).
 func (rn *Runner) watchGrants(p *plan.Plan) plan.Grants {
 	grants := plan.Grants{}
 	grants.GiveAll(p, plan.GrantChange)
@@ -217,7 +217,8 @@ func (rn *Runner) watchGrants(p *plan.Plan) plan.Grants {
 		schema, known := rn.Types.Lookup(it.Type)
 		isRevision := known && schema.Revision
 		leavesStack := find(it.ID, 0).Removal && it.MovesTo.ID == ""
-		if leavesStack && !isRevision && !it.DropsOnlyRecord() {
+		removes := leavesStack && !isRevision && !it.DropsOnlyRecord()
+		if removes || it.OverwritesDeploy() {
 			delete(grants, it.ID)
 		}
 	}

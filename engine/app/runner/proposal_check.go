@@ -122,10 +122,16 @@ func (p *Proposal) checkWatched() error {
 	return nil
 }
 
+// leftForDeploy names what watch leaves out. It names only the overwrites if there are any, because a pull may end the
+// need for the other changes too.
 func (p *Proposal) leftForDeploy() words.Message {
+	left, why := p.unapproved(), words.WatchLeavesOut
+	if overwrites := lists.Filter(left, (*plan.Item).OverwritesDeploy); len(overwrites) > 0 {
+		left, why = overwrites, words.WatchOverwrites
+	}
 	table := p.Plan.Names()
-	typed := lists.Map(p.unapproved(), func(it *plan.Item) string { return table.Typed(it.ID) })
-	return words.WatchLeavesOut.With(workspace.ShortList(slices.Compact(slices.Sorted(slices.Values(typed)))))
+	typed := lists.Map(left, func(it *plan.Item) string { return table.Typed(it.ID) })
+	return why.With(workspace.ShortList(slices.Compact(slices.Sorted(slices.Values(typed)))))
 }
 
 func (p *Proposal) unapproved() []*plan.Item {

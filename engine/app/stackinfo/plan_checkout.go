@@ -43,6 +43,23 @@ func (si *Reader) InThisCheckout(p *plan.Plan) *plan.Plan {
 	return p
 }
 
+// OfOwnApp returns the plan of a CDK stack, relocated from another work tree to the same app in this one. It returns nil
+// if this work tree has no app in that place, or is of another project.
+func (si *Reader) OfOwnApp(ctx context.Context, p *plan.Plan) *plan.Plan {
+	theirs := p.Basis.Checkout
+	here := withItsApp(MovedPlan(p, theirs.WorkTree, si.WorkTree()))
+	app := AppOf(here)
+	if app == nil || !fileutil.IsInside(si.WorkTree(), app.Dir) || !assembly.IsApp(app.Dir) {
+		return nil
+	}
+	checkout := si.checkoutOf(app.Dir)
+	sharesOnlyStore := theirs.Base == "" && si.TeamStore() == nil
+	if sharesOnlyStore || slices.Contains(checkout.Names, p.Basis.Repository.Name) || checkout.HasCommit(ctx, theirs.Base) {
+		return here
+	}
+	return nil
+}
+
 // appMatches reports whether the CDK app that a plan names is that stack's app. The app's output may be missing or
 // outdated, so the repository decides. If the plan names no repository, only an app that has no output yet matches.
 func (si *Reader) appMatches(p *plan.Plan) bool {

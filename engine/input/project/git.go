@@ -2,6 +2,8 @@ package project
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,17 +14,17 @@ import (
 	"reclaim/engine/input/asset"
 )
 
-// gitTimeout keeps a huge or stuck repository from delaying a deploy for a mere label.
-const gitTimeout = 5 * time.Second
+// GitTimeout keeps a huge or stuck repository from delaying a plan or a deploy.
+const GitTimeout = 5 * time.Second
 
 // Commit returns the git commit that is checked out around a template, or "" if git cannot tell.
 // dirty is set if tracked files have changes, or the template itself was never added. Other new files, such as saved plans, do not count.
 func Commit(ctx context.Context, template string) (commit string, dirty bool) {
-	dir := filepath.Dir(template)
+	dir, name := inExistingFolder(template)
 	if workTree(dir) == "" {
 		return "", false
 	}
-	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
 	defer cancel()
 	git := gitIn(ctx, dir)
 	commit, err := git("rev-parse", "--verify", "HEAD")
@@ -30,11 +32,23 @@ func Commit(ctx context.Context, template string) (commit string, dirty bool) {
 		return "", false
 	}
 	changed, statusErr := git("status", "--porcelain", "--untracked-files=no")
-	notAdded, listErr := git("ls-files", "--others", "--exclude-standard", "--", filepath.Base(template))
+	notAdded, listErr := git("ls-files", "--others", "--exclude-standard", "--", name)
 	if statusErr != nil || listErr != nil { // a commit without its mark would claim too much
 		return "", false
 	}
 	return commit, changed != "" || notAdded != ""
+}
+
+// inExistingFolder splits a path at the deepest folder that exists. During a review, another stage's build may remove
+// the folder of a built template.
+func inExistingFolder(path string) (dir, rest string) {
+	dir, rest = filepath.Dir(path), filepath.Base(path)
+	for {
+		if _, err := os.Stat(dir); err == nil || dir == filepath.Dir(dir) {
+			return dir, rest
+		}
+		dir, rest = filepath.Dir(dir), filepath.Join(filepath.Base(dir), rest)
+	}
 }
 
 // IgnoredByGit returns the files and folders in dir that git ignores, as relative paths with slashes. It does not list the
@@ -43,7 +57,7 @@ func IgnoredByGit(ctx context.Context, dir string) map[string]bool {
 	if workTree(dir) == "" {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
 	defer cancel()
 	out, err := gitIn(ctx, dir)("ls-files", "--others", "--ignored", "--exclude-standard", "--directory", "-z")
 	if err != nil {
@@ -58,11 +72,36 @@ func IgnoredByGit(ctx context.Context, dir string) map[string]bool {
 
 // gitIn returns a function that runs git in a folder, and changes nothing there.
 func gitIn(ctx context.Context, dir string) func(args ...string) (string, error) {
-	return func(args ...string) (string, error) {
-		options := []string{"-C", dir, "--no-optional-locks", "--literal-pathspecs", "-c", "core.fsmonitor=false"}
-		out, err := exec.CommandContext(ctx, "git", append(options, args...)...).Output()
-		return strings.TrimSpace(string(out)), err
+	return func(args ...string) (string, error) { return runGit(ctx, dir, "", args...) }
+}
+
+// runGit runs git with some input. It forbids every protocol, because a partial clone would fetch what it lacks.
+func runGit(ctx context.Context, dir, input string, args ...string) (string, error) {
+	options := []string{"-C", dir, "--no-optional-locks", "--literal-pathspecs", "-c", "core.fsmonitor=false"}
+	cmd := exec.CommandContext(ctx, "git", append(options, args...)...)
+	cmd.Env = append(os.Environ(), "GIT_NO_LAZY_FETCH=1", "GIT_ALLOW_PROTOCOL=")
+	cmd.WaitDelay = time.Second // A filter that git has started may keep the output open.
+	if input != "" {
+		cmd.Stdin = strings.NewReader(input)
 	}
+	out, err := cmd.Output()
+	exit, hasExited := errors.AsType[*exec.ExitError](err)
+	switch {
+	case err == nil:
+		return strings.TrimSpace(string(out)), nil
+	case ctx.Err() != nil:
+		return "", fmt.Errorf("git %s took too long", args[0])
+	case hasExited && len(exit.Stderr) > 0:
+		reason, _, _ := strings.Cut(string(exit.Stderr), "\n")
+		return "", fmt.Errorf("git %s: %s (%w)", args[0], reason, err)
+	}
+	return "", fmt.Errorf("git %s: %w", args[0], err)
+}
+
+// saysNo reports whether git has answered a question with no, as opposed to failing.
+func saysNo(err error) bool {
+	exit, hasExited := errors.AsType[*exec.ExitError](err)
+	return hasExited && exit.ExitCode() == 1
 }
 
 // CommitsSince lists the commits from an earlier one to the one that is checked out around a template, the newest first, each as its
@@ -72,7 +111,7 @@ func CommitsSince(ctx context.Context, template, earlier string) []string {
 	if head == "" || dirty || !isCommitID(earlier) {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
 	defer cancel()
 	git := gitIn(ctx, filepath.Dir(template))
 	if shallow, err := git("rev-parse", "--is-shallow-repository"); err != nil || shallow != "false" {
@@ -88,24 +127,13 @@ func CommitsSince(ctx context.Context, template, earlier string) []string {
 	return strings.Split(log, "\n")
 }
 
-// IsAncestor reports whether the commit that is checked out around a template contains another commit.
-func IsAncestor(ctx context.Context, template, commit string) bool {
-	if !isCommitID(commit) {
-		return false
-	}
-	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
-	defer cancel()
-	_, err := gitIn(ctx, filepath.Dir(template))("merge-base", "--is-ancestor", commit, "HEAD")
-	return err == nil
-}
-
 // FilesSince lists the files of a folder that differ from an earlier commit. It is nil if git cannot tell,
 // which includes a folder that ships files that git does not track: those may have changed too.
 func FilesSince(ctx context.Context, folder, earlier string) (changes []asset.FileChange) {
 	if !isCommitID(earlier) {
 		return nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
 	defer cancel()
 	git := gitIn(ctx, folder)
 	if !shipsOnlyTrackedFiles(git, folder) {

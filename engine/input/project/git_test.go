@@ -37,6 +37,7 @@ func TestTheCommitOfATemplateIsMarkedIfItDoesNotTellAll(t *testing.T) {
 	check("beside a new file", "shop.yaml", head, false)
 	check("an ignored template, as in cdk.out", "generated.json", head, false)
 	check("a template that was never added", "new.yaml", head, true)
+	check("another build has removed the folder", ".aws-sam/build/template.yaml", head, false)
 
 	write("shop.yaml", "edited")
 	check("another file is edited", "generated.json", head, true)

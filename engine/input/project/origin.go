@@ -21,7 +21,7 @@ type Origin struct {
 
 // OriginOf reads the origin of the clone around a folder. It does not contact the remote.
 func OriginOf(ctx context.Context, dir string) Origin {
-	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
 	defer cancel()
 	git := gitIn(ctx, dir)
 	const branches = "refs/remotes/origin/"

@@ -42,11 +42,10 @@ func (c Checkout) HasCommit(ctx context.Context, commit string) bool {
 	if c.top == "" || commit == "" {
 		return false
 	}
-	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "git", "-C", c.top, "cat-file", "-e", "--end-of-options", commit)
-	cmd.Env = append(os.Environ(), "GIT_NO_LAZY_FETCH=1")
-	return cmd.Run() == nil
+	_, err := gitIn(ctx, c.top)("cat-file", "-e", "--end-of-options", commit)
+	return err == nil
 }
 
 // resolved follows the links in a path, if it exists.
@@ -83,7 +82,7 @@ func remotes(ctx context.Context, dir string) (addresses []string) {
 	if _, err := os.Stat(gitDir); err != nil { // it is bare
 		gitDir = dir
 	}
-	ctx, cancel := context.WithTimeout(ctx, gitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "git", "--git-dir", gitDir, "config", "--local", "--null", "--get-regexp", `^remote\..*\.url$`)
 	out := optional.Value(cmd.Output()) // without git or without a remote, the name is not known

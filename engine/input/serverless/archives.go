@@ -130,6 +130,9 @@ func openArchive(path string) (*zip.ReadCloser, error) {
 // Config returns the path of the service's serverless.yml.
 func (p *Package) Config() string { return p.config }
 
+// ServiceDir returns the folder from which the package was built.
+func (p *Package) ServiceDir() string { return p.serviceDir }
+
 // A Source is a file of the service that an archive contains.
 type Source struct {
 	Path string // where the file would be; a bundler's output is not there

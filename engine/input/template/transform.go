@@ -9,6 +9,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -169,6 +170,9 @@ func (b *binder) readLocal(path string) (src []byte, err error) {
 	b.files[path] = src
 	return src, err
 }
+
+// LocalFiles returns the paths of the nested templates and included files that were read from disk.
+func (g *Graph) LocalFiles() []string { return lists.SortedKeys(g.files) }
 
 // readBounded reads a file that may not be larger than a template.
 func readBounded(path string) ([]byte, error) {

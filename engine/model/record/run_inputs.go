@@ -36,6 +36,8 @@ type Basis struct {
 	LacksTarget bool `json:"lacksTarget,omitempty"`
 	// Git is the deployed commit. Plans omit it, because a fingerprint must not depend on the commit.
 	Git Git `json:"git,omitzero"`
+	// Checkout is where the run's files came from. A plan's fingerprint does not cover it.
+	Checkout Checkout `json:"checkout,omitzero"`
 	// Throwaway is set on every deploy of a stack whose first deploy marked it as throwaway (S25).
 	Throwaway bool `json:"throwaway,omitempty"`
 	// Tags are the stack tags from --tags and samconfig.toml. Later deploys reuse them unless they pass other tags.
@@ -72,6 +74,8 @@ func (b Basis) clone() Basis {
 	b.Encrypted = maps.Clone(b.Encrypted)
 	b.Overridden = maps.Clone(b.Overridden)
 	b.AppStacks = slices.Clone(b.AppStacks)
+	b.Checkout.Files = maps.Clone(b.Checkout.Files)
+	b.Checkout.Typed = slices.Clone(b.Checkout.Typed)
 	b.Tags = maps.Clone(b.Tags)
 	b.Imported = slices.Clone(b.Imported)
 	b.ImportedObjects = slices.Clone(b.ImportedObjects)

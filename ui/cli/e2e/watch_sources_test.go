@@ -71,6 +71,31 @@ func TestWatchDeploysEachSaveAndOutlivesErrors(t *testing.T) { // S70
 	}
 }
 
+func TestWatchHoldsBackWhatWouldOverwriteADeploy(t *testing.T) { // S94
+	testtool.Concurrent(t)
+	t.Parallel()
+	w := newWorld(t)
+	withTopic := func(days int, name string) string {
+		return retention(days) + "  Topic: {Type: AWS::SNS::Topic, Properties: {DisplayName: " + name + "}}\n"
+	}
+	w.file("mine/app.yaml", withTopic(1, "old"))
+	w.file("theirs/app.yaml", withTopic(1, "fixed"))
+	for _, checkout := range []string{"mine", "theirs"} {
+		testtool.Git(t, w.path(checkout), "init")
+		w.exits(0, "deploy", checkout+"/app.yaml", "--stack", "app", "--yes", "--scope", scope)
+	}
+	w.file("mine/app.yaml", withTopic(3, "old"))
+	p := w.watch("mine/app.yaml", "--stack", "app", "--yes")
+	p.deploys("watch holds back Topic", "NOT up to date")
+	w.save("mine/app.yaml", withTopic(5, "old"))
+	p.deploys("watch holds back Topic", "NOT up to date")
+	w.save("mine/app.yaml", withTopic(5, "fixed"))
+	p.deploys(": up to date")
+	if edits, overwrites := w.sent("PutRetentionPolicy"), w.sent("UpdateResource")+w.sent("SetTopicAttributes"); edits != 3 || overwrites != 1 {
+		t.Errorf("the log group was written %d times, and the topic %d times", edits, overwrites)
+	}
+}
+
 func TestWatchWaitsForAListedTemplateThatIsMissing(t *testing.T) {
 	testtool.Concurrent(t)
 	t.Parallel()

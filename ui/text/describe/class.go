@@ -24,6 +24,7 @@ const (
 	Blocked
 	TakesOver      // needs any other approval of its own
 	NeedsAttention // needs only --yes, but is not routine; see needsAttention
+	Overwrites     // a run that the checkout lacks
 	UndoesDrift
 	DriftStays // a section only in a forecast; see KeptDrift
 	Ordinary
@@ -48,6 +49,7 @@ func (c Class) Title() string {
 		Blocked:         "BLOCKED",
 		TakesOver:       "TAKES OVER",
 		NeedsAttention:  "NEEDS ATTENTION",
+		Overwrites:      "OVERWRITES WHAT SOMEBODY DEPLOYED",
 		UndoesDrift:     "UNDOES WHAT SOMEBODY CHANGED",
 		Ordinary:        "ORDINARY",
 		PartlyRead:      "NOT COMPARED",
@@ -111,6 +113,8 @@ func routineClass(it *plan.Item, changes []Change, account string) Class {
 		return DropsProtection
 	case it.Why.Has(words.DataStaysInRetained), needsAttention(it, changes):
 		return NeedsAttention
+	case it.OverwritesDeploy():
+		return Overwrites
 	case it.Why.Has(words.DeletedOutside), it.Why.Has(words.OverwritesRelease):
 		return UndoesDrift
 	case slices.ContainsFunc(changes, func(c Change) bool { return c.Drift }):

@@ -187,7 +187,7 @@ func mayBeFolded(e *Entry) bool {
 	hasOwnRisk := e.reach > exposure.Limited || mayDestroy || reachesFurther(it)
 	hasOwnNews := hasForecastNews(it) || e.Unreadable > 0 || makesSecondOne(it) || it.MayAcceptFailure()
 	switch {
-	case hasOwnRisk, hasOwnNews:
+	case hasOwnRisk, hasOwnNews, it.OverwritesDeploy():
 		return false
 	case e.Class == Blocked:
 		onlyWaits := it.Reason == verdict.DependencyBlocked

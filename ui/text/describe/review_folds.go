@@ -63,7 +63,7 @@ func (e *Entry) hasWarning() bool {
 	lacksGuard := len(it.Unguarded) > 0
 	mayTurnIntoReplacement := it.MayBeReplaced() && it.Action != action.Replace
 	mayExceedEdits := mayTurnIntoReplacement || reachesFurther(it)
-	return lacksGuard || mayExceedEdits || hasForecastNews(it) || makesSecondOne(it) || it.MayAcceptFailure()
+	return lacksGuard || mayExceedEdits || hasForecastNews(it) || makesSecondOne(it) || it.MayAcceptFailure() || it.OverwritesDeploy()
 }
 
 // replaceByFolds puts each fold in the place of the first of its resources, and drops the others.

@@ -117,9 +117,14 @@ func textPane(d *Dialog, width, room int) pane {
 	return pane{text: text, height: len(text), margin: 1, shown: shown}
 }
 
-// menuPane has a fixed height, so that typing does not move the prompt.
+// menuPane has a fixed height if there is a prompt, so that typing does not move it.
 func menuPane(d *Dialog, width, height int) pane {
 	head := Text{L(T(theme.Plain, " ")).With(d.Prompt.Spans...), {}}
+	if len(d.Prompt.Spans) == 0 {
+		const gaps = 2 // above and below the list
+		head = Text{{}}
+		height = min(height, len(d.List.Rows())+gaps)
+	}
 	rows, shown := d.List.view(width-sideBorders, height-len(head), false)
 	if len(rows) == 0 {
 		rows.Say(theme.Dim, " Nothing matches.")

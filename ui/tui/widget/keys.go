@@ -28,7 +28,6 @@ type Place uint8
 
 const (
 	Left     Place = iota // if it fits after the keys before it
-	Right                 // likewise, but beside the help key
 	Reserved              // beside the help key, and other keys give way
 )
 

@@ -1,0 +1,201 @@
+package stackinfo
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// This file marks the items of a plan that would overwrite a run which the plan's checkout lacks (S94). For example,
+// during an incident, ana raises the visibility timeout of the queue Mail from 30 to 900, and deploys from her checkout.
+// Your template still has 30. The record and AWS agree on 900, so there is no drift, and your plan shows 900 → 30 like
+// any of your own edits. Only the store and git tell the two apart.
+//
+// Start at MarkOverwrites. checkout.go decides which runs a checkout has, and overwrites_conflict.go compares two items.
+
+// MarkOverwrites sets Item.Overwrites in a new plan of the user's files, which must have its Basis.Checkout. If git
+// fails, it marks nothing, and returns a note for the plan.
+func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []record.Execution, sealer value.Sealer) (words.Messages, error) {
+	open := map[string]*plan.Item{}
+	find := p.Finder()
+	for i := range p.Items {
+		if it := &p.Items[i]; it == find(it.ID, 0) && mayOverwrite(it) {
+			open[it.ID] = it
+		}
+	}
+	mine := p.Basis.Checkout
+	isPipelineWithoutGit := mine.InPipeline && mine.BaseTree == ""
+	if len(open) == 0 || isPipelineWithoutGit {
+		return nil, nil
+	}
+	recent, err := si.checkoutOfPlan(p, sealer).judgeRecentRuns(ctx, runs)
+	if err != nil {
+		return words.Messages{words.OverwritesUnchecked.With(err)}, ctx.Err()
+	}
+	if !slices.ContainsFunc(recent, func(run *judgedRun) bool { return run.lack != nil }) {
+		return nil, nil
+	}
+	found, err := workspace.Read(ctx, si.Workspace, func(v record.View) (map[*plan.Item][]conflict, error) {
+		if err := readWrites(v, p.Stack, recent); err != nil {
+			return nil, err
+		}
+		return findConflicts(v, open, recent)
+	})
+	for it, conflicts := range found {
+		it.Overwrites = overwriteOf(it, conflicts, mine.InPipeline)
+	}
+	return nil, err
+}
+
+// A judgedRun is a deploy or a rollback, with what the checkout lacks of it.
+type judgedRun struct {
+	*record.Execution
+	lack   *lack  // nil if the checkout has the run, and for an automatic rollback
+	undoes string // the deploy that has started this run as its automatic rollback, or ""
+	// wrote has the logical IDs in the run's journal. The value is false if the run has only written the record.
+	wrote map[string]bool
+}
+
+// judgeRecentRuns returns the runs, the newest first, after the last one that has left the whole stack as the checkout
+// knows it. It starts no git if all runs are the checkout's own.
+func (c *checkout) judgeRecentRuns(ctx context.Context, runs []record.Execution) (recent []*judgedRun, _ error) {
+	ctx, cancel := context.WithTimeout(ctx, project.GitTimeout)
+	defer cancel()
+	isOfOthers := func(run record.Execution) bool { return deploysOrRollsBack(&run) && !c.isOwn(&run) }
+	first := slices.IndexFunc(runs, isOfOthers)
+	for i := len(runs) - 1; first >= 0 && i >= first; i-- {
+		run := &judgedRun{Execution: &runs[i], wrote: map[string]bool{}}
+		if !deploysOrRollsBack(run.Execution) {
+			if run.CoversStack() { // After a destroy or an import, nothing is left of earlier runs.
+				break
+			}
+			continue
+		}
+		if undone := record.UndoneAutomaticallyBy(run.Execution, runs[:i]); undone != nil {
+			run.undoes = undone.ID
+			recent = append(recent, run)
+			continue
+		}
+		var err error
+		run.lack, err = c.lackOf(ctx, run.Execution)
+		if err != nil {
+			return nil, err
+		}
+		if settlesStack, err := c.settlesStack(ctx, run); settlesStack || err != nil {
+			return recent, err
+		}
+		recent = append(recent, run)
+	}
+	return recent, nil
+}
+
+func deploysOrRollsBack(run *record.Execution) bool {
+	return !run.Refused && (run.Verb == record.VerbDeploy || run.Verb == record.VerbRollback)
+}
+
+// settlesStack reports whether a run has left every resource as files that the checkout has describe it. An own run
+// may be of a newer branch, which had other people's work.
+func (c *checkout) settlesStack(ctx context.Context, run *judgedRun) (bool, error) {
+	leftNothing := run.Outcome() == record.RunClean && len(run.Only) == 0 && run.LeftOut == 0 && !run.ChangesLeft
+	if run.lack != nil || !leftNothing || !deploysFiles(run.Execution) {
+		return false, nil
+	}
+	if !c.isOwn(run.Execution) {
+		return true, nil
+	}
+	return c.containsBase(ctx, run.Execution)
+}
+
+// readWrites fills in what each run has written.
+func readWrites(v record.View, stack record.StackID, runs []*judgedRun) error {
+	byID := map[string]*judgedRun{}
+	for _, run := range runs {
+		byID[run.ID] = run
+	}
+	return EachStep(v, stack, func(step *record.Step) {
+		if run := byID[step.Execution]; run != nil && step.ID != "" {
+			run.wrote[step.ID] = run.wrote[step.ID] || step.IsCall() || step.IsCreate() || step.Deletes()
+		}
+	})
+}
+
+// A conflict is a run that has given a resource something other than what an item gives it.
+type conflict struct {
+	run    *judgedRun
+	theirs *plan.Item // nil if the store no longer has the run's plan
+}
+
+// findConflicts returns the conflicts of each open item, the newest first. It deletes an item from open once a run that
+// the checkout has is found to have written its resource.
+func findConflicts(v record.View, open map[string]*plan.Item, runs []*judgedRun) (map[*plan.Item][]conflict, error) {
+	conflicts := map[*plan.Item][]conflict{}
+	rolledBack := map[string]map[string]bool{} // by deploy: what its automatic rollback has written
+	for _, run := range runs {
+		if run.undoes != "" {
+			rolledBack[run.undoes] = run.wrote
+			continue
+		}
+		var suspects []*plan.Item
+		for id, wasSent := range run.wrote {
+			switch {
+			case open[id] == nil, rolledBack[run.ID][id]:
+			case run.lack != nil:
+				suspects = append(suspects, open[id])
+			case wasSent:
+				delete(open, id)
+			}
+		}
+		if err := run.addConflicts(v, suspects, conflicts); err != nil {
+			return nil, err
+		}
+	}
+	return conflicts, nil
+}
+
+// addConflicts compares some items with the plan of a run that has written their resources.
+func (run *judgedRun) addConflicts(v record.View, items []*plan.Item, conflicts map[*plan.Item][]conflict) error {
+	if len(items) == 0 {
+		return nil
+	}
+	p, err := plan.LoadUsable(v, run.Plan)
+	if err != nil {
+		return err
+	}
+	isPruned := p == nil
+	find := cmp.Or(p, &plan.Plan{}).Finder()
+	for _, it := range items {
+		theirs := find(it.ID, 0)
+		mayConflict := isPruned && run.wrote[it.ID]
+		if mayConflict || (theirs != nil && conflictsWith(it, theirs)) {
+			conflicts[it] = append(conflicts[it], conflict{run, theirs})
+		}
+	}
+	return nil
+}
+
+// overwriteOf returns the mark for the newest conflict of an item, or nil. A pipeline's shallow clone cannot find files
+// that were merged and edited again, so there a run from before its commits does not count.
+func overwriteOf(it *plan.Item, conflicts []conflict, inPipeline bool) *plan.Overwrite {
+	var earlier []*plan.Item
+	for _, c := range conflicts {
+		if c.theirs != nil {
+			earlier = append(earlier, c.theirs)
+		}
+	}
+	reverts := onlyReverts(it, earlier)
+	for _, c := range conflicts {
+		lack := c.run.lack
+		isGuess := inPipeline && lack.mayBeCutOff
+		if !isGuess {
+			return &plan.Overwrite{Run: c.run.ID, User: c.run.Owner.User, At: c.run.Began, Lacks: lack.kind, Name: lack.name, OnlyReverts: reverts}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,125 @@
+package project
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// recentCommits is how many commits a History reads at once. One call then answers most questions, however many runs a
+// plan has to judge.
+const recentCommits = 500
+
+// A History answers questions about the commits that a clone's Head contains. It is not safe for concurrent use.
+type History struct {
+	*Clone
+	recent   []Revision // the newest first; nil until it is needed
+	contains map[string]bool
+}
+
+// OpenHistory opens the git work tree around a folder.
+func OpenHistory(ctx context.Context, dir string) (*History, error) {
+	c, err := OpenClone(ctx, dir)
+	if err != nil {
+		return nil, err
+	}
+	return &History{Clone: c, contains: map[string]bool{c.Head: true}}, nil
+}
+
+func (h *History) readRecent(ctx context.Context) (err error) {
+	if h.recent != nil {
+		return nil
+	}
+	h.recent, err = h.revisions(ctx, "--max-count="+strconv.Itoa(recentCommits), h.Head)
+	for _, r := range h.recent {
+		h.contains[r.ID] = true
+	}
+	return err
+}
+
+// Contains reports whether Head is a commit, or descends from it.
+func (h *History) Contains(ctx context.Context, commit string) (bool, error) {
+	if known, isKnown := h.contains[commit]; isKnown || !isCommitID(commit) {
+		return known, nil
+	}
+	if err := h.readRecent(ctx); err != nil || h.contains[commit] || len(h.recent) < recentCommits {
+		return h.contains[commit], err
+	}
+	// merge-base would fail for a commit that the clone lacks, just as for a damaged repository.
+	_, err := h.git(ctx, "rev-parse", "--verify", "--quiet", commit+"^{commit}")
+	if err == nil {
+		_, err = h.git(ctx, "merge-base", "--is-ancestor", commit, h.Head)
+	}
+	if err != nil && !saysNo(err) {
+		return false, err
+	}
+	h.contains[commit] = err == nil
+	return err == nil, nil
+}
+
+// IsCutOffAfter reports whether the clone is shallow, and has no commit from before a time.
+func (h *History) IsCutOffAfter(ctx context.Context, t time.Time) (bool, error) {
+	if !h.IsShallow {
+		return false, nil
+	}
+	older, err := h.revisions(ctx, "--max-count=1", minAge(t.Add(-time.Second)), h.Head)
+	return len(older) == 0, err
+}
+
+// minAge selects the commits up to a time, and maxAge those from a time on.
+func minAge(t time.Time) string { return "--min-age=" + strconv.FormatInt(t.Unix(), 10) }
+func maxAge(t time.Time) string { return "--max-age=" + strconv.FormatInt(t.Unix(), 10) }
+
+// HasHadTree reports whether Head has had a tree at a time, or since.
+func (h *History) HasHadTree(ctx context.Context, tree string, since time.Time) (bool, error) {
+	err := h.readRecent(ctx)
+	for _, r := range h.recent {
+		if r.Tree == tree || r.Time.Before(since) {
+			return r.Tree == tree, err
+		}
+	}
+	return false, err
+}
+
+// BlobsIn returns the blob IDs that some files have in a commit.
+func (h *History) BlobsIn(ctx context.Context, commit string, paths []string) (map[string]string, error) {
+	blobs := map[string]string{}
+	for _, path := range paths {
+		blobs[path] = ""
+	}
+	out, err := h.gitAt(ctx, paths, "ls-tree", "-r", "-z", commit)
+	for entry := range strings.SplitSeq(out, "\x00") { // MODE TYPE ID<tab>PATH
+		if details, path, found := strings.Cut(entry, "\t"); found {
+			blobs[path] = details[strings.LastIndex(details, " ")+1:]
+		}
+	}
+	return blobs, err
+}
+
+// BlobsSince returns the blob IDs that each of some files has had in Head at a time, or in any commit since.
+func (h *History) BlobsSince(ctx context.Context, since time.Time, paths []string) (map[string][]string, error) {
+	commits, err := h.git(ctx, "rev-list", maxAge(since), h.Head, "--")
+	if err != nil {
+		return nil, err
+	}
+	diffTree := []string{"diff-tree", "--stdin", "--no-commit-id", "--root", "-r", "-c", "--raw", "-z", "--"}
+	out, err := runGit(ctx, h.Top, commits+"\n", slices.Concat(diffTree, paths)...)
+	if err != nil {
+		return nil, err
+	}
+	blobs := map[string][]string{}
+	for _, change := range parseRawDiff(out) {
+		blobs[change.Path] = append(blobs[change.Path], change.New)
+	}
+	headThen, err := h.git(ctx, "rev-list", "--max-count=1", "--first-parent", minAge(since), h.Head, "--")
+	if err != nil || headThen == "" {
+		return blobs, err
+	}
+	then, err := h.BlobsIn(ctx, headThen, paths)
+	for path, id := range then {
+		blobs[path] = append(blobs[path], id)
+	}
+	return blobs, err
+}

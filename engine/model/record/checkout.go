@@ -1,0 +1,25 @@
+package record
+
+import "time"
+
+// Checkout says which files a run has deployed, so that another checkout can tell whether it has them. A commit is not
+// enough, because people deploy before they commit, and then amend, squash and rebase. A run that deploys no files, such
+// as a rollback, has only WorkTree. Earlier releases stored none.
+type Checkout struct {
+	// WorkTree is git's top folder or, without git, the project's root.
+	WorkTree string `json:"workTree"`
+	// Base is the commit that the checkout shares with origin's default branch, or else its HEAD. It is "" if git could
+	// not tell. A pipeline's job without git knows neither its tree nor its time.
+	Base     string    `json:"base,omitempty"`
+	BaseTree string    `json:"baseTree,omitempty"`
+	BaseTime time.Time `json:"baseTime,omitzero"`
+	// Files has the inputs that differ from Base, by their path in WorkTree. Each value is a keyed hash of the file's
+	// blob ID, because the file may contain a secret, or "" for a deleted file.
+	Files map[string]string `json:"files,omitempty"`
+	// Uncommitted is set if an input differed from HEAD.
+	Uncommitted bool `json:"uncommitted,omitempty"`
+	// Typed names the parameters whose values came from no file that git tracks.
+	Typed []string `json:"typed,omitempty"`
+	// InPipeline is set if the checkout was that of a CI job.
+	InPipeline bool `json:"inPipeline,omitempty"`
+}

@@ -1,0 +1,45 @@
+package plan
+
+import (
+	"time"
+
+	"reclaim/engine/words"
+)
+
+// An Overwrite is a run whose work an item would overwrite, and which the plan's checkout lacks (S94).
+type Overwrite struct {
+	Run   string    `json:"run"`
+	User  string    `json:"user"`
+	At    time.Time `json:"at"`
+	Lacks Lack      `json:"lacks"`
+	// Name is the short commit for LacksCommit, and the parameter for LacksParameter.
+	Name string `json:"name,omitempty"`
+	// OnlyReverts is set if the item just restores earlier values, and so has no edit that anything else could need.
+	OnlyReverts bool `json:"onlyReverts,omitempty"`
+}
+
+// Lack says which part of a run a checkout lacks.
+type Lack string
+
+const (
+	LacksCommit    Lack = "commit"    // the only one that a pull can bring
+	LacksFiles     Lack = "files"     // they were in no commit
+	LacksRollback  Lack = "rollback"  // or a deploy with --as-of
+	LacksParameter Lack = "parameter" // a value that was typed
+)
+
+// Message says whose run it is, and what to do.
+func (o *Overwrite) Message() words.Message {
+	switch o.Lacks {
+	case LacksCommit:
+		return words.OverwritesCommit.With(o.User, o.Name)
+	case LacksRollback:
+		return words.OverwritesRollback.With(o.User, o.Run)
+	case LacksParameter:
+		return words.OverwritesParameter.With(o.User, o.Name)
+	}
+	return words.OverwritesFiles.With(o.User, o.Run)
+}
+
+// OverwritesDeploy reports whether the item would overwrite a run that the plan's checkout lacks.
+func (i *Item) OverwritesDeploy() bool { return i.Overwrites != nil && i.CanRun() }

@@ -1,0 +1,14 @@
+package words
+
+// Changes that overwrite a run which the checkout lacks.
+var (
+	OverwritesCommit = define("overwrite.commit", "%1 deployed %2. Your checkout lacks that: pull, or this change overwrites it.")
+	OverwritesFiles  = define("overwrite.files",
+		"%1 deployed uncommitted files in run %2. Your checkout lacks them: ask %1 before this change overwrites them.")
+	OverwritesRollback  = define("overwrite.rollback", "%1 rolled this resource back in run %2. Ask %1 before this change overwrites that.")
+	OverwritesParameter = define("overwrite.parameter",
+		"%1 deployed another value of the parameter %2. Ask %1 before this change overwrites it.")
+	OverwritesUnchecked = define("overwrite.unchecked", "could not check whether this plan overwrites somebody's deploy: %1")
+	WatchOverwrites     = define("overwrite.watch",
+		"watch holds back %1, which would overwrite what somebody deployed. Pull their changes, or overwrite them with an ordinary deploy")
+)

@@ -1,0 +1,138 @@
+package tui
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/tui/widget"
+)
+
+// This file decides what P plans in a UI that has planned nothing yet: the user's usual stacks, or else the answer to a
+// menu. For example, the user deploys staging all day, and ends the day with a release to prod. If P took the list's
+// first row, or the last deploy, the next morning's P, D and Y would deploy production. Start at adoptUsualCommand and
+// mustAskForTarget.
+
+const targetMenuTitle = "Plan which stack?"
+
+// adoptUsualCommand makes the user's last deploy command current, if all the recent ones had the same stacks.
+func (s *stacksScreen) adoptUsualCommand() {
+	hasChosen := s.options.Plan != nil || s.current.command != nil || s.current.chosenRow != ""
+	if hasChosen || len(s.snapshot.recent) != 1 {
+		return
+	}
+	if c := s.commandOfRecent(s.snapshot.recent[0]); c != nil {
+		s.makeCurrent(c)
+	}
+}
+
+// commandOfRecent returns the command that plans the same stacks as an earlier deploy, or nil.
+func (s *stacksScreen) commandOfRecent(recent stackinfo.RecentCommand) *planCommand {
+	first := s.byID[recent.Stacks[0]]
+	switch {
+	case len(recent.Stacks) == 1 && first != nil:
+		return s.commandOfStack(first)
+	case recent.Plan == nil:
+		return nil
+	}
+	c := &planCommand{name: fmt.Sprint(recent.Stacks[0].Name, " +", len(recent.Stacks)-1), stacks: recent.Stacks}
+	if len(recent.Plan.Targets) == 1 && nameOfInvocation(*recent.Plan) == allStacks {
+		c.name = allStacks
+		c.isWholeApp = true
+	}
+	return c.of(*recent.Plan)
+}
+
+// mustAskForTarget reports whether P could mean several stacks, as long as the user has neither a command nor a
+// selection. An app of which nothing is deployed has no stage to mistake.
+func (s *stacksScreen) mustAskForTarget() bool {
+	stored := len(s.plannableStacks())
+	return stored > 0 && stored+len(s.undeployedStacks()) > 1
+}
+
+func (s *stacksScreen) plannableStacks() []*stack {
+	return lists.Filter(s.stacks, func(st *stack) bool { return !st.hasOnlyHistory() })
+}
+
+// undeployedStacks returns the stacks that the folder's app declares, and that the store does not have.
+func (s *stacksScreen) undeployedStacks() []project.Template {
+	return lists.Filter(s.templates, func(t project.Template) bool { return t.Stack != "" && !s.hasStackOf(t) })
+}
+
+// askForTarget opens the menu of what P can plan, with the cursor on the user's most frequent command.
+func (s *stacksScreen) askForTarget() {
+	var usual *planCommand
+	if len(s.snapshot.recent) > 0 {
+		usual = s.commandOfRecent(s.snapshot.recent[0])
+	}
+	menu := s.newMenu(targetMenuTitle, "plan")
+	start := 0
+	for i, c := range s.targets() {
+		menu.add(c.name, s.describeTarget(c), func() { s.startCommand(c) })
+		isUsual := usual != nil && c.isWholeApp == usual.isWholeApp && (c.isWholeApp || slices.Equal(c.stacks, usual.stacks))
+		if isUsual {
+			start = i
+		}
+	}
+	menu.isDialog = true
+	menu.list.Set(menu.rows)
+	menu.list.Move(start)
+	s.open(menu)
+}
+
+// targets returns the menu's commands: each stack, the parts of an app that the user has deployed together, and the app.
+func (s *stacksScreen) targets() []*planCommand {
+	targets := lists.Map(s.plannableStacks(), s.commandOfStack)
+	for _, t := range s.undeployedStacks() {
+		targets = append(targets, s.commandOfRow(rowOfTemplate(t)))
+	}
+	for _, recent := range s.snapshot.recent {
+		if c := s.commandOfRecent(recent); c != nil && len(c.stacks) > 1 && !c.isWholeApp {
+			targets = append(targets, c)
+		}
+	}
+	for _, a := range s.apps() {
+		targets = append(targets, s.commandOfRow(s.rowOfApp(a)))
+	}
+	return targets
+}
+
+// describeTarget says what a command of the menu plans, and how often the user has deployed that.
+func (s *stacksScreen) describeTarget(c *planCommand) string {
+	var what, often string
+	switch {
+	case c.isWholeApp:
+		what = "every stack of " + c.request.Load().Targets[0]
+	case len(c.stacks) == 0:
+		what = "not deployed yet"
+	case len(c.stacks) == 1:
+		what = where(c.stacks[0])
+	default:
+		what = some(lists.Map(c.stacks, func(id record.StackID) string { return id.Name }))
+	}
+	for _, recent := range s.snapshot.recent {
+		if slices.Equal(recent.Stacks, c.stacks) {
+			often = fmt.Sprint(recent.Times, " of your last deploys")
+		}
+	}
+	return words.Join("; ", what, often)
+}
+
+// startOnUrgentRow puts a cursor that nothing has placed yet on the row that needs the user most. That selects nothing.
+func (s *stacksScreen) startOnUrgentRow(apps []*appRow) {
+	if slices.ContainsFunc(apps, func(a *appRow) bool { return s.newsOf(a) != "" }) {
+		return // The app's row comes first, and reports on the whole release.
+	}
+	urgent := lists.Filter(s.stacks, func(st *stack) bool { return st.needsUser() || st.state() <= running })
+	if len(urgent) > 0 {
+		first := slices.MinFunc(urgent, compareByNeed)
+		s.list.StartAt(func(r *widget.Row) bool { return r.Data == first })
+	}
+}
+
+func compareByNeed(a, b *stack) int { return cmp.Compare(a.state(), b.state()) }

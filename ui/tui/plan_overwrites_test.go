@@ -1,0 +1,123 @@
+package tui
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/command"
+	"reclaim/providers/awssim"
+)
+
+// In these tests, a team store tells the colleagues from the user, although all work in one folder.
+
+func queues(own, mail int) []string {
+	const queue = "%s: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: %d}}"
+	return []string{fmt.Sprintf(queue, "Jobs", own), fmt.Sprintf(queue, "Orders", own), fmt.Sprintf(queue, "Mail", mail)}
+}
+
+// deployAsUser deploys with the user's own command line.
+func (w *world) deployAsUser(inv command.Invocation) {
+	time.Sleep(time.Second)
+	over := time.After(10 * time.Minute)
+	w.beginCommandAs(w.Context(), "dev", inv.As(command.Deploy))()
+	<-over
+}
+
+// share starts a team's work on the user's own deploy of shop.yaml.
+func (w *world) share(resources ...string) {
+	w.useTeamStore()
+	w.write("shop.yaml", resources...)
+	w.deployAsUser(command.PlanOf("shop.yaml", ""))
+}
+
+func TestScreensOfAnOverwrite(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.writeText("src", "")
+		w.share(queues(30, 30)...)
+		first := w.commit("Add the queues")
+		w.write("shop.yaml", queues(30, 900)...)
+		w.commit("Give mails more time")
+		w.deploy("shop.yaml", queues(30, 900)...)
+		testtool.Git(w, ".", "reset", first)
+		w.write("shop.yaml", queues(60, 30)...)
+		u := w.open("shop.yaml").wait(30*time.Second).sees("[ ] ~ Mail", "overwrites ops", "Your checkout lacks that: pull").picture("plan-overwrite")
+		u.press("B").sees("[ ] ~ Mail").on("Mail").press("space D").
+			sees("OVERWRITES WHAT SOMEBODY DEPLOYED 1 ~ Mail visibility timeout 900 → 30; ops deployed it 10m ago")
+		u.press("esc P").sees("[ ] ~ Mail", "Needs a new tick: Mail")
+	})
+}
+
+func TestEachKindOfOverwriteStartsUnticked(t *testing.T) {
+	const variables = "Environment: {Variables: {Level: a%s}}, MemorySize"
+	withVariable := func(more string) string {
+		return strings.Replace(function("Pay", 128, "old"), "MemorySize", fmt.Sprintf(variables, more), 1)
+	}
+	for name, c := range map[string]struct{ mine, theirs []string }{
+		"code":           {[]string{function("Pay", 128, "old")}, []string{function("Pay", 128, "fixed")}},
+		"a new variable": {[]string{withVariable("")}, []string{withVariable(", Topic: b")}},
+		"a new reference": {[]string{withVariable("")},
+			[]string{withVariable(", Topic: !Ref Alerts"), topicResource("Alerts")}},
+		"a delete": {[]string{function("Pay", 128, "old")}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				mine := append(c.mine, role("Pay", ""))
+				w.share(mine...)
+				w.deploy("shop.yaml", append(c.theirs, role("Pay", ""))...)
+				w.write("shop.yaml", mine...)
+				u := w.open("shop.yaml").size(120, 40).on("PayFn").sees("0 of", "overwrites ops", "ask ops")
+				u.press("space D").sees("ops deployed it")
+			})
+		})
+	}
+}
+
+func TestAnOverwriteStaysOutOfEachOwnDeployUntilItIsTicked(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.share(logs("Own", 7), logs("Fixed", 365))
+		w.deploy("shop.yaml", logs("Own", 7), logs("Fixed", 1))
+		w.write("shop.yaml", logs("Own", 14), logs("Fixed", 365))
+		u := w.open("").press("P D Y").finish()
+		u.saves("shop.yaml", "Days: 14", "Days: 30").press("P D Y").finish()
+		w.wantRetention("/shop/own", 30)
+		w.wantRetention("/shop/fixed", 1)
+
+		u.press("P space D Y").finish()
+		w.wantRetention("/shop/fixed", 365)
+		u.saves("shop.yaml", "Days: 365", "Days: 400").press("P").sees("[x] ~ Fixed")
+	})
+}
+
+func TestARowThatFinishesOrAgreesWithTheOtherDeployStaysTicked(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.share(logs("PayLogs", 7), role("Pay", "Description: old, MaxSessionDuration: 3600"))
+		u := w.open("shop.yaml")
+		w.failWith(role("Pay", "Description: new, MaxSessionDuration: 3600"))
+		u.saves("shop.yaml", "3600", "7200").press("P").sees("[x] ~ PayLogs", "[x] ~ PayRole")
+
+		w.fault(awssim.Denied, "CreateFunction", 1)
+		w.deploy("shop.yaml", logs("PayLogs", 14), role("Pay", ""), role("Mail", ""), function("Mail", 128, "new"))
+		u.press("P").sees("[x] + MailFn")
+	})
+}
+
+func TestALaterStackWaitsOnlyForAnOverwriteWithAnOwnEdit(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.useTeamStore()
+		w.cdkStages()
+		w.edit("src/Api.yaml", "Days: 7", "Days: 14")
+		w.deployAsUser(command.PlanOf(".", ""))
+		w.edit("src/Data.yaml", "Days: 7", "Days: 365")
+		w.deployCommand(command.PlanOf(".", ""))
+		w.edit("src/Data.yaml", "Days: 365", "Days: 400")
+		w.edit("src/Api.yaml", "Days: 14", "Days: 30")
+		u := w.open(".").size(120, 40).press("j").sees("This change waits for Data:Logs", "Pull that work")
+		w.edit("src/Data.yaml", "Days: 400", "Days: 7")
+		u.press("P D Y").finish()
+		w.wantRetention("Api", 30)
+		w.wantRetention("Data", 365)
+	})
+}
