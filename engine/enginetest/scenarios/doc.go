@@ -10,6 +10,7 @@
 //   - lookups: a CDK lookup without a result lets no wrong value reach the cloud, and stops no unrelated stack (S52).
 //   - outage: a release outlasts a short outage.
 //   - overtaken: a plan sends nothing if another run has changed its stack meanwhile (S17).
+//   - overwrite: a plan marks what would overwrite a deploy that its checkout lacks, and nothing else (S94).
 //   - replace: a replacement reads its secrets before it changes anything (S22).
 //   - request: a failed or unfinished request never becomes "deployed" (S88).
 //   - required: the tags that an organization requires on Reclaim's own change sets and buckets.

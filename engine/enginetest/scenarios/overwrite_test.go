@@ -1,0 +1,271 @@
+package scenarios
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+// withAnaAndBob runs a test in which two people have just cloned the repository.
+func withAnaAndBob(t *testing.T, test func(ana, bob *clone)) {
+	testtool.Long(t)
+	inTeam(t, false, func(tm *team) { test(tm.clone("ana"), tm.clone("bob")) })
+}
+
+func (c *clone) wantTimeouts(want ...int) {
+	c.Helper()
+	for i, id := range weekQueues {
+		for _, queue := range c.objects(queueType) {
+			if strings.Contains(queue.ID, id) {
+				c.wantIn(queue, fmt.Sprintf(`"VisibilityTimeout":%d`, want[i]))
+			}
+		}
+	}
+}
+
+func TestOnlyItsNameOverwritesADeployOnATerminal(t *testing.T) {
+	inTeam(t, false, func(tm *team) {
+		ana, bob := tm.clone("ana"), tm.clone("bob")
+		ana.setTimeout("Mail", 900).commit().deploy()
+		answer := func(exit int, typed string) string {
+			bob.typed = typed
+			stdout, stderr := bob.run(exit, "deploy", bob.template())
+			return stdout + stderr
+		}
+		bob.setTimeout("Jobs", 60)
+		tm.wantSays(answer(1, "yes\nyes\n"), words.OverwritesCommit)
+		bob.wantTimeouts(30, 900)
+		answer(4, "keep\n1\nyes\n")
+		bob.wantTimeouts(60, 900)
+		answer(0, "Mail\n")
+		bob.wantTimeouts(60, 30)
+	})
+}
+
+func TestYesListsAnOverwriteAndDeploysItAlsoFromASavedPlan(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.setTimeout("Mail", 900).deploy()
+		file := filepath.Join(bob.Dir, "bob.plan")
+		planned, _ := bob.run(0, "plan", bob.setTimeout("Jobs", 60).template(), "--out", file)
+		bob.wantSays(planned, words.OverwritesFiles)
+		bob.run(0, "deploy", "--plan", file, "--yes", "--scope", teamScope)
+		bob.wantTimeouts(60, 30)
+		ana.wantMarks("map[Jobs:bob files Mail:bob files]")
+		ana.wantSays(ana.deploy(), words.OverwritesFiles)
+		ana.wantTimeouts(30, 900)
+	})
+}
+
+func TestAMarkIsNoPartOfTheFingerprint(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.setTimeout("Mail", 900).commit().deploy()
+		marked := bob.plan()
+		ana.git("push origin main")
+		bob.git("pull").setTimeout("Mail", 30)
+		pulled := bob.plan()
+		bob.want("marks", []bool{marked.Item("Mail", 0).Overwrites.OnlyReverts, pulled.Item("Mail", 0).Overwrites != nil}, "[true false]")
+		bob.want("the fingerprint", pulled.Fingerprint, marked.Fingerprint)
+	})
+}
+
+func TestAnUncommittedDeployCountsUntilItsFilesHaveArrived(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.write("Orders/auth.py", "fix").appendTo("README.md", "draft").deploy()
+		bob.appendTo("Orders/a.py", "own").wantMarks("map[Orders:ana files]")
+		ana.appendTo("README.md", "final").commit().write("Orders/auth.py", "better").commit().git("push origin main")
+		bob.git("pull").wantMarks("map[]")
+
+		ana.setTimeout("Mail", 900).commit().setTimeout("Mail", 600).commit().git("push origin main")
+		ana.setTimeout("Mail", 900).deploy() // Bob has had this template, but only before her deploy.
+		bob.git("checkout .", "pull").wantMarks("map[Mail:ana files]")
+	})
+}
+
+func TestOwnDeploysNeverCountUnlessTheyAreOfAnotherWorkTree(t *testing.T) {
+	withAnaAndBob(t, func(ana, _ *clone) {
+		ana.git("switch --create first").setTimeout("Mail", 900).commit().deploy()
+		ana.git("switch main").setTimeout("Mail", 60).wantMarks("map[]")
+
+		hotfix := *ana
+		hotfix.dir += "-hotfix"
+		ana.git("worktree add " + hotfix.dir + " first")
+		hotfix.setTimeout("Jobs", 600).commit().deploy()
+		ana.wantMarks("map[Jobs:ana commit]")
+	})
+}
+
+func TestAnOldBranchLacksWhatAnOwnDeployOfANewerOneHad(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		bob.git("branch old")
+		ana.setTimeout("Mail", 900).commit().git("push origin main").deploy()
+		bob.git("pull").setTimeout("Jobs", 60).commit().deploy()
+		bob.git("switch old").wantMarks("map[Mail:ana commit]")
+	})
+}
+
+func TestTheSameFolderOnAnotherMachineIsSomebodyElses(t *testing.T) {
+	testtool.Long(t)
+	inTeam(t, true, func(tm *team) {
+		ana := tm.clone("ana")
+		ana.setTimeout("Mail", 900).deploy()
+		ana.git("checkout .").wantMarks("map[]")
+		ana.machine = 99
+		ana.wantMarks("map[Mail:ana files]")
+	})
+}
+
+var deployedRun = regexp.MustCompile(`e-[0-9a-f]{8}`)
+
+func TestNobodyHasAnothersRollbackOrTypedParameter(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		run := deployedRun.FindString(ana.setTimeout("Mail", 900).commit().git("push origin main").deploy())
+		ana.run(0, "rollback", run, "--undo-updates", "--yes", "--scope", teamScope)
+		ana.wantMarks("map[]")
+		bob.git("pull").wantMarks("map[Mail:ana rollback]")
+
+		ana.deploy("--parameters", "Delay=5")
+		bob.setTimeout("Mail", 60).wantMarks("map[]")
+		bob.git("checkout .").wantMarks("map[Jobs:ana parameter]", "--parameters", "Delay=7")
+
+		fromFile := func(c *clone) []string {
+			return []string{"--parameters", "file://" + filepath.Join(c.dir, "values.json")}
+		}
+		ana.write("values.json", `{"Delay": 9}`).commit().git("push origin main").deploy(fromFile(ana)...)
+		bob.git("pull").write("values.json", `{"Delay": 11}`).wantMarks("map[]", fromFile(bob)...)
+	})
+}
+
+func TestAnAutomaticRollbackIsNobodysWork(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.setTimeout("Mail", 900).appendTo("app.yaml", "  Logs: {Type: AWS::Logs::LogGroup, DependsOn: Mail}")
+		ana.Cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Denied})
+		ana.run(1, "deploy", ana.template(), "--stack", "app", "--yes", "--scope", teamScope, "--on-failure", "rollback", "--undo-updates")
+		bob.setTimeout("Mail", 60).wantMarks("map[]")
+	})
+}
+
+func TestAFailedDeployCountsForWhatItHasWritten(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.setTimeout("Mail", 900).appendTo("app.yaml", "  Logs: {Type: AWS::Logs::LogGroup, DependsOn: Mail}")
+		ana.Cloud.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Denied})
+		ana.run(1, "deploy", ana.template(), "--stack", "app", "--yes", "--scope", teamScope)
+		bob.setTimeout("Jobs", 60).wantMarks("map[Mail:ana files]")
+	})
+}
+
+func TestNothingOfADestroyedStackIsOverwritten(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.setTimeout("Mail", 900).deploy()
+		ana.run(0, "destroy", "app", "--yes", "--scope", teamScope, "--allow-delete", "*", "--allow-data-loss", "Jobs,Mail")
+		bob.wantMarks("map[]")
+	})
+}
+
+func TestAPipelineListsOnlyWhatItCanProve(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.appendTo("Orders/a.py", "tried").deploy()
+		ana.appendTo("Orders/a.py", "reviewed").commit().git("push origin main")
+		job := ana.pipeline()
+		job.wantMarks("map[]")
+		job.write("Billing/report.xml", "passed").deploy("--parameters", "Delay=1")
+		bob.git("pull").appendTo("Billing/a.py", "own").wantMarks("map[]")
+
+		bob.git("checkout .").setTimeout("Mail", 900).deploy()
+		ana.pipeline().wantMarks("map[Mail:bob files]", "--parameters", "Delay=2")
+		ana.commit().git("push origin main") // A shallow clone cannot tell whether bob's edit was merged and reverted.
+		ana.pipeline().wantMarks("map[]")
+		job = ana.pipeline().git("fetch --unshallow")
+		job.wantMarks("map[Mail:bob files]")
+	})
+}
+
+func TestAJobWithoutGitMarksNothingAndNamesItsCommit(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		bob.setTimeout("Jobs", 600).deploy()
+		ana.setTimeout("Mail", 900).commit().git("push origin main")
+		job := ana.pipeline()
+		job.variables["CI_COMMIT_SHA"] = testtool.Git(ana, ana.dir, "rev-parse", "HEAD")
+		job.Must(os.RemoveAll(filepath.Join(job.dir, ".git")))
+		job.wantMarks("map[]")
+		job.deploy()
+		ana.setTimeout("Mail", 60).wantMarks("map[]")
+		bob.git("checkout .").wantMarks("map[Mail:ci commit]")
+	})
+}
+
+func TestAFailedGitMarksNothingAndSaysSo(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.setTimeout("Mail", 900).commit().deploy()
+		p := bob.write(".git/config", "[broken").plan()
+		bob.want("the mark and the note", []bool{p.Item("Mail", 0).Overwrites != nil, p.HasNote(words.OverwritesUnchecked)}, "[false true]")
+		bob.deploy()
+	})
+}
+
+func TestTheSourcesOfIgnoredCodeAreTheProjectsFiles(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.write(".gitignore", "dist\n").write("app.yaml", strings.Replace(teamTemplate, "Code: Orders", "Code: dist", 1))
+		ana.commit().git("push origin main")
+		bob.git("pull").write("dist/a.py", "old")
+		ana.appendTo("Orders/a.py", "fix").write("dist/a.py", "fixed").deploy()
+		bob.wantMarks("map[Orders:ana files]")
+		ana.commit().git("push origin main")
+		bob.git("pull").wantMarks("map[]")
+	})
+}
+
+func TestTheSourcesOfACDKAppAreWhatWatchWatches(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		const manifest = `{"artifacts": {"Shop": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "shop.yaml"}}}}`
+		queue := func(seconds int) string {
+			return fmt.Sprintf("Resources: {Mail: {Type: AWS::SQS::Queue, Properties: {VisibilityTimeout: %d}}}", seconds)
+		}
+		ana.write("shop/cdk.json", `{"app": "cp src/* $CDK_OUTDIR", "watch": {"exclude": ["notes"]}}`).write(".gitignore", "cdk.out\n")
+		ana.write("shop/src/manifest.json", manifest).write("shop/src/shop.yaml", queue(30)).commit().git("push origin main")
+		isMarked := func() bool {
+			stdout, _ := bob.run(0, "plan", filepath.Join(bob.dir, "shop"))
+			return testtool.Says(stdout, words.OverwritesFiles.With())
+		}
+		ana.write("shop/src/shop.yaml", queue(900)).write("shop/notes/todo", "never committed")
+		ana.run(0, "deploy", filepath.Join(ana.dir, "shop"), "--yes", "--scope", teamScope)
+		bob.git("pull").want("marked before her commit", isMarked(), "true")
+		ana.git("commit --all --message fix", "push origin main")
+		bob.git("pull").write("shop/src/shop.yaml", queue(60)).want("marked after it", isMarked(), "false")
+	})
+}
+
+func TestTheSourcesOfASAMBuildAreTheProjectsFiles(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		const build = "mkdir -p .aws-sam/build && cp -R Orders Billing .aws-sam/build && cp template.yaml .aws-sam/build"
+		const source = `Transform: AWS::Serverless-2016-10-31
+Resources: {Orders: {Type: AWS::Serverless::Function, Properties: {Runtime: python3.13, Handler: a.run, CodeUri: Orders}}}`
+		ana.write("reclaim.yaml", "build: "+build+"\nstacks: {shop: {template: .aws-sam/build/template.yaml}}\n")
+		ana.write("template.yaml", source).write(".gitignore", ".aws-sam\n").commit().git("push origin main")
+		isMarked := func() bool {
+			stdout, _ := bob.run(0, "plan", "shop")
+			return testtool.Says(stdout, words.OverwritesFiles.With())
+		}
+		bob.git("pull").appendTo("Orders/b.py", "own")
+		ana.appendTo("Orders/a.py", "fix").run(0, "deploy", "shop", "--yes", "--scope", teamScope)
+		bob.want("marked before her commit", isMarked(), "true")
+		ana.commit().git("push origin main")
+		bob.git("pull").want("marked after it", isMarked(), "false")
+	})
+}
+
+func TestTheStoreHasNoBlobIDThatWouldGiveASecretAway(t *testing.T) {
+	withAnaAndBob(t, func(ana, _ *clone) {
+		files := ana.write("Orders/pin.py", "1234").plan().Basis.Checkout.Files
+		id := testtool.Git(ana, ana.dir, "hash-object", "Orders/pin.py")
+		if hash := files["Orders/pin.py"]; len(files) != 1 || hash == "" || strings.HasPrefix(id, hash) {
+			ana.Errorf("the files are %v, and the blob is %s", files, id)
+		}
+	})
+}
