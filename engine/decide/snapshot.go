@@ -32,7 +32,8 @@ func (s *Subject) outdatedBy() string {
 	if !isRecordedSnapshot || !s.Wanted || sh.graph == nil {
 		return ""
 	}
-	if s.run != nil && !s.run.Publishes {
+	returnsToOlder := s.run != nil && s.run.ReturnsTo != 0 && s.run.ReturnsTo != s.Record.Gen
+	if s.run != nil && !s.run.Publishes && !returnsToOlder {
 		return ""
 	}
 	mayCreate := !sh.isRollback() || s.mayRecreateRevision()

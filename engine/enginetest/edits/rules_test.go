@@ -81,7 +81,7 @@ func (pl *player) mayCollide(t template, id string) bool {
 // checkPlan checks that a plan destroys no more than the edit calls for.
 func (pl *player) checkPlan(change *prepare.Change, t template) {
 	for _, item := range change.Plan.Items {
-		if item.Action == action.Replace && !pl.mayNeedNewObject(t, item.ID) && !pl.isProvisional(&item) {
+		if item.Action == action.Replace && !pl.mayNeedNewObject(t, item.ID) && !pl.isProvisional(&item) && !mayPublish(&item, t) {
 			fail("a replacement has no reason", "%s", item.ID)
 		}
 		pl.checkRevertIsRoutine(&item, t)

@@ -64,6 +64,9 @@ func (pl *player) isProvisional(it *plan.Item) bool {
 	return versions(pl.all, it.ID)[0].isSnapshot() && !slices.ContainsFunc(pl.released, isItsObject)
 }
 
+// mayPublish reports whether an item publishes a snapshot that is not pinned.
+func mayPublish(it *plan.Item, t template) bool { return it.Marks.Publishes && !t.find(it.ID).keepsID }
+
 // checkRevertIsRoutine checks that --allow-revisions covers the delete of a provisional snapshot, if the template has another in its place.
 func (pl *player) checkRevertIsRoutine(it *plan.Item, t template) {
 	deletes := it.Action == action.Delete && slices.Contains(it.Needs, plan.GrantDelete)

@@ -300,7 +300,9 @@ func (a *apiTeam) checkStages(caveats string) {
 		if differs := !maps.Equal(got, want); differs != isNamed {
 			a.Fatalf("a caveat names %s: %t\nits stage serves  %v\nthe template has  %v", deployment, isNamed, got, want)
 		}
-		if isNamed && !a.isPinned(index) {
+		// A rollback does not delete a route that an earlier release has left, and each new deployment would copy it.
+		hasLeftoverRoute := len(live("AWS::ApiGateway::Method")) > len(want)
+		if isNamed && !a.isPinned(index) && !hasLeftoverRoute {
 			a.Fatalf("%s is not pinned, but was not published", deployment)
 		}
 		for path, route := range got {
