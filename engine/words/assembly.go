@@ -148,7 +148,10 @@ var (
 	AssetOutside  = define("asset.outside-assembly", "%1 uploads %2, which is outside the app's cloud assembly (cdk.out)")
 	AssetNotAFile = define("asset.not-a-file", "%1 is not a regular file")
 	AssetLeftOut  = define("asset.left-out",
-		"the code that is uploaded from %1 excludes Reclaim's saved plans, traces and event files: %2")
+		"the code that is uploaded from %1 excludes Reclaim's own files: %2")
+	AssetStoreInImage = define("asset.store-in-image",
+		"the image %1 is built without the store %2, but the CDK hashes the store, so every deploy builds a new image. "+
+			"List %2 in .dockerignore, or in the asset's exclude")
 	AssetsToUpload = define("asset.to-upload", "the deploy first uploads %1 to %2")
 	AssetUploading = define("asset.uploading", "uploading %1")
 	AssetBuilding  = define("asset.building", "building the image %1")

@@ -76,6 +76,9 @@ var (
 		"%1 was returned to CloudFormation, and Reclaim cannot check whether CloudFormation still has the stack: %2. "+
 			"Try again with the permission cloudformation:DescribeStacks. If that stack is gone, or you want a second "+
 			"copy, add --ignore-cloudformation")
+	ImportAttributePlaceholder = define("import.attribute-placeholder", "--attribute %1 is still the placeholder %2. Type its value")
+	ImportSavedOutsideGit      = define("import.saved-outside-git",
+		"git now ignores %1, because a deployed template may contain secrets. To commit it, check it and run: %2")
 	ImportSavedAside = define("import.saved-aside",
 		"%1 differs from CloudFormation's current template, so CloudFormation's template is saved in the folder %2")
 	ImportRecorded          = define("import.recorded", "imported from CloudFormation")

@@ -71,9 +71,12 @@ func (s *session) stateBackup(ctx context.Context) error {
 	return s.saveKey(ctx, j)
 }
 
+// saveKey writes the key beside a backup or an export, and keeps both out of git.
 func (s *session) saveKey(ctx context.Context, j *copyJSON) (err error) {
+	s.app.HideFromGit(ctx, j.Path)
 	j.Key, err = s.app.Repair.SaveKey(ctx, j.Path)
 	if j.Key != "" {
+		s.app.HideFromGit(ctx, j.Key)
 		s.printf("Saved hash.key as %s. Keep it private, and take it along to another machine.", j.Key)
 	}
 	return err

@@ -63,7 +63,7 @@ func (ho *Handover) warnOfQuestionMarks(ctx context.Context, set *ImportSet, im 
 	}
 	files := lists.Filter(im.savedFiles(set.request.Folder), hasQuestionMark)
 	if len(files) == 0 { // The import may have begun in another checkout.
-		files = optional.Value(ho.saveTemplates(set, im)) // A real ? needs no file, so a read-only folder must not stop the import.
+		files = optional.Value(ho.saveTemplates(ctx, set, im)) // A real ? needs no file, so a read-only folder must not stop the import.
 	}
 	ho.Tell(words.ImportMaybeMangled.With(strings.Join(open, ", "), cmp.Or(workspace.ShortList(files), "the saved template")))
 }

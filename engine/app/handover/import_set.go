@@ -84,7 +84,7 @@ func (ho *Handover) PlanImport(ctx context.Context, r ImportRequest) (*ImportSet
 	}
 	for _, im := range set.readable() {
 		if im.survey != nil {
-			im.Files, im.Err = ho.saveTemplates(set, im)
+			im.Files, im.Err = ho.saveTemplates(ctx, set, im)
 		}
 	}
 	if err := ho.distributeImportFlags(ctx, set); err != nil {
@@ -192,23 +192,26 @@ func (set *ImportSet) readable() []*Import {
 
 // saveTemplates writes a stack's templates to files and returns the paths. Stacks that share a name, in different
 // accounts or Regions, each get their own folder.
-func (ho *Handover) saveTemplates(set *ImportSet, im *Import) (files []string, err error) {
+func (ho *Handover) saveTemplates(ctx context.Context, set *ImportSet, im *Import) ([]string, error) {
 	folder := set.request.Folder
 	if slices.ContainsFunc(set.Stacks, func(other *Import) bool { return other != im && other.Stack.Name == im.Stack.Name }) {
 		folder = im.folderOfScope(folder)
 	}
-	files, err = cfn.SaveTemplates(folder, im.stacks)
+	files, written, err := cfn.SaveTemplates(folder, im.stacks)
 	inTheWay, isTaken := errors.AsType[cfn.FileTakenError](err)
-	if !isTaken || set.request.Folder != "" {
-		return files, err
-	}
 	// Use another folder instead of overwriting the file, which the user may have written or edited.
-	for n := firstAside; isTaken; n++ {
-		files, err = cfn.SaveTemplates(im.folderAside(folder, n), im.stacks)
+	goesAside := isTaken && set.request.Folder == ""
+	for n := firstAside; goesAside && isTaken; n++ {
+		files, written, err = cfn.SaveTemplates(im.folderAside(folder, n), im.stacks)
 		_, isTaken = errors.AsType[cfn.FileTakenError](err)
 	}
-	if err == nil {
+	if goesAside && err == nil {
 		ho.Tell(words.ImportSavedAside.With(inTheWay.File, filepath.Dir(files[0])))
+	}
+	for _, file := range written {
+		if ho.HideFromGit(ctx, file) {
+			ho.Tell(words.ImportSavedOutsideGit.With(file, command.Shell("git", "add", "--force", file)))
+		}
 	}
 	return files, err
 }

@@ -53,11 +53,17 @@ func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (has
 		if !slices.Contains(stores, a.Store) {
 			stores = append(stores, a.Store)
 		}
+		if !a.IsImage() {
+			continue
+		}
+		if store := a.UnignoredStore(); store != "" {
+			notes = append(notes, words.AssetStoreInImage.With(a.Name, store))
+		}
 	}
 	if stores == nil {
 		return nil, nil
 	}
-	return asset.Hashes(missing), []words.Message{words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", "))}
+	return asset.Hashes(missing), append(notes, words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", ")))
 }
 
 // packBuiltCode packs the code that the plans would upload from the output of a build, so that their runs no longer

@@ -185,3 +185,36 @@ push east.invalid/repo:arm<
 		}
 	}
 }
+
+func TestCopiesOfAStoreAreLeftOutOfEveryArchive(t *testing.T) {
+	dir := t.TempDir()
+	database := strings.Repeat("\x00", boltMagicOffset) + boltMagic
+	for name, text := range map[string]string{
+		"a.backup": database + "decisions epochs evidence executions tombstones", "a.backup.key": "",
+		"a.json": `{"reclaimExport": 11, "store": "1"}`, "a.json.key": "",
+		"own.db": database + "orders", "own.db.key": "", "tls.key": "",
+	} {
+		write(t, dir, name, text, 0o600)
+	}
+	var packed bytes.Buffer
+	_, err := Asset{Path: dir, Zip: true}.write(t.Context(), &packed)
+	must(t, err)
+	archive, err := zip.NewReader(bytes.NewReader(packed.Bytes()), int64(packed.Len()))
+	must(t, err)
+	var names []string
+	for _, f := range archive.File {
+		names = append(names, f.Name)
+	}
+	if want := []string{"own.db", "own.db.key", "tls.key"}; !slices.Equal(names, want) {
+		t.Errorf("a CDK asset has %q", names)
+	}
+
+	packed.Reset()
+	others := zip.NewWriter(&packed)
+	must(t, others.AddFS(os.DirFS(dir)), others.Close())
+	archive, err = zip.NewReader(bytes.NewReader(packed.Bytes()), int64(packed.Len()))
+	must(t, err)
+	if own := OwnFilesIn(archive); !slices.Equal(own, []string{"a.backup", "a.backup.key", "a.json", "a.json.key"}) {
+		t.Errorf("another tool's archive has %q", own)
+	}
+}

@@ -2,6 +2,8 @@ package asset
 
 import (
 	"bufio"
+	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -10,8 +12,11 @@ import (
 )
 
 // isState reports whether a path is a store or git's folder. "CodeUri: ." must not upload them: they have keys and change all the time.
-func isState(at string) bool {
-	if name := filepath.Base(at); name == ".reclaim" || name == ".git" {
+func isState(at string) bool { return filepath.Base(at) == ".git" || isStore(at) }
+
+// isStore reports whether a path is a store's folder.
+func isStore(at string) bool {
+	if filepath.Base(at) == ".reclaim" {
 		return true
 	}
 	// --store can give a store's folder any name, so its files tell.
@@ -45,7 +50,25 @@ func IsTraceFile(path string) bool { return startsLike(path, traceHeader()) }
 func IsNoCode(path string) bool { return isState(path) || isOwnOutput(path) }
 
 // isOwnOutput reports whether Reclaim wrote a file. It would change the hash of the code that it lies in.
-func isOwnOutput(path string) bool { return IsPlanFile(path) || isEventLog(path) || IsTraceFile(path) }
+func isOwnOutput(path string) bool {
+	return hasContent(path, isOwnContent) || isEventLog(path) || isKeyOfCopy(path)
+}
+
+// isOwnContent reports whether a file is a saved plan, an event file, a trace, or a copy of a store.
+func isOwnContent(content *bufio.Reader) bool {
+	header := headerOf(content)
+	return planHeader().Match(header) || eventHeader().Match(header) || traceHeader().Match(header) || isStoreCopy(content)
+}
+
+// headerOf returns more of a file than any header of Reclaim's files needs, without consuming it.
+func headerOf(content *bufio.Reader) []byte {
+	const headerBytes = 512
+	header, err := content.Peek(headerBytes)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil
+	}
+	return header
+}
 
 // isEventLog also accepts an empty, private file, because --events creates one before the upload.
 func isEventLog(path string) bool {
@@ -58,6 +81,10 @@ func isEventLog(path string) bool {
 }
 
 func startsLike(path string, header *regexp.Regexp) bool {
+	return hasContent(path, func(content *bufio.Reader) bool { return header.MatchReader(content) })
+}
+
+func hasContent(path string, matches func(*bufio.Reader) bool) bool {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() { // reading a pipe would consume it
 		return false
 	}
@@ -66,5 +93,5 @@ func startsLike(path string, header *regexp.Regexp) bool {
 		return false
 	}
 	defer f.Close()
-	return header.MatchReader(bufio.NewReader(f))
+	return matches(bufio.NewReader(f))
 }

@@ -2,25 +2,26 @@ package asset
 
 import (
 	"archive/zip"
-	"io"
+	"bufio"
 	"path"
 	"slices"
 	"strings"
-
-	"reclaim/engine/support/optional"
 )
 
-// OwnFilesIn returns the stores, saved plans, event logs and traces in an archive that another tool has packed.
-// A store is listed as FOLDER/**.
+// OwnFilesIn returns the stores, their copies and keys, saved plans, event logs and traces in an archive that another
+// tool has packed. A store is listed as FOLDER/**.
 func OwnFilesIn(archive *zip.Reader) (patterns []string) {
-	has := map[string]bool{}
+	byName := map[string]*zip.File{}
 	for _, f := range archive.File {
-		has[f.Name] = true
+		byName[f.Name] = f
+	}
+	isOwn := func(f *zip.File) bool {
+		return entryHasContent(f, isOwnContent) || entryHasContent(byName[copyBehindKey(f.Name)], isStoreCopy)
 	}
 	storeOf := func(name string) string {
 		for dir := path.Dir(name); dir != path.Dir(dir); dir = path.Dir(dir) {
 			// --store can give a store's folder any name, so its files tell.
-			if path.Base(dir) == ".reclaim" || (has[dir+"/hash.key"] && has[dir+"/store.db"]) {
+			if path.Base(dir) == ".reclaim" || (byName[dir+"/hash.key"] != nil && byName[dir+"/store.db"] != nil) {
 				return dir
 			}
 		}
@@ -30,7 +31,7 @@ func OwnFilesIn(archive *zip.Reader) (patterns []string) {
 		isDependency := strings.Contains(f.Name, "node_modules/") // Reading those would take seconds.
 		if store := storeOf(f.Name); store != "" {
 			patterns = append(patterns, store+"/**")
-		} else if !isDependency && isOwnEntry(f) {
+		} else if !isDependency && isOwn(f) {
 			patterns = append(patterns, f.Name)
 		}
 	}
@@ -38,16 +39,15 @@ func OwnFilesIn(archive *zip.Reader) (patterns []string) {
 	return slices.Compact(patterns)
 }
 
-// headerBytes is more than any header of Reclaim's files needs.
-const headerBytes = 512
-
-// isOwnEntry is isOwnOutput for a file in an archive.
-func isOwnEntry(f *zip.File) bool {
+// entryHasContent is hasContent for a file in an archive. f may be nil.
+func entryHasContent(f *zip.File, matches func(*bufio.Reader) bool) bool {
+	if f == nil {
+		return false
+	}
 	content, err := f.Open()
 	if err != nil {
 		return false
 	}
 	defer content.Close()
-	header := optional.Value(io.ReadAll(io.LimitReader(content, headerBytes)))
-	return planHeader().Match(header) || eventHeader().Match(header) || traceHeader().Match(header)
+	return matches(bufio.NewReader(content))
 }

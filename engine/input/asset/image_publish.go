@@ -115,8 +115,14 @@ func (d *dockerSession) build(ctx context.Context, image pendingImage) error {
 	if err := d.logIn(ctx, image); err != nil {
 		return err
 	}
-	err := d.progress.Watch(words.AssetBuilding.With(image.Name), func(output io.Writer) error {
-		return image.docker(ctx, "", output, image.Image.buildArgs(image.tag())...)
+	var copies contextCopies
+	defer copies.remove()
+	source, err := copies.withoutOwnFiles(image.Asset)
+	if err != nil {
+		return err
+	}
+	err = d.progress.Watch(words.AssetBuilding.With(image.Name), func(output io.Writer) error {
+		return source.docker(ctx, "", output, source.Image.buildArgs(image.tag())...)
 	})
 	if err != nil {
 		return err

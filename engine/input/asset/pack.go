@@ -16,7 +16,7 @@ import (
 // Sum describes a source as it was read.
 type Sum struct {
 	Hash    string // of its names, executable bits and bytes
-	LeftOut string // the plan, trace and event files in it, for a message
+	LeftOut string // Reclaim's own files in it, for a message
 }
 
 // SumOf reads a file or folder of local code.
@@ -38,15 +38,20 @@ func Files(folder string) (names []string, _ error) {
 }
 
 // read copies each file of a source to the writer that next gives for it. Local code goes without Reclaim's own output.
+// A CDK asset goes without the copies of a store, which the CDK stages like any other file.
 func read(source string, links linkPolicy, local bool, next func(entry) (io.Writer, error)) (Sum, error) {
 	entries, err := list(source, links)
 	if err != nil {
 		return Sum{}, err
 	}
+	isLeftOut := isCopyOrKey
+	if local {
+		isLeftOut = isOwnOutput
+	}
 	var leftOut []string
 	all := sha256.New()
 	for _, e := range entries {
-		if local && e.path != source && isOwnOutput(e.path) {
+		if e.path != source && isLeftOut(e.path) {
 			leftOut = append(leftOut, e.name)
 			continue
 		}

@@ -9,12 +9,14 @@ import (
 	"path/filepath"
 	"strings"
 
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
-// SaveTemplates writes one file for each stack, and points parents at the files of their nested stacks.
-func SaveTemplates(folder string, stacks []*Stack) (files []string, err error) {
+// SaveTemplates writes one file for each stack, and points parents at the files of their nested stacks. written lists
+// the files that did not have their template yet.
+func SaveTemplates(folder string, stacks []*Stack) (files, written []string, err error) {
 	name := func(s *Stack) string {
 		stem := stacks[0].Name + "." + strings.ReplaceAll(s.Path, "/", ".")
 		if s.IsJSON() {
@@ -32,13 +34,13 @@ func SaveTemplates(folder string, stacks []*Stack) (files []string, err error) {
 		}
 		text, err := s.WithTemplateURLs(nested)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		file := filepath.Join(folder, name(s))
 		files = append(files, file)
 		saved, err := isSaved(file, text)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		if !saved {
 			unsaved[file] = text
@@ -47,10 +49,10 @@ func SaveTemplates(folder string, stacks []*Stack) (files []string, err error) {
 	for file, text := range unsaved {
 		err = saveTemplate(file, text)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 	}
-	return files, nil
+	return files, lists.SortedKeys(unsaved), nil
 }
 
 // SavedTemplates returns the files in a folder that have the names which SaveTemplates gives to a stack and its nested stacks.

@@ -82,17 +82,20 @@ func Find(dir string) (File, error) {
 
 // Nearest returns the path of the nearest reclaim.yaml in dir or above, or "". It does not open the file.
 func Nearest(dir string) (string, error) {
-	path := filepath.Join(dir, FileName)
-	_, err := os.Stat(path)
-	switch missing := errors.Is(err, fs.ErrNotExist); {
-	case missing && dir == filepath.Dir(dir):
-		return "", nil
-	case missing:
-		return Nearest(filepath.Dir(dir))
-	case err != nil:
-		return "", err
+	for at := dir; ; at = filepath.Dir(at) {
+		path := filepath.Join(at, FileName)
+		_, err := os.Stat(path)
+		switch {
+		case err == nil && isOfOtherUser(path, dir):
+			return "", words.ProjectOfOtherUser.With(path)
+		case err == nil:
+			return path, nil
+		case !errors.Is(err, fs.ErrNotExist):
+			return "", err
+		case at == filepath.Dir(at):
+			return "", nil
+		}
 	}
-	return path, nil
 }
 
 // Load reads and parses a reclaim.yaml. With an error, it returns a File that has the path and no settings.
