@@ -72,7 +72,7 @@ func knownFrom(g *template.Graph, records []record.Record) *plan.Known {
 	for i := range records {
 		rec := &records[i]
 		if declared := g.Resource(rec.ID); declared != nil && rec.Current() && declared.Type == rec.Type {
-			known.Set(rec.ID, declared.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))
+			known.SetRecorded(rec.ID, declared.Schema, rec)
 		}
 	}
 	return known

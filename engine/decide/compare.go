@@ -32,7 +32,8 @@ func (s *Subject) compare(obs *resource.Observation) diff.Result {
 
 // Comparison builds the input for a comparison of the subject's desired, recorded and observed values. obs may be nil.
 func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
-	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true, Managed: s.managed}
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Observed: obs, Sealer: s.Sealer, Stored: true, Managed: s.managed,
+		Conceal: s.concealCopies}
 	r := s.Record
 	if r == nil {
 		in.Recorded = s.SetBeforeRetained(obs)

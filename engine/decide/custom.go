@@ -70,7 +70,7 @@ func (s *Subject) observeCustom(ctx context.Context) error {
 // prepareRequest loads the record's secrets, and works out the next request and the data that it may destroy.
 func (s *Subject) prepareRequest(ctx context.Context, h resource.Handler) error {
 	c := s.Custom
-	if err := c.Secrets.load(ctx, s.Record); err != nil {
+	if err := c.Secrets.Load(ctx, s.Record); err != nil {
 		return err
 	}
 	c.Next = s.nextRequest()

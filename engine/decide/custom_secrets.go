@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -33,8 +34,8 @@ func NewSecrets(h resource.Handler, sealer value.Sealer) *Secrets {
 	return &Secrets{handler: h, sealer: sealer}
 }
 
-// load fetches the secrets that a record refers to. r may be nil.
-func (s *Secrets) load(ctx context.Context, r *record.Record) error {
+// Load fetches the secrets that a record refers to. r may be nil.
+func (s *Secrets) Load(ctx context.Context, r *record.Record) error {
 	if r == nil || r.Custom == nil || r.Custom.Secrets == "" {
 		return nil
 	}
@@ -46,18 +47,36 @@ func (s *Secrets) load(ctx context.Context, r *record.Record) error {
 		// Only the text is kept: secrets that are not found must not read as a resource that is not found.
 		return words.CustomNoSecrets.With(r.Custom.Secrets, err.Error())
 	}
+	for _, name := range r.Custom.Unmarked {
+		r.Output[name].Walk("", func(_ value.Path, v value.Value) bool {
+			if secret, ok := s.byHash[v.Reveal()]; ok && v.Kind() == value.Hash {
+				s.byHash = s.byHash.With(v.Reveal(), secret.AsUnmarked())
+			}
+			return true
+		})
+	}
 	return nil
 }
 
 // Seal returns m with hashes in place of its secrets, as a record stores it, and remembers the secrets for Unseal.
 func (s *Secrets) Seal(m value.Map) value.Map {
 	value.OfMap(m).Walk("", func(_ value.Path, v value.Value) bool {
-		if v.Sensitive() && v.Kind() != value.Hash {
-			s.byHash = s.byHash.With(s.sealer.Seal(v).Reveal(), v)
+		if !v.Sensitive() {
+			return true
 		}
-		return !v.Sensitive()
+		// A property that was loaded does not say whether it is unmarked, so it must not replace one that does.
+		if hash := s.sealer.Seal(v).Reveal(); v.Kind() != value.Hash && !s.byHash[hash].OnlyUnmarked() {
+			s.byHash = s.byHash.With(hash, v)
+		}
+		return false
 	})
 	return s.sealer.SealMap(m)
+}
+
+// SealOutput seals a record's attributes, and lists those whose secrets are unmarked.
+func (s *Secrets) SealOutput(r *record.Record) {
+	r.Custom.Unmarked = lists.Filter(r.Output.Keys(), func(name string) bool { return r.Output[name].OnlyUnmarked() })
+	r.Output = s.Seal(r.Output)
 }
 
 // Unseal returns m with each remembered secret in place of its hash.

@@ -56,7 +56,6 @@ func Decide(s *Subject) plan.Item {
 	s.noteReconnect(&it)
 	s.noteOthersRelease(&it)
 	s.noteListsHashedWhole(&it)
-	s.noteReferencedEntries(&it)
 	s.noteRefusedCreate(&it)
 	s.noteSideEffects(&it)
 	s.setInputHash(&it)

@@ -66,6 +66,7 @@ func (s *Subject) compareWithRecord(it *plan.DriftItem, obs *resource.Observatio
 	res := diff.Compare(diff.Input{
 		Schema: s.Provider.Schema(), Desired: r.Params, Recorded: r.Params, Observed: obs, Sealer: s.Sealer,
 		Deployed: hasAllParams(r), Echo: r.Echo, Output: r.Output, Filled: r.Filled, Accepted: r.Accepted, Recent: s.inWindow(), Managed: s.managed,
+		Conceal: s.concealCopies,
 	})
 	for _, f := range res.Fields {
 		if f.Verdict == diff.Match {

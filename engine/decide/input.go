@@ -77,6 +77,8 @@ type Shared struct {
 
 	onlyRecorded func(*record.Record, value.Path) bool // see LeaveUnsent; may be nil
 
+	secrets func() *value.Finder // see findSecrets
+
 	parts         func() partIndex           // call it only with a template
 	standings     func() map[string]standing // likewise; see pinned.go
 	expected      sync.Map                   // logical ID → expectation; see Expect
@@ -87,6 +89,7 @@ type Shared struct {
 func NewShared(env Env, records, atStart *state.Stack, graph *template.Graph) *Shared {
 	sh := &Shared{env: env, records: records, atStart: atStart, graph: graph, parents: state.NewParentIndex(env.Cloud.Provider, atStart),
 		memo: &resource.Memo{}}
+	sh.secrets = sync.OnceValue(sh.findSecrets)
 	sh.parts = sync.OnceValue(sh.indexParts)
 	sh.standings = sync.OnceValue(sh.findStandings)
 	return sh

@@ -253,8 +253,8 @@ func (s *Subject) FindExisting(ctx context.Context) (*resource.Observation, erro
 	return l.Obs, l.Err
 }
 
-// conceal marks as sensitive the outputs that derive from sensitive params. The read alone cannot tell which those
-// are (S32).
+// conceal marks as sensitive the outputs that derive from sensitive params, or contain a copy of a secret. The read
+// alone cannot tell which those are (S32).
 func (s *Subject) conceal() {
 	if s.Look.Obs == nil {
 		return
@@ -264,7 +264,7 @@ func (s *Subject) conceal() {
 		known = append(known, s.Record.Params, s.Record.Pending)
 	}
 	obs := *s.Look.Obs
-	obs.Output = s.Provider.Schema().Conceal(obs.Output, known...)
+	obs.Output = s.HideCopiedSecrets(s.Provider.Schema().Conceal(obs.Output, known...))
 	if s.Record != nil && s.Record.Identity.Matches(obs.Identity) {
 		obs.Output = s.Provider.Schema().Recall(obs.Output, s.Record.Output, s.Sealer)
 	}

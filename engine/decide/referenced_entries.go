@@ -3,63 +3,72 @@ package decide
 import (
 	"slices"
 
-	"reclaim/engine/model/action"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 )
 
 // A shared list is one to which others may add entries, such as a role's ManagedPolicyArns, so a run removes only the
-// entries that it has recorded. If a policy's ARN comes from {{resolve:secretsmanager:…}}, the record has that
-// reference, and AWS has the ARN. The two never match, so the policy stays attached after the template drops it.
+// entries that it has recorded (S26). If a policy's ARN comes from {{resolve:secretsmanager:…}}, the record has that
+// reference, and AWS has the ARN. The run resolves the reference to find the entry, and this file judges what it finds.
 
-// noteReferencedEntries warns of shared lists in which a dynamic reference to a secret identifies an entry. The record
-// has only the reference, so no run can tell that entry from one that somebody else added, and none removes it (S26).
-func (s *Subject) noteReferencedEntries(it *plan.Item) {
-	leavesEntries := slices.Contains([]action.Kind{action.Create, action.Update, action.Replace, action.Blocked}, it.Action)
-	if !leavesEntries || s.Provider == nil {
-		return
-	}
-	params := s.Provider.Schema().Params
-	for i := range params {
-		list := &params[i]
-		wasDeployed := s.Record != nil && hasReferencedEntry(list, s.Record.Params)
-		if wasDeployed || hasReferencedEntry(list, s.Desired) {
-			it.Also(words.ReferencedEntryStays.With(list.Name))
-		}
-	}
+// A ReferencedEntry is a recorded entry of a shared list that a dynamic reference to a secret identifies.
+type ReferencedEntry struct {
+	List      *resource.Field
+	Recorded  value.Value
+	IsDropped bool // the template no longer has it
 }
 
-// WithStayingEntries returns the params that an object has after an update: the desired params, and the recorded
-// entries that no update removes because a reference identifies them.
-func WithStayingEntries(schema *resource.Schema, recorded, desired value.Map) value.Map {
-	for i := range schema.Params {
-		list := &schema.Params[i]
-		for _, entry := range referencedEntries(list, recorded) {
-			entries := desired[list.Name].AsList()
-			isSame := func(other value.Value) bool { return value.Equal(memberID(list, other), memberID(list, entry)) }
-			if !slices.ContainsFunc(entries, isSame) {
-				desired = desired.With(list.Name, value.ListOf(append(slices.Clip(entries), entry)...))
+// ReferencedEntries returns the referenced entries that Reclaim may have sent, unless another resource takes them over.
+func (s *Subject) ReferencedEntries() (entries []ReferencedEntry) {
+	sent := state.SentParams(s.Record)
+	if !value.OfMap(sent).HasReference() {
+		return nil
+	}
+	sent = s.withoutSharedMembers(sent)
+	params := s.Provider.Schema().Params
+	for _, list := range lists.Where(params, func(f *resource.Field) bool { return f.Shared }) {
+		for _, entry := range sent[list.Name].Items() {
+			id := memberID(list, entry)
+			isSame := func(other value.Value) bool { return value.Equal(memberID(list, other), id) }
+			if id.HasReference() {
+				entries = append(entries, ReferencedEntry{list, entry, !slices.ContainsFunc(s.Desired[list.Name].Items(), isSame)})
 			}
 		}
 	}
-	return desired
+	return entries
 }
 
-func hasReferencedEntry(list *resource.Field, params value.Map) bool {
-	return len(referencedEntries(list, params)) > 0
+// HasEntry reports whether the live list has an entry, whose references must be resolved.
+func (s *Subject) HasEntry(list *resource.Field, entry value.Value) bool {
+	return diff.HasMember(list, s.Look.Obs.Params[list.Name].Items(), entry, s.Sealer)
 }
 
-// referencedEntries returns the entries of a shared list that a dynamic reference to a secret identifies.
-func referencedEntries(list *resource.Field, params value.Map) []value.Value {
-	if !list.Shared {
-		return nil
-	}
-	isReferenced := func(entry value.Value) bool { return memberID(list, entry).HasReference() }
-	return lists.Filter(params[list.Name].Items(), isReferenced)
+// IsEntryOfOthers reports whether a separate resource declares an entry, or is about to. The entry's references must be
+// resolved.
+func (s *Subject) IsEntryOfOthers(list *resource.Field, entry value.Value) bool {
+	plain := value.Map{list.Name: value.ListOf(value.Of(entry.Plain()))} // It is only compared.
+	return len(s.withoutSharedMembers(plain)[list.Name].Items()) == 0
 }
+
+// HasStrayEntry reports whether the live list has an entry that may be e with an earlier value of its secret, and that
+// nothing else explains. desired has the template's params with their secrets.
+func (s *Subject) HasStrayEntry(e ReferencedEntry, desired value.Map) bool {
+	name := e.List.Name
+	recorded := diff.RecognizeMembers(state.SentParams(s.Record), s.Look.Obs.Params, s.Sealer)
+	declared := lists.Filter(slices.Concat(desired[name].Items(), recorded[name].Items()), func(v value.Value) bool { return !v.HasReference() })
+	return slices.ContainsFunc(s.Look.Obs.Params[name].Items(), func(live value.Value) bool {
+		isIt := func(member value.Value) bool { return diff.HasMember(e.List, []value.Value{live}, member, s.Sealer) }
+		adds := func(by *record.Record) bool { return state.AddsMember(by, s.Record, memberID(e.List, live)) }
+		return isIt(e.Recorded) && !slices.ContainsFunc(declared, isIt) && len(s.findInAnyStack(adds)) == 0
+	})
+}
+
+// IsKeptByFlag reports whether the user has passed --keep-drift for the resource.
+func (s *Subject) IsKeptByFlag() bool { return resource.DriftKeptBy(s.managed) == keptByFlag }
 
 // memberID returns the value that identifies a member of a shared list.
 func memberID(list *resource.Field, member value.Value) value.Value {

@@ -148,9 +148,17 @@ func (s *Subject) blockSecretName(it *plan.Item) {
 // givesName reports whether the item puts a param's secret into an identifier.
 func (s *Subject) givesName(it *plan.Item, f *resource.Field) bool {
 	name := s.Desired[f.Name]
+	var sent value.Value
+	if s.Record != nil {
+		sent = state.SentParams(s.Record)[f.Name]
+	}
+	isDeployed := value.Equal(s.Sealer.Seal(name), sent) || value.Equal(name, sent)
+	if f.Name == s.Provider.Schema().InARN && isDeployed { // Each release replaces a task definition, and reveals nothing new.
+		return false
+	}
 	switch it.Action {
 	case action.Create: // An earlier release may have sent such a name, and its unfinished create must still end.
-		return s.Finding == nil || !value.Equal(s.Sealer.Seal(name), state.SentParams(s.Record)[f.Name])
+		return s.Finding == nil || !isDeployed
 	case action.Update: // A key grows with its members, such as a policy's users (S43).
 		members := strings.Fields(s.Record.Key[f.Name])
 		return slices.ContainsFunc(name.Items(), func(v value.Value) bool {

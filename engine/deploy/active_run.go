@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/release"
@@ -87,6 +88,9 @@ func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, pa
 	records.NormalizeRecords(env.Cloud.Provider)
 	s := newActiveRun(env, lock, records, parallel)
 	s.decisions = decide.NewShared(env.forPlan(), s.records, s.atStart, g)
+	if g != nil {
+		s.stackSecrets.add(g.Parameters)
+	}
 	return s, s.loadHosts(ctx)
 }
 
@@ -113,7 +117,7 @@ func newActiveRun(env Env, lock record.Lock, records *state.Stack, parallel int)
 	return &activeRun{
 		env: env, stack: lock.Stack, stores: records.Stores, lock: lock, out: out, halt: h, known: plan.NewKnown(),
 		journal: newJournal(env, lock.Fence(), records, h), records: records, atStart: records.Snapshot(),
-		turns: cmp.Or(env.Turns, &Turns{}),
+		turns: cmp.Or(env.Turns, &Turns{}), stackSecrets: stackSecrets{Finder: value.NewFinder(env.Sealer, value.IsTooShort)},
 		slots: make(chan struct{}, cmp.Or(parallel, plan.DefaultParallel)),
 	}
 }

@@ -45,7 +45,7 @@ func Export(ctx context.Context, env Env, r ExportRequest) (Outcome, error) {
 		if r.Route == nil {
 			return nil
 		}
-		x.secrets = append(x.secrets, r.Route.Parameters())
+		x.stackSecrets.Learn(r.Route.Parameters())
 		s, err := x.handOver(ctx, r)
 		if x.hasExecuted && !x.executing { // A rollback does not undo what a handler has written.
 			x.warn(r.Route.CompareReads(ctx, x.env.forPlan())...)
@@ -187,7 +187,7 @@ func (x *exporter) execute(ctx context.Context, stage *cfnexport.Stage, set cfn.
 	}
 	x.rolledBack = true
 	s = cmp.Or(s, &cfn.Stack{ID: x.noted[notedStack], Status: "deleted"})
-	return nil, words.CFNExportUndone.With(stage.Name, s.Status, x.mask(x.causeOf(ctx, s)))
+	return nil, words.CFNExportUndone.With(stage.Name, s.Status, x.maskSecrets(x.causeOf(ctx, s)))
 }
 
 // causeOf says why a stack's last operation has failed.
@@ -278,6 +278,7 @@ func (x *exporter) awaitExports(ctx context.Context, s *cfn.Stack) error {
 	if err != nil || len(exports) == 0 || !answers {
 		return err
 	}
+	exports = lists.Map(exports, func(o record.Output) record.Output { return o.Decrypted(x.env.Sealer) })
 	if err := x.acceptNewValues(ctx, s, exports); err != nil {
 		return err
 	}

@@ -70,9 +70,6 @@ func runExport(ctx context.Context, env Env, l StackExport, verb string, finishe
 		var err error
 		x.exportJournal, err = l.readJournal(ctx, env.Store)
 		if err == nil {
-			err = x.recallSecrets(ctx)
-		}
-		if err == nil {
 			err = do(ctx, x)
 		}
 		switch _, isMessage := errors.AsType[words.Message](err); {

@@ -56,8 +56,8 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending {
 	q := *c.rec.OpenRequest()
 	gen := c.rec.Gen
+	a.Data = c.secrets.MarkResponse(a.Data, a.Physical)
 	c.stackSecrets.add(a.Data)
-	a.Data = c.secrets.Seal(c.hideEchoes(a.Data))
 	a.Failure = c.maskHandlerText(ctx, a.Failure)
 	if a.Warning != "" {
 		c.out.emit(event.Warning{ID: c.rec.ID, Text: a.Warning})
@@ -94,16 +94,6 @@ func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending
 // again, because it could remove what the corrected Create makes (S48).
 func (c *customStep) isFailedCleanUp(q record.Request, a *resource.CustomAnswer) bool {
 	return q.Type == resource.DeleteRequest && a.Failure != "" && c.rec.Incomplete != ""
-}
-
-// hideEchoes marks as sensitive the attributes that contain a secret property (S32).
-func (c *customStep) hideEchoes(data value.Map) value.Map {
-	return value.OfMap(data).Rewrite(func(v value.Value) value.Value {
-		if c.secrets.Mask(v.Reveal()) != v.Reveal() {
-			return v.AsSensitive()
-		}
-		return v
-	}).Fields()
 }
 
 // recordAnswer commits the effect of a response on the record and on its other generations.
@@ -146,8 +136,7 @@ func (c *customStep) retire() []change {
 	return []change{{rec: &old, step: record.StepRetired(old.ID, old.Gen)}}
 }
 
-// closeRequest closes the open request and applies a response to the record. The response's data must be sealed
-// already.
+// closeRequest closes the open request and applies a response to the record.
 func (c *customStep) closeRequest(a *resource.CustomAnswer) {
 	r := c.rec
 	q := *c.rec.OpenRequest()
@@ -166,6 +155,7 @@ func (c *customStep) closeRequest(a *resource.CustomAnswer) {
 		r.Pending = nil
 		r.Custom.DefaultID = a.DefaultID
 		setPhysical(r, a.Physical, a.Data)
+		c.secrets.SealOutput(r)
 	case q.Type == resource.CreateRequest: // It failed, but may have made something, so it will get a Delete.
 		r.Status = record.Acknowledged
 		r.Params = q.Properties

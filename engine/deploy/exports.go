@@ -164,6 +164,8 @@ func (d *deployment) mayEnd(o plan.Output, doomed map[record.Ref]bool) bool {
 		return losesSource || o.Export != ""
 	case value.Equal(p.Outputs[i].Value, o.Value): // For example, the new version has the same name.
 		return false
+	case p.Outputs[i].Seals(o.Value, d.env.Sealer):
+		return false
 	}
 	comparable := !p.Outputs[i].Value.HasUnknown() && !o.Value.HasUnknown()
 	return losesSource || (o.Export != "" && comparable)

@@ -63,6 +63,7 @@ func (s *activeRun) recordImport(ctx context.Context, im *planner.Import) error 
 	if err := planner.CanImport(ctx, s.env.Store, s.stack, s.lock.Basis.StackID); err != nil {
 		return err
 	}
+	s.stackSecrets.add(im.Graph.Parameters)
 	var changes []change
 	for _, old := range s.records.Records() {
 		changes = append(changes, change{rec: &old, step: record.StepDropped(old.ID), drop: true})
@@ -73,7 +74,9 @@ func (s *activeRun) recordImport(ctx context.Context, im *planner.Import) error 
 			p, _ := s.env.Cloud.Provider(r.Type)
 			secrets := decide.NewSecrets(p.(resource.Handler), s.env.Sealer)
 			r.Params = secrets.Seal(r.Params)
-			r.Output = secrets.Seal(r.Output)
+			r.Custom = new(*r.Custom)
+			s.stackSecrets.add(r.Output)
+			secrets.SealOutput(&r)
 			if err := secrets.Save(ctx, &r); err != nil {
 				return err
 			}

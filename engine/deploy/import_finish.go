@@ -11,7 +11,6 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/crash"
@@ -85,13 +84,15 @@ type handover struct {
 	repeats bool // the run before it was stopped too, and this one has sent nothing
 	// liftsProtection is set if the stack has termination protection from an export, which this run cancels.
 	liftsProtection bool
-	followsTrial    bool          // see LastStep
-	secrets         []value.Value // see recallSecrets
+	followsTrial    bool // see LastStep
 }
 
 func newHandover(s *activeRun, service cfn.Service) *handover {
 	return &handover{task: &task{activeRun: s, planned: &plan.Item{ID: s.stack.Name}}, service: service}
 }
+
+// maskError hides secrets in an error's text, because CloudFormation may quote a NoEcho value (S32). err may be nil.
+func (h *handover) maskError(err error) error { return maskedError(err, h.maskSecrets) }
 
 // run deletes the imported CloudFormation stacks, and returns the resources that are missing or unreadable afterwards.
 // Parents come first, because a parent that retains its nested stacks leaves them as separate stacks.
@@ -105,7 +106,7 @@ func (h *handover) run(ctx context.Context) (lost []string, _ error) {
 		}
 		return err
 	})
-	if err := cmp.Or(err, h.recallSecrets(ctx)); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	if len(stacks) == 0 {
@@ -142,7 +143,7 @@ func (h *handover) letGo(ctx context.Context, imported record.ImportedStack) err
 	if err != nil || s == nil {
 		return err
 	}
-	return words.LetGoNotDeleted.With(s.Name, cmp.Or(h.mask(s.Reason), s.Status))
+	return words.LetGoNotDeleted.With(s.Name, cmp.Or(h.maskSecrets(s.Reason), s.Status))
 }
 
 // retainAll sets the Retain policy on every resource of a stack if necessary, and verifies it. It returns the stack, or
@@ -238,7 +239,7 @@ func (h *handover) awaitChangeSet(ctx context.Context, id string) (set cfn.Chang
 		set, err = h.service.DescribeChangeSet(ctx, id)
 		return !set.Pending(), err
 	})
-	set.Reason = h.mask(set.Reason)
+	set.Reason = h.maskSecrets(set.Reason)
 	return set, err
 }
 

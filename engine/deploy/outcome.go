@@ -263,7 +263,9 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 		e.StaleOutputs = s.staleOutputs
 	} else {
 		e.OutputSources = s.outputSources
+		e.SealedOutputs = s.newlySealed(e.Outputs)
 	}
+	s.summarizeSecrets(&e)
 	onlyBlocked := slices.Contains(o.Exits, ExitBlocked) && counts[event.Failed] == 0
 	onlySaves := s.live && len(e.Only) == 0 && s.plan.IsLive() // It ran for the sake of its outputs or its template.
 	e.Refused = e.Plan != "" && onlyBlocked && !s.journal.wrote.Load() && !onlySaves

@@ -5,10 +5,12 @@ import (
 	"encoding/json"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -25,12 +27,12 @@ import (
 
 // outputs returns the stack's present outputs, and keeps their sources for the run's summary. It returns nil without a
 // template. An output that cannot be resolved is listed in failed. It is unknown, so that no importer uses its old value.
-func (d *deployment) outputs() (outputs []plan.Output, failed map[string]error) {
+func (d *deployment) outputs(ctx context.Context) (outputs []plan.Output, failed map[string]error) {
 	d.staleOutputs = d.endedOutputs()
 	if d.req.Graph == nil {
 		return nil, nil
 	}
-	d.publishRecorded()
+	d.publishRecorded(ctx)
 	resolved, failed := d.req.Graph.ResolveEachOutput(d.known.Attribute)
 	outputs = plan.AppendOutputs([]plan.Output{}, resolved, d.env.Sealer)
 	unresolved := unresolvedOutputs(d.req.Graph)
@@ -46,14 +48,32 @@ func (d *deployment) outputs() (outputs []plan.Output, failed map[string]error) 
 // publishOutputs stores a summary of the run with its outputs, before the run has ended. Only the end of the run warns
 // of outputs that have failed or are too large.
 func (d *deployment) publishOutputs(ctx context.Context, run record.Execution) error {
-	outputs, _ := d.outputs()
+	outputs, _ := d.outputs(ctx)
 	if outputs != nil && checkOutputsFit(outputs) == nil {
 		run.Outputs = outputs
 		run.OutputSources = d.outputSources
+		run.SealedOutputs = d.newlySealed(outputs)
 	} else {
 		run.StaleOutputs = d.stored.withdrawn
 	}
 	return d.env.Store.Write(ctx, d.lock.Fence(), func(tx record.Tx) error { return tx.PutExecution(run) })
+}
+
+// newlySealed returns the names of the encrypted outputs whose last known value was the same, but in plain text.
+func (s *activeRun) newlySealed(outputs []plan.Output) (names []string) {
+	for _, o := range lists.Filter(outputs, plan.Output.IsEncrypted) {
+		var before value.Value
+		for _, run := range optional.Value(s.atStart.Runs()) {
+			i := slices.IndexFunc(run.Outputs, func(stored plan.Output) bool { return stored.Name == o.Name })
+			if i >= 0 && !run.Outputs[i].Value.HasUnknown() {
+				before = run.Outputs[i].Value
+			}
+		}
+		if o.Seals(before, s.env.Sealer) {
+			names = append(names, o.Name)
+		}
+	}
+	return names
 }
 
 // reportFailedOutputs warns of each output that cannot be resolved. If the release is live, those outputs also fail the run.
@@ -158,15 +178,28 @@ func (d *deployment) outputsAfter(rollback *Outcome) []plan.Output {
 }
 
 // publishRecorded publishes the recorded outputs of resources that the run did not reach.
-func (d *deployment) publishRecorded() {
+func (d *deployment) publishRecorded(ctx context.Context) {
 	for _, r := range d.req.Graph.Resources {
 		rec := d.records.Peek(r.ID)
 		deployed := rec != nil && rec.Status == record.Created && rec.Type == r.Type
 		if !deployed || d.known.Has(r.ID) {
 			continue
 		}
-		d.known.Set(r.ID, r.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))
+		d.known.SetRecorded(r.ID, r.Schema, rec)
+		if rec.Custom != nil && len(rec.Custom.Unmarked) > 0 { // Other stacks may import those attributes.
+			d.known.SetOutput(r.ID, d.unsealedAttributes(context.WithoutCancel(ctx), rec))
+		}
 	}
+}
+
+// unsealedAttributes returns a custom resource's attributes with their secrets, or with hashes if those cannot be read.
+func (d *deployment) unsealedAttributes(ctx context.Context, rec *record.Record) value.Map {
+	p, _ := d.env.Cloud.Provider(rec.Type) // The graph has only supported types.
+	secrets := decide.NewSecrets(p.(resource.Handler), d.env.Sealer)
+	if err := secrets.Load(ctx, rec); err != nil {
+		return rec.Output
+	}
+	return secrets.Unseal(rec.Output)
 }
 
 // maxOutputs limits the stored outputs, in bytes of JSON. A run's summary must fit into 1 MiB.

@@ -251,7 +251,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.confirmDeletes(ctx)
 	d.confirmWatch()
 	d.relabel(ctx)
-	outputs, failures := d.outputs()
+	outputs, failures := d.outputs(ctx)
 	d.checkOutputsWithoutValue(outputs, failures)
 	d.reportFailedOutputs(failures)
 	return d.finish(ctx, d.items, outputs)
@@ -457,7 +457,7 @@ func (d *deployment) publishUnchanged(ctx context.Context, it *plan.Item) {
 			output = s.Look.Obs.Output
 		}
 	}
-	d.known.Set(it.ID, t.provider.Schema(), res.Desired, output)
+	t.publish(res.Desired, output)
 }
 
 // failedDependency returns a dependency that did not succeed, or "".

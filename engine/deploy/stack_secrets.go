@@ -3,9 +3,11 @@ package deploy
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -16,66 +18,50 @@ import (
 
 // An error about one resource can quote the secret of another. For example, a handler may quote a password from its
 // function's environment. A run therefore masks errors with all of the stack's secrets before it shows or stores them
-// (S32).
-
-// shortestSecret keeps a NoEcho value such as "1" from garbling the errors of resources that do not use it.
-const shortestSecret = 4
+// (S32). Its summary keeps their traces, so that logs and reads can hide them later.
 
 // stackSecrets collects the secrets that a run knows.
 type stackSecrets struct {
-	texts sync.Map // each secret that the run has had in plain text
-
-	mu       sync.Mutex
-	hashed   []value.Value   // the recorded and planned values that have secrets
-	searched map[string]bool // the texts in which hashes were searched, since each retry repeats its error
-
-	resolveReferences sync.Once
+	*value.Finder
+	recallHashes      sync.Once // see maskSecrets
+	resolveReferences sync.Once // see maskHandlerText
 }
 
-func (s *stackSecrets) add(values value.Map) {
-	if !value.OfMap(values).HasSensitive() {
-		return
-	}
-	for _, secret := range value.OfMap(values).RevealSecrets() {
-		s.texts.Store(secret, true)
-	}
-}
+func (s *stackSecrets) add(values value.Map) { s.Learn(value.OfMap(values)) }
 
-// maskSecrets masks the stack's secrets in a text from outside.
+// maskSecrets masks the stack's secrets in a text from outside. The first call adds the stored hashes, because a run is
+// not given every secret.
 func (s *activeRun) maskSecrets(text string) string {
 	if text == "" {
 		return ""
 	}
-	s.recognizeSecrets(text)
-	var secrets []string
-	for secret := range s.stackSecrets.texts.Range {
-		secrets = append(secrets, secret.(string))
-	}
-	secrets = lists.Filter(secrets, func(secret string) bool { return len(secret) >= shortestSecret })
-	return value.Of(secrets).AsSensitive().Mask(text, "(sensitive)")
+	s.stackSecrets.recallHashes.Do(func() {
+		record.TeachSecrets(s.stackSecrets.Finder, s.atStart.Records(), optional.Value(s.atStart.Runs()))
+		s.stackSecrets.add(s.lock.Basis.Parameters)
+		s.stackSecrets.Learn(value.ListOf(liveValuesIn(s.plan)...))
+	})
+	return s.stackSecrets.Hide(text, resource.SecretName)
 }
 
-// recognizeSecrets finds the secrets in a text by their recorded hashes, because a run is not given every secret.
-func (s *activeRun) recognizeSecrets(text string) {
-	known := &s.stackSecrets
-	known.mu.Lock()
-	defer known.mu.Unlock()
-	if known.searched == nil {
-		known.searched = map[string]bool{}
-		all := []value.Value{value.OfMap(s.lock.Basis.Parameters)}
-		for _, r := range s.atStart.Records() {
-			all = append(all, value.OfMap(r.Params), value.OfMap(r.Pending), value.OfMap(r.Output))
+// mostTraces keeps a run's summary within the store's limit. Later runs store the remaining traces.
+const mostTraces = 1000
+
+// summarizeSecrets adds to a run's summary what later commands need to hide the stack's secrets, unless an earlier run has
+// stored it: the traces of the secrets, and the handlers whose logs may have further ones (S49).
+func (s *activeRun) summarizeSecrets(summary *record.Execution) {
+	runs := optional.Value(s.atStart.Runs())
+	isStored := map[value.Trace]bool{}
+	for i := range runs {
+		for _, trace := range runs[i].Secrets {
+			isStored[trace] = true
 		}
-		all = append(all, liveValuesIn(s.plan)...)
-		known.hashed = lists.Filter(all, value.Value.HasHash)
 	}
-	if known.searched[text] {
-		return
-	}
-	known.searched[text] = true
-	for _, secret := range s.env.Sealer.Recognize(value.ListOf(known.hashed...), text) {
-		known.texts.Store(secret, true)
-	}
+	traces := slices.DeleteFunc(s.stackSecrets.Traces(), func(t value.Trace) bool { return isStored[t] })
+	summary.Secrets = traces[:min(len(traces), mostTraces)]
+
+	storedHandlers := record.HandlersIn(runs)
+	handlers := lists.Unique(slices.Concat(record.HandlersOf(s.atStart.Records()), record.HandlersOf(s.records.Records())))
+	summary.Handlers = lists.Filter(handlers, func(token string) bool { return !slices.Contains(storedHandlers, token) })
 }
 
 // liveValuesIn returns the values that a plan has read. A kept token is among them as a hash, and the run does not read

@@ -328,6 +328,8 @@ func (t *task) unchanged(_ context.Context, s *decide.Subject, _ *plan.Item) end
 
 // publish lets dependents resolve their references to the resource.
 func (t *task) publish(desired, output value.Map) {
+	t.stackSecrets.add(desired)
+	t.stackSecrets.add(output)
 	t.known.Set(t.planned.ID, t.provider.Schema(), desired, output)
 }
 

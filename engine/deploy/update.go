@@ -36,9 +36,9 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	}
 	it = t.holdMembersForSuccessors(s, it)
 	rec := s.Record
-	u, err := t.prepareUpdate(ctx, s, it)
-	if err != nil {
-		return failed(err)
+	u, end := t.prepareUpdate(ctx, s, it)
+	if end.ended() {
+		return end
 	}
 	switch u.remedy {
 	case decide.NoRemedy:
@@ -56,7 +56,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if len(u.calls) > 0 && value.OfMap(s.Desired).HasHash() && !s.FromSource() {
 		return t.doneWith(words.RunFinishNeedsSecrets.With())
 	}
-	end := t.tryTags(ctx, rec, s.Look.Obs, s.TagsAfterMove(s.Look.Obs, resource.ParamsOf(u.calls)))
+	end = t.tryTags(ctx, rec, s.Look.Obs, s.TagsAfterMove(s.Look.Obs, resource.ParamsOf(u.calls)))
 	if end.ended() {
 		return end
 	}
@@ -115,6 +115,7 @@ type preparedUpdate struct {
 	written  []string  // the top-level params that the calls change
 	withheld []string  // those that they cannot change, because a call would carry a blocked one (S30)
 	resolved value.Map // the template's params with their secrets
+	dropped  value.Map // see resolveDroppedEntries
 
 	remedy   decide.Remedy
 	sent     record.SentValues
@@ -129,28 +130,36 @@ func (u preparedUpdate) writesOnlyTags(schema *resource.Schema) bool {
 }
 
 // prepareUpdate works out the calls of an update. It reads the secrets that they need, but sends nothing.
-func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.Item) (u preparedUpdate, err error) {
+func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.Item) (u preparedUpdate, _ ending) {
+	var err error
 	obs := s.Look.Obs
 	u.Write = diff.Write{Input: s.Comparison(obs), Fields: it.Fields, Asked: s.Asks()}
 	u.written = decide.ClassifyChanges(it.Fields).Write
 	u.resolved = s.Desired
 	u.work = s.Work(obs, it.Fields)
 	u.remedy = s.Remedy(it)
-	needsSecrets := len(u.written) > 0
+	needsSecrets := len(u.written) > 0 || slices.ContainsFunc(s.ReferencedEntries(), func(e decide.ReferencedEntry) bool { return e.IsDropped })
 	if !needsSecrets {
 		needsSecrets, err = t.repeatsSecret(s, u)
 		if err != nil {
-			return u, err
+			return u, failed(err)
 		}
 	}
 	if needsSecrets {
 		u.resolved, err = t.withSecrets(ctx, s.Desired)
 		if err != nil {
-			return u, err
+			return u, failed(err)
 		}
 		u.written = union(u.written, t.rotatedSecrets(s, u.resolved))
 	}
+	end := t.resolveDroppedEntries(ctx, s, &u)
+	if end.ended() {
+		return u, end
+	}
 	u.calls, u.withheld, err = t.callsOf(s, u)
+	if err != nil {
+		return u, failed(err)
+	}
 	if u.remedy == decide.Resend && len(u.calls) == 0 && u.work.Next == nil { // The provider has found the edits needless.
 		u.remedy = decide.NoRemedy
 	}
@@ -158,13 +167,14 @@ func (t *task) prepareUpdate(ctx context.Context, s *decide.Subject, it *plan.It
 	isWithheld := func(param string) bool { return slices.Contains(u.withheld, param) }
 	u.written = slices.DeleteFunc(slices.Clone(u.written), isWithheld)
 	u.Fields = slices.DeleteFunc(slices.Clone(u.Fields), func(f diff.Field) bool { return f.Changes() && isWithheld(f.Path.Top()) })
-	return u, err
+	return u, proceed
 }
 
 // callsOf returns the calls that write an update's params, as decide.SyncCalls does.
 func (t *task) callsOf(s *decide.Subject, u preparedUpdate) (calls []resource.Call, withheld []string, err error) {
 	change := s.Change(s.Look.Obs, u.written)
 	change.Desired = u.resolved
+	change.Recorded = u.withDropped(change.Recorded)
 	change.ForceDeployment = u.remedy == decide.ForceDeployment
 	if s.FromSource() {
 		change.Desired = s.WithoutHashes(u.resolved)

@@ -119,7 +119,7 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 		}
 	}
 	output := schema.Recall(cmp.Or(u.After, latest).Output, rec.Output, t.env.Sealer)
-	return schema.Conceal(output, s.Desired, rec.Params), proceed
+	return s.HideCopiedSecrets(schema.Conceal(output, s.Desired, rec.Params)), proceed
 }
 
 // releaseBeforeEcho lets the dependents of a new object start once its last call has succeeded, and only the read for

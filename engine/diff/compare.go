@@ -217,7 +217,15 @@ func (w *walker) markSecrets(p place) (desired, observed, recorded value.Value) 
 	} else if w.in.Stored && !observed.IsScalar() && !p.inTags() {
 		observed, _ = hideOthers(p.f, observed, []value.Value{p.want, p.last, p.sent})
 	}
-	return desired, observed, recorded
+	return desired, w.concealed(observed), recorded
+}
+
+// concealed applies Input.Conceal.
+func (w *walker) concealed(live value.Value) value.Value {
+	if w.in.Conceal == nil || live.Sensitive() {
+		return live
+	}
+	return w.in.Conceal(live)
 }
 
 // lastField returns the field that was emitted last.

@@ -220,6 +220,8 @@ type Input struct {
 	// Stored is set if the result will be saved. Variables that were set outside Reclaim are then hashed too, because
 	// they may be secrets.
 	Stored bool
+	// Conceal marks further secrets in a live value before a Field shows it. It changes no verdict, and may be nil.
+	Conceal func(live value.Value) value.Value
 	// Whole lists paths that are not compared member by member. How far a comparison descends depends on the read, so
 	// a caller that needs the fields of an earlier comparison again passes their paths.
 	Whole []value.Path

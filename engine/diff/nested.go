@@ -167,7 +167,7 @@ func (w *walker) members(p place) bool {
 		if slices.ContainsFunc(p.want.Items(), func(d value.Value) bool { return isYes(compare.same(el, o, d)) }) {
 			continue // a duplicate of a member that the template declares
 		}
-		c := p.item(memberPath(p.path, i, o, hidden), value.Value{}, value.Value{}, value.Value{}, o)
+		c := p.item(memberPath(p.path, i, w.concealed(o), hidden), value.Value{}, value.Value{}, value.Value{}, o)
 		c.shared = true
 		c.sensitive = c.sensitive || hidden
 		c.last = dropped(p.last, o)

@@ -11,7 +11,7 @@ import (
 // NoEcho parameter, and the user changes the parameter. Detaching the old policy needs its ARN, but the record has only
 // a hash. RecognizeMembers finds the ARN among the live values, by that hash (S26).
 //
-// The last three functions handle a member that changes between a plain value and a {{resolve:…}} reference.
+// The other functions handle a member that changes between a plain value and a {{resolve:…}} reference.
 
 // RecognizeMembers returns the recorded params with each hash in a list replaced by the matching secret from observed.
 // The secrets stay marked as sensitive.
@@ -85,6 +85,19 @@ func allowMoveIntoSecret(list place, members []Field) {
 			members[i].IfUnchanged = Harmless
 		}
 	}
+}
+
+// HasMember reports whether one of the live items of a shared list is a declared member. A reference to a secret in the
+// member matches any value.
+func HasMember(list *resource.Field, live []value.Value, member value.Value, sealer value.Sealer) bool {
+	compare := comparer{sealer: sealer, ignoreExtra: true, allowRespelling: true}
+	return slices.ContainsFunc(live, func(item value.Value) bool {
+		item = value.Covered(item, member)
+		if list.ItemKey != "" {
+			return item.Get(list.ItemKey).Reveal() == member.Get(list.ItemKey).Reveal()
+		}
+		return compare.mayStandFor(elem(list), member, item)
+	})
 }
 
 // hasOtherReference reports whether v has a reference to a secret that other lacks.

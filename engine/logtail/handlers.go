@@ -7,7 +7,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // This file finds the handlers of custom resources, whose logs are never shown (S49).
@@ -26,14 +26,18 @@ type scopedName struct {
 	name  string
 }
 
-// findHandlers takes the records of all stacks, because a custom resource may import its handler from another stack.
-func findHandlers(records []*record.Record) handlers {
+// findHandlers covers all stacks, because a custom resource may import its handler from another stack. It includes the
+// handlers of removed custom resources, whose logs still have the responses.
+func (t *Tail) findHandlers() handlers {
 	h := handlers{functions: map[scopedName]bool{}, machines: map[scopedName]bool{}, groups: map[groupID]bool{}}
+	records := t.records()
+	for id, stack := range t.stacks {
+		for _, token := range lists.Unique(slices.Concat(record.HandlersOf(stack.records), record.HandlersIn(stack.runs))) {
+			h.addToken(id.Scope, token, records)
+		}
+	}
 	for _, r := range records {
-		switch {
-		case resource.IsCustom(r.Type):
-			h.addHandlersOf(r, records)
-		case r.Type == functionType:
+		if r.Type == functionType {
 			h.addCDKProvider(r)
 		}
 	}
@@ -64,26 +68,16 @@ func (h handlers) addFunction(scope resource.Scope, nameOrARN string) {
 	h.functions[scopedName{scope, nameIn(nameOrARN, "function")}] = true
 }
 
-// addHandlersOf adds the function that a custom resource's ServiceToken names, or the subscribers of that topic.
-func (h handlers) addHandlersOf(custom *record.Record, records []*record.Record) {
-	scope := custom.Stack.Scope
-	for _, params := range paramsOf(custom) {
-		token := params.Text(resource.ServiceToken)
-		isHashed := params[resource.ServiceToken].Sensitive()
-		if token == "" && !isHashed {
-			continue
-		}
-		h.addFunction(scope, token)
-		for _, r := range records {
-			switch {
-			case isHashed && r.Type == functionType && r.Stack == custom.Stack && slices.Contains(custom.DependsOn, r.Ref()):
-				h.addFunction(scope, r.Physical)
-			case r.Type == "AWS::SNS::Subscription" && r.Params.Text("TopicArn") == token:
-				h.addFunction(scope, r.Params.Text("Endpoint"))
-			case r.Type == "AWS::SNS::Topic" && r.Physical == token:
-				for _, subscription := range r.Params["Subscription"].Items() {
-					h.addFunction(scope, subscription.Fields().Text("Endpoint"))
-				}
+// addToken adds the function that a ServiceToken names, or the subscribers of that topic.
+func (h handlers) addToken(scope resource.Scope, token string, records []*record.Record) {
+	h.addFunction(scope, token)
+	for _, r := range records {
+		switch {
+		case r.Type == "AWS::SNS::Subscription" && r.Params.Text("TopicArn") == token:
+			h.addFunction(scope, r.Params.Text("Endpoint"))
+		case r.Type == "AWS::SNS::Topic" && r.Physical == token:
+			for _, subscription := range r.Params["Subscription"].Items() {
+				h.addFunction(scope, subscription.Fields().Text("Endpoint"))
 			}
 		}
 	}
@@ -103,16 +97,4 @@ func (h handlers) addCDKProvider(function *record.Record) {
 		h.addFunction(scope, variables.Text("USER_IS_COMPLETE_FUNCTION_ARN"))
 		h.machines[scopedName{scope, variables.Text("WAITER_STATE_MACHINE_ARN")}] = true
 	}
-}
-
-// paramsOf returns all properties that AWS or a handler may have received for a record.
-func paramsOf(r *record.Record) []value.Map {
-	all := []value.Map{r.Params, r.Pending}
-	for _, intent := range r.Intents() {
-		all = append(all, intent.Params)
-	}
-	if request := r.OpenRequest(); request != nil {
-		all = append(all, request.Properties, request.Old)
-	}
-	return all
 }

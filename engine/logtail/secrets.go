@@ -11,61 +11,30 @@ import (
 	"reclaim/engine/words"
 )
 
-// secrets has the hashes of every secret that the store has had since the Tail was opened. It covers all stacks of an
-// account and Region, because a function may read a secret that another stack has deployed.
+// secrets knows every secret that the store has had since the Tail was opened. It covers all stacks of an account and
+// Region, because a function may read a secret that another stack has deployed.
 type secrets struct {
-	byKey   map[string]*keyedHashes // almost always one, since stacks share the store's key
+	byKey   map[string]*value.Finder // almost always one, since stacks share the store's key
 	sealers map[record.StackID]value.Sealer
 }
 
-type keyedHashes struct {
-	sealer value.Sealer
-	hashes []value.Value
-	known  map[[32]byte]bool
-}
-
-// hide replaces the secrets and the URL signatures in a message. A search for hashes is slow, but without secrets
-// there is none.
+// hide replaces the secrets and the URL signatures in a message.
 func (s *secrets) hide(message string) string {
-	var found []string
-	for _, keyed := range s.byKey {
-		found = append(found, keyed.sealer.Recognize(value.ListOf(keyed.hashes...), message)...)
-	}
-	if found != nil {
-		message = value.Of(found).AsSensitive().Mask(message, resource.SecretName)
+	for _, finder := range s.byKey {
+		message = finder.Hide(message, resource.SecretName)
 	}
 	return resource.HideSignatures(message)
 }
 
-// learnSecrets adds the hashes in a stack's records and in the parameters of all its runs, since an old line may have
-// an old password.
+// learnSecrets adds the secrets in a stack's records and runs.
 func (t *Tail) learnSecrets(ctx context.Context, id record.StackID, stack *storedStack) error {
-	var hashes []value.Value
-	collect := func(m value.Map) {
-		if !value.OfMap(m).HasHash() {
-			return
-		}
-		value.OfMap(m).Walk("", func(_ value.Path, v value.Value) bool {
-			if v.Kind() == value.Hash {
-				hashes = append(hashes, v)
-			}
-			return true
-		})
-	}
-	for i := range stack.records {
-		for _, params := range append(paramsOf(&stack.records[i]), stack.records[i].Output) {
-			collect(params)
-		}
-	}
 	isSelected := slices.Contains(t.request.Stacks, id)
-	for i := range stack.runs {
-		parameters := stack.runs[i].Basis.Parameters
-		collect(parameters)
-		if isSelected && t.request.Mask != nil { // The mask has only the runs that preceded the command.
-			t.request.Mask.Suspect(state.Scalars(value.OfMap(parameters))...)
+	if isSelected && t.request.Mask != nil { // The mask has only the runs that preceded the command.
+		for i := range stack.runs {
+			t.request.Mask.Suspect(state.Scalars(value.OfMap(stack.runs[i].Basis.Parameters))...)
 		}
 	}
-	if len(hashes) == 0 {
+	if !stack.hasSecrets() { // It needs no key then.
 		return nil
 	}
 	sealer, err := t.sealerOf(ctx, id)
@@ -73,34 +42,34 @@ func (t *Tail) learnSecrets(ctx context.Context, id record.StackID, stack *store
 	case err != nil:
 		return err
 	case sealer.HasKey():
-		t.secrets.add(sealer, hashes)
+		record.TeachSecrets(t.secrets.finderOf(sealer), stack.records, stack.runs)
 	case isSelected:
 		return words.LogsWithoutKey.With(id.Name)
 	}
 	return nil
 }
 
+func (s *storedStack) hasSecrets() bool {
+	finder := value.NewFinder(value.Sealer{}, value.IsOrdinaryWord)
+	record.TeachSecrets(finder, s.records, s.runs)
+	return !finder.IsEmpty()
+}
+
 func (t *Tail) sealerOf(ctx context.Context, id record.StackID) (value.Sealer, error) {
 	if sealer, isKnown := t.secrets.sealers[id]; isKnown {
 		return sealer, nil
 	}
-	sealer, err := t.env.SealerOf(ctx, id)
+	sealer, err := t.env.Store.SealerOf(ctx, id)
 	if err == nil {
 		t.secrets.sealers[id] = sealer
 	}
 	return sealer, err
 }
 
-func (s *secrets) add(sealer value.Sealer, hashes []value.Value) {
+func (s *secrets) finderOf(sealer value.Sealer) *value.Finder {
 	key := sealer.Sum(nil)
 	if s.byKey[key] == nil {
-		s.byKey[key] = &keyedHashes{sealer: sealer, known: map[[32]byte]bool{}}
+		s.byKey[key] = value.NewFinder(sealer, value.IsOrdinaryWord)
 	}
-	keyed := s.byKey[key]
-	for _, hash := range hashes {
-		if digest := value.Digest(hash); !keyed.known[digest] {
-			keyed.known[digest] = true
-			keyed.hashes = append(keyed.hashes, hash)
-		}
-	}
+	return s.byKey[key]
 }

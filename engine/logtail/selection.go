@@ -54,7 +54,7 @@ func (t *Tail) withTargets(records []*record.Record) []*record.Record {
 // checkSelection returns an error if a name or the whole request has no logs to show.
 func (t *Tail) checkSelection() error {
 	stacks := strings.Join(lists.Map(t.request.Stacks, func(id record.StackID) string { return id.Name }), ", ")
-	handlers := findHandlers(t.records())
+	handlers := t.findHandlers()
 	isShown := func(g *foundGroup) bool { return !handlers.groups[g.groupID] }
 	for _, name := range t.request.Names {
 		records := t.named(name)

@@ -125,7 +125,7 @@ func (t *Tail) records() (all []*record.Record) {
 // updateGroups starts to read the groups that are new in the store. A group that has left the store is read for another
 // minute, and former sources are remembered, because the last events of a deleted function arrive late.
 func (t *Tail) updateGroups() {
-	handlers := findHandlers(t.records())
+	handlers := t.findHandlers()
 	found := slices.DeleteFunc(t.findGroups(t.selected()), func(g *foundGroup) bool { return handlers.groups[g.groupID] })
 	since := t.request.Since
 	if t.caughtUp { // The new source did not exist at the previous read, but its group may be old.

@@ -38,7 +38,6 @@ const (
 type Env struct {
 	Store     record.Store
 	TeamStore bool // other machines write to the store, so the local copy must be refreshed
-	SealerOf  func(context.Context, record.StackID) (value.Sealer, error)
 	Connect   func(context.Context, record.StackID) (resource.LogReader, error)
 	Now       func() time.Time
 	Sleep     func(context.Context, time.Duration) error
@@ -110,7 +109,7 @@ func Open(ctx context.Context, env Env, request Request) (*Tail, error) {
 		env: env, request: request,
 		stacks:  map[record.StackID]*storedStack{},
 		marked:  map[markKey]bool{},
-		secrets: secrets{byKey: map[string]*keyedHashes{}, sealers: map[record.StackID]value.Sealer{}},
+		secrets: secrets{byKey: map[string]*value.Finder{}, sealers: map[record.StackID]value.Sealer{}},
 		readers: map[record.StackID]resource.LogReader{},
 	}
 	if err := t.readStore(ctx, request.Stacks); err != nil {

@@ -344,7 +344,7 @@ func (d *detector) unrecorded(ctx context.Context, s *Stack) iter.Seq2[*template
 		known := plan.NewKnown()
 		for _, r := range s.Graph.Resources {
 			if rec := d.current[s.address(r.ID)]; rec != nil {
-				known.Set(r.ID, r.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))
+				known.SetRecorded(r.ID, r.Schema, rec)
 				continue
 			}
 			params, err := resolve(r, known)
@@ -357,7 +357,7 @@ func (d *detector) unrecorded(ctx context.Context, s *Stack) iter.Seq2[*template
 			}
 			known.Set(r.ID, r.Schema, params, nil)
 			if rec := d.assumed[s.address(r.ID)]; rec != nil {
-				known.Set(r.ID, r.Schema, plan.Readable(rec.Params), plan.Readable(rec.Output))
+				known.SetRecorded(r.ID, r.Schema, rec)
 			}
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"sync"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 )
@@ -28,6 +29,15 @@ func (k *Known) Set(id string, s *resource.Schema, params, output value.Map) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.m[id] = known{s, params, output}
+}
+
+// SetRecorded is Set with the values of a record. Those that the record has only as hashes are not known.
+func (k *Known) SetRecorded(id string, s *resource.Schema, r *record.Record) {
+	output := r.Output
+	if !resource.IsCustom(s.Type) { // A handler's attribute that is left out would count as never returned.
+		output = Readable(output)
+	}
+	k.Set(id, s, Readable(r.Params), output)
 }
 
 // SetOutput replaces the outputs of a resource that has been set.
@@ -92,7 +102,7 @@ func (e known) attribute(attr string) (value.Value, bool) {
 		attr = e.schema.Ref
 	}
 	if resource.IsCustom(e.schema.Type) { // The attributes come only from the handler's response.
-		return e.output[attr], e.output != nil
+		return e.output[attr], e.output != nil && !e.output[attr].HasHash()
 	}
 	// Prefer AWS's value, which may be normalized: RDS lowercases names, for example. For a sensitive param, prefer the
 	// template's value, because a read may mask it.

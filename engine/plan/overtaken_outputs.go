@@ -24,7 +24,7 @@ func OutputsNow(g *template.Graph, records []record.Record, sealer value.Sealer)
 		r := &records[i]
 		declared := g.Resource(r.ID)
 		if declared != nil && declared.Type == r.Type && r.Current() && r.Status == record.Created {
-			known.Set(r.ID, declared.Schema, Readable(r.Params), Readable(r.Output))
+			known.SetRecorded(r.ID, declared.Schema, r)
 		}
 	}
 	resolved, _ := g.ResolveEachOutput(known.Attribute) // A failed output is unknown, and the run reports the failure.

@@ -205,10 +205,15 @@ func (p *Plan) CountBlocked() int {
 const DefaultParallel = schedule.DefaultParallel
 
 // AppendOutputs appends a template's outputs in their stored form: secrets are hashed, and a partly unknown string
-// loses its known parts.
+// loses its known parts. An output whose only secrets are unmarked is also encrypted.
 func AppendOutputs(out []Output, outputs []template.ResolvedOutput, sealer value.Sealer) []Output {
 	for _, o := range outputs {
-		out = append(out, Output{Name: o.Name, Value: sealer.Seal(o.Value.WithoutParts()), Description: o.Description, Export: o.Export})
+		stored := Output{Name: o.Name, Value: sealer.Seal(o.Value.WithoutParts()), Description: o.Description, Export: o.Export}
+		if o.Value.OnlyUnmarked() && !o.Value.HasUnknown() {
+			stored.Value = sealer.Seal(o.Value.AsSensitive())
+			stored.Encrypted = sealer.EncryptValue(o.Value)
+		}
+		out = append(out, stored)
 	}
 	return out
 }

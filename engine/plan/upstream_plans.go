@@ -27,7 +27,10 @@ func (e Earlier) Answer(sc resource.Scope, q resource.Lookup) (resource.Answer, 
 			export := q.Kind == resource.LookupExport && o.Export == q.Name
 			output := q.Kind == resource.LookupOutput && p.Stack.Name == q.Name && o.Name == q.Output
 			wanted := (export || output) && p.Stack.Scope == sc
-			if wanted && !o.Value.HasHash() {
+			switch {
+			case wanted && o.IsEncrypted():
+				return o.AnswerFrom(p.Stack.Name), true
+			case wanted && o.IsOffered():
 				return p.answer(o.Value), true
 			}
 		}

@@ -54,7 +54,6 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	}
 	edited := r
 	if recorded && it.Action != action.Replace {
-		edited.New = decide.WithStayingEntries(s.Provider.Schema(), r.Old, r.New)
 		for _, f := range lists.Filter(it.Fields, diff.Field.Stays) {
 			edited.New = value.OfMap(edited.New).WithAt(f.Path, value.OfMap(r.Old).At(f.Path)).Fields()
 		}

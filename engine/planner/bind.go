@@ -46,12 +46,15 @@ func bindTo(ctx context.Context, env decide.Env, t *template.Template, in templa
 	in.StackID = basis.StackID
 	in.Answers = map[resource.Lookup]resource.Answer{}
 	for _, a := range basis.Answers {
-		if !a.Value.HasHash() { // A secret must be read again.
+		if !a.Value.HasHash() || a.Encrypted != nil { // Any other secret must be read again.
 			in.Answers[a.Lookup] = a.Answer
 		}
 	}
 	// A lookup's result may determine a condition or a name, and so require further lookups.
 	for {
+		if err := decryptAnswers(ctx, env, stack.Scope, in.Answers); err != nil {
+			return nil, err
+		}
 		g, err := t.Bind(in)
 		if err != nil {
 			return nil, err
@@ -65,6 +68,29 @@ func bindTo(ctx context.Context, env decide.Env, t *template.Template, in templa
 		}
 		maps.Copy(in.Answers, found)
 	}
+}
+
+// decryptAnswers decrypts the answers that are encrypted outputs. It uses the key of each output's stack, because a
+// stack that came from another store has kept its own.
+func decryptAnswers(ctx context.Context, env decide.Env, scope resource.Scope, answers map[resource.Lookup]resource.Answer) error {
+	for q, a := range answers {
+		if a.Encrypted == nil || a.Decrypted.IsSet() {
+			continue
+		}
+		exporter := record.StackID{Name: a.From, Scope: scope}
+		exporter.Scope.Region = cmp.Or(q.Region, scope.Region)
+		sealer, err := env.Store.SealerOf(ctx, exporter)
+		if err != nil {
+			return err
+		}
+		secret, ok := sealer.DecryptValue(a.Encrypted)
+		if !ok {
+			return words.OutputUndecrypted.With(q, a.From)
+		}
+		a.Decrypted = secret
+		answers[q] = a
+	}
+	return nil
 }
 
 // checkHidden refuses a saved plan if the result of a lookup with a secret name has changed. The plan stores only a
@@ -246,7 +272,7 @@ func answerFromKept(ctx context.Context, env decide.Env, stack record.StackID, a
 	kept, err := keptImports(ctx, env, stack)
 	for _, u := range kept {
 		if isMissing(u.Lookup) {
-			answers[u.Lookup] = resource.Answer{Value: u.Value, From: u.Of.Name}
+			answers[u.Lookup] = resource.Answer{Value: u.Value, Encrypted: u.Encrypted, From: u.Of.Name}
 		}
 	}
 	return err
@@ -264,11 +290,11 @@ func ownAnswers(ctx context.Context, env decide.Env, sc resource.Scope, question
 			switch q.Kind {
 			case resource.LookupExport:
 				e, ok := exports[q.Name]
-				if ok && e.Value.HasHash() {
+				if ok && !e.IsOffered() {
 					return words.ExportSecret.With(q.Name, e.Stack.Name)
 				}
 				if ok {
-					out[q] = resource.Answer{Value: e.Value, From: e.Stack.Name}
+					out[q] = e.AnswerFrom(e.Stack.Name)
 				}
 			case resource.LookupOutput:
 				if q.Role != "" {
@@ -280,11 +306,11 @@ func ownAnswers(ctx context.Context, env decide.Env, sc resource.Scope, question
 				if err != nil {
 					return err
 				}
-				if ok && o.Value.HasHash() {
+				if ok && !o.IsOffered() {
 					return words.OutputSecret.With(q)
 				}
 				if ok {
-					out[q] = resource.Answer{Value: o.Value, From: q.Name}
+					out[q] = o.AnswerFrom(q.Name)
 				}
 			}
 		}

@@ -76,7 +76,11 @@ func (i Impact) Refusal(p *plan.Plan) words.Message {
 
 // Impacts returns a plan's effects on the values that other stacks currently use.
 func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []Impact, _ error) {
-	err := store.Read(ctx, func(v record.View) error {
+	sealer, err := sealerOfOutputs(ctx, store, p)
+	if err != nil {
+		return nil, err
+	}
+	err = store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(p.Stack)
 		if err != nil {
 			return err
@@ -90,6 +94,11 @@ func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []I
 			return err
 		}
 		records, _, err := v.Records(p.Stack)
+		for i := range uses {
+			if planned, _ := uses[i].In(p.Outputs); uses[i].Of == p.Stack && planned.Seals(uses[i].Value, sealer) {
+				uses[i].SealAs(planned)
+			}
+		}
 		impacts = impactsOn(uses, p, records)
 		return err
 	})
@@ -97,6 +106,14 @@ func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []I
 		return nil, fmt.Errorf("read who uses the outputs of %s: %w", p.Stack, err)
 	}
 	return impacts, nil
+}
+
+// sealerOfOutputs returns the sealer for a plan's encrypted outputs. It reads no key if the plan has none.
+func sealerOfOutputs(ctx context.Context, store record.Store, p *plan.Plan) (value.Sealer, error) {
+	if !slices.ContainsFunc(p.Outputs, record.Output.IsEncrypted) {
+		return value.Sealer{}, nil
+	}
+	return store.SealerOf(ctx, p.Stack)
 }
 
 func impactsOn(uses state.Uses, p *plan.Plan, records []record.Record) (impacts []Impact) {

@@ -41,6 +41,7 @@ func basis(env decide.Env, g *template.Graph) record.Basis {
 	out := record.Basis{StackID: g.StackID}
 	for _, a := range g.Answers {
 		a.Value = env.Sealer.Seal(a.Value)
+		a.Decrypted = value.Value{}
 		out.Answers = append(out.Answers, a)
 	}
 	return out
@@ -152,12 +153,16 @@ func CheckImportedValues(ctx context.Context, env decide.Env, p *plan.Plan) erro
 	if err != nil {
 		return err
 	}
+	if err := decryptAnswers(ctx, env, p.Stack.Scope, now); err != nil { // The plan may be from before the value was sealed.
+		return err
+	}
 	var kept state.Uses
 	if p.Basis.AsOf != "" { // An earlier template may use outdated values that the stack still imports.
 		kept, err = keptImports(ctx, env, p.Stack)
 	}
 	for _, a := range imports {
-		if err == nil && !kept.Has(a) && !value.Equal(a.Value, now[a.Lookup].Value) {
+		isSame := value.Equal(a.Value, now[a.Lookup].Value) || value.Equal(a.Value, now[a.Lookup].Usable())
+		if err == nil && !kept.Has(a) && !isSame {
 			return StaleImportError{words.ImportStale.With(a.Lookup).AsRefusal(), a}
 		}
 	}
@@ -213,7 +218,7 @@ func (m *maker) isEdited(export plan.Output, was value.Value) bool {
 	before := plan.NewKnown()
 	for _, id := range plan.Awaited(export.Value) {
 		if r := m.state.Current(id); r != nil {
-			before.Set(id, m.graph.Resource(id).Schema, plan.Readable(r.Params), plan.Readable(r.Output))
+			before.SetRecorded(id, m.graph.Resource(id).Schema, r)
 		}
 	}
 	outputs, err := m.graph.ResolveOutputs(func(id, attr string) (value.Value, bool) {

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/support/schedule"
 )
@@ -132,6 +133,12 @@ func (im *importer) recordCustom(rec *record.Record, handler resource.Handler, p
 			rec.Output[attr] = attribute(text)
 		}
 	}
+	// An exported value stays plain until the handler's next response, because its importers got it from CloudFormation.
+	public := []string{listed.Physical}
+	for _, o := range lists.Filter(outputs, func(o template.ResolvedOutput) bool { return o.Export != "" }) {
+		public = append(public, im.Stacks[0].Outputs[o.Name])
+	}
+	rec.Output = decide.MarkSecretAttributes(rec.Output, public...)
 }
 
 // attribute parses an attribute value that the user typed. A JSON array becomes a list, and anything else a string.

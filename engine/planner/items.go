@@ -153,7 +153,6 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	explainKeptDrift(&it, s)
 	m.notePublishedDrift(&it)
 	m.noteUndoneCode(&it, s)
-	m.hideSecrets(it.Fields)
 	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)
 	m.findAccess(&it, s)
 	findEndOfRetain(&it, s)

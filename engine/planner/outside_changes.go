@@ -263,8 +263,9 @@ func memberOf(f *diff.Field, param *resource.Field) (_ value.Value, addable bool
 	if id, ok := strings.CutPrefix(string(f.Path), param.Name+"["+param.ItemKey+"="); ok && f.Member == diff.OfShared {
 		return value.Of(strings.Trim(id, `"]`)), true
 	}
-	// A value without readable parts would match any record.
-	readable := len(state.Scalars(f.Observed)) > 0
+	// A value without readable parts would match any record. A hash would match any secret, and Added has its text.
+	hasBetterCopy := f.Observed.HasHash() && len(f.Added) > 0
+	readable := len(state.Scalars(f.Observed)) > 0 && !hasBetterCopy
 	return f.Observed, f.Member != diff.OfOwn && readable
 }
 

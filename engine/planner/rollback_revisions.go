@@ -124,6 +124,7 @@ func exportAfterRollback(ctx context.Context, env decide.Env, scope resource.Sco
 		}
 		if slices.ContainsFunc(runs, hadOldValue) {
 			answer.Value = present.Value
+			answer.Encrypted = present.Encrypted
 		}
 		return nil
 	})

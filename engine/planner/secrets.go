@@ -13,31 +13,6 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// shortestSecret is the minimum length of a secret to search for. Values such as "1" or "dev" would mask much of a
-// plan.
-const shortestSecret = 6
-
-// hideSecrets masks the observed values that contain the value of a NoEcho parameter. For an unrecorded object, nothing
-// else marks them as secret (S32).
-func (m *maker) hideSecrets(fields []diff.Field) {
-	for _, parameter := range m.graph.Parameters {
-		for _, v := range parameter.AsList() {
-			if v.Sensitive() && len(v.Reveal()) >= shortestSecret {
-				m.hide(fields, v.Reveal())
-			}
-		}
-	}
-}
-
-func (m *maker) hide(fields []diff.Field, secret string) {
-	for i := range fields {
-		f := &fields[i]
-		if slices.ContainsFunc(state.Scalars(f.Observed), func(text string) bool { return strings.Contains(text, secret) }) {
-			f.ConcealRead(m.env.Sealer)
-		}
-	}
-}
-
 // hideUnrecorded masks the live values that an incomplete record lacks. A check for drift has no template, so after a
 // rebuild of the store any of those values may be a secret (S32).
 func (m *maker) hideUnrecorded(r *record.Record, fields []diff.Field) {

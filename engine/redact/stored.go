@@ -136,9 +136,11 @@ func (m *Mask) addQuotedValues(d storedDeploy, sealer value.Sealer) {
 	for _, it := range d.plan.Items {
 		read = append(read, lists.Map(it.Fields, func(f diff.Field) value.Value { return f.Observed })...)
 	}
-	hashed := value.ListOf(append(lists.Filter(read, value.Value.HasHash), value.OfMap(d.run.Basis.Parameters))...)
+	finder := value.NewFinder(sealer, value.IsTooShort)
+	finder.Learn(value.ListOf(read...))
+	finder.Learn(value.OfMap(d.run.Basis.Parameters))
 	for _, problem := range d.run.Problems {
-		m.Suspect(sealer.Recognize(hashed, problem.Reason)...)
+		m.Suspect(finder.Find(problem.Reason)...)
 	}
 }
 

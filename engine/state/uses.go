@@ -25,6 +25,7 @@ type Use struct {
 	By, Of       record.StackID
 	Lookup       resource.Lookup // empty if the use results from a move between stacks
 	Value        value.Value
+	Encrypted    []byte // see resource.Answer
 	OutputStatus OutputStatus
 	// OutlastsTrial is set if the stack Of is on trial, and its CloudFormation stack outputs the same value.
 	OutlastsTrial bool
@@ -35,7 +36,8 @@ type Use struct {
 	// for example because nobody approved the delete of the importing resource.
 	OutlastedRollbacks []string
 
-	origins []origin // more than one if Of read the value from yet another stack
+	origins []origin    // more than one if Of read the value from yet another stack
+	plain   value.Value // see SealAs
 }
 
 // OutputStatus says whether a stack still outputs a value.
@@ -57,6 +59,34 @@ type origin struct {
 	// unseen lists the later runs whose moves are not reflected in sources. A move rewrites only the sources of the
 	// newest outputs.
 	unseen []string
+}
+
+// SealAs makes a use of a plain value a use of the output that has the same value in encrypted form. A stack may have
+// imported a client secret before the exporter sealed it, and sealing changes nothing for that stack.
+func (u *Use) SealAs(o record.Output) {
+	u.plain = u.Value
+	u.Value = o.Value
+	u.Encrypted = o.Encrypted
+}
+
+// hasValue reports whether v is the use's value, in plain or in sealed form.
+func (u *Use) hasValue(v value.Value) bool {
+	return value.Equal(v, u.Value) || (u.plain.IsSet() && value.Equal(v, u.plain))
+}
+
+// followSealing calls SealAs if one of the runs of the stack u.Of has sealed the use's value.
+func (u *Use) followSealing(runs []record.Execution) {
+	var before record.Output
+	for i := range runs {
+		o, has := u.In(runs[i].Outputs)
+		if !has || o.Value.HasUnknown() {
+			continue
+		}
+		if slices.Contains(runs[i].SealedOutputs, o.Name) && value.Equal(before.Value, u.Value) {
+			u.SealAs(o)
+		}
+		before = o
+	}
 }
 
 // IsWeak reports whether the value was obtained without Fn::ImportValue, in which case the output is free to change.
@@ -104,7 +134,7 @@ func (u *Use) In(outputs []record.Output) (record.Output, bool) {
 // outputs the same value as u.Value.
 func (u *Use) isInCloudFormation(runs []record.Execution) bool {
 	o, has := u.In(record.TrialOutputs(runs))
-	return has && value.Equal(o.Value, u.Value)
+	return has && u.hasValue(o.Value)
 }
 
 func (u *Use) refersTo(o record.Output) bool {
@@ -116,7 +146,7 @@ func (u *Use) refersTo(o record.Output) bool {
 
 // IsAmong reports whether answers contains the use's lookup with the same value.
 func (u *Use) IsAmong(answers []resource.Answered) bool {
-	return slices.ContainsFunc(answers, func(a resource.Answered) bool { return a.Lookup == u.Lookup && value.Equal(a.Value, u.Value) })
+	return slices.ContainsFunc(answers, func(a resource.Answered) bool { return a.Lookup == u.Lookup && u.hasValue(a.Value) })
 }
 
 // Same reports whether two uses have the same dependent stack, lookup and value.
@@ -449,9 +479,10 @@ func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Us
 	if !a.IsFromStack() || depth == longestChain {
 		return Use{}, false
 	}
-	u := Use{By: by, Of: record.StackID{Name: a.From, Scope: by.Scope}, Lookup: a.Lookup, Value: a.Value}
+	u := Use{By: by, Of: record.StackID{Name: a.From, Scope: by.Scope}, Lookup: a.Lookup, Value: a.Value, Encrypted: a.Encrypted}
 	u.Of.Scope.Region = cmp.Or(a.Region, by.Scope.Region)
 	runs := l.runsOf(u.Of)
+	u.followSealing(runs)
 	u.OutlastsTrial = u.isInCloudFormation(runs)
 	var stale, later, unseen []string
 	for i := range slices.Backward(runs) {
@@ -466,7 +497,7 @@ func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Us
 			u.OutputStatus = Ended
 		case e.Outputs == nil:
 			stale = append(stale, e.StaleOutputs...)
-		case has && value.Equal(o.Value, u.Value):
+		case has && u.hasValue(o.Value):
 			if u.OutputStatus == Offered && slices.Contains(stale, o.Name) {
 				u.OutputStatus = Withdrawn
 			}

@@ -10,3 +10,10 @@ var (
 		"the %1 has no value, because stack %2 was deployed but could not resolve it from %3. Correct that output in "+
 			"the template of %2")
 )
+
+// Outputs that the store has in encrypted form.
+var (
+	OutputUndecrypted = define("output.undecrypted",
+		"the %1 is encrypted, and the key of stack %2 is missing or not readable. Restore hash.key, or use a role that may read it")
+	OutputAskByName = define("output.ask-by-name", "the output command shows it if you pass its name")
+)

@@ -45,9 +45,12 @@ var (
 	SecretListHashedWhole = define("parameter.secret-list-hashed-whole",
 		"Entries that you removed from %1 stay in AWS, because an earlier version of Reclaim stored only one hash "+
 			"for that whole secret list. Remove them manually.")
-	ReferencedEntryStays = define("parameter.referenced-entry-stays",
-		"Reclaim cannot remove an entry of %1 that comes from a dynamic reference to a secret. If you drop that entry or "+
-			"rotate the secret, remove the old entry in AWS manually. A NoEcho parameter does not have this limit.")
+	DroppedEntryUnknown = define("parameter.dropped-entry-unknown",
+		"The template drops an entry of %1 that came from a secret, and Reclaim cannot tell which entry in AWS that is. Remove the "+
+			"old entry in AWS, and deploy again. To leave the list's other entries as they are, pass %2.")
+	DroppedEntryUnread = define("parameter.dropped-entry-unread", "Its secret could not be read: %1")
+	RotatedEntryStays  = define("parameter.rotated-entry-stays",
+		"A secret in %1 has a new value, and the entry with its old value stays in force. Remove that entry in AWS.")
 )
 
 // Local files of another checkout.

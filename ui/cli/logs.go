@@ -29,7 +29,7 @@ STACK can also be a template file or an app's folder. Without STACK, the command
 shows the stacks of this folder's last release. It also accepts the flags
 --stack-name, --config-env, -n, -t, -s, -e and --filter of "sam logs".
 
-NoEcho values are hidden, and the handlers of custom resources are left out. All
+Known secrets are hidden, and the handlers of custom resources are left out. All
 other text is shown, including secrets that your code has read and printed.`,
 	example: `  reclaim logs --follow
   reclaim logs orders Api/Handler --since 2h

@@ -20,7 +20,8 @@ var outputCommand = spec{
 	use:   "output [STACK] [NAME]",
 	short: "Show a stack's outputs",
 	long: `Shows the outputs of the last deploy. With NAME it prints only that value, for
-scripts. It reads only the store, which never has values derived from secrets.` + inferredHelp + deployedAppHelp,
+scripts. It reads only the store, which never has values derived from NoEcho
+values. A secret from a custom resource, such as a client secret, needs NAME.` + inferredHelp + deployedAppHelp,
 	flags:     "context",
 	anyArgs:   true,
 	completes: "STACK OUTPUT",
@@ -59,7 +60,13 @@ func (s *session) stackOutput(ctx context.Context, id record.StackID) error {
 	j := outputsJSON{Run: outputs.Run.ID, Outputs: []outputValueJSON{}}
 	j.Since = lists.Map(outputs.Since, func(e record.Execution) string { return e.Verb + " " + e.ID })
 	for _, o := range outputs.Run.Outputs {
-		why := text.WhyNotKnown(o.Value)
+		if o.Name == s.arg(1) {
+			o, err = s.app.StackInfo.DecryptOutput(ctx, id, o)
+			if err != nil {
+				return err
+			}
+		}
+		why := text.WhyNotKnown(o)
 		j.Outputs = append(j.Outputs, outputValueJSON{o, why == "", why})
 	}
 	if len(j.Since) > 0 {

@@ -8,15 +8,16 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
 // WhyNotKnown says why an output has no value to show; "" when it has one.
-func WhyNotKnown(v value.Value) string {
-	switch {
+func WhyNotKnown(o record.Output) string {
+	switch v := o.Value; {
+	case o.IsEncrypted():
+		return "it is a secret; " + words.OutputAskByName.With().String()
 	case v.HasUnknown():
 		return "it was not known at the end of that deploy; it waits for " + strings.Join(v.Waits(), ", ")
 	case v.HasSensitive():
@@ -39,7 +40,7 @@ func (pg Page) Outputs(e *record.Execution) string {
 		outputs = slices.Concat(own, generated)
 	}
 	for _, o := range outputs {
-		why := WhyNotKnown(o.Value)
+		why := WhyNotKnown(o)
 		shown := w.value(o.Value)
 		if why != "" {
 			shown = "(not shown)"
@@ -56,7 +57,7 @@ func (w *page) outputs(outputs []plan.Output) {
 		w.section(plain, "outputs")
 	}
 	for _, o := range outputs {
-		w.output(o.Name, w.value(o.Value))
+		w.output(o.Name, w.value(o.Value)+describe.OutputHint(o))
 	}
 }
 

@@ -41,7 +41,9 @@ func (pg Page) Run(e *record.Execution, lock *workspace.Lock, past *stackinfo.Pa
 	w.para(2, faint, describe.Gaps(e, past))
 	w.changed(story)
 	if story.Cause == nil {
-		w.outputs(lists.Map(e.Outputs, func(o record.Output) plan.Output { return plan.Output{Name: o.Name, Value: o.Value} }))
+		w.outputs(lists.Map(e.Outputs, func(o record.Output) plan.Output {
+			return plan.Output{Name: o.Name, Value: o.Value, Encrypted: o.Encrypted}
+		}))
 	}
 	w.decisions(past.Decisions)
 	w.someSteps(past.Steps, story)

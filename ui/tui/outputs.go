@@ -27,7 +27,7 @@ func outputText(outputs []record.Output) widget.Text {
 func outputLines(outputs []record.Output) (out widget.Text) {
 	const column = 12
 	for _, o := range outputs {
-		out.Pair(dim(o.Name), column, plain(describe.Value(o.Value)))
+		out.Pair(dim(o.Name), column, plain(describe.Value(o.Value)+describe.OutputHint(o)))
 		out[len(out)-1].Hang = 0
 	}
 	return out

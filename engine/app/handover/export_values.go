@@ -89,7 +89,7 @@ func (v *exportSurvey) checkValuesInCloudFormation(ctx context.Context, values [
 		return fmt.Errorf("ask CloudFormation for the values that %s uses: %w", w.ID, err)
 	}
 	for _, used := range values {
-		if given[used.Lookup].Value.Reveal() == used.Value.Reveal() {
+		if given[used.Lookup].Value.Reveal() == used.Usable().Reveal() {
 			continue
 		}
 		id := producerOf(used, v.opened.ID)

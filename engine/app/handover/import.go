@@ -175,6 +175,9 @@ func (ho *Handover) surveyImport(ctx context.Context, im *Import) error {
 	if err != nil {
 		return err
 	}
+	if i := slices.IndexFunc(im.flags.Attributes, command.IsSecret); i >= 0 {
+		return words.ImportAttributePlaceholder.With(command.NameOf(im.flags.Attributes[i]), command.Placeholder)
+	}
 	if err := ho.bindImport(ctx, im); err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/decide"
 	"reclaim/engine/input/params"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -84,7 +85,7 @@ func (set *ImportSet) contextArgs() []string {
 }
 
 // recordingArgs returns the flags that are needed to record the resources, with prefix before each value. Parameter
-// values are replaced by placeholders, because the parameters are NoEcho (S32).
+// values are replaced by placeholders, because the parameters are NoEcho. So are secret attributes (S32).
 func (f ImportFlags) recordingArgs(prefix string) []string {
 	parameters := lists.Map(f.Parameters, func(arg string) string {
 		if strings.Contains(command.NameOf(arg), params.FilePrefix) {
@@ -92,10 +93,16 @@ func (f ImportFlags) recordingArgs(prefix string) []string {
 		}
 		return command.Secret(command.NameOf(arg))
 	})
+	attributes := lists.Map(f.Attributes, func(arg string) string {
+		if name, text, _ := strings.Cut(arg, "="); decide.IsSecretAttribute(name, text) {
+			return command.Secret(name)
+		}
+		return arg
+	})
 	each := func(flag string, values []string) []string {
 		return command.Each(flag, lists.Map(values, func(v string) string { return prefix + v }))
 	}
-	return slices.Concat(each("--parameters", parameters), each("--attribute", f.Attributes), each("--allow-drift", f.AllowDrift))
+	return slices.Concat(each("--parameters", parameters), each("--attribute", attributes), each("--allow-drift", f.AllowDrift))
 }
 
 // importAgain returns the command that repeats an import, with all flags that are needed to record the resources.

@@ -207,7 +207,7 @@ func (sl *Selector) runBuild(ctx context.Context, file project.File, b stackBuil
 		title += " …"
 	}
 	printed := &samOutput{AppWatcher: sl.StartApp(words.BuildRunning.With(title))}
-	output := &lineWriter{watcher: printed}
+	output := newLineWriter(printed)
 	line := shell.Command{Line: b.command, Dir: filepath.Dir(file.Path), Output: output, Detached: true,
 		Env: map[string]string{configEnvVariable: b.env, "AWS_PROFILE": sl.Profile}}
 	err := line.Run(ctx)

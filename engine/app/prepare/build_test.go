@@ -130,7 +130,7 @@ func (*printedLines) Ended(error)           {}
 
 func TestALongLineOfOutputIsCut(t *testing.T) {
 	var lines printedLines
-	w := &lineWriter{watcher: &lines}
+	w := newLineWriter(&lines)
 	for _, part := range []string{"fi", "rst\n\n", strings.Repeat("x", longestLine-1), "é and more", strings.Repeat("y", 1<<20), "\nlast"} {
 		fmt.Fprint(w, part)
 	}

@@ -15,7 +15,7 @@ func (sl *Selector) synthesizeWatched(ctx context.Context, cdk *assembly.App, an
 	endTurn := sl.takeBuildTurn()
 	defer endTurn()
 	cdk.Detached = sl.isFullScreen() // Elsewhere the app may prompt, and gets Ctrl-C from the terminal.
-	output := &lineWriter{watcher: sl.StartApp(announcement)}
+	output := newLineWriter(sl.StartApp(announcement))
 	cdk.Output = output
 	all, err := cdk.Synthesize(ctx)
 	output.end(err)
@@ -43,7 +43,12 @@ const longestLine = 16 << 10
 // lineWriter splits the output of a program into lines for a watcher.
 type lineWriter struct {
 	watcher    workspace.AppWatcher
+	secrets    buildSecrets
 	unfinished []byte // the text after the last newline, up to one byte more than longestLine
+}
+
+func newLineWriter(watcher workspace.AppWatcher) *lineWriter {
+	return &lineWriter{watcher: watcher, secrets: inheritedSecrets()}
 }
 
 func (w *lineWriter) Write(b []byte) (int, error) {
@@ -60,7 +65,7 @@ func (w *lineWriter) Write(b []byte) (int, error) {
 
 func (w *lineWriter) end(err error) {
 	w.endLine()
-	w.watcher.Ended(err)
+	w.watcher.Ended(w.secrets.hideIn(err))
 }
 
 func (w *lineWriter) endLine() {
@@ -70,6 +75,6 @@ func (w *lineWriter) endLine() {
 		line = strings.ToValidUTF8(line[:longestLine], "") + " …"
 	}
 	if strings.TrimSpace(line) != "" {
-		w.watcher.Printed(line)
+		w.watcher.Printed(w.secrets.hide(line))
 	}
 }

@@ -42,10 +42,11 @@ func (pl *Planner) PublishImages(ctx context.Context, stacks []asset.StackImages
 	ctx, cancel := ctl.cancelOnStop(ctx)
 	defer cancel()
 	watch := func(announcement words.Message, run func(io.Writer) error) error {
-		output := &lineWriter{watcher: pl.StartApp(announcement)}
+		output := newLineWriter(pl.StartApp(announcement))
 		err := run(output)
 		output.end(err)
 		return err
 	}
-	return asset.PublishImages(ctx, stacks, asset.ImageProgress{Watch: watch, Report: pl.ReportUpload})
+	err := asset.PublishImages(ctx, stacks, asset.ImageProgress{Watch: watch, Report: pl.ReportUpload})
+	return inheritedSecrets().hideIn(err)
 }

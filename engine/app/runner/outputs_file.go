@@ -47,7 +47,8 @@ func (rn *Runner) writeOutputs(ctx context.Context, runs []*StackRun) {
 		if len(outputs) == 0 && !isLive {
 			continue
 		}
-		values, lacking := printableOutputs(id, outputs)
+		decrypted := func(o record.Output) record.Output { return o.Decrypted(r.Part.Change.Stack.Sealer) }
+		values, lacking := printableOutputs(id, lists.Map(outputs, decrypted))
 		rn.outputs.set(path, id.Name, values)
 		withheld[path] = append(withheld[path], lacking...)
 	}

@@ -155,6 +155,26 @@ func (si *Reader) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error)
 	})
 }
 
+// DecryptOutput returns an output of a stack with its plain value if it is encrypted, and otherwise as it is.
+func (si *Reader) DecryptOutput(ctx context.Context, id record.StackID, o record.Output) (record.Output, error) {
+	if !o.IsEncrypted() {
+		return o, nil
+	}
+	st, err := si.Store()
+	if err != nil {
+		return o, err
+	}
+	sealer, err := st.SealerOf(ctx, id)
+	if err != nil {
+		return o, err
+	}
+	o = o.Decrypted(sealer)
+	if o.IsEncrypted() {
+		return o, words.OutputUndecrypted.With("output "+o.Name, id.Name)
+	}
+	return o, nil
+}
+
 // ChangesOnlyOutputs reports whether a plan changes an output or its export, and no resource.
 func ChangesOnlyOutputs(p *plan.Plan, runs []record.Execution) bool {
 	return len(p.Selected) == 0 && p.OnlyOutputsChange(runs) // a deploy with --only cannot resolve every output

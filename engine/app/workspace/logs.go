@@ -19,7 +19,6 @@ func (ws *Workspace) OpenLogs(ctx context.Context, request logtail.Request) (*lo
 	return logtail.Open(ctx, logtail.Env{
 		Store:     st,
 		TeamStore: ws.TeamStore() != nil && !ws.Offline,
-		SealerOf:  st.SealerOf,
 		Now:       ws.Now,
 		Sleep:     ws.sleep,
 		Connect: func(ctx context.Context, id record.StackID) (resource.LogReader, error) {

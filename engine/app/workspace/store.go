@@ -27,8 +27,6 @@ type Store interface {
 	Dir() string
 	// ReadAhead loads the records of the stacks with this name, so that a later Read is fast.
 	ReadAhead(ctx context.Context, stack string) error
-	// SealerOf returns the sealer that hashes a stack's secrets. The sealer has no key if the stack's key is missing.
-	SealerOf(ctx context.Context, stack record.StackID) (value.Sealer, error)
 	// Sealer returns the sealer for what belongs to no stack. The sealer has no key if the store's key cannot be read.
 	Sealer(ctx context.Context) (value.Sealer, error)
 	// ExportKeys returns the content of the key file, or nil.

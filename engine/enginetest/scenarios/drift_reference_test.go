@@ -59,28 +59,16 @@ func TestANoEchoParameterTakesOverAPolicyFromASecret(t *testing.T) {
 	})
 }
 
-func TestAPlanWarnsThatAPolicyFromASecretIsNotDetached(t *testing.T) {
+// S26
+func TestADroppedPolicyFromASecretIsDetached(t *testing.T) {
 	withStoredSecret(t, rolePolicy, jobsQueue, func(w *driftWorld) {
 		w.resources += strings.Replace(role, rolePolicy, secretReference, 1)
-		w.wantWhy(w.deploy(), "Role", words.ReferencedEntryStays, "ManagedPolicyArns")
-		w.wantWhy(w.deploy(secretReference, ""), "Role", words.ReferencedEntryStays, "ManagedPolicyArns")
-		w.wantIn(w.Cloud.State().Roles, rolePolicy)
-
-		w.outside("DetachRolePolicy", members{"RoleName": "worker", "PolicyArn": rolePolicy})
 		w.deploy()
+		w.outside("AttachRolePolicy", members{"RoleName": "worker", "PolicyArn": "arn:aws:iam::aws:policy/SecurityAudit"})
+		w.deploy(secretReference, "")
+		w.want("the policy is attached", strings.Contains(w.json(w.Cloud.State().Roles), rolePolicy), "false")
+		w.wantIn(w.Cloud.State().Roles, "SecurityAudit")
 		w.wantKept("Role")
-	})
-}
-
-func TestAPlanListsNoRemovalOfAPolicyFromASecret(t *testing.T) {
-	const both = "arn:aws:iam::aws:policy/SecurityAudit, " + secretReference
-	withStoredSecret(t, rolePolicy, jobsQueue, func(w *driftWorld) {
-		w.resources += strings.Replace(role, rolePolicy, both, 1)
-		w.deploy()
-		w.edit(both, "")
-		access := w.json(w.plan().Plan.Item("Role", 0).Access)
-		w.wantText(access, "SecurityAudit")
-		w.want("the policy from the secret is listed", strings.Contains(access, "resolve:"), "false")
 	})
 }
 
@@ -97,8 +85,8 @@ func TestADroppedRuleFromASecretDoesNotHideALaterRule(t *testing.T) {
 		w.edit(rule, "", "GroupDescription: web", "GroupDescription: new")
 		w.want("access changes of a replacement", len(w.plan().Plan.Item("Firewall", 0).Access), "1")
 		update := w.deploy("GroupDescription: new", "GroupDescription: web")
-		w.want("access changes of an update", len(update.Item("Firewall", 0).Access), "0")
-		w.outside("RevokeSecurityGroupIngress", w.firewallRule(22, officeRange))
+		w.want("access changes of an update", len(update.Item("Firewall", 0).Access), "1")
+		w.want("the port is open", strings.Contains(w.json(w.objects("AWS::EC2::SecurityGroup")), officeRange), "false")
 		w.wantAdded("Firewall", "0")
 		w.openPort(3389, "0.0.0.0/0")
 		w.wantAdded("Firewall", "1")
@@ -112,7 +100,7 @@ func TestABlockedDeleteDoesNotNameAPolicyFromASecret(t *testing.T) {
 		w.deploy()
 		w.resources = jobsQueue
 		blocked := w.plan().Plan
-		w.wantWhy(blocked, "Role", words.ReferencedEntryStays)
+		w.wantWhy(blocked, "Role", words.CannotDo)
 		w.want("the plan has the secret", strings.Contains(w.json(blocked), rolePolicy), "false")
 
 		w.outside("DetachRolePolicy", members{"RoleName": "worker", "PolicyArn": rolePolicy})

@@ -58,7 +58,7 @@ Resources:
       Handler: index.main
       Code: {ZipFile: pass}
       Environment:
-        Variables: {GATEWAY: !Ref Key, STORED: !Ref Stored, OAUTH: !Sub 'RELEASE:${Client.Secret}', LDAP: placeholder}
+        Variables: {GATEWAY: !Ref Key, STORED: !Ref Stored, OAUTH: !Sub 'RELEASE:${Client.Login}', LDAP: placeholder}
   Smtp: {Type: AWS::SSM::Parameter, Properties: {Name: /smtp, Type: String, Value: placeholder}}
   Script:
     Type: AWS::SSM::Parameter
@@ -68,7 +68,7 @@ Resources:
     DependsOn: Login
     Properties: {ServiceToken: !GetAtt Handler.Arn, Release: RELEASE, Key: !Ref Key}
 Outputs:
-  FromHandler: {Value: !GetAtt Client.Secret}
+  FromHandler: {Value: !GetAtt Client.Login}
   FromParameter: {Value: !GetAtt Script.Value}
   FromConsole: {Value: !GetAtt Smtp.Value}
   Function: {Value: !GetAtt Login.Arn}
@@ -186,7 +186,7 @@ func TestAnImportedValueShowsIfItIsPublicInItsOwnStack(t *testing.T) {
 		p.release("one")
 		p.write("shop.yaml", leakyShop+`
   Team: {Value: payments, Export: {Name: team}}
-  Token: {Value: !GetAtt Client.Secret, Export: {Name: token}}`)
+  Token: {Value: !GetAtt Client.Login, Export: {Name: token}}`)
 		p.change(deploy.ExitDone, "deploy", "shop.yaml")
 		p.write("web.yaml", `Resources:
   Copy: {Type: AWS::SSM::Parameter, Properties: {Type: String, Description: !ImportValue team, Value: !ImportValue token}}`)
@@ -212,7 +212,7 @@ func newPipeline(t *testing.T, seed uint64) *pipeline {
 			r.Answer(map[string]any{"Status": "FAILED", "Reason": *reason + " " + vault})
 			return
 		}
-		r.Answer(map[string]any{"Data": map[string]any{"Secret": response}})
+		r.Answer(map[string]any{"Data": map[string]any{"Login": response}})
 	})
 	return p
 }

@@ -38,10 +38,10 @@ func (e *evaluation) lookup(n *node, q resource.Lookup) result {
 	if !a.Found() {
 		return e.foundNothing(n, q)
 	}
-	if a.Value.HasReference() {
+	if a.Usable().HasReference() {
 		return e.bad(n, "", words.SecretFromOutside.With(printable(q.String())))
 	}
-	return result{v: a.Value, at: n}
+	return result{v: a.Usable(), at: n}
 }
 
 // foundNothing reports a lookup without a value. The problem keeps the lookup, so that a caller can tell which stack would answer it.

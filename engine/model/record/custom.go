@@ -12,6 +12,8 @@ type Custom struct {
 	StackID string `json:"stackId,omitempty"`
 	// Secrets is the location of the encrypted secret properties. The record has only their keyed hashes (S49).
 	Secrets string `json:"secrets,omitempty"`
+	// Unmarked lists the attributes that are hashed although the handler responded without NoEcho; see value.AsUnmarked.
+	Unmarked []string `json:"unmarked,omitempty"`
 	// Absent lists the targets (resource.Target) that did not exist just before the handler's request. Only the deploy of
 	// a throwaway stack checks this.
 	Absent []string `json:"absent,omitempty"`

@@ -13,6 +13,34 @@ type Output struct {
 	Value       value.Value `json:"value"`
 	Description string      `json:"description,omitempty"`
 	Export      string      `json:"export,omitempty"` // the export name, or ""
+	// Encrypted is set if Value is the hash of an unmarked secret; see value.AsUnmarked. It has the value, encrypted with
+	// the stack's key, for the stacks that import it and for a user who asks for it by name.
+	Encrypted []byte `json:"encrypted,omitempty"`
+}
+
+// IsEncrypted reports whether the store has the output's value in encrypted form.
+func (o Output) IsEncrypted() bool { return o.Encrypted != nil }
+
+// Decrypted returns the output with its plain value if it is encrypted and the sealer has its key, and otherwise as it is.
+func (o Output) Decrypted(sealer value.Sealer) Output {
+	if secret, ok := sealer.DecryptValue(o.Encrypted); ok {
+		o.Value = value.Of(secret.Plain())
+		o.Encrypted = nil
+	}
+	return o
+}
+
+// Seals reports whether the output is the encrypted form of a plain value.
+func (o Output) Seals(plain value.Value, sealer value.Sealer) bool {
+	return o.IsEncrypted() && !plain.HasHash() && value.Equal(o.Decrypted(sealer).Value, plain)
+}
+
+// IsOffered reports whether other stacks can read the output. Of a NoEcho value, the store has only the hash.
+func (o Output) IsOffered() bool { return !o.Value.HasHash() || o.IsEncrypted() }
+
+// AnswerFrom returns the output as the answer to a lookup. stack is the name of the output's stack.
+func (o Output) AnswerFrom(stack string) resource.Answer {
+	return resource.Answer{Value: o.Value, Encrypted: o.Encrypted, From: stack}
 }
 
 // LastOutputs returns a stack's newest stored outputs, except those that a later run has invalidated.

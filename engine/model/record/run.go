@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"reclaim/engine/model/value"
 	"reclaim/engine/support/command"
 )
 
@@ -111,6 +112,12 @@ type Execution struct {
 	// StaleOutputs lists the earlier outputs that this run has invalidated. While the run is unfinished, it lists every
 	// output that the run may invalidate.
 	StaleOutputs []string `json:"staleOutputs,omitempty"`
+	// SealedOutputs lists the outputs that the run has encrypted, and that had the same value in plain text before it.
+	SealedOutputs []string `json:"sealedOutputs,omitempty"`
+	// Secrets has the traces of the secrets that the run has seen, unless an earlier run of the stack has them (S32).
+	Secrets []value.Trace `json:"secrets,omitempty"`
+	// Handlers lists what may have handled the stack's custom resources, unless an earlier run lists it (S49).
+	Handlers []string `json:"handlers,omitempty"`
 }
 
 // Clone returns a copy with its own lists, maps and Request. Their elements, and the Release, are still shared.
@@ -124,6 +131,9 @@ func (e *Execution) Clone() Execution {
 	c.Outputs = slices.Clone(e.Outputs)
 	c.OutputSources = maps.Clone(e.OutputSources)
 	c.StaleOutputs = slices.Clone(e.StaleOutputs)
+	c.SealedOutputs = slices.Clone(e.SealedOutputs)
+	c.Secrets = slices.Clone(e.Secrets)
+	c.Handlers = slices.Clone(e.Handlers)
 	c.Basis = e.Basis.clone()
 	if e.Request != nil {
 		c.Request = new(*e.Request)

@@ -51,3 +51,29 @@ func (r *Record) WithReferencesHashed() *Record {
 	}
 	return &hashed
 }
+
+// AllParams returns all properties that AWS or a handler may have received for a record.
+func (r *Record) AllParams() []value.Map {
+	all := []value.Map{r.Params, r.Pending}
+	for _, intent := range r.Intents() {
+		all = append(all, intent.Params)
+	}
+	if request := r.OpenRequest(); request != nil {
+		all = append(all, request.Properties, request.Old)
+	}
+	return all
+}
+
+// TeachSecrets adds the stored secrets of a stack to a finder. It includes all runs, because an old log line or a
+// forgotten copy may have an old password.
+func TeachSecrets(finder *value.Finder, records []Record, runs []Execution) {
+	for i := range runs {
+		finder.AddTraces(runs[i].Secrets)
+		finder.Learn(value.OfMap(runs[i].Basis.Parameters))
+	}
+	for i := range records {
+		for _, params := range append(records[i].AllParams(), records[i].Output) {
+			finder.Learn(value.OfMap(params))
+		}
+	}
+}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+
+	"reclaim/engine/model/value"
 )
 
 // Fence is the fencing token of a lock. The store checks it on every write to records, the journal and tombstones, so
@@ -126,6 +128,8 @@ type Tx interface {
 // Store keeps records durably. Package store implements it, and storetest is its conformance suite.
 type Store interface {
 	ID() string
+	// SealerOf returns the sealer that hashes a stack's secrets. The sealer has no key if the stack's key is missing.
+	SealerOf(ctx context.Context, stack StackID) (value.Sealer, error)
 	// Read runs f on a consistent view. It returns ErrLocked if a writer blocks it for too long.
 	Read(ctx context.Context, f func(View) error) error
 	// Write runs f in a durable transaction, or returns ErrStale if the fence's run has lost the lock. Concurrent callers

@@ -270,7 +270,8 @@ func (s *Schema) SameName(a, b value.Map) bool {
 
 // Exposes reports whether the object's identifier would show a secret in a param's value (S32).
 func (s *Schema) Exposes(f *Field, v value.Value) bool {
-	return !f.Sensitive && v.HasSecret() && s.identifies(f) // A Sensitive param is always marked as secret, so it proves nothing.
+	isShown := s.identifies(f) || f.Name == s.InARN
+	return !f.Sensitive && v.HasSecret() && isShown // A Sensitive param is always marked as secret, so it proves nothing.
 }
 
 // Identity distinguishes an object from a later object with the same key (S20). It is empty for some types.

@@ -85,6 +85,18 @@ type Answer struct {
 	Value   value.Value `json:"value"`
 	Version string      `json:"version,omitempty"` // the service's version of the value
 	From    string      `json:"from,omitempty"`    // the stack that exports it, or whose plan writes it
+	// Encrypted is set if the value is an encrypted output of the stack From. Value is then that output's hash, so that
+	// the two compare equal, and Decrypted has the secret while a template is bound.
+	Encrypted []byte      `json:"encrypted,omitempty"`
+	Decrypted value.Value `json:"-"`
+}
+
+// Usable returns the value that a template gets.
+func (a Answer) Usable() value.Value {
+	if a.Decrypted.IsSet() {
+		return a.Decrypted
+	}
+	return a.Value
 }
 
 // Found reports whether the value exists. Null counts as missing, because a saved plan decodes Absent as Null.

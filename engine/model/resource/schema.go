@@ -91,6 +91,8 @@ type Schema struct {
 	Natural []string
 	// Locators names params outside Key whose plain values it takes to find or delete the object, such as a route's destination.
 	Locators []string `json:"-"`
+	// InARN is a param that does not name the object, but is part of its ARN, such as a task definition's Family. It may be "".
+	InARN string `json:"-"`
 	// Reconnects lists the params whose update detaches before it attaches again, such as an attachment's gateway.
 	Reconnects []string `json:"-"`
 	// Exclusive lists the type's other uniqueness constraints. A replacement must wait until such a value is free.

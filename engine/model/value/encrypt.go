@@ -5,6 +5,7 @@ import (
 	"crypto/cipher"
 	"crypto/hmac"
 	"crypto/sha256"
+	"encoding/json"
 	"slices"
 )
 
@@ -40,4 +41,16 @@ func (s Sealer) derive(purpose string) []byte {
 	mac := hmac.New(sha256.New, s.key)
 	mac.Write([]byte("\x00encryption " + purpose))
 	return mac.Sum(nil)
+}
+
+// EncryptValue is Encrypt for a value without unknown parts or hashes.
+func (s Sealer) EncryptValue(v Value) []byte {
+	return s.Encrypt(string(mustSucceed(json.Marshal(Of(v.Plain())))))
+}
+
+// DecryptValue reverses EncryptValue. The result is an unmarked secret.
+func (s Sealer) DecryptValue(encrypted []byte) (_ Value, ok bool) {
+	text, ok := s.Decrypt(encrypted)
+	v, err := ParseJSON([]byte(text))
+	return v.AsUnmarked(), ok && err == nil
 }

@@ -1,15 +1,6 @@
 package value
 
-import (
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/hex"
-	"net/url"
-	"regexp"
-	"slices"
-	"strconv"
-	"unicode"
-)
+import "slices"
 
 // MadeOf returns v as a value that was computed from others. It is sensitive if one of them is, and Mask then also finds their
 // secrets: a service may quote only the password in a connection string.
@@ -17,7 +8,7 @@ func (v Value) MadeOf(sources ...Value) Value {
 	if !slices.ContainsFunc(sources, Value.Sensitive) {
 		return v
 	}
-	v = v.AsSensitive()
+	v = v.sensitiveAs(ListOf(sources...).OnlyUnmarked())
 	if v.kind != String {
 		return v
 	}
@@ -65,96 +56,4 @@ func (v Value) Mask(text, mask string) string {
 		text = NewNeedle(secret).Replace(text, mask)
 	}
 	return text
-}
-
-// Mask is Value.Mask for a value that may have only the hashes of its secrets; see [Sealer.Recognize].
-func (s Sealer) Mask(v Value, text, mask string) string {
-	return ListOf(v, Of(s.Recognize(v, text)).AsSensitive()).Mask(text, mask)
-}
-
-// In a long text, Recognize limits how many words and punctuation marks a secret can have. Its cost would otherwise
-// grow with the cube of the text's length.
-const (
-	hashesPerText  = 20_000
-	edgesPerSecret = 64 // at least
-)
-
-// Recognize returns the secrets in a text whose hashes v has. It finds a secret that is no part of a longer word, also
-// in JSON or URL encoding. That takes a hash of every run of words, so it is meant for a short text such as an error.
-func (s Sealer) Recognize(v Value, text string) (secrets []string) {
-	hashes := map[string]bool{}
-	v.Walk("", func(_ Path, e Value) bool {
-		if e.keyed() {
-			hashes[e.text] = true
-		}
-		return true
-	})
-	if len(hashes) == 0 {
-		return nil
-	}
-	for _, decoded := range decodings(text) {
-		secrets = append(secrets, s.findHashed(hashes, decoded)...)
-	}
-	return secrets
-}
-
-// findHashed returns the runs of words that have one of the hashes. It computes what Sealer.hash does, but quotes each
-// word only once, which is several times faster.
-func (s Sealer) findHashed(hashes map[string]bool, text string) (found []string) {
-	edges := wordEdges(text)
-	escaped := make([]string, len(edges)) // the text between the previous edge and this one
-	for i := 1; i < len(edges); i++ {
-		quoted := strconv.Quote(text[edges[i-1]:edges[i]])
-		escaped[i] = quoted[1 : len(quoted)-1]
-	}
-	span := max(edgesPerSecret, hashesPerText/len(edges))
-	mac := hmac.New(sha256.New, s.key)
-	var canonical, sum, digits []byte
-	for first := range edges {
-		canonical = append(canonical[:0], '"')
-		for last := first + 1; last <= first+span && last < len(edges); last++ {
-			canonical = append(canonical, escaped[last]...)
-			mac.Reset()
-			mac.Write(append(canonical, '"'))
-			sum = mac.Sum(sum[:0])
-			digits = hex.AppendEncode(digits[:0], sum)
-			if hashes[string(digits)] {
-				found = append(found, text[edges[first]:edges[last]])
-			}
-		}
-	}
-	return found
-}
-
-var (
-	jsonEscapes = regexp.MustCompile(`(?:\\u[0-9a-fA-F]{4}|\\["\\/bfnrt])+`)
-	urlEscape   = regexp.MustCompile(`%[0-9a-fA-F]{2}|\+`)
-)
-
-// decodings returns a text as it is, without its JSON escapes, and without its URL escapes.
-func decodings(text string) []string {
-	fromJSON := jsonEscapes.ReplaceAllStringFunc(text, func(escapes string) string {
-		decoded, err := ParseJSON([]byte(`"` + escapes + `"`))
-		if err != nil {
-			return escapes
-		}
-		return decoded.Reveal()
-	})
-	fromURL := urlEscape.ReplaceAllStringFunc(text, func(escape string) string {
-		return mustSucceed(url.QueryUnescape(escape))
-	})
-	return slices.Compact([]string{fromJSON, text, fromURL})
-}
-
-// wordEdges returns the offsets in a text that do not lie between two letters or digits.
-func wordEdges(text string) (edges []int) {
-	inWord := false
-	for at, r := range text {
-		wasInWord := inWord
-		inWord = unicode.IsLetter(r) || unicode.IsDigit(r)
-		if !wasInWord || !inWord {
-			edges = append(edges, at)
-		}
-	}
-	return append(edges, len(text))
 }

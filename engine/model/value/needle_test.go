@@ -14,7 +14,9 @@ func TestASecretIsMaskedInItsEncodings(t *testing.T) {
 		"path":          `p%c3%a4%5cs%20%22w/%3cd`,
 	} {
 		for _, known := range []Value{secret, sealer.Seal(secret)} {
-			if got := sealer.Mask(known, "login="+encoded+" failed", "*"); got != "login=* failed" {
+			finder := NewFinder(sealer, IsTooShort)
+			finder.Learn(known)
+			if got := finder.Hide("login="+encoded+" failed", "*"); got != "login=* failed" {
 				t.Errorf("%s, known as %s: %s", name, known.Kind(), got)
 			}
 		}

@@ -40,6 +40,7 @@ func (k Kind) String() string {
 type Value struct {
 	kind      Kind
 	sensitive bool
+	unmarked  bool   // see AsUnmarked
 	text      string // Bool: "true"/"false"; Number, String, Hash: the text
 	data      any    // List: []Value; Object: Map; Unknown: awaited; of a sensitive value: **hidden
 }
@@ -161,7 +162,7 @@ func (v Value) AsSensitive() Value {
 		return Value{kind: Unknown, sensitive: true, data: awaited{refs: v.refs()}}
 	}
 	h := &hidden{text, data, v.secrets()}
-	return Value{kind: v.kind, sensitive: true, data: &h}
+	return Value{kind: v.kind, sensitive: true, unmarked: v.unmarked, data: &h}
 }
 
 // Reveal returns the text of a String, Number, Bool or Hash, sensitive or not. It is the only way to a sensitive

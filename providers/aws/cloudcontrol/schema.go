@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/resource"
+	"reclaim/providers/aws/arnparts"
 	"reclaim/providers/aws/auxiliary"
 	"reclaim/providers/aws/exposed"
 	"reclaim/providers/aws/lossy"
@@ -143,6 +144,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 		s.NeedsReboot = "Parameters"
 	}
 	revision.Describe(s)
+	arnparts.Describe(s)
 	auxiliary.Describe(s)
 	trigger.Describe(s)
 	snapshot.Describe(s)

@@ -7,6 +7,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/arnparts"
 	"reclaim/providers/aws/auxiliary"
 	"reclaim/providers/aws/exposed"
 	"reclaim/providers/aws/revision"
@@ -46,6 +47,7 @@ func Define(name string, service api.Service, schema func() *resource.Schema, op
 		s.Exposure = exposed.Rules(s)
 		s.PermissionDelay = exposed.PermissionDelay(s.Type)
 		revision.Describe(s)
+		arnparts.Describe(s)
 		auxiliary.Describe(s)
 		trigger.Describe(s)
 		return s

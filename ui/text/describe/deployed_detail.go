@@ -192,7 +192,7 @@ func touched(t stackinfo.HistoryEntry) string {
 // OutputSection lists the outputs of a stack.
 func OutputSection(outputs []record.Output) Topic {
 	return Topic{Title: "OUTPUTS OF THE STACK", Entries: lists.Map(outputs, func(o record.Output) Labelled {
-		return Labelled{Label: o.Name, Text: Value(o.Value)}
+		return Labelled{Label: o.Name, Text: Value(o.Value) + OutputHint(o)}
 	})}
 }
 

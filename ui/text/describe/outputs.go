@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/words"
 )
 
 // SplitOutputs separates the outputs that the user wrote from those that the CDK generates for references between
@@ -17,4 +18,12 @@ func SplitOutputs(outputs []record.Output) (own, generated []record.Output) {
 		}
 	}
 	return own, generated
+}
+
+// OutputHint returns what follows the value of an encrypted output in a list, and "" for any other output.
+func OutputHint(o record.Output) string {
+	if !o.IsEncrypted() {
+		return ""
+	}
+	return " " + words.OutputAskByName.With().String()
 }

@@ -58,21 +58,27 @@ func (g *busyGroup) RoundTrip(r *http.Request) (*http.Response, error) {
 	return &http.Response{StatusCode: http.StatusOK, Header: http.Header{}, Body: io.NopCloser(bytes.NewReader(body))}, err
 }
 
-// deployFunction deploys a stack with one function, whose environment has a parameter.
-func deployFunction(b *testing.B, dir string, cloud *awssim.Server, isNoEcho bool) {
+// deployFunction deploys a stack with one function, whose environment has some NoEcho parameters. Each has another length,
+// because the search for secrets takes longer with each length.
+func deployFunction(b *testing.B, dir string, cloud *awssim.Server, secrets int) {
+	var parameters, variables string
+	for i := range secrets {
+		parameters += fmt.Sprintf("Key%d: {Type: String, NoEcho: true, Default: %s%s}, ", i, logSecret, strings.Repeat("x", i))
+		variables += fmt.Sprintf("KEY%d: !Ref Key%[1]d, ", i)
+	}
 	file := filepath.Join(dir, "shop.yaml")
 	must(b, os.WriteFile(file, fmt.Appendf(nil, `
-Parameters: {Key: {Type: String, NoEcho: %t}}
+Parameters: {%s}
 Resources:
   Role: {Type: AWS::IAM::Role, Properties: {AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Action: "sts:AssumeRole",
     Principal: {Service: lambda.amazonaws.com}}]}}}
   Orders: {Type: AWS::Lambda::Function, Properties: {Runtime: python3.12, Handler: index.run, Role: !GetAtt Role.Arn,
-    Code: {ZipFile: pass}, Environment: {Variables: {SHOP: !Ref Key}}}}`, isNoEcho), 0o600))
+    Code: {ZipFile: pass}, Environment: {Variables: {%sSHOP: web}}}}`, parameters, variables), 0o600))
 	var output strings.Builder
 	a := rig.NewApp(dir, cloud)
 	program := cli.App{Env: a.Env, Stdin: strings.NewReader(""), Stdout: io.Discard, Stderr: &output,
 		Signals: func() (<-chan os.Signal, func()) { return nil, func() {} }}
-	args := []string{"deploy", file, "--store", a.StorePath, "--parameters", "Key=" + logSecret, "--yes", "--scope", "123456789012/eu-west-1"}
+	args := []string{"deploy", file, "--store", a.StorePath, "--yes", "--scope", "123456789012/eu-west-1"}
 	if program.Run(b.Context(), args) != 0 {
 		b.Fatal(output.String())
 	}
@@ -95,16 +101,17 @@ func cpuTime(b *testing.B) time.Duration {
 // key once the function is quiet. It also reports the live heap after a tenth of the events and after all, and the CPU
 // time of the whole process.
 func BenchmarkKeysDuringBusyLogs(b *testing.B) {
-	b.Run("plain", func(b *testing.B) { followBusyGroup(b, false) })
-	b.Run("NoEcho", func(b *testing.B) { followBusyGroup(b, true) })
+	for _, secrets := range []int{0, 1, 20} {
+		b.Run(fmt.Sprintf("secrets=%d", secrets), func(b *testing.B) { followBusyGroup(b, secrets) })
+	}
 }
 
-func followBusyGroup(b *testing.B, isNoEcho bool) {
+func followBusyGroup(b *testing.B, secrets int) {
 	for b.Loop() {
 		dir := b.TempDir()
 		cloud, err := awssim.New(awssim.Config{})
 		must(b, err)
-		deployFunction(b, dir, cloud, isNoEcho)
+		deployFunction(b, dir, cloud, secrets)
 		group := &busyGroup{cloud: cloud}
 		a := rig.NewApp(dir, group)
 		m, err := tui.New(b.Context(), a, tui.Options{Theme: "dark"})
