@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -31,12 +32,28 @@ func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observati
 			lost = append(lost, words.LosesByUpdate.With(l.What))
 		}
 	}
+	lost = append(lost, s.overwrittenSecrets(it, obs)...)
 	maySend := len(it.Calls) > 0 || obs.Partial // The calls are not known until the read is whole.
 	if len(lost) > 0 && maySend {
 		//seed:lossy-update
 		it.Needs = append(it.Needs, plan.GrantDataLoss)
 		it.Lose(lost...)
 	}
+}
+
+// overwrittenSecrets returns the write-only secrets that the take-over of a foreign object sends. No read tells whether
+// the object has those values already, and its present users would lose their password.
+func (s *Subject) overwrittenSecrets(it *plan.Item, obs *resource.Observation) (lost words.Messages) {
+	wasOurs := slices.ContainsFunc(s.retainedOfType(), func(t record.Tombstone) bool { return t.Key.Equal(obs.Key) })
+	if it.Action != action.Adopt || wasOurs {
+		return nil
+	}
+	for _, f := range it.Fields {
+		if f.Changes() && !f.Immutable && s.Provider.Schema().IsWriteOnlySecret(f.Path) {
+			lost = append(lost, words.LosesByUpdate.With(words.LosesSecret.With(f.Path)))
+		}
+	}
+	return lost
 }
 
 // partOfCreate reports whether writing a param only finishes the create that requested that value. Such a write needs

@@ -31,6 +31,9 @@ import (
 // Otherwise it returns s.
 func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 	fate := s.fate()
+	if fate.Kind == state.Retained && !fate.Undone {
+		return s, s.checkRetainedExists(ctx, fate.Tombstone)
+	}
 	//seed:take-back
 	if fate.Tombstone == nil || !fate.Undone || !s.mayReclaim(fate.Tombstone) {
 		return s, nil
@@ -56,6 +59,29 @@ func (s *Subject) withRetained(ctx context.Context) (*Subject, error) {
 		back.Gone = s.Record
 	}
 	return back, nil
+}
+
+// checkRetainedExists reads the retained data, key or job beside which the plan would create a new object. If somebody
+// has deleted the retained object since, it must not hold that create back.
+func (s *Subject) checkRetainedExists(ctx context.Context, tombstone *record.Tombstone) error {
+	schema := s.Provider.Schema()
+	isNew := s.Wanted && s.Record == nil && s.adopt == nil && s.Look.Object() == nil
+	if !isNew || !schema.MustNotBeDoubled() {
+		return nil
+	}
+	back, err := s.withCurrent(s.recordOf(tombstone)).observed(ctx)
+	if err == nil && back.Look.Err == nil && back.isRetainedGone() {
+		s.retained = &retained{tombstone: tombstone, gone: true}
+	}
+	return err
+}
+
+// isRetainedGone reports whether a successful read shows that the subject's retained object no longer exists.
+func (s *Subject) isRetainedGone() bool {
+	if s.Look.Obs == nil {
+		return !s.inWindow()
+	}
+	return s.Record.Identity.Differs(s.Look.Obs.Identity)
 }
 
 // retained describes an object of the earlier deploy for which the store now has only a tombstone.
@@ -221,11 +247,11 @@ func (s *Subject) judgeRetained(ctx context.Context, fate state.Fate, it *plan.I
 		return found, err
 	case s.Look.Err != nil:
 		return obstacle(verdict.OfError(s.Look.Err), words.KeptUnread.With(physical, s.Look.Err))
-	case obs == nil && s.inWindow():
-		return obstacle(verdict.NotVisible, words.OldOneNotVisible.With(physical))
-	case obs == nil, s.Record.Identity.Differs(obs.Identity):
+	case s.isRetainedGone():
 		found.gone = true
 		return found, nil
+	case obs == nil:
+		return obstacle(verdict.NotVisible, words.OldOneNotVisible.With(physical))
 	case takenByOther:
 		return obstacle(verdict.ClaimedTwice, plan.InStack(s.Provider.Schema(), physical, claimant.ID, claimant.Stack.Name))
 	case fate.Kind == state.LetGo:
@@ -334,6 +360,9 @@ func (s *Subject) blockEmptyStandIn(it *plan.Item) {
 	}
 	if s.retained.reason == verdict.Foreign && s.mayRecreateRevision() {
 		// A new revision can stand in for a revision that cannot be reclaimed.
+		return
+	}
+	if s.retained.reason == verdict.Foreign && s.fate().Optional && !reclaimsUnproven {
 		return
 	}
 	// These were the new object's, which is not created now.

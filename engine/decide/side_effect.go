@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 // A side effect is a change that a call makes to something other than its own resource. The provider reports them. This
@@ -20,7 +21,7 @@ import (
 //
 //	the group is ours                       Sent           the plan shows it
 //	this deploy creates the group           SentAsRoutine  nothing relied on the rule
-//	the group is somebody else's            NotSent        the plan says that the rule stays
+//	the group is somebody else's            NotSent        the rule stays, which needs --allow-unguarded
 //	a template declares the default rule    needless       the rule stays, without a message
 
 // sideEffects are the effects that a subject's create, update and delete would have.
@@ -216,6 +217,9 @@ func (s *Subject) noteSideEffects(it *plan.Item) {
 		case !s.hasOccasion(it, e.SideEffect):
 		case e.kind == plan.NotSent:
 			it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: e.kind, Text: e.On.Otherwise})
+			if e.On.Defeats {
+				s.goWithout(it, words.SideEffectOwnersJob.With(e.Does))
+			}
 		default:
 			it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: e.kind, Text: e.Does, Lasting: e.Stays != ""})
 		}

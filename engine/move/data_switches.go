@@ -456,10 +456,12 @@ func (f *switchFinder) eachLeavingAndStack(visit func(from *usedStack, old *reco
 }
 
 // isAuxiliary reports whether a resource has an auxiliary type, or is used only as a log destination. It ignores
-// dependents such as the resource's own policy, or a custom resource that empties it.
+// dependents such as the resource's own policy, or a custom resource that empties it. A key that protects data is not
+// auxiliary.
 func (f *switchFinder) isAuxiliary(s *usedStack, old *record.Record) bool {
 	if p, known := f.env.Cloud.Provider(old.Type); known && p.Schema().Auxiliary {
-		return true
+		mayProtect := p.Schema().EncryptsData && !state.Disposable(old)
+		return !mayProtect || !f.protectsData(s, old)
 	}
 	receivesLogs := false
 	for _, ref := range s.state.Dependents(old.Ref()) {
@@ -493,4 +495,27 @@ func (f *switchFinder) onlyLogsTo(r, sink *record.Record) bool {
 		asLogs += count(v)
 	}
 	return asLogs > 0 && asLogs == count(value.OfMap(r.Params))
+}
+
+// protectsData reports whether a resource that stays in its template needs a key of the stack s to read its data. The
+// resource may name the key or one of its aliases.
+func (f *switchFinder) protectsData(s *usedStack, key *record.Record) bool {
+	dependents := lists.Map(s.state.Dependents(key.Ref()), s.state.Generation)
+	aliases := lists.Filter(dependents, func(r *record.Record) bool { return state.Service(r.Type) == state.Service(key.Type) })
+	names := append(aliases, key)
+	for _, other := range f.stacks {
+		needsKey := func(r record.Record) bool {
+			declared := other.Graph.Resource(r.ID)
+			if declared == nil {
+				return false
+			}
+			bound := declared.Schema.KeyBound(r.Params)
+			namesKey := slices.ContainsFunc(names, func(name *record.Record) bool { return state.Mentions(bound, name) })
+			return namesKey && !f.isAuxiliary(other, &r)
+		}
+		if slices.ContainsFunc(other.Records, needsKey) {
+			return true
+		}
+	}
+	return false
 }

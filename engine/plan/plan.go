@@ -77,6 +77,9 @@ type Plan struct {
 	Moves []record.Move `json:"moves,omitempty"`
 	// NothingElseMoved is set by "--move none". The plan then suggests no moves.
 	NothingElseMoved bool `json:"nothingElseMoved,omitempty"`
+	// RenamedFrom lists the deployed stacks that this new stack probably is under another name. The plan is refused
+	// while it has any (S74).
+	RenamedFrom []FormerStack `json:"renamedFrom,omitempty"`
 	// Guards lists the changes to the stack's guards. Basis holds the full set that the run enforces.
 	Guards []GuardChange `json:"guards,omitempty"`
 	Watch  Watch         `json:"watch,omitzero"`
@@ -92,6 +95,15 @@ type Plan struct {
 	// TrialParameters are the --parameters arguments that would keep the values deployed during an earlier trial
 	// (an import from CloudFormation that was abandoned).
 	TrialParameters []string `json:"-"`
+}
+
+// A FormerStack is a deployed stack that has left the app, and that has data or a job which a new stack declares too.
+type FormerStack struct {
+	Name string `json:"name"`
+	// IsUsed is set if another stack of the app still uses one of its outputs.
+	IsUsed bool `json:"isUsed,omitempty"`
+	// HasNames is set if it has resource names that the new stack needs.
+	HasNames bool `json:"hasNames,omitempty"`
 }
 
 // FormatVersion is the Plan.Schema that this program writes, and the highest that it reads.

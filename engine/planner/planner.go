@@ -75,6 +75,8 @@ type Options struct {
 	// Uploads returns the asset hashes for TemplateRef.Assets, and plan notes about the assets. It is called with the
 	// unfinished plan, once the items and the selection are set. It may be nil.
 	Uploads func(*plan.Plan) (hashes map[string]string, notes []words.Message)
+	// RenamedFrom returns Plan.RenamedFrom. It is called like Uploads, and may be nil.
+	RenamedFrom func(*plan.Plan) []plan.FormerStack
 	// CDK, AppStacks, Tags and Overridden are copied into the plan's Basis.
 	CDK        record.CDK
 	AppStacks  []string
@@ -244,6 +246,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	if err := m.matchOrphans(ctx); err != nil {
 		return nil, err
 	}
+	m.offerRolledBack()
 	groups := m.declaredGroups()
 	m.expectMembers(groups)
 	items := m.templateItems(ctx, m.planResource)
@@ -260,6 +263,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.hideKeptVariables(items)
 	m.markIgnoredUses(items)
 	m.keepForPinned(items)
+	m.blockRecreatedRoles(items)
 	m.planEarlyDeletes(items)
 	if err := m.blockClaimed(ctx, items); err != nil {
 		return nil, err
@@ -334,6 +338,9 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 		hashes, notes := o.Uploads(p)
 		p.Template.Assets = hashes
 		p.Note(notes...)
+	}
+	if o.RenamedFrom != nil && !o.Move.None {
+		p.RenamedFrom = o.RenamedFrom(p)
 	}
 	if first := p.Awaits(); first != "" {
 		p.Note(words.PlanAwaits.With(first))

@@ -2,39 +2,68 @@ package planner
 
 import (
 	"cmp"
+	"iter"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// noteRecreatedRoles warns of each role that may be created again under the name that an existing function keeps.
-// Lambda's grant to decrypt the function's variables belongs to the old role's unique ID, and only a change of the
-// function's role renews that grant. The ARN stays the same, so the plan has no such change.
-func (m *maker) noteRecreatedRoles(p *plan.Plan) {
-	selected, _ := p.WithDependencies(p.Selected)
-	created := lists.Where(p.Items, func(it *plan.Item) bool {
-		return it.CanRun() && it.MayCreate() && (len(p.Selected) == 0 || selected[it.ID])
-	})
-	if len(created) == 0 {
+// This file handles a role that is created again under the name that an existing function keeps, as when a role with a
+// fixed name gets another Path. Lambda's grant to decrypt the function's variables belongs to the old role's unique ID,
+// and only a change of the function's role renews that grant. The ARN stays the same, so the plan has no such change.
+
+// blockRecreatedRoles blocks each role that would certainly be created again under such a name. Nobody can edit the
+// template of an earlier deploy, so its roles only get the warning.
+func (m *maker) blockRecreatedRoles(items []plan.Item) {
+	if m.opts.Stored != nil {
 		return
 	}
-	holders := m.grantHolders(p)
-	for _, role := range lists.Filter(created, func(it *plan.Item) bool { return holders[it.Type] != nil }) {
-		name := cmp.Or(role.Name, m.paramsOf(role.ID).Text(m.schemaOf(role.Type).Name.Param))
-		if ids := holders[role.Type][name]; len(ids) > 0 {
-			p.Note(words.RoleCreatedAgain.With(role.ID, words.Some(ids, maxNamed)))
+	isCreated := func(it *plan.Item) bool {
+		return it.MayCreate() && (it.Action == action.Create || it.Action == action.Replace)
+	}
+	for role, holders := range m.recreatedRoles(items, isCreated) {
+		role.Block(verdict.Unsupported, words.RoleNeedsNewName.With(words.Some(holders, maxNamed)))
+	}
+}
+
+// noteRecreatedRoles warns of each role that may still be created again under such a name.
+func (m *maker) noteRecreatedRoles(p *plan.Plan) {
+	selected, _ := p.WithDependencies(p.Selected)
+	mayBeCreated := func(it *plan.Item) bool {
+		return it.CanRun() && it.MayCreate() && (len(p.Selected) == 0 || selected[it.ID])
+	}
+	for role, holders := range m.recreatedRoles(p.Items, mayBeCreated) {
+		p.Note(words.RoleCreatedAgain.With(role.ID, words.Some(holders, maxNamed)))
+	}
+}
+
+// recreatedRoles yields each created role whose name existing resources keep, with the logical IDs of those resources.
+func (m *maker) recreatedRoles(items []plan.Item, isCreated func(*plan.Item) bool) iter.Seq2[*plan.Item, []string] {
+	return func(yield func(*plan.Item, []string) bool) {
+		created := lists.Where(items, isCreated)
+		if len(created) == 0 {
+			return
+		}
+		holders := m.grantHolders(items)
+		for _, role := range lists.Filter(created, func(it *plan.Item) bool { return holders[it.Type] != nil }) {
+			name := cmp.Or(role.Name, m.paramsOf(role.ID).Text(m.schemaOf(role.Type).Name.Param))
+			if ids := holders[role.Type][name]; len(ids) > 0 && !yield(role, ids) {
+				return
+			}
 		}
 	}
 }
 
 // grantHolders returns the logical IDs of the existing resources that keep a resource.RoleGrant, by the role's type and
 // name.
-func (m *maker) grantHolders(p *plan.Plan) map[string]map[string][]string {
+func (m *maker) grantHolders(items []plan.Item) map[string]map[string][]string {
 	holders := map[string]map[string][]string{}
-	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal && !createsObject(it) }) {
+	for _, it := range lists.Where(items, func(it *plan.Item) bool { return !it.Removal && !createsObject(it) }) {
 		grant := m.schemaOf(it.Type).RoleGrant
 		recorded := m.state.Peek(it.ID)
 		if grant.RoleType == "" || recorded == nil || recorded.Uncertain() {

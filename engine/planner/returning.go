@@ -36,6 +36,26 @@ type declaredGroup struct {
 	reason returnReason
 }
 
+// offerRolledBack tells the decisions to take back the data, keys and jobs that a rollback has retained. Nobody removed
+// those resources from the template, so the corrected release means the same objects. An object whose name is in the
+// template needs no offer, because a read finds it.
+func (m *maker) offerRolledBack() {
+	if m.opts.importing || m.opts.Stored != nil {
+		return
+	}
+	for _, tombstone := range m.history.Retained() {
+		declared := m.graph.Resource(tombstone.ID)
+		if tombstone.Stack != m.stack || declared == nil {
+			continue
+		}
+		fate := m.history.Fate(declared.ID, declared.Type)
+		isRolledBack := fate.Tombstone == tombstone && m.history.KeptByRollback(fate)
+		if isRolledBack && declared.Schema.MustNotBeDoubled() && !m.hasNameOf(declared, tombstone) {
+			m.history.Offer(tombstone)
+		}
+	}
+}
+
 // declaredGroups returns the template's groups, those with the highest reason first.
 func (m *maker) declaredGroups() (groups []declaredGroup) {
 	if m.opts.importing { // CloudFormation's stack says which objects the resources have.

@@ -32,6 +32,8 @@ type Fate struct {
 	// Undone is set if the plan undoes the departure: Run is one of the undone runs that were passed to ReadHistory, or
 	// the object returns with its data; see Expect.
 	Undone bool
+	// Optional is set if the resource may be created anew although the departure is undone; see Offer.
+	Optional bool
 }
 
 // History determines what happened to a resource, from the records, tombstones and moves of all stacks in a scope. A
@@ -108,6 +110,52 @@ func (h *History) readRuns(v record.View, stack record.StackID) (err error) {
 // KeptByTrial reports whether an object was retained by the run that ended its stack's trial.
 func (h *History) KeptByTrial(f Fate) bool {
 	return f.Kind == Retained && record.EndsTrial(h.runs[f.Tombstone.Stack], f.Tombstone.DroppedBy())
+}
+
+// runsSinceDrop returns the run that dropped the record of a retained object, followed by the stack's later runs. It
+// returns nil if that run is not known.
+func (h *History) runsSinceDrop(tombstone *record.Tombstone) []record.Execution {
+	runs := h.runs[tombstone.Stack]
+	i := slices.IndexFunc(runs, func(run record.Execution) bool { return run.ID == tombstone.DroppedBy() })
+	if i < 0 {
+		return nil
+	}
+	return runs[i:]
+}
+
+// KeptByDestroy reports whether an object was retained by a destroy of its stack, or before one.
+func (h *History) KeptByDestroy(f Fate) bool {
+	if f.Tombstone == nil {
+		return false
+	}
+	runs := h.runsSinceDrop(f.Tombstone)
+	if len(runs) == 0 {
+		return len(h.stack.Records()) == 0
+	}
+	isDestroy := func(run record.Execution) bool { return run.Verb == record.VerbDestroy && len(run.Only) == 0 }
+	hasDestroyed := func(run record.Execution) bool { return isDestroy(run) && !run.HasStoppedShort() }
+	return isDestroy(runs[0]) || slices.ContainsFunc(runs, hasDestroyed)
+}
+
+// KeptByRollback reports whether an object was retained by a rollback, and its stack has not been destroyed since.
+func (h *History) KeptByRollback(f Fate) bool {
+	if f.Kind != Retained {
+		return false
+	}
+	runs := h.runsSinceDrop(f.Tombstone)
+	return len(runs) > 0 && runs[0].Verb == record.VerbRollback && !h.KeptByDestroy(f)
+}
+
+// NeverWentLive reports whether a rollback retained an object before any deploy with that object had completed.
+func (h *History) NeverWentLive(f Fate) bool {
+	if !h.KeptByRollback(f) {
+		return false
+	}
+	runs := h.runs[f.Tombstone.Stack]
+	before := runs[:len(runs)-len(h.runsSinceDrop(f.Tombstone))]
+	created := slices.IndexFunc(before, func(run record.Execution) bool { return run.ID == f.Tombstone.CreatedBy })
+	wentLive := func(run record.Execution) bool { return run.Verb == record.VerbDeploy && run.WentLive() }
+	return created >= 0 && !slices.ContainsFunc(before[created:], wentLive)
 }
 
 // readCFNTombstones indexes the tombstones of objects that were exported to CloudFormation, or left to CloudFormation
@@ -270,6 +318,13 @@ func (h *History) Assign(id string, tombstone *record.Tombstone, runs []record.E
 func (h *History) Expect(tombstone *record.Tombstone) {
 	if _, isTaken := h.earlier[tombstone.ID]; !isTaken {
 		h.earlier[tombstone.ID] = Fate{Kind: Retained, Tombstone: tombstone, Run: tombstone.DroppedBy(), Undone: true}
+	}
+}
+
+// Offer is like Expect, but a decision that cannot prove the object to be ours plans a create instead of blocking.
+func (h *History) Offer(tombstone *record.Tombstone) {
+	if _, isTaken := h.earlier[tombstone.ID]; !isTaken {
+		h.earlier[tombstone.ID] = Fate{Kind: Retained, Tombstone: tombstone, Run: tombstone.DroppedBy(), Undone: true, Optional: true}
 	}
 }
 

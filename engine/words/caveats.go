@@ -19,6 +19,10 @@ var (
 		"MAY BREAK: if the role %1 is created again under its old name, %2 can no longer decrypt its environment "+
 			"variables. Give the role a new name, or switch %2 to another role and back.")
 
+	RoleNeedsNewName = defineRow("role.needs-new-name", "needs a new name",
+		"If this role were created again under its old name, %1 could no longer decrypt its environment variables. "+
+			"Give the role a new name, or switch %1 to another role first.")
+
 	CreatedEmpty = define("run.created-empty",
 		"The new resource is empty, and the earlier data is still in the retained %1. To use that data instead, run "+
 			"%2, and then deploy with %3. The new resource then stays in AWS, unmanaged.")

@@ -49,9 +49,10 @@ var (
 	LosesData        = define("loss.loses-data", "%1")
 	LosesInside      = defineRow("loss.loses-inside", "%2 inside it lost too", "%1")
 	LosesByUpdate    = defineRow("loss.loses-by-update", "%1 lost", "%1")
+	LosesSecret      = define("loss.loses-secret", "the current value of %1")
 	LosesAddress     = defineRow("loss.loses-address", "loses %1", "%1")
 )
 
 // SnapshotFirst stands beside a loss of data that a snapshot can make good.
 var SnapshotFirst = define("loss.snapshot-first",
-	"Reclaim takes a final snapshot before the delete, and keeps the snapshot.")
+	"The data is saved in a final snapshot, which stays.")

@@ -47,6 +47,10 @@ var (
 		"Dependent resources switch to %1, which starts empty. This resource's data (%2) is not copied.")
 	StartsEmptyFor = defineRow("data.starts-empty-for", "empty in place of %1",
 		"The dependents of %1 switch to this resource, which starts empty. The data in %1 (%2) is not copied.")
+	KeySwitchesTo = defineRow("data.key-switches-to", "%1 cannot decrypt",
+		"Dependent resources switch to the new key %1, which cannot decrypt what this key has encrypted.")
+	CannotDecrypt = defineRow("data.cannot-decrypt", "cannot decrypt old data",
+		"This new key cannot decrypt what %1 has encrypted.")
 	StartsFrom = defineRow("data.starts-from", "starts from %3",
 		"Dependent resources switch to a new resource, which is created from %3. The data in %1 (%2) is not copied.")
 	StartsEmpty = defineRow("data.starts-empty", "starts empty",

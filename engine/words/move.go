@@ -83,6 +83,19 @@ var (
 	RenamedStackHasNames = define("move.stack-has-names",
 		"The stack %1 seems to be renamed to %2, which needs the same resource names, so no stack is deployed. To "+
 			"keep the data, add %3. To have both stacks, choose other resource names")
+	RenamedStackHasState = define("move.stack-has-state",
+		"The stack %1 seems to be renamed to %2, so no stack is deployed: %2 would start without the data of %1, or run "+
+			"its schedules and subscriptions a second time. To keep the resources, add %3. If %2 is another stage, add "+
+			"--move none")
+	RenamedStackAmbiguous = define("move.stack-ambiguous",
+		"The stack %2 seems to be one of %1 under a new name, so no stack is deployed. To keep that stack's resources, "+
+			"add %3 with its name in the place of OLD. If %2 is another stage, add --move none")
+	JobRunsTwice = defineRow("move.job-runs-twice", "would run twice",
+		"An earlier run retained %1, which is still active, so a new one would do the same work twice. To use the "+
+			"retained one again, pass %2. To create another, pass --move none.")
+	JobMayHaveMoved = define("move.job-may-have-moved",
+		"The old resource would stay active, so both would do the same work. If this is a different resource, pass "+
+			"--move none.")
 	StackRenamed = define("move.stack-renamed",
 		"%1 is no longer in the app, and has the same resources as %2. If the stack was only renamed, keep its "+
 			"resources with %3")

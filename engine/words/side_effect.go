@@ -6,6 +6,8 @@ var (
 	SideEffectLasting = defineRow("side-effect.lasting", "also %1", "This change also %1. A rollback does not undo that.")
 	SideEffectNotSent = defineRow("side-effect.not-sent", "%1",
 		"This change %1. No stack in this store manages that other resource, so Reclaim does not modify it.")
+	SideEffectOwnersJob = defineRow("side-effect.owners-job", "the restriction",
+		"The change has no effect until the owner of that other resource %1.")
 	SideEffectNotUndone = defineRow("side-effect.not-undone", "not all is undone", "%1")
 	SideEffectUnplanned = define("side-effect.unplanned",
 		"the change now also %1, which the plan did not show; plan again")

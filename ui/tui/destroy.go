@@ -23,7 +23,7 @@ func (r *review) confirmedWithDestroy(it *plan.Item) bool {
 
 // startsTicked reports whether an item is sent unless the user unticks it.
 func (r *review) startsTicked(it *plan.Item) bool {
-	if it.StartsEmptyBesideRetained() { // The user probably wants the retained data back.
+	if it.RetainedData() != "" { // The user probably wants the retained data back.
 		return false
 	}
 	isRoutine := it.Routine() && !it.OverwritesDeploy()

@@ -28,22 +28,29 @@ func (p prospect) looksMoved() bool {
 	return slices.ContainsFunc(p.plans(), func(part *plan.Plan) bool { return len(part.Suggestions()) > 0 })
 }
 
-// stackMoves returns the --move values for stacks that appear to have been renamed. It returns nil if the deploy has
-// begun or the user passed --move none.
-func (p prospect) stackMoves() (values []string) {
+// renamedStacks returns the stacks that appear to have been renamed. It returns nil if the deploy has begun or the user
+// passed --move none.
+func (p prospect) renamedStacks() (renamed []prepare.Renaming) {
 	if p.begun || slices.Contains(p.inv.Moves, plan.MoveNone) {
 		return nil
 	}
 	for _, c := range p.changes {
-		values = append(values, lists.Map(c.LikelyRenamings(), prepare.Renaming.Move)...)
+		renamed = append(renamed, c.LikelyRenamings()...)
 	}
-	return values
+	return renamed
 }
 
-// addStackMoves suggests planning again with the values from stackMoves. Unless the old stack is in use, the suggestion
-// is marked "if renamed", because name conflicts could also come from a misconfigured second environment.
-func (a *Adviser) addStackMoves(advice *command.Suggestions, p prospect, moves []string) {
-	p.inv.Moves = slices.Concat(p.inv.Moves, moves)
+// addStackMoves suggests planning again with the moves of the renamed stacks. Unless the old stack is in use, the
+// suggestion is marked "if renamed", because the new stack could also be a second stage. If a stack matches several
+// others, the user must name the pairs.
+func (a *Adviser) addStackMoves(advice *command.Suggestions, p prospect, renamed []prepare.Renaming) {
+	olds := lists.Unique(lists.Map(renamed, func(r prepare.Renaming) string { return r.From + ":*" }))
+	news := lists.Unique(lists.Map(renamed, func(r prepare.Renaming) string { return r.To + ":*" }))
+	if len(olds) < len(renamed) || len(news) < len(renamed) {
+		advice.Add(stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.NameThePairs, workspace.ShortList(olds), workspace.ShortList(news)))
+		return
+	}
+	p.inv.Moves = slices.Concat(p.inv.Moves, lists.Map(renamed, prepare.Renaming.Move))
 	p.inv.Parameters = slices.Concat(p.inv.Parameters, p.formerParameters())
 	line := p.inv.As(command.Plan).Suggest()
 	replacesUsedStack := func(c *prepare.Change) bool {

@@ -147,9 +147,9 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	}
 	advice := a.preparations(ctx, p)
 	a.addTrialParameters(&advice, p)
-	if moves := p.stackMoves(); len(moves) > 0 {
+	if renamed := p.renamedStacks(); len(renamed) > 0 {
 		// Suggest only the move, which is impossible once the new stack has its own resources.
-		a.addStackMoves(&advice, p, moves)
+		a.addStackMoves(&advice, p, renamed)
 		return advice
 	}
 	if p.begun && p.looksMoved() { // The run may have made a suggested move obsolete.

@@ -24,13 +24,17 @@ import (
 // renames the export too. A plain deploy would create an empty queue in store, switch api to it, and leave the messages
 // behind. So findRenamings adds a note to the plan, and RenameRefusal stops the deploy. Both suggest the flag --move
 // 'data:*=store:*'. With --move none, the user says that store really is new.
+//
+// A new stage looks the same if an environment variable names the app's stacks. So only the first such stage stops.
 
 // A Renaming is a suspected rename of a deployed stack.
 type Renaming struct {
-	from, to string
+	From, To string
 	IsUsed   bool // see stackinfo.AppStack.Uses
-	hasData  bool
-	ids      []string // the logical IDs in the former stack
+	hasState bool // it has app data or a job
+	// mayBeStage is set if the former stack's name need not have changed: the app's names vary, or --stack gave it.
+	mayBeStage bool
+	ids        []string // the logical IDs in the former stack
 	// Parameters are those that the former stack was deployed with, apart from defaults and secrets.
 	Parameters map[string]string
 }
@@ -60,7 +64,11 @@ func (pl *Planner) findRenamings(ctx context.Context, id record.StackID, t *Targ
 				found = append(found, *renaming)
 			}
 		}
-		return found, nil
+		varies, err := s.NamesVary(ctx, v, lists.Map(found, func(r Renaming) record.StackID { return record.StackID{Name: r.From, Scope: id.Scope} }))
+		for i := range found {
+			found[i].mayBeStage = found[i].mayBeStage || varies
+		}
+		return found, record.SkipDamaged(err)
 	})
 }
 
@@ -75,10 +83,10 @@ func StackOfApp(t *Target, file project.File) (stackinfo.AppStack, bool) {
 }
 
 // Move returns the --move value that moves all resources of the former stack to the new stack.
-func (r Renaming) Move() string { return move.WholeStack(r.from, r.to).String() }
+func (r Renaming) Move() string { return move.WholeStack(r.From, r.To).String() }
 
 func (r Renaming) note() words.Message {
-	return words.StackRenamed.With(r.from, r.to, command.Shell("--move", r.Move()))
+	return words.StackRenamed.With(r.From, r.To, command.Shell("--move", r.Move()))
 }
 
 // blocks reports whether one of the former stack's resources cannot be created again, because its name is taken.
@@ -86,10 +94,24 @@ func (r Renaming) blocks(p *plan.Plan) bool {
 	return p.Any(func(it *plan.Item) bool { return it.Reason == verdict.ClaimedTwice && slices.Contains(r.ids, it.ID) })
 }
 
-// LikelyRenamings returns the suspected renames that cannot be explained as a second environment, because the former
-// stack is in use or holds resource names that the new stack needs.
+// isLikely reports whether the rename is a better explanation than a second stage.
+func (r Renaming) isLikely(p *plan.Plan) bool {
+	return r.IsUsed || r.blocks(p) || (r.hasState && !r.mayBeStage)
+}
+
+// LikelyRenamings returns the suspected renames that the user must confirm or reject.
 func (c *Change) LikelyRenamings() []Renaming {
-	return lists.Filter(c.Renamings, func(r Renaming) bool { return r.IsUsed || r.blocks(c.Plan) })
+	return lists.Filter(c.Renamings, func(r Renaming) bool { return r.isLikely(c.Plan) })
+}
+
+// renamedFrom returns the value of p.RenamedFrom.
+func (c *Change) renamedFrom(p *plan.Plan) (stacks []plan.FormerStack) {
+	for _, r := range c.Renamings {
+		if r.hasState && r.isLikely(p) {
+			stacks = append(stacks, plan.FormerStack{Name: r.From, IsUsed: r.IsUsed, HasNames: r.blocks(p)})
+		}
+	}
+	return stacks
 }
 
 // renamingFrom returns a Renaming if s seems to be the deployed stack old under a new name, and otherwise nil. If some
@@ -104,39 +126,43 @@ func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.S
 	records, recordErr := record.UsableRecords(v, old)
 	isUsed, useErr := s.Uses(v, old)
 	return &Renaming{
-		from:       old.Name,
-		to:         s.Name,
+		From:       old.Name,
+		To:         s.Name,
 		IsUsed:     isUsed,
-		hasData:    pl.hasAppData(records),
+		hasState:   slices.ContainsFunc(records, pl.hasState),
+		mayBeStage: !stackinfo.WasListed(record.LastDeploy(runs)),
 		ids:        lists.Map(records, func(r record.Record) string { return r.ID }),
 		Parameters: params.Readable(basis.Parameters),
 	}, cmp.Or(runErr, parameterErr, recordErr, useErr)
 }
 
-func (pl *Planner) hasAppData(records []record.Record) bool {
-	return slices.ContainsFunc(records, func(r record.Record) bool {
-		schema, isKnown := pl.Types.Lookup(r.Type)
-		return isKnown && schema.HoldsAppData()
-	})
+// hasState reports whether a second copy of a resource would lack the app's data, or repeat a job.
+func (pl *Planner) hasState(r record.Record) bool {
+	schema, isKnown := pl.Types.Lookup(r.Type)
+	return isKnown && (schema.HoldsAppData() || schema.IsJob())
 }
 
-// RenameRefusal returns an error if the change would create a new, empty stack that is probably a rename of a stack
-// with data. Once the new resources exist, it is too late to move the old resources (S74).
-func (r *PlanSet) RenameRefusal(c *Change) error {
-	if slices.Contains(r.Selection.Asked.Moves, plan.MoveNone) {
+// RenameRefusal returns an error if the change would create a new stack that is probably a rename of a stack with data
+// or a job. Once the new resources exist, it is too late to move the old resources (S74).
+func (c *Change) RenameRefusal() error {
+	if c.Plan == nil || len(c.Plan.RenamedFrom) == 0 {
 		return nil
 	}
-	for _, renamed := range c.LikelyRenamings() {
-		if !renamed.hasData {
-			continue
-		}
-		why := words.RenamedStackHasNames
-		if renamed.IsUsed {
-			why = words.RenamedStackInUse
-		}
-		return workspace.BlockedBy(why.With(renamed.from, renamed.to, command.Shell("--move", renamed.Move())))
+	name := c.Plan.Stack.Name
+	flag := func(from string) string { return command.Shell("--move", move.WholeStack(from, name).String()) }
+	if len(c.Plan.RenamedFrom) > 1 {
+		names := lists.Map(c.Plan.RenamedFrom, func(s plan.FormerStack) string { return s.Name })
+		return workspace.BlockedBy(words.RenamedStackAmbiguous.With(workspace.ShortList(names), name, flag("OLD")))
 	}
-	return nil
+	former := c.Plan.RenamedFrom[0]
+	why := words.RenamedStackHasState
+	switch {
+	case former.IsUsed:
+		why = words.RenamedStackInUse
+	case former.HasNames:
+		why = words.RenamedStackHasNames
+	}
+	return workspace.BlockedBy(why.With(former.Name, name, flag(former.Name)))
 }
 
 // findDropped sets r.Dropped to warnings about deployed stacks that the app no longer has. It prints only those for

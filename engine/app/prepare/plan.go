@@ -198,6 +198,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	}
 	renamed := lists.Map(c.Renamings, Renaming.note)
 	o.Notes = append(o.Notes, renamed...)
+	o.RenamedFrom = c.renamedFrom
 	if len(o.Selected) > 0 {
 		o.Notes = append(o.Notes, words.PlanOnlySome.With(workspace.ShortList(o.Selected)))
 	}

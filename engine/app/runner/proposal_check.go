@@ -248,7 +248,7 @@ func nothingSent(why words.Message) error { return workspace.BlockedBy(words.Not
 
 func (p *Proposal) checkNoneRenamed() error {
 	for _, part := range p.Parts {
-		if err := p.PlanSet.RenameRefusal(part.Change); err != nil {
+		if err := part.Change.RenameRefusal(); err != nil {
 			return err
 		}
 	}

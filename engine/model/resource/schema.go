@@ -209,6 +209,10 @@ type Schema struct {
 	Auxiliary bool `json:"-"`
 	// EncryptsData is set for a key. A new key cannot decrypt what a deleted key has encrypted.
 	EncryptsData bool `json:"-"`
+	// Reencrypts is set if the service encrypts the object's data again when the object gets another key.
+	Reencrypts bool `json:"-"`
+	// PassesToCode is the param whose values the app's code gets, such as a function's Environment. It may be "".
+	PassesToCode string `json:"-"`
 	// PartOf is the type of the data that the object stays with, because a new object would have another ID (S25). It may be "".
 	PartOf string `json:"-"`
 	// ExpiresUnread is set for a queue or a stream, whose data expires unless a consumer reads it.
@@ -328,6 +332,18 @@ func (s *Schema) Param(name string) *Field {
 	return nil
 }
 
+// IsWriteOnlySecret reports whether a path leads to a secret that no read returns, such as a database's password.
+func (s *Schema) IsWriteOnlySecret(path value.Path) bool {
+	f := &Field{Fields: s.Params}
+	for _, step := range path.Steps() {
+		f = cmp.Or(f.Lookup(step.Name), f.Elem)
+		if f == nil {
+			return false
+		}
+	}
+	return f.Sensitive && s.IsWriteOnly(path)
+}
+
 // IsWriteOnly reports whether a path leads to or into a value that no read returns.
 func (s *Schema) IsWriteOnly(path value.Path) bool {
 	f := &Field{Fields: s.Params}
@@ -374,6 +390,25 @@ func (s *Schema) HoldsAppData() bool {
 	onlySupportsApp := s.Auxiliary || s.Revision
 	return s.DataBearing && !onlySupportsApp && !IsCustom(s.Type)
 }
+
+// KeyBound returns the part of an object's params in which a key cannot be exchanged without harm, because what the old
+// key has encrypted stays as it is. The result is Absent if there is no such part.
+func (s *Schema) KeyBound(params value.Map) value.Value {
+	switch {
+	case s.PassesToCode != "":
+		return params[s.PassesToCode]
+	case s.HoldsAppData() && !s.Reencrypts:
+		return value.OfMap(params)
+	}
+	return value.Value{}
+}
+
+// IsJob reports whether the type acts without a caller, as a schedule does. Two such objects would do the work twice.
+func (s *Schema) IsJob() bool { return s.Trigger.Source != "" }
+
+// MustNotBeDoubled reports whether a new object would do harm beside a retained one: it lacks the data, cannot decrypt,
+// or repeats the work.
+func (s *Schema) MustNotBeDoubled() bool { return s.HoldsAppData() || s.EncryptsData || s.IsJob() }
 
 // Conceal marks the values of a read as sensitive if they repeat, or are Derived from, a secret in the known params. The
 // provider cannot do that, because it does not know which params came from secrets.

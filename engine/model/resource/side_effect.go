@@ -58,6 +58,8 @@ type Host struct {
 	Unless string
 	// Otherwise replaces SideEffect.Does if the store does not own the host, as in "leaves the default rule of sg-1".
 	Otherwise string
+	// Defeats is set if a read has shown that the declared change achieves nothing without the effect.
+	Defeats bool
 }
 
 // Object names one object of a type.

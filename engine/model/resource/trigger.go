@@ -6,8 +6,7 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// A Trigger describes a type that passes events or requests to a target, such as a schedule or a subscription. It is
-// used only for display.
+// A Trigger describes a type that passes events or requests to a target, such as a schedule or a subscription.
 type Trigger struct {
 	// Source is the param with the event source or the schedule. It is "" if the object is itself the source, like a
 	// route.

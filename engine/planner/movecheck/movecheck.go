@@ -4,8 +4,8 @@
 //
 // Start at [Input.MarkSuspectedMoves] in moves.go, which suggests moves and holds back their removals and creates.
 // starts_empty.go handles dependents that switch to a new resource, and switched_settings.go handles switches that show
-// only in individual properties. revisions.go handles revisions, such as Lambda versions, and imported.go handles
-// trials.
+// only in individual properties. jobs.go handles schedules and subscriptions, revisions.go handles revisions, such as
+// Lambda versions, and imported.go handles trials.
 package movecheck
 
 import (
@@ -42,6 +42,7 @@ type Input struct {
 	IsEarlierSource bool // the template is that of an earlier deploy, as for a rollback or --as-of
 	IsRollback      bool
 	IsImport        bool
+	IsThrowaway     bool
 }
 
 // maxNamed is the maximum number of objects that a message lists.

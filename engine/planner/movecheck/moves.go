@@ -174,8 +174,8 @@ func (in *Input) flagsMakingRoom(mv record.Move) string {
 //
 // Within a stack, the create waits until the delete is approved, even if the resource holds no data, because two copies
 // of a schedule would both run (S61). Different stacks deploy in separate runs, so both items are blocked until the
-// user decides. They are blocked only if data is at risk, or if a former address or a moved: entry shows that they are
-// the same resource.
+// user decides. They are blocked only if data is at risk, if the resource is a job, or if a former address or a moved:
+// entry shows that they are the same resource.
 func (in *Input) holdBothEnds(own itemsByAddress, match move.Match) {
 	declared := match.Evidence == move.FormerAddress || match.Entry != ""
 	startsEmpty := slices.ContainsFunc(match.New, func(at record.Address) bool { return !existsAlready(own[at]) })
@@ -184,6 +184,11 @@ func (in *Input) holdBothEnds(own itemsByAddress, match move.Match) {
 	ours := own.among(slices.Concat(match.Old, match.New)...)
 	withinStack := len(ours) == len(match.Old)+len(match.New)
 	losesAddress := withinStack && slices.ContainsFunc(match.Old, in.deletesAddress)
+	makesSecond := startsEmpty && !slices.ContainsFunc(ours, isGone)
+	if makesSecond && in.mayRunTwice(match, withinStack) {
+		blockBothEndsOfJob(ours, match, withinStack)
+		return
+	}
 	// Nothing irreplaceable is at stake, as for a renamed function. The create and the delete only run together.
 	if !declared && !losesData && !losesAddress {
 		in.blockDuplicateOnTrial(own, match)

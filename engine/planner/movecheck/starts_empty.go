@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -25,6 +26,7 @@ import (
 //	stays in the template    the create of Baskets is reported as leaving data behind, and nothing waits
 //
 // Package move finds these switches (move.Switch). Start at guardData. Logs are Auxiliary, so nothing waits for them.
+// Keys are too, unless they protect data.
 
 // guardData flags the items whose dependents would leave data behind. If the old resource is removed from the template,
 // the switch also needs approval.
@@ -43,7 +45,7 @@ func (in *Input) guardData(own itemsByAddress) {
 		case !s.Leaves:
 			// Carts stays in the template.
 			for _, it := range lists.Filter(own.among(s.New...), func(it *plan.Item) bool { return it.Action == action.Create }) {
-				leaveData(it, words.StartsEmptyFor.With(old.ID, in.schemaOf(old.Type).Data))
+				leaveData(it, in.emptyInPlaceOf(old.ID, old.Type))
 			}
 		default:
 			in.guardLeaving(own, s)
@@ -52,6 +54,7 @@ func (in *Input) guardData(own itemsByAddress) {
 	for _, it := range own {
 		in.noteRetainedVersion(it)
 		in.guardCreateBesideRetained(own, it)
+		in.blockJobBesideRetained(it)
 	}
 	in.guardSettings(own)
 }
@@ -100,7 +103,7 @@ func (in *Input) guardPossibleReplacement(own itemsByAddress, s move.Switch) {
 	old := own[s.Old]
 	isRetained := old != nil && old.Action == action.Retain
 	movesAreSettled := in.NothingMoved || in.IsEarlierSource
-	if !isRetained || s.Auxiliary || movesAreSettled {
+	if !isRetained || s.Auxiliary || movesAreSettled || !in.holdsAppData(old.Type) {
 		return
 	}
 	flag := MoveFlag(in.Moves, record.Move{From: s.Old, To: s.New[0]})
@@ -116,12 +119,16 @@ func (in *Input) guardLeaving(own itemsByAddress, s move.Switch) {
 	successors := strings.Join(lists.Map(s.New, func(at record.Address) string { return at.In(in.Stack.Name) }), " or ")
 	startsEmpty := slices.ContainsFunc(s.New, func(at record.Address) bool { return !existsAlready(own[at]) })
 	waits := startsEmpty && !s.Auxiliary && !in.IsRollback
+	how := words.StartsEmptyAs.With(successors, data)
+	if in.schemaOf(old.Type).EncryptsData {
+		how = words.KeySwitchesTo.With(successors)
+	}
 	switch {
 	case old.Action != action.Retain: // A delete is already reported as data loss.
 	case waits:
-		needApprovalToLeaveData(old, words.StartsEmptyAs.With(successors, data))
+		needApprovalToLeaveData(old, how)
 	case startsEmpty:
-		leaveData(old, words.StartsEmptyAs.With(successors, data))
+		leaveData(old, how)
 	default:
 		leaveData(old, words.DependentsSwitchBack.With(successors, data))
 	}
@@ -140,7 +147,7 @@ func (in *Input) guardReplacementsOfOtherStack(own itemsByAddress, s move.Switch
 				continue
 			}
 			it.Old = old.Physical
-			how := words.StartsEmptyFor.With(s.Old, in.schemaOf(old.Type).Data)
+			how := in.emptyInPlaceOf(s.Old.String(), old.Type)
 			if s.Leaves && !s.Auxiliary {
 				needApprovalToLeaveData(it, how)
 			} else {
@@ -149,6 +156,15 @@ func (in *Input) guardReplacementsOfOtherStack(own itemsByAddress, s move.Switch
 			break
 		}
 	}
+}
+
+// emptyInPlaceOf says what a new resource lacks that takes the place of the resource old.
+func (in *Input) emptyInPlaceOf(old, typ string) words.Message {
+	schema := in.schemaOf(typ)
+	if schema.EncryptsData {
+		return words.CannotDecrypt.With(old)
+	}
+	return words.StartsEmptyFor.With(old, schema.Data)
 }
 
 // usersAmong returns the items of the deployed resources that depend on the given item's object.
@@ -177,8 +193,8 @@ func waitFor(old *plan.Item, items []*plan.Item) {
 // happens, for example, if a table is removed from the template and later added again.
 //
 // A new stateful resource starts empty, so the plan offers to take the retained object over instead. If the template
-// refers to the resource and something still uses the retained object, the create needs approval of data loss.
-// It also needs that approval if the object was retained only because a trial ended.
+// refers to the resource, the create needs approval of data loss; expectsRetained has the exceptions. The same holds
+// for a key that deployed data refers to, and for an object that was retained only because a trial ended.
 //
 // If an object left by a trial has the name that the create needs, the item is already blocked. The item is flagged
 // anyway, so that one suggested command can take over all objects that the trial left.
@@ -186,34 +202,73 @@ func (in *Input) guardCreateBesideRetained(own itemsByAddress, it *plan.Item) {
 	creates := it.Action == action.Create
 	nameIsTaken := it.Action == action.Blocked && it.Reason == verdict.Foreign
 	isSecond := (creates || nameIsTaken) && it.Retained != ""
-	isOfTrial := isSecond && in.addedByEndedTrial(it)
-	startsAfresh := len(in.State.Records()) == 0 && !isOfTrial // as after a destroy
 	if !isSecond {
 		return
 	}
-	lacksData := creates && in.holdsAppData(it.Type)
+	schema := in.schemaOf(it.Type)
+	fate := in.History.Fate(it.ID, it.Type)
+	isOfTrial := in.addedByEndedTrial(it)
+	startsAfresh := in.History.KeptByDestroy(fate) && !isOfTrial
+	cannotDecrypt := creates && schema.EncryptsData && !startsAfresh && in.protectsDeployed(it.ID)
+	lacksData := cannotDecrypt || (creates && schema.HoldsAppData())
 	startsEmpty := lacksData && !startsAfresh && (in.Referenced[it.ID] || isOfTrial)
 	if !lacksData && !isOfTrial {
 		return
 	}
 	retained := it.Retained
 	switch {
+	case cannotDecrypt:
+		leaveData(it, words.CannotDecrypt.With(retained))
 	case startsEmpty:
-		leaveData(it, words.EmptyBeside.With(retained, in.schemaOf(it.Type).Data))
+		leaveData(it, words.EmptyBeside.With(retained, schema.Data))
 	case lacksData: // No deployed resource loses the data, so this is no loss.
-		it.Also(words.DataStaysInRetained.With(in.schemaOf(it.Type).Data))
+		it.Also(words.DataStaysInRetained.With(schema.Data))
 	}
 	it.Marks.LacksRetainedData = lacksData
-	it.Old = retained
-	others := in.retainedBeside(it, retained)
+	in.offerRetained(it)
+	if startsEmpty && (isOfTrial || in.expectsRetained(fate) || in.isStillNamed(own, retained)) {
+		needLossInsteadOfYes(it)
+	}
+}
+
+// offerRetained lets the plan suggest the take-over of an item's retained object, if only one object can be meant.
+func (in *Input) offerRetained(it *plan.Item) {
+	it.Old = it.Retained
+	others := in.retainedBeside(it, it.Retained)
 	it.BesideRetained = len(others) == 0 && !it.RetainedDiffers
 	if len(others) > 0 {
 		it.Also(words.MoreRetained.With(words.Some(others, maxNamed)))
 	}
 	in.markGuessedOrphan(it)
-	if startsEmpty && (isOfTrial || in.isStillNamed(own, retained)) {
-		needLossInsteadOfYes(it)
+}
+
+// expectsRetained reports whether the app probably needs the data of an earlier object. It does not if the user has let
+// that object go, if the stack is throwaway, or if the object never served a completed release. A rollback has
+// approvals of its own.
+func (in *Input) expectsRetained(fate state.Fate) bool {
+	return fate.Kind == state.Retained && !in.IsThrowaway && !in.IsRollback && !in.History.NeverWentLive(fate)
+}
+
+// protectsDeployed reports whether a deployed resource gets a key of the template, or its alias, where another key
+// would not do; see resource.Schema.KeyBound.
+func (in *Input) protectsDeployed(key string) bool {
+	names := []string{key}
+	service := state.Service(in.Graph.Resource(key).Type)
+	for _, r := range in.Graph.Resources {
+		if state.Service(r.Type) == service && slices.Contains(r.DependsOn, key) {
+			names = append(names, r.ID)
+		}
 	}
+	const marker = "alias/the-new-key"
+	marked := func(id, _ string) (value.Value, bool) {
+		if slices.Contains(names, id) {
+			return value.Of(marker), true
+		}
+		return value.Of("-"), true // An unknown would hide the whole string.
+	}
+	return slices.ContainsFunc(in.Graph.Resources, func(r *template.Resource) bool {
+		return in.State.Peek(r.ID) != nil && state.MentionsID(r.Schema.KeyBound(r.Sketch(marked)), marker)
+	})
 }
 
 // addedByEndedTrial reports whether an item's earlier object was retained because a trial ended, and not because a

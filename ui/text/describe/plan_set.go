@@ -57,7 +57,7 @@ func PlanSetOf(r *prepare.PlanSet, shown plan.Bundle) PlanSet {
 		default:
 			d.changes[step.Path] = step.Change
 			d.addChange(step.Path, step.Change)
-			d.addRefusal(r.RenameRefusal(step.Change))
+			d.addRefusal(step.Change.RenameRefusal())
 		}
 	}
 	return d

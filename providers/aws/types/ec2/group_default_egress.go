@@ -21,12 +21,15 @@ import (
 // The default rules are revoked before the first rule is added. So a kill in between leaves a group that the next run finishes,
 // and never one that seems finished and is open.
 
-// looksLikeDefault reports whether an outbound rule has the settings of a default one.
-func looksLikeDefault(rule value.Map) bool {
+// allowsAll reports whether an outbound rule allows the same traffic as a default one.
+func allowsAll(rule value.Map) bool {
 	t := egress.trafficOf(rule)
 	toAnywhere := t.peer == "0.0.0.0/0" || t.peer == "::/0"
-	return t.protocol == allProtocols && toAnywhere && wire.Empty(rule["Description"])
+	return t.protocol == allProtocols && toAnywhere
 }
+
+// looksLikeDefault reports whether an outbound rule has the settings of a default one.
+func looksLikeDefault(rule value.Map) bool { return allowsAll(rule) && wire.Empty(rule["Description"]) }
 
 // defaultsAmong returns a group's default rules. Beside any other outbound rule, one that allows everything is somebody's choice.
 func defaultsAmong(outbound []value.Map) []value.Map {
@@ -154,6 +157,7 @@ func (p *ruleProvider) SideEffects(ctx context.Context, w resource.Work) []resou
 			return nil
 		}
 		host.Key = resource.Key{"Id": wire.Name(group)}
+		host.Defeats = len(defaults) > 0 && !allowsAll(w.Desired)
 		host.Within = vpcOfDefaultGroup(ctx, p.Client, group)
 	}
 	effect := revoking(group, defaults)
