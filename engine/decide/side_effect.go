@@ -23,6 +23,10 @@ import (
 //	this deploy creates the group           SentAsRoutine  nothing relied on the rule
 //	the group is somebody else's            NotSent        the rule stays, which needs --allow-unguarded
 //	a template declares the default rule    needless       the rule stays, without a message
+//
+// A group that is in use gets its new rule before the default one is revoked. In between, no read tells the default rule
+// from one that somebody wants, so the record says that the revoke is "owed" (record.Lasting.Owed). Any rule that the
+// group gets meanwhile owes it too, because the template may drop the first rule.
 
 // sideEffects are the effects that a subject's create, update and delete would have.
 type sideEffects struct {
@@ -42,7 +46,7 @@ func (s *Subject) findSideEffects(ctx context.Context) error {
 	if !ok || s.oldProvider != nil || s.finishesOwnCreate() {
 		return nil
 	}
-	work := resource.Work{Desired: s.Desired, Observed: s.Look.Object()}
+	work := resource.Work{Desired: s.Desired, Observed: s.Look.Object(), Owes: s.isOwedTo}
 	if s.Record != nil {
 		work.Recorded = s.Record.Params
 		work.Successor = s.successor()
@@ -61,6 +65,21 @@ func (s *Subject) findSideEffects(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// isOwedTo reports whether a record still owes a side effect to an object.
+func (s *Subject) isOwedTo(physical string) bool {
+	return len(s.findInAnyStack(func(r *record.Record) bool { return r.Lasting.Owed == physical && !r.Refused() })) > 0
+}
+
+// owesSideEffect reports whether an update that writes these params must end with its side effect.
+func (s *Subject) owesSideEffect(write []string) bool {
+	follows := func(e sideEffect) bool {
+		isCaused := e.With == resource.WithUpdate && (e.Param == "" || slices.Contains(write, e.Param))
+		return isCaused && e.kind == plan.Sent && e.MayFollow != ""
+	}
+	isRecorded := s.Record != nil && s.Record.Lasting.Owed != ""
+	return isRecorded || slices.ContainsFunc(s.sideEffects.list, follows)
 }
 
 // finishesOwnCreate reports whether the run completes an object that it has just created. The plan has shown those calls with the create.
@@ -121,7 +140,8 @@ func (s *Subject) findHost(ctx context.Context, host *resource.Host) (hostState,
 	if r != nil {
 		declared := r.Stack == s.Stack && s.declares(r.ID, host)
 		listed := hasItems(r.Params[host.Unless]) || hasItems(r.Pending[host.Unless])
-		return hostState{ours: true, isNew: s.createdByThisRun(r), declares: declared || listed}, nil
+		hasSettled := listed && r.Lasting.Owed == "" // The host's own write has had the effect, or made it needless.
+		return hostState{ours: true, isNew: s.createdByThisRun(r), declares: declared || hasSettled}, nil
 	}
 	if err != nil || host.Within == nil {
 		return hostState{}, err
@@ -251,7 +271,7 @@ func writes(it *plan.Item, param string) bool {
 // undoesLasting reports whether a rollback undoes the run of the record's lasting side effect. A revision's effect on
 // its stage does not last if the rollback's template has another revision for that stage.
 func (s *Subject) undoesLasting() bool {
-	if s.Record == nil || s.Record.Lasting.Run == "" || s.stageHeir() != "" {
+	if s.Record == nil || !s.Record.MayHaveLastingEffect() || s.stageHeir() != "" {
 		return false
 	}
 	return s.Undo != nil || slices.Contains(s.shared.undone, s.Record.Lasting.Run)
@@ -263,7 +283,7 @@ func (s *Subject) NoteLasting(r *record.Record, occasion resource.Occasion) {
 	for _, e := range s.sideEffects.list {
 		onOlderObject := e.kind == plan.Sent || (e.kind == plan.SentAsRoutine && e.Routine)
 		if e.With == occasion && onOlderObject && e.Stays != "" && s.run != nil {
-			r.Lasting = record.Lasting{Run: s.run.Execution, Text: e.Stays}
+			r.Lasting = record.Lasting{Run: s.run.Execution, Text: e.Stays, Owed: e.MayFollow}
 		}
 	}
 }

@@ -207,7 +207,7 @@ func (s *Subject) chooseAction(it *plan.Item, calls []string, work Work) {
 		s.noteEndOfRetain(it)
 	case s.RefusedCreate != nil:
 		it.Act(action.Update, plan.GrantChange, words.AsTemplateSays.With())
-	case s.Record.Status != record.Created || s.Record.Pending != nil:
+	case s.Record.Status != record.Created, s.Record.Pending != nil, s.Record.Lasting.Owed != "":
 		it.Act(action.Update, plan.GrantChange, words.FinishesOnly.With())
 	case recordOnly != "":
 		it.Act(action.Update, plan.GrantChange, words.NotedOnly.With(recordOnly))

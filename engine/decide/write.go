@@ -42,7 +42,7 @@ func ClassifyChanges(fields []diff.Field) (c Changes) {
 // SyncCalls returns the calls of a change, except those that carry a blocked param (S30). withheld lists the params that this leaves
 // unwritten.
 func SyncCalls(p resource.Provider, c resource.Change, fields []diff.Field) (calls []resource.Call, withheld []string, err error) {
-	requestsWrite := len(c.Write) > 0 || len(c.Own) > 0 || c.ForceDeployment
+	requestsWrite := len(c.Write) > 0 || len(c.Own) > 0 || c.ForceDeployment || c.Owed
 	if !requestsWrite && !p.Schema().Shrinks(c.Key, c.Desired) {
 		return nil, nil, nil
 	}
@@ -123,7 +123,7 @@ func count(fields []diff.Field, v diff.Verdict) int {
 // Change builds the request for Provider.Sync.
 func (s *Subject) Change(obs *resource.Observation, write []string) resource.Change {
 	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.missingTags(obs),
-		Spare: s.Spares(resource.WithUpdate), Declared: s.Desired, Omit: s.OmittedPaths(obs, write)}
+		Spare: s.Spares(resource.WithUpdate), Owed: s.owesSideEffect(write), Declared: s.Desired, Omit: s.OmittedPaths(obs, write)}
 	c.ForceTags = c.Own[resource.TagNonce] != "" // Only the nonce can prove that a partly created object is ours.
 	switch r := s.Record; {
 	case r == nil:

@@ -153,7 +153,7 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 	if t.mode != recovering { // A recovery has no template, and keeps what the first try has recorded.
 		rec.PendingRollout = s.WorkAfterCreate(rec.Intent.Replaces > 0).ToRecord(s)
 	}
-	if end := t.share(ctx, s, rec, s.Look.Equal, with...); end.ended() {
+	if end := t.share(ctx, s, rec, s.Look.Equal, with...); end != proceed {
 		return end
 	}
 	retries := &retrier{t: t, rec: rec, due: t.now()}
@@ -233,6 +233,7 @@ func (t *task) callCreate(ctx context.Context, s *decide.Subject, rec *record.Re
 	c.Params = params
 	c.RecordOnly = s.LeavesSetting()
 	c.Spare = s.Spares(resource.WithCreate)
+	c.Owed = rec.Lasting.Owed != ""
 	//seed:token
 	c.Accepted = t.onAccepted(ctx, rec)
 	created, err := t.provider.Create(ctx, c)

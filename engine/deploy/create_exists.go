@@ -48,7 +48,7 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 		return proceed
 	}
 	existing := t.findExisting(ctx, s)
-	if end := t.share(ctx, s, rec, existing); end.ended() {
+	if end := t.share(ctx, s, rec, existing); end != proceed {
 		return end
 	}
 	if !rec.MadeNothing() {

@@ -112,7 +112,8 @@ func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.R
 	rec.Running = created.Running
 	//seed:acknowledge
 	trusted := conclusive(schema, rec)
-	sentAll := len(created.Unsent) == 0 && !s.LeavesSetting()
+	owes := rec.Lasting.Owed != ""
+	sentAll := len(created.Unsent) == 0 && !s.LeavesSetting() && !owes
 	applied := trusted && sentAll && rec.Running == ""
 	complete := applied && hasAllOutputs(schema, created.Output)
 	if complete {
@@ -135,7 +136,7 @@ func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.R
 	case applied: // Only a read for the other outputs is left.
 		t.publish(s.Desired, created.Output)
 		t.releaseDependents()
-	case trusted && replacesRead(schema, created):
+	case trusted && !owes && replacesRead(schema, created):
 		return t.sendRest(ctx, s, rec, created)
 	case rec.Incomplete != "":
 		return t.leaveHalfMade(ctx, rec, rec.Incomplete)

@@ -91,6 +91,10 @@ func (t *task) share(ctx context.Context, s *decide.Subject, rec *record.Record,
 	if end := t.save(uncancelled(ctx, rec.ID), rec, why.String(), with...); end.ended() {
 		return end
 	}
+	if rec.Lasting.Owed != "" {
+		t.acted = true
+		return replan
+	}
 	t.publish(s.Desired, output)
 	return ends(event.Done, why)
 }

@@ -231,6 +231,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	}
 	rec.FailedUpdate = nil
 	rec.DeleteRefused = false
+	rec.Lasting.Owed = ""
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}

@@ -137,8 +137,8 @@ type Item struct {
 	// DeletesFirst lists, in order, the generations that must be deleted before this item can run.
 	DeletesFirst []record.Ref `json:"deletesFirst,omitempty"`
 	// After lists resources besides DependsOn that must change first, because they free something that this item needs,
-	// because a policy refers to them, because this item is an API deployment that copies them, or because they permit
-	// the routes that this item puts live.
+	// because a policy refers to them, because this item is an API deployment that copies them, because they permit
+	// the routes that this item puts live, or because they take the place of its outbound rules.
 	After []string `json:"after,omitempty"`
 	// Group is shared by the changes that run together or not at all; see HeldBack.
 	Group string `json:"group,omitempty"`

@@ -19,6 +19,9 @@ type Marks struct {
 	DeletesRoutesFirst bool `json:"deletesRoutesFirst,omitempty"`
 	// HoldsRoutes is set on a new permission without which the routes that the plan puts live cannot call their function.
 	HoldsRoutes bool `json:"holdsRoutes,omitempty"`
+	// PrecedesGroup is the logical ID of the security group whose update waits for this new outbound rule, although the
+	// rule refers to the group. Item.DependsOn then omits the group.
+	PrecedesGroup string `json:"precedesGroup,omitempty"`
 
 	// RetainedByPolicy is set if a DeletionPolicy or an UpdateReplacePolicy is the reason why the object stays.
 	RetainedByPolicy bool `json:"retainedByPolicy,omitempty"`

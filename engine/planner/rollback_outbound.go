@@ -28,7 +28,9 @@ type outboundList struct {
 
 // keepOutboundRules blocks the removal of all outbound rules of each group whose default rule the undone runs revoked.
 func (m *maker) keepOutboundRules(ctx context.Context, items []plan.Item, undone []string) error {
-	revokers := lists.Where(m.state.Records(), func(r *record.Record) bool { return slices.Contains(undone, r.Lasting.Run) })
+	revokers := lists.Where(m.state.Records(), func(r *record.Record) bool {
+		return r.MayHaveLastingEffect() && slices.Contains(undone, r.Lasting.Run)
+	})
 	for _, revoker := range revokers {
 		list := m.outboundListOf(revoker)
 		if list.group == "" {

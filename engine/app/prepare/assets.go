@@ -66,6 +66,15 @@ func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (has
 	return asset.Hashes(missing), append(notes, words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", ")))
 }
 
+// RestoresAssets reports whether a deploy without changes must upload assets that AWS reports missing, as after
+// "cdk gc". part is the selected part of the plan of the bound change c. A check that fails proves nothing.
+func (pl *Planner) RestoresAssets(ctx context.Context, c *Change, part *plan.Plan) bool {
+	return AnnouncesOnlyAssets(part) && len(optional.Value(pl.missingAssets(ctx, c.Stack, c.Plan))) > 0
+}
+
+// AnnouncesOnlyAssets reports whether a plan changes no resource, but did not find all of its assets.
+func AnnouncesOnlyAssets(p *plan.Plan) bool { return len(p.Template.Assets) > 0 && p.Unchanged() }
+
 // packBuiltCode packs the code that the plans would upload from the output of a build, so that their runs no longer
 // need that folder. It sets the error of a step whose code has changed since it was planned.
 func (pl *Planner) packBuiltCode(ctx context.Context, r *PlanSet) {

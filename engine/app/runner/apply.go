@@ -43,6 +43,11 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 	w := c.Stack
 	grants := plan.GrantsOf(approved.approvals)
 	caveats := inputCaveats(c, part, only)
+	if rn.planner.RestoresAssets(ctx, c, part) {
+		if err := rn.planner.PublishFiles(ctx, w, c.Plan, grants, ctl); err != nil {
+			return Result{}, err
+		}
+	}
 	if !part.HasChanges() {
 		// Without a run, no lock refreshes this machine's copy of a team store, which may lack a colleague's deploy.
 		needed, err := workspace.Read(record.LatestOf(ctx, c.Plan.Stack), rn.Workspace, func(v record.View) (bool, error) {

@@ -14,14 +14,18 @@ func (rn *Runner) publishImages(ctx context.Context, parts []*Part, deferred []*
 	var stacks []asset.StackImages
 	for _, part := range parts {
 		grants := plan.GrantsOf(part.approvals)
-		if part.leftOut || !part.Plan.HasTemplate() || !grants.CoversAny(part.Plan) {
+		changes := part.Plan.HasTemplate() && grants.CoversAny(part.Plan)
+		mayUpload := changes || prepare.AnnouncesOnlyAssets(part.Plan)
+		if part.leftOut || part.Spent || !mayUpload {
 			continue
 		}
 		c, err := rn.bind(ctx, part)
 		if err != nil {
 			return err
 		}
-		stacks = append(stacks, rn.planner.ApprovedImages(c, grants))
+		if changes || rn.planner.RestoresAssets(ctx, c, part.Plan) {
+			stacks = append(stacks, rn.planner.ApprovedImages(c, grants))
+		}
 	}
 	if len(stacks) == 0 {
 		return nil

@@ -85,6 +85,15 @@ type InFlight struct {
 type Lasting struct {
 	Run  string `json:"run"`
 	Text string `json:"text"`
+	// Owed is the physical ID of the other object while the effect is still to follow the call. It is cleared with the
+	// finished write.
+	Owed string `json:"owed,omitempty"`
+}
+
+// MayHaveLastingEffect reports whether the side effect in r.Lasting may have happened.
+func (r *Record) MayHaveLastingEffect() bool {
+	isUnsent := r.Lasting.Owed != "" && r.InFlight == nil
+	return r.Lasting.Run != "" && !isUnsent
 }
 
 // Retag describes an update that wrote only tags. It applies only while At equals Record.TouchedAt.

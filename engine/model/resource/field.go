@@ -48,6 +48,8 @@ type Field struct {
 	// GivesWay recognizes a default item of a shared list that disappears when the first declared item is added, such as
 	// a security group's default egress rule.
 	GivesWay func(item value.Map) bool `json:"-"`
+	// Quota is how many items the service usually allows in a list that has GivesWay.
+	Quota int `json:"-"`
 	// UniqueSids marks a policy whose service refuses two statements with one Sid.
 	UniqueSids bool `json:"-"`
 

@@ -29,6 +29,8 @@ type Create struct {
 	Token  string
 	// Spare suppresses the side effects that change or remove another object; see SideEffecter.
 	Spare bool `json:"-"`
+	// Owed leaves the side effect to a later Sync; see SideEffect.MayFollow.
+	Owed bool `json:"-"`
 	// RecordOnly asks for an ID without any call, because somebody else has set the Region's value; see Setting.
 	RecordOnly bool `json:"-"`
 	// Unnamed keeps a Bodied provider from adding a name to the request, as in the requests of version 0.3.
@@ -78,6 +80,8 @@ type Change struct {
 	ForceTags bool
 	// Spare is as in Create.
 	Spare bool
+	// Owed asks for the side effect as the last call, even if nothing is to be written; see SideEffect.MayFollow.
+	Owed bool
 	// ForceDeployment asks for a new deployment, even if nothing is to be written; see Deployments.
 	ForceDeployment bool
 	// Policy is only set for a RolloutProvider.
@@ -130,7 +134,7 @@ type Delete struct {
 	Nonce    string    // our nonce, when the object is known to carry it
 	Recorded value.Map // identifies an object without an identity, and says which members are ours
 	Consent  bool      // the user has approved the loss of data (S25)
-	Snapshot bool      // complete a snapshot first; needs Schema.Snapshots
+	Snapshot bool      // take a final snapshot; needs Schema.Snapshots
 	Spare    bool      `json:"-"` // as in Create
 	// Throwaway is set if a throwaway stack created the object empty. With Consent, the provider then also deletes
 	// content that would block the delete.

@@ -21,7 +21,13 @@ type Work struct {
 	Observed *Observation // nil if there is no object
 	// Successor is as in Delete.
 	Successor *Successor
+	// Owes reports whether any resource still owes a side effect to the object with a physical ID; see
+	// SideEffect.MayFollow. It may be nil.
+	Owes func(physical string) bool
 }
+
+// IsOwed reports whether an unfinished write still owes a side effect to an object.
+func (w Work) IsOwed(physical string) bool { return w.Owes != nil && w.Owes(physical) }
 
 // Occasion says whether a create, an update or a delete causes a side effect.
 type Occasion int
@@ -43,6 +49,9 @@ type SideEffect struct {
 	Routine bool
 	// AsDeclared has the params with which the resource could itself declare what the effect removes. It may be nil.
 	AsDeclared value.Map
+	// MayFollow is the physical ID of the affected object, if the effect should follow the declared change. The engine
+	// then records that the effect is owed, and sets Create.Owed or Change.Owed until a write has finished.
+	MayFollow string
 
 	// The engine uses On and Removes to decide whether to suppress the effect; see Create.Spare.
 

@@ -14,7 +14,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// Unmake implements resource.Provider. It refuses a protected object (S42), and finishes a requested snapshot before the delete.
+// Unmake implements resource.Provider. It refuses a protected object (S42), and finishes a snapshot that the delete cannot take.
 func (p *provider) Unmake(d resource.Delete, observed *resource.Observation) ([]resource.Call, error) {
 	if observed == nil {
 		return nil, nil

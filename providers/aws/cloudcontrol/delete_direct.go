@@ -2,6 +2,7 @@ package cloudcontrol
 
 import (
 	"context"
+	"time"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -75,10 +76,10 @@ func waitingDays(d resource.Delete, _ value.Map) value.Map {
 	return value.Map{"PendingWindowInDays": days}
 }
 
-// databaseOptions avoids the billed snapshot that the handler would take whatever the policy says. Ours, if one is wanted, is complete by now.
+// databaseOptions avoids the billed snapshot that the handler would take whatever the policy says.
 // A member of a global cluster is left to the handler, which detaches it first.
 func databaseOptions(d resource.Delete, observed value.Map) value.Map {
-	if !wire.Empty(observed["GlobalClusterIdentifier"]) || !wire.Empty(d.Recorded["GlobalClusterIdentifier"]) {
+	if snapshot.IsGlobal(d, observed) {
 		return nil
 	}
 	options := value.Map{"SkipFinalSnapshot": value.Of(true)}
@@ -99,6 +100,12 @@ func (p *provider) deleteDirectly(ctx context.Context, d resource.Delete, o *res
 		return false, nil
 	}
 	members := options.With(direct.idMember, value.Of(p.schema.Physical(d.Key)))
+	deadline := p.schema.Deadlines.Delete
+	final := snapshot.InDelete(p.schema, d, o.Params)
+	if final != "" {
+		members = members.Without("SkipFinalSnapshot").With("FinalDBSnapshotIdentifier", value.Of(final))
+		deadline *= 2 // The snapshot may take as long as the delete.
+	}
 	_, reply, err := api.Open(p.session, direct.service).Call(ctx, api.Request{
 		Operation: direct.operation,
 		Members:   members,
@@ -110,15 +117,18 @@ func (p *provider) deleteDirectly(ctx context.Context, d resource.Delete, o *res
 	if err != nil {
 		return true, err
 	}
-	if err := p.awaitGone(resource.AfterAccepted(ctx), d.Key); err != nil {
+	if final != "" {
+		d.Leave(words.SnapshotTaken.With(final).String())
+	}
+	if err := p.awaitGone(resource.AfterAccepted(ctx), d.Key, deadline); err != nil {
 		return true, uncertain(direct.operation, reply, err)
 	}
 	return true, nil
 }
 
 // awaitGone polls until a read finds nothing, as a handler does, because what the object used is not free before.
-func (p *provider) awaitGone(ctx context.Context, key resource.Key) error {
-	ctx, cancel := context.WithTimeout(ctx, crash.Scale(p.schema.Deadlines.Delete))
+func (p *provider) awaitGone(ctx context.Context, key resource.Key, deadline time.Duration) error {
+	ctx, cancel := context.WithTimeout(ctx, crash.Scale(deadline))
 	defer cancel()
 	for n := 0; ; n++ {
 		_, err := p.Read(ctx, key)

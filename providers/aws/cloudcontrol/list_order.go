@@ -24,6 +24,7 @@ var orderedLists = map[string][]string{
 	"AWS::Logs::Transformer":      {"TransformerConfig"},
 	"AWS::S3::Bucket":             {"CorsConfiguration/CorsRules", "WebsiteConfiguration/RoutingRules"},
 	"AWS::SES::ReceiptRule":       {"Rule/Actions"},
+	"AWS::SageMaker::Model":       {"Containers"},
 }
 
 // setName matches the names of lists that really are sets wherever the registry calls them unordered.

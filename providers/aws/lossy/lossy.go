@@ -11,6 +11,8 @@ import (
 func Of(typ string) []resource.Loss { return byType[typ] }
 
 var byType = map[string][]resource.Loss{
+	"AWS::APS::Workspace":                {{Param: "WorkspaceConfiguration", What: "older metrics", When: keepsMetricsShorter}},
+	"AWS::Cassandra::Table":              {{Param: "PointInTimeRecoveryEnabled", What: RestorePoints.What, When: isTurnedOff}},
 	"AWS::CloudTrail::EventDataStore":    {period("RetentionPeriod", "older events", 366)},
 	"AWS::DocDBElastic::Cluster":         {backups},
 	"AWS::DynamoDB::GlobalTable":         {TimeToLive, {Param: "Replicas", What: RestorePoints.What, When: replicaRestoresLess}},
@@ -21,7 +23,7 @@ var byType = map[string][]resource.Loss{
 	"AWS::Events::Archive":               {{Param: "RetentionDays", What: "older events", When: resource.Shorter}},
 	"AWS::MemoryDB::Cluster":             {snapshots},
 	"AWS::Neptune::DBCluster":            {backups},
-	"AWS::RDS::DBCluster":                {backups},
+	"AWS::RDS::DBCluster":                {backups, period("BacktrackWindow", "earlier backtrack points", 0)},
 	"AWS::RDS::DBInstance":               {backups},
 	"AWS::Redshift::Cluster":             {period("AutomatedSnapshotRetentionPeriod", "older snapshots", 1)},
 	"AWS::SecretsManager::Secret":        {{Param: "GenerateSecretString", What: "the current password", When: isGenerated}},
@@ -46,6 +48,16 @@ func period(param, what string, byDefault int64) resource.Loss {
 		to, isKnown := days(want)
 		return isKnown && to < from
 	}}
+}
+
+// keepsMetricsShorter compares the retention of a Prometheus workspace, which is 150 days by default.
+func keepsMetricsShorter(have, want value.Value) bool {
+	retention := period("RetentionPeriodInDays", "", 150)
+	return !want.HasUnknown() && retention.When(have.Get(retention.Param), want.Get(retention.Param))
+}
+
+func isTurnedOff(have, want value.Value) bool {
+	return have.IsTrue() && !want.IsTrue() && !want.HasUnknown()
 }
 
 // storesShorter ignores the memory store, whose rows only move on to the magnetic one.

@@ -1,5 +1,6 @@
 // Package snapshot takes the final snapshot of a database, a cache or a volume, for the types where CloudFormation takes one.
-// Cloud Control cannot ask a handler for it, so the snapshot is a call of its own, which ends before the delete begins.
+// RDS's own delete takes the snapshot after the last write. Cloud Control cannot ask a handler for that, so any other
+// snapshot is a call of its own, which ends before the delete begins.
 package snapshot
 
 import (
@@ -42,6 +43,22 @@ func hasOwnData(typ string, params value.Map) bool {
 	return !member && !strings.EqualFold(params.Text("Engine"), "memcached")
 }
 
+// IsGlobal reports whether a database is a member of a global cluster, which only its delete handler detaches.
+func IsGlobal(d resource.Delete, observed value.Map) bool {
+	return !wire.Empty(observed["GlobalClusterIdentifier"]) || !wire.Empty(d.Recorded["GlobalClusterIdentifier"])
+}
+
+// InDelete returns a name for the final snapshot that RDS's delete is to take, or "". RDS takes none of a replica.
+func InDelete(schema *resource.Schema, d resource.Delete, observed value.Map) string {
+	mayTakeOne := func(params value.Map) bool {
+		return takenByHandler(schema.Type, params) && wire.Empty(params["ReplicationSourceIdentifier"])
+	}
+	if !d.Snapshot || !mayTakeOne(observed) || !mayTakeOne(d.Recorded) || IsGlobal(d, observed) {
+		return ""
+	}
+	return nameFor(schema.Physical(d.Key), kinds[schema.Type].longestName, time.Now())
+}
+
 // Actions returns the IAM actions that a snapshot of the type needs.
 func Actions(typ string) []string {
 	k, ok := kinds[typ]
@@ -59,7 +76,7 @@ func Calls(s *session.Session, schema *resource.Schema, d resource.Delete, obser
 		return nil, nil
 	case !supported:
 		return nil, words.NoSnapshot.With(schema.Type)
-	case !hasOwnData(schema.Type, observed.Params), beingDeleted(observed):
+	case !hasOwnData(schema.Type, observed.Params), beingDeleted(observed), InDelete(schema, d, observed.Params) != "":
 		return nil, nil
 	}
 	source := schema.Physical(d.Key)

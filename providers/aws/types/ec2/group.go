@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
@@ -34,6 +35,7 @@ func groupSchema(s *resource.Schema) {
 	s.SharesWith = []string{ingressType, egressType}
 	s.RefusesRepeat = true // see generatedGroupName
 	s.Param(egress.param()).GivesWay = looksLikeDefault
+	s.Param(egress.param()).Quota = usualRuleQuota
 	mirrorSourceOwner(s)
 	s.Check = func(params value.Map) []resource.Problem {
 		return slices.Concat(ingress.checkList(params), egress.checkList(params))
@@ -116,11 +118,14 @@ func (p *groupProvider) Find(ctx context.Context, q resource.Query) ([]resource.
 	return found, err
 }
 
-// Sync implements resource.Provider. The default outbound rules go before the first own ones come.
+// Sync implements resource.Provider. The first own outbound rules take the place of the default ones.
 func (p *groupProvider) Sync(c resource.Change) ([]resource.Call, error) {
 	defaults := unwantedDefaults(c)
 	if len(defaults) == 0 || c.Spare {
 		return p.provider.Sync(c)
+	}
+	if c.Owed && hasRoomForOwnRules(c) {
+		return p.syncThenRevoke(c, defaults)
 	}
 	var rest []value.Value
 	for _, rule := range c.Observed.Params[egress.param()].Items() {
@@ -138,19 +143,39 @@ func (p *groupProvider) Sync(c resource.Change) ([]resource.Call, error) {
 	if firstRule < 0 {
 		firstRule = len(calls)
 	}
-	return slices.Insert(calls, firstRule, beforeInlineRules(p.Client, c.Key["Id"], defaults)), nil
+	return slices.Insert(calls, firstRule, revokeForInlineRules(p.Client, c.Key["Id"], defaults)), nil
+}
+
+// hasRoomForOwnRules reports whether a group can have its wanted outbound rules beside those that it has.
+func hasRoomForOwnRules(c resource.Change) bool {
+	present := objects(c.Observed.Params[egress.param()])
+	added := lists.Filter(objects(c.Desired[egress.param()]), func(rule value.Map) bool { return egress.find(present, rule) == nil })
+	return len(present)+len(added) <= usualRuleQuota
+}
+
+// syncThenRevoke returns the calls of a change, followed by the revoke of the default rules. One whose traffic the
+// template allows too stays, and only gets its description.
+func (p *groupProvider) syncThenRevoke(c resource.Change, defaults []value.Map) ([]resource.Call, error) {
+	wanted := objects(c.Desired[egress.param()])
+	defaults = lists.Filter(defaults, func(rule value.Map) bool { return egress.find(wanted, rule) == nil })
+	calls, err := p.provider.Sync(c)
+	if err != nil || len(defaults) == 0 {
+		return calls, err
+	}
+	return append(calls, revokeForInlineRules(p.Client, c.Key["Id"], defaults)), nil
 }
 
 // unwantedDefaults returns the default rules that a change revokes. One that the template names exactly, or did so before, is its own.
 func unwantedDefaults(c resource.Change) []value.Map {
 	name := egress.param()
-	if !slices.Contains(c.Write, name) || wire.Empty(c.Desired[name]) {
+	mayRevoke := c.Owed || slices.Contains(c.Write, name)
+	if !mayRevoke || wire.Empty(c.Desired[name]) {
 		return nil
 	}
 	own := slices.DeleteFunc(slices.Concat(objects(c.Desired[name]), objects(c.Recorded[name])), func(rule value.Map) bool {
 		return !looksLikeDefault(rule)
 	})
-	return slices.DeleteFunc(defaultsAmong(objects(c.Observed.Params[name])), func(rule value.Map) bool { return egress.find(own, rule) != nil })
+	return slices.DeleteFunc(defaultsAmong(objects(c.Observed.Params[name]), c.Owed), func(rule value.Map) bool { return egress.find(own, rule) != nil })
 }
 
 // unlessDone drops the refusal of a call whose rules are as it wanted them. The repeat of a call whose answer was lost is refused so.

@@ -18,8 +18,11 @@ import (
 // Source: CloudFormation's reference of AWS::EC2::SecurityGroup. The CDK relies on it: a group that is to allow nothing gets one rule
 // that no packet matches, for 255.255.255.255/32.
 //
-// The default rules are revoked before the first rule is added. So a kill in between leaves a group that the next run finishes,
-// and never one that seems finished and is open.
+// A group that may be in use gets its first rule before the default rules are revoked, so that a refused rule cuts no
+// traffic. The engine records that the revoke is owed; see resource.SideEffect.MayFollow. A new group, and a rule that
+// EC2 would refuse beside a default one, have the revoke first, so that a kill in between leaves the group closed.
+
+const defaultRule = "the default rule"
 
 // allowsAll reports whether an outbound rule allows the same traffic as a default one.
 func allowsAll(rule value.Map) bool {
@@ -31,12 +34,14 @@ func allowsAll(rule value.Map) bool {
 // looksLikeDefault reports whether an outbound rule has the settings of a default one.
 func looksLikeDefault(rule value.Map) bool { return allowsAll(rule) && wire.Empty(rule["Description"]) }
 
-// defaultsAmong returns a group's default rules. Beside any other outbound rule, one that allows everything is somebody's choice.
-func defaultsAmong(outbound []value.Map) []value.Map {
-	if slices.ContainsFunc(outbound, func(rule value.Map) bool { return !looksLikeDefault(rule) }) {
+// defaultsAmong returns a group's default rules. Beside any other outbound rule, one that allows everything is somebody's choice,
+// unless its revoke is owed.
+func defaultsAmong(outbound []value.Map, isOwed bool) []value.Map {
+	defaults := lists.Filter(outbound, looksLikeDefault)
+	if len(defaults) < len(outbound) && !isOwed {
 		return nil
 	}
-	return outbound
+	return defaults
 }
 
 // outboundRules reads a group's outbound rules. It sets apart the standalone ones that only their tags tell from a default rule.
@@ -70,8 +75,8 @@ func revokeDefaults(ctx context.Context, c *api.Client, group string, defaults [
 	return nil
 }
 
-// beforeInlineRules is the call that takes the default rules out of a group that gets its first inline rules.
-func beforeInlineRules(c *api.Client, group string, defaults []value.Map) resource.Call {
+// revokeForInlineRules is the call that takes the default rules out of a group that gets its first inline rules.
+func revokeForInlineRules(c *api.Client, group string, defaults []value.Map) resource.Call {
 	run := func(ctx context.Context) error {
 		lookAlikes, _, err := outboundRules(ctx, c, group)
 		if err != nil && !resource.Is(err, resource.AccessDenied) { // a caller who may not read rules manages no standalone ones
@@ -80,20 +85,32 @@ func beforeInlineRules(c *api.Client, group string, defaults []value.Map) resour
 		isStandalone := func(rule value.Map) bool { return egress.find(lookAlikes, rule) != nil }
 		return revokeDefaults(ctx, c, group, slices.DeleteFunc(slices.Clone(defaults), isStandalone))
 	}
-	return resource.Call{Name: egress.revoke().Name, Detail: "the default rule", Params: []string{egress.param()}, Run: run}
+	return resource.Call{Name: egress.revoke().Name, Detail: defaultRule, Params: []string{egress.param()}, Run: run}
 }
 
-// beforeStandaloneRule takes the default rules out of a group that is about to get a standalone rule, if that is its first.
-func beforeStandaloneRule(ctx context.Context, c *api.Client, group string) error {
-	defaults, err := defaultsOf(ctx, c, group)
+// revokeForStandaloneRule takes the default rules out of a group whose first rule is a standalone one.
+func revokeForStandaloneRule(ctx context.Context, c *api.Client, group string, isOwed bool) error {
+	rules, err := otherRules(ctx, c, group)
 	if err != nil {
 		return err
 	}
-	return revokeDefaults(ctx, c, group, defaults)
+	return revokeDefaults(ctx, c, group, defaultsAmong(rules, isOwed))
 }
 
-// defaultsOf reads the default rules that a group still has.
-func defaultsOf(ctx context.Context, c *api.Client, group string) ([]value.Map, error) {
+// Sync implements resource.Provider. It ends with the revoke that the rule's create has left owed.
+func (p *ruleProvider) Sync(c resource.Change) ([]resource.Call, error) {
+	calls, err := p.provider.Sync(c)
+	if err != nil || !c.Owed || c.Spare {
+		return calls, err
+	}
+	run := func(ctx context.Context) error {
+		return revokeForStandaloneRule(ctx, p.Client, c.Observed.Params.Text("GroupId"), true)
+	}
+	return append(calls, resource.Call{Name: egress.revoke().Name, Detail: defaultRule, Run: run}), nil
+}
+
+// otherRules reads a group's outbound rules, without the standalone ones that look like a default rule.
+func otherRules(ctx context.Context, c *api.Client, group string) ([]value.Map, error) {
 	lookAlikes, others, err := outboundRules(ctx, c, group)
 	if err != nil {
 		return nil, err
@@ -105,7 +122,7 @@ func defaultsOf(ctx context.Context, c *api.Client, group string) ([]value.Map, 
 		}
 		others = objects(value.ListOf(egress.rulesIn(described)...))
 	}
-	return defaultsAmong(others), nil
+	return others, nil
 }
 
 // SideEffects implements resource.SideEffecter.
@@ -121,21 +138,24 @@ func (p *groupProvider) SideEffects(ctx context.Context, w resource.Work) (effec
 	if w.Observed == nil {
 		return effects
 	}
-	change := resource.Change{Desired: w.Desired, Recorded: w.Recorded, Observed: w.Observed, Write: []string{egress.param()}}
+	group := w.Observed.Key["Id"]
+	change := resource.Change{Desired: w.Desired, Recorded: w.Recorded, Observed: w.Observed, Write: []string{egress.param()}, Owed: w.IsOwed(group)}
 	defaults := slices.DeleteFunc(unwantedDefaults(change), isWanted)
 	if len(defaults) == 0 {
 		return effects
 	}
-	group := w.Observed.Key["Id"]
 	lookAlikes, others, _ := outboundRules(ctx, p.Client, group) // The call reads them again, and reports a failure.
 	isStandalone := func(rule value.Map) bool { return egress.find(lookAlikes, rule) != nil }
 	defaults = slices.DeleteFunc(defaults, isStandalone)
 	if len(defaults) == 0 {
 		return effects
 	}
-	update := revoking(value.Of(group), others)
+	update := revoking(value.Of(group), lists.Filter(others, looksLikeDefault))
 	update.With = resource.WithUpdate
-	update.Param = egress.param()
+	update.MayFollow = group
+	if !change.Owed {
+		update.Param = egress.param()
+	}
 	update.AsDeclared = value.Map{egress.param(): value.ListOf(lists.Map(defaults, value.OfMap)...)}
 	return append(effects, update)
 }
@@ -144,15 +164,18 @@ func (p *groupProvider) SideEffects(ctx context.Context, w resource.Work) (effec
 func (p *ruleProvider) SideEffects(ctx context.Context, w resource.Work) []resource.SideEffect {
 	group := w.Desired["GroupId"]
 	isInGroup := w.Observed != nil && wire.Name(group) == w.Observed.Params.Text("GroupId")
-	if !p.outbound() || wire.Empty(group) || isInGroup {
+	if !p.outbound() || wire.Empty(group) {
+		return nil
+	}
+	if isInGroup && (allowsAll(w.Desired) || !w.IsOwed(wire.Name(group))) {
 		return nil
 	}
 	host := &resource.Host{Object: resource.Object{Type: groupType, Name: group}, Unless: egress.param(),
 		Otherwise: words.DefaultEgressOpen.With(groupName(group)).String()}
 	var defaults []value.Map
 	if known(group) {
-		var err error
-		defaults, err = defaultsOf(ctx, p.Client, wire.Name(group))
+		rules, err := otherRules(ctx, p.Client, wire.Name(group))
+		defaults = defaultsAmong(rules, w.IsOwed(wire.Name(group))) // Asked after the read, because the debt is recorded before its rule exists.
 		if err == nil && len(defaults) == 0 {
 			return nil
 		}
@@ -165,7 +188,15 @@ func (p *ruleProvider) SideEffects(ctx context.Context, w resource.Work) []resou
 	if len(defaults) > 0 {
 		effect.AsDeclared = defaults[0].With("GroupId", group)
 	}
-	return []resource.SideEffect{effect}
+	if known(group) && !allowsAll(w.Desired) {
+		effect.MayFollow = wire.Name(group)
+	}
+	if !isInGroup {
+		return []resource.SideEffect{effect}
+	}
+	owed := effect
+	owed.With = resource.WithUpdate
+	return []resource.SideEffect{effect, owed} // The rule may yet be replaced.
 }
 
 // revoking is the effect of a create on a group's default rules. A standalone rule that Cloud Control made has no tags,

@@ -150,13 +150,13 @@ func (p *ruleProvider) readGroupNames(ctx context.Context, o *resource.Observati
 }
 
 // Create implements resource.Provider. A group's first outbound rule takes the place of the default ones.
-// That is a second changing call, but one that any retry may repeat.
+// Unless that is left to Sync, it is a second changing call, but one that any retry may repeat.
 func (p *ruleProvider) Create(ctx context.Context, c resource.Create) (resource.Created, error) {
 	if err := wire.Whole(p.Schema().Create, c.Params); err != nil {
 		return resource.Created{}, err
 	}
-	if p.outbound() && !c.Spare {
-		if err := beforeStandaloneRule(ctx, p.Client, wire.Name(c.Params["GroupId"])); err != nil {
+	if p.outbound() && !c.Spare && !c.Owed {
+		if err := revokeForStandaloneRule(ctx, p.Client, wire.Name(c.Params["GroupId"]), false); err != nil {
 			refusal := *session.Typed(err)
 			refusal.Executed = resource.No         // whatever became of that call, the rule was not sent
 			if refusal.Kind == resource.NotFound { // The group may not be visible yet (S14).
