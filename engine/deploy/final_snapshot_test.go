@@ -34,8 +34,8 @@ func TestADeleteLeavesOneSnapshotAndNamesIt(t *testing.T) {
 	testtool.Long(t)
 	const asked = "DeletionPolicy: Snapshot, "
 	for name, tt := range map[string]struct{ entry, call string }{
-		"an instance, by default": {database, "CreateDBSnapshot"},
-		"a cluster, by default":   {"Type: AWS::RDS::DBCluster, Properties: {Engine: aurora-postgresql}", "CreateDBClusterSnapshot"},
+		"an instance, by default": {database, "DeleteDBInstance"},
+		"a cluster, by default":   {"Type: AWS::RDS::DBCluster, Properties: {Engine: aurora-postgresql}", "DeleteDBCluster"},
 		"the one that AWS takes":  {"DeletionPolicy: Delete, Type: AWS::RDS::DBCluster, Properties: {GlobalClusterIdentifier: world}", "DeleteResource"},
 		"Neptune":                 {asked + "Type: AWS::Neptune::DBCluster", "CreateDBClusterSnapshot"},
 		"a volume":                {asked + "Type: AWS::EC2::Volume, Properties: {AvailabilityZone: eu-west-1a, Size: 1}", "CreateSnapshot"},
@@ -85,11 +85,11 @@ func TestAMemberOfAClusterGetsNoSnapshotOfItsOwn(t *testing.T) {
 
 // S23
 func TestNothingIsDeletedWithoutItsSnapshot(t *testing.T) {
-	for _, operation := range []string{"CreateDBSnapshot", "DescribeDBSnapshots"} {
+	for _, operation := range []string{"CreateDBClusterSnapshot", "DescribeDBClusterSnapshots"} {
 		w := newWorld(t, instantCloud)
-		wantDone(t, w.deploy(stack("  It: {"+database+"}\n")))
+		wantDone(t, w.deploy(stack("  It: {Type: AWS::Neptune::DBCluster, DeletionPolicy: Snapshot}\n")))
 		w.sim.AddFault(awssim.Fault{Operation: operation, Kind: awssim.Denied})
-		if o := w.destroy(); result(o, "It") != event.Failed || w.living("AWS::RDS::DBInstance") != 1 {
+		if o := w.destroy(); result(o, "It") != event.Failed || w.living("AWS::Neptune::DBCluster") != 1 {
 			t.Errorf("%s is denied, and the delete is %s", operation, result(o, "It"))
 		}
 	}

@@ -183,17 +183,20 @@ func TestARollbackSaysThatTheDefaultOutboundRuleStaysAway(t *testing.T) {
 			t.Errorf("the plan would %s the only outbound rule: %s", rule.Action, rule.Detail)
 		}
 	})
-	t.Run("the rule was refused after the revoke", func(t *testing.T) {
-		w := newWorld(t)
-		w.deploysRules(firewall(), allOut)
-		w.sim.AddFault(awssim.Fault{Operation: "AuthorizeSecurityGroupEgress", Kind: awssim.Denied})
-		back := w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution)
-		w.wantSideEffects(back, "Mail", plan.NotUndone)
-		said := reason(w.run(approved(back, nil)), "Mail")
-		if !testtool.Says(said, words.DefaultEgressGone.With(w.records()["Firewall"].Physical)) {
-			t.Errorf("the result says %q", said)
-		}
-	})
+	for _, refused := range []string{"AuthorizeSecurityGroupEgress", revoke} {
+		t.Run(refused+" was refused", func(t *testing.T) {
+			w := newWorld(t)
+			w.deploysRules(firewall(), allOut)
+			w.sim.AddFault(awssim.Fault{Operation: refused, Kind: awssim.Denied})
+			failed := w.deploy(stack(firstOutboundRules["Mail"])).Execution
+			w.pass(time.Minute)
+			back := w.planRollback(failed)
+			w.wantSideEffects(back, "Mail")
+			w.exits(0, w.run(approved(back, nil)))
+			w.pass(time.Minute)
+			w.wantRules(allOut)
+		})
+	}
 	t.Run("the group goes too", func(t *testing.T) {
 		w := newWorld(t)
 		w.wantSideEffects(w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution), "Mail")

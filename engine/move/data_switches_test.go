@@ -224,12 +224,10 @@ func TestASecondTableBesideARetainedOneIsALoss(t *testing.T) {
 				w.write("api", parameter("Name", value))
 				w.deploy("api")
 				w.write("api", retainedTable("Carts", "id", standard), parameter("Name", "!Ref Carts"))
-				if it := w.plan("api").Plan.Item("Carts", 0); !it.LeavesData || it.NeedsOnlyYes() == stillUsed {
+				if it := w.plan("api").Plan.Item("Carts", 0); !it.LeavesData || it.NeedsOnlyYes() {
 					w.Errorf("Carts needs %v, and loses %q", it.Needs, it.Loss)
 				}
-				if stillUsed {
-					w.wantNothingUnderYes(w.plan("api"))
-				}
+				w.wantNothingUnderYes(w.plan("api"))
 				w.deploy("api")
 				if notes := w.planAsOf(good).Plan.Notes; !strings.Contains(strings.Join(notes, " "), "To use that resource again") {
 					w.Errorf("going back does not name the first table: %v", notes)

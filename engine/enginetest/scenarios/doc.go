@@ -2,6 +2,7 @@
 // cloud has afterwards. It contains only tests. The start of a file's name gives its topic:
 //
 //   - drift: which outside changes a deploy keeps, and what its plan says about the others (S66).
+//   - empty: with only --yes, no edit gives the app an empty table, a new key or a second schedule (S74).
 //   - expired: credentials that expire during a wait.
 //   - explanations: a plan without its sentences needs the same approvals, and does the same.
 //   - export: exports to CloudFormation.
@@ -9,6 +10,7 @@
 //   - leaks: no private value reaches a pull request's comment or a CI log (S32).
 //   - lookups: a CDK lookup without a result lets no wrong value reach the cloud, and stops no unrelated stack (S52).
 //   - outage: a release outlasts a short outage.
+//   - outbound: a killed or refused edit leaves a security group neither cut off nor open (S75).
 //   - overtaken: a plan sends nothing if another run has changed its stack meanwhile (S17).
 //   - overwrite: a plan marks what would overwrite a deploy that its checkout lacks, and nothing else (S94).
 //   - replace: a replacement reads its secrets before it changes anything (S22).

@@ -143,7 +143,13 @@ func TestLostRecordOfATakeOverSendsALiteralSecretButGeneratesNone(t *testing.T) 
 			inTagWorld(t, func(w tagWorld) {
 				w.outside("CreateSecret", members{"Name": "key", "SecretString": "by-hand"})
 				w.declare(retainedSecret(value))
-				w.deploy(0, "--take-over=Key="+w.only(secretType).ID)
+				flags := []string{"--take-over=Key=" + w.only(secretType).ID}
+				if want != "by-hand" {
+					w.deploy(4, flags...)
+					w.want("the value without an approval", w.only(secretType).Model["SecretString"], "by-hand")
+					flags = append(flags, "--allow-data-loss=Key")
+				}
+				w.deploy(0, flags...)
 				w.want("the value", w.only(secretType).Model["SecretString"], want)
 				w.wantNoChanges()
 			})
