@@ -127,6 +127,8 @@ func (t *task) withinPlan(it *plan.Item) bool {
 	case t.follows && (it.Action == action.Update || it.Action == action.Replace):
 		// A dependency has got a new object that the plan could not foresee, so this resource must follow it.
 		return true
+	case p.Marks.FollowsRules && it.Action == action.Update: // The run's own rules have changed what a read of the group shows.
+		return true
 	case t.onlyFinishesRequest(it):
 		return true
 	case it.Action == action.Replace && p.MayBeReplaced(), t.sparesReplacement(it):

@@ -227,6 +227,7 @@ func (d *deployment) leaveToSuccessors(ctx context.Context) {
 			continue
 		}
 		rec.Pending = nil
+		rec.Lasting.Owed = ""
 		d.journal.putOrHalt(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), words.RunInSync.With().String())
 	}
 }

@@ -231,7 +231,9 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	}
 	rec.FailedUpdate = nil
 	rec.DeleteRefused = false
-	rec.Lasting.Owed = ""
+	if rec.Pending == nil { // A rule that is held for its successor passes the debt on.
+		rec.Lasting.Owed = ""
+	}
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}

@@ -22,6 +22,8 @@ type Marks struct {
 	// PrecedesGroup is the logical ID of the security group whose update waits for this new outbound rule, although the
 	// rule refers to the group. Item.DependsOn then omits the group.
 	PrecedesGroup string `json:"precedesGroup,omitempty"`
+	// FollowsRules is set on the update of that group.
+	FollowsRules bool `json:"followsRules,omitempty"`
 
 	// RetainedByPolicy is set if a DeletionPolicy or an UpdateReplacePolicy is the reason why the object stays.
 	RetainedByPolicy bool `json:"retainedByPolicy,omitempty"`

@@ -66,5 +66,6 @@ func putBeforeGroup(rule, group *plan.Item, items []plan.Item) {
 		return
 	}
 	rule.Marks.PrecedesGroup = group.ID
+	group.Marks.FollowsRules = true
 	group.After = append(group.After, rule.ID)
 }
