@@ -1,0 +1,14 @@
+// Package month plays a team's month of releases, to test the rules together that other suites test one by one: kept
+// drift, publishing and pins, readers in other stacks, retained data, saved plans, kills and rollbacks. The package
+// contains only tests. Run more months with go test -tags long -months 200, and see their commands with -v.
+//
+// The stack data has a queue, a table, and sometimes a retained second table. The stack api has a function behind an
+// alias, a worker and a REST API. It reads the queue's URL from an output or an SSM parameter, or has it as a literal.
+//
+// The team passes only --yes, or the flags of the generated pipeline, and then runs the suggested commands. It checks:
+//
+//   - After every command, even a killed one, both tables exist, and so does each queue that a caller's code names.
+//   - After exit code 0, callers get the template's values, unless a caveat names a pinned version. Hotfixes stay.
+//   - After a rollback, callers get the release before.
+//   - The suggestions end, and an ordinary release needs none.
+package month

@@ -1,0 +1,231 @@
+//go:build long
+
+package month
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"reclaim/engine/enginetest/rig"
+	"reclaim/providers/awssim"
+)
+
+var months = flag.Uint64("months", 12, "how many months to play")
+
+const (
+	releasesInMonth = 10
+	mostCommands    = 7 // for one release
+)
+
+func TestMain(m *testing.M) { rig.Main(m) }
+
+// A month is one team's app, store and cloud.
+type month struct {
+	*testing.T
+	random *rand.Rand
+	dir    string
+	cloud  *awssim.Server
+
+	source       source
+	edits        int               // numbers the values, so that no edit repeats one
+	tables       map[string]string // the first deploy's tables, by the variable that names them
+	codeHashes   map[int]string
+	workerMemory int
+}
+
+func TestATeamsMonth(t *testing.T) {
+	for seed := range *months {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			dir := t.TempDir()
+			synctest.Test(t, func(t *testing.T) {
+				m := &month{T: t, random: rand.New(rand.NewPCG(seed, 0)), dir: dir, codeHashes: map[int]string{}, workerMemory: 128}
+				cloud, err := awssim.New(awssim.Config{ID: "sim-month"})
+				m.must(err)
+				m.cloud = cloud
+				defer time.Sleep(time.Hour) // Every timer runs out.
+				defer cloud.Close()
+				m.source = source{
+					reference:  reference(seed % uint64(references)),
+					versioning: versioning(seed / uint64(references) % uint64(versionings)),
+					hasCoupons: true,
+				}
+				m.play()
+			})
+		})
+	}
+}
+
+func (m *month) must(err error) {
+	m.Helper()
+	if err != nil {
+		m.Fatal(err)
+	}
+}
+
+func (m *month) oneIn(n int) bool { return m.random.IntN(n) == 0 }
+
+func (m *month) path(name string) string { return filepath.Join(m.dir, name) }
+
+func (m *month) commit() {
+	m.Logf("commit %+v", m.source)
+	for name, text := range m.source.files() {
+		m.must(os.WriteFile(m.path(name), []byte(text), 0o600))
+	}
+}
+
+func (m *month) play() {
+	m.commit()
+	m.finish(m.deploy(mishap{}), m.deploy)
+	variables := m.view().worker.Environment.Variables
+	m.tables = map[string]string{"ORDERS": variables["ORDERS"], "COUPONS": variables["COUPONS"]}
+	for range releasesInMonth {
+		if m.oneIn(4) {
+			m.hotfix()
+		}
+		m.release()
+	}
+}
+
+// hotfix changes a value in the console that no release edits.
+func (m *month) hotfix() {
+	m.workerMemory += 128
+	m.Logf("somebody gives the worker %d MB", m.workerMemory)
+	m.must(m.cloud.Do(awssim.Action{Op: "UpdateFunctionConfiguration",
+		Params: map[string]any{"FunctionName": "worker", "MemorySize": m.workerMemory}}))
+	time.Sleep(time.Hour)
+}
+
+// edit commits one or two edits. It reports whether the release is ordinary, which means that it touches no data.
+func (m *month) edit() (isOrdinary bool) {
+	isOrdinary = true
+	for range 1 + m.random.IntN(2) {
+		m.edits++
+		switch m.random.IntN(7) {
+		case 0, 1:
+			m.source.code = m.edits
+		case 2:
+			m.source.mode = m.edits
+		case 3:
+			m.source.needsSignIn = !m.source.needsSignIn
+		case 4:
+			m.source.delay = m.edits
+		case 5:
+			m.source.queue = m.edits
+			isOrdinary = false
+		case 6:
+			m.source.hasCoupons = !m.source.hasCoupons
+			isOrdinary = false
+		}
+	}
+	m.commit()
+	return isOrdinary
+}
+
+// release takes one commit to its callers, and sometimes back.
+func (m *month) release() {
+	before := m.source
+	isOrdinary := m.edit()
+	send := m.deploy
+	if m.oneIn(2) {
+		send = m.runPipeline
+	}
+	var hit mishap
+	switch m.random.IntN(6) {
+	case 0:
+		hit.killAt = 1 + m.random.Int64N(30)
+	case 1:
+		hit.denyAt = 1 + m.random.Int64N(4)
+	case 2:
+		if !isOrdinary { // The reader is left out.
+			m.run(mishap{}, "deploy", "data", "--allow-replace", "Jobs", "--allow-data-loss", "Jobs")
+		}
+	}
+	first := m.send(send, hit, before, isOrdinary)
+	m.finish(first, send)
+	run := first.of("api").Execution
+	if isOrdinary && first.succeeded() && run != "" && m.oneIn(3) {
+		m.rollBack(run, before)
+	}
+}
+
+// send runs the first command of a release.
+func (m *month) send(command func(mishap) reply, hit mishap, before source, isOrdinary bool) reply {
+	r := command(hit)
+	if isOrdinary && hit == (mishap{}) && !r.succeeded() {
+		m.Fatalf("an ordinary release needs a second command: %s", r.Result)
+	}
+	automatic := r.of("api").Rollback
+	if isOrdinary && automatic != nil && automatic.Exit == 0 {
+		m.checkCallersGet(before, before.versioning == pinned)
+	}
+	return r
+}
+
+func (m *month) deploy(hit mishap) reply { return m.run(hit, "deploy", m.path("reclaim.yaml")) }
+
+// runPipeline runs the commands of the generated pipeline.
+func (m *month) runPipeline(hit mishap) reply {
+	if r := m.run(mishap{}, "plan", m.path("reclaim.yaml"), "--out", m.path("ci.plan")); r.Exit == 1 {
+		return r
+	}
+	return m.run(hit, "deploy", m.path("ci.plan"), "--all-or-nothing", "--allow-revisions", "--on-failure", "rollback")
+}
+
+// finish follows the suggestions from a release's first reply, until the release succeeds. Without a suggestion, the team
+// sends the release again, or does what a pinned version's block asks for.
+func (m *month) finish(r reply, send func(mishap) reply) {
+	isWhole := true
+	for range mostCommands {
+		if r.succeeded() && isWhole {
+			m.checkDeployed(r)
+			return
+		}
+		advice := r
+		if r.isKilled {
+			advice = m.run(mishap{}, "status")
+		}
+		next := advice.suggestion()
+		isStoppedByPin := m.source.versioning == pinned && r.Exit == 4 && strings.Contains(string(r.Result), "new logical ID")
+		switch {
+		case isStoppedByPin:
+			m.source.pin++
+			m.commit()
+			fallthrough
+		case next == nil, r.succeeded():
+			r = send(mishap{})
+			isWhole = true
+		default:
+			r = m.run(mishap{}, next...)
+			isWhole = next[0] == "deploy" && r.of("data").stack != "" && r.of("api").stack != ""
+		}
+	}
+	m.Fatalf("the suggestions do not end: %s", r.Result)
+}
+
+func (m *month) checkDeployed(r reply) {
+	m.Helper()
+	namesPin := slices.ContainsFunc(r.of("api").Caveats, func(c caveat) bool { return strings.Contains(c.Message, "Live") })
+	m.checkCallersGet(m.source, m.source.versioning == pinned && namesPin)
+	if v := m.view(); len(v.queues) != 1 || v.delays[m.source.queueName()] != fmt.Sprint(m.source.delay) {
+		m.Fatalf("the queues' delays are %v", v.delays)
+	}
+}
+
+// rollBack undoes an ordinary release with one command, and reverts its commit.
+func (m *month) rollBack(run string, before source) {
+	if r := m.run(mishap{}, "rollback", run, "--release"); !r.succeeded() {
+		m.Fatalf("a rollback needs a second command: %s", r.Result)
+	}
+	m.checkCallersGet(before, before.versioning == pinned)
+	m.source = before
+	m.commit()
+}
