@@ -331,6 +331,6 @@ func TestConfigEnvSelectsTheStackOfSamconfig(t *testing.T) {
 		w.Chdir(w.dir)
 		w.run(0, "logs", "--config-env", "prod").is("Prod sold")
 		w.run(0, "logs", "notes-dev", "--config-env", "prod").is("Dev tried")
-		w.run(1, "logs", "--config-env", "test").says(words.ConfigEnvNotDeployed.With("test", "samconfig.toml"))
+		w.run(1, "logs", "--config-env", "test").says(words.ConfigEnvNotDeployed.With("test", "samconfig.toml", "*"))
 	})
 }

@@ -29,7 +29,7 @@ var (
 var (
 	ConfigMissing        = define("samconfig.missing", "--config-env needs a samconfig.toml, .yaml or .yml, in this folder or beside the template")
 	ConfigEnvNotDeployed = define("samconfig.not-deployed",
-		"the store has no stack for the environment %1 of %2. To list the stacks, run: reclaim status")
+		"the store has no stack for the environment %1 of %2. To list the stacks, run: %3")
 	ConfigEnvMissing = define("samconfig.no-environment", "%1 has no environment %2. It has: %3")
 	ConfigNoTemplate = define("samconfig.no-template",
 		"%1 refers to the template %2, which does not exist. Build it, or correct template_file")

@@ -41,7 +41,7 @@ func (si *Reader) StackOfConfigEnv(ctx context.Context, name, env string) (none 
 	case err != nil:
 		return none, err
 	case len(matches) == 0:
-		return none, words.ConfigEnvNotDeployed.With(env, fileutil.Relative(path))
+		return none, words.ConfigEnvNotDeployed.With(env, fileutil.Relative(path), si.Line("status"))
 	case len(matches) > 1:
 		return none, workspace.SeveralStacks(cmp.Or(name, env), matches)
 	}

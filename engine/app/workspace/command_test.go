@@ -43,6 +43,7 @@ func TestACommandNamesARegionOnceAndOnlyWhereTheShellHasAnother(t *testing.T) {
 		"the user has typed it":         {flag: "eu-west-1", want: named},
 	} {
 		ws := &Workspace{Options: Options{Region: c.flag}, Env: Env{Getenv: func(name string) string { return c.shell[name] }}}
+		ws.Getwd = func() (string, error) { return t.TempDir(), nil }
 		if got := ws.Line(ws.InRegion(eu, []string{"inspect", "shop"})...); got != c.want {
 			t.Errorf("%s: got %s, want %s", why, got, c.want)
 		}
