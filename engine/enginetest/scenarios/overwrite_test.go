@@ -244,10 +244,8 @@ func TestTheSourcesOfACDKAppAreWhatWatchWatches(t *testing.T) {
 func TestTheSourcesOfASAMBuildAreTheProjectsFiles(t *testing.T) {
 	withAnaAndBob(t, func(ana, bob *clone) {
 		const build = "mkdir -p .aws-sam/build && cp -R Orders Billing .aws-sam/build && cp template.yaml .aws-sam/build"
-		const source = `Transform: AWS::Serverless-2016-10-31
-Resources: {Orders: {Type: AWS::Serverless::Function, Properties: {Runtime: python3.13, Handler: a.run, CodeUri: Orders}}}`
 		ana.write("reclaim.yaml", "build: "+build+"\nstacks: {shop: {template: .aws-sam/build/template.yaml}}\n")
-		ana.write("template.yaml", source).write(".gitignore", ".aws-sam\n").commit().git("push origin main")
+		ana.write("template.yaml", teamTemplate).write(".gitignore", ".aws-sam\n").commit().git("push origin main")
 		isMarked := func() bool {
 			stdout, _ := bob.run(0, "plan", "shop")
 			return testtool.Says(stdout, words.OverwritesFiles.With())

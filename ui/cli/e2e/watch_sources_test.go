@@ -78,12 +78,13 @@ func TestWatchHoldsBackWhatWouldOverwriteADeploy(t *testing.T) { // S94
 	withTopic := func(days int, name string) string {
 		return retention(days) + "  Topic: {Type: AWS::SNS::Topic, Properties: {DisplayName: " + name + "}}\n"
 	}
-	w.file("mine/app.yaml", withTopic(1, "old"))
-	w.file("theirs/app.yaml", withTopic(1, "fixed"))
-	for _, checkout := range []string{"mine", "theirs"} {
-		testtool.Git(t, w.path(checkout), "init")
+	deployFrom := func(checkout, topicName string) {
+		testtool.Git(t, w.path("."), "init", checkout)
+		w.file(checkout+"/app.yaml", withTopic(1, topicName))
 		w.exits(0, "deploy", checkout+"/app.yaml", "--stack", "app", "--yes", "--scope", scope)
 	}
+	deployFrom("mine", "old")
+	deployFrom("theirs", "fixed")
 	w.file("mine/app.yaml", withTopic(3, "old"))
 	p := w.watch("mine/app.yaml", "--stack", "app", "--yes")
 	p.deploys("watch holds back Topic", "NOT up to date")
