@@ -36,7 +36,7 @@ func (s *Subject) outdatedBy() string {
 	if s.run != nil && !s.run.Publishes && !returnsToOlder {
 		return ""
 	}
-	mayCreate := !sh.isRollback() || s.mayRecreateRevision()
+	mayCreate := !sh.isRollback() || s.mayRecreateRevision() || returnsToOlder
 	var elsewhere []string
 	switch {
 	case mayCreate && s.Record.Follows():

@@ -175,7 +175,7 @@ func keepsWhatItDidNotCreate(p *plan.Plan) bool {
 	})
 }
 
-// checkOnlyWentBack checks that a rollback has created nothing but revisions and their routes, and has deleted no
+// checkOnlyWentBack checks that a rollback has created nothing that the good deploy lacked, and has deleted no
 // object of the good deploy (S24).
 func (pl *player) checkOnlyWentBack(good *goodDeploy, before []object) {
 	p := pl.start()
@@ -186,9 +186,8 @@ func (pl *player) checkOnlyWentBack(good *goodDeploy, before []object) {
 	}
 	for _, o := range after {
 		byHandler := slices.ContainsFunc(pl.handler.objects(), o.isSame) // it may answer an Update with a new object
-		isRevision := slices.ContainsFunc(good.template, func(r resource) bool { return r.kind.revision && r.kind.typ == o.fields["type"] })
-		isServedRoute := o.fields["type"] == kindNamed("Get").typ && slices.ContainsFunc(before, good.hasSnapshot)
-		if !slices.ContainsFunc(before, o.isSame) && !byHandler && !isRevision && !isServedRoute {
+		isOfGoodDeploy := good.template.find(o.owner) != nil
+		if !slices.ContainsFunc(before, o.isSame) && !byHandler && !isOfGoodDeploy {
 			fail("a rollback created something", "%s of %s", o.id, o.owner)
 		}
 	}
