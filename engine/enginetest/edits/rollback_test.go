@@ -63,10 +63,6 @@ func (g *goodDeploy) lostAmong(objects []object) []object {
 	return slices.DeleteFunc(slices.Clone(g.objects), func(o object) bool { return slices.ContainsFunc(objects, o.isSame) })
 }
 
-func (g *goodDeploy) hasSnapshot(o object) bool {
-	return o.isSnapshot() && slices.ContainsFunc(g.objects, o.isSame)
-}
-
 func (o object) isSame(other object) bool {
 	remadeByUpdates := o.fields["type"] == "AWS::Route53::RecordSet" // its update is a delete and a create in one request
 	return o.id == other.id && (o.madeBy == other.madeBy || remadeByUpdates)
