@@ -63,6 +63,8 @@ type Config struct {
 	Machine string // ID of this machine, part of the keys of local types
 	// MinWindow raises shorter consistency windows of cloud types (--visibility-delay).
 	MinWindow time.Duration
+	// MaxCall and MaxWindow shorten the call deadlines and the consistency windows of native types, unless they are zero.
+	MaxCall, MaxWindow time.Duration
 	// Timeouts replace the deadlines of types (--timeout).
 	Timeouts map[string]time.Duration
 	// Pace is shared by all clouds of a process (--parallel). If it is nil, the cloud gets one of its own.
@@ -77,6 +79,8 @@ type Config struct {
 type Cloud struct {
 	machine   string
 	minWindow time.Duration
+	maxCall   time.Duration
+	maxWindow time.Duration
 	timeouts  map[string]time.Duration
 	aws       *session.Session // nil when every type is local
 	lookup    *lookup.Reader   // with aws
@@ -94,6 +98,8 @@ func Open(ctx context.Context, c Config, types []string) (*Cloud, error) {
 	out := &Cloud{
 		machine:   c.Machine,
 		minWindow: c.MinWindow,
+		maxCall:   c.MaxCall,
+		maxWindow: c.MaxWindow,
 		timeouts:  c.Timeouts,
 		providers: map[string]resource.Provider{},
 		asked:     map[string]bool{},
@@ -122,7 +128,8 @@ func inAWS(typ string) bool {
 // add registers providers, with the user's deadlines and consistency window in their schemas.
 func (c *Cloud) add(all ...resource.Provider) {
 	for _, p := range all {
-		c.providers[p.Schema().Type] = raise(withSchema(p, timed(p.Schema(), c.timeouts)), c.minWindow)
+		s := shortened(timed(p.Schema(), c.timeouts), c.maxCall, c.maxWindow)
+		c.providers[s.Type] = raise(withSchema(p, s), c.minWindow)
 	}
 }
 

@@ -9,6 +9,21 @@ import (
 	"reclaim/engine/model/value"
 )
 
+// shortened returns the schema with a call deadline and a consistency window that exceed no limit. Zero is no limit.
+func shortened(s *resource.Schema, maxCall, maxWindow time.Duration) *resource.Schema {
+	if maxCall == 0 && maxWindow == 0 {
+		return s
+	}
+	c := *s // schemas are shared
+	if maxCall > 0 {
+		c.Deadlines.Call = min(c.Deadlines.Call, maxCall)
+	}
+	if maxWindow > 0 {
+		c.Window = min(c.Window, maxWindow)
+	}
+	return &c
+}
+
 // widened returns the schema with a consistency window of at least atLeast.
 func widened(s *resource.Schema, atLeast time.Duration) *resource.Schema {
 	if s.Local || s.Window >= atLeast {

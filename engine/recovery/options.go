@@ -29,7 +29,7 @@ func later() Option   { return offer(action.Later, words.StaysUncertain) }
 // reclaimOption offers to record an object as ours, and to finish what the request asked for (S16).
 func (q *inquiry) reclaimOption(o *object) Option {
 	reclaim := Option{Choice: action.Reclaim, Physical: o.physical, Call: keepCall(o.fields), Loss: NoLoss}
-	return reclaim.then(words.KeepsAs.With(o.physical, q.Record.ID), afterKeeping(o))
+	return reclaim.then(words.KeepsAs.With(o.physical, q.Record.ID), q.afterKeeping(o))
 }
 
 // offerReplace offers to delete an object and send its request again, or says why that cannot be done. It needs the same confirmation as
@@ -80,15 +80,15 @@ func keepCall(fields []diff.Field) string {
 
 // afterKeeping describes what happens after an object is reclaimed, which depends on how the object differs from what
 // the create sent (S16).
-func afterKeeping(o *object) words.Message {
-	if next, needed := workAfterKeeping(o); needed {
+func (q *inquiry) afterKeeping(o *object) words.Message {
+	if next, needed := q.workAfterKeeping(o); needed {
 		return next
 	}
 	return words.ThenNothing.With()
 }
 
 // workAfterKeeping describes the work that a reclaimed object needs, or returns false if it needs none.
-func workAfterKeeping(o *object) (words.Message, bool) {
+func (q *inquiry) workAfterKeeping(o *object) (words.Message, bool) {
 	var update []value.Path
 	for _, f := range o.fields {
 		switch {
@@ -101,6 +101,8 @@ func workAfterKeeping(o *object) (words.Message, bool) {
 	switch immutable := immutableChanges(o.fields); {
 	case len(o.fields) == 0:
 		return words.ThenCompared.With(), true
+	case len(immutable) > 0 && q.keepsImmutableValues(o):
+		return words.ThenStays.With(words.Settings(immutable)), true
 	case len(immutable) > 0:
 		return words.ReplacedNext.With(words.Settings(immutable)), true
 	case len(update) > 0:
@@ -108,6 +110,17 @@ func workAfterKeeping(o *object) (words.Message, bool) {
 	}
 	return words.Message{}, false
 }
+
+// keepsImmutableValues reports whether plans will accept a reclaimed object's immutable values. They do if our create has
+// made the object, because AWS may store a value in another form, such as "orders" for "Orders" (S28).
+func (q *inquiry) keepsImmutableValues(o *object) bool {
+	isOfOtherRequest := !o.hasNonce && o.Owner[resource.TagNonce] != ""
+	isHalfMade := o.isOwnChild || q.answer.failed()
+	return !isOfOtherRequest && !isHalfMade && !q.adopting()
+}
+
+// ImmutableChanges returns the fields that cannot be changed in place, and in which the candidate differs from the request.
+func (c Candidate) ImmutableChanges() []value.Path { return immutableChanges(c.Fields) }
 
 // immutableChanges returns the fields that differ and cannot be changed in place.
 func immutableChanges(fields []diff.Field) []value.Path {
@@ -137,7 +150,7 @@ func (q *inquiry) adoptOption(o *object, typed string) Option {
 	if lost := q.lostBySettings(o); len(lost) > 0 {
 		return option.then(words.ThenLoses.With(strings.Join(lost, " and ")))
 	}
-	if next, needed := workAfterKeeping(o); needed {
+	if next, needed := q.workAfterKeeping(o); needed {
 		return option.then(next)
 	}
 	return option

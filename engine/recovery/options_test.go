@@ -58,10 +58,10 @@ func TestAReclaimShowsItsEffect(t *testing.T) {
 	s.Params[1].Ints = []int64{3, 9}
 	impossible := func(c *resource.Candidate) { c.Params = c.Params.With("Size", value.Of(4)) }
 	for follows, moved := range map[words.Code][]func(*resource.Candidate){
-		words.ThenNothing:  nil,
-		words.ThenUpdated:  {resized},
-		words.ReplacedNext: {resized, reshaped},
-		words.ThenBlocked:  {impossible},
+		words.ThenNothing: nil,
+		words.ThenUpdated: {resized},
+		words.ThenStays:   {resized, reshaped},
+		words.ThenBlocked: {impossible},
 	} {
 		f := Judge(evidence(t, &s, one(append(moved, ourNonce)...)))
 		if o, ok := f.Option(action.Reclaim, "orders"); !ok || !o.Effect.Has(words.KeepsAs) || !o.Effect.Has(follows) {

@@ -60,6 +60,11 @@ type Orphan struct {
 // Refused reports whether the orphan is only the record of a create that the service refused.
 func (o *Orphan) Refused() bool { return o.Record != nil && o.Record.Refused() }
 
+// IsCreatingRecord reports whether the orphan is the record of a create that may have run, and that has not finished.
+func (o *Orphan) IsCreatingRecord() bool {
+	return o.Kind == OrphanUnfinished && o.Record != nil && o.Record.Status == record.Creating && !o.Refused()
+}
+
 // IsUnfinishedIn reports whether the orphan is an unfinished create or take-over of a stack.
 func (o *Orphan) IsUnfinishedIn(stack record.StackID) bool {
 	return o.Kind == OrphanUnfinished && o.Stack == stack

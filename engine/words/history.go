@@ -5,7 +5,7 @@ var (
 	RetainedByRollback = defineRow("history.retained-by-rollback", "kept by a rollback",
 		"The rollback %1 retained this resource, which still has this stack's tags. The stack uses the resource "+
 			"again, with its data.")
-	ReclaimsRetained = defineRow("history.taken-back", "takes back %1",
+	ReclaimsRetained = defineRow("history.taken-back", "reclaims %1",
 		"%1 was retained, and Reclaim has confirmed in AWS that it is still the same resource. The stack uses it "+
 			"again.")
 

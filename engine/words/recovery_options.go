@@ -33,6 +33,8 @@ var (
 	NeedsOtherName = define("answer.needs-other-name", "You must then change the resource's name in your template.")
 	ThenBlocked    = define("answer.then-blocked",
 		"Reclaim does not update the resource while AWS returns an invalid value for %1.")
+	ThenStays = define("answer.then-stays",
+		"Its %1 cannot be changed in place, and stays different from your template. Later plans list it as unverified.")
 	ThenCompared = define("answer.then-compared", "The resource is then compared with your template.")
 	ThenUpdated  = defineRow("answer.then-updated", "and sets %1",
 		"Then sets the properties that your deploy requested: %1.")

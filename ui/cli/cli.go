@@ -102,6 +102,10 @@ func (a *App) newSession() *session {
 func (a *App) Run(ctx context.Context, args []string) int {
 	s := a.newSession()
 	defer s.app.Close()
+	if s.inDemo() {
+		s.app.MaxCall = demoCallDeadline
+		s.app.MaxWindow = demoVisibilityDelay
+	}
 	signals, stop := a.Signals()
 	defer stop()
 	ctx = signin.With(ctx, s.app.SignIns)

@@ -18,8 +18,8 @@ var demoCommand = spec{
 	short: "Take a three-minute tour, in the simulated cloud",
 	long: `Opens the UI on the plan of a small stack in the simulated cloud. Hints lead
 you through its review and its deploy, which the demo kills halfway. You then
-recover the stack, and clear an orphan. Without a terminal, the demo kills a
-deploy by itself, and prints commands to try.
+recover the stack, and clear the creating records of a killed preview. Without
+a terminal, the demo kills a deploy by itself, and prints commands to try.
 
 With --inspect you find a CloudFormation stack whose rollback has failed, and
 a healthy one with an edit to review.
@@ -35,7 +35,7 @@ const (
 	demoRename = "Carts=Baskets"
 )
 
-// demoDelayScale shortens the simulated cloud's delays, because the user waits for two deploys before the tour begins.
+// demoDelayScale shortens the simulated cloud's delays, because the user waits for three deploys before the tour begins.
 const demoDelayScale = 0.1
 
 // demoRun is the demo's folder and its simulated cloud.
@@ -182,14 +182,17 @@ func (d *demoRun) stage(ctx context.Context, crash bool) (story []string, err er
 	story, err = d.cloud.StageDemo(ctx, d.dir, func(file string) *exec.Cmd { return deploy(file) })
 	if err == nil && crash {
 		err = d.cloud.Crash(ctx, deploy(demoStack, "--move", demoRename))
-		d.cloud.EndHang()
-		story = append(story, "its deploy kept the table with --move "+demoRename+
-			", changed the function, sent CreateApi and CreateLogGroup, and was killed with SIGKILL")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%w; the deploy's output is in %s", err, log.Name())
 	}
-	return story, nil
+	if !crash {
+		return story, nil
+	}
+	story = append(story, "its deploy kept the table with --move "+demoRename+
+		", changed the function, sent three creates, and was killed with SIGKILL")
+	meddling, err := d.cloud.AfterKill()
+	return append(story, meddling...), err
 }
 
 // command runs this program in the demo's folder and cloud. It names the store, since one further up is the user's.
@@ -199,6 +202,11 @@ func (d *demoRun) command(args ...string) *exec.Cmd {
 	cmd.Stdin = strings.NewReader("") // nil would need /dev/null
 	cmd.Env = append(cmd.Env, "RECLAIM_STORE=.reclaim", "RECLAIM_DEMO=1")
 	return cmd
+}
+
+// inDemo reports whether the demo has started this process, in its simulated cloud.
+func (s *session) inDemo() bool {
+	return s.app.Getenv("RECLAIM_DEMO") != "" && s.app.Getenv("RECLAIM_SIM") != ""
 }
 
 // program is how a shell finds this program.

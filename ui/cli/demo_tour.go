@@ -16,10 +16,13 @@ import (
 )
 
 // killDelay is how long the user sees the hanging deploy before the demo kills the UI.
-const killDelay = 4 * time.Second
+const killDelay = 3 * time.Second
 
-// demoVisibility spares the user the wait for late requests of the killed deploy, which the simulated cloud does not have.
-const demoVisibility = "--visibility-delay=2s"
+// The demo's cloud has no late requests and no stale reads, so the user need not wait 30 seconds for either.
+const (
+	demoCallDeadline    = killDelay + 4*time.Second // The hanging creates must not time out before the kill.
+	demoVisibilityDelay = 2 * time.Second
+)
 
 // exitKilled is the exit code of a child that SIGKILL has ended.
 const exitKilled = 128 + int(syscall.SIGKILL)
@@ -44,9 +47,12 @@ func (s *session) tour(ctx context.Context, d *demoRun) error {
 		s.exit = &code
 		return nil
 	}
-	d.cloud.EndHang()
+	_, err = d.cloud.AfterKill() // The UI tells the story.
+	if err != nil {
+		return err
+	}
 	s.note("the demo has killed the UI with SIGKILL, and starts it again")
-	return s.runUI(context.WithoutCancel(ctx), d.command(colour, demoVisibility))
+	return s.runUI(context.WithoutCancel(ctx), d.command(colour))
 }
 
 // awaitKill reports true once the user's deploy has hung for killDelay, and false if ctx ends first.

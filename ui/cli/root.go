@@ -100,7 +100,7 @@ func (s *session) ui(ctx context.Context) error {
 	if !s.interactive() || in == nil || out == nil {
 		return tui.ErrNoTerminal
 	}
-	o := tui.Options{Plan: first, InDemo: s.app.Getenv("RECLAIM_DEMO") != "", Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out}
+	o := tui.Options{Plan: first, InDemo: s.inDemo(), Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out}
 	if self, err := os.Executable(); err == nil {
 		o.Demo = func() *exec.Cmd { return exec.Command(self, "demo") }
 	}

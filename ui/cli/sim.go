@@ -19,12 +19,13 @@ type Sim interface {
 	Env() []string
 	Command(name string, args ...string) *exec.Cmd
 	// StageDemo writes the demo's templates into dir, deploys them with the commands that deploy returns, and says what
-	// happened. The deploy of the next release then hangs in two creates, until EndHang.
+	// happened. The deploy of the next release then hangs in three creates, until AfterKill.
 	StageDemo(ctx context.Context, dir string, deploy func(file string) *exec.Cmd) (story []string, err error)
-	// Crash runs that deploy, and kills it once both creates hang. AwaitHang only waits until one does.
+	// Crash runs that deploy, and kills it once all three creates hang. AwaitHang only waits until one does.
 	Crash(ctx context.Context, deploy *exec.Cmd) error
 	AwaitHang(ctx context.Context) error
-	EndHang()
+	// AfterKill ends the hang, meddles with the killed deploy's resources as a colleague would, and says what happened.
+	AfterKill() (story []string, err error)
 	// Stick leaves a CloudFormation stack in a failed rollback, and says what happened.
 	Stick(stack string) (story []string, err error)
 	// Drift leaves a CloudFormation stack that somebody has changed by hand, and returns an edit of its template.

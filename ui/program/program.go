@@ -87,6 +87,8 @@ func providerConfig(c workspace.CloudConfig, transport http.RoundTripper) provid
 		Role:       c.Role,
 		Machine:    c.Machine,
 		MinWindow:  c.MinWindow,
+		MaxCall:    c.MaxCall,
+		MaxWindow:  c.MaxWindow,
 		Timeouts:   c.Timeouts,
 		Pace:       c.Pace,
 		BucketTags: c.BucketTags,

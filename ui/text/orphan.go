@@ -54,6 +54,9 @@ func (pg Page) Orphans(list []repair.Orphan, hidden int, next []string, deploys 
 			which = fmt.Sprintf("%d generations, latest %d", len(same), o.Gen)
 		}
 		w.line(bold, o.Label(), fmt.Sprintf("  %s  %s  %s  %s", which, describe.Noun(o.Type), describe.Orphan(&o.Orphan, o.Seen).Row, o.Stack))
+		if o.IsCreatingRecord() {
+			f.add("what", describe.CreatingRecord(&o.Orphan))
+		}
 		f.add("why", o.Names.In(o.Why))
 		f.add("since", words.Age(w.Now, o.Since))
 		f.add("name", o.Physical)
@@ -89,6 +92,10 @@ func (w *page) unendedDeploy(d stackinfo.AdvisedDeploy, creates []repair.Orphan)
 	}
 	w.line(bold, d.Stack, fmt.Sprintf("  %s %s by %s, last active %s; %s",
 		run.Verb, run.ID, run.Owner.User, words.Age(w.Now, d.LastActive), fate))
+	records := lists.Map(creates, func(o repair.Orphan) *recovery.Orphan { return &o.Orphan })
+	if count := describe.CountCreatingRecords(records); count != "" {
+		w.linef("  %s:", count)
+	}
 	w.createRows(creates)
 	if d.MayBeRunning() {
 		w.linef("  Once %s has ended:", cmp.Or(run.Owner.Job, "that run on "+run.Owner.Host))

@@ -29,15 +29,16 @@ func (a *animation) takeTour(t *testing.T) {
 		a.shoot(u.press("D").asked(true), 3, "Nothing changes until you confirm")
 		a.shoot(u.press("Y").wait(3*time.Second).sees("creating"), 3.5, "The deploy is killed halfway, with SIGKILL")
 		u = u.restartDemo()
-		a.shoot(u.sees("deploy died"), 3, "Recover: Reclaim stored every request before sending it")
-		a.shoot(u.press("enter").sees("2 edits live", "2 uncertain"), 4.5, "One list shows what is live, what is uncertain and what has not started")
-		a.shoot(u.press("4 P").asked(true), 3.5, "Reclaim a resource or replace it, without creating a duplicate")
+		a.shoot(u.sees("deploy died"), 4, "Recover: Reclaim stored every request before sending it")
+		a.shoot(u.press("enter").sees("3 uncertain", "checkout-loadtest"), 5, "Two APIs have your deploy's tag. The stored request shows which is yours")
+		a.shoot(u.press("1 down").sees("reclaim or replace?"), 4.5, "This role is yours, but its path cannot be changed in place")
+		a.shoot(u.press("4 down P").asked(true), 3.5, "Reclaim a resource or replace it, without creating a duplicate")
 		a.generated = w.generated()
-		a.shoot(u.press("Y").finish().sees("CheckoutStage"), 3, "Then deploy what was left")
-		a.shoot(u.press("D Y").finish().press("o down").sees("PreviewApi", "delete it"), 4.5,
-			"Orphans: each unfinished create has its evidence and its answers")
+		a.shoot(u.press("Y").finish().sees("CheckoutStage"), 2.5, "Then deploy what was left")
+		a.shoot(u.press("D Y").finish().press("o down").sees("3 creating records"), 5,
+			"Orphans: a killed preview has left three creating records, each with its evidence")
 		a.generated += w.generated()
-		a.shoot(u.press("3 D Y").finish().sees("That was the tour"), 3, "The killed preview's API is deleted")
+		a.shoot(u.press("3 down 2 down 3 down D").asked(true), 4, "Delete one, let one go, forget one, and keep the retained table")
 	})
 }
 

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -20,11 +21,11 @@ import (
 // ("topics"), with numbered answers for the one under the cursor.
 //
 //	 ✓ api   OldApi     api        3d  not in the template  delete it
-//	>· auth  Sessions   table      3d  kept on purpose      leave it
+//	>· auth  Sessions   table      3d  kept on purpose      let it go
 //	 ? auth  LoginLogs  log group  3d  probably not yours   what to do?
 //	─ Sessions ─
 //	 1 reclaim it      its stack manages it again
-//	 2 leave it ✓      it stays in AWS, unchanged
+//	 2 let it go ✓     it stays in AWS, unchanged
 //	 3 delete it       deletes it with ALL ITEMS
 //
 // A digit only records the answer (choose). D then lists all answers in a confirmation (question), and Y applies them.
@@ -79,14 +80,15 @@ type answer struct {
 
 // Sections of a sheet's question.
 const (
-	deletes         = "DELETES"
-	sendsCalls      = "SENDS REQUESTS TO AWS"
-	sendsNothing    = "CHANGES NOTHING IN AWS"
-	changesOwner    = "RECLAIMS OR LETS GO"
-	dropsTombstones = "DROPS TOMBSTONES"
+	deletes      = "DELETES"
+	sendsCalls   = "SENDS REQUESTS TO AWS"
+	sendsNothing = "CHANGES NOTHING IN AWS"
+	reclaims     = "RECLAIMS"
+	letsGo       = "LETS GO"
+	forgets      = "FORGETS"
 )
 
-// decided reports whether the topic has an answer that changes something, unlike "later" or "leave it".
+// decided reports whether the topic has an answer that changes something, unlike "later".
 func (t *topic) decided() bool { return t.chosen != nil && t.chosen.section != "" }
 
 // isOpen reports whether the topic still needs an answer.
@@ -133,10 +135,10 @@ func (t *topic) choose(a *answer) {
 	for _, other := range t.siblings {
 		switch {
 		case other == t:
-		case a != nil && a.section == dropsTombstones:
+		case a != nil && a.section == forgets:
 			other.chosen = other.answerTo(action.Forget, "")
 			other.byHand = true
-		case other.decided() && (t.decided() || other.chosen.section == dropsTombstones): // a run handles one of them, or drops all
+		case other.decided() && (t.decided() || other.chosen.section == forgets): // a run handles one of them, or drops all
 			other.chosen = nil
 		}
 	}
@@ -214,11 +216,21 @@ func (s *sheet) row(same []*topic) widget.Row {
 		row.Note = ""
 	case t.finding != nil:
 		row.Role = theme.Warn
-		if len(describe.Contenders(t.finding)) > 1 {
-			row.Note = "which is yours?"
-		}
+		row.Note = cmp.Or(t.question(), row.Note)
 	}
 	return row
+}
+
+// question says what the user must decide about a finding, or is "" if that has no short form.
+func (t *topic) question() string {
+	mayKeepOrReplace := t.answerTo(action.Reclaim, "") != nil && t.answerTo(action.Replace, "") != nil
+	switch {
+	case len(describe.Contenders(t.finding)) > 1:
+		return "which is yours?"
+	case mayKeepOrReplace && describe.ImmutableDifference(t.finding).Row != "":
+		return "reclaim or replace?"
+	}
+	return ""
 }
 
 func sectionRole(section string) theme.Role {
@@ -368,7 +380,7 @@ func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
 	const unanswered = "This row has no answer yet."
 	next := widget.Key{Names: "tab n", Word: "next", Help: "next unanswered row", Do: s.next}
 	alike := widget.Key{Names: "B", Word: "all like it", Help: "same answer for similar rows", Effect: widget.Chooses, Off: s.waiting(), Do: s.chooseAlike}
-	undo := widget.Key{Names: "U", Help: "take the answer back", Effect: widget.Chooses, Off: s.waiting(), Do: func() { s.choose(row, nil) }}
+	undo := widget.Key{Names: "U", Help: "undo the answer", Effect: widget.Chooses, Off: s.waiting(), Do: func() { s.choose(row, nil) }}
 	more := s.unanswered()+len(s.deploys) > 0
 	return slices.Concat(choiceKeys(s.choices(), s.waiting()), widget.Keys{next.InFooterIf(more)}, own, widget.Keys{
 		alike.InFooterIf(more).OffIf(t.chosen == nil, unanswered),
@@ -386,7 +398,7 @@ func (s *sheet) questionAbout(answered []*topic, title string, explain func(*top
 	s.command = s.sameAs()
 	q := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}
 	run := s.newRun(s.stack, s.verb, s.command)
-	for _, section := range []string{deletes, sendsCalls, sendsNothing, changesOwner, dropsTombstones} {
+	for _, section := range []string{deletes, sendsCalls, sendsNothing, reclaims, letsGo, forgets} {
 		topics := lists.Filter(answered, func(t *topic) bool { return t.chosen.section == section })
 		role := sectionRole(section)
 		var lines widget.Text
@@ -394,8 +406,9 @@ func (s *sheet) questionAbout(answered []*topic, title string, explain func(*top
 			entry(&lines, role, t.chosen.sign, t.name, explain(t)+": "+t.chosen.Full)
 			run.asked[t.task] = intention{t.chosen.sign, t.chosen.Row}
 		}
-		if section == dropsTombstones {
-			lines = widget.Text{line(plain(" .  " + some(lists.Map(topics, topicName))))}
+		if section == forgets {
+			lines = nil
+			entry(&lines, role, ".", some(lists.Map(topics, topicName)), "Only leaves this list. Nothing changes in AWS.")
 		}
 		switch {
 		case section != deletes:

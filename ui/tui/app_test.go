@@ -46,7 +46,7 @@ func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
 		u.sees("shop plan 2 stacks", "3 new resources", "data Events new topic", "api Logs new log group", "3 of 3 ticked")
 		u.press("end").sees("api: Days=7 (from reclaim.yaml)")
 		u.press("D").settle().sees("Deploy shop?", "3 new resources").sent()
-		u.press("Y").finish().sees("shop run deployed: 3 new resources", "✓ + data Events", "✓ + api Logs")
+		u.press("Y").finish().sees("shop run deployed: 3 of 3 resources", "✓ + data Events", "✓ + api Logs")
 		u.sent("CreateTopic", "CreateLogGroup", "PutRetentionPolicy",
 			"CreateLogGroup", "PutRetentionPolicy")
 		w.openApp().sees("Nothing to change: 3 resources")
@@ -243,10 +243,10 @@ func TestALossInTheLastStackComesFirstAndOneRowTicksSeveralStacks(t *testing.T) 
 		release("", 30)
 		w.openApp().press("D").settle().press("Y").finish()
 		release(costTag, 7)
-		u := w.openApp().size(80, 24).sees("2 edits, 22 resources", "LOSES DATA 1 you confirm each by its name >[ ] ~ last Audit", "[x] ~ all 21 roles")
+		u := w.openApp().size(80, 24).sees("2 edits", "LOSES DATA 1 you confirm each by its name >[ ] ~ last Audit", "[x] ~ all 21 roles")
 		u.on("21 roles").press("space").sees("[ ] ~ all 21 roles").press("D").sees("Nothing is ticked")
 		u.on("21 roles").press("space").on("Audit").press("space").enters("/shop/audit")
-		u.press("D").sees("2 edits, 22 resources").press("Y").finish().sees("shop run deployed: 2 edits, 22 resources")
+		u.press("D").sees("2 edits").press("Y").finish().sees("shop run deployed: 2 of 2 edits")
 	})
 }
 
@@ -267,7 +267,7 @@ func TestTheRowsOfAReviewStayThroughItsRun(t *testing.T) {
 		u.press("D Y").wait(3*time.Second).picture("app-run").sees("2 of 5 edits", ">⡷ ~ api CheckoutFn", "0 of 4")
 		running := names()
 		u.press("]").sees(">· ~ web SiteRole").press("[").sees(">✓ ~ api AuditLogs")
-		u.press("x").sees("api run deploying", "Deploy: timeline").press("x").finish().sees("shop run deployed: 5 edits")
+		u.press("x").sees("api run deploying", "Deploy: timeline").press("x").finish().sees("shop run deployed: 5 of 5 edits")
 		if !slices.Equal(running, reviewed) || !slices.Equal(names(), reviewed) {
 			w.Errorf("rows %q in the review, %q in the run, and %q in the result", reviewed, running, names())
 		}

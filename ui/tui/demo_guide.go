@@ -6,18 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
-
-const demoStory = `The demo killed Reclaim with SIGKILL during your deploy, and started it again. AWS had not yet responded to the ` +
-	`requests that create the API and the log group, so these resources may or may not exist.
-
-Reclaim stored both requests before sending them. It can now find out what exists, without creating a duplicate.`
 
 // The demo's stacks, and the resources that its hints name. The simulator's sandbox sets them up.
 const (
@@ -25,7 +20,26 @@ const (
 	demoPreviewStack = "preview"
 	demoFunction     = "Charge"
 	demoAPI          = "CheckoutApi"
+	demoRole         = "RefundRole"
 )
+
+// demoStory says what has happened to the demo's stack. The colleague has only touched what the user's deploy created.
+func demoStory(st *stack) string {
+	var acts []string
+	if slices.Contains(st.Uncertain, demoAPI) {
+		acts = append(acts, "copied your new API for a load test")
+	}
+	if slices.Contains(st.Uncertain, demoRole) {
+		acts = append(acts, "deleted your new role and created it again by hand")
+	}
+	story := "The demo killed Reclaim with SIGKILL, before AWS had responded to " + words.Count(len(st.Uncertain), "create") +
+		". Reclaim stores each request before sending it, with a one-time tag, so it can now search for what exists."
+	if len(acts) > 0 {
+		story += "\n\nMeanwhile, a colleague " + strings.Join(acts, ", and ") + ". " +
+			"The colleague kept your tags, so you must also compare the properties."
+	}
+	return story
+}
 
 type demoStep int
 
@@ -39,9 +53,9 @@ const (
 // demoGuide names the next step of the demo. It follows the state of the stacks instead of the user's keys, so it has a
 // hint whatever the user answers, and in whichever order.
 type demoGuide struct {
-	isBeforeKill bool     // the demo will kill this process during the deploy
-	step         demoStep // zero until the store was read
-	sawFunction  bool     // the cursor has been on the row with the blocked and the unverified field
+	isBeforeKill bool            // the demo will kill this process during the deploy
+	step         demoStep        // zero until the store was read
+	seen         map[string]bool // the logical IDs of the rows that the cursor has been on
 }
 
 func (g *demoGuide) follow(stacks []*stack) {
@@ -90,7 +104,7 @@ func (g *demoGuide) hint(top screen) widget.Line {
 // advice says what to do on a screen, with each key between backquotes. It uses the footer's words for each key.
 func (g *demoGuide) advice(top screen) string {
 	if f := top.base().field; f != nil && f.mustType {
-		return "Type the name, and press `enter`."
+		return "Type the name and press `enter`, or go back with `esc`."
 	}
 	var advice string
 	switch s := top.(type) {
@@ -144,36 +158,14 @@ func onMenu(s *menu) string {
 	return "Press `enter` to plan " + demoStack + "."
 }
 
-func (g *demoGuide) onRecovery(s *recoveryScreen) string {
-	next := slices.IndexFunc(s.topics, func(t *topic) bool { return !t.decided() || (t.id == demoAPI && !t.byHand) })
-	continuesTour := g.step == demoRecovery && s.stack.Name == demoStack && s.keyThatApplies() == "P"
-	switch _, t := s.selected(); {
-	case next < 0 && continuesTour:
-		rest, _ := s.sequelKeys()
-		return "Press `P` to " + strings.TrimSuffix(rest.Word, "…") + ". You see a summary first."
-	case len(s.topics) == 0:
-		return ""
-	case next < 0:
-		return adviceToApply(s)
-	case t != s.topics[next]:
-		return s.adviceToSelect(s.topics[next].name)
-	case t.id == demoAPI && t.answerTo(action.Replace, "") != nil:
-		return fmt.Sprintf("Both are yours. Press `%d` to replace the API, and keep the logs.", t.answerTo(action.Replace, "").Key)
-	}
-	return "Press `1` to choose the first answer."
-}
-
-// adviceToApply names the key that applies a sheet's answers. Its words in the footer depend on the sheet's other keys.
-func adviceToApply(s screen) string {
-	apply, _ := s.keys().Find("D")
-	return "Press `D` to " + strings.TrimSuffix(apply.Word, "…") + ". You see a summary first."
-}
-
 // adviceToSelect names the arrow key that leads to a row.
 func (v *view) adviceToSelect(name string) string {
+	isNamed := func(r widget.Row) bool { // A list of several stacks may qualify the name.
+		return strings.TrimSpace(r.Name) == name || strings.HasSuffix(r.Name, ":"+name)
+	}
 	rows := v.list.Rows()
 	cursor := slices.IndexFunc(rows, func(r widget.Row) bool { return r.Key == v.list.Current().Key })
-	if slices.IndexFunc(rows, func(r widget.Row) bool { return strings.TrimSpace(r.Name) == name }) < cursor {
+	if slices.IndexFunc(rows, isNamed) < cursor {
 		return "Press `↑` to select " + name + "."
 	}
 	return "Press `↓` to select " + name + "."
@@ -184,40 +176,28 @@ func (g *demoGuide) onPlan(s *planScreen) string {
 	if g.step > demoRecovery || st == nil || st.stack.Name != demoStack || s.origin == nil {
 		return ""
 	}
-	g.sawFunction = g.sawFunction || st.item().ID == demoFunction
+	g.seen[st.item().ID] = true
 	isLeftOut := func(it *plan.Item) bool { return st.startsTicked(it) && !st.ticked[it] }
+	unticked := lists.Filter(s.whole.Edits(), func(row *describe.Entry) bool { return row.Item().CanRun() && !s.isTicked(row) })
 	switch renames := s.openRenames(); {
 	case len(renames) > 0 && slices.Contains(renames[0].Items, st.item()):
-		return "The table was only renamed. Press `1` to keep it, with its data."
+		return "Only its logical ID changed. Press `1` to keep the table's data."
 	case len(renames) > 0:
 		return s.adviceToSelect(renames[0].Label)
 	case st.plan.Any(isLeftOut):
 		return "Press `B` to tick the remaining changes."
+	case len(unticked) > 0 && slices.Contains(unticked[0].Items, st.item()):
+		return "This change needs your approval. Press `space` to tick it."
+	case len(unticked) > 0:
+		return s.adviceToSelect(unticked[0].Label)
 	case g.step == demoRecovery:
 		return "Recovered. Press `D` to deploy what was left."
-	case !g.sawFunction && st.plan.Any(func(it *plan.Item) bool { return it.ID == demoFunction && it.CanRun() }):
-		return s.adviceToSelect(demoFunction)
+	case !g.seen[demoFunction] && st.plan.Any(func(it *plan.Item) bool { return it.ID == demoFunction && it.CanRun() }):
+		return "The table is kept. " + s.adviceToSelect(demoFunction)
 	case len(describe.BlockedFields(st.item().Fields)) > 0:
-		return "A diff also says what it could not compare. Press `D` to deploy."
+		return "Only unedited fields could not be compared. Press `D` to deploy."
 	}
 	return "Press `D` to deploy."
-}
-
-func (g *demoGuide) onOrphans(s *orphansScreen) string {
-	orphan := cmp.Or(lists.Filter(s.topics, func(t *topic) bool { return t.belowStack })...)
-	switch _, t := s.selected(); {
-	case g.step == demoEnd:
-		return adviceFromAnywhere[demoEnd]
-	case g.step != demoOrphan || orphan == nil:
-		return ""
-	case t != orphan:
-		return "A killed preview left an API. " + s.adviceToSelect(orphan.name)
-	case t.decided():
-		return adviceToApply(s)
-	case t.answerTo(action.Delete, "") != nil:
-		return fmt.Sprintf("Nobody needs this preview. Press `%d` to delete its API.", t.answerTo(action.Delete, "").Key)
-	}
-	return "Press `1` to choose the first answer."
 }
 
 func (g *demoGuide) onRun(r *runScreen) string {

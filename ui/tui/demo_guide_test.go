@@ -37,7 +37,8 @@ func (u *user) restartDemo() *user {
 		}
 	})
 	u.alive.Store("ana", resource.No)
-	sandbox.EndHang(u.cloud)
+	_, err := sandbox.AfterKill(u.cloud)
+	u.must(err)
 	return u.start(Options{InDemo: true})
 }
 
@@ -50,28 +51,30 @@ func (u *user) finishOrRestart() *user {
 }
 
 var (
-	hintLine   = regexp.MustCompile(`demo \d/3 .*\. ─`)
-	hintedKey  = regexp.MustCompile(`[Pp]ress (\S+) to`)
-	askedName  = regexp.MustCompile(`To (?:confirm|destroy), type ([^\s:]+)`)
-	arrowNames = strings.NewReplacer("↑", "up", "↓", "down")
+	hintLine  = regexp.MustCompile(`demo \d/3 .*\. ─`)
+	hintedKey = regexp.MustCompile(`[Pp]ress (\S+) (?:to|number)`)
+	askedName = regexp.MustCompile(`To (?:confirm|destroy), type ([^\s:]+)`)
+	keyNames  = strings.NewReplacer("↑", "up", "↓", "down", "its", "1") // The older API is the user's.
 )
 
 // followHints does only what the demo's hints say, until the tour ends.
 func (u *user) followHints() *user {
-	for range 50 {
+	for range 80 {
 		u = u.finishOrRestart()
 		screen := u.wait(noticeTime).screen()
 		key := hintedKey.FindStringSubmatch(hintLine.FindString(screen))
 		switch name := askedName.FindStringSubmatch(screen); {
 		case name != nil:
 			u.enters(name[1])
+		case strings.Contains(hintLine.FindString(screen), "Wait"):
+			u.wait(10 * time.Second)
 		case key == nil:
 			u.Fatalf("no hint names a key:\n%s", screen)
 		case key[1] == "ctrl+c":
 			return u
 		default:
 			u.wantFooterWords(hintLine.FindString(screen), key[1])
-			u.press(arrowNames.Replace(key[1]))
+			u.press(keyNames.Replace(key[1]))
 		}
 	}
 	u.Fatalf("the hints lead in a circle:\n%s", u.screen())
@@ -95,19 +98,25 @@ func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
 	for detour, keys := range map[string]struct{ beforeKill, afterKill string }{
 		"none":                         {},
 		"answer the rename later":      {beforeKill: "0"},
+		"deny the rename":              {beforeKill: "2"},
 		"untick everything":            {beforeKill: "1 U"},
-		"leave out the log group":      {beforeKill: "1 G up up space D Y"},
+		"leave out the API":            {beforeKill: "1 down down space D Y"},
+		"leave out the role":           {beforeKill: "1 down down down down space D Y"},
 		"leave the plan":               {beforeKill: "esc"},
-		"clear the orphan first":       {beforeKill: "o down 3 D Y"},
-		"reclaim the API":              {deploy, "enter 1"},
-		"let the API go":               {deploy, "enter 2"},
-		"delete the API":               {deploy, "enter 3"},
+		"clear an orphan first":        {beforeKill: "o down down down 3 D Y"},
+		"reclaim the copy":             {deploy, "enter 2"},
+		"let both APIs go":             {deploy, "enter 3"},
+		"reclaim the role":             {deploy, "enter down 1"},
+		"let the role go":              {deploy, "enter down 2"},
+		"delete the role":              {deploy, "enter down 3"},
+		"let the log group go":         {deploy, "enter down down 2"},
 		"leave the API for later":      {deploy, "enter 0 D Y"},
-		"plan right after recovering":  {deploy, "enter 1 D P"},
-		"only recover":                 {deploy, "enter 1 D Y"},
+		"plan without any answer":      {deploy, "enter P Y"},
+		"plan right after recovering":  {deploy, "enter 1 down 4 D P"},
+		"only recover":                 {deploy, "enter 1 down 4 D Y"},
 		"plan before recovering":       {deploy, "P"},
 		"recover the preview first":    {deploy, "down enter D Y"},
-		"let the preview's API go":     {deploy, "o G 2 D Y"},
+		"reclaim the preview's role":   {beforeKill: "o down down down 1 D Y"},
 		"wander to the preview's past": {deploy, "down h"},
 	} {
 		t.Run(detour, func(t *testing.T) {
@@ -119,4 +128,23 @@ func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAWrongAnswerInTheDemoGetsItsTrueResult(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.openDemo().press("1 D Y").finishOrRestart()
+		u.press("enter 2").sees("changes 3 properties", "That changes the other API!")
+		u.press("down 1").sees("it stays different from your template", "It then keeps the wrong path")
+		u.press("P Y").followHints().press("o").sees("probably a copy")
+		for _, role := range w.cloud.State().Roles {
+			if role.Path != "/" {
+				w.Errorf("the reclaimed role has the path %s", role.Path)
+			}
+		}
+		for _, api := range w.cloud.State().Apis {
+			if api.Name != "checkout" {
+				w.Errorf("the reclaimed copy is still named %s", api.Name)
+			}
+		}
+	})
 }

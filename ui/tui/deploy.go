@@ -80,7 +80,7 @@ func (s *planScreen) whyNoDeploy() string {
 		}
 	}
 	if s.whole.Size.Runnable() == 0 && len(sending) == 0 {
-		return "Nothing in this plan can run. Press r to plan again."
+		return "Nothing in this plan can run. Press " + s.replanKey() + " to plan again."
 	}
 	for _, st := range sending {
 		if why := st.whyOutdated(); why != "" {
@@ -139,7 +139,7 @@ func (s *stackPlan) whyOutdated() string {
 	case s.since.Edited:
 		return s.shortPath(s.plan.Template.Path) + " was edited: P plans again."
 	case ran:
-		return "This plan has already run. Press r to plan again."
+		return "This plan has already run. Press " + s.replanKey() + " to plan again."
 	}
 	return ""
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -44,7 +45,7 @@ type editList struct {
 
 	parts map[*describe.Entry]*editPart
 	byID  map[resourceOfStack][]*editPart
-	units [][]*describe.Entry // what the progress counts: edits or, without any, resources
+	units [][]*describe.Entry // see describe.Review.Units
 	unit  string              // the noun for one of them
 
 	stored   []repair.Step // of a release that has ended unfinished, once they are read
@@ -185,18 +186,20 @@ func (l *editList) rowOfTask(story *describe.Story, t *runevents.Task) *editRow 
 	return row
 }
 
-// completed counts what the runs have changed, as the review counts what they were to change.
+// completed says how many of the review's units are done: "1 of 4 edits".
 func (l *editList) completed() string {
-	unchanged := 0
-	for _, p := range l.parts {
-		if p.isUnchanged() {
-			unchanged++
-		}
+	return fmt.Sprint(l.countUnits().done, " of ", words.Count(len(l.units), l.unit))
+}
+
+// result is completed for runs that have succeeded. A unit that was sent in part counts as left out.
+func (l *editList) result() string {
+	n := l.countUnits()
+	result := l.completed() + counted(", %d left out", n.inPart+n.leftOut)
+	unchanged := lists.Filter(slices.Collect(maps.Values(l.parts)), (*editPart).isUnchanged)
+	if len(unchanged) > 0 {
+		result += "; " + words.Count(len(unchanged), "resource") + " needed no change"
 	}
-	if unchanged == 0 {
-		return l.review.Completed(func(e *describe.Entry) bool { return l.parts[e].isDone() })
-	}
-	return l.howFar() + "; " + words.Count(unchanged, "resource") + " needed no change"
+	return result
 }
 
 // unitCounts counts the units of an editList by how far they have got.

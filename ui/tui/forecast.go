@@ -119,7 +119,7 @@ func (s *forecastScreen) frame() widget.Frame {
 	f.Title = "Forecast: no changes"
 	switch {
 	case s.whole.Size.Resources > 0:
-		f.Title = "Forecast: " + s.whole.Size.String()
+		f.Title = "Forecast: " + s.whole.CountUnits()
 	case len(s.whole.OnlyOutputs) > 0:
 		f.Title = "Forecast: no resource is edited"
 	}

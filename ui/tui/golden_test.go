@@ -127,7 +127,7 @@ func (u *user) steady(text string) string {
 	text = requestID.ReplaceAllString(text, "0db3c724-ae76-992e-4bf9-5689eea32bbf")
 	for _, a := range u.cloud.State().Apis {
 		id := "6a778224ed" // a copy
-		if strings.Contains(asJSON(a), "a.example") {
+		if strings.Contains(asJSON(a), "https://a.") {
 			id = "e3f6b30598"
 		}
 		text = strings.ReplaceAll(text, a.ID, id)

@@ -265,7 +265,7 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 		if more != "" {
 			problem += " … z shows the rest"
 		}
-		urgent(bad("Refresh failed, r retries: " + problem))
+		urgent(bad("Refresh failed, " + m.retryKey() + " retries: " + problem))
 	}
 	if v.field != nil {
 		v.field.show(f, m.canvas)
@@ -293,8 +293,16 @@ func (m *model) errorDetail(err error) widget.Detail {
 		offer(&d.Choices, "1", addBuildAnswer, plain("builds now, and before every plan"))
 	}
 	m.addAppFailure(&d)
-	offer(&d.Choices, "r", "retry", plain("nothing was changed"))
+	offer(&d.Choices, m.retryKey(), "retry", plain("nothing was changed"))
 	return d
+}
+
+// retryKey names the key that loads the visible screen again.
+func (m *model) retryKey() string {
+	if s, isPlan := m.top().(*planScreen); isPlan {
+		return s.replanKey()
+	}
+	return "r"
 }
 
 func (m *model) open(s screen) { m.screens = append(m.screens, s) }

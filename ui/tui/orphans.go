@@ -25,7 +25,7 @@ import (
 //
 //	 YOURS, LEFT OVER 2
 //	 ✓ api   OldApi        api        3d  not in the template  delete it
-//	>· auth  Sessions      table      3d  kept on purpose      leave it
+//	>· auth  Sessions      table      3d  kept on purpose      let it go
 //	 PROBABLY NOT YOURS 1
 //	 ? auth  LoginLogs     log group  3d  probably not yours   what to do?
 //
@@ -199,6 +199,9 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	if state == verdict.OrphanAbsent && slices.Contains(o.Allowed, action.Forget) {
 		t.fold = fmt.Sprint(o.Stack, o.Type, o.Superseded)
 	}
+	if o.IsCreatingRecord() {
+		t.headline = describe.CreatingRecord(&o.Orphan) + " " + t.headline
+	}
 	if len(o.Users) > 0 {
 		users := some(o.Names.OfEach(o.Users))
 		t.Row = "still used by " + users
@@ -233,7 +236,7 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	return t
 }
 
-// preselectedAnswer returns "leave it" for an object that was found, and that a policy has retained or a person has let go.
+// preselectedAnswer returns "let it go" for an object that was found, and that a policy has retained or a person has let go.
 // Somebody has already decided that such an object stays. For any other orphan, it returns nil.
 func preselectedAnswer(t *topic) *answer {
 	tombstone := cmp.Or(t.orphan.Tombstone, &record.Tombstone{})

@@ -17,23 +17,23 @@ import (
 // table, they are:
 //
 //	1 reclaim it      its stack manages it again
-//	2 leave it ✓      it stays in AWS, unchanged
+//	2 let it go ✓     it stays in AWS, unchanged
 //	3 delete it       deletes it with ALL ITEMS
 //	0 later
 //
 // consequence gives those short texts, and effect the long ones for the confirmation. An orphan has either a record or,
 // if its record was dropped, a tombstone. o.Removal is the plan item that would delete an orphan with a record.
 
-// orphanAnswers have the numbers that a recovery gives them for a resource that is yours: 1 reclaims, 2 leaves it in AWS, 3 deletes.
-// Dropping a tombstone also has number 1, because it is never offered together with reclaiming.
+// orphanAnswers have the numbers that a recovery gives them for a resource that is yours: 1 reclaims, 2 lets it go, 3 deletes.
+// Forgetting a tombstone also has number 1, because it is never offered together with reclaiming.
 var orphanAnswers = []struct {
 	number        int
 	to            action.Kind
 	sign, section string
 }{
-	{1, action.Reclaim, "~", changesOwner},
-	{1, action.Forget, ".", dropsTombstones},
-	{2, action.Abandon, ".", changesOwner},
+	{1, action.Reclaim, "~", reclaims},
+	{1, action.Forget, ".", forgets},
+	{2, action.Abandon, ".", letsGo},
 	{2, action.Noop, "", ""},
 	{3, action.Delete, "-", deletes},
 	{0, action.Later, "", ""},
@@ -46,6 +46,13 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 			continue
 		}
 		a := &answer{sign: row.sign, section: row.section}
+		if row.to == action.Delete && onlyDropsRecord(o) {
+			a.sign = "."
+			a.section = forgets
+			if o.Removal.Action == action.Retain {
+				a.section = letsGo
+			}
+		}
 		a.Key = numberAsInRecovery(o.Seen.Finding, row.to, row.number)
 		a.Text = s.effect(o, row.to)
 		a.consequence = s.consequence(o, row.to)
@@ -57,6 +64,12 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		out = append(out, a)
 	}
 	return out
+}
+
+// onlyDropsRecord reports whether the removal of an orphan deletes nothing in AWS, because its resource does not exist
+// or a policy retains it.
+func onlyDropsRecord(o *plan.CheckedOrphan) bool {
+	return o.Tombstone == nil && !slices.Contains(o.Removal.Needs, plan.GrantDelete)
 }
 
 // numberAsInRecovery returns the number that an answer has in the recovery of an unfinished create. An answer that the recovery
@@ -80,8 +93,10 @@ func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.T
 	switch option, offered := o.Option(to, &o.Seen); {
 	case to == action.Delete && o.Tombstone == nil:
 		t.Full = cost(o.Removal)
-		if !slices.Contains(o.Removal.Needs, plan.GrantDelete) {
-			t.Row = "drop the record"
+		if o.Removal.Action == action.Retain {
+			t.Row = describe.Resolution(action.Abandon).Row
+		} else if onlyDropsRecord(o) {
+			t.Row = describe.Resolution(action.Forget).Row
 		}
 	case to == action.Delete:
 		t.Full = "Deletes " + o.Name()
@@ -94,8 +109,11 @@ func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.T
 		}
 	case to == action.Abandon && len(o.LetGo) > 1:
 		t.Full += " The same goes for " + some(namesStayingWith(o)) + "."
-	case to == action.Noop && o.Kind == recovery.OrphanUnnamed:
-		t.Full += " To use it again, add it to the template."
+	case to == action.Noop && o.Record != nil: // Nothing is let go, because the stack keeps the record.
+		t.Row = describe.KeepForNow
+		if o.Kind == recovery.OrphanUnnamed {
+			t.Full += " To use it again, add it to the template."
+		}
 	case offered:
 		t.Full = option.Follows
 	}
@@ -128,6 +146,8 @@ func (s *orphansScreen) consequence(o *plan.CheckedOrphan, to action.Kind) strin
 		return describe.Deletion(cmp.Or(s.app.Types.Data(o.Type), "its data"))
 	case slices.Contains(o.Removal.Needs, plan.GrantDelete):
 		return describe.Deletion("")
+	case o.Removal.Action == action.Retain:
+		return describe.LetGoEffect(nil)
 	}
-	return "deletes nothing in AWS"
+	return orphanConsequences[action.Forget]
 }

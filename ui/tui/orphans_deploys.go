@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -18,8 +19,8 @@ import (
 // decision about the stack usually settles all of them, such as to destroy the preview pr-11:
 //
 //	 UNFINISHED DEPLOYS 3
-//	>! pr-11    stack      2d   deploy died
-//	 ?   Files  bucket     2d   yours
+//	>! pr-11    stack      2d   deploy died; 2 creating records
+//	 ?   Files  bucket     2d   exists, yours
 //	 ?   Jobs   queue      2d   not created
 //	 * pr-12    stack      24h  locked by ci; it may still be running
 
@@ -62,13 +63,14 @@ func (s *orphansScreen) deployRows() (rows []widget.Row) {
 			row.Cells = s.age(t.orphan.Since)
 			return row
 		})
-		rows = append(rows, s.deployRow(st, creates))
+		rows = append(rows, s.deployRow(st, own, creates))
 		rows = append(rows, creates...)
 	}
 	return group(theme.Strong, "UNFINISHED DEPLOYS", len(s.deploys), "", rows)
 }
 
-func (s *orphansScreen) deployRow(st *stack, creates []widget.Row) widget.Row {
+func (s *orphansScreen) deployRow(st *stack, own []*topic, creates []widget.Row) widget.Row {
+	records := lists.Map(own, func(t *topic) *recovery.Orphan { return &t.orphan.Orphan })
 	row := widget.Row{
 		Key:    st.ID.String(),
 		Role:   theme.Warn,
@@ -76,7 +78,7 @@ func (s *orphansScreen) deployRow(st *stack, creates []widget.Row) widget.Row {
 		Name:   st.word,
 		Type:   "stack",
 		Cells:  s.age(st.Unended.LastActive),
-		Text:   "deploy died",
+		Text:   words.Join("; ", "deploy died", describe.CountCreatingRecords(records)),
 		Urgent: true,
 		Data:   st,
 	}

@@ -31,7 +31,7 @@ func TestARetainedResourceNeedsNoAnswerWhileItExists(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("auth.yaml", with(retain, logs("Audit", 7)))
 		w.deploy("auth.yaml", role("Auth", ""))
-		u := w.open("").press("o").sees("kept on purpose leave it").seesNo("needs you").refused("D")
+		u := w.open("").press("o").sees("kept on purpose let it go").seesNo("needs you").refused("D")
 		w.byHand("DeleteLogGroup", named("/shop/audit"), nil)
 		u.wait(time.Minute).press("r").sees("1 needs you")
 	})
@@ -150,7 +150,7 @@ func TestAnAnswerHasTheSameNumberInRecoveryAndInOrphans(t *testing.T) {
 	})
 	inWorld(t, func(w *world) {
 		w.orphans()
-		w.open("").press("o").on("Sessions").sees("1 reclaim it", "2 leave it", "3 delete it", "0 later")
+		w.open("").press("o").on("Sessions").sees("1 reclaim it", "2 let it go", "3 delete it", "0 later")
 	})
 }
 

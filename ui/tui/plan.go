@@ -26,7 +26,7 @@ import (
 // This file is the plan screen: its state, its frame and its keys. The user ticks the changes to run ("send"), and
 // presses D:
 //
-//	─ Plan: 2 edits, 2 resources ────────────── 1 needs you, 1 of 2 ticked, 1 waits ─
+//	─ Plan: 2 edits ─────────────────────────── 1 needs you, 1 of 2 ticked, 1 waits ─
 //	 LOSES DATA 1                                    you confirm each by its name
 //	>[ ] +- data  Logs  replaces the log group, loses all log events: …
 //	 ORDINARY 1
@@ -250,9 +250,9 @@ func (s *planScreen) title() string {
 	case size.Resources == 0:
 		return words.WithCaveats("Nothing to change: "+words.Count(size.Unchanged, "resource"), s.whole.CountCaveats())
 	case first.plan.Verb == plan.VerbDeploy:
-		return "Plan: " + size.String()
+		return "Plan: " + s.units.size
 	default:
-		return capital(first.verb()) + s.rollbackTarget() + ": " + size.String()
+		return capital(first.verb()) + s.rollbackTarget() + ": " + s.units.size
 	}
 }
 
@@ -324,7 +324,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 		d.Lead = nil
 		d.Lead.Say(theme.Warn, fmt.Sprintf("%s changed it at %s%s, after you planned. It will not run as it is.",
 			describe.Who(e.Owner), s.clock(e.Began), with))
-		d.Lead.Say(theme.Plain, "Press r to plan your own template again. Your other ticks stay.")
+		d.Lead.Say(theme.Plain, "Press "+s.replanKey()+" to plan your own template again. Your other ticks stay.")
 		return d
 	}
 	if wait := s.selection.Waits[it]; wait.For != "" {
@@ -402,20 +402,34 @@ func (s *stackPlan) rowClips() []clip {
 func (s *planScreen) keys() widget.Keys {
 	if consent, ok := errors.AsType[consentError](s.err); ok {
 		return widget.Keys{{Names: "D", Word: "allow…", Help: "allow its macros", Effect: widget.Acts, Do: func() { s.askConsent(consent) }},
-			s.refreshKey(s.refresh)}
+			s.quietRefreshKey()}
 	}
 	if missing, ok := errors.AsType[prepare.ParameterError](s.err); ok {
 		return widget.Keys{{Names: "enter", Word: "type " + missing.Name, Help: "type the parameter", Do: func() { s.askParameter(missing) }},
-			s.refreshKey(s.refresh), s.editKey()}
+			s.quietRefreshKey(), s.editKey()}
 	}
 	if line := prepare.BuildToOffer(s.err); line != "" {
 		return widget.Keys{{Names: "1", Word: addBuildAnswer, Help: "add the build command", Effect: widget.Chooses, Do: func() { s.addBuild(line) }},
-			s.refreshKey(s.refresh)}
+			s.quietRefreshKey()}
 	}
 	if s.planSet == nil {
-		return widget.Keys{s.refreshKey(s.refresh), s.editKey(), {Names: "D space", Off: cmp.Or(s.waiting(), "There is no plan. Press r to retry.")}}
+		noPlan := cmp.Or(s.waiting(), "There is no plan. Press "+s.replanKey()+" to retry.")
+		return widget.Keys{s.quietRefreshKey(), s.editKey(), {Names: "D space", Off: noPlan}}
 	}
 	return s.focused().rowKeys()
+}
+
+// replanKey names the key that makes the screen's plans again. P does so only for plans of the user's files.
+func (s *planScreen) replanKey() string {
+	if s.origin == nil {
+		return "r"
+	}
+	return "P"
+}
+
+// quietRefreshKey is r, which the footer shows only if P does not do the same.
+func (s *planScreen) quietRefreshKey() widget.Key {
+	return s.refreshKey(s.refresh).InFooterIf(s.origin == nil)
 }
 
 // rowKeys act on the row under the cursor, or on its stack. D and U act on all stacks.
@@ -437,7 +451,7 @@ func (s *stackPlan) rowKeys() widget.Keys {
 		s.saveRenamesKey(),
 	}, s.treeKeys(foldWord), widget.Keys{
 		s.accessKey(),
-		s.refreshKey(s.refresh).InFooterIf(s.origin == nil), // Otherwise P does the same.
+		s.quietRefreshKey(),
 		{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
 			Do: func() { s.openRecovery(s.stack, it.ID) }},
 		widget.Key{Names: "B", Word: "tick deletes", Help: "tick all of its kind", Effect: widget.Chooses, Off: wait, Do: s.tickAll}.

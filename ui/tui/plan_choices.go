@@ -41,7 +41,7 @@ func (s *stackPlan) itemChoices(it *plan.Item) []choice {
 		c := choiceOf(a, func() { s.tell(s.nameOf(it) + " stays out of this deploy.") })
 		switch a.Kind {
 		case describe.AnswerEdit:
-			c.effect = "opens the template: rename it under " + it.ID + ", then r"
+			c.effect = "opens the template: rename it under " + it.ID + ", then " + s.replanKey()
 			c.do = s.editKey().Do
 		case describe.AnswerTakeOver:
 			c.do = func() { s.replanWith(a.Replan) }

@@ -73,8 +73,8 @@ func TestOneKeyTakesDataBackWithItsGroup(t *testing.T) {
 		w.revertRemovalOfFiles()
 		w.open("").press("o").sees("Files", "2 kept with data").seesNo("FilesPolicy", "needs you").picture("orphans-kept-with-data")
 
-		u := w.open("shop.yaml").on("Files").sees("1 take it back", "2 start empty").seesNo("start empty ✓").picture("plan-starts-empty")
-		u.press("1").sees("takes back").seesNo("LOSES DATA").picture("plan-takes-back")
+		u := w.open("shop.yaml").on("Files").sees("1 reclaim it", "2 start empty").seesNo("start empty ✓").picture("plan-starts-empty")
+		u.press("1").sees("RECLAIMS 1", "reclaims").seesNo("LOSES DATA").picture("plan-takes-back")
 		u.press("D Y").sent()
 		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
 			w.Error("the next plan has changes")

@@ -17,7 +17,7 @@ import (
 
 // This file writes the confirmation that D opens on the plan screen. It lists what would run ("be sent"):
 //
-//	─ Deploy shop? ─────────────────────────── 2 edits, 2 resources ─    questionTitle
+//	─ Deploy shop? ──────────────────────────────────────── 2 edits ─    questionTitle
 //	 LOSES DATA 1                                                        listSent
 //	  +- data  Logs   replaces the log group, loses all log events: …
 //	 ORDINARY 1
@@ -34,7 +34,7 @@ func (s *planScreen) askAbout(sending []*stackPlan) *question {
 	first := sending[0]
 	q := &question{verb: first.verb(), title: s.questionTitle(sending), body: s.circumstances(sending)}
 	if s.whole.Size.Runnable() > 0 {
-		q.count = s.whole.Part(s.isSent) + counted("; %d blocked", s.whole.Size.Blocked)
+		q.count = s.whole.CountUnitsAmong(s.isSent) + counted("; %d blocked", s.units.blocked())
 	}
 	q.where = someScopes(lists.Map(sending, (*stackPlan).destination))
 	q.dangers.Say(theme.Warn, s.otherCommit)

@@ -167,7 +167,7 @@ func TestANewIndexIsOneRowUnlessAPolicyHasAnotherEdit(t *testing.T) {
 	t.Run("alone", func(t *testing.T) {
 		inWorld(t, func(w *world) {
 			u := w.edited(app(false, put), app(true, put))
-			u.sees("1 edit, 3 resources", "OPENS ACCESS", "+ index byDay; 2 policies gain access")
+			u.sees("Plan: 1 edit", "OPENS ACCESS", "+ index byDay; 2 policies gain access")
 			u.press("space").sees("0 of 1 ticked").press("D").asked(false)
 			u.on("Orders").press("space D Y").finish().sent("UpdateTable", "PutRolePolicy", "PutRolePolicy")
 		})
@@ -180,7 +180,7 @@ func TestANewIndexIsOneRowUnlessAPolicyHasAnotherEdit(t *testing.T) {
 	})
 	t.Run("removed", func(t *testing.T) {
 		inWorld(t, func(w *world) {
-			w.edited(app(true, put), app(false, put)).sees("1 edit, 3 resources").seesNo("OPENS ACCESS")
+			w.edited(app(true, put), app(false, put)).sees("Plan: 1 edit").seesNo("OPENS ACCESS")
 		})
 	})
 }

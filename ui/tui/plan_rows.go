@@ -72,6 +72,7 @@ var classStyles = [describe.Unchanged + 1]struct {
 	describe.Deletes:         {theme.Bad, ""},
 	describe.Unguarded:       {theme.Warn, "you confirm each by its name"},
 	describe.Blocked:         {theme.Warn, "these cannot be sent"},
+	describe.Reclaims:        {theme.Warn, ""},
 	describe.TakesOver:       {theme.Warn, ""},
 	describe.NeedsAttention:  {theme.Warn, ""},
 	describe.Overwrites:      {theme.Warn, ""},
@@ -156,7 +157,7 @@ func (s *planScreen) resourceRows() (notable, ordinary []widget.Row) {
 	for _, st := range s.stacks {
 		stale = append(stale, lists.Map(st.itemsWhere(st.isStale), st.outline.Entry)...)
 	}
-	notable = group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), "r plans again", lists.Map(stale, s.flatRow))
+	notable = group(theme.Warn, "CHANGED SINCE YOU PLANNED", len(stale), s.replanKey()+" plans again", lists.Map(stale, s.flatRow))
 	addSection := func(c describe.Class, count int, rows []widget.Row) {
 		if c < describe.Ordinary {
 			notable = append(notable, s.section(c, count, rows)...)

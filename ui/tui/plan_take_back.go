@@ -11,7 +11,7 @@ import (
 // This file has the two answers for a new resource whose earlier data was retained. For example, the bucket Files left
 // the template and stayed in AWS, and now the template declares Files again:
 //
-//	1 take it back    uses the retained bucket again, with Key, FilesPolicy
+//	1 reclaim it      uses the retained bucket again, with Key, FilesPolicy
 //	2 start empty     creates a new bucket; the old one stays behind
 //
 // Answer 1 plans again, and followTakeBack then finds the bucket in the new plan. Answer 2 ticks the create.

@@ -6,13 +6,16 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
-// This file counts the ticks for the plan screen's border, as in "2 need you, 4 of 6 ticked, 2 wait". That plan has 6
-// edits of 12 resources, and the count is of edits ("units"), because an edit is one row for the user.
+// This file counts the ticks for the plan screen's border, as in "2 need you, 4 of 6 ticked, 2 wait". The count is of
+// describe.Review.Units, like those of the title, the confirmation and the result. A unit that is ticked in part counts
+// as left out.
 
 // tally says how the rows of a review stand.
 type tally struct {
@@ -26,20 +29,17 @@ func (s *planScreen) counted() *tally {
 	if s.tally != nil {
 		return s.tally
 	}
-	waiting := map[*describe.Entry]bool{}
-	most := 0
-	for _, st := range s.stacks {
-		most += len(st.selection.LeftOut)
-	}
-	leftOut := make(map[*describe.Entry]bool, most)
+	waiting := map[int]bool{}
+	leftOut := map[int]bool{}
 	for _, st := range s.stacks {
 		s.units.mark(waiting, maps.Keys(st.selection.Waits))
 		s.units.mark(leftOut, slices.Values(st.selection.LeftOut))
 	}
-	s.tally = &tally{all: s.units.count, ticked: s.units.count - len(leftOut)}
-	for e := range leftOut {
-		delete(waiting, e)
-		if slices.ContainsFunc(e.Items, s.stackOf[e.Stack].needsOwnTick) {
+	s.tally = &tally{all: len(s.units.all), ticked: len(s.units.all) - len(leftOut)}
+	needsUser := func(e *describe.Entry) bool { return !s.isTicked(e) && s.stackOf[e.Stack].needsOwnTick(e.Item()) }
+	for i := range leftOut {
+		delete(waiting, i)
+		if slices.ContainsFunc(s.units.all[i], needsUser) {
 			s.tally.needYou++
 		}
 	}
@@ -47,51 +47,37 @@ func (s *planScreen) counted() *tally {
 	return s.tally
 }
 
-// units are what a tally counts: the rows of a review that has edits, or else their resources.
+// units are a review's describe.Review.Units.
 type units struct {
-	count int
-	of    map[*plan.Item]*describe.Entry
+	all   [][]*describe.Entry
+	index map[*plan.Item]int // in all
+	size  string             // "4 edits"
 }
 
 func unitsOf(r *describe.Review) units {
-	u := units{of: map[*plan.Item]*describe.Entry{}}
-	for _, section := range r.Sections {
-		for _, e := range section.Entries {
-			if r.Size.Edits > 0 {
-				u.add(e)
-			} else {
-				u.addEachResource(e)
-			}
+	u := units{index: map[*plan.Item]int{}, size: r.CountUnits()}
+	u.all, _ = r.Units()
+	for i, unit := range u.all {
+		for _, e := range unit {
+			u.index[e.Item()] = i
 		}
 	}
 	return u
 }
 
-func (u *units) add(e *describe.Entry) {
-	u.count++
-	for _, part := range e.Resources() {
-		u.of[part.Item()] = e
-	}
-}
-
-func (u *units) addEachResource(e *describe.Entry) {
-	parts := e.Entries
-	if e.Kind == describe.OneResource {
-		u.add(e)
-		parts = nil
-	}
-	for _, part := range slices.Concat(parts, e.Followers) {
-		u.addEachResource(part)
-	}
-}
-
 // mark adds the units of some items to a set.
-func (u *units) mark(set map[*describe.Entry]bool, items iter.Seq[*plan.Item]) {
+func (u *units) mark(set map[int]bool, items iter.Seq[*plan.Item]) {
 	for it := range items {
-		if e := u.of[it]; e != nil {
-			set[e] = true
+		if i, isCounted := u.index[it]; isCounted {
+			set[i] = true
 		}
 	}
+}
+
+// blocked counts the units that have a blocked resource.
+func (u *units) blocked() int {
+	isBlocked := func(e *describe.Entry) bool { return e.Item().Action == action.Blocked }
+	return len(lists.Filter(u.all, func(unit []*describe.Entry) bool { return slices.ContainsFunc(unit, isBlocked) }))
 }
 
 func (t *tally) String() string {

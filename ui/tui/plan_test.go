@@ -3,6 +3,7 @@ package tui
 import (
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -24,7 +25,7 @@ func TestALossNeedsItsTypedName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.small()
 		u := w.open("shop.yaml").press("U B").sees("1 of 3 ticked")
-		u.on("MailRole").press("B").enters("1").sees("2 of 3 ticked")
+		u.on("MailRole").press("B").sees("2 of 3 ticked")
 		u.on("MailLogs").press("space").send(tea.PasteMsg{Content: "/shop/mail"})
 		u.press("ctrl+v enter").enters("/shop/mai").sees("does not match").enters("l").sees("3 of 3 ticked").sent()
 		u.press("D Y").sent(retention, "DeleteRole", "DeleteLogGroup")
@@ -168,6 +169,24 @@ func TestACDKAppWithSeveralStacksIsOneList(t *testing.T) {
 		manifest := `{"version": "36.0.0", "artifacts": {"Base": ` + stack + `"Base.yaml"}}, "Front": ` + stack + `"Front.yaml"}}}}`
 		w.must(os.WriteFile("app/out/manifest.json", []byte(manifest), 0o600))
 		w.start(Options{Plan: new(command.PlanOf("app/out", ""))}).sees("Base BaseRole", "Front FrontRole", "2 of 2 ticked")
+	})
+}
+
+func TestANewerAssemblyIsOnlyCountedAmongTheNotes(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("app/out/Base.yaml", role("Base", ""))
+		manifest := `{"version": "999.0.0", "artifacts": {"Base": {"type": "aws:cloudformation:stack", ` +
+			`"environment": "aws://unknown-account/unknown-region", "properties": {"templateFile": "Base.yaml"}}}}`
+		w.must(os.WriteFile("app/out/manifest.json", []byte(manifest), 0o600))
+		a := w.as("dev")
+		var told []string
+		a.Notify = func(note string) { told = append(told, note) }
+		_, err := a.Planner.Open(w.Context(), command.PlanOf("app/out", ""))
+		w.must(err)
+		if strings.Contains(strings.Join(told, " "), "999.0.0") {
+			w.Errorf("the version was announced: %q", told)
+		}
+		w.open("app/out").sees("1 note").seesNo("999.0.0").press("G").sees("999.0.0")
 	})
 }
 

@@ -3,7 +3,6 @@ package tui
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -22,7 +21,7 @@ import (
 //
 //	an ordinary create or update               starts ticked
 //	one that overwrites somebody's deploy      needs a tick
-//	a delete that loses no data                needs a tick; B ticks several after the user has typed their number
+//	a delete that loses no data                needs a tick; B ticks several
 //	a change that loses data, as of a table    needs a tick and the resource's typed name (askRowName)
 //
 // destroy.go and rollback_ticks.go tick some deletes by default. These keys all call setTicks. When the user plans
@@ -38,7 +37,7 @@ func (r *review) needsOwnTick(it *plan.Item) bool { return !r.startsTicked(it) }
 func (s *stackPlan) whyNoTick(it *plan.Item) string {
 	switch {
 	case s.stale[it.ID] != nil:
-		return "It changed after you planned. Press r to plan again."
+		return "It changed after you planned. Press " + s.replanKey() + " to plan again."
 	case it.Action == action.Blocked:
 		return "Blocked: " + s.outline.Entry(it).Blocked + ". enter shows why."
 	case !it.CanRun():
@@ -94,23 +93,6 @@ func (s *stackPlan) splitIfHeld(it *plan.Item) {
 	s.tell(s.nameOf(it) + " is now sent without " + s.names.Of(wait.LeftOut) + ".")
 }
 
-// askDeletes ticks several deletes at once, after the user has typed the number of rows that they are in.
-func (s *stackPlan) askDeletes(deletes []*plan.Item) {
-	isAsked := map[*plan.Item]bool{}
-	for _, it := range deletes {
-		isAsked[it] = true
-	}
-	var rows []string
-	for _, row := range s.list.Rows() {
-		r, ok := row.Data.(*planRow)
-		if ok && row.Depth == 0 && slices.ContainsFunc(r.Items, func(it *plan.Item) bool { return isAsked[it] }) {
-			rows = append(rows, row.Name)
-		}
-	}
-	s.askName("Tick "+words.Count(len(rows), "row"), "Deletes "+some(rows)+". Deletes that lose data must be ticked one by one.",
-		strconv.Itoa(len(rows)), func() { s.setTicks(deletes, true) })
-}
-
 // cost says what a typed name consents to.
 func cost(it *plan.Item) string {
 	sentences := describe.Sentences(it)
@@ -130,6 +112,13 @@ func cost(it *plan.Item) string {
 	return first
 }
 
+// isOnlyTickedAlone reports whether B must skip a resource, because its change loses data, starts empty beside retained
+// data, or overwrites somebody's deploy.
+func isOnlyTickedAlone(e *describe.Entry) bool {
+	it := e.Item()
+	return e.Class == describe.LosesData || it.RetainedData() != "" || it.OverwritesDeploy()
+}
+
 // tickAll ticks the ordinary rows in view. On a delete, or in a plan that only removes, it ticks the deletes that lose no data,
 // except those of a suspected rename.
 func (s *stackPlan) tickAll() {
@@ -139,7 +128,7 @@ func (s *stackPlan) tickAll() {
 			if !ok || r.Stack != s.outline || r.Kind != describe.OneResource {
 				continue
 			}
-			if it := r.Items[0]; match(it) && !s.ticked[it] {
+			if it := r.Items[0]; match(it) && !s.ticked[it] && !isOnlyTickedAlone(r.Entry) {
 				items = append(items, it)
 			}
 		}
@@ -150,7 +139,7 @@ func (s *stackPlan) tickAll() {
 	harmless := inView(s.startsTicked)
 	switch {
 	case len(deletes) > 0 && !s.destroysStack() && (plainDelete(s.item()) || !s.plan.HasTemplate()):
-		s.askDeletes(deletes)
+		s.setTicks(deletes, true)
 	case len(harmless) == 0:
 		if !s.pointToOpenRename() {
 			s.tell("All ordinary rows are ticked. Press space to tick each of the others.")

@@ -61,7 +61,7 @@ func TestTheQuestionListsExactlyWhatIsSent(t *testing.T) {
 		w.deploy("shop.yaml", logs("PayLogs", 7), with("DependsOn: PayLogs", role("Pay", "")), role("Cart", ""))
 		w.write("shop.yaml", logs("PayLogs", 14), with("DependsOn: PayLogs", role("Pay", costTag)), role("Cart", costTag))
 		u := w.open("shop.yaml").on("PayLogs").press("space D").sees("1 of 3", "~ CartRole + tag", "with PayLogs PayRole")
-		u.press("Y").sent("TagRole").sees("deployed: 1 of 1")
+		u.press("Y").sent("TagRole").sees("deployed: 1 of 3 edits, 2 left out")
 	})
 }
 

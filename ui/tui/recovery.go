@@ -119,7 +119,8 @@ func stackOfRow(row widget.Row) record.StackID {
 }
 
 // topicOf starts with the answer that recover --yes would give (S19). A create that has failed gets no answer, because
-// a recovery repeats the recorded request, whereas the next plan uses the corrected template.
+// a recovery repeats the recorded request, whereas the next plan uses the corrected template. Neither does a resource
+// that differs in an immutable property, such as a role's path, because only a replacement can make it match.
 func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 	key := refKey(f.Stack, f.ID, f.Gen)
 	t := &topic{
@@ -143,13 +144,19 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 		t.group = failedCreate
 		t.optional = true
 	}
+	immutable := describe.ImmutableDifference(&f)
+	cannotMatch := f.Auto && f.Default == action.Reclaim && immutable.Row != ""
+	if cannotMatch {
+		t.Row += ", " + immutable.Row
+		t.headline += " " + immutable.Full
+	}
 	for _, offered := range describe.Answers(&f) {
 		a := s.answerOf(&f, offered)
 		if t.group == failedCreate && a.Option.Choice == action.Retry {
 			a.consequence = "repeats the same request, even if the template has changed"
 		}
 		t.answers = append(t.answers, a)
-		automatic := f.Auto && a.Option.Choice == f.Default && a.typed == ""
+		automatic := f.Auto && a.Option.Choice == f.Default && a.typed == "" && !cannotMatch
 		isUnwanted := s.beforeRemoval && a.mayCreate()
 		if automatic && !isUnwanted && t.group == needsYou {
 			t.chosen = a

@@ -73,7 +73,7 @@ func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
 			updateFunction+" sent", "function version is still 1", "P continue…")
 		u.press("P").asked(true).sent().press("Y").finish().sees("Plan: ", "SiteRole").seesNo("BackupRole", "This folder has")
 		u.on("CheckoutFn").sees("The function itself needs no change").seesNo("Nothing needs to be sent")
-		u.press("D Y").finish().sees("shop run deployed: 3 edits").seesNo("still to do").press("esc").seesNo("needs you", "died", "+")
+		u.press("D Y").finish().sees("shop run deployed: 3 of 3 edits").seesNo("still to do").press("esc").seesNo("needs you", "died", "+")
 	})
 }
 

@@ -59,7 +59,7 @@ func TestAFoldOfDeletesCountsAsOneRow(t *testing.T) {
 		w.deploy("shop.yaml", part("Pay"), part("Cart"), role("Mail", ""), role("Kept", ""))
 		w.write("shop.yaml", role("Kept", ""))
 		u := w.open("shop.yaml").on("Team").press("space").sees("1 of 2 ticked")
-		u.press("U").on("Team").press("B").enters("2").sees("2 of 2 ticked")
+		u.press("U").on("Team").press("B").sees("2 of 2 ticked")
 		u.press("D Y").sent("DeleteRole", "DeleteRole", "DeleteRole")
 	})
 }

@@ -177,6 +177,6 @@ func TestAnEditThatIsDoneInPartDoesNotCountAsDeployed(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkRestAPI(1, "notes"), cdkRestAPI(2, "notes", "tags")).size(120, 40)
 		u.on("GET /tags").press("right down space D Y").finish()
-		u.sees("done in part", "deployed: 0 of 1 edit, 1 in part")
+		u.sees("done in part", "deployed: 0 of 2 edits, 2 left out")
 	})
 }

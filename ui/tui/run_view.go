@@ -66,10 +66,13 @@ func (r *runScreen) countsEdits() bool { return r.edits != nil && !r.series.hasS
 
 // count says how far the run has got.
 func (r *runScreen) count() string {
-	if r.countsEdits() {
+	switch {
+	case !r.countsEdits():
+		return r.story.HowFar()
+	case r.live:
 		return r.edits.howFar()
 	}
-	return r.story.HowFar()
+	return r.edits.completed()
 }
 
 // in counts the tasks of a stage.
@@ -220,7 +223,7 @@ func (r *runScreen) ending() widget.Span {
 		total = ": " + r.count() + " done"
 		if r.countsEdits() {
 			units = r.edits.countUnits()
-			total = ": " + r.count() + counted(", %d in part", units.inPart) + counted(", %d left out", units.leftOut)
+			total = ": " + r.edits.result()
 		}
 	}
 	switch {

@@ -45,11 +45,11 @@ func TestScreensOfAWholeApp(t *testing.T) {
 		w.deployLibrary()
 		w.release(library.NewRoute)
 		u := w.openWith(new(command.PlanOf(library.Assembly, ""))).picture("whole-plan", wide).sees("shop plan 2 stacks", "Library POST /renewals")
-		size := u.m.top().(*planScreen).whole.Size.String()
+		const size = "3 edits"
 		u.sees("Plan: "+size).press("D").picture("whole-question", wide).sees("Deploy shop?", size)
 		w.slow(20*time.Second, "AddPermission")
 		u.press("Y").wait(10*time.Second).picture("whole-run", wide)
-		u.finish().picture("whole-done", wide).sees("shop run deployed: " + size)
+		u.finish().picture("whole-done", wide).sees("shop run deployed: 3 of " + size)
 	})
 }
 
@@ -59,7 +59,7 @@ func TestScreensOfWhatAReleaseLeaves(t *testing.T) {
 		w.deployRelease(library.NewImage)
 		w.release(library.NewKey)
 		u := w.openLibrary().on("Loans").press("space").enters("Loans")
-		u.press("D").sees("2 edits, 7 resources")
+		u.press("D").sees("2 edits")
 		w.slow(20*time.Second, "CreateTable")
 		w.fault(awssim.Denied, "DeleteTable", 1)
 		u.press("Y").wait(5*time.Second).picture("release-run", wide).sees("1 of 2 edits")

@@ -117,7 +117,7 @@ func TestScreensWhenSomebodyDeploysMeanwhile(t *testing.T) {
 		w.slow(20*time.Second, "UpdateFunctionConfiguration")
 		w.begin(w.Context(), "ops", "tuning/shop.yaml")
 		u.wait(5 * time.Second).press("D").picture("plan-locked").press("w").wait(40 * time.Second).sees("deployed: 1 of 1")
-		u.press("esc").picture("plan-stale").press("r").picture("plan-replanned").press("D Y").enters("shop").finish().sees("7 of 7 edits, 5 left out")
+		u.press("esc").picture("plan-stale").press("r").picture("plan-replanned").press("D Y").enters("shop").finish().sees("7 of 12 edits, 5 left out")
 	})
 }
 

@@ -201,7 +201,7 @@ func (s *series) tasks() (all []*runevents.Task) {
 
 // ending says in the first line how the runs of several stacks have ended.
 func (s *series) ending(shown *runScreen) widget.Span {
-	done := shown.edits.completed()
+	done := shown.edits.result()
 	hasFailed := func(r *seriesRun) bool { return r.failure != nil || r.story.Cause != nil }
 	switch {
 	case s.complete() && shown.leavesRelease():

@@ -297,7 +297,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	history := s.extras[st.ID].history
 	switch {
 	case s.guide != nil && st.ID.Name == demoStack && st.lockedBy(resource.No):
-		return widget.Detail{Title: "What just happened", Lead: paragraphs(demoStory)}
+		return widget.Detail{Title: "What just happened", Lead: paragraphs(demoStory(st))}
 	case st.state() == damaged:
 		d.Lead.Say(theme.Bad, "The store has records that cannot be read, so nothing can be deployed. Run: "+s.app.Line("state", "check"))
 	case st.Lock != nil:

@@ -169,7 +169,7 @@ func newModel(ctx context.Context, a *app.App, o Options) (*model, error) {
 		return m, nil
 	}
 	if o.InDemo {
-		m.guide = &demoGuide{isBeforeKill: o.Plan != nil}
+		m.guide = &demoGuide{isBeforeKill: o.Plan != nil, seen: map[string]bool{}}
 	}
 	m.openStacks(o)
 	if o.Plan != nil {

@@ -40,9 +40,12 @@ func (sl *Selector) cdkStacks(ctx context.Context, dir string, patterns []string
 		selected = all.WithDependencies(selected)
 	}
 	notes := slices.Concat(all.Notes, sl.strayGuardsOfApp(ctx, all, use))
+	if use.Offline { // A plan normally has these notes and the annotations, but an offline command makes no plan.
+		notes = append(notes, all.VersionNotes...)
+	}
 	for _, s := range selected {
 		notes = append(notes, s.Notes...)
-		if use.Offline { // A plan normally shows the annotations, but an offline command makes no plan.
+		if use.Offline {
 			notes = append(notes, s.Annotations...)
 		}
 	}
@@ -258,7 +261,7 @@ func (t *Target) cdkAnnotations() []words.Message {
 	if t.CDK == nil {
 		return nil
 	}
-	return append(t.CDK.Assembly.LookupNotes(), t.CDK.Annotations...)
+	return slices.Concat(t.CDK.Assembly.VersionNotes, t.CDK.Assembly.LookupNotes(), t.CDK.Annotations)
 }
 
 // CDKBasis returns the information about the target's CDK app that a run stores. It is zero for a plain template.

@@ -50,6 +50,8 @@ type CloudConfig struct {
 	Role            string        // the ARN of a role to assume, or ""
 	Machine         string        // this machine's ID, part of the keys of local types
 	MinWindow       time.Duration // see Options.VisibilityDelay
+	MaxCall         time.Duration // see Options.MaxCall
+	MaxWindow       time.Duration // likewise
 	Timeouts        map[string]time.Duration
 	Pace            *pace.Control // the same for every cloud of the process
 	// BucketTags returns the tags for a new bucket of Reclaim's own.
@@ -187,6 +189,8 @@ func (ws *Workspace) openCloud(ctx context.Context, listed project.Stack, region
 		Role:       cmp.Or(ws.Role, listed.Role),
 		Machine:    ws.MachineID(),
 		MinWindow:  ws.VisibilityDelay,
+		MaxCall:    ws.MaxCall,
+		MaxWindow:  ws.MaxWindow,
 		Timeouts:   ws.Timeouts,
 		Pace:       ws.sharedPace(),
 		BucketTags: ws.bucketTags,

@@ -88,6 +88,9 @@ type Options struct {
 	Scope           string        // ACCOUNT/REGION; picks among stacks of one name
 	VisibilityDelay time.Duration // the minimum wait for a new resource to become visible in AWS
 	Parallel        int           // the most calls that are under way at once; 0 for the default
+	// MaxCall and MaxWindow shorten the deadline of a call and the visibility delay, unless they are zero. That is only
+	// safe in a simulated cloud (S12, S33).
+	MaxCall, MaxWindow time.Duration
 	// Timeouts override the default timeouts of resource types.
 	Timeouts map[string]time.Duration
 	// Asked is the user's command line. Plans take their options from it, and suggested commands repeat it.

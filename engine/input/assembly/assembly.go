@@ -27,6 +27,8 @@ type Assembly struct {
 	Stacks  []*Stack // each after those that it depends on
 	Missing []Lookup
 	Notes   []words.Message
+	// VersionNotes says that the assembly is newer than Reclaim knows, if it is.
+	VersionNotes words.Messages
 	// FailedLookups says why some of Missing could not be looked up.
 	FailedLookups words.Messages
 	// AppDir and Context say how the app was run. They are empty for an assembly that was only read.
@@ -75,7 +77,7 @@ func (a *Assembly) read(dir string) (defined []*Stack, _ error) {
 	}
 	major, _, _ := strings.Cut(m.Version, ".")
 	if n, err := strconv.Atoi(major); err == nil && n > newestVersion && dir == a.Dir {
-		a.Notes = append(a.Notes, words.AssemblyNewer.With(m.Version, newestVersion))
+		a.VersionNotes = words.Messages{words.AssemblyNewer.With(m.Version, newestVersion)}
 	}
 	for _, l := range m.Missing {
 		if !slices.ContainsFunc(a.Missing, func(known Lookup) bool { return known.Key == l.Key }) {

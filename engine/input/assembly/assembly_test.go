@@ -45,7 +45,7 @@ func TestStacksAreOrderedAndSelected(t *testing.T) {
 			'c': {'source': {'path': '../../code', 'packaging': 'zip'}, 'destinations': {'d': {'bucketName': 'b-${AWS::Region}', 'region': 'r2'}}}}}`,
 	})
 	a, s, err := Owning(filepath.Join(dir, "p/e/t.json"))
-	if err != nil || a.Dir != dir || a.Notes[0].Code != words.AssemblyNewer {
+	if err != nil || a.Dir != dir || !a.VersionNotes.Has(words.AssemblyNewer) {
 		t.Fatal(a, err)
 	}
 	if len(s.Assets) != 1 || s.Assets[0].Path != filepath.Join(dir, "code") || s.Assets[0].In(resource.Scope{Region: "r1"}).Store != "b-r2" {

@@ -15,9 +15,9 @@ func (s *Sandbox) StageDemo(ctx context.Context, dir string, deploy func(file st
 	})
 }
 
-// Crash runs the deploy of the demo's next release, and kills it once both of its creates hang.
+// Crash runs the deploy of the demo's next release, and kills it once its creates hang.
 func (s *Sandbox) Crash(ctx context.Context, deploy *exec.Cmd) error {
-	return runUntil(ctx, deploy, func() bool { return hangingCreates(s.cloud) == 2 })
+	return runUntil(ctx, deploy, func() bool { return hangingCreates(s.cloud) == len(hangingOperations) })
 }
 
 // AwaitHang returns once a create of the demo's next release hangs.
@@ -32,8 +32,8 @@ func (s *Sandbox) AwaitHang(ctx context.Context) error {
 	return nil
 }
 
-// EndHang runs the function EndHang.
-func (s *Sandbox) EndHang() { EndHang(s.cloud) }
+// AfterKill runs the function AfterKill.
+func (s *Sandbox) AfterKill() (story []string, err error) { return AfterKill(s.cloud) }
 
 // runUntil runs a deploy to its end, or kills it as soon as killWhen reports true. killWhen may be nil.
 func runUntil(ctx context.Context, deploy *exec.Cmd, killWhen func() bool) error {

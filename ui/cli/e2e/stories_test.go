@@ -164,7 +164,7 @@ func TestStoryClearEightOrphans(t *testing.T) {
 
 		s.command("reclaim")
 		s.shows("2 stacks")
-		s.key("o", "7 need you", "leave it", "checked")
+		s.key("o", "7 need you", letGo, "checked")
 		s.press("3", "Tab", "1", "Tab", "1")
 		s.confirms()
 		s.shows("cleaned up: 7 of 7")

@@ -22,6 +22,7 @@ const (
 	NotChecked
 	Unguarded // goes without what the template asks for
 	Blocked
+	Reclaims       // a resource that was the stack's before, and needs its own approval to return
 	TakesOver      // needs any other approval of its own
 	NeedsAttention // needs only --yes, but is not routine; see needsAttention
 	Overwrites     // a run that the checkout lacks
@@ -47,6 +48,7 @@ func (c Class) Title() string {
 		Deletes:         "DELETES OR REPLACES",
 		Unguarded:       "GOES UNGUARDED",
 		Blocked:         "BLOCKED",
+		Reclaims:        "RECLAIMS",
 		TakesOver:       "TAKES OVER",
 		NeedsAttention:  "NEEDS ATTENTION",
 		Overwrites:      "OVERWRITES WHAT SOMEBODY DEPLOYED",
@@ -91,6 +93,8 @@ func plannedClass(it *plan.Item, changes []Change, account string) Class {
 		return Unguarded
 	case slices.Contains(it.Needs, plan.GrantOverwrite):
 		return UndoesDrift
+	case !it.NeedsOnlyYes() && (it.Action == action.Reclaim || it.ReclaimsRetained):
+		return Reclaims
 	case !it.NeedsOnlyYes() && !it.LetsGo():
 		return TakesOver
 	}

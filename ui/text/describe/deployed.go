@@ -167,8 +167,8 @@ func DeployedSummary(d *stackinfo.Deployed) string {
 	return strings.Join(parts, ", ")
 }
 
-// Unchecked counts the settings that a read of AWS could not compare: "1 field blocked, 2 unverified". Row has only the
-// first of those counts.
+// Unchecked counts the settings that a read of AWS could not compare: "1 field blocked, 2 unverified". Row has both
+// counts too.
 func Unchecked(resources ...*stackinfo.Resource) Text {
 	var blocked, unverified int
 	for _, r := range resources {
@@ -188,5 +188,9 @@ func uncheckedCounts(blocked, unverified int) Text {
 	if unverified > 0 {
 		counts = append(counts, fmt.Sprint(unverified, " unverified"))
 	}
-	return Text{Row: cmp.Or(counts...), Full: strings.Join(counts, ", ")}
+	t := Text{Row: cmp.Or(counts...), Full: strings.Join(counts, ", ")}
+	if len(counts) > 1 {
+		t.Row = fmt.Sprintf("%d blocked, %d unverified", blocked, unverified)
+	}
+	return t
 }

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -79,6 +80,8 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	switch {
 	case seen == nil:
 		return t
+	case seen.Finding != nil && seen.Finding.Verdict == verdict.Ours: // "Yours" alone would not say that AWS has it.
+		t.Row = "exists, " + Finding(seen.Finding).Row
 	case seen.Finding != nil:
 		t.Row = Finding(seen.Finding).Row
 	case seen.Duplicate:
@@ -106,13 +109,31 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	return t
 }
 
+// CreatingRecord defines that term for an orphan that is one.
+func CreatingRecord(o *recovery.Orphan) string {
+	const stored = "A creating record: Reclaim stored this create before sending it, and "
+	if intent := o.Record.Intent; intent != nil && intent.Unanswered() {
+		return stored + "has no response."
+	}
+	return stored + "has not seen it finish."
+}
+
+// CountCreatingRecords says "3 creating records", or is "" if none of the orphans is one.
+func CountCreatingRecords(orphans []*recovery.Orphan) string {
+	count := len(lists.Filter(orphans, (*recovery.Orphan).IsCreatingRecord))
+	if count == 0 {
+		return ""
+	}
+	return words.Count(count, "creating record")
+}
+
 // Resolution says what an answer does to an orphan.
 func Resolution(r action.Kind) Text {
 	return map[action.Kind]Text{
 		action.Reclaim: {"reclaim it", "The resource becomes a part of its stack again."},
 		action.Abandon: {words.LetsGo.With().Row(), words.LetsGo.With().String()},
 		action.Delete:  {"delete it", "Deletes the resource. This cannot be undone."},
-		action.Noop:    {"leave it", "The resource stays in AWS, unchanged."},
+		action.Noop:    {words.LetsGo.With().Row(), "The resource stays in AWS, unchanged."},
 		action.Later:   {"later", "The resource stays on this list."},
 		action.Forget:  {"forget it", "Drops the tombstone and deletes nothing. Reclaim stops searching for this resource."},
 	}[r]

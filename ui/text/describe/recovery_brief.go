@@ -83,6 +83,25 @@ func Contenders(f *recovery.Finding) []recovery.Candidate {
 	})
 }
 
+// ImmutableDifference names the properties in which a finding's only candidate differs from the request, and which
+// cannot be changed in place. Row continues the finding, as in "yours, but path differs". It is zero if there are none.
+func ImmutableDifference(f *recovery.Finding) Text {
+	contenders := Contenders(f)
+	if len(contenders) != 1 {
+		return Text{}
+	}
+	paths := contenders[0].ImmutableChanges()
+	if len(paths) == 0 {
+		return Text{}
+	}
+	properties := words.Settings(paths)
+	verb := "differs"
+	if len(paths) > 1 {
+		verb = "differ"
+	}
+	return Text{Row: "but " + properties + " " + verb, Full: "Its " + properties + " " + verb + ", and cannot be changed in place."}
+}
+
 // ShortID returns the name at the end of a queue's URL or an ARN. It returns any other ID unchanged.
 func ShortID(physical string) string { return idStart().ReplaceAllString(physical, "") }
 
@@ -153,6 +172,8 @@ func reclaimConsequence(o recovery.Option, fields []diff.Field) string {
 	switch {
 	case o.Effect.Has(words.ReplacedNext):
 		return "the next plan asks to replace it"
+	case o.Effect.Has(words.ThenStays):
+		return "it stays different from your template"
 	case o.Effect.Has(words.ThenBlocked):
 		return "an unreadable property blocks its update"
 	case o.Effect.Has(words.ThenCompared):

@@ -78,6 +78,7 @@ var quietNotes = []struct {
 	{words.AssemblyWarning, Repeats, ""},
 	{words.AssemblyTopics, Repeats, ""},
 	{words.AssemblyNewer, Repeats, ""},
+	{words.SettingsFollowed, Repeats, ""},
 }
 
 // The codes of the notes that are Minor, and of those that warn without being caveats.

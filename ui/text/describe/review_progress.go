@@ -2,14 +2,32 @@ package describe
 
 import (
 	"slices"
+
+	"reclaim/engine/support/lists"
 )
 
-// Units returns what the progress of a run counts, each with its resources: the review's edits or, in a review without
-// edits, single resources. noun is the word for one unit.
+// Units returns what the terminal UI counts, from the plan's title to the result, each with its resources. A unit is a
+// row of the review or, in a review without edits, a single resource. noun is the word for one unit.
+//
+// A printed plan counts edits and resources instead; see Size.
 func (r *Review) Units() (units [][]*Entry, noun string) {
-	edits := byEdit(r.Edits())
+	// A forecast also has rows for drift that stays.
+	isChange := func(row *Entry) bool { return slices.ContainsFunc(row.Items, changes) }
+	rows := lists.Map(lists.Filter(r.Edits(), isChange), (*Entry).All)
 	if r.Size.Edits > 0 {
-		return edits, "edit"
+		return rows, "edit"
 	}
-	return slices.Collect(slices.Chunk(slices.Concat(edits...), 1)), "resource"
+	return slices.Collect(slices.Chunk(slices.Concat(rows...), 1)), "resource"
+}
+
+// CountUnits says "4 edits", or without edits "78 new resources" or "3 resources".
+func (r *Review) CountUnits() string { return r.CountUnitsAmong(func(*Entry) bool { return true }) }
+
+// CountUnitsAmong is CountUnits for some of the resources: "1 of 4 edits". A unit counts only if all of its resources do.
+func (r *Review) CountUnitsAmong(among func(*Entry) bool) string {
+	units, noun := r.Units()
+	if r.Size.allNew {
+		noun = "new resource"
+	}
+	return someOfAll(countAmong(units, among).wholeEdits, len(units), noun)
 }

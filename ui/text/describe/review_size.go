@@ -17,7 +17,7 @@ import (
 // For example, the user edits the resources A and C, and the edit of A forces a replacement of B. The replacement needs
 // its own approval, so the review has three rows. Its size is still "2 edits, 3 resources".
 
-// Size is the count that a review's title, its confirmation prompt and the result of its run all show.
+// Size is the count that a printed plan, its confirmation prompt and the result of its run all show.
 type Size struct {
 	Edits     int // see byEdit; 0 where nothing was edited: in a first deploy, a destroy or a rollback
 	Resources int // that change or are blocked
@@ -104,12 +104,6 @@ func (s Size) String() string { return s.part(s.Edits, s.Resources) }
 func (r *Review) Part(among func(*Entry) bool) string {
 	n := countAmong(byEdit(r.Edits()), among)
 	return r.Size.part(n.touchedEdits, n.resources)
-}
-
-// Completed is Part for a result. An edit is completed only if all of its resources are done.
-func (r *Review) Completed(done func(*Entry) bool) string {
-	n := countAmong(byEdit(r.Edits()), done)
-	return r.Size.part(n.wholeEdits, n.resources)
 }
 
 // partCount counts some resources, the edits that include any of them, and the edits that include no others.

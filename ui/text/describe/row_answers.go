@@ -128,7 +128,7 @@ func (r *Review) TakenNameAnswers(e *Entry, restCanRun bool) []RowAnswer {
 		ifLeft = "the rest can be deployed"
 	}
 	return numbered([]RowAnswer{
-		{Name: "leave it", Effect: ifLeft, Kind: AnswerLeaveOut, Subject: e},
+		{Name: "leave it out", Effect: ifLeft, Kind: AnswerLeaveOut, Subject: e},
 		{Name: "other name", Effect: "rename it in the template, under " + e.Item().ID, Kind: AnswerEdit, Subject: e},
 		r.takeOverAnswer(e, e.Item().Physical, "take it over", "shows the changes; you confirm by typing its name"),
 	})
@@ -149,7 +149,7 @@ func (r *Review) TakeBackAnswers(e *Entry) []RowAnswer {
 		effect += ", with " + words.Some(lists.Map(members, func(member *plan.Item) string { return e.Stack.Names.Of(member.ID) }), 6)
 	}
 	return numbered([]RowAnswer{
-		r.takeOverAnswer(e, it.RetainedObject(), "take it back", effect),
+		r.takeOverAnswer(e, it.RetainedObject(), Resolution(action.Reclaim).Row, effect),
 		{Name: "start empty", Effect: "creates a new " + noun + "; the old one stays behind", Kind: AnswerAsPlanned, Risky: true,
 			Subject: e},
 	})
@@ -164,12 +164,15 @@ func (r *Review) takeOverAnswer(e *Entry, physical, name, effect string) RowAnsw
 	return RowAnswer{Name: name, Effect: effect, Kind: AnswerTakeOver, Subject: e, Replan: command.Once{TakeOver: []string{id + "=" + physical}}}
 }
 
+// KeepForNow names the answer that leaves a resource in its stack, although the template lacks it.
+const KeepForNow = "keep for now"
+
 // KeepAnswers returns the answers for a change that the user may not want: keep the resource for now, let it go, or
 // make the change. data is what the resource's type stores, and staying is the result of StaysIfLetGo. The numbers are
 // those of the orphans screen, even if an answer is missing, so that 2 never deletes.
 func KeepAnswers(e *Entry, data string, staying []string) []RowAnswer {
 	it := e.Item()
-	keep := RowAnswer{Number: 1, Name: "keep for now", Effect: "it stays in the stack, and every plan asks again", Kind: AnswerLeaveOut, Subject: e}
+	keep := RowAnswer{Number: 1, Name: KeepForNow, Effect: "it stays in the stack, and every plan asks again", Kind: AnswerLeaveOut, Subject: e}
 	if !it.Removal {
 		keep.Effect = "nothing about it changes, and every plan asks again"
 	}

@@ -40,7 +40,7 @@ func (r *Review) FirstQuestions(isAllOrNothing bool) (questions []RowQuestion) {
 				questions = append(questions, r.moveQuestion(e))
 			case OffersTakeBack(it):
 				questions = append(questions, RowQuestion{
-					Text:    "The earlier data of " + r.subject(e) + " is still in " + it.RetainedObject() + ". Take it back?",
+					Text:    "The earlier data of " + r.subject(e) + " is still in " + it.RetainedObject() + ". Reclaim it?",
 					Answers: r.TakeBackAnswers(e),
 					About:   []record.Address{e.Address()},
 				})

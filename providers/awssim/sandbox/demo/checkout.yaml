@@ -47,14 +47,26 @@ Resources:
       Name: checkout
       ProtocolType: HTTP
       CorsConfiguration:
-        AllowOrigins: ["https://a.example"]
+        AllowOrigins: ["https://a.test"]
         AllowMethods: [POST]
 
-  CheckoutApiLogs:
+  AccessLogs:
     Type: AWS::Logs::LogGroup
     DependsOn: [Baskets, Charge]
     Properties:
       RetentionInDays: 30
+
+  RefundRole:
+    Type: AWS::IAM::Role
+    DependsOn: [Baskets, Charge]
+    Properties:
+      Path: /shop/
+      AssumeRolePolicyDocument:
+        Version: "2012-10-17"
+        Statement:
+          - Effect: Allow
+            Principal: {Service: lambda.amazonaws.com}
+            Action: sts:AssumeRole
 
   CheckoutStage:
     Type: AWS::ApiGatewayV2::Stage
