@@ -157,6 +157,21 @@ func (s *Subject) Asks() func(param string) bool {
 			return true
 		}
 		f := schema.Param(name)
-		return needsEcho && f != nil && f.Loose
+		return f != nil && ((needsEcho && f.Loose) || (s.showsAddedMembers() && f.Shared))
 	}
+}
+
+// showsAddedMembers reports whether a deploy plans the subject's removal, and so shows the members that others have added.
+func (s *Subject) showsAddedMembers() bool {
+	return !s.Wanted && s.run == nil && s.shared.graph != nil && !s.shared.isRollback()
+}
+
+// FieldsAtRemoval compares the object of a deploy's removal with its record. It returns nil for any other subject.
+func (s *Subject) FieldsAtRemoval() []diff.Field {
+	if !s.showsAddedMembers() || s.Look.Obs == nil || s.IsCustom() {
+		return nil
+	}
+	in := s.Comparison(s.Look.Obs)
+	in.Desired = s.Record.Params
+	return diff.Compare(in).Fields
 }

@@ -29,6 +29,8 @@ func Decide(s *Subject) plan.Item {
 	s.markOldCopy(&it)
 
 	// These rules hold for every action. They can block it or take calls away, but never add one.
+	s.checkMembers(&it)
+	s.blockIfOccupied(&it)
 	s.blockIfDeleteIsKept(&it)
 	s.blockIfSendsDeleted(&it)
 	s.blockEmptyStandIn(&it)

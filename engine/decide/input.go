@@ -43,8 +43,14 @@ type Env struct {
 	// Flags are added to commands in messages.
 	Flags   command.Flags
 	Earlier plan.Earlier
-	Ignored Ignored // may be nil
-	Omitted Omitted // may be nil
+	// Peers has first plans of all other stacks of the command, if one of them keeps using what another ends.
+	Peers plan.Earlier
+	// DestroyedLater lists the stacks that the same destroy removes after this one, or beside it.
+	DestroyedLater []record.StackID
+	// Unguarded lists the names passed to --allow-unguarded. Such a resource may go although it is in use.
+	Unguarded []string
+	Ignored   Ignored // may be nil
+	Omitted   Omitted // may be nil
 	// Drift is the stack's setting in reclaim.yaml, or "".
 	Drift command.DriftMode
 	// Guards returns what the user's files say about a stack's guards. It may be nil.
@@ -72,6 +78,12 @@ type Shared struct {
 	published   map[string]resource.Copies // see SetRecreating
 	deleted     map[string]bool            // see SetRecreating
 	history     *state.History             // see UseHistory
+
+	elsewhere struct { // see recordsElsewhere
+		once    sync.Once
+		records []record.Record
+		err     error
+	}
 
 	awaits func(user record.StackID, r *record.Record) bool // see AwaitUsers; may be nil
 

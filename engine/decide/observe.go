@@ -27,10 +27,16 @@ import (
 // not returned.
 func Observe(ctx context.Context, in Input) (*Subject, error) {
 	ctx = trace.WithResource(ctx, in.subject.ID)
+	if err := in.subject.alignMembers(ctx); err != nil {
+		return &in.subject, err
+	}
 	defer in.subject.readParentsAhead(ctx)()
 	s, err := in.subject.observed(ctx)
 	if err == nil {
 		s, err = s.withRetained(ctx)
+	}
+	if err == nil {
+		err = s.findOccupant(ctx)
 	}
 	if err != nil {
 		return s, err
@@ -132,6 +138,9 @@ func (s *Subject) observeObject(ctx context.Context) error {
 		return err
 	}
 	switch {
+	case s.members.readErr != nil:
+		s.Look.Err = s.members.readErr
+	case !s.Wanted && len(s.members.leftTo) > 0: // What is there is no longer its own.
 	case key == nil && rec != nil:
 		s.Look.Unplaced = true
 	case key != nil:

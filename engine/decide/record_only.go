@@ -26,6 +26,8 @@ func (s *Subject) recordOnly(it *plan.Item) string {
 		return ""
 	case s.Policies != policiesOf(r):
 		return s.policyChanges()
+	case s.members.isRealigned:
+		return words.ItsID.With().String()
 	case r.ToDelete:
 		return "DeletionPolicy"
 	case !slices.Equal(r.DependsOn, s.Refs):

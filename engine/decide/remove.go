@@ -73,6 +73,8 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 			it.Act(action.Retain, plan.GrantChange, words.Retained.With("DeletionPolicy"))
 		}
 		it.Marks.RetainedByPolicy = true
+	case len(s.members.leftTo) > 0:
+		s.leaveMembers(it)
 	case s.Record.IsBorrowed():
 		s.leaveInPlace(it, words.NotOursToDelete.With())
 	case policy == record.PolicySnapshot && !s.Provider.Schema().Snapshots:

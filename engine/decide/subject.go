@@ -74,6 +74,8 @@ type Subject struct {
 
 	withheld []template.Withheld // the secrets that a stored source lacks; see keepDeployedSecrets
 
+	members members // see alignMembers
+
 	heldForSuccessors []plan.Member // see HoldForSuccessors
 
 	current bool            // Record is the current generation of its ID; see Shared.staysCurrent
@@ -110,6 +112,7 @@ type Observed struct {
 	parentMayBeOurs bool               // one of lostParents has an ancestor store's tags; see mayBeInherited
 	parentErr       error              // why a parent could not be read
 	othersSetting   string             // the Region's value, if somebody else has set it; see findOthersSetting
+	occupant        resource.Key       // the object that a create would displace; see findOccupant
 	releasedUser    string             // the dependent for which a deleted revision stays deleted; see findOtherRelease
 	keptOneWay      words.Messages     // see keepOneWayValues
 	live            liveValues

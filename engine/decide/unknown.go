@@ -38,11 +38,11 @@ func (s *Subject) certainEdit(f diff.Field) bool {
 func (s *Subject) isRenewed(awaited string) bool {
 	id, attribute, _ := strings.Cut(awaited, ".")
 	source := cmp.Or(s.planned(id), s.shared.env.Earlier.Source(id))
-	return source != nil && RenewsAttribute(s.shared.env.Cloud, source, attribute)
+	return source != nil && renewsAttribute(s.shared.env.Cloud, source, attribute)
 }
 
-// RenewsAttribute reports whether an item's changed fields are certain to give one of its attributes a new value.
-func RenewsAttribute(cloud resource.Cloud, source *plan.Item, attribute string) bool {
+// renewsAttribute reports whether an item's changed fields are certain to give one of its attributes a new value.
+func renewsAttribute(cloud resource.Cloud, source *plan.Item, attribute string) bool {
 	p, known := cloud.Provider(source.Type)
 	if !known {
 		return false
@@ -50,6 +50,14 @@ func RenewsAttribute(cloud resource.Cloud, source *plan.Item, attribute string) 
 	output := p.Schema().Output(attribute)
 	return output != nil && output.IsRenewed && slices.ContainsFunc(source.Fields, func(f diff.Field) bool {
 		return f.Verdict == diff.Differs && slices.ContainsFunc(output.Follows, f.Path.Overlaps)
+	})
+}
+
+// EndsAttribute reports whether an update ends the present value of a renewed attribute, as it does by changing a
+// stream's view type or by turning the stream off.
+func EndsAttribute(update *plan.Item, output resource.Output) bool {
+	return slices.ContainsFunc(update.Fields, func(f diff.Field) bool {
+		return f.Changes() && f.Verdict != diff.Unknown && slices.ContainsFunc(output.Follows, f.Path.Overlaps)
 	})
 }
 

@@ -29,9 +29,7 @@ func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
 	if result == event.Kept {
 		messages = append(messages, t.planned.StageCaveats()...)
 	}
-	if t.replicated {
-		messages = append(messages, words.ReplicasRemain.With())
-	}
+	messages = append(messages, t.revisionStays...)
 	return plan.CaveatsOf(t.planned.ID, messages...)
 }
 

@@ -428,7 +428,7 @@ func TestAnAPIWithARetainedChildIsNotDeleted(t *testing.T) {
 	}
 }
 
-// S3, S25: deleting an API that contains another stack's route needs approval.
+// S3, S25, S95: deleting an API that contains another stack's route needs an override and an approval.
 func TestDeletingAnotherStacksChildrenNeedsApproval(t *testing.T) {
 	testtool.Concurrent(t)
 	w := newWorld(t)
@@ -437,11 +437,18 @@ func TestDeletingAnotherStacksChildrenNeedsApproval(t *testing.T) {
 	apiID := w.sim.State().Apis[0].ID
 	wantDone(t, w.deploy("Resources:\n  Route: {Type: AWS::ApiGatewayV2::Route, Properties: {ApiId: "+apiID+", RouteKey: GET /partner}}\n"))
 	w.stack.Name = "orders"
-	it := w.planDestroy().Item("Api", 0)
+	if it := w.planDestroy().Item("Api", 0); it.CanRun() {
+		t.Errorf("the route does not hold its API: %s", it.Detail)
+	}
+	env := w.planEnv()
+	env.Unguarded = []string{"Api"}
+	p, err := planner.MakeDestroy(t.Context(), env, w.stack)
+	must(t, err)
+	it := p.Item("Api", 0)
 	if !slices.Contains(it.Needs, plan.GrantDataLoss) || !testtool.Says(it.Loss, words.InsideOfStack.With("*", "*", "partner")) {
 		t.Errorf("it needs %v and loses %q", it.Needs, it.Loss)
 	}
-	o := w.run(deploy.Request{Plan: w.planDestroy(), Approvals: []plan.Approval{{ID: "Api", Gen: 1, Grants: []plan.Grant{plan.GrantDelete}}}})
+	o := w.run(deploy.Request{Plan: p, Approvals: []plan.Approval{{ID: "Api", Gen: 1, Grants: []plan.Grant{plan.GrantDelete}}}})
 	if o.Exit == 0 || len(w.routes()) != 1 {
 		t.Errorf("exit %d, %d routes", o.Exit, len(w.routes()))
 	}

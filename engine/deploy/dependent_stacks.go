@@ -18,13 +18,10 @@ import (
 // and removes the old one. If data's clean-up ran at once, api would point to a deleted topic. So data stores its new
 // outputs, keeps its lock, and waits while api deploys. It then removes only what no stack uses any more.
 //
-// A use is weak if it reads an output without importing an export. Fellows are the stacks that must wait for each
-// other's changes before their own clean-up; see Request.Fellows.
+// Fellows are the stacks that must wait for each other's changes before their own clean-up; see Request.Fellows.
 
 // otherStacks is what a run knows of the stacks that use its objects.
 type otherStacks struct {
-	// loose are the weak references that do not keep their objects, because the plan has named them and their stacks stay as they are.
-	loose state.Uses
 	kept  map[record.Ref]state.Use // the versions that the clean-up leaves
 	users []string                 // all stacks of the deploy that use one of those; kept has only one for each
 	// mayKeep also counts the versions that would be kept if the new outputs ended a use.
@@ -32,28 +29,14 @@ type otherStacks struct {
 	// behind names an awaited stack that has not deployed the release. The whole clean-up then waits, because the app
 	// may still be rolled back.
 	behind string
+	// hasAwaited is set once the other stacks of the command have had their turn.
+	hasAwaited bool
 	// usedByLogs maps a generation to a log group of another stack that still uses it after a release's rollback.
 	usedByLogs map[record.Ref]string
 }
 
 func (d *deployment) isInDeploy(stack record.StackID) bool {
 	return slices.Contains(d.req.Others, stack.Name)
-}
-
-// findLooseUses finds the uses of this stack's current outputs, other than imports of an exported output, by stacks
-// that are not part of the deploy. The clean-up keeps nothing for those uses. It must run before any output is
-// withdrawn.
-func (d *deployment) findLooseUses(ctx context.Context) error {
-	if len(d.req.Plan.Removes) > 0 { // Removing an orphan changes no output, so the plan lists no dependent stack.
-		return nil
-	}
-	isRollback := d.req.Plan.Verb == plan.VerbRollback || d.req.Plan.Basis.AsOf != ""
-	if isRollback { // The user cannot add stacks to a rollback, so no stack was left out on purpose.
-		return nil
-	}
-	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
-	d.others.loose = lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.OutputStatus == state.Offered && !d.isInDeploy(u.By) })
-	return err
 }
 
 // awaitDependents finds the generations that other stacks still use, which the clean-up must keep. If new outputs may end
@@ -84,7 +67,7 @@ func (d *deployment) stopOnStoreError(ctx context.Context, err error) {
 }
 
 // awaitRestOfRollback holds back the deletes of a release's rollback until all stacks have made their updates, and the stack's
-// fellows have made their deletes. The stored uses cannot decide that, because they lack the values that pass through SSM.
+// fellows have made their deletes. The stored uses cannot decide that, because they lack the values that code reads from SSM.
 func (d *deployment) awaitRestOfRollback(ctx context.Context) error {
 	if len(d.leaving()) == 0 || len(d.req.Others) == 0 {
 		return nil
@@ -97,6 +80,7 @@ func (d *deployment) awaitRestOfRollback(ctx context.Context) error {
 		return err
 	}
 	d.others.behind = d.req.AwaitOthers(d.req.Fellows)
+	d.others.hasAwaited = true
 	if err := d.findUsedByLogs(ctx); err != nil {
 		return err
 	}
@@ -124,6 +108,7 @@ func (d *deployment) publishAndAwaitUsers(ctx context.Context) error {
 	}
 	d.others.behind = d.req.AwaitOthers(awaited)
 	d.awaitedOthers = true
+	d.others.hasAwaited = true
 	return d.findKept(ctx)
 }
 
@@ -133,8 +118,8 @@ func (d *deployment) findKept(ctx context.Context) error {
 	if len(leaving) == 0 || endsTrial {
 		return nil
 	}
-	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
-	uses = slices.DeleteFunc(uses, func(u state.Use) bool { return slices.ContainsFunc(d.others.loose, u.Same) })
+	uses, err := state.ReadUsesOfEndings(ctx, d.env.Store, state.SchemasOf(d.env.Cloud), d.stack, d.endingsAmong(leaving))
+	uses = slices.DeleteFunc(uses, d.goesWithCommand)
 	d.others.kept = uses.Keep(leaving)
 	isAwaited := func(u state.Use) bool { return d.isInDeploy(u.By) && slices.ContainsFunc(leaving, u.Names) }
 	d.others.users = lists.Map(lists.Filter(uses, isAwaited), func(u state.Use) string { return u.By.Name })
@@ -160,7 +145,8 @@ func (d *deployment) leaving() (records []*record.Record) {
 
 // keptForOther ends the removal of a generation that another stack still uses or may roll back to. Otherwise it lets
 // the removal proceed.
-func (d *deployment) keptForOther(it *plan.Item) ending {
+func (d *deployment) keptForOther(t *task) ending {
+	it := t.planned
 	u, isKept := d.others.kept[it.Ref()]
 	mayGoBack := d.others.behind != "" && d.req.Plan.Verb == plan.VerbDeploy && it.MovesTo.ID == ""
 	switch {
@@ -173,9 +159,5 @@ func (d *deployment) keptForOther(it *plan.Item) ending {
 	case !isKept:
 		return ends(event.Skipped, words.RunKeptForRollback.With(d.others.behind))
 	}
-	why := u.WhyKept()
-	if d.isInDeploy(u.By) { // That stack's own result says why it has not moved on.
-		return ends(event.Skipped, why)
-	}
-	return ends(event.Blocked, why)
+	return t.keptForUse(u)
 }

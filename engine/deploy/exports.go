@@ -50,11 +50,6 @@ func (d *deployment) guardExports(ctx context.Context) error {
 	if err := d.checkNoImportBreaks(ctx); err != nil {
 		return err
 	}
-	if len(doomed) > 0 {
-		if err := d.findLooseUses(ctx); err != nil {
-			return err
-		}
-	}
 	interrupted, err := d.interruptedExports(ctx, doomed)
 	if err != nil {
 		return err

@@ -3,8 +3,10 @@ package deploy
 import (
 	"context"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
@@ -16,9 +18,10 @@ import (
 
 // addMembers extends a record's key to the members that an update will add, once a read shows that none exists (S43). The first call's
 // commit stores the key, so no member is written that the record does not name.
-func (t *task) addMembers(ctx context.Context, rec *record.Record, desired value.Map) ending {
+func (t *task) addMembers(ctx context.Context, s *decide.Subject) ending {
+	rec := s.Record
 	schema := t.provider.Schema()
-	want, ok := schema.KeyOf(desired, t.env.Cloud.Machine())
+	want, ok := schema.KeyOf(s.Desired, t.env.Cloud.Machine())
 	if !ok {
 		return proceed
 	}
@@ -26,15 +29,27 @@ func (t *task) addMembers(ctx context.Context, rec *record.Record, desired value
 	if !some {
 		return proceed
 	}
-	switch l := t.read(ctx, added); {
+	if end := t.checkMembersFree(ctx, s, added, want); end.ended() {
+		return end
+	}
+	//seed:grow-key
+	rec.SetKey(schema, schema.Joined(rec.Key, added))
+	return proceed
+}
+
+// checkMembersFree ends the task if one of the added members exists, unless another resource of the stack gives it up.
+func (t *task) checkMembersFree(ctx context.Context, s *decide.Subject, added, want resource.Key) ending {
+	unknown, some := s.NotHandedOver(added, want)
+	if !some {
+		return proceed
+	}
+	switch l := t.read(ctx, unknown); {
 	case l.Err != nil:
 		return failed(l.Err)
 		//seed:member-exists
 	case l.Obs != nil:
-		return ends(event.Blocked, words.MemberExists.With(schema.Physical(added)))
+		return ends(event.Blocked, words.MemberExists.With(t.provider.Schema().Physical(unknown)))
 	}
-	//seed:grow-key
-	rec.SetKey(schema, schema.Joined(rec.Key, added))
 	return proceed
 }
 

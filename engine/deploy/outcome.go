@@ -86,7 +86,7 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	o := Outcome{Execution: s.lock.Execution, Items: items, Outputs: outputs, Caveats: s.collectCaveats(items)}
 	counts := asPlanned(items)
 	uncertain := s.records.Find((*record.Record).Uncertain)
-	o.Exits = s.exits(counts, uncertain, leftToReplicas(items))
+	o.Exits = s.exits(counts, uncertain, revisionsLeft(items))
 	o.Summary = summary(counts, s.halt.draining())
 	isBeyondCleanUp := func(exit int) bool {
 		mayBeOfTrial := exit == ExitBlocked && len(s.awaitImport) > 0
@@ -251,8 +251,8 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	e.Result = o.Summary
 	e.Exit = o.Exit
 	outputsFailed := len(o.FailedOutputs) > 0 && o.Exit == ExitError
-	onlyReplicasLeft := s.live && (o.Exit == ExitDone || outputsFailed) && leftToReplicas(o.Items) > 0
-	e.CleanUpLeft = len(o.LeftToDelete) > 0 || onlyReplicasLeft
+	onlyRevisionsLeft := s.live && (o.Exit == ExitDone || outputsFailed) && revisionsLeft(o.Items) > 0
+	e.CleanUpLeft = len(o.LeftToDelete) > 0 || onlyRevisionsLeft
 	// A stopped clean-up is not stored as CleanUpLeft, because a complete deploy ends the doubts about renames (S25).
 	isCleanUpCutOff := o.Exit != ExitDone && !e.CleanUpLeft && !outputsFailed
 	e.DeletesBlocked = s.live && !s.changesLeft && (o.Exit == ExitBlocked || isCleanUpCutOff)

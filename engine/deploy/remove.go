@@ -74,7 +74,7 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	case t.expiring: // Somebody may still confirm it, so a tombstone keeps it in sight (S18).
 		return t.dropRecord(ctx, rec, t.tombstone(rec, record.WhyLeftToExpire, ""), words.LeftToExpire.With().String(), event.Kept)
 	case resource.Is(end.why, resource.Replicated) && t.mayLeaveRevision(s):
-		return t.leaveRevision()
+		return t.leaveRevision(words.ReplicasRemain.With())
 	case end.ended():
 		return end
 	//seed:confirm-delete

@@ -219,6 +219,9 @@ func (d *deployment) userOf(version record.Ref) string {
 	if users := d.awaitedUsers(version); len(users) > 0 {
 		return users[0].ID
 	}
+	if it := d.remover(version); it != nil && it.Marks.IgnoresUses {
+		return ""
+	}
 	for _, id := range d.users[version.ID] {
 		if d.records.NamesReplaced(id, version) {
 			return id
@@ -231,8 +234,6 @@ func (d *deployment) userOf(version record.Ref) string {
 func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *record.Record) {
 	t, err := d.oldVersionTask(it, old)
 	next := d.records.Current(it.ID)
-	kept := d.keptForOther(t.planned)
-	isRetained := state.Keeps(it.PolicyReplace) || state.Keeps(old.UpdateReplacePolicy)
 	switch waits := cmp.Or(d.userOf(old.Ref()), d.failedDependency(t.planned)); {
 	case err != nil:
 		d.addResult(t.planned, t.end(failed(err)))
@@ -245,6 +246,14 @@ func (d *deployment) removeReplaced(ctx context.Context, it *plan.Item, old *rec
 		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunDeletesComeLast.With(d.unfinished))))
 	case d.awaitedByPermission(it) != "":
 		d.addResult(t.planned, t.end(ends(event.Skipped, words.RunDeletesComeLast.With(d.awaitedByPermission(it)))))
+	default:
+		d.removeUnlessKept(ctx, t, state.Keeps(it.PolicyReplace) || state.Keeps(old.UpdateReplacePolicy))
+	}
+}
+
+// removeUnlessKept runs the task of a replaced generation, unless something still uses that generation.
+func (d *deployment) removeUnlessKept(ctx context.Context, t *task, isRetained bool) {
+	switch kept := d.keptForOther(t); {
 	case kept.ended() && isRetained:
 		d.addResult(t.planned, t.end(ends(kept.result, words.RetainedAfterwards.With(kept.why))))
 	case kept.ended():

@@ -22,6 +22,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/redact"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 )
 
@@ -92,6 +93,9 @@ type Request struct {
 	// Fellows are those of them that leave an exporter's old objects together with this stack. Its clean-up waits for them too.
 	// In the rollback of a release, they are the stacks that delete before this one.
 	Fellows []string
+	// ChangeOfReader returns the item of another stack of the command that ends a reader's use, or nil. willRun says that
+	// the item is approved, and that its stack has not ended yet. It may be nil.
+	ChangeOfReader func(state.Use) (_ *plan.Item, willRun bool)
 
 	// PassedAlarms are the entries under alarms that --allow-unguarded names.
 	PassedAlarms []string
@@ -102,8 +106,7 @@ type Request struct {
 	// Caveats are those that are known before the run, and that apply even if it changes nothing.
 	Caveats []plan.Caveat
 
-	// Only an automatic rollback has these.
-	automatic bool
+	automatic bool // it is the rollback after a failure
 	skips     skips
 }
 
@@ -191,8 +194,8 @@ type ItemResult struct {
 	SameRevision bool `json:"-"`
 	// AwaitsParameter is set if a rollback skipped a custom resource, because another stack must restore an SSM parameter first.
 	AwaitsParameter bool `json:"-"`
-	// Replicated is set if the delete of a superseded revision is left for a later run, because AWS still has replicas of it.
-	Replicated bool `json:"-"`
+	// RevisionStays is set if the delete of a superseded revision is left for a later run, because it has replicas or readers.
+	RevisionStays bool `json:"-"`
 	// KeepsFailure is set if the item is blocked because the run had no remedy for an earlier failed request (S88).
 	KeepsFailure bool `json:"-"`
 	// AwaitsParent is set while the result of a retained version is not reported yet; see settleRetainedVersions.

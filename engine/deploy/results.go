@@ -61,7 +61,7 @@ func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 		r.Answer = s.maskSecrets(r.Answer)
 	}
 	neverBegan := r.NotChanged || (r.Result == event.Skipped && !acted)
-	isNoProblem := neverBegan || r.Replicated || event.LeftOpen(r.Action, r.Result)
+	isNoProblem := neverBegan || r.RevisionStays || event.LeftOpen(r.Action, r.Result)
 	if !r.Result.Succeeded() && !isNoProblem {
 		s.problems.add(record.Problem{ID: r.ID, Gen: r.Gen, Name: r.Name, Result: string(r.Result),
 			Reason: bounded(r.Reason), Answer: bounded(r.Answer), At: s.now().UTC(), SameRevision: r.SameRevision})

@@ -73,7 +73,7 @@ func (d *deployment) awaitedByPermission(it *plan.Item) string {
 	return ""
 }
 
-// skip removes a step's approval from an automatic rollback, and stores the reason.
+// skip removes a step's approval from a request, and stores the reason.
 func (r *Request) skip(it *plan.Item, why words.Message) {
 	r.skips.why[it.Ref()] = why
 	r.Approvals = slices.DeleteFunc(r.Approvals, func(a plan.Approval) bool { return a.ID == it.ID && a.Gen == it.Gen })

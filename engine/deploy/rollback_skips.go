@@ -3,6 +3,7 @@ package deploy
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"reclaim/engine/model/action"
@@ -24,12 +25,21 @@ import (
 // left to a person. Updates by earlier tries of the same release are undone. A delete is also skipped if the failed
 // run's plan did not list that object.
 
-// skips are the items that an automatic rollback leaves to a person. The zero value skips nothing.
+// skips are the items that an automatic rollback leaves to a person, or that a run holds back for a reader.
+// The zero value skips nothing.
 type skips struct {
 	why map[record.Ref]words.Message
 	// inPlace has the skipped resources whose object and ID are the same with or without the rollback. Their dependents
 	// can still be rolled back.
 	inPlace map[string]bool
+}
+
+// clone returns a copy to which more can be added.
+func (s skips) clone() skips {
+	c := skips{why: map[record.Ref]words.Message{}, inPlace: map[string]bool{}}
+	maps.Copy(c.why, s.why)
+	maps.Copy(c.inPlace, s.inPlace)
+	return c
 }
 
 // has reports whether the rollback skips any generation of a resource.
@@ -48,8 +58,10 @@ func (d *deployment) staysInPlace(id string) bool {
 	return (it != nil && d.isLeftInPlace(it)) || d.req.skips.inPlace[id]
 }
 
-// isLeftInPlace reports whether a rollback goes on without an item that is not approved; see plan.Item.MayStayInPlace.
-func (d *deployment) isLeftInPlace(it *plan.Item) bool { return it.MayStayInPlace() && !d.approved(it) }
+// isLeftInPlace reports whether a rollback goes on without an item that cannot run; see plan.Item.MayStayInPlace.
+func (d *deployment) isLeftInPlace(it *plan.Item) bool {
+	return it.MayStayInPlace() && (it.Action == action.Blocked || !d.approved(it))
+}
 
 // failedRun tells a failed run's work from that of the runs before it.
 type failedRun struct {

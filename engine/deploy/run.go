@@ -76,7 +76,10 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if r.Plan.Verb == plan.VerbRollback && !r.automatic {
 		sh.decisions.SetRequested()
 	}
-	d := newDeployment(sh, r)
+	d, err := newDeployment(sh, r).holdForReaders(ctx)
+	if err != nil {
+		return Outcome{}, abort(ctx, env, lock, err)
+	}
 	d.owesWatch = owed
 	d.earlier, err = readEarlierWork(ctx, env.Store, lock)
 	if err != nil {
@@ -394,7 +397,7 @@ func (d *deployment) ownObstacle(t *task) ending {
 	case d.awaitedFollower(it) != "":
 		return ends(event.Skipped, words.RunAwaitsGroup.With(d.awaitedFollower(it)))
 	}
-	return d.keptForOther(it)
+	return d.keptForOther(t)
 }
 
 // leaveOut ends an item that lacks approvals, and counts it unless no approval would have helped.

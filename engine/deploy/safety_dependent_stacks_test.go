@@ -61,22 +61,19 @@ func TestADeleteLetsTheStacksThatReadItsObjectGoFirst(t *testing.T) {
 			s.sent = append(s.sent, "awaits ["+strings.Join(stacks, " ")+"]")
 			return ""
 		}
-		if err := d.findLooseUses(t.Context()); err != nil {
-			t.Fatal(err)
-		}
 		d.awaitDependents(s.ctx)
 		if why := s.halt.draining(); why != "" {
 			return why
 		}
-		return s.story(d.keptForOther(s.planned))
+		return s.story(d.keptForOther(s.task))
 	}, ifRecorded("Orders"), ifPlanned(action.Delete))
-	when("the user has left web out", "goes on")
+	when("the user has left web out", "blocked")
 	when("web is deployed too, and still reads it afterwards", "awaits [web], skipped", withWeb)
 	when("an update has succeeded", "awaits [web], skipped", withWeb, updatesOther, ifEnded("Other", event.Done))
 	when("an update has failed", "skipped", withWeb, updatesOther, ifEnded("Other", event.Failed))
 	when("a destroy has no new outputs", "skipped", withWeb, ifSoFar(func(s *situation) { s.deployment.req.Graph = nil }))
 	when("the run is cancelled, which is no failure of the store", "goes on", ifCancelled)
-	when("a rollback has no other stack", "goes on", rollback)
+	when("a rollback has no other stack", "blocked", rollback)
 	when("the object was deleted before its replacement", "goes on", withWeb,
 		ifSoFar(func(s *situation) { s.deployment.early[s.planned.Ref()] = &earlyDelete{tried: true} }))
 }

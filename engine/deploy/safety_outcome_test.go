@@ -99,7 +99,7 @@ func TestTheHistorySaysHowFarADeployGot(t *testing.T) {
 	killed("another stack is behind", false, ifLive, isBehind)
 	killed("it has nothing to remove", false, ifLive, ifPlanned(action.Update))
 
-	replicated := after(ItemResult{ID: "Old", Result: event.Skipped, Replicated: true})
+	replicated := after(ItemResult{ID: "Old", Result: event.Skipped, RevisionStays: true})
 	replicated("a revision still has replicas", "exit 0, clean-up left")
 	replicated("an output fails besides", "exit 1, clean-up left, outputs failed", outputFails)
 

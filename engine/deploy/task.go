@@ -109,10 +109,10 @@ type deleting struct {
 	deletesFirst bool // a successor waits for it
 	intact       bool // no call of this or an earlier delete can have run
 	expiring     bool // it was refused as resource.Expiring
-	replicated   bool // it is left for a later run; see leaveRevision
 	keyReused    bool // the read after it found another object at the key
 
-	mayGoWithParent bool // it has retained a version whose parent the run may yet delete; see settleRetainedVersions
+	revisionStays   words.Messages // why it is left for a later run; see leaveRevision
+	mayGoWithParent bool           // it has retained a version whose parent the run may yet delete; see settleRetainedVersions
 }
 
 // progress is what any task carries from one round to the next.
@@ -362,7 +362,7 @@ func (t *task) end(e ending) ItemResult {
 	}
 	r := ItemResult{ID: t.planned.ID, Gen: t.planned.Gen, Type: t.planned.Type, Action: t.planned.Action,
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
-		Replicated: t.replicated, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure, Demanded: t.demandedReplacement(e)}
+		RevisionStays: len(t.revisionStays) > 0, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure, Demanded: t.demandedReplacement(e)}
 	r.Caveats = t.caveatsAfter(e.result)
 	r.Sent = t.executed || t.failedMidway
 	r.RemovedEarlier = t.planned.Removal && e.result == event.Unchanged && !t.atStart.Has(record.Ref{ID: r.ID, Gen: t.gen})

@@ -103,7 +103,7 @@ func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
 	}
 	for _, it := range items {
 		switch {
-		case it.Replicated:
+		case it.RevisionStays:
 		case it.Result == event.Failed, it.Result == event.Skipped, slices.Contains(s.awaitImport, record.Ref{ID: it.ID, Gen: it.Gen}):
 			names = append(names, cmp.Or(it.Name, it.ID))
 		case !succeeded(it.Result):
@@ -117,15 +117,15 @@ func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
 // revision that blocks no other change.
 func (t *task) mayLeaveRevision(s *decide.Subject) bool { return s.Superseded() && !t.deletesFirst }
 
-// leaveRevision skips the delete of a revision that AWS keeps for its replicas. Every release gets that refusal, so it
-// is not a failure. The record stays, and the next plan contains the delete again.
-func (t *task) leaveRevision() ending {
-	t.replicated = true
-	t.warn(words.ReplicasRemain.With())
-	return ends(event.Skipped, words.ReplicasRemain.With())
+// leaveRevision skips the delete of a revision that AWS keeps for its replicas, or that still has a reader. Every release
+// may meet that, so it is not a failure. The record stays, and the next plan contains the delete again.
+func (t *task) leaveRevision(why words.Message) ending {
+	t.revisionStays = words.Messages{why}
+	t.warn(why)
+	return ends(event.Skipped, why)
 }
 
-// leftToReplicas counts the deletes that leaveRevision has skipped.
-func leftToReplicas(items []ItemResult) int {
-	return len(lists.Filter(items, func(it ItemResult) bool { return it.Replicated }))
+// revisionsLeft counts the deletes that leaveRevision has skipped.
+func revisionsLeft(items []ItemResult) int {
+	return len(lists.Filter(items, func(it ItemResult) bool { return it.RevisionStays }))
 }

@@ -63,7 +63,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	if end := t.beforeWrite(ctx, rec, u.work); end != proceed {
 		return end
 	}
-	if end := t.addMembers(ctx, rec, s.Desired); end.ended() {
+	if end := t.addMembers(ctx, s); end.ended() {
 		return end
 	}
 	t.beforeUpdate = nil

@@ -10,7 +10,8 @@ import (
 )
 
 // An Allowance approves deletes, replacements and unguarded changes by pattern, so that a pipeline can use the same
-// flags for every release. It never approves data loss, or the delete of a resource that may only have moved (S25).
+// flags for every release. It never approves data loss, the loss of members that somebody else has added, or the delete
+// of a resource that may only have moved (S25).
 type Allowance struct {
 	Revisions bool // approves deleting or replacing superseded revisions; see Item.Superseded
 	// Deletes, Replaces and Unguarded hold name or type patterns; see names.Table.Matcher. A pattern in Replaces may end
@@ -70,7 +71,7 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 			return len(it.Lifted) == 0 && mayGoUnguarded(it) // A guard that was just removed needs an exact name (S80).
 		}
 		losesData := it.Asks(GrantDataLoss) || it.LeavesData
-		if losesData || it.hasSuspectedMove() || it.IsSuspectedMove() {
+		if losesData || it.Marks.LosesMembers || it.hasSuspectedMove() || it.IsSuspectedMove() {
 			return false
 		}
 		revision := a.Revisions && it.Superseded
@@ -113,14 +114,17 @@ func (g Grants) Allow(p *Plan, a Allowance) {
 	}
 }
 
-// GiveEveryDelete adds the grants for --allow-delete '*'. It skips a resource that may only have moved, unless the user
-// also named that resource in --allow-data-loss (S25).
+// GiveEveryDelete adds the grants for --allow-delete '*'. It skips a resource that may only have moved, or that has members
+// which somebody else has added, unless the user also named that resource in --allow-data-loss (S25).
 func (g Grants) GiveEveryDelete(p *Plan) {
 	suspectedMove := map[string]bool{}
 	for _, it := range lists.Where(p.Items, (*Item).IsSuspectedMove) {
 		suspectedMove[it.ID] = !g.Has(it.ID, GrantDataLoss)
 	}
-	g.GiveAll(p.Filter(func(it *Item) bool { return !suspectedMove[it.ID] }), GrantDelete)
+	needsName := func(it *Item) bool {
+		return suspectedMove[it.ID] || (it.Marks.LosesMembers && !g.Has(it.ID, GrantDataLoss))
+	}
+	g.GiveAll(p.Filter(func(it *Item) bool { return !needsName(it) }), GrantDelete)
 }
 
 // GiveThrowaway adds the grants for "destroy --throwaway": every delete, and data loss for Disposable items (S25). An

@@ -14,6 +14,7 @@ var caveatNotes = []words.Code{
 	words.RevisionStaysBehind,
 	words.StageStaysBehind,
 	words.KeptHoldsRevision,
+	words.RevisionInUse,
 	words.NeedsReboot,
 	words.StageNotLive,
 	words.VersionNotLive,

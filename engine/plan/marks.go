@@ -13,8 +13,14 @@ type Marks struct {
 	Publishes bool `json:"publishes,omitempty"`
 	// StopsFollowing is set on a snapshot that has been pinned or ignored since its record was written.
 	StopsFollowing bool `json:"stopsFollowing,omitempty"`
-	// IgnoresUses is set if --allow-unguarded lets the item delete an object that is still in use.
+	// IgnoresUses is set if the item may delete an object that is still in use: --allow-unguarded names it, or the same
+	// destroy removes its readers later.
 	IgnoresUses bool `json:"ignoresUses,omitempty"`
+	// IsInUse is set if a reader blocks the item, or keeps the object that the item replaces (S95).
+	IsInUse bool `json:"isInUse,omitempty"`
+	// LosesMembers is set if the item deletes an object to which somebody has added members, such as subscriptions. No
+	// pattern approves that.
+	LosesMembers bool `json:"losesMembers,omitempty"`
 	// DeletesRoutesFirst is set on an API deployment whose DeletesFirst lists the routes that it must omit (S60).
 	DeletesRoutesFirst bool `json:"deletesRoutesFirst,omitempty"`
 	// HoldsRoutes is set on a new permission without which the routes that the plan puts live cannot call their function.
@@ -76,6 +82,8 @@ type Marks struct {
 	ComesBackEmpty bool `json:"comesBackEmpty,omitempty"`
 	// MayKeepLogs is set on a rollback's update that would lose logs, and that nothing has to wait for.
 	MayKeepLogs bool `json:"mayKeepLogs,omitempty"`
+	// MayKeepStream is set on a rollback's update that closes a stream which has a reader. Nothing has to wait for it.
+	MayKeepStream bool `json:"mayKeepStream,omitempty"`
 	// KeepsOutboundRules is set if a rollback's item is blocked because it would cut a group's outbound traffic.
 	KeepsOutboundRules bool `json:"keepsOutboundRules,omitempty"`
 	// UsedAfterRollback is set if a rollback cannot remove the object, because a resource that stays uses it.

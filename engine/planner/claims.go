@@ -63,18 +63,21 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 	return nil
 }
 
-// blockNamesOfOtherStacks blocks a create whose unique name is taken by another stack's object, because AWS would
+// blockNamesOfOtherStacks blocks a create or a replacement whose unique name is taken by another stack's object, because AWS would
 // refuse it. Claims do not reveal this conflict if AWS assigns the key. planEarlyDeletes handles conflicts within one
 // stack.
 func (m *maker) blockNamesOfOtherStacks(items []plan.Item) {
 	holders := sync.OnceValue(m.othersByUniqueName)
 	for i := range items {
 		it := &items[i]
-		if it.Action != action.Create {
+		params := it.Desired
+		if s := m.subjects[it.Ref()]; s != nil && it.Action == action.Replace {
+			params = m.env.Sealer.SealMap(s.Desired)
+		} else if it.Action != action.Create {
 			continue
 		}
 		schema := m.schemaOf(it.Type)
-		if name := schema.UniqueName(it.Desired); name != "" && holders()[name] != nil {
+		if name := schema.UniqueName(params); name != "" && holders()[name] != nil {
 			it.BlockClaimedBy(schema, holders()[name], m.stack)
 		}
 	}

@@ -24,10 +24,10 @@ import (
 // This file finds a plan's effects on the stacks that use its outputs (S62). For example, the stack data exports a
 // queue's ARN as "jobs", the stack api imports it, and data's plan replaces the queue:
 //   - With Fn::ImportValue, api is a "follower": the export may change only in a deploy that updates api too.
-//   - With Fn::GetStackOutput, the use is "weak": the output may change, and the plan only has a note.
+//   - With Fn::GetStackOutput, the use is "weak": the output may change, and only the old queue stays (in_use.go).
 //
 // A state.Use is one such use by one stack. Impacts lists the effects, and reviewUsers turns them into notes and
-// refusals. keepForOthers blocks the delete of an object that another stack still uses.
+// refusals. keepForOthers blocks the delete of an object that another stack still imports.
 //
 // A "trial" is an unfinished import from CloudFormation, during which CloudFormation still has the stack. A destroy
 // ends the trial: it drops Reclaim's records, and deletes no resource.
@@ -239,7 +239,7 @@ func (m *maker) awaitedUsers(ctx context.Context) func(record.StackID, *record.R
 	}
 }
 
-// keepForOthers blocks the removal of objects that another stack still uses, unless that stack is part of this deploy.
+// keepForOthers blocks the removal of objects that another stack still imports, unless that stack is part of this deploy.
 func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	removals := lists.Where(items, func(it *plan.Item) bool {
 		letsGo := it.Action == action.Retain && it.MovesTo.ID == ""
@@ -248,7 +248,7 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	if len(removals) == 0 || m.endsTrial() { // Ending a trial deletes no object.
 		return nil
 	}
-	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
+	uses, err := state.ReadUsesOfEndings(ctx, m.env.Store, state.SchemasOf(m.env.Cloud), m.stack, nil)
 	removesOrphans := len(m.state.Removes) > 0 // Outputs do not change then, so every use applies.
 	uses = lists.Filter(uses, func(u state.Use) bool {
 		// The other stack is in this deploy, or its plan runs before this one and stops using ("releases") the value.
@@ -261,7 +261,7 @@ func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
 	kept := uses.Keep(lists.Map(removals, func(it *plan.Item) *record.Record { return m.state.Generation(it.Ref()) }))
 	for _, it := range removals {
 		if u, isKept := kept[it.Ref()]; isKept {
-			it.Block(verdict.StillUsed, u.WhyKept())
+			it.Block(verdict.StillUsed, u.WhyKept()...)
 		}
 	}
 	return err
@@ -301,7 +301,6 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 		// The user can still add the importer to a deploy. A rollback must include the importer already.
 		canBeFollowed := p.Verb == plan.VerbDeploy && (m.back == nil || !isOutside)
 		goesBackAlone := m.opts.Stored != nil && isOutside && i.NeedsFollower()
-		losesObject := i.Removes && isOutside && m.opts.Stored == nil
 		switch {
 		case i.GivenBack: // The trial ends. CloudFormation keeps the output, but does not know who uses it in Reclaim.
 			unprotected = append(unprotected, i.By.Name)
@@ -320,8 +319,6 @@ func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
 			noteOnce(p, i.Interruption(i.GoesFirst))
 		case i.NeedsFollower() && isOutside: // The deploy lacks the importer. The note says what changes the export.
 			noteOnce(p, words.ExportCause.With(i.Lookup, m.causeOf(p, i), i.By.Name))
-		case i.Changes && losesObject: // A weak use, which would go on referring to a deleted resource.
-			noteOnce(p, words.WeakUserLoses.With(i.Lookup, i.By.Name))
 		case i.Changes && isOutside: // A weak use, which keeps the old value until its stack is deployed.
 			noteOnce(p, words.WeakUserOutside.With(i.Lookup, i.By.Name))
 		}

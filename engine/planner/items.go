@@ -233,7 +233,7 @@ func blockDependents(items []plan.Item) {
 			it.BlockWith(it.DependsOn[j])
 		}
 		staysWithData := it.IsPart() && stays[it.Serves]
-		if it.Action == action.Blocked && !staysWithData {
+		if it.Action == action.Blocked && !staysWithData && !it.Marks.MayKeepStream {
 			blocked[it.ID] = true
 		}
 	}

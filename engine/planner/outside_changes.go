@@ -280,6 +280,7 @@ func noteNotKept(it *plan.Item, schema *resource.Schema) {
 		rewritten := it.Action == action.Update && inListItem && !staysAsItIs
 		if setOutside(f) && (it.Action == action.Replace || rewritten) {
 			gone = append(gone, nameOfLost(f, schema))
+			it.Marks.LosesMembers = it.Marks.LosesMembers || (it.Action == action.Replace && isAddedMember(f, schema))
 			f.Outside = false
 			f.Folded = true
 		}
@@ -287,6 +288,27 @@ func noteNotKept(it *plan.Item, schema *resource.Schema) {
 	if len(gone) > 0 {
 		it.Also(words.OutsideNotKept.With(strings.Join(gone, ", ")))
 	}
+}
+
+// noteLostMembers warns about the members that somebody has added to an object which an item deletes.
+func (m *maker) noteLostMembers(it *plan.Item, s *decide.Subject) {
+	if !it.DeletesObject() {
+		return
+	}
+	schema := s.Provider.Schema()
+	fields := lists.Filter(s.FieldsAtRemoval(), func(f diff.Field) bool { return isAddedMember(&f, schema) })
+	m.attributeOutside(s.Record, schema, fields)
+	lost := lists.Map(lists.Where(fields, setOutside), func(f *diff.Field) string { return nameOfLost(f, schema) })
+	if len(lost) > 0 {
+		it.Also(words.MembersAreLost.With(strings.Join(lost, ", ")))
+		it.Marks.LosesMembers = true
+	}
+}
+
+// isAddedMember reports whether a field belongs to a list that others may add to, other than the tags.
+func isAddedMember(f *diff.Field, schema *resource.Schema) bool {
+	param := schema.Param(f.Path.Top())
+	return param != nil && param.Shared && param.Type == resource.TList && param.Name != schema.TagParam
 }
 
 // nameOfLost returns a label for a discarded field. A firewall rule is described by its ports and peer, because the

@@ -57,7 +57,8 @@ func (m *maker) endings(items []plan.Item) (endings []ending) {
 		for _, it := range lists.Where(m.env.Earlier.ItemsOf(r.Stack), func(it *plan.Item) bool { return it.ID == r.ID }) {
 			isKept := state.Keeps(r.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace)
 			isReplaced := it.Action == action.Replace && it.Old == r.Physical && it.Physical != r.Physical && !isKept
-			if isReplaced || (it.DeletesObject() && it.Ref() == r.Ref()) {
+			isDeleted := it.Ref() == r.Ref() && (it.DeletesObject() || (it.Removal && it.Marks.IsInUse))
+			if isReplaced || isDeleted {
 				endings = append(endings, ending{item: it, record: r})
 			}
 		}
@@ -90,16 +91,4 @@ func (m *maker) dropsReference(it *plan.Item, ids state.Identifiers) bool {
 		return ids.In(value.OfMap(m.state.Generation(it.Ref()).Params))
 	}
 	return slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && ids.In(f.Recorded) && !ids.In(f.Desired) })
-}
-
-// markIgnoredUses marks the removals and replacements that --allow-unguarded names.
-func (m *maker) markIgnoredUses(items []plan.Item) {
-	if len(m.opts.Unguarded) == 0 {
-		return
-	}
-	table := (&plan.Plan{Items: items}).Names()
-	named := slices.Concat(lists.Map(m.opts.Unguarded, table.Lookup)...)
-	for _, it := range lists.Where(items, func(it *plan.Item) bool { return slices.Contains(named, it.ID) }) {
-		it.Marks.IgnoresUses = m.deletedBy(it) != nil
-	}
 }

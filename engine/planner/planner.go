@@ -66,8 +66,6 @@ type Options struct {
 	NoRefresh bool
 	// Drift overrides the stack's drift setting for some resources.
 	Drift command.DriftFlags
-	// Unguarded lists the names passed to --allow-unguarded. Such a resource may go although it is in use.
-	Unguarded []string
 	// ChangedRoutes is set in a second round; see plan.Plan.ChangedRoutes.
 	ChangedRoutes map[string][]string
 	// Early has reads that were made before the template was known. It may be nil.
@@ -258,10 +256,10 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	// These steps order or block items. Each step sees what the earlier steps have blocked.
 	m.blockNamesOfOtherStacks(items)
 	m.blockNamedEarlier(items)
+	m.markIgnoredUses(items)
 	m.blockDeletesOfKeptTargets(items)
 	m.blockUnpublishedDrift(ctx, items)
 	m.hideKeptVariables(items)
-	m.markIgnoredUses(items)
 	m.keepForPinned(items)
 	m.blockRecreatedRoles(items)
 	m.planEarlyDeletes(items)
@@ -269,6 +267,9 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 		return nil, err
 	}
 	if err := m.keepForOthers(ctx, items); err != nil {
+		return nil, err
+	}
+	if err := m.keepInUse(ctx, items); err != nil {
 		return nil, err
 	}
 	m.blockRenamed(items)

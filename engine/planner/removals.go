@@ -56,6 +56,10 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	if err := m.keepForOthers(ctx, items); err != nil {
 		return nil, err
 	}
+	m.markIgnoredUses(items)
+	if err := m.keepInUse(ctx, items); err != nil {
+		return nil, err
+	}
 	m.keepInService(items)
 	if !env.IgnoreProtection {
 		m.obeyNever(items)
@@ -173,6 +177,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 		}
 	}
 	it.Disposable = s.Disposable()
+	m.noteLostMembers(&it, s)
 	m.findLostAccess(&it, r, p.Schema())
 	m.keepSubject(&it, s)
 	return &it, s, nil

@@ -187,6 +187,10 @@ func (m *maker) planUndoing(ctx context.Context, target RollbackTarget, made []*
 			return nil, err
 		}
 	}
+	m.markIgnoredUses(items)
+	if err := m.keepInUse(ctx, items); err != nil {
+		return nil, err
+	}
 	m.obeyNever(items)
 	if err := m.keepOutboundRules(ctx, items, undone); err != nil {
 		return nil, err

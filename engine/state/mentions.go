@@ -63,9 +63,7 @@ func (ids Identifiers) InDependent(v value.Value) bool { return ids.find(v, occu
 
 func (ids Identifiers) find(v value.Value, counts func(occurrence) bool) bool {
 	for _, text := range Scalars(v) {
-		if strings.Contains(text, `\`) {
-			text = jsonEscapes.Replace(text)
-		}
+		text = unescaped(text)
 		if slices.ContainsFunc(ids, func(id string) bool { return id != "" && occurs(text, id, counts) }) {
 			return true
 		}
@@ -74,6 +72,14 @@ func (ids Identifiers) find(v value.Value, counts func(occurrence) bool) bool {
 }
 
 var jsonEscapes = strings.NewReplacer(`\/`, "/", `\"`, `"`, `\n`, "\n", `\t`, "\t")
+
+// unescaped undoes the escapes of JSON that may stand in or beside an identifier.
+func unescaped(text string) string {
+	if strings.Contains(text, `\`) {
+		return jsonEscapes.Replace(text)
+	}
+	return text
+}
 
 func occurs(text, id string, counts func(occurrence) bool) bool {
 	for at := 0; ; at++ {

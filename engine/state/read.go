@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/engine/model/record"
@@ -108,6 +110,22 @@ func ReadOthers(ctx context.Context, st record.Store, id record.StackID) (*Stack
 		return nil, fmt.Errorf("read the stacks beside %s: %w", id, err)
 	}
 	return s, nil
+}
+
+// ReadAccount returns the records of the other stacks in a stack's account, in every Region.
+func ReadAccount(ctx context.Context, st record.Store, id record.StackID) (records []record.Record, _ error) {
+	err := st.Read(ctx, func(v record.View) error {
+		all, err := readRecordsBeside(v, id)
+		stacks := slices.SortedFunc(maps.Keys(all), func(a, b record.StackID) int { return strings.Compare(a.String(), b.String()) })
+		records = nil
+		for _, other := range stacks {
+			if other != id && other.Scope.Account == id.Scope.Account {
+				records = append(records, all[other]...)
+			}
+		}
+		return err
+	})
+	return records, err
 }
 
 // readOthers reads the records of the other stacks in the scope.

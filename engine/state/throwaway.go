@@ -12,8 +12,9 @@ func Disposable(r *record.Record) bool {
 
 // Throwaway reports whether the stack was declared throwaway. The flag is stored in the records, so it disappears when
 // the last record is dropped.
-func (s *Stack) Throwaway() bool {
-	records := s.Records()
+func (s *Stack) Throwaway() bool { return hasThrowaway(s.Records()) }
+
+func hasThrowaway(records []record.Record) bool {
 	for i := range records {
 		if records[i].Throwaway && !records[i].MovedIn() {
 			return true

@@ -20,10 +20,11 @@ import (
 // old object has to wait (S62).
 
 // A Use is a value that the stack By got from the stack Of: through Fn::ImportValue, Fn::GetStackOutput, or a direct
-// reference between two resources that a move has since separated.
+// reference between two resources that a move has since separated. With a Reader, it is any value in a record that refers
+// to an object of Of, and By may be Of itself.
 type Use struct {
 	By, Of       record.StackID
-	Lookup       resource.Lookup // empty if the use results from a move between stacks
+	Lookup       resource.Lookup // empty with a Reader, and if the use results from a move between stacks
 	Value        value.Value
 	Encrypted    []byte // see resource.Answer
 	OutputStatus OutputStatus
@@ -35,9 +36,14 @@ type Use struct {
 	// OutlastedRollbacks has the IDs of the rollbacks of the stack Of after which the stack By kept the imported value,
 	// for example because nobody approved the delete of the importing resource.
 	OutlastedRollbacks []string
+	// Ending is the one object that the use is of, and Reader is the resource that refers to it. Only UsesOfEndings sets
+	// them. A value of Fn::GetStackOutput has no Reader, and an import has neither.
+	Ending *Ending
+	Reader *Reader
 
-	origins []origin    // more than one if Of read the value from yet another stack
-	plain   value.Value // see SealAs
+	endingName string      // as the user types it
+	origins    []origin    // more than one if Of read the value from yet another stack
+	plain      value.Value // see SealAs
 }
 
 // OutputStatus says whether a stack still outputs a value.
@@ -113,11 +119,14 @@ func (u *Use) Interruption(object string) words.Message {
 }
 
 // WhyKept explains why the object that the value refers to cannot be removed yet.
-func (u *Use) WhyKept() words.Message {
-	if u.isPartedByMove() {
-		return words.UsedByFormerStack.With(u.By.Name)
+func (u *Use) WhyKept() words.Messages {
+	switch {
+	case u.Ending != nil:
+		return u.whyInUse()
+	case u.isPartedByMove():
+		return words.Messages{words.UsedByFormerStack.With(u.By.Name)}
 	}
-	return words.UsedByOtherStack.With(u.Lookup, u.By.Name)
+	return words.Messages{words.UsedByOtherStack.With(u.Lookup, u.By.Name)}
 }
 
 // In finds the output that the use refers to. outputs must belong to the stack u.Of.
@@ -156,6 +165,12 @@ func (u *Use) Same(other Use) bool {
 
 // Names reports whether the value was derived from a record's object, even if the record has since moved.
 func (u *Use) Names(r *record.Record) bool {
+	if u.Ending != nil && u.Ending.Record.Ref() != r.Ref() {
+		return false
+	}
+	if u.Reader != nil {
+		return r.Stack == u.Of
+	}
 	inScope := r.Stack.Scope == u.Of.Scope
 	return inScope && r.Stack != u.By && slices.ContainsFunc(u.origins, func(o origin) bool { return o.names(r, u.OutputStatus) })
 }
@@ -244,19 +259,26 @@ func (all Uses) Importers(of record.StackID, o record.Output) (stacks []record.S
 }
 
 // Keep returns which of the generations being removed must stay, each with the use that requires it. Generations that
-// depend on a kept object stay too, because a queue, for example, is useless without its policy.
+// depend on a kept object stay too, because a queue, for example, is useless without its policy. A reader that is being
+// removed as well keeps its object only if the reader itself stays.
 func (all Uses) Keep(leaving []*record.Record) map[record.Ref]Use {
+	isOfReader := func(u Use, ref record.Ref) bool { return u.Reader != nil && u.By == u.Of && u.Reader.Ref == ref }
+	lasting := lists.Filter(all, func(u Use) bool {
+		return !slices.ContainsFunc(leaving, func(r *record.Record) bool { return isOfReader(u, r.Ref()) })
+	})
 	kept := map[record.Ref]Use{}
 	var open []record.Ref
 	for _, r := range leaving {
-		if i := slices.IndexFunc(all, func(u Use) bool { return u.Names(r) }); i >= 0 {
-			kept[r.Ref()] = all[i]
+		if i := slices.IndexFunc(lasting, func(u Use) bool { return u.Names(r) }); i >= 0 {
+			kept[r.Ref()] = lasting[i]
 			open = append(open, r.Ref())
 		}
 	}
 	for i := 0; i < len(open); i++ {
+		itsUses := lists.Filter(all, func(u Use) bool { return isOfReader(u, open[i]) && !u.Reader.IsDependent })
 		for _, r := range leaving {
-			if _, isKept := kept[r.Ref()]; !isKept && slices.Contains(r.DependsOn, open[i]) {
+			isTied := slices.Contains(r.DependsOn, open[i]) || slices.ContainsFunc(itsUses, func(u Use) bool { return u.Names(r) })
+			if _, isKept := kept[r.Ref()]; !isKept && isTied {
 				kept[r.Ref()] = kept[open[i]]
 				open = append(open, r.Ref())
 			}
@@ -265,11 +287,9 @@ func (all Uses) Keep(leaving []*record.Record) map[record.Ref]Use {
 	return kept
 }
 
-// OfTombstone returns a use whose value refers to a tombstone's object, if there is one. It skips values that a stack
-// still outputs, because those values come from objects that have records.
-func (all Uses) OfTombstone(t *record.Tombstone, physical string) (Use, bool) {
-	r := &record.Record{Stack: t.Stack, ID: t.ID, Gen: t.Gen, Physical: physical}
-	r.Inherit(t)
+// OfTombstone returns a use that refers to a tombstone's object, if there is one. r is the tombstone as a record. It skips
+// values that a stack still outputs, because those values come from objects that have records.
+func (all Uses) OfTombstone(r *record.Record) (Use, bool) {
 	for _, u := range all {
 		if u.OutputStatus != Offered && u.Names(r) {
 			return u, true

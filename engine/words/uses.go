@@ -44,9 +44,6 @@ var (
 	WeakUserOutside = define("export.weak-user",
 		"stack %2 reads the %1, which changes or is removed. That stack is not in this deploy, and keeps the old "+
 			"value until you deploy it")
-	WeakUserLoses = define("export.weak-user-loses",
-		"stack %2 reads the %1, whose resource is deleted or replaced. That stack is not in this deploy, so it would "+
-			"still refer to the deleted resource. Add %2 to the deploy, so that it is updated before the delete")
 	UserInterrupted = define("export.user-interrupted",
 		"%3 is deleted before its replacement is created, and stack %2 uses it through the %1. For a short time, the "+
 			"resource does not exist")

@@ -14,6 +14,7 @@ func vpcOperations() []operation {
 	return []operation{
 		{"CreateVpc", nil, (*Server).createVpc},
 		{"DescribeVpcs", nil, (*Server).describeVpcs},
+		{"DescribeDhcpOptions", nil, (*Server).describeDhcpOptions},
 		{"DescribeVpcAttribute", target, (*Server).describeVpcAttribute},
 		{"ModifyVpcAttribute", target, on(vpc, (*Server).modifyVpcAttribute)},
 		{"ModifyVpcTenancy", target, on(vpc, (*Server).modifyVpcTenancy)},
@@ -61,6 +62,7 @@ func (s *Server) showVpc(c *call, r *Resource) tree {
 	return merged(vpc, tree{
 		"state":                       "available",
 		"ownerId":                     c.account,
+		"dhcpOptionsId":               s.dhcpOptionsOf(c, r),
 		"isDefault":                   r.ID == stableID(c, "vpc", ""),
 		"encryptionControl":           lowerMembers(shown["VpcEncryptionControl"]),
 		"cidrBlockAssociationSet":     items(associations),

@@ -15,6 +15,7 @@ func imageOperations() []operation {
 		{"CreateRepository", name, (*Server).createRepository},
 		{"DeleteRepository", name, on((*Server).repository, (*Server).deleteRepository)},
 		{"GetAuthorizationToken", nil, (*Server).getAuthorizationToken},
+		{"GetRegistryPolicy", nil, (*Server).getRegistryPolicy},
 		{"PutImage", name, on((*Server).repository, (*Server).putImage)},
 		{"ListImages", name, on((*Server).repository, (*Server).listImages)},
 		{"DescribeImages", name, on((*Server).repository, (*Server).describeImages)},

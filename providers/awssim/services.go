@@ -37,7 +37,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 			lowerCase: true,
 			wire:      restWire{"apigateway", gatewayRoutes},
 			operations: table(apiOperations(), integrationOperations(), routeOperations(), authorizerOperations(), stageOperations(),
-				deploymentOperations()),
+				deploymentOperations(), gatewayResponseOperations()),
 		},
 		"appsync": {
 			common:     lambdaErrors,
@@ -296,6 +296,11 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 			invalid:    "InvalidParameterException",
 			wire:       jsonWire{service: "tagging", prefix: "ResourceGroupsTaggingAPI_20170126."},
 			operations: table(taggingOperations()),
+		},
+		"wafv2": {
+			common:     jsonErrors,
+			wire:       jsonWire{service: "wafv2", prefix: "AWSWAF_20190729."},
+			operations: table(webACLOperations()),
 		},
 	}
 }

@@ -9,6 +9,8 @@ const apiAccountType = "AWS::ApiGateway::Account"
 
 var settingTypes = []string{
 	apiAccountType,
+	gatewayResponseType,
+	registryPolicyType,
 	"AWS::Cognito::IdentityPoolRoleAttachment",
 	"AWS::Cognito::LogDeliveryConfiguration",
 	"AWS::SecretsManager::ResourcePolicy",

@@ -8,6 +8,9 @@ import (
 	"reclaim/engine/support/command"
 )
 
+// deletesInUse is the help of --allow-unguarded for the commands that only delete.
+const deletesInUse = "allow deleting `ID` although it is still in use"
+
 var destroyCommand = spec{
 	use:   "destroy STACK",
 	short: "Delete a stack's resources",
@@ -31,11 +34,12 @@ its last plan found that another store deployed it, the exit code is 4.` + appHe
   reclaim destroy cdk.out 'Test/*'
   reclaim destroy orders --allow-delete '*' --allow-data-loss Table
   reclaim destroy --throwaway 'pr-7-*@123456789012/eu-west-1'`,
-	flags: deleteFlags + "allow-probably-yours decide all-or-nothing only throwaway context ignore-protection full-wait timeout resume take-lock",
+	flags: deleteFlags + "allow-probably-yours allow-unguarded decide all-or-nothing only throwaway context ignore-protection full-wait timeout resume take-lock",
 	flagHelp: flagHelp{
-		"decide":    "keep a resource in AWS, unmanaged, instead of deleting it: `ID=let-go`",
-		"resume":    "take a dead run's lock, then destroy",
-		"throwaway": "destroy `STACK`, or all throwaway stacks that match a pattern, without asking",
+		"allow-unguarded": deletesInUse,
+		"decide":          "keep a resource in AWS, unmanaged, instead of deleting it: `ID=let-go`",
+		"resume":          "take a dead run's lock, then destroy",
+		"throwaway":       "destroy `STACK`, or all throwaway stacks that match a pattern, without asking",
 	},
 	anyArgs: true,
 	writes:  true,

@@ -116,7 +116,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.Revisions, "allow-revisions", false, "allow deleting superseded task definitions, API deployments and versions")
 	f.StringSliceVar(&o.Losses, "allow-data-loss", nil, "allow losing the data of `ID`")
 	f.StringSliceVar(&o.ProbablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
-	f.StringSliceVar(&o.Unguarded, "allow-unguarded", nil, "allow changing `ID`, a type or a pattern without its rollout, signals or cfn-init; an exact name also overrides a guard that this deploy removes, or an alarm that is already firing")
+	f.StringSliceVar(&o.Unguarded, "allow-unguarded", nil, "allow changing `ID`, a type or a pattern without its rollout, signals or cfn-init; an exact name also overrides a guard that this deploy removes, an alarm that is already firing, or a resource that still uses it")
 	f.StringSliceVar(&o.Overwrites, "allow-overwrite", nil, "allow the rollback of `ID` to overwrite a value that was changed after the deploy")
 	f.BoolVar(&o.Release, "release", false, "roll back every stack that the run's release changed")
 	f.BoolVar(&o.recreate, "recreate", false, "") // Scripts pass it, because version 0.6 needed it.

@@ -33,7 +33,11 @@ may still exist. Without --check, the command reads only the store.`,
 	subcommands: []spec{resolveCommand},
 }
 
-var orphanFlagHelp = flagHelp{"stack": "only orphans of this `STACK`", "parameters": "`NAME=VALUE` or file://FILE, for --file"}
+var orphanFlagHelp = flagHelp{
+	"stack":           "only orphans of this `STACK`",
+	"parameters":      "`NAME=VALUE` or file://FILE, for --file",
+	"allow-unguarded": deletesInUse,
+}
 
 type orphanJSON struct {
 	recovery.Orphan

@@ -28,7 +28,7 @@ var resolveCommand = spec{
            removes only its record or tombstone
   forget   removes its tombstone, if the resource is gone or is somebody else's
 Without a terminal it needs --yes, and --allow-delete ID for a delete.`,
-	flags:    deleteFlags + "allow-probably-yours gen file parameters",
+	flags:    deleteFlags + "allow-probably-yours allow-unguarded gen file parameters",
 	flagHelp: orphanFlagHelp,
 	writes:   true,
 	run:      (*session).resolveOrphan,

@@ -57,8 +57,8 @@ func (a *Adviser) addImporters(ctx context.Context, advice *command.Suggestions,
 	return len(refused) > 0
 }
 
-// addReaders suggests a plan that also includes the app's stacks which would otherwise keep referring to a deleted
-// resource.
+// addReaders suggests a plan that also includes the app's stacks which would otherwise keep referring to a resource
+// that is gone, or keep an old one from being deleted.
 func (a *Adviser) addReaders(ctx context.Context, advice *command.Suggestions, p prospect) {
 	mayGrow := p.inv.Verb == command.Deploy && p.inv.AsOf == "" && p.inv.Stack == "" && len(p.inv.Only) == 0 && !p.begun
 	if !mayGrow {
@@ -68,15 +68,33 @@ func (a *Adviser) addReaders(ctx context.Context, advice *command.Suggestions, p
 	for _, c := range p.changes {
 		for _, i := range c.Impacts {
 			isInDeploy := c.PlanSet != nil && c.PlanSet.StepOf(i.Use) != nil
-			losesObject := i.Repairs || (i.IsWeak() && i.Changes && i.Removes)
-			if path := a.pathInApp(c, i.By.Name); losesObject && !isInDeploy && path != "" {
+			if path := a.pathInApp(c, i.By.Name); i.Repairs && !isInDeploy && path != "" {
 				readers = append(readers, path)
 			}
 		}
+		readers = append(readers, a.readersToAdd(c, c.Readings)...)
 	}
 	if len(readers) > 0 {
 		advice.Add(a.planAlso(ctx, p.inv, p.changes[0], readers)...)
 	}
+}
+
+// readersToAdd returns the paths of the app's stacks that have one of the readings, and that the command leaves out.
+func (a *Adviser) readersToAdd(c *prepare.Change, readings []planner.Reading) (paths []string) {
+	for _, r := range readings {
+		if path := a.pathInApp(c, r.By.Name); path != "" && !c.RunsWith(r.By) {
+			paths = append(paths, path)
+		}
+	}
+	return paths
+}
+
+// readings returns the present uses of what a change's plan ends. An error only omits advice.
+func (a *Adviser) readings(ctx context.Context, c *prepare.Change, p *plan.Plan) []planner.Reading {
+	if c.Stack == nil {
+		return nil
+	}
+	return optional.Value(planner.Readings(ctx, c.Stack.Store, a.Types.Lookup, p))
 }
 
 // isObsolete reports whether a stack was removed from the change's app, and the app needs none of the stack's resources.
@@ -90,17 +108,19 @@ func (a *Adviser) isObsolete(ctx context.Context, c *prepare.Change, stack recor
 // addDependentStacks suggests how to update the dependent stacks, if a plan cannot remove a resource because those stacks
 // still use it.
 func (a *Adviser) addDependentStacks(ctx context.Context, advice *command.Suggestions, p prospect) {
-	isStillUsed := func(it *plan.Item) bool { return it.Removal && it.Reason == verdict.StillUsed }
+	isStillUsed := func(it *plan.Item) bool { return it.Marks.IsInUse || (it.Removal && it.Reason == verdict.StillUsed) }
 	for i, c := range p.changes {
 		if !p.parts[i].Plan.Any(isStillUsed) {
 			continue
 		}
 		if p.inv.Verb == command.Destroy {
 			a.addDestroyAfterDependents(ctx, advice, p.inv, c.Plan.Stack)
+			a.addDestroyWithReaders(ctx, advice, p.inv, c)
 			return
 		}
 		if p.inv.Verb == command.Rollback {
 			a.addRollbackAfterReaders(ctx, advice, p.inv, p.parts[i].Plan)
+			a.addRollbackWithReaders(ctx, advice, p.inv, c, p.parts[i].Plan)
 			return
 		}
 		planning := a.planWithDependentStacks(ctx, p.inv, c)
@@ -127,6 +147,33 @@ func (a *Adviser) addDestroyAfterDependents(ctx context.Context, advice *command
 	}
 }
 
+// addDestroyWithReaders suggests a destroy that includes the stacks which still refer to a resource. It has no approvals,
+// so that the user sees what else it would delete.
+func (a *Adviser) addDestroyWithReaders(ctx context.Context, advice *command.Suggestions, destroy command.Invocation, c *prepare.Change) {
+	outside := lists.Filter(a.readings(ctx, c, c.Plan), func(r planner.Reading) bool { return !c.RunsWith(r.By) })
+	if len(*advice) > 0 || len(outside) == 0 || len(destroy.Only) > 0 || len(c.Plan.Removes) > 0 || a.DestroysThrowaway() {
+		return
+	}
+	readers := lists.Unique(lists.Map(outside, func(r planner.Reading) string { return a.ShortName(ctx, r.By) }))
+	destroy.Targets = slices.Concat(destroy.Targets, readers)
+	advice.Add(stackinfo.Remarked(destroy.Suggest(), words.AlsoDestroysReaders, workspace.ShortList(readers)))
+}
+
+// addRollbackWithReaders suggests the rollback of the whole release, if that includes a stack which still refers to a resource.
+func (a *Adviser) addRollbackWithReaders(ctx context.Context, advice *command.Suggestions, rollback command.Invocation, c *prepare.Change, p *plan.Plan) {
+	readings := a.readings(ctx, c, p)
+	if len(*advice) > 0 || len(readings) == 0 || rollback.Release {
+		return
+	}
+	whole, plans := a.releaseRollback(ctx, c, p.RolledBackRun)
+	hasReader := func(e plan.Entry) bool {
+		return slices.ContainsFunc(readings, func(r planner.Reading) bool { return r.By == e.Plan.Stack })
+	}
+	if whole != nil && slices.ContainsFunc(plans, hasReader) {
+		advice.Add(a.suggestHarmlessFirst(*whole, plans)...)
+	}
+}
+
 // planWithDependentStacks suggests a plan that includes the app's stacks which still use an old resource of the change's
 // stack. It returns nil if there are none.
 func (a *Adviser) planWithDependentStacks(ctx context.Context, inv command.Invocation, c *prepare.Change) command.Suggestions {
@@ -136,7 +183,7 @@ func (a *Adviser) planWithDependentStacks(ctx context.Context, inv command.Invoc
 	uses := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (state.Uses, error) {
 		return state.UsesOf(v, c.Plan.Stack)
 	}))
-	var behind []string
+	behind := a.readersToAdd(c, a.readings(ctx, c, c.Plan))
 	for _, u := range uses {
 		isInDeploy := c.PlanSet != nil && c.PlanSet.StepOf(u) != nil
 		path := a.pathInApp(c, u.By.Name)

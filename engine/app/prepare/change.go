@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -29,7 +30,8 @@ type Change struct {
 	stored   *StoredTarget     // the earlier run's template, for a rollback or an --as-of plan
 	params   map[string]string // includes secrets, which the plan lacks
 	takeOver map[string]string
-	Impacts  []planner.Impact // the plan's effects on other stacks
+	Impacts  []planner.Impact  // the plan's effects on other stacks
+	Readings []planner.Reading // the uses that other stacks make of what the plan ends, other than imports
 	// storedOutputs are the stack's outputs in the store at the time when the plan was made or loaded.
 	storedOutputs    []record.Output
 	runs             []record.Execution // the stack's runs when the template was bound
@@ -126,9 +128,13 @@ func DropsRecord(it *plan.Item) bool {
 	return it.Removal
 }
 
-// findImpacts sets c.Impacts to the plan's effects on other stacks.
+// findImpacts sets c.Impacts and c.Readings to the plan's effects on other stacks.
 func (c *Change) findImpacts(ctx context.Context) (err error) {
 	c.Impacts, err = planner.Impacts(ctx, c.Stack.Store, c.Plan)
+	if err != nil {
+		return err
+	}
+	c.Readings, err = planner.Readings(ctx, c.Stack.Store, state.SchemasOf(c.Stack.Cloud), c.Plan)
 	return err
 }
 

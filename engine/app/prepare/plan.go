@@ -39,6 +39,7 @@ type Request struct {
 	Target  string          // a template file or a stack in reclaim.yaml; "" means the only one there is
 	CDK     *assembly.Stack // for a CDK stack; used instead of Target and Stack
 	earlier plan.Earlier    // plans of the stacks that will be deployed first
+	peers   plan.Earlier    // see decide.Env.Peers
 	early   *earlyReading   // reads prefetched while the CDK app ran; may be nil
 	others  []string        // the other stacks of the same deploy or rollback
 	inApp   bool            // the stack was selected as part of a reclaim.yaml app
@@ -113,6 +114,8 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 			return nil, err
 		}
 	}
+	w.Peers = r.peers
+	w.Unguarded = r.Unguarded
 	t.Params.GiveExported(w.Graph.Conceals)
 	compared := r.comparisons.start(ctx, inputsOf(t, w.Graph), pl.isInPipeline())
 	c, err := pl.planTemplate(ctx, w, t, r.Moves, planner.Options{
@@ -125,7 +128,6 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		Others:   r.others,
 		Unbuilt:  t.built.labelInSource,
 
-		Unguarded:     r.Unguarded,
 		ChangedRoutes: r.changedRoutes(),
 		Throwaway:     r.isOfEarlierPlan() && r.from.declaresThrowaway(t.runs),
 	})
@@ -339,7 +341,7 @@ func (pl *Planner) replanStored(ctx context.Context, c *Change, more command.Onc
 	case len(p.Removes) > 0:
 		return pl.PlanRemoval(ctx, p.Stack, p.Removes...)
 	case p.Verb == plan.VerbDestroy:
-		return pl.planDestroy(ctx, p.Stack, nil)
+		return pl.planDestroy(ctx, p.Stack, Request{}, nil)
 	case p.Verb == plan.VerbRollback:
 		var r Request
 		r.Targets = []string{p.RolledBackRun}
@@ -359,7 +361,7 @@ func (pl *Planner) replanStored(ctx context.Context, c *Change, more command.Onc
 
 // planDestroy plans to delete a stack's resources, and saves the plan. It assumes that the destroy plans in earlier
 // have run, so those stacks' imports do not block the destroy.
-func (pl *Planner) planDestroy(ctx context.Context, id record.StackID, earlier plan.Earlier) (*Change, error) {
+func (pl *Planner) planDestroy(ctx context.Context, id record.StackID, r Request, later []record.StackID) (*Change, error) {
 	if err := pl.selector.checkUnprotected(ctx, id); err != nil {
 		return nil, err
 	}
@@ -368,7 +370,9 @@ func (pl *Planner) planDestroy(ctx context.Context, id record.StackID, earlier p
 		return nil, err
 	}
 	c, err := pl.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
-		env.Earlier = earlier
+		env.Earlier = r.earlier
+		env.DestroyedLater = later
+		env.Unguarded = r.Unguarded
 		env.IgnoreProtection = pl.Asked.IgnoreProtection
 		return planner.MakeDestroy(ctx, env, id, present...)
 	})
@@ -381,6 +385,7 @@ func (pl *Planner) planDestroy(ctx context.Context, id record.StackID, earlier p
 // PlanRemoval plans to delete the given resources and nothing else. It does not save the plan.
 func (pl *Planner) PlanRemoval(ctx context.Context, id record.StackID, refs ...record.Ref) (*Change, error) {
 	return pl.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
+		env.Unguarded = pl.Asked.Unguarded
 		return planner.MakeRemoval(ctx, env, id, refs...)
 	})
 }

@@ -34,6 +34,9 @@ import (
 func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*PlanSet, error) {
 	r := s.planSet()
 	err := r.planInTurn(ctx, pl.planRollbackOf)
+	if err == nil && r.sharePlansIfHeld(ctx) {
+		err = r.planInTurn(ctx, pl.planRollbackOf)
+	}
 	if stale, lacksImport := errors.AsType[planner.StaleImportError](err); lacksImport && s.Asked.Release {
 		return nil, words.ReleaseLacksImport.With(stale.Import.Lookup, stale.Import.From).AsRefusal()
 	}
@@ -70,6 +73,7 @@ func (r *PlanSet) planInTurn(ctx context.Context, planOne func(context.Context, 
 		request := step.Request
 		request.earlier = plansOf(r.Steps[:i])
 		request.others = r.OthersOf(step)
+		request.peers = step.peers
 		step.Change, err = planOne(ctx, step.ID, request)
 		if _, lacksImport := errors.AsType[planner.StaleImportError](err); lacksImport {
 			err = cmp.Or(whyNoExportReturns(r.Steps[:i]), err)
@@ -126,6 +130,8 @@ func (pl *Planner) connectForRollback(ctx context.Context, stack record.StackID,
 	}
 	w.Earlier = r.earlier
 	w.Others = r.others
+	w.Peers = r.peers
+	w.Unguarded = r.Unguarded
 	w.ChangedRoutes = r.changedRoutes()
 	return w, nil
 }
@@ -262,6 +268,8 @@ func (pl *Planner) planRollbackAfter(ctx context.Context, c *Change, r rollbackR
 	w := *c.Stack
 	w.Graph = nil
 	w.Earlier = nil // The earlier plans have run, so use their actual results.
+	w.Peers = nil
+	w.Unguarded = nil // It was given for the deploy's deletes.
 	r.known = Secrets{inMemory: c.params}
 	return pl.planRollback(ctx, &w, r)
 }

@@ -63,7 +63,8 @@ type Step struct {
 	// OnlyPlanned marks a stack to destroy that was never deployed. Its plan is empty, and its run only removes its plans.
 	OnlyPlanned bool
 
-	postponedAt int // the number of planned steps when this step was last postponed, or -1
+	peers       plan.Earlier // see sharePlansIfHeld
+	postponedAt int          // the number of planned steps when this step was last postponed, or -1
 }
 
 // Plan builds, plans and saves the deploys, destroys or rollbacks of the selected stacks. Existing saved plans are only

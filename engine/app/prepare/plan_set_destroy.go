@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -44,7 +45,7 @@ func (pl *Planner) planDestroys(ctx context.Context, s *Selection) (*PlanSet, er
 	if err != nil {
 		return nil, err
 	}
-	err = pl.inOrder(r.Steps, func(step *Step) error { return pl.planDestroyStep(ctx, step, stacks[step]) })
+	err = pl.inOrder(r.Steps, func(step *Step) error { return pl.planDestroyStep(ctx, step, stacks) })
 	if err != nil {
 		return nil, err
 	}
@@ -79,14 +80,45 @@ func (pl *Planner) importersFirst(ctx context.Context, steps []*Step, stacks map
 			return !slices.Contains(itsImporters, s) || slices.Contains(importers[s], other)
 		})
 	}
-	ordered := lists.Postorder(steps, users)
+	before := map[*Step][]*Step{}
+	for _, s := range steps {
+		before[s] = users(s)
+	}
+	if err := pl.addReaders(ctx, before, steps, stacks); err != nil {
+		return nil, err
+	}
+	ordered := lists.Postorder(steps, func(s *Step) []*Step { return before[s] })
 	for i, s := range ordered {
-		s.After = lists.Filter(users(s), func(user *Step) bool { return slices.Contains(ordered[:i], user) })
+		s.After = lists.Filter(before[s], func(user *Step) bool { return slices.Contains(ordered[:i], user) })
 	}
 	return ordered, nil
 }
 
-func (pl *Planner) planDestroyStep(ctx context.Context, s *Step, id record.StackID) (err error) {
+// addReaders adds to the steps that go before each step those whose records refer to its objects, unless that would
+// close a cycle.
+func (pl *Planner) addReaders(ctx context.Context, before map[*Step][]*Step, steps []*Step, stacks map[*Step]record.StackID) error {
+	if len(steps) < 2 {
+		return nil
+	}
+	for _, s := range steps {
+		readers, err := workspace.Read(ctx, pl.Workspace, func(v record.View) ([]record.StackID, error) {
+			return state.StacksThatRead(v, pl.Types.Lookup, stacks[s])
+		})
+		if err != nil {
+			return err
+		}
+		for _, reader := range lists.Filter(steps, func(other *Step) bool { return slices.Contains(readers, stacks[other]) }) {
+			awaited := lists.Postorder([]*Step{reader}, func(step *Step) []*Step { return before[step] })
+			if !slices.Contains(awaited, s) && !slices.Contains(before[s], reader) {
+				before[s] = append(before[s], reader)
+			}
+		}
+	}
+	return nil
+}
+
+func (pl *Planner) planDestroyStep(ctx context.Context, s *Step, stacks map[*Step]record.StackID) (err error) {
+	id := stacks[s]
 	if err := pl.CheckUnlocked(ctx, id); err != nil {
 		return err
 	}
@@ -95,7 +127,16 @@ func (pl *Planner) planDestroyStep(ctx context.Context, s *Step, id record.Stack
 		s.Change = &Change{Plan: &plan.Plan{Stack: id, Verb: plan.VerbDestroy}}
 		return err
 	}
-	s.Change, err = pl.planDestroy(ctx, id, plansOf(s.predecessors()))
+	earlier := s.predecessors()
+	var later []record.StackID
+	for other, stack := range stacks {
+		if other != s && !slices.Contains(earlier, other) {
+			later = append(later, stack)
+		}
+	}
+	request := s.Request
+	request.earlier = plansOf(earlier)
+	s.Change, err = pl.planDestroy(ctx, id, request, later)
 	return err
 }
 

@@ -36,6 +36,9 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 		r.Steps = lists.Postorder(r.Steps, func(step *Step) []*Step { return step.After })
 		pl.planInWaves(ctx, r)
 	}
+	if r.sharePlansIfHeld(ctx) {
+		pl.planInWaves(ctx, r)
+	}
 	pl.warnOfLateWriters(r.Steps)
 	pl.saveAll(ctx, r.Planned())
 	for _, step := range r.Steps {
@@ -78,6 +81,7 @@ func (pl *Planner) planStep(ctx context.Context, s *Step, earlier plan.Earlier, 
 	request := s.Request
 	request.others = others
 	request.earlier = earlier
+	request.peers = s.peers
 	s.Change, s.Err = pl.planDeploy(ctx, request)
 	waitsToo := slices.ContainsFunc(s.After, func(earlier *Step) bool { return earlier.Change == nil })
 	s.Deferred = LacksValue(s.Err) && (waitsToo || s.FollowsChanges())

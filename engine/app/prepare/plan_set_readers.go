@@ -1,86 +1,104 @@
 package prepare
 
 import (
-	"fmt"
+	"context"
 	"slices"
-	"strings"
 
-	"reclaim/engine/decide"
-	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/release"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// A stack that reads an output with Fn::GetStackOutput (a "reader") can usually be deployed later, because Reclaim
-// keeps the old resource for that stack. But an in-place update that gives an attribute a new value ("renews" it)
-// leaves nothing to keep. For example, changing a DynamoDB table's StreamViewType closes the old stream at once. If
-// another stack's event source mapping reads that stream, the mapping's replacement must be approved too (S61).
+// A "reader" is a resource that refers to another stack's object without importing it. It can usually be deployed
+// later, because Reclaim keeps the old object for it (S95). But some changes leave nothing to keep. For example, changing
+// a DynamoDB table's StreamViewType closes the old stream at once. If another stack's event source mapping reads that
+// stream, the mapping's replacement must be approved too (S61).
 
-// checkReaderOfRenewed returns an error if an update would run, but a replacement that the update forces in another
-// stack would not. i is that stack's use of an output, and runs reports whether an item would run.
-func (r *PlanSet) checkReaderOfRenewed(producer *Step, i planner.Impact, runs func(*Step, *plan.Item) bool) error {
-	reader := r.StepOf(i.Use)
-	if reader == nil || reader.Change == nil || reader.isNarrowed() {
+// checkReadersSwitch returns an error if a deploy would close a stream, or delete an object first, but the change of a
+// reader in another of its stacks would not run. A rollback only leaves that one item out, so that bad code still goes back.
+func (r *PlanSet) checkReadersSwitch(producer *Step, runs func(*Step, *plan.Item) bool) error {
+	if producer.Change.Plan.Verb != plan.VerbDeploy {
 		return nil
 	}
-	p := producer.Change.Plan
-	output, _ := i.In(p.Outputs)
-	for _, awaited := range output.Value.Waits() { // the values that are unknown until the run, as ID.Attribute
-		id, attribute, _ := strings.Cut(awaited, ".")
-		source := p.Item(id, 0)
-		isUpdated := source != nil && source.Action == action.Update && runs(producer, source)
-		if !isUpdated || !decide.RenewsAttribute(producer.Change.Stack.Cloud, source, attribute) {
+	for _, read := range producer.Change.Readings {
+		if !read.Ending.IsImmediate || !read.Item.CanRun() || !runs(producer, read.Item) {
 			continue
 		}
-		if obstacle := reader.obstacleToReplacing(plan.Qualified(p.Stack.Name, awaited), runs); obstacle != nil {
-			cause := words.ExportCause.With(i.Lookup, p.Names().Typed(id), reader.Path).AsRefusal()
-			return fmt.Errorf("%w. %w", cause, whyLeftOut(reader.Change.Plan, obstacle))
+		reader, change := r.ChangeOfReader(read.Use)
+		if change == nil { // The run holds the item back.
+			continue
+		}
+		if obstacle := reader.ObstacleTo(change, runs); obstacle != nil {
+			name := plan.Qualified(producer.Path, producer.Change.Plan.Names().Typed(read.Item.ID))
+			return words.ReaderStays.With(name, reader.Path, read.Reader.Name, whyLeftOut(reader.Change.Plan, obstacle)).AsRefusal()
 		}
 	}
 	return nil
 }
 
-// StrandsReader reports whether running only the approved items would give an attribute a new value, without replacing
-// a resource in another stack that reads the attribute. Such a run is refused; see checkReaderOfRenewed. So is a
-// rollback with an UnreadSource, for which the result is true as well.
+// ChangeOfReader returns the step of a reader's stack, and the item after which the reader no longer refers to the
+// object. The item is nil if the plan set has no such change.
+func (r *PlanSet) ChangeOfReader(u state.Use) (*Step, *plan.Item) {
+	s := r.StepOf(u)
+	if s == nil || s.Change == nil || u.Reader == nil {
+		return s, nil
+	}
+	p := s.Change.Plan
+	change := planner.ChangeOfReader(p.Items, u.Reader)
+	if change != nil && s.isNarrowed() {
+		selected, _ := p.WithDependencies(lists.Or(s.Request.Only, p.Selected)) // The run reports unknown names.
+		if !selected[change.ID] {
+			return s, nil
+		}
+	}
+	return s, change
+}
+
+// StrandsReader reports whether a run of only the approved items would be refused for the sake of a reader; see
+// checkReadersSwitch. The result is also true for a rollback with an UnreadSource.
 func (r *PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool) bool {
 	runs := func(s *Step, it *plan.Item) bool { return it.CanRun() && isApproved(s.PlannedStack(), it) }
 	unread := r.UnreadSource(func(s *Step, choice *release.StackChoice) {
 		choice.Approved = func(it *plan.Item) bool { return runs(s, it) }
 	})
-	return unread != nil || slices.ContainsFunc(r.Planned(), func(s *Step) bool {
-		strands := func(i planner.Impact) bool { return r.checkReaderOfRenewed(s, i, runs) != nil }
-		return slices.ContainsFunc(s.Change.Impacts, strands)
-	})
+	return unread != nil || slices.ContainsFunc(r.Planned(), func(s *Step) bool { return r.checkReadersSwitch(s, runs) != nil })
 }
 
-// obstacleToReplacing looks at the step's resources that must be replaced because the attribute awaited gets a new
-// value. It returns a blocked or unapproved item that prevents such a replacement, or nil. The item is the replacement
-// itself, or a change that the replacement waits for.
-func (s *Step) obstacleToReplacing(awaited string, runs func(*Step, *plan.Item) bool) *plan.Item {
+// ObstacleTo returns the blocked or unapproved item that keeps a change of the step from running, or nil. That is the
+// change itself, or one that it waits for.
+func (s *Step) ObstacleTo(change *plan.Item, runs func(*Step, *plan.Item) bool) *plan.Item {
 	p := s.Change.Plan
 	isApproved := func(it *plan.Item) bool { return runs(s, it) }
-	waitsFor := p.HeldBack(isApproved, func(*plan.Item) bool { return false })
+	waitsFor := p.HeldBack(isApproved, plan.NoneChosen)
 	seen := map[*plan.Item]bool{}
-	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return isReplacedBecauseOf(it, awaited) }) {
-		for it != nil && !seen[it] {
-			if IsChange(it) && !isApproved(it) {
-				return it
-			}
-			seen[it] = true
-			it = p.Item(waitsFor[it], 0)
+	for it := change; it != nil && !seen[it]; it = p.Item(waitsFor[it], 0) {
+		if it.Action == action.Blocked || (IsChange(it) && !isApproved(it)) {
+			return it
 		}
+		seen[it] = true
 	}
 	return nil
 }
 
-func isReplacedBecauseOf(it *plan.Item, awaited string) bool {
-	return it.Intended() == action.Replace && slices.ContainsFunc(it.Fields, func(f diff.Field) bool {
-		return slices.ContainsFunc(it.Cause, f.Path.Overlaps) && slices.Contains(f.Desired.Waits(), awaited)
-	})
+// sharePlansIfHeld reports whether the steps must be planned again, because one of them ends something that a stack
+// which was planned later keeps using. Each step then gets the present plans of the others.
+func (r *PlanSet) sharePlansIfHeld(ctx context.Context) bool {
+	planned := r.Planned()
+	isHeld := func(s *Step) bool {
+		c := s.Change
+		held, err := planner.IsHeldBy(ctx, c.Stack.Store, state.SchemasOf(c.Stack.Cloud), c.Plan, c.Readings, plansOf(lists.Without(planned, s)))
+		return held || err != nil // The new plan reports the error.
+	}
+	if len(planned) < 2 || !slices.ContainsFunc(planned, isHeld) {
+		return false
+	}
+	for _, s := range r.Steps {
+		s.peers = plansOf(lists.Without(planned, s))
+	}
+	return true
 }

@@ -256,7 +256,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	}
 	o.Selected = r.Only
 	o.Drift = r.DriftFlags
-	o.Unguarded = r.Unguarded
+	w.Unguarded = r.Unguarded
 	o.NoRefresh = pl.Asked.NoRefresh
 	pl.addCloudFormationOptions(&o, w)
 	pl.selector.addThrowawayOptions(&o, w.ID)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
@@ -29,7 +30,7 @@ func (rp *Repair) whyStays(ctx context.Context, o *recovery.Orphan) (verdict.Kin
 	case err != nil:
 		return "", nil, err
 	case used != nil:
-		return verdict.StillUsed, words.Messages{*used}, nil
+		return verdict.StillUsed, used, nil
 	}
 	found, err := rp.Records(ctx, o.Stack)
 	switch {
@@ -78,18 +79,30 @@ func (rp *Repair) guardsOfOrphan(ctx context.Context, o *recovery.Orphan) (recor
 	return guards.Fitting(record.Names(found.Records))(o.ID, o.Type), cmp.Or(listErr, runsErr, err)
 }
 
-// whyUsed returns a message that names another stack which still uses a value of the orphan, or nil.
-func (rp *Repair) whyUsed(ctx context.Context, o *recovery.Orphan) (*words.Message, error) {
-	uses, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (state.Uses, error) { return state.UsesOf(v, o.Stack) })
-	var use state.Use
-	var isUsed bool
+// whyUsed names what still uses an orphan, or returns nil. dependentsInOwnStack finds the orphan's dependents.
+func (rp *Repair) whyUsed(ctx context.Context, o *recovery.Orphan) (words.Messages, error) {
+	r := o.Record
+	if t := o.Tombstone; t != nil {
+		r = &record.Record{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Physical: o.Physical, Params: t.Params}
+		r.Inherit(t)
+	}
+	if r == nil {
+		return nil, nil
+	}
+	var endings []state.Ending
+	if !slices.Contains(rp.Asked.Unguarded, o.ID) {
+		endings = []state.Ending{{Record: r}}
+	}
+	uses, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (state.Uses, error) {
+		return state.UsesOfEndings(v, rp.Types.Lookup, o.Stack, endings)
+	})
+	uses = slices.DeleteFunc(uses, func(u state.Use) bool { return u.Reader != nil && u.Reader.IsDependent })
+	use, isUsed := uses.Keep([]*record.Record{r})[r.Ref()]
 	if o.Tombstone != nil {
-		use, isUsed = uses.OfTombstone(o.Tombstone, o.Physical)
-	} else if o.Record != nil {
-		use, isUsed = uses.Keep([]*record.Record{o.Record})[o.Record.Ref()]
+		use, isUsed = uses.OfTombstone(r)
 	}
 	if !isUsed {
 		return nil, err
 	}
-	return new(use.WhyKept()), err
+	return use.WhyKept(), err
 }

@@ -114,6 +114,8 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 		Others:      approved.others,
 		AwaitOthers: approved.awaitOthers,
 		Fellows:     approved.cleanUpPeers,
+
+		ChangeOfReader: approved.changeOfReader,
 	}
 	at := &advise.Attempt{Change: c, Part: part, Only: only, Grants: grants, PassedAlarms: approved.alarms}
 	approved.attempt = at

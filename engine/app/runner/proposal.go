@@ -4,12 +4,14 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 
 	"reclaim/engine/app/advise"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -36,6 +38,7 @@ type Proposal struct {
 	picked   bool                         // the user has ticked the changes in the UI, so flags approve nothing
 	unsent   map[*prepare.Step]unsentRows // see NoteUnsent
 	stalled  map[record.Ref]bool          // by the IDs in Plan; see findStalled
+	ended    sync.Map                     // the set of steps whose runs have ended
 }
 
 // A Part is one stack's share of a Proposal.
@@ -52,16 +55,17 @@ type Part struct {
 	deleted map[record.Ref]bool // the deletes of a saved plan that have happened since
 	stalled map[record.Ref]bool // see findStalled
 
-	planFile     string // the file that has the saved plan, or ""
-	only         []string
-	alarms       []string        // see deploy.Request.PassedAlarms
-	approvals    []plan.Approval // set by ProposeTicked, or else by Run
-	leftOut      bool            // see StackRun.LeftOut
-	picked       bool            // as in Proposal
-	others       []string        // this field and the next two are Others, Fellows and AwaitOthers of deploy.Request
-	cleanUpPeers []string
-	awaitOthers  func(users []string) (behind string)
-	attempt      *advise.Attempt // nil until it runs
+	planFile       string // the file that has the saved plan, or ""
+	only           []string
+	alarms         []string        // see deploy.Request.PassedAlarms
+	approvals      []plan.Approval // set by ProposeTicked, or else by Run
+	leftOut        bool            // see StackRun.LeftOut
+	picked         bool            // as in Proposal
+	others         []string        // this field and the next two are Others, Fellows and AwaitOthers of deploy.Request
+	cleanUpPeers   []string
+	awaitOthers    func(users []string) (behind string)
+	changeOfReader func(state.Use) (*plan.Item, bool) // see deploy.Request
+	attempt        *advise.Attempt                    // nil until it runs
 }
 
 // Flags returns the flags that control how the part runs.

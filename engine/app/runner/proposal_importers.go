@@ -19,7 +19,7 @@ import (
 
 // checkImportersFollow refuses a proposal that would run an exporter without all the changes of its importers.
 func (p *Proposal) checkImportersFollow() error {
-	if !slices.ContainsFunc(p.Parts, func(part *Part) bool { return len(part.Change.Impacts) > 0 }) {
+	if !slices.ContainsFunc(p.Parts, func(part *Part) bool { return len(part.Change.Impacts)+len(part.Change.Readings) > 0 }) {
 		return nil
 	}
 	granted := map[*prepare.Step]plan.Grants{}
@@ -39,6 +39,17 @@ func (p *Proposal) checkImportersFollow() error {
 		}
 	}
 	return nil
+}
+
+// changeOfReader implements deploy.Request.ChangeOfReader. Call it only after each part has its approvals.
+func (p *Proposal) changeOfReader(u state.Use) (_ *plan.Item, willRun bool) {
+	step, change := p.PlanSet.ChangeOfReader(u)
+	at := slices.IndexFunc(p.Parts, func(part *Part) bool { return part.Step == step })
+	if _, hasEnded := p.ended.Load(step); change == nil || at < 0 || hasEnded {
+		return change, false
+	}
+	granted := plan.GrantsOf(p.Parts[at].approvals)
+	return change, step.ObstacleTo(change, func(_ *prepare.Step, it *plan.Item) bool { return granted.Covers(it) }) == nil
 }
 
 // checkValuesTicked refuses a UI selection that includes an importing stack, but not the changes that produce the values

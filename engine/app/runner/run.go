@@ -74,6 +74,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		if part := runs[step].Part; part != nil {
 			part.others = p.PlanSet.OthersOf(step)
 			part.cleanUpPeers = p.PlanSet.CleanUpPeersOf(step)
+			part.changeOfReader = p.changeOfReader
 			part.awaitOthers = func(users []string) string { return stacks.Pause(step, users) }
 		}
 		return func() { rn.runStack(ctx, runs[step], ctl) }
@@ -82,6 +83,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	var publishing command.Suggestions
 	end := func(step *prepare.Step) prepare.StepState {
 		ended = append(ended, runs[step])
+		p.ended.Store(step, true)
 		publishing.Add(rn.prepareSecondRound(ctx, p, runs[step])...)
 		if h.Ended != nil {
 			h.Ended(runs[step])

@@ -60,13 +60,15 @@ type CloudConfig struct {
 
 // A Stack has what the engine needs to work on one stack.
 type Stack struct {
-	Store   Store
-	Sealer  value.Sealer
-	Cloud   Cloud
-	ID      record.StackID
-	Graph   *template.Graph // nil without a template
-	Earlier plan.Earlier
-	Others  []string // the other stacks of the same rollback
+	Store     Store
+	Sealer    value.Sealer
+	Cloud     Cloud
+	ID        record.StackID
+	Graph     *template.Graph // nil without a template
+	Earlier   plan.Earlier
+	Peers     plan.Earlier // see decide.Env
+	Unguarded []string     // likewise
+	Others    []string     // the other stacks of the same rollback
 	// ChangedRoutes is set in the second round of a rollback; see plan.Plan.ChangedRoutes.
 	ChangedRoutes map[string][]string
 	Project       project.File // reclaim.yaml, as it was when the stack was opened
@@ -99,7 +101,7 @@ func (ws *Workspace) PlanEnv(w *Stack) decide.Env {
 	return decide.Env{Store: w.Store, Cloud: w.Cloud, Sealer: w.Sealer, Now: ws.Now, Parallel: ws.Parallel, Flags: ws.Flags(),
 		Earlier: w.Earlier, Ignored: w.Ignores.For, Omitted: w.Omits().For, Drift: w.Project.Drift(w.ID.Name),
 		Guards: ws.givenGuards(w), Sleep: ws.sleep, Tell: ws.TellOnce,
-		Mask: ws.Mask}
+		Mask: ws.Mask, Peers: w.Peers, Unguarded: w.Unguarded}
 }
 
 // Gatherer returns the recovery.Gatherer that collects the evidence on a stack's unfinished creates.

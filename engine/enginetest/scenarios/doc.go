@@ -7,6 +7,7 @@
 //   - explanations: a plan without its sentences needs the same approvals, and does the same.
 //   - export: exports to CloudFormation.
 //   - grants: the heading of each kind of grant, on a new resource and on an existing one.
+//   - in_use: nothing that a record refers to is deleted, and no DNS record or setting of another is changed (S95, S96).
 //   - leaks: no private value reaches a pull request's comment or a CI log (S32).
 //   - lookups: a CDK lookup without a result lets no wrong value reach the cloud, and stops no unrelated stack (S52).
 //   - outage: a release outlasts a short outage.

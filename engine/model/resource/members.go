@@ -1,6 +1,7 @@
 package resource
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"strings"
@@ -9,6 +10,31 @@ import (
 )
 
 // A key part of mode MemberParam lists the objects that one resource consists of: the roles that have a policy, the records of a group.
+
+// An Aligner is a Provider whose keys are a place and members, and whose place has two spellings, as a hosted zone has
+// a name and an ID. Its schema has a MemberKind and a DeriveKey.
+type Aligner interface {
+	// Align returns desired with the spelling of key, if both mean one place. key is nil for a new resource. If key's
+	// own spelling has become ambiguous and desired settles it, Align returns another key instead. It returns its
+	// inputs with an error.
+	Align(ctx context.Context, key Key, recorded, desired value.Map) (Key, value.Map, error)
+	// Within returns params with the place of key, and with only its members. It returns nil for nil.
+	Within(params value.Map, key Key) value.Map
+	// MayBeSamePlace reports whether two keys have the same place. If unsure, it returns true.
+	MayBeSamePlace(ctx context.Context, a, b Key) bool
+}
+
+// Among returns key with only the members that other has too.
+func (s *Schema) Among(key, other Key) Key {
+	rest, _ := s.Beyond(key, other)
+	common, _ := s.Beyond(key, rest)
+	return common
+}
+
+// HasPlaceOf reports whether two keys differ at most in their members.
+func (s *Schema) HasPlaceOf(a, b Key) bool {
+	return !slices.ContainsFunc(s.Key, func(part string) bool { return !s.listsMembers(part) && a[part] != b[part] })
+}
 
 // Beyond returns key with only the members that other lacks, and reports whether there are any.
 func (s *Schema) Beyond(key, other Key) (Key, bool) {
@@ -83,7 +109,8 @@ func (s *Schema) Joined(key, added Key) Key {
 
 // mapMembers returns key with each list of members replaced by the result of members. Empty lists are removed.
 func (s *Schema) mapMembers(key Key, members func(part string) []string) Key {
-	out := maps.Clone(key)
+	out := Key{}
+	maps.Copy(out, key)
 	for _, part := range s.Key {
 		if !s.listsMembers(part) {
 			continue

@@ -82,6 +82,8 @@ type Change struct {
 	Spare bool
 	// Owed asks for the side effect as the last call, even if nothing is to be written; see SideEffect.MayFollow.
 	Owed bool
+	// KeepsMembers is set if the members of Key that Desired lacks must stay, because another resource has them.
+	KeepsMembers bool
 	// ForceDeployment asks for a new deployment, even if nothing is to be written; see Deployments.
 	ForceDeployment bool
 	// Policy is only set for a RolloutProvider.

@@ -80,6 +80,8 @@ type Schema struct {
 	AnyOf []string `json:",omitempty"`
 	// SameAs names another type that makes the same objects, so that the two share claims. Their keys must be in the same order.
 	SameAs string `json:",omitempty"`
+	// MemberKind is shared by the types whose keys list the same kind of member, such as DNS records. It needs an Aligner.
+	MemberKind string `json:"-"`
 	// MemberOf identifies a list in another type that can also declare this type's objects, or is nil.
 	MemberOf *Member `json:",omitempty"`
 	// Sharing is set if several resources may declare one object. It needs MemberOf.
@@ -236,6 +238,8 @@ type Schema struct {
 
 	// Setting is set if the object is the one value that its parent or its Region has.
 	Setting *Setting `json:"-"`
+	// Slot is set if a create displaces the object that its parent or its Region has. It needs a SlotReader.
+	Slot *Slot `json:"-"`
 	// Undeletable is set if the object can only be deleted with its parent, or is a Setting of the Region. Removing it
 	// just drops the record.
 	Undeletable bool `json:",omitempty"`

@@ -1,5 +1,11 @@
 package resource
 
+import (
+	"context"
+
+	"reclaim/engine/model/value"
+)
+
 // A Setting describes a type whose object is the one value that its parent or its Region has, although the service
 // assigns an ID. A create overwrites that value, whoever has set it, so the engine reads the value first (S5).
 type Setting struct {
@@ -22,3 +28,19 @@ func (s *Setting) OfRegion() bool { return s != nil && s.Parent == "" }
 
 // OfParent reports whether a type has a setting of a parent. s may be nil.
 func (s *Setting) OfParent() bool { return s != nil && s.Parent != "" }
+
+// A Slot describes a type of which a parent or a Region has only one object, as a load balancer has one web ACL. A create
+// silently displaces that object, and unlike a Setting, Cloud Control cannot say whether there is one (S5).
+type Slot struct {
+	// Parent is the param with the parent's ID or ARN. It is "" for a slot of the Region.
+	Parent string
+	// IsAssociation is set if another value is another object, so that it can only be removed, and not taken over.
+	IsAssociation bool
+}
+
+// A SlotReader is a Provider that can ask the service what is in a Slot.
+type SlotReader interface {
+	// Occupant returns the key of the object in the slot that params ask for. It is nil if the slot is empty, or has the
+	// service's default.
+	Occupant(ctx context.Context, params value.Map) (Key, error)
+}

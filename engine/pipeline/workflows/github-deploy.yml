@@ -105,6 +105,7 @@ jobs:
         env:
           MOVE: ${{ inputs.move }}
           UNDO_DRIFT: ${{ inputs.undo-drift }}
+          UNGUARDED: ${{ inputs.unguarded }}
           AS_OF: ${{ inputs.as-of }}
           TAKE_OVER: ${{ inputs.take-over }}
         run: |
@@ -113,6 +114,7 @@ jobs:
           for value in $MOVE; do flags+=(--move="$value"); done
           for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
           if [ -n "$UNDO_DRIFT" ]; then flags+=(--undo-drift="$UNDO_DRIFT"); fi
+          if [ -n "$UNGUARDED" ]; then flags+=(--allow-unguarded="$UNGUARDED"); fi
           if [ -n "$AS_OF" ]; then
             flags+=(--as-of="$AS_OF")
           else

@@ -76,6 +76,7 @@ reclaim-plan-__ENV__:
       for value in $MOVE; do flags+=(--move="$value"); done
       for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
       if [ -n "$UNDO_DRIFT" ]; then flags+=(--undo-drift="$UNDO_DRIFT"); fi
+      if [ -n "$UNGUARDED" ]; then flags+=(--allow-unguarded="$UNGUARDED"); fi
       if [ -n "$AS_OF" ]; then
         flags+=(--as-of="$AS_OF")
       else

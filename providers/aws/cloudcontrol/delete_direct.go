@@ -32,7 +32,10 @@ var (
 		Host:    "api.ecr",
 		Signing: "ecr",
 		Speaks:  api.JSON("1.1", "AmazonEC2ContainerRegistry_V20150921"),
-		Codes:   map[string]resource.Kind{"RepositoryNotFoundException": resource.NotFound},
+		Codes: map[string]resource.Kind{
+			"RegistryPolicyNotFoundException": resource.NotFound,
+			"RepositoryNotFoundException":     resource.NotFound,
+		},
 	}
 	kms = api.Service{
 		ID:     "KMS",

@@ -86,6 +86,7 @@ var domainOfPool = resource.Exclusive{
 // The source is each create operation in the service's API reference: the text of the parameter, or the error for a duplicate.
 var exclusives = map[string][]resource.Exclusive{
 	"AWS::ApiGateway::Authorizer":                {unique("Name", "RestApiId")},
+	"AWS::ApiGateway::GatewayResponse":           {unique("ResponseType", "RestApiId")},
 	"AWS::ApiGateway::Resource":                  {unique("PathPart", "RestApiId", "ParentId"), pathVariable},
 	"AWS::ApiGateway::UsagePlanKey":              {unique("KeyId", "UsagePlanId")},
 	"AWS::ApiGatewayV2::ApiMapping":              {unique("DomainName", "ApiMappingKey")},
@@ -134,6 +135,7 @@ var exclusives = map[string][]resource.Exclusive{
 		unique("GroupId", "IpProtocol", "FromPort", "ToPort", "CidrIp", "CidrIpv6", "SourceSecurityGroupId", "SourceSecurityGroupName",
 			"SourcePrefixListId"),
 	},
+	"AWS::ECR::RegistryPolicy":                  {onlyOne("PolicyText")},
 	"AWS::ECS::Service":                         {unique("ServiceName", "Cluster")},
 	"AWS::EFS::MountTarget":                     {unique("SubnetId", "FileSystemId")},
 	"AWS::EKS::Nodegroup":                       {unique("NodegroupName", "ClusterName")},

@@ -35,19 +35,9 @@ func (p *provider) zoneID(ctx context.Context, zone string) (string, error) {
 	if !isName(zone) {
 		return zone, nil
 	}
-	answer, reply, err := p.client.Call(ctx, api.Request{
-		Operation: "ListHostedZonesByName",
-		Method:    http.MethodGet,
-		Path:      "2013-04-01/hostedzonesbyname?" + url.Values{"dnsname": {zone}}.Encode(),
-	})
+	ids, reply, err := p.zonesNamed(ctx, zone)
 	if err != nil {
 		return "", err
-	}
-	var ids []string
-	for _, z := range api.Items(answer["HostedZones"].Get("HostedZone")) {
-		if dnsName(z.Fields().Text("Name")) == dnsName(zone) {
-			ids = append(ids, strings.TrimPrefix(z.Fields().Text("Id"), "/hostedzone/"))
-		}
 	}
 	if len(ids) == 1 {
 		return ids[0], nil
@@ -65,6 +55,25 @@ func (p *provider) zoneID(ctx context.Context, zone string) (string, error) {
 		ServedAt: reply.ServedAt,
 		Err:      errors.New(why),
 	}
+}
+
+// zonesNamed returns the IDs of the zones with a name.
+func (p *provider) zonesNamed(ctx context.Context, zone string) ([]string, session.Reply, error) {
+	answer, reply, err := p.client.Call(ctx, api.Request{
+		Operation: "ListHostedZonesByName",
+		Method:    http.MethodGet,
+		Path:      "2013-04-01/hostedzonesbyname?" + url.Values{"dnsname": {zone}}.Encode(),
+	})
+	if err != nil {
+		return nil, reply, err
+	}
+	var ids []string
+	for _, z := range api.Items(answer["HostedZones"].Get("HostedZone")) {
+		if dnsName(z.Fields().Text("Name")) == dnsName(zone) {
+			ids = append(ids, strings.TrimPrefix(z.Fields().Text("Id"), "/hostedzone/"))
+		}
+	}
+	return ids, reply, nil
 }
 
 // find returns the existing records of a key.

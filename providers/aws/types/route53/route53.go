@@ -63,6 +63,7 @@ func schemaOf(name string) *resource.Schema {
 	s.Identity = resource.Named
 	s.Space = resource.PerAccount
 	s.FoldKey = true
+	s.MemberKind = "DNS record"
 	s.Create = changeOp
 	s.Delete = changeOp
 	s.Serial = resource.Serial{Of: "AWS::Route53::HostedZone", By: []string{"Zone"}}
@@ -136,7 +137,7 @@ func annotate(fields []resource.Field) {
 	}
 }
 
-// provider implements resource.Provider and resource.Expander.
+// provider implements resource.Provider, resource.Expander and resource.Aligner.
 type provider struct {
 	schema *resource.Schema
 	client *api.Client
@@ -313,6 +314,9 @@ func (p *provider) update(ctx context.Context, c resource.Change) error {
 		return err
 	}
 	leaving, _ := p.schema.Beyond(c.Key, resource.Key{"Records": c.Desired.Text("Records")})
+	if c.KeepsMembers {
+		delete(leaving, "Records")
+	}
 	old, _, err := p.find(ctx, leaving)
 	if err != nil {
 		return err
