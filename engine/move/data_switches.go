@@ -455,46 +455,61 @@ func (f *switchFinder) eachLeavingAndStack(visit func(from *usedStack, old *reco
 	}
 }
 
-// isAuxiliary reports whether a resource has an auxiliary type, or is used only as a log destination. It ignores
-// dependents such as the resource's own policy, or a custom resource that empties it. A key that protects data is not
-// auxiliary.
+// isAuxiliary reports whether a resource has an auxiliary type, or is used only as a log destination. A key
+// that protects data is not auxiliary.
 func (f *switchFinder) isAuxiliary(s *usedStack, old *record.Record) bool {
 	if p, known := f.env.Cloud.Provider(old.Type); known && p.Schema().Auxiliary {
 		mayProtect := p.Schema().EncryptsData && !state.Disposable(old)
 		return !mayProtect || !f.protectsData(s, old)
 	}
-	receivesLogs := false
+	var users []Use
 	for _, ref := range s.state.Dependents(old.Ref()) {
 		r := s.state.Generation(ref)
-		isPart := r.Type != old.Type && state.Service(r.Type) == state.Service(old.Type)
+		p, known := f.env.Cloud.Provider(r.Type)
+		if !known {
+			return false
+		}
+		users = append(users, Use{Schema: p.Schema(), Params: r.Params})
+	}
+	return OnlyLogsTo(old.Type, state.IdentifiersOf(old), users)
+}
+
+// A Use is a dependent's type and params.
+type Use struct {
+	Schema *resource.Schema
+	Params value.Map
+}
+
+// OnlyLogsTo reports whether a resource with this type and these identifiers is a log destination, and nothing else,
+// to its dependents. It ignores the resource's own parts, such as its policy, and custom resources.
+func OnlyLogsTo(typ string, sink state.Identifiers, users []Use) (receivesLogs bool) {
+	for _, u := range users {
+		isPart := u.Schema.Type != typ && state.Service(u.Schema.Type) == state.Service(typ)
 		switch {
-		case f.onlyLogsTo(r, old):
+		case u.onlyLogsTo(sink):
 			receivesLogs = true
-		case !isPart && !resource.IsCustom(r.Type) && state.IdentifiersOf(old).InDependent(value.OfMap(r.Params)):
+		case !isPart && !resource.IsCustom(u.Schema.Type) && sink.InDependent(value.OfMap(u.Params)):
 			return false
 		}
 	}
 	return receivesLogs
 }
 
-// onlyLogsTo reports whether r refers to sink only as a log destination.
-func (f *switchFinder) onlyLogsTo(r, sink *record.Record) bool {
-	p, known := f.env.Cloud.Provider(r.Type)
-	if !known {
-		return false
+// onlyLogsTo reports whether the dependent refers to sink only as a log destination.
+func (u Use) onlyLogsTo(sink state.Identifiers) bool {
+	namesSink := func(text string) bool {
+		return slices.ContainsFunc(sink, func(id string) bool { return strings.Contains(text, id) })
 	}
-	count := func(v value.Value) int {
-		return len(lists.Filter(state.Scalars(v), func(text string) bool { return strings.Contains(text, sink.Physical) }))
-	}
+	count := func(v value.Value) int { return len(lists.Filter(state.Scalars(v), namesSink)) }
 	asLogs := 0
-	for _, path := range p.Schema().LogsTo {
-		v := value.OfMap(r.Params)
+	for _, path := range u.Schema.LogsTo {
+		v := value.OfMap(u.Params)
 		for name := range strings.SplitSeq(path, ".") {
 			v = v.Get(name)
 		}
 		asLogs += count(v)
 	}
-	return asLogs > 0 && asLogs == count(value.OfMap(r.Params))
+	return asLogs > 0 && asLogs == count(value.OfMap(u.Params))
 }
 
 // protectsData reports whether a resource that stays in its template needs a key of the stack s to read its data. The

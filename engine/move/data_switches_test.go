@@ -100,6 +100,9 @@ func TestASuccessorInAnotherStackIsBlocked(t *testing.T) {
 
 // S74
 func TestANewTableWaitsWhereThePlanNamesAMove(t *testing.T) {
+	topic := func(key string) []string {
+		return []string{retained(key, "AWS::KMS::Key", ""), "News: {Type: AWS::SNS::Topic, Properties: {KmsMasterKeyId: !Ref " + key + "}}"}
+	}
 	carts := retainedTable("Carts", "id", standard)
 	baskets := retainedTable("Baskets", "id", infrequent)
 	for name, releases := range map[string][][]string{
@@ -137,7 +140,7 @@ func TestOrdinaryReleasesDoNotWait(t *testing.T) {
 	baskets := retainedTable("Baskets", "id", infrequent)
 	for name, releases := range map[string][][]string{
 		"a log group":          {used("Old", "AWS::Logs::LogGroup"), used("New", "AWS::Logs::LogGroup")},
-		"a key":                {used("Old", "AWS::KMS::Key"), used("New", "AWS::KMS::Key")},
+		"a topic's key":        {topic("Old"), topic("New")},
 		"a bucket for logs":    {site("Old"), site("New")},
 		"the old one stays":    {{carts, parameter("Name", "!Ref Carts")}, {carts, baskets, parameter("Name", "!Ref Baskets")}},
 		"a finished migration": {{carts, baskets, parameter("Name", "!Ref Carts")}, {baskets, parameter("Name", "!Ref Baskets")}},

@@ -226,7 +226,7 @@ func (in *Input) guardCreateBesideRetained(own itemsByAddress, it *plan.Item) {
 	}
 	it.Marks.LacksRetainedData = lacksData
 	in.offerRetained(it)
-	if startsEmpty && (isOfTrial || in.expectsRetained(fate) || in.isStillNamed(own, retained)) {
+	if startsEmpty && (isOfTrial || in.expectsRetained(it.ID, fate) || in.isStillNamed(own, retained)) {
 		needLossInsteadOfYes(it)
 	}
 }
@@ -242,11 +242,38 @@ func (in *Input) offerRetained(it *plan.Item) {
 	in.markGuessedOrphan(it)
 }
 
-// expectsRetained reports whether the app probably needs the data of an earlier object. It does not if the user has let
-// that object go, if the stack is throwaway, or if the object never served a completed release. A rollback has
-// approvals of its own.
-func (in *Input) expectsRetained(fate state.Fate) bool {
-	return fate.Kind == state.Retained && !in.IsThrowaway && !in.IsRollback && !in.History.NeverWentLive(fate)
+// expectsRetained reports whether the app probably needs the data of a resource's earlier object. It does not if the
+// user has let that object go, if the stack is throwaway, if the object never served a completed release, or if it only
+// receives logs. A rollback has approvals of its own.
+func (in *Input) expectsRetained(id string, fate state.Fate) bool {
+	if fate.Kind != state.Retained || in.IsThrowaway || in.IsRollback {
+		return false
+	}
+	return !in.History.NeverWentLive(fate) && !in.onlyReceivesLogs(id)
+}
+
+// onlyReceivesLogs reports whether the template uses a resource only as a log destination.
+func (in *Input) onlyReceivesLogs(id string) bool {
+	var users []move.Use
+	for _, r := range in.Graph.Resources {
+		if slices.Contains(r.DependsOn, id) {
+			users = append(users, move.Use{Schema: r.Schema, Params: marking(r, id)})
+		}
+	}
+	return move.OnlyLogsTo(in.Graph.Resource(id).Type, state.Identifiers{marker}, users)
+}
+
+// marker stands for a reference in the result of marking.
+const marker = "alias/marked-reference"
+
+// marking returns a resource's params with marker in the place of each reference to one of the given resources.
+func marking(r *template.Resource, ids ...string) value.Map {
+	return r.Sketch(func(id, _ string) (value.Value, bool) {
+		if slices.Contains(ids, id) {
+			return value.Of(marker), true
+		}
+		return value.Of("-"), true // An unknown would hide the whole string.
+	})
 }
 
 // protectsDeployed reports whether a deployed resource gets a key of the template, or its alias, where another key
@@ -259,15 +286,8 @@ func (in *Input) protectsDeployed(key string) bool {
 			names = append(names, r.ID)
 		}
 	}
-	const marker = "alias/the-new-key"
-	marked := func(id, _ string) (value.Value, bool) {
-		if slices.Contains(names, id) {
-			return value.Of(marker), true
-		}
-		return value.Of("-"), true // An unknown would hide the whole string.
-	}
 	return slices.ContainsFunc(in.Graph.Resources, func(r *template.Resource) bool {
-		return in.State.Peek(r.ID) != nil && state.MentionsID(r.Schema.KeyBound(r.Sketch(marked)), marker)
+		return in.State.Peek(r.ID) != nil && state.MentionsID(r.Schema.KeyBound(marking(r, names...)), marker)
 	})
 }
 
