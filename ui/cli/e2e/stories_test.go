@@ -66,7 +66,7 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 		w.wantsSent("CreateRole", 0)
 
 		s.confirms()
-		s.shows("deployed: 1 of 1 edit")
+		s.shows("deployed: 1 of 2 edits, 1 left out")
 		w.wantsSent("CreateRole", 10)
 		w.wantsSent("DeleteTable", 0)
 		s.press("q", "q")
