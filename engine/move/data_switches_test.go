@@ -100,9 +100,6 @@ func TestASuccessorInAnotherStackIsBlocked(t *testing.T) {
 
 // S74
 func TestANewTableWaitsWhereThePlanNamesAMove(t *testing.T) {
-	topic := func(key string) []string {
-		return []string{retained(key, "AWS::KMS::Key", ""), "News: {Type: AWS::SNS::Topic, Properties: {KmsMasterKeyId: !Ref " + key + "}}"}
-	}
 	carts := retainedTable("Carts", "id", standard)
 	baskets := retainedTable("Baskets", "id", infrequent)
 	for name, releases := range map[string][][]string{
@@ -134,6 +131,9 @@ func TestOrdinaryReleasesDoNotWait(t *testing.T) {
 	site := func(logs string) []string {
 		return []string{retained(logs, "AWS::S3::Bucket", ""),
 			"Site: {Type: AWS::S3::Bucket, Properties: {LoggingConfiguration: {DestinationBucketName: !Ref " + logs + "}}}"}
+	}
+	topic := func(key string) []string {
+		return []string{retained(key, "AWS::KMS::Key", ""), "News: {Type: AWS::SNS::Topic, Properties: {KmsMasterKeyId: !Ref " + key + "}}"}
 	}
 	used := func(id, typ string) []string { return []string{retained(id, typ, ""), parameter("Name", "!Ref "+id)} }
 	carts := retainedTable("Carts", "id", standard)
