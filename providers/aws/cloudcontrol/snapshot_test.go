@@ -11,7 +11,8 @@ import (
 	"reclaim/providers/providertest"
 )
 
-func TestMotoHasTheSnapshotBeforeADelete(t *testing.T) {
+// RDS's delete takes no snapshot of a replica, so that needs a call of its own.
+func TestMotoHasTheSnapshotOfAReplicaBeforeItsDelete(t *testing.T) {
 	moto := providertest.Moto(t)
 	client := api.Open(moto.Session, api.Service{ID: "RDS", Host: "rds", Speaks: api.Query("2014-10-31")})
 	call := func(operation string, members map[string]string) value.Map {
@@ -21,13 +22,18 @@ func TestMotoHasTheSnapshotBeforeADelete(t *testing.T) {
 		}
 		return answer
 	}
-	for of, kind := range map[string]string{"DBInstance": "DBSnapshot", "DBCluster": "DBClusterSnapshot"} {
+	for _, c := range []struct{ of, kind, source string }{
+		{"DBInstance", "DBSnapshot", "SourceDBInstanceIdentifier"},
+		{"DBCluster", "DBClusterSnapshot", "ReplicationSourceIdentifier"},
+	} {
+		of, kind := c.of, c.kind
 		call("Create"+of,
 			map[string]string{of + "Identifier": "orders", "DBInstanceClass": "db.t3.micro", "Engine": "postgres", "AllocatedStorage": "20",
 				"MasterUsername": "root", "MasterUserPassword": "password1"})
 		schema, _ := cloudcontrol.Schema("AWS::RDS::" + of)
 		d := resource.Delete{Key: resource.Key{of + "Identifier": "orders"}, Snapshot: true, Consent: true}
-		calls, err := cloudcontrol.Provider(moto.Session, schema).Unmake(d, &resource.Observation{})
+		replica := &resource.Observation{Params: value.Map{c.source: value.Of("primary")}}
+		calls, err := cloudcontrol.Provider(moto.Session, schema).Unmake(d, replica)
 		if err != nil || len(calls) != 1 {
 			t.Fatalf("unmake: %d calls, %v; want one", len(calls), err)
 		}

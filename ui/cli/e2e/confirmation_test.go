@@ -449,8 +449,8 @@ func TestTheConfirmationOfARollbackWarnsOfARouteWithoutItsPermission(t *testing.
 	w.answering("app", 0, "deploy", withPath("/new"))
 	_, history, _ := person(t, w.dir, nil, "history", "app")
 	release := regexp.MustCompile(`e-[0-9a-f]{8}`).FindString(history)
-	// With an approval flag, a terminal does not imply --recreate, so the permission is blocked.
-	_, shown, asked := person(t, w.dir, []string{"no"}, "rollback", release, "--release", "--allow-revisions")
+	w.file("reclaim.yaml", "stacks: {app: {template: app.yaml, never: {replace: [Invoke]}}}\n") // blocks the permission
+	_, shown, asked := person(t, w.dir, []string{"no"}, "rollback", release)
 	_, belowPlan, _ := strings.Cut(shown, "1 blocked.")
 	if !testtool.Says(belowPlan, words.RouteNeedsPermission.With("Invoke")) || !strings.Contains(asked, "Roll back") {
 		t.Errorf("no warning precedes the question:\n%s\n%s", shown, asked)

@@ -160,8 +160,7 @@ func TestStoryAKilledCDKReleaseIsContinuedFromAFreshClone(t *testing.T) {
 	otherProject.shell("git remote set-url origin https://example.com/acme/blog.git")
 	s := otherProject.terminal(80, 24)
 	s.command("reclaim")
-	s.shows(">* cdk.json", "1 needs you")
-	s.key("Down", ">? api")
+	s.shows(" * cdk.json", ">? api", "1 needs you")
 	s.key("Enter", "run this in a checkout of "+commit)
 
 	s = clone().terminal(80, 24)

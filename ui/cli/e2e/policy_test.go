@@ -52,7 +52,12 @@ func TestThePrintedPoliciesAreEnoughForATeamStore(t *testing.T) {
 
 	w.succeedsUnder(deployer, slices.Concat([]string{"deploy", "app.yaml"}, consent)...)
 	w.file("app.yaml", teamTemplate+"      Description: edited\n")
-	w.succeedsUnder(planner, "plan", "app.yaml", "--out", "ci.plan")
+	w.sim.Restrict(planner)
+	w.exits(0, "plan", "app.yaml", "--out", "ci.plan")
+	// A planner may not write, so the deploy adds the plan to the store.
+	if lacking := w.sim.Lacking(); len(lacking) != 1 || !strings.HasPrefix(lacking[0], "s3:PutObject on arn:aws:s3:::team/prod/log/") {
+		t.Errorf("the plan lacked %q; want only the write to the store's log", lacking)
+	}
 	w.succeedsUnder(planner, "drift", "app")
 	w.succeedsUnder(deployer, slices.Concat([]string{"deploy", "ci.plan"}, consent)...)
 	w.succeedsUnder(deployer, slices.Concat([]string{"destroy", "app", "--allow-delete", "Role"}, consent)...)
