@@ -36,24 +36,29 @@ func (s *Subject) outdatedBy() string {
 	if s.run != nil && !s.run.Publishes && !returnsToOlder {
 		return ""
 	}
-	mayCreate := !sh.isRollback() || s.mayRecreateRevision() || returnsToOlder
+	mayReplace := !sh.isRollback() || s.mayRecreateRevision() || returnsToOlder || s.hasOlderToReturnTo()
 	var elsewhere []string
 	switch {
-	case mayCreate && s.Record.Follows():
+	case mayReplace && s.Record.Follows():
 		elsewhere = s.missedElsewhere()
-	case mayCreate:
+	case mayReplace:
 		elsewhere = sh.changedRoutes[s.Record.Physical]
 	}
 	switch {
 	//seed:provisional
-	case sh.isDiscarded(s.Record), mayCreate && s.isRevertedTo():
+	case sh.isDiscarded(s.Record), mayReplace && s.isRevertedTo():
 		return cmp.Or(slices.Concat(s.missedParts(s.Record), elsewhere)...)
-	case !mayCreate || sh.standings()[s.ID] != following:
+	case !mayReplace || sh.standings()[s.ID] != following:
 		return ""
 	case s.Record.Follows():
 		return cmp.Or(slices.Concat(s.missedParts(s.Record), elsewhere)...)
 	}
 	return cmp.Or(slices.Concat(s.missedEdits(), elsewhere)...)
+}
+
+// hasOlderToReturnTo reports whether a replaced generation could take the subject's place, so that nothing is created.
+func (s *Subject) hasOlderToReturnTo() bool {
+	return slices.ContainsFunc(s.retired, func(old record.Record) bool { return s.mayReturnTo(&old) })
 }
 
 // isDiscarded reports whether a revision is from a release that did not finish, or is being rolled back.

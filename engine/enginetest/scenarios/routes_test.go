@@ -397,3 +397,23 @@ func TestACanaryDeploymentLeavesItsStageAlone(t *testing.T) { // S92
 		w.wantRoutes("Cart", 2)
 	})
 }
+
+// The failed release is a revert, which has returned the stage to a deployment whose delete was denied (S23, S89).
+func TestAnAutomaticRollbackReturnsToTheDeploymentThatARevertHasLeft(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		const refused = "\n  Bad: {Type: AWS::Logs::LogGroup, DependsOn: Live, Properties: {KmsKeyId: nonsense}}"
+		api := func(route string) string {
+			return fmt.Sprintf(`Resources:
+  Api: {Type: AWS::ApiGateway::RestApi, Properties: {Name: shop, Body: {paths: {/%s: {get: {}}}}}}
+  Release: {Type: AWS::ApiGateway::Deployment, Properties: {RestApiId: !Ref Api}}
+  Live: {Type: AWS::ApiGateway::Stage, Properties: {RestApiId: !Ref Api, StageName: live, DeploymentId: !Ref Release}}`, route)
+		}
+		w.command(deploy.ExitDone, deployWeb, api("old"))
+		w.Cloud.AddFault(awssim.Fault{Operation: "DeleteResource", Kind: awssim.Denied})
+		w.command(deploy.ExitError, deployWeb, api("new"))
+
+		w.wantNoCaveat(w.command(deploy.ExitError, deployWeb+" --on-failure rollback", api("old")+refused))
+		w.wantIn(w.Cloud.State().ServedBy(w.objects("AWS::ApiGateway::Stage")[0]).Frozen, "/new")
+	})
+}
