@@ -5,10 +5,14 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/event"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -135,6 +139,27 @@ func TestARouteStaysOfflineIfItsPermissionFails(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The permission names the stage, as the CDK's does, so it can only follow the switch.
+func TestAnInterruptStillCreatesThePermissionOfALiveRoute(t *testing.T) {
+	inWorld(t, func(w world) {
+		api := restAPIWithBody("${Live}")
+		first := planTemplate(w, api(1, "POST /old"))
+		w.Apply(first, rig.Approved(first), deploy.ExitDone)
+
+		interrupt := make(chan struct{})
+		pressCtrlC := sync.OnceFunc(func() { close(interrupt) })
+		atSwitch := event.SinkFunc(func(e event.Envelope) {
+			if call, isCall := e.Event.(event.Called); isCall && call.ID == "Live" {
+				pressCtrlC()
+			}
+		})
+		second := planTemplate(w, api(2, "POST /new"))
+		_, err := rig.Apply(w.Context(), w.App, second, rig.Approved(second), prepare.Control{Sink: atSwitch, Stop: interrupt})
+		w.Must(err)
+		w.wantLive("POST /new", "POST /new, POST /old") // The clean-up has not started.
+	})
 }
 
 func TestAnHTTPRouteWaitsForNoPermissionOfAFunctionThatItDoesNotCall(t *testing.T) {
