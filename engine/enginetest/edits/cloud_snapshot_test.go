@@ -129,6 +129,9 @@ func newObject(fields map[string]any, idMember string) object {
 			move(model, innermostFirst(facts.ReadOnly))
 		}
 		cut(model, "ForceNewDeployment") // It starts a deployment, and is no state. A retry sends its own.
+		if model["GenerateSecretString"] != nil {
+			cut(model, "SecretString") // It is random.
+		}
 		// The simulated cloud keeps a service's cluster as it was given. Its name and its ARN mean the same.
 		if cluster, ok := model["Cluster"].(string); ok {
 			model["Cluster"] = cluster[strings.LastIndex(cluster, "/")+1:]

@@ -119,6 +119,7 @@ func withoutIDs(setting string) string { return reference.ReplaceAllString(setti
 
 // expectHotfixesUndone is called when a template was deployed whole. Only the unseen hotfixes whose values it has not edited may stay.
 func (pl *player) expectHotfixesUndone(t template) {
+	pl.overwritten = append(pl.overwritten, pl.hotfixed...)
 	pl.hotfixed = nil
 	pl.unseen = slices.DeleteFunc(pl.unseen, func(u unseenHotfix) bool {
 		r := t.numbered(u.number)

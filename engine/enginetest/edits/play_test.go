@@ -36,6 +36,8 @@ type player struct {
 	rollsBack bool
 	// hotfixed has the objects that may have a hotfix which a deploy has to undo. A rollback may leave it, as it leaves other drift.
 	hotfixed []object
+	// overwritten has the objects whose hotfix a deploy has replaced.
+	overwritten []object
 	// setting is the line of reclaim.yaml that holds throughout the story, or "".
 	setting string
 	// outside is the outside change that deploys must keep, or nil.

@@ -134,7 +134,14 @@ func (pl *player) checkRollbackPlan(p *plan.Plan, good *goodDeploy, now []object
 	mayBeRewritten := func(it *plan.Item) bool {
 		return slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == it.ID && r.Pending["DefinitionSubstitutions"].IsSet() })
 	}
-	overwrites := p.Any(func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantOverwrite) && !mayBeRewritten(it) })
+	// If an edit has replaced a hotfix, the earlier template's code is not what was live before.
+	losesHotfix := func(it *plan.Item) bool {
+		hadHotfix := slices.ContainsFunc(pl.overwritten, func(o object) bool { return o.isAt(it.Physical) })
+		return hadHotfix && it.Why.Has(words.RollbackLosesManualFix)
+	}
+	overwrites := p.Any(func(it *plan.Item) bool {
+		return slices.Contains(it.Needs, plan.GrantOverwrite) && !mayBeRewritten(it) && !losesHotfix(it)
+	})
 	if overwrites && len(pl.hotfixed) == 0 {
 		fail("a rollback takes a deployed value for a stranger's", "nobody has changed anything")
 	}

@@ -13,6 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/providers"
 )
 
 // S26, S32: a record has only hashes of NoEcho values, and an edit must arrive all the same.
@@ -20,8 +21,10 @@ func TestEveryValueOfEveryPropertyAsASecret(t *testing.T) {
 	t.Parallel()
 	tours := map[string]story{}
 	for _, k := range catalog {
+		schema, isSupported := providers.Lookup(k.typ)
 		for _, p := range k.properties {
-			identifies := p.is(naming | unique) // A secret there blocks the create.
+			isInARN := isSupported && schema.InARN == p.name
+			identifies := p.is(naming|unique) || isInARN // A secret there blocks the create.
 			if !p.varies() || identifies {
 				continue
 			}

@@ -4,8 +4,12 @@ package edits
 
 import (
 	"maps"
+	"slices"
 	"strings"
 	"testing"
+
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/words"
 )
 
 type settings = map[string]string
@@ -264,6 +268,9 @@ func TestAFixReplacesTheVersionOfAnUnfinishedCreate(t *testing.T) {
 		maps.Copy(t.ofKind(kindNamed("Published"))[0].settings, settings{"Code": code, "Environment": "{Variables: {MODE: " + mode + "}}"})
 		return t.published()
 	}
+	finishesAndPublishes := func(line string) bool {
+		return testtool.Says(line, words.Publishes.With()) && !strings.Contains(line, "plan: replace")
+	}
 	metUnfinished := false
 	for occasion := 13; occasion < 18; occasion++ { // The earlier ones are in the update of the function.
 		log := mustPlay(t, story{
@@ -271,7 +278,7 @@ func TestAFixReplacesTheVersionOfAnUnfinishedCreate(t *testing.T) {
 			{template: release("{ZipFile: two}", "typo"), mishap: mishap{killed, occasion}, unrecovered: true},
 			{template: release("{ZipFile: two}", "fixed")},
 		})
-		metUnfinished = metUnfinished || strings.Contains(log, "needs [change replace")
+		metUnfinished = metUnfinished || slices.ContainsFunc(strings.Split(log, "\n"), finishesAndPublishes)
 	}
 	if !metUnfinished {
 		t.Error("no kill has left the version's create unfinished")

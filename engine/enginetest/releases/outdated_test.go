@@ -13,10 +13,11 @@ import (
 	"reclaim/engine/support/command"
 )
 
-// The saved plan has format 7, in which only an explanation says that approving the delete of Release1 also approves its
-// replacement.
+// The saved plan has format 7, in which only an explanation says that the replacement of Release1 publishes an edit. So
+// --yes covers that replacement, and the approvals that it used to need are still accepted.
 func TestASavedPlanReplacesAnOutdatedDeploymentWithTheSameApprovals(t *testing.T) {
 	for name, approvals := range map[string]command.Allow{
+		"only --yes":      {Yes: true, Deletes: []string{"Release2"}},
 		"its delete":      {Yes: true, Deletes: []string{"Release1", "Release2"}},
 		"its replacement": {Yes: true, Deletes: []string{"Release2"}, Replaces: []string{"Release1"}},
 		"revisions":       {Yes: true, Deletes: []string{"Release2"}, Revisions: true},
@@ -25,9 +26,9 @@ func TestASavedPlanReplacesAnOutdatedDeploymentWithTheSameApprovals(t *testing.T
 			eachArchive(t, "outdated", "api.plan", upgraded(func(p *pinned) {
 				p.wantWhole(1)
 				saved := p.reopen("api.plan", "api.yaml")
-				tooFew := command.Allow{Yes: true, Deletes: []string{"Release2"}}
-				if err := p.deployWhole(saved, tooFew); err == nil || !strings.Contains(err.Error(), "--allow-replace Release1") {
-					p.Fatalf("without an approval of Release1: %v", err)
+				tooFew := command.Allow{Yes: true}
+				if err := p.deployWhole(saved, tooFew); err == nil || !strings.Contains(err.Error(), "Release2") {
+					p.Fatalf("without an approval of Release2: %v", err)
 				}
 				must(p.T, p.deployWhole(saved, approvals))
 
