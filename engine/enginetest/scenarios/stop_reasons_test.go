@@ -75,7 +75,7 @@ func TestABlockedChangeLetsAFunctionGetItsNewCode(t *testing.T) {
 	testtool.Long(t)
 	inStopWorld(t, func(w *stopWorld) {
 		const logs = "  Logs: {Type: AWS::Logs::LogGroup, DependsOn: Bystander, Properties: {LogGroupName: audit}}\n"
-		w.flags.OnFailure = "rollback"
+		w.flags = command.Run{OnFailure: "rollback", UndoUpdates: new(false)}
 		takeName := func(w *stopWorld) {
 			w.Must(w.Cloud.Do(awssim.Action{Op: "CreateLogGroup", Params: members{"logGroupName": "audit"}}))
 		}
