@@ -21,6 +21,7 @@ var byType = map[string][]resource.Loss{
 	"AWS::ElastiCache::ReplicationGroup": {snapshots},
 	"AWS::ElastiCache::ServerlessCache":  {snapshots},
 	"AWS::Events::Archive":               {{Param: "RetentionDays", What: "older events", When: resource.Shorter}},
+	"AWS::KinesisVideo::Stream":          {period("DataRetentionInHours", "older video", 0)},
 	"AWS::MemoryDB::Cluster":             {snapshots},
 	"AWS::Neptune::DBCluster":            {backups},
 	"AWS::RDS::DBCluster":                {backups, period("BacktrackWindow", "earlier backtrack points", 0)},
