@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/release"
@@ -165,9 +164,4 @@ func (o *Outcome) addRollback(r Outcome) {
 		o.Rollback.Advice = o.Advice
 	}
 	o.Advice = o.Rollback.Advice
-}
-
-func isRevision(cloud resource.Cloud, typ string) bool {
-	p, ok := cloud.Provider(typ)
-	return ok && p.Schema().Revision
 }
