@@ -18,7 +18,7 @@ var (
 	ItsID            = define("in-use.its-id", "its ID")
 	SlotTaken        = defineRow("in-use.slot-taken", "would replace %1",
 		"AWS has room for only one, and this resource would replace %1, which is not this stack's. Remove that one first, or remove this resource from the template.")
-	AlsoDestroysReaders = define("in-use.also-destroys", "also destroys %1, which still refers to the resources")
+	AlsoDestroysReaders = define("in-use.also-destroys", "%1  # also destroys %2, which still refers to the resources")
 	ReaderStays         = define("in-use.reader-stays",
 		"the change of %1 at once ends what %3 of stack %2 refers to, but that stack would not be updated to match: %4")
 )

@@ -90,7 +90,8 @@ func (rp *Repair) whyUsed(ctx context.Context, o *recovery.Orphan) (words.Messag
 		return nil, nil
 	}
 	var endings []state.Ending
-	if !slices.Contains(rp.Asked.Unguarded, o.ID) {
+	isNamed := func(typed string) bool { return typed == o.ID || (o.Names != nil && slices.Contains(o.Names.Lookup(typed), o.ID)) }
+	if !slices.ContainsFunc(rp.Asked.Unguarded, isNamed) {
 		endings = []state.Ending{{Record: r}}
 	}
 	uses, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (state.Uses, error) {

@@ -129,8 +129,10 @@ func (w *useWorld) backOf(release int) string {
 	return fmt.Sprint("back-", release)
 }
 
+// ruleFor returns a rule that has an ARN in its input, because a stream cannot be a rule's target.
 func ruleFor(id, arn string) string {
-	return fmt.Sprintf("\n  %s: {Type: AWS::Events::Rule, Properties: {ScheduleExpression: rate(1 day), Targets: [{Id: a, Arn: %s}]}}", id, arn)
+	const target = `{Id: a, Arn: "arn:aws:sqs:eu-west-1:123456789012:inbox", Input: !Join ["", ['"', %s, '"']]}`
+	return fmt.Sprintf("\n  %s: {Type: AWS::Events::Rule, Properties: {ScheduleExpression: rate(1 day), Targets: ["+target+"]}}", id, arn)
 }
 
 func topicNamed(id, name string) string {
@@ -140,7 +142,7 @@ func topicNamed(id, name string) string {
 func (w *useWorld) writeRelease(release int) {
 	data, own, literal := "", "", ""
 	if name := w.jobsOf(release); name != "" {
-		data, own, literal = topicNamed("Jobs", name), "!Ref Jobs", topicPrefix+name
+		data, own, literal = topicNamed("Jobs", name), "{Ref: Jobs}", topicPrefix+name
 	}
 	if w.change == "stream" {
 		data, own, literal = w.tableOf(release)
@@ -177,7 +179,7 @@ func (w *useWorld) tableOf(release int) (table, own, literal string) {
 		return fmt.Sprintf(format, ""), "", ""
 	}
 	view := []string{"NEW_IMAGE", "KEYS_ONLY"}[release-1]
-	return fmt.Sprintf(format, ", StreamSpecification: {StreamViewType: "+view+"}"), "!GetAtt Orders.StreamArn", strings.Join(w.streams(), "")
+	return fmt.Sprintf(format, ", StreamSpecification: {StreamViewType: "+view+"}"), "{Fn::GetAtt: [Orders, StreamArn]}", strings.Join(w.streams(), "")
 }
 
 func (w *useWorld) topics() []string {
@@ -202,7 +204,7 @@ func (w *useWorld) checkTargets() {
 	}
 	for _, rule := range w.Cloud.State().Rules {
 		for arn := range w.existed {
-			if strings.Contains(w.json(rule.Targets), `"`+arn+`"`) && !slices.Contains(present, arn) {
+			if strings.Contains(w.json(rule.Targets), arn) && !slices.Contains(present, arn) {
 				w.Fatalf("%s still names %s, which is gone:\n%s", rule.Name, arn, w.printed)
 			}
 		}
