@@ -51,7 +51,10 @@ func (si *Reader) leavesSourceUnread(rest plan.Bundle, ofRelease bool, approved 
 
 // restoresRoutinely reports whether a rollback with only --yes restores a resource before a stack stops it.
 func restoresRoutinely(rest plan.Bundle, ofRelease bool) bool {
-	sendsRoutinely := func(it *plan.Item) bool { return it.Routine() && !it.Marks.OnlyDropsRoutes }
+	sendsRoutinely := func(it *plan.Item) bool {
+		needsOtherApproval := it.Marks.OnlyDropsRoutes || it.Marks.MayKeepStream
+		return it.Routine() && !needsOtherApproval
+	}
 	for i, e := range rest {
 		isAwaited := func(earlier plan.Entry) bool { return len(release.RecreatedFor(earlier.Plan, e.Plan)) > 0 }
 		if slices.ContainsFunc(rest[:i], isAwaited) {
