@@ -113,10 +113,22 @@ func (s *Subject) addUnfinishedCreate(in *diff.Input) {
 	}
 	in.Deployed = true
 	in.Recent = false // There is no earlier value that a late read could show.
-	in.Own = diff.OwnsImmutable
-	if intent.Confirmed() && intent.Maker() == s.runState().Execution {
-		in.Own = diff.OwnsAll
+	in.Own = s.valuesOfCreate(intent)
+}
+
+// valuesOfCreate says which live values can only be AWS's spelling of what an unfinished create has sent.
+//
+// If an earlier run got no response, none can: its role with the path /shop/ may since have been deleted, and created
+// again with the same tags and the path /. The schema then decides which spellings are equal (S16).
+func (s *Subject) valuesOfCreate(intent *record.Intent) diff.Ownership {
+	isOfThisRun := s.run != nil && intent.Maker() == s.run.Execution
+	switch {
+	case isOfThisRun && intent.Confirmed():
+		return diff.OwnsAll
+	case isOfThisRun, intent.Accepted():
+		return diff.OwnsImmutable
 	}
+	return diff.OwnsUnproven
 }
 
 // isOfAnotherRequest reports whether the record's create has not made an object, judging by the nonce: the random tag

@@ -247,7 +247,6 @@ func TestAnUnansweredCreateIsResolvedBeforeAnEdit(t *testing.T) {
 	s.when("its object is found").plans("reclaim").sends()
 	s.when("it made nothing", gone).plans("create")
 	s.when("the name has changed", gone, renamed).plans("blocked: uncertain").says(words.UncertainRenamed)
-	s.when("the service has normalized a create-only value", live("Shape: ROUND")).omits(words.ReplacedNext)
 	s.when("a value was changed since", live("Size: 9")).sends("PutSize")
 	s.when("it replaces an object", predecessor()).plans("reclaim")
 	s.when("it replaces another type", predecessor(ofOtherType, had("Name: orders"))).plans("reclaim")
@@ -257,6 +256,32 @@ func TestAnUnansweredCreateIsResolvedBeforeAnEdit(t *testing.T) {
 	s = given(t, acknowledged, live("Size: 9"))
 	s.when("an earlier run's object differs").sends("PutSize")
 	s.when("this run's object differs", createdBy(thisRun), inRun).sends()
+}
+
+// S16
+func TestAReclaimedObjectWithAnotherCreateOnlyValueIsReplaced(t *testing.T) {
+	reclaimed := func(w *world) {
+		nonce := w.record.Nonce
+		unanswered(w)
+		w.record.Key = w.record.Intent.Key
+		w.record.Nonce = nonce
+		w.record.Pending = w.record.Intent.Params
+		w.record.Status = record.Acknowledged
+	}
+	accepted := func(w *world) { w.record.Intent.Attempts[0].Request = "request-1" }
+	ignoresCase := func(w *world) { w.schema.Param("Shape").Equal = resource.FoldCase }
+	fromRegistry := func(w *world) { w.schema.Param("Shape").Loose = true }
+
+	given(t, unanswered, live("Shape: square")).when("it is still to be reclaimed").plans("reclaim").says(words.ReplacedNext)
+	s := given(t, reclaimed, live("Shape: square"))
+	s.when("an earlier run got no response").plans("replace needs replace, delete-first")
+	s.when("the template is changed to match", declares("Shape: square")).plans("update").sends()
+	s.when("AWS has accepted the create", accepted).plans("update").sends()
+	s.when("this run has sent the create", createdBy(thisRun), inRun).plans("update").sends()
+
+	s = given(t, reclaimed, live("Shape: ROUND"))
+	s.when("the schema knows AWS's spelling", ignoresCase).plans("update").sends()
+	s.when("the spelling is a usual one", fromRegistry).plans("update").sends()
 }
 
 func TestARefusedCreateIsForgottenIfTheTemplateChanges(t *testing.T) {

@@ -231,9 +231,10 @@ type Input struct {
 type Ownership int
 
 const (
-	OwnsNothing   Ownership = iota
-	OwnsImmutable           // the immutable values, because an earlier run's create was acknowledged
-	OwnsAll                 // all values, because this run has just created the object
+	OwnsNothing   Ownership = iota // the object is not new
+	OwnsUnproven                   // no value for certain, because an earlier run's create got no response
+	OwnsImmutable                  // the immutable values, because AWS has accepted the create, or this run has sent it
+	OwnsAll                        // all values, because this run has just created the object
 )
 
 // Result of a comparison.

@@ -111,12 +111,12 @@ func (q *inquiry) workAfterKeeping(o *object) (words.Message, bool) {
 	return words.Message{}, false
 }
 
-// keepsImmutableValues reports whether plans will accept a reclaimed object's immutable values. They do if our create has
-// made the object, because AWS may store a value in another form, such as "orders" for "Orders" (S28).
+// keepsImmutableValues reports whether plans will accept a reclaimed object's immutable values. They do if AWS has accepted
+// our create and that has made the object, because AWS may store a value in a form that no schema describes (S16).
 func (q *inquiry) keepsImmutableValues(o *object) bool {
 	isOfOtherRequest := !o.hasNonce && o.Owner[resource.TagNonce] != ""
 	isHalfMade := o.isOwnChild || q.answer.failed()
-	return !isOfOtherRequest && !isHalfMade && !q.adopting()
+	return q.intent.Accepted() && !isOfOtherRequest && !isHalfMade && !q.adopting()
 }
 
 // ImmutableChanges returns the fields that cannot be changed in place, and in which the candidate differs from the request.

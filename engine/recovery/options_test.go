@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/words"
 )
 
@@ -58,15 +59,25 @@ func TestAReclaimShowsItsEffect(t *testing.T) {
 	s.Params[1].Ints = []int64{3, 9}
 	impossible := func(c *resource.Candidate) { c.Params = c.Params.With("Size", value.Of(4)) }
 	for follows, moved := range map[words.Code][]func(*resource.Candidate){
-		words.ThenNothing: nil,
-		words.ThenUpdated: {resized},
-		words.ThenStays:   {resized, reshaped},
-		words.ThenBlocked: {impossible},
+		words.ThenNothing:  nil,
+		words.ThenUpdated:  {resized},
+		words.ReplacedNext: {resized, reshaped},
+		words.ThenBlocked:  {impossible},
 	} {
 		f := Judge(evidence(t, &s, one(append(moved, ourNonce)...)))
 		if o, ok := f.Option(action.Reclaim, "orders"); !ok || !o.Effect.Has(words.KeepsAs) || !o.Effect.Has(follows) {
 			t.Errorf("offered %v, follows %q, want %q", ok, o.Follows, follows)
 		}
+	}
+}
+
+// S16
+func TestAReclaimOfAnAcceptedCreateAnnouncesNoReplacement(t *testing.T) {
+	e := evidence(t, classes["Named taggable"], one(reshaped, ourNonce))
+	e.Record.Intent.Attempts[0].Outcome = verdict.Acknowledged
+	f := Judge(e)
+	if o, ok := f.Option(action.Reclaim, "orders"); !ok || !o.Effect.Has(words.ThenStays) {
+		t.Errorf("offered %v, follows %q", ok, o.Follows)
 	}
 }
 

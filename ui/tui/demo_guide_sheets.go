@@ -141,7 +141,7 @@ func remarkOn(t *topic) string {
 	case i < 0:
 		return ""
 	case len(contenders[i].ImmutableChanges()) > 0:
-		return "It then keeps the wrong path."
+		return "The next plan then replaces it."
 	case len(contenders) == 1:
 		return ""
 	case len(describe.FieldChanges(contenders[i].Fields)) > 0:

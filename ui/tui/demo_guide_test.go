@@ -134,11 +134,12 @@ func TestAWrongAnswerInTheDemoGetsItsTrueResult(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.openDemo().press("1 D Y").finishOrRestart()
 		u.press("enter 2").sees("changes 3 properties", "That changes the other API!")
-		u.press("down 1").sees("it stays different from your template", "It then keeps the wrong path")
-		u.press("P Y").followHints().press("o").sees("probably a copy")
+		u.press("down 1").sees("the next plan asks to replace it", "The next plan then replaces it")
+		u.press("P Y").finish().sees("[ ] +- RefundRole", "path / → /shop/")
+		u.followHints().press("o").sees("probably a copy")
 		for _, role := range w.cloud.State().Roles {
-			if role.Path != "/" {
-				w.Errorf("the reclaimed role has the path %s", role.Path)
+			if strings.Contains(role.Name, demoRole) && role.Path != "/shop/" {
+				w.Errorf("the reclaimed role still has the path %s", role.Path)
 			}
 		}
 		for _, api := range w.cloud.State().Apis {

@@ -119,6 +119,9 @@ func (i *Intent) Confirmed() bool {
 	return slices.ContainsFunc(i.Attempts, func(a Attempt) bool { return a.Outcome == verdict.Acknowledged })
 }
 
+// Accepted reports whether AWS has said that it created the object, or that it has begun to.
+func (i *Intent) Accepted() bool { return i.Confirmed() || i.Request() != "" }
+
 // MaybeExecuted reports whether any attempt may have created an object.
 func (i *Intent) MaybeExecuted() bool { return slices.ContainsFunc(i.Attempts, Attempt.MaybeExecuted) }
 
