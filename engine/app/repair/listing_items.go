@@ -80,6 +80,7 @@ func withoutExplanation(it *plan.Item) *plan.Item {
 	plain := *it
 	plain.Explain()
 	plain.Access = nil
+	plain.Marks.FollowsFailure = false // The joined row includes the write that has failed.
 	return &plain
 }
 
