@@ -48,8 +48,9 @@ var (
 	DriftStays = define("keep.stays",
 		"These outside changes stay, and differ from the template: %1. To undo one, deploy with --undo-drift and the "+
 			"resource's name.")
-	KeptValueOpens      = define("keep.value-opens-access", "%1 (opens access)")
-	DriftIsUndone       = define("keep.undoes", "This deploy undoes outside changes of %1. A rollback restores only edited ones.")
+	KeptValueOpens = define("keep.value-opens-access", "%1 (opens access)")
+	DriftIsUndone  = define("keep.undoes",
+		"This deploy undoes outside changes of %1. A rollback cannot restore them, except in properties that you have edited.")
 	CreatesDeletedAgain = define("keep.creates-again", "%1  # creates %2 again, without any data")
 	DriftNowKept        = define("keep.now-set", "it undoes an outside change of %1, and this stack's deploys now keep drift")
 	DriftFlagUnknown    = define("keep.unknown-resource", "%1 %2: the template has no such resource%3")
