@@ -51,6 +51,10 @@ const allStacks = "all"
 
 func (m *model) planKey(s screen) widget.Key {
 	k := widget.Key{Names: "P", Help: "plan your files", Place: widget.Reserved}
+	const roomForBoth = 60 // columns for P and the keys that tick a plan's rows
+	if _, isPlan := s.(*planScreen); isPlan && m.canvas.Width < roomForBoth {
+		k.Place = widget.Left
+	}
 	c := m.nextCommand()
 	if c == nil && m.home.mustAskForTarget() {
 		k.Word = "plan…"
