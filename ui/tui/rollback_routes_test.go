@@ -3,11 +3,13 @@ package tui
 import (
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
 )
 
@@ -109,12 +111,17 @@ func (w *world) movePath() *user {
 	return u.press("space D Y").finish().wait(time.Hour).press("Z")
 }
 
-// wantPath checks the path that the stage serves, and the only path that the function permits.
-func (w *world) wantPath(served, permitted string) {
+// wantPath checks the path that the stage serves, and the sorted paths that the function permits.
+func (w *world) wantPath(served string, permitted ...string) {
 	w.Helper()
 	state := w.cloud.State()
-	if policy := state.Functions[0].Policy; len(policy) != 1 || !strings.HasSuffix(policy[0].SourceARN, permitted) {
-		w.Errorf("the function has the policy %v, want only %s", policy, permitted)
+	var paths []string
+	for _, statement := range state.Functions[0].Policy {
+		paths = append(paths, "/"+path.Base(statement.SourceARN))
+	}
+	slices.Sort(paths)
+	if !slices.Equal(paths, permitted) {
+		w.Errorf("the function permits %q, want %q", paths, permitted)
 	}
 	for _, r := range state.Resources {
 		if snapshot := state.ServedBy(r); snapshot != nil && !strings.Contains(fmt.Sprint(snapshot.Frozen), served) {
@@ -127,16 +134,27 @@ const lacksPermission = "Until the permission Invoke is restored"
 
 func TestZDAndYRestoreARouteWithItsPermission(t *testing.T) { // S90
 	inWorld(t, func(w *world) {
-		u := w.movePath().press("D").sees("DELETES OR REPLACES 1 +- Invoke").seesNo("LEFT OUT", lacksPermission)
+		u := w.movePath().press("D").sees("OPENS ACCESS 1 +- Invoke replaces it").seesNo("LEFT OUT", lacksPermission)
 		u.press("Y").finish().seesNo("caveat")
 		w.wantPath("/old", "/old")
 	})
 }
 
-func TestARollbackWarnsIfThePermissionOfARouteIsUnticked(t *testing.T) { // S91
+func TestARouteWaitsForItsUntickedPermission(t *testing.T) { // S91
 	inWorld(t, func(w *world) {
-		u := w.movePath().press("space D").sees("LEFT OUT", lacksPermission)
-		u.press("Y").finish().sees("caveat", lacksPermission)
+		u := w.movePath().press("space D").sees("LEFT OUT TOGETHER", "with Invoke").seesNo(lacksPermission)
+		u.press("Y").finish().sees("in part")
+		w.wantPath("/new", "/new")
+	})
+}
+
+func TestARollbackWarnsOfARouteThatIsLiveWithoutItsPermission(t *testing.T) { // S91
+	ofStage := func(resource string) string { return strings.Replace(resource, "${Api}/*/", "${Api}/${Stage}/", 1) }
+	inWorld(t, func(w *world) {
+		u := w.edited(lists.Map(samRestAPI(1, "/old"), ofStage), lists.Map(samRestAPI(2, "/new"), ofStage)).size(120, 40)
+		u.press("space D Y").finish().wait(time.Hour)
+		w.fault(awssim.Denied, "AddPermission", 1) // A permission that names the stage can only follow it.
+		u.press("Z D Y").finish().sees(lacksPermission)
 		w.wantPath("/old", "/new")
 	})
 }
@@ -144,7 +162,7 @@ func TestARollbackWarnsIfThePermissionOfARouteIsUnticked(t *testing.T) { // S91
 func TestAStageThatIsUntickedInARollbackKeepsItsPermission(t *testing.T) { // S90
 	inWorld(t, func(w *world) {
 		w.movePath().press("down down right down down").sees(">[x] ~ Stage").press("space D Y").finish()
-		w.wantPath("/new", "/new")
+		w.wantPath("/new", "/new", "/old")
 	})
 }
 

@@ -5,23 +5,39 @@ import (
 	"time"
 )
 
-// switchTopics deploys a sender and a subscription for the topic Old, and then moves both to the topic New.
-func (w *world) switchTopics() {
-	for _, topic := range []string{"Old", "New"} {
-		w.deploy("shop.yaml", "Old: {Type: AWS::SNS::Topic}", "New: {Type: AWS::SNS::Topic}", "Inbox: {Type: AWS::SQS::Queue}",
-			role("Sender", "Description: !Ref "+topic),
-			"From"+topic+": {Type: AWS::SNS::Subscription, Properties: {Protocol: sqs, Endpoint: !GetAtt Inbox.Arn, "+
-				"TopicArn: !Ref "+topic+"}}")
+// switchTopics deploys a sender and a subscription for the topic Old, and then moves both to the topic New. That
+// release also adds some resources.
+func (w *world) switchTopics(added ...string) {
+	app := func(topic string) []string {
+		return []string{"Old: {Type: AWS::SNS::Topic}", "New: {Type: AWS::SNS::Topic}", "Inbox: {Type: AWS::SQS::Queue}",
+			"Archive: {Type: AWS::SQS::Queue}", role("Sender", "Description: !Ref "+topic), subscription("From"+topic, topic, "Inbox")}
+	}
+	for _, resources := range [][]string{app("Old"), append(app("New"), added...)} {
+		w.deploy("shop.yaml", resources...)
 		time.Sleep(time.Hour)
 	}
+}
+
+func subscription(id, topic, queue string) string {
+	return id + ": {Type: AWS::SNS::Subscription, Properties: {Protocol: sqs, Endpoint: !GetAtt " + queue + ".Arn, " +
+		"TopicArn: !Ref " + topic + "}}"
+}
+
+// S24
+func TestARollbackRestoresAConsumerBesideThatOfAnotherSource(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.switchTopics()
+		u := w.open("").press("Z D").sees("+ FromOld", "LEFT OUT 1 FromNew")
+		u.press("Y").finish().sent("Subscribe", "UpdateRole").sees("in part")
+	})
 }
 
 // S24
 func TestARollbackNamesTheTickThatAConsumerNeeds(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.switchTopics()
-		u := w.open("").press("Z").press("D").sees("because SenderRole").sees("delete FromNew")
-		u.press("esc").on("FromNew").press("space").press("D Y").finish().sees("rolled back").seesNo("in part")
+		w.switchTopics(subscription("Rest", "Old", "Archive"))
+		u := w.open("").press("Z").press("D").sees("because SenderRole").sees("delete Rest")
+		u.press("esc").on("Rest").press("space").on("FromNew").press("space").press("D Y").finish().sees("rolled back").seesNo("in part")
 	})
 }
 

@@ -69,7 +69,7 @@ func TestARollbackFromTheHistoryUndoesAnUpdate(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 30))
 		w.deploy("shop.yaml", logs("PayLogs", 7))
-		w.open("").press("h Z").sees("7 → 30").size(200, 50).sees("--undo-updates").sent().press("D Y").sent("PutRetentionPolicy")
+		w.open("").press("h Z").sees("7 → 30").size(200, 50).sees("same as: reclaim rollback").seesNo("--undo-updates").sent().press("D Y").sent("PutRetentionPolicy")
 	})
 }
 

@@ -5,12 +5,12 @@ import (
 	"testing"
 )
 
-// servedByAlias returns a function that uses a queue, with a version and an alias, and some further parameters.
-func servedByAlias(queue string, parameters int) []string {
+// servedByAlias returns a queue, a function with a variable, its pinned version and alias, and some further parameters.
+func servedByAlias(queue, variable string, parameters int) []string {
 	resources := []string{role("Pay", ""),
 		"Jobs: {Type: AWS::SQS::Queue, Properties: {QueueName: " + queue + "}}",
 		"Pay: {Type: AWS::Lambda::Function, Properties: {Runtime: python3.12, Handler: index.run, Role: !GetAtt PayRole.Arn, " +
-			"Code: {ZipFile: pass}, Environment: {Variables: {JOBS: !Ref Jobs}}}}",
+			"Code: {ZipFile: pass}, Environment: {Variables: {" + variable + "}}}}",
 		"Version: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref Pay}}",
 		"Live: {Type: AWS::Lambda::Alias, Properties: {Name: live, FunctionName: !Ref Pay, FunctionVersion: !GetAtt Version.Version}}",
 	}
@@ -22,15 +22,22 @@ func servedByAlias(queue string, parameters int) []string {
 }
 
 func TestAWarningIsOnTheFirstScreen(t *testing.T) {
-	for parameters, want := range map[int]string{5: "change the function's description", 30: "MAY BREAK: Version"} {
+	for parameters, want := range map[int]string{5: "give Version a new logical ID", 30: "NOT LIVE: the published version"} {
 		t.Run(fmt.Sprint(parameters), func(t *testing.T) {
 			inWorld(t, func(w *world) {
-				w.deploy("shop.yaml", servedByAlias("jobs", parameters)...)
-				w.write("shop.yaml", servedByAlias("work", parameters)...)
+				w.deploy("shop.yaml", servedByAlias("jobs", "LEVEL: info", parameters)...)
+				w.write("shop.yaml", servedByAlias("work", "LEVEL: debug", parameters)...)
 				w.open("shop.yaml").sees(want, "ALL MESSAGES")
 			})
 		})
 	}
+}
+
+func TestAPinnedVersionBlocksTheReplacementOfItsQueue(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.edited(servedByAlias("jobs", "JOBS: !Ref Jobs", 5), servedByAlias("work", "JOBS: !Ref Jobs", 5))
+		u.sees("2 need you", "The pinned Version still uses Jobs", "Give Version a new logical ID")
+	})
 }
 
 func TestTheDetailOfAQueueHasItsNameInsteadOfItsURL(t *testing.T) {
