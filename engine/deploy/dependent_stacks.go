@@ -120,6 +120,7 @@ func (d *deployment) findKept(ctx context.Context) error {
 	}
 	uses, err := state.ReadUsesOfEndings(ctx, d.env.Store, state.SchemasOf(d.env.Cloud), d.stack, d.endingsAmong(leaving))
 	uses = slices.DeleteFunc(uses, d.goesWithCommand)
+	uses = slices.DeleteFunc(uses, d.isOrderedByCleanUp)
 	d.others.kept = uses.Keep(leaving)
 	isAwaited := func(u state.Use) bool { return d.isInDeploy(u.By) && slices.ContainsFunc(leaving, u.Names) }
 	d.others.users = lists.Map(lists.Filter(uses, isAwaited), func(u state.Use) string { return u.By.Name })

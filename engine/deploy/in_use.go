@@ -95,16 +95,25 @@ func (d *deployment) goesWithCommand(u state.Use) bool {
 	return willRun && (it.Removal || it.Action == action.Replace)
 }
 
+// isOrderedByCleanUp reports whether a use is that of a dependent in the same stack, for which the object's delete waits
+// anyway. Such a use must not keep the object's other dependents: of two custom resources with one handler, either may
+// be deleted alone.
+func (d *deployment) isOrderedByCleanUp(u state.Use) bool {
+	return u.Reader != nil && u.By == d.stack && slices.Contains(d.awaitedUsers(u.Ending.Record.Ref()), u.Reader.Ref)
+}
+
 // keptForUse ends the removal of a generation that a use keeps.
 func (t *task) keptForUse(u state.Use) ending {
 	d := t.deployment
-	if u.CanBeIgnored() && d.isSuperseded(u.Ending.Record.Ref()) {
-		return t.leaveRevision(u.WhyRevisionStays())
-	}
 	wasToSwitch := d.isInDeploy(u.By)
 	if u.Reader != nil && d.others.behind == "" {
 		change, _ := d.changeOfReader(u)
 		wasToSwitch = change != nil
+	}
+	// A stage that AWS has left on its old deployment must not let the run succeed.
+	hasMissedRelease := wasToSwitch && u.By == d.stack
+	if u.CanBeIgnored() && d.isSuperseded(u.Ending.Record.Ref()) && !hasMissedRelease {
+		return t.leaveRevision(u.WhyRevisionStays())
 	}
 	if wasToSwitch { // The reader's own result says why it has not moved on.
 		return ends(event.Skipped, u.WhyKept())

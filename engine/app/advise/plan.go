@@ -261,6 +261,10 @@ func (a *Adviser) addUndoingUpdates(ctx context.Context, advice *command.Suggest
 		if _, isSuperseded := errors.AsType[prepare.SupersededError](err); isSuperseded {
 			return false
 		}
+		if err == nil && !further.HasChanges() && further.CountBlocked() == 0 {
+			advice.Add(inv.Suggest()) // It sends nothing, but finishes the rollback.
+			return true
+		}
 		if err == nil && !further.LeavesUpdates {
 			// If the preview fails, the suggested command will report what is missing, such as a secret.
 			advice.Add(a.onProspect(ctx, prospectOf(inv, &prepare.Change{}, further), inv)...)

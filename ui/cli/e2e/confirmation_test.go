@@ -188,7 +188,7 @@ func dialogues() map[string]dialogue {
 		"starting empty": {
 			before: withQueue, prepare: removeAndRevert,
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"start empty", "2"}, {"type yes", "yes"}},
+			exchanges: []exchange{{"start empty", "2"}, {"type Jobs to approve", "Jobs"}},
 			sends:     map[string]int{"CreateQueue": 1, "CreateResource": 1},
 		},
 		"a destroy of the key of a retained queue": {

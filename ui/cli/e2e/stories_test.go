@@ -178,11 +178,12 @@ func TestStorySomebodyDeploysMeanwhile(t *testing.T) {
 	atBothSizes(t, newWorld, func(w *world, s *screen) {
 		w.deployed("shop.yaml", numbered(1, roleWith("old")))
 		w.file("shop.yaml", "Resources:\n"+numbered(2, roleWith("mine")))
-		w.file("tuning.yaml", "Resources:\n"+numbered(1, roleWith("theirs")))
+		colleague := &world{t: w.t, dir: w.t.TempDir(), cloud: w.cloud, env: w.env}
+		colleague.file("tuning.yaml", "Resources:\n"+numbered(1, roleWith("theirs")))
 		s.command("reclaim shop.yaml")
 		s.shows("2 of 2 ticked")
 		release := w.stall("UpdateRole")
-		w.start("deploy", "tuning.yaml", "--stack", "shop", "--yes", "--scope", scope)
+		colleague.start("deploy", "tuning.yaml", "--stack", "shop", "--store", w.path(".reclaim"), "--yes", "--scope", scope)
 		s.shows("is deploying")
 
 		s.key("D", "Not now", " of 2 ticked")
@@ -190,7 +191,7 @@ func TestStorySomebodyDeploysMeanwhile(t *testing.T) {
 		release()
 		s.shows("deployed: 1 of 1")
 		s.key("Escape", "[?]", "1 of 2 ticked", "shop.yaml")
-		s.key("r", "theirs → mine", "1 of 2 ticked", "planned ")
+		s.key("r", "theirs → mine", "overwrites ", "1 of 2 ticked", "planned ")
 		s.key("Space", "2 of 2 ticked")
 		s.confirms()
 		s.shows("type shop") // it was last deployed from tuning.yaml
