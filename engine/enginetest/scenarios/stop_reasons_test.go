@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -261,9 +262,11 @@ func TestAStopFinishesAReplacementThatHasDeletedAnything(t *testing.T) {
 	stops := map[string]struct {
 		stop  func(*stopWorld)
 		flags command.Run
+		live  string // if set, the group that is live whichever call was refused
 	}{
 		"interrupt": {stop: stopByInterrupt},
-		"rollback":  {stopByFailure, undoOnFailure},
+		"failure":   {stop: stopByFailure},
+		"rollback":  {stopByFailure, undoOnFailure, "before"},
 	}
 	for _, call := range calls {
 		for name, c := range stops {
@@ -273,7 +276,7 @@ func TestAStopFinishesAReplacementThatHasDeletedAnything(t *testing.T) {
 					w.flags = c.flags
 					w.throttle(call.operation)
 					w.runAndStop(w.plan(fmt.Sprintf(namedFirewall, "after"), 2), call.id, c.stop, nil)
-					w.wantIn(w.objects("AWS::EC2::SecurityGroup"), call.live)
+					w.wantIn(w.objects("AWS::EC2::SecurityGroup"), cmp.Or(c.live, call.live))
 					w.wantIn(w.objects("AWS::EC2::SecurityGroupEgress"), "10.1.0.0/16")
 					w.wantIn(w.objects("AWS::EC2::SecurityGroupIngress"), "10.2.0.0/16")
 				})
