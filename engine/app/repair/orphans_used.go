@@ -90,7 +90,9 @@ func (rp *Repair) whyUsed(ctx context.Context, o *recovery.Orphan) (words.Messag
 		return nil, nil
 	}
 	var endings []state.Ending
-	isNamed := func(typed string) bool { return typed == o.ID || (o.Names != nil && slices.Contains(o.Names.Lookup(typed), o.ID)) }
+	isNamed := func(typed string) bool {
+		return typed == o.ID || (o.Names != nil && slices.Contains(o.Names.Lookup(typed), o.ID))
+	}
 	if !slices.ContainsFunc(rp.Asked.Unguarded, isNamed) {
 		endings = []state.Ending{{Record: r}}
 	}
