@@ -18,13 +18,16 @@ import (
 // and only a change of the function's role renews that grant. The ARN stays the same, so the plan has no such change.
 
 // blockRecreatedRoles blocks each role that would certainly be created again under such a name. Nobody can edit the
-// template of an earlier deploy, so its roles only get the warning.
+// template of an earlier deploy, so its roles only get the warning. So does a role that an earlier run has begun to delete,
+// because a block would then leave the function without any role.
 func (m *maker) blockRecreatedRoles(items []plan.Item) {
 	if m.opts.Stored != nil {
 		return
 	}
 	isCreated := func(it *plan.Item) bool {
-		return it.MayCreate() && (it.Action == action.Create || it.Action == action.Replace)
+		recorded := m.state.Peek(it.ID)
+		isUnderWay := recorded != nil && recorded.DeleteBegun()
+		return it.MayCreate() && (it.Action == action.Create || it.Action == action.Replace) && !isUnderWay
 	}
 	for role, holders := range m.recreatedRoles(items, isCreated) {
 		role.Block(verdict.Unsupported, words.RoleNeedsNewName.With(words.Some(holders, maxNamed)))
