@@ -380,7 +380,7 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 		}
 		w.elapse()
 		w.recover(deploy.RecoverRequest{Auto: true, TakeLock: h.Execution})
-		if args := new(h.Begun()).ResumeArgs(""); !slices.Equal(args, []string{"rollback", execution}) {
+		if args := new(h.Begun()).ResumeArgs(""); !slices.Equal(args, []string{"rollback", execution, "--undo-updates=false"}) {
 			t.Errorf("the rollback goes on with %q", args)
 		}
 		if o := w.rollback(execution); o.Exit != 0 {

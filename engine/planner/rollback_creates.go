@@ -372,7 +372,10 @@ func (b *rollback) notUndone(records *state.Stack, history *state.History, steps
 			what[r.ID] = lastingOfOtherRun
 		}
 	}
+	hasSuccessor := map[string]bool{} // From then on, a step of the old generation belongs to its delete, and updates nothing.
 	for _, s := range steps {
+		hasSuccessor[s.ID] = hasSuccessor[s.ID] || s.IsCreate()
+		isWrite := s.Name == record.StepPersist(s.ID) || s.IsCall()
 		switch ref := (record.Ref{ID: s.ID, Gen: s.Gen}); {
 		case what[s.ID] != 0 || b.made[ref] || ordersOnly[s.ID]:
 			continue
@@ -381,7 +384,7 @@ func (b *rollback) notUndone(records *state.Stack, history *state.History, steps
 			if history.Fate(s.ID, state.AnyType).Kind == state.Retained {
 				what[s.ID] = lastingRetain
 			}
-		case recorded[ref] && (s.Name == record.StepPersist(s.ID) || strings.HasPrefix(s.Name, "call:")):
+		case recorded[ref] && isWrite && !hasSuccessor[s.ID]:
 			what[s.ID] = lastingUpdate
 		}
 	}
