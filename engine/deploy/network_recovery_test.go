@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/providers"
 	"reclaim/providers/awssim"
@@ -178,8 +179,9 @@ func TestALinkIsProvenOnlyBetweenOurOwnObjects(t *testing.T) {
 			if got := w.records()["Link"].Origin; got != c.want {
 				t.Errorf("its origin is %s, want %s", got, c.want)
 			}
-			if removes := w.planRollback(o.Execution).Item("Link", 0).CanRun(); removes != (c.want == record.ByCreate) {
-				t.Errorf("a rollback removes it: %v", removes)
+			removal := w.planRollback(o.Execution).Item("Link", 0)
+			if !removal.CanRun() || removal.Asks(plan.GrantPresumed) != (c.want == record.Presumed) {
+				t.Errorf("a rollback plans %s, which needs %v", removal.Action, removal.Needs)
 			}
 		})
 	}

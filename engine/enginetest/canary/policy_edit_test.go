@@ -136,12 +136,17 @@ func TestAnotherKindOfPolicyKeepsTheOldGroupUntilTheNewOneIsHealthy(t *testing.T
 }
 
 // S24
-func TestThePlanOfARollbackBlocksASwap(t *testing.T) {
+func TestARollbackOfASwapSwapsAgain(t *testing.T) {
 	withGroup(t, swaps, func(w world) {
 		release := w.run(w.planImage(2, swaps), deploy.ExitDone)
-		it := w.planRollback(release).Plan.Item("Web", 0)
-		if it.Action != action.Blocked || !it.Why.Has(words.RollbackOldOneGone) || it.MayUse(plan.GrantReplace) {
+		back := w.planRollback(release)
+		if it := back.Plan.Item("Web", 0); !it.MayCreateAgain() || !it.MayUse(plan.GrantReplace) {
 			w.Errorf("the plan says %s: %s", it.Action, it.Detail)
+		}
+		w.run(back, deploy.ExitDone)
+		w.wantSent("DeleteResource", 2)
+		if changed := w.planImage(1, swaps).Plan.Item("Web", 0); changed.Action != action.Noop {
+			w.Errorf("the earlier template plans %s: %s", changed.Action, changed.Detail)
 		}
 	})
 }
