@@ -175,6 +175,9 @@ func (t *task) explainSameRevision(rec *record.Record, newest string) words.Mess
 	if !t.leavesTemplate(holders[0].ID) {
 		return words.RunSameRevisionOnly.With()
 	}
+	if t.deployment.req.Plan.Verb == plan.VerbRollback { // It has no --move, but its next plan implies the move.
+		return words.RunSameRevisionInRollback.With()
+	}
 	pair := plan.Qualified(t.stack.Name, holders[0].ID) + "=" + plan.Qualified(t.stack.Name, rec.ID)
 	return words.RunSameRevision.With(command.Shell("--move", pair))
 }

@@ -84,7 +84,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	choice := Choice{Switches: findSwitches(env, after, matches), chooser: c}
 	c.noteUnapplied(&choice)
 	c.noteTentative(&choice)
-	c.noteImplied(&choice)
+	choice.noteImplied(c.moves)
 	if !r.None {
 		choice.Matches = matches
 	}
@@ -106,7 +106,9 @@ func (c *chooser) findMatches(ctx context.Context, env Env, stacks []Stack) []Ma
 // Reverse returns the Choice for a rollback, which applies only the given reverse moves and suggests none.
 func Reverse(env Env, s Stack, back []record.Move) Choice {
 	s.Records = recordsAfter(s.Records, back)
-	return Choice{Moves: back, Switches: findSwitches(env, []Stack{s}, nil)}
+	choice := Choice{Moves: back, Switches: findSwitches(env, []Stack{s}, nil)}
+	choice.noteImplied(back)
+	return choice
 }
 
 // chooser holds the state of one call to Choose.

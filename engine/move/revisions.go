@@ -49,10 +49,10 @@ func (c *chooser) noteTentative(choice *Choice) {
 }
 
 // noteImplied adds a plan note for each implied move, because the user did not request it.
-func (c *chooser) noteImplied(choice *Choice) {
-	for _, m := range c.moves {
+func (c *Choice) noteImplied(moves []record.Move) {
+	for _, m := range moves {
 		if m.Implied {
-			choice.Notes = append(choice.Notes, words.VersionKept.With(m.To.ID))
+			c.Notes = append(c.Notes, words.VersionKept.With(m.To.ID))
 		}
 	}
 }

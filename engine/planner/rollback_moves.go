@@ -14,6 +14,10 @@ import (
 // This file undoes renames for a rollback or a deploy with --as-of. For example, the bad release moved the table Orders
 // to Sales, and the earlier template still says Orders. The record must move back, or the plan would create an empty
 // Orders. The move is "stuck" if another resource now has the ID Orders, or if the table's record has unfinished work.
+//
+// A rollback also makes implied moves (movecheck/revisions.go). For example, the release only renamed a function, but
+// published a version and deleted the earlier one. Lambda would refuse to publish the same function once more, so the
+// release's version takes the earlier version's logical ID.
 
 // stuckMove is a move that cannot be reversed.
 type stuckMove struct {
@@ -30,6 +34,8 @@ func (m *maker) reverseMoves() []record.Move {
 			wanted := m.graph.Resource(mv.To.ID)
 			return wanted == nil || wanted.Type != m.state.Peek(mv.From.ID).Type
 		})
+	} else {
+		moves = slices.DeleteFunc(moves, m.isNeedlessForVersion)
 	}
 	m.stuck = map[string]stuckMove{}
 	for i := 0; i < len(moves); i++ {
@@ -84,10 +90,17 @@ func (m *maker) assumeMovedBack(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	moves := m.reverseMoves()
+	moves := slices.Concat(m.reverseMoves(), m.opts.Move.Implied)
 	for _, mv := range moves {
 		m.back.touched[mv.To.ID] = true
 	}
 	m.moves = move.Reverse(m.moveEnv(), stacks[0], moves)
 	return m.assumeMoved(ctx, moves)
+}
+
+// isNeedlessForVersion reports whether a reverse move would give a version a logical ID that the earlier template
+// lacks. A repeated rollback would otherwise reverse the implied move of its first attempt.
+func (m *maker) isNeedlessForVersion(mv record.Move) bool {
+	p, isKnown := m.env.Cloud.Provider(m.state.Peek(mv.From.ID).Type)
+	return isKnown && p.Schema().OnePerEdit && !m.inTemplate(mv.To.ID)
 }

@@ -136,7 +136,7 @@ func MakeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 }
 
 // makeRollbackTo implements MakeRollbackTo. If a recreated snapshot, such as a Lambda version, would publish drift, it plans again
-// to overwrite that drift. Only the first plan reveals which snapshots are recreated.
+// to overwrite that drift. Only the first plan reveals which snapshots are recreated. It also plans again with implied moves.
 func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, b *rollbackPlanner, o Options) (*plan.Plan, error) {
 	target := b.RollbackTarget
 	m, err := newTemplateMaker(ctx, env, g, stack, o)
@@ -189,6 +189,10 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	}
 	if drifted := m.driftToOverwrite(ctx); len(drifted) > 0 && b.published == nil {
 		return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target, published: drifted}, o)
+	}
+	if len(m.implied) > 0 {
+		o.Move.Implied = slices.Concat(o.Move.Implied, m.implied)
+		return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target, published: b.published}, o)
 	}
 	if err := RecheckImports(ctx, env, p); err != nil {
 		return nil, err

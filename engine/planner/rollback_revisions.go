@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -132,7 +133,7 @@ func exportAfterRollback(ctx context.Context, env decide.Env, scope resource.Sco
 }
 
 // namesRecreatedRevision reports whether an exported value names a revision that the exporter's rollback is going to create, or that an
-// earlier attempt of the rollback has created.
+// earlier attempt of the rollback has created. A revision that has moved stands in for a recreated one.
 func namesRecreatedRevision(ctx context.Context, env decide.Env, exporter record.StackID, exported value.Value) (found bool, _ error) {
 	// A killed rollback may have left the create unfinished. The record then lacks the ID that the plan has found.
 	finishesRevision := func(it *plan.Item) bool {
@@ -150,7 +151,8 @@ func namesRecreatedRevision(ctx context.Context, env decide.Env, exporter record
 	}
 	hasKnownID := func(it *plan.Item) bool {
 		hasPredictedName := it.Name != "" && createsObject(it) && isRevision(env, it.Type) // as a launch configuration has
-		return hasPredictedName || finishesRevision(it)
+		isMoved := it.MovedFrom.ID != "" && isRevision(env, it.Type)
+		return hasPredictedName || isMoved || finishesRevision(it)
 	}
 	for _, it := range lists.Where(env.Earlier.ItemsOf(exporter), hasKnownID) {
 		ids := state.Identifiers{it.Physical, it.Name}
@@ -160,8 +162,11 @@ func namesRecreatedRevision(ctx context.Context, env decide.Env, exporter record
 	}
 	err := env.Store.Read(ctx, func(v record.View) error {
 		made, err := madeByRollbacks(v, exporter, time.Time{})
-		found = slices.ContainsFunc(made, func(r record.Record) bool { return isRevision(env, r.Type) && state.Mentions(exported, &r) })
-		return err
+		records, _, recordErr := v.Records(exporter)
+		moved := lists.Filter(records, func(r record.Record) bool { return len(r.MovedFrom) > 0 })
+		isNamed := func(r record.Record) bool { return isRevision(env, r.Type) && state.Mentions(exported, &r) }
+		found = slices.ContainsFunc(slices.Concat(made, moved), isNamed)
+		return cmp.Or(err, recordErr)
 	})
 	return found, err
 }

@@ -79,6 +79,10 @@ var (
 		"Lambda does not publish a new version of an unchanged function. Edit the function, or keep its existing "+
 			"version: %1")
 
+	RunSameRevisionInRollback = define("run.same-revision-in-rollback",
+		"Lambda does not publish a new version of an unchanged function. Run the rollback again to keep its existing "+
+			"version.")
+
 	RunSameRevisionOnly = define("run.same-revision-only",
 		"Lambda does not publish a new version of an unchanged function. Edit the function, or revert the change to "+
 			"its version.")

@@ -61,9 +61,10 @@ func (in *Input) equalRevisions(own itemsByAddress, create *plan.Item) []*record
 
 // ImpliedMoves returns the moves of revisions that are applied without asking the user. The old and the new revision
 // must match only each other and have equal properties. A read must also show that their subject is as it was deployed.
+// A rollback needs only the match, because it has no --move with which the user could settle a doubt.
 func (in *Input) ImpliedMoves(items []plan.Item) (moves []record.Move) {
 	creates := in.newRevisions(items)
-	if len(creates) == 0 || in.IsRollback || in.IsImport {
+	if len(creates) == 0 || in.IsImport {
 		return nil
 	}
 	own := in.indexItems(items)
@@ -73,7 +74,7 @@ func (in *Input) ImpliedMoves(items []plan.Item) (moves []record.Move) {
 		for _, old := range olds {
 			rivals[old.ID]++
 		}
-		if len(olds) == 1 && in.isOnlyRenamed(own, olds[0], create) {
+		if len(olds) == 1 && (in.IsRollback || in.isOnlyRenamed(own, olds[0], create)) {
 			old := olds[0]
 			to := in.address(create.ID)
 			moves = append(moves, record.Move{From: old.Address(), To: to, Gen: old.Gen, Physical: old.Physical, Implied: true})
