@@ -191,10 +191,10 @@ func (l *editList) completed() string {
 	return fmt.Sprint(l.countUnits().done, " of ", words.Count(len(l.units), l.unit))
 }
 
-// result is completed for runs that have succeeded. A unit that was sent in part counts as left out.
+// result is completed for runs that have succeeded.
 func (l *editList) result() string {
 	n := l.countUnits()
-	result := l.completed() + counted(", %d left out", n.inPart+n.leftOut)
+	result := l.completed() + n.andInPart() + counted(", %d left out", n.leftOut)
 	unchanged := lists.Filter(slices.Collect(maps.Values(l.parts)), (*editPart).isUnchanged)
 	if len(unchanged) > 0 {
 		result += "; " + words.Count(len(unchanged), "resource") + " needed no change"
@@ -207,11 +207,16 @@ type unitCounts struct {
 	done    int
 	inPart  int // some resources are done, and the others are left out
 	notDone int
+	begun   int // of notDone: those that have a resource which is done
 	leftOut int
 }
 
+// andInPart counts the units that ended runs have changed without completing them.
+func (n unitCounts) andInPart() string { return describe.AndInPart(n.inPart + n.begun) }
+
 func (l *editList) countUnits() (n unitCounts) {
 	isLeftOut := func(e *describe.Entry) bool { return l.parts[e].stage > describe.StageDone }
+	isDone := func(e *describe.Entry) bool { return l.parts[e].isDone() }
 	for _, unit := range l.units {
 		stage := describe.StageLeftOut
 		for _, e := range unit {
@@ -220,6 +225,9 @@ func (l *editList) countUnits() (n unitCounts) {
 		switch {
 		case stage < describe.StageDone:
 			n.notDone++
+			if slices.ContainsFunc(unit, isDone) {
+				n.begun++
+			}
 		case stage > describe.StageDone:
 			n.leftOut++
 		case slices.ContainsFunc(unit, isLeftOut):
@@ -237,10 +245,10 @@ func (l *editList) progress() (done, all int) {
 	return n.done, n.done + n.inPart + n.notDone
 }
 
-// howFar says "3 of 5 edits".
+// howFar says "3 of 5 edits", and adds the units that will stay incomplete: ", 1 in part".
 func (l *editList) howFar() string {
 	done, all := l.progress()
-	return fmt.Sprint(done, " of ", words.Count(all, l.unit))
+	return fmt.Sprint(done, " of ", words.Count(all, l.unit), describe.AndInPart(l.countUnits().inPart))
 }
 
 func (p *editPart) isDone() bool { return p.stage == describe.StageDone }

@@ -50,6 +50,25 @@ func TestScreensOfAnOverwrite(t *testing.T) {
 	})
 }
 
+// The worker's new code goes live. Only the delete of its old version waits, because a new resource is left out.
+func TestEachCountSaysThatAnEditIsSentInPart(t *testing.T) {
+	published := func(name, code string) []string {
+		version := fmt.Sprintf("%sFnCurrentVersionAD6944CA%032x", name, code)
+		return []string{role(name, ""), function(name, 128, code),
+			fmt.Sprintf("%s: {Type: AWS::Lambda::Version, Properties: {FunctionName: !Ref %sFn}}", version, name),
+			fmt.Sprintf("%[1]sLive: {Type: AWS::Lambda::Alias, Properties: {Name: live, FunctionName: !Ref %[1]sFn, FunctionVersion: !GetAtt %s.Version}}",
+				name, version)}
+	}
+	inWorld(t, func(w *world) {
+		w.share(append(published("Web", "old"), published("Worker", "old")...)...)
+		w.deploy("shop.yaml", append(published("Web", "fixed"), published("Worker", "old")...)...)
+		w.write("shop.yaml", append(published("Web", "old"), published("Worker", "new")...)...)
+		u := w.open("shop.yaml").size(120, 40).sees("1 of 2 ticked, 1 in part")
+		u.press("D").sees("0 of 2 edits, 1 in part")
+		u.press("Y").finish().sees("deployed: 0 of 2 edits, 1 in part, 1 left out")
+	})
+}
+
 func TestEachKindOfOverwriteStartsUnticked(t *testing.T) {
 	const variables = "Environment: {Variables: {Level: a%s}}, MemorySize"
 	withVariable := func(more string) string {

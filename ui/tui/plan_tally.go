@@ -14,14 +14,15 @@ import (
 )
 
 // This file counts the ticks for the plan screen's border, as in "2 need you, 4 of 6 ticked, 2 wait". The count is of
-// describe.Review.Units, like those of the title, the confirmation and the result. A unit that is ticked in part counts
-// as left out.
+// describe.Review.Units, like those of the title, the confirmation and the result. All of them say how many units
+// are sent in part, because "0 of 2" alone would read as if nothing were sent.
 
 // tally says how the rows of a review stand.
 type tally struct {
 	all, ticked int
 	needYou     int // blocked, or not ticked until the user does that
 	waiting     int // ticked, but held back
+	inPart      int // some resources are sent, and the others are not ticked or held back
 }
 
 // counted looks only at what is not sent, which keeps a tick quick in a large plan.
@@ -37,13 +38,23 @@ func (s *planScreen) counted() *tally {
 	}
 	s.tally = &tally{all: len(s.units.all), ticked: len(s.units.all) - len(leftOut)}
 	needsUser := func(e *describe.Entry) bool { return !s.isTicked(e) && s.stackOf[e.Stack].needsOwnTick(e.Item()) }
+	sendsSome := func(i int) bool { return slices.ContainsFunc(s.units.all[i], s.isSent) }
 	for i := range leftOut {
 		delete(waiting, i)
+		if sendsSome(i) {
+			s.tally.inPart++
+		}
 		if slices.ContainsFunc(s.units.all[i], needsUser) {
 			s.tally.needYou++
 		}
 	}
-	s.tally.waiting = len(waiting)
+	for i := range waiting {
+		if sendsSome(i) {
+			s.tally.inPart++
+		} else {
+			s.tally.waiting++
+		}
+	}
 	return s.tally
 }
 
@@ -81,7 +92,7 @@ func (u *units) blocked() int {
 }
 
 func (t *tally) String() string {
-	count := fmt.Sprintf("%d of %d ticked", t.ticked, t.all)
+	count := fmt.Sprintf("%d of %d ticked", t.ticked, t.all) + describe.AndInPart(t.inPart)
 	if t.needYou > 0 {
 		count = words.Plural(t.needYou, "needs you", "need you") + ", " + count
 	}

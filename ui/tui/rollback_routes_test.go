@@ -195,6 +195,6 @@ func TestAnEditThatIsDoneInPartDoesNotCountAsDeployed(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkRestAPI(1, "notes"), cdkRestAPI(2, "notes", "tags")).size(120, 40)
 		u.on("GET /tags").press("right down space D Y").finish()
-		u.sees("done in part", "deployed: 0 of 2 edits, 2 left out")
+		u.sees("done in part", "deployed: 0 of 2 edits, 1 in part, 1 left out")
 	})
 }

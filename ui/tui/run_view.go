@@ -249,7 +249,7 @@ func (r *runScreen) ending() widget.Span {
 	case len(r.outcome.LeftToDelete) > 0:
 		return warn(fmt.Sprintf("live, %d left to delete", len(r.outcome.LeftToDelete)))
 	case r.in(describe.StageFailed) > 0:
-		return bad(fmt.Sprintf("%d failed, %s done", r.in(describe.StageFailed), r.count()))
+		return bad(fmt.Sprintf("%d failed, %s done%s", r.in(describe.StageFailed), r.count(), units.andInPart()))
 	}
 	return warn(describe.Ending(r.verb, r.outcome.Exit))
 }

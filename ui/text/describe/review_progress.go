@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"fmt"
 	"slices"
 
 	"reclaim/engine/support/lists"
@@ -23,11 +24,21 @@ func (r *Review) Units() (units [][]*Entry, noun string) {
 // CountUnits says "4 edits", or without edits "78 new resources" or "3 resources".
 func (r *Review) CountUnits() string { return r.CountUnitsAmong(func(*Entry) bool { return true }) }
 
-// CountUnitsAmong is CountUnits for some of the resources: "1 of 4 edits". A unit counts only if all of its resources do.
+// CountUnitsAmong is CountUnits for some of the resources: "1 of 4 edits, 2 in part". A unit is among the first number
+// only if all of its resources are.
 func (r *Review) CountUnitsAmong(among func(*Entry) bool) string {
 	units, noun := r.Units()
 	if r.Size.allNew {
 		noun = "new resource"
 	}
-	return someOfAll(countAmong(units, among).wholeEdits, len(units), noun)
+	n := countAmong(units, among)
+	return someOfAll(n.wholeEdits, len(units), noun) + AndInPart(n.touchedEdits-n.wholeEdits)
+}
+
+// AndInPart continues a count of whole units: ", 2 in part", or "" for none.
+func AndInPart(units int) string {
+	if units == 0 {
+		return ""
+	}
+	return fmt.Sprintf(", %d in part", units)
 }
