@@ -8,6 +8,8 @@ var (
 	OverwritesRollback  = define("overwrite.rollback", "%1 rolled this resource back in run %2. Ask %1 before this change overwrites that.")
 	OverwritesParameter = define("overwrite.parameter",
 		"%1 deployed another value of the parameter %2. Ask %1 before this change overwrites it.")
+	OverwritesPullFirst = define("overwrite.pull-first", "overwrites what %1 deployed: pull first")
+	OverwritesAskFirst  = define("overwrite.ask-first", "overwrites what %1 deployed: ask %1 first")
 	OverwritesUnchecked = define("overwrite.unchecked", "could not check whether this plan overwrites somebody's deploy: %1")
 	WatchOverwrites     = define("overwrite.watch",
 		"watch holds back %1, which would overwrite what somebody deployed. Pull their changes, or overwrite them with an ordinary deploy")

@@ -15,8 +15,10 @@ type Suggestion struct {
 	Approvals string // the flags that its plan needs, as a shell reads them
 	// Remark adds a comment to the written line. It may be nil.
 	Remark func(line string) string
-	Loses  string   // the data or guards that it gives up
-	Moved  []string // see Advice.Moved
+	// Caution is a comment that follows any remark. It may be "".
+	Caution string
+	Loses   string   // the data or guards that it gives up
+	Moved   []string // see Advice.Moved
 	// OnlyPrinted puts the command into Advice.OnlyPrinted.
 	OnlyPrinted bool
 }
@@ -59,7 +61,10 @@ func (f Flags) Write(s Suggestion) string {
 		line += " " + s.Approvals
 	}
 	if s.Remark != nil {
-		return s.Remark(line)
+		line = s.Remark(line)
+	}
+	if s.Caution != "" {
+		line += "  # " + s.Caution
 	}
 	return line
 }
