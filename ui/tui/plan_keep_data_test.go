@@ -86,7 +86,7 @@ func TestANewKeyWaitsUntilTheUserStartsEmpty(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.revertRemovalOfFiles()
 		u := w.open("shop.yaml").on("Key").sees("belongs with the data in Files")
-		u.on("Files").press("2").sees("start empty ✓")
+		u.on("Files").press("2").sees("To confirm, type Files").enters("Files").sees("start empty ✓")
 		u.press("D Y").sent("CreateResource", "CreateBucket", "PutBucketEncryption", "PutBucketPolicy")
 	})
 }
@@ -112,6 +112,6 @@ func TestACreateBesideRetainedDataNamesTheNewTable(t *testing.T) {
 func TestDataThatIsTakenBackAsksForNoTick(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.returnAuditTable()
-		w.open("shop.yaml").on("Audit").sees("[x] + Audit").press("1").sees("1 of 1 ticked").seesNo("Needs a new tick")
+		w.open("shop.yaml").on("Audit").sees("[ ] + Audit").press("1").sees("1 of 1 ticked").seesNo("Needs a new tick")
 	})
 }

@@ -154,7 +154,9 @@ func TestARollbackWarnsOfARouteThatIsLiveWithoutItsPermission(t *testing.T) { //
 		u := w.edited(lists.Map(samRestAPI(1, "/old"), ofStage), lists.Map(samRestAPI(2, "/new"), ofStage)).size(120, 40)
 		u.press("space D Y").finish().wait(time.Hour)
 		w.fault(awssim.Denied, "AddPermission", 1) // A permission that names the stage can only follow it.
-		u.press("Z D Y").finish().sees(lacksPermission)
+		u.press("Z D Y").finish().sees("rollback failed", "lambda:AddPermission")
+		u.press("P").on("Invoke").sees(lacksPermission).press("space D").sees("LEFT OUT", lacksPermission)
+		u.press("Y").finish().sees("caveat", lacksPermission)
 		w.wantPath("/old", "/new")
 	})
 }
