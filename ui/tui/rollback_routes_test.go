@@ -150,12 +150,15 @@ func TestARouteWaitsForItsUntickedPermission(t *testing.T) { // S91
 
 func TestARollbackWarnsOfARouteThatIsLiveWithoutItsPermission(t *testing.T) { // S91
 	ofStage := func(resource string) string { return strings.Replace(resource, "${Api}/*/", "${Api}/${Stage}/", 1) }
+	app := func(release int, path string) []string {
+		return append(lists.Map(samRestAPI(release, path), ofStage), role("Mail", "Description: "+path))
+	}
 	inWorld(t, func(w *world) {
-		u := w.edited(lists.Map(samRestAPI(1, "/old"), ofStage), lists.Map(samRestAPI(2, "/new"), ofStage)).size(120, 40)
+		u := w.edited(app(1, "/old"), app(2, "/new")).size(120, 40)
 		u.press("space D Y").finish().wait(time.Hour)
 		w.fault(awssim.Denied, "AddPermission", 1) // A permission that names the stage can only follow it.
-		u.press("Z D Y").finish().sees("rollback failed", "lambda:AddPermission")
-		u.press("P").on("Invoke").sees(lacksPermission).press("space D").sees("LEFT OUT", lacksPermission)
+		u.press("Z").on("MailRole").press("space D Y").finish().sees("rollback failed", "lambda:AddPermission")
+		u.press("P").on("MailRole").press("B").on("Invoke").sees(lacksPermission).press("space D").sees("LEFT OUT", lacksPermission)
 		u.press("Y").finish().sees("caveat", lacksPermission)
 		w.wantPath("/old", "/new")
 	})
