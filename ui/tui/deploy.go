@@ -148,7 +148,7 @@ func (s *planScreen) whyNothingIsSent() string {
 	for _, st := range s.stacks {
 		if waiting := st.itemsWhere(st.waits); len(waiting) > 0 {
 			needed := st.selection.Waits[waiting[0]].LeftOut
-			why := "Nothing can be sent yet: " + st.nameOf(waiting[0]) + " waits for " + st.names.Of(needed)
+			why := "Nothing can be sent yet: " + st.outline.Entry(waiting[0]).Label + " waits for " + st.names.Of(needed)
 			isBlocker := func(it *plan.Item) bool { return it.ID == needed && !it.CanRun() }
 			if slices.ContainsFunc(st.selection.LeftOut, isBlocker) {
 				return why + ", which is blocked."
