@@ -245,9 +245,9 @@ func (l *life) destroy(ctx context.Context) error {
 			l.shared = append(l.shared, it.Physical)
 			l.notes = append(l.notes, "retained by its policy: "+it.ID)
 		}
-		for _, flag := range []string{"data-loss", "presumed"} {
-			if slices.Contains(it.Needs, flag) {
-				args = append(args, "--allow-"+flag, it.ID)
+		for need, flag := range map[string]string{"data-loss": "--allow-data-loss", "presumed": "--allow-probably-yours"} {
+			if slices.Contains(it.Needs, need) {
+				args = append(args, flag, it.ID)
 			}
 		}
 	}
