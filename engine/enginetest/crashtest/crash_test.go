@@ -75,6 +75,7 @@ func (w *simWorld) prepare(sc scenario) {
 	}
 	if sc.stuck != "" {
 		w.stick(sc.stuck)
+		w.undoUpdates = true // Only that restores the output with the role's ARN.
 	}
 	if sc.failed != "" {
 		w.exits(1, w.verb(sc.failed)...)
