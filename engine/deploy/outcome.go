@@ -131,7 +131,7 @@ func (o *Outcome) failOutputs(names []string) {
 // rollbackLimits are the codes of the notes which say that a bad value may be live after a rollback.
 var rollbackLimits = []words.Code{words.RollbackUpdateStays, words.RollbackToRejected, words.RollbackRestoresLive,
 	words.StaysWithoutFlag, words.RollbackLeavesRelease, words.RollbackMisses, words.RollbackPropertyStays,
-	words.RollbackLeavesStage, words.RollbackLeavesOneWay}
+	words.RollbackLeavesStage, words.RollbackLeavesOneWay, words.OutputsStayWithdrawn}
 
 // noteRollbackLimits repeats the plan's rollbackLimits, so that the result does not imply that a good release is live.
 func (o *Outcome) noteRollbackLimits(p *plan.Plan) {
