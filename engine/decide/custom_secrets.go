@@ -49,8 +49,8 @@ func (s *Secrets) Load(ctx context.Context, r *record.Record) error {
 	}
 	for _, name := range r.Custom.Unmarked {
 		r.Output[name].Walk("", func(_ value.Path, v value.Value) bool {
-			if secret, ok := s.byHash[v.Reveal()]; ok && v.Kind() == value.Hash {
-				s.byHash = s.byHash.With(v.Reveal(), secret.AsUnmarked())
+			if hash := v.Reveal(); v.Kind() == value.Hash {
+				s.byHash = s.byHash.With(hash, s.byHash[hash].AsUnmarked())
 			}
 			return true
 		})
