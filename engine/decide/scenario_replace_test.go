@@ -271,6 +271,8 @@ func TestTheSnapshotOfAnUnfinishedReleaseFollowsItsSource(t *testing.T) {
 	s.when("an uncopied value changes", source(declares("Note: a"))).plans("noop")
 	s.when("another type changes", source(resized, ofOtherType)).plans("noop")
 	s.when("another function changes", source(resized), deployed("RoleName: other")).plans("noop")
+	s.when("another resource's attribute names the source", source(resized), declares("RoleName: {Fn::GetAtt: Lookup.Hash}"),
+		with("Lookup", recordedOutput("Hash: 'arn:function'"), liveOutput("Hash: 'arn:function'"))).plans("replace")
 	s.when("a recovery has no template", source(justWritten), noTemplate).plans("noop")
 	s.when("its create got no response", source(resized), unanswered).plans("reclaim").says(words.Publishes)
 	s.when("it has no record", source(resized), unrecorded).plans("reclaim needs reclaim")
@@ -279,6 +281,11 @@ func TestTheSnapshotOfAnUnfinishedReleaseFollowsItsSource(t *testing.T) {
 	s = s.and(running(decide.RunState{Publishes: true}))
 	s.when("the run has not written the source").plans("noop")
 	s.when("the run has written the source", source(writtenByThisRun(recorded("Size: 4")))).plans("replace")
+	s.when("the source is half written", source(updating("Size: 4"))).plans("replace")
+	s.when("the source's delete was refused", source(status(record.Deleting), func(w *world) { w.record.DeleteRefused = true })).
+		plans("noop")
+	s.when("the run remakes a half-made snapshot", source(writtenByThisRun(recorded("Size: 4"))), halfMade,
+		running(decide.RunState{Publishes: true, MayRemake: true})).plans("replace needs replace, delete-first")
 	s.when("the run finishes the create first", source(justWritten), unanswered).plans("reclaim")
 
 	s = given(t, snapshot, had("Shape: square"), predecessor(had("RoleName: 'arn:function'")))

@@ -157,6 +157,20 @@ func TestARollbackNamesTheOutsideValuesThatItOverwrites(t *testing.T) {
 	s.when("somebody has set a dropped value", live("Note: theirs")).has(overwrites, "Note")
 }
 
+// S24: a release has failed in a function with a hotfix. The function's hash is evidence only once its update has ended.
+func TestARollbackLeavesAHotfixOnlyIfTheReleasesCodeWasNeverSent(t *testing.T) {
+	function := func(w *world) {
+		w.schema.Settles = true
+		w.schema.Witness.Name = "Note"
+	}
+	hotfixed := all(live("Note: hotfix"), func(w *world) { w.goal.WasLive = values("Note: hotfix") })
+	s := given(t, rollingBack, witnessed, function, live("Note: deployed"), echoed, hotfixed, updating("Code: v2"))
+	s.when("the function still has the hotfix").sends()
+	s.when("it has other code", live("Note: other")).sends("PutCode")
+	s.when("its update has not ended", func(w *world) { w.object.Ready = false }).sends("PutCode")
+	s.when("its update has failed", inFailedState).sends("PutCode")
+}
+
 // resendingProvider sends every param with each change, so it refuses a param that has only a secret's hash.
 type resendingProvider struct{ provider }
 

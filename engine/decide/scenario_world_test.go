@@ -51,6 +51,7 @@ type world struct {
 	*fixture // the fixture that setups change; see with
 	t        *testing.T
 	fixtures []*fixture
+	outputs  value.Map // the template's Outputs
 	runs     []record.Execution
 	env      decide.Env
 	run      *decide.RunState // nil in a plan
@@ -166,7 +167,11 @@ func (w *world) bindTemplate() {
 		}
 	}
 	parameters := values("Parameters: {Password: {Type: String, NoEcho: true, Default: " + password + "}}")
-	text, err := json.Marshal(value.OfMap(parameters.With("Resources", value.OfMap(resources))).Plain())
+	sections := parameters.With("Resources", value.OfMap(resources))
+	if w.outputs != nil {
+		sections = sections.With("Outputs", value.OfMap(w.outputs))
+	}
+	text, err := json.Marshal(value.OfMap(sections).Plain())
 	must(w.t, err)
 	const path = "/srv/orders.json"
 	parsed, err := template.Parse(path, text)

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -53,6 +54,37 @@ func TestARevertReplacesADeploymentWhoseFunctionWasDeleted(t *testing.T) {
 			})
 		})
 	}
+}
+
+// withSecondStage pins the deployment, so that an edit of a route does not publish it.
+func withSecondStage(release int, paths ...string) string {
+	return withStageResource(release, paths...) + fmt.Sprintf(`
+  Test: {Type: AWS::ApiGateway::Stage, Properties: {RestApiId: !Ref Api, StageName: test, DeploymentId: !Ref Release%d}}`, release)
+}
+
+func TestARevertReplacesAPinnedDeploymentThatItsStagesReturnTo(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		const command = "deploy --stack web --move none "
+		good := strings.Replace(withCheckout(withSecondStage(1, "Cart", "Order")), "[Cart, Order]", "[]", 1)
+		w.command(deploy.ExitDone, command, good)
+		const leavesRelease1 = "--allow-delete Order,OrderPath,Checkout,Role --allow-unguarded Checkout"
+		w.command(deploy.ExitBlocked, command+leavesRelease1, withSecondStage(2, "Cart"))
+
+		w.wantNoCaveat(w.command(deploy.ExitDone, command+"--allow-delete Release1,Release2", good))
+		w.wantText(w.servedRoutes(), w.Cloud.State().Functions[0].Name)
+	})
+}
+
+func TestTheFirstEditAfterAnUpgradeLeavesAPinnedDeploymentALastingCaveat(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		template := withSecondStage(1, "Cart")
+		w.commandOfVersion05(deploy.ExitDone, deployWeb, template)
+		w.wantSays(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), words.StageNotLive)
+		w.wantSays(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), words.StageNotLive)
+		w.wantNoCaveat(w.command(deploy.ExitDone, deployWeb, template))
+	})
 }
 
 // The second attempt repeats the first request, so the deployment may be from before or after the fix.

@@ -134,3 +134,18 @@ func TestARefusedOutboundEditLeavesTheGroupNeitherCutOffNorOpen(t *testing.T) {
 		})
 	})
 }
+
+func TestTheDependentOfAnOutboundRuleWaitsUntilTheDefaultRuleIsRevoked(t *testing.T) {
+	inWorld(t, func(w world) {
+		withDependent := standaloneDB
+		withDependent.template += "  Jobs: {Type: AWS::SQS::Queue, DependsOn: Out}\n"
+		w.wantOnly(onlyDefault)
+		w.Cloud.AddFault(awssim.Fault{Operation: "RevokeSecurityGroupEgress", Kind: awssim.Denied, Times: -1})
+		exit, out := w.deployGroup(withDependent, 0, "--parallel", "2") // With 1, no dependent starts early.
+		if queues := len(w.objects(queueType)); exit != deploy.ExitError || queues > 0 {
+			w.Fatalf("exit %d with %d queues, although the group is still open:\n%s", exit, queues, out)
+		}
+		w.Cloud.ClearFaults()
+		w.wantOnly(withDependent)
+	})
+}

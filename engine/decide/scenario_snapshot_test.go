@@ -1,0 +1,93 @@
+package decide_test
+
+import (
+	"testing"
+	"time"
+
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// ofAPI makes a resource belong to the original of a snapshot.
+var ofAPI = deployed("RoleName: 'arn:function'")
+
+// apiDeployment makes the object a deployment of the API Function, which the API's only stage serves.
+// A stage has its name in Label, and a route has its path in Note.
+func apiDeployment(w *world) {
+	snapshot(w)
+	copies := &w.schema.Copies
+	copies.Types = append(copies.Types, "Test::Shop::Route", "Test::Shop::Path")
+	copies.Except = nil
+	copies.Route = "Test::Shop::Route"
+	copies.Path = resource.RoutePath{Type: "Test::Shop::Path", OfRoute: "Note"}
+	copies.Stage = resource.ServingStage{Type: "Test::Shop::Stage", Name: "Label", Serves: "Id"}
+	deployed("Label: null")(w)
+	with("Stage", ofAPI, deployed("Label: live"), declares("Note: {Ref: Orders}"), func(w *world) {
+		w.schema.Key = []string{"RoleName", "Label"}
+	})(w)
+}
+
+// contentsBeforeEdit returns the Contents that the snapshot's record gets before a run edits its original.
+func (w *world) contentsBeforeEdit() *record.Contents {
+	return w.shared.ContentsBeforeRun(w.records.Peek("Orders"), w.schema, []*plan.Item{{ID: "Function"}}, true)
+}
+
+// S89
+func TestASnapshotWithoutContentsGetsThemIfItsPartsAreKnown(t *testing.T) {
+	getsContents := func(o outcome) any { return o.world.contentsBeforeEdit() != nil }
+	uncompared := all(status(record.Updating), noParams, func(w *world) { w.record.TouchedAt = time.Time{} })
+	s := given(t, snapshot)
+	s.when("the source is recorded").has(getsContents, true)
+	s.when("the source's record has no params yet", with("Function", uncompared)).has(getsContents, false)
+}
+
+// S89
+func TestOnlyALostRouteOfAnotherStackPublishesADeployment(t *testing.T) {
+	copied := func(part record.Part) setup {
+		return afterStart(func(w *world) {
+			contents := w.contentsBeforeEdit()
+			contents.Parts = append(contents.Parts, part)
+			w.records.Peek("Orders").Contents = contents
+		})
+	}
+	s := given(t, apiDeployment)
+	s.when("a route is gone", copied(record.Part{Stack: otherStack.Name, ID: "Pay", Digest: "1", IsRoute: true})).
+		plans("replace").says(words.Publishes)
+	s.when("a model is gone", copied(record.Part{Stack: otherStack.Name, ID: "Model", Digest: "1"})).plans("noop")
+}
+
+// S89
+func TestARouteWhosePathIsNotKnownYetPublishesADeployment(t *testing.T) {
+	s := given(t, apiDeployment, with("Path", ofAPI), with("Route", ofAPI, had("Note: path")), dependsOn("Route"))
+	s.when("the route keeps its path", with("Route", declares("Note: {Ref: Path}"))).omits(words.Publishes)
+	s.when("another type with the params of that path gives it", with("Route", declares("Note: {Fn::GetAtt: Lookup.Hash}")),
+		with("Lookup", ofAPI, deployed("Name: path"), resized)).plans("replace").says(words.Publishes)
+}
+
+// S89
+func TestADeploymentHasCallersOnlyWhileItsStageServesOneOfOurs(t *testing.T) {
+	hasCallers := func(o outcome) any {
+		return o.world.shared.HasCallers(t.Context(), "Orders", []string{"Function"}, func(string) bool { return false })
+	}
+	s := given(t, apiDeployment)
+	s.when("the stage serves it", with("Stage", live("Id: id-orders"))).has(hasCallers, true)
+	s.when("the stage serves somebody else's", with("Stage", live("Id: by-hand"))).has(hasCallers, false)
+	s.when("the stage serves none").has(hasCallers, false)
+	s.when("the stage cannot be read", with("Stage", denied)).has(hasCallers, true)
+}
+
+// S89
+func TestOnlyAPinnedVersionInAnOutputNeedsANewLogicalID(t *testing.T) {
+	advises := func(advice words.Code) func(outcome) any {
+		return func(o outcome) any {
+			return testtool.Says(o.world.shared.NotLiveMessage("Orders", []string{"Function"}).String(), advice.With())
+		}
+	}
+	s := given(t, snapshot, func(w *world) { w.outputs = values("Version: {Value: {Ref: Orders}}") })
+	s.when("it is pinned").has(advises(words.SnapshotExported), true)
+	s.when("it follows its source", deployed("Note: state"), func(w *world) { w.schema.Copies.State = "Note" }).
+		has(advises(words.PublishedWithNextEdit), true)
+}
