@@ -31,7 +31,7 @@ func (s *Subject) SupersededBy() string {
 		}
 		return s.ID
 	}
-	if heir := s.stageHeir(); heir != "" && s.isSupersededBy(graph.Resource(heir), schema) {
+	if heir := s.stageHeir(); heir != "" { // It takes over the stage, even if it is the older one.
 		return heir
 	}
 	// The CDK and SAM give each revision a logical ID of its own.
