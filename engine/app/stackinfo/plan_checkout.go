@@ -33,7 +33,7 @@ func (si *Reader) InThisCheckout(p *plan.Plan) *plan.Plan {
 		return p
 	}
 	here := MovedPlan(p, theirs, root)
-	if si.templateMatches(here) || si.buildMatches(here, root) {
+	if si.templateMatches(here, root) || si.buildMatches(here, root) {
 		return here
 	}
 	here = withItsApp(here)
@@ -81,16 +81,21 @@ func (si *Reader) buildMatches(p *plan.Plan, root string) bool {
 	if file.BuildOf(p.Stack.Name) == "" || isListed || p.Template.App != nil {
 		return false
 	}
-	checkout := si.checkoutOf(root)
-	theirs := p.Basis.Repository
-	if theirs.Path != path.Join(path.Dir(checkout.Path), p.Basis.Template) { // another service of the same repository
-		return false
-	}
-	if theirs.Name != "" {
-		return slices.Contains(checkout.Names, theirs.Name)
+	if p.Basis.Repository.Name != "" {
+		return si.isOfThisRepository(p, root)
 	}
 	_, err := os.Stat(p.Template.Path)
-	return errors.Is(err, os.ErrNotExist)
+	return si.hasSamePath(p, root) && errors.Is(err, os.ErrNotExist)
+}
+
+// isOfThisRepository reports whether a plan's template was deployed from its place in the repository around root.
+func (si *Reader) isOfThisRepository(p *plan.Plan, root string) bool {
+	return slices.Contains(si.checkoutOf(root).Names, p.Basis.Repository.Name) && si.hasSamePath(p, root)
+}
+
+// hasSamePath tells the project in root from another service of the same repository.
+func (si *Reader) hasSamePath(p *plan.Plan, root string) bool {
+	return p.Basis.Repository.Path == path.Join(path.Dir(si.checkoutOf(root).Path), p.Basis.Template)
 }
 
 // checkoutOf returns the checkout around a file in dir. It asks git once, because a UI polls every stack.
@@ -112,7 +117,8 @@ func (si *Reader) isOfOtherCheckout(p *plan.Plan) bool {
 }
 
 // templateMatches reports whether the file that a plan names is that stack's template, even if it has been edited since.
-func (si *Reader) templateMatches(p *plan.Plan) bool {
+// A SAM template declares only a few of its stack's logical IDs, so only its repository can show that.
+func (si *Reader) templateMatches(p *plan.Plan, root string) bool {
 	if listed := optional.Value(si.Listed(p.Stack.Name)); listed.Template != "" {
 		return listed.Template == p.Template.Path
 	}
@@ -120,5 +126,5 @@ func (si *Reader) templateMatches(p *plan.Plan) bool {
 	declared := func(it *plan.Item) bool {
 		return bytes.Contains(text, []byte(" "+it.ID+":")) || bytes.Contains(text, []byte(`"`+it.ID+`"`))
 	}
-	return err == nil && (fileutil.Digest(text) == p.Template.SHA256 || lists.Most(p.Items, declared))
+	return err == nil && (fileutil.Digest(text) == p.Template.SHA256 || lists.Most(p.Items, declared) || si.isOfThisRepository(p, root))
 }
