@@ -49,17 +49,21 @@ func (rp *Repair) checkOrphansExcept(ctx context.Context, list *OrphanList, skip
 	if err != nil {
 		return err
 	}
+	searches := map[record.StackID]*useSearch{}
+	wanted := lists.Where(list.Orphans, func(o *Orphan) bool { return !skipped[o.generation()] })
+	for _, ofStack := range lists.GroupBy(wanted, func(o *Orphan) record.StackID { return o.Stack }) {
+		searches[ofStack[0].Stack], err = rp.searchUses(ctx, lists.Map(ofStack, func(o *Orphan) *recovery.Orphan { return &o.Orphan })...)
+		if err != nil {
+			return fmt.Errorf("read what uses the orphans of %s: %w", ofStack[0].Stack, err)
+		}
+	}
 	workspaces := map[record.StackID]*workspace.Stack{}
 	unreachable := map[record.StackID]error{}
 	var checks errgroup.Group
 	checks.SetLimit(cmp.Or(rp.Parallel, plan.DefaultParallel))
 	var mu sync.Mutex
 	done := 0
-	for i := range list.Orphans {
-		o := &list.Orphans[i]
-		if skipped[o.generation()] {
-			continue
-		}
+	for _, o := range wanted {
 		if _, tried := workspaces[o.Stack]; !tried {
 			workspaces[o.Stack], unreachable[o.Stack] = rp.Connect(ctx, o.Stack)
 		}
@@ -69,7 +73,7 @@ func (rp *Repair) checkOrphansExcept(ctx context.Context, list *OrphanList, skip
 			continue
 		}
 		checks.Go(func() error {
-			err := rp.checkOrphan(ctx, w, o, &list.query, users[o.Record])
+			err := rp.checkOrphan(ctx, w, o, &list.query, users[o.Record], searches[o.Stack])
 			o.dropAdviceIfKeptWithData()
 			mu.Lock()
 			defer mu.Unlock()
@@ -84,7 +88,7 @@ func (rp *Repair) checkOrphansExcept(ctx context.Context, list *OrphanList, skip
 }
 
 // checkOrphan fills in an orphan's Seen and Next. users are the resources of its own stack that depend on it.
-func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan, q *OrphanQuery, users []string) error {
+func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan, q *OrphanQuery, users []string, search *useSearch) error {
 	seen, err := rp.Gatherer(w).CheckOrphan(ctx, &o.Orphan)
 	if err != nil {
 		return fmt.Errorf("check %s of %s: %w", o.ID, o.Stack, err)
@@ -101,7 +105,7 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 		o.Physical = seen.Physical // The tombstone may name the deleted resource instead of the duplicate.
 	}
 	// Find a reason against a delete: a dependent resource, a guard, or contents that make AWS refuse it.
-	_, stays, err := rp.whyStays(ctx, &o.Orphan)
+	_, stays, err := rp.whyStays(ctx, &o.Orphan, search)
 	if err != nil {
 		return fmt.Errorf("read what keeps %s of %s: %w", o.ID, o.Stack, err)
 	}
@@ -294,7 +298,7 @@ func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans [
 		if rp.Types.Data(o.Type) != "" {
 			o.Removal.Needs = append(o.Removal.Needs, plan.GrantDataLoss)
 		}
-		switch kind, why, err := rp.whyStays(ctx, &o.Orphan); {
+		switch kind, why, err := rp.whyStays(ctx, &o.Orphan, nil); {
 		case why != nil:
 			o.Removal.Block(kind, why...)
 		case err != nil:

@@ -50,7 +50,7 @@ func (rp *Repair) CheckTombstones(ctx context.Context, tombstones []Orphan, to a
 	why := words.TombstoneCheckedGone
 	for i := range tombstones {
 		orphan := &tombstones[i]
-		if err := rp.checkOrphan(ctx, w, orphan, &OrphanQuery{}, nil); err != nil {
+		if err := rp.checkOrphan(ctx, w, orphan, &OrphanQuery{}, nil, nil); err != nil {
 			return c, err
 		}
 		if offered := orphan.Resolutions(orphan.Seen); slices.Contains(offered, action.Delete) {
@@ -123,7 +123,7 @@ func (rp *Repair) Restore(ctx context.Context, orphan *recovery.Orphan, to actio
 			finish := rp.stackInfo.FinishImportCommand(ctx, orphan.Stack)
 			return runner.Result{}, workspace.BlockedBy(words.TombstoneOfImported.With(orphan.Stack.Name, orphan.ID, finish))
 		}
-		_, why, err := rp.whyStays(ctx, orphan)
+		_, why, err := rp.whyStays(ctx, orphan, nil)
 		if why != nil {
 			err = workspace.WithExit(deploy.ExitBlocked, why)
 		}

@@ -23,9 +23,9 @@ import (
 // dependentsInOwnStack finds that case. whyStays checks other stacks, unfinished replacements and guards.
 
 // whyStays returns the kind of block and the reasons why an orphan must not be deleted. The reasons are nil if the delete
-// is allowed.
-func (rp *Repair) whyStays(ctx context.Context, o *recovery.Orphan) (verdict.Kind, words.Messages, error) {
-	used, err := rp.whyUsed(ctx, o)
+// is allowed. search may be nil.
+func (rp *Repair) whyStays(ctx context.Context, o *recovery.Orphan, search *useSearch) (verdict.Kind, words.Messages, error) {
+	used, err := rp.whyUsed(ctx, o, search)
 	switch {
 	case err != nil:
 		return "", nil, err
@@ -79,27 +79,64 @@ func (rp *Repair) guardsOfOrphan(ctx context.Context, o *recovery.Orphan) (recor
 	return guards.Fitting(record.Names(found.Records))(o.ID, o.Type), cmp.Or(listErr, runsErr, err)
 }
 
-// whyUsed names what still uses an orphan, or returns nil. dependentsInOwnStack finds the orphan's dependents.
-func (rp *Repair) whyUsed(ctx context.Context, o *recovery.Orphan) (words.Messages, error) {
-	r := o.Record
-	if t := o.Tombstone; t != nil {
-		r = &record.Record{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Physical: o.Physical, Params: t.Params}
-		r.Inherit(t)
+// A useSearch has the uses of some orphans of one stack. A search reads the records of all stacks, so a list of orphans
+// shares one.
+type useSearch struct {
+	physicals map[*recovery.Orphan]string // as they were when the search ran
+	uses      state.Uses
+}
+
+// searchUses finds the uses of orphans, which must be of one stack.
+func (rp *Repair) searchUses(ctx context.Context, orphans ...*recovery.Orphan) (*useSearch, error) {
+	search := &useSearch{physicals: map[*recovery.Orphan]string{}}
+	var endings []state.Ending
+	for _, o := range orphans {
+		search.physicals[o] = o.Physical
+		isNamed := func(typed string) bool {
+			return typed == o.ID || (o.Names != nil && slices.Contains(o.Names.Lookup(typed), o.ID))
+		}
+		if r := recordOf(o); r != nil && !slices.ContainsFunc(rp.Asked.Unguarded, isNamed) {
+			endings = append(endings, state.Ending{Record: r})
+		}
 	}
+	uses, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (state.Uses, error) {
+		return state.UsesOfEndings(v, rp.Types.Lookup, orphans[0].Stack, endings)
+	})
+	search.uses = slices.DeleteFunc(uses, func(u state.Use) bool { return u.Reader != nil && u.Reader.IsDependent })
+	return search, err
+}
+
+// covers reports whether a search, which may be nil, was for an orphan's object. A check may have found a duplicate since.
+func (s *useSearch) covers(o *recovery.Orphan) bool {
+	if s == nil {
+		return false
+	}
+	physical, isSearched := s.physicals[o]
+	return isSearched && physical == o.Physical
+}
+
+// recordOf returns an orphan's record, or makes one from its tombstone. It returns nil if the orphan has neither.
+func recordOf(o *recovery.Orphan) *record.Record {
+	t := o.Tombstone
+	if t == nil {
+		return o.Record
+	}
+	r := &record.Record{Stack: t.Stack, ID: t.ID, Type: t.Type, Gen: t.Gen, Physical: o.Physical, Params: t.Params}
+	r.Inherit(t)
+	return r
+}
+
+// whyUsed names what still uses an orphan, or returns nil. dependentsInOwnStack finds the orphan's dependents.
+func (rp *Repair) whyUsed(ctx context.Context, o *recovery.Orphan, search *useSearch) (_ words.Messages, err error) {
+	r := recordOf(o)
 	if r == nil {
 		return nil, nil
 	}
-	var endings []state.Ending
-	isNamed := func(typed string) bool {
-		return typed == o.ID || (o.Names != nil && slices.Contains(o.Names.Lookup(typed), o.ID))
+	if !search.covers(o) {
+		search, err = rp.searchUses(ctx, o)
 	}
-	if !slices.ContainsFunc(rp.Asked.Unguarded, isNamed) {
-		endings = []state.Ending{{Record: r}}
-	}
-	uses, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (state.Uses, error) {
-		return state.UsesOfEndings(v, rp.Types.Lookup, o.Stack, endings)
-	})
-	uses = slices.DeleteFunc(uses, func(u state.Use) bool { return u.Reader != nil && u.Reader.IsDependent })
+	isOfOtherObject := func(u state.Use) bool { return u.Ending != nil && u.Ending.Record.Physical != r.Physical }
+	uses := slices.DeleteFunc(slices.Clone(search.uses), isOfOtherObject)
 	use, isUsed := uses.Keep([]*record.Record{r})[r.Ref()]
 	if o.Tombstone != nil {
 		use, isUsed = uses.OfTombstone(r)
