@@ -216,7 +216,7 @@ func inCopyOf(folder string, do func() error) error {
 	return errors.Join(err, os.RemoveAll(folder), os.Rename(original, folder), os.Chdir(working))
 }
 
-// copyFolder keeps modes and symbolic links, and leaves out the files that cannot be read, such as pipes.
+// copyFolder keeps modes, the times of files and symbolic links, and leaves out the files that cannot be read, such as pipes.
 func copyFolder(from, to string) error {
 	return filepath.Walk(from, func(path string, info fs.FileInfo, err error) error {
 		if err != nil {
@@ -231,7 +231,7 @@ func copyFolder(from, to string) error {
 			return errors.Join(err, os.Symlink(link, target))
 		case mode.IsRegular() && mode&0o400 != 0:
 			content, err := os.ReadFile(path)
-			return errors.Join(err, os.WriteFile(target, content, mode.Perm()))
+			return errors.Join(err, os.WriteFile(target, content, mode.Perm()), os.Chtimes(target, info.ModTime(), info.ModTime()))
 		}
 		return nil
 	})
