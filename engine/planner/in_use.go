@@ -39,10 +39,6 @@ func (e Endings) ItemOf(u state.Use) *plan.Item { return e.items[u.Ending.Record
 // for a reader. It omits what --allow-unguarded names.
 func EndingsOf(p *plan.Plan, records []record.Record, schemas state.SchemaFunc) Endings {
 	all := Endings{items: map[*record.Record]*plan.Item{}}
-	mayEnd := func(it *plan.Item) bool {
-		changesObject := it.CanRun() && it.Action != action.Create
-		return (changesObject || it.Marks.IsInUse) && !it.Marks.IgnoresUses
-	}
 	items := lists.Where(p.Items, mayEnd)
 	if len(items) == 0 {
 		return all
@@ -62,6 +58,12 @@ func EndingsOf(p *plan.Plan, records []record.Record, schemas state.SchemaFunc) 
 		}
 	}
 	return all
+}
+
+// mayEnd reports whether an item can end something. Its record then decides.
+func mayEnd(it *plan.Item) bool {
+	changesObject := it.CanRun() && it.Action != action.Create
+	return (changesObject || it.Marks.IsInUse) && !it.Marks.IgnoresUses
 }
 
 // endingOf returns what an item ends of one generation of its resource.
@@ -145,6 +147,9 @@ func Readings(ctx context.Context, store record.Store, schemas state.SchemaFunc,
 }
 
 func readEndings(ctx context.Context, store record.Store, schemas state.SchemaFunc, p *plan.Plan) (endings Endings, _ error) {
+	if !p.Any(mayEnd) { // Decoding the records again would slow down a large plan without changes.
+		return endings, nil
+	}
 	err := store.Read(ctx, func(v record.View) error {
 		records, _, err := v.Records(p.Stack)
 		endings = EndingsOf(p, records, schemas)

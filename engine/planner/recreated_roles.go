@@ -36,7 +36,10 @@ func (m *maker) blockRecreatedRoles(items []plan.Item) {
 
 // noteRecreatedRoles warns of each role that may still be created again under such a name.
 func (m *maker) noteRecreatedRoles(p *plan.Plan) {
-	selected, _ := p.WithDependencies(p.Selected)
+	var selected map[string]bool
+	if len(p.Selected) > 0 {
+		selected, _ = p.WithDependencies(p.Selected)
+	}
 	mayBeCreated := func(it *plan.Item) bool {
 		return it.CanRun() && it.MayCreate() && (len(p.Selected) == 0 || selected[it.ID])
 	}

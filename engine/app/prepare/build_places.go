@@ -44,8 +44,11 @@ func (c buildCheck) moveProblems(err error) {
 // labelInSource implements planner.Options.Unbuilt.
 func (c buildCheck) labelInSource(file string, line int) (_ plan.Source, ok bool) {
 	at, ok := c.placeInSource(template.Place{File: file, Line: line})
+	if !ok {
+		return plan.Source{}, false
+	}
 	relative := optional.Value(filepath.Rel(filepath.Dir(c.sourceFile), at.File))
-	return plan.Source{File: relative, Line: at.Line, BeforeBuild: true}, ok
+	return plan.Source{File: relative, Line: at.Line, BeforeBuild: true}, true
 }
 
 // samOutput passes on what a build prints, and keeps the errors of the SAM CLI. It hides the Python stack and the request

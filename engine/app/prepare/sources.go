@@ -92,7 +92,8 @@ func (sr *sourceReporter) readsContents(g *template.Graph) {
 func localContents(g *template.Graph) (paths []string) {
 	for _, r := range g.Resources {
 		for _, param := range r.Schema.Params {
-			if param.LocalPath && param.WriteOnly { // any other local path is where the resource is written
+			isInput := param.LocalPath && param.WriteOnly // Any other local path is where the resource is written.
+			if isInput && r.Declares(param.Name) {
 				paths = append(paths, r.Sketch(nil).Text(param.Name))
 			}
 		}

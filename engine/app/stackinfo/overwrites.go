@@ -23,6 +23,9 @@ import (
 // MarkOverwrites sets Item.Overwrites in a new plan of the user's files, which must have its Basis.Checkout. If git
 // fails, it marks nothing, and returns a note for the plan.
 func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []record.Execution, sealer value.Sealer) (words.Messages, error) {
+	if !p.Any(mayOverwrite) {
+		return nil, nil
+	}
 	open := map[string]*plan.Item{}
 	find := p.Finder()
 	for i := range p.Items {

@@ -55,8 +55,11 @@ func (r *Record) WithReferencesHashed() *Record {
 // AllParams returns all properties that AWS or a handler may have received for a record.
 func (r *Record) AllParams() []value.Map {
 	all := []value.Map{r.Params, r.Pending}
-	for _, intent := range r.Intents() {
-		all = append(all, intent.Params)
+	for i := range r.Former {
+		all = append(all, r.Former[i].Params)
+	}
+	if r.Intent != nil {
+		all = append(all, r.Intent.Params)
 	}
 	if request := r.OpenRequest(); request != nil {
 		all = append(all, request.Properties, request.Old)
