@@ -32,12 +32,11 @@ func selectedTag(r result) string {
 	if strings.HasSuffix(r.key, "Description") || strings.EqualFold(r.key, "aws:TagKeys") {
 		return ""
 	}
-	texts := []string{r.key}
-	for _, piece := range r.v.Parts() {
-		texts = append(texts, piece.Text)
+	if tag := cloudFormationTag().FindString(r.key); tag != "" {
+		return tag
 	}
-	for _, text := range texts {
-		if tag := cloudFormationTag().FindString(text); tag != "" {
+	for _, piece := range r.v.Parts() {
+		if tag := cloudFormationTag().FindString(piece.Text); tag != "" {
 			return tag
 		}
 	}
