@@ -285,7 +285,7 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	if !it.Removal && d.staysInPlace(it.ID) {
 		d.publishUnchanged(ctx, it)
 	}
-	if group := it.Marks.PrecedesGroup; group != "" { // The rule needs the ID of a group whose task has not run yet.
+	for _, group := range it.Marks.PrecedesGroups { // The rule needs the ID of a group whose task has not run yet.
 		d.publishUnchanged(ctx, d.req.Plan.Item(group, 0))
 	}
 	if it.MovesTo.ID != "" {

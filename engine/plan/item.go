@@ -138,7 +138,7 @@ type Item struct {
 	DeletesFirst []record.Ref `json:"deletesFirst,omitempty"`
 	// After lists resources besides DependsOn that must change first, because they free something that this item needs,
 	// because a policy refers to them, because this item is an API deployment that copies them, because they permit
-	// the routes that this item puts live, or because they take the place of its outbound rules.
+	// the routes that this item puts live, or because they take the place of its inline rules.
 	After []string `json:"after,omitempty"`
 	// Group is shared by the changes that run together or not at all; see HeldBack.
 	Group string `json:"group,omitempty"`

@@ -25,10 +25,10 @@ type Marks struct {
 	DeletesRoutesFirst bool `json:"deletesRoutesFirst,omitempty"`
 	// HoldsRoutes is set on a new permission without which the routes that the plan puts live cannot call their function.
 	HoldsRoutes bool `json:"holdsRoutes,omitempty"`
-	// PrecedesGroup is the logical ID of the security group whose update waits for this new outbound rule, although the
-	// rule refers to the group. Item.DependsOn then omits the group.
-	PrecedesGroup string `json:"precedesGroup,omitempty"`
-	// FollowsRules is set on the update of that group.
+	// PrecedesGroups lists the security groups for whose updates this new rule does not wait, although it refers to
+	// them. Item.DependsOn omits them.
+	PrecedesGroups []string `json:"precedesGroups,omitempty"`
+	// FollowsRules is set on the update of the rule's own group, which waits for the rule.
 	FollowsRules bool `json:"followsRules,omitempty"`
 
 	// RetainedByPolicy is set if a DeletionPolicy or an UpdateReplacePolicy is the reason why the object stays.

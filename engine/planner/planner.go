@@ -304,7 +304,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	holdMembers(items, groups)
 	m.holdSourcesOfGuarded(items)
 	m.holdForcingUpdates(items)
-	m.orderOutboundRules(items)
+	m.orderGroupRules(items)
 	m.orderDeployments(items) // It comes after the groups, which would tie a deployment to all that its routes used.
 	m.awaitPermissions(items)
 	return items, nil

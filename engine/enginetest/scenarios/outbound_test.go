@@ -50,17 +50,21 @@ var (
 	}
 )
 
-// outboundPorts returns the ports that the group App allows.
-func (w world) outboundPorts() (ports []string) {
-	isApp := func(group *awssim.Resource) bool { return group.Model["GroupDescription"] == "app" }
+// rulesOf returns the inline and standalone rules that the described group has in the direction of a list.
+func (w world) rulesOf(description, list string) (rules []members) {
+	isDescribed := func(group *awssim.Resource) bool { return group.Model["GroupDescription"] == description }
 	groups := w.objects("AWS::EC2::SecurityGroup")
-	group := groups[slices.IndexFunc(groups, isApp)]
-	var rules []members
-	w.Must(json.Unmarshal([]byte(w.json(group.Model["SecurityGroupEgress"])), &rules))
-	for _, rule := range w.objects("AWS::EC2::SecurityGroupEgress") {
+	group := groups[slices.IndexFunc(groups, isDescribed)]
+	w.Must(json.Unmarshal([]byte(w.json(group.Model[list])), &rules))
+	for _, rule := range w.objects("AWS::EC2::" + list) {
 		rules = append(rules, rule.Model)
 	}
-	for _, rule := range rules {
+	return rules
+}
+
+// outboundPorts returns the ports that the group App allows.
+func (w world) outboundPorts() (ports []string) {
+	for _, rule := range w.rulesOf("app", "SecurityGroupEgress") {
 		if rule["IpProtocol"] == "-1" {
 			ports = append(ports, anyPort)
 		} else {

@@ -48,7 +48,7 @@ type Field struct {
 	// GivesWay recognizes a default item of a shared list that disappears when the first declared item is added, such as
 	// a security group's default egress rule.
 	GivesWay func(item value.Map) bool `json:"-"`
-	// Quota is how many items the service usually allows in a list that has GivesWay.
+	// Quota is how many rules EC2 usually allows in a security group's list. It is 0 for every other field.
 	Quota int `json:"-"`
 	// UniqueSids marks a policy whose service refuses two statements with one Sid.
 	UniqueSids bool `json:"-"`

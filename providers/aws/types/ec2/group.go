@@ -36,6 +36,7 @@ func groupSchema(s *resource.Schema) {
 	s.RefusesRepeat = true // see generatedGroupName
 	s.Param(egress.param()).GivesWay = looksLikeDefault
 	s.Param(egress.param()).Quota = usualRuleQuota
+	s.Param(ingress.param()).Quota = usualRuleQuota
 	mirrorSourceOwner(s)
 	s.Check = func(params value.Map) []resource.Problem {
 		return slices.Concat(ingress.checkList(params), egress.checkList(params))
