@@ -2,6 +2,7 @@ package session
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net/http"
 	"net/http/httptrace"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/smithy-go/middleware"
+	smithyhttp "github.com/aws/smithy-go/transport/http"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -97,6 +99,15 @@ func (w *watch) attempt(connected bool, resp *http.Response) {
 	}
 }
 
+// loseResponse records that the last attempt's response broke off.
+func (w *watch) loseResponse() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.answered = false
+	w.unanswered = true
+	w.last = Reply{}
+}
+
 // nothingWasSent reports whether no attempt so far has had a connection or a response. The caller locks w.
 func (w *watch) nothingWasSent() bool { return !w.unanswered && w.last.Status == 0 }
 
@@ -128,10 +139,31 @@ func (c *client) Do(r *http.Request) (*http.Response, error) {
 	if changing && resp != nil {
 		crash.At(ctx, crash.AfterExecuted)
 	}
-	if w, ok := ctx.Value(watchKey{}).(*watch); ok {
-		w.attempt(connected.Load(), resp)
+	w, isWatched := ctx.Value(watchKey{}).(*watch)
+	if !isWatched {
+		return resp, err
+	}
+	w.attempt(connected.Load(), resp)
+	if resp != nil {
+		resp.Body = responseBody{resp.Body, w}
 	}
 	return resp, err
+}
+
+// responseBody turns a response that breaks off into a connection error, so that the call is retried and classified like
+// one without a response. The SDK would take it for a complete response that cannot be decoded.
+type responseBody struct {
+	io.ReadCloser
+	watch *watch
+}
+
+func (b responseBody) Read(p []byte) (int, error) {
+	n, err := b.ReadCloser.Read(p)
+	if err == nil || errors.Is(err, io.EOF) {
+		return n, err
+	}
+	b.watch.loseResponse()
+	return n, &smithyhttp.RequestSendError{Err: err}
 }
 
 // body hides the WriteTo of the SDK's request body, which fails once the SDK closes it at the first byte of the response.

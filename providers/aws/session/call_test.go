@@ -36,6 +36,12 @@ func say(status int, code, body string) http.HandlerFunc {
 // hangUp reads the request and closes the connection.
 func hangUp(w http.ResponseWriter, _ *http.Request) { panic(http.ErrAbortHandler) }
 
+// breakOff closes the connection in the middle of a successful response.
+func breakOff(w http.ResponseWriter, _ *http.Request) {
+	w.Header().Set("Content-Length", "100")
+	w.Write([]byte(`{"apiId": "a`))
+}
+
 // service is a client whose calls all go to one handler.
 type service struct {
 	api *apigatewayv2.Client
@@ -171,6 +177,28 @@ func TestAReadSaysWhyItFailed(t *testing.T) {
 	}
 }
 
+func TestHalfAResponseCountsAsNone(t *testing.T) {
+	var s *service
+	s = serve(t, func(w http.ResponseWriter, r *http.Request) {
+		if s.n.Load() <= 2 {
+			breakOff(w, r)
+			return
+		}
+		say(200, "", `{}`)(w, r)
+	})
+	err := s.read(t.Context())
+	if !resource.Is(err, resource.Uncertain) || session.Unserved(err) {
+		t.Errorf("a read without retries: %v, want a failure that may pass", err)
+	}
+	_, err = s.svc.Call(t.Context(), "GetApi", func(ctx context.Context) error {
+		_, err := s.api.GetApi(ctx, &apigatewayv2.GetApiInput{ApiId: aws.String("a1")})
+		return err
+	})
+	if err != nil {
+		t.Errorf("a read with retries: %v", err)
+	}
+}
+
 // S10: an unsent request was not executed.
 func TestACallThatWasNeverSentWasNotExecuted(t *testing.T) {
 	dead := httptest.NewServer(nil)
@@ -227,6 +255,7 @@ func TestARefusalAfterAnUnansweredAttemptIsNoProof(t *testing.T) {
 	for why, first := range map[string]http.HandlerFunc{
 		"after a connection that ended": hangUp,
 		"after a server's failure":      say(500, "", ``),
+		"after half a response":         breakOff,
 	} {
 		t.Run(why, func(t *testing.T) {
 			var s *service
