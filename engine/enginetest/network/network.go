@@ -42,6 +42,25 @@ func Start(cloud string, carry func(*Call)) (*httptest.Server, error) {
 	return httptest.NewServer(&link{proxy: proxy, carry: carry}), nil
 }
 
+// Buffered reads each request to its end before a reverse proxy gets it. The server closes the request's body when the response
+// begins. If the proxy is still reading then, it drops its connection and truncates the response.
+func Buffered(proxy http.Handler) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		buffer(r)
+		proxy.ServeHTTP(w, r)
+	}
+}
+
+// buffer returns the request's body, which stays readable.
+func buffer(r *http.Request) []byte {
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		panic(http.ErrAbortHandler) // its sender died while it wrote
+	}
+	r.Body = io.NopCloser(bytes.NewReader(body))
+	return body
+}
+
 // link is the way from the program to the cloud.
 type link struct {
 	proxy http.Handler
@@ -49,12 +68,7 @@ type link struct {
 }
 
 func (l *link) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	body, err := io.ReadAll(r.Body)
-	if err != nil {
-		panic(http.ErrAbortHandler) // its sender died while it wrote
-	}
-	r.Body = io.NopCloser(bytes.NewReader(body))
-	operation, changing := operation(r, body)
+	operation, changing := operation(r, buffer(r))
 	if !changing {
 		l.proxy.ServeHTTP(w, r)
 		return

@@ -188,7 +188,7 @@ func serveTLS(t *testing.T, cloud string) {
 		r.Header.Del(session.SimHeader)
 		return nil
 	}
-	server := httptest.NewTLSServer(proxy)
+	server := httptest.NewTLSServer(network.Buffered(proxy))
 	t.Cleanup(server.Close)
 	bundle := filepath.Join(t.TempDir(), "ca.pem")
 	must(t, os.WriteFile(bundle, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}), 0o600))

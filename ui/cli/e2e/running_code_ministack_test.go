@@ -17,6 +17,7 @@ import (
 	"syscall"
 	"testing"
 
+	"reclaim/engine/enginetest/network"
 	"reclaim/engine/enginetest/testtool"
 )
 
@@ -86,7 +87,7 @@ func newFunctionStory(t *testing.T) *functionStory {
 	f := &functionStory{ministack: testtool.Ministack(t), doomed: make(chan *process, 1)}
 	to, err := url.Parse(f.ministack)
 	must(t, err)
-	link := httptest.NewServer(f.inFrontOf(httputil.NewSingleHostReverseProxy(to)))
+	link := httptest.NewServer(f.inFrontOf(network.Buffered(httputil.NewSingleHostReverseProxy(to))))
 	t.Cleanup(link.Close)
 	f.world = onMinistack(t, link.URL, "api").world
 	f.file("api.yaml", answeringFunction)
