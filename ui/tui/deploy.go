@@ -147,11 +147,15 @@ func (s *stackPlan) whyOutdated() string {
 func (s *planScreen) whyNothingIsSent() string {
 	for _, st := range s.stacks {
 		if waiting := st.itemsWhere(st.waits); len(waiting) > 0 {
-			needed := st.selection.Waits[waiting[0]].LeftOut
+			wait := st.selection.Waits[waiting[0]]
+			needed := wait.LeftOut
 			why := "Nothing can be sent yet: " + st.outline.Entry(waiting[0]).Label + " waits for " + st.names.Of(needed)
 			isBlocker := func(it *plan.Item) bool { return it.ID == needed && !it.CanRun() }
 			if slices.ContainsFunc(st.selection.LeftOut, isBlocker) {
 				return why + ", which is blocked."
+			}
+			if run := st.awaitedOverwrite(wait); run != nil {
+				return why + ". " + overwriteAdvice(run)
 			}
 			return why + ". Tick that too."
 		}

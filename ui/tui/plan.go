@@ -355,8 +355,9 @@ func (s *stackPlan) whyWaits(it *plan.Item, wait plan.Wait) string {
 	if row := s.openRenameOf(wait.LeftOut); row != nil {
 		return "This change waits until you answer whether " + row.Label + " was renamed."
 	}
-	if why := s.awaitedOverwrite(wait); why != "" {
-		return why
+	if run := s.awaitedOverwrite(wait); run != nil {
+		return "This change waits for " + s.names.Of(wait.LeftOut) + ", which would overwrite what " + run.User + " deployed. " +
+			overwriteAdvice(run)
 	}
 	if wait.For == s.heldBy {
 		return "Its stack comes after " + wait.For + ", which is not sent. To send it anyway, untick it and tick it again."

@@ -32,22 +32,25 @@ func (m *model) whoDeployed(row *describe.Entry) string {
 	}
 }
 
-// awaitedOverwrite explains why an item waits for a resource that would overwrite a run, or is "".
-func (s *stackPlan) awaitedOverwrite(wait plan.Wait) string {
-	var awaited *plan.Item
+// awaitedOverwrite returns the run that the awaited resource would overwrite, or nil.
+func (s *stackPlan) awaitedOverwrite(wait plan.Wait) *plan.Overwrite {
 	for _, st := range s.stacks {
 		for _, it := range lists.Filter(st.selection.LeftOut, (*plan.Item).OverwritesDeploy) {
 			isInOwnStack := st == s && it.ID == wait.LeftOut
 			if isInOwnStack || st.qualified(it) == wait.LeftOut {
-				awaited = it
+				return it.Overwrites
 			}
 		}
 	}
-	if awaited == nil {
-		return ""
+	return nil
+}
+
+// overwriteAdvice says how to go on without overwriting a run.
+func overwriteAdvice(run *plan.Overwrite) string {
+	if run.Lacks == plan.LacksCommit {
+		return "Pull " + run.User + "'s work, then press P."
 	}
-	return "This change waits for " + s.names.Of(wait.LeftOut) + ", which would overwrite what " + awaited.Overwrites.User +
-		" deployed. Pull that work, then press P."
+	return "Ask " + run.User + " first."
 }
 
 // onlyReverts reports whether an item just takes back somebody's deploy, so that no later stack can need it.

@@ -47,6 +47,9 @@ func TestScreensOfAnOverwrite(t *testing.T) {
 		u.press("B").sees("[ ] ~ Mail").on("Mail").press("space D").
 			sees("OVERWRITES WHAT SOMEBODY DEPLOYED 1 ~ Mail visibility timeout 900 → 30; ops deployed it 10m ago")
 		u.press("esc P").sees("[ ] ~ Mail", "Needs a new tick: Mail")
+
+		w.write("shop.yaml", append(queues(30, 30), "Late: {Type: AWS::SQS::Queue, DependsOn: Mail}")...)
+		u.press("P D").sees("Late waits for Mail. Pull ops's work")
 	})
 }
 
@@ -133,7 +136,8 @@ func TestALaterStackWaitsOnlyForAnOverwriteWithAnOwnEdit(t *testing.T) {
 		w.deployCommand(command.PlanOf(".", ""))
 		w.edit("src/Data.yaml", "Days: 365", "Days: 400")
 		w.edit("src/Api.yaml", "Days: 14", "Days: 30")
-		u := w.open(".").size(120, 40).press("j").sees("This change waits for Data:Logs", "Pull that work")
+		u := w.open(".").size(120, 40).press("j").sees("This change waits for Data:Logs", "Ask ci first")
+		u.press("D").sees("Nothing can be sent yet: Logs waits for Data:Logs. Ask ci first.")
 		w.edit("src/Data.yaml", "Days: 400", "Days: 7")
 		u.press("P D Y").finish()
 		w.wantRetention("Api", 30)
