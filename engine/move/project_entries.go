@@ -162,8 +162,11 @@ func (c *chooser) leaveOpen(source record.Address, d UnresolvedMove) {
 }
 
 // noteWithoutTarget handles an entry whose target is in no template. This is not an error, because a later release may
-// have removed the resource.
+// have removed the resource. If both names are the same, as for a function's version, the target cannot be misspelt.
 func (c *chooser) noteWithoutTarget(p Pair, target Name, olds []record.Address) {
+	if p.Old == target {
+		return
+	}
 	stacks := c.named(target.Stack)
 	for _, source := range olds {
 		if len(stacks) == 0 {

@@ -331,3 +331,16 @@ func TestAnEntryMovesBetweenStacksWithMacros(t *testing.T) {
 		}
 	})
 }
+
+// The plan suggests such an entry for a version, whose name stays while the hash in its logical ID changes.
+func TestAnEntryWithOneNameOnBothSidesDoesNotHoldALaterRemoval(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("api", logs("Audit"), parameter("Name", "a"))
+		w.deploy("api")
+		w.writeFile("reclaim.yaml", project+"moved: [Name=Name]\n")
+		w.write("api", logs("Audit"))
+		if it := w.plan("api").Plan.Item("Name", 0); it.MayHaveMoved {
+			w.Errorf("the removal is in doubt: %v", it.Why)
+		}
+	})
+}
