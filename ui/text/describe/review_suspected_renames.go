@@ -100,7 +100,7 @@ func (f renameFinder) pairsOf(rename names.Rename) (pairs []renamedPair) {
 	for _, old := range f.removals {
 		for _, stem := range rename.Apply(old.path()) {
 			new := f.creates[typedStem{old.Item().Type, stem}]
-			if new == nil || !f.mayTake(old) || !f.mayTake(new) {
+			if new == nil || f.parts[old] || f.parts[new] {
 				continue
 			}
 			at := len(pairs)
@@ -114,8 +114,13 @@ func (f renameFinder) pairsOf(rename names.Rename) (pairs []renamedPair) {
 	return pairs
 }
 
+func (f renameFinder) mayTakePair(pair renamedPair) bool {
+	return f.mayTake(pair.old) && f.mayTake(pair.new)
+}
+
 // addQuestion adds the row of one construct. If the construct has several possible names, the new resources keep their
-// own rows, since nobody knows yet which of them belong here.
+// own rows, since nobody knows yet which of them belong here. A pair with a warning keeps its rows too, but the answer
+// still moves it. Otherwise only a function's role might be kept, and a second function created.
 func (f renameFinder) addQuestion(candidates []names.Rename) {
 	var olds, news []*Entry
 	var answers []Rename
@@ -126,7 +131,7 @@ func (f renameFinder) addQuestion(candidates []names.Rename) {
 			continue
 		}
 		answers = append(answers, Rename{To: rename.To, Moves: moves})
-		for _, pair := range pairs {
+		for _, pair := range lists.Filter(pairs, f.mayTakePair) {
 			olds = append(olds, pair.old)
 			news = append(news, pair.new)
 		}
@@ -137,7 +142,7 @@ func (f renameFinder) addQuestion(candidates []names.Rename) {
 		parts = f.withReplacedDependents(slices.Concat(olds, lists.Unique(news)))
 	}
 	isSinglePair := len(olds) == 1 && len(parts) <= 2
-	if len(answers) == 0 || isSinglePair {
+	if len(olds) == 0 || isSinglePair {
 		return
 	}
 	from := candidates[0].From
