@@ -21,7 +21,8 @@ var (
 	ImportUnticked     = define("export.source-unticked",
 		"%1 needs values from a change that is not ticked: %2. Tick that change too, or untick all of %1. If the "+
 			"resource was only renamed, you can keep it instead")
-	ImportCycle = define("export.cycle",
+	ImportOverwrites = define("export.source-overwrites", "%1 needs values from a change that is not ticked: %2. %3")
+	ImportCycle      = define("export.cycle",
 		"stack %2 imports the export %1, and %3 in turn depends on %2, so neither stack can be deployed first. "+
 			"Remove one of the imports from its template, and deploy that stack")
 	ImportDeletedFirst = define("export.deleted-first",

@@ -144,3 +144,32 @@ func TestALaterStackWaitsOnlyForAnOverwriteWithAnOwnEdit(t *testing.T) {
 		w.wantRetention("Data", 365)
 	})
 }
+
+func TestAnImporterIsNotToldToTickWhatAColleagueRemoved(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.useTeamStore()
+		w.twoStacks()
+		app := command.PlanOf("reclaim.yaml", "")
+		w.deployAsUser(app)
+		w.edit("api.yaml", "!ImportValue events", "none")
+		w.write("data.yaml", logs("Logs", 7))
+		app.Deletes = []string{"data:Events"}
+		w.deployCommand(app)
+
+		w.twoStacks()
+		w.edit("api.yaml", "Resources:", "Resources:\n  Jobs: {Type: AWS::SQS::Queue}")
+		w.openApp().press("D").settle().sees("api needs values from a change that is not ticked: data. ci deployed").seesNo("Tick that")
+	})
+}
+
+func TestConfirmingARenameKeepsTheFunctionAndTicksNoOverwrite(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.useTeamStore()
+		w.cdkApp("", cdkFunction("Report", "pass", "Name")...)
+		w.deployAsUser(command.PlanOf(".", ""))
+		w.cdkApp("", cdkFunction("Report", "fixed", "Name")...)
+		w.deployCommand(command.PlanOf(".", ""))
+		w.cdkApp("", cdkFunction("Daily", "pass", "Name")...)
+		w.open(".").size(120, 40).press("1").settle().sees("[ ] ~ Daily was Report", "overwrites ci").seesNo("new function")
+	})
+}

@@ -34,10 +34,13 @@ func (a renameAnswer) isPlanned(stacks []*stackPlan) bool {
 }
 
 // covers reports whether the answer approves a change of the new plan. That includes the replacement of a part that
-// cannot move, such as an inline policy. It never includes a loss of data (S25), another open question, or the
-// replacement of the resource that the user wanted to keep.
+// cannot move, such as an inline policy. It never includes a loss of data (S25), another open question, an overwrite
+// of somebody's deploy, or the replacement of the resource that the user wanted to keep.
 func (a renameAnswer) covers(e *describe.Entry) bool {
 	it := e.Item()
+	if it.OverwritesDeploy() {
+		return false
+	}
 	if e.Address() == a.move.To || e.Address() == a.move.From {
 		return it.Routine()
 	}

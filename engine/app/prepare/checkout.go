@@ -169,6 +169,7 @@ func (pl *Planner) markOverwrites(ctx context.Context, c *Change, found comparis
 	if err != nil {
 		return err
 	}
+	pl.markVariations(c, runs)
 	notes, err := pl.stackInfo.MarkOverwrites(ctx, p, runs, c.Stack.Sealer)
 	if err != nil || len(notes) == 0 {
 		return err
@@ -176,4 +177,19 @@ func (pl *Planner) markOverwrites(ctx context.Context, c *Change, found comparis
 	p.Note(notes...)
 	p.Fingerprint, err = plan.Fingerprint(p)
 	return err
+}
+
+// markVariations makes c.PlanWith mark its plans too, so that a suggested --move says whose deploy it would overwrite.
+func (pl *Planner) markVariations(c *Change, runs []record.Execution) {
+	planWith := c.PlanWith
+	checkout := c.Plan.Basis.Checkout
+	c.PlanWith = func(ctx context.Context, v Variation) (*plan.Plan, error) {
+		p, err := planWith(ctx, v)
+		if err != nil {
+			return nil, err
+		}
+		p.Basis.Checkout = checkout
+		_, err = pl.stackInfo.MarkOverwrites(ctx, p, runs, c.Stack.Sealer) // The change's own plan notes a failure of git.
+		return p, err
+	}
 }

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -60,8 +61,28 @@ func (p *Proposal) checkValuesTicked() error {
 	}
 	for _, importer := range p.Parts {
 		for _, answer := range importer.Plan.Basis.Answers {
-			if source := p.untickedSource(answer); source != "" {
-				return words.ImportUnticked.With(importer.Path, source).AsRefusal()
+			source := p.untickedSource(answer)
+			if source == "" {
+				continue
+			}
+			if run := p.overwrittenForValue(answer); run != nil {
+				return words.ImportOverwrites.With(importer.Path, source, run.Message()).AsRefusal()
+			}
+			return words.ImportUnticked.With(importer.Path, source).AsRefusal()
+		}
+	}
+	return nil
+}
+
+// overwrittenForValue returns the run that the changes which produce an imported value would overwrite, or nil.
+func (p *Proposal) overwrittenForValue(answer resource.Answered) *plan.Overwrite {
+	use := state.Use{Lookup: answer.Lookup}
+	for _, step := range lists.Filter(p.PlanSet.Planned(), func(s *prepare.Step) bool { return s.PlannedStack().Name == answer.From }) {
+		exporter := step.Change.Plan
+		output, _ := use.In(exporter.Outputs)
+		for _, id := range plan.Awaited(output.Value) {
+			if it := exporter.Item(id, 0); it != nil && it.OverwritesDeploy() {
+				return it.Overwrites
 			}
 		}
 	}

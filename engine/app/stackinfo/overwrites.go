@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -26,13 +27,7 @@ func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []recor
 	if !p.Any(mayOverwrite) {
 		return nil, nil
 	}
-	open := map[string]*plan.Item{}
-	find := p.Finder()
-	for i := range p.Items {
-		if it := &p.Items[i]; it == find(it.ID, 0) && mayOverwrite(it) {
-			open[it.ID] = it
-		}
-	}
+	open := candidatesOf(p)
 	mine := p.Basis.Checkout
 	isPipelineWithoutGit := mine.InPipeline && mine.BaseTree == ""
 	if len(open) == 0 || isPipelineWithoutGit {
@@ -55,6 +50,23 @@ func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []recor
 		it.Overwrites = overwriteOf(it, conflicts, mine.InPipeline)
 	}
 	return nil, err
+}
+
+// candidatesOf returns the items that may overwrite a run, by the logical IDs under which runs may have written their
+// resources. A renamed resource is listed under its former ID too.
+func candidatesOf(p *plan.Plan) map[string]*plan.Item {
+	find := p.Finder()
+	items := lists.Where(p.Items, func(it *plan.Item) bool { return it == find(it.ID, 0) && mayOverwrite(it) })
+	byID := map[string]*plan.Item{}
+	for _, it := range items {
+		byID[it.ID] = it
+	}
+	for _, it := range items {
+		if it.MovedFrom.Stack == p.Stack.Name {
+			byID[it.MovedFrom.ID] = it
+		}
+	}
+	return byID
 }
 
 // A judgedRun is a deploy or a rollback, with what the checkout lacks of it.
@@ -135,24 +147,25 @@ type conflict struct {
 	theirs *plan.Item // nil if the store no longer has the run's plan
 }
 
-// findConflicts returns the conflicts of each open item, the newest first. It deletes an item from open once a run that
-// the checkout has is found to have written its resource.
+// findConflicts returns the conflicts of each open item, the newest first. An item is settled once a run that the checkout
+// has is found to have written its resource.
 func findConflicts(v record.View, open map[string]*plan.Item, runs []*judgedRun) (map[*plan.Item][]conflict, error) {
 	conflicts := map[*plan.Item][]conflict{}
 	rolledBack := map[string]map[string]bool{} // by deploy: what its automatic rollback has written
+	settled := map[*plan.Item]bool{}
 	for _, run := range runs {
 		if run.undoes != "" {
 			rolledBack[run.undoes] = run.wrote
 			continue
 		}
-		var suspects []*plan.Item
+		suspects := map[string]*plan.Item{}
 		for id, wasSent := range run.wrote {
-			switch {
-			case open[id] == nil, rolledBack[run.ID][id]:
+			switch it := open[id]; {
+			case it == nil, settled[it], rolledBack[run.ID][id]:
 			case run.lack != nil:
-				suspects = append(suspects, open[id])
+				suspects[id] = it
 			case wasSent:
-				delete(open, id)
+				settled[it] = true
 			}
 		}
 		if err := run.addConflicts(v, suspects, conflicts); err != nil {
@@ -162,8 +175,8 @@ func findConflicts(v record.View, open map[string]*plan.Item, runs []*judgedRun)
 	return conflicts, nil
 }
 
-// addConflicts compares some items with the plan of a run that has written their resources.
-func (run *judgedRun) addConflicts(v record.View, items []*plan.Item, conflicts map[*plan.Item][]conflict) error {
+// addConflicts compares some items with the plan of a run that has written their resources, by the IDs in that run.
+func (run *judgedRun) addConflicts(v record.View, items map[string]*plan.Item, conflicts map[*plan.Item][]conflict) error {
 	if len(items) == 0 {
 		return nil
 	}
@@ -173,9 +186,9 @@ func (run *judgedRun) addConflicts(v record.View, items []*plan.Item, conflicts 
 	}
 	isPruned := p == nil
 	find := cmp.Or(p, &plan.Plan{}).Finder()
-	for _, it := range items {
-		theirs := find(it.ID, 0)
-		mayConflict := isPruned && run.wrote[it.ID]
+	for id, it := range items {
+		theirs := find(id, 0)
+		mayConflict := isPruned && run.wrote[id]
 		if mayConflict || (theirs != nil && conflictsWith(it, theirs)) {
 			conflicts[it] = append(conflicts[it], conflict{run, theirs})
 		}

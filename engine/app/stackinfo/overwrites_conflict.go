@@ -26,6 +26,8 @@ func conflictsWith(mine, theirs *plan.Item) bool {
 		return false
 	case theirs.Removal || mine.Removal || mine.Action == action.Create:
 		return theirs.Removal != mine.Removal
+	case reversesMove(mine, theirs):
+		return true
 	case theirs.Action == action.Create || theirs.Action == action.Adopt: // The run has set every property.
 		return slices.ContainsFunc(editedFields(mine), func(own diff.Field) bool { return own.Edited })
 	}
@@ -35,6 +37,10 @@ func conflictsWith(mine, theirs *plan.Item) bool {
 			return f.Path.Overlaps(own.Path) && !wasNotApplied && !isSame(f.Desired, own.Desired)
 		})
 	})
+}
+
+func reversesMove(mine, theirs *plan.Item) bool {
+	return mine.MovedFrom.ID == theirs.ID && theirs.MovedFrom.ID == mine.ID
 }
 
 // onlyReverts reports whether mine does nothing but restore what the resource had before some of theirs. So 900 → 30
