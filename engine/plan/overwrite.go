@@ -26,6 +26,7 @@ const (
 	LacksFiles     Lack = "files"     // they were in no commit
 	LacksRollback  Lack = "rollback"  // or a deploy with --as-of
 	LacksParameter Lack = "parameter" // a value that was typed
+	LacksDeploy    Lack = "deploy"    // a partial deploy, which the template of a rollback lacks (S24)
 )
 
 // Message says whose run it is, and what to do.
@@ -35,6 +36,8 @@ func (o *Overwrite) Message() words.Message {
 		return words.OverwritesCommit.With(o.User, o.Name)
 	case LacksRollback:
 		return words.OverwritesRollback.With(o.User, o.Run)
+	case LacksDeploy:
+		return words.OverwritesSeparateDeploy.With(o.User, o.Run)
 	case LacksParameter:
 		return words.OverwritesParameter.With(o.User, o.Name)
 	}

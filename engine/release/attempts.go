@@ -161,7 +161,7 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 		if isRetry {
 			a.retries = append(a.retries, next)
 			next.continued = append(next.continued, a)
-		} else if next.covers(a) && !hasHotfix && !onlyDeletesLeft {
+		} else if next.covers(a) && !hasHotfix && !onlyDeletesLeft && !a.onlySparedDeploy() {
 			a.corrections = append(a.corrections, next)
 			next.continued = append(next.continued, a)
 		}
@@ -173,6 +173,13 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 		}
 		hasHotfix = hasHotfix || run.IsSuccessfulDeploy()
 	}
+}
+
+// onlySparedDeploy reports whether the attempt is unfinished only because it spared somebody's deploy. There is then
+// nothing to correct, so the next command with other templates is a release of its own.
+func (a *attempt) onlySparedDeploy() bool {
+	hasFailed := func(run *record.Execution) bool { return !run.IsSuccessfulDeploy() && !run.IsPartialByChoice() }
+	return a.runs[0].Release.SparesDeploy && !slices.ContainsFunc(a.runs, hasFailed)
 }
 
 // findCleanUp finds the retry that runs a clean-up which the attempt has left out. Only the next attempt that selects

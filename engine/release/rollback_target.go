@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // TargetOf returns the index of the run that the rollback of the run id returns to, or -1. That is normally the deploy
@@ -44,4 +45,10 @@ func TargetOf(v record.View, runs []record.Execution, id string) (int, error) {
 func repeatsForDeletes(first, next *record.Execution) bool {
 	areDeploys := isDeployOfRelease(first) && isDeployOfRelease(next)
 	return areDeploys && areRetriesInAnyCommit(first, next) && !first.Complete() && next.IsSuccessfulDeploy()
+}
+
+// SeparateDeploys returns the partial deploys that the rollback of a run would undo, although they precede the run and
+// are no part of its release. undone has all runs after the rollback's target.
+func SeparateDeploys(undone []record.Execution, run *record.Execution) []*record.Execution {
+	return lists.Where(before(undone, run), func(e *record.Execution) bool { return e.IsPartialByChoice() && !haveSameInputs(e, run) })
 }

@@ -48,6 +48,10 @@ func (r *PlanSet) MarkPending(s *Step) {
 	}
 }
 
+// MarkSparesDeploy records in the release that the command leaves out a change which would overwrite somebody's deploy.
+// Call it before any stack starts.
+func (r *PlanSet) MarkSparesDeploy() { r.Selection.release.SparesDeploy = true }
+
 // MarkCleanUp records a step's template in the release, if the step is a deploy whose only changes are removals. Call
 // it before any stack starts.
 func (r *PlanSet) MarkCleanUp(s *Step) {

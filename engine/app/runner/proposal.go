@@ -249,6 +249,18 @@ func (p *Proposal) Approvals(part *Part) []plan.Approval {
 	return own.Approvals(part.Plan)
 }
 
+// sparesDeploy reports whether a change that would overwrite somebody's deploy is left out. Call it only after each part
+// has its approvals.
+func (p *Proposal) sparesDeploy() bool {
+	granted := map[*prepare.Step]plan.Grants{}
+	for _, part := range p.Parts {
+		granted[part.Step] = plan.GrantsOf(part.approvals)
+	}
+	return slices.ContainsFunc(p.PlanSet.Planned(), func(step *prepare.Step) bool {
+		return step.Change.Plan.Any(func(it *plan.Item) bool { return it.OverwritesDeploy() && !granted[step].Covers(it) })
+	})
+}
+
 // IsAllOrNothing reports whether a blocked or unapproved change stops the whole run (S61).
 func (p *Proposal) IsAllOrNothing() bool { return p.whole }
 

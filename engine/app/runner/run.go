@@ -36,6 +36,9 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		runs[part.Step].Part = part
 		p.PlanSet.MarkCleanUp(part.Step)
 	}
+	if p.sparesDeploy() {
+		p.PlanSet.MarkSparesDeploy()
+	}
 	// Each run stores which stacks the release must reach, so that status can report a stack that never started.
 	for step, run := range runs {
 		if run.isPending() {

@@ -267,3 +267,54 @@ func TestTheStoreHasNoBlobIDThatWouldGiveASecretAway(t *testing.T) {
 		}
 	})
 }
+
+func (c *clone) rename(from, to string) *clone {
+	return c.write("app.yaml", strings.Replace(c.read("app.yaml"), "  "+from+":", "  "+to+":", 1))
+}
+
+func TestAMarkFollowsAMove(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.setTimeout("Mail", 900).commit().deploy()
+		bob.rename("Mail", "Post").wantMarks("map[Post:ana commit]", "--move", "Mail=Post")
+	})
+}
+
+func TestTheReverseOfAColleaguesRenameIsMarkedAndSuggestedWithCaution(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		ana.rename("Mail", "Post").commit().deploy("--move", "Mail=Post")
+		bob.setTimeout("Jobs", 60).wantMarks("map[Mail:ana commit]", "--move", "Post=Mail")
+		stdout, stderr := bob.run(0, "plan", bob.template(), "--stack", "app")
+		if !regexp.MustCompile(`--move Post=Mail .*# overwrites what ana deployed`).MatchString(stdout + stderr) {
+			t.Errorf("the suggested move has no caution:\n%s%s", stdout, stderr)
+		}
+	})
+}
+
+func TestARollbackLeavesAnEarlierPartialDeployUnlessThatIsApproved(t *testing.T) {
+	for name, deployJobs := range map[string]func(bob *clone){
+		"keep": func(bob *clone) {
+			bob.typed = "keep\n1\nyes\n"
+			bob.run(4, "deploy", bob.template())
+		},
+		"only": func(bob *clone) { bob.deploy("--only", "Jobs") },
+	} {
+		for _, flags := range [][]string{nil, {"--release"}} {
+			t.Run(fmt.Sprint(name, flags), func(t *testing.T) {
+				withAnaAndBob(t, func(ana, bob *clone) {
+					ana.setTimeout("Mail", 900).commit().git("push origin main").deploy()
+					deployJobs(bob.setTimeout("Jobs", 60).commit())
+					bob.git("pull --rebase", "push origin main")
+					released := ana.git("pull").setTimeout("Mail", 1).commit().deploy()
+					run := regexp.MustCompile(`run (e-\w+)`).FindStringSubmatch(released)[1]
+					rollback := append([]string{"rollback", run, "--yes", "--scope", teamScope}, flags...)
+
+					stdout, stderr := ana.run(4, rollback...)
+					ana.wantSays(stdout+stderr, words.OverwritesSeparateDeploy)
+					ana.wantTimeouts(60, 900)
+					ana.run(0, append(rollback, "--allow-overwrite", "Jobs")...)
+					ana.wantTimeouts(30, 900)
+				})
+			})
+		}
+	}
+}

@@ -68,6 +68,14 @@ func (e *Execution) LeftOnlyCleanUp() bool {
 	return e.IsSuccessfulDeploy() && e.HasStoppedShort()
 }
 
+// IsPartialByChoice reports whether a deploy did all that it was meant to, but not in the whole stack: it had --only, or
+// spared somebody's deploy. Its changes are in service, although no rollback can return to its template.
+func (e *Execution) IsPartialByChoice() bool {
+	isLimited := len(e.Only) > 0 && e.IsSuccessfulDeploy()
+	hasSpared := e.Release != nil && e.Release.SparesDeploy && e.wasOnlyBlocked() && !e.IsCutOff()
+	return e.Verb == VerbDeploy && !e.WentLive() && (isLimited || hasSpared)
+}
+
 // wasOnlyBlocked reports whether one of a run's items was blocked, and none has failed or is uncertain.
 func (e *Execution) wasOnlyBlocked() bool {
 	hasFailed := e.Counts["failed"]+e.Counts["uncertain"] > 0
