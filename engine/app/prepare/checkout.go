@@ -189,7 +189,8 @@ func (pl *Planner) markVariations(c *Change, runs []record.Execution) {
 			return nil, err
 		}
 		p.Basis.Checkout = checkout
-		_, err = pl.stackInfo.MarkOverwrites(ctx, p, runs, c.Stack.Sealer) // The change's own plan notes a failure of git.
+		notes, err := pl.stackInfo.MarkOverwrites(ctx, p, runs, c.Stack.Sealer)
+		p.Note(notes...)
 		return p, err
 	}
 }
