@@ -413,9 +413,6 @@ func (w *world) finish(name string) {
 // rerun runs the verb again until nothing is left to do.
 func (w *world) rerun(name string) {
 	w.t.Helper()
-	if name == "destroy" && len(w.cloud.objects(w.t)) == 0 && len(w.records()) == 0 {
-		return
-	}
 	a := w.reclaim(nil, w.verb(name)...)
 	for try := 0; try < 3 && a.Exit == 4 && a.waited(); try++ { // plan again after the wait
 		a = w.reclaim(nil, w.verb(name)...)
