@@ -87,6 +87,12 @@ func (c *chooser) means(name Name, at record.Address, construct string) bool {
 	return inStack && names.New(maps.All(map[string]string{at.ID: construct})).Lookup(name.Resource) != nil
 }
 
+// NoTargetError means that no template declares the target of a requested move.
+type NoTargetError struct{ words.Message }
+
+// Unwrap returns the underlying message.
+func (e NoTargetError) Unwrap() error { return e.Message }
+
 // explainUnmatched returns the error for a pair that matches nothing, or nil if the journal suggests that it was
 // already applied.
 func (c *chooser) explainUnmatched(p Pair, news []record.Address) error {
@@ -94,7 +100,8 @@ func (c *chooser) explainUnmatched(p Pair, news []record.Address) error {
 		return err
 	}
 	if len(news) == 0 {
-		return words.MoveNoTarget.With(p, p.New.Resource, template.DidYouMean(p.New.Resource, c.named(p.New.Stack)[0].declared().All()))
+		hint := template.DidYouMean(p.New.Resource, c.named(p.New.Stack)[0].declared().All())
+		return NoTargetError{words.MoveNoTarget.With(p, p.New.Resource, hint)}
 	}
 	for _, s := range c.named(p.Old.Stack) {
 		for _, tombstone := range slices.Backward(s.Tombstones) {

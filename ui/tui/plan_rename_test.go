@@ -184,3 +184,11 @@ func TestANewIndexIsOneRowUnlessAPolicyHasAnotherEdit(t *testing.T) {
 		})
 	})
 }
+
+func TestARefreshForgetsARenameWhoseNewNameIsGone(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.edited(cdkFunction("Report", "pass", "Name"), cdkFunction("Daily", "pass", "Name")).press("1").settle().sees("was Report")
+		w.cdkApp("", cdkFunction("Report", "edited", "Name")...)
+		u.press("P").sees("[x] ~ Report").seesNo("has no target")
+	})
+}

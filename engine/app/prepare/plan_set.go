@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/release"
@@ -197,7 +198,13 @@ func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*
 	default:
 		c.DriftFlags = changes[0].Plan.Drift.OverriddenBy(more.DriftFlags)
 	}
-	return pl.open(ctx, c, use)
+	again, err := pl.open(ctx, c, use)
+	_, lacksTarget := errors.AsType[move.NoTargetError](err)
+	if lacksTarget && isRefresh(more) { // An edit or a pull has outdated the user's answers, so the plan asks again.
+		c.Moves = nil
+		return pl.open(ctx, c, use)
+	}
+	return again, err
 }
 
 // Alone wraps one change in a plan set. Only the approval and run flags of inv are used.
