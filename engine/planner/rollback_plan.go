@@ -207,7 +207,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	p.RolledBackRun = target.Run
 	p.Undone = undone
 	m.noteRollbackTarget(p)
-	m.guardSeparateDeploys(p, steps)
+	m.guardSeparateDeploys(p, slices.Concat(leftSteps, steps))
 	m.noteKeptUpdates(p, steps)
 	m.markKeepableLogs(p)
 	noteStayingProperties(p)

@@ -47,8 +47,7 @@ func repeatsForDeletes(first, next *record.Execution) bool {
 	return areDeploys && areRetriesInAnyCommit(first, next) && !first.Complete() && next.IsSuccessfulDeploy()
 }
 
-// SeparateDeploys returns the partial deploys that the rollback of a run would undo, although they precede the run and
-// are no part of its release. undone has all runs after the rollback's target.
-func SeparateDeploys(undone []record.Execution, run *record.Execution) []*record.Execution {
-	return lists.Where(before(undone, run), func(e *record.Execution) bool { return e.IsPartialByChoice() && !haveSameInputs(e, run) })
+// SeparateDeploys returns the partial deploys of a stack that precede a run, and are no part of its release.
+func SeparateDeploys(runs []record.Execution, run *record.Execution) []*record.Execution {
+	return lists.Where(before(runs, run), func(e *record.Execution) bool { return e.IsPartialByChoice() && !haveSameInputs(e, run) })
 }

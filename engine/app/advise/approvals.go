@@ -20,22 +20,7 @@ import (
 // suggestWithApprovals returns a suggestion for inv that includes the approval flags that p needs, and lists what would be lost.
 func (a *Adviser) suggestWithApprovals(inv command.Invocation, p *plan.Plan) command.Suggestion {
 	p = withoutDeletesThatHarmMoves(p)
-	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: stackinfo.Losses(p), Caution: cautionOfOverwrites(p)}
-}
-
-// cautionOfOverwrites says whose deploys a plan would overwrite, or returns "". With --yes, the suggested command would not ask.
-func cautionOfOverwrites(p *plan.Plan) string {
-	marked := lists.Where(p.Items, (*plan.Item).OverwritesDeploy)
-	if len(marked) == 0 {
-		return ""
-	}
-	users := lists.Map(marked, func(it *plan.Item) string { return it.Overwrites.User })
-	slices.Sort(users)
-	who := words.Some(slices.Compact(users), 3)
-	if slices.ContainsFunc(marked, func(it *plan.Item) bool { return it.Overwrites.Lacks != plan.LacksCommit }) {
-		return words.OverwritesAskFirst.With(who).String()
-	}
-	return words.OverwritesPullFirst.With(who).String()
+	return command.Suggestion{Invocation: &inv, Approvals: a.approvalFlags(inv, p), Loses: stackinfo.Losses(p), Caution: stackinfo.CautionOfOverwrites(p)}
 }
 
 // withoutDeletesThatHarmMoves returns p without the removals of custom resources that refer to a moved resource, if p

@@ -30,6 +30,7 @@ func (si *Reader) HarmlessRollback(full command.Suggestion, rest plan.Bundle, of
 	}
 	harmless := full
 	harmless.Approvals = ""
+	harmless.Caution = ""
 	harmless.Loses = Losses(merged.Filter((*plan.Item).Routine))
 	return command.Suggestions{harmless}
 }

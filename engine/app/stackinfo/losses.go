@@ -73,3 +73,18 @@ func lossesOf(it *plan.Item, name, stack string, deleted map[string]bool) (losse
 	}
 	return append(losses, name+" ("+what+")")
 }
+
+// CautionOfOverwrites says whose deploys a plan would overwrite, or returns "". With --yes, the suggested command would not ask.
+func CautionOfOverwrites(p *plan.Plan) string {
+	marked := lists.Where(p.Items, (*plan.Item).OverwritesDeploy)
+	if len(marked) == 0 {
+		return ""
+	}
+	users := lists.Map(marked, func(it *plan.Item) string { return it.Overwrites.User })
+	slices.Sort(users)
+	who := words.Some(slices.Compact(users), 3)
+	if slices.ContainsFunc(marked, func(it *plan.Item) bool { return it.Overwrites.Lacks != plan.LacksCommit }) {
+		return words.OverwritesAskFirst.With(who).String()
+	}
+	return words.OverwritesPullFirst.With(who).String()
+}

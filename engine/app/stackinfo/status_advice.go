@@ -161,6 +161,7 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 		}
 		resume.Approvals = plan.Grants{}.MissingFlags(rest)
 		resume.Loses = Losses(rest)
+		resume.Caution = CautionOfOverwrites(rest)
 	default:
 		resume.Loses = LostData(p.Filter(func(it *plan.Item) bool { return it.LeavesData }))
 	}

@@ -304,13 +304,24 @@ func TestARollbackLeavesAnEarlierPartialDeployUnlessThatIsApproved(t *testing.T)
 					ana.setTimeout("Mail", 900).commit().git("push origin main").deploy()
 					deployJobs(bob.setTimeout("Jobs", 60).commit())
 					bob.git("pull --rebase", "push origin main")
-					released := ana.git("pull").setTimeout("Mail", 1).commit().deploy()
-					run := regexp.MustCompile(`run (e-\w+)`).FindStringSubmatch(released)[1]
-					rollback := append([]string{"rollback", run, "--yes", "--scope", teamScope}, flags...)
+					ana.git("pull")
+					rollsBack := func() []string {
+						run := regexp.MustCompile(`run (e-\w+)`).FindStringSubmatch(ana.commit().deploy())[1]
+						rollback := append([]string{"rollback", run, "--yes", "--scope", teamScope}, flags...)
+						stdout, stderr := ana.run(4, rollback...)
+						ana.wantSays(stdout+stderr, words.OverwritesSeparateDeploy)
+						return rollback
+					}
 
-					stdout, stderr := ana.run(4, rollback...)
-					ana.wantSays(stdout+stderr, words.OverwritesSeparateDeploy)
+					ana.setTimeout("Mail", 1)
+					rollsBack()
 					ana.wantTimeouts(60, 900)
+					status, _ := ana.run(0, "status", "app")
+					ana.wantSays(status, words.OverwritesAskFirst)
+
+					ana.setTimeout("Mail", 2).setTimeout("Jobs", 2)
+					rollback := rollsBack()
+					ana.wantTimeouts(2, 900)
 					ana.run(0, append(rollback, "--allow-overwrite", "Jobs")...)
 					ana.wantTimeouts(30, 900)
 				})
