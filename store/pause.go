@@ -90,6 +90,8 @@ func (s *session) pause() {
 		return
 	}
 	defer f.Close()
+	// A child process shares the file until it has started, so closing alone could leave the lock to look like a request.
+	defer func() { _ = unix.Flock(int(f.Fd()), unix.LOCK_UN) }() // this fails only for a closed file
 	asked := func() bool { return unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) == unix.EWOULDBLOCK }
 	if !asked() {
 		s.pace = pace{}
