@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -272,11 +273,20 @@ func (s *sequence) rollBackUntilQuiet() {
 	for presses := 0; presses < 5 && slices.ContainsFunc(u.m.home.stacks, (*stack).needsUser); presses++ {
 		u.on("reclaim.yaml").press("Z")
 		s.Log("\n" + u.screen())
-		u.press("D Y").finish()
+		u.approveOverwrites().press("D Y").finish()
 		time.Sleep(time.Hour)
 		u = s.open("")
 	}
 	s.wantNoWork(u)
+}
+
+// approveOverwrites ticks the rows of a rollback that take back an earlier deploy with --only.
+func (u *user) approveOverwrites() *user {
+	for _, row := range regexp.MustCompile(`\[ \] .*?(\w+Role) .*overwrites`).FindAllStringSubmatch(u.screen(), -1) {
+		u.on(row[1]).press("space")
+		u.enters(regexp.MustCompile(`To confirm, type (\S+Role)`).FindStringSubmatch(u.screen())[1])
+	}
+	return u
 }
 
 func (s *sequence) wantNoWork(u *user) {
