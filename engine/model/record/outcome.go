@@ -71,9 +71,13 @@ func (e *Execution) LeftOnlyCleanUp() bool {
 // IsPartialByChoice reports whether a deploy did all that it was meant to, but not in the whole stack: it had --only, or
 // spared somebody's deploy. Its changes are in service, although no rollback can return to its template.
 func (e *Execution) IsPartialByChoice() bool {
+	if e.Verb != VerbDeploy || e.WentLive() {
+		return false
+	}
 	isLimited := len(e.Only) > 0 && e.IsSuccessfulDeploy()
-	hasSpared := e.Release != nil && e.Release.SparesDeploy && e.wasOnlyBlocked() && !e.IsCutOff()
-	return e.Verb == VerbDeploy && !e.WentLive() && (isLimited || hasSpared)
+	sparesDeploy := e.Release != nil && e.Release.SparesDeploy
+	didTheRest := e.wasOnlyBlocked() && !e.IsCutOff()
+	return isLimited || (sparesDeploy && didTheRest)
 }
 
 // wasOnlyBlocked reports whether one of a run's items was blocked, and none has failed or is uncertain.
