@@ -273,15 +273,6 @@ func (c Cache) Removed(template, stack string) bool {
 	return c[dir] != nil && !c[dir].Has(stack)
 }
 
-// Root returns the folder of the assembly that a template was written to, even if its stage is gone.
-func Root(template string) string {
-	dir := filepath.Dir(template)
-	for strings.HasPrefix(filepath.Base(dir), "assembly-") {
-		dir = filepath.Dir(dir)
-	}
-	return dir
-}
-
 // Has reports whether a stack has this name in the account.
 func (a *Assembly) Has(name string) bool {
 	return slices.ContainsFunc(a.Stacks, func(s *Stack) bool { return s.Name == name })
