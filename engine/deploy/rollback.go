@@ -119,10 +119,11 @@ func approveRollback(ctx context.Context, env Env, r *Request, p *plan.Plan, ear
 		passed[it.ID] = granted.Has(it.ID, plan.GrantUnguarded)
 	}
 	for _, it := range lists.Where(p.Items, (*plan.Item).CanRun) {
-		allowed := []plan.Grant{plan.GrantChange, plan.GrantDelete}
-		if slices.Contains(losses, run.presentID(it)) && !it.Marks.ComesBackEmpty {
-			allowed = append(allowed, plan.GrantDataLoss)
-		}
+		isNamed := slices.Contains(losses, run.presentID(it)) && !it.Marks.ComesBackEmpty
+		allowed := lists.Filter([]plan.Grant{plan.GrantChange, plan.GrantDelete, plan.GrantDataLoss}, func(g plan.Grant) bool {
+			consent := it.ConsentFor(g, plan.InAutomaticRollback)
+			return consent == plan.Implied || (consent == plan.OwnName && isNamed)
+		})
 		if it.MayCreateAgain() || it.Superseded { // The object that it replaces is one that the failed run created.
 			allowed = append(allowed, plan.GrantReplace, plan.GrantDeleteFirst)
 		}

@@ -2,11 +2,11 @@ package plan
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/names"
-	"reclaim/engine/support/lists"
 )
 
 // An Allowance approves deletes, replacements and unguarded changes by pattern, so that a pipeline can use the same
@@ -22,36 +22,11 @@ type Allowance struct {
 // RevisionsFlag sets Allowance.Revisions.
 const RevisionsFlag = "--allow-revisions"
 
-// Grants returns the approvals that the allowance gives, by logical ID.
-func (a Allowance) Grants(p *Plan) map[string][]Grant {
+// Allow adds the grants that the allowance gives to the items of p.
+func (g Grants) Allow(p *Plan, a Allowance) {
 	if !a.Revisions && len(a.Deletes)+len(a.Replaces)+len(a.Unguarded) == 0 {
-		return nil
+		return
 	}
-	offer := a.offers(p)
-	given := map[string][]Grant{}
-	withheld := map[string][]Grant{}
-	for i := range p.Items {
-		it := &p.Items[i]
-		for _, g := range []Grant{GrantDelete, GrantReplace, GrantDeleteFirst, GrantUnguarded} {
-			switch {
-			case !it.CanRun() || !it.MayUse(g):
-				// The approval would change nothing for this item.
-			case offer(it, g):
-				given[it.ID] = append(given[it.ID], g)
-			default:
-				withheld[it.ID] = append(withheld[it.ID], g)
-			}
-		}
-	}
-	// An approval applies to every generation of a logical ID, so drop it if it is withheld from any generation.
-	for id, grants := range given {
-		given[id] = slices.DeleteFunc(grants, func(g Grant) bool { return slices.Contains(withheld[id], g) })
-	}
-	return given
-}
-
-// offers returns a function that reports whether the allowance gives a certain grant to an item of p.
-func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 	table := p.Names()
 	var replaces, firsts []string
 	for _, entry := range a.Replaces {
@@ -61,30 +36,22 @@ func (a Allowance) offers(p *Plan) func(*Item, Grant) bool {
 			firsts = append(firsts, pattern)
 		}
 	}
-	mayDelete := anyMatches(table, a.Deletes)
-	mayReplace := anyMatches(table, replaces)
-	mayDeleteFirst := anyMatches(table, firsts)
-	mayGoUnguarded := anyMatches(table, a.Unguarded)
+	matches := map[Grant]func(*Item) bool{
+		GrantDelete:      anyMatches(table, a.Deletes),
+		GrantReplace:     anyMatches(table, replaces),
+		GrantDeleteFirst: anyMatches(table, firsts),
+		GrantUnguarded:   anyMatches(table, a.Unguarded),
+	}
 	find := p.Finder()
-	return func(it *Item, g Grant) bool {
-		if g == GrantUnguarded { // This grant deletes nothing. Data loss still needs its own approval.
-			return len(it.Lifted) == 0 && mayGoUnguarded(it) // A guard that was just removed needs an exact name (S80).
-		}
-		losesData := it.Asks(GrantDataLoss) || it.LeavesData
-		if losesData || it.Marks.LosesMembers || it.hasSuspectedMove() || it.IsSuspectedMove() {
+	g.giveWhere(p, slices.Collect(maps.Keys(matches)), func(it *Item, grant Grant) bool {
+		losesData := grant != GrantUnguarded && it.Asks(GrantDataLoss)
+		if losesData || it.ConsentFor(grant, ByFlags) > Pattern {
 			return false
 		}
-		revision := a.Revisions && it.Superseded
-		switch g {
-		case GrantDelete:
-			endsReplacement := !find(it.ID, 0).Removal // The resource stays, so this is its old generation.
-			finishesAllowed := endsReplacement && mayReplace(it)
-			return revision || mayDelete(it) || finishesAllowed
-		case GrantReplace:
-			return revision || mayReplace(it)
-		}
-		return mayDeleteFirst(it)
-	}
+		isRevision := a.Revisions && it.Superseded && (grant == GrantDelete || grant == GrantReplace)
+		endsReplacement := grant == GrantDelete && !find(it.ID, 0).Removal // The resource stays, so this is its old generation.
+		return isRevision || matches[grant](it) || (endsReplacement && matches[GrantReplace](it))
+	})
 }
 
 // anyMatches returns a predicate that reports whether any pattern matches the object that an item removes.
@@ -98,33 +65,11 @@ func anyMatches(table *names.Table, patterns []string) func(*Item) bool {
 	}
 }
 
-// Routine reports whether an interactive user approves the item without a separate prompt. That applies to an ordinary
-// change, and to deleting or replacing a superseded revision, for which an unattended run needs RevisionsFlag.
-func (i *Item) Routine() bool {
-	beyond := func(g Grant) bool { return g != GrantChange && g != GrantReplace && g != GrantDelete }
-	onlySupersedes := i.CanRun() && i.Superseded && !slices.ContainsFunc(i.Needs, beyond)
-	return i.NeedsOnlyYes() || onlySupersedes
-}
-
-// Allow adds to g the approvals for the items of p that the allowance covers, through one of its patterns or through
-// --allow-revisions. See Allowance.Grants.
-func (g Grants) Allow(p *Plan, a Allowance) {
-	for id, grants := range a.Grants(p) {
-		g.Give(id, grants...)
-	}
-}
-
-// GiveEveryDelete adds the grants for --allow-delete '*'. It skips a resource that may only have moved, or that has members
-// which somebody else has added, unless the user also named that resource in --allow-data-loss (S25).
+// GiveEveryDelete adds the grants for --allow-delete '*'. A resource that needs its name may have it in --allow-data-loss.
 func (g Grants) GiveEveryDelete(p *Plan) {
-	suspectedMove := map[string]bool{}
-	for _, it := range lists.Where(p.Items, (*Item).IsSuspectedMove) {
-		suspectedMove[it.ID] = !g.Has(it.ID, GrantDataLoss)
-	}
-	needsName := func(it *Item) bool {
-		return suspectedMove[it.ID] || (it.Marks.LosesMembers && !g.Has(it.ID, GrantDataLoss))
-	}
-	g.GiveAll(p.Filter(func(it *Item) bool { return !needsName(it) }), GrantDelete)
+	g.giveWhere(p, []Grant{GrantDelete}, func(it *Item, grant Grant) bool {
+		return it.ConsentFor(grant, ByFlags) <= Pattern || g.Has(it.ID, GrantDataLoss)
+	})
 }
 
 // GiveThrowaway adds the grants for "destroy --throwaway": every delete, and data loss for Disposable items (S25). An

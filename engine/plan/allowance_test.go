@@ -34,7 +34,7 @@ func TestAnAllowanceGivesOnlyWhatFitsAndLosesNothing(t *testing.T) {
 		"the stack's name is no path": {Allowance{Deletes: []string{"Shop/*"}},
 			[]Item{with(deleted("A", route), func(it *Item) { it.Construct = "Shop/Api/Resource" })}, nil},
 		"a gap needs more": {Allowance{Replaces: []string{route}}, []Item{replaced("A", route, GrantDeleteFirst)}, []Grant{GrantReplace}},
-		"a gap":            {everything, []Item{replaced("A", route, GrantDeleteFirst)}, []Grant{GrantReplace, GrantDeleteFirst}},
+		"a gap":            {everything, []Item{replaced("A", route, GrantDeleteFirst)}, []Grant{GrantDeleteFirst, GrantReplace}},
 		"the old type counts": {Allowance{Replaces: []string{route}},
 			[]Item{with(replaced("A", route), func(it *Item) { it.OldType = table })}, nil},
 		"the last step of a replacement": {Allowance{Replaces: []string{route}},
@@ -47,7 +47,9 @@ func TestAnAllowanceGivesOnlyWhatFitsAndLosesNothing(t *testing.T) {
 			[]Item{{ID: "A", Type: table, Action: action.Update, MayNeed: []Grant{GrantReplace, GrantDataLoss}}}, nil},
 		"one of two versions": {Allowance{Deletes: []string{route}}, []Item{deleted("A", route), deleted("A", table)}, nil},
 	} {
-		if got := c.allowance.Grants(&Plan{Items: c.items})["A"]; !slices.Equal(got, c.want) {
+		given := Grants{}
+		given.Allow(&Plan{Items: c.items}, c.allowance)
+		if got := given["A"]; !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %v, want %v", why, got, c.want)
 		}
 	}

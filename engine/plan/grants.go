@@ -54,16 +54,29 @@ func (g Grants) GiveAll(p *Plan, grant Grant) {
 	}
 }
 
-// GiveYes adds what --yes approves.
-func (g Grants) GiveYes(p *Plan) {
-	for _, it := range lists.Where(p.Items, (*Item).CanRun) {
-		g.Give(it.ID, it.GivenByYes()...)
-	}
+// GiveImplied adds the grants that need no approval of their own in a channel, such as those of --yes.
+func (g Grants) GiveImplied(p *Plan, c Channel) {
+	isImplied := func(it *Item, grant Grant) bool { return it.ConsentFor(grant, c) == Implied }
+	g.giveWhere(p, []Grant{GrantChange, GrantDelete, GrantReplace}, isImplied)
 }
 
-// GivenByYes returns the grants that --yes gives the item, and that the item can use.
-func (i *Item) GivenByYes() []Grant {
-	return lists.Filter([]Grant{GrantChange, GrantDelete, GrantReplace}, func(g Grant) bool { return i.YesGives(g) && i.MayUse(g) })
+// giveWhere adds each of some grants to the resources that can use it, and for which approves is true. A grant applies
+// to every generation of a logical ID, so approves must be true for all that can use the grant.
+func (g Grants) giveWhere(p *Plan, grants []Grant, approves func(*Item, Grant) bool) {
+	for _, grant := range grants {
+		users := lists.Where(p.Items, func(it *Item) bool { return it.CanRun() && it.MayUse(grant) })
+		withheld := map[string]bool{}
+		for _, it := range users {
+			if !approves(it, grant) {
+				withheld[it.ID] = true
+			}
+		}
+		for _, it := range users {
+			if !withheld[it.ID] {
+				g.Give(it.ID, grant)
+			}
+		}
+	}
 }
 
 // Lacking returns the runnable items that still need a grant.

@@ -102,14 +102,3 @@ func chainEnd(next map[string]string, id string) string {
 	next[id] = chainEnd(next, further)
 	return next[id]
 }
-
-// NeedsOnlyYes reports whether --yes alone approves the item.
-func (i *Item) NeedsOnlyYes() bool {
-	return i.CanRun() && !slices.ContainsFunc(i.Needs, func(g Grant) bool { return !i.YesGives(g) })
-}
-
-// YesGives reports whether --yes gives the item a grant.
-func (i *Item) YesGives(g Grant) bool {
-	removesObject := g == GrantDelete || g == GrantReplace
-	return g == GrantChange || (removesObject && i.Marks.ImpliedByYes)
-}

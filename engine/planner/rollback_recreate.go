@@ -50,7 +50,8 @@ func (m *maker) fitRecreated(items []plan.Item) {
 // markImpliedByYes marks the deletes and replacements that --yes approves. Besides those of revisions, these are the
 // ones that give a function its earlier permission back, without which a restored route could not call the function.
 func (m *maker) markImpliedByYes(items []plan.Item) {
-	revisions := plan.Allowance{Revisions: true}.Grants(&plan.Plan{Items: items})
+	revisions := plan.Grants{}
+	revisions.Allow(&plan.Plan{Items: items}, plan.Allowance{Revisions: true})
 	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
 		isRevision := it.Superseded && len(revisions[it.ID]) > 0
 		isPermission := m.inTemplate(it.ID) && m.schemaOf(it.Type).PermitsCaller != "" && it.OldType == ""

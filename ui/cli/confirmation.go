@@ -102,7 +102,7 @@ func (s *session) wordsToType(p proposal, items []*plan.Item) []string {
 	named := p.needingNames(items)
 	switch {
 	case p.destroysStacks():
-		named = slices.DeleteFunc(named, describe.ConfirmedWithDestroy)
+		named = lists.Filter(named, func(it *plan.Item) bool { return it.Consent(plan.InDestroy) != plan.Implied })
 		return lists.Unique(append(p.nameOfStacks(items), s.typedNames(named)...))
 	case len(named) > 0:
 		return s.typedNames(named)
@@ -114,8 +114,7 @@ func (s *session) wordsToType(p proposal, items []*plan.Item) []string {
 
 // needingNames returns the items that only their own name approves, unless a flag does.
 func (p proposal) needingNames(items []*plan.Item) []*plan.Item {
-	overwrites := lists.Filter(items, func(it *plan.Item) bool { return it.OverwritesDeploy() && !p.Given.Covers(it) })
-	return slices.Concat(lists.Filter(p.BeyondYes(items), describe.NeedsName), overwrites)
+	return lists.Filter(p.BeyondYes(items), func(it *plan.Item) bool { return it.Consent(plan.OnTerminal) >= plan.OwnName })
 }
 
 // typedNames returns the names that the user types for some items, sorted.

@@ -67,9 +67,7 @@ func (s *session) askWhatStays(ctx context.Context, p proposal, questions []keep
 		return p, err
 	}
 	// An ordinary change that waits for a kept resource is approved too, so that the run reports what the change waits for.
-	for id, grants := range p.CoveredByYes() {
-		p.Given.Give(id, grants...)
-	}
+	p.ConfirmOrdinary()
 	for id := range kept {
 		delete(p.Given, id)
 	}

@@ -18,16 +18,12 @@ func (r *review) destroysStack() bool {
 
 // confirmedWithDestroy reports whether the destroy's one confirmation approves an item.
 func (r *review) confirmedWithDestroy(it *plan.Item) bool {
-	return r.destroysStack() && describe.ConfirmedWithDestroy(it)
+	return r.destroysStack() && it.Consent(plan.InDestroy) == plan.Implied
 }
 
 // startsTicked reports whether an item is sent unless the user unticks it.
 func (r *review) startsTicked(it *plan.Item) bool {
-	if it.RetainedData() != "" { // The user probably wants the retained data back.
-		return false
-	}
-	isRoutine := it.Routine() && !it.OverwritesDeploy()
-	return isRoutine || r.confirmedWithDestroy(it) || r.deletesByDefault[it]
+	return it.Consent(plan.InUI) == plan.Implied || r.confirmedWithDestroy(it) || r.deletesByDefault[it]
 }
 
 // isDestroy reports whether the screen's plans destroy their stacks.

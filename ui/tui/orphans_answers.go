@@ -58,7 +58,7 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		a.consequence = s.consequence(o, row.to)
 		a.Option = recovery.Option{Choice: row.to, Physical: o.Name()}
 		// Another copy of the store may manage a resource for which this store has only a tombstone.
-		if row.to == action.Delete && (o.Tombstone != nil || describe.NeedsName(o.Removal)) {
+		if row.to == action.Delete && (o.Tombstone != nil || o.Removal.NeedsTypedName()) {
 			a.typed = nameToConfirm(o.Names, o.ID, o.Name())
 		}
 		out = append(out, a)

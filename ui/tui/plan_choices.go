@@ -60,7 +60,7 @@ func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 		{number: 1, name: "only change", effect: "stops if it must be replaced", chosen: !s.mayReplace[it], do: func() { allow(false) }},
 		{number: 2, name: "may replace", effect: "you confirm by typing its name", risky: true, chosen: s.mayReplace[it], do: func() {
 			price := s.replacementCost(it)
-			if describe.NeedsName(it) {
+			if it.NeedsTypedName() {
 				price += " " + cost(it)
 			}
 			s.askRowName(it, price, func() { allow(true) })

@@ -2,7 +2,6 @@ package tui
 
 import (
 	"reclaim/engine/plan"
-	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -32,7 +31,7 @@ func (s *stackPlan) failureChoices(it *plan.Item) []choice {
 	}
 	accept := choice{number: len(choices) + 1, name: "accept it", effect: "only if you have checked that it works", risky: true,
 		chosen: s.acceptsFailure[it], do: func() { choose(true) }}
-	if describe.NeedsName(it) { // Accepting also ticks the row.
+	if it.NeedsTypedName() { // Accepting also ticks the row.
 		accept.do = func() {
 			s.askRowName(it, cost(it), func() { choose(true) })
 		}

@@ -50,7 +50,7 @@ func (s *stackPlan) tickReplacing(old *plan.Item, both []*plan.Item) {
 			s.tickEntries(s.outline.Entry(it).All(), true)
 		}
 	}
-	if !describe.NeedsName(old) {
+	if !old.NeedsTypedName() {
 		tick()
 		return
 	}

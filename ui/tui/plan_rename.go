@@ -49,7 +49,7 @@ func (s *planScreen) confirmParts(row *describe.Entry, tick func()) {
 	// Chain the prompts from the last to the first, so that each opens the next.
 	for _, part := range slices.Backward(row.Resources()) {
 		st, it, next := s.stackOf[part.Stack], part.Item(), tick
-		if describe.NeedsName(it) {
+		if it.NeedsTypedName() {
 			tick = func() { st.askRowName(it, cost(it), next) }
 		}
 	}

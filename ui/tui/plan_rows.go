@@ -190,7 +190,7 @@ func (s *planScreen) resourceRows() (notable, ordinary []widget.Row) {
 // needsNoName reports whether a row can be ticked without typing a name, as one can that only leaves data behind.
 func needsNoName(row widget.Row) bool {
 	r, isResource := row.Data.(*planRow)
-	return isResource && r.Class == describe.LosesData && r.Item().CanRun() && !describe.NeedsName(r.Item())
+	return isResource && r.Class == describe.LosesData && r.Item().CanRun() && !r.Item().NeedsTypedName()
 }
 
 func isRenameQuestion(row widget.Row) bool {

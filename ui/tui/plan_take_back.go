@@ -28,7 +28,7 @@ func (s *stackPlan) takeBackChoices(it *plan.Item) []choice {
 		tick := func() { s.setTicks([]*plan.Item{it}, true) }
 		c := choiceOf(a, tick)
 		c.chosen = s.ticked[it]
-		if describe.NeedsName(it) && !s.ticked[it] {
+		if it.NeedsTypedName() && !s.ticked[it] {
 			c.do = func() { s.askRowName(it, cost(it), tick) }
 		}
 		return c
@@ -47,7 +47,7 @@ func (s *planScreen) takenBack() (*stackPlan, *plan.Item) {
 
 // tickTakenBack ticks that data unless it needs its name. It must precede askForTicks, which would ask for this tick.
 func (s *planScreen) tickTakenBack() {
-	if st, it := s.takenBack(); it != nil && it.Action == action.Reclaim && !describe.NeedsName(it) {
+	if st, it := s.takenBack(); it != nil && it.Action == action.Reclaim && !it.NeedsTypedName() {
 		st.setTicks([]*plan.Item{it}, true)
 	}
 }

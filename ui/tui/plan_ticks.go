@@ -17,20 +17,13 @@ import (
 )
 
 // This file has the keys that tick the rows of a plan: space (toggle), B (tickAll) and U (untickAll). A tick approves a
-// change, and the riskier the change, the more a tick takes:
-//
-//	an ordinary create or update               starts ticked
-//	one that overwrites somebody's deploy      needs a tick
-//	a delete that loses no data                needs a tick; B ticks several
-//	a change that loses data, as of a table    needs a tick and the resource's typed name (askRowName)
+// change, and the riskier the change, the more a tick takes; see plan.InUI.
 //
 // destroy.go and rollback_ticks.go tick some deletes by default. These keys all call setTicks. When the user plans
 // again, the unticked rows stay unticked, but a delete that was ticked by hand needs a new tick (carryTicks).
 
-// plainDelete reports a delete that loses no data and overwrites no deploy, so that B may tick it.
-func plainDelete(it *plan.Item) bool {
-	return !it.Routine() && !it.OverwritesDeploy() && describe.NeedsOnly(it, plan.GrantChange, plan.GrantDelete)
-}
+// plainDelete reports whether an item is a delete that B may tick.
+func plainDelete(it *plan.Item) bool { return it.Consent(plan.InUI) == plan.BulkTick }
 
 func (r *review) needsOwnTick(it *plan.Item) bool { return !r.startsTicked(it) }
 
@@ -69,7 +62,7 @@ func (s *stackPlan) toggle() {
 		flip()
 	case on && row.Kind == describe.OneEdit:
 		s.confirmParts(row.Entry, flip)
-	case on && describe.NeedsName(it):
+	case on && it.NeedsTypedName():
 		s.askRowName(it, cost(it), flip)
 	default:
 		flip()
@@ -112,13 +105,6 @@ func cost(it *plan.Item) string {
 	return first
 }
 
-// isOnlyTickedAlone reports whether B must skip a resource, because its change loses data, starts empty beside retained
-// data, or overwrites somebody's deploy.
-func isOnlyTickedAlone(e *describe.Entry) bool {
-	it := e.Item()
-	return e.Class == describe.LosesData || it.RetainedData() != "" || it.OverwritesDeploy()
-}
-
 // tickAll ticks the ordinary rows in view. On a delete, or in a plan that only removes, it ticks the deletes that lose no data,
 // except those of a suspected rename.
 func (s *stackPlan) tickAll() {
@@ -128,7 +114,7 @@ func (s *stackPlan) tickAll() {
 			if !ok || r.Stack != s.outline || r.Kind != describe.OneResource {
 				continue
 			}
-			if it := r.Items[0]; match(it) && !s.ticked[it] && !isOnlyTickedAlone(r.Entry) {
+			if it := r.Items[0]; match(it) && !s.ticked[it] && r.Class != describe.LosesData {
 				items = append(items, it)
 			}
 		}

@@ -45,7 +45,7 @@ func (a renameAnswer) covers(e *describe.Entry) bool {
 		return it.Routine()
 	}
 	isPart := slices.Contains(a.parts, e.Address()) || slices.Contains(a.parts, it.MovedFrom)
-	onlyReplaces := describe.NeedsOnly(it, plan.GrantChange, plan.GrantDelete, plan.GrantReplace, plan.GrantDeleteFirst)
+	onlyReplaces := it.Consent(plan.ByFlags) <= plan.Pattern && !it.NeedsTypedName()
 	return isPart && onlyReplaces && it.Loss == "" && len(it.LooksMoved) == 0 && !it.MayHaveMoved
 }
 

@@ -1,7 +1,6 @@
 package advise
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -80,7 +79,8 @@ func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 		given.GiveThrowaway(p)
 	}
 	revisions := plan.Allowance{Revisions: true}
-	covered := lists.Filter(slices.Collect(maps.Values(revisions.Grants(p))), func(grants []plan.Grant) bool { return len(grants) > 0 })
+	covered := plan.Grants{}
+	covered.Allow(p, revisions)
 	if len(covered) <= maxNamedRevisions || p.Verb != plan.VerbDeploy {
 		return given.MissingFlags(p)
 	}

@@ -93,7 +93,7 @@ func isPattern(value string) bool { return names.IsPattern(command.NameOf(value)
 func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 	g := plan.Grants{}
 	if inv.Yes {
-		g.GiveYes(p)
+		g.GiveImplied(p, plan.ByFlags)
 		g.GiveEarlierPublishing(p)
 	}
 	give := func(grant plan.Grant, ids []string) error {
@@ -171,12 +171,7 @@ func giveReclaims(p *plan.Plan, g plan.Grants, decisions []string) error {
 
 // giveByKind adds what --allow-revisions, patterns, --throwaway and reclaim.yaml approve.
 func (rn *Runner) giveByKind(p *plan.Plan, allow command.Allow, c planApprovals) error {
-	flags := plan.Allowance{
-		Revisions: allow.Revisions,
-		Deletes:   lists.Filter(allow.Deletes, isPattern),
-		Replaces:  lists.Filter(allow.Replaces, isPattern),
-		Unguarded: lists.Filter(allow.Unguarded, isPattern),
-	}
+	flags := allowanceOf(allow)
 	err := cmp.Or(rn.checkPatterns(plan.GrantDelete, flags.Deletes), rn.checkPatterns(plan.GrantReplace, flags.Replaces),
 		rn.checkPatterns(plan.GrantUnguarded, flags.Unguarded))
 	if err != nil {
@@ -194,6 +189,16 @@ func (rn *Runner) giveByKind(p *plan.Plan, allow command.Allow, c planApprovals)
 	return err
 }
 
+// allowanceOf returns the flags' values that are no names of resources.
+func allowanceOf(allow command.Allow) plan.Allowance {
+	return plan.Allowance{
+		Revisions: allow.Revisions,
+		Deletes:   lists.Filter(allow.Deletes, isPattern),
+		Replaces:  lists.Filter(allow.Replaces, isPattern),
+		Unguarded: lists.Filter(allow.Unguarded, isPattern),
+	}
+}
+
 func (rn *Runner) checkPatterns(grant plan.Grant, patterns []string) error {
 	for _, pattern := range patterns {
 		if err := rn.Types.CheckPattern(pattern, grant); err != nil {
@@ -209,16 +214,14 @@ func (rn *Runner) checkPatterns(grant plan.Grant, patterns []string) error {
 // reclaim.yaml do not apply (S70). Nor does it overwrite somebody's deploy (S94).
 func (rn *Runner) watchGrants(p *plan.Plan) plan.Grants {
 	grants := plan.Grants{}
-	grants.GiveAll(p, plan.GrantChange)
-	grants.Allow(p, plan.Allowance{Revisions: true})
+	grants.GiveImplied(p, plan.InWatch)
 	find := p.Finder()
 	for i := range p.Items {
 		it := &p.Items[i]
 		schema, known := rn.Types.Lookup(it.Type)
 		isRevision := known && schema.Revision
 		leavesStack := find(it.ID, 0).Removal && it.MovesTo.ID == ""
-		removes := leavesStack && !isRevision && !it.DropsOnlyRecord()
-		if removes || it.OverwritesDeploy() {
+		if leavesStack && !isRevision && !it.DropsOnlyRecord() {
 			delete(grants, it.ID)
 		}
 	}

@@ -21,7 +21,7 @@ import (
 // about whatever the flags do not approve, and enters the answers with Confirm. The terminal UI calls ProposeTicked
 // with the rows that the user has ticked. Both then call Runner.Run.
 //
-// For example, a plan creates Logs and deletes Jobs. A typed "yes" approves only Logs (CoveredByYes), so BeyondYes
+// For example, a plan creates Logs and deletes Jobs. A typed "yes" approves only Logs, so BeyondYes
 // returns Jobs, which needs its own answer. With --allow-delete '*', the "yes" is enough for both.
 
 // A Proposal is the selected part of a plan set, with the approvals collected so far. A UI may add approvals before
@@ -273,38 +273,26 @@ func (p *Proposal) Confirm(items []*plan.Item) {
 
 // BeyondYes returns copies of the items that need more than the flags and a typed yes approve. Each copy needs only the
 // missing approvals.
-func (p *Proposal) BeyondYes(items []*plan.Item) (beyond []*plan.Item) {
-	covered := p.CoveredByYes()
-	for _, it := range items {
-		missing := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given.Has(it.ID, need) && !covered.Has(it.ID, need) })
-		if len(missing) > 0 {
-			open := *it
-			open.Needs = missing
-			beyond = append(beyond, &open)
-		}
-	}
-	return beyond
+func (p *Proposal) BeyondYes(items []*plan.Item) []*plan.Item {
+	unapproved := lists.Filter(items, func(it *plan.Item) bool { return !p.Given.Covers(it) })
+	return lists.Filter(lists.Map(unapproved, p.openPart), func(it *plan.Item) bool { return it.Consent(plan.OnTerminal) != plan.Implied })
 }
 
-// CoveredByYes returns what a person approves by typing yes: ordinary changes, superseded revisions, and what
-// reclaim.yaml approves. For a resource that needs a further approval, it includes at most the ordinary change.
-func (p *Proposal) CoveredByYes() plan.Grants {
-	revisions := plan.Grants{}
-	revisions.Allow(p.Plan, plan.Allowance{Revisions: true})
-	covered := plan.Grants{}
-	for i := range p.Plan.Items {
-		it := &p.Plan.Items[i]
-		open := lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given.Has(it.ID, need) })
-		beyond := slices.ContainsFunc(open, func(need plan.Grant) bool {
-			return !it.YesGives(need) && !revisions.Has(it.ID, need) && !p.standing.Has(it.ID, need)
-		})
+// ConfirmOrdinary approves what a typed yes does. Of an item that needs more, it approves only the ordinary change.
+func (p *Proposal) ConfirmOrdinary() {
+	for _, it := range lists.Where(p.Approvable().Items, (*plan.Item).CanRun) {
 		switch {
-		case !it.CanRun() || len(open) == 0 || p.stalled[it.Ref()]:
-		case !beyond:
-			covered.Give(it.ID, open...)
-		case slices.Contains(open, plan.GrantChange):
-			covered.Give(it.ID, plan.GrantChange)
+		case p.openPart(it).Consent(plan.OnTerminal) == plan.Implied:
+			p.Given.Give(it.ID, it.Needs...)
+		case slices.Contains(it.Needs, plan.GrantChange):
+			p.Given.Give(it.ID, plan.GrantChange)
 		}
 	}
-	return covered
+}
+
+// openPart returns a copy of an item that needs only what the flags and reclaim.yaml do not approve.
+func (p *Proposal) openPart(it *plan.Item) *plan.Item {
+	open := *it
+	open.Needs = lists.Filter(it.Needs, func(need plan.Grant) bool { return !p.Given.Has(it.ID, need) && !p.standing.Has(it.ID, need) })
+	return &open
 }

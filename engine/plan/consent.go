@@ -1,0 +1,143 @@
+package plan
+
+import "slices"
+
+// This file has the one table that says what approves each kind of change (S25). For example, a release drops the topic
+// Alerts. Its delete needs GrantDelete, for which kindOf finds the row kindDelete. So a pipeline passes a pattern or the
+// topic's name, a terminal asks for the stack's name, the UI wants a tick, and watch leaves the topic alone.
+//
+// A new rule is a case in kindOf and a row of the table. No other code may decide what approves a change.
+
+// A Channel is a way to approve a plan, and a column of the table.
+type Channel int
+
+const (
+	ByFlags             Channel = iota // and by allow: in reclaim.yaml
+	OnTerminal                         // the word that is typed at a command's question
+	InUI                               // the terminal UI
+	InWatch                            // nobody reviews these plans
+	InDestroy                          // whether the stack's typed name approves the change; if not, OnTerminal or InUI applies
+	InAutomaticRollback                // for the removal of what the failed run has made
+	channelCount
+)
+
+// A Consent is the least that a user must do to approve a change, and a cell of the table. In one channel, a greater
+// value asks for more.
+type Consent int
+
+const (
+	Implied   Consent = iota // --yes, a typed yes, or a row that starts ticked
+	BulkTick                 // a tick, which B gives to several rows
+	OwnTick                  // a tick on the change's own row
+	Pattern                  // a pattern in a flag or in reclaim.yaml
+	StackName                // the stack's name, typed
+	OwnName                  // the resource's name, in a flag or typed
+	Never                    // the channel cannot approve the change
+)
+
+// A kind is a kind of change, and a row of the table.
+type kind int
+
+const (
+	kindOrdinary         kind = iota // a create or an update
+	kindImplied                      // see Marks.ImpliedByYes
+	kindRevision                     // see Item.Superseded
+	kindStartsEmpty                  // a create beside retained data, which the user probably wants back
+	kindOverwritesDeploy             // see Item.Overwrites
+	kindDelete
+	kindReplace
+	kindDeletesFirst
+	kindChangesCustody // reclaims a resource, or lets it go
+	kindReliedOn       // has others' members, or may only have moved
+	kindReplacesReliedOn
+	kindSkipsSignals
+	kindLosesData
+	kindLosesRetainedData // such as the key of a retained table, which the user means to keep working
+	kindUnproven          // takes over, is only probably ours, passes a lifted guard, or overwrites a change by hand
+	kindCount
+)
+
+var consents = [kindCount][channelCount]Consent{
+	// ByFlags, OnTerminal, InUI, InWatch, InDestroy, InAutomaticRollback
+	kindOrdinary:          {Implied, Implied, Implied, Implied, Implied, Implied},
+	kindImplied:           {Implied, Implied, Implied, Never, Implied, Implied},
+	kindRevision:          {Pattern, Implied, Implied, Implied, Implied, Implied},
+	kindStartsEmpty:       {Implied, Implied, OwnTick, Implied, Never, Implied},
+	kindOverwritesDeploy:  {Implied, OwnName, OwnTick, Never, Never, Implied},
+	kindDelete:            {Pattern, StackName, BulkTick, Never, Implied, Implied},
+	kindReplace:           {Pattern, StackName, OwnTick, Never, Never, Never},
+	kindDeletesFirst:      {Pattern, StackName, OwnTick, Never, Never, Never},
+	kindChangesCustody:    {OwnName, StackName, OwnTick, Never, Never, Never},
+	kindReliedOn:          {OwnName, StackName, BulkTick, Never, Implied, Implied},
+	kindReplacesReliedOn:  {OwnName, StackName, OwnTick, Never, Never, Never},
+	kindSkipsSignals:      {Pattern, OwnName, OwnName, Never, Never, Never},
+	kindLosesData:         {OwnName, OwnName, OwnName, Never, Implied, OwnName},
+	kindLosesRetainedData: {OwnName, OwnName, OwnName, Never, Never, OwnName},
+	kindUnproven:          {OwnName, OwnName, OwnName, Never, Never, Never},
+}
+
+// kindOf returns the row that decides about one of the item's grants. The first case that matches wins.
+func (i *Item) kindOf(g Grant) kind {
+	removes := g == GrantDelete || g == GrantReplace
+	isReliedOn := i.Marks.LosesMembers || i.hasSuspectedMove() || i.IsSuspectedMove() || i.LeavesData
+	switch {
+	case g == GrantChange && i.OverwritesDeploy():
+		return kindOverwritesDeploy
+	case g == GrantChange && i.RetainedData() != "":
+		return kindStartsEmpty
+	case g == GrantChange:
+		return kindOrdinary
+	case removes && i.Marks.ImpliedByYes:
+		return kindImplied
+	case g == GrantDelete && isReliedOn:
+		return kindReliedOn
+	case (g == GrantReplace || g == GrantDeleteFirst) && isReliedOn:
+		return kindReplacesReliedOn
+	case removes && i.Superseded && !i.Asks(GrantDataLoss):
+		return kindRevision
+	case g == GrantDelete:
+		return kindDelete
+	case g == GrantReplace:
+		return kindReplace
+	case g == GrantDeleteFirst:
+		return kindDeletesFirst
+	case g == GrantReclaim, g == GrantLetGo:
+		return kindChangesCustody
+	case g == GrantUnguarded && len(i.Lifted) == 0:
+		return kindSkipsSignals
+	case g == GrantDataLoss && i.IsNeededByRetained():
+		return kindLosesRetainedData
+	case g == GrantDataLoss:
+		return kindLosesData
+	}
+	return kindUnproven
+}
+
+// ConsentFor returns what gives the item one grant in a channel.
+func (i *Item) ConsentFor(g Grant, c Channel) Consent { return consents[i.kindOf(g)][c] }
+
+// Consent returns what approves the whole item in a channel, which is the most that any of its grants needs.
+func (i *Item) Consent(c Channel) Consent {
+	if !i.CanRun() {
+		return Never
+	}
+	most := i.ConsentFor(GrantChange, c) // A delete can overwrite a deploy too.
+	for _, g := range i.Needs {
+		most = max(most, i.ConsentFor(g, c))
+	}
+	return most
+}
+
+// NeedsOnlyYes reports whether --yes alone approves the item.
+func (i *Item) NeedsOnlyYes() bool { return i.Consent(ByFlags) == Implied }
+
+// YesGives reports whether --yes gives the item a grant.
+func (i *Item) YesGives(g Grant) bool { return i.ConsentFor(g, ByFlags) == Implied }
+
+// NeedsTypedName reports whether the user must type the resource's name to tick the item in the UI.
+func (i *Item) NeedsTypedName() bool { return i.Consent(InUI) >= OwnName }
+
+// Routine reports whether the item is an ordinary change, or only removes a superseded revision.
+func (i *Item) Routine() bool {
+	return i.CanRun() && !slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange && i.ConsentFor(g, InUI) != Implied })
+}
