@@ -16,7 +16,7 @@ import (
 
 // A rollback to an earlier deploy, its target, decides as a deploy of that template would, with three exceptions (S24).
 // The "undone runs" are those since the target. Suppose that they have changed a function's MemorySize:
-//   - otherDrift: somebody has also raised the Timeout by hand. A deploy would undo that, but the rollback leaves it.
+//   - otherDrift: somebody has also raised the Timeout by hand. The rollback leaves it, even under "drift: undo".
 //   - ChangedSince: somebody has set MemorySize to a third value, perhaps as a fix. The plan must say that the rollback
 //     overwrites it.
 //   - blockCreatesInRollback: somebody has deleted a table by hand. The rollback creates only what those runs deleted.

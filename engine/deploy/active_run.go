@@ -33,6 +33,8 @@ type activeRun struct {
 	canGoBack      bool                // an earlier deploy has a source that a rollback of this run could return to
 	earlier        release.EarlierWork // of the tries before a deploy
 	changesLeft    bool                // see record.Execution
+	unapplied      []string            // likewise
+	unticked       bool                // likewise
 	live           bool                // during the clean-up: all changes of a deploy have succeeded
 	outdatedStages []string            // after the clean-up: see checkStages
 	stageCaveats   []plan.Caveat       // likewise
@@ -124,12 +126,13 @@ func newActiveRun(env Env, lock record.Lock, records *state.Stack, parallel int)
 
 // abort releases the lock of a run that could not start, and returns why, joined with any error from the release.
 func abort(ctx context.Context, env Env, lock record.Lock, why error) error {
-	return errors.Join(why, releaseUnstarted(ctx, env, lock, why, words.IsRefusal(why)))
+	return errors.Join(why, releaseUnstarted(ctx, env, lock, nil, why, words.IsRefusal(why)))
 }
 
 // releaseUnstarted ends a run that has sent nothing, and records why.
-func releaseUnstarted(ctx context.Context, env Env, lock record.Lock, why error, isRefusal bool) error {
+func releaseUnstarted(ctx context.Context, env Env, lock record.Lock, unapplied []string, why error, isRefusal bool) error {
 	e := lock.Begun()
+	e.Unapplied = unapplied
 	e.Ended = env.Clock.Now().UTC()
 	e.Result = why.Error()
 	e.Exit = ExitError

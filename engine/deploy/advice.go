@@ -68,9 +68,15 @@ func (s *activeRun) hasUpdatesToUndo() bool { return s.canGoBack && s.journal.wr
 func Refuse(ctx context.Context, env Env, r Request, why error) error {
 	lock := env.newLock(r.Plan.Stack, string(r.Plan.Verb))
 	env.describePlan(ctx, &lock, &r)
-	lock, err := env.Store.Acquire(ctx, lock)
+	finished, err := runFinishedBy(ctx, env.Store, &r)
 	if err != nil {
 		return err
 	}
-	return releaseUnstarted(ctx, env, lock, why, true)
+	lock.Finishes = finished
+	lock, err = env.Store.Acquire(ctx, lock)
+	if err != nil {
+		return err
+	}
+	unapplied := unappliedOf(r.Plan, func(*plan.Item) bool { return false })
+	return releaseUnstarted(ctx, env, lock, unapplied, why, true)
 }

@@ -26,12 +26,12 @@ import (
 // The exit codes of a run. Scripts depend on them.
 const (
 	ExitDone        = 0
-	ExitError       = 1 // a change failed
-	ExitChanges     = 2 // a plan has changes
-	ExitUncertain   = 3 // a create may or may not have run
-	ExitBlocked     = 4 // something was refused, not approved, or stale
-	ExitLocked      = 5 // another run has the stack's lock
-	ExitStore       = 6 // the store could not be written
+	ExitError       = 1                  // a change failed
+	ExitChanges     = 2                  // a plan has changes
+	ExitUncertain   = 3                  // a create may or may not have run
+	ExitBlocked     = record.ExitBlocked // something was refused, not approved, or stale
+	ExitLocked      = 5                  // another run has the stack's lock
+	ExitStore       = 6                  // the store could not be written
 	ExitInterrupted = record.ExitInterrupted
 
 	exitTerminated = 143 // what shells report after SIGTERM
@@ -258,6 +258,8 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	e.DeletesBlocked = s.live && !s.changesLeft && (o.Exit == ExitBlocked || isCleanUpCutOff)
 	e.OutputsFailed = outputsFailed
 	e.ChangesLeft = s.changesLeft
+	e.Unapplied = s.unapplied
+	e.Unticked = s.unticked
 	e.Outputs = s.keptOutputs(o.Outputs)
 	if e.Outputs == nil {
 		e.StaleOutputs = s.staleOutputs

@@ -73,7 +73,7 @@ type failedRun struct {
 }
 
 func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Plan, tries release.EarlierWork) (*failedRun, error) {
-	f := &failedRun{listed: map[string]bool{}, back: back, takesFrom: map[string]string{}}
+	f := &failedRun{listed: map[string]bool{}, back: back, changedEarlier: map[string]bool{}, takesFrom: map[string]string{}}
 	for _, it := range lists.Where(planned.Items, (*plan.Item).MayCreate) {
 		f.listed[it.ID] = true
 	}
@@ -93,7 +93,10 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 		isUpdateOfTry := func(s record.Step) bool {
 			return slices.Contains(tries.Runs, s.Execution) && slices.Contains(tries.Updated, s.ID)
 		}
-		f.changedEarlier = release.ChangedBy(slices.DeleteFunc(f.withoutRolledBack(steps, runs), isUpdateOfTry))
+		writes := release.WritesIn(slices.DeleteFunc(f.withoutRolledBack(steps, runs), isUpdateOfTry))
+		for id := range writes {
+			f.changedEarlier[id] = writes.Changed(id)
+		}
 		f.addLeftByTarget(journal, runs)
 		return err
 	})

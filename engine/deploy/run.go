@@ -47,6 +47,10 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	ctx = trace.WithRun(ctx, lock.Execution)
 	env.describePlan(ctx, &lock, &r)
 	lock.Basis.NeedsWatch = r.needsWatch()
+	lock.Finishes, err = runFinishedBy(ctx, env.Store, &r)
+	if err != nil {
+		return Outcome{}, err
+	}
 	lock, err = env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err
@@ -257,6 +261,8 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	outputs, failures := d.outputs(ctx)
 	d.checkOutputsWithoutValue(outputs, failures)
 	d.reportFailedOutputs(failures)
+	d.unapplied = unappliedOf(d.req.Plan, d.hasApplied)
+	d.unticked = d.hasUnticked()
 	return d.finish(ctx, d.items, outputs)
 }
 

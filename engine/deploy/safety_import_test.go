@@ -56,7 +56,7 @@ func TestAnImportEndsWithALostResourceOnlyAfterItHasSaidSo(t *testing.T) {
 			b.unlock(lock)
 			// The refusal of another command must not count as the warning.
 			deploy := b.lock("orders", record.VerbDeploy, "me")
-			b.must(releaseUnstarted(t.Context(), b.env, deploy, errors.New("refused"), true))
+			b.must(releaseUnstarted(t.Context(), b.env, deploy, nil, errors.New("refused"), true))
 			ours := showing(tagShown(resource.TagStore, b.env.Store.ID())).object
 			for n, a := range attempts {
 				s := newSituation(t, []premise{ifReads(reading{object: ours, fails: a.read})})

@@ -35,7 +35,7 @@ func (m *maker) noteRecentRollbacks(ctx context.Context, p *plan.Plan) error {
 	for _, attempts := range lists.GroupBy(recent, func(r release.RecentRollback) string { return r.Undone.ID }) {
 		var ids []string
 		for _, it := range lists.Where(p.Items, sendsTemplateValues) {
-			if slices.ContainsFunc(attempts, func(r release.RecentRollback) bool { return r.Changed[it.ID] }) {
+			if slices.ContainsFunc(attempts, func(r release.RecentRollback) bool { return r.Writes.Called(it.ID) }) {
 				ids = append(ids, it.ID)
 			}
 		}

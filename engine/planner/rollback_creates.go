@@ -372,13 +372,11 @@ func (b *rollback) notUndone(records *state.Stack, history *state.History, steps
 			what[r.ID] = lastingOfOtherRun
 		}
 	}
-	wasExecuted := release.ChangedBy(lists.Filter(steps, record.Step.IsCall))
+	writes := release.WritesIn(steps)
 	hasSuccessor := map[string]bool{} // From then on, a step of the old generation belongs to its delete, and updates nothing.
 	for _, s := range steps {
 		hasSuccessor[s.ID] = hasSuccessor[s.ID] || s.IsCreate()
-		executed, hasCalls := wasExecuted[s.ID]
-		wasRefused := hasCalls && !executed
-		isWrite := (s.Name == record.StepPersist(s.ID) || s.IsCall()) && !wasRefused
+		isWrite := (s.Name == record.StepPersist(s.ID) || s.IsCall()) && !writes.WasRefused(s.ID)
 		switch ref := (record.Ref{ID: s.ID, Gen: s.Gen}); {
 		case what[s.ID] != 0 || b.made[ref] || ordersOnly[s.ID]:
 			continue

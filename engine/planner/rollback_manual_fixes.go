@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -32,22 +33,17 @@ type manualChanges struct {
 	read  []diff.Field // all fields of the first item that updated the object
 }
 
-// readManualChanges finds the manual changes in the undone plans. steps is the journal of the undone runs.
-func (b *rollbackPlanner) readManualChanges(ctx context.Context, st record.Store, steps []record.Step) error {
+// readManualChanges finds the manual changes in the undone plans. writes has those of the undone runs.
+func (b *rollbackPlanner) readManualChanges(ctx context.Context, st record.Store, writes map[string]release.Writes) error {
 	ids := record.PartlyUndone(b.Runs, b.Target.ID)
 	partlyUndone := lists.Filter(b.Runs, func(run record.Execution) bool { return slices.Contains(ids, run.ID) })
 	earlierPlans, err := readUndonePlans(ctx, st, partlyUndone)
 	if err != nil {
 		return err
 	}
-	type work struct{ run, id string }
-	started := map[work]bool{}
-	for _, s := range steps {
-		started[work{s.Execution, s.ID}] = true
-	}
 	earlier := earlierPlans.updates(func(string, string) bool { return true })
 	b.manual = map[plannedObject]manualChanges{}
-	for object, items := range b.plans.updates(func(run, id string) bool { return started[work{run, id}] }) {
+	for object, items := range b.plans.updates(func(run, id string) bool { return writes[run].Touched(id) }) {
 		isManual := func(first diff.Field) bool { return foundManualValue(first, firstWrites(earlier[object])) }
 		b.manual[object] = manualChanges{edits: lists.Filter(firstWrites(items), isManual), read: items[0].Fields}
 	}

@@ -92,7 +92,7 @@ func (m *maker) assumeMovedBack(ctx context.Context) error {
 	}
 	moves := slices.Concat(m.reverseMoves(), m.opts.Move.Implied)
 	for _, mv := range moves {
-		m.back.touched[mv.To.ID] = true
+		m.back.movesBack[mv.To.ID] = true
 	}
 	m.moves = move.Reverse(m.moveEnv(), stacks[0], moves)
 	return m.assumeMoved(ctx, moves)

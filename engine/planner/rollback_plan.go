@@ -36,8 +36,7 @@ type RollbackTarget struct {
 	Runs   []record.Execution // all runs of the stack
 	Target *record.Execution  // the run to return to, or nil; see release.TargetOf
 	Undone []record.Execution // all runs after Target
-	// Requested is set if the user asked for the rollback, and is false for an automatic rollback. An automatic
-	// rollback recreates only the revisions that the undone runs deleted (S24).
+	// Requested is set if the user asked for the rollback, and is false for an automatic rollback.
 	Requested bool
 	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
 	BindWith func(context.Context, resource.Answered) (*template.Graph, error)
@@ -116,13 +115,14 @@ func runIDs(runs []record.Execution) []string {
 // rollbackPlanner is the state of planning a rollback to an earlier deploy.
 type rollbackPlanner struct {
 	RollbackTarget
-	touched  map[string]bool // the IDs in the journal of the undone runs, and of those that Target only partly undid
-	restores map[string]int  // by ID: the replaced generation that becomes current again
-	plans    undonePlans
-	started  startedItems    // only for an automatic rollback
-	deleted  map[string]bool // by ID; see readDeleted
-	manual   map[plannedObject]manualChanges
-	dead     []deadValue // among the SSM values that the rollback uses
+	writes    release.Writes  // of the undone runs, and of those that Target only partly undid
+	movesBack map[string]bool // the IDs that resources get back
+	restores  map[string]int  // by ID: the replaced generation that becomes current again
+	plans     undonePlans
+	started   startedItems    // only for an automatic rollback
+	deleted   map[string]bool // by ID; see readDeleted
+	manual    map[plannedObject]manualChanges
+	dead      []deadValue // among the SSM values that the rollback uses
 
 	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
 	published map[string]resource.Copies // by ID; see driftToOverwrite
@@ -155,7 +155,15 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := b.readDeleted(ctx, env.Store, stack); err != nil {
 		return nil, err
 	}
-	if err := b.readManualChanges(ctx, env.Store, steps); err != nil {
+	var writesByRun map[string]release.Writes
+	err = env.Store.Read(ctx, func(v record.View) (err error) {
+		writesByRun, err = release.ReadWritesByRun(v, stack, undone...)
+		return err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("read the journal of %s: %w", stack, err)
+	}
+	if err := b.readManualChanges(ctx, env.Store, writesByRun); err != nil {
 		return nil, err
 	}
 	b.dead, err = findDeadValues(ctx, env, stack, basis(env, g))
@@ -163,19 +171,17 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 		return nil, err
 	}
 	if !target.Requested {
-		b.started = b.plans.startedItems(steps)
+		b.started = b.plans.startedItems(writesByRun)
 	}
 	leftSteps, err := stepsOf(ctx, env.Store, stack, record.PartlyUndone(target.Runs, target.Target.ID)...)
 	if err != nil {
 		return nil, err
 	}
-	b.touched = map[string]bool{}
+	b.writes = release.WritesIn(slices.Concat(leftSteps, steps))
+	b.movesBack = map[string]bool{}
 	b.restores = map[string]int{}
 	b.leftDrift = map[string][]value.Path{}
 	m.back = b
-	for _, s := range slices.Concat(leftSteps, steps) {
-		m.back.touched[s.ID] = true
-	}
 	m.since = undone
 	m.decisions.SetRollback(target.Target.ID, undone, len(o.Others) > 0)
 	if err := m.assumeMovedBack(ctx); err != nil {
@@ -263,7 +269,8 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 	}
 	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.items[id].CanRun() })
 	_, isPublished := m.back.published[it.ID]
-	untouched := !m.back.touched[it.ID] && !follows && !renumbersOnly(it, s) && !isPublished && !it.Marks.Publishes
+	isTouched := m.back.writes.Touched(it.ID) || m.back.movesBack[it.ID]
+	untouched := !isTouched && !follows && !renumbersOnly(it, s) && !isPublished && !it.Marks.Publishes
 	m.noteLeftDrift(it.ID, s.LeftDrift())
 	if r := s.Record; r != nil && untouched && it.Action != action.Noop {
 		changed := lists.Filter(it.Fields, diff.Field.Changes)
@@ -418,11 +425,11 @@ func (m *maker) noteKeptRecords(p *plan.Plan) {
 // noteKeptUpdates adds a plan note about the resources that the undone runs updated, and that the rollback neither removes
 // nor restores because the target's template lacks them. steps is the journal of those runs.
 func (m *maker) noteKeptUpdates(p *plan.Plan, steps []record.Step) {
-	wasSent := release.ChangedBy(lists.Filter(steps, record.Step.IsCall))
+	writes := release.WritesIn(steps)
 	var updated []string
 	for _, r := range m.state.Records() {
 		isKept := !m.inTemplate(r.ID) && !m.undo.made[r.Ref()] && !m.staysMoved(r.ID)
-		if isKept && wasSent[r.ID] && m.state.IsCurrent(r.Ref()) && !r.DeleteBegun() {
+		if isKept && writes.Called(r.ID) && m.state.IsCurrent(r.Ref()) && !r.DeleteBegun() {
 			updated = append(updated, r.ID)
 		}
 	}

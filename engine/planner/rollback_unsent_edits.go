@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
 )
 
@@ -25,29 +26,23 @@ type startedItem struct {
 // startedItems are the items that the undone runs have worked on, by physical ID, since a move changes the logical ID.
 type startedItems map[string][]startedItem
 
-// startedItems returns the items that the runs started, according to their journal. It returns none if a plan is pruned
+// startedItems returns the items that the runs started, according to their writes. It returns none if a plan is pruned
 // or damaged, because that plan's run may have sent anything.
-func (plans undonePlans) startedItems(steps []record.Step) startedItems {
+func (plans undonePlans) startedItems(writes map[string]release.Writes) startedItems {
 	if slices.ContainsFunc(plans, undonePlan.isLost) {
 		return nil
 	}
 	started := startedItems{}
 	for _, u := range plans {
-		started.add(u.plan, lists.Filter(steps, func(s record.Step) bool { return s.Execution == u.run.ID }))
+		started.add(u.plan, writes[u.run.ID])
 	}
 	return started
 }
 
-func (started startedItems) add(p *plan.Plan, steps []record.Step) {
-	madeCalls := map[string]bool{}
-	for _, s := range steps {
-		madeCalls[s.ID] = madeCalls[s.ID] || s.IsCall()
-	}
-	for i := range p.Items {
-		it := &p.Items[i]
-		if calls, hasSteps := madeCalls[it.ID]; hasSteps {
-			started[it.ExistingID()] = append(started[it.ExistingID()], startedItem{Item: it, madeCalls: calls})
-		}
+func (started startedItems) add(p *plan.Plan, writes release.Writes) {
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return writes.Touched(it.ID) }) {
+		madeCalls := writes.Called(it.ID) || writes.WasRefused(it.ID)
+		started[it.ExistingID()] = append(started[it.ExistingID()], startedItem{Item: it, madeCalls: madeCalls})
 	}
 }
 

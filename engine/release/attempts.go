@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -15,6 +16,10 @@ import (
 //   - a retry, with the same templates. db is unchanged and gets no run, but both commands are one release;
 //   - a correction, of both stacks with a fixed template for web. Its release includes the failed attempt;
 //   - a hotfix, of web alone with another template. That is a release of its own.
+//
+// That is so after a failure. If the first command only left something out, such as a replacement that --yes does not
+// approve, the next one joins it only by changing nothing else (mayContinue). Nothing joins a command whose user chose
+// to leave something out, as with --only.
 //
 // Start at readDeployLog, which links the attempts, and releaseOf, which follows the links. Despite its name, a
 // record.Release is only one command.
@@ -33,17 +38,21 @@ type attempt struct {
 	retries, corrections []*attempt
 	// continued are the earlier attempts that this one retries or corrects.
 	continued []*attempt
+
+	mendsFailure    bool // it continues an attempt that has failed, however indirectly
+	inheritsFailure bool // it has left out the resource at which such an attempt failed
 }
 
 // A deployLog has the runs and the deploy commands of all stacks that have ever been deployed together with one stack.
 type deployLog struct {
+	view      record.View
 	runs      map[record.StackID][]record.Execution
 	attempts  []*attempt          // the oldest first
 	attemptOf map[string]*attempt // by the ID of a deploy run
 }
 
 func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
-	l := &deployLog{runs: map[record.StackID][]record.Execution{}, attemptOf: map[string]*attempt{}}
+	l := &deployLog{view: v, runs: map[record.StackID][]record.Execution{}, attemptOf: map[string]*attempt{}}
 	var deploys []*record.Execution
 	stacks := []record.StackID{stack}
 	for i := 0; i < len(stacks); i++ {
@@ -70,8 +79,16 @@ func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
 		}
 	}
 	for i, a := range l.attempts {
+		hasFailed := a.hasFailed()
+		if !hasFailed && a.isPartialByChoice() && !a.mendsFailure {
+			continue
+		}
 		for _, stack := range a.pending {
-			a.findSuccessors(stack, l.attempts[i+1:])
+			if own := a.runIn(stack); hasFailed || (own != nil && own.WentLive()) {
+				a.findSuccessors(stack, l.attempts[i+1:])
+			} else {
+				a.findContinuation(stack, l.attempts[i+1:])
+			}
 		}
 		for _, stack := range a.leftOutCleanUps() {
 			a.findCleanUp(stack, l.attempts[i+1:])
@@ -158,28 +175,111 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 		case !haveSameCommit(a.runs[0], run): // The stack never started, so nothing shows which template it was to get.
 			isRetry = isRetry && next.covers(a) && !hasHotfix
 		}
-		if isRetry {
-			a.retries = append(a.retries, next)
-			next.continued = append(next.continued, a)
-		} else if next.covers(a) && !hasHotfix && !onlyDeletesLeft && !a.onlySparedDeploy() {
-			a.corrections = append(a.corrections, next)
-			next.continued = append(next.continued, a)
+		leavesFailure := isFinished(run) && !mends(run, own)
+		isHotfix := leavesFailure && next.isPartialByChoice()
+		isCorrection := !isRetry && next.covers(a) && !hasHotfix && !isHotfix && !onlyDeletesLeft
+		if isRetry || isCorrection {
+			a.link(next, isRetry)
 		}
 		if onlyDeletesLeft {
 			return
 		}
-		if run.IsSuccessfulDeploy() && (isRetry || next.covers(a)) {
+		if run.IsFinishedPart() && leavesFailure && !isHotfix {
+			next.inheritsFailure = next.inheritsFailure || isRetry || isCorrection
+			continue
+		}
+		if isFinished(run) && !isHotfix && (isRetry || next.covers(a)) {
 			return
 		}
-		hasHotfix = hasHotfix || run.IsSuccessfulDeploy()
+		hasHotfix = hasHotfix || (isFinished(run) && !isRetry)
 	}
 }
 
-// onlySparedDeploy reports whether the attempt is unfinished only because it spared somebody's deploy. There is then
-// nothing to correct, so the next command with other templates is a release of its own.
-func (a *attempt) onlySparedDeploy() bool {
-	hasFailed := func(run *record.Execution) bool { return !run.IsSuccessfulDeploy() && !run.IsPartialByChoice() }
-	return a.runs[0].Release.SparesDeploy && !slices.ContainsFunc(a.runs, hasFailed)
+// link makes next a retry or a correction of the attempt.
+func (a *attempt) link(next *attempt, isRetry bool) {
+	if isRetry {
+		a.retries = append(a.retries, next)
+	} else {
+		a.corrections = append(a.corrections, next)
+	}
+	next.continued = append(next.continued, a)
+	next.mendsFailure = next.mendsFailure || a.mendsFailure || a.hasFailed()
+}
+
+// isFinished reports whether a deploy has made every change that it was allowed to make.
+func isFinished(run *record.Execution) bool { return run.IsSuccessfulDeploy() || run.IsFinishedPart() }
+
+// mends reports whether a finished deploy has applied the resources at which an earlier run, which may be nil, has
+// failed. If that run was killed or never began, only a deploy of the whole stack is sure to have done so.
+func mends(run, failed *record.Execution) bool {
+	if run.WentLive() {
+		return true
+	}
+	if failed == nil {
+		return false
+	}
+	failures := lists.Filter(failed.Problems, func(p record.Problem) bool { return p.Result == string(event.Failed) })
+	isLeft := func(p record.Problem) bool { return slices.Contains(run.Unapplied, p.ID) }
+	return len(failures) > 0 && !slices.ContainsFunc(failures, isLeft)
+}
+
+// hasFailed reports whether the attempt was stopped by anything other than a block or a missing approval.
+func (a *attempt) hasFailed() bool {
+	isHeldBack := func(run *record.Execution) bool {
+		return run.Refused || (run.IsFinishedPart() && run.HasStoppedShort())
+	}
+	isBroken := func(run *record.Execution) bool { return !run.Refused && !isFinished(run) }
+	neverStarted := func(stack record.StackID) bool { return a.runIn(stack) == nil }
+	stoppedBetweenStacks := slices.ContainsFunc(a.pending, neverStarted) && !slices.ContainsFunc(a.runs, isHeldBack)
+	return a.inheritsFailure || stoppedBetweenStacks || slices.ContainsFunc(a.runs, isBroken)
+}
+
+// isPartialByChoice reports whether the attempt was meant to leave something out: it had --only or an unticked row, or
+// spared somebody's deploy or rollback. A second round selects resources itself, in a stored template.
+func (a *attempt) isPartialByChoice() bool {
+	return a.runs[0].Release.SparesDeploy || slices.ContainsFunc(a.runs, func(run *record.Execution) bool {
+		return run.Unticked || (len(run.Only) > 0 && run.Basis.AsOf == "")
+	})
+}
+
+// findContinuation finds the attempt that deploys what a has left out of one stack, although nothing had failed. Only
+// the next attempt in that stack counts, because any number of releases can leave out the same change.
+func (a *attempt) findContinuation(stack record.StackID, later []*attempt) {
+	own := a.runIn(stack)
+	for _, next := range later {
+		run := next.runIn(stack)
+		if run == nil {
+			continue
+		}
+		isRetry := next.repeats(a)
+		isMeant := own != nil || next.covers(a) || haveSameCommit(a.runs[0], run)
+		if isMeant && next.mayContinue(a) {
+			a.link(next, isRetry)
+		}
+		if !run.Refused {
+			return
+		}
+	}
+}
+
+// mayContinue reports whether the attempt changes nothing but what an earlier one has left out.
+func (a *attempt) mayContinue(earlier *attempt) bool {
+	return !slices.ContainsFunc(a.runs, func(run *record.Execution) bool {
+		own := earlier.runIn(run.Stack)
+		if own == nil {
+			wasLeftOut := slices.Contains(earlier.pending, run.Stack) || slices.Contains(earlier.leftOutCleanUps(), run.Stack)
+			return !wasLeftOut && mayHaveChanged(run)
+		}
+		isRepeat := hasSource(own) && haveSameInputs(own, run) && !readsOtherValues(own, run)
+		isUnknown := own.Refused && own.Unapplied == nil // Nothing shows what the refused plan had.
+		isSecondRound := run != a.firstRunIn(run.Stack)
+		return run.Finishes != own.ID && !isRepeat && !isUnknown && !isSecondRound && mayHaveChanged(run)
+	})
+}
+
+// firstRunIn returns the attempt's first run in a stack, which must exist.
+func (a *attempt) firstRunIn(stack record.StackID) *record.Execution {
+	return a.runs[slices.IndexFunc(a.runs, func(run *record.Execution) bool { return run.Stack == stack })]
 }
 
 // findCleanUp finds the retry that runs a clean-up which the attempt has left out. Only the next attempt that selects
@@ -191,8 +291,7 @@ func (a *attempt) findCleanUp(stack record.StackID, later []*attempt) {
 	}
 	next := later[i]
 	if next.runIn(stack) != nil && next.repeats(a) {
-		a.retries = append(a.retries, next)
-		next.continued = append(next.continued, a)
+		a.link(next, true)
 	}
 }
 
@@ -238,6 +337,16 @@ func haveSameCommit(x, y *record.Execution) bool {
 func (l *deployLog) releaseOf(start *attempt) []*attempt {
 	found := lists.Postorder([]*attempt{start}, func(a *attempt) []*attempt { return slices.Concat(a.retries, a.continued) })
 	return oldestFirst(found)
+}
+
+// RunsOf returns the deploys of a run's release in all stacks, oldest first: those of its own command, of the commands
+// that it continues, and of their retries. A run that stored no command is a release of its own.
+func RunsOf(v record.View, deployed *record.Execution) ([]*record.Execution, error) {
+	l, own, err := readAttempt(v, deployed)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(lists.Map(l.releaseOf(own), func(a *attempt) []*record.Execution { return a.runs })...), nil
 }
 
 // newestSuccessor returns the last attempt that retries or corrects an attempt, however indirectly, or else that attempt.

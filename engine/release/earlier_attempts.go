@@ -3,7 +3,6 @@ package release
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
@@ -84,13 +83,13 @@ func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
 	}
 	steps, stepErr := v.Steps(run.Stack, 0, 0)
 	records, _, recordErr := v.Records(run.Stack)
-	changed := ChangedBy(stepsOf(steps, work.Runs))
-	changedByOthers := ChangedBy(stepsOf(steps, others))
+	ofTries := WritesIn(stepsOf(steps, work.Runs))
+	ofOthers := WritesIn(stepsOf(steps, others))
 	for _, versions := range lists.GroupBy(records, func(r record.Record) string { return r.ID }) {
 		id := versions[0].ID
 		gotNewObject := slices.ContainsFunc(versions, func(r record.Record) bool { return slices.Contains(work.Runs, r.CreatedBy) })
-		work.ChangedAny = work.ChangedAny || changed[id]
-		if changed[id] && !changedByOthers[id] && !gotNewObject {
+		work.ChangedAny = work.ChangedAny || ofTries.Changed(id)
+		if ofTries.Changed(id) && !ofOthers.Changed(id) && !gotNewObject {
 			work.Updated = append(work.Updated, id)
 		}
 	}
@@ -99,21 +98,4 @@ func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
 
 func stepsOf(steps []record.Step, runs []string) []record.Step {
 	return lists.Filter(steps, func(s record.Step) bool { return slices.Contains(runs, s.Execution) })
-}
-
-// ChangedBy returns the IDs whose objects or records some steps have changed. A call that AWS refused has changed nothing.
-func ChangedBy(steps []record.Step) map[string]bool {
-	changes := map[string]int{}
-	for _, s := range steps {
-		if s.IsCall() && strings.HasSuffix(s.Name, ":rejected") {
-			changes[s.ID]-- // Cancel out the step that announced the call.
-		} else {
-			changes[s.ID]++
-		}
-	}
-	changed := map[string]bool{}
-	for id, n := range changes {
-		changed[id] = n > 0
-	}
-	return changed
 }

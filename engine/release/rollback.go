@@ -107,8 +107,7 @@ func (s *StackRollback) wasChanged(v record.View) bool {
 	if len(lists.Where(s.since, (*record.Execution).WentLive)) > 0 {
 		return true
 	}
-	steps := optional.Value(v.Steps(s.Stack, 0, 0))
-	return slices.ContainsFunc(steps, func(step record.Step) bool { return step.ID != "" && s.undoes(step.Execution) })
+	return len(optional.Value(ReadWrites(v, s.Stack, runIDs(s.since)...))) > 0
 }
 
 // stacksOf returns the stacks that some attempts have selected, in the order of the first attempt that selected most of them.

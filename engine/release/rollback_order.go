@@ -87,9 +87,8 @@ func (s *StackRollback) writtenParameters(v record.View) ([]record.Record, error
 	if len(records) == 0 || err != nil {
 		return nil, err
 	}
-	steps, err := v.Steps(s.Stack, 0, 0)
-	changed := ChangedBy(lists.Filter(steps, func(step record.Step) bool { return s.undoes(step.Execution) }))
-	return lists.Filter(records, func(r record.Record) bool { return changed[r.ID] }), err
+	writes, err := ReadWrites(v, s.Stack, runIDs(s.since)...)
+	return lists.Filter(records, func(r record.Record) bool { return writes.Changed(r.ID) }), err
 }
 
 // hasRewritten reports whether one of the records writes an SSM parameter that no longer has the value which a stack in

@@ -53,9 +53,9 @@ func SupersedingRollback(runs []record.Execution, id, target string) *record.Exe
 
 // A RecentRollback is a requested rollback that neither a deploy with changes nor a deploy of the revert has followed.
 type RecentRollback struct {
-	Run     record.Execution
-	Undone  *record.Execution // the deploy that the user asked to roll back
-	Changed map[string]bool   // the logical IDs for which the rollback sent a call
+	Run    record.Execution
+	Undone *record.Execution // the deploy that the user asked to roll back
+	Writes Writes
 }
 
 // RecentRollbacks returns the requested rollbacks that are a stack's last changes, oldest first. There can be several,
@@ -65,13 +65,13 @@ func RecentRollbacks(v record.View, runs []record.Execution) ([]RecentRollback, 
 	if len(rollbacks) == 0 {
 		return nil, nil
 	}
-	steps, err := v.Steps(runs[0].Stack, 0, 0)
+	ids := lists.Map(rollbacks, func(e *record.Execution) string { return e.ID })
+	writes, err := ReadWritesByRun(v, runs[0].Stack, ids...)
 	if err != nil {
 		return nil, err
 	}
-	calls := lists.Filter(steps, record.Step.IsCall)
 	return lists.Map(rollbacks, func(e *record.Execution) RecentRollback {
-		return RecentRollback{Run: *e, Undone: &runs[indexOf(runs, e.Of)], Changed: ChangedBy(stepsOf(calls, []string{e.ID}))}
+		return RecentRollback{Run: *e, Undone: &runs[indexOf(runs, e.Of)], Writes: writes[e.ID]}
 	}), nil
 }
 

@@ -57,7 +57,7 @@ func (s *listedStep) isDone() bool { return s.State == StepDone }
 
 // wasRefused reports whether the step has failed without AWS executing any of its calls.
 func (s *listedStep) wasRefused() bool {
-	return s.State == StepFailed && (s.NotChanged || !release.ChangedBy(s.object.own)[s.ID])
+	return s.State == StepFailed && (s.NotChanged || !release.WritesIn(s.object.own).Changed(s.ID))
 }
 
 // isOfReplacement reports whether the step is shown as a part of a replacement.

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -41,8 +42,12 @@ func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []recor
 		return nil, nil
 	}
 	found, err := workspace.Read(ctx, si.Workspace, func(v record.View) (map[*plan.Item][]conflict, error) {
-		if err := readWrites(v, p.Stack, recent); err != nil {
+		writes, err := release.ReadWritesByRun(v, p.Stack, lists.Map(recent, func(run *judgedRun) string { return run.ID })...)
+		if err != nil {
 			return nil, err
+		}
+		for _, run := range recent {
+			run.writes = writes[run.ID]
 		}
 		return findConflicts(v, open, recent)
 	})
@@ -74,8 +79,7 @@ type judgedRun struct {
 	*record.Execution
 	lack   *lack  // nil if the checkout has the run, and for an automatic rollback
 	undoes string // the deploy that has started this run as its automatic rollback, or ""
-	// wrote has the logical IDs in the run's journal. The value is false if the run has only written the record.
-	wrote map[string]bool
+	writes release.Writes
 }
 
 // judgeRecentRuns returns the runs, the newest first, after the last one that has left the whole stack as the checkout
@@ -86,7 +90,7 @@ func (c *checkout) judgeRecentRuns(ctx context.Context, runs []record.Execution)
 	isOfOthers := func(run record.Execution) bool { return deploysOrRollsBack(&run) && !c.isOwn(&run) }
 	first := slices.IndexFunc(runs, isOfOthers)
 	for i := len(runs) - 1; first >= 0 && i >= first; i-- {
-		run := &judgedRun{Execution: &runs[i], wrote: map[string]bool{}}
+		run := &judgedRun{Execution: &runs[i]}
 		if !deploysOrRollsBack(run.Execution) {
 			if run.CoversStack() { // After a destroy or an import, nothing is left of earlier runs.
 				break
@@ -128,19 +132,6 @@ func (c *checkout) settlesStack(ctx context.Context, run *judgedRun) (bool, erro
 	return c.containsBase(ctx, run.Execution)
 }
 
-// readWrites fills in what each run has written.
-func readWrites(v record.View, stack record.StackID, runs []*judgedRun) error {
-	byID := map[string]*judgedRun{}
-	for _, run := range runs {
-		byID[run.ID] = run
-	}
-	return EachStep(v, stack, func(step *record.Step) {
-		if run := byID[step.Execution]; run != nil && step.ID != "" {
-			run.wrote[step.ID] = run.wrote[step.ID] || step.IsCall() || step.IsCreate() || step.Deletes()
-		}
-	})
-}
-
 // A conflict is a run that has given a resource something other than what an item gives it.
 type conflict struct {
 	run    *judgedRun
@@ -151,20 +142,20 @@ type conflict struct {
 // has is found to have written its resource.
 func findConflicts(v record.View, open map[string]*plan.Item, runs []*judgedRun) (map[*plan.Item][]conflict, error) {
 	conflicts := map[*plan.Item][]conflict{}
-	rolledBack := map[string]map[string]bool{} // by deploy: what its automatic rollback has written
+	rolledBack := map[string]release.Writes{} // by deploy: what its automatic rollback has written
 	settled := map[*plan.Item]bool{}
 	for _, run := range runs {
 		if run.undoes != "" {
-			rolledBack[run.undoes] = run.wrote
+			rolledBack[run.undoes] = run.writes
 			continue
 		}
 		suspects := map[string]*plan.Item{}
-		for id, wasSent := range run.wrote {
+		for id := range run.writes {
 			switch it := open[id]; {
-			case it == nil, settled[it], rolledBack[run.ID][id]:
+			case it == nil, settled[it], rolledBack[run.ID].Sent(id):
 			case run.lack != nil:
 				suspects[id] = it
-			case wasSent:
+			case run.writes.Sent(id):
 				settled[it] = true
 			}
 		}
@@ -188,7 +179,7 @@ func (run *judgedRun) addConflicts(v record.View, items map[string]*plan.Item, c
 	find := cmp.Or(p, &plan.Plan{}).Finder()
 	for id, it := range items {
 		theirs := find(id, 0)
-		mayConflict := isPruned && run.wrote[id]
+		mayConflict := isPruned && run.writes.Sent(id)
 		if mayConflict || (theirs != nil && conflictsWith(it, theirs)) {
 			conflicts[it] = append(conflicts[it], conflict{run, theirs})
 		}

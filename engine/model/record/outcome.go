@@ -36,8 +36,11 @@ func (e *Execution) Outcome() Outcome {
 // HasStoppedShort reports whether a run has died, is still under way, or has ended with an exit code other than 0.
 func (e *Execution) HasStoppedShort() bool { return e.Ended.IsZero() || e.Exit != 0 }
 
-// ExitInterrupted is the stored exit code of a run that a signal has stopped. Package deploy has all exit codes.
-const ExitInterrupted = 130
+// The stored exit codes that matter to an outcome. Package deploy has all exit codes.
+const (
+	ExitBlocked     = 4   // something was refused, not approved, or stale
+	ExitInterrupted = 130 // a signal has stopped the run
+)
 
 // IsCutOff reports whether a run of a plan has no end, or was stopped by a signal.
 func (e *Execution) IsCutOff() bool {
@@ -79,6 +82,26 @@ func (e *Execution) IsPartialByChoice() bool {
 	didTheRest := e.wasOnlyBlocked() && !e.IsCutOff()
 	return isLimited || (sparesDeploy && didTheRest)
 }
+
+// IsFinishedPart reports whether a deploy or a rollback has left out a part of its template, although nothing failed. The
+// cause is --only, a missing approval or a block. What the run did change is in service, so a rollback can return to it.
+func (e *Execution) IsFinishedPart() bool {
+	if !e.appliesTemplate() || e.isWhole() {
+		return false
+	}
+	hasFailed := e.Counts["failed"]+e.Counts["uncertain"] > 0
+	wasOnlyHeldBack := !e.Ended.IsZero() && e.Exit == ExitBlocked && !hasFailed
+	return e.Outcome() >= RunLive || wasOnlyHeldBack
+}
+
+// appliesTemplate reports whether a run is a deploy or a rollback that has a template, and was not refused.
+func (e *Execution) appliesTemplate() bool {
+	returnsToDeploy := e.Verb == VerbRollback && e.Basis.AsOf != ""
+	return !e.Refused && (e.Verb == VerbDeploy || returnsToDeploy)
+}
+
+// isWhole reports whether a run's template stands for the whole stack.
+func (e *Execution) isWhole() bool { return e.WentLive() || e.IsRollbackInEffect() }
 
 // wasOnlyBlocked reports whether one of a run's items was blocked, and none has failed or is uncertain.
 func (e *Execution) wasOnlyBlocked() bool {

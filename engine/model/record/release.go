@@ -14,7 +14,8 @@ type Release struct {
 	Stacks []Member  `json:"stacks"` // every selected stack, even if it never started
 	// Undoes is the run that was passed to "rollback --release". It is "" for other commands.
 	Undoes string `json:"undoes,omitempty"`
-	// SparesDeploy is set if the command left out a change that would have overwritten somebody's deploy (S94).
+	// SparesDeploy is set if the command left out a change that would have overwritten somebody's deploy or rollback
+	// (S94). A later command that sends the change is a release of its own.
 	SparesDeploy bool `json:"sparesDeploy,omitempty"`
 }
 

@@ -42,6 +42,8 @@ type Lock struct {
 	Release *Release `json:"release,omitempty"`
 	// Withheld lists resources, in any stack, that the deploy does not delete because they may only have moved.
 	Withheld []Address `json:"withheld,omitempty"`
+	// Finishes is the previous deploy, if this one changes only what that deploy has left out.
+	Finishes string `json:"finishes,omitempty"`
 	// Source is the packed source that Basis refers to. Store.Acquire saves it separately from the lock.
 	Source []byte `json:"-"`
 	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
@@ -52,7 +54,7 @@ type Lock struct {
 func (h Lock) Begun() Execution {
 	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
 		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis, Request: h.Request,
-		Release: h.Release, Withheld: h.Withheld}
+		Release: h.Release, Withheld: h.Withheld, Finishes: h.Finishes}
 }
 
 // Fence returns the token with which the lock's owner writes to the store.
@@ -78,6 +80,7 @@ type Execution struct {
 	Request  *command.Invocation `json:"request,omitempty"`  // see Lock
 	Release  *Release            `json:"release,omitempty"`  // see Lock
 	Withheld []Address           `json:"withheld,omitempty"` // see Lock
+	Finishes string              `json:"finishes,omitempty"` // see Lock
 	// Epoch is the epoch of the run's lock. Earlier releases stored none.
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.
@@ -94,6 +97,11 @@ type Execution struct {
 	// ChangesLeft is set if a deploy ended before all creates and updates were done: its own, or those of a stack that it waited for.
 	// A rollback has it if a resource of the earlier template was not restored.
 	ChangesLeft bool `json:"changesLeft,omitempty"`
+	// Unapplied has the logical IDs that the run did not bring to its template, including those that it did not remove.
+	// It is nil if the run has no template, was killed, or predates this field.
+	Unapplied []string `json:"unapplied,omitzero"`
+	// Unticked is set if the user deselected a change that needs only --yes.
+	Unticked bool `json:"unticked,omitempty"`
 	// WatchPassed is set if none of the stack's alarms fired during the deploy's monitoring period.
 	WatchPassed bool `json:"watchPassed,omitempty"`
 	// Counts has the number of items with each result, such as "failed".
@@ -125,6 +133,7 @@ func (e *Execution) Clone() Execution {
 	c := *e
 	c.Only = slices.Clone(e.Only)
 	c.Withheld = slices.Clone(e.Withheld)
+	c.Unapplied = slices.Clone(e.Unapplied)
 	c.Counts = maps.Clone(e.Counts)
 	c.Problems = slices.Clone(e.Problems)
 	c.NotChanged = slices.Clone(e.NotChanged)

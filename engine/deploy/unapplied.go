@@ -1,0 +1,97 @@
+package deploy
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+)
+
+// This file works out what a run's summary says about the changes that the run has left out (S24). For example, a
+// template edits the queue Jobs and renames the topic News, and --yes does not approve the replacement. The run stores
+// News as unapplied, so that a later rollback takes News from an earlier template. The next deploy only replaces News,
+// and stores that it finishes the first run, so that both are rolled back as one release.
+
+// unappliedOf returns record.Execution.Unapplied for a run of a plan, given the items that the run has applied.
+func unappliedOf(p *plan.Plan, isApplied func(*plan.Item) bool) []string {
+	if !p.HasTemplate() {
+		return nil
+	}
+	ids := []string{}
+	for _, it := range changesOf(p) {
+		if !isApplied(it) {
+			ids = append(ids, it.ID)
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+// changesOf returns the items in which a plan's resources differ from its template. The removal of a replaced generation
+// is none of them.
+func changesOf(p *plan.Plan) []*plan.Item {
+	isDeclared := map[string]bool{}
+	for i := range p.Items {
+		isDeclared[p.Items[i].ID] = isDeclared[p.Items[i].ID] || !p.Items[i].Removal
+	}
+	return lists.Where(p.Items, func(it *plan.Item) bool {
+		removesOldGeneration := it.Removal && isDeclared[it.ID]
+		return it.Action != action.Noop && !removesOldGeneration
+	})
+}
+
+// hasApplied reports whether the run has brought an item's resource to the template.
+func (d *deployment) hasApplied(it *plan.Item) bool {
+	if it.Removal {
+		return len(d.records.Generations(it.ID)) == 0
+	}
+	return succeeded(d.results[it.ID])
+}
+
+// hasUnticked reports whether the user has deselected a change that needs only --yes, and that could have run.
+func (d *deployment) hasUnticked() bool {
+	return d.req.Picked && d.part.Any(func(it *plan.Item) bool {
+		if it.Removal || !it.CanRun() || !it.NeedsOnlyYes() || d.approved(it) {
+			return false
+		}
+		_, isStalled := d.stalled[it]
+		return !isStalled && d.held[it] == "" && d.failedDependency(it) == ""
+	})
+}
+
+// runFinishedBy returns record.Execution.Finishes for a request that is about to run.
+func runFinishedBy(ctx context.Context, st record.Store, r *Request) (finished string, _ error) {
+	if r.Plan.Verb != plan.VerbDeploy {
+		return "", nil
+	}
+	err := st.Read(ctx, func(v record.View) error {
+		runs, err := v.Executions(r.Plan.Stack)
+		previous := lastPartialDeploy(runs)
+		isOtherChange := func(it *plan.Item) bool {
+			removesOldRevision := it.Removal && it.Superseded
+			return it.CanRun() && !removesOldRevision && !slices.Contains(previous.Unapplied, it.ID)
+		}
+		if previous != nil && !slices.ContainsFunc(changesOf(r.part()), isOtherChange) {
+			finished = previous.ID
+		}
+		return err
+	})
+	if err != nil {
+		return "", fmt.Errorf("read the previous run of %s: %w", r.Plan.Stack, err)
+	}
+	return finished, nil
+}
+
+// lastPartialDeploy returns the last deploy if it has left something out, or else nil. A refused deploy counts only if
+// no partial deploy precedes it.
+func lastPartialDeploy(runs []record.Execution) *record.Execution {
+	partial := []*record.Execution{record.LastWithParameters(runs), record.LastDeploy(runs)}
+	return cmp.Or(lists.Filter(partial, func(run *record.Execution) bool {
+		return run != nil && run.Verb == record.VerbDeploy && len(run.Unapplied) > 0
+	})...)
+}
