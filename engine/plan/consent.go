@@ -1,6 +1,11 @@
 package plan
 
-import "slices"
+import (
+	"slices"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/support/lists"
+)
 
 // This file has the one table that says what approves each kind of change (S25). For example, a release drops the topic
 // Alerts. Its delete needs GrantDelete, for which kindOf finds the row kindDelete. So a pipeline passes a pattern or the
@@ -79,7 +84,7 @@ var consents = [kindCount][channelCount]Consent{
 // kindOf returns the row that decides about one of the item's grants. The first case that matches wins.
 func (i *Item) kindOf(g Grant) kind {
 	removes := g == GrantDelete || g == GrantReplace
-	isReliedOn := i.Marks.LosesMembers || i.hasSuspectedMove() || i.IsSuspectedMove() || i.LeavesData
+	isReliedOn := i.isReliedOn()
 	switch {
 	case g == GrantChange && i.OverwritesDeploy():
 		return kindOverwritesDeploy
@@ -140,4 +145,38 @@ func (i *Item) NeedsTypedName() bool { return i.Consent(InUI) >= OwnName }
 // Routine reports whether the item is an ordinary change, or only removes a superseded revision.
 func (i *Item) Routine() bool {
 	return i.CanRun() && !slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange && i.ConsentFor(g, InUI) != Implied })
+}
+
+// RemovesWithoutLoss reports whether the item deletes a resource that its template could create again as it was. So the
+// resource has no data, no address and no members that others have added. It is also not a suspected move, and no
+// colleague has deployed it.
+func (i *Item) RemovesWithoutLoss() bool { return i.Action == action.Delete && i.losesNothing() }
+
+// ReplacesWithoutLoss is like RemovesWithoutLoss, for a replacement. It also rules out downtime.
+func (i *Item) ReplacesWithoutLoss() bool { return i.Action == action.Replace && i.losesNothing() }
+
+func (i *Item) losesNothing() bool {
+	needsMore := slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange && g != GrantDelete && g != GrantReplace })
+	return !needsMore && i.Loss == "" && !i.isReliedOn() && !i.OverwritesDeploy()
+}
+
+// isReliedOn reports whether others may miss the resource that the item removes, although no data is destroyed.
+func (i *Item) isReliedOn() bool {
+	return i.Marks.LosesMembers || i.hasSuspectedMove() || i.IsSuspectedMove() || i.LeavesData
+}
+
+// logGroupType is the only type whose data can be approved together with that of other resources.
+const logGroupType = "AWS::Logs::LogGroup"
+
+// DeletesLogs reports whether the item deletes a log group with its events.
+func (i *Item) DeletesLogs() bool {
+	return i.Type == logGroupType && i.Action == action.Delete && slices.Contains(i.Needs, GrantDataLoss)
+}
+
+// NeedsNameOnlyForData reports whether a loss of data is the only reason why a user must type the resource's name.
+func (i *Item) NeedsNameOnlyForData() bool {
+	rest := *i
+	rest.Needs = lists.Without(i.Needs, GrantDataLoss)
+	losesData := len(rest.Needs) < len(i.Needs)
+	return losesData && !i.IsNeededByRetained() && !i.isReliedOn() && rest.Consent(OnTerminal) < OwnName
 }

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 )
 
@@ -20,6 +21,12 @@ func TestTheWordToTypeDependsOnWhatTheFlagsLeaveOpen(t *testing.T) {
 		return plan.Item{ID: id, Action: action.Delete, Removal: true, Needs: append(more, plan.GrantDelete)}
 	}
 	jobs := removal("Jobs", plan.GrantDataLoss)
+	logs := lists.Map([]string{"A", "B", "C"}, func(id string) plan.Item {
+		it := removal(id, plan.GrantDataLoss)
+		it.Type = "AWS::Logs::LogGroup"
+		return it
+	})
+	queues := lists.Map([]string{"A", "B", "C"}, func(id string) plan.Item { return removal(id, plan.GrantDataLoss) })
 	unproven := removal("Logs", plan.GrantDataLoss, plan.GrantPresumed)
 	for why, c := range map[string]struct {
 		verb  plan.Verb
@@ -32,13 +39,16 @@ func TestTheWordToTypeDependsOnWhatTheFlagsLeaveOpen(t *testing.T) {
 		"a delete that a flag allows":   {plan.VerbDeploy, []plan.Item{update, removal("Api")}, plan.Grants{"Api": {plan.GrantDelete}}, "yes"},
 		"losses":                        {plan.VerbDeploy, []plan.Item{unproven, removal("Api"), jobs}, nil, "Jobs Logs"},
 		"a loss that a flag allows":     {plan.VerbDeploy, []plan.Item{jobs}, plan.Grants{"Jobs": {plan.GrantDataLoss}}, "shop"},
+		"three log groups and a queue":  {plan.VerbDeploy, append(logs, jobs), nil, "Jobs 3-log-groups"},
+		"two log groups":                {plan.VerbDeploy, logs[:2], nil, "A B"},
+		"three queues":                  {plan.VerbDeploy, queues, nil, "A B C"},
 		"a rollback's loss":             {plan.VerbRollback, []plan.Item{jobs}, nil, "Jobs"},
 		"a destroy":                     {plan.VerbDestroy, []plan.Item{jobs}, nil, "shop"},
 		"a destroy of what is unproven": {plan.VerbDestroy, []plan.Item{jobs, unproven}, nil, "shop Logs"},
 	} {
 		s, _ := testSession("", 80)
 		p := proposalOf(&plan.Plan{Stack: record.StackID{Name: "shop"}, Verb: c.verb, Items: c.items}, c.given)
-		if got := strings.Join(s.wordsToType(p, p.offered()), " "); got != c.want {
+		if got := strings.Join(s.wordsToType(p, p.offered(), s.sharedWords), " "); got != c.want {
 			t.Errorf("%s: type %q, want %q", why, got, c.want)
 		}
 	}

@@ -51,17 +51,20 @@ func (s *session) askConfirmation(ctx context.Context, p proposal, c confirmatio
 	s.rep.text += s.page().Dangers(c.shown) + s.page().Reminders(p.review.Reminders)
 	s.rep.text += s.page().Reminders(p.routeWarnings(c.sent))
 	s.sayWhatRollsBack(p.PlanSet)
-	wanted := s.wordsToType(p, c.sent)
+	wanted := s.wordsToType(p, c.sent, s.sharedWords)
+	inFull := s.wordsToType(p, c.sent, s.typedNames)
 	instruction := "type " + clean.Clean(strings.Join(wanted, ",")) + " to approve" // One word, for scripts that repeat it.
 	offersKeep := c.offersKeep && !slices.Contains(wanted, keepWord)
 	if offersKeep {
 		instruction += ", or " + keepWord + " to choose what stays"
 	}
+	approves := func(line string) bool { return s.namesExactly(line, wanted) || s.namesExactly(line, inFull) }
 	line, err := s.askAgainAfterNearMiss(ctx, clean.Clean(s.confirmationText(p, c)), instruction+":", func(line string) bool {
-		return s.nearlyNames(line, wanted)
+		isNearMiss := s.nearlyNames(line, wanted) || s.nearlyNames(line, inFull)
+		return isNearMiss && !approves(line)
 	})
 	switch {
-	case err != nil, s.namesExactly(line, wanted):
+	case err != nil, approves(line):
 		return false, err
 	case offersKeep && line == keepWord:
 		return true, nil
@@ -96,16 +99,17 @@ func (s *session) confirmationText(p proposal, c confirmation) string {
 }
 
 // wordsToType returns the words that approve some items. They depend on the most serious approval that the flags leave
-// open, so that a yes typed out of habit never approves a delete.
-func (s *session) wordsToType(p proposal, items []*plan.Item) []string {
+// open, so that a yes typed out of habit never approves a delete. wordsFor returns the words for the items that need
+// their own names.
+func (s *session) wordsToType(p proposal, items []*plan.Item, wordsFor func([]*plan.Item) []string) []string {
 	beyondYes := p.BeyondYes(items)
 	named := p.needingNames(items)
 	switch {
 	case p.destroysStacks():
 		named = lists.Filter(named, func(it *plan.Item) bool { return it.Consent(plan.InDestroy) != plan.Implied })
-		return lists.Unique(append(p.nameOfStacks(items), s.typedNames(named)...))
+		return lists.Unique(append(p.nameOfStacks(items), wordsFor(named)...))
 	case len(named) > 0:
-		return s.typedNames(named)
+		return wordsFor(named)
 	case len(beyondYes) > 0:
 		return p.nameOfStacks(beyondYes)
 	}
@@ -122,6 +126,16 @@ func (s *session) typedNames(items []*plan.Item) []string {
 	typed := lists.Map(items, func(it *plan.Item) string { return s.nameToType(it.ID) })
 	slices.Sort(typed)
 	return slices.Compact(typed)
+}
+
+// sharedWords is like typedNames, but has one word for the equal losses of each type.
+func (s *session) sharedWords(items []*plan.Item) []string {
+	shared := slices.Concat(describe.SharedLosses(items)...)
+	typed := s.typedNames(lists.Filter(items, func(it *plan.Item) bool { return !slices.Contains(shared, it) }))
+	for _, ofType := range lists.GroupBy(shared, func(it *plan.Item) string { return it.Type }) {
+		typed = append(typed, describe.SharedWord(len(ofType), ofType[0].Type))
+	}
+	return typed
 }
 
 // ownNames returns the names of some items as the plan shows them, sorted.

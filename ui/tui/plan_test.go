@@ -32,6 +32,17 @@ func TestALossNeedsItsTypedName(t *testing.T) {
 	})
 }
 
+// S25
+func TestEqualLossesTakeOneWord(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("ALogs", 30), logs("BLogs", 30), logs("CLogs", 30), logs("DLogs", 30), logs("ELogs", 30))
+		w.write("shop.yaml", logs("ALogs", 7), logs("BLogs", 7), logs("CLogs", 7), logs("DLogs", 7), logs("ELogs", 1))
+		u := w.open("shop.yaml").on("ALogs").press("space").sees("type 4-log-groups").enters("ALogs").sees("1 of 5 ticked")
+		u.on("BLogs").press("space").sees("BLogs, CLogs, DLogs").enters("3-log-groups").sees("4 of 5 ticked")
+		u.press("D Y").sent(retention, retention, retention, retention)
+	})
+}
+
 func TestOnlyHarmlessTicksOutliveAPlan(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.small()

@@ -63,7 +63,7 @@ func (s *stackPlan) toggle() {
 	case on && row.Kind == describe.OneEdit:
 		s.confirmParts(row.Entry, flip)
 	case on && it.NeedsTypedName():
-		s.askRowName(it, cost(it), flip)
+		s.askRowNameOrSharedWord(it, flip)
 	default:
 		flip()
 	}
@@ -234,6 +234,9 @@ func (s *stackPlan) chosenRows() runner.Ticked {
 // askRowName asks for the name in an item's row, which --allow-data-loss takes too (S25). It also accepts the name in
 // AWS. A recovery and the orphans screen must not do the same, because several objects there can share a row's name.
 func (s *stackPlan) askRowName(it *plan.Item, cost string, then func()) {
-	inAWS := nameToConfirm(s.names, it.ID, it.ExistingID())
-	s.askName(s.objectTitle(it), cost, s.names.Typed(it.ID), then, s.outline.Entry(it).Name, inAWS)
+	s.askName(s.objectTitle(it), cost, s.names.Typed(it.ID), then, s.acceptedNames(it)...)
+}
+
+func (s *stackPlan) acceptedNames(it *plan.Item) []string {
+	return []string{s.names.Typed(it.ID), s.outline.Entry(it).Name, nameToConfirm(s.names, it.ID, it.ExistingID())}
 }
