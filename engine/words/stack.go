@@ -32,6 +32,7 @@ var (
 	AmbiguousStack       = define("stack.namesakes", "several stacks are named %1. Specify one: %2")
 	AmbiguousStackRegion = define("stack.namesakes-in-regions",
 		"several stacks are named %1. Choose with --region, or specify one: %2")
+	NameOneStack  = define("stack.name-one", "this command takes one stack. Instead of %1, specify one of: %2")
 	NewOfSameFile = define("stack.new-of-same-file",
 		"%1 is a new stack, and gets its own resources. If you mean %2, which uses the same template, specify it "+
 			"with --stack")

@@ -127,13 +127,14 @@ func onStack(run func(*session, context.Context, record.StackID) error) body {
 
 const inferredHelp = `
 
-STACK can also be its template file. With only one stack, you can leave it out.`
+STACK can also be a template file, a CDK stage such as Prod, or a pattern such as
+'Prod/*'. With only one stack, you can leave it out.`
 
 // onInferredStack is onStack for a command that changes nothing, and so may infer its stack.
 func onInferredStack(run func(*session, context.Context, record.StackID) error) body {
 	return func(s *session, ctx context.Context) error {
-		if len(s.args) > 0 && s.args[0] == "" { // an unset shell variable must not mean "the only stack"
-			return errors.New("expected a STACK, got an empty argument")
+		if s.hasEmptyStack() {
+			return errEmptyStack
 		}
 		id, err := s.app.StackInfo.InferStack(ctx, s.arg(0))
 		if err != nil {
@@ -141,6 +142,33 @@ func onInferredStack(run func(*session, context.Context, record.StackID) error) 
 		}
 		s.rep.stack = id.String()
 		return run(s, ctx, id)
+	}
+}
+
+// onInferredStacks is onInferredStack for a command that also takes a pattern or a stage.
+func onInferredStacks(run func(*session, context.Context, []record.StackID) error) body {
+	return func(s *session, ctx context.Context) error {
+		if s.hasEmptyStack() {
+			return errEmptyStack
+		}
+		ids, err := s.app.StackInfo.InferStacks(ctx, s.arg(0))
+		if err != nil {
+			return err
+		}
+		s.noteSubject(ids)
+		return run(s, ctx, ids)
+	}
+}
+
+var errEmptyStack = errors.New("expected a STACK, got an empty argument")
+
+// hasEmptyStack reports an unset shell variable, which must not mean "the only stack".
+func (s *session) hasEmptyStack() bool { return len(s.args) > 0 && s.args[0] == "" }
+
+// noteSubject makes a single stack the subject of the reply.
+func (s *session) noteSubject(ids []record.StackID) {
+	if len(ids) == 1 {
+		s.rep.stack = ids[0].String()
 	}
 }
 
@@ -153,13 +181,14 @@ func (s *session) stack(ctx context.Context, typed string) (record.StackID, erro
 	return id, err
 }
 
-// stackOrAll is like stack, but returns all stacks for "".
+// stackOrAll returns the stacks that a word means, or all stacks for "".
 func (s *session) stackOrAll(ctx context.Context, typed string) ([]record.StackID, error) {
 	if typed == "" {
 		return s.app.StackIDs(ctx)
 	}
-	id, err := s.stack(ctx, typed)
-	return []record.StackID{id}, err
+	ids, err := s.app.FindStacks(ctx, typed)
+	s.noteSubject(ids)
+	return ids, err
 }
 
 func commandName(cmd *cobra.Command) string {

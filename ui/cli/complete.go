@@ -116,6 +116,18 @@ func (c *completion) addAll(kind string) {
 		for _, id := range ids {
 			c.addFromStack(kind, id)
 		}
+		if kind == "STACK" {
+			c.addStages()
+		}
+	}
+}
+
+func (c *completion) addStages() {
+	places, _ := c.app.Places(c.ctx)
+	for _, place := range places {
+		if place.Stage != "" {
+			c.add(place.Stage, "stage")
+		}
 	}
 }
 

@@ -61,20 +61,58 @@ func (s *session) history(ctx context.Context) error {
 	if id, err := s.app.StackInfo.FindRun(ctx, s.arg(0)); err == nil && len(s.args) == 1 {
 		s.args = []string{id.String(), s.arg(0)}
 	}
-	err := onInferredStack((*session).stackHistory)(s, ctx)
+	err := onInferredStacks((*session).historyOf)(s, ctx)
 	message, _ := errors.AsType[words.Message](err)
-	if message.Code == words.NameStack && len(s.args) == 0 && !s.json {
-		return s.releases(ctx)
+	if message.Code != words.NameStack || len(s.args) > 0 || s.json {
+		return err
 	}
-	return err
-}
-
-// releases lists the commands that have run in any stack.
-func (s *session) releases(ctx context.Context) error {
 	stacks, err := s.app.StackIDs(ctx)
 	if err != nil {
 		return err
 	}
+	return s.releases(ctx, stacks)
+}
+
+func (s *session) historyOf(ctx context.Context, stacks []record.StackID) error {
+	switch {
+	case len(stacks) == 1:
+		return s.stackHistory(ctx, stacks[0])
+	case s.arg(1) != "":
+		id, err := s.app.StackInfo.FindRun(ctx, s.arg(1))
+		if err != nil || !slices.Contains(stacks, id) {
+			return fmt.Errorf("no run %s in %s. Next: %s", s.arg(1), s.arg(0), s.app.Line("history", s.arg(0)))
+		}
+		s.rep.stack = id.String()
+		return s.stackHistory(ctx, id)
+	case s.json:
+		return s.runsAsJSON(ctx, stacks)
+	}
+	return s.releases(ctx, stacks)
+}
+
+// runsAsJSON lists the runs of several stacks, the newest first.
+func (s *session) runsAsJSON(ctx context.Context, stacks []record.StackID) error {
+	entries := []historyEntryJSON{}
+	for _, id := range stacks {
+		h, err := s.app.StackInfo.History(ctx, id)
+		if err != nil {
+			return err
+		}
+		entries = append(entries, historyToJSON(h)...)
+	}
+	slices.SortStableFunc(entries, func(a, b historyEntryJSON) int { return b.Began.Compare(a.Began) })
+	s.rep.result = entries
+	return nil
+}
+
+func historyToJSON(h stackinfo.History) []historyEntryJSON {
+	return orEmpty(lists.Map(h.Runs, func(e record.Execution) historyEntryJSON {
+		return historyEntryJSON{runToJSON(&e), h.Lock != nil && h.Lock.Execution == e.ID}
+	}))
+}
+
+// releases lists the commands that have run in some stacks.
+func (s *session) releases(ctx context.Context, stacks []record.StackID) error {
 	s.app.MaskHistories(ctx, stacks...)
 	releases, err := s.app.StackInfo.Releases(ctx, stacks)
 	if err != nil {
@@ -91,10 +129,7 @@ func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 	}
 	s.app.MaskHistories(ctx, id)
 	run := s.arg(1)
-	entries := []historyEntryJSON{}
-	for _, e := range h.Runs {
-		entries = append(entries, historyEntryJSON{runToJSON(&e), h.Lock != nil && h.Lock.Execution == e.ID})
-	}
+	entries := historyToJSON(h)
 	if run == "" {
 		s.rep.result = entries
 		return s.printRuns(ctx, id, h)

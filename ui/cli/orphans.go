@@ -34,7 +34,7 @@ may still exist. Without --check, the command reads only the store.`,
 }
 
 var orphanFlagHelp = flagHelp{
-	"stack":           "only orphans of this `STACK`",
+	"stack":           "only orphans of this `STACK` or stage",
 	"parameters":      "`NAME=VALUE` or file://FILE, for --file",
 	"allow-unguarded": deletesInUse,
 }
@@ -76,7 +76,8 @@ func (s *session) unendedDeploys(ctx context.Context, list *repair.OrphanList) (
 	deploys, err := s.app.StackInfo.UnendedDeploys(ctx, list.Stack)
 	return lists.Filter(deploys, func(d stackinfo.AdvisedDeploy) bool {
 		isOwnCreate := func(o repair.Orphan) bool { return o.IsUnfinishedIn(d.Run.Stack) }
-		return !s.opt.orphans.HasFilter() || slices.ContainsFunc(list.Orphans, isOwnCreate)
+		passesFilter := !s.opt.orphans.HasFilter() || slices.ContainsFunc(list.Orphans, isOwnCreate)
+		return passesFilter && slices.Contains(list.Stacks, d.Run.Stack)
 	}), err
 }
 
@@ -122,7 +123,7 @@ func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, ch
 	saysNoOrphans := list.Hidden == 0 && !slices.ContainsFunc(list.Orphans, needsDecision)
 	s.rep.text = s.orphansText(list, deploys, &j)
 	if saysNoOrphans {
-		for _, status := range s.app.Repair.StatusOfLeftReplacements(ctx, list.Stack) {
+		for _, status := range s.app.Repair.StatusOfLeftReplacements(ctx, list.Stacks) {
 			s.printf("%s", describe.LeftReplacement(status))
 		}
 	}
@@ -144,8 +145,7 @@ func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, ch
 func (s *session) reportRunningStacks(ctx context.Context, list *repair.OrphanList) {
 	var running []string
 	for _, lock := range optional.Value(s.app.Locks(ctx, "")) {
-		isListed := list.Stack.IsZero() || lock.Stack == list.Stack
-		if isListed && lock.Alive == resource.Yes {
+		if slices.Contains(list.Stacks, lock.Stack) && lock.Alive == resource.Yes {
 			running = append(running, lock.Stack.Name)
 		}
 	}

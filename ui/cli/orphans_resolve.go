@@ -42,6 +42,9 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 	if !slices.Contains(resolutions, string(to)) {
 		return oneOf("orphans resolve", s.arg(2), resolutions...)
 	}
+	if _, err := s.stack(ctx, s.arg(0)); err != nil {
+		return err
+	}
 	list, err := s.findOrphan(ctx, s.arg(0), s.arg(1))
 	if err != nil {
 		return err

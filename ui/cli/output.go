@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/ui/text"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
@@ -44,12 +45,28 @@ type outputValueJSON struct {
 func (s *session) output(ctx context.Context) error {
 	if _, notStack := s.app.FindStack(ctx, s.arg(0)); notStack != nil && len(s.args) == 1 {
 		only, _ := s.app.StackInfo.InferStack(ctx, "") // if there is none, the argument is reported as an unknown stack
-		named := func(o record.Output) bool { return o.Name == s.arg(0) }
-		if outputs, err := s.app.StackInfo.Outputs(ctx, only); err == nil && slices.ContainsFunc(outputs.Run.Outputs, named) {
+		if s.hasOutput(ctx, only, s.arg(0)) {
 			s.args = []string{only.String(), s.arg(0)}
 		}
 	}
+	if len(s.args) == 2 {
+		s.args[0] = s.stackWithOutput(ctx, s.arg(0), s.arg(1))
+	}
 	return onStackOrApp(2, (*session).stackOutput)(s, ctx)
+}
+
+// stackWithOutput returns the one stack of a stage or pattern that has an output. Otherwise it returns typed.
+func (s *session) stackWithOutput(ctx context.Context, typed, name string) string {
+	stacks := lists.Filter(optional.Value(s.app.FindStacks(ctx, typed)), func(id record.StackID) bool { return s.hasOutput(ctx, id, name) })
+	if len(stacks) != 1 {
+		return typed
+	}
+	return stacks[0].String()
+}
+
+func (s *session) hasOutput(ctx context.Context, id record.StackID, name string) bool {
+	outputs, err := s.app.StackInfo.Outputs(ctx, id)
+	return err == nil && slices.ContainsFunc(outputs.Run.Outputs, func(o record.Output) bool { return o.Name == name })
 }
 
 func (s *session) stackOutput(ctx context.Context, id record.StackID) error {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
@@ -27,7 +28,7 @@ nothing. For an exit code, use "reclaim drift --detailed-exitcode".` + inferredH
 	flags:     "check all parallel",
 	flagHelp:  flagHelp{"check": "compare each resource with AWS", "all": "show each resource in full, including values set outside Reclaim"},
 	completes: "STACK ID",
-	run:       onInferredStack((*session).resources),
+	run:       onInferredStacks((*session).resourcesOf),
 }
 
 type deployedJSON struct {
@@ -38,6 +39,16 @@ type deployedJSON struct {
 type linkedResourceJSON struct {
 	stackinfo.Resource
 	ConsoleLink string `json:"consoleLink,omitempty"`
+}
+
+func (s *session) resourcesOf(ctx context.Context, stacks []record.StackID) error {
+	switch {
+	case len(stacks) == 1:
+		return s.resources(ctx, stacks[0])
+	case len(s.args) > 1: // A resource's NAME needs one stack, so this lists the candidates.
+		return onInferredStack((*session).resources)(s, ctx)
+	}
+	return s.readEach(ctx, newSelection(prepare.RecordedSelection(stacks)), (*session).resources)
 }
 
 func (s *session) resources(ctx context.Context, id record.StackID) error {

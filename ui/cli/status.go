@@ -19,7 +19,9 @@ var statusCommand = spec{
 	use:   "status [STACK]",
 	short: "Show each stack's lock, last run and next step",
 	long: `Reads only the store. It exits 0 even if a stack needs attention; use "reclaim
-recover STACK" for an exit code. With --json the result is always a list.`,
+recover STACK" for an exit code. With --json the result is always a list.
+
+STACK can also be a CDK stage such as Prod, or a pattern such as 'Prod/*'.`,
 	flags: "follow",
 	run:   (*session).status,
 }
@@ -77,7 +79,7 @@ func (s *session) status(ctx context.Context) error {
 	case s.opt.follow:
 		return onInferredStack((*session).follow)(s, ctx)
 	case len(s.args) > 0:
-		return onInferredStack((*session).stackStatus)(s, ctx)
+		return onInferredStacks((*session).stackStatus)(s, ctx)
 	}
 	stacks, err := s.app.StackInfo.ListStacks(ctx, s.json)
 	if err != nil {
@@ -94,16 +96,22 @@ func (s *session) status(ctx context.Context) error {
 	return err
 }
 
-func (s *session) stackStatus(ctx context.Context, id record.StackID) error {
-	status, statusErr := s.app.StackInfo.Status(ctx, id)
-	state, stateErr := s.app.State(ctx, id)
-	if err := cmp.Or(statusErr, stateErr); err != nil {
-		return err
+func (s *session) stackStatus(ctx context.Context, ids []record.StackID) error {
+	s.app.MaskStacks(ctx, ids...)
+	var result []stackJSON
+	var texts []string
+	for _, id := range ids {
+		status, statusErr := s.app.StackInfo.Status(ctx, id)
+		state, stateErr := s.app.State(ctx, id)
+		if err := cmp.Or(statusErr, stateErr); err != nil {
+			return err
+		}
+		result = append(result, stackToJSON(&status, state.Records))
+		texts = append(texts, s.page().Status([]stackinfo.Status{status})+"\n"+
+			s.page().RecordsOfNote(state.Records, state.Unreadable, s.app.Line("state", "list", s.app.ShortName(ctx, id))))
 	}
-	s.app.MaskStacks(ctx, id)
-	s.rep.result = []stackJSON{stackToJSON(&status, state.Records)}
-	s.rep.text = s.page().Status([]stackinfo.Status{status}) + "\n" +
-		s.page().RecordsOfNote(state.Records, state.Unreadable, s.app.Line("state", "list", s.app.ShortName(ctx, id)))
+	s.rep.result = result
+	s.rep.text = strings.Join(texts, "\n")
 	return nil
 }
 

@@ -91,8 +91,9 @@ func (s *orphansScreen) refresh() {
 }
 
 func (s *orphansScreen) findLeftReplacements() {
+	stacks := lists.Map(s.home.stacks, stackID)
 	find := func(ctx context.Context) ([]string, error) {
-		return s.app.Repair.StatusOfLeftReplacements(ctx, record.StackID{}), nil
+		return s.app.Repair.StatusOfLeftReplacements(ctx, stacks), nil
 	}
 	background(&s.view, find, func(commands []string, _ error) { s.leftReplacements = commands })
 }

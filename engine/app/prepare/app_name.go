@@ -1,6 +1,7 @@
 package prepare
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -31,12 +32,38 @@ func (s *Selection) AppName() string {
 }
 
 // Subject returns what a result calls the selection: the app if all of its stacks are selected, and otherwise the
-// selected stacks. "shop destroyed" must not describe the teardown of a preview. It is "" for a standalone template.
+// selected stages and stacks. "shop destroyed" must not describe the teardown of a preview. It is "" for a standalone template.
 func (s *Selection) Subject() string {
 	if !s.OfApp || len(s.Members) == 0 || s.isWholeApp() {
 		return s.AppName()
 	}
-	return workspace.ShortList(Paths(s.Members))
+	return workspace.ShortList(lists.Unique(lists.Map(s.Members, s.wordFor)))
+}
+
+// Stage returns the stage whose stacks are exactly the selected ones, or "".
+func (s *Selection) Stage() string {
+	stages := lists.Unique(lists.Map(s.Members, s.wholeStageOf))
+	if len(stages) != 1 {
+		return ""
+	}
+	return stages[0]
+}
+
+func (s *Selection) wordFor(m *Member) string { return cmp.Or(s.wholeStageOf(m), m.Path) }
+
+// wholeStageOf returns a member's stage if all stacks of that stage are selected, or "".
+func (s *Selection) wholeStageOf(m *Member) string {
+	own := m.Request.CDK
+	if own == nil {
+		return ""
+	}
+	isLeftOut := func(stack *assembly.Stack) bool {
+		return stack.Stage() == own.Stage() && !slices.ContainsFunc(s.Members, func(m *Member) bool { return m.Path == stack.Path })
+	}
+	if slices.ContainsFunc(own.Assembly.Stacks, isLeftOut) {
+		return ""
+	}
+	return own.Stage()
 }
 
 func (s *Selection) isWholeApp() bool {

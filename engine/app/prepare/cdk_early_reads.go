@@ -107,6 +107,10 @@ type deployedStack struct {
 	last record.Execution
 }
 
+func (s deployedStack) place() assembly.Place {
+	return assembly.Place{Name: s.id.Name, Path: s.path, Stage: assembly.StageOf(s.last.Template)}
+}
+
 // choose predicts which of the app's stacks will be planned. It uses their last imports as dependencies, because the
 // real dependencies are unknown until the app has run.
 func (e *earlyReading) choose(all []deployedStack) []deployedStack {
@@ -125,10 +129,8 @@ func (e *earlyReading) choose(all []deployedStack) []deployedStack {
 			add(answer.From)
 		}
 	}
-	for _, s := range all {
-		if assembly.Selects(e.patterns, s.id.Name, s.path) {
-			add(s.id.Name)
-		}
+	for _, s := range assembly.Meant(all, deployedStack.place, e.patterns...) {
+		add(s.id.Name)
 	}
 	return lists.Filter(all, func(s deployedStack) bool { return chosen[s.id.Name] })
 }

@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/optional"
@@ -18,21 +19,24 @@ type OtherStack struct {
 }
 
 // OtherStacks returns the stacks of a CDK app or reclaim.yaml that a set of new deploy plans leaves out. It reads only
-// their templates and the store.
+// their templates and the store. Another stage never counts as edited, because it is meant to lag behind.
 func (pl *Planner) OtherStacks(ctx context.Context, r *PlanSet) (others []OtherStack) {
-	add := func(path, name, template string) {
-		if !slices.ContainsFunc(r.Steps, func(s *Step) bool { return s.Name == name }) {
-			others = append(others, OtherStack{Path: path, IsEdited: pl.differsFromDeploy(ctx, name, template)})
+	add := func(place assembly.Place, template string) {
+		if slices.ContainsFunc(r.Steps, func(s *Step) bool { return s.Name == place.Name }) {
+			return
 		}
+		isInStage := func(s *Step) bool { return s.Change.Target.CDK.Stage() == place.Stage }
+		isRelated := place.Stage == "" || slices.ContainsFunc(r.Planned(), isInStage)
+		others = append(others, OtherStack{Path: place.Path, IsEdited: isRelated && pl.differsFromDeploy(ctx, place.Name, template)})
 	}
 	switch t := r.Planned()[0].Change.Target; {
 	case t.CDK != nil:
 		for _, s := range t.CDK.Assembly.Stacks {
-			add(s.Path, s.Name, s.Template)
+			add(s.Place(), s.Template)
 		}
 	case t.project.Stacks[t.Name].Name != "":
 		for _, name := range t.project.Names() {
-			add(name, name, t.project.Stacks[name].Template)
+			add(assembly.Place{Name: name, Path: name}, t.project.Stacks[name].Template)
 		}
 	}
 	return others

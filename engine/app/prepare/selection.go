@@ -398,7 +398,8 @@ func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
 	for _, m := range s.Members {
 		listed := s.Project.Entry(m.Name)
 		fitting, err := sl.deployedAmong(ctx, lists.Filter(ids, func(id record.StackID) bool {
-			return id.Name == m.Name && m.CheckScope(id.Scope) == nil && listed.CheckScope(id.Scope) == nil
+			isMeant := id.Name == m.Name && cmp.Or(m.ID, id) == id
+			return isMeant && m.CheckScope(id.Scope) == nil && listed.CheckScope(id.Scope) == nil
 		}))
 		switch {
 		case err != nil:
@@ -408,8 +409,10 @@ func (sl *Selector) KeepDeployed(ctx context.Context, s *Selection) error {
 		case len(fitting) == 1:
 			m.ID = fitting[0]
 		case sl.IsLeftToCloudFormation(ctx, m.Name):
+			m.ID = record.StackID{}
 			sl.Tell(words.CFNExportAlready.With(m.Path))
 		default:
+			m.ID = record.StackID{}
 			sl.Tell(words.NotDeployed.With(m.Path))
 		}
 	}

@@ -115,6 +115,11 @@ func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
 	return err
 }
 
+// RecordedSelection selects some stacks of the store, for a command that only reads them.
+func RecordedSelection(ids []record.StackID) *Selection {
+	return &Selection{OfApp: true, Members: recordedMembers(ids)}
+}
+
 func (s *Selection) selectRecorded(id record.StackID) {
 	s.Members = recordedMembers([]record.StackID{id})
 	s.Members[0].Request.Invocation = s.Asked

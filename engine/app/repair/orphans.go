@@ -45,7 +45,7 @@ func (o Orphan) Cleared() bool {
 
 // OrphanQuery selects orphans. The zero value selects all.
 type OrphanQuery struct {
-	Stack string
+	Stack string // or a pattern, or a stage
 	// File and Parameters say which resources are still wanted. Without a file, each stack's last deploy is used.
 	File       string
 	Parameters []string
@@ -57,8 +57,9 @@ type OrphanQuery struct {
 // OrphanList is the result of an OrphanQuery.
 type OrphanList struct {
 	Orphans []Orphan
-	Hidden  int            // left out by Type, Status or Age
-	Stack   record.StackID // zero unless the query names one
+	Hidden  int              // left out by Type, Status or Age
+	Stack   record.StackID   // zero unless the query names one
+	Stacks  []record.StackID // all that the query covers
 
 	Unconfirmed []Orphan // accepted deletes that no read has confirmed; see ConfirmDeletes
 	Confirmed   int
@@ -73,10 +74,18 @@ func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, erro
 	list := &OrphanList{query: q}
 	list.query.Parameters = nil
 	ids, err := rp.StackIDs(ctx)
-	if err == nil && q.Stack+q.File != "" {
+	switch {
+	case err != nil:
+	case q.File != "":
 		list.Stack, err = rp.FindStack(ctx, cmp.Or(q.Stack, prepare.StackOfFile(q.File)))
 		ids = []record.StackID{list.Stack}
+	case q.Stack != "":
+		ids, err = rp.FindStacks(ctx, q.Stack)
+		if len(ids) == 1 {
+			list.Stack = ids[0]
+		}
 	}
+	list.Stacks = ids
 	var wanted *recovery.Named
 	if err == nil && q.File != "" {
 		wanted, list.query.Parameters, err = rp.namedByFile(ctx, list.Stack, q)

@@ -11,6 +11,15 @@ import (
 	"reclaim/engine/words"
 )
 
+// InferStacks is InferStack for a command that also takes a pattern or a stage.
+func (si *Reader) InferStacks(ctx context.Context, typed string) ([]record.StackID, error) {
+	if ids, err := si.FindStacks(ctx, typed); err == nil {
+		return ids, nil
+	}
+	id, err := si.InferStack(ctx, typed)
+	return []record.StackID{id}, err
+}
+
 // InferStack is like FindStack, but also accepts a stack's template file, or "" if there is only one stack. It is meant
 // for read-only commands.
 func (si *Reader) InferStack(ctx context.Context, typed string) (record.StackID, error) {

@@ -2,6 +2,7 @@ package stackinfo
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"slices"
 
@@ -13,21 +14,21 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// StacksMeantBy returns the stack in the store that has a name, or else the deployed stacks of the app that has this
-// name, folder or project file. It runs no app, and returns nil for the ID of a run or any other name.
+// StacksMeantBy returns the stacks in the store that a word means (see FindStacks), or else the deployed stacks of the app
+// that has this name, folder or project file. It runs no app, and returns nil for the ID of a run or any other name.
 func (si *Reader) StacksMeantBy(ctx context.Context, name string) ([]record.StackID, error) {
 	if isRun := !optional.Value(si.FindRun(ctx, name)).IsZero(); isRun || name == "" {
 		return nil, nil
 	}
+	stacks, err := si.FindStacks(ctx, name)
+	if _, isUnknown := errors.AsType[workspace.UnknownStackError](err); !isUnknown {
+		return stacks, err
+	}
 	names, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]string, error) {
 		all, err := v.Stacks()
-		if slices.ContainsFunc(all, func(id record.StackID) bool { return id.Matches(name) }) {
-			return []string{name}, nil
-		}
 		ofApp := lists.Filter(all, func(id record.StackID) bool { return namesFolder(name, si.appFolderOf(v, id)) })
 		return lists.Map(ofApp, func(id record.StackID) string { return id.Name }), err
 	})
-	var stacks []record.StackID
 	for _, stack := range lists.Unique(names) {
 		id, err := si.FindStack(ctx, stack) // The store may have the name in several scopes.
 		if err != nil {

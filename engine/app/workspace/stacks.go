@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -46,22 +47,17 @@ func SkipNoStore(err error) error {
 	return err
 }
 
-// FindStack resolves NAME or NAME@SCOPE.
+// FindStack is FindStacks for a command that takes one stack. For a pattern, or a stage with several stacks, its error
+// lists the candidates.
 func (ws *Workspace) FindStack(ctx context.Context, typed string) (none record.StackID, _ error) {
-	all, err := ws.StackIDs(ctx)
+	ids, err := ws.FindStacks(ctx, typed)
 	if err != nil {
 		return none, err
 	}
-	matches, err := ws.Narrow(ctx, lists.Filter(all, func(id record.StackID) bool { return id.Matches(typed) }))
-	switch {
-	case err != nil:
-		return none, err
-	case len(matches) == 0:
-		return none, ws.unknownStack(typed, all)
-	case len(matches) > 1:
-		return none, SeveralStacks(typed, matches)
+	if len(ids) > 1 || assembly.IsPattern(typed) {
+		return none, words.NameOneStack.With(typed, ShortList(lists.Map(ids, func(id record.StackID) string { return ws.ShortName(ctx, id) })))
 	}
-	return matches[0], nil
+	return ids[0], nil
 }
 
 // SeveralStacks is the error for a name that matches more than one stack.

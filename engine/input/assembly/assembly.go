@@ -7,7 +7,6 @@ package assembly
 import (
 	"errors"
 	"maps"
-	"path"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -205,20 +204,14 @@ func (e *RefusedError) Error() string { return errors.Join(e.Reasons...).Error()
 // Unwrap returns the reasons.
 func (e *RefusedError) Unwrap() []error { return e.Reasons }
 
-// Select returns the stacks whose path or name matches a pattern, in order. As in the CDK, * stays within a stage and ** crosses
-// stages. No patterns select every stack.
-func (a *Assembly) Select(patterns []string) ([]*Stack, error) {
-	for _, pattern := range patterns {
-		if !slices.ContainsFunc(a.Stacks, func(s *Stack) bool { return matches(pattern, s.Name, s.Path) }) {
-			return nil, words.NoStackMatches.With(pattern, strings.Join(Paths(a.Stacks), ", "))
+// Select returns the stacks that some words mean, in order; see Meant. No words select every stack.
+func (a *Assembly) Select(typed []string) ([]*Stack, error) {
+	for _, word := range typed {
+		if len(Meant(a.Stacks, (*Stack).Place, word)) == 0 {
+			return nil, words.NoStackMatches.With(word, strings.Join(Paths(a.Stacks), ", "))
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(a.Stacks), func(s *Stack) bool { return !Selects(patterns, s.Name, s.Path) }), nil
-}
-
-// Selects reports whether patterns select the stack with a name and a path. Without any, all are selected.
-func Selects(patterns []string, name, path string) bool {
-	return len(patterns) == 0 || slices.ContainsFunc(patterns, func(pattern string) bool { return matches(pattern, name, path) })
+	return Meant(a.Stacks, (*Stack).Place, typed...), nil
 }
 
 // WithDependencies adds the stacks that the given ones depend on.
@@ -238,27 +231,6 @@ func Paths(stacks []*Stack) []string {
 		paths = append(paths, s.Path)
 	}
 	return paths
-}
-
-func matches(pattern, name, path string) bool {
-	return pattern == name || match(strings.Split(pattern, "/"), strings.Split(path, "/"))
-}
-
-func match(pattern, parts []string) bool {
-	switch {
-	case len(pattern) == 0:
-		return len(parts) == 0
-	case pattern[0] == "**":
-		// It stands for no part, or takes one and may take more.
-		if match(pattern[1:], parts) {
-			return true
-		}
-		return len(parts) > 0 && match(pattern, parts[1:])
-	case len(parts) == 0:
-		return false
-	}
-	ok, err := path.Match(pattern[0], parts[0])
-	return err == nil && ok && match(pattern[1:], parts[1:])
 }
 
 // Cache has assemblies by their folders. An unreadable one is nil.

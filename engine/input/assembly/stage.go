@@ -23,15 +23,23 @@ func (s *Stack) Stage() string { return StageOf(s.Template) }
 // StageOfRuns returns the stage from which a stack was last deployed or imported. It returns "" if the stack is not in
 // a stage, or not of a CDK app. runs are the stack's runs, oldest first.
 func StageOfRuns(runs []record.Execution) string {
-	for _, run := range slices.Backward(runs) {
-		switch {
-		case run.Basis.CDK.Stack != "" && run.Template != "":
-			return StageOf(run.Template)
-		case run.Verb == record.VerbDeploy:
-			return ""
-		}
+	if run := PlacingRun(runs); run != nil {
+		return StageOf(run.Template)
 	}
 	return ""
+}
+
+// PlacingRun returns the last run that says where a stack is in its CDK app, or nil if the stack is not of one.
+func PlacingRun(runs []record.Execution) *record.Execution {
+	for i, run := range slices.Backward(runs) {
+		switch {
+		case run.Basis.CDK.Stack != "" && run.Template != "":
+			return &runs[i]
+		case run.Verb == record.VerbDeploy:
+			return nil
+		}
+	}
+	return nil
 }
 
 // StageOf returns the stage of a template that a CDK app has written, or "". It reads no file.
