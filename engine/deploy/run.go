@@ -122,7 +122,7 @@ func (e Env) describePlan(ctx context.Context, lock *record.Lock, r *Request) {
 	lock.Basis = p.Basis
 	deploysFiles := p.Verb == plan.VerbDeploy && p.Basis.AsOf == ""
 	if deploysFiles && p.Basis.Git.Commit == "" && e.Git != nil {
-		lock.Basis.Git = e.Git(ctx, lock.Template)
+		lock.Basis.Git = e.withSafeTexts(ctx, e.Git(ctx, lock.Template), p)
 	}
 	if !deploysFiles {
 		lock.Basis.Checkout = record.Checkout{WorkTree: e.WorkTree}

@@ -3,6 +3,7 @@ package plan
 import (
 	"time"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/words"
 )
 
@@ -16,7 +17,13 @@ type Overwrite struct {
 	Name string `json:"name,omitempty"`
 	// OnlyReverts is set if the item just restores earlier values, and so has no edit that anything else could need.
 	OnlyReverts bool `json:"onlyReverts,omitempty"`
+	// Git is the commit of a run with LacksCommit. IsOfOtherBranch is set if no pull is likely to bring that commit.
+	Git             record.Git `json:"git,omitzero"`
+	IsOfOtherBranch bool       `json:"otherBranch,omitempty"`
 }
+
+// NeedsPull reports whether a pull brings what the checkout lacks.
+func (o *Overwrite) NeedsPull() bool { return o.Lacks == LacksCommit && !o.IsOfOtherBranch }
 
 // Lack says which part of a run a checkout lacks.
 type Lack string
@@ -33,6 +40,9 @@ const (
 func (o *Overwrite) Message() words.Message {
 	switch o.Lacks {
 	case LacksCommit:
+		if o.IsOfOtherBranch {
+			return words.OverwritesBranch.With(o.User, o.Name, o.branch())
+		}
 		return words.OverwritesCommit.With(o.User, o.Name)
 	case LacksRollback:
 		return words.OverwritesRollback.With(o.User, o.Run)
@@ -42,6 +52,14 @@ func (o *Overwrite) Message() words.Message {
 		return words.OverwritesParameter.With(o.User, o.Name)
 	}
 	return words.OverwritesFiles.With(o.User, o.Run)
+}
+
+// branch names the run's branch, unless public text has dropped that name.
+func (o *Overwrite) branch() string {
+	if o.Git.Branch == "" {
+		return "another branch"
+	}
+	return "the branch " + o.Git.Branch
 }
 
 // OverwritesDeploy reports whether the item would overwrite a run that the plan's checkout lacks.

@@ -130,7 +130,11 @@ func (c copier) visitFields(v reflect.Value) {
 func (c copier) visitKnown(data any) bool {
 	h := c.hider()
 	switch data := data.(type) {
-	case *plan.TemplateRef, *record.Basis, *plan.Disclosure: // These are inputs of the mask.
+	case *plan.TemplateRef, *plan.Disclosure: // These are inputs of the mask, and so is the rest of a Basis.
+	case *record.Basis:
+		data.Git = data.Git.WithoutTexts()
+	case *plan.Overwrite:
+		data.Git = data.Git.WithoutTexts()
 	case *plan.Plan:
 		if c.isLearning {
 			c.mask.addPlan(data)

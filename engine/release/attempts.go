@@ -329,7 +329,7 @@ func readsOtherValues(x, y *record.Execution) bool {
 }
 
 func haveSameCommit(x, y *record.Execution) bool {
-	return x.Basis.Git.Commit != "" && !x.Basis.Git.Dirty && x.Basis.Git == y.Basis.Git
+	return x.Basis.Git.Commit != "" && !x.Basis.Git.Dirty && x.Basis.Git.Is(y.Basis.Git)
 }
 
 // releaseOf returns all attempts of the release that start belongs to, oldest first. They include the earlier attempts

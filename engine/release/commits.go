@@ -35,7 +35,7 @@ func ReversalOf(run *record.Execution, runs []record.Execution) *Reversal {
 // Commits returns the abbreviated commits of both deploys, with a run's ID instead of an unknown commit. ok is false if
 // r is nil, or if the commits do not tell the deploys apart.
 func (r *Reversal) Commits() (from, to string, ok bool) {
-	if r == nil || r.From.Basis.Git == r.To.Basis.Git {
+	if r == nil || r.From.Basis.Git.Is(r.To.Basis.Git) {
 		return "", "", false
 	}
 	return cmp.Or(r.From.Basis.Git.Short(), r.From.ID), cmp.Or(r.To.Basis.Git.Short(), r.To.ID), true

@@ -3,7 +3,9 @@ package words
 // Changes that overwrite a run which the checkout lacks.
 var (
 	OverwritesCommit = define("overwrite.commit", "%1 deployed %2. Your checkout lacks that: pull, or this change overwrites it.")
-	OverwritesFiles  = define("overwrite.files",
+	OverwritesBranch = define("overwrite.branch",
+		"%1 deployed %2 from %3. Your checkout lacks that: merge it, or ask %1 before this change overwrites it.")
+	OverwritesFiles = define("overwrite.files",
 		"%1 deployed uncommitted files in run %2. Your checkout lacks them: ask %1 before this change overwrites them.")
 	OverwritesRollback  = define("overwrite.rollback", "%1 rolled this resource back in run %2. Ask %1 before this change overwrites that.")
 	OverwritesParameter = define("overwrite.parameter",

@@ -108,6 +108,9 @@ func (r review) reasons(e *describe.Entry, omit ...words.Code) (out []detail) {
 	it := e.Item()
 	if it.OverwritesDeploy() {
 		out = append(out, detail{tone: warn, text: it.Overwrites.Message().String()})
+		if story := describe.CommitStory(it.Overwrites.Git); story != "" {
+			out = append(out, detail{text: it.Overwrites.Name + " is: " + story})
+		}
 	}
 	for _, reason := range describe.Reasons(it, append(omit, words.WaitsForBlocked, words.RollbackCreatesAgain)...) {
 		out = append(out, detail{text: e.Stack.Names.In(reason)})

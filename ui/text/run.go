@@ -68,6 +68,7 @@ func (w *page) runHead(e *record.Execution, lock *workspace.Lock) {
 	f.toned(t, "end", end)
 	f.add("template", e.Template)
 	f.add("commit", describe.Commit(e).Full)
+	f.add("subject", describe.CommitStory(e.Basis.Git))
 	f.add("plan", words.Short(e.Plan))
 }
 

@@ -56,6 +56,11 @@ func TestAPlanSaysWhichKeyShowsTheWarningsOfItsApp(t *testing.T) {
 		const manifest = `{"artifacts": {"Shop": {"type": "aws:cloudformation:stack", "properties": {"templateFile": "shop.yaml"},
 			"metadata": {"/Shop/Pay": [{"type": "aws:cdk:warning", "data": "the runtime is old"}]}}}}`
 		w.must(os.WriteFile("src/manifest.json", []byte(manifest), 0o600))
-		w.open(".").sees("1 CDK warning", "press G to read").seesNo("the runtime is old").press("G").sees("the runtime is old")
+		w.open(".").sees("1 CDK warning", "press G to read").seesNo("the runtime is old").press("G").sees("the runtime is old").
+			press("D Y").finish()
+
+		w.open(".").sees("Nothing to change").seesNo("CDK warning", "the runtime is old")
+		w.edit("src/manifest.json", `"the runtime is old"}`, `"the runtime is old"}, {"type": "aws:cdk:warning", "data": "no owner"}`)
+		w.open(".").sees("1 CDK warning").press("G").sees("no owner").seesNo("the runtime is old")
 	})
 }

@@ -35,7 +35,7 @@ func (w *world) commit(subject string) string {
 	return testtool.Git(w, ".", "rev-parse", "HEAD")
 }
 
-func TestNewCodeOfATemplateNamesItsFilesAndCommitsUnlessSomeAreNotCommitted(t *testing.T) {
+func TestNewCodeOfATemplateNamesItsFilesUnlessSomeAreNotCommitted(t *testing.T) {
 	inWorld(t, func(w *world) {
 		resources := []string{role("Pay", ""),
 			"Pay: {Type: AWS::Lambda::Function, Properties: {Runtime: python3.12, Handler: pay.run, Role: !GetAtt PayRole.Arn, Code: src}}"}
@@ -45,7 +45,7 @@ func TestNewCodeOfATemplateNamesItsFilesAndCommitsUnlessSomeAreNotCommitted(t *t
 		w.deploy("shop.yaml", resources...)
 		w.write("src/vat.py")
 		w.commit("Add VAT")
-		w.open("shop.yaml").sees("code: + vat.py", "Add VAT").seesNo("Take payments")
+		w.open("shop.yaml").sees("new code: + vat.py")
 		w.must(os.WriteFile(".gitignore", []byte(".env\n"), 0o600))
 		for _, unknownToGit := range []string{"src/scratch.py", "src/.env"} {
 			w.write(unknownToGit)
@@ -53,7 +53,7 @@ func TestNewCodeOfATemplateNamesItsFilesAndCommitsUnlessSomeAreNotCommitted(t *t
 			w.must(os.Remove(unknownToGit))
 		}
 		w.write("src/pay.py", "edited")
-		w.open("shop.yaml").sees("new code").seesNo("vat.py", "Add VAT")
+		w.open("shop.yaml").sees("new code").seesNo("vat.py")
 	})
 }
 

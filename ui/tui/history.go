@@ -60,7 +60,7 @@ func (m *model) runRow(e *record.Execution, commit string, lock *workspace.Lock)
 		Aside: widget.Aside{Role: theme.Dim, Full: commit, Short: commit},
 		Data:  e,
 		Values: func() string {
-			return strings.Join([]string{e.ID, e.Verb, e.Template, e.Basis.Git.Commit, e.Result}, " ") + problemsText(e)
+			return strings.Join([]string{e.ID, e.Verb, e.Template, e.Basis.Git.Commit, e.Basis.Git.Subject, e.Result}, " ") + problemsText(e)
 		},
 	}
 	if e.Exit != deploy.ExitDone && e.Verb != "deploy" { // only a good ending names its verb
@@ -129,6 +129,7 @@ func (s *historyScreen) frame() widget.Frame {
 	}
 	d.Body.Labelled("template", s.shortPath(e.Template))
 	d.Body.Labelled("commit", describe.Commit(e).Full)
+	d.Body.Labelled("subject", describe.CommitStory(e.Basis.Git))
 	d.Body.Labelled("only", some(e.Only))
 	d.Body.Labelled("job", e.Owner.Job)
 	d.Body.Labelled("run", e.ID)

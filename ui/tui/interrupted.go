@@ -322,7 +322,7 @@ func (r *interruptedRelease) commits() string {
 // otherCommitWarning names both commits, unless a deploy of the checkout continues an interrupted deploy or git knows neither.
 func otherCommitWarning(interrupted *record.Execution, checkout record.Git) string {
 	was := interrupted.Basis.Git
-	if was == checkout && !was.Dirty {
+	if was.Is(checkout) && !was.Dirty {
 		return ""
 	}
 	if was.Commit == checkout.Commit && was.Dirty {

@@ -77,6 +77,7 @@ func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 	var out widget.Text
 	if it.OverwritesDeploy() {
 		out.Say(theme.Warn, it.Overwrites.Message().String())
+		out.Say(theme.Plain, labelled(it.Overwrites.Name+" is: ", describe.CommitStory(it.Overwrites.Git)))
 	}
 	above, _ := sentences(it)
 	role := roleOf(describe.ClassOf(it, s.outline.Account())) // for the first sentence, which says what happens

@@ -47,7 +47,7 @@ func (s *stackPlan) awaitedOverwrite(wait plan.Wait) *plan.Overwrite {
 
 // overwriteAdvice says how to go on without overwriting a run.
 func overwriteAdvice(run *plan.Overwrite) string {
-	if run.Lacks == plan.LacksCommit {
+	if run.NeedsPull() {
 		return "Pull " + run.User + "'s work, then press P."
 	}
 	return "Ask " + run.User + " first."

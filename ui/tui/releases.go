@@ -63,7 +63,9 @@ func (s *releasesScreen) row(r *describe.Release) widget.Row {
 		ending += fmt.Sprintf(" (%d attempts)", len(r.Attempts)+1)
 	}
 	row.Text = words.Join(": ", ending, r.What())
-	row.Values = func() string { return r.RunIDs() + " " + strings.Join(lists.Map(r.Attempts, s.attemptLine), " ") }
+	row.Values = func() string {
+		return r.RunIDs() + " " + r.Runs[0].Basis.Git.Subject + " " + strings.Join(lists.Map(r.Attempts, s.attemptLine), " ")
+	}
 	row.Data = r
 	return row
 }
@@ -100,6 +102,7 @@ func (s *releasesScreen) frame() widget.Frame {
 	d.Lead.Say(theme.Bad, r.Cause())
 	d.Body.Labelled("began", s.clock(first.Began))
 	d.Body.Labelled("commit", describe.Commit(first).Full)
+	d.Body.Labelled("subject", describe.CommitStory(first.Basis.Git))
 	d.Body.Labelled("runs", r.RunIDs())
 	edits := lists.Map(r.Edits[:min(len(r.Edits), listedInDetail)], func(e *describe.Entry) listedEntry {
 		return listedEntry{roleOf(e.Class), e.Sign, e.Stack.Path, e.Label, e.SaysWithNoun()}

@@ -264,6 +264,19 @@ func (t *Target) cdkAnnotations() []words.Message {
 	return slices.Concat(t.CDK.Assembly.VersionNotes, t.CDK.Assembly.LookupNotes(), t.CDK.Annotations)
 }
 
+// knownWarnings returns the annotations of the target's CDK stack that the plan of its last deploy had too.
+func (pl *Planner) knownWarnings(ctx context.Context, t *Target) []string {
+	if t.CDK == nil || len(t.CDK.Annotations) == 0 {
+		return nil
+	}
+	deployed := optional.Value(workspace.Read(ctx, pl.Workspace, func(v record.View) (*plan.Plan, error) {
+		return plan.LoadUsable(v, t.lastDeploy().Plan)
+	}))
+	return lists.Filter(lists.Map(t.CDK.Annotations, words.Message.String), func(text string) bool {
+		return deployed != nil && slices.Contains(deployed.Notes, text)
+	})
+}
+
 // CDKBasis returns the information about the target's CDK app that a run stores. It is zero for a plain template.
 func (t *Target) CDKBasis() record.CDK {
 	if t.CDK == nil {

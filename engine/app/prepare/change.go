@@ -53,6 +53,7 @@ type Change struct {
 	ImporterStays error              // set if an importing stack would not be updated, which blocks the change
 	OnlySaved     bool               // samconfig.toml allows deploying only from a saved plan
 	wasDeployed   bool               // see WasDeployed
+	KnownWarnings []string           // the CDK app's warnings that the last deploy had too
 	LacksBucket   bool               // the bucket for the stack's assets does not exist
 	// PlanWith plans the same template with a Variation, without saving the result. It is set only for a newly planned
 	// deploy, and is nil for a saved plan.

@@ -14,16 +14,14 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// A CodeHistory describes the commits and files behind a plan's code changes, using only local information. It is for
-// display, is never stored, and never downloads the deployed code.
+// A CodeHistory finds the files behind a plan's code changes, using only local information. It is for display, is never
+// stored, and never downloads the deployed code.
 type CodeHistory struct {
-	Since   string   // the commit of the last deploy; "" if Commits is empty
-	Commits []string // all commits after Since, newest first, even if they do not touch the code
-
+	since  string // the commit of the live code; "" if it is not known, or if the checkout has uncommitted changes
 	change *Change
 }
 
-// CodeHistory asks git for the commits since the deploy that sent the live code.
+// CodeHistory finds the commit of the deploy that sent the live code.
 func (pl *Planner) CodeHistory(ctx context.Context, c *Change) CodeHistory {
 	h := CodeHistory{change: c}
 	last := record.LastWholeDeploy(c.runs)
@@ -32,9 +30,8 @@ func (pl *Planner) CodeHistory(ctx context.Context, c *Change) CodeHistory {
 	if !isFromCheckout || !commitHasLiveCode {
 		return h
 	}
-	h.Commits = project.CommitsSince(ctx, c.Plan.Template.Path, last.Basis.Git.Commit)
-	if len(h.Commits) > 0 {
-		h.Since = last.Basis.Git.Commit
+	if head, dirty := project.Commit(ctx, c.Plan.Template.Path); head != "" && !dirty {
+		h.since = last.Basis.Git.Commit
 	}
 	return h
 }
@@ -58,7 +55,7 @@ func (h CodeHistory) Files(ctx context.Context, oldKey, newKey string) []asset.F
 	}
 	folder := w.Graph.Assets[i].Path
 	if h.change.Plan.Template.App == nil {
-		return project.FilesSince(ctx, folder, h.Since)
+		return project.FilesSince(ctx, folder, h.since)
 	}
 	// The CDK names each asset folder after the asset's key, and does not delete the folders of earlier syntheses.
 	oldFolder := filepath.Join(filepath.Dir(folder), "asset."+strings.TrimSuffix(path.Base(oldKey), ".zip"))

@@ -225,6 +225,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.CDK.HasAssets = t.hasBootstrapAssets()
 	o.Notes = slices.Concat(o.Notes, t.notes, t.overrideNotes(), ofPipeline, t.cdkAnnotations(), t.warnOfCDKGC())
 	o.Notes = append(o.Notes, pl.selector.packageNotes(t)...)
+	c.KnownWarnings = pl.knownWarnings(ctx, t)
 	pl.addCloudFormationOptions(&o, w)
 	if err := pl.makePlan(ctx, c, t, moves, o); err != nil {
 		for _, note := range renamed { // A rename may explain the error, as when the former stack still owns the exports.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
@@ -13,6 +14,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/support/pace"
 	"reclaim/engine/words"
 )
@@ -43,9 +45,20 @@ func Execute[R any](ctx context.Context, rn *Runner, w *workspace.Stack, ctl pre
 	return Result{o, w.Backup}, err
 }
 
-func gitOf(ctx context.Context, template string) record.Git {
-	commit, dirty := project.Commit(ctx, template)
-	return record.Git{Commit: commit, Dirty: dirty}
+// gitOf describes the commit that is checked out around a template. What git cannot tell stays empty.
+func gitOf(ctx context.Context, template string) (git record.Git) {
+	git.Commit, git.Dirty = project.Commit(ctx, template)
+	if git.Commit == "" {
+		return git
+	}
+	ctx, cancel := context.WithTimeout(ctx, project.GitTimeout)
+	defer cancel()
+	clone := &project.Clone{Top: project.WorkTreeOf(filepath.Dir(template)), Head: git.Commit}
+	head := optional.Value(clone.Describe(ctx))
+	git.Subject = head.Subject
+	git.Author = head.Author
+	git.Branch = optional.Value(clone.Branch(ctx))
+	return git
 }
 
 // BackUp copies the store before a run drops records.

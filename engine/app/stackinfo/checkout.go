@@ -73,7 +73,8 @@ type lack struct {
 	kind plan.Lack
 	name string // see plan.Overwrite.Name
 	// mayBeCutOff is set if the run's files may be in the commits that a shallow clone has left out.
-	mayBeCutOff bool
+	mayBeCutOff     bool
+	isOfOtherBranch bool // see plan.Overwrite
 }
 
 // lackOf returns what the checkout lacks of a deploy or rollback, or nil if it has the run.
@@ -99,9 +100,19 @@ func (c *checkout) lackOf(ctx context.Context, run *record.Execution) (*lack, er
 		return nil, nil
 	}
 	if commit := commitToPull(run); commit != "" {
-		return &lack{kind: plan.LacksCommit, name: record.Git{Commit: commit}.Short(), mayBeCutOff: mayBeCutOff}, nil
+		isOther, err := c.isOtherBranch(ctx, run.Basis.Git.Branch)
+		return &lack{kind: plan.LacksCommit, name: record.Git{Commit: commit}.Short(), mayBeCutOff: mayBeCutOff, isOfOtherBranch: isOther}, err
 	}
 	return &lack{kind: plan.LacksFiles, mayBeCutOff: mayBeCutOff}, nil
+}
+
+// isOtherBranch reports whether a run's branch is known, and is neither the checkout's own nor one that everybody pulls.
+func (c *checkout) isOtherBranch(ctx context.Context, branch string) (bool, error) {
+	if slices.Contains([]string{"", "main", "master"}, branch) || c.history == nil {
+		return false, nil
+	}
+	own, err := c.history.Branch(ctx)
+	return own != branch, err
 }
 
 // commitToPull returns the commit that has all inputs of a run, or "".

@@ -52,7 +52,7 @@ func (st InterruptedStack) Runs() []*record.Execution {
 func (in *Interruption) IsCheckedOut() bool {
 	git := in.Run.Basis.Git
 	wasCleanCommit := git.Commit != "" && !git.Dirty
-	return wasCleanCommit && in.Checkout != nil && *in.Checkout == git
+	return wasCleanCommit && in.Checkout != nil && in.Checkout.Is(git)
 }
 
 // Interruption describes the release of a run, such as Status.Interrupted. It reads the store and the checkout.

@@ -83,7 +83,7 @@ func CautionOfOverwrites(p *plan.Plan) string {
 	users := lists.Map(marked, func(it *plan.Item) string { return it.Overwrites.User })
 	slices.Sort(users)
 	who := words.Some(slices.Compact(users), 3)
-	if slices.ContainsFunc(marked, func(it *plan.Item) bool { return it.Overwrites.Lacks != plan.LacksCommit }) {
+	if slices.ContainsFunc(marked, func(it *plan.Item) bool { return !it.Overwrites.NeedsPull() }) {
 		return words.OverwritesAskFirst.With(who).String()
 	}
 	return words.OverwritesPullFirst.With(who).String()

@@ -200,9 +200,15 @@ func overwriteOf(it *plan.Item, conflicts []conflict, inPipeline bool) *plan.Ove
 	for _, c := range conflicts {
 		lack := c.run.lack
 		isGuess := inPipeline && lack.mayBeCutOff
-		if !isGuess {
-			return &plan.Overwrite{Run: c.run.ID, User: c.run.Owner.User, At: c.run.Began, Lacks: lack.kind, Name: lack.name, OnlyReverts: reverts}
+		if isGuess {
+			continue
 		}
+		mark := &plan.Overwrite{Run: c.run.ID, User: c.run.Owner.User, At: c.run.Began, Lacks: lack.kind, Name: lack.name, OnlyReverts: reverts}
+		if lack.kind == plan.LacksCommit {
+			mark.Git = c.run.Basis.Git
+			mark.IsOfOtherBranch = lack.isOfOtherBranch
+		}
+		return mark
 	}
 	return nil
 }

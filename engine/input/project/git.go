@@ -104,29 +104,6 @@ func saysNo(err error) bool {
 	return hasExited && exit.ExitCode() == 1
 }
 
-// CommitsSince lists the commits from an earlier one to the one that is checked out around a template, the newest first, each as its
-// short ID and subject. It is nil unless they are the whole story: not with uncommitted changes, in a shallow clone, or on another branch.
-func CommitsSince(ctx context.Context, template, earlier string) []string {
-	head, dirty := Commit(ctx, template)
-	if head == "" || dirty || !isCommitID(earlier) {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
-	defer cancel()
-	git := gitIn(ctx, filepath.Dir(template))
-	if shallow, err := git("rev-parse", "--is-shallow-repository"); err != nil || shallow != "false" {
-		return nil
-	}
-	if _, err := git("merge-base", "--is-ancestor", earlier, head); err != nil {
-		return nil
-	}
-	log, err := git("log", "--no-show-signature", "--abbrev=8", "--format=%h %s", earlier+".."+head)
-	if err != nil || log == "" {
-		return nil
-	}
-	return strings.Split(log, "\n")
-}
-
 // FilesSince lists the files of a folder that differ from an earlier commit. It is nil if git cannot tell,
 // which includes a folder that ships files that git does not track: those may have changed too.
 func FilesSince(ctx context.Context, folder, earlier string) (changes []asset.FileChange) {

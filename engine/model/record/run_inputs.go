@@ -100,7 +100,21 @@ type Repository struct {
 type Git struct {
 	Commit string `json:"commit"`
 	Dirty  bool   `json:"dirty,omitempty"` // the work tree had uncommitted changes
+	// Subject, Author and Branch are for display, and are cut to GitTextLimit. Anybody who can commit has chosen these
+	// strings, so they never appear in a command or in public text. Branch is "" for a detached HEAD.
+	Subject string `json:"subject,omitempty"`
+	Author  string `json:"author,omitempty"`
+	Branch  string `json:"branch,omitempty"`
 }
+
+// GitTextLimit is how many characters of a commit's subject, author and branch are stored.
+const GitTextLimit = 120
+
+// Is reports whether two work trees had the same commit, and either both or neither had changes.
+func (g Git) Is(other Git) bool { return g.WithoutTexts() == other.WithoutTexts() }
+
+// WithoutTexts returns g without its subject, author and branch.
+func (g Git) WithoutTexts() Git { return Git{Commit: g.Commit, Dirty: g.Dirty} }
 
 // Short returns the abbreviated commit, followed by * if the work tree had changes. It is "" outside a repository.
 func (g Git) Short() string {

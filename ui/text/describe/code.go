@@ -3,7 +3,6 @@ package describe
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -18,25 +17,23 @@ import (
 // This file says what is in a function's new code. A plan knows only that the archive's S3 key has changed from one
 // hash to another, which tells the user nothing.
 //
-// For example, the user commits a new file src/vat.py as "Add VAT". The row then says "code: + vat.py", and the diff
-// lists that commit. If the files cannot be compared, the row says "new code". Start at nameCode.
+// For example, the user commits a new file src/vat.py. The row then says "new code: + vat.py". If the files cannot be
+// compared, the row says only "new code". Start at nameCode.
 
 const (
 	mostCompared   = 20 // pairs of folders for one review, since each is read whole
 	filesInRow     = 3
 	filesInDiff    = 20
-	commitsInDiff  = 5
 	shortHashWidth = 8
 )
 
 // codeNews is what is known of a function's new archive.
 type codeNews struct {
 	files     []asset.FileChange
-	history   prepare.CodeHistory
 	isEarlier bool // the plan returns to an earlier deploy
 }
 
-// nameCode lets the rows of new code say which files or commits it has.
+// nameCode lets the rows of new code say which files it has.
 func (r *Review) nameCode(ctx context.Context, a *app.App) {
 	histories := map[*Stack]prepare.CodeHistory{}
 	compared := map[[2]string][]asset.FileChange{}
@@ -50,11 +47,11 @@ func (r *Review) nameCode(ctx context.Context, a *app.App) {
 			if _, known := histories[e.Stack]; !known {
 				histories[e.Stack] = a.Planner.CodeHistory(ctx, change)
 			}
-			news := &codeNews{history: histories[e.Stack], isEarlier: e.Stack.Plan.Basis.AsOf != ""}
+			news := &codeNews{isEarlier: e.Stack.Plan.Basis.AsOf != ""}
 			oldKey, newKey := e.changes[i].archiveKeys()
 			pair := [2]string{oldKey, newKey}
 			if _, known := compared[pair]; !known && len(compared) < mostCompared {
-				compared[pair] = news.history.Files(ctx, oldKey, newKey)
+				compared[pair] = histories[e.Stack].Files(ctx, oldKey, newKey)
 			}
 			if !isBundle(change, e.Item().ID, compared[pair]) {
 				news.files = compared[pair]
@@ -105,16 +102,19 @@ func (c Change) isNewArchive() bool {
 	return sameBucket && oldKey != newKey && hash().MatchString(oldKey) && hash().MatchString(newKey)
 }
 
-// codeChanged stands for a new archive, whose old and new S3 keys are only hashes.
-const codeChanged = "code changed"
+// These stand for another archive, whose old and new S3 keys are only hashes.
+const (
+	newCode     = "new code"
+	earlierCode = "earlier code"
+)
 
-// WithoutArchiveKeys is Lines without the S3 keys of a new archive. One line says that the code has changed instead,
+// WithoutArchiveKeys is Lines without the S3 keys of a new archive. One line says "new code" instead,
 // unless row, the text above the lines, says so already.
 func WithoutArchiveKeys(changes []Change, row string) []Line {
 	others := slices.DeleteFunc(slices.Clone(changes), Change.isNewArchive)
 	lines := Lines(others, false)
-	if len(others) < len(changes) && !strings.Contains(row, codeChanged) {
-		lines = append(lines, Line{Op: delta.Changed, Pieces: unmarked(codeChanged)})
+	if len(others) < len(changes) && !strings.Contains(row, newCode) {
+		lines = append(lines, Line{Op: delta.Changed, Pieces: unmarked(newCode)})
 	}
 	return lines
 }
@@ -127,15 +127,10 @@ func (c Change) archiveKeys() (oldKey, newKey string) {
 }
 
 func (n *codeNews) row() string {
-	switch {
-	case n.isEarlier:
-		return "earlier code"
-	case len(n.files) > 0:
-		return "code: " + n.fileList(filesInRow)
-	case n.history.Since != "":
-		return "new code, since " + shortHash(n.history.Since)
+	if n.isEarlier {
+		return earlierCode
 	}
-	return "new code"
+	return words.Join(": ", newCode, n.fileList(filesInRow))
 }
 
 func shortHash(text string) string { return text[:min(len(text), shortHashWidth)] }
@@ -170,21 +165,11 @@ func (e *Entry) Diff() []Line {
 		return e.Stack.shortenNames(Lines(changes, false))
 	}
 	n := cmp.Or(first.code, &codeNews{})
-	says := "a new archive"
+	says := newCode
 	if e.Stack.Plan.Basis.AsOf != "" {
-		says = "the earlier archive"
+		says = earlierCode
 	}
-	if len(n.files) > 0 {
-		says = n.fileList(filesInDiff)
-	}
-	lines := []Line{{Op: delta.Changed, Label: "code", Pieces: unmarked(says)}}
-	if commits := n.history.Commits; len(commits) > 0 {
-		since := fmt.Sprintf("since %s: %s", shortHash(n.history.Since), strings.Join(commits[:min(len(commits), commitsInDiff)], "; "))
-		if len(commits) > commitsInDiff {
-			since += fmt.Sprintf("; and %d more", len(commits)-commitsInDiff)
-		}
-		lines = append(lines, Line{Kind: Remark, Depth: 1, Pieces: unmarked(since)})
-	}
+	lines := []Line{{Op: delta.Changed, Pieces: unmarked(words.Join(": ", says, n.fileList(filesInDiff)))}}
 	others := slices.DeleteFunc(changes, Change.isNewArchive)
 	above := lists.Filter(others, func(c Change) bool { return c.diffPart() < codePart })
 	below := lists.Filter(others, func(c Change) bool { return c.diffPart() >= codePart })

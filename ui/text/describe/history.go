@@ -120,3 +120,23 @@ func Commit(e *record.Execution) Text {
 	}
 	return Text{git.Short(), git.Commit}
 }
+
+// CommitStory is what people recognize a commit by: "validate the basket (ana, on main)". It is "" if the store lacks that.
+func CommitStory(git record.Git) string {
+	return words.Join(" ", git.Subject, inBrackets(CommitOrigin(git)))
+}
+
+// CommitOrigin is a commit's author and branch: "ana, on main".
+func CommitOrigin(git record.Git) string {
+	if git.Branch == "" {
+		return git.Author
+	}
+	return words.Join(", ", git.Author, "on "+git.Branch)
+}
+
+func inBrackets(text string) string {
+	if text == "" {
+		return ""
+	}
+	return "(" + text + ")"
+}

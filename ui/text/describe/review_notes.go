@@ -24,6 +24,7 @@ const (
 	News     NoteKind = iota // the reader must see it
 	Explains                 // it gives the reason for what the rows show
 	Repeats                  // every plan of the app would have it
+	Known                    // a warning of the CDK app that was deployed before; only --all shows it
 )
 
 // Note is a sentence that belongs to no row.
@@ -102,6 +103,10 @@ func (r *Review) newNote(s *Stack, text string, code words.Code) Note {
 	isRelease := r.Size.Edits > 0 || r.Size.Resources == 0
 	if note.Kind == Repeats && !isRelease {
 		note.Kind = Explains
+	}
+	if change := r.changes[s.Path]; change != nil && note.IsAppWarning() && slices.Contains(change.KnownWarnings, text) {
+		note.Kind = Known
+		note.Minor = false
 	}
 	return note
 }

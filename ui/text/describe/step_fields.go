@@ -111,7 +111,7 @@ func StepFieldCells(f repair.StepField) []string {
 	}
 	texts = withoutCommonEnds(texts)
 	if isArchive(f.Path, f.Requested) {
-		texts[1] = "a new archive"
+		texts[1] = newCode
 	}
 	var inAWS string
 	switch {

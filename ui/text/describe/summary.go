@@ -41,7 +41,7 @@ func (c Change) summary() mentions {
 	case isOnlyInDoubt(c.Field) && !new.HasReference():
 		return c.asWhole(label + " restored if changed")
 	case c.isNewArchive():
-		return c.asWhole(codeChanged)
+		return c.asWhole(newCode)
 	case isChecksum(c.Field.Path) || c.isPackagedCode() || secret: // the values would tell the reader nothing
 		return c.asWhole(label + " changes")
 	case unit != "" && newScalar:
