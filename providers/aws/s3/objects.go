@@ -212,12 +212,14 @@ func (c *Client) deleteInBatches(ctx context.Context, bucket string, versions []
 		}
 		if failed := api.Items(out["Error"]); len(failed) > 0 { // these come inside a 200
 			first := failed[0].Fields()
+			// The error reaches the store and a trace, where the keys of users' objects do not belong.
+			reason := strings.ReplaceAll(first.Text("Message"), "/"+first.Text("Key"), "/…")
 			return &resource.Error{
 				Kind:     resource.Rejected,
 				Op:       "DeleteObjects",
 				Code:     first.Text("Code"),
 				Executed: resource.Perhaps,
-				Err:      fmt.Errorf("delete s3://%s/%s: %s", bucket, first.Text("Key"), first.Text("Message")),
+				Err:      fmt.Errorf("delete an object in s3://%s: %s", bucket, reason),
 			}
 		}
 	}
