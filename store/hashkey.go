@@ -30,7 +30,9 @@ func newKeyring() keyring {
 }
 
 func parseKeyring(text []byte) (keyring, error) {
-	keys := strings.Fields(strings.ToLower(string(text)))
+	// The key files of backups can be copied or appended to hash.key.
+	withoutHeaders := strings.ReplaceAll(string(text), strings.TrimSpace(record.KeyFileHeader), "")
+	keys := strings.Fields(strings.ToLower(withoutHeaders))
 	invalid := func(key string) bool {
 		b, err := hex.DecodeString(key)
 		return err != nil || len(b) != keyBytes

@@ -146,10 +146,11 @@ func (rp *Repair) SaveKey(ctx context.Context, beside string) (string, error) {
 		return "", err
 	}
 	path := beside + keySuffix
-	if existing, err := os.ReadFile(path); err == nil && bytes.Equal(existing, keys) {
+	header := []byte(record.KeyFileHeader)
+	if existing, err := os.ReadFile(path); err == nil && bytes.Equal(bytes.TrimPrefix(existing, header), keys) {
 		return path, nil
 	}
-	if err := fileutil.Create(path, keys); err != nil {
+	if err := fileutil.Create(path, slices.Concat(header, keys)); err != nil {
 		return "", fmt.Errorf("save the hash key: %w", err)
 	}
 	return path, nil

@@ -131,7 +131,7 @@ func (a *App) run(ctx context.Context, command string, answers map[string]json.R
 	if err != nil {
 		return nil, errors.Join(err, undo())
 	}
-	return Read(out)
+	return readWithoutStore(out)
 }
 
 // maxVariable stays below Linux's limit for one environment variable.

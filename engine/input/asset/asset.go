@@ -8,8 +8,6 @@ package asset
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/base64"
 	"fmt"
 	"io"
 	"os"
@@ -40,18 +38,6 @@ type Asset struct {
 	Role, ExternalID string // to assume for the upload, if possible
 
 	packed *os.File // see PackAhead
-}
-
-// HasSHA256 reports whether the asset is a local file that is uploaded as it is, and has this hash in Base64.
-func (a Asset) HasSHA256(want string) bool {
-	f, err := os.Open(a.Path)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	hash := sha256.New()
-	_, err = io.Copy(hash, f)
-	return err == nil && !a.Zip && base64.StdEncoding.EncodeToString(hash.Sum(nil)) == want
 }
 
 // Publisher is the ability of a Cloud to take assets.

@@ -54,10 +54,11 @@ func isOwnOutput(path string) bool {
 	return hasContent(path, isOwnContent) || isEventLog(path) || isKeyOfCopy(path)
 }
 
-// isOwnContent reports whether a file is a saved plan, an event file, a trace, or a copy of a store.
+// isOwnContent reports whether a file is a saved plan, an event file, a trace, a copy of a store, or its key.
 func isOwnContent(content *bufio.Reader) bool {
 	header := headerOf(content)
-	return planHeader().Match(header) || eventHeader().Match(header) || traceHeader().Match(header) || isStoreCopy(content)
+	isOutput := planHeader().Match(header) || eventHeader().Match(header) || traceHeader().Match(header)
+	return isOutput || isSavedKey(content) || isStoreCopy(content)
 }
 
 // headerOf returns more of a file than any header of Reclaim's files needs, without consuming it.

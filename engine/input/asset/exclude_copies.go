@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/support/lazy"
 )
 
@@ -44,8 +45,13 @@ func hasStoreBuckets(content io.Reader) bool {
 	return len(missing) == 0
 }
 
+// isSavedKey reports whether a file is the key of an export or a backup, wherever it lies.
+func isSavedKey(content *bufio.Reader) bool {
+	return bytes.HasPrefix(headerOf(content), []byte(strings.TrimSpace(record.KeyFileHeader)))
+}
+
 // copyBehindKey returns the path of the file that a key at this path would belong to, or "". Many projects have keys of
-// their own, so a key counts as Reclaim's only beside a copy of a store.
+// their own, so a key without a header counts as Reclaim's only beside a copy of a store.
 func copyBehindKey(key string) string {
 	if path.Base(key) == "hash.key" {
 		return path.Join(path.Dir(key), "store.db")
@@ -61,5 +67,8 @@ func isKeyOfCopy(file string) bool {
 	return stem != "" && hasContent(stem, isStoreCopy)
 }
 
-// isCopyOrKey reports whether a file is a copy of a store, or that copy's key.
-func isCopyOrKey(file string) bool { return hasContent(file, isStoreCopy) || isKeyOfCopy(file) }
+// isCopyOrKey reports whether a file is a copy of a store, or the key of a copy.
+func isCopyOrKey(file string) bool {
+	matches := func(content *bufio.Reader) bool { return isSavedKey(content) || isStoreCopy(content) }
+	return hasContent(file, matches) || isKeyOfCopy(file)
+}

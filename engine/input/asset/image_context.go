@@ -17,8 +17,8 @@ import (
 // Dockerfile has "COPY . /app". Docker does not read the store's .gitignore, so the image would contain the store and its
 // key. Reclaim builds such an image from a copy of the context without its own files, and never edits the source.
 
-// ownFilesInContext returns the stores and Reclaim's other files in a build context, as relative paths.
-func ownFilesInContext(dir string) (stores, files []string) {
+// OwnFilesUnder returns the stores and Reclaim's other files in a folder, as relative paths.
+func OwnFilesUnder(dir string) (stores, files []string) {
 	visit := func(name string, entry fs.DirEntry, err error) error {
 		at := filepath.Join(dir, name)
 		switch {
@@ -39,7 +39,7 @@ func ownFilesInContext(dir string) (stores, files []string) {
 
 // UnignoredStore returns the path of a store in an image's build context that .dockerignore does not mention, or "".
 func (a Asset) UnignoredStore() string {
-	stores, _ := ownFilesInContext(a.Path)
+	stores, _ := OwnFilesUnder(a.Path)
 	ignored := string(optional.Value(os.ReadFile(filepath.Join(a.Path, ".dockerignore"))))
 	i := slices.IndexFunc(stores, func(store string) bool { return !strings.Contains(ignored, filepath.Base(store)) })
 	if i < 0 {
@@ -81,7 +81,7 @@ func (c *contextCopies) withoutOwnFiles(a Asset) (_ Asset, err error) {
 // clean returns a copy of a folder without Reclaim's files, or the folder itself if it has none. The copy lies beside the
 // folder if possible, so that its files can be hard links, and relative paths such as ../secrets keep their meaning.
 func (c *contextCopies) clean(dir string) (string, error) {
-	own := slices.Concat(ownFilesInContext(dir))
+	own := slices.Concat(OwnFilesUnder(dir))
 	if len(own) == 0 {
 		return dir, nil
 	}

@@ -38,7 +38,8 @@ func Files(folder string) (names []string, _ error) {
 }
 
 // read copies each file of a source to the writer that next gives for it. Local code goes without Reclaim's own output.
-// A CDK asset goes without the copies of a store, which the CDK stages like any other file.
+// A CDK asset goes without the copies of a store, which the CDK stages like any other file. In both, an archive
+// goes without Reclaim's files.
 func read(source string, links linkPolicy, local bool, next func(entry) (io.Writer, error)) (Sum, error) {
 	entries, err := list(source, links)
 	if err != nil {
@@ -60,8 +61,12 @@ func read(source string, links linkPolicy, local bool, next func(entry) (io.Writ
 			return Sum{}, err
 		}
 		one := sha256.New()
-		if err := copyFile(io.MultiWriter(w, one), e.path); err != nil {
+		inArchive, err := copyForUpload(io.MultiWriter(w, one), e.path)
+		if err != nil {
 			return Sum{}, err
+		}
+		for _, pattern := range inArchive {
+			leftOut = append(leftOut, pattern+" in "+e.name)
 		}
 		fmt.Fprintf(all, "%q %o %x\n", e.name, e.mode, one.Sum(nil))
 	}

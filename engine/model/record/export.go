@@ -217,3 +217,7 @@ func (c *exportCheck) history(at string, s *StackExport) error {
 	}
 	return nil
 }
+
+// KeyFileHeader starts the key file of an export or a backup. A key alone looks like any other random key, so only this
+// line keeps a file that was moved or renamed out of the uploads.
+const KeyFileHeader = "# The key of a Reclaim store. Keep it secret.\n"
