@@ -127,6 +127,9 @@ func (s Setup) Workflows(app App) (files []File, _ error) {
 	if app.Build != NoBuild {
 		traits = append(traits, "output")
 	}
+	if app.Build != NoBuild && app.Build != SAMBuild {
+		traits = append(traits, "output-as-it-is")
+	}
 	if app.RunsBuildScript {
 		traits = append(traits, "build-script")
 	}
@@ -159,6 +162,7 @@ func (s Setup) values(app App) *strings.Replacer {
 		"__BUILD_OUTPUT__", strconv.Quote(app.Output),
 		"__CONTEXT__", strconv.Quote(strings.Join(s.Context, "\n")),
 		"__FOLDER__", strconv.Quote(path.Clean(s.Folder)),
+		"__ROOT__", path.Clean(s.rootFromApp()), // only dots and slashes
 		"__LOCK_FOLDER__", strconv.Quote(path.Clean(app.LockFolder)),
 		"__ARTIFACT__", strconv.Quote(path.Join(s.Folder, "planned.enc")),
 		"__SAM_IMAGE__", strconv.Quote("public.ecr.aws/sam/build-"+cmp.Or(app.Runtime, "provided.al2023")),

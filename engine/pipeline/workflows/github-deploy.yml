@@ -188,13 +188,7 @@ jobs:
       - name: Encrypt the plan, because anyone who can read the repository can download it
         if: github.event_name != 'pull_request'
         run: |
-          #if output
-          mkdir -p -- "$BUILD_OUTPUT" # with as-of, the folder may not exist
-          tar -czf planned.tar.gz -- ci.plan "$BUILD_OUTPUT"
-          #end
-          #if no-build
-          tar -czf planned.tar.gz ci.plan
-          #end
+          #include artifact.yml
           reclaim state encrypt planned.tar.gz planned.enc
       - if: github.event_name != 'pull_request'
         uses: actions/upload-artifact@v7

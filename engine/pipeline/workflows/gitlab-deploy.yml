@@ -117,14 +117,8 @@ reclaim-plan-__ENV__:
     # The deploy job gets what was planned, and does not run the app. tar keeps the modes of the assets.
     - |
       if [ "$planned" = 0 ] && [ -z "$CI_MERGE_REQUEST_IID" ]; then
-        #if output
-        mkdir -p -- "$BUILD_OUTPUT" # with AS_OF, the folder may not exist
-        tar -czf planned.tar.gz -- ci.plan "$BUILD_OUTPUT"
-        #end
-        #if no-build
-        tar -czf planned.tar.gz ci.plan
-        #end
-        reclaim state encrypt planned.tar.gz planned.enc # a plan can contain private values
+          #include artifact.yml
+          reclaim state encrypt planned.tar.gz planned.enc # a plan can contain private values
       fi
     - exit "$planned"
   after_script: # it also runs if the plan is blocked

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -65,13 +66,20 @@ func (p *teamProject) keepAndUndoDrift() {
 }
 
 func (p *teamProject) deploySAM() {
+	if runtime.GOOS != "linux" {
+		p.t.Skip("the plan job of a SAM app needs GNU find")
+	}
 	const sam = checkout + "/testdata/stacks/sam/"
 	must(p.t, os.Remove(filepath.Join(p.repository, "cdk.json")))
 	must(p.t, os.CopyFS(filepath.Join(p.repository, "src"), os.DirFS(sam+"src")))
 	source, expanded := p.read(sam+"notes.yaml"), p.read(sam+"notes.yaml.expanded")
 	write(p.t, p.repository, "template.yaml", source)
 	write(p.t, p.repository, "samconfig.toml", "version = 0.1\n[live.deploy.parameters]\nstack_name = \"notes\"\n")
-	p.standIn("sam", `[ "$*" = "build --config-env=live" ] && mkdir -p .aws-sam/build && cp -R template.yaml src .aws-sam/build`)
+	// As with build_in_source, the build has a link to dependencies that only the plan job installs.
+	write(p.t, p.repository, ".gitignore", "node_modules\n.aws-sam\n")
+	p.standIn("sam", `[ "$*" = "build --config-env=live" ] && rm -rf .aws-sam && mkdir -p .aws-sam/build node_modules &&
+		cp -R template.yaml src .aws-sam/build && echo 1 >node_modules/lib.js && ln -s "$PWD/node_modules" .aws-sam/build/src/ &&
+		ln -s `+filepath.Dir(p.file("outside/private", "1"))+` .aws-sam/outside`)
 	p.sim.AddMacro(awssim.SAM, awssim.Recorded(p.file("expanded", expanded)))
 	p.laptop.exits(0, "policy", "--config-env", "live", "--transform")
 	p.setUp("--config-env", "live", "--transform")
@@ -84,6 +92,8 @@ func (p *teamProject) deploySAM() {
 	p.job(0, "plan", trigger{request: "7"})
 	p.planAndDeploy(0, nil)
 	p.hasTables(1)
+	p.onLaptop("reclaim state decrypt " + filepath.Join(p.ci.artifact(), "planned.enc") + " planned.tgz && tar -tzf planned.tgz >files && " +
+		"grep src/node_modules/lib.js files && ! grep outside/private files && rm planned.tgz files")
 
 	write(p.t, p.repository, "template.yaml", strings.Replace(source, "Resources:", "Resources:\n  Events: {Type: AWS::SNS::Topic}", 1))
 	p.file("expanded", strings.Replace(expanded, `"Resources": {`, `"Resources": {"Events": {"Type": "AWS::SNS::Topic"},`, 1))
