@@ -115,7 +115,7 @@ references: ## Regenerate the pages of docs/reference
 screens: ## Redraw the screens and the README's animation
 facts: ## Pack the registry schemas in FOLDER
 newer-facts: ## Add newer facts from cfn-lint's schemas in FOLDER
-actions: ## List the registry's actions that IAM does not know
+actions: ## List the actions that IAM does not know, and those with a misleading verb
 hosts: ## Regenerate AWS's host names
 answers: ## Compare the recorded reads in FILE with their templates
 stacks: ## Deploy, kill, update and destroy each stack in FOLDER

@@ -121,12 +121,6 @@ func TestNoTypeNeedsAnActionThatIAMDoesNotKnow(t *testing.T) {
 	}
 }
 
-func TestAPlannerMayAssumeNoRole(t *testing.T) {
-	if got := providers.Actions("AWS::EC2::VPCPeeringConnection")["read"]; len(got) == 0 || slices.Contains(got, "sts:AssumeRole") {
-		t.Errorf("a read needs %q", got)
-	}
-}
-
 func TestUpdatesThatBypassCloudControlHaveTheirActions(t *testing.T) {
 	for typ, wanted := range map[string][]string{
 		"AWS::ElasticLoadBalancingV2::Listener":     {"elasticloadbalancing:ModifyListenerAttributes"},

@@ -34,19 +34,10 @@ func Permissions(u access.Usage) []access.Statement {
 		return nil
 	}
 	allowed := slices.Concat(forTypes(u), forTemplates(u), forStagedTemplates(u), forHandlers(u), forAssets(u), forExport(u))
-	if u.PlanOnly && slices.ContainsFunc(allowed, readsAnyParameter) {
-		return slices.Insert(allowed, 0, noSecureStrings)
+	if u.PlanOnly {
+		return slices.Concat(decryptionLimits(allowed), allowed)
 	}
 	return allowed
-}
-
-// noSecureStrings keeps a planner from decrypting SSM parameters. It must be an explicit Deny, because the policy of
-// the default key, aws/ssm, lets everybody in the account decrypt.
-var noSecureStrings = access.Deny("NoSecureStrings", "kms:Decrypt", access.Condition{"StringLike": {"kms:ViaService": "ssm.*"}})
-
-func readsAnyParameter(s access.Statement) bool {
-	readsParameter := func(action string) bool { return strings.HasPrefix(action, "ssm:GetParameter") }
-	return slices.Contains(s.Resource, "*") && slices.ContainsFunc(s.Action, readsParameter)
 }
 
 // forTypes has one statement for each service.
@@ -72,6 +63,9 @@ func forTypes(u access.Usage) (statements []access.Statement) {
 				all = append(all, actions...)
 			}
 		}
+	}
+	if u.PlanOnly {
+		all = lists.Filter(all, PlannerMay)
 	}
 	byService := map[string][]string{}
 	for _, action := range all {

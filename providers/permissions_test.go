@@ -1,10 +1,12 @@
 package providers_test
 
 import (
+	"regexp"
 	"slices"
 	"testing"
 
 	"reclaim/engine/model/access"
+	"reclaim/engine/support/lists"
 	"reclaim/providers"
 )
 
@@ -44,6 +46,40 @@ func TestAPlannerAccessesOnlyStagedTemplatesAndEncryptedSecrets(t *testing.T) {
 		}
 		if !slices.Equal(got, want) {
 			t.Errorf("%s is allowed on %q, want %q", action, got, want)
+		}
+	}
+}
+
+// The verbs are a second opinion beside IAM's classes, so a new kind of action needs a line here.
+func TestAPlannerOfAnyTypeOnlyReads(t *testing.T) {
+	reads := regexp.MustCompile(`(?i):(Describe|Get|List|Batch(Get|Describe)|Search|View|GatewayGet)`)
+	others := []string{"kms:Decrypt", "kafka-cluster:Connect"}
+	changesDespiteItsVerb := []string{"sts:GetWebIdentityToken", "sts:GetFederationToken"}
+	for _, typ := range append(providers.Names(), "Custom::Seed", "Custom::LogRetention", "Custom::S3AutoDeleteObjects") {
+		statements := providers.Permissions(access.Usage{PlanOnly: true, CDKLookups: true, Types: []string{typ}})
+		deniesDirectCalls := slices.ContainsFunc(statements, func(s access.Statement) bool {
+			return !s.Allows() && s.Condition["Null"]["kms:ViaService"] == "true"
+		})
+		for _, statement := range lists.Filter(access.NewPolicy(statements).Statement, access.Statement.Allows) {
+			for _, action := range statement.Action {
+				isHarmless := reads.MatchString(action) || slices.Contains(others, action)
+				if !isHarmless || slices.Contains(changesDespiteItsVerb, action) {
+					t.Errorf("a planner of %s may call %s", typ, action)
+				}
+				if action == "kms:Decrypt" && !deniesDirectCalls {
+					t.Errorf("a planner of %s may decrypt any ciphertext", typ)
+				}
+			}
+		}
+	}
+}
+
+func TestAPlannerGetsOnlyTheReadsOfANewerType(t *testing.T) {
+	for action, want := range map[string]bool{
+		"newer:GetThing": true, "newer:Describe*": true, "newer:PutThing": false, "newer:*": false, "*": false, "sts:Get*": false,
+	} {
+		if providers.PlannerMay(action) != want {
+			t.Errorf("a planner may have %s: %t", action, !want)
 		}
 	}
 }

@@ -13,8 +13,6 @@ import (
 func listedActions(call string, actions []string) (listed []string) {
 	for _, action := range actions {
 		switch {
-		case action == "sts:AssumeRole" && onlyReads(call):
-			// With this action, a role that may only plan could become one that deploys. A read is given no role to assume anyway.
 		case !registry.IsUnlisted(action):
 			listed = append(listed, action)
 		case strings.HasPrefix(action, "apigateway:") && !onlyReads(call):

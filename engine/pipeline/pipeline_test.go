@@ -126,7 +126,7 @@ func TestWhomTheRolesTrust(t *testing.T) {
 }
 
 func TestOnlyOtherPartitionsAdmitATokenWithoutItsBranch(t *testing.T) {
-	for region, want := range map[string]words.Code{"eu-west-1": words.InitRefUnconfirmed, "us-gov-west-1": words.InitRefMayBeIgnored} {
+	for region, want := range map[string]words.Code{"eu-west-1": words.InitMerge, "us-gov-west-1": words.InitRefMayBeIgnored} {
 		s := exampleSpec(GitHub, Production)
 		s.Regions = []string{region}
 		setup := generate(t, s, nil, Setup{})
@@ -143,7 +143,7 @@ func TestOnlyARoleThatCannotReadASecretMustDescribeIt(t *testing.T) {
 	allow := func(action string) Policies { return Policies{Planner: {access.Allow("A", []string{action}, "*")}} }
 	for granted, want := range map[string]int{"secretsmanager:GetSecretValue": 0, "secretsmanager:ListSecrets": 1} {
 		setup := generate(t, exampleSpec(GitHub, Production), allow(granted), Setup{})
-		if missing := setup.Compare(allow("secretsmanager:DescribeSecret")).Missing; len(missing) != want {
+		if missing := setup.Compare(allow("secretsmanager:DescribeSecret"), anyAction).Missing; len(missing) != want {
 			t.Errorf("a role with %s lacks %v", granted, missing)
 		}
 	}
@@ -207,7 +207,7 @@ func TestACheckComparesPairsForEachRole(t *testing.T) {
 		Planner: {allow("S3:getobject", "code-1/*"), allow("s3:PutObject", "code-1"), allow("s3:PutObject", "log/*"),
 			allow("kms:Decrypt", "*")},
 		Deployer: {allow("kms:Decrypt", "*")},
-	})
+	}, anyAction)
 	want := []Permission{
 		{Planner, "s3:PutObject", "code-1", false}, {Planner, "s3:PutObject", "log/*", false}, {Planner, "kms:Decrypt", "*", true},
 	}
@@ -226,8 +226,8 @@ func TestALargeAppIsToldOfTheLimits(t *testing.T) {
 		setup := generate(t, exampleSpec(GitHub, Production), needed, Setup{})
 		warns := setup.Warnings(Setup{}).Has(words.InitManyPolicies)
 		uploads := strings.Contains(setup.deployStep().Lines[0], "--s3-bucket")
-		if warns != isLarge || uploads != isLarge || len(setup.Compare(needed).Missing) > 0 {
-			t.Errorf("%d statements: warns %t, uploads %t, lacks %d", count, warns, uploads, len(setup.Compare(needed).Missing))
+		if warns != isLarge || uploads != isLarge || len(setup.Compare(needed, anyAction).Missing) > 0 {
+			t.Errorf("%d statements: warns %t, uploads %t, lacks %d", count, warns, uploads, len(setup.Compare(needed, anyAction).Missing))
 		}
 		lines := slices.DeleteFunc(strings.Split(setup.Text, "\n"), func(line string) bool {
 			return !strings.Contains(line, `"service:`) || !strings.Contains(line, `"Resource"`)
@@ -256,9 +256,11 @@ func TestTheRemedyBuildsOnlyASAMApp(t *testing.T) {
 	for _, runsSAMBuild := range []bool{false, true} {
 		s := exampleSpec(GitHub, Production)
 		s.RunsSAMBuild = runsSAMBuild
-		commands := generate(t, s, nil, Setup{}).Compare(needed).Remedy[0].Lines
+		commands := generate(t, s, nil, Setup{}).Compare(needed, anyAction).Remedy[0].Lines
 		if (commands[0] == "sam build") != runsSAMBuild {
 			t.Errorf("with RunsSAMBuild %t, the remedy is %q", runsSAMBuild, commands)
 		}
 	}
 }
+
+func anyAction(string) bool { return true }

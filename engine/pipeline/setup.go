@@ -32,11 +32,14 @@ func (s Spec) SetupPath() string {
 }
 
 // setupPathFromApp returns SetupPath for a command that runs in the app's folder.
-func (s Spec) setupPathFromApp() string {
+func (s Spec) setupPathFromApp() string { return s.rootFromApp() + s.SetupPath() }
+
+// rootFromApp returns the prefix that leads from the app's folder to the repository's root.
+func (s Spec) rootFromApp() string {
 	if s.Folder == "" {
-		return s.SetupPath()
+		return ""
 	}
-	return strings.Repeat("../", strings.Count(s.Folder, "/")+1) + s.SetupPath()
+	return strings.Repeat("../", strings.Count(s.Folder, "/")+1)
 }
 
 // audience is the audience of the jobs' OIDC tokens.
@@ -149,21 +152,46 @@ func (s Setup) role(role Role) value.Value {
 	return s.resources.Get(logicalIDs[role]).Get("Properties")
 }
 
+// statements returns the statements of the policies that the template attaches to a role.
+func (s Setup) statements(role Role) (statements []value.Value) {
+	for _, attached := range s.role(role).Get("ManagedPolicyArns").Items() {
+		policy := s.resources.Get(attached.Get("Ref").Reveal()).Get("Properties").Get("PolicyDocument")
+		statements = append(statements, policy.Get("Statement").AsList()...)
+	}
+	return statements
+}
+
 // Granted returns what the template's policies allow each role without a condition.
 func (s Setup) Granted() Policies {
 	granted := Policies{}
 	for _, role := range Roles {
-		for _, attached := range s.role(role).Get("ManagedPolicyArns").Items() {
-			policy := s.resources.Get(attached.Get("Ref").Reveal()).Get("Properties").Get("PolicyDocument")
-			for _, statement := range policy.Get("Statement").AsList() {
-				if statement.Get("Effect").Reveal() == "Allow" && !statement.Get("Condition").IsSet() {
-					allowed := access.Allow("", texts(statement.Get("Action")), texts(statement.Get("Resource"))...)
-					granted[role] = append(granted[role], allowed)
-				}
+		for _, statement := range s.statements(role) {
+			if statement.Get("Effect").Reveal() == "Allow" && !statement.Get("Condition").IsSet() {
+				allowed := access.Allow("", texts(statement.Get("Action")), texts(statement.Get("Resource"))...)
+				granted[role] = append(granted[role], allowed)
 			}
 		}
 	}
 	return granted
+}
+
+// PlannerExcess returns the actions that the plan role has on every resource, but that no pull request should get, as
+// in the templates of version 0.7 and earlier. plannerMay tells the harmless actions.
+func (s Setup) PlannerExcess(plannerMay func(action string) bool) (actions []string) {
+	mayDecryptDirectly := !slices.ContainsFunc(s.statements(Planner), deniesDirectDecryption)
+	for _, p := range permissionsOf(Planner, s.Granted()[Planner]) {
+		isExcess := !plannerMay(p.Action) || (p.Action == access.Decrypt && mayDecryptDirectly)
+		if p.Resource == "*" && isExcess {
+			actions = append(actions, p.Action)
+		}
+	}
+	return lists.Unique(actions)
+}
+
+func deniesDirectDecryption(statement value.Value) bool {
+	isAboutDirectCalls := statement.Get("Condition").Get("Null").Get(access.ViaService).Reveal() == "true"
+	return statement.Get("Effect").Reveal() == "Deny" && isAboutDirectCalls &&
+		slices.Contains(texts(statement.Get("Action")), access.Decrypt)
 }
 
 func texts(v value.Value) []string { return lists.Map(v.AsList(), value.Value.Reveal) }

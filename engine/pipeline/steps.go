@@ -114,15 +114,12 @@ func (s Setup) AccountSteps(app App, localStore string) []Step {
 	return append(steps, s.refSteps()...)
 }
 
-// refSteps says what to do if AWS does not evaluate the deploy role's condition on the branch.
+// refSteps says what to do in a partition that may not evaluate the deploy role's condition on the branch.
 func (s Setup) refSteps() []Step {
-	switch {
-	case s.requiredRef(Deployer) == "":
+	if s.requiredRef(Deployer) == "" || !s.mayLackRefKey() {
 		return nil
-	case s.mayLackRefKey():
-		return []Step{NewStep(words.InitRefMayBeIgnored.With(s.Branch, s.Home().Partition))}
 	}
-	return []Step{NewStep(words.InitRefUnconfirmed.With(s.Branch, refKey))}
+	return []Step{NewStep(words.InitRefMayBeIgnored.With(s.Branch, s.Home().Partition))}
 }
 
 // UpdateSteps returns what brings a pipeline that was set up from former up to date. It returns nil if the first-time
@@ -213,19 +210,20 @@ type Check struct {
 	SetupStack string       `json:"setupStack"`
 	Missing    []Permission `json:"missing"`
 	Advised    []Permission `json:"advised,omitempty"` // replaces Missing if deploys work without all of them
+	Excess     []string     `json:"excess,omitempty"`  // see Setup.PlannerExcess
 	Remedy     []Step       `json:"remedy,omitempty"`
 }
 
-// Compare finds the needed permissions that the template does not grant.
-func (s Setup) Compare(needed Policies) Check {
+// Compare finds the needed permissions that the template does not grant, and the plan role's excess actions.
+func (s Setup) Compare(needed Policies, plannerMay func(action string) bool) Check {
 	granted := s.Granted()
 	lacking := slices.DeleteFunc(needed.Beyond(granted), func(p Permission) bool { return p.isNeedlessWith(granted) })
-	check := Check{SetupStack: s.Name, Missing: lacking}
+	check := Check{SetupStack: s.Name, Missing: lacking, Excess: s.PlannerExcess(plannerMay)}
 	if !slices.ContainsFunc(lacking, Permission.isRequired) {
 		check.Missing = []Permission{}
 		check.Advised = lacking
 	}
-	if len(lacking) > 0 {
+	if len(lacking) > 0 || len(check.Excess) > 0 {
 		check.Remedy = []Step{
 			NewStep(words.PolicyCheckRegenerate.With(s.SetupPath()), s.regenerateCommands()...),
 			NewStep(words.PolicyCheckRedeploy.With()),

@@ -200,6 +200,9 @@ var (
 	InitManyPolicies = define("init.many-policies",
 		"The %1 role needs %2 managed policies, but IAM's default quota is %3 for each role. Request a higher "+
 			"quota before you deploy the setup template.")
+	InitPlannerExcess = define("init.planner-excess",
+		"Until an administrator deploys the new setup template, every pull request can change resources or decrypt "+
+			"secrets, because the plan role has these actions on all resources: %1.")
 	PlannerReadsSecrets = define("policy.planner-reads-secrets",
 		"These actions of the plan role can read secrets or data in the whole account, and every pull request runs "+
 			"with that role: %1.")
@@ -269,10 +272,6 @@ var (
 	InitUpdateRelease = define("init.update-release",
 		"First point RECLAIM_URL and RECLAIM_SHA256 at this version of Reclaim. The plan role loses its permission to "+
 			"write to the store, and earlier versions cannot plan without that permission.")
-	InitRefUnconfirmed = define("init.ref-unconfirmed",
-		"Watch the next deploy job sign in. The deploy role admits only the branch %1, through the condition key %2, "+
-			"which is not confirmed on AWS. If AWS refuses that sign-in, remove the key from the setup template, deploy "+
-			"the template again, and restrict GitHub's environment to the branch.")
 	InitRefMayBeIgnored = define("init.ref-may-be-ignored",
 		"Make sure that GitHub's environment is restricted to the branch %1. The deploy role checks the branch too, but "+
 			"the partition %2 may ignore that condition.")
@@ -290,6 +289,9 @@ var (
 		"The roles of %1 can deploy the app, but lack optional permissions. Without those for tags, a renamed resource "+
 			"can keep outdated ownership tags, and a new bucket of Reclaim's gets no tags. Without iam:GetRole, Reclaim "+
 			"does not replace a deleted API log role.")
+	PolicyPlannerExcess = define("policy.planner-excess",
+		"warning: every pull request can change resources or decrypt secrets, because the plan role of %1 has these "+
+			"actions on all resources: %2. Run reclaim init again, and have an administrator deploy the setup template")
 	PolicyCheckPassed = define("policy.check-passed",
 		"The roles of %1 have every permission that the app needs. The check cannot see permissions boundaries or "+
 			"organization policies.")

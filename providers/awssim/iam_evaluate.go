@@ -3,6 +3,7 @@ package awssim
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -96,7 +97,7 @@ func grantsOf(document, action, resource, via string) (grants, denies bool) {
 	return grants, denies
 }
 
-// tests reports whether a statement has a string condition on a key, and whether a value meets all those conditions.
+// tests reports whether a statement has a condition on a key, and whether a value meets all those conditions.
 func (st statement) tests(key, text string) (isTested, isMet bool) {
 	isMet = true
 	for operator, keys := range jsonMembers(st["Condition"]) {
@@ -105,6 +106,9 @@ func (st statement) tests(key, text string) (isTested, isMet bool) {
 			continue
 		}
 		switch strings.TrimSuffix(operator, "IfExists") {
+		case "Null":
+			isTested = true
+			isMet = isMet && slices.Contains(wanted, strconv.FormatBool(text == ""))
 		case "StringEquals":
 			isTested = true
 			isMet = isMet && slices.Contains(wanted, text)

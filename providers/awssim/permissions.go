@@ -60,13 +60,21 @@ func (s *Server) permits(c *call, o operation) bool {
 		for _, action := range actionsOf(c, o.name) {
 			need := [2]string{action, resource}
 			if _, known := r.granted[need]; !known {
-				grants, denies := grantsOf(r.policy, action, resource, "")
+				grants, denies := grantsOf(r.policy, action, resource, viaService(c))
 				r.granted[need] = grants && !denies
 			}
 			allowed = allowed && r.granted[need]
 		}
 	}
 	return allowed
+}
+
+// viaService returns the service through which a call would reach KMS, or "" for a direct call.
+func viaService(c *call) string {
+	if c.service == "kms" {
+		return ""
+	}
+	return c.service + "." + c.region + ".amazonaws.com"
 }
 
 // restrictionOf returns the policy that limits a call, or nil.
@@ -85,7 +93,7 @@ func (s *Server) refuseDecryption(c *call, parameter map[string]any) *failure {
 	if r == nil || !decrypts {
 		return nil
 	}
-	if _, denies := grantsOf(r.policy, "kms:Decrypt", "*", "ssm."+c.region+".amazonaws.com"); !denies {
+	if _, denies := grantsOf(r.policy, "kms:Decrypt", "*", viaService(c)); !denies {
 		return nil
 	}
 	who, _ := c.who()
@@ -192,7 +200,13 @@ func actionsOf(c *call, operation string) []string {
 	if typ, ok := registry.Lookup(c.str("TypeName")); ok && c.service == "cloudcontrolapi" {
 		actions = append(actions, typ.Handlers[handlerNames[operation]].Permissions...)
 	}
-	return slices.Concat(actions[:1], slices.DeleteFunc(actions[1:], registry.IsUnlisted))
+	onlyReads := operation == "GetResource" || operation == "ListResources"
+	isUnused := func(action string) bool {
+		// Many types list the same actions for every handler. That a read uses none of the writes is an assumption.
+		isWrite := !registry.IsRead(action) && action != "kms:Decrypt"
+		return registry.IsUnlisted(action) || (onlyReads && isWrite)
+	}
+	return slices.Concat(actions[:1], slices.DeleteFunc(actions[1:], isUnused))
 }
 
 // Action returns the IAM action that the request needs.

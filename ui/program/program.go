@@ -38,6 +38,7 @@ func Env(transport http.RoundTripper) workspace.Env {
 			Refused:     providers.Refused,
 			Actions:     providers.Actions,
 			Permissions: providers.Permissions,
+			PlannerMay:  providers.PlannerMay,
 		},
 		OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
 			return providers.Open(ctx, providerConfig(c, transport), types)

@@ -76,6 +76,7 @@ func (pg Page) PolicyCheck(check pipeline.Check) string {
 	}
 	if len(check.Missing) == 0 {
 		w.para(0, plain, words.PolicyCheckPassed.With(check.SetupStack).String())
+		w.pipelineSteps(check.Remedy)
 		return w.String()
 	}
 	w.para(0, bad, words.PolicyCheckFailed.With(check.SetupStack).String())

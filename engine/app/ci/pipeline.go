@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/project"
@@ -120,6 +121,9 @@ func (in *initializer) generateSetup() error {
 	}
 	in.setup = setup
 	in.warn(setup.Warnings(in.former)...)
+	if excess := in.former.PlannerExcess(ci.Types.PlannerMay); len(excess) > 0 {
+		in.warn(words.InitPlannerExcess.With(strings.Join(excess, ", ")))
+	}
 	in.result.SetupStack = setup.Name
 	in.result.Store = setup.Store
 	in.result.Folder = setup.Folder

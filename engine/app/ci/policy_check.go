@@ -2,6 +2,7 @@ package ci
 
 import (
 	"context"
+	"strings"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/access"
@@ -41,7 +42,14 @@ func (ci *CI) CheckPolicy(ctx context.Context, setup pipeline.Setup, stacks []*p
 		return pipeline.Check{}, err
 	}
 	needed, err := ci.rolePolicies(usage, store)
-	return setup.Compare(needed), err
+	if err != nil {
+		return pipeline.Check{}, err
+	}
+	check := setup.Compare(needed, ci.Types.PlannerMay)
+	if len(check.Excess) > 0 { // The jobs discard the page of a check that passes, but their logs show this warning.
+		ci.Tell(words.PolicyPlannerExcess.With(setup.Name, strings.Join(check.Excess, ", ")))
+	}
+	return check, nil
 }
 
 // rolePolicies returns what both roles of a pipeline need.

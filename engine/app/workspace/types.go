@@ -28,6 +28,8 @@ type Types struct {
 	Actions func(typ string) map[string][]string
 	// Permissions returns what IAM must allow for some stacks.
 	Permissions func(access.Usage) []access.Statement
+	// PlannerMay reports whether a role that only plans may have an IAM action on every resource.
+	PlannerMay func(action string) bool
 }
 
 // Schemas returns the schemas of the named types.

@@ -67,6 +67,13 @@ type Statement struct {
 // Condition has the values that a request must match, by operator and then by condition key.
 type Condition map[string]map[string]string
 
+// Decrypt is the action that opens a KMS ciphertext. ViaService is its condition key for the service that calls KMS on
+// a user's behalf, which a direct call lacks.
+const (
+	Decrypt    = "kms:Decrypt"
+	ViaService = "kms:ViaService"
+)
+
 // Allows reports whether the statement allows its actions.
 func (s Statement) Allows() bool { return s.Effect == "Allow" }
 

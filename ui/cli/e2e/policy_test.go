@@ -67,3 +67,25 @@ func TestThePrintedPoliciesAreEnoughForATeamStore(t *testing.T) {
 		t.Errorf("the planner's policy let a deploy through:\n%s", r.stdout)
 	}
 }
+
+// AWS's lists for the read handlers of these types have actions that change resources.
+func TestAPlannerReadsWithoutTheWritesOfItsHandlers(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.file("app.yaml", `Resources:
+  Pool: {Type: AWS::Cognito::UserPool}
+  Domain: {Type: AWS::Cognito::UserPoolDomain, Properties: {Domain: shop, UserPoolId: !Ref Pool}}
+  Firewall:
+    Type: AWS::WAFv2::WebACLAssociation
+    Properties:
+      ResourceArn: !GetAtt Pool.Arn
+      WebACLArn: arn:aws:wafv2:eu-west-1:123456789012:regional/webacl/shop/1`)
+	w.exits(0, slices.Concat([]string{"deploy", "app.yaml"}, consent)...)
+	planner := w.exits(0, "policy", "app.yaml", "--plan-only").stdout
+	for _, write := range []string{"wafv2:DisassociateWebACL", "kms:CreateGrant"} {
+		if strings.Contains(planner, write) {
+			t.Errorf("the planner may call %s", write)
+		}
+	}
+	w.succeedsUnder(planner, "plan", "app.yaml", "--detailed-exitcode")
+}
