@@ -52,8 +52,8 @@ func TestAPlannerAccessesOnlyStagedTemplatesAndEncryptedSecrets(t *testing.T) {
 
 // The verbs are a second opinion beside IAM's classes, so a new kind of action needs a line here.
 func TestAPlannerOfAnyTypeOnlyReads(t *testing.T) {
-	reads := regexp.MustCompile(`(?i):(Describe|Get|List|Batch(Get|Describe)|Search|View|GatewayGet)`)
-	others := []string{"kms:Decrypt", "kafka-cluster:Connect"}
+	reads := regexp.MustCompile(`(?i):((Admin|Batch|Gateway)?(Describe|Get|List)|Query|Search|Select|Validate|View)`)
+	others := []string{"kms:Decrypt", "kafka-cluster:Connect", "cleanrooms:PassMembership"}
 	changesDespiteItsVerb := []string{"sts:GetWebIdentityToken", "sts:GetFederationToken"}
 	for _, typ := range append(providers.Names(), "Custom::Seed", "Custom::LogRetention", "Custom::S3AutoDeleteObjects") {
 		statements := providers.Permissions(access.Usage{PlanOnly: true, CDKLookups: true, Types: []string{typ}})

@@ -42,7 +42,7 @@ type Permission struct {
 // them, because a planner that has those is denied the decryption of SecureStrings.
 var secretReads = []string{
 	"apigateway:GET", "appsync:ListApiKeys", "cognito-idp:DescribeIdentityProvider", "cognito-idp:DescribeUserPoolClient",
-	"dynamodb:BatchGetItem", "dynamodb:GetItem", "dynamodb:Query", "dynamodb:Scan", "kms:Decrypt",
+	"cassandra:Select", "dynamodb:BatchGetItem", "dynamodb:GetItem", "dynamodb:Query", "dynamodb:Scan", "kms:Decrypt",
 	"lambda:GetFunction", "lambda:GetFunctionConfiguration", "s3:GetObject", "s3:GetObjectVersion",
 	"secretsmanager:BatchGetSecretValue", "secretsmanager:GetSecretValue",
 }

@@ -77,9 +77,11 @@ func (p *teamProject) deploySAM() {
 	write(p.t, p.repository, "samconfig.toml", "version = 0.1\n[live.deploy.parameters]\nstack_name = \"notes\"\n")
 	// As with build_in_source, the build has a link to dependencies that only the plan job installs.
 	write(p.t, p.repository, ".gitignore", "node_modules\n.aws-sam\n")
+	outside := p.t.TempDir()
+	write(p.t, outside, "private", "1")
 	p.standIn("sam", `[ "$*" = "build --config-env=live" ] && rm -rf .aws-sam && mkdir -p .aws-sam/build node_modules &&
 		cp -R template.yaml src .aws-sam/build && echo 1 >node_modules/lib.js && ln -s "$PWD/node_modules" .aws-sam/build/src/ &&
-		ln -s `+filepath.Dir(p.file("outside/private", "1"))+` .aws-sam/outside`)
+		ln -s `+outside+` .aws-sam/outside`)
 	p.sim.AddMacro(awssim.SAM, awssim.Recorded(p.file("expanded", expanded)))
 	p.laptop.exits(0, "policy", "--config-env", "live", "--transform")
 	p.setUp("--config-env", "live", "--transform")
