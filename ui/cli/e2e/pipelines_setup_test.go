@@ -80,7 +80,7 @@ func (p *teamProject) deploySAM() {
 	outside := p.t.TempDir()
 	write(p.t, outside, "private", "1")
 	p.standIn("sam", `[ "$*" = "build --config-env=live" ] && rm -rf .aws-sam && mkdir -p .aws-sam/build node_modules &&
-		cp -R template.yaml src .aws-sam/build && echo 1 >node_modules/lib.js && ln -s "$PWD/node_modules" .aws-sam/build/src/ &&
+		cp -R template.yaml src .aws-sam/build && echo 1 >node_modules/lib.js && ln -s "$PWD/node_modules" .aws-sam/build/ &&
 		ln -s `+outside+` .aws-sam/outside`)
 	p.sim.AddMacro(awssim.SAM, awssim.Recorded(p.file("expanded", expanded)))
 	p.laptop.exits(0, "policy", "--config-env", "live", "--transform")
@@ -95,7 +95,7 @@ func (p *teamProject) deploySAM() {
 	p.planAndDeploy(0, nil)
 	p.hasTables(1)
 	p.onLaptop("reclaim state decrypt " + filepath.Join(p.ci.artifact(), "planned.enc") + " planned.tgz && tar -tzf planned.tgz >files && " +
-		"grep src/node_modules/lib.js files && ! grep outside/private files && rm planned.tgz files")
+		"grep build/node_modules/lib.js files && ! grep outside/private files && rm planned.tgz files")
 
 	write(p.t, p.repository, "template.yaml", strings.Replace(source, "Resources:", "Resources:\n  Events: {Type: AWS::SNS::Topic}", 1))
 	p.file("expanded", strings.Replace(expanded, `"Resources": {`, `"Resources": {"Events": {"Type": "AWS::SNS::Topic"},`, 1))
