@@ -112,13 +112,15 @@ func (d *deployment) publishAndAwaitUsers(ctx context.Context) error {
 	return d.findKept(ctx)
 }
 
+// findKept reads the uses of what the clean-up would remove. It reads the latest state of every stack, because a
+// colleague may have deployed a reader since this run began.
 func (d *deployment) findKept(ctx context.Context) error {
 	leaving := d.leaving()
 	endsTrial := d.req.Plan.DestroysStack() && d.atStart.InCloudFormation() // That takes no object away.
 	if len(leaving) == 0 || endsTrial {
 		return nil
 	}
-	uses, err := state.ReadUsesOfEndings(ctx, d.env.Store, state.SchemasOf(d.env.Cloud), d.stack, d.endingsAmong(leaving))
+	uses, err := state.ReadUsesOfEndings(record.LatestOfAll(ctx), d.env.Store, state.SchemasOf(d.env.Cloud), d.stack, d.endingsAmong(leaving))
 	uses = slices.DeleteFunc(uses, d.goesWithCommand)
 	uses = slices.DeleteFunc(uses, d.isOrderedByCleanUp)
 	d.others.kept = uses.Keep(leaving)
