@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -14,7 +15,11 @@ import (
 // ChangedLookups lists the SSM parameters, S3 objects and applications that a plan has read from AWS, and that have
 // changed since. Reading an application again also renews the repository's copy of its code, which may have expired.
 func ChangedLookups(ctx context.Context, env decide.Env, p *plan.Plan) ([]resource.Answered, error) {
-	read := lists.Filter(p.Basis.Answers, func(a resource.Answered) bool {
+	return changedAmong(ctx, env, p.Basis.Answers)
+}
+
+func changedAmong(ctx context.Context, env decide.Env, answers []resource.Answered) ([]resource.Answered, error) {
+	read := lists.Filter(answers, func(a resource.Answered) bool {
 		isFromAWS := (a.Kind == resource.LookupParameter && !a.IsPredicted()) || a.IsFile()
 		return isFromAWS && a.Name != resource.SecretName
 	})
@@ -27,6 +32,26 @@ func ChangedLookups(ctx context.Context, env decide.Env, p *plan.Plan) ([]resour
 		return nil, err
 	}
 	return lists.Filter(read, func(a resource.Answered) bool { return !isSameAnswer(env, a.Answer, now[a.Lookup]) }), nil
+}
+
+// WhySendsDeleted returns a message if a deploy would send an SSM value that has changed since the plan, and that names
+// an object which another stack has deleted. Otherwise the message is zero. No record had the value then, so the delete
+// could not know of this reader (S95).
+func WhySendsDeleted(ctx context.Context, env decide.Env, p *plan.Plan) (words.Message, error) {
+	if p.Verb != plan.VerbDeploy || !p.HasChanges() {
+		return words.Message{}, nil
+	}
+	changed, err := changedAmong(ctx, env, lists.Filter(p.Basis.Answers, isParameterValue))
+	if err != nil {
+		return words.Message{}, err
+	}
+	dead, err := findDeadValues(record.LatestOfAll(ctx), env, p.Stack, record.Basis{Answers: changed})
+	for _, d := range dead {
+		if p.Any(d.isSentBy) {
+			return words.PlanSendsDeleted.With(d.Lookup, d.deleted.ID, d.writer.Name), err
+		}
+	}
+	return words.Message{}, err
 }
 
 // checkPredictedParameters refuses a plan, with a StaleImportError, if an SSM parameter does not have the value that the plan took

@@ -91,3 +91,7 @@ var (
 
 // RunIsNoPlan is the error for a run's ID in the place of a plan's fingerprint.
 var RunIsNoPlan = define("plan.is-a-run", "%1 is the ID of a run, not of a plan. Next: %2")
+
+// PlanSendsDeleted is a reason for SavedPlanStale.
+var PlanSendsDeleted = define("plan.sends-deleted",
+	"its value of %1 refers to %2, which the stack %3 has deleted since")

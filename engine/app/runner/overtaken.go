@@ -23,7 +23,8 @@ import (
 //
 // For example, revert.plan finds that the topic News has the display name "Books", as its template says. Then another
 // deploy sets "Wrong". revert.plan has no change for News, so it would report the stack as deployed while AWS has
-// "Wrong". A plan is also overtaken if its run would undo another run's change of an output, or a newer plan's edit.
+// "Wrong". A plan is also overtaken if its run would undo another run's change of an output, or a newer plan's edit,
+// or would send the address of an object that another stack has since deleted.
 //
 // A later run alone is no reason to refuse a plan. Once News has "Books" again, revert.plan is accepted. Likewise, the
 // plan of a second merge includes the changes of the first merge.
@@ -31,11 +32,11 @@ import (
 // checkNotOvertaken refuses a part's plan if it is overtaken. c is the part's change, with its stack open. ownRun is the
 // run that has locked the stack for this plan, or "".
 func (rn *Runner) checkNotOvertaken(ctx context.Context, part *Part, c *prepare.Change, ownRun string) error {
-	ids, err := rn.overtaken(ctx, c, part.only, ownRun)
+	why, err := rn.whyOvertaken(ctx, c, part.only, ownRun)
 	if err != nil {
 		return fmt.Errorf("check that the plan of %s is current: %w", c.Plan.Stack, err)
 	}
-	if len(ids) == 0 {
+	if why.IsZero() {
 		return nil
 	}
 	again := rn.planner.Invocation(c)
@@ -43,8 +44,23 @@ func (rn *Runner) checkNotOvertaken(ctx context.Context, part *Part, c *prepare.
 		again = again.As(command.Plan)
 		again.Out = part.planFile
 	}
-	why := words.PlanOvertaken.With(workspace.ShortList(c.Plan.Names().OfEach(ids)), c.Plan.Stack.Name)
 	return words.SavedPlanStale.With(why, rn.Command(again)).AsRefusal()
+}
+
+// whyOvertaken says why the selected part of a plan is out of date. The message is zero if that part is current.
+func (rn *Runner) whyOvertaken(ctx context.Context, c *prepare.Change, only []string, ownRun string) (words.Message, error) {
+	selected, err := c.Plan.Select(only)
+	if err != nil {
+		return words.Message{}, err
+	}
+	ids, err := rn.overtaken(ctx, c, selected, only, ownRun)
+	if err != nil {
+		return words.Message{}, err
+	}
+	if len(ids) > 0 {
+		return words.PlanOvertaken.With(workspace.ShortList(c.Plan.Names().OfEach(ids)), c.Plan.Stack.Name), nil
+	}
+	return planner.WhySendsDeleted(ctx, rn.PlanEnv(c.Stack), selected)
 }
 
 // checkSavedPlansCurrent refuses saved plans before any of them runs if one is overtaken, so that no part of a stale
@@ -67,13 +83,9 @@ func (rn *Runner) checkSavedPlansCurrent(ctx context.Context, p *Proposal) error
 
 // overtaken returns the logical IDs, and the outputs as "Outputs.NAME", for which the selected part of a plan is out of
 // date.
-func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, only []string, ownRun string) ([]string, error) {
-	selected, err := c.Plan.Select(only)
-	if err != nil {
-		return nil, err
-	}
+func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, selected *plan.Plan, only []string, ownRun string) ([]string, error) {
 	var rewritten, edited, added, outputs []string
-	err = c.Stack.Store.Read(ctx, func(v record.View) error {
+	err := c.Stack.Store.Read(ctx, func(v record.View) error {
 		records, bad, recordsErr := v.Records(c.Plan.Stack)
 		runs, runsErr := v.Executions(c.Plan.Stack)
 		if err := cmp.Or(recordsErr, runsErr); err != nil || len(bad) > 0 { // A run refuses unusable records itself.
