@@ -49,10 +49,7 @@ var (
 		"%1  # run this afterwards, so that the other stacks do not get these tags")
 	FlagsOfUnattended = define("flag.of-unattended",
 		"--on-failure and --all-or-nothing are ignored, because you decide interactively")
-	FlagFitsNone   = define("flag.fits-none", "%1 %2 matches none of the stacks: %3")
-	FilePassesOver = define("flag.file-passes-over",
-		"the stack %1 does not get the value of %2 from %3, because the file also has parameters that this stack "+
-			"does not declare. Split the file, or write STACK:%3")
+	FlagFitsNone         = define("flag.fits-none", "%1 %2 matches none of the stacks: %3")
 	FlagFitsSeveral      = define("flag.fits-several", "%1 %2 matches several stacks: %3. Write STACK:%2")
 	OrderOfNoReplacement = define("flag.order-of-no-replacement",
 		"%1: only an approval to replace a resource can have a suffix such as =delete-first")

@@ -158,7 +158,7 @@ func (v *exportSurvey) bind(ctx context.Context) error {
 // takeSecrets collects the values of the secret parameters, and checks them against the hashes in the store.
 func (v *exportSurvey) takeSecrets() error {
 	s := v.source
-	given, err := params.Parse(v.Member.Request.Parameters)
+	given, err := params.ParseDeclared(v.Member.Request.Parameters, s.Template.ParameterNames())
 	if err != nil {
 		return err
 	}

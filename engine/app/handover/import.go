@@ -234,7 +234,7 @@ func (ho *Handover) bindImport(ctx context.Context, im *Import) (err error) {
 	if t.Template == nil { // binding reports the problems of a template that could be parsed
 		return err
 	}
-	t.Params.Values, err = params.Parse(im.flags.Parameters)
+	t.Params.Values, err = params.ParseDeclared(im.flags.Parameters, t.Template.ParameterNames())
 	if err != nil {
 		return err
 	}

@@ -242,7 +242,7 @@ func (ho *Handover) distributeImportFlags(ctx context.Context, set *ImportSet) e
 	isStack := func(v string) bool {
 		return slices.ContainsFunc(s.Members, func(m *prepare.Member) bool { return m.Name == v })
 	}
-	parameters, parameterErr := s.ByStack("--parameters", flags.Parameters, true, (*prepare.Member).Takes, ignores)
+	parameters, parameterErr := s.ShareParameters(flags.Parameters, ignores)
 	attributes, attributeErr := s.ByStack("--attribute", flags.Attributes, false, hasCustom)
 	drift, driftErr := ho.selector.ByResource(ctx, s, "--allow-drift", flags.AllowDrift)
 	unguarded, unguardedErr := ho.selector.ByResource(ctx, s, plan.GrantUnguarded.Flag(), slices.DeleteFunc(slices.Clone(flags.AllowUnguarded), isStack))

@@ -105,6 +105,7 @@ func (bd *Binder) LoadTemplate(t *Target) (err error) {
 		return err
 	}
 	t.listedTags = t.project.Tags(t.Name)
+	t.omitOthersParameters()
 	t.listSAMParameters()
 	variables, err := t.Params.Merge(t.Template.Parameters(), bd.Getenv)
 	for _, name := range t.Params.FromEnvironment { // An error may quote a value before any plan has it.

@@ -49,7 +49,7 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 	t.region = "" // A plan file must not choose the Region that calls go to.
 	t.Expansions = p.Template.Expansions
 	t.earlier = r.earlier
-	t.Params.Values, err = params.Parse(r.Parameters)
+	t.Params.Values, err = params.ParseDeclared(r.Parameters, p.Template.Parameters.Keys())
 	if err := cmp.Or(err, pl.stackInfo.CheckTemplateUnchanged(p)); err != nil {
 		return nil, err
 	}

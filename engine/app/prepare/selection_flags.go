@@ -3,19 +3,16 @@ package prepare
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"strings"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/params"
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -32,7 +29,7 @@ import (
 // Every member gets all moves, because a move may involve two stacks.
 func (sl *Selector) distributeFlags(ctx context.Context, s *Selection) error {
 	inv := s.Asked
-	given, givenErr := s.ByStack("--parameters", inv.Parameters, true, (*Member).Takes)
+	given, givenErr := s.ShareParameters(inv.Parameters)
 	reset, resetErr := s.ByStack("--reset-parameter", inv.Reset, true, (*Member).Takes)
 	only, onlyErr := sl.ByResource(ctx, s, "--only", inv.Only)
 	keep, keepErr := sl.ByResource(ctx, s, command.DriftKeep.Flag(), inv.KeepDrift)
@@ -53,7 +50,6 @@ func (sl *Selector) distributeFlags(ctx context.Context, s *Selection) error {
 		own.Only = only[m]
 		own.DriftFlags = command.DriftFlags{KeepDrift: keep[m], UndoDrift: undo[m]}
 		m.Request.Invocation = own
-		sl.noteFilesPassingOver(m, inv.Parameters)
 	}
 	for i, flag := range ApprovingFlags(&inv) {
 		shares, err := sl.ByResource(ctx, s, flag.Grant.Flag(), *flag.Values)
@@ -65,29 +61,6 @@ func (sl *Selector) distributeFlags(ctx context.Context, s *Selection) error {
 		}
 	}
 	return nil
-}
-
-// noteFilesPassingOver warns if a parameter file is not applied to a stack that declares only some of the file's
-// parameters, and no other argument sets them. That stack would keep its old values while the other stacks get new
-// values.
-func (sl *Selector) noteFilesPassingOver(m *Member, args []string) {
-	passing := lists.Filter(args, func(arg string) bool {
-		return strings.HasPrefix(arg, params.FilePrefix) && !slices.Contains(m.Request.Parameters, arg)
-	})
-	if len(passing) == 0 || m.Saved != nil { // A saved plan has its values already.
-		return
-	}
-	own := optional.Value(params.Parse(m.Request.Parameters)) // planning explains a bad value
-	for _, file := range passing {
-		offered := optional.Value(params.Parse([]string{file}))
-		missed := lists.Filter(slices.Sorted(maps.Keys(offered)), func(name string) bool {
-			_, isGiven := own[name]
-			return !isGiven && m.Takes(name)
-		})
-		if len(missed) > 0 {
-			sl.Tell(words.FilePassesOver.With(m.Path, workspace.ShortList(missed), file))
-		}
-	}
 }
 
 // ByResource groups a flag's [STACK:]ID[=VALUE] values by member, and strips the STACK prefix. A pattern applies to all
@@ -163,12 +136,7 @@ func (s *Selection) namedIn(v string) (*Member, string) {
 // Takes reports whether the member's template declares the parameter that arg names as NAME or NAME=VALUE. For
 // file://FILE, the template must declare every parameter in the file.
 func (m *Member) Takes(arg string) bool {
-	var declared []string
-	if m.Saved != nil {
-		declared = m.Saved.Template.Parameters.Keys()
-	} else if t := m.Template(); t != nil {
-		declared = lists.Map(t.Parameters(), func(p template.Parameter) string { return p.Name })
-	}
+	declared := m.parameterNames()
 	set, err := params.Parse([]string{arg})
 	for name := range set {
 		if !slices.Contains(declared, name) {
@@ -176,6 +144,16 @@ func (m *Member) Takes(arg string) bool {
 		}
 	}
 	return err == nil || slices.Contains(declared, arg) || params.IsArgument(arg) // planning explains a bad value
+}
+
+func (m *Member) parameterNames() []string {
+	if m.Saved != nil {
+		return m.Saved.Template.Parameters.Keys()
+	}
+	if t := m.Template(); t != nil {
+		return t.ParameterNames()
+	}
+	return nil
 }
 
 // HasResource reports whether a logical ID or name matches a resource in the stack's saved plan, or else in its

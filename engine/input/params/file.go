@@ -9,17 +9,20 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// A File is what a parameter file has beside its parameters. Only those of CodePipeline and Git sync have anything.
+// A File describes a parameter file. Only the files of CodePipeline and Git sync have tags or a template.
 type File struct {
 	Path     string
+	Names    []string // of its parameters
 	Tags     []string // as values of --tags
 	template string   // the one that it is for, or ""
 }
@@ -44,6 +47,7 @@ const fileForms = `Write {"Name": "value"} or [{"ParameterKey": "Name", "Paramet
 // addFile reads names and values, one of the lists that the aws CLI takes, or a file with sections.
 func (s parsed) addFile(path string) (File, error) {
 	file := File{Path: path}
+	before := slices.Collect(maps.Keys(s))
 	v, err := readFile(path)
 	switch {
 	case err != nil:
@@ -60,7 +64,20 @@ func (s parsed) addFile(path string) (File, error) {
 	default:
 		err = errors.New("expected an object or a list. " + fileForms)
 	}
+	file.Names = lists.Filter(lists.SortedKeys(s), func(name string) bool { return !slices.Contains(before, name) })
 	return file, err
+}
+
+// IsForOneTemplate reports whether the file names the template that it is for.
+func (f File) IsForOneTemplate() bool { return f.template != "" }
+
+// OmitFromFiles removes from values those parameters of files that are meant for another stack.
+func OmitFromFiles(values map[string]string, files []File, isForOther func(name string) bool) {
+	for _, file := range files {
+		for _, name := range lists.Filter(file.Names, isForOther) {
+			delete(values, name)
+		}
+	}
 }
 
 // readFile reads JSON or YAML. Broken JSON is reported as such, although YAML would accept some of it.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
@@ -50,6 +51,14 @@ type parsed map[string]string
 // Parse is Read for a command that takes only parameters from its files.
 func Parse(args []string) (map[string]string, error) {
 	values, _, err := Read(args)
+	return values, err
+}
+
+// ParseDeclared is like Parse, but omits the parameters of files that a stack does not declare, because several stacks
+// may share a file. It is for commands that check each value against a deployed or planned one, and so notice a typo.
+func ParseDeclared(args, declared []string) (map[string]string, error) {
+	values, files, err := Read(args)
+	OmitFromFiles(values, files, func(name string) bool { return !slices.Contains(declared, name) })
 	return values, err
 }
 

@@ -174,6 +174,14 @@ func (t *Template) Parameters() []Parameter {
 	return out
 }
 
+// ParameterNames returns the names of the declared parameters.
+func (t *Template) ParameterNames() (names []string) {
+	for _, p := range t.parameters {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
 // Types returns the types that the template names, sorted, each once, whatever their conditions.
 func (t *Template) Types() []string {
 	types := map[string]bool{}
