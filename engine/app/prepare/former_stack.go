@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -42,8 +43,8 @@ type Renaming struct {
 // findRenamings returns the deployed stacks that may be former names of a new stack. It skips stacks that a move in
 // pairs already refers to.
 func (pl *Planner) findRenamings(ctx context.Context, id record.StackID, t *Target, pairs []move.Pair) ([]Renaming, error) {
-	s, inApp := StackOfApp(t, t.project)
-	if !inApp || record.LastWholeDeploy(t.runs) != nil {
+	s, canBeRenamed := stackWithFormerNames(t, t.project)
+	if !canBeRenamed || record.LastWholeDeploy(t.runs) != nil {
 		return nil, nil
 	}
 	return workspace.Read(ctx, pl.Workspace, func(v record.View) (found []Renaming, _ error) {
@@ -80,6 +81,16 @@ func StackOfApp(t *Target, file project.File) (stackinfo.AppStack, bool) {
 	}
 	s := stackinfo.StackOfProject(file, t.Name, t.File)
 	return s, file.Stacks[t.Name].Template == s.File
+}
+
+// stackWithFormerNames is like StackOfApp, but also describes a standalone template whose stack is named after its file.
+// Renaming that file renames the stack.
+func stackWithFormerNames(t *Target, file project.File) (stackinfo.AppStack, bool) {
+	s, inApp := StackOfApp(t, file)
+	if inApp || t.Name != fileutil.Stem(t.File) {
+		return s, inApp
+	}
+	return stackinfo.StackOfFile(t.File), true
 }
 
 // Move returns the --move value that moves all resources of the former stack to the new stack.
@@ -130,7 +141,7 @@ func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.S
 		To:         s.Name,
 		IsUsed:     isUsed,
 		hasState:   slices.ContainsFunc(records, pl.hasState),
-		mayBeStage: !stackinfo.WasListed(record.LastDeploy(runs)),
+		mayBeStage: !s.HadFixedName(record.LastDeploy(runs)),
 		ids:        lists.Map(records, func(r record.Record) string { return r.ID }),
 		Parameters: params.Readable(basis.Parameters),
 	}, cmp.Or(runErr, parameterErr, recordErr, useErr)

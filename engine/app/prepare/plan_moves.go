@@ -31,14 +31,15 @@ import (
 func (pl *Planner) neighbours(ctx context.Context, w *workspace.Stack, own *Target, pairs []move.Pair,
 	q planner.NeighbourQuery) (planner.Neighbours, error) {
 	file := w.Project
-	stack, inApp := StackOfApp(own, file)
-	if !inApp {
+	stack, mayHaveOthers := stackWithFormerNames(own, file)
+	if !mayHaveOthers {
 		return planner.Neighbours{}, nil
 	}
 	n := &neighbourhood{planner: pl, opened: w, expands: q.Expand}
-	if own.CDK != nil {
+	switch _, inApp := StackOfApp(own, file); {
+	case own.CDK != nil:
 		n.addAssembly(ctx, own.CDK)
-	} else {
+	case inApp:
 		n.addListed(ctx, file, own.Name)
 	}
 	if n.storeErr != nil {

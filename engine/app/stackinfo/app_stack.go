@@ -2,6 +2,9 @@ package stackinfo
 
 import (
 	"context"
+	"errors"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -28,6 +31,8 @@ type AppStack struct {
 	context    []string
 	IsListed   func(stack string) bool
 	isInside   func(template string) bool // reports whether a template path belongs to the app
+
+	isNamedByFile bool // see StackOfFile
 }
 
 // StackOfAssembly describes a stack of a CDK app.
@@ -52,10 +57,26 @@ func StackOfProject(file project.File, name, template string) AppStack {
 	}
 }
 
+// StackOfFile describes a template outside any app, whose stack is named after its file. Its former stacks are those
+// whose template is gone from the current folder, or from the file's own.
+func StackOfFile(file string) AppStack {
+	file = fileutil.Absolute(file)
+	name := fileutil.Stem(file)
+	isGone := func(other string) bool {
+		isNear := fileutil.IsInside(fileutil.Absolute("."), other) || filepath.Dir(other) == filepath.Dir(file)
+		_, err := os.Stat(other)
+		return isNear && errors.Is(err, fs.ErrNotExist)
+	}
+	return AppStack{Name: name, File: file, IsListed: func(stack string) bool { return stack == name }, isInside: isGone, isNamedByFile: true}
+}
+
 // HasLeft reports whether a stack belonged to this app and has since been removed from the app. last is that stack's
 // last deploy, which may have run in another checkout.
 func (s AppStack) HasLeft(ctx context.Context, last *record.Execution) bool {
 	if last == nil || s.IsListed(last.Stack.Name) {
+		return false
+	}
+	if s.isNamedByFile && last.Stack.Name != fileutil.Stem(last.Template) { // A stage that --stack has named.
 		return false
 	}
 	if s.isInside(last.Template) {
@@ -104,6 +125,11 @@ func (s AppStack) IsSuccessorOf(ctx context.Context, v record.View, old record.S
 	}
 	// The CDK puts the stack's path into a few logical IDs, such as those of a function's permissions.
 	return s.Uses(v, old)
+}
+
+// HadFixedName reports whether the stack of a deploy got its name in the way that s does, as opposed to from --stack.
+func (s AppStack) HadFixedName(deploy *record.Execution) bool {
+	return s.isNamedByFile || WasListed(deploy)
 }
 
 // WasListed reports whether the app itself named the stack of a deploy, as opposed to --stack or a template's file name.
