@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -54,6 +55,11 @@ func (s *activeRun) recordSurvey(tx record.Tx, sv *plan.Survey) error {
 	for _, r := range sv.Records {
 		r.CreatedBy = s.lock.Execution
 		r.Params = s.env.Sealer.SealMap(r.Params)
+		if baseline, hasOne := sv.Baselines[r.ID]; hasOne {
+			baseline.Recorded = r.Params
+			baseline.Sealer = s.env.Sealer
+			r.Echo = diff.FirstEcho(baseline)
+		}
 		if err := tx.PutRecord(&r, s.step(record.StepPersist(r.ID), record.VerbRebuild)); err != nil {
 			return err
 		}

@@ -3,6 +3,7 @@ package plan
 import (
 	"time"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 )
@@ -20,6 +21,8 @@ type Survey struct {
 	// Records are the rebuilt records of the Found resources. The next deploy compares their objects with the template.
 	// Like Basis, their params still have unhashed secrets.
 	Records []record.Record `json:"-"`
+	// Baselines has, by logical ID, the comparison from which a record's first echo is made. That needs the store's key.
+	Baselines map[string]diff.Input `json:"-"`
 	// Assumed lists the unreadable values that Records have from the template, as ID.Property.
 	Assumed []string `json:"-"`
 	// Unproven lists the resources that a create could duplicate. Each gets a tombstone that blocks the create.

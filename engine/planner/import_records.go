@@ -82,7 +82,7 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	rec.Output = im.env.Sealer.SealMap(output)
 	compared := diff.Input{Schema: r.Schema, Desired: params, Recorded: rec.Params, Observed: obs, Sealer: im.env.Sealer, Deployed: true}
 	rec.Echo = diff.FirstEcho(compared)
-	rec.Unconfirmed = im.unconfirmedInputs(r, compared)
+	rec.Unconfirmed = unconfirmedInputs(im.Graph, r, compared)
 	im.recallMoves(&rec)
 	im.recallTrial(&rec, r.Schema, params, obs)
 	return rec, im.checkOwner(ctx, &rec, obs)

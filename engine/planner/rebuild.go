@@ -44,7 +44,7 @@ func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack re
 	m.state.Stores = []string{from} // Treat the lost store's tags as this store's own.
 	m.search.ownStoreOnly = true
 	m.decisions.SearchThoroughly()
-	sv := &plan.Survey{Stack: stack}
+	sv := &plan.Survey{Stack: stack, Baselines: map[string]diff.Input{}}
 	su := &surveyor{maker: m, result: sv, proven: plan.NewKnown()}
 	m.templateItems(ctx, su.surveyResource)
 	if m.err != nil {
@@ -108,8 +108,7 @@ func (su *surveyor) add(s *decide.Subject) error {
 		entry.Physical = schema.Physical(obs.Key)
 		entry.CreatedAt = obs.CreatedAt
 		su.result.Found = append(su.result.Found, entry)
-		params := su.assumeSeeds(s, su.lastParams(s, obs))
-		su.result.Records = append(su.result.Records, rebuilt(s, obs, params))
+		su.addRecord(s, obs)
 		su.result.Stores = append(su.result.Stores, obs.Owner[resource.TagStore])
 		if !value.Of(s.Desired).HasUnknown() { // Otherwise the next plan may replace it, which an importer would block.
 			su.proven.Set(s.ID, schema, s.Desired, schema.Conceal(obs.Output, s.Desired))
@@ -184,7 +183,41 @@ func (su *surveyor) addUnnamed() error {
 	return nil
 }
 
-// lastParams returns the few params of a rebuilt record that can be inferred: a generated name, confirmed immutable
+// addRecord adds the record of a found object. The user has named the template of the last deploy, so its values are
+// the baseline, and what differs from them is drift: a token that somebody has filled in by hand stays (S66).
+func (su *surveyor) addRecord(s *decide.Subject, obs *resource.Observation) {
+	inferred := su.assumeSeeds(s, su.lastParams(s, obs))
+	r := rebuilt(s, obs, inferred)
+	baseline, isUsable := baselineOf(s, obs, inferred)
+	if isUsable {
+		r.Params = baseline.Recorded
+		r.Unconfirmed = unconfirmedInputs(su.graph, su.graph.Resource(s.ID), baseline)
+		baseline.Desired = baseline.Recorded
+		su.result.Baselines[s.ID] = baseline
+	}
+	su.result.Records = append(su.result.Records, r)
+}
+
+// baselineOf returns the comparison of an object with its template as the deployed one. The baseline omits what a deploy
+// would change without being able to keep it as drift: immutable values that differ, and values that no read shows. It
+// is unusable if an omitted or unknown value could then be mistaken for an edit that needs a replacement.
+func baselineOf(s *decide.Subject, obs *resource.Observation, inferred value.Map) (_ diff.Input, isUsable bool) {
+	in := diff.Input{Schema: s.Provider.Schema(), Desired: s.Desired, Recorded: inferred, Observed: obs, Sealer: s.Sealer}
+	unassumed := diff.Compare(in).Fields
+	deployed := value.OfMap(s.Desired)
+	for _, f := range slices.Backward(unassumed) { // Removing an item of a list shifts the later ones.
+		if f.Verdict == diff.Changed || f.Replaces() {
+			deployed = deployed.WithAt(f.Path, value.Value{})
+		}
+	}
+	in.Recorded = deployed.Rewrite(unknownAsSecret).Fields()
+	in.Deployed = true
+	awaitsImmutable := slices.ContainsFunc(unassumed, func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown })
+	addsReplacement := slices.ContainsFunc(diff.Compare(in).Fields, diff.Field.Replaces) && !slices.ContainsFunc(unassumed, diff.Field.Replaces)
+	return in, !awaitsImmutable && !addsReplacement
+}
+
+// lastParams returns the few params that can be inferred without a baseline: a generated name, confirmed immutable
 // values, and placeholders for secrets.
 func (su *surveyor) lastParams(s *decide.Subject, obs *resource.Observation) (last value.Map) {
 	schema := s.Provider.Schema()
