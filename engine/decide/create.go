@@ -157,14 +157,14 @@ func (s *Subject) MayCreateDuplicate(it *plan.Item) bool {
 	return len(s.Lookalikes) > 0 && !onlyLetGo && !s.Provider.Schema().Revision
 }
 
-// warnOfDuplicate lists existing objects that the user may want to take over instead of creating a duplicate. It does not
-// block, because the create changes none of them.
+// warnOfDuplicate lists existing objects that the user may want to take over instead of creating a duplicate. The planner
+// blocks the create if such an object may be this very resource.
 func (s *Subject) warnOfDuplicate(it *plan.Item) {
 	if !s.MayCreateDuplicate(it) {
 		return
 	}
 	duplicate := words.DuplicateByName
-	if schema := s.Provider.Schema(); schema.IdentifiedOnlyByParams() || schema.Tags == resource.NonceOnly {
+	if !s.Provider.Schema().HasTags() {
 		duplicate = words.DuplicateByProperties
 	}
 	it.Explain(duplicate.With(words.Some(s.Lookalikes, 1)), takeOver(s.ID, s.Lookalikes[0]))

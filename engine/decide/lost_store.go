@@ -50,6 +50,15 @@ func (s *Subject) blockIfLost(it *plan.Item) {
 	}
 }
 
+// BlockAsUnrecorded blocks a create because one of the subject's lookalikes is probably its object. name is what the
+// user types for the resource.
+func (s *Subject) BlockAsUnrecorded(it *plan.Item, name string) {
+	override := plan.ApprovalLine(plan.GrantUnguarded, name, "")
+	it.Block(verdict.Unsupported, words.MayBeUnrecorded.With(words.Some(s.Lookalikes, 1)))
+	s.offerTakeOver(it, s.Lookalikes)
+	it.Also(words.CreateSecondWith.With(override))
+}
+
 // MayDouble reports whether a create could succeed beside an earlier object of this resource, and so make a second one. That is so for a
 // custom resource, a generated name, and an object that only its assigned ID identifies, such as a VPC. If the template gives the key,
 // the read before the create finds the earlier object (S5).

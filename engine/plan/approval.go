@@ -111,7 +111,7 @@ func (i *Item) MayUse(g Grant) bool {
 	case slices.Contains(i.Needs, g):
 		return true
 	case g == GrantUnguarded:
-		return i.Asks(g) || i.Marks.IgnoresUses || (i.Action == action.Wait && !i.Removal)
+		return i.Asks(g) || i.Marks.IgnoresUses || i.Marks.AllowsDuplicate || (i.Action == action.Wait && !i.Removal)
 	case g == GrantReclaim:
 		return i.MayAcceptFailure()
 	case i.Action == action.Update || i.MayBeReplaced():

@@ -39,6 +39,8 @@ type Marks struct {
 	LacksRetainedData bool `json:"lacksRetainedData,omitempty"`
 	// DuplicatesLetGo is set if the item creates an object beside an earlier one that a user has let go.
 	DuplicatesLetGo bool `json:"duplicatesLetGo,omitempty"`
+	// AllowsDuplicate is set if --allow-unguarded lets the item create an object beside an unrecorded one like it.
+	AllowsDuplicate bool `json:"allowsDuplicate,omitempty"`
 	// TakesInExisting is set if the item starts to manage a shareable object that already existed, such as a rule.
 	TakesInExisting bool `json:"takesInExisting,omitempty"`
 	// LeavesSetting is set if the item creates or edits only its record, because somebody else has set the Region's value.

@@ -137,6 +137,9 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	if err != nil {
 		return plan.Item{}, err
 	}
+	if err := m.blockIfUnrecorded(ctx, &it, s); err != nil {
+		return plan.Item{}, err
+	}
 	if m.back != nil {
 		m.fitToRollback(ctx, &it, s)
 	}

@@ -9,10 +9,12 @@ import (
 
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -47,8 +49,13 @@ func (se *search) decide(ctx context.Context, s *decide.Subject) (plan.Item, err
 	it := decide.Decide(s)
 	schema := s.Provider.Schema()
 	creates := it.Action == action.Create || it.Action == action.Replace || it.Action == action.Wait
-	searchable := se.inventory != nil && schema.HasTags()
-	if !creates || !s.Generated || !searchable {
+	switch {
+	case !creates || !s.Generated || se.inventory == nil:
+		return it, nil
+	case !schema.HasTags() && schema.IsJob() && s.Record == nil:
+		err := se.findNamesakes(ctx, s)
+		return decide.Decide(s), err
+	case !schema.HasTags():
 		return it, nil
 	}
 	found, err := se.findUnrecorded(ctx, s)
@@ -104,6 +111,73 @@ func (se *search) findUnrecorded(ctx context.Context, s *decide.Subject) (found 
 		}
 	}
 	return found, nil
+}
+
+// findNamesakes adds to a subject's lookalikes the unrecorded objects with a name that was generated for this resource.
+// It is for a job without tags, such as a schedule, which nothing else would find before it runs twice.
+func (se *search) findNamesakes(ctx context.Context, s *decide.Subject) error {
+	schema := s.Provider.Schema()
+	generated, _ := se.listedNames(s)
+	for _, name := range generated {
+		at, err := decide.Observe(ctx, s.AsNamed(schema.Name.Param, name))
+		if err != nil {
+			return err
+		}
+		se.noteFailure(at.Look.Err)
+		obs := at.Look.Obs
+		if obs == nil {
+			continue
+		}
+		isKnown, err := s.Explained(ctx, obs)
+		if err != nil {
+			return err
+		}
+		if !isKnown {
+			s.Look.Others = append(s.Look.Others, resource.Candidate{Observation: *obs})
+			s.Lookalikes = append(s.Lookalikes, schema.Physical(obs.Key))
+		}
+	}
+	return nil
+}
+
+// blockIfUnrecorded blocks the create of a resource whose object a run may have made that the store lacks, as after
+// the restore of an old backup. Objects with tags prove that themselves, so this is about those that only resemble the
+// resource. The user takes the object over, or asks for a second one with --allow-unguarded.
+func (m *maker) blockIfUnrecorded(ctx context.Context, it *plan.Item, s *decide.Subject) error {
+	schema := s.Provider.Schema()
+	isDeploy := m.back == nil && !m.opts.importing
+	mayBeNewStage := m.state.Empty() && !s.Generated // Another stage has equal properties, but other generated names.
+	if it.Action != action.Create || !s.MayCreateDuplicate(it) || schema.HasTags() || !isDeploy || mayBeNewStage {
+		return nil
+	}
+	isAccountedFor, err := m.accountsFor(ctx, s)
+	if isAccountedFor || err != nil {
+		return err
+	}
+	table := plan.TemplateNames(m.graph)
+	if slices.Contains(slices.Concat(lists.Map(m.env.Unguarded, table.Lookup)...), it.ID) {
+		it.Marks.AllowsDuplicate = true
+		return nil
+	}
+	s.BlockAsUnrecorded(it, table.Typed(it.ID))
+	return nil
+}
+
+// accountsFor reports whether the store has the history of a resource, or a tombstone for one of its lookalikes.
+func (m *maker) accountsFor(ctx context.Context, s *decide.Subject) (isKnown bool, _ error) {
+	schema := s.Provider.Schema()
+	isOfLookalike := func(t record.Tombstone) bool {
+		return t.Type == schema.Type && slices.Contains(s.Lookalikes, schema.Physical(t.Key))
+	}
+	if slices.ContainsFunc(slices.Concat(m.state.Tombstones(), m.state.Unconfirmed, m.state.OthersRetained), isOfLookalike) {
+		return true, nil
+	}
+	err := m.env.Store.Read(ctx, func(v record.View) error {
+		steps, err := v.Steps(m.stack, 0, 0)
+		isKnown = slices.ContainsFunc(steps, func(step record.Step) bool { return step.ID == s.ID })
+		return record.SkipDamaged(err)
+	})
+	return isKnown, err
 }
 
 // listedNames returns the other names in the inventory that the subject's object may have: names that Reclaim

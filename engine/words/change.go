@@ -38,6 +38,10 @@ var (
 		"The new resource gets none of the %1 of the retained resource.")
 	DuplicateByProperties = defineRow("change.twin-by-settings", "a duplicate",
 		"%1 has the same properties, but this stack does not manage it. This deploy creates a duplicate.")
+	MayBeUnrecorded = defineRow("change.may-be-unrecorded", "may exist already",
+		"%1 looks like this resource, but the store has no record of it, as after the restore of an old backup. A "+
+			"create would make a duplicate.")
+	CreateSecondWith     = define("change.create-second-with", "To create a second one anyway, add %1.")
 	AlsoInCloudFormation = define("change.also-in-cloudformation",
 		"The resource also has the tags of the CloudFormation stack %1. If that stack still manages the resource, "+
 			"do not reclaim it, or two tools will manage it.")

@@ -12,7 +12,8 @@ var (
 var (
 	SearchFailed = define("search.failed",
 		"could not search AWS for resources of this stack that are missing from the store. If the store is an older "+
-			"copy, the deploy may create duplicates. The search needs tag:GetResources and iam:ListRoles: %1")
+			"copy, the deploy may create duplicates. The search needs tag:GetResources, iam:ListRoles and, for a schedule, "+
+			"scheduler:ListSchedules: %1")
 	SeveralTagged = defineRow("search.several", "%1 candidates",
 		"%1 resources in AWS are tagged as this resource: %2. Choose the one that the stack should manage with "+
 			"--take-over %3=PHYSICAL")

@@ -12,6 +12,7 @@ const scheduleType = "AWS::Scheduler::Schedule"
 var scheduleRoutes = []restRoute{
 	{http.MethodPost, "schedules/{Name}", "CreateSchedule", http.StatusOK},
 	{http.MethodGet, "schedules/{Name}", "GetSchedule", http.StatusOK},
+	{http.MethodGet, "schedules", "ListSchedules", http.StatusOK},
 	{http.MethodPut, "schedules/{Name}", "UpdateSchedule", http.StatusOK},
 	{http.MethodDelete, "schedules/{Name}", "DeleteSchedule", http.StatusOK},
 }
@@ -21,6 +22,7 @@ func scheduleOperations() []operation {
 	return []operation{
 		{"CreateSchedule", name, (*Server).createSchedule},
 		{"GetSchedule", name, on((*Server).schedule, (*Server).getSchedule)},
+		{"ListSchedules", nil, (*Server).listSchedules},
 		{"UpdateSchedule", name, on((*Server).schedule, (*Server).updateSchedule)},
 		{"DeleteSchedule", name, on((*Server).schedule, (*Server).deleteResourceNow)},
 	}
@@ -98,4 +100,20 @@ func (s *Server) getSchedule(_ *call, r *Resource) (any, *failure) {
 			map[string]any{"RetryPolicy": map[string]any{"MaximumEventAgeInSeconds": 86400, "MaximumRetryAttempts": 185}})
 	}
 	return shown, nil
+}
+
+// listSchedules lists the schedules of all groups.
+func (s *Server) listSchedules(c *call) (any, *failure) {
+	const pageSize = 100
+	nameOf := func(r *Resource) string { return orText(r.Model["Name"], "") }
+	named := filter(s.visible(c, scheduleType), func(r *Resource) bool { return strings.HasPrefix(nameOf(r), c.str("NamePrefix")) })
+	found, next, isValid := page(named, func(r *Resource) string { return r.ID }, c.str("NextToken"), pageSize)
+	if !isValid {
+		return nil, validation("The NextToken is invalid.")
+	}
+	summaries := []any{}
+	for _, r := range found {
+		summaries = append(summaries, map[string]any{"Arn": r.Model["Arn"], "Name": nameOf(r)})
+	}
+	return listing("Schedules", summaries, "NextToken", next), nil
 }

@@ -6,6 +6,9 @@ package inventory
 import (
 	"context"
 	"errors"
+	"net/http"
+	"net/url"
+	"strings"
 	"time"
 
 	"reclaim/engine/model/resource"
@@ -24,7 +27,8 @@ var (
 		Speaks: api.JSON("1.1", "ResourceGroupsTaggingAPI_20170126"),
 		Quotas: taggingQuotas,
 	}
-	iam = api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08")}
+	iam       = api.Service{ID: "IAM", Host: "iam", Speaks: api.Query("2010-05-08")}
+	scheduler = api.Service{ID: "Scheduler", Host: "scheduler", Speaks: api.RESTJSON}
 )
 
 // New returns the inventory of one stack.
@@ -43,8 +47,11 @@ func New(ctx context.Context, s *session.Session, stack string) resource.Invento
 		return a.listed, a.err
 	}
 	return func(typ string) ([]resource.Listed, error) {
-		if typ == "AWS::IAM::Role" { // the tagging API does not return roles
+		switch typ {
+		case "AWS::IAM::Role": // the tagging API does not return roles
 			return once(iam, func() ([]resource.Listed, error) { return listRoles(ctx, s) })
+		case "AWS::Scheduler::Schedule": // a schedule has no tags
+			return once(scheduler, func() ([]resource.Listed, error) { return listSchedules(ctx, s, stack) })
 		}
 		return once(tagging, func() ([]resource.Listed, error) { return Tagged(ctx, s, resource.TagStack, stack) })
 	}
@@ -55,6 +62,29 @@ func listRoles(ctx context.Context, s *session.Session) (out []resource.Listed, 
 		for _, role := range api.Items(page["Roles"]) {
 			out = append(out, resource.Listed{ARN: role.Fields().Text("Arn")})
 		}
+	})
+	return out, err
+}
+
+// keptOfStackName is how many characters of a stack's name certainly start the generated name of a schedule.
+const keptOfStackName = 48
+
+// listSchedules lists the schedules whose names start with the stack's. An account may have millions of others.
+func listSchedules(ctx context.Context, s *session.Session, stack string) (out []resource.Listed, err error) {
+	name, _, _ := strings.Cut(stack, "@")
+	client := api.Open(s, scheduler)
+	err = session.Pages("ListSchedules", "NextToken", value.Map{}, func(in value.Map) (string, error) {
+		ctx, cancel := context.WithTimeout(ctx, callTimeout)
+		defer cancel()
+		query := url.Values{"NamePrefix": {name[:min(len(name), keptOfStackName)]}, "MaxResults": {"100"}}
+		if token := in.Text("NextToken"); token != "" {
+			query.Set("NextToken", token)
+		}
+		page, _, err := client.Call(ctx, api.Request{Operation: "ListSchedules", Method: http.MethodGet, Path: "schedules?" + query.Encode(), Once: true})
+		for _, schedule := range page["Schedules"].Items() {
+			out = append(out, resource.Listed{ARN: schedule.Fields().Text("Arn")})
+		}
+		return page.Text("NextToken"), err
 	})
 	return out, err
 }
