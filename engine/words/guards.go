@@ -15,6 +15,9 @@ var (
 	NoInitThrough = defineRow("guard.no-init-through", "cfn-init",
 		"cfn-init reads the Metadata of %1 from CloudFormation, so new instances start without the configuration in "+
 			"AWS::CloudFormation::Init.")
+	NoBackupByStackTag = defineRow("guard.no-backup-by-stack-tag", "its backups",
+		"It selects resources by the tag %1, which only CloudFormation can set, so it backs up nothing that Reclaim "+
+			"creates. Select them by ARN, or by a tag that you set.")
 )
 
 // What is said about them.

@@ -118,6 +118,7 @@ type Resource struct {
 	constant value.Map // its params, if no resource attributes can change them
 
 	creationPolicy, updatePolicy value.Map // evaluated without resource attributes; see guards.go
+	idleBackup                   []Unmet   // see warnOfTagSelection
 }
 
 // OutputDef is one output that exists under the conditions.

@@ -12,13 +12,18 @@ import (
 var cloudFormationTag = lazy.Regexp(`aws:cloudformation:(stack-name|stack-id|logical-id)`)
 
 // warnOfTagSelection warns if a property selects resources by one of CloudFormation's tags, as a backup plan or a
-// policy's condition can. AWS accepts such a selection, which then silently matches nothing.
+// policy's condition can. AWS accepts such a selection, which then silently matches nothing. A backup is held back instead,
+// because nobody would notice until a restore is needed (S78).
 func (e *evaluation) warnOfTagSelection(r *Resource, property *node, v result) {
 	if !e.warns || property.key == r.Schema.TagParam {
 		return
 	}
 	tag := selectedTag(v)
 	if tag == "" {
+		return
+	}
+	if property.key == r.Schema.BacksUp {
+		r.idleBackup = []Unmet{{Why: words.NoBackupByStackTag.With(tag), OfNew: true, OfEdits: true, Params: []string{property.key}, at: property}}
 		return
 	}
 	problem := words.SelectsByStackTag.With(printable(property.key), tag).String()

@@ -223,6 +223,8 @@ type Schema struct {
 	HoldsLogs bool `json:"-"`
 	// LogsTo has the params that say where the object writes its logs, with dots between the levels.
 	LogsTo []string `json:"-"`
+	// BacksUp names the param that selects the resources which the object backs up. It may be "".
+	BacksUp string `json:"-"`
 	// Trigger is set if the object passes events or requests on to a target.
 	Trigger Trigger `json:"-"`
 	// Consumer is set if the object may be needed to process a source's messages.

@@ -36,6 +36,9 @@ var entryPoints = map[string]string{
 	"AWS::Lambda::Permission":        "FunctionName",
 }
 
+// backups has the property in which a type selects the resources that it backs up.
+var backups = map[string]string{"AWS::Backup::BackupSelection": "BackupSelection", "AWS::DLM::LifecyclePolicy": "PolicyDetails"}
+
 // permittedCallers has the property in which a permission names what may call its function.
 var permittedCallers = map[string]string{"AWS::Lambda::Permission": "SourceArn"}
 
@@ -65,9 +68,11 @@ var passive = []string{
 	"AWS::StepFunctions::StateMachine",
 }
 
-// Describe marks the schema of a trigger, a consumer, its source, an entry point, a publisher of routes or a passive type.
+// Describe marks the schema of a trigger, a backup, a consumer, its source, an entry point, a publisher of routes or a
+// passive type.
 func Describe(s *resource.Schema) {
 	s.Trigger = byType[s.Type]
+	s.BacksUp = backups[s.Type]
 	s.Consumer = consumers[s.Type]
 	s.Passive = slices.Contains(passive, s.Type)
 	s.ExpiresUnread = expiring[s.Type]
