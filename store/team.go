@@ -27,6 +27,7 @@ type Team struct {
 
 	Offline    bool // read the copy and send nothing
 	Background bool // open from the copy at once and refresh behind
+	NoFallback bool // a reader waits for the bucket like a writer, and fails instead of using an old copy
 
 	Timeout   time.Duration // for retrying one request; 0: 30 s
 	Wait      time.Duration // how long a reader waits for a silent bucket; 0: 2 s
@@ -199,7 +200,7 @@ func (t *team) firstRefresh() error {
 			return err
 		}
 		return t.checkMayWrite()
-	case !complete:
+	case !complete, t.NoFallback:
 		return t.await(t.ctx, t.refreshAll)
 	case t.Background:
 		t.poll()

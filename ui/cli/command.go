@@ -30,6 +30,7 @@ type spec struct {
 	anyArgs              bool   // run checks the arguments itself
 	writes               bool   // it may write to the store
 	onlyPlans            bool   // it changes no record, and can do without saving its plans
+	needsLatest          bool   // scripts use what it prints, so an old copy of a team store will not do
 	hidden               bool
 	run                  body
 	subcommands          []spec
@@ -70,6 +71,7 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 		s.cmd = c
 		s.app.ReadOnly = !sp.writes && !s.opt.accept // drift only reads, unless it accepts
 		s.app.OnlyPlans = sp.onlyPlans
+		s.app.NeedsLatest = sp.needsLatest
 		s.app.Asked = s.opt.As(c.Name())
 		s.app.Parallel = cmp.Or(s.opt.Parallel, plan.DefaultParallel)
 		s.startMask()

@@ -23,10 +23,11 @@ var outputCommand = spec{
 	long: `Shows the outputs of the last deploy. With NAME it prints only that value, for
 scripts. It reads only the store, which never has values derived from NoEcho
 values. A secret from a custom resource, such as a client secret, needs NAME.` + inferredHelp + deployedAppHelp,
-	flags:     "context",
-	anyArgs:   true,
-	completes: "STACK OUTPUT",
-	run:       (*session).output,
+	flags:       "context",
+	anyArgs:     true,
+	needsLatest: true,
+	completes:   "STACK OUTPUT",
+	run:         (*session).output,
 }
 
 type outputsJSON struct {

@@ -59,6 +59,7 @@ func openStore(location string, o workspace.StoreOptions) (workspace.Store, erro
 	if place.Team != nil {
 		place.Team.Offline = o.Offline
 		place.Team.Background = o.Background
+		place.Team.NoFallback = o.NoFallback
 	}
 	s, err := store.Open(place.Dir, store.Options{
 		Team:     place.Team,

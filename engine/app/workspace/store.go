@@ -67,6 +67,7 @@ type StoreOptions struct {
 	// For a team store:
 	Offline         bool   // read only this machine's copy
 	Background      bool   // open the local copy at once, and refresh it in the background
+	NoFallback      bool   // fail instead of using an old copy
 	Region, Profile string // used unless the store's URL specifies them
 	Tracer          *trace.Tracer
 	SignIns         *signin.Coordinator
@@ -151,6 +152,7 @@ func (ws *Workspace) StoreOptions(o StoreOptions) StoreOptions {
 	o.ReadOnly = ws.ReadOnly
 	o.Offline = ws.Offline
 	o.Background = ws.StaysOpen
+	o.NoFallback = ws.NeedsLatest
 	o.Region = ws.Region
 	o.Profile = ws.Profile
 	o.Tracer = ws.Tracer

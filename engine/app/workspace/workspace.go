@@ -81,6 +81,7 @@ type Options struct {
 	ReadOnly        bool // never write to the store, not even a lock file
 	OnlyPlans       bool // the command only plans, so it can use a team store in an older format
 	Offline         bool // read a team store from this machine's copy only
+	NeedsLatest     bool // never fall back on that copy, unless Offline is set
 	StaysOpen       bool // set for an interactive UI, whose reads never wait for a team store
 	Region          string
 	Profile         string
