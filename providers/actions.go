@@ -59,6 +59,7 @@ var moreActions = map[string]map[string][]string{
 
 	"AWS::ElasticLoadBalancingV2::ListenerCertificate": members("elasticloadbalancing:AddListenerCertificates",
 		"elasticloadbalancing:RemoveListenerCertificates", "elasticloadbalancing:DescribeListenerCertificates"),
+	"AWS::EC2::VPCDHCPOptionsAssociation":         {"read": {"ec2:DescribeDhcpOptions"}},
 	"AWS::SecretsManager::SecretTargetAttachment": {"read": {"secretsmanager:DescribeSecret"}},
 	"AWS::ServiceDiscovery::HttpNamespace":        {"read": {"servicediscovery:GetOperation"}},
 	"AWS::ServiceDiscovery::PrivateDnsNamespace":  namespaceWithZone,

@@ -17,7 +17,8 @@ import (
 // ACL, the create of another association would take that protection away. So the slot (resource.Slot) is read first (S5).
 
 // findOccupant reads the slot that the subject is about to fill, and notes an object of somebody else. If the user can take
-// that object over, it becomes the subject's read. A read that is denied or not understood blocks nothing.
+// that object over, it becomes the subject's read. A failed read blocks the create, unless AWS has rejected the
+// request: the create then reports what is wrong with its values.
 func (s *Subject) findOccupant(ctx context.Context) error {
 	schema := s.Provider.Schema()
 	reader, canRead := s.Provider.(resource.SlotReader)
@@ -25,7 +26,7 @@ func (s *Subject) findOccupant(ctx context.Context) error {
 		return nil
 	}
 	key, err := reader.Occupant(ctx, s.Desired)
-	if resource.Is(err, resource.Throttled) || resource.Is(err, resource.Expired) {
+	if err != nil && !resource.Is(err, resource.Rejected) {
 		s.Look.Err = err
 	}
 	if key == nil || s.hasRecorded(key) {
