@@ -164,10 +164,19 @@ func idsOf(g *template.Graph) (ids []string) {
 func Make(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, o Options) (*plan.Plan, error) {
 	narrow := newReading(g, o)
 	p, err := makeReading(ctx, env, g, stack, o, narrow)
-	if err == nil && narrow.needsOthers(p, g) {
+	if err != nil || narrow == nil {
+		return p, err
+	}
+	needsAll, err := endsSomething(ctx, env, p)
+	switch {
+	case err != nil:
+		return nil, err
+	case needsAll:
+		return makeReading(ctx, env, g, stack, o, nil)
+	case narrow.needsOthers(p, g):
 		return makeReading(ctx, env, g, stack, o, narrow.widened())
 	}
-	return p, err
+	return p, nil
 }
 
 // makeReading makes one plan, in which r chooses the objects to read. If that plan finds further moves of Lambda
@@ -331,7 +340,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Basis.Overridden = o.Overridden
 	p.NoRefresh = o.NoRefresh
 	p.AsksCloudFormation = o.InCloudFormation != nil && !m.stack.Scope.IsLocal()
-	if o.NoRefresh {
+	if o.NoRefresh && m.reading != nil {
 		p.Note(words.NoRefresh.With())
 	}
 	noteCodeThatStays(p)

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -25,6 +26,7 @@ import (
 //     plan also reads the other resources that --no-refresh would read.
 //   - With --no-refresh, the plan reads edited resources, their dependents, and resources that are about to get a new
 //     version. With both flags, the first plan reads only those within the selection.
+//   - A plan that ends an object is made again, and then reads every object (endsSomething).
 type reading struct {
 	noRefresh   bool
 	selected    map[string]bool // the selected IDs and their dependencies; nil without --only
@@ -63,6 +65,18 @@ func newReading(g *template.Graph, o Options) *reading {
 
 // widened returns a reading that also reads the edited resources outside the selection.
 func (r *reading) widened() *reading { return &reading{noRefresh: r.noRefresh, selected: r.selected} }
+
+// endsSomething reports whether the selected part of a plan deletes an object or closes a stream. Only a read of every
+// resource shows whether somebody has pointed one at that object (S66). Superseded revisions do not count, because every
+// release has some.
+func endsSomething(ctx context.Context, env decide.Env, p *plan.Plan) (bool, error) {
+	endings, err := readEndings(ctx, env.Store, state.SchemasOf(env.Cloud), p)
+	selected, _ := p.WithDependencies(p.Selected) // The caller reports unknown names.
+	return slices.ContainsFunc(endings.All, func(e state.Ending) bool {
+		it := endings.items[e.Record]
+		return !it.Superseded && (len(p.Selected) == 0 || selected[it.ID])
+	}), err
+}
 
 // needsOthers reports whether an --only plan must be made again, this time also reading the edited resources outside
 // the selection. A selected change may depend on those edits in three cases (S60):
