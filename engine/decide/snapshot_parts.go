@@ -192,13 +192,17 @@ func hasOriginalOf(r, snapshot *record.Record, schema *resource.Schema) bool {
 // part returns what a snapshot that is created now copies of a record.
 func (o recordedOriginal) part(r *record.Record) record.Part {
 	part := o.lastWritten(r)
-	// An acknowledged create counts as written, because a deployment may start before the API's create is confirmed.
-	isWriting := r.Pending != nil && r.Status != record.Created && r.Status != record.Acknowledged
-	isHalfWritten := isWriting && o.digest(r.Type, r.Pending) != part.Digest
-	if isHalfWritten || r.Uncertain() || r.DeleteBegun() {
+	if o.isHalfWritten(r) || r.Uncertain() || r.DeleteBegun() {
 		part.Digest = ""
 	}
 	return part
+}
+
+// isHalfWritten reports whether an unfinished write may have changed what a snapshot copies of a record. An acknowledged
+// create counts as written, because a deployment may start before the API's create is confirmed.
+func (o recordedOriginal) isHalfWritten(r *record.Record) bool {
+	isWriting := r.Pending != nil && r.Status != record.Created && r.Status != record.Acknowledged
+	return isWriting && o.digest(r.Type, r.Pending) != o.digest(r.Type, r.Params)
 }
 
 // lastWritten is like part, but ignores a write that has not finished.

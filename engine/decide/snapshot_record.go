@@ -22,7 +22,7 @@ func (sh *Shared) ContentsNow(snapshot *record.Record, schema *resource.Schema, 
 		return nil
 	}
 	original := sh.originalOf(snapshot, schema, ownRecords(sh.records))
-	parts := slices.Concat(lists.Map(original.records, original.part), sh.partsElsewhere(snapshot, schema))
+	parts := slices.Concat(lists.Map(original.records, original.part), sh.copiedElsewhere(snapshot, schema))
 	before := snapshot.Contents
 	now := &record.Contents{Parts: parts}
 	switch {
@@ -132,7 +132,13 @@ func (sh *Shared) assumedContents(snapshot *record.Record, schema *resource.Sche
 		return nil
 	}
 	original := sh.originalOf(snapshot, schema, ownRecords(sh.atStart))
-	return &record.Contents{Parts: lists.Map(original.records, original.lastWritten)}
+	parts := lists.Map(original.records, original.lastWritten)
+	for i, r := range original.records {
+		if sh.isLeftUnpublished(r, snapshot) {
+			parts[i].Digest = ""
+		}
+	}
+	return &record.Contents{Parts: parts}
 }
 
 // contentsByTime is like assumedContents, but doubts each part that may have been written after the snapshot was created.

@@ -60,7 +60,7 @@ func (sh *Shared) UnpublishedRoutes() (unpublished []Unpublished) {
 			copied = deployment.Contents.Parts
 			wasOwn = lists.Filter(copied, func(part record.Part) bool { return part.Stack == sh.records.ID.Name })
 		}
-		missed := slices.Concat(partsNotIn(own, copied), partsNotIn(lists.Filter(wasOwn, isRoute), all))
+		missed := slices.Concat(partsNotIn(own, copied), sh.ownPartsInDoubt(deployment), partsNotIn(lists.Filter(wasOwn, isRoute), all))
 		follows := deployment.Follows() && len(rivals) == 0 // This stack may be trying its routes on a stage of its own.
 		if len(missed) > 0 {
 			unpublished = append(unpublished, Unpublished{Stack: deployment.Stack, ID: deployment.ID, Physical: deployment.Physical,
@@ -68,6 +68,14 @@ func (sh *Shared) UnpublishedRoutes() (unpublished []Unpublished) {
 		}
 	}
 	return unpublished
+}
+
+// ownPartsInDoubt returns the parts of this stack that had an unfinished write when another stack's deployment copied them.
+func (sh *Shared) ownPartsInDoubt(deployment *record.Record) []record.Part {
+	if deployment.Contents == nil {
+		return nil
+	}
+	return lists.Filter(deployment.Contents.Parts, func(p record.Part) bool { return p.Stack == sh.records.ID.Name && p.Digest == "" })
 }
 
 // ownDeploymentsBeside returns this stack's deployments of the API that another stack's deployment is of.
@@ -110,6 +118,31 @@ func (sh *Shared) partsElsewhere(snapshot *record.Record, schema *resource.Schem
 	return lists.Filter(all, isElsewhere)
 }
 
+// copiedElsewhere is partsElsewhere for a deployment that is created now. A route with an unfinished write is in doubt,
+// because AWS may have either version. Its stack's next run then has the route published again, even if it is a revert.
+func (sh *Shared) copiedElsewhere(snapshot *record.Record, schema *resource.Schema) []record.Part {
+	parts := sh.partsElsewhere(snapshot, schema)
+	for _, unfinished := range sh.unfinishedElsewhere(snapshot, schema) {
+		for _, p := range lists.Where(parts, func(p *record.Part) bool { return isSamePlace(*p, unfinished) }) {
+			p.Digest = ""
+		}
+	}
+	return parts
+}
+
+// unfinishedElsewhere returns the parts in other stacks that have an unfinished write.
+func (sh *Shared) unfinishedElsewhere(snapshot *record.Record, schema *resource.Schema) (parts []record.Part) {
+	api := sh.originalOf(snapshot, schema, sh.records.All)
+	for _, r := range api.records {
+		if r.Stack != sh.records.ID && api.isHalfWritten(r) {
+			parts = append(parts, record.Part{ID: r.ID, Stack: r.Stack.Name})
+		}
+	}
+	return parts
+}
+
+func isSamePlace(a, b record.Part) bool { return a.ID == b.ID && a.Stack == b.Stack }
+
 // missedElsewhere is missedParts for the parts in other stacks. The subject's record must have Contents.
 func (s *Subject) missedElsewhere() []string {
 	schema := s.Provider.Schema()
@@ -120,6 +153,9 @@ func (s *Subject) missedElsewhere() []string {
 	copied := s.Record.Contents.Parts
 	wasRouteElsewhere := func(p record.Part) bool { return isElsewhere(p) && p.IsRoute }
 	missed := slices.Concat(partsNotIn(lists.Filter(all, isElsewhere), copied), partsNotIn(lists.Filter(copied, wasRouteElsewhere), all))
+	for _, unfinished := range s.shared.unfinishedElsewhere(s.Record, schema) { // A new deployment would be in doubt too.
+		missed = slices.DeleteFunc(missed, func(p record.Part) bool { return isSamePlace(p, unfinished) })
+	}
 	return lists.Map(missed, func(p record.Part) string { return plan.Qualified(p.Stack, p.ID) })
 }
 
