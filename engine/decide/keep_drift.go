@@ -72,6 +72,27 @@ func (s *Subject) driftToKeep(by string) *diff.Keep {
 	return &diff.Keep{By: by, Except: s.runState().Overwrites, GetsNewValue: getsNewValue}
 }
 
+// withholdOutsideWitness gives a read the recorded value of an output that shows kept drift. For example, a job has added
+// version 6 to a launch template. That version stays, but a group that refers to LatestVersionNumber keeps version 5.
+func (s *Subject) withholdOutsideWitness() {
+	schema := s.Provider.Schema()
+	witness := schema.Witness
+	r := s.Record
+	isOutput := schema.HasOutput(witness.Name) && schema.Param(witness.Name) == nil
+	if !isOutput || r == nil || s.Look.Obs == nil {
+		return
+	}
+	coversWitness := func(m resource.Managed) bool { return witness.Covers(m.Path) }
+	isKept := resource.DriftKeptBy(s.managed) != "" && !slices.ContainsFunc(s.managed, coversWitness)
+	isCurrent := r.Pending == nil && r.Echo != nil && !slices.ContainsFunc(r.Echo.Lacks, witness.Covers)
+	if isKept && isCurrent && r.Output[witness.Name].IsSet() && !s.isStranger(s.Look.Obs) {
+		obs := *s.Look.Obs
+		obs.OutsideWitness = witness.In(&obs)
+		obs.Output = obs.Output.With(witness.Name, r.Output[witness.Name])
+		s.Look.Obs = &obs
+	}
+}
+
 // markKeepable marks the planned fields whose outside changes --keep-drift would keep. It repeats the comparison as that
 // flag would make it, because only the comparison knows which values an unfinished update may have written (S66).
 func (s *Subject) markKeepable(it *plan.Item) {

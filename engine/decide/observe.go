@@ -48,6 +48,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 		s.restoreLiveValues()
 		s.findOthersSetting(ctx)
 		s.managed = s.findManaged()
+		s.withholdOutsideWitness()
 		s.correctForNewObject()
 	}
 	s.findOtherRelease(ctx)

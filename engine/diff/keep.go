@@ -75,11 +75,12 @@ func (w *walker) isUnconfirmed(p place) bool {
 	return w.isUnfinished(p) || slices.ContainsFunc(w.in.Unconfirmed, p.path.Overlaps)
 }
 
-// mustSendWitness is mustSend for the witness and its sources, which are one value. A launch template's outside version
-// is never kept, because every Auto Scaling group that follows the latest version would adopt it.
+// mustSendWitness is mustSend for the witness and its sources, which are one value. A witness that is an output counts
+// every update, as a launch template's version does, so any other change sends its sources too.
 func (w *walker) mustSendWitness() answer {
 	witness := w.in.witness()
-	if w.in.Schema.Param(witness.Name) == nil {
+	isOutput := w.in.Schema.Param(witness.Name) == nil
+	if isOutput && slices.ContainsFunc(w.fields, Field.Changes) {
 		return yes
 	}
 	sends := no
@@ -144,7 +145,12 @@ func (w *walker) keep(f *Field) {
 // keepWitness keeps an outside change that only the witness shows, such as new code. The witness's own field stands
 // for the change, because only that field has the live value.
 func (w *walker) keepWitness() {
-	name := w.in.witness().Name
+	witness := w.in.witness()
+	name := witness.Name
+	if w.in.Schema.Param(name) == nil {
+		deployed := w.in.Output[name]
+		w.fields = append(w.fields, Field{Path: value.Path(name), By: ByConfig, Desired: deployed, Recorded: deployed, Observed: witness.In(w.in.Observed)})
+	}
 	for _, f := range lists.Where(w.fields, func(f *Field) bool { return f.Path.Top() == name }) {
 		w.keep(f)
 	}

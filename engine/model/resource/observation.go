@@ -25,6 +25,8 @@ type Observation struct {
 	Partial bool `json:"-"`
 	// Deleting is set if the read shows that the service is deleting the object. Most types have no such status.
 	Deleting bool `json:"-"`
+	// OutsideWitness is the live value of a Witness that is an output, if Output has the recorded value instead.
+	OutsideWitness value.Value `json:"-"`
 	// Backfilling names an index that the service is filling, if nothing else keeps the object from being Ready.
 	Backfilling string `json:"-"`
 	// Holds is the service's latest count of the object's data, or "". The count may be stale, so it is only displayed.

@@ -49,6 +49,8 @@ func (w Witness) In(obs *Observation) value.Value {
 	switch {
 	case obs == nil:
 		return value.Value{}
+	case obs.OutsideWitness.IsSet():
+		return obs.OutsideWitness
 	case obs.Params[w.Name].IsSet():
 		return obs.Params[w.Name]
 	}

@@ -27,16 +27,15 @@ var witnesses = map[string]witness{
 	"AWS::AppSync::FunctionConfiguration": resolverCode,
 	"AWS::AppSync::Resolver":              resolverCode,
 	// Each update adds a version, also of the same data: the handler compares it with a read, which has none.
-	"AWS::EC2::LaunchTemplate": {
-		Witness: resource.Witness{Name: "LatestVersionNumber", Sources: []string{"LaunchTemplateData"}},
-		after:   nextVersion,
-	},
+	"AWS::EC2::LaunchTemplate": {Witness: latestVersion, after: nextVersion},
 	// Source: DefinitionProcessor in aws-cloudformation-resource-providers-stepfunctions.
 	"AWS::StepFunctions::StateMachine": {
 		Witness: resource.Witness{Name: "DefinitionString", Sources: []string{"Definition", "DefinitionS3Location", "DefinitionSubstitutions"}},
 		after:   nextDefinition,
 	},
 }
+
+var latestVersion = resource.Witness{Name: "LatestVersionNumber", Sources: []string{"LaunchTemplateData"}}
 
 var resolverCode = witness{Witness: resource.Witness{Name: "Code", Sources: []string{"CodeS3Location"}}}
 
@@ -50,7 +49,7 @@ func (p *provider) promised(c resource.Change) func() value.Value {
 }
 
 func nextVersion(c resource.Change) value.Value {
-	latest, err := strconv.Atoi(c.Observed.Output["LatestVersionNumber"].Reveal())
+	latest, err := strconv.Atoi(latestVersion.In(c.Observed).Reveal())
 	if err != nil {
 		return value.Value{}
 	}
