@@ -18,8 +18,8 @@ type Marks struct {
 	IgnoresUses bool `json:"ignoresUses,omitempty"`
 	// IsInUse is set if a reader blocks the item, or keeps the object that the item replaces (S95).
 	IsInUse bool `json:"isInUse,omitempty"`
-	// LosesMembers is set if the item deletes an object to which somebody has added members, such as subscriptions. No
-	// pattern approves that.
+	// LosesMembers is set if the item deletes an object to which somebody has added members, such as subscriptions, or
+	// replaces one that has kept values. No pattern approves that.
 	LosesMembers bool `json:"losesMembers,omitempty"`
 	// DeletesRoutesFirst is set on an API deployment whose DeletesFirst lists the routes that it must omit (S60).
 	DeletesRoutesFirst bool `json:"deletesRoutesFirst,omitempty"`

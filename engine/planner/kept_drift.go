@@ -33,6 +33,7 @@ func explainKeptDrift(it *plan.Item, s *decide.Subject) {
 		return
 	case it.Action == action.Replace:
 		it.Also(words.KeptIsLost.With(plan.JoinPaths(paths)))
+		it.Marks.LosesMembers = it.Marks.LosesMembers || !s.Provider.Schema().Revision
 		for _, f := range lists.Where(it.Fields, (*diff.Field).MayBeKept) {
 			f.LoseWithOld()
 		}
