@@ -50,8 +50,18 @@ func observe(s *resource.Schema, identifier string, properties []byte, served ti
 	if attribute := quirks[s.Type].uniqueID; attribute != "" {
 		o.Identity.UniqueID = o.Output.Text(attribute)
 	}
+	o.Deleting = isDeleting(s, o.Output)
 	splitTags(s, o)
 	return o, nil
+}
+
+// isDeleting reports whether the object's own status, such as Status or DBInstanceStatus, shows a running delete. The
+// status of a feature, such as ReplicationStatus, does not count.
+func isDeleting(s *resource.Schema, output value.Map) bool {
+	kind := s.Type[strings.LastIndexByte(s.Type, ':')+1:]
+	return slices.ContainsFunc([]string{"Status", "State", kind + "Status", kind + "State"}, func(name string) bool {
+		return slices.Contains([]string{"DELETING", "DELETE_IN_PROGRESS"}, strings.ToUpper(output.Text(name)))
+	})
 }
 
 // address fills in values from the identifier, because a read may omit them.
