@@ -15,19 +15,14 @@ import (
 // A CDK pipeline deploys its stacks through CloudFormation, which does not know about Reclaim's stacks. Deploying such
 // a stack with Reclaim would create a duplicate, and would bypass the pipeline's approvals (S5).
 
-// checkPipeline refuses to create a stack that a CDK pipeline deploys. It only warns if Reclaim already manages the
-// stack, or if the user passed --ignore-cloudformation. s is nil for a plain template.
-func (pl *Planner) checkPipeline(ctx context.Context, id record.StackID, runs []record.Execution, s *assembly.Stack) (warnings []words.Message, err error) {
+// checkPipeline refuses to deploy a stack that a CDK pipeline deploys. It only warns if the user passed
+// --ignore-cloudformation. s is nil for a plain template.
+func (pl *Planner) checkPipeline(id record.StackID, s *assembly.Stack) (warnings []words.Message, err error) {
 	isCopy := s != nil && s.Name != id.Name // --stack has given it a name that the pipeline does not use.
 	if s == nil || isCopy || s.Pipeline() == nil {
 		return nil, nil
 	}
-	state, err := pl.Records(ctx, id)
-	if err != nil {
-		return nil, err
-	}
-	isManaged := len(state.Records)+len(state.Unreadable) > 0 && !record.CustodyOf(runs).IsLeftToCloudFormation()
-	if !isManaged && !pl.Asked.IgnoreCloudFormation {
+	if !pl.Asked.IgnoreCloudFormation {
 		return nil, words.PipelineCreates.With(DeployedByPipeline(s)).AsRefusal()
 	}
 	return []words.Message{words.PipelineToo.With(DeployedByPipeline(s))}, nil

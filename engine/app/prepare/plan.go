@@ -167,7 +167,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	if err != nil {
 		return nil, err
 	}
-	ofPipeline, err := pl.checkPipeline(ctx, w.ID, t.runs, t.CDK)
+	ofPipeline, err := pl.checkPipeline(w.ID, t.CDK)
 	if err != nil {
 		return nil, err
 	}

@@ -64,7 +64,7 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 		return nil, err
 	}
 	if p.AsksCloudFormation { // The app may have gained its pipeline since.
-		if _, err := pl.checkPipeline(ctx, w.ID, t.runs, t.CDK); err != nil {
+		if _, err := pl.checkPipeline(w.ID, t.CDK); err != nil {
 			return nil, err
 		}
 	}

@@ -241,7 +241,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	if err := pl.selector.checkMayDeployUnsaved(&s.Target, r, asked); err != nil {
 		return nil, err
 	}
-	ofPipeline, err := pl.checkPipeline(ctx, w.ID, s.runs, s.stackInAssembly())
+	ofPipeline, err := pl.checkPipeline(w.ID, s.stackInAssembly())
 	if err != nil {
 		return nil, err
 	}
