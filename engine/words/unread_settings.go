@@ -3,6 +3,8 @@ package words
 // Settings that Reclaim has found, but does not apply.
 var (
 	SettingsUnread = define("settings.unread", "warning: %1 has settings that are not applied. %2")
+
+	ParametersUnread = define("settings.parameters-unread", "%1 sets %2 for stack %3, but is not applied. %4")
 )
 
 // Why settings are not applied, and the remedy.

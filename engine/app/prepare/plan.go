@@ -279,6 +279,9 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 		err = pl.selector.checkPlanLacksNoGuard(c.Plan)
 	}
 	if err == nil {
+		err = pl.selector.checkNoParameterUnused(c.Plan)
+	}
+	if err == nil {
 		err = c.findImpacts(ctx)
 	}
 	if err != nil {

@@ -4,17 +4,20 @@ import (
 	"path/filepath"
 	"slices"
 
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // Reclaim chooses reclaim.yaml by the current folder alone, and applies no other settings, because they could switch the
 // store or the account. But a user may rely on settings in a reclaim.yaml closer to the template, in a second YAML
-// document or in a reclaim.yml. This file warns about such settings, and refuses a command that would bypass their guards.
+// document or in a reclaim.yml. This file warns about such settings, and refuses a command that would bypass their guards
+// or parameters.
 
 // unreadSettings returns all settings that may be meant for a stack, but are not applied. templateFile may be "".
 func (sl *Selector) unreadSettings(stack, templateFile string) []project.Unread {
@@ -74,6 +77,23 @@ func (sl *Selector) checkPlanLacksNoGuard(p *plan.Plan) error {
 		return nil
 	}
 	return sl.checkNoGuardUnused(p.Stack, p.Template.Path, p.Basis.Wanted(), record.GuardKeys()...)
+}
+
+// checkNoParameterUnused refuses a deploy if unread settings have another value for a parameter that gets its default, or
+// the last deploy's value.
+func (sl *Selector) checkNoParameterUnused(p *plan.Plan) error {
+	for _, unread := range sl.unreadSettings(p.Stack.Name, p.Template.Path) {
+		entry := unread.Entry(p.Stack.Name)
+		missed := lists.Filter(lists.SortedKeys(entry.Parameters), func(name string) bool {
+			origin := p.Template.Origins[name]
+			planned, isPlain := p.Template.Parameters[name].Str()
+			return (origin == plan.FromDefault || origin == plan.FromLastDeploy) && isPlain && planned != entry.Parameters[name]
+		})
+		if len(missed) > 0 && entry.CheckScope(p.Stack.Scope) == nil {
+			return words.ParametersUnread.With(fileutil.Relative(unread.Path), workspace.ShortList(missed), p.Stack.Name, unread.Remedy).AsRefusal()
+		}
+	}
+	return nil
 }
 
 // checkNoGuardUnused returns an error if unread settings have a guard that the stack lacks.
