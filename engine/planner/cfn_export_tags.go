@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/diff"
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -17,22 +18,23 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file keeps an outdated copy of the store from deleting resources that CloudFormation now owns (S4). For example,
+// This file keeps an outdated copy of the store from changing resources that CloudFormation now owns (S4). For example,
 // the user backs up the store, exports the stack data to CloudFormation, and later restores the backup. That store
 // still has data's records, so a destroy would delete the bucket. Only the objects' tags and CloudFormation itself show
 // the current owner. Start at checkNotExported.
 
-// A loss is a recorded object that a plan removes or replaces.
+// A loss is a recorded object that a plan removes, replaces or updates.
 type loss struct {
 	id       string
 	typ      string
 	physical string // the ID under which CloudFormation would list the object, or ""
-	deletes  bool   // if false, only the record is dropped
+	deletes  bool
+	updates  bool   // if neither is set, only the record is dropped
 	taggedBy string // the CloudFormation stack ID, if that stack's tag has replaced Reclaim's tags
 	untagged bool   // the object was imported or taken over, and lacks Reclaim's tags
 }
 
-// lossOf describes the object that an item removes or replaces. It returns the zero value if the item keeps its object,
+// lossOf describes the object that an item removes, replaces or updates. It returns the zero value for any other item,
 // or if s is nil.
 func lossOf(it *plan.Item, s *decide.Subject) loss {
 	if s == nil {
@@ -40,10 +42,11 @@ func lossOf(it *plan.Item, s *decide.Subject) loss {
 	}
 	deletes := it.MayUse(plan.GrantDelete) || it.Action == action.Replace || it.MayBeReplaced()
 	dropsRecord := it.Action == action.Delete || s.NoLongerOurs
-	if !deletes && !dropsRecord {
+	updates := it.Action == action.Update && slices.ContainsFunc(it.Fields, diff.Field.Changes)
+	if !deletes && !updates && !dropsRecord {
 		return loss{}
 	}
-	l := loss{id: it.ID, deletes: deletes, taggedBy: s.CloudFormationByTags(s.Look.Obs), untagged: s.LacksAdoptionTags(s.Look.Obs)}
+	l := loss{id: it.ID, deletes: deletes, updates: updates, taggedBy: s.CloudFormationByTags(s.Look.Obs), untagged: s.LacksAdoptionTags(s.Look.Obs)}
 	if s.Record != nil && s.Record.Custom == nil { // A handler may return the same ID to every stack.
 		l.typ = s.Record.Type
 		l.physical = idInCloudFormation(s.Record, s.Provider.Schema())
@@ -61,23 +64,29 @@ func idInCloudFormation(r *record.Record, schema *resource.Schema) string {
 	return cmp.Or(ref, r.Physical)
 }
 
-// lossesOfTemplate returns the objects that the template's resources replace.
+// lossesOfTemplate returns the objects that the template's resources replace or update. An update counts only
+// the tags of this stack's namesake, because an object that was taken over from another stack may keep that stack's tags.
 func (m *maker) lossesOfTemplate() (losses []loss) {
 	for _, it := range m.items {
-		if l := lossOf(it, m.subjects[it.Ref()]); l.deletes {
+		l := lossOf(it, m.subjects[it.Ref()])
+		mayBeExported := l.untagged || cfn.NameOf(l.taggedBy) == m.stack.Name
+		switch {
+		case l.deletes:
 			losses = append(losses, l)
+		case l.updates && mayBeExported:
+			losses = append(losses, loss{id: l.id, updates: true, untagged: true})
 		}
 	}
 	return losses
 }
 
-// checkNotExported refuses a plan with deletes if CloudFormation now owns one of the affected objects. It refuses the
+// checkNotExported refuses a plan with deletes or updates if CloudFormation now owns one of the affected objects. It refuses the
 // whole plan, because objects without tags, such as policies, may have been exported too.
 func (m *maker) checkNotExported(ctx context.Context, losses []loss) error {
 	cloud, canAsk := m.env.Cloud.(resource.StackFinder)
 	bothHaveIt := m.state.InCloudFormation() || m.opts.importing || m.opts.Exporting
-	deletes := slices.ContainsFunc(losses, func(l loss) bool { return l.deletes })
-	if !canAsk || bothHaveIt || !deletes {
+	changes := slices.ContainsFunc(losses, func(l loss) bool { return l.deletes || l.updates })
+	if !canAsk || bothHaveIt || !changes {
 		return nil
 	}
 	byStack := map[string][]string{}
