@@ -14,10 +14,12 @@ import (
 // function Api has a NoEcho key, and somebody copies that key into a variable of the function Worker in the console.
 // Nothing in Worker's template or record says that the variable is secret.
 
-// findSecrets returns a finder for the secrets of the stack's records, runs and parameters.
+// findSecrets returns a finder for the secrets of the stack's records, runs and parameters, and of the other stacks
+// in its account and Region.
 func (sh *Shared) findSecrets() *value.Finder {
 	finder := value.NewFinder(sh.env.Sealer, value.IsOrdinaryWord)
 	record.TeachSecrets(finder, sh.atStart.Records(), optional.Value(sh.atStart.Runs()))
+	finder.AddTraces(sh.atStart.OthersSecrets)
 	if sh.graph != nil {
 		finder.Learn(value.OfMap(sh.graph.Parameters))
 	}

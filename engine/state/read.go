@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 )
 
@@ -145,6 +146,11 @@ func (s *Stack) readOthers(v record.View) error {
 		}
 		records = append(records, list)
 		s.OthersBad = s.OthersBad || len(bad) > 0
+		secrets, err := tracesOf(v, other, list)
+		if err != nil {
+			return err
+		}
+		s.OthersSecrets = append(s.OthersSecrets, secrets...)
 		tombstones, err := v.Tombstones(other)
 		if err != nil {
 			return err
@@ -153,6 +159,18 @@ func (s *Stack) readOthers(v record.View) error {
 	}
 	s.Others = slices.Concat(records...)
 	return nil
+}
+
+// tracesOf returns the traces of a stack's secrets. It decodes the stack's runs only if one of its records has a secret.
+func tracesOf(v record.View, id record.StackID, records []record.Record) (traces []value.Trace, _ error) {
+	if !slices.ContainsFunc(records, func(r record.Record) bool { return value.OfMap(r.Params).HasHash() }) {
+		return nil, nil
+	}
+	runs, err := v.Executions(id)
+	for i := range runs {
+		traces = append(traces, runs[i].Secrets...)
+	}
+	return traces, record.SkipDamaged(err)
 }
 
 // clampTimes moves times in the future back to now.

@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/words"
 )
 
@@ -27,6 +28,8 @@ type Stack struct {
 	Others []record.Record
 	// OthersRetained are the other stacks' tombstones of retained objects.
 	OthersRetained []record.Tombstone
+	// OthersSecrets has the traces of the secrets that the other stacks in the scope have deployed.
+	OthersSecrets []value.Trace
 	// OthersBad is set if another stack in the scope has unusable records.
 	OthersBad bool
 	// Unconfirmed are the deletes that AWS accepted but that no read has confirmed. The Tombstones method omits them.
@@ -99,7 +102,7 @@ func (s *Stack) Snapshot() *Stack {
 	c := &Stack{ID: s.ID, Stores: s.Stores, Bad: s.Bad, Lock: s.Lock, Others: s.Others, Unconfirmed: s.Unconfirmed, Removes: s.Removes,
 		OthersRetained: s.OthersRetained, TrialImporters: s.TrialImporters, TrialRebuilt: s.TrialRebuilt, LettingGo: s.LettingGo,
 		TrialObstacles: s.TrialObstacles, Disowned: s.Disowned, templateDirs: s.templateDirs, openImports: s.openImports,
-		unreleased: s.unreleased, runs: s.runs, runsErr: s.runsErr}
+		OthersSecrets: s.OthersSecrets, unreleased: s.unreleased, runs: s.runs, runsErr: s.runsErr}
 	c.Reset(s.Records(), s.Tombstones())
 	return c
 }
