@@ -13,7 +13,7 @@ import (
 )
 
 // Limits for a stack's plans. The newest always stays. Those that ran are counted apart from the others, because they say what is
-// deployed, and no number of plans of branches may push them out.
+// deployed, and no number of plans of branches may push them out. Those that a rollback may need stay beyond the limits.
 const (
 	maxPlans     = 20
 	maxPlanBytes = 8 << 20
@@ -68,6 +68,7 @@ func (t *tx) prunePlans(stack record.StackID, fingerprint, key string) error {
 			ran[run.Plan] = true
 		}
 	}
+	needed := record.KeptPlans(runs)
 	var ofRuns, ofOthers struct{ count, size int }
 	for _, p := range slices.Backward(all) {
 		kept := &ofOthers
@@ -81,7 +82,7 @@ func (t *tx) prunePlans(stack record.StackID, fingerprint, key string) error {
 		}
 		newest := kept.count == 1
 		withinLimits := kept.count <= maxPlans && kept.size <= maxPlanBytes
-		if !duplicate && (newest || withinLimits) {
+		if !duplicate && (newest || withinLimits || slices.Contains(needed, p.fingerprint)) {
 			continue
 		}
 		if err := t.removePlan(p.key, p.fingerprint); err != nil {

@@ -22,6 +22,21 @@ var sources = map[string]func(*fixture){
 			return nil
 		}))
 	},
+	"a release and the first attempt after it keep their plans, however many fail afterwards": func(f *fixture) {
+		for i := range 25 {
+			plan := fmt.Sprint("p", i)
+			f.must(f.s.SavePlan(ctx, orders, plan, []byte("x")))
+			f.deployWith(fmt.Sprint("x", i), plan, "text", min(i, 1))
+		}
+		f.view(func(v record.View) error {
+			for plan, want := range map[string]bool{"p0": true, "p1": true, "p2": false, "p24": true} {
+				if _, found, _ := v.Plan(plan); found != want {
+					f.Errorf("plan %s found: %v", plan, found)
+				}
+			}
+			return nil
+		})
+	},
 	"the newest complete deploys keep their sources, however many fail after them": func(f *fixture) {
 		all := strings.Fields("a b c d e f failed1 failed2 failed3")
 		for i, digest := range all {
@@ -45,10 +60,11 @@ var sources = map[string]func(*fixture){
 	},
 }
 
-// deployWith runs a deploy that only stores its source.
+// deployWith runs a deploy that only stores its source. The digest is its plan's fingerprint too.
 func (f *fixture) deployWith(execution, digest, packed string, exit int) {
 	f.Helper()
 	wanted := lock(orders, execution)
+	wanted.Plan = digest
 	wanted.Basis.Source = digest
 	wanted.Source = []byte(packed)
 	h, err := f.s.Acquire(ctx, wanted)

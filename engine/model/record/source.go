@@ -34,6 +34,23 @@ func KeptSources(runs []Execution) []string {
 	return digests
 }
 
+// KeptPlans returns the fingerprints of the plans that a stack keeps whatever their size or age: those of its newest
+// rollback targets, and of the first attempt after each. Only they show the manual values that a rollback restores.
+func KeptPlans(runs []Execution) (fingerprints []string) {
+	next := ""
+	targets := 0
+	for _, e := range slices.Backward(runs) {
+		if e.isRollbackTarget() && targets < KeptDeploys {
+			fingerprints = append(fingerprints, e.Plan, next)
+			targets++
+		}
+		if !e.Refused && e.Plan != "" {
+			next = e.Plan
+		}
+	}
+	return fingerprints
+}
+
 // TargetBefore returns the index of the run that a rollback of runs[at] returns to: the last run before it that went
 // live or is a rollback in effect. It is -1 if there is none, or if the stack was destroyed since.
 func TargetBefore(runs []Execution, at int) int {
