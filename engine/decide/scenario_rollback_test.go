@@ -107,7 +107,7 @@ func TestARollbackLeavesUnrelatedDrift(t *testing.T) {
 	s.when("our update has other values", assignedID, updating("")).sends()
 	s.when("no update is unfinished", assignedID).plans("noop")
 	given(t, rollingBack, live("Size: 9")).when("drift is kept").plans("noop")
-	given(t, rollingBack, witnessed).when("others would adopt an outside version", liveOutput("Hash: h2")).sends("PutCode")
+	given(t, rollingBack, witnessed, echoed).when("an outside version is kept", liveOutput("Hash: h2")).plans("noop")
 	given(t, undoingDrift, live("Size: 9")).when("the command is a deploy").sends("PutSize")
 
 	recreating := func(copies resource.Copies) setup {
@@ -147,7 +147,7 @@ func TestARollbackNamesTheOutsideValuesThatItOverwrites(t *testing.T) {
 	s.when("a list has lost an item", recorded("Steps: [a, b]"), live("Steps: [b]"), declares("Steps: [a]")).
 		has(overwrites, "Steps")
 	s.when("code was released outside", witnessed, recorded("Code: v2"), liveOutput("Hash: h2")).has(overwrites, "Code")
-	s.when("unedited code was released outside", witnessed, liveOutput("Hash: h2")).has(overwrites, "Code")
+	s.when("unedited code was released outside", witnessed, had("Size: 4"), liveOutput("Hash: h2")).has(overwrites, "Code")
 	s.when("the object is gone", gone).has(overwrites, "")
 	s.when("the object has no record", unrecorded, resized).has(overwrites, "")
 	s.when("a handler has the values", custom, resized).has(overwrites, "")

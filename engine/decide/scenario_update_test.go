@@ -187,10 +187,10 @@ func TestASavedPlanIsStaleOnlyIfWhatItOverwritesHasChanged(t *testing.T) {
 
 	seesHotfix := func(o outcome) any { return o.item.Seen[plan.SeenHotfix] != "" }
 	s = given(t, witnessed, echoed)
-	s.when("code was released outside", liveOutput("Hash: h2")).has(seesHotfix, true)
+	s.when("code was released outside", undoingDrift, liveOutput("Hash: h2")).has(seesHotfix, true)
 	s.when("code is only edited", declares("Code: v2")).has(seesHotfix, false)
 	s.when("another value has drifted", live("Size: 9")).has(seesHotfix, false)
-	s.when("the store has no key", liveOutput("Hash: h2"), noSealerKey).has(seesHotfix, false)
+	s.when("the store has no key", undoingDrift, liveOutput("Hash: h2"), noSealerKey).has(seesHotfix, false)
 }
 
 func noSealerKey(w *world) { w.env.Sealer = value.Sealer{} }

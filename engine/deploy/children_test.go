@@ -135,7 +135,7 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 	})
 }
 
-// S5: a similar unrecorded object does not block a create. The plan mentions it unless it has an owner.
+// S5: the plan mentions a similar unrecorded object, unless it has an owner. Only an equal one without tags blocks a create.
 func TestAPlanNamesAPossibleDuplicate(t *testing.T) {
 	testtool.Concurrent(t)
 	named := func(t *testing.T, w *world, text, id, physical string) {
@@ -160,17 +160,17 @@ func TestAPlanNamesAPossibleDuplicate(t *testing.T) {
 		w.alike()
 		text := stack(api, endpoint)
 		theirs := w.records()["Api"].Physical + "|" + w.integrations()[0].ID
-		named(t, w, text, "Endpoint", theirs)
-		named(t, w, strings.Replace(text, "example.com/orders", "example.com/others", 1), "Endpoint", "")
-		wantDone(t, w.deploy(text))
-		if r := w.records()["Endpoint"]; r.Physical == theirs || len(w.integrations()) != 2 {
-			t.Errorf("the record has %s; %d are there", r.Physical, len(w.integrations()))
+		it := w.plan(w.graph(text)).Item("Endpoint", 0)
+		if it.Action != action.Blocked || !strings.Contains(it.Detail, command.Shell("--take-over", "Endpoint="+theirs)) {
+			t.Errorf("planned as %s: %s", it.Action, it.Detail)
 		}
-		named(t, w, stack(api, endpoint, duplicate), "Twin", theirs) // and not the one that Endpoint stands for
-		wantDone(t, take(w, stack(api, endpoint, duplicate), "Twin", theirs))
-		if r := w.records()["Twin"]; r.Physical != theirs || r.Origin != record.ByAdopt || len(w.integrations()) != 2 {
+		named(t, w, strings.Replace(text, "example.com/orders", "example.com/others", 1), "Endpoint", "")
+		wantDone(t, take(w, text, "Endpoint", theirs))
+		if r := w.records()["Endpoint"]; r.Physical != theirs || r.Origin != record.ByAdopt || len(w.integrations()) != 1 {
 			t.Errorf("the record has %s by %s; %d are there", r.Physical, r.Origin, len(w.integrations()))
 		}
+		named(t, w, stack(api, endpoint, duplicate), "Twin", "") // Endpoint stands for the equal one.
+		wantDone(t, w.deploy(stack(api, endpoint, duplicate)))
 		w.wantNoop(stack(api, endpoint, duplicate))
 	})
 	t.Run("an API of the same name", func(t *testing.T) {
