@@ -9,6 +9,35 @@ import (
 
 const globalTableType = "AWS::DynamoDB::GlobalTable"
 
+// orGlobalTable serves a call with global if its TableName is that of a global table, which Cloud Control keeps.
+func orGlobalTable(regional handler, global func(*call, *Resource) map[string]any) handler {
+	return func(s *Server, c *call) (any, *failure) {
+		name := nameOf(c.str("TableName"))
+		if table := s.resource(c, globalTableType, name); table != nil && s.findTable(c, name) == nil {
+			return global(c, table), nil
+		}
+		return regional(s, c)
+	}
+}
+
+// describeGlobalTable shows only what a count needs. Its ItemCount never catches up.
+func describeGlobalTable(_ *call, table *Resource) map[string]any {
+	replicas := mapped(several(map[string]any(table.Model), "Replicas"), func(replica any) map[string]any {
+		return map[string]any{"RegionName": models.Text(asObject(replica), "Region")}
+	})
+	return map[string]any{"Table": map[string]any{"TableName": table.ID, "TableStatus": "ACTIVE", "ItemCount": 0, "Replicas": replicas}}
+}
+
+// putGlobalItem only counts the item.
+func putGlobalItem(_ *call, table *Resource) map[string]any {
+	table.addOne("Items")
+	return map[string]any{}
+}
+
+func countGlobalItems(_ *call, table *Resource) map[string]any {
+	return map[string]any{"Count": table.counted("Items")}
+}
+
 // admitGlobalTable refuses the updates that the handler cannot make in one request.
 func (s *Server) admitGlobalTable(c *call, model map[string]any) *failure {
 	table := s.resource(c, globalTableType, models.Text(model, "TableName"))

@@ -3,19 +3,35 @@ package awssim
 import (
 	"encoding/json"
 	"strings"
+	"time"
 )
 
 func itemOperations() []operation {
 	name := []string{"TableName"}
 	return []operation{
-		{"PutItem", name, (*Server).putItem},
+		{"PutItem", name, orGlobalTable((*Server).putItem, putGlobalItem)},
 		{"GetItem", name, (*Server).getItem},
 		{"DeleteItem", name, (*Server).deleteItem},
-		{"Scan", name, (*Server).scanItems},
+		{"Scan", name, orGlobalTable((*Server).scanItems, countGlobalItems)},
 	}
 }
 
 const maxScan = 100 // items on a page; AWS's is a megabyte
+
+// itemCount returns the number of items at the last of the counts that DynamoDB makes every six hours.
+func (t *Table) itemCount(now time.Time) int {
+	lastCount := t.CreatedAt.Add(now.Sub(t.CreatedAt).Truncate(itemsTrail))
+	if t.WrittenAt.Before(lastCount) {
+		return len(t.Items)
+	}
+	return t.Counted
+}
+
+// noteWrite must precede each change of the items, so that itemCount does not show it yet.
+func (t *Table) noteWrite(now time.Time) {
+	t.Counted = t.itemCount(now)
+	t.WrittenAt = now
+}
 
 // itemTable finds the table for an item call. One that is being created or deleted counts as missing.
 func (s *Server) itemTable(c *call) (*Table, *failure) {
@@ -67,6 +83,7 @@ func (s *Server) putItem(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	t.noteWrite(c.now)
 	t.Items[key] = in.Item
 	return map[string]any{}, nil
 }
@@ -102,6 +119,7 @@ func (s *Server) deleteItem(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	t.noteWrite(c.now)
 	delete(t.Items, key)
 	return map[string]any{}, nil
 }
@@ -139,6 +157,9 @@ func (s *Server) scanItems(c *call) (any, *failure) {
 		items = append(items, t.Items[key])
 	}
 	out := map[string]any{"Items": items, "Count": len(items), "ScannedCount": len(items)}
+	if c.str("Select") == "COUNT" {
+		delete(out, "Items")
+	}
 	if last != nil {
 		out["LastEvaluatedKey"] = last
 	}

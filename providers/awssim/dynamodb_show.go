@@ -80,9 +80,7 @@ func (s *Server) showTable(t *Table, now time.Time) tableJSON {
 	for _, l := range t.Locals {
 		x.LocalSecondaryIndexes = append(x.LocalSecondaryIndexes, t.showIndex(l))
 	}
-	if now.Sub(t.CreatedAt) >= itemsTrail {
-		x.ItemCount = len(t.Items)
-	}
+	x.ItemCount = t.itemCount(now)
 	return x
 }
 

@@ -42,6 +42,8 @@ type Table struct {
 	Insights    TableInsights        `json:"contributorInsights"`
 	Streaming   []*TableStreaming    `json:"kinesisDestinations"`
 	Items       map[string]TableItem `json:"items"` // by primary key
+	WrittenAt   time.Time            `json:"writtenAt,omitzero"`
+	Counted     int                  `json:"counted,omitempty"` // the ItemCount at WrittenAt
 	Phases
 }
 

@@ -27,7 +27,7 @@ func tableOperations() []operation {
 	name := []string{"TableName"}
 	return []operation{
 		{"CreateTable", name, (*Server).createTable},
-		{"DescribeTable", name, on((*Server).table, (*Server).describeTable)},
+		{"DescribeTable", name, orGlobalTable(on((*Server).table, (*Server).describeTable), describeGlobalTable)},
 		{"ListTables", nil, (*Server).listTables},
 		{"UpdateTable", name, (*Server).updateTable},
 		{"DeleteTable", name, on((*Server).table, (*Server).deleteTable)},

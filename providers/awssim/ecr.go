@@ -17,6 +17,7 @@ func imageOperations() []operation {
 		{"GetAuthorizationToken", nil, (*Server).getAuthorizationToken},
 		{"GetRegistryPolicy", nil, (*Server).getRegistryPolicy},
 		{"PutImage", name, on((*Server).repository, (*Server).putImage)},
+		{"UpdateImageStorageClass", name, on((*Server).repository, (*Server).updateImageStorageClass)},
 		{"ListImages", name, on((*Server).repository, (*Server).listImages)},
 		{"DescribeImages", name, on((*Server).repository, (*Server).describeImages)},
 	}
@@ -41,7 +42,7 @@ func (s *Server) deleteRepository(c *call, r *Resource) (any, *failure) {
 
 // refuseWithImages does not look at EmptyOnDelete, because a delete handler gets only the identifier from Cloud Control.
 func (s *Server) refuseWithImages(_ *call, r *Resource) *failure {
-	if len(imageIDs(r)) == 0 {
+	if len(imageTags(r)) == 0 {
 		return nil
 	}
 	return fail("GeneralServiceException", 0,
@@ -64,39 +65,55 @@ func (s *Server) repository(c *call) (*Resource, *failure) {
 	return nil, reject("RepositoryNotFoundException", "The repository with name '%s' does not exist", name)
 }
 
-// putImage keeps only the tag.
+// putImage keeps only the tag and the time.
 func (s *Server) putImage(c *call, r *Resource) (any, *failure) {
-	r.Parts = merged(r.Parts, map[string]any{"image " + c.str("imageTag"): true})
+	r.Parts = merged(r.Parts, map[string]any{"image " + c.str("imageTag"): epoch(c.now)})
 	return map[string]any{}, nil
 }
 
-// listImages returns all images in one page.
-func (s *Server) listImages(_ *call, r *Resource) (any, *failure) {
-	return map[string]any{"imageIds": imageIDs(r)}, nil
+func (s *Server) updateImageStorageClass(c *call, r *Resource) (any, *failure) {
+	tag := models.Text(asObject(c.params["imageId"]), "imageTag")
+	r.Parts = merged(r.Parts, map[string]any{"archived " + tag: c.str("targetStorageClass") == "ARCHIVE"})
+	return map[string]any{}, nil
 }
 
-func imageIDs(repository *Resource) []any {
+// listedTags returns the tags of the images that a list shows. It omits archived images, unless its filter asks for any.
+func listedTags(c *call, repository *Resource) []string {
+	wantsAny := models.Text(asObject(c.params["filter"]), "imageStatus") == "ANY"
+	return filter(imageTags(repository), func(tag string) bool { return wantsAny || repository.Parts["archived "+tag] != true })
+}
+
+// listImages returns all images in one page.
+func (s *Server) listImages(c *call, r *Resource) (any, *failure) {
 	ids := []any{}
+	for _, tag := range listedTags(c, r) {
+		ids = append(ids, map[string]any{"imageTag": tag})
+	}
+	return map[string]any{"imageIds": ids}, nil
+}
+
+func imageTags(repository *Resource) (tags []string) {
 	for _, part := range sortedKeys(repository.Parts) {
 		if tag, isImage := strings.CutPrefix(part, "image "); isImage {
-			ids = append(ids, map[string]any{"imageTag": tag})
+			tags = append(tags, tag)
 		}
 	}
-	return ids
+	return tags
 }
 
+// describeImages returns the images with the requested tags, or else all images in one page.
 func (s *Server) describeImages(c *call, r *Resource) (any, *failure) {
-	var details []any
-	for _, item := range several(c.params, "imageIds") {
-		id, _ := item.(map[string]any)
-		tag := models.Text(id, "imageTag")
-		if r.Parts["image "+tag] == nil {
+	tags := mapped(several(c.params, "imageIds"), func(id any) string { return models.Text(asObject(id), "imageTag") })
+	if len(tags) == 0 {
+		tags = listedTags(c, r)
+	}
+	details := []any{}
+	for _, tag := range tags {
+		pushedAt := r.Parts["image "+tag]
+		if pushedAt == nil {
 			return nil, reject("ImageNotFoundException", "The image with imageTag '%s' does not exist", tag)
 		}
-		details = append(details, map[string]any{"repositoryName": r.ID, "imageTags": []string{tag}})
-	}
-	if details == nil {
-		return nil, invalid(c.service, "The simulated cloud describes images only by their tags.")
+		details = append(details, map[string]any{"repositoryName": r.ID, "imageTags": []string{tag}, "imagePushedAt": pushedAt})
 	}
 	return map[string]any{"imageDetails": details}, nil
 }

@@ -2,6 +2,7 @@ package awssim
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -219,4 +220,14 @@ func (s *Server) deleteResourceNow(c *call, r *Resource) (any, *failure) {
 func typeOf(name string) *registry.Type {
 	t, _ := registry.Lookup(name)
 	return t
+}
+
+// counted returns a part that counts data of which the simulated cloud keeps nothing else, such as a queue's messages.
+func (r *Resource) counted(part string) int {
+	n, _ := strconv.Atoi(orText(r.Parts[part], "0"))
+	return n
+}
+
+func (r *Resource) addOne(part string) {
+	r.Parts = merged(r.Parts, map[string]any{part: strconv.Itoa(r.counted(part) + 1)})
 }

@@ -2,6 +2,7 @@ package awssim
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"reclaim/providers/awssim/models"
@@ -17,6 +18,7 @@ func queueOperations() []operation {
 		{"GetQueueAttributes", url, on((*Server).queue, (*Server).getQueueAttributes)},
 		{"SetQueueAttributes", url, on((*Server).queue, (*Server).setQueueAttributes)},
 		{"DeleteQueue", url, on((*Server).queue, (*Server).deleteQueue)},
+		{"SendMessage", url, on((*Server).queue, (*Server).sendMessage)},
 		{"ListQueues", nil, (*Server).listQueues},
 		{"TagQueue", url, on((*Server).queue, (*Server).tagQueue)},
 		{"UntagQueue", url, on((*Server).queue, (*Server).tagQueue)},
@@ -163,12 +165,18 @@ func (s *Server) getQueueURL(c *call) (any, *failure) {
 	return map[string]any{"QueueUrl": r.ID}, nil
 }
 
+// sendMessage only counts the message.
+func (s *Server) sendMessage(_ *call, r *Resource) (any, *failure) {
+	r.addOne("Messages")
+	return map[string]any{}, nil
+}
+
 func (s *Server) getQueueAttributes(c *call, r *Resource) (any, *failure) {
 	all := map[string]any{
 		"QueueArn":                              r.Model["Arn"],
 		"CreatedTimestamp":                      unixText(r.CreatedAt),
 		"LastModifiedTimestamp":                 unixText(r.CreatedAt),
-		"ApproximateNumberOfMessages":           "0",
+		"ApproximateNumberOfMessages":           strconv.Itoa(r.counted("Messages")),
 		"ApproximateNumberOfMessagesDelayed":    "0",
 		"ApproximateNumberOfMessagesNotVisible": "0",
 	}
