@@ -32,10 +32,12 @@ var moreActions = map[string]map[string][]string{
 	"AWS::AutoScaling::AutoScalingGroup": refreshActions,
 	"AWS::CloudFront::Distribution":      {"delete": {"lambda:DisableReplication*"}},
 	"AWS::DocDB::DBCluster":              {"create": {"rds:ModifyDBCluster", "rds:RestoreDBClusterFromSnapshot", "rds:RestoreDBClusterToPointInTime"}},
+	"AWS::DynamoDB::GlobalTable":         {"delete": {"dynamodb:Scan"}},
+	"AWS::DynamoDB::Table":               {"delete": {"dynamodb:Scan"}},
 	"AWS::EC2::SecurityGroup":            {"read": {"ec2:DescribeSecurityGroupRules"}},
 	"AWS::EC2::SecurityGroupEgress":      {"read": {"ec2:DescribeSecurityGroups"}},
 	"AWS::EC2::VPC":                      {"delete": {"ec2:DescribeInternetGateways", "ec2:DescribeRouteTables", "ec2:DescribeSubnets"}},
-	"AWS::ECR::Repository":               {"read": {"ecr:ListImages"}},
+	"AWS::ECR::Repository":               {"read": {"ecr:ListImages"}, "delete": {"ecr:DescribeImages"}},
 	"AWS::ECS::Service":                  {"update": {cancelRequest}, "delete": {cancelRequest}},
 	"AWS::EFS::FileSystem":               {"update": {"elasticfilesystem:CreateTags", "elasticfilesystem:DeleteTags"}},
 	"AWS::EFS::MountTarget":              mountTargetActions,
@@ -46,7 +48,7 @@ var moreActions = map[string]map[string][]string{
 	"AWS::IAM::RolePolicy":               {"read": {"iam:GetRole", "iam:ListRoleTags"}},
 	"AWS::Lambda::Alias":                 {"update": shiftActions},
 	"AWS::Lambda::Function":              {"delete": {"ec2:DescribeNetworkInterfaces", "lambda:ListFunctions"}},
-	"AWS::Logs::LogGroup":                {"read": {"logs:ListTagsLogGroup"}, "update": {"logs:TagLogGroup", "logs:UntagLogGroup"}},
+	"AWS::Logs::LogGroup":                logGroupActions,
 	"AWS::OpenSearchService::Domain":     {"update": {"es:UpdateDomainConfig"}},
 	"AWS::RDS::DBProxyTargetGroup":       {"read": {"rds:DescribeDBProxies"}},
 	"AWS::SNS::Subscription":             {"read": {"sns:ListSubscriptionsByTopic", "sns:ListSubscriptions"}},
@@ -70,6 +72,12 @@ var moreActions = map[string]map[string][]string{
 // On any resource, this one would let a planner read every bucket.
 var unusedActions = map[string]string{
 	"AWS::ApiGatewayV2::Api": "s3:getObject", // for BodyS3Location
+}
+
+var logGroupActions = map[string][]string{
+	"read":   {"logs:ListTagsLogGroup"},
+	"update": {"logs:TagLogGroup", "logs:UntagLogGroup"},
+	"delete": {"logs:DescribeLogStreams"},
 }
 
 // namespaceWithZone has what Cloud Map does with the caller's rights.

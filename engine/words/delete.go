@@ -40,6 +40,14 @@ var (
 			"interfaces: %1")
 )
 
+// What a count of a resource's data has found.
+var (
+	NoLongerEmpty       = define("holding.no-longer-empty", "It is no longer empty, so it was not deleted.")
+	NotCountedAgain     = define("holding.not-counted-again", "It is no longer known to be empty, so it was not deleted: %1")
+	HoldsOtherData      = define("holding.changed", "What it holds has changed since the review, so it was not deleted.")
+	ReplicaMayHoldItems = define("holding.replica", "a replica in another Region may have items that have not arrived here")
+)
+
 // What a change destroys. These are parts of a sentence.
 var (
 	InsideToKeep     = define("loss.inside-to-keep", "%1 (%2), which the template keeps")

@@ -28,6 +28,7 @@ import (
 // Cloud is the engine's cloud plus what assets, macros, CDK apps and imports need.
 type Cloud interface {
 	resource.Cloud
+	resource.Counter
 	resource.Expirer
 	resource.Learner
 	resource.LogReader

@@ -141,11 +141,17 @@ type Delete struct {
 	// Throwaway is set if a throwaway stack created the object empty. With Consent, the provider then also deletes
 	// content that would block the delete.
 	Throwaway bool
+	// OnlyEmpty is set if the object was just proven empty. It stands in for Consent, but the provider must neither
+	// empty the object nor force its delete, so that a service which refuses to delete content can still do so.
+	OnlyEmpty bool
 	// Successor is set if the object is a revision, and the template has another revision for its Stage.
 	Successor *Successor `json:"-"`
 	// Left gets a sentence about each thing that the delete leaves in the account, such as a snapshot. It may be nil.
 	Left func(note string) `json:"-"`
 }
+
+// IsDataApproved reports whether an object of a type with data may be deleted (S25).
+func (d Delete) IsDataApproved() bool { return d.Consent || d.OnlyEmpty }
 
 // Leave reports something that the delete leaves in the account.
 func (d Delete) Leave(note string) {

@@ -21,8 +21,8 @@ var (
 	// secretBearing matches the operations, and the types of a generic operation, whose purpose is to carry a secret or free text.
 	secretBearing = lazy.Regexp(`Secret|Password|AccessKey|ApiKey|LoginProfile|Credential|Token|KeyPair|Parameters?$|` +
 		`^(Invoke|Publish)$|LogEvents|Template|Stacks?$|ChangeSet`)
-	// objectNaming matches the operations that empty a bucket. The keys of its objects are data, such as customers' names.
-	objectNaming = lazy.Regexp(`^(ListObjectVersions|DeleteObjects?)$`)
+	// dataNaming matches the operations that count or delete what a resource holds. Keys and names there are data, such as customers' names.
+	dataNaming = lazy.Regexp(`^(ListObjectVersions|DeleteObjects?|Scan|DescribeLogStreams|DescribeImages|ListImages)$`)
 	// secretMember matches the members that may hold a secret, even in an object that Reclaim does not manage.
 	secretMember = lazy.Regexp(`(?i)secret|password|passphrase|credential|private_?key|api_?key|(auth|access|refresh|session|source|security)_?token|` +
 		`^token$|variables|^environment$|^userdata$|^zipfile$|^presharedkey$|^headervalue$`)
@@ -71,7 +71,7 @@ func (f *filter) notice(all []value.Map) {
 func (f *filter) addContent(line *callLine, c Call) {
 	typ := c.Request.Fields().Text("TypeName") + c.Answer.Get("ProgressEvent").Fields().Text("TypeName")
 	bearsSecrets := secretBearing().MatchString(c.Operation) || secretBearing().MatchString(typ)
-	if bearsSecrets || objectNaming().MatchString(c.Operation) {
+	if bearsSecrets || dataNaming().MatchString(c.Operation) {
 		line.Request = leftOut
 		line.Answer = leftOut
 		if c.Operation == "DescribeChangeSet" && !c.Answer.IsNil() {

@@ -20,14 +20,6 @@ import (
 	"reclaim/providers/aws/session"
 )
 
-var ecr = api.Service{
-	ID:      "ECR",
-	Host:    "api.ecr",
-	Signing: "ecr",
-	Speaks:  api.JSON("1.1", "AmazonEC2ContainerRegistry_V20150921"),
-	Codes:   map[string]resource.Kind{"RepositoryNotFoundException": resource.NotFound},
-}
-
 // emptyZip is the size of an archive without files. Some versions of the CDK uploaded those by mistake.
 const emptyZip = 22
 
@@ -99,7 +91,7 @@ func exists(ctx context.Context, s *session.Session, a asset.Asset) (bool, error
 		"repositoryName": value.Of(a.Store),
 		"imageIds":       value.ListOf(value.Of(map[string]string{"imageTag": a.Key})),
 	}
-	out, _, err := api.Open(s, ecr).Call(ctx, api.Request{Operation: "DescribeImages", Members: members})
+	out, _, err := api.Open(s, api.ECR).Call(ctx, api.Request{Operation: "DescribeImages", Members: members})
 	if session.Typed(err).Code == "ImageNotFoundException" {
 		return false, nil
 	}
@@ -152,7 +144,7 @@ func (p *Publisher) Registry(ctx context.Context, a asset.Asset) (asset.Registry
 	if err != nil {
 		return asset.Registry{}, err
 	}
-	out, _, err := api.Open(s, ecr).Call(ctx, api.Request{Operation: "GetAuthorizationToken"})
+	out, _, err := api.Open(s, api.ECR).Call(ctx, api.Request{Operation: "GetAuthorizationToken"})
 	if err != nil {
 		return asset.Registry{}, err
 	}

@@ -28,7 +28,7 @@ func (p *provider) Unmake(d resource.Delete, observed *resource.Observation) ([]
 
 // Delete implements resource.Provider.
 func (p *provider) Delete(ctx context.Context, d resource.Delete) error {
-	if p.schema.DeleteLosesData(d.Recorded) && !d.Consent {
+	if p.schema.DeleteLosesData(d.Recorded) && !d.IsDataApproved() {
 		return &resource.Error{
 			Kind:     resource.Rejected,
 			Op:       "DeleteResource",

@@ -27,16 +27,6 @@ type directDelete struct {
 }
 
 var (
-	ecr = api.Service{
-		ID:      "ECR",
-		Host:    "api.ecr",
-		Signing: "ecr",
-		Speaks:  api.JSON("1.1", "AmazonEC2ContainerRegistry_V20150921"),
-		Codes: map[string]resource.Kind{
-			"RegistryPolicyNotFoundException": resource.NotFound,
-			"RepositoryNotFoundException":     resource.NotFound,
-		},
-	}
 	kms = api.Service{
 		ID:     "KMS",
 		Host:   "kms",
@@ -59,7 +49,7 @@ var SES = api.Service{
 }
 
 var directDeletes = map[string]directDelete{
-	repositoryType:         {ecr, "DeleteRepository", "repositoryName", withImages},
+	repositoryType:         {api.ECR, "DeleteRepository", "repositoryName", withImages},
 	"AWS::KMS::Key":        {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
 	"AWS::KMS::ReplicaKey": {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
 	"AWS::RDS::DBCluster":  {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", databaseOptions},

@@ -21,7 +21,8 @@ const autoDeleteImages = "aws-cdk:auto-delete-images"
 func deletesImages(d resource.Delete, observed value.Map) bool {
 	isTagged := func(params value.Map) bool { return wire.Tags(params["Tags"])[autoDeleteImages] == "true" }
 	hasCDKTag := isTagged(d.Recorded) && isTagged(observed)
-	return d.Throwaway || d.Recorded["EmptyOnDelete"].IsTrue() || hasCDKTag
+	isAllowed := d.Throwaway || d.Recorded["EmptyOnDelete"].IsTrue() || hasCDKTag
+	return isAllowed && !d.OnlyEmpty
 }
 
 // withImages forces the delete of a repository whose images may be deleted.
@@ -34,7 +35,7 @@ func withImages(d resource.Delete, observed value.Map) value.Map {
 
 // imagesInTheWay returns an obstacle if a repository has an image. If the list cannot be read, the delete itself reports the images.
 func (p *provider) imagesInTheWay(ctx context.Context, o *resource.Observation) []resource.Obstacle {
-	page, _, err := api.Open(p.session, ecr).Call(ctx, api.Request{
+	page, _, err := api.Open(p.session, api.ECR).Call(ctx, api.Request{
 		Operation: "ListImages",
 		Members:   value.Map{"repositoryName": value.Of(p.schema.Physical(o.Key)), "maxResults": value.Of(1)},
 	})

@@ -32,7 +32,7 @@ var (
 var slots = map[string]slot{
 	"AWS::ApiGateway::GatewayResponse":    {&resource.Slot{Parent: "RestApiId"}, restAPIs, customResponse},
 	"AWS::EC2::VPCDHCPOptionsAssociation": {&resource.Slot{Parent: "VpcId", IsAssociation: true}, ec2, customDHCPOptions},
-	"AWS::ECR::RegistryPolicy":            {&resource.Slot{}, ecr, registryPolicy},
+	"AWS::ECR::RegistryPolicy":            {&resource.Slot{}, api.ECR, registryPolicy},
 	"AWS::WAFv2::WebACLAssociation":       {&resource.Slot{Parent: "ResourceArn", IsAssociation: true}, waf, associatedWebACL},
 }
 

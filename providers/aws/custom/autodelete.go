@@ -76,7 +76,7 @@ func (b autoDelete) Read(ctx context.Context, key resource.Key) (*resource.Obser
 // Unmake empties a bucket that is throwaway. It empties any other only if the template set the tag and the bucket still has it.
 func (b autoDelete) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
 	calls, err := b.bucketProvider.Unmake(d, o)
-	if err != nil || o == nil {
+	if err != nil || o == nil || d.OnlyEmpty {
 		return calls, err
 	}
 	throwsAway := d.Throwaway && len(o.Obstacles) > 0
@@ -99,7 +99,7 @@ func (b autoDelete) Unmake(d resource.Delete, o *resource.Observation) ([]resour
 func (b autoDelete) Delete(ctx context.Context, d resource.Delete) error {
 	err := b.bucketProvider.Delete(ctx, d)
 	objectsGoToo := d.Throwaway || mayEmpty(d.Recorded)
-	if session.Typed(err).Code != notEmpty || !objectsGoToo {
+	if session.Typed(err).Code != notEmpty || !objectsGoToo || d.OnlyEmpty {
 		return err
 	}
 	if err := b.empty(ctx, d); err != nil {

@@ -19,7 +19,7 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	if s.Undeletable {
 		return Rejected("delete", "it can only be deleted with its parent")
 	}
-	if s.DataBearing && !d.Consent {
+	if s.DataBearing && !d.IsDataApproved() {
 		return Rejected(op.Name, "it deletes "+s.Data+"; approve that with --allow-data-loss")
 	}
 	o, answer, err := p.Head(ctx, d.Key)

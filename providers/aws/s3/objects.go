@@ -140,6 +140,11 @@ func (c *Client) Size(ctx context.Context, bucket, key string) (size int64, exis
 	return 0, false, err
 }
 
+// FirstVersions returns the first page of a bucket's versions and delete markers, as S3 sends it.
+func (c *Client) FirstVersions(ctx context.Context, bucket string) (value.Map, error) {
+	return c.onBucket(ctx, "ListObjectVersions", http.MethodGet, bucket, "versions&"+listQuery(""), nil)
+}
+
 // Versions calls visit with each page of the versions and delete markers under a prefix.
 func (c *Client) Versions(ctx context.Context, bucket, prefix string, visit func([]Version) error) error {
 	return session.Pages("ListObjectVersions", "markers", nil, func(in value.Map) (string, error) {

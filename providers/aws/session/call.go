@@ -172,7 +172,7 @@ type body struct{ io.ReadCloser }
 
 // reads reports whether an operation changes nothing, by its name.
 func reads(operation string) bool {
-	verbs := []string{"Get", "List", "Describe", "Filter", "BatchGet"}
+	verbs := []string{"Get", "List", "Describe", "Filter", "BatchGet", "Scan"}
 	return slices.ContainsFunc(verbs, func(verb string) bool { return strings.HasPrefix(operation, verb) })
 }
 

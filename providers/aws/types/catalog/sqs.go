@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"context"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/model/resource"
@@ -79,6 +80,7 @@ func queue(c *api.Client) native.Type {
 			Remove: native.Op{Name: "UntagQueue"},
 		},
 		FromAPI:  queueFromAPI,
+		Adjust:   countMessages,
 		Keyless:  true,
 		Required: []string{"Arn"},
 		Created:  "CreatedTimestamp",
@@ -136,6 +138,13 @@ func queueFromAPI(answer value.Map) value.Map {
 		m = m.With("FifoQueue", value.Of(strings.HasSuffix(arn, ".fifo")))
 	}
 	return m.With("Arn", m["QueueArn"]).With("QueueName", value.Of(arn[strings.LastIndexByte(arn, ':')+1:]))
+}
+
+// countMessages notes how many messages the queue holds, for the warning before a delete.
+func countMessages(o *resource.Observation, answer value.Map) {
+	if n := wire.Messages(answer["Attributes"].Fields()); n > 0 { // A count of zero may be older than the first message.
+		o.Holds = strconv.FormatInt(n, 10)
+	}
 }
 
 var queuePolicy = native.Spread{

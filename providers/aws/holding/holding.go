@@ -1,0 +1,177 @@
+// Package holding counts the data in buckets, tables, log groups, image repositories and queues.
+//
+// A count of zero permits a delete without an approval for data, so it must be a proof (S25). For example, DynamoDB
+// updates a table's ItemCount about every six hours, and a table that got its first item an hour ago still reports 0.
+// Only a consistent scan shows that item. docs/dev/aws.md has the source of each rule.
+//
+// The responses may contain object keys, stream names and item keys. None leaves this package, and package trace omits them.
+package holding
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/logevents"
+	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/s3"
+	"reclaim/providers/aws/session"
+	"reclaim/providers/aws/wire"
+)
+
+// A counter counts the data of one type, given an object's physical ID.
+type counter struct {
+	unit  string
+	count func(ctx context.Context, s *session.Session, physical string) (resource.Holding, error)
+}
+
+const (
+	tableType = "AWS::DynamoDB::Table"
+	queueType = "AWS::SQS::Queue"
+)
+
+var counters = map[string]counter{
+	"AWS::DynamoDB::GlobalTable": {"item", countItems},
+	tableType:                    {"item", countItems},
+	"AWS::ECR::Repository":       {"image", countImages},
+	"AWS::Logs::LogGroup":        {"stream", countStreams},
+	"AWS::S3::Bucket":            {"version", countVersions},
+	queueType:                    {"message", countMessages},
+}
+
+// timeLimit keeps a count that gets no response from holding up a list of orphans.
+const timeLimit = 30 * time.Second
+
+// Count returns what an object holds, or the zero value if its type cannot be counted. After any error, the state is unknown.
+func Count(ctx context.Context, s *session.Session, typ, physical string) resource.Holding {
+	c, isCountable := counters[typ]
+	if !isCountable {
+		return resource.Holding{}
+	}
+	h, err := c.count(ctx, s, physical)
+	if err != nil {
+		h = resource.Holding{State: resource.HoldsUnknown, Why: err.Error()}
+	}
+	h.Unit = c.unit
+	return h
+}
+
+// errIncomplete is for a response that lacks what was asked for. A missing list must not pass for an empty one.
+var errIncomplete = errors.New("the response is incomplete")
+
+// call sends a read, and fails unless the response has the member that is wanted.
+func call(ctx context.Context, c *api.Client, operation string, members value.Map, wanted string) (value.Map, error) {
+	response, _, err := c.Call(ctx, api.Request{Operation: operation, Members: members, Timeout: timeLimit})
+	if err == nil && !wire.Set(response[wanted]) {
+		err = errIncomplete
+	}
+	return response, err
+}
+
+// ofPage returns the holding for the first page of a list. Even an empty page proves nothing if another follows.
+func ofPage(entries int, hasMore bool) resource.Holding {
+	h := resource.Holding{State: resource.HoldsData, Count: int64(entries)}
+	switch {
+	case hasMore:
+		h.Precision = resource.LowerBound
+	case entries == 0:
+		h.State = resource.HoldsNothing
+	}
+	return h
+}
+
+// latest returns the latest time that the entries of a list have in a member.
+func latest(entries []value.Value, member string) (last time.Time) {
+	for _, entry := range entries {
+		if at := wire.Time(entry.Get(member)); at.After(last) {
+			last = at
+		}
+	}
+	return last
+}
+
+// countVersions includes old versions and delete markers, because either makes S3 refuse to delete the bucket.
+func countVersions(ctx context.Context, s *session.Session, bucket string) (resource.Holding, error) {
+	ctx, cancel := context.WithTimeout(ctx, timeLimit)
+	defer cancel()
+	page, err := s3.Open(s).FirstVersions(ctx, bucket)
+	if err != nil {
+		return resource.Holding{}, err
+	}
+	if !wire.Set(page["IsTruncated"]) {
+		return resource.Holding{}, errIncomplete
+	}
+	versions := slices.Concat(api.Items(page["Version"]), api.Items(page["DeleteMarker"]))
+	hasMore := page["IsTruncated"].IsTrue()
+	h := ofPage(len(versions), hasMore)
+	if !hasMore { // The list is sorted by key, so a later page may have a later write.
+		h.LastWrite = latest(versions, "LastModified")
+	}
+	return h, nil
+}
+
+// scanLimit keeps the scan of a table that has just been filled cheap.
+const scanLimit = 25
+
+func countItems(ctx context.Context, s *session.Session, name string) (resource.Holding, error) {
+	client := api.Open(s, native.Types[tableType].Service)
+	request := value.Map{"TableName": value.Of(name)}
+	described, err := call(ctx, client, "DescribeTable", request, "Table")
+	if err != nil {
+		return resource.Holding{}, err
+	}
+	table := described["Table"].Fields()
+	if estimate, _ := table["ItemCount"].Int(); estimate > 0 {
+		return resource.Holding{State: resource.HoldsData, Count: estimate, Precision: resource.Estimated}, nil
+	}
+	request = request.With("Select", value.Of("COUNT")).With("ConsistentRead", value.Of(true)).With("Limit", value.Of(scanLimit))
+	page, err := call(ctx, client, "Scan", request, "Count")
+	if err != nil {
+		return resource.Holding{}, err
+	}
+	items, isNumber := page["Count"].Int()
+	if !isNumber {
+		return resource.Holding{}, errIncomplete
+	}
+	h := ofPage(int(items), !wire.Empty(page["LastEvaluatedKey"]))
+	isElsewhere := func(replica value.Value) bool { return replica.Fields().Text("RegionName") != s.Region() }
+	if h.IsEmpty() && slices.ContainsFunc(table["Replicas"].Items(), isElsewhere) {
+		return resource.Holding{}, words.ReplicaMayHoldItems.With()
+	}
+	return h, nil
+}
+
+// countStreams asks for the streams with the latest events first, so that the first page shows the last write.
+func countStreams(ctx context.Context, s *session.Session, group string) (resource.Holding, error) {
+	request := value.Map{"logGroupName": value.Of(group), "orderBy": value.Of("LastEventTime"), "descending": value.Of(true)}
+	page, err := call(ctx, api.Open(s, logevents.Service), "DescribeLogStreams", request, "logStreams")
+	streams := page["logStreams"].Items()
+	h := ofPage(len(streams), page.Text("nextToken") != "")
+	h.LastWrite = latest(streams, "lastIngestionTime")
+	return h, err
+}
+
+// countImages includes archived images, which ECR omits by default.
+func countImages(ctx context.Context, s *session.Session, repository string) (resource.Holding, error) {
+	request := value.Map{"repositoryName": value.Of(repository), "filter": wire.Object("imageStatus", "ANY")}
+	page, err := call(ctx, api.Open(s, api.ECR), "DescribeImages", request, "imageDetails")
+	images := page["imageDetails"].Items()
+	hasMore := page.Text("nextToken") != ""
+	h := ofPage(len(images), hasMore)
+	if !hasMore {
+		h.LastWrite = latest(images, "imagePushedAt")
+	}
+	return h, err
+}
+
+// countMessages never reports an empty queue, because SQS's counts must stay at zero for several minutes to mean that.
+func countMessages(ctx context.Context, s *session.Session, url string) (resource.Holding, error) {
+	request := value.Map{"QueueUrl": value.Of(url), "AttributeNames": value.Of(wire.MessageCounts())}
+	response, err := call(ctx, api.Open(s, native.Types[queueType].Service), "GetQueueAttributes", request, "Attributes")
+	return resource.Holding{State: resource.HoldsData, Count: wire.Messages(response["Attributes"].Fields()), Precision: resource.Estimated}, err
+}

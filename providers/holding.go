@@ -1,0 +1,17 @@
+package providers
+
+import (
+	"context"
+
+	"reclaim/engine/model/resource"
+	"reclaim/providers/aws/holding"
+)
+
+// Count implements resource.Counter.
+func (c *Cloud) Count(ctx context.Context, typ string, key resource.Key) resource.Holding {
+	schema, isKnown := Lookup(typ)
+	if c.aws == nil || !isKnown {
+		return resource.Holding{}
+	}
+	return holding.Count(ctx, c.aws, typ, schema.Physical(key))
+}
