@@ -47,6 +47,8 @@ type Env struct {
 	Peers plan.Earlier
 	// DestroyedLater lists the stacks that the same destroy removes after this one, or beside it.
 	DestroyedLater []record.StackID
+	// AbandonsStack is set if a destroy is part of a clean-up, and so counts the data that is not throwaway.
+	AbandonsStack bool
 	// Unguarded lists the names passed to --allow-unguarded. Such a resource may go although it is in use.
 	Unguarded []string
 	Ignored   Ignored // may be nil
@@ -156,6 +158,7 @@ type RunState struct {
 	CreatesAgain      bool               // the plan has shown that a rollback may create the resource again
 	MayRemake         bool               // the user approved deleting a half-made object and creating it again
 	ShownAsFailed     bool               // the plan showed this very object as failed, and the run has not changed it since
+	ShownAsEmpty      bool               // the plan has proven that the delete loses no data
 	AcceptsFailure    bool               // the user accepts the object even if its last request has failed
 	DeletesFirst      []record.Ref       // what the run is about to delete to make way for the resource
 	FoundGone         []record.Ref       // dependents whose objects the plan found gone, so that they prevent no delete

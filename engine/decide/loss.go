@@ -107,7 +107,7 @@ func (s *Subject) deleteLosesData() bool {
 }
 
 func (s *Subject) lost() (out words.Messages) {
-	if s.deleteLosesData() && !s.Superseded() {
+	if s.deleteLosesData() && !s.Superseded() && !s.Holds.IsEmpty() {
 		out = append(out, DataLoss(s.recordedSchema(), s.Look.Obs))
 	}
 	if len(s.keptChildren) > 0 {
@@ -128,6 +128,7 @@ func DataLoss(schema *resource.Schema, obs *resource.Observation) words.Message 
 // delete or replacement itself. One is for the data that is destroyed with the object (S25); destroyed is false if a
 // policy retains the object. The other is for an object that is only presumed to be ours (S19).
 func (s *Subject) requireDeleteApprovals(it *plan.Item, destroyed bool) {
+	it.Marks.IsEmpty = destroyed && s.Holds.IsEmpty()
 	if lost := s.lost(); destroyed && len(lost) > 0 {
 		it.Needs = append(it.Needs, plan.GrantDataLoss)
 		it.Lose(lost...)

@@ -44,6 +44,7 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 	s.splitListsHashedWhole()
 	s.keptChildren = s.shared.parents.KeptChildren(s.shared.records, s.Record, s.shared.inTemplate, s.goesWithEarlierStack)
 	s.remake = s.mayRemake()
+	s.countData(ctx)
 	if s.Wanted {
 		s.restoreLiveValues()
 		s.findOthersSetting(ctx)

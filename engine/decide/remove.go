@@ -260,7 +260,8 @@ func (s *Subject) removeUnfinished(it *plan.Item, policy string) {
 		if f.Verdict == verdict.Presumed {
 			it.Needs = append(it.Needs, plan.GrantPresumed)
 		}
-		if schema := s.Provider.Schema(); schema.DeleteLosesData(state.SentParams(s.Record)) && !s.Superseded() {
+		it.Marks.IsEmpty = s.Holds.IsEmpty()
+		if schema := s.Provider.Schema(); schema.DeleteLosesData(state.SentParams(s.Record)) && !s.Superseded() && !it.Marks.IsEmpty {
 			it.Needs = append(it.Needs, plan.GrantDataLoss)
 			it.Lose(words.LosesData.With(schema.Data))
 		}

@@ -89,6 +89,7 @@ type Observed struct {
 	Finding    *recovery.Finding // of a record that needs a verdict
 	Custom     *Custom           // nil unless it is a custom resource
 	Lookalikes []string          // physical IDs of unclaimed objects that the user may mean
+	Holds      resource.Holding  // see countData
 	DeleteLags bool              // a read still showed an object that the stack has just deleted
 
 	// RetainedToReclaim is the tombstone of the retained object that the resource reclaims, or nil. See Retaken.

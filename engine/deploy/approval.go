@@ -292,6 +292,15 @@ func (t *task) consented() bool {
 	return t.dataLoss || slices.Contains(t.grants, plan.GrantDataLoss)
 }
 
+// guardEmpty blocks a delete that the plan showed as empty, unless the run's own count has proven that again (S25).
+func guardEmpty(s *decide.Subject) ending {
+	wasCounted := s.Holds.State != ""
+	if wasCounted && !s.Holds.IsEmpty() {
+		return ends(event.Blocked, plan.WhyNotEmpty(s.Holds))
+	}
+	return proceed
+}
+
 // guardData blocks a delete that destroys data without approval (S25).
 func (t *task) guardData(s *decide.Subject) ending {
 	if loss := s.Loss(); loss != "" && !t.consented() {

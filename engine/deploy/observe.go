@@ -62,6 +62,7 @@ func (t *task) runState() *decide.RunState {
 		CreatesAgain:   t.planned.MayCreateAgain(),
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,
+		ShownAsEmpty:   t.planned.Marks.IsEmpty,
 		AcceptsFailure: slices.Contains(t.grants, plan.GrantReclaim),
 		DeletesFirst:   t.inTheWay,
 		ReturnsTo:      t.planned.ReturnsTo,

@@ -3,6 +3,7 @@ package deploy
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -177,8 +178,16 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 		return nil, end
 	}
 	sent := &sentDelete{}
+	wasRefused := false
 	sent.call = resource.Call{Name: t.provider.Schema().DeleteCall(d.Recorded), Run: func(ctx context.Context) error {
+		if d.OnlyEmpty && wasRefused { // A busy table is retried for minutes, and can be written meanwhile.
+			if holds := resource.Count(ctx, t.env.Cloud, rec.Type, d.Key); !holds.IsEmpty() {
+				return &resource.Error{Kind: resource.Rejected, Op: sent.call.Name, Executed: resource.No, Final: true, Err: plan.WhyNotEmpty(holds)}
+			}
+		}
 		err := t.provider.Delete(t.recordingDelete(ctx, rec), d)
+		refusal, hasFailed := errors.AsType[*resource.Error](err)
+		wasRefused = hasFailed && refusal.Executed == resource.No
 		t.expiring = resource.Is(err, resource.Expiring)
 		sent.notFound = nil
 		if resource.Is(err, resource.NotFound) {
@@ -281,6 +290,7 @@ func (t *task) deleteAgain(ctx context.Context, rec *record.Record, sent *sentDe
 func (t *task) abandon(ctx context.Context, s *decide.Subject, d *record.Decision) ending {
 	tomb := t.stayingTombstone(s, record.WhyLetGo, d.Note)
 	tomb.Who = d.Who
+	tomb.Judged = s.Finding.JudgementOfNamesake()
 	if marked := t.markedCandidates(s); len(tomb.Key) == 0 && len(marked) > 1 {
 		tomb.Key = marked[0].Observation.Key
 		tomb.Identity = marked[0].Identity

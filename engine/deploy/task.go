@@ -239,6 +239,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 	if end := t.applyVerdict(ctx, s, &it); end != proceed {
 		return end
 	}
+	if end := guardEmpty(s); end.ended() {
+		return end
+	}
 	if end := t.permit(&it); end.ended() {
 		return end
 	}

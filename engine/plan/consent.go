@@ -23,6 +23,7 @@ const (
 	InWatch                            // nobody reviews these plans
 	InDestroy                          // whether the stack's typed name approves the change; if not, OnTerminal or InUI applies
 	InAutomaticRollback                // for the removal of what the failed run has made
+	OnOrphanScreen                     // for a delete. BulkTick also means A and a stack's tick, and OwnName is typed in the review
 	channelCount
 )
 
@@ -63,22 +64,22 @@ const (
 )
 
 var consents = [kindCount][channelCount]Consent{
-	// ByFlags, OnTerminal, InUI, InWatch, InDestroy, InAutomaticRollback
-	kindOrdinary:          {Implied, Implied, Implied, Implied, Implied, Implied},
-	kindImplied:           {Implied, Implied, Implied, Never, Implied, Implied},
-	kindRevision:          {Pattern, Implied, Implied, Implied, Implied, Implied},
-	kindStartsEmpty:       {Implied, Implied, OwnTick, Implied, Never, Implied},
-	kindOverwritesDeploy:  {Implied, OwnName, OwnTick, Never, Never, Implied},
-	kindDelete:            {Pattern, StackName, BulkTick, Never, Implied, Implied},
-	kindReplace:           {Pattern, StackName, OwnTick, Never, Never, Never},
-	kindDeletesFirst:      {Pattern, StackName, OwnTick, Never, Never, Never},
-	kindChangesCustody:    {OwnName, StackName, OwnTick, Never, Never, Never},
-	kindReliedOn:          {OwnName, StackName, BulkTick, Never, Implied, Implied},
-	kindReplacesReliedOn:  {OwnName, StackName, OwnTick, Never, Never, Never},
-	kindSkipsSignals:      {Pattern, OwnName, OwnName, Never, Never, Never},
-	kindLosesData:         {OwnName, OwnName, OwnName, Never, Implied, OwnName},
-	kindLosesRetainedData: {OwnName, OwnName, OwnName, Never, Never, OwnName},
-	kindUnproven:          {OwnName, OwnName, OwnName, Never, Never, Never},
+	// ByFlags, OnTerminal, InUI, InWatch, InDestroy, InAutomaticRollback, OnOrphanScreen
+	kindOrdinary:          {Implied, Implied, Implied, Implied, Implied, Implied, BulkTick},
+	kindImplied:           {Implied, Implied, Implied, Never, Implied, Implied, BulkTick},
+	kindRevision:          {Pattern, Implied, Implied, Implied, Implied, Implied, BulkTick},
+	kindStartsEmpty:       {Implied, Implied, OwnTick, Implied, Never, Implied, Never},
+	kindOverwritesDeploy:  {Implied, OwnName, OwnTick, Never, Never, Implied, Never},
+	kindDelete:            {Pattern, StackName, BulkTick, Never, Implied, Implied, BulkTick},
+	kindReplace:           {Pattern, StackName, OwnTick, Never, Never, Never, Never},
+	kindDeletesFirst:      {Pattern, StackName, OwnTick, Never, Never, Never, Never},
+	kindChangesCustody:    {OwnName, StackName, OwnTick, Never, Never, Never, OwnTick},
+	kindReliedOn:          {OwnName, StackName, BulkTick, Never, Implied, Implied, OwnTick},
+	kindReplacesReliedOn:  {OwnName, StackName, OwnTick, Never, Never, Never, Never},
+	kindSkipsSignals:      {Pattern, OwnName, OwnName, Never, Never, Never, OwnName},
+	kindLosesData:         {OwnName, OwnName, OwnName, Never, Implied, OwnName, OwnName},
+	kindLosesRetainedData: {OwnName, OwnName, OwnName, Never, Never, OwnName, OwnName},
+	kindUnproven:          {OwnName, OwnName, OwnName, Never, Never, Never, OwnName},
 }
 
 // kindOf returns the row that decides about one of the item's grants. The first case that matches wins.
@@ -119,7 +120,13 @@ func (i *Item) kindOf(g Grant) kind {
 }
 
 // ConsentFor returns what gives the item one grant in a channel.
-func (i *Item) ConsentFor(g Grant, c Channel) Consent { return consents[i.kindOf(g)][c] }
+func (i *Item) ConsentFor(g Grant, c Channel) Consent {
+	losesThrowawayData := g == GrantDataLoss && i.Disposable && !i.IsNeededByRetained()
+	if c == OnOrphanScreen && losesThrowawayData { // Its loss was approved before it existed.
+		return consents[kindDelete][c]
+	}
+	return consents[i.kindOf(g)][c]
+}
 
 // Consent returns what approves the whole item in a channel, which is the most that any of its grants needs.
 func (i *Item) Consent(c Channel) Consent {

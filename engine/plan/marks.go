@@ -21,6 +21,8 @@ type Marks struct {
 	// LosesMembers is set if the item deletes an object to which somebody has added members, such as subscriptions, or
 	// replaces one that has kept values. No pattern approves that.
 	LosesMembers bool `json:"losesMembers,omitempty"`
+	// IsEmpty is set if a clean-up has proven that the deleted object holds no data. The run repeats the proof (S25).
+	IsEmpty bool `json:"isEmpty,omitempty"`
 	// DeletesRoutesFirst is set on an API deployment whose DeletesFirst lists the routes that it must omit (S60).
 	DeletesRoutesFirst bool `json:"deletesRoutesFirst,omitempty"`
 	// HoldsRoutes is set on a new permission without which the routes that the plan puts live cannot call their function.

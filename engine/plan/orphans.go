@@ -7,7 +7,9 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 )
 
 // CheckedOrphan is an orphan together with the information that the user needs to decide what to do with it.
@@ -84,4 +86,34 @@ func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 		}
 		o.Allowed = slices.DeleteFunc(o.Allowed, func(to action.Kind) bool { return refused[to] })
 	}
+}
+
+// WhyNotEmpty refuses the delete of an object that was reviewed as empty, given its latest count.
+func WhyNotEmpty(holds resource.Holding) words.Message {
+	if holds.State == resource.HoldsUnknown {
+		return words.NotCountedAgain.With(holds.Why)
+	}
+	return words.NoLongerEmpty.With()
+}
+
+// DeleteConsent returns what approves the orphan's delete on the orphan screen. It is Never if no delete is offered.
+func (o *CheckedOrphan) DeleteConsent() Consent {
+	switch {
+	case !slices.Contains(o.Allowed, action.Delete):
+		return Never
+	case o.MayServeOthers():
+		return OwnName
+	}
+	return o.Removal.Consent(OnOrphanScreen)
+}
+
+// MayServeOthers reports whether the orphan's resource may be somebody else's, or needed by a resource that stays. Its
+// delete then needs its name, however empty it is.
+func (o *CheckedOrphan) MayServeOthers() bool {
+	if o.Tombstone == nil {
+		return o.Removal != nil && o.Removal.Asks(GrantPresumed)
+	}
+	mayBeCopy := o.Tombstone.Why == record.WhyNotChosen
+	mayServeCloudFormation := o.StackLeft || o.AddedInTrial
+	return mayBeCopy || mayServeCloudFormation || o.StaysWith != "" || o.IsOldDefaultID()
 }

@@ -78,6 +78,27 @@ type Candidate struct {
 	Observation *resource.Observation `json:"-"`
 }
 
+// Object returns the read of the object that is ours or presumed ours, or nil.
+func (f *Finding) Object() *resource.Observation {
+	if f.Verdict != verdict.Ours && f.Verdict != verdict.Presumed {
+		return nil
+	}
+	for _, c := range f.Candidates {
+		if c.Physical == f.Physical {
+			return c.Observation
+		}
+	}
+	return nil
+}
+
+// JudgementOfNamesake returns whose the only candidate is, if it is not known to be ours. f may be nil.
+func (f *Finding) JudgementOfNamesake() record.Judgement {
+	if f == nil || len(f.Candidates) != 1 || (f.Verdict != verdict.Unproven && f.Verdict != verdict.Foreign) {
+		return record.Judgement{}
+	}
+	return record.Judgement{Physical: f.Candidates[0].Physical, Identity: f.Candidates[0].Identity, Whose: f.Why.Row()}
+}
+
 // Finding is the result of Judge for one record.
 type Finding struct {
 	Stack    record.StackID `json:"stack"`

@@ -27,7 +27,11 @@ type OrphanCheck struct {
 	Unproven bool `json:"unproven,omitempty"`
 	// Duplicate qualifies verdict.OrphanFound: a request that got no answer made the object, beside the one that was recorded.
 	Duplicate bool `json:"duplicate,omitempty"`
+	// Holds is the count of the data in an object that is ours. The caller fills it in.
+	Holds resource.Holding `json:"holds,omitzero"`
 
+	// Whose qualifies verdict.OrphanAnother with the words that a recovery has for the same evidence, such as "maybe yours".
+	Whose string `json:"-"`
 	// Object is the one that was found; nil otherwise.
 	Object *resource.Candidate `json:"-"`
 	// NotEmpty says why AWS would refuse to delete a tombstone's object, such as a bucket with objects. The caller fills it in.
@@ -38,6 +42,17 @@ type OrphanCheck struct {
 	Finding *Finding `json:"-"`
 
 	namesake *resource.Candidate // of verdict.OrphanAnother: what has the orphan's name
+}
+
+// OwnObject returns the read of the orphan's object if the check has found it, and otherwise nil.
+func (s *OrphanCheck) OwnObject() *resource.Observation {
+	switch {
+	case s.Finding != nil:
+		return s.Finding.Object()
+	case s.Object != nil:
+		return &s.Object.Observation
+	}
+	return nil
 }
 
 // FoundNothing reports whether a search that could have found the object has not. The object may still appear.
@@ -105,6 +120,10 @@ func (s *OrphanCheck) qualifyByTombstone(t *record.Tombstone, e *Evidence) {
 		case t.Why == record.WhyRetained && unprovable(e):
 			s.Unproven = true
 			s.Summary = words.OrphanUnproven.With(s.Physical).String()
+		case t.Judged.IsOf(s.Physical, s.namesake.Identity):
+			s.Whose = t.Judged.Whose
+		default:
+			s.Whose = unprovenOwner(speaksAgainst(t, s.namesake)).With(s.Physical).Row()
 		}
 	case verdict.NotVisible:
 		if t.Deleted() {
@@ -119,6 +138,13 @@ func (s *OrphanCheck) qualifyByTombstone(t *record.Tombstone, e *Evidence) {
 			s.Summary = words.OrphanCopy.With(s.Physical, t.Who).String()
 		}
 	}
+}
+
+// speaksAgainst reports whether there is evidence against the object that has a tombstone's name. There is none only if
+// the tombstone's create got no response, and the object has no tags that could name another owner.
+func speaksAgainst(t *record.Tombstone, namesake *resource.Candidate) bool {
+	wasNeverSeen := t.Why == record.WhyNotFound || (t.Why == record.WhyLetGo && t.Identity.IsZero() && len(t.Params) == 0)
+	return !wasNeverSeen || len(namesake.Owner)+len(tagsOf(namesake.Params)) > 0
 }
 
 // sought returns the orphan's record, or one rebuilt from its tombstone.

@@ -230,14 +230,20 @@ func (q *inquiry) reportUnproven(f *Finding) {
 // against the object, or if no attempt can have run.
 func (q *inquiry) whyUnproven(o *object) words.Messages {
 	against := slices.ContainsFunc(q.linesOf(o), func(l Line) bool { return l.Side == Against })
-	if !against && q.maybeSent() {
-		return words.Messages{words.MaybeYours.With(o.physical)}
-	}
-	why := words.Messages{words.ProbablyNotYours.With(o.physical)}
-	if tags := q.unsentTags(o); len(tags) > 0 {
+	against = against || !q.maybeSent()
+	why := words.Messages{unprovenOwner(against).With(o.physical)}
+	if tags := q.unsentTags(o); against && len(tags) > 0 {
 		why = append(why, words.OwnerTags.With(words.Some(tags, 3)))
 	}
 	return why
+}
+
+// unprovenOwner returns the words for an object without proof, in a recovery and in a list of orphans alike.
+func unprovenOwner(hasEvidenceAgainst bool) words.Code {
+	if hasEvidenceAgainst {
+		return words.ProbablyNotYours
+	}
+	return words.MaybeYours
 }
 
 // lastCall names the last read, which is the one that failed if any did.

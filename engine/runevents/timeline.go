@@ -13,11 +13,11 @@ import (
 const longestLog = 100
 
 // A Timeline is what the events so far say about a run, whether it is ours, watched or past. The zero value is ready for Add.
-// It can take several runs one after another, as a clean-up of several stacks has them.
+// It can take the runs of several stacks: one after another, or at once if their envelopes name the stack.
 type Timeline struct {
 	WithoutLogs bool // leaves each Task.Log empty, which saves memory where nothing shows it
 
-	Began    event.Began // of the latest run
+	Began    event.Began // of the latest event's run
 	Since    time.Time
 	Latest   time.Time
 	Tasks    []*Task          // in plan order
@@ -29,6 +29,13 @@ type Timeline struct {
 	events uint64
 	tasks  map[record.StackID]map[record.Ref]*Task
 	names  map[string]string // by ID
+	runs   map[record.StackID]begunRun
+}
+
+// A begunRun has the Began and the names of a stack's latest run.
+type begunRun struct {
+	began event.Began
+	names map[string]string
 }
 
 // A Task is what a run does with one version of a resource.
@@ -53,6 +60,16 @@ type Task struct {
 // Ref identifies the task within its stack.
 func (t *Task) Ref() record.Ref { return record.Ref{ID: t.ID, Gen: t.Gen} }
 
+// WaitsUntil returns when the last of the runs ends its wait for a killed run's requests.
+func (l *Timeline) WaitsUntil() (end time.Time) {
+	for _, run := range l.runs {
+		if run.began.Waits.After(end) {
+			end = run.began.Waits
+		}
+	}
+	return end
+}
+
 // Label is what people call the resource.
 func (t *Task) Label() string { return cmp.Or(t.Name, t.ID) }
 
@@ -71,6 +88,10 @@ func (l *Timeline) Add(e event.Envelope) {
 	l.Since = cmp.Or(l.Since, e.At)
 	if e.At.After(l.Latest) {
 		l.Latest = e.At
+	}
+	if run, hasBegun := l.runs[e.Stack]; hasBegun && !e.Stack.IsZero() {
+		l.Began = run.began
+		l.names = run.names
 	}
 	switch ev := e.Event.(type) {
 	case event.Began:
@@ -102,6 +123,10 @@ func (l *Timeline) Add(e event.Envelope) {
 func (l *Timeline) begin(began event.Began) {
 	l.Began = began
 	l.names = map[string]string{}
+	if l.runs == nil {
+		l.runs = map[record.StackID]begunRun{}
+	}
+	l.runs[began.Stack] = begunRun{began, l.names}
 	for _, it := range began.Items {
 		t := l.task(it.ID, it.Gen)
 		it.Type = cmp.Or(it.Type, t.Type)

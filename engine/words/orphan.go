@@ -93,9 +93,12 @@ var (
 	AnswerNotOffered       = define("orphan.answer-not-offered", "that answer is not available for %1. Nothing was changed")
 	AnswerOvertaken        = define("orphan.answer-overtaken",
 		"another run resolved this resource first, so your answer was not applied. See: %1")
-	NoLongerInStore = define("orphan.no-longer-in-store", "%1 is no longer in the store")
-	NoLongerOrphan  = define("orphan.no-longer", "it is no longer an orphan")
-	CleanUpStopped  = define("orphan.clean-up-stopped", "the run stopped before it reached this orphan")
+	NoLongerInStore      = define("orphan.no-longer-in-store", "%1 is no longer in the store")
+	NoLongerOrphan       = define("orphan.no-longer", "it is no longer an orphan")
+	CleanUpStopped       = define("orphan.clean-up-stopped", "the run stopped before it reached this orphan")
+	OrphanRemovedAlready = define("orphan.removed-already", "skipping %1, because an earlier run has removed it")
+	DeletesEmptyOrphans  = define("orphan.deletes-empty", "%1  # deletes the empty ones")
+	PreviewHasChanged    = define("orphan.preview-changed", "The stack was used after the review, so it was not destroyed.")
 )
 
 // OrphanByDeploy names the run that says which resources are still wanted.

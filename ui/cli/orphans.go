@@ -115,6 +115,9 @@ func (s *session) reportOrphans(ctx context.Context, list *repair.OrphanList, ch
 	if !checked && len(list.Orphans) > 0 {
 		j.Next = []string{s.app.Line(list.CheckArgs()...)}
 	}
+	if checked {
+		j.Next = orEmpty(s.app.Repair.DeletesOfEmpty(list))
+	}
 	if list.Stack.Name != "" {
 		s.rep.stack = list.Stack.String()
 	}

@@ -1,33 +1,34 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/runner"
-	"reclaim/engine/app/workspace"
-	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
-	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
-	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 var resolveCommand = spec{
 	use:   "resolve STACK ID reclaim|delete|forget",
-	short: "Reclaim, delete or forget one orphan",
+	short: "Reclaim, delete or forget an orphan",
 	long: `Checks the orphan in AWS, and then:
   reclaim  makes it part of the stack again, with the DeletionPolicy it had
   delete   deletes it, as destroy would; if the resource is already gone,
            removes only its record or tombstone
   forget   removes its tombstone, if the resource is gone or is somebody else's
-Without a terminal it needs --yes, and --allow-delete ID for a delete.`,
+A delete takes several IDs, separated by commas. Without a terminal, the command
+needs --yes, and --allow-delete ID for a delete. A resource that may hold data
+also needs --allow-data-loss ID, unless it is proven empty.`,
 	flags:    deleteFlags + "allow-probably-yours allow-unguarded gen file parameters",
 	flagHelp: orphanFlagHelp,
 	writes:   true,
@@ -42,21 +43,25 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 	if !slices.Contains(resolutions, string(to)) {
 		return oneOf("orphans resolve", s.arg(2), resolutions...)
 	}
-	if _, err := s.stack(ctx, s.arg(0)); err != nil {
-		return err
+	names := lists.Unique(strings.Split(s.arg(1), ","))
+	if slices.Contains(names, "") {
+		return fmt.Errorf("%q has an empty ID. Separate the IDs with single commas, as in Files,Logs", s.arg(1))
 	}
-	list, err := s.findOrphan(ctx, s.arg(0), s.arg(1))
+	if len(names) > 1 && to != action.Delete {
+		return fmt.Errorf("%s takes one ID. Only delete takes several", to)
+	}
+	list, named, err := s.findNamedOrphans(ctx, s.arg(0), names)
 	if err != nil {
 		return err
 	}
-	id := list.Orphans[0].ID
-	i := slices.IndexFunc(list.Orphans, func(one repair.Orphan) bool { return one.Tombstone == nil })
-	if i < 0 {
-		return s.resolveTombstones(ctx, list, to)
+	if to == action.Delete {
+		return s.deleteOrphans(ctx, list, named)
 	}
-	switch orphan := list.Orphans[i]; {
-	case to == action.Delete:
-		return s.deleteOrphan(ctx, list, record.Ref{ID: id, Gen: orphan.Gen}, false)
+	orphan := withRecord(named[0])
+	if orphan == nil {
+		return s.resolveTombstones(ctx, list, named[0], to)
+	}
+	switch id := orphan.ID; {
 	case to == action.Forget:
 		return fmt.Errorf("%s has a record, not a tombstone. Delete it, or as a last resort: %s", id,
 			s.app.Line("state", "forget", list.Stack.String(), id, "--gen", strconv.Itoa(orphan.Gen)))
@@ -68,34 +73,71 @@ func (s *session) resolveOrphan(ctx context.Context) error {
 	}
 }
 
-// findOrphan returns the record and tombstones of one generation of a resource.
-func (s *session) findOrphan(ctx context.Context, stack, name string) (*repair.OrphanList, error) {
+// withRecord returns the orphan of a generation that has a record, or nil if the store has only tombstones.
+func withRecord(generation []repair.Orphan) *repair.Orphan {
+	return cmp.Or(lists.Where(generation, func(o *repair.Orphan) bool { return o.Tombstone == nil })...)
+}
+
+// findNamedOrphans returns a stack's orphans and, for each name, the record and tombstones of one generation. Of several
+// names, it skips those that were deleted already, so that a killed command can be repeated.
+func (s *session) findNamedOrphans(ctx context.Context, stack string, names []string) (_ *repair.OrphanList, named [][]repair.Orphan, _ error) {
 	stackID, err := s.stack(ctx, stack)
 	if err == nil {
 		err = s.app.CheckUnlocked(ctx, stackID)
 	}
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	list, err := s.findOrphans(ctx, stack)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	id, err := s.resolveOrphanName(list, name)
+	ids, err := s.resolveOrphanNames(list, names)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(names) > 1 {
+		ids, err = s.withoutDeleted(ctx, list, ids)
+		if err != nil {
+			return nil, nil, err
+		}
+	}
+	for _, id := range ids {
+		generation, err := s.findGeneration(ctx, *list, id)
+		if err != nil {
+			return nil, nil, err
+		}
+		named = append(named, generation)
+	}
+	return list, named, nil
+}
+
+// withoutDeleted drops the IDs of resources that an earlier run has removed, and that are no orphans.
+func (s *session) withoutDeleted(ctx context.Context, list *repair.OrphanList, ids []string) ([]string, error) {
+	removed, err := s.app.StackInfo.RemovedNames(ctx, list.Stack)
 	if err != nil {
 		return nil, err
 	}
-	other := func(one repair.Orphan) bool {
-		otherVersion := s.opt.gen > 0 && one.Gen != s.opt.gen
-		return one.ID != id || otherVersion
-	}
-	list.Orphans = slices.DeleteFunc(list.Orphans, other)
+	return slices.DeleteFunc(ids, func(id string) bool {
+		hasID := func(o repair.Orphan) bool { return o.ID == id }
+		isDeleted := removed.Lookup(id) != nil && !slices.ContainsFunc(slices.Concat(list.Orphans, list.Late), hasID)
+		if isDeleted {
+			s.note("%s", words.OrphanRemovedAlready.With(id))
+		}
+		return isDeleted
+	}), nil
+}
+
+// findGeneration returns the record and tombstones of one generation of a resource. It narrows its own copy of the list.
+func (s *session) findGeneration(ctx context.Context, list repair.OrphanList, id string) (_ []repair.Orphan, err error) {
+	isMeant := func(one repair.Orphan) bool { return one.ID == id && (s.opt.gen <= 0 || one.Gen == s.opt.gen) }
+	list.Orphans = lists.Filter(list.Orphans, isMeant)
 	if len(list.Orphans) == 0 { // it may be the duplicate of a late request, which only AWS can tell
-		list.Late = slices.DeleteFunc(list.Late, other)
-		err = s.app.Repair.FindDuplicates(ctx, list)
+		list.Late = lists.Filter(list.Late, isMeant)
+		err = s.app.Repair.FindDuplicates(ctx, &list)
 	}
 	if len(list.Orphans) == 0 {
-		list.Orphans = slices.DeleteFunc(list.Unconfirmed, other)
+		list.Orphans = lists.Filter(list.Unconfirmed, isMeant)
 	}
 	switch {
 	case err != nil:
@@ -105,54 +147,42 @@ func (s *session) findOrphan(ctx context.Context, stack, name string) (*repair.O
 	case slices.ContainsFunc(list.Orphans, func(one repair.Orphan) bool { return one.Gen != list.Orphans[0].Gen }):
 		return nil, fmt.Errorf("%s has several generations. Choose one with --gen", id)
 	}
-	return list, nil
+	return list.Orphans, nil
 }
 
-// resolveOrphanName returns the logical ID that a name means, and resolves the flags that approve its delete.
-func (s *session) resolveOrphanName(list *repair.OrphanList, name string) (string, error) {
+// resolveOrphanNames returns the logical IDs that some names mean, and resolves the flags that approve their deletes.
+func (s *session) resolveOrphanNames(list *repair.OrphanList, names []string) (ids []string, _ error) {
 	all := slices.Concat(list.Orphans, list.Late, list.Unconfirmed)
 	if len(all) == 0 {
-		return name, nil
+		return names, nil
 	}
 	s.names = all[0].Names
 	isOrphan := func(id string) bool {
 		return slices.ContainsFunc(all, func(o repair.Orphan) bool { return o.ID == id })
 	}
-	id, err := s.names.Resolve(name, isOrphan)
-	if err != nil {
-		return "", err
+	for _, name := range names {
+		id, err := s.names.Resolve(name, isOrphan)
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, id)
 	}
-	return id, runner.ResolveNames(&s.opt.Invocation, s.names, func(other string, _ plan.Grant) bool { return other == id })
+	isNamed := func(id string, _ plan.Grant) bool { return slices.Contains(ids, id) }
+	return lists.Unique(ids), runner.ResolveNames(&s.opt.Invocation, s.names, isNamed)
 }
 
-// deleteOrphan plans and runs the delete of a record. reviewed is set if the user has just confirmed that delete.
-func (s *session) deleteOrphan(ctx context.Context, list *repair.OrphanList, ref record.Ref, reviewed bool) error {
-	c, err := s.app.Repair.PlanOrphanRemoval(ctx, list, ref)
-	if err != nil {
-		return err
-	}
-	_, err = s.applyAlone(ctx, prepare.Alone(c, s.opt.Invocation), reviewed)
-	return err
-}
-
-// resolveTombstones applies the user's answer to a resource for which the store has only tombstones.
-func (s *session) resolveTombstones(ctx context.Context, list *repair.OrphanList, to action.Kind) error {
-	check, err := s.app.Repair.CheckTombstones(ctx, list.Orphans, to)
-	s.rep.text = s.page().Orphans(list.Orphans, 0, nil)
-	id := s.nameToType(list.Orphans[0].ID)
-	approve := func(question string) error { return s.requireYes(ctx, list.Stack.Scope, question, id) }
+// resolveTombstones reclaims or forgets a resource for which the store has only tombstones.
+func (s *session) resolveTombstones(ctx context.Context, list *repair.OrphanList, tombstones []repair.Orphan, to action.Kind) error {
+	check, err := s.app.Repair.CheckTombstones(ctx, tombstones, to)
+	s.rep.text = s.page().Orphans(tombstones, 0, nil)
+	id := s.nameToType(tombstones[0].ID)
 	switch {
 	case err != nil:
 		return err
 	case check.Drop != nil:
-		if err := approve("Remove the tombstone of " + id + "? Nothing changes in AWS."); err != nil {
-			return err
-		}
-		return s.forget(ctx, check.Drop)
-	case to == action.Delete:
-		return s.deleteFromTombstone(ctx, list, check.Found)
+		return s.dropTombstone(ctx, list, id, check.Drop)
 	}
-	if err := approve("Reclaim it as " + id + "?"); err != nil {
+	if err := s.requireYes(ctx, list.Stack.Scope, "Reclaim it as "+id+"?", id); err != nil {
 		return err
 	}
 	_, err = s.execute(func(ctl prepare.Control) (runner.Result, error) {
@@ -161,56 +191,9 @@ func (s *session) resolveTombstones(ctx context.Context, list *repair.OrphanList
 	return err
 }
 
-// deleteFromTombstone turns a tombstone back into a record and deletes the resource. It gets every approval first, so that
-// the tombstone is unchanged if the user declines.
-func (s *session) deleteFromTombstone(ctx context.Context, list *repair.OrphanList, tombstone *recovery.Orphan) error {
-	if err := s.checkUnattended(true, list.Stack.Scope, ""); err != nil {
+func (s *session) dropTombstone(ctx context.Context, list *repair.OrphanList, name string, drop *repair.Forgetting) error {
+	if err := s.requireYes(ctx, list.Stack.Scope, "Remove the tombstone of "+name+"? Nothing changes in AWS.", name); err != nil {
 		return err
 	}
-	if err := s.approveTombstoneDelete(ctx, tombstone); err != nil {
-		return err
-	}
-	r, err := s.app.Repair.Restore(ctx, tombstone, action.Delete, prepare.Control{}) // unreported: "restore" reads like the opposite of a delete
-	if err != nil {
-		return err
-	}
-	if r.Exit != deploy.ExitDone || len(r.Items) == 0 {
-		s.reportRepair(&r)
-		return nil
-	}
-	s.nextStep()
-	return s.deleteOrphan(ctx, list, record.Ref{ID: tombstone.ID, Gen: r.Items[0].Gen}, s.interactive())
-}
-
-// approveTombstoneDelete asks one question for the delete and its loss of data, unless the flags approve both. It adds the
-// answer to the flags, so that the plan of the delete does not ask again.
-func (s *session) approveTombstoneDelete(ctx context.Context, tombstone *recovery.Orphan) error {
-	id := tombstone.ID
-	data := s.Types.Data(tombstone.Type)
-	mayDelete := slices.Contains(s.opt.Deletes, id) || slices.Contains(s.opt.Deletes, "*")
-	lacksDataApproval := data != "" && !slices.Contains(s.opt.Losses, id)
-	switch {
-	case !s.interactive() && !s.opt.Yes:
-		return noTerminal(command.Shell("--yes", "--allow-delete", id))
-	case mayDelete && !lacksDataApproval:
-		return s.pauseBeforeStart(ctx)
-	case !s.interactive() && !mayDelete:
-		return noTerminal(command.Shell("--allow-delete", id))
-	case !s.interactive(), s.opt.Yes && mayDelete:
-		return workspace.Blocked("deleting %s loses %s: add --allow-data-loss %s. Nothing was changed", id, data, command.Quote(id))
-	}
-	question := "Delete " + tombstone.Label()
-	if data != "" {
-		question += " and lose " + words.All(data)
-	}
-	if err := s.require(ctx, question+"? This cannot be undone.", s.nameToType(id), runner.ErrNotApproved); err != nil {
-		return err
-	}
-	if !mayDelete {
-		s.opt.Deletes = append(s.opt.Deletes, id)
-	}
-	if lacksDataApproval {
-		s.opt.Losses = append(s.opt.Losses, id)
-	}
-	return nil
+	return s.forget(ctx, drop)
 }

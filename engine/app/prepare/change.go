@@ -48,7 +48,7 @@ type Change struct {
 	// The following fields are used to suggest next commands to the user.
 	Asked         command.Invocation // the user's command; has no verb if only the plan is known
 	PlanSet       *PlanSet           // nil unless PlanSet.IsAdvisedTogether is true
-	OrphanArgs    []string           // the arguments that repeat the removal of one orphan
+	OrphanArgs    []string           // the arguments that repeat the removal of some orphans
 	Renamings     []Renaming         // suspected renames of this stack
 	ImporterStays error              // set if an importing stack would not be updated, which blocks the change
 	OnlySaved     bool               // samconfig.toml allows deploying only from a saved plan

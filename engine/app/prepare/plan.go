@@ -366,6 +366,23 @@ func (pl *Planner) replanStored(ctx context.Context, c *Change, more command.Onc
 // planDestroy plans to delete a stack's resources, and saves the plan. It assumes that the destroy plans in earlier
 // have run, so those stacks' imports do not block the destroy.
 func (pl *Planner) planDestroy(ctx context.Context, id record.StackID, r Request, later []record.StackID) (*Change, error) {
+	c, err := pl.makeDestroy(ctx, id, func(env *decide.Env) {
+		env.Earlier = r.earlier
+		env.DestroyedLater = later
+		env.Unguarded = r.Unguarded
+	})
+	if err != nil {
+		return nil, err
+	}
+	return c, pl.save(ctx, c)
+}
+
+// PlanAbandonment plans the destroy of a stack in a clean-up, which counts the stack's data. It does not save the plan.
+func (pl *Planner) PlanAbandonment(ctx context.Context, id record.StackID) (*Change, error) {
+	return pl.makeDestroy(ctx, id, func(env *decide.Env) { env.AbandonsStack = true })
+}
+
+func (pl *Planner) makeDestroy(ctx context.Context, id record.StackID, adjust func(*decide.Env)) (*Change, error) {
 	if err := pl.selector.checkUnprotected(ctx, id); err != nil {
 		return nil, err
 	}
@@ -373,17 +390,11 @@ func (pl *Planner) planDestroy(ctx context.Context, id record.StackID, r Request
 	if err != nil {
 		return nil, err
 	}
-	c, err := pl.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
-		env.Earlier = r.earlier
-		env.DestroyedLater = later
-		env.Unguarded = r.Unguarded
+	return pl.planRecords(ctx, id, func(env decide.Env) (*plan.Plan, error) {
+		adjust(&env)
 		env.IgnoreProtection = pl.Asked.IgnoreProtection
 		return planner.MakeDestroy(ctx, env, id, present...)
 	})
-	if err != nil {
-		return nil, err
-	}
-	return c, pl.save(ctx, c)
 }
 
 // PlanRemoval plans to delete the given resources and nothing else. It does not save the plan.

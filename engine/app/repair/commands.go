@@ -45,7 +45,7 @@ func (rp *Repair) nextAfterCheck(o *Orphan, q *OrphanQuery, deleting func(comman
 		next = append(next, stackinfo.Remarked(command.Words(again...), words.TrialAgainToKeep))
 	}
 	for _, to := range o.Resolutions(o.Seen) {
-		resolving := command.Words(q.resolveArgs(o.Stack, record.Ref{ID: o.ID, Gen: o.Gen}, to)...)
+		resolving := command.Words(q.resolveArgs(o.Stack, to, record.Ref{ID: o.ID, Gen: o.Gen})...)
 		switch {
 		case to == action.Abandon, to == action.Reclaim && o.Superseded:
 		case to == action.Delete:
@@ -88,7 +88,7 @@ func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) str
 		it.Needs = approval.Grants
 		only = append(only, table.Typed(it.ID))
 		if len(p.Removes) > 0 {
-			removals = append(removals, line(new(OrphanQuery).resolveArgs(p.Stack, record.Ref{ID: it.ID, Gen: it.Gen}, action.Delete), it))
+			removals = append(removals, line(new(OrphanQuery).resolveArgs(p.Stack, action.Delete, it.Ref()), it))
 		} else if it.Approvals(nil) != nil {
 			risky = append(risky, it)
 		}

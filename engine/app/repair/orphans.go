@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"reclaim/engine/app/prepare"
@@ -14,6 +15,8 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // This file lists orphans from the store. An orphan is a resource that a stack has created, or may have, and that no
@@ -32,6 +35,8 @@ type Orphan struct {
 	Next []string              // commands
 	// DeleteLoses describes the data that the delete among those commands would destroy, or is "".
 	DeleteLoses string
+
+	isDeletable bool // the commands include its delete
 }
 
 // Cleared reports whether a check found no trace of a deleted resource. The tombstone remains only to detect a create
@@ -188,17 +193,41 @@ func (l *OrphanList) CheckArgs() []string {
 	return append(args, command.Each("--parameters", q.Parameters)...)
 }
 
-func (q *OrphanQuery) resolveArgs(stack record.StackID, ref record.Ref, to action.Kind) []string {
-	return slices.Concat([]string{"orphans", "resolve", stack.String(), ref.ID, string(to), "--gen", strconv.Itoa(ref.Gen)},
-		command.Optional("--file", q.File), command.Each("--parameters", q.Parameters))
+// resolveArgs returns the arguments that give some orphans of a stack one answer. --gen applies to all, so it is left
+// out if their generations differ.
+func (q *OrphanQuery) resolveArgs(stack record.StackID, to action.Kind, refs ...record.Ref) []string {
+	ids := lists.Map(refs, func(ref record.Ref) string { return ref.ID })
+	args := []string{"orphans", "resolve", stack.String(), strings.Join(ids, ","), string(to)}
+	if !slices.ContainsFunc(refs, func(ref record.Ref) bool { return ref.Gen != refs[0].Gen }) {
+		args = append(args, "--gen", strconv.Itoa(refs[0].Gen))
+	}
+	return slices.Concat(args, command.Optional("--file", q.File), command.Each("--parameters", q.Parameters))
 }
 
-// PlanOrphanRemoval plans to delete one orphan of a list. If the run ends early, its advice is an "orphans resolve"
+// DeletesOfEmpty returns a command for each stack of a checked list that has several empty orphans. It deletes them all.
+func (rp *Repair) DeletesOfEmpty(list *OrphanList) []string {
+	var next command.Suggestions
+	for _, own := range lists.GroupBy(list.Orphans, func(o Orphan) record.StackID { return o.Stack }) {
+		var empty []record.Ref
+		for _, same := range lists.GroupBy(own, func(o Orphan) string { return o.ID }) {
+			if o := same[0]; len(same) == 1 && o.isDeletable && o.Seen.Holds.IsEmpty() { // A name must mean one resource.
+				empty = append(empty, o.generation().ref)
+			}
+		}
+		if len(empty) > 1 {
+			deletion := command.Words(list.query.resolveArgs(own[0].Stack, action.Delete, empty...)...)
+			next.Add(stackinfo.Remarked(deletion, words.DeletesEmptyOrphans))
+		}
+	}
+	return rp.Advice(next...).Next
+}
+
+// PlanOrphanRemoval plans to delete some orphans of a list. If the run ends early, its advice is an "orphans resolve"
 // command with the list's --file and --parameters.
-func (rp *Repair) PlanOrphanRemoval(ctx context.Context, list *OrphanList, ref record.Ref) (*prepare.Change, error) {
-	c, err := rp.planner.PlanRemoval(ctx, list.Stack, ref)
+func (rp *Repair) PlanOrphanRemoval(ctx context.Context, list *OrphanList, refs ...record.Ref) (*prepare.Change, error) {
+	c, err := rp.planner.PlanRemoval(ctx, list.Stack, refs...)
 	if err == nil {
-		c.OrphanArgs = list.query.resolveArgs(list.Stack, ref, action.Delete)
+		c.OrphanArgs = list.query.resolveArgs(list.Stack, action.Delete, refs...)
 	}
 	return c, err
 }

@@ -104,6 +104,9 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 	if seen.Duplicate {
 		o.Physical = seen.Physical // The tombstone may name the deleted resource instead of the duplicate.
 	}
+	if own := o.Seen.OwnObject(); own != nil {
+		o.Seen.Holds = w.Cloud.Count(ctx, o.Type, own.Key)
+	}
 	// Find a reason against a delete: a dependent resource, a guard, or contents that make AWS refuse it.
 	_, stays, err := rp.whyStays(ctx, &o.Orphan, search)
 	if err != nil {
@@ -131,6 +134,7 @@ func (rp *Repair) checkOrphan(ctx context.Context, w *workspace.Stack, o *Orphan
 			return command.Suggestions{stackinfo.Remarked(command.Verbatim(rp.stackInfo.FinishImportCommand(ctx, o.Stack)), words.TrialFinishes)}
 		}
 		o.DeleteLoses = rp.dataOf(o)
+		o.isDeletable = true
 		return command.Suggestions{deletion}
 	}
 	o.Next = rp.Advice(rp.nextAfterCheck(o, q, deleting)...).Next
@@ -146,7 +150,7 @@ func (rp *Repair) dataOf(o *Orphan) string {
 		params = o.Tombstone.Params
 	}
 	schema, isKnown := rp.Types.Lookup(o.Type)
-	if !isKnown || !schema.DeleteLosesData(params) {
+	if !isKnown || !schema.DeleteLosesData(params) || o.Seen.Holds.IsEmpty() {
 		return ""
 	}
 	return words.All(cmp.Or(schema.Data, "its data"))
@@ -285,8 +289,7 @@ func (rp *Repair) AllOrphans(ctx context.Context, scope CheckScope) (all []*plan
 	return all, nil
 }
 
-// planRemovals sets each orphan's Removal to the plan item that would delete it. A tombstone cannot be planned, so its
-// required approvals are derived from its type.
+// planRemovals sets each orphan's Removal to the plan item that would delete it.
 func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans []*plan.CheckedOrphan) {
 	records := map[record.Ref]*plan.CheckedOrphan{}
 	for _, o := range orphans {
@@ -294,10 +297,7 @@ func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans [
 			records[o.Record.Ref()] = o
 			continue
 		}
-		o.Removal = &plan.Item{ID: o.ID, Physical: o.Name(), Needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}}
-		if rp.Types.Data(o.Type) != "" {
-			o.Removal.Needs = append(o.Removal.Needs, plan.GrantDataLoss)
-		}
+		o.Removal = rp.removalOfTombstone(&o.Orphan, &o.Seen)
 		switch kind, why, err := rp.whyStays(ctx, &o.Orphan, nil); {
 		case why != nil:
 			o.Removal.Block(kind, why...)
@@ -319,6 +319,21 @@ func (rp *Repair) planRemovals(ctx context.Context, id record.StackID, orphans [
 			o.LetGo = rp.itemsToLetGo(o, c.Plan)
 		}
 	}
+}
+
+// removalOfTombstone returns the item that would delete a tombstone's resource. Only a record can be planned, so the
+// item is derived from the type and the count.
+func (rp *Repair) removalOfTombstone(o *recovery.Orphan, seen *recovery.OrphanCheck) *plan.Item {
+	it := &plan.Item{ID: o.ID, Type: o.Type, Gen: o.Gen, Action: action.Delete, Removal: true, Physical: cmp.Or(seen.Physical, o.Physical),
+		Needs: []plan.Grant{plan.GrantChange, plan.GrantDelete}, Marks: plan.Marks{IsEmpty: seen.Holds.IsEmpty()}}
+	switch schema, isKnown := rp.Types.Lookup(o.Type); {
+	case rp.Types.Data(o.Type) != "" && !it.Marks.IsEmpty:
+		it.Need(plan.GrantDataLoss)
+		it.Lose(words.LosesData.With(rp.Types.Data(o.Type)))
+	case isKnown && schema.Address != "":
+		it.Lose(words.LosesAddress.With(schema.Address))
+	}
+	return it
 }
 
 // FindDuplicates searches for resources that AWS created late, from requests that got no response, and adds them to the

@@ -1,10 +1,12 @@
 package repair
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
@@ -13,9 +15,11 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
 
@@ -37,50 +41,105 @@ type Answer struct {
 	TakeLock string
 }
 
-// CleanUp applies answers for orphans, one stack after another. It checks each orphan again first. A stack that fails does not stop
-// the others. Logical IDs repeat across stacks, so the result of each orphan goes to ctl.Sink, which must be set.
-func (rp *Repair) CleanUp(ctx context.Context, answers []Answer, ctl prepare.Control) (all runner.Result, failures error) {
-	for _, own := range lists.GroupBy(answers, func(c Answer) record.StackID { return c.Stack }) {
-		began := event.Began{Stack: own[0].Stack}
-		for _, c := range own {
-			if c.To != action.Delete || c.Tombstone == nil {
-				// The delete of a tombstone's resource is reported under its new generation.
-				began.Items = append(began.Items, event.Item{ID: c.ID, Gen: c.Gen, Type: c.Type})
-			}
+// CleanUp applies answers for orphans, and destroys the abandoned stacks. It checks each orphan again first. A stack that
+// fails does not stop the others. Logical IDs repeat across stacks, so the result of each orphan goes to ctl.Sink, which
+// must be set.
+//
+// The abandoned stacks run at once, so that they share one wait for their killed requests. The others take turns.
+func (rp *Repair) CleanUp(ctx context.Context, answers []Answer, ctl prepare.Control, abandoned ...*Abandonment) (runner.Result, error) {
+	cleaners := rp.cleanersFor(answers, abandoned, ctl)
+	failures := make([]error, len(cleaners))
+	var destroys sync.WaitGroup
+	for i, cl := range cleaners {
+		if cl.abandoned != nil {
+			destroys.Go(func() { failures[i] = cl.runAndReport(ctx) })
 		}
-		ctl.Sink.Emit(event.Envelope{At: rp.Now(), Event: began})
-		cl := &cleaner{Repair: rp, ctl: ctl, approved: map[record.Ref]*plan.Item{}}
-		if err := cl.run(ctx, began.Stack, own); err != nil {
-			failures = errors.Join(failures, fmt.Errorf("%s: %w", began.Stack.Name, err))
+	}
+	for i, cl := range cleaners {
+		if cl.abandoned == nil {
+			failures[i] = cl.runAndReport(ctx)
 		}
-		o := deploy.Join(cl.outcomes...)
-		for _, it := range o.Items {
-			ctl.Sink.Emit(event.Envelope{At: rp.Now(), Event: event.Settled{ID: it.ID, Gen: it.Gen, Result: it.Result, Reason: it.Reason}})
-		}
-		all.Outcome = deploy.Join(all.Outcome, o)
+	}
+	destroys.Wait()
+	var all runner.Result
+	for _, cl := range cleaners {
+		all.Outcome = deploy.Join(all.Outcome, deploy.Join(cl.outcomes...))
 	}
 	all.Items = nil
-	return all, failures
+	return all, errors.Join(failures...)
+}
+
+// cleanersFor returns a cleaner for each stack. Their events name the stack, and reach ctl.Sink one at a time.
+func (rp *Repair) cleanersFor(answers []Answer, abandoned []*Abandonment, ctl prepare.Control) []*cleaner {
+	var emitting sync.Mutex
+	stacks := slices.Concat(
+		lists.Map(answers, func(c Answer) record.StackID { return c.Stack }),
+		lists.Map(abandoned, func(a *Abandonment) record.StackID { return a.Stack }))
+	return lists.Map(lists.Unique(stacks), func(id record.StackID) *cleaner {
+		cl := &cleaner{Repair: rp, stack: id, ctl: ctl, approved: map[record.Ref]*plan.Item{}}
+		cl.abandoned = cmp.Or(lists.Filter(abandoned, func(a *Abandonment) bool { return a.Stack == id })...)
+		cl.answers = lists.Filter(answers, func(c Answer) bool {
+			isPartOfDestroy := cl.abandoned != nil && c.To == action.Delete && c.Record != nil
+			return c.Stack == id && !isPartOfDestroy
+		})
+		cl.ctl.Sink = event.SinkFunc(func(e event.Envelope) {
+			emitting.Lock()
+			defer emitting.Unlock()
+			e.Stack = id
+			ctl.Sink.Emit(e)
+		})
+		return cl
+	})
 }
 
 // A cleaner applies the answers for one stack: first unfinished creates, then tombstones, then all deletes in one plan.
+// If the stack is abandoned, its destroy comes last.
 type cleaner struct {
 	*Repair
-	ctl      prepare.Control
+	stack     record.StackID
+	answers   []Answer
+	abandoned *Abandonment // may be nil
+	ctl       prepare.Control
+
 	outcomes []deploy.Outcome
 	deletes  []record.Ref              // includes what is let go
 	letGo    []string                  // the logical IDs of the leftovers that the user lets go
 	approved map[record.Ref]*plan.Item // the plan item that the user saw for each of deletes
 }
 
-func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer) error {
+// runAndReport is run, between events that list the stack's resources and their results.
+func (cl *cleaner) runAndReport(ctx context.Context) error {
+	began := event.Began{Stack: cl.stack}
+	for _, c := range cl.answers {
+		if c.To != action.Delete || c.Tombstone == nil {
+			// The delete of a tombstone's resource is reported under its new generation.
+			began.Items = append(began.Items, event.Item{ID: c.ID, Gen: c.Gen, Type: c.Type})
+		}
+	}
+	cl.ctl.Sink.Emit(event.Envelope{At: cl.Now(), Event: began})
+	err := cl.run(ctx, cl.stack)
+	for _, it := range deploy.Join(cl.outcomes...).Items {
+		cl.ctl.Sink.Emit(event.Envelope{At: cl.Now(), Event: event.Settled{ID: it.ID, Gen: it.Gen, Result: it.Result, Reason: it.Reason}})
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", cl.stack.Name, err)
+	}
+	return nil
+}
+
+func (cl *cleaner) run(ctx context.Context, id record.StackID) error {
 	w, err := cl.Connect(ctx, id)
 	if err != nil {
 		return err
 	}
-	if err := cl.unlock(ctx, id, answers[0].TakeLock); err != nil {
+	lockedRun, err := cl.lockToTake(ctx)
+	if err != nil {
 		return err
 	}
+	if err := cl.unlock(ctx, id, lockedRun); err != nil {
+		return err
+	}
+	answers := cl.withoutChangedData(ctx, w)
 	if err := cl.resolveRecords(ctx, id, answers); err != nil {
 		return err
 	}
@@ -100,7 +159,35 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID, answers []Answer)
 			cl.outcomes = append(cl.outcomes, r.Outcome)
 		}
 	}
-	return cl.deleteAsApproved(ctx, id)
+	if err := cl.deleteAsApproved(ctx, id); err != nil {
+		return err
+	}
+	return cl.destroyAsReviewed(ctx)
+}
+
+// withoutChangedData counts again what each delete would lose. It returns the answers that still hold, and reports the
+// others as stale, because an approval covers only the data that the review showed (S25).
+func (cl *cleaner) withoutChangedData(ctx context.Context, w *workspace.Stack) (valid []Answer) {
+	counts := make([]resource.Holding, len(cl.answers))
+	schedule.Each(ctx, len(cl.answers), cmp.Or(cl.Parallel, plan.DefaultParallel), func(i int) {
+		c := cl.answers[i]
+		counts[i] = c.Seen.Holds
+		if own := c.Seen.OwnObject(); own != nil && c.To == action.Delete && !c.Removal.Disposable {
+			counts[i] = w.Cloud.Count(ctx, c.Type, own.Key)
+		}
+	})
+	for i, c := range cl.answers {
+		why := words.HoldsOtherData.With()
+		switch {
+		case counts[i].IsWithin(c.Seen.Holds):
+			valid = append(valid, c)
+			continue
+		case c.Seen.Holds.IsEmpty():
+			why = plan.WhyNotEmpty(counts[i])
+		}
+		cl.outcomes = append(cl.outcomes, notStarted(&c.Orphan, event.Stale, deploy.ExitBlocked, why.String()))
+	}
+	return valid
 }
 
 // unlock takes the lock of a run, unless run is "". It fails if the stack is locked afterwards. The recovery reports no
@@ -260,5 +347,20 @@ func (cl *cleaner) deleteAsApproved(ctx context.Context, id record.StackID) erro
 			approvals = append(approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: grants})
 		}
 	}
-	return cl.add(cl.runner.RunAlone(ctx, c, approvals, cl.ctl))
+	return cl.runRemovals(ctx, c, approvals)
+}
+
+// runRemovals runs the approved part of a plan. If a resource that was reviewed as empty has got data since, its result
+// says so, instead of naming the approval that it lacks.
+func (cl *cleaner) runRemovals(ctx context.Context, c *prepare.Change, approvals []plan.Approval) error {
+	r, err := cl.runner.RunAlone(ctx, c, approvals, cl.ctl)
+	find := c.Plan.Finder()
+	for i, result := range r.Items {
+		saw := cl.approved[record.Ref{ID: result.ID, Gen: result.Gen}]
+		now := find(result.ID, result.Gen)
+		if saw != nil && saw.Marks.IsEmpty && now != nil && now.Asks(plan.GrantDataLoss) && !result.Result.Succeeded() {
+			r.Items[i].Reason = words.HoldsOtherData.With().String()
+		}
+	}
+	return cl.add(r, err)
 }

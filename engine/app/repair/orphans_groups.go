@@ -78,6 +78,7 @@ func (o *Orphan) dropAdviceIfKeptWithData() {
 	}
 	o.Next = nil
 	o.DeleteLoses = ""
+	o.isDeletable = false
 	if o.Seen != nil && o.Seen.Unproven {
 		o.Seen.Summary = words.OrphanExists.With(o.Seen.Physical).String()
 	}

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -35,6 +36,7 @@ func nameInTombstone(schema *resource.Schema, tombstone *record.Tombstone) strin
 type TombstoneCheck struct {
 	Drop        *Forgetting      // for Forget: no tombstone has a resource that is known to be ours
 	Found       *recovery.Orphan // for Restore: the tombstone whose resource exists
+	Removal     *plan.Item       // with Found: what deleting its resource would do
 	nameIsTaken bool             // a resource that is not proven to be ours has the name now
 }
 
@@ -55,6 +57,7 @@ func (rp *Repair) CheckTombstones(ctx context.Context, tombstones []Orphan, to a
 		}
 		if offered := orphan.Resolutions(orphan.Seen); slices.Contains(offered, action.Delete) {
 			c.Found = &orphan.Orphan
+			c.Removal = rp.removalOfTombstone(c.Found, orphan.Seen)
 			notEmpty = orphan.Seen.Refusal
 		} else if slices.Contains(offered, action.Forget) {
 			gone = append(gone, *orphan.Tombstone)

@@ -71,6 +71,7 @@ func samples() []sample {
 		{"pass a lifted guard", with(removal("X", plan.GrantUnguarded), func(it *plan.Item) { it.Lifted = record.Guards{{}} })},
 		{"delete logs", with(removal("X", plan.GrantDataLoss), logs)},
 		{"delete data", removal("X", plan.GrantDataLoss)},
+		{"delete throwaway data", with(removal("X", plan.GrantDataLoss), func(it *plan.Item) { it.Disposable = true })},
 		{"replace data", change(action.Replace, plan.GrantReplace, plan.GrantDataLoss)},
 		{"update that loses data", change(action.Update, plan.GrantChange, plan.GrantDataLoss)},
 		{"delete what retained data needs", with(removal("X", plan.GrantDataLoss), func(it *plan.Item) {
@@ -87,12 +88,12 @@ func samples() []sample {
 func TestGoldenFilesOfConsent(t *testing.T) {
 	var out strings.Builder
 	table := tabwriter.NewWriter(&out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "CHANGE\tFLAGS\tALLOW:\tTERMINAL\tUI\tWATCH\tDESTROY\tAUTOMATIC ROLLBACK")
+	fmt.Fprintln(table, "CHANGE\tFLAGS\tALLOW:\tTERMINAL\tUI\tWATCH\tDESTROY\tAUTOMATIC ROLLBACK\tORPHAN SCREEN")
 	for _, s := range samples() {
 		s.item.Construct = "shop/Part/X/Resource"
 		p := &plan.Plan{Items: []plan.Item{s.item}}
 		fmt.Fprintln(table, strings.Join([]string{s.name, leastFlags(t, p), allowedByFile(p), typedWord(p), keyInUI(p), watched(p),
-			ofRemoval(p, plan.InDestroy), ofRemoval(p, plan.InAutomaticRollback)}, "\t"))
+			ofRemoval(p, plan.InDestroy), ofRemoval(p, plan.InAutomaticRollback), ofRemoval(p, plan.OnOrphanScreen)}, "\t"))
 	}
 	if err := table.Flush(); err != nil {
 		t.Fatal(err)
@@ -156,7 +157,7 @@ func ofRemoval(p *plan.Plan, c plan.Channel) string {
 	if !it.Removal || it.OverwritesDeploy() {
 		return "-"
 	}
-	return map[plan.Consent]string{plan.Implied: "yes", plan.OwnName: "name", plan.Never: "no"}[it.Consent(c)]
+	return map[plan.Consent]string{plan.Implied: "yes", plan.BulkTick: "A", plan.OwnTick: "tick", plan.OwnName: "name", plan.Never: "no"}[it.Consent(c)]
 }
 
 func watched(p *plan.Plan) string {

@@ -23,6 +23,8 @@ type Envelope struct {
 	At        time.Time // local clock
 	Execution string
 	Event     Event
+	// Stack is set if the runs of several stacks share one sink at the same time. It is not written to NDJSON.
+	Stack record.StackID
 }
 
 // Sink takes events. Emit is called from many goroutines, in order of N, and must not block for long.

@@ -51,8 +51,23 @@ type Tombstone struct {
 	// Disowned is set if CloudFormation's stack gave the object up during a trial.
 	Disowned bool `json:"disowned,omitempty"`
 
+	// Judged is set if a person let an uncertain create go while an object without proof had its name.
+	Judged Judgement `json:"judged,omitzero"`
+
 	// Transit is set while the resource moves between stacks.
 	Transit *Transit `json:"transit,omitempty"`
+}
+
+// A Judgement says whose an object was, according to a recovery. A tombstone lacks the evidence to judge it again.
+type Judgement struct {
+	Physical string            `json:"physical"`
+	Identity resource.Identity `json:"identity,omitzero"`
+	Whose    string            `json:"whose"` // as the recovery showed it: "maybe yours"
+}
+
+// IsOf reports whether the judgement is about an object.
+func (j Judgement) IsOf(physical string, identity resource.Identity) bool {
+	return j.Whose != "" && j.Physical == physical && !j.Identity.Differs(identity)
 }
 
 // Clone returns a copy whose lists and transit can be changed without touching t. Values are immutable, so it shares them.

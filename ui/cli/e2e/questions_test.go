@@ -36,8 +36,9 @@ func TestRecoverTakesOverAnEnteredIDOnlyOnceItIsConfirmed(t *testing.T) {
 // S90
 func TestDeletingARetainedResourceAsksOnceAndNoKeepsItsTombstone(t *testing.T) {
 	w := newWorld(t).enter()
-	w.answering("yes", 0, "deploy", w.file("app.yaml", "Resources: {Logs: {Type: AWS::Logs::LogGroup, DeletionPolicy: Retain}}"))
+	w.answering("yes", 0, "deploy", w.file("app.yaml", "Resources: {Logs: {Type: AWS::Logs::LogGroup, DeletionPolicy: Retain, Properties: {LogGroupName: app}}}"))
 	w.answering("", 0, "destroy", "app", "--yes")
+	must(t, w.sim.Do(awssim.Action{Op: "CreateLogStream", Region: "eu-west-1", Params: map[string]any{"logGroupName": "app", "logStreamName": "a"}}))
 	w.answering("yes", 1, "orphans", "resolve", "app", "Logs", "reclaim")
 	w.answering("yes", 1, "orphans", "resolve", "app", "Logs", "delete")
 	w.exits(4, "orphans", "resolve", "app", "Logs", "delete", "--yes", "--allow-delete", "Logs", "--scope", scope)
@@ -72,4 +73,19 @@ func TestAPlanAsksOnceBeforeItExpandsMacros(t *testing.T) {
 	}
 	w.answering("yes", 0, "plan", file)
 	w.answering("", 2, "plan", file, "--detailed-exitcode")
+}
+
+// S25, S90
+func TestDeletingSeveralOrphansAsksOnceForTheNamesOfThoseWithData(t *testing.T) {
+	w := newWorld(t).enter()
+	w.answering("yes", 0, "deploy", w.file("app.yaml", `Resources:
+  Jobs: {Type: AWS::SQS::Queue, DeletionPolicy: Retain}
+  Logs: {Type: AWS::Logs::LogGroup, DeletionPolicy: Retain}`))
+	w.answering("", 0, "destroy", "app", "--yes")
+	w.answering("app", 1, "orphans", "resolve", "app", "Jobs,Logs", "delete")
+	refused := w.sent("DeleteQueue") + w.sent("DeleteLogGroup")
+	w.answering("Jobs", 0, "orphans", "resolve", "app", "Jobs,Logs", "delete")
+	if approved := w.sent("DeleteQueue") + w.sent("DeleteLogGroup"); refused != 0 || approved != 2 {
+		t.Errorf("%d deletes before the approval and %d after, want 0 and 2", refused, approved)
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -105,11 +106,12 @@ func partOfLoss(it *plan.Item, m words.Message) lossWords {
 	switch {
 	case losesAllData && len(m.Args) > 0:
 		data := "all data"
+		amount := amountOf(m)
 		if all := words.All(m.Args[0]); all != m.Args[0] {
 			data = all
 			m.Args = slices.Concat([]string{strings.ToUpper(all)}, m.Args[1:])
 		}
-		return lossWords{loses + data, data + " lost", m.String()}
+		return lossWords{loses + data + amount, data + " lost", m.String()}
 	case m.Code == words.LosesByUpdate && endsInClause(m.String()):
 		return lossWords{"deletes " + m.String(), "deleted " + m.String(), m.String()}
 	case m.Code == words.LosesByUpdate:
@@ -120,6 +122,19 @@ func partOfLoss(it *plan.Item, m words.Message) lossWords {
 		m = words.StartsFrom.With(m.Args[0], m.Args[1], source(it))
 	}
 	return lossWords{m.Row(), m.Row(), m.String()}
+}
+
+// amountOf returns the count in a loss as the end of a row, such as ": about 1204". It is "" if there is none.
+func amountOf(loss words.Message) string {
+	if len(loss.Args) < 2 {
+		return ""
+	}
+	noun := loss.Args[0] // The row has just named it.
+	count := strings.TrimSuffix(strings.TrimSuffix(loss.Args[1], "s"), " "+strings.TrimSuffix(noun, "s"))
+	if strings.HasPrefix(count, string(resource.LowerBound)) {
+		return ": " + count
+	}
+	return ": about " + count
 }
 
 // endsInClause reports whether the name of some data ends in a relative clause, after which "lost" would be misread.

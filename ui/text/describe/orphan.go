@@ -32,7 +32,7 @@ var orphanRows = map[recovery.OrphanKind]string{
 var sightRows = map[verdict.Kind]string{
 	verdict.OrphanSeveral: "several match",
 	verdict.OrphanClaimed: "used again",
-	verdict.OrphanAnother: "probably not yours",
+	verdict.OrphanAnother: words.ProbablyNotYours.With("").Row(),
 	verdict.NotVisible:    "not visible yet",
 	verdict.OrphanAbsent:  "gone",
 	verdict.Unknown:       "cannot tell",
@@ -99,7 +99,7 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	case o.StaysWith != "" && (seen.Unproven || seen.State == verdict.OrphanFound):
 		t.Row = "kept with " + o.Names.Of(o.StaysWith)
 	case !seen.Unproven:
-		t.Row = cmp.Or(sightRows[seen.State], t.Row)
+		t.Row = cmp.Or(seen.Whose, sightRows[seen.State], t.Row)
 	}
 	summary := seen.Summary
 	if summary != "" && !strings.HasSuffix(summary, ".") { // A failed check has an error as its summary.
@@ -107,6 +107,11 @@ func orphanText(o *recovery.Orphan, seen *recovery.OrphanCheck) Text {
 	}
 	t.Full = words.Join(" ", summary, o.Why)
 	return t
+}
+
+// SaysMaybeYours reports whether a check has those words for the resource that has an orphan's name.
+func SaysMaybeYours(seen *recovery.OrphanCheck) bool {
+	return seen.Whose == words.MaybeYours.With("").Row()
 }
 
 // CreatingRecord defines that term for an orphan that is one.
