@@ -35,10 +35,10 @@ func (a *animation) takeTour(t *testing.T) {
 		a.shoot(u.press("4 down P").asked(true), 3.5, "Reclaim a resource or replace it, without creating a duplicate")
 		a.generated = w.generated()
 		a.shoot(u.press("Y").finish().sees("CheckoutStage"), 2.5, "Then deploy what was left")
-		a.shoot(u.press("D Y").finish().press("o down").sees("3 creating records"), 5,
-			"Orphans: a killed preview has left three creating records, each with its evidence")
+		a.shoot(u.press("D Y").finish().press("o down").sees("3 creating records", "3 items"), 5,
+			"Orphans: each row has its evidence, and says what the resource holds")
 		a.generated += w.generated()
-		a.shoot(u.press("3 down 2 down 3 down D").asked(true), 4, "Delete one, let one go, forget one, and keep the retained table")
+		a.shoot(u.press("4 down 2 down 3 down D").asked(true), 4, "Delete one, let one go, forget one, and keep the retained table")
 	})
 }
 

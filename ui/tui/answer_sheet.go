@@ -74,6 +74,7 @@ type answer struct {
 	describe.Answer
 	consequence   string // the short form of Full
 	typed         string // must be typed to choose it; "" for nothing
+	needsOwnKey   bool   // no key that answers several rows gives it
 	sign, section string // in the question
 	instead       func() // asks for more instead of being chosen; may be nil
 }
@@ -364,7 +365,7 @@ func (s *sheet) chooseAlike() {
 			isOfOtherStack := t.orphan != nil && t.orphan.Stack != like.orphan.Stack
 			isLocked := s.whyLocked(t) != "" || (isOfOtherStack && s.home.lookup(t.orphan.Stack).Lock != nil)
 			open := (t.chosen == nil || isLeftByDefault) && t.kind == like.kind && !isLocked
-			if a := t.answerTo(to, ""); open && a != nil && a.typed == "" {
+			if a := t.answerTo(to, ""); open && a != nil && a.typed == "" && !a.needsOwnKey {
 				t.choose(a)
 				answered++
 			}
@@ -395,30 +396,31 @@ func (s *sheet) question(title string, explain func(*topic) string, work work) (
 
 // questionAbout is question for only some of the answered topics.
 func (s *sheet) questionAbout(answered []*topic, title string, explain func(*topic) string, work work) (*question, *runScreen) {
+	q, run := s.emptyQuestion(answered, title, work)
+	for _, section := range []string{deletes, sendsCalls, sendsNothing, reclaims, letsGo, forgets} {
+		lines := answersIn(section, answered, explain)
+		switch {
+		case section != deletes:
+			q.rest = append(q.rest, lines...)
+		case len(lines) > 0:
+			q.destructive = true
+			q.dangers = lines
+		default:
+			q.rest.Say(theme.Plain, nothingIsDeleted)
+		}
+	}
+	return q, run
+}
+
+const nothingIsDeleted = "No resource is deleted."
+
+// emptyQuestion is questionAbout without any text.
+func (s *sheet) emptyQuestion(answered []*topic, title string, work work) (*question, *runScreen) {
 	s.command = s.sameAs()
 	q := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}
 	run := s.newRun(s.stack, s.verb, s.command)
-	for _, section := range []string{deletes, sendsCalls, sendsNothing, reclaims, letsGo, forgets} {
-		topics := lists.Filter(answered, func(t *topic) bool { return t.chosen.section == section })
-		role := sectionRole(section)
-		var lines widget.Text
-		for _, t := range topics {
-			entry(&lines, role, t.chosen.sign, t.name, explain(t)+": "+t.chosen.Full)
-			run.asked[t.task] = intention{t.chosen.sign, t.chosen.Row}
-		}
-		if section == forgets {
-			lines = nil
-			entry(&lines, role, ".", some(lists.Map(topics, topicName)), "Only leaves this list. Nothing changes in AWS.")
-		}
-		switch {
-		case section != deletes:
-			titled(&q.rest, role, section, len(topics), lines)
-		case len(topics) > 0:
-			q.destructive = true
-			titled(&q.dangers, role, section, len(topics), lines)
-		default:
-			q.rest.Say(theme.Plain, "No resource is deleted.")
-		}
+	for _, t := range answered {
+		run.asked[t.task] = intention{t.chosen.sign, t.chosen.Row}
 	}
 	q.yes = func() {
 		delete(s.answers, s.stack)
@@ -426,6 +428,22 @@ func (s *sheet) questionAbout(answered []*topic, title string, explain func(*top
 		run.start(work)
 	}
 	return q, run
+}
+
+// answersIn returns one section of a question, with its heading. It is nil if no answer belongs there.
+func answersIn(section string, answered []*topic, explain func(*topic) string) (out widget.Text) {
+	topics := lists.Filter(answered, func(t *topic) bool { return t.chosen.section == section })
+	role := sectionRole(section)
+	var lines widget.Text
+	if section == forgets {
+		entry(&lines, role, ".", some(lists.Map(topics, topicName)), "Only leaves this list. Nothing changes in AWS.")
+	} else {
+		for _, t := range topics {
+			entry(&lines, role, t.chosen.sign, t.name, explain(t)+": "+t.chosen.Full)
+		}
+	}
+	titled(&out, role, section, len(topics), lines)
+	return out
 }
 
 // nameClips offers a resource's name for copying, and its logical ID if that is another text.

@@ -34,7 +34,7 @@ var demoLessons = map[string]demoLesson{
 	"Logs":       {verdict.NotCreated, "AWS has no log group of this name.", action.Delete, "forget the record"},
 	"PreviewApi": {verdict.Uncertain, "No API was found, so none can be deleted.", action.Abandon, "let it go"},
 	"Worker":     {verdict.Ours, "It exists, is yours, and has no use.", action.Delete, "delete it"},
-	"Coupons":    {evidence: "A Retain policy keeps this table's data."},
+	"Coupons":    {evidence: "Its 3 items stay unless you tick it."},
 }
 
 // findingOf returns the finding of a row of either screen, or an empty one.

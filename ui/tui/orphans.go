@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -24,15 +25,16 @@ import (
 // This file is the orphans screen. An orphan is a resource that Reclaim knows of, but that no stack manages:
 //
 //	 YOURS, LEFT OVER 2
-//	 ✓ api   OldApi        api        3d  not in the template  delete it
-//	>· auth  Sessions      table      3d  kept on purpose      let it go
+//	 [x] api   OldApi     api        3d  not in the template     delete it
+//	>[ ] auth  Sessions   table      3d  empty; kept on purpose  let it go
 //	 PROBABLY NOT YOURS 1
-//	 ? auth  LoginLogs     log group  3d  probably not yours   what to do?
+//	 ?   auth  LoginLogs  log group  3d  probably not yours      what to do?
 //
 // The store has either a record of an orphan, as of OldApi, or only a tombstone, which says why the record was dropped,
 // as of the retained table Sessions. Start at openOrphans. topicOf chooses the heading of each orphan.
 //
-// The screen is a sheet (answer_sheet.go). orphans_answers.go has its answers, and orphans_clean_up.go applies them.
+// The screen is a sheet (answer_sheet.go). orphans_answers.go has its answers, orphans_ticks.go its ticks, and
+// orphans_review.go applies both.
 
 // orphansScreen collects answers for what no stack manages.
 type orphansScreen struct {
@@ -40,6 +42,8 @@ type orphansScreen struct {
 	runsSeen    int      // model.runsEnded at the last check
 	deploysSeen string   // deploysNow at the last check
 	runningSeen []string // the stacks that have been running since the last check
+	// tickedDeploys says, by the ID of its unended deploy, whether a stack is ticked for its destroy.
+	tickedDeploys map[string]bool
 	// leftReplacements has the commands that explain what rollbacks have left, if there are no orphans.
 	leftReplacements []string
 	// wantedScope includes retained versions once the user has unfolded the list. checkedScope is that of the last check.
@@ -67,7 +71,7 @@ var orphanHeadings = []string{
 
 // openOrphans shows what the store knows at once, and then asks AWS.
 func (m *model) openOrphans() {
-	s := &orphansScreen{wantedScope: repair.CheckExceptVersions}
+	s := &orphansScreen{wantedScope: repair.CheckExceptVersions, tickedDeploys: map[string]bool{}}
 	s.sheet = sheet{view: m.newView(record.StackID{}), verb: verbCleanUp, listRows: s.rows, sameAs: s.commandLine, spent: s.dropAnswers}
 	m.open(s)
 	load(&s.view, "reading the store", s.read(repair.CheckNone), func(topics []*topic) {
@@ -103,6 +107,7 @@ func (s *orphansScreen) dropAnswers() {
 	for _, t := range s.decided() {
 		t.chosen = nil
 	}
+	clear(s.tickedDeploys)
 	s.arrange()
 }
 
@@ -226,14 +231,14 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		t.Full += " There is nothing to do."
 	case state == verdict.OrphanFound:
 		t.group = leftOver
-	case state == verdict.OrphanAnother && !o.Seen.Unproven:
+	case state == verdict.OrphanAnother && !o.Seen.Unproven && !describe.SaysMaybeYours(&o.Seen):
 		t.group = notOwned
 	case state == verdict.OrphanAbsent || state == verdict.OrphanClaimed:
 		t.group = gone
 	}
 	t.optional = t.group == routine
 	t.chosen = preselectedAnswer(t)
-	t.kind = string(o.Kind) + t.Row
+	t.kind = fmt.Sprint(o.Kind, t.Row, o.Seen.Holds.IsEmpty())
 	return t
 }
 
@@ -246,41 +251,6 @@ func preselectedAnswer(t *topic) *answer {
 		return nil
 	}
 	return t.answerTo(action.Noop, "")
-}
-
-// routineOrphans is the data of the row that stands for the orphans which need no decision.
-type routineOrphans struct{}
-
-func (s *orphansScreen) rows() []widget.Row {
-	s.groupByDeploy()
-	rows := s.deployRows()
-	isFolded := func(t *topic) bool {
-		isRoutineTombstone := t.optional && t.orphan.Tombstone != nil && len(t.orphan.Users) == 0
-		return isRoutineTombstone && t.chosen == nil && !s.showsAll()
-	}
-	stacks := append(lists.Map(s.deploys, stackID), lists.Map(s.topics, stackOfOrphan)...)
-	isOfSeveralStacks := slices.ContainsFunc(stacks, func(id record.StackID) bool { return id != stacks[0] })
-	rowOf := func(same []*topic) widget.Row {
-		row := s.row(same)
-		row.Cells = s.age(same[0].orphan.Since)
-		switch stack := s.home.lookup(same[0].orphan.Stack).word; {
-		case isOfSeveralStacks && len(s.deploys) > 0: // A column of stacks would be empty beside the deploys.
-			row.Name = plan.Qualified(stack, row.Name)
-		case isOfSeveralStacks:
-			row.Place = stack
-		}
-		return row
-	}
-	for i, heading := range orphanHeadings {
-		members := lists.Filter(s.topics, func(t *topic) bool { return t.group == i && !t.belowStack && !isFolded(t) })
-		rows = append(rows, group(theme.Strong, heading, len(members), "", lists.Map(lists.GroupBy(members, s.rowKey), rowOf))...)
-	}
-	folded := lists.Map(lists.Filter(s.topics, isFolded), func(t *topic) *recovery.Orphan { return &t.orphan.Orphan })
-	if len(folded) > 0 {
-		rows = append(rows, widget.Row{Key: "routine", Role: theme.Dim, Mark: "=", Text: describe.NothingToDo(folded),
-			Aside: widget.Aside{Role: theme.Dim, Full: unfoldHint, Short: unfoldHint}, Data: &routineOrphans{}})
-	}
-	return rows
 }
 
 func stackOfOrphan(t *topic) record.StackID { return t.orphan.Stack }
@@ -308,6 +278,9 @@ func (s *orphansScreen) subject() record.StackID {
 	if st := s.selectedDeploy(); st != nil {
 		return st.ID
 	}
+	if st := current[*stackOfLeftovers](&s.view); st != nil {
+		return st.ID
+	}
 	return s.orphan().Stack
 }
 
@@ -317,7 +290,16 @@ func (s *orphansScreen) copies() []clip {
 		return []clip{{"stack", st.ID.Name}, {"run", run.ID}, {"job", run.Owner.Job}}
 	}
 	o := s.orphan()
-	return append(nameClips(o.Label(), o.ID), clip{"ID", o.Name()})
+	return append(nameClips(o.Label(), o.ID), clip{"ID", o.Name()}, clip{"console link", consoleLinkOf(o)})
+}
+
+// consoleLinkOf returns the address of an orphan's resource in AWS's console, or "".
+func consoleLinkOf(o *plan.CheckedOrphan) string {
+	own := o.Seen.OwnObject()
+	if own == nil {
+		return ""
+	}
+	return describe.ConsoleLink(&record.Record{Stack: o.Stack, Type: o.Type, Physical: o.Name(), Output: own.Output})
 }
 
 func (s *orphansScreen) crumb() string { return "orphans" }
@@ -339,6 +321,10 @@ func (s *orphansScreen) frame() widget.Frame {
 	if s.attention() == "" && slices.ContainsFunc(s.topics, func(t *topic) bool { return t.chosen != nil }) {
 		f.Count = "all answered"
 	}
+	if st := current[*stackOfLeftovers](&s.view); st != nil {
+		f.Detail = s.leftoversDetail(st.stack)
+		return f
+	}
 	if current[*routineOrphans](&s.view) != nil {
 		f.Detail.Title = "Nothing to do"
 		f.Detail.Lead.Say(theme.Plain, s.whyNothingToDo())
@@ -355,6 +341,7 @@ func (s *orphansScreen) frame() widget.Frame {
 	if _, t := s.selected(); !strings.Contains(t.headline, whyNoDelete(o)) {
 		f.Detail.Lead.Say(theme.Warn, whyNoDelete(o))
 	}
+	f.Detail.Body.Labelled("holds", describe.HoldingInFull(o.Seen.Holds, s.now()))
 	if o.ID != "" {
 		f.Detail.Body.Labelled("stack", o.Stack.Name+", "+where(o.Stack))
 	}
@@ -395,6 +382,11 @@ func whyNoDelete(o *plan.CheckedOrphan) string {
 	return o.Removal.Detail
 }
 
+// deleteRefusal is whyNoDelete, in AWS's words if those are known.
+func deleteRefusal(o *plan.CheckedOrphan) string {
+	return cmp.Or(o.Seen.Refusal.String(), whyNoDelete(o))
+}
+
 func (s *orphansScreen) keys() widget.Keys {
 	enter := widget.Key{Names: "enter", Word: "reasons", Help: "open the row", Do: s.openReasons}.
 		OffIf(s.orphan().ID == "", "No row is selected.")
@@ -409,16 +401,17 @@ func (s *orphansScreen) keys() widget.Keys {
 	cleanUp := widget.Key{Names: "D", Word: "clean up…", Help: "clean up as answered", Effect: widget.Acts, Off: s.waiting(), Do: s.askCleanUp}
 	st := s.selectedDeploy()
 	isOnOrphan := st == nil && len(s.topics) > 0
-	keys := s.keysAround(
-		cleanUp.InFooterIf(isOnOrphan || len(s.decided()) > 0),
-		widget.Key{Names: "o", Off: s.waiting(), Do: s.refresh},
-		enter, s.refreshKey(s.refresh), s.unfoldKey())
+	link := consoleLinkOf(s.orphan())
+	copyLink := widget.Key{Names: "c", Word: "copy link", Help: "copy its link to AWS's console", Do: func() { s.copyText(link) }}
+	keys := slices.Concat(s.tickKeys(), widget.Keys{
+		cleanUp.InFooterIf(isOnOrphan || len(s.decided())+len(s.tickedPreviews()) > 0),
+		copyLink.OffIf(link == "", "This row has no link.").InFooterIf(s.mustBeEmptied(s.orphan())),
+	}, s.keysAround(widget.Key{Names: "o", Off: s.waiting(), Do: s.refresh}, enter, s.refreshKey(s.refresh), s.unfoldKey()))
 	if st != nil {
 		return append(s.deployKeys(st), keys...)
 	}
-	if why := whyNoDelete(s.orphan()); why != "" {
-		refusal := cmp.Or(s.orphan().Seen.Refusal.String(), why)
-		keys = slices.Insert(keys, 0, widget.Key{Names: "3", Effect: widget.Chooses, Off: refusal})
+	if whyNoDelete(s.orphan()) != "" {
+		keys = slices.Insert(keys, 0, widget.Key{Names: strconv.Itoa(deleteDigit), Effect: widget.Chooses, Off: deleteRefusal(s.orphan())})
 	}
 	return keys
 }

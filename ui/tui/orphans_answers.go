@@ -24,18 +24,20 @@ import (
 // consequence gives those short texts, and effect the long ones for the confirmation. An orphan has either a record or,
 // if its record was dropped, a tombstone. o.Removal is the plan item that would delete an orphan with a record.
 
+// The digits of two answers. No other answer ever has the digit that deletes, whatever a later check finds.
+const deleteDigit, forgetDigit = 3, 4
+
 // orphanAnswers have the numbers that a recovery gives them for a resource that is yours: 1 reclaims, 2 lets it go, 3 deletes.
-// Forgetting a tombstone also has number 1, because it is never offered together with reclaiming.
 var orphanAnswers = []struct {
 	number        int
 	to            action.Kind
 	sign, section string
 }{
 	{1, action.Reclaim, "~", reclaims},
-	{1, action.Forget, ".", forgets},
 	{2, action.Abandon, ".", letsGo},
 	{2, action.Noop, "", ""},
-	{3, action.Delete, "-", deletes},
+	{deleteDigit, action.Delete, "-", deletes},
+	{forgetDigit, action.Forget, ".", forgets},
 	{0, action.Later, "", ""},
 }
 
@@ -46,19 +48,21 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 			continue
 		}
 		a := &answer{sign: row.sign, section: row.section}
+		a.Key = row.number
 		if row.to == action.Delete && onlyDropsRecord(o) {
+			a.Key = forgetDigit
 			a.sign = "."
 			a.section = forgets
 			if o.Removal.Action == action.Retain {
 				a.section = letsGo
 			}
 		}
-		a.Key = numberAsInRecovery(o.Seen.Finding, row.to, row.number)
 		a.Text = s.effect(o, row.to)
 		a.consequence = s.consequence(o, row.to)
 		a.Option = recovery.Option{Choice: row.to, Physical: o.Name()}
-		// Another copy of the store may manage a resource for which this store has only a tombstone.
-		if row.to == action.Delete && (o.Tombstone != nil || o.Removal.NeedsTypedName()) {
+		a.needsOwnKey = row.to == action.Delete && o.DeleteConsent() > plan.BulkTick
+		// The review asks for the names of data. Here, the row's name would not say which resource is meant.
+		if a.needsOwnKey && o.MayServeOthers() {
 			a.typed = nameToConfirm(o.Names, o.ID, o.Name())
 		}
 		out = append(out, a)
@@ -70,22 +74,6 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 // or a policy retains it.
 func onlyDropsRecord(o *plan.CheckedOrphan) bool {
 	return o.Tombstone == nil && !slices.Contains(o.Removal.Needs, plan.GrantDelete)
-}
-
-// numberAsInRecovery returns the number that an answer has in the recovery of an unfinished create. An answer that the recovery
-// lacks gets a number that the recovery does not use. Other orphans have no finding, and their answers get the usual number.
-func numberAsInRecovery(f *recovery.Finding, to action.Kind, usual int) int {
-	if f == nil {
-		return usual
-	}
-	unused := usual
-	for _, a := range describe.Answers(f) {
-		if a.Option.Choice == to {
-			return a.Key
-		}
-		unused = max(unused, a.Key+1)
-	}
-	return unused
 }
 
 func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.Text {
@@ -100,7 +88,7 @@ func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.T
 		}
 	case to == action.Delete:
 		t.Full = "Deletes " + o.Name()
-		if data := s.app.Types.Data(o.Type); data != "" {
+		if data := s.app.Types.Data(o.Type); o.Removal.Asks(plan.GrantDataLoss) {
 			t.Full += " with " + strings.ToUpper(words.All(data))
 		}
 		t.Full += ". This cannot be undone."
@@ -140,10 +128,10 @@ func (s *orphansScreen) consequence(o *plan.CheckedOrphan, to action.Kind) strin
 		return describe.LetGoEffect(namesStayingWith(o))
 	case to != action.Delete:
 		return orphanConsequences[to]
-	case o.Tombstone != nil:
-		return describe.Deletion(s.app.Types.Data(o.Type))
 	case slices.Contains(o.Removal.Needs, plan.GrantDataLoss):
 		return describe.Deletion(cmp.Or(s.app.Types.Data(o.Type), "its data"))
+	case o.Removal.Marks.IsEmpty:
+		return "deletes it, if it is still empty"
 	case slices.Contains(o.Removal.Needs, plan.GrantDelete):
 		return describe.Deletion("")
 	case o.Removal.Action == action.Retain:

@@ -19,10 +19,10 @@ import (
 // decision about the stack usually settles all of them, such as to destroy the preview pr-11:
 //
 //	 UNFINISHED DEPLOYS 3
-//	>! pr-11    stack      2d   deploy died; 2 creating records
-//	 ?   Files  bucket     2d   exists, yours
-//	 ?   Jobs   queue      2d   not created
-//	 * pr-12    stack      24h  locked by ci; it may still be running
+//	>[ ]! pr-11    stack      2d   deploy died; 2 creating records
+//	 [ ]    Files  bucket     2d   exists, yours; empty
+//	 ?      Jobs   queue      2d   not created
+//	 [ ]* pr-12    stack      24h  locked by ci; it may still be running
 
 // unendedDeploys returns the stacks that get such a row, the longest silent first.
 func (s *orphansScreen) unendedDeploys() []*stack {
@@ -57,12 +57,7 @@ func (s *orphansScreen) groupByDeploy() {
 func (s *orphansScreen) deployRows() (rows []widget.Row) {
 	for _, st := range s.deploys {
 		own := lists.Filter(s.topics, func(t *topic) bool { return t.belowStack && t.orphan.Stack == st.ID })
-		creates := lists.Map(own, func(t *topic) widget.Row {
-			row := s.row([]*topic{t})
-			row.Name = "  " + row.Name
-			row.Cells = s.age(t.orphan.Since)
-			return row
-		})
+		creates := s.rowsBelowStack(own)
 		rows = append(rows, s.deployRow(st, own, creates))
 		rows = append(rows, creates...)
 	}
@@ -80,14 +75,8 @@ func (s *orphansScreen) deployRow(st *stack, own []*topic, creates []widget.Row)
 		Cells:  s.age(st.Unended.LastActive),
 		Text:   words.Join("; ", "deploy died", describe.CountCreatingRecords(records)),
 		Urgent: true,
+		Values: s.termsOfStack(st, creates),
 		Data:   st,
-	}
-	row.Values = func() string { // A filter that keeps a create keeps its stack too.
-		matches := lists.Filter(creates, func(create widget.Row) bool { return create.Matches(s.list.Filter()) })
-		if len(matches) > 0 {
-			return "stack:" + st.ID.String() + " " + s.list.Filter()
-		}
-		return "stack:" + st.ID.String()
 	}
 	switch {
 	case st.mayBeRunning():
@@ -95,6 +84,14 @@ func (s *orphansScreen) deployRow(st *stack, own []*topic, creates []widget.Row)
 		row.Text = "locked by " + st.Lock.Owner.User + "; it may still be running"
 	case st.Live != nil:
 		row.Text += "; " + cmp.Or(describe.Commit(st.Live).Row, "the stack") + " is in service"
+	}
+	switch {
+	case s.isPreviewTicked(st):
+		row.Mark = tickedBox + row.Mark
+		row.Role = theme.Bad
+		row.Urgent = false
+	case st.Unended.MayAbandon:
+		row.Mark = emptyBox + row.Mark
 	}
 	return row
 }
@@ -108,16 +105,19 @@ func (s *orphansScreen) attention() string {
 	return words.Join(", ", needYou(s.unanswered()+len(s.deploys)-unproven), counted("%d may be running", unproven))
 }
 
+// stackKeyColumn is where the effect of a key begins in the detail of a stack.
+const stackKeyColumn = 7
+
 func (s *orphansScreen) deployDetail(st *stack) widget.Detail {
 	d := widget.Detail{Title: st.ID.Name + "   " + where(st.ID)}
 	d.Lead.Say(theme.Plain, s.whatDeployLeft(st))
 	if st.mayBeRunning() {
 		d.Body = s.lockOwnerText(st)
 	}
-	const effectColumn = 7
-	d.Choices.Pair(key("enter"), effectColumn, plain("continue or roll back"))
+	d.Choices.Pair(key("enter"), stackKeyColumn, plain("continue or roll back"))
 	if st.Unended.MayAbandon {
-		d.Choices.Pair(key("X"), effectColumn, plain("destroy the stack: shows the plan first"))
+		d.Choices.Pair(key("space"), stackKeyColumn, plain("tick the stack, to destroy it in the clean-up"))
+		d.Choices.Pair(key("X"), stackKeyColumn, plain("destroy it alone: shows the plan first"))
 		if others := s.otherStacksOf(st.Unended.Run); others != "" {
 			d.Lead.Say(theme.Plain, "A destroy leaves the release's other stacks: "+others+".")
 		}
@@ -154,13 +154,15 @@ func (s *orphansScreen) otherStacksOf(run *record.Execution) string {
 	return some(lists.Map(others, func(m record.Member) string { return m.Stack.Name }))
 }
 
+const mayBeInUse = "This stack may be in use. Press enter to continue or roll back its deploy."
+
 // deployKeys act on a stack's row. They do not wait for the check of the orphans, because each opens a screen that
 // reads AWS itself.
 func (s *orphansScreen) deployKeys(st *stack) widget.Keys {
 	destroy := widget.Key{Names: "X", Word: "destroy…", Help: "destroy: shows the plan", Effect: widget.Acts,
 		Do: func() { s.openDestroy(st.ID) }}
 	return widget.Keys{
-		{Names: "enter", Word: "continue or roll back…", Help: "open the unfinished deploy", Do: func() { s.openRecovery(st.ID, "") }},
-		destroy.OffIf(!st.Unended.MayAbandon, "This stack may be in use. Press enter to continue or roll back its deploy."),
+		{Names: "enter", Word: "open…", Help: "open the unfinished deploy", Do: func() { s.openRecovery(st.ID, "") }},
+		destroy.OffIf(!st.Unended.MayAbandon, mayBeInUse),
 	}
 }

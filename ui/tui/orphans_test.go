@@ -16,14 +16,18 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// S25: a resource that has only a note is deleted by its typed name, and never in bulk.
+// S25: a retained resource with data is deleted by its typed name, and never in bulk.
 func TestARetainedResourceIsDeletedByName(t *testing.T) {
 	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
-		w.deploy("auth.yaml", with(retain, table("A", "id")), with(retain, table("B", "id")))
+		a, b := leftover{"A", "table"}, leftover{"B", "table"}
+		w.deploy("auth.yaml", a.yaml(), b.yaml())
 		w.deploy("auth.yaml", role("Auth", ""))
-		u := w.open("").press("o 3 enter").enters("shop-a").press("B").sees("0 more answered")
-		u.press("D").sees("ALL ITEMS").sent().press("Y").sent("DeleteTable").sees("cleaned up: 1 of 1").press("o").sees("shop-b")
+		w.must(w.cloud.Do(a.write("a")))
+		w.must(w.cloud.Do(b.write("b")))
+		u := w.open("").press("o down 3 B").sees("0 more answered")
+		u.press("D").sees("LOSES DATA 1").press("Y").enters("B").sent().press("esc Y").enters("A")
+		u.sent("DeleteTable").sees("cleaned up: 1 of 1").press("o").sees(b.name())
 	})
 }
 
@@ -31,7 +35,7 @@ func TestARetainedResourceNeedsNoAnswerWhileItExists(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("auth.yaml", with(retain, logs("Audit", 7)))
 		w.deploy("auth.yaml", role("Auth", ""))
-		u := w.open("").press("o").sees("kept on purpose let it go").seesNo("needs you").refused("D")
+		u := w.open("").press("o").sees("kept on purpose", "let it go ✓").seesNo("needs you").refused("D")
 		w.byHand("DeleteLogGroup", named("/shop/audit"), nil)
 		u.wait(time.Minute).press("r").sees("1 needs you")
 	})
@@ -40,7 +44,7 @@ func TestARetainedResourceNeedsNoAnswerWhileItExists(t *testing.T) {
 func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
-		w.open("").press("o").on("LoginLogs").press("3 2").sees("7 need you").press("1 D Y").sent()
+		w.open("").press("o").on("LoginLogs").press("3 2").sees("7 need you").refused("space").press("4 D Y").sent()
 	})
 }
 
@@ -48,11 +52,11 @@ func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 func TestAnAnswerForAnOrphanIsBoundToItsEvidence(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
-		u := w.open("").press("o G 1 esc o").sees("2 need you")
+		u := w.open("").press("o G 4 esc o").sees("2 need you")
 		w.byHand("CreateLogGroup", named("/shop/job03"), nil)
 		u.press("r").sees("3 need you", "again: Job03").on("OldApi").press("3 D")
 		w.deploy("api.yaml", api("OldApi", origin), role("Api", "")) // it is wanted again
-		u.wait(time.Second).press("Y").sent().sees("! - OldApi")
+		u.wait(time.Second).press("Y").sent().sees("! - api:OldApi")
 	})
 }
 
@@ -101,16 +105,19 @@ func TestEveryTombstoneOfOneResourceCanBeAnswered(t *testing.T) {
 		w.crash()
 		w.copyAPI("OrdersApi")
 		time.Sleep(time.Hour)
-		w.open("").press("enter 1 tab 1 D Y").finish().press("o tab 2 tab 2 tab 1").seesNo("what to do?")
+		w.open("").press("enter 1 tab 1 D Y").finish().press("o tab 2 tab 2 tab 4").seesNo("what to do?")
 	})
 }
 
 func TestATypedNameCountsOnlyForTheRowThatAsked(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.orphans()
-		u := w.open("").press("o").on("Sessions").press("3")
-		u.send(tea.MouseWheelMsg{Button: tea.MouseWheelUp})
-		u.enters("shop-sessions").press("D Y").sent("DeleteTable")
+		w.crash()
+		time.Sleep(time.Hour)
+		u := w.open("").press("enter 1 tab 1 D Y").finish().press("o").on("OrdersApi").refused("space").press("3")
+		_, asked := u.m.top().(*orphansScreen).selected()
+		u.before = len(w.cloud.Log())
+		u.send(tea.MouseWheelMsg{Button: tea.MouseWheelDown})
+		u.enters(asked.physical).press("D").sees("may belong to somebody else").press("Y").sent("DeleteApi")
 	})
 }
 
@@ -125,27 +132,21 @@ func TestACleanUpNeedsAnAnswerAndCanBeStopped(t *testing.T) {
 	})
 }
 
-func TestAnAnswerHasTheSameNumberInRecoveryAndInOrphans(t *testing.T) {
+func TestOnlyADeleteHasTheDigitThree(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter")
-		numbers := map[string]map[int]action.Kind{}
-		for _, asked := range u.m.top().(*recoveryScreen).topics {
-			asked.chosen = nil
-			numbers[asked.id] = map[int]action.Kind{}
+		sections := map[string]bool{}
+		for _, asked := range w.open("").press("o").m.top().(*orphansScreen).topics {
 			for _, a := range asked.answers {
-				numbers[asked.id][a.Key] = a.Option.Choice
-			}
-		}
-		u.press("D Y").finish().press("esc o").sees("1 needs you", "OrdersApi")
-		for _, asked := range u.m.top().(*orphansScreen).topics {
-			for _, a := range asked.answers {
-				want, isUsed := numbers[asked.id][a.Key]
-				if (isUsed || a.Option.Choice != action.Delete) && want != a.Option.Choice {
-					w.Errorf("%s: %d is %s, but %q in the recovery", asked.id, a.Key, a.Option.Choice, want)
+				sections[a.section] = true
+				if (a.Key == 3) != (a.section == deletes) || (a.Key == 4) != (a.section == forgets) {
+					w.Errorf("%s: %d is %q", asked.id, a.Key, a.Row)
 				}
 			}
+		}
+		if !sections[deletes] || !sections[forgets] || !sections[letsGo] {
+			w.Errorf("the rows offer only %v", sections)
 		}
 	})
 	inWorld(t, func(w *world) {
@@ -184,7 +185,7 @@ func TestARetainedBucketWithObjectsIsRefusedBeforeItsNameIsAskedFor(t *testing.T
 			w.Errorf("the command is not refused: %v", err)
 		}
 		w.byHand("DeleteObject", object, nil)
-		u.press("r 3").enters("shop-files").press("D Y").finish().sees("cleaned up: 1 of 1")
+		u.press("r 3 D Y").finish().sees("cleaned up: 1 of 1")
 	})
 }
 
@@ -204,5 +205,19 @@ func TestRetainedVersionsAreFoldedAndCheckedOnRequest(t *testing.T) {
 		w.fault(awssim.Denied, "GetResource", -1)
 		u.press("r").sees("2 need you", "Version1").seesNo("nothing to do")
 		u.press("esc o").sees("all answered", "nothing to do: 2 retained versions")
+	})
+}
+
+func TestAStrangersTableHasTheSameWordsInARecoveryAndAsAnOrphan(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", table("Refunds", "id"))
+		key := map[string]any{"AttributeName": "id", "KeyType": "HASH"}
+		attribute := map[string]any{"AttributeName": "id", "AttributeType": "S"}
+		w.cloud.AddFault(awssim.Fault{Operation: "CreateTable", Kind: awssim.NotExecutedUnanswered, Then: []awssim.Action{{Op: "CreateTable",
+			Params: map[string]any{"TableName": "shop-refunds", "BillingMode": "PAY_PER_REQUEST", "KeySchema": []any{key}, "AttributeDefinitions": []any{attribute}}}}})
+		w.kill("shop.yaml")
+		time.Sleep(time.Hour)
+		u := w.open("").press("enter").sees("maybe yours").press("o").on("Refunds").sees("maybe yours").press("2 D Y").finish()
+		u.press("esc").wait(time.Second).settle().sees("Refunds", "maybe yours").seesNo("probably not yours", "PROBABLY NOT YOURS")
 	})
 }

@@ -343,6 +343,7 @@ func refreshPlanRow(row *widget.Row) {
 
 const (
 	tickedBox = "[x]"
+	partBox   = "[.]"
 	emptyBox  = "[ ]"
 )
 
@@ -364,7 +365,7 @@ func (s *planScreen) box(e *describe.Entry) string {
 	case s.isOpenRename(e) && !slices.ContainsFunc(e.All(), s.isSent):
 		return emptyBox
 	case slices.ContainsFunc(e.Resources(), s.isTicked), slices.ContainsFunc(e.Followers, s.isSent):
-		return "[.]"
+		return partBox
 	}
 	return emptyBox
 }

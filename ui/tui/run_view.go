@@ -92,7 +92,10 @@ func (r *runScreen) succeeded() bool {
 
 // answersCarriedOut is succeeded for a recovery or a clean-up. What was left for later keeps its stack uncertain, but is no failure.
 func (r *runScreen) answersCarriedOut() bool {
-	isTrouble := func(exit int) bool { return exit != deploy.ExitDone && exit != deploy.ExitUncertain }
+	isTrouble := func(exit int) bool {
+		isForLeftOut := exit == deploy.ExitBlocked && len(r.leftOut) > 0
+		return exit != deploy.ExitDone && exit != deploy.ExitUncertain && !isForLeftOut
+	}
 	endedWell := !r.live && r.failure == nil && !isTrouble(r.outcome.Exit) && !slices.ContainsFunc(r.outcome.Exits, isTrouble)
 	return endedWell && r.story.UpTo(describe.StageQueued) == len(r.leftForLater())
 }
@@ -127,7 +130,7 @@ func (r *runScreen) silent() bool {
 // waits is how long a recovery still waits, in case a request of the killed run reaches AWS late.
 func (r *runScreen) waits() time.Duration {
 	if r.live {
-		return r.timeline.Began.Waits.Sub(r.story.Now)
+		return r.timeline.WaitsUntil().Sub(r.story.Now)
 	}
 	return 0
 }

@@ -145,7 +145,7 @@ func TestScreensOfOrphans(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
 		u := w.open("").press("o 3 down").picture("orphans")
-		u.press("enter").picture("orphans-why").press("2 tab 1 tab 1 D").picture("orphans-question").sent()
+		u.press("enter").picture("orphans-why").press("2 tab 4 tab 4 D").picture("orphans-question").sent()
 		u.press("Y").sent("DeleteApi").picture("orphans-done").press("o").sees("all answered", "Sessions")
 	})
 }

@@ -38,6 +38,7 @@ func TestOneHostNameDoesNotUnlockTwoJobs(t *testing.T) {
 	inWorld(t, func(w *world) {
 		for _, name := range []string{"pr-1", "pr-2"} {
 			w.job = "https://ci.example/" + name
+			w.deploy(name+".yaml", previewAlerts) // The stack is in service.
 			w.killPreview("ci", name)
 		}
 		w.alive.Store("ci", resource.Perhaps)

@@ -166,7 +166,28 @@ func (d demo) deployEarlierReleases() error {
 	if err != nil {
 		return err
 	}
+	err = d.addCoupons()
+	if err != nil {
+		return err
+	}
 	return d.deploy("checkout.yaml", earlier, nil)
+}
+
+// addCoupons gives the list of orphans some data to count.
+func (d demo) addCoupons() error {
+	for _, table := range d.cloud.State().Tables {
+		if !strings.Contains(table.Name, "Coupons") {
+			continue
+		}
+		for _, code := range []string{"SPRING10", "SUMMER15", "WELCOME5"} {
+			item := map[string]any{"code": map[string]any{"S": code}}
+			err := d.cloud.Do(awssim.Action{Op: "PutItem", Params: map[string]any{"TableName": table.Name, "Item": item}})
+			if err != nil {
+				return fmt.Errorf("add a coupon: %w", err)
+			}
+		}
+	}
+	return nil
 }
 
 // killPreview leaves three creating records with different findings. The role exists. The log group has a name, so a

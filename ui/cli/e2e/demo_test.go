@@ -72,7 +72,7 @@ func TestStoryTheDemoLeadsThroughReviewRecoveryAndOrphans(t *testing.T) {
 			u.reads("select Worker")
 			u.reads("A creating record", "to delete it")
 			u.reads("select Coupons")
-			u.reads("kept on purpose", "Press D")
+			u.reads("3 items; kept on purpose", "Press D")
 			u.reads("DELETES 1", "FORGETS 1", "Press Y")
 			u.shows("cleaned up", "That was the tour")
 			if u.keys > 25 {
