@@ -18,9 +18,34 @@ import (
 //   - A release is the attempts that retry or correct each other.
 //   - A rollback is a run too. Its Of is the run that it undoes, and its Basis.AsOf the run that it returns to.
 
+// Rollbacks answers these questions for one read of the store. It decodes and judges each rollback only once, because
+// the status of each of an app's stacks asks about the rollbacks of all the others.
+type Rollbacks struct {
+	view     record.View
+	closing  map[record.StackID]*plan.Plan // nil if the stack does not end with a rollback
+	undone   map[*plan.Plan]deployCommands
+	standing map[*plan.Plan][]record.Execution
+}
+
+// NewRollbacks returns the Rollbacks of a view. They must not be used after that read has ended.
+func NewRollbacks(v record.View) *Rollbacks {
+	return &Rollbacks{view: v, closing: map[record.StackID]*plan.Plan{}, undone: map[*plan.Plan]deployCommands{},
+		standing: map[*plan.Plan][]record.Execution{}}
+}
+
+// remembered returns the result of find for a key, and calls find only once for each key.
+func remembered[K comparable, V any](known map[K]V, key K, find func(K) V) V {
+	found, isKnown := known[key]
+	if !isKnown {
+		found = find(key)
+		known[key] = found
+	}
+	return found
+}
+
 // UndoneReleaseRun returns the run that deployed a release to this stack, if that release is still in effect here and
 // another stack has rolled it back. Otherwise it returns "".
-func UndoneReleaseRun(v record.View, stack record.StackID, runs []record.Execution) string {
+func (r *Rollbacks) UndoneReleaseRun(stack record.StackID, runs []record.Execution) string {
 	runs = withoutRolledBack(runs)
 	if len(runs) == 0 {
 		return ""
@@ -29,8 +54,8 @@ func UndoneReleaseRun(v record.View, stack record.StackID, runs []record.Executi
 	if last.Verb != record.VerbDeploy || !IsOfSeveral(last) {
 		return ""
 	}
-	for _, rollback := range lastRollbacksInApp(v, last) {
-		for _, run := range StillInEffect(v, rollback) {
+	for _, rollback := range r.lastInApp(last) {
+		for _, run := range remembered(r.standing, rollback, r.StillInEffect) {
 			if run.Stack == stack {
 				return run.ID
 			}
@@ -41,16 +66,17 @@ func UndoneReleaseRun(v record.View, stack record.StackID, runs []record.Executi
 
 // StillInEffect returns the deploys that belong to the release which a rollback undoes, and that are still in effect in
 // their stacks, oldest first. It first collects the undone commands, and then looks for their runs in each stack.
-func StillInEffect(v record.View, rollback *plan.Plan) (standing []record.Execution) {
-	undone := undoneBy(v, rollback)
+func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execution) {
+	v := r.view
+	undone := slices.Clone(remembered(r.undone, rollback, r.undoneBy))
 	if undone == nil {
 		return nil
 	}
 	// isUndone reads the variable undone, so it also matches the commands that the next loop adds.
 	isUndone := func(e record.Execution) bool { return undone.have(v, e) }
 	// A stack that failed twice is rolled back past both releases, so the other stacks must be too.
-	for _, other := range lastRollbacksInApp(v, &undone[0]) {
-		theirs := undoneBy(v, other)
+	for _, other := range r.lastInApp(&undone[0]) {
+		theirs := remembered(r.undone, other, r.undoneBy)
 		if slices.ContainsFunc(theirs, isUndone) {
 			undone = append(undone, theirs...)
 		}
@@ -94,8 +120,8 @@ func (c deployCommands) have(v record.View, e record.Execution) bool {
 }
 
 // undoneBy returns the deploys of an app that a rollback undoes, with their earlier attempts.
-func undoneBy(v record.View, rollback *plan.Plan) deployCommands {
-	own := optional.Value(v.Executions(rollback.Stack))
+func (r *Rollbacks) undoneBy(rollback *plan.Plan) deployCommands {
+	own := optional.Value(r.view.Executions(rollback.Stack))
 	undone := lists.Filter(own, func(e record.Execution) bool { return IsOfSeveral(&e) && IsUndoneBy(rollback, e) })
 	if len(undone) == 0 {
 		return nil
@@ -111,19 +137,21 @@ func IsUndoneBy(rollback *plan.Plan, run record.Execution) bool {
 	return run.ID == rollback.RolledBackRun || slices.Contains(rollback.Undone, run.ID)
 }
 
-// lastRollbacksInApp returns the plans of the closing rollbacks of the stacks in the app of a deploy.
-func lastRollbacksInApp(v record.View, deployed *record.Execution) (rollbacks []*plan.Plan) {
-	for _, name := range deployed.Basis.AppStacks {
-		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: deployed.Stack.Scope}))
-		rollback := closingRollback(runs)
-		if rollback == nil {
-			continue
-		}
-		if p := optional.Value(plan.Load(v, rollback.Plan)); p != nil { // the store keeps only the newest plans
-			rollbacks = append(rollbacks, p)
-		}
+// lastInApp returns the plans of the closing rollbacks of the stacks in the app of a deploy.
+func (r *Rollbacks) lastInApp(deployed *record.Execution) []*plan.Plan {
+	plans := lists.Map(deployed.Basis.AppStacks, func(name string) *plan.Plan {
+		return remembered(r.closing, record.StackID{Name: name, Scope: deployed.Stack.Scope}, r.closingPlan)
+	})
+	return lists.Without(plans, nil)
+}
+
+// closingPlan returns the plan of a stack's closing rollback, or nil. The store keeps only the newest plans.
+func (r *Rollbacks) closingPlan(stack record.StackID) *plan.Plan {
+	rollback := closingRollback(optional.Value(r.view.Executions(stack)))
+	if rollback == nil {
+		return nil
 	}
-	return rollbacks
+	return optional.Value(plan.Load(r.view, rollback.Plan))
 }
 
 // closingRollback returns the rollback that a stack's runs end with, or nil. It looks past each "deploy --as-of" of

@@ -30,7 +30,7 @@ func TestARollbackLeavesTheRestOfAReleaseStanding(t *testing.T) {
 	} {
 		h := inOrder(append([]record.Execution{deployed("db1", "shop-db", 0, first), deployed("web1", "shop-web", 0, first)}, c.later...)...)
 		rollback := &plan.Plan{Stack: stack("shop-web"), RolledBackRun: h.runs[len(h.runs)-1].ID}
-		inDB := lists.Filter(StillInEffect(h, rollback), func(e record.Execution) bool { return e.Stack.Name == "shop-db" })
+		inDB := lists.Filter(NewRollbacks(h).StillInEffect(rollback), func(e record.Execution) bool { return e.Stack.Name == "shop-db" })
 		if got := ids(inDB); got != c.want {
 			t.Errorf("%s: got %q, want %q", why, got, c.want)
 		}

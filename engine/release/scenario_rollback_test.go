@@ -258,7 +258,7 @@ func TestAnAutomaticRollbackIncludesOnlyTheUpdatesOfEarlierAttempts(t *testing.T
 }
 
 func TestStatusFindsTheStackThatStillHasAnUndoneRelease(t *testing.T) {
-	when := rule(t, func(s *store) string { return release.UndoneReleaseRun(s, db, s.of(db)) }, deploy("db2"),
+	when := rule(t, func(s *store) string { return release.NewRollbacks(s).UndoneReleaseRun(db, s.of(db)) }, deploy("db2"),
 		deploy("web2", failed))
 	back := rollback("web3", "web2", "web1")
 	createdBy := func(run string, origin record.Origin) entry {

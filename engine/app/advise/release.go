@@ -75,7 +75,7 @@ func (a *Adviser) suggestHarmlessFirst(back command.Invocation, plans plan.Bundl
 func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *prepare.Change, rollback *plan.Plan) (added bool) {
 	// A failed read only omits advice.
 	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) {
-		return release.StillInEffect(v, rollback), nil
+		return release.NewRollbacks(v).StillInEffect(rollback), nil
 	}))
 	standing = slices.DeleteFunc(standing, func(run record.Execution) bool { return release.IsUndoneBy(rollback, run) || c.PlanSet.Undoes(run) })
 	if len(standing) == 0 || c.RollsBackRelease() {

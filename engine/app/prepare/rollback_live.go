@@ -83,8 +83,9 @@ func stacksLeftOut(v record.View, own *Change, changes []*Change) (names []strin
 	if own.RollsBackRelease() { // The changes cover that release, but not a failed release before it.
 		undoing = lists.Filter(changes, undoesOtherRuns)
 	}
+	rollbacks := release.NewRollbacks(v)
 	for _, c := range undoing {
-		for _, run := range release.StillInEffect(v, c.Plan) {
+		for _, run := range rollbacks.StillInEffect(c.Plan) {
 			stacks = append(stacks, run.Stack)
 		}
 	}

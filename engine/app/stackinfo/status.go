@@ -148,9 +148,9 @@ func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, erro
 		ids := slices.DeleteFunc(slices.Clone(all), func(id record.StackID) bool { return !mistakes && workspace.PlannedByMistake(v, id, all) })
 		slices.SortFunc(ids, func(x, y record.StackID) int { return cmp.Compare(x.String(), y.String()) })
 		stacks := make([]Status, len(ids))
-		apps := assembly.Cache{}
+		shared := newStatusCache(v)
 		for i := 0; i < len(ids) && err == nil; i++ {
-			stacks[i], err = si.status(v, ids[i], apps)
+			stacks[i], err = si.status(v, ids[i], shared)
 		}
 		return stacks, err
 	})
@@ -163,7 +163,7 @@ func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, erro
 // Status returns the status of one stack.
 func (si *Reader) Status(ctx context.Context, id record.StackID) (Status, error) {
 	s, err := workspace.Read(ctx, si.Workspace, func(v record.View) (Status, error) {
-		return si.status(v, id, assembly.Cache{})
+		return si.status(v, id, newStatusCache(v))
 	})
 	if err == nil {
 		err = si.addProgress(&s)
@@ -172,7 +172,7 @@ func (si *Reader) Status(ctx context.Context, id record.StackID) (Status, error)
 }
 
 // status is Status without the progress, which is not in the store. apps caches the CDK assemblies across stacks.
-func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) (Status, error) {
+func (si *Reader) status(v record.View, id record.StackID, shared statusCache) (Status, error) {
 	records, bad, recordErr := v.Records(id)
 	lock, lockErr := si.LockOf(v, id)
 	tombstones, tombstoneErr := v.Tombstones(id)
@@ -205,13 +205,23 @@ func (si *Reader) status(v record.View, id record.StackID, apps assembly.Cache) 
 	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting)+len(s.Incomplete)+len(s.NotUpdated) > 0 {
 		s.Names = record.Names(records)
 	}
-	if err := cmp.Or(recordErr, lockErr, tombstoneErr, ownerErr, si.addLastRun(v, &s, apps)); err != nil {
+	if err := cmp.Or(recordErr, lockErr, tombstoneErr, ownerErr, si.addLastRun(v, &s, shared)); err != nil {
 		return s, err
 	}
 	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
 	s.Advice = si.flagsFor(&s).Advice(s.Suggestions)
 	err := s.addLatestChange(v, records)
 	return s, err
+}
+
+// A statusCache has what the statuses of several stacks share during one read of the store.
+type statusCache struct {
+	apps      assembly.Cache
+	rollbacks *release.Rollbacks
+}
+
+func newStatusCache(v record.View) statusCache {
+	return statusCache{apps: assembly.Cache{}, rollbacks: release.NewRollbacks(v)}
 }
 
 // inProgress reports whether a running process is creating or taking over the resource.
@@ -229,7 +239,7 @@ func inProgress(r *record.Record, lock *workspace.Lock) bool {
 }
 
 // addLastRun fills in the last run, the last template, and the commands that continue from there.
-func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) error {
+func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error {
 	runs, err := v.Executions(s.ID)
 	if err != nil {
 		return err
@@ -305,14 +315,14 @@ func (si *Reader) addLastRun(v record.View, s *Status, apps assembly.Cache) erro
 		return nil
 	}
 	s.Replan = si.replanning(v, s, onlyPlan)
-	s.undoneRelease = release.UndoneReleaseRun(v, s.ID, runs)
+	s.undoneRelease = shared.rollbacks.UndoneReleaseRun(s.ID, runs)
 	if err := si.addStoppedRequest(v, s, runs, work); err != nil {
 		return err
 	}
 	if err := si.markEnded(v, s, runs); err != nil {
 		return err
 	}
-	if err := s.markRemoved(v, runs, apps); err != nil {
+	if err := s.markRemoved(v, runs, shared.apps); err != nil {
 		return err
 	}
 	return si.markUnlisted(v, s)

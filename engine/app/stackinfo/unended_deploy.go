@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"reclaim/engine/app/workspace"
-	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
@@ -125,7 +124,7 @@ func (si *Reader) UnendedDeploys(ctx context.Context, only record.StackID) ([]Ad
 		if !only.IsZero() {
 			ids = []record.StackID{only}
 		}
-		apps := assembly.Cache{}
+		shared := newStatusCache(v)
 		for _, id := range ids {
 			runs, err := v.Executions(id)
 			if err != nil {
@@ -134,7 +133,7 @@ func (si *Reader) UnendedDeploys(ctx context.Context, only record.StackID) ([]Ad
 			if !isUnendedDeploy(latestChange(runs)) { // A whole status takes much longer to read.
 				continue
 			}
-			s, err := si.status(v, id, apps)
+			s, err := si.status(v, id, shared)
 			if err != nil {
 				return nil, err
 			}
