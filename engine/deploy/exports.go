@@ -94,7 +94,7 @@ func (d *deployment) interruptedExports(ctx context.Context, doomed map[record.R
 func (d *deployment) readHistory(ctx context.Context) error {
 	return d.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(d.stack)
-		good := record.TargetBefore(runs, len(runs))
+		good := record.LastWhole(runs, len(runs))
 		d.canGoBack = good >= 0 && runs[good].Basis.Source != ""
 		d.stored.list = record.LastOutputs(runs)
 		if len(d.stored.list) == 0 {

@@ -88,10 +88,14 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 }
 
 // SupersedesUnfinished reports whether a deploy without changes must run to take the place of an unfinished rollback.
-// It also must after a deploy with blocked deletes, because an export needs a complete deploy.
+// It also must after a deploy with blocked deletes or several layers, because an export needs one complete template.
 func SupersedesUnfinished(runs []record.Execution, p *plan.Plan) bool {
 	last := record.TargetBefore(runs, len(runs))
-	return p.IsComplete() && last >= 0 && !runs[last].Complete()
+	if !p.IsComplete() || last < 0 {
+		return false
+	}
+	bringsOneTemplate := len(runs[last].Basis.Layers) > 0 && len(p.Basis.Layers) == 0
+	return !runs[last].Complete() || bringsOneTemplate
 }
 
 // hasNewSource reports whether the template's repository or path has changed since the last deploy. Unless the change

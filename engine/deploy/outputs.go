@@ -87,13 +87,10 @@ func (d *deployment) reportFailedOutputs(failed map[string]error) {
 			continue
 		}
 		d.failedOutputs = append(d.failedOutputs, name)
-		d.problems.add(record.Problem{ID: outputPrefix + name, Result: string(event.Failed),
+		d.problems.add(record.Problem{ID: record.OutputPrefix + name, Result: string(event.Failed),
 			Reason: bounded(err.Error()), At: d.now().UTC()})
 	}
 }
-
-// outputPrefix starts the ID of a problem with an output. No logical ID has a dot.
-const outputPrefix = "Outputs."
 
 // unresolvedOutputs resolves the outputs with no attribute known, so that each value lists all the resources that it
 // depends on.

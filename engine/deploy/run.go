@@ -291,8 +291,8 @@ func (d *deployment) runItem(ctx context.Context, it *plan.Item, release func())
 	if !it.Removal && d.staysInPlace(it.ID) {
 		d.publishUnchanged(ctx, it)
 	}
-	for _, group := range it.Marks.PrecedesGroups { // The rule needs the ID of a group whose task has not run yet.
-		d.publishUnchanged(ctx, d.req.Plan.Item(group, 0))
+	for _, later := range it.Marks.Precedes { // The item needs the ID of a resource whose task has not run yet.
+		d.publishUnchanged(ctx, d.req.Plan.Item(later, 0))
 	}
 	if it.MovesTo.ID != "" {
 		d.reportDeparture(it)

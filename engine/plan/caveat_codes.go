@@ -19,6 +19,7 @@ var caveatNotes = []words.Code{
 	words.StageNotLive,
 	words.VersionNotLive,
 	words.RoutesNotLive,
+	words.OnlyNotLive,
 	words.RoleCreatedAgain,
 }
 

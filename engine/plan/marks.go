@@ -27,9 +27,9 @@ type Marks struct {
 	DeletesRoutesFirst bool `json:"deletesRoutesFirst,omitempty"`
 	// HoldsRoutes is set on a new permission without which the routes that the plan puts live cannot call their function.
 	HoldsRoutes bool `json:"holdsRoutes,omitempty"`
-	// PrecedesGroups lists the security groups for whose updates this new rule does not wait, although it refers to
-	// them. Item.DependsOn omits them.
-	PrecedesGroups []string `json:"precedesGroups,omitempty"`
+	// Precedes lists the resources for whose updates the item does not wait, although it refers to them: a new rule's
+	// security groups, or the function of an alias that is rolled back. Item.DependsOn omits them.
+	Precedes []string `json:"precedesGroups,omitempty"`
 	// FollowsRules is set on the update of the rule's own group, which waits for the rule.
 	FollowsRules bool `json:"followsRules,omitempty"`
 

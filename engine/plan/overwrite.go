@@ -33,7 +33,7 @@ const (
 	LacksFiles     Lack = "files"     // they were in no commit
 	LacksRollback  Lack = "rollback"  // or a deploy with --as-of
 	LacksParameter Lack = "parameter" // a value that was typed
-	LacksDeploy    Lack = "deploy"    // a partial deploy, which the template of a rollback lacks (S24)
+	LacksDeploy    Lack = "deploy"    // a partial deploy, which a rollback cannot keep (S24)
 )
 
 // Message says whose run it is, and what to do.

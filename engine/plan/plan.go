@@ -63,6 +63,9 @@ type Plan struct {
 	Basis record.Basis `json:"basis,omitzero"`
 	// Selected limits a deploy to these resources and their dependencies. Items still lists every resource.
 	Selected []string `json:"selected,omitempty"`
+	// Publishers maps each of the Selected edits to the versions and deployments that copy it, and to their aliases and
+	// stages. Those are selected with it.
+	Publishers map[string][]string `json:"publishers,omitempty"`
 	// ChangedRoutes has the routes that the same command has already changed in other stacks, by the physical ID of the
 	// deployment that misses them.
 	ChangedRoutes map[string][]string `json:"changedRoutes,omitempty"`
@@ -131,6 +134,7 @@ func (p *Plan) DeploysFiles() bool { return p.Verb == VerbDeploy && p.Basis.AsOf
 func (p *Plan) UseFiles() {
 	p.Verb = VerbDeploy
 	p.Basis.AsOf = ""
+	p.Basis.Layers = nil
 }
 
 // Limits returns the logical IDs in Removes, without duplicates, or nil if there are none. It ignores Selected.

@@ -124,7 +124,7 @@ func (p *Plan) NoSuchItem(flag, id string) error {
 }
 
 // WithDependencies returns the IDs that --only selects: the named resources, the resources inside a named nested stack
-// or construct, and their dependencies. unknown lists the names that match nothing.
+// or construct, their dependencies and their Publishers. unknown lists the names that match nothing.
 func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unknown []string) {
 	selected = map[string]bool{}
 	find := p.Finder()
@@ -147,7 +147,7 @@ func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unkno
 	add = func(id string) {
 		if it := find(id, 0); it != nil && !selected[id] {
 			selected[id] = true
-			for _, dep := range slices.Concat(it.DependsOn, it.After, restoredAfter[id], staysWith[id]) {
+			for _, dep := range slices.Concat(it.DependsOn, it.After, restoredAfter[id], staysWith[id], p.Publishers[id]) {
 				add(dep)
 			}
 			for _, ref := range slices.Concat(it.DeletesFirst, it.Succeeds) {

@@ -35,7 +35,7 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 	m.runs = stacks[0].Runs
 	request := m.opts.Move
 	if m.opts.Stored != nil {
-		m.since = runsAfter(m.runs, m.opts.Stored.Run.ID)
+		m.since = runsAfter(m.runs, m.opts.Stored.AsOf)
 		request.Back = m.reverseMoves()
 	}
 	if request.None { // --move none accepts the current IDs where a move cannot be reversed.

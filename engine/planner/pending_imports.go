@@ -18,20 +18,26 @@ import (
 // stack data, and the stack api imports its ARN. api is planned and reviewed with an unknown value. After data has run,
 // Settle binds api's template again with the real ARN. checkAwaited refuses to run api's plan if data's has not run.
 
+// Rebind binds a template again. It keeps the known answers of a basis, and looks up those that were pending.
+type Rebind func(t *template.Template, in template.Binding, planned record.Basis) (*template.Graph, error)
+
 // Settle fills in a plan's pending imports after the exporting stacks have been deployed. The reviewed items and
 // fingerprint do not change: the run treats such an import like any other value that was unknown in the plan (S17). The
-// returned plan is for one run, and must not be saved.
-func Settle(ctx context.Context, env decide.Env, t *template.Template, in template.Binding, p *plan.Plan) (*plan.Plan, *template.Graph, error) {
+// returned plan is for one run, and must not be saved. graphWith returns the plan's graph, from one template or several.
+func Settle(ctx context.Context, env decide.Env, p *plan.Plan, graphWith func(Rebind) (*template.Graph, error),
+) (*plan.Plan, *template.Graph, error) {
 	env.Earlier = nil // Use the stored outputs, not those that earlier plans predicted.
 	if err := checkAwaited(ctx, env, p); err != nil {
 		return nil, nil, err
 	}
-	settled := *p
-	settled.Basis.Answers = slices.DeleteFunc(slices.Clone(p.Basis.Answers), func(a resource.Answered) bool { return a.Value.HasUnknown() })
-	g, err := bindTo(ctx, env, t, in, p.Stack, settled.Basis)
+	g, err := graphWith(func(t *template.Template, in template.Binding, planned record.Basis) (*template.Graph, error) {
+		planned.Answers = slices.DeleteFunc(slices.Clone(planned.Answers), func(a resource.Answered) bool { return a.Value.HasUnknown() })
+		return bindTo(ctx, env, t, in, p.Stack, planned)
+	})
 	if err != nil {
 		return nil, nil, err
 	}
+	settled := *p
 	settled.Basis.Answers = basis(env, g).Answers
 	if from := settled.Awaits(); from != "" { // That stack's run has left the value unknown.
 		return nil, nil, words.PlanIsAPreview.With(from).AsRefusal()

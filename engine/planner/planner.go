@@ -296,6 +296,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 		if err := m.keepOutboundRules(ctx, items, undone); err != nil {
 			return nil, err
 		}
+		m.putAliasesFirst(items)
 	}
 	blockDependents(items)
 	if m.back != nil {
@@ -309,6 +310,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.groupChanges(items)
 	m.relateAccess(items)
 	m.traceCauses(ctx, items)
+	m.guardHotfixes(items)
 	m.markSupportingResources(items)
 	holdMembers(items, groups)
 	m.holdSourcesOfGuarded(items)
@@ -332,6 +334,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Template = m.templateRef()
 	p.Note(o.Notes...)
 	p.Selected = o.Selected
+	m.addPublishers(p)
 	p.ChangedRoutes = o.ChangedRoutes
 	p.Basis = basis(env, g)
 	p.Basis.CDK = o.CDK

@@ -170,7 +170,7 @@ func RunThatBeganToUse(runs []record.Execution, used resource.Lookup) string {
 		if e.Verb != record.VerbDeploy || e.Refused || !imported(&e).IsSet() {
 			continue
 		}
-		before := record.TargetBefore(runs, i)
+		before := record.LastWhole(runs, i)
 		if before < 0 || !value.Equal(imported(&runs[before]), imported(&e)) {
 			return e.ID
 		}
@@ -230,7 +230,7 @@ func (x exportsOf) importsIn(e *record.Execution) []resource.Answered {
 func (x exportsOf) runThatLeft(runs []record.Execution) string {
 	isNewer := func(a resource.Answered) bool { return !x.has(a.Lookup, a.Value) }
 	for i, e := range slices.Backward(runs) {
-		before := record.TargetBefore(runs, i)
+		before := record.LastWhole(runs, i)
 		if e.Verb != record.VerbDeploy || e.Refused || before < 0 {
 			continue
 		}

@@ -36,6 +36,9 @@ type RollbackTarget struct {
 	Runs   []record.Execution // all runs of the stack
 	Target *record.Execution  // the run to return to, or nil; see release.TargetOf
 	Undone []record.Execution // all runs after Target
+	// Layers and Hotfixes say which run's template each resource returns to. They are set if Target is.
+	Layers   record.Layers
+	Hotfixes release.Hotfixes
 	// Requested is set if the user asked for the rollback, and is false for an automatic rollback.
 	Requested bool
 	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
@@ -52,12 +55,22 @@ type RollbackTarget struct {
 func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackID, execution string) (RollbackTarget, error) {
 	var all []record.Execution
 	var at int
+	var layers record.Layers
+	var hotfixes release.Hotfixes
 	err := env.Store.Read(ctx, func(v record.View) (err error) {
 		all, err = v.Executions(stack)
 		if err != nil {
 			return err
 		}
 		at, err = release.TargetOf(v, all, execution)
+		if err != nil || at < 0 {
+			return err
+		}
+		layers, err = release.ReadLayers(v, all, at)
+		if err != nil {
+			return err
+		}
+		hotfixes, err = release.HotfixesAfter(v, all, at, execution)
 		return err
 	})
 	if err != nil {
@@ -78,7 +91,7 @@ func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackI
 	if err := CheckNotHandedOver(all[i:]); err != nil {
 		return RollbackTarget{}, err
 	}
-	target := RollbackTarget{Run: execution, Runs: all, run: &all[i], since: runIDs(all[i:])}
+	target := RollbackTarget{Run: execution, Runs: all, Layers: layers, Hotfixes: hotfixes, run: &all[i], since: runIDs(all[i:])}
 	if at >= 0 {
 		target.Target = &all[at]
 		target.Undone = all[at+1:]
@@ -143,6 +156,9 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err != nil {
 		return nil, err
 	}
+	if err := b.checkNotRejected(ctx, env); err != nil {
+		return nil, err
+	}
 	undone := runIDs(target.Undone)
 	steps, err := stepsOf(ctx, env.Store, stack, undone...)
 	if err != nil {
@@ -178,6 +194,9 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 		return nil, err
 	}
 	b.writes = release.WritesIn(slices.Concat(leftSteps, steps))
+	for id := range target.Hotfixes.Kept {
+		delete(b.writes, id)
+	}
 	b.movesBack = map[string]bool{}
 	b.restores = map[string]int{}
 	b.leftDrift = map[string][]value.Path{}
@@ -213,14 +232,11 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	p.RolledBackRun = target.Run
 	p.Undone = undone
 	m.noteRollbackTarget(p)
-	m.guardSeparateDeploys(p, slices.Concat(leftSteps, steps))
+	m.noteKeptHotfixes(p)
 	m.noteKeptUpdates(p, steps)
 	m.markKeepableLogs(p)
 	noteStayingProperties(p)
 	noteRecreated(p, steps)
-	if err := m.noteRejectedTarget(ctx, p); err != nil {
-		return nil, err
-	}
 	m.noteLiveValues(p)
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
 		return nil, err
@@ -234,7 +250,7 @@ func (m *maker) assumeRestored() {
 	for _, r := range m.graph.Resources {
 		versions := m.state.Generations(r.ID)
 		i := slices.IndexFunc(versions, func(v record.Record) bool { return !m.decisions.MadeByUndone(&v) })
-		if i < 1 || !versions[i].Restorable() || versions[i].Type != r.Type {
+		if i < 1 || m.back.Hotfixes.Kept[r.ID] != nil || !versions[i].Restorable() || versions[i].Type != r.Type {
 			continue
 		}
 		if versions[i].Custom != nil { // Only the handler can restore an earlier physical ID.
@@ -363,12 +379,12 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 	var others []string
 	for _, run := range m.back.Undone {
 		isSameRelease := run.ID == m.back.Run || release.AreRetries(&run, m.back.run)
-		if run.Verb == string(plan.VerbDeploy) && !isSameRelease && !run.Refused {
+		if run.Verb == string(plan.VerbDeploy) && !isSameRelease && !run.Refused && !m.back.Hotfixes.KeepsAllOf(run.ID) {
 			others = append(others, release.Label(&run))
 		}
 	}
 	shown := m.back.Target
-	if !shown.WentLive() { // An unfinished rollback stands for the deploy that it was returning to.
+	if shown.IsRollbackInEffect() && !shown.WentLive() { // An unfinished rollback stands for the deploy that it was returning to.
 		shown = release.OriginOf(shown, m.back.Runs)
 	}
 	p.Note(words.RollbackTo.With(shown.ID, words.Stamp(shown.Began)))
@@ -382,16 +398,25 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 	m.noteKeptRecords(p)
 }
 
-// noteRejectedTarget adds a plan note if the rollback returns to a deploy that the user has tried to roll back. It
-// refuses such an automatic rollback, because the failed deploy is probably the fix (S24).
-func (m *maker) noteRejectedTarget(ctx context.Context, p *plan.Plan) error {
-	return m.env.Store.Read(ctx, func(v record.View) error {
-		back, found := release.UnappliedRollback(v, m.back.Runs, m.back.Target.ID)
-		if found && !m.back.Requested {
-			return words.RollbackAvoidsRejected.With(back.Targets[0]).AsRefusal()
-		}
-		if found {
-			noteOnce(p, words.RollbackToRejected.With(back.Targets[0], m.env.Flags.Line(back.Args()...)))
+// checkNotRejected refuses to return to a deploy that the user has tried to roll back. An automatic rollback does not
+// pass over such a deploy either, because the failed deploy is probably its fix (S24).
+func (b *rollbackPlanner) checkNotRejected(ctx context.Context, env decide.Env) error {
+	suspects := []*record.Execution{b.Target}
+	if !b.Requested {
+		suspects = append(suspects, lists.Where(b.Undone, func(e *record.Execution) bool { return e.ID != b.Run && e.WentLive() })...)
+	}
+	return env.Store.Read(ctx, func(v record.View) error {
+		for _, suspect := range suspects {
+			back, found := release.UnappliedRollback(v, b.Runs, suspect.ID)
+			if !found {
+				continue
+			}
+			rejected := back.Targets[0]
+			if !b.Requested {
+				return words.RollbackAvoidsRejected.With(rejected).AsRefusal()
+			}
+			anyway := env.Flags.Line(command.Deploy, "--as-of", rejected)
+			return words.RollbackTargetRejected.With(rejected, env.Flags.Line(back.Args()...), anyway).AsRefusal()
 		}
 		return nil
 	})

@@ -76,7 +76,7 @@ func putBeforeGroup(rule, group *plan.Item, updated []string, items []plan.Item)
 		rule.DependsOn = dependencies
 		return
 	}
-	rule.Marks.PrecedesGroups = lists.Filter(dependencies, isUpdated)
+	rule.Marks.Precedes = lists.Filter(dependencies, isUpdated)
 	group.Marks.FollowsRules = true
 	group.After = append(group.After, rule.ID)
 }

@@ -18,6 +18,12 @@ import (
 // Stored holds the extra inputs for planning an earlier run's stored template.
 type Stored struct {
 	Run *record.Execution // the run that deployed the template
+	// AsOf is the run whose result the plan restores. It differs from Run only if its own template is gone.
+	AsOf string
+	// Layers is copied into the plan's Basis.
+	Layers map[string]string
+	// LostLayerOf returns the run whose template described a resource, if that template is gone, and otherwise nil.
+	LostLayerOf func(id string) *record.Execution
 	// MissingAsset returns the name of an asset of that run which one of the strings refers to and which no longer
 	// exists, or "".
 	MissingAsset func(ctx context.Context, texts []string) (string, error)
@@ -26,7 +32,8 @@ type Stored struct {
 // describe sets a plan's source metadata from the earlier run instead of the current checkout.
 func (st *Stored) describe(p *plan.Plan) {
 	was := st.Run.Basis
-	p.Basis.AsOf = st.Run.ID
+	p.Basis.AsOf = st.AsOf
+	p.Basis.Layers = st.Layers
 	p.Basis.Source = was.Source
 	p.Basis.Template = was.Template
 	p.Basis.Repository = was.Repository

@@ -52,15 +52,15 @@ type deployLog struct {
 }
 
 func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
-	l := &deployLog{view: v, runs: map[record.StackID][]record.Execution{}, attemptOf: map[string]*attempt{}}
-	var deploys []*record.Execution
+	all := map[record.StackID][]record.Execution{}
 	stacks := []record.StackID{stack}
+	var deploys []*record.Execution
 	for i := 0; i < len(stacks); i++ {
 		runs, err := v.Executions(stacks[i])
 		if err != nil {
 			return nil, err
 		}
-		l.runs[stacks[i]] = runs
+		all[stacks[i]] = runs
 		for _, run := range lists.Where(runs, isDeployOfRelease) {
 			deploys = append(deploys, run)
 			for _, member := range run.Release.Stacks {
@@ -68,6 +68,22 @@ func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
 			}
 		}
 	}
+	return newDeployLog(v, all, deploys), nil
+}
+
+// readLogOrOwnRuns is readDeployLog for the stack that has some runs. If another stack's history is unreadable, the log
+// has only those runs, because that must not prevent a rollback.
+func readLogOrOwnRuns(v record.View, runs []record.Execution) *deployLog {
+	l, err := readDeployLog(v, runs[0].Stack)
+	if err != nil {
+		return newDeployLog(v, map[record.StackID][]record.Execution{runs[0].Stack: runs}, lists.Where(runs, isDeployOfRelease))
+	}
+	return l
+}
+
+// newDeployLog links the attempts that the deploys among some runs belong to.
+func newDeployLog(v record.View, all map[record.StackID][]record.Execution, deploys []*record.Execution) *deployLog {
+	l := &deployLog{view: v, runs: all, attemptOf: map[string]*attempt{}}
 	for _, runs := range byCommand(deploys) {
 		a := l.addAttempt(membersOf(runs[0].Release))
 		a.runs = runs
@@ -94,7 +110,7 @@ func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
 			a.findCleanUp(stack, l.attempts[i+1:])
 		}
 	}
-	return l, nil
+	return l
 }
 
 // addAttempt adds an attempt that has no runs yet, as the newest one.

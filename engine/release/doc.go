@@ -21,7 +21,7 @@
 //  1. prepare.Selector.LastReleaseOf finds the bad run with [LastChange],
 //     and the command continues as "rollback RUN --release".
 //  2. prepare.Selector.selectRelease calls [FindRollback]. There, deployLog.releaseOf collects the release's attempts,
-//     deployLog.partOf finds each stack's target with record.TargetBefore, and inRollbackOrder puts shop before data.
+//     deployLog.partOf finds each stack's target with targetBefore, and inRollbackOrder puts shop before data.
 //  3. prepare.PlanSet.planInTurn plans the stacks in that order. For each, prepare.Planner.planRollbackTo loads the
 //     target's stored template, and planner.WithRecreatedValues updates the values that come from other stacks.
 //  4. planner.MakeRollbackTo plans that template like a deploy, with decide.Decide for each resource. [DeletedBy] shows that

@@ -65,12 +65,16 @@ func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
 	if err != nil || run.Verb != record.VerbDeploy {
 		return EarlierWork{}, err
 	}
-	target := record.TargetBefore(all, len(before(all, run)))
-	since := before(all, run)[target+1:]
-	tries := earlierAttempts(since, run)
-	if len(tries) == 0 || target < 0 || all[target].Basis.Source == "" {
+	earlier := before(all, run)
+	tries := earlierAttempts(earlier[record.LastWhole(all, len(earlier))+1:], run)
+	if len(tries) == 0 {
 		return EarlierWork{}, nil
 	}
+	target := record.TargetBefore(all, indexOf(all, tries[len(tries)-1].ID))
+	if target < 0 || all[target].Basis.Source == "" {
+		return EarlierWork{}, nil
+	}
+	since := earlier[target+1:]
 	var work EarlierWork
 	var others []string
 	firstAttempt := len(before(since, &tries[len(tries)-1]))

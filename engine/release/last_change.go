@@ -44,7 +44,7 @@ func DescribeLastChange(v record.View, flags command.Flags, stacks ...record.Sta
 		if err != nil {
 			return words.Message{}, err
 		}
-		hasEarlierRelease := record.TargetBefore(runs, indexOf(runs, change.ID)) >= 0
+		hasEarlierRelease := record.LastWhole(runs, indexOf(runs, change.ID)) >= 0
 		if hasEarlierRelease && !AreUpdatesUndone(runs, change.ID) {
 			return words.LastChangeRollsBack.With(Label(change), rollbackLine(flags, change)), nil
 		}

@@ -6,43 +6,64 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
-// This file lets a rollback warn that it returns to a release which the user has rejected (S24). For example, the user
-// rolls back a bad release of db and web, but that rollback never reaches db. Another release follows, and is rolled
-// back too. db would now return to the bad release, because that is still its previous deploy.
+// This file keeps a rollback from returning to a release that the user has rejected (S24). For example, the user rolls
+// back a bad release of db and web, but that rollback never reaches db. Another release follows, and is rolled back too.
+// The bad release is still db's previous deploy, so db goes further back, as web has. If the first rollback was refused
+// in every stack, nothing shows what the user wants now, and the second one stops.
 
-// UnappliedRollback reports whether the user has tried to roll back target, and that rollback was refused or never
-// reached this stack. back is the command that tries again. If target is itself a rollback, the deploy that it returned
-// to is checked. runs are all runs of the target's stack.
-//
-// A deploy that only created resources is ignored, because later releases may use those resources.
-func UnappliedRollback(v record.View, runs []record.Execution, target string) (back command.Invocation, found bool) {
-	at := deployBehind(runs, target)
-	hasEarlierRelease := at >= 0 && record.TargetBefore(runs, at) >= 0
-	if !hasEarlierRelease {
-		return back, false
-	}
-	deployed := &runs[at]
-	isRefusedRollback := func(e record.Execution) bool { return e.Of == deployed.ID && e.Refused && len(e.Only) == 0 }
-	back = command.ReleaseRollback(deployed.ID)
-	back.Release = hasReleaseRollback(v, deployed)
-	wasRejected := back.Release || slices.ContainsFunc(runs, isRefusedRollback)
-	withEarlierAttempts := runs[record.TargetBefore(runs, at)+1 : at+1]
-	return back, wasRejected && !onlyCreated(v, withEarlierAttempts)
+// A rejection is the attempts to roll back a release that is still one stack's previous deploy.
+type rejection struct {
+	at        int                 // the index of the release's deploy among the stack's runs
+	rollbacks []*record.Execution // in any stack; never empty
 }
 
-// hasReleaseRollback reports whether a rollback of a deploy's whole release has since run in any stack. The result is
-// false if another stack's history is unreadable, because a missing warning must not prevent a rollback.
-func hasReleaseRollback(v record.View, deployed *record.Execution) bool {
-	if !isDeployOfRelease(deployed) || !mayHaveChanged(deployed) {
-		return false
+// UnappliedRollback reports whether the user has tried to roll back target, and that rollback was refused or never
+// reached this stack. back is the command that tries again. runs are all runs of the target's stack.
+func UnappliedRollback(v record.View, runs []record.Execution, target string) (back command.Invocation, found bool) {
+	r := readLogOrOwnRuns(v, runs).rejectionOf(runs, target)
+	if r == nil {
+		return back, false
 	}
-	l, err := readDeployLog(v, deployed.Stack)
-	if err != nil {
-		return false
+	back = command.ReleaseRollback(runs[r.at].ID)
+	back.Release = slices.ContainsFunc(r.rollbacks, func(e *record.Execution) bool { return e.Release.IsRollback() })
+	return back, true
+}
+
+// rejectionOf returns the rejection of target, or nil. If target is itself a rollback, the deploy that it returned to is
+// checked. A deploy that only created resources is ignored, because later releases may use those resources.
+func (l *deployLog) rejectionOf(runs []record.Execution, target string) *rejection {
+	at := deployBehind(runs, target)
+	if at < 0 {
+		return nil
 	}
-	undoesRelease := func(e record.Execution) bool {
+	deployed := &runs[at]
+	isRefusedRollback := func(e *record.Execution) bool { return e.Of == deployed.ID && e.Refused && len(e.Only) == 0 }
+	rollbacks := slices.Concat(lists.Where(runs[at:], isRefusedRollback), l.releaseRollbacksOf(deployed))
+	rollbacks = slices.DeleteFunc(rollbacks, func(e *record.Execution) bool { return l.isConfirmedAfter(deployed, e) })
+	if len(rollbacks) == 0 {
+		return nil
+	}
+	previous := record.TargetBefore(runs, l.firstOfRelease(runs, at))
+	if previous < 0 || onlyCreated(l.view, runs[previous+1:at+1]) {
+		return nil
+	}
+	return &rejection{at: at, rollbacks: rollbacks}
+}
+
+// hasRunBefore reports whether one of the rollbacks was not refused, and began before a run.
+func (r *rejection) hasRunBefore(run *record.Execution) bool {
+	return slices.ContainsFunc(r.rollbacks, func(e *record.Execution) bool { return !e.Refused && e.Began.Before(run.Began) })
+}
+
+// releaseRollbacksOf returns the runs, in any stack, that were to roll back a deploy's whole release.
+func (l *deployLog) releaseRollbacksOf(deployed *record.Execution) (rollbacks []*record.Execution) {
+	if l.attemptOf[deployed.ID] == nil || !mayHaveChanged(deployed) {
+		return nil
+	}
+	undoesRelease := func(e *record.Execution) bool {
 		if !e.Release.IsRollback() || e.Began.Before(deployed.Began) {
 			return false
 		}
@@ -50,7 +71,24 @@ func hasReleaseRollback(v record.View, deployed *record.Execution) bool {
 		return undone != nil && slices.Contains(l.releaseOf(undone), l.attemptOf[deployed.ID])
 	}
 	for _, runs := range l.runs {
-		if slices.ContainsFunc(runs, undoesRelease) {
+		rollbacks = append(rollbacks, lists.Where(runs, undoesRelease)...)
+	}
+	return rollbacks
+}
+
+// isConfirmedAfter reports whether a deploy command after a rollback has found a stack unchanged, while the stack still
+// had a deploy. The user's files then still ask for that deploy.
+func (l *deployLog) isConfirmedAfter(deployed, rollback *record.Execution) bool {
+	own := l.attemptOf[deployed.ID]
+	if own == nil {
+		return false
+	}
+	for _, next := range l.attempts[own.index+1:] {
+		if run := next.runIn(deployed.Stack); run != nil && !run.Refused {
+			return false
+		}
+		foundUnchanged := slices.Contains(next.members, deployed.Stack) && !slices.Contains(next.pending, deployed.Stack)
+		if foundUnchanged && next.runs[0].Began.After(rollback.Began) {
 			return true
 		}
 	}

@@ -147,7 +147,7 @@ func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*a
 		if isTargetUndone { // The release was deployed on top of an unfinished rollback.
 			return nil, words.ReleaseLacksTemplates.With(stack.Name, words.SourceUndone.With()).AsRefusal()
 		}
-		if err := s.check(v); err != nil {
+		if err := s.check(v, l.runs[stack]); err != nil {
 			return nil, err
 		}
 		deployed = append(deployed, s)
@@ -188,7 +188,7 @@ func (l *deployLog) partOf(attempts []*attempt, stack record.StackID) *StackRoll
 		return nil
 	}
 	s := &StackRollback{Stack: stack, Run: runs[first].ID, since: runs[first:]}
-	if target := record.TargetBefore(runs, first); target >= 0 {
+	if target := l.targetBefore(runs, first); target >= 0 {
 		s.target = &runs[target]
 		s.since = runs[target+1:]
 	}
@@ -280,7 +280,7 @@ func rollbackLine(flags command.Flags, deployed *record.Execution) string {
 }
 
 // check refuses the rollback if the stack could only be restored in part.
-func (s *StackRollback) check(v record.View) error {
+func (s *StackRollback) check(v record.View, runs []record.Execution) error {
 	records, _, err := v.Records(s.Stack)
 	if err != nil {
 		return err
@@ -299,11 +299,13 @@ func (s *StackRollback) check(v record.View) error {
 	if !hasSource(s.target) {
 		return words.ReleaseLacksTemplates.With(s.Stack.Name, words.SourceNone.With()).AsRefusal()
 	}
-	source, err := v.Source(s.Stack, s.target.Basis.Source)
-	if source == nil && err == nil {
-		return words.ReleaseLacksTemplates.With(s.Stack.Name, words.SourcePruned.With(record.KeptDeploys)).AsRefusal()
+	for _, layer := range record.LayersAfter(runs, indexOf(runs, s.target.ID)).Runs() {
+		source, err := v.Source(s.Stack, layer.Basis.Source)
+		if source != nil || err != nil {
+			return err
+		}
 	}
-	return err
+	return words.ReleaseLacksTemplates.With(s.Stack.Name, words.SourcePruned.With(record.KeptDeploys)).AsRefusal()
 }
 
 func (s *StackRollback) undoes(run string) bool { return indexOf(s.since, run) >= 0 }

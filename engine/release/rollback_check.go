@@ -15,7 +15,7 @@ import (
 func MayRollBack(v record.View, stack record.StackID, runs []record.Execution, run string) bool {
 	runs = withoutRolledBack(runs)
 	ids := runIDs(runs)
-	target := record.TargetBefore(runs, slices.Index(ids, run))
+	target := record.LastWhole(runs, slices.Index(ids, run))
 	givenAway, err := hasMovedOut(v, stack, ids[target+1:])
 	return !givenAway && err == nil
 }

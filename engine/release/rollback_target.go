@@ -4,29 +4,25 @@ import (
 	"slices"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/support/lists"
 )
 
 // TargetOf returns the index of the run that the rollback of the run id returns to, or -1. That is normally the deploy
-// before it. But suppose that deploy 2 went live with its deletes blocked, and deploy 3 ran the same templates to
-// finish them. Returning from 3 to 2 would change nothing, so both are one release, and the target is deploy 1 (S24).
+// before its release; see targetBefore. But suppose that deploy 2 went live with its deletes blocked, and deploy 3 ran
+// the same templates to finish them. Returning from 3 to 2 would change nothing, so both are one release, and the target
+// is deploy 1 (S24).
 //
 // Deploy 3 may be of another commit, as when the user commits the edit between the two deploys. It is then undone with
 // deploy 2 only if it has deleted something, which deploy 2's templates cannot restore.
 func TargetOf(v record.View, runs []record.Execution, id string) (int, error) {
 	at := indexOf(runs, id)
-	target := record.TargetBefore(runs, at)
+	if at < 0 {
+		return -1, nil
+	}
+	l := readLogOrOwnRuns(v, runs)
+	target := l.targetBefore(runs, at)
 	isRepeated := func(i int) bool { return i >= 0 && repeatsForDeletes(&runs[i], &runs[at]) }
-	if !isRepeated(target) {
-		return target, nil
-	}
 	// Only the other stacks show whether the command was a new release that had no edit for this stack.
-	l, err := readDeployLog(v, runs[at].Stack)
-	if err != nil {
-		return -1, err
-	}
-	attempts := l.releaseOf(l.attemptOf[id])
-	for isRepeated(target) && slices.Contains(attempts, l.attemptOf[runs[target].ID]) {
+	for isRepeated(target) && l.isInReleaseOf(id, runs[target].ID) {
 		if runs[target].Basis.Git.Commit != runs[at].Basis.Git.Commit {
 			deleted, err := DeletedBy(v, runs[at].Stack, runIDs(runs[target+1:at+1]))
 			if err != nil {
@@ -36,7 +32,7 @@ func TargetOf(v record.View, runs []record.Execution, id string) (int, error) {
 				break
 			}
 		}
-		target = record.TargetBefore(runs, target)
+		target = l.targetBefore(runs, target)
 	}
 	return target, nil
 }
@@ -47,7 +43,36 @@ func repeatsForDeletes(first, next *record.Execution) bool {
 	return areDeploys && areRetriesInAnyCommit(first, next) && !first.Complete() && next.IsSuccessfulDeploy()
 }
 
-// SeparateDeploys returns the partial deploys of a stack that precede a run, and are no part of its release.
-func SeparateDeploys(runs []record.Execution, run *record.Execution) []*record.Execution {
-	return lists.Where(before(runs, run), func(e *record.Execution) bool { return e.IsPartialByChoice() && !haveSameInputs(e, run) })
+// targetBefore returns the index of the run that a stack had before the release of runs[at], or -1. It passes over a
+// release that another stack has rolled back by then.
+func (l *deployLog) targetBefore(runs []record.Execution, at int) int {
+	target := record.TargetBefore(runs, l.firstOfRelease(runs, at))
+	for target >= 0 {
+		rejected := l.rejectionOf(runs, runs[target].ID)
+		if rejected == nil || !rejected.hasRunBefore(&runs[at]) {
+			break
+		}
+		target = record.TargetBefore(runs, l.firstOfRelease(runs, rejected.at))
+	}
+	return target
+}
+
+// firstOfRelease returns the index of the first run in the release of runs[at] since the stack last had one whole template.
+func (l *deployLog) firstOfRelease(runs []record.Execution, at int) int {
+	own := l.attemptOf[runs[at].ID]
+	if own == nil {
+		return at
+	}
+	attempts := l.releaseOf(own)
+	for i := record.LastWhole(runs, at) + 1; i < at; i++ {
+		if !runs[i].Refused && slices.Contains(attempts, l.attemptOf[runs[i].ID]) {
+			return i
+		}
+	}
+	return at
+}
+
+// isInReleaseOf reports whether the deploy other belongs to the release of the deploy id.
+func (l *deployLog) isInReleaseOf(id, other string) bool {
+	return l.attemptOf[id] != nil && slices.Contains(l.releaseOf(l.attemptOf[id]), l.attemptOf[other])
 }

@@ -66,8 +66,10 @@ var (
 	CFNExportWhichExport = define("leave.which-export",
 		"export needs --to-cloudformation, because this command moves a stack to CloudFormation. To write the store "+
 			"as JSON instead: %1")
-	CFNExportLocal          = define("leave.local", "%1 has only local files, which CloudFormation cannot manage")
-	CFNExportNotDeployed    = define("leave.not-deployed", "%1 has no complete deploy whose template could be exported. Deploy it first")
+	CFNExportLocal       = define("leave.local", "%1 has only local files, which CloudFormation cannot manage")
+	CFNExportNotDeployed = define("leave.not-deployed", "%1 has no complete deploy whose template could be exported. Deploy it first")
+	CFNExportLayered     = define("leave.layered",
+		"%1 was restored from several templates, so none of them describes the whole stack. Deploy it first")
 	CFNExportProducerLocked = define("leave.producer-locked",
 		"The stack uses an output of %1, so %1 must be exported first. Another run has locked %1, so try again when "+
 			"that run has ended")

@@ -11,8 +11,8 @@ var (
 	OverwritesParameter = define("overwrite.parameter",
 		"%1 deployed another value of the parameter %2. Ask %1 before this change overwrites it.")
 	OverwritesSeparateDeploy = define("overwrite.separate-deploy",
-		"This change also takes back what %1 deployed before the release, in run %2. To keep that, leave this change out, "+
-			"and deploy a revert of the release.")
+		"This change also takes back what %1 deployed in run %2. To keep that, leave this change out, and deploy a revert "+
+			"of the release.")
 	OverwritesPullFirst = define("overwrite.pull-first", "overwrites what %1 deployed: pull first")
 	OverwritesAskFirst  = define("overwrite.ask-first", "overwrites what %1 deployed: ask %1 first")
 	OverwritesUnchecked = define("overwrite.unchecked", "could not check whether this plan overwrites somebody's deploy: %1")

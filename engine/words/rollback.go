@@ -55,9 +55,10 @@ var (
 	RollbackUpdateStays = define("back.update-stays",
 		"%1: the update is NOT rolled back, because the earlier template does not have this resource. To undo the "+
 			"update, deploy a template with the previous values")
-	RollbackToRejected = define("back.to-rejected",
-		"this rollback returns to a REJECTED release: somebody tried to roll back %1, but that changed nothing in "+
-			"this stack. To return to the release before it, run this command afterwards: %2")
+	RollbackTargetRejected = define("back.target-rejected",
+		"the stack would return to %1, which somebody has tried to roll back. To return to the release before that, run: %2. "+
+			"To return to %1 anyway, run: %3")
+	RollbackKeepsHotfix    = define("back.keeps-hotfix", "%1: kept as the later deploy %2 left it")
 	RollbackAvoidsRejected = define("back.avoids-rejected",
 		"the stack would return to %1, which somebody has tried to roll back. The failed deploy may be its fix, so it stays")
 	RollbackRestoresLive = define("back.restores-live",

@@ -88,7 +88,7 @@ func lackingExporters(lacked []lackedOutput) (undeployed, behind []string) {
 		_, hasOutput := use.In(record.LastOutputs(lack.runs))
 		switch {
 		case record.CustodyOf(lack.runs).IsLeftToCloudFormation(): // Its deploy would be refused.
-		case record.TargetBefore(lack.runs, len(lack.runs)) < 0:
+		case record.LastWhole(lack.runs, len(lack.runs)) < 0:
 			undeployed = append(undeployed, lack.exporter.Name)
 		case !hasOutput:
 			behind = append(behind, lack.exporter.Name)

@@ -149,8 +149,8 @@ func (r Request) rollback(known Secrets) rollbackRequest {
 	return rollbackRequest{run: r.Targets[0], undoUpdates: r.UndoesUpdates(), known: known, ofRelease: r.ofRelease}
 }
 
-// planRollback plans the rollback of one stack. With undoUpdates, it binds w to the template of the last complete
-// deploy before the run, and plans a return to that deploy. Without undoUpdates, or if that template is unavailable,
+// planRollback plans the rollback of one stack. With undoUpdates, it binds w to the templates that the stack had
+// before the run, and plans a return to that deploy. Without undoUpdates, or if that template is unavailable,
 // the rollback only removes what the run created. A stack of a release rollback is planned by planPartOfRelease.
 func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollbackRequest) (*Change, error) {
 	env := pl.PlanEnv(w)
@@ -188,11 +188,11 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 // bindEarlier returns the graph of the deploy before the undone runs. It takes a copy of the stack, because binding
 // sets the stack's graph.
 func (pl *Planner) bindEarlier(ctx context.Context, w workspace.Stack, target planner.RollbackTarget) (*template.Graph, error) {
-	s, err := pl.LoadStored(ctx, &w, target.Runs, target.Target)
+	s, err := pl.loadLayers(ctx, &w, target.Runs, target.Layers, nil)
 	if err != nil {
 		return nil, err
 	}
-	err = pl.BindStored(ctx, &w, s, target.Target.Basis)
+	err = pl.BindStored(ctx, &w, s, s.Run.Basis)
 	if err != nil {
 		return nil, err
 	}
@@ -202,7 +202,7 @@ func (pl *Planner) bindEarlier(ctx context.Context, w workspace.Stack, target pl
 // planRollbackTo plans a rollback to the stored template and parameters of an earlier deploy.
 func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, target planner.RollbackTarget, known Secrets, notes ...words.Message,
 ) (*Change, error) {
-	s, err := pl.LoadStored(ctx, w, target.Runs, target.Target)
+	s, err := pl.loadLayers(ctx, w, target.Runs, target.Layers, target.Hotfixes.Kept)
 	if err != nil {
 		return nil, err
 	}
@@ -215,14 +215,14 @@ func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, targe
 	for _, name := range slices.Sorted(maps.Keys(known.Typed)) {
 		s.Params.Given = append(s.Params.Given, command.Secret(name))
 	}
-	basis, err := planner.WithPresentOutputs(ctx, pl.PlanEnv(w), w.ID, target.Target.Basis)
-	if err == nil {
-		basis, err = planner.WithRecreatedValues(ctx, pl.PlanEnv(w), w.ID, basis, target.Target.Began)
+	basisOf := func(layer *StoredTarget) (record.Basis, error) {
+		basis, err := planner.WithPresentOutputs(ctx, pl.PlanEnv(w), w.ID, layer.Run.Basis)
+		if err != nil {
+			return basis, err
+		}
+		return planner.WithRecreatedValues(ctx, pl.PlanEnv(w), w.ID, basis, layer.Run.Began)
 	}
-	if err == nil {
-		err = pl.BindStored(ctx, w, s, basis)
-	}
-	if err != nil {
+	if err := pl.bindStored(ctx, w, s, basisOf); err != nil {
 		return nil, err
 	}
 	o := s.Options(w)
@@ -230,9 +230,11 @@ func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, targe
 	o.ChangedRoutes = w.ChangedRoutes
 	o.Notes = append(o.Notes, notes...)
 	target.BindWith = func(ctx context.Context, answer resource.Answered) (*template.Graph, error) {
-		other := basis
-		other.Answers = append(lists.Filter(basis.Answers, func(a resource.Answered) bool { return a.Lookup != answer.Lookup }), answer)
-		return planner.Bind(ctx, pl.PlanEnv(w), s.Template, pl.storedBinding(w, s), w.ID, s.runs, &other)
+		return s.composeWith(func(layer *StoredTarget) (*template.Graph, error) {
+			other := layer.boundWith
+			other.Answers = append(lists.Filter(other.Answers, func(a resource.Answered) bool { return a.Lookup != answer.Lookup }), answer)
+			return pl.bindTemplate(ctx, w, layer, other)
+		})
 	}
 	p, err := planner.MakeRollbackTo(ctx, pl.PlanEnv(w), w.Graph, w.ID, target, o)
 	if err != nil {
@@ -282,7 +284,7 @@ func (r *PlanSet) RollbackTarget() (newest *record.Execution) {
 		if c.Plan.Verb != plan.VerbRollback || c.stored == nil {
 			continue
 		}
-		if target := release.OriginOf(c.stored.Run, c.runs); newest == nil || target.Began.After(newest.Began) {
+		if target := release.OriginOf(c.stored.layers.Top(), c.runs); newest == nil || target.Began.After(newest.Began) {
 			newest = target
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -124,10 +125,19 @@ func (pl *Planner) WithImportsSettled(ctx context.Context, c *Change) (*Change, 
 	settled.Stack = &w
 	var err error
 	if s := c.stored; s != nil {
-		settled.Plan, w.Graph, err = planner.Settle(ctx, pl.PlanEnv(&w), s.Template, pl.storedBinding(&w, s), c.Plan)
+		settled.Plan, w.Graph, err = planner.Settle(ctx, pl.PlanEnv(&w), c.Plan, func(rebind planner.Rebind) (*template.Graph, error) {
+			return s.composeWith(func(layer *StoredTarget) (*template.Graph, error) {
+				if layer == s {
+					return rebind(s.Template, pl.storedBinding(&w, s), c.Plan.Basis)
+				}
+				return rebind(layer.Template, pl.storedBinding(&w, layer), layer.boundWith)
+			})
+		})
 		return &settled, err
 	}
-	settled.Plan, w.Graph, err = planner.Settle(ctx, pl.PlanEnv(&w), c.Target.Template, pl.bindingAgain(ctx, c), c.Plan)
+	settled.Plan, w.Graph, err = planner.Settle(ctx, pl.PlanEnv(&w), c.Plan, func(rebind planner.Rebind) (*template.Graph, error) {
+		return rebind(c.Target.Template, pl.bindingAgain(ctx, c), c.Plan.Basis)
+	})
 	return &settled, c.Target.Relabel(err)
 }
 

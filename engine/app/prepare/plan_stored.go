@@ -20,14 +20,16 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
 // This file plans from the template and parameters that an earlier run has stored, instead of from the user's files.
-// "deploy --as-of RUN" (MakeAsOf) and a rollback (plan_rollback.go) both call LoadStored, GiveSecrets and BindStored.
+// "deploy --as-of RUN" (MakeAsOf) and a rollback (plan_rollback.go) both call loadLayers, GiveSecrets and bindStored.
 //
 // The store has only a hash of a secret parameter, so its value is "withheld". For example, a deploy passed
 // Key=swordfish to a function, and the next deploy changed Key. The rollback needs the old value again. GiveSecrets
@@ -36,11 +38,13 @@ import (
 // A StoredTarget has its template and parameters from an earlier run, instead of files and flags.
 type StoredTarget struct {
 	Target
-	Run      *record.Execution
-	Source   *template.Source
-	Withheld value.Map // the hashes of the secret parameters, including defaults
-	notes    []words.Message
-	app      *plan.AppRef // nil unless the run's plan names a CDK app
+	Run       *record.Execution
+	Source    *template.Source
+	Withheld  value.Map // the hashes of the secret parameters, including defaults
+	notes     []words.Message
+	app       *plan.AppRef // nil unless the run's plan names a CDK app
+	layers    storedLayers
+	boundWith record.Basis // see bindStored
 }
 
 // NoSourceError says why a run's stored template cannot be used. It has no Unwrap method, because the user cannot fix
@@ -59,6 +63,7 @@ func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, runs []re
 		return nil, NoSourceError{words.SourceNone.With()}
 	}
 	s := &StoredTarget{Run: run, Target: Target{File: run.Template, Name: w.ID.Name, region: w.ID.Scope.Region, runs: runs}}
+	s.layers.Layers = record.SingleLayer(run)
 	var packed []byte
 	err := w.Store.Read(ctx, func(v record.View) error {
 		p, err := plan.LoadUsable(v, run.Plan)
@@ -109,15 +114,32 @@ func (pl *Planner) useParameters(ctx context.Context, w *workspace.Stack, s *Sto
 	return err
 }
 
-// Withholds reports whether a parameter is a secret, of which the run has stored only a hash.
-func (s *StoredTarget) Withholds(name string) bool { return s.Withheld[name].IsSet() }
+// Withholds reports whether a parameter is a secret, of which the run or one of its layers has stored only a hash.
+func (s *StoredTarget) Withholds(name string) bool {
+	return slices.ContainsFunc(s.withLayers(), func(layer *StoredTarget) bool { return layer.Withheld[name].IsSet() })
+}
 
 // GiveSecrets fills in each withheld parameter for which it finds a value that matches the stored hash. It tries known,
 // the environment, reclaim.yaml and earlier prompts.
 func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secrets) {
+	for _, layer := range s.withLayers() {
+		pl.giveSecretsTo(w, layer, known)
+	}
+	for _, name := range lists.SortedKeys(known.Typed) {
+		tookIt := func(layer *StoredTarget) bool {
+			_, hasValue := layer.Params.Values[name]
+			return hasValue && layer.Withheld[name].IsSet()
+		}
+		if known.Typed[name] != "" && s.Withholds(name) && !slices.ContainsFunc(s.withLayers(), tookIt) {
+			s.notes = append(s.notes, words.SecretNotTheOld.With(name, s.Run.ID))
+		}
+	}
+}
+
+func (pl *Planner) giveSecretsTo(w *workspace.Stack, s *StoredTarget, known Secrets) {
 	listed := w.Project.Entry(s.Name)
 	for _, p := range s.Template.Parameters() {
-		if !s.Withholds(p.Name) {
+		if !s.Withheld[p.Name].IsSet() {
 			continue
 		}
 		supplied, _ := pl.selector.Binder.supplied.Load(pl.selector.Binder.parameterKey(&s.Target, p.Name))
@@ -127,36 +149,56 @@ func (pl *Planner) GiveSecrets(w *workspace.Stack, s *StoredTarget, known Secret
 		i := slices.IndexFunc(candidates, func(text string) bool { return p.Hashes(text, s.Withheld[p.Name], w.Sealer) })
 		if i >= 0 {
 			s.Params.Values[p.Name] = candidates[i]
-		} else if known.Typed[p.Name] != "" {
-			s.notes = append(s.notes, words.SecretNotTheOld.With(p.Name, s.Run.ID))
 		}
 	}
 }
 
 // BindStored binds a stored template and sets w.Graph. Lookups use the values in basis, so that the latest AMI or the
 // list of Availability Zones does not change.
-func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) (err error) {
+func (pl *Planner) BindStored(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) error {
+	return pl.bindStored(ctx, w, s, func(layer *StoredTarget) (record.Basis, error) {
+		if layer == s {
+			return basis, nil
+		}
+		return layer.Run.Basis, nil
+	})
+}
+
+// bindStored is BindStored with a basis for each layer.
+func (pl *Planner) bindStored(ctx context.Context, w *workspace.Stack, s *StoredTarget, basisOf func(*StoredTarget) (record.Basis, error),
+) (err error) {
+	w.Graph, err = s.composeWith(func(layer *StoredTarget) (_ *template.Graph, err error) {
+		layer.boundWith, err = basisOf(layer)
+		if err != nil {
+			return nil, err
+		}
+		return pl.bindTemplate(ctx, w, layer, layer.boundWith)
+	})
+	if err == nil {
+		pl.ShowToTracer(ctx, w)
+	}
+	return err
+}
+
+// bindTemplate returns the graph of one stored template, without its layers.
+func (pl *Planner) bindTemplate(ctx context.Context, w *workspace.Stack, s *StoredTarget, basis record.Basis) (_ *template.Graph, err error) {
 	// Load reclaim.yaml for its ignored properties, because deploying a stored template writes properties.
 	s.project, err = pl.Project()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	in := pl.storedBinding(w, s)
-	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, s.runs, &basis)
+	g, err := planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, s.runs, &basis)
 	if pl.selector.Binder.fetchSchemas(ctx, &s.Target, pl.Types.Outdated(err)) { // this machine has never seen one of the types
-		w.Graph, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, s.runs, &basis)
-	}
-	if err == nil {
-		pl.ShowToTracer(ctx, w)
-		return nil
+		g, err = planner.Bind(ctx, pl.PlanEnv(w), s.Template, in, w.ID, s.runs, &basis)
 	}
 	needed, ok := errors.AsType[template.SecretDecidesError](err)
 	for _, p := range s.Template.Parameters() {
 		if ok && needed.Parameter == p.Name {
-			return ParameterError{err, p, pl.selector.Binder.parameterKey(&s.Target, p.Name)}
+			return nil, ParameterError{err, p, pl.selector.Binder.parameterKey(&s.Target, p.Name)}
 		}
 	}
-	return err
+	return g, err
 }
 
 func (pl *Planner) storedBinding(w *workspace.Stack, s *StoredTarget) template.Binding {
@@ -173,7 +215,8 @@ func (s *StoredTarget) Options(w *workspace.Stack) planner.Options {
 		Template: plan.TemplateRef{App: s.app, Given: s.Params.GivenArgs(w.Graph.Parameters, fileutil.Absolute)},
 		Set:      set,
 		Notes:    s.notes,
-		Stored:   &planner.Stored{Run: s.Run, MissingAsset: missingUpload(w)},
+		Stored: &planner.Stored{Run: s.Run, AsOf: s.layers.Top().ID, Layers: s.layers.taken, LostLayerOf: s.lostLayerOf,
+			MissingAsset: missingUpload(w)},
 	}
 }
 
@@ -218,14 +261,13 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 			return nil, err
 		}
 	}
-	pl.GiveSecrets(w, s, Secrets{})
+	pl.GiveSecrets(w, s, Secrets{inMemory: given})
 	maps.Copy(s.Params.Values, given)
 	s.Params.Given = r.Parameters
-	basis, err := planner.WithoutDeadParameters(ctx, pl.PlanEnv(w), w.ID, s.basisAsOf())
+	err = pl.bindStored(ctx, w, s, func(layer *StoredTarget) (record.Basis, error) {
+		return planner.WithoutDeadParameters(ctx, pl.PlanEnv(w), w.ID, layer.basisAsOf())
+	})
 	if err != nil {
-		return nil, err
-	}
-	if err := pl.BindStored(ctx, w, s, basis); err != nil {
 		return nil, err
 	}
 	takeOver, err := stackinfo.TakeOversByID(w.Graph, r.TakeOver)
@@ -270,7 +312,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	return c, nil
 }
 
-// openAsOf opens the stack of a run, and loads that run's source.
+// openAsOf opens the stack of a run, and loads the sources that describe the stack as the run left it.
 func (pl *Planner) openAsOf(ctx context.Context, id string) (*workspace.Stack, *StoredTarget, error) {
 	stack, err := pl.stackInfo.FindRun(ctx, id)
 	if err != nil {
@@ -288,7 +330,11 @@ func (pl *Planner) openAsOf(ctx context.Context, id string) (*workspace.Stack, *
 	if err := planner.CheckNotHandedOver(runs[at:]); err != nil {
 		return nil, nil, err
 	}
-	s, err := pl.LoadStored(ctx, w, runs, &runs[at])
+	layers, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (record.Layers, error) { return release.ReadLayers(v, runs, at) })
+	if err != nil {
+		return nil, nil, err
+	}
+	s, err := pl.loadLayers(ctx, w, runs, layers, nil)
 	if lacking, ok := errors.AsType[NoSourceError](err); ok {
 		err = words.SourceUnusable.With(id, lacking, pl.Line("history", pl.ShortName(ctx, stack)))
 	}
@@ -332,9 +378,15 @@ func (pl *Planner) reopenStored(ctx context.Context, p *plan.Plan, r Request) (*
 	if err != nil {
 		return nil, err
 	}
-	pl.GiveSecrets(w, s, Secrets{})
+	pl.GiveSecrets(w, s, Secrets{inMemory: given})
 	maps.Copy(s.Params.Values, given)
-	if err := pl.BindStored(ctx, w, s, p.Basis); err != nil {
+	err = pl.bindStored(ctx, w, s, func(layer *StoredTarget) (record.Basis, error) {
+		if layer == s {
+			return p.Basis, nil
+		}
+		return planner.WithoutDeadParameters(ctx, pl.PlanEnv(w), w.ID, layer.basisAsOf())
+	})
+	if err != nil {
 		return nil, err
 	}
 	if err := pl.checkCanRun(ctx, p, w, &s.Target); err != nil {

@@ -32,9 +32,9 @@ func (s *Status) addLive(runs []record.Execution) {
 // liveBefore returns the index of the run that was live before runs[at], or -1. It skips a rollback that was cut off,
 // which is the next rollback's target but may have restored nothing.
 func liveBefore(runs []record.Execution, at int) int {
-	at = record.TargetBefore(runs, at)
+	at = record.LastWhole(runs, at)
 	for at >= 0 && IsCutOffEarly(runs[at]) {
-		at = record.TargetBefore(runs, at)
+		at = record.LastWhole(runs, at)
 	}
 	return at
 }

@@ -10,6 +10,7 @@
 //	-run Random -publishing 1                      only stories of aliases and stages
 //	-run UnderUndo                                 only stories with drift: undo; -run 'RandomEdits$' has the others
 //	-run OneRollback -first-undo 100 -undos 500    other releases that are undone, and more of them
+//	-run EachResourceHad -undos 300                more stories of partial deploys
 //	-run Stage -first-api-story 9 -api-stories 100 other stories of a REST API's stages, and more of them
 //	-run Every/Function/Environment                each value of one property, openly and as a NoEcho parameter
 //
@@ -85,6 +86,13 @@
 // The same stories are also played with a manual edit between the releases, under both drift settings, and are rolled back
 // twice with only --yes. Each resource then has its earlier live values, or waits for a named approval. Only revisions and
 // replaced permissions are deleted, and the repeat sends nothing.
+//
+// # Stories of partial deploys
+//
+// A fourth search deploys an app with a parameter, a nested stack and an alias. Each release is whole, has --only or an
+// unticked row, or lacks an approval. Some are rolled back, first with only --yes. The cloud and the outputs then equal
+// those just before the release, only what the release wrote has got calls, and a repeat sends nothing. Each story is
+// played again with runs that do not store what they left out.
 //
 // # Checks
 //

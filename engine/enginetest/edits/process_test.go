@@ -41,6 +41,9 @@ func (w *world) start() *process {
 	if w.team {
 		rig.JoinTeam(p.App, w.dir, w.processes%2)
 	}
+	if w.forgetsUnapplied {
+		forgetUnapplied(&p.Env)
+	}
 	p.life.Bind(&p.Env)
 	return p
 }

@@ -39,7 +39,8 @@ type world struct {
 	team      bool // the store is a team's
 	processes int  // how many have started
 
-	onlyTakesLock bool // see step.unrecovered
+	onlyTakesLock    bool // see step.unrecovered
+	forgetsUnapplied bool // see forgetUnapplied
 
 	moves       []string // the values of --move for the next plans
 	undoesDrift []string // those of --undo-drift

@@ -290,7 +290,7 @@ func TestTheReverseOfAColleaguesRenameIsMarkedAndSuggestedWithCaution(t *testing
 	})
 }
 
-func TestARollbackLeavesAnEarlierPartialDeployUnlessThatIsApproved(t *testing.T) {
+func TestARollbackKeepsAnEarlierPartialDeploy(t *testing.T) {
 	for name, deployJobs := range map[string]func(bob *clone){
 		"keep": func(bob *clone) {
 			bob.typed = "keep\n1\nyes\n"
@@ -305,25 +305,13 @@ func TestARollbackLeavesAnEarlierPartialDeployUnlessThatIsApproved(t *testing.T)
 					deployJobs(bob.setTimeout("Jobs", 60).commit())
 					bob.git("pull --rebase", "push origin main")
 					ana.git("pull")
-					rollsBack := func() []string {
-						run := regexp.MustCompile(`run (e-\w+)`).FindStringSubmatch(ana.commit().deploy())[1]
-						rollback := append([]string{"rollback", run, "--yes", "--scope", teamScope}, flags...)
-						stdout, stderr := ana.run(4, rollback...)
-						ana.wantSays(stdout+stderr, words.OverwritesSeparateDeploy)
-						return rollback
+					for _, edited := range []string{"Mail", "Jobs"} {
+						ana.setTimeout(edited, 1).commit()
+						run := regexp.MustCompile(`run (e-\w+)`).FindStringSubmatch(ana.deploy())[1]
+						ana.run(0, append([]string{"rollback", run, "--yes", "--scope", teamScope}, flags...)...)
+						ana.wantTimeouts(60, 900)
+						ana.git("revert --no-edit HEAD")
 					}
-
-					ana.setTimeout("Mail", 1)
-					rollsBack()
-					ana.wantTimeouts(60, 900)
-					status, _ := ana.run(0, "status", "app")
-					ana.wantSays(status, words.OverwritesAskFirst)
-
-					ana.setTimeout("Mail", 2).setTimeout("Jobs", 2)
-					rollback := rollsBack()
-					ana.wantTimeouts(2, 900)
-					ana.run(0, append(rollback, "--allow-overwrite", "Jobs")...)
-					ana.wantTimeouts(30, 900)
 				})
 			})
 		}

@@ -246,7 +246,7 @@ func TestAStoredReasonHasNoSecret(t *testing.T) {
 	})
 }
 
-func TestNoLaterAutomaticRollbackUndoesASkippedHotfix(t *testing.T) {
+func TestEachAutomaticRollbackReturnsToTheHotfix(t *testing.T) {
 	testtool.Long(t)
 	release := func(setting, count string) string {
 		return external("DesiredCount: "+count) + "    DependsOn: Setting\n" +
@@ -257,8 +257,8 @@ func TestNoLaterAutomaticRollbackUndoesASkippedHotfix(t *testing.T) {
 		w.deploy(release("hotfix", "2"), deploy.ExitDone, func(inv *command.Invocation) { inv.Only = []string{"Setting"} })
 		for _, setting := range []string{"hotfix", "hotfix", "improved"} {
 			w.failNext("UpdateResource", 0)
-			w.deploy(release(setting, "3"), deploy.ExitBlocked, asWorkflow)
-			w.wantParameter(setting)
+			w.deploy(release(setting, "3"), deploy.ExitError, asWorkflow)
+			w.wantParameter("hotfix")
 		}
 	})
 }

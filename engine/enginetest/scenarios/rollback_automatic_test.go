@@ -71,7 +71,7 @@ func TestAnAutomaticRollbackKeepsWhatAnEarlierRunCreated(t *testing.T) { // S24
 				const exported = "Outputs:\n  Events: {Value: !Ref Events, Export: {Name: events}}\n"
 				earlier := exported + queue(1, 10) + "\n  Events: {Type: AWS::SNS::Topic, DeletionPolicy: " + policy + "}"
 				w.deploy(queue(1, 10))
-				w.deployOnly(w.plan(earlier), "Events")
+				w.fail(earlier + failsAfter("Events"))
 				result := w.failAndRollBack(w.plan(earlier+alerts+failsAfter("Alerts")), deploy.ExitBlocked)
 				w.wantRecords(result.Execution, "Events", "Queue")
 				if len(result.Outputs) != 1 || result.Outputs[0].Value.HasUnknown() {
@@ -95,7 +95,7 @@ func TestAnAutomaticRollbackSkipsAnEarlierUpdateAndStillUndoesItsDependents(t *t
 		t.Run(name, func(t *testing.T) {
 			inRollbackWorld(t, func(w rollbackWorld) {
 				w.deploy(queue(1, 10) + fmt.Sprintf(user, "old"))
-				w.deployOnly(w.plan(queue(2, 10)+fmt.Sprintf(user, "old")), "Queue")
+				w.fail(queue(2, 10) + fmt.Sprintf(user, "old") + failsAfter("Queue"))
 				w.failAndRollBack(w.plan(queue(2, timeout)+fmt.Sprintf(user, "new")+failsAfter("Url")), deploy.ExitBlocked)
 				w.wantQueue(2, timeout)
 				w.wantNothingToDo(w.plan(queue(2, timeout) + fmt.Sprintf(user, "old")))
@@ -129,7 +129,7 @@ func TestAnAutomaticRollbackMovesBackOnlyWhatItsRunMoved(t *testing.T) { // S24,
 		w.deploy(topics("A", "B"))
 		w.deployOnly(w.planMoving(topics("A2", "B"), "A=A2"), "A2")
 		edited := strings.Replace(topics("A2", "B2"), "Type: String,", "Type: String, Description: new,", 1)
-		result := w.failAndRollBack(w.planMoving(edited+failsAfter("B2, Name"), "B=B2"), deploy.ExitBlocked)
+		result := w.failAndRollBack(w.planMoving(edited+failsAfter("B2, Name"), "B=B2"), deploy.ExitError)
 		w.wantRecords(result.Execution, "A2", "B", "Name")
 		if n := len(w.objects(topicType)); n != 2 {
 			w.Errorf("there are %d topics", n)

@@ -60,7 +60,7 @@ func TestTheNextRollbackRestoresWhatItsTargetCouldNot(t *testing.T) {
 }
 
 // S24
-func TestARollbackWarnsIfTheRollbackOfItsTargetWasRefused(t *testing.T) {
+func TestARollbackStopsIfTheRollbackOfItsTargetWasRefused(t *testing.T) {
 	inRollbackWorld(t, func(w rollbackWorld) {
 		w.deploy(withLevel, "Level=good")
 		bad := w.deploy(withLevel, "Level=bad")
@@ -69,18 +69,16 @@ func TestARollbackWarnsIfTheRollbackOfItsTargetWasRefused(t *testing.T) {
 		w.apply(refused, deploy.ExitBlocked)
 		w.Cloud.ClearFaults()
 
-		back := w.planRollback(w.deploy(withLevel, "Level=next"))
-		result := w.Apply(back, rig.Approved(back), deploy.ExitDone)
-		warning := words.RollbackToRejected.With(bad, "reclaim rollback "+bad)
-		if !says(back.Plan.Notes, warning) || !says(result.Notes, warning) {
-			w.Errorf("the plan's notes are %q, and the result's are %q", back.Plan.Notes, result.Notes)
+		_, err := w.tryRollback(w.deploy(withLevel, "Level=next"))
+		stop := words.RollbackTargetRejected.With(bad, "reclaim rollback "+bad+"*", "reclaim deploy --as-of "+bad)
+		if !words.IsRefusal(err) || !testtool.Says(err.Error(), stop) {
+			w.Errorf("the rollback to the rejected release has the error %v", err)
 		}
 
 		w.rollBack(bad)
 		w.wantLevel("good")
-		if w.planRollback(w.deploy(withLevel, "Level=next")).Plan.HasNote(words.RollbackToRejected) {
-			w.Error("a rollback to the good release has the warning")
-		}
+		w.rollBack(w.deploy(withLevel, "Level=next"))
+		w.wantLevel("good")
 	})
 }
 

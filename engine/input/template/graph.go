@@ -96,6 +96,7 @@ type Graph struct {
 	read   *reading          // of the top graph
 	files  map[string][]byte // of the top graph; see gathered.files
 	stored *Source           // of the top graph, if it was bound from one
+	layers []*Graph          // the other graphs that its resources and outputs come from; see Compose
 
 	codeGuards   CodeGuards
 	isPackage    bool

@@ -39,6 +39,9 @@ func (t *Template) Texts() (texts Texts) {
 func (g *Graph) Texts() Texts {
 	texts := Texts{Synthesized: g.synthesized}
 	texts.addBound(g.bound)
+	for _, layer := range g.layers {
+		texts.addBound(layer.bound)
+	}
 	for _, a := range g.Assets {
 		texts.add(a.Store, a.Key)
 	}

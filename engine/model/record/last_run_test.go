@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Five functions find a stack's "last" deploy. Each history starts with the complete deploy "good".
+// Six functions find a stack's "last" deploy. Each history starts with the complete deploy "good".
 func TestWhichRunIsTheLast(t *testing.T) {
 	good := Execution{ID: "good", Verb: VerbDeploy}
 	bad := Execution{ID: "bad", Verb: VerbDeploy}
@@ -24,21 +24,21 @@ func TestWhichRunIsTheLast(t *testing.T) {
 	rebuild := Execution{ID: "anew", Verb: VerbRebuild, Basis: Basis{Parameters: value.Map{}}}
 	destroy := Execution{ID: "gone", Verb: VerbDestroy}
 
-	// The columns are LastDeploy, LastWholeDeploy, LastWithParameters, LastComplete, and TargetBefore of a next run.
+	// The columns are LastDeploy, LastWholeDeploy, LastWithParameters, LastComplete, and LastWhole and TargetBefore of a next run.
 	for _, c := range []struct {
 		want, history string
 		then          []Execution
 	}{
-		{"bad   bad   bad   bad   bad ", "a complete deploy", []Execution{bad}},
-		{"bad   bad   bad   good  good", "a failed deploy", []Execution{failed}},
-		{"bad   good  good  good  good", "a refused deploy", []Execution{refused}},
-		{"bad   good  bad   good  good", "a deploy with --only", []Execution{partial}},
-		{"bad   bad   bad   good  bad ", "a deploy with blocked deletes", []Execution{leftDeletes}},
-		{"back  back  back  back  back", "a complete rollback", []Execution{bad, back}},
-		{"bad   bad   back  bad   back", "a rollback that exits 4", []Execution{bad, partlyBack}},
-		{"good  good  good  good  good", "a rollback that only deletes", []Execution{bad, onlyDeletes}},
-		{"good  good  anew  good  good", "a rebuild", []Execution{rebuild}},
-		{"none  none  none  none  none", "a destroy", []Execution{destroy}},
+		{"bad   bad   bad   bad   bad   bad ", "a complete deploy", []Execution{bad}},
+		{"bad   bad   bad   good  good  good", "a failed deploy", []Execution{failed}},
+		{"bad   good  good  good  good  good", "a refused deploy", []Execution{refused}},
+		{"bad   good  bad   good  good  bad ", "a deploy with --only", []Execution{partial}},
+		{"bad   bad   bad   good  bad   bad ", "a deploy with blocked deletes", []Execution{leftDeletes}},
+		{"back  back  back  back  back  back", "a complete rollback", []Execution{bad, back}},
+		{"bad   bad   back  bad   back  back", "a rollback that exits 4", []Execution{bad, partlyBack}},
+		{"good  good  good  good  good  good", "a rollback that only deletes", []Execution{bad, onlyDeletes}},
+		{"good  good  anew  good  good  good", "a rebuild", []Execution{rebuild}},
+		{"none  none  none  none  none  none", "a destroy", []Execution{destroy}},
 	} {
 		runs := append([]Execution{good}, c.then...)
 		for i := range runs {
@@ -52,7 +52,7 @@ func TestWhichRunIsTheLast(t *testing.T) {
 			return runs[i].ID
 		}
 		got := []string{id(LastDeploy(runs)), id(LastWholeDeploy(runs)), id(LastWithParameters(runs)),
-			at(LastComplete(runs)), at(TargetBefore(runs, len(runs)))}
+			at(LastComplete(runs)), at(LastWhole(runs, len(runs))), at(TargetBefore(runs, len(runs)))}
 		if !slices.Equal(got, strings.Fields(c.want)) {
 			t.Errorf("after %s: got %v, want %s", c.history, got, c.want)
 		}

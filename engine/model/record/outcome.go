@@ -71,18 +71,6 @@ func (e *Execution) LeftOnlyCleanUp() bool {
 	return e.IsSuccessfulDeploy() && e.HasStoppedShort()
 }
 
-// IsPartialByChoice reports whether a deploy did all that it was meant to, but not in the whole stack: it had --only, or
-// spared somebody's deploy. Its changes are in service, although no rollback can return to its template.
-func (e *Execution) IsPartialByChoice() bool {
-	if e.Verb != VerbDeploy || e.WentLive() {
-		return false
-	}
-	isLimited := len(e.Only) > 0 && e.IsSuccessfulDeploy()
-	sparesDeploy := e.Release != nil && e.Release.SparesDeploy
-	didTheRest := e.wasOnlyBlocked() && !e.IsCutOff()
-	return isLimited || (sparesDeploy && didTheRest)
-}
-
 // IsFinishedPart reports whether a deploy or a rollback has left out a part of its template, although nothing failed. The
 // cause is --only, a missing approval or a block. What the run did change is in service, so a rollback can return to it.
 func (e *Execution) IsFinishedPart() bool {

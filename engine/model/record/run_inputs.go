@@ -32,6 +32,9 @@ type Basis struct {
 	Source string `json:"source,omitempty"`
 	// AsOf is the earlier run whose source this one uses instead of files. For a rollback, that is the deploy that it returns to.
 	AsOf string `json:"asOf,omitempty"`
+	// Layers has what a run with AsOf takes from other templates than Source. It maps a logical ID, or OutputPrefix and an
+	// output's name, to the run that has stored the template, or to "" if the stack lacked that resource or output.
+	Layers map[string]string `json:"layers,omitempty"`
 	// LacksTarget is set on a rollback that has no stored template to return to, as after a stack's first deploy.
 	LacksTarget bool `json:"lacksTarget,omitempty"`
 	// Git is the deployed commit. Plans omit it, because a fingerprint must not depend on the commit.
@@ -73,6 +76,7 @@ func (b Basis) clone() Basis {
 	b.Parameters = maps.Clone(b.Parameters)
 	b.Encrypted = maps.Clone(b.Encrypted)
 	b.Overridden = maps.Clone(b.Overridden)
+	b.Layers = maps.Clone(b.Layers)
 	b.AppStacks = slices.Clone(b.AppStacks)
 	b.Checkout.Files = maps.Clone(b.Checkout.Files)
 	b.Checkout.Typed = slices.Clone(b.Checkout.Typed)

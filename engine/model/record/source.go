@@ -1,6 +1,10 @@
 package record
 
-import "slices"
+import (
+	"slices"
+
+	"reclaim/engine/support/lists"
+)
 
 // Source has a deploy's templates, compressed and encrypted, for a later rollback. Basis.Source refers to it by its
 // digest, so runs with equal templates share one Source.
@@ -9,29 +13,31 @@ type Source struct {
 	Packed []byte `json:"packed"`
 }
 
-// KeptDeploys is the number of distinct sources that a stack keeps for rollbacks.
+// KeptDeploys is the number of distinct sources that a stack keeps of its whole deploys, and again of its partial ones.
 const KeptDeploys = 5
 
-// KeptSources returns the digests of the sources that a stack keeps: those of its newest rollback targets, and of its last run.
-// An unfinished import keeps its own, since its last step needs the characters that CloudFormation does not show.
+// KeptSources returns the digests of the sources that a stack keeps: those of its newest rollback targets and of its last
+// run, each with its layers. An unfinished import keeps its own, since its last step needs the characters that
+// CloudFormation does not show.
 func KeptSources(runs []Execution) []string {
-	var digests []string
-	for _, e := range slices.Backward(runs) {
-		if len(digests) == KeptDeploys {
-			break
-		}
-		digest := e.Basis.Source
-		if e.isRollbackTarget() && digest != "" && !slices.Contains(digests, digest) {
-			digests = append(digests, digest)
+	if len(runs) == 0 {
+		return nil
+	}
+	last := len(runs) - 1
+	kept := []*Execution{&runs[last]}
+	targets := slices.Concat(newestWithSources(runs, (*Execution).isWhole), newestWithSources(runs, (*Execution).IsFinishedPart))
+	if runs[last].appliesTemplate() && runs[last].Ended.IsZero() { // It may yet turn out to be partial.
+		targets = append(targets, last)
+	}
+	for _, at := range targets {
+		if layers := layersUpTo(runs, at); layers.Top() != nil {
+			kept = slices.Concat(kept, layers.Runs(), layers.Unsummarized())
 		}
 	}
 	if e := CustodyOf(runs).Trial(); e != nil {
-		digests = append(digests, e.Basis.Source)
+		kept = append(kept, e)
 	}
-	if len(runs) > 0 {
-		digests = append(digests, runs[len(runs)-1].Basis.Source)
-	}
-	return digests
+	return lists.Unique(lists.Map(kept, func(e *Execution) string { return e.Basis.Source }))
 }
 
 // KeptPlans returns the fingerprints of the plans that a stack keeps whatever their size or age: those of its newest
@@ -51,13 +57,38 @@ func KeptPlans(runs []Execution) (fingerprints []string) {
 	return fingerprints
 }
 
-// TargetBefore returns the index of the run that a rollback of runs[at] returns to: the last run before it that went
-// live or is a rollback in effect. It is -1 if there is none, or if the stack was destroyed since.
+// newestWithSources returns the indexes of the newest matching runs that have up to KeptDeploys distinct sources. Of
+// runs with the same source, it returns only the newest few, whose layers may differ.
+func newestWithSources(runs []Execution, matches func(*Execution) bool) (indexes []int) {
+	var digests []string
+	for i := len(runs) - 1; i >= 0 && len(digests) < KeptDeploys; i-- {
+		digest := runs[i].Basis.Source
+		if digest == "" || !matches(&runs[i]) {
+			continue
+		}
+		isNew := !slices.Contains(digests, digest)
+		if isNew {
+			digests = append(digests, digest)
+		}
+		if isNew || len(indexes) < KeptDeploys {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
+// TargetBefore returns the index of the last run before runs[at] that a rollback can return to: one that went live, a
+// rollback in effect, or a finished part. It is -1 if there is none, or if the stack was destroyed since.
 func TargetBefore(runs []Execution, at int) int {
 	return lastBefore(runs, at, (*Execution).isRollbackTarget)
 }
 
-// LastComplete returns the index of the last complete run, or -1. Unlike TargetBefore, it skips unfinished rollbacks
+func (e *Execution) isRollbackTarget() bool { return e.isWhole() || e.IsFinishedPart() }
+
+// LastWhole is TargetBefore without the finished parts.
+func LastWhole(runs []Execution, at int) int { return lastBefore(runs, at, (*Execution).isWhole) }
+
+// LastComplete returns the index of the last complete run, or -1. Unlike LastWhole, it skips unfinished rollbacks
 // and deploys with blocked deletes.
 func LastComplete(runs []Execution) int { return lastBefore(runs, len(runs), (*Execution).Complete) }
 
@@ -83,8 +114,6 @@ func lastBefore(runs []Execution, at int, matches func(*Execution) bool) int {
 func (e *Execution) IsRollbackInEffect() bool {
 	return e.Verb == VerbRollback && e.Basis.AsOf != "" && e.ranOnWholeStack()
 }
-
-func (e *Execution) isRollbackTarget() bool { return e.WentLive() || e.IsRollbackInEffect() }
 
 // PartlyUndone returns the IDs of the runs whose updates may still be in service after the run target, because target
 // is a rollback that did not restore every resource. The result includes target, and is nil for any other run.

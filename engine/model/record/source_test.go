@@ -29,10 +29,14 @@ func TestWhichRollbackIsInEffect(t *testing.T) {
 		runs := []Execution{
 			{ID: "good", Verb: VerbDeploy, Ended: ended}, {ID: "bad", Verb: VerbDeploy, Ended: ended}, c.rollback, {Verb: VerbRecover},
 		}
-		if target := runs[TargetBefore(runs, len(runs))].ID; target != c.want || LastWithParameters(runs).ID != c.want {
-			t.Errorf("%s: the target is %s, and the parameters are from %s", name, target, LastWithParameters(runs).ID)
+		if target := runs[LastWhole(runs, len(runs))].ID; target != c.want || LastWithParameters(runs).ID != c.want {
+			t.Errorf("%s: the last whole template is from %s, and the parameters are from %s", name, target, LastWithParameters(runs).ID)
 		}
-		if isKept := slices.Contains(KeptSources(runs), back.Source); isKept != (c.want == "back") {
+		isTarget := c.want == "back" || len(c.rollback.Only) > 0
+		if got := runs[TargetBefore(runs, len(runs))].ID; (got == "back") != isTarget {
+			t.Errorf("%s: the next rollback returns to %s", name, got)
+		}
+		if isKept := slices.Contains(KeptSources(runs), back.Source); isKept != isTarget {
 			t.Errorf("%s: its source is kept: %t", name, isKept)
 		}
 		if got := PartlyUndone(runs, c.want); !slices.Equal(got, c.partlyUndone) {

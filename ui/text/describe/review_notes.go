@@ -85,7 +85,7 @@ var quietNotes = []struct {
 // The codes of the notes that are Minor, and of those that warn without being caveats.
 var (
 	minorNotes   = []words.Code{words.AssetsToUpload, words.AssemblyWarning, words.NoBootstrap}
-	warningNotes = []words.Code{words.RollbackToRejected, words.RollbackLosesManualFix, words.RollbackUndoesMore, words.RollbackLeavesRelease,
+	warningNotes = []words.Code{words.RollbackLosesManualFix, words.RollbackUndoesMore, words.RollbackLeavesRelease,
 		words.RollbackMisses, words.RollbackPropertyStays, words.DeployAfterRollback, words.RollbackLeavesOneWay}
 )
 

@@ -1,0 +1,140 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
+	"reclaim/engine/words"
+)
+
+// twoSettings returns a template in which the parameters Left and Right have these values.
+func twoSettings(left, right any) string {
+	return fmt.Sprintf(`Resources:
+  Left: {Type: AWS::SSM::Parameter, Properties: {Name: left, Type: String, Value: "%v"}}
+  Right: {Type: AWS::SSM::Parameter, Properties: {Name: right, Type: String, Value: "%v"}}`, left, right)
+}
+
+func (w world) settingValues() map[string]string {
+	values := map[string]string{}
+	for _, parameter := range w.objects("AWS::SSM::Parameter") {
+		values[fmt.Sprint(parameter.Model["Name"])] = fmt.Sprint(parameter.Model["Value"])
+	}
+	return values
+}
+
+func (w world) wantSettings(left, right string) {
+	w.Helper()
+	if got := w.settingValues(); got["left"] != left || got["right"] != right {
+		w.Errorf("the parameters are %v, want %s and %s", got, left, right)
+	}
+}
+
+func (w rollbackWorld) hotfix(template, id string) string {
+	w.Helper()
+	return w.apply(w.planOf(rig.Request{Target: w.WriteFile("web.yaml", template), Only: []string{id}}), deploy.ExitDone)
+}
+
+// S24
+func TestTheLayersOfATargetOutliveNewerTemplates(t *testing.T) {
+	testtool.Long(t)
+	inRollbackWorld(t, func(w rollbackWorld) {
+		w.deploy(twoSettings("first", "first"))
+		w.hotfix(twoSettings("fixed", "draft"), "Left")
+		for i := range 8 {
+			w.hotfix(twoSettings("draft", i), "Right")
+		}
+		for i := range 7 {
+			w.rollBack(w.deploy(twoSettings(fmt.Sprint("bad", i), "bad")))
+			w.wantSettings("fixed", "7")
+		}
+	})
+}
+
+// S24
+func TestAsOfAPartialDeployRestoresTheStackAsThatLeftIt(t *testing.T) {
+	testtool.Long(t)
+	inRollbackWorld(t, func(w rollbackWorld) {
+		w.deploy(twoSettings("first", "first"))
+		fix := w.hotfix(twoSettings("fixed", "draft"), "Left")
+		w.deploy(twoSettings("next", "next"))
+		saved := w.planOf(rig.Request{AsOf: fix}).Plan
+		reopened, err := rig.Reopen(w.Context(), w.App, saved)
+		w.Must(err)
+		w.apply(reopened, deploy.ExitDone)
+		w.wantSettings("fixed", "first")
+
+		w.rollBack(w.deploy(twoSettings("bad", "bad")))
+		w.wantSettings("fixed", "first")
+	})
+}
+
+// S24
+func TestARollbackLeavesALaterHotfixUnlessBothWroteTheResource(t *testing.T) {
+	testtool.Long(t)
+	inRollbackWorld(t, func(w rollbackWorld) {
+		w.deploy(twoSettings("first", "first"))
+		bad := w.deploy(twoSettings("bad", "first"))
+		w.hotfix(twoSettings("bad", "fixed")+newTopic, "Right")
+		w.hotfix(twoSettings("bad", "fixed")+newTopic, "News")
+		w.hotfix(twoSettings("patched", "fixed")+newTopic, "Left")
+
+		back := w.planRollback(bad)
+		w.wantItem(back, "Right", action.Noop)
+		w.wantItem(back, "News", action.Noop)
+		if left := w.wantItem(back, "Left", action.Update); !slices.Contains(left.Needs, plan.GrantOverwrite) {
+			w.Errorf("taking back the hotfix needs only %v", left.Needs)
+		}
+		if !back.Plan.HasNote(words.RollbackKeepsHotfix) {
+			w.Errorf("the notes are %q", back.Plan.Notes)
+		}
+		w.apply(back, deploy.ExitDone)
+		w.wantSettings("first", "fixed")
+		w.wantNothingToDo(w.planRollback(bad))
+
+		w.rollBack(w.deploy(twoSettings("worse", "worse") + newTopic))
+		w.wantSettings("first", "fixed")
+	})
+}
+
+// S24
+func TestAKilledRollbackToAHotfixIsFinished(t *testing.T) {
+	testtool.Long(t)
+	for n, wasKilled := int32(1), true; wasKilled; n++ {
+		inWorld(t, func(w world) {
+			w.command(deploy.ExitDone, "deploy --stack web", twoSettings("first", "first"))
+			w.command(deploy.ExitDone, "deploy --stack web --only Left", twoSettings("fixed", "draft"))
+			w.command(deploy.ExitDone, "deploy --stack web", twoSettings("bad", "bad"))
+			bad := w.lastRun().ID
+			wasKilled = w.killRollback(bad, n)
+			if wasKilled {
+				w.command(deploy.ExitDone, "rollback "+bad+" --take-lock "+w.lastRun().ID, "")
+			}
+			w.wantSettings("fixed", "first")
+		})
+	}
+}
+
+// S24: the killed deploy has stored no summary, so only its journal shows whether it has written Right.
+func TestAHotfixAfterAKilledDeployIsATarget(t *testing.T) {
+	testtool.Long(t)
+	for n, wasKilled := int32(1), true; wasKilled; n++ {
+		inWorld(t, func(w world) {
+			w.command(deploy.ExitDone, "deploy --stack web", twoSettings("first", "first"))
+			wasKilled = w.killDeploy(twoSettings("first", "killed"), n)
+			if !wasKilled {
+				return
+			}
+			w.command(deploy.ExitDone, "deploy --stack web --only Left --take-lock "+w.lastRun().ID, twoSettings("fixed", "draft"))
+			before := w.settingValues()
+			w.command(deploy.ExitDone, "deploy --stack web", twoSettings("bad", "bad"))
+			w.command(deploy.ExitDone, "rollback "+w.lastRun().ID, "")
+			w.wantSettings("fixed", before["right"])
+		})
+	}
+}

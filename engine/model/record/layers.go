@@ -1,0 +1,164 @@
+package record
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
+)
+
+// This file works out which stored template describes each resource after a partial deploy (S24). For example, a
+// template edits the function Api and the queue Jobs, and is deployed with --only Api. No template now describes the
+// whole stack: Api is as in that run's template, and Jobs is as in the previous one. Each such run is a "layer".
+
+// OutputPrefix precedes an output's name in a list that also has logical IDs. No logical ID has a dot.
+const OutputPrefix = "Outputs."
+
+// Layers says which run's template describes each resource and output of a stack, as one run has left the stack.
+type Layers struct {
+	// Sent has the logical IDs that each of the Unsummarized runs has written without a problem, by the run's ID.
+	Sent map[string][]string
+
+	runs  []Execution  // all runs of the stack
+	parts []*Execution // the runs that applied only some of their template, the newest first
+	base  *Execution   // the run before parts, whose template describes all the rest; nil if there is none
+}
+
+// LayersAfter returns the layers of a stack after runs[at]. Only a finished part rests on earlier runs. A run that has
+// failed stands for its whole template, because nobody wants to return to half of it.
+func LayersAfter(runs []Execution, at int) Layers {
+	if !runs[at].IsFinishedPart() {
+		return Layers{runs: runs, base: &runs[at]}
+	}
+	return layersUpTo(runs, at)
+}
+
+// SingleLayer returns the layers in which the template of one run describes everything.
+func SingleLayer(run *Execution) Layers {
+	alone := *run
+	alone.Basis.Layers = nil
+	return Layers{base: &alone}
+}
+
+// layersUpTo walks back from runs[at] to the last run that left nothing out.
+func layersUpTo(runs []Execution, at int) Layers {
+	l := Layers{runs: runs}
+	undone := map[string]bool{}
+	for i := at; i >= 0 && l.base == nil && !runs[i].endsStack(); i-- {
+		run := &runs[i]
+		leftNothing := run.IsFinishedPart() && run.Unapplied != nil && len(run.Unapplied) == 0
+		switch {
+		case undone[run.ID]:
+		case run.isWhole(), leftNothing:
+			l.base = run
+		case run.appliesTemplate():
+			l.parts = append(l.parts, run)
+		case run.completed(VerbRollback): // It has deleted what its run created.
+			undone[run.Of] = true
+		}
+	}
+	return l
+}
+
+// Top returns the run after which the stack had these layers.
+func (l Layers) Top() *Execution {
+	if len(l.parts) == 0 {
+		return l.base
+	}
+	return l.parts[0]
+}
+
+// Unsummarized returns the layers that did not store what they left out, so that only their journal tells.
+func (l Layers) Unsummarized() []*Execution {
+	return lists.Filter(l.parts, func(run *Execution) bool { return run.Unapplied == nil })
+}
+
+// OfResource returns the run whose template describes a resource, or says that it does not exist. It returns nil if no
+// run has applied the resource.
+func (l Layers) OfResource(id string) *Execution {
+	for _, run := range l.parts {
+		isApplied := !slices.Contains(run.Unapplied, id)
+		if run.Unapplied == nil {
+			isApplied = slices.Contains(l.Sent[run.ID], id)
+		}
+		if isApplied {
+			return TemplateOf(l.runs, run, id)
+		}
+	}
+	return TemplateOf(l.runs, l.base, id)
+}
+
+// OfOutput returns the run whose template gave an output its value, or nil if the stack lacked that output. A partial
+// deploy keeps an output's stored value unless one of its sources changes, so that is the first run with the value.
+func (l Layers) OfOutput(name string) *Execution {
+	writer := l.Top()
+	if len(l.parts) == 0 || writer.Outputs == nil {
+		return TemplateOf(l.runs, writer, OutputPrefix+name)
+	}
+	at := slices.IndexFunc(writer.Outputs, func(o Output) bool { return o.Name == name && !o.Value.HasUnknown() })
+	if at < 0 {
+		return nil
+	}
+	stored := writer.Outputs[at]
+	isSame := func(o Output) bool {
+		return o.Name == name && o.Export == stored.Export && value.Equal(o.Value, stored.Value)
+	}
+	for _, run := range l.chain()[1:] {
+		if run.Outputs == nil { // The run was killed.
+			continue
+		}
+		if !slices.ContainsFunc(run.Outputs, isSame) {
+			break
+		}
+		writer = run
+	}
+	return TemplateOf(l.runs, writer, OutputPrefix+name)
+}
+
+// Runs returns the runs whose templates are needed: Top, and then the others, the newest first.
+func (l Layers) Runs() []*Execution {
+	const anyOther = "" // stands for the resources that no run lists
+	ids := []string{anyOther}
+	needed := map[*Execution]bool{l.base: true}
+	for _, run := range l.chain() {
+		ids = append(ids, run.Unapplied...)
+		ids = append(ids, l.Sent[run.ID]...)
+		ids = slices.AppendSeq(ids, maps.Keys(run.Basis.Layers))
+	}
+	for _, id := range lists.Unique(ids) {
+		needed[l.OfResource(id)] = true
+	}
+	top := l.Top()
+	for _, o := range top.Outputs {
+		needed[l.OfOutput(o.Name)] = true
+	}
+	found := []*Execution{top}
+	delete(needed, top)
+	delete(needed, nil)
+	for i := len(l.runs) - 1; i >= 0 && len(found) <= len(needed); i-- {
+		if needed[&l.runs[i]] {
+			found = append(found, &l.runs[i])
+		}
+	}
+	return found
+}
+
+// chain returns the parts, followed by the base if there is one.
+func (l Layers) chain() []*Execution {
+	return lists.Without(append(slices.Clone(l.parts), l.base), nil)
+}
+
+// TemplateOf returns the run from whose template a run, which may be nil, has taken a resource or an output. That is
+// the run itself, unless it restored several layers. The result is nil if those lacked the resource.
+func TemplateOf(runs []Execution, run *Execution, id string) *Execution {
+	if run == nil {
+		return nil
+	}
+	layer, isLayered := run.Basis.Layers[id]
+	if !isLayered {
+		return run
+	}
+	return cmp.Or(lists.Where(runs, func(e *Execution) bool { return e.ID == layer })...)
+}

@@ -1,0 +1,84 @@
+package release
+
+import (
+	"maps"
+	"slices"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+)
+
+// This file keeps a rollback from taking back a hotfix that came after its release (S24). For example, a bad release
+// edits the function Api, and somebody then fixes the queue Jobs with --only. The rollback of the release restores Api,
+// and leaves Jobs. If the hotfix had edited Api too, restoring Api would need an approval.
+
+// Hotfixes has the partial deploys that a rollback passes over, by the logical IDs of which they are the last writers.
+type Hotfixes struct {
+	Kept      map[string]*record.Execution // none of the undone deploys has written the resource
+	Contested map[string]*record.Execution // one of them has
+}
+
+// KeepsAllOf reports whether a run is a hotfix of which the rollback takes nothing back.
+func (h Hotfixes) KeepsAllOf(run string) bool {
+	isRun := func(e *record.Execution) bool { return e.ID == run }
+	isAmong := func(writers map[string]*record.Execution) bool {
+		return slices.ContainsFunc(slices.Collect(maps.Values(writers)), isRun)
+	}
+	return isAmong(h.Kept) && !isAmong(h.Contested)
+}
+
+// HotfixesAfter returns the hotfixes that the rollback of the run id meets on its way back to runs[target].
+func HotfixesAfter(v record.View, runs []record.Execution, target int, id string) (Hotfixes, error) {
+	since := runs[target+1:]
+	parts := lists.Where(since, func(e *record.Execution) bool {
+		return e.Verb == record.VerbDeploy && e.ID != id && e.IsFinishedPart()
+	})
+	if len(parts) == 0 {
+		return Hotfixes{}, nil
+	}
+	stack := parts[0].Stack
+	l, err := readDeployLog(v, stack)
+	if err != nil {
+		return Hotfixes{}, err
+	}
+	parts = lists.Filter(parts, func(e *record.Execution) bool { return !l.isInReleaseOf(id, e.ID) && !l.isInReleaseOf(e.ID, id) })
+	writes, err := ReadWritesByRun(v, stack, runIDs(since)...)
+	if err != nil {
+		return Hotfixes{}, err
+	}
+	found := Hotfixes{Kept: map[string]*record.Execution{}, Contested: map[string]*record.Execution{}}
+	isUndone := map[string]bool{} // by logical ID
+	for i := range since {
+		run := &since[i]
+		for _, written := range writes[run.ID].SentIDs() {
+			delete(found.Kept, written)
+			delete(found.Contested, written)
+			switch {
+			case !slices.Contains(parts, run):
+				restoresTarget := run.Basis.AsOf == runs[target].ID
+				isUndone[written] = !restoresTarget
+			case isUndone[written]:
+				found.Contested[written] = run
+			default:
+				found.Kept[written] = run
+			}
+		}
+	}
+	return found, nil
+}
+
+// ReadLayers returns the layers of a stack after runs[at]. A run that did not store what it left out, because it was
+// killed or is from an earlier version, has applied what it sent without a problem.
+func ReadLayers(v record.View, runs []record.Execution, at int) (record.Layers, error) {
+	layers := record.LayersAfter(runs, at)
+	unsummarized := layers.Unsummarized()
+	writes, err := ReadWritesByRun(v, runs[at].Stack, lists.Map(unsummarized, func(e *record.Execution) string { return e.ID })...)
+	layers.Sent = map[string][]string{}
+	for _, run := range unsummarized {
+		hasProblem := func(id string) bool {
+			return slices.ContainsFunc(run.Problems, func(p record.Problem) bool { return p.ID == id })
+		}
+		layers.Sent[run.ID] = slices.DeleteFunc(writes[run.ID].SentIDs(), hasProblem)
+	}
+	return layers, err
+}
