@@ -173,12 +173,13 @@ func (s *Subject) Asks() func(param string) bool {
 	}
 }
 
-// showsAddedMembers reports whether a deploy plans the subject's removal, and so shows the members that others have added.
+// showsAddedMembers reports whether the subject's removal is being planned, so that the plan shows the members which others
+// have added. The record of an unanswered create cannot tell those from its own.
 func (s *Subject) showsAddedMembers() bool {
-	return !s.Wanted && s.run == nil && s.shared.graph != nil && !s.shared.isRollback()
+	return !s.Wanted && s.run == nil && s.Record != nil && s.Record.Status != record.Creating
 }
 
-// FieldsAtRemoval compares the object of a deploy's removal with its record. It returns nil for any other subject.
+// FieldsAtRemoval compares the object of a planned removal with its record. It returns nil for any other subject.
 func (s *Subject) FieldsAtRemoval() []diff.Field {
 	if !s.showsAddedMembers() || s.Look.Obs == nil || s.IsCustom() {
 		return nil

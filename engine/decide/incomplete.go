@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -26,6 +27,20 @@ func (s *Subject) noteIncomplete(it *plan.Item, why string) {
 	it.Incomplete = why
 	it.Marks.FollowsFailure = true
 	it.Explain(slices.Concat(words.Messages{words.HalfMade.With(why)}, it.Why)...)
+}
+
+// IsUnusedFailedVersion reports whether the subject is a partly created version that nothing depends on or retains. For
+// example, SnapStart runs a function's start-up code when a version is published, and the version is Failed for good if
+// that code lacks a permission. No update can fix it, and it has no data, so a deploy publishes it again (S88).
+func (s *Subject) IsUnusedFailedVersion() bool {
+	r := s.Record
+	schema := s.Provider.Schema()
+	isVersion := schema.Revision && schema.OnePerEdit
+	if r == nil || r.Incomplete == "" || !isVersion || !s.Wanted || s.shared.isRollback() {
+		return false
+	}
+	isRetained := state.Keeps(r.UpdateReplacePolicy) || state.Keeps(s.Policies.UpdateReplace)
+	return !isRetained && len(s.shared.atStart.Dependents(r.Ref())) == 0
 }
 
 // howToRemake returns the message with the flags that delete a partly created object and create it again.

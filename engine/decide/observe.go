@@ -94,8 +94,11 @@ func (s *Subject) observed(ctx context.Context) (*Subject, error) {
 }
 
 // mayRemake reports whether the run may delete a failed or partly created object and create it again. If the new object
-// fails too, it is kept.
+// fails too, it is kept. A plan shows that only for a failed version, because the user decides about any other object.
 func (s *Subject) mayRemake() bool {
+	if s.run == nil {
+		return s.IsUnusedFailedVersion()
+	}
 	if s.Record == nil || !s.runState().MayRemake {
 		return false
 	}

@@ -62,7 +62,10 @@ func (d *deployment) strippingDeletes() map[*plan.Item]string {
 // awaitedByPermission returns a resource that is not rolled back, if an item of a rollback removes the release's Lambda
 // permission. Otherwise it returns "". The stage may then still serve the route that needs that permission (S91).
 func (d *deployment) awaitedByPermission(it *plan.Item) string {
-	if !it.Marks.ImpliedByYes || it.Superseded {
+	p, isKnown := d.env.Cloud.Provider(it.Type)
+	isPermission := isKnown && p.Schema().PermitsCaller != ""
+	isRestored := d.req.Graph != nil && d.req.Graph.Resource(it.ID) != nil
+	if d.req.Plan.Verb != plan.VerbRollback || !isPermission || !isRestored || !it.Marks.ImpliedByYes {
 		return ""
 	}
 	for _, change := range lists.Where(d.req.Plan.Items, func(it *plan.Item) bool { return !it.Removal && it.Action != action.Noop }) {

@@ -82,8 +82,7 @@ func TestNoPatternCoversWhatMayHaveMoved(t *testing.T) {
 	wantUncovered := func(w *world, p *plan.Plan, id string) {
 		w.Helper()
 		grants := plan.Grants{}
-		grants.Allow(p, plan.Allowance{Deletes: []string{"AWS::*"}})
-		grants.GiveEveryDelete(p)
+		grants.Allow(p, plan.Allowance{Deletes: []string{"AWS::*", "*"}})
 		if it := p.Item(id, 0); it.Action != action.Delete || grants.Covers(it) {
 			w.Errorf("%s: %s is covered: %v", it.Action, id, grants)
 		}

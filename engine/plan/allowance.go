@@ -10,21 +10,21 @@ import (
 )
 
 // An Allowance approves deletes, replacements and unguarded changes by pattern, so that a pipeline can use the same
-// flags for every release. It never approves data loss, the loss of members that somebody else has added, or the delete
-// of a resource that may only have moved (S25).
+// flags for every release. On its own, it never approves data loss, the loss of members that somebody else has added, or
+// the delete of a resource that may only have moved (S25).
 type Allowance struct {
-	Revisions bool // approves deleting or replacing superseded revisions; see Item.Superseded
 	// Deletes, Replaces and Unguarded hold name or type patterns; see names.Table.Matcher. A pattern in Replaces may end
 	// in =delete-first.
 	Deletes, Replaces, Unguarded []string
+	// IsOfFlags is false for reclaim.yaml, whose patterns never cover a resource with data.
+	IsOfFlags bool
+	// Losses has the logical IDs that --allow-data-loss names, so that a flag's pattern may remove those resources too.
+	Losses []string
 }
-
-// RevisionsFlag sets Allowance.Revisions.
-const RevisionsFlag = "--allow-revisions"
 
 // Allow adds the grants that the allowance gives to the items of p.
 func (g Grants) Allow(p *Plan, a Allowance) {
-	if !a.Revisions && len(a.Deletes)+len(a.Replaces)+len(a.Unguarded) == 0 {
+	if len(a.Deletes)+len(a.Replaces)+len(a.Unguarded) == 0 {
 		return
 	}
 	table := p.Names()
@@ -44,13 +44,16 @@ func (g Grants) Allow(p *Plan, a Allowance) {
 	}
 	find := p.Finder()
 	g.giveWhere(p, slices.Collect(maps.Keys(matches)), func(it *Item, grant Grant) bool {
-		losesData := grant != GrantUnguarded && it.Asks(GrantDataLoss)
-		if losesData || it.ConsentFor(grant, ByFlags) > Pattern {
+		removes := grant != GrantUnguarded
+		// A flag may approve the delete of data in advance, because that delete still waits for --allow-data-loss.
+		hasData := removes && it.Asks(GrantDataLoss) && !(a.IsOfFlags && grant == GrantDelete)
+		needsName := hasData || it.ConsentFor(grant, ByFlags) > Pattern
+		isNamed := removes && slices.Contains(a.Losses, it.ID)
+		if needsName && !isNamed {
 			return false
 		}
-		isRevision := a.Revisions && it.Superseded && (grant == GrantDelete || grant == GrantReplace)
 		endsReplacement := grant == GrantDelete && !find(it.ID, 0).Removal // The resource stays, so this is its old generation.
-		return isRevision || matches[grant](it) || (endsReplacement && matches[GrantReplace](it))
+		return matches[grant](it) || (endsReplacement && matches[GrantReplace](it))
 	})
 }
 
@@ -63,13 +66,6 @@ func anyMatches(table *names.Table, patterns []string) func(*Item) bool {
 	return func(it *Item) bool {
 		return slices.ContainsFunc(matchers, func(fits func(id, typ string) bool) bool { return fits(it.ID, cmp.Or(it.OldType, it.Type)) })
 	}
-}
-
-// GiveEveryDelete adds the grants for --allow-delete '*'. A resource that needs its name may have it in --allow-data-loss.
-func (g Grants) GiveEveryDelete(p *Plan) {
-	g.giveWhere(p, []Grant{GrantDelete}, func(it *Item, grant Grant) bool {
-		return it.ConsentFor(grant, ByFlags) <= Pattern || g.Has(it.ID, GrantDataLoss)
-	})
 }
 
 // GiveThrowaway adds the grants for "destroy --throwaway": every delete, and data loss for Disposable items (S25). An

@@ -19,8 +19,7 @@ func TestAnAllowanceGivesOnlyWhatFitsAndLosesNothing(t *testing.T) {
 		edit(&it)
 		return it
 	}
-	superseded := func(it *Item) { it.Superseded = true }
-	everything := Allowance{Revisions: true, Deletes: []string{"*"}, Replaces: []string{"*=delete-first"}}
+	everything := Allowance{Deletes: []string{"*"}, Replaces: []string{"*=delete-first"}}
 	for why, c := range map[string]struct {
 		allowance Allowance
 		items     []Item
@@ -39,8 +38,8 @@ func TestAnAllowanceGivesOnlyWhatFitsAndLosesNothing(t *testing.T) {
 			[]Item{with(replaced("A", route), func(it *Item) { it.OldType = table })}, nil},
 		"the last step of a replacement": {Allowance{Replaces: []string{route}},
 			[]Item{{ID: "A", Type: route, Gen: 2, Action: action.Noop}, deleted("A", route)}, []Grant{GrantDelete}},
-		"a revision":        {Allowance{Revisions: true}, []Item{with(replaced("A", route), superseded)}, []Grant{GrantReplace}},
-		"no revision":       {Allowance{Revisions: true}, []Item{deleted("A", route)}, nil},
+		"data that is named": {Allowance{Replaces: []string{table}, Losses: []string{"A"}},
+			[]Item{replaced("A", table, GrantDataLoss)}, []Grant{GrantReplace}},
 		"data":              {everything, []Item{deleted("A", table, GrantDataLoss)}, nil},
 		"what may be moved": {everything, []Item{with(deleted("A", route), func(it *Item) { it.LooksMoved = []Suggestion{{}} })}, nil},
 		"data that an update may lose": {everything,

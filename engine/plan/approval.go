@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // Grant is one kind of approval. An item runs only when it has every grant that it needs. Grant is a separate type from
@@ -68,14 +69,16 @@ func (i *Item) Approval(g Grant) []string {
 
 // Approvals returns the flags and values that the item needs besides --yes and the given approvals.
 func (i *Item) Approvals(given []Grant) []string {
-	var args []string
-	for _, g := range i.Needs {
-		implied := g == GrantReplace && slices.Contains(i.Needs, GrantDeleteFirst) && !slices.Contains(given, GrantDeleteFirst)
-		if !slices.Contains(given, g) && !implied && !i.YesGives(g) {
-			args = append(args, i.Approval(g)...)
-		}
-	}
-	return args
+	return slices.Concat(lists.Map(i.missing(given), i.Approval)...)
+}
+
+// missing returns the grants for which the item needs a flag besides --yes and the given approvals.
+func (i *Item) missing(given []Grant) []Grant {
+	needsFlag := func(g Grant) bool { return slices.Contains(i.Needs, g) && !slices.Contains(given, g) && !i.YesGives(g) }
+	return lists.Filter(i.Needs, func(g Grant) bool {
+		comesWithDeleteFirst := g == GrantReplace && needsFlag(GrantDeleteFirst)
+		return needsFlag(g) && !comesWithDeleteFirst
+	})
 }
 
 // ApprovalLine returns the flag and value that grant g to one object, quoted for a shell.

@@ -50,6 +50,9 @@ func (b Bundle) Merged() *Plan {
 		return b[0].Plan
 	}
 	all := &Plan{}
+	if slices.ContainsFunc(b, func(e Entry) bool { return e.Plan.whole != nil }) {
+		all.whole = Bundle(lists.Map(b, func(e Entry) Entry { return Entry{Path: e.Path, Plan: e.Plan.unfiltered()} })).Merged()
+	}
 	for _, e := range b {
 		all.Verb = e.Plan.Verb
 		if all.Stack.Name == "" || all.Stack.Scope.IsLocal() {
@@ -57,7 +60,7 @@ func (b Bundle) Merged() *Plan {
 		}
 		all.Guards = append(all.Guards, e.Plan.Guards...)
 		all.Watch.Owed = cmp.Or(all.Watch.Owed, e.Plan.Watch.Owed)
-		table := e.Plan.Names()
+		table := e.Plan.unfiltered().Names()
 		qualify := func(id string) string { return Qualified(e.Path, id) }
 		for _, it := range e.Plan.Items {
 			it.Construct = "App/" + qualify(table.Typed(it.ID)) // so that flags accept the display name too

@@ -36,6 +36,7 @@ const (
 	BulkTick                 // a tick, which B gives to several rows
 	OwnTick                  // a tick on the change's own row
 	Pattern                  // a pattern in a flag or in reclaim.yaml
+	Construct                // the name of a removed construct that contains the resource, in a flag
 	StackName                // the stack's name, typed
 	OwnName                  // the resource's name, in a flag or typed
 	Never                    // the channel cannot approve the change
@@ -46,17 +47,17 @@ type kind int
 
 const (
 	kindOrdinary         kind = iota // a create or an update
-	kindImplied                      // see Marks.ImpliedByYes
-	kindRevision                     // see Item.Superseded
+	kindImplied                      // a superseded revision, or see Marks.ImpliedByYes
+	kindOthersRevision               // a superseded revision with Marks.OfMissingDeploy
 	kindStartsEmpty                  // a create beside retained data, which the user probably wants back
 	kindOverwritesDeploy             // see Item.Overwrites
 	kindDelete
 	kindReplace
 	kindDeletesFirst
 	kindChangesCustody // reclaims a resource, or lets it go
-	kindReliedOn       // has others' members, or may only have moved
-	kindReplacesReliedOn
+	kindReliedOn       // see Item.isReliedOn
 	kindSkipsSignals
+	kindLosesLogs
 	kindLosesData
 	kindLosesRetainedData // such as the key of a retained table, which the user means to keep working
 	kindUnproven          // takes over, is only probably ours, passes a lifted guard, or overwrites a change by hand
@@ -66,17 +67,17 @@ const (
 var consents = [kindCount][channelCount]Consent{
 	// ByFlags, OnTerminal, InUI, InWatch, InDestroy, InAutomaticRollback, OnOrphanScreen
 	kindOrdinary:          {Implied, Implied, Implied, Implied, Implied, Implied, BulkTick},
-	kindImplied:           {Implied, Implied, Implied, Never, Implied, Implied, BulkTick},
-	kindRevision:          {Pattern, Implied, Implied, Implied, Implied, Implied, BulkTick},
+	kindImplied:           {Implied, Implied, Implied, Implied, Implied, Implied, BulkTick},
+	kindOthersRevision:    {Pattern, Implied, Implied, Implied, Implied, Implied, BulkTick},
 	kindStartsEmpty:       {Implied, Implied, OwnTick, Implied, Never, Implied, Never},
 	kindOverwritesDeploy:  {Implied, OwnName, OwnTick, Never, Never, Implied, Never},
 	kindDelete:            {Pattern, StackName, BulkTick, Never, Implied, Implied, BulkTick},
 	kindReplace:           {Pattern, StackName, OwnTick, Never, Never, Never, Never},
 	kindDeletesFirst:      {Pattern, StackName, OwnTick, Never, Never, Never, Never},
 	kindChangesCustody:    {OwnName, StackName, OwnTick, Never, Never, Never, OwnTick},
-	kindReliedOn:          {OwnName, StackName, BulkTick, Never, Implied, Implied, OwnTick},
-	kindReplacesReliedOn:  {OwnName, StackName, OwnTick, Never, Never, Never, Never},
+	kindReliedOn:          {OwnName, OwnName, OwnTick, Never, Never, OwnName, OwnTick},
 	kindSkipsSignals:      {Pattern, OwnName, OwnName, Never, Never, Never, OwnName},
+	kindLosesLogs:         {Construct, OwnName, OwnName, Never, Implied, OwnName, OwnName},
 	kindLosesData:         {OwnName, OwnName, OwnName, Never, Implied, OwnName, OwnName},
 	kindLosesRetainedData: {OwnName, OwnName, OwnName, Never, Never, OwnName, OwnName},
 	kindUnproven:          {OwnName, OwnName, OwnName, Never, Never, Never, OwnName},
@@ -85,7 +86,10 @@ var consents = [kindCount][channelCount]Consent{
 // kindOf returns the row that decides about one of the item's grants. The first case that matches wins.
 func (i *Item) kindOf(g Grant) kind {
 	removes := g == GrantDelete || g == GrantReplace
-	isReliedOn := i.isReliedOn()
+	isOthersWork := i.Marks.OfMissingDeploy || i.OverwritesDeploy()
+	// An update may turn into a replacement that deletes first. The mark covers that downtime only if the plan shows it.
+	isImplied := i.Marks.ImpliedByYes && (removes || (g == GrantDeleteFirst && slices.Contains(i.Needs, g)))
+	isRevision := removes && i.Superseded && !i.Asks(GrantDataLoss) && i.Marks.Revisions != RevisionsKept
 	switch {
 	case g == GrantChange && i.OverwritesDeploy():
 		return kindOverwritesDeploy
@@ -93,14 +97,14 @@ func (i *Item) kindOf(g Grant) kind {
 		return kindStartsEmpty
 	case g == GrantChange:
 		return kindOrdinary
-	case removes && i.Marks.ImpliedByYes:
+	case isImplied && !isOthersWork:
 		return kindImplied
-	case g == GrantDelete && isReliedOn:
+	case (removes || g == GrantDeleteFirst) && i.isReliedOn():
 		return kindReliedOn
-	case (g == GrantReplace || g == GrantDeleteFirst) && isReliedOn:
-		return kindReplacesReliedOn
-	case removes && i.Superseded && !i.Asks(GrantDataLoss):
-		return kindRevision
+	case isRevision && isOthersWork && i.Marks.Revisions != RevisionsAllowed:
+		return kindOthersRevision
+	case isRevision:
+		return kindImplied
 	case g == GrantDelete:
 		return kindDelete
 	case g == GrantReplace:
@@ -113,10 +117,34 @@ func (i *Item) kindOf(g Grant) kind {
 		return kindSkipsSignals
 	case g == GrantDataLoss && i.IsNeededByRetained():
 		return kindLosesRetainedData
+	case g == GrantDataLoss && i.DeletesLogs():
+		return kindLosesLogs
 	case g == GrantDataLoss:
 		return kindLosesData
 	}
 	return kindUnproven
+}
+
+// A RevisionChoice is what the user has said about superseded revisions, with --allow-revisions or in reclaim.yaml.
+type RevisionChoice string
+
+const (
+	RevisionsAllowed RevisionChoice = "allowed" // also those of a deploy that the checkout lacks
+	RevisionsKept    RevisionChoice = "kept"    // they are ordinary deletes and replacements
+)
+
+// ChooseRevisions applies the user's setting to the plan's superseded revisions. Nil leaves them as they are.
+func (p *Plan) ChooseRevisions(isAllowed *bool) {
+	if isAllowed == nil {
+		return
+	}
+	choice := RevisionsKept
+	if *isAllowed {
+		choice = RevisionsAllowed
+	}
+	for _, it := range lists.Where(p.Items, func(it *Item) bool { return it.Superseded }) {
+		it.Marks.Revisions = choice
+	}
 }
 
 // ConsentFor returns what gives the item one grant in a channel.
@@ -149,9 +177,10 @@ func (i *Item) YesGives(g Grant) bool { return i.ConsentFor(g, ByFlags) == Impli
 // NeedsTypedName reports whether the user must type the resource's name to tick the item in the UI.
 func (i *Item) NeedsTypedName() bool { return i.Consent(InUI) >= OwnName }
 
-// Routine reports whether the item is an ordinary change, or only removes a superseded revision.
-func (i *Item) Routine() bool {
-	return i.CanRun() && !slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange && i.ConsentFor(g, InUI) != Implied })
+// IsOrdinary reports whether the item is a create, an update or another change that needs only GrantChange. Unlike
+// NeedsOnlyYes, it does not depend on the user's settings or checkout.
+func (i *Item) IsOrdinary() bool {
+	return i.CanRun() && !slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange })
 }
 
 // RemovesWithoutLoss reports whether the item deletes a resource that its template could create again as it was. So the

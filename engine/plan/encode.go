@@ -146,6 +146,8 @@ func hashItems(items []Item) (sum [sha256.Size]byte, err error) {
 		it.ReadAt = time.Time{}
 		it.Finding = nil // Item.InputHash covers it.
 		it.Overwrites = nil
+		it.Marks.OfMissingDeploy = false
+		it.Marks.Revisions = ""
 		// Stored plans have the following fields, and were hashed without them.
 		it.MayNeed = nil
 		it.OldType = ""

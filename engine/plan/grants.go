@@ -57,7 +57,7 @@ func (g Grants) GiveAll(p *Plan, grant Grant) {
 // GiveImplied adds the grants that need no approval of their own in a channel, such as those of --yes.
 func (g Grants) GiveImplied(p *Plan, c Channel) {
 	isImplied := func(it *Item, grant Grant) bool { return it.ConsentFor(grant, c) == Implied }
-	g.giveWhere(p, []Grant{GrantChange, GrantDelete, GrantReplace}, isImplied)
+	g.giveWhere(p, []Grant{GrantChange, GrantDelete, GrantReplace, GrantDeleteFirst}, isImplied)
 }
 
 // giveWhere adds each of some grants to the resources that can use it, and for which approves is true. A grant applies
@@ -108,7 +108,6 @@ func (g Grants) Subtract(p *Plan) *Plan {
 	open.Items = slices.Clone(p.Items)
 	for _, it := range lists.Where(open.Items, (*Item).CanRun) {
 		it.Needs = lists.Filter(it.Needs, func(need Grant) bool { return !g.Has(it.ID, need) })
-		it.Superseded = it.Superseded && !it.NeedsOnlyYes()
 	}
 	return &open
 }
@@ -151,13 +150,15 @@ func (g Grants) FinishReplacements(p *Plan) {
 // MissingFlags returns the flags, ready to paste, that would let the rest of a plan run. It leaves out --yes.
 func (g Grants) MissingFlags(p *Plan) string {
 	values := map[string][]string{}
-	table := sync.OnceValue(p.Names)
-	for i := range p.Items {
-		if it := &p.Items[i]; it.CanRun() {
-			for pair := range slices.Chunk(it.Approvals(g[it.ID]), 2) {
-				flag := pair[0]
-				rest := strings.TrimPrefix(pair[1], it.ID)
-				values[flag] = append(values[flag], command.Quote(table().Typed(it.ID)+rest))
+	var beyondPatterns []string // the values of --allow-delete that '*' does not cover
+	namer := sync.OnceValue(p.namer)
+	for _, it := range lists.Where(p.Items, (*Item).CanRun) {
+		for _, grant := range it.missing(g[it.ID]) {
+			rest := strings.TrimPrefix(it.Approval(grant)[1], it.ID)
+			value := command.Quote(namer().word(it, grant) + rest)
+			values[grant.Flag()] = append(values[grant.Flag()], value)
+			if grant == GrantDelete && it.ConsentFor(grant, ByFlags) > Pattern {
+				beyondPatterns = append(beyondPatterns, value)
 			}
 		}
 	}
@@ -165,7 +166,7 @@ func (g Grants) MissingFlags(p *Plan) string {
 	for _, flag := range slices.Sorted(maps.Keys(values)) {
 		switch ids := slices.Compact(slices.Sorted(slices.Values(values[flag]))); {
 		case flag == GrantDelete.Flag() && len(ids) > maxNamedDeletes && !p.Any((*Item).IsSuspectedMove):
-			joined = append(joined, flag, command.Quote("*"))
+			joined = append(joined, flag, strings.Join(append([]string{command.Quote("*")}, lists.Unique(beyondPatterns)...), ","))
 		case strings.HasPrefix(flag, "--allow-"):
 			joined = append(joined, flag, strings.Join(ids, ","))
 		default:

@@ -122,10 +122,20 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) ma
 			ties.needDeletes = nil
 		}
 	}
+	starts := func(it *Item) bool { return runs(it) && held[it] == "" }
 	if i := slices.IndexFunc(stopped, (*Item).DelaysDeletes); i >= 0 {
-		starts := func(it *Item) bool { return runs(it) && held[it] == "" }
 		for _, it := range ties.lastDeletes(starts) {
 			if runs(it) && !chosen(it) {
+				held[it] = stopped[i].ID
+			}
+		}
+	}
+	// What --yes deletes is superseded only once the other changes that --yes approves are made too. If the user unticks
+	// the rollback of a function, its code may still need the policy that its release has added (S25).
+	isDeclined := func(it *Item) bool { return !it.Removal && it.NeedsOnlyYes() && !approved(it) }
+	if i := slices.IndexFunc(stopped, isDeclined); i >= 0 {
+		for _, it := range ties.lastDeletes(starts) {
+			if it.Marks.ImpliedByYes && starts(it) && !chosen(it) {
 				held[it] = stopped[i].ID
 			}
 		}

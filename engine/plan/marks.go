@@ -74,8 +74,7 @@ type Marks struct {
 
 	// Recreates is set if a rollback may create the resource again, and the resource is no revision or served route (S24).
 	Recreates bool `json:"recreates,omitempty"`
-	// ImpliedByYes is set if a rollback's delete or replacement removes only a revision, or a Lambda permission that the
-	// release has put in the place of another. --yes approves that (S24).
+	// ImpliedByYes is set if --yes approves the item's delete or replacement, also in a deploy; see planner/consent.go.
 	ImpliedByYes bool `json:"impliedByYes,omitempty"`
 	// OnlyDropsRoutes is set if a rollback replaces an API deployment only because it has routes that are still to be
 	// deleted. The item sends nothing unless one of those deletes is approved.
@@ -96,6 +95,12 @@ type Marks struct {
 	// KeptByRollback is set if a rollback keeps the record of a new resource with a Retain policy, because that resource
 	// uses another new resource.
 	KeptByRollback bool `json:"keptByRollback,omitempty"`
+
+	// OfMissingDeploy is set if --yes would remove an object that a deploy has made which the checkout lacks (S94). This
+	// mark and the next depend on who plans, so they are outside the fingerprint.
+	OfMissingDeploy bool `json:"ofMissingDeploy,omitempty"`
+	// Revisions is the user's setting for an item that is Superseded, or "".
+	Revisions RevisionChoice `json:"revisions,omitempty"`
 }
 
 // FollowsRoutes reports whether the item is a permission that can only be created once its routes are live. Item.After

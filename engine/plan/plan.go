@@ -98,6 +98,8 @@ type Plan struct {
 	// TrialParameters are the --parameters arguments that would keep the values deployed during an earlier trial
 	// (an import from CloudFormation that was abandoned).
 	TrialParameters []string `json:"-"`
+
+	whole *Plan // see unfiltered
 }
 
 // A FormerStack is a deployed stack that has left the app, and that has data or a job which a new stack declares too.

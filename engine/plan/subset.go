@@ -71,13 +71,20 @@ func (p *Plan) Any(match func(*Item) bool) bool {
 
 // Filter returns a copy of the plan with only some items.
 func (p *Plan) Filter(keep func(*Item) bool) *Plan {
-	part := *p
-	part.Items = nil
+	var items []Item
 	for i := range p.Items {
 		if keep(&p.Items[i]) {
-			part.Items = append(part.Items, p.Items[i])
+			items = append(items, p.Items[i])
 		}
 	}
+	return p.With(items)
+}
+
+// With returns a copy of the plan with other items, which are a part of its own.
+func (p *Plan) With(items []Item) *Plan {
+	part := *p
+	part.Items = items
+	part.whole = p.unfiltered()
 	return &part
 }
 

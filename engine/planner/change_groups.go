@@ -156,8 +156,8 @@ func importsDroppedBy(it *plan.Item, outdated []resource.Answered) []resource.An
 // revisions or can never run.
 func (m *maker) holdForcingUpdates(items []plan.Item) {
 	wanted := sync.OnceValue(func() map[string]*plan.Item { return wantedByID(items) })
-	for _, it := range lists.Where(items, isReplacementToApprove) {
-		if m.back != nil && !it.MayCreateAgain() {
+	for _, it := range lists.Where(items, isReplacement) {
+		if !m.mayLackApproval(it) || (m.back != nil && !it.MayCreateAgain()) {
 			continue
 		}
 		var held []string
@@ -173,8 +173,15 @@ func (m *maker) holdForcingUpdates(items []plan.Item) {
 	}
 }
 
-func isReplacementToApprove(it *plan.Item) bool {
-	return it.Intended() == action.Replace && !it.NeedsOnlyYes()
+func isReplacement(it *plan.Item) bool { return it.Intended() == action.Replace }
+
+// mayLackApproval reports whether a run with --yes may leave an item out. In a deploy, that includes the removals which
+// --yes usually approves, because the user's settings and checkout can withhold them.
+func (m *maker) mayLackApproval(it *plan.Item) bool {
+	if m.back != nil {
+		return !it.NeedsOnlyYes()
+	}
+	return !it.IsOrdinary()
 }
 
 // forcingUpdates returns the updates of other resources that force an item's replacement.

@@ -302,9 +302,9 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	if m.back != nil {
 		m.keepWhole(items, m.since...)
 		m.fitRecreated(items)
-		m.markImpliedByYes(items)
 		m.adviseTakeOverByDeploy(items)
 	}
+	m.markImpliedByYes(items)
 
 	// These steps only group, order and annotate the items.
 	m.groupChanges(items)

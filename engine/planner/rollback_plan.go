@@ -235,6 +235,11 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	m.noteKeptHotfixes(p)
 	m.noteKeptUpdates(p, steps)
 	m.markKeepableLogs(p)
+	if target.Requested {
+		if err := m.markCreatesOf(ctx, p.Items, target.run); err != nil {
+			return nil, err
+		}
+	}
 	noteStayingProperties(p)
 	noteRecreated(p, steps)
 	m.noteLiveValues(p)

@@ -47,19 +47,6 @@ func (m *maker) fitRecreated(items []plan.Item) {
 	}
 }
 
-// markImpliedByYes marks the deletes and replacements that --yes approves. Besides those of revisions, these are the
-// ones that give a function its earlier permission back, without which a restored route could not call the function.
-func (m *maker) markImpliedByYes(items []plan.Item) {
-	revisions := plan.Grants{}
-	revisions.Allow(&plan.Plan{Items: items}, plan.Allowance{Revisions: true})
-	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
-		isRevision := it.Superseded && len(revisions[it.ID]) > 0
-		isPermission := m.inTemplate(it.ID) && m.schemaOf(it.Type).PermitsCaller != "" && it.OldType == ""
-		isReplaced := it.Removal || (it.Marks.Recreates && it.Action != action.Create)
-		it.Marks.ImpliedByYes = isRevision || (isPermission && isReplaced)
-	}
-}
-
 // noteRecreated adds a plan note about the resources that are created again. For each that comes back empty, it names the
 // final snapshot in steps, which is the journal of the undone runs.
 func noteRecreated(p *plan.Plan, steps []record.Step) {

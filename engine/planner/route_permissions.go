@@ -33,14 +33,14 @@ func (m *maker) awaitPermissions(items []plan.Item) {
 	}
 	publishers := lists.GroupBy(lists.Where(items, m.publishesRoutes), m.publishedAPI)
 	for _, permission := range permissions {
-		holdRoutes(permission, m.publishersNeeding(permission, publishers, items), items)
+		m.holdRoutes(permission, m.publishersNeeding(permission, publishers, items), items)
 	}
 }
 
 // holdRoutes makes the changes that put routes live wait for one of their permissions.
-func holdRoutes(permission *plan.Item, changes []*plan.Item, items []plan.Item) {
+func (m *maker) holdRoutes(permission *plan.Item, changes []*plan.Item, items []plan.Item) {
 	for _, change := range changes {
-		awaitPermission(change, permission, items)
+		m.awaitPermission(change, permission, items)
 	}
 	permission.Marks.HoldsRoutes = len(changes) > 0
 	if len(changes) > 0 && !permission.NeedsOnlyYes() {
@@ -66,7 +66,7 @@ func (m *maker) awaitRestoredPermissions(permissions []*plan.Item, items []plan.
 		if permission.CanRun() {
 			changes = lists.Where(items, func(it *plan.Item) bool { return m.putsLive(it, needing) })
 		}
-		holdRoutes(permission, changes, items)
+		m.holdRoutes(permission, changes, items)
 		if !permission.Marks.HoldsRoutes || permission.FollowsRoutes() {
 			permission.Also(words.RouteNeedsPermission.With(permission.ID))
 		}
@@ -85,7 +85,7 @@ func (m *maker) putsLive(it *plan.Item, publishers []*plan.Item) bool {
 }
 
 // awaitPermission orders a change after a permission. If an order is not enough, it groups the two changes.
-func awaitPermission(publisher, permission *plan.Item, items []plan.Item) {
+func (m *maker) awaitPermission(publisher, permission *plan.Item, items []plan.Item) {
 	// A permission that refers to the stage, as the CDK's does, can only follow the deployment.
 	mustFollow := waitersOf(publisher, items)[permission.ID]
 	switch {
@@ -96,7 +96,7 @@ func awaitPermission(publisher, permission *plan.Item, items []plan.Item) {
 	}
 	// An update that is left out delays no delete, so the old route would lose the old permission.
 	isEditedInPlace := publisher.Action == action.Update
-	if !permission.NeedsOnlyYes() && (mustFollow || isEditedInPlace) {
+	if m.mayLackApproval(permission) && (mustFollow || isEditedInPlace) {
 		mergeGroups(items, permission, publisher)
 	}
 }

@@ -42,7 +42,7 @@ func (m *maker) holdSourcesOfGuarded(items []plan.Item) {
 
 // guardedFields returns the changed fields that are stopped by a guard of the stack or of the template.
 func (m *maker) guardedFields(it *plan.Item) []diff.Field {
-	if it.Removal || it.Action == action.Noop || it.NeedsOnlyYes() {
+	if it.Removal || it.Action == action.Noop || it.IsOrdinary() {
 		return nil
 	}
 	isForbidden := (it.Forbidden() && len(it.Never) > 0) || it.PassesLifted()

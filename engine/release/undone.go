@@ -2,6 +2,7 @@ package release
 
 import (
 	"slices"
+	"time"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -38,6 +39,23 @@ func AreUpdatesUndone(runs []record.Execution, id string) bool {
 	return slices.ContainsFunc(rollbacksUndoing(runs, id), func(e *record.Execution) bool {
 		return e.Outcome() >= record.RunLive
 	})
+}
+
+// HasChangesInEffect reports whether a deploy may have changed a resource, and no rollback has undone it. runs are those
+// of its stack.
+func HasChangesInEffect(runs []record.Execution, deployed *record.Execution) bool {
+	return !deployed.Refused && mayHaveChanged(deployed) && !AreUpdatesUndone(runs, deployed.ID)
+}
+
+// LiveSince returns the start of the first deploy that put what a run created into service: the run itself, or a later
+// one that finished. It returns the zero time if there is none.
+func LiveSince(runs []record.Execution, id string) time.Time {
+	for _, run := range runs[max(indexOf(runs, id), 0):] {
+		if run.Verb == record.VerbDeploy && !run.Refused && isFinished(&run) {
+			return run.Began
+		}
+	}
+	return time.Time{}
 }
 
 // SupersedingRollback returns the newest rollback that undid a run and went back past target, or nil. target is the run

@@ -2,9 +2,6 @@ package words
 
 // Approvals by kind, and throwaway stacks.
 var (
-	AllowRevisions = define("approval.revisions",
-		"to approve deleting superseded revisions, such as old function versions, add %1, or set \"allow: "+
-			"{revisions: true}\" in reclaim.yaml")
 	NothingSent = define("approval.all-or-nothing",
 		"nothing was sent, because --all-or-nothing deploys only if every change can run: %1")
 

@@ -125,13 +125,8 @@ var (
 var (
 	InitSetsStore = define("init.sets-store",
 		"Every clone uses the team store.")
-	InitSetsRevisions = define("init.sets-revisions",
-		"A deploy may delete the versions, task definitions and API deployments that it supersedes.")
 	InitSetsTransform = define("init.sets-transform",
 		"A plan may expand SAM and macros through a temporary CloudFormation stack.")
-	InitAddRevisions = define("init.add-revisions",
-		"reclaim.yaml already has allow:, which stays as it is. Add revisions: true there, or comments will ask "+
-			"for an approval that the deploy job already passes.")
 	InitRemoveStore = define("init.remove-store",
 		"Remove store: from reclaim.yaml, or commands for another environment will use production's store. The "+
 			"jobs set RECLAIM_STORE. On your own machine, set that variable or pass --store.")

@@ -20,10 +20,10 @@ approve every change, it waits ten seconds instead of asking. Without a
 terminal, pass --yes and --scope. Ctrl-C lets running calls finish; a second
 Ctrl-C stops immediately.
 
---yes allows creates, updates and safe recovery. Each delete, replacement,
-take-over and loss of data needs its own flag. Pipelines usually also pass
---allow-revisions and --all-or-nothing. You can set those two, and approvals by
-pattern, in reclaim.yaml instead.
+--yes allows creates, updates and safe recovery. It also removes what your edit
+supersedes, such as an old function version. Any other delete or replacement,
+and each take-over or loss of data, needs its own flag. Pipelines usually pass
+--all-or-nothing. You can set that, and approvals by pattern, in reclaim.yaml.
 
 A parameter's value comes from --parameters, $RECLAIM_PARAM_Name or
 reclaim.yaml, in that order. If reclaim.yaml lists no parameters for the stack,
@@ -36,7 +36,7 @@ To deploy a stack from a different source than last time, pass --stack once.` + 
   reclaim deploy data api --parameters api:Size=2
   reclaim deploy ci.plan --yes --scope 123456789012/eu-west-1
   reclaim deploy orders.yaml --allow-replace Table --allow-data-loss Table
-  reclaim deploy --allow-revisions --allow-delete 'Api/*' --all-or-nothing
+  reclaim deploy --allow-delete 'Api/*' --all-or-nothing
   reclaim deploy orders.yaml --take-over Logs=/aws/lambda/orders
   reclaim deploy orders.yaml --resume`,
 	flags: planFlags + mannerFlags + deleteFlags +

@@ -109,12 +109,12 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringVar(&o.SavedPlan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
 
 	// What is allowed.
-	f.BoolVarP(&o.Yes, "yes", "y", false, "do not ask for confirmation; deletes, replacements and data loss need their own flags")
+	f.BoolVarP(&o.Yes, "yes", "y", false, "do not ask for confirmation; most deletes and replacements, and all data loss, need their own flags")
 	f.StringVar(&s.app.Scope, "scope", "", "fail unless calls go to `ACCOUNT/REGION`; required without a terminal")
-	f.StringSliceVar(&o.Deletes, "allow-delete", nil, "allow deleting `ID`, or resources that match a type or a pattern with *; does not cover data")
+	f.StringSliceVar(&o.Deletes, "allow-delete", nil, "allow deleting `ID`, a removed construct, a type or a pattern with *; does not cover data")
 	f.StringSliceVar(&o.Replaces, "allow-replace", nil, "allow replacing `ID`, a type or a pattern; ID=delete-first also allows downtime")
-	f.BoolVar(&o.Revisions, "allow-revisions", false, "allow deleting superseded task definitions, API deployments and versions")
-	f.StringSliceVar(&o.Losses, "allow-data-loss", nil, "allow losing the data of `ID`")
+	f.BoolFunc("allow-revisions", "with =false, keep superseded versions, task definitions and API deployments unless you approve their delete", setOptional(&o.Revisions))
+	f.StringSliceVar(&o.Losses, "allow-data-loss", nil, "allow losing the data of `ID`, or the logs of a removed construct")
 	f.StringSliceVar(&o.ProbablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
 	f.StringSliceVar(&o.Unguarded, "allow-unguarded", nil, "allow changing `ID`, a type or a pattern without its rollout, signals or cfn-init; an exact name also overrides a guard that this deploy removes, an alarm that is already firing, or a resource that still uses it")
 	f.StringSliceVar(&o.Overwrites, "allow-overwrite", nil, "allow the rollback of `ID` to overwrite a value that was changed after the deploy")

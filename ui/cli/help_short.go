@@ -38,7 +38,7 @@ replacements and data loss each need their own flag.`,
 		examples: `  reclaim deploy orders.yaml --parameters Stage=prod
   reclaim deploy cdk.out 'Prod/*'
   reclaim deploy ci.plan --yes --scope 123456789012/eu-west-1`,
-		flags: "parameters context stack yes scope allow-delete allow-replace allow-data-loss allow-revisions move " +
+		flags: "parameters context stack yes scope allow-delete allow-replace allow-data-loss move " +
 			"on-failure resume profile region",
 	},
 	"plan": {

@@ -22,8 +22,9 @@ On a terminal, name a stack or an app to undo the last release that changed it.
 With --yes, --json, an --allow flag or CI set, or without a terminal, name a RUN
 instead. Add --release to roll back every stack that RUN's release changed.
 
---yes also deletes the release's revisions, such as function versions. Any other
-delete or replacement, and each loss of data, needs its own flag.
+--yes also deletes the release's revisions, and its new resources without data
+unless it has been live for over 24 hours. Any other delete or replacement, and
+each loss of data, needs its own flag.
 
 Secrets are not stored. If a change needs a secret, pass its earlier value.
 
@@ -34,7 +35,6 @@ If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`
 	flags: deleteFlags + "release recreate undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded " +
 		"allow-probably-yours parameters only timeout resume take-lock",
 	flagHelp: flagHelp{
-		"allow-revisions": "allow deleting the release's revisions; --yes implies it",
 		"allow-unguarded": "allow changing `ID` although it is still in use, or despite a guard that was just removed from reclaim.yaml",
 		"resume":          "take a dead run's lock, then roll back",
 		"parameters":      "the earlier value of a secret: `NAME=VALUE`, or file://FILE",

@@ -112,6 +112,9 @@ func (r review) reasons(e *describe.Entry, omit ...words.Code) (out []detail) {
 			out = append(out, detail{text: it.Overwrites.Name + " is: " + story})
 		}
 	}
+	if it.Marks.OfMissingDeploy && !it.OverwritesDeploy() && !it.NeedsOnlyYes() {
+		out = append(out, detail{tone: warn, text: words.OfMissingDeploy.With().String()})
+	}
 	for _, reason := range describe.Reasons(it, append(omit, words.WaitsForBlocked, words.RollbackCreatesAgain)...) {
 		out = append(out, detail{text: e.Stack.Names.In(reason)})
 	}

@@ -23,7 +23,7 @@ func (r *review) confirmedWithDestroy(it *plan.Item) bool {
 
 // startsTicked reports whether an item is sent unless the user unticks it.
 func (r *review) startsTicked(it *plan.Item) bool {
-	return it.Consent(plan.InUI) == plan.Implied || r.confirmedWithDestroy(it) || r.deletesByDefault[it]
+	return it.Consent(plan.InUI) == plan.Implied || r.confirmedWithDestroy(it)
 }
 
 // isDestroy reports whether the screen's plans destroy their stacks.
@@ -63,5 +63,5 @@ func (s *planScreen) headingOf(c describe.Class) string {
 
 // deletesRoutinely reports whether the plan has a real delete that needs no approval of its own, as that of a superseded revision.
 func (s *stackPlan) deletesRoutinely() bool {
-	return s.plan.Any(func(it *plan.Item) bool { return it.Routine() && slices.Contains(it.Needs, plan.GrantDelete) })
+	return s.plan.Any(func(it *plan.Item) bool { return it.NeedsOnlyYes() && slices.Contains(it.Needs, plan.GrantDelete) })
 }

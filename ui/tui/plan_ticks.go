@@ -19,7 +19,7 @@ import (
 // This file has the keys that tick the rows of a plan: space (toggle), B (tickAll) and U (untickAll). A tick approves a
 // change, and the riskier the change, the more a tick takes; see plan.InUI.
 //
-// destroy.go and rollback_ticks.go tick some deletes by default. These keys all call setTicks. When the user plans
+// destroy.go ticks the deletes of a destroy by default. These keys all call setTicks. When the user plans
 // again, the unticked rows stay unticked, but a delete that was ticked by hand needs a new tick (carryTicks).
 
 // plainDelete reports whether an item is a delete that B may tick.
@@ -157,6 +157,15 @@ func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 	}
 	s.ticksChanged()
 	s.saveTicks()
+}
+
+// withNeedsOfRoutes adds to some items, which the user unticks, the default deletes that would break the routes among
+// them. For example, if the user keeps the route GET /tags in a rollback, its Lambda permission must stay too.
+func (r *review) withNeedsOfRoutes(items []*plan.Item) []*plan.Item {
+	isAmongItems := func(route *plan.Item) bool { return slices.Contains(items, route) }
+	return slices.Concat(items, r.itemsWhere(func(it *plan.Item) bool {
+		return it.Marks.ImpliedByYes && slices.ContainsFunc(r.outline.RoutesNeeding(it), isAmongItems)
+	}))
 }
 
 // saveTicks saves in the background. Saves run one after another, and the program waits for the last.

@@ -42,7 +42,7 @@ func (a renameAnswer) covers(e *describe.Entry) bool {
 		return false
 	}
 	if e.Address() == a.move.To || e.Address() == a.move.From {
-		return it.Routine()
+		return it.Consent(plan.InUI) == plan.Implied
 	}
 	isPart := slices.Contains(a.parts, e.Address()) || slices.Contains(a.parts, it.MovedFrom)
 	onlyReplaces := it.Consent(plan.ByFlags) <= plan.Pattern && !it.NeedsTypedName()

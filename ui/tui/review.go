@@ -38,8 +38,6 @@ type review struct {
 	due     []time.Time               // when AWS should be checked again for an uncertain resource
 	outside int                       // the number of properties that others have set
 
-	deletesByDefault map[*plan.Item]bool // see defaultDeletes
-
 	ticked     map[*plan.Item]bool
 	declined   map[*plan.Item]bool // ticked at first, and unticked by the user; only these are saved
 	chosen     map[*plan.Item]bool // ticked by hand while it was held back, which splits it from the rest of its change
@@ -76,15 +74,11 @@ func readReview(ctx context.Context, a *app.App, c *prepare.Change, outline *des
 	if err := cmp.Or(ticksErr, sinceErr, stateErr, runErr); err != nil {
 		return nil, err
 	}
-	neverLive, err := a.StackInfo.CreatedByFailedDeploys(ctx, c.Plan, state.Records)
-	if err != nil {
-		return nil, err
-	}
 	r := newReview(c, outline, state.Records)
-	r.deletesByDefault = r.defaultDeletes(neverLive)
 	r.tickDefaults(unticked)
 	r.setSince(since)
 	r.completesEarlier = completes
+	var err error
 	r.onlyOutputs, err = a.StackInfo.OutputsDiffer(ctx, c.Plan)
 	return r, err
 }

@@ -108,7 +108,7 @@ func samRestAPI(release int, path string) []string {
 // movePath releases the path /new in place of /old, and opens the plan of the rollback.
 func (w *world) movePath() *user {
 	u := w.edited(samRestAPI(1, "/old"), samRestAPI(2, "/new")).size(120, 40)
-	return u.press("space D Y").finish().wait(time.Hour).press("Z")
+	return u.press("D Y").finish().wait(time.Hour).press("Z")
 }
 
 // wantPath checks the path that the stage serves, and the sorted paths that the function permits.
@@ -155,7 +155,7 @@ func TestARollbackWarnsOfARouteThatIsLiveWithoutItsPermission(t *testing.T) { //
 	}
 	inWorld(t, func(w *world) {
 		u := w.edited(app(1, "/old"), app(2, "/new")).size(120, 40)
-		u.press("space D Y").finish().wait(time.Hour)
+		u.press("D Y").finish().wait(time.Hour)
 		w.fault(awssim.Denied, "AddPermission", 1) // A permission that names the stage can only follow it.
 		u.press("Z").on("MailRole").press("space D Y").finish().sees("rollback failed", "lambda:AddPermission")
 		u.press("P").on("MailRole").press("B").on("Invoke").sees(lacksPermission).press("space D").sees("LEFT OUT", lacksPermission)

@@ -27,8 +27,8 @@ func subscription(id, topic, queue string) string {
 func TestARollbackRestoresAConsumerBesideThatOfAnotherSource(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.switchTopics()
-		u := w.open("").press("Z D").sees("+ FromOld", "LEFT OUT 1 FromNew")
-		u.press("Y").finish().sent("Subscribe", "UpdateRole").sees("in part")
+		u := w.open("").press("Z D").sees("+ FromOld", "- FromNew").seesNo("LEFT OUT")
+		u.press("Y").finish().sent("Subscribe", "UpdateRole", "Unsubscribe").seesNo("in part")
 	})
 }
 
@@ -36,7 +36,7 @@ func TestARollbackRestoresAConsumerBesideThatOfAnotherSource(t *testing.T) {
 func TestARollbackNamesTheTickThatAConsumerNeeds(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.switchTopics(subscription("Rest", "Old", "Archive"))
-		u := w.open("").press("Z").press("D").sees("because SenderRole").sees("delete Rest")
+		u := w.open("").wait(25 * time.Hour).press("Z").press("D").sees("because SenderRole").sees("delete Rest")
 		u.press("esc").on("Rest").press("space").on("FromNew").press("space").press("D Y").finish().sees("rolled back").seesNo("in part")
 	})
 }

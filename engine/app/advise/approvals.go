@@ -60,10 +60,6 @@ func (a *Adviser) suggestPartsWithApprovals(inv command.Invocation, parts plan.B
 	return a.suggestWithApprovals(inv, open.Merged()).Losing(stackinfo.Losses(withoutDeletesThatHarmMoves(parts.Merged())))
 }
 
-// maxNamedRevisions is the most revisions that a suggested command approves by name. Above that number the command uses
-// --allow-revisions, because the IDs change with every release.
-const maxNamedRevisions = 3
-
 // approvalFlags returns the approval flags that must be added to inv for the whole plan to run.
 func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	p = withReplacements(p)
@@ -78,14 +74,7 @@ func (a *Adviser) approvalFlags(inv command.Invocation, p *plan.Plan) string {
 	if a.DestroysThrowaway() {
 		given.GiveThrowaway(p)
 	}
-	revisions := plan.Allowance{Revisions: true}
-	covered := plan.Grants{}
-	covered.Allow(p, revisions)
-	if len(covered) <= maxNamedRevisions || p.Verb != plan.VerbDeploy {
-		return given.MissingFlags(p)
-	}
-	given.Allow(p, revisions)
-	return words.Join(" ", plan.RevisionsFlag, given.MissingFlags(p))
+	return given.MissingFlags(p)
 }
 
 // namesItem reports whether a flag's value, [STACK:]NAME[=VALUE], is for an item. The physical ID cannot tell, because

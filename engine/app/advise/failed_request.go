@@ -88,7 +88,7 @@ func (a *Adviser) addAcceptingAfterRollback(advice *command.Suggestions, at *Att
 		return
 	}
 	rest := at.left().Filter(func(it *plan.Item) bool { return it.Removal || slices.Contains(failed, it.ID) })
-	for i := range rest.Items { // In a deploy, --yes deletes no revision.
+	for i := range rest.Items { // In a deploy, --yes does not delete what the release has created.
 		rest.Items[i].Marks.ImpliedByYes = false
 	}
 	accepting := a.suggestWithApprovals(stackinfo.DeployAsOf(at.Part), alsoNeeding(rest, failed, acceptance))

@@ -132,9 +132,6 @@ func harmlessRestores(plans plan.Bundle) (restores command.Suggestions) {
 			continue
 		}
 		restore := command.Invocation{Verb: command.Deploy, Inputs: command.Inputs{AsOf: p.Basis.AsOf}}.Suggest()
-		if p.Any(func(it *plan.Item) bool { return it.Superseded && it.Routine() }) {
-			restore.Approvals = plan.RevisionsFlag
-		}
 		restores.Add(stackinfo.Remarked(restore, words.RestoresOnly, p.Stack.Name))
 	}
 	return restores

@@ -162,9 +162,6 @@ func (in *initializer) generateWorkflows() error {
 	return nil
 }
 
-// revisionsLine is a line of reclaim.yaml that suits every pipeline.
-const revisionsLine = "allow: {revisions: true}"
-
 // chooseSettings finds the keys that reclaim.yaml lacks.
 func (in *initializer) chooseSettings() error {
 	add := func(line string, effect words.Code) {
@@ -177,10 +174,6 @@ func (in *initializer) chooseSettings() error {
 		in.warn(words.InitRemoveStore.With())
 	case !in.hasSeveralStages() && in.spec.Environment == pipeline.Production:
 		add(in.spec.StoreSetting(), words.InitSetsStore)
-	}
-	add(revisionsLine, words.InitSetsRevisions)
-	if in.project.HasKeyOf(revisionsLine) && !in.project.Allowed("").Revisions {
-		in.warn(words.InitAddRevisions.With())
 	}
 	if in.spec.Usage.Macros {
 		add(project.TransformLine, words.InitSetsTransform)

@@ -1,12 +1,14 @@
 package prepare
 
 import (
+	"cmp"
 	"slices"
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // checkListedPatterns validates the stack's allow and never patterns in reclaim.yaml, as a deploy would.
@@ -55,5 +57,14 @@ func (pl *Planner) Standing(p *plan.Plan) (plan.Allowance, error) {
 	texts := func(patterns []project.Pattern) []string {
 		return lists.Map(patterns, func(pattern project.Pattern) string { return pattern.Text })
 	}
-	return plan.Allowance{Revisions: allow.Revisions, Deletes: texts(allow.Deletes), Replaces: texts(allow.Replaces), Unguarded: texts(allow.Unguarded)}, nil
+	return plan.Allowance{Deletes: texts(allow.Deletes), Replaces: texts(allow.Replaces), Unguarded: texts(allow.Unguarded)}, nil
+}
+
+// ChooseRevisions applies --allow-revisions to a plan. Without that flag, a deploy takes the setting from reclaim.yaml.
+func (pl *Planner) ChooseRevisions(p *plan.Plan, flag *bool) {
+	if p.Verb == plan.VerbDeploy {
+		file := optional.Value(pl.Project()) // Standing reports a mistake in the file before any run.
+		flag = cmp.Or(flag, file.Allowed(p.Stack.Name).Revisions)
+	}
+	p.ChooseRevisions(flag)
 }

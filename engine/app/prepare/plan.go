@@ -266,6 +266,7 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 		if err != nil {
 			return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 		}
+		pl.ChooseRevisions(p, pl.Asked.Revisions)
 		return p, nil
 	}
 	var err error

@@ -180,7 +180,7 @@ func (sl *Selector) HasResource(ctx context.Context, m *Member, typed string) (b
 func (sl *Selector) hadResource(ctx context.Context, m *Member, typed string) (bool, error) {
 	return sl.anyStackNamed(ctx, m.Name, func(id record.StackID) (bool, error) {
 		removed, err := sl.stackInfo.RemovedNames(ctx, id)
-		return Knows(removed, typed), record.SkipDamaged(err)
+		return Knows(removed, typed) || removed.HasIDFrom(typed), record.SkipDamaged(err)
 	})
 }
 

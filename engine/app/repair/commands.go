@@ -78,7 +78,7 @@ func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) str
 	}
 	line := func(args []string, items ...plan.Item) string {
 		args = slices.Concat(args, []string{"--yes"}, prepare.ScopeArgs(p.Stack.Scope))
-		return words.Join(" ", rp.Line(args...), plan.Grants{}.MissingFlags(&plan.Plan{Items: items}))
+		return words.Join(" ", rp.Line(args...), plan.Grants{}.MissingFlags(p.With(items)))
 	}
 	table := p.Names()
 	var only, removals []string

@@ -42,6 +42,7 @@ func (rn *Runner) approvalsFor(p *plan.Plan, inv command.Invocation) (planApprov
 	table := p.Names()
 	var alarms []string
 	alarms, inv.Unguarded = prepare.SplitAlarms(p, inv.Unguarded)
+	inv.Allow = withConstructParts(p, inv.Allow)
 	if err := ResolveNames(&inv, table, mayUse); err != nil {
 		return planApprovals{}, err
 	}
@@ -86,6 +87,33 @@ func ResolveNames(inv *command.Invocation, table *names.Table, mayUse func(id st
 	return nil
 }
 
+// withConstructParts spells out the name of each construct that the plan removes as a whole. In --allow-delete, that
+// name is a pattern for the construct's parts. In --allow-data-loss, it means the parts that hold only logs (S25).
+func withConstructParts(p *plan.Plan, allow command.Allow) command.Allow {
+	if len(allow.Deletes)+len(allow.Losses) == 0 {
+		return allow
+	}
+	removed := p.RemovedConstructs()
+	table := p.Names()
+	spellOut := func(values []string, partsOf func(construct string) []string) (spelled []string) {
+		for _, name := range values {
+			if removed[name] == nil || table.Lookup(name) != nil { // A construct may be a resource too.
+				spelled = append(spelled, name)
+			}
+			if removed[name] != nil {
+				spelled = append(spelled, partsOf(name)...)
+			}
+		}
+		return spelled
+	}
+	allow.Deletes = spellOut(allow.Deletes, func(construct string) []string { return []string{construct + "/*"} })
+	allow.Losses = spellOut(allow.Losses, func(construct string) []string {
+		isCovered := func(it *plan.Item) bool { return it.ConstructGives(plan.GrantDataLoss) && p.Item(it.ID, 0) != nil }
+		return lists.Map(lists.Filter(removed[construct], isCovered), func(it *plan.Item) string { return it.ID })
+	})
+	return allow
+}
+
 // isPattern reports whether an approval flag's value, NAME or NAME=VALUE, is a pattern rather than one resource's name.
 func isPattern(value string) bool { return names.IsPattern(command.NameOf(value)) }
 
@@ -99,8 +127,6 @@ func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 	give := func(grant plan.Grant, ids []string) error {
 		for _, id := range ids {
 			switch {
-			case id == "*" && grant == plan.GrantDelete:
-				g.GiveEveryDelete(p)
 			case isPattern(id) && (grant == plan.GrantDelete || grant == plan.GrantUnguarded): // see giveByKind
 			case isPattern(id):
 				return words.ApprovalPattern.With(grant.Flag(), id)
@@ -169,7 +195,7 @@ func giveReclaims(p *plan.Plan, g plan.Grants, decisions []string) error {
 	return nil
 }
 
-// giveByKind adds what --allow-revisions, patterns, --throwaway and reclaim.yaml approve.
+// giveByKind adds what patterns, --throwaway and reclaim.yaml approve.
 func (rn *Runner) giveByKind(p *plan.Plan, allow command.Allow, c planApprovals) error {
 	flags := allowanceOf(allow)
 	err := cmp.Or(rn.checkPatterns(plan.GrantDelete, flags.Deletes), rn.checkPatterns(plan.GrantReplace, flags.Replaces),
@@ -189,13 +215,14 @@ func (rn *Runner) giveByKind(p *plan.Plan, allow command.Allow, c planApprovals)
 	return err
 }
 
-// allowanceOf returns the flags' values that are no names of resources.
+// allowanceOf returns what the patterns in the flags approve.
 func allowanceOf(allow command.Allow) plan.Allowance {
 	return plan.Allowance{
-		Revisions: allow.Revisions,
 		Deletes:   lists.Filter(allow.Deletes, isPattern),
 		Replaces:  lists.Filter(allow.Replaces, isPattern),
 		Unguarded: lists.Filter(allow.Unguarded, isPattern),
+		IsOfFlags: true,
+		Losses:    allow.Losses,
 	}
 }
 
@@ -208,8 +235,8 @@ func (rn *Runner) checkPatterns(grant plan.Grant, patterns []string) error {
 	return nil
 }
 
-// watchGrants returns the approvals that "reclaim watch" grants for a plan: creates, updates, safe recovery, and
-// removing superseded revisions. Nobody reviews these plans, and a file may be saved halfway through an edit. So watch
+// watchGrants returns the approvals that "reclaim watch" grants for a plan: what starts ticked in the
+// terminal UI. Nobody reviews these plans, and a file may be saved halfway through an edit. So watch
 // removes no other existing resource from the stack, even if the resource would be retained, and the approvals in
 // reclaim.yaml do not apply (S70). Nor does it overwrite somebody's deploy (S94).
 func (rn *Runner) watchGrants(p *plan.Plan) plan.Grants {

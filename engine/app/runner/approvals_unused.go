@@ -31,6 +31,7 @@ import (
 func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv command.Invocation) (command.Invocation, error) {
 	var readErr error
 	present := sync.OnceValue(p.Names)
+	removedConstructs := sync.OnceValue(p.RemovedConstructs)
 	removed := sync.OnceValue(func() *names.Table {
 		table, err := rn.stackInfo.RemovedNames(ctx, p.Stack)
 		readErr = cmp.Or(readErr, err)
@@ -50,13 +51,13 @@ func (rn *Runner) withoutSpentApprovals(ctx context.Context, p *plan.Plan, inv c
 	var spent []string
 	for _, ids := range []*[]string{&inv.Deletes, &inv.Losses, &inv.ProbablyYours, &inv.Unguarded} {
 		*ids = lists.Filter(*ids, func(id string) bool {
-			absent := !isPattern(id) && present().Lookup(id) == nil
+			absent := !isPattern(id) && present().Lookup(id) == nil && removedConstructs()[id] == nil
 			alarms, _ := prepare.SplitAlarms(p, []string{id})
 			switch {
 			case !absent, len(alarms) > 0:
 				return true
 			case slices.Contains(spent, id): // Another flag has named it, and one notice is enough.
-			case removed().Lookup(id) != nil:
+			case removed().Lookup(id) != nil, present().Under(id) == nil && removed().HasIDFrom(id):
 				rn.Tell(words.ApprovalSpent.With(id))
 			case rn.DestroysThrowaway():
 				rn.PassOn(p.NoSuchItem("skipping the approval of", id).Error())

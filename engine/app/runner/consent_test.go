@@ -2,6 +2,7 @@ package runner
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"text/tabwriter"
@@ -41,6 +42,7 @@ func samples() []sample {
 	}
 	implied := func(it *plan.Item) { it.Marks.ImpliedByYes = true }
 	overwrites := func(it *plan.Item) { it.Overwrites = &plan.Overwrite{} }
+	ofMissingDeploy := func(it *plan.Item) { it.Marks.OfMissingDeploy = true }
 	members := func(it *plan.Item) { it.Marks.LosesMembers = true }
 	logs := func(it *plan.Item) { it.Type = "AWS::Logs::LogGroup" }
 	return []sample{
@@ -54,9 +56,13 @@ func samples() []sample {
 		{"update over a colleague's", with(update, overwrites)},
 		{"delete a superseded revision", with(deletion, superseded)},
 		{"replace a superseded revision", with(replacement, superseded)},
+		{"delete a colleague's revision", with(deletion, superseded, ofMissingDeploy)},
+		{"delete a revision that is kept", with(deletion, superseded, func(it *plan.Item) { it.Marks.Revisions = plan.RevisionsKept })},
 		{"implied delete", with(deletion, implied)},
 		{"implied replacement", with(replacement, implied)},
 		{"implied, over a colleague's", with(replacement, implied, overwrites)},
+		{"implied, of a colleague's", with(replacement, implied, ofMissingDeploy)},
+		{"implied, deleting first", with(change(action.Replace, plan.GrantReplace, plan.GrantDeleteFirst), implied)},
 		{"delete", deletion},
 		{"delete a colleague's", with(deletion, overwrites)},
 		{"replace", replacement},
@@ -112,13 +118,21 @@ func leastFlags(t *testing.T, p *plan.Plan) string {
 		allow command.Allow
 	}{
 		{"--yes", command.Allow{}},
-		{"--allow-revisions", command.Allow{Revisions: true}},
+		{"--allow-revisions", command.Allow{Revisions: new(true)}},
 		{"pattern", pattern("Part/*")},
 		{"pattern=delete-first", command.Allow{Replaces: []string{"Part/*=delete-first"}}},
+		{"construct", command.Allow{Deletes: []string{"Part"}, Losses: []string{"Part"}}},
 		{"pattern, data by name", pattern("Part/*", "X")},
-		{"'*', data by name", pattern("*", "X")},
 	} {
 		try.allow.Yes = true
+		p := &plan.Plan{Items: slices.Clone(p.Items)}
+		if try.name == "construct" && !p.Items[0].Removal {
+			continue
+		}
+		if p.Items[0].Marks.Revisions == "" {
+			p.ChooseRevisions(try.allow.Revisions)
+		}
+		try.allow = withConstructParts(p, try.allow)
 		given, err := grantsByName(p, command.Invocation{Allow: try.allow})
 		if err != nil {
 			t.Fatal(err)

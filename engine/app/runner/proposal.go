@@ -140,6 +140,7 @@ func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step, letGo []s
 	if err := step.Change.CheckStoreCurrent(ctx); err != nil {
 		return nil, planApprovals{}, err
 	}
+	rn.planner.ChooseRevisions(whole, step.Request.Revisions)
 	inv, err := withoutLetGo(step.Request.Invocation)
 	if err != nil {
 		return nil, planApprovals{}, err

@@ -185,8 +185,7 @@ func (p *Proposal) HowToAllow() string {
 	return how + "\n" + words.MoveInstead.With(moves).String()
 }
 
-// howToAllow returns the flags that a plan lacks, with a hint where one applies. For revisions it also mentions
-// --allow-revisions, because a pipeline cannot know their IDs in advance.
+// howToAllow returns the flags that a plan lacks, with a hint where one applies.
 func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	missing := advise.MissingFlags(p.Given, merged)
 	if p.needsMove(merged) && p.PlanSet.Selection.IsSaved() {
@@ -198,10 +197,6 @@ func (p *Proposal) howToAllow(merged *plan.Plan) string {
 	namesApprovals := missing != "" && !p.needsMove(merged)
 	if namesApprovals && merged.Verb == plan.VerbDeploy && advise.DeletesFirstWhileBlocked(merged) {
 		return missing + "\n" + words.ApprovalInVain.With(advise.Blockers(merged)).String()
-	}
-	lacksRevisions := merged.Any(func(it *plan.Item) bool { return it.Routine() && !it.NeedsOnlyYes() && !p.Given.Covers(it) })
-	if lacksRevisions && merged.Verb == plan.VerbDeploy { // reclaim.yaml approves nothing for other verbs.
-		return missing + "\n" + words.AllowRevisions.With(plan.RevisionsFlag).String()
 	}
 	return missing
 }

@@ -21,17 +21,17 @@ func (si *Reader) HarmlessRollback(full command.Suggestion, rest plan.Bundle, of
 	if merged.Verb != plan.VerbRollback {
 		return nil
 	}
-	needsMore := merged.Any(func(it *plan.Item) bool { return it.CanRun() && !it.Routine() })
+	needsMore := merged.Any(func(it *plan.Item) bool { return it.CanRun() && !it.NeedsOnlyYes() })
 	if !needsMore || full.Approvals == "" || !restoresRoutinely(rest, ofRelease) {
 		return nil
 	}
-	if si.leavesSourceUnread(rest, ofRelease, (*plan.Item).Routine) {
+	if si.leavesSourceUnread(rest, ofRelease, (*plan.Item).NeedsOnlyYes) {
 		return nil
 	}
 	harmless := full
 	harmless.Approvals = ""
 	harmless.Caution = ""
-	harmless.Loses = Losses(merged.Filter((*plan.Item).Routine))
+	harmless.Loses = Losses(merged.Filter((*plan.Item).NeedsOnlyYes))
 	return command.Suggestions{harmless}
 }
 
@@ -54,7 +54,7 @@ func (si *Reader) leavesSourceUnread(rest plan.Bundle, ofRelease bool, approved 
 func restoresRoutinely(rest plan.Bundle, ofRelease bool) bool {
 	sendsRoutinely := func(it *plan.Item) bool {
 		needsOtherApproval := it.Marks.OnlyDropsRoutes || it.Marks.MayKeepStream
-		return it.Routine() && !needsOtherApproval
+		return it.NeedsOnlyYes() && !needsOtherApproval
 	}
 	for i, e := range rest {
 		isAwaited := func(earlier plan.Entry) bool { return len(release.RecreatedFor(earlier.Plan, e.Plan)) > 0 }

@@ -25,13 +25,13 @@ import (
 // MarkOverwrites sets Item.Overwrites in a new plan of the user's files, which must have its Basis.Checkout. If git
 // fails, it marks nothing, and returns a note for the plan.
 func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []record.Execution, sealer value.Sealer) (words.Messages, error) {
-	if !p.Any(mayOverwrite) {
+	if !p.Any(mayOverwrite) && !p.Any(removesWithYes) {
 		return nil, nil
 	}
 	open := candidatesOf(p)
 	mine := p.Basis.Checkout
 	isPipelineWithoutGit := mine.InPipeline && mine.BaseTree == ""
-	if len(open) == 0 || isPipelineWithoutGit {
+	if isPipelineWithoutGit {
 		return nil, nil
 	}
 	recent, err := si.checkoutOfPlan(p, sealer).judgeRecentRuns(ctx, runs)
@@ -54,7 +54,25 @@ func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []recor
 	for it, conflicts := range found {
 		it.Overwrites = overwriteOf(it, conflicts, mine.InPipeline)
 	}
+	markOfMissingDeploys(p, recent)
 	return nil, err
+}
+
+// removesWithYes reports whether the item removes an object without an approval of its own.
+func removesWithYes(it *plan.Item) bool {
+	return it.CanRun() && (it.Superseded || it.Marks.ImpliedByYes) && !it.DropsOnlyRecord()
+}
+
+// markOfMissingDeploys keeps --yes from removing what a deploy of other files has made, such as the version that ana has
+// published from her branch. A rollback does not count, because no checkout has it, and the next release would always stop.
+func markOfMissingDeploys(p *plan.Plan, runs []*judgedRun) {
+	missing := lists.Filter(runs, func(run *judgedRun) bool {
+		lacksFiles := run.lack != nil && (run.lack.kind == plan.LacksCommit || run.lack.kind == plan.LacksFiles)
+		return lacksFiles && !run.lack.isGuess(p.Basis.Checkout.InPipeline)
+	})
+	for _, it := range lists.Where(p.Items, removesWithYes) {
+		it.Marks.OfMissingDeploy = slices.ContainsFunc(missing, func(run *judgedRun) bool { return run.writes.Sent(it.ID) })
+	}
 }
 
 // candidatesOf returns the items that may overwrite a run, by the logical IDs under which runs may have written their
@@ -187,8 +205,7 @@ func (run *judgedRun) addConflicts(v record.View, items map[string]*plan.Item, c
 	return nil
 }
 
-// overwriteOf returns the mark for the newest conflict of an item, or nil. A pipeline's shallow clone cannot find files
-// that were merged and edited again, so there a run from before its commits does not count.
+// overwriteOf returns the mark for the newest conflict of an item, or nil.
 func overwriteOf(it *plan.Item, conflicts []conflict, inPipeline bool) *plan.Overwrite {
 	var earlier []*plan.Item
 	for _, c := range conflicts {
@@ -199,8 +216,7 @@ func overwriteOf(it *plan.Item, conflicts []conflict, inPipeline bool) *plan.Ove
 	reverts := onlyReverts(it, earlier)
 	for _, c := range conflicts {
 		lack := c.run.lack
-		isGuess := inPipeline && lack.mayBeCutOff
-		if isGuess {
+		if lack.isGuess(inPipeline) {
 			continue
 		}
 		mark := &plan.Overwrite{Run: c.run.ID, User: c.run.Owner.User, At: c.run.Began, Lacks: lack.kind, Name: lack.name, OnlyReverts: reverts}
@@ -212,3 +228,7 @@ func overwriteOf(it *plan.Item, conflicts []conflict, inPipeline bool) *plan.Ove
 	}
 	return nil
 }
+
+// isGuess reports whether a lack does not count. A pipeline's shallow clone cannot find files that were merged and edited
+// again, so it cannot judge a run from before its commits.
+func (l *lack) isGuess(inPipeline bool) bool { return inPipeline && l.mayBeCutOff }

@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/providers"
 )
 
 // drawManualUndo draws an undoStory in which somebody changes a property by hand, and the bad release edits that property.
@@ -109,7 +110,7 @@ func (u *undoer) goBackTwice() {
 	}
 	before := u.allObjects()
 	u.rollBackInPart(u.rollback.Args())
-	u.checkDeletedOnlyRevisions(before)
+	u.checkDeletedOnlySuperseded(before)
 	u.checkRestoredOrWaiting()
 
 	p := u.start()
@@ -126,13 +127,16 @@ func (u *undoer) allObjects() []object {
 	return u.objects(p)
 }
 
-func (u *undoer) checkDeletedOnlyRevisions(before []object) {
+// checkDeletedOnlySuperseded checks that --yes has deleted only revisions, and resources without data that the release made.
+func (u *undoer) checkDeletedOnlySuperseded(before []object) {
 	after := u.allObjects()
 	for _, o := range before {
 		if slices.ContainsFunc(after, o.isSame) {
 			continue
 		}
-		if kind := versions(u.all, o.owner)[0].kind; !kind.revision && kind.typ != "AWS::Lambda::Permission" {
+		schema, isKnown := providers.Lookup(versions(u.all, o.owner)[0].kind.typ)
+		hasData := isKnown && schema.DataBearing && !schema.Revision
+		if hasData || slices.ContainsFunc(u.beforeRelease, o.isSame) {
 			fail("--yes has deleted a resource", "%s", o.owner)
 		}
 	}

@@ -155,10 +155,11 @@ const isException = "the story is an exception"
 // An undoer plays an undoStory with the commands that a pipeline would run.
 type undoer struct {
 	*player
-	story    undoStory
-	rollback command.Invocation
-	want     lines // the cloud after the good release
-	isRead   bool  // in both releases, each producer has a consumer
+	story         undoStory
+	rollback      command.Invocation
+	want          lines // the cloud after the good release
+	beforeRelease []object
+	isRead        bool // in both releases, each producer has a consumer
 }
 
 // release deploys both releases.
@@ -172,6 +173,7 @@ func (s undoStory) release(pl *player) *undoer {
 		u.editByHand(*s.manual)
 	}
 	u.want = u.picture()
+	u.beforeRelease = u.allObjects()
 	earlier := len(u.runs())
 	unread := u.unreadQueues()
 	exit := u.run(u.approved(u.checkOut(s.bad))...)

@@ -37,10 +37,9 @@ type source struct {
 
 func (s source) files() map[string]string {
 	return map[string]string{
-		"reclaim.yaml": fmt.Sprintf("allow: {revisions: %t}\nstacks: {data: {template: data.yaml}, api: {template: api.yaml}}",
-			s.versioning != likeSAM),
-		"data.yaml": s.data(),
-		"api.yaml":  s.api(),
+		"reclaim.yaml": "stacks: {data: {template: data.yaml}, api: {template: api.yaml}}",
+		"data.yaml":    s.data(),
+		"api.yaml":     s.api(),
 	}
 }
 

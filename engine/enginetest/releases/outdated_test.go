@@ -20,7 +20,7 @@ func TestASavedPlanReplacesAnOutdatedDeploymentWithTheSameApprovals(t *testing.T
 		"only --yes":      {Yes: true, Deletes: []string{"Release2"}},
 		"its delete":      {Yes: true, Deletes: []string{"Release1", "Release2"}},
 		"its replacement": {Yes: true, Deletes: []string{"Release2"}, Replaces: []string{"Release1"}},
-		"revisions":       {Yes: true, Deletes: []string{"Release2"}, Revisions: true},
+		"revisions":       {Yes: true, Deletes: []string{"Release2"}, Revisions: new(true)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			eachArchive(t, "outdated", "api.plan", upgraded(func(p *pinned) {

@@ -1,6 +1,7 @@
 package project
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -11,12 +12,12 @@ import (
 
 // Allow has the standing approvals under allow:.
 type Allow struct {
-	Revisions                    bool
+	Revisions                    *bool // nil if the key is not set
 	Deletes, Replaces, Unguarded []Pattern
 }
 
 func (a Allow) isZero() bool {
-	return !a.Revisions && len(a.Deletes)+len(a.Replaces)+len(a.Unguarded) == 0
+	return a.Revisions == nil && len(a.Deletes)+len(a.Replaces)+len(a.Unguarded) == 0
 }
 
 // Pattern is one entry of a list under allow:.
@@ -25,11 +26,12 @@ type Pattern struct {
 	At   template.Problem // its position
 }
 
-// Allowed returns the standing approvals of a stack: those at the top of the file, and its own.
+// Allowed returns the standing approvals of a stack: those at the top of the file, and its own. Its own setting
+// for revisions wins.
 func (f File) Allowed(stack string) Allow {
 	own := f.Entry(stack).allow
 	return Allow{
-		Revisions: f.allow.Revisions || own.Revisions,
+		Revisions: cmp.Or(own.Revisions, f.allow.Revisions),
 		Deletes:   slices.Concat(f.allow.Deletes, own.Deletes),
 		Replaces:  slices.Concat(f.allow.Replaces, own.Replaces),
 		Unguarded: slices.Concat(f.allow.Unguarded, own.Unguarded),
@@ -41,7 +43,7 @@ func (r *reader) allow(n *yaml.Node, where string) Allow {
 	r.members(n, where, []string{"revisions", "delete", "replace", "unguarded", "data-loss"}, func(name string, key, v *yaml.Node) {
 		switch in := where + "." + name; name {
 		case "revisions":
-			allow.Revisions = r.boolean(v, in)
+			allow.Revisions = new(r.boolean(v, in))
 		case "delete":
 			allow.Deletes = r.patterns(v, in)
 		case "replace":

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"reclaim/engine/support/command"
 )
@@ -12,10 +13,15 @@ import (
 // need quotes or has a flag's separator.
 func (t *Table) Typed(id string) string {
 	name := t.Of(id)
-	if command.Quote(name) != name || strings.ContainsAny(name, ",=") {
+	if !IsPlain(name) {
 		return id
 	}
 	return name
+}
+
+// IsPlain reports whether a name needs no quotes, and has no flag's separator.
+func IsPlain(name string) bool {
+	return command.Quote(name) == name && !strings.ContainsAny(name, ",=")
 }
 
 // All returns all names, in the order in which the resources were given.
@@ -50,6 +56,17 @@ func (t *Table) Under(typed string) []string {
 	return t.where(func(id string, e *entry) bool {
 		return strings.HasPrefix(id, prefix) || strings.HasPrefix(e.path, prefix)
 	})
+}
+
+// HasIDFrom reports whether the CDK may have made a logical ID from a construct's path, or from that of a part of the
+// construct. It is for resources whose paths are not known: Reports fits ReportsTable4A5B6C7D, but Rep does not.
+func (t *Table) HasIDFrom(construct string) bool {
+	fits := func(id string, _ *entry) bool {
+		stem, hash := cutHash(id)
+		rest, found := strings.CutPrefix(stem, AsID(construct))
+		return hash != "" && found && rest != stem && (rest == "" || !unicode.IsLower(rune(rest[0])))
+	}
+	return len(t.where(fits)) > 0
 }
 
 func (t *Table) where(fits func(id string, e *entry) bool) (ids []string) {

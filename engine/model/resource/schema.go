@@ -412,6 +412,11 @@ func (s *Schema) KeyBound(params value.Map) value.Value {
 // IsJob reports whether the type acts without a caller, as a schedule does. Two such objects would do the work twice.
 func (s *Schema) IsJob() bool { return s.Trigger.Source != "" }
 
+// IsRoute reports whether the type is a route of an API, such as GET /tags.
+func (s *Schema) IsRoute() bool {
+	return s.EntryPointOf != "" && s.Trigger.Target != "" && !s.Trigger.IsRelay
+}
+
 // MustNotBeDoubled reports whether a new object would do harm beside a retained one: it lacks the data, cannot decrypt,
 // or repeats the work.
 func (s *Schema) MustNotBeDoubled() bool { return s.HoldsAppData() || s.EncryptsData || s.IsJob() }

@@ -161,7 +161,7 @@ type review struct {
 func reviewOf(p *plan.Plan) review {
 	given := plan.Grants{}
 	given.GiveAll(p, plan.GrantChange)
-	given.GiveEveryDelete(p)
+	given.Allow(p, plan.Allowance{Deletes: []string{"*"}, IsOfFlags: true})
 	sorted := func(list []string) string { return strings.Join(slices.Sorted(slices.Values(list)), " ") }
 	ids := func(items []*plan.Item) string {
 		return sorted(lists.Map(items, func(it *plan.Item) string { return it.ID }))

@@ -73,8 +73,8 @@ type Run struct {
 
 // Allow is the consent that flags give. It is neither stored nor repeated, since a suggested command gets its own from its plan.
 type Allow struct {
-	Yes       bool // covers creates, updates and safe recovery (S19)
-	Revisions bool
+	Yes       bool  // covers creates, updates and safe recovery (S19)
+	Revisions *bool // nil leaves it to reclaim.yaml
 
 	// These name resources.
 	Deletes, Replaces, Losses, ProbablyYours, Overwrites, Unguarded, Decide, Gaps, Recreates []string
@@ -83,7 +83,8 @@ type Allow struct {
 // IsEmpty reports whether no flag approves anything.
 func (a Allow) IsEmpty() bool {
 	named := slices.Concat(a.Deletes, a.Replaces, a.Losses, a.ProbablyYours, a.Overwrites, a.Unguarded, a.Decide, a.Gaps, a.Recreates)
-	return !a.Yes && !a.Revisions && len(named) == 0
+	allowsRevisions := a.Revisions != nil && *a.Revisions
+	return !a.Yes && !allowsRevisions && len(named) == 0
 }
 
 // RollsBack reports whether a failed run is rolled back.

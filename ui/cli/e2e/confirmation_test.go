@@ -106,6 +106,18 @@ func dialogues() map[string]dialogue {
 			exchanges: []exchange{{"type Jobs,Logs,Orders to approve, or keep", "Orders Jobs Logs"}},
 			sends:     map[string]int{"DeleteQueue": 1, "DeleteLogGroup": 1, "DeleteTable": 1, "DeleteApi": 1, "DeleteTopic": 2},
 		},
+		"equal losses": {
+			before: onlyApp(mode("a"), "A"+logs, "B"+logs, "C"+logs), after: onlyApp(mode("a")),
+			command:   "deploy app.yaml",
+			exchanges: []exchange{{"type 3-log-groups to approve", "3-log-groups"}},
+			sends:     map[string]int{"DeleteLogGroup": 3},
+		},
+		"equal losses by their names": {
+			before: onlyApp(mode("a"), "A"+logs, "B"+logs, "C"+logs), after: onlyApp(mode("a")),
+			command:   "deploy app.yaml",
+			exchanges: []exchange{{"type 3-log-groups to approve", "ALogs BLogs CLogs"}},
+			sends:     map[string]int{"DeleteLogGroup": 3},
+		},
 		"a rename": {
 			before: onlyApp(table("Images")), after: onlyApp(table("Pictures")),
 			command:   "deploy app.yaml",

@@ -83,7 +83,7 @@ func plannedClass(it *plan.Item, changes []Change, account string) Class {
 		return Blocked
 	case it.LeavesData, slices.Contains(it.Needs, plan.GrantDataLoss):
 		return LosesData
-	case it.Routine() && (it.Superseded || it.Marks.ImpliedByYes):
+	case isRoutineRemoval(it):
 		return routineClass(it, changes, account)
 	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):
 		return Deletes
@@ -99,6 +99,13 @@ func plannedClass(it *plan.Item, changes []Change, account string) Class {
 		return TakesOver
 	}
 	return routineClass(it, changes, account)
+}
+
+// isRoutineRemoval reports whether an item only removes a superseded revision or a replaced Lambda permission. The other
+// deletes that --yes approves, such as those of a rollback, are listed as deletes.
+func isRoutineRemoval(it *plan.Item) bool {
+	isPermission := it.Marks.ImpliedByYes && it.Type == lambdaPermission
+	return (it.Superseded || isPermission) && it.Consent(plan.InUI) == plan.Implied
 }
 
 // letsIn reports whether an item opens access. Dropping a protection does not count.
