@@ -261,7 +261,7 @@ func (s *Subject) blockAsTaken(it *plan.Item, holder *resource.Observation) {
 		if by.Stack == s.Stack && by.Type == schema.Type {
 			it.Also(words.MayBeRenamed.With(by.ID, s.ID))
 		}
-	case tags[resource.TagStore] == s.storeID() && tags[resource.TagResource] != s.ID:
+	case tags[resource.TagStore] == s.storeID() && tags[resource.TagResource] != resource.TagValueOf(s.ID):
 		stack, _, _ := strings.Cut(tags[resource.TagStack], "@")
 		it.Block(verdict.ClaimedTwice, plan.InStack(schema, physical, tags[resource.TagResource], stack))
 	case s.OwnTags(tags) && s.fittingPredecessor() == physical:

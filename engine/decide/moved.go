@@ -23,8 +23,11 @@ func (s *Subject) tagsOutdated(obs *resource.Observation) bool {
 		return false
 	}
 	stack, _, _ := strings.Cut(obs.Owner[resource.TagStack], "@")
-	tagged := record.Address{Stack: stack, ID: obs.Owner[resource.TagResource]}
-	lost := tagged != s.Record.Address() && s.Record.WasAt(tagged) && !s.inWindow()
+	isTagged := func(a record.Address) bool {
+		return a.Stack == stack && resource.TagValueOf(a.ID) == obs.Owner[resource.TagResource]
+	}
+	hasFormerTags := slices.ContainsFunc(s.Record.MovedFrom, func(d record.Departure) bool { return isTagged(d.From) })
+	lost := hasFormerTags && !isTagged(s.Record.Address()) && !s.inWindow()
 	return s.justMoved() || lost
 }
 

@@ -243,7 +243,7 @@ func (s *Subject) search(ctx context.Context) Look { return s.searchWith(ctx, s.
 
 // searchWith searches for the subject's object, and may reuse the listings in memo. memo may be nil.
 func (s *Subject) searchWith(ctx context.Context, memo *resource.Memo) Look {
-	found := Search(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, resource.Query{Stack: s.Stack.String(), Resource: s.ID,
+	found := Search(ctx, s.shared.env.Cloud, s.Provider, s.Stack.Scope, resource.Query{Stack: s.Stack.String(), Resource: resource.TagValueOf(s.ID),
 		Key: s.Provider.Schema().Place(s.Desired), Like: s.Desired, Marked: !s.sendsNext() && s.Record == nil, Memo: memo})
 	s.hideMoved(&found)
 	s.findEqualShared(&found)

@@ -134,7 +134,7 @@ func (s *Subject) OwnTags(t resource.Tags) bool {
 
 // TaggedByAStore reports whether tags name this stack and resource, in whichever store.
 func (s *Subject) TaggedByAStore(t resource.Tags) bool {
-	return t[resource.TagStore] != "" && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == s.ID
+	return t[resource.TagStore] != "" && t[resource.TagStack] == s.Stack.String() && t[resource.TagResource] == resource.TagValueOf(s.ID)
 }
 
 // otherStore returns the ID of the store that has deployed this same stack according to an object's tags. It returns ""

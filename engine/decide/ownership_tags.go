@@ -25,7 +25,7 @@ func (s *Subject) newAddress(obs *resource.Observation) resource.Tags {
 	if resource.IsTagger(s.Provider) && s.LacksAdoptionTags(obs) {
 		return nil
 	}
-	return resource.Tags{resource.TagStack: s.Stack.String(), resource.TagResource: s.ID}
+	return resource.Tags{resource.TagStack: s.Stack.String(), resource.TagResource: resource.TagValueOf(s.ID)}
 }
 
 // TagsAfterMove returns the change that a Tagger tries once after a move. sent lists the params that the update's own

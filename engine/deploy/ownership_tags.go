@@ -171,7 +171,7 @@ func (f tagFailure) describe() string {
 	if len(f.set) == 0 {
 		return f.id + " (" + f.physical + ")"
 	}
-	tags := resource.TagResource + "=" + f.id
+	tags := resource.TagResource + "=" + resource.TagValueOf(f.id)
 	if nonce := f.set[resource.TagNonce]; nonce != "" {
 		tags += ", " + resource.TagNonce + "=" + nonce
 	}

@@ -176,7 +176,7 @@ func (su *surveyor) addUnnamed() error {
 		return words.RebuildUnread.With(su.stack.Name, err)
 	}
 	for _, l := range listed {
-		if !slices.ContainsFunc(su.result.Found, func(f plan.Surveyed) bool { return f.ID == l.Resource }) {
+		if !slices.ContainsFunc(su.result.Found, func(f plan.Surveyed) bool { return resource.TagValueOf(f.ID) == l.Resource }) {
 			su.result.Unnamed = append(su.result.Unnamed, l.ARN)
 		}
 	}

@@ -50,7 +50,7 @@ func (su *surveyor) findAmong(ctx context.Context, s *decide.Subject, likely fun
 	listed, failure := su.search.inventory(schema.Type)
 	for _, name := range namesIn(s, listed, likely) {
 		object := schema.Type + " " + name
-		if id, read := su.tagged.Load(object); read && id != s.ID {
+		if id, read := su.tagged.Load(object); read && id != resource.TagValueOf(s.ID) {
 			continue
 		}
 		at, err := decide.Observe(ctx, s.AsNamed(param, name))
@@ -101,7 +101,7 @@ func namesIn(s *decide.Subject, listed []resource.Listed, likely func(s *decide.
 		fields := strings.SplitN(strings.TrimSuffix(l.ARN, ":*"), ":", 6)
 		tail := fields[len(fields)-1] // NAME, KIND:NAME, KIND/NAME or KIND/PATH/NAME
 		switch {
-		case l.Resource == s.ID:
+		case l.Resource == resource.TagValueOf(s.ID):
 			name := tail[strings.IndexAny(tail, ":/")+1:]
 			names = append(names, name, lastPart(tail))
 			if strings.HasPrefix(tail, "parameter/") { // The ARN of a parameter drops the slash with which its name may begin.

@@ -188,7 +188,7 @@ func (se *search) listedNames(s *decide.Subject) (generated, guessed []string) {
 	se.noteFailure(err)
 	head, end := decide.NameParts(s.Stack.Name, s.ID, schema.Name.For(s.Desired))
 	for _, l := range listed {
-		if l.Resource != "" && l.Resource != s.ID {
+		if l.Resource != "" && l.Resource != resource.TagValueOf(s.ID) {
 			continue
 		}
 		for part := range strings.FieldsFuncSeq(l.ARN, func(r rune) bool { return r == ':' || r == '/' }) {

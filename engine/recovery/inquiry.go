@@ -126,7 +126,7 @@ func (q *inquiry) examine(c resource.Candidate) *object {
 	// An upsert such as PutMetricAlarm also succeeds on someone else's object, so its acknowledgement proves nothing
 	// (S9).
 	o.hasAcknowledgedID = q.Record.Identity.Matches(c.Identity) && q.acknowledged() && q.schema.Identity != resource.Upsert
-	o.tagged = c.Owner[resource.TagStack] == q.Record.Stack.String() && c.Owner[resource.TagResource] == q.Record.ID
+	o.tagged = c.Owner[resource.TagStack] == q.Record.Stack.String() && c.Owner[resource.TagResource] == resource.TagValueOf(q.Record.ID)
 	if claim, ok := q.Claims[o.physical]; ok {
 		o.claim = &claim
 	}

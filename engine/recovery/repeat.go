@@ -13,7 +13,7 @@ import (
 
 // Marks returns the ownership tags (S4). An adopted object has no nonce.
 func Marks(store string, stack record.StackID, id, nonce string) resource.Tags {
-	tags := resource.Tags{resource.TagStore: store, resource.TagStack: stack.String(), resource.TagResource: id}
+	tags := resource.Tags{resource.TagStore: store, resource.TagStack: stack.String(), resource.TagResource: resource.TagValueOf(id)}
 	if nonce != "" {
 		tags[resource.TagNonce] = nonce
 	}

@@ -155,7 +155,7 @@ func (s *searcher) place() resource.Key {
 // queries returns one query for each nonce that the resource ever sent. The first also matches tags and params.
 func (s *searcher) queries() []resource.Query {
 	r := &s.e.Record
-	first := resource.Query{Stack: r.Stack.String(), Resource: r.ID, Key: s.place()}
+	first := resource.Query{Stack: r.Stack.String(), Resource: resource.TagValueOf(r.ID), Key: s.place()}
 	if r.Intent != nil {
 		first.Nonce = r.Intent.Nonce
 		first.Like = r.Intent.Params

@@ -68,10 +68,8 @@ var (
 
 // Nested stacks, macros and local code.
 var (
-	NestedTooDeep   = define("nested.too-deep", "stacks are nested more than %1 levels deep")
-	NestedTooMany   = define("nested.too-many", "there are more than %1 nested stacks")
-	NestedIDTooLong = define("nested.id-too-long",
-		"including the names of its nested stacks, the logical ID has more than %1 characters")
+	NestedTooDeep    = define("nested.too-deep", "stacks are nested more than %1 levels deep")
+	NestedTooMany    = define("nested.too-many", "there are more than %1 nested stacks")
 	NestedURL        = define("nested.bad-url", "%1 is neither a file nor an object in S3")
 	NestedUnreadable = define("nested.unreadable", "cannot read the nested template: %1")
 	NestedNoOutput   = define("nested.no-output", "the nested stack %1 has no %2")

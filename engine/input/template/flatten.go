@@ -17,9 +17,6 @@ import (
 //
 // As in CloudFormation, a nested stack starts after all that it depends on, and its dependents wait for all of it.
 
-// maxID is the longest ID with its nested stacks' prefix. An ownership tag holds the ID, and AWS limits a tag's value.
-const maxID = 256
-
 // flatten replaces each nested stack of a graph by its resources.
 func (b *binder) flatten(g *Graph) {
 	if b.parent == nil && !slices.ContainsFunc(g.Resources, func(r *Resource) bool { return r.Type == stackType }) {
@@ -34,9 +31,6 @@ func (b *binder) flatten(g *Graph) {
 		}
 		switch child := b.children[r.ID]; {
 		case r.Type != stackType:
-			if len(b.prefix+r.ID) > maxID {
-				b.fail(r.declared.node.atKey(), "Shorten the logical IDs", words.NestedIDTooLong.With(maxID))
-			}
 			last[r.ID] = []string{b.prefix + r.ID}
 			r.DependsOn = union(after, r.reads())
 			r.ID = b.prefix + r.ID

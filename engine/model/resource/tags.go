@@ -1,6 +1,8 @@
 package resource
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -12,6 +14,17 @@ const (
 	TagResource = "reclaim:resource"
 	TagNonce    = "reclaim:nonce"
 )
+
+// TagValueOf returns the value of TagResource for a logical ID. With the names of its nested stacks, an ID can be longer
+// than AWS allows a tag's value to be. A hash then replaces the ID's middle.
+func TagValueOf(id string) string {
+	const longest, kept = 256, 100
+	if len(id) <= longest {
+		return id
+	}
+	sum := sha256.Sum256([]byte(id))
+	return fmt.Sprintf("%s.%x.%s", id[:kept], sum[:16], id[len(id)-kept:])
+}
 
 // TagCloudFormation is the tag in which CloudFormation names an object's stack.
 const TagCloudFormation = "aws:cloudformation:stack-id"
