@@ -10,9 +10,9 @@ type Loss struct {
 	When func(have, want value.Value) bool
 }
 
-// Shorter is a Loss.When for a retention period. No period, or 0, means for ever.
+// Shorter is a Loss.When for a retention period. No period, 0 or -1 means for ever.
 func Shorter(have, want value.Value) bool {
 	from, _ := have.Int()
 	to, _ := want.Int()
-	return to > 0 && (from == 0 || to < from)
+	return to > 0 && (from <= 0 || to < from)
 }

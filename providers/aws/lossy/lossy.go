@@ -1,5 +1,6 @@
 // Package lossy lists the updates that destroy data, for the types that go through Cloud Control. The registry does not tell them, and
-// they need the user's consent (S25). A native type has its own in its schema.
+// they need the user's consent (S25). A native type has its own in its schema. A test in package providers fails if the
+// registry has a property whose name suggests such an update, and that nobody has classified.
 package lossy
 
 import (
@@ -11,60 +12,98 @@ import (
 func Of(typ string) []resource.Loss { return byType[typ] }
 
 var byType = map[string][]resource.Loss{
-	"AWS::APS::Workspace":                {{Param: "WorkspaceConfiguration", What: "older metrics", When: keepsMetricsShorter}},
-	"AWS::Cassandra::Table":              {{Param: "PointInTimeRecoveryEnabled", What: RestorePoints.What, When: isTurnedOff}},
-	"AWS::CloudTrail::EventDataStore":    {period("RetentionPeriod", "older events", 366)},
-	"AWS::DocDBElastic::Cluster":         {backups},
-	"AWS::DynamoDB::GlobalTable":         {TimeToLive, {Param: "Replicas", What: RestorePoints.What, When: replicaRestoresLess}},
-	"AWS::ECR::Repository":               {{Param: "LifecyclePolicy", What: "images that the new lifecycle rules expire", When: expiresMoreImages}},
-	"AWS::ElastiCache::CacheCluster":     {snapshots},
-	"AWS::ElastiCache::ReplicationGroup": {snapshots},
-	"AWS::ElastiCache::ServerlessCache":  {snapshots},
-	"AWS::Events::Archive":               {{Param: "RetentionDays", What: "older events", When: resource.Shorter}},
-	"AWS::KinesisVideo::Stream":          {period("DataRetentionInHours", "older video", 0)},
-	"AWS::MemoryDB::Cluster":             {snapshots},
-	"AWS::Neptune::DBCluster":            {backups},
-	"AWS::RDS::DBCluster":                {backups, period("BacktrackWindow", "earlier backtrack points", 0)},
-	"AWS::RDS::DBInstance":               {backups},
-	"AWS::Redshift::Cluster":             {period("AutomatedSnapshotRetentionPeriod", "older snapshots", 1)},
+	"AWS::APS::Workspace":                                {period("WorkspaceConfiguration.RetentionPeriodInDays", "older metrics", 150)},
+	"AWS::BedrockAgentCore::Harness":                     {limit("Memory.ManagedMemoryConfiguration.EventExpiryDuration", "older events")},
+	"AWS::BedrockAgentCore::Memory":                      {limit("EventExpiryDuration", "older events"), memoryRecords},
+	"AWS::Cassandra::Table":                              {{Param: "PointInTimeRecoveryEnabled", What: RestorePoints.What, When: isTurnedOff}},
+	"AWS::Chime::AppInstanceUser":                        {limit("ExpirationSettings.ExpirationDays", "the user, once it expires")},
+	"AWS::CloudTrail::EventDataStore":                    {period("RetentionPeriod", "older events", 366)},
+	"AWS::Connect::InstanceStorageConfig":                {period("KinesisVideoStreamConfig.RetentionPeriodHours", "older recordings", 0)},
+	"AWS::CustomerProfiles::Domain":                      {limit("DefaultExpirationDays", "older profiles")},
+	"AWS::CustomerProfiles::ObjectType":                  {limit("ExpirationDays", "older objects")},
+	"AWS::DocDBElastic::Cluster":                         {backups},
+	"AWS::DynamoDB::GlobalTable":                         {TimeToLive, {Param: "Replicas", What: RestorePoints.What, When: replicaRestoresLess}},
+	"AWS::ECR::Repository":                               {{Param: "LifecyclePolicy", What: "images that the new lifecycle rules expire", When: expiresMoreImages}},
+	"AWS::ElastiCache::CacheCluster":                     {snapshots},
+	"AWS::ElastiCache::ReplicationGroup":                 {snapshots},
+	"AWS::ElastiCache::ServerlessCache":                  {snapshots},
+	"AWS::ElasticBeanstalk::Application":                 {{Param: "ResourceLifecycleConfig", What: "older application versions", When: keepsFewerVersions}},
+	"AWS::Events::Archive":                               {{Param: "RetentionDays", What: "older events", When: resource.Shorter}},
+	"AWS::ImageBuilder::LifecyclePolicy":                 {{Param: "PolicyDetails", What: "images that the new rules delete", When: hasNewDeleteRule}},
+	"AWS::IoTAnalytics::Channel":                         {limit("RetentionPeriod.NumberOfDays", "older messages")},
+	"AWS::IoTAnalytics::Dataset":                         {limit("RetentionPeriod.NumberOfDays", "older contents")},
+	"AWS::IoTAnalytics::Datastore":                       {limit("RetentionPeriod.NumberOfDays", "older messages")},
+	"AWS::KinesisVideo::Stream":                          {period("DataRetentionInHours", "older video", 0)},
+	"AWS::Lightsail::Database":                           {{Param: "BackupRetention", What: "all automatic backups", When: isSetToFalse}},
+	"AWS::MemoryDB::Cluster":                             {snapshots},
+	"AWS::Neptune::DBCluster":                            {backups},
+	"AWS::ObservabilityAdmin::OrganizationTelemetryRule": {telemetry},
+	"AWS::ObservabilityAdmin::TelemetryRule":             {telemetry},
+	"AWS::RDS::DBCluster":                                {backups, insights, period("BacktrackWindow", "earlier backtrack points", 0)},
+	"AWS::RDS::DBInstance":                               {backups, insights, period("AutomaticBackupReplicationRetentionPeriod", "older replicated backups", unchanged)},
+	"AWS::Rbin::Rule":                                    {limit("RetentionPeriod.RetentionPeriodValue", "older resources in the Recycle Bin")},
+	"AWS::Redshift::Cluster": {
+		period("AutomatedSnapshotRetentionPeriod", "older snapshots", 1),
+		period("SnapshotCopyRetentionPeriod", "older copies of snapshots", 7),
+	},
+	"AWS::RedshiftServerless::Namespace": {{Param: "SnapshotCopyConfigurations", What: "older copies of snapshots", When: keepsCopiesShorter}},
+	"AWS::RedshiftServerless::Snapshot":  {limit("RetentionPeriod", "the snapshot, once it expires")},
+	"AWS::S3Express::DirectoryBucket":    {Objects},
+	"AWS::S3Outposts::Bucket":            {Objects},
+	"AWS::SES::MailManagerArchive":       {{Param: "Retention", What: "older emails", When: archivesShorter}},
 	"AWS::SecretsManager::Secret":        {{Param: "GenerateSecretString", What: "the current password", When: isGenerated}},
-	"AWS::Timestream::Table":             {{Param: "RetentionProperties", What: "older rows", When: storesShorter}},
+	"AWS::SecurityLake::DataLake":        {limit("LifecycleConfiguration.Expiration.Days", "older events")},
+	"AWS::Synthetics::Canary": {
+		period("FailureRetentionPeriod", "older failed runs", 31),
+		period("SuccessRetentionPeriod", "older successful runs", 31),
+	},
+	"AWS::Timestream::Table": {limit("RetentionProperties.MagneticStoreRetentionPeriodInDays", "older rows")},
 }
 
 var (
 	backups   = period("BackupRetentionPeriod", "older backups", 1)
 	snapshots = period("SnapshotRetentionLimit", "older snapshots", 0)
+	insights  = period("PerformanceInsightsRetentionPeriod", "older Performance Insights data", 7)
+	telemetry = limit("Rule.DestinationConfiguration.RetentionInDays", "older log events")
 )
 
-// period is a retention in which 0 keeps nothing, unlike that of resource.Shorter.
-func period(param, what string, byDefault int64) resource.Loss {
+// unchanged is the default of a period that keeps its value if the template drops it.
+const unchanged = -1
+
+// period is a retention in which 0 keeps nothing.
+func period(path value.Path, what string, byDefault int64) resource.Loss {
 	days := func(v value.Value) (int64, bool) {
 		if v.IsNil() {
-			return byDefault, true
+			return byDefault, byDefault != unchanged
 		}
 		return v.Int()
 	}
-	return resource.Loss{Param: param, What: what, When: func(have, want value.Value) bool {
+	return lossAt(path, what, func(have, want value.Value) bool {
 		from, _ := days(have)
 		to, isKnown := days(want)
 		return isKnown && to < from
-	}}
+	})
 }
 
-// keepsMetricsShorter compares the retention of a Prometheus workspace, which is 150 days by default.
-func keepsMetricsShorter(have, want value.Value) bool {
-	retention := period("RetentionPeriodInDays", "", 150)
-	return !want.HasUnknown() && retention.When(have.Get(retention.Param), want.Get(retention.Param))
+// limit is a retention that is endless unless it is a positive number.
+func limit(path value.Path, what string) resource.Loss { return lossAt(path, what, resource.Shorter) }
+
+// lossAt judges an update by a value that may be nested. The run judges a value that the plan does not know yet.
+func lossAt(path value.Path, what string, when func(have, want value.Value) bool) resource.Loss {
+	at := func(param value.Value) value.Value { return value.OfMap(value.Map{path.Top(): param}).At(path) }
+	return resource.Loss{Param: path.Top(), What: what, When: func(have, want value.Value) bool {
+		return !want.HasUnknown() && when(at(have), at(want))
+	}}
 }
 
 func isTurnedOff(have, want value.Value) bool {
 	return have.IsTrue() && !want.IsTrue() && !want.HasUnknown()
 }
 
-// storesShorter ignores the memory store, whose rows only move on to the magnetic one.
-func storesShorter(have, want value.Value) bool {
-	const days = "MagneticStoreRetentionPeriodInDays"
-	return resource.Shorter(have.Get(days), want.Get(days))
+// isSetToFalse is isTurnedOff for a switch that is on by default.
+func isSetToFalse(have, want value.Value) bool {
+	isFalse := func(v value.Value) bool { return v.IsScalar() && v.Reveal() == "false" }
+	return !isFalse(have) && isFalse(want)
 }
 
 // isGenerated reports whether a secret's value is generated before or after an update. Every write of the generator

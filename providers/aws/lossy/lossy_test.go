@@ -10,10 +10,21 @@ import (
 
 func TestOnlyAShorterRetentionLosesData(t *testing.T) {
 	for typ, c := range map[string]struct{ long, short string }{
-		"AWS::APS::Workspace":       {`{}`, `{"WorkspaceConfiguration": {"RetentionPeriodInDays": 30}}`},
-		"AWS::Cassandra::Table":     {`{"PointInTimeRecoveryEnabled": true}`, `{}`},
-		"AWS::KinesisVideo::Stream": {`{"DataRetentionInHours": 24}`, `{"DataRetentionInHours": 1}`},
-		"AWS::RDS::DBCluster":       {`{"BacktrackWindow": 3600}`, `{}`},
+		"AWS::APS::Workspace":                {`{}`, `{"WorkspaceConfiguration": {"RetentionPeriodInDays": 30}}`},
+		"AWS::BedrockAgentCore::Memory":      {`{}`, `{"MemoryStrategies": [{"SummaryMemoryStrategy": {"RecordExpirySpecification": {"Days": 7}}}]}`},
+		"AWS::ElasticBeanstalk::Application": {`{}`, `{"ResourceLifecycleConfig": {"VersionLifecycleConfig": {"MaxCountRule": {"Enabled": true}}}}`},
+		"AWS::ImageBuilder::LifecyclePolicy": {`{"PolicyDetails": [{"Action": {"Type": "DISABLE"}}]}`, `{"PolicyDetails": [{"Action": {"Type": "DELETE"}}]}`},
+		"AWS::IoTAnalytics::Channel":         {`{"RetentionPeriod": {"Unlimited": true}}`, `{"RetentionPeriod": {"NumberOfDays": 30}}`},
+		"AWS::Lightsail::Database":           {`{}`, `{"BackupRetention": false}`},
+		"AWS::RDS::DBInstance":               {`{"AutomaticBackupReplicationRetentionPeriod": 7}`, `{"AutomaticBackupReplicationRetentionPeriod": 1}`},
+		"AWS::RedshiftServerless::Namespace": {`{"SnapshotCopyConfigurations": [{"DestinationRegion": "a"}]}`,
+			`{"SnapshotCopyConfigurations": [{"DestinationRegion": "a", "SnapshotRetentionPeriod": 1}]}`},
+		"AWS::RedshiftServerless::Snapshot": {`{"RetentionPeriod": -1}`, `{"RetentionPeriod": 30}`},
+		"AWS::S3Express::DirectoryBucket":   {`{}`, `{"LifecycleConfiguration": {"Rules": [{"Status": "Enabled", "ExpirationInDays": 1}]}}`},
+		"AWS::SES::MailManagerArchive":      {`{"Retention": {"RetentionPeriod": "ONE_YEAR"}}`, `{}`},
+		"AWS::Cassandra::Table":             {`{"PointInTimeRecoveryEnabled": true}`, `{}`},
+		"AWS::KinesisVideo::Stream":         {`{"DataRetentionInHours": 24}`, `{"DataRetentionInHours": 1}`},
+		"AWS::RDS::DBCluster":               {`{"BacktrackWindow": 3600}`, `{}`},
 	} {
 		loses := func(from, to string) bool {
 			have, want := parse(t, from), parse(t, to)

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
+	"reclaim/providers/aws/lossy"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/wire"
 )
@@ -43,11 +44,7 @@ func bucketSchema(s *resource.Schema) {
 	s.Identity = resource.Upsert
 	s.Serial = perBucket
 	s.PolicyType = "AWS::S3::BucketPolicy"
-	s.Losses = []resource.Loss{{
-		Param: "LifecycleConfiguration",
-		What:  "objects that the new lifecycle rules expire",
-		When:  expiresMore,
-	}}
+	s.Losses = []resource.Loss{lossy.Objects}
 	refuse(s, "S3 then refuses the call by which Reclaim writes a bucket's tags", "AbacStatus")
 	refuse(s, "it creates tables that no record would know; set it with the AWS CLI", "MetadataConfiguration", "MetadataTableConfiguration")
 	refuse(s, native.NotInAPI, "DefaultStorageClass")
