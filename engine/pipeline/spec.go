@@ -52,7 +52,7 @@ type Spec struct {
 	OwnsBucket bool     // the setup stack contains the store's bucket
 	// RunsSAMBuild is set if the jobs plan the output of sam build.
 	RunsSAMBuild bool `json:",omitempty"`
-	// Usage is everything that the app has used so far, because deletes and rollbacks need the removed types too.
+	// Usage includes what the app no longer uses, because deletes and rollbacks need that too.
 	Usage access.Usage
 }
 

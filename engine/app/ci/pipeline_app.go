@@ -99,6 +99,7 @@ func (in *initializer) readApp(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	in.forgetUnusedTypes(ctx)
 	for _, m := range members {
 		t, err := ci.selector.ResolveTarget(ctx, m.Request)
 		if err != nil {

@@ -205,3 +205,15 @@ func expansionOf(path string, root *node) readFile {
 
 // codeKey names local code in a reading. One path can be uploaded both packed and as it is.
 func codeKey(prefix, path string, zip bool) string { return fmt.Sprint(prefix, path, " ", zip) }
+
+// Types returns the resource types in all of the source's templates.
+func (s *Source) Types() (types []string, _ error) {
+	for prefix := range s.Templates {
+		t, err := s.nested(prefix, "")
+		if err != nil {
+			return nil, err
+		}
+		types = append(types, t.Types()...)
+	}
+	return types, nil
+}
