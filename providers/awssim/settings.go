@@ -11,6 +11,7 @@ var settingTypes = []string{
 	apiAccountType,
 	gatewayResponseType,
 	registryPolicyType,
+	"AWS::ECR::ReplicationConfiguration",
 	"AWS::Cognito::IdentityPoolRoleAttachment",
 	"AWS::Cognito::LogDeliveryConfiguration",
 	"AWS::SecretsManager::ResourcePolicy",

@@ -131,7 +131,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Generator = q.generator
 	s.RefOf = q.refOf
 	s.Setting = settings[t.Name]
-	s.Slot = slots[t.Name].Slot
+	s.Slot = slotOf(t.Name)
 	s.Undeletable = q.undeletable || s.Setting.OfRegion()
 	s.Obstacles = t.Name == repositoryType
 	s.Check = q.check

@@ -38,6 +38,9 @@ var slots = map[string]slot{
 
 // Occupant implements resource.SlotReader.
 func (p *provider) Occupant(ctx context.Context, params value.Map) (resource.Key, error) {
+	if setting, ok := accountSettings[p.schema.Type]; ok {
+		return p.accountOccupant(ctx, setting)
+	}
 	s := slots[p.schema.Type]
 	key, err := s.read(ctx, api.Open(p.session, s.service), params)
 	return key, session.SkipGone(err)
