@@ -17,6 +17,7 @@ var searchStrings = []twoForms{{"SearchStringBase64", "SearchString"}}
 // secondForms lists the known pairs by type. docs/dev/aws.md has their sources.
 var secondForms = map[string][]twoForms{
 	"AWS::AutoScaling::AutoScalingGroup":        {{"LaunchTemplateId", "LaunchTemplateName"}, {"AvailabilityZones", "AvailabilityZoneIds"}},
+	"AWS::CloudFormation::StackSet":             {{"TemplateURL", "TemplateBody"}},
 	"AWS::ElasticLoadBalancingV2::ListenerRule": {{"HostHeaderConfig", "Values"}, {"PathPatternConfig", "Values"}},
 	"AWS::ElasticLoadBalancingV2::LoadBalancer": {{"SubnetMappings", "Subnets"}},
 	"AWS::WAFv2::RuleGroup":                     searchStrings,
