@@ -145,8 +145,8 @@ func (s *Subject) foreignMembers(list *resource.Field, recorded value.Value, obs
 func (s *Subject) DeleteOf(obs *resource.Observation, consent bool) resource.Delete {
 	r := s.Record
 	d := resource.Delete{Key: r.Key, Expect: r.Identity, Nonce: r.Nonce, Recorded: r.Params, Consent: consent || s.Superseded(),
-		Snapshot: s.takesSnapshot(), Spare: s.Spares(resource.WithDelete), Throwaway: s.Disposable(), Successor: s.successor(),
-		OnlyEmpty: s.Holds.IsEmpty()}
+		Snapshot: s.takesSnapshot() && !s.SkipsSnapshot(), Spare: s.Spares(resource.WithDelete), Throwaway: s.Disposable(),
+		Successor: s.successor(), OnlyEmpty: s.Holds.IsEmpty()}
 	// If the record has no identity, the delete expects the one that was just read. If the read has none, it expects none: earlier
 	// releases recorded IDs that are only made of a name, and no read would match those now.
 	//seed:delete-identity
@@ -185,6 +185,12 @@ func (s *Subject) takesSnapshot() bool {
 		return false
 	}
 	return r.Incomplete == "" && byDefault(r.Params)
+}
+
+// SkipsSnapshot reports whether the object is due a final snapshot, but is in a state in which the service takes none.
+func (s *Subject) SkipsSnapshot() bool {
+	refuses := s.recordedSchema().RefusesSnapshot
+	return refuses != nil && s.Look.Obs != nil && refuses(s.Look.Obs) && s.takesSnapshot()
 }
 
 // respelledAsRead returns params with the read's spelling wherever the two are equivalent.

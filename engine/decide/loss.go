@@ -132,7 +132,10 @@ func (s *Subject) requireDeleteApprovals(it *plan.Item, destroyed bool) {
 	if lost := s.lost(); destroyed && len(lost) > 0 {
 		it.Needs = append(it.Needs, plan.GrantDataLoss)
 		it.Lose(lost...)
-		if s.recordedSchema().Snapshots && s.takesSnapshot() {
+		it.Marks.SkipsSnapshot = s.SkipsSnapshot()
+		if it.Marks.SkipsSnapshot {
+			it.Also(words.SnapshotImpossible.With())
+		} else if s.recordedSchema().Snapshots && s.takesSnapshot() {
 			it.Also(words.SnapshotFirst.With())
 		}
 	} else if address := s.recordedSchema().Address; destroyed && address != "" {

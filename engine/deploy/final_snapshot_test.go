@@ -37,13 +37,15 @@ func TestADeleteLeavesOneSnapshotAndNamesIt(t *testing.T) {
 		"an instance, by default": {database, "DeleteDBInstance"},
 		"a cluster, by default":   {"Type: AWS::RDS::DBCluster, Properties: {Engine: aurora-postgresql}", "DeleteDBCluster"},
 		"the one that AWS takes":  {"DeletionPolicy: Delete, Type: AWS::RDS::DBCluster, Properties: {GlobalClusterIdentifier: world}", "DeleteResource"},
-		"Neptune":                 {asked + "Type: AWS::Neptune::DBCluster", "CreateDBClusterSnapshot"},
+		"Neptune":                 {asked + "Type: AWS::Neptune::DBCluster", "DeleteDBCluster"},
 		"a volume":                {asked + "Type: AWS::EC2::Volume, Properties: {AvailabilityZone: eu-west-1a, Size: 1}", "CreateSnapshot"},
 		"a cache": {asked + "Type: AWS::ElastiCache::CacheCluster, Properties: {Engine: redis, CacheNodeType: cache.t4g.micro, NumCacheNodes: 1}",
-			"CreateSnapshot"},
-		"a replication group": {asked + "Type: AWS::ElastiCache::ReplicationGroup, Properties: {ReplicationGroupDescription: carts}", "CreateSnapshot"},
+			"DeleteCacheCluster"},
+		"a replication group": {asked + "Type: AWS::ElastiCache::ReplicationGroup, Properties: {ReplicationGroupDescription: carts}", "DeleteReplicationGroup"},
+		"a member of a global datastore": {asked + "Type: AWS::ElastiCache::ReplicationGroup, " +
+			"Properties: {ReplicationGroupDescription: carts, GlobalReplicationGroupId: world}", "CreateSnapshot"},
 		"a warehouse": {asked + "Type: AWS::Redshift::Cluster, Properties: {ClusterType: single-node, DBName: sales, MasterUsername: app, NodeType: ra3.large}",
-			"CreateClusterSnapshot"},
+			"DeleteCluster"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, instantCloud)
@@ -85,11 +87,11 @@ func TestAMemberOfAClusterGetsNoSnapshotOfItsOwn(t *testing.T) {
 
 // S23
 func TestNothingIsDeletedWithoutItsSnapshot(t *testing.T) {
-	for _, operation := range []string{"CreateDBClusterSnapshot", "DescribeDBClusterSnapshots"} {
+	for _, operation := range []string{"CreateSnapshot", "DescribeSnapshots"} {
 		w := newWorld(t, instantCloud)
-		wantDone(t, w.deploy(stack("  It: {Type: AWS::Neptune::DBCluster, DeletionPolicy: Snapshot}\n")))
+		wantDone(t, w.deploy(stack("  It: {Type: AWS::EC2::Volume, DeletionPolicy: Snapshot, Properties: {AvailabilityZone: eu-west-1a, Size: 1}}\n")))
 		w.sim.AddFault(awssim.Fault{Operation: operation, Kind: awssim.Denied})
-		if o := w.destroy(); result(o, "It") != event.Failed || w.living("AWS::Neptune::DBCluster") != 1 {
+		if o := w.destroy(); result(o, "It") != event.Failed || w.living("AWS::EC2::Volume") != 1 {
 			t.Errorf("%s is denied, and the delete is %s", operation, result(o, "It"))
 		}
 	}

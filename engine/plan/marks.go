@@ -83,6 +83,8 @@ type Marks struct {
 	RestoresRoute bool `json:"restoresRoute,omitempty"`
 	// ComesBackEmpty is set if a rollback creates the resource again, but cannot restore its data.
 	ComesBackEmpty bool `json:"comesBackEmpty,omitempty"`
+	// SkipsSnapshot is set if a database has failed, so that its delete cannot take the final snapshot.
+	SkipsSnapshot bool `json:"skipsSnapshot,omitempty"`
 	// MayKeepLogs is set on a rollback's update that would lose logs, and that nothing has to wait for.
 	MayKeepLogs bool `json:"mayKeepLogs,omitempty"`
 	// MayKeepStream is set on a rollback's update that closes a stream which has a reader. Nothing has to wait for it.

@@ -64,3 +64,11 @@ var (
 // SnapshotFirst stands beside a loss of data that a snapshot can make good.
 var SnapshotFirst = define("loss.snapshot-first",
 	"The data is saved in a final snapshot, which stays.")
+
+// A database that has failed cannot take its final snapshot.
+var (
+	SnapshotImpossible = define("loss.snapshot-impossible",
+		"The database has failed, so AWS can delete it only WITHOUT a final snapshot.")
+	SnapshotNowImpossible = define("loss.snapshot-now-impossible",
+		"The database has failed since the plan was made, so AWS can delete it only without a final snapshot. Plan again.")
+)

@@ -270,6 +270,7 @@ func (s *Server) runCreate(c *call, t *registry.Type, r *ResourceRequest) *failu
 		r.Identifier = made.ID
 	}
 	if f == nil {
+		enterFailureState(made, r.Fate)
 		r.Event = identifying(t, made)
 	}
 	return f

@@ -41,7 +41,11 @@ var (
 
 func cacheOperations() []operation {
 	describe := on(replicationGroups.find, (*Server).describeReplicationGroup)
-	return append(cacheSnapshots.operations(), operation{"DescribeReplicationGroups", []string{replicationGroups.member}, describe})
+	const final = "FinalSnapshotIdentifier"
+	return append(cacheSnapshots.operations(),
+		operation{"DescribeReplicationGroups", []string{replicationGroups.member}, describe},
+		cacheSnapshots.deleteSource("DeleteCacheCluster", cacheClusters, final, "InvalidCacheClusterState"),
+		cacheSnapshots.deleteSource("DeleteReplicationGroup", replicationGroups, final, "InvalidReplicationGroupState"))
 }
 
 // clusterMode reports whether a replication group spreads its data over shards.

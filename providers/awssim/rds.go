@@ -2,7 +2,10 @@ package awssim
 
 import (
 	"slices"
+	"strings"
 	"time"
+
+	"reclaim/providers/awssim/models"
 )
 
 const (
@@ -73,6 +76,18 @@ func (s *Server) deleteDBCluster(c *call, cluster *Resource) (any, *failure) {
 	return tree{"DBCluster": tree{"DBClusterIdentifier": cluster.ID, "Status": "deleting"}}, f
 }
 
+// failureStates are those in which an instance is deleted only with SkipFinalSnapshot. Source: DeleteDBInstance in the API model.
+var failureStates = []string{"failed", "incompatible-network", "incompatible-restore"}
+
+// enterFailureState leaves a new instance in the state with which a fault's message ends, as in "DB Instance is in state: failed".
+func enterFailureState(made *Resource, fate *Fault) {
+	for _, state := range failureStates {
+		if made.Type == dbInstanceType && fate != nil && strings.HasSuffix(fate.Message, ": "+state) {
+			made.Model["DBInstanceStatus"] = state
+		}
+	}
+}
+
 // deleteDatabase wants a decision about the final snapshot, except for a member of a cluster, which has no data of its own.
 func (s *Server) deleteDatabase(c *call, kind snapshotKind, database *Resource, badState string) *failure {
 	source := kind.sources[0]
@@ -84,6 +99,8 @@ func (s *Server) deleteDatabase(c *call, kind snapshotKind, database *Resource, 
 		return reject(badState, "%s is already being deleted.", database.ID)
 	case protection(database.Model) != "":
 		return reject("InvalidParameterCombination", "Cannot delete protected %s, please disable deletion protection and try again.", database.ID)
+	case !skip && slices.Contains(failureStates, models.Text(database.Model, "DBInstanceStatus")):
+		return reject(badState, "%s is in a failure state, so no final snapshot can be taken.", database.ID)
 	case skip && final != "":
 		return reject("InvalidParameterCombination", "FinalDBSnapshotIdentifier cannot be specified when SkipFinalSnapshot is true.")
 	case !skip && final == "" && !isMember:

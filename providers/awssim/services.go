@@ -220,7 +220,7 @@ func init() { // an initializer would be cyclic, because faults look up operatio
 				namespace: "http://redshift.amazonaws.com/doc/2012-12-01/",
 				version:   "2012-12-01",
 			},
-			operations: table(redshiftSnapshots.operations()),
+			operations: table(redshiftOperations()),
 		},
 		"route53": {
 			common:     queryErrors,

@@ -98,6 +98,23 @@ func (k snapshotKind) take(s *Server, c *call, source snapshotSource, database *
 	return snapshot, nil
 }
 
+// deleteSource returns a service's delete of a database, which takes a snapshot if the member final names one.
+func (k snapshotKind) deleteSource(name string, source snapshotSource, final, badState string) operation {
+	remove := func(s *Server, c *call, database *Resource) (any, *failure) {
+		if !database.GoneAt.IsZero() {
+			return nil, reject(badState, "%s is already being deleted.", database.ID)
+		}
+		if c.has(final) {
+			whole := snapshotSource{member: source.member} // A delete takes the snapshot of any replication group.
+			if _, f := k.take(s, c, whole, database, c.str(final)); f != nil {
+				return nil, f
+			}
+		}
+		return tree{}, s.dropResource(c, database, c.now.Add(s.scaled(dbDeleteTime)))
+	}
+	return operation{name, []string{source.member}, on(source.find, remove)}
+}
+
 func (k snapshotKind) show(c *call, snapshot *Resource) tree {
 	return merged(snapshot.Model, map[string]any{
 		k.status:             cmp.Or(snapshot.pendingWork(c.now), "available"),
@@ -149,4 +166,9 @@ var redshiftSnapshots = snapshotKind{
 		types:   []string{"AWS::Redshift::Cluster"},
 		missing: "ClusterNotFound",
 	}},
+}
+
+func redshiftOperations() []operation {
+	remove := redshiftSnapshots.deleteSource("DeleteCluster", redshiftSnapshots.sources[0], "FinalClusterSnapshotIdentifier", "InvalidClusterState")
+	return append(redshiftSnapshots.operations(), remove)
 }

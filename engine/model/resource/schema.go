@@ -177,6 +177,8 @@ type Schema struct {
 	Data        string // describes that data, such as "log events"
 	Address     string `json:",omitempty"` // the address that a replacement loses, such as "its URL"
 	Snapshots   bool   `json:",omitempty"` // Unmake can take a snapshot (Delete.Snapshot)
+	// RefusesSnapshot reports whether the service can delete an object only without a snapshot. It may be nil.
+	RefusesSnapshot func(*Observation) bool `json:"-"`
 	// KeepsData reports whether a delete leaves the data of an object with these params in place. It may be nil.
 	KeepsData func(params value.Map) bool `json:"-"`
 	// SnapshotByDefault reports whether an object without a DeletionPolicy gets a snapshot. It may be nil.

@@ -49,13 +49,20 @@ var SES = api.Service{
 }
 
 var directDeletes = map[string]directDelete{
-	repositoryType:         {api.ECR, "DeleteRepository", "repositoryName", withImages},
-	"AWS::KMS::Key":        {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
-	"AWS::KMS::ReplicaKey": {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
-	"AWS::RDS::DBCluster":  {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", databaseOptions},
-	"AWS::RDS::DBInstance": {snapshot.RDS, "DeleteDBInstance", "DBInstanceIdentifier", databaseOptions},
-	"AWS::SES::Template":   {SES, "DeleteTemplate", "TemplateName", noOptions},
+	repositoryType:                       {api.ECR, "DeleteRepository", "repositoryName", withImages},
+	"AWS::KMS::Key":                      {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
+	"AWS::KMS::ReplicaKey":               {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
+	"AWS::RDS::DBCluster":                {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", databaseOptions},
+	"AWS::RDS::DBInstance":               {snapshot.RDS, "DeleteDBInstance", "DBInstanceIdentifier", databaseOptions},
+	"AWS::ElastiCache::CacheCluster":     {snapshot.ElastiCache, "DeleteCacheCluster", "CacheClusterId", leftToHandler},
+	"AWS::ElastiCache::ReplicationGroup": {snapshot.ElastiCache, "DeleteReplicationGroup", "ReplicationGroupId", leftToHandler},
+	"AWS::Neptune::DBCluster":            {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", leftToHandler},
+	"AWS::Redshift::Cluster":             {snapshot.Redshift, "DeleteCluster", "ClusterIdentifier", leftToHandler},
+	"AWS::SES::Template":                 {SES, "DeleteTemplate", "TemplateName", noOptions},
 }
+
+// leftToHandler is for a type that needs its service's delete only for a final snapshot.
+func leftToHandler(resource.Delete, value.Map) value.Map { return nil }
 
 // noOptions is for a type whose handler cannot delete at all. That of an SES template responds "not found".
 func noOptions(resource.Delete, value.Map) value.Map { return value.Map{} }
@@ -89,14 +96,13 @@ func (p *provider) deleteDirectly(ctx context.Context, d resource.Delete, o *res
 		return false, nil
 	}
 	options := direct.options(d, o.Params)
-	if options == nil {
+	final := snapshot.InDelete(p.schema, d, o.Params)
+	if options == nil && final.Name == "" {
 		return false, nil
 	}
-	members := options.With(direct.idMember, value.Of(p.schema.Physical(d.Key)))
+	members := final.AddTo(options.With(direct.idMember, value.Of(p.schema.Physical(d.Key))))
 	deadline := p.schema.Deadlines.Delete
-	final := snapshot.InDelete(p.schema, d, o.Params)
-	if final != "" {
-		members = members.Without("SkipFinalSnapshot").With("FinalDBSnapshotIdentifier", value.Of(final))
+	if final.Name != "" {
 		deadline *= 2 // The snapshot may take as long as the delete.
 	}
 	_, reply, err := api.Open(p.session, direct.service).Call(ctx, api.Request{
@@ -104,15 +110,14 @@ func (p *provider) deleteDirectly(ctx context.Context, d resource.Delete, o *res
 		Members:   members,
 		Once:      true,
 	})
-	if session.Gone(err) { // an emulator may keep the objects of Cloud Control apart
+	// An emulator may keep the objects of Cloud Control apart. A handler that takes no snapshot must not stand in.
+	if session.Gone(err) && options != nil {
 		return false, nil
 	}
 	if err != nil {
 		return true, err
 	}
-	if final != "" {
-		d.Leave(words.SnapshotTaken.With(final).String())
-	}
+	final.Report(d)
 	if err := p.awaitGone(resource.AfterAccepted(ctx), d.Key, deadline); err != nil {
 		return true, uncertain(direct.operation, reply, err)
 	}

@@ -44,7 +44,14 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	if err != nil {
 		return err
 	}
+	final := snapshot.InDelete(s, d, o.Params)
+	if final.Name != "" {
+		op.Members = final.AddTo
+	}
 	_, _, err = p.call(ctx, op, at, true)
+	if err == nil {
+		final.Report(d)
+	}
 	if err != nil && p.InUse != nil {
 		err = p.InUse(ctx, err, d.Key)
 	}

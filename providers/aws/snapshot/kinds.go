@@ -16,9 +16,9 @@ type kind struct {
 
 	sourceMember string // names the object in the create
 	// sourceOf replaces sourceMember where it takes a read to name the object. It may be nil.
-	// sourceOf replaces sourceMember where it takes a read to name the object. It may be nil.
 	sourceOf    func(ctx context.Context, c *api.Client, source string) (value.Map, error)
 	nameMember  string // takes our name for the snapshot
+	finalMember string // takes that name in the service's delete; "" if the delete takes no snapshot
 	longestName int
 	assignedID  string // has the snapshot's ID in the answer; "" where our name is its ID
 	idMember    string // asks describe for one snapshot
@@ -62,11 +62,12 @@ var kinds = map[string]kind{
 		status:       "status",
 	},
 	"AWS::Redshift::Cluster": {
-		service:      redshift,
+		service:      Redshift,
 		create:       "CreateClusterSnapshot",
 		describe:     "DescribeClusterSnapshots",
 		sourceMember: "ClusterIdentifier",
 		nameMember:   "SnapshotIdentifier",
+		finalMember:  "FinalClusterSnapshotIdentifier",
 		longestName:  255,
 		idMember:     "SnapshotIdentifier",
 		list:         "Snapshots",
@@ -93,14 +94,17 @@ var RDS = api.Service{
 	},
 }
 
-var elastiCache = api.Service{
+// ElastiCache serves caches and replication groups.
+var ElastiCache = api.Service{
 	ID:     "ElastiCache",
 	Host:   "elasticache",
 	Speaks: api.Query("2015-02-02"),
 	Codes: map[string]resource.Kind{
-		"SnapshotNotFoundFault":        resource.NotFound,
-		"InvalidCacheClusterState":     resource.Busy,
-		"InvalidReplicationGroupState": resource.Busy,
+		"CacheClusterNotFound":          resource.NotFound,
+		"ReplicationGroupNotFoundFault": resource.NotFound,
+		"SnapshotNotFoundFault":         resource.NotFound,
+		"InvalidCacheClusterState":      resource.Busy,
+		"InvalidReplicationGroupState":  resource.Busy,
 	},
 }
 
@@ -114,11 +118,13 @@ var ec2 = api.Service{
 	},
 }
 
-var redshift = api.Service{
+// Redshift serves provisioned clusters.
+var Redshift = api.Service{
 	ID:     "Redshift",
 	Host:   "redshift",
 	Speaks: api.Query("2012-12-01"),
 	Codes: map[string]resource.Kind{
+		"ClusterNotFound":         resource.NotFound,
 		"ClusterSnapshotNotFound": resource.NotFound,
 		"InvalidClusterState":     resource.Busy,
 	},
@@ -132,6 +138,7 @@ func database(noun, sourceMember string) kind {
 		describe:     "Describe" + noun + "s",
 		sourceMember: sourceMember,
 		nameMember:   noun + "Identifier",
+		finalMember:  "FinalDBSnapshotIdentifier",
 		longestName:  63,
 		idMember:     noun + "Identifier",
 		list:         noun + "s",
@@ -142,12 +149,13 @@ func database(noun, sourceMember string) kind {
 
 func cache(sourceOf func(context.Context, *api.Client, string) (value.Map, error)) kind {
 	return kind{
-		service:      elastiCache,
+		service:      ElastiCache,
 		create:       "CreateSnapshot",
 		describe:     "DescribeSnapshots",
 		sourceMember: "CacheClusterId",
 		sourceOf:     sourceOf,
 		nameMember:   "SnapshotName",
+		finalMember:  "FinalSnapshotIdentifier",
 		longestName:  50,
 		idMember:     "SnapshotName",
 		list:         "Snapshots",

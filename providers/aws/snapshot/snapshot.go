@@ -1,6 +1,6 @@
 // Package snapshot takes the final snapshot of a database, a cache or a volume, for the types where CloudFormation takes one.
-// RDS's own delete takes the snapshot after the last write. Cloud Control cannot ask a handler for that, so any other
-// snapshot is a call of its own, which ends before the delete begins.
+// A service's own delete takes the snapshot after the last write. For a volume, a replica and a member of a global cluster,
+// the snapshot is a call of its own, which ends before the delete begins.
 package snapshot
 
 import (
@@ -26,6 +26,14 @@ func Describe(s *resource.Schema) {
 	if s.Type == dbInstance || s.Type == dbCluster {
 		s.SnapshotByDefault = func(params value.Map) bool { return takenByHandler(s.Type, params) }
 	}
+	if s.Type == dbInstance {
+		s.RefusesSnapshot = hasFailed
+	}
+}
+
+// hasFailed reports whether an instance is in a state in which RDS deletes it only without a snapshot. Source: DeleteDBInstance.
+func hasFailed(o *resource.Observation) bool {
+	return slices.Contains([]string{"failed", "incompatible-network", "incompatible-restore"}, o.Output.Text("DBInstanceStatus"))
 }
 
 // takenByHandler reports whether RDS's delete handler takes a snapshot unless it is told not to. That is CloudFormation's default too.
@@ -45,18 +53,42 @@ func hasOwnData(typ string, params value.Map) bool {
 
 // IsGlobal reports whether a database is a member of a global cluster, which only its delete handler detaches.
 func IsGlobal(d resource.Delete, observed value.Map) bool {
-	return !wire.Empty(observed["GlobalClusterIdentifier"]) || !wire.Empty(d.Recorded["GlobalClusterIdentifier"])
+	isSet := func(param string) bool { return !wire.Empty(observed[param]) || !wire.Empty(d.Recorded[param]) }
+	return isSet("GlobalClusterIdentifier") || isSet("GlobalReplicationGroupId")
 }
 
-// InDelete returns a name for the final snapshot that RDS's delete is to take, or "". RDS takes none of a replica.
-func InDelete(schema *resource.Schema, d resource.Delete, observed value.Map) string {
+// Final is the snapshot that a service's delete takes. The zero value stands for none.
+type Final struct {
+	Name   string
+	member string
+}
+
+// InDelete returns the final snapshot that the service's delete is to take. RDS takes none of a replica.
+func InDelete(schema *resource.Schema, d resource.Delete, observed value.Map) Final {
+	k := kinds[schema.Type]
 	mayTakeOne := func(params value.Map) bool {
-		return takenByHandler(schema.Type, params) && wire.Empty(params["ReplicationSourceIdentifier"])
+		isReplica := !wire.Empty(params["ReplicationSourceIdentifier"]) || (schema.Type == dbInstance && !takenByHandler(dbInstance, params))
+		return hasOwnData(schema.Type, params) && !isReplica
 	}
-	if !d.Snapshot || !mayTakeOne(observed) || !mayTakeOne(d.Recorded) || IsGlobal(d, observed) {
-		return ""
+	if !d.Snapshot || k.finalMember == "" || !mayTakeOne(observed) || !mayTakeOne(d.Recorded) || IsGlobal(d, observed) {
+		return Final{}
 	}
-	return nameFor(schema.Physical(d.Key), kinds[schema.Type].longestName, time.Now())
+	return Final{Name: nameFor(schema.Physical(d.Key), k.longestName, time.Now()), member: k.finalMember}
+}
+
+// AddTo returns the members of a delete with the request for the snapshot.
+func (f Final) AddTo(members value.Map) value.Map {
+	if f.Name == "" {
+		return members
+	}
+	return members.Without("SkipFinalSnapshot").With(f.member, value.Of(f.Name))
+}
+
+// Report adds the snapshot to the result of a delete that the service has accepted.
+func (f Final) Report(d resource.Delete) {
+	if f.Name != "" {
+		d.Leave(words.SnapshotTaken.With(f.Name).String())
+	}
 }
 
 // Actions returns the IAM actions that a snapshot of the type needs.
@@ -76,7 +108,7 @@ func Calls(s *session.Session, schema *resource.Schema, d resource.Delete, obser
 		return nil, nil
 	case !supported:
 		return nil, words.NoSnapshot.With(schema.Type)
-	case !hasOwnData(schema.Type, observed.Params), beingDeleted(observed), InDelete(schema, d, observed.Params) != "":
+	case !hasOwnData(schema.Type, observed.Params), beingDeleted(observed), InDelete(schema, d, observed.Params).Name != "":
 		return nil, nil
 	}
 	source := schema.Physical(d.Key)

@@ -111,7 +111,7 @@ func docCluster(*api.Client) native.Type {
 		r.Operation = origin.operation
 		r.Members = withEngine(r.Members).Without(rotatePassword).Without(origin.later...).Without(origin.ignored...)
 	}
-	t.Delete.Members = with("SkipFinalSnapshot", true) // a snapshot that the template asks for is complete before the delete
+	t.Delete.Members = with("SkipFinalSnapshot", true) // unless the template asks for a snapshot; see snapshot.InDelete
 	t.Writes = []native.Write{{Op: modify}, {Op: modify, Params: []string{logExports}, Steps: logExportSteps}}
 	return t
 }
