@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
@@ -36,6 +37,9 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 	newest, met := t.metEarlierRevision(ctx, s, rec)
 	if met {
 		if end := t.dropRecord(ctx, rec, nil, words.RunNothingCreated.With().String(), ""); end.ended() {
+			return end
+		}
+		if end := t.checkCodeOfNewest(ctx, s, newest); end.ended() {
 			return end
 		}
 		if end := t.useNewestSnapshot(ctx, s, rec, newest); end != proceed {
@@ -103,6 +107,37 @@ func (t *task) metEarlierRevision(ctx context.Context, s *decide.Subject, rec *r
 // hasOpenAttempt reports whether any attempt of the record's creates may have made an object.
 func hasOpenAttempt(rec *record.Record) bool {
 	return slices.ContainsFunc(rec.Intents(), func(in record.Intent) bool { return in.MaybeExecuted() })
+}
+
+// checkCodeOfNewest fails a create that was refused as needless, although the newest version lacks its function's code.
+// An alias would otherwise stay on the old code after a successful deploy. A function of another stack is not checked.
+func (t *task) checkCodeOfNewest(ctx context.Context, s *decide.Subject, newest string) ending {
+	schema := t.provider.Schema()
+	originals := t.records.Find(func(r *record.Record) bool {
+		return r.Type == schema.Copies.Original && r.Current() && state.Mentions(s.Desired[schema.RevisionOf], r)
+	})
+	provider, isKnown := t.env.Cloud.Provider(schema.Copies.Original)
+	if newest == "" || len(originals) != 1 || !isKnown || schema.Param(provider.Schema().Witness.Name) == nil {
+		return proceed
+	}
+	key, err := schema.ParsePhysical(newest, t.env.Cloud.Machine())
+	if err != nil {
+		return failed(err)
+	}
+	version := t.read(ctx, key)
+	var original decide.Look
+	t.withSlot(func() { original = decide.At(ctx, t.env.Cloud, provider, t.stack.Scope, originals[0].Key) })
+	err = cmp.Or(version.Err, original.Err)
+	if err != nil {
+		return failed(err)
+	}
+	witness := provider.Schema().Witness
+	published := witness.In(version.Obs)
+	live := witness.In(original.Obs)
+	if published.IsSet() && live.IsSet() && published.Reveal() != live.Reveal() {
+		return failed(words.RunRevisionHasOtherCode.With(newest))
+	}
+	return proceed
 }
 
 // useNewestSnapshot ends the publishing of a version if "already exists" has proved that the newest version is up to date.

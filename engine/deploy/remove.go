@@ -76,6 +76,8 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 		return t.dropRecord(ctx, rec, t.tombstone(rec, record.WhyLeftToExpire, ""), words.LeftToExpire.With().String(), event.Kept)
 	case resource.Is(end.why, resource.Replicated) && t.mayLeaveRevision(s):
 		return t.leaveRevision(words.ReplicasRemain.With())
+	case resource.Is(end.why, resource.Aliased) && t.mayLeaveRevision(s):
+		return t.leaveRevision(words.AliasRemains.With(withoutPeriod{end.why}))
 	case end.ended():
 		return end
 	//seed:confirm-delete
@@ -156,6 +158,10 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 	obs := s.Look.Obs
 	if t.sharesObject(rec) {
 		return nil, ends(event.Blocked, words.RunSameObject.With())
+	}
+	expectsSnapshot := slices.Contains(t.planned.Needs, plan.GrantDataLoss) && !t.planned.Marks.SkipsSnapshot
+	if expectsSnapshot && s.SkipsSnapshot() {
+		return nil, ends(event.Stale, words.SnapshotNowImpossible.With())
 	}
 	d := s.DeleteOf(obs, t.consented())
 	d.Left = func(note string) {

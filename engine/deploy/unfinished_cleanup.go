@@ -117,7 +117,7 @@ func (s *activeRun) leftToDelete(items []ItemResult) (names []string) {
 // revision that blocks no other change.
 func (t *task) mayLeaveRevision(s *decide.Subject) bool { return s.Superseded() && !t.deletesFirst }
 
-// leaveRevision skips the delete of a revision that AWS keeps for its replicas, or that still has a reader. Every release
+// leaveRevision skips the delete of a revision that AWS keeps for its replicas or an alias, or that still has a reader. Every release
 // may meet that, so it is not a failure. The record stays, and the next plan contains the delete again.
 func (t *task) leaveRevision(why words.Message) ending {
 	t.revisionStays = words.Messages{why}

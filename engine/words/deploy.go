@@ -83,6 +83,9 @@ var (
 		"Lambda does not publish a new version of an unchanged function. Run the rollback again to keep its existing "+
 			"version.")
 
+	RunRevisionHasOtherCode = define("run.revision-has-other-code",
+		"Lambda responded that the version already exists, but the newest version, %1, does not have the function's code. "+
+			"Nothing was published. Deploy again.")
 	RunSameRevisionOnly = define("run.same-revision-only",
 		"Lambda does not publish a new version of an unchanged function. Edit the function, or revert the change to "+
 			"its version.")

@@ -22,6 +22,8 @@ var (
 	AwaitsDomain = define("service.awaits-domain",
 		"unless the domain is in this account's Route 53, AWS waits until you add its DNS records. The Amplify "+
 			"console and aws amplify get-domain-association list the records")
+	AliasRemains = define("service.alias-remains",
+		"An alias still points to this version, so Reclaim keeps it, and a later deploy deletes it once the alias has moved (%1)")
 	ReplicasRemain = define("service.replicas-remain",
 		"AWS does not allow deleting this version until some hours after Lambda@Edge last "+
 			"used it. Reclaim keeps tracking the version, and a later deploy deletes it")

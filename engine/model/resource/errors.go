@@ -33,6 +33,8 @@ const (
 	Expiring Kind = "not confirmed"
 	// Replicated means that the service refuses a delete until it has removed its own copies of the object, which takes hours.
 	Replicated Kind = "still replicated"
+	// Aliased means that the service refuses to delete a version to which an alias points.
+	Aliased Kind = "has an alias"
 	// IdentityMismatch means that an unexpected object is at the key (S20). Nothing was changed.
 	IdentityMismatch Kind = "another object"
 )

@@ -80,6 +80,9 @@ func (p *provider) deleteFailed(ctx context.Context, key resource.Key, e *resour
 	case strings.Contains(e.Err.Error(), "is a replicated function"):
 		e.Kind = resource.Replicated
 		e.Executed = resource.No
+	case strings.Contains(e.Err.Error(), "aliases reference it"):
+		e.Kind = resource.Aliased
+		e.Executed = resource.No
 	case strings.Contains(e.Err.Error(), "still contains images"):
 		e.Kind = resource.Rejected
 		e.Executed = resource.No
