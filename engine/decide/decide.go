@@ -191,13 +191,18 @@ func (s *Subject) isBeingDeletedOutside() bool { return s.Look.Obs.Deleting && !
 // others, and updating a link removes it first. If such an update is unfinished, the message names that update as the
 // cause. Otherwise it reports a deletion, by an earlier run or outside Reclaim.
 func (s *Subject) whyGone() words.Message {
-	if len(s.recordedSchema().Ends) > 0 && s.Record.Status == record.Updating && s.Record.Pending != nil {
+	if s.isLeftApart() {
 		return words.LeftApart.With()
 	}
 	if s.Record.DeleteBegun() {
 		return words.DeletedByEarlierRun.With()
 	}
 	return words.DeletedOutside.With()
+}
+
+// isLeftApart reports whether an unfinished update may have removed a link, such as a VPC's gateway attachment.
+func (s *Subject) isLeftApart() bool {
+	return len(s.recordedSchema().Ends) > 0 && s.Record.Status == record.Updating && s.Record.Pending != nil
 }
 
 // plansReplacement reports whether we are planning, not running, and the object cannot be updated in place. The plan

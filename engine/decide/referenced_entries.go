@@ -77,3 +77,13 @@ func memberID(list *resource.Field, member value.Value) value.Value {
 	}
 	return member.Get(list.ItemKey)
 }
+
+// RotatedEntries returns the live entries of a list that Reclaim has sent with a secret's earlier value, and that no
+// template declares any more. desired has the template's params with their secrets.
+func (s *Subject) RotatedEntries(list *resource.Field, desired value.Map) []value.Value {
+	sent := diff.RecognizeMembers(s.Record.SentEntries, s.Look.Obs.Params, s.Sealer)
+	return lists.Filter(sent[list.Name].Items(), func(entry value.Value) bool {
+		isLive := !entry.HasHash() && s.HasEntry(list, entry)
+		return isLive && !diff.HasMember(list, desired[list.Name].Items(), entry, s.Sealer) && !s.IsEntryOfOthers(list, entry)
+	})
+}

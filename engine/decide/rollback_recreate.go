@@ -89,7 +89,7 @@ func (s *Subject) wasDeletedByUndone() bool {
 	r := s.Record
 	lacksCompleteRecord := r == nil || r.DeleteBegun() || r.Status == record.Creating
 	isDeleted := s.shared.deleted[s.ID] || s.outdatedLogGroup() != ""
-	return isDeleted && lacksCompleteRecord
+	return (isDeleted && lacksCompleteRecord) || (r != nil && s.isLeftApart())
 }
 
 // markCreatedAgain explains an item for which mayCreateAgain is true, and adds the approval that its data needs.

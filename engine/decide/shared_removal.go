@@ -149,12 +149,12 @@ func (s *Subject) plansToLeave(r *record.Record, m plan.Member, items []plan.Ite
 
 // isSameMember reports whether other, which may be of any type, is the member m of the same owner.
 func (s *Subject) isSameMember(m, other plan.Member) bool {
-	if other.Type != m.Type {
-		return false
-	}
-	schema := s.schemaOf(m.Type)
+	return other.Type == m.Type && isSameMember(s.schemaOf(m.Type), s.Sealer, m.Params, other.Params)
+}
+
+func isSameMember(schema *resource.Schema, sealer value.Sealer, member, other value.Map) bool {
 	owner := schema.MemberOf.Owner
-	return other.Params.Text(owner) == m.Params.Text(owner) && SameMember(schema, s.Sealer, other.Params, m.Params)
+	return other.Text(owner) == member.Text(owner) && SameMember(schema, sealer, other, member)
 }
 
 // Declaring returns params of the subject's type that declare only the member m.

@@ -19,6 +19,7 @@ import (
 // whether there are any.
 func (s *Subject) HoldForSuccessors(items []plan.Item) bool {
 	s.heldForSuccessors = slices.DeleteFunc(s.DroppedMembers(), func(m plan.Member) bool { return s.SuccessorOfMember(m, items) == "" })
+	s.cancelRestoreIfHeld()
 	return len(s.heldForSuccessors) > 0
 }
 
@@ -29,14 +30,24 @@ func (s *Subject) SuccessorOfMember(m plan.Member, items []plan.Item) string {
 		return ""
 	}
 	for i := range items {
-		it := &items[i]
-		mayInherit := it.Type == m.Type && !it.Removal && it.Action != action.Noop
-		if mayInherit && s.isSameMember(m, askedFor(it)) {
-			return it.ID
+		if s.shared.Inherits(&items[i], m, s.Sealer) {
+			return items[i].ID
 		}
 	}
 	return ""
 }
+
+// Inherits reports whether an item comes to declare a member.
+func (sh *Shared) Inherits(it *plan.Item, m plan.Member, sealer value.Sealer) bool {
+	if it.Type != m.Type || it.Removal || it.Action == action.Noop {
+		return false
+	}
+	provider, _ := sh.env.Cloud.Provider(m.Type)
+	return isSameMember(provider.Schema(), sealer, m.Params, askedFor(it).Params)
+}
+
+// HeldMembers returns the members that HoldForSuccessors has held.
+func (s *Subject) HeldMembers() []plan.Member { return s.heldForSuccessors }
 
 // askedFor returns the member that an item declares. It combines the item's params and fields, because a plan keeps the
 // params only for a create or a blocked item.

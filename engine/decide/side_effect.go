@@ -26,12 +26,14 @@ import (
 //
 // A group that is in use gets its new rule before the default one is revoked. In between, no read tells the default rule
 // from one that somebody wants, so the record says that the revoke is "owed" (record.Lasting.Owed). Any rule that the
-// group gets meanwhile owes it too, because the template may drop the first rule.
+// group gets meanwhile owes it too, because the template may drop the first rule. default_rules.go brings the rule back.
 
 // sideEffects are the effects that a subject's create, update and delete would have.
 type sideEffects struct {
-	sought bool // the provider was asked
-	list   []sideEffect
+	sought      bool // the provider was asked
+	list        []sideEffect
+	restore     []string // see defaultsToRestore
+	isPostponed bool     // see PostponeRevokes
 }
 
 type sideEffect struct {
@@ -54,7 +56,8 @@ func (s *Subject) findSideEffects(ctx context.Context) error {
 	if f := s.Finding; f != nil && f.Target() != nil {
 		work.Observed = f.Target().Observation
 	}
-	s.sideEffects = sideEffects{sought: true}
+	work.Restore = s.defaultsToRestore()
+	s.sideEffects = sideEffects{sought: true, restore: work.Restore}
 	for _, effect := range p.SideEffects(ctx, work) {
 		kind, err := s.judgeSideEffect(ctx, effect)
 		if err != nil {
@@ -212,7 +215,7 @@ func (s *Subject) claimantOf(ctx context.Context, object resource.Object) (*reco
 // Spares reports whether the calls of a create, update or delete must change nothing but the resource itself.
 func (s *Subject) Spares(occasion resource.Occasion) bool {
 	isSent := func(e sideEffect) bool { return e.With == occasion && e.kind != plan.NotSent }
-	return s.sideEffects.sought && !slices.ContainsFunc(s.sideEffects.list, isSent)
+	return s.sideEffects.isPostponed || (s.sideEffects.sought && !slices.ContainsFunc(s.sideEffects.list, isSent))
 }
 
 // TakenAway returns the params that an item's side effects remove, so that access can be compared with the earlier
@@ -222,6 +225,14 @@ func (s *Subject) TakenAway(it *plan.Item) (params []value.Map) {
 		if e.kind != plan.NotSent && s.hasOccasion(it, e.SideEffect) {
 			params = append(params, e.AsDeclared)
 		}
+	}
+	return params
+}
+
+// GivenBack returns the params that would declare the default rules which the subject restores.
+func (s *Subject) GivenBack() (params []value.Map) {
+	for _, e := range s.sideEffects.list {
+		params = append(params, e.Restores...)
 	}
 	return params
 }
@@ -241,7 +252,8 @@ func (s *Subject) noteSideEffects(it *plan.Item) {
 				s.goWithout(it, words.SideEffectOwnersJob.With(e.Does))
 			}
 		default:
-			it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: e.kind, Text: e.Does, Lasting: e.Stays != ""})
+			isOfDefault := len(e.Revokes) > 0 || len(e.Restores) > 0
+			it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: e.kind, Text: e.Does, Lasting: e.Stays != "", DefaultRule: isOfDefault})
 		}
 	}
 	if s.undoesLasting() {
@@ -271,19 +283,21 @@ func writes(it *plan.Item, param string) bool {
 // undoesLasting reports whether a rollback undoes the run of the record's lasting side effect. A revision's effect on
 // its stage does not last if the rollback's template has another revision for that stage.
 func (s *Subject) undoesLasting() bool {
-	if s.Record == nil || !s.Record.MayHaveLastingEffect() || s.stageHeir() != "" {
+	if s.Record == nil || !s.Record.MayHaveLastingEffect() || s.Record.Lasting.Text == "" || s.stageHeir() != "" {
 		return false
 	}
 	return s.Undo != nil || slices.Contains(s.shared.undone, s.Record.Lasting.Run)
 }
 
-// NoteLasting stores in a record the side effect of the next call that a rollback could not undo. Effects on an object
+// NoteLasting stores in a record what a rollback must know of the next call's side effect. Effects on an object
 // that the run has created are ignored, because a rollback deletes that object.
 func (s *Subject) NoteLasting(r *record.Record, occasion resource.Occasion) {
 	for _, e := range s.sideEffects.list {
 		onOlderObject := e.kind == plan.Sent || (e.kind == plan.SentAsRoutine && e.Routine)
-		if e.With == occasion && onOlderObject && e.Stays != "" && s.run != nil {
-			r.Lasting = record.Lasting{Run: s.run.Execution, Text: e.Stays, Owed: e.MayFollow}
+		matters := e.Stays != "" || len(e.Revokes) > 0
+		if e.With == occasion && onOlderObject && matters && s.run != nil {
+			r.Lasting = record.Lasting{Run: s.run.Execution, Text: e.Stays, Revoked: e.Revokes, Owed: e.MayFollow}
 		}
 	}
+	s.NoteRestoring(r)
 }

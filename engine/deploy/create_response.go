@@ -105,7 +105,8 @@ func (t *task) acknowledge(ctx context.Context, s *decide.Subject, rec *record.R
 	rec.Nonce = rec.Intent.Nonce
 	rec.Intent.Last().Outcome = verdict.Acknowledged
 	rec.Params = rec.Intent.Params.Without(created.Unsent...)
-	rec.Resolved = t.secretHashes(s.Desired, t.createdWith, rec.Params.Keys(), nil)
+	rec.Resolved = nil
+	t.noteSentSecrets(rec, s.Desired, t.createdWith, rec.Params.Keys())
 	rec.Status = record.Acknowledged
 	rec.Pending = rec.Intent.Params
 	rec.Incomplete = created.Incomplete
@@ -184,7 +185,7 @@ func (t *task) sendRest(ctx context.Context, s *decide.Subject, rec *record.Reco
 	}
 	rec.Params = rec.Pending
 	rec.Pending = nil
-	rec.Resolved = t.secretHashes(s.Desired, params, created.Unsent, rec.Resolved)
+	t.noteSentSecrets(rec, s.Desired, params, created.Unsent)
 	s.Annotate(rec)
 	rec.Status = record.Created
 	rec.Intent = rec.Intent.Settled()

@@ -47,7 +47,7 @@ func (d *deployment) awaitDependents(ctx context.Context) {
 		return
 	}
 	err := d.findKept(ctx)
-	mayWait := d.others.mayKeep || (len(d.req.Fellows) > 0 && len(d.leaving()) > 0)
+	mayWait := d.others.mayKeep || len(d.heirStacks()) > 0 || (len(d.req.Fellows) > 0 && len(d.leaving()) > 0)
 	switch {
 	case err != nil:
 	case d.req.Release.IsRollback():
@@ -97,7 +97,7 @@ func (d *deployment) publishAndAwaitUsers(ctx context.Context) error {
 	if err := d.findKept(ctx); err != nil { // A value that has stayed is now made of the successor.
 		return err
 	}
-	awaited := slices.Concat(d.req.Fellows, d.others.users)
+	awaited := slices.Concat(d.req.Fellows, d.others.users, d.heirStacks())
 	for ref, u := range d.others.kept {
 		if d.isInDeploy(u.By) {
 			d.out.emit(event.Phase{ID: ref.ID, Gen: ref.Gen, Phase: "wait", Detail: words.RunAwaitsStacks.With(u.By.Name).String()})
@@ -109,6 +109,9 @@ func (d *deployment) publishAndAwaitUsers(ctx context.Context) error {
 	d.others.behind = d.req.AwaitOthers(awaited)
 	d.awaitedOthers = true
 	d.others.hasAwaited = true
+	if err := d.leaveToHeirStacks(ctx); err != nil {
+		return err
+	}
 	return d.findKept(ctx)
 }
 

@@ -7,14 +7,18 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // A security group admits a contractor from {{resolve:secretsmanager:address}}, and the template drops that rule. The
 // record has only the reference, so the update resolves it to learn which rule to revoke. If the secret has been rotated
-// or deleted since, no live rule matches. Reclaim must not guess (S26), so the user has to revoke the rule.
+// or deleted since, the hash in Record.SentEntries identifies the rule. If that fails too, as with the record of an earlier
+// version, Reclaim must not guess (S26), so the user has to revoke the rule.
 
 // resolveDroppedEntries finds the live entries of shared lists that came from references which the template has
 // dropped, and makes the update remove them. It blocks the update if such an entry may exist but cannot be identified.
@@ -25,17 +29,17 @@ func (t *task) resolveDroppedEntries(ctx context.Context, s *decide.Subject, u *
 			continue
 		}
 		u.trustRemovalsFrom(name)
+		u.drop(s, e.List, s.RotatedEntries(e.List, u.resolved)...)
 		resolved, err := t.withSecrets(ctx, value.Map{name: e.Recorded})
 		entry := resolved[name]
 		if err == nil && s.HasEntry(e.List, entry) {
 			if e.IsDropped && !s.IsEntryOfOthers(e.List, entry) {
-				u.dropped = u.dropped.With(name, value.ListOf(append(slices.Clip(u.dropped[name].Items()), entry)...))
-				u.written = union(u.written, []string{name})
+				u.drop(s, e.List, entry)
 			}
 			continue
 		}
 		switch {
-		case t.isUnrotated(ctx, s, name), !s.HasStrayEntry(e, u.resolved):
+		case t.isUnrotated(ctx, s, name), !s.HasStrayEntry(e, u.withDropped(u.resolved)):
 			// Somebody has removed the entry already.
 		case !e.IsDropped:
 			u.caveats = slices.CompactFunc(append(u.caveats, words.RotatedEntryStays.With(name)), words.Message.Equal)
@@ -48,6 +52,34 @@ func (t *task) resolveDroppedEntries(ctx context.Context, s *decide.Subject, u *
 		}
 	}
 	return proceed
+}
+
+// drop makes the update remove entries of a list.
+func (u *preparedUpdate) drop(s *decide.Subject, list *resource.Field, entries ...value.Value) {
+	for _, entry := range entries {
+		dropped := u.dropped[list.Name].Items()
+		if !diff.HasMember(list, dropped, entry, s.Sealer) {
+			u.dropped = u.dropped.With(list.Name, value.ListOf(append(slices.Clip(dropped), entry)...))
+			u.written = union(u.written, []string{list.Name})
+		}
+	}
+}
+
+// noteSentSecrets stores the hashes of the referenced secrets in the params that a write has sent.
+func (t *task) noteSentSecrets(rec *record.Record, desired, resolved value.Map, written []string) {
+	rec.Resolved = t.secretHashes(desired, resolved, written, rec.Resolved)
+	entries := value.Map{}
+	for name := range rec.Resolved {
+		list := t.provider.Schema().Param(name)
+		switch {
+		case list == nil || !list.Shared:
+		case slices.Contains(written, name):
+			entries[name] = t.env.Sealer.Seal(value.ListOf(lists.Filter(resolved[name].Items(), value.Value.HasSecret)...))
+		case rec.SentEntries[name].IsSet():
+			entries[name] = rec.SentEntries[name]
+		}
+	}
+	rec.SentEntries = entries
 }
 
 // isUnrotated reports whether the references in a recorded param still resolve to the values that were sent.

@@ -173,6 +173,7 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 	}
 	t.intact = rec.Status != record.Deleting || rec.DeleteRefused
 	rec.Status = record.Deleting
+	s.NoteRestoring(rec)
 	if rec.Identity.IsZero() { // its params identified it so far, and the calls before the delete change those
 		rec.Identity = d.Expect
 	}

@@ -90,6 +90,8 @@ type Request struct {
 	// once the given ones have ended or cannot begin. It names one of those that has not got the release, or none.
 	Others      []string
 	AwaitOthers func(users []string) (behind string)
+	// OtherPlans are the plans of those stacks that have one already.
+	OtherPlans []*plan.Plan
 	// Fellows are those of them that leave an exporter's old objects together with this stack. Its clean-up waits for them too.
 	// In the rollback of a release, they are the stacks that delete before this one.
 	Fellows []string

@@ -189,11 +189,12 @@ type deployment struct {
 	unfinished string                // during the clean-up: the resource that deletes wait for, or ""
 	stripping  map[*plan.Item]string // during the clean-up: see strippingDeletes
 
-	mu      sync.Mutex
-	results map[string]event.Result // by ID, without removals: those are tracked by their records
-	moved   map[string]bool         // IDs that got another object or other values, which the plan did not show
-	items   []ItemResult
-	holders []*decide.Subject // see awaitSuccessors
+	mu         sync.Mutex
+	results    map[string]event.Result // by ID, without removals: those are tracked by their records
+	moved      map[string]bool         // IDs that got another object or other values, which the plan did not show
+	items      []ItemResult
+	holders    []*decide.Subject // see awaitSuccessors
+	postponing []*task           // see postponeRevokes
 }
 
 func newDeployment(sh *activeRun, r Request) *deployment {
@@ -231,7 +232,10 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	defer d.watchDrain(ctx)()
 	d.emitBegan()
 	d.storeContents(ctx)
-	d.watching(ctx, func() { d.runNodes(ctx, d.changeNodes()) })
+	d.watching(ctx, func() {
+		d.runNodes(ctx, d.changeNodes())
+		d.sendPostponedRevokes(ctx)
+	})
 	d.stopUnattendedWork(ctx)
 	d.leaveToSuccessors(ctx)
 	d.unfinished = d.deletesWaitFor()

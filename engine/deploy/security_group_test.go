@@ -74,7 +74,7 @@ func TestTheDefaultOutboundRuleGoesWithTheFirstOwnOne(t *testing.T) {
 		w := newWorld(t)
 		w.deploysRules(firewall(), allOut)
 		w.deploysRules(firewall("SecurityGroupEgress: [{"+mailOut+"}]"), mail)
-		w.deploysRules(firewall())
+		w.deploysRules(firewall(), allOut)
 	})
 	t.Run("standalone", func(t *testing.T) {
 		w := newWorld(t)

@@ -45,6 +45,14 @@ func (t *task) awaitTurnToLeave() (release func()) {
 	if rec == nil {
 		return func() {}
 	}
+	if list := decide.OutboundListOf(t.env.Cloud, rec); list.Group != "" { // The group's last rule must know that it is the last.
+		releaseGroup := t.awaitSharers(list.Group)
+		releaseRule := t.awaitSharers(rec.Physical)
+		return func() {
+			releaseRule()
+			releaseGroup()
+		}
+	}
 	return t.awaitSharers(rec.Physical)
 }
 
@@ -199,8 +207,9 @@ func (t *task) holdMembersForSuccessors(s *decide.Subject, it *plan.Item) *plan.
 	if t.deployment == nil {
 		return it
 	}
-	holds := s.HoldForSuccessors(t.deployment.req.Plan.Items)
-	if !holds {
+	holds := s.HoldForSuccessors(t.deployment.itemsOfCommand(s))
+	t.postponeRevokes(s)
+	if !holds && len(t.awaitedRules) == 0 {
 		return it
 	}
 	return new(decide.Decide(s))
@@ -223,7 +232,7 @@ func (d *deployment) leaveToSuccessors(ctx context.Context) {
 	}
 	for _, s := range d.holders {
 		rec := d.records.Current(s.ID)
-		if rec == nil || !s.SuccessorsHaveAll() {
+		if rec == nil || rec.Pending == nil || !s.SuccessorsHaveAll() {
 			continue
 		}
 		rec.Pending = nil

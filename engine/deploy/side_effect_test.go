@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -174,12 +175,22 @@ func TestTheDefaultGroupOfOurNetworkIsOurs(t *testing.T) {
 	w.wantRevokes(1)
 }
 
-func TestARollbackSaysThatTheDefaultOutboundRuleStaysAway(t *testing.T) {
+func TestARollbackRestoresTheDefaultOutboundRule(t *testing.T) {
 	t.Run("the rule was created", func(t *testing.T) {
 		w := newWorld(t)
 		w.deploysRules(firewall(), allOut)
 		back := w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution)
-		if rule := back.Item("Mail", 0); rule.CanRun() || !rule.Marks.KeepsOutboundRules {
+		w.wantSideEffects(back, "Mail", plan.Sent)
+		w.exits(0, w.run(approved(back, nil)))
+		w.pass(time.Minute)
+		w.wantRules(allOut)
+	})
+	t.Run("an earlier version has not recorded what it revoked", func(t *testing.T) {
+		w := newWorld(t)
+		w.deploysRules(firewall(), allOut)
+		release := w.deploy(stack(firstOutboundRules["Mail"])).Execution
+		w.tamper(func(r *record.Record) { r.Lasting.Revoked = nil })
+		if rule := w.planRollback(release).Item("Mail", 0); rule.CanRun() || !rule.Marks.KeepsOutboundRules {
 			t.Errorf("the plan would %s the only outbound rule: %s", rule.Action, rule.Detail)
 		}
 	})

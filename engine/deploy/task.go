@@ -101,6 +101,9 @@ type making struct {
 	lostStarts     int            // starts of work after a write that got no answer
 	workDeadline   time.Time      // see workWait.deadline
 
+	awaitedRules []string // the items whose rules must exist before the update revokes others; see postponeRevokes
+	isRevoking   bool     // those rules exist
+
 	awaitsParameter bool // see ItemResult.AwaitsParameter
 }
 

@@ -231,13 +231,17 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	}
 	rec.FailedUpdate = nil
 	rec.DeleteRefused = false
-	if rec.Pending == nil { // A rule that is held for its successor passes the debt on.
+	hasPostponed := len(t.awaitedRules) > 0
+	switch {
+	case rec.Lasting.Restoring:
+		rec.Lasting = record.Lasting{}
+	case rec.Pending == nil && !hasPostponed: // A rule that is held for its successor passes the debt on.
 		rec.Lasting.Owed = ""
 	}
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
-	if rec.Pending != nil && len(u.Unmoved(diff.Lost)) == 0 {
+	if rec.Pending != nil && !hasPostponed && len(u.Unmoved(diff.Lost)) == 0 {
 		t.awaitSuccessors(s)
 	}
 	t.publish(s.Declared(), output)
@@ -256,7 +260,7 @@ func (t *task) recordWrite(s *decide.Subject, u preparedUpdate) {
 	rec.Echo = u.Echo(params)
 	rec.Params = params
 	applied := slices.DeleteFunc(slices.Clone(u.written), func(param string) bool { return slices.Contains(notApplied, param) })
-	rec.Resolved = t.secretHashes(s.Desired, u.resolved, applied, rec.Resolved)
+	t.noteSentSecrets(rec, s.Desired, u.resolved, applied)
 	if len(notApplied) == 0 { // Otherwise the write may still arrive, and what it adds is ours.
 		rec.Pending = s.PendingForSuccessors(params)
 	}

@@ -10,6 +10,8 @@ type SideEffect struct {
 	Text string `json:"text"`
 	// Lasting is set if a rollback would not undo it.
 	Lasting bool `json:"lasting,omitempty"`
+	// DefaultRule is set if it revokes or restores a security group's default outbound rule.
+	DefaultRule bool `json:"defaultRule,omitempty"`
 }
 
 // SideEffectKind says whether a side effect happens, and how much it matters.

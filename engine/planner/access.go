@@ -49,6 +49,7 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 		r.Old = withLive(r.New, it.Fields, live)
 	}
 	r.TakenAway = s.TakenAway(it)
+	r.GivenBack = s.GivenBack()
 	if it.Action == action.Replace && live != nil {
 		r.Replacement = &exposure.Replacement{Actual: live.Params, GetsOutboundRule: func() bool { return m.graph.HasOutboundRuleOf(s.ID) }}
 	}
@@ -126,6 +127,14 @@ func (m *maker) findLostAccess(it *plan.Item, r *record.Record, schema *resource
 		}
 		return c.Deny && gone // Removing a Deny opens nothing if its subject is deleted too.
 	})
+}
+
+// findRestoredAccess adds the access that a removal opens, because it restores a group's default rules.
+func (m *maker) findRestoredAccess(it *plan.Item, s *decide.Subject) {
+	if restored := s.GivenBack(); len(restored) > 0 && it.Action == action.Delete {
+		r := exposure.Resource{ID: it.ID, Aliases: m.aliases(it.ID, nil), GivenBack: restored}
+		it.Access = append(it.Access, exposure.Compare(s.Provider.Schema().Exposure, r)...)
+	}
 }
 
 // declaredAccess returns the access that a record's params declare, as the changes that its delete would make.

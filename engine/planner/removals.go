@@ -179,6 +179,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	it.Disposable = s.Disposable()
 	m.noteLostMembers(&it, s)
 	m.findLostAccess(&it, r, p.Schema())
+	m.findRestoredAccess(&it, s)
 	m.keepSubject(&it, s)
 	return &it, s, nil
 }

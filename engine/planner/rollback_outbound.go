@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
@@ -17,23 +17,17 @@ import (
 
 // This file keeps a rollback from cutting a security group's outbound traffic (S24). For example, a group had EC2's
 // default rule, which allows everything. A release declared its first outbound rule, for port 443, which revoked the
-// default rule for good. A rollback that removed the declared rule would leave no rule at all, which is worse than
-// either release. So that removal is blocked, unless the rollback removes the group too.
-
-// outboundList identifies the outbound rules of one group.
-type outboundList struct {
-	group string // the physical ID
-	param string
-}
+// default rule. A rollback restores that rule, unless the record does not say what was revoked, as in version 0.7.
+// Removing the declared rule would then leave no rule at all, so that is blocked, unless the group is removed too.
 
 // keepOutboundRules blocks the removal of all outbound rules of each group whose default rule the undone runs revoked.
 func (m *maker) keepOutboundRules(ctx context.Context, items []plan.Item, undone []string) error {
 	revokers := lists.Where(m.state.Records(), func(r *record.Record) bool {
-		return r.MayHaveLastingEffect() && slices.Contains(undone, r.Lasting.Run)
+		return r.MayHaveLastingEffect() && len(r.Lasting.Revoked) == 0 && slices.Contains(undone, r.Lasting.Run)
 	})
 	for _, revoker := range revokers {
-		list := m.outboundListOf(revoker)
-		if list.group == "" {
+		list := decide.OutboundListOf(m.env.Cloud, revoker)
+		if list.Group == "" {
 			continue
 		}
 		removing := lists.Where(items, func(it *plan.Item) bool { return m.removesRuleOf(it, list) })
@@ -41,7 +35,7 @@ func (m *maker) keepOutboundRules(ctx context.Context, items []plan.Item, undone
 		if !sendsCall {
 			continue
 		}
-		isRemoved, err := m.removesGroup(ctx, list.group, revoker.Lasting.Run)
+		isRemoved, err := m.removesGroup(ctx, list.Group, revoker.Lasting.Run)
 		if err != nil {
 			return err
 		}
@@ -49,54 +43,23 @@ func (m *maker) keepOutboundRules(ctx context.Context, items []plan.Item, undone
 			continue
 		}
 		for _, it := range removing {
-			it.Block(verdict.NotRolledBack, words.RollbackKeepsOutbound.With(list.group))
+			it.Block(verdict.NotRolledBack, words.RollbackKeepsOutbound.With(list.Group))
 			it.Marks.KeepsOutboundRules = true
 		}
 	}
 	return nil
 }
 
-// outboundListOf returns the list that a group has, or that a standalone outbound rule belongs to. The result is zero
-// for a record of any other type.
-func (m *maker) outboundListOf(r *record.Record) outboundList {
-	provider, isKnown := m.env.Cloud.Provider(r.Type)
-	if !isKnown {
-		return outboundList{}
-	}
-	if param := listWithDefault(provider.Schema()); param != "" {
-		return outboundList{group: r.Physical, param: param}
-	}
-	member := provider.Schema().MemberOf
-	if member == nil {
-		return outboundList{}
-	}
-	owner, isKnown := m.env.Cloud.Provider(member.Type)
-	if !isKnown || listWithDefault(owner.Schema()) != member.Param {
-		return outboundList{}
-	}
-	return outboundList{group: state.SentParams(r).Text(member.Owner), param: member.Param}
-}
-
-// listWithDefault returns the param whose default item gives way to the first declared item, or "".
-func listWithDefault(schema *resource.Schema) string {
-	for i := range schema.Params {
-		if schema.Params[i].GivesWay != nil {
-			return schema.Params[i].Name
-		}
-	}
-	return ""
-}
-
 // removesRuleOf reports whether an item deletes a standalone rule of a list, or leaves its group without inline rules.
-func (m *maker) removesRuleOf(it *plan.Item, list outboundList) bool {
+func (m *maker) removesRuleOf(it *plan.Item, list decide.OutboundList) bool {
 	r := m.state.Generation(it.Ref())
-	if !it.CanRun() || r == nil || m.outboundListOf(r) != list {
+	if !it.CanRun() || r == nil || decide.OutboundListOf(m.env.Cloud, r) != list {
 		return false
 	}
 	if it.Removal {
 		return it.Action != action.Retain
 	}
-	rules := lists.Filter(it.Fields, func(f diff.Field) bool { return f.Path.Top() == list.param })
+	rules := lists.Filter(it.Fields, func(f diff.Field) bool { return f.Path.Top() == list.Param })
 	declaresRule := slices.ContainsFunc(rules, func(f diff.Field) bool { return len(state.Scalars(f.Desired)) > 0 })
 	return it.Action == action.Update && slices.ContainsFunc(rules, diff.Field.Changes) && !declaresRule
 }

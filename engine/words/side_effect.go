@@ -15,9 +15,10 @@ var (
 
 // The side effects of AWS's types.
 var (
-	ItsGroup             = define("side-effect.its-group", "its security group")
-	RevokesDefaultEgress = define("side-effect.revokes-default-egress", "revokes the default rule of %1 that allows all outbound traffic")
-	DefaultEgressGone    = define("side-effect.default-egress-gone",
+	ItsGroup              = define("side-effect.its-group", "its security group")
+	RevokesDefaultEgress  = define("side-effect.revokes-default-egress", "revokes the default rule of %1 that allows all outbound traffic")
+	RestoresDefaultEgress = define("side-effect.restores-default-egress", "restores the default rule of %1 that allows all outbound traffic")
+	DefaultEgressGone     = define("side-effect.default-egress-gone",
 		"The default outbound rule of %1 is not restored, so only the group's declared rules allow outbound traffic. "+
 			"To allow all outbound traffic again, declare a rule for that.")
 	DefaultEgressOpen  = define("side-effect.default-egress-open", "leaves the default rule of %1 that allows all outbound traffic")

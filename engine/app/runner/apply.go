@@ -112,6 +112,7 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 		Caveats:      caveats,
 
 		Others:      approved.others,
+		OtherPlans:  approved.otherPlans,
 		AwaitOthers: approved.awaitOthers,
 		Fellows:     approved.cleanUpPeers,
 

@@ -64,6 +64,7 @@ type Part struct {
 	others         []string        // this field and the next two are Others, Fellows and AwaitOthers of deploy.Request
 	cleanUpPeers   []string
 	awaitOthers    func(users []string) (behind string)
+	otherPlans     []*plan.Plan                       // see deploy.Request
 	changeOfReader func(state.Use) (*plan.Item, bool) // see deploy.Request
 	attempt        *advise.Attempt                    // nil until it runs
 }

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/app/advise"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/event"
+	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -77,6 +78,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		if part := runs[step].Part; part != nil {
 			part.others = p.PlanSet.OthersOf(step)
 			part.cleanUpPeers = p.PlanSet.CleanUpPeersOf(step)
+			part.otherPlans = lists.Map(lists.Without(p.Parts, part), func(other *Part) *plan.Plan { return other.Plan })
 			part.changeOfReader = p.changeOfReader
 			part.awaitOthers = func(users []string) string { return stacks.Pause(step, users) }
 		}

@@ -194,7 +194,6 @@ func (u *undoer) skipExceptions() {
 	exceptions := map[words.Code]string{
 		words.SecretNotStored:       "the template had a password as plain text, which is not stored",
 		words.RollbackKeepsRetained: "a new resource has a Retain policy, and keeps what it uses",
-		words.RollbackKeepsOutbound: "the release revoked a group's default outbound rule",
 		words.RollbackWouldReplace:  "dropping a create-only property would replace a resource that is older than the release",
 		words.KeptUnproven:          "a retained resource has no tags that prove its owner",
 	}

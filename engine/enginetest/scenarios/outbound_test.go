@@ -153,3 +153,64 @@ func TestTheDependentOfAnOutboundRuleWaitsUntilTheDefaultRuleIsRevoked(t *testin
 		w.wantOnly(withDependent)
 	})
 }
+
+// withCacheRule adds a second outbound rule, which has to wait for a queue that depends on the group.
+func withCacheRule(form outboundForm, after string) outboundForm {
+	form.template += `  Cache: {Type: AWS::SQS::Queue, DependsOn: ` + after + `}
+  ToCache:
+    Type: AWS::EC2::SecurityGroupEgress
+    DependsOn: Cache
+    Properties: {GroupId: !GetAtt App.GroupId, CidrIp: 10.0.0.0/16, IpProtocol: tcp, FromPort: 6379, ToPort: 6379}
+`
+	return form
+}
+
+func TestAnOldOutboundRuleStaysUntilTheGroupHasItsLastNewRule(t *testing.T) {
+	for name, edit := range map[string][2]outboundForm{
+		"the default rule, for standalone rules": {onlyDefault, withCacheRule(standaloneDB, "Out")},
+		"the default rule, for both kinds":       {onlyDefault, withCacheRule(inlineDB, "App")},
+		"an inline rule":                         {inlineAll, withCacheRule(standaloneDB, "App")},
+	} {
+		for _, failsFirst := range []bool{false, true} {
+			t.Run(fmt.Sprint(name, " ", failsFirst), func(t *testing.T) {
+				inWorld(t, func(w world) {
+					w.wantOnly(edit[0])
+					if failsFirst {
+						w.Cloud.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Denied, Times: -1})
+						exit, out := w.deployGroup(edit[1], 0)
+						if ports := w.outboundPorts(); exit == deploy.ExitDone || !slices.Contains(ports, anyPort) {
+							w.Fatalf("exit %d, and the group allows only %v:\n%s", exit, ports, out)
+						}
+						w.Cloud.ClearFaults()
+					}
+					exit, out := w.deployGroup(edit[1], 0)
+					ports := slices.Sorted(slices.Values(w.outboundPorts()))
+					if exit != deploy.ExitDone || !slices.Equal(ports, []string{"5432", "6379"}) {
+						w.Fatalf("exit %d, and the group allows %v:\n%s", exit, ports, out)
+					}
+				})
+			})
+		}
+	}
+}
+
+func TestAKilledRevertLeavesTheGroupNeitherCutOffNorOpen(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	for _, narrow := range []outboundForm{inlineDB, standaloneDB} {
+		for _, later := range []outboundForm{narrow, onlyDefault} {
+			for killAt, wasKilled := int32(1), true; wasKilled; killAt++ {
+				synctest.Test(t, func(t *testing.T) {
+					w := world{library.New(t)}
+					w.wantOnly(onlyDefault)
+					w.wantOnly(narrow)
+					exit, _ := w.deployGroup(onlyDefault, killAt, "--allow-delete", "*")
+					wasKilled = exit < 0
+					w.Logf("%s, killed at point %d, then %s", narrow.name, killAt, later.name)
+					w.wantDatabaseReachable()
+					w.wantOnly(later)
+				})
+			}
+		}
+	}
+}

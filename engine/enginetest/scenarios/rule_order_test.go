@@ -103,3 +103,27 @@ func TestAKilledEditOfTwoGroupsCutsNoTraffic(t *testing.T) {
 		}
 	}
 }
+
+func TestAGroupWithoutRoomForAllRulesSwapsThemInBatches(t *testing.T) {
+	const count = 40
+	group := func(cidr string) string {
+		template := "Resources:\n  Db:\n    Type: AWS::EC2::SecurityGroup\n    Properties:\n      GroupDescription: db\n      SecurityGroupIngress:\n"
+		for port := range count {
+			template += fmt.Sprintf("        - {CidrIp: %s, IpProtocol: tcp, FromPort: %d, ToPort: %[2]d}\n", cidr, 1000+port)
+		}
+		return template
+	}
+	inWorld(t, func(w world) {
+		deploys := func(cidr string, want int) {
+			exit, out := w.deployGroups(group(cidr), 0)
+			if rules := len(w.rulesOf("db", "SecurityGroupIngress")); exit != want || rules != count {
+				w.Fatalf("exit %d with %d rules:\n%s", exit, rules, out)
+			}
+		}
+		deploys("10.0.0.0/16", deploy.ExitDone)
+		w.Cloud.AddFault(awssim.Fault{Operation: "AuthorizeSecurityGroupIngress", Kind: awssim.Denied, Times: -1})
+		deploys("10.0.0.0/8", deploy.ExitError)
+		w.Cloud.ClearFaults()
+		deploys("10.0.0.0/8", deploy.ExitDone)
+	})
+}

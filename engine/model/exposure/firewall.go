@@ -59,6 +59,10 @@ func (f Firewall) compare(r Resource) []Change {
 		before = append(before, undeclared...)
 	}
 	after, notesAfter := f.read(r, r.New)
+	for _, params := range r.GivenBack {
+		restored, _ := f.read(r, params)
+		after = append(after, restored...)
+	}
 	if f.StartsOpen && len(after) == 0 {
 		after = f.defaultsThatReturn(r, before)
 	}

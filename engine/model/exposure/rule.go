@@ -25,6 +25,8 @@ type Resource struct {
 	Aliases  Aliases
 	// TakenAway has the rules of a firewall that the change revokes beside its own, each as the params that would declare it.
 	TakenAway []value.Map
+	// GivenBack likewise has the rules that the change restores.
+	GivenBack []value.Map
 	// MayUnset is set if a setting that the template drops may be taken off the object, where Reclaim would give it its default.
 	MayUnset bool
 	// Replacement is set if a new object takes the old one's place, and so starts with the service's defaults.

@@ -27,4 +27,5 @@ func (r *Record) ForgetReads() {
 	r.Unconfirmed = nil
 	r.Accepted = nil
 	r.Resolved = nil
+	r.SentEntries = nil
 }

@@ -80,11 +80,14 @@ type InFlight struct {
 	DeleteRequest string `json:"deleteRequest,omitempty"`
 }
 
-// Lasting describes a run's side effect on another object that a rollback cannot undo. It is stored before the call is
-// sent.
+// Lasting describes a run's side effect on another object. It is stored before the call is sent.
 type Lasting struct {
 	Run  string `json:"run"`
-	Text string `json:"text"`
+	Text string `json:"text"` // what remains of the effect after a rollback; "" if a rollback undoes it
+	// Revoked has the address ranges of the default rules that the effect revokes. They return when the last rule goes.
+	Revoked []string `json:"revoked,omitempty"`
+	// Restoring is set from before that return until the write has finished.
+	Restoring bool `json:"restoring,omitempty"`
 	// Owed is the physical ID of the other object while the effect is still to follow the call. It is cleared with the
 	// finished write.
 	Owed string `json:"owed,omitempty"`
@@ -148,6 +151,9 @@ type Record struct {
 	Accepted []string `json:"accepted,omitempty"`
 	// Resolved has a keyed hash of the last value sent for each param that refers to a secret. The map is immutable.
 	Resolved map[string]string `json:"resolved,omitempty"`
+	// SentEntries has, for each list that others can add to, the entries that were last sent with a referenced secret.
+	// The secrets are keyed hashes. The map is immutable.
+	SentEntries value.Map `json:"sentEntries,omitempty"`
 
 	Intent *Intent `json:"intent,omitempty"` // the create request, which is kept after it succeeds
 	// Former are earlier intents. They are kept because AWS may still execute their requests late (S15).
@@ -190,7 +196,7 @@ type Record struct {
 	DroppedFrom []Departure `json:"droppedFrom,omitempty"`
 	// TagsBehind is set from a move until the next update, which tries to put the new address into the object's tags.
 	TagsBehind bool `json:"tagsBehind,omitempty"`
-	// Lasting is the latest side effect of the resource's calls that no rollback undoes.
+	// Lasting is the latest side effect of the resource's calls on an older object.
 	Lasting Lasting `json:"lasting,omitzero"`
 	// Retag is the latest update that wrote only tags, as the update after a move does.
 	Retag Retag `json:"retag,omitzero"`

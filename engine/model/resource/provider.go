@@ -82,6 +82,8 @@ type Change struct {
 	Spare bool
 	// Owed asks for the side effect as the last call, even if nothing is to be written; see SideEffect.MayFollow.
 	Owed bool
+	// Restore is as in Work.
+	Restore []string
 	// KeepsMembers is set if the members of Key that Desired lacks must stay, because another resource has them.
 	KeepsMembers bool
 	// ForceDeployment asks for a new deployment, even if nothing is to be written; see Deployments.
@@ -138,6 +140,7 @@ type Delete struct {
 	Consent  bool      // the user has approved the loss of data (S25)
 	Snapshot bool      // take a final snapshot; needs Schema.Snapshots
 	Spare    bool      `json:"-"` // as in Create
+	Restore  []string  `json:"-"` // as in Work
 	// Throwaway is set if a throwaway stack created the object empty. With Consent, the provider then also deletes
 	// content that would block the delete.
 	Throwaway bool

@@ -24,6 +24,8 @@ type Work struct {
 	// Owes reports whether any resource still owes a side effect to the object with a physical ID; see
 	// SideEffect.MayFollow. It may be nil.
 	Owes func(physical string) bool
+	// Restore is what SideEffect.Revokes has taken away, if the update or the delete is to bring it back.
+	Restore []string
 }
 
 // IsOwed reports whether an unfinished write still owes a side effect to an object.
@@ -45,10 +47,14 @@ type SideEffect struct {
 	Does  string // "revokes the default outbound rule of sg-1"
 	// Stays describes what remains of the effect after a rollback. It is "" if a rollback undoes the effect.
 	Stays string
+	// Revokes has the address ranges of the default rules that the effect revokes; see Work.Restore.
+	Revokes []string
 	// Routine is set if the effect is the purpose of the type. A plan then lists the effect only among the calls.
 	Routine bool
 	// AsDeclared has the params with which the resource could itself declare what the effect removes. It may be nil.
 	AsDeclared value.Map
+	// Restores has the params that would declare each thing which the effect brings back; see Work.Restore.
+	Restores []value.Map
 	// MayFollow is the physical ID of the affected object, if the effect should follow the declared change. The engine
 	// then records that the effect is owed, and sets Create.Owed or Change.Owed until a write has finished.
 	MayFollow string

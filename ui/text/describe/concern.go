@@ -42,11 +42,12 @@ func concernOf(it *plan.Item, c Change) mentions {
 	return nil
 }
 
-// needsAttention reports whether an item has a concern, switches something off, or has a side effect that no rollback undoes.
+// needsAttention reports whether an item has a concern, switches something off, or has a side effect that no rollback
+// undoes or that changes a default rule.
 func needsAttention(it *plan.Item, changes []Change) bool {
 	hasConcern := slices.ContainsFunc(changes, func(c Change) bool { return len(concernOf(it, c)) > 0 })
-	isLasting := func(e plan.SideEffect) bool { return e.Kind == plan.Sent && e.Lasting }
-	return hasConcern || consequenceOf(it, changes) != "" || slices.ContainsFunc(it.SideEffects, isLasting)
+	isNotable := func(e plan.SideEffect) bool { return e.Kind == plan.Sent && (e.Lasting || e.DefaultRule) }
+	return hasConcern || consequenceOf(it, changes) != "" || slices.ContainsFunc(it.SideEffects, isNotable)
 }
 
 // withOtherEdits appends to some warnings the edits that those warnings do not cover. It returns nil without warnings.

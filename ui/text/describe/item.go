@@ -241,7 +241,7 @@ func snapshot(it *plan.Item) string {
 	byDefault := slices.ContainsFunc(it.Calls, func(call string) bool {
 		return strings.HasPrefix(call, "Create") && strings.HasSuffix(call, "Snapshot")
 	})
-	if deletes && (asked || byDefault) {
+	if deletes && (asked || byDefault) && !it.Marks.SkipsSnapshot {
 		return "Takes a snapshot first."
 	}
 	return ""

@@ -31,7 +31,7 @@ const (
 
 func groupSchema(s *resource.Schema) {
 	s.Doc = "A security group with its inline rules. Rules that others add are kept, standalone ones too. " +
-		"The default rule that allows all outbound traffic goes with the first own outbound rule, and does not come back."
+		"The default rule that allows all outbound traffic goes with the first own outbound rule."
 	s.SharesWith = []string{ingressType, egressType}
 	s.RefusesRepeat = true // see generatedGroupName
 	s.Param(egress.param()).GivesWay = looksLikeDefault
@@ -121,6 +121,10 @@ func (p *groupProvider) Find(ctx context.Context, q resource.Query) ([]resource.
 
 // Sync implements resource.Provider. The first own outbound rules take the place of the default ones.
 func (p *groupProvider) Sync(c resource.Change) ([]resource.Call, error) {
+	if len(c.Restore) > 0 {
+		calls, err := p.provider.Sync(c)
+		return slices.Insert(calls, 0, restoreDefaults(p.Client, c.Key["Id"], c.Restore)), err
+	}
 	defaults := unwantedDefaults(c)
 	if len(defaults) == 0 || c.Spare {
 		return p.provider.Sync(c)

@@ -3,6 +3,7 @@ package ec2
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -14,13 +15,14 @@ import (
 )
 
 // EC2 gives a new security group a rule that allows all outbound traffic, and a second one for IPv6 if its VPC has such addresses.
-// They go with the group's first own outbound rule, inline or standalone, and do not come back with its last.
+// They go with the group's first own outbound rule, inline or standalone, and CloudFormation does not bring them back with its last.
 // Source: CloudFormation's reference of AWS::EC2::SecurityGroup. The CDK relies on it: a group that is to allow nothing gets one rule
 // that no packet matches, for 255.255.255.255/32.
 //
 // A group that may be in use gets its first rule before the default rules are revoked, so that a refused rule cuts no
 // traffic. The engine records that the revoke is owed; see resource.SideEffect.MayFollow. A new group, and a rule that
 // EC2 would refuse beside a default one, have the revoke first, so that a kill in between leaves the group closed.
+// Only a group that was in use gets its default rules back, before its last rule is revoked; see resource.Work.Restore.
 
 const defaultRule = "the default rule"
 
@@ -88,6 +90,45 @@ func revokeForInlineRules(c *api.Client, group string, defaults []value.Map) res
 	return resource.Call{Name: egress.revoke().Name, Detail: defaultRule, Params: []string{egress.param()}, Run: run}
 }
 
+// restoreDefaults is the call that gives a group the default rules for some address ranges again.
+func restoreDefaults(c *api.Client, group string, ranges []string) resource.Call {
+	run := func(ctx context.Context) error {
+		for _, anywhere := range ranges {
+			members := egress.permissionsFor(defaultRuleFor(anywhere)).With("GroupId", value.Of(group))
+			_, _, err := c.Call(ctx, api.Request{Operation: egress.authorize().Name, Members: members})
+			if err != nil && !refusedWith(err, duplicateRule) {
+				return err
+			}
+		}
+		return nil
+	}
+	return resource.Call{Name: egress.authorize().Name, Detail: defaultRule, Run: run}
+}
+
+// defaultRuleFor returns the default rule with the address range 0.0.0.0/0 or ::/0.
+func defaultRuleFor(anywhere string) value.Map {
+	property := "CidrIp"
+	if strings.Contains(anywhere, ":") {
+		property = "CidrIpv6"
+	}
+	return value.Map{"IpProtocol": value.Of(allProtocols), property: value.Of(anywhere)}
+}
+
+// restoring is the effect of removing a group's last outbound rule. declare returns a rule as the resource's params.
+func restoring(w resource.Work, group value.Value, with resource.Occasion, declare func(rule value.Map) value.Map) []resource.SideEffect {
+	rules := lists.Map(lists.Map(w.Restore, defaultRuleFor), declare)
+	return []resource.SideEffect{{With: with, Does: words.RestoresDefaultEgress.With(groupName(group)).String(), Restores: rules}}
+}
+
+// Unmake implements resource.Provider.
+func (p *ruleProvider) Unmake(d resource.Delete, o *resource.Observation) ([]resource.Call, error) {
+	calls, err := p.provider.Unmake(d, o)
+	if err != nil || o == nil || len(d.Restore) == 0 {
+		return calls, err
+	}
+	return append(calls, restoreDefaults(p.Client, o.Params.Text("GroupId"), d.Restore)), nil
+}
+
 // revokeForStandaloneRule takes the default rules out of a group whose first rule is a standalone one.
 func revokeForStandaloneRule(ctx context.Context, c *api.Client, group string, isOwed bool) error {
 	rules, err := otherRules(ctx, c, group)
@@ -127,6 +168,10 @@ func otherRules(ctx context.Context, c *api.Client, group string) ([]value.Map, 
 
 // SideEffects implements resource.SideEffecter.
 func (p *groupProvider) SideEffects(ctx context.Context, w resource.Work) (effects []resource.SideEffect) {
+	if len(w.Restore) > 0 {
+		inline := func(rule value.Map) value.Map { return value.Map{egress.param(): value.ListOf(value.OfMap(rule))} }
+		return restoring(w, value.Of(w.Observed.Key["Id"]), resource.WithUpdate, inline)
+	}
 	wanted := w.Desired[egress.param()]
 	if wire.Empty(wanted) {
 		return nil
@@ -153,6 +198,7 @@ func (p *groupProvider) SideEffects(ctx context.Context, w resource.Work) (effec
 	update := revoking(value.Of(group), lists.Filter(others, looksLikeDefault))
 	update.With = resource.WithUpdate
 	update.MayFollow = group
+	update = undoable(update, defaults)
 	if !change.Owed {
 		update.Param = egress.param()
 	}
@@ -162,6 +208,10 @@ func (p *groupProvider) SideEffects(ctx context.Context, w resource.Work) (effec
 
 // SideEffects implements resource.SideEffecter.
 func (p *ruleProvider) SideEffects(ctx context.Context, w resource.Work) []resource.SideEffect {
+	if len(w.Restore) > 0 {
+		group := w.Observed.Params["GroupId"]
+		return restoring(w, group, resource.WithDelete, func(rule value.Map) value.Map { return rule.With("GroupId", group) })
+	}
 	group := w.Desired["GroupId"]
 	isInGroup := w.Observed != nil && wire.Name(group) == w.Observed.Params.Text("GroupId")
 	if !p.outbound() || wire.Empty(group) {
@@ -187,6 +237,7 @@ func (p *ruleProvider) SideEffects(ctx context.Context, w resource.Work) []resou
 	effect.On = host
 	if len(defaults) > 0 {
 		effect.AsDeclared = defaults[0].With("GroupId", group)
+		effect = undoable(effect, defaults)
 	}
 	if known(group) && !allowsAll(w.Desired) {
 		effect.MayFollow = wire.Name(group)
@@ -209,6 +260,13 @@ func revoking(group value.Value, defaults []value.Map) resource.SideEffect {
 			effect.Removes = append(effect.Removes, resource.Object{Type: egressType, Key: resource.Key{"Id": id}})
 		}
 	}
+	return effect
+}
+
+// undoable adds to a revoke what it takes to restore the default rules.
+func undoable(effect resource.SideEffect, defaults []value.Map) resource.SideEffect {
+	effect.Revokes = lists.Map(defaults, func(rule value.Map) string { return egress.trafficOf(rule).peer })
+	effect.Stays = ""
 	return effect
 }
 

@@ -82,7 +82,7 @@ func (d direction) write() native.Write {
 	return native.Write{Op: d.authorize(), Others: []native.Op{d.revoke(), d.describe()}, Params: []string{d.param()}, AfterCreate: true, Steps: d.steps}
 }
 
-// steps adds rules before it revokes others, so that a changed rule drops no traffic. Only a group that would be too full has a gap.
+// steps adds rules before it revokes others, so that a changed rule drops no traffic. A group that would be too full swaps them in batches.
 // It revokes only what is recorded as ours, so standalone rules and those of others stay (S26).
 func (d direction) steps(c resource.Change, _ []string) []native.Step {
 	wanted := objects(c.Desired[d.param()])
@@ -103,13 +103,27 @@ func (d direction) steps(c resource.Change, _ []string) []native.Step {
 			revoke = append(revoke, rule.Without("Description"))
 		}
 	}
+	restoring := d.restore(c, wanted, revoke)
+	early, add, revoke := d.makeRoom(c, len(present), add, revoke)
 	adding := d.batch(c, d.authorize(), add, duplicateRule)
 	describing := d.batch(c, d.describe(), append(describe, d.redescribedByName(wanted, recorded)...), missingRule)
-	revoking := slices.Concat(d.batch(c, d.revoke(), revoke, missingRule), d.restore(c, wanted, revoke))
-	if len(present)+len(add) > usualRuleQuota {
-		return slices.Concat(revoking, adding, describing)
+	return slices.Concat(early, adding, describing, d.batch(c, d.revoke(), revoke, missingRule), restoring)
+}
+
+// makeRoom swaps rules in their order until the remaining new ones fit beside the count present ones, and returns what
+// is left to do. Each batch adds as many rules as there is room for, and then revokes as many. Only a full group has a gap.
+func (d direction) makeRoom(c resource.Change, count int, add, revoke []value.Map) (steps []native.Step, restToAdd, restToRevoke []value.Map) {
+	quota := max(usualRuleQuota, count) // A group with more rules has a raised quota.
+	for count+len(add) > quota && len(add) > 0 && len(revoke) > 0 {
+		adds := quota - count
+		revokes := min(max(adds, 1), len(revoke))
+		steps = append(steps, d.batch(c, d.authorize(), add[:adds], duplicateRule)...)
+		steps = append(steps, d.batch(c, d.revoke(), revoke[:revokes], missingRule)...)
+		add = add[adds:]
+		revoke = revoke[revokes:]
+		count += adds - revokes
 	}
-	return slices.Concat(adding, describing, revoking)
+	return steps, add, revoke
 }
 
 // restore adds again the wanted rules that a revoke may have hit. Nothing tells whether a source's name and a source's ID

@@ -30,7 +30,7 @@ var standaloneRules = noun{describe: "DescribeSecurityGroupRules", set: "securit
 func (d direction) ruleSchema(s *resource.Schema) {
 	s.Doc = "One inbound rule of a security group."
 	if d.outbound() {
-		s.Doc = "One outbound rule of a security group. If it is the group's first, the default rule that allows all traffic goes, and does not come back. " +
+		s.Doc = "One outbound rule of a security group. If it is the group's first, the default rule that allows all traffic goes. " +
 			"A group that no stack of the store has keeps that rule."
 		// Otherwise one create could take a rule that another has just added for a default one.
 		s.Serial = resource.Serial{Of: groupType, By: []string{"GroupId"}}

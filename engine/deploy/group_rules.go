@@ -1,0 +1,105 @@
+package deploy
+
+import (
+	"context"
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+)
+
+// This file keeps a security group's traffic flowing while its rules change hands (S61, S81). There are two cases:
+//   - The group gets several new rules. An update postpones its revokes, and runs again when those rules exist.
+//   - A rule for port 5432 moves from the stack net to the stack app, its "heir". net keeps the rule, and waits for app
+//     before its clean-up. By then app's record shares the rule, so net only lets go of it.
+
+// postponeRevokes keeps an update from revoking rules while the run has yet to create others for the same group.
+func (t *task) postponeRevokes(s *decide.Subject) {
+	d := t.deployment
+	t.awaitedRules = nil
+	isGroupOrRule := len(t.provider.Schema().SharesWith) > 0 || t.provider.Schema().Sharing != nil
+	if t.isRevoking || !isGroupOrRule {
+		return
+	}
+	unfinished := lists.Where(d.part.Items, func(it *plan.Item) bool { return !it.Removal && !d.hasSucceeded(it.ID) })
+	t.awaitedRules = s.PostponeRevokes(unfinished)
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if len(t.awaitedRules) > 0 && !slices.Contains(d.postponing, t) {
+		d.postponing = append(d.postponing, t)
+	}
+}
+
+// sendPostponedRevokes finishes each update whose awaited rules exist. Any other stays unfinished in its record.
+func (d *deployment) sendPostponedRevokes(ctx context.Context) {
+	for _, t := range d.postponing {
+		isMissing := func(id string) bool { return !d.hasSucceeded(id) }
+		if len(t.awaitedRules) == 0 || isMissing(t.planned.ID) || slices.ContainsFunc(t.awaitedRules, isMissing) {
+			continue
+		}
+		t.isRevoking = true
+		t.acted = true
+		t.lastRead = nil
+		result := t.reconcile(d.withWaitOptions(ctx, t.planned))
+		if !result.Result.Succeeded() {
+			d.items = slices.DeleteFunc(d.items, func(r ItemResult) bool { return r.ID == result.ID })
+			d.addResult(t.planned, result)
+		}
+	}
+}
+
+// plansOfHeirs returns the plans of the command's other stacks that may declare a rule of this stack.
+func (d *deployment) plansOfHeirs() []*plan.Plan {
+	if d.req.Plan.Verb != plan.VerbDeploy || d.req.Release.IsRollback() {
+		return nil
+	}
+	return lists.Filter(d.req.OtherPlans, func(p *plan.Plan) bool { return p.Stack.Scope == d.stack.Scope })
+}
+
+// itemsOfCommand returns the items that may take over a rule which the subject drops.
+func (d *deployment) itemsOfCommand(s *decide.Subject) []plan.Item {
+	items := d.req.Plan.Items
+	if len(s.DroppedMembers()) == 0 {
+		return items
+	}
+	for _, p := range d.plansOfHeirs() {
+		items = slices.Concat(items, p.Items)
+	}
+	return items
+}
+
+// heirStacks names the other stacks of the command that come to declare a rule which this run gives up.
+func (d *deployment) heirStacks() (names []string) {
+	var rules []plan.Member
+	for _, s := range d.holders {
+		rules = append(rules, s.HeldMembers()...)
+	}
+	for _, r := range d.leaving() {
+		provider, isKnown := d.env.Cloud.Provider(r.Type)
+		if isKnown && provider.Schema().Sharing != nil {
+			rules = append(rules, plan.Member{Type: r.Type, Params: r.Params})
+		}
+	}
+	inherits := func(it *plan.Item) bool {
+		return slices.ContainsFunc(rules, func(m plan.Member) bool { return d.decisions.Inherits(it, m, d.env.Sealer) })
+	}
+	for _, p := range d.plansOfHeirs() {
+		if p.Any(inherits) {
+			names = append(names, p.Stack.Name)
+		}
+	}
+	return names
+}
+
+// leaveToHeirStacks is leaveToSuccessors after the other stacks have had their turn.
+func (d *deployment) leaveToHeirStacks(ctx context.Context) error {
+	for _, s := range d.holders {
+		err := s.RereadOthers(ctx)
+		if err != nil {
+			return err
+		}
+	}
+	d.leaveToSuccessors(ctx)
+	return nil
+}
