@@ -51,9 +51,14 @@ func (s *Store) lockStack(ctx context.Context, h record.Lock, allow func(*tx) (*
 	if h.Stack.IsZero() || h.Execution == "" {
 		return record.Lock{}, errors.New("a lock needs a stack and a run")
 	}
+	quiet := s.measureSilence(ctx, h.Stack)
 	keys, _ := s.keyFile() // SealerOf reports a bad key file
 	err := s.commits.do(&job{ctx: ctx, stack: h.Stack, run: h.Execution, f: func(t *tx) (err error) {
 		h.Taken, err = allow(t)
+		if err != nil {
+			return err
+		}
+		h.Silence, err = quiet.confirmedIn(t, h.Stack)
 		if err != nil {
 			return err
 		}

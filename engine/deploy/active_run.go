@@ -48,9 +48,9 @@ type activeRun struct {
 	names          *names.Table // from announce on
 	records        *state.Stack // as committed
 	atStart        *state.Stack
-	decisions      *decide.Shared          // nil in a run that changes only the store
-	hosts          map[string]record.Owner // of earlier runs; see loadHosts
-	slots          chan struct{}           // one slot for each of --parallel
+	decisions      *decide.Shared     // nil in a run that changes only the store
+	earlierRuns    []record.Execution // see loadEarlierRuns
+	slots          chan struct{}      // one slot for each of --parallel
 
 	// For the run's summary; see record.Execution.
 	outputSources map[string][]record.Ref
@@ -93,7 +93,7 @@ func begin(ctx context.Context, env Env, lock record.Lock, g *template.Graph, pa
 	if g != nil {
 		s.stackSecrets.add(g.Parameters)
 	}
-	return s, s.loadHosts(ctx)
+	return s, s.loadEarlierRuns(ctx)
 }
 
 // readUsable reads a stack's state. It returns an error if a record is damaged or a move was interrupted, because the

@@ -7,7 +7,6 @@ import (
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
 )
@@ -26,44 +25,32 @@ func (t *task) awaitEarlierCall(ctx context.Context) ending {
 	return t.sleepUntil(ctx, t.inFlightUntil(rec), words.RunDeadRunsCall.With())
 }
 
-// unanswered returns the record's last create attempt if it may still be in transit, or nil. An attempt for which the
-// service has returned a request ID has arrived.
-func unanswered(rec *record.Record) *record.Attempt {
-	if a := rec.Intent.Last(); a != nil && a.Outcome == verdict.Sent && a.Request == "" {
-		return a
-	}
-	return nil
-}
-
-// loadHosts loads which machine each earlier run used, if any record has an unanswered call or a started rollout.
-func (s *activeRun) loadHosts(ctx context.Context) error {
+// loadEarlierRuns loads the stack's runs, if any record has an unanswered call or a started rollout.
+func (s *activeRun) loadEarlierRuns(ctx context.Context) error {
 	mayHaveOpenCall := func(r record.Record) bool {
-		return r.InFlight != nil || unanswered(&r) != nil || r.PendingRollout.Started()
+		return r.InFlight != nil || r.UnansweredCreate() != nil || r.PendingRollout.Started()
 	}
 	if !slices.ContainsFunc(s.atStart.Records(), mayHaveOpenCall) {
 		return nil
 	}
-	return s.env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(s.stack)
-		s.hosts = map[string]record.Owner{}
-		for _, run := range runs {
-			s.hosts[run.ID] = run.Owner
-		}
+	return s.env.Store.Read(ctx, func(v record.View) (err error) {
+		s.earlierRuns, err = v.Executions(s.stack)
 		return err
 	})
 }
 
-// sentBy returns the latest time, by our clock, at which an earlier run can have journaled a call. Another machine's
-// clock cannot be trusted, so for a run on another machine it returns the time at which this run took the lock (S46).
+// sentBy returns the latest time, by our clock, at which an earlier run can have journaled a call. The recorded time
+// counts only for a run on this machine, because another machine's clock cannot be trusted (S46).
 func (s *activeRun) sentBy(run string, recorded time.Time) time.Time {
-	owner, known := s.hosts[run]
-	if !known && s.lock.Taken != nil {
-		owner = s.lock.Taken.Owner
-		known = true
+	sender := s.lock.Owner
+	if at := slices.IndexFunc(s.earlierRuns, func(e record.Execution) bool { return e.ID == run }); at >= 0 {
+		sender = s.earlierRuns[at].Owner
+	} else if s.lock.Taken != nil {
+		sender = s.lock.Taken.Owner
 	}
 	//seed:foreign-clock
-	if known && (!owner.SharesHost(s.lock.Owner) || owner.BootID != s.lock.Owner.BootID) { // CI runners often share a host name.
-		return s.lock.Since
+	if !sender.SharesClock(s.lock.Owner) {
+		return record.SentBy(s.earlierRuns, run, s.lock.Begun())
 	}
 	return earlier(recorded, s.now()) // The clock may have been set back.
 }
@@ -80,7 +67,7 @@ func (s *activeRun) inFlightUntil(rec *record.Record) (until time.Time) {
 	if c := rec.InFlight; c.Unanswered() && c.Execution != s.lock.Execution {
 		until = s.sentBy(c.Execution, c.SentAt).Add(c.Deadline)
 	}
-	if a := unanswered(rec); a != nil && a.Execution != s.lock.Execution {
+	if a := rec.UnansweredCreate(); a != nil && a.Execution != s.lock.Execution {
 		sent := s.sentBy(a.Execution, a.SentAt)
 		if !rec.AckedAt.IsZero() { // A recovery has already waited for it, but the attempt stays on the record for good.
 			sent = earlier(sent, a.SentAt)

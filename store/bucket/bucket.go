@@ -26,8 +26,10 @@ type Bucket interface {
 type Object struct {
 	Body     []byte
 	Tag      string
-	Modified time.Time     // by the server's clock
-	Age      time.Duration // by the server's clock alone, so a wrong local clock does not change it
+	Modified time.Time // by the server's clock
+	Age      time.Duration
+	// HasServerAge is set if Age is by the server's clock alone, so that a wrong local clock does not change it.
+	HasServerAge bool
 }
 
 // Definite answers. After any other error a write may or may not have happened.

@@ -137,6 +137,7 @@ func (b *Bucket) Get(ctx context.Context, key string) (o bucket.Object, err erro
 		o.Modified = aws.ToTime(out.LastModified)
 		if now, ok := middleware.GetServerTime(out.ResultMetadata); ok && out.LastModified != nil {
 			o.Age = max(0, now.Sub(o.Modified))
+			o.HasServerAge = true
 		}
 		o.Body, err = bucket.ReadBody(ctx, out.Body)
 		return err

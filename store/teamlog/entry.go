@@ -52,6 +52,7 @@ type Entry struct {
 	At       Position  // where the log stands after it
 	Modified time.Time // by the server's clock
 	Written  time.Time // the same moment on this machine's clock
+	IsDated  bool      // Written is right even if this machine's clock is wrong; see bucket.Object.HasServerAge
 }
 
 // changeLine precedes each value in the body.

@@ -95,6 +95,7 @@ func (l *Log) get(ctx context.Context, s record.StackID, n uint64) (Entry, error
 	e.At = Position{n, digest(o.Body)}
 	e.Modified = o.Modified
 	e.Written = time.Now().Add(-o.Age)
+	e.IsDated = o.HasServerAge
 	if err != nil {
 		return e, fmt.Errorf("%s: %w", entryKey(s, n), err)
 	}

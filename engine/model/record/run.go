@@ -48,13 +48,16 @@ type Lock struct {
 	Source []byte `json:"-"`
 	// Taken is the lock that this one replaced. Its owner may still send calls until their deadline.
 	Taken *Lock `json:"taken,omitempty"`
+	// Silence is how long no run had written to the stack before this lock, at least. A team store measures it by its
+	// server's clock, and only if an earlier run has stopped short.
+	Silence time.Duration `json:"silence,omitempty"`
 }
 
 // Begun returns the Execution that is stored when the lock's run starts.
 func (h Lock) Begun() Execution {
 	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
 		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis, Request: h.Request,
-		Release: h.Release, Withheld: h.Withheld, Finishes: h.Finishes}
+		Release: h.Release, Withheld: h.Withheld, Finishes: h.Finishes, Silence: h.Silence}
 }
 
 // Fence returns the token with which the lock's owner writes to the store.
@@ -81,6 +84,7 @@ type Execution struct {
 	Release  *Release            `json:"release,omitempty"`  // see Lock
 	Withheld []Address           `json:"withheld,omitempty"` // see Lock
 	Finishes string              `json:"finishes,omitempty"` // see Lock
+	Silence  time.Duration       `json:"silence,omitempty"`  // see Lock
 	// Epoch is the epoch of the run's lock. Earlier releases stored none.
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Refused is set if the run changed nothing, because its changes were stale, blocked or not approved.
