@@ -92,19 +92,28 @@ func (t *tx) prunePlans(stack record.StackID, fingerprint, key string) error {
 	return nil
 }
 
-// ForgetPlans removes a stack that has only plans. It refuses any other.
+// ForgetPlans removes a stack that has only plans and their sources. It refuses any other.
 func (s *Store) ForgetPlans(ctx context.Context, stack record.StackID) error {
 	return s.writeUnlocked(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
-		var plans []string
+		var plans, sources []string
 		for _, table := range stackBuckets {
 			err := t.scan(table, stackKey(stack), "", func(key string, _ []byte) error {
-				if table != bucketPlans {
+				switch table {
+				case bucketPlans:
+					plans = append(plans, key)
+				case bucketSources:
+					sources = append(sources, key)
+				default:
 					return fmt.Errorf("forget the plans of %s: %w: it has more than plans", stack, record.ErrConflict)
 				}
-				plans = append(plans, key)
 				return nil
 			})
 			if err != nil {
+				return err
+			}
+		}
+		for _, key := range sources {
+			if err := t.remove(bucketSources, key); err != nil {
 				return err
 			}
 		}

@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"context"
 	"slices"
 	"strings"
 
@@ -24,7 +25,12 @@ func (v *view) predates(bucket string) bool {
 	return bucket == bucketSources && v.tx.Bucket([]byte(bucket)) == nil
 }
 
-// putSource stores the source of a run that has just begun, and removes those that are no longer needed.
+// SaveSource stores the source of a stack that a command has yet to start.
+func (s *Store) SaveSource(ctx context.Context, stack record.StackID, source record.Source) error {
+	return s.writeUnlocked(&job{ctx: ctx, stack: stack, f: func(t *tx) error { return t.putSource(stack, source) }})
+}
+
+// putSource stores the source of a run that has begun or is to follow, and removes those that are no longer needed.
 func (t *tx) putSource(stack record.StackID, s record.Source) error {
 	if len(s.Packed) == 0 {
 		return nil

@@ -12,6 +12,7 @@ package deploy
 
 import (
 	"context"
+	"encoding/json"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
@@ -54,6 +55,8 @@ type Env struct {
 	Ignored decide.Ignored
 	// Omitted may be nil.
 	Omitted decide.Omitted
+	// Settings is stored with a run's source; see template.Source.Settings.
+	Settings json.RawMessage
 }
 
 func (e Env) forPlan() decide.Env {

@@ -2,12 +2,14 @@ package deploy
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -21,8 +23,20 @@ import (
 // stored without the key that encrypts the source.
 func (e Env) addSource(lock *record.Lock, g *template.Graph) {
 	if g != nil && e.Sealer.HasKey() {
-		lock.Basis.Source, lock.Source = g.Source(e.Sealer).Pack(e.Sealer)
+		source := PackSource(g, e.Settings, e.Sealer)
+		lock.Basis.Source, lock.Source = source.Digest, source.Packed
 	}
+}
+
+// PackSource returns a graph's source as the store keeps it. A graph that was bound from a source keeps that source's
+// settings. The sealer must have a key.
+func PackSource(g *template.Graph, settings json.RawMessage, sealer value.Sealer) record.Source {
+	source := g.Source(sealer)
+	if !g.Stored() {
+		source.Settings = settings
+	}
+	digest, packed := source.Pack(sealer)
+	return record.Source{Digest: digest, Packed: packed}
 }
 
 // A rollback undoes a replacement in three steps: the old generation becomes current, its dependents are updated, and

@@ -51,6 +51,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
+	lock.Since = env.Clock.Now().UTC() // Asking git takes time, and the lock's Silence counts back from here.
 	lock, err = env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err
@@ -120,11 +121,10 @@ func (e Env) describePlan(ctx context.Context, lock *record.Lock, r *Request) {
 	lock.Release = r.Release
 	lock.Withheld = r.withheld()
 	lock.Basis = p.Basis
-	deploysFiles := p.Verb == plan.VerbDeploy && p.Basis.AsOf == ""
-	if deploysFiles && p.Basis.Git.Commit == "" && e.Git != nil {
+	if p.DeploysFiles() && p.Basis.Git.Commit == "" && e.Git != nil {
 		lock.Basis.Git = e.withSafeTexts(ctx, e.Git(ctx, lock.Template), p)
 	}
-	if !deploysFiles {
+	if !p.DeploysFiles() && p.Basis.FromStore == "" {
 		lock.Basis.Checkout = record.Checkout{WorkTree: e.WorkTree}
 	}
 	if len(p.Removes) > 0 {

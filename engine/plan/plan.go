@@ -129,7 +129,9 @@ func (p *Plan) HasTemplate() bool {
 }
 
 // DeploysFiles reports whether p deploys the user's template files, as opposed to a template from the store.
-func (p *Plan) DeploysFiles() bool { return p.Verb == VerbDeploy && p.Basis.AsOf == "" }
+func (p *Plan) DeploysFiles() bool {
+	return p.Verb == VerbDeploy && p.Basis.AsOf == "" && p.Basis.FromStore == ""
+}
 
 // UseFiles turns a rollback or --as-of plan, which uses an earlier deploy's stored template, into an ordinary deploy
 // plan. A new plan with p's settings then reads the current template files.
@@ -137,6 +139,7 @@ func (p *Plan) UseFiles() {
 	p.Verb = VerbDeploy
 	p.Basis.AsOf = ""
 	p.Basis.Layers = nil
+	p.Basis.FromStore = ""
 }
 
 // Limits returns the logical IDs in Removes, without duplicates, or nil if there are none. It ignores Selected.

@@ -25,7 +25,7 @@ func (m *maker) disclosure(ctx context.Context, p *plan.Plan) *plan.Disclosure {
 		return provider.Schema(), true
 	}
 	var next, stored *template.Graph
-	if m.opts.Stored == nil {
+	if m.opts.Stored == nil && m.opts.Finishes == nil {
 		next = m.graph
 	} else {
 		stored = m.graph

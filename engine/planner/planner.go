@@ -84,6 +84,11 @@ type Options struct {
 	Unbuilt func(file string, line int) (plan.Source, bool)
 	// Stored is set if the graph is from an earlier run's source.
 	Stored *Stored
+	// Finishes is set if the graph is from the source of an unfinished deploy.
+	Finishes *Unfinished
+	// MissingAsset is set with Stored or Finishes. It returns the name of an asset of that source which one of the
+	// strings refers to and which does not exist, or "".
+	MissingAsset func(ctx context.Context, texts []string) (string, error)
 	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
 	InCloudFormation func(ctx context.Context, stack string) (bool, error)
 	// CloudFormation returns the client used to check whether the CloudFormation stack has changed during a trial. Nil
@@ -365,6 +370,9 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	m.annotate(p)
 	if o.Stored != nil {
 		o.Stored.describe(p)
+	}
+	if o.Finishes != nil {
+		o.Finishes.describe(p)
 	}
 	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
 	m.noteMoves(p)

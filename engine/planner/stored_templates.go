@@ -24,9 +24,6 @@ type Stored struct {
 	Layers map[string]string
 	// LostLayerOf returns the run whose template described a resource, if that template is gone, and otherwise nil.
 	LostLayerOf func(id string) *record.Execution
-	// MissingAsset returns the name of an asset of that run which one of the strings refers to and which no longer
-	// exists, or "".
-	MissingAsset func(ctx context.Context, texts []string) (string, error)
 }
 
 // describe sets a plan's source metadata from the earlier run instead of the current checkout.
@@ -46,7 +43,7 @@ func (st *Stored) describe(p *plan.Plan) {
 // blockIfAssetGone blocks a change that refers to an uploaded asset which no longer exists. The store keeps no copies
 // of assets (S51).
 func (m *maker) blockIfAssetGone(ctx context.Context, it *plan.Item, s *decide.Subject) {
-	if m.opts.Stored == nil || !it.CanRun() {
+	if m.opts.MissingAsset == nil || !it.CanRun() {
 		return
 	}
 	sent := s.Desired
@@ -56,7 +53,7 @@ func (m *maker) blockIfAssetGone(ctx context.Context, it *plan.Item, s *decide.S
 			sent[f.Path.Top()] = s.Desired[f.Path.Top()]
 		}
 	}
-	name, err := m.opts.Stored.MissingAsset(ctx, state.Scalars(value.OfMap(sent)))
+	name, err := m.opts.MissingAsset(ctx, state.Scalars(value.OfMap(sent)))
 	switch {
 	case err != nil:
 		it.Block(verdict.ReadFailed, words.AssetUnchecked.With(err))

@@ -72,7 +72,7 @@ var (
 			"The rollback cannot restore that change. If the change was a fix, deploy a template that has the fix.")
 	RollbackNoSource = define("back.no-source",
 		"the stack cannot be rolled back to %1, because %2. This rollback only deletes what %3 created")
-	RollbackCurrentAgain = defineRow("back.current-again", "current again", "The stack uses the old resource, %1, again.")
+	RollbackCurrentAgain = defineRow("back.current-again", "old one is used again", "The stack uses the old resource, %1, again.")
 	RollbackUntouched    = define("back.untouched",
 		"The runs that are being undone did not change this resource, so the rollback does not change it either.")
 	RollbackLeavesDrift     = define("back.leaves-drift", "others (a rollback leaves drift alone)")
@@ -157,7 +157,7 @@ var (
 	NotASecret      = define("source.not-a-secret",
 		"--parameters %1: a rollback accepts only secret parameters, and uses the stored values for the others")
 	AssetGone = defineRow("source.asset-gone", "code is gone",
-		"This resource needs the uploaded asset %1, which was deleted. Deploy from the source files instead.")
+		"This resource needs the uploaded asset %1, which was deleted or never arrived. Deploy from the source files instead.")
 	AssetUnchecked = defineRow("source.asset-unchecked", "code not checked",
 		"The resource's uploaded code could not be checked: %1")
 )

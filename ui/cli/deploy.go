@@ -38,7 +38,8 @@ To deploy a stack from a different source than last time, pass --stack once.` + 
   reclaim deploy orders.yaml --allow-replace Table --allow-data-loss Table
   reclaim deploy --allow-delete 'Api/*' --all-or-nothing
   reclaim deploy orders.yaml --take-over Logs=/aws/lambda/orders
-  reclaim deploy orders.yaml --resume`,
+  reclaim deploy orders.yaml --resume
+  reclaim deploy --finish e-5c6b32bd --take-lock e-5c6b32bd`,
 	flags: planFlags + mannerFlags + deleteFlags +
 		"allow-replace allow-revisions allow-unguarded allow-probably-yours decide plan resume take-lock",
 	flagHelp: flagHelp{"decide": "`ID=reclaim`[:PHYSICAL] confirms a resource that the plan found, or accepts one whose last request failed; " +

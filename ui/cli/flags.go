@@ -66,7 +66,7 @@ type options struct {
 // Flags that several commands share.
 const (
 	templateFlags = "stack parameters template-file tags config-env "
-	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move keep-drift undo-drift only no-refresh ignore-cloudformation throwaway as-of "
+	planFlags     = templateFlags + "context exclusively transform reset-parameter take-over move keep-drift undo-drift only no-refresh ignore-cloudformation throwaway as-of finish "
 	mannerFlags   = "all-or-nothing on-failure undo-updates strict no-wait full-wait timeout "
 	runFlags      = "yes scope events parallel "
 	deleteFlags   = runFlags + "allow-delete allow-data-loss "
@@ -105,6 +105,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.BoolVar(&o.NoRefresh, "no-refresh", false, "do not check for drift: read only what was edited, and its dependents")
 	f.StringSliceVar(&o.KeepDrift, "keep-drift", nil, "this time, keep the outside changes of `ID`, a type or a pattern")
 	f.StringSliceVar(&o.UndoDrift, "undo-drift", nil, "this time, undo the outside changes of `ID`, a type or a pattern")
+	f.StringVar(&o.Finish, "finish", "", "finish the release of `RUN` from the store, without a checkout")
 	f.StringVar(&o.AsOf, "as-of", "", "use the stored templates and parameters of `RUN`")
 	f.StringVar(&o.SavedPlan, "plan", "", "apply the saved `PLAN`: a file or a fingerprint")
 

@@ -87,12 +87,13 @@ func (s *session) resume(ctx context.Context, err error, verb string) error {
 	return err
 }
 
-// approveResume never takes the lock of a running process. One that this machine cannot see must be named (S33).
+// approveResume never takes the lock of a running process. One that this machine cannot see must be named, by
+// any of its runs (S33).
 func (s *session) approveResume(ctx context.Context, locked *workspace.LockedError, finish bool) error {
 	o := &s.opt
 	lock := locked.Lock
 	switch {
-	case lock.Alive == resource.Yes, o.takeLock != "" && o.takeLock != lock.Execution:
+	case lock.Alive == resource.Yes, o.takeLock != "" && !s.app.StackInfo.IsLockOfProcess(ctx, lock.Lock, o.takeLock):
 		return locked
 	case o.takeLock != "", o.resume && lock.Alive == resource.No:
 		return s.checkUnattended(o.Yes, lock.Stack.Scope, "")

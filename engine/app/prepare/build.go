@@ -67,7 +67,7 @@ type stackBuild struct {
 // buildSelection runs the builds of the selected stacks, except for those whose output is still in the folder. If any
 // stack has a build, it takes the folder's lock, which the caller releases.
 func (sl *Selector) buildSelection(ctx context.Context, s *Selection, lock *folderLock) error {
-	if !s.use.Build || s.Asked.AsOf != "" {
+	if !s.use.Build || s.Asked.AsOf != "" || s.Asked.Finish != "" {
 		return nil
 	}
 	file, err := sl.Project()

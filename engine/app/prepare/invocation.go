@@ -70,6 +70,9 @@ func nameByFlag(inv *command.Invocation, p *plan.Plan) {
 // InvocationOfPlanSet returns the command that repeats a plan set from the same folder. If the set came from a plan
 // file, the command makes new plans for the same stacks.
 func (pl *Planner) InvocationOfPlanSet(r *PlanSet) command.Invocation {
+	if r.Selection.Asked.Finish != "" {
+		return pl.invocationOfFinish(r.Selection.Asked)
+	}
 	inv := r.Selection.named()
 	plans := plansOf(r.Steps)
 	if r.Selection.File != "" {
@@ -199,6 +202,8 @@ func (pl *Planner) Invocation(c *Change) command.Invocation {
 func (pl *Planner) StoredRequest(c *Change) *command.Invocation {
 	inv := pl.Invocation(c)
 	switch {
+	case c.finishes != nil:
+		return c.finishes.first.Request
 	case c.Plan.Verb == plan.VerbRollback: // The run itself stores everything needed to resume a rollback.
 	case c.PlanSet != nil, MovesBetweenStacks(c.Plan):
 		inv.Targets = pl.selector.withAppFolder(inv)

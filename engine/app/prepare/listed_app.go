@@ -76,7 +76,7 @@ func (pl *Planner) checkExportersAsked(inv command.Invocation, importer string, 
 // to exactly those stacks.
 func namesListedStacks(inv command.Invocation, file project.File) bool {
 	isUnlisted := func(name string) bool { return file.Stacks[name].Name == "" }
-	isLimited := inv.Stack+inv.AsOf+inv.ConfigEnv+inv.Throwaway != "" || len(inv.Only) > 0 || inv.Verb == command.Watch
+	isLimited := inv.Stack+inv.AsOf+inv.Finish+inv.ConfigEnv+inv.Throwaway != "" || len(inv.Only) > 0 || inv.Verb == command.Watch
 	return len(inv.Targets) > 0 && !slices.ContainsFunc(inv.Targets, isUnlisted) && !isLimited
 }
 

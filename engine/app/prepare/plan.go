@@ -51,6 +51,7 @@ type Request struct {
 	synthesized *assembly.Assembly // see Use
 
 	ofRelease *release.StackRollback // set in the rollback of a whole release
+	finishes  *finishing             // set by --finish
 	second    *secondRound           // set if the stack has already run in this command
 
 	comparisons *comparisons // shared by the stacks that are planned together
@@ -72,6 +73,9 @@ func deploys(inv command.Invocation) bool {
 func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 	if r.second != nil && r.second.first.Saved != nil {
 		return pl.planPublishing(ctx, r.second)
+	}
+	if r.finishes != nil {
+		return pl.planFinish(ctx, r)
 	}
 	if r.AsOf != "" {
 		return pl.MakeAsOf(ctx, r)
@@ -306,6 +310,10 @@ func (pl *Planner) stackAfter(ctx context.Context, c *Change, earlier plan.Earli
 	}
 	w := *c.Stack
 	w.Earlier = earlier
+	if s := c.stored; s != nil {
+		w.Graph, err = planner.Bind(ctx, pl.PlanEnv(&w), s.Template, pl.storedBinding(&w, s), w.ID, runs, nil)
+		return &w, err
+	}
 	w.Graph, err = planner.Bind(ctx, pl.PlanEnv(&w), c.Target.Template, pl.bindingAgain(ctx, c), w.ID, runs, nil)
 	return &w, err
 }

@@ -64,6 +64,10 @@ func (pl *Planner) MoveRequest(flags []string) (move.Request, error) {
 // resource may have moved to or from.
 func (pl *Planner) addMoveOptions(o *planner.Options, w *workspace.Stack, t *Target, flags []string) error {
 	request, err := pl.MoveRequest(flags)
+	if o.Finishes != nil { // This folder's app and reclaim.yaml may be of another commit.
+		o.Move, err = move.ParseRequest(flags, nil)
+		return err
+	}
 	o.Move = request
 	o.Neighbours = func(ctx context.Context, q planner.NeighbourQuery) (planner.Neighbours, error) {
 		return pl.neighbours(ctx, w, t, request.Pairs, q)

@@ -35,6 +35,9 @@ func (pl *Planner) reopen(ctx context.Context, p *plan.Plan, r Request) (*Change
 	if p.Verb != plan.VerbDeploy {
 		return nil, words.PlanOfOtherVerb.With(words.Short(p.Fingerprint), p.Verb, pl.Command(pl.stackInfo.InvocationOf(p)))
 	}
+	if p.Basis.FromStore != "" {
+		return nil, words.FinishIsNotSaved.With(pl.Command(command.Finishing(p.Basis.FromStore)))
+	}
 	if p.Basis.AsOf != "" {
 		return pl.reopenStored(ctx, p, r)
 	}

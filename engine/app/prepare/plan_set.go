@@ -105,7 +105,7 @@ func (pl *Planner) buildAndPlan(ctx context.Context, s *Selection, lock *folderL
 	if !s.use.OnlyPlan {
 		pl.packBuiltCode(ctx, r)
 	}
-	if !s.IsSecondRound() {
+	if !s.IsSecondRound() && s.Asked.Finish == "" {
 		pl.findDropped(ctx, r)
 	}
 	return r, r.Err()
@@ -134,7 +134,7 @@ func (r *PlanSet) Command() (c Command, ok bool) {
 	plansDeploy := c.Verb == command.Plan || c.Verb == command.Deploy
 	c.Verb = command.Plan
 	c.Once = command.Once{}
-	return c, plansDeploy && c.AsOf == "" && !r.Selection.IsSaved()
+	return c, plansDeploy && c.AsOf == "" && c.Finish == "" && !r.Selection.IsSaved()
 }
 
 // Open is OpenCommand for an invocation.
@@ -176,7 +176,7 @@ func (pl *Planner) Replan(ctx context.Context, r *PlanSet, more command.Once) (*
 	}
 	_, hasCommand := r.Command()
 	switch {
-	case hasCommand, r.Selection.OfApp, c.Verb == command.Deploy: // The same command can simply run again.
+	case hasCommand, r.Selection.OfApp, c.Verb == command.Deploy, c.Finish != "": // The same command can simply run again.
 	case changes[0].Plan.DeploysFiles() && len(changes[0].Plan.Removes) == 0:
 		// A saved plan of the user's files: rebuild its command from the plan.
 		c = pl.commandOfPlan(changes[0])

@@ -3,6 +3,7 @@ package prepare
 import (
 	"cmp"
 
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 )
@@ -20,8 +21,19 @@ func (r *PlanSet) joinRelease() {
 		s.Change.Release = r.Selection.release
 	}
 	for _, s := range r.Steps {
-		r.Selection.release.Put(record.Member{Path: s.Path, Stack: s.stackBeside(planned[0])})
+		r.Selection.release.Put(record.Member{Path: s.Path, Stack: s.stackBeside(planned[0]), Stage: s.stage()})
 	}
+}
+
+// stage returns the CDK stage of the step's stack, or "".
+func (s *Step) stage() string {
+	switch {
+	case s.Request.CDK != nil:
+		return s.Request.CDK.Stage()
+	case s.Change != nil && s.Change.Plan.Basis.CDK.Stack != "":
+		return assembly.StageOf(s.Change.Plan.Template.Path)
+	}
+	return ""
 }
 
 // stackBeside returns the step's stack ID. For a step without a plan, the account and Region come from the CDK app, or
@@ -29,6 +41,9 @@ func (r *PlanSet) joinRelease() {
 func (s *Step) stackBeside(planned *Step) record.StackID {
 	if s.Change != nil {
 		return s.PlannedStack()
+	}
+	if !s.ID.IsZero() {
+		return s.ID
 	}
 	scope := planned.PlannedStack().Scope
 	if declared := s.Request.CDK; declared != nil {
@@ -46,6 +61,11 @@ func (r *PlanSet) MarkPending(s *Step) {
 	if isMember && len(whole.Stacks) > 1 {
 		whole.Put(record.Member{Path: s.Path, Stack: stack, Pending: true})
 	}
+}
+
+// Assign records in the release what the command means to do in a step's stack. Call it before any stack starts.
+func (r *PlanSet) Assign(s *Step, a record.Assignment) {
+	r.Selection.release.Put(record.Member{Path: s.Path, Stack: s.PlannedStack(), Assignment: a})
 }
 
 // MarkSparesDeploy records in the release that the command leaves out a change which would overwrite somebody's deploy.

@@ -215,13 +215,14 @@ func (s *StoredTarget) Options(w *workspace.Stack) planner.Options {
 		Template: plan.TemplateRef{App: s.app, Given: s.Params.GivenArgs(w.Graph.Parameters, fileutil.Absolute)},
 		Set:      set,
 		Notes:    s.notes,
-		Stored: &planner.Stored{Run: s.Run, AsOf: s.layers.Top().ID, Layers: s.layers.taken, LostLayerOf: s.lostLayerOf,
-			MissingAsset: missingUpload(w)},
+		Stored:   &planner.Stored{Run: s.Run, AsOf: s.layers.Top().ID, Layers: s.layers.taken, LostLayerOf: s.lostLayerOf},
+
+		MissingAsset: missingUpload(w),
 	}
 }
 
 // missingUpload returns a function that finds an asset that the given strings refer to and that is no longer published.
-// It implements planner.Stored.MissingAsset.
+// It implements planner.Options.MissingAsset.
 func missingUpload(w *workspace.Stack) func(context.Context, []string) (string, error) {
 	return func(ctx context.Context, texts []string) (string, error) {
 		for _, upload := range assetsOf(w) {

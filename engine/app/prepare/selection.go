@@ -32,6 +32,7 @@ import (
 //	reclaim deploy data api         stacks of reclaim.yaml                     listedMembers
 //	reclaim deploy ci.plan          a plan file with several stacks            savedMembers
 //	reclaim deploy app.yaml         one template, or one saved plan            selection_one.go
+//	reclaim deploy --finish RUN     what an unfinished deploy has left         plan_finish.go
 //	reclaim rollback RUN            stacks in the store, as for a destroy      selection_one.go
 
 // Select finds the stacks that an invocation names, and runs their CDK app. Planner.Plan runs their builds.
@@ -53,6 +54,8 @@ func (sl *Selector) Select(ctx context.Context, inv command.Invocation, use Use)
 		err = sl.selectRun(ctx, s)
 	case inv.Verb == command.Destroy, inv.Verb == command.Export:
 		err = sl.selectToDestroy(ctx, s)
+	case inv.Finish != "":
+		err = sl.selectToFinish(ctx, s)
 	case !use.OneTemplate && sl.NamesApp(inv):
 		err = sl.selectApp(ctx, s, use)
 	default:
@@ -167,6 +170,14 @@ func newMember(path, name, file string, r Request) *Member {
 	})}
 }
 
+// knownPlan returns the member's saved plan or the plan that it finishes, or nil.
+func (m *Member) knownPlan() *plan.Plan {
+	if m.Request.finishes != nil {
+		return m.Request.finishes.Planned
+	}
+	return m.Saved
+}
+
 // Region returns the Region that the CDK app specifies for the stack, or "".
 func (m *Member) Region() string {
 	if m.Request.CDK == nil {
@@ -201,6 +212,9 @@ func (sl *Selector) projectFor(inv command.Invocation) (project.File, error) {
 // NamesApp reports whether an invocation means an app rather than one template, without running anything.
 // A reclaim.yaml with errors lists no stacks here. Select returns those errors.
 func (sl *Selector) NamesApp(inv command.Invocation) bool {
+	if inv.Finish != "" {
+		return true
+	}
 	if bundleOf(inv) != "" {
 		return deploys(inv) // Other commands reject a multi-stack plan file like any other saved plan.
 	}

@@ -147,8 +147,8 @@ func (m *Member) Takes(arg string) bool {
 }
 
 func (m *Member) parameterNames() []string {
-	if m.Saved != nil {
-		return m.Saved.Template.Parameters.Keys()
+	if p := m.knownPlan(); p != nil {
+		return p.Template.Parameters.Keys()
 	}
 	if t := m.Template(); t != nil {
 		return t.ParameterNames()
@@ -156,11 +156,11 @@ func (m *Member) parameterNames() []string {
 	return nil
 }
 
-// HasResource reports whether a logical ID or name matches a resource in the stack's saved plan, or else in its
+// HasResource reports whether a logical ID or name matches a resource in the stack's known plan, or else in its
 // template or records.
 func (sl *Selector) HasResource(ctx context.Context, m *Member, typed string) (bool, error) {
-	if m.Saved != nil {
-		return Knows(m.Saved.Names(), typed), nil
+	if p := m.knownPlan(); p != nil {
+		return Knows(p.Names(), typed), nil
 	}
 	if t := m.Template(); t != nil {
 		if m.names == nil {

@@ -66,6 +66,7 @@ type Part struct {
 	awaitOthers    func(users []string) (behind string)
 	otherPlans     []*plan.Plan                       // see deploy.Request
 	changeOfReader func(state.Use) (*plan.Item, bool) // see deploy.Request
+	earlyUpload    sync.Once                          // see uploadAhead
 	attempt        *advise.Attempt                    // nil until it runs
 }
 

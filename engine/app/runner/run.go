@@ -65,6 +65,11 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	if err := rn.beforeFirstStack(ctx, p.Parts, deferred, control); err != nil {
 		return Ran{}, err
 	}
+	pending := pendingDeploys(p, runs)
+	if err := rn.storeAssignments(ctx, p, pending); err != nil {
+		return Ran{}, err
+	}
+	stopUploads := rn.uploadAhead(ctx, pending, control)
 	// The dispatcher calls begin and end on this goroutine. Only the function that begin returns runs concurrently.
 	stacks := rn.planner.NewDispatcher(p.steps)
 	begin := func(step *prepare.Step) func() {
@@ -99,6 +104,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		return runs[step].state()
 	}
 	stacks.Run(begin, end)
+	stopUploads()
 	wasInterrupted := control.IsInterrupted(ctx) && len(ended) < len(p.steps)
 	ctx = context.WithoutCancel(ctx)
 	all := lists.Map(p.steps, func(s *prepare.Step) *StackRun { return runs[s] })

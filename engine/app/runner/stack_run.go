@@ -43,6 +43,9 @@ type StackRun struct {
 // runStack runs one stack and stores the result in r. If the user declined all of its changes, the stack is skipped and
 // the other stacks continue.
 func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control) {
+	if r.Part != nil {
+		r.Part.endEarlyUpload()
+	}
 	r.Outdated, r.Err = rn.planner.NeedsNewPlan(ctx, r.Step)
 	if r.Err == nil {
 		r.Err = rn.planner.CheckRecreated(ctx, r.Step)

@@ -57,6 +57,8 @@ func (c *checkout) isOwn(run *record.Execution) bool {
 	mine, theirs := c.plan.Basis.Checkout.WorkTree, run.Basis.Checkout.WorkTree
 	isSameUser := run.Owner.IsSameUser(c.self)
 	switch {
+	case run.Basis.FromStore != "": // Its owner has finished somebody's files, without having them.
+		return false
 	case !c.hasOwnStore && !isSameUser:
 		return false
 	case theirs == mine:

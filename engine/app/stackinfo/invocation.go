@@ -113,6 +113,10 @@ func NameStackOfApp(inv *command.Invocation, ref *plan.AppRef, dir string) {
 // InvocationOfSaved returns the command that deploys a saved plan. name is its file or its fingerprint.
 func (si *Reader) InvocationOfSaved(p *plan.Plan, name string) command.Invocation {
 	inv := command.Invocation{Verb: command.Deploy, Run: si.Asked.Run}
+	if p.Basis.FromStore != "" { // Such a plan is always made anew.
+		inv.Finish = p.Basis.FromStore
+		return inv
+	}
 	inv.SavedPlan = name
 	inv.Parameters = p.Secrets(si.InvocationOf(p).Parameters)
 	inv.TakeOver = TakeOverValues(p.TakeOvers())

@@ -1,6 +1,9 @@
 package stackinfo
 
 import (
+	"context"
+	"maps"
+
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
@@ -54,6 +57,15 @@ func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *com
 // openTakeOvers returns the items of a plan whose take-over has not happened.
 func openTakeOvers(v record.View, p *plan.Plan) *plan.Plan {
 	return p.Filter(func(it *plan.Item) bool { return it.Action == action.Adopt && !takenOver(v, p.Stack, it) })
+}
+
+// OpenTakeOvers returns the take-overs of a plan that have not happened, as physical IDs by logical ID. It is never nil.
+func (si *Reader) OpenTakeOvers(ctx context.Context, p *plan.Plan) map[string]string {
+	open := map[string]string{}
+	maps.Copy(open, optional.Value(workspace.Read(ctx, si.Workspace, func(v record.View) (map[string]string, error) {
+		return openTakeOvers(v, p).TakeOvers(), nil
+	})))
+	return open
 }
 
 // takenOver reports whether a planned take-over has happened, so that a suggested command need not repeat it.

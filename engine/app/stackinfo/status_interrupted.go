@@ -138,6 +138,9 @@ func (m member) isRunning() bool { return m.lock != nil && m.lock.Alive == resou
 // with the same verb count. Damaged runs and locks are skipped.
 func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, error) {
 	members := []member{{Member: record.Member{Path: of.Stack.Name, Stack: of.Stack}}}
+	if of.Release != nil && len(of.Release.Stacks) == 1 {
+		members[0].Assignment = of.Release.Stacks[0].Assignment
+	}
 	if of.Release != nil && len(of.Release.Stacks) > 1 {
 		members = lists.Map(of.Release.Stacks, func(m record.Member) member { return member{Member: m} })
 	}

@@ -20,8 +20,8 @@ type Ignores []Ignore
 // Ignore is one path of one entry under ignore: or omit:.
 type Ignore struct {
 	// Target is a logical ID, a type, or a construct path, which covers all resources below it.
-	Target string
-	Path   value.Path
+	Target string     `json:"target"`
+	Path   value.Path `json:"path"`
 
 	everyStack       bool // it stands at the top of the file, so most stacks may lack its target
 	targetAt, pathAt template.Problem

@@ -34,6 +34,9 @@ type Source struct {
 	Uploads    []upload          `json:"uploads,omitempty"`
 	Tags       map[string]string `json:"tags,omitempty"`
 	MayBeEmpty bool              `json:"mayBeEmpty,omitempty"`
+
+	// Settings is the deploy's project.Settings, which this package cannot import. Binding does not read it.
+	Settings json.RawMessage `json:"settings,omitempty"`
 }
 
 type sourceFile struct {

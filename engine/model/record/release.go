@@ -40,6 +40,19 @@ type Member struct {
 	// CleanUp is the SHA-256 of the stack's template if the stack's only changes were removals. Without an approval, such
 	// a stack gets no run and is not pending, so only this value links the command to the one that finishes its work.
 	CleanUp string `json:"cleanUp,omitempty"`
+	// Stage is the stack's CDK stage, or "".
+	Stage string `json:"stage,omitempty"`
+	Assignment
+}
+
+// An Assignment is what a deploy command meant to do in one stack, so that another machine can finish that work. It is
+// empty for a stack that had no plan when the command began, and in commands up to version 0.7.
+type Assignment struct {
+	Plan string `json:"plan,omitempty"` // the fingerprint
+	// Source is the digest of the stack's Source. It is "" in a release of one stack, whose run stores the digest.
+	Source string `json:"source,omitempty"`
+	// Only has the logical IDs to which --only or the user's ticks limited the command, or is nil.
+	Only []string `json:"only,omitempty"`
 }
 
 // Has reports whether the command selected a stack.
@@ -72,8 +85,8 @@ func (r *Release) At(path string) (stack StackID, found bool) {
 	return r.Stacks[i].Stack, true
 }
 
-// Put adds a member, or replaces the one that has its path. Pending and CleanUp stay set, since earlier runs have
-// stored them.
+// Put adds a member, or replaces the one that has its path. Fields that are set stay so, since earlier runs have stored
+// them.
 func (r *Release) Put(member Member) {
 	i := slices.IndexFunc(r.Stacks, func(m Member) bool { return m.Path == member.Path })
 	if i < 0 {
@@ -82,5 +95,9 @@ func (r *Release) Put(member Member) {
 	}
 	member.Pending = member.Pending || r.Stacks[i].Pending
 	member.CleanUp = cmp.Or(member.CleanUp, r.Stacks[i].CleanUp)
+	member.Stage = cmp.Or(member.Stage, r.Stacks[i].Stage)
+	if member.Plan == "" {
+		member.Assignment = r.Stacks[i].Assignment
+	}
 	r.Stacks[i] = member
 }

@@ -35,6 +35,9 @@ type Basis struct {
 	// Layers has what a run with AsOf takes from other templates than Source. It maps a logical ID, or OutputPrefix and an
 	// output's name, to the run that has stored the template, or to "" if the stack lacked that resource or output.
 	Layers map[string]string `json:"layers,omitempty"`
+	// FromStore is set by "deploy --finish" to the run whose command it finishes. The other fields describe that
+	// command's files, and not those of the machine that finished it.
+	FromStore string `json:"fromStore,omitempty"`
 	// LacksTarget is set on a rollback that has no stored template to return to, as after a stack's first deploy.
 	LacksTarget bool `json:"lacksTarget,omitempty"`
 	// Git is the deployed commit. Plans omit it, because a fingerprint must not depend on the commit.

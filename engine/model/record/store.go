@@ -150,6 +150,9 @@ type Store interface {
 	// SavePlan stores a plan. It is the only write of a read-only command (S37). After ErrReadOnly, such a command can
 	// continue without a stored plan.
 	SavePlan(ctx context.Context, s StackID, fingerprint string, plan []byte) error
+	// SaveSource stores the source of a stack that a command has yet to start. It needs no lock, and deletes other
+	// sources as Acquire does.
+	SaveSource(ctx context.Context, s StackID, source Source) error
 	// AddEvidence stores what a run learned after it lost the lock (S34).
 	AddEvidence(ctx context.Context, e Evidence) error
 	// Emergency writes evidence beside the store when the store itself cannot be written, and returns the file's path.

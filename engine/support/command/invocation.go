@@ -35,6 +35,7 @@ type Inputs struct {
 	Exclusively          bool     `json:"exclusively,omitempty"`
 	Context              []string `json:"context,omitempty"`
 	AsOf                 string   `json:"asOf,omitempty"`
+	Finish               string   `json:"-"` // A finishing run stores the request of the command that it finishes.
 	SavedPlan            string   `json:"plan,omitempty"`
 	Parameters           []string `json:"parameters,omitempty"`
 	Tags                 []string `json:"tags,omitempty"`
@@ -118,6 +119,7 @@ func (i *Invocation) flags() []flag {
 		{"exclusively", planning, i.Exclusively},
 		{"context", "plan deploy destroy export", i.Context},
 		{"as-of", planning, i.AsOf},
+		{"finish", planning, i.Finish},
 		{"plan", "deploy", i.SavedPlan},
 		{"on-failure", planning, i.OnFailure},
 		{"release", "rollback", i.Release},
@@ -190,6 +192,9 @@ func PlanOf(target, stack string) Invocation {
 func ReleaseRollback(run string) Invocation {
 	return Invocation{Verb: Rollback, Targets: []string{run}, Inputs: Inputs{Release: true}, Run: Run{UndoUpdates: new(true)}}
 }
+
+// Finishing returns the invocation that finishes the release of a run from the store.
+func Finishing(run string) Invocation { return Invocation{Verb: Deploy, Inputs: Inputs{Finish: run}} }
 
 // As returns the invocation with another verb.
 func (i Invocation) As(verb string) Invocation {
