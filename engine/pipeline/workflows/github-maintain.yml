@@ -13,7 +13,7 @@ on:
     inputs:
       action:
         type: choice
-        options: [roll-back-release, roll-back, take-lock, destroy]
+        options: [roll-back-release, roll-back, finish, take-lock, destroy]
       run:
         description: The run from the deploy's log, such as e-5c6b32bd
       stack:
@@ -23,7 +23,7 @@ on:
       delete:
         description: Resources that may be deleted, separated by commas
       replace:
-        description: Resources that a rollback may replace
+        description: Resources that may be replaced
       data-loss:
         description: Resources whose data may be lost
       overwrite:
@@ -88,6 +88,11 @@ jobs:
               exec reclaim rollback "${flags[@]}" \
                 ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
                 ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
+            finish)
+              : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
+              for value in $DECIDE; do flags+=(--decide="$value"); done
+              exec reclaim deploy "${flags[@]}" --finish="$RUN" --take-lock="$RUN" --allow-revisions \
+                ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} ;;
             take-lock)
               : "${STACK:?this action needs the name of a stack}"
               for value in $DECIDE; do flags+=(--decide="$value"); done
@@ -97,5 +102,5 @@ jobs:
               reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
               for value in $DECIDE; do flags+=(--decide="$value"); done
               exec reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
-            *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;
+            *) echo "ACTION must be roll-back-release, roll-back, finish, take-lock or destroy" >&2; exit 1 ;;
           esac

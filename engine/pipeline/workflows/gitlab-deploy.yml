@@ -199,6 +199,11 @@ reclaim-maintain-__ENV__:
           reclaim rollback "${flags[@]}" \
             ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
             ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
+        finish)
+          : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
+          for value in $DECIDE; do flags+=(--decide="$value"); done
+          reclaim deploy "${flags[@]}" --finish="$RUN" --take-lock="$RUN" --allow-revisions \
+            ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} ;;
         take-lock)
           : "${STACK:?this action needs the name of a stack}"
           for value in $DECIDE; do flags+=(--decide="$value"); done
@@ -208,5 +213,5 @@ reclaim-maintain-__ENV__:
           reclaim status -- "$STACK" # accepts only a stack in the store, because a path would run the app
           for value in $DECIDE; do flags+=(--decide="$value"); done
           reclaim destroy "${flags[@]}" --all-or-nothing ${DELETE:+--allow-delete="$DELETE"} -- "$STACK" ;;
-        *) echo "ACTION must be roll-back-release, roll-back, take-lock or destroy" >&2; exit 1 ;;
+        *) echo "ACTION must be roll-back-release, roll-back, finish, take-lock or destroy" >&2; exit 1 ;;
       esac

@@ -171,9 +171,10 @@ func (p *teamProject) takeLockAndRollBack() {
 	release()
 	locker := runID.FindString(p.exits(0, "lock", "show", "Data", store).stdout)
 	p.maintain(0, inputs{"action": "take-lock", "stack": "Data", "run": locker})
+	p.maintain(0, inputs{"action": "finish", "run": locker})
+	p.hasTables(1)
 	p.job(0, "plan", trigger{})
 	p.job(0, "deploy", trigger{})
-	p.hasTables(1)
 
 	back := inputs{"action": "roll-back", "run": runID.FindString(p.exits(0, "history", "Data", store).stdout)}
 	p.maintain(4, back)
