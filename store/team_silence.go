@@ -11,9 +11,6 @@ import (
 // This file measures record.Lock.Silence, which shortens the wait for a dead run's last call (S46). Any failure gives a
 // silence of zero, and so the full wait.
 
-// dateMargin covers S3's dates, which have whole seconds and may come from different servers.
-const dateMargin = 2 * time.Second
-
 // mostUnlockedEntries is how many plans and decisions are skipped on the way back to the last entry of a run.
 const mostUnlockedEntries = 4
 
@@ -51,7 +48,7 @@ func (s *Store) measureSilence(ctx context.Context, stack record.StackID) silenc
 	if err != nil || !entry.IsDated {
 		return silence{}
 	}
-	return silence{length: max(began.Sub(entry.Written)-dateMargin, 0), at: newest.Position}
+	return silence{length: max(began.Sub(entry.Written)-record.SilenceMargin, 0), at: newest.Position}
 }
 
 // confirmedIn returns the length of the silence, or zero if the log has grown since. The run may then be alive.

@@ -29,11 +29,12 @@ func (t *task) settleRefusal(ctx context.Context, rec *record.Record, refusal er
 	retries.countWait(t.now().Sub(began))
 	markRefused(rec.Intent)
 	last := rec.Intent.Last()
+	last.Retries = retry || retries.shouldRetry(refusal)
 	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
 	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); err != nil {
 		return ends(event.Uncertain, err), false
 	}
-	return failed(refusal), retry || retries.shouldRetry(refusal)
+	return failed(refusal), last.Retries
 }
 
 // searchLeftover searches for an object that a failed create has left, and searches again once such an object would be

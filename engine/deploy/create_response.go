@@ -53,6 +53,11 @@ func (t *task) recordAnswer(ctx context.Context, s *decide.Subject, rec *record.
 	requestEnded := last.Request != "" && last.Outcome != verdict.MaybeRun
 	turnedDown := last.Outcome == verdict.Rejected && resource.Is(err, resource.Rejected)
 	last.Spent = requestEnded || turnedDown
+	needsNewToken := last.Spent && rec.Intent.Token != "" // The same token would return the same error.
+	// The refusal of a repeat says nothing of an earlier try that got no answer, and a new token could double its object (S11).
+	earlierTryOpen := !requestEnded && rec.Intent.MaybeExecuted()
+	couldDouble := needsNewToken && earlierTryOpen
+	last.Retries = last.Outcome == verdict.Rejected && !couldDouble && retries.shouldRetry(err)
 	detail := words.RunTry.With(last.N, last.Outcome, last.Code).String()
 	if werr := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCreating(rec.ID, rec.Gen), detail); werr != nil {
 		return ends(event.Uncertain, werr), false
@@ -64,13 +69,7 @@ func (t *task) recordAnswer(ctx context.Context, s *decide.Subject, rec *record.
 		//seed:read-before-retry
 		return proceed, false // It may have made an object, so the next round reads before anything is sent (S10).
 	}
-	needsNewToken := last.Spent && rec.Intent.Token != "" // The same token would return the same error.
-	// The refusal of a repeat says nothing of an earlier try that got no answer, and a new token could double its object (S11).
-	earlierTryOpen := !requestEnded && rec.Intent.MaybeExecuted()
-	if needsNewToken && earlierTryOpen {
-		return failed(err), false
-	}
-	retry = retries.shouldRetry(err)
+	retry = last.Retries
 	if retry && needsNewToken {
 		t.renewIntent(rec, s.Desired)
 	}

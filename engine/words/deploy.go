@@ -195,11 +195,11 @@ var (
 	RunDeletedFirst = define("run.deleted-first",
 		"deleted to make room for its replacement (generation %1)")
 	RunBackTo = define("run.back-to",
-		"nothing was created; the old resource (generation %1) is current again")
+		"nothing was created; the stack uses the old resource (generation %1) again")
 	RunCurrentAgain = define("run.current-again",
-		"current again: its replacement (generation %1) is rolled back")
+		"in use again: its replacement (generation %1) is rolled back")
 	RunRolledBack = define("run.rolled-back",
-		"rolled back: the old resource (generation %1) is current again")
+		"rolled back: the stack uses the old resource (generation %1) again")
 	RunTombstoneRestored = define("run.note-restored",
 		"%1 made Reclaim manage the resource again")
 	RunForgottenBy        = define("run.forgotten-by", "%1 by %2: %3")

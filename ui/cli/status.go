@@ -28,6 +28,7 @@ STACK can also be a CDK stage such as Prod, or a pattern such as 'Prod/*'.`,
 
 type stackJSON struct {
 	Stack        string                `json:"stack"`
+	Condition    *stackinfo.Condition  `json:"condition,omitempty"` // of an unfinished release
 	Lock         *workspace.Lock       `json:"hold"`
 	Last         *runJSON              `json:"last"`
 	Counts       map[record.Status]int `json:"counts"`
@@ -51,6 +52,7 @@ type stackJSON struct {
 func stackToJSON(s *stackinfo.Status, records []record.Record) stackJSON {
 	return stackJSON{
 		Stack:        s.ID.String(),
+		Condition:    s.Condition,
 		Lock:         s.Lock,
 		Last:         runToJSON(s.Last),
 		Counts:       s.Counts,
@@ -85,6 +87,9 @@ func (s *session) status(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := s.app.StackInfo.AdviseFinishing(ctx, stacks); err != nil {
+		return err
+	}
 	s.app.MaskStacks(ctx, lists.Map(stacks, func(stack stackinfo.Status) record.StackID { return stack.ID })...)
 	location, _, err := s.app.StoreLocation()
 	if c := s.app.StoreCopy(); c != nil {
@@ -106,8 +111,12 @@ func (s *session) stackStatus(ctx context.Context, ids []record.StackID) error {
 		if err := cmp.Or(statusErr, stateErr); err != nil {
 			return err
 		}
-		result = append(result, stackToJSON(&status, state.Records))
-		texts = append(texts, s.page().Status([]stackinfo.Status{status})+"\n"+
+		own := []stackinfo.Status{status}
+		if err := s.app.StackInfo.AdviseFinishing(ctx, own); err != nil {
+			return err
+		}
+		result = append(result, stackToJSON(&own[0], state.Records))
+		texts = append(texts, s.page().Status(own)+"\n"+
 			s.page().RecordsOfNote(state.Records, state.Unreadable, s.app.Line("state", "list", s.app.ShortName(ctx, id))))
 	}
 	s.rep.result = result

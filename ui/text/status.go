@@ -20,6 +20,7 @@ import (
 // lines include:
 //
 //	orders-prod@123456789012/eu-west-1
+//	  DOWN       Partner (role) deleted, not created again; used by Hook
 //	  last       deploy e-9c41 began 1h ago, no end recorded
 //	  records    4 created, 1 creating
 //	  uncertain  OrdersRole
@@ -63,11 +64,15 @@ func (pg Page) stack(s stackinfo.Status) string {
 	w := pg.open()
 	w.line(bold, s.ID.String())
 	f := w.labelledLines(2, 11)
+	addCondition(f, s.Condition)
 	if s.Lock != nil {
 		f.toned(warn, "lock", LockLine(s.Lock))
 		w.signsOfLife(*s.Lock)
 	} else {
 		f.add("lock", "none")
+	}
+	if left := s.CallsEndBy.Sub(w.Now); left > 0 {
+		f.add("wait", describe.WaitForCalls(left))
 	}
 	if p := s.Progress; p != nil {
 		progress := howFar(p)
@@ -134,6 +139,24 @@ func (pg Page) stack(s stackinfo.Status) string {
 	}
 	w.nextCommands(f, "", s.Advice)
 	return w.String()
+}
+
+// addCondition says what is down and what is mixed. c may be nil.
+func addCondition(f labelledLines, c *stackinfo.Condition) {
+	if c == nil {
+		return
+	}
+	if len(c.Down) == 0 && !c.LacksPlans {
+		f.add("now", describe.NothingDown)
+	}
+	writer := describe.ConditionWriter{Width: f.w.width() - f.indent - f.column}
+	for _, l := range writer.Lines(c) {
+		if l.IsDown {
+			f.toned(bad, l.Label, l.Text)
+		} else {
+			f.toned(warn, l.Label, l.Text)
+		}
+	}
 }
 
 // unfinishedRelease names the stacks that a release never started, or is "".

@@ -163,7 +163,8 @@ func (o *joinedObject) chooseRemoval(newest newestPlan) *listedStep {
 //	14, refused    7, so no step     none
 func (o *joinedObject) joinWrites(newest newestPlan) (listed []*listedStep) {
 	writes := lists.Filter(o.all, func(s *listedStep) bool { return !s.planned.IsRemoval() && !o.isRestoredBy(s) })
-	if len(writes) == 0 {
+	isOutOfUse := last(o.all).RolledBack && o.end == 0 // Only its delete is left to list.
+	if len(writes) == 0 || isOutOfUse {
 		return nil
 	}
 	inheritCauses(writes)

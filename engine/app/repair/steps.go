@@ -102,6 +102,10 @@ type Step struct {
 	Untouched bool `json:"-"`
 	// Needless is set if an update is done because the run found nothing to change.
 	Needless bool `json:"-"`
+	// WasWaiting is set with NotChanged if the run was killed while it waited to send a refused create again.
+	WasWaiting bool `json:"-"`
+	// RolledBack is set if the object is the new side of a replacement that a rollback has undone.
+	RolledBack bool `json:"-"`
 	// ByLaterRun is set if a later run has removed the object.
 	ByLaterRun bool `json:"-"`
 	// Call is the call whose result the store lacks, or nil.

@@ -44,6 +44,16 @@ func (h *stackHistory) judge(s *trackedStep) {
 	default:
 		s.judgeUnsent(o, problem)
 	}
+	if s.State == StepFailed && s.record != nil && h.diedBeforeRetry(s.record) {
+		s.NotChanged = true
+		s.WasWaiting = true
+	}
+}
+
+// diedBeforeRetry reports whether the run was killed while it waited to send a refused create again. That is no failure.
+func (h *stackHistory) diedBeforeRetry(rec *record.Record) bool {
+	last := rec.Intent.Last()
+	return rec.Refused() && last.Retries && last.Execution == h.run.ID && h.run.Ended.IsZero()
 }
 
 // wasSkippedAfterRefusal reports whether the stopping run did not retry a step's first call, and neither a recovery nor

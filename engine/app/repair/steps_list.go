@@ -212,6 +212,7 @@ func (h *stackHistory) newStep(ref record.Ref, act StepAction) *trackedStep {
 		s.Type = o.record.Type
 		s.Physical = o.record.Physical
 		s.Rev = o.record.Rev
+		s.RolledBack = o.record.RolledBack
 	case o.tombstone != nil:
 		s.Type = o.tombstone.Type
 	}

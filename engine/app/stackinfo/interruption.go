@@ -25,7 +25,10 @@ type Interruption struct {
 	// Checkout is the commit that a deploy would use now. It is nil if this checkout lacks the templates, and empty without git.
 	Checkout *record.Git
 	// Destroy repeats the command if that was the destroy of an app. Otherwise it is nil.
-	Destroy *command.Invocation
+	Destroy   *command.Invocation
+	Condition *Condition // of all those stacks
+	// CanFinish is set if "deploy --finish" would accept the release. SuggestsFinish is set if that is the best way on.
+	CanFinish, SuggestsFinish bool
 }
 
 // An InterruptedStack is a stack that an unfinished release has started.
@@ -38,6 +41,7 @@ type InterruptedStack struct {
 	// Overtaken is set if a later run, other than Rollback, may have changed the stack.
 	Overtaken bool
 	IsOpen    bool // Run has stopped short, and its work has not ended
+	isLocked  bool // by Run
 }
 
 // Runs returns the stack's runs in the release, oldest first.
@@ -106,14 +110,16 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Int
 	if !si.isOfOtherCheckout(source) {
 		in.Checkout = checkoutOf(ctx, sourceFile(source))
 	}
-	return in, nil
+	si.addFinishing(ctx, in, members)
+	in.Condition, err = workspace.Read(ctx, si.Workspace, func(v record.View) (*Condition, error) { return si.conditionOfRelease(v, in) })
+	return in, err
 }
 
 // readInterrupted describes a member that has a run.
 func (m member) readInterrupted(v record.View) (InterruptedStack, error) {
 	p, planErr := plan.LoadUsable(v, m.run.Plan)
 	rollback, rollbackErr := m.readRollback(v)
-	st := InterruptedStack{Path: m.Path, Plan: p, Run: m.run, Rollback: rollback}
+	st := InterruptedStack{Path: m.Path, Plan: p, Run: m.run, Rollback: rollback, isLocked: m.lock != nil}
 	st.Overtaken = slices.ContainsFunc(m.runs[m.at+1:], func(later record.Execution) bool {
 		return mayHaveChangedStack(later) && !later.IsAutomaticRollbackOf(m.run)
 	})

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
@@ -47,6 +48,9 @@ type Status struct {
 	Live        *record.Execution
 	LiveIsMixed bool
 	Unended     *UnendedDeploy // nil unless the latest change is a deploy that has no end, and is not known to be running
+	Condition   *Condition     // nil unless a release is unfinished in this stack
+	// CallsEndBy is the time until which a run may have to wait for a killed run's last calls, or zero.
+	CallsEndBy time.Time
 
 	Counts      map[record.Status]int
 	Uncertain   []string     // logical IDs
@@ -82,16 +86,17 @@ type Status struct {
 	Retry       *command.Invocation // repeats an unfinished deploy of the stack or its app, or is nil
 	Fingerprint string              // of the last plan of Template, or ""
 
-	signedIn       record.Execution    // a run of the stopped command, or else the result of lastSignedIn
-	givenUp        bool                // it was destroyed and not planned again, though it may have left tombstones
-	mayHaveOrphans bool                // it has a tombstone, other than one that only detects a late create
-	finish         *command.Suggestion // finishes the import of a stack on trial
-	cancel         *command.Suggestion // cancels an unfinished export, unless Resume does
-	undoneRelease  string              // the run that deployed a release which another stack has rolled back, or ""
-	rollback       command.Suggestions // see rollbackOfUnfinished
-	restoring      command.Suggestions // resumes a rollback with fewer approvals than Resume
-	fixForward     *command.Suggestion // plans a reverted or corrected app after a rollback that cannot finish
-	destroy        *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
+	signedIn          record.Execution    // a run of the stopped command, or else the result of lastSignedIn
+	hasEarlierAttempt bool                // the release of Interrupted has run in this stack
+	givenUp           bool                // it was destroyed and not planned again, though it may have left tombstones
+	mayHaveOrphans    bool                // it has a tombstone, other than one that only detects a late create
+	finish            *command.Suggestion // finishes the import of a stack on trial
+	cancel            *command.Suggestion // cancels an unfinished export, unless Resume does
+	undoneRelease     string              // the run that deployed a release which another stack has rolled back, or ""
+	rollback          command.Suggestions // see rollbackOfUnfinished
+	restoring         command.Suggestions // resumes a rollback with fewer approvals than Resume
+	fixForward        *command.Suggestion // plans a reverted or corrected app after a rollback that cannot finish
+	destroy           *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
 }
 
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
@@ -210,6 +215,9 @@ func (si *Reader) status(v record.View, id record.StackID, shared statusCache) (
 	}
 	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
 	s.Advice = si.flagsFor(&s).Advice(s.Suggestions)
+	if s.StoppedShort {
+		si.addWait(&s, records, optional.Value(v.Executions(id)))
+	}
 	err := s.addLatestChange(v, records)
 	return s, err
 }
@@ -320,6 +328,9 @@ func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error
 		return err
 	}
 	if err := si.markEnded(v, s, runs); err != nil {
+		return err
+	}
+	if err := si.addCondition(v, s, runs); err != nil {
 		return err
 	}
 	if err := s.markRemoved(v, runs, shared.apps); err != nil {

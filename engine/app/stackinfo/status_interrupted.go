@@ -95,7 +95,9 @@ func (si *Reader) addInterrupted(v record.View, s *Status, work *release.OpenWor
 		return nil
 	}
 	if s.Interrupted.Verb == record.VerbDeploy {
-		s.Attempt = optional.Value(release.SpanOf(v, s.Interrupted)).Attempt
+		span := optional.Value(release.SpanOf(v, s.Interrupted))
+		s.Attempt = span.Attempt
+		s.hasEarlierAttempt = slices.ContainsFunc(span.Stacks, func(st release.StackSpan) bool { return st.Stack == s.ID && st.From < st.To })
 	}
 	s.NotReached = slices.Contains(waiting, s.ID)
 	at := slices.IndexFunc(members, func(m member) bool { return m.Stack == s.ID })

@@ -11,6 +11,7 @@
 //	-run UnderUndo                                 only stories with drift: undo; -run 'RandomEdits$' has the others
 //	-run OneRollback -first-undo 100 -undos 500    other releases that are undone, and more of them
 //	-run EachResourceHad -undos 300                more stories of partial deploys
+//	-run Finished -finishes 100                    more releases that are killed, and finished from the store
 //	-run Stage -first-api-story 9 -api-stories 100 other stories of a REST API's stages, and more of them
 //	-run Every/Function/Environment                each value of one property, openly and as a NoEcho parameter
 //
@@ -93,6 +94,11 @@
 // unticked row, or lacks an approval. Some are rolled back, first with only --yes. The cloud and the outputs then equal
 // those just before the release, only what the release wrote has got calls, and a repeat sends nothing. Each story is
 // played again with runs that do not store what they left out.
+//
+// # Releases that are finished
+//
+// A fifth search kills a release at each occasion. Every resource that the status calls new, old, not created or down must
+// be so in the cloud. The template is then removed, and "deploy --finish" must leave what a fresh deploy would.
 //
 // # Checks
 //

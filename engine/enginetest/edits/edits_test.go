@@ -25,6 +25,7 @@ var (
 	releases    = flag.Int("releases", 2, "one in this many of the random stories is a story of releases; 0 is none")
 	undos       = flag.Int("undos", 8, "how many random releases are undone")
 	firstUndo   = flag.Int("first-undo", 1, "the seed of the first of those releases")
+	finishes    = flag.Int("finishes", 4, "how many random releases are killed at each occasion, and finished")
 	apiStories  = flag.Int("api-stories", 8, "how many random stories of a REST API's stages are played")
 	firstAPI    = flag.Int("first-api-story", 1, "the seed of the first of those stories")
 	publishing  = flag.Int("publishing", 4, "one in this many of the random stories is about what an alias or stage serves; 0 is none")

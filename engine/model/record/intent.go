@@ -52,6 +52,8 @@ type Attempt struct {
 	Request string `json:"request,omitempty"`
 	// Spent is set once the request has ended. Repeating its client token would only return the same result.
 	Spent bool `json:"spent,omitempty"`
+	// Retries is set on a refusal that the run meant to wait out, such as a role that is not visible yet.
+	Retries bool `json:"retries,omitempty"`
 }
 
 // MaybeExecuted reports whether the attempt may have created an object.

@@ -11,6 +11,9 @@ import (
 // For example, a CI job dies as it sends PutRetentionPolicy. Its lock is taken 14 minutes later by S3's clock. The call was
 // stored before it was sent, so it is at least 14 minutes older than that lock, and its deadline has long passed.
 
+// SilenceMargin is taken off a measured Lock.Silence. S3's dates have whole seconds, and may come from different servers.
+const SilenceMargin = 2 * time.Second
+
 // SharesClock reports whether a process has used the clock of here. CI runners often share a host name, so the boot counts too.
 func (o Owner) SharesClock(here Owner) bool { return o.SharesHost(here) && o.BootID == here.BootID }
 

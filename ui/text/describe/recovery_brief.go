@@ -67,6 +67,19 @@ func Headline(f *recovery.Finding) string {
 	return f.Names.In(strings.Join(sentences, " "))
 }
 
+// HeadlineOfMismatch is Headline for a resource that is the user's, but has an ImmutableDifference.
+func HeadlineOfMismatch(f *recovery.Finding) string {
+	found := Headline(f)
+	if f.Why.Has(words.YoursByTag) {
+		found = "It has your deploy's tag."
+	}
+	var unused string
+	if f.Gen == 1 { // Its dependents wait for the create. Those of a replacement may still use the same name.
+		unused = "No resource of the stack uses it yet."
+	}
+	return words.Join(" ", found, ImmutableDifference(f).Full, unused)
+}
+
 func withoutLeadingID(sentence, physical string) string {
 	if rest, found := strings.CutPrefix(sentence, physical+" "); found {
 		return "It " + rest
@@ -101,6 +114,9 @@ func ImmutableDifference(f *recovery.Finding) Text {
 	}
 	return Text{Row: "but " + properties + " " + verb, Full: "Its " + properties + " " + verb + ", and cannot be changed in place."}
 }
+
+// BlockedRead marks a property that could not be read.
+const BlockedRead = "blocked (cannot be read)"
 
 // ShortID returns the name at the end of a queue's URL or an ARN. It returns any other ID unchanged.
 func ShortID(physical string) string { return idStart().ReplaceAllString(physical, "") }

@@ -222,7 +222,8 @@ func (e *Entry) SaysWithNoun() string {
 	switch meant := e.Item().Intended(); {
 	case e.Kind == SameChange, e.Kind == OneEdit, e.hasNothingToDelete():
 	case meant == action.Create:
-		return "new " + e.Noun + strings.TrimPrefix(says, "new")
+		earlierTry := e.Item().Why.Only(failedCreates...).Row() // "not created" would be untrue once the create has succeeded.
+		return "new " + e.Noun + strings.TrimPrefix(strings.TrimPrefix(says, "new"), earlierTry)
 	case meant == action.Delete:
 		return "deletes the " + e.Noun + strings.TrimPrefix(says, deletesIt)
 	case meant == action.Replace && e.Item().Loss != "":

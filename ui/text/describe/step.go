@@ -58,6 +58,9 @@ func StepStage(s *repair.Step) Stage {
 
 // StepState is the word for a step's state.
 func StepState(s *repair.Step) string {
+	if s.WasWaiting {
+		return "killed while waiting"
+	}
 	if s.NotChanged {
 		return "not changed"
 	}
@@ -67,12 +70,16 @@ func StepState(s *repair.Step) string {
 // StepSign is the sign of a step's action.
 func StepSign(s *repair.Step) string { return stepWordings[s.Action].sign }
 
-// StepName adds "(new)" or "(old)" to the name of a step's resource, if the step belongs to a replacement.
+// StepName adds "(new)", "(old)" or "(rolled back)" to the name of a step's resource, if the step belongs to a replacement.
 func StepName(s *repair.Step, name string) string {
-	if s.Side == "" || s.Action == repair.StepRestore {
+	side := string(s.Side)
+	if s.RolledBack {
+		side = "rolled back"
+	}
+	if side == "" || s.Action == repair.StepRestore {
 		return name
 	}
-	return strings.TrimSuffix(strings.TrimSuffix(name, " (old)"), " (new)") + " (" + string(s.Side) + ")"
+	return strings.TrimSuffix(strings.TrimSuffix(name, " (old)"), " (new)") + " (" + side + ")"
 }
 
 // StepResult says what has become of a step's object, such as "not deleted; it still has its items".
@@ -198,5 +205,7 @@ func (e *Entry) settingsRow() string {
 }
 
 // onlyTrueOfPlan has the reasons that a run makes outdated: "may be replaced", "renamed from…?" and "not created".
-var onlyTrueOfPlan = []words.Code{words.MayFollowAnew, words.MaybeRenamedFrom, words.RenamedIfFrom,
-	words.AllRefused, words.NotCreated, words.NotWritten, words.NoTrace}
+var onlyTrueOfPlan = append([]words.Code{words.MayFollowAnew, words.MaybeRenamedFrom, words.RenamedIfFrom}, failedCreates...)
+
+// failedCreates has the reasons of a create whose earlier try has made nothing.
+var failedCreates = []words.Code{words.AllRefused, words.NotCreated, words.NotWritten, words.NoTrace}

@@ -127,6 +127,8 @@ func StepFieldCells(f repair.StepField) []string {
 		inAWS = repeatCell(texts[0], texts[1], "as before")
 	case f.Shows == repair.ShowsUnread:
 		inAWS = "not read"
+	case f.Shows == repair.ShowsBlocked:
+		inAWS = BlockedRead
 	default:
 		inAWS = string(f.Shows)
 	}
@@ -158,6 +160,8 @@ func DocumentInAWS(f repair.StepField) string {
 		text = "neither as before nor as requested"
 	case repair.ShowsUnread:
 		text = "not read"
+	case repair.ShowsBlocked:
+		text = BlockedRead
 	}
 	if f.MayBeLate {
 		return text + mayBeLate
