@@ -180,7 +180,7 @@ func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		w.fault(awssim.Denied, "CreateTopic", 1)
-		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("Cause", "data:Events", "✗ + data Events", "· api the whole stack")
+		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("CAUSE", "data:Events", "✗ + data Events", "· api the whole stack")
 		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("shop run deployed")
 	})
 }
@@ -213,7 +213,7 @@ func TestTheResultOfAnAppBeginsWithWhatFailed(t *testing.T) {
 		u := w.openApp().size(120, 35).press("D").settle()
 		// The delay lets the log group finish before the topic's failure stops their stack.
 		w.cloud.AddFault(awssim.Fault{Operation: "GetTopicAttributes", Kind: awssim.AnsweredLate, Delay: time.Second})
-		u.press("Y").finish().sees("Cause", ">✗ + data Events", "✓ + api Queue", "try again").picture("app-failed")
+		u.press("Y").finish().sees("CAUSE", ">✗ + data Events", "✓ + api Queue", "try again").picture("app-failed")
 	})
 }
 

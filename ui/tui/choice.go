@@ -70,6 +70,20 @@ func answerText(choices []choice) widget.Text {
 	return choiceLines(choices, effectColumn(marked))
 }
 
+// briefChoices names all choices on one line, without their effects.
+func briefChoices(choices []choice) widget.Text {
+	var l widget.Line
+	for _, c := range choices {
+		press, name := c.label()
+		label := strong(" " + name + "   ")
+		if c.risky {
+			label = warn(label.Text)
+		}
+		l = l.With(key(press), label)
+	}
+	return widget.Text{l}
+}
+
 func effectColumn(choices []choice) int {
 	column := usualEffectColumn
 	for _, c := range choices {

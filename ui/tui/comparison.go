@@ -144,7 +144,7 @@ func briefCell(f *diff.Field) widget.Span {
 	case f == nil:
 		return plain(describe.None)
 	case isBlocked(f):
-		return warn("blocked")
+		return warn(describe.BlockedRead)
 	case describe.MayBeSecret(f):
 		return warn(withheld)
 	case differs(f) && !describe.IsSet(f.Observed):
@@ -179,7 +179,7 @@ func countUnlisted(properties []*comparedProperty) string {
 	if matching > 0 {
 		same = words.Plural(matching, "property matches", "properties match")
 	}
-	return words.Join(", ", more, same, counted("%d blocked", blocked), counted("%d unverified", unverified))
+	return words.Join(", ", more, same, counted("%d "+describe.BlockedRead, blocked), counted("%d unverified", unverified))
 }
 
 // cutTable aligns rows of equal length in columns. It shortens the widest columns until each row fits on one line.

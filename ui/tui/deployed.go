@@ -23,7 +23,7 @@ import (
 //	 CHANGED BY SOMEONE 2
 //	>≠ CatalogFirewall   + in tcp 22 from EVERYONE (0.0.0.0/0)
 //	 AS DEPLOYED 69
-//	 = Api               xeq9q0adf6                              ▸ 13
+//	 = Api               xeq9q0adf6                              ▸ +13
 //
 // Api is a "fold": one row for the 13 resources of a CDK construct. deployed_detail.go draws the pane below the list.
 

@@ -51,6 +51,8 @@ const (
 	fateCount
 )
 
+var finishedFates = []fate{fateLive, fateDone, fateRolledBack}
+
 var fates = [fateCount]struct {
 	heading, counted string
 	role             theme.Role
@@ -255,7 +257,6 @@ func (g *fateGroups) rows() (rows []widget.Row) {
 
 // summary says "2 edits live, 1 uncertain, 1 stack not started".
 func (g *fateGroups) summary(unit string, uncertain int) string {
-	finished := []fate{fateLive, fateDone, fateRolledBack}
 	var parts []string
 	add := func(f fate) {
 		count := counted("%d", g[f].units)
@@ -270,7 +271,7 @@ func (g *fateGroups) summary(unit string, uncertain int) string {
 			parts = append(parts, count+" "+fates[f].counted)
 		}
 	}
-	for _, f := range finished {
+	for _, f := range finishedFates {
 		add(f)
 	}
 	if len(parts) == 0 && g[fateNotRolledBack].units == 0 { // Not "none live", because a failed step may be live in part.
@@ -280,7 +281,7 @@ func (g *fateGroups) summary(unit string, uncertain int) string {
 		parts = append(parts, counted("%d uncertain", uncertain))
 	}
 	for f := range fateCount {
-		if !slices.Contains(finished, f) {
+		if !slices.Contains(finishedFates, f) {
 			add(f)
 		}
 	}

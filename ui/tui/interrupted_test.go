@@ -48,7 +48,7 @@ func TestADeleteThatAWSAcceptedIsNotShownAsUnanswered(t *testing.T) {
 		w.deploy("shop.yaml", logs("PayLogs", 7), "Cluster: {Type: AWS::ECS::Cluster}")
 		w.write("shop.yaml", logs("PayLogs", 7))
 		w.kill("shop.yaml", "GetResourceRequestStatus")
-		w.open("").press("enter").sees("DONE >✓ - Cluster cluster deleted").seesNo("no response", "live", "LIVE")
+		w.open("").press("enter").sees("DONE >✓ - Cluster cluster deleted").seesNo("no response", "edit live", "LIVE")
 	})
 }
 

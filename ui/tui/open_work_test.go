@@ -20,7 +20,7 @@ func TestScreensAfterAFixOfOneStack(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.fixOneStack()
 		u := w.open("").sees("1 needs you", "deploy unfinished", "deploy not started").picture("stacks-waiting")
-		u.press("enter").sees(liveJobLogs, "256 → 1024", "web the whole stack").seesNo("Cause")
+		u.press("enter").sees(liveJobLogs, "256 → 1024", "web the whole stack").seesNo("CAUSE")
 		u.sees("Z first rolls back the later deploy of api. Z leaves changes in data.").picture("recovery-after-fix")
 		u.press("P").sees("SiteLogs").press("D Y").sent("PutRetentionPolicy")
 		w.open("").seesNo("need", "unfinished", "not started")

@@ -82,6 +82,8 @@ func (s *orphansScreen) deployRow(st *stack, own []*topic, creates []widget.Row)
 	case st.mayBeRunning():
 		row.Mark = "*"
 		row.Text = "locked by " + st.Lock.Owner.User + "; it may still be running"
+	case st.Live != nil && (st.Condition == nil || st.Condition.HasChanged()):
+		row.Text += "; the release may be partly live"
 	case st.Live != nil:
 		row.Text += "; " + cmp.Or(describe.Commit(st.Live).Row, "the stack") + " is in service"
 	}

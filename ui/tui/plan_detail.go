@@ -85,6 +85,7 @@ func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 		out.Say(role, s.names.In(describe.WithShortID(it, sentence)))
 		role = theme.Plain
 	}
+	out.Say(theme.Plain, s.likenessOfRename(it))
 	return out
 }
 

@@ -3,8 +3,10 @@ package tui
 import (
 	"slices"
 
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -55,4 +57,38 @@ func (s *stackPlan) tickReplacing(old *plan.Item, both []*plan.Item) {
 		return
 	}
 	s.askRowName(old, cost(old), tick)
+}
+
+// likenessOfRename compares the two resources of a suspected rename within the stack, or is "".
+func (s *stackPlan) likenessOfRename(it *plan.Item) string {
+	if len(it.LooksMoved) != 1 {
+		return ""
+	}
+	ends := describe.MoveEnds(s.outline.Entry(it))
+	removed := lists.Filter(ends, func(end *plan.Item) bool { return end.Removal })
+	added := lists.Filter(ends, func(end *plan.Item) bool { return !end.Removal })
+	if len(removed) != 1 || len(added) != 1 || removed[0].Type != added[0].Type {
+		return ""
+	}
+	was, next := s.recordOf(removed[0]), added[0]
+	var same int
+	var different []string
+	for _, name := range lists.Unique(slices.Concat(next.Desired.Keys(), was.Params.Keys())) {
+		isGeneratedName := next.Name != "" && next.Desired.Text(name) == next.Name
+		switch {
+		case isGeneratedName, next.Desired[name].HasUnknown():
+		case value.Equal(next.Desired[name], was.Params[name]):
+			same++
+		default:
+			different = append(different, name)
+		}
+	}
+	sentence := "The new " + s.names.Of(next.ID) + " has the same type"
+	switch {
+	case len(different) > 0:
+		return sentence + ", but differs in " + some(different) + "."
+	case same > 0:
+		return sentence + ", and the same " + words.Count(same, "setting") + "."
+	}
+	return sentence + "."
 }

@@ -18,7 +18,7 @@ import (
 // This file makes the rows of the plan screen. Each heading is a describe.Class, and each row a describe.Entry:
 //
 //	 LOSES DATA 2
-//	>[ ] +- Catalog          replaces the database, loses all rows: …                             ▸ 3
+//	>[ ] +- Catalog          replaces the database, loses all rows: …                             ▸ +3
 //	 OPENS ACCESS 2                                                                      a shows more
 //	 [x] ~  CatalogFirewall  + in tcp 5432 from EVERYONE (0.0.0.0/0)                waits for Catalog
 //	     =  60 resources do not change; 1 note

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -44,10 +45,12 @@ type recoveryScreen struct {
 	// beforeRemoval is set if the user has come from the plan of a destroy or rollback, and so wants nothing created.
 	beforeRemoval bool
 
-	run     *record.Execution   // of the release; nil if there is none
-	release *interruptedRelease // nil until it is read
-	series  *series             // nil unless the release has just run in this UI
-	summary string              // "2 edits live, 1 unknown"; set by rows
+	run      *record.Execution       // of the release; nil if there is none
+	release  *interruptedRelease     // nil until it is read
+	series   *series                 // nil unless the release has just run in this UI
+	summary  string                  // "2 edits live, 1 unknown"; set by rows
+	fittedTo [2]int                  // the size of the terminal for which the rows were folded
+	digits   map[string]answerDigits // by the key of a topic
 
 	releasePoll  poller
 	revisionSeen string // of the store, at the last read of the release
@@ -83,7 +86,7 @@ func (s *planScreen) removes() bool {
 
 // newRecovery returns the screen of a stack and of a run's release. The run may be nil.
 func (m *model) newRecovery(id record.StackID, run *record.Execution) *recoveryScreen {
-	s := &recoveryScreen{stacks: m.home.interruptedWith(id), run: run}
+	s := &recoveryScreen{stacks: m.home.interruptedWith(id), run: run, digits: map[string]answerDigits{}}
 	s.sheet = sheet{view: m.newView(s.stacks[0]), verb: verbRecover, listRows: s.rows, sameAs: s.commandLine, spent: m.back}
 	s.applyKey = s.keyThatApplies
 	return s
@@ -148,7 +151,7 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 	cannotMatch := f.Auto && f.Default == action.Reclaim && immutable.Row != ""
 	if cannotMatch {
 		t.Row += ", " + immutable.Row
-		t.headline += " " + immutable.Full
+		t.headline = describe.HeadlineOfMismatch(&f)
 	}
 	for _, offered := range describe.Answers(&f) {
 		a := s.answerOf(&f, offered)
@@ -163,7 +166,38 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 			t.group = ready
 		}
 	}
+	s.digits[key] = s.digits[key].assign(t.answers)
 	return t
+}
+
+// answerDigits has the digit of each answer that a row has shown since the screen was opened. A later check of AWS can add
+// and remove answers, and a digit must not change its meaning while the user is about to press it.
+type answerDigits map[answerID]int
+
+type answerID struct {
+	choice   action.Kind
+	physical string
+}
+
+// assign gives known answers their digits, and others the next free digit. It sorts the answers by those digits.
+func (shown answerDigits) assign(answers []*answer) answerDigits {
+	isFirst := shown == nil
+	if isFirst {
+		shown = answerDigits{}
+	}
+	numbered := lists.Filter(answers, func(a *answer) bool { return a.Key > 0 }) // 0 is always "later", and comes last.
+	for _, a := range numbered {
+		id := answerID{a.Option.Choice, a.Option.Physical}
+		switch {
+		case shown[id] > 0:
+			a.Key = shown[id]
+		case !isFirst:
+			a.Key = 1 + slices.Max(slices.AppendSeq([]int{1}, maps.Values(shown))) // 1 never deletes.
+		}
+		shown[id] = a.Key
+	}
+	slices.SortFunc(answers[:len(numbered)], func(a, b *answer) int { return a.Key - b.Key })
+	return shown
 }
 
 // answerOf turns an option of the engine into an answer. It decides the answer's section and sign in the confirmation,

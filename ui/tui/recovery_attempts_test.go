@@ -259,7 +259,8 @@ func TestAnAttemptWhosePlanIsPrunedKeepsItsRows(t *testing.T) {
 		for range 22 {
 			w.failAfter(logs("Subject", 30))
 		}
-		w.open("").press("enter").sees("The list includes earlier attempts", "Some values are missing", "✓ ~ Subject log group updated")
+		w.open("").size(80, 40).press("enter").sees("more may have changed", "The list includes earlier attempts", "Some values are missing",
+			"✓ ~ Subject log group updated")
 	})
 }
 

@@ -33,6 +33,7 @@ func (s *recoveryScreen) describeRow(d *widget.Detail) {
 		if left := finding.Until.Sub(s.now()); left > 0 {
 			d.Lead.Say(theme.Info, "Reclaim checks again automatically in "+describe.Countdown(left)+".")
 		}
+		d.BriefChoices = briefChoices(s.choices())
 		d.Body = s.briefComparison(finding)
 		if e := row[0].edit; e != nil && len(e.parts) > 1 {
 			d.Body.Section("", e.partsText(s.clock))
@@ -42,6 +43,9 @@ func (s *recoveryScreen) describeRow(d *widget.Detail) {
 		*d = s.editDetail(row, s.canvas.DetailWidth(), max(s.canvas.Height/6, 1))
 	case wholeStack:
 		*d = s.wholeStackDetail(row.id)
+	case rowFold:
+		d.Lead.Say(theme.Plain, "These rows need nothing from you. Press → to list them.")
+		d.Body = nil
 	case string:
 		d.Title = "Warning"
 		d.Lead.Say(theme.Warn, row)

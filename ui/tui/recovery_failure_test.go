@@ -84,7 +84,7 @@ func TestARollbackThatLeavesUpdatesDoesNotHideThem(t *testing.T) {
 			w.runUntil(mishap{}, rollingBack(undoUpdates), nil)
 			u := w.open("").size(120, 35)
 			if undoUpdates {
-				u.sees("failed, rolled back").seesNo("needs you", "in part").press("R").sees("Cause", "the whole stack rolled back")
+				u.sees("failed, rolled back").seesNo("needs you", "in part").press("R").sees("CAUSE", "the whole stack rolled back")
 				return
 			}
 			u.sees("1 needs you").press("enter").sees("in part", "✓ ~ PayRole description old → new ROLLED BACK", "MailRole role deleted")
@@ -127,7 +127,7 @@ func TestAColleaguesFixJoinsTheOpenList(t *testing.T) {
 		w.runUntil(mishap{}, wholeApp(command.Deploy), nil)
 		u := w.open("").press("enter")
 		w.begin(w.Context(), "ops", "api.yaml")()
-		u.press("r").sees("deploy unfinished", "LIVE ✓ ~ data JobLogs", "✓ ~ api PayFn").seesNo("Cause")
+		u.press("r").sees("deploy unfinished", "LIVE ✓ ~ data JobLogs", "✓ ~ api PayFn").seesNo("CAUSE")
 	})
 }
 
@@ -183,7 +183,7 @@ func TestNoKeyWaitsForTheReadsOfManyFailures(t *testing.T) {
 		for _, slow := range []string{"GetCallerIdentity", "GetRole"} {
 			w.cloud.ClearFaults()
 			w.cloud.AddFault(awssim.Fault{Operation: slow, Kind: awssim.AnsweredLate, Delay: 5 * time.Second, Times: -1})
-			u := w.open("").types("R").wait(time.Second).sees("Cause", "FAILED", "200").seesNo("checked just now")
+			u := w.open("").types("R").wait(time.Second).sees("CAUSE", "FAILED", "200").seesNo("checked just now")
 			u.types("x").wait(time.Second).sees("timeline").types("qP")
 			if _, isPlan := u.m.top().(*planScreen); !isPlan {
 				w.Errorf("P waits for %s:\n%s", slow, u.screen())

@@ -35,6 +35,7 @@ func TestEveryRecoveryQuestionFitsASmallTerminal(t *testing.T) {
 		rows := map[string]bool{}
 		for _, f := range distinctFindings(s.stack) {
 			rows[f.Row] = true
+			clear(s.digits)
 			asked := s.topicOf(f)
 			asked.group = needsYou
 			s.take(append([]*topic{asked}, others...))
@@ -46,13 +47,29 @@ func TestEveryRecoveryQuestionFitsASmallTerminal(t *testing.T) {
 	})
 }
 
-func (u *user) showsWholeQuestion(asked *topic) {
-	screen := u.screen()
-	lines := lists.Map(strings.Split(strings.ReplaceAll(screen, "✓", ""), "\n"), func(l string) string {
+func squeezedLines(screen string) []string {
+	return lists.Map(strings.Split(strings.ReplaceAll(screen, "✓", ""), "\n"), func(l string) string {
 		return strings.Join(strings.Fields(l), " ")
 	})
+}
+
+func (u *user) showsWholeQuestion(asked *topic) {
+	screen := u.screen()
+	lines := squeezedLines(screen)
 	pane := strings.Join(lines[:22], " ") // without the command and the keys
-	if strings.Contains(pane, "shows the rest") || !strings.Contains(pane, asked.headline) {
+	if !strings.Contains(pane, asked.headline) {
+		u.Fatalf("the question is cut:\n%s", screen)
+	}
+	if len(describe.Contenders(asked.finding)) < 2 { // The list keeps ten lines, so the answers may share one.
+		for _, a := range asked.answers {
+			u.sees(fmt.Sprint(a.Key, " ", a.Row))
+		}
+		screen = u.size(80, 40).screen()
+		lines = squeezedLines(screen)
+		pane = strings.Join(lines[:38], " ")
+		u.size(80, 24)
+	}
+	if strings.Contains(pane, "shows the rest") {
 		u.Fatalf("the question is cut:\n%s", screen)
 	}
 	for _, a := range asked.answers {

@@ -18,14 +18,18 @@ import (
 // This file has the keys of the recovery screen. To "recover" is to take a dead run's lock and apply the answers about
 // uncertain creates. P and Z do that first if necessary, and then open a plan (recovery_sequel.go):
 //
-//	with uncertain creates   P recover and plan…   Z roll back…   D only recover…
-//	without                  P continue…           Z roll back…
+//	with uncertain creates   P continue…          Z roll back…   D only apply answers…
+//	without                  P continue…          Z roll back…
+//	without the checkout     P finish 2cd4d7cf…   Z roll back…
 //
 // The footer has room for only the first few keys, so keys puts those first that the user needs next.
 
 func (s *recoveryScreen) keys() widget.Keys {
-	own := slices.Concat(s.actionKeys(), s.rowKeys())
+	own := slices.Concat(s.actionKeys(), s.otherRestKeys(), s.rowKeys())
 	keys := s.keysAround(slices.Concat(own, s.stackKeys(), widget.Keys{s.refreshKey(s.refresh)})...)
+	if s.list.HasFolds() {
+		keys = append(keys, s.treeKeys("")...)
+	}
 	if s.unanswered() == 0 { // The ways to continue now matter more than the answers.
 		return append(own, keys...)
 	}
@@ -38,8 +42,11 @@ func (s *recoveryScreen) keys() widget.Keys {
 
 // actionKeys continue the release, roll it back or only recover it. With nothing to recover, D means P.
 func (s *recoveryScreen) actionKeys() widget.Keys {
-	only := widget.Key{Names: "D R", Word: "recover…", Help: "recover as answered", Effect: widget.Acts,
+	only := widget.Key{Names: "D R", Word: "unlock…", Help: "recover, and plan nothing", Effect: widget.Acts,
 		Off: s.whyNotNow(), Do: func() { s.askRecover(nil) }}
+	if s.hasUncertainCreate() || len(s.decided()) > 0 {
+		only.Word = "apply answers…"
+	}
 	if s.release == nil {
 		return widget.Keys{only.InFooterIf(s.needsRecovery())}
 	}
@@ -49,7 +56,7 @@ func (s *recoveryScreen) actionKeys() widget.Keys {
 		return widget.Keys{rest, back, only.InFooterIf(false)}
 	}
 	if rest.Off == "" {
-		only.Word = "only recover…"
+		only.Word = "only " + only.Word
 	}
 	return widget.Keys{rest, back, only.InFooterIf(s.hasUncertainCreate() || rest.Off != "")}
 }
@@ -100,6 +107,8 @@ func (s *recoveryScreen) rowKeys() (keys widget.Keys) {
 	case []*topic:
 		reasons := widget.Key{Names: "enter", Word: "reasons", Help: "reasons and comparison", Do: s.openEvidence}
 		return append(keys, timeline.InFooterIf(row[0].group == failedCreate), reasons)
+	case rowFold:
+		return append(keys, widget.Key{Names: "enter", Word: "list them", Help: "open or close the fold", Do: s.list.Toggle})
 	case *editRow:
 		return append(keys, timeline, widget.Key{Names: "enter z", Help: "changes and calls of the row", Do: s.openEdit})
 	}
@@ -167,7 +176,7 @@ func (s *recoveryScreen) copies() []clip {
 	})
 	run := cmp.Or(s.selectedRun(), &record.Execution{})
 	clips := slices.Concat([]clip{{"error", strings.Join(s.causes(), "; ")}}, lists.Or(ids, []clip{{"ID", selected.physical}}),
-		nameClips(selected.name, selected.id), []clip{{"run", run.ID}})
+		nameClips(selected.name, selected.id), []clip{{"run", run.ID}, {"job", run.Owner.Job}})
 	if run.WentLive() {
 		clips = append(clips, outputClips(run.Outputs)...)
 	}

@@ -70,7 +70,7 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 		q.dangers = slices.Concat(lockWarning, q.dangers)
 	}
 	st := s.home.lookup(s.stack)
-	canReplan := st.Replan != nil && st.Resume == nil && s.whyNoCheckout() == ""
+	canReplan := s.finishes() || (st.Replan != nil && st.Resume == nil && s.whyNoCheckout() == "")
 	switch rest := s.rest(); {
 	case next != nil:
 		q.verb += ", then " + next.label
@@ -101,12 +101,16 @@ func (s *recoveryScreen) answerLines(answers recoveryAnswers) (dangers, rest wid
 			lines = append(lines, l)
 		}
 	}
-	if later := lists.Map(answers.later, topicName); len(later) > 0 {
-		name := later[0]
-		if len(later) > 1 {
-			name = words.Count(len(later), "resource")
+	for _, same := range lists.GroupBy(answers.later, (*topic).decided) {
+		l := describe.AnswerLine{Sign: "?", Verb: "later", Name: same[0].name, Note: "left as it is"}
+		if len(same) > 1 {
+			l.Name = words.Count(len(same), "resource")
 		}
-		lines = append(lines, describe.AnswerLine{Sign: "?", Verb: "later", Name: name, Note: "left as it is"})
+		if same[0].decided() {
+			l.Verb = "skip answer"
+			l.Note = "the next plan decides"
+		}
+		lines = append(lines, l)
 	}
 	room := s.canvas.DialogWidth()
 	nameColumn := 0
@@ -150,9 +154,12 @@ func laterText(topics []*topic) (out widget.Text) {
 		if t.finding.NeverRan {
 			fate = "is not created"
 		}
+		if t.decided() {
+			fate = "its answer is skipped, because the next plan decides what stays"
+		}
 		entry(&later, theme.Plain, "?", t.name, fate)
 	}
-	titled(&out, theme.Strong, "LATER", len(later), later)
+	titled(&out, theme.Strong, "LEFT AS THEY ARE", len(later), later)
 	return out
 }
 
@@ -161,6 +168,7 @@ func (s *recoveryScreen) stepsText() widget.Text {
 	out := widget.Text{{}}
 	if locks := s.locks(); len(locks) > 0 {
 		out.Labelled("first", "takes the lock from "+describe.Who(locks[0].Lock.Owner)+", and waits until no request of that run can still arrive")
+		out.Labelled("job", locks[0].Lock.Owner.Job)
 	}
 	out.Labelled("then", "checks each resource again, and skips any that has changed")
 	return out

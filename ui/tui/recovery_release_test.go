@@ -99,19 +99,10 @@ func TestAnotherMachineSeesTheSameRowsFromTheJournal(t *testing.T) {
 		w.writeRelease(3)
 		w.commitAll()
 		u := w.open("").seesNo("died").press("enter").picture("recovery-elsewhere").seesNo("died")
-		u.sees("2 edits live, 1 unknown, 1 edit and 1 stack not started", "it may still be running", w.job,
-			"pipeline again", takeLockHint, "P plan this folder…")
+		u.sees("2 edits live, 1 unknown, 1 edit and 1 stack not started", "it may still be running",
+			"new: stack data", "partly: api:CheckoutFn", "P finish", "F plan this folder…")
 		killed := "The unfinished deploy was of " + describe.Commit(u.m.home.stacks[0].Interrupted).Row
-		u.press("P Y").enters("runner-7").finish().sees("This folder has", killed).press("D").sees(killed).sent()
-	})
-}
-
-func TestWithoutACheckoutARecoveryShowsTheCommand(t *testing.T) {
-	inShortWorld(t, func(w *world) {
-		w.small()
-		w.kill("shop.yaml", retention)
-		w.must(os.Remove("shop.yaml"))
-		w.open("").press("enter").sees("in a checkout: reclaim deploy shop.yaml", "PayLogs").refused("P")
+		u.press("F").sees(w.job).press("Y").enters("runner-7").finish().sees("This folder has", killed).press("D").sees(killed).sent()
 	})
 }
 

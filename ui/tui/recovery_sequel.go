@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -42,6 +43,7 @@ func (s *recoveryScreen) recoverThen(next sequel) {
 }
 
 // recoveryAnswers divides the topics into those whose answers a recovery applies, and those that it leaves as they are.
+// A topic of the second kind can have an answer, if that would not suit the destroy or rollback that follows.
 type recoveryAnswers struct{ applied, later []*topic }
 
 // answersBefore returns the answers that suit what follows a recovery. next may be nil.
@@ -88,13 +90,10 @@ func (s *recoveryScreen) sequelKeys() (rest, back widget.Key) {
 		off = s.whyNotNow()
 		afterCleanUp = "Press D to recover, and then o to continue the clean-up."
 		rest.Names = "P"
-		if s.restWord() == planThisFolder && s.hasUncertainCreate() { // D then says "only recover".
-			rest.Word = "recover and plan…"
-		}
-		rest.Help = "recover, then plan the rest"
+		rest.Help = "recover, then " + s.rest().label
 		back.Help = "unlock, then roll back"
 	}
-	rest.Off = cmp.Or(off, s.whyNoCheckout())
+	rest.Off = cmp.Or(off, s.whyNoRest())
 	back.Off = cmp.Or(off, back.Off)
 	return rest.OffIf(run.IsCleanUp(), afterCleanUp), back
 }
@@ -118,6 +117,8 @@ const planThisFolder = "plan this folder"
 // restWord names P. It promises to continue a deploy only if the checkout is known to have the same source.
 func (s *recoveryScreen) restWord() string {
 	switch verb := s.restVerb(); {
+	case s.finishes():
+		return words.Join(" ", "finish", cmp.Or(describe.Commit(s.release.Run).Row, "the release"))
 	case verb == s.release.Run.Verb && s.hasFailed():
 		return "try again"
 	case verb != record.VerbDeploy:
@@ -147,7 +148,52 @@ func (s *recoveryScreen) whyNoCheckout() string {
 	return "To continue, run this in a checkout" + labelled(" of ", describe.Commit(run).Row) + ": " + s.app.Command(inv)
 }
 
+// finishes reports whether P finishes the release from the store, because this folder lacks its files.
+func (s *recoveryScreen) finishes() bool {
+	return s.series == nil && s.deploysCheckout() && s.release.SuggestsFinish
+}
+
+// whyNoRest says why P cannot continue the release from here, or is "".
+func (s *recoveryScreen) whyNoRest() string {
+	if s.finishes() {
+		return ""
+	}
+	return s.whyNoCheckout()
+}
+
+// otherRestKeys offer the way to continue a deploy that P does not take. Only the palette has the one that is not suggested.
+func (s *recoveryScreen) otherRestKeys() widget.Keys {
+	if !s.deploysCheckout() || !s.release.CanFinish {
+		return nil
+	}
+	off := s.whyRunning()
+	if s.needsRecovery() {
+		off = s.whyNotNow()
+	}
+	if !s.finishes() {
+		return widget.Keys{{Names: "finish", Show: ":finish", Help: "finish from the store", Effect: widget.Acts, Off: off,
+			Do: func() { s.recoverThen(s.finish()) }}}
+	}
+	folder := widget.Key{Names: "F", Word: planThisFolder + "…", Help: planThisFolder, Effect: widget.Acts,
+		Off: cmp.Or(off, s.whyNoCheckout()), Do: func() { s.recoverThen(s.restFromHere()) }}
+	return widget.Keys{folder.InFooterIf(s.release.Checkout != nil)}
+}
+
+// rest is what P opens.
 func (s *recoveryScreen) rest() sequel {
+	if s.finishes() {
+		return s.finish()
+	}
+	return s.restFromHere()
+}
+
+func (s *recoveryScreen) finish() sequel {
+	run := s.release.Run
+	return sequel{label: planTheRest, open: func() { s.openNamed(run.Stack, command.Finishing(run.ID)) }}
+}
+
+// restFromHere repeats the unfinished command. For a deploy, that reads this folder's files.
+func (s *recoveryScreen) restFromHere() sequel {
 	label := planTheRest
 	removes := s.release != nil && s.restVerb() != record.VerbDeploy
 	if removes {

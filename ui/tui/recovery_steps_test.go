@@ -105,7 +105,7 @@ func TestRollingBackSendsNoCreate(t *testing.T) {
 	for _, answer := range []string{"", "U 1"} { // The retry is preselected, or chosen by hand.
 		inWorld(t, func(w *world) {
 			w.killBeforeCreate()
-			u := w.open("").press("enter "+answer).sees("all answered").press("Z").sees("Unlock shop?", "later DebugRole")
+			u := w.open("").press("enter "+answer).sees("all answered").press("Z").sees("Unlock shop?", "skip answer DebugRole")
 			u.picture("recovery-unlock").press("Y").sent().sees("Roll back")
 			u.press("esc enter Z").sees("Roll back").asked(false) // No lock is left to ask about.
 			u.press("D Y").sent("UpdateRole")

@@ -278,7 +278,7 @@ func (d *badDay) checkList(screen *recoveryScreen) {
 			return standsFor(heading, row, subject) && (!isLiveUpdate || strings.Contains(text, value))
 		})
 	}
-	isOutdated := strings.Contains(flat(screen.cautions()), "A later run")
+	isOutdated := strings.Contains(flat(screen.causesAndCautions()), "A later run")
 	if len(unlisted) > 0 && !isOutdated {
 		d.Errorf("no row says that these values have come or gone: %v", unlisted)
 	}

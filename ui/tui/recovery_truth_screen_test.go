@@ -34,7 +34,9 @@ func (a *aftermath) checkScreen(steps []repair.Step) {
 	u := a.open("").size(80, 24).press("enter")
 	screen := u.recovery()
 	a.checkFirstSight(u, screen)
-	u.size(120, 35)
+	a.checkCondition(screen.condition())
+	u.size(120, 60) // Nothing is folded.
+	u.screen()
 	var shown []repair.Step
 	var heading string
 	for _, row := range screen.list.Rows() {
@@ -73,12 +75,12 @@ func (a *aftermath) checkFirstSight(u *user, screen *recoveryScreen) {
 	u.seesNo(noEchoValue, referencedSecret)
 	switch {
 	case a.ending == denied:
-		u.sees("Cause")
+		u.sees("CAUSE")
 		if a.cause == "" || !strings.Contains(u.screen(), a.cause) { // The command's own failure may have come first.
 			u.sees("AccessDenied")
 		}
 	case a.ending == undisturbed, a.undone != nil:
-		u.sees("Cause", a.cause)
+		u.sees("CAUSE", a.cause)
 	}
 	if len(screen.uncertain()) > 0 {
 		u.sees("UNCERTAIN CREATES", ">?")
@@ -91,7 +93,7 @@ func (a *aftermath) checkWatcher(reopened *user) {
 		return append(s.causes(), lists.Map(s.list.Rows(), func(r widget.Row) string { return r.Mark + r.Place + r.Name + r.Text })...)
 	}
 	time.Sleep(time.Hour) // Otherwise AWS could finish a request between the two reads.
-	a.watcher.wait(longestPause + 5*time.Second)
+	a.watcher.size(120, 60).wait(longestPause + 5*time.Second).screen()
 	watched := rows(a.watcher.recovery())
 	if want := rows(reopened.press("r").recovery()); !slices.Equal(watched, want) {
 		a.Errorf("the watched screen has\n%q\ninstead of\n%q", watched, want)

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"reclaim/engine/app/stackinfo"
-	"reclaim/engine/deploy"
 	"reclaim/engine/input/project"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
@@ -17,8 +16,8 @@ import (
 // This file draws the recovery screen. Uncertain creates come first, if there are any, and then the release's other
 // changes, grouped by their result (interrupted_rows.go):
 //
-//	─ Cause ─                                                          banner
-//	 data:Events: … not authorized to perform: sns:CreateTopic …
+//	─ Now: nothing was taken down ─                                    banner (recovery_now.go)
+//	 CAUSE  data:Events: … not authorized to perform: sns:CreateTopic …
 //	─ 2 resources live, 1 failed ─                                     summary
 //	 FAILED                                                            rows
 //	>✗ +  data  Events  topic create failed
@@ -28,14 +27,15 @@ import (
 // A row with numbered answers is a "topic" (answer_sheet.go). Events is one, because a failed create has answers too.
 
 // rows lists the uncertain creates, and then the rest of the release. It also sets the summary.
-func (s *recoveryScreen) rows() (rows []widget.Row) {
+func (s *recoveryScreen) rows() []widget.Row {
+	var heading []widget.Row
 	uncertain := len(s.uncertain())
 	open := s.unanswered()
 	if open > 0 {
 		answered := counted(", %d answered", uncertain-open)
-		rows = append(rows, widget.Heading(theme.Warn, "UNCERTAIN CREATES: "+needYou(open)+answered, "choose with a number"))
+		heading = append(heading, widget.Heading(theme.Warn, "UNCERTAIN CREATES: "+needYou(open)+answered, "choose with a number"))
 	} else if uncertain > 0 {
-		rows = append(rows, widget.Heading(theme.Strong, "UNCERTAIN CREATES: all answered", ""))
+		heading = append(heading, widget.Heading(theme.Strong, "UNCERTAIN CREATES: all answered", ""))
 	}
 	var groups fateGroups
 	var unit string
@@ -44,16 +44,18 @@ func (s *recoveryScreen) rows() (rows []widget.Row) {
 		r.own.show(s.checked.own)
 		r.undoing.show(s.checked.undoing)
 		r.addRows(&groups, s.topics)
+		s.markOutages(groups[fateDone].rows)
 		unit = r.own.layers[0].unit
 		warnings = r.warningRows()
 	}
 	s.addFailedCreates(&groups)
 	s.summary = groups.summary(unit, uncertain)
-	rest := groups.rows()
-	for i := range rest { // tab leads to the rows that need an answer, and only then to the failures.
-		rest[i].Urgent = rest[i].Urgent && open == 0
+	for _, own := range groups {
+		for i := range own.rows { // tab leads to the rows that need an answer, and only then to the failures.
+			own.rows[i].Urgent = own.rows[i].Urgent && open == 0
+		}
 	}
-	return slices.Concat(rows, s.topicRows(needsYou), s.topicRows(ready), rest, warnings)
+	return s.fitRows(heading, groups, warnings)
 }
 
 // addFailedCreates puts the answers for a failed create on the row of its edit. Splitting that row would list the rest
@@ -135,15 +137,19 @@ func (s *recoveryScreen) crumb() string {
 }
 
 func (s *recoveryScreen) frame() widget.Frame {
+	if s.release != nil && s.fittedTo != [2]int{s.canvas.Width, s.canvas.Height} {
+		s.arrange()
+	}
 	f := s.sheet.frame()
 	f.Title = "Recover"
 	f.Scope = someScopes(lists.Map(s.stacks, where))
 	if r := s.release; r != nil {
 		f.Title = s.summary
 		f.Facts = []widget.Span{s.ending(), plain(r.commits())}
-		f.Count = "by " + describe.Who(r.Run.Owner)
 		if r.isLocal {
 			f.Count = cmp.Or(labelled("took ", r.took()), "on this machine")
+		} else if !s.mayBeRunning() { // Otherwise the banner says who has the lock.
+			f.Count = "by " + describe.Who(r.Run.Owner)
 		}
 	}
 	if s.release != nil && !s.checkedAt.IsZero() { // The other rows come from the store.
@@ -153,11 +159,17 @@ func (s *recoveryScreen) frame() widget.Frame {
 		f.Status = dim("reading AWS…")
 	}
 	f.Banner = s.banner()
-	if len(s.uncertain()) == 0 && len(f.Banner.Lead) > 0 {
-		f.Split = widget.Failure
-	}
+	f.Split = s.split()
+	f.LeastRows = s.leastRows()
 	s.describeRow(&f.Detail)
 	return f
+}
+
+func (s *recoveryScreen) split() widget.Split {
+	if len(s.uncertain()) == 0 && len(s.causesAndCautions()) > 0 {
+		return widget.Failure
+	}
+	return widget.Question
 }
 
 // hasFailed reports whether the release has ended with a failure, as opposed to a signal or a kill.
@@ -166,7 +178,16 @@ func (s *recoveryScreen) hasFailed() bool {
 	return slices.ContainsFunc(s.release.openStacks(), hasFailedRun) || len(s.series.failuresBeforeRuns()) > 0
 }
 
+// mayBeRunning reports whether the release's run has its lock, on a machine that this one cannot see.
+func (s *recoveryScreen) mayBeRunning() bool {
+	st := s.home.lookup(s.release.Run.Stack)
+	return st.mayBeRunning() && st.Lock.Execution == s.release.Run.ID
+}
+
 func (s *recoveryScreen) ending() widget.Span {
+	if s.mayBeRunning() {
+		return warn(describe.Verb(s.release.Run) + " unfinished")
+	}
 	text := s.howItStopped(s.release.Run, "")
 	if s.hasFailed() && !s.release.Run.WentLive() {
 		return bad(text)
@@ -181,16 +202,6 @@ func (s *recoveryScreen) causes() []string {
 	return append(s.release.causes(), s.series.failuresBeforeRuns()...)
 }
 
-func (s *recoveryScreen) banner() widget.Detail {
-	d := widget.Detail{Title: "Before you continue"}
-	for _, cause := range s.causes() {
-		d.Title = "Cause"
-		d.Lead.Say(theme.Bad, cause)
-	}
-	d.Lead = append(d.Lead, s.cautions()...)
-	return d
-}
-
 // releaseName is the name of the app in this folder if the release is of that app, and otherwise names the stacks.
 func (s *recoveryScreen) releaseName() string {
 	isInApp := func(t project.Template) bool { return s.home.declares(t, s.home.lookup(s.stack)) }
@@ -198,41 +209,4 @@ func (s *recoveryScreen) releaseName() string {
 		return filepath.Base(s.folder)
 	}
 	return s.name()
-}
-
-// cautions says what the user must know before continuing the release.
-func (s *recoveryScreen) cautions() (out widget.Text) {
-	var job string
-	if unproven := lists.Filter(s.locks(), func(st *stack) bool { return st.state() == elsewhere }); len(unproven) > 0 {
-		st := unproven[0] // One process has them all.
-		out.Say(theme.Warn, capital(s.lockedElsewhere(st))+"; it may still be running.")
-		out.Say(theme.Plain, "Press w to watch the run. "+takeLockHint)
-		job = st.Lock.Owner.Job
-	}
-	if st := s.runningStack(); st != nil {
-		out.Say(theme.Warn, "The run continues: "+st.lock().Row+" "+st.ID.Name+". Press w to watch.")
-	}
-	r := s.release
-	if r == nil {
-		out.Say(theme.Info, job)
-		return out
-	}
-	wasCancelled := r.stackOf(r.Run.Stack).IsOpen && deploy.WasCancelled(r.Run)
-	if wasCancelled && r.Run.Exit != deploy.ExitInterrupted { // Otherwise the top line says so.
-		out.Say(theme.Warn, "Somebody cancelled this "+r.Run.Verb+" before it had finished.")
-	}
-	if r.Run.Owner.Job != "" && s.needsRecovery() {
-		out.Say(theme.Plain, "A CI job started this. To finish it, recover and run the pipeline again.")
-	}
-	out.Say(theme.Info, cmp.Or(job, r.Run.Owner.Job))
-	isOvertaken := func(st stackinfo.SpannedStack) bool { return st.Overtaken }
-	if paths := r.pathsWhere(isOvertaken); paths != "" {
-		out.Say(theme.Warn, "A later run may have changed "+paths+". Press h for the history.")
-	}
-	out.Say(theme.Plain, r.attemptsNote())
-	if r.lacksWatch() {
-		out.Say(theme.Plain, "The deploy has not finished watching its alarms.")
-	}
-	out.Say(theme.Plain, s.whyNoCheckout())
-	return out
 }

@@ -45,8 +45,8 @@ func TestAFirstPlanFoldsByConstruct(t *testing.T) {
 	inWorld(t, func(w *world) {
 		library.Bootstrap(w, w.cloud)
 		w.release(library.First)
-		u := w.openLibrary().sees("71 new resources", "Catalog new database", "▸ 4").seesNo("SubnetGroup")
-		u.on("Catalog").press("right").sees("▾ 4", "SubnetGroup").picture("plan-fold")
+		u := w.openLibrary().sees("71 new resources", "Catalog new database", "▸ +4").seesNo("SubnetGroup")
+		u.on("Catalog").press("right").sees("▾ +4", "SubnetGroup").picture("plan-fold")
 		u.press("space").sees("[ ] + Catalog", "[ ] + SubnetGroup", "67 of 71 ticked")
 		u.on("SubnetGroup").press("space").sees("[.] + Catalog")
 		u.press("T").seesNo("▸").press("/").enters("Catalog/Secret").sees("Catalog/Secret")

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/runner"
@@ -67,6 +68,13 @@ func (m *model) guardLocks(q *question, stacks []*stack) (warning widget.Text) {
 	otherRefusal := q.refusal
 	q.refusal = func() string {
 		return cmp.Or(otherRefusal(), cmp.Or(lists.Map(stacks, m.whyLockIsStale)...), m.whyNotTogether(unproven))
+	}
+	var wait time.Duration
+	for _, st := range stacks {
+		wait = max(wait, st.CallsEndBy.Sub(m.now()))
+	}
+	if wait > 0 {
+		q.body.Say(theme.Info, "Expect a wait of "+describe.WaitForCalls(wait)+".")
 	}
 	if len(unproven) == 0 {
 		return nil

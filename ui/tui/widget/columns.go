@@ -9,7 +9,7 @@ import (
 
 // This file lays out one row of a list in columns. All rows of a list get the same widths:
 //
-//	 [ ] +- Catalog          replaces the database, loses all rows: …                             ▸ 3
+//	 [ ] +- Catalog          replaces the database, loses all rows: …                             ▸ +3
 //	 [x] ~  CatalogFirewall  + in tcp 5432 from EVERYONE (0.0.0.0/0)                waits for Catalog
 //	 mark   name             text                                                   aside        fold
 //
@@ -41,13 +41,13 @@ type columns struct {
 // include widens the columns for a row. lead is the width of what is put before its text.
 func (c *columns) include(r *Row, lead int) {
 	c.mark = max(c.mark, quickWidth(r.Mark))
-	if r.isSentence() {
+	if r.isSentence() || r.IsGroup {
 		return
 	}
 	text := lead + quickWidth(r.Text[:min(len(r.Text), measuredText)])
 	fold := 0
 	if r.Within > 0 {
-		fold = 2 + len(strconv.Itoa(r.Within))
+		fold = Width("▸ +") + len(strconv.Itoa(r.Within))
 	}
 	c.place = max(c.place, quickWidth(r.Place))
 	c.name = max(c.name, levelIndent*r.Depth+quickWidth(r.Name))

@@ -10,6 +10,8 @@ import (
 type Detail struct {
 	Title               string
 	Lead, Body, Choices Text
+	// BriefChoices takes the place of Choices if those would cut the lead or the body. It may be nil.
+	BriefChoices Text
 }
 
 // All returns the whole detail.
@@ -39,6 +41,9 @@ func (d Detail) fit(width, height int) Text {
 	d.Lead = d.Lead.Wrap(width)
 	d.Body = d.Body[:min(len(d.Body), 2*height)].Wrap(width) // the rest cannot be seen, so it is not worth wrapping
 	d.Choices = d.Choices.Wrap(width)
+	if lines, gaps := d.height(width, height); d.BriefChoices != nil && lines-gaps > height {
+		d.Choices = d.BriefChoices.Wrap(width)
+	}
 	all := d.All()
 	for len(all) > height && slices.ContainsFunc(all, blank) {
 		gap := slices.IndexFunc(all, blank)

@@ -22,8 +22,10 @@ type Frame struct {
 	Split  Split
 	Banner Detail // its title and lead stand above the list
 	List   *List
-	Detail Detail
-	Side   func() Detail // is added to a detail that stands beside its list; may be nil
+	// LeastRows is how many lines a list keeps above its detail, if it has that many rows.
+	LeastRows int
+	Detail    Detail
+	Side      func() Detail // is added to a detail that stands beside its list; may be nil
 
 	Pager *Pager
 	Text  Text

@@ -45,8 +45,9 @@ const (
 	narrowestSide = 80  // of a detail beside its list
 	longestLine   = 110 // of a detail
 
-	headerAndFooter = 2
-	fewestRows      = 3 // that a banner or a question leaves to the list
+	headerAndFooter   = 2
+	fewestRows        = 3 // that a banner or a question leaves to the list
+	fewestDetailLines = 4 // that Frame.LeastRows leaves to the detail
 )
 
 // Short reports whether lists are shown without their detail.
@@ -72,6 +73,14 @@ func (c Canvas) DetailWidth() int {
 		return textWidth(c.sideWidth())
 	}
 	return textWidth(c.Width)
+}
+
+// BannerWidth is the width at which the banner above a list wraps.
+func (c Canvas) BannerWidth() int {
+	if c.Width >= SideBySide {
+		return c.Width - c.sideWidth() - textMargins
+	}
+	return c.Width - textMargins
 }
 
 // LoneDetailWidth is the width at which a detail wraps on a screen without rows.
@@ -143,6 +152,10 @@ func (c Canvas) detailBelow(f Frame, height int) ([]string, border) {
 		_, besideBanner := c.banner(f, c.Width, upper-c.borderLines())
 		least := min(upper-besideBanner+fewestRows, upper)
 		upper = max(height-1-question, least)
+	}
+	_, rows := c.banner(f, c.Width, upper-c.borderLines())
+	if lacking := min(f.LeastRows, len(f.List.visible)) - rows; lacking > 0 {
+		upper = max(min(upper+lacking, height-1-fewestDetailLines), upper)
 	}
 	detail := detailPane(f.Detail, c.Width, height-1-upper)
 	if f.Split == Copy {

@@ -323,6 +323,8 @@ func (l *List) draw(at int, shared columns, width, height int) (lines Text, isCu
 	switch r := &l.rows[i]; {
 	case r.Draw != nil:
 		return Text{r.Draw(width)}, false
+	case r.IsGroup:
+		return Text{Spread(L(T(theme.Strong, " "+r.Name), T(theme.Plain, "  "+r.Text)), T(theme.Dim, l.foldSign(i)), width-1)}, false
 	case r.isHeading() && r.Cells != "":
 		return Text{L(T(r.Role, shared.head(r).String()))}, false
 	case r.isHeading():

@@ -35,6 +35,8 @@ type Row struct {
 	Depth int
 	// Closed hides what a fold contains, until the user opens it.
 	Closed bool
+	// IsGroup draws a fold like a heading, so that it does not seem to belong to the heading above it.
+	IsGroup bool
 	// Within is the number beside the sign of a fold.
 	Within int
 

@@ -15,9 +15,9 @@ func (l *List) foldSign(i int) string {
 	case !isFold(l.rows, i):
 		return ""
 	case l.isOpen(i):
-		return "▾ " + strconv.Itoa(l.rows[i].Within)
+		return "▾ +" + strconv.Itoa(l.rows[i].Within)
 	}
-	return "▸ " + strconv.Itoa(l.rows[i].Within)
+	return "▸ +" + strconv.Itoa(l.rows[i].Within)
 }
 
 // isOpen reports whether a fold shows its rows. Under a filter all do.

@@ -1,0 +1,145 @@
+package tui
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
+	"reclaim/providers/awssim"
+	"reclaim/ui/text/describe"
+)
+
+// killReplacement kills a deploy after it has deleted a function's role, and finished six updates. The create of the new
+// role gets the fault.
+func (w *world) killReplacement(fault awssim.FaultKind) {
+	release := func(path string, days int) []string {
+		groups := many(6, func(n string) string { return logs("Logs"+n, days) })
+		return append(groups, role("Hook", "RoleName: partner, Path: "+path), function("Hook", 128, "pass"))
+	}
+	w.deploy("shop.yaml", release("/", 7)...)
+	w.write("shop.yaml", release("/new/", 14)...)
+	w.cloud.AddFault(awssim.Fault{Operation: "CreateRole", Kind: fault, Delay: time.Hour, Times: -1})
+	w.kill("shop.yaml")
+	w.cloud.ClearFaults()
+	time.Sleep(14 * time.Minute)
+}
+
+func TestADeletedRoleIsDownAndAnyFolderFinishesItsRelease(t *testing.T) {
+	inShortWorld(t, func(w *world) {
+		w.killReplacement(awssim.Throttled)
+		w.alive.Store("ci", resource.Perhaps)
+		w.must(os.Remove("shop.yaml"))
+		u := w.open("").size(80, 24).press("enter").picture("recovery-down")
+		u.sees("DOWN HookRole (role) deleted, not created again; used by HookFn", "MIXED new: Logs", "old: HookFn", "now down", "P finish")
+		if count := len(strings.Fields(u.screen())); count > 150 {
+			w.Errorf("the screen has %d words:\n%s", count, u.screen())
+		}
+		u.sees("killed while waiting").seesNo("FAILED").refused("F")
+		u.press("P Y").enters("runner-7").finish().sees("HookFn").press("D Y").finish().sees("deployed")
+		if role := w.cloud.State().Functions[0].Role; !strings.HasSuffix(role, "/new/partner") {
+			w.Errorf("the function has the role %s", role)
+		}
+	})
+}
+
+func TestARecreatedRoleIsDownUntilItsUserHasIt(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.killReplacement(awssim.AnsweredLate)
+		w.open("").press("enter D Y").finish()
+		w.open("").press("enter").sees("DOWN HookRole (role) replaced; the deleted one is still used by HookFn")
+	})
+}
+
+func TestOnlyARecentDeathIsSuggestedForFinishing(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.small()
+		w.kill("shop.yaml", retention)
+		w.open("").press("enter").sees("P plan this folder…").press(":").types("finish").sees("finish from the store")
+		w.must(os.Remove("shop.yaml"))
+		w.open("").press("enter").sees("P finish the release…").seesNo("in a checkout").press("P").sees("Expect a wait of up to")
+		time.Sleep(25 * time.Hour)
+		u := w.open("").press("enter").sees("in a checkout: reclaim deploy shop.yaml", "PayLogs").refused("P")
+		u.press(":").enters("finish from").press("Y").finish().sees("PayLogs", "MailLogs")
+	})
+}
+
+func TestARejectedCreateThatSucceedsLaterIsCreated(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.write("shop.yaml", logs("Audit", 7))
+		w.fault(awssim.Denied, "CreateLogGroup", 1)
+		w.begin(w.Context(), "ops", "shop.yaml")()
+		w.open("").press("enter P").finish().press("D Y").finish().sees("✓ + Audit").seesNo("not created")
+	})
+}
+
+func TestALongListFoldsWhatNeedsNobody(t *testing.T) {
+	inWorld(t, func(w *world) {
+		created := many(12, func(n string) string { return logs("Logs"+n, 7) })
+		w.write("shop.yaml", append(created, role("Mail", ""), role("Pay", ""), with("DependsOn: PayRole", table("Orders", "id")))...)
+		w.kill("shop.yaml", "CreateRole", "CreateRole")
+		u := w.open("").size(80, 24).press("enter").sees("MailRole", "Orders table not created", "LIVE Logs00, Logs01 +10 ▸ +12")
+		u.press("G enter").sees("▾ +12").press("G").sees("Logs11 log group created")
+		u.size(80, 60).sees("Logs05").seesNo("▾")
+	})
+}
+
+func TestAnAnswerKeepsItsDigit(t *testing.T) {
+	var shown answerDigits
+	check := func(offered []action.Kind, want ...int) {
+		t.Helper()
+		f := &recovery.Finding{Offered: lists.Map(offered, func(choice action.Kind) recovery.Option { return recovery.Option{Choice: choice} })}
+		answers := lists.Map(describe.Answers(f), func(a describe.Answer) *answer { return &answer{Answer: a} })
+		shown = shown.assign(answers)
+		got := lists.Map(offered, func(choice action.Kind) int { return (&topic{answers: answers}).answerTo(choice, "").Key })
+		if !slices.Equal(got, want) {
+			t.Errorf("%v have the digits %v, want %v", offered, got, want)
+		}
+	}
+	check([]action.Kind{action.Wait, action.Abandon, action.Retry, action.Later}, 1, 2, 3, 0)
+	check([]action.Kind{action.Reclaim, action.Abandon, action.Delete, action.Later}, 4, 2, 5, 0)
+	check([]action.Kind{action.Retry, action.Reclaim}, 3, 4)
+}
+
+// checkCondition compares the top of the screen with the cloud. The release's own command must be the last one.
+func (a *aftermath) checkCondition(c *stackinfo.Condition) {
+	cloud := a.cloudNow()
+	exists := func(s stackinfo.Subject) bool {
+		return cloud.has(objectID{subjectOf(s.ID), 1}) || cloud.has(objectID{subjectOf(s.ID), 2})
+	}
+	isDown := map[string]bool{}
+	for _, o := range c.Down {
+		isDown[subjectOf(o.ID)] = true
+		if o.State == stackinfo.Deleted && o.ID != stackinfo.WholeStack && exists(o.Subject) {
+			a.Errorf("%s is said to be deleted", o.ID)
+		}
+	}
+	if !isDown["stock"] && !isDown[""] && !exists(stackinfo.Subject{ID: "Stock"}) {
+		a.Errorf("Stock does not exist, and is not said to be down: %+v", c)
+	}
+	untouched, finished := c.Old, c.New
+	if c.Verb == record.VerbRollback {
+		untouched, finished = finished, untouched
+	}
+	isOfCommand := c.Verb == a.run.Verb && a.undone == nil
+	for _, s := range untouched {
+		id := objectID{subjectOf(s.ID), 1}
+		if isOfCommand && a.atStart.has(id) && !cloud.hasAsIn(a.atStart, id) && !slices.Contains([]string{"audit", "shared"}, id.subject) {
+			a.Errorf("%s is said to be unchanged by the %s", s.ID, c.Verb)
+		}
+	}
+	for _, s := range finished {
+		for _, id := range []objectID{{subjectOf(s.ID), 1}, {subjectOf(s.ID), 2}} {
+			if isOfCommand && a.goal.has(id) && !cloud.hasAsIn(a.goal, id) {
+				a.Errorf("%s is said to be finished by the %s", s.ID, c.Verb)
+			}
+		}
+	}
+}
