@@ -27,8 +27,8 @@ import (
 // deploys 30 days. If that machine waited too little, the late call would win.
 func TestOneWaitOutlastsADeadJobsCall(t *testing.T) {
 	testtool.Long(t)
-	const deadline, slack = time.Minute, 10 * time.Second
-	for _, pause := range []time.Duration{0, 30 * time.Second, 14 * time.Minute} {
+	const deadline, slack = 30 * time.Second, 5 * time.Second
+	for _, pause := range []time.Duration{0, 15 * time.Second, 14 * time.Minute} {
 		for _, skew := range []time.Duration{-time.Hour, 0, time.Hour} {
 			for _, diesAgain := range []bool{false, true} {
 				t.Run(fmt.Sprintf("pause %s, skew %s, second kill %t", pause, skew, diesAgain), func(t *testing.T) {

@@ -37,9 +37,10 @@ type watchedDeploy struct {
 	store       string            // the location of the store that the command has opened
 }
 
-// watchDeploy prepares the check of a command that app is about to run. It returns nil unless the command is a deploy.
+// watchDeploy prepares the check of a command that app is about to run. It returns nil unless the command is a deploy
+// of files.
 func (p *inProcess) watchDeploy(app *cli.App, args []string) *watchedDeploy {
-	if !slices.Contains(args, command.Deploy) {
+	if !slices.Contains(args, command.Deploy) || slices.Contains(args, "--finish") {
 		return nil
 	}
 	d := &watchedDeploy{script: p, args: args, began: time.Now(), unpublished: p.cloud.sim.Unpublished()}
