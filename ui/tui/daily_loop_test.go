@@ -233,7 +233,7 @@ func (w *world) failWith(resources ...string) {
 	w.deploy("shop.yaml", append(resources, with("DependsOn: ["+strings.Join(ids, ", ")+"]", logs("PayLogs", 14)))...)
 }
 
-func TestTheRollbackOfAFailureRemovesOnlyWhatNeverWentLive(t *testing.T) {
+func TestARollbackTicksOnlyWhatNeverWentLiveOrIsRecent(t *testing.T) {
 	for name, c := range map[string]struct {
 		history func(*world)
 		ticked  []string
@@ -254,14 +254,20 @@ func TestTheRollbackOfAFailureRemovesOnlyWhatNeverWentLive(t *testing.T) {
 			w.deployOnly("shop.yaml", "InUse")
 			w.failWith(topicResource("InUse"), topicResource("Alerts"))
 		}},
-		"a later deploy put the resource into service": {history: func(w *world) {
+		"a later deploy put the resource into service yesterday": {history: func(w *world) {
 			w.deploy("shop.yaml", logs("PayLogs", 7))
 			w.failWith(topicResource("Alerts"))
 			w.deploy("shop.yaml", topicResource("Alerts"), logs("PayLogs", 14))
+			time.Sleep(25 * time.Hour)
 		}},
-		"a successful deploy": {history: func(w *world) {
+		"a recent deploy": {ticked: []string{"Alerts"}, history: func(w *world) {
 			w.deploy("shop.yaml", logs("PayLogs", 7))
 			w.deploy("shop.yaml", topicResource("Alerts"), logs("PayLogs", 14))
+		}},
+		"yesterday's deploy": {history: func(w *world) {
+			w.deploy("shop.yaml", logs("PayLogs", 7))
+			w.deploy("shop.yaml", topicResource("Alerts"), logs("PayLogs", 14))
+			time.Sleep(25 * time.Hour)
 		}},
 		"a failed first deploy": {history: func(w *world) { w.failWith(topicResource("Alerts")) }},
 	} {
