@@ -278,7 +278,7 @@ func (c *chooser) isRepeated(m record.Move) bool {
 // whether to search the recorded or the declared names.
 func (c *chooser) find(name Name, among func(*namedStack) *names.Table) (found []record.Address) {
 	for _, s := range c.named(name.Stack) {
-		if ids := among(s).Lookup(name.Resource); len(ids) == 1 {
+		if ids := name.idsIn(among(s)); len(ids) == 1 {
 			found = append(found, s.address(ids[0]))
 		}
 	}

@@ -203,7 +203,7 @@ func (c *chooser) whyOutOfReach(p Pair, source Name) words.Message {
 	for _, s := range c.stacks {
 		switch {
 		case source.Stack == "" || !s.isCalled(source.Stack):
-		case s.Graph == nil && s.recorded().Lookup(source.Resource) != nil:
+		case s.Graph == nil && source.idsIn(s.recorded()) != nil:
 			return words.EntryUnchecked.With(p, source.Stack)
 		case record.CustodyOf(s.Runs).Holder == record.HandedOver && slices.ContainsFunc(s.Tombstones, isExported):
 			return words.CFNExportEntrySource.With(p, source.Stack)

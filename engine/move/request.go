@@ -34,7 +34,10 @@ type Pair struct {
 }
 
 // Name is a logical ID or a construct path, with its stack if the user specified one.
-type Name struct{ Stack, Resource string }
+type Name struct {
+	Stack, Resource string
+	IsStem          bool // Resource is a construct path without the hashes in it; see InStageOf
+}
 
 func (n Name) String() string { return strings.TrimPrefix(n.Stack+":"+n.Resource, ":") }
 

@@ -15,11 +15,10 @@ import (
 
 const saveRenamesWord = "save rename"
 
-// noteRenames remembers the rename that the user has just confirmed, and forgets those that are no longer planned. It
-// leaves out moves between stacks, whose entries would name the stacks of only this environment.
+// noteRenames remembers the rename that the user has just confirmed, and forgets those that are no longer planned.
 func (s *planScreen) noteRenames() {
 	s.renames = lists.Filter(slices.Concat(s.renames, s.confirmed.all), func(m record.Move) bool {
-		return !m.BetweenStacks() && renameAnswer{move: m}.isPlanned(s.stacks)
+		return renameAnswer{move: m}.isPlanned(s.stacks) && s.planSet.IsForEveryEnvironment(m)
 	})
 }
 
@@ -39,8 +38,10 @@ func (s *planScreen) saveRenamesKey() widget.Key {
 
 // saveRenames plans again afterwards, because the edit of reclaim.yaml would make the plans on the screen look outdated.
 func (s *planScreen) saveRenames() {
-	renames := s.renames
-	save := func(context.Context) (struct{}, error) { return struct{}{}, s.app.Selector.SaveMoves(renames) }
+	planSet, renames := s.planSet, s.renames
+	save := func(ctx context.Context) (struct{}, error) {
+		return struct{}{}, s.app.Selector.SaveMoves(ctx, planSet, renames)
+	}
 	load(&s.view, "saving the rename", save, func(struct{}) {
 		s.renames = nil
 		s.tell("Added the rename under moved: in reclaim.yaml.")

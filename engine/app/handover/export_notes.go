@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
@@ -73,7 +74,8 @@ func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
 	}
 	own := v.opened.ID
 	pending, err := workspace.Read(ctx, v.Workspace, func(view record.View) ([]move.Pair, error) {
-		return lists.Filter(request.Pairs, func(entry move.Pair) bool {
+		stage := assembly.StageOfRuns(optional.Value(view.Executions(own)))
+		return lists.Filter(move.InStageOf(stage, request.Pairs), func(entry move.Pair) bool {
 			if !isCalled(view, own, entry.New.Stack) {
 				return isPendingIn(view, own, entry)
 			}

@@ -68,6 +68,7 @@ func (pl *Planner) addMoveOptions(o *planner.Options, w *workspace.Stack, t *Tar
 		o.Move, err = move.ParseRequest(flags, nil)
 		return err
 	}
+	request.Pairs = move.InStageOf(t.CDK.StagePath(), request.Pairs)
 	o.Move = request
 	o.Neighbours = func(ctx context.Context, q planner.NeighbourQuery) (planner.Neighbours, error) {
 		return pl.neighbours(ctx, w, t, request.Pairs, q)

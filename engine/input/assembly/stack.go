@@ -3,6 +3,7 @@ package assembly
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -130,6 +131,17 @@ func (s *Stack) addAsset(dir, id string, e assetEntry) {
 		a.Role = d.AssumeRoleArn
 		a.ExternalID = d.AssumeRoleExternalID
 		s.Assets = append(s.Assets, a)
+	}
+}
+
+// Constructs returns the construct path of each logical ID.
+func (s *Stack) Constructs() iter.Seq2[string, string] {
+	return func(yield func(id, construct string) bool) {
+		for _, id := range slices.Sorted(maps.Keys(s.constructs)) {
+			if !yield(id, strings.TrimPrefix(s.constructs[id], "/")) {
+				return
+			}
+		}
 	}
 }
 

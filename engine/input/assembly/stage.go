@@ -20,6 +20,15 @@ const stageFolderPrefix = "assembly-"
 // Stage returns the name of the stack's stage, or "" if the stack is not in one.
 func (s *Stack) Stage() string { return StageOf(s.Template) }
 
+// StagePath returns the construct path of the stack's stage, or "". It differs from Stage only for a stage inside
+// another construct, such as Pipeline/Prod. The stack may be nil.
+func (s *Stack) StagePath() string {
+	if s == nil {
+		return ""
+	}
+	return s.Path[:min(len(s.Stage()), len(s.Path))]
+}
+
 // StageOfRuns returns the stage from which a stack was last deployed or imported. It returns "" if the stack is not in
 // a stage, or not of a CDK app. runs are the stack's runs, oldest first.
 func StageOfRuns(runs []record.Execution) string {

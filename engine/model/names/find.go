@@ -47,6 +47,11 @@ func (t *Table) Lookup(typed string) []string {
 	})
 }
 
+// LookupStem returns the logical IDs of the resources whose path has this Stem.
+func (t *Table) LookupStem(stem string) []string {
+	return t.where(func(_ string, e *entry) bool { return Stem(e.path) == stem })
+}
+
 // Pins reports whether a word that means a logical ID has that ID or its hash, so that no successor at the same path fits it too.
 func Pins(typed, id string) bool { return typed == id || strings.HasSuffix(typed, suffixed("", id)) }
 
