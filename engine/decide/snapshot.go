@@ -36,6 +36,9 @@ func (s *Subject) outdatedBy() string {
 	if s.run != nil && !s.run.Publishes && !returnsToOlder {
 		return ""
 	}
+	if s.planned != nil && sh.CannotCopyHotfix(s.ID, s.planned) {
+		return ""
+	}
 	mayReplace := !sh.isRollback() || s.mayRecreateRevision() || returnsToOlder || s.hasOlderToReturnTo()
 	var elsewhere []string
 	switch {

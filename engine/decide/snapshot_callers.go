@@ -5,10 +5,12 @@ import (
 	"context"
 	"slices"
 
+	"reclaim/engine/diff"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -42,6 +44,26 @@ func (sh *Shared) pointersTo(snapshot *template.Resource) (pointers []pointer) {
 		pointers = append(pointers, pointer{user: snapshot, property: stage.Name, ofStage: true})
 	}
 	return pointers
+}
+
+// DivertedTo returns the revision to which the subject sends all callers although the template does not ask for that, as
+// an alias does with a weight of 1. It is the zero Value if there is none.
+func (s *Subject) DivertedTo() value.Value {
+	schema := s.Provider.Schema()
+	if schema.Diverting == "" || s.Look.Obs == nil || s.Desired[schema.Diverting].IsSet() {
+		return value.Value{}
+	}
+	return schema.DivertsTo(s.Look.Obs.Params[schema.Diverting])
+}
+
+// noteEndedDiversion says that an update which moves a pointer also ends its diversion; see DivertedTo.
+func (s *Subject) noteEndedDiversion(it *plan.Item) {
+	schema := s.Provider.Schema()
+	movesPointer := slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && f.Path.Top() == schema.Released })
+	if diverted := s.DivertedTo(); movesPointer && diverted.IsSet() {
+		it.Also(words.EndsDiversion.With(diverted.Reveal()))
+		noteOutsideLeftOut(it, []value.Path{value.Path(schema.Diverting)})
+	}
 }
 
 // isInOutput reports whether an output has a resource's value, perhaps for an alias or stage in another stack.
@@ -105,6 +127,8 @@ func (sh *Shared) howToPublish(snapshot *template.Resource) words.Message {
 		return words.SnapshotExported.With(snapshot.ID)
 	case sh.IsPinned(snapshot.ID):
 		return words.SnapshotPinned.With(snapshot.ID, words.Some(pointers, maxDiffering))
+	case sh.declaresCode(snapshot):
+		return words.PublishedWithOwnCode.With()
 	case recorded == nil || recorded.Follows():
 		return words.PublishedByNextDeploy.With(sh.records.ID.Name)
 	}

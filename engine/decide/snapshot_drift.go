@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -74,6 +75,26 @@ func (sh *Shared) UnpublishedDrift(snapshot string, part *plan.Item, served []*r
 		}
 	}
 	return paths
+}
+
+// CannotCopyHotfix reports whether a version that nothing points to declares the hash of its code, while its function keeps
+// other code. Lambda would refuse to publish it. The Serverless Framework gives each function such a version, and
+// "serverless deploy function" ships such code. planned may return nil.
+func (sh *Shared) CannotCopyHotfix(id string, planned func(id string) *plan.Item) bool {
+	return sh.declaresCode(sh.graph.Resource(id)) && slices.ContainsFunc(sh.PartsOf(id), func(part string) bool {
+		it := planned(part)
+		return it != nil && slices.ContainsFunc(it.KeptPaths(), sh.graph.Resource(part).Schema.Witness.Covers)
+	})
+}
+
+// declaresCode reports whether a snapshot that nothing points to sets the witness of what it copies, such as CodeSha256.
+func (sh *Shared) declaresCode(snapshot *template.Resource) bool {
+	if !snapshot.Schema.OnePerEdit {
+		return false
+	}
+	params := snapshot.Sketch(logicalName)
+	setsWitness := func(part string) bool { return params[sh.graph.Resource(part).Schema.Witness.Name].IsSet() }
+	return slices.ContainsFunc(sh.PartsOf(snapshot.ID), setsWitness) && len(sh.pointersTo(snapshot)) == 0
 }
 
 // WasRepointed reports whether somebody has pointed an alias or stage of a snapshot to one that the stack has not published.

@@ -2,7 +2,9 @@ package planner
 
 import (
 	"context"
+	"slices"
 
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
@@ -51,4 +53,28 @@ func (m *maker) unpublishedDrift(ctx context.Context, snapshot *plan.Item, part 
 		return nil
 	}
 	return paths
+}
+
+// keptVersions returns the moves that give a function's old version the logical ID of its new one, where Lambda would
+// refuse the new one; see decide.Shared.CannotCopyHotfix. An output that refers to the version thus keeps a value.
+func (m *maker) keptVersions(items []plan.Item) (moves []record.Move) {
+	if m.opts.importing {
+		return nil
+	}
+	isRefused := func(it *plan.Item) bool {
+		return !it.Removal && it.Status == "" && m.decisions.CannotCopyHotfix(it.ID, m.planned)
+	}
+	for _, version := range lists.Where(items, isRefused) {
+		parts := m.decisions.PartsOf(version.ID)
+		olds := lists.Where(m.state.Records(), func(r *record.Record) bool {
+			isDropped := r.Type == version.Type && r.Status == record.Created && !m.inTemplate(r.ID)
+			return isDropped && slices.ContainsFunc(r.DependsOn, func(ref record.Ref) bool { return slices.Contains(parts, ref.ID) })
+		})
+		if len(olds) == 0 {
+			continue
+		}
+		old := slices.MaxFunc(olds, func(x, y *record.Record) int { return x.AckedAt.Compare(y.AckedAt) })
+		moves = append(moves, record.Move{From: old.Address(), To: m.address(version.ID), Gen: old.Gen, Physical: old.Physical, Implied: true})
+	}
+	return moves
 }

@@ -13,7 +13,10 @@ var (
 	SnapshotExported      = define("revision.pinned-by-output", "%1 is pinned. To publish the edit, give %1 a new logical ID.")
 	PublishedWithNextEdit = define("revision.published-with-next-edit", "The next edit of what it copies publishes a new one.")
 	PublishedByNextDeploy = define("revision.published-by-next-deploy", "The next deploy of stack %1 publishes a new one.")
-	EditNotLive           = define("revision.edit-not-live", "Callers of %1 do not get this change.")
+	PublishedWithOwnCode  = define("revision.published-with-own-code",
+		"The version declares the hash of its code, so only a deploy that gives the function that code publishes a new one.")
+	EndsDiversion = define("revision.ends-diversion", "Removes the weight that sends every call to version %1.")
+	EditNotLive   = define("revision.edit-not-live", "Callers of %1 do not get this change.")
 
 	RoleCreatedAgain = define("role.created-again",
 		"MAY BREAK: if the role %1 is created again under its old name, %2 can no longer decrypt its environment "+

@@ -18,5 +18,5 @@ var (
 		"stack %2 both changes and reads the %1. A saved plan has the old value, so deploy again afterwards to pass on the new value")
 
 	VersionKept = define("move.version-kept",
-		"%1 keeps the existing version under its new logical ID, because AWS publishes no second version of an unchanged resource")
+		"%1 keeps the existing version under its new logical ID, because AWS would refuse to publish a new one")
 )

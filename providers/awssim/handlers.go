@@ -62,7 +62,7 @@ func handlerOf(typeName string) typeHandler {
 	case aliasType:
 		return typeHandler{write: (*Server).refuseConcurrencyWithWeights}
 	case versionType:
-		return typeHandler{write: (*Server).refuseUnchangedFunction, made: (*Server).freezeFunction, keep: (*Server).refuseVersionInUse}
+		return typeHandler{write: (*Server).refuseVersion, made: (*Server).freezeFunction, keep: (*Server).refuseVersionInUse}
 	case "AWS::Lambda::Url":
 		return typeHandler{write: (*Server).setURLTarget}
 	case globalTableType:

@@ -25,13 +25,17 @@ func belongsTo(r *Resource, function string) bool {
 	return name == function
 }
 
-// refuseUnchangedFunction refuses a second version of what was published last. PublishVersion would return the first one again.
-func (s *Server) refuseUnchangedFunction(c *call, model map[string]any) *failure {
+// refuseVersion refuses a version that declares other code than its function has. It also refuses a second version of what was
+// published last, for which PublishVersion would return the first one again.
+func (s *Server) refuseVersion(c *call, model map[string]any) *failure {
 	name, _ := splitFunction(models.Text(model, "FunctionName"))
 	fn := s.findFunction(c.account, c.region, name)
 	isUpdate := model["Version"] != nil
 	if fn == nil || isUpdate {
 		return nil
+	}
+	if declared := models.Text(model, "CodeSha256"); declared != "" && declared != fn.CodeSha256 {
+		return fail("InvalidRequest", 0, "CodeSHA256 (%s) is different from current CodeSHA256 in $LATEST (%s).", declared, fn.CodeSha256)
 	}
 	for _, version := range s.resources(c, versionType) {
 		if belongsTo(version, name) && version.CreatedAt.After(fn.ModifiedAt) {

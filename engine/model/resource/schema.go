@@ -172,6 +172,10 @@ type Schema struct {
 	Witness Witness `json:"-"`
 	// Released is the param that selects the object's code, which other deployment tools may change. It may be "".
 	Released string `json:"-"`
+	// Diverting is the param that can send all callers to another revision than the one in Released, or "". DivertsTo
+	// returns that revision for a value of the param. An update of Released removes such a value, unless it is declared.
+	Diverting string                        `json:"-"`
+	DivertsTo func(value.Value) value.Value `json:"-"`
 
 	DataBearing bool   // deleting it destroys user data (S25)
 	Data        string // describes that data, such as "log events"

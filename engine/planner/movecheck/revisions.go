@@ -164,7 +164,8 @@ func (in *Input) warnOfMovedRevisions(own itemsByAddress) {
 			continue
 		}
 		r := in.State.Peek(it.ID)
-		isKeptByMove := r != nil && r.TagsBehind
+		isImplied := func(m record.Move) bool { return m.Implied && m.To == in.address(it.ID) }
+		isKeptByMove := r != nil && r.TagsBehind && !slices.ContainsFunc(in.Moves.Moves, isImplied)
 		if !isKeptByMove || !in.schemaOf(it.Type).OnePerEdit || in.IsEarlierSource {
 			continue
 		}

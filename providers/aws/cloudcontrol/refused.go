@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/providers/aws/revision"
 	"reclaim/providers/aws/wire"
 )
 
@@ -103,6 +104,8 @@ var exclusions = map[string][]exclusion{
 	},
 	"AWS::GuardDuty::Detector":             {{"DataSources", always}, {"Features", always}},
 	"AWS::KinesisFirehose::DeliveryStream": {{"ExtendedS3DestinationConfiguration", beside("S3DestinationConfiguration")}},
+	// Lambda leaves a weight of 1 on the old version if the new one fails to start. The next version would get no calls.
+	"AWS::Lambda::Alias": {{"RoutingConfig", allOf(changed("FunctionVersion"), hasFullWeight)}},
 	"AWS::OpenSearchService::Domain": {
 		{"AdvancedOptions/override_main_response_version", always},
 		{"AIMLOptions", switchedOff("AIMLOptions")},
@@ -155,6 +158,9 @@ func hasSmallGP3Volume(s states) bool {
 	const thresholdGiB = 400
 	return s.patched("StorageType").Reveal() == "gp3" && isLess(s.read("AllocatedStorage"), value.Of(thresholdGiB))
 }
+
+// hasFullWeight holds if an alias sends every call to another version than its FunctionVersion.
+func hasFullWeight(s states) bool { return revision.WithFullWeight(s.patched("RoutingConfig")).IsSet() }
 
 // hasDefaultEndpointPolicy holds if an endpoint's policy allows everything, as the policy does that EC2 shows in place of none.
 func hasDefaultEndpointPolicy(s states) bool {

@@ -5,6 +5,7 @@ package revision
 
 import (
 	"slices"
+	"strconv"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -104,4 +105,20 @@ func Describe(s *resource.Schema) {
 	s.Copies, s.Captures = snapshots[s.Type]
 	s.Released = released[s.Type]
 	s.OnePerEdit = slices.Contains(onePerEdit, s.Type)
+	if s.Type == "AWS::Lambda::Alias" {
+		s.Diverting = "RoutingConfig"
+		s.DivertsTo = WithFullWeight
+	}
+}
+
+// WithFullWeight returns the version that has a weight of 1 in an alias's RoutingConfig, or the zero Value. That version
+// gets every call, whatever the alias's FunctionVersion is.
+func WithFullWeight(routing value.Value) value.Value {
+	for _, route := range routing.Get("AdditionalVersionWeights").Items() {
+		weight, err := strconv.ParseFloat(route.Get("FunctionWeight").Reveal(), 64)
+		if err == nil && weight == 1 {
+			return route.Get("FunctionVersion")
+		}
+	}
+	return value.Value{}
 }
