@@ -82,6 +82,7 @@ type Request struct {
 	Adopt     map[string]string   // ID → physical ID or "", as the plan was made with
 	Asked     *command.Invocation // is stored with the run; may be nil
 	Release   *record.Release     // likewise
+	EndsHolds []string            // likewise
 	OnFailure *OnFailure          // nil: a failed run keeps what it created
 	// NoWait says which types need not be waited for; nil for none.
 	NoWait func(typ string) bool

@@ -52,6 +52,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		return Outcome{}, err
 	}
 	lock.Since = env.Clock.Now().UTC() // Asking git takes time, and the lock's Silence counts back from here.
+	lock.Basis.EndsHolds = r.EndsHolds
 	lock, err = env.Store.Acquire(ctx, lock)
 	if err != nil {
 		return Outcome{}, err
@@ -424,6 +425,9 @@ func (d *deployment) leaveOut(it *plan.Item, missing []plan.Grant) ending {
 func mayStart(it *plan.Item, grants []plan.Grant) bool {
 	starts := func(g plan.Grant) bool { return g != plan.GrantUnguarded && slices.Contains(grants, g) }
 	if it.PassesLifted() && !slices.Contains(grants, plan.GrantUnguarded) { // Its move would be made before any other check.
+		return false
+	}
+	if it.IsHeld() && !slices.Contains(grants, plan.GrantRedeploy) { // Only a plan asks for this one.
 		return false
 	}
 	return len(it.Needs) == 0 || slices.ContainsFunc(it.Needs, starts)

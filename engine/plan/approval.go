@@ -23,6 +23,7 @@ const (
 	GrantPresumed    Grant = "presumed"     // --allow-probably-yours ID: delete, replace or overwrite an unproven object (S19)
 	GrantOverwrite   Grant = "overwrite"    // --allow-overwrite ID: a rollback writes over a value that somebody has set since (S24)
 	GrantUnguarded   Grant = "unguarded"    // --allow-unguarded ID: skip a safeguard that Reclaim does not support (S78)
+	GrantRedeploy    Grant = "rolled-back"  // --allow-overwrite rolled-back: a deploy changes what a rollback has undone; see Hold
 	GrantLetGo       Grant = "let-go"       // --decide ID=let-go: retain a removed resource instead of deleting it (S93)
 )
 
@@ -35,6 +36,7 @@ var grantFlags = map[Grant]string{
 	GrantDataLoss:    "--allow-data-loss",
 	GrantPresumed:    "--allow-probably-yours",
 	GrantOverwrite:   "--allow-overwrite",
+	GrantRedeploy:    "--allow-overwrite",
 	GrantUnguarded:   "--allow-unguarded",
 	GrantAdopt:       "--take-over",
 	GrantReclaim:     "--decide",
@@ -50,6 +52,8 @@ func (i *Item) Approval(g Grant) []string {
 	switch g {
 	case GrantChange:
 		return nil
+	case GrantRedeploy:
+		arg = RolledBack
 	case GrantDeleteFirst:
 		arg += "=" + string(DeleteFirst)
 	case GrantAdopt:

@@ -39,6 +39,7 @@ const (
 	Construct                // the name of a removed construct that contains the resource, in a flag
 	StackName                // the stack's name, typed
 	OwnName                  // the resource's name, in a flag or typed
+	HoldWord                 // RolledBack, in a flag or typed, which covers a whole release
 	Never                    // the channel cannot approve the change
 )
 
@@ -57,6 +58,7 @@ const (
 	kindChangesCustody // reclaims a resource, or lets it go
 	kindReliedOn       // see Item.isReliedOn
 	kindSkipsSignals
+	kindRedeploys // see Hold
 	kindLosesLogs
 	kindLosesData
 	kindLosesRetainedData // such as the key of a retained table, which the user means to keep working
@@ -77,6 +79,7 @@ var consents = [kindCount][channelCount]Consent{
 	kindChangesCustody:    {OwnName, StackName, OwnTick, Never, Never, Never, OwnTick},
 	kindReliedOn:          {OwnName, OwnName, OwnTick, Never, Never, OwnName, OwnTick},
 	kindSkipsSignals:      {Pattern, OwnName, OwnName, Never, Never, Never, OwnName},
+	kindRedeploys:         {HoldWord, HoldWord, OwnTick, Never, Never, Never, Never},
 	kindLosesLogs:         {Construct, OwnName, OwnName, Never, Implied, OwnName, OwnName},
 	kindLosesData:         {OwnName, OwnName, OwnName, Never, Implied, OwnName, OwnName},
 	kindLosesRetainedData: {OwnName, OwnName, OwnName, Never, Never, OwnName, OwnName},
@@ -97,6 +100,8 @@ func (i *Item) kindOf(g Grant) kind {
 		return kindStartsEmpty
 	case g == GrantChange:
 		return kindOrdinary
+	case g == GrantRedeploy:
+		return kindRedeploys
 	case isImplied && !isOthersWork:
 		return kindImplied
 	case (removes || g == GrantDeleteFirst) && i.isReliedOn():

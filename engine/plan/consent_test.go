@@ -23,6 +23,7 @@ var manualRows = map[kind]string{
 	kindChangesCustody:    "reclaims or lets go (`--decide`)",
 	kindReliedOn:          "loses others' subscriptions or kept drift, may be a move, or leaves data behind",
 	kindSkipsSignals:      "[skips signals](rollouts.md#signals-and-cfn-init) (`--allow-unguarded`)",
+	kindRedeploys:         "[repeats a rolled-back release](roll-back.md#the-hold) (`--allow-overwrite`)",
 	kindLosesLogs:         "deletes logs (`--allow-data-loss`)",
 	kindLosesData:         "loses other data (`--allow-data-loss`)",
 	kindLosesRetainedData: "",
@@ -31,8 +32,8 @@ var manualRows = map[kind]string{
 
 // manualCells has the manual's words for the cells of the columns that it shows.
 var manualCells = []map[Consent]string{
-	ByFlags:    {Implied: "`--yes`", Pattern: "pattern", Construct: "construct", OwnName: "name"},
-	OnTerminal: {Implied: "`yes`", StackName: "stack's name", OwnName: "name"},
+	ByFlags:    {Implied: "`--yes`", Pattern: "pattern", Construct: "construct", OwnName: "name", HoldWord: "`rolled-back`"},
+	OnTerminal: {Implied: "`yes`", StackName: "stack's name", OwnName: "name", HoldWord: "`rolled-back`"},
 	InUI:       {Implied: "ticked", BulkTick: "tick, or `B`", OwnTick: "tick", OwnName: "typed name"},
 }
 

@@ -156,6 +156,9 @@ func (g Grants) MissingFlags(p *Plan) string {
 		for _, grant := range it.missing(g[it.ID]) {
 			rest := strings.TrimPrefix(it.Approval(grant)[1], it.ID)
 			value := command.Quote(namer().word(it, grant) + rest)
+			if grant == GrantRedeploy {
+				value = RolledBack
+			}
 			values[grant.Flag()] = append(values[grant.Flag()], value)
 			if grant == GrantDelete && it.ConsentFor(grant, ByFlags) > Pattern {
 				beyondPatterns = append(beyondPatterns, value)

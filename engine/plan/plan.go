@@ -86,6 +86,8 @@ type Plan struct {
 	// Guards lists the changes to the stack's guards. Basis holds the full set that the run enforces.
 	Guards []GuardChange `json:"guards,omitempty"`
 	Watch  Watch         `json:"watch,omitzero"`
+	// Holds are the rollbacks that stand, and what each holds back.
+	Holds []Hold `json:"holds,omitempty"`
 	// Forecast is set with VerbForecast.
 	Forecast *Forecast `json:"forecast,omitempty"`
 	// Disclosure is nil in a plan from an earlier release.

@@ -52,9 +52,6 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 	m.noteParameters(p, last, previous)
 	if !m.opts.importing && m.opts.Stored == nil { // Neither an import nor a rollback deploys the user's own inputs.
 		noteTrialParameters(p, ofTrial)
-		if err := m.noteRecentRollbacks(ctx, p); err != nil {
-			return err
-		}
 	}
 	m.noteLostPolicies(p, source)
 	if err := m.checkMovesForNameConflicts(ctx, p); err != nil {

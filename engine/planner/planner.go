@@ -96,6 +96,10 @@ type Options struct {
 	CloudFormation func() cfn.Service
 	// Others names the stacks that are deployed together with this one.
 	Others []string
+	// Lineage relates the plan's files to earlier runs. It is nil unless the plan is of the user's files.
+	Lineage Lineage
+	// HeldElsewhere has the holds of the command's other stages. Each holds back every change of this stack.
+	HeldElsewhere []plan.Hold
 	// Move holds the moves that the user requested.
 	Move move.Request
 	// Neighbours loads the other stacks of the app. It is nil for a stack that has none.
@@ -365,6 +369,9 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 		p.Note(words.PlanAwaits.With(first))
 	}
 	if err := m.compareWithLastDeploy(ctx, p); err != nil {
+		return nil, err
+	}
+	if err := m.holdRolledBack(ctx, p); err != nil {
 		return nil, err
 	}
 	m.annotate(p)

@@ -47,3 +47,9 @@ func targetsMatch(run *record.Execution, stack string) bool {
 	fits := func(path string) bool { return names.Glob(nameAtPath(path))(stack) }
 	return namesWholeApp || slices.ContainsFunc(targets, fits)
 }
+
+// wentLiveWithoutHolds reports whether a version up to 0.7 has deployed the user's files. Those versions held nothing
+// after a rollback, so the team has either reverted the release or brought it back. Only later ones store Unapplied.
+func wentLiveWithoutHolds(deployed *record.Execution) bool {
+	return deployed.Unapplied == nil && !deployed.Ended.IsZero() && deployed.Basis.AsOf == "" && deployed.WentLive()
+}

@@ -17,11 +17,12 @@ import (
 
 // OpenWork is the work that the commands of an app have begun, and that is neither done nor given up.
 type OpenWork struct {
-	stacks    []record.StackID
-	runs      map[record.StackID][]record.Execution
-	open      map[record.StackID][]*record.Execution // the newest first
-	requests  []*request                             // the newest first
-	requestOf map[string]*request                    // by CommandID
+	stacks     []record.StackID
+	runs       map[record.StackID][]record.Execution
+	open       map[record.StackID][]*record.Execution // the newest first
+	requests   []*request                             // the newest first
+	unfinished map[record.StackID]*record.Execution   // see UnfinishedRollback
+	requestOf  map[string]*request                    // by CommandID
 }
 
 // A request is one deploy, rollback or destroy command.
@@ -34,7 +35,8 @@ type request struct {
 // ReadOpenWork returns the open work of a stack, of the named stacks of its app, and of the stacks that have shared a
 // recent command with those. It skips damaged runs.
 func ReadOpenWork(v record.View, stack record.StackID, appStacks []string) (*OpenWork, error) {
-	w := &OpenWork{runs: map[record.StackID][]record.Execution{}, open: map[record.StackID][]*record.Execution{}}
+	w := &OpenWork{runs: map[record.StackID][]record.Execution{}, open: map[record.StackID][]*record.Execution{},
+		unfinished: map[record.StackID]*record.Execution{}}
 	ofApp := lists.Map(appStacks, func(name string) record.StackID { return record.StackID{Name: name, Scope: stack.Scope} })
 	if err := w.readRuns(v, append(ofApp, stack)); err != nil {
 		return nil, err
@@ -49,6 +51,9 @@ func ReadOpenWork(v record.View, stack record.StackID, appStacks []string) (*Ope
 	}
 	for _, stack := range w.stacks {
 		if err := later.dropEndedRuns(stack); err != nil {
+			return nil, err
+		}
+		if err := w.addUnfinishedRollbacks(v, stack); err != nil {
 			return nil, err
 		}
 	}

@@ -42,17 +42,45 @@ func TestOnlyAWholeRollbackUndoesAllUpdates(t *testing.T) {
 	when("a later deploy was rolled back", false, deploy("db3"), rollback("db4", "db3", "db2"))
 }
 
-func TestARequestedRollbackIsRecentUntilTheNextDeploy(t *testing.T) {
-	when := rule(t, func(s *store) int { return len(invariant.Must(release.RecentRollbacks(s, s.of(db)))) }, deploy("db2"))
+func appliedAll(e *record.Execution) { e.Unapplied = []string{} }
+
+// S24
+func TestARequestedRollbackStandsUntilADeployEndsItsHold(t *testing.T) {
+	when := rule(t, func(s *store) (standing string) {
+		for _, r := range invariant.Must(release.Rejections(s, s.of(db))) {
+			if r.EndedBy == nil {
+				standing += r.ID
+			}
+		}
+		return standing
+	}, deploy("db2"))
 	back := rollback("db3", "db2", "db1")
-	when("the rollback is the last run", 1, back)
-	when("the rollback took two runs", 2, back, recovery("db4"), rollback("db5", "db2", "db1"))
-	when("a later deploy was refused", 1, back, deploy("db4", refused))
-	when("the revert's deploy had nothing to change", 0, back, deploy("db4", nothingDone))
-	when("a stored template had nothing to change", 1, back,
-		deploy("db4", nothingDone, func(e *record.Execution) { e.Basis.AsOf = "db1" }))
-	when("a later deploy changed something", 0, back, deploy("db4"))
-	when("the rollback was automatic", 0, changing("db2", failed, rollsBackOnFailure), rollback("db2b", "db2", "db1"))
+	endsHold := func(e *record.Execution) { e.Basis.EndsHolds = []string{"db2"} }
+	asOf := func(run string) option { return func(e *record.Execution) { e.Basis.AsOf = run } }
+	when("the rollback is the last run", "db2", back)
+	when("the rollback took two runs", "db2", back, recovery("db4"), rollback("db5", "db2", "db1"))
+	when("another deploy has followed", "db2", back, deploy("db4", appliedAll))
+	when("a deploy of version 0.7 has followed", "", back, deploy("db4"))
+	when("a deploy has ended the hold", "", back, deploy("db4", endsHold))
+	when("that deploy was refused", "db2", back, deploy("db4", endsHold, refused))
+	when("the release was rolled back again", "db5", back, deploy("db4", endsHold), rollback("db5", "db2", "db1"))
+	when("the good template was deployed from the store", "db2", back, deploy("db4", asOf("db1")))
+	when("the bad template was deployed from the store", "", back, deploy("db4", asOf("db2")))
+	when("the stack was destroyed", "", back, deploy("db4", verb(record.VerbDestroy)))
+	when("the release had failed", "", changing("db2", failed), back)
+	when("the release had failed in another stack", "", deploy("web2", failed), back)
+	when("a retry has succeeded since", "", changing("db2", failed), back, deploy("db4", source("db2")))
+	when("the rollback was automatic", "", changing("db2", failed, rollsBackOnFailure), rollback("db2b", "db2", "db1"))
+}
+
+// S24
+func TestAnUnfinishedRollbackStaysOpenWhileItStands(t *testing.T) {
+	when := rule(t, func(s *store) string {
+		return idOf(invariant.Must(release.ReadOpenWork(s, db, appStacks)).UnfinishedRollback(db))
+	}, deploy("db2"), rollback("db3", "db2", "db1", failed), deploy("db4", appliedAll))
+	when("a deploy has followed", "db3")
+	when("the rollback was repeated", "", rollback("db5", "db2", "db1"))
+	when("the hold has ended", "", deploy("db5", func(e *record.Execution) { e.Basis.EndsHolds = []string{"db2"} }))
 }
 
 func TestTheLastChangeGetsARollbackCommandWhileItCanBeUndone(t *testing.T) {

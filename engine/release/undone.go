@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 )
 
@@ -67,49 +66,4 @@ func SupersedingRollback(runs []record.Execution, id, target string) *record.Exe
 		}
 	}
 	return nil
-}
-
-// A RecentRollback is a requested rollback that neither a deploy with changes nor a deploy of the revert has followed.
-type RecentRollback struct {
-	Run    record.Execution
-	Undone *record.Execution // the deploy that the user asked to roll back
-	Writes Writes
-}
-
-// RecentRollbacks returns the requested rollbacks that are a stack's last changes, oldest first. There can be several,
-// as when a second run deletes what the first has left.
-func RecentRollbacks(v record.View, runs []record.Execution) ([]RecentRollback, error) {
-	rollbacks := recentRollbackRuns(runs)
-	if len(rollbacks) == 0 {
-		return nil, nil
-	}
-	ids := lists.Map(rollbacks, func(e *record.Execution) string { return e.ID })
-	writes, err := ReadWritesByRun(v, runs[0].Stack, ids...)
-	if err != nil {
-		return nil, err
-	}
-	return lists.Map(rollbacks, func(e *record.Execution) RecentRollback {
-		return RecentRollback{Run: *e, Undone: &runs[indexOf(runs, e.Of)], Writes: writes[e.ID]}
-	}), nil
-}
-
-// recentRollbackRuns returns the runs of RecentRollbacks. A deploy of all the user's files ends them even if it changes
-// nothing, because those files then match what the rollback has restored.
-func recentRollbackRuns(runs []record.Execution) []*record.Execution {
-	changes := lists.Where(runs, func(e *record.Execution) bool {
-		deploysFiles := e.Verb == record.VerbDeploy && e.Basis.AsOf == ""
-		return mayChangeRelease(*e) && (mayHaveChanged(e) || deploysFiles)
-	})
-	isRequestedRollback := func(e *record.Execution) bool { return indexOf(runs, e.Of) >= 0 && !isAutomatic(e, runs) }
-	first := len(changes)
-	for first > 0 && isRequestedRollback(changes[first-1]) {
-		first--
-	}
-	return changes[first:]
-}
-
-// ConfirmsRevert reports whether a plan without changes shows that the user has reverted a release after its rollback.
-// The plan must then be stored as an empty run. Otherwise the next edit would warn that it may bring the release back.
-func ConfirmsRevert(runs []record.Execution, p *plan.Plan) bool {
-	return p.IsComplete() && p.Basis.AsOf == "" && len(recentRollbackRuns(runs)) > 0
 }

@@ -23,7 +23,4 @@ var (
 	ReleaseStackByStack = define("release.stack-by-stack",
 		"The later deploys only created resources, so you can instead roll back each stack, in the following order. "+
 			"The newer resources stay unless you approve their deletes, and they may rely on the release.")
-	DeployAfterRollback = define("plan.after-rollback",
-		"this deploy may bring back %1, which was rolled back at %2. The deploy changes resources that the rollback "+
-			"changed: %3. Check that the release was reverted or fixed")
 )

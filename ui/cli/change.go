@@ -82,6 +82,10 @@ func (s *session) apply(ctx context.Context, sel *selection, r *prepare.PlanSet,
 		return nil, nil, s.reportRefusal(ctx, sel, p.PlanSet, p.Proposal, err)
 	}
 	rest, err = s.run(ctx, sel, p.Proposal, p.review.Tally())
+	if why := p.WhyHeld(); why != "" {
+		s.flushText()
+		s.note("%s", why)
+	}
 	return p.PlanSet, rest, err
 }
 

@@ -102,6 +102,10 @@ func (s *session) confirmationText(p proposal, c confirmation) string {
 // open, so that a yes typed out of habit never approves a delete. wordsFor returns the words for the items that need
 // their own names.
 func (s *session) wordsToType(p proposal, items []*plan.Item, wordsFor func([]*plan.Item) []string) []string {
+	if slices.ContainsFunc(p.BeyondYes(items), (*plan.Item).IsHeld) {
+		others := s.wordsToType(p, lists.Map(items, (*plan.Item).WithoutHold), wordsFor)
+		return append(lists.Without(others, "yes"), plan.RolledBack)
+	}
 	beyondYes := p.BeyondYes(items)
 	named := p.needingNames(items)
 	switch {

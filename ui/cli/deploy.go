@@ -41,9 +41,10 @@ To deploy a stack from a different source than last time, pass --stack once.` + 
   reclaim deploy orders.yaml --resume
   reclaim deploy --finish e-5c6b32bd --take-lock e-5c6b32bd`,
 	flags: planFlags + mannerFlags + deleteFlags +
-		"allow-replace allow-revisions allow-unguarded allow-probably-yours decide plan resume take-lock",
+		"allow-replace allow-revisions allow-unguarded allow-probably-yours allow-overwrite decide plan resume take-lock",
 	flagHelp: flagHelp{"decide": "`ID=reclaim`[:PHYSICAL] confirms a resource that the plan found, or accepts one whose last request failed; " +
-		"ID=let-go keeps a removed resource in AWS, unmanaged"},
+		"ID=let-go keeps a removed resource in AWS, unmanaged",
+		"allow-overwrite": "with `rolled-back`, allow changing what a rollback has undone, once your files correct that release"},
 	anyArgs: true,
 	writes:  true,
 	run:     (*session).deploy,

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/pipeline"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 )
 
 // options are the values of the flags. Those that a command does not take keep their defaults.
@@ -118,7 +119,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringSliceVar(&o.Losses, "allow-data-loss", nil, "allow losing the data of `ID`, or the logs of a removed construct")
 	f.StringSliceVar(&o.ProbablyYours, "allow-probably-yours", nil, "allow deleting or reverting `ID`, which is only probably yours")
 	f.StringSliceVar(&o.Unguarded, "allow-unguarded", nil, "allow changing `ID`, a type or a pattern without its rollout, signals or cfn-init; an exact name also overrides a guard that this deploy removes, an alarm that is already firing, or a resource that still uses it")
-	f.StringSliceVar(&o.Overwrites, "allow-overwrite", nil, "allow the rollback of `ID` to overwrite a value that was changed after the deploy")
+	f.Func("allow-overwrite", "allow the rollback of `ID` to overwrite a value that was changed after the deploy", o.addOverwrites)
 	f.BoolVar(&o.Release, "release", false, "roll back every stack that the run's release changed")
 	f.BoolVar(&o.recreate, "recreate", false, "") // Scripts pass it, because version 0.6 needed it.
 	f.Lookup("recreate").Hidden = true
@@ -227,6 +228,14 @@ func (s *session) setTimeout(typed string) error {
 	}
 	s.app.Timeouts[typ] = d
 	s.opt.Timeouts = append(s.opt.Timeouts, typed)
+	return nil
+}
+
+// addOverwrites parses a value of --allow-overwrite. plan.RolledBack names no resource, and applies to every stack.
+func (o *options) addOverwrites(typed string) error {
+	names := lists.Without(strings.Split(typed, ","), "")
+	o.RolledBack = o.RolledBack || slices.Contains(names, plan.RolledBack)
+	o.Overwrites = append(o.Overwrites, lists.Without(names, plan.RolledBack)...)
 	return nil
 }
 

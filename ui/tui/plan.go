@@ -332,6 +332,11 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	}
 	switch {
 	case s.ticked[it], asksAboutRename(r.Entry):
+	case it.IsHeld():
+		d.Lead = slices.Concat(d.Lead, widget.Text{
+			line(warn(s.names.In(s.plan.HoldsOn([]*plan.Item{it})[0].Message().String()))),
+			line(plain("Revert it. If your files correct it, press space.")),
+		})
 	case it.OverwritesDeploy():
 		d.Lead = slices.Concat(d.Lead, widget.Text{line(plain("To overwrite it anyway, press space."))})
 	case s.startsTicked(it):

@@ -72,6 +72,7 @@ var classStyles = [describe.Unchanged + 1]struct {
 	describe.Deletes:         {theme.Bad, ""},
 	describe.Unguarded:       {theme.Warn, "you confirm each by its name"},
 	describe.Blocked:         {theme.Warn, "these cannot be sent"},
+	describe.Held:            {theme.Warn, "space ticks them all"},
 	describe.Reclaims:        {theme.Warn, ""},
 	describe.TakesOver:       {theme.Warn, ""},
 	describe.NeedsAttention:  {theme.Warn, ""},

@@ -51,6 +51,9 @@ func (s *stackPlan) toggle() {
 	it := row.Item()
 	flip := func() {
 		s.tickEntries(resources, on)
+		if slices.ContainsFunc(resources, isHeld) {
+			s.tickHeld(on)
+		}
 		if row.Kind == describe.OneResource {
 			s.splitIfHeld(it)
 		}
@@ -66,6 +69,16 @@ func (s *stackPlan) toggle() {
 		s.askRowNameOrSharedWord(it, flip)
 	default:
 		flip()
+	}
+}
+
+func isHeld(e *describe.Entry) bool { return e.Item().IsHeld() }
+
+// tickHeld ticks or unticks what a rollback holds in every stack, because that approval is for the whole release. A change
+// that would need a tick anyway, such as a delete, still needs its own.
+func (s *planScreen) tickHeld(on bool) {
+	for _, st := range s.stacks {
+		st.setTicks(st.itemsWhere(func(it *plan.Item) bool { return it.IsHeld() && (!on || st.startsTicked(it.WithoutHold())) }), on)
 	}
 }
 

@@ -57,7 +57,8 @@ func (pl *Planner) Standing(p *plan.Plan) (plan.Allowance, error) {
 	texts := func(patterns []project.Pattern) []string {
 		return lists.Map(patterns, func(pattern project.Pattern) string { return pattern.Text })
 	}
-	return plan.Allowance{Deletes: texts(allow.Deletes), Replaces: texts(allow.Replaces), Unguarded: texts(allow.Unguarded)}, nil
+	return plan.Allowance{Deletes: texts(allow.Deletes), Replaces: texts(allow.Replaces), Unguarded: texts(allow.Unguarded),
+		Redeploys: allow.Redeploys}, nil
 }
 
 // ChooseRevisions applies --allow-revisions to a plan. Without that flag, a deploy takes the setting from reclaim.yaml.

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
@@ -54,11 +55,11 @@ func (all *comparisons) start(ctx context.Context, in inputs, inPipeline bool) f
 
 func (pl *Planner) isInPipeline() bool { return pl.Getenv("CI") != "" || pl.Owner().Job != "" }
 
-// checkoutOf returns the checkout of a change. What git cannot tell stays empty.
-func (pl *Planner) checkoutOf(c *Change, found comparison) record.Checkout {
+// checkoutOf returns the checkout of a target. What git cannot tell stays empty.
+func (pl *Planner) checkoutOf(w *workspace.Stack, t *Target, found comparison) record.Checkout {
 	checkout := record.Checkout{WorkTree: found.workTree, Uncommitted: found.isUncommitted,
-		Typed: c.Target.typedParameters(found.tracks), InPipeline: pl.isInPipeline()}
-	canHash := c.Stack.Sealer.HasKey() || len(found.changed) == 0
+		Typed: t.typedParameters(found.tracks), InPipeline: pl.isInPipeline()}
+	canHash := w.Sealer.HasKey() || len(found.changed) == 0
 	switch {
 	case found.hasFailed && checkout.InPipeline:
 		checkout.Base = cmp.Or(lists.Map(commitVariables, pl.Getenv)...)
@@ -66,7 +67,7 @@ func (pl *Planner) checkoutOf(c *Change, found comparison) record.Checkout {
 		checkout.Base = found.base.ID
 		checkout.BaseTree = found.base.Tree
 		checkout.BaseTime = found.base.Time
-		checkout.Files = hashBlobs(c.Stack.Sealer, found.changed)
+		checkout.Files = hashBlobs(w.Sealer, found.changed)
 	}
 	return checkout
 }
@@ -164,7 +165,7 @@ func (t *Target) typedParameters(isTracked func(file string) bool) (typed []stri
 // markOverwrites adds the checkout to a new plan of the user's files, and marks what the plan would overwrite.
 func (pl *Planner) markOverwrites(ctx context.Context, c *Change, found comparison) error {
 	p := c.Plan
-	p.Basis.Checkout = pl.checkoutOf(c, found)
+	p.Basis.Checkout = pl.checkoutOf(c.Stack, c.Target, found)
 	runs, err := pl.Runs(ctx, p.Stack) // A run may have ended since the template was bound.
 	if err != nil {
 		return err

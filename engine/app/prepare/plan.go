@@ -54,7 +54,8 @@ type Request struct {
 	finishes  *finishing             // set by --finish
 	second    *secondRound           // set if the stack has already run in this command
 
-	comparisons *comparisons // shared by the stacks that are planned together
+	comparisons   *comparisons // shared by the stacks that are planned together
+	heldElsewhere []plan.Hold  // see shareHolds
 }
 
 func requestFor(target, stack string) Request {
@@ -132,6 +133,8 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		Others:   r.others,
 		Unbuilt:  t.built.labelInSource,
 
+		HeldElsewhere: r.heldElsewhere,
+		Lineage:       pl.stackInfo.LineageOf(w.Sealer, func() record.Checkout { return pl.checkoutOf(w, t, compared()) }),
 		ChangedRoutes: r.changedRoutes(),
 		Throwaway:     r.isOfEarlierPlan() && r.from.declaresThrowaway(t.runs),
 	})

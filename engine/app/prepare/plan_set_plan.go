@@ -29,6 +29,7 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	for _, m := range s.Members {
 		m.Request.from = s.from
 		m.Request.comparisons = shared
+		m.Request.heldElsewhere = nil
 	}
 	r := s.planSet()
 	pl.planInWaves(ctx, r)
@@ -37,6 +38,9 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 		pl.planInWaves(ctx, r)
 	}
 	if r.sharePlansIfHeld(ctx) {
+		pl.planInWaves(ctx, r)
+	}
+	if r.shareHolds() {
 		pl.planInWaves(ctx, r)
 	}
 	pl.warnOfLateWriters(r.Steps)

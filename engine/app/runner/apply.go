@@ -56,11 +56,9 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 				return false, err
 			}
 			needed, err := deploy.NeedsRun(v, runs, w.Cloud, c.Plan, rn.Now())
+			needed = needed || len(approved.endsHolds) > 0
 			if needed || err != nil || len(only) > 0 { // Only a full deploy needs a run to store its template.
 				return needed, err
-			}
-			if release.ConfirmsRevert(runs, c.Plan) {
-				return true, nil
 			}
 			if completes, err := release.CompletesEarlierRequest(v, runs, c.Plan); completes || err != nil {
 				return true, err
@@ -102,6 +100,7 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 		Adopt:     c.TakeOvers(grants),
 		Asked:     rn.planner.StoredRequest(c),
 		Release:   approved.Change.Release,
+		EndsHolds: approved.endsHolds,
 		FullWait:  r.FullWait,
 		NoWait:    skipped,
 		Waits:     rn.Types.Wait,

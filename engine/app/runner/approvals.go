@@ -146,7 +146,11 @@ func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 		}
 		g.Give(id, grant)
 	}
-	err = cmp.Or(err, give(plan.GrantDataLoss, inv.Losses), give(plan.GrantPresumed, inv.ProbablyYours), give(plan.GrantOverwrite, inv.Overwrites),
+	overwrite := plan.GrantOverwrite
+	if p.Verb == plan.VerbDeploy { // A deploy can only overwrite a rollback.
+		overwrite = plan.GrantRedeploy
+	}
+	err = cmp.Or(err, give(plan.GrantDataLoss, inv.Losses), give(plan.GrantPresumed, inv.ProbablyYours), give(overwrite, inv.Overwrites),
 		give(plan.GrantUnguarded, inv.Unguarded), give(plan.GrantDelete, inv.Deletes),
 		giveReplacements(p, g, inv.Replaces), giveReclaims(p, g, inv.Decide))
 	g.FinishReplacements(p)
@@ -217,7 +221,12 @@ func (rn *Runner) giveByKind(p *plan.Plan, allow command.Allow, c planApprovals)
 
 // allowanceOf returns what the patterns in the flags approve.
 func allowanceOf(allow command.Allow) plan.Allowance {
+	var redeploys []string
+	if allow.RolledBack {
+		redeploys = []string{plan.RolledBack}
+	}
 	return plan.Allowance{
+		Redeploys: redeploys,
 		Deletes:   lists.Filter(allow.Deletes, isPattern),
 		Replaces:  lists.Filter(allow.Replaces, isPattern),
 		Unguarded: lists.Filter(allow.Unguarded, isPattern),

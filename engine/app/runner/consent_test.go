@@ -75,6 +75,7 @@ func samples() []sample {
 		{"replace, leaving data behind", with(replacement, func(it *plan.Item) { it.LeavesData = true })},
 		{"skip signals", change(action.Update, plan.GrantChange, plan.GrantUnguarded)},
 		{"pass a lifted guard", with(removal("X", plan.GrantUnguarded), func(it *plan.Item) { it.Lifted = record.Guards{{}} })},
+		{"repeat a rolled-back release", change(action.Update, plan.GrantChange, plan.GrantRedeploy)},
 		{"delete logs", with(removal("X", plan.GrantDataLoss), logs)},
 		{"delete data", removal("X", plan.GrantDataLoss)},
 		{"delete throwaway data", with(removal("X", plan.GrantDataLoss), func(it *plan.Item) { it.Disposable = true })},
@@ -121,6 +122,7 @@ func leastFlags(t *testing.T, p *plan.Plan) string {
 		{"--allow-revisions", command.Allow{Revisions: new(true)}},
 		{"pattern", pattern("Part/*")},
 		{"pattern=delete-first", command.Allow{Replaces: []string{"Part/*=delete-first"}}},
+		{plan.RolledBack, command.Allow{RolledBack: true}},
 		{"construct", command.Allow{Deletes: []string{"Part"}, Losses: []string{"Part"}}},
 		{"pattern, data by name", pattern("Part/*", "X")},
 	} {
@@ -157,7 +159,7 @@ func typedWord(p *plan.Plan) string {
 	if len(beyond) == 0 {
 		return "yes"
 	}
-	return map[plan.Consent]string{plan.StackName: "stack", plan.OwnName: "name"}[beyond[0].Consent(plan.OnTerminal)]
+	return map[plan.Consent]string{plan.StackName: "stack", plan.OwnName: "name", plan.HoldWord: plan.RolledBack}[beyond[0].Consent(plan.OnTerminal)]
 }
 
 func keyInUI(p *plan.Plan) string {

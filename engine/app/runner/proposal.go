@@ -59,6 +59,7 @@ type Part struct {
 	only           []string
 	alarms         []string        // see deploy.Request.PassedAlarms
 	approvals      []plan.Approval // set by ProposeTicked, or else by Run
+	endsHolds      []string        // see findEndedHolds
 	leftOut        bool            // see StackRun.LeftOut
 	picked         bool            // as in Proposal
 	others         []string        // this field and the next two are Others, Fellows and AwaitOthers of deploy.Request
@@ -106,6 +107,11 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 		}
 		if step.Saved != nil {
 			part.planFile = r.Selection.PlanFile()
+		}
+		if isSaved {
+			if err := rn.checkPlanKnowsRollbacks(ctx, part); err != nil {
+				return nil, err
+			}
 		}
 		p.Parts = append(p.Parts, part)
 		approvals = append(approvals, given)
@@ -252,7 +258,7 @@ func (p *Proposal) Approvals(part *Part) []plan.Approval {
 	return own.Approvals(part.Plan)
 }
 
-// sparesDeploy reports whether a change that would overwrite somebody's deploy is left out. Call it only after each part
+// sparesDeploy reports whether a change that would overwrite somebody's deploy or rollback is left out. Call it only after each part
 // has its approvals.
 func (p *Proposal) sparesDeploy() bool {
 	granted := map[*prepare.Step]plan.Grants{}
@@ -260,7 +266,9 @@ func (p *Proposal) sparesDeploy() bool {
 		granted[part.Step] = plan.GrantsOf(part.approvals)
 	}
 	return slices.ContainsFunc(p.PlanSet.Planned(), func(step *prepare.Step) bool {
-		return step.Change.Plan.Any(func(it *plan.Item) bool { return it.OverwritesDeploy() && !granted[step].Covers(it) })
+		return step.Change.Plan.Any(func(it *plan.Item) bool {
+			return (it.OverwritesDeploy() || it.IsHeld()) && !granted[step].Covers(it)
+		})
 	})
 }
 

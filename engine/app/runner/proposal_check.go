@@ -50,13 +50,15 @@ func (p *Proposal) checkEnoughApproved() error {
 	case err != nil:
 		return err
 	case p.whole && !saidNo:
-		return p.checkAllApproved()
+		return cmp.Or(p.checkNoneHeld(), p.checkAllApproved())
 	case asked.Release && asked.Yes: // Each stack restores its outputs, or reports the deletes that it has left.
 		return nil
 	case isWorthARun(p.Given, p.Plan):
 		return nil
 	case !p.Approvable().HasChanges():
 		return workspace.BlockedBy(ErrAllStalled)
+	case asked.Yes:
+		return cmp.Or(p.checkNoneHeld(), error(ErrNotApproved))
 	}
 	return ErrNotApproved
 }
@@ -113,11 +115,11 @@ func (p *Proposal) checkAllApproved() error {
 func (p *Proposal) checkWatched() error {
 	switch {
 	case p.whole && len(p.unapproved()) > 0:
-		return nothingSent(p.leftForDeploy())
+		return cmp.Or(p.checkNoneHeld(), nothingSent(p.leftForDeploy()))
 	case p.whole:
 		return p.CheckNoneBlocked()
 	case !p.Given.CoversAny(p.Plan):
-		return workspace.BlockedBy(p.leftForDeploy())
+		return cmp.Or(p.checkNoneHeld(), workspace.BlockedBy(p.leftForDeploy()))
 	}
 	return nil
 }
@@ -140,6 +142,9 @@ func (p *Proposal) unapproved() []*plan.Item {
 
 // LeftOut returns a message about the changes that a run would skip because they are not approved, or "".
 func (p *Proposal) LeftOut() string {
+	if p.WhyHeld() != "" { // The caller says that last, and the next command has all flags.
+		return ""
+	}
 	if p.PlanSet.Selection.Asked.Verb == command.Watch && len(p.unapproved()) > 0 {
 		return p.leftForDeploy().String()
 	}

@@ -74,9 +74,12 @@ func lossesOf(it *plan.Item, name, stack string, deleted map[string]bool) (losse
 	return append(losses, name+" ("+what+")")
 }
 
-// CautionOfOverwrites says whose deploys a plan would overwrite, or returns "". With --yes, the suggested command would not ask.
+// CautionOfOverwrites says whose deploys or rollbacks a plan would overwrite, or returns "". With --yes, the suggested command would not ask.
 func CautionOfOverwrites(p *plan.Plan) string {
 	marked := lists.Where(p.Items, (*plan.Item).OverwritesDeploy)
+	if p.Any((*plan.Item).IsHeld) {
+		return words.HoldCaution.With().String()
+	}
 	if len(marked) == 0 {
 		return ""
 	}

@@ -52,7 +52,11 @@ func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []recor
 		return findConflicts(v, open, recent)
 	})
 	for it, conflicts := range found {
-		it.Overwrites = overwriteOf(it, conflicts, mine.InPipeline)
+		overwrite := overwriteOf(it, conflicts, mine.InPipeline)
+		isOnlyHeld := it.IsHeld() && overwrite != nil && overwrite.Lacks == plan.LacksRollback // One approval is enough.
+		if !isOnlyHeld {
+			it.Overwrites = overwrite
+		}
 	}
 	markOfMissingDeploys(p, recent)
 	return nil, err

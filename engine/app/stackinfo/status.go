@@ -446,7 +446,8 @@ func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) e
 }
 
 // openRemoval returns the stack's newest open request if that is a destroy or rollback. Otherwise it returns a run of
-// the rollback that the stack waits for, unless another stack still offers to resume that rollback. It may return nil.
+// the rollback that the stack waits for, unless another stack still offers to resume that rollback. Last comes a
+// rollback that a deploy has followed without finishing it. It may return nil.
 func openRemoval(work *release.OpenWork, stack record.StackID) *record.Execution {
 	open := cmp.Or(lists.Filter(work.RunsOf(stack), (*record.Execution).IsRequest)...)
 	if open != nil && (open.Verb == record.VerbDestroy || open.Verb == record.VerbRollback) {
@@ -456,7 +457,7 @@ func openRemoval(work *release.OpenWork, stack record.StackID) *record.Execution
 	if awaited != nil && awaited.Release.IsRollback() && !work.IsOpen(awaited) {
 		return awaited
 	}
-	return nil
+	return work.UnfinishedRollback(stack)
 }
 
 // addRest records in s the work that r left unfinished, and the command that resumes it. r is the result of openRemoval,

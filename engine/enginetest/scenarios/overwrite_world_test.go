@@ -119,6 +119,15 @@ func (c *clone) setTimeout(queue string, seconds int) *clone {
 // run runs a command, checks its exit code, and returns its stdout and its stderr.
 func (c *clone) run(exit int, args ...string) (stdout, stderr string) {
 	c.Helper()
+	got, stdout, stderr := c.try(args...)
+	if got != exit {
+		c.Fatalf("%s: %s exits %d, want %d:\n%s%s", c.user, args, got, exit, stdout, stderr)
+	}
+	return stdout, stderr
+}
+
+// try runs a command, whatever its exit code.
+func (c *clone) try(args ...string) (exit int, stdout, stderr string) {
 	a := rig.NewApp(c.Dir, c.Cloud)
 	if c.hasTeamStore {
 		rig.JoinTeam(a, c.Dir, c.machine)
@@ -130,11 +139,9 @@ func (c *clone) run(exit int, args ...string) (stdout, stderr string) {
 	program.Getwd = func() (string, error) { return c.dir, nil }
 	program.Getenv = func(name string) string { return c.variables[name] }
 	program.Owner = func() record.Owner { return record.Owner{User: c.user, Host: fmt.Sprint("host", c.machine), PID: 4821} }
-	if got := program.Run(c.Context(), append(args, "--store", a.StorePath)); got != exit {
-		c.Fatalf("%s: %s exits %d, want %d:\n%s%s", c.user, args, got, exit, &out, &notes)
-	}
+	exit = program.Run(c.Context(), append(args, "--store", a.StorePath))
 	time.Sleep(time.Hour)
-	return out.String(), notes.String()
+	return exit, out.String(), notes.String()
 }
 
 func (c *clone) template() string { return filepath.Join(c.dir, "app.yaml") }
@@ -144,8 +151,12 @@ const teamScope = "123456789012/eu-west-1"
 // deploy deploys with --yes, and returns all that it has printed.
 func (c *clone) deploy(flags ...string) string {
 	c.Helper()
-	stdout, stderr := c.run(0, append([]string{"deploy", c.template(), "--stack", "app", "--yes", "--scope", teamScope}, flags...)...)
+	stdout, stderr := c.run(0, c.deployArgs(flags...)...)
 	return stdout + stderr
+}
+
+func (c *clone) deployArgs(flags ...string) []string {
+	return append([]string{"deploy", c.template(), "--stack", "app", "--yes", "--scope", teamScope}, flags...)
 }
 
 func (c *clone) plan(flags ...string) *plan.Plan {

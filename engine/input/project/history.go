@@ -1,6 +1,7 @@
 package project
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -122,4 +123,41 @@ func (h *History) BlobsSince(ctx context.Context, since time.Time, paths []strin
 		blobs[path] = append(blobs[path], id)
 	}
 	return blobs, err
+}
+
+// HasParent reports whether Head is a child of a commit. Even a clone of depth 1 knows that.
+func (h *History) HasParent(ctx context.Context, commit string) (bool, error) {
+	object, err := h.git(ctx, "cat-file", "commit", h.Head)
+	header, _, _ := strings.Cut(object, "\n\n")
+	return slices.Contains(strings.Split(header, "\n"), "parent "+commit), err
+}
+
+// IsTipOfMain reports whether Head is the newest commit that the clone has of origin's main or master.
+func (h *History) IsTipOfMain(ctx context.Context) (bool, error) {
+	const origin = "refs/remotes/origin/"
+	found, err := h.git(ctx, "for-each-ref", "--points-at="+h.Head, origin+"main", origin+"master")
+	return found != "", err
+}
+
+// HasReverted reports whether two commits differ, and Head has each of the differing files as the earlier one had it.
+func (h *History) HasReverted(ctx context.Context, earlier, later string) (bool, error) {
+	if !isCommitID(earlier) || !isCommitID(later) {
+		return false, nil
+	}
+	edited, editedErr := h.git(ctx, "diff-tree", "-r", "-z", earlier, later)
+	since, sinceErr := h.git(ctx, "diff-tree", "-r", "-z", earlier, h.Head)
+	if err := cmp.Or(editedErr, sinceErr); err != nil {
+		return false, err
+	}
+	differs := map[string]bool{}
+	for _, change := range parseRawDiff(since) {
+		differs[change.Path] = true
+	}
+	edits := parseRawDiff(edited)
+	for _, change := range edits {
+		if differs[change.Path] {
+			return false, nil
+		}
+	}
+	return len(edits) > 0, nil
 }

@@ -68,6 +68,8 @@ type Basis struct {
 	Lifts  Guards `json:"lifts,omitempty"`
 	// NeedsWatch is set if the deploy has alarms and may have changed something. Plans omit it; see Unwatched.
 	NeedsWatch bool `json:"needsWatch,omitempty"`
+	// EndsHolds names the rolled-back releases that this deploy has reverted, or was approved to bring back. Plans omit it.
+	EndsHolds []string `json:"endsHolds,omitempty"`
 }
 
 // UndoesUpdates reports whether the command that repeats a rollback undoes updates. It does unless the user chose to only
@@ -91,6 +93,7 @@ func (b Basis) clone() Basis {
 	b.ImportFlags = slices.Clone(b.ImportFlags)
 	b.Guards = slices.Clone(b.Guards)
 	b.Lifts = slices.Clone(b.Lifts)
+	b.EndsHolds = slices.Clone(b.EndsHolds)
 	if b.CFNExport != nil {
 		b.CFNExport = new(*b.CFNExport)
 	}

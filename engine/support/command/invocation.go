@@ -74,8 +74,9 @@ type Run struct {
 
 // Allow is the consent that flags give. It is neither stored nor repeated, since a suggested command gets its own from its plan.
 type Allow struct {
-	Yes       bool  // covers creates, updates and safe recovery (S19)
-	Revisions *bool // nil leaves it to reclaim.yaml
+	Yes        bool  // covers creates, updates and safe recovery (S19)
+	Revisions  *bool // nil leaves it to reclaim.yaml
+	RolledBack bool  // --allow-overwrite rolled-back
 
 	// These name resources.
 	Deletes, Replaces, Losses, ProbablyYours, Overwrites, Unguarded, Decide, Gaps, Recreates []string
@@ -85,7 +86,7 @@ type Allow struct {
 func (a Allow) IsEmpty() bool {
 	named := slices.Concat(a.Deletes, a.Replaces, a.Losses, a.ProbablyYours, a.Overwrites, a.Unguarded, a.Decide, a.Gaps, a.Recreates)
 	allowsRevisions := a.Revisions != nil && *a.Revisions
-	return !a.Yes && !allowsRevisions && len(named) == 0
+	return !a.Yes && !allowsRevisions && !a.RolledBack && len(named) == 0
 }
 
 // RollsBack reports whether a failed run is rolled back.

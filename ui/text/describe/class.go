@@ -22,6 +22,7 @@ const (
 	NotChecked
 	Unguarded // goes without what the template asks for
 	Blocked
+	Held           // would bring back what was rolled back
 	Reclaims       // a resource that was the stack's before, and needs its own approval to return
 	TakesOver      // needs any other approval of its own
 	NeedsAttention // needs only --yes, but is not routine; see needsAttention
@@ -48,6 +49,7 @@ func (c Class) Title() string {
 		Deletes:         "DELETES OR REPLACES",
 		Unguarded:       "GOES UNGUARDED",
 		Blocked:         "BLOCKED",
+		Held:            "HELD AFTER A ROLLBACK",
 		Reclaims:        "RECLAIMS",
 		TakesOver:       "TAKES OVER",
 		NeedsAttention:  "NEEDS ATTENTION",
@@ -83,6 +85,8 @@ func plannedClass(it *plan.Item, changes []Change, account string) Class {
 		return Blocked
 	case it.LeavesData, slices.Contains(it.Needs, plan.GrantDataLoss):
 		return LosesData
+	case it.IsHeld():
+		return min(Held, plannedClass(it.WithoutHold(), changes, account))
 	case isRoutineRemoval(it):
 		return routineClass(it, changes, account)
 	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):

@@ -86,7 +86,7 @@ var quietNotes = []struct {
 var (
 	minorNotes   = []words.Code{words.AssetsToUpload, words.AssemblyWarning, words.NoBootstrap}
 	warningNotes = []words.Code{words.RollbackLosesManualFix, words.RollbackUndoesMore, words.RollbackLeavesRelease,
-		words.RollbackMisses, words.RollbackPropertyStays, words.DeployAfterRollback, words.RollbackLeavesOneWay}
+		words.RollbackMisses, words.RollbackPropertyStays, words.Held, words.HeldInStage, words.HeldByHand, words.RollbackLeavesOneWay}
 )
 
 func (r *Review) newNote(s *Stack, text string, code words.Code) Note {
