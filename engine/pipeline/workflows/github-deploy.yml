@@ -29,6 +29,9 @@ on:
     branches: [__BRANCH__]
   workflow_dispatch:
     inputs:
+      rolled-back:
+        description: This commit corrects the release that was rolled back
+        type: boolean
       delete:
         description: Resources that may be deleted, separated by commas
       replace:
@@ -70,7 +73,8 @@ jobs:
     permissions: {contents: read, id-token: write, pull-requests: write}
     steps:
       - uses: actions/checkout@v5
-        with: {persist-credentials: false}
+        # The history tells a revert from an older commit. The files of earlier commits are not needed.
+        with: {persist-credentials: false, fetch-depth: 0, filter: "blob:none"}
       #include github-dependencies.yml
       #if build-script
       - name: Build the app
@@ -214,6 +218,7 @@ jobs:
           aws-region: ${{ env.AWS_REGION }}
       - name: Deploy the reviewed plan
         env:
+          ROLLED_BACK: ${{ inputs.rolled-back }}
           DELETE: ${{ inputs.delete }}
           REPLACE: ${{ inputs.replace }}
           DATA_LOSS: ${{ inputs.data-loss }}
@@ -228,6 +233,7 @@ jobs:
           flags=()
           for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
           for value in $DECIDE; do flags+=(--decide="$value"); done
+          if [ "$ROLLED_BACK" = true ]; then flags+=(--allow-overwrite=rolled-back); fi
           exec reclaim deploy ci.plan --yes --scope "$SCOPE" --all-or-nothing --allow-revisions \
             --on-failure rollback --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
             ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \

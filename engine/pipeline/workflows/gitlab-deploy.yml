@@ -169,6 +169,7 @@ reclaim-deploy-__ENV__:
       flags=()
       for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
       for value in $DECIDE; do flags+=(--decide="$value"); done
+      if [ "$ROLLED_BACK" = true ]; then flags+=(--allow-overwrite=rolled-back); fi
       reclaim deploy ci.plan --yes --scope "$SCOPE" --all-or-nothing --allow-revisions \
         --on-failure rollback --timeout "AWS::ECS::Service=$ECS_TIMEOUT" "${flags[@]}" \
         ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \

@@ -242,7 +242,11 @@ func (p *teamProject) upgradePipeline() {
 	if first := p.generated.UpdateSteps[0].Message; first.Code != words.InitUpdateRelease || !p.generated.Warnings.Has(words.InitKeptArtifact) {
 		p.t.Errorf("init's first step is %q, and it warns: %v", first, p.generated.Warnings)
 	}
+	if !p.generated.Warnings.Has(words.InitKeptHold) {
+		p.t.Errorf("init does not miss the checkbox: %v", p.generated.Warnings)
+	}
 	p.administer()
+	p.commitRedeploy(p.planAndDeploy(4, nil))
 	p.planAndDeploy(0, nil)
 	p.hasDatabase("three", "green")
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"html"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -49,6 +50,50 @@ func (p *teamProject) undoRelease() {
 	write(p.t, p.repository, "app.sh", "exit 1")
 	p.planAndDeploy(0, inputs{"as-of": release})
 	p.hasRetention("audit", 14)
+}
+
+// holdRelease has three incidents. A revert ends the first, the checkbox the second, and reclaim.yaml the third.
+func (p *teamProject) holdRelease() {
+	p.setUp()
+	merge := func(audit, trail int) {
+		p.commitResources(logGroupJSON("Audit", "audit", audit), logGroupJSON("Trail", "trail", trail))
+		p.onLaptop(`git add --all; git -c user.name=test -c user.email=test@example.test commit --quiet --message Edit
+			git update-ref refs/remotes/origin/main HEAD`)
+	}
+	rollBack := func(log string) {
+		p.maintain(0, inputs{"action": "roll-back-release", "run": runID.FindString(log), "data-loss": "Audit"})
+	}
+	merge(7, 7)
+	p.planAndDeploy(0, nil)
+	merge(14, 7)
+	rollBack(p.planAndDeploy(0, nil))
+	merge(14, 14)
+	p.planAndDeploy(4, nil)
+	p.hasRetention("audit", 7)
+	merge(7, 14)
+	p.planAndDeploy(0, nil)
+	p.hasRetention("trail", 14)
+
+	merge(30, 14)
+	rollBack(p.planAndDeploy(0, nil))
+	merge(60, 14)
+	p.planAndDeploy(4, nil)
+	p.planAndDeploy(0, inputs{"rolled-back": "true"})
+	p.hasRetention("audit", 60)
+
+	merge(90, 14)
+	rollBack(p.planAndDeploy(0, nil))
+	merge(120, 14)
+	p.commitRedeploy(p.planAndDeploy(4, nil))
+	merge(120, 14)
+	p.planAndDeploy(0, nil)
+	p.hasRetention("audit", 120)
+}
+
+// commitRedeploy adds the line that a held deploy has printed to reclaim.yaml.
+func (p *teamProject) commitRedeploy(log string) {
+	allow := regexp.MustCompile(`allow: \{redeploy: .*\}`).FindString(log)
+	write(p.t, p.repository, "reclaim.yaml", p.read(filepath.Join(p.repository, "reclaim.yaml"))+allow+"\n")
 }
 
 func (p *teamProject) passRemovedGuard() {

@@ -69,6 +69,7 @@ func TestGeneratedPipelines(t *testing.T) {
 			"recovers a cancelled preview":  (*teamProject).recoverPreview,
 			"takes over and moves":          (*teamProject).takeOverAndMove,
 			"undoes a release":              (*teamProject).undoRelease,
+			"holds a rolled-back release":   (*teamProject).holdRelease,
 			"passes a removed guard":        (*teamProject).passRemovedGuard,
 			"deletes an unproven resource":  (*teamProject).deleteUnproven,
 			"destroys only a stack":         (*teamProject).destroyStack,
