@@ -30,6 +30,7 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 		m.Request.from = s.from
 		m.Request.comparisons = shared
 		m.Request.heldElsewhere = nil
+		m.Request.keepsReleaseElsewhere = false
 	}
 	r := s.planSet()
 	pl.planInWaves(ctx, r)
@@ -40,7 +41,9 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	if r.sharePlansIfHeld(ctx) {
 		pl.planInWaves(ctx, r)
 	}
-	if r.shareHolds() {
+	sharesHolds := r.shareHolds()
+	revertsPart := pl.findPartialReverts(ctx, r)
+	if sharesHolds || revertsPart {
 		pl.planInWaves(ctx, r)
 	}
 	pl.warnOfLateWriters(r.Steps)
