@@ -37,12 +37,18 @@ type Lineage interface {
 // holdRolledBack sets Plan.Holds in a plan of the user's files, and makes each held item need plan.GrantRedeploy. The
 // items that depend on it then wait, as they do for any missing approval.
 func (m *maker) holdRolledBack(ctx context.Context, p *plan.Plan) error {
-	if m.opts.Lineage == nil {
+	var holds []plan.Hold
+	switch {
+	case m.opts.Finishes != nil: // Only the unfinished command had the checkout.
+		holds = lists.Filter(m.opts.Finishes.Plan.Holds, func(h plan.Hold) bool { return h.Release != "" })
+	case m.opts.Lineage != nil:
+		var err error
+		holds, err = m.holdsOfRollbacks(ctx, p)
+		if err != nil {
+			return fmt.Errorf("read the rollbacks of %s: %w", m.stack, err)
+		}
+	default:
 		return nil
-	}
-	holds, err := m.holdsOfRollbacks(ctx, p)
-	if err != nil {
-		return fmt.Errorf("read the rollbacks of %s: %w", m.stack, err)
 	}
 	for _, h := range m.opts.HeldElsewhere {
 		h.IDs = idsWhere(p, (*plan.Item).CanRun)
