@@ -158,6 +158,18 @@ func TestAnUpgradePublishesOnlyWithTheFirstEdit(t *testing.T) {
 	})
 }
 
+func TestAnEditThatFailedToGoLiveBeforeAnUpgradeIsPublished(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		template := withStageResource(1, "Cart")
+		w.commandOfVersion05(deploy.ExitDone, deployWeb, template)
+		w.Cloud.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Denied})
+		w.commandOfVersion05(deploy.ExitError, deployWeb, withAuthorization(template))
+		w.wantNoCaveat(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)))
+		w.wantText(w.servedRoutes(), "AWS_IAM")
+	})
+}
+
 func TestAFailedReleaseFromBeforeAnUpgradeIsRevertedOrRolledBack(t *testing.T) {
 	const command = deployWeb + anyDelete
 	t.Run("reverted", func(t *testing.T) {

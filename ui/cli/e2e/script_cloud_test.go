@@ -119,6 +119,11 @@ func losesStore(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(restoreStore(ts.MkAbs(".reclaim/store.db")))
 }
 
+// meanwhile CODE OPERATION LINE COMMAND ARGS… runs a shell line during the command's operation, and checks the command's exit code.
+func meanwhile(ts *testscript.TestScript, _ bool, args []string) {
+	during(ts, args[0], args[1], args[3:], func(*os.Process) { ts.Check(ts.Exec("sh", "-c", args[2])) })
+}
+
 // during runs a command and calls do while the cloud holds back the answer to an operation.
 func during(ts *testscript.TestScript, code, operation string, command []string, do func(*os.Process)) {
 	cloud := cloudOf(ts)

@@ -35,6 +35,7 @@ var scriptCommands = map[string]func(*testscript.TestScript, bool, []string){
 	"keyless":     makeKeyless,
 	"lock":        makeLock,
 	"loses-store": losesStore,
+	"meanwhile":   meanwhile,
 	"mode":        hasMode,
 	"packages":    packages,
 	"pastes":      pastes,
