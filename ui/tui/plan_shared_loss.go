@@ -22,7 +22,7 @@ func (s *stackPlan) askRowNameOrSharedWord(it *plan.Item, tickOwn func()) {
 	}
 	word := describe.SharedWord(len(sharing), it.Type)
 	listed := lists.Map(sharing, func(e *describe.Entry) string { return s.whole.Qualified(e.Stack, e.Name) })
-	price := cost(it) + " The word approves that for " + strings.Join(listed, ", ") + ". " +
+	price := cost(it) + " " + word + " approves the same for " + strings.Join(listed, ", ") + ". " +
 		"To approve only " + s.nameOf(it) + ", type its name."
 	tick := func() {
 		if s.field.Value() != clean.Clean(word) {
