@@ -256,6 +256,7 @@ func TestARetryListsTheMovesOfAnEarlierAttempt(t *testing.T) {
 func TestAnAttemptWhosePlanIsPrunedKeepsItsRows(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("Subject", 7))
+		w.failAfter(logs("Subject", 7)) // The first plan after a good release is never pruned.
 		for range 22 {
 			w.failAfter(logs("Subject", 30))
 		}

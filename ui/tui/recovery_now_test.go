@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -82,11 +83,15 @@ func TestARejectedCreateThatSucceedsLaterIsCreated(t *testing.T) {
 
 func TestALongListFoldsWhatNeedsNobody(t *testing.T) {
 	inWorld(t, func(w *world) {
-		created := many(12, func(n string) string { return logs("Logs"+n, 7) })
-		w.write("shop.yaml", append(created, role("Mail", ""), role("Pay", ""), with("DependsOn: PayRole", table("Orders", "id")))...)
+		var edited []string
+		for i, days := range []int{3, 5, 7, 14, 30, 60, 90, 120, 150, 180, 365, 400} {
+			edited = append(edited, logs(fmt.Sprintf("Logs%02d", i), days))
+		}
+		w.deploy("shop.yaml", many(len(edited), func(n string) string { return logs("Logs"+n, 1) })...)
+		w.write("shop.yaml", append(edited, role("Mail", ""), role("Pay", ""), with("DependsOn: PayRole", table("Orders", "id")))...)
 		w.kill("shop.yaml", "CreateRole", "CreateRole")
 		u := w.open("").size(80, 24).press("enter").sees("MailRole", "Orders table not created", "LIVE Logs00, Logs01 +10 ▸ +12")
-		u.press("G enter").sees("▾ +12").press("G").sees("Logs11 log group created")
+		u.press("G enter").sees("▾ +12").press("G").sees("Logs11 retention")
 		u.size(80, 60).sees("Logs05").seesNo("▾")
 	})
 }

@@ -194,11 +194,16 @@ func (e *edit) hasValuesFoundFirst(r *record.Record) bool {
 		return it.ReturnsTo == 0 && r.Gen < it.Gen && e.last.Intended() != action.Update
 	}
 	changes := lists.Filter(it.Fields, diff.Field.Changes)
-	hasMoved := func(f diff.Field) bool { // Undoing drift changes no recorded value, so equal values prove nothing.
-		recorded := value.OfMap(r.Params).At(f.Path)
-		return !isSameValue(recorded, f.Recorded) || isSameValue(recorded, value.OfMap(it.Desired).At(f.Path))
+	mayHaveMoved := func(f diff.Field) bool {
+		return !changesRecord(f) || !isSameValue(value.OfMap(r.Params).At(f.Path), f.Recorded)
 	}
-	return it.Intended() == action.Update && r.Gen == it.Gen && len(changes) > 0 && !slices.ContainsFunc(changes, hasMoved)
+	return it.Intended() == action.Update && r.Gen == it.Gen && len(changes) > 0 && !slices.ContainsFunc(changes, mayHaveMoved)
+}
+
+// changesRecord reports whether writing a field changes its recorded value. Undoing drift and resending a secret do not.
+func changesRecord(f diff.Field) bool {
+	isOfTemplate := f.Edited || f.Verdict == diff.Unknown
+	return isOfTemplate && !isSameValue(f.Recorded, f.Desired)
 }
 
 // isTakenBack reports whether the newest plan wants nothing but the values that the first plan found.
@@ -206,13 +211,14 @@ func (e *edit) isTakenBack() bool {
 	if !e.isInNewestPlan {
 		return true
 	}
-	first := lists.Filter(e.first.Fields, diff.Field.Changes)
-	staysEdited := func(f diff.Field) bool { return !isSameValue(value.OfMap(e.last.Desired).At(f.Path), f.Recorded) }
-	isOtherEdit := func(f diff.Field) bool {
-		return f.Changes() && !slices.ContainsFunc(first, func(earlier diff.Field) bool { return earlier.Path == f.Path })
+	isNewValue := func(f diff.Field) bool {
+		isRestoredBy := func(first diff.Field) bool {
+			return first.Path == f.Path && changesRecord(first) && isSameValue(first.Recorded, f.Desired)
+		}
+		return f.Changes() && !slices.ContainsFunc(e.first.Fields, isRestoredBy)
 	}
-	isLaterUpdate := e.last != e.first && e.last.Action == action.Update && len(first) > 0
-	return isLaterUpdate && !slices.ContainsFunc(first, staysEdited) && !slices.ContainsFunc(e.last.Fields, isOtherEdit)
+	isLaterUpdate := e.last != e.first && e.last.Action == action.Update && slices.ContainsFunc(e.first.Fields, changesRecord)
+	return isLaterUpdate && !slices.ContainsFunc(e.last.Fields, isNewValue)
 }
 
 // isSameValue treats null as absent, because a stored plan has null for both.

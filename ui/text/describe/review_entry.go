@@ -222,8 +222,10 @@ func (e *Entry) SaysWithNoun() string {
 	switch meant := e.Item().Intended(); {
 	case e.Kind == SameChange, e.Kind == OneEdit, e.hasNothingToDelete():
 	case meant == action.Create:
-		earlierTry := e.Item().Why.Only(failedCreates...).Row() // "not created" would be untrue once the create has succeeded.
-		return "new " + e.Noun + strings.TrimPrefix(strings.TrimPrefix(says, "new"), earlierTry)
+		if earlierTry := e.Item().Why.Only(failedCreates...).Row(); earlierTry != "" { // It is untrue once the create has succeeded.
+			says = strings.Replace(says, ": "+earlierTry, "", 1)
+		}
+		return "new " + e.Noun + strings.TrimPrefix(says, "new")
 	case meant == action.Delete:
 		return "deletes the " + e.Noun + strings.TrimPrefix(says, deletesIt)
 	case meant == action.Replace && e.Item().Loss != "":
