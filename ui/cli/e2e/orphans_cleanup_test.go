@@ -86,7 +86,7 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	s.press("Tab")
 	s.key("3", "3 need you") // deletes the file
 	s.press("Tab")
-	s.key("1", "all answered")
+	s.key("4", "all answered")
 	// The question opens first. If it opened while the UI still saw the next command's lock, it would refuse for good.
 	s.key("D", "Go back")
 	w.exits(0, "orphans", "resolve", "notes", "B", "forget", "--yes") // makes our answer for it stale
@@ -115,7 +115,7 @@ func TestASweepFromElsewhereForgetsNothing(t *testing.T) {
 	s.shows("1 stack")
 	s.key("o", "cannot tell", "Omit --region")
 	s.key("2", "all answered")
-	s.key("D", "No answer")
+	s.key("D", "Nothing is ticked")
 	s.press("q")
 	s.shows("1 stack")
 	w.wantsOrphans("tombstone Api of api")

@@ -165,7 +165,7 @@ func TestStoryClearEightOrphans(t *testing.T) {
 		s.command("reclaim")
 		s.shows("2 stacks")
 		s.key("o", "7 need you", letGo, "checked")
-		s.press("3", "Tab", "1", "Tab", "1")
+		s.press("3", "Tab", "4", "Tab", "4")
 		s.confirms()
 		s.shows("cleaned up: 7 of 7")
 		w.wantsSent("DeleteApi", 1)
