@@ -389,12 +389,7 @@ func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
 	})
 }
 
-// question lists the answers, deletes first. On yes, it starts a run of work.
-func (s *sheet) question(title string, explain func(*topic) string, work work) (*question, *runScreen) {
-	return s.questionAbout(s.decided(), title, explain, work)
-}
-
-// questionAbout is question for only some of the answered topics.
+// questionAbout lists the answers of some topics, deletes first. On yes, it starts a run of work.
 func (s *sheet) questionAbout(answered []*topic, title string, explain func(*topic) string, work work) (*question, *runScreen) {
 	q, run := s.emptyQuestion(answered, title, work)
 	for _, section := range []string{deletes, sendsCalls, sendsNothing, reclaims, letsGo, forgets} {

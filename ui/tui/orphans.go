@@ -341,7 +341,9 @@ func (s *orphansScreen) frame() widget.Frame {
 	if _, t := s.selected(); !strings.Contains(t.headline, whyNoDelete(o)) {
 		f.Detail.Lead.Say(theme.Warn, whyNoDelete(o))
 	}
-	f.Detail.Body.Labelled("holds", describe.HoldingInFull(o.Seen.Holds, s.now()))
+	if !o.Seen.Holds.IsEmpty() { // The row may lack the room for more than that word.
+		f.Detail.Body.Labelled("holds", describe.HoldingInFull(o.Seen.Holds, s.now()))
+	}
 	if o.ID != "" {
 		f.Detail.Body.Labelled("stack", o.Stack.Name+", "+where(o.Stack))
 	}

@@ -90,7 +90,8 @@ func (s *orphansScreen) deployRow(st *stack, own []*topic, creates []widget.Row)
 	switch {
 	case s.isPreviewTicked(st):
 		row.Mark = tickedBox + row.Mark
-		row.Role = theme.Bad
+		row.State = theme.Bad
+		row.Change = theme.Deleted
 		row.Urgent = false
 	case st.Unended.MayAbandon:
 		row.Mark = emptyBox + row.Mark

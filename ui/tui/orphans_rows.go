@@ -84,6 +84,9 @@ func (s *orphansScreen) orphanRow(same []*topic) widget.Row {
 	}
 	row.Mark = boxOf(t)
 	row.State = row.Role
+	if isTicked(t) && t.orphan.DeleteConsent() <= plan.BulkTick { // Only a loss stands out among many ticks.
+		row.Role = theme.Plain
+	}
 	switch {
 	case t.byHand, t.keeper() != nil:
 	case mustBeEmptied:

@@ -172,6 +172,27 @@ func TestAPreviewKeepsItsDataForASecondPass(t *testing.T) {
 	})
 }
 
+func TestATableThatIsWrittenWhileItsDeleteIsRefusedIsKept(t *testing.T) {
+	inWorld(t, func(w *world) {
+		carts := leftover{"Carts", "table"}
+		w.destroyRetaining("old", carts)
+		w.cloud.AddFault(awssim.Fault{Operation: "DeleteTable", Kind: awssim.Refused, Code: "ResourceInUseException", Then: []awssim.Action{carts.write("a")}})
+		w.open("").press("o A D Y").sent("DeleteTable").sees("no longer empty")
+		w.wantDeleted(false, carts)
+	})
+}
+
+func TestAPreviewLeavesTheCreatesThatNobodyCanRuleOut(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
+		w.fault(awssim.NotExecutedUnanswered, "CreateQueue", 1)
+		w.killCreating("pr", api("Api", origin), previewJobs)
+		time.Sleep(time.Hour)
+		u := w.open("").press("o A D").sees("STAYS ON THE LIST 1").press("Y").sent("DeleteTopic").sees("Api uncertain")
+		u.press("esc").wait(time.Second).settle().sees("1 needs you", "cannot tell").press("2 D Y").finish().press("esc").seesNo("need")
+	})
+}
+
 func TestAThrowawayPreviewIsEmptiedWithoutAName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		files := leftover{"Files", "bucket"}

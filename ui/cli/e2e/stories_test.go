@@ -164,7 +164,7 @@ func TestStoryClearEightOrphans(t *testing.T) {
 
 		s.command("reclaim")
 		s.shows("2 stacks")
-		s.key("o", "7 need you", letGo, "checked")
+		s.key("o", "7 need you", "empty; kept on purpose", "checked")
 		s.press("3", "Tab", "4", "Tab", "4")
 		s.confirms()
 		s.shows("cleaned up: 7 of 7")

@@ -124,7 +124,7 @@ func partOfLoss(it *plan.Item, m words.Message) lossWords {
 	return lossWords{m.Row(), m.Row(), m.String()}
 }
 
-// amountOf returns the count in a loss as the end of a row, such as ": about 1204". It is "" if there is none.
+// amountOf returns the count in a loss as the end of a row, such as " (about 1204)". It is "" if there is none.
 func amountOf(loss words.Message) string {
 	if len(loss.Args) < 2 {
 		return ""
@@ -132,9 +132,9 @@ func amountOf(loss words.Message) string {
 	noun := loss.Args[0] // The row has just named it.
 	count := strings.TrimSuffix(strings.TrimSuffix(loss.Args[1], "s"), " "+strings.TrimSuffix(noun, "s"))
 	if strings.HasPrefix(count, string(resource.LowerBound)) {
-		return ": " + count
+		return " (" + count + ")"
 	}
-	return ": about " + count
+	return " (about " + count + ")"
 }
 
 // endsInClause reports whether the name of some data ends in a relative clause, after which "lost" would be misread.
