@@ -86,7 +86,7 @@ func TestRowsAndSentencesStartWithTheLoss(t *testing.T) {
 	it := update("KeySchema[0].AttributeName", value.Of("id"), value.Of("sku"))
 	it.Type, it.Old, it.Action, it.Order, it.Cause = "AWS::DynamoDB::Table", "stock", action.Replace, plan.DeleteFirst, []value.Path{"KeySchema"}
 	it.Needs, it.Loss, it.Lost = []plan.Grant{plan.GrantDataLoss}, "items", words.Messages{words.LosesCountedData.With("items", 12)}
-	if got := Row(&it); got != "loses all items: key id → sku" {
+	if got := Row(&it); got != "loses all items (about 12): key id → sku" {
 		t.Error(got)
 	}
 	if got := Sentences(&it)[0]; !strings.HasPrefix(got, "Deletes the table stock with ALL ITEMS (AWS last counted 12)") {
