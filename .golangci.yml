@@ -147,6 +147,7 @@ linters:
           list-mode: lax
           allow:
             - reclaim/engine/diff$
+            - reclaim/engine/input/assembly$
             - reclaim/engine/input/cfn$
             - reclaim/engine/input/template$
             - reclaim/engine/model/

@@ -12,6 +12,7 @@
 // failed release. pending.go finds the stacks that a release never reached. attempts.go finds the
 // commands of one release, and rollback.go what its rollback must undo. earlier_attempts.go and withheld_removals.go find what a repeated
 // deploy must know about earlier attempts. span.go finds the runs that the list of an unfinished release shows.
+// stage.go limits all of these to one stage of a CDK app, and running.go finds the commit that a stack runs.
 //
 // # A rollback, step by step
 //

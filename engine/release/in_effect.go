@@ -65,9 +65,10 @@ func (r *Rollbacks) UndoneReleaseRun(stack record.StackID, runs []record.Executi
 }
 
 // StillInEffect returns the deploys that belong to the release which a rollback undoes, and that are still in effect in
-// their stacks, oldest first. It first collects the undone commands, and then looks for their runs in each stack.
+// their stacks, oldest first. It first collects the undone commands, and then looks for their runs in each stack. It
+// ignores other stages.
 func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execution) {
-	v := r.view
+	v := Within(r.view, StageOf(r.view, rollback.Stack))
 	undone := slices.Clone(remembered(r.undone, rollback, r.undoneBy))
 	if undone == nil {
 		return nil

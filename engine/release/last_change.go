@@ -35,6 +35,7 @@ func runsOfLastChange(v record.View, stacks []record.StackID) ([]*record.Executi
 // The message ends with that release's rollback command, unless the release is the first or is already rolled back. The
 // command is not the message's Next, because a script may run that, and the release may be good.
 func DescribeLastChange(v record.View, flags command.Flags, stacks ...record.StackID) (words.Message, error) {
+	v = Within(v, StageOf(v, stacks...))
 	changes, err := runsOfLastChange(v, stacks)
 	if len(changes) == 0 {
 		return words.Message{}, err
@@ -81,7 +82,9 @@ func IsFirstOf(v record.View, deployed *record.Execution, stacks []record.StackI
 
 // StacksWithCommitOf returns the app's other stacks whose last change is still live, and came from the commit that a
 // rollback undoes. A pipeline that deploys each stack with a separate command makes several releases of one commit.
+// It ignores other stages.
 func StacksWithCommitOf(v record.View, rollback *plan.Plan) []record.StackID {
+	v = withinStageOf(v, rollback.Stack)
 	runs := optional.Value(v.Executions(rollback.Stack))
 	commitOf := func(id string) string {
 		if at := indexOf(runs, id); at >= 0 {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -27,8 +28,11 @@ func UnappliedRollback(v record.View, runs []record.Execution, target string) (b
 	if r == nil {
 		return back, false
 	}
+	if slices.ContainsFunc(r.rollbacks, func(e *record.Execution) bool { return e.Release.IsRollback() }) {
+		return command.StageRollback(runs[r.at].ID, assembly.StageOfRuns(runs)), true
+	}
 	back = command.ReleaseRollback(runs[r.at].ID)
-	back.Release = slices.ContainsFunc(r.rollbacks, func(e *record.Execution) bool { return e.Release.IsRollback() })
+	back.Release = false
 	return back, true
 }
 
@@ -58,13 +62,14 @@ func (r *rejection) hasRunBefore(run *record.Execution) bool {
 	return slices.ContainsFunc(r.rollbacks, func(e *record.Execution) bool { return !e.Refused && e.Began.Before(run.Began) })
 }
 
-// releaseRollbacksOf returns the runs, in any stack, that were to roll back a deploy's whole release.
+// releaseRollbacksOf returns the runs, in any stack, that were to roll back a deploy's whole release, or its stage.
 func (l *deployLog) releaseRollbacksOf(deployed *record.Execution) (rollbacks []*record.Execution) {
 	if l.attemptOf[deployed.ID] == nil || !mayHaveChanged(deployed) {
 		return nil
 	}
+	stage := StageOf(l.view, deployed.Stack)
 	undoesRelease := func(e *record.Execution) bool {
-		if !e.Release.IsRollback() || e.Began.Before(deployed.Began) {
+		if !e.Release.UndoesStage(stage) || e.Began.Before(deployed.Began) {
 			return false
 		}
 		undone := cmp.Or(l.attemptOf[e.Release.Undoes], l.attemptOf[e.Of])

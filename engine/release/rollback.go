@@ -274,8 +274,11 @@ func isAfterAll(run *record.Execution, attempts []*attempt) bool {
 
 // rollbackLine returns the command that rolls back a deploy, with its whole release if that was recorded.
 func rollbackLine(flags command.Flags, deployed *record.Execution) string {
+	if isDeployOfRelease(deployed) {
+		return flags.Line(command.StageRollback(deployed.ID, deployed.Release.Stage).Args()...)
+	}
 	back := command.ReleaseRollback(deployed.ID)
-	back.Release = isDeployOfRelease(deployed)
+	back.Release = false
 	return flags.Line(back.Args()...)
 }
 

@@ -12,15 +12,18 @@ import (
 )
 
 var rollbackCommand = spec{
-	use:   "rollback STACK|RUN",
+	use:   "rollback STACK|RUN [STAGE]",
 	short: "Undo the last release of a stack, or an earlier run",
 	long: `Puts back what was live before the release, as a plan that you review. Old
 values are restored, and resources that the release deleted are created again,
 but without their data.
 
-On a terminal, name a stack or an app to undo the last release that changed it.
+On a terminal, name a stack, a CDK stage or an app to undo the last release that
+changed it. For a stack in a stage, other stages stay as they are.
+
 With --yes, --json, an --allow flag or CI set, or without a terminal, name a RUN
-instead. Add --release to roll back every stack that RUN's release changed.
+instead. Add --release to roll back every stack that RUN's release changed, or a
+STAGE to roll back only that stage's stacks.
 
 --yes also deletes the release's revisions, and its new resources without data
 unless it has been live for over 24 hours. Any other delete or replacement, and
@@ -44,6 +47,10 @@ If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`
 }
 
 func (s *session) rollback(ctx context.Context) error {
+	if len(s.args) > 1 && s.arg(1) == "" { // An unset shell variable must not mean every stage.
+		return errors.New("expected a STAGE, got an empty argument")
+	}
+	s.opt.Release = s.opt.Release || len(s.args) > 1
 	impliesUndoing := s.opt.Release || s.opt.recreate
 	if impliesUndoing && !s.opt.UndoesUpdates() {
 		return errors.New("--undo-updates=false cannot be combined with --release or --recreate")
@@ -53,7 +60,7 @@ func (s *session) rollback(ctx context.Context) error {
 		s.opt.UndoUpdates = new(true)
 	}
 	isSureToAsk := s.interactive() && s.Getenv("CI") == "" && s.opt.Allow.IsEmpty()
-	if isSureToAsk {
+	if isSureToAsk && len(s.args) == 1 {
 		if err := s.chooseLastRelease(ctx); err != nil {
 			return err
 		}
@@ -67,7 +74,7 @@ func (s *session) rollback(ctx context.Context) error {
 	return err
 }
 
-// chooseLastRelease replaces an argument that names a stack or an app with "RUN --release".
+// chooseLastRelease replaces an argument that names a stack, a stage or an app with "RUN [STAGE] --release".
 func (s *session) chooseLastRelease(ctx context.Context) error {
 	last, err := s.app.Selector.LastReleaseOf(ctx, s.arg(0))
 	if last == nil || err != nil {
@@ -78,7 +85,8 @@ func (s *session) chooseLastRelease(ctx context.Context) error {
 		return nil
 	}
 	s.opt.Release = true
-	s.args[0], err = s.app.StackInfo.RunOfWholeRelease(ctx, last.Stack, last.ID)
+	run, err := s.app.StackInfo.RunOfWholeRelease(ctx, last.Stack, last.ID, last.Release.Stage)
+	s.args = command.StageRollback(run, last.Release.Stage).Targets
 	return err
 }
 

@@ -200,7 +200,7 @@ func TestADeployWithoutChangesSupersedesAKilledRollback(t *testing.T) {
 		w.deploy("shop.yaml", logs("PayLogs", 30))
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		ci := w.as("ci")
-		back, err := ci.Planner.OpenRollback(w.Context(), w.open("").m.home.stacks[0].Live.ID)
+		back, err := ci.Planner.OpenRollback(w.Context(), w.open("").m.home.stacks[0].Live.ID, "")
 		w.must(err)
 		time.Sleep(time.Minute)
 		w.killRun(func(ctx context.Context) func() { return w.apply(ctx, ci, back.Steps[0].Change) }, "DescribeLogGroups")

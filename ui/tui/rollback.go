@@ -23,14 +23,14 @@ var errNothingDeployed = errors.New("nothing has been deployed here, so there is
 // openRollback plans the rollback of a run, with the other stacks of its release unless that is refused.
 func (m *model) openRollback(id record.StackID, run string) {
 	m.openPlan(id, planTheRollback, func(ctx context.Context) (*prepare.PlanSet, error) {
-		return m.app.Planner.OpenRollback(ctx, run)
+		return m.app.Planner.OpenRollback(ctx, run, "")
 	})
 }
 
 // rollBackOrResume plans the rollback of a run or, if the run is itself a rollback, the rest of that rollback.
 func (m *model) rollBackOrResume(run *record.Execution) {
 	if run.Release.IsRollback() {
-		m.openNamed(run.Stack, command.ReleaseRollback(run.Release.Undoes))
+		m.openNamed(run.Stack, run.Release.Resumption())
 		return
 	}
 	m.openRollback(run.Stack, cmp.Or(run.Of, run.ID))
@@ -50,7 +50,7 @@ func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, sta
 	locked := cmp.Or(lists.Map(stacks, func(id record.StackID) string { return s.lookup(id).whyLocked() })...)
 	findRun := func(ctx context.Context) (*record.Execution, error) {
 		if unfinished != nil {
-			return s.app.StackInfo.NextToUndo(ctx, unfinished)
+			return s.app.StackInfo.NextToUndo(ctx, unfinished, "")
 		}
 		return s.app.StackInfo.LastChange(ctx, stacks)
 	}
@@ -60,7 +60,7 @@ func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, sta
 		case run == nil:
 			return nil, cmp.Or(err, errNothingDeployed)
 		case len(stacks) == 1:
-			return s.app.Planner.OpenRollback(ctx, run.ID)
+			return s.app.Planner.OpenRollback(ctx, run.ID, "")
 		}
 		return s.app.Planner.Open(ctx, wholeRollback(run))
 	}

@@ -165,7 +165,7 @@ func (a *Adviser) addRollbackWithReaders(ctx context.Context, advice *command.Su
 	if len(*advice) > 0 || len(readings) == 0 || rollback.Release {
 		return
 	}
-	whole, plans := a.releaseRollback(ctx, &prepare.Change{Plan: p, Stack: c.Stack}, p.RolledBackRun)
+	whole, plans := a.restOfStage(ctx, &prepare.Change{Plan: p, Stack: c.Stack}, p.RolledBackRun)
 	hasReader := func(e plan.Entry) bool {
 		return slices.ContainsFunc(readings, func(r planner.Reading) bool { return r.By == e.Plan.Stack })
 	}

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -38,8 +39,18 @@ func (a *Adviser) onFailedRelease(ctx context.Context, at *Attempt) command.Sugg
 // releaseRollback returns the command that rolls back the release that run belongs to, and the plans of that
 // rollback. The command is nil if the release had one stack, or if the rollback would be refused, blocked or empty.
 func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run string) (*command.Invocation, plan.Bundle) {
+	return a.rollbackWithin(ctx, c, run, "")
+}
+
+// restOfStage is releaseRollback after the rollback of c's stack, which is no reason to roll other stages back.
+func (a *Adviser) restOfStage(ctx context.Context, c *prepare.Change, run string) (*command.Invocation, plan.Bundle) {
+	stage := assembly.StageOfRuns(optional.Value(a.Runs(ctx, c.Plan.Stack)))
+	return a.rollbackWithin(ctx, c, run, stage)
+}
+
+func (a *Adviser) rollbackWithin(ctx context.Context, c *prepare.Change, run, stage string) (*command.Invocation, plan.Bundle) {
 	offered := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (string, error) {
-		return release.RunToOffer(v, c.Plan.Stack, run), nil
+		return release.RunToOffer(release.Within(v, stage), c.Plan.Stack, run), nil
 	}))
 	if offered == "" {
 		return nil, nil
@@ -48,7 +59,7 @@ func (a *Adviser) releaseRollback(ctx context.Context, c *prepare.Change, run st
 	if c.PlanSet != nil {
 		deployed = lists.Map(c.PlanSet.Planned(), func(s *prepare.Step) *prepare.Change { return s.Change })
 	}
-	back := command.ReleaseRollback(offered)
+	back := command.StageRollback(offered, stage)
 	r, err := a.planner.PlanWholeRollback(ctx, back, deployed)
 	switch {
 	case words.IsRefusal(err):
@@ -82,7 +93,7 @@ func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggesti
 		return false
 	}
 	stacks := workspace.ShortList(lists.Map(standing, func(run record.Execution) string { return run.Stack.Name }))
-	back, plans := a.releaseRollback(ctx, c, rollback.RolledBackRun)
+	back, plans := a.restOfStage(ctx, c, rollback.RolledBackRun)
 	if back == nil {
 		a.Tell(words.ReleaseCannotRollBack.With(stacks))
 		return false

@@ -106,7 +106,7 @@ func (a *Adviser) addRestOfRollback(ctx context.Context, advice *command.Suggest
 	c := at.Change
 	e := at.ending
 	if slices.ContainsFunc(e.Items, func(it deploy.ItemResult) bool { return it.AwaitsParameter }) && !c.RollsBackRelease() {
-		back, plans := a.releaseRollback(ctx, c, e.Plan.RolledBackRun)
+		back, plans := a.restOfStage(ctx, c, e.Plan.RolledBackRun)
 		if back != nil { // Repeating this stack's rollback would skip the same custom resource again.
 			advice.Add(a.suggestHarmlessFirst(*back, plans)...)
 			return

@@ -21,7 +21,7 @@ func (pl *Planner) PlanRest(ctx context.Context, id record.StackID) (*PlanSet, e
 	}
 	switch e := status.RemovalToResume(); {
 	case e != nil && e.Release.IsRollback():
-		return pl.Open(ctx, command.ReleaseRollback(e.Release.Undoes))
+		return pl.Open(ctx, e.Release.Resumption())
 	case e != nil && !status.IsRolledBack():
 		stopped := &plan.Plan{Stack: id, Verb: plan.Verb(e.Verb), RolledBackRun: e.Of, Basis: e.Basis}
 		c, err := pl.replanStored(ctx, &Change{Plan: stopped}, command.Once{})

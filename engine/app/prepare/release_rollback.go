@@ -1,6 +1,7 @@
 package prepare
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,8 +33,8 @@ import (
 // ErrReleaseIsGone means that a release has no stack left to roll back.
 var ErrReleaseIsGone = workspace.Sentinel(words.ReleaseIsGone)
 
-// selectRelease selects the stacks to roll back for a release: those that any attempt of the release has changed. Each
-// stack waits for all the stacks before it.
+// selectRelease selects the stacks to roll back for a release: those that any attempt of the release has changed. A second
+// argument limits them to a stage. Each stack waits for all the stacks before it.
 func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 	if len(s.Asked.Only) > 0 {
 		return words.ReleaseWithOnly.With()
@@ -43,8 +44,17 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 	if err != nil {
 		return err
 	}
+	stage := cmp.Or(s.Asked.Targets[1:]...)
 	rollback, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (*release.Rollback, error) {
-		return release.FindRollback(v, sl.Flags(), stack, run)
+		if stage != "" {
+			inStage, err := release.RunInStage(v, stack, run, stage)
+			if err != nil {
+				return nil, err
+			}
+			stack = inStage.Stack
+			run = inStage.ID
+		}
+		return release.FindRollback(release.Within(v, stage), sl.Flags(), stack, run)
 	})
 	if err != nil {
 		return err
@@ -55,8 +65,9 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 	s.OfApp = true
 	s.Asked.UndoUpdates = new(true)
 	s.release.Undoes = run
+	s.release.Stage = stage
 	s.hotfixed = rollback.Hotfixed
-	s.undoesWholeApp = sl.selectedWholeApp(ctx, stack, run)
+	s.undoesWholeApp = stage == "" && sl.selectedWholeApp(ctx, stack, run)
 	s.Members = recordedMembers(lists.Map(rollback.Stacks, func(part *release.StackRollback) record.StackID { return part.Stack }))
 	if err := sl.distributeFlags(ctx, s); err != nil {
 		return err
@@ -142,24 +153,25 @@ func (c *Change) unrestorableSourceOf(o plan.Output) *plan.Item {
 func (c *Change) RollsBackRelease() bool { return c.Release.IsRollback() }
 
 // OpenRollback plans the rollback of a run for a UI. If the run's release had several stacks, it plans the rollback of
-// the whole release. If the release's rollback is refused, it tells the user why, and plans the run's rollback instead.
-func (pl *Planner) OpenRollback(ctx context.Context, run string) (*PlanSet, error) {
+// the whole release, or of its part in a stage unless that is "". If that rollback is refused, it tells the user why, and
+// plans the run's rollback instead.
+func (pl *Planner) OpenRollback(ctx context.Context, run, stage string) (*PlanSet, error) {
 	stack, err := pl.stackInfo.FindRun(ctx, run)
 	if err != nil {
 		return nil, err
 	}
 	isOfSeveral, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (bool, error) {
-		return release.HadSeveralStacks(v, stack, run)
+		return release.HadSeveralStacks(release.Within(v, stage), stack, run)
 	})
 	if err != nil {
 		return nil, err
 	}
 	if isOfSeveral {
-		whole, err := pl.stackInfo.RunOfWholeRelease(ctx, stack, run)
+		whole, err := pl.stackInfo.RunOfWholeRelease(ctx, stack, run, stage)
 		if err != nil {
 			return nil, err
 		}
-		r, err := pl.Open(ctx, command.ReleaseRollback(whole))
+		r, err := pl.Open(ctx, command.StageRollback(whole, stage))
 		if !words.IsRefusal(err) {
 			return r, err
 		}

@@ -42,7 +42,7 @@ func (pl *Planner) noteWhatStaysLive(ctx context.Context, run string, changes []
 			notes = append(notes, words.RollbackLeavesRelease.With(strings.Join(stacks, ", ")))
 		}
 		if !changesAny && release.IsIdleNewestDeploy(optional.Value(v.Executions(p.Stack)), run) {
-			lastChange := optional.Value(release.DescribeLastChange(v, pl.Flags(), release.WithItsApp(v, p.Stack)...))
+			lastChange := optional.Value(release.DescribeLastChange(release.Within(v, release.StageOf(v, p.Stack)), pl.Flags(), release.WithItsApp(v, p.Stack)...))
 			notes = append(notes, words.RollbackMisses.With(run, lastChange))
 		}
 		return notes, nil
@@ -154,14 +154,16 @@ func (sl *Selector) findRunToRollBack(ctx context.Context, run string) (record.S
 	return stack, fmt.Errorf("%w\n%s", err, lastChange.String())
 }
 
-// LastReleaseOf returns a deploy of the newest release that changed a stack, or any stack of an app, even if that release
-// is already rolled back. It returns nil if name is neither a stack nor an app, and refuses a first release.
+// LastReleaseOf returns a deploy of the newest release that changed a stack, or any stack of a stage or an app, even if that
+// release is already rolled back. It returns nil for any other name, and refuses a first release. If the stacks are in
+// one stage, the deploy's Release names that stage; see release.Within.
 func (sl *Selector) LastReleaseOf(ctx context.Context, name string) (*record.Execution, error) {
 	stacks, err := sl.stackInfo.StacksMeantBy(ctx, name)
 	if len(stacks) == 0 || err != nil {
 		return nil, err
 	}
 	return workspace.Read(ctx, sl.Workspace, func(v record.View) (*record.Execution, error) {
+		v = release.Within(v, release.StageOf(v, stacks...))
 		last, err := release.LastChange(v, stacks)
 		if err != nil {
 			return nil, err

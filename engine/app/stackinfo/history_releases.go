@@ -130,15 +130,19 @@ func (si *Reader) LastChange(ctx context.Context, stacks []record.StackID) (*rec
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) { return release.LastChange(v, stacks) })
 }
 
-// NextToUndo returns the result of release.NextToUndo for an unfinished deploy. It reads only the store.
-func (si *Reader) NextToUndo(ctx context.Context, deployed *record.Execution) (*record.Execution, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) { return release.NextToUndo(v, deployed) })
+// NextToUndo returns the result of release.NextToUndo for an unfinished deploy, within a stage unless that is "". It
+// reads only the store.
+func (si *Reader) NextToUndo(ctx context.Context, deployed *record.Execution, stage string) (*record.Execution, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) {
+		return release.NextToUndo(release.Within(v, stage), deployed)
+	})
 }
 
 // RunOfWholeRelease returns the run to name in "rollback --release", so that the rollback also covers the attempts that
-// have corrected a deploy. The result may be another stack's run. Use it only for a rollback that the user reviews.
-func (si *Reader) RunOfWholeRelease(ctx context.Context, stack record.StackID, run string) (string, error) {
+// have corrected a deploy. The result may be another stack's run, of the stage unless that is "". Use it only for a
+// rollback that the user reviews.
+func (si *Reader) RunOfWholeRelease(ctx context.Context, stack record.StackID, run, stage string) (string, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (string, error) {
-		return cmp.Or(release.RunToOffer(v, stack, run), run), nil
+		return cmp.Or(release.RunToOffer(release.Within(v, stage), stack, run), run), nil
 	})
 }

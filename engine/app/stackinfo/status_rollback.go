@@ -24,15 +24,16 @@ func (si *Reader) rollbackOfUnfinished(v record.View, s *Status, runs []record.E
 	stopped *record.Execution) command.Suggestions {
 	own := cmp.Or(s.undoneRelease, missedRollback(v, runs))
 	mayUndoStopped := release.IsOfDeploy(stopped) && work.IsLastDeploySomewhere(stopped)
-	var whole string
+	var whole, stage string
 	if own != "" {
-		whole = release.RunToOffer(v, s.ID, own)
+		stage = release.StageOf(v, s.ID)
+		whole = release.RunToOffer(release.Within(v, stage), s.ID, own)
 	} else if mayUndoStopped && (len(s.Pending) > 0 || !stopped.IsSuccessfulDeploy()) {
 		whole = release.RunToOffer(v, stopped.Stack, stopped.ID)
 	}
 	switch {
 	case whole != "": // Use the same line for all stacks, so that an app's status shows it only once.
-		return command.Suggestions{Remarked(command.ReleaseRollback(whole).Suggest(), words.ReleaseUndoInstead)}
+		return command.Suggestions{Remarked(command.StageRollback(whole, stage).Suggest(), words.ReleaseUndoInstead)}
 	case own != "" && release.MayRollBack(v, s.ID, runs, own):
 		return command.Suggestions{Remarked(Undoing(own).Suggest(), words.ReleaseStaysIn, workspace.ShortName(v, s.ID))}
 	}

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"reclaim/engine/support/command"
 )
 
 // Release identifies the command that started a run, and so links the runs of an app's stacks. An automatic rollback
@@ -14,6 +16,8 @@ type Release struct {
 	Stacks []Member  `json:"stacks"` // every selected stack, even if it never started
 	// Undoes is the run that was passed to "rollback --release". It is "" for other commands.
 	Undoes string `json:"undoes,omitempty"`
+	// Stage is the only stage that such a rollback undoes, or "" if it undoes the whole release.
+	Stage string `json:"stage,omitempty"`
 	// SparesDeploy is set if the command left out a change that would have overwritten somebody's deploy or rollback
 	// (S94). A later command that sends the change is a release of its own.
 	SparesDeploy bool `json:"sparesDeploy,omitempty"`
@@ -30,6 +34,14 @@ func (e *Execution) CommandID() string {
 // IsRollback reports whether the command is the rollback of a whole release. The release may be nil.
 func (r *Release) IsRollback() bool { return r != nil && r.Undoes != "" }
 
+// UndoesStage reports whether the command is the rollback of a release, and does not leave a stage out.
+func (r *Release) UndoesStage(stage string) bool {
+	return r.IsRollback() && (r.Stage == "" || r.Stage == stage)
+}
+
+// Resumption returns the command that continues the rollback of a release.
+func (r *Release) Resumption() command.Invocation { return command.StageRollback(r.Undoes, r.Stage) }
+
 // Member is one stack of a Release.
 type Member struct {
 	Path  string  `json:"path"` // the stack's name on the command line
@@ -40,6 +52,9 @@ type Member struct {
 	// CleanUp is the SHA-256 of the stack's template if the stack's only changes were removals. Without an approval, such
 	// a stack gets no run and is not pending, so only this value links the command to the one that finishes its work.
 	CleanUp string `json:"cleanUp,omitempty"`
+	// HasChanges is set unless the command found the stack unchanged. A stack whose changes were all unticked is not
+	// Pending, and has no run either. It is not set in a release of one stack, and earlier releases stored none.
+	HasChanges bool `json:"hasChanges,omitempty"`
 	// Stage is the stack's CDK stage, or "".
 	Stage string `json:"stage,omitempty"`
 	Assignment
@@ -94,6 +109,7 @@ func (r *Release) Put(member Member) {
 		return
 	}
 	member.Pending = member.Pending || r.Stacks[i].Pending
+	member.HasChanges = member.HasChanges || r.Stacks[i].HasChanges
 	member.CleanUp = cmp.Or(member.CleanUp, r.Stacks[i].CleanUp)
 	member.Stage = cmp.Or(member.Stage, r.Stacks[i].Stage)
 	if member.Plan == "" {

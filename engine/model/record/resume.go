@@ -20,7 +20,7 @@ func (e *Execution) ResumeArgs(stack string) []string {
 	case e.Basis.CFNExport != nil:
 		return e.Basis.CFNExport.Args(stack, e.Verb == VerbCancel, e.Basis.CFNExport.Then...)
 	case e.Release.IsRollback():
-		return command.ReleaseRollback(e.Release.Undoes).Args()
+		return e.Release.Resumption().Args()
 	case e.Of != "":
 		inv.Targets = []string{e.Of}
 		inv.UndoUpdates = new(e.Basis.UndoesUpdates())

@@ -197,6 +197,15 @@ func ReleaseRollback(run string) Invocation {
 // Finishing returns the invocation that finishes the release of a run from the store.
 func Finishing(run string) Invocation { return Invocation{Verb: Deploy, Inputs: Inputs{Finish: run}} }
 
+// StageRollback is ReleaseRollback for one stage's part of the release. The stage "" means all of it.
+func StageRollback(run, stage string) Invocation {
+	inv := ReleaseRollback(run)
+	if stage != "" {
+		inv.Targets = append(inv.Targets, stage)
+	}
+	return inv
+}
+
 // As returns the invocation with another verb.
 func (i Invocation) As(verb string) Invocation {
 	i.Verb = verb

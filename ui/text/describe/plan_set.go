@@ -41,7 +41,7 @@ func (d PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool)
 
 // PlanSetOf describes a plan set with the given parts of its plans.
 func PlanSetOf(r *prepare.PlanSet, shown plan.Bundle) PlanSet {
-	d := PlanSet{App: r.Selection.AppName(), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
+	d := PlanSet{App: cmp.Or(r.Selection.Stage(), r.Selection.AppName()), Plans: shown, OnlyOutputs: map[string]bool{}, Refused: r.IsRefused(), Followers: r.Followers()}
 	d.Subject = r.Selection.Subject()
 	d.Dropped = r.Dropped
 	d.source = r

@@ -1,0 +1,109 @@
+package release
+
+import (
+	"slices"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
+)
+
+// This file limits the rules of this package to one stage of a CDK app. For example, one command deploys a bad release to
+// Dev and Prod, and Dev then gets a fix. The rollback of the whole release is refused, because the fix may rely on it.
+// Within Prod, the release is still the last one, and its rollback leaves Dev alone.
+
+// StageOf returns the stage that all of some stacks are in, or "". It skips damaged runs.
+func StageOf(v record.View, stacks ...record.StackID) string {
+	stages := lists.Unique(lists.Map(stacks, func(stack record.StackID) string {
+		return assembly.StageOfRuns(optional.Value(v.Executions(stack)))
+	}))
+	if len(stages) != 1 {
+		return ""
+	}
+	return stages[0]
+}
+
+// stageOfMember also knows the stage of a stack that has never run. runs are those of the member's stack.
+func stageOfMember(m record.Member, runs []record.Execution) string {
+	if len(runs) == 0 {
+		return m.Stage
+	}
+	return assembly.StageOfRuns(runs)
+}
+
+// Within returns a view in which only one stage has runs, and in which their commands have selected no other stacks. The
+// Release of each run names the stage. For the stage "", Within returns v.
+func Within(v record.View, stage string) record.View {
+	if stage == "" {
+		return v
+	}
+	return &stageView{View: v, stage: stage, runs: map[record.StackID][]record.Execution{}, isInStage: map[record.StackID]bool{}}
+}
+
+// withinStageOf is Within for the stage of a stack.
+func withinStageOf(v record.View, stack record.StackID) record.View {
+	return Within(v, StageOf(v, stack))
+}
+
+type stageView struct {
+	record.View
+	stage     string
+	runs      map[record.StackID][]record.Execution
+	isInStage map[record.StackID]bool
+}
+
+func (s *stageView) Executions(stack record.StackID) ([]record.Execution, error) {
+	if runs, isKnown := s.runs[stack]; isKnown {
+		return runs, nil
+	}
+	runs, err := s.View.Executions(stack)
+	if err != nil || assembly.StageOfRuns(runs) != s.stage {
+		return nil, err
+	}
+	runs = slices.Clone(runs)
+	for _, run := range lists.Where(runs, func(run *record.Execution) bool { return run.Release != nil }) {
+		part := *run.Release
+		part.Stacks = lists.Filter(part.Stacks, s.has)
+		part.Stage = s.stage
+		run.Release = &part
+	}
+	s.runs[stack] = runs
+	return runs, nil
+}
+
+func (s *stageView) has(m record.Member) bool {
+	has, isKnown := s.isInStage[m.Stack]
+	if !isKnown {
+		has = stageOfMember(m, optional.Value(s.View.Executions(m.Stack))) == s.stage
+		s.isInStage[m.Stack] = has
+	}
+	return has
+}
+
+// RunInStage returns a run that a stage has had in the same command as a stack's run, which may be that run itself.
+func RunInStage(v record.View, stack record.StackID, id, stage string) (*record.Execution, error) {
+	runs, err := v.Executions(stack)
+	if err != nil {
+		return nil, err
+	}
+	named := &runs[indexOf(runs, id)]
+	if assembly.StageOfRuns(runs) == stage {
+		return named, nil
+	}
+	if named.Release == nil {
+		return nil, words.ReleaseUnknown.With(id).AsRefusal()
+	}
+	for _, m := range named.Release.Stacks {
+		theirs, err := Within(v, stage).Executions(m.Stack)
+		if err != nil {
+			return nil, err
+		}
+		isOfCommand := func(run *record.Execution) bool { return run.Verb == named.Verb && areOfSameCommand(run, named) }
+		if run := newestMatch(theirs, isOfCommand); run != nil {
+			return run, nil
+		}
+	}
+	return nil, words.ReleaseLacksStage.With(id, stage)
+}
