@@ -164,6 +164,15 @@ func (v *view) LastPlan(s record.StackID) (fingerprint string, err error) {
 	return fingerprint, err
 }
 
+// PlanRevision returns the key of a stack's newest plan, which has a sequence number.
+func (v *view) PlanRevision(s record.StackID) (newest string, err error) {
+	err = v.scan(bucketPlans, stackKey(s), "", func(key string, _ []byte) error {
+		newest = key
+		return nil
+	})
+	return newest, err
+}
+
 // Fingerprints returns those of the saved plans that begin with prefix, in order.
 func (v *view) Fingerprints(prefix string) (found []string, err error) {
 	err = v.scan(bucketPlanIndex, prefix, "", func(fingerprint string, _ []byte) error {

@@ -68,7 +68,8 @@ func (r *Rollbacks) UndoneReleaseRun(stack record.StackID, runs []record.Executi
 // their stacks, oldest first. It first collects the undone commands, and then looks for their runs in each stack. It
 // ignores other stages.
 func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execution) {
-	v := Within(r.view, StageOf(r.view, rollback.Stack))
+	stage := StageOf(r.view, rollback.Stack)
+	v := Within(r.view, stage)
 	undone := slices.Clone(remembered(r.undone, rollback, r.undoneBy))
 	if undone == nil {
 		return nil
@@ -78,7 +79,8 @@ func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execut
 	// A stack that failed twice is rolled back past both releases, so the other stacks must be too.
 	for _, other := range r.lastInApp(&undone[0]) {
 		theirs := remembered(r.undone, other, r.undoneBy)
-		if slices.ContainsFunc(theirs, isUndone) {
+		isOfStage := stage == "" || StageOf(r.view, other.Stack) == stage
+		if isOfStage && slices.ContainsFunc(theirs, isUndone) {
 			undone = append(undone, theirs...)
 		}
 	}

@@ -35,7 +35,7 @@ func runsOfLastChange(v record.View, stacks []record.StackID) ([]*record.Executi
 // The message ends with that release's rollback command, unless the release is the first or is already rolled back. The
 // command is not the message's Next, because a script may run that, and the release may be good.
 func DescribeLastChange(v record.View, flags command.Flags, stacks ...record.StackID) (words.Message, error) {
-	v = Within(v, StageOf(v, stacks...))
+	v = WithinStageOf(v, stacks...)
 	changes, err := runsOfLastChange(v, stacks)
 	if len(changes) == 0 {
 		return words.Message{}, err
@@ -84,7 +84,7 @@ func IsFirstOf(v record.View, deployed *record.Execution, stacks []record.StackI
 // rollback undoes. A pipeline that deploys each stack with a separate command makes several releases of one commit.
 // It ignores other stages.
 func StacksWithCommitOf(v record.View, rollback *plan.Plan) []record.StackID {
-	v = withinStageOf(v, rollback.Stack)
+	v = WithinStageOf(v, rollback.Stack)
 	runs := optional.Value(v.Executions(rollback.Stack))
 	commitOf := func(id string) string {
 		if at := indexOf(runs, id); at >= 0 {

@@ -42,9 +42,9 @@ func Within(v record.View, stage string) record.View {
 	return &stageView{View: v, stage: stage, runs: map[record.StackID][]record.Execution{}, isInStage: map[record.StackID]bool{}}
 }
 
-// withinStageOf is Within for the stage of a stack.
-func withinStageOf(v record.View, stack record.StackID) record.View {
-	return Within(v, StageOf(v, stack))
+// WithinStageOf is Within for the stage that all of some stacks are in.
+func WithinStageOf(v record.View, stacks ...record.StackID) record.View {
+	return Within(v, StageOf(v, stacks...))
 }
 
 type stageView struct {

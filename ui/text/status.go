@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/redact"
+	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
@@ -85,6 +86,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 		}
 		f.add("under way", underWay(p, w.Now))
 	}
+	f.add("commit", runningCommit(s.Running))
 	f.add("last", pg.lastRun(s.Last))
 	if s.Last != nil {
 		f.toned(bad, "cause", describe.Cause(event.Cause(s.Last.Problems)))
@@ -157,6 +159,15 @@ func addCondition(f labelledLines, c *stackinfo.Condition) {
 			f.toned(warn, l.Label, l.Text)
 		}
 	}
+}
+
+// runningCommit names the commit that a stack runs, or is "".
+func runningCommit(r release.Running) string {
+	commit := words.Join(" ", r.Git().Short(), describe.CommitStory(r.Git()))
+	if commit != "" && r.IsMixed {
+		return commit + ", mixed with a later run"
+	}
+	return commit
 }
 
 // unfinishedRelease names the stacks that a release never started, or is "".

@@ -2,9 +2,11 @@ package tui
 
 import (
 	"cmp"
+	"context"
 	"path/filepath"
 	"slices"
 
+	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -20,24 +22,36 @@ import (
 // release as a whole (newsOf), and its keys act on all of the app's stacks:
 //
 //	>! reclaim.yaml                               deploy of fb7d2406 died 4m ago
-//	 ? api           8dca6335  mixed   ci  7      fb7d2406 is partly live
-//	 ~ web           8dca6335  2d ago  ci  2      fb7d2406 not started
+//	 ? api           1  mixed   ci  8dca6335      fb7d2406 is partly live
+//	 ~ web           1  2d ago  ci  8dca6335      fb7d2406 not started
 
-// appRow is the data of an app's row.
+// appRow is the data of an app's row, or of a stage's (stages.go).
 type appRow struct {
-	project.App
-	stacks []*stack // as far as the store has them, the most urgent first
+	project.App          // zero for a stage that the store has
+	stage       string   // "" for an app
+	stacks      []*stack // as far as the store has them, the most urgent first
+	reported    []*stack // those of stacks whose news belong in this row
+	hasStages   bool     // it is an app with stages, which have their own rows
 }
 
 func (s *stacksScreen) apps() []*appRow {
 	return lists.Map(project.Apps(s.templates), func(app project.App) *appRow {
-		stacks := lists.Filter(s.stacks, func(st *stack) bool {
-			return slices.ContainsFunc(s.templates, func(t project.Template) bool { return t.App() == app && s.declares(t, st) })
+		declared := lists.Filter(s.templates, func(t project.Template) bool { return t.App() == app })
+		a := &appRow{App: app}
+		a.stacks = lists.Filter(s.stacks, func(st *stack) bool {
+			return slices.ContainsFunc(declared, func(t project.Template) bool { return s.declares(t, st) })
 		})
-		slices.SortStableFunc(stacks, compareByNeed)
-		return &appRow{App: app, stacks: stacks}
+		slices.SortStableFunc(a.stacks, compareByNeed)
+		a.reported = lists.Filter(a.stacks, func(st *stack) bool { return s.stageOf(st) == nil })
+		a.hasStages = len(a.reported) < len(a.stacks) || slices.ContainsFunc(declared, func(t project.Template) bool { return t.Stage != "" })
+		return a
 	})
 }
+
+func (a *appRow) ids() []record.StackID { return lists.Map(a.stacks, stackID) }
+
+// word names the row's stacks in a command.
+func (a *appRow) word() string { return cmp.Or(a.stage, a.Path) }
 
 // declares reports whether a stack comes from a template of an app in this folder. A CDK app that has not run here, as
 // in a fresh clone, names no stacks, so the source in the store decides.
@@ -51,6 +65,9 @@ func (s *stacksScreen) declares(t project.Template, st *stack) bool {
 
 func (s *stacksScreen) rowOfApp(a *appRow) widget.Row {
 	row := widget.Row{Key: "app " + a.Path, Mark: "*", Name: a.Path, Text: "plan all its stacks as one", Data: a}
+	if a.hasStages {
+		row.Text = "plan all stages as one"
+	}
 	if saved := s.savedForApp(a); saved != "" {
 		row.Mark = stateStyles[planned].sign
 		row.Text = s.saveRemark(saved)
@@ -65,11 +82,11 @@ func (s *stacksScreen) rowOfApp(a *appRow) widget.Row {
 }
 
 func (s *stacksScreen) savedForApp(a *appRow) string {
-	return cmp.Or(lists.Map(a.stacks, func(st *stack) string { return s.savedFor(st.ID) })...)
+	return cmp.Or(lists.Map(a.reported, func(st *stack) string { return s.savedFor(st.ID) })...)
 }
 
 func (a *appRow) in(state state) []*stack {
-	return lists.Filter(a.stacks, func(st *stack) bool { return st.state() == state })
+	return lists.Filter(a.reported, func(st *stack) bool { return st.state() == state })
 }
 
 func stackName(st *stack) string { return st.ID.Name }
@@ -79,7 +96,7 @@ func (a *appRow) toRecover() *stack {
 	if len(a.in(running)) > 0 && len(a.in(uncertain)) == 0 { // Somebody is continuing the release.
 		return nil
 	}
-	return cmp.Or(lists.Filter(a.stacks, func(st *stack) bool {
+	return cmp.Or(lists.Filter(a.reported, func(st *stack) bool {
 		return st.state() == uncertain || (st.Interrupted != nil && !st.Emptied)
 	})...)
 }
@@ -90,6 +107,9 @@ func (a *appRow) unfinishedDeploy() *record.Execution {
 	if run == nil || run.Verb != record.VerbDeploy {
 		return nil
 	}
+	if stoppedInOtherStage := a.stage != "" && !slices.Contains(a.ids(), run.Stack); stoppedInOtherStage {
+		return nil
+	}
 	return run
 }
 
@@ -98,7 +118,7 @@ func (s *stacksScreen) newsOf(a *appRow) string {
 	names := func(stacks []*stack) string {
 		return some(lists.Map(stacks, stackName))
 	}
-	ahead := lists.Filter(a.stacks, (*stack).KeepsUndoneRelease)
+	ahead := lists.Filter(a.reported, (*stack).KeepsUndoneRelease)
 	rollingBack := lists.Filter(a.in(running), func(st *stack) bool { return st.Lock.Verb == string(plan.VerbRollback) })
 	switch st := a.toRecover(); {
 	case st != nil && st.Interrupted != nil:
@@ -133,23 +153,37 @@ func (s *stacksScreen) appKeys(a *appRow) widget.Keys {
 	if len(a.stacks) == 0 {
 		undeployed = "No stack of this app has been planned yet. Press enter to plan them."
 	}
+	locked := cmp.Or(lists.Map(a.stacks, (*stack).whyLocked)...)
+	drift := widget.Key{Names: "d", Word: "drift", Help: "check for drift", Off: cmp.Or(undeployed, s.waiting()),
+		Do: func() { s.openDeployed(a.word(), true, a.ids()...) }}
+	rollBack := s.rollbackKey(undeployed, a.unfinishedDeploy(), a.stage, a.ids()...)
+	return widget.Keys{
+		{Names: "h", Word: "history", Help: "its releases", Off: undeployed, Do: func() { s.openReleases(a) }},
+		rollBack.OffIf(countStages(a.stacks) > 1, "Select the stage to roll back."),
+		{Names: "X", Help: "destroy all: shows the plan", Effect: widget.Acts, Off: cmp.Or(undeployed, locked), Do: func() { s.openDestroyOf(a) }},
+		{Names: "i", Help: "what is deployed", Off: undeployed, Do: func() { s.openDeployed(a.word(), false, a.ids()...) }},
+		drift.InFooterIf(a.stage != ""),
+		s.sourceDiffKey(a.stacks...),
+	}
+}
+
+// openDestroyOf plans the destroy of an app's or a stage's stacks.
+func (s *stacksScreen) openDestroyOf(a *appRow) {
+	if a.stage != "" {
+		s.openPlan(record.StackID{}, planTheDestroy, func(ctx context.Context) (*prepare.PlanSet, error) {
+			c, err := s.app.Planner.CommandOfStage(ctx, a.stacks[0].ID, a.stage)
+			if err != nil {
+				return nil, err
+			}
+			return s.app.Planner.Open(ctx, c.As(command.Destroy))
+		})
+		return
+	}
 	destroy := s.app.Planner.PlanOfFound(a.Path, "").As(command.Destroy)
 	if a.Path != project.FileName { // A destroy of a CDK app wants its stacks named.
-		destroy.Targets = append(destroy.Targets, "*")
+		destroy.Targets = append(destroy.Targets, "**")
 	}
-	var ofOneStack string
-	if len(a.stacks) != 1 {
-		ofOneStack = "Select one of the app's stacks first."
-	}
-	locked := cmp.Or(lists.Map(a.stacks, (*stack).whyLocked)...)
-	return widget.Keys{
-		{Names: "h", Word: "history", Help: "its releases", Off: undeployed, Do: func() { s.openReleases(a.Path, lists.Map(a.stacks, stackID)) }},
-		s.rollbackKey(undeployed, a.unfinishedDeploy(), lists.Map(a.stacks, stackID)...),
-		{Names: "X", Help: "destroy all: shows the plan", Effect: widget.Acts, Off: cmp.Or(undeployed, locked),
-			Do: func() { s.openNamed(record.StackID{}, destroy) }},
-		{Names: "i", Help: "what is deployed", Off: ofOneStack, Do: func() { s.openDeployed(a.stacks[0].ID, false) }},
-		{Names: "d", Help: "check for drift", Off: cmp.Or(ofOneStack, s.waiting()), Do: func() { s.openDeployed(a.stacks[0].ID, true) }},
-	}
+	s.openNamed(record.StackID{}, destroy)
 }
 
 // commandOfEnter returns what enter plans on the app's row, which is under the cursor. After the user has saved a
@@ -162,6 +196,10 @@ func (s *stacksScreen) commandOfEnter(a *appRow) *planCommand {
 }
 
 func (s *stacksScreen) enterApp(a *appRow) {
+	if a.stage != "" {
+		s.enterStage(a)
+		return
+	}
 	if st := a.toRecover(); st != nil {
 		s.openRecovery(st.ID, "")
 		return

@@ -38,6 +38,7 @@ type currentPlan struct {
 type planCommand struct {
 	request  atomic.Pointer[prepare.Command] // nil until a selected stack's first plan has read the store
 	selected record.StackID                  // zero unless the command is a stack from the list
+	stage    string                          // set if the command plans one whole stage
 
 	// These are expectations until the first plans are made.
 	name       string // for the footer
@@ -73,8 +74,14 @@ func (m *model) planKey(s screen) widget.Key {
 	}
 	k.Do = func() { m.startCommand(c) }
 	run, isRun := s.(*runScreen)
-	hasOurRun := slices.ContainsFunc(c.stacks, func(id record.StackID) bool { return m.runOf(id) != nil })
-	return k.OffIf(hasOurRun || (isRun && run.anyLive()), "Not while the stack is being changed. Press P when the run has ended.")
+	return k.OffIf(m.isChanging(c) || (isRun && run.anyLive()), notWhileChanged)
+}
+
+const notWhileChanged = "Not while the stack is being changed. Press P when the run has ended."
+
+// isChanging reports whether a run of this UI has one of a command's stacks.
+func (m *model) isChanging(c *planCommand) bool {
+	return slices.ContainsFunc(c.stacks, func(id record.StackID) bool { return m.runOf(id) != nil })
 }
 
 // nextCommand returns what P plans, or nil.
@@ -117,10 +124,13 @@ func (m *model) commandOfRow(row widget.Row) *planCommand {
 	case *stack:
 		return m.commandOfStack(data)
 	case *appRow:
+		if data.stage != "" {
+			return m.commandOfStage(data)
+		}
 		if now := m.current.command; now != nil && now.isWholeApp && m.home.rowOfCommand(now) == row.Key {
 			return now
 		}
-		c := &planCommand{name: allStacks, stacks: lists.Map(data.stacks, stackID), isWholeApp: true, row: row.Key}
+		c := &planCommand{name: allStacks, stacks: data.ids(), isWholeApp: true, row: row.Key}
 		return c.of(m.app.Planner.PlanOfFound(data.Path, ""))
 	case project.Template:
 		c := &planCommand{name: row.Name, row: row.Key}
@@ -180,13 +190,21 @@ func (m *model) startCommand(c *planCommand) {
 	m.openPlanFrom(c, nil, c.selected, planAgain, m.plannerOf(c))
 }
 
-// plannerOf looks up a selected stack's files only once, so that a colleague's later deploy cannot change them.
+// plannerOf looks up the files of a selected stack or stage only once, so that a colleague's later deploy cannot change them.
 func (m *model) plannerOf(c *planCommand) planner {
+	lookUp := func(ctx context.Context) (prepare.Command, error) {
+		return m.app.Planner.CommandOfStack(ctx, c.selected)
+	}
+	if stage, stacks := c.stage, c.stacks; stage != "" {
+		lookUp = func(ctx context.Context) (prepare.Command, error) {
+			return m.app.Planner.CommandOfStage(ctx, stacks[0], stage)
+		}
+	}
 	return func(ctx context.Context) (*prepare.PlanSet, error) {
 		if known := c.request.Load(); known != nil {
 			return m.app.Planner.OpenCommand(ctx, *known)
 		}
-		first, err := m.app.Planner.CommandOfStack(ctx, c.selected)
+		first, err := lookUp(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -219,7 +237,7 @@ func (s *planScreen) notePlans() {
 	c := cmp.Or(s.origin, &planCommand{})
 	c.request.CompareAndSwap(nil, &request)
 	c.stacks = lists.Map(s.stacks, func(st *stackPlan) record.StackID { return st.stack })
-	c.isWholeApp = s.ofApp() && len(s.otherStacks) == 0 && c.selected.IsZero()
+	c.isWholeApp = s.ofApp() && len(s.otherStacks) == 0 && c.selected.IsZero() && c.stage == ""
 	first := cmp.Or(c.selected, c.stacks[0])
 	c.name = first.Name
 	if st := s.home.byID[first]; st != nil {
@@ -230,6 +248,9 @@ func (s *planScreen) notePlans() {
 	}
 	if c.isWholeApp {
 		c.name = allStacks
+	} else if c.selected.IsZero() {
+		c.stage = s.planSet.Selection.Stage()
+		c.name = cmp.Or(c.stage, c.name)
 	}
 	s.origin = c
 	s.makeCurrent(c)
@@ -266,6 +287,8 @@ func (s *stacksScreen) rowOfCommand(c *planCommand) string {
 	switch {
 	case !c.selected.IsZero():
 		return c.selected.String()
+	case s.stageNamed(c.stage) != nil:
+		return stageKey(c.stage)
 	case s.hasRow(c.row):
 		return c.row
 	case len(c.stacks) == 0:
@@ -273,7 +296,14 @@ func (s *stacksScreen) rowOfCommand(c *planCommand) string {
 	}
 	for _, row := range s.list.Rows() {
 		app, isApp := row.Data.(*appRow)
-		if isApp && (c.isWholeApp || len(c.stacks) > 1) && slices.Contains(lists.Map(app.stacks, stackID), c.stacks[0]) {
+		if !isApp || !slices.Contains(app.ids(), c.stacks[0]) {
+			continue
+		}
+		isOfRow := c.isWholeApp || len(c.stacks) > 1
+		if app.stage != "" {
+			isOfRow = !c.isWholeApp && len(c.stacks) > 1 && countStages(lists.Map(c.stacks, s.lookup)) == 1
+		}
+		if isOfRow {
 			return row.Key
 		}
 	}

@@ -27,30 +27,47 @@ import (
 //
 // Api is a "fold": one row for the 13 resources of a CDK construct. deployed_detail.go draws the pane below the list.
 
-// deployedScreen shows a stack's resources from the store. It needs no template, and no credentials until d reads AWS.
+// deployedScreen shows the resources of a stack, a stage or an app from the store. It needs no template, and no
+// credentials until d reads AWS.
 type deployedScreen struct {
 	view
-	deployed  *stackinfo.Deployed // nil until the store was read
-	histories map[string][]stackinfo.HistoryEntry
+	word      string // names the stacks in a command
+	stacks    []record.StackID
+	deployed  []*stackinfo.Deployed // of each stack; nil until the store was read
+	histories map[record.StackID]map[string][]stackinfo.HistoryEntry
 	tab       int // an index into deployedTabs
 	flat      bool
-	drifted   bool
 }
 
 // A resourceNode is a resource, or a fold of several.
 type resourceNode = describe.Construct[*stackinfo.Resource]
 
+type deployedReader func(context.Context, record.StackID) (*stackinfo.Deployed, error)
+
 // openDeployed shows the store's rows at once. With check, it goes on to read AWS.
-func (m *model) openDeployed(id record.StackID, check bool) {
-	s := &deployedScreen{view: m.newView(id)}
+func (m *model) openDeployed(word string, check bool, stacks ...record.StackID) {
+	s := &deployedScreen{view: m.newView(stacks[0]), word: word}
+	s.stacks = slices.SortedFunc(slices.Values(stacks), func(a, b record.StackID) int { return cmp.Compare(a.Name, b.Name) })
 	m.open(s)
-	read := func(ctx context.Context) (*stackinfo.Deployed, error) { return s.app.StackInfo.Deployed(ctx, id) }
-	load(&s.view, "reading the store", read, func(d *stackinfo.Deployed) {
-		s.take(d)
+	load(&s.view, "reading the store", s.readEach(s.app.StackInfo.Deployed), func(all []*stackinfo.Deployed) {
+		s.take(all)
 		if check {
 			s.check()
 		}
 	})
+}
+
+func (s *deployedScreen) readEach(read deployedReader) func(context.Context) ([]*stackinfo.Deployed, error) {
+	return func(ctx context.Context) (all []*stackinfo.Deployed, _ error) {
+		for _, id := range s.stacks {
+			d, err := read(ctx, id)
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, d)
+		}
+		return all, nil
+	}
 }
 
 func (s *deployedScreen) refresh() {
@@ -58,30 +75,84 @@ func (s *deployedScreen) refresh() {
 		s.check()
 		return
 	}
-	load(&s.view, "reading the store", func(ctx context.Context) (*stackinfo.Deployed, error) { return s.app.StackInfo.Deployed(ctx, s.stack) }, s.take)
+	load(&s.view, "reading the store", s.readEach(s.app.StackInfo.Deployed), s.take)
 }
 
+// check also tells the first screen which stacks have drifted.
 func (s *deployedScreen) check() {
-	load(&s.view, "checking AWS", func(ctx context.Context) (*stackinfo.Deployed, error) { return s.app.Repair.Checked(ctx, s.stack) }, s.take)
+	load(&s.view, "checking AWS", s.readEach(s.app.Repair.Checked), func(all []*stackinfo.Deployed) {
+		s.take(all)
+		for _, d := range all {
+			delete(s.home.driftedAt, d.Stack)
+			if slices.ContainsFunc(d.Resources, func(r stackinfo.Resource) bool { return r.Drift != nil && r.Drift.Drifted() }) {
+				s.home.driftedAt[d.Stack] = lastRunOf(&s.home.lookup(d.Stack).Status)
+			}
+		}
+		s.home.arrange()
+	})
 }
 
-func (s *deployedScreen) checked() bool { return s.deployed != nil && !s.deployed.CheckedAt.IsZero() }
+func (s *deployedScreen) checked() bool {
+	return s.deployed != nil && !s.deployed[0].CheckedAt.IsZero()
+}
 
 // take shows new rows. Their histories follow, since the journal may be long.
-func (s *deployedScreen) take(d *stackinfo.Deployed) {
+func (s *deployedScreen) take(all []*stackinfo.Deployed) {
 	s.uncover()
-	s.deployed = d
-	s.drifted = slices.ContainsFunc(d.Resources, func(r stackinfo.Resource) bool { return r.Drift != nil && r.Drift.Drifted() })
+	s.deployed = all
 	s.arrange()
-	read := func(ctx context.Context) (map[string][]stackinfo.HistoryEntry, error) {
-		return s.app.StackInfo.Histories(ctx, s.stack)
+	read := func(ctx context.Context) (map[record.StackID]map[string][]stackinfo.HistoryEntry, error) {
+		histories := map[record.StackID]map[string][]stackinfo.HistoryEntry{}
+		var failure error
+		for _, id := range s.stacks {
+			ofStack, err := s.app.StackInfo.Histories(ctx, id)
+			histories[id] = ofStack
+			failure = cmp.Or(failure, err)
+		}
+		return histories, failure
 	}
-	background(&s.view, read, func(histories map[string][]stackinfo.HistoryEntry, err error) {
+	background(&s.view, read, func(histories map[record.StackID]map[string][]stackinfo.HistoryEntry, err error) {
 		s.histories = histories
 		if err != nil {
 			s.tell("The history cannot be read: " + err.Error())
 		}
 	})
+}
+
+// subject is the stack of the selected row.
+func (s *deployedScreen) subject() record.StackID {
+	if node := current[resourceNode](&s.view); len(node.Things) > 0 {
+		return node.Things[0].Record.Stack
+	}
+	return s.stacks[0]
+}
+
+// names are those of the selected row's stack.
+func (s *deployedScreen) names() *names.Table {
+	return s.deployed[slices.Index(s.stacks, s.subject())].Names
+}
+
+// together joins the stacks, for the counts and the outputs.
+func (s *deployedScreen) together() *stackinfo.Deployed {
+	if len(s.deployed) == 1 {
+		return s.deployed[0]
+	}
+	all := &stackinfo.Deployed{}
+	for _, d := range s.deployed {
+		all.Resources = append(all.Resources, d.Resources...)
+		all.Outputs = append(all.Outputs, d.Outputs...)
+		all.Unreadable = append(all.Unreadable, d.Unreadable...)
+		all.CheckedAt = d.CheckedAt
+	}
+	return all
+}
+
+// name is that of the stack, the stage or the app.
+func (s *deployedScreen) name() string {
+	if len(s.stacks) == 1 {
+		return s.stacks[0].Name
+	}
+	return s.word
 }
 
 var standingRoles = map[describe.Standing]theme.Role{
@@ -98,8 +169,14 @@ func (s *deployedScreen) arrange() {
 	}
 	var rows []widget.Row
 	for _, standing := range describe.Standings() {
-		resources := lists.Where(s.deployed.Resources, func(r *stackinfo.Resource) bool { return describe.StandingOf(r) == standing })
-		if len(resources) == 0 {
+		var ofStanding []widget.Row
+		count := 0
+		for _, d := range s.deployed {
+			resources := lists.Where(d.Resources, func(r *stackinfo.Resource) bool { return describe.StandingOf(r) == standing })
+			count += len(resources)
+			ofStanding = append(ofStanding, s.rowsOf(d, resources, standing)...)
+		}
+		if count == 0 {
 			continue
 		}
 		calm := standing == describe.AsDeployed
@@ -108,50 +185,61 @@ func (s *deployedScreen) arrange() {
 			if calm {
 				role = theme.Strong
 			}
-			rows = append(rows, widget.Heading(role, fmt.Sprint(standing.Title(), " ", len(resources)), ""))
+			rows = append(rows, widget.Heading(role, fmt.Sprint(standing.Title(), " ", count), ""))
 		}
-		if calm && !s.flat {
-			rows = s.appendTree(rows, describe.Constructs(resources, func(r *stackinfo.Resource) string { return s.deployed.Names.Path(r.ID) }), 0)
-			continue
-		}
-		for _, r := range resources {
-			rows = append(rows, s.resourceRow(resourceNode{Path: r.Name, Label: r.Name, Things: []*stackinfo.Resource{r}}))
-		}
+		rows = append(rows, ofStanding...)
 	}
 	s.list.Set(rows)
 }
 
-func (s *deployedScreen) appendTree(rows []widget.Row, nodes []resourceNode, depth int) []widget.Row {
-	for _, node := range nodes {
-		var row widget.Row
-		if node.Parts == nil {
-			row = s.resourceRow(node)
-		} else {
-			row = foldRow(node, s.deployed.Names)
+// rowsOf returns the rows of a stack's resources that have one standing. Among several stacks, each row names its own.
+func (s *deployedScreen) rowsOf(d *stackinfo.Deployed, resources []*stackinfo.Resource, standing describe.Standing) (rows []widget.Row) {
+	if standing == describe.AsDeployed && !s.flat {
+		rows = appendTree(nil, d, describe.Constructs(resources, func(r *stackinfo.Resource) string { return d.Names.Path(r.ID) }), 0)
+	} else {
+		rows = lists.Map(resources, func(r *stackinfo.Resource) widget.Row {
+			return resourceRow(d, resourceNode{Path: r.Name, Label: r.Name, Things: []*stackinfo.Resource{r}})
+		})
+	}
+	if len(s.stacks) > 1 {
+		for i := range rows {
+			rows[i].Place = d.Stack.Name
 		}
-		row.Depth = depth
-		rows = s.appendTree(append(rows, row), node.Parts, depth+1)
 	}
 	return rows
 }
 
-func (s *deployedScreen) resourceRow(node resourceNode) widget.Row {
+func appendTree(rows []widget.Row, d *stackinfo.Deployed, nodes []resourceNode, depth int) []widget.Row {
+	for _, node := range nodes {
+		var row widget.Row
+		if node.Parts == nil {
+			row = resourceRow(d, node)
+		} else {
+			row = foldRow(d, node)
+		}
+		row.Depth = depth
+		rows = appendTree(append(rows, row), d, node.Parts, depth+1)
+	}
+	return rows
+}
+
+func resourceRow(d *stackinfo.Deployed, node resourceNode) widget.Row {
 	r := node.Things[0]
 	standing := describe.StandingOf(r)
 	return widget.Row{
-		Key: refKey(s.stack, r.ID, r.Gen), Role: standingRoles[standing], Mark: describe.DeployedSign(r),
-		Name: node.Label, Type: describe.Noun(r.Type), Text: describe.DeployedRow(r, s.deployed.Names), Aside: uncheckedAside(r),
+		Key: refKey(d.Stack, r.ID, r.Gen), Role: standingRoles[standing], Mark: describe.DeployedSign(r),
+		Name: node.Label, Type: describe.Noun(r.Type), Text: describe.DeployedRow(r, d.Names), Aside: uncheckedAside(r),
 		Urgent: standing != describe.AsDeployed, Data: node, Values: func() string { return resourceTerms(r) },
 	}
 }
 
 // foldRow stands for a construct. It has the type of the construct's own resource, if there is one.
-func foldRow(node resourceNode, table *names.Table) widget.Row {
-	row := widget.Row{Key: "fold " + node.Path, Mark: describe.DeployedSign(node.Things[0]), Name: node.Label, Closed: true,
+func foldRow(d *stackinfo.Deployed, node resourceNode) widget.Row {
+	row := widget.Row{Key: "fold " + d.Stack.String() + " " + node.Path, Mark: describe.DeployedSign(node.Things[0]), Name: node.Label, Closed: true,
 		Within: len(node.Things), Aside: uncheckedAside(node.Things...), Data: node}
 	if own := ownResource(node); own != nil {
 		row.Type = describe.Noun(own.Type)
-		row.Text = describe.DeployedRow(own, table)
+		row.Text = describe.DeployedRow(own, d.Names)
 	}
 	return row
 }
@@ -196,23 +284,24 @@ func (s *deployedScreen) selected() *stackinfo.Resource {
 	return ownResource(current[resourceNode](&s.view))
 }
 
-func (s *deployedScreen) crumb() string { return s.stack.Name + " resources" }
+func (s *deployedScreen) crumb() string { return s.name() + " resources" }
 
 func (s *deployedScreen) frame() widget.Frame {
 	f := widget.Frame{Title: "Resources"}
-	f.Scope = s.scope()
-	args := []string{"resources", s.home.lookup(s.stack).word}
-	if d := s.deployed; d != nil {
+	f.Scope = someScopes(lists.Map(s.stacks, where))
+	if s.deployed != nil {
+		d := s.together()
 		f.Title = words.Count(len(d.Resources), "resource")
 		f.Count = describe.DeployedSummary(d)
 		f.Status = dim("from the store; AWS not read")
 		if s.checked() {
 			f.Status = dim("AWS read " + s.ago(d.CheckedAt))
 		}
-		f.Detail = s.detail()
+		f.Detail = s.detail(d)
 	}
+	args := []string{"resources", s.home.lookup(s.subject()).word}
 	if r := s.selected(); r != nil {
-		args = append(args, s.deployed.Names.Typed(r.ID))
+		args = append(args, s.names().Typed(r.ID))
 	}
 	if s.checked() {
 		args = append(args, "--check")
@@ -224,7 +313,7 @@ func (s *deployedScreen) frame() widget.Frame {
 func (s *deployedScreen) copies() []clip {
 	r := s.selected()
 	if r == nil {
-		return outputClips(cmp.Or(s.deployed, &stackinfo.Deployed{}).Outputs)
+		return outputClips(s.together().Outputs)
 	}
 	return slices.Concat([]clip{{"ID", r.Physical}}, nameClips(r.Name, r.ID), attributes(r.Record))
 }

@@ -20,19 +20,19 @@ const labelsWidth = 24
 
 func (s *deployedScreen) tabSections(r *stackinfo.Resource, reveal bool) [][]describe.Topic {
 	return [][]describe.Topic{
-		describe.DeployedSettings(r, s.deployed.Names, reveal),
-		describe.DeployedUses(r, s.deployed.Names),
-		describe.DeployedHistory(s.histories[r.ID], s.clock),
+		describe.DeployedSettings(r, s.names(), reveal),
+		describe.DeployedUses(r, s.names()),
+		describe.DeployedHistory(s.histories[s.subject()][r.ID], s.clock),
 	}
 }
 
-func (s *deployedScreen) detail() (d widget.Detail) {
+func (s *deployedScreen) detail(all *stackinfo.Deployed) (d widget.Detail) {
 	node := current[resourceNode](&s.view)
-	if n := len(s.deployed.Unreadable); n > 0 {
+	if n := len(all.Unreadable); n > 0 {
 		d.Lead.Say(theme.Bad, words.Count(n, "record")+" cannot be read. Run: "+s.app.Line("state", "check"))
 	}
 	switch r := ownResource(node); {
-	case len(s.deployed.Resources) == 0:
+	case len(all.Resources) == 0:
 		d.Lead.Say(theme.Plain, "This stack has no resources yet. Press P to plan it.")
 	case r != nil:
 		d.Title = r.Name + "   " + s.tabBar()
@@ -58,7 +58,7 @@ func (s *deployedScreen) finding(r *stackinfo.Resource) (out widget.Text) {
 	case standing == describe.NotFinished:
 		out.Say(theme.Warn, "Recorded status: "+describe.RecordStatus(r.Record)+". Press P to plan the remaining changes.")
 	case standing != describe.AsDeployed && len(describe.DriftChanges(r.Drift.Fields)) == 0:
-		out.Say(standingRoles[standing], s.deployed.Names.In(r.Drift.Detail))
+		out.Say(standingRoles[standing], s.names().In(r.Drift.Detail))
 	}
 	return out
 }

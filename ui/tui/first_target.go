@@ -26,15 +26,25 @@ func (s *stacksScreen) adoptUsualCommand() {
 	if hasChosen || len(s.snapshot.recent) != 1 {
 		return
 	}
-	if c := s.commandOfRecent(s.snapshot.recent[0]); c != nil {
+	if c := s.commandOfRecent(s.snapshot.recent[0]); c != nil && !s.spansStages(c) {
 		s.makeCurrent(c)
 	}
+}
+
+// spansStages reports whether a command plans several stages. That is never a default, because it includes production.
+func (s *stacksScreen) spansStages(c *planCommand) bool {
+	return countStages(lists.Map(c.stacks, s.lookup)) > 1
 }
 
 // commandOfRecent returns the command that plans the same stacks as an earlier deploy, or nil.
 func (s *stacksScreen) commandOfRecent(recent stackinfo.RecentCommand) *planCommand {
 	first := s.byID[recent.Stacks[0]]
+	stage := s.stageWith(recent.Stacks)
 	switch {
+	case stage != nil && recent.Plan == nil:
+		return s.commandOfStage(stage)
+	case stage != nil:
+		return (&planCommand{name: stage.stage, stage: stage.stage, stacks: recent.Stacks}).of(*recent.Plan)
 	case len(recent.Stacks) == 1 && first != nil:
 		return s.commandOfStack(first)
 	case recent.Plan == nil:
@@ -48,20 +58,36 @@ func (s *stacksScreen) commandOfRecent(recent stackinfo.RecentCommand) *planComm
 	return c.of(*recent.Plan)
 }
 
+// stageWith returns the stage that has exactly some stacks, or nil.
+func (s *stacksScreen) stageWith(ids []record.StackID) *appRow {
+	stage := s.stageOf(s.lookup(ids[0]))
+	if stage == nil || !areSameStacks(stage.ids(), ids) {
+		return nil
+	}
+	return stage
+}
+
+func areSameStacks(x, y []record.StackID) bool {
+	return len(x) == len(y) && !slices.ContainsFunc(x, func(id record.StackID) bool { return !slices.Contains(y, id) })
+}
+
 // mustAskForTarget reports whether P could mean several stacks, as long as the user has neither a command nor a
 // selection. An app of which nothing is deployed has no stage to mistake.
 func (s *stacksScreen) mustAskForTarget() bool {
-	stored := len(s.plannableStacks())
-	return stored > 0 && stored+len(s.undeployedStacks()) > 1
+	isStored := slices.ContainsFunc(s.stacks, func(st *stack) bool { return !st.hasOnlyHistory() })
+	return isStored && len(s.stages)+len(s.plannableStacks())+len(s.undeployedStacks()) > 1
 }
 
+// plannableStacks leaves out the stacks for which a stage stands.
 func (s *stacksScreen) plannableStacks() []*stack {
-	return lists.Filter(s.stacks, func(st *stack) bool { return !st.hasOnlyHistory() })
+	return lists.Filter(s.stacks, func(st *stack) bool { return !st.hasOnlyHistory() && s.stageOf(st) == nil })
 }
 
-// undeployedStacks returns the stacks that the folder's app declares, and that the store does not have.
+// undeployedStacks returns the stacks that the folder's app declares, and that neither the store nor a stage has.
 func (s *stacksScreen) undeployedStacks() []project.Template {
-	return lists.Filter(s.templates, func(t project.Template) bool { return t.Stack != "" && !s.hasStackOf(t) })
+	return lists.Filter(s.templates, func(t project.Template) bool {
+		return t.Stack != "" && s.stageNamed(t.Stage) == nil && !s.hasStackOf(t)
+	})
 }
 
 // askForTarget opens the menu of what P can plan, with the cursor on the user's most frequent command.
@@ -74,8 +100,8 @@ func (s *stacksScreen) askForTarget() {
 	start := 0
 	for i, c := range s.targets() {
 		menu.add(c.name, s.describeTarget(c), func() { s.startCommand(c) })
-		isUsual := usual != nil && c.isWholeApp == usual.isWholeApp && (c.isWholeApp || slices.Equal(c.stacks, usual.stacks))
-		if isUsual {
+		isUsual := usual != nil && c.isWholeApp == usual.isWholeApp && (c.isWholeApp || areSameStacks(c.stacks, usual.stacks))
+		if isUsual && !s.spansStages(c) {
 			start = i
 		}
 	}
@@ -85,14 +111,14 @@ func (s *stacksScreen) askForTarget() {
 	s.open(menu)
 }
 
-// targets returns the menu's commands: each stack, the parts of an app that the user has deployed together, and the app.
+// targets returns the menu's commands: each stage, each other stack, the parts of an app that the user has deployed together, and the app.
 func (s *stacksScreen) targets() []*planCommand {
-	targets := lists.Map(s.plannableStacks(), s.commandOfStack)
+	targets := slices.Concat(lists.Map(s.stages, s.commandOfStage), lists.Map(s.plannableStacks(), s.commandOfStack))
 	for _, t := range s.undeployedStacks() {
 		targets = append(targets, s.commandOfRow(rowOfTemplate(t)))
 	}
 	for _, recent := range s.snapshot.recent {
-		if c := s.commandOfRecent(recent); c != nil && len(c.stacks) > 1 && !c.isWholeApp {
+		if c := s.commandOfRecent(recent); c != nil && len(c.stacks) > 1 && !c.isWholeApp && c.stage == "" {
 			targets = append(targets, c)
 		}
 	}
@@ -116,7 +142,7 @@ func (s *stacksScreen) describeTarget(c *planCommand) string {
 		what = some(lists.Map(c.stacks, func(id record.StackID) string { return id.Name }))
 	}
 	for _, recent := range s.snapshot.recent {
-		if slices.Equal(recent.Stacks, c.stacks) {
+		if areSameStacks(recent.Stacks, c.stacks) {
 			often = fmt.Sprint(recent.Times, " of your last deploys")
 		}
 	}
@@ -131,7 +157,7 @@ func (s *stacksScreen) startOnUrgentRow(apps []*appRow) {
 	urgent := lists.Filter(s.stacks, func(st *stack) bool { return st.needsUser() || st.state() <= running })
 	if len(urgent) > 0 {
 		first := slices.MinFunc(urgent, compareByNeed)
-		s.list.StartAt(func(r *widget.Row) bool { return r.Data == first })
+		s.list.StartAt(func(r *widget.Row) bool { return slices.Contains(stacksOfRow(*r), first) })
 	}
 }
 

@@ -130,7 +130,7 @@ func (m *model) placeKeys(s screen) widget.Keys {
 	stop := widget.Key{Names: "S", Help: "stop your deploy", Effect: widget.Acts, Do: func() { cmp.Or(m.runOf(id), m.runs[0]).askStop() }}
 	history := widget.Key{Names: "h", Word: "history", Help: "history of this stack", Off: noStack, Do: func() { m.openHistory(id) }}
 	watch := widget.Key{Names: "w", Help: "watch the running deploy", Off: noStack, Do: func() { m.watch(st) }}
-	orphans := widget.Key{Names: "o", Word: "orphans", Help: "orphans of all stacks", Do: m.openOrphans}
+	orphans := widget.Key{Names: "o", Word: "orphans", Help: "orphans of " + cmp.Or(m.selectedStage(), "all stacks"), Do: m.openOrphans}
 	return widget.Keys{
 		m.planKey(s),
 		recovery.InFooterIf(first),

@@ -65,7 +65,7 @@ func (m *model) logTargetOf(s screen) logTarget {
 		return s.logTarget()
 	case *stacksScreen:
 		if a := current[*appRow](&s.view); a != nil {
-			return logTarget{title: "the app", stacks: lists.Map(a.stacks, stackID), args: []string{a.Path}}
+			return logTarget{title: cmp.Or(a.stage, "the app"), stacks: a.ids(), args: []string{a.word()}}
 		}
 	}
 	return m.logTargetOfStack(s.subject())
@@ -97,14 +97,15 @@ func (r *runScreen) logTarget() logTarget {
 
 // logTarget is the selected resource or construct, or the whole stack if that has no logs.
 func (s *deployedScreen) logTarget() logTarget {
-	target := s.logTargetOfStack(s.stack)
+	target := logTarget{title: s.name(), stacks: s.stacks, args: []string{s.word}}
 	node := current[resourceNode](&s.view)
 	if !slices.ContainsFunc(node.Things, func(r *stackinfo.Resource) bool { return logtail.HasLogs(r.Type) }) {
 		return target
 	}
+	target = s.logTargetOfStack(s.subject())
 	target.name = node.Path
 	if len(node.Things) == 1 {
-		target.name = s.deployed.Names.Typed(node.Things[0].ID)
+		target.name = s.names().Typed(node.Things[0].ID)
 	}
 	target.title = target.name
 	target.args = append(target.args, target.name)

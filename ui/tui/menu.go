@@ -73,12 +73,16 @@ func (m *model) openPalette() {
 		s.add(k.Help, text, func() { m.press(tea.KeyPressMsg{Text: k.Name()}) })
 	}
 	s.add("stacks", "the first screen", m.goHome)
+	if len(m.home.stages) > 0 {
+		for _, c := range m.home.targets() {
+			s.add("plan "+c.name, m.home.describeTarget(c), func() { m.planFromPalette(c) })
+		}
+	}
+	for _, stage := range m.home.stages {
+		s.add(stage.stage, "go to this stage", func() { m.goToRow(stageKey(stage.stage)) })
+	}
 	for _, st := range m.home.stacks {
-		s.add(st.word, "go to this stack", func() {
-			m.goHome()
-			m.home.search("", "")
-			m.home.goTo(st.ID.String())
-		})
+		s.add(st.word, "go to this stack", func() { m.goToRow(st.ID.String()) })
 	}
 	if below := s.below.base(); below != m.home.base() {
 		for _, row := range below.list.Rows() {
@@ -94,6 +98,21 @@ func (m *model) openPalette() {
 	}}})
 	s.narrow("")
 	m.open(s)
+}
+
+// goToRow selects a row of the first screen.
+func (m *model) goToRow(key string) {
+	m.goHome()
+	m.home.search("", "")
+	m.home.goTo(key)
+}
+
+func (m *model) planFromPalette(c *planCommand) {
+	if m.isChanging(c) {
+		m.tell(notWhileChanged)
+		return
+	}
+	m.startCommand(c)
 }
 
 // narrow keeps the rows whose name has the letters of text in order. Those that start with it come first, then those that contain it.

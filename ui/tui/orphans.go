@@ -39,6 +39,7 @@ import (
 // orphansScreen collects answers for what no stack manages.
 type orphansScreen struct {
 	sheet
+	stage       string   // the only stage that is listed, or ""
 	runsSeen    int      // model.runsEnded at the last check
 	deploysSeen string   // deploysNow at the last check
 	runningSeen []string // the stacks that have been running since the last check
@@ -73,6 +74,7 @@ var orphanHeadings = []string{
 func (m *model) openOrphans() {
 	s := &orphansScreen{wantedScope: repair.CheckExceptVersions, tickedDeploys: map[string]bool{}}
 	s.sheet = sheet{view: m.newView(record.StackID{}), verb: verbCleanUp, listRows: s.rows, sameAs: s.commandLine, spent: s.dropAnswers}
+	s.stage = m.selectedStage()
 	m.open(s)
 	load(&s.view, "reading the store", s.read(repair.CheckNone), func(topics []*topic) {
 		s.topics = topics
@@ -95,7 +97,7 @@ func (s *orphansScreen) refresh() {
 }
 
 func (s *orphansScreen) findLeftReplacements() {
-	stacks := lists.Map(s.home.stacks, stackID)
+	stacks := lists.Map(s.home.stacksOf(s.stage), stackID)
 	find := func(ctx context.Context) ([]string, error) {
 		return s.app.Repair.StatusOfLeftReplacements(ctx, stacks), nil
 	}
@@ -152,7 +154,7 @@ func (s *orphansScreen) isUncheckedVersion(t *topic) bool {
 // read returns the work that lists the orphans, and asks AWS about those in scope.
 func (s *orphansScreen) read(scope repair.CheckScope) func(context.Context) ([]*topic, error) {
 	return func(ctx context.Context) (topics []*topic, _ error) {
-		orphans, err := s.app.Repair.AllOrphans(ctx, scope)
+		orphans, err := s.app.Repair.OrphansOfStage(ctx, s.stage, scope)
 		topics = lists.Map(orphans, s.topicOf)
 		tombstones := lists.Filter(topics, func(t *topic) bool { return t.orphan.Tombstone != nil })
 		for _, siblings := range lists.GroupBy(tombstones, func(t *topic) string { return t.task }) {
@@ -308,7 +310,7 @@ func (s *orphansScreen) frame() widget.Frame {
 	o := s.orphan()
 	f := s.sheet.frame()
 	f.Title = "Orphans: what no stack manages"
-	f.Facts = []widget.Span{plain("of all stacks"), warn(s.attention())}
+	f.Facts = []widget.Span{plain("of " + cmp.Or(s.stage, "all stacks")), warn(s.attention())}
 	running := s.runningStacks()
 	if len(running) > 0 {
 		f.Banner.Title = "Incomplete list"
@@ -368,7 +370,7 @@ func (s *orphansScreen) whyNothingToDo() string {
 
 // runningStacks names the stacks that a live process is changing. Their records are not listed meanwhile.
 func (s *orphansScreen) runningStacks() []string {
-	running := lists.Filter(s.home.stacks, func(st *stack) bool { return st.lockedBy(resource.Yes) || s.isDestroying(st.ID) })
+	running := lists.Filter(s.home.stacksOf(s.stage), func(st *stack) bool { return st.lockedBy(resource.Yes) || s.isDestroying(st.ID) })
 	return slices.Sorted(slices.Values(lists.Map(running, func(st *stack) string { return st.word })))
 }
 

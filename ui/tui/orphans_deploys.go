@@ -26,7 +26,7 @@ import (
 
 // unendedDeploys returns the stacks that get such a row, the longest silent first.
 func (s *orphansScreen) unendedDeploys() []*stack {
-	stacks := lists.Filter(s.home.stacks, func(st *stack) bool { return st.Unended != nil && !s.isDestroying(st.ID) })
+	stacks := lists.Filter(s.home.stacksOf(s.stage), func(st *stack) bool { return st.Unended != nil && !s.isDestroying(st.ID) })
 	slices.SortFunc(stacks, func(a, b *stack) int { return a.Unended.CompareSilence(b.Unended) })
 	return stacks
 }

@@ -457,6 +457,7 @@ func (s *stackPlan) rowKeys() widget.Keys {
 		s.saveRenamesKey(),
 	}, s.treeKeys(foldWord), widget.Keys{
 		s.accessKey(),
+		s.sourceDiffKey(s.home.lookup(s.stack)).OffIf(!s.plan.DeploysFiles(), "This plan is not of your files."),
 		s.quietRefreshKey(),
 		{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
 			Do: func() { s.openRecovery(s.stack, it.ID) }},

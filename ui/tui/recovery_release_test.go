@@ -188,10 +188,10 @@ func (w *world) killRollback() *record.Execution {
 func TestAKilledRollbackIsNotLive(t *testing.T) {
 	inWorld(t, func(w *world) {
 		bad := w.killRollback()
-		u := w.open("").sees("1 needs you", "web "+describe.Commit(bad).Row+" mixed", "ci 2 rollback not started")
+		u := w.open("").sees("1 needs you", "mixed ci "+describe.Commit(bad).Row, describe.Commit(bad).Row+" rollback not started")
 		u.on("data").press("enter").sees("rollback died", "P continue the rollback…").press("P Y").finish()
 		u.on("AuditLogs").press("space").enters("/shop/audit").press("D Y").finish()
-		u.press("esc").sees("Stacks").seesNo("needs you", "not started", describe.Commit(bad).Row)
+		u.press("esc").sees("Stacks").seesNo("needs you", "not started", "ci "+describe.Commit(bad).Row)
 	})
 }
 

@@ -14,7 +14,7 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// releasesScreen is the history of an app: one row for each command, over all its stacks. Adjacent attempts of one
+// releasesScreen is the history of an app or a stage: one row for each command, over all its stacks. Adjacent attempts of one
 // release share a row.
 type releasesScreen struct {
 	view
@@ -23,9 +23,9 @@ type releasesScreen struct {
 	runsSeen int // model.runsEnded at the last read
 }
 
-func (m *model) openReleases(name string, stacks []record.StackID) {
-	s := &releasesScreen{view: m.newView(record.StackID{}), name: name, stacks: stacks}
-	s.command = m.app.Line("history")
+func (m *model) openReleases(a *appRow) {
+	s := &releasesScreen{view: m.newView(record.StackID{}), name: a.word(), stacks: a.ids()}
+	s.command = m.app.Line(lists.Without([]string{"history", a.stage}, "")...)
 	m.open(s)
 	s.refresh()
 }

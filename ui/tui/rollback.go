@@ -21,9 +21,12 @@ import (
 var errNothingDeployed = errors.New("nothing has been deployed here, so there is nothing to roll back")
 
 // openRollback plans the rollback of a run, with the other stacks of its release unless that is refused.
-func (m *model) openRollback(id record.StackID, run string) {
+func (m *model) openRollback(id record.StackID, run string) { m.openRollbackIn("", id, run) }
+
+// openRollbackIn is openRollback for one stage's part of the release, or for all of it if stage is "".
+func (m *model) openRollbackIn(stage string, id record.StackID, run string) {
 	m.openPlan(id, planTheRollback, func(ctx context.Context) (*prepare.PlanSet, error) {
-		return m.app.Planner.OpenRollback(ctx, run, "")
+		return m.app.Planner.OpenRollback(ctx, run, stage)
 	})
 }
 
@@ -33,24 +36,26 @@ func (m *model) rollBackOrResume(run *record.Execution) {
 		m.openNamed(run.Stack, run.Release.Resumption())
 		return
 	}
-	m.openRollback(run.Stack, cmp.Or(run.Of, run.ID))
+	m.openRollbackIn(m.home.lookup(run.Stack).Place.Stage, run.Stack, cmp.Or(run.Of, run.ID))
 }
 
-// wholeRollback rolls back the release of a deploy. The history shows a run without a recorded release as a release of its own.
+// wholeRollback rolls back the release of a deploy, within the stage for which the run was read. The history
+// shows a run without a recorded release as a release of its own.
 func wholeRollback(run *record.Execution) command.Invocation {
 	if run.Release == nil {
 		return stackinfo.Undoing(run.ID)
 	}
-	return command.ReleaseRollback(run.ID)
+	return command.StageRollback(run.ID, run.Release.Stage)
 }
 
 // rollbackKey plans the rollback of the last release that has changed one of some stacks. If they have an unfinished
-// deploy, it goes back one command towards the release before that deploy. unfinished may be nil.
-func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, stacks ...record.StackID) widget.Key {
+// deploy, it goes back one command towards the release before that deploy. unfinished may be nil. stage names the
+// stage that it is limited to, or is "".
+func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, stage string, stacks ...record.StackID) widget.Key {
 	locked := cmp.Or(lists.Map(stacks, func(id record.StackID) string { return s.lookup(id).whyLocked() })...)
 	findRun := func(ctx context.Context) (*record.Execution, error) {
 		if unfinished != nil {
-			return s.app.StackInfo.NextToUndo(ctx, unfinished, "")
+			return s.app.StackInfo.NextToUndo(ctx, unfinished, stage)
 		}
 		return s.app.StackInfo.LastChange(ctx, stacks)
 	}
@@ -60,7 +65,7 @@ func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, sta
 		case run == nil:
 			return nil, cmp.Or(err, errNothingDeployed)
 		case len(stacks) == 1:
-			return s.app.Planner.OpenRollback(ctx, run.ID, "")
+			return s.app.Planner.OpenRollback(ctx, run.ID, cmp.Or(run.Release, &record.Release{}).Stage)
 		}
 		return s.app.Planner.Open(ctx, wholeRollback(run))
 	}

@@ -302,7 +302,7 @@ func (r *runScreen) keys() widget.Keys {
 	isFinishedDeploy := r.series != nil && r.verb == record.VerbDeploy && !r.anyLive() && len(next) == 0
 	if isFinishedDeploy {
 		stacks := lists.Map(r.siblings(), func(run *runScreen) record.StackID { return run.stack })
-		own = append(own, r.home.rollbackKey("", nil, stacks...).InFooterIf(false))
+		own = append(own, r.home.rollbackKey("", nil, "", stacks...).InFooterIf(false))
 	}
 	alias, _ := append(next, r.planKey(r)).Find("P")
 	own = append(own, widget.Key{Names: "p r", Off: alias.Off, Do: alias.Do})

@@ -34,8 +34,14 @@ type stacksScreen struct {
 	snapshot  snapshot
 	extrasOf  string // the revision that extras were read at
 	byAge     bool
+	stages    []*appRow // by name
 
-	stackPoll, extraPoll, editPoll poller
+	gapFinder  *stackinfo.GapFinder
+	gaps       map[record.StackID]measuredGap
+	extraReads int                       // how often extras were read
+	driftedAt  map[record.StackID]string // of the stacks in which d has found drift: their last run at the time
+
+	stackPoll, extraPoll, editPoll, gapPoll poller
 }
 
 // stackExtra takes longer to read, so the first picture does not wait for it.
@@ -43,10 +49,14 @@ type stackExtra struct {
 	counts  repair.Counts
 	history stackinfo.History
 	edited  bool // the template differs from that of the last plan
+
+	baselines []stackinfo.Baseline
+	lastRun   string // when baselines were read
 }
 
 func (m *model) openStacks(o Options) {
-	m.home = &stacksScreen{view: m.newView(record.StackID{}), options: o}
+	m.home = &stacksScreen{view: m.newView(record.StackID{}), options: o, driftedAt: map[record.StackID]string{}}
+	m.home.gapFinder = m.app.StackInfo.NewGapFinder()
 	m.open(m.home)
 	m.home.refresh()
 }
@@ -139,6 +149,7 @@ func (s *stacksScreen) tick() {
 	})
 	if len(s.screens) == 1 {
 		s.findEdits()
+		s.findGaps()
 	}
 }
 
@@ -193,8 +204,10 @@ func (s *stacksScreen) readExtras(list []stackinfo.Status, revision string) {
 		for i := range list {
 			counts, countErr := s.app.Repair.Counts(ctx, list[i].ID)
 			history, historyErr := s.app.StackInfo.History(ctx, list[i].ID)
-			extras[list[i].ID] = stackExtra{counts, history, counts.Template.IsEdited()}
-			failure = cmp.Or(failure, countErr, historyErr)
+			baselines, baselineErr := s.app.StackInfo.Baselines(ctx, &list[i])
+			extras[list[i].ID] = stackExtra{counts: counts, history: history, edited: counts.Template.IsEdited(),
+				baselines: baselines, lastRun: lastRunOf(&list[i])}
+			failure = cmp.Or(failure, countErr, historyErr, baselineErr)
 		}
 		return extras, failure
 	}, func(extras map[record.StackID]stackExtra, err error) {
@@ -205,6 +218,10 @@ func (s *stacksScreen) readExtras(list []stackinfo.Status, revision string) {
 			s.extrasOf = ""
 		}
 		s.arrange()
+		if revision != "" { // Otherwise a run is under way, and extras are read at every tick.
+			s.extraReads++
+			s.findGapsNow()
+		}
 	})
 }
 
@@ -245,16 +262,26 @@ func (s *stacksScreen) keys() widget.Keys {
 		s.destroyedKey(),
 		{Names: "r", Help: "refresh", Do: s.refresh},
 		{Names: "D", Off: "Press enter to open the plan first."},
-	})
+	}, s.stageKeys())
+}
+
+// stageKeys open and close the stages, if there are any.
+func (s *stacksScreen) stageKeys() widget.Keys {
+	if !s.list.HasFolds() {
+		return nil
+	}
+	return s.treeKeys("")
 }
 
 func (s *stacksScreen) stackKeys(id record.StackID) widget.Keys {
 	none := whyNoStack(id)
+	word := s.lookup(id).word
 	return widget.Keys{
 		{Names: "p", Help: "the last saved plan", Off: none, Do: func() { s.openSavedPlan(s.lookup(id)) }},
-		{Names: "i", Help: "what is deployed", Off: none, Do: func() { s.openDeployed(id, false) }},
-		{Names: "d", Word: "drift", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDeployed(id, true) }},
-		s.rollbackKey(none, nil, id),
+		{Names: "i", Help: "what is deployed", Off: none, Do: func() { s.openDeployed(word, false, id) }},
+		{Names: "d", Word: "drift", Help: "check for drift", Off: cmp.Or(none, s.waiting()), Do: func() { s.openDeployed(word, true, id) }},
+		s.sourceDiffKey(s.lookup(id)),
+		s.rollbackKey(none, nil, "", id),
 		{Names: "X", Help: "destroy: shows the plan", Effect: widget.Acts, Off: cmp.Or(none, s.lookup(id).whyLocked()),
 			Do: func() { s.openDestroy(id) }},
 	}
@@ -289,14 +316,14 @@ func (s *stacksScreen) enterStack(st *stack) {
 		s.zoom()
 	case state == uncertain, state == elsewhere, st.releaseStoppedHere(), st.NotReached, st.keepsFailedRelease():
 		s.openRecovery(st.ID, "")
-	case st.showsEdit():
+	case st.showsEdit(), state == deployed && s.standingOf(st).lacksSomething():
 		s.startCommand(s.commandOfStack(st))
 	case st.lastRunFailed():
 		s.openPast(st.Last, asTimeline)
 	case state == planned && (st.plannedLast() || st.Last == nil):
 		s.openSavedPlan(st)
 	case state == deployed:
-		s.openDeployed(st.ID, false)
+		s.openDeployed(st.word, false, st.ID)
 	default:
 		s.openRest(st.ID)
 	}

@@ -5,18 +5,25 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
-	"reclaim/engine/support/lists"
-	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
 
-// liveColumns returns the line of titles, and a line of cells for each stack. The column of commits is left out unless
-// some stack has a commit.
-func (s *stacksScreen) liveColumns() (titles string, stacks []string) {
-	table := append([][]string{{"COMMIT", "DEPLOYED", "BY", "RESOURCES"}}, lists.Map(s.stacks, s.liveCells)...)
-	if !slices.ContainsFunc(table[1:], func(cells []string) bool { return cells[0] != emptyCell }) {
-		table = lists.Map(table, func(cells []string) []string { return cells[1:] })
+const emptyCell = "-"
+
+// addColumns fills in the cells of the list's first row, which has the titles, and of each stack and stage. If any stack
+// has a commit, LACKS and COMMIT replace RESOURCES.
+func (s *stacksScreen) addColumns(rows []widget.Row) {
+	hasCommits := slices.ContainsFunc(s.stacks, func(st *stack) bool { return st.Running.Git().Commit != "" })
+	table := map[int][]string{0: {"DEPLOYED", "BY", "RESOURCES"}}
+	if hasCommits {
+		table[0] = []string{"LACKS", "DEPLOYED", "BY", "COMMIT"}
+	}
+	for i := range rows {
+		if stacks := stacksOfRow(rows[i]); len(stacks) > 0 {
+			table[i] = s.cellsOf(stacks, hasCommits)
+		}
 	}
 	widths := make([]int, len(table[0]))
 	for _, cells := range table {
@@ -24,28 +31,47 @@ func (s *stacksScreen) liveColumns() (titles string, stacks []string) {
 			widths[i] = max(widths[i], widget.Width(cell))
 		}
 	}
-	lines := lists.Map(table, func(cells []string) (line string) {
-		last := len(cells) - 1
-		for i, cell := range cells[:last] {
-			line += fmt.Sprintf("%-*s  ", widths[i], cell)
+	for at, cells := range table {
+		for i, cell := range cells {
+			cells[i] = fmt.Sprintf("%-*s", widths[i], cell)
+			if isCount := !hasCommits && i == len(cells)-1; isCount {
+				cells[i] = fmt.Sprintf("%*s", widths[i], cell)
+			}
 		}
-		return line + fmt.Sprintf("%*s", widths[last], cells[last])
-	})
-	return lines[0], lines[1:]
+		rows[at].Cells = strings.Join(cells, "  ")
+	}
 }
 
-const emptyCell = "-"
-
-func (s *stacksScreen) liveCells(st *stack) []string {
-	const longestUser = 10
-	resources := strconv.Itoa(st.Resources())
-	run := st.Live
-	if run == nil {
-		return []string{emptyCell, emptyCell, emptyCell, resources}
+// stacksOfRow returns the stacks of a stack's or a stage's row, or nil.
+func stacksOfRow(row widget.Row) []*stack {
+	switch data := row.Data.(type) {
+	case *stack:
+		return []*stack{data}
+	case *appRow:
+		if data.stage != "" {
+			return data.stacks
+		}
 	}
-	deployed := s.ago(cmp.Or(run.Ended, run.Began))
-	if st.LiveIsMixed {
+	return nil
+}
+
+func (s *stacksScreen) cellsOf(stacks []*stack, hasCommits bool) []string {
+	const longestUser = 10
+	all := s.standingOf(stacks...)
+	deployed, user := emptyCell, emptyCell
+	if run := all.since; run != nil {
+		deployed = s.ago(cmp.Or(run.Ended, run.Began))
+		user = widget.Cut(run.Owner.User, longestUser)
+	}
+	if all.isMixed {
 		deployed = "mixed"
 	}
-	return []string{cmp.Or(describe.Commit(run).Row, emptyCell), deployed, widget.Cut(run.Owner.User, longestUser), resources}
+	if hasCommits {
+		return []string{all.lacks(), deployed, user, cmp.Or(all.git().Short(), emptyCell)}
+	}
+	resources := 0
+	for _, st := range stacks {
+		resources += st.Resources()
+	}
+	return []string{deployed, user, strconv.Itoa(resources)}
 }

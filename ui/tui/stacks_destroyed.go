@@ -29,8 +29,8 @@ func splitDestroyed(stacks []*stack) (listed, folded []*stack) {
 	return lists.Filter(stacks, func(st *stack) bool { return !st.hasOnlyHistory() }), folded
 }
 
-// destroyedRows returns the row for all folded stacks, and their own rows if those are shown. cells line up with folded.
-func (s *stacksScreen) destroyedRows(folded []*stack, cells []string) []widget.Row {
+// destroyedRows returns the row for all folded stacks, and their own rows if those are shown.
+func (s *stacksScreen) destroyedRows(folded []*stack) []widget.Row {
 	if len(folded) == 0 {
 		return nil
 	}
@@ -41,17 +41,15 @@ func (s *stacksScreen) destroyedRows(folded []*stack, cells []string) []widget.R
 		return []widget.Row{all}
 	}
 	rows := []widget.Row{all}
-	for i, st := range folded {
-		row := s.stackRow(st, false)
-		row.Cells = cells[i]
-		rows = append(rows, row)
+	for _, st := range folded {
+		rows = append(rows, s.stackRow(st, false))
 	}
 	return rows
 }
 
 func (s *stacksScreen) destroyedKey() widget.Key {
 	_, folded := splitDestroyed(s.stacks)
-	return s.foldKey("").OffIf(len(folded) == 0, "No stack is folded.")
+	return s.foldKey("").OffIf(len(folded) == 0 && !s.list.HasFolds(), "No stack is folded.")
 }
 
 func destroyedDetail() widget.Detail {

@@ -64,22 +64,35 @@ func (s *stacksScreen) arrange() {
 	slices.SortFunc(listed, s.compareStacks)
 	slices.SortFunc(folded, s.compareStacks)
 	s.stacks = slices.Concat(listed, folded)
+	s.stages = s.findStages()
 
 	var rows []widget.Row
-	titles, cells := s.liveColumns()
-	if len(listed) > 0 || (len(folded) > 0 && s.showsAll()) {
-		rows = append(rows, widget.Row{Role: theme.Dim, Name: "STACK", Cells: titles})
+	hasTitles := len(listed) > 0 || (len(folded) > 0 && s.showsAll())
+	if hasTitles {
+		rows = append(rows, widget.Row{Role: theme.Dim, Name: s.firstTitle()})
+	}
+	for _, stage := range s.stages {
+		rows = append(rows, s.stageRows(stage)...)
 	}
 	apps := s.apps()
 	rows = append(rows, lists.Map(apps, s.rowOfApp)...)
-	for i, st := range listed {
-		row := s.stackRow(st, slices.ContainsFunc(apps, func(a *appRow) bool { return slices.Contains(a.stacks, st) }))
-		row.Cells = cells[i]
-		rows = append(rows, row)
+	for _, st := range lists.Filter(listed, func(st *stack) bool { return s.stageOf(st) == nil }) {
+		rows = append(rows, s.stackRow(st, slices.ContainsFunc(apps, func(a *appRow) bool { return slices.Contains(a.stacks, st) })))
 	}
-	s.list.Set(slices.Concat(rows, s.destroyedRows(folded, cells[len(listed):]), s.starters()))
+	rows = append(rows, s.destroyedRows(folded)...)
+	if hasTitles {
+		s.addColumns(rows)
+	}
+	s.list.Set(append(rows, s.starters()...))
 	s.startOnUrgentRow(apps)
 	s.followCommand()
+}
+
+func (s *stacksScreen) firstTitle() string {
+	if len(s.stages) > 0 {
+		return "STAGE"
+	}
+	return "STACK"
 }
 
 const notPlannedYet = " edited, not planned yet"
@@ -148,10 +161,7 @@ func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 		style = stateStyles[planned]
 		text = st.edit
 	}
-	if st.word != st.ID.Name { // another stack has the same name
-		text = words.Join(": ", where(st.ID), text)
-	}
-	return widget.Row{
+	row := widget.Row{
 		Key:    st.ID.String(),
 		Role:   style.role,
 		Mark:   style.sign,
@@ -161,6 +171,13 @@ func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 		Data:   st,
 		Values: func() string { return st.ID.String() + " " + st.Template },
 	}
+	if st.state() == deployed && text == "" {
+		s.showCommit(&row, st)
+	}
+	if st.word != st.ID.Name { // another stack has the same name
+		row.Text = words.Join(": ", where(st.ID), row.Text)
+	}
+	return row
 }
 
 // deniedCaller matches the caller's ARN, with which AWS begins a denial, and which would fill a row.
@@ -176,7 +193,7 @@ func briefCause(cause string) string {
 // starters are the templates that have no stack yet, and the demo for somebody without any stack.
 func (s *stacksScreen) starters() (rows []widget.Row) {
 	for _, t := range lists.Filter(s.templates, func(t project.Template) bool { return !t.IsApp() }) {
-		if s.hasStackOf(t) {
+		if s.hasStackOf(t) || s.stageNamed(t.Stage) != nil {
 			continue
 		}
 		if len(rows) == 0 {
@@ -274,6 +291,9 @@ func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {
 		d.Choices.Say(theme.Plain, "Reclaim changes nothing until you review the changes and press Y.")
 		return d, s.app.Line(append([]string{"plan", row.Path}, command.Optional("--stack", row.Stack)...)...)
 	case *appRow:
+		if row.stage != "" {
+			return s.stageDetail(row)
+		}
 		if st := row.toRecover(); st != nil {
 			return s.stackDetail(st), s.app.Line("status")
 		}
@@ -316,8 +336,15 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	case cutShort, partlyDeleted:
 		d.Lead.Say(theme.Plain, "Press enter to see what is left to delete, or P to plan a deploy instead.")
 	}
-	if st.LiveIsMixed {
+	if st.Running.IsMixed {
 		d.Lead.Say(theme.Dim, "An unfinished run may have left parts of two releases live.")
+	}
+	if commits := s.standingOf(st).text(); len(commits) > 0 && st.state() > running {
+		d.Body = append(d.Body, commits...)
+		d.Body.Gap()
+	}
+	if st.Interrupted != nil {
+		d.Body.Labelled("unfinished", describe.CommitStory(st.Interrupted.Basis.Git))
 	}
 	d.Body.Labelled("template", s.shortPath(st.Template))
 	d.Body.Labelled("where", whereExactly(st.ID))

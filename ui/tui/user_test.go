@@ -27,8 +27,9 @@ type user struct {
 	messages chan tea.Msg
 	before   int // requests in the cloud's log that are not this user's
 	quit     bool
-	watchers sync.Map  // has each watchedPath
-	program  *exec.Cmd // the last one that was given the terminal
+	watchers sync.Map    // has each watchedPath
+	program  *exec.Cmd   // the last one that was given the terminal
+	programs []*exec.Cmd // all of those
 }
 
 // open starts the UI, on the plan of a file unless that is "".
@@ -54,6 +55,7 @@ func (w *world) startAs(name string, o Options) *user {
 	w.Cleanup(func() { m.result = nil; m.finish() })
 	m.exec = func(program *exec.Cmd, done tea.ExecCallback) tea.Cmd {
 		u.program = program
+		u.programs = append(u.programs, program)
 		return func() tea.Msg { return done(nil) }
 	}
 	m.watchFiles = u.watchFiles

@@ -31,6 +31,9 @@ import (
 // mostCheckoutFiles limits Checkout.Files, because every command decodes every run.
 const mostCheckoutFiles = 200
 
+// mostInputs limits Checkout.Inputs likewise. Beyond it, the whole repository counts.
+const mostInputs = 50
+
 // commitVariables name a job's commit in GitHub Actions, GitLab, Buildkite, CircleCI, CodeBuild, Bitbucket and Jenkins.
 var commitVariables = []string{"GITHUB_SHA", "CI_COMMIT_SHA", "BUILDKITE_COMMIT", "CIRCLE_SHA1",
 	"CODEBUILD_RESOLVED_SOURCE_VERSION", "BITBUCKET_COMMIT", "GIT_COMMIT"}
@@ -69,6 +72,12 @@ func (pl *Planner) checkoutOf(w *workspace.Stack, t *Target, found comparison) r
 		checkout.BaseTime = found.base.Time
 		checkout.Files = hashBlobs(w.Sealer, found.changed)
 	}
+	canHashEdits := w.Sealer.HasKey() || len(found.edits) == 0
+	if !found.hasFailed && canHashEdits {
+		checkout.Head = found.head
+		checkout.Edits = stackinfo.HashEdits(w.Sealer, found.edits)
+		checkout.Inputs = found.inputs
+	}
 	return checkout
 }
 
@@ -91,6 +100,10 @@ type comparison struct {
 	changed       map[string]string // the blob IDs, by path in the work tree
 	isUncommitted bool
 	tracked       []string // those of inputs.settings that git tracks
+
+	head   string
+	inputs []string             // see record.Checkout.Inputs
+	edits  []project.BlobChange // of the tracked files among inputs
 }
 
 func (c comparison) tracks(file string) bool { return slices.Contains(c.tracked, file) }
@@ -109,9 +122,16 @@ func (in inputs) compare(ctx context.Context, inPipeline bool) (found comparison
 		return found, err
 	}
 	found.tracked = listed.settings
+	found.head = clone.Head
+	if listed.folder == "" && len(listed.paths) <= mostInputs {
+		found.inputs = listed.paths
+	}
 	var uncommitted []project.BlobChange
 	if !inPipeline {
-		uncommitted, err = listed.uncommitted(ctx, clone)
+		found.edits, err = clone.Edits(ctx, found.inputs)
+	}
+	if !inPipeline && err == nil {
+		uncommitted, err = listed.uncommitted(ctx, clone, found.edits)
 	}
 	base, baseErr := clone.MergeBase(ctx)
 	if err := cmp.Or(err, baseErr); err != nil {

@@ -96,7 +96,7 @@ func (in inputs) list(ctx context.Context, clone *project.Clone) (listedInputs, 
 		return l, err
 	}
 	isIgnored := func(path string) bool {
-		isAtPath := func(file string) bool { return isAtOrBelow(path, file) }
+		isAtPath := func(file string) bool { return project.IsAtOrBelow(path, file) }
 		return !slices.ContainsFunc(tracked, isAtPath) && !slices.ContainsFunc(untracked, isAtPath)
 	}
 	if !in.isGenerated && slices.ContainsFunc(l.named, isIgnored) {
@@ -124,15 +124,9 @@ func pathsIn(clone *project.Clone, files []string) (paths []string) {
 	return paths
 }
 
-// isAtOrBelow compares two paths of a work tree.
-func isAtOrBelow(folder, path string) bool {
-	rest, found := strings.CutPrefix(path, folder)
-	return folder == "." || (found && (rest == "" || rest[0] == '/'))
-}
-
 func (l listedInputs) has(path string) bool {
-	isNamed := slices.ContainsFunc(l.named, func(named string) bool { return isAtOrBelow(named, path) })
-	isInFolder := l.folder != "" && isAtOrBelow(l.folder, path) && !l.skips(strings.TrimPrefix(path, l.folder+"/"))
+	isNamed := slices.ContainsFunc(l.named, func(named string) bool { return project.IsAtOrBelow(named, path) })
+	isInFolder := l.folder != "" && project.IsAtOrBelow(l.folder, path) && !l.skips(strings.TrimPrefix(path, l.folder+"/"))
 	return isNamed || isInFolder
 }
 
@@ -141,27 +135,16 @@ func (l listedInputs) among(changes []project.BlobChange) []project.BlobChange {
 	return lists.Filter(changes, func(c project.BlobChange) bool { return l.has(c.Path) })
 }
 
-// uncommitted returns the inputs that differ from HEAD.
-func (l listedInputs) uncommitted(ctx context.Context, clone *project.Clone) (changes []project.BlobChange, _ error) {
-	touched, err := clone.Touched(ctx, l.paths)
-	if err != nil {
-		return nil, err
-	}
+// uncommitted returns the inputs that differ from HEAD. edits includes those that git tracks.
+func (l listedInputs) uncommitted(ctx context.Context, clone *project.Clone, edits []project.BlobChange) ([]project.BlobChange, error) {
+	var added []project.BlobChange
 	for _, path := range l.untracked {
 		if l.has(path) && !l.isOutput(path) {
-			touched = append(touched, project.BlobChange{Path: path})
+			added = append(added, project.BlobChange{Path: path})
 		}
 	}
-	touched = l.among(touched)
-	blobs, err := clone.Blobs(ctx, lists.Map(touched, func(c project.BlobChange) string { return c.Path }))
-	for _, change := range touched {
-		id, isFile := blobs[change.Path]
-		change.New = id
-		if isFile && change.New != change.Old {
-			changes = append(changes, change)
-		}
-	}
-	return changes, err
+	added, err := clone.WithNewBlobs(ctx, added)
+	return append(l.among(edits), added...), err
 }
 
 // isOutput reports whether IsNoSource holds for a file, or for a folder that it is in.

@@ -21,7 +21,9 @@ func (r *PlanSet) joinRelease() {
 		s.Change.Release = r.Selection.release
 	}
 	for _, s := range r.Steps {
-		r.Selection.release.Put(record.Member{Path: s.Path, Stack: s.stackBeside(planned[0]), Stage: s.stage()})
+		isUnchanged := s.Change != nil && s.Change.Plan.Unchanged() && !s.Change.OnlyOutputs
+		hasChanges := !isUnchanged && len(r.Steps) > 1
+		r.Selection.release.Put(record.Member{Path: s.Path, Stack: s.stackBeside(planned[0]), HasChanges: hasChanges, Stage: s.stage()})
 	}
 }
 

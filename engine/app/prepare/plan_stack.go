@@ -79,6 +79,17 @@ func (pl *Planner) CommandOfStack(ctx context.Context, id record.StackID) (Comma
 	return c, nil
 }
 
+// CommandOfStage is CommandOfStack for the whole CDK stage of a stack.
+func (pl *Planner) CommandOfStage(ctx context.Context, id record.StackID, stage string) (Command, error) {
+	c, err := pl.CommandOfStack(ctx, id)
+	if err != nil {
+		return c, err
+	}
+	c.Targets = []string{c.Targets[0], stage}
+	c.Stack = ""
+	return c, nil
+}
+
 // isInProject reports whether a path is in the working folder, or in the project around that folder.
 func (pl *Planner) isInProject(path string) bool {
 	folder, err := pl.Getwd()

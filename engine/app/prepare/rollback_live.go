@@ -42,7 +42,7 @@ func (pl *Planner) noteWhatStaysLive(ctx context.Context, run string, changes []
 			notes = append(notes, words.RollbackLeavesRelease.With(strings.Join(stacks, ", ")))
 		}
 		if !changesAny && release.IsIdleNewestDeploy(optional.Value(v.Executions(p.Stack)), run) {
-			lastChange := optional.Value(release.DescribeLastChange(release.Within(v, release.StageOf(v, p.Stack)), pl.Flags(), release.WithItsApp(v, p.Stack)...))
+			lastChange := optional.Value(release.DescribeLastChange(release.WithinStageOf(v, p.Stack), pl.Flags(), release.WithItsApp(v, p.Stack)...))
 			notes = append(notes, words.RollbackMisses.With(run, lastChange))
 		}
 		return notes, nil
@@ -163,7 +163,7 @@ func (sl *Selector) LastReleaseOf(ctx context.Context, name string) (*record.Exe
 		return nil, err
 	}
 	return workspace.Read(ctx, sl.Workspace, func(v record.View) (*record.Execution, error) {
-		v = release.Within(v, release.StageOf(v, stacks...))
+		v = release.WithinStageOf(v, stacks...)
 		last, err := release.LastChange(v, stacks)
 		if err != nil {
 			return nil, err

@@ -255,8 +255,13 @@ const (
 )
 
 // AllOrphans lists the orphans of all stacks. It offers no action for an orphan that it has not checked.
-func (rp *Repair) AllOrphans(ctx context.Context, scope CheckScope) (all []*plan.CheckedOrphan, _ error) {
-	list, err := rp.Orphans(ctx, OrphanQuery{})
+func (rp *Repair) AllOrphans(ctx context.Context, scope CheckScope) ([]*plan.CheckedOrphan, error) {
+	return rp.OrphansOfStage(ctx, "", scope)
+}
+
+// OrphansOfStage is AllOrphans for the stacks of one stage, unless that is "".
+func (rp *Repair) OrphansOfStage(ctx context.Context, stage string, scope CheckScope) (all []*plan.CheckedOrphan, _ error) {
+	list, err := rp.Orphans(ctx, OrphanQuery{Stack: stage})
 	if err == nil && scope != CheckNone {
 		var skipped map[generation]bool
 		if scope == CheckExceptVersions {

@@ -24,9 +24,11 @@ type Release struct {
 	Earlier []Release
 }
 
-// Releases lists the commands that have run in some stacks, the newest first. It reads only the store.
+// Releases lists the commands that have run in some stacks, the newest first. If the stacks are in one stage, it
+// lists only that stage's part of each command. It reads only the store.
 func (si *Reader) Releases(ctx context.Context, stacks []record.StackID) ([]Release, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]Release, error) {
+		v = release.WithinStageOf(v, stacks...)
 		entries, err := release.Log(v, stacks)
 		if err != nil {
 			return nil, err
@@ -125,9 +127,11 @@ func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Re
 }
 
 // LastChange returns a run of the newest deploy command that may have changed a resource in one of the stacks, or nil.
-// It reads only the store.
+// If the stacks are in one stage, the run's Release names that stage. It reads only the store.
 func (si *Reader) LastChange(ctx context.Context, stacks []record.StackID) (*record.Execution, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) { return release.LastChange(v, stacks) })
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) {
+		return release.LastChange(release.WithinStageOf(v, stacks...), stacks)
+	})
 }
 
 // NextToUndo returns the result of release.NextToUndo for an unfinished deploy, within a stage unless that is "". It

@@ -32,6 +32,9 @@ func (si *Reader) PlannedTemplateIn(v record.View, id record.StackID, current *p
 	if p == nil || !p.DeploysFiles() {
 		return PlannedTemplate{}, err
 	}
+	if AppOf(p) != nil && p.Basis.Checkout.Base != "" { // cdk.out has whatever was synthesized last; see Gap instead.
+		return PlannedTemplate{}, err
+	}
 	here := si.InThisCheckout(p).Template
 	return PlannedTemplate{here.Path, here.SHA256}, err
 }

@@ -25,6 +25,8 @@ import (
 // Status summarizes the state of one stack, based on the store and the checkout. No resource is read from AWS.
 type Status struct {
 	ID       record.StackID
+	Place    workspace.Place
+	Running  release.Running
 	Lock     *workspace.Lock     // nil if it is not locked
 	Progress *runevents.Progress // of the run that has the lock, or nil
 	Last     *record.Execution
@@ -157,6 +159,13 @@ func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, erro
 		for i := 0; i < len(ids) && err == nil; i++ {
 			stacks[i], err = si.status(v, ids[i], shared)
 		}
+		if err != nil {
+			return stacks, err
+		}
+		running, err := release.ReadRunning(v, ids...)
+		for i := range stacks {
+			stacks[i].Running = running[ids[i]]
+		}
 		return stacks, err
 	})
 	for i := 0; i < len(stacks) && err == nil; i++ {
@@ -168,7 +177,10 @@ func (si *Reader) ListStacks(ctx context.Context, mistakes bool) ([]Status, erro
 // Status returns the status of one stack.
 func (si *Reader) Status(ctx context.Context, id record.StackID) (Status, error) {
 	s, err := workspace.Read(ctx, si.Workspace, func(v record.View) (Status, error) {
-		return si.status(v, id, newStatusCache(v))
+		s, statusErr := si.status(v, id, newStatusCache(v))
+		running, runningErr := release.ReadRunning(v, id)
+		s.Running = running[id]
+		return s, cmp.Or(statusErr, runningErr)
 	})
 	if err == nil {
 		err = si.addProgress(&s)
@@ -176,7 +188,7 @@ func (si *Reader) Status(ctx context.Context, id record.StackID) (Status, error)
 	return s, err
 }
 
-// status is Status without the progress, which is not in the store. apps caches the CDK assemblies across stacks.
+// status is Status without Running, and without the progress, which is not in the store.
 func (si *Reader) status(v record.View, id record.StackID, shared statusCache) (Status, error) {
 	records, bad, recordErr := v.Records(id)
 	lock, lockErr := si.LockOf(v, id)
@@ -210,7 +222,9 @@ func (si *Reader) status(v record.View, id record.StackID, shared statusCache) (
 	if len(s.Refused)+len(s.Uncertain)+len(s.Deleting)+len(s.Incomplete)+len(s.NotUpdated) > 0 {
 		s.Names = record.Names(records)
 	}
-	if err := cmp.Or(recordErr, lockErr, tombstoneErr, ownerErr, si.addLastRun(v, &s, shared)); err != nil {
+	place, placeErr := workspace.PlaceOf(v, id)
+	s.Place = place
+	if err := cmp.Or(recordErr, lockErr, tombstoneErr, ownerErr, placeErr, si.addLastRun(v, &s, shared)); err != nil {
 		return s, err
 	}
 	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
@@ -497,7 +511,7 @@ func (si *Reader) Revision(ctx context.Context) (string, error) {
 		var summary []byte
 		ids, err := v.Stacks()
 		for _, id := range ids {
-			last, planErr := v.LastPlan(id)
+			last, planErr := v.PlanRevision(id)
 			runs, runErr := v.Executions(id)
 			lock, lockErr := si.LockOf(v, id)
 			mayRun := lock != nil && lock.Alive != resource.No

@@ -21,6 +21,7 @@ import (
 type Template struct {
 	Path      string // relative to the current folder
 	Stack     string // its stack in reclaim.yaml, the CDK app or the Serverless package, or ""
+	Stage     string // of a CDK stack, or ""
 	Resources int
 	Local     bool // it needs no AWS account
 }
@@ -76,7 +77,7 @@ func (f File) Templates(ctx context.Context, dir string, local func(types []stri
 			if err != nil { // The template is on another volume.
 				rel = path
 			}
-			found = append(found, Template{rel, cmp.Or(stack, t.Stack), t.Resources, t.Local})
+			found = append(found, Template{Path: rel, Stack: cmp.Or(stack, t.Stack), Resources: t.Resources, Local: t.Local})
 			seen[path] = true
 		}
 	}
@@ -158,7 +159,7 @@ func assemblyStacks(dir, source string) (found []Template) {
 		if sameName, err := all.Select([]string{name}); err == nil && len(sameName) > 1 {
 			name = s.Path
 		}
-		found = append(found, Template{Path: source, Stack: name, Resources: len(resourceTypes(s.Template))})
+		found = append(found, Template{Path: source, Stack: name, Stage: s.Stage(), Resources: len(resourceTypes(s.Template))})
 	}
 	return found
 }

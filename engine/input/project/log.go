@@ -2,21 +2,29 @@ package project
 
 import (
 	"context"
+	"errors"
+	"os"
+	"os/exec"
 	"slices"
 	"strings"
+
+	"reclaim/engine/support/lists"
 )
 
 // This file reads what people recognize a commit by, and counts the commits between a deploy and the checkout.
 
 // A LogEntry is a commit with its subject and the name of its author.
-type LogEntry struct{ ID, Subject, Author string }
+type LogEntry struct {
+	ID, Subject, Author string
+	isLeft              bool // of A...B, only A contains the commit
+}
 
 // log lists the commits that git rev-list selects, the newest first.
 func (c *Clone) log(ctx context.Context, args ...string) (entries []LogEntry, _ error) {
-	out, err := c.git(ctx, slices.Concat([]string{"rev-list", "--encoding=UTF-8", "--format=%H%x00%an%x00%s"}, args)...)
+	out, err := c.git(ctx, slices.Concat([]string{"rev-list", "--encoding=UTF-8", "--format=%m%x00%H%x00%an%x00%s"}, args)...)
 	for line := range strings.SplitSeq(out, "\n") {
-		if fields := strings.SplitN(line, "\x00", 3); len(fields) == 3 { // The other lines are git's own headings.
-			entries = append(entries, LogEntry{ID: fields[0], Author: fields[1], Subject: fields[2]})
+		if fields := strings.SplitN(line, "\x00", 4); len(fields) == 4 { // The other lines are git's own headings.
+			entries = append(entries, LogEntry{isLeft: fields[0] == "<", ID: fields[1], Author: fields[2], Subject: fields[3]})
 		}
 	}
 	return entries, err
@@ -38,4 +46,60 @@ func (c *Clone) Branch(ctx context.Context) (string, error) {
 		return "", nil
 	}
 	return strings.TrimPrefix(ref, "refs/heads/"), err
+}
+
+// Known returns those of some commits that the clone has, on any branch.
+func (c *Clone) Known(ctx context.Context, commits []string) ([]string, error) {
+	commits = lists.Filter(commits, isCommitID)
+	if len(commits) == 0 {
+		return nil, nil
+	}
+	out, err := runGit(ctx, c.Top, strings.Join(commits, "\n")+"\n", "cat-file", "--batch-check=%(objectname) %(objecttype)")
+	lines := strings.Split(out, "\n")
+	return lists.Filter(commits, func(id string) bool { return slices.Contains(lines, id+" commit") }), err
+}
+
+// A Distance counts the commits that only one of Head and another commit contains.
+type Distance struct {
+	OnlyInHead, OnlyInOther int
+	Newest                  []LogEntry // the first of those in Head
+}
+
+// listedCommits limits Distance.Newest.
+const listedCommits = 6
+
+// DistanceTo counts the commits that touch some paths. nil means every commit. The clone must have the other commit.
+func (c *Clone) DistanceTo(ctx context.Context, other string, paths []string) (d Distance, _ error) {
+	entries, err := c.log(ctx, slices.Concat([]string{"--left-right", other + "..." + c.Head, "--"}, paths)...)
+	inHead := lists.Filter(entries, func(e LogEntry) bool { return !e.isLeft })
+	d.OnlyInHead = len(inHead)
+	d.OnlyInOther = len(entries) - len(inHead)
+	d.Newest = slices.Clone(inHead[:min(len(inHead), listedCommits)])
+	return d, err
+}
+
+// The reasons why DiffCommand has nothing to show.
+var (
+	ErrUnknownCommit = errors.New("this clone lacks the commit")
+	ErrNoDifference  = errors.New("no tracked file differs")
+)
+
+// DiffCommand returns the command that shows, in the user's pager, how some paths of the work tree differ from a commit.
+// nil means all paths.
+func (c *Clone) DiffCommand(ctx context.Context, commit string, paths []string) (*exec.Cmd, error) {
+	known, err := c.Known(ctx, []string{commit})
+	if err != nil {
+		return nil, err
+	}
+	if len(known) == 0 {
+		return nil, ErrUnknownCommit
+	}
+	_, err = c.gitAt(ctx, orEverything(paths), "diff", "--quiet", commit)
+	if err == nil {
+		return nil, ErrNoDifference
+	}
+	cmd := exec.Command("git", slices.Concat([]string{"-C", c.Top, "--literal-pathspecs", "--paginate", "diff", commit, "--"}, paths)...)
+	// By default, git lets less quit if the diff fits the screen.
+	cmd.Env = append(os.Environ(), "LESS="+os.Getenv("LESS")+" -R -+F")
+	return cmd, nil
 }

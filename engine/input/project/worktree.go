@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lists"
 )
 
 // This file compares the files of a git work tree with its commits. It only runs git's plumbing, which writes nothing,
@@ -160,15 +161,34 @@ func (c *Clone) Committed(ctx context.Context, earlier string, paths []string) (
 	return parseRawDiff(out), err
 }
 
-// Touched returns the tracked files at or below some paths that may differ from Head. Only Blobs tells whether they do,
-// so New is not set.
-func (c *Clone) Touched(ctx context.Context, paths []string) ([]BlobChange, error) {
-	out, err := c.gitAt(ctx, paths, "diff-index", "-z", "--ignore-submodules", c.Head)
-	changes := parseRawDiff(out)
-	for i := range changes {
-		changes[i].New = ""
+// Edits returns the tracked files at or below some paths that differ from Head. nil means all paths.
+func (c *Clone) Edits(ctx context.Context, paths []string) ([]BlobChange, error) {
+	out, err := c.gitAt(ctx, orEverything(paths), "diff-index", "-z", "--ignore-submodules", c.Head)
+	if err != nil {
+		return nil, err
+	}
+	return c.WithNewBlobs(ctx, parseRawDiff(out)) // Git lists a file that was only touched, too.
+}
+
+func orEverything(paths []string) []string { return lists.Or(paths, []string{"."}) }
+
+// WithNewBlobs sets New to the blob ID that each file has in the work tree, and keeps the files that have changed.
+func (c *Clone) WithNewBlobs(ctx context.Context, files []BlobChange) (changes []BlobChange, _ error) {
+	blobs, err := c.Blobs(ctx, lists.Map(files, func(c BlobChange) string { return c.Path }))
+	for _, change := range files {
+		id, isFile := blobs[change.Path]
+		change.New = id
+		if isFile && change.New != change.Old {
+			changes = append(changes, change)
+		}
 	}
 	return changes, err
+}
+
+// IsAtOrBelow compares two paths of a work tree.
+func IsAtOrBelow(folder, path string) bool {
+	rest, found := strings.CutPrefix(path, folder)
+	return folder == "." || (found && (rest == "" || rest[0] == '/'))
 }
 
 // parseRawDiff reads git's raw format with -z. An entry has a colon, a mode and a blob ID for each parent, then the

@@ -18,6 +18,13 @@ type Checkout struct {
 	Files map[string]string `json:"files,omitempty"`
 	// Uncommitted is set if an input differed from HEAD.
 	Uncommitted bool `json:"uncommitted,omitempty"`
+	// Head is the commit that was checked out for the plan. Edits is a keyed hash of how the tracked Inputs differed from
+	// that commit, or "" if they did not.
+	Head  string `json:"head,omitempty"`
+	Edits string `json:"edits,omitempty"`
+	// Inputs has the paths of the template, its code and its settings. It is nil if any file of the repository may
+	// matter, as for a CDK app or a build.
+	Inputs []string `json:"inputs,omitempty"`
 	// Typed names the parameters whose values came from no file that git tracks.
 	Typed []string `json:"typed,omitempty"`
 	// InPipeline is set if the checkout was that of a CI job.

@@ -84,6 +84,7 @@ func (b Basis) clone() Basis {
 	b.Layers = maps.Clone(b.Layers)
 	b.AppStacks = slices.Clone(b.AppStacks)
 	b.Checkout.Files = maps.Clone(b.Checkout.Files)
+	b.Checkout.Inputs = slices.Clone(b.Checkout.Inputs)
 	b.Checkout.Typed = slices.Clone(b.Checkout.Typed)
 	b.Tags = maps.Clone(b.Tags)
 	b.Imported = slices.Clone(b.Imported)

@@ -95,6 +95,8 @@ type View interface {
 	Fingerprints(prefix string) ([]string, error)
 	// LastPlan returns the fingerprint of the last plan made of a stack, "" when there is none.
 	LastPlan(StackID) (string, error)
+	// PlanRevision changes whenever a plan of a stack is saved, even one with the same fingerprint.
+	PlanRevision(StackID) (string, error)
 }
 
 // BadRecord identifies a stored record that cannot be used, and gives the reason.

@@ -1,0 +1,192 @@
+package release
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+)
+
+// This file finds the commit that a stack runs. A stack's own runs cannot tell, because an unchanged stack gets no run:
+//
+//	commit   Api      Data
+//	one      api1     data1
+//	two      api2     found unchanged    Data runs commit two
+//	three    api3     found unchanged    after the rollback of api3, both run commit two again
+//
+// Start at ReadRunning.
+
+// Running says which deploy a stack runs. It is zero if the stack was never deployed, or was destroyed.
+type Running struct {
+	// Deploy is the newest complete deploy that ran the stack or found it unchanged, and that was not rolled back. In the
+	// second case it is another stack's run, and has a commit.
+	Deploy *record.Execution
+	// Own is the stack's own deploy or import that Deploy stands for.
+	Own *record.Execution
+	// Since is the run that has put Deploy into service: Deploy itself, or a rollback.
+	Since *record.Execution
+
+	IsMixed bool // the stack has only a part of Deploy, or also a part of a later run
+	LeftOut bool // the last deploy or rollback has left something out, so a plan of its files would have changes
+	IsHeld  bool // it was a deploy that has left a rollback in place
+}
+
+// Git returns the commit that runs, which may be zero.
+func (r Running) Git() record.Git {
+	if r.Deploy == nil {
+		return record.Git{}
+	}
+	return r.Deploy.Basis.Git
+}
+
+// A sighting is a deploy that has found a stack unchanged.
+type sighting struct {
+	run        *record.Execution // of another stack
+	at         time.Time         // when the command began to plan
+	hasCleanUp bool              // the stack had something to delete, which was not approved
+}
+
+// ReadRunning returns what some stacks run. It skips damaged runs.
+func ReadRunning(v record.View, stacks ...record.StackID) (map[record.StackID]Running, error) {
+	runs, err := readWithNeighbours(v, stacks)
+	if err != nil {
+		return nil, err
+	}
+	sightings := findSightings(runs)
+	running := map[record.StackID]Running{}
+	for _, stack := range stacks {
+		running[stack] = runningIn(runs[stack], sightings[stack])
+	}
+	return running, nil
+}
+
+// readWithNeighbours returns the runs of some stacks, and of the other stacks of their apps and of their recent commands.
+func readWithNeighbours(v record.View, stacks []record.StackID) (map[record.StackID][]record.Execution, error) {
+	all := map[record.StackID][]record.Execution{}
+	queue := slices.Clone(stacks)
+	isQueued := map[string]bool{}
+	for i := 0; i < len(queue); i++ {
+		stack := queue[i]
+		if _, isRead := all[stack]; isRead {
+			continue
+		}
+		runs, err := v.Executions(stack)
+		if err := record.SkipDamaged(err); err != nil {
+			return nil, err
+		}
+		all[stack] = runs
+		for _, run := range lists.Where(record.RecentRuns(runs), isDeployOfRelease) {
+			if !isQueued[run.Release.ID] {
+				isQueued[run.Release.ID] = true
+				queue = append(queue, membersOf(run.Release)...)
+				for _, name := range run.Basis.AppStacks {
+					queue = append(queue, record.StackID{Name: name, Scope: stack.Scope})
+				}
+			}
+		}
+	}
+	return all, nil
+}
+
+// findSightings returns the sightings of each stack, the oldest first. A command counts for a stack only if all its
+// runs in that stack's stage have gone live, and are still in effect.
+func findSightings(runs map[record.StackID][]record.Execution) map[record.StackID][]sighting {
+	stageOf := map[record.StackID]string{}
+	isInEffect := map[string]bool{}
+	var deploys []*record.Execution
+	for stack, own := range runs {
+		stageOf[stack] = assembly.StageOfRuns(own)
+		for _, run := range deploysInEffect(own) {
+			isInEffect[run.ID] = run.WentLive()
+		}
+		deploys = append(deploys, lists.Where(own, func(run *record.Execution) bool {
+			return isDeployOfRelease(run) && len(run.Release.Stacks) > 1 && run.Basis.Git.Commit != "" && run.Basis.AsOf == ""
+		})...)
+	}
+	sightings := map[record.StackID][]sighting{}
+	for _, ofCommand := range byCommand(deploys) {
+		r := &request{runs: ofCommand}
+		if r.isLimited() {
+			continue
+		}
+		isUnfinished := map[string]bool{} // by stage
+		for _, run := range ofCommand {
+			stage := stageOf[run.Stack]
+			isUnfinished[stage] = isUnfinished[stage] || !isInEffect[run.ID]
+		}
+		for _, m := range r.membersWithout(ofCommand) {
+			hasOnlyCleanUp := m.CleanUp != ""
+			wasUnchanged := !m.Pending && (!m.HasChanges || hasOnlyCleanUp)
+			if wasUnchanged && !isUnfinished[stageOf[m.Stack]] {
+				sightings[m.Stack] = append(sightings[m.Stack], sighting{run: ofCommand[0], at: r.began(), hasCleanUp: hasOnlyCleanUp})
+			}
+		}
+	}
+	return sightings
+}
+
+// runningIn returns what a stack with some runs and sightings runs.
+func runningIn(runs []record.Execution, sightings []sighting) Running {
+	at := lastWholeInService(runs)
+	if at < 0 {
+		return Running{}
+	}
+	whole := &runs[at]
+	last := cmp.Or(newestMatch(runs[at:], mayHaveApplied), whole)
+	r := Running{Own: OriginOf(whole, runs), Since: whole}
+	r.Deploy = r.Own
+	r.IsMixed = last != whole || whole.Outcome() == record.RunUnfinished
+	if !r.Own.WentLive() { // The rollback has returned to a partial deploy, which lies on top of an earlier one.
+		below := runningIn(runs[:indexOf(runs, r.Own.ID)], nil)
+		r.Own = cmp.Or(below.Own, r.Own)
+		r.Deploy = r.Own
+		r.IsMixed = true
+	}
+	r.LeftOut = r.IsMixed || last.Outcome() != record.RunClean || len(last.Unapplied) > 0
+	r.IsHeld = whole.Of != "" && last.Verb == record.VerbDeploy && last.Release != nil && last.Release.SparesDeploy
+
+	if seen := lastBetween(sightings, cmp.Or(last.Ended, last.Began), time.Time{}); seen != nil {
+		return Running{Deploy: seen.run, Own: r.Own, Since: seen.run, LeftOut: seen.hasCleanUp}
+	}
+	// A rollback returns to all that the stack was found to match before the release.
+	undone := cmp.Or(lists.Where(runs[indexOf(runs, r.Own.ID)+1:], mayHaveApplied)...)
+	if undone == nil {
+		return r
+	}
+	if seen := lastBetween(sightings, r.Own.Began, undone.Began); seen != nil {
+		r.Deploy = seen.run
+	}
+	return r
+}
+
+// lastWholeInService returns the index of the last run that stands for the whole stack, or -1. It skips a rollback that
+// was cut off, because that may have restored nothing.
+func lastWholeInService(runs []record.Execution) int {
+	isInService := func(run *record.Execution) bool {
+		return run.WentLive() || (run.IsRollbackInEffect() && !run.IsCutOff())
+	}
+	at := record.TargetBefore(runs, len(runs))
+	for at >= 0 && !isInService(&runs[at]) {
+		at = record.TargetBefore(runs, at)
+	}
+	return at
+}
+
+// mayHaveApplied reports whether a run has applied some of a plan, other than the removal of orphans.
+func mayHaveApplied(run *record.Execution) bool {
+	return ranPlan(run) && !run.Refused && !run.IsCleanUp()
+}
+
+// lastBetween returns the newest sighting between two times, or nil. A zero end means no limit.
+func lastBetween(sightings []sighting, start, end time.Time) *sighting {
+	for i, seen := range slices.Backward(sightings) {
+		isBeforeEnd := end.IsZero() || seen.at.Before(end)
+		if seen.at.After(start) && isBeforeEnd {
+			return &sightings[i]
+		}
+	}
+	return nil
+}

@@ -1,0 +1,192 @@
+package tui
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/theme"
+	"reclaim/ui/tui/widget"
+)
+
+// This file says which commit a row runs, and what it lacks of the checkout. Git is asked in the background, so a slow
+// repository only leaves the column LACKS empty. Start at findGaps and standingOf.
+
+// gitPause is the least time between two polls of git.
+const gitPause = 2 * time.Second
+
+// A measuredGap is a stack's gap, with what it was measured from.
+type measuredGap struct {
+	stackinfo.Gap
+	lastRun string // the stack's, when its baselines were read
+	isPlan  bool   // see stackinfo.Baseline
+}
+
+// findGaps compares the stacks' baselines with the checkout again. It does not read the store.
+func (s *stacksScreen) findGaps() {
+	extras := s.extras
+	baselines := map[record.StackID][]stackinfo.Baseline{}
+	for id, extra := range extras {
+		if len(extra.baselines) > 0 {
+			baselines[id] = extra.baselines
+		}
+	}
+	if len(baselines) == 0 {
+		return
+	}
+	var isComplete bool
+	find := func(ctx context.Context) (gaps map[record.StackID]stackinfo.Gap, err error) {
+		gaps, isComplete, err = s.gapFinder.Find(ctx, baselines)
+		return gaps, err
+	}
+	readsBefore := s.extraReads
+	poll(&s.view, &s.gapPoll, find, func(gaps map[record.StackID]stackinfo.Gap, _ error) { // Without an answer, a cell stays empty.
+		s.gaps = map[record.StackID]measuredGap{}
+		for id, gap := range gaps {
+			s.gaps[id] = measuredGap{Gap: gap, lastRun: extras[id].lastRun, isPlan: baselines[id][0].IsPlan}
+		}
+		s.arrange()
+		s.gapPoll.due = s.gapPoll.due.Add(gitPause)
+		if !isComplete || s.extraReads != readsBefore {
+			s.findGapsNow()
+		}
+	})
+}
+
+func (s *stacksScreen) findGapsNow() {
+	s.gapPoll.due = time.Time{}
+	s.findGaps()
+}
+
+func lastRunOf(st *stackinfo.Status) string { return cmp.Or(st.Last, &record.Execution{}).ID }
+
+// A standing is what some stacks run, and what they lack of the checkout.
+type standing struct {
+	oldest *stack // runs the oldest deploy; nil if none is deployed
+	since  *record.Execution
+
+	isMixed, leftOut, isHeld bool
+
+	gap      stackinfo.Gap
+	knowsGap bool
+}
+
+func (s *stacksScreen) standingOf(stacks ...*stack) (all standing) {
+	deployed := lists.Filter(stacks, func(st *stack) bool { return st.Running.Deploy != nil })
+	if len(deployed) == 0 {
+		return all
+	}
+	all.oldest = slices.MinFunc(deployed, func(a, b *stack) int { return a.Running.Deploy.Began.Compare(b.Running.Deploy.Began) })
+	all.since = slices.MaxFunc(deployed, func(a, b *stack) int { return a.Running.Since.Began.Compare(b.Running.Since.Began) }).Running.Since
+	all.leftOut = len(deployed) < len(stacks)
+	all.knowsGap = true
+	for _, st := range deployed {
+		gap, isMeasured := s.gaps[st.ID]
+		isCurrent := isMeasured && gap.lastRun == lastRunOf(&st.Status)
+		isSettled := isCurrent && gap.isPlan
+		all.knowsGap = all.knowsGap && isCurrent
+		all.gap = all.gap.Union(gap.Gap)
+		all.isMixed = all.isMixed || st.Running.IsMixed || st.Running.Git().Commit != all.oldest.Running.Git().Commit
+		all.leftOut = all.leftOut || (st.Running.LeftOut && !isSettled)
+		all.isHeld = all.isHeld || (st.Running.IsHeld && !isSettled)
+	}
+	return all
+}
+
+func (all standing) git() record.Git {
+	if all.oldest == nil {
+		return record.Git{}
+	}
+	return all.oldest.Running.Git()
+}
+
+// lacksSomething reports whether a deploy of the checkout would have something to do.
+func (all standing) lacksSomething() bool {
+	return all.knowsGap && (all.gap.Lacks > 0 || all.gap.HasEdits || all.leftOut)
+}
+
+// lacks is the cell of the column LACKS.
+func (all standing) lacks() string {
+	gap := all.gap
+	switch {
+	case all.git().Commit == "":
+		return emptyCell
+	case !all.knowsGap:
+		return ""
+	case gap.NeedsFetch:
+		return "?"
+	case all.isHeld:
+		return "held"
+	case gap.IsZero() && all.leftOut:
+		return "part"
+	case gap.IsZero():
+		return "0"
+	}
+	cell := counted("%d", gap.Lacks) + counted("↓%d", gap.Ahead)
+	if gap.HasEdits {
+		cell += "*"
+	}
+	return cell
+}
+
+// showCommit words the row of stacks that need nothing.
+func (s *stacksScreen) showCommit(row *widget.Row, stacks ...*stack) {
+	all := s.standingOf(stacks...)
+	row.Text = all.git().Subject
+	row.OneLine = true
+	switch {
+	case slices.ContainsFunc(stacks, s.hasDrift):
+		row.Mark = "≠"
+		row.Role = theme.Warn
+	case all.knowsGap && all.gap.Lacks > 0:
+		row.Mark = "↑"
+	}
+}
+
+// hasDrift reports whether d has found drift in a stack of a stage since the stack's last run.
+func (s *stacksScreen) hasDrift(st *stack) bool {
+	lastRun, wasFound := s.driftedAt[st.ID]
+	return wasFound && lastRun == lastRunOf(&st.Status) && st.Place.Stage != ""
+}
+
+// text explains the cell of LACKS, and lists the missing commits above the one that runs. It is empty without a commit.
+func (all standing) text() (out widget.Text) {
+	git := all.git()
+	if git.Commit == "" {
+		return nil
+	}
+	var gap stackinfo.Gap
+	if all.knowsGap {
+		gap = all.gap
+	}
+	switch {
+	case all.isHeld:
+		out.Say(theme.Warn, "The last deploy has left out what was rolled back. Press P to see it.")
+	case all.leftOut:
+		out.Say(theme.Warn, "The last run has left something out. Press P to see it.")
+	}
+	if gap.NeedsFetch {
+		out.Say(theme.Warn, "Your clone lacks the deployed commit. Run: git fetch")
+	}
+	if gap.Ahead > 0 {
+		out.Say(theme.Warn, "↓ Your checkout lacks "+words.Count(gap.Ahead, "deployed commit")+".")
+	}
+	if gap.HasEdits {
+		out.Say(theme.Plain, "* Your files and the deployed ones differ in edits that are in no commit.")
+	}
+	for _, commit := range gap.Newest {
+		out = append(out, commitLine("↑", record.Git{Commit: commit.ID, Subject: commit.Subject, Author: commit.Author}))
+	}
+	out.Say(theme.Dim, counted("↑ and %d more; c shows the diff", gap.Lacks-len(gap.Newest)))
+	return append(out, commitLine("=", git))
+}
+
+func commitLine(sign string, git record.Git) widget.Line {
+	return widget.L(plain(words.Join("  ", sign+" "+git.Short(), git.Subject)), dim(labelled("  ", describe.CommitOrigin(git))))
+}
