@@ -45,12 +45,10 @@ type Status struct {
 	Attempt           int                // the position of Interrupted among the attempts of a deploy, from 1; otherwise 0
 	NotReached        bool               // the stack waits for the command of Interrupted
 	AutomaticRollback *AutomaticRollback // of Interrupted in this stack, or nil
-	// Live is the last complete run, or a later rollback that ran to its end, or nil. LiveIsMixed is set if the stack
-	// has only a part of that run, or also a part of a later run.
-	Live        *record.Execution
-	LiveIsMixed bool
-	Unended     *UnendedDeploy // nil unless the latest change is a deploy that has no end, and is not known to be running
-	Condition   *Condition     // nil unless a release is unfinished in this stack
+	// Live is the last complete run, or a later rollback that ran to its end, or nil.
+	Live      *record.Execution
+	Unended   *UnendedDeploy // nil unless the latest change is a deploy that has no end, and is not known to be running
+	Condition *Condition     // nil unless a release is unfinished in this stack
 	// CallsEndBy is the time until which a run may have to wait for a killed run's last calls, or zero.
 	CallsEndBy time.Time
 

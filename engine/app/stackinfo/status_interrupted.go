@@ -18,15 +18,13 @@ import (
 
 // This file finds the run that is live in a stack, and the interrupted release that still needs the user.
 
-// addLive sets s.Live and s.LiveIsMixed.
+// addLive sets s.Live.
 func (s *Status) addLive(runs []record.Execution) {
 	at := liveBefore(runs, len(runs))
 	if at < 0 {
 		return
 	}
 	s.Live = &runs[at]
-	leftUpdates := s.Live.Outcome() == record.RunUnfinished
-	s.LiveIsMixed = leftUpdates || slices.ContainsFunc(runs[at+1:], mayHaveChangedStack)
 }
 
 // liveBefore returns the index of the run that was live before runs[at], or -1. It skips a rollback that was cut off,

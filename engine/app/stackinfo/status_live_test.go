@@ -6,7 +6,20 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
+	"reclaim/engine/release"
 )
+
+// liveStatus returns a status that says only what is live after some runs.
+func liveStatus(t *testing.T, runs []record.Execution) Status {
+	t.Helper()
+	running, err := release.ReadRunning(shopView{runs: runs}, shop)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := Status{Running: running[shop]}
+	s.addLive(runs)
+	return s
+}
 
 func TestADeployWithBlockedDeletesIsLiveAndEndsAnInterruption(t *testing.T) {
 	ended := time.Unix(1, 0)
@@ -15,10 +28,9 @@ func TestADeployWithBlockedDeletesIsLiveAndEndsAnInterruption(t *testing.T) {
 		{ID: "killed", Verb: record.VerbDeploy, Plan: "b"},
 		{ID: "revert", Verb: record.VerbDeploy, Plan: "c", Ended: ended, Exit: deploy.ExitBlocked, DeletesBlocked: true},
 	}
-	var s Status
-	s.addLive(runs)
-	if s.Live.ID != "revert" || s.LiveIsMixed {
-		t.Errorf("%s is live, mixed: %t", s.Live.ID, s.LiveIsMixed)
+	s := liveStatus(t, runs)
+	if s.Live.ID != "revert" || s.Running.IsMixed {
+		t.Errorf("%s is live, mixed: %t", s.Live.ID, s.Running.IsMixed)
 	}
 	if open := record.OpenRuns(runs); len(open) != 1 || s.needsRecoveryScreen(open[0]) {
 		t.Errorf("these runs are open: %v", open)
@@ -38,10 +50,9 @@ func TestOnlyADeployThatWasKilledInItsCleanUpIsLive(t *testing.T) {
 	} {
 		c.killed.ID = "killed"
 		c.killed.Plan = "b"
-		var s Status
-		s.addLive([]record.Execution{good, c.killed})
-		if s.Live.ID != c.live || s.LiveIsMixed != c.isMixed {
-			t.Errorf("%s: %s is live, mixed: %t", name, s.Live.ID, s.LiveIsMixed)
+		s := liveStatus(t, []record.Execution{good, c.killed})
+		if s.Live.ID != c.live || s.Running.IsMixed != c.isMixed {
+			t.Errorf("%s: %s is live, mixed: %t", name, s.Live.ID, s.Running.IsMixed)
 		}
 	}
 }
