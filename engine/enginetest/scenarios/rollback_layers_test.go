@@ -105,36 +105,36 @@ func TestARollbackLeavesALaterHotfixUnlessBothWroteTheResource(t *testing.T) {
 // S24
 func TestAKilledRollbackToAHotfixIsFinished(t *testing.T) {
 	testtool.Long(t)
-	for n, wasKilled := int32(1), true; wasKilled; n++ {
-		inWorld(t, func(w world) {
-			w.command(deploy.ExitDone, "deploy --stack web", twoSettings("first", "first"))
-			w.command(deploy.ExitDone, "deploy --stack web --only Left", twoSettings("fixed", "draft"))
-			w.command(deploy.ExitDone, "deploy --stack web", twoSettings("bad", "bad"))
-			bad := w.lastRun().ID
-			wasKilled = w.killRollback(bad, n)
-			if wasKilled {
-				w.command(deploy.ExitDone, "rollback "+bad+" --take-lock "+w.lastRun().ID, "")
-			}
-			w.wantSettings("fixed", "first")
-		})
-	}
+	t.Parallel()
+	forEachKillPoint(t, func(w world, n int32) (wasKilled bool) {
+		w.command(deploy.ExitDone, "deploy --stack web", twoSettings("first", "first"))
+		w.command(deploy.ExitDone, "deploy --stack web --only Left", twoSettings("fixed", "draft"))
+		w.command(deploy.ExitDone, "deploy --stack web", twoSettings("bad", "bad"))
+		bad := w.lastRun().ID
+		wasKilled = w.killRollback(bad, n)
+		if wasKilled {
+			w.command(deploy.ExitDone, "rollback "+bad+" --take-lock "+w.lastRun().ID, "")
+		}
+		w.wantSettings("fixed", "first")
+		return wasKilled
+	})
 }
 
 // S24: the killed deploy has stored no summary, so only its journal shows whether it has written Right.
 func TestAHotfixAfterAKilledDeployIsATarget(t *testing.T) {
 	testtool.Long(t)
-	for n, wasKilled := int32(1), true; wasKilled; n++ {
-		inWorld(t, func(w world) {
-			w.command(deploy.ExitDone, "deploy --stack web", twoSettings("first", "first"))
-			wasKilled = w.killDeploy(twoSettings("first", "killed"), n)
-			if !wasKilled {
-				return
-			}
-			w.command(deploy.ExitDone, "deploy --stack web --only Left --take-lock "+w.lastRun().ID, twoSettings("fixed", "draft"))
-			before := w.settingValues()
-			w.command(deploy.ExitDone, "deploy --stack web", twoSettings("bad", "bad"))
-			w.command(deploy.ExitDone, "rollback "+w.lastRun().ID, "")
-			w.wantSettings("fixed", before["right"])
-		})
-	}
+	t.Parallel()
+	forEachKillPoint(t, func(w world, n int32) (wasKilled bool) {
+		w.command(deploy.ExitDone, "deploy --stack web", twoSettings("first", "first"))
+		wasKilled = w.killDeploy(twoSettings("first", "killed"), n)
+		if !wasKilled {
+			return false
+		}
+		w.command(deploy.ExitDone, "deploy --stack web --only Left --take-lock "+w.lastRun().ID, twoSettings("fixed", "draft"))
+		before := w.settingValues()
+		w.command(deploy.ExitDone, "deploy --stack web", twoSettings("bad", "bad"))
+		w.command(deploy.ExitDone, "rollback "+w.lastRun().ID, "")
+		w.wantSettings("fixed", before["right"])
+		return wasKilled
+	})
 }
