@@ -34,6 +34,7 @@ type activeRun struct {
 	earlier        release.EarlierWork // of the tries before a deploy
 	changesLeft    bool                // see record.Execution
 	unapplied      []string            // likewise
+	unfollowed     []string            // likewise
 	unticked       bool                // likewise
 	live           bool                // during the clean-up: all changes of a deploy have succeeded
 	outdatedStages []string            // after the clean-up: see checkStages

@@ -268,6 +268,7 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	e.OutputsFailed = outputsFailed
 	e.ChangesLeft = s.changesLeft
 	e.Unapplied = s.unapplied
+	e.Unfollowed = s.unfollowed
 	e.Unticked = s.unticked
 	e.Outputs = s.keptOutputs(o.Outputs)
 	if e.Outputs == nil {

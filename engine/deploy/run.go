@@ -267,6 +267,7 @@ func (d *deployment) run(ctx context.Context) Outcome {
 	d.checkOutputsWithoutValue(outputs, failures)
 	d.reportFailedOutputs(failures)
 	d.unapplied = unappliedOf(d.req.Plan, d.hasApplied)
+	d.unfollowed = d.findUnfollowed()
 	d.unticked = d.hasUnticked()
 	return d.finish(ctx, d.items, outputs)
 }

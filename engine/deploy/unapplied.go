@@ -6,8 +6,12 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/decide"
+	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 )
@@ -51,6 +55,33 @@ func (d *deployment) hasApplied(it *plan.Item) bool {
 		return len(d.records.Generations(it.ID)) == 0
 	}
 	return succeeded(d.results[it.ID])
+}
+
+// findUnfollowed returns record.Execution.Unfollowed.
+func (d *deployment) findUnfollowed() (ids []string) {
+	if d.req.Graph == nil {
+		return nil
+	}
+	for _, id := range d.unapplied {
+		dependent := d.req.Graph.Resource(id)
+		if dependent == nil || d.records.Peek(id) == nil {
+			continue
+		}
+		for _, use := range lists.Filter(dependent.Uses(), d.hasNewValue) {
+			ids = append(ids, use.ID)
+		}
+	}
+	return lists.Unique(ids)
+}
+
+// hasNewValue reports whether the run has changed the value of a Ref or an attribute that existed before.
+func (d *deployment) hasNewValue(use template.Use) bool {
+	if d.results[use.ID] != event.Done {
+		return false
+	}
+	before, existed := decide.RecordedAttribute(d.env.Cloud, d.atStart.Current(use.ID), use.Attr)
+	after, exists := decide.RecordedAttribute(d.env.Cloud, d.records.Current(use.ID), use.Attr)
+	return existed && exists && !value.Equal(before, after)
 }
 
 // hasUnticked reports whether the user has deselected a change that needs only --yes, and that could have run.

@@ -62,7 +62,7 @@ func (m *maker) editsAlongWith(ids []string, selected map[string]bool, p *plan.P
 	along, _ := p.WithDependencies(ids)
 	edits := lists.Where(p.Items, func(it *plan.Item) bool {
 		hasOwnEdit := it.Action != action.Noop && len(it.CausedBy) == 0 && !m.schemaOf(it.Type).Captures
-		return along[it.ID] && !selected[it.ID] && hasOwnEdit && !it.Unread
+		return along[it.ID] && !selected[it.ID] && hasOwnEdit && !it.Marks.HoldsRoutes && !it.Unread
 	})
 	return lists.Unique(lists.Map(edits, func(it *plan.Item) string { return it.ID }))
 }

@@ -15,7 +15,7 @@ import (
 // Hotfixes has the partial deploys that a rollback passes over, by the logical IDs of which they are the last writers.
 type Hotfixes struct {
 	Kept      map[string]*record.Execution // none of the undone deploys has written the resource
-	Contested map[string]*record.Execution // one of them has
+	Contested map[string]*record.Execution // one of them has, or its dependents can only go back with it
 }
 
 // KeepsAllOf reports whether a run is a hotfix of which the rollback takes nothing back.
@@ -57,7 +57,7 @@ func HotfixesAfter(v record.View, runs []record.Execution, target int, id string
 			case !slices.Contains(parts, run):
 				restoresTarget := run.Basis.AsOf == runs[target].ID
 				isUndone[written] = !restoresTarget
-			case isUndone[written]:
+			case isUndone[written], slices.Contains(run.Unfollowed, written):
 				found.Contested[written] = run
 			default:
 				found.Kept[written] = run
@@ -76,7 +76,8 @@ func ReadLayers(v record.View, runs []record.Execution, at int) (record.Layers, 
 	layers.Sent = map[string][]string{}
 	for _, run := range unsummarized {
 		hasProblem := func(id string) bool {
-			return slices.ContainsFunc(run.Problems, func(p record.Problem) bool { return p.ID == id })
+			mayBeUnsent := run.Ended.IsZero() && writes[run.ID].IsUnanswered(id)
+			return mayBeUnsent || slices.ContainsFunc(run.Problems, func(p record.Problem) bool { return p.ID == id })
 		}
 		layers.Sent[run.ID] = slices.DeleteFunc(writes[run.ID].SentIDs(), hasProblem)
 	}

@@ -45,9 +45,16 @@ func repeatsForDeletes(first, next *record.Execution) bool {
 
 // targetBefore returns the index of the run that a stack had before the release of runs[at], or -1. It passes over a
 // release that another stack has rolled back by then.
+//
+// It also passes over a partial deploy that left a dependent behind. For example, --only gave a launch template a new
+// image, but not its group. Beside that launch template, the group's earlier template would ask for the new image too.
 func (l *deployLog) targetBefore(runs []record.Execution, at int) int {
 	target := record.TargetBefore(runs, l.firstOfRelease(runs, at))
 	for target >= 0 {
+		if runs[target].IsFinishedPart() && len(runs[target].Unfollowed) > 0 {
+			target = record.TargetBefore(runs, target)
+			continue
+		}
 		rejected := l.rejectionOf(runs, runs[target].ID)
 		if rejected == nil || !rejected.hasRunBefore(&runs[at]) {
 			break

@@ -25,6 +25,7 @@ type tally struct {
 	calls, refusals int  // every refused call was first announced
 	createsOrDrops  bool // a create was begun, or an object was deleted
 	hasOtherSteps   bool // the record was written
+	endsInCall      bool // the last step announces a call
 }
 
 // WritesIn sums up some steps.
@@ -68,11 +69,13 @@ func (w Writes) add(step *record.Step) {
 		return
 	}
 	t := w[step.ID]
+	t.endsInCall = false
 	switch {
 	case step.IsCall() && strings.HasSuffix(step.Name, ":rejected"):
 		t.refusals++
 	case step.IsCall():
 		t.calls++
+		t.endsInCall = true
 	case step.IsCreate(), step.Deletes():
 		t.createsOrDrops = true
 	default:
@@ -98,6 +101,9 @@ func (w Writes) Called(id string) bool { return w[id].calls > w[id].refusals }
 
 // WasRefused reports whether the runs have made calls for an existing object, and AWS refused all of them.
 func (w Writes) WasRefused(id string) bool { return w[id].refusals > 0 && !w.Called(id) }
+
+// IsUnanswered reports whether the runs' last step for a resource announces a call, which may never have reached AWS.
+func (w Writes) IsUnanswered(id string) bool { return w[id].endsInCall }
 
 // SentIDs returns the sorted logical IDs for which Sent is true.
 func (w Writes) SentIDs() []string { return lists.Filter(lists.SortedKeys(w), w.Sent) }

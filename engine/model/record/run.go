@@ -104,6 +104,8 @@ type Execution struct {
 	// Unapplied has the logical IDs that the run did not bring to its template, including those that it did not remove.
 	// It is nil if the run has no template, was killed, or predates this field.
 	Unapplied []string `json:"unapplied,omitzero"`
+	// Unfollowed has the resources that the run changed, while it left out a dependent that needs their new values.
+	Unfollowed []string `json:"unfollowed,omitempty"`
 	// Unticked is set if the user deselected a change that needs only --yes.
 	Unticked bool `json:"unticked,omitempty"`
 	// WatchPassed is set if none of the stack's alarms fired during the deploy's monitoring period.
@@ -138,6 +140,7 @@ func (e *Execution) Clone() Execution {
 	c.Only = slices.Clone(e.Only)
 	c.Withheld = slices.Clone(e.Withheld)
 	c.Unapplied = slices.Clone(e.Unapplied)
+	c.Unfollowed = slices.Clone(e.Unfollowed)
 	c.Counts = maps.Clone(e.Counts)
 	c.Problems = slices.Clone(e.Problems)
 	c.NotChanged = slices.Clone(e.NotChanged)
