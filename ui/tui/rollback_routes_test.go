@@ -77,17 +77,22 @@ func TestARouteThatIsUntickedKeepsItsPermissionAndIsReported(t *testing.T) {
 	})
 }
 
-func TestTheRollbackOfAFailureKeepsThePermissionOfARouteThatStays(t *testing.T) {
+func TestTheRollbackOfAFailureReturnsToTheRoutesOfAPartialDeploy(t *testing.T) {
 	inWorld(t, func(w *world) {
 		isNewPermission := func(resource string) bool { return strings.Contains(resource, "tags/GET/Permission") }
 		routeOnly := slices.DeleteFunc(cdkRestAPI(1, "notes", "tags"), isNewPermission)
 		w.deploy("shop.yaml", append(cdkRestAPI(1, "notes"), logs("PayLogs", 7))...)
 		w.write("shop.yaml", append(routeOnly, logs("PayLogs", 7))...)
 		w.deployOnly("shop.yaml", cdkID("Api/Default/tags/GET"))
+		routes := w.servedRoutes()
+		permissions := len(w.cloud.State().Functions[0].Policy)
 		w.failWith(cdkRestAPI(1, "notes", "tags")...)
 		w.open("").size(120, 40).press("Z D Y").finish()
-		if permissions := len(w.cloud.State().Functions[0].Policy); permissions != 2 {
-			w.Errorf("the function has %d permissions for 2 routes", permissions)
+		if got := w.servedRoutes(); !slices.Equal(got, routes) {
+			w.Errorf("the stage serves %q, and served %q before the failed deploy", got, routes)
+		}
+		if got := len(w.cloud.State().Functions[0].Policy); got != permissions {
+			w.Errorf("the function has %d permissions, and had %d before the failed deploy", got, permissions)
 		}
 	})
 }

@@ -126,7 +126,7 @@ func TestAHotfixAfterAKilledDeployIsATarget(t *testing.T) {
 	t.Parallel()
 	forEachKillPoint(t, func(w world, n int32) (wasKilled bool) {
 		w.command(deploy.ExitDone, "deploy --stack web", twoSettings("first", "first"))
-		wasKilled = w.killDeploy(twoSettings("first", "killed"), n)
+		wasKilled = w.killDeploy(twoSettings("killed", "killed"), n)
 		if !wasKilled {
 			return false
 		}
