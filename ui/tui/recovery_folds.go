@@ -2,6 +2,7 @@ package tui
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
@@ -13,7 +14,7 @@ import (
 //	 UNCERTAIN CREATES: 1 needs you, 2 answered
 //	>?  Refunds   table: maybe yours                what to do?
 //	 ANSWERED  Mail, WorkerSource (new)                    ▸ +2
-//	 LIVE  Jobs (new), IntakeRole +6                       ▸ +8
+//	 LIVE  Jobs (new), IntakeRole, Intake, …               ▸ +8
 
 // leastRecoveryRows is how many lines such a list keeps, even if the pane below it has more to say.
 const leastRecoveryRows = 10
@@ -30,7 +31,11 @@ func folded(name string, rows []widget.Row) []widget.Row {
 		return r.Name
 	})
 	fold := widget.Row{Key: "fold " + name, Name: name, IsGroup: true, Closed: true, Within: len(rows), Data: rowFold{}}
-	fold.Text = describe.FirstNames(names, 2)
+	const mostNames = 3
+	if len(names) > mostNames {
+		names = append(names[:mostNames], "…")
+	}
+	fold.Text = strings.Join(names, ", ")
 	return append([]widget.Row{fold}, lists.Map(rows, func(r widget.Row) widget.Row {
 		r.Depth = 1
 		return r
@@ -38,7 +43,7 @@ func folded(name string, rows []widget.Row) []widget.Row {
 }
 
 // foldFinished returns the other groups' rows under their headings, and then a fold for each finished group.
-func (g fateGroups) foldFinished() (open, folds []widget.Row) {
+func foldFinished(g fateGroups) (open, folds []widget.Row) {
 	for _, f := range finishedFates {
 		if len(g[f].rows) > 1 {
 			folds = append(folds, folded(fates[f].heading, g[f].rows)...)
@@ -61,7 +66,7 @@ func (s *recoveryScreen) fitRows(heading []widget.Row, groups fateGroups, warnin
 	if all := slices.Concat(heading, asked, answered, groups.rows(), warnings); len(all) <= room {
 		return all
 	}
-	open, folds := groups.foldFinished()
+	open, folds := foldFinished(groups)
 	rows := slices.Concat(heading, asked, answered, open, warnings, folds)
 	shown := lists.Filter(rows, func(r widget.Row) bool { return r.Depth == 0 })
 	if len(shown) <= roomAtMost || len(answered) < 2 {

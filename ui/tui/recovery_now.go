@@ -103,6 +103,11 @@ func (s *recoveryScreen) causesAndCautions() (out widget.Text) {
 	if unproven := lists.Filter(s.locks(), func(st *stack) bool { return st.state() == elsewhere }); len(unproven) > 0 {
 		st := unproven[0] // One process has them all.
 		sayNow(&out, theme.Warn, "LOCK", describe.Who(st.Lock.Owner)+", last active "+s.lastSign(st)+"; it may still be running")
+		taker := "P"
+		if s.release == nil || s.whyNoRest() != "" {
+			taker = "D"
+		}
+		sayNow(&out, theme.Plain, "", "Check that it has ended. "+taker+" then takes the lock.")
 	}
 	if st := s.runningStack(); st != nil {
 		sayNow(&out, theme.Warn, "LOCK", "The run continues: "+st.lock().Row+" "+st.ID.Name+". Press w to watch.")

@@ -90,7 +90,7 @@ func TestALongListFoldsWhatNeedsNobody(t *testing.T) {
 		w.deploy("shop.yaml", many(len(edited), func(n string) string { return logs("Logs"+n, 1) })...)
 		w.write("shop.yaml", append(edited, role("Mail", ""), role("Pay", ""), with("DependsOn: PayRole", table("Orders", "id")))...)
 		w.kill("shop.yaml", "CreateRole", "CreateRole")
-		u := w.open("").size(80, 24).press("enter").sees("MailRole", "Orders table not created", "LIVE Logs00, Logs01 +10 ▸ +12")
+		u := w.open("").size(80, 24).press("enter").sees("MailRole", "Orders table not created", "LIVE Logs00, Logs01, Logs02, … ▸ +12")
 		u.press("G enter").sees("▾ +12").press("G").sees("Logs11 retention")
 		u.size(80, 60).sees("Logs05").seesNo("▾")
 	})

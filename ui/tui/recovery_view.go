@@ -35,7 +35,11 @@ func (s *recoveryScreen) rows() []widget.Row {
 		answered := counted(", %d answered", uncertain-open)
 		heading = append(heading, widget.Heading(theme.Warn, "UNCERTAIN CREATES: "+needYou(open)+answered, "choose with a number"))
 	} else if uncertain > 0 {
-		heading = append(heading, widget.Heading(theme.Strong, "UNCERTAIN CREATES: all answered", ""))
+		var hint string
+		if !slices.ContainsFunc(s.topics, func(t *topic) bool { return t.byHand }) {
+			hint = "preselected by Reclaim"
+		}
+		heading = append(heading, widget.Heading(theme.Strong, "UNCERTAIN CREATES: all answered", hint))
 	}
 	var groups fateGroups
 	var unit string

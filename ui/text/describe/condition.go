@@ -85,7 +85,7 @@ func outageSubject(o stackinfo.Outage) stackinfo.Subject { return o.Subject }
 func (w ConditionWriter) outages(down []stackinfo.Outage) (texts []string) {
 	for i, o := range down {
 		if i == mostOutageLines-1 && len(down) > mostOutageLines {
-			return append(texts, w.fit(w.Width, w.group("and ", lists.Map(down[i:], outageSubject))))
+			return append(texts, fitGroups(w.Width, w.group("and ", lists.Map(down[i:], outageSubject))))
 		}
 		head := w.name(o.Subject)
 		if o.Type != "" {
@@ -98,7 +98,7 @@ func (w ConditionWriter) outages(down []stackinfo.Outage) (texts []string) {
 			users.label = "; the deleted one is still used by "
 		}
 		head += " " + state
-		texts = append(texts, head+w.fit(w.Width-utf8.RuneCountInString(head), users))
+		texts = append(texts, head+fitGroups(w.Width-utf8.RuneCountInString(head), users))
 	}
 	return texts
 }
@@ -108,8 +108,8 @@ func (w ConditionWriter) destroyed(c *stackinfo.Condition) (down []string, left 
 		return lists.Map(lists.Filter(c.Down, func(o stackinfo.Outage) bool { return o.State == state }), outageSubject)
 	}
 	deleted, unsure := w.group("deleted: ", inState(stackinfo.Deleted)), w.group("maybe deleted: ", inState(stackinfo.MaybeDeleted))
-	down = lists.Without([]string{w.fit(w.Width, deleted), w.fit(w.Width, unsure)}, "")
-	return down, ConditionLine{Label: "LEFT", Text: w.fit(w.Width, w.group("", slices.Concat(c.Old, c.Partly, c.New)))}
+	down = lists.Without([]string{fitGroups(w.Width, deleted), fitGroups(w.Width, unsure)}, "")
+	return down, ConditionLine{Label: "LEFT", Text: fitGroups(w.Width, w.group("", slices.Concat(c.Old, c.Partly, c.New)))}
 }
 
 func (w ConditionWriter) mixed(c *stackinfo.Condition) ConditionLine {
@@ -125,9 +125,10 @@ func (w ConditionWriter) mixed(c *stackinfo.Condition) ConditionLine {
 	case isKnown && !isRollback && !hasOld:
 		return ConditionLine{Label: "NEW", Text: "every create and update is live"}
 	case isRollback:
-		return ConditionLine{Label: "MIXED", Text: w.fit(w.Width, w.group("back: ", c.Old), w.group("partly: ", c.Partly), w.group("not back: ", c.New))}
+		text := fitGroups(w.Width, w.group("back: ", c.Old), w.group("partly: ", c.Partly), w.group("not back: ", c.New))
+		return ConditionLine{Label: "MIXED", Text: text}
 	}
-	return ConditionLine{Label: "MIXED", Text: w.fit(w.Width, w.group("new: ", c.New), w.group("partly: ", c.Partly), w.group("old: ", c.Old),
+	return ConditionLine{Label: "MIXED", Text: fitGroups(w.Width, w.group("new: ", c.New), w.group("partly: ", c.Partly), w.group("old: ", c.Old),
 		w.group("not created: ", c.NotCreated), w.group("uncertain: ", c.Uncertain))}
 }
 
@@ -141,14 +142,14 @@ func (w ConditionWriter) group(label string, subjects []stackinfo.Subject) nameG
 	return nameGroup{label, lists.Map(subjects, w.name)}
 }
 
-// fit joins the groups that have names. Each shows its first name, and they take turns to add more while the width allows.
-func (ConditionWriter) fit(width int, groups ...nameGroup) string {
+// fitGroups joins the groups that have names. Each shows its first name, and they take turns to add more while the width allows.
+func fitGroups(width int, groups ...nameGroup) string {
 	groups = lists.Filter(groups, func(g nameGroup) bool { return len(g.names) > 0 })
 	shown := slices.Repeat([]int{1}, len(groups))
 	text := func() string {
 		parts := make([]string, len(groups))
 		for i, g := range groups {
-			parts[i] = g.label + FirstNames(g.names, shown[i])
+			parts[i] = g.label + firstNames(g.names, shown[i])
 		}
 		return strings.Join(parts, "   ")
 	}
@@ -166,8 +167,8 @@ func (ConditionWriter) fit(width int, groups ...nameGroup) string {
 	return text()
 }
 
-// FirstNames lists at most limit names, and counts the others: "Intake, Worker +5".
-func FirstNames(names []string, limit int) string {
+// firstNames lists at most limit names, and counts the others: "Intake, Worker +5".
+func firstNames(names []string, limit int) string {
 	if len(names) <= limit {
 		return words.Join(", ", names...)
 	}
