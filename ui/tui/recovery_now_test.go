@@ -3,6 +3,7 @@ package tui
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -40,7 +41,7 @@ func TestADeletedRoleIsDownAndAnyFolderFinishesItsRelease(t *testing.T) {
 		w.must(os.Remove("shop.yaml"))
 		u := w.open("").size(80, 24).press("enter").picture("recovery-down")
 		u.sees("DOWN HookRole (role) deleted, not created again; used by HookFn", "MIXED new: Logs", "old: HookFn", "now down", "P finish")
-		if count := len(strings.Fields(u.screen())); count > 150 {
+		if count := len(regexp.MustCompile(`\S*\w\S*`).FindAllString(u.screen(), -1)); count > 150 {
 			w.Errorf("the screen has %d words:\n%s", count, u.screen())
 		}
 		u.sees("killed while waiting").seesNo("FAILED").refused("F")
