@@ -44,7 +44,7 @@ func (s *recoveryScreen) describeRow(d *widget.Detail) {
 	case wholeStack:
 		*d = s.wholeStackDetail(row.id)
 	case rowFold:
-		d.Lead.Say(theme.Plain, "These rows need nothing from you. Press → to list them.")
+		d.Lead.Say(theme.Plain, "These rows need no answer. Press → to list them.")
 		d.Body = nil
 	case string:
 		d.Title = "Warning"

@@ -42,9 +42,10 @@ func folded(name string, rows []widget.Row) []widget.Row {
 	})...)
 }
 
-// foldFinished returns the other groups' rows under their headings, and then a fold for each finished group.
+// foldFinished returns the other groups' rows under their headings, and then a fold for each group that is finished or
+// left out.
 func foldFinished(g fateGroups) (open, folds []widget.Row) {
-	for _, f := range finishedFates {
+	for _, f := range append(slices.Clone(finishedFates), fateLeftOut) {
 		if len(g[f].rows) > 1 {
 			folds = append(folds, folded(fates[f].heading, g[f].rows)...)
 			g[f].rows = nil
