@@ -134,7 +134,7 @@ func (m *maker) bringsBack(it *plan.Item, r rejection) bool {
 	case !it.CanRun():
 		return false
 	case it.Removal:
-		isCleanUp := m.inTemplate(it.ID) || it.Superseded || it.DropsOnlyRecord() || r.hasMade(m.state.Generation(it.Ref()))
+		isCleanUp := m.inTemplate(it.ID) || m.schemaOf(it.Type).Revision || it.DropsOnlyRecord() || r.hasMade(m.state.Generation(it.Ref()))
 		return !isCleanUp && it.MovesTo.ID == "" && m.wasRestored(it, r)
 	case createsObject(it) && slices.ContainsFunc(m.decisions.PartsOf(it.ID), func(id string) bool { return m.isLeftRoute(id, r) }):
 		return true

@@ -110,7 +110,9 @@ func TestASelectedStackKeepsItsFilesWhateverOthersDeploy(t *testing.T) {
 		u.press("Z space").enters("Logs").press("D Y").finish().sees("rolled back")
 		w.open("").press("P").sees("7 → 14") // The plan of a rollback names no file.
 
-		w.deployCommand(withParameters(command.PlanOf("app.yaml", ""), "Days=30"))
+		corrected := withParameters(command.PlanOf("app.yaml", ""), "Days=30")
+		corrected.RolledBack = true
+		w.deployCommand(corrected)
 		u.saves("mine.json", "14", "60").sees("mine.json changed").press("P").sees("30 → 60")
 		w.must(os.Remove("mine.json"))
 		u.press("P").sees("Nothing to change")

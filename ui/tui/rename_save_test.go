@@ -49,7 +49,7 @@ func TestAMoveThatIsSavedInDevNeedsNoAnswerInProd(t *testing.T) {
 		if !strings.Contains(string(saved), "*/Data:Jobs=*/Api:Jobs") {
 			w.Errorf("reclaim.yaml has:\n%s", saved)
 		}
-		planOf("Prod/*").seesNo("?").press("D Y").finish()
+		planOf("Prod/*").seesNo("renamed").press("D Y").finish()
 		planOf("Prod/*").sees("Nothing to change")
 		if created := w.countCalls(0, "CreateQueue"); created != 2 {
 			w.Errorf("%d queues were created, want one for each stage", created)

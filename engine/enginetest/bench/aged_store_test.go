@@ -147,7 +147,7 @@ type copiedHistory struct {
 }
 
 // addRelease adds the stack's part of a release. Of every 40 releases, two fail, one is killed before it reaches the
-// last stack, and one is a rollback. seq is the last number in the journal.
+// last stack, and one is a rollback, whose hold the next one ends. seq is the last number in the journal.
 func (h *copiedHistory) addRelease(n int, age time.Duration, seq *uint64) {
 	model := &h.real.Executions[len(h.real.Executions)-1]
 	run := model.Clone()
@@ -161,7 +161,7 @@ func (h *copiedHistory) addRelease(n int, age time.Duration, seq *uint64) {
 	run.Basis.Git = record.Git{Commit: fmt.Sprintf("%040x", n)}
 	run.Release = &record.Release{ID: fmt.Sprintf("r-%08x", n), Began: model.Release.Began.Add(-age), Stacks: model.Release.Stacks}
 
-	const failure, secondFailure, kill, rollback = 7, 17, 27, 0
+	const failure, secondFailure, kill, rollback = 7, 17, 27, 30
 	switch turn, stack := n%40, run.Stack.Name; {
 	case (turn == failure || turn == secondFailure) && stack == "api":
 		run.Exit = 1
@@ -179,6 +179,8 @@ func (h *copiedHistory) addRelease(n int, age time.Duration, seq *uint64) {
 		run.Of = h.runs[len(h.runs)-1].ID
 		run.Basis.AsOf = h.runs[len(h.runs)-2].ID
 		run.Release.Undoes = run.Of
+	case turn == rollback+1:
+		run.Basis.EndsHolds = []string{h.runs[len(h.runs)-1].Of}
 	}
 	h.runs = append(h.runs, run)
 	h.addSteps(model, &run, n, seq)

@@ -197,7 +197,7 @@ func TestARolledBackStackIsDeployedAgainByLines(t *testing.T) {
 	}
 	lockForADeadRun(t, dir)
 	// stack, plan, deploy, take the lock, deploy
-	if _, out := byLines(t, dir, "1", "1", "3", "yes", "3", "yes"); !exists(dir + "/out/page.html") {
+	if _, out := byLines(t, dir, "1", "1", "3", "yes", "3", "rolled-back"); !exists(dir + "/out/page.html") {
 		t.Errorf("not deployed:\n%s", out)
 	}
 }

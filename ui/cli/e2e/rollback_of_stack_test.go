@@ -32,7 +32,7 @@ func (a twoSites) edit(blog, shop string) {
 
 func (a twoSites) release(blog, shop string) {
 	a.edit(blog, shop)
-	a.exits(0, "deploy", "reclaim.yaml", "--yes")
+	a.exits(0, "deploy", "reclaim.yaml", "--yes", "--allow-overwrite", "rolled-back")
 }
 
 // exits runs a command at a terminal, answers yes, and returns all output.
