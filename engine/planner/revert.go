@@ -20,7 +20,7 @@ import (
 // A repeated job of the commit before the release has the same files, so only git tells the two apart. Commit messages
 // are never read.
 
-// markRevert sets Marks.ImpliedByYes on the deletes of a plan that takes the last release back. Call it after holdRolledBack.
+// markRevert sets Marks.ImpliedByYes on the deletes of a plan that takes a release back. Call it after holdRolledBack.
 func (m *maker) markRevert(ctx context.Context, p *plan.Plan) error {
 	needsMark := func(it *plan.Item) bool { return it.RemovesWithoutLoss() && !it.NeedsOnlyYes() }
 	if m.opts.Lineage == nil || m.opts.KeepsReleaseElsewhere || len(p.Selected) > 0 || !p.Any(needsMark) {
@@ -35,10 +35,30 @@ func (m *maker) markRevert(ctx context.Context, p *plan.Plan) error {
 		return fmt.Errorf("read the last release of %s: %w", m.stack, err)
 	}
 	if reverted == nil || !m.opts.Lineage.IsCommittedAfter(ctx, reverted) {
-		return nil
+		return m.markRevertedCommits(ctx, p, lists.Where(p.Items, needsMark))
 	}
 	p.Reverts = reverted
 	return m.markCreatesOf(ctx, p.Items, reverted)
+}
+
+// markRevertedCommits marks the deletes of what a release has created, if git shows that every file which the release edited
+// is as it was before. Other merges may have come between, because that proof does not depend on the plan.
+func (m *maker) markRevertedCommits(ctx context.Context, p *plan.Plan, deletes []*plan.Item) error {
+	makers := lists.Map(deletes, func(it *plan.Item) string { return m.state.Generation(it.Ref()).CreatedBy })
+	for at := range m.runs {
+		deployed := &m.runs[at]
+		if deployed.Verb != record.VerbDeploy || !slices.Contains(makers, deployed.ID) {
+			continue
+		}
+		before := record.TargetBefore(m.runs, at)
+		if before < 0 || !m.opts.Lineage.HasReverted(ctx, release.OriginOf(&m.runs[before], m.runs), deployed) {
+			continue
+		}
+		if err := m.markCreatesOf(ctx, p.Items, deployed); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // RevertedBy returns the deploy whose whole release a plan of the graph g takes back, or nil. The files must be exactly
