@@ -52,8 +52,13 @@ func TestACommandThatDoesNotFitIsOnlyCopied(t *testing.T) {
 
 func TestTheRowOfUnchangedResourcesTakesOneLine(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.deployLibrary()
-		w.release(library.Mixed)
-		w.openLibrary().press("G").sees("do not change; 1 note").size(40, 100).sees("resources do not change").seesNo("1 note")
+		shop := func(days int) string {
+			return "Parameters: {Stage: {Type: String, Default: dev}}\nResources:\n  " +
+				strings.Join([]string{logs("PayLogs", days), logs("MailLogs", 7), logs("CartLogs", 7)}, "\n  ")
+		}
+		w.writeText("shop.yaml", shop(7))
+		w.deployCommand(withParameters(command.PlanOf("shop.yaml", ""), "Stage=prod")) // The next plan notes that it keeps this value.
+		w.writeText("shop.yaml", shop(14))
+		w.open("shop.yaml").press("G").sees("do not change; 1 note").size(40, 100).sees("resources do not change").seesNo("1 note")
 	})
 }

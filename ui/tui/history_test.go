@@ -15,8 +15,8 @@ func TestHistoryRowsNameTheirVerb(t *testing.T) {
 		w.deploy("shop.yaml", role("Pay", ""))
 		w.deploy("shop.yaml", role("Pay", ""), role("Cart", ""))
 		w.fault(awssim.Denied, "DeleteRole", 1)
-		w.open("").press("h Z space D Y").finish()
-		w.open("").press("h down Z space D Y").finish()
+		w.open("").press("h Z D Y").finish()
+		w.open("").press("h down Z D Y").finish()
 		w.fault(awssim.Denied, "DeleteRole", 1)
 		for range 2 {
 			w.open("").press("X D Y").enters("shop").finish()

@@ -458,7 +458,7 @@ func TestTheConfirmationOfARollbackWarnsOfARouteWithoutItsPermission(t *testing.
 				"apigateway.amazonaws.com, SourceArn: !Sub 'arn:aws:execute-api:eu-west-1:123456789012:${Api}/*/GET"+path+"'}}"))
 	}
 	w.answering("yes", 0, "deploy", withPath("/old"))
-	w.answering("app", 0, "deploy", withPath("/new"))
+	w.answering("yes", 0, "deploy", withPath("/new"))
 	_, history, _ := person(t, w.dir, nil, "history", "app")
 	release := regexp.MustCompile(`e-[0-9a-f]{8}`).FindString(history)
 	w.file("reclaim.yaml", "stacks: {app: {template: app.yaml, never: {replace: [Invoke]}}}\n") // blocks the permission
