@@ -27,6 +27,9 @@ func TestAReleaseCanBeRolledBackIfItsKilledStackHadChangedNothing(t *testing.T) 
 func TestWithoutItsPlanAReleaseListsTheResourcesOfItsJournal(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.small()
+		w.fault(awssim.Denied, "UpdateRole", 1) // The first plan after a good release is never pruned.
+		w.deploy("shop.yaml", logs("MailLogs", 14), role("Mail", "Description: first try"), logs("PayLogs", 14))
+		w.write("shop.yaml", logs("PayLogs", 30))
 		w.kill("shop.yaml", retention)
 		u := w.open("").press("enter D Y").finish().press("esc enter")
 		killed := u.m.home.stacks[0].Interrupted
@@ -39,7 +42,8 @@ func TestWithoutItsPlanAReleaseListsTheResourcesOfItsJournal(t *testing.T) {
 			w.Fatalf("the plan was not pruned: %v", err)
 		}
 		w.must(os.RemoveAll(".reclaim/events"))
-		u.press("r").sees("RESULT UNKNOWN >? ~ PayLogs log group may have been updated no response")
+		u.press("r").sees("RESULT UNKNOWN ? ~ PayLogs log group may have been updated no response")
+		u.sees("more may have changed")
 	})
 }
 

@@ -106,7 +106,10 @@ func TestRollingBackSendsNoCreate(t *testing.T) {
 		inWorld(t, func(w *world) {
 			w.killBeforeCreate()
 			u := w.open("").press("enter "+answer).sees("all answered").press("Z").sees("Unlock shop?", "skip answer DebugRole")
-			u.picture("recovery-unlock").press("Y").sent().sees("Roll back")
+			if answer == "" {
+				u.picture("recovery-unlock")
+			}
+			u.press("Y").sent().sees("Roll back")
 			u.press("esc enter Z").sees("Roll back").asked(false) // No lock is left to ask about.
 			u.press("D Y").sent("UpdateRole")
 		})
