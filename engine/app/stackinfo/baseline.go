@@ -39,16 +39,16 @@ func baselineOf(basis record.Basis) Baseline {
 	return b
 }
 
-// among returns the changes of the baseline's inputs. Git lists only the folder of a submodule that has an input.
-func (b Baseline) among(changes []project.BlobChange) []project.BlobChange {
-	if b.Inputs == nil {
-		return changes
-	}
-	return lists.Filter(changes, func(c project.BlobChange) bool {
-		return slices.ContainsFunc(b.Inputs, func(input string) bool {
-			return project.IsAtOrBelow(input, c.Path) || project.IsAtOrBelow(c.Path, input)
-		})
+// isInput also holds for the folder of a submodule that has an input, because git lists only that folder.
+func (b Baseline) isInput(path string) bool {
+	return b.Inputs == nil || slices.ContainsFunc(b.Inputs, func(input string) bool {
+		return project.IsAtOrBelow(input, path) || project.IsAtOrBelow(path, input)
 	})
+}
+
+// among returns the changes of the baseline's inputs.
+func (b Baseline) among(changes []project.BlobChange) []project.BlobChange {
+	return lists.Filter(changes, func(c project.BlobChange) bool { return b.isInput(c.Path) })
 }
 
 // Baseline returns the files of the deploy that the stack runs. Its Commit is "" if that is not known.

@@ -72,6 +72,7 @@ type GapFinder struct {
 	clone *project.Clone
 
 	committed map[string][]project.BlobChange // by commit: how Head differs from it; only commits that the clone has
+	ranges    map[string]project.Range        // by commit, and by whether they have files
 	distances map[string]project.Distance     // by commit and inputs
 }
 
@@ -81,10 +82,13 @@ func (si *Reader) NewGapFinder() *GapFinder { return &GapFinder{si: si} }
 // findingTime is how long Find asks git new questions, so that the first answers show while a long history is read.
 const findingTime = time.Second
 
+// longestFinding ends a git that hangs. It is generous, because nobody waits for the answer.
+const longestFinding = time.Minute
+
 // Find returns the gaps of those stacks that git has an answer for. If isComplete is false, another call finds more.
 func (f *GapFinder) Find(ctx context.Context, stacks map[record.StackID][]Baseline) (gaps map[record.StackID]Gap, isComplete bool, _ error) {
 	deadline := f.si.Now().Add(findingTime)
-	ctx, cancel := context.WithTimeout(ctx, findingTime+project.GitTimeout)
+	ctx, cancel := context.WithTimeout(ctx, longestFinding)
 	defer cancel()
 	err := f.open(ctx)
 	if errors.Is(err, project.ErrNoGit) {
@@ -133,6 +137,7 @@ func (f *GapFinder) open(ctx context.Context) error {
 	if f.clone == nil || *clone != *f.clone {
 		f.clone = clone
 		f.committed = map[string][]project.BlobChange{clone.Head: nil}
+		f.ranges = map[string]project.Range{}
 		f.distances = map[string]project.Distance{}
 	}
 	return nil
@@ -197,10 +202,14 @@ func (f *GapFinder) gapFrom(ctx context.Context, id record.StackID, b Baseline, 
 		return Gap{HasEdits: true}, nil
 	}
 	d, err := remember(f.distances, fmt.Sprintf("%s %q", b.Commit, b.Inputs), q, func() (project.Distance, error) {
-		return f.clone.DistanceTo(ctx, b.Commit, b.Inputs)
+		withFiles := b.Inputs != nil
+		r, err := remember(f.ranges, fmt.Sprint(b.Commit, withFiles), q, func() (project.Range, error) {
+			return f.clone.RangeTo(ctx, b.Commit, withFiles)
+		})
+		return r.Count(b.isInput), err
 	})
 	gap := Gap{Lacks: d.OnlyInHead, Ahead: d.OnlyInOther, Newest: d.Newest, HasEdits: len(edits) > 0}
-	if gap.Lacks+gap.Ahead == 0 { // The files differ, as in a submodule, although git names no commit.
+	if gap.Lacks+gap.Ahead == 0 { // The files differ, as after an unusual merge, although git names no commit.
 		gap.Lacks = 1
 	}
 	return gap, err

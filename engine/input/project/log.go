@@ -59,7 +59,37 @@ func (c *Clone) Known(ctx context.Context, commits []string) ([]string, error) {
 	return lists.Filter(commits, func(id string) bool { return slices.Contains(lines, id+" commit") }), err
 }
 
-// A Distance counts the commits that only one of Head and another commit contains.
+// A Range has the commits that only one of Head and another commit contains, the newest first.
+type Range struct {
+	entries []LogEntry
+	files   map[string][]string // that each commit touches; nil unless they were asked for
+}
+
+// RangeTo lists the commits between another commit, which the clone must have, and Head. One Range with files serves
+// any number of stacks, because asking git for each stack's paths would compare all trees again each time.
+func (c *Clone) RangeTo(ctx context.Context, other string, withFiles bool) (r Range, err error) {
+	r.entries, err = c.log(ctx, "--left-right", other+"..."+c.Head, "--")
+	if err != nil || !withFiles || len(r.entries) == 0 {
+		return r, err
+	}
+	ids := lists.Map(r.entries, func(e LogEntry) string { return e.ID })
+	r.files = map[string][]string{}
+	for _, id := range ids {
+		r.files[id] = nil
+	}
+	out, err := runGit(ctx, c.Top, strings.Join(ids, "\n")+"\n", "diff-tree", "--stdin", "--root", "-r", "-c", "--name-only", "-z")
+	var commit string
+	for word := range strings.SplitSeq(out, "\x00") { // Each commit's ID precedes its files.
+		if _, isCommit := r.files[word]; isCommit {
+			commit = word
+		} else if word != "" {
+			r.files[commit] = append(r.files[commit], word)
+		}
+	}
+	return r, err
+}
+
+// A Distance counts commits of a Range.
 type Distance struct {
 	OnlyInHead, OnlyInOther int
 	Newest                  []LogEntry // the first of those in Head
@@ -68,14 +98,22 @@ type Distance struct {
 // listedCommits limits Distance.Newest.
 const listedCommits = 6
 
-// DistanceTo counts the commits that touch some paths. nil means every commit. The clone must have the other commit.
-func (c *Clone) DistanceTo(ctx context.Context, other string, paths []string) (d Distance, _ error) {
-	entries, err := c.log(ctx, slices.Concat([]string{"--left-right", other + "..." + c.Head, "--"}, paths)...)
-	inHead := lists.Filter(entries, func(e LogEntry) bool { return !e.isLeft })
-	d.OnlyInHead = len(inHead)
-	d.OnlyInOther = len(entries) - len(inHead)
-	d.Newest = slices.Clone(inHead[:min(len(inHead), listedCommits)])
-	return d, err
+// Count counts the commits that touch an input, or every commit if the Range has no files. A merge touches only the
+// files that differ from all its parents.
+func (r Range) Count(isInput func(path string) bool) (d Distance) {
+	for _, e := range r.entries {
+		switch {
+		case r.files != nil && !slices.ContainsFunc(r.files[e.ID], isInput):
+		case e.isLeft:
+			d.OnlyInOther++
+		default:
+			d.OnlyInHead++
+			if len(d.Newest) < listedCommits {
+				d.Newest = append(d.Newest, e)
+			}
+		}
+	}
+	return d
 }
 
 // The reasons why DiffCommand has nothing to show.
