@@ -121,12 +121,12 @@ func (all standing) lacks() string {
 		return ""
 	case gap.NeedsFetch:
 		return "?"
+	case gap.IsZero() && !all.leftOut:
+		return "0"
 	case all.isHeld:
 		return "held"
-	case gap.IsZero() && all.leftOut:
-		return "part"
 	case gap.IsZero():
-		return "0"
+		return "part"
 	}
 	cell := counted("%d", gap.Lacks) + counted("↓%d", gap.Ahead)
 	if gap.HasEdits {
@@ -166,7 +166,7 @@ func (all standing) text() (out widget.Text) {
 		gap = all.gap
 	}
 	switch {
-	case all.isHeld:
+	case all.isHeld && all.lacksSomething():
 		out.Say(theme.Warn, "The last deploy has left out what was rolled back. Press P to see it.")
 	case all.leftOut:
 		out.Say(theme.Warn, "The last run has left something out. Press P to see it.")

@@ -260,6 +260,12 @@ func TestZRollsBackOneStageOfARelease(t *testing.T) {
 				w.hasDelays("Prod", "3 1 1 1")
 				w.hasDelays("Dev", "3 1 90 1")
 				u.press("esc").askGit().sees("= Dev 0 ", "↑ Prod 2 ", good+" good").seesNo("mixed", "needs you")
+
+				w.setDelay("ApiB", 5)
+				w.commitAs("unrelated")
+				w.deployStages("Prod")
+				w.hasDelays("Prod", "3 5 1 1")
+				u.askGit().sees("Prod held ")
 			})
 		})
 	}

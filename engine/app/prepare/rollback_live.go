@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"reclaim/engine/app/workspace"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
@@ -144,6 +145,9 @@ func (sl *Selector) findRunToRollBack(ctx context.Context, run string) (record.S
 	if isUnknown := len(named) == 0 && nameErr == nil; isUnknown && len(all) > 0 {
 		names := lists.Unique(lists.Map(all, func(id record.StackID) string { return id.Name }))
 		err = fmt.Errorf("%w\n%s", err, words.RollbackStacks.With(workspace.ShortList(names)).String())
+	}
+	if len(named) > 0 && assembly.StageOfRuns(optional.Value(sl.Runs(ctx, named[0]))) == run {
+		err = words.StageIsNoRun.With(run, sl.Line("history", run))
 	}
 	lastChange := optional.Value(workspace.Read(ctx, sl.Workspace, func(v record.View) (words.Message, error) {
 		return release.DescribeLastChange(v, sl.Flags(), named...)
