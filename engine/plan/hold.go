@@ -27,6 +27,8 @@ type Hold struct {
 	IDs []string `json:"ids,omitempty"`
 	// IsReverted is set if the plan shows that the release was reverted, so that its deploy ends the hold.
 	IsReverted bool `json:"isReverted,omitempty"`
+	// IsUnfinished is set if the rollback was cut off or has failed. The approval then gives it up, even if nothing is held.
+	IsUnfinished bool `json:"isUnfinished,omitempty"`
 	// Rejected is the release's run in the stack that was rolled back. Only the command that plans reads it.
 	Rejected *record.Execution `json:"-"`
 }

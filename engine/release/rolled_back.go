@@ -104,7 +104,8 @@ func (l *deployLog) hadGoneLive(r *Rejection) bool {
 // Hold returns the rejection as a hold that has no resources yet.
 func (r *Rejection) Hold() plan.Hold {
 	first := r.Rollbacks[0]
-	return plan.Hold{Release: r.ID, Commit: r.Rejected.Basis.Git.Short(), User: first.Owner.User, At: first.Began.UTC(), Rejected: r.Rejected}
+	return plan.Hold{Release: r.ID, Commit: r.Rejected.Basis.Git.Short(), User: first.Owner.User, At: first.Began.UTC(),
+		IsUnfinished: r.Unfinished() != nil, Rejected: r.Rejected}
 }
 
 // Unfinished returns the last rollback if it was cut off or has failed, so that the release may still be in service.

@@ -195,7 +195,7 @@ func TestAKilledRollbackIsNotLive(t *testing.T) {
 	})
 }
 
-func TestADeployWithoutChangesSupersedesAKilledRollback(t *testing.T) {
+func TestAKilledRollbackIsOfferedUntilADeployIsApprovedToGiveItUp(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 30))
 		w.deploy("shop.yaml", logs("PayLogs", 7))
@@ -205,7 +205,11 @@ func TestADeployWithoutChangesSupersedesAKilledRollback(t *testing.T) {
 		time.Sleep(time.Minute)
 		w.killRun(func(ctx context.Context) func() { return w.apply(ctx, ci, back.Steps[0].Change) }, "DescribeLogGroups")
 		u := w.open("").press("enter D Y").finish().press("esc P").sees("D marks the deploy as complete")
-		u.press("D Y").sent().press("esc").sees("Stacks").seesNo("needs you", "+")
+		u.press("D Y").sent().press("esc").sees("Stacks", "rollback interrupted")
+		approved := command.PlanOf("shop.yaml", "")
+		approved.RolledBack = true
+		w.deployCommand(approved)
+		w.open("").sees("Stacks").seesNo("needs you", "+")
 	})
 }
 

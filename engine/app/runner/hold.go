@@ -76,7 +76,8 @@ func (p *Proposal) findEndedHolds() {
 	for _, part := range p.Parts {
 		for _, h := range part.Change.Plan.Holds {
 			isOfOwnRollback := h.Release != "" && h.Stage == ""
-			if isOfOwnRollback && (h.IsReverted || isApproved(h.Release, part.Change.Stage())) {
+			isGivenUp := h.IsUnfinished && part.Request.RolledBack && len(part.Request.Only) == 0
+			if isOfOwnRollback && (h.IsReverted || isGivenUp || isApproved(h.Release, part.Change.Stage())) {
 				part.endsHolds = append(part.endsHolds, h.Release)
 			}
 		}
