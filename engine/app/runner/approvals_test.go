@@ -52,6 +52,7 @@ func TestOnlyThePlansOwnResourcesCanBeAllowed(t *testing.T) {
 			}
 			continue
 		}
+		g.Allow(p, allowanceOf(c.allow))
 		var covers []string
 		for i := range p.Items {
 			if it := &p.Items[i]; it.CanRun() && len(it.Needs) > 0 && g.Covers(it) {
