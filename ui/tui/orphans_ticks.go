@@ -158,13 +158,16 @@ func (s *orphansScreen) toggleLeftovers(id record.StackID) {
 		return
 	}
 	s.setTicks(unticked, true)
-	if n := countUntickedData(own); n > 0 {
+	if n := s.countUntickedData(own); n > 0 {
 		s.tell(fmt.Sprint(n, " may hold data. Press space on each one that you want to delete."))
 	}
 }
 
-func countUntickedData(topics []*topic) int {
-	return len(lists.Filter(topics, func(t *topic) bool { return !isTicked(t) && t.orphan.DeleteConsent() == plan.OwnName }))
+// countUntickedData includes what must be emptied first, such as a bucket with objects.
+func (s *orphansScreen) countUntickedData(topics []*topic) int {
+	return len(lists.Filter(topics, func(t *topic) bool {
+		return !isTicked(t) && (t.orphan.DeleteConsent() == plan.OwnName || s.mustBeEmptied(t.orphan))
+	}))
 }
 
 // tickDead ticks the leftovers of destroyed stacks, and the previews that are known to be dead, within the filter.
@@ -181,7 +184,7 @@ func (s *orphansScreen) tickDead() {
 		bulk := lists.Filter(own, s.takesBulkTick)
 		s.setTicks(bulk, true)
 		ticked += len(bulk)
-		withData += countUntickedData(own)
+		withData += s.countUntickedData(own)
 	}
 	for _, t := range s.inView(isDeletedRecord) {
 		if a := t.answerTo(action.Delete, ""); a != nil && a.section == forgets && s.whyLocked(t) == "" {

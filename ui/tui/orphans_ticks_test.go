@@ -120,7 +120,7 @@ func TestNoBulkKeyTicksDataOrADeployedStack(t *testing.T) {
 		w.must(w.cloud.Do(full.write("a")))
 		w.fault(awssim.Denied, "DescribeImages", -1)
 
-		u := w.open("").press("o A").sees("Ticked 1", "1 still deployed", "may hold images", "about 0 messages", "empty it first")
+		u := w.open("").press("o A").sees("Ticked 1", "3 with data, 1 still deployed", "may hold images", "about 0 messages", "empty it first")
 		u.on("Full").refused("space").press("c").sees("Copied: https://console.aws.amazon.com/")
 		u.on("prod").press("space").seesNo("[x]").on("prod").press("space").on("Orders").press("3 B").sees("0 more answered").press("U")
 		u.press("D Y").sent("DeleteLogGroup")
