@@ -45,9 +45,9 @@ func TestARevertReplacesADeploymentWhoseFunctionWasDeleted(t *testing.T) {
 				const command = "deploy --stack web --move none "
 				good := strings.Replace(withCheckout(api(1, "Cart", "Order")), "[Cart, Order]", "[]", 1)
 				w.command(deploy.ExitDone, command, good)
-				w.command(deploy.ExitBlocked, command+"--allow-delete Order,OrderPath,Checkout,Role", api(2, "Cart"))
+				w.command(deploy.ExitBlocked, command+"--allow-delete Order,OrderPath,Checkout,Role"+keepsRevisions, api(2, "Cart"))
 
-				w.wantSays(w.command(deploy.ExitBlocked, command+"--all-or-nothing", good), words.Publishes)
+				w.wantSays(w.command(deploy.ExitBlocked, command+"--all-or-nothing"+keepsRevisions, good), words.Publishes)
 				w.wantNoCaveat(w.command(deploy.ExitDone, command+approval, good))
 				w.wantText(w.servedRoutes(), w.Cloud.State().Functions[0].Name)
 				w.wantText(w.command(deploy.ExitDone, command, good), "No changes.")
@@ -69,7 +69,7 @@ func TestARevertReplacesAPinnedDeploymentThatItsStagesReturnTo(t *testing.T) {
 		good := strings.Replace(withCheckout(withSecondStage(1, "Cart", "Order")), "[Cart, Order]", "[]", 1)
 		w.command(deploy.ExitDone, command, good)
 		const leavesRelease1 = "--allow-delete Order,OrderPath,Checkout,Role --allow-unguarded Checkout"
-		w.command(deploy.ExitBlocked, command+leavesRelease1, withSecondStage(2, "Cart"))
+		w.command(deploy.ExitBlocked, command+leavesRelease1+keepsRevisions, withSecondStage(2, "Cart"))
 
 		w.wantNoCaveat(w.command(deploy.ExitDone, command+"--allow-delete Release1,Release2", good))
 		w.wantText(w.servedRoutes(), w.Cloud.State().Functions[0].Name)

@@ -45,7 +45,7 @@ func TestTheApprovalOfAnOutdatedDeploymentNeedsNoExplanation(t *testing.T) {
 		const command = "deploy --stack web --move none "
 		good := strings.Replace(withCheckout(api(1, "Cart", "Order")), "[Cart, Order]", "[]", 1)
 		w.command(deploy.ExitDone, command, good)
-		w.command(deploy.ExitBlocked, command+"--allow-delete Order,OrderPath,Checkout,Role", api(2, "Cart"))
+		w.command(deploy.ExitBlocked, command+"--allow-delete Order,OrderPath,Checkout,Role"+keepsRevisions, api(2, "Cart"))
 
 		w.command(deploy.ExitDone, "deploy --allow-delete Release1,Release2 "+w.planWithoutWords(deploy.ExitDone, good), "")
 		w.wantText(w.servedRoutes(), w.Cloud.State().Functions[0].Name)

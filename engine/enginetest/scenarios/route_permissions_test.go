@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/event"
-	"reclaim/engine/words"
+	"reclaim/engine/plan"
 	"reclaim/providers/awssim"
 )
 
@@ -112,19 +112,28 @@ func TestARouteWaitsForTheApprovalOfItsPermission(t *testing.T) {
 			testtool.Long(t)
 			inWorld(t, func(w world) {
 				routes := []string{"POST /old", "POST /new", "PUT /new"}
-				w.command(deploy.ExitDone, deployWeb, api(0, routes[0]))
+				w.deployExcept(deploy.ExitDone, api(0, routes[0]))
 				for release := 1; release < len(routes); release++ {
 					before, after := routes[release-1], routes[release]
-					out := w.command(deploy.ExitBlocked, deployWeb+anyDelete, api(release, after))
-					w.wantSays(out, words.HoldsRoutes)
+					w.deployExcept(deploy.ExitBlocked, api(release, after), "Invoke")
 					w.wantLive(before, before)
 
-					w.wantNoCaveat(w.command(deploy.ExitDone, deployWeb+anyDelete+anyReplacement, api(release, after)))
+					w.deployExcept(deploy.ExitDone, api(release, after))
 					w.wantLive(after, after)
 				}
 			})
 		})
 	}
+}
+
+// deployExcept approves every change of a template, except those of some resources.
+func (w world) deployExcept(exit int, template string, ids ...string) {
+	w.Helper()
+	change, err := rig.Plan(w.Context(), w.App, rig.Request{Target: w.WriteFile("web.yaml", template), Moves: []string{plan.MoveNone}})
+	w.Must(err)
+	consent := rig.Approved(change)
+	consent.Approvals = slices.DeleteFunc(consent.Approvals, func(a plan.Approval) bool { return slices.Contains(ids, a.ID) })
+	w.Apply(change, consent, exit)
 }
 
 func TestARouteStaysOfflineIfItsPermissionFails(t *testing.T) {
@@ -167,8 +176,8 @@ func TestAnHTTPRouteWaitsForNoPermissionOfAFunctionThatItDoesNotCall(t *testing.
 	inWorld(t, func(w world) {
 		const other = `
   Other: {Type: AWS::ApiGatewayV2::Route, Properties: {ApiId: !Ref Api, RouteKey: GET /other}}`
-		w.command(deploy.ExitDone, deployWeb, withEditedHTTPRoute(1, "POST /old"))
-		w.command(deploy.ExitBlocked, deployWeb, withEditedHTTPRoute(2, "POST /new")+other)
+		w.deployExcept(deploy.ExitDone, withEditedHTTPRoute(1, "POST /old"))
+		w.deployExcept(deploy.ExitBlocked, withEditedHTTPRoute(2, "POST /new")+other, "Invoke")
 		w.wantLive("POST /old, GET /other", "POST /old")
 	})
 }
@@ -178,9 +187,8 @@ func TestOnlySelectsAStageWithItsPermission(t *testing.T) {
 	inWorld(t, func(w world) {
 		api := restAPIWithBody("*")
 		w.command(deploy.ExitDone, deployWeb, api(1, "POST /old"))
-		out := w.command(deploy.ExitBlocked, deployWeb+" --only Live", api(2, "POST /new"))
-		w.wantText(out, "--allow-replace Invoke")
-		w.wantLive("POST /old", "POST /old")
+		w.command(deploy.ExitDone, deployWeb+" --only Live", api(2, "POST /new"))
+		w.wantLive("POST /new", "POST /new")
 	})
 }
 
@@ -192,7 +200,7 @@ func TestYesAloneRollsARouteBackWithItsPermission(t *testing.T) { // S91
 	}{
 		"a REST API":        {restAPIWithBody("*"), deployWeb, deploy.ExitDone},
 		"an HTTP API":       {withEditedHTTPRoute, deployWeb, deploy.ExitDone},
-		"a kept deployment": {restAPIWithBody("*"), "deploy --stack web", deploy.ExitBlocked},
+		"a kept deployment": {restAPIWithBody("*"), "deploy --stack web" + keepsRevisions, deploy.ExitBlocked},
 	} {
 		t.Run(name, func(t *testing.T) {
 			testtool.Long(t)

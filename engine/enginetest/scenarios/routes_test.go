@@ -108,6 +108,10 @@ func (w world) lastRun() record.Execution {
 const (
 	deployWeb  = "deploy --stack web --allow-revisions --move none"
 	undoUpdate = " --undo-updates"
+
+	keepsRevisions = " --allow-revisions=false"
+	// aDayLater is when --yes no longer deletes what a live release has created.
+	aDayLater = 25 * time.Hour
 )
 
 func forEachRoutedAPI(t *testing.T, test func(w world, api routedAPI)) {
@@ -157,6 +161,7 @@ func TestARollbackRestoresTheStageWithoutAnApprovalToDelete(t *testing.T) { // S
 		w.command(deploy.ExitDone, deployWeb, api(1, "Cart"))
 		w.command(deploy.ExitDone, deployWeb, edited)
 		rollBack := "rollback " + w.lastRun().ID + undoUpdate
+		time.Sleep(aDayLater)
 
 		w.wantSays(w.command(deploy.ExitBlocked, rollBack, ""), words.RollbackKeepsRoute)
 		w.wantRoutes("Cart New", 2)
@@ -175,6 +180,7 @@ func TestARollbackWhoseDeploymentFailsCanStillTakeARouteOffTheStage(t *testing.T
 		w.command(deploy.ExitDone, deployWeb, api(1, "Cart"))
 		w.command(deploy.ExitDone, deployWeb, api(2, "Cart", "New"))
 		rollBack := "rollback " + w.lastRun().ID + undoUpdate
+		time.Sleep(aDayLater)
 
 		w.Cloud.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.Denied})
 		out := w.command(deploy.ExitBlocked, rollBack, "")
@@ -193,7 +199,7 @@ func TestTheRollbackOfAFailedReleaseRestoresTheStageWithOnlyYes(t *testing.T) { 
 		w.command(deploy.ExitError, deployWeb+anyDelete+" --allow-replace Cart", withOtherVerb+failsAfter("Release2"))
 		rollBack := "rollback " + w.lastRun().ID + undoUpdate + " --allow-revisions"
 		w.command(deploy.ExitBlocked, rollBack, "")
-		w.wantRoutes("Cart Old", 3)
+		w.wantRoutes("Cart Old", 2) // The new route is gone, and the replaced one waits for its approval.
 		w.command(deploy.ExitDone, rollBack+anyDelete+" --allow-replace Cart", "")
 		w.wantRoutes("Cart Old", 2)
 	})
