@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -98,7 +99,15 @@ func (l *deployLog) hadGoneLive(r *Rejection) bool {
 	rolledBackAt := r.Rollbacks[0].Began
 	wasUndone := func(a *attempt) bool { return a == own || a.runs[0].Began.Before(rolledBackAt) }
 	attempts := oldestFirst(lists.Filter(lists.Postorder([]*attempt{own}, (*attempt).successors), wasUndone))
-	return !attempts[len(attempts)-1].hasFailed()
+	last := attempts[len(attempts)-1]
+	return !last.hasFailed() || last.wasOnlyCutOff()
+}
+
+// wasOnlyCutOff reports whether the attempt was killed or cancelled, and no resource is known to have failed. People cancel
+// a job because what it has deployed so far is bad.
+func (a *attempt) wasOnlyCutOff() bool {
+	hasFailure := func(run *record.Execution) bool { return run.Counts[string(event.Failed)] > 0 }
+	return slices.ContainsFunc(a.runs, (*record.Execution).IsCutOff) && !slices.ContainsFunc(a.runs, hasFailure)
 }
 
 // Hold returns the rejection as a hold that has no resources yet.
