@@ -16,7 +16,13 @@ var optionalActions = []string{
 	"tag:UntagResources",
 }
 
-func (p Permission) isRequired() bool { return !slices.Contains(optionalActions, p.Action) }
+// countingActions show, on every resource, whether an orphan is empty. Without them, it is treated as holding data.
+var countingActions = []string{"dynamodb:Scan", "ecr:DescribeImages", "logs:DescribeLogStreams"}
+
+func (p Permission) isRequired() bool {
+	onlyCounts := p.Resource == "*" && slices.Contains(countingActions, p.Action)
+	return !onlyCounts && !slices.Contains(optionalActions, p.Action)
+}
 
 // isNeedlessWith reports whether the permission only stands in for one that the role has. Up to 0.6, both roles read a
 // secret's attachment with the secret's value, and so need not describe the secret.

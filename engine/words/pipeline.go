@@ -286,7 +286,7 @@ var (
 	PolicyCheckAdvises = define("policy.check-advises",
 		"The roles of %1 can deploy the app, but lack optional permissions. Without those for tags, a renamed resource "+
 			"can keep outdated ownership tags, and a new bucket of Reclaim's gets no tags. Without iam:GetRole, Reclaim "+
-			"does not replace a deleted API log role.")
+			"does not replace a deleted API log role. Without those that count data, no orphan is proven empty.")
 	PolicyPlannerExcess = define("policy.planner-excess",
 		"warning: every pull request can change resources or decrypt secrets, because the plan role of %1 has these "+
 			"actions on all resources: %2. Run reclaim init again, and have an administrator deploy the setup template")

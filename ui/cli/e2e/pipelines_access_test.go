@@ -235,7 +235,7 @@ func (p *teamProject) upgradePipeline() {
 	p.mergeThriceAndRollBack(func() {})
 
 	printed := p.laptop.exits(0, "policy", "--check", p.generated.SetupStack).stdout
-	if !testtool.Says(printed, words.PolicyCheckPassed.With("*")) {
+	if !testtool.Says(printed, words.PolicyCheckAdvises.With("*")) || !strings.Contains(printed, "logs:DescribeLogStreams") {
 		p.t.Errorf("the check prints:\n%s", printed)
 	}
 	p.init()
