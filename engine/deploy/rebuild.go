@@ -60,6 +60,9 @@ func (s *activeRun) recordSurvey(tx record.Tx, sv *plan.Survey) error {
 			baseline.Sealer = s.env.Sealer
 			r.Echo = diff.FirstEcho(baseline)
 		}
+		if r.Echo != nil {
+			r.Echo.IsOfRebuild = true
+		}
 		if err := tx.PutRecord(&r, s.step(record.StepPersist(r.ID), record.VerbRebuild)); err != nil {
 			return err
 		}

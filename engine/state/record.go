@@ -30,7 +30,8 @@ func RecordedKey(r *record.Record) resource.Key {
 // LacksParams reports whether a record was made from an existing object, as by a rebuild of the store, and has not been
 // deployed since. Such a record does not say which of the object's values are secrets (S32).
 func LacksParams(r *record.Record) bool {
-	wasWritten := r.Made() != nil || r.Echo != nil || r.Pending != nil
+	echoesWrite := r.Echo != nil && !r.Echo.IsOfRebuild
+	wasWritten := r.Made() != nil || echoesWrite || r.Pending != nil
 	return r.Status == record.Updating && !wasWritten
 }
 

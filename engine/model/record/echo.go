@@ -18,6 +18,8 @@ type Echo struct {
 	Before map[string]string `json:"before,omitempty"`
 	// NotApplied names the params whose last write the service acknowledged and ignored.
 	NotApplied []string `json:"notApplied,omitempty"`
+	// IsOfRebuild is set if a rebuild of the store has made the echo, and no write.
+	IsOfRebuild bool `json:"ofRebuild,omitempty"`
 }
 
 // ForgetReads clears what the record has learned about its object. Call it before the record gets another object.
