@@ -306,9 +306,18 @@ func (m *model) summary(s *stack) string {
 		if s.hasOnlyHistory() {
 			return "destroyed " + m.ago(cmp.Or(s.Last.Ended, s.Last.Began))
 		}
-		return "empty" + counted(", %d retained in AWS", s.Retained)
+		return emptyRemark(s)
 	}
 	return ""
+}
+
+// emptyRemark is the remark for stacks without resources.
+func emptyRemark(stacks ...*stack) string {
+	retained := 0
+	for _, st := range stacks {
+		retained += st.Retained
+	}
+	return "empty" + counted(", %d retained in AWS", retained)
 }
 
 // howItFailed names a stack's failure, or is "".

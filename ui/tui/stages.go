@@ -124,6 +124,8 @@ func (s *stacksScreen) rowOfStage(a *appRow) widget.Row {
 		row.Text = s.pendingWork(withPlansOf(first, a.stacks))
 	case first.state() == deployed:
 		s.showCommit(&row, a.stacks...)
+	case first.state() == empty: // Then all are, since no state is less urgent.
+		row.Text = emptyRemark(a.stacks...)
 	default:
 		row.Text = words.Join(": ", first.ID.Name, s.summary(first))
 	}

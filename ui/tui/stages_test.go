@@ -227,6 +227,39 @@ func TestTheKeysOfAStageCoverExactlyItsStacks(t *testing.T) {
 	})
 }
 
+func TestTheOrphansOfAStageIncludeThoseOfItsDestroyedStacks(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.stagedApp()
+		audit, carts := leftover{"Audit", "log group"}, leftover{"Carts", "table"}
+		w.put("app/assembly-Dev/Api.yaml", "Resources:\n  "+audit.yaml())
+		w.put("app/assembly-Dev/Data.yaml", "Resources:\n  "+carts.yaml())
+		w.put("synth.sh", `cp -R app/* "$CDK_OUTDIR"`)
+		for _, stack := range shopStacks {
+			w.put("app/assembly-Prod/"+stack+".yaml", "Resources:\n  "+logs(stack+"Logs", 7))
+		}
+		w.deployStages()
+		write := carts.write("basket")
+		w.byHand(write.Op, write.Params, nil)
+		w.open("").on("Dev").press("X D Y").enters("Dev").finish()
+
+		u := w.open("").on("Dev").sees("empty, 2 retained in AWS")
+		u.press("o").sees("of Dev", "Audit", "Carts").press("A D Y").finish()
+		w.wantDeleted(true, audit)
+
+		u = w.open("").on("Dev").sees("empty, 1 retained in AWS")
+		u.press("o").sees("of Dev", "Carts").seesNo("No orphans").press("esc")
+		u.on("Prod").press("o").sees("of Prod", "No orphans")
+		meant, err := w.as("dev").FindStacks(w.Context(), "Dev")
+		w.must(err)
+		if len(meant) != len(shopStacks) {
+			w.Errorf("Dev means %v, want both of its stacks", meant)
+		}
+
+		w.deployStages("Dev/Api")
+		w.open("").on("Dev").press("o").sees("of Dev", "Carts")
+	})
+}
+
 func TestAllStagesAreNeverTheDefault(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.stagedApp()

@@ -85,7 +85,7 @@ func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, erro
 		list.Stack, err = rp.FindStack(ctx, cmp.Or(q.Stack, prepare.StackOfFile(q.File)))
 		ids = []record.StackID{list.Stack}
 	case q.Stack != "":
-		ids, err = rp.FindStacks(ctx, q.Stack)
+		ids, err = rp.FindStacksWithDestroyed(ctx, q.Stack)
 		if len(ids) == 1 {
 			list.Stack = ids[0]
 		}

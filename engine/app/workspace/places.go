@@ -40,7 +40,10 @@ func PlaceOf(v record.View, id record.StackID) (Place, error) {
 	if err := record.SkipDamaged(err); err != nil {
 		return place, err
 	}
-	place.isDestroyed = record.DestroyedLast(runs)
+	place.isDestroyed, err = isDestroyed(v, id, runs)
+	if err != nil {
+		return place, err
+	}
 	run := assembly.PlacingRun(runs)
 	if run == nil && len(runs) > 0 {
 		return place, nil
@@ -61,6 +64,22 @@ func PlaceOf(v record.View, id record.StackID) (Place, error) {
 	}
 	place.Path = p.Template.App.Stack
 	return place, nil
+}
+
+// isDestroyed reports whether a stack was destroyed. It still is after a clean-up of its orphans, unless that has left a
+// record.
+func isDestroyed(v record.View, id record.StackID, runs []record.Execution) (bool, error) {
+	if record.DestroyedLast(runs) {
+		return true, nil
+	}
+	withoutCleanUps := lists.Filter(runs, func(e record.Execution) bool {
+		return !e.IsCleanUp() && e.Verb != record.VerbRestore && e.Verb != record.VerbForget
+	})
+	if !record.DestroyedLast(withoutCleanUps) {
+		return false, nil
+	}
+	records, unreadable, err := v.Records(id)
+	return len(records)+len(unreadable) == 0, err
 }
 
 func (p *Place) setSource(template string, basis record.Basis) {
@@ -147,12 +166,41 @@ func (ws *Workspace) FindStacks(ctx context.Context, typed string) ([]record.Sta
 	return found, nil
 }
 
-func (ws *Workspace) stacksPlacedAt(ctx context.Context, typed string) ([]record.StackID, error) {
+// FindStacksWithDestroyed is FindStacks, followed by the destroyed stacks that it leaves out. Those may have retained
+// resources. The result of FindStacks still decides which app and which scope a word means.
+func (ws *Workspace) FindStacksWithDestroyed(ctx context.Context, typed string) ([]record.StackID, error) {
+	ids, err := ws.FindStacks(ctx, typed)
+	if err != nil || ids[0].Matches(typed) {
+		return ids, err
+	}
+	places, err := ws.placesMeantBy(ctx, typed)
+	if err != nil {
+		return nil, err
+	}
+	found := lists.Filter(places, func(p Place) bool { return slices.Contains(ids, p.ID) })
+	for _, p := range places {
+		isNameTaken := slices.ContainsFunc(found, func(other Place) bool { return other.Name == p.Name })
+		isOfMeantApp := assembly.IsPattern(typed) || slices.ContainsFunc(found, p.IsOfSameApp)
+		if p.isDestroyed && isOfMeantApp && !isNameTaken {
+			ids = append(ids, p.ID)
+		}
+	}
+	return ids, nil
+}
+
+func (ws *Workspace) placesMeantBy(ctx context.Context, typed string) ([]Place, error) {
 	places, err := ws.Places(ctx)
 	if err != nil {
 		return nil, err
 	}
-	meant := assembly.Meant(places, func(p Place) assembly.Place { return p.Place }, typed)
+	return assembly.Meant(places, func(p Place) assembly.Place { return p.Place }, typed), nil
+}
+
+func (ws *Workspace) stacksPlacedAt(ctx context.Context, typed string) ([]record.StackID, error) {
+	meant, err := ws.placesMeantBy(ctx, typed)
+	if err != nil {
+		return nil, err
+	}
 	meant = lists.Or(lists.Filter(meant, func(p Place) bool { return !p.isDestroyed }), meant)
 	if AreOfSeveralApps(meant) {
 		folder := optional.Value(ws.Getwd())
