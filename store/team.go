@@ -236,7 +236,7 @@ func (s *Store) Copy() *record.Copy {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	c := &record.Copy{URL: t.URL, AsOf: t.asOf}
+	c := &record.Copy{URL: t.URL, AsOf: t.asOf, IsPending: t.polled.IsZero() && !t.Offline}
 	if t.problem != nil {
 		c.Problem = t.problem.Error()
 	}

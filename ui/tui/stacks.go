@@ -120,7 +120,12 @@ func (s *stacksScreen) tick() {
 	isFirst := s.byID == nil
 	poll(&s.view, &s.stackPoll, func(ctx context.Context) (now snapshot, err error) {
 		now.stacks = known.stacks
+		// The copy is described before it is read, so that a refresh that ends meanwhile cannot vouch for older stacks.
+		now.teamCopy = s.app.StoreCopy()
 		now.revision, err = s.app.StackInfo.Revision(ctx)
+		if now.teamCopy == nil { // Revision may have opened the store.
+			now.teamCopy = s.app.StoreCopy()
+		}
 		if now.revision == "" || now.revision != known.revision {
 			now.stacks, err = s.app.StackInfo.Stacks(ctx)
 		}
@@ -128,7 +133,6 @@ func (s *stacksScreen) tick() {
 		if isFirst && err == nil {
 			now.recent, err = s.app.StackInfo.RecentCommands(ctx)
 		}
-		now.teamCopy = s.app.StoreCopy()
 		return now, err
 	}, func(now snapshot, err error) {
 		if errors.Is(err, record.ErrNoStore) { // somebody without a store has no stacks yet

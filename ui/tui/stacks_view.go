@@ -256,14 +256,24 @@ func (s *stacksScreen) frame() widget.Frame {
 		f.Facts = []widget.Span{plain("no stacks yet")}
 		f.Status = dim("nothing read from AWS yet")
 	}
-	if s.snapshot.teamCopy != nil {
-		f.Count = "team store, read " + s.ago(s.snapshot.teamCopy.AsOf)
-	}
+	f.Count = s.copyLabel()
 	if len(listed) >= manyStacks {
 		f.Count = words.Join("; ", f.Count, s.orderHint())
 	}
 	f.Detail, s.command = s.detail()
 	return f
+}
+
+// copyLabel says how current the list of a team store is. It is "" for a local store.
+func (s *stacksScreen) copyLabel() string {
+	switch c := s.snapshot.teamCopy; {
+	case c == nil:
+		return ""
+	case c.IsPending:
+		return "cached copy, reading the team store…"
+	default:
+		return "team store, read " + s.ago(c.AsOf)
+	}
 }
 
 func (s *stacksScreen) detail() (d widget.Detail, sameAs string) {

@@ -15,6 +15,8 @@ type Copy struct {
 	AsOf time.Time `json:"asOf"` // when the copy was last refreshed
 	// Problem says why a later refresh failed, or is "".
 	Problem string `json:"problem,omitempty"`
+	// IsPending is set until this process's first refresh has ended. The copy is then what an earlier process has left.
+	IsPending bool `json:"-"`
 }
 
 // Transfer is the result of moving or restoring a store.
