@@ -6,7 +6,6 @@ import (
 	"sync"
 
 	"reclaim/engine/model/record"
-	"reclaim/engine/support/lists"
 )
 
 // A stack's runs, tombstones and journal grow with every release, and one command asks for them many times. All readers
@@ -31,7 +30,7 @@ type listSlot[T any] struct {
 	untouched *decodedList[T] // a second decoding, which only the guard sees
 }
 
-// A decodedList has one stack's rows of a table. It never changes.
+// A decodedList has one stack's rows of a table. It never changes once it is shared.
 type decodedList[T any] struct {
 	hash      uint64 // of all keys and stored bytes
 	rows      []T
@@ -135,11 +134,25 @@ func decodeList[T any](v *view, t table[T], stack record.StackID, stored storedR
 	list.rows = slices.Clip(rows[:len(hashes)]) // Without spare room, a caller's append makes a copy.
 	list.rowHashes = hashes
 	if t.order != nil {
-		order := t.order(list.rows)
-		list.rows = lists.Map(order, func(i int) T { return rows[i] })
-		list.rowHashes = lists.Map(order, func(i int) uint64 { return hashes[i] })
+		list.reorder(t.order(list.rows))
 	}
 	return list
+}
+
+// reorder moves the row at order[i] to index i, and overwrites order. It swaps rows in place, because a second list of
+// runs would take over a kilobyte for each.
+func (l *decodedList[T]) reorder(order []int) {
+	for start := range order {
+		at := start
+		for order[at] != start {
+			from := order[at]
+			l.rows[at], l.rows[from] = l.rows[from], l.rows[at]
+			l.rowHashes[at], l.rowHashes[from] = l.rowHashes[from], l.rowHashes[at]
+			order[at] = at
+			at = from
+		}
+		order[at] = at
+	}
 }
 
 // rowsByHash returns nil for a nil list.
