@@ -4,14 +4,15 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // CodeOfOldNote returns the code of a plan's or a tombstone's note that a release up to f96a5876 stored as text only.
 // It recognizes the notes that Reclaim treats specially, and returns "" for any other.
 func CodeOfOldNote(text string) Code {
-	matchesText := func(sentence string) bool { return matchesSentence(sentence, text) }
+	matchesText := func(fixed []string) bool { return matchesSentence(fixed, text) }
 	for _, code := range oldNotes {
-		if matchesText(sentences[code]) || slices.ContainsFunc(formerSentences[code], matchesText) {
+		if slices.ContainsFunc(splitOldNotes()[code], matchesText) {
 			return code
 		}
 	}
@@ -29,9 +30,20 @@ var oldNotes = []Code{
 
 var argument = regexp.MustCompile(`%[1-9]`)
 
-// matchesSentence reports whether a text is the sentence, with any arguments.
-func matchesSentence(sentence, text string) bool {
-	fixed := argument.Split(sentence, -1)
+// splitOldNotes returns the wordings of each old note, split at their arguments. It splits them only once, because the
+// note of every tombstone is compared with them.
+var splitOldNotes = sync.OnceValue(func() map[Code][][]string {
+	split := map[Code][][]string{}
+	for _, code := range oldNotes {
+		for _, sentence := range append([]string{sentences[code]}, formerSentences[code]...) {
+			split[code] = append(split[code], argument.Split(sentence, -1))
+		}
+	}
+	return split
+})
+
+// matchesSentence reports whether a text consists of a sentence's fixed parts, with any arguments between them.
+func matchesSentence(fixed []string, text string) bool {
 	text, found := strings.CutPrefix(text, fixed[0])
 	if len(fixed) == 1 {
 		return found && text == ""
