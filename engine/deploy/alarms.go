@@ -73,8 +73,11 @@ func (r *Request) needsWatch() bool { return len(r.Plan.Watch.Alarms) > 0 && r.p
 
 // owesWatch reports whether a plan has alarms, and an earlier deploy, other than run, has not passed its alarm watch.
 func owesWatch(runs []record.Execution, p *plan.Plan, run string) bool {
-	earlier := lists.Filter(runs, func(e record.Execution) bool { return e.ID != run })
-	return len(p.Watch.Alarms) > 0 && record.Unwatched(earlier) != nil
+	if len(p.Watch.Alarms) == 0 {
+		return false
+	}
+	earlier := slices.DeleteFunc(slices.Clone(runs), func(e record.Execution) bool { return e.ID == run })
+	return record.Unwatched(earlier) != nil
 }
 
 // begin reads the alarms before the first write, and reports whether the run may continue. It stops watching the alarms

@@ -86,7 +86,7 @@ func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execut
 	}
 	for _, name := range undone[0].Basis.AppStacks {
 		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}))
-		runs = withoutRolledBack(lists.Filter(runs, mayChangeRelease))
+		runs = withoutRolledBack(slices.DeleteFunc(slices.Clone(runs), keepsRelease))
 		began := firstInEffect(runs, isUndone)
 		if began < 0 || !isUndone(runs[len(runs)-1]) {
 			continue // The release never ran here, or was rolled back, or another command has followed, such as a hotfix.
@@ -104,10 +104,10 @@ func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execut
 	return standing
 }
 
-// mayChangeRelease is false for the runs that leave a stack with the release that it had: recoveries, moves between
+// keepsRelease is true for the runs that leave a stack with the release that it had: recoveries, moves between
 // stacks, and refused runs.
-func mayChangeRelease(run record.Execution) bool {
-	return run.Verb != record.VerbRecover && run.Verb != record.VerbMove && !run.Refused
+func keepsRelease(run record.Execution) bool {
+	return run.Verb == record.VerbRecover || run.Verb == record.VerbMove || run.Refused
 }
 
 // deployCommands lists deploy commands of an app. Each command is represented by the run of one of its stacks.

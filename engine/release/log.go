@@ -19,16 +19,18 @@ type Entry struct {
 // Log returns what has run in some stacks, the newest command first. A run that names no release is a command of its own.
 func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 	var entries []*Entry
-	entryOf := map[string]*Entry{} // by CommandID
+	entryOf := map[string]*Entry{}             // by CommandID
+	runsOf := map[*Entry][]*record.Execution{} // A run is large, so it is copied only once, after sorting.
 	for _, stack := range stacks {
 		runs, err := v.Executions(stack)
 		if err != nil {
 			return nil, err
 		}
 		var entry *Entry // of the stack's previous run
-		for _, run := range runs {
+		for i := range runs {
+			run := &runs[i]
 			if run.Verb == record.VerbRecover && entry != nil {
-				entry.Recoveries = append(entry.Recoveries, run)
+				entry.Recoveries = append(entry.Recoveries, *run)
 				continue
 			}
 			entry = entryOf[run.CommandID()]
@@ -37,12 +39,14 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 				entryOf[run.CommandID()] = entry
 				entries = append(entries, entry)
 			}
-			entry.Runs = append(entry.Runs, run)
-			entry.Reversal = newerReversal(entry.Reversal, ReversalOf(&run, runs))
+			runsOf[entry] = append(runsOf[entry], run)
+			entry.Reversal = newerReversal(entry.Reversal, ReversalOf(run, runs))
 		}
 	}
 	for _, entry := range entries {
-		slices.SortStableFunc(entry.Runs, func(a, b record.Execution) int { return cmp.Or(a.Began.Compare(b.Began), turnOf(&a)-turnOf(&b)) })
+		runs := runsOf[entry]
+		slices.SortStableFunc(runs, func(a, b *record.Execution) int { return cmp.Or(a.Began.Compare(b.Began), turnOf(a)-turnOf(b)) })
+		entry.Runs = lists.Map(runs, func(run *record.Execution) record.Execution { return *run })
 	}
 	slices.Reverse(entries)
 	slices.SortStableFunc(entries, func(a, b *Entry) int { return b.Runs[0].Began.Compare(a.Runs[0].Began) })

@@ -192,17 +192,18 @@ func (h *History) readCFNTombstones(v record.View, tombstones []record.Tombstone
 func (h *History) LeftByTrials() []*record.Tombstone { return h.trials }
 
 // otherTombstones returns the tombstones of the other stacks in the scope.
-func (h *History) otherTombstones(v record.View) (tombstones []record.Tombstone, _ error) {
+func (h *History) otherTombstones(v record.View) ([]record.Tombstone, error) {
 	stacks, err := v.Stacks()
+	var byStack [][]record.Tombstone
 	for _, other := range stacks {
 		if other.Scope != h.stack.ID.Scope || other == h.stack.ID {
 			continue
 		}
 		theirs, err := v.Tombstones(other)
 		h.unread = h.unread || err != nil
-		tombstones = append(tombstones, theirs...)
+		byStack = append(byStack, theirs)
 	}
-	return tombstones, err
+	return slices.Concat(byStack...), err
 }
 
 // readJournal finds the last journal step of each resource. It also fills in DroppedFrom on tombstones written by

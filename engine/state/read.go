@@ -136,6 +136,7 @@ func (s *Stack) readOthers(v record.View) error {
 		return err
 	}
 	var records [][]record.Record
+	var retained []*record.Tombstone
 	for _, other := range all {
 		if other.Scope != s.ID.Scope || other == s.ID {
 			continue
@@ -155,8 +156,9 @@ func (s *Stack) readOthers(v record.View) error {
 		if err != nil {
 			return err
 		}
-		s.OthersRetained = append(s.OthersRetained, lists.Filter(tombstones, func(t record.Tombstone) bool { return t.Why == record.WhyRetained })...)
+		retained = append(retained, lists.Where(tombstones, func(t *record.Tombstone) bool { return t.Why == record.WhyRetained })...)
 	}
+	s.OthersRetained = lists.Map(retained, func(t *record.Tombstone) record.Tombstone { return *t })
 	s.Others = slices.Concat(records...)
 	return nil
 }

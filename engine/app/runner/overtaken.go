@@ -91,7 +91,7 @@ func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, selected *pl
 		if err := cmp.Or(recordsErr, runsErr); err != nil || len(bad) > 0 { // A run refuses unusable records itself.
 			return err
 		}
-		runs = lists.Filter(runs, func(e record.Execution) bool { return e.ID != ownRun && !e.Refused })
+		runs = slices.DeleteFunc(slices.Clone(runs), func(e record.Execution) bool { return e.ID == ownRun || e.Refused })
 		pending, err := move.Pending(v, c.Plan.Stack.Scope, c.Plan.Moves)
 		if err != nil || len(pending) > 0 || completedLast(c.Plan, runs) {
 			return err

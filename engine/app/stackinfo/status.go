@@ -192,11 +192,11 @@ func (si *Reader) status(v record.View, id record.StackID, shared statusCache) (
 	lock, lockErr := si.LockOf(v, id)
 	tombstones, tombstoneErr := v.Tombstones(id)
 	moving := record.Moving(tombstones)
-	_, unconfirmed := record.SplitTombstones(tombstones)
+	unconfirmed := lists.Where(tombstones, func(t *record.Tombstone) bool { return t.Unconfirmed() })
 	tombstones, ownerErr := recovery.WithoutTakenOver(v, si.Types.Lookup, recovery.OrphanTombstones(tombstones, records),
 		func(t *record.Tombstone) *record.Tombstone { return t })
 	s := Status{ID: id, Lock: lock, Unreadable: bad, Moving: moving, Tombstones: len(tombstones), Unconfirmed: len(unconfirmed), Counts: map[record.Status]int{}}
-	s.Retained = len(lists.Filter(tombstones, func(t record.Tombstone) bool { return t.Why == record.WhyRetained }))
+	s.Retained = len(lists.Where(tombstones, func(t *record.Tombstone) bool { return t.Why == record.WhyRetained }))
 	s.mayHaveOrphans = slices.ContainsFunc(tombstones, func(t record.Tombstone) bool { return !t.Deleted() || t.Note != record.NoteUnanswered })
 	for i := range records {
 		r := &records[i]

@@ -20,7 +20,7 @@ import (
 )
 
 // releaseBudgets say how many bytes a further release of three stacks may add to a command, with a fifth of a destroyed
-// preview. They are about 15% above what was measured, and include the second decoding by the store's guard.
+// preview. They are 5% to 20% above what was measured, and include the second decoding by the store's guard.
 // If a change exceeds a budget, profile the command and remove waste, instead of raising the budget.
 var releaseBudgets = map[string]int64{
 	"status":          77_000,
@@ -28,7 +28,7 @@ var releaseBudgets = map[string]int64{
 	"orphans":         92_000,
 	"orphans --check": 315_000,
 	"plan":            80_000,
-	"deploy":          115_000,
+	"deploy":          100_000,
 	"rollback":        120_000,
 }
 
