@@ -48,12 +48,13 @@ func TestARollbackRunsWithoutAConsumerThatIsUnticked(t *testing.T) {
 	})
 }
 
-func TestARollbackSaysHowToRestoreOutboundTraffic(t *testing.T) {
+func TestARollbackSaysThatItRestoresOutboundTraffic(t *testing.T) {
 	inWorld(t, func(w *world) {
 		for _, rules := range []string{"", ", SecurityGroupEgress: [{IpProtocol: udp, FromPort: 53, ToPort: 53, CidrIp: 10.0.0.2/32}]"} {
 			w.deploy("shop.yaml", "Web: {Type: AWS::EC2::SecurityGroup, Properties: {GroupDescription: web"+rules+"}}")
 			time.Sleep(time.Hour)
 		}
-		w.open("").size(100, 24).press("Z").on("Web").sees("would cut all traffic").sees("0.0.0.0/0")
+		u := w.open("").size(100, 24).press("Z").on("Web").sees("OPENS ACCESS", "0.0.0.0/0", "restores the default rule")
+		u.press("D Y").sent("AuthorizeSecurityGroupEgress", "RevokeSecurityGroupEgress")
 	})
 }

@@ -60,7 +60,7 @@ func TestARollbackFromTheHistoryIsReviewedFirst(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
-		w.open("").press("h Z D").sees("0 of 1 ticked").sent().press("space D Y").sent("DeleteRole")
+		w.open("").press("h Z").sees("1 of 1 ticked").sent().press("D").sees("deletes the role").sent().press("Y").sent("DeleteRole")
 	})
 }
 
@@ -140,6 +140,6 @@ func TestARefreshedRollbackIsStillARollback(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
-		w.open("").press("h Z r").sees("0 of 1 ticked").press("space").size(200, 50).sees("reclaim rollback").press("D Y").sent("DeleteRole")
+		w.open("").press("h Z r").sees("1 of 1 ticked").size(200, 50).sees("reclaim rollback").press("D Y").sent("DeleteRole")
 	})
 }
