@@ -129,8 +129,8 @@ func onStack(run func(*session, context.Context, record.StackID) error) body {
 
 const inferredHelp = `
 
-STACK can also be a template file, a CDK stage such as Prod, or a pattern such as
-'Prod/*'. With only one stack, you can leave it out.`
+STACK can also be a template file, a CDK stage such as Prod, or a pattern such
+as 'Prod/*'. With only one stack, you can leave it out.`
 
 // onInferredStack is onStack for a command that changes nothing, and so may infer its stack.
 func onInferredStack(run func(*session, context.Context, record.StackID) error) body {
