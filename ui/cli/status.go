@@ -21,7 +21,8 @@ var statusCommand = spec{
 	long: `Reads only the store. It exits 0 even if a stack needs attention; use "reclaim
 recover STACK" for an exit code. With --json the result is always a list.
 
-STACK can also be a CDK stage such as Prod, or a pattern such as 'Prod/*'.`,
+STACK can also be a CDK stage such as Prod, or a pattern such as 'Prod/*'.
+After --, it must be the name of one stack.`,
 	flags: "follow",
 	run:   (*session).status,
 }
@@ -80,6 +81,8 @@ func (s *session) status(ctx context.Context) error {
 		return errors.New("--follow has no JSON form. Use deploy --events FILE, or poll status --json")
 	case s.opt.follow:
 		return onInferredStack((*session).follow)(s, ctx)
+	case len(s.args) > 0 && s.cmd.ArgsLenAtDash() == 0:
+		return onInferredStacks((*session).namedStackStatus)(s, ctx)
 	case len(s.args) > 0:
 		return onInferredStacks((*session).stackStatus)(s, ctx)
 	}
@@ -99,6 +102,16 @@ func (s *session) status(ctx context.Context) error {
 	s.rep.text += "\n" + s.page().Stacks(stacks)
 	s.rep.result = lists.Map(stacks, func(stack stackinfo.Status) stackJSON { return stackToJSON(&stack, nil) })
 	return err
+}
+
+// namedStackStatus accepts only a stack's name. Generated pipelines check the input of a destroy with it, because a
+// pattern, a stage or a CDK path would run the app with the deploy role, and might destroy several stacks.
+func (s *session) namedStackStatus(ctx context.Context, ids []record.StackID) error {
+	if !ids[0].Matches(s.arg(0)) {
+		names := lists.Map(ids, func(id record.StackID) string { return s.app.ShortName(ctx, id) })
+		return words.NameOneStack.With(s.arg(0), workspace.ShortList(names))
+	}
+	return s.stackStatus(ctx, ids)
 }
 
 func (s *session) stackStatus(ctx context.Context, ids []record.StackID) error {
