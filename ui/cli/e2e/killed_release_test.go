@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -64,7 +65,8 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 	}{
 		"continued":                        {key: "P", wantRelease: 2},
 		"rolled back":                      {key: "Z", wantRelease: 1},
-		"planned from another commit":      {otherCommit: true, key: "P", wantRelease: 3},
+		"planned from another commit":      {otherCommit: true, key: "F", wantRelease: 3},
+		"finished from another commit":     {otherCommit: true, key: "P", wantRelease: 2},
 		"continued elsewhere":              {elsewhere: true, key: "P", wantRelease: 2},
 		"rolled back elsewhere, and later": {elsewhere: true, otherCommit: true, key: "Z", wantRelease: 1},
 	} {
@@ -103,12 +105,13 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 			var commits []string
 			if c.otherCommit {
 				commits = []string{w.commitRelease(3), second}
-				offer = "P plan this folder…"
+				offer = "P finish " + second + "…"
 			}
 
 			s := w.terminal(80, 24)
 			s.command("reclaim")
-			s.shows(">! reclaim.yaml", first+"  mixed", second+" not started")
+			s.shows(">! reclaim.yaml", second+" not started")
+			s.until("shows api as mixed", s.text, regexp.MustCompile(`api +\d +mixed +\S+ +`+first).MatchString)
 			s.key("Enter", state, offer, first+" → "+second, "1 edit live, 1 unknown, 1 edit and 1 stack not started",
 				"? ~  api   Role0", "· ~  api   Route", "web   the whole stack", "✓ ~  data  Schema")
 			s.confirmsAfter(c.key)
@@ -117,7 +120,7 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 				s.command("runner-7")
 			}
 			s.shows("ticked", "planned just now")
-			if c.key == "P" {
+			if c.key == "F" {
 				s.shows(commits...)
 			}
 			s.confirms()
@@ -161,7 +164,8 @@ func TestStoryAKilledCDKReleaseIsContinuedFromAFreshClone(t *testing.T) {
 	s := otherProject.terminal(80, 24)
 	s.command("reclaim")
 	s.shows(" * cdk.json", ">? api", "1 needs you")
-	s.key("Enter", "run this in a checkout of "+commit)
+	s.key("Enter", "P finish "+commit+"…")
+	s.key("F", "run this in a checkout of "+commit)
 
 	s = clone().terminal(80, 24)
 	w.commitRelease(3) // The first checkout still exists, and must not be planned.
