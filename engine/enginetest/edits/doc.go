@@ -62,7 +62,8 @@
 // differs from the template if and only if a caveat names its deployment, which must then be pinned, and no stage calls a
 // deleted function. The routes are methods or a Body, and may call
 // functions. A deployment's logical ID is generated, alternates or never changes, and its DependsOn may be missing. Releases
-// fail, lack the approval of a delete, and are reverted or rolled back.
+// fail, lack the approval of a delete, and are reverted or rolled back. No template describes a deploy that left an edit out,
+// so after a rollback to one, each stage must serve what it served then, unless a caveat names its deployment.
 //
 // # Keeping and undoing drift
 //

@@ -70,10 +70,13 @@ type apiTeam struct {
 	namings        []apiNaming // for each stage
 
 	commits []apiCommit
+	// servedAfterPart has the routes of each stage after the runs that left an edit out, which no commit describes.
+	servedAfterPart map[string][]map[string]apiRoute
 }
 
 func newAPITeam(w *library.World, seed int) *apiTeam {
 	a := &apiTeam{World: w, random: rand.New(rand.NewPCG(uint64(seed), 0))}
+	a.servedAfterPart = map[string][]map[string]apiRoute{}
 	a.hasBody = a.oneIn(4)
 	a.hasStageName = a.oneIn(3)
 	a.lacksDependsOn = a.oneIn(3)
@@ -207,7 +210,7 @@ func (a *apiTeam) release(c apiCommit) (run string) {
 		flags += " --on-failure rollback"
 	}
 	_, out := a.deploy(a.template(c, failsLast), flags)
-	return runInOutput.FindString(out)
+	return firstGroup(runLine, out)
 }
 
 // rollBack rolls a release back, at first perhaps without approving the deletes of its routes.
@@ -250,15 +253,27 @@ func (a *apiTeam) withPinsRenamed(c apiCommit) apiCommit {
 	return c
 }
 
+// deploy always approves a release that was rolled back, because the team commits on top of such releases.
 func (a *apiTeam) deploy(template, flags string) (exit int, out string) {
 	a.Log(template)
-	return a.command("deploy --stack shop --move none "+flags, a.WriteFile("shop.yaml", template))
+	return a.command("deploy --stack shop --move none --allow-overwrite rolled-back "+flags, a.WriteFile("shop.yaml", template))
 }
 
 var (
 	caveatLine  = regexp.MustCompile(`(?m)^caveat: .*`)
-	runInOutput = regexp.MustCompile(`\be-[0-9a-f]{8}\b`)
+	runLine     = regexp.MustCompile(`(?m)^run (e-[0-9a-f]{8})\b`)
+	targetNote  = regexp.MustCompile(`the stack is rolled back to (e-[0-9a-f]{8})\b`)
+	leftOutEdit = regexp.MustCompile(`(?m)^ +(blocked|skipped) +(create|update|replace) `)
 )
+
+// firstGroup returns the first group of a pattern's first match, or "".
+func firstGroup(pattern *regexp.Regexp, text string) string {
+	match := pattern.FindStringSubmatch(text)
+	if match == nil {
+		return ""
+	}
+	return match[1]
+}
 
 // command runs a command, and checks the stages if it succeeds.
 func (a *apiTeam) command(line string, more ...string) (exit int, out string) {
@@ -269,46 +284,77 @@ func (a *apiTeam) command(line string, more ...string) (exit int, out string) {
 	time.Sleep(time.Hour)
 	out = stdout.String() + stderr.String()
 	a.Logf("%s exits %d:\n%s", line, exit, out)
-	if exit == 0 {
-		a.checkStages(strings.Join(caveatLine.FindAllString(out, -1), "\n"))
+	caveats := strings.Join(caveatLine.FindAllString(out, -1), "\n")
+	servedAtTarget, returnsToPart := a.servedAfterPart[firstGroup(targetNote, out)]
+	switch {
+	case exit == 0 && returnsToPart:
+		a.checkStagesAreBack(servedAtTarget, caveats)
+	case exit == 0:
+		a.checkStages(caveats)
+	}
+	if run := firstGroup(runLine, out); run != "" && (returnsToPart || leftOutEdit.MatchString(out)) {
+		a.servedAfterPart[run] = a.served()
 	}
 	return exit, out
 }
 
-func (a *apiTeam) checkStages(caveats string) {
-	cloud := a.Cloud.State()
-	live := func(typ string) []*awssim.Resource {
-		return lists.Filter(cloud.Resources, func(r *awssim.Resource) bool { return r.Type == typ && r.GoneAt.IsZero() })
+func (a *apiTeam) live(typ string) []*awssim.Resource {
+	return lists.Filter(a.Cloud.State().Resources, func(r *awssim.Resource) bool { return r.Type == typ && r.GoneAt.IsZero() })
+}
+
+// served returns the routes of each stage.
+func (a *apiTeam) served() []map[string]apiRoute {
+	stages := a.live("AWS::ApiGateway::Stage")
+	if len(stages) != len(a.namings) {
+		a.Fatalf("the API has %d stages, want %d", len(stages), len(a.namings))
 	}
-	number, err := strconv.Atoi(models.Text(live("AWS::ApiGateway::RestApi")[0].Model, "Description"))
+	routes := make([]map[string]apiRoute, len(stages))
+	for _, stage := range stages {
+		index, err := strconv.Atoi(strings.TrimPrefix(models.Text(stage.Model, "StageName"), "stage"))
+		a.Must(err)
+		routes[index] = routesServedBy(a.Cloud.State(), stage)
+	}
+	return routes
+}
+
+// checkStagesAreBack checks a rollback to a partial deploy: each stage serves what it served then, or a caveat names it.
+func (a *apiTeam) checkStagesAreBack(want []map[string]apiRoute, caveats string) {
+	for index, got := range a.served() {
+		deployment := "Deployment" + strconv.Itoa(index)
+		if !maps.Equal(got, want[index]) && !strings.Contains(caveats, deployment) {
+			a.Fatalf("no caveat names %s\nits stage serves  %v\nand it served     %v", deployment, got, want[index])
+		}
+		a.checkFunctionsExist(deployment, got)
+	}
+}
+
+func (a *apiTeam) checkStages(caveats string) {
+	number, err := strconv.Atoi(models.Text(a.live("AWS::ApiGateway::RestApi")[0].Model, "Description"))
 	a.Must(err)
 	commit := a.commits[number]
 	want := map[string]apiRoute{}
 	for name, route := range commit.routes {
 		want["GET /"+name] = route
 	}
-	stages := live("AWS::ApiGateway::Stage")
-	if len(stages) != len(commit.deployments) {
-		a.Fatalf("the API has %d stages, want %d", len(stages), len(commit.deployments))
-	}
-	for _, stage := range stages {
-		index, err := strconv.Atoi(strings.TrimPrefix(models.Text(stage.Model, "StageName"), "stage"))
-		a.Must(err)
+	for index, got := range a.served() {
 		deployment := commit.deployments[index]
-		got := routesServedBy(cloud, stage)
 		isNamed := strings.Contains(caveats, deployment)
 		if differs := !maps.Equal(got, want); differs != isNamed {
 			a.Fatalf("a caveat names %s: %t\nits stage serves  %v\nthe template has  %v", deployment, isNamed, got, want)
 		}
 		// A rollback does not delete a route that an earlier release has left, and each new deployment would copy it.
-		hasLeftoverRoute := len(live("AWS::ApiGateway::Method")) > len(want)
+		hasLeftoverRoute := len(a.live("AWS::ApiGateway::Method")) > len(want)
 		if isNamed && !a.isPinned(index) && !hasLeftoverRoute {
 			a.Fatalf("%s is not pinned, but was not published", deployment)
 		}
-		for path, route := range got {
-			if strings.HasPrefix(route.function, "arn:") {
-				a.Fatalf("%s of %s calls a deleted function", path, deployment)
-			}
+		a.checkFunctionsExist(deployment, got)
+	}
+}
+
+func (a *apiTeam) checkFunctionsExist(deployment string, routes map[string]apiRoute) {
+	for path, route := range routes {
+		if strings.HasPrefix(route.function, "arn:") {
+			a.Fatalf("%s of %s calls a deleted function", path, deployment)
 		}
 	}
 }
