@@ -22,6 +22,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/recovery"
+	"reclaim/engine/words"
 )
 
 // makePlan returns the process's plan, or nil if planning failed.
@@ -303,6 +304,10 @@ func (x *run) unblock(made *plan.Plan) {
 			x.takeAway(old)
 			continue
 		}
+		if it.Why.Has(words.MayBeUnrecorded) {
+			x.deleteUnrecorded(it.Type)
+			continue
+		}
 		if o == nil {
 			delete(x.adopt, it.ID)
 			x.unwanted[it.ID] = it.Reason == verdict.Uncertain // nothing exists, so the user lets it go
@@ -347,6 +352,18 @@ func (x *run) deleteStrays(parent *object) {
 	s := x.state()
 	for _, o := range x.cloud.children(parent) {
 		if x.trackedAs(s, o) != "record" {
+			x.takeAway(o)
+		}
+	}
+}
+
+// deleteUnrecorded deletes the objects of a type that a repeated or abandoned create has left. Without tags, such an object
+// may look like another resource, whose create it then blocks.
+func (x *run) deleteUnrecorded(typ string) {
+	s := x.state()
+	for _, o := range x.cloud.objects {
+		wasRisked := x.risked[o.forID] || x.gaveUp[o.forID]
+		if o.typ == typ && o.live() && wasRisked && x.trackedAs(s, o) != "record" {
 			x.takeAway(o)
 		}
 	}
