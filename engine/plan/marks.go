@@ -81,6 +81,8 @@ type Marks struct {
 	OnlyDropsRoutes bool `json:"onlyDropsRoutes,omitempty"`
 	// RestoresRoute is set if a rollback creates a route again that the earlier deployment still serves.
 	RestoresRoute bool `json:"restoresRoute,omitempty"`
+	// LacksAsset is set if the item is blocked because the uploaded code of a stored template is gone.
+	LacksAsset bool `json:"lacksAsset,omitempty"`
 	// ComesBackEmpty is set if a rollback creates the resource again, but cannot restore its data.
 	ComesBackEmpty bool `json:"comesBackEmpty,omitempty"`
 	// SkipsSnapshot is set if a database has failed, so that its delete cannot take the final snapshot.

@@ -6,7 +6,6 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 )
 
 // This file lets a rollback move an alias before it restores the function (S24). For example, release 2 is bad, and
@@ -39,7 +38,7 @@ func (m *maker) isExistingVersion(it *plan.Item) bool {
 // that waits for an approval holds its aliases back too.
 func mayFollowAliases(function *plan.Item) bool {
 	isInPlace := function.Intended() == action.Update && !function.MayBeReplaced() && function.Restores == 0
-	return isInPlace && (function.NeedsOnlyYes() || function.Why.Has(words.AssetGone))
+	return isInPlace && (function.NeedsOnlyYes() || function.Marks.LacksAsset)
 }
 
 // putBeforeFunction makes a function wait for some aliases of its version, unless that would close a cycle.

@@ -59,5 +59,6 @@ func (m *maker) blockIfAssetGone(ctx context.Context, it *plan.Item, s *decide.S
 		it.Block(verdict.ReadFailed, words.AssetUnchecked.With(err))
 	case name != "":
 		it.Block(verdict.Unsupported, words.AssetGone.With(name))
+		it.Marks.LacksAsset = true
 	}
 }

@@ -193,7 +193,7 @@ func TestAStageThatWasDeployedInPartNeverLacksNothing(t *testing.T) {
 		w.setDelay("ApiA", 3)
 		w.setDelay("DataA", 3)
 		w.commitAs("two edits")
-		u := w.open("").on("Prod").press("enter").on("A").press("space D Y").finish()
+		w.open("").on("Prod").press("enter").on("A").press("space D Y").finish()
 		w.hasDelays("Prod", "1 1 3 1")
 		w.open("").sees("Prod 1 mixed")
 
@@ -204,7 +204,7 @@ func TestAStageThatWasDeployedInPartNeverLacksNothing(t *testing.T) {
 		w.setDelay("ApiB", 5)
 		w.runCommand(command.Invocation{Verb: command.Deploy, Targets: []string{".", "Dev/Api"}, Once: command.Once{Only: []string{"B"}}})
 		w.setDelay("ApiB", 1)
-		u = w.open("").on("Dev").sees("Dev part mixed", "has left something out")
+		u := w.open("").on("Dev").sees("Dev part mixed", "has left something out")
 		u.press("enter").sees("5 → 1")
 	})
 }

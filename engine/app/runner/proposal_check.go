@@ -58,7 +58,7 @@ func (p *Proposal) checkEnoughApproved() error {
 	case !p.Approvable().HasChanges():
 		return workspace.BlockedBy(ErrAllStalled)
 	case asked.Yes:
-		return cmp.Or(p.checkNoneHeld(), error(ErrNotApproved))
+		return cmp.Or(p.checkNoneHeld(), ErrNotApproved)
 	}
 	return ErrNotApproved
 }

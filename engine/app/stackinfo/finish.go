@@ -85,7 +85,7 @@ func (si *Reader) remainderOf(v record.View, asked *record.Execution, named []st
 		}
 	}
 	if len(rest.Stacks) == 0 {
-		return nil, words.Messages(append(rest.Notes, words.FinishNothingLeft.With(asked.ID, status)))
+		return nil, append(rest.Notes, words.FinishNothingLeft.With(asked.ID, status))
 	}
 	turn := func(st StackToFinish) int {
 		return slices.IndexFunc(members, func(m finishMember) bool { return m.Stack == st.Stack })
