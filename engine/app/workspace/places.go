@@ -72,9 +72,13 @@ func isDestroyed(v record.View, id record.StackID, runs []record.Execution) (boo
 	if record.DestroyedLast(runs) {
 		return true, nil
 	}
-	withoutCleanUps := lists.Filter(runs, func(e record.Execution) bool {
-		return !e.IsCleanUp() && e.Verb != record.VerbRestore && e.Verb != record.VerbForget
-	})
+	isCleanUp := func(e record.Execution) bool {
+		return e.IsCleanUp() || e.Verb == record.VerbRestore || e.Verb == record.VerbForget
+	}
+	if !slices.ContainsFunc(runs, isCleanUp) { // That spares most stacks a copy of all their runs.
+		return false, nil
+	}
+	withoutCleanUps := slices.DeleteFunc(slices.Clone(runs), isCleanUp)
 	if !record.DestroyedLast(withoutCleanUps) {
 		return false, nil
 	}
