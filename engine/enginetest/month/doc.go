@@ -9,6 +9,6 @@
 //
 //   - After every command, even a killed one, both tables exist, and so does each queue that a caller's code names.
 //   - After exit code 0, callers get the template's values, unless a caveat names a pinned version. Hotfixes stay.
-//   - After a rollback, callers get the release before.
+//   - After a rollback, callers get the release before. The revert needs no approval, and neither does the next release.
 //   - The suggestions end, and an ordinary release needs none.
 package month

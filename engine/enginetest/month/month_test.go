@@ -220,7 +220,7 @@ func (m *month) checkDeployed(r reply) {
 	}
 }
 
-// rollBack undoes an ordinary release with one command, and reverts its commit.
+// rollBack undoes an ordinary release with one command, and deploys the revert of its commit, which ends the hold.
 func (m *month) rollBack(run string, before source) {
 	if r := m.run(mishap{}, "rollback", run, "--release"); !r.succeeded() {
 		m.Fatalf("a rollback needs a second command: %s", r.Result)
@@ -228,4 +228,9 @@ func (m *month) rollBack(run string, before source) {
 	m.checkCallersGet(before, before.versioning == pinned)
 	m.source = before
 	m.commit()
+	revert := m.deploy(mishap{})
+	if !revert.succeeded() {
+		m.Fatalf("a revert needs a second command: %s", revert.Result)
+	}
+	m.checkDeployed(revert)
 }
