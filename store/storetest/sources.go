@@ -38,7 +38,7 @@ var sources = map[string]func(*fixture){
 		})
 	},
 	"the newest complete deploys keep their sources, however many fail after them": func(f *fixture) {
-		all := strings.Fields("a b c d e f failed1 failed2 failed3")
+		all := strings.Fields("a b c d e f failed1 failed2 failed3 failed4")
 		for i, digest := range all {
 			exit := 0
 			if strings.HasPrefix(digest, "failed") {
@@ -52,7 +52,8 @@ var sources = map[string]func(*fixture){
 				f.must(err)
 				return packed == nil
 			})
-			if want := "b c d e f failed3"; strings.Join(kept, " ") != want {
+			// Had the last run been a hotfix with --only, the one before it would have described the other resources.
+			if want := "b c d e f failed3 failed4"; strings.Join(kept, " ") != want {
 				f.Errorf("kept %v, want %s", kept, want)
 			}
 			return nil
@@ -60,7 +61,8 @@ var sources = map[string]func(*fixture){
 	},
 }
 
-// deployWith runs a deploy that only stores its source. The digest is its plan's fingerprint too.
+// deployWith runs a deploy that only stores its source. The digest is its plan's fingerprint too. A deploy that
+// fails leaves one resource unapplied.
 func (f *fixture) deployWith(execution, digest, packed string, exit int) {
 	f.Helper()
 	wanted := lock(orders, execution)
@@ -72,5 +74,9 @@ func (f *fixture) deployWith(execution, digest, packed string, exit int) {
 	run := h.Begun()
 	run.Ended = now.Add(1)
 	run.Exit = exit
+	run.Unapplied = []string{}
+	if exit != 0 {
+		run.Unapplied = []string{"Queue"}
+	}
 	f.must(f.s.Release(ctx, h.Fence(), run))
 }
