@@ -74,7 +74,7 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 	m.decisions.Drift(ctx, r, p, &it)
 	m.attributeOutside(r, p.Schema(), it.Fields)
 	m.hideBorrowed(r, p.Schema(), it.Fields)
-	m.hideUnrecorded(r, it.Fields)
+	m.hideUnrecorded(r, p.Schema(), it.Fields)
 	m.allowForExport(&it)
 	return it
 }

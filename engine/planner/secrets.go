@@ -14,12 +14,16 @@ import (
 )
 
 // hideUnrecorded masks the live values that an incomplete record lacks. A check for drift has no template, so after a
-// rebuild of the store any of those values may be a secret (S32).
-func (m *maker) hideUnrecorded(r *record.Record, fields []diff.Field) {
+// rebuild of the store any of those values may be a secret (S32). So may a witness, such as a state machine's
+// definition, because AWS fills in substitutions that the record lacks.
+func (m *maker) hideUnrecorded(r *record.Record, schema *resource.Schema, fields []diff.Field) {
 	if !state.LacksParams(r) {
 		return
 	}
-	for _, f := range lists.Where(fields, func(f *diff.Field) bool { return f.By == diff.ByCloud }) {
+	mayHaveSecret := func(f *diff.Field) bool {
+		return f.By == diff.ByCloud || (f.Path.Top() == schema.Witness.Name && f.Observed.IsSet())
+	}
+	for _, f := range lists.Where(fields, mayHaveSecret) {
 		f.ConcealRead(m.env.Sealer)
 	}
 }
