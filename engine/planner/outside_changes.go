@@ -305,10 +305,11 @@ func (m *maker) noteLostMembers(it *plan.Item, s *decide.Subject) {
 	}
 }
 
-// isAddedMember reports whether a field belongs to a list that others may add to, other than the tags.
+// isAddedMember reports whether a field belongs to a list that others may add to, other than the tags and
+// the object's own settings.
 func isAddedMember(f *diff.Field, schema *resource.Schema) bool {
 	param := schema.Param(f.Path.Top())
-	return param != nil && param.Shared && param.Type == resource.TList && param.Name != schema.TagParam
+	return param != nil && param.Shared && !param.ListsSettings && param.Type == resource.TList && param.Name != schema.TagParam
 }
 
 // nameOfLost returns a label for a discarded field. A firewall rule is described by its ports and peer, because the

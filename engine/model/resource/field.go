@@ -62,6 +62,8 @@ type Field struct {
 	Set     bool   // the order of the list is irrelevant
 	ItemKey string // the member that identifies an item, such as Key for tags
 	Shared  bool   // other resources or the service may add members (S26)
+	// ListsSettings is set if the items of a Shared list are the object's own settings, as a load balancer's attributes are.
+	ListsSettings bool `json:"-"`
 	// Lingers is set if a read of a new object may still list the members of a deleted object that had the same name.
 	Lingers bool    `json:"-"`
 	Elem    *Field  // item of a list, value of a map

@@ -124,6 +124,7 @@ func (b *fields) field(path, name string, p *registry.Property) resource.Field {
 		f.Equal = resource.KMSKey
 	case strings.HasSuffix(name, "Attributes") && listsPairs(&f):
 		f.Shared = true // reads return all of them
+		f.ListsSettings = true
 	}
 	f.Stays = f.Mode != "" && source().MatchString(path)
 	correctOrder(&f, b.t.Name, path)
