@@ -113,7 +113,7 @@ func (si *Reader) checkoutOf(dir string) project.Checkout {
 // isOfOtherCheckout reports whether a plan of a team store names a project that does not contain the current folder.
 func (si *Reader) isOfOtherCheckout(p *plan.Plan) bool {
 	theirs, inProject := strings.CutSuffix(p.Template.Path, "/"+p.Basis.Template)
-	return si.TeamStore() != nil && inProject && !fileutil.IsInside(theirs, fileutil.Absolute("."))
+	return si.TeamStore() != nil && inProject && !fileutil.IsInside(theirs, optional.Value(si.Getwd()))
 }
 
 // templateMatches reports whether the file that a plan names is that stack's template, even if it has been edited since.
