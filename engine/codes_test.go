@@ -38,7 +38,7 @@ var storedCodes = []struct {
 	}},
 	{"model/event", "Result", []string{"done", "unchanged", "failed", "uncertain", "blocked", "stale", "skipped", "kept"}},
 	{"plan", "Grant", []string{"change", "replace", "delete-first", "delete", "data-loss", "adopt", "reclaim", "presumed", "overwrite", "unguarded",
-		"let-go"}},
+		"let-go", "rolled-back"}},
 	{"diff", "Verdict", []string{"match", "differs", "unknown", "unverified", "changed", "removed", "blocked", "invalid"}},
 }
 

@@ -99,8 +99,9 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 	t.Run("an equal sibling that was there before is no candidate", func(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(api))
+		planned := w.request(text) // A plan that sees the sibling blocks the create.
 		w.alike()
-		w.killed(text, sending("Endpoint"))
+		w.killedRequest(planned, sending("Endpoint"))
 		theirs := w.integrations()[0].ID
 		w.elapse()
 		w.wantRow("Endpoint", "5")
@@ -117,9 +118,10 @@ func TestALostIntegrationIsPresumedOrChosen(t *testing.T) {
 	t.Run("only a sibling that was there before: nothing was made by us, and nobody knows what may come", func(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(api))
+		planned := w.request(text) // A plan that sees the sibling blocks the create.
 		w.alike()
 		w.sim.AddFault(awssim.Fault{Operation: "CreateIntegration", Kind: awssim.NotExecutedUnanswered})
-		w.killed(text, sending("Endpoint"))
+		w.killedRequest(planned, sending("Endpoint"))
 		w.elapse()
 		w.wantRow("Endpoint", "14")
 		before := len(w.sim.Log())

@@ -113,6 +113,12 @@ func sending(id string) func(record.Record) bool {
 // killed deploys text until dead matches. The call in flight arrives but its answer is lost. Then it takes over the lock.
 func (w *world) killed(text string, dead func(record.Record) bool) {
 	w.t.Helper()
+	w.killedRequest(w.request(text), dead)
+}
+
+// killedRequest is killed for a deploy that has been planned earlier.
+func (w *world) killedRequest(r deploy.Request, dead func(record.Record) bool) {
+	w.t.Helper()
 	real := w.cloud
 	h := w.hook()
 	m := &doomed{Store: w.store, dead: dead}
@@ -125,7 +131,7 @@ func (w *world) killed(text string, dead func(record.Record) bool) {
 	}
 	e := w.env()
 	e.Store = m
-	_, err := deploy.Run(ctx, e, w.request(text))
+	_, err := deploy.Run(ctx, e, r)
 	_ = err // only the state that it leaves matters
 	cancel()
 	w.cloud = real

@@ -51,6 +51,7 @@ func proposalOf(t *testing.T, s *prepare.Step, allow command.Allow) *Proposal {
 	if err != nil {
 		t.Fatal(err)
 	}
+	given.Allow(p, allowanceOf(allow))
 	r := &prepare.PlanSet{Selection: &prepare.Selection{Asked: asked}, Steps: []*prepare.Step{s}}
 	return &Proposal{PlanSet: r, Parts: []*Part{{Step: s, Plan: p}}, Plan: p, Given: given}
 }

@@ -152,13 +152,15 @@ func TestAReferenceToASecretIsResolvedAgain(t *testing.T) {
 	})
 }
 
-func TestALaunchTemplatesOutsideVersionIsUndone(t *testing.T) {
+func TestALaunchTemplatesOutsideVersionStaysUntilAnEdit(t *testing.T) {
 	const typ = "AWS::EC2::LaunchTemplate"
 	inDriftWorld(t, keep, `
   Launch: {Type: AWS::EC2::LaunchTemplate, Properties: {LaunchTemplateData: {InstanceType: t3.micro}}}`, func(w *driftWorld) {
 		w.patch(typ, "/LaunchTemplateData", members{"InstanceType": "t3.large"})
-		w.want("announced", w.deploy().HasNote(words.DriftIsUndone), "true")
-		w.wantLive(typ, "LaunchTemplateData", "map[InstanceType:t3.micro]")
+		w.want("announced without an edit", w.deploy().HasNote(words.DriftIsUndone), "false")
+		w.wantLive(typ, "LaunchTemplateData", "map[InstanceType:t3.large]")
+		w.want("announced with an edit", w.deploy("t3.micro", "t3.small").HasNote(words.DriftIsUndone), "true")
+		w.wantLive(typ, "LaunchTemplateData", "map[InstanceType:t3.small]")
 	})
 }
 

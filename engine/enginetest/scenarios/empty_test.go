@@ -209,14 +209,14 @@ func (s *editedShop) play(step shopStep) {
 		return
 	}
 	s.mustRun("rollback", runInOutput.FindStringSubmatch(out)[1])
-	s.mustRun("deploy", filepath.Join(s.Dir, "reclaim.yaml"))
+	s.mustRun("deploy", filepath.Join(s.Dir, "reclaim.yaml"), "--allow-overwrite", "rolled-back")
 	s.wantOriginals()
 }
 
 var runInOutput = regexp.MustCompile(`run (e-[0-9a-f]{8})`)
 
 // With only --yes, a deploy that exits 0 leaves the original table and key in use, and one schedule. A deploy after a
-// destroy or a rollback never stops.
+// destroy never stops, and one after a rollback needs only the approval of the hold.
 func TestYesNeverStartsEmptyByAccident(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()

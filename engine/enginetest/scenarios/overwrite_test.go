@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -128,9 +129,10 @@ func TestNobodyHasAnothersRollbackOrTypedParameter(t *testing.T) {
 		run := deployedRun.FindString(ana.setTimeout("Mail", 900).commit().git("push origin main").deploy())
 		ana.run(0, "rollback", run, "--undo-updates", "--yes", "--scope", teamScope)
 		ana.wantMarks("map[]")
-		bob.git("pull").wantMarks("map[Mail:ana rollback]")
+		bob.git("pull").wantMarks("map[]") // The hold's approval is enough.
+		bob.want("Mail is held", bob.plan().Any((*plan.Item).IsHeld), "true")
 
-		ana.deploy("--parameters", "Delay=5")
+		ana.deploy("--parameters", "Delay=5", "--allow-overwrite", "rolled-back")
 		bob.setTimeout("Mail", 60).wantMarks("map[]")
 		bob.git("checkout .").wantMarks("map[Jobs:ana parameter]", "--parameters", "Delay=7")
 
@@ -139,6 +141,16 @@ func TestNobodyHasAnothersRollbackOrTypedParameter(t *testing.T) {
 		}
 		ana.write("values.json", `{"Delay": 9}`).commit().git("push origin main").deploy(fromFile(ana)...)
 		bob.git("pull").write("values.json", `{"Delay": 11}`).wantMarks("map[]", fromFile(bob)...)
+	})
+}
+
+func TestNobodyHasAnothersDeployOfAnEarlierRun(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		earlier := deployedRun.FindString(ana.setTimeout("Mail", 60).commit().deploy())
+		ana.setTimeout("Mail", 900).commit().git("push origin main").deploy()
+		ana.run(0, "deploy", "--as-of", earlier, "--yes", "--scope", teamScope)
+		ana.wantMarks("map[]")
+		bob.git("pull").wantMarks("map[Mail:ana rollback]")
 	})
 }
 

@@ -61,7 +61,7 @@ func playOwnershipChanges(w tagWorld, denied []string) {
 	after("the move's rollback", "Orders")
 
 	w.declare(all[1:]...)
-	w.deploy(0)
+	w.deploy(0, "--allow-overwrite=rolled-back") // The rollback has moved Orders, so its next edit is held.
 	after("a retain", "Orders")
 	w.declare(all...)
 	w.deploy(0, takeOver)
