@@ -347,7 +347,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 		d.Lead.Say(theme.Plain, "Press enter to see what is left to delete, or P to plan a deploy instead.")
 	}
 	if st.Running.IsMixed {
-		d.Lead.Say(theme.Dim, "An unfinished run may have left parts of two releases live.")
+		d.Lead.Say(theme.Dim, "A hotfix or an unfinished run may have mixed two releases.")
 	}
 	if commits := s.standingOf(st).text(); len(commits) > 0 && st.state() > running {
 		d.Body = append(d.Body, commits...)
