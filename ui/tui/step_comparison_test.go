@@ -195,7 +195,7 @@ func TestADeniedPropertyIsBlocked(t *testing.T) {
 		w.fault(awssim.Denied, "ListAttachedRolePolicies", -1)
 		w.compares(1, "failed: AWS shows 1 of 2",
 			"Description | old | new | new",
-			"ManagedPolicyArns | (none) | arn:aws:iam::aws:policy/ReadOnlyAccess | blocked")
+			"ManagedPolicyArns | (none) | arn:aws:iam::aws:p…cy/ReadOnlyAccess | blocked (cannot be read)")
 	})
 }
 

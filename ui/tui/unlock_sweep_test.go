@@ -269,7 +269,7 @@ func (u *user) confirmAndCompare(promised string, s lockedScreen) (saidYes bool)
 		u.Fatalf("the key has promised %q:\n%s", promised, shown)
 	}
 	needsHost := u.statusOf("shop").Lock != nil && s.lock.seen != resource.No
-	if needsHost != (q.typed == "runner-7") {
+	if needsHost != u.asksToTypeUnlock(q) {
 		u.Fatalf("the question asks to type %q:\n%s", q.typed, shown)
 	}
 	logged := len(u.cloud.Log())
@@ -295,6 +295,18 @@ func (u *user) confirmAndCompare(promised string, s lockedScreen) (saidYes bool)
 		u.Fatalf("%q has led to:\n%s", label, u.screen())
 	}
 	return true
+}
+
+// asksToTypeUnlock reports whether a question wants the typed words that unlock a run which may be alive. That is the
+// host's name, except in the clean-up of a stack that may be abandoned. There they follow the names of the deletes.
+func (u *user) asksToTypeUnlock(q *question) bool {
+	if !strings.HasSuffix(q.verb, "clean up") {
+		return q.typed == "runner-7"
+	}
+	if unended := u.statusOf("shop").Unended; unended != nil && unended.MayAbandon {
+		return strings.HasSuffix(q.typed, "unlock 1")
+	}
+	return strings.HasSuffix(q.typed, "runner-7")
 }
 
 func (u *user) wantOnlyWritesOf(verb, next, shown string, writes []awssim.Request) {
