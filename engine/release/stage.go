@@ -5,6 +5,7 @@ import (
 
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
@@ -83,7 +84,7 @@ func (s *stageView) has(m record.Member) bool {
 }
 
 // RunInStage returns a run that a stage has had in the same command as a stack's run, which may be that run itself.
-func RunInStage(v record.View, stack record.StackID, id, stage string) (*record.Execution, error) {
+func RunInStage(v record.View, flags command.Flags, stack record.StackID, id, stage string) (*record.Execution, error) {
 	runs, err := v.Executions(stack)
 	if err != nil {
 		return nil, err
@@ -105,5 +106,5 @@ func RunInStage(v record.View, stack record.StackID, id, stage string) (*record.
 			return run, nil
 		}
 	}
-	return nil, words.ReleaseLacksStage.With(id, stage)
+	return nil, words.ReleaseLacksStage.With(id, stage, flags.Line("history", stage))
 }

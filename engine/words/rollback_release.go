@@ -8,7 +8,7 @@ var (
 	ReleaseUnknown  = define("release.unknown",
 		"%1 is not a deploy whose release Reclaim has recorded, so the release's stacks are not known. "+revertCommit)
 	ReleaseLacksStage = define("release.lacks-stage",
-		"the release of %1 has changed no stack of a stage named %2. To find that stage's runs, use: reclaim history %2")
+		"the release of %1 has changed no stack of a stage named %2. To find that stage's runs, use: %3")
 	ReleaseSuperseded = define("release.superseded",
 		"stack %1 was deployed again after this release, by %2. Roll back that deploy first. Next: %3")
 	ReleaseMoved = define("release.moved",

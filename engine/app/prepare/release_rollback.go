@@ -47,7 +47,7 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 	stage := cmp.Or(s.Asked.Targets[1:]...)
 	rollback, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (*release.Rollback, error) {
 		if stage != "" {
-			inStage, err := release.RunInStage(v, stack, run, stage)
+			inStage, err := release.RunInStage(v, sl.Flags(), stack, run, stage)
 			if err != nil {
 				return nil, err
 			}
