@@ -70,14 +70,14 @@ func (p *Part) limits() []string {
 // It ignores failures, because an earlier stack may create the bucket. Each stack uploads what is missing when it starts.
 func (rn *Runner) uploadAhead(ctx context.Context, parts []*Part, ctl prepare.Control) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
+	waiting := parts[min(len(parts), 1):]
+	for _, part := range waiting {
+		part.uploadTurn = make(chan struct{}, 1)
+	}
 	var uploading sync.WaitGroup
 	uploading.Go(func() {
-		for _, part := range parts[min(len(parts), 1):] {
-			part.earlyUpload.Do(func() {
-				if c := part.bound; c != nil && !part.leftOut {
-					optional.Step(rn.planner.PublishFiles(ctx, c.Stack, c.Plan, plan.GrantsOf(part.approvals), ctl))
-				}
-			})
+		for _, part := range waiting {
+			rn.uploadUnlessStarted(ctx, part, ctl)
 		}
 	})
 	return func() {
@@ -86,5 +86,22 @@ func (rn *Runner) uploadAhead(ctx context.Context, parts []*Part, ctl prepare.Co
 	}
 }
 
-// endEarlyUpload waits for the part's early upload if that is under way, and otherwise keeps it from starting.
-func (p *Part) endEarlyUpload() { p.earlyUpload.Do(func() {}) }
+func (rn *Runner) uploadUnlessStarted(ctx context.Context, part *Part, ctl prepare.Control) {
+	select {
+	case part.uploadTurn <- struct{}{}:
+		defer func() { <-part.uploadTurn }()
+	default:
+		return
+	}
+	if c := part.bound; c != nil && !part.leftOut {
+		optional.Step(rn.planner.PublishFiles(ctx, c.Stack, c.Plan, plan.GrantsOf(part.approvals), ctl))
+	}
+}
+
+// endEarlyUpload waits for the part's early upload if that is under way, and otherwise keeps it from starting. Call it
+// only once. It waits on a channel, because a simulated clock stands still while a goroutine waits for a mutex.
+func (p *Part) endEarlyUpload() {
+	if p.uploadTurn != nil {
+		p.uploadTurn <- struct{}{}
+	}
+}

@@ -67,7 +67,7 @@ type Part struct {
 	awaitOthers    func(users []string) (behind string)
 	otherPlans     []*plan.Plan                       // see deploy.Request
 	changeOfReader func(state.Use) (*plan.Item, bool) // see deploy.Request
-	earlyUpload    sync.Once                          // see uploadAhead
+	uploadTurn     chan struct{}                      // full during the early upload, and once the stack starts; see uploadAhead
 	attempt        *advise.Attempt                    // nil until it runs
 }
 
