@@ -267,7 +267,8 @@ func (p *Proposal) sparesDeploy() bool {
 	}
 	return slices.ContainsFunc(p.PlanSet.Planned(), func(step *prepare.Step) bool {
 		return step.Change.Plan.Any(func(it *plan.Item) bool {
-			return (it.OverwritesDeploy() || it.IsHeld()) && !granted[step].Covers(it)
+			staysHeld := it.IsHeld() && !granted[step].Has(it.ID, plan.GrantRedeploy)
+			return staysHeld || (it.OverwritesDeploy() && !granted[step].Covers(it))
 		})
 	})
 }
