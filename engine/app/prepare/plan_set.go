@@ -134,7 +134,8 @@ func (r *PlanSet) Command() (c Command, ok bool) {
 	plansDeploy := c.Verb == command.Plan || c.Verb == command.Deploy
 	c.Verb = command.Plan
 	c.Once = command.Once{}
-	return c, plansDeploy && c.AsOf == "" && c.Finish == "" && !r.Selection.IsSaved()
+	usesFiles := c.AsOf == "" && c.Finish == ""
+	return c, plansDeploy && usesFiles && !r.Selection.IsSaved()
 }
 
 // Open is OpenCommand for an invocation.

@@ -50,6 +50,7 @@ func (c *Change) hasHad(deployed *record.Execution) bool {
 	wasUnchanged := deployed.Release != nil && deployed.Release.Has(stack) && !deployed.Release.IsPending(stack)
 	return wasUnchanged || slices.ContainsFunc(c.runs, func(run record.Execution) bool {
 		hasSameCommit := git.Commit != "" && !git.Dirty && run.Basis.Git.Is(git)
-		return run.Verb == record.VerbDeploy && !run.Refused && (hasSameCommit || run.CommandID() == deployed.CommandID())
+		hasDeployed := run.Verb == record.VerbDeploy && !run.Refused
+		return hasDeployed && (hasSameCommit || run.CommandID() == deployed.CommandID())
 	})
 }

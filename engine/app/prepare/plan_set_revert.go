@@ -19,7 +19,8 @@ func (pl *Planner) findPartialReverts(ctx context.Context, r *PlanSet) (found bo
 		keepsRelease := func(other *Step) bool {
 			c := other.Change
 			wasChanged := step.Change.Plan.Reverts.Release.IsPending(c.Plan.Stack)
-			return other != step && wasChanged && c.Stage() == step.Change.Stage() && !pl.isRevert(ctx, c)
+			isOtherOfStage := other != step && c.Stage() == step.Change.Stage()
+			return isOtherOfStage && wasChanged && !pl.isRevert(ctx, c)
 		}
 		if slices.ContainsFunc(r.Planned(), keepsRelease) {
 			step.Request.keepsReleaseElsewhere = true

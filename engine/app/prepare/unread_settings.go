@@ -87,7 +87,8 @@ func (sl *Selector) checkNoParameterUnused(p *plan.Plan) error {
 		missed := lists.Filter(lists.SortedKeys(entry.Parameters), func(name string) bool {
 			origin := p.Template.Origins[name]
 			planned, isPlain := p.Template.Parameters[name].Str()
-			return (origin == plan.FromDefault || origin == plan.FromLastDeploy) && isPlain && planned != entry.Parameters[name]
+			wasNotGiven := origin == plan.FromDefault || origin == plan.FromLastDeploy
+			return wasNotGiven && isPlain && planned != entry.Parameters[name]
 		})
 		if len(missed) > 0 && entry.CheckScope(p.Stack.Scope) == nil {
 			return words.ParametersUnread.With(fileutil.Relative(unread.Path), workspace.ShortList(missed), p.Stack.Name, unread.Remedy).AsRefusal()

@@ -358,7 +358,9 @@ func (cl *cleaner) runRemovals(ctx context.Context, c *prepare.Change, approvals
 	for i, result := range r.Items {
 		saw := cl.approved[record.Ref{ID: result.ID, Gen: result.Gen}]
 		now := find(result.ID, result.Gen)
-		if saw != nil && saw.Marks.IsEmpty && now != nil && now.Asks(plan.GrantDataLoss) && !result.Result.Succeeded() {
+		wasEmpty := saw != nil && saw.Marks.IsEmpty
+		mayHoldData := now != nil && now.Asks(plan.GrantDataLoss)
+		if wasEmpty && mayHoldData && !result.Result.Succeeded() {
 			r.Items[i].Reason = words.HoldsOtherData.With().String()
 		}
 	}

@@ -53,7 +53,9 @@ func (h *stackHistory) judge(s *trackedStep) {
 // diedBeforeRetry reports whether the run was killed while it waited to send a refused create again. That is no failure.
 func (h *stackHistory) diedBeforeRetry(rec *record.Record) bool {
 	last := rec.Intent.Last()
-	return rec.Refused() && last.Retries && last.Execution == h.run.ID && h.run.Ended.IsZero()
+	awaitedRetry := rec.Refused() && last.Retries
+	wasKilled := h.run.Ended.IsZero()
+	return awaitedRetry && last.Execution == h.run.ID && wasKilled
 }
 
 // wasSkippedAfterRefusal reports whether the stopping run did not retry a step's first call, and neither a recovery nor

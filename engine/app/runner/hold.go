@@ -77,7 +77,8 @@ func (p *Proposal) findEndedHolds() {
 		for _, h := range part.Change.Plan.Holds {
 			isOfOwnRollback := h.Release != "" && h.Stage == ""
 			isGivenUp := h.IsUnfinished && part.Request.RolledBack && len(part.Request.Only) == 0
-			if isOfOwnRollback && (h.IsReverted || isGivenUp || isApproved(h.Release, part.Change.Stage())) {
+			isSettled := h.IsReverted || isGivenUp || isApproved(h.Release, part.Change.Stage())
+			if isOfOwnRollback && isSettled {
 				part.endsHolds = append(part.endsHolds, h.Release)
 			}
 		}

@@ -96,5 +96,6 @@ func (si *Reader) Baselines(ctx context.Context, s *Status) ([]Baseline, error) 
 func showsCheckoutDeployed(p *plan.Plan, runs []record.Execution) bool {
 	isFresh := p.Template.App == nil || assembly.IsApp(p.Template.App.Dir)
 	isOfCheckout := p.DeploysFiles() && p.Basis.Checkout.Head != "" && isFresh
-	return isOfCheckout && len(p.Selected) == 0 && p.Unchanged() && !p.OnlyOutputsChange(runs)
+	comparedAllFiles := isOfCheckout && len(p.Selected) == 0
+	return comparedAllFiles && p.Unchanged() && !p.OnlyOutputsChange(runs)
 }
