@@ -224,6 +224,8 @@ func TestAKilledCleanUpIsFinishedByItsRepeat(t *testing.T) {
 	inWorld(t, func(w *world) {
 		all := []leftover{{"Carts", "table"}, {"Files", "bucket"}, {"Logs", "log group"}}
 		w.destroyRetaining("old", all...)
+		// The log group is read slowly, so that the other deletes have started when its delete fails.
+		w.cloud.AddFault(awssim.Fault{Operation: "DescribeLogGroups", Kind: awssim.AnsweredLate, Delay: 50 * time.Millisecond, Times: -1})
 		w.fault(awssim.NotExecutedUnanswered, "DeleteLogGroup", 1)
 		w.killRun(func(context.Context) func() {
 			u := w.startAs("ci", Options{}).press("o A D Y")
