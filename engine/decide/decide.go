@@ -25,7 +25,7 @@ func Decide(s *Subject) plan.Item {
 	it := s.newItem()
 	s.choose(&it)
 	s.markReclaimed(&it)
-	s.foreseeNewSnapshot(&it)
+	s.foreseeNewPublication(&it)
 	s.markOldCopy(&it)
 
 	// These rules hold for every action. They can block it or take calls away, but never add one.

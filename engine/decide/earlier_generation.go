@@ -74,7 +74,7 @@ func (s *Subject) dropsItsName() bool {
 }
 
 // mayReturnTo reports whether a replaced generation is certainly ours, complete, not being deleted, and not a stale
-// snapshot. A run returns only to the generation that its plan showed.
+// publication. A run returns only to the generation that its plan showed.
 func (s *Subject) mayReturnTo(old *record.Record) bool {
 	if s.run != nil && s.run.ReturnsTo != old.Gen {
 		return false
@@ -82,7 +82,7 @@ func (s *Subject) mayReturnTo(old *record.Record) bool {
 	stays := (old.Restorable() || old.RolledBackUnfinished()) && !old.ToDelete
 	doubtful := old.Origin == record.Presumed || old.Incomplete != "" || old.InFlight.Unanswered() || old.InFlight.DeleteAccepted()
 	isUsable := old.Type == s.Provider.Schema().Type && stays && !doubtful
-	return isUsable && !s.needsNewSnapshot(old)
+	return isUsable && !s.needsNewPublication(old)
 }
 
 // withCurrent returns a copy of the subject in which a replaced generation is current again.

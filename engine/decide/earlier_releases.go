@@ -299,12 +299,12 @@ func (sh *Shared) withResponsesAsRoutes(copied record.Contents, schema *resource
 	return &copied
 }
 
-// isLeftUnpublished reports whether an unfinished release has edited a part after its snapshot was created, and the
-// snapshot's record has no contents to show that, as with the versions that 0.6 published. The deploy that finishes the
+// isLeftUnpublished reports whether an unfinished release has edited a part after its publication was created, and the
+// publication's record has no contents to show that, as with the versions that 0.6 published. The deploy that finishes the
 // release must then treat the edit as new.
-func (sh *Shared) isLeftUnpublished(part, snapshot *record.Record) bool {
-	sent := snapshot.FirstSend()
-	if snapshot.Contents != nil || sent == nil || !part.EditedAt().After(sent.SentAt) {
+func (sh *Shared) isLeftUnpublished(part, publication *record.Record) bool {
+	sent := publication.FirstSend()
+	if publication.Contents != nil || sent == nil || !part.EditedAt().After(sent.SentAt) {
 		return false
 	}
 	runs, err := sh.atStart.Runs()

@@ -13,12 +13,12 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// This file decides which snapshots Reclaim may replace on its own (S89). For example, a hand-written template points the
+// This file decides which publications Reclaim may replace on its own (S89). For example, a hand-written template points the
 // alias prod to the version Stable, and its team edits the function for a test alias. Stable is "pinned": prod must keep
 // the old code, and the queue that this code sends to. The CDK instead means its version to be the current one, which its
 // generated logical ID shows. Start at standingOf.
 
-// A standing says what an edit does to a snapshot.
+// A standing says what an edit does to a publication.
 type standing int
 
 const (
@@ -27,41 +27,41 @@ const (
 	following                 // it is published again
 )
 
-// isGenerated matches the logical IDs that the CDK, SAM and the Serverless Framework derive from a snapshot's contents.
+// isGenerated matches the logical IDs that the CDK, SAM and the Serverless Framework derive from a publication's contents.
 var isGenerated = lazy.Regexp(`([0-9a-f]{32}|(Version|Deployment)[0-9a-f]{10}|(LambdaVersion|WebsocketsDeployment)[A-Za-z0-9]{30,})$`)
 
 func (sh *Shared) findStandings() map[string]standing {
 	standings := map[string]standing{}
-	for _, r := range lists.Filter(sh.graph.Resources, isSnapshot) {
+	for _, r := range lists.Filter(sh.graph.Resources, isPublication) {
 		standings[r.ID] = sh.standingOf(r)
 	}
 	return standings
 }
 
-// standingOf applies the rules to a snapshot of the template. The first match decides.
-func (sh *Shared) standingOf(snapshot *template.Resource) standing {
-	pointers := sh.pointersTo(snapshot)
+// standingOf applies the rules to a publication of the template. The first match decides.
+func (sh *Shared) standingOf(publication *template.Resource) standing {
+	pointers := sh.pointersTo(publication)
 	ignored := lists.Filter(pointers, sh.isIgnored)
-	recorded := sh.atStart.Peek(snapshot.ID)
+	recorded := sh.atStart.Peek(publication.ID)
 	isOnTrial := recorded != nil && sh.atStart.CloudFormationHas(recorded)
-	copies := snapshot.Schema.Copies
+	copies := publication.Schema.Copies
 	switch {
-	case len(pointers) == 0 && !sh.isInOutput(snapshot.ID), len(pointers) > 0 && len(ignored) == len(pointers):
+	case len(pointers) == 0 && !sh.isInOutput(publication.ID), len(pointers) > 0 && len(ignored) == len(pointers):
 		return leftAlone
-	case isOnTrial, len(ignored) > 0, sh.ignoresCodeOf(snapshot):
+	case isOnTrial, len(ignored) > 0, sh.ignoresCodeOf(publication):
 		return pinned
-	case isGenerated().MatchString(snapshot.ID), snapshot.Sketch(logicalName)[copies.State].IsSet():
+	case isGenerated().MatchString(publication.ID), publication.Sketch(logicalName)[copies.State].IsSet():
 		return following
-	case copies.IsOfAPI() && sh.servesOnlyStage(snapshot):
+	case copies.IsOfAPI() && sh.servesOnlyStage(publication):
 		return following
 	}
 	return pinned
 }
 
-// IsPinned reports whether a resource of the template is a pinned snapshot.
+// IsPinned reports whether a resource of the template is a pinned publication.
 func (sh *Shared) IsPinned(id string) bool { return sh.standings()[id] == pinned }
 
-// StopsFollowing reports whether a snapshot's record says that it follows, although the user has pinned or ignored it since.
+// StopsFollowing reports whether a publication's record says that it follows, although the user has pinned or ignored it since.
 func (sh *Shared) StopsFollowing(id string) bool {
 	recorded := sh.atStart.Peek(id)
 	return recorded != nil && recorded.Follows() && sh.standings()[id] != following
@@ -119,26 +119,26 @@ func (sh *Shared) servesOnlyStage(deployment *template.Resource) bool {
 	return hasStage(deployment) && len(lists.Unique(names)) == 1
 }
 
-// UsesOf returns the physical IDs of the resources that a recorded snapshot of the template refers to. A part that is
-// still as the snapshot copied it adds to what the record says.
+// UsesOf returns the physical IDs of the resources that a recorded publication of the template refers to. A part that is
+// still as the publication copied it adds to what the record says.
 func (sh *Shared) UsesOf(id string) []string {
-	snapshot := sh.atStart.Peek(id)
+	publication := sh.atStart.Peek(id)
 	schema := sh.graph.Resource(id).Schema
-	copied := sh.contentsOf(snapshot, schema)
+	copied := sh.contentsOf(publication, schema)
 	if copied == nil {
 		return nil
 	}
-	original := sh.originalOf(snapshot, schema, ownRecords(sh.atStart))
+	original := sh.originalOf(publication, schema, ownRecords(sh.atStart))
 	isAsCopied := func(r *record.Record) bool {
 		return len(partsNotIn([]record.Part{original.lastWritten(r)}, copied.Parts)) == 0
 	}
-	found := sh.referredToBy(lists.Filter(original.records, isAsCopied), snapshot, schema)
+	found := sh.referredToBy(lists.Filter(original.records, isAsCopied), publication, schema)
 	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(copied.Uses, found))))
 }
 
 // referredToBy returns the physical IDs of the resources, in any stack, that the copied params of parts refer to. It leaves
-// out what a snapshot has its own copy of.
-func (sh *Shared) referredToBy(parts []*record.Record, snapshot *record.Record, schema *resource.Schema) (uses []string) {
+// out what a publication has its own copy of.
+func (sh *Shared) referredToBy(parts []*record.Record, publication *record.Record, schema *resource.Schema) (uses []string) {
 	var texts []string
 	isDependency := map[string]bool{}
 	for _, part := range parts {
@@ -154,7 +154,7 @@ func (sh *Shared) referredToBy(parts []*record.Record, snapshot *record.Record, 
 	text := value.Of(strings.Join(texts, "\n"))
 	for r := range sh.records.All {
 		isOwn := r.Stack == sh.records.ID
-		if r.Physical == "" || isPartOf(r, snapshot, schema) || (isOwn && !isDependency[r.ID]) {
+		if r.Physical == "" || isPartOf(r, publication, schema) || (isOwn && !isDependency[r.ID]) {
 			continue
 		}
 		ids := state.IdentifiersOf(r).WithoutNumbers()

@@ -20,7 +20,7 @@ import (
 // takes back.
 
 // SetRecreating tells the plan of a rollback what it may create again. deleted has the logical IDs that the undone runs
-// deleted, or began to delete. published has the resources whose drift the rollback overwrites, because a new snapshot
+// deleted, or began to delete. published has the resources whose drift the rollback overwrites, because a new publication
 // would copy that drift. Call it before the first decision.
 func (sh *Shared) SetRecreating(deleted map[string]bool, published map[string]resource.Copies) {
 	sh.deleted = deleted
@@ -139,8 +139,8 @@ func (s *Subject) requireNameIfEmpty(it *plan.Item) {
 	it.Need(plan.GrantDataLoss)
 }
 
-// copiesRecreated reports whether the subject is a snapshot of a resource that may get the values of a recreated
-// resource. A retained snapshot would still have the old values, such as the name of a deleted table.
+// copiesRecreated reports whether the subject is a publication of a resource that may get the values of a recreated
+// resource. A retained publication would still have the old values, such as the name of a deleted table.
 func (s *Subject) copiesRecreated() bool {
 	if !s.shared.isRollback() || s.planned == nil {
 		return false

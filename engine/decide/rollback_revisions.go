@@ -48,7 +48,7 @@ func (s *Subject) recreatesRevision(it *plan.Item) bool {
 	return false
 }
 
-// isPublished reports whether a snapshot that the rollback creates will copy the value at a path of the subject.
+// isPublished reports whether a publication that the rollback creates will copy the value at a path of the subject.
 func (s *Subject) isPublished(path value.Path) bool {
 	copies, isCopied := s.shared.published[s.ID]
 	return isCopied && copies.Includes(path)

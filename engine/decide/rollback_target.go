@@ -61,7 +61,7 @@ func (sh *Shared) undoOf(execution string, r *record.Record) *Undo {
 }
 
 // otherDrift returns the paths that have drifted although the undone runs did not send them. A rollback leaves those alone,
-// unless it creates a snapshot that would copy them.
+// unless it creates a publication that would copy them.
 func (s *Subject) otherDrift(managed []resource.Managed) (drifted []resource.Managed) {
 	wasRead := s.Record != nil && s.Look.Obs != nil
 	if !s.shared.isRollback() || !wasRead {

@@ -250,23 +250,23 @@ func TestOnlyASupersededRevisionIsDeletedWithoutDataLoss(t *testing.T) {
 	given(t, holdsData, renamed).when("the type is no revision").plans("replace needs replace, data-loss")
 }
 
-// snapshot makes the object a version that copies everything of Function but its Note.
-func snapshot(w *world) {
+// publication makes the object a version that copies everything of Function but its Note.
+func publication(w *world) {
 	all(assignedID, revision, dependsOn("Function"), deployed("RoleName: 'arn:function'"))(w)
 	w.schema.Captures = true
 	w.schema.Copies = resource.Copies{Types: []string{"Test::Shop::Function"}, Original: "Test::Shop::Function", Except: []string{"Note"}}
 }
 
 // S23
-func TestTheSnapshotOfAnUnfinishedReleaseFollowsItsSource(t *testing.T) {
+func TestThePublicationOfAnUnfinishedReleaseFollowsItsSource(t *testing.T) {
 	source := func(setups ...setup) setup { return with("Function", setups...) }
-	s := given(t, snapshot, createdBy(lastRun))
+	s := given(t, publication, createdBy(lastRun))
 	s.when("the release was finished", source(resized)).plans("noop").has(settled, true)
 	s.when("the release is rolled back", source(resized), rollingBack, onRequest).plans("replace")
 	s = s.and(unreleased)
 	s.when("the source is unchanged").plans("noop").has(settled, false)
 	s.when("the source changes", source(resized)).plans("replace").says(words.Publishes)
-	s.when("the snapshot is edited too", source(resized), reshaped).says(words.Immutable)
+	s.when("the publication is edited too", source(resized), reshaped).says(words.Immutable)
 	s.when("the source was written since", source(justWritten)).plans("replace")
 	s.when("an uncopied value changes", source(declares("Note: a"))).plans("noop")
 	s.when("another type changes", source(resized, ofOtherType)).plans("noop")
@@ -276,7 +276,7 @@ func TestTheSnapshotOfAnUnfinishedReleaseFollowsItsSource(t *testing.T) {
 	s.when("a recovery has no template", source(justWritten), noTemplate).plans("noop")
 	s.when("its create got no response", source(resized), unanswered).plans("reclaim").says(words.Publishes)
 	s.when("it has no record", source(resized), unrecorded).plans("reclaim needs reclaim")
-	s.when("the run's plan shows no new snapshot", source(justWritten), inRun).plans("noop")
+	s.when("the run's plan shows no new publication", source(justWritten), inRun).plans("noop")
 
 	s = s.and(running(decide.RunState{Publishes: true}))
 	s.when("the run has not written the source").plans("noop")
@@ -284,11 +284,11 @@ func TestTheSnapshotOfAnUnfinishedReleaseFollowsItsSource(t *testing.T) {
 	s.when("the source is half written", source(updating("Size: 4"))).plans("replace")
 	s.when("the source's delete was refused", source(status(record.Deleting), func(w *world) { w.record.DeleteRefused = true })).
 		plans("noop")
-	s.when("the run remakes a half-made snapshot", source(writtenByThisRun(recorded("Size: 4"))), halfMade,
+	s.when("the run remakes a half-made publication", source(writtenByThisRun(recorded("Size: 4"))), halfMade,
 		running(decide.RunState{Publishes: true, MayRemake: true})).plans("replace needs replace, delete-first")
 	s.when("the run finishes the create first", source(justWritten), unanswered).plans("reclaim")
 
-	s = given(t, snapshot, had("Shape: square"), predecessor(had("RoleName: 'arn:function'")))
+	s = given(t, publication, had("Shape: square"), predecessor(had("RoleName: 'arn:function'")))
 	s.when("a predecessor is up to date").has(returnsTo, 1)
 	s.when("a predecessor is stale", source(justWritten)).has(returnsTo, 0)
 	s.when("the run's plan has chosen it", source(justWritten), running(decide.RunState{ReturnsTo: 1})).has(returnsTo, 1)

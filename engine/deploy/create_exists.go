@@ -22,7 +22,7 @@ import (
 // This file handles a create that gets "already exists", although the read before it found nothing. settleExists tells
 // the causes apart:
 //   - Lambda refuses to publish a version of an unchanged function. Nothing was created (metEarlierRevision), and the
-//     newest version is as good as a new one (useNewestSnapshot).
+//     newest version is as good as a new one (useNewestPublication).
 //   - An earlier attempt of ours got no response, and may have made the object. The next round's recovery judges that.
 //   - Another resource has the same security group rule, and both now share it.
 //   - The object that is being replaced is in the way; see create_conflict.go.
@@ -42,7 +42,7 @@ func (t *task) settleExists(ctx context.Context, s *decide.Subject, rec *record.
 		if end := t.checkCodeOfNewest(ctx, s, newest); end.ended() {
 			return end
 		}
-		if end := t.useNewestSnapshot(ctx, s, rec, newest); end != proceed {
+		if end := t.useNewestPublication(ctx, s, rec, newest); end != proceed {
 			return end
 		}
 		t.sameRevision = true
@@ -140,24 +140,24 @@ func (t *task) checkCodeOfNewest(ctx context.Context, s *decide.Subject, newest 
 	return proceed
 }
 
-// useNewestSnapshot ends the publishing of a version if "already exists" has proved that the newest version is up to date.
+// useNewestPublication ends the publishing of a version if "already exists" has proved that the newest version is up to date.
 // If that version is the replaced one, it stays. It lets the task proceed if the newest version is of no use.
-func (t *task) useNewestSnapshot(ctx context.Context, s *decide.Subject, refused *record.Record, newest string) ending {
+func (t *task) useNewestPublication(ctx context.Context, s *decide.Subject, refused *record.Record, newest string) ending {
 	old := t.records.Current(refused.ID)
 	if old == nil || old.Gen != refused.Intent.Replaces || newest == "" {
 		return proceed
 	}
 	if old.Physical != newest {
-		return t.borrowSnapshot(ctx, s, refused, newest)
+		return t.borrowPublication(ctx, s, refused, newest)
 	}
 	if value.DigestMap(old.Params) != value.DigestMap(refused.Intent.Params) {
 		return proceed
 	}
-	return t.keepSnapshot(ctx, old, refused, old.IsBorrowed(), words.RunSnapshotKept.With(newest))
+	return t.keepPublication(ctx, old, refused, old.IsBorrowed(), words.RunPublicationKept.With(newest))
 }
 
-// borrowSnapshot records a version that somebody else has published, as with a hotfix that the template has since got too.
-func (t *task) borrowSnapshot(ctx context.Context, s *decide.Subject, refused *record.Record, physical string) ending {
+// borrowPublication records a version that somebody else has published, as with a hotfix that the template has since got too.
+func (t *task) borrowPublication(ctx context.Context, s *decide.Subject, refused *record.Record, physical string) ending {
 	if !t.planned.Marks.Publishes {
 		return proceed
 	}
@@ -181,16 +181,16 @@ func (t *task) borrowSnapshot(ctx context.Context, s *decide.Subject, refused *r
 	borrowed.Origin = record.ByAdopt
 	borrowed.Status = record.Updating
 	borrowed.Params = refused.Intent.Params
-	return t.keepSnapshot(ctx, borrowed, refused, true, words.RunSnapshotBorrowed.With(physical))
+	return t.keepPublication(ctx, borrowed, refused, true, words.RunPublicationBorrowed.With(physical))
 }
 
-// keepSnapshot gives the record of an existing version the contents that the refused create would have had.
-func (t *task) keepSnapshot(ctx context.Context, kept, refused *record.Record, isBorrowed bool, why words.Message) ending {
+// keepPublication gives the record of an existing version the contents that the refused create would have had.
+func (t *task) keepPublication(ctx context.Context, kept, refused *record.Record, isBorrowed bool, why words.Message) ending {
 	if refused.Contents != nil {
 		kept.Contents = new(*refused.Contents)
 		kept.Contents.Borrowed = isBorrowed
 	}
-	t.keptSnapshot = true
+	t.keptPublication = true
 	t.leftBehind = append(t.leftBehind, why.String())
 	return cmp.Or(t.save(ctx, kept, why.String()), replan)
 }

@@ -20,7 +20,7 @@ import (
 //
 // For example, somebody has raised a function's Timeout by hand, and the plan says that the value
 // stays. The task ends as stale if the run would now overwrite that value. It also does if the Timeout has changed
-// again, and a new version (a "snapshot") would publish a value that nobody has reviewed.
+// again, and a new version (a "publication") would publish a value that nobody has reviewed.
 //
 // A path is "unconfirmed" if we have written it, and no read has shown the value yet. A difference there may be our own
 // unfinished write, and so is not kept as drift.
@@ -41,7 +41,7 @@ func overwrittenBy(it *plan.Item) (paths []value.Path) {
 	return paths
 }
 
-// publishedBy returns, by logical ID, the resources that a new snapshot of the plan copies.
+// publishedBy returns, by logical ID, the resources that a new publication of the plan copies.
 func (s *activeRun) publishedBy(p *plan.Plan) map[string]resource.Copies {
 	published := map[string]resource.Copies{}
 	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal && it.MayCreate() }) {
@@ -53,7 +53,7 @@ func (s *activeRun) publishedBy(p *plan.Plan) map[string]resource.Copies {
 	return published
 }
 
-// publishesKeptDrift reports whether a new snapshot copies a resource that has kept values.
+// publishesKeptDrift reports whether a new publication copies a resource that has kept values.
 func (d *deployment) publishesKeptDrift(it *plan.Item) bool {
 	_, isPublished := d.published[it.ID]
 	return isPublished && len(it.KeptDrift()) > 0

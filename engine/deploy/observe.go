@@ -58,7 +58,7 @@ func (t *task) runState() *decide.RunState {
 		Managed:        t.planned.Managed,
 		Overwrites:     overwrittenBy(t.planned),
 		Creates:        t.planned.Action == action.Create || t.planned.Action == action.Replace,
-		Publishes:      t.planned.MayCreate() && t.planned.Action != action.Wait && !t.keptSnapshot,
+		Publishes:      t.planned.MayCreate() && t.planned.Action != action.Wait && !t.keptPublication,
 		CreatesAgain:   t.planned.MayCreateAgain(),
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,

@@ -161,7 +161,7 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	t.provider = p
 	t.gen = rec.Gen
 	if c.req.BeforeRollback && !afterRollback && !c.req.OnlyDecided {
-		t.auto = t.auto || isUnservedSnapshot(rec, p.Schema())
+		t.auto = t.auto || isUnservedPublication(rec, p.Schema())
 	}
 	if rec.PendingRollout.Started() && c.halt.workCancelled() != nil {
 		return t.end(cmp.Or(t.awaitSuccess(ctx, rec), done))
@@ -184,10 +184,10 @@ func (c *recoveryRun) resolve(ctx context.Context, rec *record.Record) ItemResul
 	return t.reconcile(ctx)
 }
 
-// isUnservedSnapshot reports whether a record's create copies its source, as that of a Lambda version does, and sends no
+// isUnservedPublication reports whether a record's create copies its source, as that of a Lambda version does, and sends no
 // caller to the copy. Repeating such a create before a rollback is harmless. Afterwards it is impossible, because the
 // source has changed (S19).
-func isUnservedSnapshot(rec *record.Record, schema *resource.Schema) bool {
+func isUnservedPublication(rec *record.Record, schema *resource.Schema) bool {
 	if !schema.Captures || rec.Intent == nil {
 		return false
 	}

@@ -344,7 +344,7 @@ func (d *deployment) isAboutToBePublished(it *plan.Item) bool {
 		if !isMade || !slices.Contains(version.DependsOn, it.ID) {
 			return false
 		}
-		return d.isSnapshot(version.Type)
+		return d.isPublication(version.Type)
 	})
 }
 

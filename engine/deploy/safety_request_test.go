@@ -172,7 +172,7 @@ func TestAnInterruptEndsOnlyWaitsThatCanBeLeft(t *testing.T) {
 func TestAnOldRevisionIsKeptOnlyIfItIsTheOneThatExists(t *testing.T) {
 	when := safetyRule(t, func(s *situation) bool {
 		refused := &record.Record{ID: "Orders", Intent: &record.Intent{Replaces: 2, Params: fakes.Params()}}
-		return s.useNewestSnapshot(t.Context(), nil, refused, "orders") != proceed
+		return s.useNewestPublication(t.Context(), nil, refused, "orders") != proceed
 	})
 	when("it is the newest", true, ifRecorded("Orders"))
 	when("there is none", false)

@@ -88,18 +88,18 @@ type judging struct {
 
 // making is what a task remembers of its creates, updates and replacement.
 type making struct {
-	attempts       int            // creates that may have been executed
-	createdWith    value.Map      // the params of the last create, with their secrets
-	beforeUpdate   *record.Record // the record to restore if no call of the update is executed
-	refusedInPlace []value.Path   // fields that the service refused to change in place
-	demanded       *plan.Item     // the replacement that those fields call for
-	replaced       bool           // this run has begun to replace the resource
-	keptSnapshot   bool           // the service has refused that replacement as needless; see keepSnapshot
-	inTheWay       []record.Ref   // what is still to be deleted before the task's first change
-	deletedGen     int            // the version that this run has deleted ahead of its replacement, or 0
-	madeRoom       bool           // this run has deleted something for the sake of the task, or of its successor
-	lostStarts     int            // starts of work after a write that got no answer
-	workDeadline   time.Time      // see workWait.deadline
+	attempts        int            // creates that may have been executed
+	createdWith     value.Map      // the params of the last create, with their secrets
+	beforeUpdate    *record.Record // the record to restore if no call of the update is executed
+	refusedInPlace  []value.Path   // fields that the service refused to change in place
+	demanded        *plan.Item     // the replacement that those fields call for
+	replaced        bool           // this run has begun to replace the resource
+	keptPublication bool           // the service has refused that replacement as needless; see keepPublication
+	inTheWay        []record.Ref   // what is still to be deleted before the task's first change
+	deletedGen      int            // the version that this run has deleted ahead of its replacement, or 0
+	madeRoom        bool           // this run has deleted something for the sake of the task, or of its successor
+	lostStarts      int            // starts of work after a write that got no answer
+	workDeadline    time.Time      // see workWait.deadline
 
 	awaitedRules []string // the items whose rules must exist before the update revokes others; see postponeRevokes
 	isRevoking   bool     // those rules exist

@@ -76,5 +76,5 @@ func (p *Plan) NotLiveForecast() []Caveat { return lists.Filter(p.Caveats(), Cav
 // Warnings returns those of the plan's Caveats that the item's explanation has too.
 func (i *Item) Warnings() words.Messages { return i.Why.Only(caveatNotes...) }
 
-// IsNotLive reports whether callers do not get the item's change, because an alias or stage keeps its snapshot.
+// IsNotLive reports whether callers do not get the item's change, because an alias or stage keeps its publication.
 func (i *Item) IsNotLive() bool { return i.Why.Has(words.EditNotLive) }

@@ -8,10 +8,10 @@ import (
 // Marks are the details of an item's decision that affect an approval, an exit code or what is sent. Item.Why says the
 // same in words, but nothing may depend on those. Item.Act and Item.Block start a new decision, and so clear the marks.
 type Marks struct {
-	// Publishes is set if Reclaim itself replaces a snapshot, because of what the snapshot has copied. It is also set on the
+	// Publishes is set if Reclaim itself replaces a publication, because of what the publication has copied. It is also set on the
 	// delete that is left of such a replacement. --yes approves both (S23).
 	Publishes bool `json:"publishes,omitempty"`
-	// StopsFollowing is set on a snapshot that has been pinned or ignored since its record was written.
+	// StopsFollowing is set on a publication that has been pinned or ignored since its record was written.
 	StopsFollowing bool `json:"stopsFollowing,omitempty"`
 	// IgnoresUses is set if the item may delete an object that is still in use: --allow-unguarded names it, or the same
 	// destroy removes its readers later.

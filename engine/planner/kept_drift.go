@@ -74,13 +74,13 @@ func (m *maker) hideKeptVariables(items []plan.Item) {
 	}
 }
 
-// notePublishedDrift lists the outside changes that a new snapshot, such as a function's version, copies.
-func (m *maker) notePublishedDrift(snapshot *plan.Item) {
-	if !createsObject(snapshot) {
+// notePublishedDrift lists the outside changes that a new publication, such as a function's version, copies.
+func (m *maker) notePublishedDrift(publication *plan.Item) {
+	if !createsObject(publication) {
 		return
 	}
-	copies := m.schemaOf(snapshot.Type).Copies
-	for _, id := range m.decisions.PartsBefore(snapshot.ID) {
+	copies := m.schemaOf(publication.Type).Copies
+	for _, id := range m.decisions.PartsBefore(publication.ID) {
 		source := m.items[id]
 		var paths []value.Path
 		for _, f := range source.Fields {
@@ -89,7 +89,7 @@ func (m *maker) notePublishedDrift(snapshot *plan.Item) {
 			}
 		}
 		if source.KeepsDrift() && len(paths) > 0 {
-			snapshot.Also(words.KeptIsPublished.With(id, plan.JoinPaths(paths)))
+			publication.Also(words.KeptIsPublished.With(id, plan.JoinPaths(paths)))
 		}
 	}
 }

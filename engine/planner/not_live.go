@@ -16,7 +16,7 @@ import (
 // AWS_IAM, but the stage prod is pinned to an older deployment, so it stays open. Every plan says so until the API is
 // deployed again. The run makes the same comparison once it has made its changes, and reports its own result (S89).
 
-// noteNotLive warns of each snapshot that will differ from the template, and marks the changes that its callers do not get.
+// noteNotLive warns of each publication that will differ from the template, and marks the changes that its callers do not get.
 func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan) {
 	if m.opts.importing {
 		return
@@ -26,10 +26,10 @@ func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan) {
 			p.Note(unpublished.Caveat())
 		}
 	}
-	snapshots := lists.Where(p.Items, func(it *plan.Item) bool {
+	publications := lists.Where(p.Items, func(it *plan.Item) bool {
 		return !it.Removal && it.Action != action.Blocked && m.schemaOf(it.Type).Captures
 	})
-	if len(snapshots) == 0 {
+	if len(publications) == 0 {
 		return
 	}
 	find := p.Finder()
@@ -39,25 +39,25 @@ func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan) {
 		it := find(id, 0)
 		return it != nil && it.CanRun() && isSelected(id)
 	}
-	// A change that does not run is reported as such, and a new snapshot would not publish it.
+	// A change that does not run is reported as such, and a new publication would not publish it.
 	isLeftOut := func(id string) bool {
 		it := find(id, 0)
 		return it != nil && it.Action != action.Noop && !changes(id)
 	}
-	for _, snapshot := range snapshots {
-		differing := m.decisions.Differences(snapshot.ID)
-		if createsObject(snapshot) && isSelected(snapshot.ID) && m.isDeployment(snapshot) {
-			differing = m.missedByNew(snapshot, p)
+	for _, publication := range publications {
+		differing := m.decisions.Differences(publication.ID)
+		if createsObject(publication) && isSelected(publication.ID) && m.isDeployment(publication) {
+			differing = m.missedByNew(publication, p)
 		}
 		differing = slices.DeleteFunc(differing, isLeftOut)
-		if len(differing) == 0 || !m.decisions.HasCallers(ctx, snapshot.ID, differing, changes) {
+		if len(differing) == 0 || !m.decisions.HasCallers(ctx, publication.ID, differing, changes) {
 			continue
 		}
 		isMissed := func(it *plan.Item) bool { return it.CanRun() && !it.IsNotLive() && slices.Contains(differing, it.ID) }
 		for _, it := range lists.Where(p.Items, isMissed) {
-			it.Also(words.EditNotLive.With(snapshot.ID))
+			it.Also(words.EditNotLive.With(publication.ID))
 		}
-		p.Note(m.decisions.NotLiveMessage(snapshot.ID, differing))
+		p.Note(m.decisions.NotLiveMessage(publication.ID, differing))
 	}
 }
 
@@ -75,7 +75,7 @@ func (m *maker) missedByNew(deployment *plan.Item, p *plan.Plan) []string {
 	return lists.Unique(missed)
 }
 
-// editsCopy reports whether an item changes anything that a snapshot copies of its resource.
+// editsCopy reports whether an item changes anything that a publication copies of its resource.
 func editsCopy(it *plan.Item, copies resource.Copies) bool {
 	isCopied := func(f diff.Field) bool { return f.Changes() && copies.Includes(f.Path) }
 	return it.Action == action.Create || slices.ContainsFunc(it.Fields, isCopied)

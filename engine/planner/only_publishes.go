@@ -21,21 +21,21 @@ func (m *maker) addPublishers(p *plan.Plan) {
 	}
 	selected, _ := p.WithDependencies(p.Selected)
 	wanted := wantedByID(p.Items)
-	isNewSnapshot := func(it *plan.Item) bool {
+	isNewPublication := func(it *plan.Item) bool {
 		return !it.Removal && m.schemaOf(it.Type).Captures && it.BringsNew() && m.decisions.MayHaveCallers(it.ID)
 	}
 	publishers := map[string][]string{}
-	for _, snapshot := range lists.Where(p.Items, isNewSnapshot) {
-		edited := lists.Filter(m.decisions.PartsOf(snapshot.ID), func(id string) bool {
-			return selected[id] && wanted[id].CanRun() && editsCopy(wanted[id], m.schemaOf(snapshot.Type).Copies)
+	for _, publication := range lists.Where(p.Items, isNewPublication) {
+		edited := lists.Filter(m.decisions.PartsOf(publication.ID), func(id string) bool {
+			return selected[id] && wanted[id].CanRun() && editsCopy(wanted[id], m.schemaOf(publication.Type).Copies)
 		})
-		needed := lists.Filter(append(pointersTo(snapshot, p), snapshot.ID), func(id string) bool { return !selected[id] })
+		needed := lists.Filter(append(pointersTo(publication, p), publication.ID), func(id string) bool { return !selected[id] })
 		if len(edited) == 0 || len(needed) == 0 {
 			continue
 		}
 		if others := m.editsAlongWith(needed, selected, p); len(others) > 0 {
 			table := p.Names()
-			flags := "--only " + strings.Join(table.OfEach(lists.Or(pointersTo(snapshot, p), needed)), " --only ")
+			flags := "--only " + strings.Join(table.OfEach(lists.Or(pointersTo(publication, p), needed)), " --only ")
 			p.Note(words.OnlyNotLive.With(words.Some(table.OfEach(edited), 5), words.Some(table.OfEach(others), 5), flags))
 			continue
 		}
@@ -48,10 +48,10 @@ func (m *maker) addPublishers(p *plan.Plan) {
 	}
 }
 
-// pointersTo returns the existing resources, such as aliases and stages, that a plan updates to use a snapshot.
-func pointersTo(snapshot *plan.Item, p *plan.Plan) []string {
+// pointersTo returns the existing resources, such as aliases and stages, that a plan updates to use a publication.
+func pointersTo(publication *plan.Item, p *plan.Plan) []string {
 	pointers := lists.Where(p.Items, func(it *plan.Item) bool {
-		return it.Intended() == action.Update && slices.Contains(it.DependsOn, snapshot.ID)
+		return it.Intended() == action.Update && slices.Contains(it.DependsOn, publication.ID)
 	})
 	return lists.Map(pointers, func(it *plan.Item) string { return it.ID })
 }

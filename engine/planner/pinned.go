@@ -14,11 +14,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// A pinned snapshot never changes, so it needs its resources for as long as it has callers (S89). For example, the alias
+// A pinned publication never changes, so it needs its resources for as long as it has callers (S89). For example, the alias
 // prod is pinned to a version that sends to the queue Jobs, and a release makes Jobs a FIFO queue. That replacement is
 // blocked. So is the update of the role's policy, because the version would lose its access to the old queue.
 
-// keepForPinned blocks each change of a deploy that would take a resource away from a pinned snapshot.
+// keepForPinned blocks each change of a deploy that would take a resource away from a pinned publication.
 func (m *maker) keepForPinned(items []plan.Item) {
 	pins := lists.Where(items, func(it *plan.Item) bool {
 		return !it.Removal && !createsObject(it) && m.decisions.IsPinned(it.ID)

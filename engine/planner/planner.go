@@ -12,7 +12,7 @@
 //     new generation, with its own record.
 //   - An item is one resource's entry in a plan. Its subject (decide.Subject) has the record, the template's values and
 //     the result of the read (Look). A blocked item does not run.
-//   - A revision is an immutable resource that each release publishes anew, such as a task definition. A snapshot is
+//   - A revision is an immutable resource that each release publishes anew, such as a task definition. A publication is
 //     one that copies other resources: a Lambda version or an API deployment.
 //   - A basis has a run's inputs. Its Answers are the results of the template's lookups, such as imported values.
 //   - env.Earlier has the plans of the stacks that the same command runs before this one.

@@ -222,7 +222,7 @@ func (m *maker) guardManualValues(it *plan.Item, s *decide.Subject) {
 			paths[remedy] = append(paths[remedy], edit.Path)
 		}
 	}
-	m.noteLeftDrift(it.ID, paths[restoreManual]) // A new snapshot must not publish these values.
+	m.noteLeftDrift(it.ID, paths[restoreManual]) // A new publication must not publish these values.
 	if unwanted := paths[preferTemplate]; len(unwanted) > 0 {
 		it.Also(words.RollbackPrefersTemplate.With(plan.JoinPaths(unwanted)))
 	}

@@ -148,8 +148,8 @@ func MakeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target}, o)
 }
 
-// makeRollbackTo implements MakeRollbackTo. If a recreated snapshot, such as a Lambda version, would publish drift, it plans again
-// to overwrite that drift. Only the first plan reveals which snapshots are recreated. It also plans again with implied moves.
+// makeRollbackTo implements MakeRollbackTo. If a recreated publication, such as a Lambda version, would publish drift, it plans again
+// to overwrite that drift. Only the first plan reveals which publications are recreated. It also plans again with implied moves.
 func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, b *rollbackPlanner, o Options) (*plan.Plan, error) {
 	target := b.RollbackTarget
 	m, err := newTemplateMaker(ctx, env, g, stack, o)

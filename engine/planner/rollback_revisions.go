@@ -39,7 +39,7 @@ func (m *maker) noteLeftDrift(id string, paths []value.Path) {
 	m.back.leftDrift[id] = append(m.back.leftDrift[id], paths...)
 }
 
-// driftToOverwrite returns the resources whose drift a new snapshot would copy, each with what that snapshot copies. A
+// driftToOverwrite returns the resources whose drift a new publication would copy, each with what that publication copies. A
 // rollback leaves all other drift alone.
 func (m *maker) driftToOverwrite(ctx context.Context) map[string]resource.Copies {
 	drifted := map[string]resource.Copies{}
@@ -57,21 +57,21 @@ func (m *maker) driftToOverwrite(ctx context.Context) map[string]resource.Copies
 	return drifted
 }
 
-// guardLastingDrift asks for an approval by name before a new snapshot copies drift that no update removes, such as a property that
+// guardLastingDrift asks for an approval by name before a new publication copies drift that no update removes, such as a property that
 // the template does not set.
-func (m *maker) guardLastingDrift(snapshot *plan.Item, schema *resource.Schema) {
-	if !createsObject(snapshot) {
+func (m *maker) guardLastingDrift(publication *plan.Item, schema *resource.Schema) {
+	if !createsObject(publication) {
 		return
 	}
-	for _, id := range m.decisions.PartsBefore(snapshot.ID) {
+	for _, id := range m.decisions.PartsBefore(publication.ID) {
 		if m.items[id].KeepsDrift() { // A deploy would publish the drift too; see notePublishedDrift.
 			continue
 		}
 		for _, f := range m.items[id].Fields {
 			stays := f.Outside && !f.Changes() && f.ManagedBy == ""
 			if stays && schema.Copies.Includes(f.Path) {
-				snapshot.Need(plan.GrantOverwrite)
-				snapshot.Also(words.RollbackPublishesDrift.With(id, f.Path))
+				publication.Need(plan.GrantOverwrite)
+				publication.Also(words.RollbackPublishesDrift.With(id, f.Path))
 			}
 		}
 	}

@@ -18,38 +18,38 @@ import (
 // sign-in of /admin, and does not deploy the API, so callers notice nothing. The next release adds another route. It keeps
 // the drift, so its new deployment would open /admin to everybody.
 
-// blockUnpublishedDrift blocks each new snapshot of a deploy that would give its callers kept code or opened access.
+// blockUnpublishedDrift blocks each new publication of a deploy that would give its callers kept code or opened access.
 func (m *maker) blockUnpublishedDrift(ctx context.Context, items []plan.Item) {
 	if m.back != nil || m.opts.importing { // A rollback undoes such drift instead; see driftToOverwrite.
 		return
 	}
-	for _, snapshot := range lists.Where(items, createsObject) {
-		for _, id := range m.decisions.PartsOf(snapshot.ID) {
+	for _, publication := range lists.Where(items, createsObject) {
+		for _, id := range m.decisions.PartsOf(publication.ID) {
 			if m.driftFlags.modes[id] == command.DriftKeep {
 				continue
 			}
-			if paths := m.unpublishedDrift(ctx, snapshot, id); len(paths) > 0 {
+			if paths := m.unpublishedDrift(ctx, publication, id); len(paths) > 0 {
 				undo, keep := command.Shell(command.DriftUndo.Flag(), id), command.Shell(command.DriftKeep.Flag(), id)
-				snapshot.Block(verdict.StillUsed, words.WouldPublishDrift.With(id, plan.JoinPaths(paths), undo, keep))
+				publication.Block(verdict.StillUsed, words.WouldPublishDrift.With(id, plan.JoinPaths(paths), undo, keep))
 				break
 			}
 		}
 	}
 }
 
-// unpublishedDrift returns the paths of a part's kept code and opened access that callers would first get from a new snapshot.
-func (m *maker) unpublishedDrift(ctx context.Context, snapshot *plan.Item, part string) []value.Path {
-	if len(m.items[part].KeptDrift()) == 0 || !m.decisions.MayHaveCallers(snapshot.ID) {
+// unpublishedDrift returns the paths of a part's kept code and opened access that callers would first get from a new publication.
+func (m *maker) unpublishedDrift(ctx context.Context, publication *plan.Item, part string) []value.Path {
+	if len(m.items[part].KeptDrift()) == 0 || !m.decisions.MayHaveCallers(publication.ID) {
 		return nil
 	}
 	var served []*resource.Observation
 	for _, s := range m.subjects {
-		if s.Record.Type == snapshot.Type {
+		if s.Record.Type == publication.Type {
 			served = append(served, s.Look.Obs)
 		}
 	}
-	paths := m.decisions.UnpublishedDrift(snapshot.ID, m.items[part], served)
-	if len(paths) == 0 || m.decisions.WasRepointed(ctx, snapshot.ID, m.planned) {
+	paths := m.decisions.UnpublishedDrift(publication.ID, m.items[part], served)
+	if len(paths) == 0 || m.decisions.WasRepointed(ctx, publication.ID, m.planned) {
 		return nil
 	}
 	return paths

@@ -42,7 +42,7 @@ type Reader struct {
 	record.Ref
 	Name string     // for display
 	Path value.Path // the first property with the reference; "" if IsPinned
-	// IsPinned is set if the resource is a pinned snapshot, which has copied the reference.
+	// IsPinned is set if the resource is a pinned publication, which has copied the reference.
 	IsPinned bool
 	// IsDependent is set if the resource is in the object's stack, and depends on it. Deletes are ordered by that anyway.
 	IsDependent bool
@@ -205,7 +205,7 @@ func (t *target) readerIn(r *record.Record, schemas SchemaFunc) *Reader {
 	return reader
 }
 
-// isCopiedBy reports whether r is a pinned snapshot that refers to the target.
+// isCopiedBy reports whether r is a pinned publication that refers to the target.
 func (t *target) isCopiedBy(r *record.Record) bool {
 	isNear := r.Contents != nil && r.Stack.Scope == t.Record.Stack.Scope
 	return isNear && t.has(t.Record.Physical) && slices.Contains(r.Contents.Uses, t.Record.Physical)

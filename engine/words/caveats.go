@@ -8,9 +8,9 @@ var (
 		"NOT LIVE: a stage keeps serving the deployment %1, so callers do not get the edit of %2. %3")
 	VersionNotLive = define("revision.version-not-live",
 		"NOT LIVE: the published version %1 stays in use, so its callers do not get the edit of %2. %3")
-	SnapshotPinned = define("revision.pinned",
+	PublicationPinned = define("revision.pinned",
 		"%1 is pinned. To publish the edit, give %1 a new logical ID. To end this caveat instead, list %2 under ignore:.")
-	SnapshotExported      = define("revision.pinned-by-output", "%1 is pinned. To publish the edit, give %1 a new logical ID.")
+	PublicationExported   = define("revision.pinned-by-output", "%1 is pinned. To publish the edit, give %1 a new logical ID.")
 	PublishedWithNextEdit = define("revision.published-with-next-edit", "The next edit of what it copies publishes a new one.")
 	PublishedByNextDeploy = define("revision.published-by-next-deploy", "The next deploy of stack %1 publishes a new one.")
 	PublishedWithOwnCode  = define("revision.published-with-own-code",

@@ -9,7 +9,7 @@ var (
 		"The pinned %1 still uses %2. Give %1 a new logical ID, which publishes the edit, or keep %2. If %1 can do without it: %3")
 	WouldPublishDrift = defineRow("revision.would-publish-drift", "would publish drift",
 		"Callers would get an outside change of %1 (%2) that nobody has published. To drop that change: %3. To publish it: %4")
-	RunSnapshotBorrowed = define("run.revision-borrowed",
+	RunPublicationBorrowed = define("run.revision-borrowed",
 		"Somebody else has already published this state as %1. The stack uses that version, and will never delete it.")
 	NotOursToDelete = define("revision.borrowed", "Somebody else has published this version.")
 	RoutesNotLive   = define("revision.routes-not-live",
@@ -24,8 +24,8 @@ var (
 	ItsContents     = define("revision.its-contents", "what it is taken to have copied")
 	PointsStageBack = define("side-effect.points-stage-back",
 		"points the stage %1 to the deployment %2, if the stage still uses the deployment that is being removed")
-	RunSnapshotKept   = define("run.revision-kept", "%1 is kept, because AWS reports that nothing has changed since it was published.")
-	RollbackRecreates = defineRow("back.recreates", "published again",
+	RunPublicationKept = define("run.revision-kept", "%1 is kept, because AWS reports that nothing has changed since it was published.")
+	RollbackRecreates  = defineRow("back.recreates", "published again",
 		"The stack no longer has the earlier revision (such as a function version or an API deployment), so the "+
 			"rollback creates it again from the earlier template. The revision gets a new number or ID.")
 	RollbackPublishesDrift = defineRow("back.publishes-drift", "publishes drift",

@@ -2,7 +2,7 @@ package awssim
 
 import "time"
 
-// Deployment is a snapshot of an API. A stage serves its deployment, not the current API.
+// Deployment is a copy of an API. A stage serves its deployment, not the current API.
 type Deployment struct {
 	Birth
 	ID          string          `json:"deploymentId"`
@@ -83,7 +83,7 @@ func (s *Server) createDeployment(c *call, p *Api) (any, *failure) {
 	return deployments.show(d), nil
 }
 
-// deployment takes a snapshot of the API.
+// deployment copies the API.
 func (c *call) deployment(p *Api) *Deployment {
 	d := &Deployment{Birth: c.born(), ID: randomID(childIDAlphabet, deploymentIDLen), Routes: []DeployedRoute{}}
 	for _, r := range p.Routes {

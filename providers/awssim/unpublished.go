@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Unpublished has an entry for each alias and stage that serves a snapshot, by its ID. The value is the JSON of what a
-// new snapshot would copy, or "" if an existing snapshot has exactly that.
+// Unpublished has an entry for each alias and stage that serves a publication, by its ID. The value is the JSON of what a
+// new publication would copy, or "" if an existing publication has exactly that.
 func (s *Server) Unpublished() map[string]string {
 	s.mu.Lock()
 	defer s.mu.Unlock()

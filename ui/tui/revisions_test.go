@@ -27,8 +27,8 @@ func (w *world) wantServed(backend string) {
 	state := w.cloud.State()
 	var served, deployments []string
 	for _, r := range state.Resources {
-		if snapshot := state.ServedBy(r); snapshot != nil {
-			served = append(served, asJSON(snapshot.Frozen))
+		if publication := state.ServedBy(r); publication != nil {
+			served = append(served, asJSON(publication.Frozen))
 		}
 		if r.Frozen != nil {
 			deployments = append(deployments, r.ID)

@@ -37,8 +37,8 @@ func cdkRestAPI(release int, paths ...string) []string {
 func (w *world) servedRoutes() []string {
 	state := w.cloud.State()
 	for _, r := range state.Resources {
-		if snapshot := state.ServedBy(r); snapshot != nil {
-			return slices.Sorted(maps.Keys(snapshot.Frozen))
+		if publication := state.ServedBy(r); publication != nil {
+			return slices.Sorted(maps.Keys(publication.Frozen))
 		}
 	}
 	return nil
@@ -129,8 +129,8 @@ func (w *world) wantPath(served string, permitted ...string) {
 		w.Errorf("the function permits %q, want %q", paths, permitted)
 	}
 	for _, r := range state.Resources {
-		if snapshot := state.ServedBy(r); snapshot != nil && !strings.Contains(fmt.Sprint(snapshot.Frozen), served) {
-			w.Errorf("the stage serves %v, want %s", snapshot.Frozen, served)
+		if publication := state.ServedBy(r); publication != nil && !strings.Contains(fmt.Sprint(publication.Frozen), served) {
+			w.Errorf("the stage serves %v, want %s", publication.Frozen, served)
 		}
 	}
 }

@@ -19,7 +19,7 @@ type kind struct {
 	notWith string
 	// revision marks an immutable version of something, which a rollback may create again.
 	revision bool
-	// copies names the kinds that a snapshot copies when it is created. It is nil for every other kind.
+	// copies names the kinds that a publication copies when it is created. It is nil for every other kind.
 	copies []string
 }
 

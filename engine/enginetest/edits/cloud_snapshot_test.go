@@ -27,8 +27,8 @@ type object struct {
 	fields   map[string]any
 	assigned map[string]any // what the cloud chose, by name
 
-	frozen map[string]any // what a snapshot has copied; nil for any other object
-	serves string         // of an alias or stage: the ID of its snapshot
+	frozen map[string]any // what a publication has copied; nil for any other object
+	serves string         // of an alias or stage: the ID of its publication
 }
 
 // idMembers names the member with an object's ID, for each list of objects in the cloud's state. Some lists are inside an API.
@@ -189,7 +189,7 @@ func (o object) name(property string) string {
 // it says <Queue1.Arn> in place of an assigned value or a generated name.
 type picture struct {
 	settings, outputs lines
-	served            map[string]lines // by the logical ID of an alias or stage: what its snapshot has copied
+	served            map[string]lines // by the logical ID of an alias or stage: what its publication has copied
 }
 
 // lines are sorted.
@@ -199,8 +199,8 @@ func pictureOf(objects []object, outputs []record.Output, t template) picture {
 	p := picture{served: map[string]lines{}}
 	for _, o := range objects {
 		p.settings = appendSettings(p.settings, o.owner, o.fields)
-		if snapshot := o.snapshotAmong(objects); snapshot != nil {
-			p.served[o.owner] = appendSettings(nil, "", snapshot.frozen)
+		if publication := o.publicationAmong(objects); publication != nil {
+			p.served[o.owner] = appendSettings(nil, "", publication.frozen)
 		}
 	}
 	for _, output := range outputs {

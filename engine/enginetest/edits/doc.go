@@ -51,8 +51,8 @@
 // # Stories of aliases and stages
 //
 // A quarter of the stories are about a function or a state machine with a version and an alias, or a REST API with a
-// deployment and a stage. The version or deployment is called a snapshot. Each release publishes a snapshot in one of
-// three ways: under a new logical ID, as in the CDK; under a new logical ID while the old snapshot is retained, as in
+// deployment and a stage. The version or deployment is called a publication. Each release creates a publication in one of
+// three ways: under a new logical ID, as in the CDK; under a new logical ID while the old publication is retained, as in
 // SAM; or as a replacement under the same ID. Most releases are stopped, and are followed by a fix that changes only
 // configuration, by a revert or by a rollback.
 //
@@ -113,8 +113,8 @@
 //     request leaves nothing to send again, the deploy is blocked, and the user accepts the resource with --decide.
 //   - After that run, the next plan is empty, there is no drift, and retained objects still exist.
 //   - The cloud and the outputs match a fresh deploy of the same template, apart from assigned IDs and generated names.
-//   - Each alias and stage serves the same content as after a fresh deploy. A snapshot may be out of date only after a
-//     caveat, and a release that creates all its snapshots has no such caveat. Deleting the snapshot of an unfinished
+//   - Each alias and stage serves the same content as after a fresh deploy. A publication may be out of date only after a
+//     caveat, and a release that creates all its publications has no such caveat. Deleting the publication of an unfinished
 //     release is not treated as data loss.
 //   - A run that stops early has deleted nothing but routes, unless all its creates and updates were done. No exported
 //     output refers to an object that the run deleted.

@@ -107,10 +107,10 @@ func variantsOf(t template) (all []variant) {
 }
 
 // changeOutside gives one property another value of the catalog, behind the store's back. It prefers a resource that the
-// next template edits. Stories with snapshots get no such change, because the checks of what is served know only templates.
+// next template edits. Stories with publications get no such change, because the checks of what is served know only templates.
 func (pl *player) changeOutside(number int, next template) {
 	isDeployedWhole := len(pl.tried) == 1 && !pl.stack.IsZero() && pl.outside == nil
-	if !isDeployedWhole || pl.rotations > 0 || slices.ContainsFunc(slices.Concat(pl.tried[0], next), resource.isSnapshot) {
+	if !isDeployedWhole || pl.rotations > 0 || slices.ContainsFunc(slices.Concat(pl.tried[0], next), resource.isPublication) {
 		return
 	}
 	variants := variantsOf(pl.tried[0])

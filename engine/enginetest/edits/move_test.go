@@ -41,7 +41,7 @@ func (pl *player) renames(t template) (moves []record.Move) {
 		i := slices.IndexFunc(records, func(rec record.Record) bool { return versions(pl.all, rec.ID)[0].number == r.number })
 		recorded := slices.ContainsFunc(records, func(rec record.Record) bool { return rec.ID == r.id })
 		// A handler knows its custom resource by the first ID, and a version with another ID is of other code.
-		mayMove := r.kind != kindNamed("Custom") && !r.isSnapshot()
+		mayMove := r.kind != kindNamed("Custom") && !r.isPublication()
 		if i < 0 || recorded || !mayMove {
 			continue
 		}

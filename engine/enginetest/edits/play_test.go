@@ -42,9 +42,9 @@ type player struct {
 	setting string
 	// outside is the outside change that deploys must keep, or nil.
 	outside *outsideChange
-	// released has the snapshots of the last finished release.
+	// released has the publications of the last finished release.
 	released []object
-	// excused has the snapshots that the stack had when a run ended with a caveat. They may lag behind what they copy.
+	// excused has the publications that the stack had when a run ended with a caveat. They may lag behind what they copy.
 	excused []object
 }
 

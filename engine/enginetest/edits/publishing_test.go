@@ -10,12 +10,12 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Stories about snapshots, and the aliases and stages that serve them.
+// Stories about publications, and the aliases and stages that serve them.
 
 // releaseLabel has no values, because only published sets it.
 var releaseLabel = has("Description", immutable)
 
-// entryKinds serve a snapshot.
+// entryKinds serve a publication.
 var entryKinds = []string{"Alias", "Alias", "MachineAlias", "RestStage"}
 
 // methodKinds are the routes that a REST API may have. The first is in every template, since AWS deploys no API without a method.
@@ -62,32 +62,32 @@ func method(name, verb string) *kind {
 	}}
 }
 
-func (r resource) isSnapshot() bool { return r.kind.copies != nil }
+func (r resource) isPublication() bool { return r.kind.copies != nil }
 
-// copiedBy returns the resources that a snapshot copies.
-func (t template) copiedBy(snapshot resource) template {
-	return slices.DeleteFunc(slices.Clone(t), func(r resource) bool { return !slices.Contains(snapshot.kind.copies, r.kind.name) })
+// copiedBy returns the resources that a publication copies.
+func (t template) copiedBy(publication resource) template {
+	return slices.DeleteFunc(slices.Clone(t), func(r resource) bool { return !slices.Contains(publication.kind.copies, r.kind.name) })
 }
 
-// published gives each snapshot a hash of the code that it copies, so that each release of code publishes one. The hash is a part of
-// the logical ID, as in SAM and the CDK, or else the description of a snapshot that is then pinned.
+// published gives each publication a hash of the code that it copies, so that each release of code publishes one. The hash is a part of
+// the logical ID, as in SAM and the CDK, or else the description of a publication that is then pinned.
 func (t template) published() template {
 	for i := range t {
-		snapshot := &t[i]
-		if !snapshot.isSnapshot() {
+		publication := &t[i]
+		if !publication.isPublication() {
 			continue
 		}
 		hash := crc32.NewIEEE()
-		snapshot.dependsOn = nil
-		for _, copied := range t.copiedBy(*snapshot) {
-			snapshot.dependsOn = append(snapshot.dependsOn, copied.id)
+		publication.dependsOn = nil
+		for _, copied := range t.copiedBy(*publication) {
+			publication.dependsOn = append(publication.dependsOn, copied.id)
 			code := copied.kind.properties[slices.IndexFunc(copied.kind.properties, property.isReleased)]
 			fmt.Fprint(hash, copied.kind.name, copied.settings[code.name])
 		}
-		if snapshot.keepsID {
-			snapshot.settings[releaseLabel.name] = fmt.Sprintf("release-%X", hash.Sum32())
+		if publication.keepsID {
+			publication.settings[releaseLabel.name] = fmt.Sprintf("release-%X", hash.Sum32())
 		} else {
-			t = t.renamed(snapshot.id, fmt.Sprintf("%s%dOf%032x", snapshot.kind.name, snapshot.number, hash.Sum32()))
+			t = t.renamed(publication.id, fmt.Sprintf("%s%dOf%032x", publication.kind.name, publication.number, hash.Sum32()))
 		}
 	}
 	return t
@@ -96,8 +96,8 @@ func (t template) published() template {
 // drawPublishing draws the releases of a team whose traffic goes through an alias or a stage. Its last deploy meets no mishap.
 func (about subject) drawPublishing(t *rapid.T) story {
 	a := &author{t: t}
-	snapshot := a.addEntry(pick(t, about.entryKinds))
-	copied := func() resource { return pick(t, a.template.copiedBy(snapshot)) }
+	publication := a.addEntry(pick(t, about.entryKinds))
+	copied := func() resource { return pick(t, a.template.copiedBy(publication)) }
 	release := func() { a.setAnyOf(copied(), property.isReleased) }
 	fix := func() { a.setAnyOf(copied(), property.isPlainSetting) }
 	revertAndFix := func() {
@@ -105,7 +105,7 @@ func (about subject) drawPublishing(t *rapid.T) story {
 		fix()
 	}
 	releases := []func(){release, release, release}
-	if snapshot.kind == kindNamed("Deployment") {
+	if publication.kind == kindNamed("Deployment") {
 		releases = append(releases, a.toggleMethod, a.toggleMethod)
 	}
 
@@ -124,7 +124,7 @@ func (about subject) drawPublishing(t *rapid.T) story {
 		}
 		if left > 1 && !a.oneIn(3) {
 			next.mishap = drawMishap(t, about.releaseMishaps)
-			next.mishap.after *= pick(t, []int{1, 2}) // The snapshot comes late in a release.
+			next.mishap.after *= pick(t, []int{1, 2}) // The publication comes late in a release.
 		}
 		if a.oneIn(max(about.rollbackEvery/2, 1)) {
 			next.rollback = &mishap{}
@@ -137,22 +137,22 @@ func (about subject) drawPublishing(t *rapid.T) story {
 	return s
 }
 
-// addEntry adds an alias or stage with all that it needs. It draws how the snapshot is published, and returns the snapshot.
+// addEntry adds an alias or stage with all that it needs. It draws how the publication is published, and returns the publication.
 func (a *author) addEntry(entry *kind) resource {
 	a.add(entry)
 	if entry == kindNamed("RestStage") {
 		a.add(kindNamed(methodKinds[0]))
 		a.toggleMethod() // The first release can then remove a route.
 	}
-	snapshot := &a.template[slices.IndexFunc(a.template, resource.isSnapshot)]
-	hasLabel := slices.ContainsFunc(snapshot.kind.properties, func(p property) bool { return p.name == releaseLabel.name })
+	publication := &a.template[slices.IndexFunc(a.template, resource.isPublication)]
+	hasLabel := slices.ContainsFunc(publication.kind.properties, func(p property) bool { return p.name == releaseLabel.name })
 	switch style := pick(a.t, upTo(3)); {
 	case style == 0:
-		snapshot.policies = retainOnDelete
+		publication.policies = retainOnDelete
 	case style == 1 && hasLabel:
-		snapshot.keepsID = true
+		publication.keepsID = true
 	}
-	return *snapshot
+	return *publication
 }
 
 // toggleMethod adds a route to the REST API, or removes one. A route that comes back has its earlier logical ID.

@@ -102,7 +102,7 @@ func (pl *player) rollBack(run string, good *goodDeploy, m mishap) {
 	pl.noteCaveats(change.Plan, result)
 	if result.Exit == deploy.ExitDone {
 		pl.checkServesAsBefore(good, before)
-		pl.released = pl.snapshots()
+		pl.released = pl.publications()
 	}
 
 	switch {

@@ -28,8 +28,8 @@ func versions(templates []template, id string) []resource {
 
 // wasLetGo reports whether an object may stay without a record, because its resource was retained.
 func (pl *player) wasLetGo(o object) bool {
-	if o.isSnapshot() && !o.recorded { // A snapshot has no tags that would name its owner.
-		return slices.ContainsFunc(slices.Concat(pl.all...), func(r resource) bool { return r.isSnapshot() && r.policies != "" })
+	if o.isPublication() && !o.recorded { // A publication has no tags that would name its owner.
+		return slices.ContainsFunc(slices.Concat(pl.all...), func(r resource) bool { return r.isPublication() && r.policies != "" })
 	}
 	return !o.recorded && slices.ContainsFunc(versions(pl.all, o.owner), func(r resource) bool { return r.policies != "" })
 }

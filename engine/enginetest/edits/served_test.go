@@ -17,38 +17,38 @@ import (
 
 // The checks of what aliases and stages serve.
 
-func (o object) isSnapshot() bool { return o.frozen != nil }
+func (o object) isPublication() bool { return o.frozen != nil }
 
-// linkSnapshots tells each alias and stage which snapshot it serves.
-func linkSnapshots(objects []object, state awssim.State) {
+// linkPublications tells each alias and stage which publication it serves.
+func linkPublications(objects []object, state awssim.State) {
 	for _, entry := range state.Resources {
-		if snapshot := state.ServedBy(entry); snapshot != nil {
-			objects[slices.IndexFunc(objects, func(o object) bool { return o.id == entry.ID })].serves = snapshot.ID
+		if publication := state.ServedBy(entry); publication != nil {
+			objects[slices.IndexFunc(objects, func(o object) bool { return o.id == entry.ID })].serves = publication.ID
 		}
 	}
 }
 
-// snapshotAmong returns the snapshot that an alias or stage serves, or nil.
-func (o object) snapshotAmong(objects []object) *object {
+// publicationAmong returns the publication that an alias or stage serves, or nil.
+func (o object) publicationAmong(objects []object) *object {
 	if i := slices.IndexFunc(objects, func(other object) bool { return other.id == o.serves }); i >= 0 {
 		return &objects[i]
 	}
 	return nil
 }
 
-// snapshots returns the snapshots that the stack has records of.
-func (pl *player) snapshots() []object {
-	if !slices.ContainsFunc(slices.Concat(pl.all...), resource.isSnapshot) {
+// publications returns the publications that the stack has records of.
+func (pl *player) publications() []object {
+	if !slices.ContainsFunc(slices.Concat(pl.all...), resource.isPublication) {
 		return nil
 	}
 	p := pl.start()
 	defer p.end()
-	return lists.Filter(pl.objects(p), func(o object) bool { return o.isSnapshot() && o.recorded })
+	return lists.Filter(pl.objects(p), func(o object) bool { return o.isPublication() && o.recorded })
 }
 
-// followReleases is called after each deploy, before its checks. A snapshot that was replaced no longer counts as released.
+// followReleases is called after each deploy, before its checks. A publication that was replaced no longer counts as released.
 func (pl *player) followReleases(t template, result runner.Result) {
-	now := pl.snapshots()
+	now := pl.publications()
 	pl.released = slices.DeleteFunc(pl.released, func(released object) bool {
 		return slices.ContainsFunc(now, func(o object) bool { return o.owner == released.owner && o.madeBy > released.madeBy })
 	})
@@ -58,16 +58,16 @@ func (pl *player) followReleases(t template, result runner.Result) {
 	}
 }
 
-// isProvisional reports whether an item removes or replaces a snapshot that no finished release has.
+// isProvisional reports whether an item removes or replaces a publication that no finished release has.
 func (pl *player) isProvisional(it *plan.Item) bool {
 	isItsObject := func(o object) bool { return o.isAt(it.ExistingID()) }
-	return versions(pl.all, it.ID)[0].isSnapshot() && !slices.ContainsFunc(pl.released, isItsObject)
+	return versions(pl.all, it.ID)[0].isPublication() && !slices.ContainsFunc(pl.released, isItsObject)
 }
 
-// mayPublish reports whether an item publishes a snapshot that is not pinned.
+// mayPublish reports whether an item creates a publication that is not pinned.
 func mayPublish(it *plan.Item, t template) bool { return it.Marks.Publishes && !t.find(it.ID).keepsID }
 
-// checkRevertIsRoutine checks that --allow-revisions covers the delete of a provisional snapshot, if the template has another in its place.
+// checkRevertIsRoutine checks that --allow-revisions covers the delete of a provisional publication, if the template has another in its place.
 func (pl *player) checkRevertIsRoutine(it *plan.Item, t template) {
 	deletes := it.Action == action.Delete && slices.Contains(it.Needs, plan.GrantDelete)
 	if !deletes || !pl.isProvisional(it) {
@@ -77,35 +77,35 @@ func (pl *player) checkRevertIsRoutine(it *plan.Item, t template) {
 	successor := t.numbered(removed.number)
 	isSuperseded := successor != nil && !slices.ContainsFunc(successor.uses(immutable), func(id string) bool { return pl.mayNeedNewObject(t, id) })
 	if isSuperseded && (!it.Superseded || slices.Contains(it.Needs, plan.GrantDataLoss)) {
-		fail("the delete of a provisional snapshot is not routine", "%s needs %v", it.ID, it.Needs)
+		fail("the delete of a provisional publication is not routine", "%s needs %v", it.ID, it.Needs)
 	}
 }
 
-// noteCaveats excuses the stack's snapshots if a run has a caveat about them. After exit 0, only a pinned snapshot that stays may have one.
+// noteCaveats excuses the stack's publications if a run has a caveat about them. After exit 0, only a pinned publication that stays may have one.
 func (pl *player) noteCaveats(p *plan.Plan, result runner.Result) {
-	aboutSnapshots := []words.Code{words.StageNotLive, words.VersionNotLive}
-	caveats := lists.Filter(result.Caveats, func(c plan.Caveat) bool { return slices.Contains(aboutSnapshots, c.Code) })
+	aboutPublications := []words.Code{words.StageNotLive, words.VersionNotLive}
+	caveats := lists.Filter(result.Caveats, func(c plan.Caveat) bool { return slices.Contains(aboutPublications, c.Code) })
 	if len(caveats) == 0 {
 		return
 	}
-	keepsSnapshot := func(it *plan.Item) bool {
+	keepsPublication := func(it *plan.Item) bool {
 		isNew := it.MayCreate() && it.Action != action.Wait
-		return !it.Removal && versions(pl.all, it.ID)[0].isSnapshot() && !isNew
+		return !it.Removal && versions(pl.all, it.ID)[0].isPublication() && !isNew
 	}
-	if !p.Any(keepsSnapshot) {
-		fail("a release with new snapshots has a caveat", "%s", caveats[0].Message)
+	if !p.Any(keepsPublication) {
+		fail("a release with new publications has a caveat", "%s", caveats[0].Message)
 	}
-	isPinned := func(r resource) bool { return r.isSnapshot() && r.keepsID }
+	isPinned := func(r resource) bool { return r.isPublication() && r.keepsID }
 	if slices.ContainsFunc(slices.Concat(pl.all...), isPinned) {
-		pl.excused = append(pl.excused, pl.snapshots()...)
+		pl.excused = append(pl.excused, pl.publications()...)
 	} else if result.Exit == deploy.ExitDone {
-		fail("a snapshot that is not pinned was not published", "%s", caveats[0].Message)
+		fail("a publication that is not pinned was not published", "%s", caveats[0].Message)
 	}
 }
 
-// checkServedBy compares what each alias and stage serves with a fresh deploy of a template. Only an excused snapshot may differ.
+// checkServedBy compares what each alias and stage serves with a fresh deploy of a template. Only an excused publication may differ.
 func (pl *player) checkServedBy(t template) {
-	if !slices.ContainsFunc(t, resource.isSnapshot) {
+	if !slices.ContainsFunc(t, resource.isPublication) {
 		return
 	}
 	p := pl.start()
@@ -118,7 +118,7 @@ func (pl *player) checkServedBy(t template) {
 		if len(entries) == 0 {
 			fail("an alias or stage serves nothing", "%s", id)
 		}
-		isExcused := slices.ContainsFunc(pl.excused, entries[0].snapshotAmong(objects).isSame)
+		isExcused := slices.ContainsFunc(pl.excused, entries[0].publicationAmong(objects).isSame)
 		if len(entries) > 1 || isExcused { // The delete of a replaced alias may have failed.
 			continue
 		}
@@ -130,7 +130,7 @@ func (pl *player) checkServedBy(t template) {
 	}
 }
 
-// checkServesAsBefore checks the aliases and stages after a rollback. Each must serve the very snapshot that it served after the good
+// checkServesAsBefore checks the aliases and stages after a rollback. Each must serve the very publication that it served after the good
 // deploy. If that is gone, the new one must have what the good deploy's template says. before has the objects from before the rollback.
 func (pl *player) checkServesAsBefore(good *goodDeploy, before []object) {
 	pl.checkServedBy(good.template)
@@ -138,15 +138,15 @@ func (pl *player) checkServesAsBefore(good *goodDeploy, before []object) {
 	defer p.end()
 	objects := pl.objects(p)
 	for _, was := range good.objects {
-		hasOtherSnapshot := func(o object) bool { return o.id == was.id && o.serves != was.serves }
-		earlier := was.snapshotAmong(before)
-		if earlier == nil || earlier.deleting { // A rollback sends no traffic to a snapshot that may be about to go (S23).
+		hasOtherPublication := func(o object) bool { return o.id == was.id && o.serves != was.serves }
+		earlier := was.publicationAmong(before)
+		if earlier == nil || earlier.deleting { // A rollback sends no traffic to a publication that may be about to go (S23).
 			continue
 		}
 		// No read proves that a retained version of a state machine is still the same object, so a rollback does not take it back (S73).
 		isUnproven := !earlier.recorded && earlier.fields["type"] == kindNamed("FlowVersion").typ
-		if !isUnproven && slices.ContainsFunc(objects, hasOtherSnapshot) {
-			fail("a rollback passed over the earlier snapshot", "%s no longer serves %s", was.owner, was.serves)
+		if !isUnproven && slices.ContainsFunc(objects, hasOtherPublication) {
+			fail("a rollback passed over the earlier publication", "%s no longer serves %s", was.owner, was.serves)
 		}
 	}
 }

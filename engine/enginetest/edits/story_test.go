@@ -112,7 +112,7 @@ type subject struct {
 	releasedKinds  []*kind
 	releaseMishaps []mishapKind
 
-	// publishingEvery is the number of stories for each one about the snapshots of one of entryKinds, or 0 for none.
+	// publishingEvery is the number of stories for each one about the publications of one of entryKinds, or 0 for none.
 	publishingEvery int
 	entryKinds      []*kind
 }

@@ -22,7 +22,7 @@ func (pl *player) takeOverAgain(number int) {
 	fitting := lists.Filter(records, func(rec record.Record) bool {
 		r := t.find(rec.ID)
 		isUsed := slices.ContainsFunc(t, func(user resource) bool { return slices.Contains(user.uses(0), rec.ID) })
-		return r != nil && r.kind.name != "Custom" && !r.isSnapshot() && !isUsed
+		return r != nil && r.kind.name != "Custom" && !r.isPublication() && !isUsed
 	})
 	hasOnlyCurrent := len(records) == len(t)
 	if len(fitting) == 0 || !hasOnlyCurrent {

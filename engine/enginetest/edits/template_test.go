@@ -22,7 +22,7 @@ type resource struct {
 	exported bool
 	secret   string // the property whose texts come from NoEcho parameters, if any
 
-	// These are for a snapshot; see published.
+	// These are for a publication; see published.
 	keepsID   bool     // each release replaces it under one logical ID
 	dependsOn []string // the resources that it copies
 }

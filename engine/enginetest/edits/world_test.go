@@ -187,7 +187,7 @@ func (w *world) objects(p *process) []object {
 			u.overlook(o)
 		}
 	}
-	linkSnapshots(objects, state)
+	linkPublications(objects, state)
 	return append(objects, w.handler.objects()...)
 }
 

@@ -38,7 +38,7 @@ func RestoreSameDeploy(runs []Execution, x, y string) bool {
 }
 
 // FirstSend returns the earliest attempt that may have created the record's object. It is nil if Reclaim has sent none.
-// A snapshot may date from that attempt even if a later one was acknowledged, because a repeated token returns the first result.
+// A publication may date from that attempt even if a later one was acknowledged, because a repeated token returns the first result.
 func (r *Record) FirstSend() *Attempt {
 	made := r.Made()
 	if made == nil {

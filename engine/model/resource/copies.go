@@ -6,20 +6,20 @@ import (
 	"reclaim/engine/model/value"
 )
 
-// Copies says what a snapshot copies when it is created. A snapshot is a revision with Schema.Captures, such as a function's version.
+// Copies says what a publication copies when it is created. A publication is a revision with Schema.Captures, such as a function's version.
 type Copies struct {
 	// Types are the types of the copied resources.
 	Types []string
-	// Original is the entry of Types for what the snapshot is taken of, such as the function or the API.
+	// Original is the entry of Types for what the publication is made from, such as the function or the API.
 	Original string
-	// Except names the params of the copied resources that stay outside the snapshot, such as tags.
+	// Except names the params of the copied resources that stay outside the publication, such as tags.
 	Except []string
 	// Labels names the params of the Original that callers do not see.
 	Labels []string
-	// Fetched names the params of the Original that say where the service has copied code from. A snapshot has its own
+	// Fetched names the params of the Original that say where the service has copied code from. A publication has its own
 	// copy, so it does not need those places again.
 	Fetched []string
-	// State is the snapshot's param with an ID that changes with every edit of the Original, or "".
+	// State is the publication's param with an ID that changes with every edit of the Original, or "".
 	State string
 	// Defaults has the values that the service gives to unset params of the copied types. A template that spells one
 	// out changes nothing for callers.
@@ -32,7 +32,7 @@ type Copies struct {
 	// Path is zero if a route has its whole path in its own params.
 	Path  RoutePath
 	Stage ServingStage
-	// Automatic is the switch with which a stage gets every change without a snapshot in the template. It may be zero.
+	// Automatic is the switch with which a stage gets every change without a publication in the template. It may be zero.
 	Automatic AutoDeploy
 }
 
@@ -54,13 +54,13 @@ type ServingStage struct {
 // AutoDeploy names a boolean param of a stage's type.
 type AutoDeploy struct{ Type, Param string }
 
-// IsOfAPI reports whether the snapshot is an API's deployment.
+// IsOfAPI reports whether the publication is an API's deployment.
 func (c Copies) IsOfAPI() bool { return c.Route != "" }
 
-// IsRoute reports whether callers reach a copied type directly, so that they notice if a snapshot has one too many.
+// IsRoute reports whether callers reach a copied type directly, so that they notice if a publication has one too many.
 func (c Copies) IsRoute(typ string) bool { return typ == c.Route || typ == c.Response }
 
-// ParamsOf returns those params of a copied resource that callers of the snapshot get, without the Defaults.
+// ParamsOf returns those params of a copied resource that callers of the publication get, without the Defaults.
 func (c Copies) ParamsOf(typ string, params value.Map) value.Map {
 	if typ == c.Original {
 		params = params.Without(c.Labels...)
@@ -74,5 +74,5 @@ func (c Copies) ParamsOf(typ string, params value.Map) value.Map {
 	return copied.Fields()
 }
 
-// Includes reports whether a snapshot copies the value at a path.
+// Includes reports whether a publication copies the value at a path.
 func (c Copies) Includes(path value.Path) bool { return !slices.Contains(c.Except, path.Top()) }

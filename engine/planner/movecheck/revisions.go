@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file handles revisions: immutable snapshots of a resource (their "subject"), such as the versions of a Lambda
+// This file handles revisions: immutable copies of a resource (their "subject"), such as the versions of a Lambda
 // function (S67). A new logical ID normally requests a new revision. But renaming a table can change the logical ID of
 // a CDK function's version without changing the function, and Lambda refuses a second version of an unchanged function.
 // The new ID is then only a rename, and the old version must move to it. That move is:

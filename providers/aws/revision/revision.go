@@ -22,8 +22,8 @@ var of = map[string]string{
 	"AWS::StepFunctions::StateMachineVersion": "StateMachineArn",
 }
 
-// snapshots are the revisions whose content is not among their properties, each with what it copies.
-var snapshots = map[string]resource.Copies{
+// publications are the revisions whose content is not among their properties, each with what it copies.
+var publications = map[string]resource.Copies{
 	"AWS::ApiGateway::Deployment": {
 		Types: []string{
 			"AWS::ApiGateway::Authorizer", "AWS::ApiGateway::GatewayResponse", "AWS::ApiGateway::Method", "AWS::ApiGateway::Model",
@@ -102,7 +102,7 @@ var released = map[string]string{
 // Describe marks the schema of a revision, or of what runs released code.
 func Describe(s *resource.Schema) {
 	s.RevisionOf, s.Revision = of[s.Type]
-	s.Copies, s.Captures = snapshots[s.Type]
+	s.Copies, s.Captures = publications[s.Type]
 	s.Released = released[s.Type]
 	s.OnePerEdit = slices.Contains(onePerEdit, s.Type)
 	if s.Type == "AWS::Lambda::Alias" {

@@ -7,7 +7,7 @@ import (
 )
 
 func TestADeploymentIgnoresOnlyTheDefaultTimeout(t *testing.T) {
-	copies := snapshots["AWS::ApiGateway::Deployment"]
+	copies := publications["AWS::ApiGateway::Deployment"]
 	copied := func(integration map[string]any) value.Value {
 		return value.OfMap(copies.ParamsOf(copies.Route, value.Map{"Integration": value.Of(integration)}))
 	}

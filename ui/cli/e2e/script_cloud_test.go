@@ -62,18 +62,18 @@ func waits(ts *testscript.TestScript, _ bool, args []string) {
 	time.Sleep(duration)
 }
 
-// serves NAME REGEXP checks what the alias or REST API stage of that name serves: the JSON of what its snapshot has copied.
+// serves NAME REGEXP checks what the alias or REST API stage of that name serves: the JSON of what its publication has copied.
 func serves(ts *testscript.TestScript, neg bool, args []string) {
 	state := cloudOf(ts).sim.State()
 	for _, entry := range state.Resources {
-		snapshot := state.ServedBy(entry)
-		if snapshot == nil || (entry.Model["Name"] != args[0] && entry.Model["StageName"] != args[0]) {
+		publication := state.ServedBy(entry)
+		if publication == nil || (entry.Model["Name"] != args[0] && entry.Model["StageName"] != args[0]) {
 			continue
 		}
-		served, err := json.Marshal(snapshot.Frozen)
+		served, err := json.Marshal(publication.Frozen)
 		ts.Check(err)
 		if regexp.MustCompile(args[1]).Match(served) == neg {
-			ts.Fatalf("%s serves %s, which has %s", args[0], snapshot.ID, served)
+			ts.Fatalf("%s serves %s, which has %s", args[0], publication.ID, served)
 		}
 		return
 	}

@@ -24,7 +24,7 @@ import (
 )
 
 // This file judges every deploy of the in-process scripts. One that succeeds without a caveat must leave nothing to do:
-// a new plan of its inputs has no change, and every edit has reached a snapshot that an alias or stage can serve.
+// a new plan of its inputs has no change, and every edit has reached a publication that an alias or stage can serve.
 
 var countsCaveats = regexp.MustCompile(`; \d+ caveats?\b|"caveats":`)
 

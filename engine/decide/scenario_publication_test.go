@@ -11,13 +11,13 @@ import (
 	"reclaim/engine/words"
 )
 
-// ofAPI makes a resource belong to the original of a snapshot.
+// ofAPI makes a resource belong to the original of a publication.
 var ofAPI = deployed("RoleName: 'arn:function'")
 
 // apiDeployment makes the object a deployment of the API Function, which the API's only stage serves.
 // A stage has its name in Label, and a route has its path in Note.
 func apiDeployment(w *world) {
-	snapshot(w)
+	publication(w)
 	copies := &w.schema.Copies
 	copies.Types = append(copies.Types, "Test::Shop::Route", "Test::Shop::Path")
 	copies.Except = nil
@@ -30,16 +30,16 @@ func apiDeployment(w *world) {
 	})(w)
 }
 
-// contentsBeforeEdit returns the Contents that the snapshot's record gets before a run edits its original.
+// contentsBeforeEdit returns the Contents that the publication's record gets before a run edits its original.
 func (w *world) contentsBeforeEdit() *record.Contents {
 	return w.shared.ContentsBeforeRun(w.records.Peek("Orders"), w.schema, []*plan.Item{{ID: "Function"}}, true)
 }
 
 // S89
-func TestASnapshotWithoutContentsGetsThemIfItsPartsAreKnown(t *testing.T) {
+func TestAPublicationWithoutContentsGetsThemIfItsPartsAreKnown(t *testing.T) {
 	getsContents := func(o outcome) any { return o.world.contentsBeforeEdit() != nil }
 	uncompared := all(status(record.Updating), noParams, func(w *world) { w.record.TouchedAt = time.Time{} })
-	s := given(t, snapshot)
+	s := given(t, publication)
 	s.when("the source is recorded").has(getsContents, true)
 	s.when("the source's record has no params yet", with("Function", uncompared)).has(getsContents, false)
 }
@@ -86,8 +86,8 @@ func TestOnlyAPinnedVersionInAnOutputNeedsANewLogicalID(t *testing.T) {
 			return testtool.Says(o.world.shared.NotLiveMessage("Orders", []string{"Function"}).String(), advice.With())
 		}
 	}
-	s := given(t, snapshot, func(w *world) { w.outputs = values("Version: {Value: {Ref: Orders}}") })
-	s.when("it is pinned").has(advises(words.SnapshotExported), true)
+	s := given(t, publication, func(w *world) { w.outputs = values("Version: {Value: {Ref: Orders}}") })
+	s.when("it is pinned").has(advises(words.PublicationExported), true)
 	s.when("it follows its source", deployed("Note: state"), func(w *world) { w.schema.Copies.State = "Note" }).
 		has(advises(words.PublishedWithNextEdit), true)
 }

@@ -17,31 +17,31 @@ import (
 // a new name, and points the stage back to First, which still calls the deleted function. No property of First shows
 // that, and GetDeployment omits integrations.
 //
-// So a snapshot's record stores what the snapshot has copied (ContentsNow), and each plan and run compares that with the
-// template. A snapshot that differs is published again (snapshot.go), or else is a caveat (S89).
+// So a publication's record stores what the publication has copied (ContentsNow), and each plan and run compares that with the
+// template. A publication that differs is published again (publication.go), or else is a caveat (S89).
 
-// Differences returns the logical IDs of the parts that a template's snapshot lacks or has with other values, and of the
+// Differences returns the logical IDs of the parts that a template's publication lacks or has with other values, and of the
 // routes that it has although the API is to lose them. A plan compares with the params that it will write, and a run
 // with the records. Other stacks' routes count only in a second round.
 func (sh *Shared) Differences(id string) []string {
-	snapshot := sh.afterPlan(id)
-	if snapshot == nil {
+	publication := sh.afterPlan(id)
+	if publication == nil {
 		return nil
 	}
-	own := sh.compareContents(snapshot, sh.contentsOf(snapshot, sh.graph.Resource(id).Schema), sh.afterPlan)
-	return slices.Concat(own, sh.changedRoutes[snapshot.Physical])
+	own := sh.compareContents(publication, sh.contentsOf(publication, sh.graph.Resource(id).Schema), sh.afterPlan)
+	return slices.Concat(own, sh.changedRoutes[publication.Physical])
 }
 
 // compareContents implements Differences. copied may be nil. recordOf returns the record that a part is going to have, or nil.
-func (sh *Shared) compareContents(snapshot *record.Record, copied *record.Contents, recordOf func(id string) *record.Record) []string {
+func (sh *Shared) compareContents(publication *record.Record, copied *record.Contents, recordOf func(id string) *record.Record) []string {
 	if copied == nil {
 		return nil
 	}
 	copied = withUndoneDrift(*copied, func(id string) []value.Path { return sh.expectationOf(id).undone })
-	schema := sh.graph.Resource(snapshot.ID).Schema
-	original := sh.originalOf(snapshot, schema, ownRecords(sh.records))
+	schema := sh.graph.Resource(publication.ID).Schema
+	original := sh.originalOf(publication, schema, ownRecords(sh.records))
 	var wanted []record.Part
-	for _, id := range sh.PartsOf(snapshot.ID) {
+	for _, id := range sh.PartsOf(publication.ID) {
 		if r := recordOf(id); r != nil && r.Type != schema.Copies.Path.Type && !r.Refused() {
 			wanted = append(wanted, original.part(r))
 		}
@@ -49,15 +49,15 @@ func (sh *Shared) compareContents(snapshot *record.Record, copied *record.Conten
 	isUnwanted := func(p record.Part) bool { return p.IsRoute && !isElsewhere(p) && !sh.isLeftInAPI(sh.presentID(p)) }
 	unwanted := lists.Filter(partsNotIn(copied.Parts, wanted), isUnwanted)
 	if len(unwanted) > 0 { // A route may have moved to another stack.
-		unwanted = partsNotIn(unwanted, sh.partsElsewhere(snapshot, schema))
+		unwanted = partsNotIn(unwanted, sh.partsElsewhere(publication, schema))
 	}
 	differing := slices.Concat(partsNotIn(wanted, copied.Parts), unwanted)
 	return lists.Unique(lists.Map(differing, sh.presentID))
 }
 
-// missedParts returns those Differences of one generation of the subject that a new snapshot would not have.
-func (s *Subject) missedParts(snapshot *record.Record) []string {
-	return s.missedOf(snapshot, s.shared.contentsOf(snapshot, s.Provider.Schema()))
+// missedParts returns those Differences of one generation of the subject that a new publication would not have.
+func (s *Subject) missedParts(publication *record.Record) []string {
+	return s.missedOf(publication, s.shared.contentsOf(publication, s.Provider.Schema()))
 }
 
 // missedEdits returns the subject's missedParts that this deploy edits, or whose drift it undoes.
@@ -74,10 +74,10 @@ func (s *Subject) missedEdits() []string {
 	return lists.Filter(missed, func(id string) bool { return slices.Contains(edited, id) })
 }
 
-func (s *Subject) missedOf(snapshot *record.Record, copied *record.Contents) []string {
+func (s *Subject) missedOf(publication *record.Record, copied *record.Contents) []string {
 	sh := s.shared
-	if sent := snapshot.FirstSend(); s.run != nil && sent != nil && sent.Execution == s.run.Execution {
-		return nil // Another snapshot would copy the same.
+	if sent := publication.FirstSend(); s.run != nil && sent != nil && sent.Execution == s.run.Execution {
+		return nil // Another publication would copy the same.
 	}
 	recordOf := func(id string) *record.Record {
 		if sh.isLate(s.ID, id) { // It may not be planned yet.
@@ -85,7 +85,7 @@ func (s *Subject) missedOf(snapshot *record.Record, copied *record.Contents) []s
 		}
 		return sh.afterPlan(id)
 	}
-	return slices.DeleteFunc(sh.compareContents(snapshot, copied, recordOf), s.outlastsCreate)
+	return slices.DeleteFunc(sh.compareContents(publication, copied, recordOf), s.outlastsCreate)
 }
 
 // outlastsCreate reports whether a route that the template lacks is still in the API when a new deployment is created.
@@ -131,14 +131,14 @@ func (sh *Shared) isLeftInAPI(id string) bool {
 	return slices.ContainsFunc(sh.records.Tombstones(), func(t record.Tombstone) bool { return t.ID == id && !t.Deleted() })
 }
 
-// An expectation says what a plan does to a snapshot or to a part of one.
+// An expectation says what a plan does to a publication or to a part of one.
 type expectation struct {
 	isPlanned bool
-	record    *record.Record // nil for a snapshot that the plan creates
+	record    *record.Record // nil for a publication that the plan creates
 	undone    []value.Path   // the drift that the plan undoes
 }
 
-// Expect tells the later decisions of a plan what an item does to a snapshot or to a part of one.
+// Expect tells the later decisions of a plan what an item does to a publication or to a part of one.
 func (sh *Shared) Expect(it *plan.Item, s *Subject) {
 	isCompared := s.Provider.Schema().Captures || sh.parts().isPart[it.ID]
 	if !isCompared || it.Action == action.Noop {
@@ -151,7 +151,7 @@ func (sh *Shared) Expect(it *plan.Item, s *Subject) {
 		if it.Action == action.Update && s.Record != nil {
 			next.Params = s.Deployed(it.Fields, s.Look.Obs)
 		}
-	case s.earlier != nil: // The plan returns to a replaced or retained snapshot.
+	case s.earlier != nil: // The plan returns to a replaced or retained publication.
 		next = s.earlier.Record
 	case !it.MayCreate() || it.Action == action.Wait:
 		next = s.Record
@@ -165,7 +165,7 @@ func (sh *Shared) expectationOf(id string) expectation {
 	return expected
 }
 
-// afterPlan returns the record that a snapshot or a part is going to have. That is nil for a snapshot that the plan
+// afterPlan returns the record that a publication or a part is going to have. That is nil for a publication that the plan
 // creates. In a run, it returns the current record.
 func (sh *Shared) afterPlan(id string) *record.Record {
 	if expected := sh.expectationOf(id); expected.isPlanned {
@@ -174,9 +174,9 @@ func (sh *Shared) afterPlan(id string) *record.Record {
 	return sh.records.Peek(id)
 }
 
-// droppedBeside returns the other snapshots of a snapshot's original that the template no longer has.
-func (sh *Shared) droppedBeside(snapshot *record.Record, schema *resource.Schema) []*record.Record {
+// droppedBeside returns the other publications of a publication's original that the template no longer has.
+func (sh *Shared) droppedBeside(publication *record.Record, schema *resource.Schema) []*record.Record {
 	return lists.Where(sh.atStart.Records(), func(r *record.Record) bool {
-		return r.Type == snapshot.Type && !sh.inTemplate(r.ID) && hasOriginalOf(r, snapshot, schema)
+		return r.Type == publication.Type && !sh.inTemplate(r.ID) && hasOriginalOf(r, publication, schema)
 	})
 }

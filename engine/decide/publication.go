@@ -14,22 +14,22 @@ import (
 	"reclaim/engine/words"
 )
 
-// A snapshot is a revision that copies other resources when it is created, as a Lambda version copies its function. Its
+// A publication is a revision that copies other resources when it is created, as a Lambda version copies its function. Its
 // params do not say what it has copied, so equal params do not make it current. Start at outdatedBy.
 //
 // For example, a release replaces a function's queue. The CDK keeps the version's logical ID, because only the value of
 // a reference changes, so the alias would send to the deleted queue. Reclaim therefore "publishes": it replaces a
-// snapshot that differs from the template, unless the user has pinned it (pinned.go). That acts like a new logical ID.
+// publication that differs from the template, unless the user has pinned it (pinned.go). That acts like a new logical ID.
 //
-// The snapshot of an unfinished release is "provisional". CloudFormation would have discarded it, so it is replaced
+// The publication of an unfinished release is "provisional". CloudFormation would have discarded it, so it is replaced
 // even if it is pinned (S23).
 
-// outdatedBy returns the logical ID of a resource whose change requires a new snapshot instead of the subject's, or
-// "". A run creates a snapshot only if its plan showed that.
+// outdatedBy returns the logical ID of a resource whose change requires a new publication instead of the subject's, or
+// "". A run creates a publication only if its plan showed that.
 func (s *Subject) outdatedBy() string {
 	sh := s.shared
-	isRecordedSnapshot := s.Provider.Schema().Captures && s.Record != nil && s.oldProvider == nil
-	if !isRecordedSnapshot || !s.Wanted || sh.graph == nil {
+	isRecordedPublication := s.Provider.Schema().Captures && s.Record != nil && s.oldProvider == nil
+	if !isRecordedPublication || !s.Wanted || sh.graph == nil {
 		return ""
 	}
 	returnsToOlder := s.run != nil && s.run.ReturnsTo != 0 && s.run.ReturnsTo != s.Record.Gen
@@ -69,27 +69,27 @@ func (sh *Shared) isDiscarded(r *record.Record) bool {
 	return sh.atStart.IsProvisional(r) || sh.MadeByUndone(r)
 }
 
-// isRevertedTo reports whether the stack returns to the subject's snapshot: that snapshot was made from the same
-// definition, and its callers come from one that the template drops. A pinned snapshot has kept its callers.
+// isRevertedTo reports whether the stack returns to the subject's publication: that publication was made from the same
+// definition, and its callers come from one that the template drops. A pinned publication has kept its callers.
 func (s *Subject) isRevertedTo() bool {
 	sh := s.shared
 	if s.Record.Contents == nil {
 		return false
 	}
-	snapshot := sh.graph.Resource(s.ID)
+	publication := sh.graph.Resource(s.ID)
 	losesCallers := func(dropped *record.Record) bool {
-		stage := StageKey(snapshot.Schema, state.SentParams(dropped))
+		stage := StageKey(publication.Schema, state.SentParams(dropped))
 		isOfPointer := func(user record.Ref) bool {
 			return sh.inTemplate(user.ID) && slices.Contains(sh.graph.Resource(user.ID).DependsOn, s.ID)
 		}
 		hasSameStage := stage != nil && stage.Equal(s.recordedStage())
 		return hasSameStage || slices.ContainsFunc(sh.atStart.Dependents(dropped.Ref()), isOfPointer)
 	}
-	takesCallers := slices.ContainsFunc(sh.droppedBeside(s.Record, snapshot.Schema), losesCallers)
-	return takesCallers && s.Record.Contents.Definition == sh.definitionOf(snapshot)
+	takesCallers := slices.ContainsFunc(sh.droppedBeside(s.Record, publication.Schema), losesCallers)
+	return takesCallers && s.Record.Contents.Definition == sh.definitionOf(publication)
 }
 
-// publishesFor is outdatedBy for a replacement with this cause. It returns "" if the user has edited the snapshot itself.
+// publishesFor is outdatedBy for a replacement with this cause. It returns "" if the user has edited the publication itself.
 func (s *Subject) publishesFor(cause []value.Path) string {
 	ownEdits := lists.Without(cause, value.Path(s.Provider.Schema().Copies.State))
 	if len(ownEdits) > 0 || s.remake {
@@ -99,7 +99,7 @@ func (s *Subject) publishesFor(cause []value.Path) string {
 }
 
 // markPublishing turns a replacement into an ordinary change, because the user has asked only for the edit. Either policy
-// retains the old snapshot, as in SAM. So does a rollback, which deletes only what its runs have created (S24).
+// retains the old publication, as in SAM. So does a rollback, which deletes only what its runs have created (S24).
 func (s *Subject) markPublishing(it *plan.Item) {
 	it.Marks.Publishes = true
 	it.Marks.OnlyDropsRoutes = s.shared.isRollback() && s.hasOnlyExtraRoutes()
@@ -111,7 +111,7 @@ func (s *Subject) markPublishing(it *plan.Item) {
 	}
 }
 
-// hasOnlyExtraRoutes reports whether the subject's snapshot differs only by routes that the API still has.
+// hasOnlyExtraRoutes reports whether the subject's publication differs only by routes that the API still has.
 func (s *Subject) hasOnlyExtraRoutes() bool {
 	sh := s.shared
 	missed := slices.Concat(s.missedParts(s.Record), s.missedElsewhere())
@@ -119,7 +119,7 @@ func (s *Subject) hasOnlyExtraRoutes() bool {
 	return len(missed) > 0 && !slices.ContainsFunc(missed, needsNewOne)
 }
 
-// whyPublish returns the reason to replace the subject's snapshot. source is the result of outdatedBy.
+// whyPublish returns the reason to replace the subject's publication. source is the result of outdatedBy.
 func (s *Subject) whyPublish(source string) words.Message {
 	sh := s.shared
 	isOriginal := func(id string) bool { return sh.graph.Resource(id).Type == s.Provider.Schema().Copies.Original }
@@ -127,9 +127,9 @@ func (s *Subject) whyPublish(source string) words.Message {
 	return words.Publishes.With(cmp.Or(original, source), source)
 }
 
-// foreseeNewSnapshot announces a replacement if an interrupted create has left, or may return, an outdated snapshot.
-// The run first finishes that create and then replaces the snapshot, so that no alias is moved to it.
-func (s *Subject) foreseeNewSnapshot(it *plan.Item) {
+// foreseeNewPublication announces a replacement if an interrupted create has left, or may return, an outdated publication.
+// The run first finishes that create and then replaces the publication, so that no alias is moved to it.
+func (s *Subject) foreseeNewPublication(it *plan.Item) {
 	mayGetOldOne := s.Finding != nil && (it.Action == action.Reclaim || s.Finding.Verdict == verdict.Replayable)
 	if !mayGetOldOne || !it.CanRun() || s.run != nil {
 		return
@@ -145,7 +145,7 @@ func (s *Subject) foreseeNewSnapshot(it *plan.Item) {
 	it.Also(s.whyPublish(source))
 }
 
-// markOldCopy lets --yes delete a snapshot that an earlier run has replaced by publishing. Such a snapshot has the same
+// markOldCopy lets --yes delete a publication that an earlier run has replaced by publishing. Such a publication has the same
 // params as its successor.
 func (s *Subject) markOldCopy(it *plan.Item) {
 	schema := s.Provider.Schema()
@@ -166,10 +166,10 @@ func (s *Subject) markOldCopy(it *plan.Item) {
 	it.Also(words.OldCopyDeleted.With())
 }
 
-// needsNewSnapshot reports whether a replaced generation is a snapshot that a deploy must not return to: it differs from
+// needsNewPublication reports whether a replaced generation is a publication that a deploy must not return to: it differs from
 // what a new one would copy, or it names a stage, which only a delete would then switch. A run does not ask again, since
 // it returns only to the generation that its plan has chosen.
-func (s *Subject) needsNewSnapshot(old *record.Record) bool {
+func (s *Subject) needsNewPublication(old *record.Record) bool {
 	schema := s.Provider.Schema()
 	if !schema.Captures || s.run != nil || s.shared.graph == nil {
 		return false

@@ -15,54 +15,54 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// This file finds the parts of a snapshot, and computes their digests. A part is the snapshot's "original", such as a
-// function or an API, or a resource of the original that the snapshot copies. For example, the method Orders has
+// This file finds the parts of a publication, and computes their digests. A part is the publication's "original", such as a
+// function or an API, or a resource of the original that the publication copies. For example, the method Orders has
 // RestApiId: !Ref Api, and so has the deployment Release. Orders is then a part of Release, even if Release does not list
 // it in DependsOn.
 //
-// Records store the digests. A change to how they are computed would publish every snapshot, or give it a false caveat.
+// Records store the digests. A change to how they are computed would replace every publication, or give it a false caveat.
 
-// PartsOf returns the logical IDs of a snapshot's parts in the template. It returns nil for any other resource.
-func (sh *Shared) PartsOf(snapshot string) []string { return sh.parts().bySnapshot[snapshot] }
+// PartsOf returns the logical IDs of a publication's parts in the template. It returns nil for any other resource.
+func (sh *Shared) PartsOf(publication string) []string { return sh.parts().byPublication[publication] }
 
-// PartsBefore returns those of a snapshot's parts that can be planned before it.
-func (sh *Shared) PartsBefore(snapshot string) []string {
-	return lists.Filter(sh.PartsOf(snapshot), func(id string) bool { return !sh.isLate(snapshot, id) })
+// PartsBefore returns those of a publication's parts that can be planned before it.
+func (sh *Shared) PartsBefore(publication string) []string {
+	return lists.Filter(sh.PartsOf(publication), func(id string) bool { return !sh.isLate(publication, id) })
 }
 
 // isLate reports whether a part of a deployment depends on a deployment. The part of a version always precedes it.
-func (sh *Shared) isLate(snapshot, part string) bool {
-	return isDeployment(sh.graph.Resource(snapshot)) && sh.parts().late[part]
+func (sh *Shared) isLate(publication, part string) bool {
+	return isDeployment(sh.graph.Resource(publication)) && sh.parts().late[part]
 }
 
-// partIndex has the parts of a template's snapshots. Its keys are logical IDs.
+// partIndex has the parts of a template's publications. Its keys are logical IDs.
 type partIndex struct {
-	bySnapshot map[string][]string
-	isPart     map[string]bool
-	late       map[string]bool // the deployments, and all that depends on one
+	byPublication map[string][]string
+	isPart        map[string]bool
+	late          map[string]bool // the deployments, and all that depends on one
 }
 
 func (sh *Shared) indexParts() partIndex {
-	snapshots := lists.Filter(sh.graph.Resources, isSnapshot)
-	if len(snapshots) == 0 {
+	publications := lists.Filter(sh.graph.Resources, isPublication)
+	if len(publications) == 0 {
 		return partIndex{}
 	}
-	index := partIndex{bySnapshot: map[string][]string{}, isPart: map[string]bool{}, late: map[string]bool{}}
+	index := partIndex{byPublication: map[string][]string{}, isPart: map[string]bool{}, late: map[string]bool{}}
 	for _, r := range sh.graph.Resources {
 		index.late[r.ID] = isDeployment(r) || slices.ContainsFunc(r.DependsOn, func(id string) bool { return index.late[id] })
 	}
 	originals := map[string]string{}
-	for _, snapshot := range snapshots {
-		original := sh.declaredOriginal(snapshot, snapshot.Schema)
+	for _, publication := range publications {
+		original := sh.declaredOriginal(publication, publication.Schema)
 		for _, r := range sh.graph.Resources {
-			if !slices.Contains(snapshot.Schema.Copies.Types, r.Type) {
+			if !slices.Contains(publication.Schema.Copies.Types, r.Type) {
 				continue
 			}
 			if originals[r.ID] == "" {
-				originals[r.ID] = sh.declaredOriginal(r, snapshot.Schema)
+				originals[r.ID] = sh.declaredOriginal(r, publication.Schema)
 			}
-			if originals[r.ID] == original && (isDeployment(snapshot) || sh.graph.Precedes(r.ID, snapshot.ID)) {
-				index.bySnapshot[snapshot.ID] = append(index.bySnapshot[snapshot.ID], r.ID)
+			if originals[r.ID] == original && (isDeployment(publication) || sh.graph.Precedes(r.ID, publication.ID)) {
+				index.byPublication[publication.ID] = append(index.byPublication[publication.ID], r.ID)
 				index.isPart[r.ID] = true
 			}
 		}
@@ -70,15 +70,15 @@ func (sh *Shared) indexParts() partIndex {
 	return index
 }
 
-func isSnapshot(r *template.Resource) bool { return r.Schema.Captures }
+func isPublication(r *template.Resource) bool { return r.Schema.Captures }
 
 func isDeployment(r *template.Resource) bool { return r.Schema.Copies.IsOfAPI() }
 
 // declaredOriginal returns a string that is equal for all the template's resources of one original. That also holds in a
 // first deploy, where the original has no ID yet.
-func (sh *Shared) declaredOriginal(r *template.Resource, snapshot *resource.Schema) string {
+func (sh *Shared) declaredOriginal(r *template.Resource, publication *resource.Schema) string {
 	attribute := func(id, name string) (value.Value, bool) {
-		if source := sh.graph.Resource(id); source != nil && source.Type == snapshot.Copies.Original {
+		if source := sh.graph.Resource(id); source != nil && source.Type == publication.Copies.Original {
 			name = "" // Ref and Fn::GetAtt both identify the original.
 		}
 		if deployed, isKnown := sh.deployedAttribute(id, name); isKnown {
@@ -87,8 +87,8 @@ func (sh *Shared) declaredOriginal(r *template.Resource, snapshot *resource.Sche
 		return logicalName(id, name)
 	}
 	original, _ := attribute(r.ID, "")
-	if r.Type != snapshot.Copies.Original {
-		original = r.Sketch(attribute)[snapshot.RevisionOf]
+	if r.Type != publication.Copies.Original {
+		original = r.Sketch(attribute)[publication.RevisionOf]
 	}
 	return originalKey(sh.env.Sealer.Seal(original))
 }
@@ -106,9 +106,9 @@ func logicalName(id, attribute string) (value.Value, bool) {
 	return value.Of(id + "." + attribute), true
 }
 
-// definitionOf returns the Contents.Definition of a template's snapshot. It stays the same if a function that a route
+// definitionOf returns the Contents.Definition of a template's publication. It stays the same if a function that a route
 // calls is created again under another name. It leaves secrets out, because a stored template lacks them.
-func (sh *Shared) definitionOf(snapshot *template.Resource) string {
+func (sh *Shared) definitionOf(publication *template.Resource) string {
 	withoutSecret := func(v value.Value) value.Value {
 		if v.Sensitive() {
 			return value.Wait()
@@ -116,9 +116,9 @@ func (sh *Shared) definitionOf(snapshot *template.Resource) string {
 		return v
 	}
 	var digests []string
-	for _, id := range sh.PartsOf(snapshot.ID) {
+	for _, id := range sh.PartsOf(publication.ID) {
 		r := sh.graph.Resource(id)
-		params := value.OfMap(snapshot.Schema.Copies.ParamsOf(r.Type, r.Sketch(logicalName)))
+		params := value.OfMap(publication.Schema.Copies.ParamsOf(r.Type, r.Sketch(logicalName)))
 		digests = append(digests, r.Type+shortDigest(sh.env.Sealer.Seal(params).Rewrite(withoutSecret)))
 	}
 	slices.Sort(digests)
@@ -139,11 +139,11 @@ type recordedOriginal struct {
 	paths   map[string]value.Map // the params of each path, by the ID that AWS gave it
 }
 
-// originalOf picks a snapshot's parts from records. These include replaced and removed resources that still exist.
-func (sh *Shared) originalOf(snapshot *record.Record, schema *resource.Schema, records iter.Seq[*record.Record]) recordedOriginal {
-	original := recordedOriginal{shared: sh, copies: sh.copiesOf(snapshot, schema), paths: map[string]value.Map{}}
+// originalOf picks a publication's parts from records. These include replaced and removed resources that still exist.
+func (sh *Shared) originalOf(publication *record.Record, schema *resource.Schema, records iter.Seq[*record.Record]) recordedOriginal {
+	original := recordedOriginal{shared: sh, copies: sh.copiesOf(publication, schema), paths: map[string]value.Map{}}
 	for r := range records {
-		if !isPartOf(r, snapshot, schema) || r.Refused() {
+		if !isPartOf(r, publication, schema) || r.Refused() {
 			continue
 		}
 		if r.Type != schema.Copies.Path.Type {
@@ -155,16 +155,16 @@ func (sh *Shared) originalOf(snapshot *record.Record, schema *resource.Schema, r
 	return original
 }
 
-// copiesOf returns what is compared of a snapshot's parts. A generated version that declares the hash of its code gets
+// copiesOf returns what is compared of a publication's parts. A generated version that declares the hash of its code gets
 // another logical ID with other code, so the code's location does not count. Serverless changes that in every build.
-func (sh *Shared) copiesOf(snapshot *record.Record, schema *resource.Schema) resource.Copies {
+func (sh *Shared) copiesOf(publication *record.Record, schema *resource.Schema) resource.Copies {
 	copies := schema.Copies
 	p, isSupported := sh.env.Cloud.Provider(copies.Original)
 	if !isSupported {
 		return copies
 	}
 	witness := p.Schema().Witness
-	if state.SentParams(snapshot)[witness.Name].IsSet() && isGenerated().MatchString(snapshot.ID) {
+	if state.SentParams(publication)[witness.Name].IsSet() && isGenerated().MatchString(publication.ID) {
 		copies.Except = slices.Concat(copies.Except, witness.Names())
 	}
 	return copies
@@ -175,21 +175,21 @@ func ownRecords(stack *state.Stack) iter.Seq[*record.Record] {
 	return slices.Values(lists.Where(stack.Records(), func(*record.Record) bool { return true }))
 }
 
-// isPartOf reports whether a record is of a snapshot's original, or of a copied type that belongs to the original.
-func isPartOf(r, snapshot *record.Record, schema *resource.Schema) bool {
-	return slices.Contains(schema.Copies.Types, r.Type) && hasOriginalOf(r, snapshot, schema)
+// isPartOf reports whether a record is of a publication's original, or of a copied type that belongs to the original.
+func isPartOf(r, publication *record.Record, schema *resource.Schema) bool {
+	return slices.Contains(schema.Copies.Types, r.Type) && hasOriginalOf(r, publication, schema)
 }
 
-// hasOriginalOf reports whether a record is a snapshot's original, or belongs to that original.
-func hasOriginalOf(r, snapshot *record.Record, schema *resource.Schema) bool {
+// hasOriginalOf reports whether a record is a publication's original, or belongs to that original.
+func hasOriginalOf(r, publication *record.Record, schema *resource.Schema) bool {
 	id := state.SentParams(r)[schema.RevisionOf]
 	if r.Type == schema.Copies.Original {
 		id = value.Of(r.Physical)
 	}
-	return originalKey(id) == originalKey(state.SentParams(snapshot)[schema.RevisionOf])
+	return originalKey(id) == originalKey(state.SentParams(publication)[schema.RevisionOf])
 }
 
-// part returns what a snapshot that is created now copies of a record.
+// part returns what a publication that is created now copies of a record.
 func (o recordedOriginal) part(r *record.Record) record.Part {
 	part := o.lastWritten(r)
 	if o.isHalfWritten(r) || r.Uncertain() || r.DeleteBegun() {
@@ -198,7 +198,7 @@ func (o recordedOriginal) part(r *record.Record) record.Part {
 	return part
 }
 
-// isHalfWritten reports whether an unfinished write may have changed what a snapshot copies of a record. An acknowledged
+// isHalfWritten reports whether an unfinished write may have changed what a publication copies of a record. An acknowledged
 // create counts as written, because a deployment may start before the API's create is confirmed.
 func (o recordedOriginal) isHalfWritten(r *record.Record) bool {
 	isWriting := r.Pending != nil && r.Status != record.Created && r.Status != record.Acknowledged

@@ -16,11 +16,11 @@ import (
 	"reclaim/engine/words"
 )
 
-// A snapshot that differs from the template matters only while callers can reach it. For example, a team declares the
+// A publication that differs from the template matters only while callers can reach it. For example, a team declares the
 // deployment Initial with StageName: prod, and publishes each release with "aws apigateway create-deployment". Initial
 // differs for good, but prod has long left it, so a caveat would be false (S89).
 
-// A pointer is a property that sends callers to a snapshot, such as an alias's FunctionVersion or a deployment's own StageName.
+// A pointer is a property that sends callers to a publication, such as an alias's FunctionVersion or a deployment's own StageName.
 type pointer struct {
 	user     *template.Resource
 	property string
@@ -29,19 +29,19 @@ type pointer struct {
 
 func (p pointer) isStage() bool { return p.ofStage }
 
-// pointersTo returns the pointers of the template that lead to a snapshot.
-func (sh *Shared) pointersTo(snapshot *template.Resource) (pointers []pointer) {
-	stage := snapshot.Schema.Copies.Stage
+// pointersTo returns the pointers of the template that lead to a publication.
+func (sh *Shared) pointersTo(publication *template.Resource) (pointers []pointer) {
+	stage := publication.Schema.Copies.Stage
 	for _, r := range sh.graph.Resources {
-		if !slices.Contains(r.DependsOn, snapshot.ID) || sh.isAutomatic(r, snapshot) {
+		if !slices.Contains(r.DependsOn, publication.ID) || sh.isAutomatic(r, publication) {
 			continue
 		}
-		for _, property := range slices.Sorted(slices.Values(propertiesUsing(r, snapshot.ID))) {
+		for _, property := range slices.Sorted(slices.Values(propertiesUsing(r, publication.ID))) {
 			pointers = append(pointers, pointer{user: r, property: property, ofStage: r.Type == stage.Type})
 		}
 	}
-	if isDeployment(snapshot) && sh.hasOwnStage(snapshot) {
-		pointers = append(pointers, pointer{user: snapshot, property: stage.Name, ofStage: true})
+	if isDeployment(publication) && sh.hasOwnStage(publication) {
+		pointers = append(pointers, pointer{user: publication, property: stage.Name, ofStage: true})
 	}
 	return pointers
 }
@@ -75,29 +75,29 @@ func (sh *Shared) isInOutput(id string) (found bool) {
 	return found
 }
 
-// MayHaveCallers reports whether the template sends callers to a snapshot, and the user leaves that to Reclaim.
+// MayHaveCallers reports whether the template sends callers to a publication, and the user leaves that to Reclaim.
 func (sh *Shared) MayHaveCallers(id string) bool { return sh.standings()[id] != leftAlone }
 
-// HasCallers is like MayHaveCallers, but reads the stages of a deployment. differing has the snapshot's Differences, and
+// HasCallers is like MayHaveCallers, but reads the stages of a deployment. differing has the publication's Differences, and
 // changes reports whether the plan or run changes a resource.
 func (sh *Shared) HasCallers(ctx context.Context, id string, differing []string, changes func(id string) bool) bool {
 	if !sh.MayHaveCallers(id) {
 		return false
 	}
-	snapshot := sh.graph.Resource(id)
-	stages := lists.Filter(sh.pointersTo(snapshot), pointer.isStage)
+	publication := sh.graph.Resource(id)
+	stages := lists.Filter(sh.pointersTo(publication), pointer.isStage)
 	recorded := sh.afterPlan(id)
 	// Nobody can have published an edit that is only made now, and a changed stage points to the template's deployment.
-	isChanged := func(p pointer) bool { return p.user != snapshot && changes(p.user.ID) }
+	isChanged := func(p pointer) bool { return p.user != publication && changes(p.user.ID) }
 	if len(stages) == 0 || recorded == nil || slices.ContainsFunc(differing, changes) || slices.ContainsFunc(stages, isChanged) {
 		return true
 	}
 	return slices.ContainsFunc(stages, func(p pointer) bool {
-		if p.user == snapshot {
-			return sh.mayServeOurs(ctx, snapshot.Schema, ownStageKey(snapshot.Schema, state.SentParams(recorded)))
+		if p.user == publication {
+			return sh.mayServeOurs(ctx, publication.Schema, ownStageKey(publication.Schema, state.SentParams(recorded)))
 		}
 		stage := sh.records.Peek(p.user.ID)
-		return stage != nil && sh.mayServeOurs(ctx, snapshot.Schema, stage.Key)
+		return stage != nil && sh.mayServeOurs(ctx, publication.Schema, stage.Key)
 	})
 }
 
@@ -107,27 +107,27 @@ func ownStageKey(deployment *resource.Schema, params value.Map) resource.Key {
 	return resource.Key{api: params.Text(api), name: params.Text(name)}
 }
 
-// NotLiveMessage returns the caveat for a snapshot that has callers, and differs in the resources with these IDs.
+// NotLiveMessage returns the caveat for a publication that has callers, and differs in the resources with these IDs.
 func (sh *Shared) NotLiveMessage(id string, differing []string) words.Message {
-	snapshot := sh.graph.Resource(id)
+	publication := sh.graph.Resource(id)
 	notLive := words.VersionNotLive
-	if isDeployment(snapshot) {
+	if isDeployment(publication) {
 		notLive = words.StageNotLive
 	}
-	return notLive.With(id, words.Some(differing, maxDiffering), sh.howToPublish(snapshot))
+	return notLive.With(id, words.Some(differing, maxDiffering), sh.howToPublish(publication))
 }
 
 // maxDiffering is how many resources a caveat names before it counts the rest.
 const maxDiffering = 10
 
-func (sh *Shared) howToPublish(snapshot *template.Resource) words.Message {
-	pointers := lists.Map(sh.pointersTo(snapshot), func(p pointer) string { return p.user.ID + "'s " + p.property })
-	switch recorded := sh.afterPlan(snapshot.ID); {
-	case sh.IsPinned(snapshot.ID) && len(pointers) == 0:
-		return words.SnapshotExported.With(snapshot.ID)
-	case sh.IsPinned(snapshot.ID):
-		return words.SnapshotPinned.With(snapshot.ID, words.Some(pointers, maxDiffering))
-	case sh.declaresCode(snapshot):
+func (sh *Shared) howToPublish(publication *template.Resource) words.Message {
+	pointers := lists.Map(sh.pointersTo(publication), func(p pointer) string { return p.user.ID + "'s " + p.property })
+	switch recorded := sh.afterPlan(publication.ID); {
+	case sh.IsPinned(publication.ID) && len(pointers) == 0:
+		return words.PublicationExported.With(publication.ID)
+	case sh.IsPinned(publication.ID):
+		return words.PublicationPinned.With(publication.ID, words.Some(pointers, maxDiffering))
+	case sh.declaresCode(publication):
 		return words.PublishedWithOwnCode.With()
 	case recorded == nil || recorded.Follows():
 		return words.PublishedByNextDeploy.With(sh.records.ID.Name)

@@ -12,14 +12,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// A run ends by comparing each snapshot with the records of its parts. For example, a plan expects to delete
+// A run ends by comparing each publication with the records of its parts. For example, a plan expects to delete
 // DELETE /orders before it creates the deployment, but the user lets go of that route, or does not approve the delete.
 // Only the records say what happened, so this result takes the place of the plan's forecast (S89).
 
-// checkContents gives the run a caveat for each snapshot whose callers do not get what the template declares.
+// checkContents gives the run a caveat for each publication whose callers do not get what the template declares.
 func (d *deployment) checkContents(ctx context.Context) {
-	snapshots := lists.Where(d.req.Plan.Items, func(it *plan.Item) bool {
-		return !it.Removal && d.isSnapshot(it.Type) && !d.isLeftUndone(it)
+	publications := lists.Where(d.req.Plan.Items, func(it *plan.Item) bool {
+		return !it.Removal && d.isPublication(it.Type) && !d.isLeftUndone(it)
 	})
 	hasMadeChanges := !d.part.Any(d.isUnfinishedChange)
 	// A change that the run has not made is reported as such. The exception is a delete that the clean-up has left,
@@ -34,7 +34,7 @@ func (d *deployment) checkContents(ctx context.Context) {
 		}
 		return !hasMadeChanges || d.remover(r.Ref()) == nil
 	}
-	for _, it := range snapshots {
+	for _, it := range publications {
 		differing := slices.DeleteFunc(d.decisions.Differences(it.ID), isLeftOut)
 		if len(differing) > 0 && d.decisions.HasCallers(ctx, it.ID, differing, d.wasSent) {
 			d.contentCaveats = append(d.contentCaveats, plan.CaveatsOf("", d.whyNotServed(it, differing)...)...)
@@ -49,7 +49,7 @@ func (d *deployment) checkRoutePermissions() {
 	}
 }
 
-// whyNotServed returns the messages for a snapshot that differs in the resources with these logical IDs.
+// whyNotServed returns the messages for a publication that differs in the resources with these logical IDs.
 func (d *deployment) whyNotServed(it *plan.Item, differing []string) (why words.Messages) {
 	// The deployment of a rollback does not wait for the approval of a route's delete.
 	kept := lists.Map(lists.Filter(it.DeletesFirst, d.records.Has), func(ref record.Ref) string { return ref.ID })
@@ -75,7 +75,7 @@ func (d *deployment) wasSent(id string) bool {
 	return slices.ContainsFunc(d.items, func(it ItemResult) bool { return it.ID == id && it.Sent })
 }
 
-func (d *deployment) isSnapshot(typ string) bool {
+func (d *deployment) isPublication(typ string) bool {
 	p, isSupported := d.env.Cloud.Provider(typ)
 	return isSupported && p.Schema().Captures
 }
@@ -88,20 +88,20 @@ func (t *task) plannedItem(id string) *plan.Item {
 	return t.deployment.find(id, 0)
 }
 
-// storeContents brings the records of snapshots up to date. It must run before the run changes the records of their parts.
+// storeContents brings the records of publications up to date. It must run before the run changes the records of their parts.
 func (d *deployment) storeContents(ctx context.Context) {
-	snapshots := d.records.Find(func(r *record.Record) bool {
+	publications := d.records.Find(func(r *record.Record) bool {
 		isSettled := r.Status == record.Created && r.InFlight == nil
-		return isSettled && d.isSnapshot(r.Type) && d.early[r.Ref()] == nil // An early delete needs the record as the plan saw it.
+		return isSettled && d.isPublication(r.Type) && d.early[r.Ref()] == nil // An early delete needs the record as the plan saw it.
 	})
-	if len(snapshots) == 0 || d.req.Graph == nil {
+	if len(publications) == 0 || d.req.Graph == nil {
 		return
 	}
 	running := lists.Where(d.part.Items, func(it *plan.Item) bool { return it.CanRun() && d.approved(it) && d.held[it] == "" })
 	isUpToDate := d.req.Plan.Verb == plan.VerbDeploy && d.followsCompleteRun()
 	var changes []change
-	for i := range snapshots {
-		r := &snapshots[i]
+	for i := range publications {
+		r := &publications[i]
 		p, _ := d.env.Cloud.Provider(r.Type)
 		r.Contents = d.decisions.ContentsBeforeRun(r, p.Schema(), running, isUpToDate)
 		if r.Contents != nil {

@@ -13,11 +13,11 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// A new snapshot copies a resource as it is in AWS, with its kept drift (S66). For example, somebody raises a function's
+// A new publication copies a resource as it is in AWS, with its kept drift (S66). For example, somebody raises a function's
 // MemorySize in the console, and the next release publishes a version with that value. The version's record notes that,
 // so that a later --undo-drift publishes again, although no recorded param changes.
 
-// keptDriftOf returns the kept values that a new snapshot of the template copies. planned may return nil.
+// keptDriftOf returns the kept values that a new publication of the template copies. planned may return nil.
 func (sh *Shared) keptDriftOf(id string, planned func(id string) *plan.Item) (drift []record.CopiedDrift) {
 	for _, part := range sh.PartsOf(id) {
 		it := planned(part)
@@ -42,7 +42,7 @@ func undonePaths(it *plan.Item) []value.Path {
 	return lists.Map(lists.Filter(it.Fields, it.Undoes), func(f diff.Field) value.Path { return f.Path })
 }
 
-// withUndoneDrift returns contents in which a part matches nothing if it loses the drift that the snapshot has copied.
+// withUndoneDrift returns contents in which a part matches nothing if it loses the drift that the publication has copied.
 func withUndoneDrift(copied record.Contents, undone func(id string) []value.Path) *record.Contents {
 	copied.Parts = slices.Clone(copied.Parts)
 	for _, p := range lists.Where(copied.Parts, func(p *record.Part) bool { return !isElsewhere(*p) }) {
@@ -56,10 +56,10 @@ func withUndoneDrift(copied record.Contents, undone func(id string) []value.Path
 	return &copied
 }
 
-// UnpublishedDrift returns the paths of a part's kept code and opened access that a new snapshot would copy, and that
-// callers do not get yet. served has the reads of the snapshots that the plan replaces or removes.
-func (sh *Shared) UnpublishedDrift(snapshot string, part *plan.Item, served []*resource.Observation) (paths []value.Path) {
-	copies := sh.graph.Resource(snapshot).Schema.Copies
+// UnpublishedDrift returns the paths of a part's kept code and opened access that a new publication would copy, and that
+// callers do not get yet. served has the reads of the publications that the plan replaces or removes.
+func (sh *Shared) UnpublishedDrift(publication string, part *plan.Item, served []*resource.Observation) (paths []value.Path) {
+	copies := sh.graph.Resource(publication).Schema.Copies
 	witness := sh.graph.Resource(part.ID).Schema.Witness
 	for _, f := range part.KeptDrift() {
 		isCode := !copies.IsOfAPI() && witness.Covers(f.Path)
@@ -87,22 +87,22 @@ func (sh *Shared) CannotCopyHotfix(id string, planned func(id string) *plan.Item
 	})
 }
 
-// declaresCode reports whether a snapshot that nothing points to sets the witness of what it copies, such as CodeSha256.
-func (sh *Shared) declaresCode(snapshot *template.Resource) bool {
-	if !snapshot.Schema.OnePerEdit {
+// declaresCode reports whether a publication that nothing points to sets the witness of what it copies, such as CodeSha256.
+func (sh *Shared) declaresCode(publication *template.Resource) bool {
+	if !publication.Schema.OnePerEdit {
 		return false
 	}
-	params := snapshot.Sketch(logicalName)
+	params := publication.Sketch(logicalName)
 	setsWitness := func(part string) bool { return params[sh.graph.Resource(part).Schema.Witness.Name].IsSet() }
-	return slices.ContainsFunc(sh.PartsOf(snapshot.ID), setsWitness) && len(sh.pointersTo(snapshot)) == 0
+	return slices.ContainsFunc(sh.PartsOf(publication.ID), setsWitness) && len(sh.pointersTo(publication)) == 0
 }
 
-// WasRepointed reports whether somebody has pointed an alias or stage of a snapshot to one that the stack has not published.
+// WasRepointed reports whether somebody has pointed an alias or stage of a publication to one that the stack has not published.
 func (sh *Shared) WasRepointed(ctx context.Context, id string, planned func(id string) *plan.Item) bool {
-	snapshot := sh.graph.Resource(id)
-	return slices.ContainsFunc(sh.pointersTo(snapshot), func(p pointer) bool {
-		if p.user == snapshot {
-			return !sh.mayServeOurs(ctx, snapshot.Schema, ownStageKey(snapshot.Schema, snapshot.Sketch(sh.deployedAttribute)))
+	publication := sh.graph.Resource(id)
+	return slices.ContainsFunc(sh.pointersTo(publication), func(p pointer) bool {
+		if p.user == publication {
+			return !sh.mayServeOurs(ctx, publication.Schema, ownStageKey(publication.Schema, publication.Sketch(sh.deployedAttribute)))
 		}
 		user := planned(p.user.ID)
 		return slices.ContainsFunc(user.Fields, func(f diff.Field) bool {

@@ -110,19 +110,19 @@ func (sh *Shared) partsByStack(records *state.Stack, deployment *record.Record, 
 }
 
 // partsElsewhere returns the parts of a deployment that other stacks have. A version has none.
-func (sh *Shared) partsElsewhere(snapshot *record.Record, schema *resource.Schema) []record.Part {
+func (sh *Shared) partsElsewhere(publication *record.Record, schema *resource.Schema) []record.Part {
 	if !schema.Copies.IsOfAPI() {
 		return nil
 	}
-	all, _ := sh.partsByStack(sh.records, snapshot, schema)
+	all, _ := sh.partsByStack(sh.records, publication, schema)
 	return lists.Filter(all, isElsewhere)
 }
 
 // copiedElsewhere is partsElsewhere for a deployment that is created now. A route with an unfinished write is in doubt,
 // because AWS may have either version. Its stack's next run then has the route published again, even if it is a revert.
-func (sh *Shared) copiedElsewhere(snapshot *record.Record, schema *resource.Schema) []record.Part {
-	parts := sh.partsElsewhere(snapshot, schema)
-	for _, unfinished := range sh.unfinishedElsewhere(snapshot, schema) {
+func (sh *Shared) copiedElsewhere(publication *record.Record, schema *resource.Schema) []record.Part {
+	parts := sh.partsElsewhere(publication, schema)
+	for _, unfinished := range sh.unfinishedElsewhere(publication, schema) {
 		for _, p := range lists.Where(parts, func(p *record.Part) bool { return isSamePlace(*p, unfinished) }) {
 			p.Digest = ""
 		}
@@ -131,8 +131,8 @@ func (sh *Shared) copiedElsewhere(snapshot *record.Record, schema *resource.Sche
 }
 
 // unfinishedElsewhere returns the parts in other stacks that have an unfinished write.
-func (sh *Shared) unfinishedElsewhere(snapshot *record.Record, schema *resource.Schema) (parts []record.Part) {
-	api := sh.originalOf(snapshot, schema, sh.records.All)
+func (sh *Shared) unfinishedElsewhere(publication *record.Record, schema *resource.Schema) (parts []record.Part) {
+	api := sh.originalOf(publication, schema, sh.records.All)
 	for _, r := range api.records {
 		if r.Stack != sh.records.ID && api.isHalfWritten(r) {
 			parts = append(parts, record.Part{ID: r.ID, Stack: r.Stack.Name})
