@@ -124,7 +124,8 @@ func (s *Subject) newItem() plan.Item {
 	it := plan.Item{
 		ID: s.ID, Type: s.Provider.Schema().Type, Gen: s.LastGen + 1, DependsOn: s.DependsOn, Name: s.Name, Removal: !s.Wanted,
 		Desired: s.Sealer.SealMap(s.Desired), Managed: s.managed, ReadAt: s.Look.At,
-		PolicyDelete: s.Policies.Deletion, PolicyReplace: s.Policies.UpdateReplace, WasLive: s.wasLive,
+		PolicyDelete: s.Policies.Deletion, PolicyReplace: s.Policies.UpdateReplace,
+		RollbackDetails: plan.RollbackDetails{WasLive: s.wasLive},
 	}
 	if r := s.Record; r != nil {
 		it.Gen = r.Gen

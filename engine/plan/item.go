@@ -148,15 +148,9 @@ type Item struct {
 	Serves string `json:"serves,omitempty"`
 	// ReturnsTo is the replaced generation whose object a replacement uses again, instead of creating one.
 	ReturnsTo int `json:"returnsTo,omitempty"`
-	// Restores is the replaced generation that a rollback makes current again. A separate item removes the newer
-	// generation.
-	Restores int `json:"restores,omitempty"`
-	// WasLive has, by path, the values that somebody had set outside Reclaim before the undone release wrote them. A
-	// rollback sends them instead of the template's. The value of a witness, such as a code hash, is only compared.
-	WasLive value.Map `json:"wasLive,omitempty"`
-	// OnlyOrders lists the dependents that stay although a rollback removes this generation. They depend on it only for
-	// ordering, and use none of its values.
-	OnlyOrders []record.Ref `json:"onlyOrders,omitempty"`
+
+	RollbackDetails
+
 	// MovedFrom is the resource's former address, if this plan moves it or finishes its move.
 	MovedFrom record.Address `json:"movedFrom,omitzero"`
 	// MovesTo is set on the item of a resource that goes to another stack.

@@ -1,8 +1,26 @@
 package plan
 
-import "reclaim/engine/model/action"
+import (
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
+)
 
 // This file says what a rollback creates again, and what it may leave as it is (S24, S91).
+
+// RollbackDetails has the fields of an Item that only a rollback sets. Item embeds it, because stored plans have these
+// members at that place in the item.
+type RollbackDetails struct {
+	// Restores is the replaced generation that a rollback makes current again. A separate item removes the newer
+	// generation.
+	Restores int `json:"restores,omitempty"`
+	// WasLive has, by path, the values that somebody had set outside Reclaim before the undone release wrote them. A
+	// rollback sends them instead of the template's. The value of a witness, such as a code hash, is only compared.
+	WasLive value.Map `json:"wasLive,omitempty"`
+	// OnlyOrders lists the dependents that stay although a rollback removes this generation. They depend on it only for
+	// ordering, and use none of its values.
+	OnlyOrders []record.Ref `json:"onlyOrders,omitempty"`
+}
 
 // MayCreateAgain reports whether a rollback may create the item's resource again. Revisions need no such mark.
 func (i *Item) MayCreateAgain() bool { return i.Marks.Recreates || i.Marks.RestoresRoute }

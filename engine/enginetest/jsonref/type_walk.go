@@ -70,7 +70,7 @@ func (f *follower) describe(t reflect.Type) *section {
 	old := cmp.Or(find(f.old.objects, f.names[t]), &section{})
 	unclaimed := slices.Clone(old.rows) // several rows can be named "…", and each must be used once
 	s := &section{name: f.names[t], intro: old.intro}
-	for field := range t.Fields() {
+	for _, field := range membersOf(t) {
 		name, options, _ := strings.Cut(field.Tag.Get("json"), ",")
 		if name == "" && field.Anonymous {
 			name = embedded
@@ -89,6 +89,18 @@ func (f *follower) describe(t reflect.Type) *section {
 		s.rows = append(s.rows, r)
 	}
 	return s
+}
+
+// membersOf returns the fields of a struct. plan.RollbackDetails only groups fields in Go, so its fields take its place.
+func membersOf(t reflect.Type) (fields []reflect.StructField) {
+	for field := range t.Fields() {
+		if field.Anonymous && field.Type == reflect.TypeFor[plan.RollbackDetails]() {
+			fields = append(fields, membersOf(field.Type)...)
+		} else {
+			fields = append(fields, field)
+		}
+	}
+	return fields
 }
 
 // presence says whether a member can be absent or null.
