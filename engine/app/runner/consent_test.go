@@ -178,7 +178,9 @@ func ofRemoval(p *plan.Plan, c plan.Channel) string {
 
 func watched(p *plan.Plan) string {
 	ws := &workspace.Workspace{}
-	ws.Types.Lookup = func(typ string) (*resource.Schema, bool) { return &resource.Schema{Revision: typ == "version"}, true }
+	ws.Types.Lookup = func(typ string) (*resource.Schema, bool) {
+		return &resource.Schema{RevisionTraits: resource.RevisionTraits{Revision: typ == "version"}}, true
+	}
 	return yesOrNo((&Runner{Workspace: ws}).watchGrants(p).Covers(&p.Items[0]))
 }
 

@@ -130,7 +130,9 @@ func TestWhatATypedYesApproves(t *testing.T) {
 // S70
 func TestWatchRemovesNothingButRevisions(t *testing.T) {
 	ws := &workspace.Workspace{}
-	ws.Types.Lookup = func(typ string) (*resource.Schema, bool) { return &resource.Schema{Revision: typ == "version"}, true }
+	ws.Types.Lookup = func(typ string) (*resource.Schema, bool) {
+		return &resource.Schema{RevisionTraits: resource.RevisionTraits{Revision: typ == "version"}}, true
+	}
 	version := supersededRevision("V1")
 	version.Type = "version"
 	gone := removal("Jobs")

@@ -27,7 +27,7 @@ func TestWhatTwoObjectsCannotShare(t *testing.T) {
 }
 
 func TestAHolderIsATypeOrAService(t *testing.T) {
-	s := &Schema{HeldBy: []string{"Cloud::DB", "Cloud::Net::Listener"}}
+	s := &Schema{DeleteTraits: DeleteTraits{HeldBy: []string{"Cloud::DB", "Cloud::Net::Listener"}}}
 	for typ, want := range map[string]bool{"Cloud::DB::Cluster": true, "Cloud::Net::Listener": true, "Cloud::Net::ListenerRule": false} {
 		if s.IsHeldBy(typ) != want {
 			t.Errorf("%s: want %v", typ, want)

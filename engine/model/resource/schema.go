@@ -2,11 +2,9 @@ package resource
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
-	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/value"
 )
 
@@ -36,12 +34,12 @@ type NameRule struct {
 	Lower bool // lower case only
 	// NoDot restricts names to letters, digits and single hyphens, starting with a letter, whatever the stack's name is.
 	NoDot    bool
-	Reserved []string          `json:",omitempty"` // forbidden prefixes of a NoDot name, in lower case
-	Under    bool              `json:",omitempty"` // names use "_" instead of "-"
-	Nested   bool              `json:"-"`          // a nested property can give the name too
+	Reserved []string          // forbidden prefixes of a NoDot name, in lower case
+	Under    bool              // names use "_" instead of "-"
+	Nested   bool              // a nested property can give the name too
 	Fixed    string            // a required prefix
-	End      string            `json:",omitempty"` // a required suffix
-	Ends     map[string]string `json:",omitempty"` // suffixes that a boolean param requires: {"FifoQueue": ".fifo"}
+	End      string            // a required suffix
+	Ends     map[string]string // suffixes that a boolean param requires: {"FifoQueue": ".fifo"}
 }
 
 // For returns the rule for an object with these params.
@@ -58,236 +56,135 @@ func (r *NameRule) For(params value.Map) *NameRule {
 
 // Schema describes a resource type for validation, comparison, `reclaim types` and the docs.
 type Schema struct {
-	Type     string
-	Doc      string
-	Local    bool // lives on this machine; needs no cloud, account or region
+	Type  string
+	Doc   string
+	Local bool // lives on this machine; needs no cloud, account or region
+
+	// Identity.
+
 	Identity Class
 	Space    NameSpace
-	// Create and Delete name the service's operations, "CreateRole"; empty for local types.
-	Create, Delete string
-	// Operations overrides Create and Delete if they depend on the params, such as a gateway's kind. It may be nil.
-	Operations func(params value.Map) (creates, deletes string) `json:"-"`
-	// Unsent names the params that the create call cannot carry and Sync must add (see Created.Unsent). It may be nil.
-	Unsent func(params value.Map) []string `json:"-"`
-	// Check validates combinations of params. It works offline and treats unknown values as set. It may be nil.
-	Check func(params value.Map) []Problem `json:"-"`
-	// RefusesUpdate returns an error if the service is known to refuse a change. It works offline, and may be nil.
-	RefusesUpdate func(Change) error `json:"-"`
 	// Key lists the parts of an object's key, in display order: params for Named and Upsert types, and outputs for
 	// Assigned types. For local types, the part "Machine" has the machine's ID.
 	Key []string
 	// AnyOf lists parts of Key of which at least one must be set, such as an IAM policy's roles and users.
-	AnyOf []string `json:",omitempty"`
-	// SameAs names another type that makes the same objects, so that the two share claims. Their keys must be in the same order.
-	SameAs string `json:",omitempty"`
-	// MemberKind is shared by the types whose keys list the same kind of member, such as DNS records. It needs an Aligner.
-	MemberKind string `json:"-"`
-	// MemberOf identifies a list in another type that can also declare this type's objects, or is nil.
-	MemberOf *Member `json:",omitempty"`
-	// Sharing is set if several resources may declare one object. It needs MemberOf.
-	Sharing *Sharing `json:"-"`
-	// SharesWith names the types with Sharing whose objects this type lists as members.
-	SharesWith []string `json:"-"`
+	AnyOf []string
+	// FoldKey is set if the service ignores case in keys.
+	FoldKey bool
+	// DeriveKey adds the parts of Key that follow from other params. It may be nil.
+	DeriveKey func(params value.Map) value.Map
+	// Locators names params outside Key whose plain values it takes to find or delete the object, such as a route's destination.
+	Locators []string
 	// Natural names params that the service keeps unique although it assigns the ID (a route's API and route key). The
 	// type is Named and Key holds the assigned ID: until that is known, a Finder looks the object up by these params.
 	Natural []string
-	// Locators names params outside Key whose plain values it takes to find or delete the object, such as a route's destination.
-	Locators []string `json:"-"`
-	// InARN is a param that does not name the object, but is part of its ARN, such as a task definition's Family. It may be "".
-	InARN string `json:"-"`
-	// Reconnects lists the params whose update detaches before it attaches again, such as an attachment's gateway.
-	Reconnects []string `json:"-"`
+	// Parent lists the params that identify the parent. A recovery considers only children of the same parent (S13).
+	Parent []string
 	// Exclusive lists the type's other uniqueness constraints. A replacement must wait until such a value is free.
-	Exclusive []Exclusive `json:",omitempty"`
-	// RefusesRepeat is set if the service refuses the same create a second time whatever its params are, because the provider names the
-	// object after the one-time tag.
-	RefusesRepeat bool `json:"-"`
-	// HarmlessDuplicate is set if the create call sets the ownership tags, a search by tags finds the object, and a
-	// duplicate would be empty and unused. A recovery that finds nothing then repeats the create without asking (S19).
-	HarmlessDuplicate bool `json:"-"`
-	// Ends lists the params with the IDs of the objects that an untagged association or attachment connects.
-	Ends []string `json:"-"`
-	// HeldBy lists the types or services whose objects block this type's delete while they refer to it.
-	HeldBy []string `json:",omitempty"`
-	// Carries reports whether another object blocks the removal of an attachment, even without referring to it. paramsOf
-	// returns the params of the stack's object with an ID, or nil. Carries may be nil.
-	Carries func(link value.Map, typ string, other *Observation, paramsOf func(id string) value.Map) bool `json:"-"`
-	// Unlisted is set if the service cannot list the objects, so that a search finds none.
-	Unlisted bool `json:"-"`
-	// FoldKey is set if the service ignores case in keys.
-	FoldKey bool
-	// Ref names the param or output that the Ref function returns.
-	Ref     string
+	Exclusive []Exclusive
+	// SameAs names another type that makes the same objects, so that the two share claims. Their keys must be in the same order.
+	SameAs string
+	// MemberOf identifies a list in another type that can also declare this type's objects, or is nil.
+	MemberOf *Member
+
+	// Names.
+
+	Name *NameRule
+	// CDKNameFlag is the CDK's feature flag without which two stacks can generate the same name, or "".
+	CDKNameFlag string
+	// InARN is a param that does not name the object, but is part of its ARN, such as a task definition's Family. It may be "".
+	InARN string
+	// NamedAfter is a type whose objects lend their names to objects of this type without being needed by them, as a
+	// function does to its log group. It may be "".
+	NamedAfter string
+	// NamedAfterPrefix is what precedes the lent name, such as /aws/lambda/.
+	NamedAfterPrefix string
+
+	// Params and outputs.
+
 	Params  []Field
 	Outputs []Output
 	// Aliases are attributes that are computed from other attributes. Records do not store them.
-	Aliases []Alias `json:"-"`
-	Name    *NameRule
-	// CDKNameFlag is the CDK's feature flag without which two stacks can generate the same name, or "".
-	CDKNameFlag string `json:"-"`
-	// Unsupported names properties of the CloudFormation type that are refused, with the reason.
-	Unsupported map[string]string
-
+	Aliases []Alias
+	// Ref names the param or output that the Ref function returns.
+	Ref string
+	// RefOf computes Ref where no single param or output gives it; nil otherwise. output may be nil.
+	RefOf    func(params, output value.Map) (v value.Value, known bool)
 	Tags     TagStyle
 	TagParam string // the param that has the tags, usually "Tags"
-
-	// Settles is set if the service keeps working after it answers. The engine then polls until the object is Ready.
-	Settles bool
-
-	// Deployments is set if a create or an update starts a deployment. It needs a RequestTracker.
-	Deployments *Deployments `json:"-"`
-
-	// Patched is set if an update applies a patch to the live object, and so also sends values that are not declared.
-	Patched bool `json:"-"`
-
-	// MaxRequest limits the body of a Bodied provider's create, and Call.Size, in characters. It is 0 if there is no limit.
-	MaxRequest int `json:"-"`
-
-	// Seeds lists the write-only params that set content which later changes outside the template, such as a secret's
-	// value. Sending such a param again overwrites that content, so a lost record alone must not cause that (S85).
-	Seeds []string `json:"-"`
-	// Generator is the one of Seeds that makes the service generate new content each time it is sent. It may be "".
-	Generator string `json:"-"`
-	// Origins lists the write-only params that say what the object was created from, such as a snapshot. The service
-	// refuses them in an update even if they are unchanged, so a lost record alone must not send them (S85).
-	Origins []string `json:"-"`
-	// HiddenFromPlanners lists the params that a run can read, but that are write-only for a role that may only plan.
-	HiddenFromPlanners []string `json:"-"`
-	// MayStay has the write-only params whose removal the service may ignore, each with advice for the user.
-	MayStay map[string]string `json:"-"`
-	// NeedsReboot is the param whose edit may take effect only when the databases that use the object reboot, or "".
-	NeedsReboot string `json:"-"`
-	// InPlace lists the MaybeMutable params that the service is known to change in place. It affects only a plan's text.
-	InPlace []string `json:"-"`
-
-	// AwaitsPerson says what somebody must do before a create with these params can end, or returns "". It may be nil.
-	AwaitsPerson func(params value.Map) string `json:"-"`
-	// Expires reports whether the service may delete an object with these params by itself. It may be nil.
-	Expires func(params value.Map) bool `json:"-"`
-
+	// Unsupported names properties of the CloudFormation type that are refused, with the reason.
+	Unsupported map[string]string
+	// Check validates combinations of params. It works offline and treats unknown values as set. It may be nil.
+	Check func(params value.Map) []Problem
+	// Normalize is the part of Expand that depends only on the params, so it also applies to records. It may be nil.
+	Normalize func(params value.Map) value.Map
 	// Derived maps computed outputs and params to their source params, whose sensitivity they inherit (S32, see Conceal). An Expander
 	// fills in such a param; a template cannot set it.
 	Derived map[string][]string
 	// Witness is the readable value that reveals changes to unreadable params. Most types have none.
-	Witness Witness `json:"-"`
-	// Released is the param that selects the object's code, which other deployment tools may change. It may be "".
-	Released string `json:"-"`
-	// Diverting is the param that can send all callers to another revision than the one in Released, or "". DivertsTo
-	// returns that revision for a value of the param. An update of Released removes such a value, unless it is declared.
-	Diverting string                        `json:"-"`
-	DivertsTo func(value.Value) value.Value `json:"-"`
+	Witness Witness
+	// ManagedProperties are the rules under which AWS may change the type's params.
+	ManagedProperties []ManagedProperties
+
+	// Calls.
+
+	// Create and Delete name the service's operations, "CreateRole"; empty for local types.
+	Create, Delete string
+	// Operations overrides Create and Delete if they depend on the params, such as a gateway's kind. It may be nil.
+	Operations func(params value.Map) (creates, deletes string)
+	// Unsent names the params that the create call cannot carry and Sync must add (see Created.Unsent). It may be nil.
+	Unsent func(params value.Map) []string
+	// MaxRequest limits the body of a Bodied provider's create, and Call.Size, in characters. It is 0 if there is no limit.
+	MaxRequest int
+	// RefusesUpdate returns an error if the service is known to refuse a change. It works offline, and may be nil.
+	RefusesUpdate func(Change) error
+	// Detaches names the shared lists that must be empty before the object can be deleted (S42).
+	Detaches []string
+
+	// Replacement.
+
+	// Replaces names changes to mutable params that still need a replacement. It may be nil.
+	Replaces func(have, want value.Map) []value.Path
+	// DeleteFirst is set if a replacement must delete the old object before it creates the new one.
+	DeleteFirst bool
+	// RoleGrant is set if the object stops working when its role is created again.
+	RoleGrant RoleGrant
+	Address   string // the address that a replacement loses, such as "its URL"
+
+	// Data.
 
 	DataBearing bool   // deleting it destroys user data (S25)
 	Data        string // describes that data, such as "log events"
-	Address     string `json:",omitempty"` // the address that a replacement loses, such as "its URL"
-	Snapshots   bool   `json:",omitempty"` // Unmake can take a snapshot (Delete.Snapshot)
-	// RefusesSnapshot reports whether the service can delete an object only without a snapshot. It may be nil.
-	RefusesSnapshot func(*Observation) bool `json:"-"`
 	// KeepsData reports whether a delete leaves the data of an object with these params in place. It may be nil.
-	KeepsData func(params value.Map) bool `json:"-"`
-	// SnapshotByDefault reports whether an object without a DeletionPolicy gets a snapshot. It may be nil.
-	SnapshotByDefault func(params value.Map) bool `json:"-"`
-	// FreedLate is set if the service considers an object in use long after its dependent resources are deleted. The
-	// object's delete is retried until the deadline.
-	FreedLate bool `json:",omitempty"`
-	// NamedAfter is a type whose objects lend their names to objects of this type without being needed by them, as a
-	// function does to its log group. It may be "".
-	NamedAfter string `json:"-"`
-	// NamedAfterPrefix is what precedes the lent name, such as /aws/lambda/.
-	NamedAfterPrefix string `json:"-"`
-
-	// Revision is set if the object is an immutable version of something else, which every release supersedes (S25).
-	Revision bool `json:",omitempty"`
-	// RevisionOf is the param that identifies what the object is a revision of. It may be "".
-	RevisionOf string `json:",omitempty"`
-	// Captures is set if a revision copies the live state of its dependencies when it is created, as a Lambda version
-	// does.
-	Captures bool `json:"-"`
-	// Copies says which of those dependencies such a revision copies.
-	Copies Copies `json:"-"`
-	// Stage is set if the revision's create also creates or repoints a stage.
-	Stage *Stage `json:"-"`
-	// RoleGrant is set if the object stops working when its role is created again.
-	RoleGrant RoleGrant `json:"-"`
-	// OnePerEdit is set if the service answers "exists" to a second revision of something that has not changed.
-	OnePerEdit bool `json:"-"`
-
-	// Auxiliary is set if the object only supports other objects, as a key does. Construct libraries rename such
-	// resources in ordinary releases (S74).
-	Auxiliary bool `json:"-"`
-	// EncryptsData is set for a key. A new key cannot decrypt what a deleted key has encrypted.
-	EncryptsData bool `json:"-"`
-	// Reencrypts is set if the service encrypts the object's data again when the object gets another key.
-	Reencrypts bool `json:"-"`
-	// PassesToCode is the param whose values the app's code gets, such as a function's Environment. It may be "".
-	PassesToCode string `json:"-"`
-	// PartOf is the type of the data that the object stays with, because a new object would have another ID (S25). It may be "".
-	PartOf string `json:"-"`
-	// ExpiresUnread is set for a queue or a stream, whose data expires unless a consumer reads it.
-	ExpiresUnread bool `json:"-"`
+	KeepsData func(params value.Map) bool
 	// HoldsLogs is set for a log group. Its dependents need only its name, and work without its earlier data.
-	HoldsLogs bool `json:"-"`
-	// LogsTo has the params that say where the object writes its logs, with dots between the levels.
-	LogsTo []string `json:"-"`
-	// BacksUp names the param that selects the resources which the object backs up. It may be "".
-	BacksUp string `json:"-"`
-	// Trigger is set if the object passes events or requests on to a target.
-	Trigger Trigger `json:"-"`
-	// Consumer is set if the object may be needed to process a source's messages.
-	Consumer Consumer `json:"-"`
-	// Passive is set if an object does nothing unless something calls or uses it, so that a second one does no harm.
-	Passive bool `json:"-"`
-	// EntryPointOf names the param with the API or function that the object gives access to, as a route does. It may be "".
-	EntryPointOf string `json:"-"`
-	// PermitsCaller names a permission's param with the ARN of what may call its function. It may be "".
-	PermitsCaller string `json:"-"`
-	// PublishesTo names the param with the API whose callers may get a change of the object at once. It may be "".
-	PublishesTo string `json:"-"`
-
-	// Setting is set if the object is the one value that its parent or its Region has.
-	Setting *Setting `json:"-"`
-	// Slot is set if a create displaces the object that its parent or its Region has. It needs a SlotReader.
-	Slot *Slot `json:"-"`
-	// Undeletable is set if the object can only be deleted with its parent, or is a Setting of the Region. Removing it
-	// just drops the record.
-	Undeletable bool `json:",omitempty"`
-	// Normalize is the part of Expand that depends only on the params, so it also applies to records. It may be nil.
-	Normalize func(params value.Map) value.Map `json:"-"`
-	// DeriveKey adds the parts of Key that follow from other params. It may be nil.
-	DeriveKey func(params value.Map) value.Map `json:"-"`
-	// Replaces names changes to mutable params that still need a replacement. It may be nil.
-	Replaces func(have, want value.Map) []value.Path `json:"-"`
-	// Detaches names the shared lists that must be empty before the object can be deleted (S42).
-	Detaches []string `json:",omitempty"`
-	// Obstacles is set if a read can report Observation.Obstacles.
-	Obstacles bool `json:",omitempty"`
-	// RefOf computes Ref where no single param or output gives it; nil otherwise. output may be nil.
-	RefOf func(params, output value.Map) (v value.Value, known bool) `json:"-"`
+	HoldsLogs bool
 	// Losses lists the updates that destroy data.
-	Losses []Loss `json:"-"`
-	// OneWay lists the properties that an update can raise, but normally not lower.
-	OneWay []OneWay `json:"-"`
-	// ManagedProperties are the rules under which AWS may change the type's params.
-	ManagedProperties []ManagedProperties `json:"-"`
-	// UpdatePolicySupport says what CreationPolicy and UpdatePolicy can ask of the type.
-	UpdatePolicySupport UpdatePolicySupport `json:"-"`
-	// Exposure says which params open access to the object, grant permissions, or protect its data.
-	Exposure []exposure.Rule `json:"-"`
-	// PolicyType names the type of the object's access policy, if that is a resource of its own whose key is this object's ID.
-	PolicyType string `json:"-"`
-	// PermissionDelay is how long a change of the object's permissions takes to propagate. It is zero for most types.
-	PermissionDelay time.Duration `json:"-"`
+	Losses []Loss
+
+	// Waiting.
+
+	// Settles is set if the service keeps working after it answers. The engine then polls until the object is Ready.
+	Settles bool
+	// AwaitsPerson says what somebody must do before a create with these params can end, or returns "". It may be nil.
+	AwaitsPerson func(params value.Map) string
 	// Serial is set if the service accepts only one change at a time.
-	Serial Serial `json:"-"`
-
-	// Parent lists the params that identify the parent. A recovery considers only children of the same parent (S13).
-	Parent []string
-
+	Serial    Serial
 	Window    time.Duration // the consistency window: how long reads may miss a write (S12)
 	TokenLife time.Duration // how long a create's token is safe to use again, from its first use; 0 without tokens
-	// DeleteFirst is set if a replacement must delete the old object before it creates the new one.
-	DeleteFirst bool `json:",omitempty"`
-	Deadlines   Deadlines
+	Deadlines Deadlines
+
+	// What few types need; see schema_traits.go.
+
+	RecoveryTraits
+	SharingTraits
+	WriteOnlyTraits
+	UpdateTraits
+	DeleteTraits
+	RevisionTraits
+	DataRoleTraits
+	TrafficTraits
+	AccessTraits
 }
 
 // Member names a list in another type that can contain this object.
@@ -328,7 +225,7 @@ type Deadlines struct {
 	Settle time.Duration
 	Delete time.Duration // from the delete call until the object is gone
 	// Follow limits the wait for a rollout. Only the user sets it, and 0 means no limit.
-	Follow time.Duration `json:"-"`
+	Follow time.Duration
 }
 
 // Tokened reports whether a create has an idempotency token. That is independent of the identity class.
@@ -426,46 +323,6 @@ func (s *Schema) IsRoute() bool {
 // MustNotBeDoubled reports whether a new object would do harm beside a retained one: it lacks the data, cannot decrypt,
 // or repeats the work.
 func (s *Schema) MustNotBeDoubled() bool { return s.HoldsAppData() || s.EncryptsData || s.IsJob() }
-
-// Conceal marks the values of a read as sensitive if they repeat, or are Derived from, a secret in the known params. The
-// provider cannot do that, because it does not know which params came from secrets.
-func (s *Schema) Conceal(read value.Map, known ...value.Map) value.Map {
-	if !slices.ContainsFunc(known, func(m value.Map) bool { return suppliesSecret(value.OfMap(m)) }) {
-		return read
-	}
-	return s.concealDerived(s.concealRepeated(read, known), known)
-}
-
-func suppliesSecret(v value.Value) bool { return v.HasSecret() || v.AwaitsReference() }
-
-// concealRepeated marks the outputs that repeat a secret param of the same name.
-func (s *Schema) concealRepeated(read value.Map, known []value.Map) value.Map {
-	for _, o := range s.Outputs {
-		for _, m := range known {
-			sent := value.OfMap(m)
-			for step := range strings.SplitSeq(o.Name, ".") {
-				sent = sent.Get(step)
-			}
-			if v := read[o.Name]; v.Kind() == value.String && suppliesSecret(sent) && !slices.Contains(s.Key, o.Name) {
-				read = read.With(o.Name, v.AsSensitive())
-			}
-		}
-	}
-	return read
-}
-
-func (s *Schema) concealDerived(read value.Map, known []value.Map) value.Map {
-	for name, from := range s.Derived {
-		v, ok := read[name]
-		secret := slices.ContainsFunc(from, func(param string) bool {
-			return slices.ContainsFunc(known, func(m value.Map) bool { return m[param].HasSensitive() })
-		})
-		if ok && secret {
-			read = read.With(name, v.AsSensitive())
-		}
-	}
-	return read
-}
 
 // CreateCall names the call that makes an object with these params.
 func (s *Schema) CreateCall(params value.Map) string {

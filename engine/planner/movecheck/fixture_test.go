@@ -27,7 +27,8 @@ const (
 )
 
 func schemaOf(typ string) (*resource.Schema, bool) {
-	s := &resource.Schema{Type: typ, DataBearing: typ == table || typ == logGroup, Auxiliary: typ == logGroup}
+	s := &resource.Schema{Type: typ, DataBearing: typ == table || typ == logGroup}
+	s.Auxiliary = typ == logGroup
 	if typ == address {
 		s.Address = "its IP address"
 	}
