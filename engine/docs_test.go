@@ -12,7 +12,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/lists"
 )
 
 var (
@@ -22,6 +25,8 @@ var (
 	heading     = regexp.MustCompile(`(?m)^#+ (.+)$`)
 	notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
 	statedRule  = regexp.MustCompile(`(?m)^### (S\d+) `)
+	ruleTitle   = regexp.MustCompile(`(?m)^### (S\d+ .+)$`)
+	indexedRule = regexp.MustCompile(`(?m)^- \[(S\d+ .+)\]\(#.+\)$`)
 	citedRule   = regexp.MustCompile(`\bS\d{1,2}\b`)
 	citedPage   = regexp.MustCompile(`\bdocs/[\w/-]+\.md\b`)
 )
@@ -75,6 +80,16 @@ func TestEveryCitedRuleIsStatedOnce(t *testing.T) {
 	}
 	for file, text := range comments(t) {
 		check(file, text)
+	}
+}
+
+func TestTheIndexHasEveryRuleInOrder(t *testing.T) {
+	page := prose(t, "../docs/dev/rules.md")
+	titles := func(pattern *regexp.Regexp) []string {
+		return lists.Map(pattern.FindAllStringSubmatch(page, -1), func(match []string) string { return match[1] })
+	}
+	if difference := cmp.Diff(titles(ruleTitle), titles(indexedRule)); difference != "" {
+		t.Errorf("the index of docs/dev/rules.md differs from its rules (-rules +index):\n%s", difference)
 	}
 }
 
