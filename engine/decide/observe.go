@@ -145,7 +145,7 @@ func (s *Subject) observeObject(ctx context.Context) error {
 	switch {
 	case s.members.readErr != nil:
 		s.Look.Err = s.members.readErr
-	case !s.Wanted && len(s.members.leftTo) > 0: // What is there is no longer its own.
+	case !s.Wanted && len(s.members.leaving.leftTo) > 0: // What is there is no longer its own.
 	case key == nil && rec != nil:
 		s.Look.Unplaced = true
 	case key != nil:

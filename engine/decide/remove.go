@@ -73,7 +73,7 @@ func (s *Subject) remove(it *plan.Item, policy string) {
 			it.Act(action.Retain, plan.GrantChange, words.Retained.With("DeletionPolicy"))
 		}
 		it.Marks.RetainedByPolicy = true
-	case len(s.members.leftTo) > 0:
+	case len(s.members.leaving.leftTo) > 0:
 		s.leaveMembers(it)
 	case s.Record.IsBorrowed():
 		s.leaveInPlace(it, words.NotOursToDelete.With())
