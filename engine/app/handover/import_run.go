@@ -148,7 +148,7 @@ func (ho *Handover) stackOfNearbyApp(ctx context.Context, im *Import) *assembly.
 	if s := im.member.Request.CDK; s != nil || !assembly.IsApp(".") {
 		return s
 	}
-	settings, err := ho.SettingsOf(fileutil.Absolute("."))
+	settings, err := ho.SettingsOf(fileutil.WorkingDir())
 	if err != nil {
 		return nil
 	}

@@ -85,7 +85,7 @@ func stackOfTemplate(file project.File, r Request) string {
 	if state := serverless.StateIn(r.Target); serverless.IsState(state) {
 		return packagedStack(state)
 	}
-	path := samconfig.In(fileutil.Absolute("."))
+	path := samconfig.In(fileutil.WorkingDir())
 	stem := fileutil.Stem(samconfig.BuildPath("."))
 	if r.Target != "" {
 		path = cmp.Or(samconfig.Beside(fileutil.Absolute(r.Target)), path)

@@ -37,7 +37,7 @@ func (sl *Selector) checkNotSource(c buildCheck) error {
 	for _, code := range sources {
 		if code.BuildMethod != "" {
 			building := command.Shell("sam", "build", "-t", file)
-			return words.BuildNeeded.With(file, code.ID, building, sl.switchTo(c, samconfig.BuildPath(fileutil.Absolute(".")))).AsRefusal()
+			return words.BuildNeeded.With(file, code.ID, building, sl.switchTo(c, samconfig.BuildPath(fileutil.WorkingDir()))).AsRefusal()
 		}
 	}
 	return nil
@@ -46,7 +46,7 @@ func (sl *Selector) checkNotSource(c buildCheck) error {
 // buildsOfTemplate returns what sam build has made of the target's template, the new builds first.
 func (c buildCheck) buildsOfTemplate() (builds []*template.Draft) {
 	candidates := c.writtenTemplates()
-	for _, dir := range lists.Unique([]string{filepath.Dir(c.file), fileutil.Absolute("."), c.projectDir()}) {
+	for _, dir := range lists.Unique([]string{filepath.Dir(c.file), fileutil.WorkingDir(), c.projectDir()}) {
 		candidates = append(candidates, samconfig.BuildPaths(dir)...)
 	}
 	for _, file := range lists.Unique(candidates) {

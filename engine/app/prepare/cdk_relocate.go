@@ -35,7 +35,7 @@ func (sl *Selector) relocatedPlan(ctx context.Context, p *plan.Plan) (*plan.Plan
 		}
 		// A fresh checkout usually has no cdk.out, so synthesize it. Only run an app inside the current project, whatever
 		// path the plan has.
-		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && fileutil.IsInside(project.Root(fileutil.Absolute(".")), ref.Dir) {
+		if ref := here.Template.App; ref != nil && assembly.IsApp(ref.Dir) && fileutil.IsInside(project.Root(fileutil.WorkingDir()), ref.Dir) {
 			_, err := sl.Synthesize(ctx, fileutil.Relative(ref.Dir), command.Inputs{Context: ref.Context}, Use{only: p.Stack})
 			return here, err
 		}
@@ -51,7 +51,7 @@ func hasPlannedTemplate(p *plan.Plan) bool {
 // candidates returns copies of a plan with its paths rebased onto this checkout. Each ancestor folder of the template,
 // outermost first, is mapped to the current folder and to the project root.
 func candidates(p *plan.Plan) (moved []*plan.Plan) {
-	wd := fileutil.Absolute(".")
+	wd := fileutil.WorkingDir()
 	innermost := filepath.Dir(p.Template.Path)
 	if ref := p.Template.App; ref != nil && fileutil.IsInside(ref.Dir, innermost) && ref.Dir != innermost {
 		innermost = ref.Dir

@@ -248,13 +248,13 @@ func (sl *Selector) soleTarget(ctx context.Context, listed []string) (file, stac
 	}
 	stacks = slices.DeleteFunc(stacks, func(s stackinfo.Status) bool { return s.Template == "" })
 	stacks = slices.CompactFunc(stacks, func(x, y stackinfo.Status) bool { return x.ID.Name == y.ID.Name && x.Template == y.Template })
-	if len(stacks) == 1 && fileutil.IsInside(fileutil.Absolute("."), stacks[0].Template) { // never a colleague's checkout
+	if len(stacks) == 1 && fileutil.IsInside(fileutil.WorkingDir(), stacks[0].Template) { // never a colleague's checkout
 		return sl.recordedTemplate(stacks[0]), stacks[0].ID.Name, nil
 	}
 	if len(stacks) > 1 {
 		return "", "", words.NameFileOrStack.With(workspace.ShortList(lists.Map(stacks, func(s stackinfo.Status) string { return s.ID.Name })))
 	}
-	if built := samconfig.BuiltByDefault(fileutil.Absolute(".")); built != "" && len(stacks) == 0 {
+	if built := samconfig.BuiltByDefault(fileutil.WorkingDir()); built != "" && len(stacks) == 0 {
 		sl.Tell(words.UsingAsSAM.With(fileutil.Relative(built)))
 		return fileutil.Relative(built), "", nil
 	}
@@ -306,7 +306,7 @@ func (sl *Selector) resolveRecorded(ctx context.Context, t *Target, r Request, s
 		return err
 	case r.Stack != "" && r.Stack != name:
 		return words.CannotRenameStack.With(name)
-	case !fileutil.IsInside(fileutil.Absolute("."), stack.Template) || last.Basis.CDK.Stack != "":
+	case !fileutil.IsInside(fileutil.WorkingDir(), stack.Template) || last.Basis.CDK.Stack != "":
 		return words.NameFileOfStack.With(name, command.Shell(stack.Replan.Operands()...))
 	}
 	t.File = sl.recordedTemplate(stack)

@@ -20,7 +20,7 @@ import (
 // builtInstead returns the built SAM template if the stack should use it instead of its recorded source template, or
 // "". That applies only to a stack without resources, for example after a refused deploy or a destroy.
 func builtInstead(stack stackinfo.Status) string {
-	here := fileutil.Absolute(".")
+	here := fileutil.WorkingDir()
 	if len(stack.Counts) > 0 || stack.Template != samconfig.Unbuilt(here) {
 		return ""
 	}
@@ -30,7 +30,7 @@ func builtInstead(stack stackinfo.Status) string {
 // builtAlike returns the template to suggest for a stack that was deployed from another checkout. That is this folder's
 // only template, in its built or source form to match what the stack used.
 func builtAlike(only string, stack stackinfo.Status) string {
-	here := fileutil.Absolute(".")
+	here := fileutil.WorkingDir()
 	unbuilt := samconfig.Unbuilt(here)
 	switch {
 	case fileutil.Absolute(only) == unbuilt && samconfig.IsBuilt(stack.Template):

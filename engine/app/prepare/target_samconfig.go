@@ -189,7 +189,7 @@ func (t *Target) envToSuggest() string {
 
 // templateOfConfig returns the template for a request that has only --config-env, or "" if sam would not find one either.
 func (sl *Selector) templateOfConfig(r Request, recorded []stackinfo.Status) (string, error) {
-	path := samconfig.In(fileutil.Absolute("."))
+	path := samconfig.In(fileutil.WorkingDir())
 	if path == "" {
 		return "", nil
 	}

@@ -99,7 +99,7 @@ func (sl *Selector) keepConfigEnv(ctx context.Context, t *Target, r Request) (bo
 
 // configFor returns the samconfig.toml that --config-env means for a template, or "".
 func configFor(file string) string {
-	return cmp.Or(samconfig.Beside(fileutil.Absolute(file)), samconfig.In(fileutil.Absolute(".")))
+	return cmp.Or(samconfig.Beside(fileutil.Absolute(file)), samconfig.In(fileutil.WorkingDir()))
 }
 
 // credentialVariables are set in a shell that has chosen its credentials, as that of a pipeline has.

@@ -63,7 +63,7 @@ func StackOfFile(file string) AppStack {
 	file = fileutil.Absolute(file)
 	name := fileutil.Stem(file)
 	isGone := func(other string) bool {
-		isNear := fileutil.IsInside(fileutil.Absolute("."), other) || filepath.Dir(other) == filepath.Dir(file)
+		isNear := fileutil.IsInside(fileutil.WorkingDir(), other) || filepath.Dir(other) == filepath.Dir(file)
 		_, err := os.Stat(other)
 		return isNear && errors.Is(err, fs.ErrNotExist)
 	}

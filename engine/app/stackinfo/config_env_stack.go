@@ -16,7 +16,7 @@ import (
 // StackOfConfigEnv returns the stack of an environment in the working folder's samconfig.toml. A name other than ""
 // overrides the file's stack_name. Environments that differ only by their account are told apart by their deploys.
 func (si *Reader) StackOfConfigEnv(ctx context.Context, name, env string) (none record.StackID, _ error) {
-	path := samconfig.In(fileutil.Absolute("."))
+	path := samconfig.In(fileutil.WorkingDir())
 	if path == "" {
 		return none, words.ConfigMissing.With()
 	}

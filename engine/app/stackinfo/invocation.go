@@ -179,7 +179,7 @@ func TakeOverValues(takeOver map[string]string) (values []string) {
 // already has a stack.
 func (si *Reader) preferSAMProject(p *plan.Plan, last *record.Execution) {
 	listed := optional.Value(si.Listed(p.Stack.Name))
-	path := samconfig.In(fileutil.Absolute("."))
+	path := samconfig.In(fileutil.WorkingDir())
 	hasOwnSource := last.Verb != record.VerbImport || last.Basis.CDK.Stack != "" || listed.Template != ""
 	if hasOwnSource || path == "" {
 		return

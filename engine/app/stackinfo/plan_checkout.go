@@ -28,7 +28,7 @@ func (si *Reader) InThisCheckout(p *plan.Plan) *plan.Plan {
 	if si.TeamStore() == nil || !inProject {
 		return p
 	}
-	root := project.Root(fileutil.Absolute("."))
+	root := project.Root(fileutil.WorkingDir())
 	if root == theirs {
 		return p
 	}

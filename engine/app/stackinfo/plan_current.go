@@ -52,5 +52,5 @@ func (si *Reader) isOfThisCheckout(p *plan.Plan, deployed *record.Execution) boo
 	case deployed == nil || deployed.Verb == record.VerbImport || deployed.Template == p.Template.Path:
 		return true
 	}
-	return deployed.Basis.Template == p.Basis.Template && fileutil.IsInside(project.Root(fileutil.Absolute(".")), p.Template.Path)
+	return deployed.Basis.Template == p.Basis.Template && fileutil.IsInside(project.Root(fileutil.WorkingDir()), p.Template.Path)
 }

@@ -66,7 +66,7 @@ func (si *Reader) destroyAgain(v record.View, run *record.Execution) command.Sug
 func (s *Status) byName(shortName string, inv command.Invocation) command.Invocation {
 	namesTemplate := len(inv.Targets) == 1 && fileutil.Absolute(inv.Targets[0]) == s.Template
 	isPlainTemplate := inv.ConfigEnv == "" && s.signedIn.Basis.CDK.Stack == ""
-	isInThisFolder := fileutil.IsInside(fileutil.Absolute("."), s.Template)
+	isInThisFolder := fileutil.IsInside(fileutil.WorkingDir(), s.Template)
 	_, err := os.Stat(s.ID.Name)
 	isUnambiguous := shortName == s.ID.Name && errors.Is(err, fs.ErrNotExist)
 	nameFindsTemplate := isPlainTemplate && isInThisFolder && isUnambiguous

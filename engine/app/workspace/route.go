@@ -96,7 +96,7 @@ func (ws *Workspace) ProfileOfRecorded(ctx context.Context, id record.StackID, l
 		}
 		s := optional.Value(ws.SettingsOf(run.Template)) // A mistake in cdk.json must not stop a destroy.
 		if s == nil {                                    // The stack was deployed from another checkout.
-			s = optional.Value(ws.SettingsOf(fileutil.Absolute(".")))
+			s = optional.Value(ws.SettingsOf(fileutil.WorkingDir()))
 		}
 		if s == nil || s.Profile == "" {
 			return "", nil

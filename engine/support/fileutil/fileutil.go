@@ -97,9 +97,12 @@ func Absolute(file string) string {
 	return file
 }
 
+// WorkingDir returns the absolute path of the current folder, or "." if that cannot be told.
+func WorkingDir() string { return Absolute(".") }
+
 // Relative shortens a path below the current folder.
 func Relative(path string) string {
-	if rel, err := filepath.Rel(Absolute("."), path); err == nil && filepath.IsLocal(rel) {
+	if rel, err := filepath.Rel(WorkingDir(), path); err == nil && filepath.IsLocal(rel) {
 		return rel
 	}
 	return path
