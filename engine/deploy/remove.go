@@ -186,13 +186,19 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 	}
 	sent := &sentDelete{}
 	wasRefused := false
+	isFirstTry := true
 	sent.call = resource.Call{Name: t.provider.Schema().DeleteCall(d.Recorded), Run: func(ctx context.Context) error {
 		if d.OnlyEmpty && wasRefused { // A busy table is retried for minutes, and can be written meanwhile.
 			if holds := resource.Count(ctx, t.env.Cloud, rec.Type, d.Key); !holds.IsEmpty() {
 				return &resource.Error{Kind: resource.Rejected, Op: sent.call.Name, Executed: resource.No, Final: true, Err: plan.WhyNotEmpty(holds)}
 			}
 		}
-		err := t.provider.Delete(t.recordingDelete(ctx, rec), d)
+		try := d
+		if isFirstTry && t.isReadCurrent(s) {
+			try.JustRead = obs
+		}
+		isFirstTry = false
+		err := t.provider.Delete(t.recordingDelete(ctx, rec), try)
 		refusal, hasFailed := errors.AsType[*resource.Error](err)
 		wasRefused = hasFailed && refusal.Executed == resource.No
 		t.expiring = resource.Is(err, resource.Expiring)
@@ -205,6 +211,25 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 	}}
 	end := t.runCall(ctx, rec, sent.call)
 	return sent, t.withDependents(ctx, rec, end)
+}
+
+// maxReadAge is the age from which a read no longer shows whose object has a name.
+const maxReadAge = time.Second
+
+// isReadCurrent reports whether the subject's read may serve as the identity check of a delete that is sent now (S20).
+// It never does for a type with data, or for a candidate of a recovery, which may come from a search.
+func (t *task) isReadCurrent(s *decide.Subject) bool {
+	obs := s.Look.Obs
+	isReadAtKey := s.Finding == nil && obs != nil && obs.Key.Equal(s.Record.Key)
+	if !isReadAtKey || t.provider.Schema().DataBearing {
+		return false
+	}
+	if obs.Key.HasPart(obs.Identity.UniqueID) { // No other object can ever have this key, as with an API's ID.
+		return true
+	}
+	// Round(0) selects the wall clock, because the monotonic clock may stop while the machine sleeps.
+	age := t.now().Round(0).Sub(s.Now)
+	return age >= 0 && age < maxReadAge
 }
 
 // withDependents adds to the ending of a delete that was refused as "in use" what still uses the object.

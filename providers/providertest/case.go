@@ -243,6 +243,12 @@ func (c *Case) read(t *testing.T, key resource.Key) *resource.Observation {
 // delete unmakes and deletes the current object at key.
 func (c *Case) delete(t *testing.T, key resource.Key, recorded value.Map) error {
 	t.Helper()
+	return c.Provider.Delete(t.Context(), c.unmake(t, key, recorded))
+}
+
+// unmake sends the calls that precede the delete of the current object at key, and returns that delete.
+func (c *Case) unmake(t *testing.T, key resource.Key, recorded value.Map) resource.Delete {
+	t.Helper()
 	o := c.read(t, key)
 	d := resource.Delete{Key: key, Expect: o.Identity, Nonce: o.Owner[resource.TagNonce], Recorded: recorded, Consent: true}
 	calls, err := c.Provider.Unmake(d, o)
@@ -254,7 +260,7 @@ func (c *Case) delete(t *testing.T, key resource.Key, recorded value.Map) error 
 			t.Fatalf("run %s: %v", call.Name, err)
 		}
 	}
-	return c.Provider.Delete(t.Context(), d)
+	return d
 }
 
 // same compares two params by their schema's rules and no others.

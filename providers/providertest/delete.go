@@ -12,11 +12,13 @@ import (
 	"reclaim/providers/awssim"
 )
 
-// deleteTwice checks that a delete removes the object, and the next one says not found.
+// deleteTwice checks that a delete with the caller's read removes the object, and the next one says not found.
 func deleteTwice(t *testing.T, c *Case) {
 	o := c.make(t)
 	was := c.read(t, o.key)
-	if err := c.delete(t, o.key, o.params); err != nil {
+	d := c.unmake(t, o.key, o.params)
+	d.JustRead = was
+	if err := c.Provider.Delete(t.Context(), d); err != nil {
 		t.Fatalf("delete: %v", err)
 	}
 	if c.Provider.Schema().Settles {
@@ -39,7 +41,8 @@ func deleteTwice(t *testing.T, c *Case) {
 // deleteOther checks that a delete that expects another object is refused and sends nothing (S20).
 func deleteOther(t *testing.T, c *Case) {
 	o := c.make(t)
-	found := c.read(t, o.key).Identity
+	read := c.read(t, o.key)
+	found := read.Identity
 	wrong := map[string]resource.Delete{
 		"the unique ID of another object":     {Expect: resource.Identity{UniqueID: "another"}},
 		"the creation time of another object": {Expect: resource.Identity{CreatedAt: found.CreatedAt.Add(-time.Hour)}},
@@ -58,8 +61,12 @@ func deleteOther(t *testing.T, c *Case) {
 		d.Recorded = value.Map{}
 		d.Consent = true
 		before := c.changes()
-		if err := c.Provider.Delete(t.Context(), d); !resource.Is(err, resource.IdentityMismatch) || !resource.DefinitelyNotExecuted(err) {
-			t.Errorf("delete with %s: %v, want another object, and surely not executed", why, err)
+		for _, justRead := range []*resource.Observation{nil, read} {
+			d.JustRead = justRead
+			err := c.Provider.Delete(t.Context(), d)
+			if !resource.Is(err, resource.IdentityMismatch) || !resource.DefinitelyNotExecuted(err) {
+				t.Errorf("delete with %s (just read: %t): %v, want another object, and surely not executed", why, justRead != nil, err)
+			}
 		}
 		if c.changes() != before {
 			t.Error("a changing request was sent")

@@ -27,7 +27,7 @@ const (
 //	        role                                                log group
 //	create  read (S5), create, put the policy                   read, create
 //	read    the role with its tags and lists; the policy        the group with its tags
-//	delete  delete the policy, check identity (S20), delete     check identity, delete
+//	delete  delete the policy, delete                           check identity again (S20), delete
 //
 // A whole read that nothing waits for follows each create, for its echo (S29). Only that read tells a new log group's ARN,
 // so the call for its tags comes afterwards. Planning a create takes one read.
@@ -39,7 +39,7 @@ type kind struct {
 }
 
 var (
-	role = kind{create: 3, afterCreate: 2, read: 2, delete: 3, template: `
+	role = kind{create: 3, afterCreate: 2, read: 2, delete: 2, template: `
     Type: AWS::IAM::Role
     Properties:
       RoleName: bench-%d
@@ -99,11 +99,10 @@ func (s shape) floor(ordered bool, calls func(kind) (blocking, trailing int)) in
 func (s shape) floors() map[string]int {
 	plan := 1 + s.floor(false, func(k kind) (int, int) { return k.read, 0 })
 	firstPlan := 1 + s.floor(false, func(kind) (int, int) { return 1, 0 })
-	const exportCheck = 1 // A plan with deletes asks whether CloudFormation has a stack of its name.
 	return map[string]int{
 		"deploy":  firstPlan + s.floor(s.chained, func(k kind) (int, int) { return k.create, k.afterCreate }),
 		"plan":    plan,
-		"destroy": plan + exportCheck + s.floor(s.chained, func(k kind) (int, int) { return k.read + k.delete, 1 }),
+		"destroy": plan + s.floor(s.chained, func(k kind) (int, int) { return k.read + k.delete, 1 }),
 	}
 }
 

@@ -17,6 +17,11 @@ type Key map[string]string
 // Equal reports whether both address the same object.
 func (k Key) Equal(o Key) bool { return maps.Equal(k, o) }
 
+// HasPart reports whether text is one whole part of the key. An empty text never is.
+func (k Key) HasPart(text string) bool {
+	return text != "" && slices.Contains(slices.Collect(maps.Values(k)), text)
+}
+
 // Machine returns the ID of the machine that has a local object, or "" for an object in the cloud.
 func (k Key) Machine() string { return k[machinePart] }
 

@@ -149,6 +149,9 @@ type Delete struct {
 	OnlyEmpty bool
 	// Successor is set if the object is a revision, and the template has another revision for its Stage.
 	Successor *Successor `json:"-"`
+	// JustRead is the caller's read of the object at Key, if that read can stand in for the provider's own, or else nil.
+	// A provider for which it does not prove that the object is the expected one reads again.
+	JustRead *Observation `json:"-"`
 	// Left gets a sentence about each thing that the delete leaves in the account, such as a snapshot. It may be nil.
 	Left func(note string) `json:"-"`
 }
@@ -203,7 +206,8 @@ type Provider interface {
 	// Unmake returns the ordered calls that must precede Delete, such as detaching the stack's own policies. It returns
 	// an error if observed shows that the service would refuse the delete (S42).
 	Unmake(d Delete, observed *Observation) ([]Call, error)
-	// Delete checks the object's identity again, and sends one delete call. It returns NotFound if the object is gone.
+	// Delete checks the object's identity, in d.JustRead or in a new read, and sends one delete call. It returns NotFound
+	// if the object is gone.
 	Delete(ctx context.Context, d Delete) error
 }
 

@@ -22,11 +22,8 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 	if s.DataBearing && !d.IsDataApproved() {
 		return Rejected(op.Name, "it deletes "+s.Data+"; approve that with --allow-data-loss")
 	}
-	o, answer, err := p.Head(ctx, d.Key)
+	o, answer, err := p.confirmedRead(ctx, d)
 	if err != nil {
-		return err
-	}
-	if err := p.confirm(ctx, d, o, answer); err != nil {
 		return err
 	}
 	if err := p.checkProtection(o); err != nil {
@@ -56,6 +53,20 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 		err = p.InUse(ctx, err, d.Key)
 	}
 	return p.busyIfChanging(ctx, err, d.Key)
+}
+
+// confirmedRead returns a read that shows the object to delete. It is the caller's read, without a response, if that
+// proves the identity and the delete needs nothing else from a read.
+func (p *Provider) confirmedRead(ctx context.Context, d resource.Delete) (*resource.Observation, value.Map, error) {
+	needsResponse := p.BeforeDelete != nil || p.Type.Delete.By != ""
+	if !needsResponse && session.IsConfirmed(d) {
+		return d.JustRead, nil, nil
+	}
+	o, answer, err := p.Head(ctx, d.Key)
+	if err != nil {
+		return nil, nil, err
+	}
+	return o, answer, p.confirm(ctx, d, o, answer)
 }
 
 // checkProtection refuses to delete an object whose deletion protection is on.

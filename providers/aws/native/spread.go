@@ -232,6 +232,21 @@ func (p *spread) Delete(ctx context.Context, d resource.Delete) error {
 
 // remove takes the document from one object, if it still is the recorded one there.
 func (p *spread) remove(ctx context.Context, d resource.Delete, at Place) error {
+	if err := p.confirm(ctx, d, at); err != nil {
+		return err
+	}
+	_, err := sendOnce(ctx, p.client, p.Drop(at))
+	return err
+}
+
+// confirm checks that one object has the recorded document. It reads the object unless the caller's read shows that.
+func (p *spread) confirm(ctx context.Context, d resource.Delete, at Place) error {
+	if o := d.JustRead; o != nil {
+		hasDocument := slices.Contains(wire.Strings(o.Params[at.Over]), at.Name)
+		if hasDocument && wire.SameDocument(d.Recorded[document], o.Params[document]) {
+			return nil
+		}
+	}
 	doc, _, err := p.get(ctx, at)
 	if err != nil {
 		return err
@@ -242,6 +257,5 @@ func (p *spread) remove(ctx context.Context, d resource.Delete, at Place) error 
 	if !wire.SameDocument(d.Recorded[document], doc) {
 		return changed(p.schema.Delete)
 	}
-	_, err = sendOnce(ctx, p.client, p.Drop(at))
-	return err
+	return nil
 }

@@ -21,6 +21,11 @@ func Confirm(operation string, d resource.Delete, o *resource.Observation) error
 	return nil
 }
 
+// IsConfirmed reports whether the caller's read already proves that this is the object to delete, as Confirm would.
+func IsConfirmed(d resource.Delete) bool {
+	return d.JustRead != nil && !d.JustRead.Partial && Confirm("", d, d.JustRead) == nil
+}
+
 // Match compares tags with a query's nonce, and with its stack and resource.
 func Match(q resource.Query, tags map[string]string) (byNonce, byTags bool) {
 	byNonce = q.Nonce != "" && tags[resource.TagNonce] == q.Nonce

@@ -29,8 +29,8 @@ func TestRoundTripsOfAServerlessApp(t *testing.T) {
 		scale           float64 // of the time that the services need for their work
 		deploy, destroy int
 	}{
-		"ready at once":      {scale: 0.00001, deploy: 17, destroy: 27},
-		"ready after a poll": {scale: 0.06, deploy: 24, destroy: 29},
+		"ready at once":      {scale: 0.00001, deploy: 17, destroy: 18},
+		"ready after a poll": {scale: 0.06, deploy: 24, destroy: 21},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -154,18 +154,27 @@ func (p *permission) Unmake(resource.Delete, *resource.Observation) ([]resource.
 
 // Delete implements resource.Provider.
 func (p *permission) Delete(ctx context.Context, d resource.Delete) error {
+	if err := p.confirm(ctx, d); err != nil {
+		return err
+	}
+	path := policyPath(d.Key["FunctionName"], "/"+url.PathEscape(d.Key["Id"]))
+	_, _, err := p.client.Call(ctx, api.Request{Operation: "RemovePermission", Method: http.MethodDelete, Path: path, Once: true})
+	return err
+}
+
+// confirm checks that this is the statement to remove. It reads the statement unless the caller's read proves that.
+func (p *permission) confirm(ctx context.Context, d resource.Delete) error {
+	if session.IsConfirmed(d) {
+		return nil
+	}
 	o, err := p.Read(ctx, d.Key)
 	if err != nil {
 		return err
 	}
 	// An adopted statement has neither our nonce nor an identity, so its recorded params are all the evidence (S20).
 	adopted := d.Nonce == "" && d.Expect.IsZero()
-	if !adopted || !sameScalars(d.Recorded, o) {
-		if err := session.Confirm("RemovePermission", d, o); err != nil {
-			return err
-		}
+	if adopted && sameScalars(d.Recorded, o) {
+		return nil
 	}
-	path := policyPath(d.Key["FunctionName"], "/"+url.PathEscape(d.Key["Id"]))
-	_, _, err = p.client.Call(ctx, api.Request{Operation: "RemovePermission", Method: http.MethodDelete, Path: path, Once: true})
-	return err
+	return session.Confirm("RemovePermission", d, o)
 }
