@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
@@ -12,6 +13,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/support/schedule"
@@ -80,13 +82,46 @@ func (m *maker) lossesOfTemplate() (losses []loss) {
 	return losses
 }
 
-// checkNotExported refuses a plan with deletes or updates if CloudFormation now owns one of the affected objects. It refuses the
-// whole plan, because objects without tags, such as policies, may have been exported too.
-func (m *maker) checkNotExported(ctx context.Context, losses []loss) error {
+// stackFinder returns what asks CloudFormation for a stack, or nil if CloudFormation cannot be asked, or is known to have
+// this stack too.
+func (m *maker) stackFinder() resource.StackFinder {
 	cloud, canAsk := m.env.Cloud.(resource.StackFinder)
 	bothHaveIt := m.state.InCloudFormation() || m.opts.importing || m.opts.Exporting
+	if !canAsk || bothHaveIt {
+		return nil
+	}
+	return cloud
+}
+
+// isInCloudFormation reports whether CloudFormation has a stack. It needs a stackFinder.
+func (m *maker) isInCloudFormation(ctx context.Context, stack string) (bool, error) {
+	asking, cancel := context.WithTimeout(ctx, nameConflictGrace)
+	defer cancel()
+	return m.stackFinder().InCloudFormation(asking, stack)
+}
+
+// askForNamesake returns a function that reports whether CloudFormation has a stack of this stack's name. It asks at most
+// once. If one of the removals is likely to be a delete, it asks at once, so that the call overlaps with their reads. stop
+// ends a call whose response was not needed.
+func (m *maker) askForNamesake(ctx context.Context, removed []*record.Record) (hasNamesake func() (bool, error), stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	hasNamesake = sync.OnceValues(func() (bool, error) { return m.isInCloudFormation(ctx, m.stack.Name) })
+	mayDelete := slices.ContainsFunc(removed, func(r *record.Record) bool { return !state.Keeps(r.DeletionPolicy) })
+	var asking sync.WaitGroup
+	if mayDelete && m.stackFinder() != nil && !m.stack.Scope.IsLocal() {
+		asking.Go(func() { optional.Value(hasNamesake()) }) // A later call returns the result and its error.
+	}
+	return hasNamesake, func() {
+		cancel()
+		asking.Wait()
+	}
+}
+
+// checkNotExported refuses a plan with deletes or updates if CloudFormation now owns one of the affected objects. It refuses the
+// whole plan, because objects without tags, such as policies, may have been exported too.
+func (m *maker) checkNotExported(ctx context.Context, losses []loss, hasNamesake func() (bool, error)) error {
 	changes := slices.ContainsFunc(losses, func(l loss) bool { return l.deletes || l.updates })
-	if !canAsk || bothHaveIt || !changes {
+	if m.stackFinder() == nil || !changes {
 		return nil
 	}
 	byStack := map[string][]string{}
@@ -100,10 +135,12 @@ func (m *maker) checkNotExported(ctx context.Context, losses []loss) error {
 	}
 	for _, stack := range lists.SortedKeys(byStack) {
 		ids := slices.Sorted(slices.Values(byStack[stack]))
-		asking, cancel := context.WithTimeout(ctx, nameConflictGrace)
-		found, err := cloud.InCloudFormation(asking, stack)
-		cancel()
 		isNamedByTag := stack != m.stack.Name // Missing tags alone must not stop somebody who cannot reach CloudFormation.
+		ask := hasNamesake
+		if isNamedByTag {
+			ask = func() (bool, error) { return m.isInCloudFormation(ctx, stack) }
+		}
+		found, err := ask()
 		switch {
 		case err != nil && isNamedByTag:
 			return words.CFNExportOwnerUnchecked.With(words.Some(ids, maxNamed), cfn.NameOf(stack), err).AsRefusal()
@@ -115,21 +152,18 @@ func (m *maker) checkNotExported(ctx context.Context, losses []loss) error {
 	if _, wasAsked := byStack[m.stack.Name]; wasAsked {
 		return nil
 	}
-	return m.checkNotListed(ctx, lists.Filter(losses, func(l loss) bool { return l.deletes && l.physical != "" }))
+	return m.checkNotListed(ctx, lists.Filter(losses, func(l loss) bool { return l.deletes && l.physical != "" }), hasNamesake)
 }
 
 // checkNotListed refuses a plan that deletes an object of a CloudFormation stack, whatever the object's tags say,
 // because an export cannot always remove Reclaim's tags. It asks about the objects only if CloudFormation has a stack
 // of this name. A failed read stops nothing, so that a delete does not depend on access to CloudFormation.
-func (m *maker) checkNotListed(ctx context.Context, deletes []loss) error {
+func (m *maker) checkNotListed(ctx context.Context, deletes []loss, hasNamesake func() (bool, error)) error {
 	cloud, canAsk := m.env.Cloud.(resource.OwnerFinder)
 	if !canAsk || len(deletes) == 0 || m.stack.Scope.IsLocal() {
 		return nil
 	}
-	asking, cancel := context.WithTimeout(ctx, nameConflictGrace)
-	defer cancel()
-	hasNamesake := optional.Value(cloud.InCloudFormation(asking, m.stack.Name))
-	if !hasNamesake {
+	if !optional.Value(hasNamesake()) {
 		return nil
 	}
 	owners := make([]string, len(deletes))

@@ -123,6 +123,8 @@ func (m *maker) unwanted() []*record.Record {
 // have been planned.
 func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.Item {
 	m.users = m.usersByID()
+	hasNamesake, stopAsking := m.askForNamesake(ctx, records)
+	defer stopAsking()
 	items := make([]*plan.Item, len(records))
 	losses := make([]loss, len(records))
 	schedule.Each(ctx, len(records), m.parallel(), func(i int) {
@@ -131,7 +133,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 		items[i] = it
 		losses[i] = lossOf(it, s)
 	})
-	m.fail(m.checkNotExported(ctx, slices.Concat(losses, m.lossesOfTemplate())))
+	m.fail(m.checkNotExported(ctx, slices.Concat(losses, m.lossesOfTemplate()), hasNamesake))
 	m.keepParts(records, items)
 	var out []plan.Item
 	for _, it := range items {
