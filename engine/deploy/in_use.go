@@ -68,6 +68,7 @@ func (d *deployment) changeOfReader(u state.Use) (_ *plan.Item, willRun bool) {
 }
 
 // endingsAmong returns those of the leaving generations whose objects are deleted, unless --allow-unguarded names them.
+// Unlike planner.EndingsOf, it includes what only the run knows, such as the old object of a replacement that no plan showed.
 func (d *deployment) endingsAmong(leaving []*record.Record) (endings []state.Ending) {
 	for _, r := range leaving {
 		it := d.remover(r.Ref())

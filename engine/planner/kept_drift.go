@@ -145,22 +145,6 @@ func (m *maker) blockDeletesOfKeptTargets(items []plan.Item) {
 	}
 }
 
-// deletedBy returns the record of the object that an item deletes, or nil. It ignores an object whose replacement gets
-// the same name.
-func (m *maker) deletedBy(it *plan.Item) *record.Record {
-	if it.DeletesObject() {
-		return m.state.Generation(it.Ref())
-	}
-	old := m.state.Peek(it.ID)
-	if it.Action != action.Replace || old == nil || old.Physical == it.Physical {
-		return nil
-	}
-	if state.Keeps(old.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace) {
-		return nil
-	}
-	return old
-}
-
 // referenceTo returns the path of a kept value with which somebody has pointed the holder at an object, or "".
 func (h keptHolder) referenceTo(e state.Ending, schemas state.SchemaFunc) value.Path {
 	schema, isKnown := schemas(h.Type)

@@ -1,10 +1,10 @@
 package planner
 
 import (
+	"maps"
 	"slices"
 
 	"reclaim/engine/diff"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
@@ -26,60 +26,40 @@ func (m *maker) keepForPinned(items []plan.Item) {
 	if len(pins) == 0 || m.back != nil {
 		return
 	}
-	endings := m.endings(items)
-	if len(endings) == 0 {
+	endings := m.endingsOf(items)
+	for _, p := range m.env.Earlier {
+		records := lists.Filter(m.state.Others, func(r record.Record) bool { return r.Stack == p.Stack })
+		earlier := EndingsOf(p, records, state.SchemasOf(m.env.Cloud))
+		endings.All = append(endings.All, earlier.All...)
+		maps.Copy(endings.items, earlier.items)
+	}
+	deletes := lists.Filter(endings.All, func(e state.Ending) bool {
+		it := endings.items[e.Record]
+		return len(e.Attributes) == 0 && (it.CanRun() || it.Removal)
+	})
+	if len(deletes) == 0 {
 		return
 	}
 	for _, pin := range pins {
 		uses := m.decisions.UsesOf(pin.ID)
-		for _, e := range endings {
-			if slices.Contains(uses, e.record.Physical) {
-				m.keepFor(pin, e, items)
+		for _, e := range deletes {
+			if slices.Contains(uses, e.Record.Physical) {
+				m.keepFor(pin, e.Record, endings.items[e.Record], items)
 			}
 		}
 	}
 }
 
-// An ending is an item of this stack, or of one that runs earlier, with the record of the object that it deletes.
-type ending struct {
-	item   *plan.Item
-	record *record.Record
-}
-
-func (m *maker) endings(items []plan.Item) (endings []ending) {
-	for i := range items {
-		if r := m.deletedBy(&items[i]); r != nil {
-			endings = append(endings, ending{item: &items[i], record: r})
-		}
-	}
-	for i := range m.state.Others {
-		r := &m.state.Others[i]
-		for _, it := range lists.Where(m.env.Earlier.ItemsOf(r.Stack), func(it *plan.Item) bool { return it.ID == r.ID }) {
-			isKept := state.Keeps(r.UpdateReplacePolicy) || state.Keeps(it.PolicyReplace)
-			isReplaced := it.Action == action.Replace && it.Old == r.Physical && it.Physical != r.Physical && !isKept
-			isDeleted := it.Ref() == r.Ref() && (it.DeletesObject() || (it.Removal && it.Marks.IsInUse))
-			if isReplaced || isDeleted {
-				endings = append(endings, ending{item: it, record: r})
-			}
-		}
-	}
-	return endings
-}
-
-// keepFor blocks an ending in this stack, and the changes that drop a reference to its object.
-func (m *maker) keepFor(pin *plan.Item, e ending, items []plan.Item) {
-	isOwn := e.record.Stack == m.stack
-	name := e.item.ID
-	if !isOwn {
-		name = plan.Qualified(e.record.Stack.Name, name)
-	}
-	if e.item.Marks.IgnoresUses {
-		return
+// keepFor blocks the item that deletes a used object, if it is in this stack, and the changes that drop a reference to that object.
+func (m *maker) keepFor(pin *plan.Item, used *record.Record, deleter *plan.Item, items []plan.Item) {
+	name := deleter.ID
+	if used.Stack != m.stack {
+		name = plan.Qualified(used.Stack.Name, name)
 	}
 	why := words.PinUses.With(pin.ID, name, plan.ApprovalLine(plan.GrantUnguarded, name, ""))
-	ids := state.IdentifiersOf(e.record).WithoutNumbers()
+	ids := state.IdentifiersOf(used).WithoutNumbers()
 	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
-		if it == e.item || m.dropsReference(it, ids) {
+		if it == deleter || m.dropsReference(it, ids) {
 			it.Block(verdict.StillUsed, why)
 		}
 	}
