@@ -212,6 +212,9 @@ func (i *Item) ExistingID() string { return cmp.Or(i.Old, i.Physical, i.ID) }
 // DropsOnlyRecord reports whether the item removes a record whose object is gone, or was never made.
 func (i *Item) DropsOnlyRecord() bool { return i.Action == action.Delete && len(i.Calls) == 0 }
 
+// OnlyFollows reports whether the item is only the result of other changes, as a new Lambda version follows its function.
+func (i *Item) OnlyFollows() bool { return i.Superseded || len(i.CausedBy) > 0 }
+
 // DeletesObject reports whether the item deletes an object that exists.
 func (i *Item) DeletesObject() bool { return i.Action == action.Delete && len(i.Calls) > 0 }
 

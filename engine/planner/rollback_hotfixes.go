@@ -25,9 +25,7 @@ func (m *maker) guardHotfixes(items []plan.Item) {
 		contested = m.back.Hotfixes.Contested
 	}
 	// A revision follows its function, and a superseded one serves nobody.
-	takesBack := func(it *plan.Item) bool {
-		return it.CanRun() && len(it.CausedBy) == 0 && !it.Superseded && !m.schemaOf(it.Type).Captures
-	}
+	takesBack := func(it *plan.Item) bool { return it.CanRun() && !it.OnlyFollows() && !m.schemaOf(it.Type).Captures }
 	for _, it := range lists.Where(items, takesBack) {
 		if writer := cmp.Or(contested[it.ID], m.opts.Stored.LostLayerOf(it.ID)); writer != nil {
 			it.Overwrites = &plan.Overwrite{Run: writer.ID, User: writer.Owner.User, At: writer.Began, Lacks: plan.LacksDeploy}

@@ -76,12 +76,9 @@ func (p *Proposal) checkValuesTicked() error {
 
 // overwrittenForValue returns the run that the changes which produce an imported value would overwrite, or nil.
 func (p *Proposal) overwrittenForValue(answer resource.Answered) *plan.Overwrite {
-	use := state.Use{Lookup: answer.Lookup}
 	for _, step := range lists.Filter(p.PlanSet.Planned(), func(s *prepare.Step) bool { return s.PlannedStack().Name == answer.From }) {
-		exporter := step.Change.Plan
-		output, _ := use.In(exporter.Outputs)
-		for _, id := range plan.Awaited(output.Value) {
-			if it := exporter.Item(id, 0); it != nil && it.OverwritesDeploy() {
+		for _, it := range producersOf(answer, step.Change.Plan) {
+			if it.OverwritesDeploy() {
 				return it.Overwrites
 			}
 		}
@@ -101,12 +98,18 @@ func (p *Proposal) untickedSource(answer resource.Answered) string {
 	}
 	exporter := p.Parts[i]
 	ticked := plan.GrantsOf(exporter.approvals)
-	use := state.Use{Lookup: answer.Lookup}
-	output, _ := use.In(exporter.Plan.Outputs)
-	for _, id := range plan.Awaited(output.Value) {
-		if it := exporter.Plan.Item(id, 0); it != nil && prepare.IsChange(it) && !ticked.Covers(it) {
-			return plan.Qualified(exporter.Path, exporter.Plan.Names().Typed(id))
+	for _, it := range producersOf(answer, exporter.Plan) {
+		if prepare.IsChange(it) && !ticked.Covers(it) {
+			return plan.Qualified(exporter.Path, exporter.Plan.Names().Typed(it.ID))
 		}
 	}
 	return ""
+}
+
+// producersOf returns the items of the exporter's plan that an imported value waits for.
+func producersOf(answer resource.Answered, exporter *plan.Plan) []*plan.Item {
+	use := state.Use{Lookup: answer.Lookup}
+	output, _ := use.In(exporter.Outputs)
+	items := lists.Map(plan.Awaited(output.Value), func(id string) *plan.Item { return exporter.Item(id, 0) })
+	return lists.Filter(items, func(it *plan.Item) bool { return it != nil })
 }

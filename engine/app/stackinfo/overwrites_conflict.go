@@ -15,8 +15,7 @@ import (
 // mayOverwrite reports whether an item changes a resource for its own sake. A new Lambda version, for example, only
 // follows its function, and waits if the function is left out.
 func mayOverwrite(it *plan.Item) bool {
-	onlyFollows := it.Superseded || len(it.CausedBy) > 0
-	return it.CanRun() && !onlyFollows && !it.DropsOnlyRecord()
+	return it.CanRun() && !it.OnlyFollows() && !it.DropsOnlyRecord()
 }
 
 // conflictsWith is false for an item that only finishes theirs, or that changes other properties.
