@@ -35,7 +35,7 @@ func maskReferences(schema *resource.Schema, read, desired, recorded, sending va
 		}
 		switch {
 		case cover.HasReference():
-			live = value.Covered(live, cover)
+			live = value.Covered(live, withAddedMembers(f, cover, sending[name], desired[name]))
 		case isReplaced, desired[name].HasReference():
 			live = live.AsSensitive()
 		}

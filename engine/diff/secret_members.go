@@ -74,6 +74,24 @@ func replacesReference(list *resource.Field, sent, desired value.Value) bool {
 	return hasOtherReference(sent, desired) && slices.ContainsFunc(desired.Items(), isNew)
 }
 
+// withAddedMembers returns the cover of a shared set, with the plain members that later values of the set add. A
+// reference matches any value, so it could otherwise cover an added member, which would then look missing.
+func withAddedMembers(list *resource.Field, cover value.Value, later ...value.Value) value.Value {
+	if !isSharedSet(list) || cover.Kind() != value.List {
+		return cover
+	}
+	members := slices.Clone(cover.Items())
+	for _, set := range later {
+		for _, member := range set.Items() {
+			isPlain := !member.HasReference() && !member.HasUnknown()
+			if isPlain && !slices.ContainsFunc(members, member.Equal) {
+				members = append(members, member)
+			}
+		}
+	}
+	return value.ListOf(members...)
+}
+
 // allowMoveIntoSecret lets the removed members of a list stay after a write that adds a reference to a secret. The
 // secret may have a removed member's value, so a member that stays does not prove that the write was lost.
 func allowMoveIntoSecret(list place, members []Field) {
