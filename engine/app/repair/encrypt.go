@@ -33,11 +33,6 @@ func (rp *Repair) DecryptFile(ctx context.Context, from, to string) error {
 }
 
 func (rp *Repair) convertFile(ctx context.Context, from, to string, convert func(io.Writer, io.Reader, value.Sealer) error) error {
-	source, err := os.Open(from)
-	if err != nil {
-		return err
-	}
-	defer source.Close()
 	st, err := rp.Store()
 	if err != nil {
 		return err
@@ -49,9 +44,24 @@ func (rp *Repair) convertFile(ctx context.Context, from, to string, convert func
 	if !sealer.HasKey() {
 		return words.NoKeyForFiles.With()
 	}
+	source, feed := io.Pipe() // Unlike a read of a file, a read of this pipe can be stopped.
+	defer source.Close()
+	go func() { feed.CloseWithError(copyFile(feed, from)) }()
+	stop := context.AfterFunc(ctx, func() { feed.CloseWithError(ctx.Err()) })
+	defer stop()
 	err = fileutil.CreateWith(to, func(w io.Writer) error { return convert(w, source, sealer) })
 	if errors.Is(err, fs.ErrExist) {
 		return words.NewFileExists.With(to)
 	}
+	return err
+}
+
+func copyFile(to io.Writer, path string) error {
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	_, err = io.Copy(to, f)
 	return err
 }

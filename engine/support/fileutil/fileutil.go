@@ -13,30 +13,39 @@ import (
 )
 
 // Replace writes a file atomically, with mode 0600.
-func Replace(path string, b []byte) error {
+func Replace(path string, b []byte) error { return writeBeside(path, writing(b), os.Rename) }
+
+// Create writes a new file with mode 0600. It fails if the file exists.
+func Create(path string, b []byte) error { return CreateWith(path, writing(b)) }
+
+// CreateWith is like Create, for content that write produces in parts. If write fails, no file is left. Not even a kill
+// leaves a part of the content at path.
+func CreateWith(path string, write func(io.Writer) error) error {
+	return writeBeside(path, write, renameToNew)
+}
+
+// writeBeside writes a hidden file beside path, and lets rename move it there once it is complete.
+func writeBeside(path string, write func(io.Writer) error, rename func(from, to string) error) error {
 	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
 	if err != nil {
 		return err
 	}
 	defer os.Remove(f.Name())
-	if err := writeAndClose(f, writing(b)); err != nil {
+	if err := errors.Join(write(f), f.Sync(), f.Close()); err != nil {
 		return err
 	}
-	return os.Rename(f.Name(), path)
+	return rename(f.Name(), path)
 }
 
-// Create writes a new file with mode 0600. It fails if the file exists.
-func Create(path string, b []byte) error { return CreateWith(path, writing(b)) }
-
-// CreateWith is like Create, for content that write produces in parts. If write fails, no file is left.
-func CreateWith(path string, write func(io.Writer) error) error {
-	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+// renameToNew is a rename that fails if the new name exists. It reserves the name with an empty file, because some file
+// systems, such as a USB stick's, have no hard links.
+func renameToNew(from, to string) error {
+	reserved, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
 	}
-	if err := writeAndClose(f, write); err != nil {
-		os.Remove(path)
-		return err
+	if err := errors.Join(reserved.Close(), os.Rename(from, to)); err != nil {
+		return errors.Join(err, os.Remove(to))
 	}
 	return nil
 }
@@ -46,10 +55,6 @@ func writing(b []byte) func(io.Writer) error {
 		_, err := w.Write(b)
 		return err
 	}
-}
-
-func writeAndClose(f *os.File, write func(io.Writer) error) error {
-	return errors.Join(write(f), f.Sync(), f.Close())
 }
 
 // ReadAtMost reads a file, unless it is larger than limit, which is a whole number of MiB. A regular file that is too large is
