@@ -89,6 +89,19 @@ func TestAnUncommittedDeployCountsUntilItsFilesHaveArrived(t *testing.T) {
 	})
 }
 
+func TestAnUnfinishedMergeHasTheDeploysThatItMerges(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		bob.appendTo("README.md", "own").commit()
+		ana.setTimeout("Mail", 900).commit().git("push origin main").deploy()
+		bob.git("fetch", "merge --no-commit origin/main").setTimeout("Mail", 60).wantMarks("map[]")
+		bob.git("reset --hard").wantMarks("map[Mail:ana commit]")
+
+		ana.setTimeout("Jobs", 600).deploy() // Her next commit has these files, and the one after it has moved on.
+		ana.commit().setTimeout("Jobs", 700).commit().git("push origin main")
+		bob.git("fetch", "merge --no-commit origin/main").wantMarks("map[]")
+	})
+}
+
 func TestOwnDeploysNeverCountUnlessTheyAreOfAnotherWorkTree(t *testing.T) {
 	withAnaAndBob(t, func(ana, _ *clone) {
 		ana.git("switch --create first").setTimeout("Mail", 900).commit().deploy()

@@ -13,9 +13,11 @@ import (
 // plan has to judge.
 const recentCommits = 500
 
-// A History answers questions about the commits that a clone's Head contains. It is not safe for concurrent use.
+// A History answers questions about the commits that a clone's Head contains. It treats an unfinished merge as
+// committed, because the work tree already has the merged files. It is not safe for concurrent use.
 type History struct {
 	*Clone
+	tips     []string   // Head, and the commit that is being merged into it, if any
 	recent   []Revision // the newest first; nil until it is needed
 	contains map[string]bool
 }
@@ -26,14 +28,19 @@ func OpenHistory(ctx context.Context, dir string) (*History, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &History{Clone: c, contains: map[string]bool{c.Head: true}}, nil
+	merged, err := c.git(ctx, "rev-parse", "--verify", "--quiet", "MERGE_HEAD")
+	if err != nil && !saysNo(err) {
+		return nil, err
+	}
+	tips := append([]string{c.Head}, strings.Fields(merged)...)
+	return &History{Clone: c, tips: tips, contains: map[string]bool{c.Head: true}}, nil
 }
 
 func (h *History) readRecent(ctx context.Context) (err error) {
 	if h.recent != nil {
 		return nil
 	}
-	h.recent, err = h.revisions(ctx, "--max-count="+strconv.Itoa(recentCommits), h.Head)
+	h.recent, err = h.revisions(ctx, append([]string{"--max-count=" + strconv.Itoa(recentCommits)}, h.tips...)...)
 	for _, r := range h.recent {
 		h.contains[r.ID] = true
 	}
@@ -49,15 +56,16 @@ func (h *History) Contains(ctx context.Context, commit string) (bool, error) {
 		return h.contains[commit], err
 	}
 	// merge-base would fail for a commit that the clone lacks, just as for a damaged repository.
-	_, err := h.git(ctx, "rev-parse", "--verify", "--quiet", commit+"^{commit}")
+	id, err := h.git(ctx, "rev-parse", "--verify", "--quiet", commit+"^{commit}")
+	var base string
 	if err == nil {
-		_, err = h.git(ctx, "merge-base", "--is-ancestor", commit, h.Head)
+		base, err = h.git(ctx, append([]string{"merge-base", id}, h.tips...)...)
 	}
 	if err != nil && !saysNo(err) {
 		return false, err
 	}
-	h.contains[commit] = err == nil
-	return err == nil, nil
+	h.contains[commit] = err == nil && base == id
+	return h.contains[commit], nil
 }
 
 // IsCutOffAfter reports whether the clone is shallow, and has no commit from before a time.
@@ -101,7 +109,7 @@ func (h *History) BlobsIn(ctx context.Context, commit string, paths []string) (m
 
 // BlobsSince returns the blob IDs that each of some files has had in Head at a time, or in any commit since.
 func (h *History) BlobsSince(ctx context.Context, since time.Time, paths []string) (map[string][]string, error) {
-	commits, err := h.git(ctx, "rev-list", maxAge(since), h.Head, "--")
+	commits, err := h.git(ctx, slices.Concat([]string{"rev-list", maxAge(since)}, h.tips, []string{"--"})...)
 	if err != nil {
 		return nil, err
 	}
