@@ -277,10 +277,10 @@ func notApproved(it *plan.Item, missing []plan.Grant) ending {
 	lacking := *it
 	lacking.Needs = missing
 	flags := lacking.Approvals(nil)
-	if len(flags) == 0 {
-		flags = []string{plan.GrantChange.Flag()}
-	}
 	why := words.RunNotApproved.With(command.Shell(flags...))
+	if len(flags) == 0 { // --yes would have approved it, so the user has chosen what runs, as with the answer "keep".
+		why = words.RunLeftOut.With()
+	}
 	if slices.Contains(missing, plan.GrantOverwrite) { // An automatic rollback shows no plan that would give the reason.
 		return ends(event.Blocked, append(slices.Clip(it.Why), why))
 	}

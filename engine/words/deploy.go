@@ -38,6 +38,7 @@ var (
 			"path if the type accepts one.")
 	RunNotEncoded  = define("run.not-encoded", "The resource's properties cannot be recorded: %1")
 	RunNotApproved = define("run.not-approved", "It was not approved; it needs %1")
+	RunLeftOut     = define("run.left-out", "It was not approved, so this run left it out")
 )
 
 // What changed after the plan or the decision.

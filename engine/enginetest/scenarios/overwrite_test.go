@@ -43,7 +43,7 @@ func TestOnlyItsNameOverwritesADeployOnATerminal(t *testing.T) {
 		bob.setTimeout("Jobs", 60)
 		tm.wantSays(answer(1, "yes\nyes\n"), words.OverwritesCommit)
 		bob.wantTimeouts(30, 900)
-		answer(4, "keep\n1\nyes\n")
+		tm.wantSays(answer(4, "keep\n1\nyes\n"), words.RunLeftOut)
 		bob.wantTimeouts(60, 900)
 		answer(0, "Mail\n")
 		bob.wantTimeouts(60, 30)
