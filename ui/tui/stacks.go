@@ -51,8 +51,20 @@ type stackExtra struct {
 	edited  bool // the template differs from that of the last plan
 
 	baselines []stackinfo.Baseline
-	lastRun   string // when baselines were read
+	lastRun   string    // when baselines were read
+	lastEnded time.Time // of that run; zero if it was still under way
 }
+
+// countsOf returns the counts, or none if a run has ended since they were read. They would still list that run's
+// creates as missing.
+func (e stackExtra) countsOf(st *stack) repair.Counts {
+	if !e.lastEnded.Equal(lastEndOf(&st.Status)) {
+		return repair.Counts{}
+	}
+	return e.counts
+}
+
+func lastEndOf(st *stackinfo.Status) time.Time { return cmp.Or(st.Last, &record.Execution{}).Ended }
 
 func (m *model) openStacks(o Options) {
 	m.home = &stacksScreen{view: m.newView(record.StackID{}), options: o, driftedAt: map[record.StackID]string{}}
@@ -103,6 +115,20 @@ func (s *stacksScreen) refresh() {
 			s.tell(err.Error())
 		}
 		s.arrange()
+	})
+}
+
+// refreshWithCopy is refresh, and also updates the copy of a team store, which may be a minute old.
+func (s *stacksScreen) refreshWithCopy() {
+	s.refresh()
+	if s.snapshot.teamCopy == nil {
+		return
+	}
+	readLatest := func(ctx context.Context) (string, error) { return s.app.StackInfo.Revision(record.LatestOfAll(ctx)) }
+	background(&s.view, readLatest, func(_ string, err error) {
+		if err != nil {
+			s.tell(err.Error())
+		}
 	})
 }
 
@@ -210,7 +236,7 @@ func (s *stacksScreen) readExtras(list []stackinfo.Status, revision string) {
 			history, historyErr := s.app.StackInfo.History(ctx, list[i].ID)
 			baselines, baselineErr := s.app.StackInfo.Baselines(ctx, &list[i])
 			extras[list[i].ID] = stackExtra{counts: counts, history: history, edited: counts.Template.IsEdited(),
-				baselines: baselines, lastRun: lastRunOf(&list[i])}
+				baselines: baselines, lastRun: lastRunOf(&list[i]), lastEnded: lastEndOf(&list[i])}
 			failure = cmp.Or(failure, countErr, historyErr, baselineErr)
 		}
 		return extras, failure
@@ -264,7 +290,7 @@ func (s *stacksScreen) keys() widget.Keys {
 	return slices.Concat(widget.Keys{{Names: "enter", Word: "open", Help: "open what the row needs", Do: s.enter}}, own, widget.Keys{
 		s.switchKey("v", "", "sort by name or age", &s.byAge),
 		s.destroyedKey(),
-		{Names: "r", Help: "refresh", Do: s.refresh},
+		{Names: "r", Help: "refresh", Do: s.refreshWithCopy},
 		{Names: "D", Off: "Press enter to open the plan first."},
 	}, s.stageKeys())
 }

@@ -28,7 +28,7 @@ func (b heldBucket) List(ctx context.Context, folder string) ([]string, error) {
 	}
 }
 
-func TestACachedCopyIsNotCalledReadUntilItsFirstRefreshEnds(t *testing.T) {
+func TestTheHeaderSaysHowCurrentTheCopyOfATeamStoreIs(t *testing.T) {
 	inWorld(t, func(w *world) {
 		dir := w.TempDir()
 		w.must(rig.InitTeamStore(dir))
@@ -56,6 +56,14 @@ func TestACachedCopyIsNotCalledReadUntilItsFirstRefreshEnds(t *testing.T) {
 		w.Cleanup(func() { w.must(handle.Close()) })
 		u := w.open("").sees("1 stack ", "cached copy, reading the team store").seesNo("team store, read")
 		close(held.released)
-		u.wait(3*time.Second).sees("2 stacks", "team store, read just now").seesNo("cached copy")
+		u.wait(3*time.Second).sees("2 stacks", "team store, read <1m ago").seesNo("cached copy")
+
+		// The header admits that the list may lack a colleague's deploy, and r fetches it.
+		colleague := join(w.TempDir(), bucket.Folder(shared))
+		w.write("search.yaml", logs("SearchLogs", 7))
+		w.begin(w.Context(), "ops", "search.yaml")()
+		w.must(colleague.Close())
+		u.wait(3*time.Second).sees("2 stacks", "team store, read <1m ago")
+		u.press("r").wait(time.Second).sees("3 stacks")
 	})
 }

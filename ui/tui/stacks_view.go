@@ -57,7 +57,7 @@ func (s *stacksScreen) arrange() {
 		return
 	}
 	for _, st := range s.stacks {
-		st.planned = s.extras[st.ID].counts
+		st.planned = s.extras[st.ID].countsOf(st)
 		st.edit = s.editOf(st.ID)
 	}
 	listed, folded := splitDestroyed(s.stacks)
@@ -271,6 +271,8 @@ func (s *stacksScreen) copyLabel() string {
 		return ""
 	case c.IsPending:
 		return "cached copy, reading the team store…"
+	case s.now().Sub(c.AsOf) < time.Minute: // The copy is refreshed once a minute, so "just now" would hide that lag.
+		return "team store, read <1m ago"
 	default:
 		return "team store, read " + s.ago(c.AsOf)
 	}
