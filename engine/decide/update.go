@@ -67,6 +67,9 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 		s.requireDataLossApproval(it, obs, write)
 		return
 	}
+	if it.Action == "" && s.blockIfStillReplica(it, obs) {
+		return
+	}
 	work := s.Work(obs, res.Fields)
 	preview, err := s.previewCalls(work.LeaveOut(s.Change(obs, write)), res.Fields)
 	if err != nil {

@@ -37,10 +37,11 @@ var (
 // Updates that may have less effect than the template suggests.
 var (
 	RemovalMayBeIgnored = define("removal.may-be-ignored",
-		"AWS may keep %1 although the template no longer sets it, and Reclaim cannot read that property. %2")
-	CheckRemoval = define("removal.check", "Check the resource in AWS after the deploy.")
-	HowToPromote = define("removal.promote-replica",
-		"A read replica stays read-only until you run aws rds promote-read-replica.")
+		"AWS may keep %1 although the template no longer sets it, and Reclaim cannot read that property. Check the resource in "+
+			"AWS after the deploy.")
+	StillReplica = defineRow("removal.promote-replica", "still a read replica",
+		"The template no longer sets %1, but that does not promote the read replica, which would stay read-only. Undo the "+
+			"edit, or promote the replica, which is permanent, and deploy again when it is available. To promote it, run: %2")
 	NeedsReboot = define("parameter-group.needs-reboot",
 		"If the edit of %1 changes a static parameter, reboot the databases that use this group after the deploy. The "+
 			"parameter takes effect only then, and Reclaim does not reboot them.")

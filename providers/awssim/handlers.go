@@ -54,7 +54,7 @@ func handlerOf(typeName string) typeHandler {
 	case restDeploymentType:
 		return typeHandler{write: (*Server).refuseDeployment, made: (*Server).deployAPI}
 	case dbInstanceType, dbClusterType:
-		return typeHandler{write: (*Server).forgetManagedPassword, deleted: (*Server).takeUnaskedSnapshot}
+		return typeHandler{write: (*Server).forgetManagedPassword, made: (*Server).startReplication, deleted: (*Server).takeUnaskedSnapshot}
 	case secretType:
 		return typeHandler{write: (*Server).keepNewestValue}
 	case scalingGroupType:

@@ -56,6 +56,8 @@ func databaseOperations() []operation {
 	return slices.Concat(instanceSnapshots.operations(), clusterSnapshots.operations(), []operation{
 		{"DeleteDBInstance", []string{dbInstances.member}, on(dbInstances.find, (*Server).deleteDBInstance)},
 		{"DeleteDBCluster", []string{dbClusters.member}, on(dbClusters.find, (*Server).deleteDBCluster)},
+		{"PromoteReadReplica", []string{dbInstances.member}, on(dbInstances.find, (*Server).promoteInstance)},
+		{"PromoteReadReplicaDBCluster", []string{dbClusters.member}, on(dbClusters.find, (*Server).promoteCluster)},
 	})
 }
 
@@ -74,6 +76,30 @@ func (s *Server) deleteDBInstance(c *call, instance *Resource) (any, *failure) {
 func (s *Server) deleteDBCluster(c *call, cluster *Resource) (any, *failure) {
 	f := s.deleteDatabase(c, clusterSnapshots, cluster, "InvalidDBClusterStateFault")
 	return tree{"DBCluster": tree{"DBClusterIdentifier": cluster.ID, "Status": "deleting"}}, f
+}
+
+// startReplication gives a new read replica its StatusInfos, which no other instance has. Source: DBInstance in the API model.
+func (s *Server) startReplication(_ *call, instance *Resource) {
+	if models.Text(instance.Model, "SourceDBInstanceIdentifier") != "" {
+		instance.Model["StatusInfos"] = []any{map[string]any{"StatusType": "read replication", "Status": "replicating", "Normal": true}}
+	}
+}
+
+func (s *Server) promoteInstance(_ *call, instance *Resource) (any, *failure) {
+	if instance.Model["StatusInfos"] == nil {
+		return nil, reject("InvalidDBInstanceState", "DB Instance is not a read replica.")
+	}
+	delete(instance.Model, "StatusInfos")
+	delete(instance.Model, "SourceDBInstanceIdentifier")
+	return tree{"DBInstance": tree{"DBInstanceIdentifier": instance.ID}}, nil
+}
+
+func (s *Server) promoteCluster(_ *call, cluster *Resource) (any, *failure) {
+	if cluster.Model["ReplicationSourceIdentifier"] == nil {
+		return nil, reject("InvalidDBClusterStateFault", "DB Cluster is not a read replica.")
+	}
+	delete(cluster.Model, "ReplicationSourceIdentifier")
+	return tree{"DBCluster": tree{"DBClusterIdentifier": cluster.ID}}, nil
 }
 
 // failureStates are those in which an instance is deleted only with SkipFinalSnapshot. Source: DeleteDBInstance in the API model.

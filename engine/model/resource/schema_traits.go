@@ -49,12 +49,14 @@ type WriteOnlyTraits struct {
 	Origins []string
 	// HiddenFromPlanners lists the params that a run can read, but that are write-only for a role that may only plan.
 	HiddenFromPlanners []string
-	// MayStay has the write-only params whose removal the service may ignore, each with advice for the user.
-	MayStay map[string]string
+	// MayStay has the write-only params whose removal the service may ignore.
+	MayStay []string
 }
 
 // UpdateTraits describe how the service updates an object in place.
 type UpdateTraits struct {
+	// Replica is set for a database that can be a read replica, and that no update promotes.
+	Replica *Replica
 	// Patched is set if an update applies a patch to the live object, and so also sends values that are not declared.
 	Patched bool
 	// InPlace lists the MaybeMutable params that the service is known to change in place. It affects only a plan's text.

@@ -5,7 +5,6 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 	"reclaim/providers/aws/registry"
 )
 
@@ -14,12 +13,8 @@ import (
 // So the handler takes an unchanged value for an edit, and does not notice a removal.
 func describeConditional(t *registry.Type, s *resource.Schema) {
 	names := lists.Filter(t.MaybeCreateOnly, func(name string) bool { return slices.Contains(t.WriteOnly, name) })
-	s.MayStay = map[string]string{}
-	for _, name := range names {
-		s.MayStay[name] = words.CheckRemoval.With().String()
-	}
 	if t.Name == "AWS::RDS::DBInstance" {
 		s.Origins = names
-		s.MayStay["SourceDBInstanceIdentifier"] = words.HowToPromote.With().String()
 	}
+	s.MayStay = lists.Filter(names, func(name string) bool { return s.Replica == nil || name != string(s.Replica.Source) })
 }

@@ -40,6 +40,7 @@ func Schema(name string) (*resource.Schema, bool) {
 	return cached(&managed, t, func() *resource.Schema {
 		s := schemaOf(t)
 		s.Patched = true
+		s.Replica = readReplicas[t.Name]
 		describeConditional(t, s)
 		return s
 	}), true
