@@ -82,9 +82,10 @@ func (m *maker) holdsOfRollbacks(ctx context.Context, p *plan.Plan) (holds []pla
 	}
 	for _, r := range rejections {
 		held := idsWhere(p, func(it *plan.Item) bool { return m.bringsBack(it, r) })
-		// After a revert, a resource may still have other merges' code, or an image that is built for each commit.
+		// After a revert, a resource may still have other merges' code, or an image that is built for each commit. But a
+		// hotfix's commit may already have had the edits that its deploy left out, and that the release then sent.
 		if len(held) > 0 && r.Span != nil && m.opts.Lineage.HasReverted(ctx, r.Span.To, r.Span.From) {
-			held = nil
+			held = lists.Filter(held, func(id string) bool { return slices.Contains(r.Span.To.Unapplied, id) })
 		}
 		stands := r.EndedBy == nil && (r.Rejected.Stack == m.stack || len(held) > 0)
 		isOldJob := r.EndedBy != nil && len(held) > 0 && m.opts.Lineage.IsBetween(ctx, r.Rejected, r.EndedBy)
@@ -154,10 +155,15 @@ func (m *maker) wasRestored(it *plan.Item, r rejection) bool {
 }
 
 // sendsEdit is false for an update that only writes the record, only undoes drift, or only finishes the write of a rollback
-// that was cut off.
+// that was cut off. A rename is an edit even without a call, as for a type that has no tags.
 func (m *maker) sendsEdit(it *plan.Item) bool {
 	s := m.subjects[it.Ref()]
 	if it.Action != action.Update || s == nil {
+		return true
+	}
+	moves := s.Record.MovedFrom
+	isRename := it.MovedFrom.ID != "" && len(moves) > 0 && !moves[len(moves)-1].Back
+	if isRename && !m.schemaOf(it.Type).Revision {
 		return true
 	}
 	if s.Record.Status == record.Updating && value.Equal(value.OfMap(s.Record.Pending), value.OfMap(m.env.Sealer.SealMap(s.Desired))) {
@@ -186,12 +192,13 @@ func (m *maker) isLeftRoute(id string, r rejection) bool {
 }
 
 // showsNoRelease reports whether a plan that holds nothing proves that its files lack the release. A blocked resource may
-// hide an edit, and an unchanged one may still have the values that an unfinished rollback was to restore.
+// hide an edit, as may one that moves to another stack. An unchanged one may still have the values that an unfinished
+// rollback was to restore.
 func (m *maker) showsNoRelease(p *plan.Plan, r rejection) bool {
 	mayHaveRelease := func(it *plan.Item) bool {
 		switch {
 		case it.Removal:
-			return false
+			return it.MovesTo.ID != "" && m.wasRestored(it, r)
 		case it.Action == action.Blocked:
 			return m.wasRestored(it, r)
 		}

@@ -202,6 +202,10 @@ func (m *maker) noteMoves(p *plan.Plan) {
 		p.Note(note)
 	}
 	m.moveCheckInput().NoteEarlierObjects(p)
+}
+
+// markMovedItems sets Item.MovedFrom, by which a hold follows a resource to its new address.
+func (m *maker) markMovedItems(p *plan.Plan) {
 	for i := range p.Items {
 		it := &p.Items[i]
 		r := m.state.Peek(it.ID)

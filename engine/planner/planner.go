@@ -373,6 +373,7 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	if err := m.compareWithLastDeploy(ctx, p); err != nil {
 		return nil, err
 	}
+	m.markMovedItems(p)
 	if err := m.holdRolledBack(ctx, p); err != nil {
 		return nil, err
 	}

@@ -134,10 +134,23 @@ func (r *Rejection) Changes(v record.View) (restored, left []string, _ error) {
 	rollbacks := lists.Map(r.Rollbacks, func(e *record.Execution) string { return e.ID })
 	back, backErr := ReadWrites(v, stack, rollbacks...)
 	released, releasedErr := ReadWrites(v, stack, r.Undone...)
-	// A rollback returns to a replaced generation, or lets a retained version go, by writing only records.
-	restored = lists.Unique(append(back.SentIDs(), lists.Filter(released.SentIDs(), back.Changed)...))
+	records, recordsErr := record.UsableRecords(v, stack)
+	// A rollback returns to a replaced generation, lets a retained version go, or undoes a rename, by writing only records.
+	restored = lists.Unique(slices.Concat(back.SentIDs(), lists.Filter(released.SentIDs(), back.Changed), movedBy(rollbacks, records)))
 	left = lists.Filter(released.SentIDs(), func(id string) bool { return !back.Changed(id) })
-	return restored, left, cmp.Or(backErr, releasedErr)
+	return restored, left, cmp.Or(backErr, releasedErr, recordsErr)
+}
+
+// movedBy returns the logical IDs of the records that some runs have moved, and the IDs that they had before those moves.
+func movedBy(runs []string, records []record.Record) (ids []string) {
+	for i := range records {
+		for _, d := range records[i].MovedFrom {
+			if slices.Contains(runs, d.Execution) {
+				ids = append(ids, d.From.ID, records[i].ID)
+			}
+		}
+	}
+	return ids
 }
 
 // addUnfinishedRollbacks keeps a standing rollback open after a deploy has followed it. That deploy's files still had
