@@ -46,6 +46,7 @@ const (
 	stepRuns
 	stepPaused // The step waits before its clean-up. Steps that depend on it may start.
 	StepSucceeded
+	StepHeld    // The step has left out changes that a rollback holds. No other step needs them, so all may start.
 	StepFailed  // No further step starts, but running steps continue.
 	StepPutBack // The step needs a new plan. Only the steps that depend on it cannot start.
 )
@@ -120,7 +121,7 @@ func (d *Dispatcher) resumeOne() bool {
 
 // firstBehind returns the first of the named stacks that has failed or has not started, or "".
 func (d *Dispatcher) firstBehind(stacks []string) string {
-	for _, s := range d.StepsIn(StepFailed, StepWaits) {
+	for _, s := range d.StepsIn(StepHeld, StepFailed, StepWaits) {
 		if slices.Contains(stacks, s.Name) {
 			return s.Name
 		}
@@ -150,7 +151,9 @@ func (d *Dispatcher) next() *Step {
 	if hasFailure || len(running) == d.width {
 		return nil
 	}
-	unfinished := func(s *Step) bool { return d.states[s] != StepSucceeded && d.states[s] != stepPaused }
+	unfinished := func(s *Step) bool {
+		return !slices.Contains([]StepState{StepSucceeded, StepHeld, stepPaused}, d.states[s])
+	}
 	for _, s := range d.StepsIn(StepWaits) {
 		if !slices.ContainsFunc(d.after[s], unfinished) {
 			return s

@@ -1,11 +1,17 @@
 package prepare
 
 import (
+	"maps"
 	"slices"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/state"
+	"reclaim/engine/support/lists"
 )
 
 // This file decides whether later stacks may start while an earlier stack has unfinished items (S60). The run, the plan
@@ -17,6 +23,7 @@ import (
 //	Jobs is deleted ("clean-up")            they start
 //	Jobs is deleted, but may have moved     they wait, because one of them might create a duplicate
 //	the same, and an export changes         they start, because the importers must get the new value
+//	Jobs is held after a rollback           they start, unless one that has changes imports a value of Jobs
 
 // IsHeldUpBy reports whether later stacks must wait until this item is done. They need not wait for clean-up. In a
 // rollback, or if importing stacks must be updated, they do not wait for any delete, because waiting would leave the
@@ -49,6 +56,9 @@ func (c *Change) hasFollowers() bool {
 
 // WouldHoldUp predicts whether later stacks would have to wait after an unattended run of the approved items of part.
 func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
+	if c.LeavesOnlyUnusedHolds(approved) {
+		return false
+	}
 	if len(approved.Ready) == 0 && c.RestoresOutputs() { // The stack runs without any approval.
 		return part.Any(func(it *plan.Item) bool { return IsChange(it) && c.IsHeldUpBy(it) })
 	}
@@ -56,6 +66,47 @@ func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
 		return !c.MayBePassed(part)
 	}
 	return slices.ContainsFunc(approved.LeftOut, c.IsHeldUpBy)
+}
+
+// LeavesOnlyUnusedHolds reports whether later stacks could only be waiting for changes that a rollback holds, and need none
+// of them. A stack that the rejected release never reached must wait, because nothing else holds its part of that release.
+func (c *Change) LeavesOnlyUnusedHolds(approved plan.Selection) bool {
+	holds := c.Plan.HoldsOn(approved.LeftOut)
+	isOtherObstacle := func(it *plan.Item) bool { return !it.IsHeld() && c.IsHeldUpBy(it) }
+	if c.PlanSet == nil || len(holds) == 0 || slices.ContainsFunc(approved.LeftOut, isOtherObstacle) {
+		return false
+	}
+	own := c.PlanSet.StepOf(state.Use{By: c.Plan.Stack})
+	left := slices.AppendSeq(slices.Clone(approved.LeftOut), maps.Keys(approved.Waits))
+	return !slices.ContainsFunc(lists.Without(c.PlanSet.Steps, own), func(other *Step) bool {
+		if other.Change == nil {
+			return true
+		}
+		neverHad := func(h plan.Hold) bool { return h.Rejected == nil || !other.Change.hasHad(h.Rejected) }
+		return other.changes() && (slices.ContainsFunc(holds, neverHad) || other.mayNeed(own, left))
+	})
+}
+
+// mayNeed reports whether a step may rely on some items of an earlier step. A dependency that no import explains, such as
+// the CDK's addDependency, may be on any of them.
+func (s *Step) mayNeed(earlier *Step, items []*plan.Item) bool {
+	imports := lists.Filter(s.Change.Plan.Basis.Answers, func(a resource.Answered) bool { return a.From == earlier.Name })
+	if len(imports) == 0 {
+		return slices.Contains(s.After, earlier)
+	}
+	deployed := plan.LastWithOutputs(earlier.Change.runs)
+	if deployed == nil || deployed.OutputSources == nil {
+		return true
+	}
+	isAmongItems := func(source record.Ref) bool {
+		return slices.ContainsFunc(items, func(it *plan.Item) bool { return it.ID == source.ID })
+	}
+	return slices.ContainsFunc(imports, func(a resource.Answered) bool {
+		use := state.Use{Lookup: a.Lookup}
+		output, exists := use.In(deployed.Outputs)
+		staysEqual := a.IsFromStack() && exists && value.Equal(output.Value, a.Value)
+		return !staysEqual || slices.ContainsFunc(deployed.OutputSources[output.Name], isAmongItems)
+	})
 }
 
 // BlocksOthers reports whether part has a blocked item that later stacks must wait for, regardless of approvals.

@@ -127,8 +127,23 @@ func (r *StackRun) state() prepare.StepState {
 		return prepare.StepPutBack
 	case r.Succeeded(), r.mayBePassed:
 		return prepare.StepSucceeded
+	case r.leavesOnlyUnusedHolds():
+		return prepare.StepHeld
 	}
 	return prepare.StepFailed
+}
+
+// leavesOnlyUnusedHolds reports whether the stack has done all that a hold allows, and no other stack needs the rest.
+func (r *StackRun) leavesOnlyUnusedHolds() bool {
+	if r.Part == nil {
+		return false
+	}
+	approved := r.Part.Plan.Approve(plan.GrantsOf(r.Part.approvals).Covers, plan.NoneChosen)
+	isUndone := func(result deploy.ItemResult) bool {
+		return !result.Result.Succeeded() && slices.Contains(approved.Ready, r.Part.Plan.Item(result.ID, result.Gen))
+	}
+	hasRunRest := r.Result != nil && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
+	return (r.LeftOut() || hasRunRest) && r.Step.Change.LeavesOnlyUnusedHolds(approved)
 }
 
 // isPending reports whether the stack must run for the release to be complete. It is false if the user chose to skip the
@@ -182,7 +197,7 @@ func (r *StackRun) whyStoppedBeforeRun() error {
 	_, isStale := errors.AsType[planner.StaleImportError](r.Err)
 	_, isOvertaken := errors.AsType[idleOvertakenError](r.Err)
 	switch {
-	case !concernsStatus, r.hasRun(), r.state() != prepare.StepFailed:
+	case !concernsStatus, r.hasRun(), r.Outdated, r.state() == prepare.StepSucceeded:
 		return nil
 	case r.LeftOut(), isStale, isOvertaken:
 		return r.Err
