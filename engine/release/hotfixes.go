@@ -67,6 +67,12 @@ func HotfixesAfter(v record.View, runs []record.Execution, target int, id string
 	return found, nil
 }
 
+// isHotfix reports whether a deploy was meant to leave out a part of its stack, and has finished the rest.
+func (l *deployLog) isHotfix(run *record.Execution) bool {
+	own := l.attemptOf[run.ID]
+	return own != nil && own.isPartialByChoice() && run.IsFinishedPart()
+}
+
 // ReadLayers returns the layers of a stack after runs[at]. A run that did not store what it left out, because it was
 // killed or is from an earlier version, has applied what it sent without a problem.
 func ReadLayers(v record.View, runs []record.Execution, at int) (record.Layers, error) {

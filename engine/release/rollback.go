@@ -231,6 +231,7 @@ func deploysInEffect(runs []record.Execution) (deploys []*record.Execution) {
 }
 
 // deploysAfter returns the deploys in effect that have changed a stack since the last run of some attempts, the newest first.
+// It omits the hotfixes that followed all attempts, because a rollback keeps those (hotfixes.go).
 func (l *deployLog) deploysAfter(attempts []*attempt, stack record.StackID) []*record.Execution {
 	runs := l.runs[stack]
 	laterIndexes := map[string]int{}
@@ -239,7 +240,8 @@ func (l *deployLog) deploysAfter(attempts []*attempt, stack record.StackID) []*r
 	}
 	return lists.Filter(deploysInEffect(runs), func(e *record.Execution) bool {
 		at, isLater := laterIndexes[e.ID]
-		if !isLater {
+		isKeptHotfix := isLater && l.isHotfix(e) && isAfterAll(e, attempts)
+		if !isLater || isKeptHotfix {
 			return false
 		}
 		previous := record.LastWithParameters(runs[:at])

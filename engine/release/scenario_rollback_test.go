@@ -35,6 +35,9 @@ func TestAReleaseIsNotRolledBackUnderADeployThatReliesOnIt(t *testing.T) {
 	when("the same templates change nothing", "db2", deploy("db3", source("db2"), nothingDone))
 	when("the same templates change something", superseded, deploy("db3", source("db2")))
 	when("the same templates fail", superseded, deploy("db3", source("db2"), nothingDone, failed))
+	onlyTable := func(e *record.Execution) { e.Only = []string{"Table"} }
+	when("a hotfix follows", "db2", deploy("db3", onlyTable))
+	when("that hotfix fails", superseded, deploy("db3", onlyTable, failed))
 	when("a move was refused", "db2", deploy("db3", verb(record.VerbMove), refused))
 	when("the other stack was refused", "db2", deploy("web2", refused))
 	when("the target has no templates", string(words.ReleaseLacksTemplates), changing("db1", source("")))
