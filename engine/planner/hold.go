@@ -85,7 +85,7 @@ func (m *maker) holdsOfRollbacks(ctx context.Context, p *plan.Plan) (holds []pla
 		// After a revert, a resource may still have other merges' code, or an image that is built for each commit. But a
 		// hotfix's commit may already have had the edits that its deploy left out, and that the release then sent.
 		if len(held) > 0 && r.Span != nil && m.opts.Lineage.HasReverted(ctx, r.Span.To, r.Span.From) {
-			held = lists.Filter(held, func(id string) bool { return slices.Contains(r.Span.To.Unapplied, id) })
+			held = lists.Filter(held, r.Span.To.MayHaveLeftOut)
 		}
 		stands := r.EndedBy == nil && (r.Rejected.Stack == m.stack || len(held) > 0)
 		isOldJob := r.EndedBy != nil && len(held) > 0 && m.opts.Lineage.IsBetween(ctx, r.Rejected, r.EndedBy)
