@@ -1,6 +1,6 @@
 package words
 
-const revertRelease = "Revert all its commits. If the bad one is fixed or reverted, "
+const revertRelease = "Revert the held changes. If the bad one is fixed or reverted, "
 
 // The hold after a rollback.
 var (

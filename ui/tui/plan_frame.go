@@ -166,7 +166,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	case it.IsHeld():
 		d.Lead = slices.Concat(d.Lead, widget.Text{
 			line(warn(s.names.In(s.plan.HoldsOn([]*plan.Item{it})[0].Message().String()))),
-			line(plain("Revert all its commits. If the bad one is fixed or reverted, press space.")),
+			line(plain("Revert the held changes. If the bad one is fixed or reverted, press space.")),
 		})
 	case it.OverwritesDeploy():
 		d.Lead = slices.Concat(d.Lead, widget.Text{line(plain("To overwrite it anyway, press space."))})
