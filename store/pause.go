@@ -41,7 +41,7 @@ func (p pace) after(now time.Time, enough bool) pace {
 }
 
 // awaitTurn lets one process at a time read a large store that is being written. Many at once would take the writer's CPU.
-// The turn lasts until the file is closed. It returns nil when the writer is idle, and after wait, in case a reader is suspended.
+// The turn lasts until endTurn. It returns nil when the writer is idle, and after wait, in case a reader is suspended.
 func awaitTurn(ctx context.Context, dir string, wait time.Duration) *os.File {
 	f, err := os.Open(dir)
 	if err != nil {
@@ -54,6 +54,15 @@ func awaitTurn(ctx context.Context, dir string, wait time.Duration) *os.File {
 		}
 	}
 	return f
+}
+
+// endTurn ends a turn, which may be nil. Closing would not be enough while a child process, such as git, is starting,
+// because the child shares the file until then.
+func endTurn(turn *os.File) {
+	if turn != nil {
+		_ = unix.Flock(int(turn.Fd()), unix.LOCK_UN) // this fails only for a closed file
+		turn.Close()
+	}
 }
 
 const (

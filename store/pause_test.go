@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -39,8 +40,13 @@ func TestReadersOfALargeBusyStoreTakeTurns(t *testing.T) {
 	if first == nil || awaitTurn(t.Context(), dir, time.Millisecond) != nil {
 		t.Fatal("want exactly one turn")
 	}
-	time.AfterFunc(firstPause, func() { first.Close() })
-	second := awaitTurn(t.Context(), dir, time.Hour)
+	ofChild, err := syscall.Dup(int(first.Fd())) // as while git starts
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer syscall.Close(ofChild)
+	time.AfterFunc(firstPause, func() { endTurn(first) })
+	second := awaitTurn(t.Context(), dir, time.Minute)
 	if second == nil {
 		t.Fatal("the turn was not passed on")
 	}

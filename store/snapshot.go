@@ -33,7 +33,7 @@ func (s *Store) readSnapshot(ctx context.Context, f func(*view) error) error {
 	hasWritten := func() bool { return s.live.highestTxID() != 0 }
 	if largeAndBusy(s.dir) && !hasWritten() && s.queued.CompareAndSwap(false, true) {
 		defer s.queued.Store(false)
-		defer awaitTurn(ctx, s.dir, readerWaits*s.opts.LockWait).Close()
+		defer endTurn(awaitTurn(ctx, s.dir, readerWaits*s.opts.LockWait))
 	}
 	snap, err := s.acquireSnapshot(ctx)
 	if err != nil {
