@@ -3,6 +3,7 @@ package deploy
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -37,14 +38,21 @@ func readEarlierWork(ctx context.Context, st record.Store, lock record.Lock) (wo
 
 // withheld returns the resources that may only have been moved, and that the deploy has no approval to remove. That
 // includes resources of other stacks for which the deploy has a new counterpart. Once the counterpart exists, nothing
-// else would tell the next run that a move is suspected (S25).
+// else would tell the next run that a move is suspected (S25). A deploy whose --only selects neither end of a move leaves
+// the question to the next plan, which also sees whether the function of a seemingly renamed version changes.
 func (r *Request) withheld() (addresses []record.Address) {
 	if r.Plan.Verb != plan.VerbDeploy {
 		return nil
 	}
 	grants := plan.GrantsOf(r.Approvals)
+	find := r.part().Finder()
+	selectsTarget := func(s plan.Suggestion) bool { return find(s.Move.To.ID, 0) != nil }
 	for i := range r.Plan.Items {
 		it := &r.Plan.Items[i]
+		isUnaffected := !it.MayHaveMoved && find(it.ID, it.Gen) == nil && !slices.ContainsFunc(it.LooksMoved, selectsTarget)
+		if isUnaffected {
+			continue
+		}
 		if it.IsSuspectedMove() && !(it.CanRun() && grants.Covers(it)) {
 			addresses = append(addresses, record.Address{Stack: r.Plan.Stack.Name, ID: it.ID})
 		}
