@@ -56,18 +56,18 @@ func (m *month) view() view {
 	return v
 }
 
-func (m *month) servedBy(state awssim.State, pointer *awssim.Resource) map[string]any {
+func (tm *team) servedBy(state awssim.State, pointer *awssim.Resource) map[string]any {
 	served := state.ServedBy(pointer)
 	if served == nil {
-		m.Fatalf("%s serves nothing", pointer.ID)
+		tm.Fatalf("%s serves nothing", pointer.ID)
 	}
 	return served.Frozen
 }
 
-func (m *month) convert(from, into any) {
+func (tm *team) convert(from, into any) {
 	text, err := json.Marshal(from)
-	m.must(err)
-	m.must(json.Unmarshal(text, into))
+	tm.must(err)
+	tm.must(json.Unmarshal(text, into))
 }
 
 // checkNothingInUseIsGone holds after every command.

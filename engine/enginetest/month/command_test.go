@@ -4,15 +4,18 @@ package month
 
 import (
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
 
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/model/record"
 	"reclaim/providers/awssim"
 	"reclaim/ui/cli"
 )
@@ -67,17 +70,46 @@ func (r reply) suggestion() []string {
 		for _, text := range o.Next {
 			losesTable := strings.Contains(o.Loses[text], "Orders") || strings.Contains(o.Loses[text], "Coupons")
 			if !losesTable {
-				line, _, _ := strings.Cut(text, " #")
-				return strings.Fields(strings.ReplaceAll(line, "'", ""))[1:]
+				return argumentsOf(text)
 			}
 		}
 	}
 	return nil
 }
 
-// run runs a command as a process of its own would, approves it with --yes, and lets the cloud come to rest.
-func (m *month) run(hit mishap, args ...string) reply {
-	m.Helper()
+// suggestionWith returns the first command that has a word, among the suggestions and in the errors, or nil.
+func (r reply) suggestionWith(word string) []string {
+	var lines []string
+	for _, o := range r.outcomes {
+		lines = append(lines, o.Next...)
+	}
+	for _, problem := range r.Problems {
+		lines = append(lines, commandInText.FindAllString(problem.Message, -1)...)
+	}
+	for _, line := range lines {
+		if args := argumentsOf(line); slices.Contains(args, word) {
+			return args
+		}
+	}
+	return nil
+}
+
+var commandInText = regexp.MustCompile(`reclaim [a-z]+ .*`)
+
+func argumentsOf(suggestion string) []string {
+	line, _, _ := strings.Cut(suggestion, " #")
+	return strings.Fields(strings.ReplaceAll(line, "'", ""))[1:]
+}
+
+// A machine runs commands in a folder. Number 0 has a local store, and each other one a copy of the team's store.
+type machine struct {
+	number int
+	folder string
+}
+
+// runOn runs a command as a process of its own would, approves it with --yes, and lets the cloud come to rest.
+func (tm *team) runOn(at machine, hit mishap, args ...string) reply {
+	tm.Helper()
 	isChanging := !slices.Contains([]string{"plan", "status", "show"}, args[0])
 	if isChanging && !slices.Contains(args, "--yes") {
 		args = append(slices.Clip(args), "--yes")
@@ -86,40 +118,48 @@ func (m *month) run(hit mishap, args ...string) reply {
 		args = append(slices.Clip(args), "--scope", "123456789012/eu-west-1")
 	}
 	r := reply{isKilled: true}
-	if printed := m.print(hit, append(slices.Clip(args), "--json")); printed != "" {
+	if printed := tm.print(at, hit, append(slices.Clip(args), "--json")); printed != "" {
 		r.isKilled = false
-		m.must(json.Unmarshal([]byte(printed), &r))
-		r.outcomes = m.outcomesOf(r)
+		tm.must(json.Unmarshal([]byte(printed), &r))
+		r.outcomes = tm.outcomesOf(r)
 	}
-	m.Logf("$ reclaim %s: exit %d, killed %t %v", strings.ReplaceAll(strings.Join(args, " "), m.dir+"/", ""), r.Exit, r.isKilled, r.Problems)
+	tm.Logf("$ reclaim %s: exit %d, killed %t %v", strings.ReplaceAll(strings.Join(args, " "), tm.dir+"/", ""), r.Exit, r.isKilled, r.Problems)
 	time.Sleep(time.Hour)
-	m.checkNothingInUseIsGone()
 	return r
 }
 
-func (m *month) outcomesOf(r reply) (all []outcome) {
+func (tm *team) outcomesOf(r reply) (all []outcome) {
 	if strings.HasPrefix(string(r.Result), "[") { // That is the result of status.
-		m.must(json.Unmarshal(r.Result, &all))
+		tm.must(json.Unmarshal(r.Result, &all))
 		return all
 	}
+	if r.Result == nil { // The command was refused.
+		return nil
+	}
 	own := outcome{stack: r.Stack}
-	m.must(json.Unmarshal(r.Result, &own))
+	tm.must(json.Unmarshal(r.Result, &own))
 	all = append(all, own)
 	for _, stack := range own.Stacks {
-		all = append(all, m.outcomesOf(stack)...)
+		all = append(all, tm.outcomesOf(stack)...)
 	}
 	return all
 }
 
 // print returns a command's stdout, or "" if it is killed.
-func (m *month) print(hit mishap, args []string) string {
+func (tm *team) print(at machine, hit mishap, args []string) string {
 	var occasions atomic.Int64
 	life, ctx := rig.NewLife(func() bool { return occasions.Add(1) == hit.killAt })
 	defer life.End()
-	defer m.cloud.ClearFaults()
-	a := rig.NewApp(m.dir, &connection{cloud: m.cloud, life: life, denyAt: hit.denyAt})
-	life.Bind(&a.Env)
+	defer tm.cloud.ClearFaults()
+	a := rig.NewApp(at.folder, &connection{cloud: tm.cloud, life: life, denyAt: hit.denyAt})
 	variables := map[string]string{"RECLAIM_STORE": a.StorePath, "AWS_REGION": "eu-west-1"}
+	if at.number > 0 {
+		rig.JoinTeam(a, tm.dir, at.number)
+		variables["RECLAIM_STORE"] = a.StorePath
+		a.MachineID = func() string { return fmt.Sprintf("%016x", at.number) }
+		a.Owner = func() record.Owner { return record.Owner{User: "ann", Host: fmt.Sprint("host", at.number), PID: 4821} }
+	}
+	life.Bind(&a.Env)
 	a.Getenv = func(name string) string { return variables[name] }
 	var out strings.Builder
 	program := cli.App{Env: a.Env, Stdin: strings.NewReader(""), Stdout: &out, Stderr: io.Discard,

@@ -2,6 +2,8 @@
 // drift, publishing and pins, readers in other stacks, retained data, saved plans, kills and rollbacks. The package
 // contains only tests. Run more months with go test -tags long -months 200, and see their commands with -v.
 //
+// # One stage
+//
 // The stack data has a queue, a table, and sometimes a retained second table. The stack api has a function behind an
 // alias, a worker and a REST API. It reads the queue's URL from an output or an SSM parameter, or has it as a literal.
 //
@@ -11,4 +13,14 @@
 //   - After exit code 0, callers get the template's values, unless a caveat names a pinned version. Hotfixes stay.
 //   - After a rollback, callers get the release before. The revert needs no approval, and neither does the next release.
 //   - The suggestions end, and an ordinary release needs none.
+//
+// # Two stages
+//
+// A CDK app has the stages Dev and Prod, a git repository and a team store. The team deploys hotfixes with --only, rolls
+// bad releases back in one stage or both, merges other work, and then reverts or fixes. A laptop without a checkout
+// finishes the jobs that are killed. The team passes only --yes, has no allow:, and runs the suggested commands. It checks:
+//
+//   - After every command, Prod has each hotfix, no stage has a rejected value, and a stage that was not named is unchanged.
+//   - During a hold, hotfixes deploy, and so do the merges that use nothing of what is held.
+//   - An ordinary release and a whole revert need one command, and a fix or a partial revert needs two.
 package month

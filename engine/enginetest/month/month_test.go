@@ -3,36 +3,24 @@
 package month
 
 import (
-	"flag"
 	"fmt"
-	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
-	"reclaim/engine/enginetest/rig"
 	"reclaim/providers/awssim"
 )
-
-var months = flag.Uint64("months", 12, "how many months to play")
 
 const (
 	releasesInMonth = 10
 	mostCommands    = 7 // for one release
 )
 
-func TestMain(m *testing.M) { rig.Main(m) }
-
-// A month is one team's app, store and cloud.
+// A month is one team's app with one stage and a local store.
 type month struct {
-	*testing.T
-	random *rand.Rand
-	dir    string
-	cloud  *awssim.Server
+	*team
 
 	source       source
 	edits        int               // numbers the values, so that no edit repeats one
@@ -42,38 +30,24 @@ type month struct {
 }
 
 func TestATeamsMonth(t *testing.T) {
-	for seed := range *months {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			t.Parallel()
-			dir := t.TempDir()
-			synctest.Test(t, func(t *testing.T) {
-				m := &month{T: t, random: rand.New(rand.NewPCG(seed, 0)), dir: dir, codeHashes: map[int]string{}, workerMemory: 128}
-				cloud, err := awssim.New(awssim.Config{ID: "sim-month"})
-				m.must(err)
-				m.cloud = cloud
-				defer time.Sleep(time.Hour) // Every timer runs out.
-				defer cloud.Close()
-				m.source = source{
-					reference:  reference(seed % uint64(references)),
-					versioning: versioning(seed / uint64(references) % uint64(versionings)),
-					hasCoupons: true,
-				}
-				m.play()
-			})
-		})
-	}
+	playMonths(t, func(tm *team, seed uint64) {
+		m := &month{team: tm, codeHashes: map[int]string{}, workerMemory: 128}
+		m.source = source{
+			reference:  reference(seed % uint64(references)),
+			versioning: versioning(seed / uint64(references) % uint64(versionings)),
+			hasCoupons: true,
+		}
+		m.play()
+	})
 }
 
-func (m *month) must(err error) {
+// run runs a command in the app's folder, and checks what must hold after every command.
+func (m *month) run(hit mishap, args ...string) reply {
 	m.Helper()
-	if err != nil {
-		m.Fatal(err)
-	}
+	r := m.runOn(machine{folder: m.dir}, hit, args...)
+	m.checkNothingInUseIsGone()
+	return r
 }
-
-func (m *month) oneIn(n int) bool { return m.random.IntN(n) == 0 }
-
-func (m *month) path(name string) string { return filepath.Join(m.dir, name) }
 
 func (m *month) commit() {
 	m.Logf("commit %+v", m.source)

@@ -1,0 +1,130 @@
+//go:build long
+
+package month
+
+import (
+	"fmt"
+	"path"
+	"strconv"
+	"strings"
+)
+
+// A part is a resource of the staged app. It has one property that the team edits.
+type part string
+
+const (
+	jobs   part = "Jobs"   // a queue of the stack Data, which Shop and Worker import
+	mail   part = "Mail"   // a queue of Data that nothing uses
+	shop   part = "Shop"   // a function of the stack Api, which callers reach through an alias
+	worker part = "Worker" // a function of Api
+	hook   part = "Hook"   // a function of Api that uses nothing of Data
+	news   part = "News"   // a topic of Api, which is absent while its value is 0
+)
+
+var (
+	lastingParts = []part{jobs, mail, shop, worker, hook}
+	allParts     = []part{jobs, mail, shop, worker, hook, news}
+	bothStages   = []string{"Dev", "Prod"}
+)
+
+func (p part) stack() string {
+	if p == jobs || p == mail {
+		return "Data"
+	}
+	return "Api"
+}
+
+// values are what a commit declares, or what a stage serves. Each edit has a higher value than all before it.
+type values map[part]int
+
+// differences returns the parts in which two sets of values differ.
+func (v values) differences(other values) (parts []part) {
+	for _, p := range allParts {
+		if v[p] != other[p] {
+			parts = append(parts, p)
+		}
+	}
+	return parts
+}
+
+// assembly returns the files that the CDK would write for both stages.
+func (v values) assembly() map[string]string {
+	files := map[string]string{}
+	var stages []string
+	for _, stage := range bothStages {
+		folder := "assembly-" + stage
+		stages = append(stages, fmt.Sprintf(
+			`%[1]q: {"type": "cdk:cloud-assembly", "properties": {"directoryName": %[1]q, "displayName": %[2]q}}`, folder, stage))
+		files[folder+"/manifest.json"] = strings.ReplaceAll(stageManifest, "STAGE", stage)
+		files[folder+"/Data.json"] = strings.ReplaceAll(v.data(), "STAGE", stage)
+		files[folder+"/Api.json"] = strings.ReplaceAll(v.api(), "STAGE", stage)
+	}
+	files["manifest.json"] = `{"artifacts": {` + strings.Join(stages, ", ") + "}}"
+	return files
+}
+
+const stageManifest = `{"artifacts": {
+  "STAGEData": {"type": "aws:cloudformation:stack", "displayName": "STAGE/Data",
+    "properties": {"templateFile": "Data.json", "stackName": "STAGE-Data"}},
+  "STAGEApi": {"type": "aws:cloudformation:stack", "displayName": "STAGE/Api", "dependencies": ["STAGEData"],
+    "properties": {"templateFile": "Api.json", "stackName": "STAGE-Api"}}}}`
+
+func (v values) data() string {
+	return fmt.Sprintf(`{"Resources": {
+  "Jobs": {"Type": "AWS::SQS::Queue", "Properties": {"QueueName": "STAGE-Jobs", "DelaySeconds": %d}},
+  "Mail": {"Type": "AWS::SQS::Queue", "Properties": {"QueueName": "STAGE-Mail", "DelaySeconds": %d}}},
+"Outputs": {"Jobs": {"Value": {"Ref": "Jobs"}, "Export": {"Name": "STAGE-jobs"}}}}`, v[jobs], v[mail])
+}
+
+func (v values) api() string {
+	function := func(p part, queue string) string {
+		return fmt.Sprintf(`%[1]q: {"Type": "AWS::Lambda::Function", "Properties": {"FunctionName": "STAGE-%[1]s",
+    "Role": {"Fn::GetAtt": ["Role", "Arn"]}, "Runtime": "python3.13", "Handler": "index.run", "Code": {"ZipFile": "run = %[2]d"},
+    "Environment": {"Variables": {"VALUE": "%[2]d", "QUEUE": %[3]s}}}}`, p, v[p], queue)
+	}
+	const imported = `{"Fn::ImportValue": "STAGE-jobs"}`
+	resources := []string{function(shop, imported), function(worker, imported), function(hook, `"none"`),
+		`"Role": {"Type": "AWS::IAM::Role", "Properties": {"AssumeRolePolicyDocument": {"Version": "2012-10-17",
+    "Statement": [{"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}]}}}`,
+		fmt.Sprintf(`"ShopCurrentVersion%032[1]x": {"Type": "AWS::Lambda::Version", "Properties": {"FunctionName": {"Ref": "Shop"}}},
+  "Live": {"Type": "AWS::Lambda::Alias", "Properties": {"Name": "live", "FunctionName": {"Ref": "Shop"},
+    "FunctionVersion": {"Fn::GetAtt": ["ShopCurrentVersion%032[1]x", "Version"]}}}`, v[shop])}
+	if v[news] > 0 {
+		resources = append(resources,
+			fmt.Sprintf(`"News": {"Type": "AWS::SNS::Topic", "Properties": {"TopicName": "STAGE-News", "DisplayName": "%d"}}`, v[news]))
+	}
+	return `{"Resources": {` + strings.Join(resources, ",\n  ") + "}}"
+}
+
+// served reads a stage's values from the cloud. For Shop, that is what its alias serves.
+func (tm *team) served(stage string) values {
+	state := tm.cloud.State()
+	found := values{}
+	note := func(name string, text any) {
+		if p, isOfStage := strings.CutPrefix(name, stage+"-"); isOfStage {
+			n, err := strconv.Atoi(fmt.Sprint(text))
+			tm.must(err)
+			found[part(p)] = n
+		}
+	}
+	valueOf := func(function any) string {
+		var c configuration
+		tm.convert(function, &c)
+		return c.Environment.Variables["VALUE"]
+	}
+	for _, f := range state.Functions {
+		note(f.Name, valueOf(f.FunctionConfig))
+	}
+	for _, r := range state.Resources {
+		switch {
+		case !r.GoneAt.IsZero():
+		case r.Type == "AWS::SQS::Queue":
+			note(path.Base(r.ID), r.Model["DelaySeconds"])
+		case r.Type == "AWS::SNS::Topic":
+			note(fmt.Sprint(r.Model["TopicName"]), r.Model["DisplayName"])
+		case r.Type == "AWS::Lambda::Alias" && strings.Contains(r.ID, stage+"-Shop"):
+			note(stage+"-Shop", valueOf(tm.servedBy(state, r)["configuration"]))
+		}
+	}
+	return found
+}

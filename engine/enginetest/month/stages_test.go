@@ -1,0 +1,312 @@
+//go:build long
+
+package month
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/lists"
+)
+
+const episodesInMonth = 3
+
+// A stagedMonth is one team's CDK app with two stages, a git repository and a team store.
+type stagedMonth struct {
+	*team
+	pipeline, laptop machine // Only the pipeline has a checkout.
+
+	source   values
+	edits    int
+	hotfixes values            // Prod must never serve anything older
+	rejected map[string]values // by stage: what was rolled back, until it is reverted or approved
+}
+
+func TestAMonthWithIncidentsInTwoStages(t *testing.T) {
+	playMonths(t, func(tm *team, _ uint64) {
+		m := &stagedMonth{team: tm, source: values{}, hotfixes: values{}}
+		m.pipeline = machine{number: 1, folder: m.path("checkout")}
+		m.laptop = machine{number: 2, folder: m.path("laptop")}
+		m.must(os.Mkdir(m.pipeline.folder, 0o700))
+		m.must(os.Mkdir(m.laptop.folder, 0o700))
+		m.must(rig.InitTeamStore(m.dir))
+		m.git("init", "--initial-branch", "main")
+		m.merge(lastingParts...)
+		m.release()
+		for range episodesInMonth {
+			m.playEpisode()
+		}
+	})
+}
+
+// playEpisode begins and ends with both stages at the newest commit.
+func (m *stagedMonth) playEpisode() {
+	if m.oneIn(2) {
+		if m.oneIn(2) {
+			m.merge(m.pick(lastingParts)) // The hotfix must leave this out.
+		}
+		m.hotfix()
+	}
+	switch m.random.IntN(4) {
+	case 0:
+		m.merge(m.pick(lastingParts), m.pick(lastingParts))
+		m.release()
+	case 1:
+		m.merge(m.pick(lastingParts), m.pick(lastingParts), m.pick(lastingParts))
+		m.killAndFinish(bothStages)
+		m.release()
+	default:
+		m.playIncident()
+	}
+}
+
+func (m *stagedMonth) pick(parts []part) part { return parts[m.random.IntN(len(parts))] }
+
+func (m *stagedMonth) git(args ...string) {
+	time.Sleep(time.Minute)
+	testtool.GitAt(m, time.Now(), m.pipeline.folder, args...)
+}
+
+// merge commits new values for some parts.
+func (m *stagedMonth) merge(parts ...part) {
+	for _, p := range parts {
+		m.edits++
+		m.source[p] = m.edits
+	}
+	m.commit()
+}
+
+func (m *stagedMonth) commit() {
+	m.Logf("commit %v", m.source)
+	for name, text := range m.source.assembly() {
+		file := filepath.Join(m.app(), name)
+		m.must(os.MkdirAll(filepath.Dir(file), 0o700))
+		m.must(os.WriteFile(file, []byte(text), 0o600))
+	}
+	m.git("add", "--all")
+	m.git("commit", "--allow-empty", "--message", "edit")
+}
+
+func (m *stagedMonth) app() string { return filepath.Join(m.pipeline.folder, "out") }
+
+// run runs a command that may change some stages, and checks what must hold after every command.
+func (m *stagedMonth) run(at machine, stages []string, hit mishap, args ...string) reply {
+	m.Helper()
+	before := m.servedByStage()
+	r := m.runOn(at, hit, args...)
+	for stage, now := range m.servedByStage() {
+		if !slices.Contains(stages, stage) && !maps.Equal(now, before[stage]) {
+			m.Fatalf("a command for %s has changed %s from %v to %v", stages, stage, before[stage], now)
+		}
+		for p, bad := range m.rejected[stage] {
+			if now[p] == bad {
+				m.Fatalf("%s has the rejected value %d in %s", stage, bad, p)
+			}
+		}
+	}
+	for p, fixed := range m.hotfixes {
+		if now := m.served("Prod")[p]; now < fixed {
+			m.Fatalf("Prod has lost the hotfix %d in %s, and serves %d", fixed, p, now)
+		}
+	}
+	return r
+}
+
+func (m *stagedMonth) servedByStage() map[string]values {
+	return map[string]values{"Dev": m.served("Dev"), "Prod": m.served("Prod")}
+}
+
+func (m *stagedMonth) deploy(stages []string, hit mishap, flags ...string) reply {
+	m.Helper()
+	return m.run(m.pipeline, stages, hit, slices.Concat([]string{"deploy", m.app()}, stages, flags)...)
+}
+
+func (m *stagedMonth) wantExit(r reply, want int) {
+	m.Helper()
+	if r.Exit != want {
+		m.Fatalf("the exit code is %d, want %d: %s", r.Exit, want, r.Result)
+	}
+}
+
+func (m *stagedMonth) wantServed(stage string, want values) {
+	m.Helper()
+	if got := m.served(stage); len(got.differences(want)) > 0 {
+		m.Fatalf("%s serves %v, want %v", stage, got, want)
+	}
+}
+
+// commands returns the stages of each command of a release: both at once, or Dev and then Prod.
+func (m *stagedMonth) commands() [][]string {
+	if m.oneIn(2) {
+		return [][]string{bothStages}
+	}
+	return [][]string{{"Dev"}, {"Prod"}}
+}
+
+// release deploys the newest commit to both stages. It must need nothing but --yes.
+func (m *stagedMonth) release() {
+	m.Helper()
+	for _, stages := range m.commands() {
+		m.wantExit(m.deploy(stages, mishap{}), 0)
+	}
+	m.wantServed("Dev", m.source)
+	m.wantServed("Prod", m.source)
+}
+
+// hotfix deploys one function to Prod with --only, whatever else is merged or held. That function has no other new edit.
+func (m *stagedMonth) hotfix() {
+	served := m.servedByStage()
+	isSettled := func(p part) bool { return served["Dev"][p] == m.source[p] && served["Prod"][p] == m.source[p] }
+	candidates := lists.Filter([]part{shop, worker, hook}, func(p part) bool { return isSettled(p) && !m.isRejected(p) })
+	if len(candidates) == 0 {
+		return
+	}
+	p := m.pick(candidates)
+	m.merge(p)
+	m.wantExit(m.deploy([]string{"Prod"}, mishap{}, "--only", string(p)), 0)
+	served["Prod"][p] = m.source[p]
+	m.wantServed("Prod", served["Prod"])
+	m.hotfixes[p] = m.source[p]
+}
+
+// killAndFinish kills a job, whose checkout then disappears. The laptop runs each finish that status suggests. Unless
+// something is held, a stage then has all of the release, or none of it.
+func (m *stagedMonth) killAndFinish(stages []string) {
+	before := m.servedByStage()
+	if r := m.deploy(stages, mishap{killAt: 1 + m.random.Int64N(16)}); !r.isKilled {
+		return
+	}
+	m.must(os.Rename(m.pipeline.folder, m.path("gone")))
+	if finish := m.run(m.laptop, nil, mishap{}, "status").suggestionWith("--finish"); finish != nil {
+		r := m.run(m.laptop, stages, mishap{}, finish...)
+		if m.rejected == nil {
+			m.wantExit(r, 0)
+		}
+	}
+	m.must(os.Rename(m.path("gone"), m.pipeline.folder))
+	for stage, now := range m.servedByStage() {
+		if m.rejected == nil && !maps.Equal(now, before[stage]) {
+			m.wantServed(stage, m.source)
+		}
+	}
+}
+
+// playIncident releases a bad commit, and rolls it back in one stage or both. Work goes on until the revert or the fix.
+func (m *stagedMonth) playIncident() {
+	good := maps.Clone(m.source)
+	before := m.servedByStage()
+	bad := lists.Unique([]part{m.pick(lastingParts), m.pick(allParts)})
+	m.merge(bad...)
+	var rolledBack []string
+	if m.oneIn(3) {
+		m.wantExit(m.deploy([]string{"Dev"}, mishap{}), 0)
+		rolledBack = []string{"Dev"}
+	} else {
+		m.release()
+		rolledBack = [][]string{{"Prod"}, {"Prod", "Dev"}}[m.random.IntN(2)]
+	}
+	m.rejected = map[string]values{}
+	for _, stage := range rolledBack {
+		m.rollBack(stage, before[stage])
+	}
+	for range m.random.IntN(4) {
+		m.workOn(rolledBack)
+	}
+	if m.oneIn(2) {
+		for _, p := range bad {
+			m.source[p] = good[p]
+		}
+		m.commit()
+	} else {
+		m.merge(bad...)
+	}
+	m.endIncident()
+}
+
+// rollBack names only the stage, and runs the command that the refusal suggests.
+func (m *stagedMonth) rollBack(stage string, before values) {
+	refusal := m.run(m.laptop, nil, mishap{}, "rollback", stage)
+	next := refusal.suggestionWith("--release")
+	if next == nil {
+		m.Fatalf("no rollback is suggested: %v", refusal.Problems)
+	}
+	m.wantExit(m.run(m.laptop, []string{stage}, mishap{}, next...), 0)
+	m.wantServed(stage, before)
+	m.rejected[stage] = values{}
+	for _, p := range before.differences(m.source) {
+		m.rejected[stage][p] = m.source[p]
+	}
+}
+
+func (m *stagedMonth) isRejected(p part) bool {
+	return m.rejected["Dev"][p] > 0 || m.rejected["Prod"][p] > 0
+}
+
+// workOn plays a hotfix or an unrelated merge while a release is held.
+func (m *stagedMonth) workOn(held []string) {
+	unrelated := lists.Filter(lastingParts, func(p part) bool { return !m.isRejected(p) })
+	if m.oneIn(3) || len(unrelated) == 0 {
+		m.hotfix()
+		return
+	}
+	p := m.pick(unrelated)
+	m.merge(p)
+	stages := [][]string{bothStages, held[:1]}[m.random.IntN(2)]
+	prod := m.served("Prod")
+	if m.oneIn(3) {
+		m.killAndFinish(stages)
+	}
+	m.wantExit(m.deploy(stages, mishap{}), 4)
+	neverHadRelease := !slices.Contains(held, "Prod")
+	if neverHadRelease {
+		m.wantServed("Prod", prod)
+	}
+	usesHeldQueue := p.stack() == "Api" && m.isRejected(jobs)
+	mayWait := usesHeldQueue || (neverHadRelease && len(stages) > 1)
+	if got := m.served(held[0])[p]; got != m.source[p] && !mayWait {
+		m.Fatalf("%s lacks the unrelated edit of %s", held[0], p)
+	}
+}
+
+// endIncident deploys a revert or a fix. Only a command that changes what a rollback has restored needs the suggested approval.
+func (m *stagedMonth) endIncident() {
+	for _, stages := range m.commands() {
+		changesRestored := func(stage string) bool {
+			return slices.ContainsFunc(m.served(stage).differences(m.source), func(p part) bool { return m.rejected[stage][p] > 0 })
+		}
+		needsApproval := slices.ContainsFunc(stages, changesRestored)
+		r := m.deploy(stages, mishap{})
+		for _, stage := range stages {
+			delete(m.rejected, stage)
+		}
+		if needsApproval {
+			m.wantExit(r, 4)
+			r = m.follow(r, stages, "rolled-back")
+		}
+		// A stage that was not rolled back deletes the release's topic only if no other merge has edited its template.
+		if r.Exit == 4 && strings.Contains(string(r.Result), string(news)) && m.source[news] == 0 {
+			r = m.follow(r, stages, "--allow-delete")
+		}
+		m.wantExit(r, 0)
+	}
+	m.rejected = nil
+	m.wantServed("Dev", m.source)
+	m.wantServed("Prod", m.source)
+}
+
+// follow runs the suggested command that has a word.
+func (m *stagedMonth) follow(r reply, stages []string, word string) reply {
+	m.Helper()
+	next := r.suggestionWith(word)
+	if next == nil {
+		m.Fatalf("no command with %s is suggested: %s", word, r.Result)
+	}
+	return m.run(m.pipeline, stages, mishap{}, next...)
+}
