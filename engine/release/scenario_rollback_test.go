@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -55,6 +56,55 @@ func TestAReleaseIsNotRolledBackUnderADeployThatReliesOnIt(t *testing.T) {
 	when("an earlier release stored no request", ofRollback, deploy("web2", failed, noRequest), back)
 	when("the user asked for it later", ofRollback, deploy("web3", failed, rollsBackOnFailure),
 		rollback("web2back", "web3", "web1"))
+}
+
+// S24
+func TestAHotfixJoinsAFailedReleaseOnlyIfItMendsTheFailure(t *testing.T) {
+	when := rule(t, rollbackOf("web3"), deploy("db2"), deploy("web2", failed, func(e *record.Execution) {
+		e.Problems = []record.Problem{{ID: "Api", Result: string(event.Failed)}}
+	}))
+	hotfix := func(id, unapplied string) entry {
+		return deploy("web3", func(e *record.Execution) {
+			e.Only = []string{id}
+			e.Unapplied = []string{unapplied}
+		})
+	}
+	when("it deploys the resource that failed", "web2 db2", hotfix("Api", "Jobs"))
+	when("it deploys another resource", "web3", hotfix("Jobs", "Api"))
+}
+
+// S24
+func TestOnlyAPartialDeployIsAHotfixThatARollbackMustAskAbout(t *testing.T) {
+	update := called("Table", "before")
+	asks := rule(t, func(s *store) bool {
+		return invariant.Must(release.HotfixesAfter(s, s.of(db), 0, "db2")).Contested["Table"] != nil
+	}, deploy("db2"), update)
+	asks("a hotfix has edited the release's table", true, deploy("db3", onlyTable), update)
+	asks("a partial rollback has restored that table", false, rollback("db3", "db2", "db1", onlyTable), update)
+}
+
+// S24
+func TestARunOfOneStageNamesTheSameReleaseInAnother(t *testing.T) {
+	inStage := func(stage string) option {
+		return func(e *record.Execution) {
+			e.Template = "cdk.out/assembly-" + stage + "/template.json"
+			e.Basis.CDK.Stack = e.Stack.Name
+		}
+	}
+	dev, prod := inStage("Dev"), inStage("Prod")
+	inProd := func(run string) func(string, string, ...entry) {
+		return rule(t, func(s *store) string {
+			found, _ := release.RunInStage(s, nil, db, run, "Prod")
+			return idOf(found)
+		}, changing("web1", prod), deploy("db2", dev))
+	}
+	when := inProd("db2")
+	when("the command has run the stage", "web2", deploy("web2", prod), deploy("web3", prod))
+	when("only a later command has", "", deploy("web3", prod))
+	when("the stage has rolled itself back", "web2", deploy("web2", prod, failed, rollsBackOnFailure),
+		rollback("web2back", "web2", "web1", prod))
+	inProd("db2back")("an automatic rollback is named", "web2", deploy("web2", prod), changing("db2", failed, rollsBackOnFailure),
+		rollback("db2back", "db2", "db1", dev))
 }
 
 // S24

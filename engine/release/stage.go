@@ -1,6 +1,7 @@
 package release
 
 import (
+	"cmp"
 	"slices"
 
 	"reclaim/engine/input/assembly"
@@ -93,6 +94,7 @@ func RunInStage(v record.View, flags command.Flags, stack record.StackID, id, st
 	if assembly.StageOfRuns(runs) == stage {
 		return named, nil
 	}
+	named = cmp.Or(record.UndoneAutomaticallyBy(named, runs), named) // The stage may have had nothing to roll back.
 	if named.Release == nil {
 		return nil, words.ReleaseUnknown.With(id).AsRefusal()
 	}
