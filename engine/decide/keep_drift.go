@@ -78,14 +78,14 @@ func (s *Subject) withholdOutsideWitness() {
 	schema := s.Provider.Schema()
 	witness := schema.Witness
 	r := s.Record
-	isOutput := schema.HasOutput(witness.Name) && schema.Param(witness.Name) == nil
-	if !isOutput || r == nil || s.Look.Obs == nil {
+	isRecordedOutput := r != nil && r.Output[witness.Name].IsSet() && schema.Param(witness.Name) == nil
+	if !isRecordedOutput || s.Look.Obs == nil {
 		return
 	}
 	coversWitness := func(m resource.Managed) bool { return witness.Covers(m.Path) }
 	isKept := resource.DriftKeptBy(s.managed) != "" && !slices.ContainsFunc(s.managed, coversWitness)
 	isCurrent := r.Pending == nil && r.Echo != nil && !slices.ContainsFunc(r.Echo.Lacks, witness.Covers)
-	if isKept && isCurrent && r.Output[witness.Name].IsSet() && !s.isStranger(s.Look.Obs) {
+	if isKept && isCurrent && !s.isStranger(s.Look.Obs) {
 		obs := *s.Look.Obs
 		obs.OutsideWitness = witness.In(&obs)
 		obs.Output = obs.Output.With(witness.Name, r.Output[witness.Name])
