@@ -129,6 +129,9 @@ func TestDataIsDeletedOnlyWithApprovalOrASnapshot(t *testing.T) {
 	s.when("the default excludes the object", had("Shape: square")).omits(words.SnapshotFirst)
 	s.when("the policy is Delete", deletionPolicy("Delete")).omits(words.SnapshotFirst)
 	s.when("the object is half made", halfMade).omits(words.SnapshotFirst)
+	s = s.and(func(w *world) { w.schema.RefusesSnapshot = func(o *resource.Observation) bool { return o.Failed } })
+	s.when("the service takes none of a failed object", inFailedState).says(words.SnapshotImpossible).omits(words.SnapshotFirst)
+	s.when("no read shows the object's state yet", gone, justWritten).says(words.SnapshotFirst)
 
 	s = given(t, renamed, func(w *world) { w.schema.Address = "its URL" })
 	s.when("a replacement changes the address").says(words.LosesAddress)

@@ -40,6 +40,14 @@ func TestOnlyAnOutsideChangeOfAnUneditedValueIsKept(t *testing.T) {
 		has(keptPaths, "")
 }
 
+// S66: a job has added a version to a launch template, and a group refers to the latest version.
+func TestADependentGetsAnOutsideVersionOnlyIfThatValueIsIgnored(t *testing.T) {
+	s := given(t, with("Template", witnessed, echoed, liveOutput("Hash: h2")), declares("Label: {Fn::GetAtt: Template.Hash}"),
+		had("Label: h1"), used("Template", 2))
+	s.when("the version is kept as drift").plans("noop")
+	s.when("its source is ignored", ignoring("Code")).sends("PutLabel").has(desired("Label"), "h2")
+}
+
 // S66
 func TestOnlyAnOutsideDeleteIsKept(t *testing.T) {
 	const kept = "blocked: gone"

@@ -49,7 +49,7 @@ func (v view) Executions(stack record.StackID) ([]record.Execution, error) {
 	if stack != fakes.Stack {
 		return nil, nil
 	}
-	return v.w.runs, nil
+	return v.w.runs, v.w.runsErr
 }
 
 func (v view) Records(stack record.StackID) (records []record.Record, bad []record.BadRecord, _ error) {

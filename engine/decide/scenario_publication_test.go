@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/fakes"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
@@ -42,6 +43,40 @@ func TestAPublicationWithoutContentsGetsThemIfItsPartsAreKnown(t *testing.T) {
 	s := given(t, publication)
 	s.when("the source is recorded").has(getsContents, true)
 	s.when("the source's record has no params yet", with("Function", uncompared)).has(getsContents, false)
+}
+
+// S89: version 0.6 has published a version, and has not recorded its contents. The function was edited later.
+func TestOnlyTheEditOfAnUnfinishedReleaseCountsAsUnpublished(t *testing.T) {
+	isInDoubt := func(o outcome) any { return o.world.contentsBeforeEdit().Parts[0].Digest == "" }
+	completed := func(id string, at time.Time) setup {
+		return func(w *world) { w.runs = append(w.runs, record.Execution{ID: id, Verb: record.VerbDeploy, Ended: at}) }
+	}
+	s := given(t, publication, inRun, completed(firstRun, hourAgo), with("Function", justWritten))
+	s.when("no complete run has followed the edit").has(isInDoubt, true)
+	s.when("a complete run has made the edit", completed(lastRun, fakes.Now)).has(isInDoubt, false)
+	s.when("that run was damaged after the plan", func(w *world) { w.runsErr = record.ErrDamaged }).has(isInDoubt, false)
+}
+
+// S89: Orders is a route of an API whose deployment is in another stack.
+func TestARouteIsUnpublishedOnlyIfAnotherStacksDeploymentMayLackIt(t *testing.T) {
+	s := given(t, ofAPI, with("Deployment", publication, deployed("Label: live"), func(w *world) {
+		route := w.find("Orders").schema.Type
+		w.schema.Copies.Types = []string{route}
+		w.schema.Copies.Route = route
+		w.schema.Copies.Stage.Name = "Label"
+	}))
+	w := s.when("the deployment is in the same stack").world
+	published := w.shared.ContentsBeforeRun(w.records.Peek("Deployment"), w.find("Deployment").schema, []*plan.Item{{ID: "Orders"}}, true)
+	copied := func(digest string) setup {
+		return with("Deployment", inOtherStack, func(w *world) {
+			route := record.Part{Stack: fakes.Stack.Name, ID: "Orders", Digest: digest, IsRoute: true}
+			w.record.Contents = &record.Contents{Follows: true, Parts: []record.Part{route}}
+		})
+	}
+	isUnpublished := func(o outcome) any { return len(o.world.shared.UnpublishedRoutes()) > 0 }
+	s.when("the deployment has the route", copied(published.Parts[0].Digest)).has(isUnpublished, false)
+	s.when("the route was edited since", copied(published.Parts[0].Digest), deployed("Size: 4")).has(isUnpublished, true)
+	s.when("the route was being written at the time", copied("")).has(isUnpublished, true)
 }
 
 // S89

@@ -63,7 +63,7 @@ type world struct {
 	afterStart []setup
 
 	hasNoTemplate, usesStoredSource, hasBadRecords bool
-	storeErr                                       error
+	storeErr, runsErr                              error
 
 	graph            *template.Graph
 	records, atStart *state.Stack

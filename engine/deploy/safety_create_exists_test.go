@@ -155,6 +155,26 @@ func TestAlreadyExistsIsAboutAnEarlierRevisionOnlyIfAWholeSearchShowsNoNewOne(t 
 	after(verdict.MaybeRun, verdict.Exists)("an earlier attempt may still arrive", false, ifSearchFinds(nil, "orders:1"))
 }
 
+// S10: Orders is a version of the function Api, and Note is the hash of their code.
+func TestAlreadyExistsIsNotBelievedIfTheNewestVersionHasOtherCode(t *testing.T) {
+	withCode := func(hash string) reading {
+		return showing(func(o *resource.Observation) { o.Params = o.Params.With("Note", value.Of(hash)) })
+	}
+	when := safetyRule(t, func(s *situation) event.Result {
+		version := &decide.Subject{}
+		version.Desired = value.Map{"Label": value.Of("api")}
+		return s.checkCodeOfNewest(s.ctx, version, "api-1").result
+	}, ifRecorded("Api"), ifType(otherType, func(s *resource.Schema) { s.Witness.Name = "Note" }),
+		ifType(ordersType, func(s *resource.Schema) {
+			s.RevisionOf = "Label"
+			s.Copies.Original = otherType
+		}))
+	otherCode := ifReads(withCode("old"), withCode("new"))
+	when("it has the function's code", goesOn, ifReads(withCode("new")))
+	when("it has other code", event.Failed, otherCode)
+	when("a replaced function of the same name still has a record", event.Failed, otherCode, ifRecorded("Api", asReplaced))
+}
+
 func TestAMoveIsSuggestedOnlyForARevisionThatLeavesTheTemplate(t *testing.T) {
 	when := safetyRule(t, func(s *situation) bool {
 		return strings.Contains(s.explainSameRevision(&record.Record{ID: "Orders"}, "old").String(), "--move")

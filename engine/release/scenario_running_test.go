@@ -1,0 +1,40 @@
+package release_test
+
+import (
+	"testing"
+
+	"reclaim/engine/model/record"
+	"reclaim/engine/release"
+	"reclaim/engine/support/invariant"
+)
+
+func (s *store) running(stack record.StackID) release.Running {
+	return invariant.Must(release.ReadRunning(s, stack))[stack]
+}
+
+func ofCommit(id string) option { return func(e *record.Execution) { e.Basis.Git.Commit = id } }
+
+func TestAStackRunsTheLastCommitThatItWasFoundToMatch(t *testing.T) {
+	webHasChanges := func(e *record.Execution) { e.Release.Stacks[1].HasChanges = true }
+	webHasCleanUp := func(e *record.Execution) { e.Release.Stacks[1].CleanUp = "digest" }
+	when := rule(t, func(s *store) string { return s.running(web).Git().Commit },
+		changing("web1", ofCommit("one")), deploy("db2", ofCommit("two")))
+	when("the deploy found it unchanged", "two")
+	when("its changes were unticked", "one", changing("db2", webHasChanges))
+	when("its only changes were unapproved deletes", "two", changing("db2", webHasChanges, webHasCleanUp))
+
+	bad := deploy("web3", ofCommit("three"))
+	back := rollback("web5", "web3", "web1")
+	when("its next release is rolled back", "two", bad, back)
+	when("it was found unchanged while it had that release", "two", bad, deploy("db4", ofCommit("four")), back)
+}
+
+// S94
+func TestAStackIsHeldOnlyIfADeployHasSparedItsRollback(t *testing.T) {
+	spares := func(e *record.Execution) { e.Release.SparesDeploy = true }
+	when := rule(t, func(s *store) bool { return s.running(web).IsHeld }, deploy("web2"))
+	back := rollback("web3", "web2", "web1")
+	when("no deploy has followed the rollback", false, back)
+	when("a deploy has spared the rollback", true, back, deploy("web4", onlyTable, spares))
+	when("a deploy has spared a colleague's deploy", false, deploy("web4", onlyTable, spares))
+}
