@@ -191,14 +191,9 @@ func (i *Item) IsOrdinary() bool {
 // RemovesWithoutLoss reports whether the item deletes a resource that its template could create again as it was. So the
 // resource has no data, no address and no members that others have added. It is also not a suspected move, and no
 // colleague has deployed it.
-func (i *Item) RemovesWithoutLoss() bool { return i.Action == action.Delete && i.losesNothing() }
-
-// ReplacesWithoutLoss is like RemovesWithoutLoss, for a replacement. It also rules out downtime.
-func (i *Item) ReplacesWithoutLoss() bool { return i.Action == action.Replace && i.losesNothing() }
-
-func (i *Item) losesNothing() bool {
+func (i *Item) RemovesWithoutLoss() bool {
 	needsMore := slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange && g != GrantDelete && g != GrantReplace })
-	return !needsMore && i.Loss == "" && !i.isReliedOn() && !i.OverwritesDeploy()
+	return i.Action == action.Delete && !needsMore && i.Loss == "" && !i.isReliedOn() && !i.OverwritesDeploy()
 }
 
 // isReliedOn reports whether others may miss the resource that the item removes, although no data is destroyed.

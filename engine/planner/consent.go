@@ -50,8 +50,7 @@ func (m *maker) replacesFailedVersion(it *plan.Item) bool {
 // has the path in its name, and so must be replaced.
 func (m *maker) isPartOfMoved(it *plan.Item) bool {
 	s := m.subjects[it.Ref()]
-	isReplacedAsItMoves := it.ReplacesWithoutLoss() && it.MovedFrom.ID != ""
-	if s == nil || s.Record == nil || m.back != nil || !(it.RemovesWithoutLoss() || isReplacedAsItMoves) {
+	if s == nil || s.Record == nil || m.back != nil || !it.RemovesWithoutLoss() {
 		return false
 	}
 	part := s.Record
