@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"strings"
 
-	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
@@ -20,7 +19,7 @@ func (m *maker) guardHotfixes(items []plan.Item) {
 	if m.opts.Stored == nil {
 		return
 	}
-	var contested map[string]*record.Execution
+	contested := m.opts.Stored.Hotfixes
 	if m.back != nil {
 		contested = m.back.Hotfixes.Contested
 	}

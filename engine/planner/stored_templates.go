@@ -22,6 +22,8 @@ type Stored struct {
 	AsOf string
 	// Layers is copied into the plan's Basis.
 	Layers map[string]string
+	// Hotfixes has the later deploys whose resources a "deploy --as-of" may change only with an approval, by logical ID.
+	Hotfixes map[string]*record.Execution
 	// LostLayerOf returns the run whose template described a resource, if that template is gone, and otherwise nil.
 	LostLayerOf func(id string) *record.Execution
 }

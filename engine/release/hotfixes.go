@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // This file keeps a rollback from taking back a hotfix that came after its release (S24). For example, a bad release
@@ -65,6 +67,42 @@ func HotfixesAfter(v record.View, runs []record.Execution, target int, id string
 		}
 	}
 	return found, nil
+}
+
+// keptBy returns the later hotfixes whose resources a rollback has left as they were, by logical ID.
+func keptBy(runs []record.Execution, rollback *record.Execution) map[string]*record.Execution {
+	kept := map[string]*record.Execution{}
+	for id, layer := range rollback.Basis.Layers {
+		if at := indexOf(runs, layer); at > indexOf(runs, rollback.Basis.AsOf) {
+			kept[id] = &runs[at]
+		}
+	}
+	return kept
+}
+
+// HotfixesKeptOver returns the hotfixes that a stack has on top of the deploy target, by logical ID, if the stack's runs
+// end with a rollback to that deploy. A "deploy --as-of" that finishes the rollback must not silently take them back.
+func HotfixesKeptOver(runs []record.Execution, target string) map[string]*record.Execution {
+	rollback := closingRollback(runs)
+	if rollback == nil || rollback.Basis.AsOf != target {
+		return nil
+	}
+	return keptBy(runs, rollback)
+}
+
+// RefuseKeptHotfix returns an error if a run is a hotfix that the stack's closing rollback has kept, and otherwise nil.
+// The hotfix's own rollback would return to the release that was rolled back.
+func RefuseKeptHotfix(flags command.Flags, runs []record.Execution, id string) error {
+	rollback := closingRollback(runs)
+	if rollback == nil || rollback.Refused {
+		return nil
+	}
+	for _, hotfix := range keptBy(runs, rollback) {
+		if hotfix.ID == id {
+			return words.RollbackOfKeptHotfix.With(id, rollback.ID, flags.Line(command.Plan, "--as-of", rollback.Basis.AsOf)).AsRefusal()
+		}
+	}
+	return nil
 }
 
 // isHotfix reports whether a deploy was meant to leave out a part of its stack, and has finished the rest.

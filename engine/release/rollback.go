@@ -136,6 +136,9 @@ func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*a
 		if s == nil {
 			continue
 		}
+		if err := RefuseKeptHotfix(flags, l.runs[stack], s.Run); err != nil {
+			return nil, err
+		}
 		isTargetUndone := s.isFurtherBack(l.runs[stack])
 		if isTargetUndone && !l.isInEffect(attempts, stack) {
 			continue

@@ -138,7 +138,8 @@ func runningIn(runs []record.Execution, sightings []sighting) Running {
 	last := cmp.Or(newestMatch(runs[at:], mayHaveApplied), whole)
 	r := Running{Own: OriginOf(whole, runs), Since: whole}
 	r.Deploy = r.Own
-	r.IsMixed = last != whole || whole.Outcome() == record.RunUnfinished
+	hasHotfix := len(whole.Basis.Layers) > 0
+	r.IsMixed = last != whole || whole.Outcome() == record.RunUnfinished || hasHotfix
 	if !r.Own.WentLive() { // The rollback has returned to a partial deploy, which lies on top of an earlier one.
 		below := runningIn(runs[:indexOf(runs, r.Own.ID)], nil)
 		r.Own = cmp.Or(below.Own, r.Own)

@@ -289,6 +289,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 		return nil, err
 	}
 	o := s.Options(w)
+	o.Stored.Hotfixes = release.HotfixesKeptOver(s.runs, r.AsOf)
 	o.Notes = append(o.Notes, ofPipeline...)
 	o.Adopt = takeOver
 	if deploys(r.Invocation) {

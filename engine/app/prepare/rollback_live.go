@@ -116,6 +116,9 @@ func (pl *Planner) checkNotSuperseded(ctx context.Context, target planner.Rollba
 	if later == nil {
 		return nil
 	}
+	if err := release.RefuseKeptHotfix(pl.Flags(), target.Runs, target.Run); err != nil {
+		return err
+	}
 	instead := words.SupersededRepeat.With(pl.Line(later.ResumeArgs(later.Stack.String())...))
 	if isNewest := later.ID == target.Runs[len(target.Runs)-1].ID; !isNewest {
 		planning, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (command.Suggestion, error) {

@@ -46,6 +46,9 @@ func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *com
 	p.Moves = nil
 	p.NothingElseMoved = false
 	p.Drift = plan.DriftChoices{}
+	if last := s.Last; last != nil && last.IsRollbackInEffect() && len(last.Basis.Layers) > 0 {
+		p.Basis.AsOf = last.ID // The rollback's target lacks the hotfixes that it has kept.
+	}
 	listed := optional.Value(si.Listed(s.ID.Name))
 	if p.Basis.AsOf != "" && listed.Template != "" {
 		present := &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: listed.Template}}

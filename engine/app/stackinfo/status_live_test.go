@@ -37,6 +37,19 @@ func TestADeployWithBlockedDeletesIsLiveAndEndsAnInterruption(t *testing.T) {
 	}
 }
 
+func TestAStackIsMixedAfterARollbackThatKeptAHotfix(t *testing.T) {
+	s := liveStatus(t, []record.Execution{
+		{ID: "good", Verb: record.VerbDeploy, Plan: "a", Ended: time.Unix(1, 0)},
+		{ID: "bad", Verb: record.VerbDeploy, Plan: "b", Ended: time.Unix(2, 0)},
+		{ID: "hotfix", Verb: record.VerbDeploy, Plan: "c", Ended: time.Unix(3, 0), Only: []string{"Cart"}},
+		{ID: "back", Verb: record.VerbRollback, Plan: "d", Ended: time.Unix(4, 0), Of: "bad",
+			Basis: record.Basis{AsOf: "good", Layers: map[string]string{"Cart": "hotfix"}}},
+	})
+	if s.Running.Deploy.ID != "good" || !s.Running.IsMixed {
+		t.Errorf("%s runs, mixed: %t", s.Running.Deploy.ID, s.Running.IsMixed)
+	}
+}
+
 func TestOnlyADeployThatWasKilledInItsCleanUpIsLive(t *testing.T) {
 	good := record.Execution{ID: "good", Verb: record.VerbDeploy, Plan: "a", Ended: time.Unix(1, 0)}
 	for name, c := range map[string]struct {
