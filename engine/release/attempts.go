@@ -81,6 +81,15 @@ func readLogOrOwnRuns(v record.View, runs []record.Execution) *deployLog {
 	return l
 }
 
+// including returns the log with a deploy that may not have been stored yet.
+func (l *deployLog) including(run *record.Execution) *deployLog {
+	if l.attemptOf[run.ID] != nil {
+		return l
+	}
+	deploys := slices.Concat(lists.Map(l.attempts, func(a *attempt) []*record.Execution { return a.runs })...)
+	return newDeployLog(l.view, l.runs, append(deploys, run))
+}
+
 // newDeployLog links the attempts that the deploys among some runs belong to.
 func newDeployLog(v record.View, all map[record.StackID][]record.Execution, deploys []*record.Execution) *deployLog {
 	l := &deployLog{view: v, runs: all, attemptOf: map[string]*attempt{}}

@@ -13,10 +13,23 @@ import (
 // date, and fails elsewhere. Its automatic rollback must also undo the table's update, which only the first attempt's
 // steps show. Start at EarlierWorkOf.
 
-// earlierAttempts returns the unfinished deploys of the same templates and parameters that came right before a run, the
-// latest first. They may have been rolled back in this stack, but not in the others, where the repeated deploy then had
-// nothing to do.
-func earlierAttempts(runs []record.Execution, run *record.Execution) (tries []record.Execution) {
+// earlierAttempts returns the deploys of a run's own release that the run repeats, the latest first. They may have been
+// rolled back in this stack, but not in the others, where the repeated deploy then had nothing to do.
+//
+// Equal inputs do not make one release (attempts.go): a hotfix beside an unticked row has the templates of the full
+// deploy that follows it. They decide alone only for a run that stored no command.
+func earlierAttempts(v record.View, runs []record.Execution, run *record.Execution) []record.Execution {
+	repeated := repeatedBy(runs, run)
+	if len(repeated) == 0 || run.Release == nil {
+		return repeated
+	}
+	l := readLogOrOwnRuns(v, runs).including(run)
+	return lists.Filter(repeated, func(e record.Execution) bool { return e.Release == nil || l.isInReleaseOf(run.ID, e.ID) })
+}
+
+// repeatedBy returns the unfinished deploys of the same templates and parameters that came right before a run, the
+// latest first.
+func repeatedBy(runs []record.Execution, run *record.Execution) (tries []record.Execution) {
 	for _, e := range slices.Backward(before(runs, run)) {
 		if e.Verb != record.VerbDeploy {
 			continue
@@ -66,7 +79,7 @@ func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
 		return EarlierWork{}, err
 	}
 	earlier := before(all, run)
-	tries := earlierAttempts(earlier[record.LastWhole(all, len(earlier))+1:], run)
+	tries := earlierAttempts(v, earlier[record.LastWhole(all, len(earlier))+1:], run)
 	if len(tries) == 0 {
 		return EarlierWork{}, nil
 	}

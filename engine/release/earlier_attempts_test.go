@@ -26,7 +26,7 @@ func TestAStoppedDeployOfTheSameTemplatesIsAnEarlierTry(t *testing.T) {
 		"b a": {run("a", 1, same), {ID: "recovery", Stack: stack("shop-db"), Verb: record.VerbRecover}, run("b", 4, same)},
 	} {
 		runs := inOrder(append(earlier, run("now", 1, same), run("later", 1, same))...).runs
-		if got := ids(earlierAttempts(runs, &runs[len(earlier)])); got != want {
+		if got := ids(repeatedBy(runs, &runs[len(earlier)])); got != want {
 			t.Errorf("after %s: got %q, want %q", ids(earlier), got, want)
 		}
 	}

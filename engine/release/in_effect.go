@@ -132,7 +132,7 @@ func (r *Rollbacks) undoneBy(rollback *plan.Plan) deployCommands {
 	hadSameFlags := func(earlier record.Execution) bool { // This also compares the other stacks' parameters.
 		return earlier.Request != nil && slices.Equal(earlier.Request.Parameters, undone[0].Request.Parameters)
 	}
-	return append(undone, lists.Filter(earlierAttempts(own, &undone[0]), hadSameFlags)...)
+	return append(undone, lists.Filter(earlierAttempts(r.view, own, &undone[0]), hadSameFlags)...)
 }
 
 // IsUndoneBy reports whether a rollback's plan undoes the given run.

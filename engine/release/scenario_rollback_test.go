@@ -305,6 +305,8 @@ func TestAnAutomaticRollbackIncludesOnlyTheUpdatesOfEarlierAttempts(t *testing.T
 	when("another command has changed it too", "", attempt, update, deploy("db3", verb("accept")), update)
 	when("the attempt has replaced it", "", attempt, update,
 		recorded(record.Record{Stack: db, ID: "Table", CreatedBy: "db2"}))
+	when("a hotfix from the same templates has updated it", "", deploy("db2", unticked), update)
+	when("an attempt that lacked an approval has updated it", "Table", deploy("db2", heldBack), update)
 	when("no deploy was ever complete", "", withoutFirstDeploy(db), attempt, update)
 	when("the last complete deploy has no templates", "", changing("db1", source("")), attempt, update)
 	rule(t, func(s *store) bool { return work(s).ChangedAny }, records...)("one of two has changed", true, attempt, update)
@@ -339,6 +341,29 @@ func TestStatusFindsTheStackThatStillHasAnUndoneRelease(t *testing.T) {
 	when("the first attempt's flags are unknown", "", changing("web2", noRequest), retry(), retryBack)
 	when("a rollback undoes two releases", "db2", deploy("web3", failed), retryBack,
 		func(s *store) { s.plans["web4"].Undone = []string{"web2", "web3"} })
+}
+
+// S24
+func TestEqualTemplatesDoNotJoinAnEarlierReleaseToARollback(t *testing.T) {
+	when := rule(t, func(s *store) string { return release.NewRollbacks(s).UndoneReleaseRun(db, s.of(db)) }, deploy("db2"))
+	rest := deploy("web3", source("web2"))
+	back := rollback("web4", "web3", "web2")
+	only := func(e *record.Execution) { e.Only = []string{"Cart"} }
+	when("a row was unticked", "", deploy("web2", unticked), rest, back)
+	when("--only has left its edit unpublished", "", deploy("web2", heldBack, only), rest, back)
+	when("--only has succeeded", "", deploy("web2", only), rest, back)
+	when("an approval was missing", "db2", deploy("web2", heldBack), rest, rollback("web4", "web3", "web1"))
+}
+
+// heldBack makes a deploy leave out a change, although nothing fails.
+func heldBack(e *record.Execution) {
+	e.Exit = record.ExitBlocked
+	e.ChangesLeft = true
+}
+
+func unticked(e *record.Execution) {
+	heldBack(e)
+	e.Unticked = true
 }
 
 func withNewStack(e *record.Execution) { e.Basis.AppStacks = []string{"db", "web", "new"} }

@@ -202,7 +202,7 @@ func (rn *Runner) updatedEarlier(ctx context.Context, part *Part) ([]string, err
 		return nil, nil
 	}
 	env := deploy.Env{Store: w.Store, Clock: rn.Clock, Sealer: w.Sealer}
-	return deploy.UpdatedByEarlierTries(ctx, env, deploy.Request{Plan: part.Change.Plan, Graph: w.Graph})
+	return deploy.UpdatedByEarlierTries(ctx, env, deploy.Request{Plan: part.Change.Plan, Graph: w.Graph, Release: part.Change.Release})
 }
 
 // Ticked holds the items of one stack's plan that the user selected in the UI.
