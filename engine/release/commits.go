@@ -32,13 +32,17 @@ func ReversalOf(run *record.Execution, runs []record.Execution) *Reversal {
 	return &Reversal{From: &runs[undone], To: OriginOf(run, runs)}
 }
 
-// Commits returns the abbreviated commits of both deploys, with a run's ID instead of an unknown commit. ok is false if
-// r is nil, or if the commits do not tell the deploys apart.
+// Commits returns the abbreviated commits of both deploys, with a run's ID instead of an unknown commit. A partial
+// target is "part of 1a2b3c4d". ok is false if r is nil, or if the commits do not tell the deploys apart.
 func (r *Reversal) Commits() (from, to string, ok bool) {
 	if r == nil || r.From.Basis.Git.Is(r.To.Basis.Git) {
 		return "", "", false
 	}
-	return cmp.Or(r.From.Basis.Git.Short(), r.From.ID), cmp.Or(r.To.Basis.Git.Short(), r.To.ID), true
+	to = r.To.Basis.Git.Short()
+	if to != "" && r.To.IsFinishedPart() {
+		to = "part of " + to
+	}
+	return cmp.Or(r.From.Basis.Git.Short(), r.From.ID), cmp.Or(to, r.To.ID), true
 }
 
 // newerReversal returns the reversal with the newer target. Either may be nil. The stacks of a release can return to

@@ -75,15 +75,22 @@ func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, sta
 	return rollBack.InFooterIf(!needsUnlock) // After a kill, R and o need the room.
 }
 
-// rollbackTarget names what a rollback returns to: " to 1a2b3c4d (2h ago)", or " to the deploy of 04:49" if the commit
-// is not known. It is "" if the plan returns to no deploy.
+// rollbackTarget names what a rollback returns to: " to 1a2b3c4d (2h ago)". It gives a time instead, as in " to the deploy
+// of 04:49", if the commit is unknown, was only deployed in part, or is also the one being undone. It is "" if the plan
+// returns to no deploy.
 func (s *planScreen) rollbackTarget() string {
-	target := s.planSet.RollbackTarget()
+	target, isPartial := s.planSet.RollbackTarget()
 	if target == nil {
 		return ""
 	}
-	if commit := describe.Commit(target).Row; commit != "" {
-		return " to " + commit + " (" + s.ago(target.Began) + ")"
+	commit := describe.Commit(target).Row
+	undone := s.planSet.RolledBackDeploy()
+	isUndoneCommit := undone != nil && describe.Commit(undone).Row == commit
+	switch {
+	case isPartial:
+		return " to the partial deploy of " + s.dayAndTime(target.Began, "15:04")
+	case commit == "", isUndoneCommit:
+		return " to the deploy of " + s.dayAndTime(target.Began, "15:04")
 	}
-	return " to the deploy of " + s.dayAndTime(target.Began, "15:04")
+	return " to " + commit + " (" + s.ago(target.Began) + ")"
 }

@@ -130,6 +130,27 @@ func TestAStageIsOneRowWithItsCommitAndWhatItLacks(t *testing.T) {
 	})
 }
 
+// S24
+func TestARollbackToAHotfixDoesNotClaimItsWholeCommit(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.stagedApp()
+		w.deployStages()
+		w.setDelay("ApiA", 9)
+		w.commitAs("bad")
+		w.setDelay("ApiB", 7)
+		hotfix := w.commitAs("hotfix")
+		w.open("").on("Prod").press("P").on("A").press("space D Y").finish()
+		w.hasDelays("Prod", "1 7 1 1")
+		w.setDelay("ApiA", 8)
+		worse := w.commitAs("worse")
+		w.deployStages()
+
+		u := w.open("").on("Prod").press("Z").sees("Roll back to the partial deploy of", worse+" to part of "+hotfix)
+		u.press("D Y").finish()
+		w.hasDelays("Prod", "1 7 1 1")
+	})
+}
+
 func TestTheListFollowsTheCheckout(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.prodLacksTwo()

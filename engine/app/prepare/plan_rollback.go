@@ -277,18 +277,21 @@ func (pl *Planner) planRollbackAfter(ctx context.Context, c *Change, r rollbackR
 }
 
 // RollbackTarget returns the deploy that a rollback restores. If the stacks return to different deploys, it returns the
-// newest. The result is nil if the plan set is not a rollback, or if the rollback only deletes.
-func (r *PlanSet) RollbackTarget() (newest *record.Execution) {
+// newest. The result is nil if the plan set is not a rollback, or if the rollback only deletes. isPartial is set if that
+// deploy's command left something out in one of the stacks.
+func (r *PlanSet) RollbackTarget() (newest *record.Execution, isPartial bool) {
+	var targets []*record.Execution
 	for _, s := range r.Planned() {
-		c := s.Change
-		if c.Plan.Verb != plan.VerbRollback || c.stored == nil {
-			continue
-		}
-		if target := release.OriginOf(c.stored.layers.Top(), c.runs); newest == nil || target.Began.After(newest.Began) {
-			newest = target
+		if c := s.Change; c.Plan.Verb == plan.VerbRollback && c.stored != nil {
+			targets = append(targets, release.OriginOf(c.stored.layers.Top(), c.runs))
 		}
 	}
-	return newest
+	if len(targets) == 0 {
+		return nil, false
+	}
+	newest = slices.MaxFunc(targets, func(x, y *record.Execution) int { return x.Began.Compare(y.Began) })
+	isPartOfNewest := func(e *record.Execution) bool { return e.IsFinishedPart() && e.CommandID() == newest.CommandID() }
+	return newest, slices.ContainsFunc(targets, isPartOfNewest)
 }
 
 // RolledBackDeploy returns the newest deploy that the user has asked to roll back. Like RollbackTarget, it may be nil.
