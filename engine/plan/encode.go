@@ -128,12 +128,13 @@ func Fingerprint(p *Plan) (string, error) {
 	return hex.EncodeToString(sum[:]), nil
 }
 
-// eachChunk calls do for each chunk of chunkSize items in parallel, and returns the results in order.
+// eachChunk calls do for each chunk of chunkSize items in parallel, and returns the results in order. It starts no more
+// workers than can run at once, because each one that is preempted keeps a large JSON buffer from the others.
 func eachChunk[V any](items []Item, do func([]Item) (V, error)) ([]V, error) {
 	chunks := slices.Collect(slices.Chunk(items, chunkSize))
 	out := make([]V, len(chunks))
 	errs := make([]error, len(chunks))
-	schedule.Each(context.Background(), len(chunks), runtime.NumCPU(), func(i int) { out[i], errs[i] = do(chunks[i]) })
+	schedule.Each(context.Background(), len(chunks), runtime.GOMAXPROCS(0), func(i int) { out[i], errs[i] = do(chunks[i]) })
 	return out, cmp.Or(errs...)
 }
 
