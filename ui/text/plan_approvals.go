@@ -176,16 +176,14 @@ func (r review) startedByYes() (started []*describe.Stack) {
 	if wouldBeRefused || r.yesOnlyLetsGo() {
 		return nil
 	}
-	var unfinished []string
-	for i, s := range r.Stacks {
-		after := r.Plans[i].After
-		isHeldUp := slices.ContainsFunc(unfinished, func(path string) bool { return after == nil || slices.Contains(after, path) })
-		if !isHeldUp {
-			started = append(started, s)
+	var waiting []string
+	for _, s := range r.Stacks {
+		if slices.Contains(waiting, s.Path) {
+			waiting = append(waiting, r.After(s)...)
+			continue
 		}
-		if isHeldUp || r.WouldHoldUp(s, r.withYes[s]) {
-			unfinished = append(unfinished, s.Path)
-		}
+		started = append(started, s)
+		waiting = append(waiting, r.WaitersOf(s, r.withYes[s])...)
 	}
 	return started
 }

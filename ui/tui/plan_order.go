@@ -17,9 +17,9 @@ import (
 // ticked and was unticked holds up nothing, and a waiting row that is ticked again by hand is sent anyway. Nor does
 // a stack wait for a row that only reverts somebody's deploy, which has no edit that the stack could need.
 
-// findHoldUp sets what later stacks wait for in this one.
+// findHoldUp sets which later stacks wait for this one, and for what.
 func (s *stackPlan) findHoldUp() {
-	s.holdsUp = ""
+	s.holdsUp, s.waiters = "", nil
 	if !slices.ContainsFunc(s.stacks, func(later *stackPlan) bool { return later.comesAfter(s) }) {
 		return
 	}
@@ -27,9 +27,10 @@ func (s *stackPlan) findHoldUp() {
 	if len(s.declined) > 0 || s.heldBy != "" || slices.ContainsFunc(unopposed.LeftOut, onlyReverts) {
 		unopposed = s.plan.Approve(func(it *plan.Item) bool { return s.wanted(it) || s.declined[it] || onlyReverts(it) }, s.isChosen)
 	}
-	if len(unopposed.LeftOut) == 0 || !s.whole.WouldHoldUp(s.outline, unopposed) {
+	if len(unopposed.LeftOut) == 0 {
 		return
 	}
+	s.waiters = s.whole.WaitersOf(s.outline, unopposed)
 	blocker := slices.IndexFunc(unopposed.LeftOut, s.step.Change.IsHeldUpBy)
 	if blocker < 0 { // Later stacks wait indirectly, for example for a delete that a ticked row needs.
 		blocker = slices.IndexFunc(unopposed.LeftOut, func(it *plan.Item) bool { return !it.IsCleanUp() && !it.MayStayInPlace() })
@@ -46,8 +47,9 @@ func (s *planScreen) holdBack() {
 	for i, st := range s.stacks {
 		var heldBy string
 		for _, earlier := range s.stacks[:i] {
-			if open := cmp.Or(earlier.heldBy, earlier.holdsUp); open != "" && heldBy == "" && st.comesAfter(earlier) {
-				heldBy = open
+			waitsInTurn := earlier.heldBy != "" && st.comesAfter(earlier)
+			if waitsInTurn || slices.Contains(earlier.waiters, st.outline.Path) {
+				heldBy = cmp.Or(heldBy, earlier.heldBy, earlier.holdsUp)
 			}
 		}
 		if heldBy != st.heldBy {

@@ -44,7 +44,8 @@ type review struct {
 	mayReplace map[*plan.Item]bool // allowed in case it turns out to be needed
 	byRename   map[*plan.Item]bool // ticked by the answer that confirmed a rename
 	selection  plan.Selection      // what D would send, and what waits
-	holdsUp    string              // the resource for whose approval later stacks wait, or ""
+	waiters    []string            // the paths of the later stacks that wait for this one
+	holdsUp    string              // the resource for whose approval they wait
 	heldBy     string              // that of an earlier stack for which this one waits, as STACK:NAME, or ""
 	since      stackinfo.Since
 	stale      map[string]*record.Execution // who changed a resource after the plan

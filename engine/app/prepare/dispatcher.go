@@ -24,6 +24,8 @@ type Dispatcher struct {
 	states map[*Step]StepState
 	width  int // the most steps that may run at once
 
+	withheld []*Step // steps that need what a rollback holds
+
 	pauses chan pause
 	paused map[*Step]pause
 
@@ -46,7 +48,7 @@ const (
 	stepRuns
 	stepPaused // The step waits before its clean-up. Steps that depend on it may start.
 	StepSucceeded
-	StepHeld    // The step has left out changes that a rollback holds. No other step needs them, so all may start.
+	StepHeld    // The step has left out changes that a rollback holds. Only the steps given to Withhold cannot start.
 	StepFailed  // No further step starts, but running steps continue.
 	StepPutBack // The step needs a new plan. Only the steps that depend on it cannot start.
 )
@@ -91,6 +93,9 @@ func (d *Dispatcher) Run(begin func(*Step) func(), end func(*Step) StepState) {
 		}
 	}
 }
+
+// Withhold keeps steps from starting, and with them the steps that depend on them. Call it from Run's end.
+func (d *Dispatcher) Withhold(steps []*Step) { d.withheld = append(d.withheld, steps...) }
 
 // Pause blocks a step before its clean-up, until no other step can make progress. It returns the name of a dependent
 // stack that failed or could not start, or "".
@@ -155,7 +160,7 @@ func (d *Dispatcher) next() *Step {
 		return !slices.Contains([]StepState{StepSucceeded, StepHeld, stepPaused}, d.states[s])
 	}
 	for _, s := range d.StepsIn(StepWaits) {
-		if !slices.ContainsFunc(d.after[s], unfinished) {
+		if !slices.Contains(d.withheld, s) && !slices.ContainsFunc(d.after[s], unfinished) {
 			return s
 		}
 	}

@@ -23,7 +23,7 @@ import (
 //	Jobs is deleted ("clean-up")            they start
 //	Jobs is deleted, but may have moved     they wait, because one of them might create a duplicate
 //	the same, and an export changes         they start, because the importers must get the new value
-//	Jobs is held after a rollback           they start, unless one that has changes imports a value of Jobs
+//	Jobs is held after a rollback           they start, except those that have changes and may need Jobs
 
 // IsHeldUpBy reports whether later stacks must wait until this item is done. They need not wait for clean-up. In a
 // rollback, or if importing stacks must be updated, they do not wait for any delete, because waiting would leave the
@@ -55,10 +55,8 @@ func (c *Change) hasFollowers() bool {
 }
 
 // WouldHoldUp predicts whether later stacks would have to wait after an unattended run of the approved items of part.
+// If the stack IsOnlyHeld, WaitersOfHolds says which of them.
 func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
-	if c.LeavesOnlyUnusedHolds(approved) {
-		return false
-	}
 	if len(approved.Ready) == 0 && c.RestoresOutputs() { // The stack runs without any approval.
 		return part.Any(func(it *plan.Item) bool { return IsChange(it) && c.IsHeldUpBy(it) })
 	}
@@ -68,22 +66,22 @@ func (c *Change) WouldHoldUp(part *plan.Plan, approved plan.Selection) bool {
 	return slices.ContainsFunc(approved.LeftOut, c.IsHeldUpBy)
 }
 
-// LeavesOnlyUnusedHolds reports whether later stacks could only be waiting for changes that a rollback holds, and need none
-// of them. A stack that the rejected release never reached must wait, because nothing else holds its part of that release.
-func (c *Change) LeavesOnlyUnusedHolds(approved plan.Selection) bool {
-	holds := c.Plan.HoldsOn(approved.LeftOut)
+// IsOnlyHeld reports whether later stacks could only be waiting for changes that a rollback holds.
+func (c *Change) IsOnlyHeld(approved plan.Selection) bool {
 	isOtherObstacle := func(it *plan.Item) bool { return !it.IsHeld() && c.IsHeldUpBy(it) }
-	if c.PlanSet == nil || len(holds) == 0 || slices.ContainsFunc(approved.LeftOut, isOtherObstacle) {
-		return false
-	}
+	return c.PlanSet != nil && len(c.Plan.HoldsOn(approved.LeftOut)) > 0 && !slices.ContainsFunc(approved.LeftOut, isOtherObstacle)
+}
+
+// WaitersOfHolds returns the later steps that must wait for a stack which IsOnlyHeld. One that the rejected release never
+// reached is among them, because nothing else holds its part of that release. For whole stages, see shareHolds.
+func (c *Change) WaitersOfHolds(approved plan.Selection) []*Step {
+	holds := c.Plan.HoldsOn(approved.LeftOut)
 	own := c.PlanSet.StepOf(state.Use{By: c.Plan.Stack})
 	left := slices.AppendSeq(slices.Clone(approved.LeftOut), maps.Keys(approved.Waits))
-	return !slices.ContainsFunc(lists.Without(c.PlanSet.Steps, own), func(other *Step) bool {
-		if other.Change == nil {
-			return true
-		}
-		neverHad := func(h plan.Hold) bool { return h.Rejected == nil || !other.Change.hasHad(h.Rejected) }
-		return other.changes() && (slices.ContainsFunc(holds, neverHad) || other.mayNeed(own, left))
+	later := lists.Filter(c.PlanSet.Steps, func(s *Step) bool { return slices.Contains(s.predecessors(), own) })
+	return lists.Filter(later, func(s *Step) bool {
+		neverHad := func(h plan.Hold) bool { return h.Rejected == nil || !s.Change.hasHad(h.Rejected) }
+		return s.Change == nil || (s.changes() && (slices.ContainsFunc(holds, neverHad) || s.mayNeed(own, left)))
 	})
 }
 

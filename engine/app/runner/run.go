@@ -102,7 +102,11 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		if r := runs[step]; r.Part != nil && !r.Outdated && r.LeftOut() {
 			p.PlanSet.LacksApproval.Store(true)
 		}
-		return runs[step].state()
+		state := runs[step].state()
+		if state == prepare.StepHeld {
+			stacks.Withhold(step.Change.WaitersOfHolds(runs[step].approved()))
+		}
+		return state
 	}
 	stacks.Run(begin, end)
 	stopUploads()

@@ -127,23 +127,28 @@ func (r *StackRun) state() prepare.StepState {
 		return prepare.StepPutBack
 	case r.Succeeded(), r.mayBePassed:
 		return prepare.StepSucceeded
-	case r.leavesOnlyUnusedHolds():
+	case r.isOnlyHeld():
 		return prepare.StepHeld
 	}
 	return prepare.StepFailed
 }
 
-// leavesOnlyUnusedHolds reports whether the stack has done all that a hold allows, and no other stack needs the rest.
-func (r *StackRun) leavesOnlyUnusedHolds() bool {
+// approved returns what the stack's approvals allow it to send. The stack must have a plan.
+func (r *StackRun) approved() plan.Selection {
+	return r.Part.Plan.Approve(plan.GrantsOf(r.Part.approvals).Covers, plan.NoneChosen)
+}
+
+// isOnlyHeld reports whether the stack has done all that a hold allows.
+func (r *StackRun) isOnlyHeld() bool {
 	if r.Part == nil {
 		return false
 	}
-	approved := r.Part.Plan.Approve(plan.GrantsOf(r.Part.approvals).Covers, plan.NoneChosen)
+	approved := r.approved()
 	isUndone := func(result deploy.ItemResult) bool {
 		return !result.Result.Succeeded() && slices.Contains(approved.Ready, r.Part.Plan.Item(result.ID, result.Gen))
 	}
 	hasRunRest := r.Result != nil && r.Result.Exit == deploy.ExitBlocked && !slices.ContainsFunc(r.Result.Items, isUndone)
-	return (r.LeftOut() || hasRunRest) && r.Step.Change.LeavesOnlyUnusedHolds(approved)
+	return (r.LeftOut() || hasRunRest) && r.Step.Change.IsOnlyHeld(approved)
 }
 
 // isPending reports whether the stack must run for the release to be complete. It is false if the user chose to skip the

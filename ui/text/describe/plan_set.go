@@ -117,8 +117,25 @@ func (r *Review) IsUnsaved(s *Stack) bool {
 	return c != nil && c.IsUnsaved
 }
 
-// WouldHoldUp reports whether later stacks would wait if only some of a stack's changes were approved.
-func (r *Review) WouldHoldUp(s *Stack, approved plan.Selection) bool {
+// WaitersOf returns the paths of the stacks that would wait for a stack if only some of its changes were approved. It may
+// omit those that only wait for one of them in turn.
+func (r *Review) WaitersOf(s *Stack, approved plan.Selection) []string {
 	change := cmp.Or(r.changes[s.Path], &prepare.Change{Plan: s.Plan})
-	return change.WouldHoldUp(s.Plan, approved)
+	switch {
+	case change.IsOnlyHeld(approved):
+		return lists.Map(change.WaitersOfHolds(approved), func(step *prepare.Step) string { return step.Path })
+	case change.WouldHoldUp(s.Plan, approved):
+		return r.After(s)
+	}
+	return nil
+}
+
+// After returns the paths of the stacks whose runs come directly after a stack's.
+func (r *Review) After(s *Stack) (paths []string) {
+	for _, e := range r.Plans[len(s.earlier)+1:] {
+		if e.After == nil || slices.Contains(e.After, s.Path) {
+			paths = append(paths, e.Path)
+		}
+	}
+	return paths
 }
