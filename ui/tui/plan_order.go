@@ -19,7 +19,8 @@ import (
 
 // findHoldUp sets which later stacks wait for this one, and for what.
 func (s *stackPlan) findHoldUp() {
-	s.holdsUp, s.waiters = "", nil
+	s.holdsUp = ""
+	s.waiters = nil
 	if !slices.ContainsFunc(s.stacks, func(later *stackPlan) bool { return later.comesAfter(s) }) {
 		return
 	}

@@ -14,7 +14,7 @@ import (
 	"reclaim/engine/enginetest/rig"
 )
 
-// planBudget is how many bytes an unchanged file may add to a plan. It is about 3% above what was measured.
+// planBudget is how many bytes an unchanged file may add to a plan. It is a little above what was measured.
 // If a change exceeds the budget, profile the plan and remove waste, instead of raising the budget.
 const planBudget = 34_000
 
