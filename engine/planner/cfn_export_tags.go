@@ -105,16 +105,21 @@ func (m *maker) isInCloudFormation(ctx context.Context, stack string) (bool, err
 // ends a call whose response was not needed.
 func (m *maker) askForNamesake(ctx context.Context, removed []*record.Record) (hasNamesake func() (bool, error), stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
-	hasNamesake = sync.OnceValues(func() (bool, error) { return m.isInCloudFormation(ctx, m.stack.Name) })
+	ask := sync.OnceValues(func() (bool, error) { return m.isInCloudFormation(ctx, m.stack.Name) })
 	mayDelete := slices.ContainsFunc(removed, func(r *record.Record) bool { return !state.Keeps(r.DeletionPolicy) })
 	var asking sync.WaitGroup
 	if mayDelete && m.stackFinder() != nil && !m.stack.Scope.IsLocal() {
-		asking.Go(func() { optional.Value(hasNamesake()) }) // A later call returns the result and its error.
+		asking.Go(func() { optional.Value(ask()) }) // A later call returns the result and its error.
 	}
-	return hasNamesake, func() {
+	hasNamesake = func() (bool, error) {
+		asking.Wait() // Waiting inside ask would be on a mutex, which stops a simulated clock.
+		return ask()
+	}
+	stop = func() {
 		cancel()
 		asking.Wait()
 	}
+	return hasNamesake, stop
 }
 
 // checkNotExported refuses a plan with deletes or updates if CloudFormation now owns one of the affected objects. It refuses the
