@@ -85,7 +85,8 @@ func (s *Subject) rekey(aligner resource.Aligner, key resource.Key) {
 // checkMembers blocks an item that would get a member of another resource, and makes an update wait for its heirs.
 func (s *Subject) checkMembers(it *plan.Item) {
 	offersTakeOver := it.Action == action.Blocked && it.Reason == verdict.Foreign
-	if by := s.members.arriving.takenBy; by != nil && it.Finding == nil && (it.CanRun() || offersTakeOver) {
+	mayGetMembers := it.Finding == nil && (it.CanRun() || offersTakeOver)
+	if by := s.members.arriving.takenBy; by != nil && mayGetMembers {
 		it.Block(verdict.ClaimedTwice, plan.InStack(s.Provider.Schema(), by.Physical, by.ID, by.Stack.Name))
 	}
 	if it.Action == action.Update {

@@ -47,7 +47,8 @@ func (s *Subject) findHeirs(own, leaving resource.Key) leavingMembers {
 	found := leavingMembers{remaining: own}
 	for _, r := range s.shared.graph.Resources {
 		isGiver := slices.ContainsFunc(s.members.arriving.givers, func(giver record.Record) bool { return giver.ID == r.ID })
-		if r.ID == s.ID || r.Schema.MemberKind != schema.MemberKind || isGiver || s.shared.graph.Precedes(s.ID, r.ID) {
+		isPeer := r.ID != s.ID && r.Schema.MemberKind == schema.MemberKind
+		if !isPeer || isGiver || s.shared.graph.Precedes(s.ID, r.ID) {
 			continue
 		}
 		rest, hasRest := schema.Beyond(found.remaining, schema.Among(leaving, s.declaredMembers(r.ID)))

@@ -154,7 +154,8 @@ func (sh *Shared) referredToBy(parts []*record.Record, publication *record.Recor
 	text := value.Of(strings.Join(texts, "\n"))
 	for r := range sh.records.All {
 		isOwn := r.Stack == sh.records.ID
-		if r.Physical == "" || isPartOf(r, publication, schema) || (isOwn && !isDependency[r.ID]) {
+		isUnrelated := isOwn && !isDependency[r.ID]
+		if r.Physical == "" || isPartOf(r, publication, schema) || isUnrelated {
 			continue
 		}
 		ids := state.IdentifiersOf(r).WithoutNumbers()

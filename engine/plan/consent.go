@@ -193,7 +193,8 @@ func (i *Item) IsOrdinary() bool {
 // colleague has deployed it.
 func (i *Item) RemovesWithoutLoss() bool {
 	needsMore := slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange && g != GrantDelete && g != GrantReplace })
-	return i.Action == action.Delete && !needsMore && i.Loss == "" && !i.isReliedOn() && !i.OverwritesDeploy()
+	mayBeMissed := i.Loss != "" || i.isReliedOn() || i.OverwritesDeploy()
+	return i.Action == action.Delete && !needsMore && !mayBeMissed
 }
 
 // isReliedOn reports whether others may miss the resource that the item removes, although no data is destroyed.

@@ -50,7 +50,8 @@ func (m *maker) replacesFailedVersion(it *plan.Item) bool {
 // has the path in its name, and so must be replaced.
 func (m *maker) isPartOfMoved(it *plan.Item) bool {
 	s := m.subjects[it.Ref()]
-	if s == nil || s.Record == nil || m.back != nil || !it.RemovesWithoutLoss() {
+	isRecorded := s != nil && s.Record != nil
+	if !isRecorded || m.back != nil || !it.RemovesWithoutLoss() {
 		return false
 	}
 	part := s.Record

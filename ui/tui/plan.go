@@ -107,7 +107,8 @@ func (s *stackPlan) item() *plan.Item {
 func (s *stackPlan) goTo(it *plan.Item) {
 	entry := s.outline.Entry(it)
 	for _, row := range s.whole.Edits() {
-		if row.Kind == describe.OneEdit && s.rowOf[row] != nil && !s.listing.flat && slices.Contains(row.Items, it) {
+		isListedEdit := row.Kind == describe.OneEdit && s.rowOf[row] != nil && !s.listing.flat
+		if isListedEdit && slices.Contains(row.Items, it) {
 			entry = row
 		}
 	}

@@ -80,8 +80,14 @@ func (c *Change) WaitersOfHolds(approved plan.Selection) []*Step {
 	left := slices.AppendSeq(slices.Clone(approved.LeftOut), maps.Keys(approved.Waits))
 	later := lists.Filter(c.PlanSet.Steps, func(s *Step) bool { return slices.Contains(s.predecessors(), own) })
 	return lists.Filter(later, func(s *Step) bool {
+		if s.Change == nil { // Without a plan, nothing shows what the stack needs.
+			return true
+		}
+		if !s.changes() {
+			return false
+		}
 		neverHad := func(h plan.Hold) bool { return h.Rejected == nil || !s.Change.hasHad(h.Rejected) }
-		return s.Change == nil || (s.changes() && (slices.ContainsFunc(holds, neverHad) || s.mayNeed(own, left)))
+		return slices.ContainsFunc(holds, neverHad) || s.mayNeed(own, left)
 	})
 }
 
