@@ -163,15 +163,22 @@ func (ws *Workspace) StoreOptions(o StoreOptions) StoreOptions {
 
 // Close closes the store if it is open. The next use opens it again.
 func (ws *Workspace) Close() error {
-	ws.mu.Lock()
-	defer ws.mu.Unlock()
-	ws.teamErr = nil
-	st := ws.store
+	// The store waits for its running reads, and they may need ws.mu, so it is closed without that lock.
+	st := ws.detachStore()
 	if st == nil {
 		return nil
 	}
-	ws.store = nil
 	return st.Close()
+}
+
+// detachStore makes the workspace forget its store, and returns it. It returns nil if no store is open.
+func (ws *Workspace) detachStore() Store {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	st := ws.store
+	ws.store = nil
+	ws.teamErr = nil
+	return st
 }
 
 // noStoreError is record.ErrNoStore with a sentence that says what to do.
