@@ -250,13 +250,17 @@ func mends(run, failed *record.Execution) bool {
 
 // hasFailed reports whether the attempt was stopped by anything other than a block or a missing approval.
 func (a *attempt) hasFailed() bool {
+	isBroken := func(run *record.Execution) bool { return !run.Refused && !isFinished(run) }
+	return a.inheritsFailure || a.stoppedBetweenStacks() || slices.ContainsFunc(a.runs, isBroken)
+}
+
+// stoppedBetweenStacks reports whether the attempt never started some stack, although none was blocked or lacked an approval.
+func (a *attempt) stoppedBetweenStacks() bool {
 	isHeldBack := func(run *record.Execution) bool {
 		return run.Refused || (run.IsFinishedPart() && run.HasStoppedShort())
 	}
-	isBroken := func(run *record.Execution) bool { return !run.Refused && !isFinished(run) }
 	neverStarted := func(stack record.StackID) bool { return a.runIn(stack) == nil }
-	stoppedBetweenStacks := slices.ContainsFunc(a.pending, neverStarted) && !slices.ContainsFunc(a.runs, isHeldBack)
-	return a.inheritsFailure || stoppedBetweenStacks || slices.ContainsFunc(a.runs, isBroken)
+	return slices.ContainsFunc(a.pending, neverStarted) && !slices.ContainsFunc(a.runs, isHeldBack)
 }
 
 // isPartialByChoice reports whether the attempt was meant to leave something out: it had --only or an unticked row, or

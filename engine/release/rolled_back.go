@@ -104,10 +104,14 @@ func (l *deployLog) hadGoneLive(r *Rejection) bool {
 }
 
 // wasOnlyCutOff reports whether the attempt was killed or cancelled, and no resource is known to have failed. People cancel
-// a job because what it has deployed so far is bad.
+// a job because what it has deployed so far is bad. A cancel between two stacks cuts off no run, and shows only in the
+// stacks that never started.
 func (a *attempt) wasOnlyCutOff() bool {
 	hasFailure := func(run *record.Execution) bool { return run.Counts[string(event.Failed)] > 0 }
-	return slices.ContainsFunc(a.runs, (*record.Execution).IsCutOff) && !slices.ContainsFunc(a.runs, hasFailure)
+	isUnfinished := func(run *record.Execution) bool { return !isFinished(run) }
+	endedBetweenStacks := a.stoppedBetweenStacks() && !a.inheritsFailure && !slices.ContainsFunc(a.runs, isUnfinished)
+	wasCutOff := endedBetweenStacks || slices.ContainsFunc(a.runs, (*record.Execution).IsCutOff)
+	return wasCutOff && !slices.ContainsFunc(a.runs, hasFailure)
 }
 
 // Hold returns the rejection as a hold that has no resources yet.

@@ -69,6 +69,8 @@ func TestARequestedRollbackStandsUntilADeployEndsItsHold(t *testing.T) {
 	when("the bad template was deployed from the store", "", back, deploy("db4", asOf("db2")))
 	when("the stack was destroyed", "", back, deploy("db4", verb(record.VerbDestroy)))
 	when("the release was killed", "db2", changing("db2", func(e *record.Execution) { e.Ended, e.Counts = time.Time{}, nil }), back)
+	when("the release was cancelled between two stacks", "db2", changing("db2", webPending), back)
+	when("the release had failed before its next stack", "", changing("db2", webPending, failed), back)
 	when("the release had failed", "", changing("db2", failed), back)
 	when("the release had failed in another stack", "", deploy("web2", failed), back)
 	when("a retry has succeeded since", "", changing("db2", failed), back, deploy("db4", source("db2")))
