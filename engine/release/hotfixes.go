@@ -1,6 +1,7 @@
 package release
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -80,14 +81,27 @@ func keptBy(runs []record.Execution, rollback *record.Execution) map[string]*rec
 	return kept
 }
 
-// HotfixesKeptOver returns the hotfixes that a stack has on top of the deploy target, by logical ID, if the stack's runs
-// end with a rollback to that deploy. A "deploy --as-of" that finishes the rollback must not silently take them back.
-func HotfixesKeptOver(runs []record.Execution, target string) map[string]*record.Execution {
-	rollback := closingRollback(runs)
-	if rollback == nil || rollback.Basis.AsOf != target {
-		return nil
+// HotfixesOver returns the hotfixes that a stack has on top of the deploy target, by logical ID: those that a rollback to
+// that deploy would meet, or has kept. A "deploy --as-of" is suggested where a rollback cannot go on, so it must not
+// silently take them back either.
+func HotfixesOver(v record.View, runs []record.Execution, target string) (map[string]*record.Execution, error) {
+	at := indexOf(runs, target)
+	released := cmp.Or(lists.Where(runs[at+1:], mayHaveApplied)...)
+	if released == nil {
+		return nil, nil
 	}
-	return keptBy(runs, rollback)
+	met, err := HotfixesAfter(v, runs, at, released.ID)
+	if err != nil {
+		return nil, err
+	}
+	found := map[string]*record.Execution{}
+	maps.Copy(found, met.Kept)
+	maps.Copy(found, met.Contested)
+	maps.DeleteFunc(found, func(_ string, writer *record.Execution) bool { return writer.Basis.AsOf == target })
+	if rollback := closingRollback(runs); rollback != nil && rollback.Basis.AsOf == target {
+		maps.Copy(found, keptBy(runs, rollback))
+	}
+	return found, nil
 }
 
 // RefuseKeptHotfix returns an error if a run is a hotfix that the stack's closing rollback has kept, and otherwise nil.

@@ -289,7 +289,12 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 		return nil, err
 	}
 	o := s.Options(w)
-	o.Stored.Hotfixes = release.HotfixesKeptOver(s.runs, r.AsOf)
+	o.Stored.Hotfixes, err = workspace.Read(ctx, pl.Workspace, func(v record.View) (map[string]*record.Execution, error) {
+		return release.HotfixesOver(v, s.runs, r.AsOf)
+	})
+	if err != nil {
+		return nil, err
+	}
 	o.Notes = append(o.Notes, ofPipeline...)
 	o.Adopt = takeOver
 	if deploys(r.Invocation) {

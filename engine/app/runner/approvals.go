@@ -147,7 +147,8 @@ func grantsByName(p *plan.Plan, inv command.Invocation) (plan.Grants, error) {
 		g.Give(id, grant)
 	}
 	overwrite := plan.GrantOverwrite
-	if p.Verb == plan.VerbDeploy { // A deploy can only overwrite a rollback.
+	takesBackHotfix := p.Any(func(it *plan.Item) bool { return slices.Contains(it.Needs, plan.GrantOverwrite) })
+	if p.Verb == plan.VerbDeploy && !takesBackHotfix { // Without --as-of, a deploy can only overwrite a rollback.
 		overwrite = plan.GrantRedeploy
 	}
 	err = cmp.Or(err, give(plan.GrantDataLoss, inv.Losses), give(plan.GrantPresumed, inv.ProbablyYours), give(overwrite, inv.Overwrites),
