@@ -29,7 +29,7 @@ type Hold struct {
 	IsReverted bool `json:"isReverted,omitempty"`
 	// IsUnfinished is set if the rollback was cut off or has failed. The approval then gives it up, even if nothing is held.
 	IsUnfinished bool `json:"isUnfinished,omitempty"`
-	// Rejected is the release's run in the stack that was rolled back. Only the command that plans reads it.
+	// Rejected is the release's run in the stack that was rolled back. A plan file does not store it.
 	Rejected *record.Execution `json:"-"`
 }
 

@@ -102,7 +102,7 @@ func (pl *Planner) ChangeAsSaved(ctx context.Context, p *plan.Plan) *Change {
 	pl.warnIfImportedSince(ctx, p)
 	runs, err := pl.Runs(ctx, p.Stack) // A copied file can be read without its store.
 	return &Change{Plan: p, OnlyOutputs: err == nil && stackinfo.ChangesOnlyOutputs(p, runs), IsUnsaved: !pl.isStored(ctx, p),
-		storedOutputs: record.LastOutputs(runs)}
+		runs: runs, storedOutputs: record.LastOutputs(runs)}
 }
 
 // isStored reports whether the store can be read and has a plan.

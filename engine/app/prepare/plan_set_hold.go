@@ -1,12 +1,16 @@
 package prepare
 
 import (
+	"context"
 	"slices"
 
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // This file keeps a rejected release out of the stages that never had it. For example, a release reaches only Dev, and
@@ -42,6 +46,20 @@ func (r *PlanSet) shareHolds() (isShared bool) {
 		}
 	}
 	return isShared
+}
+
+// findRejected restores Hold.Rejected in a saved plan, whose file lacks it. If the store cannot tell, every dependent
+// stack waits for the hold.
+func (pl *Planner) findRejected(ctx context.Context, c *Change) {
+	if len(c.Plan.Holds) == 0 {
+		return
+	}
+	read := func(v record.View) ([]*release.Rejection, error) { return release.Rejections(v, c.runs) }
+	for _, r := range optional.Value(workspace.Read(ctx, pl.Workspace, read)) {
+		for _, h := range lists.Where(c.Plan.Holds, func(h *plan.Hold) bool { return h.Release == r.ID }) {
+			h.Rejected = r.Rejected
+		}
+	}
 }
 
 // hasHad reports whether the command or the commit of a deploy has reached the change's stack, or found it unchanged.
