@@ -28,6 +28,42 @@ type Rejection struct {
 // Rejections returns the rollbacks of a stack that stand, and those whose hold one of its record.RecentRuns has ended,
 // oldest first. runs are all runs of the stack.
 func Rejections(v record.View, runs []record.Execution) ([]*Rejection, error) {
+	all := requestedRollbacks(runs)
+	if len(all) == 0 {
+		return nil, nil
+	}
+	l, err := readDeployLog(v, runs[0].Stack)
+	if err != nil {
+		return nil, err
+	}
+	return lists.Filter(all, l.hadGoneLive), nil
+}
+
+// HoldInService returns the hold of the rollback that a stack with some runs still runs, or nil.
+func (r *Rollbacks) HoldInService(runs []record.Execution) *plan.Hold {
+	at := lastWholeInService(runs)
+	if at < 0 || runs[at].Of == "" {
+		return nil
+	}
+	for _, rejection := range requestedRollbacks(runs) {
+		isInService := rejection.EndedBy == nil && slices.Contains(rejection.Rollbacks, &runs[at])
+		if isInService && r.logOf(runs).hadGoneLive(rejection) {
+			return new(rejection.Hold())
+		}
+	}
+	return nil
+}
+
+// logOf returns the deploy log of the stack that has some runs. The stacks of an app share one log.
+func (r *Rollbacks) logOf(runs []record.Execution) *deployLog {
+	if r.log == nil || r.log.runs[runs[0].Stack] == nil {
+		r.log = readLogOrOwnRuns(r.view, runs)
+	}
+	return r.log
+}
+
+// requestedRollbacks is Rejections with the rollbacks of failed releases too.
+func requestedRollbacks(runs []record.Execution) []*Rejection {
 	var all []*Rejection
 	for i := range runs {
 		switch run := &runs[i]; {
@@ -43,15 +79,7 @@ func Rejections(v record.View, runs []record.Execution) ([]*Rejection, error) {
 		}
 	}
 	recent := record.RecentRuns(runs)
-	all = lists.Filter(all, func(r *Rejection) bool { return r.EndedBy == nil || indexOf(recent, r.EndedBy.ID) >= 0 })
-	if len(all) == 0 {
-		return nil, nil
-	}
-	l, err := readDeployLog(v, runs[0].Stack)
-	if err != nil {
-		return nil, err
-	}
-	return lists.Filter(all, l.hadGoneLive), nil
+	return lists.Filter(all, func(r *Rejection) bool { return r.EndedBy == nil || indexOf(recent, r.EndedBy.ID) >= 0 })
 }
 
 // withRollback adds a rollback to the rejection that it continues, or as a new one.
