@@ -39,6 +39,8 @@ type RollbackTarget struct {
 	// Layers and Hotfixes say which run's template each resource returns to. They are set if Target is.
 	Layers   record.Layers
 	Hotfixes release.Hotfixes
+	// Restored is the deploy whose commit the stack runs again; see release.Sightings.LastMatch. It is set if Target is.
+	Restored *record.Execution
 	// Requested is set if the user asked for the rollback, and is false for an automatic rollback.
 	Requested bool
 	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
@@ -57,6 +59,7 @@ func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackI
 	var at int
 	var layers record.Layers
 	var hotfixes release.Hotfixes
+	var sightings release.Sightings
 	err := env.Store.Read(ctx, func(v record.View) (err error) {
 		all, err = v.Executions(stack)
 		if err != nil {
@@ -67,6 +70,10 @@ func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackI
 			return err
 		}
 		layers, err = release.ReadLayers(v, all, at)
+		if err != nil {
+			return err
+		}
+		sightings, err = release.ReadSightings(v, stack)
 		if err != nil {
 			return err
 		}
@@ -95,6 +102,7 @@ func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackI
 	if at >= 0 {
 		target.Target = &all[at]
 		target.Undone = all[at+1:]
+		target.Restored = sightings.LastMatch(target.Target, all)
 	}
 	return target, nil
 }
@@ -393,7 +401,7 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 		shown = release.OriginOf(shown, m.back.Runs)
 	}
 	p.Note(words.RollbackTo.With(shown.ID, words.Stamp(shown.Began)))
-	reversal := release.Reversal{From: m.back.run, To: shown}
+	reversal := release.Reversal{From: m.back.run, To: m.back.Restored}
 	if from, to, ok := reversal.Commits(); ok {
 		p.Note(words.RollbackCommits.With(from, to))
 	}

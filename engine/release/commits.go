@@ -2,8 +2,10 @@ package release
 
 import (
 	"cmp"
+	"sync"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // Label names a deploy in a message: "e-5c6b32bd (commit 1a2b3c4d)", or only its ID if the commit is not known.
@@ -19,17 +21,29 @@ type Reversal struct {
 	From, To *record.Execution
 }
 
-// ReversalOf returns the deploys of a rollback. It returns nil for a rollback that only deletes, and for any other run.
-// runs are all runs of the rollback's stack, oldest first.
-func ReversalOf(run *record.Execution, runs []record.Execution) *Reversal {
-	if run.Basis.AsOf == "" {
-		return nil
+// ReadReversals returns the deploys of each rollback in some stacks, by the rollback's ID. It omits the rollbacks that
+// only delete. To is the deploy whose commit the stack runs again, which may be another stack's; see Sightings.LastMatch.
+func ReadReversals(v record.View, stacks ...record.StackID) (map[string]*Reversal, error) {
+	readSightings := sync.OnceValues(func() (Sightings, error) { return ReadSightings(v, stacks...) })
+	reversals := map[string]*Reversal{}
+	for _, stack := range stacks {
+		runs, err := v.Executions(stack)
+		if err != nil {
+			return nil, err
+		}
+		for _, rollback := range lists.Where(runs, func(e *record.Execution) bool { return e.Of != "" }) {
+			undone, target := indexOf(runs, rollback.Of), indexOf(runs, rollback.Basis.AsOf)
+			if undone < 0 || target < 0 {
+				continue
+			}
+			sightings, err := readSightings()
+			if err != nil {
+				return nil, err
+			}
+			reversals[rollback.ID] = &Reversal{From: &runs[undone], To: sightings.LastMatch(&runs[target], runs)}
+		}
 	}
-	undone := indexOf(runs, run.Of)
-	if undone < 0 {
-		return nil
-	}
-	return &Reversal{From: &runs[undone], To: OriginOf(run, runs)}
+	return reversals, nil
 }
 
 // Commits returns the abbreviated commits of both deploys, with a run's ID instead of an unknown commit. A partial
@@ -46,7 +60,7 @@ func (r *Reversal) Commits() (from, to string, ok bool) {
 }
 
 // newerReversal returns the reversal with the newer target. Either may be nil. The stacks of a release can return to
-// different commits, because a deploy skips an unchanged stack.
+// different commits, because a deploy may cover only some of them.
 func newerReversal(x, y *Reversal) *Reversal {
 	if x != nil && y != nil && y.To.Began.After(x.To.Began) {
 		return y

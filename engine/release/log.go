@@ -18,6 +18,10 @@ type Entry struct {
 
 // Log returns what has run in some stacks, the newest command first. A run that names no release is a command of its own.
 func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
+	reversals, err := ReadReversals(v, stacks...)
+	if err != nil {
+		return nil, err
+	}
 	var entries []*Entry
 	entryOf := map[string]*Entry{}             // by CommandID
 	runsOf := map[*Entry][]*record.Execution{} // A run is large, so it is copied only once, after sorting.
@@ -40,7 +44,7 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 				entries = append(entries, entry)
 			}
 			runsOf[entry] = append(runsOf[entry], run)
-			entry.Reversal = newerReversal(entry.Reversal, ReversalOf(run, runs))
+			entry.Reversal = newerReversal(entry.Reversal, reversals[run.ID])
 		}
 	}
 	for _, entry := range entries {

@@ -49,6 +49,23 @@ type sighting struct {
 	hasCleanUp bool              // the stack had something to delete, which was not approved
 }
 
+// Sightings has the sightings of each stack, the oldest first.
+type Sightings map[record.StackID][]sighting
+
+// ReadSightings returns the sightings of some stacks. It skips damaged runs.
+func ReadSightings(v record.View, stacks ...record.StackID) (Sightings, error) {
+	runs, err := readWithNeighbours(v, stacks)
+	return findSightings(runs), err
+}
+
+// LastMatch returns the deploy whose commit a stack ran when the run after an earlier one began. That is the last deploy
+// that found the stack as the earlier run had left it, or else that run's origin. runs are all runs of the stack.
+func (s Sightings) LastMatch(earlier *record.Execution, runs []record.Execution) *record.Execution {
+	origin := OriginOf(earlier, runs)
+	seen := s[earlier.Stack]
+	return cmp.Or(lastBeforeNextRun(seen, earlier, runs), lastBeforeNextRun(seen, origin, runs), origin)
+}
+
 // ReadRunning returns what some stacks run. It skips damaged runs.
 func ReadRunning(v record.View, stacks ...record.StackID) (map[record.StackID]Running, error) {
 	runs, err := readWithNeighbours(v, stacks)
@@ -91,9 +108,9 @@ func readWithNeighbours(v record.View, stacks []record.StackID) (map[record.Stac
 	return all, nil
 }
 
-// findSightings returns the sightings of each stack, the oldest first. A command counts for a stack only if all its
-// runs in that stack's stage have gone live, and are still in effect.
-func findSightings(runs map[record.StackID][]record.Execution) map[record.StackID][]sighting {
+// findSightings returns the sightings among some runs. A command counts for a stack only if all its runs in that
+// stack's stage have gone live, and are still in effect.
+func findSightings(runs map[record.StackID][]record.Execution) Sightings {
 	stageOf := map[record.StackID]string{}
 	isInEffect := map[string]bool{}
 	var deploys []*record.Execution
@@ -106,7 +123,7 @@ func findSightings(runs map[record.StackID][]record.Execution) map[record.StackI
 			return isDeployOfRelease(run) && len(run.Release.Stacks) > 1 && run.Basis.Git.Commit != "" && run.Basis.AsOf == ""
 		})...)
 	}
-	sightings := map[record.StackID][]sighting{}
+	sightings := Sightings{}
 	for _, ofCommand := range byCommand(deploys) {
 		r := &request{runs: ofCommand}
 		if r.isLimited() {
@@ -154,14 +171,21 @@ func runningIn(runs []record.Execution, sightings []sighting) Running {
 		return Running{Deploy: seen.run, Own: r.Own, Since: seen.run, LeftOut: seen.hasCleanUp}
 	}
 	// A rollback returns to all that the stack was found to match before the release.
-	undone := cmp.Or(lists.Where(runs[indexOf(runs, r.Own.ID)+1:], mayHaveApplied)...)
-	if undone == nil {
-		return r
-	}
-	if seen := lastBetween(sightings, r.Own.Began, undone.Began); seen != nil {
-		r.Deploy = seen.run
-	}
+	r.Deploy = cmp.Or(lastBeforeNextRun(sightings, r.Own, runs), r.Deploy)
 	return r
+}
+
+// lastBeforeNextRun returns the last deploy that found a stack unchanged between one of its runs and the next, or nil.
+func lastBeforeNextRun(sightings []sighting, run *record.Execution, runs []record.Execution) *record.Execution {
+	next := cmp.Or(lists.Where(runs[indexOf(runs, run.ID)+1:], mayHaveApplied)...)
+	if next == nil {
+		return nil
+	}
+	seen := lastBetween(sightings, run.Began, next.Began)
+	if seen == nil {
+		return nil
+	}
+	return seen.run
 }
 
 // lastWholeInService returns the index of the last run that stands for the whole stack, or -1. It skips a rollback that

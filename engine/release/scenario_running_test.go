@@ -29,6 +29,21 @@ func TestAStackRunsTheLastCommitThatItWasFoundToMatch(t *testing.T) {
 	when("it was found unchanged while it had that release", "two", bad, deploy("db4", ofCommit("four")), back)
 }
 
+func TestARollbackNamesTheCommitThatItsStackRunsAgain(t *testing.T) {
+	restored := func(s *store) string {
+		return invariant.Must(release.ReadReversals(s, web))["web9"].To.Basis.Git.Commit
+	}
+	when := rule(t, restored, changing("web1", ofCommit("one")))
+	unchanged := deploy("db2", ofCommit("two"))
+	bad := deploy("web3", ofCommit("three"))
+	back := rollback("web9", "web3", "web1")
+	when("its own deploy came last", "one", bad, back)
+	when("a later deploy had found it unchanged", "two", unchanged, bad, back)
+	when("that deploy had been rolled back", "one", unchanged, rollback("db3", "db2", "db1"), bad, back)
+	when("a deploy had found an earlier rollback unchanged", "five", unchanged, bad, rollback("web4", "web3", "web1"),
+		deploy("db5", ofCommit("five")), deploy("web6", ofCommit("six")), rollback("web9", "web6", "web4"))
+}
+
 // S94
 func TestAStackIsHeldOnlyIfADeployHasSparedItsRollback(t *testing.T) {
 	spares := func(e *record.Execution) { e.Release.SparesDeploy = true }

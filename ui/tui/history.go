@@ -42,9 +42,8 @@ func (s *historyScreen) tick() {
 		s.err = err
 		if err == nil {
 			s.history = h
-			reversals := h.Reversals()
 			s.list.Set(lists.Map(h.Runs, func(e record.Execution) widget.Row {
-				return s.runRow(&e, cmp.Or(describe.RollbackCommits(reversals[e.ID]), describe.Commit(&e).Row), h.Lock)
+				return s.runRow(&e, cmp.Or(describe.RollbackCommits(h.Reversals[e.ID]), describe.Commit(&e).Row), h.Lock)
 			}))
 		}
 	})

@@ -291,6 +291,29 @@ func TestAllStagesAreNeverTheDefault(t *testing.T) {
 	})
 }
 
+func TestAStackThatAReleaseSkippedGoesBackToThatRelease(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.stagedApp()
+		w.deployStages()
+		w.setDelay("DataA", 3)
+		skipping := w.commitAs("only the data")
+		w.deployStages()
+		w.setDelay("ApiA", 60)
+		bad := w.commitAs("only the API")
+		w.killRun(func(ctx context.Context) func() {
+			return w.beginCommand(ctx, command.Invocation{Verb: command.Deploy, Targets: []string{".", "Prod"}})
+		}, "SetQueueAttributes")
+		time.Sleep(time.Hour)
+		u := w.open("").on("Prod").press("enter").sees(skipping + " → " + bad)
+		u.press("P Y").finish().press("D Y").finish()
+		w.hasDelays("Prod", "60 1 3 1")
+
+		w.open("").on("Prod").press("Z").sees("Roll back to "+skipping, bad+" to "+skipping).press("D Y").finish()
+		w.hasDelays("Prod", "1 1 3 1")
+		w.open("").on("Prod").press("h").sees(bad + " to " + skipping)
+	})
+}
+
 func TestZRollsBackOneStageOfARelease(t *testing.T) {
 	for name, isTeam := range map[string]bool{"local": false, "team": true} {
 		t.Run(name, func(t *testing.T) {

@@ -28,6 +28,7 @@ type Change struct {
 	Stack    *workspace.Stack  // nil until Planner.Bind, if only the plan is known
 	Target   *Target           // nil without a template, or if the template comes from an earlier run
 	stored   *StoredTarget     // the earlier run's template, for a rollback or an --as-of plan
+	restored *record.Execution // see planner.RollbackTarget; nil unless a rollback returns to a deploy
 	finishes *finishing        // set by --finish
 	params   map[string]string // includes secrets, which the plan lacks
 	takeOver map[string]string

@@ -240,7 +240,7 @@ func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, targe
 	if err != nil {
 		return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 	}
-	c := &Change{Plan: p, Stack: w, stored: s, runs: target.Runs, params: s.Params.Values}
+	c := &Change{Plan: p, Stack: w, stored: s, restored: target.Restored, runs: target.Runs, params: s.Params.Values}
 	return c, c.findImpacts(ctx)
 }
 
@@ -282,8 +282,8 @@ func (pl *Planner) planRollbackAfter(ctx context.Context, c *Change, r rollbackR
 func (r *PlanSet) RollbackTarget() (newest *record.Execution, isPartial bool) {
 	var targets []*record.Execution
 	for _, s := range r.Planned() {
-		if c := s.Change; c.Plan.Verb == plan.VerbRollback && c.stored != nil {
-			targets = append(targets, release.OriginOf(c.stored.layers.Top(), c.runs))
+		if s.Change.restored != nil {
+			targets = append(targets, s.Change.restored)
 		}
 	}
 	if len(targets) == 0 {

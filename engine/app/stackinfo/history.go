@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -19,6 +20,8 @@ type History struct {
 	Runs []record.Execution // newest first
 	Lock *workspace.Lock    // nil if the stack is not locked
 	Name string             // see workspace.ShortName
+
+	Reversals map[string]*release.Reversal // by the ID of a rollback
 }
 
 // Journal has the steps of one run, in order, and the decisions it applied.
@@ -32,7 +35,8 @@ func (si *Reader) History(ctx context.Context, id record.StackID) (History, erro
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (History, error) {
 		runs, runErr := workspace.RunsOf(v, id)
 		lock, lockErr := si.LockOf(v, id)
-		return History{runs, lock, workspace.ShortName(v, id)}, cmp.Or(runErr, lockErr)
+		reversals, reversalErr := release.ReadReversals(v, id)
+		return History{runs, lock, workspace.ShortName(v, id), reversals}, cmp.Or(runErr, lockErr, reversalErr)
 	})
 }
 

@@ -71,28 +71,16 @@ func (si *Reader) FoldAttempts(ctx context.Context, all []Release) (folded []Rel
 // RunsAsReleases returns each run of a stack's history as a release of its own, in the same order.
 func (si *Reader) RunsAsReleases(ctx context.Context, h History) ([]Release, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]Release, error) {
-		reversals := h.Reversals()
 		releases := make([]Release, len(h.Runs))
 		for i, run := range h.Runs {
 			plans, err := plansOfRun(v, &run)
 			if err != nil {
 				return nil, err
 			}
-			releases[i] = Release{Entry: &release.Entry{Runs: h.Runs[i : i+1], Reversal: reversals[run.ID]}, Plans: plans}
+			releases[i] = Release{Entry: &release.Entry{Runs: h.Runs[i : i+1], Reversal: h.Reversals[run.ID]}, Plans: plans}
 		}
 		return releases, nil
 	})
-}
-
-// Reversals returns the result of release.ReversalOf for each rollback, by the rollback's ID.
-func (h History) Reversals() map[string]*release.Reversal {
-	runs := slices.Clone(h.Runs)
-	slices.Reverse(runs)
-	reversals := map[string]*release.Reversal{}
-	for _, run := range runs {
-		reversals[run.ID] = release.ReversalOf(&run, runs)
-	}
-	return reversals
 }
 
 // plansOfRun returns the part of its plan that a run selected, or nil if the store no longer has the plan.

@@ -13,7 +13,7 @@ type Span struct {
 	Attempt int                // see release.Span; 0 unless the command is a deploy
 	Others  []record.Execution // see release.Span
 	Later   *record.Execution  // see release.Span
-	Before  *record.Execution  // the newest run that was live before the span, or nil
+	Before  *record.Execution  // the newest deploy whose commit was live before the span, or nil
 	Stacks  []SpannedStack
 }
 
@@ -43,6 +43,10 @@ func (si *Reader) SpanOf(v record.View, run *record.Execution) (Span, error) {
 	if err := record.SkipDamaged(err); err != nil {
 		return Span{}, err
 	}
+	sightings, err := release.ReadSightings(v, run.Stack)
+	if err != nil {
+		return Span{}, err
+	}
 	span := Span{Attempt: found.Attempt, Others: found.Others, Later: found.Later}
 	for _, st := range lists.Or(found.Stacks, lists.Map(members, member.ownSpan)) {
 		if st.From == st.To {
@@ -54,8 +58,12 @@ func (si *Reader) SpanOf(v record.View, run *record.Execution) (Span, error) {
 		}
 		span.Stacks = append(span.Stacks, spanned)
 		at := liveBefore(st.Runs, st.From)
-		if at >= 0 && (span.Before == nil || st.Runs[at].Began.After(span.Before.Began)) {
-			span.Before = &st.Runs[at]
+		if at < 0 {
+			continue
+		}
+		before := sightings.LastMatch(&st.Runs[at], st.Runs)
+		if span.Before == nil || before.Began.After(span.Before.Began) {
+			span.Before = before
 		}
 	}
 	return span, nil
