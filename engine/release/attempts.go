@@ -263,12 +263,16 @@ func (a *attempt) stoppedBetweenStacks() bool {
 	return slices.ContainsFunc(a.pending, neverStarted) && !slices.ContainsFunc(a.runs, isHeldBack)
 }
 
-// isPartialByChoice reports whether the attempt was meant to leave something out: it had --only or an unticked row, or
-// spared somebody's deploy or rollback. A second round selects resources itself, in a stored template.
+// isPartialByChoice reports whether the attempt was meant to leave something out: it had a selection, or spared
+// somebody's deploy or rollback.
 func (a *attempt) isPartialByChoice() bool {
-	return a.runs[0].Release.SparesDeploy || slices.ContainsFunc(a.runs, func(run *record.Execution) bool {
-		return run.Unticked || (len(run.Only) > 0 && run.Basis.AsOf == "")
-	})
+	return a.runs[0].Release.SparesDeploy || slices.ContainsFunc(a.runs, hasSelection)
+}
+
+// hasSelection reports whether the user has limited a run, with --only or by unticking a row. A second round selects
+// resources itself, in a stored template.
+func hasSelection(run *record.Execution) bool {
+	return run.Unticked || (len(run.Only) > 0 && run.Basis.AsOf == "")
 }
 
 // findContinuation finds the attempt that deploys what a has left out of one stack, although nothing had failed. Only

@@ -48,6 +48,7 @@ func remembered[K comparable, V any](known map[K]V, key K, find func(K) V) V {
 // another stack has rolled it back. Otherwise it returns "".
 func (r *Rollbacks) UndoneReleaseRun(stack record.StackID, runs []record.Execution) string {
 	runs = withoutRolledBack(runs)
+	runs = withoutClosingHotfixes(runs, func(e record.Execution) bool { return IsOfSeveral(&e) })
 	if len(runs) == 0 {
 		return ""
 	}
@@ -88,9 +89,10 @@ func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execut
 	for _, name := range undone[0].Basis.AppStacks {
 		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}))
 		runs = withoutRolledBack(slices.DeleteFunc(slices.Clone(runs), keepsRelease))
+		runs = withoutClosingHotfixes(runs, isUndone)
 		began := firstInEffect(runs, isUndone)
 		if began < 0 || !isUndone(runs[len(runs)-1]) {
-			continue // The release never ran here, or was rolled back, or another command has followed, such as a hotfix.
+			continue // The release never ran here, or was rolled back, or another release has followed.
 		}
 		if len(lists.Where(runs[began:], mayHaveChanged)) == 0 {
 			continue // The release changed no resource here, so there is nothing to undo.
@@ -109,6 +111,18 @@ func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execut
 // stacks, and refused runs.
 func keepsRelease(run record.Execution) bool {
 	return run.Verb == record.VerbRecover || run.Verb == record.VerbMove || run.Refused
+}
+
+// withoutClosingHotfixes drops the hotfixes at the end of some runs, back to one that mustStay. The release below a hotfix
+// is still in effect, and its rollback keeps the hotfix.
+func withoutClosingHotfixes(runs []record.Execution, mustStay func(record.Execution) bool) []record.Execution {
+	for i, run := range slices.Backward(runs) {
+		isHotfix := run.Verb == record.VerbDeploy && hasSelection(&run) && run.IsFinishedPart()
+		if !isHotfix || mustStay(run) {
+			return runs[:i+1]
+		}
+	}
+	return nil
 }
 
 // deployCommands lists deploy commands of an app. Each command is represented by the run of one of its stacks.

@@ -26,7 +26,7 @@ func TestARollbackLeavesTheRestOfAReleaseStanding(t *testing.T) {
 		"another command":         {[]record.Execution{db2, deployed("web3", "shop-web", 1, third)}, ""},
 		"the job ran again":       {[]record.Execution{db2, web2, deployed("web3", "shop-web", 1, third, again)}, "db2"},
 		"other templates":         {[]record.Execution{db2, web2, deployed("web3", "shop-web", 1, third)}, ""},
-		"a hotfix has followed":   {[]record.Execution{db2, deployed("db3", "shop-db", 0, third), web2}, ""},
+		"a release has followed":  {[]record.Execution{db2, deployed("db3", "shop-db", 0, third), web2}, ""},
 	} {
 		h := inOrder(append([]record.Execution{deployed("db1", "shop-db", 0, first), deployed("web1", "shop-web", 0, first)}, c.later...)...)
 		rollback := &plan.Plan{Stack: stack("shop-web"), RolledBackRun: h.runs[len(h.runs)-1].ID}

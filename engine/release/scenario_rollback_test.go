@@ -323,6 +323,8 @@ func TestStatusFindsTheStackThatStillHasAnUndoneRelease(t *testing.T) {
 	when("the other stack is rolled back", "db2", back)
 	when("this stack is rolled back too", "", back, rollback("db3", "db2", "db1"))
 	when("this stack was refused", "", back, changing("db2", refused))
+	when("a hotfix has followed here", "db2", deploy("db3", onlyTable), rollback("web4", "web2", "web1"))
+	when("a hotfix of this stack alone has followed", "db2", back, deploy("db4", onlyTable, noRequest))
 	when("a later deploy has failed here", "", back, deploy("db4", failed))
 	when("this stack has failed instead", "db2", back, changing("db2", failed),
 		changing("web2", func(e *record.Execution) { e.Exit = 0 }))
