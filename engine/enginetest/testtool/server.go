@@ -119,7 +119,8 @@ func Moto(t testing.TB, settings ...string) string {
 func Ministack(t testing.TB) string {
 	t.Helper()
 	program := Need(t, "ministack")
-	return Serve(t, "/_ministack/health", func(port string) *exec.Cmd {
+	// ministack loads a service at its first request. Loading STS now keeps that time out of the program's first deadline.
+	return Serve(t, "/?Action=GetCallerIdentity&Version=2011-06-15", func(port string) *exec.Cmd {
 		cmd := exec.Command(program)
 		cmd.Env = Environ("GATEWAY_PORT="+port, "BIND_HOST=127.0.0.1", "IOT_MTLS_ENABLED=0", "SFTP_ENABLED=0",
 			"DOCKER_HOST=unix://"+t.TempDir()+"/none")

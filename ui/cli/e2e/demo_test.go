@@ -121,7 +121,7 @@ func TestTheDemoRestoresTheTerminalAfterItsKill(t *testing.T) {
 	s := newSlowWorld(t).terminal(80, 24)
 	s.command("reclaim demo")
 	s.shows("Press 1")
-	s.key("m", "Mouse on")
+	s.turnsMouseOn()
 	s.key("1", "was Carts")
 	s.confirms()
 	s.shows(demoStory)

@@ -33,6 +33,7 @@ type cfnStack struct {
 }
 
 func onMinistack(t *testing.T, url, name string) cfnStack {
+	t.Cleanup(worldTurns.take())
 	w := &world{t: t, dir: t.TempDir()}
 	builtProgram(t) // It must be on PATH before the environment is copied.
 	w.env = append(cleanEnv(w.dir), "AWS_ENDPOINT_URL="+url, "AWS_ACCESS_KEY_ID=test", "AWS_SECRET_ACCESS_KEY=test",

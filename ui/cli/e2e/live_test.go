@@ -87,9 +87,8 @@ func TestASignalEndsTheInterfaceAndRestoresTheTerminal(t *testing.T) {
 			s := w.terminal(80, 24)
 			s.command("reclaim")
 			s.shows("3 uncertain")
-			s.press("m") // the mouse is on, and a page is open
-			s.shows("Mouse on")
-			s.press("?")
+			s.turnsMouseOn()
+			s.press("?") // opens a page
 			s.shows("only capitals")
 			s.signal(sig)
 			s.restored(143)
@@ -149,8 +148,7 @@ func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 	s := w.terminal(80, 24)
 	s.command("reclaim")
 	s.shows("3 uncertain")
-	s.press("m")
-	s.shows("Mouse on")
+	s.turnsMouseOn()
 	s.press("R")
 	s.shows("UNCERTAIN CREATES: 2 need you")
 	for _, size := range [][2]int{{120, 40}, {80, 24}} {

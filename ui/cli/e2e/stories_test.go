@@ -61,8 +61,8 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 			s.key(back, "1 of 2 ticked")
 			s.hides("Go back") // a key right after Escape would count as Alt and that key
 		}
-		s.types("JKYQ") // caps lock
-		s.shows("Q does")
+		s.types("JKY") // caps lock
+		s.isRefused("Q", "Q does")
 		w.wantsSent("CreateRole", 0)
 
 		s.confirms()

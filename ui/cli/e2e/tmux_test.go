@@ -221,6 +221,25 @@ func (s *screen) confirms() {
 	s.confirmsAfter("D")
 }
 
+// isRefused presses a key that does nothing until the screen says why. A busy machine can miss one such notice, because it fades.
+func (s *screen) isRefused(name, notice string) {
+	s.w.t.Helper()
+	s.until("says "+notice, s.text, func(text string) bool {
+		isShown := strings.Contains(text, notice)
+		if !isShown {
+			s.press(name)
+		}
+		return isShown
+	})
+}
+
+// turnsMouseOn presses m, and waits until the terminal reports the mouse.
+func (s *screen) turnsMouseOn() {
+	s.w.t.Helper()
+	s.press("m")
+	s.await(func() string { return s.must("display-message", "-p", "mouse: #{mouse_any_flag}") }, "mouse: 1")
+}
+
 // answersYes presses Y until the open question closes. A question ignores Y while the UI sees another command's lock.
 func (s *screen) answersYes() {
 	s.w.t.Helper()
