@@ -107,18 +107,20 @@ func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execut
 	return standing
 }
 
-// keepsRelease is true for the runs that leave a stack with the release that it had: recoveries, moves between
-// stacks, and refused runs.
+// keepsRelease is true for the runs that leave a stack with the release that it had: repairs of records, moves between
+// stacks, deletes of orphans, and refused runs.
 func keepsRelease(run record.Execution) bool {
-	return run.Verb == record.VerbRecover || run.Verb == record.VerbMove || run.Refused
+	editsRecords := slices.Contains([]string{record.VerbRecover, record.VerbRestore, record.VerbForget, record.VerbMove}, run.Verb)
+	return editsRecords || run.IsCleanUp() || run.Refused
 }
 
-// withoutClosingHotfixes drops the hotfixes at the end of some runs, back to one that mustStay. The release below a hotfix
-// is still in effect, and its rollback keeps the hotfix.
+// withoutClosingHotfixes drops the hotfixes at the end of some runs, back to one that mustStay, and the runs among them
+// that keep the release. The release below a hotfix is still in effect, and its rollback keeps the hotfix.
 func withoutClosingHotfixes(runs []record.Execution, mustStay func(record.Execution) bool) []record.Execution {
 	for i, run := range slices.Backward(runs) {
 		isHotfix := run.Verb == record.VerbDeploy && hasSelection(&run) && run.IsFinishedPart()
-		if !isHotfix || mustStay(run) {
+		isDropped := keepsRelease(run) || (isHotfix && !mustStay(run))
+		if !isDropped {
 			return runs[:i+1]
 		}
 	}
@@ -173,15 +175,20 @@ func (r *Rollbacks) closingPlan(stack record.StackID) *plan.Plan {
 }
 
 // closingRollback returns the rollback that a stack's runs end with, or nil. It looks past each "deploy --as-of" of
-// that rollback's target.
+// that rollback's target, and past the runs that keep a release.
 func closingRollback(runs []record.Execution) *record.Execution {
+	var target string // of the later deploys
 	for i, run := range slices.Backward(runs) {
-		if run.Of != "" {
+		switch {
+		case run.Of == "" && keepsRelease(run):
+		case target != "" && run.Basis.AsOf != target:
+			return nil
+		case run.Of != "":
 			return &runs[i]
-		}
-		hasSameTarget := i > 0 && run.Basis.AsOf == runs[i-1].Basis.AsOf
-		if run.Basis.AsOf == "" || !hasSameTarget {
-			break
+		case run.Basis.AsOf == "":
+			return nil
+		default:
+			target = run.Basis.AsOf
 		}
 	}
 	return nil

@@ -325,6 +325,9 @@ func TestStatusFindsTheStackThatStillHasAnUndoneRelease(t *testing.T) {
 	when("this stack was refused", "", back, changing("db2", refused))
 	when("a hotfix has followed here", "db2", deploy("db3", onlyTable), rollback("web4", "web2", "web1"))
 	when("a hotfix of this stack alone has followed", "db2", back, deploy("db4", onlyTable, noRequest))
+	when("an orphan was deleted here", "db2", orphanDeleted("db3"), rollback("web4", "web2", "web1"))
+	when("an orphan was deleted after the rollback", "db2", back, orphanDeleted("web4"))
+	when("a deploy was refused after the rollback", "db2", back, deploy("web4", refused))
 	when("a later deploy has failed here", "", back, deploy("db4", failed))
 	when("this stack has failed instead", "db2", back, changing("db2", failed),
 		changing("web2", func(e *record.Execution) { e.Exit = 0 }))

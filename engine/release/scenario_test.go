@@ -86,6 +86,10 @@ func rollback(id, undone, target string, options ...option) entry {
 	}
 }
 
+func orphanDeleted(id string) entry {
+	return deploy(id, verb(record.VerbDestroy), onlyTable, noRequest, noRelease)
+}
+
 func recovery(id string) entry {
 	return deploy(id, verb(record.VerbRecover), noPlan, noRequest, noRelease)
 }
