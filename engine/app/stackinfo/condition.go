@@ -69,6 +69,11 @@ func (c *Condition) HasChanged() bool {
 	return len(c.Down)+len(c.New)+len(c.Partly) > 0 || c.LacksPlans
 }
 
+// HasOld reports whether any resource may lack the release's values, apart from those that are down.
+func (c *Condition) HasOld() bool {
+	return len(c.Old)+len(c.Partly)+len(c.NotCreated)+len(c.Uncertain) > 0
+}
+
 // add adds the condition of another stack of the release. It may be nil.
 func (c *Condition) add(other *Condition) {
 	if other == nil {
@@ -105,7 +110,13 @@ func (si *Reader) conditionOf(v record.View, st stackInRelease) (*Condition, err
 	if err != nil {
 		return nil, err
 	}
-	return c.condition(), nil
+	found := c.condition()
+	// The earlier runs, such as a hotfix, may have done all that they planned. The deploy's own changes are still missing.
+	awaitsDeploy := st.waits && st.verb == record.VerbDeploy
+	if awaitsDeploy && found.Verb == record.VerbDeploy && !found.HasOld() {
+		found.Partly = append(found.Partly, c.subject(WholeStack))
+	}
+	return found, nil
 }
 
 // changesSinceLive returns the runs that may have changed a stack since it last matched one template, oldest first.

@@ -114,7 +114,7 @@ func (w ConditionWriter) destroyed(c *stackinfo.Condition) (down []string, left 
 
 func (w ConditionWriter) mixed(c *stackinfo.Condition) ConditionLine {
 	hasNew := len(c.New)+len(c.Partly) > 0
-	hasOld := len(c.Old)+len(c.Partly)+len(c.NotCreated)+len(c.Uncertain) > 0
+	hasOld := c.HasOld()
 	isKnown := len(c.Down) == 0 && !c.LacksPlans // Otherwise a sentence about all resources could be untrue.
 	isRollback := c.Verb == record.VerbRollback
 	switch {
