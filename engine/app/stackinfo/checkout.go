@@ -70,6 +70,24 @@ func (c *checkout) isOwn(run *record.Execution) bool {
 	return movedWithStore || run.Template == c.plan.Template.Path
 }
 
+// isCommittedHotfix reports whether a run has deployed a part of a branch's commit with --only.
+func isCommittedHotfix(run *record.Execution) bool {
+	return deploysFiles(run) && len(run.Only) > 0 && commitToPull(run) != "" && run.Basis.Git.Branch != ""
+}
+
+// trusts reports whether the checkout has a run, whatever its files are now. That holds for its own runs, except for a
+// hotfix on a branch that it has left. Back on main, the next release would otherwise revert that hotfix unseen.
+func (c *checkout) trusts(ctx context.Context, run *record.Execution) (bool, error) {
+	if !c.isOwn(run) || !isCommittedHotfix(run) {
+		return c.isOwn(run), nil
+	}
+	if err := c.openHistory(ctx); err != nil {
+		return false, err
+	}
+	hasLeft, err := c.isOtherBranch(ctx, run.Basis.Git.Branch)
+	return !hasLeft, err
+}
+
 // A lack says what a checkout lacks of a run.
 type lack struct {
 	kind plan.Lack
@@ -81,8 +99,8 @@ type lack struct {
 
 // lackOf returns what the checkout lacks of a deploy or rollback, or nil if it has the run.
 func (c *checkout) lackOf(ctx context.Context, run *record.Execution) (*lack, error) {
-	if c.isOwn(run) {
-		return nil, nil
+	if isTrusted, err := c.trusts(ctx, run); isTrusted || err != nil {
+		return nil, err
 	}
 	if !deploysFiles(run) {
 		return &lack{kind: plan.LacksRollback}, nil

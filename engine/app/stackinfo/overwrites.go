@@ -105,12 +105,14 @@ type judgedRun struct {
 }
 
 // judgeRecentRuns returns the runs, the newest first, after the last one that has left the whole stack as the checkout
-// knows it. It starts no git if all runs are the checkout's own.
+// knows it. It starts no git if all runs are the checkout's own, and none is a hotfix.
 func (c *checkout) judgeRecentRuns(ctx context.Context, runs []record.Execution) (recent []*judgedRun, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, project.GitTimeout)
 	defer cancel()
-	isOfOthers := func(run record.Execution) bool { return deploysOrRollsBack(&run) && !c.isOwn(&run) }
-	first := slices.IndexFunc(runs, isOfOthers)
+	mayBeLacked := func(run record.Execution) bool {
+		return deploysOrRollsBack(&run) && (!c.isOwn(&run) || isCommittedHotfix(&run))
+	}
+	first := slices.IndexFunc(runs, mayBeLacked)
 	for i := len(runs) - 1; first >= 0 && i >= first; i-- {
 		run := &judgedRun{Execution: &runs[i]}
 		if !deploysOrRollsBack(run.Execution) {

@@ -115,6 +115,17 @@ func TestOwnDeploysNeverCountUnlessTheyAreOfAnotherWorkTree(t *testing.T) {
 	})
 }
 
+func TestAnOwnHotfixCountsUntilItsBranchIsMerged(t *testing.T) {
+	withAnaAndBob(t, func(ana, _ *clone) {
+		ana.git("switch --create hotfix").setTimeout("Mail", 900).commit().deploy("--only", "Mail")
+		ana.setTimeout("Mail", 600).git("commit --all --amend --no-edit").deploy("--only", "Mail")
+		ana.git("reset --hard main").wantMarks("map[]") // She is still on that branch.
+
+		ana.git("reset --hard HEAD@{1}", "switch main").wantMarks("map[Mail:ana commit]")
+		ana.git("merge --squash hotfix").commit().setTimeout("Mail", 60).wantMarks("map[]")
+	})
+}
+
 func TestAnOldBranchLacksWhatAnOwnDeployOfANewerOneHad(t *testing.T) {
 	withAnaAndBob(t, func(ana, bob *clone) {
 		bob.git("branch old")
