@@ -207,6 +207,32 @@ func TestAPlainTemplateLacksOnlyTheCommitsOfItsInputs(t *testing.T) {
 	})
 }
 
+func TestAStackDoesNotLackACommitThatFoundItUnchanged(t *testing.T) {
+	inWorld(t, func(w *world) {
+		setDelay := func(stack string, seconds int) {
+			w.put(stack+".yaml", fmt.Sprintf("Resources: {Jobs: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: %d}}}", seconds))
+		}
+		const stacks = "stacks: {api: {template: api.yaml}, data: {template: data.yaml}}\n"
+		deploy := command.Invocation{Verb: command.Deploy, Targets: []string{"reclaim.yaml"}}
+		w.put(".gitignore", ".reclaim\n")
+		w.put("reclaim.yaml", stacks)
+		setDelay("api", 1)
+		setDelay("data", 1)
+		testtool.Git(w, ".", "init")
+		w.commitAs("open the shop")
+		w.runCommand(deploy)
+		w.put("reclaim.yaml", stacks+"drift: undo\n")
+		setDelay("api", 2)
+		w.commitAs("undo drift")
+		w.runCommand(deploy)
+
+		setDelay("data", 3)
+		w.commitAs("delay the jobs")
+		w.open("data.yaml").sees("1 → 3") // This plan replaces the one that has found no changes.
+		w.open("").on("data").sees("data 1 ", "delay the jobs")
+	})
+}
+
 func TestAStageThatWasDeployedInPartNeverLacksNothing(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.stagedApp()

@@ -68,11 +68,26 @@ func (s *Status) Baseline() Baseline {
 	return baselineOf(r.Own.Basis)
 }
 
-// Baselines returns the stack's Baseline, and that of its last plan if that plan is newer and has no changes. A deploy of
-// such a plan stores no run. The result is nil if the stack's commit is not known.
+// deployedBaselines returns the stack's Baseline. If a later deploy of a clean commit has found the stack unchanged, it
+// adds that commit, in which any file may be an input. The result is nil if the stack's commit is not known.
+func (s *Status) deployedBaselines() []Baseline {
+	own := s.Baseline()
+	if own.Commit == "" {
+		return nil
+	}
+	seen := s.Running.Deploy.Basis
+	isCleanCommit := seen.Checkout.Head == seen.Git.Commit && !seen.Git.Dirty && seen.Checkout.Edits == ""
+	if seen.Checkout.Head == "" || seen.Checkout.Head == own.Commit || !isCleanCommit {
+		return []Baseline{own}
+	}
+	return []Baseline{own, {Commit: seen.Checkout.Head, repository: seen.Repository.Name}}
+}
+
+// Baselines returns the stack's deployed baselines, after that of its last plan if that plan is newer and has no changes.
+// A deploy of such a plan stores no run. The result is nil if the stack's commit is not known.
 func (si *Reader) Baselines(ctx context.Context, s *Status) ([]Baseline, error) {
-	deployed := s.Baseline()
-	if deployed.Commit == "" {
+	deployed := s.deployedBaselines()
+	if deployed == nil {
 		return nil, nil
 	}
 	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]Baseline, error) {
@@ -80,14 +95,14 @@ func (si *Reader) Baselines(ctx context.Context, s *Status) ([]Baseline, error) 
 		runs, runErr := v.Executions(s.ID)
 		isNewer := p != nil && s.Lock == nil && p.MadeAt.After(cmp.Or(s.Last.Ended, s.Last.Began))
 		if !isNewer || !showsCheckoutDeployed(p, runs) {
-			return []Baseline{deployed}, cmp.Or(planErr, runErr)
+			return deployed, cmp.Or(planErr, runErr)
 		}
 		planned := baselineOf(p.Basis)
 		planned.IsPlan = true
 		if s.Running.LeftOut { // The stack does not match its deploy.
 			return []Baseline{planned}, nil
 		}
-		return []Baseline{planned, deployed}, nil
+		return append([]Baseline{planned}, deployed...), nil
 	})
 }
 
