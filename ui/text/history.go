@@ -31,7 +31,7 @@ func (pg Page) History(stack record.StackID, runs []stackinfo.Release, lock *wor
 		w.linef("%-11s %-9s %s  %s", e.ID, verbOf(e), words.Stamp(e.Began), words.Join("  ", describe.Who(e.Owner), r.Commit))
 		end, t := endOf(e, r.Ending, lock)
 		w.para(12, t, end)
-		w.para(12, faint, describe.CommitStory(e.Basis.Git))
+		w.para(12, faint, r.Story)
 		if len(r.Edits) > 0 {
 			w.para(12, plain, w.spoken(r.What()))
 		}
@@ -57,7 +57,7 @@ func (pg Page) Releases(releases []stackinfo.Release) string {
 		head := words.Join("  ", words.Stamp(first.Began), first.Owner.User, r.Commit, r.Ending)
 		w.line(t, head, "  "+w.spoken(r.What()))
 		w.para(4, faint, r.RunIDs())
-		w.para(4, faint, describe.CommitStory(first.Basis.Git))
+		w.para(4, faint, r.Story)
 		w.para(4, bad, r.Cause())
 	})
 	return w.String()

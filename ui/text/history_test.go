@@ -36,6 +36,19 @@ func TestAHistoryRowWrapsInOneColumn(t *testing.T) {
 	}
 }
 
+func TestARollbackRowHasTheSubjectOfTheCommitThatItNames(t *testing.T) {
+	deployed := func(commit, subject string) *record.Execution {
+		return &record.Execution{Basis: record.Basis{Git: record.Git{Commit: commit, Subject: subject}}}
+	}
+	runs := asReleases(record.Execution{ID: "e-4", Verb: "rollback", Of: "e-3", Ended: noon, Basis: deployed("aaaa", "last edit").Basis})
+	runs[0].Reversal = &release.Reversal{From: deployed("cccc", "bad"), To: deployed("bbbb", "found unchanged")}
+	for _, got := range []string{Page{}.History(stack, runs, nil), Page{}.Releases(runs)} {
+		if !strings.Contains(got, "cccc to bbbb") || !strings.Contains(got, "found unchanged") {
+			t.Errorf("want the commit bbbb and its subject in\n%s", got)
+		}
+	}
+}
+
 func asReleases(run record.Execution) []stackinfo.Release {
 	return []stackinfo.Release{{Entry: &release.Entry{Runs: []record.Execution{run}}}}
 }

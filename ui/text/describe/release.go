@@ -35,6 +35,7 @@ type Release struct {
 	Worst  *record.Execution // the run that says most of how it ended
 	Ending string            // "died, recovered"
 	Commit string            // "" if it is not known, or if Ending has the commits
+	Story  string            // see CommitStory; of a rollback, the commit that it returns to
 	Edits  []*Entry          // that its plans had, the most dangerous first; none once the store has dropped those
 	// Attempts has the earlier attempts that are folded into this one, the newest first.
 	Attempts []*Release
@@ -82,11 +83,15 @@ func TellRelease(of stackinfo.Release) *Release {
 	return r
 }
 
-// addCommits sets Commit, or extends the Ending of a finished rollback to "rolled back BAD to GOOD". A rollback stores
+// addCommits sets Story and Commit, or extends the Ending of a finished rollback to "rolled back BAD to GOOD". A rollback stores
 // the commit that it restores, and that commit alone would read as the one that was rolled back.
 func (r *Release) addCommits() {
 	first := &r.Runs[0]
 	both := RollbackCommits(r.Reversal)
+	r.Story = CommitStory(first.Basis.Git)
+	if first.Of != "" && both != "" {
+		r.Story = CommitStory(r.Reversal.To.Basis.Git)
+	}
 	switch {
 	case first.Of == "" || both == "":
 		r.Commit = Commit(first).Row
