@@ -100,12 +100,13 @@ func (s *stackPlan) verb() string {
 }
 
 // sending returns the stacks that D would run. Besides those with ticked rows, a stack may run only to store something:
-// new outputs or guards, or that an earlier command is now complete.
+// new outputs or guards, that an earlier command is now complete, or that a hold has ended.
 func (s *planScreen) sending() (stacks []*stackPlan) {
 	for _, st := range s.stacks {
 		awaited := slices.ContainsFunc(stacks, func(other *stackPlan) bool { return other.plan.Stack.Name == st.plan.Awaits() })
 		onlyGetsValues := awaited && st.plan.IsLive() // Its outputs will get a value from a stack that runs.
-		runsWithoutRows := st.onlyOutputs || st.completesEarlier || onlyGetsValues || st.savesGuards() || st.step.Change.RestoresOutputs()
+		storesProgress := st.completesEarlier || st.endsHold()
+		runsWithoutRows := st.onlyOutputs || storesProgress || onlyGetsValues || st.savesGuards() || st.step.Change.RestoresOutputs()
 		if len(st.selection.Ready) > 0 || (runsWithoutRows && st.heldBy == "") {
 			stacks = append(stacks, st)
 		}
@@ -116,6 +117,11 @@ func (s *planScreen) sending() (stacks []*stackPlan) {
 // savesGuards reports whether a deploy has work for the stack's guards, and no resource to change.
 func (r *review) savesGuards() bool {
 	return r.plan.Verb == plan.VerbDeploy && r.plan.Unchanged() && r.plan.ChangesGuards()
+}
+
+// endsHold reports whether the plan is that of a revert, which has nothing to change after the rollback of its release.
+func (r *review) endsHold() bool {
+	return r.plan.IsLive() && slices.ContainsFunc(r.plan.Holds, func(h plan.Hold) bool { return h.IsReverted })
 }
 
 // stackToUnlock returns a stack whose lock D must take before anything can be sent, or nil. If no stack sends anything,

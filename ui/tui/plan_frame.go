@@ -70,6 +70,8 @@ func (s *planScreen) title() string {
 	switch first := s.stacks[0]; {
 	case size.Resources == 0 && slices.ContainsFunc(s.stacks, (*stackPlan).savesGuards):
 		return "Only guards need a deploy"
+	case size.Resources == 0 && slices.ContainsFunc(s.stacks, (*stackPlan).endsHold):
+		return "Nothing to change: D ends the hold"
 	case size.Resources == 0 && slices.ContainsFunc(s.stacks, (*stackPlan).onlyCompletes):
 		return "Nothing to change: D marks the " + string(first.plan.Verb) + " as complete"
 	case size.Resources == 0 && len(s.sending()) > 0:

@@ -2,6 +2,19 @@ package tui
 
 import "testing"
 
+func TestDeployingARevertWithoutChangesEndsTheHold(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", logs("Audit", 7))
+		w.deploy("shop.yaml", logs("Audit", 14))
+		w.open("").press("Z").settle().on("Audit").press("space").enters("Audit").press("D Y").finish()
+
+		w.write("shop.yaml", logs("Audit", 7))
+		w.open("shop.yaml").sees("Nothing to change: D ends the hold").press("D").sees("End the hold of shop?").press("Y").finish()
+		w.write("shop.yaml", logs("Audit", 30))
+		w.open("shop.yaml").sees("1 of 1 ticked").seesNo("HELD")
+	})
+}
+
 func TestOneTickApprovesAllThatARollbackHolds(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("Audit", 7), logs("Trail", 7), logs("Other", 7))

@@ -71,6 +71,9 @@ func (s *planScreen) questionTitle(sending []*stackPlan) string {
 	if s.whole.Size.Resources == 0 && slices.ContainsFunc(sending, (*stackPlan).savesGuards) {
 		return "Deploy the guards of " + subject + "?"
 	}
+	if s.whole.Size.Runnable() == 0 && slices.ContainsFunc(sending, (*stackPlan).endsHold) {
+		return "End the hold of " + subject + "?"
+	}
 	if s.whole.Size.Runnable() == 0 && slices.ContainsFunc(sending, (*stackPlan).onlyCompletes) {
 		return "Mark the " + string(sending[0].plan.Verb) + " of " + subject + " as complete?"
 	}
