@@ -160,7 +160,8 @@ func (r *Rejection) Unfinished() *record.Execution {
 }
 
 // Changes returns the logical IDs that the rollback has taken back, and those that the release has sent and that the
-// rollback has not reached.
+// rollback has not reached. What the release has created and is gone counts as taken back, because a rollback often
+// leaves a queue or table to be deleted as an orphan.
 func (r *Rejection) Changes(v record.View) (restored, left []string, _ error) {
 	stack := r.Rejected.Stack
 	rollbacks := lists.Map(r.Rollbacks, func(e *record.Execution) string { return e.ID })
@@ -170,7 +171,10 @@ func (r *Rejection) Changes(v record.View) (restored, left []string, _ error) {
 	// A rollback returns to a replaced generation, lets a retained version go, or undoes a rename, by writing only records.
 	restored = lists.Unique(slices.Concat(back.SentIDs(), lists.Filter(released.SentIDs(), back.Changed), movedBy(rollbacks, records)))
 	left = lists.Filter(released.SentIDs(), func(id string) bool { return !back.Changed(id) })
-	return restored, left, cmp.Or(backErr, releasedErr, recordsErr)
+	isGone := func(id string) bool {
+		return released[id].creates && !slices.ContainsFunc(records, func(r record.Record) bool { return r.ID == id })
+	}
+	return append(restored, lists.Filter(left, isGone)...), left, cmp.Or(backErr, releasedErr, recordsErr)
 }
 
 // movedBy returns the logical IDs of the records that some runs have moved, and the IDs that they had before those moves.

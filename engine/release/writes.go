@@ -23,7 +23,8 @@ type Writes map[string]tally
 // A tally counts the steps of one logical ID.
 type tally struct {
 	calls, refusals int  // every refused call was first announced
-	createsOrDrops  bool // a create was begun, or an object was deleted
+	creates         bool // a create was begun
+	drops           bool // an object was deleted
 	hasOtherSteps   bool // the record was written
 	endsInCall      bool // the last step announces a call
 }
@@ -76,8 +77,10 @@ func (w Writes) add(step *record.Step) {
 	case step.IsCall():
 		t.calls++
 		t.endsInCall = true
-	case step.IsCreate(), step.Deletes():
-		t.createsOrDrops = true
+	case step.IsCreate():
+		t.creates = true
+	case step.Deletes():
+		t.drops = true
 	default:
 		t.hasOtherSteps = true
 	}
@@ -94,7 +97,7 @@ func (w Writes) Touched(id string) bool {
 func (w Writes) Changed(id string) bool { return w.Sent(id) || w[id].hasOtherSteps }
 
 // Sent reports whether the runs may have created, updated or deleted a resource's object.
-func (w Writes) Sent(id string) bool { return w.Called(id) || w[id].createsOrDrops }
+func (w Writes) Sent(id string) bool { return w.Called(id) || w[id].creates || w[id].drops }
 
 // Called reports whether the runs have made a call for an existing object, and AWS did not refuse it.
 func (w Writes) Called(id string) bool { return w[id].calls > w[id].refusals }
