@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/input/assembly"
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 )
@@ -163,7 +164,8 @@ func runningIn(runs []record.Execution, sightings []sighting) Running {
 		r.Deploy = r.Own
 		r.IsMixed = true
 	}
-	r.LeftOut = r.IsMixed || last.Outcome() != record.RunClean || len(last.Unapplied) > 0
+	hasLeftWork := last.Outcome() != record.RunClean || len(last.Unapplied) > 0
+	r.LeftOut = r.IsMixed || (hasLeftWork && !isCleanedUp(last, runs))
 	tried := newestMatch(runs[at:], isDeployOfRelease) // It was refused if the hold left nothing to send.
 	r.IsHeld = whole.Of != "" && tried != nil && tried.Release.SparesDeploy
 
@@ -173,6 +175,21 @@ func runningIn(runs []record.Execution, sightings []sighting) Running {
 	// A rollback returns to all that the stack was found to match before the release.
 	r.Deploy = cmp.Or(lastBeforeNextRun(sightings, r.Own, runs), r.Deploy)
 	return r
+}
+
+// isCleanedUp reports whether a run has left only deletes, and later clean-ups have made all of them.
+func isCleanedUp(run *record.Execution, runs []record.Execution) bool {
+	namesAllThatIsLeft := len(run.Unapplied) > 0 && len(run.Unapplied) >= run.Counts[string(event.Blocked)]
+	if !run.LeftOnlyCleanUp() || !namesAllThatIsLeft {
+		return false
+	}
+	left := run.Unapplied
+	for _, later := range lists.Where(runs[indexOf(runs, run.ID)+1:], (*record.Execution).IsCleanUp) {
+		if !later.HasStoppedShort() {
+			left = lists.Filter(left, func(id string) bool { return !slices.Contains(later.Only, id) })
+		}
+	}
+	return len(left) == 0
 }
 
 // lastBeforeNextRun returns the last deploy that found a stack unchanged between one of its runs and the next, or nil.

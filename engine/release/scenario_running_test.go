@@ -44,6 +44,22 @@ func TestARollbackNamesTheCommitThatItsStackRunsAgain(t *testing.T) {
 		deploy("db5", ofCommit("five")), deploy("web6", ofCommit("six")), rollback("web9", "web6", "web4"))
 }
 
+func TestNothingIsLeftOutOnceTheLeftoversOfARollbackAreDeleted(t *testing.T) {
+	leftOut := func(s *store) bool { return invariant.Must(release.ReadRunning(s, db))[db].LeftOut }
+	leaves := func(ids ...string) entry {
+		return rollback("db3", "db2", "db1", func(e *record.Execution) {
+			e.Exit = 4
+			e.Counts["blocked"] = len(ids)
+			e.Unapplied = ids
+		})
+	}
+	when := rule(t, leftOut, deploy("db2"))
+	when("the table is left", true, leaves("Table"))
+	when("it was deleted", false, leaves("Table"), orphanDeleted("db4"))
+	when("its delete has failed", true, leaves("Table"), orphanDeleted("db4"), changing("db4", failed))
+	when("a queue is left too", true, leaves("Queue", "Table"), orphanDeleted("db4"))
+}
+
 // S94
 func TestAStackIsHeldOnlyIfADeployHasSparedItsRollback(t *testing.T) {
 	spares := func(e *record.Execution) { e.Release.SparesDeploy = true }
