@@ -24,11 +24,16 @@ type rejection struct {
 // UnappliedRollback reports whether the user has tried to roll back target, and that rollback was refused or never
 // reached this stack. back is the command that tries again. runs are all runs of the target's stack.
 func UnappliedRollback(v record.View, runs []record.Execution, target string) (back command.Invocation, found bool) {
-	r := readLogOrOwnRuns(v, runs).rejectionOf(runs, target)
+	l := readLogOrOwnRuns(v, runs)
+	r := l.rejectionOf(runs, target)
 	if r == nil {
 		return back, false
 	}
-	if slices.ContainsFunc(r.rollbacks, func(e *record.Execution) bool { return e.Release.IsRollback() }) {
+	wasOfRelease := slices.ContainsFunc(r.rollbacks, func(e *record.Execution) bool { return e.Release.IsRollback() })
+	own := l.attemptOf[runs[r.at].ID]
+	// After a later deploy, the release's rollback is refused in favour of that deploy's, which leads back here.
+	isSuperseded := own != nil && len(l.laterDeploys(l.releaseOf(own))) > 0
+	if wasOfRelease && !isSuperseded {
 		return command.StageRollback(runs[r.at].ID, assembly.StageOfRuns(runs)), true
 	}
 	back = command.ReleaseRollback(runs[r.at].ID)

@@ -25,17 +25,19 @@ func TestAReleaseRollbackThatMissedAStackIsFound(t *testing.T) {
 		runs   runs
 		target string
 		want   bool
+		whole  bool // the command has --release, which a later deploy would have refused
 	}{
-		{"the stack was not reached", runs{ofRelease}, "db1", true},
-		{"a rollback has returned to the release", runs{ofRelease, next, returning("c", dbStack, "db2", "db1")}, "c", true},
-		{"the stack was reached", runs{ofRelease, returning("c", dbStack, "db1", "db0")}, "c", false},
-		{"only the other stack was meant", runs{ofStack}, "db1", false},
-		{"a later release", runs{ofRelease, next}, "db2", false},
+		{"the stack was not reached", runs{ofRelease}, "db1", true, true},
+		{"a later deploy is in effect", runs{ofRelease, next}, "db1", true, false},
+		{"a rollback has returned to the release", runs{ofRelease, next, returning("c", dbStack, "db2", "db1")}, "c", true, true},
+		{"the stack was reached", runs{ofRelease, returning("c", dbStack, "db1", "db0")}, "c", false, false},
+		{"only the other stack was meant", runs{ofStack}, "db1", false, false},
+		{"a later release", runs{ofRelease, next}, "db2", false, false},
 	} {
 		h := inOrder(slices.Concat(released, c.runs)...)
 		own := lists.Filter(h.runs, func(e record.Execution) bool { return e.Stack.Name == dbStack })
 		back, found := UnappliedRollback(h, own, c.target)
-		if found != c.want || back.Release != c.want {
+		if found != c.want || back.Release != c.whole {
 			t.Errorf("%s: got %v, %v", c.name, back.Args(), found)
 		}
 	}
