@@ -52,3 +52,10 @@ func TestARollbackRowHasTheSubjectOfTheCommitThatItNames(t *testing.T) {
 func asReleases(run record.Execution) []stackinfo.Release {
 	return []stackinfo.Release{{Entry: &release.Entry{Runs: []record.Execution{run}}}}
 }
+
+func TestARunThatNeverStartedIsNotPartlyDone(t *testing.T) {
+	stale := record.Execution{ID: "e-2", Verb: "rollback", Of: "e-1", Began: noon, Ended: noon, Exit: 4, Refused: true}
+	if got := (Page{}).History(stack, asReleases(stale), nil); !strings.Contains(got, "blocked") || strings.Contains(got, "partly") {
+		t.Errorf("want a blocked rollback in\n%s", got)
+	}
+}

@@ -346,7 +346,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	case elsewhere:
 		d.Lead.Say(theme.Plain, takeLockHint)
 	case cutShort, partlyDeleted:
-		d.Lead.Say(theme.Plain, "Press enter to see what is left to delete, or P to plan a deploy instead.")
+		d.Lead.Say(theme.Plain, "Press enter to see what is left to do, or P to plan a deploy instead.")
 	}
 	if st.Running.IsMixed {
 		d.Lead.Say(theme.Dim, "A hotfix or an unfinished run may have mixed two releases.")

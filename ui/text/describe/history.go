@@ -72,6 +72,8 @@ func Ended(e *record.Execution) string {
 		return "not approved"
 	case Partial(e):
 		return "done in part"
+	case e.Refused && len(e.Counts) == 0: // It ended before its first resource, for example because its plan was stale.
+		return "blocked"
 	case onlyDroppedRecords(e):
 		return nothingDeleted
 	}
