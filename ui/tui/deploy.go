@@ -163,6 +163,9 @@ func (s *planScreen) whyNothingIsSent() string {
 			if run := st.awaitedOverwrite(wait); run != nil {
 				return why + ". " + overwriteAdvice(run)
 			}
+			if st.awaitedItem(wait, (*plan.Item).IsHeld) != nil {
+				return why + ", which is held."
+			}
 			return why + ". Tick that too."
 		}
 	}

@@ -34,11 +34,16 @@ func (m *model) whoDeployed(row *describe.Entry) string {
 
 // awaitedOverwrite returns the run that the awaited resource would overwrite, or nil.
 func (s *stackPlan) awaitedOverwrite(wait plan.Wait) *plan.Overwrite {
+	return cmp.Or(s.awaitedItem(wait, (*plan.Item).OverwritesDeploy), &plan.Item{}).Overwrites
+}
+
+// awaitedItem returns the matching item of the awaited resource, which may be in an earlier stack, or nil.
+func (s *stackPlan) awaitedItem(wait plan.Wait, matches func(*plan.Item) bool) *plan.Item {
 	for _, st := range s.stacks {
-		for _, it := range lists.Filter(st.selection.LeftOut, (*plan.Item).OverwritesDeploy) {
+		for _, it := range lists.Filter(st.selection.LeftOut, matches) {
 			isInOwnStack := st == s && it.ID == wait.LeftOut
 			if isInOwnStack || st.qualified(it) == wait.LeftOut {
-				return it.Overwrites
+				return it
 			}
 		}
 	}

@@ -138,6 +138,8 @@ func (h *stackHistory) addEntry(entry record.Step, isLater bool) {
 	ref := record.Ref{ID: entry.ID, Gen: entry.Gen}
 	switch {
 	case entry.ID == "":
+	case entry.Name == record.StepConfirmed(entry.ID) && !h.objects[ref].wasDropped():
+		// The entry is about an object that an earlier run has deleted. A new object may have the same generation.
 	case entry.Name == record.StepMove(entry.ID):
 		h.moveEntries[ref] = h.moveEntries[ref] || h.releaseRuns[entry.Execution]
 	case h.ownRuns[entry.Execution]:
