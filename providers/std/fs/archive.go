@@ -15,7 +15,7 @@ import (
 	"reclaim/engine/model/resource"
 )
 
-// Changing one of these changes the hash of every archive.
+// These make an archive independent of the machine and the time.
 const (
 	zipLevel    = 6      // of DEFLATE
 	zipDate     = 0x0021 // 1980-01-01, the earliest date in a zip file
@@ -33,36 +33,49 @@ type entry struct {
 	mode os.FileMode
 }
 
-// archiveOf zips a file or folder reproducibly: sorted names, fixed times, and only the owner's execute bit.
-func archiveOf(op, source string) content {
+// archiveOf returns the archive of a file or folder. That is the one at path, if it has the same files.
+func archiveOf(op, source, path string) content {
 	return func(ctx context.Context, w io.Writer) error {
 		entries, err := list(ctx, op, source)
 		if err != nil {
 			return err
 		}
-		z := zip.NewWriter(w)
-		var deflate *flate.Writer // one for all: each would take about 1 MB
-		z.RegisterCompressor(zip.Deflate, func(out io.Writer) (io.WriteCloser, error) {
-			if deflate == nil {
-				deflate, err = flate.NewWriter(out, zipLevel)
-				return deflate, err
-			}
-			deflate.Reset(out)
-			return deflate, nil
-		})
-		left := int64(MaxSource)
-		for _, e := range entries {
-			n, err := add(ctx, op, z, e, left)
-			if err != nil {
-				return err
-			}
-			left -= n
-			if left < 0 {
-				return tooLong(op, source) // it grew
-			}
+		current := openIfCurrent(ctx, path, entries)
+		if current == nil {
+			return pack(ctx, op, source, entries, w)
 		}
-		return z.Close()
+		defer current.Close()
+		if _, err := io.Copy(w, contextReader{ctx, current}); err != nil {
+			return failed(op, resource.No, err)
+		}
+		return nil
 	}
+}
+
+// pack zips the entries of a source reproducibly: sorted names, fixed times, and only the owner's execute bit.
+func pack(ctx context.Context, op, source string, entries []entry, w io.Writer) error {
+	z := zip.NewWriter(w)
+	var deflate *flate.Writer // one for all: each would take about 1 MB
+	z.RegisterCompressor(zip.Deflate, func(out io.Writer) (_ io.WriteCloser, err error) {
+		if deflate == nil {
+			deflate, err = flate.NewWriter(out, zipLevel)
+			return deflate, err
+		}
+		deflate.Reset(out)
+		return deflate, nil
+	})
+	left := int64(MaxSource)
+	for _, e := range entries {
+		n, err := add(ctx, op, z, e, left)
+		if err != nil {
+			return err
+		}
+		left -= n
+		if left < 0 {
+			return tooLong(op, source) // it grew
+		}
+	}
+	return z.Close()
 }
 
 // add writes one entry and returns its size, at most one byte more than left.

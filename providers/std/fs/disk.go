@@ -122,9 +122,7 @@ func readAll(ctx context.Context, op string, f rawFile, info fileInfo) (*fileSta
 		sum := sha256.Sum256(s.text)
 		s.sha = encode(sum[:])
 	} else {
-		h := sha256.New()
-		_, err = io.Copy(h, contextReader{ctx, f})
-		s.sha = encode(h.Sum(nil))
+		s.sha, err = hashOf(ctx, f)
 	}
 	if err != nil {
 		return nil, readFailed(op, err)

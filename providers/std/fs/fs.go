@@ -81,7 +81,7 @@ var fileSchema = local(resource.Schema{
 
 var zipSchema = local(resource.Schema{
 	Type: ZipType,
-	Doc:  "A zip archive of a file or folder on this machine. The same input always gives the same bytes.",
+	Doc:  "A zip archive of a file or folder on this machine. It is packed again only if its files change.",
 	Params: []resource.Field{
 		pathField("Path of the archive, outside Source. Missing parent folders are created, and never removed."),
 		{

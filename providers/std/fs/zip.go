@@ -72,10 +72,11 @@ func zipSpec(op string, params value.Map) (spec, error) {
 	if source == "" {
 		return spec{}, refuse(op, "%s of %s sets no Source; add the file or folder to pack", ZipType, params.Text(paramPath))
 	}
-	if path := params.Text(paramPath); path != "" && within(resolve(path), resolve(source)) {
+	path := params.Text(paramPath)
+	if path != "" && within(resolve(path), resolve(source)) {
 		return spec{}, refuse(op, "Path %s is inside of Source %s, so the archive would pack itself; move it out", path, source)
 	}
-	return spec{mode: modePlain, want: params.Text(paramSourceSha256), write: archiveOf(op, source)}, nil
+	return spec{mode: modePlain, want: params.Text(paramSourceSha256), write: archiveOf(op, source, path)}, nil
 }
 
 // within reports whether path is dir or lies in it.

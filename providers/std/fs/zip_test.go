@@ -2,6 +2,7 @@ package fs
 
 import (
 	"archive/zip"
+	"bytes"
 	"errors"
 	"io"
 	"os"
@@ -15,11 +16,12 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/invariant"
 )
 
 func zips() *zipProvider { return Providers(machine)[1].(*zipProvider) }
 
-// tree creates the folder that hashes to goldenSha, regardless of order, times and modes.
+// tree creates a folder that gives one archive, regardless of order, times and modes.
 func tree(t *testing.T, names []string, at time.Time, mode os.FileMode) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "src")
@@ -45,10 +47,8 @@ func tree(t *testing.T, names []string, at time.Time, mode os.FileMode) string {
 	return dir
 }
 
-// goldenSha must never change, or every deployed archive would be updated. If Go changes it, vendor the earlier compress/flate.
-const goldenSha = "207tgKUYfSUmarTsZlhISKfsAWf2sVj281YaZ92RtbU="
-
-func TestTheSameInputGivesTheSameBytesAlways(t *testing.T) {
+func TestTheSameInputGivesTheSameBytes(t *testing.T) {
+	hashes := map[string]string{}
 	order := []string{"index.js", "lib/a.txt", "lib.txt", "bin/run"}
 	back := []string{"bin/run", "lib.txt", "lib/a.txt", "index.js"}
 	for why, dir := range map[string]string{
@@ -59,13 +59,62 @@ func TestTheSameInputGivesTheSameBytesAlways(t *testing.T) {
 	} {
 		path := filepath.Join(t.TempDir(), "out.zip")
 		done := mustCreate(t, zips(), value.Map{"Path": value.Of(path), "Source": value.Of(dir)})
-		if got := done.Output.Text("Sha256"); got != goldenSha {
-			t.Errorf("%s: hash is %s, want %s", why, got, goldenSha)
-		}
+		hashes[done.Output.Text("Sha256")] = why
 		wantEntries(t, path, map[string]string{
 			"bin/run": "-rwxr-xr-x", "index.js": "-rw-r--r--", "lib.txt": "-rw-r--r--", "lib/a.txt": "-rw-r--r--",
 		}, []string{"bin/run", "index.js", "lib.txt", "lib/a.txt"})
 	}
+	if len(hashes) != 1 {
+		t.Errorf("the archives differ: %v", hashes)
+	}
+}
+
+func TestAnArchiveOfAnotherCompressorStaysUntilItsSourceChanges(t *testing.T) {
+	for what, edit := range map[string]func(dir string) error{
+		"a byte": func(dir string) error {
+			return os.WriteFile(filepath.Join(dir, "bin/run"), []byte("#!/bin/sH\n"), 0o755)
+		},
+		"a new file":     func(dir string) error { return os.WriteFile(filepath.Join(dir, "z"), nil, 0o644) },
+		"a removed file": func(dir string) error { return os.Remove(filepath.Join(dir, "index.js")) },
+		"a new name": func(dir string) error {
+			return os.Rename(filepath.Join(dir, "index.js"), filepath.Join(dir, "main.js"))
+		},
+		"the right to execute": func(dir string) error { return os.Chmod(filepath.Join(dir, "index.js"), 0o755) },
+	} {
+		dir := tree(t, []string{"index.js", "bin/run"}, time.Unix(1e9, 0), 0o644)
+		path := filepath.Join(t.TempDir(), "out.zip")
+		params := value.Map{"Path": value.Of(path), "Source": value.Of(dir)}
+		mustCreate(t, zips(), params)
+		decompress(t, path)
+		deployed := read(t, zips(), path).Params.Text("SourceSha256")
+		if got := expand(t, zips(), params).Text("SourceSha256"); got != deployed {
+			t.Fatalf("the same files are planned as %s, and the archive is %s", got, deployed)
+		}
+		if err := edit(dir); err != nil {
+			t.Fatal(err)
+		}
+		if expand(t, zips(), params).Text("SourceSha256") == deployed {
+			t.Errorf("the archive stays after %s", what)
+		}
+	}
+}
+
+// decompress writes an archive again, with the same files in other bytes.
+func decompress(t *testing.T, path string) {
+	t.Helper()
+	old := invariant.Must(zip.OpenReader(path))
+	defer old.Close()
+	var packed bytes.Buffer
+	z := zip.NewWriter(&packed)
+	for _, f := range old.File {
+		header := &zip.FileHeader{Name: f.Name, Method: zip.Store}
+		header.SetMode(f.Mode())
+		invariant.Must(io.Copy(invariant.Must(z.CreateHeader(header)), invariant.Must(f.Open())))
+	}
+	if err := z.Close(); err != nil {
+		t.Fatal(err)
+	}
+	put(t, path, packed.String())
 }
 
 func withFolder(t *testing.T, dir string) string {
