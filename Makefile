@@ -1,11 +1,11 @@
 # Needs Go, git and make. race needs a C compiler too; tests that need tmux, moto or the aws CLI say so when they skip.
 
 export GO   ?= go
-GORELEASER  := github.com/goreleaser/goreleaser/v2@v2.17.0
+GORELEASER  := github.com/goreleaser/goreleaser/v2@v2.20.7
 VERSION     := $(shell awk -F '"' '/^const version = / { print $$2 }' main.go)
 
 # The first run compiles each of these. To use a copy that you have installed: make lint GOLANGCI=golangci-lint
-GOLANGCI    ?= $(GO) run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
+GOLANGCI    ?= $(GO) run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
 ACTIONLINT  ?= $(GO) run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 GOVULNCHECK ?= $(GO) run golang.org/x/vuln/cmd/govulncheck@v1.11.0
 

@@ -24,9 +24,9 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           # The newest patch, because govulncheck also reports what Go has mended since.
-          go-version: 1.26.x
+          go-version: 1.27.x
           check-latest: true
-      # .ci/run installs MinIO and the linters with micromamba.
+      # .ci/run installs MinIO and actionlint with micromamba.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -35,7 +35,7 @@ jobs:
   # The README's first commands, as a newcomer runs them: without a build cache, a machine ID or the tools of .ci/run.
   readme:
     runs-on: ubuntu-24.04
-    container: golang:1.26
+    container: golang:1.27
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
@@ -55,7 +55,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.x
+          go-version: 1.27.x
       - run: make demo
       - run: make test
       - run: go vet -tags long,crash ./...

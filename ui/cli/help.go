@@ -79,7 +79,7 @@ func groupedUsages(all *pflag.FlagSet, groups []flagGroup, width int) string {
 	var daily []string
 	all.VisitAll(func(f *pflag.Flag) { daily = append(daily, f.Name) })
 	if len(daily) <= mostUngrouped {
-		return trimmed(all.FlagUsagesWrapped(width))
+		return usagesOf(all, daily, width)
 	}
 	var sections strings.Builder
 	for _, group := range groups {
@@ -98,10 +98,18 @@ func usagesOf(all *pflag.FlagSet, names []string, width int) string {
 	some.SortFlags = false
 	for _, name := range names {
 		if f := all.Lookup(name); f != nil {
-			some.AddFlag(f)
+			some.AddFlag(withoutBoolValues(*f))
 		}
 	}
 	return trimmed(some.FlagUsagesWrapped(width))
+}
+
+// withoutBoolValues returns a flag that pflag lists as "--yes", and not as "--yes[=true|false]".
+func withoutBoolValues(f pflag.Flag) *pflag.Flag {
+	if f.Value.Type() == "bool" {
+		f.Value = struct{ pflag.Value }{f.Value} // This hides its method IsBoolFlag.
+	}
+	return &f
 }
 
 func trimmed(usages string) string { return strings.TrimRight(usages, " \n") }

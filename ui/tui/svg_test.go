@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"charm.land/cvt"
 	uv "github.com/charmbracelet/ultraviolet"
-	"github.com/charmbracelet/x/vt"
 )
 
 // The size of one character in a picture.
@@ -40,7 +40,7 @@ var strokes = map[rune]string{
 
 // drawCells draws what a terminal emulator makes of a frame, one run of equally styled cells at a time.
 func drawCells(frame string, columns, rows int) string {
-	term := vt.NewEmulator(columns, rows)
+	term := cvt.NewEmulator(columns, rows)
 	defer term.Close()
 	term.WriteString(strings.ReplaceAll(frame, "\n", "\r\n")) //nolint:errcheck // it fails only after Close
 	var out strings.Builder

@@ -3,7 +3,7 @@ package params
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"maps"
@@ -107,8 +107,9 @@ func readFile(path string) (value.Value, error) {
 // NotJSON gives the place of a syntax error. The parser's own message would quote a character of a value.
 func NotJSON(b []byte) error {
 	at := len(b)
-	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(b, new(any))); ok {
-		at = int(max(syntax.Offset-1, 0))
+	whole := jsontext.Value(bytes.Clone(b))
+	if syntax, ok := errors.AsType[*jsontext.SyntacticError](whole.Compact()); ok {
+		at = int(syntax.ByteOffset)
 	}
 	place := fmt.Sprintf("line %d, column %d", 1+bytes.Count(b[:at], []byte("\n")), at-bytes.LastIndexByte(b[:at], '\n'))
 	if space, ok := template.OddSpace(b[at:]); ok {

@@ -30,7 +30,7 @@ func TestParameterFilesAreParsedOrExplained(t *testing.T) {
 		"a nested object":  {file: `{"A": {"b": "swordfish"}}`, err: "found object"},
 		"UsePreviousValue": {file: `[{"ParameterKey": "A", "UsePreviousValue": true}]`, err: "leave the parameter out"},
 		"a string":         {file: `"A"`, err: "expected an object"},
-		"broken":           {file: `{`, err: "line 1, column 1"},
+		"broken":           {file: `{`, err: "line 1, column 2"},
 		"empty":            {err: "the file is empty"},
 		"a no-break space": {file: "{\n\u00a0\"A\": \"swordfish\"}", err: `line 2, column 1: not JSON: the character "\u00a0"`},
 		"UTF-16":           {file: "\xff\xfe[\x00\"\x00A\x00=\x00\xe9\x00\"\x00]\x00", want: map[string]string{"A": "é"}},

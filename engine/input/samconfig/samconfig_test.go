@@ -43,11 +43,11 @@ func TestEveryFormGivesTheSameSettings(t *testing.T) {
 func TestMistakesNameTheirKeyAndNoValue(t *testing.T) { // S32
 	within := func(line string) string { return "default: {deploy: {parameters: {" + line + "}}}" }
 	for text, want := range map[string]string{
-		"":                                       "has no environment default",
-		"default: {deploy: [swordfish]}":         "deploy.parameters",
-		within("region: [swordfish]"):            "region: expected a quoted string",
-		within("no_execute_changeset: maybe"):    "true or false",
-		within("parameter_overrides: swordfish"): "parameter_overrides: expected",
+		"":                                                "has no environment default",
+		"default: {deploy: [swordfish]}":                  "deploy.parameters",
+		within("region: [swordfish]"):                     "region: expected a quoted string",
+		within("no_execute_changeset: maybe"):             "true or false",
+		within("parameter_overrides: swordfish"):          "parameter_overrides: expected",
 		within("parameter_overrides: 'file://gone.yaml'"): "gone.yaml",
 		within("parameter_overrides: {$include: a.yaml}"): "$include",
 	} {

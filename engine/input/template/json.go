@@ -2,11 +2,10 @@ package template
 
 import (
 	"bytes"
-	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -18,7 +17,7 @@ import (
 type jsonReader struct {
 	*parser
 	src       []byte
-	dec       *json.Decoder
+	dec       *jsontext.Decoder
 	off       int   // the offset of the present place
 	line, col int32 // the same place, as a person counts
 }
@@ -33,8 +32,9 @@ func (p *parser) readJSON(src []byte) *node {
 		p.failAt(1+bytes.Count(src[:at], []byte("\n")), 1+utf8.RuneCount(line), "", words.HintSaveAsUTF8, words.NotUTF8.With())
 		return nil
 	}
-	r := &jsonReader{parser: p, src: src, dec: json.NewDecoder(bytes.NewReader(src)), line: 1, col: 1}
-	r.dec.UseNumber()
+	// The parser reports a duplicate name itself. Half a surrogate pair, such as "\ud800", becomes U+FFFD.
+	dec := jsontext.NewDecoder(bytes.NewReader(src), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
+	r := &jsonReader{parser: p, src: src, dec: dec, line: 1, col: 1}
 	n := &node{}
 	err := r.fill(n, 0)
 	if err == nil {
@@ -51,8 +51,9 @@ func (p *parser) readJSON(src []byte) *node {
 
 // syntax records an error at the place, or further on where the decoder says so.
 func (r *jsonReader) syntax(err error) {
-	if s, ok := errors.AsType[*json.SyntaxError](err); ok {
-		r.advance(int(s.Offset) - 1)
+	if s, ok := errors.AsType[*jsontext.SyntacticError](err); ok {
+		r.advance(int(s.ByteOffset))
+		err = s.Err
 	}
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		r.advance(len(r.src))
@@ -81,13 +82,13 @@ func (r *jsonReader) advance(to int) {
 }
 
 // token returns the next token; the place is then its first byte.
-func (r *jsonReader) token() (json.Token, error) {
+func (r *jsonReader) token() (jsontext.Token, error) {
 	at := r.blank(int(r.dec.InputOffset()))
 	if at < len(r.src) && (r.src[at] == ',' || r.src[at] == ':') {
 		at = r.blank(at + 1)
 	}
 	r.advance(at)
-	return r.dec.Token()
+	return r.dec.ReadToken()
 }
 
 // blank skips white space and returns the next offset.
@@ -109,21 +110,20 @@ func (r *jsonReader) fill(n *node, depth int) error {
 	if depth > maxDepth {
 		return fmt.Errorf("nested more than %d levels deep", maxDepth)
 	}
-	switch t := t.(type) {
-	case json.Delim:
-		if t == '[' {
-			return r.list(n, depth)
-		}
+	switch t.Kind() {
+	case jsontext.KindBeginArray:
+		return r.list(n, depth)
+	case jsontext.KindBeginObject:
 		return r.members(n, depth)
-	case string:
+	case jsontext.KindString:
 		n.kind = value.String
-		n.text = t
-	case json.Number:
-		n.kind = value.Number
 		n.text = t.String()
-	case bool:
+	case jsontext.KindNumber:
+		n.kind = value.Number
+		n.text = t.String() // as it is written
+	case jsontext.KindTrue, jsontext.KindFalse:
 		n.kind = value.Bool
-		n.text = strconv.FormatBool(t)
+		n.text = t.String()
 	default:
 		n.kind = value.Null
 	}
@@ -132,32 +132,31 @@ func (r *jsonReader) fill(n *node, depth int) error {
 
 func (r *jsonReader) list(n *node, depth int) error {
 	n.op = opList
-	for r.dec.More() {
+	for r.dec.PeekKind() != jsontext.KindEndArray {
 		m := &node{up: n}
 		n.items = append(n.items, m)
 		if err := r.fill(m, depth+1); err != nil {
 			return err
 		}
 	}
-	_, err := r.dec.Token()
+	_, err := r.dec.ReadToken()
 	return err
 }
 
 func (r *jsonReader) members(n *node, depth int) error {
 	n.op = opObject
-	for r.dec.More() {
+	for r.dec.PeekKind() != jsontext.KindEndObject {
 		t, err := r.token()
 		if err != nil {
 			return err
 		}
-		key, _ := t.(string)
-		m := &node{up: n, key: key, keyLine: r.line, keyCol: r.col}
+		m := &node{up: n, key: t.String(), keyLine: r.line, keyCol: r.col}
 		n.items = append(n.items, m)
 		if err := r.fill(m, depth+1); err != nil {
 			return err
 		}
 	}
-	if _, err := r.dec.Token(); err != nil {
+	if _, err := r.dec.ReadToken(); err != nil {
 		return err
 	}
 	r.object(n)

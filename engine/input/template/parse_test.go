@@ -34,7 +34,7 @@ func TestMessagesForInvalidJSON(t *testing.T) {
 		"{\"Resources\": {\n \"A\": {}":               "t.json:2:9: not JSON: the file ends in the middle of a value",
 		"{\"Resources\": {}}\n{}":                     "t.json:2:1: not JSON: something follows the end of the template",
 		strings.Repeat("[", 200):                      "t.json:1:130: not JSON: nested more than 128 levels deep",
-		"{\"Resources\": {\n \"A\": tru, \"B\": 1 }}": "t.json:2:7: not JSON: ",
+		"{\"Resources\": {\n \"A\": tru, \"B\": 1 }}": "t.json:2:10: not JSON: invalid character ',' in literal true",
 		"{\"Resources\": {\n \"caf\xe9\": 1 }}":       "t.json:2:6: the file is not UTF-8. Save the file as UTF-8",
 	} {
 		if _, err := Parse("t.json", []byte(src)); err == nil || !strings.HasPrefix(err.Error(), want) {

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/charmbracelet/x/vt"
+	"charm.land/cvt"
 	"github.com/creack/pty"
 
 	"reclaim/providers/awssim"
@@ -113,7 +113,7 @@ func (s *shell) runOnTerminal(command, answer string) (output string, exit int) 
 	_, exit = s.run(fmt.Sprintf("{ %s\n} <>%s >&0 2>&0", command, terminal.Name()))
 	must(s.t, terminal.Close())
 
-	screen := vt.NewEmulator(columns, rows)
+	screen := cvt.NewEmulator(columns, rows)
 	must(s.t, screen.InputPipe().(io.Closer).Close()) // Otherwise the emulator's reply to a query would block.
 	_, err = screen.Write(<-written)
 	must(s.t, err)
