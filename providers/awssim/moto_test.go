@@ -41,7 +41,7 @@ const (
 	motoEntries    = "PutTargets can fail for some entries in an answer of success; moto's never does"
 )
 
-// motoDisagrees lists the claims that moto 5.2.1 breaks, with the evidence for AWS's behaviour. docs/dev/simulated-cloud.md has a summary.
+// motoDisagrees lists the claims that moto 5.2.7 breaks, with the evidence for AWS's behaviour. docs/dev/simulated-cloud.md has a summary.
 // A listed claim that passes fails the test, so the list stays current.
 var motoDisagrees = map[string]string{
 	"nobody assumes a role that is not there":                                                                  motoAssume,
@@ -133,13 +133,9 @@ var motoDisagrees = map[string]string{
 	"a marker that no page gave is invalid":                   "moto crashes with a 500",
 	"role tags are set, replaced whatever their case, removed, and listed page by page": "IAM's tag keys " +
 		"are not told apart by case; TagRole of moto adds a second key",
-	"inline policies are put, overwritten, listed page by page, read decoded and deleted": "ListRolePolicies has MaxItems; moto ignores it",
-	"an inline policy with a principal is malformed":                                      "identity policies have no principal; moto does not look",
-	"policies are attached once however often, listed page by page, and detached": "MaxItems is " +
-		"the most in one page; moto ends with an empty third page",
+	"an inline policy with a principal is malformed": "identity policies have no principal; moto does not look",
 	"what is no policy's ARN cannot be attached": "the model lists " +
 		"InvalidInput for an ARN of no policy; moto says NoSuchEntity",
-	"an attached policy is not deleted": "the model lists DeleteConflict; moto deletes it",
 	"a trust policy may be a single statement of the older version, with a condition": "the policy grammar " +
 		"allows version 2008-10-17; moto's UpdateAssumeRolePolicy does not",
 	"a trust policy without a version is of the older one": "the policy grammar " +

@@ -204,9 +204,13 @@ func TestHealthStandsInForSignals(t *testing.T) {
 func TestMinistack(t *testing.T) {
 	b := providertest.Ministack(t)
 	client := api.Open(b.Session, api.Service{ID: "Auto Scaling", Host: "autoscaling", Speaks: api.Query("2011-01-01")})
-	group := parsed(`{"AutoScalingGroupName":"web","MinSize":2,"MaxSize":4,"DesiredCapacity":2,"AvailabilityZones":["eu-west-1a"]}`)
-	if _, _, err := client.Call(t.Context(), api.Request{Operation: "CreateAutoScalingGroup", Members: group}); err != nil {
-		t.Fatal(err)
+	launch := parsed(`{"LaunchConfigurationName":"web","ImageId":"ami-12345678","InstanceType":"t3.micro"}`)
+	group := parsed(`{"AutoScalingGroupName":"web","LaunchConfigurationName":"web","MinSize":2,"MaxSize":4,"DesiredCapacity":2,
+		"AvailabilityZones":["eu-west-1a"]}`)
+	for _, create := range []api.Request{{Operation: "CreateLaunchConfiguration", Members: launch}, {Operation: "CreateAutoScalingGroup", Members: group}} {
+		if _, _, err := client.Call(t.Context(), create); err != nil {
+			t.Fatal(err)
+		}
 	}
 	f := &fleet{b.Provider(t, updatepolicy.Group, "").(resource.RolloutProvider), b, t}
 	for _, policy := range []string{rollingUpdate, everySetting} {

@@ -77,9 +77,11 @@ func testSubscription(t *testing.T, b *providertest.Backend) {
 		ReadOp:   "GetSubscriptionAttributes",
 		Absent:   resource.Key{"Arn": "arn:aws:sns:eu-west-1:123456789012:ledger:00000000-0000-0000-0000-000000000000"},
 	}}
+	refusesRepeat := map[string]string{"second create": "a second subscription with other attributes is refused, and only with the same is it the first"}
 	run(t, b, "AWS::SNS::Subscription", lacks{"moto": unkept, "ministack": unkept, "awssim": unkept}, lacks{
-		"awssim": {"second create": "a second subscription with other attributes is refused, and only with the same is it the first"},
-		"":       {"another region": "a subscription is where its topic is, wherever it is called from"},
+		"awssim":    refusesRepeat,
+		"ministack": refusesRepeat,
+		"":          {"another region": "a subscription is where its topic is, wherever it is called from"},
 	}, cases...)
 }
 
