@@ -6,12 +6,12 @@ import (
 	"errors"
 	"slices"
 	"time"
+	"uuid"
 
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/planner"
 	"reclaim/engine/state"
 	"reclaim/engine/support/crash"
 	"reclaim/engine/words"
@@ -32,7 +32,7 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 	if waits := value.OfMap(next.Properties).Waits(); len(waits) > 0 {
 		return failed(words.RunMissingValue.With(waits))
 	}
-	q := record.Request{ID: planner.NewUUID(), Type: next.Type, Properties: c.secrets.Seal(next.Properties), Old: c.secrets.Seal(next.Old)}
+	q := record.Request{ID: uuid.NewV4().String(), Type: next.Type, Properties: c.secrets.Seal(next.Properties), Old: c.secrets.Seal(next.Old)}
 	switch q.Type {
 	case resource.CreateRequest:
 		c.rec = c.newRecord(c.s, c.s.LastGen+1)

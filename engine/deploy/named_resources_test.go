@@ -3,6 +3,7 @@ package deploy_test
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -79,8 +80,8 @@ func TestATableThatIsInUseAfterAFailureIsOurs(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.deploy(stack(logs))
-			for i := len(faults) - 1; i >= 0; i-- { // what only lags comes first
-				w.sim.AddFault(faults[i])
+			for _, fault := range slices.Backward(faults) { // what only lags comes first
+				w.sim.AddFault(fault)
 			}
 			w.deploy(text)
 			w.elapse()

@@ -3,10 +3,10 @@ package planner
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"fmt"
 	"maps"
 	"slices"
+	"uuid"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
@@ -206,16 +206,7 @@ func basisOf(stack record.StackID, runs []record.Execution, planned *record.Basi
 // that part.
 func newStackID(stack record.StackID) string {
 	at := stack.Scope
-	return fmt.Sprintf("arn:%s:cloudformation:%s:%s:stack/%s/%s", at.Partition, at.Region, at.Account, stack.Name, NewUUID())
-}
-
-// NewUUID returns a random UUID.
-func NewUUID() string {
-	var b [16]byte
-	rand.Read(b[:])
-	b[6] = b[6]&0x0f | 0x40 // version 4
-	b[8] = b[8]&0x3f | 0x80 // the variant of RFC 9562
-	return fmt.Sprintf("%x-%x-%x-%x-%x", b[:4], b[4:6], b[6:8], b[8:10], b[10:])
+	return fmt.Sprintf("arn:%s:cloudformation:%s:%s:stack/%s/%s", at.Partition, at.Region, at.Account, stack.Name, uuid.NewV4())
 }
 
 // answer resolves lookups from the earlier plans of this deploy, then from the store, and then from AWS.

@@ -127,7 +127,7 @@ func TestTheAWSCommandLineDrivesEveryService(t *testing.T) {
 func runCLI(t *testing.T, s *Server, bin, url string, step cliStep) {
 	t.Helper()
 	args := []string{"--endpoint-url", url, "--region", region, "--output", "json"}
-	for _, w := range strings.Fields(step.words) {
+	for w := range strings.FieldsSeq(step.words) {
 		for from, to := range cliWords {
 			w = strings.ReplaceAll(w, from, to)
 		}

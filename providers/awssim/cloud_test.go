@@ -122,12 +122,10 @@ type refusal struct {
 
 func refusalOf(err error) refusal {
 	var out refusal
-	var api smithy.APIError
-	if errors.As(err, &api) {
+	if api, ok := errors.AsType[smithy.APIError](err); ok {
 		out.Code = api.ErrorCode()
 	}
-	var resp *awshttp.ResponseError
-	if errors.As(err, &resp) {
+	if resp, ok := errors.AsType[*awshttp.ResponseError](err); ok {
 		out.Status = resp.HTTPStatusCode()
 	}
 	if err != nil && out == (refusal{}) {

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"strings"
 	"time"
+	"uuid"
 )
 
 // exchange is one HTTP request on its way to an operation.
@@ -198,10 +199,7 @@ func nameOf(v string) string {
 }
 
 // requestID returns a random ID in the form of a UUID.
-func requestID() string {
-	h := randomHex(16)
-	return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
-}
+func requestID() string { return uuid.NewV4().String() }
 
 // decodeObject reads a JSON object, numbers kept as written. An empty body is an empty object.
 func decodeObject(body []byte) (map[string]any, error) {

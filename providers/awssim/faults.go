@@ -247,9 +247,7 @@ func matchesTarget(pattern, target string) bool {
 // executeLate executes after d or on Close, unless the server is reset first.
 func (s *Server) executeLate(x *exchange, d time.Duration) {
 	life := s.life
-	s.late.Add(1)
-	go func() {
-		defer s.late.Done()
+	s.late.Go(func() {
 		t := time.NewTimer(d)
 		defer t.Stop()
 		select {
@@ -264,7 +262,7 @@ func (s *Server) executeLate(x *exchange, d time.Duration) {
 		x.call.now = s.cfg.Now()
 		s.execute(x) // the client gets no answer
 		s.record(x.entry)
-	}()
+	})
 }
 
 // handlerFailure returns how a Cloud Control request fails, or nil if it reports success.

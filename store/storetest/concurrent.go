@@ -96,10 +96,9 @@ var concurrent = map[string]func(*fixture){
 		close(got)
 		n := 0
 		for err := range got {
-			var held *record.LockedError
 			if err == nil {
 				n++
-			} else if !errors.As(err, &held) {
+			} else if _, ok := errors.AsType[*record.LockedError](err); !ok {
 				f.Error(err)
 			}
 		}

@@ -46,7 +46,7 @@ func TestWordModeUsesNoSymbols(t *testing.T) {
 			t.Errorf("no %q in\n%s", want, got)
 		}
 	}
-	for _, w := range strings.Fields(got) {
+	for w := range strings.FieldsSeq(got) {
 		if strings.Trim(w, "+-=~!?>@^o…") == "" && w != "o" {
 			t.Errorf("%q is a bare symbol in\n%s", w, got)
 		}

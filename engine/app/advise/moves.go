@@ -140,8 +140,7 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 		p.inv.Moves = slices.Concat(p.inv.Moves, values)
 		entries = append(entries, movedEntries(p.plans())...)
 		err := p.planAgain(ctx)
-		var onTrial planner.MoveOnTrialError
-		if errors.As(err, &onTrial) { // Until the import is finished, even the plan would be refused.
+		if onTrial, ok := errors.AsType[planner.MoveOnTrialError](err); ok { // Until the import is finished, even the plan would be refused.
 			advice.Add(stackinfo.Remarked(command.Verbatim(onTrial.Finish), words.TrialFinishes))
 		}
 		if err != nil {

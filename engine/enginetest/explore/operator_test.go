@@ -371,8 +371,8 @@ func (x *run) deleteUnrecorded(typ string) {
 
 // liveObject returns the newest live object that we created for a resource.
 func (x *run) liveObject(id string) *object {
-	for i := len(x.cloud.objects) - 1; i >= 0; i-- {
-		if o := x.cloud.objects[i]; o.live() && !o.stranger && o.forID == id {
+	for _, o := range slices.Backward(x.cloud.objects) {
+		if o.live() && !o.stranger && o.forID == id {
 			return o
 		}
 	}

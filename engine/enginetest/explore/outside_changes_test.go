@@ -66,8 +66,8 @@ func (x *run) acts(typ string) []string {
 
 // newest returns our newest live object of a type, or nil.
 func (x *run) newest(typ string) *object {
-	for i := len(x.cloud.objects) - 1; i >= 0; i-- {
-		if o := x.cloud.objects[i]; o.typ == typ && o.live() && !o.stranger {
+	for _, o := range slices.Backward(x.cloud.objects) {
+		if o.typ == typ && o.live() && !o.stranger {
 			return o
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -344,12 +345,8 @@ func (b provider) Sync(c resource.Change) ([]resource.Call, error) {
 		add("Tag", nil, func(o *object, lag bool) {
 			v := *o.last()
 			v.tags = map[string]string{}
-			for k, text := range o.last().tags {
-				v.tags[k] = text
-			}
-			for k, text := range c.Own {
-				v.tags[k] = text
-			}
+			maps.Copy(v.tags, o.last().tags)
+			maps.Copy(v.tags, c.Own)
 			v.stranger = false
 			x.cloud.put(o, v, lag)
 		})

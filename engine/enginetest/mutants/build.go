@@ -95,7 +95,7 @@ func (b build) listTests(ctx context.Context, folder string) ([]test, error) {
 		return nil, err
 	}
 	var tests []test
-	for _, name := range strings.Fields(names) {
+	for name := range strings.FieldsSeq(names) {
 		pattern, runsScripts := scriptsByTest[name]
 		if !runsScripts {
 			tests = append(tests, test{folder, name})

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -86,9 +87,7 @@ func (l *link) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if c.answer == nil {
 		panic(http.ErrAbortHandler) // The call is lost.
 	}
-	for name, values := range c.answer.Header() {
-		w.Header()[name] = values
-	}
+	maps.Copy(w.Header(), c.answer.Header())
 	w.WriteHeader(c.answer.Code)
 	w.Write(c.answer.Body.Bytes()) // its sender may be gone
 }

@@ -29,7 +29,7 @@ func TestWhoHasAStack(t *testing.T) {
 		"deploy export deploy:failed":         Ours,
 	} {
 		var runs []Execution
-		for _, run := range strings.Fields(history) {
+		for run := range strings.FieldsSeq(history) {
 			verb, trouble, _ := strings.Cut(run, ":")
 			e := Execution{Verb: verb, Ended: time.Unix(1, 0), Refused: trouble == "refused"}
 			if trouble != "" {

@@ -57,7 +57,7 @@ func TestQuirksAreOfWhatThereIs(t *testing.T) {
 		}
 	}
 	for service, types := range harmless {
-		for _, name := range strings.Fields(types) {
+		for name := range strings.FieldsSeq(types) {
 			if _, ok := registry.Lookup("AWS::" + service + "::" + name); !ok {
 				t.Errorf("AWS::%s::%s is no type", service, name)
 			}

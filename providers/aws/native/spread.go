@@ -63,7 +63,7 @@ func (p *spread) get(ctx context.Context, at Place) (doc value.Value, reply sess
 func (p *spread) places(key resource.Key) []Place {
 	var out []Place
 	for _, over := range p.over {
-		for _, name := range strings.Fields(key[over]) {
+		for name := range strings.FieldsSeq(key[over]) {
 			out = append(out, Place{over, name, key})
 		}
 	}

@@ -3,6 +3,7 @@ package session_test
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -28,9 +29,7 @@ func env(t *testing.T, more map[string]string) {
 		"AWS_ENDPOINT_URL_SSO": nowhere, "AWS_ENDPOINT_URL_SSO_OIDC": nowhere, // these clients ignore AWS_ENDPOINT_URL
 		"AWS_CA_BUNDLE": "", // with one, the SDK brings an HTTP client of its own
 	}
-	for name, text := range more {
-		all[name] = text
-	}
+	maps.Copy(all, more)
 	for name, text := range all {
 		t.Setenv(name, text)
 		if text == "" {

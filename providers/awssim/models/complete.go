@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"uuid"
 
 	"reclaim/providers/aws/registry"
 )
@@ -266,8 +267,7 @@ func (m *maker) placeholder(what string) string {
 	case "now":
 		return m.Now.UTC().Format("2006-01-02T15:04:05.000Z")
 	case "uuid":
-		h := random("0123456789abcdef", 32)
-		return h[:8] + "-" + h[8:12] + "-" + h[12:16] + "-" + h[16:20] + "-" + h[20:]
+		return uuid.NewV4().String()
 	case "ip":
 		return "52." + random("123456789", 2) + "." + random("123456789", 2) + "." + random("123456789", 2)
 	default:

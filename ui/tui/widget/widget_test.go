@@ -45,7 +45,7 @@ func TestAnyTextFitsAndWrappingLosesNothing(t *testing.T) {
 func TestTheCursorStaysOnItsRowAndInView(t *testing.T) {
 	seeded.Check(t, func(t *rapid.T) {
 		rows := []Row{{}, {}, {}, {}}
-		for _, name := range strings.Split("abcdefgh", "") {
+		for name := range strings.SplitSeq("abcdefgh", "") {
 			rows = append(rows, Row{Key: name, Name: name})
 		}
 		var l List

@@ -2,6 +2,7 @@ package route53_test
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"strings"
 	"testing"
@@ -37,9 +38,7 @@ func variant(b *providertest.Backend, id, name string, own, changed value.Map) p
 		Sample: func(n int) value.Map {
 			m := value.Map{"HostedZoneId": value.Of(id), "Name": value.Of(fmt.Sprintf("%s%d.example.com", name, n)),
 				"Type": value.Of("A"), "Comment": value.Of("made by a test")}
-			for param, v := range own {
-				m[param] = v
-			}
+			maps.Copy(m, own)
 			return m
 		},
 		Changed: changed.With("Comment", value.Of("changed")), Needs: needs,

@@ -82,7 +82,7 @@ func (p *provider) find(ctx context.Context, key resource.Key) (found []value.Ma
 	if err != nil {
 		return nil, served, err
 	}
-	for _, id := range strings.Fields(key["Records"]) {
+	for id := range strings.FieldsSeq(key["Records"]) {
 		name, rest, _ := strings.Cut(id, "/")
 		kind, _, _ := strings.Cut(rest, "/")
 		query := url.Values{"name": {name}, "type": {kind}}
