@@ -149,8 +149,8 @@ func TestAContainersRoleKeepsTheCacheOfTheSDK(t *testing.T) {
 		})
 		provider := endpointcreds.New("http://127.0.0.1:9", func(o *endpointcreds.Options) { o.HTTPClient = agent })
 		cache := cacheOf(aws.NewCredentialsCache(provider))
-		retrieve(t, cache)
-		time.Sleep(time.Hour - 30*time.Second)
+		cache.Reject(retrieve(t, cache))
+		time.Sleep(time.Minute)
 		retrieve(t, cache)
 		if requests != 1 {
 			t.Errorf("%d requests before the SDK's cache was due, want 1", requests)

@@ -2,18 +2,22 @@ package session
 
 import (
 	"context"
+	"errors"
+	"slices"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/ratelimit"
 	"github.com/aws/aws-sdk-go-v2/aws/retry"
+	"github.com/aws/smithy-go"
 	"github.com/aws/smithy-go/middleware"
 
 	"reclaim/engine/model/resource"
 )
 
-// retryer is the SDK's retryer with two changes. It retries a throttled read more often, because a large stack reads faster than some
-// quotas allow. It leaves a throttled change to the engine, whose retries no call deadline cuts off (S40).
+// retryer is the SDK's retryer with three changes. It retries a throttled read more often, because a large stack reads faster than some
+// quotas allow. It leaves a throttled change to the engine, whose retries no call deadline cuts off (S40). And it does not retry
+// after expired credentials, because the KeyCache would sign with the same keys until the call has ended.
 type retryer struct {
 	aws.RetryerV2
 	unthrottled int // attempts for other errors
@@ -47,6 +51,13 @@ func newRetryer(mode aws.RetryMode, attempts int) retryer {
 
 func throttled(err error) bool {
 	return retry.IsErrorThrottles(retry.DefaultThrottles).IsErrorThrottle(err) == aws.TrueTernary
+}
+
+// IsErrorRetryable implements aws.Retryer.
+func (r retryer) IsErrorRetryable(err error) bool {
+	refusal, isAnswer := errors.AsType[smithy.APIError](err)
+	hasExpired := isAnswer && slices.Contains([]string{"ExpiredToken", "ExpiredTokenException"}, refusal.ErrorCode())
+	return !hasExpired && r.RetryerV2.IsErrorRetryable(err)
 }
 
 // GetRetryToken implements aws.Retryer: its error ends the retries.
