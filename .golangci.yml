@@ -39,8 +39,6 @@ linters:
       # Only the engine's own code may not assign an error to _. See engine/support/optional.
       - {linters: [errcheck], source: '\b_(, [^=]+)? :?= ', path-except: ^engine/}
       - {linters: [errcheck], source: '\b_(, [^=]+)? :?= ', path: '^engine/(enginetest/|.*_test\.go$)'}
-      # The first result of errors.AsType is the error that was passed in. exclude-functions cannot name a generic function.
-      - {linters: [errcheck], source: '= errors\.AsType\['}
       # Message codes may be read outside the engine, which only displays them, and by the predicates beside each type.
       - {linters: [forbidigo], text: messages must not, path-except: ^engine/}
       - {linters: [forbidigo], text: messages must not, path: '^engine/(words|enginetest)/|(_test|_codes|/earlier_releases)\.go$'}

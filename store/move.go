@@ -53,7 +53,7 @@ func Move(ctx context.Context, from, to Place, log Logf) (record.Transfer, error
 		err = m.set(ctx, stuck)
 		if err == nil {
 			return result, fmt.Errorf("%w. Someone deployed to %s during the move. All other stacks have arrived. "+
-				"Run store move with a new prefix or folder for the rest", refused, to)
+				"Run store move with a new prefix or folder for the rest", refused.error, to)
 		}
 	}
 	if err != nil {

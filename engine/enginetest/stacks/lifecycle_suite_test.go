@@ -25,11 +25,10 @@ func TestOurTemplatesSurviveAKill(t *testing.T) {
 		paths []string
 	}{
 		{"sim", true, []string{stacks + "native", stacks + "typical", stacks + "unproven", stacks + "cdk", stacks + "sam"}},
-		{"ministack", true, []string{stacks + "native/uploads.yaml"}},
-		// ministack ignores Cloud Control's tokens and a new stream's tags, so nothing can recover those creates there.
+		{"ministack", true, []string{stacks + "native/uploads.yaml", stacks + "native/clicks.yaml"}},
+		// ministack ignores Cloud Control's tokens, so nothing can recover those creates there.
 		// It also gives a JWT authorizer settings that nobody sent, so recovery cannot prove it ours. crashtest kills orders.yaml on moto.
-		{"ministack", false, []string{stacks + "orders.yaml", stacks + "native/clicks.yaml",
-			stacks + "typical/invoice-run.yaml", stacks + "typical/static-site.json"}},
+		{"ministack", false, []string{stacks + "orders.yaml", stacks + "typical/invoice-run.yaml", stacks + "typical/static-site.json"}},
 	} {
 		t.Run(c.cloud, func(t *testing.T) {
 			files, err := templates(c.paths)

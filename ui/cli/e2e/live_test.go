@@ -139,7 +139,7 @@ func TestAWindowThatIsClosedDrainsALiveRun(t *testing.T) {
 }
 
 // Suspending restores the terminal. Resuming redraws the same state at the new size.
-// This test cannot run under the race detector: on resume, bubbletea v2.1.1 sets its terminal again (initInput) while
+// This test cannot run under the race detector: on resume, bubbletea v2.4.2 sets its terminal again (initInput) while
 // its own resize listener reads it.
 func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 	t.Parallel()
