@@ -82,9 +82,9 @@ func TestEveryValueOfAFieldIsHidden(t *testing.T) {
 	key := value.Of("swordfish")
 	field := diff.Field{Path: "Subscription[Endpoint=swordfish2]", Added: []value.Value{key}}
 	members := reflect.ValueOf(&field).Elem()
-	for _, field := range members.Fields() {
-		if field.Type() == reflect.TypeOf(key) {
-			field.Set(reflect.ValueOf(key))
+	for _, member := range members.Fields() {
+		if member.Type() == reflect.TypeOf(key) {
+			member.Set(reflect.ValueOf(key))
 		}
 	}
 	p := shopPlan()

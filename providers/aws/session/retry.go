@@ -53,7 +53,7 @@ func throttled(err error) bool {
 	return retry.IsErrorThrottles(retry.DefaultThrottles).IsErrorThrottle(err) == aws.TrueTernary
 }
 
-// IsErrorRetryable implements aws.Retryer.
+// IsErrorRetryable implements aws.Retryer. RequestExpired is still retried, because it can mean a skewed clock.
 func (r retryer) IsErrorRetryable(err error) bool {
 	refusal, isAnswer := errors.AsType[smithy.APIError](err)
 	hasExpired := isAnswer && slices.Contains([]string{"ExpiredToken", "ExpiredTokenException"}, refusal.ErrorCode())

@@ -3,8 +3,6 @@ package fs
 import (
 	"archive/zip"
 	"context"
-	"crypto/sha256"
-	"io"
 	"os"
 	"slices"
 )
@@ -54,11 +52,4 @@ func isSameFile(ctx context.Context, packed *zip.File, e entry) bool {
 	want, sourceErr := hashOf(ctx, source)
 	got, packedErr := hashOf(ctx, unpacked)
 	return sourceErr == nil && packedErr == nil && got == want
-}
-
-// hashOf returns the SHA-256 of a reader's bytes, in base64.
-func hashOf(ctx context.Context, r io.Reader) (string, error) {
-	h := sha256.New()
-	_, err := io.Copy(h, contextReader{ctx, r})
-	return encode(h.Sum(nil)), err
 }

@@ -107,6 +107,13 @@ const plainRead = unix.O_RDONLY | unix.O_NOFOLLOW | unix.O_NONBLOCK
 
 func openPlain(path string) (*os.File, error) { return os.OpenFile(path, plainRead, 0) }
 
+// hashOf returns the SHA-256 of a reader's bytes, in base64.
+func hashOf(ctx context.Context, r io.Reader) (string, error) {
+	h := sha256.New()
+	_, err := io.Copy(h, contextReader{ctx, r})
+	return encode(h.Sum(nil)), err
+}
+
 // readAll hashes f, and keeps its bytes when they are few enough.
 func readAll(ctx context.Context, op string, f rawFile, info fileInfo) (*fileState, error) {
 	s := &fileState{info: info}
