@@ -116,7 +116,7 @@ type FormerStack struct {
 }
 
 // FormatVersion is the Plan.Schema that this program writes, and the highest that it reads.
-const FormatVersion = 9
+const FormatVersion = 10
 
 // oldestFormat is the first version that was released.
 const oldestFormat = 2
