@@ -92,8 +92,6 @@ type Plan struct {
 	Forecast *Forecast `json:"forecast,omitempty"`
 	// Disclosure is nil in a plan from an earlier release.
 	Disclosure *Disclosure `json:"disclosure,omitempty"`
-	// Reverts is the deploy whose release the plan takes back, if --yes may delete what that release created. It is not saved.
-	Reverts *record.Execution `json:"-"`
 	// Locked is set if a run held the stack's lock while the plan was made. It is not saved.
 	Locked bool `json:"-"`
 	// UnreadEdits has the template's edits of each resource that is blocked because its read failed, by logical ID. They

@@ -28,10 +28,10 @@ type Lineage interface {
 	HasHad(ctx context.Context, deployed *record.Execution) bool
 	// IsBetween reports whether the files have had one deploy, and are older than the commit of a later one.
 	IsBetween(ctx context.Context, earlier, later *record.Execution) bool
-	// IsCommittedAfter reports whether the files are committed, in a commit that descends from that of a deploy.
-	IsCommittedAfter(ctx context.Context, deployed *record.Execution) bool
-	// HasReverted reports whether a later commit has restored every file that was edited between two deploys.
-	HasReverted(ctx context.Context, earlier, later *record.Execution) bool
+	// HasReverted reports whether a later commit has restored every file that a release has edited.
+	HasReverted(ctx context.Context, r *release.Reversal) bool
+	// HasRevertedInputs is HasReverted for the stack's own template, code and settings.
+	HasRevertedInputs(ctx context.Context, r *release.Reversal) bool
 }
 
 // holdRolledBack sets Plan.Holds in a plan of the user's files, and makes each held item need plan.GrantRedeploy. The
@@ -84,7 +84,7 @@ func (m *maker) holdsOfRollbacks(ctx context.Context, p *plan.Plan) (holds []pla
 		held := idsWhere(p, func(it *plan.Item) bool { return m.bringsBack(it, r) })
 		// After a revert, a resource may still have other merges' code, or an image that is built for each commit. But a
 		// hotfix's commit may already have had the edits that its deploy left out, and that the release then sent.
-		if len(held) > 0 && r.Span != nil && m.opts.Lineage.HasReverted(ctx, r.Span.To, r.Span.From) {
+		if len(held) > 0 && r.Span != nil && m.opts.Lineage.HasRevertedInputs(ctx, r.Span) {
 			held = lists.Filter(held, r.Span.To.MayHaveLeftOut)
 		}
 		stands := r.EndedBy == nil && (r.Rejected.Stack == m.stack || len(held) > 0)

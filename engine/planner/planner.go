@@ -100,8 +100,6 @@ type Options struct {
 	Lineage Lineage
 	// HeldElsewhere has the holds of the command's other stages. Each holds back every change of this stack.
 	HeldElsewhere []plan.Hold
-	// KeepsReleaseElsewhere is set if another stack of the command keeps the release that this stack reverts.
-	KeepsReleaseElsewhere bool
 	// Move holds the moves that the user requested.
 	Move move.Request
 	// Neighbours loads the other stacks of the app. It is nil for a stack that has none.

@@ -19,6 +19,8 @@ func Label(deployed *record.Execution) string {
 // A Reversal has the deploy that a rollback undoes, and the deploy that it returns to.
 type Reversal struct {
 	From, To *record.Execution
+	// Since is a later commit than To's that also matched the stack, or ""; see record.Checkout.Since.
+	Since string
 }
 
 // ReadReversals returns the deploys of each rollback in some stacks, by the rollback's ID. It omits the rollbacks that

@@ -93,7 +93,7 @@ func withRollback(all []*Rejection, earlier []record.Execution, rollback *record
 	if target := indexOf(earlier, rollback.Basis.AsOf); target >= 0 && target < at {
 		isDeploy := func(e record.Execution) bool { return e.Verb == record.VerbDeploy && !e.Refused }
 		undone = lists.Unique(append(undone, runIDs(lists.Filter(earlier[target+1:], isDeploy))...))
-		span = &Reversal{From: &earlier[indexOf(earlier, undone[len(undone)-1])], To: OriginOf(rollback, earlier)}
+		span = reversalBetween(earlier, target, indexOf(earlier, undone[len(undone)-1]))
 	}
 	id := rollback.Of
 	if rollback.Release.IsRollback() {

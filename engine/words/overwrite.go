@@ -15,7 +15,7 @@ var (
 			"of the release.")
 	OverwritesPullFirst = define("overwrite.pull-first", "overwrites what %1 deployed: pull first")
 	OverwritesAskFirst  = define("overwrite.ask-first", "overwrites what %1 deployed: ask %1 first")
-	OverwritesUnchecked = define("overwrite.unchecked", "could not check whether this plan overwrites somebody's deploy: %1")
+	GitFailed           = define("overwrite.unchecked", "git failed, so this plan cannot recognize a revert, or somebody's deploy that it overwrites: %1")
 	OfMissingDeploy     = define("overwrite.of-missing-deploy", "A deploy that your checkout lacks made this resource, so --yes does not remove it.")
 	WatchOverwrites     = define("overwrite.watch",
 		"watch holds back %1, which would overwrite what somebody deployed. Pull their changes, or overwrite them with an ordinary deploy")

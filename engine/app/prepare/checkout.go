@@ -3,6 +3,7 @@ package prepare
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -19,6 +20,7 @@ import (
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
+	"reclaim/engine/words"
 )
 
 // This file makes the record.Checkout of a plan, by which other checkouts later tell whether they have its run (S94).
@@ -48,7 +50,7 @@ func (all *comparisons) start(ctx context.Context, in inputs, inPipeline bool) f
 	stored, _ := all.byInputs.LoadOrStore(key, sync.OnceValue(func() comparison {
 		found, err := in.compare(ctx, inPipeline)
 		found.workTree = project.WorkTreeOf(in.folder)
-		found.hasFailed = err != nil // MarkOverwrites reports a failure of git, if that matters to the plan.
+		found.failure = err
 		return found
 	}))
 	await := stored.(func() comparison)
@@ -64,16 +66,16 @@ func (pl *Planner) checkoutOf(w *workspace.Stack, t *Target, found comparison) r
 		Typed: t.typedParameters(found.tracks), InPipeline: pl.isInPipeline()}
 	canHash := w.Sealer.HasKey() || len(found.changed) == 0
 	switch {
-	case found.hasFailed && checkout.InPipeline:
+	case found.failure != nil && checkout.InPipeline:
 		checkout.Base = cmp.Or(lists.Map(commitVariables, pl.Getenv)...)
-	case !found.hasFailed && canHash && len(found.changed) <= mostCheckoutFiles:
+	case found.failure == nil && canHash && len(found.changed) <= mostCheckoutFiles:
 		checkout.Base = found.base.ID
 		checkout.BaseTree = found.base.Tree
 		checkout.BaseTime = found.base.Time
 		checkout.Files = hashBlobs(w.Sealer, found.changed)
 	}
 	canHashEdits := w.Sealer.HasKey() || len(found.edits) == 0
-	if !found.hasFailed && canHashEdits {
+	if found.failure == nil && canHashEdits {
 		checkout.Head = found.head
 		checkout.Edits = stackinfo.HashEdits(w.Sealer, found.edits)
 		checkout.Inputs = found.inputs
@@ -95,7 +97,7 @@ func hashBlobs(sealer value.Sealer, blobs map[string]string) map[string]string {
 // A comparison says how some inputs differ from a commit.
 type comparison struct {
 	workTree      string
-	hasFailed     bool // there is no git, or it has failed
+	failure       error // of git, or project.ErrNoGit
 	base          project.Revision
 	changed       map[string]string // the blob IDs, by path in the work tree
 	isUncommitted bool
@@ -190,14 +192,31 @@ func (pl *Planner) markOverwrites(ctx context.Context, c *Change, found comparis
 	if err != nil {
 		return err
 	}
+	p.Basis.Checkout.Since, err = pl.lastMatch(ctx, c, runs)
+	if err != nil {
+		return err
+	}
 	pl.markVariations(c, runs)
 	notes, err := pl.stackInfo.MarkOverwrites(ctx, p, runs, c.Stack.Sealer)
+	if found.failure != nil && !errors.Is(found.failure, project.ErrNoGit) {
+		notes = words.Messages{words.GitFailed.With(found.failure)}
+	}
 	if err != nil || len(notes) == 0 {
 		return err
 	}
 	p.Note(notes...)
 	p.Fingerprint, err = plan.Fingerprint(p)
 	return err
+}
+
+// lastMatch returns Checkout.Since for a plan that has the rest of its checkout.
+func (pl *Planner) lastMatch(ctx context.Context, c *Change, runs []record.Execution) (string, error) {
+	mine := c.Plan.Basis.Checkout
+	if mine.Head == "" || len(runs) == 0 {
+		return "", nil
+	}
+	last, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (*plan.Plan, error) { return plan.LastUsable(v, c.Plan.Stack) })
+	return pl.stackInfo.LineageOf(c.Stack.Sealer, func() record.Checkout { return mine }).LastMatch(ctx, last, runs), err
 }
 
 // markVariations makes c.PlanWith mark its plans too, so that a suggested --move says whose deploy it would overwrite.

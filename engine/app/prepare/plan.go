@@ -57,7 +57,6 @@ type Request struct {
 	comparisons   *comparisons // shared by the stacks that are planned together
 	heldElsewhere []plan.Hold  // see shareHolds
 
-	keepsReleaseElsewhere bool // see findPartialReverts
 }
 
 func requestFor(target, stack string) Request {
@@ -134,8 +133,6 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		Early:    early,
 		Others:   r.others,
 		Unbuilt:  t.built.labelInSource,
-
-		KeepsReleaseElsewhere: r.keepsReleaseElsewhere,
 
 		HeldElsewhere: r.heldElsewhere,
 		Lineage:       pl.stackInfo.LineageOf(w.Sealer, func() record.Checkout { return pl.checkoutOf(w, t, compared()) }),

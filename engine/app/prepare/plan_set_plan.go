@@ -30,7 +30,6 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 		m.Request.from = s.from
 		m.Request.comparisons = shared
 		m.Request.heldElsewhere = nil
-		m.Request.keepsReleaseElsewhere = false
 	}
 	r := s.planSet()
 	pl.planInWaves(ctx, r)
@@ -41,9 +40,7 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	if r.sharePlansIfHeld(ctx) {
 		pl.planInWaves(ctx, r)
 	}
-	sharesHolds := r.shareHolds()
-	revertsPart := pl.findPartialReverts(ctx, r)
-	if sharesHolds || revertsPart {
+	if r.shareHolds() {
 		pl.planInWaves(ctx, r)
 	}
 	pl.warnOfLateWriters(r.Steps)

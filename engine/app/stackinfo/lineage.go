@@ -3,12 +3,15 @@ package stackinfo
 import (
 	"cmp"
 	"context"
+	"errors"
+	"slices"
 	"time"
 
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/optional"
 )
 
@@ -26,11 +29,13 @@ func (si *Reader) LineageOf(sealer value.Sealer, mine func() record.Checkout) Li
 	return Lineage{reader: si, sealer: sealer, mine: mine}
 }
 
-// HasHad reports whether the checkout has moved on from the files of a deploy. That is assumed of a deploy without git.
+// HasHad reports whether the checkout has moved on from the files of a deploy. If that deploy has no known commit, this is
+// assumed only by hand and outside git. A pipeline may be repeating an older job, and a git that fails may hide one.
 func (l Lineage) HasHad(ctx context.Context, run *record.Execution) bool {
 	theirs := run.Basis.Checkout
 	if run.Basis.Git.Commit == "" && theirs.Base == "" {
-		return true
+		_, err := project.OpenClone(ctx, l.mine().WorkTree)
+		return errors.Is(err, project.ErrNoGit) && !l.mine().InPipeline
 	}
 	return l.ask(ctx, func(ctx context.Context, c *checkout) (bool, error) {
 		has, err := c.hasHadBase(ctx, run)
@@ -53,24 +58,53 @@ func (l Lineage) IsBetween(ctx context.Context, earlier, later *record.Execution
 	return isOfMain && l.ask(ctx, lacksLater) && l.HasHad(ctx, earlier)
 }
 
-// IsCommittedAfter reports whether the checkout's inputs are committed, in a commit that descends from that of a deploy.
-func (l Lineage) IsCommittedAfter(ctx context.Context, run *record.Execution) bool {
-	commit := commitToPull(run)
-	return commit != "" && l.ask(ctx, func(ctx context.Context, c *checkout) (bool, error) {
-		mine := c.plan.Basis.Checkout
-		if mine.Uncommitted || mine.BaseTree == "" || commit == c.history.Head {
-			return false, nil
+// HasReverted reports whether git proves that the checkout has reverted a release, in every file of the repository.
+func (l Lineage) HasReverted(ctx context.Context, r *release.Reversal) bool {
+	return l.hasRevertedAt(ctx, r, nil)
+}
+
+// HasRevertedInputs is HasReverted for the files from which the stack is made, now or in the release.
+func (l Lineage) HasRevertedInputs(ctx context.Context, r *release.Reversal) bool {
+	mine, theirs := l.mine().Inputs, r.From.Basis.Checkout.Inputs
+	if mine == nil || theirs == nil {
+		return l.HasReverted(ctx, r)
+	}
+	return l.hasRevertedAt(ctx, r, slices.Concat(mine, theirs))
+}
+
+// hasRevertedAt is the one proof of a revert: the checkout is committed, descends from the release, and has each file at
+// some paths that the release has edited as it was before. Any commit that matched the stack may stand for "before".
+func (l Lineage) hasRevertedAt(ctx context.Context, r *release.Reversal, paths []string) bool {
+	released, mine := commitToPull(r.From), l.mine()
+	if released == "" || mine.Uncommitted || mine.BaseTree == "" {
+		return false
+	}
+	return l.ask(ctx, func(ctx context.Context, c *checkout) (bool, error) {
+		if descends, err := c.history.Contains(ctx, released); !descends || err != nil {
+			return false, err
 		}
-		return c.history.Contains(ctx, commit)
+		return slices.ContainsFunc([]string{r.Since, commitToPull(r.To)}, func(before string) bool {
+			return optional.Value(c.history.HasReverted(ctx, before, released, paths)) // The clone may lack that commit.
+		}), nil
 	})
 }
 
-// HasReverted reports whether the checkout's commit descends from that of a deploy, and has each file that differs from an
-// earlier deploy's commit as that commit had it.
-func (l Lineage) HasReverted(ctx context.Context, earlier, later *record.Execution) bool {
-	return l.IsCommittedAfter(ctx, later) && l.ask(ctx, func(ctx context.Context, c *checkout) (bool, error) {
-		return c.history.HasReverted(ctx, commitToPull(earlier), commitToPull(later))
-	})
+// LastMatch returns Checkout.Since for a new plan. last is the stack's previous plan, which may be nil, and which hands
+// its own answer on. The commit of somebody's branch does not count, because it may never be merged as it is.
+func (l Lineage) LastMatch(ctx context.Context, last *plan.Plan, runs []record.Execution) string {
+	if last == nil || !last.DeploysFiles() || release.HasAppliedSince(runs, last.MadeAt) {
+		return ""
+	}
+	theirs := last.Basis.Checkout
+	isCommitted := theirs.Head != "" && !theirs.Uncommitted
+	if !isCommitted || !last.Unchanged() || len(last.Selected) > 0 {
+		return theirs.Since
+	}
+	isContained := func(ctx context.Context, c *checkout) (bool, error) { return c.history.Contains(ctx, theirs.Head) }
+	if theirs.Head == theirs.Base || theirs.Head == l.mine().Head || l.ask(ctx, isContained) {
+		return theirs.Head
+	}
+	return theirs.Since
 }
 
 func (l Lineage) ask(ctx context.Context, question func(context.Context, *checkout) (bool, error)) bool {

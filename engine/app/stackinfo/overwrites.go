@@ -36,7 +36,7 @@ func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []recor
 	}
 	recent, err := si.checkoutOfPlan(p, sealer).judgeRecentRuns(ctx, runs)
 	if err != nil {
-		return words.Messages{words.OverwritesUnchecked.With(err)}, ctx.Err()
+		return words.Messages{words.GitFailed.With(err)}, ctx.Err()
 	}
 	if !slices.ContainsFunc(recent, func(run *judgedRun) bool { return run.lack != nil }) {
 		return nil, nil

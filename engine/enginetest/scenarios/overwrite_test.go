@@ -240,7 +240,7 @@ func TestAFailedGitMarksNothingAndSaysSo(t *testing.T) {
 	withAnaAndBob(t, func(ana, bob *clone) {
 		ana.setTimeout("Mail", 900).commit().deploy()
 		p := bob.write(".git/config", "[broken").plan()
-		bob.want("the mark and the note", []bool{p.Item("Mail", 0).Overwrites != nil, p.HasNote(words.OverwritesUnchecked)}, "[false true]")
+		bob.want("the mark and the note", []bool{p.Item("Mail", 0).Overwrites != nil, p.HasNote(words.GitFailed)}, "[false true]")
 		bob.deploy()
 	})
 }

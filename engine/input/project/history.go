@@ -147,25 +147,22 @@ func (h *History) IsTipOfMain(ctx context.Context) (bool, error) {
 	return found != "", err
 }
 
-// HasReverted reports whether two commits differ, and Head has each of the differing files as the earlier one had it.
-func (h *History) HasReverted(ctx context.Context, earlier, later string) (bool, error) {
+// HasReverted reports whether two commits differ at or below some paths, and Head has each of the differing files as the
+// earlier one had it. nil means all paths.
+func (h *History) HasReverted(ctx context.Context, earlier, later string, paths []string) (bool, error) {
 	if !isCommitID(earlier) || !isCommitID(later) {
 		return false, nil
 	}
-	edited, editedErr := h.git(ctx, "diff-tree", "-r", "-z", earlier, later)
-	since, sinceErr := h.git(ctx, "diff-tree", "-r", "-z", earlier, h.Head)
+	edited, editedErr := h.gitAt(ctx, orEverything(paths), "diff-tree", "-r", "-z", earlier, later)
+	since, sinceErr := h.Committed(ctx, earlier, orEverything(paths))
 	if err := cmp.Or(editedErr, sinceErr); err != nil {
 		return false, err
 	}
 	differs := map[string]bool{}
-	for _, change := range parseRawDiff(since) {
+	for _, change := range since {
 		differs[change.Path] = true
 	}
 	edits := parseRawDiff(edited)
-	for _, change := range edits {
-		if differs[change.Path] {
-			return false, nil
-		}
-	}
-	return len(edits) > 0, nil
+	staysEdited := func(change BlobChange) bool { return differs[change.Path] }
+	return len(edits) > 0 && !slices.ContainsFunc(edits, staysEdited), nil
 }

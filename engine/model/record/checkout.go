@@ -22,6 +22,9 @@ type Checkout struct {
 	// that commit, or "" if they did not.
 	Head  string `json:"head,omitempty"`
 	Edits string `json:"edits,omitempty"`
+	// Since is the newest commit whose plan had no changes, if such a plan was made after the stack's previous run. What
+	// differs from it is this run's release.
+	Since string `json:"since,omitempty"`
 	// Inputs has the paths of the template, its code and its settings. It is nil if any file of the repository may
 	// matter, as for a CDK app or a build.
 	Inputs []string `json:"inputs,omitempty"`
