@@ -8,7 +8,7 @@
 // A failed or incomplete read must never count as absence, because a retry would then create a second object.
 //
 // Start with the table in judge.go. Its conditions are in inquiry.go and rule_out.go, and what each row says and offers is in verdicts.go.
-// docs/reference/glossary.md explains intent, attempt, nonce, window and tombstone.
+// docs/dev/rules.md explains intent, attempt, nonce, window and tombstone.
 package recovery
 
 import (

@@ -99,7 +99,7 @@ func (w *world) deploy(template string, noWait bool) (p *plan.Plan, took time.Du
 	return p, took
 }
 
-// report prints a row of docs/performance.md, and fails if it misses its target.
+// report prints a row of docs/dev/benchmarks.md, and fails if it misses its target.
 func (w *world) report(row string, took, baseline time.Duration, target float64) {
 	w.Helper()
 	ratio := took.Seconds() / baseline.Seconds()
