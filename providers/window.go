@@ -20,6 +20,7 @@ func shortened(s *resource.Schema, maxCall, maxWindow time.Duration) *resource.S
 	}
 	if maxWindow > 0 {
 		c.Window = min(c.Window, maxWindow)
+		c.PermissionDelay = min(c.PermissionDelay, maxWindow)
 	}
 	return &c
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"time"
 	"uuid"
 
@@ -47,8 +46,7 @@ func (c *customStep) request(ctx context.Context, next resource.CustomRequest) e
 		c.rec.Status = record.Deleting
 	}
 	c.readTarget(ctx, next)
-	needsPolicies := !resource.HandledByReclaim(q.Properties) && c.stack.Scope.Endpoint == "" // Emulators have no such delay.
-	if needsPolicies && !c.awaitPolicies(ctx) {
+	if !resource.HandledByReclaim(q.Properties) && !c.awaitPolicies(ctx) {
 		return ends(event.Skipped, words.RunStopped.With())
 	}
 	return c.exclusively(ctx, q, c.deliver)
@@ -60,20 +58,14 @@ func (c *customStep) timeout(properties value.Map) time.Duration {
 	return crash.Scale(cmp.Or(time.Duration(seconds)*time.Second, c.provider.Schema().Deadlines.Settle))
 }
 
-// awaitPolicies waits until the handler's new permissions have propagated, because a function that starts earlier keeps
-// its old permissions while it is warm. It returns false if the run was stopped.
+// awaitPolicies waits until the new permissions that the resource depends on have propagated. A function that starts
+// earlier keeps its old permissions while it is warm, and a failed request is never repeated. For example, S3 refuses
+// a bucket's notification for some seconds after its function has permitted S3. It returns false if the run was stopped.
 func (c *customStep) awaitPolicies(ctx context.Context) bool {
 	var until time.Time
-	seen := map[record.Ref]bool{}
-	for todo := slices.Clone(c.rec.DependsOn); len(todo) > 0; todo = todo[1:] {
-		r := c.records.Generation(todo[0])
-		if r == nil || seen[todo[0]] {
-			continue
-		}
-		seen[todo[0]] = true
-		todo = append(todo, r.DependsOn...)
-		if p, ok := c.env.Cloud.Provider(r.Type); ok && p.Schema().PermissionDelay > 0 {
-			until = later(until, r.TouchedAt.Add(crash.Scale(p.Schema().PermissionDelay)))
+	for _, r := range c.dependencies(c.rec.DependsOn) {
+		if delay := c.permissionDelay(r); delay > 0 {
+			until = later(until, r.TouchedAt.Add(crash.Scale(delay)))
 		}
 	}
 	return !c.sleepUntil(ctx, until, words.CustomPolicyDelay.With()).ended()

@@ -56,6 +56,9 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 func (c *customStep) apply(ctx context.Context, a *resource.CustomAnswer) ending {
 	q := *c.rec.OpenRequest()
 	gen := c.rec.Gen
+	if !resource.HandledByReclaim(q.Properties) {
+		c.expectLogs()
+	}
 	a.Data = c.secrets.MarkResponse(a.Data, a.Physical)
 	c.stackSecrets.add(a.Data)
 	a.Failure = c.maskHandlerText(ctx, a.Failure)

@@ -21,7 +21,6 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/words"
@@ -487,22 +486,35 @@ func TestCustomLogRetentionIsNativeOnlyWithTheCDKsFunction(t *testing.T) {
 	w.got("Create")
 }
 
-// likeAWS hides that a cloud is simulated.
-type likeAWS struct{ resource.Cloud }
-
-func (c likeAWS) Verify(ctx context.Context) (resource.Scope, error) {
-	scope, err := c.Cloud.Verify(ctx)
-	scope.Endpoint = ""
-	return scope, err
-}
-
 func TestCustomRequestWaitsForNewPermissions(t *testing.T) {
 	testtool.Concurrent(t)
 	w := newCustomWorld(t)
-	w.cloud, w.stack.Scope.Endpoint = likeAWS{w.cloud}, ""
-	w.exits(0, w.deploy(customStack("Size: 1")))
-	if r := w.records(); r["Thing"].Intent.Last().SentAt.Sub(r["FnRole"].TouchedAt) < 15*time.Second {
-		t.Error("the handler ran before its role had spread")
+	wantWait := func(text, permission string) {
+		t.Helper()
+		w.exits(0, w.deploy(text))
+		if r := w.records(); r["Thing"].TouchedAt.Sub(r[permission].TouchedAt) < 15*time.Second {
+			t.Errorf("the handler ran before %s had spread", permission)
+		}
+		w.pass(time.Hour)
+	}
+	wantWait(customStack("Size: 1"), "FnRole")
+	wantWait(customStack("After: !Ref Allow", "  Allow: {Type: AWS::Lambda::Permission, "+
+		"Properties: {FunctionName: !Ref Fn, Action: 'lambda:InvokeFunction', Principal: s3.amazonaws.com}}\n"), "Allow")
+}
+
+func TestAHandlersLogGroupOutlivesItsLastLines(t *testing.T) {
+	testtool.Long(t)
+	w := newCustomWorld(t)
+	text := customStack("Size: 1", "  Logs: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: !Sub '/aws/lambda/${Fn}'}}\n")
+	w.exits(0, w.deploy(text))
+	w.pass(time.Hour)
+	w.exits(0, w.destroy())
+	last := map[string]time.Time{}
+	for _, r := range w.sim.Log() {
+		last[r.Operation] = r.At
+	}
+	if gap := last["DeleteLogGroup"].Sub(last["Invoke"]); gap < 5*time.Second || gap > 20*time.Second {
+		t.Errorf("the group was deleted %s after the last invocation", gap)
 	}
 }
 

@@ -65,6 +65,9 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 		return end
 	}
 	rec := s.Record
+	if end := t.awaitLogs(ctx, rec); end.ended() {
+		return end
+	}
 	schema := t.provider.Schema()
 	visible := windowEnd(rec, schema)
 	sent, end := t.sendDelete(ctx, s)

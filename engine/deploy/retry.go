@@ -80,7 +80,7 @@ func (r *retrier) shouldRetry(err error) bool {
 	case resource.Busy:
 		return r.paused < busyBudget
 	case resource.NotFound, resource.NotReady:
-		return r.recent(r.changed) || r.isInDoubt()
+		return r.recent(r.changed) || r.mayBeTooEarly(e)
 	case resource.InUse:
 		at, used := r.t.used.Load(r.rec.Ref())
 		dependentJustChanged := used && r.recent(at.(time.Time))

@@ -2,20 +2,16 @@ package deploy
 
 import (
 	"errors"
-	"slices"
 	"time"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
-	"reclaim/engine/state"
 	"reclaim/engine/support/crash"
-	"reclaim/engine/support/lazy"
 )
 
-// SQS answers "Invalid value for the parameter Policy" both to a mistyped action, and to a principal that IAM has only
-// just created. The typo should fail soon, but the first deploy must wait for IAM. So a doubtful refusal is retried for
-// ten seconds, and for a minute only if its words or the values sent suggest something new (S14).
+// EC2 answers InvalidVpcID.NotFound both to a mistyped VPC, and to one that it has only just created. The typo should
+// fail soon, but the first deploy must wait for EC2. So a doubtful refusal is retried for a minute if the resource uses
+// something new (retry_news.go), and otherwise for ten seconds (S14).
 
 const (
 	doubtLimit = time.Minute
@@ -32,8 +28,11 @@ func (r *retrier) mayBeTooEarly(e *resource.Error) bool {
 }
 
 // isDoubtful reports whether an error may mean either a mistake or that the call came too early. Services use the same
-// codes for both, so any code qualifies. An error without a code comes from Reclaim itself.
+// codes for both, so any code qualifies. Any other error without a code comes from Reclaim itself.
 func isDoubtful(e *resource.Error) bool {
+	if e.Kind == resource.NotFound || e.Kind == resource.NotReady {
+		return true
+	}
 	refused := e.Kind == resource.Rejected || e.Kind == resource.AccessDenied || e.Kind == resource.InUse
 	return refused && e.Code != "" && !e.Final
 }
@@ -45,12 +44,12 @@ func (r *retrier) isInDoubt() bool {
 	return r.rec.Status != record.Deleting && r.t.now().Before(r.due.Add(limit))
 }
 
-// deservesMinute reports whether something suggests that a doubtful refusal passes, although not within briefLimit.
+// deservesMinute reports whether the call uses something new, or the refusal shows a change that no record can show.
 func (r *retrier) deservesMinute(e *resource.Error) bool {
 	if e.Hint == resource.DeployerDenied {
 		return false
 	}
-	return e.Hint == resource.MayPass || e.Kind == resource.InUse || sendsNewPrincipal(r.rec)
+	return e.Hint == resource.MayPass || e.Kind == resource.InUse || r.t.usesSomethingNew(r.rec, r.due)
 }
 
 func (r *retrier) briefEnd() time.Time { return r.due.Add(crash.Scale(briefLimit)) }
@@ -71,24 +70,4 @@ func (r *retrier) fitToBriefLimit(refusal error, pause time.Duration) time.Durat
 		pause = crash.Scale(briefLimit / 2)
 	}
 	return min(pause, left)
-}
-
-// principalARN matches the ARN of an IAM role, user or instance profile.
-var principalARN = lazy.Regexp(`:iam::\d+:(role|user|instance-profile)/[\w+=,.@/-]+`)
-
-// sendsNewPrincipal reports whether a record's unfinished create or update names a principal that its deployed values lack.
-func sendsNewPrincipal(rec *record.Record) bool {
-	sent := rec.Pending
-	if sent == nil {
-		sent = sentParams(rec)
-	}
-	deployed := principalsIn(rec.Params)
-	return slices.ContainsFunc(principalsIn(sent), func(arn string) bool { return !slices.Contains(deployed, arn) })
-}
-
-func principalsIn(params value.Map) (arns []string) {
-	for _, text := range state.Scalars(value.OfMap(params)) {
-		arns = append(arns, principalARN().FindAllString(text, -1)...)
-	}
-	return arns
 }

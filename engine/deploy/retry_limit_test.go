@@ -55,6 +55,7 @@ func TestHowLongARefusalIsRetried(t *testing.T) {
 		"a typo":          {"InvalidAttributeValue", invalid, known, 10 * time.Second, 10 * time.Second, 20},
 		"a new principal": {"InvalidAttributeValue", invalid, unknown, time.Minute, 70 * time.Second, 50},
 		"a role's denial": {"AccessDenied", known + " is not authorized to perform: kms:Decrypt", known, time.Minute, 70 * time.Second, 50},
+		"a missing key":   {"KmsNotFound", "The key does not exist", known, 10 * time.Second, 10 * time.Second, 20},
 		"unfinished work": {"InvalidAttributeValue", "The key is being created", known, time.Minute, 70 * time.Second, 50},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -72,6 +73,65 @@ func TestHowLongARefusalIsRetried(t *testing.T) {
 			}
 			if !strings.Contains(reason(o, "Access"), message) {
 				t.Errorf("the failure lacks the service's reason: %s", problems(o))
+			}
+		})
+	}
+}
+
+// S14
+func TestARefusalGetsAMinuteOnlyIfItsResourceUsesSomethingNew(t *testing.T) {
+	testtool.Long(t)
+	const (
+		function = `  Work: {Type: AWS::Lambda::Function, Properties: {Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: index.run,
+    Code: {ZipFile: "def run(event, context): pass"}}}
+`
+		policy = `  Rights: {Type: AWS::IAM::Policy, Properties: {PolicyName: rights, Roles: [!Ref Role],
+    PolicyDocument: {Statement: [{Effect: Allow, Action: "sqs:*", Resource: "*"}]}}}
+`
+		logs      = "  Logs: {Type: AWS::Logs::LogGroup, DependsOn: Work}\n"
+		unrelated = "  Jobs: {Type: AWS::SQS::Queue}\n"
+	)
+	for name, c := range map[string]struct {
+		old, added string
+		want       time.Duration
+	}{
+		"its function's role is new":     {unrelated, role + function, time.Minute},
+		"that role has a new policy":     {role + function, policy, time.Minute},
+		"only something unused is added": {role + function, unrelated, 10 * time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			wantDone(t, w.deploy(stack(c.old)))
+			w.pass(time.Hour)
+			wantDone(t, w.deploy(stack(c.old, c.added)))
+			w.sim.AddFault(awssim.Fault{Operation: "CreateLogGroup", Kind: awssim.Refused, Code: "InvalidParameterException", Status: 400,
+				Message: "The security token included in the request is invalid", Times: -1})
+			w.exits(deploy.ExitError, w.deploy(stack(c.old, c.added, logs)))
+			if _, span := w.triesOf("CreateLogGroup", 0); span < c.want || span > c.want+10*time.Second {
+				t.Errorf("it was retried for %s, want %s", span, c.want)
+			}
+		})
+	}
+}
+
+// S14
+func TestAMistypedReferenceFailsAfterTenSeconds(t *testing.T) {
+	testtool.Long(t)
+	for operation, text := range map[string]string{
+		"CreateSecurityGroup": "  It: {Type: AWS::EC2::SecurityGroup, Properties: {GroupDescription: web, VpcId: vpc-e6e00183}}\n",
+		"PutRule":             "  It: {Type: AWS::Events::Rule, Properties: {EventBusName: typo, EventPattern: {source: [shop]}}}\n",
+		"AttachRolePolicy":    role + "      ManagedPolicyArns: [arn:aws:iam::123456789012:policy/typo]\n",
+		"PutRolePolicy": "  It: {Type: AWS::IAM::Policy, Properties: {PolicyName: rights, Roles: [typo], " +
+			"PolicyDocument: {Statement: [{Effect: Allow, Action: 'sqs:*', Resource: '*'}]}}}\n",
+	} {
+		t.Run(operation, func(t *testing.T) {
+			w := newWorld(t)
+			if operation == "CreateSecurityGroup" { // The simulated cloud takes any VPC that it has not made.
+				w.sim.AddFault(awssim.Fault{Operation: operation, Kind: awssim.Refused, Code: "InvalidVpcID.NotFound", Status: 400, Times: -1})
+			}
+			w.exits(deploy.ExitError, w.deploy(stack(text)))
+			if _, span := w.triesOf(operation, 0); span != 10*time.Second {
+				t.Errorf("it was retried for %s", span)
 			}
 		})
 	}
@@ -107,7 +167,7 @@ func TestAStateMachineWaitsForItsRoleToReachItsLogs(t *testing.T) {
 // S14
 func TestAnotherReasonUnderTheSameCodeIsShown(t *testing.T) {
 	w := newWorld(t)
-	for _, message := range []string{"The role is new", "The name is wrong"} {
+	for _, message := range []string{"The key is being created", "The name is wrong"} {
 		w.sim.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Refused, Code: "Invalid", Status: 400, Message: message})
 	}
 	wantDone(t, w.deploy(stack("  Jobs: {Type: AWS::SQS::Queue}\n")))
@@ -124,7 +184,7 @@ func keyWith(description string, rotates bool) string {
 	return stack(fmt.Sprintf("  Key: {Type: AWS::KMS::Key, Properties: {Description: %s, EnableKeyRotation: %v}}\n", description, rotates))
 }
 
-const keyRefusal = "The principal is not valid"
+const keyRefusal = "The role is not authorized to use the key"
 
 // worldWithKey deploys a key, whose next updates then get a fault.
 func worldWithKey(t *testing.T, kind awssim.FaultKind, times int) *world {

@@ -34,6 +34,7 @@ var (
 	CustomUnconfirmed = define("custom-unconfirmed",
 		"waiting for a response, but the handler may not have received the %1. To retry, stop this command and run: %2")
 	CustomPolicyDelay = define("custom-policy-delay", "waiting for the handler's new permissions to take effect")
+	CustomLogDelay    = define("custom-log-delay", "waiting for a handler's last log lines, which would create the group again")
 	CustomStopped     = define("custom-stopped",
 		"Stopped before the handler responded to the %1. Run the same command again to keep waiting.")
 	CustomFailed    = define("custom-failed", "the %1 failed: %2")

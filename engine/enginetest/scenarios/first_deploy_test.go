@@ -267,7 +267,7 @@ func TestASubscriptionExistsOnlyIfItsTopicListsIt(t *testing.T) {
 
 // S14
 func TestALogShowsARetryAfterTenSeconds(t *testing.T) {
-	const reason = "The key is not known yet"
+	const reason = "The key is being created"
 	for refusals, wantLines := range map[int]int{3: 0, 18: 1} {
 		t.Run(fmt.Sprint(refusals, " refusals"), func(t *testing.T) {
 			inWorld(t, func(w world) {

@@ -84,7 +84,7 @@ type Hint string
 const (
 	// DeployerDenied means that the denial names the identity that deploys, so no new role of the stack can cure it.
 	DeployerDenied Hint = "deployer denied"
-	// MayPass means that the refusal is about access or unfinished work, which AWS may take a minute to catch up with.
+	// MayPass means that the refusal is about unfinished work or a role's rights, which may be new although no record shows it.
 	MayPass Hint = "may pass"
 )
 

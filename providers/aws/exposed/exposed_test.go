@@ -81,6 +81,8 @@ func TestOnlyChangesOfPermissionsHaveADelay(t *testing.T) {
 		"AWS::IAM::Role":                     true,
 		"AWS::IAM::ManagedPolicy":            true,
 		"Reclaim::IAM::RolePolicyAttachment": true,
+		"AWS::Lambda::Permission":            true,
+		"AWS::SQS::QueuePolicy":              true,
 		"AWS::Lambda::Function":              false,
 		"AWS::SQS::Queue":                    false,
 	} {

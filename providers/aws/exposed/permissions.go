@@ -130,10 +130,11 @@ var policyHolders = map[string][]string{
 	"AWS::VpcLattice::ResourcePolicy":        {"ResourceArn"},
 }
 
-// PermissionDelay returns how long a change to an object of a type gets to take effect everywhere. IAM is eventually consistent,
-// and publishes no bound, so this is an estimate.
+// PermissionDelay returns how long a change to an object of a type gets to take effect everywhere. IAM's policies and
+// those of resources are eventually consistent, and AWS publishes no bound, so this is an estimate.
 func PermissionDelay(typ string) time.Duration {
-	if strings.Contains(typ, "::IAM::") {
+	grants := strings.HasSuffix(typ, "Permission") || typ == "AWS::Events::EventBusPolicy" || policyHolders[typ] != nil
+	if grants || strings.Contains(typ, "::IAM::") {
 		return 15 * time.Second
 	}
 	return 0

@@ -14,7 +14,7 @@ var (
 	// It must not match "limit exceeded", which Lambda also quotes when EC2 throttles the check of a function's network.
 	finalText = lazy.Regexp(`(?i)\bquota\b|maximum number of|already exists|` +
 		`validation errors? detected|model validation failed`)
-	// invalidContent matches a mistake inside a document, an expression or an archive. A policy that names a new principal is
+	// invalidContent matches a mistake inside a document, an expression or an archive, or a missing archive. A policy that names a new principal is
 	// refused with the same codes, but as "Invalid principal", or by ECR as "failed to satisfy constraint: 'Principal
 	// not found'". No pattern here may match those.
 	invalidContent = lazy.Regexp(`(?i)syntax errors? in policy|policy failed legacy parsing|invalid json|must be valid json|` +
@@ -23,19 +23,15 @@ var (
 		`policy statement must contain|policy document (must be version|should not specify)|may only specify STS|` +
 		`runtime parameter of \S+ is (no longer|not) supported|failed to satisfy constraint: Member|` +
 		`unzipped size must be smaller|could not unzip uploaded file|contains reserved keys|exceeded the 4KB limit|` +
-		`invalid state machine definition|(event pattern|ScheduleExpression) is not valid|XML you provided was not well-formed`)
+		`invalid state machine definition|(event pattern|ScheduleExpression) is not valid|XML you provided was not well-formed|` +
+		`S3 Error Code: NoSuchKey`)
 	deniedAction = lazy.Regexp(`not authorized to perform: [\w-]+:(\w+)`)
 	// byResource matches a denial that a setting of the resource has caused, which may just have changed.
 	byResource = lazy.Regexp(`(?i)resource-based policy|public access`)
-	// mayPass matches a code or a message about access, or about something that is missing or unfinished.
-	mayPass = lazy.Regexp(`(?i)role|principal|permission|authoriz|denied|forbidden|assume|trust|credential|grant|` +
-		`\baccess(ed|ible)?\b|instance ?profile|insufficient|(unable to|could not|cannot) (validate|verify|deliver)|` +
-		`UnavailableEntity|n.t retrieve the resource|able to resolve a DNS|` +
-		`not ?found|no ?such|not exist|n't exist|associated|attached|propagat|throttl|(try|retry) (again|later)|` +
-		`\bbeing \w+ed\b|in ?progress|\bin use\b|\bpending\b|\byet\b|not (ready|active|available)\b|` +
-		`(incorrect|invalid)\w*state|\bin (an? |the )?\S+ state\b`)
-	// missingLayer matches a mistyped or deleted Lambda layer version, which mayPass would retry for a minute.
-	missingLayer = lazy.Regexp(`Layer version \S+ does not exist`)
+	// mayPass matches a message about a change that no record can show: throttling inside the service, work that is
+	// under way, or a role that lacks a right, which an administrator may just have granted.
+	mayPass = lazy.Regexp(`(?i)throttl|rate exceeded|propagat|\bbeing \w+ed\b|in ?progress|(try again|retry) later|` +
+		`role\b.* (does not have|is not authorized)`)
 )
 
 // Final reports whether a service's refusal of an operation is certain to last, so that a retry cannot help (S14).
@@ -46,12 +42,11 @@ func Final(operation, code, message string) bool {
 }
 
 // HintOf returns what a refusal's words suggest about a retry (S14). caller is the ARN of the identity that deploys.
-// A wrong MayPass only delays the failure, so that pattern is generous.
 func HintOf(caller, code, message string) resource.Hint {
 	switch {
 	case caller != "" && strings.Contains(message, caller+" is not authorized"):
 		return resource.DeployerDenied
-	case mayPass().MatchString(code+" "+message) && !missingLayer().MatchString(message):
+	case mayPass().MatchString(code + " " + message):
 		return resource.MayPass
 	}
 	return ""

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 
 	"reclaim/engine/model/resource"
@@ -67,6 +68,7 @@ func newRole(c *api.Client, s *resource.Schema) resource.Provider {
 		Created:  "CreateDate",
 		Required: []string{"RoleId"},
 		FromAPI:  roleFromAPI,
+		Refused:  roleRefused,
 		Adjust:   func(o *resource.Observation, _ value.Map) { decodeIn(o, o.Params, trust, trust) },
 	})
 	p.ReadMore = func(ctx context.Context, o *resource.Observation, _ value.Map) error {
@@ -82,6 +84,16 @@ func newRole(c *api.Client, s *resource.Schema) resource.Provider {
 		})
 	}
 	return p
+}
+
+// roleRefused tells a missing policy from a missing role, which has the same code. Only the second passes as the
+// role becomes visible.
+func roleRefused(_ context.Context, err error, _ int, _ value.Map) error {
+	return native.Retype(err, "NoSuchEntity", func(e *resource.Error) {
+		if strings.Contains(e.Reason(), "is not attachable") {
+			e.Kind = resource.Rejected
+		}
+	})
 }
 
 // profilesInTheWay lists the instance profiles that hold a role. IAM refuses to delete it while there is one.
