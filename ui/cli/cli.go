@@ -123,7 +123,7 @@ func (a *App) Run(ctx context.Context, args []string) int {
 		help.WriteString(helpText(c, s.typed, cmp.Or(s.Terminal.Width, 80)))
 	})
 	root.SetFlagErrorFunc(s.unknownFlag)
-	root.PersistentPreRunE = s.missingValue
+	root.PersistentPreRunE = s.checkFlagValues
 	cmd, err := root.ExecuteContextC(ctx)
 	s.app.SignIns.Close()
 	if s.cmd == nil {

@@ -3,7 +3,6 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"reclaim/engine/app/ci"
 	"reclaim/engine/pipeline"
@@ -43,9 +42,6 @@ func (s *session) initPipeline(ctx context.Context) error {
 	if err := oneOf("init", s.arg(0), string(pipeline.GitHub), string(pipeline.GitLab)); err != nil {
 		return err
 	}
-	if err := s.refuseEmptyFlags("scope", "repository", "config-env", "store"); err != nil {
-		return err
-	}
 	result, err := s.app.CI.InitPipeline(ctx, ci.InitRequest{
 		System:      pipeline.System(s.arg(0)),
 		Environment: s.opt.environment,
@@ -57,15 +53,5 @@ func (s *session) initPipeline(ctx context.Context) error {
 	}
 	s.rep.result = result
 	s.rep.text = s.page().Pipeline(result)
-	return nil
-}
-
-// refuseEmptyFlags keeps an unset shell variable from selecting a flag's default.
-func (s *session) refuseEmptyFlags(names ...string) error {
-	for _, name := range names {
-		if flag := s.cmd.Flag(name); flag.Changed && flag.Value.String() == "" {
-			return fmt.Errorf("--%s is empty. Pass a value, or omit the flag", name)
-		}
-	}
 	return nil
 }

@@ -42,7 +42,7 @@ type policyJSON struct {
 }
 
 func (s *session) policy(ctx context.Context) error {
-	if s.cmd.Flag("check").Changed {
+	if s.opt.setupStack != "" {
 		return s.checkPolicy(ctx)
 	}
 	planOnly := s.opt.planOnly
@@ -77,9 +77,6 @@ func (s *session) policy(ctx context.Context) error {
 func (s *session) checkPolicy(ctx context.Context) error {
 	if s.opt.planOnly || s.opt.ToCloudFormation {
 		return errors.New("--check compares both roles of a pipeline, so omit --plan-only and --to-cloudformation")
-	}
-	if err := s.refuseEmptyFlags("check"); err != nil {
-		return err
 	}
 	setup, err := s.app.CI.DeployedSetup(ctx, s.opt.setupStack)
 	if err != nil {

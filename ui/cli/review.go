@@ -97,9 +97,9 @@ func (s *session) reviewRequest() (r handover.ReviewRequest, err error) {
 	}
 	hasOwnInputs := len(r.Targets)+len(r.Parameters)+len(r.Tags)+len(r.Context) > 0 || r.ConfigEnv != ""
 	switch {
-	case !s.cmd.Flags().Changed("change-set"):
+	case r.ChangeSet == "":
 		return r, nil
-	case r.ChangeSet == "", hasOwnInputs, r.Stack != "" && !project.ValidStackName(r.Stack):
+	case hasOwnInputs, r.Stack != "" && !project.ValidStackName(r.Stack):
 		return r, errors.New("a change set has its own template and parameters. Pass only its stack: reclaim review STACK --change-set NAME")
 	case r.Stack == "" && !strings.HasPrefix(r.ChangeSet, "arn:"):
 		return r, errors.New("specify the change set's stack too, or pass the change set's ARN")

@@ -109,8 +109,39 @@ func flagHint(c *cobra.Command, name string) string {
 	return cmp.Or(hintFor(flagHints, name), "See: "+c.CommandPath()+" --help")
 }
 
+// checkFlagValues refuses the values that an unset shell variable leaves behind.
+func (s *session) checkFlagValues(c *cobra.Command, _ []string) error {
+	return cmp.Or(s.missingValue(c), s.emptyValue(c))
+}
+
+// emptyValue refuses an empty value, which would otherwise count as no flag. For example, deploy --plan "$PLAN" would
+// deploy the checkout. It parses the arguments again without setting anything, because a list drops its empty values.
+func (s *session) emptyValue(c *cobra.Command) error {
+	if c.DisableFlagParsing {
+		return nil
+	}
+	again := pflag.NewFlagSet("", pflag.ContinueOnError)
+	again.SetNormalizeFunc(resolveFlagAlias)
+	again.AddFlagSet(c.Flags())
+	return again.ParseAll(s.typed, func(f *pflag.Flag, typed string) error {
+		if f.Value.Type() == "stringSlice" {
+			typed = strings.ReplaceAll(typed, ",", "")
+		}
+		if strings.TrimSpace(typed) == "" && !mayBeEmpty(f.Name) {
+			return fmt.Errorf("--%s is empty. Pass a value, or omit the flag", f.Name)
+		}
+		return nil
+	})
+}
+
+// mayBeEmpty reports whether a flag's empty value has a safe meaning. It approves nothing, removes the stack's tags, gives
+// no reason, or matches every log event.
+func mayBeEmpty(flag string) bool {
+	return strings.HasPrefix(flag, "allow") || slices.Contains([]string{"tags", "why", "filter-pattern", "filter"}, flag)
+}
+
 // missingValue refuses a flag that swallowed the next flag as its value.
-func (s *session) missingValue(c *cobra.Command, _ []string) error {
+func (s *session) missingValue(c *cobra.Command) error {
 	args := s.typed
 	for i := 0; i+1 < len(args) && args[i] != "--"; i++ {
 		name, long := strings.CutPrefix(args[i], "--")
