@@ -29,13 +29,15 @@ var taggingActions = []string{"tag:TagResources", "tag:UntagResources"}
 var ownBucket = asset.Bucket(resource.Scope{Account: "*", Region: "*"})
 
 // Permissions returns what IAM must allow for a usage. The actions of types apply to any resource, since most names are made up in the deploy.
+// Only a planner's reads of code and settings are limited by name.
 func Permissions(u access.Usage) []access.Statement {
 	if !u.InAWS && !slices.ContainsFunc(u.Types, inAWS) {
 		return nil
 	}
 	allowed := slices.Concat(forTypes(u), forTemplates(u), forStagedTemplates(u), forHandlers(u), forAssets(u), forExport(u))
 	if u.PlanOnly {
-		return slices.Concat(decryptionLimits(allowed), allowed)
+		allowed = append(allowed, forOwnNames(u)...)
+		return slices.Concat(decryptionLimits(allowed), forAPIKeys(u, allowed), allowed)
 	}
 	return allowed
 }
@@ -57,10 +59,8 @@ func forTypes(u access.Usage) (statements []access.Statement) {
 			switch {
 			case !u.PlanOnly:
 				all = append(all, actions...)
-			case onlyReads(call) && cloudcontrol.PlansWithoutSecretValue(typ):
-				all = append(all, lists.Without(actions, cloudcontrol.SecretValueAction)...)
 			case onlyReads(call):
-				all = append(all, actions...)
+				all = append(all, lists.Filter(actions, func(action string) bool { return plansOnEveryResource(typ, action) })...)
 			}
 		}
 	}
@@ -79,17 +79,23 @@ func forTypes(u access.Usage) (statements []access.Statement) {
 	return statements
 }
 
+// plansOnEveryResource reports whether a planner gets an action of a type's read without a limit.
+func plansOnEveryResource(typ, action string) bool {
+	isNeedless := action == cloudcontrol.SecretValueAction && cloudcontrol.PlansWithoutSecretValue(typ)
+	return !isNeedless && !isPrivateRead(typ, action)
+}
+
 // forTemplates allows what reading the templates takes: their parameters, secrets, files, applications and macros.
 func forTemplates(u access.Usage) []access.Statement {
 	var values, versions, objects []string
-	if u.Parameters {
-		values = append(values, "ssm:GetParameter", "ssm:GetParameters")
+	if u.Parameters && !u.PlanOnly { // A planner gets them from forOwnNames.
+		values = append(values, parameterReads.actions...)
 	}
 	if u.Secrets && !u.PlanOnly { // Only a deploy resolves a reference to a secret.
 		values = append(values, cloudcontrol.SecretValueAction)
 	}
 	for _, name := range u.BootstrapVersions {
-		versions = append(versions, "arn:*:ssm:*:*:parameter/"+strings.TrimPrefix(name, "/"))
+		versions = append(versions, parameterARNs(name)...)
 	}
 	for _, url := range u.Objects {
 		path, _, _ := strings.Cut(strings.TrimPrefix(url, "s3://"), "?versionId=")

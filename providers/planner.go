@@ -22,10 +22,14 @@ var plannerExceptions = []string{
 	"quicksight:DescribeKnowledgeBasePermissions", "quicksight:DescribeSpacePermissions",
 }
 
+// listFunctions returns the variables of every function in the account. IAM cannot limit it, and no plan calls it.
+const listFunctions = "lambda:ListFunctions"
+
 // PlannerMay reports whether a planner may have an action on every resource.
 func PlannerMay(action string) bool {
 	isException := func(exception string) bool { return strings.EqualFold(exception, action) }
-	return registry.IsRead(action) || slices.ContainsFunc(plannerExceptions, isException)
+	isHarmlessRead := registry.IsRead(action) && !strings.EqualFold(action, listFunctions)
+	return isHarmlessRead || slices.ContainsFunc(plannerExceptions, isException)
 }
 
 // decryptionLimits keep a planner with these statements from decrypting anything but a resource's configuration. SSM
@@ -41,10 +45,10 @@ func decryptionLimits(allowed []access.Statement) []access.Statement {
 	}
 }
 
-// readsCiphertext reports whether a statement allows decryption, or reading every SSM parameter.
+// readsCiphertext reports whether a statement allows decryption, or reading SSM parameters.
 func readsCiphertext(s access.Statement) bool {
 	reads := func(action string) bool {
 		return strings.EqualFold(action, access.Decrypt) || strings.HasPrefix(action, "ssm:GetParameter")
 	}
-	return slices.Contains(s.Resource, "*") && slices.ContainsFunc(s.Action, reads)
+	return len(s.Resource) > 0 && slices.ContainsFunc(s.Action, reads)
 }

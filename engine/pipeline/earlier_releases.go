@@ -28,13 +28,13 @@ func (p Permission) isRequired() bool {
 // secret's attachment with the secret's value, and so need not describe the secret.
 func (p Permission) isNeedlessWith(granted Policies) bool {
 	readValue := Permission{Action: "secretsmanager:GetSecretValue", Resource: p.Resource}
-	return p.Action == "secretsmanager:DescribeSecret" && slices.ContainsFunc(granted[p.Role], readValue.isAllowedBy)
+	return p.Action == "secretsmanager:DescribeSecret" && readValue.isGrantedBy(granted[p.Role])
 }
 
 // letsPlannerWrite reports whether the plan role may write to the store, without which version 0.6 cannot plan.
 func (s Setup) letsPlannerWrite() bool {
 	isLog := func(arn string) bool { return strings.HasSuffix(arn, "/log/*") }
 	return slices.ContainsFunc(s.Granted()[Planner], func(statement access.Statement) bool {
-		return slices.Contains(statement.Action, "s3:PutObject") && slices.ContainsFunc(statement.Resource, isLog)
+		return statement.Allows() && slices.Contains(statement.Action, "s3:PutObject") && slices.ContainsFunc(statement.Resource, isLog)
 	})
 }

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"reclaim/engine/model/access"
-	"reclaim/engine/model/names"
 	"reclaim/engine/support/lists"
 )
 
@@ -53,7 +52,7 @@ func (p Policies) Beyond(granted Policies) []Permission {
 	seen := map[Permission]bool{}
 	for _, role := range Roles {
 		for _, needed := range permissionsOf(role, p[role]) {
-			if !seen[needed] && !slices.ContainsFunc(granted[role], needed.isAllowedBy) {
+			if !seen[needed] && !needed.isGrantedBy(granted[role]) {
 				beyond = append(beyond, needed)
 			}
 			seen[needed] = true
@@ -66,7 +65,8 @@ func permissionsOf(role Role, statements []access.Statement) (permissions []Perm
 	for _, statement := range lists.Filter(statements, access.Statement.Allows) {
 		for _, resource := range statement.Resource {
 			for _, action := range statement.Action {
-				readsSecrets := role == Planner && resource == "*" && slices.Contains(secretReads, action)
+				isUnlimited := resource == "*" || strings.HasSuffix(resource, ":function:*") || slices.Contains(access.APIKeys, resource)
+				readsSecrets := role == Planner && isUnlimited && slices.Contains(secretReads, action)
 				permissions = append(permissions, Permission{role, action, resource, readsSecrets})
 			}
 		}
@@ -74,16 +74,21 @@ func permissionsOf(role Role, statements []access.Statement) (permissions []Perm
 	return permissions
 }
 
-// isAllowedBy treats a * in the permission as a character, so only a pattern that is at least as wide covers it.
-func (p Permission) isAllowedBy(statement access.Statement) bool {
-	coversAction := func(pattern string) bool {
-		if !strings.Contains(pattern, "*") {
-			return strings.EqualFold(pattern, p.Action)
-		}
-		return names.Glob(strings.ToLower(pattern))(strings.ToLower(p.Action))
+// isGrantedBy reports whether one of the statements allows all of the permission, and none denies all of it.
+func (p Permission) isGrantedBy(statements []access.Statement) bool {
+	covering := lists.Filter(statements, p.isCoveredBy)
+	denies := func(statement access.Statement) bool { return !statement.Allows() && statement.Condition == nil }
+	return slices.ContainsFunc(covering, access.Statement.Allows) && !slices.ContainsFunc(covering, denies)
+}
+
+func (p Permission) isCoveredBy(statement access.Statement) bool {
+	coversAction := func(pattern string) bool { return access.Covers(strings.ToLower(pattern), strings.ToLower(p.Action)) }
+	coversResource := func(pattern string) bool { return access.Covers(pattern, p.Resource) }
+	if !slices.ContainsFunc(statement.Action, coversAction) {
+		return false
 	}
-	coversResource := func(pattern string) bool { return pattern == p.Resource || names.Glob(pattern)(p.Resource) }
-	return slices.ContainsFunc(statement.Action, coversAction) && slices.ContainsFunc(statement.Resource, coversResource)
+	// An app may have hundreds of fixed names, and matching a pattern is slow.
+	return slices.Contains(statement.Resource, p.Resource) || slices.ContainsFunc(statement.Resource, coversResource)
 }
 
 // SecretReads returns the actions of the permissions that read secrets.
@@ -93,5 +98,5 @@ func SecretReads(permissions []Permission) (actions []string) {
 			actions = append(actions, p.Action)
 		}
 	}
-	return actions
+	return lists.Unique(actions)
 }

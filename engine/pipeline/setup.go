@@ -161,14 +161,15 @@ func (s Setup) statements(role Role) (statements []value.Value) {
 	return statements
 }
 
-// Granted returns what the template's policies allow each role without a condition.
+// Granted returns what the template's policies allow or deny each role without a condition.
 func (s Setup) Granted() Policies {
 	granted := Policies{}
 	for _, role := range Roles {
 		for _, statement := range s.statements(role) {
-			if statement.Get("Effect").Reveal() == "Allow" && !statement.Get("Condition").IsSet() {
-				allowed := access.Allow("", texts(statement.Get("Action")), texts(statement.Get("Resource"))...)
-				granted[role] = append(granted[role], allowed)
+			if !statement.Get("Condition").IsSet() {
+				read := access.Allow("", texts(statement.Get("Action")), texts(statement.Get("Resource"))...)
+				read.Effect = statement.Get("Effect").Reveal()
+				granted[role] = append(granted[role], read)
 			}
 		}
 	}
@@ -176,7 +177,7 @@ func (s Setup) Granted() Policies {
 }
 
 // PlannerExcess returns the actions that the plan role has on every resource, but that no pull request should get, as
-// in the templates of version 0.7 and earlier. plannerMay tells the harmless actions.
+// in the templates of version 0.8 and earlier. plannerMay tells the harmless actions.
 func (s Setup) PlannerExcess(plannerMay func(action string) bool) (actions []string) {
 	mayDecryptDirectly := !slices.ContainsFunc(s.statements(Planner), deniesDirectDecryption)
 	for _, p := range permissionsOf(Planner, s.Granted()[Planner]) {

@@ -199,8 +199,8 @@ var (
 		"The %1 role needs %2 managed policies, but IAM's default quota is %3 for each role. Request a higher "+
 			"quota before you deploy the setup template.")
 	InitPlannerExcess = define("init.planner-excess",
-		"Until an administrator deploys the new setup template, every pull request can change resources or decrypt "+
-			"secrets, because the plan role has these actions on all resources: %1.")
+		"Until an administrator deploys the new setup template, every pull request can change resources, or read secrets "+
+			"or other apps' settings, because the plan role has these actions on all resources: %1.")
 	PlannerReadsSecrets = define("policy.planner-reads-secrets",
 		"These actions of the plan role can read secrets or data in the whole account, and every pull request runs "+
 			"with that role: %1.")
@@ -288,8 +288,9 @@ var (
 			"can keep outdated ownership tags, and a new bucket of Reclaim's gets no tags. Without iam:GetRole, Reclaim "+
 			"does not replace a deleted API log role. Without those that count data, no orphan is proven empty.")
 	PolicyPlannerExcess = define("policy.planner-excess",
-		"warning: every pull request can change resources or decrypt secrets, because the plan role of %1 has these "+
-			"actions on all resources: %2. Run reclaim init again, and have an administrator deploy the setup template")
+		"warning: every pull request can change resources, or read secrets or other apps' settings, because the plan "+
+			"role of %1 has these actions on all resources: %2. Run reclaim init again, and have an administrator deploy "+
+			"the setup template")
 	PolicyCheckPassed = define("policy.check-passed",
 		"The roles of %1 have every permission that the app needs. The check cannot see permissions boundaries or "+
 			"organization policies.")

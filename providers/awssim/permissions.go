@@ -2,6 +2,7 @@ package awssim
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 	"strings"
 
@@ -11,7 +12,7 @@ import (
 // Restrict gives callers only what an identity policy allows; "" lifts that. Strangers and assumed roles stay free.
 //
 // It checks each operation's own action, and for Cloud Control also the actions that the registry lists for the handler. It knows the resource only
-// for S3, STS, applications, lists of SSM parameters and CloudFormation's stacks; any other call needs "*".
+// for S3, STS, applications, SSM parameters, functions and their versions, API keys and CloudFormation's stacks; any other call needs "*".
 // It does not check what AWS demands on the side, such as iam:PassRole.
 func (s *Server) Restrict(policy string) {
 	s.mu.Lock()
@@ -106,9 +107,40 @@ func resourcesOf(c *call) (arns []string) {
 		return []string{resourceOf(c)}
 	}
 	for _, name := range texts(c.params["Names"]) {
-		arns = append(arns, "arn:aws:ssm:"+c.region+":"+c.account+":parameter/"+strings.TrimPrefix(name, "/"))
+		arns = append(arns, c.parameterResource(name))
 	}
 	return arns
+}
+
+// parameterResource returns the ARN of a parameter, without the version or label that may follow its name.
+func (c *call) parameterResource(name string) string {
+	if strings.HasPrefix(name, "arn:") {
+		return name
+	}
+	name, _, _ = strings.Cut(name, ":")
+	return "arn:aws:ssm:" + c.region + ":" + c.account + ":parameter/" + strings.TrimPrefix(name, "/")
+}
+
+// functionResource returns the ARN of the function or version that a text names, or "*".
+func (c *call) functionResource(text string) string {
+	ref, ok := parseFunctionRef(text)
+	if !ok {
+		return "*"
+	}
+	return strings.TrimSuffix("arn:aws:lambda:"+c.region+":"+c.account+":function:"+ref.name+":"+ref.qualifier, ":")
+}
+
+// handlerResource returns the ARN that the calls of a Cloud Control handler are about.
+func (c *call) handlerResource() string {
+	switch c.str("TypeName") {
+	case "AWS::Lambda::Version":
+		var parent struct{ FunctionName string }
+		_ = json.Unmarshal([]byte(c.str("ResourceModel")), &parent) // Only a list has a model.
+		return c.functionResource(cmp.Or(c.str("Identifier"), parent.FunctionName))
+	case "AWS::ApiGateway::ApiKey":
+		return "arn:aws:apigateway:" + c.region + "::/apikeys/" + c.str("Identifier")
+	}
+	return "*"
 }
 
 // resourceOf returns the ARN that a policy must allow a call on.
@@ -118,6 +150,14 @@ func resourceOf(c *call) string {
 		return "arn:aws:s3:::" + strings.TrimSuffix(c.str("Bucket")+"/"+c.str("Key"), "/")
 	case "serverlessrepo":
 		return c.str("applicationId")
+	case "ssm":
+		if c.has("Name") {
+			return c.parameterResource(c.str("Name"))
+		}
+	case "lambda":
+		return c.functionResource(c.str("FunctionName"))
+	case "cloudcontrolapi":
+		return c.handlerResource()
 	case "sts":
 		return c.str("RoleArn")
 	case "cloudformation":

@@ -39,6 +39,7 @@ func Env(transport http.RoundTripper) workspace.Env {
 			Actions:     providers.Actions,
 			Permissions: providers.Permissions,
 			PlannerMay:  providers.PlannerMay,
+			PrivateName: providers.PrivateName,
 		},
 		OpenCloud: func(ctx context.Context, c workspace.CloudConfig, types []string) (workspace.Cloud, error) {
 			return providers.Open(ctx, providerConfig(c, transport), types)

@@ -126,6 +126,7 @@ func (in *initializer) readApp(ctx context.Context) error {
 			return err
 		}
 	}
+	ci.addGeneratedNames(&in.spec.Usage, in.result.Stacks)
 	in.spec.Usage = in.spec.Usage.Compact()
 	ci.fetchActions(ctx, in.spec.Usage.Types, in.targets...) // The setup template also remembers removed types.
 	// Only init grants these reads. If the check demanded them, it would fail the pipelines that work without them.

@@ -30,6 +30,7 @@ func (ci *CI) Policy(ctx context.Context, stacks []*prepare.Member, planOnly boo
 
 // usageAndStore returns what some stacks use of an account, and the location of their store.
 func (ci *CI) usageAndStore(ctx context.Context, stacks []*prepare.Member) (usage access.Usage, store string, err error) {
+	var names []string
 	for _, m := range stacks {
 		t, err := ci.selector.ResolveTarget(ctx, m.Request)
 		if err == nil {
@@ -41,7 +42,9 @@ func (ci *CI) usageAndStore(ctx context.Context, stacks []*prepare.Member) (usag
 		for _, warning := range ci.selector.OldSAMBuild(ctx, t, words.PolicyOfOldBuild) {
 			ci.TellOnce(warning)
 		}
+		names = append(names, t.Name)
 	}
+	ci.addGeneratedNames(&usage, names)
 	store, _, err = ci.StoreLocation()
 	return usage, store, err
 }
@@ -77,7 +80,8 @@ func (ci *CI) addUsage(ctx context.Context, u *access.Usage, t *prepare.Target) 
 		g = w.Graph
 	}
 
-	inUse := ci.recordedTypes(ctx, t.Name)
+	records := ci.recordsOf(ctx, t.Name)
+	inUse := lists.Map(records, func(r record.Record) string { return r.Type })
 	for _, declared := range g.Resources {
 		inUse = append(inUse, declared.Type)
 	}
@@ -85,6 +89,8 @@ func (ci *CI) addUsage(ctx context.Context, u *access.Usage, t *prepare.Target) 
 	// would let a deployer change every CloudFormation stack, including a pipeline's setup stack.
 	u.Types = lists.Without(slices.Concat(u.Types, t.Template.Types(), inUse), cfn.NestedType)
 	ci.fetchActions(ctx, lists.Without(inUse, cfn.NestedType), t)
+	ci.addDeclaredNames(u, g)
+	ci.addRecordedNames(u, records)
 	listed, err := ci.Listed(t.Name)
 	if err != nil {
 		return err
@@ -93,6 +99,9 @@ func (ci *CI) addUsage(ctx context.Context, u *access.Usage, t *prepare.Target) 
 	u.InAWS = u.InAWS || t.CDK != nil
 	uses := g.AccountUse()
 	u.Parameters = u.Parameters || uses.Parameters
+	for _, name := range uses.ParameterNames {
+		u.AddName(resource.ParameterType, name)
+	}
 	u.BootstrapVersions = append(u.BootstrapVersions, uses.BootstrapVersions...)
 	u.Secrets = u.Secrets || uses.Secrets
 	u.LocalCode = u.LocalCode || uses.LocalCode
@@ -137,9 +146,9 @@ func (ci *CI) watchesAlarms(ctx context.Context, name string, guards record.Guar
 	return len(guards.Under(record.GuardAlarms)) > 0
 }
 
-// recordedTypes returns the types of the recorded resources in all stacks with the given name. The policy must cover
+// recordsOf returns the recorded resources in all stacks with the given name. The policy must cover
 // them, because a deploy deletes the resources that were removed from the template.
-func (ci *CI) recordedTypes(ctx context.Context, name string) (types []string) {
+func (ci *CI) recordsOf(ctx context.Context, name string) (records []record.Record) {
 	ids, err := ci.StackIDs(ctx)
 	for _, id := range ids {
 		if id.Name != name {
@@ -147,12 +156,10 @@ func (ci *CI) recordedTypes(ctx context.Context, name string) (types []string) {
 		}
 		recorded, readErr := ci.Records(ctx, id)
 		err = errors.Join(err, readErr)
-		for _, r := range recorded.Records {
-			types = append(types, r.Type)
-		}
+		records = append(records, recorded.Records...)
 	}
 	if err != nil && !errors.Is(err, record.ErrNoStore) {
 		ci.Tell(words.PolicyWithoutStore.With(err))
 	}
-	return types
+	return records
 }

@@ -30,6 +30,8 @@ type Types struct {
 	Permissions func(access.Usage) []access.Statement
 	// PlannerMay reports whether a role that only plans may have an IAM action on every resource.
 	PlannerMay func(action string) bool
+	// PrivateName returns the schema by whose names a planner's reads of a type are limited, if they are.
+	PrivateName func(typ string) (*resource.Schema, bool)
 }
 
 // Schemas returns the schemas of the named types.

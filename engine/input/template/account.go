@@ -1,10 +1,12 @@
 package template
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // BootstrapParameter is the parameter that the CDK adds to every template. It is not shown to users.
@@ -15,6 +17,8 @@ const BootstrapParameter = "BootstrapVersion"
 type AccountUse struct {
 	Parameters, Secrets bool // of Parameter Store and Secrets Manager
 	LocalCode           bool // that is not among Graph.Assets yet, because the region is unknown
+	// ParameterNames are the SSM parameters that a plan reads, each as a Pattern.
+	ParameterNames []string
 	// BootstrapVersions are the SSM parameters that BootstrapParameter reads. They do not set Parameters.
 	BootstrapVersions []string
 }
@@ -52,11 +56,68 @@ func (g *Graph) AccountUse() AccountUse {
 			consider(given.Reveal())
 		}
 	}
+	if uses.Parameters {
+		for b := range stacks {
+			uses.ParameterNames = append(uses.ParameterNames, b.referencedParameters()...)
+		}
+	}
 	return uses
 }
 
-// addParameter adds the SSM parameter that a template's parameter reads, if any. Only the bootstrap version is listed
-// by name, because a later deploy may pass any name for the user's own parameters.
+// referencedParameters returns the name in each {{resolve:ssm:…}} of a stack, as a Pattern.
+func (b *bound) referencedParameters() (names []string) {
+	search := func(text string) {
+		for _, reference := range plainReference().FindAllStringSubmatch(text, -1) {
+			names = append(names, reference[1])
+		}
+	}
+	e := &evaluation{bound: b, problems: new(Problems)}
+	b.root.walk(func(n *node) {
+		if n.op == opLiteral || n.op == opSub || n.op == opJoin {
+			search(e.pattern(n))
+		}
+	})
+	for _, given := range b.params {
+		for _, item := range given.AsList() {
+			search(Pattern(item))
+			if item.Sensitive() && strings.Contains(item.Reveal(), "{{resolve:ssm:") {
+				search("{{resolve:ssm:*}}")
+			}
+		}
+	}
+	return names
+}
+
+// pattern returns the Pattern of a node's text. It takes a Fn::Sub or Fn::Join apart if a secret in it hides the rest.
+func (e *evaluation) pattern(n *node) string {
+	v := e.eval(n).v
+	ofPart := func(part *node) string { return Pattern(e.eval(part).v) }
+	switch {
+	case v.Sensitive() && n.op == opSub:
+		return strings.Join(lists.Map(n.items, ofPart), "")
+	case v.Sensitive() && n.op == opJoin && n.items[1].op == opList:
+		return strings.Join(lists.Map(n.items[1].items, ofPart), ofPart(n.items[0]))
+	}
+	return Pattern(v)
+}
+
+// Pattern returns a value's text, with a * for each part that is unknown or secret. It is "" if the value is not set.
+func Pattern(v value.Value) string {
+	if v.Sensitive() {
+		return "*"
+	}
+	var pattern strings.Builder
+	for _, part := range v.Parts() {
+		pattern.WriteString(part.Text)
+		if part.IsGap() && !strings.HasSuffix(pattern.String(), "*") {
+			pattern.WriteString("*")
+		}
+	}
+	return pattern.String()
+}
+
+// addParameter adds the SSM parameter that a template's parameter reads, if any. Only the bootstrap version
+// leaves Parameters unset, because a later deploy may pass any name for the user's own parameters.
 func (u *AccountUse) addParameter(p *parameter, name value.Value) {
 	if !p.FromSSM() {
 		return
@@ -66,6 +127,7 @@ func (u *AccountUse) addParameter(p *parameter, name value.Value) {
 		u.BootstrapVersions = append(u.BootstrapVersions, name.Reveal())
 	} else {
 		u.Parameters = true
+		u.ParameterNames = append(u.ParameterNames, cmp.Or(Pattern(name), "*"))
 	}
 }
 

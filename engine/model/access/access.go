@@ -7,8 +7,11 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
+	"reclaim/engine/model/names"
 	"reclaim/engine/support/invariant"
 )
 
@@ -29,6 +32,26 @@ type Usage struct {
 	Alarms              bool     `json:",omitempty"` // a deploy watches some
 	LocalCode           bool     `json:",omitempty"` // it goes to Reclaim's own bucket
 	Uploads             []Upload `json:",omitempty"`
+	// Names has the objects whose content a planner may read, by type. A * stands for any text.
+	Names map[string][]string `json:",omitempty"`
+}
+
+// AddName adds a name or a pattern to Names. It copies the map, because copies of a Usage share that.
+func (u *Usage) AddName(typ, name string) {
+	if slices.ContainsFunc(u.Names[typ], func(pattern string) bool { return Covers(pattern, name) }) {
+		return
+	}
+	all := map[string][]string{}
+	maps.Copy(all, u.Names)
+	others := slices.DeleteFunc(slices.Clone(all[typ]), func(other string) bool { return Covers(name, other) })
+	all[typ] = set(append(others, name))
+	u.Names = all
+}
+
+// Covers reports whether a pattern matches all that another one does. It treats a * in the other as a character, so only
+// a pattern that is at least as wide covers it.
+func Covers(pattern, other string) bool {
+	return pattern == other || (strings.Contains(pattern, "*") && names.Glob(pattern)(other))
 }
 
 // Compact returns the usage with its lists sorted and without repeats.
@@ -74,12 +97,20 @@ const (
 	ViaService = "kms:ViaService"
 )
 
+// APIKeys are the resources of API Gateway whose reads return the values of API keys.
+var APIKeys = []string{"arn:*:apigateway:*::/apikeys*", "arn:*:apigateway:*::/usageplans/*/keys*"}
+
 // Allows reports whether the statement allows its actions.
 func (s Statement) Allows() bool { return s.Effect == "Allow" }
 
 // Deny returns a statement that denies an action on any resource, if the request meets a condition.
 func Deny(sid, action string, when Condition) Statement {
 	return Statement{Sid: sid, Effect: "Deny", Action: []string{action}, Resource: []string{"*"}, Condition: when}
+}
+
+// DenyOn returns a statement that always denies some actions on some resources.
+func DenyOn(sid string, actions []string, resources ...string) Statement {
+	return Statement{Sid: sid, Effect: "Deny", Action: set(actions), Resource: set(resources)}
 }
 
 // Allow returns a statement with its lists sorted and without repeats.
@@ -116,7 +147,14 @@ func (p Policy) Split() []Policy {
 		next := todo[0]
 		fitting := last.fittingActions(next)
 		if fitting == 0 && len(last.Statement) == 0 {
-			fitting = len(next.Action) // its resources alone are too long, which IAM will say
+			head := next.withFittingResources()
+			last.Statement = append(last.Statement, head)
+			todo[0].Resource = next.Resource[len(head.Resource):]
+			todo = NewPolicy(todo).Statement
+			if len(todo) > 0 {
+				parts = append(parts, NewPolicy(nil))
+			}
+			continue
 		}
 		if fitting > 0 {
 			head := next
@@ -131,6 +169,14 @@ func (p Policy) Split() []Policy {
 		parts = append(parts, NewPolicy(nil))
 	}
 	return parts
+}
+
+// withFittingResources returns the statement with as many of its resources as fit into a policy, and at least one.
+func (s Statement) withFittingResources() Statement {
+	for len(s.Resource) > 1 && NewPolicy([]Statement{s}).Size() > MaxSize {
+		s.Resource = s.Resource[:len(s.Resource)-1]
+	}
+	return s
 }
 
 // fittingActions returns how many of a statement's actions the policy has room for.

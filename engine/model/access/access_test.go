@@ -33,3 +33,23 @@ func TestALongPolicyIsSplitWithoutLosingAnAction(t *testing.T) {
 		}
 	}
 }
+
+func TestAStatementWithManyResourcesIsSplitByThem(t *testing.T) {
+	var many []string
+	for i := range 300 {
+		many = append(many, fmt.Sprintf("arn:*:lambda:*:*:function:orders-%03d", i))
+	}
+	whole := NewPolicy([]Statement{Allow("Many", []string{"lambda:GetFunction"}, many...), Allow("Last", []string{"sts:AssumeRole"}, "role")})
+	var got []string
+	for i, p := range whole.Split() {
+		if p.Size() > MaxSize {
+			t.Errorf("part %d has %d characters", i+1, p.Size())
+		}
+		for _, s := range p.Statement {
+			got = append(got, s.Resource...)
+		}
+	}
+	if !slices.Equal(got, append(many, "role")) {
+		t.Errorf("the parts allow %q", got)
+	}
+}

@@ -89,3 +89,52 @@ func TestAPlannerReadsWithoutTheWritesOfItsHandlers(t *testing.T) {
 	}
 	w.succeedsUnder(planner, "plan", "app.yaml", "--detailed-exitcode")
 }
+
+// functionLine returns a template's line for a function with further properties.
+func functionLine(id, more string) string {
+	return "\n  " + id + `: {Type: AWS::Lambda::Function, Properties: {Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: index.run, Code: {ZipFile: pass}, ` + more + "}}"
+}
+
+func TestAPlannerReadsOnlyItsOwnFunctionsAndParameters(t *testing.T) {
+	t.Parallel()
+	const role = `Resources:
+  Role:
+    Type: AWS::IAM::Role
+    Properties:
+      AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: "sts:AssumeRole"}]}`
+	w := newWorld(t)
+	w.file("payroll.yaml", role+functionLine("Pay", "FunctionName: payroll")+`
+  Bank: {Type: AWS::SSM::Parameter, Properties: {Name: /payroll/bank, Type: String, Value: private}}
+  Size: {Type: AWS::SSM::Parameter, Properties: {Name: /shared/eu-west-1/size, Type: String, Value: large}}
+  Zone: {Type: AWS::SSM::Parameter, Properties: {Name: /shared/zone, Type: String, Value: a}}`)
+	app := `Parameters:
+  Zone: {Type: "AWS::SSM::Parameter::Value<String>", Default: /shared/zone}
+  Token: {Type: String, NoEcho: true, Default: a-long-secret}
+` + role + functionLine("Api", `Environment: {Variables: {A: !Sub "${Token} {{resolve:ssm:/shared/${AWS::Region}/size:1}}", B: !Ref Zone}}`) +
+		functionLine("Fixed", `FunctionName: !Sub "checkout-${AWS::Region}"`) + `
+  Version: {Type: AWS::Lambda::Version, Properties: {FunctionName: !GetAtt Fixed.Arn}}
+  Generated: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: x}}
+  Derived: {Type: AWS::SSM::Parameter, Properties: {Name: !Sub "/shop/${Api}", Type: String, Value: x}}`
+	w.file("shop.yaml", app)
+	beforeDeploy := w.exits(0, "policy", "shop.yaml", "--plan-only").stdout
+	w.exits(0, slices.Concat([]string{"deploy", "payroll.yaml"}, consent)...)
+	w.file("shop.yaml", app+functionLine("Removed", "FunctionName: legacy"))
+	w.exits(0, slices.Concat([]string{"deploy", "shop.yaml"}, consent)...)
+	w.file("shop.yaml", app)
+	planner := w.exits(0, "policy", "shop.yaml", "--plan-only").stdout
+	if strings.Contains(planner, "ListFunctions") || strings.Contains(planner, "a-long-secret") {
+		t.Errorf("the planner may list functions, or its policy has a secret:\n%s", planner)
+	}
+
+	w.file("shop.yaml", app+functionLine("Added", "MemorySize: 256"))
+	w.succeedsUnder(planner, "plan", "shop.yaml")
+	for policy, denied := range map[string][]string{planner: nil, beforeDeploy: {":function:legacy"}} {
+		w.sim.Restrict(policy)
+		w.run("drift", "shop")
+		w.run("drift", "payroll")
+		want := append(denied, ":function:payroll", ":parameter/payroll/bank")
+		if lacking := w.sim.Lacking(); !slices.EqualFunc(lacking, want, strings.HasSuffix) {
+			t.Errorf("lacked %q, want %q", lacking, want)
+		}
+	}
+}
