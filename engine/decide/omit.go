@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/diff"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
@@ -34,7 +35,7 @@ func (s *Subject) OmittedPaths(obs *resource.Observation, write []string) []valu
 			return declared.HasUnknown() || !s.editsWriteOnly(path, write)
 		}
 		mayBeUndeclared := declared.IsNil() || declared.Kind() == value.Unknown
-		return mayBeUndeclared && !value.OfMap(obs.Params).At(path).IsNil()
+		return mayBeUndeclared && !obs.At(path).IsNil()
 	})
 }
 
@@ -53,6 +54,17 @@ func (s *Subject) editsWriteOnly(path value.Path, write []string) bool {
 	return differs(s.Record.Params) || (s.Record.Pending != nil && differs(s.Record.Pending))
 }
 
+// SetOnlyByService returns resource.Change.IsSetOnlyByService for the fields of the update's comparison. Only the echo of
+// an object that Reclaim has created shows what AWS filled in. That of an imported one may hold somebody's settings.
+func (s *Subject) SetOnlyByService(fields []diff.Field) func(value.Path) bool {
+	r := s.Record
+	if r == nil || r.Origin != record.ByCreate || r.Echo == nil || r.Echo.IsOfRebuild {
+		return nil
+	}
+	in := s.Comparison(s.Look.Obs)
+	return func(path value.Path) bool { return diff.IsSetOnlyByService(in, fields, path) }
+}
+
 // NameInSettings returns the name by which reclaim.yaml refers to the resource.
 func (s *Subject) NameInSettings() string { return cmp.Or(s.construct, s.ID) }
 
@@ -63,6 +75,8 @@ func (s *Subject) noteOmitted(it *plan.Item, omitted []value.Path) {
 		text := words.Omits.With(path, plan.ValueWords(diff.ObservedAt(it.Fields, path))).String()
 		if s.Provider.Schema().IsWriteOnly(path) {
 			text = words.OmitsWriteOnly.With(path).String()
+		} else if s.Provider.Schema().Param(path.Top()) == nil {
+			text = words.OmitsUnlisted.With(path).String()
 		}
 		it.SideEffects = append(it.SideEffects, plan.SideEffect{Kind: plan.Sent, Text: text})
 	}

@@ -126,6 +126,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		if end.ended() {
 			return end
 		}
+		corrections := resource.CorrectionsOf(c).Count
 		err := t.journalAndSend(t.listening(ctx, rec), c.Name, func() (time.Time, bool) {
 			end = t.journalCall(ctx, rec, c.Name)
 			return rec.TouchedAt, !end.ended()
@@ -158,6 +159,9 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 			t.executed = t.executed || c.MayBeHalfApplied == nil // Otherwise a stopping run asks the provider.
 		}
 		rec.InFlight = nil
+		if resource.CorrectionsOf(c).Count > corrections { // The next try is another request, whose time starts now (S14).
+			retries.due = t.now()
+		}
 		refusal := t.withRetainedUser(rec, err)
 		end = retries.await(ctx, refusal)
 		if end.ended() && t.mustFinishAfterAll(ctx, c, refusal) {

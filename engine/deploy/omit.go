@@ -2,6 +2,8 @@ package deploy
 
 import (
 	"errors"
+	"slices"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/decide"
@@ -9,12 +11,14 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // Cloud Control applies an update to its own read of the object, so AWS can reject an update because of a value that
-// the template never set, such as the Iops of a small gp3 database. The provider removes the known ones. For any other,
-// this file suggests "omit:" in reclaim.yaml, and reports if leaving the value out has changed it.
+// the template never set, such as the Iops of a small gp3 database. The provider removes the known ones, and those that
+// the refusal names and only AWS has set. For any other, this file suggests "omit:" in reclaim.yaml. It also reports if
+// leaving a value out has changed it.
 
 // suggestOmit adds the entry for reclaim.yaml to a failure whose message mentions properties that the template does not set.
 func suggestOmit(s *decide.Subject, end ending) ending {
@@ -22,8 +26,18 @@ func suggestOmit(s *decide.Subject, end ending) ending {
 	if !ok || len(e.Undeclared) == 0 {
 		return end
 	}
-	end.why = words.OmitSuggested.With(withoutPeriod{end.why}, plan.JoinPaths(e.Undeclared), s.NameInSettings())
+	end.why = words.OmitSuggested.With(withoutPeriod{end.why}, plan.JoinPaths(e.Undeclared), s.NameInSettings(), inYAML(e.Undeclared))
 	return end
+}
+
+// inYAML returns paths as the items of a YAML list in brackets.
+func inYAML(paths []value.Path) string {
+	return strings.Join(lists.Map(paths, func(path value.Path) string {
+		if strings.Contains(string(path), "[") {
+			return strconv.Quote(string(path))
+		}
+		return string(path)
+	}), ", ")
 }
 
 // withoutPeriod is an error whose message another sentence can follow.
@@ -33,21 +47,29 @@ func (e withoutPeriod) Error() string { return strings.TrimSuffix(e.error.Error(
 
 func (e withoutPeriod) Unwrap() error { return e.error }
 
-// omittedChanges returns a caveat for each omitted value that the update has changed.
+// omittedChanges returns a caveat for each value that the update has left out and thereby changed, or may have.
 func omittedChanges(u preparedUpdate) (caveats words.Messages) {
-	omitted := resource.OmittedBy(u.calls)
+	corrections := resource.CorrectionsOf(u.calls...)
+	for _, path := range corrections.Unrepeated {
+		caveats = append(caveats, words.NotRepeated.With(path))
+	}
+	omitted := union(resource.OmittedBy(u.calls), corrections.Removed)
 	if len(omitted) == 0 || u.After == nil {
-		return nil
+		return caveats
 	}
 	after := u.Input
 	after.Observed = u.After
 	fieldsAfter := diff.Compare(after).Fields
 	for _, path := range omitted {
-		if value.Equal(value.OfMap(u.Observed.Params).At(path), value.OfMap(u.After.Params).At(path)) {
+		if slices.EqualFunc(u.Observed.At("").AllAt(path), u.After.At("").AllAt(path), value.Equal) {
 			continue
 		}
-		was := plan.ValueWords(diff.ObservedAt(u.Fields, path))
-		caveats = append(caveats, words.OmittedChanged.With(path, was, plan.ValueWords(diff.ObservedAt(fieldsAfter, path))))
+		was := diff.ObservedAt(u.Fields, path)
+		if was.IsNil() { // No field has a member of every item, or a member that the schema lacks.
+			caveats = append(caveats, words.OmittedDiffers.With(path))
+			continue
+		}
+		caveats = append(caveats, words.OmittedChanged.With(path, plan.ValueWords(was), plan.ValueWords(diff.ObservedAt(fieldsAfter, path))))
 	}
 	return caveats
 }

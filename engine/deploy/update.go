@@ -175,6 +175,7 @@ func (t *task) callsOf(s *decide.Subject, u preparedUpdate) (calls []resource.Ca
 	change := s.Change(s.Look.Obs, u.written)
 	change.Desired = u.resolved
 	change.Recorded = u.withDropped(change.Recorded)
+	change.IsSetOnlyByService = s.SetOnlyByService(u.Fields)
 	change.ForceDeployment = u.remedy == decide.ForceDeployment
 	if s.FromSource() {
 		change.Desired = s.WithoutHashes(u.resolved)

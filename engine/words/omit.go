@@ -6,10 +6,18 @@ var (
 	OmitsWriteOnly = define("omit.planned-write-only",
 		"omits the unedited %1 from the update. AWS does not return that value, so Reclaim cannot tell if AWS resets it")
 	OmittedChanged = define("omit.changed", "AWS changed %1 from %2 to %3, after Reclaim omitted that property from the update")
-	OmitSuggested  = define("omit.suggested",
+	OmittedDiffers = define("omit.differs", "AWS changed %1, after Reclaim omitted that property from the update")
+	NotRepeated    = define("omit.not-repeated",
+		"AWS refused an update that repeated the unedited %1, so Reclaim sent the update without it. AWS does not return "+
+			"that value, so check that it is still in effect")
+	CorrectionNotUpdatable = define("omit.correction-not-updatable",
+		"%1. The update omitted %2, which AWS had refused. That may have caused this error, so Reclaim does not propose a "+
+			"replacement. Set that property in the template, to a value that fits the edit")
+	OmitsUnlisted = define("omit.planned-unlisted", "omits %1, which Reclaim's schema lacks, from the update, so AWS may reset that value")
+	OmitSuggested = define("omit.suggested",
 		"%1. AWS's error mentions %2, which the template does not set, but which Cloud Control sends back from "+
 			"the resource's current state. To leave that property out of the update, add this to reclaim.yaml: omit: "+
-			"{%3: [%2]}")
+			"{%3: [%4]}")
 	OmitNotUpdatable = define("omit.not-updatable",
 		"%1. The update omitted %2, which may have caused this error, so Reclaim does not propose a replacement. To "+
 			"plan a replacement, remove that entry under omit: from reclaim.yaml")

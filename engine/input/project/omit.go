@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -41,12 +42,20 @@ func whyNotOmitted(schema *resource.Schema, path value.Path) (text, hint string)
 	switch {
 	case !schema.Patched:
 		return schema.Type + " is not updated through Cloud Control, so there is nothing to omit", remove
-	case param == nil:
+	case param == nil && isMisspelled(schema, path.Top()):
 		return schema.Type + " has no property " + path.Top(), similarField(&resource.Field{Fields: schema.Params}, path.Top())
+	case param == nil: // A read may have a member that is newer than the schema.
+		return "", ""
 	case param.Name == schema.TagParam:
 		return "tags cannot be omitted, because they show which stack owns the resource", remove
 	case param.Mode == resource.Immutable || param.Mode == resource.KeyParam:
 		return param.Name + " cannot be changed in place, so no update can omit it", remove
 	}
 	return misfit(schema, path)
+}
+
+// isMisspelled reports whether a name that is none of a type's params resembles one, or is an attribute.
+func isMisspelled(schema *resource.Schema, name string) bool {
+	params := lists.Map(schema.Params, func(f resource.Field) string { return f.Name })
+	return schema.HasOutput(name) || template.Nearest(name, params) != ""
 }

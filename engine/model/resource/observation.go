@@ -1,6 +1,7 @@
 package resource
 
 import (
+	"maps"
 	"time"
 
 	"reclaim/engine/model/value"
@@ -33,12 +34,22 @@ type Observation struct {
 	Holds string
 	// ReservedTags has the aws: tags in their original form, for updates that must send them back. Owner also has them.
 	ReservedTags []value.Value `json:"-"`
+	// Unlisted has the top-level members of a read that the schema lacks. An update of a Patched type sends them back.
+	Unlisted value.Map `json:"-"`
 	// Obstacles lists what would make a delete fail. It is set only if Need.Obstacles asks for it.
 	Obstacles []Obstacle `json:"-"`
 	// Principals resolves the unique IDs in a policy document. It is nil if they were not looked up.
 	Principals *Principals
 	// Sources maps "tags" and "object" to the operation that returned each, for evidence such as "ListRoleTags, 4 s ago".
 	Sources map[string]string
+}
+
+// At returns the value at a path of the params or of the unlisted members.
+func (o *Observation) At(path value.Path) value.Value {
+	all := value.Map{}
+	maps.Copy(all, o.Unlisted)
+	maps.Copy(all, o.Params)
+	return value.OfMap(all).At(path)
 }
 
 // IsChanging reports whether the service is still creating, updating or deleting the object. The service may then

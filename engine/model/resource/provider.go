@@ -66,6 +66,9 @@ type Change struct {
 	// Omit lists paths to leave out of the calls: undeclared values, and unedited write-only values. It is set only for a
 	// Patched type.
 	Omit []value.Path
+	// IsSetOnlyByService reports whether nobody but the service has set the undeclared value at a path, so that a call may
+	// leave the value out if the service refuses it. Indexes in the path are ignored. It is nil if no such value is known.
+	IsSetOnlyByService func(value.Path) bool `json:"-"`
 	// Acknowledged is Recorded without what an unfinished write was changing.
 	Acknowledged value.Map
 	// Write lists the top-level params to write. Sync must not change any other param.
@@ -109,6 +112,31 @@ type Call struct {
 	// MayBeHalfApplied reads the object after Run was RefusedMidway, and returns false if the read shows that nothing was
 	// written. It may be nil.
 	MayBeHalfApplied func(context.Context) bool
+	// Corrections says how Run has changed its request after refusals. It may be nil; see CorrectionsOf.
+	Corrections func() Corrections
+}
+
+// Corrections are the changes that a call has made to its request, because the service refused a part that nobody had edited.
+type Corrections struct {
+	// Count rises with each refusal after which the next Run sends another request.
+	Count int
+	// Removed has the undeclared values that the request leaves out. The paths have no indexes, and mean every item of a list.
+	Removed []value.Path
+	// Unrepeated has the unedited values that the request no longer repeats.
+	Unrepeated []value.Path
+}
+
+// CorrectionsOf returns the corrections that some calls have made so far.
+func CorrectionsOf(calls ...Call) (all Corrections) {
+	for _, c := range calls {
+		if c.Corrections != nil {
+			made := c.Corrections()
+			all.Count += made.Count
+			all.Removed = append(all.Removed, made.Removed...)
+			all.Unrepeated = append(all.Unrepeated, made.Unrepeated...)
+		}
+	}
+	return all
 }
 
 // ParamsOf returns the params that some calls send.

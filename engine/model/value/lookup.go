@@ -3,6 +3,7 @@ package value
 import (
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // At returns the value at a path within v, or Absent if there is none.
@@ -23,6 +24,33 @@ func (v Value) At(path Path) Value {
 		}
 	}
 	return v
+}
+
+// AllAt returns the values that a path leads to. Where the path names no item of a list, it leads through every item.
+// Names match in any case, and a value that cannot be looked into, such as JSON text, stands for its members.
+func (v Value) AllAt(path Path) []Value { return v.allAt(path.Steps()) }
+
+func (v Value) allAt(steps []Step) (found []Value) {
+	isContainer := v.kind == List || v.kind == Object
+	switch {
+	case v.IsNil():
+		return nil
+	case len(steps) == 0 || !isContainer:
+		return []Value{v}
+	}
+	for i, item := range v.Items() {
+		if !steps[0].Bracketed {
+			found = append(found, item.allAt(steps)...)
+		} else if i == steps[0].indexIn(v.Items()) {
+			found = item.allAt(steps[1:])
+		}
+	}
+	for _, name := range v.Fields().Keys() {
+		if strings.EqualFold(name, steps[0].Name) {
+			found = append(found, v.Get(name).allAt(steps[1:])...)
+		}
+	}
+	return found
 }
 
 // WithAt returns a copy of v that has another value at a path. A nil value removes the member or item.

@@ -84,7 +84,7 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 	explicitDeny := session.DeniesExplicitly(event.Text("StatusMessage"))
 	hook, stoppedByHook := refusal(s.hooks)
 	if stoppedByHook {
-		why = hook
+		why = hookError{hook}
 		f = failure{kind: resource.Rejected, done: resource.No}
 	} else if f.kind == resource.AccessDenied && !explicitDeny {
 		why = words.DeniedByAction.With(strings.TrimSuffix(why.Error(), "."), strings.Join(p.permissions(operation), ", "))
@@ -187,6 +187,11 @@ func (p *provider) updateFailed(s status) *resource.Error {
 	}
 	return e
 }
+
+// hookError is the reason of a hook that has stopped a request.
+type hookError struct{ error }
+
+func (e hookError) Unwrap() error { return e.error }
 
 // refusal finds a hook that stopped the request before the handler ran. A later hook leaves the object behind.
 func refusal(hooks []value.Value) (words.Message, bool) {

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/registry"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
@@ -46,6 +47,7 @@ func observe(s *resource.Schema, identifier string, properties []byte, served ti
 			o.Gaps[value.Path("").Child(f.Name)] = resource.Gap{Kind: resource.GapWriteOnly}
 		}
 	}
+	o.Unlisted = unlistedIn(s, doc.Fields())
 	address(s, o, identifier)
 	if attribute := quirks[s.Type].uniqueID; attribute != "" {
 		o.Identity.UniqueID = o.Output.Text(attribute)
@@ -53,6 +55,15 @@ func observe(s *resource.Schema, identifier string, properties []byte, served ti
 	o.Deleting = isDeleting(s, o.Output)
 	splitTags(s, o)
 	return o, nil
+}
+
+// unlistedIn returns the members of a read that the registry's schema lacks.
+func unlistedIn(s *resource.Schema, read value.Map) value.Map {
+	facts, ok := registry.Lookup(s.Type)
+	if !ok {
+		return nil
+	}
+	return read.Without(slices.Collect(maps.Keys(facts.Root.Fields))...)
 }
 
 // isDeleting reports whether the object's own status, such as Status or DBInstanceStatus, shows a running delete. The

@@ -13,7 +13,7 @@ import (
 
 // patch builds a JSON Patch (RFC 6902). The service applies it to a read and takes the result as the whole object.
 // So the patch must repeat write-only values (repeat.go), and remove those of the read that an update refuses (placeholders.go,
-// refused.go, two_forms.go and omit.go).
+// refused.go, two_forms.go and omit.go). corrections.go reverses the guesses that AWS refuses.
 type patch struct {
 	p        *provider
 	c        resource.Change
@@ -22,7 +22,11 @@ type patch struct {
 	model    value.Value  // the read after the steps so far
 	omitted  []value.Path // the paths that it removes at the user's request
 	excluded []value.Path // the paths that it removes because of an exclusion
+	repeated []value.Path // the unedited values that it sends again
+	// placeholders are the empty values that it removes.
+	placeholders []value.Path
 
+	corrections    corrections
 	followsAnother bool // an earlier patch of the same change will have outdated its read
 }
 
@@ -38,21 +42,28 @@ type step struct {
 // Ownership tags alone get no patch, because every patch runs the type's whole update handler. For example, the handler
 // of an RDS instance applies its pending changes, and can reboot it (S4).
 func (p *provider) build(c resource.Change) *patch {
+	return p.buildWith(c, corrections{firstRead: c.Observed.Params})
+}
+
+// buildWith is build for a patch that AWS has refused.
+func (p *provider) buildWith(c resource.Change, corrected corrections) *patch {
 	if !c.ForceTags && p.changesOnlyOwnership(c) {
 		return &patch{p: p, c: c}
 	}
 	c = withDeclared(c)
 	c.Desired = p.withTexts(c.Desired)
-	b := &patch{p: p, c: c, model: value.OfMap(c.Observed.Params)}
+	b := &patch{p: p, c: c, model: c.Observed.At(""), corrections: corrected}
 	b.writeChanges()
 	if len(b.params) == 0 {
 		return b
 	}
 	b.completeModel()
+	b.dropUnlistedPlaceholders("", value.OfMap(c.Declared), c.Observed.Unlisted)
 	b.dropEmptyTags()
 	b.dropExcluded()
 	b.dropSecondForms()
 	b.dropOmitted()
+	b.applyCorrections()
 	if len(b.steps) == 0 { // a write-only value is removed by leaving it out, but a patch cannot be empty
 		name := p.schema.Key[0]
 		b.test(pointer("", name), c.Observed.Output[name].Plain())

@@ -1,12 +1,19 @@
 package cloudcontrol
 
 import (
+	"maps"
 	"slices"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/wire"
 )
+
+// lastingPlaceholders lists the empty values of a read that an update must keep.
+var lastingPlaceholders = []string{
+	"AWS::Cognito::UserPool/AliasAttributes",
+	"AWS::Cognito::UserPool/UsernameAttributes",
+}
 
 // dropPlaceholders removes what a read has in place of "not set": empty objects and lists, and values that break the schema.
 func (b *patch) dropPlaceholders(path string, f *resource.Field, desired, observed value.Value) {
@@ -17,8 +24,11 @@ func (b *patch) dropPlaceholders(path string, f *resource.Field, desired, observ
 	optional := !wire.Set(desired) && !f.Required
 	switch {
 	case optional && (onlyEmpty(observed) || breaksSchema(f, observed)):
-		b.remove(path)
+		b.removePlaceholder(path)
 	case f.Type == resource.TObject:
+		unlisted := maps.Clone(observed.Fields())
+		maps.DeleteFunc(unlisted, func(name string, _ value.Value) bool { return f.Lookup(name) != nil })
+		b.dropUnlistedPlaceholders(path, desired, unlisted)
 		for i := range f.Fields {
 			m := &f.Fields[i]
 			b.dropPlaceholders(pointer(path, m.Name), m, desired.Get(m.Name), observed.Get(m.Name))
@@ -28,6 +38,25 @@ func (b *patch) dropPlaceholders(path string, f *resource.Field, desired, observ
 			b.add(path, valid.Plain())
 		}
 	}
+}
+
+// dropUnlistedPlaceholders removes the empty ones among the members of a read that our schema lacks.
+func (b *patch) dropUnlistedPlaceholders(parent string, desired value.Value, unlisted value.Map) {
+	for _, name := range unlisted.Keys() {
+		if onlyEmpty(unlisted[name]) && !wire.Set(desired.Get(name)) {
+			b.removePlaceholder(pointer(parent, name))
+		}
+	}
+}
+
+// removePlaceholder removes an empty value, unless AWS is known to refuse that.
+func (b *patch) removePlaceholder(at string) {
+	path := pathOfPointer(at)
+	if slices.Contains(lastingPlaceholders, b.p.schema.Type+at) || slices.Contains(b.corrections.kept, path) {
+		return
+	}
+	b.remove(at)
+	b.placeholders = append(b.placeholders, path)
 }
 
 // dropEmptyTags removes the empty list of tags that a read has, if the schema allows only lists with a tag, as Kinesis Video's does.

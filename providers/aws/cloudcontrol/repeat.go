@@ -60,7 +60,7 @@ func (b *patch) repeat(path string, f *resource.Field, desired, observed value.V
 	switch {
 	case listed || f.WriteOnly:
 		if b.repeats(path, f) {
-			b.addPayload(path, f, desired)
+			b.sendAgain(path, f, desired)
 		}
 	case f.Type == resource.TObject && observed.Kind() == value.Object:
 		for i := range f.Fields {
@@ -68,7 +68,16 @@ func (b *patch) repeat(path string, f *resource.Field, desired, observed value.V
 			b.repeat(pointer(path, m.Name), m, desired.Get(m.Name), observed.Get(m.Name))
 		}
 	case (!f.Shared || !wire.Set(observed)) && hasWriteOnly(f, desired):
-		b.addPayload(path, f, desired)
+		b.sendAgain(path, f, desired)
+	}
+}
+
+// sendAgain writes an unedited value.
+func (b *patch) sendAgain(path string, f *resource.Field, desired value.Value) {
+	before := len(b.steps)
+	b.addPayload(path, f, desired)
+	if len(b.steps) > before {
+		b.repeated = append(b.repeated, pathOfPointer(path))
 	}
 }
 

@@ -55,7 +55,7 @@ func (p *provider) patchCalls(c resource.Change) (calls []resource.Call, _ error
 		if err != nil {
 			return nil, err
 		}
-		sender := &patchSender{planned: b, identifier: identifier}
+		sender := &patchSender{planned: b, identifier: identifier, corrections: b.corrections}
 		calls = append(calls, resource.Call{
 			Name:     "UpdateResource",
 			Detail:   strings.Join(b.params, ", ") + s.detail,
@@ -67,6 +67,7 @@ func (p *provider) patchCalls(c resource.Change) (calls []resource.Call, _ error
 			Size:     utf8.RuneCount(document),
 
 			MayBeHalfApplied: sender.mayBeHalfApplied,
+			Corrections:      sender.correctionsSoFar,
 		})
 	}
 	return calls, nil

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
 
@@ -20,8 +21,9 @@ type patchSender struct {
 	planned    *patch
 	identifier string
 
-	before  value.Map       // the read that the first failed patch was built from
-	failure *resource.Error // the handler's last failure, or nil
+	before      value.Map       // the read that the first failed patch was built from
+	failure     *resource.Error // the handler's last failure, or nil
+	corrections corrections
 }
 
 // send brings the patch up to date and sends it. If an emulator refuses its tests, it is sent again without them.
@@ -38,22 +40,47 @@ func (s *patchSender) send(ctx context.Context) error {
 		untested := slices.DeleteFunc(slices.Clone(b.steps), func(s step) bool { return s.Op == "test" })
 		err = b.p.update(ctx, s.identifier, untested)
 	}
-	err = wire.Conceal(b.explain(err), b.c.Desired)
-	if e, ok := errors.AsType[*resource.Error](err); ok && e.Refusal == resource.RefusedMidway {
-		if s.failure == nil {
-			s.before = b.c.Observed.Params
-		}
-		s.failure = e
+	refusal, ok := errors.AsType[*resource.Error](err)
+	if !ok || refusal.Err == nil {
+		return s.withCause(err)
+	}
+	return s.learn(b, refusal)
+}
+
+// learn notes what the next try must know about a refused patch, and returns the error for the engine.
+func (s *patchSender) learn(b *patch, refusal *resource.Error) error {
+	next, isCorrected := b.corrected(refusal)
+	if isCorrected {
+		s.corrections = next
+		refusal = new(*refusal)
+		refusal.Kind = resource.Rejected // The next try is another request, so this answer is no verdict on the edit.
+		refusal.Final = false
+	}
+	err := wire.Conceal(b.explain(refusal), b.c.Desired)
+	failedMidway := refusal.Refusal == resource.RefusedMidway
+	if s.before == nil && (failedMidway || isCorrected) {
+		s.before = b.c.Observed.Params
+	}
+	if failedMidway {
+		s.failure = session.Typed(err)
+	}
+	if isCorrected || refusal.Kind == resource.NeedsReplacement {
+		return err
 	}
 	return s.withCause(err)
 }
 
-// refreshed returns the patch to send now. A repeat after a failed handler, and a patch that follows another, are built
-// from a new read. Any other patch only merges its shared lists again. No patch can test a list, and a retry may come
-// minutes after the first read: what others added meanwhile must stay (S26).
+// correctionsSoFar implements resource.Call.Corrections.
+func (s *patchSender) correctionsSoFar() resource.Corrections {
+	return resource.Corrections{Count: s.corrections.count, Removed: s.corrections.removed, Unrepeated: s.corrections.unrepeated}
+}
+
+// refreshed returns the patch to send now. A repeat after a failed handler or a correction, and a patch that follows
+// another, are built from a new read. Any other patch only merges its shared lists again. No patch can test a list,
+// and a retry may come minutes after the first read: what others added meanwhile must stay (S26).
 func (s *patchSender) refreshed(ctx context.Context) (*patch, error) {
 	b := s.planned
-	isOutdated := b.followsAnother || s.failure != nil
+	isOutdated := b.followsAnother || s.failure != nil || s.corrections.count > 0
 	shared := slices.DeleteFunc(slices.Clone(b.params), func(name string) bool { return !b.p.schema.Param(name).Shared })
 	if len(shared) == 0 && !isOutdated {
 		return b, nil
@@ -70,7 +97,7 @@ func (s *patchSender) refreshed(ctx context.Context) (*patch, error) {
 			c.Observed.Params = c.Observed.Params.With(name, now.Params[name])
 		}
 	}
-	fresh := b.p.build(c)
+	fresh := b.p.buildWith(c, s.corrections)
 	fresh.expectValuesOf(s.before)
 	return fresh, nil
 }

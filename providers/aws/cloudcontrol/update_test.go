@@ -39,7 +39,7 @@ func TestAnErrorNamesTheUndeclaredPropertiesThatItMentions(t *testing.T) {
 		"KMS key ID k is not supported. Report it.":                                {"MasterUserSecret.KmsKeyId"},
 		"DBName is invalid. (Service: Domain, Status Code: 400)":                   nil,
 	} {
-		e, _ := errors.AsType[*resource.Error](b.explain(&resource.Error{Kind: resource.Rejected, Err: errors.New(message)}))
+		e := b.explain(&resource.Error{Kind: resource.Rejected, Err: errors.New(message)})
 		if !slices.Equal(e.Undeclared, want) {
 			t.Errorf("%q names %v, want %v", message, e.Undeclared, want)
 		}
