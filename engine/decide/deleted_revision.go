@@ -56,7 +56,7 @@ func (s *Subject) keepsOtherRelease(ctx context.Context, user *template.Resource
 		return false
 	}
 	ids := state.IdentifiersOf(s.Record)
-	kept := slices.DeleteFunc(propertiesUsing(user, s.ID), func(name string) bool {
+	kept := slices.DeleteFunc(PropertiesUsing(user, s.ID), func(name string) bool {
 		return !ids.InDependent(deployed.Params[name]) || !s.keepsLiveValue(user, name)
 	})
 	provider, isSupported := env.Cloud.Provider(user.Type)
@@ -83,8 +83,8 @@ func (s *Subject) keepsLiveValue(user *template.Resource, property string) bool 
 // placeholder is a template.AttributeFunc whose value is valid anywhere in JSON.
 func placeholder(string, string) (value.Value, bool) { return value.Of("0"), true }
 
-// propertiesUsing returns the properties of a resource that refer to the resource with the given logical ID.
-func propertiesUsing(r *template.Resource, id string) (names []string) {
+// PropertiesUsing returns the properties of a resource that refer to the resource with the given logical ID.
+func PropertiesUsing(r *template.Resource, id string) (names []string) {
 	for name, property := range r.WrittenProperties(placeholder) {
 		if slices.ContainsFunc(property.Uses, func(use template.Use) bool { return use.ID == id }) {
 			names = append(names, name)
@@ -115,7 +115,7 @@ func (s *Subject) blockIfSendsDeleted(it *plan.Item) {
 
 // sendsIDOf reports whether an item writes a value that refers to a deployed dependency.
 func (s *Subject) sendsIDOf(it *plan.Item, id string) bool {
-	properties := propertiesUsing(s.shared.graph.Resource(s.ID), id)
+	properties := PropertiesUsing(s.shared.graph.Resource(s.ID), id)
 	if it.Action == action.Create || it.Action == action.Replace {
 		return len(properties) > 0
 	}

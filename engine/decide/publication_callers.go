@@ -36,7 +36,7 @@ func (sh *Shared) pointersTo(publication *template.Resource) (pointers []pointer
 		if !slices.Contains(r.DependsOn, publication.ID) || sh.isAutomatic(r, publication) {
 			continue
 		}
-		for _, property := range slices.Sorted(slices.Values(propertiesUsing(r, publication.ID))) {
+		for _, property := range slices.Sorted(slices.Values(PropertiesUsing(r, publication.ID))) {
 			pointers = append(pointers, pointer{user: r, property: property, ofStage: r.Type == stage.Type})
 		}
 	}
@@ -184,4 +184,52 @@ func (sh *Shared) mayServeOurs(ctx context.Context, deployment *resource.Schema,
 		return r.Type == deployment.Type && r.Key[stage.Serves] == look.Obs.Params.Text(stage.Serves)
 	}
 	return sh.records.Any(isServed) || sh.atStart.Any(isServed) // A read may still show a deployment that the run has removed.
+}
+
+// Unserved returns the logical IDs of those parts of a template's publication that its callers lack, because they still
+// get a predecessor. It does not matter which run has written the parts. hasPredecessor is false in a first deploy.
+func (sh *Shared) Unserved(id string) (parts []string, hasPredecessor bool) {
+	publication := sh.graph.Resource(id)
+	served := sh.servedInsteadOf(publication)
+	switch {
+	case len(served) == 0:
+		return nil, false
+	case !isDeployment(publication): // Another version can differ only in its one part.
+		return sh.PartsOf(id), true
+	}
+	for _, old := range served {
+		inItsPlace := *old
+		inItsPlace.ID = id
+		parts = append(parts, sh.compareContents(&inItsPlace, sh.contentsOf(old, publication.Schema), sh.afterPlan)...)
+	}
+	return parts, true
+}
+
+// servedInsteadOf returns the other publications of the same original that a publication's pointers were deployed with.
+// If there are none, as for a deployment that names its own stage, it returns the newest other one.
+func (sh *Shared) servedInsteadOf(publication *template.Resource) []*record.Record {
+	parts := sh.PartsOf(publication.ID)
+	wanted := sh.afterPlan(publication.ID)
+	isOfOriginal := func(other *record.Record) bool {
+		return slices.ContainsFunc(parts, func(id string) bool {
+			part := sh.atStart.Peek(id)
+			return part != nil && isPartOf(part, other, publication.Schema)
+		})
+	}
+	others := lists.Where(sh.atStart.Records(), func(r *record.Record) bool {
+		isWanted := wanted != nil && r.Ref() == wanted.Ref()
+		return r.Type == publication.Type && !isWanted && !r.Uncertain() && isOfOriginal(r)
+	})
+	if len(others) == 0 {
+		return nil
+	}
+	pointers := sh.pointersTo(publication)
+	served := lists.Filter(others, func(other *record.Record) bool {
+		return slices.ContainsFunc(pointers, func(p pointer) bool {
+			user := sh.atStart.Peek(p.user.ID)
+			return user != nil && slices.Contains(user.DependsOn, other.Ref())
+		})
+	})
+	newest := slices.MaxFunc(others, func(a, b *record.Record) int { return a.AckedAt.Compare(b.AckedAt) })
+	return lists.Or(served, []*record.Record{newest})
 }

@@ -99,7 +99,7 @@ func TestAFailedDeployHasDeletedNothing(t *testing.T) {
 }
 
 // S60
-func TestDeletesWaitForWhatIsHeldBackUnlessChosen(t *testing.T) {
+func TestDeletesWaitForWhatIsHeldBackUnlessOnlyNamesThem(t *testing.T) {
 	testtool.Concurrent(t)
 	before, after := stack(namedQueue("Jobs", "a"), setting("Old", "x")), stack(namedQueue("Jobs", "b"))
 	for name, c := range map[string]struct {
@@ -108,7 +108,7 @@ func TestDeletesWaitForWhatIsHeldBackUnlessChosen(t *testing.T) {
 	}{
 		"unchosen": {func(*deploy.Request) {}, event.Skipped},
 		"--only":   {func(r *deploy.Request) { r.Selected = []string{"Old"} }, event.Done},
-		"a tick":   {func(r *deploy.Request) { r.Picked = true }, event.Done},
+		"a tick":   {func(r *deploy.Request) { r.Picked = true }, event.Skipped},
 	} {
 		w := newWorld(t)
 		wantDone(t, w.deploy(before))
@@ -267,18 +267,15 @@ func TestAChangeIsHeldBackWhole(t *testing.T) {
 		return stack(entry(topic, "SNS::Topic", "TopicName: "+topic), namedQueue("Trace", trace), setting("Access", "!Ref "+topic),
 			setting("Worker", fmt.Sprintf(`!Sub "${%s} ${Trace}"`, topic)), setting("Other", trace))
 	}
-	for name, c := range map[string]struct {
-		only []string
-		want event.Result
-	}{"whole": {nil, event.Skipped}, "split": {[]string{"Access", "Other"}, event.Done}} {
+	for name, only := range map[string][]string{"whole": nil, "--only": {"Access", "Other"}} {
 		w := newWorld(t)
 		wantDone(t, w.deploy(app("Old", "one")))
 		r := w.withholding(app("New", "two"), "Trace", "Old")
 		if note := words.ChangeTogether.With("Access, Worker").String(); !slices.Contains(r.Plan.Notes, note) {
 			t.Errorf("notes: %v", r.Plan.Notes)
 		}
-		r.Selected = c.only
-		if o := w.run(r); result(o, "Access") != c.want || result(o, "Other") != event.Done {
+		r.Selected = only
+		if o := w.run(r); result(o, "Access") != event.Skipped || result(o, "Other") != event.Done {
 			t.Errorf("%s: %s", name, problems(o))
 		}
 	}

@@ -27,7 +27,7 @@ func neededMoves(ctx context.Context, env Env, r *Request) (moves []record.Move,
 	starting := map[string]bool{}
 	part := r.part()
 	approved := func(it *plan.Item) bool { return it.CanRun() && mayStart(it, grants[it.ID]) }
-	held := part.HeldBack(approved, func(*plan.Item) bool { return r.splits() })
+	held := part.HeldBack(approved)
 	for _, it := range lists.Where(part.Items, approved) {
 		isWaiting := held[it] != "" && r.skips.why == nil // What an automatic rollback skips may still let its dependents run.
 		starting[it.ID] = starting[it.ID] || !isWaiting

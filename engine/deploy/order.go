@@ -128,8 +128,7 @@ func waitsForNode(byName map[string]*node, name, other string, seen map[string]b
 }
 
 // deletesWaitFor returns the ID of a resource whose change keeps the run from starting its deletes, or "". That is a
-// change that was attempted and did not succeed, or a new or unguarded resource that is held back, unless the user has
-// explicitly selected a part of the plan.
+// change that was attempted and did not succeed, or a new or unguarded resource that is held back.
 func (d *deployment) deletesWaitFor() string {
 	//seed:deletes-wait
 	if d.halt.draining() != "" { // Nothing more starts anyway.
@@ -142,7 +141,7 @@ func (d *deployment) deletesWaitFor() string {
 			continue
 		}
 		tried := it.CanRun() && d.approved(it) && result != event.Skipped
-		if tried || (it.DelaysDeletes() && !d.req.splits()) {
+		if tried || it.DelaysDeletes() {
 			return it.ID
 		}
 	}

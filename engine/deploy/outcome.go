@@ -148,14 +148,6 @@ func (o *Outcome) failIfReleaseStays(p *plan.Plan) {
 	o.Exit = FirstExit(o.Exits)
 }
 
-// failIfNotPublished keeps a deploy from exiting 0 if --only has kept its edit from the callers (S69).
-func (o *Outcome) failIfNotPublished() {
-	if slices.ContainsFunc(o.Caveats, func(c plan.Caveat) bool { return c.Code == words.OnlyNotLive }) {
-		o.Exits = union(o.Exits, []int{ExitBlocked})
-		o.Exit = FirstExit(o.Exits)
-	}
-}
-
 // HasLooseEnds reports whether a release is live, but has left a resource to delete or an output unresolved.
 func (o *Outcome) HasLooseEnds() bool { return len(o.LeftToDelete)+len(o.FailedOutputs) > 0 }
 
@@ -185,7 +177,6 @@ func (s *activeRun) conclude(ctx context.Context, o Outcome, counts map[event.Re
 	o.Cause = event.Cause(s.problems.first())
 	released := s.unlock(context.WithoutCancel(ctx), &o, counts)
 	o.failIfReleaseStays(s.plan) // The stored run lacks this exit code, because resuming the run would get no further.
-	o.failIfNotPublished()       // Likewise.
 	o.countCaveats()             // The stored summary lacks the number, because history could not say what the caveats were.
 	o.Advice = s.advise(context.WithoutCancel(ctx), o, counts)
 	s.out.emit(event.Ended{Counts: counts, Exit: o.Exit, Exits: o.Exits, Summary: o.Summary, Advice: o.Advice, Released: released})

@@ -74,8 +74,8 @@ type Request struct {
 	Plan      *plan.Plan
 	Graph     *template.Graph // nil for destroy
 	Approvals []plan.Approval // items without all the grants they need are not run
-	Selected  []string        // --only: limits the run to these IDs and their dependencies
-	// Picked says that the user chose the approved items one by one. Like Selected, it splits what a deploy otherwise holds back whole.
+	Selected  []string        // --only: limits the run to these IDs, their dependencies and their groups
+	// Picked says that the user chose the approved items one by one.
 	Picked    bool
 	Parallel  int                 // calls at once, reads included; 0 for the default
 	Strict    bool                // recover nothing automatically (S19)
@@ -131,11 +131,7 @@ func (r *Request) checkCurrent(ctx context.Context, run string) error {
 	return r.CheckCurrent(ctx, run)
 }
 
-// splits reports whether the user has explicitly selected a part of the plan.
-func (r *Request) splits() bool { return r.Picked || len(r.limits()) > 0 }
-
-// part returns the part of the plan that the run applies: the selected resources and their dependencies, or the whole
-// plan.
+// part returns the part of the plan that the run applies: what --only selects, or the whole plan.
 func (r *Request) part() *plan.Plan {
 	ids := r.limits()
 	if len(ids) == 0 {

@@ -37,16 +37,15 @@ func (r *Request) willRun() func(*plan.Item) bool {
 		approved[record.Ref{ID: a.ID, Gen: a.Gen}] = true
 	}
 	letsOthersRun := func(it *plan.Item) bool { return approved[it.Ref()] || (!it.Removal && r.skips.inPlace[it.ID]) }
-	held := r.Plan.HeldBack(letsOthersRun, plan.NoneChosen)
+	held := r.Plan.HeldBack(letsOthersRun)
 	return func(it *plan.Item) bool { return approved[it.Ref()] && held[it] == "" }
 }
 
 // strippingDeletes returns the deletes that a rollback must skip, now that it knows which resources were not rolled
-// back (S24). Each delete maps to the new object that stays in use. Nothing is skipped if the user has selected the
-// steps explicitly.
+// back (S24). Each delete maps to the new object that stays in use. Nothing is skipped if --only names the steps.
 func (d *deployment) strippingDeletes() map[*plan.Item]string {
 	p := d.part
-	if p.Verb != plan.VerbRollback || d.req.splits() {
+	if p.Verb != plan.VerbRollback || len(d.req.limits()) > 0 {
 		return nil
 	}
 	runs := func(it *plan.Item) bool {

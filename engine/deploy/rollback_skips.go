@@ -228,11 +228,20 @@ func (f *failedRun) skips() skips {
 		}
 		s.why[it.Ref()] = why
 		keepsObject := it.Action == action.Update && it.Restores == 0 && f.presentID(it) == it.ID
-		if keepsObject && it.Group == "" {
+		if keepsObject && !f.holdsGroup(it) {
 			s.inPlace[it.ID] = true
 		}
 	}
 	return s
+}
+
+// holdsGroup reports whether a skipped step must hold back the rest of its group. Like a blocked step, it does not keep an
+// alias or a stage from returning.
+func (f *failedRun) holdsGroup(skipped *plan.Item) bool {
+	isOtherEdit := func(it *plan.Item) bool {
+		return it.Group == skipped.Group && it != skipped && it.CanRun() && !it.Marks.Carries
+	}
+	return skipped.Group != "" && !skipped.Marks.Carries && f.back.Any(isOtherEdit)
 }
 
 func (f *failedRun) whySkipped(it *plan.Item) (why words.Message, skipped bool) {

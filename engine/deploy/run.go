@@ -209,10 +209,10 @@ func newDeployment(sh *activeRun, r Request) *deployment {
 	d.published = sh.publishedBy(d.part)
 	d.find = r.Plan.Finder()
 	d.remover = d.part.Remover()
-	d.stalled = d.part.Stalled(r.splits())
+	d.stalled = d.part.Stalled()
 	d.waitingParts = d.part.WaitingParts(d.approved)
 	letsOthersRun := func(it *plan.Item) bool { return d.approved(it) || (!it.Removal && d.staysInPlace(it.ID)) }
-	d.held = d.part.HeldBack(letsOthersRun, func(*plan.Item) bool { return r.splits() })
+	d.held = d.part.HeldBack(letsOthersRun)
 	return d
 }
 

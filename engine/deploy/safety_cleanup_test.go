@@ -28,10 +28,10 @@ func TestDeletesWaitForEveryChangeThatMayReplaceTheirObjects(t *testing.T) {
 	when("an update is not approved", false, ifPlanned(action.Update, unapproved))
 	when("an update is blocked", false, ifPlanned(action.Blocked, func(it *plan.Item) { it.Status = record.Created }))
 	when("a create is not approved", true, ifPlanned(action.Create, unapproved))
-	when("the user has picked the items", false, ifPlanned(action.Create, unapproved),
+	when("the user has unticked a create", true, ifPlanned(action.Create, unapproved),
 		func(s *situation) { s.request.Picked = true })
-	when("the user has selected them", false, ifPlanned(action.Create, unapproved),
-		func(s *situation) { s.request.Selected = []string{"Orders", "Old"} })
+	when("--only leaves a create out", false, ifPlanned(action.Create, unapproved),
+		func(s *situation) { s.request.Selected = []string{"Old"} })
 }
 
 // S60, S62

@@ -62,6 +62,15 @@ func (d *deployment) findUnfollowed() (ids []string) {
 	if d.req.Graph == nil {
 		return nil
 	}
+	isUnfinished := map[string]bool{} // by group
+	for _, it := range changesOf(d.req.Plan) {
+		isUnfinished[it.Group] = isUnfinished[it.Group] || (it.Group != "" && !it.Removal && !d.hasApplied(it))
+	}
+	for _, it := range changesOf(d.part) {
+		if isUnfinished[it.Group] && d.results[it.ID] == event.Done {
+			ids = append(ids, it.ID)
+		}
+	}
 	for _, id := range d.unapplied {
 		dependent := d.req.Graph.Resource(id)
 		if dependent == nil || d.records.Peek(id) == nil {

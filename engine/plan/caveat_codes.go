@@ -19,7 +19,6 @@ var caveatNotes = []words.Code{
 	words.StageNotLive,
 	words.VersionNotLive,
 	words.RoutesNotLive,
-	words.OnlyNotLive,
 	words.RoleCreatedAgain,
 }
 

@@ -48,6 +48,12 @@ func becameSecret(planned, now *Item) bool {
 	})
 }
 
+// firstFormatWithUnits is the first format in which a resource is in one group with what publishes it.
+const firstFormatWithUnits = 10
+
+// hasUnits reports whether --only takes whole groups. An earlier plan selects what it did when it was reviewed or run.
+func (p *Plan) hasUnits() bool { return p.Schema >= firstFormatWithUnits }
+
 // firstFormatWithMarks is the first format with typed decisions. Earlier plans have only the sentences that explain them.
 const firstFormatWithMarks = 8
 

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 
@@ -82,10 +83,9 @@ func (p *Plan) Remover() func(record.Ref) *Item {
 // for.
 //
 // A blocked or unapproved item holds back its dependents, the rest of its Group, and the resources that exist only to
-// support it. It may also hold back deletes; see DelaysDeletes. chosen reports whether the user selected an item
-// explicitly. Such an item waits only for its dependencies.
-func (p *Plan) HeldBack(approved, chosen func(*Item) bool) map[*Item]string {
-	return p.heldBackBy(p.leftOut(approved), approved, chosen)
+// support it. It may also hold back deletes; see DelaysDeletes.
+func (p *Plan) HeldBack(approved func(*Item) bool) map[*Item]string {
+	return p.heldBackBy(p.leftOut(approved), approved)
 }
 
 // leftOut returns the changes that are blocked or not approved, in the plan's order.
@@ -93,14 +93,14 @@ func (p *Plan) leftOut(approved func(*Item) bool) []*Item {
 	return lists.Where(p.Items, func(it *Item) bool { return it.Action != action.Noop && !(it.CanRun() && approved(it)) })
 }
 
-func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) map[*Item]string {
+func (p *Plan) heldBackBy(leftOut []*Item, approved func(*Item) bool) map[*Item]string {
 	runs := func(it *Item) bool { return it.CanRun() && approved(it) }
 	stopped := lists.Filter(leftOut, func(it *Item) bool { return !it.MayStayInPlace() })
 	if len(stopped) == 0 || !p.HasTemplate() {
 		return nil
 	}
 	held := map[*Item]string{}
-	ties := p.ties(chosen)
+	ties := p.ties()
 	hold := func(it *Item, by string) {
 		if runs(it) && held[it] == "" {
 			held[it] = by
@@ -125,28 +125,41 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved, chosen func(*Item) bool) ma
 	starts := func(it *Item) bool { return runs(it) && held[it] == "" }
 	if i := slices.IndexFunc(stopped, (*Item).DelaysDeletes); i >= 0 {
 		for _, it := range ties.lastDeletes(starts) {
-			if runs(it) && !chosen(it) {
+			if runs(it) {
 				held[it] = stopped[i].ID
 			}
 		}
 	}
 	// What --yes deletes is superseded only once the other changes that --yes approves are made too. If the user unticks
 	// the rollback of a function, its code may still need the policy that its release has added (S25).
-	isDeclined := func(it *Item) bool { return !it.Removal && it.NeedsOnlyYes() && !approved(it) }
-	if i := slices.IndexFunc(stopped, isDeclined); i >= 0 {
-		for _, it := range ties.lastDeletes(starts) {
-			if it.Marks.ImpliedByYes && starts(it) && !chosen(it) {
-				held[it] = stopped[i].ID
-			}
+	implied := lists.Filter(ties.lastDeletes(starts), func(it *Item) bool { return it.Marks.ImpliedByYes && starts(it) })
+	if len(implied) == 0 {
+		return held
+	}
+	if declined := p.firstDeclined(stopped, approved); declined != nil {
+		for _, it := range implied {
+			held[it] = declined.ID
 		}
 	}
 	return held
 }
 
+// firstDeclined returns a stopped change that --yes would have made, or nil. A change that would wait anyway does not
+// count, because the terminal UI does not approve a waiting row.
+func (p *Plan) firstDeclined(stopped []*Item, approved func(*Item) bool) *Item {
+	isUnticked := func(it *Item) bool { return !it.Removal && it.NeedsOnlyYes() && !approved(it) }
+	unticked := lists.Filter(stopped, isUnticked)
+	if len(unticked) == 0 {
+		return nil
+	}
+	waiting := p.HeldBack(func(it *Item) bool { return approved(it) || isUnticked(it) })
+	return cmp.Or(lists.Filter(unticked, func(it *Item) bool { return waiting[it] == "" })...)
+}
+
 // ties indexes the relationships through which one item can hold back another.
 type ties struct {
 	waiters    map[*Item][]*Item  // for each item, the items that cannot run without it
-	groups     map[string][]*Item // for each group, the members that the user did not select explicitly
+	groups     map[string][]*Item // for each group, its members
 	removals   []*Item
 	deletedFor map[record.Ref][]*Item // for each generation, the items that need it deleted first
 	// needDeletes has the recreated resources that must not run if the deletes are delayed; see Item.Succeeds.
@@ -154,7 +167,7 @@ type ties struct {
 }
 
 // ties builds the index in a single pass over the items, because the terminal UI calls it often.
-func (p *Plan) ties(chosen func(*Item) bool) ties {
+func (p *Plan) ties() ties {
 	t := ties{waiters: map[*Item][]*Item{}, groups: map[string][]*Item{}, deletedFor: map[record.Ref][]*Item{}}
 	remover := sync.OnceValue(p.Remover)
 	waitsFor := func(it *Item, ref record.Ref) {
@@ -183,10 +196,10 @@ func (p *Plan) ties(chosen func(*Item) bool) ties {
 		if len(it.Succeeds) > 0 && it.MayCreateAgain() {
 			t.needDeletes = append(t.needDeletes, it)
 		}
-		if it.Group != "" && !chosen(it) {
+		if it.Group != "" {
 			t.groups[it.Group] = append(t.groups[it.Group], it)
 		}
-		if it.Serves != "" && !chosen(it) {
+		if it.Serves != "" {
 			waitsFor(it, record.Ref{ID: it.Serves})
 		}
 	}
@@ -198,17 +211,6 @@ func (p *Plan) ties(chosen func(*Item) bool) ties {
 func (t ties) lastDeletes(starts func(*Item) bool) []*Item {
 	return lists.Filter(t.removals, func(it *Item) bool { return !slices.ContainsFunc(t.deletedFor[it.Ref()], starts) })
 }
-
-// SplitBy reports whether approving only these items splits changes that belong together. A deploy would then hold back
-// some of the approved work, unless the user selects it explicitly.
-func (p *Plan) SplitBy(approved func(*Item) bool) bool {
-	deletesWait := p.Any(func(it *Item) bool { return it.DelaysDeletes() && !approved(it) })
-	replaces := p.Any(func(it *Item) bool { return it.Action == action.Replace && approved(it) })
-	return (deletesWait && replaces) || len(p.HeldBack(approved, NoneChosen)) > 0
-}
-
-// NoneChosen is the chosen argument for HeldBack when the user has selected no item explicitly.
-func NoneChosen(*Item) bool { return false }
 
 // WhyHeld explains why item i is held back. by is the logical ID that HeldBack returned for the item.
 func (p *Plan) WhyHeld(i *Item, by string) words.Message {

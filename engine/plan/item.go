@@ -52,8 +52,7 @@ type Item struct {
 	// Removal is set if the template no longer declares the resource, or a later generation has replaced this one.
 	Removal bool `json:"removal,omitempty"`
 
-	// Unread is set if the planner did not read the object; see Plan.NoRefresh and Plan.Selected. An unread item that has
-	// a change is outside the selection, and only indicates that work remains.
+	// Unread is set if the planner did not read the object; see Plan.NoRefresh and Plan.Selected.
 	Unread bool `json:"unread,omitempty"`
 
 	Name    string        `json:"name,omitempty"` // the generated name that the plan proposes

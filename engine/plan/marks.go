@@ -11,6 +11,9 @@ type Marks struct {
 	// Publishes is set if Reclaim itself replaces a publication, because of what the publication has copied. It is also set on the
 	// delete that is left of such a replacement. --yes approves both (S23).
 	Publishes bool `json:"publishes,omitempty"`
+	// Carries is set on a member of a group that only publishes the others: a version or a deployment, and an alias or a
+	// stage that only switches to it. It is also set on the removal of a superseded version or deployment.
+	Carries bool `json:"carries,omitempty"`
 	// StopsFollowing is set on a publication that has been pinned or ignored since its record was written.
 	StopsFollowing bool `json:"stopsFollowing,omitempty"`
 	// IgnoresUses is set if the item may delete an object that is still in use: --allow-unguarded names it, or the same

@@ -61,10 +61,9 @@ type Plan struct {
 	NoteCodes []words.Code `json:"noteCodes,omitempty"`
 	// Basis holds the lookup results, such as imported values, that the deploy will use even if they have changed since.
 	Basis record.Basis `json:"basis,omitzero"`
-	// Selected limits a deploy to these resources and their dependencies. Items still lists every resource.
+	// Selected limits a deploy to these resources, their dependencies and their groups. Items still lists every resource.
 	Selected []string `json:"selected,omitempty"`
-	// Publishers maps each of the Selected edits to the versions and deployments that copy it, and to their aliases and
-	// stages. Those are selected with it.
+	// Publishers is only in plans without units; see hasUnits. It has what is selected with each of the Selected edits.
 	Publishers map[string][]string `json:"publishers,omitempty"`
 	// ChangedRoutes has the routes that the same command has already changed in other stacks, by the physical ID of the
 	// deployment that misses them.
@@ -101,7 +100,8 @@ type Plan struct {
 	// (an import from CloudFormation that was abandoned).
 	TrialParameters []string `json:"-"`
 
-	whole *Plan // see unfiltered
+	whole   *Plan    // see unfiltered
+	unnamed []string // see Unnamed
 }
 
 // A FormerStack is a deployed stack that has left the app, and that has data or a job which a new stack declares too.

@@ -23,10 +23,9 @@ type Wait struct {
 	LeftOut string // the blocked or unapproved resource at the end of the chain of waits
 }
 
-// Approve divides the approved items into those that can run and those that wait for a blocked or unapproved item. See
-// HeldBack for chosen.
-func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
-	s := p.divide(approved, chosen)
+// Approve divides the approved items into those that can run and those that wait for a blocked or unapproved item.
+func (p *Plan) Approve(approved func(*Item) bool) Selection {
+	s := p.divide(approved)
 	// The run gets no approval for a removal that has to wait. An item that lists that removal in Succeeds cannot run
 	// without the approval, so divide the items again with the removal unapproved (S74).
 	stalled := maps.Clone(s.Waits)
@@ -36,25 +35,25 @@ func (p *Plan) Approve(approved, chosen func(*Item) bool) Selection {
 	if len(stalled) == 0 {
 		return s
 	}
-	rest := p.Approve(func(it *Item) bool { return approved(it) && stalled[it].For == "" }, chosen)
+	rest := p.Approve(func(it *Item) bool { return approved(it) && stalled[it].For == "" })
 	maps.Copy(rest.Waits, stalled)
 	rest.LeftOut = s.LeftOut
 	return rest
 }
 
-// Stalled returns the changes of a rollback that would wait even with every approval. isSelected is set if the user has
-// selected the items explicitly. The result is nil for any other plan.
-func (p *Plan) Stalled(isSelected bool) map[*Item]Wait {
+// Stalled returns the changes of a rollback that would wait even with every approval. The result is nil for any other
+// plan.
+func (p *Plan) Stalled() map[*Item]Wait {
 	if p.Verb != VerbRollback {
 		return nil
 	}
-	return p.Approve((*Item).CanRun, func(*Item) bool { return isSelected }).Waits
+	return p.Approve((*Item).CanRun).Waits
 }
 
-func (p *Plan) divide(approved, chosen func(*Item) bool) Selection {
+func (p *Plan) divide(approved func(*Item) bool) Selection {
 	leftOut := p.leftOut(approved)
 	s := Selection{Ready: make([]*Item, 0, len(p.Items)-len(leftOut)), Waits: map[*Item]Wait{}, LeftOut: leftOut}
-	held := p.heldBackBy(leftOut, approved, chosen)
+	held := p.heldBackBy(leftOut, approved)
 	waitingParts := p.WaitingParts(approved)
 	missing := make(map[string]bool, len(leftOut))
 	staysInPlace := map[string]bool{} // only the removals of what such a resource uses wait for it

@@ -3,30 +3,12 @@ package plan
 import (
 	"fmt"
 	"slices"
-	"sync"
 
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
-
-// Select returns the part of the plan with the given resources and their dependencies. The plan's own Selected limit
-// always applies, even if ids is empty.
-func (p *Plan) Select(ids []string) (*Plan, error) {
-	for _, names := range [][]string{p.Selected, ids} {
-		if len(names) == 0 {
-			continue
-		}
-		selected, unknown := p.WithDependencies(names)
-		if len(unknown) > 0 {
-			return nil, p.NoSuchItem("--only", unknown[0])
-		}
-		p = p.partWith(selected)
-	}
-	return p, nil
-}
 
 // partWith returns a copy of the plan with only the selected IDs. It recomputes the access changes for that subset.
 func (p *Plan) partWith(selected map[string]bool) *Plan {
@@ -128,63 +110,4 @@ func (p *Plan) NoSuchItem(flag, id string) error {
 		}
 	}
 	return fmt.Errorf("%s %s: the plan has no such resource%s", flag, id, template.DidYouMean(id, known))
-}
-
-// WithDependencies returns the IDs that --only selects: the named resources, the resources inside a named nested stack
-// or construct, their dependencies and their Publishers. unknown lists the names that match nothing.
-func (p *Plan) WithDependencies(names []string) (selected map[string]bool, unknown []string) {
-	selected = map[string]bool{}
-	find := p.Finder()
-	// If a rollback restores an earlier generation, find returns the newer generation's removal. So collect the restored
-	// generation's dependencies separately.
-	restoredAfter := map[string][]string{}
-	// What a deploy lets go with a resource is selected with it, or the next deploy would delete it. A destroy's
-	// selection does not grow, because the rest of its stack may stay in service.
-	staysWith := map[string][]string{}
-	for i := range p.Items {
-		it := &p.Items[i]
-		if it.Restores > 0 {
-			restoredAfter[it.ID] = it.RunsAfter()
-		}
-		if it.LetsGo() && p.HasTemplate() {
-			staysWith[it.Serves] = append(staysWith[it.Serves], it.ID)
-		}
-	}
-	var add func(id string)
-	add = func(id string) {
-		if it := find(id, 0); it != nil && !selected[id] {
-			selected[id] = true
-			for _, dep := range slices.Concat(it.DependsOn, it.After, restoredAfter[id], staysWith[id], p.Publishers[id]) {
-				add(dep)
-			}
-			for _, ref := range slices.Concat(it.DeletesFirst, it.Succeeds) {
-				add(ref.ID)
-			}
-		}
-	}
-	table := sync.OnceValue(p.Names)
-	for _, name := range names {
-		add(name)
-		if selected[name] {
-			continue
-		}
-		ids := table().Lookup(name)
-		if len(ids) == 0 {
-			ids = table().Under(name)
-		}
-		if len(ids) == 0 {
-			unknown = append(unknown, name)
-		}
-		for _, id := range ids {
-			add(id)
-		}
-	}
-	// A permission that refers to a stage comes after it, so no dependency leads to that permission (S61).
-	isLeftOut := func(id string) bool { return !selected[id] }
-	for _, it := range lists.Where(p.Items, (*Item).FollowsRoutes) {
-		if !slices.ContainsFunc(it.After, isLeftOut) {
-			add(it.ID)
-		}
-	}
-	return selected, unknown
 }

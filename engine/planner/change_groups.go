@@ -2,7 +2,6 @@ package planner
 
 import (
 	"slices"
-	"sync"
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
@@ -104,13 +103,23 @@ func (m *maker) leftBy(it *plan.Item) []record.Ref {
 	if it.Order == plan.DeleteFirst {
 		left = append(left, s.Record.Ref())
 	}
-	for _, used := range s.Record.DependsOn {
-		gone := !m.state.Has(used) || (m.inTemplate(used.ID) && m.items[used.ID].Action == action.Create)
-		if !gone && !slices.Contains(s.Refs, used) && !slices.Contains(left, used) {
-			left = append(left, used)
-		}
+	isShared := func(used record.Ref) bool {
+		p, isKnown := m.env.Cloud.Provider(m.state.Generation(used).Type)
+		return !isKnown || !p.Schema().CopiedByUsers
 	}
-	return left
+	return lists.Unique(slices.Concat(left, lists.Filter(m.leftDependencies(it), isShared)))
+}
+
+// leftDependencies returns the existing objects that a resource was deployed with, and that it no longer refers to.
+func (m *maker) leftDependencies(it *plan.Item) []record.Ref {
+	s := m.subjects[it.Ref()]
+	if s == nil {
+		return nil
+	}
+	return lists.Filter(s.Record.DependsOn, func(used record.Ref) bool {
+		gone := !m.state.Has(used) || (m.inTemplate(used.ID) && m.items[used.ID].Action == action.Create)
+		return !gone && !slices.Contains(s.Refs, used)
+	})
 }
 
 // outdatedImports returns the values from other stacks that the stack was deployed with, but that this plan no longer
@@ -147,34 +156,6 @@ func importsDroppedBy(it *plan.Item, outdated []resource.Answered) []resource.An
 	})
 }
 
-// holdForcingUpdates groups a replacement with the updates that force it (S61). For example, changing a DynamoDB
-// table's StreamViewType closes its stream, so the table must not be updated unless the event source mapping is
-// replaced too.
-//
-// An update that might turn into a replacement is not grouped, because the deploy may succeed without approval to
-// replace. In a rollback, updates wait only for a resource that is created again, because other replacements are
-// revisions or can never run.
-func (m *maker) holdForcingUpdates(items []plan.Item) {
-	wanted := sync.OnceValue(func() map[string]*plan.Item { return wantedByID(items) })
-	for _, it := range lists.Where(items, isReplacement) {
-		if !m.mayLackApproval(it) || (m.back != nil && !it.MayCreateAgain()) {
-			continue
-		}
-		var held []string
-		for _, source := range forcingUpdates(it, wanted()) {
-			if it.Group == "" || source.Group != it.Group {
-				mergeGroups(items, it, source)
-				held = append(held, source.ID)
-			}
-		}
-		if len(held) > 0 {
-			it.Also(words.HoldsForcingUpdates.With(words.Some(held, maxNamed)))
-		}
-	}
-}
-
-func isReplacement(it *plan.Item) bool { return it.Intended() == action.Replace }
-
 // mayLackApproval reports whether a run with --yes may leave an item out. In a deploy, that includes the removals which
 // --yes usually approves, because the user's settings and checkout can withhold them.
 func (m *maker) mayLackApproval(it *plan.Item) bool {
@@ -184,31 +165,22 @@ func (m *maker) mayLackApproval(it *plan.Item) bool {
 	return !it.IsOrdinary()
 }
 
-// forcingUpdates returns the updates of other resources that force an item's replacement.
-func forcingUpdates(it *plan.Item, wanted map[string]*plan.Item) []*plan.Item {
-	causes := lists.Filter(it.Fields, func(f diff.Field) bool { return slices.ContainsFunc(it.Cause, f.Path.Overlaps) })
-	return lists.Filter(sourcesOf(causes, wanted), func(source *plan.Item) bool { return source.Action == action.Update })
-}
-
-// noteGroups adds a plan note for each group in which a member needs approval or is held back, to explain that the
-// members change together.
+// noteGroups explains each group in which a change waits only because it is a member.
 func noteGroups(p *plan.Plan) {
-	members := lists.Where(p.Items, func(it *plan.Item) bool { return it.Group != "" && len(it.LooksMoved) == 0 })
+	members := lists.Where(p.Items, func(it *plan.Item) bool {
+		return it.Group != "" && it.Action != action.Noop && len(it.LooksMoved) == 0
+	})
 	if len(members) == 0 {
 		return
 	}
-	heldAnyway := p.HeldBack((*plan.Item).NeedsOnlyYes, func(*plan.Item) bool { return true })
-	wanted := wantedByID(p.Items)
-	explainsItsGroup := func(it *plan.Item) bool { return len(forcingUpdates(it, wanted)) > 0 }
+	held := p.HeldBack((*plan.Item).NeedsOnlyYes)
 	for _, group := range lists.GroupBy(members, func(it *plan.Item) string { return it.Group }) {
-		if slices.ContainsFunc(group, explainsItsGroup) {
-			continue
+		ids := lists.Map(group, func(it *plan.Item) string { return it.ID })
+		waitsAsMember := func(it *plan.Item) bool {
+			return slices.Contains(ids, held[it]) && !slices.Contains(it.RunsAfter(), held[it])
 		}
-		waiting := lists.Filter(group, func(it *plan.Item) bool { return heldAnyway[it] != "" })
-		partWaits := len(waiting) > 0 && len(waiting) < len(group)
-		needsApproval := len(lists.Filter(group, (*plan.Item).NeedsOnlyYes)) < len(group)
-		if len(group) > 1 && (partWaits || needsApproval) {
-			p.Note(words.ChangeTogether.With(words.Some(lists.Map(group, func(it *plan.Item) string { return it.ID }), maxNamed)))
+		if slices.ContainsFunc(group, waitsAsMember) {
+			p.Note(words.ChangeTogether.With(words.Some(ids, maxNamed)))
 		}
 	}
 }

@@ -60,7 +60,7 @@ type Options struct {
 	Throwaway bool
 	// Notes are added to Plan.Notes.
 	Notes []words.Message
-	// Selected lists the resources passed to --only. Other resources are read only if the selected ones need them.
+	// Selected lists the resources passed to --only. Of the others, only the edited ones are read.
 	Selected []string
 	// NoRefresh skips reading unedited resources, and assumes that they match their records.
 	NoRefresh bool
@@ -182,8 +182,6 @@ func Make(ctx context.Context, env decide.Env, g *template.Graph, stack record.S
 		return nil, err
 	case needsAll:
 		return makeReading(ctx, env, g, stack, o, nil)
-	case narrow.needsOthers(p, g):
-		return makeReading(ctx, env, g, stack, o, narrow.widened())
 	}
 	return p, nil
 }
@@ -323,9 +321,9 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.markSupportingResources(items)
 	holdMembers(items, groups)
 	m.holdSourcesOfGuarded(items)
-	m.holdForcingUpdates(items)
 	m.orderGroupRules(items)
 	m.orderDeployments(items) // It comes after the groups, which would tie a deployment to all that its routes used.
+	m.groupWithUsers(items)
 	m.awaitPermissions(items)
 	return items, nil
 }
@@ -343,7 +341,6 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	p.Template = m.templateRef()
 	p.Note(o.Notes...)
 	p.Selected = o.Selected
-	m.addPublishers(p)
 	p.ChangedRoutes = o.ChangedRoutes
 	p.Basis = basis(env, g)
 	p.Basis.CDK = o.CDK

@@ -22,15 +22,12 @@ import (
 // reading, and reads every object.
 //
 //   - Every plan reads the removed resources, and those with an unfinished record.
-//   - With --only, the plan reads the selected resources and their dependencies. If needsOthers returns true, a second
-//     plan also reads the other resources that --no-refresh would read.
-//   - With --no-refresh, the plan reads edited resources, their dependents, and resources that are about to get a new
-//     version. With both flags, the first plan reads only those within the selection.
+//   - Every plan reads the edited resources, their dependents, and the resources that are about to get a new version. A
+//     selected change may belong to one group with any of those, or need a name that one of them frees (S60, S61).
+//   - With --only alone, the plan also reads the selected resources and their dependencies.
 //   - A plan that ends an object is made again, and then reads every object (endsSomething).
 type reading struct {
-	noRefresh   bool
-	selected    map[string]bool // the selected IDs and their dependencies; nil without --only
-	skipsOthers bool            // edits outside the selection are not read
+	selected map[string]bool // the IDs that are read even if they are not edited
 }
 
 // newReading returns nil for a plan that reads everything.
@@ -38,12 +35,10 @@ func newReading(g *template.Graph, o Options) *reading {
 	if !o.NoRefresh && len(o.Selected) == 0 {
 		return nil
 	}
-	r := &reading{noRefresh: o.NoRefresh}
-	if len(o.Selected) == 0 {
+	r := &reading{selected: map[string]bool{}}
+	if o.NoRefresh {
 		return r
 	}
-	r.skipsOthers = true
-	r.selected = map[string]bool{}
 	var add func(id string)
 	add = func(id string) {
 		if declared := g.Resource(id); declared != nil && !r.selected[id] {
@@ -63,9 +58,6 @@ func newReading(g *template.Graph, o Options) *reading {
 	return r
 }
 
-// widened returns a reading that also reads the edited resources outside the selection.
-func (r *reading) widened() *reading { return &reading{noRefresh: r.noRefresh, selected: r.selected} }
-
 // endsSomething reports whether the selected part of a plan deletes an object or closes a stream. Only a read of every
 // resource shows whether somebody has pointed one at that object (S66). Superseded revisions do not count, because every
 // release has some.
@@ -78,52 +70,11 @@ func endsSomething(ctx context.Context, env decide.Env, p *plan.Plan) (bool, err
 	}), err
 }
 
-// needsOthers reports whether an --only plan must be made again, this time also reading the edited resources outside
-// the selection. A selected change may depend on those edits in three cases (S60):
-//
-//   - The change is a removal or a replacement, is blocked, or was planned without a read.
-//   - The change may need a unique value, such as a name or a route, and an unread resource of the same type has an
-//     edit that may free that value.
-//   - The change puts routes live, and an unread change is a permission that they may need (S61).
-func (r *reading) needsOthers(p *plan.Plan, g *template.Graph) bool {
-	if r == nil || !r.skipsOthers {
-		return false
-	}
-	isUnreadChange := func(it *plan.Item) bool { return it.Unread && it.Action != action.Noop }
-	selected, _ := p.WithDependencies(p.Selected)
-	editedTypes := map[string]bool{}
-	for i := range p.Items {
-		if it := &p.Items[i]; isUnreadChange(it) && it.Action == action.Update {
-			editedTypes[it.Type] = true
-		}
-	}
-	hasUnreadPermission := p.Any(func(it *plan.Item) bool { return isUnreadChange(it) && g.Resource(it.ID).Schema.PermitsCaller != "" })
-	return p.Any(func(it *plan.Item) bool {
-		if !selected[it.ID] || it.Action == action.Noop {
-			return false
-		}
-		endsAnObject := it.Removal || it.Action == action.Replace
-		if isUnreadChange(it) || endsAnObject || it.Action == action.Blocked {
-			return true
-		}
-		schema := g.Resource(it.ID).Schema
-		mayTakeSomething := it.Action != action.Update || len(schema.Exclusive)+len(schema.Natural) > 0
-		mayNeedPermission := schema.PublishesTo != "" && hasUnreadPermission
-		return mayNeedPermission || (mayTakeSomething && editedTypes[it.Type])
-	})
-}
-
 // mustRead reports whether a resource needs a read. follows is set if one of its direct or indirect dependencies
 // changes.
 func (m *maker) mustRead(choice *reading, r *template.Resource, in decide.Input, follows bool) bool {
-	selected := choice.selected[r.ID]
-	switch {
-	case !in.Settled(), selected && !choice.noRefresh:
-		return true
-	case follows || in.Edited() || m.isAboutToBePublished(r):
-		return selected || !choice.skipsOthers
-	}
-	return m.referenced[r.ID] && in.LacksOutputs()
+	mayChange := !in.Settled() || follows || in.Edited() || m.isAboutToBePublished(r)
+	return choice.selected[r.ID] || mayChange || (m.referenced[r.ID] && in.LacksOutputs())
 }
 
 // isAboutToBePublished reports whether the plan may publish a new version of a resource's code. The resource must then
@@ -173,7 +124,7 @@ func (m *maker) toleratesFailedRead(r *template.Resource, in decide.Input, readE
 	isDenied := readErr != nil && verdict.OfError(readErr) == verdict.Denied && !isWrongScope
 	isDeploy := m.back == nil && !m.opts.importing && !m.opts.Exporting
 	keepsDrift := cmp.Or(m.driftFlags.modes[r.ID], m.env.Drift).Keeps()
-	return isDenied && isDeploy && keepsDrift && m.skipsRead(&reading{noRefresh: true}, r, in)
+	return isDenied && isDeploy && keepsDrift && m.skipsRead(&reading{}, r, in)
 }
 
 // deniedItem plans a resource whose denied read is tolerated.

@@ -75,8 +75,11 @@ func mergeGroups(items []plan.Item, it, newcomer *plan.Item) {
 	if it.Group == "" {
 		it.Group = it.ID
 	}
-	members := lists.Where(items, func(other *plan.Item) bool { return other.Group != "" && other.Group == newcomer.Group })
-	for _, member := range append(members, newcomer) {
+	members := []*plan.Item{newcomer}
+	if newcomer.Group != "" && newcomer.Group != it.Group {
+		members = lists.Where(items, func(other *plan.Item) bool { return other.Group == newcomer.Group })
+	}
+	for _, member := range members {
 		member.Group = it.Group
 	}
 }

@@ -18,8 +18,8 @@ import (
 type StackChoice struct {
 	plan.Entry // without the resources that --only omits
 	Approved   func(*plan.Item) bool
-	// Chosen reports whether the user has selected an item explicitly; see plan.Plan.HeldBack.
-	Chosen func(*plan.Item) bool
+	// Sent has the approvals of the rows that the terminal UI sends, which wait for no earlier stack. It may be nil.
+	Sent plan.Grants
 	// HoldsUp reports whether later stacks wait for an item that does not run.
 	HoldsUp func(*plan.Item) bool
 	// Declined has the logical IDs that the user has unticked.
@@ -44,11 +44,11 @@ func (c rollbackChoice) obstacles() map[*plan.Item]*plan.Item {
 				lacking = cmp.Or(lacking, obstacles[needed])
 			}
 		}
-		selection := s.Plan.Approve(func(it *plan.Item) bool { return s.Approved(it) || c.assumed[it] }, s.Chosen)
+		selection := s.Plan.Approve(func(it *plan.Item) bool { return s.Approved(it) || c.assumed[it] })
 		changes := lists.Where(s.Plan.Items, func(it *plan.Item) bool { return it.Action != action.Noop })
 		for _, it := range changes {
 			obstacles[it] = cmp.Or(obstacleIn(selection, it), lacking)
-			if !s.Chosen(it) {
+			if s.Sent[it.ID] == nil {
 				obstacles[it] = cmp.Or(obstacles[it], holdUp)
 			}
 		}

@@ -30,8 +30,6 @@ var (
 		"The new resource is empty, and the earlier data is still in the retained %1. To use that data instead, run "+
 			"%2, and then deploy with %3. The new resource then stays in AWS, unmanaged.")
 
-	OnlyNotLive = define("run.only-not-live",
-		"NOT LIVE: callers do not get the edit of %1, because publishing it would also deploy the edit of %2. To deploy both, add %3.")
 	OnlyLeavesOut = define("run.only-leaves-out", "--only left out the changes to %1. Deploy without --only to apply them.")
 
 	PlanOvertaken = define("plan.overtaken", "another run has changed %1 in stack %2, so nothing was sent to that stack")

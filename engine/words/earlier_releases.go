@@ -68,6 +68,8 @@ var formerSentences = map[Code][]string{
 			"does; --only splits them, which can leave the rest broken",
 		"%1 change together, because they all stop using the same resource. If one change cannot run, none runs. " +
 			"--only separates them, which can leave the others broken",
+		"%1 change together, because they all stop using the same resource. If one of these changes cannot run, " +
+			"Reclaim runs none of them. You can run some of the changes with --only, but that may break the other resources",
 	},
 	ForecastNoDrift: {"could not check %1 for drift. reclaim inspect %2 says why"},
 	ImportLettingGo: {

@@ -25,9 +25,9 @@ var (
 		"This resource needs the %1 that %2 has now, but %2 cannot change until this resource has changed. First "+
 			"change the %1 of one of the two resources in a separate deploy.")
 	ChangeTogether = define("order.change-together",
-		"%1 change together, because they all stop using the same resource. If one of these changes cannot run, "+
-			"Reclaim runs none of them. You can run some of the changes with --only, but that may break the other "+
-			"resources")
+		"%1 change together. If one of these changes cannot run, Reclaim runs none of them.")
+	OnlySplits = define("plan.only-splits",
+		"nothing was sent, because the selected changes can go live only together with %1. To include that, add %2")
 	// RevisionStaysBehind is only in plans that version 0.6 or earlier has saved.
 	RevisionStaysBehind = define("order.revision-stays-behind",
 		"MAY BREAK: %1 may still need the old %2. %3 no longer uses that resource, but a published version never "+
@@ -39,8 +39,6 @@ var (
 
 	RunOnlyServes = define("run.only-serves",
 		"Only %1 needs this resource, and this deploy skips %1.")
-	HoldsForcingUpdates = define("order.holds-forcing-updates",
-		"The update of %1 forces this replacement, so Reclaim runs both changes or neither.")
 	HoldsRoutes = define("order.holds-routes",
 		"An API's routes need this permission to invoke the function. Without it, Reclaim holds back %1.")
 	RouteNeedsPermission = define("back.route-needs-permission",

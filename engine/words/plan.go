@@ -64,7 +64,7 @@ var (
 
 // Plans that cover a part of a stack, or no longer fit it.
 var (
-	PlanOnlySome      = define("plan.only-some", "This plan changes only %1, and the resources that must change first.")
+	PlanOnlySome      = define("plan.only-some", "This plan changes only %1, and the resources that must change first or with it.")
 	PlanNeedsTemplate = define("plan.needs-template",
 		"the plan needs its template: %1. Run this command in a checkout that has the template, or plan again: %2")
 	PlanOfOtherVerb  = define("plan.other-verb", "plan %1 is for a %2. Next: %3")

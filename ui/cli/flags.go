@@ -102,7 +102,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 	f.StringArrayVarP(&o.Context, "context", "c", nil, "pass `KEY=VALUE` to the CDK app")
 	f.BoolVarP(&o.Exclusively, "exclusively", "e", false, "skip the CDK stacks that the selected stacks depend on")
 	f.BoolVar(&o.Transform, "transform", false, "expand SAM and macros through a temporary CloudFormation stack")
-	f.StringSliceVar(&o.Only, "only", nil, "only resource `ID` and what must change before it")
+	f.StringSliceVar(&o.Only, "only", nil, "only resource `ID` and what must change before or with it")
 	f.BoolVar(&o.NoRefresh, "no-refresh", false, "do not check for drift: read only what was edited, and its dependents")
 	f.StringSliceVar(&o.KeepDrift, "keep-drift", nil, "this time, keep the outside changes of `ID`, a type or a pattern")
 	f.StringSliceVar(&o.UndoDrift, "undo-drift", nil, "this time, undo the outside changes of `ID`, a type or a pattern")

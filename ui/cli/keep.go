@@ -131,13 +131,12 @@ func (s *session) proposeLetGo(ctx context.Context, p proposal, byPath map[strin
 func (s *session) confirmationWithout(p proposal, kept map[string]bool) confirmation {
 	offered := p.offered()
 	isOffered := p.among(offered)
-	isSelected := func(*plan.Item) bool { return len(p.PlanSet.Selection.Asked.Only) > 0 }
 	ready := map[record.Ref]bool{}
 	parts := slices.Clone(p.review.Plans)
 	for i, stack := range p.review.Stacks {
 		refOf := func(it *plan.Item) record.Ref { return p.refOf(stack.Entry(it)) }
 		isWanted := func(it *plan.Item) bool { return isOffered(stack.Entry(it)) && !kept[refOf(it).ID] }
-		for _, it := range stack.Plan.Approve(isWanted, isSelected).Ready {
+		for _, it := range stack.Plan.Approve(isWanted).Ready {
 			ready[refOf(it)] = true
 		}
 		parts[i].Plan = stack.Plan.Filter(func(it *plan.Item) bool { return !isChange(it) || ready[refOf(it)] })

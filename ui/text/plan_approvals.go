@@ -42,7 +42,7 @@ func (pg Page) review(of *describe.Review) review {
 		if pg.Standing != nil {
 			r.standing[s] = pg.Standing(s.Plan)
 		}
-		r.withYes[s] = s.Plan.Approve(func(it *plan.Item) bool { return r.approved(s, it) }, plan.NoneChosen)
+		r.withYes[s] = s.Plan.Approve(func(it *plan.Item) bool { return r.approved(s, it) })
 		isPartial := len(r.withYes[s].LeftOut) > 0 || of.Size.Blocked > 0 || len(of.Deferred) > 0
 		if isPartial && pg.RunsWhole != nil && pg.RunsWhole(s.Plan) {
 			r.failsWhole = true
@@ -96,7 +96,7 @@ func (r review) countWaiting() int {
 	if r.Size.Blocked == 0 || r.IsForecast() {
 		return 0
 	}
-	return r.sum(func(p *plan.Plan) int { return len(p.Approve((*plan.Item).CanRun, plan.NoneChosen).Waits) })
+	return r.sum(func(p *plan.Plan) int { return len(p.Approve((*plan.Item).CanRun).Waits) })
 }
 
 // fates counts the changes of a plan of which some are blocked: "3 can run, 2 wait, 1 blocked".
@@ -183,7 +183,7 @@ func (r review) startedByYes() (started []*describe.Stack) {
 			continue
 		}
 		started = append(started, s)
-		waiting = append(waiting, r.WaitersOf(s, r.withYes[s])...)
+		waiting = append(waiting, r.WaitersOf(s, r.withYes[s], false)...)
 	}
 	return started
 }

@@ -198,14 +198,11 @@ func (s *stackPlan) whyWaits(it *plan.Item, wait plan.Wait) string {
 			overwriteAdvice(run)
 	}
 	if wait.For == s.heldBy {
-		return "Its stack comes after " + wait.For + ", which is not sent. To send it anyway, untick it and tick it again."
+		return "Its stack comes after " + wait.For + ", which is not sent. To send it anyway, deploy it with --only."
 	}
 	why := s.names.In(s.plan.WhyHeld(it, wait.For).String())
 	if wait.LeftOut != wait.For {
 		why += " That waits for " + s.names.Of(wait.LeftOut) + "."
-	}
-	if canSplit := !it.Removal && !slices.Contains(it.RunsAfter(), wait.For); canSplit {
-		why += " To send it alone, untick it and tick it again."
 	}
 	return why
 }

@@ -97,7 +97,6 @@ func (s *stackPlan) carryTicksOverLetGo(old *review) {
 		it := &s.plan.Items[i]
 		before := find(it.ID, it.Gen)
 		s.ticked[it] = old.ticked[before]
-		s.chosen[it] = old.chosen[before]
 		s.byRename[it] = old.byRename[before]
 		s.mayReplace[it] = old.mayReplace[before]
 		s.acceptsFailure[it] = old.acceptsFailure[before]

@@ -14,8 +14,8 @@ import (
 //	 [x] ~  api   Logs  retention 7 → 30 days                 waits for data:Logs
 //
 // data's holdsUp and api's heldBy are both "data:Logs". Only the user's own choice lifts the rule: a row that started
-// ticked and was unticked holds up nothing, and a waiting row that is ticked again by hand is sent anyway. Nor does
-// a stack wait for a row that only reverts somebody's deploy, which has no edit that the stack could need.
+// ticked and was unticked holds up nothing. Nor does a stack wait for a row that only reverts somebody's deploy, which
+// has no edit that the stack could need. For a held row, see prepare.Change.WaitersOfHolds.
 
 // findHoldUp sets which later stacks wait for this one, and for what.
 func (s *stackPlan) findHoldUp() {
@@ -26,12 +26,12 @@ func (s *stackPlan) findHoldUp() {
 	}
 	unopposed := s.selection // what would be sent if the user had unticked nothing, and no row only reverted a deploy
 	if len(s.declined) > 0 || s.heldBy != "" || slices.ContainsFunc(unopposed.LeftOut, onlyReverts) {
-		unopposed = s.plan.Approve(func(it *plan.Item) bool { return s.wanted(it) || s.declined[it] || onlyReverts(it) }, s.isChosen)
+		unopposed = s.plan.Approve(func(it *plan.Item) bool { return s.wanted(it) || s.declined[it] || onlyReverts(it) })
 	}
 	if len(unopposed.LeftOut) == 0 {
 		return
 	}
-	s.waiters = s.whole.WaitersOf(s.outline, unopposed)
+	s.waiters = s.whole.WaitersOf(s.outline, unopposed, true)
 	blocker := slices.IndexFunc(unopposed.LeftOut, s.step.Change.IsHeldUpBy)
 	if blocker < 0 { // Later stacks wait indirectly, for example for a delete that a ticked row needs.
 		blocker = slices.IndexFunc(unopposed.LeftOut, func(it *plan.Item) bool { return !it.IsCleanUp() && !it.MayStayInPlace() })

@@ -114,9 +114,8 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 		if (c == describe.Ordinary || isExpected) && len(summary) < len(part.lines) {
 			brief = summary
 		}
-		// The heading ORDINARY is left out if there is no list to tell it from: no other class has a line, and
-		// splitWarning has none.
-		if s.isPlainHeading(c) && len(part.lines) == len(all) && !s.hasSplits() {
+		// The heading ORDINARY is left out if there is no list to tell it from: no other class has a line.
+		if s.isPlainHeading(c) && len(part.lines) == len(all) {
 			q.rest = lines
 			q.brief = brief
 			continue
@@ -134,7 +133,6 @@ func (s *planScreen) listSent(q *question, sending []*stackPlan) {
 		for _, it := range st.itemsWhere(st.omits) {
 			q.dangers.Say(theme.Warn, st.names.In(it.RouteWarning().String()))
 		}
-		q.dangers = append(q.dangers, st.splitWarning()...)
 		q.dangers = append(q.dangers, st.acceptedFailures()...)
 		if st.onlyOutputs {
 			q.dangers.Section(s.whole.Qualified(st.outline, "OUTPUTS"), outputText(st.plan.Outputs))
@@ -224,22 +222,6 @@ func byType(items []*plan.Item) (out widget.Text) {
 			func(of []*plan.Item) string { return describe.Nouns(len(of), of[0].Type) })
 		entry(&out, theme.Plain, describe.Sign(same[0]), describe.Action(same[0].Action), strings.Join(nouns, ", "))
 	}
-	return out
-}
-
-func (s *planScreen) hasSplits() bool {
-	return slices.ContainsFunc(s.stacks, func(st *stackPlan) bool { return len(st.split()) > 0 })
-}
-
-// splitWarning lists the rows that would normally wait for an unticked row, and that the user has ticked by hand
-// anyway.
-func (s *stackPlan) splitWarning() (out widget.Text) {
-	split := s.split()
-	var lines widget.Text
-	for _, it := range s.itemsWhere(func(it *plan.Item) bool { return split[it].For != "" }) {
-		entry(&lines, theme.Warn, s.outline.Entry(it).Sign, s.qualified(it), "is sent without "+s.names.Of(split[it].For))
-	}
-	titled(&out, theme.Warn, "SPLIT BY YOUR TICK", len(split), lines)
 	return out
 }
 

@@ -235,7 +235,7 @@ func TestConsentToAPossibleReplacementCanBeTakenBack(t *testing.T) {
 }
 
 // S61
-func TestOnlyATickByHandSplitsAChange(t *testing.T) {
+func TestNoTickSplitsAChange(t *testing.T) {
 	shop := func(group, trace string) []string {
 		setting := "%s: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Sub '%s'}}"
 		return []string{logs(group, 7), "Trace: {Type: AWS::Logs::LogGroup, Properties: {LogGroupName: " + trace + "}}",
@@ -245,7 +245,7 @@ func TestOnlyATickByHandSplitsAChange(t *testing.T) {
 		w.deploy("shop.yaml", shop("OldLogs", "one")...)
 		w.write("shop.yaml", shop("NewLogs", "two")...)
 		u := w.open("shop.yaml").press("T").size(200, 50).sees("waits for Trace", "--only NewLogs --yes")
-		u.on("Access").press("space").on("Access").press("space").sees("Access is now sent without Trace")
-		u.press("D").sees("SPLIT BY YOUR TICK 1 ~ Access is sent without Worker").press("Y").sent("CreateLogGroup", retention, "PutParameter")
+		u.on("Access").press("space").on("Access").press("space")
+		u.press("D").sees("LEFT OUT TOGETHER").press("Y").sent("CreateLogGroup", retention)
 	})
 }

@@ -54,9 +54,6 @@ func (s *stackPlan) toggle() {
 		if slices.ContainsFunc(resources, isHeld) {
 			s.tickHeld(on)
 		}
-		if row.Kind == describe.OneResource {
-			s.splitIfHeld(it)
-		}
 		s.list.MoveOn()
 	}
 	needsOwnTick := func(e *describe.Entry) bool { return s.needsOwnTick(e.Item()) }
@@ -80,23 +77,6 @@ func (s *planScreen) tickHeld(on bool) {
 	for _, st := range s.stacks {
 		st.setTicks(st.itemsWhere(func(it *plan.Item) bool { return it.IsHeld() && (!on || st.startsTicked(it.WithoutHold())) }), on)
 	}
-}
-
-// splitIfHeld lets an item that was just ticked by hand run although a related change is unticked, which would normally
-// hold it back. The item still waits for what it depends on.
-func (s *stackPlan) splitIfHeld(it *plan.Item) {
-	wait := s.selection.Waits[it]
-	if wait.For == "" {
-		return
-	}
-	s.chosen[it] = true
-	s.ticksChanged()
-	if s.waits(it) { // the tick has split nothing, so it must not do so later
-		s.chosen[it] = false
-		s.ticksChanged()
-		return
-	}
-	s.tell(s.nameOf(it) + " is now sent without " + s.names.Of(wait.LeftOut) + ".")
 }
 
 // cost says what a typed name consents to.
@@ -166,7 +146,6 @@ func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 		}
 		s.mayReplace[it] = on && s.mayReplace[it]
 		s.acceptsFailure[it] = on && s.acceptsFailure[it]
-		s.chosen[it] = on && s.chosen[it]
 	}
 	s.ticksChanged()
 	s.saveTicks()

@@ -3,7 +3,6 @@ package tui
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"time"
 
@@ -40,7 +39,6 @@ type review struct {
 
 	ticked     map[*plan.Item]bool
 	declined   map[*plan.Item]bool // ticked at first, and unticked by the user; only these are saved
-	chosen     map[*plan.Item]bool // ticked by hand while it was held back, which splits it from the rest of its change
 	mayReplace map[*plan.Item]bool // allowed in case it turns out to be needed
 	byRename   map[*plan.Item]bool // ticked by the answer that confirmed a rename
 	selection  plan.Selection      // what D would send, and what waits
@@ -99,7 +97,6 @@ func newReview(c *prepare.Change, outline *describe.Stack, records []record.Reco
 		records:    map[string]*record.Record{},
 		ticked:     map[*plan.Item]bool{},
 		declined:   map[*plan.Item]bool{},
-		chosen:     map[*plan.Item]bool{},
 		mayReplace: map[*plan.Item]bool{},
 		byRename:   map[*plan.Item]bool{},
 
@@ -152,36 +149,18 @@ func (r *review) itemsWhere(match func(*plan.Item) bool) []*plan.Item {
 // updateSelection divides the ticked items into those that are ready and those that need something that is left out.
 // The list, the question, the command and the run all take what is sent from here.
 func (r *review) updateSelection() {
-	r.selection = r.approve(r.isChosen)
-}
-
-// approve is Plan.Approve for the ticks. Of a stack that waits for another, only what was chosen by hand is ready.
-func (r *review) approve(chosen func(*plan.Item) bool) plan.Selection {
-	selection := r.plan.Approve(r.wanted, chosen)
+	r.selection = r.plan.Approve(r.wanted)
 	if r.heldBy == "" {
-		return selection
+		return
 	}
-	for _, it := range selection.Ready {
-		selection.Waits[it] = plan.Wait{For: r.heldBy, LeftOut: r.heldBy}
+	for _, it := range r.selection.Ready {
+		r.selection.Waits[it] = plan.Wait{For: r.heldBy, LeftOut: r.heldBy}
 	}
-	selection.Ready = r.plan.Approve(func(it *plan.Item) bool { return r.wanted(it) && chosen(it) }, chosen).Ready
-	for _, it := range selection.Ready {
-		delete(selection.Waits, it)
-	}
-	return selection
+	r.selection.Ready = nil
 }
-
-func (r *review) isChosen(it *plan.Item) bool { return r.chosen[it] }
 
 func (r *review) isStale(it *plan.Item) bool { return r.stale[it.ID] != nil }
 func (r *review) wanted(it *plan.Item) bool  { return r.ticked[it] && !r.isStale(it) }
 func (r *review) waits(it *plan.Item) bool   { return r.selection.Waits[it].For != "" }
 func (r *review) sends(it *plan.Item) bool   { return r.wanted(it) && !r.waits(it) }
 func (r *review) omits(it *plan.Item) bool   { return it.Action != action.Noop && !r.sends(it) }
-
-// split returns the items that are sent only because a tick by hand has split them from their change, each with what it would wait for.
-func (r *review) split() map[*plan.Item]plan.Wait {
-	together := r.approve(plan.NoneChosen).Waits
-	maps.DeleteFunc(together, func(it *plan.Item, _ plan.Wait) bool { return !r.chosen[it] || !r.sends(it) })
-	return together
-}

@@ -93,7 +93,6 @@ func TestARoleIsLeftOutWithItsFunction(t *testing.T) {
 		w.write("shop.yaml", role("Pay", costTag), function("Pay", 256, "pass"))
 		u := w.open("shop.yaml").on("PayFn").press("space").sees("1 of 2 ticked, 1 waits", "waits for PayFn")
 		u.press("U").on("PayFn").press("B").on("PayFn").press("space D").sees("Nothing can be sent yet")
-		u.on("PayRole").press("space").on("PayRole").press("space D").sees("SPLIT BY YOUR TICK 1 ~ PayRole is sent without PayFn")
-		u.press("Y").sent("TagRole")
+		u.on("PayRole").press("space").on("PayRole").press("space D").sees("Nothing can be sent yet")
 	})
 }

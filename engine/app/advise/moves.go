@@ -372,7 +372,7 @@ func WithLastingSuggestions(p *plan.Plan, given plan.Grants) *plan.Plan {
 	if len(p.Suggestions()) == 0 {
 		return p
 	}
-	held := p.HeldBack(given.Covers, plan.NoneChosen)
+	held := p.HeldBack(given.Covers)
 	overtaken := map[record.Move]bool{}
 	for i := range p.Items {
 		it := &p.Items[i]

@@ -141,6 +141,10 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 		p.inv.Once = command.Once{}
 		return command.Suggestions{stackinfo.Remarked(p.inv.As(command.Plan).Suggest(), words.PlanWasDeployed)}
 	}
+	if unnamed := prepare.UnnamedIn(p.parts, p.parts[0].Path != ""); len(unnamed) > 0 { // The same command would be refused.
+		run.Only = slices.Concat(lists.Or(run.Only, p.inv.Only), unnamed)
+		p.inv.Only = slices.Concat(p.inv.Only, unnamed)
+	}
 	needsPlanFile := p.deploysOnlySaved() && p.inv.Verb == command.Deploy
 	if needsPlanFile {
 		p.inv.Out = cmp.Or(p.inv.Out, suggestedPlanFile)
@@ -379,7 +383,7 @@ func (p prospect) allChangesWait() bool {
 // allWaitsForBlocked reports whether a plan has blocked resources and no step could start, even with every approval.
 func allWaitsForBlocked(p *plan.Plan) bool {
 	approved := func(*plan.Item) bool { return true }
-	return p.CountBlocked() > 0 && len(p.Approve(approved, plan.NoneChosen).Ready) == 0
+	return p.CountBlocked() > 0 && len(p.Approve(approved).Ready) == 0
 }
 
 // addRetainedTakeOvers suggests taking over retained resources instead of creating new ones, because a take-over keeps their

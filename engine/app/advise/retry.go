@@ -167,7 +167,7 @@ func onlyRemovalsAreBlocked(p *plan.Plan, o *deploy.Outcome) bool {
 // stillNamed returns the --only IDs that still have work left, because the ID of a deleted resource would be rejected. If
 // no ID has work left, it returns the list unchanged, since an empty list would select everything.
 func stillNamed(only []string, left *plan.Plan) []string {
-	if open := lists.Filter(only, func(id string) bool { return left.Item(id, 0) != nil }); open != nil {
+	if open := lists.Filter(only, left.HasWorkFor); open != nil {
 		return open
 	}
 	return only

@@ -184,6 +184,19 @@ func (r *PlanSet) FlagValues(valuesOf func(*Step) []string) (values []string) {
 	return values
 }
 
+// UnnamedIn returns the values that --only lacks for the selected parts of some plans; see plan.Plan.Unnamed.
+func UnnamedIn(parts plan.Bundle, withStack bool) (values []string) {
+	for _, e := range parts {
+		for _, name := range e.Plan.Unnamed() {
+			if withStack {
+				name = plan.Qualified(e.Path, name)
+			}
+			values = append(values, name)
+		}
+	}
+	return values
+}
+
 // Invocation returns the command that repeats a change. It uses the change's plan set if there is one, then the
 // original request, and otherwise the plan alone.
 func (pl *Planner) Invocation(c *Change) command.Invocation {

@@ -74,10 +74,16 @@ func (c *Change) IsOnlyHeld(approved plan.Selection) bool {
 
 // WaitersOfHolds returns the later steps that must wait for a stack which IsOnlyHeld. One that the rejected release never
 // reached is among them, because nothing else holds its part of that release. For whole stages, see shareHolds.
-func (c *Change) WaitersOfHolds(approved plan.Selection) []*Step {
+//
+// isReviewed is set in the terminal UI, where the user sees the held rows beside the others. A stack then does not wait
+// merely because it imports an unchanged value of a held resource.
+func (c *Change) WaitersOfHolds(approved plan.Selection, isReviewed bool) []*Step {
 	holds := c.Plan.HoldsOn(approved.LeftOut)
 	own := c.PlanSet.StepOf(state.Use{By: c.Plan.Stack})
-	left := slices.AppendSeq(slices.Clone(approved.LeftOut), maps.Keys(approved.Waits))
+	var left []*plan.Item
+	if !isReviewed {
+		left = slices.AppendSeq(slices.Clone(approved.LeftOut), maps.Keys(approved.Waits))
+	}
 	later := lists.Filter(c.PlanSet.Steps, func(s *Step) bool { return slices.Contains(s.predecessors(), own) })
 	return lists.Filter(later, func(s *Step) bool {
 		if s.Change == nil { // Without a plan, nothing shows what the stack needs.

@@ -52,7 +52,7 @@ func TestWhetherTheNextStackWaitsAfterADeployWithOnlyYes(t *testing.T) {
 		p := &c.plan
 		p.Verb = plan.VerbDeploy
 		change := &Change{Plan: p, Impacts: c.impacts}
-		waits := change.WouldHoldUp(p, p.Approve((*plan.Item).NeedsOnlyYes, plan.NoneChosen))
+		waits := change.WouldHoldUp(p, p.Approve((*plan.Item).NeedsOnlyYes))
 		if blocks := change.BlocksOthers(p); waits != c.waits || blocks != c.blocks {
 			t.Errorf("%s: waits %t, blocks %t; want %t, %t", why, waits, blocks, c.waits, c.blocks)
 		}

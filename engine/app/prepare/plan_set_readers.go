@@ -74,7 +74,7 @@ func (r *PlanSet) StrandsReader(isApproved func(record.StackID, *plan.Item) bool
 func (s *Step) ObstacleTo(change *plan.Item, runs func(*Step, *plan.Item) bool) *plan.Item {
 	p := s.Change.Plan
 	isApproved := func(it *plan.Item) bool { return runs(s, it) }
-	waitsFor := p.HeldBack(isApproved, plan.NoneChosen)
+	waitsFor := p.HeldBack(isApproved)
 	seen := map[*plan.Item]bool{}
 	for it := change; it != nil && !seen[it]; it = p.Item(waitsFor[it], 0) {
 		if it.Action == action.Blocked || (IsChange(it) && !isApproved(it)) {

@@ -19,13 +19,7 @@ func (r *PlanSet) UnreadSource(choose func(*Step, *release.StackChoice)) *releas
 	}
 	stacks := make([]release.StackChoice, len(steps))
 	for i, e := range r.Selected() {
-		isNarrowed := len(steps[i].Request.Only) > 0
-		stacks[i] = release.StackChoice{
-			Entry:    e,
-			Approved: (*plan.Item).CanRun,
-			Chosen:   func(*plan.Item) bool { return isNarrowed },
-			HoldsUp:  steps[i].Change.IsHeldUpBy,
-		}
+		stacks[i] = release.StackChoice{Entry: e, Approved: (*plan.Item).CanRun, HoldsUp: steps[i].Change.IsHeldUpBy}
 		choose(steps[i], &stacks[i])
 	}
 	return release.FindUnreadSource(stacks, r.schemaOf)

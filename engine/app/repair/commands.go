@@ -106,7 +106,7 @@ func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) str
 	}
 	approved := plan.GrantsOf(approvals)
 	yesRunsMore := p.Any(func(it *plan.Item) bool { return it.CanRun() && approved[it.ID] == nil && it.Approvals(nil) == nil })
-	if yesRunsMore || p.SplitBy(approved.Covers) {
+	if yesRunsMore {
 		inv.Only = []string{strings.Join(only, ",")}
 	}
 	return line(inv.Args(), risky...)

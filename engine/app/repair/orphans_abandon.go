@@ -48,7 +48,7 @@ func (rp *Repair) PlanAbandonment(ctx context.Context, d *stackinfo.UnendedDeplo
 
 // readyItems returns the approved items of a plan that do not wait for an unapproved one.
 func readyItems(p *plan.Plan, isApproved func(*plan.Item) bool) []*plan.Item {
-	return p.Approve(isApproved, func(*plan.Item) bool { return false }).Ready
+	return p.Approve(isApproved).Ready
 }
 
 // lockToTake returns the run whose lock the user has agreed to take, or "". It fails if the deploy of an abandoned

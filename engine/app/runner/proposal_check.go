@@ -31,7 +31,7 @@ var ErrNotApproved = workspace.Sentinel(words.NotApproved)
 // unanswered. It also refuses a stack that another store manages, and a rollback that would switch a producer without
 // its consumer. Run also calls Check.
 func (p *Proposal) Check() error {
-	if err := cmp.Or(p.checkNoOtherStore(), p.checkEnoughApproved()); err != nil {
+	if err := cmp.Or(p.checkNoOtherStore(), p.checkAllNamed(), p.checkEnoughApproved()); err != nil {
 		return err
 	}
 	return cmp.Or(p.checkValuesTicked(), p.checkImportersFollow(), p.checkMovesAnswered(), p.checkConsumersReturn())
@@ -78,9 +78,10 @@ func isWorthARun(g plan.Grants, p *plan.Plan) bool {
 
 // CheckNoneBlocked runs the checks that no approval can satisfy, so that a UI can fail before prompting. It refuses a
 // plan for a stack that another store manages, a plan that would recreate a renamed stack empty, a plan that omits a
-// required importing stack, and an all-or-nothing plan with blocked resources.
+// required importing stack, an --only that names a part of a group, and an
+// all-or-nothing plan with blocked resources.
 func (p *Proposal) CheckNoneBlocked() error {
-	if err := cmp.Or(p.checkNoOtherStore(), p.checkNoneRenamed()); err != nil {
+	if err := cmp.Or(p.checkNoOtherStore(), p.checkNoneRenamed(), p.checkAllNamed()); err != nil {
 		return err
 	}
 	if i := slices.IndexFunc(p.Parts, (*Part).LacksImporter); i >= 0 {
@@ -92,6 +93,19 @@ func (p *Proposal) CheckNoneBlocked() error {
 	}
 	ids := slices.Compact(lists.Map(blocked, func(it *plan.Item) string { return it.ID }))
 	return nothingSent(words.WholeBlocked.With(words.Plural(len(ids), "resource is", "resources are"), workspace.ShortList(ids)))
+}
+
+// checkAllNamed refuses an --only that would put changes live which it does not name (S69). The terminal UI shows those
+// changes as rows, which the user can untick.
+func (p *Proposal) checkAllNamed() error {
+	if p.picked {
+		return nil
+	}
+	unnamed := prepare.UnnamedIn(p.Bundle(), len(p.steps) > 1)
+	if len(unnamed) == 0 {
+		return nil
+	}
+	return workspace.BlockedBy(words.OnlySplits.With(workspace.ShortList(unnamed), command.Shell(command.Each("--only", unnamed)...)))
 }
 
 // checkAllApproved refuses an all-or-nothing run that has unapproved changes, and lists the missing flags.

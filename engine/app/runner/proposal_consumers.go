@@ -63,7 +63,7 @@ func (p *Proposal) enterChoice(step *prepare.Step, choice *release.StackChoice) 
 	choice.Approved = func(it *plan.Item) bool { return granted.Covers(it) || rows.waiting[it.Ref()] }
 	choice.Declined = rows.unticked
 	if p.picked {
-		choice.Chosen = granted.Covers
+		choice.Sent = granted
 	}
 }
 

@@ -30,7 +30,7 @@ func (p *Proposal) findStalled() {
 	p.stalled = map[record.Ref]bool{}
 	for i, part := range p.Parts {
 		neverStarts := slices.ContainsFunc(part.After, func(earlier *prepare.Step) bool { return unfinished[earlier] })
-		waits := part.Plan.Stalled(len(part.only) > 0)
+		waits := part.Plan.Stalled()
 		items := lists.Where(part.Plan.Items, func(it *plan.Item) bool {
 			return it.CanRun() && (neverStarts || waits[it].For != "")
 		})

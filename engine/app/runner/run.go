@@ -104,7 +104,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 		}
 		state := runs[step].state()
 		if state == prepare.StepHeld {
-			stacks.Withhold(step.Change.WaitersOfHolds(runs[step].approved()))
+			stacks.Withhold(step.Change.WaitersOfHolds(runs[step].approved(), p.picked))
 		}
 		return state
 	}

@@ -135,7 +135,7 @@ func (r *StackRun) state() prepare.StepState {
 
 // approved returns what the stack's approvals allow it to send. The stack must have a plan.
 func (r *StackRun) approved() plan.Selection {
-	return r.Part.Plan.Approve(plan.GrantsOf(r.Part.approvals).Covers, plan.NoneChosen)
+	return r.Part.Plan.Approve(plan.GrantsOf(r.Part.approvals).Covers)
 }
 
 // isOnlyHeld reports whether the stack has done all that a hold allows.

@@ -34,7 +34,7 @@ func OnlyKeepsNewResources(rest plan.Bundle) bool {
 // blocked for good. The later stacks and the removals wait for those updates. It is also true if everything that is left
 // waits for a blocked item of its own stack.
 func IsReleaseStuck(rest plan.Bundle) bool {
-	canStart := func(e plan.Entry) bool { return len(e.Plan.Approve((*plan.Item).CanRun, plan.NoneChosen).Ready) > 0 }
+	canStart := func(e plan.Entry) bool { return len(e.Plan.Approve((*plan.Item).CanRun).Ready) > 0 }
 	if !slices.ContainsFunc(rest, canStart) {
 		return rest.Merged().Any((*plan.Item).IsBlockedForGood)
 	}

@@ -45,7 +45,7 @@ func (si *Reader) AlwaysLeavesSourceUnread(rest plan.Bundle, ofRelease bool) boo
 func (si *Reader) leavesSourceUnread(rest plan.Bundle, ofRelease bool, approved func(*plan.Item) bool) bool {
 	holdsUp := func(it *plan.Item) bool { return holdsUpRelease(it) || (!ofRelease && it.IsOfDeletedResource()) }
 	stacks := lists.Map(rest, func(e plan.Entry) release.StackChoice {
-		return release.StackChoice{Entry: e, Approved: approved, Chosen: plan.NoneChosen, HoldsUp: holdsUp}
+		return release.StackChoice{Entry: e, Approved: approved, HoldsUp: holdsUp}
 	})
 	return release.FindUnreadSource(stacks, si.Types.Lookup) != nil
 }
@@ -61,7 +61,7 @@ func restoresRoutinely(rest plan.Bundle, ofRelease bool) bool {
 		if slices.ContainsFunc(rest[:i], isAwaited) {
 			return false
 		}
-		if restoresAny(e.Plan.Approve(sendsRoutinely, plan.NoneChosen)) {
+		if restoresAny(e.Plan.Approve(sendsRoutinely)) {
 			return !slices.ContainsFunc(rest[i+1:], func(later plan.Entry) bool { return cannotFollow(later.Plan, e.Plan) })
 		}
 		hasWork := e.Plan.HasChanges() || e.Plan.CountBlocked() > 0

@@ -53,7 +53,7 @@ func (u *undoer) checkChannelsAgree(inv command.Invocation) {
 		return must(p.Runner.Propose(p.ctx, must(p.Planner.Open(p.ctx, inv))))
 	}
 	sent := func(of *runner.Proposal, approved func(*plan.Item) bool) []string {
-		ready := of.Plan.Approve(approved, plan.NoneChosen).Ready
+		ready := of.Plan.Approve(approved).Ready
 		return lists.Map(ready, func(it *plan.Item) string { return it.ID })
 	}
 	typed := propose(inv)

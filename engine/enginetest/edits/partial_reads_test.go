@@ -74,9 +74,7 @@ func (pl *player) comparePlans(t template) string {
 		}
 		only := []string{it.ID}
 		narrow := must(rig.Plan(p.ctx, p.App, rig.Request{Target: full.Template.Path, Only: only})).Plan
-		publishing := *full // Only a plan that is made with --only works out what publishes its selection.
-		publishing.Publishers = narrow.Publishers
-		if got, want := changesOf(must(narrow.Select(only))), changesOf(must(publishing.Select(only))); got != want {
+		if got, want := changesOf(must(narrow.Select(only))), changesOf(must(full.Select(only))); got != want {
 			return fmt.Sprintf("--only %s plans\n%sand a full plan has\n%s", it.ID, got, want)
 		}
 	}

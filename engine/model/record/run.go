@@ -104,7 +104,8 @@ type Execution struct {
 	// Unapplied has the logical IDs that the run did not bring to its template, including those that it did not remove.
 	// It is nil if the run has no template, was killed, or predates this field.
 	Unapplied []string `json:"unapplied,omitzero"`
-	// Unfollowed has the resources that the run changed, while it left out a dependent that needs their new values.
+	// Unfollowed has the resources that the run changed, while it left out the rest of their group, or a
+	// dependent that needs their new values.
 	Unfollowed []string `json:"unfollowed,omitempty"`
 	// Unticked is set if the user deselected a change that needs only --yes.
 	Unticked bool `json:"unticked,omitempty"`

@@ -19,6 +19,9 @@ type Output struct {
 	Follows []value.Path
 	// IsRenewed is set if every update of a param in Follows produces a new value.
 	IsRenewed bool `json:"-"`
+	// Expires is set if an update that changes the output also ends what its old value names, as a job definition's
+	// update deregisters the old revision.
+	Expires bool `json:"-"`
 	// Unstable marks a version, a state or a count, which the service or any update except of tags may change.
 	Unstable bool `json:",omitempty"`
 	// FilledBy lists the types whose objects change this output. For example, a CIDR block adds itself to its VPC.

@@ -104,6 +104,9 @@ type RevisionTraits struct {
 	Revision bool
 	// RevisionOf is the param that identifies what the object is a revision of. It may be "".
 	RevisionOf string
+	// CopiedByUsers is set if each user of a revision has its own copy, as a function has of a layer. The users can then
+	// switch to another revision one by one.
+	CopiedByUsers bool
 	// Captures is set if a revision copies the live state of its dependencies when it is created, as a Lambda version
 	// does.
 	Captures bool

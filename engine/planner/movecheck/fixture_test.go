@@ -170,7 +170,7 @@ func reviewOf(p *plan.Plan) review {
 	hinted := lists.Where(p.Items, func(it *plan.Item) bool { return it.MayBecome != "" })
 	return review{
 		moves:   sorted(lists.Map(p.Suggestions(), func(s plan.Suggestion) string { return s.Move.String() })),
-		sends:   ids(p.Approve(given.Covers, plan.NoneChosen).Ready),
+		sends:   ids(p.Approve(given.Covers).Ready),
 		blocks:  ids(lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Blocked })),
 		leaves:  ids(lists.Where(p.Items, func(it *plan.Item) bool { return it.LeavesData })),
 		hintsAt: sorted(lists.Map(hinted, func(it *plan.Item) string { return it.ID + "=" + it.MayBecome })),

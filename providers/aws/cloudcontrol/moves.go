@@ -22,6 +22,7 @@ type movement struct {
 	unstable bool
 	follows  []value.Path
 	renewed  bool
+	expires  bool
 	filledBy []string
 }
 
@@ -38,8 +39,9 @@ var publicAddress = movement{unstable: true, filledBy: []string{"AWS::EC2::EIP",
 // movements has the exceptions by type and attribute. An entry also covers the attribute's members.
 // The source is each attribute's description in the service's API reference.
 var movements = map[string]map[string]movement{
-	// Every update registers a revision, and the ARN ends in its number.
-	"AWS::Batch::JobDefinition":               {"JobDefinitionArn": {unstable: true, follows: []value.Path{"Tags"}}},
+	// Every update registers a revision, and the ARN ends in its number. A job definition's update also deregisters
+	// the old revision, unless SkipDeregisterOnUpdate is set.
+	"AWS::Batch::JobDefinition":               {"JobDefinitionArn": {unstable: true, expires: true, follows: []value.Path{"Tags"}}},
 	"AWS::GameLift::ContainerGroupDefinition": {"ContainerGroupDefinitionArn": revised},
 
 	"AWS::DynamoDB::GlobalTable": {"StreamArn": {follows: []value.Path{"StreamSpecification.StreamViewType"}, renewed: true}},
@@ -93,7 +95,8 @@ func output(t *registry.Type, name string) resource.Output {
 	for _, listed := range []string{name, top} {
 		if m, ok := movements[t.Name][listed]; ok {
 			return resource.Output{
-				Name: name, Unstable: m.unstable, Follows: m.follows, IsRenewed: m.renewed, FilledBy: m.filledBy, Needs: needs,
+				Name: name, Unstable: m.unstable, Follows: m.follows, IsRenewed: m.renewed, Expires: m.expires,
+				FilledBy: m.filledBy, Needs: needs,
 			}
 		}
 	}

@@ -103,6 +103,7 @@ var released = map[string]string{
 func Describe(s *resource.Schema) {
 	s.RevisionOf, s.Revision = of[s.Type]
 	s.Copies, s.Captures = publications[s.Type]
+	s.CopiedByUsers = s.Type == "AWS::Lambda::LayerVersion"
 	s.Released = released[s.Type]
 	s.OnePerEdit = slices.Contains(onePerEdit, s.Type)
 	if s.Type == "AWS::Lambda::Alias" {

@@ -192,8 +192,7 @@ func (r *Release) unsentItems() (unsent map[*plan.Item]bool, isComplete bool) {
 			}
 			return it.CanRun() && !run.Refused && !slices.ContainsFunc(run.Problems, isBlocked)
 		}
-		// No run stores which items the user chose. A chosen item waits the least, so none that ran is called unsent.
-		selection := step.Plan.Approve(wasApproved, func(*plan.Item) bool { return true })
+		selection := step.Plan.Approve(wasApproved)
 		for _, it := range slices.AppendSeq(selection.LeftOut, maps.Keys(selection.Waits)) {
 			unsent[it] = true
 		}

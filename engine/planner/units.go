@@ -1,0 +1,156 @@
+package planner
+
+import (
+	"slices"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+)
+
+// This file gives one Item.Group to what goes live together (S61). For example, callers reach the function Api through
+// the alias Live. An edit of Api is then done only once a new version exists and Live points to it, so the three are one
+// "unit". That still holds in a retry, where an earlier run has written Api and this plan leaves it unchanged.
+//
+// Start at groupWithUsers.
+
+// groupWithUsers ties each revision and each ended value to the resources that switch away from it, and each publication
+// to the parts that its callers lack. Call it after orderDeployments.
+func (m *maker) groupWithUsers(items []plan.Item) {
+	u := units{maker: m, items: items, wanted: wantedByID(items), switching: map[*plan.Item][]*plan.Item{}}
+	for _, user := range lists.Where(items, u.maySwitch) {
+		u.tieToRevisions(user)
+		u.tieToUpdates(user)
+	}
+	for _, it := range lists.Where(items, u.isPublication) {
+		if it.Removal {
+			s := m.subjects[it.Ref()]
+			it.Marks.Carries = it.CanRun() && s != nil && s.Superseded()
+		} else {
+			u.tieToParts(it)
+		}
+	}
+}
+
+// units makes the units of one plan.
+type units struct {
+	*maker
+	items     []plan.Item
+	wanted    map[string]*plan.Item
+	switching map[*plan.Item][]*plan.Item // for each revision, the resources that switch to it
+}
+
+func (u units) isPublication(it *plan.Item) bool {
+	p, isKnown := u.env.Cloud.Provider(it.Type)
+	return isKnown && p.Schema().Captures
+}
+
+// mayJoin reports whether an item can belong to a unit. A rollback restores what it can, so an alias returns even if its
+// function's archive has expired.
+func (u units) mayJoin(it *plan.Item) bool {
+	return u.back == nil || (it.Action != action.Blocked && !it.MayStayInPlace())
+}
+
+func (u units) tie(it, other *plan.Item) {
+	if u.mayJoin(it) && u.mayJoin(other) {
+		mergeGroups(u.items, it, other)
+	}
+}
+
+// maySwitch reports whether an item changes an existing resource. What a custom resource does with a value is unknown.
+func (u units) maySwitch(it *plan.Item) bool {
+	changesObject := it.Intended() == action.Update || it.Intended() == action.Replace
+	changesValue := it.Action == action.Blocked || slices.ContainsFunc(it.Fields, diff.Field.Changes)
+	return !it.Removal && changesObject && changesValue && !resource.IsCustom(it.Type)
+}
+
+// tieToRevisions ties a resource to the revisions that it switches to, and marks it if that is its only change.
+func (u units) tieToRevisions(user *plan.Item) {
+	r := u.graph.Resource(user.ID)
+	var pointers []string // the properties that switch to a publication
+	for _, id := range r.DependsOn {
+		revision := u.wanted[id]
+		schema := u.graph.Resource(id).Schema
+		if !schema.Revision || schema.CopiedByUsers {
+			continue
+		}
+		properties := decide.PropertiesUsing(r, id)
+		if len(properties) == 0 || !u.switchesTo(user, revision) {
+			continue
+		}
+		u.tie(revision, user)
+		u.switching[revision] = append(u.switching[revision], user)
+		if schema.Captures {
+			pointers = append(pointers, properties...)
+		}
+	}
+	isOwnEdit := func(f diff.Field) bool {
+		endsDiversion := f.Path.Top() == r.Schema.Diverting && !f.Edited
+		return f.Changes() && !slices.Contains(pointers, f.Path.Top()) && !endsDiversion
+	}
+	user.Marks.Carries = user.Group != "" && len(pointers) > 0 && !slices.ContainsFunc(user.Fields, isOwnEdit)
+}
+
+// switchesTo reports whether a resource that refers to a revision has been deployed with another one.
+func (u units) switchesTo(user, revision *plan.Item) bool {
+	if revision.BringsNew() {
+		return true
+	}
+	isOtherRevision := func(left record.Ref) bool { return u.state.Generation(left).Type == revision.Type }
+	return slices.ContainsFunc(u.leftDependencies(user), isOtherRevision)
+}
+
+// tieToUpdates ties a resource to the updates that end a value which it uses, as a new view type closes a table's stream.
+// The same holds for an update that forces a replacement which may lack its approval, because no edit may bring the old
+// value back. In a rollback, other replacements than that of a deleted resource are revisions or can never run.
+func (u units) tieToUpdates(user *plan.Item) {
+	mayStayBehind := user.Intended() == action.Replace && u.mayLackApproval(user) && (u.back == nil || user.MayCreateAgain())
+	for _, f := range lists.Filter(user.Fields, diff.Field.Changes) {
+		sources := lists.Map(slices.Concat(f.Follows, plan.Awaited(f.Desired)), func(id string) *plan.Item { return u.wanted[id] })
+		sources = lists.Filter(sources, u.endsValue)
+		if mayStayBehind && slices.ContainsFunc(user.Cause, f.Path.Overlaps) {
+			sources = append(sources, lists.Filter(sourcesOf([]diff.Field{f}, u.wanted), isUpdate)...)
+		}
+		for _, source := range sources {
+			u.tie(source, user)
+		}
+	}
+}
+
+// endsValue reports whether an update makes the present value of an attribute useless. The item may be nil.
+func (u units) endsValue(it *plan.Item) bool {
+	if it == nil || it.Action != action.Update {
+		return false
+	}
+	schema := u.schemaOf(it.Type)
+	return slices.ContainsFunc(schema.Outputs, func(o resource.Output) bool {
+		moves := func(f diff.Field) bool { return f.Changes() && schema.Moves(o, f.Path) }
+		return (o.IsRenewed || o.Expires) && slices.ContainsFunc(it.Fields, moves)
+	})
+}
+
+// tieToParts ties a publication that takes over callers to the parts that those callers lack.
+func (u units) tieToParts(publication *plan.Item) {
+	unserved, hasPredecessor := u.decisions.Unserved(publication.ID)
+	succeedsAnother := publication.BringsNew() && hasPredecessor && u.decisions.MayHaveCallers(publication.ID)
+	if len(u.switching[publication]) == 0 && !succeedsAnother {
+		return
+	}
+	copies := u.schemaOf(publication.Type).Copies
+	for _, id := range u.decisions.PartsOf(publication.ID) {
+		part := u.wanted[id]
+		if slices.Contains(unserved, id) || (part.Action != action.Noop && editsCopy(part, copies)) {
+			u.tie(publication, part)
+		}
+	}
+	if publication.Marks.DeletesRoutesFirst && u.back == nil { // A rollback's stage does not wait for those deletes.
+		for _, route := range lists.Where(u.items, func(it *plan.Item) bool { return slices.Contains(publication.DeletesFirst, it.Ref()) }) {
+			u.tie(publication, route)
+		}
+	}
+	publication.Marks.Carries = publication.Group != ""
+}
