@@ -98,7 +98,7 @@ func accessCells(c exposure.Change) (what, reach string) {
 	case exposure.Statement:
 		return denial(c) + actionsInBrief(c.Actions), statementReach(c)
 	case exposure.Attachment:
-		return c.Setting, strings.Join(lists.Map(c.Resources, lastStep), ", ")
+		return c.Setting, strings.Join(lists.Map(c.Resources, policyName), ", ")
 	case exposure.Traffic:
 		if c.Outbound {
 			return denial(c) + "out " + c.Ports, "to " + peer(c.Peer, "anywhere")
@@ -182,5 +182,8 @@ func peer(text, all string) string {
 	return cmp.Or(text, "nobody")
 }
 
-// lastStep is the end of an ARN's path, which for a policy is its name.
-func lastStep(arn string) string { return arn[strings.LastIndex(arn, "/")+1:] }
+// endOfARN matches what follows an ARN's last slash. A slash in a reference, such as ${Data/Policy}, does not count.
+var endOfARN = lazy.Regexp(`(\$\{[^}]*\}|[^/])*$`)
+
+// policyName is the name in a policy's ARN, or the reference that stands for the ARN.
+func policyName(arn string) string { return endOfARN().FindString(arn) }

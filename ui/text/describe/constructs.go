@@ -62,3 +62,6 @@ func constructsUnder[T any](fold string, things []T, pathOf func(T) string) (out
 func leaves[T any](path, label string, things []T) []Construct[T] {
 	return lists.Map(things, func(thing T) Construct[T] { return Construct[T]{Path: path, Label: label, Things: []T{thing}} })
 }
+
+// lastStep is the end of a construct's path.
+func lastStep(path string) string { return path[strings.LastIndex(path, "/")+1:] }
