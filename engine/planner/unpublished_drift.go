@@ -2,9 +2,7 @@ package planner
 
 import (
 	"context"
-	"slices"
 
-	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
@@ -24,16 +22,24 @@ func (m *maker) blockUnpublishedDrift(ctx context.Context, items []plan.Item) {
 		return
 	}
 	for _, publication := range lists.Where(items, createsObject) {
-		for _, id := range m.decisions.PartsOf(publication.ID) {
-			if m.driftFlags.modes[id] == command.DriftKeep {
-				continue
-			}
-			if paths := m.unpublishedDrift(ctx, publication, id); len(paths) > 0 {
-				undo, keep := command.Shell(command.DriftUndo.Flag(), id), command.Shell(command.DriftKeep.Flag(), id)
-				publication.Block(verdict.StillUsed, words.WouldPublishDrift.With(id, plan.JoinPaths(paths), undo, keep))
-				break
-			}
+		m.blockIfPublishesDrift(ctx, publication)
+	}
+}
+
+func (m *maker) blockIfPublishesDrift(ctx context.Context, publication *plan.Item) {
+	for _, part := range m.decisions.PartsOf(publication.ID) {
+		isMeantToGoLive := m.driftFlags.modes[part] == command.DriftKeep
+		if isMeantToGoLive {
+			continue
 		}
+		paths := m.unpublishedDrift(ctx, publication, part)
+		if len(paths) == 0 {
+			continue
+		}
+		undo := command.Shell(command.DriftUndo.Flag(), part)
+		keep := command.Shell(command.DriftKeep.Flag(), part)
+		publication.Block(verdict.StillUsed, words.WouldPublishDrift.With(part, plan.JoinPaths(paths), undo, keep))
+		return
 	}
 }
 
@@ -42,39 +48,15 @@ func (m *maker) unpublishedDrift(ctx context.Context, publication *plan.Item, pa
 	if len(m.items[part].KeptDrift()) == 0 || !m.decisions.MayHaveCallers(publication.ID) {
 		return nil
 	}
-	var served []*resource.Observation
+	var published []*resource.Observation
 	for _, s := range m.subjects {
 		if s.Record.Type == publication.Type {
-			served = append(served, s.Look.Obs)
+			published = append(published, s.Look.Obs)
 		}
 	}
-	paths := m.decisions.UnpublishedDrift(publication.ID, m.items[part], served)
+	paths := m.decisions.UnpublishedDrift(publication.ID, m.items[part], published)
 	if len(paths) == 0 || m.decisions.WasRepointed(ctx, publication.ID, m.planned) {
 		return nil
 	}
 	return paths
-}
-
-// keptVersions returns the moves that give a function's old version the logical ID of its new one, where Lambda would
-// refuse the new one; see decide.Shared.CannotCopyHotfix. An output that refers to the version thus keeps a value.
-func (m *maker) keptVersions(items []plan.Item) (moves []record.Move) {
-	if m.opts.importing {
-		return nil
-	}
-	isRefused := func(it *plan.Item) bool {
-		return !it.Removal && it.Status == "" && m.decisions.CannotCopyHotfix(it.ID, m.planned)
-	}
-	for _, version := range lists.Where(items, isRefused) {
-		parts := m.decisions.PartsOf(version.ID)
-		olds := lists.Where(m.state.Records(), func(r *record.Record) bool {
-			isDropped := r.Type == version.Type && r.Status == record.Created && !m.inTemplate(r.ID)
-			return isDropped && slices.ContainsFunc(r.DependsOn, func(ref record.Ref) bool { return slices.Contains(parts, ref.ID) })
-		})
-		if len(olds) == 0 {
-			continue
-		}
-		old := slices.MaxFunc(olds, func(x, y *record.Record) int { return x.AckedAt.Compare(y.AckedAt) })
-		moves = append(moves, record.Move{From: old.Address(), To: m.address(version.ID), Gen: old.Gen, Physical: old.Physical, Implied: true})
-	}
-	return moves
 }

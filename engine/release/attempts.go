@@ -347,6 +347,17 @@ func (a *attempt) repeats(earlier *attempt) bool {
 }
 
 // hasSource reports whether a run, which may be nil, has stored its templates.
+// AreRetries reports whether two deploys of a stack had the same commit and inputs, and at least one did not finish.
+func AreRetries(x, y *record.Execution) bool {
+	return x.Basis.Git.Commit == y.Basis.Git.Commit && areRetriesInAnyCommit(x, y)
+}
+
+// areRetriesInAnyCommit is AreRetries without the comparison of the commits.
+func areRetriesInAnyCommit(x, y *record.Execution) bool {
+	isSame := hasSource(x) && haveSameInputs(x, y) && !readsOtherValues(x, y)
+	return isSame && (x.HasStoppedShort() || y.HasStoppedShort())
+}
+
 func hasSource(run *record.Execution) bool { return run != nil && run.Basis.Source != "" }
 
 func haveSameInputs(x, y *record.Execution) bool {

@@ -1,7 +1,6 @@
 package release
 
 import (
-	"cmp"
 	"slices"
 
 	"reclaim/engine/model/record"
@@ -11,7 +10,76 @@ import (
 // This file finds what earlier attempts of the same deploy have changed in a stack (S24). For example, a pipeline's job
 // updates a table, and is cancelled. The job runs again with the same templates and parameters, finds the table up to
 // date, and fails elsewhere. Its automatic rollback must also undo the table's update, which only the first attempt's
-// steps show. Start at EarlierWorkOf.
+// steps show.
+
+// EarlierWork describes what the earlier attempts of a deploy have changed since the last complete deploy.
+type EarlierWork struct {
+	// Runs has the IDs of those attempts, and of the recoveries that finished their calls.
+	Runs []string
+	// ChangedAny is set if those runs have created or updated something.
+	ChangedAny bool
+	// Updated names the resources that those runs have changed in place, and that no other run has changed. It is sorted.
+	Updated []string
+}
+
+// EarlierWorkOf returns the work of the earlier attempts of a deploy, which need not have begun. The result is empty if
+// there is no complete deploy to roll back to.
+func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
+	all, err := v.Executions(run.Stack)
+	if err != nil || run.Verb != record.VerbDeploy {
+		return EarlierWork{}, err
+	}
+	earlier := before(all, run)
+	sinceWholeDeploy := earlier[record.LastWhole(all, len(earlier))+1:]
+	attempts := earlierAttempts(v, sinceWholeDeploy, run)
+	if len(attempts) == 0 {
+		return EarlierWork{}, nil
+	}
+	firstAttempt := indexOf(all, attempts[len(attempts)-1].ID)
+	target := record.TargetBefore(all, firstAttempt)
+	if target < 0 || !hasSource(&all[target]) {
+		return EarlierWork{}, nil
+	}
+
+	var own, others []string
+	for i := target + 1; i < len(earlier); i++ {
+		e := &earlier[i]
+		deploysOrRecovers := e.Verb == record.VerbDeploy || e.Verb == record.VerbRecover
+		if i >= firstAttempt && deploysOrRecovers {
+			own = append(own, e.ID)
+		} else {
+			others = append(others, e.ID)
+		}
+	}
+	return workOf(v, run.Stack, own, others)
+}
+
+// workOf returns the work of the runs own, without the updates that they share with others.
+func workOf(v record.View, stack record.StackID, own, others []string) (EarlierWork, error) {
+	steps, err := v.Steps(stack, 0, 0)
+	if err != nil {
+		return EarlierWork{}, err
+	}
+	records, _, err := v.Records(stack)
+	if err != nil {
+		return EarlierWork{}, err
+	}
+	ownWrites := WritesIn(stepsOf(steps, own))
+	otherWrites := WritesIn(stepsOf(steps, others))
+	work := EarlierWork{Runs: own}
+	for _, generations := range lists.GroupBy(records, func(r record.Record) string { return r.ID }) {
+		id := generations[0].ID
+		if !ownWrites.Changed(id) {
+			continue
+		}
+		work.ChangedAny = true
+		gotNewObject := slices.ContainsFunc(generations, func(r record.Record) bool { return slices.Contains(own, r.CreatedBy) })
+		if !gotNewObject && !otherWrites.Changed(id) {
+			work.Updated = append(work.Updated, id)
+		}
+	}
+	return work, nil
+}
 
 // earlierAttempts returns the deploys of a run's own release that the run repeats, the latest first. They may have been
 // rolled back in this stack, but not in the others, where the repeated deploy then had nothing to do.
@@ -42,75 +110,12 @@ func repeatedBy(runs []record.Execution, run *record.Execution) (tries []record.
 	return tries
 }
 
-// AreRetries reports whether two deploys of a stack had the same commit and inputs, and at least one did not finish.
-func AreRetries(x, y *record.Execution) bool {
-	return x.Basis.Git.Commit == y.Basis.Git.Commit && areRetriesInAnyCommit(x, y)
-}
-
-// areRetriesInAnyCommit is AreRetries without the comparison of the commits.
-func areRetriesInAnyCommit(x, y *record.Execution) bool {
-	isSame := hasSource(x) && haveSameInputs(x, y) && !readsOtherValues(x, y)
-	return isSame && (x.HasStoppedShort() || y.HasStoppedShort())
-}
-
 // before returns the runs that precede run, or all runs if run has not begun.
 func before(runs []record.Execution, run *record.Execution) []record.Execution {
 	if i := indexOf(runs, run.ID); i >= 0 {
 		return runs[:i]
 	}
 	return runs
-}
-
-// EarlierWork describes what the earlier attempts of a deploy have changed since the last complete deploy.
-type EarlierWork struct {
-	// Runs has the IDs of those attempts, and of the recoveries that finished their calls.
-	Runs []string
-	// ChangedAny is set if those runs have created or updated something.
-	ChangedAny bool
-	// Updated names the resources that those runs have changed in place, and that no other run has changed. It is sorted.
-	Updated []string
-}
-
-// EarlierWorkOf returns the work of the earlier attempts of a deploy, which need not have begun. The result is empty if
-// there is no complete deploy to roll back to.
-func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
-	all, err := v.Executions(run.Stack)
-	if err != nil || run.Verb != record.VerbDeploy {
-		return EarlierWork{}, err
-	}
-	earlier := before(all, run)
-	tries := earlierAttempts(v, earlier[record.LastWhole(all, len(earlier))+1:], run)
-	if len(tries) == 0 {
-		return EarlierWork{}, nil
-	}
-	target := record.TargetBefore(all, indexOf(all, tries[len(tries)-1].ID))
-	if target < 0 || all[target].Basis.Source == "" {
-		return EarlierWork{}, nil
-	}
-	since := earlier[target+1:]
-	var work EarlierWork
-	var others []string
-	firstAttempt := len(before(since, &tries[len(tries)-1]))
-	for i, e := range since {
-		if i >= firstAttempt && (e.Verb == record.VerbDeploy || e.Verb == record.VerbRecover) {
-			work.Runs = append(work.Runs, e.ID)
-		} else {
-			others = append(others, e.ID)
-		}
-	}
-	steps, stepErr := v.Steps(run.Stack, 0, 0)
-	records, _, recordErr := v.Records(run.Stack)
-	ofTries := WritesIn(stepsOf(steps, work.Runs))
-	ofOthers := WritesIn(stepsOf(steps, others))
-	for _, versions := range lists.GroupBy(records, func(r record.Record) string { return r.ID }) {
-		id := versions[0].ID
-		gotNewObject := slices.ContainsFunc(versions, func(r record.Record) bool { return slices.Contains(work.Runs, r.CreatedBy) })
-		work.ChangedAny = work.ChangedAny || ofTries.Changed(id)
-		if ofTries.Changed(id) && !ofOthers.Changed(id) && !gotNewObject {
-			work.Updated = append(work.Updated, id)
-		}
-	}
-	return work, cmp.Or(stepErr, recordErr)
 }
 
 func stepsOf(steps []record.Step, runs []string) []record.Step {
