@@ -148,7 +148,7 @@ func cleanUp(t *testing.T) {
 	time.Sleep(time.Hour)
 	var answers []repair.Answer
 	chosen := map[string]action.Kind{"Unused": action.Delete, "Back": action.Reclaim, "Away": action.Delete, "Alive": action.Forget}
-	for _, o := range must(w.Repair.AllOrphans(w.ctx, repair.CheckAll)) {
+	for _, o := range must(w.Repair.OrphansOfStage(w.ctx, "", repair.CheckAll)) {
 		answers = append(answers, repair.Answer{CheckedOrphan: o, To: chosen[o.ID]})
 	}
 	got := map[string]event.Result{}

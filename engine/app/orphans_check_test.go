@@ -22,7 +22,7 @@ func TestADuplicateFromALateRequestIsAnOrphan(t *testing.T) {
 		left  int
 	}{
 		"deleted": {func(w *world, _ repair.Orphan) {
-			answer := repair.Answer{CheckedOrphan: must(w.Repair.AllOrphans(w.ctx, repair.CheckAll))[0], To: action.Delete}
+			answer := repair.Answer{CheckedOrphan: must(w.Repair.OrphansOfStage(w.ctx, "", repair.CheckAll))[0], To: action.Delete}
 			must(w.Repair.CleanUp(w.ctx, []repair.Answer{answer}, prepare.Control{Sink: event.SinkFunc(func(event.Envelope) {})}))
 		}, 1},
 		"dismissed": {func(w *world, o repair.Orphan) {

@@ -142,7 +142,6 @@ func (s *Subject) noteLeftSetting(it *plan.Item) {
 	if creates || edits {
 		it.Calls = nil
 		it.Explain(words.LogRoleLeft.With(s.othersSetting))
-		it.Marks.LeavesSetting = true
 	}
 }
 

@@ -48,7 +48,7 @@ type Marks struct {
 	AllowsDuplicate bool `json:"allowsDuplicate,omitempty"`
 	// TakesInExisting is set if the item starts to manage a shareable object that already existed, such as a rule.
 	TakesInExisting bool `json:"takesInExisting,omitempty"`
-	// LeavesSetting is set if the item creates or edits only its record, because somebody else has set the Region's value.
+	// LeavesSetting is neither set nor read. Plans of versions 0.7 and 0.8 have it in their fingerprints.
 	LeavesSetting bool `json:"leavesSetting,omitempty"`
 	// StaysDeleted is set if the item leaves a revision deleted, because a dependent keeps another tool's release.
 	StaysDeleted bool `json:"staysDeleted,omitempty"`

@@ -75,7 +75,7 @@ func TestTheNoteOfADeletedResourceSaysSo(t *testing.T) {
 		w.open("").press("X D Y").enters("shop").sent("DeleteApi")
 		a := w.as("dev")
 		a.VisibilityDelay = time.Hour
-		tombstones, err := a.Repair.AllOrphans(w.Context(), repair.CheckAll)
+		tombstones, err := a.Repair.OrphansOfStage(w.Context(), "", repair.CheckAll)
 		w.must(err)
 		for _, seen := range []*recovery.OrphanCheck{nil, &tombstones[0].Seen} {
 			if got := describe.Orphan(&tombstones[0].Orphan, seen); got.Row != "deleted" || testtool.Says(got.Full, words.OrphanEarly.With()) {

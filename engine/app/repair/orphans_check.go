@@ -244,7 +244,7 @@ func (rp *Repair) ConfirmDeletes(ctx context.Context, list *OrphanList) error {
 	return nil
 }
 
-// A CheckScope says which orphans AllOrphans checks in AWS.
+// A CheckScope says which orphans OrphansOfStage checks in AWS.
 type CheckScope int
 
 // The scopes of a check.
@@ -254,12 +254,8 @@ const (
 	CheckAll
 )
 
-// AllOrphans lists the orphans of all stacks. It offers no action for an orphan that it has not checked.
-func (rp *Repair) AllOrphans(ctx context.Context, scope CheckScope) ([]*plan.CheckedOrphan, error) {
-	return rp.OrphansOfStage(ctx, "", scope)
-}
-
-// OrphansOfStage is AllOrphans for the stacks of one stage, unless that is "".
+// OrphansOfStage lists the orphans of a stage's stacks, or of all stacks if stage is "". It offers no action for an orphan
+// that it has not checked.
 func (rp *Repair) OrphansOfStage(ctx context.Context, stage string, scope CheckScope) (all []*plan.CheckedOrphan, _ error) {
 	list, err := rp.Orphans(ctx, OrphanQuery{Stack: stage})
 	if err == nil && scope != CheckNone {
