@@ -281,8 +281,8 @@ func isEmptyName(f *resource.Field, recorded value.Value) bool {
 	return isFixed && value.Equal(recorded, value.Of(""))
 }
 
-// failedOnlyToTagMove reports whether the record's failed update wrote nothing but the address after a move. Releases
-// up to 9e36ea54 sent such updates, and a service that rejects them then blocked every deploy of the stack.
+// failedOnlyToTagMove reports whether the record's failed update wrote nothing but the address after a move. Early builds
+// of version 0.1 sent such updates, and a service that rejects them then blocked every deploy of the stack.
 func (s *Subject) failedOnlyToTagMove() bool {
 	sentNoParam := s.Record.Incomplete == "" && len(s.failedValues().Params()) == 0
 	return sentNoParam && s.tagsOutdated(s.Look.Obs)

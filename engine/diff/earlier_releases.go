@@ -77,7 +77,7 @@ func (w *walker) addUnfilled(c *change, f *resource.Field, path value.Path, v va
 }
 
 // wasAcceptedEarlier reports whether the user has accepted the current value of a changed witness, such as a code hash.
-// Reclaim versions up to 9a74cc00 let `drift --accept` accept such a change. That approval holds until the template
+// Early builds of version 0.1 let `drift --accept` accept such a change. That approval holds until the template
 // edits the witness's source.
 func (w *walker) wasAcceptedEarlier(witness place) bool {
 	return witness.drifted() && slices.Contains(w.in.Accepted, w.mark(witness.path, witness.read))

@@ -18,7 +18,7 @@ func (i *Item) showsUnnamedHotfix() bool {
 	return i.Seen[SeenHotfix] == "" && slices.ContainsFunc(i.Why, saysSo)
 }
 
-// addMissingNoteCodes derives NoteCodes from the text of Notes. Reclaim versions up to f96a5876 stored only the text.
+// addMissingNoteCodes derives NoteCodes from the text of Notes. Early builds of version 0.1 stored only the text.
 func (p *Plan) addMissingNoteCodes() {
 	if len(p.NoteCodes) != len(p.Notes) {
 		p.NoteCodes = lists.Map(p.Notes, words.CodeOfOldNote)
@@ -114,7 +114,6 @@ func (i *Item) marksFromCodes() Marks {
 		LacksRetainedData:  says(words.EmptyBeside, words.DataStaysInRetained),
 		DuplicatesLetGo:    says(words.DuplicateOfLetGo),
 		TakesInExisting:    says(words.TakesIn),
-		LeavesSetting:      says(words.LogRoleLeft),
 		StaysDeleted:       says(words.RevisionStaysDeleted),
 		KeepsOneWayValue:   says(words.OneWayKept, words.OneWayCompanionKept),
 		FollowsFailure: says(words.UpdateFailed, words.HalfMade, words.HalfMadeKept, words.HalfMadePresumed,

@@ -24,7 +24,7 @@ func SchemaFor(r *record.Record, s *resource.Schema) *resource.Schema {
 	return &untagged
 }
 
-// disownedByEarlierRelease stands in for Tombstone.Disowned, which releases up to f96a5876 expressed only in
+// disownedByEarlierRelease stands in for Tombstone.Disowned, which early builds of version 0.1 expressed only in
 // Tombstone.Note.
 func disownedByEarlierRelease(t *record.Tombstone) bool {
 	return words.CodeOfOldNote(t.Note) == words.Disowned

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// Reclaim versions up to 9a74cc00 stored a run's request, but not its record.Release. This file has heuristics that apply
+// Early builds of version 0.1 stored a run's request, but not its record.Release. This file has heuristics that apply
 // only to those runs.
 
 // wereOfOneProcess reports whether the same process made two runs that have no record.Release. They then belong to one

@@ -7,7 +7,7 @@ import (
 	"sync"
 )
 
-// CodeOfOldNote returns the code of a plan's or a tombstone's note that a release up to f96a5876 stored as text only.
+// CodeOfOldNote returns the code of a plan's or a tombstone's note that version 0.1 stored as text only.
 // It recognizes the notes that Reclaim treats specially, and returns "" for any other.
 func CodeOfOldNote(text string) Code {
 	matchesText := func(fixed []string) bool { return matchesSentence(fixed, text) }

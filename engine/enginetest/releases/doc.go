@@ -9,10 +9,10 @@
 //     generates it.
 //   - typical has the stacks of testdata/stacks/typical, and two stacks with values that are recorded differently
 //     today. It omits stacks whose types the release did not support. The script testdata/releases/pin-typical
-//     generates it. The first release, 64306b7, has only this subfolder.
+//     generates it. The oldest folder, 64306b7, has only this subfolder.
 //   - underway has a guarded stack, a stack in a trial import, a finished and a killed export to CloudFormation, an app
 //     whose release failed, and the export of that store. The script pin generates it.
-//   - lost-code, in release 9a74cc00, has functions whose records refer to code that never reached AWS. This is the
+//   - lost-code, in the folder 9a74cc00, has functions whose records refer to code that never reached AWS. This is the
 //     only case in which an upgrade plans a change. The script pin generates it.
 //   - failed-release has a deploy that published a function's version and then failed at the alias.
 //   - attempts has a failed deploy that edited a state machine with a secret in its substitutions.

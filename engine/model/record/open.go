@@ -31,7 +31,7 @@ func (e *Execution) IsAutomaticRollbackOf(deployed *Execution) bool {
 	if e.Of != deployed.ID || !askedForRollback {
 		return false
 	}
-	if e.Release == nil || deployed.Release == nil { // Releases up to 9a74cc00 stored none.
+	if e.Release == nil || deployed.Release == nil { // Early builds of version 0.1 stored none.
 		return e.Release == deployed.Release && e.Owner == deployed.Owner
 	}
 	return e.Release.ID == deployed.Release.ID

@@ -96,7 +96,7 @@ func TestHowFarADeployGot(t *testing.T) {
 	})
 }
 
-// Versions up to f8d782f8 did not store changesLeft, and those up to 11847877 did not store deletesBlocked.
+// Some builds of version 0.1 did not store deletesBlocked, and the earliest did not store changesLeft either.
 func TestHowFarADeployOfAnEarlierVersionGot(t *testing.T) {
 	const blocked = hasEnd + `"exit": 4, `
 	checkKinds(t, Execution{Verb: VerbDeploy}, []runKind{
