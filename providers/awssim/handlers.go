@@ -104,7 +104,13 @@ func (s *Server) admitUpdate(c *call, t *registry.Type, read, updated map[string
 		return fail("InvalidRequest", 0, "%s", reason)
 	}
 	if refuse := handlerOf(t.Name).update; refuse != nil {
-		return refuse(s, c, read, updated)
+		f := refuse(s, c, read, updated)
+		if f != nil {
+			return f
+		}
+	}
+	if models.RefusesRemoval(t, read, updated) { // The measurements lack AWS's words, so these name no property.
+		return fail("InvalidRequest", 0, "The service rejected the request")
 	}
 	return nil
 }

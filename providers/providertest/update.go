@@ -153,6 +153,9 @@ func removedIsRestored(t *testing.T, c *Case) {
 			if v := c.FilledIn[f.Name]; v.IsSet() {
 				filledIn = v
 			}
+			if f.Sticky && same(&f, o.params[f.Name], got.Params[f.Name]) { // An emulator may reset it all the same.
+				return
+			}
 			if v := got.Params[f.Name]; !restored(&f, v, filledIn) {
 				t.Errorf("%s is %v, want the service's default %v", f.Name, v, filledIn)
 			}

@@ -34,6 +34,11 @@ type Field struct {
 	// OnDemand marks a rarely used param whose read costs a call. A plan reads it only if the template or the record has
 	// it, so only a search for drift shows a value that was set outside Reclaim (S69).
 	OnDemand bool `json:"-"`
+	// Sticky marks a param whose removal AWS was measured to accept and ignore. Unlike with Stays, the removal is still
+	// sent and the read decides the result, so the mark changes only what a plan says.
+	Sticky bool `json:"-"`
+	// ClearedByEmpty marks a list that AWS empties if an update sends [], and keeps if the update leaves the list out.
+	ClearedByEmpty bool `json:"-"`
 	// Mirror marks a field in which a read may repeat another field's value. It is ignored unless the template sets it.
 	Mirror bool `json:"-"`
 

@@ -42,6 +42,7 @@ func Schema(name string) (*resource.Schema, bool) {
 		s.Patched = true
 		s.Replica = readReplicas[t.Name]
 		describeConditional(t, s)
+		describeRemovals(t, s)
 		return s
 	}), true
 }

@@ -18,16 +18,18 @@ var recordedText string
 
 // addition is one line of recorded.txt.
 type addition struct {
-	when  Pair // the property and value that the model needs for it; zero for any model
-	path  string
-	how   string
-	value string
+	always bool // an empty account shows it too
+	when   Pair // the property and value that the model needs for it; zero for any model
+	path   string
+	how    string
+	value  string
 }
 
 var additions = sync.OnceValue(func() map[string][]addition {
 	out := map[string][]addition{}
 	for typeName, line := range linesByType(recordedText) {
 		var a addition
+		line, a.always = strings.CutPrefix(line, "always ")
 		if rest, conditional := strings.CutPrefix(line, "if "); conditional {
 			var condition string
 			condition, line, _ = strings.Cut(rest, " ")
@@ -42,7 +44,16 @@ var additions = sync.OnceValue(func() map[string][]addition {
 
 // AsRecorded gives a read the defaults and the spelling that AWS's real answers have.
 func AsRecorded(t *registry.Type, shown map[string]any, p Place) {
-	for _, a := range additions()[t.Name] {
+	addAll(additions()[t.Name], t, shown, p)
+}
+
+// WithDefaults gives a read only those of the recorded defaults that every account shows.
+func WithDefaults(t *registry.Type, shown map[string]any, p Place) {
+	addAll(slices.DeleteFunc(slices.Clone(additions()[t.Name]), func(a addition) bool { return !a.always }), t, shown, p)
+}
+
+func addAll(all []addition, t *registry.Type, shown map[string]any, p Place) {
+	for _, a := range all {
 		if a.when.Name != "" && Text(shown, a.when.Name) != a.when.Value {
 			continue
 		}

@@ -144,7 +144,7 @@ func Keep(t *registry.Type, before, after map[string]any) {
 		isPassword := strings.HasSuffix(path, "Password") && !strings.Contains(path, "/")
 		return !isPassword && !slices.Contains(t.MaybeCreateOnly, path)
 	})
-	for _, path := range slices.Concat(Of(t.Name).Sticky, unsent) {
+	for _, path := range slices.Concat(keptRemovals(t, before, after), unsent) {
 		if v := Get(before, path); v != nil && Get(after, path) == nil {
 			Put(after, path, v)
 		}
