@@ -169,17 +169,18 @@ func (s *Subject) Asks() func(param string) bool {
 			return true
 		}
 		f := schema.Param(name)
-		return f != nil && ((needsEcho && f.Loose) || (s.showsAddedMembers() && f.Shared))
+		return f != nil && ((needsEcho && f.Loose) || (s.showsAddedMembers() && schema.ListsMembers(name)))
 	}
 }
 
-// showsAddedMembers reports whether the subject's removal is being planned, so that the plan shows the members which others
-// have added. The record of an unanswered create cannot tell those from its own.
+// showsAddedMembers reports whether a removal must look for the members that others have added. The record of an
+// unanswered create cannot tell those from its own.
 func (s *Subject) showsAddedMembers() bool {
-	return !s.Wanted && s.run == nil && s.Record != nil && s.Record.Status != record.Creating
+	isAsked := s.run == nil || s.run.ChecksMembers
+	return !s.Wanted && isAsked && s.Record != nil && s.Record.Status != record.Creating
 }
 
-// FieldsAtRemoval compares the object of a planned removal with its record. It returns nil for any other subject.
+// FieldsAtRemoval compares the object of a removal with its record. It returns nil unless the removal looks for members.
 func (s *Subject) FieldsAtRemoval() []diff.Field {
 	if !s.showsAddedMembers() || s.Look.Obs == nil || s.IsCustom() {
 		return nil

@@ -159,6 +159,7 @@ type RunState struct {
 	MayRemake         bool               // the user approved deleting a half-made object and creating it again
 	ShownAsFailed     bool               // the plan showed this very object as failed, and the run has not changed it since
 	ShownAsEmpty      bool               // the plan has proven that the delete loses no data
+	ChecksMembers     bool               // the plan showed no members of others, and the delete is still to be sent
 	AcceptsFailure    bool               // the user accepts the object even if its last request has failed
 	DeletesFirst      []record.Ref       // what the run is about to delete to make way for the resource
 	FoundGone         []record.Ref       // dependents whose objects the plan found gone, so that they prevent no delete

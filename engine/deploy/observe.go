@@ -63,6 +63,7 @@ func (t *task) runState() *decide.RunState {
 		MayRemake:      slices.Contains(t.grants, plan.GrantDeleteFirst),
 		ShownAsFailed:  t.planned.Incomplete != "" && !t.acted,
 		ShownAsEmpty:   t.planned.Marks.IsEmpty,
+		ChecksMembers:  t.checksMembers(),
 		AcceptsFailure: slices.Contains(t.grants, plan.GrantReclaim),
 		DeletesFirst:   t.inTheWay,
 		ReturnsTo:      t.planned.ReturnsTo,

@@ -109,6 +109,7 @@ type making struct {
 
 // deleting is what a task remembers of its delete.
 type deleting struct {
+	sawMembers   bool // an earlier read has shown members that the plan did not
 	deletesFirst bool // a successor waits for it
 	intact       bool // no call of this or an earlier delete can have run
 	expiring     bool // it was refused as resource.Expiring
@@ -246,6 +247,9 @@ func (t *task) round(ctx context.Context, n int) ending {
 		return end
 	}
 	if end := t.permit(&it); end.ended() {
+		return end
+	}
+	if end := t.permitLostMembers(ctx, s, &it); end != proceed {
 		return end
 	}
 	if end := t.permitDrift(&it); end.ended() {

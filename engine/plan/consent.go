@@ -11,7 +11,15 @@ import (
 // Alerts. Its delete needs GrantDelete, for which kindOf finds the row kindDelete. So a pipeline passes a pattern or the
 // topic's name, a terminal asks for the stack's name, the UI wants a tick, and watch leaves the topic alone.
 //
-// A new rule is a case in kindOf and a row of the table. No other code may decide what approves a change.
+// A new rule is a case in kindOf and a row of the table. Only these exceptions decide elsewhere, because each depends on
+// something other than the item:
+//
+//   - Grants.Allow lets a pattern remove what --allow-data-loss names, and lets no pattern of reclaim.yaml remove data.
+//   - Grants.FinishReplacements lets the approval of a replacement delete the old generation that an earlier run has left.
+//   - Grants.GiveThrowaway approves the deletes and the throwaway data of "destroy --throwaway".
+//   - Grants.GiveEarlierPublishing lets --yes approve a new deployment in a plan that version 0.6 has saved.
+//   - approveRollback, in package deploy, lets an automatic rollback replace what the failed run has made.
+//   - watchGrants, in package runner, keeps watch from taking any resource but a revision out of the stack.
 
 // A Channel is a way to approve a plan, and a column of the table.
 type Channel int
@@ -189,12 +197,12 @@ func (i *Item) IsOrdinary() bool {
 }
 
 // RemovesWithoutLoss reports whether the item deletes a resource that its template could create again as it was. So the
-// resource has no data, no address and no members that others have added. It is also not a suspected move, and no
-// colleague has deployed it.
+// resource is wiring, and has no members that others have added. It is also not a suspected move, and no colleague has
+// deployed it.
 func (i *Item) RemovesWithoutLoss() bool {
 	needsMore := slices.ContainsFunc(i.Needs, func(g Grant) bool { return g != GrantChange && g != GrantDelete && g != GrantReplace })
 	mayBeMissed := i.Loss != "" || i.isReliedOn() || i.OverwritesDeploy()
-	return i.Action == action.Delete && !needsMore && !mayBeMissed
+	return i.Action == action.Delete && i.isWiring() && !needsMore && !mayBeMissed
 }
 
 // isReliedOn reports whether others may miss the resource that the item removes, although no data is destroyed.

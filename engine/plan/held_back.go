@@ -130,6 +130,7 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved func(*Item) bool) map[*Item]
 			}
 		}
 	}
+	ties.holdForRoutes(stopped, starts, held)
 	// What --yes deletes is superseded only once the other changes that --yes approves are made too. If the user unticks
 	// the rollback of a function, its code may still need the policy that its release has added (S25).
 	implied := lists.Filter(ties.lastDeletes(starts), func(it *Item) bool { return it.Marks.ImpliedByYes && starts(it) })
@@ -218,6 +219,8 @@ func (p *Plan) WhyHeld(i *Item, by string) words.Message {
 	switch {
 	case i.IsPart() && i.Serves == by:
 		return words.PartStays.With(by)
+	case i.Removal && p.Any(func(it *Item) bool { return it.ID == by && it.RemovesRoute() }):
+		return words.RunRouteStays.With(by)
 	case i.Removal && i.MovesTo.ID == "":
 		return words.RunDeletesComeLast.With(by)
 	case succeeds && i.MayCreateAgain():

@@ -18,7 +18,7 @@ import (
 )
 
 // This file decides which deletes and replacements --yes approves, apart from superseded revisions (S25). Each removes
-// something without data that the user's own edit, move or rollback supersedes. For example, a bad release adds the route
+// wiring (see plan/wiring.go) that the user's own edit, move or rollback supersedes. For example, a bad release adds the route
 // GET /tags, its function and the queue Tags. Its rollback deletes the route and the function with --yes alone, and the
 // queue needs its name.
 //
@@ -28,16 +28,17 @@ import (
 // an item.
 func (m *maker) markImpliedByYes(items []plan.Item) {
 	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
-		it.Marks.ImpliedByYes = m.replacesPermission(it) || m.replacesFailedVersion(it) || m.isPartOfMoved(it)
+		it.Marks.ImpliedByYes = m.replacesAttachment(it) || m.replacesFailedVersion(it) || m.isPartOfMoved(it)
 	}
 }
 
-// replacesPermission reports whether an item replaces a Lambda permission, may do so, or finishes such a replacement. A
-// permission cannot be edited, so this is how a template changes it. The new permission comes first.
-func (m *maker) replacesPermission(it *plan.Item) bool {
-	isPermission := m.inTemplate(it.ID) && m.graph.Resource(it.ID).Type == it.Type && m.schemaOf(it.Type).PermitsCaller != ""
+// replacesAttachment reports whether an item replaces an attachment, may do so, or finishes such a replacement. A Lambda
+// permission cannot be edited, nor can a setting move to another version, so this is how a template changes them. The new
+// attachment comes first.
+func (m *maker) replacesAttachment(it *plan.Item) bool {
+	isAttachment := it.IsAttachment() && m.inTemplate(it.ID) && m.graph.Resource(it.ID).Type == it.Type
 	replaces := it.Removal || it.Action == action.Replace || len(it.MaybeReplace) > 0 || (it.Marks.Recreates && it.Action != action.Create)
-	return isPermission && replaces && it.OldType == "" && !slices.Contains(it.Needs, plan.GrantDeleteFirst)
+	return isAttachment && replaces && it.OldType == "" && !slices.Contains(it.Needs, plan.GrantDeleteFirst)
 }
 
 func (m *maker) replacesFailedVersion(it *plan.Item) bool {
@@ -107,7 +108,7 @@ func pathOf(id, construct string) string {
 }
 
 // recentRelease is how long --yes may delete what a live release has created. After that, somebody outside the app may
-// rely on its DNS record or its role.
+// rely on its topic or its role.
 const recentRelease = 24 * time.Hour
 
 // markCreatesOf sets Marks.ImpliedByYes on the deletes of what the release of a deploy has created (S24). Call it once
@@ -133,27 +134,12 @@ func (m *maker) markCreatesOf(ctx context.Context, items []plan.Item, deployed *
 		made := m.state.Generation(it.Ref()).Made()
 		isOfRelease := made != nil && slices.Contains(makers, made.Maker())
 		precedesDeployment := neededBy[it] != nil && neededBy[it].Marks.DeletesRoutesFirst
-		isRoute := precedesDeployment || m.schemaOf(it.Type).IsRoute()
+		isRoute := precedesDeployment || it.RemovesRoute()
 		if isOfRelease && !it.Superseded && !m.mayOpenAccess(it, deletes) && (isRoute || !staysLive) {
 			it.Marks.ImpliedByYes = true
 		}
 	}
-	m.keepPermissionsOfRoutes(deletes)
 	return nil
-}
-
-// keepPermissionsOfRoutes takes the mark from the new Lambda permissions if the delete of a route lacks it. Nothing in a
-// template says which permission a route needs.
-func (m *maker) keepPermissionsOfRoutes(deletes []*plan.Item) {
-	mayStay := func(it *plan.Item) bool { return m.schemaOf(it.Type).IsRoute() && !it.NeedsOnlyYes() }
-	if !slices.ContainsFunc(deletes, mayStay) {
-		return
-	}
-	for _, it := range deletes {
-		if m.schemaOf(it.Type).PermitsCaller != "" && !m.inTemplate(it.ID) {
-			it.Marks.ImpliedByYes = false
-		}
-	}
 }
 
 // retractableRuns returns the IDs of a release's runs in this stack whose creates are not live yet, or went live

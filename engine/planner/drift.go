@@ -72,7 +72,7 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 		return it
 	}
 	m.decisions.Drift(ctx, r, p, &it)
-	m.attributeOutside(r, p.Schema(), it.Fields)
+	attributeOutside(m.declaringSiblings, r, p.Schema(), it.Fields)
 	m.hideBorrowed(r, p.Schema(), it.Fields)
 	m.hideUnrecorded(r, p.Schema(), it.Fields)
 	m.allowForExport(&it)

@@ -32,6 +32,7 @@ func (u *Unfinished) describe(p *plan.Plan) {
 			continue
 		}
 		it.Overwrites = planned.Overwrites
+		it.Marks.OfMissingDeploy = planned.Marks.OfMissingDeploy
 		removesSameObject := it.Action == planned.Action && it.ExistingID() == planned.ExistingID()
 		if planned.Marks.ImpliedByYes && removesSameObject && !it.Marks.LosesMembers {
 			it.Marks.ImpliedByYes = true

@@ -145,7 +145,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	}
 	m.blockIfStuck(&it)
 	m.blockIfAssetGone(ctx, &it, s)
-	m.attributeOutside(s.Record, s.Provider.Schema(), it.Fields)
+	attributeOutside(m.declaringSiblings, s.Record, s.Provider.Schema(), it.Fields)
 	m.orderAfterSiblings(&it, s.Provider.Schema())
 	m.inheritBlock(&it)
 	s.CheckUnreadDependencies(ctx, &it)

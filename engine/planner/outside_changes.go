@@ -26,9 +26,9 @@ import (
 // Start at attributeOutside.
 
 // attributeOutside clears the Outside flag of fields that Reclaim may have set itself, for example through another
-// resource. It also clears the flag if the object has no record yet.
-func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fields []diff.Field) {
-	m.markPutBack(r, schema, fields)
+// resource. It also clears the flag if the object has no record yet. It calls siblings only if it has a question.
+func attributeOutside(siblings func() Siblings, r *record.Record, schema *resource.Schema, fields []diff.Field) {
+	markPutBack(siblings, r, schema, fields)
 	for i := range fields {
 		switch f := &fields[i]; {
 		case !setOutside(f):
@@ -38,7 +38,7 @@ func (m *maker) attributeOutside(r *record.Record, schema *resource.Schema, fiel
 		case schema.Local && value.OfMap(r.Params).HasSensitive(): // A file with a secret has a different default mode.
 			f.Outside = false
 		default:
-			if by := m.declaringSiblings().Declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
+			if by := siblings().Declarers(r, f, schema.Param(f.Path.Top())); len(by) > 0 {
 				markDeclared(f, by...)
 			}
 		}
@@ -52,7 +52,7 @@ func setOutside(f *diff.Field) bool { return f.Outside || f.Accepted }
 // markPutBack reports a default list item as drift if it was revoked and has reappeared. A security group's echo, the
 // read saved after its create, includes the default outbound rule, which the first standalone outbound rule then
 // revokes. If both rules exist now, somebody has reopened the group.
-func (m *maker) markPutBack(r *record.Record, schema *resource.Schema, fields []diff.Field) {
+func markPutBack(siblings func() Siblings, r *record.Record, schema *resource.Schema, fields []diff.Field) {
 	if r == nil {
 		return
 	}
@@ -60,7 +60,7 @@ func (m *maker) markPutBack(r *record.Record, schema *resource.Schema, fields []
 		list := schema.Param(f.Path.Top())
 		tookItsPlace := func(other diff.Field) bool {
 			isNewItem := setOutside(&other) && other.Path.Top() == list.Name
-			return isNewItem && m.createdItem(r, list, &other)
+			return isNewItem && siblings().createdItem(r, list, &other)
 		}
 		if slices.ContainsFunc(fields, tookItsPlace) {
 			*f = *f.IfPutBack
@@ -70,11 +70,10 @@ func (m *maker) markPutBack(r *record.Record, schema *resource.Schema, fields []
 
 // createdItem reports whether one of Reclaim's native providers created an item of the holder's list as a separate
 // resource. A take-over revokes no default item, and the effects of a Cloud Control create are unknown.
-func (m *maker) createdItem(holder *record.Record, list *resource.Field, item *diff.Field) bool {
-	siblings := m.declaringSiblings()
-	declarers := siblings.Declarers(holder, item, list)
-	return slices.ContainsFunc(siblings.ByText[strings.ToLower(holder.Physical)], func(by *record.Record) bool {
-		p, known := m.env.Cloud.Provider(by.Type)
+func (s Siblings) createdItem(holder *record.Record, list *resource.Field, item *diff.Field) bool {
+	declarers := s.Declarers(holder, item, list)
+	return slices.ContainsFunc(s.ByText[strings.ToLower(holder.Physical)], func(by *record.Record) bool {
+		p, known := s.Cloud.Provider(by.Type)
 		madeNatively := known && by.Made() != nil && recovery.SchemaFor(by, p.Schema()).HasTags()
 		return madeNatively && slices.Contains(declarers, by.ID)
 	})
@@ -280,7 +279,7 @@ func noteNotKept(it *plan.Item, schema *resource.Schema) {
 		rewritten := it.Action == action.Update && inListItem && !staysAsItIs
 		if setOutside(f) && (it.Action == action.Replace || rewritten) {
 			gone = append(gone, nameOfLost(f, schema))
-			it.Marks.LosesMembers = it.Marks.LosesMembers || (it.Action == action.Replace && isAddedMember(f, schema))
+			it.Marks.LosesMembers = it.Marks.LosesMembers || (it.Action == action.Replace && schema.ListsMembers(f.Path.Top()))
 			f.Outside = false
 			f.Folded = true
 		}
@@ -295,21 +294,18 @@ func (m *maker) noteLostMembers(it *plan.Item, s *decide.Subject) {
 	if !it.DeletesObject() {
 		return
 	}
-	schema := s.Provider.Schema()
-	fields := lists.Filter(s.FieldsAtRemoval(), func(f diff.Field) bool { return isAddedMember(&f, schema) })
-	m.attributeOutside(s.Record, schema, fields)
-	lost := lists.Map(lists.Where(fields, setOutside), func(f *diff.Field) string { return nameOfLost(f, schema) })
-	if len(lost) > 0 {
+	if lost := AddedMembers(s, m.declaringSiblings); len(lost) > 0 {
 		it.Also(words.MembersAreLost.With(strings.Join(lost, ", ")))
 		it.Marks.LosesMembers = true
 	}
 }
 
-// isAddedMember reports whether a field belongs to a list that others may add to, other than the tags and
-// the object's own settings.
-func isAddedMember(f *diff.Field, schema *resource.Schema) bool {
-	param := schema.Param(f.Path.Top())
-	return param != nil && param.Shared && !param.ListsSettings && param.Type == resource.TList && param.Name != schema.TagParam
+// AddedMembers names the members that somebody has added to the object of a removal, and that no sibling declares.
+func AddedMembers(s *decide.Subject, siblings func() Siblings) []string {
+	schema := s.Provider.Schema()
+	fields := lists.Filter(s.FieldsAtRemoval(), func(f diff.Field) bool { return schema.ListsMembers(f.Path.Top()) })
+	attributeOutside(siblings, s.Record, schema, fields)
+	return lists.Map(lists.Where(fields, setOutside), func(f *diff.Field) string { return nameOfLost(f, schema) })
 }
 
 // nameOfLost returns a label for a discarded field. A firewall rule is described by its ports and peer, because the

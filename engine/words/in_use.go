@@ -14,9 +14,12 @@ var (
 	ReaderIsBlocked  = define("in-use.reader-blocked", "The change of %1 is blocked: %2")
 	ReaderMustSwitch = define("in-use.must-switch", "%1 No such change is approved and able to run.")
 	MembersAreLost   = define("in-use.members-lost", "These were added outside this stack, and are deleted with it: %1.")
-	MembersStay      = define("in-use.members-stay", "Nothing is deleted in AWS, because %1 has the same entries.")
-	ItsID            = define("in-use.its-id", "its ID")
-	SlotTaken        = defineRow("in-use.slot-taken", "would replace %1",
+	MembersSincePlan = define("in-use.members-since-plan",
+		"These were added outside this stack, and the plan did not show that they would be deleted with it: %1. Plan again.")
+	MembersAwaited = define("in-use.members-awaited", "checking whether these are still there: %1")
+	MembersStay    = define("in-use.members-stay", "Nothing is deleted in AWS, because %1 has the same entries.")
+	ItsID          = define("in-use.its-id", "its ID")
+	SlotTaken      = defineRow("in-use.slot-taken", "would replace %1",
 		"AWS has room for only one, and this resource would replace %1, which is not this stack's. Remove that one first, or remove this resource from the template.")
 	AlsoDestroysReaders = define("in-use.also-destroys", "%1  # also destroys %2, which still refers to the resources")
 	ReaderStays         = define("in-use.reader-stays",

@@ -46,6 +46,7 @@ var (
 			"unless another permission covers that route.")
 	RunHeldWith        = define("run.held-with", "This resource must change together with %1, which this deploy skips.")
 	RunDeletesComeLast = define("run.deletes-come-last", "Deletes run last, and %1 has not been updated yet.")
+	RunRouteStays      = define("run.route-stays", "The route %1 is not deleted, and may need this resource.")
 	RunWaitsForDelete  = define("run.way-not-free", "This change waits for the delete of %1.")
 	RunReplacedOnce    = define("run.replaced-once",
 		"The resource was replaced, and the new resource also differs from the template. %1 A run replaces a "+

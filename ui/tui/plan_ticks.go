@@ -135,9 +135,6 @@ func (s *planScreen) untickAll() {
 }
 
 func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
-	if !on {
-		items = s.withNeedsOfRoutes(items)
-	}
 	for _, it := range items {
 		s.ticked[it] = on
 		delete(s.declined, it)
@@ -149,15 +146,6 @@ func (s *stackPlan) setTicks(items []*plan.Item, on bool) {
 	}
 	s.ticksChanged()
 	s.saveTicks()
-}
-
-// withNeedsOfRoutes adds to some items, which the user unticks, the default deletes that would break the routes among
-// them. For example, if the user keeps the route GET /tags in a rollback, its Lambda permission must stay too.
-func (r *review) withNeedsOfRoutes(items []*plan.Item) []*plan.Item {
-	isAmongItems := func(route *plan.Item) bool { return slices.Contains(items, route) }
-	return slices.Concat(items, r.itemsWhere(func(it *plan.Item) bool {
-		return it.Marks.ImpliedByYes && slices.ContainsFunc(r.outline.RoutesNeeding(it), isAmongItems)
-	}))
 }
 
 // saveTicks saves in the background. Saves run one after another, and the program waits for the last.

@@ -315,9 +315,10 @@ func (s *Schema) KeyBound(params value.Map) value.Value {
 // IsJob reports whether the type acts without a caller, as a schedule does. Two such objects would do the work twice.
 func (s *Schema) IsJob() bool { return s.Trigger.Source != "" }
 
-// IsRoute reports whether the type is a route of an API, such as GET /tags.
-func (s *Schema) IsRoute() bool {
-	return s.EntryPointOf != "" && s.Trigger.Target != "" && !s.Trigger.IsRelay
+// ListsMembers reports whether a param is a list that others may add to, other than the tags and the object's own settings.
+func (s *Schema) ListsMembers(name string) bool {
+	param := s.Param(name)
+	return param != nil && param.Shared && !param.ListsSettings && param.Type == TList && name != s.TagParam
 }
 
 // MustNotBeDoubled reports whether a new object would do harm beside a retained one: it lacks the data, cannot decrypt,

@@ -105,11 +105,11 @@ func plannedClass(it *plan.Item, changes []Change, account string) Class {
 	return routineClass(it, changes, account)
 }
 
-// isRoutineRemoval reports whether an item only removes a superseded revision or replaces a Lambda permission. The other
+// isRoutineRemoval reports whether an item only removes a superseded revision or replaces an attachment. The other
 // deletes that --yes approves, such as that of a route and its permission in a rollback, are listed as deletes.
 func isRoutineRemoval(it *plan.Item) bool {
-	replacesPermission := it.Marks.ImpliedByYes && it.Type == lambdaPermission && it.Action != action.Delete
-	return (it.Superseded || replacesPermission) && it.Consent(plan.InUI) == plan.Implied
+	replacesAttachment := it.Marks.ImpliedByYes && it.IsAttachment() && it.Action != action.Delete
+	return (it.Superseded || replacesAttachment) && it.Consent(plan.InUI) == plan.Implied
 }
 
 // letsIn reports whether an item opens access. Dropping a protection does not count.

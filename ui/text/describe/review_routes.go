@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 )
 
@@ -57,23 +56,6 @@ func routeOf(parts []*Entry) string {
 		return ""
 	}
 	return routes[0].route()
-}
-
-// RoutesNeeding returns the removed routes that cannot do without a removed resource. In the CDK, that resource is the
-// route itself, a step of its path, or a part such as its permission. Other templates do not say which route a function's
-// permission is for, so it may be for any.
-func (s *Stack) RoutesNeeding(it *plan.Item) []*plan.Item {
-	if !it.Removal {
-		return nil
-	}
-	isLoosePermission := it.Type == lambdaPermission && s.Names.Construct(it.ID) == ""
-	isWithin := func(inner, outer *plan.Item) bool {
-		return strings.HasPrefix(s.Names.Path(inner.ID)+"/", s.Names.Path(outer.ID)+"/")
-	}
-	return lists.Where(s.Plan.Items, func(route *plan.Item) bool {
-		isRemovedRoute := route.Removal && (route.Type == restMethod || route.Type == httpRoute)
-		return isRemovedRoute && (isLoosePermission || isWithin(it, route) || isWithin(route, it))
-	})
 }
 
 // routeAuthorisation says how the callers of a new route prove who they are, or is "".
