@@ -135,8 +135,10 @@ func (c *call) handlerResource() string {
 	switch c.str("TypeName") {
 	case "AWS::Lambda::Version":
 		var parent struct{ FunctionName string }
-		_ = json.Unmarshal([]byte(c.str("ResourceModel")), &parent) // Only a list has a model.
-		return c.functionResource(cmp.Or(c.str("Identifier"), parent.FunctionName))
+		if json.Unmarshal([]byte(c.str("ResourceModel")), &parent) == nil { // Only a list has a model.
+			return c.functionResource(parent.FunctionName)
+		}
+		return c.functionResource(c.str("Identifier"))
 	case "AWS::ApiGateway::ApiKey":
 		return "arn:aws:apigateway:" + c.region + "::/apikeys/" + c.str("Identifier")
 	}

@@ -70,8 +70,10 @@ func (p *teamProject) mergeThriceAndRollBack(afterPlan func()) {
 
 func (p *teamProject) planWithLeastAccess() {
 	p.addParameters()
-	p.commitDatabase("one", "blue", "/shop/old")
-	p.setUp()
+	for _, reference := range []string{"/shop/old", "/shop/new"} { // The plan role may read only the parameters that init has seen.
+		p.commitDatabase("one", "blue", reference)
+		p.setUp()
+	}
 	if p.generated.Warnings.Has(words.PlannerReadsSecrets) {
 		p.t.Errorf("init warns: %v", p.generated.Warnings)
 	}
@@ -184,7 +186,7 @@ func (p *teamProject) plannerReadsNoSecret() {
 		{"secretsmanager", "secretsmanager.DescribeSecret", `{"SecretId": "login"}`, true},
 		{"secretsmanager", "secretsmanager.GetSecretValue", `{"SecretId": "login"}`, false},
 		{"ssm", "AmazonSSM.GetParameter", `{"Name": "/shop/old", "WithDecryption": true}`, true},
-		{"ssm", "AmazonSSM.GetParameter", `{"Name": "/payroll", "WithDecryption": true}`, false},
+		{"ssm", "AmazonSSM.GetParameter", `{"Name": "/payroll"}`, false},
 		{"ssm", "AmazonSSM.GetParameters", `{"Names": ["/shop/old", "/payroll"], "WithDecryption": true}`, false},
 	} {
 		request, err := http.NewRequestWithContext(p.t.Context(), http.MethodPost, p.front.URL, strings.NewReader(c.body))
