@@ -39,6 +39,8 @@ type TemplateRef struct {
 	Sources string `json:"sources,omitempty"`
 	// Assets maps the destination of each CDK asset that was not uploaded at plan time to the asset's hash.
 	Assets map[string]string `json:"assets,omitempty"`
+	// Inputs maps the logical ID of each resource that reads local files to the hash of those files.
+	Inputs map[string]string `json:"inputs,omitempty"`
 	// Expansions are the encrypted results of macros.
 	Expansions map[string][]byte `json:"expansions,omitempty"`
 }

@@ -42,9 +42,12 @@ func (st *Stored) describe(p *plan.Plan) {
 	p.Basis.Tags = was.Tags
 }
 
-// blockIfAssetGone blocks a change that refers to an uploaded asset which no longer exists. The store keeps no copies
-// of assets (S51).
+// blockIfAssetGone blocks a change that refers to an uploaded asset which no longer exists, and a resource whose
+// local files have changed since its template was stored. The store keeps no copies of either (S51).
 func (m *maker) blockIfAssetGone(ctx context.Context, it *plan.Item, s *decide.Subject) {
+	if path := m.graph.ChangedStoredInput(it.ID); path != "" && it.Action != action.Blocked {
+		it.Block(verdict.Unsupported, words.InputChanged.With(path))
+	}
 	if m.opts.MissingAsset == nil || !it.CanRun() {
 		return
 	}

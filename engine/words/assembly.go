@@ -140,9 +140,11 @@ var (
 			"in this account and Region, or bootstrap this app with its own qualifier and toolkit stack.")
 	StackReadsNew = define("assembly.reads-new",
 		"%1 reads values that have only just been deployed, so it needs a new plan")
-	AssetChanged      = define("asset.changed", "%1 changed after the plan was made. Plan again")
-	AssetStale        = define("asset.stale", "the plan is stale: the asset %1 has changed. Restore it, or plan again")
-	AssetLinkLoop     = define("asset.link-loop", "%1 is a symbolic link to a folder that contains the link")
+	AssetChanged     = define("asset.changed", "%1 changed after the plan was made. Plan again")
+	AssetStale       = define("asset.stale", "the plan is stale: the asset %1 has changed. Restore it, or plan again")
+	AssetLinkLoop    = define("asset.link-loop", "%1 is a symbolic link to a folder that contains the link")
+	AssetLinkOutside = define("asset.link-outside",
+		"%1 is a symbolic link to %2, which is outside the asset. Remove the link, or put a copy of the file in its place")
 	AssetTooManyFiles = define("asset.too-many-files",
 		"%1 has more than %2, including those behind symbolic links. Specify a folder that contains only the code")
 	AssetOutside  = define("asset.outside-assembly", "%1 uploads %2, which is outside the app's cloud assembly (cdk.out)")

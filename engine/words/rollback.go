@@ -158,6 +158,9 @@ var (
 		"--parameters %1: a rollback accepts only secret parameters, and uses the stored values for the others")
 	AssetGone = defineRow("source.asset-gone", "code is gone",
 		"This resource needs the uploaded asset %1, which was deleted or never arrived. Deploy from the source files instead.")
+	InputChanged = defineRow("source.input-changed", "files have changed",
+		"The stored template was deployed with other files in %1, and the store has no copy of them. Restore those files, "+
+			"such as from git, and run this command again.")
 	AssetUnchecked = defineRow("source.asset-unchecked", "code not checked",
 		"The resource's uploaded code could not be checked: %1")
 )

@@ -101,6 +101,17 @@ func leftOutNotes(w *workspace.Stack) (notes []words.Message) {
 	return slices.CompactFunc(notes, words.Message.Equal)
 }
 
+// CheckInputs refuses to run a plan if a resource would read other local files than those that were planned (S51).
+func (c *Change) CheckInputs() error {
+	if c.Stack.Graph == nil {
+		return nil
+	}
+	if path := c.Stack.Graph.ChangedInput(c.Plan.Template.Inputs); path != "" {
+		return words.AssetStale.With(path).AsRefusal()
+	}
+	return nil
+}
+
 // PublishFiles uploads a stack's file assets. It runs before the stack is locked, so a kill leaves nothing to recover (S51).
 func (pl *Planner) PublishFiles(ctx context.Context, w *workspace.Stack, p *plan.Plan, grants plan.Grants, ctl Control) error {
 	if !hasAssets(w) {

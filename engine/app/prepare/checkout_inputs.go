@@ -49,7 +49,7 @@ func inputsOf(t *Target, g *template.Graph) inputs {
 		in.isGenerated = false
 	}
 	in.files = slices.Concat([]string{file}, g.LocalFiles(), lists.Map(g.Assets, func(a asset.Asset) string { return a.Path }),
-		lists.Map(localContents(g), fileutil.Absolute))
+		lists.Map(g.InputPaths(), fileutil.Absolute))
 	if t.built.isOfSAM() {
 		source := t.built.source()
 		in.files = slices.Concat(in.files, source.Files(), lists.Map(source.Code(), func(code template.DraftCode) string { return code.Path }))

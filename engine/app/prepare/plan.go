@@ -218,6 +218,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Uploads = func(p *plan.Plan) (map[string]string, []words.Message) { return pl.planAssets(ctx, c, p) }
 	o.NoRefresh = pl.Asked.NoRefresh
 	o.Template.Expansions = t.Expansions
+	o.Template.Inputs = w.Graph.InputHashes()
 	o.CDK = t.CDKBasis()
 	w.Guards = t.AppGuards(w.Graph)
 	o.AppStacks = t.appStacks()

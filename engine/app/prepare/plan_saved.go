@@ -185,7 +185,7 @@ func (pl *Planner) checkPlanFits(p *plan.Plan, w *workspace.Stack, t *Target) er
 			return pl.stackInfo.StalePlan(p, words.ParameterChanged.With(name, planned, now[name]))
 		}
 	}
-	if w.Graph.Sources != p.Template.Sources {
+	if w.Graph.Sources != p.Template.Sources || w.Graph.ChangedInput(p.Template.Inputs) != "" {
 		return pl.stackInfo.StalePlan(p, words.SourcesChanged.With())
 	}
 	return nil

@@ -212,7 +212,7 @@ func (pl *Planner) storedBinding(w *workspace.Stack, s *StoredTarget) template.B
 func (s *StoredTarget) Options(w *workspace.Stack) planner.Options {
 	set := slices.Concat(slices.Collect(maps.Keys(s.Params.Values)), s.Run.Basis.Parameters.Keys())
 	return planner.Options{
-		Template: plan.TemplateRef{App: s.app, Given: s.Params.GivenArgs(w.Graph.Parameters, fileutil.Absolute)},
+		Template: plan.TemplateRef{App: s.app, Given: s.Params.GivenArgs(w.Graph.Parameters, fileutil.Absolute), Inputs: w.Graph.InputHashes()},
 		Set:      set,
 		Notes:    s.notes,
 		Stored:   &planner.Stored{Run: s.Run, AsOf: s.layers.Top().ID, Layers: s.layers.taken, LostLayerOf: s.lostLayerOf},

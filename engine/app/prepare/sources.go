@@ -15,7 +15,6 @@ import (
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/filewatch"
 	"reclaim/engine/support/invariant"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
@@ -78,27 +77,14 @@ func (sr *sourceReporter) readsTemplate(t *Target) {
 	}
 }
 
-// readsContents tells the watcher about localContents.
+// readsContents tells the watcher about the local files that resources read, such as the folder that an archive packs.
 func (sr *sourceReporter) readsContents(g *template.Graph) {
 	if sr.Reading == nil {
 		return
 	}
-	for _, path := range localContents(g) {
+	for _, path := range g.InputPaths() {
 		sr.noteReading(path)
 	}
-}
-
-// localContents returns the local files that resources use as input, such as the folder that a local archive packs.
-func localContents(g *template.Graph) (paths []string) {
-	for _, r := range g.Resources {
-		for _, param := range r.Schema.Params {
-			isInput := param.LocalPath && param.WriteOnly // Any other local path is where the resource is written.
-			if isInput && r.Declares(param.Name) {
-				paths = append(paths, r.Sketch(nil).Text(param.Name))
-			}
-		}
-	}
-	return lists.Without(paths, "")
 }
 
 // readsApp tells the watcher about a CDK app's source files and settings.

@@ -193,7 +193,7 @@ func (rn *Runner) beforeFirstStack(ctx context.Context, parts []*Part, deferred 
 // starts, so an error leaves the stack untouched.
 func (rn *Runner) beforeFirstChange(ctx context.Context, c *prepare.Change, part *plan.Plan, grants plan.Grants, ctl prepare.Control) error {
 	c.Stack.Backup = "" // Forget the backup of an earlier attempt.
-	err := c.CheckStoreCurrent(ctx)
+	err := cmp.Or(c.CheckStoreCurrent(ctx), c.CheckInputs())
 	if err == nil && part.Any(func(it *plan.Item) bool { return grants.Covers(it) && prepare.DropsRecord(it) }) {
 		err = rn.BackUp(ctx, c.Stack, string(part.Verb))
 	}

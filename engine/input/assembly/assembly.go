@@ -18,7 +18,7 @@ import (
 )
 
 // newestVersion is the newest schema that was tested. The CDK raises it with every new field, so newer ones are only noted.
-const newestVersion = 55
+const newestVersion = 56
 
 // Assembly is the output of a CDK app, with all its stages.
 type Assembly struct {

@@ -86,11 +86,15 @@ type metadata map[string][]struct {
 
 type assetManifest struct{ Files, DockerImages map[string]assetEntry }
 
+// followAllLinks is the default for an asset's symlinks. The only other value refuses the links that leave the asset.
+const followAllLinks = "FOLLOW_ALL"
+
 type assetEntry struct {
 	DisplayName string
 	Source      struct {
 		asset.Image
 		Path, Packaging, Directory string
+		Symlinks                   string // see followAllLinks
 	}
 	Destinations map[string]struct {
 		BucketName, ObjectKey, RepositoryName, ImageTag string

@@ -114,6 +114,7 @@ func (s *Stack) addAsset(dir, id string, e assetEntry) {
 	a := asset.Asset{Name: cmp.Or(e.DisplayName, id[:min(len(id), 8)]), Path: cmp.Or(e.Source.Directory, e.Source.Path),
 		Zip: e.Source.Packaging == "zip"}
 	a.External = a.Path == ""
+	a.KeepsLinksInside = cmp.Or(e.Source.Symlinks, followAllLinks) != followAllLinks
 	if !a.External && !filepath.IsAbs(a.Path) {
 		a.Path = filepath.Join(dir, a.Path)
 	}

@@ -28,6 +28,8 @@ type Asset struct {
 	Zip   bool   // pack Path first
 	Sum          // of local code, when its template was read; empty for the CDK
 	Image *Image // nil for a file
+	// KeepsLinksInside is set if no symbolic link in a CDK asset may lead out of its folder.
+	KeepsLinksInside bool
 	// Planned is a CDK asset's entry in the plan's Hashes, or "".
 	Planned string
 	// External is set if another program builds the asset. Such an asset has no Path, and must already be published.
@@ -157,6 +159,9 @@ func (a Asset) currentHash() string {
 	sum, err := sumOf(a.Path, a.links())
 	if err != nil {
 		return ""
+	}
+	if a.IsImage() {
+		return a.withBuildInputs(sum.Hash)
 	}
 	return sum.Hash
 }

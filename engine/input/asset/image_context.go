@@ -61,10 +61,8 @@ func (c *contextCopies) remove() {
 func (c *contextCopies) withoutOwnFiles(a Asset) (_ Asset, err error) {
 	image := *a.Image
 	image.DockerBuildContexts = maps.Clone(image.DockerBuildContexts)
-	for name, dir := range image.DockerBuildContexts {
-		if !filepath.IsAbs(dir) {
-			dir = filepath.Join(a.Path, dir)
-		}
+	for name, source := range image.DockerBuildContexts {
+		dir := a.contextPath(source)
 		cleaned, err := c.clean(dir)
 		if err != nil {
 			return a, err

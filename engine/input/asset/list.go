@@ -19,17 +19,21 @@ type entry struct {
 	mode       os.FileMode
 }
 
-// A linkPolicy says what to do about a symbolic link whose target does not exist.
+// A linkPolicy says what to do about a symbolic link whose target does not exist, or lies outside the source.
 type linkPolicy int
 
 const (
 	refuseDangling linkPolicy = iota
 	skipDangling
+	refuseOutside // and skip dangling links
 )
 
 // links skips dangling links in a CDK asset, where bundling leaves them behind and the user cannot remove them.
 func (a Asset) links() linkPolicy {
-	if a.Hash == "" {
+	switch {
+	case a.KeepsLinksInside:
+		return refuseOutside
+	case a.Hash == "":
 		return skipDangling
 	}
 	return refuseDangling
@@ -100,8 +104,11 @@ func (l *lister) readFolder(at, name string, id folderID) error {
 	}
 	for _, child := range children {
 		inner := filepath.Join(at, child.Name())
-		if isState(inner) || (l.links == skipDangling && isDangling(inner, child)) {
+		if isState(inner) || (l.links != refuseDangling && isDangling(inner, child)) {
 			continue
+		}
+		if err := l.checkInside(inner, child); err != nil {
+			return err
 		}
 		if err := l.walk(inner, path.Join(name, child.Name())); err != nil {
 			return err
@@ -109,6 +116,26 @@ func (l *lister) readFolder(at, name string, id folderID) error {
 	}
 	own.to = len(l.found)
 	own.done = true
+	return nil
+}
+
+// checkInside refuses a link out of the source if the policy says so. A bundling step may have left one to a private file.
+func (l *lister) checkInside(at string, file os.DirEntry) error {
+	if l.links != refuseOutside || file.Type()&os.ModeSymlink == 0 {
+		return nil
+	}
+	root, err := filepath.EvalSymlinks(l.source)
+	if err != nil {
+		return err
+	}
+	target, err := filepath.EvalSymlinks(at)
+	if err != nil {
+		return err
+	}
+	relative, err := filepath.Rel(root, target)
+	if err != nil || !filepath.IsLocal(relative) {
+		return words.AssetLinkOutside.With(at, target)
+	}
 	return nil
 }
 

@@ -8,8 +8,10 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"time"
 
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -23,7 +25,21 @@ type Sum struct {
 func SumOf(source string) (Sum, error) { return sumOf(source, refuseDangling) }
 
 func sumOf(source string, links linkPolicy) (Sum, error) {
-	return read(source, links, true, func(entry) (io.Writer, error) { return io.Discard, nil })
+	return read(source, links, true, discard)
+}
+
+func discard(entry) (io.Writer, error) { return io.Discard, nil }
+
+// HashWithout returns one hash of the files in some sources, except for some paths. A source that cannot be read counts as
+// empty, since a deploy may be about to write it. Whoever needs its content reports the error.
+func HashWithout(sources, except []string) string {
+	all := sha256.New()
+	for _, source := range sources {
+		entries := optional.Value(list(source, skipDangling))
+		entries = slices.DeleteFunc(entries, func(e entry) bool { return slices.Contains(except, e.path) })
+		fmt.Fprintln(all, optional.Value(readEntries(source, entries, true, discard)).Hash)
+	}
+	return hex.EncodeToString(all.Sum(nil))
 }
 
 // Files returns the names of the files that go into the archive of a folder of local code.
@@ -45,6 +61,10 @@ func read(source string, links linkPolicy, local bool, next func(entry) (io.Writ
 	if err != nil {
 		return Sum{}, err
 	}
+	return readEntries(source, entries, local, next)
+}
+
+func readEntries(source string, entries []entry, local bool, next func(entry) (io.Writer, error)) (Sum, error) {
 	isLeftOut := isCopyOrKey
 	if local {
 		isLeftOut = isOwnOutput

@@ -30,6 +30,8 @@ type Source struct {
 	// Includes and Code are by that prefix and the path as the template writes it. Code has the keys of the uploads.
 	Includes map[string]string `json:"includes,omitempty"`
 	Code     map[string]string `json:"code,omitempty"`
+	// Inputs are the Graph.InputHashes. The files themselves are not stored, so a resource still reads them.
+	Inputs map[string]string `json:"inputs,omitempty"`
 
 	Uploads    []upload          `json:"uploads,omitempty"`
 	Tags       map[string]string `json:"tags,omitempty"`
@@ -72,7 +74,7 @@ func (g *Graph) Source(sealer value.Sealer) *Source {
 		return g.stored
 	}
 	s := &Source{Templates: map[string]sourceFile{}, Includes: map[string]string{}, Code: g.read.code, Tags: g.read.tags,
-		MayBeEmpty: g.read.mayBeEmpty}
+		MayBeEmpty: g.read.mayBeEmpty, Inputs: g.InputHashes()}
 	secrets := g.secretTexts()
 	for prefix, f := range g.read.templates {
 		path := f.path
@@ -96,7 +98,7 @@ func (s *Source) EqualFunc(other *Source, same func(x, y []byte) bool) bool {
 	sameText := func(x, y string) bool { return same([]byte(x), []byte(y)) }
 	sameFile := func(x, y sourceFile) bool { return sameText(x.Text, y.Text) }
 	sameFiles := maps.EqualFunc(s.Templates, other.Templates, sameFile) && maps.EqualFunc(s.Includes, other.Includes, sameText)
-	return sameFiles && maps.Equal(s.Code, other.Code) && maps.Equal(s.Tags, other.Tags)
+	return sameFiles && maps.Equal(s.Code, other.Code) && maps.Equal(s.Inputs, other.Inputs) && maps.Equal(s.Tags, other.Tags)
 }
 
 // Parse returns the top template, as if it were at path. Bind it with the Source in its Binding.
