@@ -14,7 +14,8 @@ import (
 // The answer "--decide ID=let-go" rewrites a finished plan, so that it retains a resource instead of deleting it (S93).
 // The answer cannot be an input of the planner, because a pipeline takes it only after the plan was saved.
 
-// LetsGo reports whether the item retains a resource because the user has let go of it, or of the resource in Serves.
+// LetsGo reports whether the item retains a resource because the user has let go of it, or because the resource in
+// Serves stays.
 func (i *Item) LetsGo() bool {
 	isRetained := i.Removal && i.Action == action.Retain
 	followsAnswer := i.Serves != "" || slices.Contains(i.Needs, GrantLetGo)
@@ -90,7 +91,7 @@ func (p *Plan) retain(it, keeper *Item) words.Message {
 		return why
 	}
 	followers := lists.Where(p.Items, func(other *Item) bool { return other.ID != it.ID && it.keeps(other) })
-	it.becomeRetain(keeper)
+	it.BecomeRetain(keeper)
 	omitsRoutes := func(other *Item) bool { return other.Marks.DeletesRoutesFirst }
 	for _, deployment := range lists.Where(p.Items, omitsRoutes) { // A route that stays is deployed too.
 		deployment.DeletesFirst = lists.Without(deployment.DeletesFirst, it.Ref())
@@ -143,8 +144,9 @@ func (p *Plan) whyNotLetGo(it, keeper *Item) words.Message {
 	return words.Message{}
 }
 
-// becomeRetain replaces the item by one that has nothing of the delete. It keeps the identity, the order and the read.
-func (i *Item) becomeRetain(keeper *Item) {
+// BecomeRetain replaces the item by one that has nothing of the delete. It keeps the identity, the order and the read.
+// keeper is the item that it stays with, or nil.
+func (i *Item) BecomeRetain(keeper *Item) {
 	allows := i.whomItAllows()
 	*i = Item{ID: i.ID, Type: i.Type, Gen: i.Gen, Physical: i.Physical, Construct: i.Construct, Removal: true, Unread: i.Unread,
 		Key: i.Key, Rev: i.Rev, Status: i.Status, DependsOn: i.DependsOn, InputHash: i.InputHash, Seen: i.Seen, ReadAt: i.ReadAt,

@@ -16,6 +16,7 @@ import (
 // This file ties the delete of a "part", such as a bucket policy, to the delete of its "holder", the bucket (S93). For
 // example, the template drops both, and the user does not approve the bucket's data loss. Deleting only the policy
 // would leave the data without its Deny statements. So the policy's delete runs only together with the bucket's.
+// If a DeletionPolicy retains the bucket, its policy is retained too.
 
 // keepParts ties the deletes of attached resources to the removal of the object that they are attached to. items[i]
 // belongs to records[i], and may be nil.
@@ -29,6 +30,7 @@ func (m *maker) keepParts(records []*record.Record, items []*plan.Item) {
 			j, isRemoved := at[ref]
 			if isRemoved && items[i] != nil && items[j] != nil && items[i].Action == action.Delete {
 				m.keepWith(items[i], r, items[j], records[j])
+				m.retainWith(items[i], r, items[j], records[j])
 			}
 		}
 	}
@@ -61,6 +63,29 @@ func (m *maker) keepWith(it *plan.Item, r *record.Record, holderItem *plan.Item,
 	if !isBlocked {
 		it.Also(words.PartGoesWithData.With(holder.ID))
 	}
+	noteAllowed(it, policy)
+}
+
+// retainWith retains a policy with a Deny on data that a DeletionPolicy retains. CloudFormation would delete the policy,
+// and so open the data. The policy's own DeletionPolicy still decides, and a replacement or a rollback is left alone.
+func (m *maker) retainWith(it *plan.Item, r *record.Record, holderItem *plan.Item, holder *record.Record) {
+	isLeftToUs := it.DeletesObject() && r.DeletionPolicy == "" && r.Status == record.Created
+	leavesStack := m.undo == nil && !m.inTemplate(r.ID) && m.state.IsCurrent(r.Ref()) && m.state.IsCurrent(holder.Ref())
+	if !isLeftToUs || !leavesStack || !holderItem.IsRetainedByPolicy() || state.Service(r.Type) != state.Service(holder.Type) {
+		return
+	}
+	schema, holderSchema := m.schemaOf(r.Type), m.schemaOf(holder.Type)
+	policy := lists.Filter(m.declaredAccess(r, schema), func(c exposure.Change) bool { return c.IsPolicyOf(holder.ID) })
+	denies := slices.ContainsFunc(policy, func(c exposure.Change) bool { return c.Deny })
+	if !denies || !holderSchema.DataBearing {
+		return
+	}
+	noteAllowed(it, policy)
+	it.BecomeRetain(holderItem)
+}
+
+// noteAllowed tells whom a policy that may stay still allows something.
+func noteAllowed(it *plan.Item, policy []exposure.Change) {
 	if allowed := allowedBy(policy); len(allowed) > 0 {
 		it.Also(words.PartAllows.With(words.Some(allowed, maxNamed)))
 	}
