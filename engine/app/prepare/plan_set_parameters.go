@@ -2,13 +2,10 @@ package prepare
 
 import (
 	"slices"
-	"strings"
 
-	"reclaim/engine/input/template"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/planner"
-	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -44,8 +41,8 @@ func outdatedReads(steps []*Step) (reads []outdatedRead) {
 	return reads
 }
 
-// ownOutdatedReads returns the SSM parameters that a step's deploy changes, and that a resource after the writer has read
-// with the old value.
+// ownOutdatedReads returns the SSM parameters that a step's deploy changes, and that the same stack has read with the
+// old value. It omits a parameter whose new value is made from its old one, because every round would change that again.
 func (s *Step) ownOutdatedReads() (lookups []resource.Lookup) {
 	if s.Change == nil || s.Change.Stack == nil || !s.Change.Plan.DeploysFiles() {
 		return nil
@@ -59,12 +56,7 @@ func (s *Step) ownOutdatedReads() (lookups []resource.Lookup) {
 		if writer == "" || value.Equal(p.WrittenParameter(p.Stack.Scope, read.Name), read.Value) {
 			continue
 		}
-		readsAfterWriter := func(r *template.Resource) bool {
-			params := r.Sketch(func(string, string) (value.Value, bool) { return value.Of(""), true })
-			hasOldValue := func(text string) bool { return strings.Contains(text, read.Value.Reveal()) }
-			return g.Precedes(writer, r.ID) && slices.ContainsFunc(state.Scalars(value.OfMap(params)), hasOldValue)
-		}
-		if slices.ContainsFunc(g.Resources, readsAfterWriter) {
+		if !g.Resource(writer).Reads(read.Lookup) {
 			lookups = append(lookups, read.Lookup)
 		}
 	}

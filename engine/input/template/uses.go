@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 )
 
@@ -39,6 +40,14 @@ func (r *Resource) Awaits(id string) bool {
 func (r *Resource) Sketch(f AttributeFunc) value.Map {
 	e := &evaluation{bound: r.bound, attributes: f, problems: new(Problems)}
 	return e.properties(r)
+}
+
+// Reads reports whether the resource's properties use the answer to a lookup.
+func (r *Resource) Reads(q resource.Lookup) bool {
+	e := &evaluation{bound: r.bound, problems: new(Problems), asked: map[resource.Lookup]retention{}}
+	e.properties(r)
+	_, isAsked := e.asked[q]
+	return isAsked
 }
 
 // Declares reports whether the template has a top-level property for the resource. Unlike Sketch, it evaluates nothing.
