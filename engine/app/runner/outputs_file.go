@@ -11,10 +11,12 @@ import (
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
+	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
 
@@ -34,6 +36,9 @@ func (rn *Runner) writeOutputs(ctx context.Context, runs []*StackRun) {
 	for _, r := range runs {
 		path := rn.outputsFileOf(r)
 		if path == "" {
+			continue
+		}
+		if r.Part.Change.Stack.Graph.Stored() && !rn.outputs.load(path, r.Part.Plan.Stack.Name) {
 			continue
 		}
 		id := r.Part.Plan.Stack
@@ -64,6 +69,22 @@ func (rn *Runner) writeOutputs(ctx context.Context, runs []*StackRun) {
 	}
 }
 
+// load reads a file that this process has not written yet, and reports whether the file has an entry for a stack. A
+// rollback only corrects the entries of its own stacks, so it must keep the others.
+func (f *outputsFiles) load(path, stack string) bool {
+	if f.byPath[path] == nil {
+		var written map[string]map[string]string
+		if json.Unmarshal(optional.Value(os.ReadFile(path)), &written) != nil {
+			return false
+		}
+		for name, values := range written {
+			f.set(path, name, values)
+		}
+	}
+	_, hasEntry := f.byPath[path][stack]
+	return hasEntry
+}
+
 func (f *outputsFiles) set(path, stack string, values map[string]string) {
 	if f.byPath == nil {
 		f.byPath = map[string]map[string]map[string]string{}
@@ -74,15 +95,22 @@ func (f *outputsFiles) set(path, stack string, values map[string]string) {
 	f.byPath[path][stack] = values
 }
 
-// outputsFileOf returns the outputsFile of the stack's CDK app, or "" if there is none or the run is not a deploy.
+// outputsFileOf returns the outputsFile of the stack's CDK app, or "" if there is none or the run has no template.
 func (rn *Runner) outputsFileOf(r *StackRun) string {
-	if r.Part == nil || r.Part.Plan.Verb != plan.VerbDeploy {
+	if r.Part == nil || r.Part.Change.Stack == nil || r.Part.Change.Stack.Graph == nil {
 		return ""
 	}
-	if t := r.Part.Change.Target; t != nil && t.CDKSettings != nil {
-		return t.CDKSettings.OutputsFile
+	var settings *assembly.Settings
+	switch c := r.Part.Change; {
+	case c.Stack.Graph.Stored() && c.Plan.Template.App != nil: // A rollback does not need the app, and so not its settings.
+		settings = optional.Value(rn.SettingsOf(c.Plan.Template.App.Dir))
+	case c.Target != nil:
+		settings = c.Target.CDKSettings
 	}
-	return ""
+	if settings == nil {
+		return ""
+	}
+	return settings.OutputsFile
 }
 
 // printableOutputs returns the outputs as strings. It omits secret and unknown values, and lists their names in lacking
