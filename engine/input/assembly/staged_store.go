@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -25,11 +26,15 @@ var stagedFolder = lazy.Regexp(`^asset\.([0-9a-f]{64})$`)
 // storeMarks find the store in a copy of the project's folder, or of one of the two folders above it.
 var storeMarks = []string{".reclaim", "*/.reclaim", "*/*/.reclaim", "*/hash.key"}
 
-// readWithoutStore reads the assembly that an app has just written, after it has removed the store from its file assets.
+// readWithoutStore reads the assembly that an app has just written, after it has removed the store from its assets.
 func readWithoutStore(dir string) (*Assembly, error) {
 	a, err := Read(dir)
 	if err != nil {
 		return a, err
+	}
+	err = a.emptyStoresInImages()
+	if err != nil {
+		return nil, err
 	}
 	staged := a.foldersWithStore()
 	if len(staged) == 0 {
@@ -61,8 +66,7 @@ func (a *Assembly) foldersWithStore() (names []string) {
 	for _, s := range a.Stacks {
 		for _, file := range s.Assets {
 			name := filepath.Base(file.Path)
-			isStaged := file.Zip && stagedFolder().MatchString(name) && file.Path == filepath.Join(a.Dir, name)
-			if !isStaged || seen[name] {
+			if !file.Zip || !a.isStaged(file) || seen[name] {
 				continue
 			}
 			seen[name] = true
@@ -72,6 +76,44 @@ func (a *Assembly) foldersWithStore() (names []string) {
 		}
 	}
 	return names
+}
+
+// isStaged reports whether an asset is a copy that the app has made, and not the user's own folder.
+func (a *Assembly) isStaged(file asset.Asset) bool {
+	name := filepath.Base(file.Path)
+	return stagedFolder().MatchString(name) && file.Path == filepath.Join(a.Dir, name)
+}
+
+// emptyStoresInImages removes Reclaim's files from the staged contexts of images, because cdk.out is often cached or
+// uploaded. A store's folder stays, empty, so that a plan can still say why the image's hash keeps changing.
+func (a *Assembly) emptyStoresInImages() error {
+	for _, s := range a.Stacks {
+		for _, image := range s.Assets {
+			if !image.IsImage() || !a.isStaged(image) || !mayHaveStore(image.Path) {
+				continue
+			}
+			stores, err := removeOwnFiles(image.Path)
+			for _, store := range stores {
+				err = errors.Join(err, os.MkdirAll(filepath.Join(image.Path, store), 0o755))
+			}
+			if err != nil {
+				return fmt.Errorf("remove the store from %s: %w", image.Path, err)
+			}
+		}
+	}
+	return nil
+}
+
+// removeOwnFiles removes Reclaim's files from a folder that has a store, and returns the stores' relative paths.
+func removeOwnFiles(folder string) (stores []string, err error) {
+	stores, files := asset.OwnFilesUnder(folder)
+	if len(stores) == 0 {
+		return nil, nil
+	}
+	for _, own := range slices.Concat(stores, files) {
+		err = errors.Join(err, os.RemoveAll(filepath.Join(folder, own)))
+	}
+	return stores, err
 }
 
 // mayHaveStore is false for a link, which could lead to the store itself.
@@ -84,15 +126,9 @@ func mayHaveStore(folder string) bool {
 // restage removes Reclaim's files from a staged folder, and replaces the folder's hash throughout the assembly.
 func restage(dir, name string) error {
 	folder := filepath.Join(dir, name)
-	stores, files := asset.OwnFilesUnder(folder)
-	if len(stores) == 0 {
-		return nil
-	}
-	for _, own := range slices.Concat(stores, files) {
-		err := os.RemoveAll(filepath.Join(folder, own))
-		if err != nil {
-			return err
-		}
+	stores, err := removeOwnFiles(folder)
+	if err != nil || len(stores) == 0 {
+		return err
 	}
 	hash, err := fingerprint(folder)
 	renamed := filepath.Join(dir, "asset."+hash)
