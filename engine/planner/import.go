@@ -43,6 +43,18 @@ type Import struct {
 	afterTrial bool // an ended trial has deployed to these resources
 }
 
+// HasSecretAttribute reports whether the records have a text as a secret attribute.
+func (im *Import) HasSecretAttribute(text string) bool {
+	for i := range im.Records {
+		for _, v := range im.Records[i].Output {
+			if v.Sensitive() && v.Reveal() == text {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // Make finds every resource, and plans as if they were recorded. It writes nothing.
 func (im *Import) Make(ctx context.Context, env decide.Env, stack record.StackID) error {
 	if err := cmp.Or(im.checkCanRecord(ctx, env, stack), im.match()); err != nil {

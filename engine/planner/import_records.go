@@ -119,9 +119,10 @@ func (im *importer) recordCustom(rec *record.Record, handler resource.Handler, p
 	// Resolve each attribute to a marker, to find the outputs that consist of just one attribute. Such an output
 	// reveals the attribute's deployed value. Errors are ignored, because the user is asked for missing attributes.
 	const mark = "\x00"
-	outputs := optional.Value(im.Graph.ResolveOutputs(func(id, attr string) (value.Value, bool) {
+	marked := func(id, attr string) (value.Value, bool) {
 		return value.Of(mark + attr + mark), id == rec.ID && attr != ""
-	}))
+	}
+	outputs := optional.Value(im.Graph.ResolveOutputs(marked))
 	for _, o := range outputs {
 		attr := strings.Trim(o.Value.Reveal(), mark)
 		if text := im.Stacks[0].Outputs[o.Name]; o.Value.Reveal() == mark+attr+mark && !strings.Contains(attr, mark) && !isMasked(text) {
@@ -131,6 +132,9 @@ func (im *importer) recordCustom(rec *record.Record, handler resource.Handler, p
 	for name, text := range im.Attributes {
 		if attr, ok := strings.CutPrefix(name, rec.ID+"."); ok {
 			rec.Output[attr] = attribute(text)
+			if im.usesAsSecret(mark+attr+mark, marked, outputs) {
+				rec.Output[attr] = rec.Output[attr].AsUnmarked()
+			}
 		}
 	}
 	// An exported value stays plain until the handler's next response, because its importers got it from CloudFormation.
@@ -139,6 +143,22 @@ func (im *importer) recordCustom(rec *record.Record, handler resource.Handler, p
 		public = append(public, im.Stacks[0].Outputs[o.Name])
 	}
 	rec.Output = decide.MarkSecretAttributes(rec.Output, public...)
+}
+
+// usesAsSecret reports whether the stack shows that an attribute is a secret, whatever its name is. Either CloudFormation
+// masks an output that consists of it, or a sensitive property such as a password contains it. marked resolves the
+// attribute to marker.
+func (im *importer) usesAsSecret(marker string, marked template.AttributeFunc, outputs []template.ResolvedOutput) (isSecret bool) {
+	for _, o := range outputs {
+		isSecret = isSecret || (o.Value.Reveal() == marker && isMasked(im.Stacks[0].Outputs[o.Name]))
+	}
+	for _, r := range im.Graph.Resources {
+		for name, v := range r.Sketch(marked) {
+			f := r.Schema.Param(name)
+			isSecret = isSecret || (f != nil && f.Sensitive && v.Reveal() == marker)
+		}
+	}
+	return isSecret
 }
 
 // attribute parses an attribute value that the user typed. A JSON array becomes a list, and anything else a string.

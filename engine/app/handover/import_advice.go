@@ -86,7 +86,7 @@ func (set *ImportSet) contextArgs() []string {
 
 // recordingArgs returns the flags that are needed to record the resources, with prefix before each value. Parameter
 // values are replaced by placeholders, because the parameters are NoEcho. So are secret attributes (S32).
-func (f ImportFlags) recordingArgs(prefix string) []string {
+func (set *ImportSet) recordingArgs(f ImportFlags, prefix string) []string {
 	parameters := lists.Map(f.Parameters, func(arg string) string {
 		if strings.Contains(command.NameOf(arg), params.FilePrefix) {
 			return arg
@@ -94,7 +94,9 @@ func (f ImportFlags) recordingArgs(prefix string) []string {
 		return command.Secret(command.NameOf(arg))
 	})
 	attributes := lists.Map(f.Attributes, func(arg string) string {
-		if name, text, _ := strings.Cut(arg, "="); decide.IsSecretAttribute(name, text) {
+		name, text, _ := strings.Cut(arg, "=")
+		sealsIt := func(im *Import) bool { return im.survey != nil && im.survey.HasSecretAttribute(text) }
+		if decide.IsSecretAttribute(name, text) || slices.ContainsFunc(set.Stacks, sealsIt) {
 			return command.Secret(name)
 		}
 		return arg
@@ -108,7 +110,7 @@ func (f ImportFlags) recordingArgs(prefix string) []string {
 // importAgain returns the command that repeats an import, with all flags that are needed to record the resources.
 func (ho *Handover) importAgain(set *ImportSet, keepStack bool) command.Suggestion {
 	r := set.request
-	args := slices.Concat(set.importArgs(), command.Optional("--out", r.Folder), r.recordingArgs(""))
+	args := slices.Concat(set.importArgs(), command.Optional("--out", r.Folder), set.recordingArgs(r.ImportFlags, ""))
 	if keepStack {
 		return command.Words(append(args, "--keep-stack")...)
 	}

@@ -100,7 +100,7 @@ func (set *ImportSet) flagsFrom(im *Import) (args []string) {
 		if namesSeveral {
 			prefix = next.Stack.Name + ":"
 		}
-		args = append(args, next.flags.recordingArgs(prefix)...)
+		args = append(args, set.recordingArgs(next.flags, prefix)...)
 	}
 	return args
 }
