@@ -50,6 +50,8 @@ var (
 	NoSigning = defineRow("guard.no-signing", "the code's signature",
 		"Reclaim does not support signing_profiles, so it uploads the code unsigned. To deploy signed code, deploy "+
 			"the template that sam package writes.")
+	NoPluginStep = defineRow("guard.no-plugin-step", "its plugin's protection",
+		"Reclaim does not %1, so the new API would go live without the protection of the plugin %2.")
 	NoEncryption = defineRow("guard.no-encryption", "your key for the code",
 		"Reclaim does not support kms_key_id or a deployment bucket's sseKMSKeyId, so it uploads the code without "+
 			"that key. To use the key with SAM, deploy the template that sam package writes.")

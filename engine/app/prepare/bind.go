@@ -214,8 +214,8 @@ func (bd *Binder) Binding(t *Target, scope resource.Scope) template.Binding {
 	if c := t.samGuards(); c != nil {
 		in.CodeGuards = c.Code
 	}
-	if p := t.Package(); p != nil && p.Encrypts {
-		in.CodeGuards.Encrypts = true
+	if p := t.Package(); p != nil {
+		in.CodeGuards = packageCodeGuards(p)
 	}
 	if t.CDK != nil {
 		in.Assets = t.CDK.Assets

@@ -114,6 +114,17 @@ func (t *Target) packageGuards(g *template.Graph) record.GivenGuards {
 	return record.GivenGuards{Guards: t.Package().Guards(types)}
 }
 
+// packageCodeGuards returns the protections that a package asks for, and that Reclaim cannot give.
+func packageCodeGuards(p *serverless.Package) template.CodeGuards {
+	guards := template.CodeGuards{Encrypts: p.Encrypts}
+	for _, step := range p.SkippedSteps {
+		if step.ProtectsAPI {
+			guards.OfAPIs = append(guards.OfAPIs, words.NoPluginStep.With(step.Action, step.Plugin))
+		}
+	}
+	return guards
+}
+
 // packageNotes returns a plan's notes about the target's package.
 func (sl *Selector) packageNotes(t *Target) (notes words.Messages) {
 	folder := filepath.Dir(fileutil.Relative(fileutil.Absolute(t.File)))

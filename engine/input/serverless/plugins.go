@@ -14,6 +14,8 @@ import (
 type SkippedStep struct {
 	Plugin string
 	Action string // what the step does, as in "Reclaim does not ACTION"
+	// ProtectsAPI is set if a new API would be open to more requests without the step.
+	ProtectsAPI bool
 }
 
 // A plugin describes the step of a deploy that a plugin has. The zero plugin has none: it works only while packaging,
@@ -73,6 +75,12 @@ var knownPlugins = map[string]plugin{
 	"serverless-s3-deploy":         {"upload the files to their bucket", ifSet("assets.auto")},      // 0.10
 }
 
+// apiProtections has the member of "custom" with which a plugin's step protects the service's API.
+var apiProtections = map[string]string{
+	"serverless-api-gateway-throttling": "apiGatewayThrottling",
+	"serverless-associate-waf":          "associateWaf.name",
+}
+
 // ifSet returns the test for a step that a member of "custom" turns on.
 func ifSet(setting string) func(*reader) bool {
 	return func(r *reader) bool { return r.isOn("service.custom." + setting) }
@@ -97,7 +105,9 @@ func (r *reader) plugins() (steps []SkippedStep, unknown []string) {
 		case !isKnown:
 			unknown = append(unknown, name)
 		case known.action != "" && isOn:
-			steps = append(steps, SkippedStep{Plugin: packageOf(name), Action: known.action})
+			setting, canProtect := apiProtections[packageOf(name)]
+			protects := canProtect && ifSet(setting)(r)
+			steps = append(steps, SkippedStep{Plugin: packageOf(name), Action: known.action, ProtectsAPI: protects})
 		}
 	}
 	return steps, unknown

@@ -159,7 +159,7 @@ func (r *Resource) HasUpdatePolicy() bool { return len(r.updateRequests()) > 0 }
 
 // Unmet lists what a resource of the graph asks for and cannot get.
 func (g *Graph) Unmet(r *Resource) []Unmet {
-	return slices.Concat(r.unmetOfCreation(), r.unmetOfUpdate(), g.unmetInit(r), g.unmetOfCode(r), r.idleBackup)
+	return slices.Concat(r.unmetOfCreation(), r.unmetOfUpdate(), g.unmetInit(r), g.unmetOfCode(r), g.unmetOfAPI(r), r.idleBackup)
 }
 
 // UnmetUnder is Unmet as if the resource had another UpdatePolicy.
