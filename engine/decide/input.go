@@ -155,6 +155,7 @@ type RunState struct {
 	RefusedInPlace    []value.Path       // fields that the service refused to change in place during this run
 	Creates           bool               // the plan has shown a new object for the resource
 	Publishes         bool               // the plan has shown that the resource may get a new revision
+	ReplacesOutdated  bool               // the plan has shown that Reclaim itself replaces the publication; see plan.Marks.Publishes
 	CreatesAgain      bool               // the plan has shown that a rollback may create the resource again
 	MayRemake         bool               // the user approved deleting a half-made object and creating it again
 	ShownAsFailed     bool               // the plan showed this very object as failed, and the run has not changed it since

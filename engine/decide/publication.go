@@ -32,7 +32,10 @@ func (s *Subject) outdatedBy() string {
 	if !isRecordedPublication || !s.Wanted || sh.graph == nil {
 		return ""
 	}
-	returnsToOlder := s.run != nil && s.run.ReturnsTo != 0 && s.run.ReturnsTo != s.Record.Gen
+	returnsToOlder := s.returnsToOlder()
+	if returnsToOlder && s.run.ReplacesOutdated { // An alias returns before its function, whose record shows no difference yet.
+		return s.ID
+	}
 	if s.run != nil && !s.run.Publishes && !returnsToOlder {
 		return ""
 	}
@@ -57,6 +60,14 @@ func (s *Subject) outdatedBy() string {
 		return cmp.Or(slices.Concat(s.missedParts(s.Record), elsewhere)...)
 	}
 	return cmp.Or(slices.Concat(s.missedEdits(), elsewhere)...)
+}
+
+// returnsToOlder reports whether a run is still to put a replaced or retained publication in the subject's place.
+func (s *Subject) returnsToOlder() bool {
+	run := s.runState()
+	toReplaced := run.ReturnsTo != 0 && run.ReturnsTo != s.Record.Gen
+	toRetained := run.RetainedToReclaim != nil && !run.RetainedToReclaim.Equal(s.Record.Key)
+	return toReplaced || toRetained
 }
 
 // hasOlderToReturnTo reports whether a replaced generation could take the subject's place, so that nothing is created.

@@ -138,6 +138,12 @@ func (sh *Shared) howToPublish(publication *template.Resource) words.Message {
 // extraStageOfSAM is the stage that SAM gives each deployment besides the one that the user has asked for.
 const extraStageOfSAM = "Stage"
 
+// HasOwnStage reports whether a resource of the template is a deployment that names a stage, and keeps it.
+func (sh *Shared) HasOwnStage(id string) bool {
+	r := sh.graph.Resource(id)
+	return isDeployment(r) && sh.hasOwnStage(r)
+}
+
 // hasOwnStage reports whether a deployment names a stage, and keeps it. The stage leaves the deployment if it deploys
 // automatically, or if a newer deployment of the template names it too.
 func (sh *Shared) hasOwnStage(deployment *template.Resource) bool {

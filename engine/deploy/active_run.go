@@ -46,8 +46,9 @@ type activeRun struct {
 	out            *emitter
 	halt           *halt
 	known          *plan.Known
-	names          *names.Table // from announce on
-	records        *state.Stack // as committed
+	names          *names.Table      // from announce on
+	publishesFor   map[string]string // by ID; see event.Item
+	records        *state.Stack      // as committed
 	atStart        *state.Stack
 	decisions      *decide.Shared     // nil in a run that changes only the store
 	earlierRuns    []record.Execution // see loadEarlierRuns

@@ -87,7 +87,7 @@ func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []pl
 	counts := asPlanned(items)
 	uncertain := s.records.Find((*record.Record).Uncertain)
 	o.Exits = s.exits(counts, uncertain, revisionsLeft(items))
-	o.Summary = summary(counts, s.halt.draining())
+	o.Summary = summary(asPlanned(Listed(items)), s.halt.draining())
 	isBeyondCleanUp := func(exit int) bool {
 		mayBeOfTrial := exit == ExitBlocked && len(s.awaitImport) > 0
 		return exit != ExitError && !mayBeOfTrial

@@ -1,8 +1,11 @@
 package deploy
 
 import (
+	"slices"
+
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
+	"reclaim/engine/support/lists"
 )
 
 // asPlanned counts results in the same way that a plan counts resources. The delete of a replaced generation has its
@@ -26,6 +29,16 @@ func asPlanned(items []ItemResult) map[event.Result]int {
 		}
 	}
 	return counts
+}
+
+// Listed returns the results that get a line, and that a summary counts. A version or a deployment without a row of its own
+// is among them only if it has a problem, or is skipped although nothing else explains that.
+func Listed(items []ItemResult) []ItemResult {
+	isExplained := slices.ContainsFunc(items, func(it ItemResult) bool { return it.Result.NeedsAttention() })
+	return lists.Filter(items, func(it ItemResult) bool {
+		isSkippedAlone := it.Result == event.Skipped && !isExplained
+		return it.PublishesFor == "" || it.Result.NeedsAttention() || isSkippedAlone
+	})
 }
 
 func (r ItemResult) isDeleted() bool { return r.Action == action.Delete && r.Result == event.Done }

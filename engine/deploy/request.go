@@ -182,6 +182,8 @@ type ItemResult struct {
 	Answer   string       `json:"answer,omitempty"` // AWS's own sentence and code, if its refusal is the reason
 	// KeptDrift has the paths of the outside changes that stay, and so differ from the template.
 	KeptDrift []value.Path `json:"keptDrift,omitempty"`
+	// PublishesFor is as in event.Item.
+	PublishesFor string `json:"-"`
 	// Caveats are for Outcome.Caveats. Reason has their text too.
 	Caveats []plan.Caveat `json:"-"`
 	// Sent is set if AWS has executed one of the item's calls.

@@ -46,8 +46,14 @@ func (p *problems) first() []record.Problem {
 // announce emits a run's first event, with the names of its items.
 func (s *activeRun) announce(began event.Began, table *names.Table) {
 	s.names = table
+	s.publishesFor = map[string]string{}
 	for i := range began.Items {
-		began.Items[i].Name = s.names.IfOther(began.Items[i].ID)
+		it := &began.Items[i]
+		it.Name = s.names.IfOther(it.ID)
+		if it.PublishesFor != "" {
+			it.PublishesFor = s.names.Of(it.PublishesFor)
+			s.publishesFor[it.ID] = it.PublishesFor
+		}
 	}
 	s.out.emit(began)
 }
@@ -56,6 +62,7 @@ func (s *activeRun) announce(began event.Began, table *names.Table) {
 // changed the resource or its record.
 func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 	r.Name = s.names.IfOther(r.ID)
+	r.PublishesFor = s.publishesFor[r.ID]
 	if r.Result == event.Failed {
 		r.Reason = s.maskSecrets(r.Reason)
 		r.Answer = s.maskSecrets(r.Answer)
@@ -63,7 +70,7 @@ func (s *activeRun) settle(r ItemResult, acted bool) ItemResult {
 	neverBegan := r.NotChanged || (r.Result == event.Skipped && !acted)
 	isNoProblem := neverBegan || r.RevisionStays || event.LeftOpen(r.Action, r.Result)
 	if !r.Result.Succeeded() && !isNoProblem {
-		s.problems.add(record.Problem{ID: r.ID, Gen: r.Gen, Name: r.Name, Result: string(r.Result),
+		s.problems.add(record.Problem{ID: r.ID, Gen: r.Gen, Name: r.Name, PublishesFor: r.PublishesFor, Result: string(r.Result),
 			Reason: bounded(r.Reason), Answer: bounded(r.Answer), At: s.now().UTC(), SameRevision: r.SameRevision})
 	}
 	s.out.emit(event.Settled{ID: r.ID, Gen: r.Gen, Action: r.Action, Result: r.Result, Physical: r.Physical, Reason: r.Reason, Answer: r.Answer,

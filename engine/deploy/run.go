@@ -277,7 +277,8 @@ func (d *deployment) emitBegan() {
 	for i := range d.part.Items {
 		it := &d.part.Items[i]
 		if it.Action != action.Noop {
-			b.Items = append(b.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Physical: it.Physical, After: it.RunsAfter()})
+			b.Items = append(b.Items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: it.Action, Physical: it.Physical, After: it.RunsAfter(),
+				PublishesFor: it.PublishesFor()})
 		}
 	}
 	d.announce(b, d.req.Plan.Names())
@@ -371,7 +372,17 @@ func (d *deployment) whyNotStart(t *task) ending {
 	if awaited == it.ID && d.req.Plan.Verb == plan.VerbRollback {
 		return ends(event.Skipped, words.RollbackAwaitsOldOne.With())
 	}
-	return ends(event.Skipped, words.RunWaitsFor.With(awaited))
+	return ends(event.Skipped, words.RunWaitsFor.With(d.withOwnRow(awaited, it)))
+}
+
+// withOwnRow returns what an item waits for if it waits for a resource. For a version that has no row, that is the
+// unfinished edit which the version publishes.
+func (d *deployment) withOwnRow(awaited string, it *plan.Item) string {
+	edit := d.remover(record.Ref{ID: awaited}).PublishesFor()
+	if edit == "" || edit == it.ID || d.hasSucceeded(edit) {
+		return awaited
+	}
+	return edit
 }
 
 // ownObstacle ends a task that could not start even if its dependencies had succeeded.

@@ -111,8 +111,12 @@ func (p *Plan) heldBackBy(leftOut []*Item, approved func(*Item) bool) map[*Item]
 	// holds back their waiters.
 	for i := 0; i < len(stopped); i++ {
 		cause := stopped[i]
+		by := cause.ID
+		if cause.PublishesFor() != "" { // No row has its name.
+			by = cmp.Or(held[cause], by)
+		}
 		for _, it := range slices.Concat(ties.waiters[cause], ties.groups[cause.Group]) {
-			hold(it, cause.ID)
+			hold(it, by)
 		}
 		delete(ties.groups, cause.Group)
 		if cause.DelaysDeletes() {

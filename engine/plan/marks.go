@@ -14,6 +14,11 @@ type Marks struct {
 	// Carries is set on a member of a group that only publishes the others: a version or a deployment, and an alias or a
 	// stage that only switches to it. It is also set on the removal of a superseded version or deployment.
 	Carries bool `json:"carries,omitempty"`
+	// HasOwnStage is set on a deployment in a group that names a stage, and so gives callers the group's changes itself.
+	HasOwnStage bool `json:"hasOwnStage,omitempty"`
+	// ShownUnder is set on any other such publication, and on the removal of its predecessor. It has the logical ID of the
+	// group's first edit or, in a retry, of its alias or stage; see Item.PublishesFor.
+	ShownUnder string `json:"shownUnder,omitempty"`
 	// StopsFollowing is set on a publication that has been pinned or ignored since its record was written.
 	StopsFollowing bool `json:"stopsFollowing,omitempty"`
 	// IgnoresUses is set if the item may delete an object that is still in use: --allow-unguarded names it, or the same

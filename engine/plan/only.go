@@ -192,7 +192,7 @@ func (s *onlySelection) unnamed() []string {
 	items := lists.Where(s.plan.Items, func(it *Item) bool {
 		awaitsPublishing := begun[it.Group] && !askedToPublish[it.Group]
 		goesLive := it.Action != action.Noop || awaitsPublishing
-		comesAlong := it.Marks.Carries || it.Marks.HoldsRoutes || it.Marks.ImpliedByYes || (it.Removal && it.Superseded)
+		comesAlong := it.Marks.Carries || it.Marks.HoldsRoutes || it.IsAttachment() || (it.Removal && it.Superseded)
 		return s.selected[it.ID] && !s.expected[it.ID] && goesLive && !comesAlong
 	})
 	return lists.Unique(lists.Map(items, func(it *Item) string { return it.ID }))

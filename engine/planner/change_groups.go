@@ -168,7 +168,7 @@ func (m *maker) mayLackApproval(it *plan.Item) bool {
 // noteGroups explains each group in which a change waits only because it is a member.
 func noteGroups(p *plan.Plan) {
 	members := lists.Where(p.Items, func(it *plan.Item) bool {
-		return it.Group != "" && it.Action != action.Noop && len(it.LooksMoved) == 0
+		return it.Group != "" && it.Action != action.Noop && len(it.LooksMoved) == 0 && it.PublishesFor() == ""
 	})
 	if len(members) == 0 {
 		return

@@ -79,19 +79,26 @@ func (m *maker) notePublishedDrift(publication *plan.Item) {
 	if !createsObject(publication) {
 		return
 	}
-	copies := m.schemaOf(publication.Type).Copies
 	for _, id := range m.decisions.PartsBefore(publication.ID) {
-		source := m.items[id]
-		var paths []value.Path
-		for _, f := range source.Fields {
-			if (f.MayBeKept() || f.Outside) && copies.Includes(f.Path) {
-				paths = append(paths, f.Path)
-			}
-		}
-		if source.KeepsDrift() && len(paths) > 0 {
+		if paths := m.publishedDrift(publication, id); len(paths) > 0 {
 			publication.Also(words.KeptIsPublished.With(id, plan.JoinPaths(paths)))
 		}
 	}
+}
+
+// publishedDrift returns the outside changes of one part that stay, and that a new publication copies.
+func (m *maker) publishedDrift(publication *plan.Item, part string) (paths []value.Path) {
+	source := m.items[part]
+	if !source.KeepsDrift() {
+		return nil
+	}
+	copies := m.schemaOf(publication.Type).Copies
+	for _, f := range source.Fields {
+		if (f.MayBeKept() || f.Outside) && copies.Includes(f.Path) {
+			paths = append(paths, f.Path)
+		}
+	}
+	return paths
 }
 
 // A keptHolder is an item with a kept value.

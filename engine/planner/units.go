@@ -26,13 +26,12 @@ func (m *maker) groupWithUsers(items []plan.Item) {
 		u.tieToRevisions(user)
 		u.tieToUpdates(user)
 	}
-	for _, it := range lists.Where(items, u.isPublication) {
-		if it.Removal {
-			s := m.subjects[it.Ref()]
-			it.Marks.Carries = it.CanRun() && s != nil && s.Superseded()
-		} else {
-			u.tieToParts(it)
-		}
+	publications := lists.Where(items, u.isPublication)
+	for _, it := range lists.Filter(publications, func(it *plan.Item) bool { return !it.Removal }) {
+		u.tieToParts(it)
+	}
+	for _, it := range lists.Filter(publications, func(it *plan.Item) bool { return it.Removal && it.CanRun() }) {
+		u.markOutdated(it)
 	}
 }
 
@@ -141,16 +140,49 @@ func (u units) tieToParts(publication *plan.Item) {
 		return
 	}
 	copies := u.schemaOf(publication.Type).Copies
+	var edits []*plan.Item
 	for _, id := range u.decisions.PartsOf(publication.ID) {
 		part := u.wanted[id]
-		if slices.Contains(unserved, id) || (part.Action != action.Noop && editsCopy(part, copies)) {
+		isEdited := part.Action != action.Noop && (editsCopy(part, copies) || part.Status.Unfinished())
+		if isEdited {
+			edits = append(edits, part)
+		}
+		if isEdited || slices.Contains(unserved, id) {
 			u.tie(publication, part)
 		}
 	}
 	if publication.Marks.DeletesRoutesFirst && u.back == nil { // A rollback's stage does not wait for those deletes.
 		for _, route := range lists.Where(u.items, func(it *plan.Item) bool { return slices.Contains(publication.DeletesFirst, it.Ref()) }) {
+			edits = append(edits, route)
 			u.tie(publication, route)
 		}
 	}
-	publication.Marks.Carries = publication.Group != ""
+	if publication.Group == "" {
+		return
+	}
+	publication.Marks.Carries = true
+	publication.Marks.HasOwnStage = u.decisions.HasOwnStage(publication.ID)
+	rows := slices.Concat(edits, u.switching[publication])
+	hasNews := publication.Marks.HasOwnStage || u.copiesDrift(publication)
+	if len(rows) > 0 && !hasNews {
+		publication.Marks.ShownUnder = rows[0].ID
+	}
+}
+
+// copiesDrift reports whether a new publication gives callers a value that the template does not have.
+func (u units) copiesDrift(publication *plan.Item) bool {
+	copiesOfPart := func(id string) bool { return len(u.publishedDrift(publication, id)) > 0 }
+	return createsObject(publication) && slices.ContainsFunc(u.decisions.PartsBefore(publication.ID), copiesOfPart)
+}
+
+// markOutdated marks the removal of a publication that another one supersedes.
+func (u units) markOutdated(old *plan.Item) {
+	s := u.subjects[old.Ref()]
+	if s == nil {
+		return
+	}
+	if successor := u.wanted[s.SupersededBy()]; successor != nil {
+		old.Marks.Carries = true
+		old.Marks.ShownUnder = successor.Marks.ShownUnder
+	}
 }

@@ -2,6 +2,7 @@ package release
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -29,6 +30,9 @@ type Running struct {
 	Own *record.Execution
 	// Since is the run that has put Deploy into service: Deploy itself, or a rollback.
 	Since *record.Execution
+
+	// Hotfixes are the commits that deploys with --only have put into service since.
+	Hotfixes []string
 
 	IsMixed bool // the stack has only a part of Deploy, or also a part of a later run
 	LeftOut bool // the last deploy or rollback has left something out, so a plan of its files would have changes
@@ -164,6 +168,7 @@ func runningIn(runs []record.Execution, sightings []sighting) Running {
 		r.Deploy = r.Own
 		r.IsMixed = true
 	}
+	r.Hotfixes = hotfixCommits(runs, at)
 	hasLeftWork := last.Outcome() != record.RunClean || len(last.Unapplied) > 0
 	r.LeftOut = r.IsMixed || (hasLeftWork && !isCleanedUp(last, runs))
 	tried := newestMatch(runs[at:], isDeployOfRelease) // It was refused if the hold left nothing to send.
@@ -175,6 +180,15 @@ func runningIn(runs []record.Execution, sightings []sighting) Running {
 	// A rollback returns to all that the stack was found to match before the release.
 	r.Deploy = cmp.Or(lastBeforeNextRun(sightings, r.Own, runs), r.Deploy)
 	return r
+}
+
+// hotfixCommits returns the commits of the deploys with --only that are in service on top of runs[whole].
+func hotfixCommits(runs []record.Execution, whole int) []string {
+	later := lists.Filter(deploysInEffect(runs), func(run *record.Execution) bool { return indexOf(runs, run.ID) > whole })
+	hotfixes := lists.Filter(slices.AppendSeq(later, maps.Values(keptBy(runs, &runs[whole]))), func(run *record.Execution) bool {
+		return run.IsSuccessfulDeploy() && len(run.Only) > 0 && run.Basis.Git.Commit != ""
+	})
+	return lists.Map(hotfixes, func(run *record.Execution) string { return run.Basis.Git.Commit })
 }
 
 // isCleanedUp reports whether a run has left only deletes, and later clean-ups have made all of them.

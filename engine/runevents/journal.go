@@ -142,7 +142,7 @@ func itemsOfPlan(p *plan.Plan, only []string) (items []event.Item) {
 		it := &p.Items[i]
 		if it.Action != action.Noop && (len(only) == 0 || selected[it.ID]) {
 			items = append(items, event.Item{ID: it.ID, Gen: it.Gen, Type: it.Type, Action: ownAction(it), Physical: it.Physical,
-				Name: table.IfOther(it.ID), After: it.RunsAfter()})
+				Name: table.IfOther(it.ID), After: it.RunsAfter(), PublishesFor: table.Of(it.PublishesFor())})
 		}
 	}
 	return items

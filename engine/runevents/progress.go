@@ -32,7 +32,7 @@ type Activity struct {
 
 // Progress sums up the timeline.
 func (l *Timeline) Progress() *Progress {
-	p := &Progress{Total: len(l.Began.Items), Settled: map[event.Result]int{}, UnderWay: []Activity{},
+	p := &Progress{Settled: map[event.Result]int{}, UnderWay: []Activity{},
 		Waits: l.Began.Waits, Events: l.events, At: l.Latest, Ended: l.Ended != nil}
 	if l.Stopping != nil {
 		p.Draining = l.Stopping.Why
@@ -40,11 +40,15 @@ func (l *Timeline) Progress() *Progress {
 	for _, t := range l.Tasks {
 		if t.Busy() {
 			p.UnderWay = append(p.UnderWay, Activity{ID: t.ID, Gen: t.Gen, Name: t.Name, Phase: t.Phase.Phase, Since: t.PhaseSince, Until: t.Phase.Until})
-		} else if t.Result != "" {
+		}
+		if !t.IsListed() {
+			continue
+		}
+		p.Total++
+		if t.Result != "" {
 			p.Settled[t.Result]++
 		}
 	}
-	p.Total = max(p.Total, len(l.Tasks)) // the deletes of replaced versions are not announced
 	slices.SortStableFunc(p.UnderWay, func(a, b Activity) int { return cmp.Compare(a.ID, b.ID) })
 	return p
 }

@@ -73,6 +73,9 @@ func (l *Timeline) WaitsUntil() (end time.Time) {
 // Label is what people call the resource.
 func (t *Task) Label() string { return cmp.Or(t.Name, t.ID) }
 
+// IsListed reports whether the task gets a line, and is counted.
+func (t *Task) IsListed() bool { return t.PublishesFor == "" || t.Result.NeedsAttention() }
+
 // Busy reports whether the task has begun and not ended.
 func (t *Task) Busy() bool { return t.Result == "" && !t.Started.IsZero() }
 
@@ -165,6 +168,7 @@ func (l *Timeline) task(id string, gen int) *Task {
 	t := &Task{Item: event.Item{ID: id, Gen: gen, Name: l.names[id]}, Stack: l.Began.Stack}
 	if successor := tasks[record.Ref{ID: id, Gen: gen + 1}]; successor != nil {
 		t.Type = successor.Type
+		t.PublishesFor = successor.PublishesFor
 	}
 	if id == event.WatchID {
 		t.Action = action.Watch

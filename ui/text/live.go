@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/redact"
 	"reclaim/engine/runevents"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/clean"
 	"reclaim/ui/text/describe"
@@ -193,8 +194,9 @@ func (r *liveRun) Emit(e event.Envelope) {
 			r.entry(plain, "checked", words.Join(": ", name(ev.ID), describe.Verdict(ev.Verdict), decision))
 		}
 	case event.Settled:
-		if r.lists(ev.Result) {
-			r.settled(ev)
+		t := r.timeline.Settle(ev)
+		if t.IsListed() && r.lists(ev.Result) {
+			r.settled(ev, t)
 		}
 	case event.Warning:
 		r.entry(warn, "warning", words.Join(": ", name(ev.ID), ev.Text))
@@ -228,10 +230,14 @@ func (r *liveRun) waits(wait event.Phase, now time.Time) {
 
 // settled writes the line of a resource's result. On a terminal it omits the reason for the first failure, because the
 // outcome prints that reason as the cause.
-func (r *liveRun) settled(ev event.Settled) {
+func (r *liveRun) settled(ev event.Settled, t *runevents.Task) {
 	pg := r.live.page
 	word := describe.Result(ev.Result).Row
 	reason := pg.reason(ev.Result, ev.Reason)
+	if t.PublishesFor != "" && ev.Result == event.Failed {
+		r.failedPublishing(t, reason)
+		return
+	}
 	if !pg.Brief {
 		what := words.Join(": ", words.Join("  ", r.name(ev.ID), ev.Physical), reason)
 		r.entry(resultTone(ev.Result), word, tried(ev.Action, ev.Moved, ev.Result)+what)
@@ -240,7 +246,6 @@ func (r *liveRun) settled(ev event.Settled) {
 	if ev.Result == event.Failed && r.printed[word] == 0 {
 		reason = ""
 	}
-	t := r.timeline.Settle(ev)
 	story := describe.Story{}
 	says := words.Join(": ", word, reason)
 	if ev.Result == event.Done {
@@ -250,6 +255,17 @@ func (r *liveRun) settled(ev event.Settled) {
 		says += "  deleted"
 	}
 	r.limited(resultTone(ev.Result), word, fit(story.StageOf(t).Mark(), 3), r.name(ev.ID)+"  "+says)
+}
+
+// failedPublishing is settled for a version or a deployment that has no row in the plan.
+func (r *liveRun) failedPublishing(t *runevents.Task, reason string) {
+	word := describe.Result(event.Failed).Row
+	what := words.Join(":", r.label, describe.PublishingFailed(t.PublishesFor))
+	if r.live.page.Brief {
+		r.limited(bad, word, fit(describe.StageFailed.Mark(), 3), what)
+	} else {
+		r.entry(bad, word, words.Join(": ", what, reason))
+	}
 }
 
 // lists reports whether a result gets a line. A large run only counts what is no problem, and the outcome sums up what was skipped.
@@ -320,7 +336,7 @@ func sizeOfRun(run event.Began) string {
 	case record.VerbLetGo, record.VerbExport, record.VerbCancel:
 		return "the whole stack"
 	}
-	return words.Count(len(run.Items), "resource")
+	return words.Count(len(lists.Filter(run.Items, func(it event.Item) bool { return it.PublishesFor == "" })), "resource")
 }
 
 // ShowApp says that the runs are those of several stacks, so that a run without resources gets no line. Call it before

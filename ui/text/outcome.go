@@ -77,10 +77,14 @@ func (pg Page) Advice(advice command.Advice) string {
 // outcome ends with what the reader looks for: the cause of a failure, or else the outputs.
 func (w *page) outcome(o *deploy.Outcome) {
 	byResult := map[event.Result][]deploy.ItemResult{}
-	for _, it := range o.Items {
+	listed := o.Items
+	if !w.All {
+		listed = deploy.Listed(listed)
+	}
+	for _, it := range listed {
 		byResult[it.Result] = append(byResult[it.Result], it)
 	}
-	small := len(o.Items)-len(byResult[event.Unchanged]) <= screenful
+	small := len(listed)-len(byResult[event.Unchanged]) <= screenful
 	for _, r := range describe.ResultOrder {
 		items := byResult[r]
 		switch {
@@ -135,7 +139,7 @@ func (pg Page) wholeCause(o *deploy.Outcome) string {
 			reason = it.Reason
 		}
 	}
-	return words.Join(":", pg.Stack, cmp.Or(o.Cause.Name, o.Cause.ID)) + ": " + reason
+	return words.Join(":", pg.Stack, describe.Culprit(o.Cause)) + ": " + reason
 }
 
 // datedCause marks a cause that a rollback may have outdated, such as one that says where the traffic is.

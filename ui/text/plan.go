@@ -266,8 +266,8 @@ func (w *page) actionCounts(r *describe.Review, hint string) {
 func countActions(r *describe.Review, format func(a action.Kind, count string) string) (out []string) {
 	n := map[action.Kind]int{}
 	for _, s := range r.Stacks {
-		for a, count := range s.Plan.Counts() {
-			n[a] += count
+		for _, it := range lists.Where(s.Plan.Items, s.IsCounted) {
+			n[it.Action]++
 		}
 	}
 	n[action.Noop] = r.Size.Unchanged

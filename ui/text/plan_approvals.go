@@ -2,6 +2,7 @@ package text
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"reclaim/engine/app/runner"
@@ -92,11 +93,15 @@ func (r review) consent() string {
 }
 
 // countWaiting is how many changes wait for a blocked one, whatever is approved.
-func (r review) countWaiting() int {
+func (r review) countWaiting() (n int) {
 	if r.Size.Blocked == 0 || r.IsForecast() {
 		return 0
 	}
-	return r.sum(func(p *plan.Plan) int { return len(p.Approve((*plan.Item).CanRun).Waits) })
+	for _, s := range r.Stacks {
+		waiting := slices.Collect(maps.Keys(s.Plan.Approve((*plan.Item).CanRun).Waits))
+		n += len(lists.Filter(waiting, s.IsCounted))
+	}
+	return n
 }
 
 // fates counts the changes of a plan of which some are blocked: "3 can run, 2 wait, 1 blocked".
@@ -145,8 +150,9 @@ func (r review) sends() string {
 	}
 	var ready, allowed int
 	for _, s := range r.startedByYes() {
-		ready += len(r.withYes[s].Ready)
-		allowed += countBeyondYes(lists.Filter(r.withYes[s].Ready, func(it *plan.Item) bool { return r.coveredByYes(s, it) }))
+		sent := lists.Filter(r.withYes[s].Ready, s.IsCounted)
+		ready += len(sent)
+		allowed += countBeyondYes(lists.Filter(sent, func(it *plan.Item) bool { return r.coveredByYes(s, it) }))
 	}
 	switch {
 	case allowed > 0:

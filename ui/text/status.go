@@ -151,8 +151,8 @@ func addCondition(f labelledLines, c *stackinfo.Condition) {
 	if c == nil {
 		return
 	}
-	if len(c.Down) == 0 && !c.LacksPlans {
-		f.add("now", describe.NothingDown)
+	if len(c.Split) > 0 {
+		f.column = len(describe.MayBeDown + "  ")
 	}
 	writer := describe.ConditionWriter{Width: f.w.width() - f.indent - f.column}
 	for _, l := range writer.Lines(c) {

@@ -278,7 +278,11 @@ func (s *planScreen) omissions() (out []omission) {
 	for _, row := range s.whole.Edits() {
 		unsent := slices.DeleteFunc(row.All(), s.isSent)
 		if len(unsent) == len(row.All()) {
-			out = append(out, omission{s.whole.Qualified(row.Stack, row.Label), s.awaitedBy(row)})
+			name := s.whole.Qualified(row.Stack, row.Label)
+			if isHeld(row) {
+				name += " (held)"
+			}
+			out = append(out, omission{name, s.awaitedBy(row)})
 			continue
 		}
 		for _, e := range unsent {

@@ -33,9 +33,6 @@ func sayNow(out *widget.Text, role theme.Role, label, text string) {
 func (s *recoveryScreen) banner() widget.Detail {
 	d := widget.Detail{Title: "Now"}
 	if c := s.condition(); c != nil {
-		if len(c.Down) == 0 && !c.LacksPlans {
-			d.Title += ": " + describe.NothingDown
-		}
 		writer := describe.ConditionWriter{Width: s.canvas.BannerWidth() - nowColumn}
 		if s.release.hasSeveralStacks() {
 			writer.PathOf = s.release.pathOf

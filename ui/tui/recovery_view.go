@@ -16,7 +16,7 @@ import (
 // This file draws the recovery screen. Uncertain creates come first, if there are any, and then the release's other
 // changes, grouped by their result (interrupted_rows.go):
 //
-//	─ Now: nothing was taken down ─                                    banner (recovery_now.go)
+//	─ Now ─                                                            banner (recovery_now.go)
 //	 CAUSE  data:Events: … not authorized to perform: sns:CreateTopic …
 //	─ 2 resources live, 1 failed ─                                     summary
 //	 FAILED                                                            rows

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/app/stackinfo"
+	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -75,6 +76,7 @@ type standing struct {
 
 	gap      stackinfo.Gap
 	knowsGap bool
+	hotfixes []project.LogEntry // the checkout's commits that --only has deployed; gap omits them
 }
 
 func (s *stacksScreen) standingOf(stacks ...*stack) (all standing) {
@@ -96,7 +98,21 @@ func (s *stacksScreen) standingOf(stacks ...*stack) (all standing) {
 		all.leftOut = all.leftOut || (st.Running.LeftOut && !isSettled)
 		all.isHeld = all.isHeld || (st.Running.IsHeld && !isSettled)
 	}
+	all.takeOutHotfixes(deployed)
 	return all
+}
+
+// takeOutHotfixes moves the commits that are live as a hotfix out of the gap.
+func (all *standing) takeOutHotfixes(stacks []*stack) {
+	isHotfix := func(commit project.LogEntry) bool {
+		return slices.ContainsFunc(stacks, func(st *stack) bool { return slices.Contains(st.Running.Hotfixes, commit.ID) })
+	}
+	if !all.knowsGap {
+		return
+	}
+	all.hotfixes = lists.Filter(all.gap.Newest, isHotfix)
+	all.gap.Newest = slices.DeleteFunc(slices.Clone(all.gap.Newest), isHotfix)
+	all.gap.Lacks -= len(all.hotfixes)
 }
 
 func (all standing) git() record.Git {
@@ -125,6 +141,8 @@ func (all standing) lacks() string {
 		return "0"
 	case all.isHeld:
 		return "held"
+	case gap.IsZero() && len(all.hotfixes) > 0:
+		return "hotfix"
 	case gap.IsZero():
 		return "part"
 	}
@@ -179,6 +197,9 @@ func (all standing) text() (out widget.Text) {
 	}
 	if gap.HasEdits {
 		out.Say(theme.Plain, "* Your files and the deployed ones differ in edits that are in no commit.")
+	}
+	for _, commit := range all.hotfixes {
+		out = append(out, commitLine("hotfix", record.Git{Commit: commit.ID, Subject: commit.Subject, Author: commit.Author}))
 	}
 	for _, commit := range gap.Newest {
 		out = append(out, commitLine("↑", record.Git{Commit: commit.ID, Subject: commit.Subject, Author: commit.Author}))

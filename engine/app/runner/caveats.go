@@ -21,7 +21,9 @@ func inputCaveats(c *prepare.Change, part *plan.Plan, only []string) []plan.Cave
 		return caveats
 	}
 	selected := part.Finder()
-	isLeftOut := func(it *plan.Item) bool { return it.Action != action.Noop && selected(it.ID, 0) == nil }
+	isLeftOut := func(it *plan.Item) bool {
+		return it.Action != action.Noop && it.PublishesFor() == "" && selected(it.ID, 0) == nil
+	}
 	ids := lists.Map(lists.Where(c.Plan.Items, isLeftOut), func(it *plan.Item) string { return it.ID })
 	leftOut := c.Plan.Names().OfEach(lists.Unique(ids))
 	if len(c.Plan.Basis.Lifts) > 0 { // Only a deploy of the whole stack removes a guard.

@@ -18,13 +18,15 @@ import (
 // The answer compares the records with the plans since the stack was last live. It does not replay steps, because a later
 // rollback may have undone a finished step. It does not read AWS, so it misses a resource that somebody deleted by hand.
 //
-// Start at conditionOf. condition_edits.go sorts the edited resources, and condition_down.go finds the missing ones.
+// Start at conditionOf. condition_edits.go sorts the edited resources, condition_down.go finds the missing ones, and
+// condition_split.go those that have changed without the rest of their group.
 
 // A Condition says what is down and what is mixed in a stack or a release.
 type Condition struct {
 	// Verb is the verb of the latest run. After a rollback, Old means "back". After a destroy, it means "not deleted".
 	Verb       string    `json:"verb"`
 	Down       []Outage  `json:"down,omitempty"`
+	Split      []Split   `json:"split,omitempty"`  // may be down
 	New        []Subject `json:"new,omitempty"`    // have the release's values
 	Partly     []Subject `json:"partly,omitempty"` // have an unfinished write, or that of an earlier attempt
 	Old        []Subject `json:"old,omitempty"`    // have the values from before the release
@@ -80,6 +82,7 @@ func (c *Condition) add(other *Condition) {
 		return
 	}
 	c.Down = append(c.Down, other.Down...)
+	c.Split = append(c.Split, other.Split...)
 	c.New = append(c.New, other.New...)
 	c.Partly = append(c.Partly, other.Partly...)
 	c.Old = append(c.Old, other.Old...)
@@ -180,18 +183,21 @@ func (si *Reader) conditionOfRelease(v record.View, in *Interruption) (*Conditio
 	return all, nil
 }
 
-// addCondition sets s.Condition. A run that was only blocked is no interruption, so it gets one only if something is down.
+// addCondition sets s.Condition. A run that was only blocked is no interruption, so it gets one only if something is or may
+// be down.
 func (si *Reader) addCondition(v record.View, s *Status, runs []record.Execution) (err error) {
 	if s.Interrupted != nil {
 		hasRun := s.hasEarlierAttempt || IsSameCommand(latestChange(runs), s.Interrupted)
 		s.Condition, err = si.conditionOf(v, stackInRelease{id: s.ID, runs: runs, verb: s.Interrupted.Verb, hasRun: hasRun, waits: s.NotReached})
 		return err
 	}
-	if !s.StoppedShort || s.Lock != nil {
+	leftSomeBehind := slices.ContainsFunc(changesSinceLive(runs), func(run *record.Execution) bool { return len(run.Unfollowed) > 0 })
+	mayBeDown := s.StoppedShort || leftSomeBehind
+	if !mayBeDown || s.Lock != nil {
 		return nil
 	}
 	c, err := si.conditionOf(v, stackInRelease{id: s.ID, runs: runs})
-	if c != nil && c.Verb != record.VerbDestroy && len(c.Down) > 0 {
+	if c != nil && c.Verb != record.VerbDestroy && len(c.Down)+len(c.Split) > 0 {
 		s.Condition = c
 	}
 	return err

@@ -26,10 +26,7 @@ func isInService(r *record.Record) bool {
 // outages returns the resources that are still wanted, and that a run has deleted to make room.
 func (c *comparison) outages() (down []Outage) {
 	isWanted := c.wantedIDs()
-	edits := map[string]*edit{}
-	for _, e := range editsIn(c.runs) {
-		edits[e.first.ID] = e
-	}
+	edits := editsByID(c.runs)
 	types := map[string]string{}
 	var atRisk []string
 	for _, run := range c.runs {

@@ -84,9 +84,11 @@ func (c *comparison) condition() *Condition {
 		c.sortDeletes(found)
 	case record.VerbRollback:
 		found.Down = c.outages()
+		found.Split = c.splits()
 		c.sortRollback(found)
 	default:
 		found.Down = c.outages()
+		found.Split = c.splits()
 		c.sortDeploy(found)
 	}
 	return found
@@ -115,20 +117,24 @@ type edit struct {
 	first, last       *plan.Item
 	writes, sinceLast release.Writes // since the plan of first, and since that of last
 	isInNewestPlan    bool
+	isRolledBack      bool // first is of a deploy, and last of a rollback
 }
 
 // editsIn returns the edits of some runs. Those that the template makes come before those that they cause.
 func editsIn(runs []plannedRun) (edits []*edit) {
 	byID := map[string]*edit{}
+	isDeployed := map[string]bool{}
 	for turn, run := range runs {
 		for _, it := range lists.Where(run.Items, isWrite) {
 			e := byID[it.ID]
 			if e == nil {
 				e = &edit{first: it, writes: run.writesSince}
 				byID[it.ID] = e
+				isDeployed[it.ID] = run.Verb == plan.VerbDeploy
 				edits = append(edits, e)
 			}
 			e.last = it
+			e.isRolledBack = isDeployed[it.ID] && run.Verb == plan.VerbRollback
 			e.sinceLast = run.writesSince
 			e.isInNewestPlan = turn == len(runs)-1
 		}

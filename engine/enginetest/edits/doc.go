@@ -101,6 +101,13 @@
 // A fifth search kills a release at each occasion. Every resource that the status calls new, old, not created or down must
 // be so in the cloud. The template is then removed, and "deploy --finish" must leave what a fresh deploy would.
 //
+// # Stories of groups
+//
+// A sixth search edits a function behind an alias, the routes of a REST API in a nested stack, a topic with two users,
+// and the task definition of two services. Its deploys have random ticks, --only or a missing approval. They and a final
+// rollback are killed or denied a call, and mostly repeated. Each group is then untouched or finished in the cloud, or else
+// the exit code is not 0 and the status says that it may be down. A refused --only sends nothing.
+//
 // # Checks
 //
 //   - The plan is blocked, or deletes before it creates, only if a new object needs a unique value that an old object

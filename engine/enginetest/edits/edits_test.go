@@ -28,6 +28,8 @@ var (
 	finishes    = flag.Int("finishes", 4, "how many random releases are killed at each occasion, and finished")
 	apiStories  = flag.Int("api-stories", 8, "how many random stories of a REST API's stages are played")
 	firstAPI    = flag.Int("first-api-story", 1, "the seed of the first of those stories")
+	unitStories = flag.Int("unit-stories", 8, "how many random stories of groups that must not be split are played")
+	firstUnit   = flag.Int("first-unit-story", 1, "the seed of the first of those stories")
 	publishing  = flag.Int("publishing", 4, "one in this many of the random stories is about what an alias or stage serves; 0 is none")
 )
 

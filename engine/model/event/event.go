@@ -56,6 +56,8 @@ type Item struct {
 	Physical string      `json:"physical,omitempty"`
 	Name     string      `json:"name,omitempty"`  // as a person wrote it, if that is not the ID
 	After    []string    `json:"after,omitempty"` // the IDs that it waits for
+	// PublishesFor is the name of the change that the item only publishes. Such an item gets a line only if it goes wrong.
+	PublishesFor string `json:"publishesFor,omitempty"`
 }
 
 // WatchID is the ID under which a deploy reports the watch of its alarms. No logical ID has a hyphen.
@@ -178,3 +180,6 @@ func Cause(problems []record.Problem) *record.Problem {
 	}
 	return &problems[0]
 }
+
+// NeedsAttention reports whether a result is a problem of the item itself. A skipped item only follows another's problem.
+func (r Result) NeedsAttention() bool { return r != "" && r != Skipped && !r.Succeeded() }

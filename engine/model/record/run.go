@@ -167,6 +167,8 @@ type Problem struct {
 	Reason string    `json:"reason"`
 	Answer string    `json:"answer,omitempty"` // AWS's error message and code, if AWS refused the request
 	At     time.Time `json:"at"`
+	// PublishesFor is as in event.Item.
+	PublishesFor string `json:"publishesFor,omitempty"`
 	// SameRevision is set if a create was refused because an earlier revision has the same content.
 	SameRevision bool `json:"sameRevision,omitempty"`
 }

@@ -19,9 +19,6 @@ import (
 //	DOWN   Partner (role) deleted, not created again; used by Hook
 //	MIXED  new: Intake, Worker +5   partly: Report   old: WorkerSource
 
-// NothingDown is true of a stackinfo.Condition without outages. It does not say that the app is healthy.
-const NothingDown = "nothing was taken down"
-
 // A ConditionLine is a labelled line of a condition. The label is "" if the line continues the one before it.
 type ConditionLine struct {
 	Label, Text string
@@ -58,6 +55,7 @@ func (w ConditionWriter) Lines(c *stackinfo.Condition) []ConditionLine {
 	if len(lines) > 0 {
 		lines[0].Label = "DOWN"
 	}
+	lines = append(lines, w.splits(c.Split)...)
 	if rest.Text != "" {
 		lines = append(lines, rest)
 	}
@@ -118,8 +116,6 @@ func (w ConditionWriter) mixed(c *stackinfo.Condition) ConditionLine {
 	isKnown := len(c.Down) == 0 && !c.LacksPlans // Otherwise a sentence about all resources could be untrue.
 	isRollback := c.Verb == record.VerbRollback
 	switch {
-	case isKnown && isRollback && hasOld && !hasNew:
-		return ConditionLine{Label: "BACK", Text: "every change is rolled back"}
 	case isKnown && !isRollback && !hasNew:
 		return ConditionLine{Label: "OLD", Text: "no existing resource has changed"}
 	case isKnown && !isRollback && !hasOld:

@@ -16,8 +16,8 @@ import (
 // This file finds followers: resources that change only because another resource does. They get no row of their own.
 //
 // For example, the user adds the route GET /refunds to a REST API. The CDK then creates a new API deployment, points
-// the stage to it, and deletes the old deployment. Those three changes become followers of the route's row. A follower
-// that could lose data keeps its own row; see mayBeFolded. Start at foldFollowers.
+// the stage to it, and deletes the old deployment. The stage becomes a follower of the route's row, and the two deployments
+// disappear under it. A follower that could lose data keeps its own row; see mayBeFolded. Start at foldFollowers.
 //
 // A revision is a resource that is replaced with every edit of what it is made of, as that deployment is.
 
@@ -40,7 +40,11 @@ func foldFollowers(entries []*Entry, tags map[string]bool, taken map[*Entry]bool
 			rest = append(rest, e)
 			continue
 		}
-		cause.Followers = append(cause.Followers, e)
+		if e.Stack.disappears(e.Item()) {
+			cause.publishing = append(cause.publishing, e)
+		} else {
+			cause.Followers = append(cause.Followers, e)
+		}
 		e.Causes = nil
 		if it := e.Item(); it.Removal && it.Superseded && e.Change == it.Physical {
 			e.Change = "superseded"
@@ -60,8 +64,12 @@ func (f following) shownUnder(e *Entry) *Entry {
 		return known
 	}
 	f.under[e] = e
+	if it := e.Item(); e.Stack.disappears(it) {
+		f.under[e] = f.shownUnder(e.Stack.Entry(e.Stack.cause(it.PublishesFor())))
+		return f.under[e]
+	}
 	causes := lists.Map(e.Stack.causesAcross(e.Item()), f.shownUnder)
-	for _, id := range f.causesOf(e) {
+	for _, id := range e.Stack.withOwnRows(f.causesOf(e), e.Item()) {
 		if cause := e.Stack.cause(id); cause != nil && changes(cause) {
 			causes = append(causes, f.shownUnder(e.Stack.Entry(cause)))
 		}
@@ -72,6 +80,29 @@ func (f following) shownUnder(e *Entry) *Entry {
 	}
 	return f.under[e]
 }
+
+// disappears reports whether an item is a version or a deployment that only publishes another change of the review.
+func (s *Stack) disappears(it *plan.Item) bool {
+	if it == nil || it.PublishesFor() == "" {
+		return false
+	}
+	published := s.cause(it.PublishesFor())
+	return published != nil && changes(published)
+}
+
+// withOwnRows returns the causes of an item, with the published change in place of each one that disappears.
+func (s *Stack) withOwnRows(causes []string, of *plan.Item) []string {
+	shown := lists.Map(causes, func(id string) string {
+		if cause := s.cause(id); s.disappears(cause) {
+			return cause.PublishesFor()
+		}
+		return id
+	})
+	return lists.Without(lists.Unique(shown), of.ID)
+}
+
+// IsCounted reports whether an item of the stack is a change that the review's counts include.
+func (s *Stack) IsCounted(it *plan.Item) bool { return changes(it) && !s.disappears(it) }
 
 func (f following) rank(e *Entry) Class {
 	if e.onlyRetags(f.tags) {

@@ -58,12 +58,13 @@ type Entry struct {
 	// Renames are the new names that the row's construct may have got. Only a row that asks about a rename has any.
 	Renames []Rename
 
-	changes   []Change
-	edits     rowEdits  // the part of Change that lists edits; a fold has those of the resource that speaks for it
-	code      *codeNews // see nameCode; may be nil
-	tags      string    // see tagEdit
-	omitsTags bool      // see mentionTagsOnce
-	reach     exposure.Reach
+	publishing []*Entry // the versions and deployments that disappear under this row; see plan.Item.PublishesFor
+	changes    []Change
+	edits      rowEdits  // the part of Change that lists edits; a fold has those of the resource that speaks for it
+	code       *codeNews // see nameCode; may be nil
+	tags       string    // see tagEdit
+	omitsTags  bool      // see mentionTagsOnce
+	reach      exposure.Reach
 }
 
 // Entry returns the entry of one of the stack's items.
@@ -83,7 +84,7 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 		Name:       s.Names.Of(it.ID),
 		Noun:       Noun(it.Type),
 		Change:     row(it, edits, s.Names),
-		Causes:     lists.Map(it.CausedBy, s.Names.Of),
+		Causes:     lists.Map(s.withOwnRows(it.CausedBy, it), s.Names.Of),
 		Unverified: len(unverified),
 		SameCode:   len(lists.Filter(unverified, Change.IsUneditedCode)),
 		Unreadable: len(BlockedFields(it.Fields)),
@@ -155,8 +156,11 @@ func (e *Entry) appendResources(out []*Entry) []*Entry {
 // HasParts reports whether the entry is a fold of different changes, each of which has a diff of its own.
 func (e *Entry) HasParts() bool { return e.Kind == OneConstruct || e.Kind == OneEdit }
 
-// All returns every resource that the row stands for: its own, and then its followers.
-func (e *Entry) All() []*Entry { return append(e.Resources(), e.Followers...) }
+// All returns every resource that the row stands for: its own, its followers, and then what publishes them.
+func (e *Entry) All() []*Entry { return append(e.counted(), e.publishing...) }
+
+// counted is All without the versions and deployments that have disappeared.
+func (e *Entry) counted() []*Entry { return append(e.Resources(), e.Followers...) }
 
 // Stacks returns the stacks in which the row has resources.
 func (e *Entry) Stacks() []*Stack {

@@ -46,7 +46,9 @@ func newFold(kind EntryKind, key string, parts []*Entry) *Entry {
 		fold.Unreadable += e.Unreadable
 		fold.reach = max(fold.reach, e.reach)
 		fold.Followers = append(fold.Followers, e.Followers...)
+		fold.publishing = append(fold.publishing, e.publishing...)
 		e.Followers = nil
+		e.publishing = nil
 	}
 	return fold
 }

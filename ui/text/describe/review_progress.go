@@ -14,11 +14,11 @@ import (
 func (r *Review) Units() (units [][]*Entry, noun string) {
 	// A forecast also has rows for drift that stays.
 	isChange := func(row *Entry) bool { return slices.ContainsFunc(row.Items, changes) }
-	rows := lists.Map(lists.Filter(r.Edits(), isChange), (*Entry).All)
+	rows := lists.Filter(r.Edits(), isChange)
 	if r.Size.Edits > 0 {
-		return rows, "edit"
+		return lists.Map(rows, (*Entry).All), "edit"
 	}
-	return slices.Collect(slices.Chunk(slices.Concat(rows...), 1)), "resource"
+	return slices.Collect(slices.Chunk(slices.Concat(lists.Map(rows, (*Entry).counted)...), 1)), "resource"
 }
 
 // CountUnits says "4 edits", or without edits "78 new resources" or "3 resources".

@@ -20,7 +20,7 @@ import (
 // Size is the count that a printed plan, its confirmation prompt and the result of its run all show.
 type Size struct {
 	Edits     int // see byEdit; 0 where nothing was edited: in a first deploy, a destroy or a rollback
-	Resources int // that change or are blocked
+	Resources int // that change or are blocked; see Stack.IsCounted
 	Blocked   int
 	Unchanged int
 	// NotCompared would be unchanged, but some of their settings could not be read.
@@ -33,7 +33,7 @@ func (r *Review) sizeOf(edits []*Entry) (size Size) {
 	creates := 0
 	for _, s := range r.Stacks {
 		counts := s.Plan.Counts()
-		size.Resources += len(s.Plan.Items) - counts[action.Noop]
+		size.Resources += len(lists.Where(s.Plan.Items, s.IsCounted))
 		size.Blocked += counts[action.Blocked]
 		notCompared := len(lists.Where(s.Plan.Items, isNotCompared))
 		size.NotCompared += notCompared
@@ -62,7 +62,7 @@ func byEdit(rows []*Entry) [][]*Entry {
 		}
 		return row
 	}
-	return lists.Map(lists.GroupBy(rows, editOf), func(same []*Entry) []*Entry { return slices.Concat(lists.Map(same, (*Entry).All)...) })
+	return lists.Map(lists.GroupBy(rows, editOf), func(same []*Entry) []*Entry { return slices.Concat(lists.Map(same, (*Entry).counted)...) })
 }
 
 // firstCause returns a resource that causes a row's change, or nil if the row is an edit of its own.

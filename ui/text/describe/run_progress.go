@@ -152,7 +152,7 @@ func (s *Story) Progress() (done, all int) {
 	}
 	isCleanUp := func(t *runevents.Task) bool { return replaced[t.ID] && !planned[t.Ref()] }
 	unfinished := map[string]bool{}
-	for _, t := range slices.Concat(s.stages[:StageDone]...) {
+	for _, t := range lists.Filter(slices.Concat(s.stages[:StageDone]...), (*runevents.Task).IsListed) {
 		if isCleanUp(t) {
 			unfinished[t.ID] = true
 		} else {
@@ -160,7 +160,7 @@ func (s *Story) Progress() (done, all int) {
 		}
 	}
 	for _, t := range s.In(StageDone) {
-		if isCleanUp(t) {
+		if isCleanUp(t) || !t.IsListed() {
 			continue
 		}
 		all++
@@ -195,7 +195,7 @@ func (s *Story) Reason(t *runevents.Task) string {
 
 // Failure names a resource with AWS's own sentence, or else with the reason.
 func Failure(t *runevents.Task) string {
-	return Cause(&record.Problem{ID: t.ID, Name: t.Name, Result: string(t.Result), Reason: t.Reason, Answer: t.Answer})
+	return Cause(&record.Problem{ID: t.ID, Name: t.Name, PublishesFor: t.PublishesFor, Result: string(t.Result), Reason: t.Reason, Answer: t.Answer})
 }
 
 // Cause is Failure for a run's summary. It is "" for nil.
@@ -203,8 +203,19 @@ func Cause(p *record.Problem) string {
 	if p == nil {
 		return ""
 	}
-	return cmp.Or(p.Name, p.ID) + ": " + cmp.Or(p.Answer, p.Reason, Result(event.Result(p.Result)).Full)
+	return Culprit(p) + ": " + cmp.Or(p.Answer, p.Reason, Result(event.Result(p.Result)).Full)
 }
+
+// Culprit names the resource of a problem.
+func Culprit(p *record.Problem) string {
+	if p.PublishesFor != "" && event.Result(p.Result) == event.Failed {
+		return PublishingFailed(p.PublishesFor)
+	}
+	return cmp.Or(p.Name, p.ID)
+}
+
+// PublishingFailed says that the version or deployment of a change has failed.
+func PublishingFailed(change string) string { return change + ": publishing failed" }
 
 // pathShown is how many names of the longest path are listed. The others took the least time.
 const pathShown = 6
