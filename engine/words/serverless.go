@@ -9,8 +9,6 @@ var (
 	PackageBadPointer = define("serverless.bad-pointer", "this $ref points to nothing in the file")
 	PackageEndless    = define("serverless.endless-pointers",
 		"the file's $ref pointers form a cycle, or expand to more than a template may contain")
-	PackagePreviousValue = define("serverless.previous-value",
-		"provider.stackParameters has UsePreviousValue for %1, which Reclaim does not support. Set a ParameterValue")
 	PackageUndeclared = define("serverless.undeclared-parameter",
 		"provider.stackParameters sets %1, but the template has no such parameter")
 	PackageOtherFile = define("serverless.other-file",

@@ -184,7 +184,7 @@ func (sl *Selector) resolveLike(ctx context.Context, r Request) (t *Target, from
 	}
 	fromFiles = slices.Collect(maps.Keys(values))
 	if followsDeploys {
-		t.Params.AlsoKeep = unlisted.Keys()
+		t.Params.AlsoKeep = slices.Concat(t.Params.AlsoKeep, unlisted.Keys())
 		return t, fromFiles, nil
 	}
 	readable, err := sl.Binder.decryptedParameters(ctx, from.Stack, unlisted, from.Basis)

@@ -125,6 +125,7 @@ func (sl *Selector) findTarget(ctx context.Context, r Request, file project.File
 	}
 	t := &Target{Params: params.Set{Values: values, Given: r.Parameters, Reset: r.Reset, KeepLast: true}, earlier: r.earlier}
 	t.parameterFiles = files
+	t.Params.AlsoKeep = params.Previous(r.Parameters, files)
 	if err := sl.resolveCDK(ctx, t, r, file); err != nil || t.CDK != nil {
 		return t, err
 	}

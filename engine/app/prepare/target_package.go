@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"reclaim/engine/app/workspace"
@@ -91,6 +92,7 @@ func (bd *Binder) joinPackage(t *Target) error {
 	}
 	t.appTags = p.Tags
 	t.Params.KeepLast = false // The last deploy's values would hide an edit of stackParameters.
+	t.Params.AlsoKeep = slices.Concat(t.Params.AlsoKeep, p.Previous)
 	if bd.usesProfileOf(t) {
 		bd.SetToolProfile(t.Name, p.Profile)
 	}

@@ -24,6 +24,7 @@ type File struct {
 	Path     string
 	Names    []string // of its parameters
 	Tags     []string // as values of --tags
+	previous []string // the parameters with UsePreviousValue
 	template string   // the one that it is for, or ""
 }
 
@@ -58,6 +59,9 @@ func (s parsed) addFile(path string) (File, error) {
 	case v.Kind() == value.List:
 		for i, item := range v.Items() {
 			err = cmp.Or(err, s.addItem(i+1, item))
+			if usesPrevious(item) {
+				file.previous = append(file.previous, item.Fields().Text("ParameterKey"))
+			}
 		}
 	case v.IsNil():
 		err = errors.New("the file is empty. " + fileForms)
@@ -118,10 +122,10 @@ func NotJSON(b []byte) error {
 	return fmt.Errorf("%s: this is not JSON, which has no comments or trailing commas", place)
 }
 
-// hasSections tells a file with sections from one with a parameter that is called Tags, whose value cannot be an object.
+// hasSections tells a file with sections from one with a parameter that is called Tags, whose value cannot be an object or null.
 func hasSections(v value.Value) bool {
 	for key := range sections {
-		if v.Get(key).Kind() == value.Object {
+		if v.Get(key).Kind() == value.Object || v.Get(key).Kind() == value.Null {
 			return true
 		}
 	}
@@ -134,7 +138,7 @@ func (s parsed) addSections(file *File, v value.Value) error {
 		if take == nil {
 			return words.FileUnknownKey.With(key)
 		}
-		if v.Get(key).IsNil() {
+		if isEmpty(v.Get(key)) {
 			continue
 		}
 		if err := take(s, file, v.Get(key)); err != nil {
@@ -142,6 +146,13 @@ func (s parsed) addSections(file *File, v value.Value) error {
 		}
 	}
 	return nil
+}
+
+// isEmpty reports whether a section has nothing, as "tags:" without entries, "tags: []" and 'tags: ""' do.
+func isEmpty(section value.Value) bool {
+	text, isText := section.Str()
+	isEmptyList := section.Kind() == value.List && len(section.Items()) == 0
+	return section.IsNil() || isEmptyList || (isText && text == "")
 }
 
 func takeParameters(s parsed, _ *File, v value.Value) (err error) {

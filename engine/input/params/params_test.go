@@ -28,7 +28,7 @@ func TestParameterFilesAreParsedOrExplained(t *testing.T) {
 		"a name twice": {file: `[{"ParameterKey": "A", "ParameterValue": "1"}, {"ParameterKey": "A", "ParameterValue": "2"}]`,
 			err: "specified twice"},
 		"a nested object":  {file: `{"A": {"b": "swordfish"}}`, err: "found object"},
-		"UsePreviousValue": {file: `[{"ParameterKey": "A", "UsePreviousValue": true}]`, err: "leave the parameter out"},
+		"UsePreviousValue": {file: `[{"ParameterKey": "A", "UsePreviousValue": true}]`, want: map[string]string{}},
 		"a string":         {file: `"A"`, err: "expected an object"},
 		"broken":           {file: `{`, err: "line 1, column 2"},
 		"empty":            {err: "the file is empty"},

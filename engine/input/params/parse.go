@@ -1,7 +1,6 @@
 package params
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -24,8 +23,27 @@ func IsArgument(arg string) bool {
 	return assignment().MatchString(arg) || strings.HasPrefix(arg, FilePrefix)
 }
 
-var errPreviousValue = errors.New("leave the parameter out instead of setting UsePreviousValue. " +
-	"It then keeps its last value, unless reclaim.yaml lists parameters for the stack")
+var previousArgument = lazy.Regexp(`^ParameterKey=([A-Za-z0-9]+),UsePreviousValue=(?i:true)$`)
+
+// usesPrevious reports whether an item of the aws CLI's list asks for the last deploy's value, and so sets none.
+func usesPrevious(item value.Value) bool {
+	use, _ := item.Get("UsePreviousValue").Str()
+	text, _ := item.Get("ParameterValue").Str()
+	return strings.EqualFold(use, "true") && text == ""
+}
+
+// Previous returns the parameters for which arguments or their files say UsePreviousValue.
+func Previous(args []string, files []File) (names []string) {
+	for _, arg := range args {
+		if match := previousArgument().FindStringSubmatch(arg); match != nil {
+			names = append(names, match[1])
+		}
+	}
+	for _, file := range files {
+		names = append(names, file.previous...)
+	}
+	return names
+}
 
 // plainAssignment turns the aws CLI's ParameterKey=NAME,ParameterValue=VALUE into NAME=VALUE.
 func plainAssignment(arg string) string {
@@ -81,8 +99,8 @@ func Read(args []string) (values map[string]string, files []File, _ error) {
 			return nil, nil, fmt.Errorf("--parameters: argument %d: write NAME=VALUE. STACK: is only for a stack of the app that the command names", i+1)
 		case !assignment().MatchString(arg):
 			return nil, nil, fmt.Errorf("--parameters: argument %d is neither NAME=VALUE nor file://FILE", i+1)
-		case name == "ParameterKey" && strings.HasSuffix(v, ",UsePreviousValue=true"):
-			return nil, nil, fmt.Errorf("--parameters: argument %d: %w", i+1, errPreviousValue)
+		case previousArgument().MatchString(arg):
+			continue
 		case v == command.Placeholder:
 			return nil, nil, fmt.Errorf("parameter %s is still the placeholder %s. Type its value, or leave it out if $%s or reclaim.yaml sets it",
 				name, v, envPrefix+name)
@@ -115,8 +133,8 @@ func (s parsed) addItem(n int, item value.Value) error {
 	switch {
 	case !ok:
 		return fmt.Errorf("item %d has no ParameterKey", n)
-	case item.Get("UsePreviousValue").IsSet() && !item.Get("ParameterValue").IsSet():
-		return fmt.Errorf("%s: %w", name, errPreviousValue)
+	case usesPrevious(item):
+		return nil
 	}
 	return s.add(name, item.Get("ParameterValue"))
 }

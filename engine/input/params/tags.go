@@ -34,6 +34,9 @@ func ParseTags(args []string) (map[string]string, error) {
 
 // TagsOf reads the tags in another tool's file.
 func TagsOf(v value.Value) (map[string]string, error) {
+	if v.IsNil() {
+		return map[string]string{}, nil
+	}
 	tags, err := Assignments(v)
 	if err != nil {
 		return nil, err

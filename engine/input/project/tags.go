@@ -21,6 +21,9 @@ func (f File) SharedTags() map[string]string { return maps.Clone(f.tags) }
 
 func (r *reader) tags(n *yaml.Node, where string) map[string]string {
 	tags := map[string]string{}
+	if n.Tag == "!!null" { // Commenting out the last tag leaves the key without a value.
+		return tags
+	}
 	r.members(n, where, nil, func(name string, key, v *yaml.Node) {
 		tags[name] = r.text(v, where+"."+name)
 		if err := params.CheckTags(map[string]string{name: tags[name]}); err != nil {

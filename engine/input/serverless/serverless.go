@@ -64,7 +64,8 @@ type Package struct {
 	Stack, Region, Profile string
 	Tags                   map[string]string
 	Parameters             map[string]string
-	Encrypts               bool // the framework would upload the code under the user's own key
+	Previous               []string // the parameters with UsePreviousValue
+	Encrypts               bool     // the framework would upload the code under the user's own key
 	SkippedSteps           []SkippedStep
 	UnknownPlugins         []string // they may have steps that only serverless deploy runs
 	Unapplied              []string // the settings that the framework applies outside the template
@@ -138,7 +139,7 @@ func Read(file string, state State) (*Package, error) {
 	r.get("service.serviceFilename", &configName)
 
 	p.Tags = r.tags(stage)
-	p.Parameters = r.parameters()
+	p.Parameters, p.Previous = r.parameters()
 	p.protections = r.protections(stage)
 	p.Encrypts = r.isOn(provider+"deploymentBucketObject.sseKMSKeyId") || r.isOn(provider+"deploymentBucketObject.sseCustomerKey")
 	p.SkippedSteps, p.UnknownPlugins = r.plugins()

@@ -9,7 +9,6 @@ import (
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
-	"reclaim/engine/words"
 )
 
 // The framework passes some settings to CloudFormation beside the template, and applies others with its own calls.
@@ -41,21 +40,23 @@ func (r *reader) tags(stage string) map[string]string {
 	return tags
 }
 
-func (r *reader) parameters() map[string]string {
+// parameters returns the values that the package sets, and the names of those that keep the last deploy's value.
+func (r *reader) parameters() (values map[string]string, previous []string) {
 	var given []struct {
 		ParameterKey     string
 		ParameterValue   scalar
 		UsePreviousValue bool
 	}
 	r.get(provider+"stackParameters", &given)
-	values := map[string]string{}
+	values = map[string]string{}
 	for _, p := range given {
 		if p.UsePreviousValue {
-			r.fail(words.PackagePreviousValue.With(p.ParameterKey))
+			previous = append(previous, p.ParameterKey)
+		} else {
+			values[p.ParameterKey] = string(p.ParameterValue)
 		}
-		values[p.ParameterKey] = string(p.ParameterValue)
 	}
-	return values
+	return values, previous
 }
 
 // maxMonitoringMinutes is CloudFormation's limit.

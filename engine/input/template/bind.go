@@ -199,7 +199,7 @@ func (b *binder) parameters() (out value.Map, missing []*parameter) {
 		}
 		v := p.value(text)
 		if p.FromSSM() { // the text is the name in SSM, and the type applies to what is stored there
-			v = value.Of(text)
+			v = value.Of(trimmed(text))
 		}
 		b.params[p.Name] = v
 		out[p.Name] = v

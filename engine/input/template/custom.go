@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // This file adds the dependencies that a custom resource needs, but does not declare (S48). For example, its
@@ -78,8 +80,37 @@ func (b *binder) keepHandlers(g *Graph, ids []string, needs map[string]map[strin
 		for grew := true; grew; {
 			grew = slices.ContainsFunc(ids, func(other string) bool { return g.attached(other, handler) && add(other) })
 		}
+		for _, group := range b.logGroupsOf(g, ids, handler) {
+			add(group)
+		}
 		r.DependsOn = slices.Sorted(maps.Keys(needs[id]))
 	}
+}
+
+// logGroupsOf returns the log groups that only a name connects with the functions in handler, such as /aws/lambda/seed
+// with the function seed. If such a group were deleted first, the handler's last run would create it again.
+func (b *binder) logGroupsOf(g *Graph, ids []string, handler map[string]bool) []string {
+	e := &evaluation{bound: b.bound, problems: new(Problems), needs: map[string]*node{}}
+	propertyOf := func(id, typ, name string) value.Value {
+		r := g.byID[id]
+		if r.Type != typ || r.declared.badProps || r.declared.props.get(name) == nil {
+			return value.Value{}
+		}
+		return e.eval(r.declared.props.get(name)).value()
+	}
+	const function = "AWS::Lambda::Function"
+	written := map[string]bool{}
+	for _, id := range lists.Filter(ids, func(id string) bool { return handler[id] }) {
+		if group, ok := propertyOf(id, function, "LoggingConfig").Get("LogGroup").Str(); ok {
+			written[group] = true
+		} else if name, ok := propertyOf(id, function, "FunctionName").Str(); ok {
+			written["/aws/lambda/"+name] = true
+		}
+	}
+	return lists.Filter(ids, func(id string) bool {
+		name, ok := propertyOf(id, "AWS::Logs::LogGroup", "LogGroupName").Str()
+		return ok && written[name]
+	})
 }
 
 // serviceToken returns the property that names a resource's handler, or nil. A nested stack may get one in any parameter.

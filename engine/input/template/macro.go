@@ -196,7 +196,7 @@ func (p *parser) macroParameters(t *Template, late []string) value.Map {
 	for _, d := range t.parameters {
 		v := d.Default
 		if text, given := p.binder.Parameters[d.Name]; given {
-			v = value.Of(text)
+			v = value.Of(trimmed(text))
 		} else if p.binder.args[d.Name] != nil && !slices.Contains(late, d.Name) {
 			v = p.known.earlyArgumentText(d).v
 		}

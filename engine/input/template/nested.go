@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/input/asset"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
@@ -180,11 +181,9 @@ func (b *binder) nestedSource(location *node, prefix string) (path string, src [
 	if b.Deployed != nil { // What the URL named then may have changed since, or be gone.
 		return b.top + "/" + strings.TrimSuffix(prefix, "/"), b.Deployed[prefix], len(b.Deployed[prefix]) > 0
 	}
-	for _, a := range b.Assets {
-		if strings.HasSuffix(lastText(location), "/"+a.Key) {
-			b.inlined[a.Key] = true
-			return b.nestedFile(location, a.Path)
-		}
+	if file := b.assetAt(lastText(location)); file != nil {
+		b.inlined[file.Key] = true
+		return b.nestedFile(location, file.Path)
 	}
 	e := b.evaluation()
 	var m mix
@@ -215,6 +214,16 @@ func (b *binder) nestedSource(location *node, prefix string) (path string, src [
 		b.evaluation().badOfKind(MissingOutsideValue, location, "", words.NothingThere.With(printable(path)))
 	}
 	return path, []byte(a.Value.Reveal()), a.Value.IsSet()
+}
+
+// assetAt returns the asset of the assembly that a deploy uploads to a URL, or nil.
+func (b *binder) assetAt(url string) *asset.Asset {
+	for i := range b.Assets {
+		if strings.HasSuffix(url, "/"+b.Assets[i].Key) {
+			return &b.Assets[i]
+		}
+	}
+	return nil
 }
 
 func (b *binder) nestedFile(location *node, path string) (string, []byte, bool) {

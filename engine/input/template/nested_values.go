@@ -31,6 +31,7 @@ func (e *evaluation) argumentText(p *parameter) result {
 	r := outer.resolved(outer.eval(arg))
 	text := outer.scalar(&m, r, "a parameter of a nested stack")
 	if !m.unknown && !r.v.HasReference() {
+		text = trimmed(text)
 		checked := *p
 		checked.NoEcho = p.NoEcho || m.sensitive
 		if wrong, hint := checked.check(text); wrong != "" {

@@ -193,7 +193,7 @@ func (p *parser) defaultOf(n *node, d *parameter) {
 		d.badDefault = true
 		p.fail(n, hint, words.BadDefault.With(text))
 	}
-	d.Default = value.Of(n.scalar())
+	d.Default = value.Of(trimmed(n.scalar()))
 	if d.NoEcho {
 		d.Default = d.Default.AsSensitive()
 	}
@@ -207,7 +207,7 @@ func decimal(text string) (float64, bool) {
 
 // check returns what is wrong with a value, and the next step. It never quotes a NoEcho value.
 func (p *parameter) check(text string) (wrong, hint string) {
-	items := []string{text}
+	items := []string{trimmed(text)}
 	if !p.FromSSM() { // the constraints apply to the name
 		items = p.split(text)
 	}
@@ -271,9 +271,13 @@ func (p *parameter) allowed() string {
 	return "Use " + strings.Join(quoted, ", ")
 }
 
+// trimmed returns a parameter's value as CloudFormation reads it: without spaces, tabs and line ends around it. A value
+// that a script has read from a file often ends in a line end, and "prod\n" must select the same branches as "prod".
+func trimmed(text string) string { return strings.Trim(text, " \t\r\n") }
+
 func (p *Parameter) split(text string) []string {
 	if !p.IsList() {
-		return []string{text}
+		return []string{trimmed(text)}
 	}
 	items := strings.Split(text, ",")
 	for i := range items {
@@ -284,7 +288,7 @@ func (p *Parameter) split(text string) []string {
 
 // value returns what Ref gives: a String, as CloudFormation does for numbers too, or a List of them.
 func (p *parameter) value(text string) value.Value {
-	v := value.Of(text)
+	v := value.Of(trimmed(text))
 	if p.IsList() {
 		v = value.Of(p.split(text))
 	}

@@ -29,8 +29,8 @@ func (e *evaluation) properties(r *Resource) value.Map {
 		}
 		res.key = n.key
 		f := e.param(r.Schema, n)
-		if f != nil && !f.Required && isNameProperty(r.Schema, f) {
-			res = withoutEmptyName(res)
+		if f != nil && emptyMeansNone(r.Schema, f) {
+			res = withoutEmptyText(res)
 		}
 		if f == nil || !res.v.IsSet() || nativeToken(r, n) {
 			continue
@@ -52,6 +52,24 @@ func (e *evaluation) properties(r *Resource) value.Map {
 	}
 	e.problems.about(r.Type, before)
 	return m
+}
+
+// emptyMeansNone reports whether CloudFormation takes "" for a property as AWS::NoValue. Templates use that as the
+// default of an optional name, or of a log group's retention.
+func emptyMeansNone(s *resource.Schema, f *resource.Field) bool {
+	isOptionalNumber := f.Type == resource.TInt && f.Equal == resource.EmptyIsNil
+	return !f.Required && (isOptionalNumber || isNameProperty(s, f))
+}
+
+// withoutEmptyText turns an empty string into AWS::NoValue, also in the branches of an undecided Fn::If.
+func withoutEmptyText(r result) result {
+	if r.v.Kind() == value.String && r.v.Reveal() == "" {
+		r.v = value.Value{}
+	}
+	for i, branch := range r.either {
+		r.either[i] = withoutEmptyText(branch)
+	}
+	return r
 }
 
 // checkTogether runs the type's check of how its properties combine.

@@ -29,18 +29,6 @@ func isNameProperty(s *resource.Schema, f *resource.Field) bool {
 	return isFixed && isOwnName(s, f.Name)
 }
 
-// withoutEmptyName turns an empty string into AWS::NoValue, also in the branches of an undecided Fn::If.
-// CloudFormation generates a name in both cases, so templates use "" as the default of an optional name.
-func withoutEmptyName(name result) result {
-	if name.v.Kind() == value.String && name.v.Reveal() == "" {
-		name.v = value.Value{}
-	}
-	for i, branch := range name.either {
-		name.either[i] = withoutEmptyName(branch)
-	}
-	return name
-}
-
 // propertyReturnedBy returns the naming property whose value an attribute returns, or "". attr is "" for Ref.
 func propertyReturnedBy(s *resource.Schema, attr string) string {
 	if resource.IsCustom(s.Type) || (attr == "" && s.RefOf != nil) {

@@ -75,8 +75,6 @@ func TestABadPackageIsRefusedWithItsPlace(t *testing.T) {
 		"a URL as Region":    {packed, []string{"eu-west-1", "example.com/"}, words.PackageSetting},
 		"tags as a list":     {packed, []string{provider, `"stackTags": ["hunter2"]`}, words.PackageSetting},
 		"unknown protection": {packed, []string{provider, `"deletionProtection": {"on": true}`}, words.PackageSetting},
-		"a previous value": {packed, []string{provider, `"stackParameters": [{"ParameterKey": "A", "UsePreviousValue": true}]`},
-			words.PackagePreviousValue},
 		"an undeclared parameter": {packed, []string{provider, `"stackParameters": [{"ParameterKey": "A", "ParameterValue": "hunter2"}]`},
 			words.PackageUndeclared},
 		"a pointer to nothing": {packed, []string{text, pointerTo("absent")}, words.PackageBadPointer},

@@ -144,6 +144,9 @@ func (p *parser) snippet(n *node, location string) (src []byte, ok bool) {
 		}
 		return []byte(text), ok
 	}
+	if file := p.binder.assetAt(location); file != nil { // The CDK's own file is not in S3 before the deploy.
+		return p.localSnippet(n, location, file.Path)
+	}
 	if strings.HasPrefix(location, "s3://") {
 		r := p.known.lookup(n, resource.Lookup{Kind: resource.LookupObject, Name: location})
 		return []byte(r.v.Reveal()), r.v.Kind() == value.String
@@ -152,7 +155,11 @@ func (p *parser) snippet(n *node, location string) (src []byte, ok bool) {
 		p.fail(n, words.HintLocation, words.BadLocation.With(quote(location)))
 		return nil, false
 	}
-	src, err := p.binder.readLocal(p.known.localPath(location))
+	return p.localSnippet(n, location, p.known.localPath(location))
+}
+
+func (p *parser) localSnippet(n *node, location, path string) (src []byte, ok bool) {
+	src, err := p.binder.readLocal(path)
 	if err != nil {
 		p.fail(n, words.HintRelativePaths, words.CannotInclude.With(quote(location), printable(err.Error())))
 	}

@@ -93,9 +93,8 @@ func (b *binder) withheldParameter(p *parameter) (hash value.Value, ok bool) {
 
 // Hashes reports whether a text is the secret value of which a hash was kept.
 func (p Parameter) Hashes(text string, hash value.Value, sealer value.Sealer) bool {
-	whole := sealer.Seal(value.Of(text).AsSensitive())
-	items := sealer.Seal(value.Of(p.split(text)).AsSensitive())
-	return value.Equal(whole, hash) || value.Equal(items, hash)
+	forms := []value.Value{value.Of(trimmed(text)), value.Of(p.split(text)), value.Of(text)} // Before 0.9, nothing was trimmed.
+	return slices.ContainsFunc(forms, func(v value.Value) bool { return value.Equal(sealer.Seal(v.AsSensitive()), hash) })
 }
 
 // checkDecided stops the binding if a condition depends on a withheld secret, since nobody knows then which resources exist.

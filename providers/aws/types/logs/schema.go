@@ -39,7 +39,7 @@ func groupParams() []resource.Field {
 		prop.Text("LogGroupName", "Name, unique in the account and region.").Key().Between(1, 512).Pattern(`[.\-_/#A-Za-z0-9]+`),
 		prop.Text("LogGroupClass", "Class of the group, which decides its price and features.").
 			Immutable().Default("STANDARD").OneOf("STANDARD", "INFREQUENT_ACCESS", classDelivery, "ESSENTIALS"),
-		prop.Int("RetentionInDays", "Days until events expire. 0 means never.").Default(0).OneOfInts(retentions...),
+		prop.Int("RetentionInDays", "Days until events expire. 0 or an empty string means never.").Default(0).OrEmpty().OneOfInts(retentions...),
 		prop.Text("KmsKeyId", "ARN of the KMS key that encrypts the events.").Default("").OrEmpty(),
 		prop.JSON("DataProtectionPolicy", "Says which data is masked in events.").Default(value.Map{}).Equal(resource.JSONDoc),
 		prop.Bool(deletionProtection, "Makes CloudWatch refuse to delete the group.").Default(false),
