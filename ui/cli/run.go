@@ -138,7 +138,7 @@ func (r *runReport) printRest() {
 
 // printResult counts what the runs have done in the words of the review.
 func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
-	done := map[doneItem]bool{}
+	results := map[doneItem]event.Result{}
 	removedEarlier := map[doneItem]bool{}
 	changed := map[string]bool{} // by qualified ID, in any generation
 	var runs []string
@@ -149,7 +149,7 @@ func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 		runs = append(runs, run.Result.Execution)
 		for _, it := range run.Result.Items {
 			item := doneItem{step.Path, record.Ref{ID: it.ID, Gen: it.Gen}}
-			done[item] = it.Result.Succeeded()
+			results[item] = it.Result
 			removedEarlier[item] = it.RemovedEarlier
 			if it.Result != event.Unchanged {
 				changed[plan.Qualified(step.Path, it.ID)] = true
@@ -162,32 +162,33 @@ func (r *runReport) printResult(p *runner.Proposal, tally describe.Tally) {
 	case !ranAny && r.several && !p.Plan.HasChanges():
 		r.rep.text += r.page().Idle(withReview(p).review, r.sel.caveats)
 	case ranAny && p.Plan.HasChanges():
-		counts := func(s describe.StackItem) bool { return isDone(done, s.Stack, s.Item) }
+		resultOf := func(s describe.StackItem) event.Result { return resultOfPlanned(results, s.Stack, s.Item) }
 		isDestroy := p.Parts[0].Plan.Verb == plan.VerbDestroy // Its result says what has become of all resources.
 		tally = tally.WithoutUnchanged(func(s describe.StackItem) bool {
 			if s.Item.Removal { // It also ends as unchanged if another task of the run has deleted its resource.
 				return !isDestroy && removedEarlier[doneItem{s.Stack, s.Item.Ref()}]
 			}
-			return counts(s) && !changed[plan.Qualified(s.Stack, s.Item.ID)]
+			return resultOf(s).Succeeded() && !changed[plan.Qualified(s.Stack, s.Item.ID)]
 		})
-		r.rep.text += r.page().Result(tally.Result(counts, p.Parts[0].Plan.LeavesRelease), r.sel.caveats, runs)
+		r.rep.text += r.page().Result(tally.Result(resultOf, p.Parts[0].Plan.LeavesRelease), r.sel.caveats, runs)
 	case r.several, r.sel.OfApp && r.sel.caveats > 0:
 		r.rep.text += r.page().Result(describe.NoResourceChanged, r.sel.caveats, runs)
 	}
 }
 
-// isDone looks up a planned item. A run that finds its object gone and creates it again reports it under a later generation.
-func isDone(done map[doneItem]bool, path string, it *plan.Item) bool {
-	succeeded, reported := done[doneItem{path, it.Ref()}]
+// resultOfPlanned looks up a planned item, or returns "". A run that finds its object gone and creates it again reports
+// it under a later generation.
+func resultOfPlanned(results map[doneItem]event.Result, path string, it *plan.Item) event.Result {
+	result, reported := results[doneItem{path, it.Ref()}]
 	if reported || it.Removal {
-		return succeeded
+		return result
 	}
-	for other, succeeded := range done {
+	for other, result := range results {
 		if other.stack == path && other.ID == it.ID && other.Gen > it.Gen {
-			return succeeded
+			return result
 		}
 	}
-	return false
+	return ""
 }
 
 // noteDeployedStacks names the stacks that have the new release although another one has failed.

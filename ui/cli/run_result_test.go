@@ -4,20 +4,21 @@ import (
 	"testing"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 )
 
 func TestAResourceThatWasCreatedAgainCountsAsDone(t *testing.T) {
-	done := map[doneItem]bool{{"net", record.Ref{ID: "Rule", Gen: 2}}: true}
+	done := map[doneItem]event.Result{{"net", record.Ref{ID: "Rule", Gen: 2}}: event.Done}
 	awaited := &plan.Item{ID: "Rule", Gen: 1, Action: action.Wait}
-	if !isDone(done, "net", awaited) {
+	if resultOfPlanned(done, "net", awaited) != event.Done {
 		t.Error("it does not count")
 	}
-	if isDone(done, "api", awaited) {
+	if resultOfPlanned(done, "api", awaited) != "" {
 		t.Error("another stack's resource counts")
 	}
-	if isDone(done, "net", &plan.Item{ID: "Rule", Gen: 1, Action: action.Delete, Removal: true}) {
+	if resultOfPlanned(done, "net", &plan.Item{ID: "Rule", Gen: 1, Action: action.Delete, Removal: true}) != "" {
 		t.Error("the removal of an older version counts")
 	}
 }

@@ -38,18 +38,6 @@ func (s *planScreen) nameToConfirmStacks(stacks []string) string {
 	return all
 }
 
-// destroyedCount is the count for the result of a destroy that has sent all that is ticked. It is "" unless some resources are retained.
-func (s *planScreen) destroyedCount() string {
-	if !s.isDestroy() {
-		return ""
-	}
-	var sent []*plan.Item
-	for _, st := range s.stacks {
-		sent = append(sent, st.selection.Ready...)
-	}
-	return describe.Destroyed(sent, s.whole.Size.Resources)
-}
-
 // headingOf is the heading of a class of changes. A destroy replaces nothing, and what is ordinary there stays in AWS or is gone already.
 func (s *planScreen) headingOf(c describe.Class) string {
 	switch {

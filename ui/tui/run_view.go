@@ -242,7 +242,7 @@ func (r *runScreen) ending() widget.Span {
 	case r.succeeded() && r.leavesRelease() && !r.series.isBackIn(r.stack):
 		return warn(describe.RolledBackInPart + total)
 	case r.succeeded() && r.series.retainsInOneStack():
-		return good(describe.Success(r.verb, r.timeline.Tasks) + ": " + r.series.destroyed)
+		return good(describe.Success(r.verb, r.timeline.Tasks) + ": " + r.series.destroyed())
 	case r.succeeded() && units.inPart > 0:
 		return warn(words.WithCaveats(describe.Success(r.verb, r.timeline.Tasks)+total, len(r.outcome.Caveats)))
 	case r.succeeded():

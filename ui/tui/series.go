@@ -26,7 +26,7 @@ import (
 type series struct {
 	runs      []*seriesRun // in the order of the plan set
 	review    *describe.Review
-	destroyed string // replaces the count in the result of a destroy that retains some resources; see describe.Destroyed
+	isDestroy bool
 	headingOf func(describe.Class) string
 	live      bool           // a run is under way, or may yet start
 	again     func()         // plans the app again
@@ -56,7 +56,7 @@ func (s *planScreen) deploy(p *runner.Proposal, sending []*stackPlan) {
 	stack := s.subject()
 	all := &series{review: s.whole, headingOf: s.headingOf, live: true}
 	all.remnants = s.remnants()
-	all.destroyed = s.destroyedCount()
+	all.isDestroy = s.isDestroy()
 	all.again = func() { s.openPlanFrom(origin, nil, stack, planTheRest, again) }
 	s.upload.Store(nil)
 	edits := newEditList(s.whole, func(e *describe.Entry) bool { return !s.isSent(e) })
@@ -175,8 +175,17 @@ func (s *series) left() []string {
 	return slices.Concat(s.paths(func(r *seriesRun) bool { return !r.started }), s.review.Deferred)
 }
 
+// destroyed replaces the count in the result of a destroy after which some resources stay. Otherwise it is "".
+func (s *series) destroyed() string {
+	if !s.isDestroy {
+		return ""
+	}
+	results := lists.Map(s.tasks(), func(t *runevents.Task) event.Result { return t.Result })
+	return describe.Destroyed(results, s.review.Size.Resources)
+}
+
 // retainsInOneStack reports whether the series is the destroy of a single stack, and retains some resources.
-func (s *series) retainsInOneStack() bool { return s != nil && len(s.runs) == 1 && s.destroyed != "" }
+func (s *series) retainsInOneStack() bool { return s != nil && len(s.runs) == 1 && s.destroyed() != "" }
 
 // complete reports whether every stack has succeeded.
 func (s *series) complete() bool {
@@ -207,7 +216,7 @@ func (s *series) ending(shown *runScreen) widget.Span {
 	case s.complete() && shown.leavesRelease():
 		return warn(describe.RolledBackInPart + ": " + done)
 	case s.complete():
-		return success(describe.Success(shown.verb, s.tasks())+": "+cmp.Or(s.destroyed, done), s.countCaveats())
+		return success(describe.Success(shown.verb, s.tasks())+": "+cmp.Or(s.destroyed(), done), s.countCaveats())
 	case slices.ContainsFunc(s.runs, hasFailed):
 		return bad("failed")
 	}

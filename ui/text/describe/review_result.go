@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"reclaim/engine/deploy"
-	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -52,11 +52,12 @@ func (t Tally) WithoutUnchanged(isUnchanged func(StackItem) bool) Tally {
 	return t
 }
 
-// Result returns that line for runs that have all succeeded. done says which resources they have changed. leavesUpdates
+// Result returns that line for runs that have all succeeded. resultOf says how each item has ended. leavesUpdates
 // is set for a rollback that has undone only the creates.
-func (t Tally) Result(done func(StackItem) bool, leavesUpdates bool) string {
+func (t Tally) Result(resultOf func(StackItem) event.Result, leavesUpdates bool) string {
+	done := func(s StackItem) bool { return resultOf(s).Succeeded() }
 	ending := Ending(string(t.verb), deploy.ExitDone)
-	isRemoved := func(s StackItem) bool { return done(s) && s.Item.Action != action.Retain }
+	isRemoved := func(s StackItem) bool { return done(s) && resultOf(s) != event.Kept }
 	if t.verb == plan.VerbDestroy && !slices.ContainsFunc(slices.Concat(t.edits...), isRemoved) {
 		ending = "no longer managed by Reclaim, and nothing deleted" // as at the end of a trial
 	}
@@ -66,8 +67,7 @@ func (t Tally) Result(done func(StackItem) bool, leavesUpdates bool) string {
 	n := countAmong(t.edits, done)
 	count := t.size.part(n.wholeEdits, n.resources)
 	if t.verb == plan.VerbDestroy {
-		items := lists.Map(lists.Filter(slices.Concat(t.edits...), done), func(s StackItem) *plan.Item { return s.Item })
-		count = cmp.Or(Destroyed(items, t.size.Resources), count)
+		count = cmp.Or(Destroyed(lists.Map(slices.Concat(t.edits...), resultOf), t.size.Resources), count)
 	}
 	if t.unchanged > 0 {
 		count += fmt.Sprintf("; %d needed no change", t.unchanged)
