@@ -29,7 +29,7 @@ import (
 // create records a new create and sends it, or retries an unfinished one.
 func (t *task) create(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
-		return failed(words.RunMissingValue.With(waits))
+		return failed(t.whyMissing(waits))
 	}
 	rec := s.Record
 	first, unlock := t.siblings.lock(t.provider.Schema(), s.Desired, t.env.Sealer)

@@ -35,7 +35,7 @@ func (t *task) retry(ctx context.Context, s *decide.Subject) ending {
 	}
 	if t.attempts >= maxAttempts {
 		why := words.Messages{words.RunTooManyTries.With(t.attempts, s.Finding.Why)}
-		if last := rec.Intent.Last(); last.Code != "" {
+		if last := rec.Intent.Last(); last.Message != "" {
 			why = append(why, words.CreateEndedWith.With(resource.Recorded(last.Message)))
 		}
 		return ends(event.Uncertain, why)

@@ -132,7 +132,7 @@ func (c *customStep) updateRecord(ctx context.Context) ending {
 // nothing (S59).
 func (c *customStep) reclaimRetained(ctx context.Context, it *plan.Item) ending {
 	if waits := value.OfMap(c.s.Desired).Waits(); len(waits) > 0 {
-		return failed(words.RunMissingValue.With(waits))
+		return failed(c.whyMissing(waits))
 	}
 	c.rec = &record.Record{Stack: c.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, Origin: record.ByAdopt, CreatedBy: c.lock.Execution,
 		Custom: &record.Custom{StackID: c.wanted.stackID}}

@@ -29,7 +29,7 @@ import (
 // request sends a new request and waits for the response.
 func (c *customStep) request(ctx context.Context, next resource.CustomRequest) ending {
 	if waits := value.OfMap(next.Properties).Waits(); len(waits) > 0 {
-		return failed(words.RunMissingValue.With(waits))
+		return failed(c.whyMissing(waits))
 	}
 	q := record.Request{ID: uuid.NewV4().String(), Type: next.Type, Properties: c.secrets.Seal(next.Properties), Old: c.secrets.Seal(next.Old)}
 	switch q.Type {

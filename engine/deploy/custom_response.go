@@ -36,6 +36,7 @@ func (c *customStep) awaitAnswer(ctx context.Context, q record.Request) ending {
 		var err error
 		late := !c.now().Before(q.Deadline)
 		c.withSlot(func() { reply, err = recovery.ReadReply(ctx, c.reader(), c.rec) })
+		c.pollErr = err
 		switch {
 		case reply.Answer != nil:
 			return c.apply(ctx, reply.Answer)

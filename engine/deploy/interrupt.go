@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync"
 	"time"
+
+	"reclaim/engine/model/resource"
 )
 
 // After an interrupt, a task that has begun keeps waiting until its change is finished; see mustFinish. Every other wait
@@ -33,10 +35,14 @@ func (s *activeRun) interrupted() bool {
 	}
 }
 
+// hasLostEndpoint reports whether the user has interrupted the run, and the task's last poll got no response. The task
+// then cannot finish its change, so waiting longer would only make the user send a second signal.
+func (t *task) hasLostEndpoint() bool { return t.interrupted() && resource.IsUnanswered(t.pollErr) }
+
 // sleep waits for a duration. It returns false if the run was cancelled first, or was interrupted and need not
 // finish the task.
 func (t *task) sleep(ctx context.Context, d time.Duration) bool {
-	if t.mustFinish() {
+	if t.mustFinish() && !t.hasLostEndpoint() {
 		return t.env.Clock.Sleep(ctx, d) == nil
 	}
 	return t.sleepWithGrace(ctx, d)
@@ -45,7 +51,8 @@ func (t *task) sleep(ctx context.Context, d time.Duration) bool {
 // sleepInLongWait is sleep for a wait that can take hours, such as for network interfaces that a deleted function still
 // holds. That wait outlasts an interrupt only if the stack would otherwise lack a resource.
 func (t *task) sleepInLongWait(ctx context.Context, d time.Duration) bool {
-	if t.closesGap() || t.deletesFirst {
+	lacksResource := t.closesGap() || t.deletesFirst
+	if lacksResource && !t.hasLostEndpoint() {
 		return t.env.Clock.Sleep(ctx, d) == nil
 	}
 	return t.sleepWithGrace(ctx, d)

@@ -119,6 +119,7 @@ func (t *task) reuseRead(obs *resource.Observation) {
 
 func (t *task) read(ctx context.Context, key resource.Key) (l decide.Look) {
 	t.withSlot(func() { l = decide.At(ctx, t.env.Cloud, t.provider, t.stack.Scope, key) })
+	t.pollErr = l.Err
 	t.maskRead(l.Obs)
 	return l
 }

@@ -24,12 +24,8 @@ func (d *deployment) checkOutputsWithoutValue(outputs []plan.Output, failed map[
 	if !isComplete {
 		return
 	}
-	hasFinished := func(id string) bool {
-		r := d.records.Current(id)
-		return r != nil && !r.IsStillChanging()
-	}
 	for _, o := range outputs {
-		if failed[o.Name] != nil || !waitsInVain(o, hasFinished) {
+		if failed[o.Name] != nil || !waitsInVain(o, d.hasFinished) {
 			continue
 		}
 		if why := whyOutputCannotExist(d.req.Graph, o); !why.IsZero() {

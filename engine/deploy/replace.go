@@ -28,7 +28,7 @@ import (
 // replace creates the next generation, in the approved order.
 func (t *task) replace(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
-		return failed(words.RunMissingValue.With(waits))
+		return failed(t.whyMissing(waits))
 	}
 	if t.planned.Action != action.Replace {
 		if err := t.deployment.withdrawOutputsOf(ctx, s.Record.Ref()); err != nil {

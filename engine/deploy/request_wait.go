@@ -33,6 +33,7 @@ func (t *task) awaitRequest(ctx context.Context, rec *record.Record, w requestWa
 	ctx = t.listening(ctx, rec)
 	for n := 0; t.sleepInLongWait(ctx, pace.Pause(n)); n++ {
 		status, err := w.status(ctx)
+		t.pollErr = err
 		switch {
 		case err == nil && status.State != resource.RequestRunning:
 			return status, proceed

@@ -175,8 +175,11 @@ func (t *task) awaitLateRead(ctx context.Context, n int) bool {
 }
 
 // poll sleeps between two reads while the service works on the task's change, after n earlier pauses.
-// It returns false when the run was stopped.
+// It returns false when the run was stopped, or was interrupted and has lost its endpoint.
 func (t *task) poll(ctx context.Context, n int) bool {
+	if t.hasLostEndpoint() {
+		return t.sleepWithGrace(ctx, pace.Pause(n))
+	}
 	return t.env.Clock.Sleep(ctx, pace.Pause(n)) == nil
 }
 

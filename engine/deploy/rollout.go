@@ -41,7 +41,7 @@ func (t *task) beforeWrite(ctx context.Context, rec *record.Record, w decide.Wor
 		return proceed
 	}
 	if waits := value.OfMap(w.Next.Request).Waits(); len(waits) > 0 {
-		return failed(words.RunMissingValue.With(waits))
+		return failed(t.whyMissing(waits))
 	}
 	if w.Next.Call == "" { // Nothing can be in the way of a wait.
 		return proceed

@@ -130,6 +130,7 @@ type progress struct {
 	editedParams []string           // params that the template changed, found after a planned wait
 	decidedOwner string             // the store whose tag the task first found on the object
 	refusal      *resource.Error    // the last error of a changing call
+	pollErr      error              // of the last read while the task waited, or nil
 	polls        int                // reads that did not show the new object yet
 	lastRead     *decide.Prefetched // a read that the next round need not repeat
 	deletedFirst string             // the physical ID of the object that a replacement has deleted before its create

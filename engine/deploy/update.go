@@ -29,7 +29,7 @@ import (
 // update sends the changes, waits until the object is ready, and records the new params.
 func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	if waits := value.OfMap(s.Desired).Waits(); len(waits) > 0 {
-		return failed(words.RunMissingValue.With(waits))
+		return failed(t.whyMissing(waits))
 	}
 	if end := t.announceUnlisting(ctx, s); end != proceed {
 		return end

@@ -22,8 +22,10 @@ func (q *inquiry) reportUnknown(f *Finding) {
 		f.setWhy(words.NotChecked.With())
 	case q.Wrong != "":
 		f.setWhy(words.WrongPlace.With(q.Wrong))
-	case q.LookErr != nil && resource.Is(q.LookErr, resource.AccessDenied):
+	case resource.LacksPermission(q.LookErr):
 		f.setWhy(words.CheckDenied.With(q.lastCall()))
+	case resource.Is(q.LookErr, resource.AccessDenied):
+		f.setWhy(words.CheckDeniedExplicitly.With(q.LookErr))
 	case q.LookErr != nil:
 		f.setWhy(words.CheckFailed.With(resource.KindOf(q.LookErr)))
 	default:

@@ -142,7 +142,7 @@ func (s *Server) createApi(c *call) (any, *failure) {
 	return showApi(p), nil
 }
 
-// setApi applies the members that were sent. An empty description or version removes it, and CORS is replaced as a whole.
+// setApi applies the members that were sent. An empty description or version removes it, and the members of CORS are merged.
 func (c *call) setApi(p *Api) {
 	set := func(name string, sh shape, to *string) {
 		if v := c.opt(name, sh); v != nil {
@@ -159,14 +159,14 @@ func (c *call) setApi(p *Api) {
 		p.DisableEndpoint = *b
 	}
 	if c.has("corsConfiguration") {
-		p.Cors = c.cors()
+		p.Cors = c.cors(p.Cors)
 	}
 }
 
-// cors reads the CORS configuration of a call, with its header names in lower case.
-func (c *call) cors() *Cors {
+// cors merges the CORS configuration of a call into the old one, which may be nil. Header names become lower case.
+func (c *call) cors(old *Cors) *Cors {
 	out := &Cors{}
-	if json.Unmarshal(mustJSON(c.params["corsConfiguration"]), out) != nil {
+	if json.Unmarshal(mustJSON(old), out) != nil || json.Unmarshal(mustJSON(c.params["corsConfiguration"]), out) != nil {
 		c.broken = append(c.broken, "Value at 'corsConfiguration' failed to satisfy constraint: it is not a CORS configuration")
 		return nil
 	}

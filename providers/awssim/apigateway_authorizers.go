@@ -136,10 +136,12 @@ func (s *Server) deleteAuthorizer(c *call) (any, *failure) {
 	return nil, nil
 }
 
-// authorizer applies the sent members to spec, adds defaults and validates it.
+// authorizer applies the sent members to spec, adds defaults and validates it. A new type keeps the old one's members.
 func (c *call) authorizer(p *Api, spec AuthorizerSpec) (AuthorizerSpec, *failure) {
 	c.opt("authorizerCredentialsArn", text2048)
-	c.enum("authorizerPayloadFormatVersion", "", "1.0", "2.0")
+	if c.str("authorizerPayloadFormatVersion") != "" {
+		c.enum("authorizerPayloadFormatVersion", "", "1.0", "2.0")
+	}
 	c.integer("authorizerResultTtlInSeconds", 0, 0, maxAuthorizerTTL)
 	c.enum("authorizerType", "", "REQUEST", "JWT")
 	c.opt("authorizerUri", text2048)
@@ -154,16 +156,13 @@ func (c *call) authorizer(p *Api, spec AuthorizerSpec) (AuthorizerSpec, *failure
 	if f != nil {
 		return spec, f
 	}
-	switch { // drop the settings of the other kind
-	case out.AuthorizerType == "JWT":
-		out = AuthorizerSpec{
-			AuthorizerType:   "JWT",
-			IdentitySource:   out.IdentitySource,
-			JwtConfiguration: out.JwtConfiguration,
-			Name:             out.Name,
-		}
-	case c.params["jwtConfiguration"] == nil:
+	if sent, ok := c.params["jwtConfiguration"].(map[string]any); ok && len(sent) == 0 {
 		out.JwtConfiguration = nil
+	}
+	hasTTL := out.ResultTTL != nil && *out.ResultTTL > 0
+	if out.AuthorizerType == "JWT" && !hasTTL { // A read then shows neither.
+		out.ResultTTL = nil
+		out.EnableSimpleResponses = nil
 	}
 	if out.AuthorizerType == "REQUEST" && p.Protocol == "HTTP" {
 		fillAuthorizer(&out)
@@ -190,7 +189,7 @@ func (c *call) checkAuthorizer(p *Api, z AuthorizerSpec) *failure {
 	if z.AuthorizerType == "JWT" {
 		return c.checkJWT(p, z)
 	}
-	if z.JwtConfiguration != nil {
+	if z.JwtConfiguration != nil && c.has("jwtConfiguration") {
 		return badRequest("JwtConfiguration is supported for JWT authorizers only")
 	}
 	if !authorizerURI().MatchString(z.AuthorizerURI) {
@@ -216,9 +215,11 @@ func (c *call) checkJWT(p *Api, z AuthorizerSpec) *failure {
 		return badRequest("JWT authorizers are supported for HTTP APIs only")
 	case z.JwtConfiguration == nil || len(z.JwtConfiguration.Audience) == 0 || !strings.HasPrefix(z.JwtConfiguration.Issuer, "https://"):
 		return badRequest("JwtConfiguration needs an issuer with https and at least one audience")
+	case z.ResultTTL != nil && *z.ResultTTL > 0 && c.has("authorizerResultTtlInSeconds"):
+		return badRequest("authorizerResultTtlInSeconds is not supported for JWT authorizers of HTTP APIs")
 	case len(z.IdentitySource) != 1 || !tokenSource().MatchString(z.IdentitySource[0]):
 		return badRequest("A JWT authorizer needs one identity source, a header or a query parameter")
 	}
 	return c.notFor("JWT authorizers of HTTP", "authorizerUri", "authorizerCredentialsArn", "authorizerPayloadFormatVersion",
-		"authorizerResultTtlInSeconds", "enableSimpleResponses")
+		"enableSimpleResponses")
 }

@@ -46,6 +46,7 @@ func (s *Server) putRolePolicy(c *call) (any, *failure) {
 	if f := checkIdentityPolicy(document, false); f != nil {
 		return nil, f
 	}
+	name = r.inlineName(name)
 	size := policySize(document)
 	for other, d := range r.Inline {
 		if other != name {
@@ -57,6 +58,16 @@ func (s *Server) putRolePolicy(c *call) (any, *failure) {
 	}
 	r.Inline[name] = document
 	return nil, nil
+}
+
+// inlineName returns the spelling under which the role has an inline policy, or else name. IAM ignores its case.
+func (r *Role) inlineName(name string) string {
+	for spelling := range r.Inline {
+		if strings.EqualFold(spelling, name) {
+			return spelling
+		}
+	}
+	return name
 }
 
 // policySize counts characters without white space, as IAM's quotas do.
@@ -76,6 +87,7 @@ func (s *Server) getRolePolicy(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	name = r.inlineName(name)
 	document, ok := r.Inline[name]
 	if !ok {
 		return nil, noInlinePolicy(name)
@@ -93,6 +105,7 @@ func (s *Server) deleteRolePolicy(c *call) (any, *failure) {
 	if f != nil {
 		return nil, f
 	}
+	name = r.inlineName(name)
 	if _, ok := r.Inline[name]; !ok {
 		return nil, noInlinePolicy(name)
 	}

@@ -36,14 +36,41 @@ func (s *Server) invoke(c *call) (any, *failure) {
 	s.run(c, fn)
 	s.deliver(fn, c.str("Payload"), c.requestID)
 	if kind == "Event" {
+		s.lateLogs = append(s.lateLogs, lateLog{fn, c.now.Add(s.scaled(logDelay))})
 		return invocation{status: http.StatusAccepted}, nil
 	}
 	return invocation{status: http.StatusOK, payload: "null"}, nil
 }
 
-// run records an invocation, which leaves an untagged log group and a stream.
+// run records an invocation.
 func (s *Server) run(c *call, fn *Function) {
 	fn.Invoked++
+	s.writeLog(c, fn)
+}
+
+// logDelay is how long after an invocation Lambda delivers its last lines.
+const logDelay = 4 * time.Second
+
+// A lateLog is the last lines of an asynchronous invocation, which create the log group again if it is gone by then.
+type lateLog struct {
+	fn *Function
+	at time.Time
+}
+
+// deliverLogs delivers the lines whose time has come. The caller holds the lock.
+func (s *Server) deliverLogs(now time.Time) {
+	for len(s.lateLogs) > 0 && !now.Before(s.lateLogs[0].at) {
+		late := s.lateLogs[0]
+		s.lateLogs = s.lateLogs[1:]
+		at := &call{account: late.fn.Account, region: late.fn.Region, now: late.at}
+		if s.findGroup(at, late.fn.LoggingConfig.LogGroup) == nil {
+			s.writeLog(at, late.fn)
+		}
+	}
+}
+
+// writeLog leaves an untagged log group and a stream, as far as the function's role allows that.
+func (s *Server) writeLog(c *call, fn *Function) {
 	group := fn.LoggingConfig.LogGroup
 	at := &call{account: fn.Account, region: fn.Region, now: c.now}
 	g := s.findGroup(at, group)

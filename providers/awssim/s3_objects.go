@@ -25,6 +25,8 @@ func objectOperations() []operation {
 		{"DeleteObjects", key, on((*Server).bucket, (*Server).deleteObjects)},
 		{"ListObjectsV2", key, on((*Server).bucket, (*Server).listObjects)},
 		{"ListObjectVersions", key, on((*Server).bucket, (*Server).listVersions)},
+		{"CreateMultipartUpload", key, on((*Server).bucket, (*Server).createUpload)},
+		{"ListMultipartUploads", key, on((*Server).bucket, (*Server).listUploads)},
 	}
 }
 

@@ -66,6 +66,7 @@ type Server struct {
 	underWay map[string]time.Time     // until when a change holds up others of the same parent
 	buckets  map[bucket]*rate.Limiter // see overLimit
 	settled  int                      // number of leading requests that have started
+	lateLogs []lateLog                // oldest first
 	life     int                      // counts resets, which cancel pending requests
 	saveErr  error                    // the first failure to save, returned by Close
 
@@ -170,6 +171,7 @@ func (s *Server) handle(x *exchange) answer {
 	s.advanceShifts(x.entry.At)
 	s.advanceStacks(x.entry.At)
 	s.settle(x.entry.At)
+	s.deliverLogs(x.entry.At)
 	x.call.n = x.entry.N
 	x.call.now = x.entry.At
 	s.log = append(s.log, x.entry)

@@ -73,6 +73,9 @@ func s3Operation(method, bucket, key string, query map[string][]string) (string,
 	if _, asked := query["versions"]; asked {
 		name = "ListObjectVersions"
 	}
+	if _, asked := query["uploads"]; asked {
+		name, ok = uploadOperations[method+" "+target]
+	}
 	if _, asked := query["location"]; asked {
 		name = "GetBucketLocation"
 	}

@@ -67,6 +67,12 @@ func LacksPermission(err error) bool {
 	return ok && e.Kind == AccessDenied && !e.ExplicitDeny
 }
 
+// IsUnanswered reports whether a call got no response from the service, as when the endpoint cannot be reached.
+func IsUnanswered(err error) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && e.Kind == Uncertain && e.Code == ""
+}
+
 // IsUnknownRefusal reports whether the service has refused a call with an error that no provider recognizes.
 func IsUnknownRefusal(err error) bool {
 	e, ok := errors.AsType[*Error](err)

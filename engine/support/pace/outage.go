@@ -74,6 +74,17 @@ func WithInterrupt(ctx context.Context, interrupt <-chan struct{}) context.Conte
 	return context.WithValue(ctx, interruptKey{}, interrupt)
 }
 
+// IsInterrupted reports whether the user has interrupted the command.
+func IsInterrupted(ctx context.Context) bool {
+	interrupt, _ := ctx.Value(interruptKey{}).(<-chan struct{})
+	select {
+	case <-interrupt:
+		return true
+	default:
+		return false
+	}
+}
+
 // AwaitRetry sleeps before a retry. It returns false if ctx ends or the user interrupts the command first.
 func AwaitRetry(ctx context.Context, pause time.Duration) bool {
 	interrupt, _ := ctx.Value(interruptKey{}).(<-chan struct{})

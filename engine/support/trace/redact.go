@@ -22,7 +22,7 @@ var (
 	secretBearing = lazy.Regexp(`Secret|Password|AccessKey|ApiKey|LoginProfile|Credential|Token|KeyPair|Parameters?$|` +
 		`^(Invoke|Publish)$|LogEvents|Template|Stacks?$|ChangeSet`)
 	// dataNaming matches the operations that count or delete what a resource holds. Keys and names there are data, such as customers' names.
-	dataNaming = lazy.Regexp(`^(ListObjectVersions|DeleteObjects?|Scan|DescribeLogStreams|DescribeImages|ListImages)$`)
+	dataNaming = lazy.Regexp(`^(ListObjectVersions|ListMultipartUploads|DeleteObjects?|Scan|DescribeLogStreams|DescribeImages|ListImages)$`)
 	// secretMember matches the members that may hold a secret, even in an object that Reclaim does not manage.
 	secretMember = lazy.Regexp(`(?i)secret|password|passphrase|credential|private_?key|api_?key|(auth|access|refresh|session|source|security)_?token|` +
 		`^token$|variables|^environment$|^userdata$|^zipfile$|^presharedkey$|^headervalue$`)

@@ -84,8 +84,11 @@ func (p *provider) await(ctx context.Context, operation string, s status, limit 
 }
 
 // endsPolling reports whether a failed poll is not worth repeating: the error will last, or the run has lost its store,
-// as it does without a network.
+// as it does without a network, or the user has interrupted a run whose endpoint does not respond.
 func endsPolling(ctx context.Context, err error) bool {
+	if resource.IsUnanswered(err) && pace.IsInterrupted(ctx) {
+		return true
+	}
 	return resource.Is(err, resource.Expired) || resource.Is(err, resource.AccessDenied) || resource.Halted(ctx)
 }
 

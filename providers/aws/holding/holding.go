@@ -8,6 +8,7 @@
 package holding
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -40,7 +41,7 @@ var counters = map[string]counter{
 	tableType:                    {"item", countItems},
 	"AWS::ECR::Repository":       {"image", countImages},
 	"AWS::Logs::LogGroup":        {"stream", countStreams},
-	"AWS::S3::Bucket":            {"version", countVersions},
+	"AWS::S3::Bucket":            {"version", countBucket},
 	queueType:                    {"message", countMessages},
 }
 
@@ -57,7 +58,7 @@ func Count(ctx context.Context, s *session.Session, typ, physical string) resour
 	if err != nil {
 		h = resource.Holding{State: resource.HoldsUnknown, Why: err.Error()}
 	}
-	h.Unit = c.unit
+	h.Unit = cmp.Or(h.Unit, c.unit)
 	return h
 }
 
@@ -95,22 +96,40 @@ func latest(entries []value.Value, member string) (last time.Time) {
 	return last
 }
 
-// countVersions includes old versions and delete markers, because either makes S3 refuse to delete the bucket.
-func countVersions(ctx context.Context, s *session.Session, bucket string) (resource.Holding, error) {
+// countBucket counts versions and delete markers, either of which makes S3 refuse to delete the bucket. If there are
+// none, it counts unfinished multipart uploads, whose parts S3 would delete with the bucket.
+func countBucket(ctx context.Context, s *session.Session, bucket string) (resource.Holding, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeLimit)
 	defer cancel()
-	page, err := s3.Open(s).FirstVersions(ctx, bucket)
+	client := s3.Open(s)
+	page, err := client.FirstVersions(ctx, bucket)
 	if err != nil {
 		return resource.Holding{}, err
 	}
+	versions, err := ofS3Page(page, slices.Concat(api.Items(page["Version"]), api.Items(page["DeleteMarker"])), "LastModified")
+	if err != nil || !versions.IsEmpty() {
+		return versions, err
+	}
+	page, err = client.FirstUploads(ctx, bucket)
+	if err != nil {
+		return resource.Holding{}, err
+	}
+	uploads, err := ofS3Page(page, api.Items(page["Upload"]), "Initiated")
+	if !uploads.IsEmpty() {
+		uploads.Unit = "unfinished upload"
+	}
+	return uploads, err
+}
+
+// ofS3Page returns the holding for the entries of the first page of one of S3's lists. written names their time.
+func ofS3Page(page value.Map, entries []value.Value, written string) (resource.Holding, error) {
 	if !wire.Set(page["IsTruncated"]) {
 		return resource.Holding{}, errIncomplete
 	}
-	versions := slices.Concat(api.Items(page["Version"]), api.Items(page["DeleteMarker"]))
 	hasMore := page["IsTruncated"].IsTrue()
-	h := ofPage(len(versions), hasMore)
+	h := ofPage(len(entries), hasMore)
 	if !hasMore { // The list is sorted by key, so a later page may have a later write.
-		h.LastWrite = latest(versions, "LastModified")
+		h.LastWrite = latest(entries, written)
 	}
 	return h, nil
 }

@@ -145,10 +145,11 @@ func (p *Provider) Unmake(d resource.Delete, o *resource.Observation) ([]resourc
 	if p.Schema().Snapshots {
 		return snapshot.Calls(p.Client.Session, p.Schema(), d, o)
 	}
-	if len(p.Schema().Detaches) == 0 {
+	shared := slices.Concat(p.Schema().Detaches, p.Outlives)
+	if len(shared) == 0 {
 		return nil, nil
 	}
 	// A sync towards empty lists removes exactly the recorded members. A list that could not be read is left alone.
-	read := slices.DeleteFunc(slices.Clone(p.Schema().Detaches), func(name string) bool { return !o.Params[name].IsSet() })
+	read := slices.DeleteFunc(shared, func(name string) bool { return !o.Params[name].IsSet() })
 	return p.Sync(resource.Change{Key: d.Key, Recorded: d.Recorded, Observed: o, Write: read})
 }

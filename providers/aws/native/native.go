@@ -102,7 +102,10 @@ type Type struct {
 	InUse   func(ctx context.Context, err error, key resource.Key) error
 	// Clear has the operation that removes a param, and Drops the one that removes one Member of it.
 	Clear, Drops map[string]Op
-	Merges       []string // params whose members an update merges instead of replacing
+	// MergesMaps is set if an update keeps the entries of a map that it omits, and removes those that it sends empty.
+	MergesMaps bool
+	// Outlives names the shared lists whose members would outlive the object. A delete first removes the recorded ones.
+	Outlives []string
 	// Reset is written for an unset param without a default.
 	Reset map[string]func(desired value.Map) value.Value
 }

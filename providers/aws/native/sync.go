@@ -163,42 +163,30 @@ func (t *Type) unclaimed() (names []string) {
 	return names
 }
 
-// wanted returns the template's value of a param, or else its default.
+// wanted returns the value to send for a param: the template's or else its default, with a reset for each member that has left.
 func (t *Type) wanted(name string, c resource.Change) value.Value {
-	v := c.Desired[name]
 	f := t.Schema.Param(name)
-	if slices.Contains(t.Merges, name) {
-		return merged(f, v, c.Recorded[name])
+	v := t.declaredOrDefault(f, c.Desired)
+	if f.Type == resource.TMap && t.MergesMaps && t.Drops[name].Name == "" {
+		return withEmptyEntries(f, v, c.Recorded[name])
 	}
-	reset := t.Reset[name]
+	return withResetMembers(f, v, c.Recorded[name], c.Observed.Params[name])
+}
+
+func (t *Type) declaredOrDefault(f *resource.Field, desired value.Map) value.Value {
+	v := desired[f.Name]
+	reset := t.Reset[f.Name]
 	switch {
 	case wire.Set(v) || f.Stays:
 		return v
 	case reset != nil:
-		return reset(c.Desired)
+		return reset(desired)
 	case f.Default.IsSet() || f.Equal != resource.EmptyIsNil:
 		return f.Default
 	case f.Type == resource.TList:
 		return value.ListOf()
 	}
 	return value.OfMap(nil)
-}
-
-// merged resets removed members explicitly, for a service that keeps what an update omits.
-func merged(f *resource.Field, desired, recorded value.Value) value.Value {
-	m := Join(desired.Fields(), nil)
-	for name := range recorded.Fields() {
-		switch {
-		case wire.Set(m[name]):
-		case f.Type == resource.TObject && f.Lookup(name) != nil:
-			m[name] = f.Lookup(name).Default // an absent one is not sent, but Op.Check sees it
-		case f.Elem != nil && f.Elem.Type == resource.TObject:
-			m[name] = value.OfMap(nil)
-		default:
-			m[name] = value.Of("")
-		}
-	}
-	return value.OfMap(m)
 }
 
 // change turns a step into a call.

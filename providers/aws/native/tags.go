@@ -109,8 +109,15 @@ func (p *Provider) syncTags(c resource.Change) []resource.Call {
 	for kept := range wanted {
 		remove = slices.DeleteFunc(remove, func(old string) bool { return p.Tags.Fold && strings.EqualFold(kept, old) })
 	}
-	return p.retag(c, "tags", set, remove, []string{name})
+	params := []string{name}
+	if p.Tags.Replace.Name == "" && len(wanted)+len(remove)+len(c.Observed.Owner) > maxTags {
+		return slices.Concat(p.retag(c, "tags", nil, remove, params), p.retag(c, "tags", set, nil, params))
+	}
+	return p.retag(c, "tags", set, remove, params)
 }
+
+// maxTags is most services' quota. Old and new tags count together, so a swap near it must remove first.
+const maxTags = 50
 
 // retag returns the calls that set and remove some tags, and keep all others.
 func (p *Provider) retag(c resource.Change, detail string, set map[string]string, remove, params []string) (calls []resource.Call) {

@@ -145,6 +145,11 @@ func (c *Client) FirstVersions(ctx context.Context, bucket string) (value.Map, e
 	return c.onBucket(ctx, "ListObjectVersions", http.MethodGet, bucket, "versions&"+listQuery(""), nil)
 }
 
+// FirstUploads returns the first page of a bucket's unfinished multipart uploads, as S3 sends it.
+func (c *Client) FirstUploads(ctx context.Context, bucket string) (value.Map, error) {
+	return c.onBucket(ctx, "ListMultipartUploads", http.MethodGet, bucket, "uploads&"+listQuery(""), nil)
+}
+
 // Versions calls visit with each page of the versions and delete markers under a prefix.
 func (c *Client) Versions(ctx context.Context, bucket, prefix string, visit func([]Version) error) error {
 	return session.Pages("ListObjectVersions", "markers", nil, func(in value.Map) (string, error) {

@@ -91,9 +91,10 @@ func TestNoCORSAndEmptyCORSDiffer(t *testing.T) {
 		calls         []string
 		want          value.Value
 	}{
-		"from some to none":  {cors("https://a.example", 5), value.Value{}, []string{"DeleteCorsConfiguration"}, value.Value{}},
-		"null is none":       {cors("https://a.example", 5), value.Of(nil), []string{"DeleteCorsConfiguration"}, value.Value{}},
-		"from some to empty": {cors("https://a.example", 5), value.OfMap(nil), []string{"UpdateApi"}, value.OfMap(nil)},
+		"from some to none": {cors("https://a.example", 5), value.Value{}, []string{"DeleteCorsConfiguration"}, value.Value{}},
+		"null is none":      {cors("https://a.example", 5), value.Of(nil), []string{"DeleteCorsConfiguration"}, value.Value{}},
+		"from some to empty": {cors("https://a.example", 5), value.OfMap(nil), []string{"UpdateApi"},
+			value.Of(map[string]any{"AllowCredentials": false, "MaxAge": 0})},
 		"from none to empty": {value.Value{}, value.OfMap(nil), []string{"UpdateApi"}, value.OfMap(nil)},
 	} {
 		t.Run(why, func(t *testing.T) {

@@ -1,6 +1,8 @@
 package apigatewayv2
 
 import (
+	"context"
+
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
@@ -60,8 +62,24 @@ func authorizerType(c *api.Client) native.Type {
 		}
 		return value.Of(defaultTTL)
 	}}
+	t.Writes[0].Fill = resetOtherKind
 	t.InUse = usedBy(c, func(route value.Map, key resource.Key) bool {
 		return route.Text("AuthorizerId") == key["AuthorizerId"]
 	})
 	return t
+}
+
+// resetOtherKind adds to an update that changes the authorizer's type the resets of what only the old type has.
+func resetOtherKind(_ context.Context, m value.Map) (value.Map, error) {
+	switch m.Text("AuthorizerType") {
+	case "REQUEST":
+		return m.With("JwtConfiguration", value.OfMap(nil)), nil
+	case "JWT":
+		return native.Join(m, value.Map{
+			"AuthorizerUri":                  value.Of(""),
+			"AuthorizerPayloadFormatVersion": value.Of(""),
+			"AuthorizerResultTtlInSeconds":   value.Of(0),
+		}), nil
+	}
+	return m, nil
 }

@@ -2,6 +2,7 @@ package apigatewayv2
 
 import (
 	"context"
+	"net/http"
 	"strings"
 
 	"reclaim/engine/model/resource"
@@ -32,7 +33,18 @@ func integrationSchema() *resource.Schema {
 		Key:      []string{"ApiId", "IntegrationId"},
 		Params:   integrationParams(),
 		Outputs:  []resource.Output{{Name: "IntegrationId", Doc: "ID of the integration."}},
+		Replaces: changesSubtypeUse,
 	})
+}
+
+// changesSubtypeUse replaces an integration that begins or ceases to call a service action. No update can unset a
+// subtype, or the URI that a subtype makes obsolete.
+func changesSubtypeUse(have, want value.Map) []value.Path {
+	const subtype = "IntegrationSubtype"
+	if want[subtype].HasUnknown() || wire.Empty(have[subtype]) == wire.Empty(want[subtype]) {
+		return nil
+	}
+	return []value.Path{subtype}
 }
 
 func integrationParams() []resource.Field {
@@ -68,7 +80,6 @@ func integrationParams() []resource.Field {
 func integrationType(c *api.Client) native.Type {
 	t := operations("Integration", "/v2/apis/{ApiId}/integrations", "IntegrationId")
 	t.UniqueID = "IntegrationId"
-	t.Merges = []string{"RequestParameters", "RequestTemplates", "ResponseParameters"}
 	t.ToAPI = eachResponse(changesAsMap)
 	t.FromAPI = eachResponse(changesAsList)
 	t.Reset = map[string]func(value.Map) value.Value{
@@ -97,6 +108,10 @@ func updateIntegration(c resource.Change, changed []string) []native.Step {
 		return nil
 	}
 	detail := strings.Join(members.Keys(), ", ")
+	becomesFunction := members.Text("IntegrationType") == "AWS_PROXY" && !wire.Set(c.Desired["IntegrationSubtype"])
+	if becomesFunction && !wire.Set(c.Desired["IntegrationMethod"]) { // The old kind's method would stay, and Lambda needs POST.
+		members["IntegrationMethod"] = value.Of(http.MethodPost)
+	}
 	current := native.Join(c.Observed.Params, c.Desired)
 	if current.Text("IntegrationSubtype") != "" {
 		members = members.With("IntegrationSubtype", current["IntegrationSubtype"])

@@ -77,7 +77,6 @@ func routeType(c *api.Client) native.Type {
 	t := operations("Route", "/v2/apis/{ApiId}/routes", "RouteId")
 	t.UniqueID = "RouteId"
 	t.ExistsCodes = []string{conflict}
-	t.Merges = []string{"RequestModels"}
 	t.Writes[0].Together = []string{"AuthorizationType", "AuthorizerId"} // the service takes an authorizer only with the type
 	// An update keeps each member that it omits, and an authorizer cannot be deleted while a route refers to it.
 	t.Reset = map[string]func(value.Map) value.Value{"AuthorizerId": func(value.Map) value.Value { return value.Of("") }}

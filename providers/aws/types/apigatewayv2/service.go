@@ -67,12 +67,13 @@ func sibling(c *api.Client, typ string) *native.Provider {
 func operations(name, path, id string) native.Type {
 	one := path + "/{" + id + "}"
 	return native.Type{
-		Spell:  native.Lower,
-		Create: native.Op{Name: "Create" + name, Method: http.MethodPost, Path: path},
-		Read:   native.Op{Name: "Get" + name, Method: http.MethodGet, Path: one},
-		List:   native.Op{Name: "Get" + name + "s", Method: http.MethodGet, Path: path},
-		Delete: native.Op{Name: "Delete" + name, Method: http.MethodDelete, Path: one},
-		Writes: []native.Write{{Op: native.Op{Name: "Update" + name, Method: http.MethodPatch, Path: one}}},
+		Spell:      native.Lower,
+		Create:     native.Op{Name: "Create" + name, Method: http.MethodPost, Path: path},
+		Read:       native.Op{Name: "Get" + name, Method: http.MethodGet, Path: one},
+		List:       native.Op{Name: "Get" + name + "s", Method: http.MethodGet, Path: path},
+		Delete:     native.Op{Name: "Delete" + name, Method: http.MethodDelete, Path: one},
+		Writes:     []native.Write{{Op: native.Op{Name: "Update" + name, Method: http.MethodPatch, Path: one}}},
+		MergesMaps: true,
 		Refused: func(_ context.Context, err error, status int, _ value.Map) error {
 			return overQuota(err, status)
 		},

@@ -73,7 +73,6 @@ func stageType(c *api.Client) native.Type {
 	t := operations("Stage", "/v2/apis/{ApiId}/stages", "StageName")
 	t.Created = "CreatedDate"
 	t.ExistsCodes = []string{conflict}
-	t.Merges = []string{"DefaultRouteSettings", "StageVariables"}
 	t.Clear = map[string]native.Op{"AccessLogSettings": {
 		Name:   "DeleteAccessLogSettings",
 		Method: http.MethodDelete,

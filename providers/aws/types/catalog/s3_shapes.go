@@ -79,6 +79,12 @@ func modernBucket(params value.Map) value.Map {
 		}
 		return m
 	})
+	params = native.Edit(params, "LoggingConfiguration", func(m value.Map) value.Map {
+		if len(m) == 0 { // Even an empty one makes the bucket log to itself, so it must not pass for none.
+			return value.Map{"LogFilePrefix": value.Of("")}
+		}
+		return m
+	})
 	// A switch that is left out is off, although a new bucket has it on.
 	return native.Edit(params, "PublicAccessBlockConfiguration", func(m value.Map) value.Map {
 		return native.Join(publicAccess(false), m)

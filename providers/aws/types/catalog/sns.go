@@ -114,6 +114,7 @@ func topic(c *api.Client) native.Type {
 			Remove: native.Op{Name: "UntagResource", Members: resourceARN},
 		},
 		Reset:       resets(map[string]any{"ArchivePolicy": "{}", "DataProtectionPolicy": ""}),
+		Outlives:    []string{"Subscription"}, // If the name returned, they would deliver beside the new ones.
 		Protection:  "ArchivePolicy",
 		Protects:    func(policy value.Value) bool { return archivedDays(policy) > 0 },
 		FromAPI:     topicFromAPI,
@@ -370,7 +371,7 @@ func subscription(c *api.Client) native.Type {
 		},
 		UniqueID: "Arn",
 		InUse:    unconfirmed,
-		Reset:    resets(map[string]any{"FilterPolicy": "{}"}),
+		Reset:    resets(map[string]any{"FilterPolicy": "{}", "ReplayPolicy": "{}"}),
 		Lookup: func(ctx context.Context, q resource.Query) (resource.Key, error) {
 			if q.Key["TopicArn"] == "" {
 				return nil, nil

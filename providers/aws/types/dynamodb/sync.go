@@ -70,6 +70,9 @@ func toAPI(m value.Map) value.Map {
 		if !sse["SSEEnabled"].IsTrue() {
 			return value.Map{"Enabled": value.Of(false)} // DynamoDB takes nothing else with it
 		}
+		if !wire.Empty(sse["KMSMasterKeyId"]) { // DynamoDB refuses a key without its type.
+			sse = sse.With("SSEType", value.Of("KMS"))
+		}
 		return native.Rename("SSEEnabled", "Enabled")(wire.Compact(sse))
 	})
 	m = native.Edit(m, stream, func(s value.Map) value.Map {

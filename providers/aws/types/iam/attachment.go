@@ -45,6 +45,7 @@ func attachment(*api.Client) native.Type {
 		SilentCreate: true,
 		Create:       native.Op{Name: "AttachRolePolicy"},
 		Read:         read,
+		Refused:      adviseIfFull,
 		Delete:       native.Op{Name: "DetachRolePolicy"},
 	}
 }

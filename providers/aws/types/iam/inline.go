@@ -57,6 +57,7 @@ func rolePolicy(*api.Client) native.Type {
 		Keyless:      true,
 		Required:     []string{"PolicyDocument"},
 		Create:       put,
+		Refused:      adviseIfFull,
 		Read:         native.Op{Name: "GetRolePolicy"},
 		Delete:       native.Op{Name: "DeleteRolePolicy"},
 		Writes:       []native.Write{{Op: put}},

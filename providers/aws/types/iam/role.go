@@ -10,6 +10,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/session"
@@ -86,12 +87,22 @@ func newRole(c *api.Client, s *resource.Schema) resource.Provider {
 	return p
 }
 
-// roleRefused tells a missing policy from a missing role, which has the same code. Only the second passes as the
-// role becomes visible.
-func roleRefused(_ context.Context, err error, _ int, _ value.Map) error {
-	return native.Retype(err, "NoSuchEntity", func(e *resource.Error) {
-		if strings.Contains(e.Reason(), "is not attachable") {
+// roleRefused tells a missing policy from a missing role, which has the same code. Only the second passes as the role
+// becomes visible.
+func roleRefused(ctx context.Context, err error, status int, params value.Map) error {
+	err = native.Retype(err, "NoSuchEntity", func(e *resource.Error) {
+		if e.Op == "AttachRolePolicy" && strings.Contains(e.Reason(), "is not attachable") {
 			e.Kind = resource.Rejected
+		}
+	})
+	return adviseIfFull(ctx, err, status, params)
+}
+
+// adviseIfFull says how to get past a quota on a role's policies.
+func adviseIfFull(_ context.Context, err error, _ int, _ value.Map) error {
+	return native.Retype(err, "LimitExceeded", func(e *resource.Error) {
+		if e.Op == "AttachRolePolicy" || e.Op == "PutRolePolicy" {
+			e.Err = words.RoleIsFull.With(e.Err)
 		}
 	})
 }
@@ -171,12 +182,19 @@ func inlineSteps(c resource.Change, _ []string) (steps []native.Step) {
 	for _, p := range put {
 		steps = append(steps, native.Step{Detail: "inline policy " + wire.Shown(name(p)), Members: p.Fields()})
 	}
-	for _, name := range remove {
-		steps = append(steps, native.Step{
+	for _, old := range remove {
+		step := native.Step{
 			Op:      removal("DeleteRolePolicy"),
-			Detail:  "inline policy " + wire.Shown(name),
-			Members: value.Map{"PolicyName": name},
-		})
+			Detail:  "inline policy " + wire.Shown(old),
+			Members: value.Map{"PolicyName": old},
+		}
+		// IAM ignores case, so after the put of s3Access, the delete of S3Access would remove that very policy.
+		isRespelled := slices.ContainsFunc(put, func(p value.Value) bool { return strings.EqualFold(name(p).Reveal(), old.Reveal()) })
+		if isRespelled {
+			steps = slices.Insert(steps, 0, step)
+		} else {
+			steps = append(steps, step)
+		}
 	}
 	return steps
 }

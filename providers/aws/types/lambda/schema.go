@@ -106,7 +106,7 @@ func settingParams() []resource.Field {
 		prop.Object("ImageConfig", "Overrides the settings of a container image.",
 			prop.Text("Command", "Arguments of the entry point.").List(),
 			prop.Text("EntryPoint", "The program and its first arguments.").List(),
-			prop.Text("WorkingDirectory", "Working directory.").Max(1000)).OrEmpty(),
+			prop.Text("WorkingDirectory", "Working directory.").Max(1000).OrEmpty()).OrEmpty(),
 		prop.Object("LoggingConfig", "Destination and format of logs.",
 			prop.Text("LogFormat", "Log format.").Default("Text").OneOf("JSON", "Text"),
 			prop.Text("ApplicationLogLevel", "Lowest level of the function's messages (JSON only).").
@@ -119,7 +119,7 @@ func settingParams() []resource.Field {
 		prop.Object("SnapStart", "Starts published versions from a snapshot.",
 			prop.Text("ApplyOn", "What it applies to.").Required().Default("None").OneOf("PublishedVersions", "None"),
 		).Default(wire.Object("ApplyOn", "None")),
-		prop.Object("DeadLetterConfig", "Where failed asynchronous events go.", prop.Text("TargetArn", "ARN of a queue or topic.")).OrEmpty(),
+		prop.Object("DeadLetterConfig", "Where failed asynchronous events go.", prop.Text("TargetArn", "ARN of a queue or topic.").OrEmpty()).OrEmpty(),
 		prop.Object("DurableConfig", "Durable executions. It can change, but cannot be added or removed later.",
 			prop.Int("ExecutionTimeout", "Longest execution, in seconds.").Required().Between(1, 31622400),
 			prop.Text("KMSKeyArn", "ARN of the key that encrypts its history."),

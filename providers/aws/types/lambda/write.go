@@ -23,7 +23,7 @@ var writes = []native.Write{
 		Name:   "UpdateFunctionConfiguration",
 		Method: http.MethodPut,
 		Path:   oneFunction + "/configuration",
-		Fill:   fillResets,
+		Fill:   fillLogging,
 	}},
 	{Op: updateCode, Params: codeParams, Steps: codeSteps},
 	{
@@ -57,29 +57,22 @@ func fillCreate(_ context.Context, params value.Map) (value.Map, error) {
 	return withoutEmpty(params).Without("CodeSha256").With("Code", code), err
 }
 
-// fillResets spells out the members that the template leaves out, because an update keeps what it does not mention.
-func fillResets(_ context.Context, params value.Map) (value.Map, error) {
-	noItems := value.ListOf()
-	noText := value.Of("")
-	logging := value.Map{"LogFormat": value.Of("Text"), "LogGroup": value.Of("/aws/lambda/" + params.Text("FunctionName"))}
-	if config := params["LoggingConfig"]; wire.Name(config.Get("LogFormat")) == "JSON" {
-		logging["ApplicationLogLevel"] = value.Of("INFO")
-		logging["SystemLogLevel"] = value.Of("INFO")
-	} else if config.IsSet() { // only JSON logs have levels
-		params = params.With("LoggingConfig", value.OfMap(config.Fields().Without("ApplicationLogLevel", "SystemLogLevel")))
+// fillLogging completes LoggingConfig with the defaults that depend on the function's name and on the format.
+func fillLogging(_ context.Context, params value.Map) (value.Map, error) {
+	config := params["LoggingConfig"]
+	if !config.IsSet() {
+		return params, nil
 	}
-	for name, resets := range map[string]value.Map{
-		"Environment":      {"Variables": value.OfMap(nil)},
-		"VpcConfig":        {"SubnetIds": noItems, "SecurityGroupIds": noItems},
-		"ImageConfig":      {"Command": noItems, "EntryPoint": noItems, "WorkingDirectory": noText},
-		"DeadLetterConfig": {"TargetArn": noText},
-		"LoggingConfig":    logging,
-	} {
-		if params[name].IsSet() {
-			params = params.With(name, value.OfMap(native.Join(resets, wire.Compact(params[name].Fields()))))
-		}
+	logging := native.Join(value.Map{
+		"LogFormat":           value.Of("Text"),
+		"LogGroup":            value.Of("/aws/lambda/" + params.Text("FunctionName")),
+		"ApplicationLogLevel": value.Of("INFO"),
+		"SystemLogLevel":      value.Of("INFO"),
+	}, wire.Compact(config.Fields()))
+	if wire.Name(logging["LogFormat"]) != "JSON" { // Only JSON logs have levels.
+		logging = logging.Without("ApplicationLogLevel", "SystemLogLevel")
 	}
-	return params, nil
+	return params.With("LoggingConfig", value.OfMap(logging)), nil
 }
 
 // validate refuses an update that Lambda cannot make, or whose archive is no longer the planned one.
