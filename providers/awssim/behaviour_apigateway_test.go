@@ -124,7 +124,7 @@ func apiBehaviours() []behaviour {
 			return err
 		})},
 		{claim: "an update changes what is sent, leaves what is not, and takes away what is empty", do: updateApi},
-		{claim: "an update replaces the whole CORS configuration", do: func(k clients) (any, any, error) {
+		{claim: "an update keeps the members of CORS that it omits", do: func(k clients) (any, any, error) {
 			out, err := k.api(func(in *apigw.CreateApiInput) { in.CorsConfiguration = corsSample })
 			if err != nil {
 				return nil, nil, err
@@ -133,7 +133,7 @@ func apiBehaviours() []behaviour {
 			if err != nil || up.CorsConfiguration == nil {
 				return nil, "a CORS configuration", err
 			}
-			return []any{up.CorsConfiguration.AllowMethods, len(up.CorsConfiguration.AllowHeaders)}, []any{[]string{"PUT"}, 0}, nil
+			return []any{up.CorsConfiguration.AllowMethods, len(up.CorsConfiguration.AllowHeaders)}, []any{[]string{"PUT"}, 2}, nil
 		}},
 		{claim: "an update with a bad value changes nothing", refuse: badApi, do: onApi(func(k clients, id *string) error {
 			_, err := k.apis.UpdateApi(k.ctx, &apigw.UpdateApiInput{ApiId: id, CorsConfiguration: &types.Cors{MaxAge: aws.Int32(-2)}})

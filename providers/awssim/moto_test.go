@@ -145,6 +145,7 @@ var motoDisagrees = map[string]string{
 	"an API's ID is ten lower-case letters and digits":                          "moto's have eight letters",
 	"CORS header names come back in lower case, methods as sent": "API Gateway " +
 		"keeps header names in lower case; moto keeps them as sent",
+	"an update keeps the members of CORS that it omits":                   "AWS merges them (go-to-k/cdkd#7900); moto replaces the whole object",
 	"a WebSocket API has a wss endpoint and its own selection expression": "moto gives every API an https endpoint",
 	"a put ignores tags on a rule that is there":                          motoRuletags,
 	"a rule name with a slash is invalid":                                 motoRulebounds,
