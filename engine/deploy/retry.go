@@ -41,6 +41,7 @@ type retrier struct {
 	retried time.Time // when the last pause ended; zero during the first attempt
 	tries   int
 	paused  time.Duration
+	usesNew bool // see usesSomethingNew, which searches all records
 	// shown is the reason that the pauses report. shownCode and shownHint are from the same error.
 	shown, shownCode string
 	shownHint        resource.Hint

@@ -24,7 +24,7 @@ func (r *retrier) mayBeTooEarly(e *resource.Error) bool {
 		return false
 	}
 	// The attempt's start counts, because a handler may have made its check long before it reports the failure.
-	return r.deservesMinute(e) || r.retried.Before(r.briefEnd())
+	return r.retried.Before(r.briefEnd()) || r.deservesMinute(e)
 }
 
 // isDoubtful reports whether an error may mean either a mistake or that the call came too early. Services use the same
@@ -40,8 +40,12 @@ func isDoubtful(e *resource.Error) bool {
 // isInDoubt reports whether something that a create or an update uses may still be too new. The time counts from when
 // the call was due, and not from its refusal, so that a release that took ten minutes to fail is not repeated.
 func (r *retrier) isInDoubt() bool {
-	limit := crash.Scale(max(doubtLimit, r.t.provider.Schema().Window))
-	return r.rec.Status != record.Deleting && r.t.now().Before(r.due.Add(limit))
+	return r.rec.Status != record.Deleting && r.t.now().Before(r.due.Add(r.longLimit()))
+}
+
+// longLimit returns the minute, or the visibility delay if that is longer.
+func (r *retrier) longLimit() time.Duration {
+	return crash.Scale(max(doubtLimit, r.t.provider.Schema().Window))
 }
 
 // deservesMinute reports whether the call uses something new, or the refusal shows a change that no record can show.
@@ -49,25 +53,28 @@ func (r *retrier) deservesMinute(e *resource.Error) bool {
 	if e.Hint == resource.DeployerDenied {
 		return false
 	}
-	return e.Hint == resource.MayPass || e.Kind == resource.InUse || r.t.usesSomethingNew(r.rec, r.due)
+	if e.Hint == resource.MayPass || e.Kind == resource.InUse {
+		return true
+	}
+	r.usesNew = r.usesNew || r.t.usesSomethingNew(r.rec, r.due.Add(-r.longLimit()))
+	return r.usesNew
 }
 
 func (r *retrier) briefEnd() time.Time { return r.due.Add(crash.Scale(briefLimit)) }
 
-// fitToBriefLimit adjusts the pause after a refusal that gets only briefLimit, so that the last attempt starts as that
-// limit ends. A denial of the deployer gets just one attempt in between, because each one is logged in CloudTrail.
+// fitToBriefLimit adjusts the pause after a doubtful refusal, so that an attempt starts just as briefLimit
+// ends. A denial of the deployer gets just one attempt in between, because each one is logged in CloudTrail.
 func (r *retrier) fitToBriefLimit(refusal error, pause time.Duration) time.Duration {
 	left := r.briefEnd().Sub(r.t.now())
 	if left <= 0 { // That includes the retrier of a read, which has neither a due time nor a record.
 		return pause
 	}
 	e, ok := errors.AsType[*resource.Error](refusal)
-	hasBriefLimit := ok && isDoubtful(e) && !r.deservesMinute(e)
-	if !hasBriefLimit {
+	switch {
+	case !ok || !isDoubtful(e):
 		return pause
-	}
-	if e.Hint == resource.DeployerDenied {
-		pause = crash.Scale(briefLimit / 2)
+	case e.Hint == resource.DeployerDenied:
+		return min(crash.Scale(briefLimit/2), left)
 	}
 	return min(pause, left)
 }

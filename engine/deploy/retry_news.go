@@ -7,7 +7,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/state"
-	"reclaim/engine/support/crash"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 )
@@ -16,9 +15,9 @@ import (
 // included in the request is invalid". Neither those words nor the request name the role. But the records show that
 // the mapping uses the function, that the function uses the role, and that the role is new. Start at usesSomethingNew.
 
-// usesSomethingNew reports whether a resource uses an object that was created or changed in the minute before its call
-// was due, or since (S14). A change does not count if the resource has been written successfully after it.
-func (t *task) usesSomethingNew(rec *record.Record, due time.Time) bool {
+// usesSomethingNew reports whether a resource uses an object that was created or changed after since (S14).
+// A change does not count if the resource has been written successfully after it.
+func (t *task) usesSomethingNew(rec *record.Record, since time.Time) bool {
 	sent := state.SentParams(rec)
 	used := t.usedBy(rec, sent)
 	if namesUnknownPrincipal(rec, used) {
@@ -32,7 +31,6 @@ func (t *task) usesSomethingNew(rec *record.Record, due time.Time) bool {
 			return r.TouchedAt.Before(deployed.TouchedAt) && slices.ContainsFunc(usedBefore, isSame)
 		}
 	}
-	since := due.Add(-crash.Scale(doubtLimit))
 	return slices.ContainsFunc(used, func(r *record.Record) bool { return t.changedAt(r).After(since) && !isProven(r) })
 }
 

@@ -259,7 +259,7 @@ func TestJoinUndoesSplit(t *testing.T) {
 			t.Fatal(err)
 		}
 		m, err := g.Resource("R").Resolve(nil)
-		if err != nil || m.Text("Text") != text {
+		if err != nil || m.Text("Text") != trimmed(text) {
 			t.Fatalf("got %v, %v", m, err)
 		}
 	})

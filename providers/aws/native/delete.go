@@ -6,6 +6,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/snapshot"
@@ -151,5 +152,10 @@ func (p *Provider) Unmake(d resource.Delete, o *resource.Observation) ([]resourc
 	}
 	// A sync towards empty lists removes exactly the recorded members. A list that could not be read is left alone.
 	read := slices.DeleteFunc(shared, func(name string) bool { return !o.Params[name].IsSet() })
-	return p.Sync(resource.Change{Key: d.Key, Recorded: d.Recorded, Observed: o, Write: read})
+	recorded := d.Recorded
+	for _, name := range p.Outlives {
+		isLive := func(member value.Value) bool { return slices.ContainsFunc(o.Params[name].Items(), member.Equal) }
+		recorded = recorded.With(name, value.ListOf(lists.Filter(recorded[name].Items(), isLive)...))
+	}
+	return p.Sync(resource.Change{Key: d.Key, Recorded: recorded, Observed: o, Write: read})
 }
