@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"sync"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
@@ -45,7 +46,7 @@ func Env(transport http.RoundTripper) workspace.Env {
 			return providers.Open(ctx, providerConfig(c, transport), types)
 		},
 		MachineID: store.MachineID,
-		Owner:     store.Owner,
+		Owner:     sync.OnceValue(owner),
 		Alive:     store.Alive,
 	}
 }

@@ -66,7 +66,7 @@ func (c *checkout) isOwn(run *record.Execution) bool {
 	case !deploysFiles(run):
 		return theirs == c.folder || (theirs == "" && isSameUser)
 	}
-	movedWithStore := c.hasOwnStore && run.Owner.User == c.self.User && run.Basis.Template == c.plan.Basis.Template
+	movedWithStore := c.hasOwnStore && run.Owner.SystemUser() == c.self.SystemUser() && run.Basis.Template == c.plan.Basis.Template
 	return movedWithStore || run.Template == c.plan.Template.Path
 }
 

@@ -70,7 +70,7 @@ func (si *Reader) ownDeployFilter() func(*record.Execution) bool {
 		folder = filepath.Dir(file.Path)
 	}
 	return func(run *record.Execution) bool {
-		isOfUser := run.Owner.User == self.User && (si.TeamStore() == nil || run.Owner.SharesHost(self))
+		isOfUser := run.Owner.SystemUser() == self.SystemUser() && (si.TeamStore() == nil || run.Owner.SharesHost(self))
 		isOfWorkTree := cmp.Or(run.Basis.Checkout.WorkTree, workTree) == workTree
 		return deploysFiles(run) && isOfUser && isOfWorkTree && fileutil.IsInside(folder, run.Template)
 	}

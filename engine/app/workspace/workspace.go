@@ -119,7 +119,7 @@ func (ws *Workspace) RunOwner() record.Owner {
 // Who returns USER@HOST, as the journal records it.
 func (ws *Workspace) Who() string {
 	o := ws.Owner()
-	return o.User + "@" + o.Host
+	return o.SystemUser() + "@" + o.Host
 }
 
 // Tell passes a warning or remark on to the user.

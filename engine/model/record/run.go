@@ -11,7 +11,8 @@ import (
 
 // Owner identifies the process of a run, so that another process can check whether the run is still alive.
 type Owner struct {
-	User      string `json:"user"`
+	User      string `json:"user"`            // the person: a pipeline's actor, git's user, or else the system's user
+	Login     string `json:"login,omitempty"` // the system's user, if User is another name
 	Host      string `json:"host"`
 	PID       int    `json:"pid"`
 	BootID    string `json:"bootId,omitempty"`    // identifies the current boot of the machine

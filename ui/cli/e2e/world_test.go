@@ -80,6 +80,7 @@ func cleanEnv(home string) []string {
 	env := slices.DeleteFunc(os.Environ(), func(v string) bool {
 		name, _, _ := strings.Cut(v, "=")
 		return strings.HasPrefix(name, "AWS_") || strings.HasPrefix(name, "RECLAIM_") || strings.HasPrefix(name, "TMUX") ||
+			strings.HasPrefix(name, "GITHUB_") || strings.HasPrefix(name, "GITLAB_") ||
 			slices.Contains([]string{"CI", "NO_COLOR", "HOME", "TERM", "TMPDIR", "XDG_CACHE_HOME", "XDG_CONFIG_HOME"}, name)
 	})
 	return append(env, "HOME="+home, "XDG_CONFIG_HOME="+configFolder(home), "TERM=xterm-256color", "LC_ALL=C.UTF-8")
