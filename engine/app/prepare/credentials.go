@@ -10,7 +10,8 @@ import (
 )
 
 // CredentialsWarning returns a warning if the credentials may expire before the approved items are done, or else "".
-// The expiry is not an error, because the credential provider may renew the credentials in time.
+// The expiry is not an error, because the credential provider may renew the credentials in time. Nobody can renew
+// those of a job, so a job is only warned of a plan that is certain to outlast them.
 func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals []plan.Approval) string {
 	w := c.Stack
 	if w == nil {
@@ -33,6 +34,10 @@ func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals 
 	span := plan.Estimate(part, pl.Types.Lookup, cmp.Or(pl.Parallel, plan.DefaultParallel))
 	expiry := words.CredentialsExpire.With(words.Stamp(at), words.Span(left))
 	switch {
+	case pl.isInPipeline() && left < span.Least:
+		return words.CredentialsTooShort.With(expiry, words.Span(span.Least)).String()
+	case pl.isInPipeline():
+		return ""
 	case left < span.Least:
 		expiry = words.CredentialsTooShort.With(expiry, words.Span(span.Least))
 	case left < span.Most:
