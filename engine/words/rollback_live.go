@@ -14,6 +14,7 @@ var (
 		"%1 has no earlier release to return to, so a rollback would delete its resources. If you want that, "+
 			"use the destroy command")
 	RollbackOfNoRelease = define("back.no-release", "no deploy has changed %1, so there is nothing to roll back")
+	RollbackOfLast      = define("back.last-release", "The last release of %1 is %2, deployed %3 by %4.")
 	RollbackSubject     = define("back.subject", "This rolls back %1, deployed %2, in %3.")
 	RollbackSuperseded  = define("back.superseded",
 		"the rollback of %1 would deploy %2 again, which %3 has since rolled back. If you do want that release, run %4. %5")

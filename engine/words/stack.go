@@ -48,17 +48,15 @@ var (
 
 // A stack's lock.
 var (
-	LockHeld          = define("lock.held", "%1 is locked by %2 %3 (%4 on %5, pid %6) since %7; its process is %8.")
-	LockRunning       = define("lock.running", "running")
-	LockDead          = define("lock.dead", "dead")
-	LockMaybeDead     = define("lock.maybe-dead", "possibly dead: this machine cannot check whether it is still running")
-	LockLastWrite     = define("lock.last-write", "That process last wrote to the store at %1.")
-	LockJob           = define("lock.job", "See its CI job (%1).")
-	LockNext          = define("lock.next", "Next: %1")
-	LockNextIfEnded   = define("lock.next-if-ended", "Next, once you know that the process has ended: %1")
-	LockTakeToDestroy = define("lock.take-to-destroy",
-		"once that run has ended, add --take-lock %1 to destroy the stack without recovering it first")
-	LockUnreadable = define("lock.unreadable", "the lock of %1 cannot be read: %2")
+	LockHeld        = define("lock.held", "%1 is locked by %2 %3 (%4 on %5, pid %6) since %7; its process is %8.")
+	LockRunning     = define("lock.running", "running")
+	LockDead        = define("lock.dead", "dead")
+	LockMaybeDead   = define("lock.maybe-dead", "possibly dead: this machine cannot check whether it is still running")
+	LockLastWrite   = define("lock.last-write", "That process last wrote to the store at %1.")
+	LockJob         = define("lock.job", "See its CI job (%1).")
+	LockNext        = define("lock.next", "Next: %1")
+	LockNextIfEnded = define("lock.next-if-ended", "Next, once you know that the process has ended: %1")
+	LockUnreadable  = define("lock.unreadable", "the lock of %1 cannot be read: %2")
 )
 
 // RemovedPlans is the result of destroying a stack that was only planned.

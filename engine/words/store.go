@@ -60,8 +60,6 @@ var (
 	ForgetNoRecord      = define("forget.no-record", "the store has no resource %1 in stack %2. Next: %3")
 	ForgetKeepsResource = define("forget.keeps-resource", "%1  # the resource stays in AWS, and is no longer listed")
 	OwnAfterLock        = define("lock.own-afterwards", "%1  # run this afterwards, to continue with your own command")
-	ResumeKeepsRequest  = define("lock.resume-keeps-request",
-		"add --resume to take the lock of the killed run and continue with your current command")
 	RecoverShowsChoices = define("recover.shows-choices", "%1  # without --yes, it shows the choices")
 	ForgetIfUndeletable = define("forget.if-undeletable",
 		"%1  # only if the resource can never be deleted; it stays in AWS")

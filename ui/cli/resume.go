@@ -10,10 +10,8 @@ import (
 	"reclaim/engine/app/runner"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
-	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/command"
-	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 )
 
@@ -36,13 +34,7 @@ func (s *session) planResuming(ctx context.Context, verb string, stacks *prepare
 		}
 		switch resumeErr := s.resume(ctx, locked, verb); {
 		case errors.Is(resumeErr, locked): // the lock stays, and err names all stacks that have no plan
-			isLeaving := locked.Lock.Verb == record.VerbExport || locked.Lock.Verb == record.VerbCancel // That refuses any plan.
-			if locked.Lock.Alive == resource.No && s.opt.takeLock == "" && !isLeaving {
-				s.app.Notify(words.ResumeKeepsRequest.With().String())
-			}
-			if locked.Lock.Alive == resource.Perhaps && verb == command.Destroy && !isLeaving {
-				s.app.Notify(words.LockTakeToDestroy.With(locked.Lock.Execution).String())
-			}
+			s.suggestRetry(ctx, stacks, err)
 			return r, err
 		case resumeErr != nil:
 			return r, resumeErr

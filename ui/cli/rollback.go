@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -23,7 +25,9 @@ changed it. For a stack in a stage, other stages stay as they are.
 
 With --yes, --json, an --allow flag or CI set, or without a terminal, name a RUN
 instead. Add --release to roll back every stack that RUN's release changed, or a
-STAGE to roll back only that stage's stacks.
+STAGE to roll back only that stage's stacks. A job that knows no RUN passes
+--release with the names of its stacks. That undoes the last release of those
+stacks, and of any that are deployed together with them.
 
 --yes also deletes the release's revisions, and its new resources without data
 unless it has been live for over 24 hours. Any other delete or replacement, and
@@ -42,13 +46,22 @@ If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`
 		"resume":          "take a dead run's lock, then roll back",
 		"parameters":      "the earlier value of a secret: `NAME=VALUE`, or file://FILE",
 	},
-	writes: true,
-	run:    (*session).rollback,
+	anyArgs: true,
+	writes:  true,
+	run:     (*session).rollback,
 }
 
 func (s *session) rollback(ctx context.Context) error {
 	if len(s.args) > 1 && s.arg(1) == "" { // An unset shell variable must not mean every stage.
 		return errors.New("expected a STAGE, got an empty argument")
+	}
+	if s.opt.Release && s.arg(0) != "" {
+		if err := s.chooseReleaseOfNames(ctx); err != nil {
+			return err
+		}
+	}
+	if err := s.checkArgs(s.cmd); err != nil {
+		return err
 	}
 	s.opt.Release = s.opt.Release || len(s.args) > 1
 	impliesUndoing := s.opt.Release || s.opt.recreate
@@ -80,6 +93,23 @@ func (s *session) chooseLastRelease(ctx context.Context) error {
 	if last == nil || err != nil {
 		return err
 	}
+	return s.chooseRelease(ctx, last)
+}
+
+// chooseReleaseOfNames is chooseLastRelease for --release, which also works without a terminal. It names the release,
+// because no question may follow.
+func (s *session) chooseReleaseOfNames(ctx context.Context) error {
+	last, err := s.app.Selector.LastReleaseOfAll(ctx, s.args)
+	if last == nil || err != nil {
+		return err
+	}
+	age := words.Age(s.app.Now(), last.Began)
+	s.note("%s", words.RollbackOfLast.With(workspace.ShortList(s.args), release.Label(last), age, last.Owner.User))
+	return s.chooseRelease(ctx, last)
+}
+
+// chooseRelease replaces the arguments with those that roll back the release of a deploy.
+func (s *session) chooseRelease(ctx context.Context, last *record.Execution) error {
 	s.args = []string{last.ID}
 	if last.Release == nil || len(s.opt.Only) > 0 || !s.opt.UndoesUpdates() {
 		return nil

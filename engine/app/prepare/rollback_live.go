@@ -169,6 +169,35 @@ func (sl *Selector) LastReleaseOf(ctx context.Context, name string) (*record.Exe
 	if len(stacks) == 0 || err != nil {
 		return nil, err
 	}
+	return sl.lastChangeOf(ctx, name, stacks)
+}
+
+// LastReleaseOfAll is LastReleaseOf for the stacks of several names, and those that are deployed together with them. It
+// skips a later name that has no stack yet. It returns nil if the first name is a run, and fails if that name is unknown,
+// so that a mistyped run, followed by a stage, never means the stage's last release.
+func (sl *Selector) LastReleaseOfAll(ctx context.Context, names []string) (*record.Execution, error) {
+	var stacks []record.StackID
+	for _, name := range names {
+		meant, err := sl.stackInfo.StacksMeantBy(ctx, name)
+		if err != nil {
+			return nil, err
+		}
+		stacks = append(stacks, meant...)
+		if len(stacks) == 0 {
+			_, err = sl.findRunToRollBack(ctx, name)
+			return nil, err
+		}
+	}
+	stacks, err := workspace.Read(ctx, sl.Workspace, func(v record.View) ([]record.StackID, error) {
+		return release.WithCompanions(v, stacks)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return sl.lastChangeOf(ctx, workspace.ShortList(names), stacks)
+}
+
+func (sl *Selector) lastChangeOf(ctx context.Context, name string, stacks []record.StackID) (*record.Execution, error) {
 	return workspace.Read(ctx, sl.Workspace, func(v record.View) (*record.Execution, error) {
 		v = release.WithinStageOf(v, stacks...)
 		last, err := release.LastChange(v, stacks)
