@@ -171,10 +171,16 @@ func TestEveryWorkflowIsYAMLWithValuesOutsideItsScripts(t *testing.T) {
 			checkValues(child)
 		}
 	}
+	following := func(s Spec) Spec {
+		s.After = "dev"
+		return s
+	}
 	for _, s := range []Spec{
+		following(exampleSpec(GitHub, Production)), following(exampleSpec(GitLab, Production)),
 		exampleSpec(GitHub, Production), exampleSpec(GitHub, Preview), exampleSpec(GitLab, "test"), exampleSpec(GitLab, Preview),
 	} {
 		s.Branch, s.ConfigEnv, s.Stacks = odd, odd, []string{odd}
+		s.StackNames = []string{odd}
 		s.Folder, s.Context = odd, []string{odd, odd}
 		for _, app := range apps {
 			files, err := Setup{Spec: s}.Workflows(app)
@@ -264,3 +270,19 @@ func TestTheRemedyBuildsOnlyASAMApp(t *testing.T) {
 }
 
 func anyAction(string) bool { return true }
+
+func TestStagesAreSuggestedInTheirUsualOrder(t *testing.T) {
+	var stages []Stage
+	for _, path := range []string{"ProdEU", "PreProd", "Sandbox", "Dev"} {
+		stages = append(stages, Stage{Path: path, Scope: "S"})
+	}
+	want := []string{
+		"reclaim init gitlab Sandbox --environment sandbox --scope S",
+		"reclaim init gitlab Dev --environment dev --after sandbox --scope S",
+		"reclaim init gitlab PreProd --environment preprod --after dev --scope S",
+		"reclaim init gitlab ProdEU --environment production --after preprod --scope S",
+	}
+	if d := cmp.Diff(want, exampleSpec(GitLab, Production).StageStep(stages, nil).Lines); d != "" {
+		t.Errorf("-want +got:\n%s", d)
+	}
+}

@@ -28,7 +28,7 @@ const (
 
 // These environments have a special meaning.
 const (
-	Production = "production" // the only environment whose store may be in reclaim.yaml
+	Production = "production" // the environment to which a store in reclaim.yaml belongs
 	Preview    = "preview"    // deploys a copy of the app for each pull request
 )
 
@@ -37,6 +37,7 @@ const (
 type Spec struct {
 	System      System
 	Environment string
+	After       string `json:",omitempty"` // the environment that must deploy a commit first
 	// Name is the name of the setup stack, and starts the names of its resources. It is stored instead of derived, so
 	// that a renamed repository keeps its roles and its bucket.
 	Name       string
@@ -50,6 +51,9 @@ type Spec struct {
 	ConfigEnv  string   `json:",omitempty"`
 	Store      string   // an s3:// URL
 	OwnsBucket bool     // the setup stack contains the store's bucket
+	// StackNames are the stacks that the arguments selected at the last init. A rollback finds the environment's releases
+	// by them, because it must not run the app.
+	StackNames []string `json:",omitempty"`
 	// RunsSAMBuild is set if the jobs plan the output of sam build.
 	RunsSAMBuild bool `json:",omitempty"`
 	// Usage includes what the app no longer uses, because deletes and rollbacks need that too.
@@ -154,10 +158,13 @@ func (s Spec) Check() error {
 		checkStore(s.Store),
 		checkFolder(s.Folder),
 	}
+	if s.After != "" && !environmentShape().MatchString(s.After) {
+		errs = append(errs, words.InitAfterUnknown.With(strconv.Quote(s.After), s.System))
+	}
 	for _, pair := range s.Context {
 		errs = append(errs, checkContext(pair))
 	}
-	for _, stack := range s.Stacks {
+	for _, stack := range slices.Concat(s.Stacks, s.StackNames) {
 		errs = append(errs, checkText("the stack", stack, " "))
 	}
 	return cmp.Or(errs...)

@@ -29,6 +29,8 @@ type Result struct {
 	AccountSteps    []Step `json:"accountSteps"`
 	// UpdateSteps replace both lists for somebody who has followed them before.
 	UpdateSteps []Step `json:"updateSteps,omitempty"`
+	// StageSteps show how to give each stage of the app its own environment.
+	StageSteps []Step `json:"stageSteps,omitempty"`
 }
 
 // A Step is an instruction or an explanation, with the commands or the lines of a file that it is about.
@@ -63,6 +65,10 @@ func (s Spec) RepositorySteps() []Step {
 			NewStep(words.InitCommentToken.With()),
 			NewStep(words.InitPipelineVariables.With()),
 		}
+	}
+	if s.After != "" {
+		input := map[System]string{GitHub: "skip-wait", GitLab: "SKIP_WAIT=true"}[s.System]
+		steps = append(steps, NewStep(words.InitWaits.With(s.Environment, s.After, input)))
 	}
 	return append(steps, NewStep(words.InitPinRelease.With()))
 }

@@ -36,6 +36,13 @@ func WithOwner(location, account string) string {
 	return location + "?owner=" + account
 }
 
+// Owner returns the account that a store's URL requires of its bucket, or "".
+func Owner(location string) string {
+	_, rest, _ := strings.Cut(location, "owner=")
+	account, _, _ := strings.Cut(rest, "&")
+	return account
+}
+
 // SameStore reports whether two URLs name one store, whatever their options.
 func SameStore(a, b string) bool { return withoutOptions(a) == withoutOptions(b) }
 

@@ -13,7 +13,7 @@ import (
 
 // workflows holds ordinary YAML files with three additions. __NAME__ stands for a value, and a user's value never
 // occurs in a script. The lines between the comments "#if A B" and "#end" are kept only if the app has the trait A or
-// B. The comment "#include FILE" stands for the lines of another file.
+// B. The comment "#include FILE" stands for the lines of another file, indented like the comment.
 //
 // Package text/template is not used, because it makes the linker keep every method of the AWS SDK.
 //
@@ -133,6 +133,11 @@ func (s Setup) Workflows(app App) (files []File, _ error) {
 	if app.RunsBuildScript {
 		traits = append(traits, "build-script")
 	}
+	if s.After == "" {
+		traits = append(traits, "first")
+	} else {
+		traits = append(traits, "after")
+	}
 	if s.Folder != "" {
 		traits = append(traits, "subfolder")
 	}
@@ -148,15 +153,23 @@ func (s Setup) Workflows(app App) (files []File, _ error) {
 
 // values replaces the placeholders. Go and YAML quote printable text in the same way.
 func (s Setup) values(app App) *strings.Replacer {
+	commit := "${{ github.sha }}"
+	if s.After != "" {
+		commit = "${{ needs.reclaim-wait-" + s.Environment + ".outputs.commit }}"
+	}
 	return strings.NewReplacer(
 		"__ENV__", s.Environment, // only inside longer names, where CheckEnvironment makes quotes unnecessary
 		"__ENVIRONMENT__", strconv.Quote(s.Environment),
+		"__AFTER__", s.After, // like __ENV__
+		"__AFTER_NAME__", strconv.Quote(s.After),
+		"__COMMIT__", commit,
 		"__BRANCH__", strconv.Quote(s.Branch),
 		"__STORE__", strconv.Quote(s.Store),
 		"__REGION__", strconv.Quote(s.Home().Region),
 		"__SCOPE__", strconv.Quote(s.Scope()),
 		"__SETUP_STACK__", strconv.Quote(s.Name),
 		"__STACKS__", strconv.Quote(strings.Join(s.Stacks, " ")),
+		"__STACK_NAMES__", strconv.Quote(strings.Join(s.StackNames, " ")),
 		"__CONFIG_ENV__", strconv.Quote(s.ConfigEnv),
 		"__BUILD_COMMAND__", app.buildCommand(),
 		"__BUILD_OUTPUT__", strconv.Quote(app.Output),
@@ -185,10 +198,22 @@ func selectLines(name string, traits []string) string {
 		case first == "#end":
 			keeps = true
 		case first == "#include":
-			selected.WriteString(selectLines(rest, traits))
+			indent, _, _ := strings.Cut(line, "#")
+			selected.WriteString(indentLines(indent, selectLines(rest, traits)))
 		case keeps:
 			selected.WriteString(line)
 		}
 	}
 	return selected.String()
+}
+
+func indentLines(indent, text string) string {
+	var lines strings.Builder
+	for line := range strings.Lines(text) {
+		if line != "\n" {
+			lines.WriteString(indent)
+		}
+		lines.WriteString(line)
+	}
+	return lines.String()
 }

@@ -76,8 +76,8 @@ var (
 			"account, pass another --environment. If the stack was never deployed, delete the files that init wrote, "+
 			"and store: in reclaim.yaml")
 	InitSharedAccount = define("init.shared-account",
-		"the environment %1 already uses the account %2 (see %3), and each deploy role could change the other's "+
-			"resources. Pass another account with --scope")
+		"the environment %1 already uses the account %2 (see %3). Previews need an account of their own, because "+
+			"anyone who can push controls it. Pass another account with --scope")
 	InitSharedStore = define("init.shared-store",
 		"the store %1 belongs to the environment %2 (see %3). Pass another --store, or omit --store and "+
 			"RECLAIM_STORE to get a new one")
@@ -132,7 +132,7 @@ var (
 			"jobs set RECLAIM_STORE. On your own machine, set that variable or pass --store.")
 	InitOverlap = define("init.overlap",
 		"The environment %1 deploys all stacks of the app. If some belong only to %2, run init for %1 with its own "+
-			"stacks, and set STACKS in its workflow.")
+			"stacks before you merge.")
 	InitMixedStore = define("init.mixed-store",
 		"The local store also has stacks of other accounts, such as %1, and store move moves all stacks. Another "+
 			"environment's store will not know those stacks.")

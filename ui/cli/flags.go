@@ -54,7 +54,7 @@ type options struct {
 	from, why, until string
 
 	// Of init and policy.
-	repository, environment, setupStack string
+	repository, environment, after, setupStack string
 
 	// Of other commands.
 	accept, check, planOnly     bool
@@ -185,6 +185,7 @@ func (s *session) flagSet() *pflag.FlagSet {
 
 	// init and policy
 	f.StringVar(&o.repository, "repository", "", "trust the jobs of `OWNER/NAME`, OWNER@ID/NAME@ID or a URL (default: the remote origin)")
+	f.StringVar(&o.after, "after", "", "deploy a commit only after the environment `NAME` has deployed it")
 	f.StringVar(&o.environment, "environment", pipeline.Production, "`NAME` of the environment; preview deploys each pull request of a CDK app")
 	f.StringVar(&o.setupStack, "check:policy", "", "exit 4 if the roles of the deployed `SETUP-STACK` lack a permission")
 

@@ -21,6 +21,10 @@ func (pg Page) Pipeline(r *pipeline.Result) string {
 	w.pipelineSteps(r.RepositorySteps)
 	w.section(bold, "3. Have an administrator set up the account")
 	w.pipelineSteps(r.AccountSteps)
+	if len(r.StageSteps) > 0 {
+		w.section(bold, "Or deploy one stage after the other")
+		w.pipelineSteps(r.StageSteps)
+	}
 	w.section(plain, "Reclaim's workflows have been tested only in a simulation, and have not run on GitHub, GitLab or AWS.")
 	return w.String()
 }

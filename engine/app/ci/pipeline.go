@@ -19,6 +19,7 @@ import (
 type InitRequest struct {
 	System      pipeline.System
 	Environment string
+	After       string
 	Repository  string
 	Stacks      []string
 }
@@ -59,8 +60,11 @@ func (ci *CI) InitPipeline(ctx context.Context, r InitRequest) (*pipeline.Result
 		func() error { return in.chooseRepository(ctx) },
 		in.chooseStore,
 		in.checkSpec,
+		in.checkAccounts,
+		in.checkOrder,
 		func() error { return in.openStore(ctx) },
 		func() error { return in.readApp(ctx) },
+		in.checkStacksDiffer,
 		in.findCDKBuild,
 		in.warnOfVariables,
 		in.generateSetup,
@@ -136,20 +140,31 @@ func (in *initializer) generateSetup() error {
 		in.result.Added = setup.Granted().Beyond(in.former.Granted())
 		in.result.Removed = in.former.Granted().Beyond(setup.Granted())
 	}
-	_, _, err = in.addFile(pipeline.File{Path: setup.SetupPath(), Content: setup.Text}, pipeline.Updated)
+	_, _, err = in.addFile(pipeline.File{Path: setup.SetupPath(), Content: setup.Text}, in.former.Text)
 	return err
 }
 
+// generateWorkflows replaces a workflow only if it is exactly what the former arguments give, so no edit is lost.
 func (in *initializer) generateWorkflows() error {
 	workflows, err := in.setup.Workflows(in.app)
 	if err != nil {
 		return err
 	}
-	for _, workflow := range workflows {
-		status, existing, err := in.addFile(workflow, pipeline.Kept)
+	unedited := workflows
+	if in.former.Exists() {
+		unedited, err = in.former.Workflows(in.app)
+	}
+	if err != nil {
+		return err
+	}
+	for i, workflow := range workflows {
+		status, existing, err := in.addFile(workflow, unedited[i].Content)
+		mustStartWaiting := workflow.RunsApp && in.spec.After != in.former.After
 		switch {
 		case err != nil:
 			return err
+		case status == pipeline.Kept && mustStartWaiting && !in.spec.WaitsIn(string(existing)):
+			return words.InitKeptWait.With(workflow.Path, in.spec.After)
 		case status == pipeline.Kept:
 			in.warn(in.setup.KeptWorkflowWarnings(in.former, in.app, workflow, string(existing))...)
 		case workflow.RunsApp && in.app.Build == pipeline.CustomBuild:
@@ -169,10 +184,16 @@ func (in *initializer) chooseSettings() error {
 			in.result.Settings = append(in.result.Settings, pipeline.NewStep(effect.With(), line))
 		}
 	}
+	isListed := pipeline.SameStore(in.spec.Store, in.project.Store)
+	servesTeam := in.spec.Environment == pipeline.Production || len(in.neighbours()) > 0 || isListed
+	isTeamsOnlyStore := servesTeam && !slices.ContainsFunc(in.others, func(other pipeline.Setup) bool {
+		return other.Environment != pipeline.Preview && other.Account != in.spec.Account
+	})
 	switch {
-	case in.hasSeveralStages() && in.project.Store != "":
+	case in.spec.Environment == pipeline.Preview:
+	case in.project.Store != "" && (!isTeamsOnlyStore || !isListed):
 		in.warn(words.InitRemoveStore.With())
-	case !in.hasSeveralStages() && in.spec.Environment == pipeline.Production:
+	case isTeamsOnlyStore:
 		add(in.spec.StoreSetting(), words.InitSetsStore)
 	}
 	if in.spec.Usage.Macros {
@@ -188,8 +209,7 @@ func (in *initializer) settingLines() (lines []string) {
 	return lines
 }
 
-// hasSeveralStages reports whether any environment, such as staging, is neither production nor preview. People run
-// commands for such an environment too, so no store can be the default.
+// hasSeveralStages reports whether any environment, such as staging, is neither production nor preview.
 func (in *initializer) hasSeveralStages() bool {
 	isStage := func(name string) bool { return name != pipeline.Production && name != pipeline.Preview }
 	return isStage(in.spec.Environment) ||

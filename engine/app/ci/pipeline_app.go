@@ -99,6 +99,7 @@ func (in *initializer) readApp(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	in.suggestStages(members)
 	in.forgetUnusedTypes(ctx)
 	for _, m := range members {
 		t, err := ci.selector.ResolveTarget(ctx, m.Request)
@@ -110,7 +111,7 @@ func (in *initializer) readApp(ctx context.Context) error {
 		}
 		t.DefaultToRegion(in.spec.Home().Region)
 		if err := in.checkScope(t); err != nil {
-			return err
+			return in.withStageSteps(err)
 		}
 		err = ci.addUsage(ctx, &in.spec.Usage, t)
 		if err != nil {
@@ -131,6 +132,9 @@ func (in *initializer) readApp(ctx context.Context) error {
 	ci.fetchActions(ctx, in.spec.Usage.Types, in.targets...) // The setup template also remembers removed types.
 	// Only init grants these reads. If the check demanded them, it would fail the pipelines that work without them.
 	in.spec.Usage.CDKLookups = in.app.Source == pipeline.FromCDK
+	if in.spec.Environment != pipeline.Preview {
+		in.spec.StackNames = in.result.Stacks
+	}
 	in.spec.RunsSAMBuild = in.app.Build == pipeline.SAMBuild
 	return nil
 }

@@ -69,10 +69,9 @@ func (in *initializer) refuseOtherPipeline() error {
 	})
 }
 
-// addFile adds a file to the result, without writing it. The file's status is ifDifferent if the repository has
-// another version.
-func (in *initializer) addFile(file pipeline.File, ifDifferent pipeline.FileStatus) (
-	status pipeline.FileStatus, existing []byte, err error) {
+// addFile adds a file to the result, without writing it. Another version in the repository is kept, unless
+// its text is the replaceable one.
+func (in *initializer) addFile(file pipeline.File, replaceable string) (status pipeline.FileStatus, existing []byte, err error) {
 	existing, err = fileutil.ReadInRoot(in.root, file.Path, maxPipelineFileSize)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -81,8 +80,10 @@ func (in *initializer) addFile(file pipeline.File, ifDifferent pipeline.FileStat
 		return "", nil, fmt.Errorf("read %s: %w", file.Path, err)
 	case string(existing) == file.Content:
 		file.Status = pipeline.Unchanged
+	case string(existing) == replaceable:
+		file.Status = pipeline.Updated
 	default:
-		file.Status = ifDifferent
+		file.Status = pipeline.Kept
 	}
 	in.result.Files = append(in.result.Files, file)
 	return file.Status, existing, nil

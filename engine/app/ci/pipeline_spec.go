@@ -5,7 +5,6 @@ import (
 	"context"
 	"strings"
 
-	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/project"
 	"reclaim/engine/pipeline"
 	"reclaim/engine/support/lists"
@@ -17,6 +16,7 @@ func (in *initializer) applyArguments() error {
 	in.spec = in.former.Spec
 	in.spec.System = in.request.System
 	in.spec.Environment = in.request.Environment
+	in.spec.After = cmp.Or(in.request.After, in.former.After)
 	in.spec.Stacks = lists.Or(in.request.Stacks, in.former.Stacks)
 	in.spec.Context = lists.Or(in.ci.Asked.Context, in.former.Context)
 	in.spec.ConfigEnv = cmp.Or(in.ci.Asked.ConfigEnv, in.former.ConfigEnv)
@@ -77,7 +77,7 @@ func withGitHubIDs(ctx context.Context, r pipeline.Repository) (pipeline.Reposit
 	return pipeline.Repository{Host: r.Host, Path: path, OwnerID: found.Owner.ID.String(), ID: found.ID.String()}, nil
 }
 
-// checkSpec validates the arguments, and compares them with the existing setup templates.
+// checkSpec validates the arguments, and compares them with the existing setup template.
 func (in *initializer) checkSpec() error {
 	spec, former := in.spec, in.former
 	if err := spec.Check(); err != nil {
@@ -85,17 +85,6 @@ func (in *initializer) checkSpec() error {
 	}
 	if former.Exists() && former.Home() != spec.Home() {
 		return words.InitKeepsScope.With(former.SetupPath(), former.Account+"/"+former.Home().Region)
-	}
-	for _, other := range in.others {
-		selectsAll := other.Environment != pipeline.Preview && !other.SelectsStacks()
-		switch {
-		case other.Account == spec.Account:
-			return words.InitSharedAccount.With(other.Environment, other.Account, other.SetupPath())
-		case pipeline.SameStore(other.Store, spec.Store):
-			return words.InitSharedStore.With(workspace.StoreName(spec.Store), other.Environment, other.SetupPath())
-		case selectsAll && len(spec.Stacks) > 0 && !former.Exists():
-			in.warn(words.InitOverlap.With(other.Environment, spec.Environment))
-		}
 	}
 	return nil
 }

@@ -25,7 +25,9 @@ func (in *initializer) chooseStore() error {
 	if isProduction {
 		listed = in.project.Store
 	}
-	store := cmp.Or(named, listed, in.former.Store, in.spec.DefaultStore())
+	store := cmp.Or(named, listed, in.former.Store, in.storeOfAccount(), in.spec.DefaultStore())
+	listsOtherAccount := cmp.Or(pipeline.Owner(in.project.Store), in.spec.Account) != in.spec.Account
+	mayUseListed := isProduction || (in.spec.Environment != pipeline.Preview && !listsOtherAccount)
 	if named == "" && pipeline.SameStore(store, in.former.Store) {
 		store = in.former.Store // The jobs keep their own options, such as no profile.
 	}
@@ -36,12 +38,25 @@ func (in *initializer) chooseStore() error {
 	switch {
 	case listed != "" && !pipeline.SameStore(store, listed):
 		return words.InitTwoStores.With(workspace.StoreName(listed), workspace.StoreName(store))
-	case !isProduction && pipeline.SameStore(store, in.project.Store):
+	case !mayUseListed && pipeline.SameStore(store, in.project.Store):
 		return words.InitSharedStore.With(workspace.StoreName(store), pipeline.Production, project.FileName)
 	case in.former.OwnsBucket && pipeline.Bucket(store) != pipeline.Bucket(in.former.Store):
 		return words.InitKeepsBucket.With(in.former.SetupPath(), pipeline.Bucket(in.former.Store))
 	}
 	return nil
+}
+
+// storeOfAccount returns the store that another environment or reclaim.yaml has in this environment's account, or "".
+func (in *initializer) storeOfAccount() string {
+	switch neighbours := in.neighbours(); {
+	case in.spec.Environment == pipeline.Preview:
+		return ""
+	case len(neighbours) > 0:
+		return neighbours[0].Store
+	case pipeline.Owner(in.project.Store) == in.spec.Account:
+		return in.project.Store
+	}
+	return ""
 }
 
 // openStore opens the store that has the environment's stacks today. That is a local store which has yet to move, or

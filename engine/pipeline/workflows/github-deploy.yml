@@ -1,4 +1,4 @@
-# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+# Written by "reclaim init". This file is yours to edit. Once you have edited it, init never overwrites it.
 # Pass inputs and branch names to scripts through env. An expression inside a script could run them as commands.
 name: Deploy __ENV__
 run-name: ${{ github.event_name == 'workflow_dispatch' && format('Deploy __ENV__ {0}', toJSON(inputs)) || '' }}
@@ -25,10 +25,24 @@ env:
 
 on:
   pull_request:
+  #if first
   push:
+  #end
+  #if after
+  workflow_run:
+    workflows: [Deploy __AFTER__]
+    types: [completed]
+  #end
     branches: [__BRANCH__]
   workflow_dispatch:
     inputs:
+      #if after
+      skip-wait:
+        description: Deploy this commit even if __AFTER__ has not, for an incident
+        type: boolean
+      #end
+      only:
+        description: Deploy only these resources, separated by commas
       rolled-back:
         description: This commit corrects the release that was rolled back
         type: boolean
@@ -66,7 +80,11 @@ defaults:
 
 #end
 jobs:
+  #include github-wait.yml
   reclaim-plan-__ENV__:
+    #if after
+    needs: reclaim-wait-__ENV__
+    #end
     # A pull request from a fork gets no credentials.
     if: github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name == github.repository
     runs-on: ubuntu-24.04
@@ -74,7 +92,14 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         # The history tells a revert from an older commit. The files of earlier commits are not needed.
+        #if first
         with: {persist-credentials: false, fetch-depth: 0, filter: "blob:none"}
+        #end
+      #if after
+        with: {ref: "__COMMIT__", persist-credentials: false, fetch-depth: 0, filter: "blob:none"}
+      - name: Check that the commit is on this branch
+        run: git merge-base --is-ancestor HEAD "$GITHUB_SHA"
+      #end
       #include github-dependencies.yml
       #if build-script
       - name: Build the app
@@ -107,14 +132,18 @@ jobs:
           aws-region: ${{ env.AWS_REGION }}
       - name: Plan
         env:
+          ONLY: ${{ inputs.only }}
           MOVE: ${{ inputs.move }}
           UNDO_DRIFT: ${{ inputs.undo-drift }}
           UNGUARDED: ${{ inputs.unguarded }}
           AS_OF: ${{ inputs.as-of }}
           TAKE_OVER: ${{ inputs.take-over }}
         run: |
+          #if after
+          GITHUB_SHA=$(git rev-parse HEAD) # the app may read it
+          #end
           set -f # the shell must not expand the patterns in the variables
-          flags=()
+          flags=(${ONLY:+--only="$ONLY"})
           for value in $MOVE; do flags+=(--move="$value"); done
           for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
           if [ -n "$UNDO_DRIFT" ]; then flags+=(--undo-drift="$UNDO_DRIFT"); fi
@@ -201,14 +230,19 @@ jobs:
   # Do not skip this job for a plan without changes, which can still have to finish an earlier deploy.
   reclaim-deploy-__ENV__:
     if: github.event_name != 'pull_request'
+    #if first
     needs: reclaim-plan-__ENV__
+    #end
+    #if after
+    needs: [reclaim-wait-__ENV__, reclaim-plan-__ENV__]
+    #end
     environment: __ENVIRONMENT__
     concurrency: {group: reclaim-__ENV__, queue: max} # without the queue, a merge would cancel a waiting rollback
     runs-on: ubuntu-24.04
     permissions: {contents: read, id-token: write}
     steps:
       - uses: actions/checkout@v5
-        with: {persist-credentials: false}
+        with: {ref: "__COMMIT__", persist-credentials: false}
       - uses: actions/download-artifact@v7
         with: {name: planned, path: __FOLDER__}
       - *install
@@ -239,5 +273,16 @@ jobs:
             ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
             ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"} ${UNGUARDED:+--allow-unguarded="$UNGUARDED"} \
             ${PROBABLY_YOURS:+--allow-probably-yours="$PROBABLY_YOURS"}
+      # An environment that was set up with --after __ENV__ waits for this artifact.
+      - if: ${{ !inputs.only && !inputs.as-of }}
+        env:
+          COMMIT: __COMMIT__
+        run: echo "$COMMIT" >"$RUNNER_TEMP/commit.txt"
+      - if: ${{ !inputs.only && !inputs.as-of }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: deployed-__ENV__-__COMMIT__
+          path: ${{ runner.temp }}/commit.txt
+          overwrite: true
       - if: failure()
         run: echo "::error::To try again, run this workflow on the default branch. A re-run would deploy this run's commit."

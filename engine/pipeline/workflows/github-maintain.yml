@@ -1,4 +1,4 @@
-# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+# Written by "reclaim init". This file is yours to edit. Once you have edited it, init never overwrites it.
 # Pass inputs and branch names to scripts through env. An expression inside a script could run them as commands.
 name: Maintain __ENV__
 run-name: Maintain __ENV__ ${{ toJSON(inputs) }}
@@ -7,6 +7,7 @@ env:
   RECLAIM_STORE: __STORE__
   AWS_REGION: __REGION__
   SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
+  STACK_NAMES: __STACK_NAMES__ # a stack that is deployed together with these counts too
 
 on:
   workflow_dispatch:
@@ -15,7 +16,10 @@ on:
         type: choice
         options: [roll-back-release, roll-back, finish, take-lock, destroy]
       run:
-        description: The run from the deploy's log, such as e-5c6b32bd
+        description: The run from the deploy's log, such as e-5c6b32bd. Without one, roll-back-release undoes the last release
+      take-lock:
+        description: "roll-back-release, roll-back: first take the locks of a job that died"
+        type: boolean
       stack:
         description: "take-lock, destroy: the name of the stack"
       decide:
@@ -72,6 +76,7 @@ jobs:
       - env:
           ACTION: ${{ inputs.action }}
           RUN: ${{ inputs.run }}
+          TAKE_LOCK: ${{ inputs.take-lock }}
           STACK: ${{ inputs.stack }}
           DECIDE: ${{ inputs.decide }}
           DELETE: ${{ inputs.delete }}
@@ -83,11 +88,10 @@ jobs:
           flags=(--yes --scope "$SCOPE" ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"})
           case "$ACTION" in
             roll-back-release | roll-back)
-              : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
-              if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
+              #include roll-back.yml
               exec reclaim rollback "${flags[@]}" \
                 ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
-                ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
+                ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "${targets[@]}" ;;
             finish)
               : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
               for value in $DECIDE; do flags+=(--decide="$value"); done

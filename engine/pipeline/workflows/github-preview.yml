@@ -1,4 +1,4 @@
-# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+# Written by "reclaim init". This file is yours to edit. Once you have edited it, init never overwrites it.
 # Pass inputs and branch names to scripts through env. An expression inside a script could run them as commands.
 name: Preview
 

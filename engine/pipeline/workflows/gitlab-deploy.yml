@@ -1,4 +1,6 @@
-# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+# Written by "reclaim init". This file is yours to edit. Once you have edited it, init never overwrites it.
+# A project's or group's CI/CD variables override those below, such as AWS_REGION, ENVIRONMENT and ROLE. Rename any that clash.
+# The image has no Docker. An app that bundles in Docker needs it in the plan job, and one with images in the deploy job too.
 
 .reclaim-__ENV__:
   variables:
@@ -7,6 +9,7 @@
     AWS_REGION: __REGION__
     SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
     SETUP_STACK: __SETUP_STACK__
+    STACK_NAMES: __STACK_NAMES__ # for a rollback; a stack that is deployed together with these counts too
     #if subfolder
     APP_FOLDER: __FOLDER__
     #end
@@ -52,11 +55,38 @@
     - cd "$CI_PROJECT_DIR/$APP_FOLDER"
     #end
 
+#if after
+# A deploy of __AFTER__ can also succeed with ONLY or AS_OF. It then leaves no artifact.
+reclaim-wait-__ENV__:
+  stage: deploy
+  needs: [reclaim-deploy-__AFTER__]
+  rules:
+    - if: &skips-wait $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $SKIP_WAIT == "true" && $CI_PIPELINE_SOURCE != "push"
+      when: never
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  inherit: {default: [tags], variables: false}
+  image: node:24
+  variables: {GIT_STRATEGY: none}
+  script:
+    - |
+      if ! grep -qsx "$CI_COMMIT_SHA" deployed-__AFTER__-commit.txt; then
+        echo "__AFTER__ has not deployed all of this commit. Deploy it there, or run a new pipeline with SKIP_WAIT=true." >&2
+        exit 1
+      fi
+
+#end
 reclaim-plan-__ENV__:
   extends: .reclaim-__ENV__
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    #if after
+    - if: *skips-wait
+      variables: {SKIPPED: __AFTER_NAME__}
+    #end
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+      #if after
+      needs: [reclaim-wait-__ENV__]
+      #end
   dependencies: []
   #if sam-build
   image: __SAM_IMAGE__ # must have the runtimes of your functions
@@ -72,7 +102,7 @@ reclaim-plan-__ENV__:
     #end
     - |
       set -f # the shell must not expand the patterns in the variables
-      flags=()
+      flags=(${ONLY:+--only="$ONLY"})
       for value in $MOVE; do flags+=(--move="$value"); done
       for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
       if [ -n "$UNDO_DRIFT" ]; then flags+=(--undo-drift="$UNDO_DRIFT"); fi
@@ -97,6 +127,9 @@ reclaim-plan-__ENV__:
       planned=0
       reclaim plan --out ci.plan --markdown "${flags[@]}" >plan.md || planned=$?
       if [ -f ci.plan ]; then reclaim show ci.plan || planned=$?; fi
+      #if after
+      if [ -n "$SKIPPED" ]; then echo "This pipeline skipped the wait for $SKIPPED, which may not have deployed this commit."; fi
+      #end
     # Only merge requests are checked, so that the check never blocks a deploy during an incident.
     - |
       if [ -n "$CI_MERGE_REQUEST_IID" ]; then
@@ -166,7 +199,7 @@ reclaim-deploy-__ENV__:
       reclaim state decrypt planned.enc planned.tar.gz
       tar -xzf planned.tar.gz
       set -f
-      flags=()
+      flags=(${ONLY:+--only="$ONLY"})
       for value in $TAKE_OVER; do flags+=(--take-over="$value"); done
       for value in $DECIDE; do flags+=(--decide="$value"); done
       if [ "$ROLLED_BACK" = true ]; then flags+=(--allow-overwrite=rolled-back); fi
@@ -175,6 +208,10 @@ reclaim-deploy-__ENV__:
         ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
         ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"} ${UNGUARDED:+--allow-unguarded="$UNGUARDED"} \
         ${PROBABLY_YOURS:+--allow-probably-yours="$PROBABLY_YOURS"}
+    # An environment that was set up with --after __ENV__ waits for this artifact.
+    - if [ -z "$ONLY$AS_OF" ]; then echo "$CI_COMMIT_SHA" >"$CI_PROJECT_DIR/deployed-__ENV__-commit.txt"; fi
+  artifacts:
+    paths: [deployed-__ENV__-commit.txt]
   after_script:
     - '[ "$CI_JOB_STATUS" = success ] || echo "To try again, run a new pipeline. This job alone would deploy the old plan."'
 
@@ -190,16 +227,16 @@ reclaim-maintain-__ENV__:
   timeout: 1h
   variables: {ROLE: __DEPLOY_ROLE__}
   script:
+    - if [ "$TAKE_LOCK" = true ]; then command -v jq || (apt-get update && apt-get install --yes jq); fi
     - |
       set -f
       flags=(--yes --scope "$SCOPE" ${DATA_LOSS:+--allow-data-loss="$DATA_LOSS"})
       case "$ACTION" in
         roll-back-release | roll-back)
-          : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
-          if [ "$ACTION" = roll-back-release ]; then flags+=(--release); fi
+          #include roll-back.yml
           reclaim rollback "${flags[@]}" \
             ${DELETE:+--allow-delete="$DELETE"} ${REPLACE:+--allow-replace="$REPLACE"} \
-            ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "$RUN" ;;
+            ${OVERWRITE:+--allow-overwrite="$OVERWRITE"} -- "${targets[@]}" ;;
         finish)
           : "${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}"
           for value in $DECIDE; do flags+=(--decide="$value"); done

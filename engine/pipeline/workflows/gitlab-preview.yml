@@ -1,4 +1,4 @@
-# Written by "reclaim init". This file is yours to edit, and init never overwrites it.
+# Written by "reclaim init". This file is yours to edit. Once you have edited it, init never overwrites it.
 
 .reclaim-preview:
   variables:

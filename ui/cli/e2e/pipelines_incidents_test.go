@@ -57,8 +57,7 @@ func (p *teamProject) holdRelease() {
 	p.setUp()
 	merge := func(audit, trail int) {
 		p.commitResources(logGroupJSON("Audit", "audit", audit), logGroupJSON("Trail", "trail", trail))
-		p.onLaptop(`git add --all; git -c user.name=test -c user.email=test@example.test commit --quiet --message Edit
-			git update-ref refs/remotes/origin/main HEAD`)
+		p.merge()
 	}
 	rollBack := func(log string) {
 		p.maintain(0, inputs{"action": "roll-back-release", "run": runID.FindString(log), "data-loss": "Audit"})

@@ -26,6 +26,9 @@ import (
 type ciSystem interface {
 	// run returns the job's exit code and log.
 	run(job string, on trigger) (int, string)
+	// runRelease runs those of an environment's jobs that the trigger starts, up to its deploy job. It returns their logs,
+	// and the exit code of the job that failed or deployed, or else notStarted.
+	runRelease(environment string, on trigger) (int, string)
 	// comments returns what was posted to pull request 7.
 	comments() string
 	// artifact returns the folder with what the last plan job has uploaded.
@@ -37,7 +40,11 @@ type trigger struct {
 	request string // the number of the pull request, or "" on the main branch
 	inputs  inputs
 	branch  string // of a manual run, if that is not the main branch
+	commit  string // "" for the repository's files as they are
 }
+
+// actor has started every job.
+const actor = "mona"
 
 // inputs are the values that a person enters for a manual run, by the names that they have on GitHub.
 type inputs map[string]string
@@ -354,9 +361,12 @@ func (p *teamProject) newRunner() *runner {
 	}}
 }
 
-// checkOut copies the repository, without the files that nobody commits.
-func (r *runner) checkOut() {
+// checkOut copies the repository, without the files that nobody commits. The commit may be "".
+func (r *runner) checkOut(commit string) {
 	must(r.t, os.CopyFS(r.workspace, os.DirFS(r.repository)))
+	if commit != "" {
+		testtool.Git(r.t, r.workspace, "checkout", "--quiet", "--force", "--detach", commit)
+	}
 	app := strings.TrimPrefix(r.laptop.dir, r.repository)
 	for _, ignored := range []string{"node_modules", "cdk.out", ".aws-sam", ".reclaim"} {
 		must(r.t, os.RemoveAll(filepath.Join(r.workspace, app, ignored)))
