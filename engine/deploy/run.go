@@ -52,6 +52,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 		return Outcome{}, err
 	}
 	lock.Since = env.Clock.Now().UTC() // Asking git takes time, and the lock's Silence counts back from here.
+	lock.Basis.StartsHold = r.Plan.Verb == plan.VerbRollback && !r.automatic
 	lock.Basis.EndsHolds = r.EndsHolds
 	lock, err = env.Store.Acquire(ctx, lock)
 	if err != nil {

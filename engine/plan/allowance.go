@@ -20,7 +20,7 @@ type Allowance struct {
 	IsOfFlags bool
 	// Losses has the logical IDs that --allow-data-loss names, so that a flag's pattern may remove those resources too.
 	Losses []string
-	// Redeploys names the rolled-back releases whose changes may return; see Hold.Release. RolledBack stands for all.
+	// Redeploys names the rolled-back releases whose changes may return; see Hold.Release.
 	Redeploys []string
 }
 

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/support/command"
@@ -53,7 +54,7 @@ func (i *Item) Approval(g Grant) []string {
 	case GrantChange:
 		return nil
 	case GrantRedeploy:
-		arg = RolledBack
+		arg = strings.Join(i.HoldWords(), ",")
 	case GrantDeleteFirst:
 		arg += "=" + string(DeleteFirst)
 	case GrantAdopt:

@@ -15,6 +15,11 @@ func (it *Item) IsCleanUp() bool {
 	return it.Removal && it.Order != DeleteFirst && !mayMove && !it.Forbidden()
 }
 
+// OnlyCleansUp reports whether a plan of a template has nothing but clean-up to do.
+func (p *Plan) OnlyCleansUp() bool {
+	return p.HasTemplate() && !p.Any(func(it *Item) bool { return it.Action != action.Noop && !it.IsCleanUp() })
+}
+
 // AwaitsImport reports whether the item is a removal that is blocked because CloudFormation still manages the resource.
 // No approval unblocks it, so a release is complete without it. Otherwise, an imported Lambda version would make every
 // release of its function incomplete until the import is finished.

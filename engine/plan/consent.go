@@ -18,6 +18,7 @@ import (
 //   - Grants.FinishReplacements lets the approval of a replacement delete the old generation that an earlier run has left.
 //   - Grants.GiveThrowaway approves the deletes and the throwaway data of "destroy --throwaway".
 //   - Grants.GiveEarlierPublishing lets --yes approve a new deployment in a plan that version 0.6 has saved.
+//   - CheckedOrphan.DeleteConsent gives the bulk tick only to what is known to be worthless, and to nothing that may serve others.
 //   - approveRollback, in package deploy, lets an automatic rollback replace what the failed run has made.
 //   - watchGrants, in package runner, keeps watch from taking any resource but a revision out of the stack.
 
@@ -47,7 +48,7 @@ const (
 	Construct                // the name of a removed construct that contains the resource, in a flag
 	StackName                // the stack's name, typed
 	OwnName                  // the resource's name, in a flag or typed
-	HoldWord                 // RolledBack, in a flag or typed, which covers a whole release
+	HoldWord                 // see Item.HoldWords; in a flag or typed, it covers one whole release
 	Never                    // the channel cannot approve the change
 )
 

@@ -154,11 +154,12 @@ func (g Grants) MissingFlags(p *Plan) string {
 	namer := sync.OnceValue(p.namer)
 	for _, it := range lists.Where(p.Items, (*Item).CanRun) {
 		for _, grant := range it.missing(g[it.ID]) {
+			if grant == GrantRedeploy {
+				values[grant.Flag()] = append(values[grant.Flag()], lists.Map(it.HoldWords(), command.Quote)...)
+				continue
+			}
 			rest := strings.TrimPrefix(it.Approval(grant)[1], it.ID)
 			value := command.Quote(namer().word(it, grant) + rest)
-			if grant == GrantRedeploy {
-				value = RolledBack
-			}
 			values[grant.Flag()] = append(values[grant.Flag()], value)
 			if grant == GrantDelete && it.ConsentFor(grant, ByFlags) > Pattern {
 				beyondPatterns = append(beyondPatterns, value)

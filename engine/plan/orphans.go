@@ -103,8 +103,18 @@ func (o *CheckedOrphan) DeleteConsent() Consent {
 		return Never
 	case o.MayServeOthers():
 		return OwnName
+	case o.isWorthless():
+		return o.Removal.Consent(OnOrphanScreen)
 	}
-	return o.Removal.Consent(OnOrphanScreen)
+	return max(OwnTick, o.Removal.Consent(OnOrphanScreen))
+}
+
+// isWorthless reports whether nobody can miss the orphan. A type without data proves nothing: partners may admit a
+// retained address, and an empty bucket may redirect a domain.
+func (o *CheckedOrphan) isWorthless() bool {
+	isUnfinished := o.Kind == recovery.OrphanUnfinished || o.Kind == recovery.OrphanDeleting
+	isEmpty := o.Removal.Marks.IsEmpty && !o.Seen.Holds.MayBeWebsite
+	return isUnfinished || isEmpty || o.Removal.Disposable || o.Removal.IsOrdinary()
 }
 
 // MayServeOthers reports whether the orphan's resource may be somebody else's, or needed by a resource that stays. Its

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // This file decides what a deploy holds back after a rollback (S24). For example, a release breaks the function Api, and
@@ -62,6 +63,9 @@ func (m *maker) holdRolledBack(ctx context.Context, p *plan.Plan) error {
 		}
 		if len(held) > 0 && !slices.Contains(p.Notes, h.Message().String()) {
 			p.Note(h.Message())
+		}
+		if h.IsReverted {
+			p.Note(words.HoldEnds.With(h.Name()))
 		}
 	}
 	return nil

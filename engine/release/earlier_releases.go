@@ -4,9 +4,11 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/model/event"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 )
 
@@ -52,4 +54,44 @@ func targetsMatch(run *record.Execution, stack string) bool {
 // after a rollback, so the team has either reverted the release or brought it back. Only later ones store Unapplied.
 func wentLiveWithoutHolds(deployed *record.Execution) bool {
 	return deployed.Unapplied == nil && !deployed.Ended.IsZero() && deployed.Basis.AsOf == "" && deployed.WentLive()
+}
+
+// withoutUnheld drops the rollbacks of failed releases that a version up to 0.8 has made. Those held nothing, so no later
+// deploy has stored their end, although the team has long moved on.
+func withoutUnheld(v record.View, all []*Rejection) ([]*Rejection, error) {
+	startsHold := func(r *Rejection) bool {
+		return slices.ContainsFunc(r.Rollbacks, func(rollback *record.Execution) bool { return rollback.Basis.StartsHold })
+	}
+	if len(lists.Filter(all, startsHold)) == len(all) {
+		return all, nil
+	}
+	l, err := readDeployLog(v, all[0].Rejected.Stack)
+	if err != nil {
+		return nil, err
+	}
+	return lists.Filter(all, func(r *Rejection) bool { return startsHold(r) || l.hadGoneLive(r) }), nil
+}
+
+// hadGoneLive reports whether the last attempt of the rejected release, before its rollback, had failed in no stack.
+func (l *deployLog) hadGoneLive(r *Rejection) bool {
+	own := l.attemptOf[r.Rejected.ID]
+	if own == nil { // The run stored no command.
+		return isFinished(r.Rejected)
+	}
+	rolledBackAt := r.Rollbacks[0].Began
+	wasUndone := func(a *attempt) bool { return a == own || a.runs[0].Began.Before(rolledBackAt) }
+	attempts := oldestFirst(lists.Filter(lists.Postorder([]*attempt{own}, (*attempt).successors), wasUndone))
+	last := attempts[len(attempts)-1]
+	return !last.hasFailed() || last.wasOnlyCutOff()
+}
+
+// wasOnlyCutOff reports whether the attempt was killed or cancelled, and no resource is known to have failed. People cancel
+// a job because what it has deployed so far is bad. A cancel between two stacks cuts off no run, and shows only in the
+// stacks that never started.
+func (a *attempt) wasOnlyCutOff() bool {
+	hasFailure := func(run *record.Execution) bool { return run.Counts[string(event.Failed)] > 0 }
+	isUnfinished := func(run *record.Execution) bool { return !isFinished(run) }
+	endedBetweenStacks := a.stoppedBetweenStacks() && !a.inheritsFailure && !slices.ContainsFunc(a.runs, isUnfinished)
+	wasCutOff := endedBetweenStacks || slices.ContainsFunc(a.runs, (*record.Execution).IsCutOff)
+	return wasCutOff && !slices.ContainsFunc(a.runs, hasFailure)
 }

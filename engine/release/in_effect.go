@@ -25,7 +25,6 @@ type Rollbacks struct {
 	closing  map[record.StackID]*plan.Plan // nil if the stack does not end with a rollback
 	undone   map[*plan.Plan]deployCommands
 	standing map[*plan.Plan][]record.Execution
-	log      *deployLog // the last one that was read, or nil
 }
 
 // NewRollbacks returns the Rollbacks of a view. They must not be used after that read has ended.

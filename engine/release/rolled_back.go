@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -12,9 +11,9 @@ import (
 
 // This file finds the releases that somebody has rolled back, and that must therefore stay back (S24). For example, deploy
 // 2 sets a function's timeout to 1, and ana rolls it back. That rollback "stands" until a deploy stores that it has ended
-// the hold. A rollback after a failure does not stand, because a retry is the usual way on.
+// the hold. An automatic rollback does not stand, because a retry is the usual way on.
 
-// A Rejection is the requested rollback of a release that had gone live, in one stack.
+// A Rejection is the requested rollback of a release, in one stack.
 type Rejection struct {
 	// ID names the hold in every stack of the release. It is the run that was passed to the rollback.
 	ID        string
@@ -28,42 +27,6 @@ type Rejection struct {
 // Rejections returns the rollbacks of a stack that stand, and those whose hold one of its record.RecentRuns has ended,
 // oldest first. runs are all runs of the stack.
 func Rejections(v record.View, runs []record.Execution) ([]*Rejection, error) {
-	all := requestedRollbacks(runs)
-	if len(all) == 0 {
-		return nil, nil
-	}
-	l, err := readDeployLog(v, runs[0].Stack)
-	if err != nil {
-		return nil, err
-	}
-	return lists.Filter(all, l.hadGoneLive), nil
-}
-
-// HoldInService returns the hold of the rollback that a stack with some runs still runs, or nil.
-func (r *Rollbacks) HoldInService(runs []record.Execution) *plan.Hold {
-	at := lastWholeInService(runs)
-	if at < 0 || runs[at].Of == "" {
-		return nil
-	}
-	for _, rejection := range requestedRollbacks(runs) {
-		isInService := rejection.EndedBy == nil && slices.Contains(rejection.Rollbacks, &runs[at])
-		if isInService && r.logOf(runs).hadGoneLive(rejection) {
-			return new(rejection.Hold())
-		}
-	}
-	return nil
-}
-
-// logOf returns the deploy log of the stack that has some runs. The stacks of an app share one log.
-func (r *Rollbacks) logOf(runs []record.Execution) *deployLog {
-	if r.log == nil || r.log.runs[runs[0].Stack] == nil {
-		r.log = readLogOrOwnRuns(r.view, runs)
-	}
-	return r.log
-}
-
-// requestedRollbacks is Rejections with the rollbacks of failed releases too.
-func requestedRollbacks(runs []record.Execution) []*Rejection {
 	var all []*Rejection
 	for i := range runs {
 		switch run := &runs[i]; {
@@ -79,7 +42,15 @@ func requestedRollbacks(runs []record.Execution) []*Rejection {
 		}
 	}
 	recent := record.RecentRuns(runs)
-	return lists.Filter(all, func(r *Rejection) bool { return r.EndedBy == nil || indexOf(recent, r.EndedBy.ID) >= 0 })
+	all = lists.Filter(all, func(r *Rejection) bool { return r.EndedBy == nil || indexOf(recent, r.EndedBy.ID) >= 0 })
+	return withoutUnheld(v, all)
+}
+
+// Holds returns the holds of a stack that have not ended, oldest first.
+func Holds(v record.View, runs []record.Execution) ([]plan.Hold, error) {
+	all, err := Rejections(v, runs)
+	standing := lists.Filter(all, func(r *Rejection) bool { return r.EndedBy == nil })
+	return lists.Map(standing, (*Rejection).Hold), record.SkipDamaged(err)
 }
 
 // withRollback adds a rollback to the rejection that it continues, or as a new one.
@@ -118,35 +89,17 @@ func (r *Rejection) isEndedBy(deployed *record.Execution) bool {
 	return r.EndedBy == nil && (asksForRelease || wentLiveWithoutHolds(deployed) || slices.Contains(deployed.Basis.EndsHolds, r.ID))
 }
 
-// hadGoneLive reports whether the last attempt of the rejected release, before its rollback, had failed in no stack.
-func (l *deployLog) hadGoneLive(r *Rejection) bool {
-	own := l.attemptOf[r.Rejected.ID]
-	if own == nil { // The run stored no command.
-		return isFinished(r.Rejected)
-	}
-	rolledBackAt := r.Rollbacks[0].Began
-	wasUndone := func(a *attempt) bool { return a == own || a.runs[0].Began.Before(rolledBackAt) }
-	attempts := oldestFirst(lists.Filter(lists.Postorder([]*attempt{own}, (*attempt).successors), wasUndone))
-	last := attempts[len(attempts)-1]
-	return !last.hasFailed() || last.wasOnlyCutOff()
-}
-
-// wasOnlyCutOff reports whether the attempt was killed or cancelled, and no resource is known to have failed. People cancel
-// a job because what it has deployed so far is bad. A cancel between two stacks cuts off no run, and shows only in the
-// stacks that never started.
-func (a *attempt) wasOnlyCutOff() bool {
-	hasFailure := func(run *record.Execution) bool { return run.Counts[string(event.Failed)] > 0 }
-	isUnfinished := func(run *record.Execution) bool { return !isFinished(run) }
-	endedBetweenStacks := a.stoppedBetweenStacks() && !a.inheritsFailure && !slices.ContainsFunc(a.runs, isUnfinished)
-	wasCutOff := endedBetweenStacks || slices.ContainsFunc(a.runs, (*record.Execution).IsCutOff)
-	return wasCutOff && !slices.ContainsFunc(a.runs, hasFailure)
-}
-
 // Hold returns the rejection as a hold that has no resources yet.
 func (r *Rejection) Hold() plan.Hold {
 	first := r.Rollbacks[0]
-	return plan.Hold{Release: r.ID, Commit: r.Rejected.Basis.Git.Short(), User: first.Owner.User, At: first.Began.UTC(),
-		IsUnfinished: r.Unfinished() != nil, Rejected: r.Rejected}
+	h := plan.Hold{Release: r.ID, Commit: r.Rejected.Basis.Git.Short(), User: first.Owner.User,
+		At: first.Began.UTC(), IsUnfinished: r.Unfinished() != nil, Rejected: r.Rejected}
+	h.Commands = append([]string{r.Rejected.CommandID()}, lists.Map(r.Rollbacks, (*record.Execution).CommandID)...)
+	if r.Span != nil {
+		h.Commit = r.Span.From.Basis.Git.Short()
+		h.Since = cmp.Or(record.Git{Commit: r.Span.Since}, r.Span.To.Basis.Git).Short()
+	}
+	return h
 }
 
 // Unfinished returns the last rollback if it was cut off or has failed, so that the release may still be in service.

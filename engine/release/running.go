@@ -36,7 +36,6 @@ type Running struct {
 
 	IsMixed bool // the stack has only a part of Deploy, or also a part of a later run
 	LeftOut bool // the last deploy or rollback has left something out, so a plan of its files would have changes
-	IsHeld  bool // the last deploy has left a rollback in place
 }
 
 // Git returns the commit that runs, which may be zero.
@@ -171,8 +170,6 @@ func runningIn(runs []record.Execution, sightings []sighting) Running {
 	r.Hotfixes = hotfixCommits(runs, at)
 	hasLeftWork := last.Outcome() != record.RunClean || len(last.Unapplied) > 0
 	r.LeftOut = r.IsMixed || (hasLeftWork && !isCleanedUp(last, runs))
-	tried := newestMatch(runs[at:], isDeployOfRelease) // It was refused if the hold left nothing to send.
-	r.IsHeld = whole.Of != "" && tried != nil && tried.Release.SparesDeploy
 
 	if seen := lastBetween(sightings, cmp.Or(last.Ended, last.Began), time.Time{}); seen != nil {
 		return Running{Deploy: seen.run, Own: r.Own, Since: seen.run, LeftOut: seen.hasCleanUp}

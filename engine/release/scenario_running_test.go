@@ -59,13 +59,3 @@ func TestNothingIsLeftOutOnceTheLeftoversOfARollbackAreDeleted(t *testing.T) {
 	when("its delete has failed", true, leaves("Table"), orphanDeleted("db4"), changing("db4", failed))
 	when("a queue is left too", true, leaves("Queue", "Table"), orphanDeleted("db4"))
 }
-
-// S94
-func TestAStackIsHeldOnlyIfADeployHasSparedItsRollback(t *testing.T) {
-	spares := func(e *record.Execution) { e.Release.SparesDeploy = true }
-	when := rule(t, func(s *store) bool { return s.running(web).IsHeld }, deploy("web2"))
-	back := rollback("web3", "web2", "web1")
-	when("no deploy has followed the rollback", false, back)
-	when("a deploy has spared the rollback", true, back, deploy("web4", onlyTable, spares))
-	when("a deploy has spared a colleague's deploy", false, deploy("web4", onlyTable, spares))
-}

@@ -10,6 +10,14 @@ var (
 
 	HoldAdvice = define("hold.advice",
 		revertRelease+"pass --allow-overwrite rolled-back, or add allow: {redeploy: [%1]} to reclaim.yaml")
+	HoldAdviceSeveral = define("hold.advice-several",
+		"Several releases are held, so name each one that is fixed or reverted: pass --allow-overwrite RUN, or add "+
+			"allow: {redeploy: [RUN]} to reclaim.yaml. Still held: %1")
+	HoldAdviceOnly = define("hold.advice-only",
+		"What --only names depends on a held change, and an approval would send that too. Make your edit on a branch "+
+			"from %1, which the rollback has restored, and deploy that branch")
+	HoldEnds         = define("hold.ends", "Your files bring nothing of release %1 back. Deploy them to end its hold.")
+	HoldUnknown      = define("hold.unknown", "--allow-overwrite %1 has no effect: these stacks hold no such release")
 	HoldAdviceByHand = define("hold.advice-by-hand",
 		"If your files correct what was wrong, pass --allow-overwrite rolled-back, or name that resource in --undo-drift")
 	HoldSincePlan   = define("hold.since-plan", "%1 This plan is older than that rollback, so nothing was sent. Next: %2")

@@ -102,9 +102,9 @@ func (s *session) confirmationText(p proposal, c confirmation) string {
 // open, so that a yes typed out of habit never approves a delete. wordsFor returns the words for the items that need
 // their own names.
 func (s *session) wordsToType(p proposal, items []*plan.Item, wordsFor func([]*plan.Item) []string) []string {
-	if slices.ContainsFunc(p.BeyondYes(items), (*plan.Item).IsHeld) {
+	if held := lists.Filter(p.BeyondYes(items), (*plan.Item).IsHeld); len(held) > 0 {
 		others := s.wordsToType(p, lists.Map(items, (*plan.Item).WithoutHold), wordsFor)
-		return append(lists.Without(others, "yes"), plan.RolledBack)
+		return lists.Unique(append(lists.Without(others, "yes"), slices.Concat(lists.Map(held, (*plan.Item).HoldWords)...)...))
 	}
 	beyondYes := p.BeyondYes(items)
 	named := p.needingNames(items)

@@ -44,7 +44,8 @@ To deploy a stack from a different source than last time, pass --stack once.` + 
 		"allow-replace allow-revisions allow-unguarded allow-probably-yours allow-overwrite decide plan resume take-lock",
 	flagHelp: flagHelp{"decide": "`ID=reclaim`[:PHYSICAL] confirms a resource that the plan found, or accepts one whose last request failed; " +
 		"ID=let-go keeps a removed resource in AWS, unmanaged",
-		"allow-overwrite": "with `rolled-back`, allow changing what a rollback has undone, once your files correct that release"},
+		"allow-overwrite": "with `rolled-back`, allow changing what a rollback has undone, once your files correct that release; " +
+			"if several are held, name each one's run instead"},
 	anyArgs: true,
 	writes:  true,
 	run:     (*session).deploy,

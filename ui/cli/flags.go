@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/app/repair"
 	"reclaim/engine/input/project"
 	"reclaim/engine/input/template"
+	"reclaim/engine/model/record"
 	"reclaim/engine/pipeline"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
@@ -232,11 +233,12 @@ func (s *session) setTimeout(typed string) error {
 	return nil
 }
 
-// addOverwrites parses a value of --allow-overwrite. plan.RolledBack names no resource, and applies to every stack.
+// addOverwrites parses a value of --allow-overwrite. plan.RolledBack and runs name no resource, and apply to every stack.
 func (o *options) addOverwrites(typed string) error {
 	names := lists.Without(strings.Split(typed, ","), "")
 	o.RolledBack = o.RolledBack || slices.Contains(names, plan.RolledBack)
-	o.Overwrites = append(o.Overwrites, lists.Without(names, plan.RolledBack)...)
+	o.Redeploys = append(o.Redeploys, lists.Filter(names, record.IsRunID)...)
+	o.Overwrites = append(o.Overwrites, lists.Without(slices.DeleteFunc(names, record.IsRunID), plan.RolledBack)...)
 	return nil
 }
 

@@ -91,8 +91,8 @@ func (pg Page) stack(s stackinfo.Status) string {
 	if s.Last != nil {
 		f.toned(bad, "cause", describe.Cause(event.Cause(s.Last.Problems)))
 	}
-	if h := s.Held; h != nil {
-		f.toned(warn, "held", "release "+cmp.Or(h.Commit, h.Release)+", which "+h.User+" rolled back "+words.Age(w.Now, h.At))
+	for _, h := range s.Holds {
+		f.toned(warn, "held", "release "+h.Name()+", which "+h.User+" rolled back "+words.Age(w.Now, h.At))
 	}
 	f.toned(warn, "release", unfinishedRelease(&s))
 	f.toned(warn, "destroy", unfinishedDestroy(&s))

@@ -121,7 +121,7 @@ func (r *review) savesGuards() bool {
 
 // endsHold reports whether the plan is that of a revert, which has nothing to change after the rollback of its release.
 func (r *review) endsHold() bool {
-	return r.plan.IsLive() && slices.ContainsFunc(r.plan.Holds, func(h plan.Hold) bool { return h.IsReverted })
+	return r.plan.IsLive() && r.plan.EndsHold()
 }
 
 // stackToUnlock returns a stack whose lock D must take before anything can be sent, or nil. If no stack sends anything,

@@ -279,7 +279,7 @@ func (s *planScreen) omissions() (out []omission) {
 		unsent := slices.DeleteFunc(row.All(), s.isSent)
 		if len(unsent) == len(row.All()) {
 			name := s.whole.Qualified(row.Stack, row.Label)
-			if isHeld(row) {
+			if row.Item().IsHeld() {
 				name += " (held)"
 			}
 			out = append(out, omission{name, s.awaitedBy(row)})

@@ -95,8 +95,8 @@ func (s *stacksScreen) standingOf(stacks ...*stack) (all standing) {
 		all.knowsGap = all.knowsGap && isCurrent
 		all.gap = all.gap.Union(gap.Gap)
 		all.isMixed = all.isMixed || st.Running.IsMixed || st.Running.Git().Commit != all.oldest.Running.Git().Commit
-		all.leftOut = all.leftOut || (st.Running.LeftOut && !isSettled)
-		all.isHeld = all.isHeld || (st.Running.IsHeld && !isSettled)
+		all.leftOut = all.leftOut || (st.Running.LeftOut && !isSettled) || len(st.Holds) > 0
+		all.isHeld = all.isHeld || len(st.Holds) > 0
 	}
 	all.takeOutHotfixes(deployed)
 	return all

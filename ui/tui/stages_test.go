@@ -362,7 +362,7 @@ func TestZRollsBackOneStageOfARelease(t *testing.T) {
 				u := w.open("").on("Prod").press("Z").sees("Prod plan").seesNo("Dev").press("D Y").finish()
 				w.hasDelays("Prod", "3 1 1 1")
 				w.hasDelays("Dev", "3 1 90 1")
-				u.press("esc").askGit().sees("= Dev 0 ", "↑ Prod 2 ", good+" good").seesNo("mixed", "needs you")
+				u.press("esc").askGit().sees("= Dev 0 ", "↑ Prod held ", good+" good").seesNo("mixed", "needs you")
 
 				w.setDelay("ApiB", 5)
 				w.commitAs("unrelated")

@@ -185,8 +185,13 @@ func (a *Adviser) onProspect(ctx context.Context, p prospect, run command.Invoca
 	if merged.Verb != plan.VerbRollback {
 		a.addRetainedTakeOvers(ctx, &advice, p)
 	}
+	if slices.ContainsFunc(p.plans(), func(part *plan.Plan) bool { return part.AwaitsHeld(part.Selected) }) {
+		return advice // The approval would send the rejected change along with the hotfix.
+	}
+	endsHold := !p.begun && merged.CountBlocked() == 0 && slices.ContainsFunc(p.plans(), (*plan.Plan).EndsHold)
 	savesGuards := merged.Verb == plan.VerbDeploy && merged.ChangesGuards() && merged.CountBlocked() == 0
-	hasWork := merged.HasChanges() || savesGuards || slices.ContainsFunc(p.changes, func(c *prepare.Change) bool { return c.OnlyOutputs })
+	hasWork := merged.HasChanges() || savesGuards || endsHold ||
+		slices.ContainsFunc(p.changes, func(c *prepare.Change) bool { return c.OnlyOutputs })
 	removalIsBlocked := merged.Verb == plan.VerbRollback && !merged.HasTemplate() && merged.CountBlocked() > 0
 	isStuck := len(advice) == 0 && p.isStuck() // A command suggested above may remove the block.
 	isRefused := a.stackInfo.AlwaysLeavesSourceUnread(p.parts, run.Release)

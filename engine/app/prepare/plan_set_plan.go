@@ -43,6 +43,7 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	if r.shareHolds() {
 		pl.planInWaves(ctx, r)
 	}
+	r.Bundle().NameHolds()
 	pl.warnOfLateWriters(r.Steps)
 	pl.saveAll(ctx, r.Planned())
 	for _, step := range r.Steps {

@@ -64,6 +64,7 @@ func (pl *Planner) AsSaved(ctx context.Context, s *Selection) *PlanSet {
 			pl.findRejected(ctx, step.Change)
 		}
 	}
+	r.Bundle().NameHolds()
 	return r
 }
 

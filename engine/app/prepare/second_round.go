@@ -95,7 +95,8 @@ func (r *rounds) queue(s *Step) *secondRound {
 	again.Request.second = &secondRound{first: s, routes: map[string][]string{}}
 	if s.Saved != nil { // The flags were for the saved plan's items.
 		again.Saved = nil
-		again.Request.Allow = command.Allow{Yes: s.Request.Yes, Revisions: s.Request.Revisions, RolledBack: s.Request.RolledBack}
+		again.Request.Allow = command.Allow{Yes: s.Request.Yes, Revisions: s.Request.Revisions, RolledBack: s.Request.RolledBack,
+			Redeploys: s.Request.Redeploys, OneRelease: s.Request.OneRelease}
 		again.Request.Once = command.Once{}
 	}
 	r.second = append(r.second, &again)

@@ -222,12 +222,8 @@ func (rn *Runner) giveByKind(p *plan.Plan, allow command.Allow, c planApprovals)
 
 // allowanceOf returns what the patterns in the flags approve.
 func allowanceOf(allow command.Allow) plan.Allowance {
-	var redeploys []string
-	if allow.RolledBack {
-		redeploys = []string{plan.RolledBack}
-	}
 	return plan.Allowance{
-		Redeploys: redeploys,
+		Redeploys: slices.Concat(allow.Redeploys, allow.OneRelease),
 		Deletes:   lists.Filter(allow.Deletes, isPattern),
 		Replaces:  lists.Filter(allow.Replaces, isPattern),
 		Unguarded: lists.Filter(allow.Unguarded, isPattern),

@@ -122,7 +122,7 @@ func leastFlags(t *testing.T, p *plan.Plan) string {
 		{"--allow-revisions", command.Allow{Revisions: new(true)}},
 		{"pattern", pattern("Part/*")},
 		{"pattern=delete-first", command.Allow{Replaces: []string{"Part/*=delete-first"}}},
-		{plan.RolledBack, command.Allow{RolledBack: true}},
+		{plan.RolledBack, command.Allow{RolledBack: true, OneRelease: []string{"e-5c6b32bd"}}},
 		{"construct", command.Allow{Deletes: []string{"Part"}, Losses: []string{"Part"}}},
 		{"pattern, data by name", pattern("Part/*", "X")},
 	} {

@@ -18,31 +18,77 @@ import (
 
 // This file stops a command at a plan.Hold, and says which runs end one.
 
-// WhyHeld returns the two lines that explain the held changes which are not approved, or "".
+// nameReleases finds the release for which --allow-overwrite rolled-back stands. Later rounds of the command keep that
+// answer, so that the word never approves a second release.
+func (rn *Runner) nameReleases(ctx context.Context, r *prepare.PlanSet) error {
+	plans := r.Bundle()
+	plans.NameHolds()
+	isAsked := func(s *prepare.Step) bool { return s.Request.RolledBack || len(s.Request.Redeploys) > 0 }
+	if !slices.ContainsFunc(r.Steps, isAsked) {
+		return nil
+	}
+	open := plans.OpenHolds()
+	var known []plan.Hold
+	for _, step := range r.Planned() {
+		missed, err := rn.holdsMissedBy(ctx, step, step.Change.Plan)
+		if err != nil {
+			return err
+		}
+		open = append(open, missed...)
+		known = slices.Concat(known, missed, step.Change.Plan.Holds)
+	}
+	isWhole := len(r.Planned()) == len(r.Steps)
+	for _, run := range r.Steps[0].Request.Redeploys {
+		if isWhole && !slices.Contains(plan.RunsOf(known), run) {
+			rn.Tell(words.HoldUnknown.With(run))
+		}
+	}
+	for _, step := range r.Steps {
+		switch asked := &step.Request; {
+		case !asked.RolledBack, asked.OneRelease != nil, len(open) == 0:
+		case len(plan.ByRelease(open)) == 1:
+			asked.OneRelease = plan.RunsOf(open)
+		default:
+			asked.OneRelease = []string{}
+		}
+	}
+	return nil
+}
+
+// WhyHeld explains the held changes that are not approved, with a line for each release and one of advice. It may be "".
 func (p *Proposal) WhyHeld() string {
 	var holds []plan.Hold
-	var why string
+	var toType []string
+	onlyAwaits := true
 	for _, part := range p.Parts {
-		given := plan.GrantsOf(p.Approvals(part))
-		for _, h := range part.Plan.HoldsOn(given.Lacking(part.Plan, plan.GrantRedeploy)) {
-			if why == "" && h.Stage == "" {
-				why = part.Plan.Names().In(h.Message().String())
-			}
+		held := plan.GrantsOf(p.Approvals(part)).Lacking(part.Plan, plan.GrantRedeploy)
+		for _, h := range part.Plan.HoldsOn(held) {
+			h.IDs = part.Plan.Names().OfEach(h.IDs)
 			holds = append(holds, h)
+			onlyAwaits = onlyAwaits && part.Plan.AwaitsHeld(lists.Or(part.only, part.Plan.Selected))
 		}
+		toType = slices.Concat(toType, slices.Concat(lists.Map(held, (*plan.Item).HoldWords)...))
 	}
 	if len(holds) == 0 {
 		return ""
 	}
-	releases := lists.Unique(lists.Map(holds, func(h plan.Hold) string { return h.Release }))
-	advice := words.HoldAdvice.With(strings.Join(releases, ", "))
+	lines := lists.Map(plan.ByRelease(holds), func(same []plan.Hold) string {
+		ofOwnStage := lists.Filter(same, func(h plan.Hold) bool { return h.Stage == "" })
+		return lists.Or(ofOwnStage, same)[0].Message().String()
+	})
+	runs := plan.RunsOf(holds)
+	advice := words.HoldAdvice.With(strings.Join(runs, ", "))
 	switch {
 	case p.PlanSet.Selection.Asked.Verb == command.Watch:
 		advice = words.HoldAdviceWatch.With()
-	case slices.Contains(releases, ""):
+	case onlyAwaits && runs[0] != "":
+		advice = words.HoldAdviceOnly.With(cmp.Or(holds[0].Since, "the files before "+runs[0]))
+	case !slices.Contains(toType, plan.RolledBack):
+		advice = words.HoldAdviceSeveral.With(strings.Join(lists.Unique(toType), ", "))
+	case slices.Contains(runs, ""):
 		advice = words.HoldAdviceByHand.With()
 	}
-	return cmp.Or(why, holds[0].Message().String()) + "\n" + advice.String()
+	return strings.Join(append(lines, advice.String()), "\n")
 }
 
 func (p *Proposal) checkNoneHeld() error {
@@ -76,8 +122,7 @@ func (p *Proposal) findEndedHolds() {
 	for _, part := range p.Parts {
 		for _, h := range part.Change.Plan.Holds {
 			isOfOwnRollback := h.Release != "" && h.Stage == ""
-			isGivenUp := h.IsUnfinished && part.Request.RolledBack && len(part.Request.Only) == 0
-			isSettled := h.IsReverted || isGivenUp || isApproved(h.Release, part.Change.Stage())
+			isSettled := h.IsReverted || part.givesUp(h) || isApproved(h.Release, part.Change.Stage())
 			if isOfOwnRollback && isSettled {
 				part.endsHolds = append(part.endsHolds, h.Release)
 			}
@@ -85,11 +130,28 @@ func (p *Proposal) findEndedHolds() {
 	}
 }
 
+// givesUp reports whether a flag ends a hold although nothing may be held. A run's name is the way out if git cannot show
+// a revert.
+func (p *Part) givesUp(h plan.Hold) bool {
+	isWhole := len(p.Request.Only) == 0 && len(p.Plan.Selected) == 0
+	isUnfinished := h.IsUnfinished && slices.Contains(p.Request.OneRelease, h.Release)
+	return isWhole && (isUnfinished || slices.Contains(p.Request.Redeploys, h.Release))
+}
+
+// onlyMovesHold reports whether a part must run although its only changes are deletes that --yes does not approve. For
+// example, a release only adds a queue. Its rollback makes that queue an orphan and starts the hold, and its revert ends
+// the hold, whether or not anybody approves the delete.
+func (p *Part) onlyMovesHold() bool {
+	isWhole := len(p.only) == 0 && len(p.Plan.Selected) == 0
+	movesHold := p.Plan.Verb == plan.VerbRollback || p.Plan.EndsHold() || slices.ContainsFunc(p.Plan.Holds, p.givesUp)
+	return p.Request.Yes && p.Request.Verb != command.Watch && isWhole && movesHold && p.Plan.OnlyCleansUp()
+}
+
 // checkPlanKnowsRollbacks refuses a saved plan that was made before a rollback, and that changes what the rollback has
 // restored. For example, the plan of a second merge waits for its approval while the first merge is rolled back. The
 // approval of a hold lets such a plan pass too.
 func (rn *Runner) checkPlanKnowsRollbacks(ctx context.Context, part *Part) error {
-	missed, err := workspace.Read(ctx, rn.Workspace, func(v record.View) ([]plan.Hold, error) { return holdsMissedBy(v, part.Plan) })
+	missed, err := rn.holdsMissedBy(ctx, part.Step, part.Plan)
 	if err != nil || len(missed) == 0 {
 		return err
 	}
@@ -98,7 +160,7 @@ func (rn *Runner) checkPlanKnowsRollbacks(ctx context.Context, part *Part) error
 		return err
 	}
 	for _, h := range missed {
-		if !part.Request.RolledBack && !slices.Contains(standing.Redeploys, h.Release) {
+		if !slices.Contains(slices.Concat(standing.Redeploys, allowanceOf(part.Request.Allow).Redeploys), h.Release) {
 			again := rn.planner.Invocation(part.Change).As(command.Plan)
 			again.Out = part.planFile
 			return words.HoldSincePlan.With(h.Message(), rn.Command(again)).AsRefusal()
@@ -108,11 +170,16 @@ func (rn *Runner) checkPlanKnowsRollbacks(ctx context.Context, part *Part) error
 	return nil
 }
 
-// holdsMissedBy returns the holds that a plan of the user's files would have if it were made now.
-func holdsMissedBy(v record.View, p *plan.Plan) (missed []plan.Hold, _ error) {
-	if p.Verb != plan.VerbDeploy || p.Basis.AsOf != "" {
+// holdsMissedBy returns the holds that a saved plan of the user's files would have if it were made now.
+func (rn *Runner) holdsMissedBy(ctx context.Context, step *prepare.Step, p *plan.Plan) ([]plan.Hold, error) {
+	isSaved := step.Change.Asked.Verb == ""
+	if !isSaved || p.Verb != plan.VerbDeploy || p.Basis.AsOf != "" {
 		return nil, nil
 	}
+	return workspace.Read(ctx, rn.Workspace, func(v record.View) ([]plan.Hold, error) { return holdsSince(v, p) })
+}
+
+func holdsSince(v record.View, p *plan.Plan) (missed []plan.Hold, _ error) {
 	runs, err := v.Executions(p.Stack)
 	if err != nil {
 		return nil, err

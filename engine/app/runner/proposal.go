@@ -84,6 +84,9 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 	if err := rn.checkAllPlanned(ctx, r); err != nil {
 		return nil, err
 	}
+	if err := rn.nameReleases(ctx, r); err != nil {
+		return nil, err
+	}
 	p := &Proposal{PlanSet: r, Given: plan.Grants{}, standing: plan.Grants{}, steps: r.Steps}
 	var approvals []planApprovals
 	for _, step := range r.Planned() {
@@ -108,10 +111,8 @@ func (rn *Runner) Propose(ctx context.Context, r *prepare.PlanSet) (*Proposal, e
 		if step.Saved != nil {
 			part.planFile = r.Selection.PlanFile()
 		}
-		if isSaved {
-			if err := rn.checkPlanKnowsRollbacks(ctx, part); err != nil {
-				return nil, err
-			}
+		if err := rn.checkPlanKnowsRollbacks(ctx, part); err != nil {
+			return nil, err
 		}
 		p.Parts = append(p.Parts, part)
 		approvals = append(approvals, given)

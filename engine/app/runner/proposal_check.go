@@ -49,6 +49,8 @@ func (p *Proposal) checkEnoughApproved() error {
 	switch err := p.CheckNoneBlocked(); {
 	case err != nil:
 		return err
+	case !p.Given.CoversAny(p.Plan) && slices.ContainsFunc(p.Parts, (*Part).onlyMovesHold): // Nothing is sent.
+		return nil
 	case p.whole && !saidNo:
 		return cmp.Or(p.checkNoneHeld(), p.checkAllApproved())
 	case asked.Release && asked.Yes: // Each stack restores its outputs, or reports the deletes that it has left.
@@ -66,7 +68,8 @@ func (p *Proposal) checkEnoughApproved() error {
 // leavesOut reports whether a stack has changes, but too few of them are approved to start its run.
 func (p *Proposal) leavesOut(part *Part) bool {
 	needsApproval := !part.picked && part.toApprove().HasChanges()
-	return needsApproval && !part.Change.RestoresOutputs() && !isWorthARun(plan.GrantsOf(p.Approvals(part)), part.Plan)
+	runsAnyway := part.Change.RestoresOutputs() || part.onlyMovesHold()
+	return needsApproval && !runsAnyway && !isWorthARun(plan.GrantsOf(p.Approvals(part)), part.Plan)
 }
 
 // isWorthARun reports whether any change is approved. A destroy that would only stop managing its retained resources,

@@ -18,15 +18,13 @@ import (
 // FingerprintPrefix matches what a user may type to name a saved plan.
 var FingerprintPrefix = lazy.Regexp(`^[0-9a-f]{4,}$`)
 
-var runID = lazy.Regexp(`^e-[0-9a-f]{8}$`)
-
 // LoadPlan reads a plan from a file, or from the store by the start of its fingerprint.
 func (si *Reader) LoadPlan(ctx context.Context, name string) (*plan.Plan, error) {
 	b, err := fileutil.ReadAtMost(name, plan.MaxFileSize)
 	if errors.Is(err, fs.ErrNotExist) && FingerprintPrefix().MatchString(name) {
 		return workspace.Read(ctx, si.Workspace, func(v record.View) (*plan.Plan, error) { return plan.Find(v, name) })
 	}
-	if errors.Is(err, fs.ErrNotExist) && runID().MatchString(name) {
+	if errors.Is(err, fs.ErrNotExist) && record.IsRunID(name) {
 		return nil, words.RunIsNoPlan.With(name, si.Line("history", name))
 	}
 	if err != nil {

@@ -49,7 +49,7 @@ type Status struct {
 	Live      *record.Execution
 	Unended   *UnendedDeploy // nil unless the latest change is a deploy that has no end, and is not known to be running
 	Condition *Condition     // nil unless a release is unfinished in this stack
-	Held      *plan.Hold     // nil unless the stack runs a rollback whose release is held
+	Holds     []plan.Hold    // those that have not ended
 	// CallsEndBy is the time until which a run may have to wait for a killed run's last calls, or zero.
 	CallsEndBy time.Time
 
@@ -335,9 +335,12 @@ func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error
 	if s.HandedOver {
 		return nil
 	}
+	s.Holds, err = release.Holds(v, runs)
+	if err != nil {
+		return err
+	}
 	s.Replan = si.replanning(v, s, onlyPlan)
 	s.undoneRelease = shared.rollbacks.UndoneReleaseRun(s.ID, runs)
-	s.Held = shared.rollbacks.HoldInService(runs)
 	if err := si.addStoppedRequest(v, s, runs, work); err != nil {
 		return err
 	}

@@ -49,6 +49,9 @@ func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *com
 	if last := s.Last; last != nil && last.IsRollbackInEffect() && len(last.Basis.Layers) > 0 {
 		p.Basis.AsOf = last.ID // The rollback's target lacks the hotfixes that it has kept.
 	}
+	if len(s.Holds) > 0 { // Only a deploy of the files ends a hold, and the hold keeps that deploy safe.
+		p.UseFiles()
+	}
 	listed := optional.Value(si.Listed(s.ID.Name))
 	if p.Basis.AsOf != "" && listed.Template != "" {
 		present := &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: listed.Template}}

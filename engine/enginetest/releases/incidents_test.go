@@ -49,3 +49,11 @@ func TestARollbackThatKeptAQueueCanBeFinished(t *testing.T) {
 		p.exits(deploy.ExitDone, "plan", p.path("settings.yaml"), "--parameters", "Release=good", "--detailed-exitcode")
 	})
 }
+
+func TestAStoredRollbackHoldsItsRelease(t *testing.T) {
+	eachIncident(t, func(p *pinned) {
+		redeploy := []string{"deploy", p.path("settings.yaml"), "--parameters", "Release=bad"}
+		p.approved(deploy.ExitBlocked, redeploy...)
+		p.approved(deploy.ExitDone, append(redeploy, "--allow-overwrite", "rolled-back")...)
+	})
+}

@@ -8,7 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"reclaim/engine/input/template"
-	"reclaim/engine/support/lazy"
+	"reclaim/engine/model/record"
 )
 
 // Allow has the standing approvals under allow:.
@@ -79,8 +79,6 @@ func (r *reader) patterns(n *yaml.Node, where string) []Pattern {
 	return patterns
 }
 
-var runID = lazy.Regexp(`^e-[0-9a-f]+$`)
-
 // runs reads one run's ID or a list of them. It takes no pattern, which would approve the next rollback's release too.
 func (r *reader) runs(n *yaml.Node, where string) (ids []string) {
 	nodes := []*yaml.Node{n}
@@ -88,7 +86,7 @@ func (r *reader) runs(n *yaml.Node, where string) (ids []string) {
 		nodes = n.Content
 	}
 	for _, node := range nodes {
-		if node.Kind != yaml.ScalarNode || !runID().MatchString(node.Value) {
+		if node.Kind != yaml.ScalarNode || !record.IsRunID(node.Value) {
 			r.fail(node, where, "Write the run that the held deploy has printed, such as e-5c6b32bd", "expected a run, found %s", describe(node))
 			continue
 		}

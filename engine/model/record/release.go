@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lazy"
 )
 
 // Release identifies the command that started a run, and so links the runs of an app's stacks. An automatic rollback
@@ -117,3 +118,8 @@ func (r *Release) Put(member Member) {
 	}
 	r.Stacks[i] = member
 }
+
+var runID = lazy.Regexp(`^e-[0-9a-f]{8}$`)
+
+// IsRunID reports whether a text has the form of a run's ID, such as e-5c6b32bd.
+func IsRunID(text string) bool { return runID().MatchString(text) }

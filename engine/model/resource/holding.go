@@ -19,6 +19,8 @@ type Holding struct {
 	Precision Precision    `json:"precision,omitempty"`
 	LastWrite time.Time    `json:"lastWrite,omitzero"` // zero if unknown
 	Why       string       `json:"why,omitempty"`      // why the state is unknown
+	// MayBeWebsite is set for an empty bucket, unless a read has shown that it has no website configuration.
+	MayBeWebsite bool `json:"mayBeWebsite,omitempty"`
 }
 
 // HoldingState is the result of a count. Only HoldsNothing permits a delete without an approval for data (S25).

@@ -77,6 +77,9 @@ type Allow struct {
 	Yes        bool  // covers creates, updates and safe recovery (S19)
 	Revisions  *bool // nil leaves it to reclaim.yaml
 	RolledBack bool  // --allow-overwrite rolled-back
+	// Redeploys has the runs in --allow-overwrite. OneRelease has those for which RolledBack stands. It is nil until a plan
+	// of the command has a hold, and is empty if several releases are held.
+	Redeploys, OneRelease []string
 
 	// These name resources.
 	Deletes, Replaces, Losses, ProbablyYours, Overwrites, Unguarded, Decide, Gaps, Recreates []string
@@ -84,7 +87,8 @@ type Allow struct {
 
 // IsEmpty reports whether no flag approves anything.
 func (a Allow) IsEmpty() bool {
-	named := slices.Concat(a.Deletes, a.Replaces, a.Losses, a.ProbablyYours, a.Overwrites, a.Unguarded, a.Decide, a.Gaps, a.Recreates)
+	named := slices.Concat(a.Deletes, a.Replaces, a.Losses, a.ProbablyYours, a.Overwrites, a.Unguarded, a.Decide, a.Gaps, a.Recreates,
+		a.Redeploys)
 	allowsRevisions := a.Revisions != nil && *a.Revisions
 	return !a.Yes && !allowsRevisions && !a.RolledBack && len(named) == 0
 }

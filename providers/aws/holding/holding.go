@@ -118,6 +118,7 @@ func countBucket(ctx context.Context, s *session.Session, bucket string) (resour
 	if !uploads.IsEmpty() {
 		uploads.Unit = "unfinished upload"
 	}
+	uploads.MayBeWebsite = uploads.IsEmpty() && !client.LacksWebsite(ctx, bucket)
 	return uploads, err
 }
 

@@ -2,6 +2,7 @@ package s3
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -106,4 +107,11 @@ func (c *Client) EncryptionHeader(ctx context.Context, bucket string) map[string
 		header["X-Amz-Server-Side-Encryption-Aws-Kms-Key-Id"] = key
 	}
 	return header
+}
+
+// LacksWebsite reports whether S3 says that a bucket has no website configuration. After any other error it is false.
+func (c *Client) LacksWebsite(ctx context.Context, bucket string) bool {
+	_, err := c.onBucket(ctx, "GetBucketWebsite", http.MethodGet, bucket, "website", nil)
+	refusal, isRefused := errors.AsType[*resource.Error](err)
+	return isRefused && refusal.Code == "NoSuchWebsiteConfiguration"
 }

@@ -21,6 +21,7 @@ import (
 //	<!-- generated -->       before a text that `make golden` writes
 //	<!-- pipeline: NAME -->  before a file of a CI system, which pipelines_test.go runs
 //
+// The line <!-- keys: NAME --> follows prose that has the reader use the terminal UI; see keyStories.
 // A command must exit 0, or end in "# exit N". One that ends in "# answer WORD" runs on a terminal, where that word is typed.
 // make and go need a checkout, so .ci/tasks/commands runs them, also those in the prose.
 type docPage struct {
@@ -33,6 +34,7 @@ type docStep struct {
 	line       int
 	file, text string
 	command    string
+	keys       string // the name of one of keyStories
 	answer     string
 	onTerminal bool
 	output     []string
@@ -41,6 +43,7 @@ type docStep struct {
 
 var (
 	blockComment  = regexp.MustCompile(`^<!-- (file|setup|screen|terminal|diagram|generated|pipeline)(?:: (\S+))? -->$`)
+	keysComment   = regexp.MustCompile(`^<!-- keys: (\S+) -->$`)
 	exitComment   = regexp.MustCompile(`# exit (\d+)$`)
 	answerComment = regexp.MustCompile(`# answer (\w+)$`)
 	inlineCode    = regexp.MustCompile("`([^`]+)`")
@@ -69,6 +72,9 @@ func parsePage(text string) (docPage, error) {
 		}
 		if otherBlock.MatchString(line) || lines[i-1] == "" && indented.MatchString(line) {
 			return p, fmt.Errorf("line %d: a block must start with ``` in the first column", i)
+		}
+		if m := keysComment.FindStringSubmatch(line); m != nil {
+			p.steps = append(p.steps, docStep{line: i, keys: m[1]})
 		}
 		// In a table whose last column is `reclaim`, the others have the commands of other tools.
 		if comparesTools = strings.HasSuffix(line, "| `reclaim` |") || comparesTools && line != ""; comparesTools {

@@ -22,6 +22,7 @@ import (
 // shell is one sh that runs a page's commands one after the other, so that variables and background processes stay.
 type shell struct {
 	t       *testing.T
+	world   *world
 	dir     string // the working directory
 	home    string
 	own     string // the runner's own files
@@ -38,6 +39,7 @@ func newShell(t *testing.T) *shell {
 		t.Fatal(err)
 	}
 	w := newSlowWorld(t)
+	s.world = w
 	// The pages have one SAM template. Its recorded expansion lets them run where SAM's translator is not installed.
 	w.sim.AddMacro(awssim.SAM, awssim.Recorded(checkout+"/testdata/stacks/sam/notes.yaml.expanded"))
 	c := exec.Command("sh")

@@ -45,6 +45,10 @@ func (p docPage) run(t *testing.T) {
 			sh.save(filepath.Join(sh.dir, s.file), s.text)
 			continue
 		}
+		if s.keys != "" {
+			keyStories[s.keys](sh, sh.world.terminal(80, 24))
+			continue
+		}
 		if strings.Contains(s.command, "jq ") {
 			testtool.Need(t, "jq")
 		}

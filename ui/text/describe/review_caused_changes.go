@@ -75,6 +75,11 @@ func (f following) shownUnder(e *Entry) *Entry {
 		}
 	}
 	causes = slices.DeleteFunc(causes, func(cause *Entry) bool { return cause == e || onlyEditsRecord(cause.Item()) })
+	if it := e.Item(); it.IsHeld() { // Only a row of the same release shows that it is held.
+		causes = lists.Filter(causes, func(cause *Entry) bool {
+			return cause.Item().IsHeld() && slices.Equal(cause.Item().HoldWords(), it.HoldWords())
+		})
+	}
 	if len(causes) > 0 && mayBeFolded(e) {
 		f.under[e] = slices.MinFunc(causes, func(a, b *Entry) int { return cmp.Compare(f.rank(a), f.rank(b)) })
 	}
@@ -224,7 +229,11 @@ func mayBeFolded(e *Entry) bool {
 		onlyWaits := it.Reason == verdict.DependencyBlocked
 		return onlyWaits && it.Intended() != action.Replace
 	}
-	return e.Class == Ordinary || e.Class == OpensAccess
+	class := e.Class
+	if class == Held {
+		class = classOf(it.WithoutHold(), e.changes, e.Stack.Plan.Stack.Scope.Account)
+	}
+	return class == Ordinary || class == OpensAccess
 }
 
 // makesSecondOne reports whether an item would create a duplicate of an existing resource. Only the item's own row says

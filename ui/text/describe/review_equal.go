@@ -27,12 +27,13 @@ import (
 // edits.
 const minEqual = 3
 
-// foldEqual folds the resources that have the same change, in whichever stack. One that needs its own approval always has its own row.
+// foldEqual folds the resources that have the same change, in whichever stack. One that needs its own approval always has its own
+// row, unless that approval is only the one of its held release.
 func foldEqual(entries []*Entry, tags map[string]bool) []*Entry {
 	candidates := lists.Filter(entries, func(e *Entry) bool {
 		it := e.Item()
 		createsOrUpdates := it.Action == action.Create || it.Action == action.Update
-		return !e.standsAlone() && ((it.NeedsOnlyYes() && createsOrUpdates) || e.onlyRetags(tags))
+		return !e.standsAlone() && ((it.WithoutHold().NeedsOnlyYes() && createsOrUpdates) || e.onlyRetags(tags))
 	})
 	var folds []*Entry
 	for _, same := range lists.GroupBy(candidates, func(e *Entry) sameChange { return e.changeKey(tags) }) {
@@ -65,12 +66,13 @@ func equalEntry(same []*Entry) *Entry {
 
 // sameChange is what the resources of one fold have in common.
 type sameChange struct {
-	typ    string
-	action action.Kind
-	class  Class
-	why    string
-	stem   string // a new resource's name without digits, so that Shard1 and Shard2 fold, but not Mails and Jobs
-	values string // a hash of whole values, since two rows can read the same and hide different changes
+	release string // of a held change
+	typ     string
+	action  action.Kind
+	class   Class
+	why     string
+	stem    string // a new resource's name without digits, so that Shard1 and Shard2 fold, but not Mails and Jobs
+	values  string // a hash of whole values, since two rows can read the same and hide different changes
 }
 
 func (e *Entry) changeKey(tags map[string]bool) sameChange {
@@ -79,6 +81,9 @@ func (e *Entry) changeKey(tags map[string]bool) sameChange {
 	}
 	it := e.Item()
 	key := sameChange{typ: it.Type, action: it.Action, class: e.Class, why: it.Why.String() + e.edits.consequence}
+	if it.IsHeld() {
+		key.release = strings.Join(it.HoldWords(), ",")
+	}
 	if it.Action == action.Create {
 		digest := value.DigestMap(withoutOwnName(it))
 		key.values = string(digest[:])

@@ -93,7 +93,7 @@ func replaceByFolds(entries, folds []*Entry) (out []*Entry) {
 // resource that loses data or is blocked keeps its own row.
 func (s *Stack) foldConstructs(entries []*Entry) []*Entry {
 	isCreate := func(e *Entry) bool {
-		return e.Item().Action == action.Create && e.Class != UndoesDrift && e.Item().NeedsOnlyYes()
+		return e.Item().Action == action.Create && e.Class != UndoesDrift && e.Item().WithoutHold().NeedsOnlyYes()
 	}
 	isDelete := func(e *Entry) bool {
 		it := e.Item()
