@@ -51,6 +51,7 @@ func (s *Subject) Comparison(obs *resource.Observation) diff.Input {
 	in.Unconfirmed = r.UnconfirmedPaths()
 	in.Keep = s.driftToKeep(resource.DriftKeptBy(s.managed))
 	in.Restored = s.live.restored
+	in.Reinstated = s.live.reinstated
 	in.Filled = r.Filled
 	in.Accepted = r.Accepted
 	in.Recent = s.inWindow()

@@ -50,6 +50,7 @@ func Decide(s *Subject) plan.Item {
 	s.noteEarlierRequest(&it)
 	s.noteKept(&it)
 	s.noteOneWay(&it)
+	s.noteReinstated(&it)
 	s.markKeepable(&it)
 	s.noteSecretsNotKept(&it)
 	s.noteUnreadableNotKept(&it)
@@ -126,6 +127,7 @@ func (s *Subject) newItem() plan.Item {
 		Desired: s.Sealer.SealMap(s.Desired), Managed: s.managed, ReadAt: s.Look.At,
 		PolicyDelete: s.Policies.Deletion, PolicyReplace: s.Policies.UpdateReplace,
 		RollbackDetails: plan.RollbackDetails{WasLive: s.wasLive},
+		Displacement:    plan.Displacement{Reinstates: s.reinstates},
 	}
 	if r := s.Record; r != nil {
 		it.Gen = r.Gen

@@ -139,6 +139,8 @@ type Goal struct {
 	Planned func(id string) *plan.Item
 	// WasLive has the values that a rollback restores instead of the template's; see plan.Item.WasLive.
 	WasLive value.Map
+	// Reinstates has the values that an undone release has displaced; see plan.Displacement.
+	Reinstates value.Map
 	// Attributes resolves the references of the resource's policies. It is nil in a plan, which may not have got to those resources yet.
 	Attributes template.AttributeFunc
 }
@@ -153,6 +155,7 @@ type Rollback struct {
 type RunState struct {
 	Execution         string
 	RefusedInPlace    []value.Path       // fields that the service refused to change in place during this run
+	LeftLive          []value.Path       // what the service has refused to undo during this rollback
 	Creates           bool               // the plan has shown a new object for the resource
 	Publishes         bool               // the plan has shown that the resource may get a new revision
 	ReplacesOutdated  bool               // the plan has shown that Reclaim itself replaces the publication; see plan.Marks.Publishes
@@ -239,6 +242,7 @@ func (s *Subject) want(g *Goal) {
 	s.planned = g.Planned
 	s.driftFlags = g.Drift
 	s.wasLive = g.WasLive
+	s.reinstates = g.Reinstates
 	if sh.graph != nil {
 		r := sh.graph.Resource(s.ID)
 		s.DependsOn = r.DependsOn

@@ -51,6 +51,8 @@ func Observe(ctx context.Context, in Input) (*Subject, error) {
 		s.managed = s.findManaged()
 		s.withholdOutsideWitness()
 		s.correctForNewObject()
+		s.leaveRefusedValues()
+		s.reinstate()
 	}
 	s.findOtherRelease(ctx)
 	s.checkParents(ctx)

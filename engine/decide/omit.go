@@ -30,7 +30,7 @@ func (s *Subject) OmittedPaths(obs *resource.Observation, write []string) []valu
 		return nil
 	}
 	return lists.Filter(s.shared.env.Omitted(s.ID, s.construct, s.Provider.Schema()), func(path value.Path) bool {
-		declared := value.OfMap(s.Desired).At(path)
+		declared := value.OfMap(s.withoutReinstated(s.Desired)).At(path)
 		if !declared.IsNil() && s.Provider.Schema().IsWriteOnly(path) {
 			return declared.HasUnknown() || !s.editsWriteOnly(path, write)
 		}

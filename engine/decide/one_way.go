@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
@@ -19,8 +20,9 @@ import (
 // template said 30. Any other deploy sends 20 with a warning, because AWS makes exceptions (S24).
 
 // keepOneWayValues replaces each value of a stored template that AWS would not lower, and its companions, by what AWS has.
+// A revert only stops reinstating such values.
 func (s *Subject) keepOneWayValues() {
-	if !s.FromSource() || s.earlier != nil {
+	if s.earlier != nil || (!s.FromSource() && len(s.live.reinstated) == 0) {
 		return
 	}
 	lowered := s.loweredProperties()
@@ -28,7 +30,12 @@ func (s *Subject) keepOneWayValues() {
 		return
 	}
 	for _, p := range lowered {
-		s.keptOneWay = append(s.keptOneWay, words.OneWayKept.With(p.Path, p.have, p.want))
+		s.withdrawReinstated(p.Path)
+		s.withdrawReinstated(p.Companions...)
+		if !s.FromSource() {
+			continue
+		}
+		s.keptOneWay = append(s.keptOneWay, p.whyKept())
 		s.keepCurrent(p.Path)
 		for _, companion := range p.Companions {
 			if s.keepCurrent(companion) {
@@ -58,6 +65,14 @@ func (s *Subject) noteOneWay(it *plan.Item) {
 type loweredProperty struct {
 	resource.OneWay
 	have, want string
+	isDropped  bool // the template sets no value, so want is a reinstated one or OneWay.Unset
+}
+
+func (p loweredProperty) whyKept() words.Message {
+	if p.isDropped {
+		return words.OneWayAdditionKept.With(p.Path, p.have)
+	}
+	return words.OneWayKept.With(p.Path, p.have, p.want)
 }
 
 // loweredProperties returns the one-way properties that an update to the desired values would lower. A value that
@@ -72,13 +87,19 @@ func (s *Subject) loweredProperties() (lowered []loweredProperty) {
 		if have.IsNil() && s.Record != nil { // No read shows the version of an ElastiCache replication group.
 			have = value.OfMap(s.Record.Params).At(p.Path)
 		}
+		wasDeclared := s.Record != nil && !value.OfMap(state.SentParams(s.Record)).At(p.Path).IsNil()
+		isDropped := value.OfMap(s.withoutReinstated(s.Desired)).At(p.Path).IsNil()
+		cannotBeRemoved := want.IsNil() && wasDeclared && p.Unset != "" && s.FromSource()
+		if cannotBeRemoved {
+			want = value.Of(p.Unset)
+		}
 		isPlain := func(v value.Value) bool { return v.IsScalar() && !v.HasSecret() }
 		if !isPlain(want) || !isPlain(have) || !p.IsLower(want.Reveal(), have.Reveal()) {
 			continue
 		}
 		isSent := func(f diff.Field) bool { return f.Changes() && f.Path.Overlaps(p.Path) }
-		if slices.ContainsFunc(s.compare(s.Look.Obs).Fields, isSent) {
-			lowered = append(lowered, loweredProperty{OneWay: p, have: have.Reveal(), want: want.Reveal()})
+		if cannotBeRemoved || slices.ContainsFunc(s.compare(s.Look.Obs).Fields, isSent) {
+			lowered = append(lowered, loweredProperty{OneWay: p, have: have.Reveal(), want: want.Reveal(), isDropped: isDropped})
 		}
 	}
 	return lowered

@@ -13,10 +13,11 @@ import (
 //
 // The planner chooses the values (Goal.WasLive). Start at restoreLiveValues.
 
-// liveValues says what restoreLiveValues has changed in a subject.
+// liveValues says what restoreLiveValues and reinstate have changed in a subject.
 type liveValues struct {
 	declared     value.Map    // Desired, as the template has it
 	restored     []value.Path // where Desired now differs from that
+	reinstated   []value.Path // where Desired has a displaced value, and the template has none
 	isCodeUnsent bool         // see dropUnsentCode
 }
 
@@ -40,7 +41,7 @@ func (s *Subject) restoreLiveValues() {
 // Declared returns Desired without the values that a rollback restores instead of the template's. The record and the
 // resource's dependents get these params.
 func (s *Subject) Declared() value.Map {
-	params := s.Desired
+	params := s.withoutReinstated(s.Desired)
 	for _, path := range s.live.restored {
 		params = params.With(path.Top(), s.live.declared[path.Top()])
 	}

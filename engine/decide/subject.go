@@ -55,7 +55,8 @@ type Subject struct {
 	planned    func(id string) *plan.Item   // see Goal
 	driftFlags map[string]command.DriftMode // see Goal
 
-	wasLive value.Map // see Goal
+	wasLive    value.Map // see Goal
+	reinstates value.Map // see Goal
 
 	newName    string   // see Goal
 	adopt      *string  // see Goal

@@ -123,7 +123,7 @@ func count(fields []diff.Field, v diff.Verdict) int {
 // Change builds the request for Provider.Sync.
 func (s *Subject) Change(obs *resource.Observation, write []string) resource.Change {
 	c := resource.Change{Key: obs.Key, Desired: s.Desired, Observed: obs, Write: write, Own: s.missingTags(obs),
-		Spare: s.Spares(resource.WithUpdate), Owed: s.owesSideEffect(write), Declared: s.Desired, Omit: s.OmittedPaths(obs, write),
+		Spare: s.Spares(resource.WithUpdate), Owed: s.owesSideEffect(write), Declared: s.withoutReinstated(s.Desired), Omit: s.OmittedPaths(obs, write),
 		KeepsMembers: len(s.members.leaving.leftTo) > 0, Restore: s.sideEffects.restore}
 	c.ForceTags = c.Own[resource.TagNonce] != "" // Only the nonce can prove that a partly created object is ours.
 	switch r := s.Record; {

@@ -178,6 +178,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resource.Call, why string) ending {
 	rec.InFlight = nil
 	rec.DeleteRefused = t.intact
+	t.refusedUndo.call = c
 	if t.beforeUpdate != nil { // A refused write has deployed nothing (S31).
 		rec.DependsOn = t.beforeUpdate.DependsOn
 		rec.Pending = t.beforeUpdate.Pending

@@ -40,6 +40,8 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		return c.resume(ctx)
 	case s.Finding == nil && t.mode == recovering:
 		return done
+	case t.mustRestore(it):
+		return c.restoreObject(ctx, it)
 	case it.Action == action.Blocked || it.Action == action.Noop:
 		return steps[it.Action](t, ctx, s, it)
 	}
@@ -85,7 +87,7 @@ func (c *customStep) approved(ctx context.Context, it *plan.Item) ending {
 		return ends(event.Kept, words.CustomOldStays.With(it.Physical, flagsForOldID(it, missing)))
 	case len(missing) > 0:
 		return notApproved(it, missing)
-	case !c.acted && !replaced && it.Rev != c.planned.Rev:
+	case !c.acted && !replaced && it.Rev != c.planned.Rev && !c.wasRolledBackHere():
 		return ends(event.Stale, words.CustomPlanAgain.With())
 	}
 	return c.permitEffect(it)

@@ -113,7 +113,7 @@ func (c *customStep) recordAnswer(ctx context.Context, q record.Request, a *reso
 	case q.Type == resource.DeleteRequest:
 		return c.drop(ctx, nil, ending{why: why})
 	case q.Type == resource.UpdateRequest && a.Physical != c.rec.Physical:
-		with = c.retire()
+		with = c.retire(q, a)
 	}
 	c.closeRequest(a)
 	for _, old := range c.records.Generations(c.rec.ID) {
@@ -127,7 +127,7 @@ func (c *customStep) recordAnswer(ctx context.Context, q record.Request, a *reso
 }
 
 // retire keeps the old ID and properties as a retired generation, and makes c.rec the next one.
-func (c *customStep) retire() []change {
+func (c *customStep) retire(q record.Request, a *resource.CustomAnswer) []change {
 	old := *c.rec
 	next := c.rec
 	old.Status = record.Retired
@@ -137,6 +137,7 @@ func (c *customStep) retire() []change {
 	next.Gen = c.records.LastGen(next.ID) + 1
 	next.Rev = 0
 	next.Intent = nil
+	c.noteNewObject(&old, q, a)
 	return []change{{rec: &old, step: record.StepRetired(old.ID, old.Gen)}}
 }
 

@@ -7,6 +7,8 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
+	"reclaim/engine/plan"
 	"reclaim/engine/release"
 )
 
@@ -37,4 +39,37 @@ func (c *customStep) skipIfParameterUnrestored(ctx context.Context, next resourc
 		}
 	}
 	return proceed
+}
+
+// noteNewObject records that a deploy's Update has made a new object, if the new physical ID means that. A rollback then
+// returns to the old object without a request, as CloudFormation's does. Another Update would make a third, empty one.
+//
+// An ID names no object if it is a log stream's name, or if the handler ignores its Delete. Such a handler has changed
+// things in place, and only an Update can undo that.
+func (c *customStep) noteNewObject(old *record.Record, q record.Request, a *resource.CustomAnswer) {
+	hasDefaultID := a.DefaultID || c.handler.IsDefaultID(a.Physical) || c.s.HasDefaultID()
+	if c.isRollback() || hasDefaultID || c.handler.IgnoresDelete(old.Physical, c.secrets.Unseal(old.Params)) {
+		return
+	}
+	c.rec.Origin = record.ByCreate
+	c.rec.Intent = &record.Intent{Execution: q.Execution, At: q.SentAt, Replaces: old.Gen,
+		Attempts: []record.Attempt{{N: 1, Execution: q.Execution, SentAt: q.SentAt, Outcome: verdict.Acknowledged}}}
+}
+
+// restoreObject makes the generation current again that the undone release has replaced.
+func (c *customStep) restoreObject(ctx context.Context, it *plan.Item) ending {
+	end := c.approved(ctx, it)
+	if end.ended() {
+		return end
+	}
+	return c.restoreOld(ctx, c.s)
+}
+
+// wasRolledBackHere reports whether the record was as planned when the run began, and the run has since restored its predecessor.
+func (c *customStep) wasRolledBackHere() bool {
+	if c.rec == nil || !c.rec.RolledBack {
+		return false
+	}
+	atStart := c.atStart.Generation(c.rec.Ref())
+	return atStart != nil && atStart.Rev == c.planned.Rev
 }

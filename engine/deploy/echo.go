@@ -34,8 +34,10 @@ func (t *task) readAfterWrite(ctx context.Context, rec *record.Record, w *diff.W
 			w.After = t.readyObject(ctx, rec).Obs
 		}
 		awaited := slices.Concat(w.Unmoved(diff.Lost), w.UnmovedOutputs())
-		if n < keptPolls {
-			awaited = append(awaited, w.Unmoved(diff.Kept)...)
+		for _, path := range w.Unmoved(diff.Kept) {
+			if n < keptPolls || t.mayYetLeave(w, path) {
+				awaited = append(awaited, path)
+			}
 		}
 		if len(awaited) == 0 || !t.now().Before(until) {
 			return
@@ -122,16 +124,11 @@ func (t *task) warnOfRespelled(rec *record.Record, desired value.Map, read *reso
 	}
 }
 
-// unmovedValues returns caveats about the values that the service left unchanged, or may have, although it acknowledged
-// the write.
-func unmovedValues(w diff.Write) (caveats words.Messages) {
-	for _, message := range []words.Message{
-		words.RemovalIgnored.With(plan.JoinPaths(w.Unmoved(diff.Kept))),
-		words.NotApplied.With(plan.JoinPaths(w.Unmoved(diff.Lost))),
-	} {
-		if message.Args[0] != "" {
-			caveats = append(caveats, message)
-		}
+// unappliedValues returns caveats about the values that the service has not written, or may not have, although it
+// acknowledged the write.
+func unappliedValues(w diff.Write) (caveats words.Messages) {
+	if lost := w.Unmoved(diff.Lost); len(lost) > 0 {
+		caveats = append(caveats, words.NotApplied.With(plan.JoinPaths(lost)))
 	}
 	return append(caveats, decide.DoubtfulRemovals(w.Schema, w.Fields)...)
 }

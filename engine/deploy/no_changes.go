@@ -145,7 +145,8 @@ func NoChanges(p *plan.Plan, caveats ...plan.Caveat) Outcome {
 	if p.Verb == plan.VerbRollback && p.HasTemplate() {
 		o.Summary = "Nothing to roll back: the stack is as " + p.Basis.AsOf + " left it."
 	}
-	if p.HasIrreversibleUpdate {
+	o.ValuesLeft = withValuesLeft(p, nil)
+	if p.HasIrreversibleUpdate || len(o.ValuesLeft) > 0 {
 		o.Summary = "Nothing can be rolled back."
 	}
 	table := p.Names()

@@ -38,6 +38,7 @@ func (t *task) observe(ctx context.Context) (*decide.Subject, error) {
 		}
 		request.Goal = &decide.Goal{Resolved: resolved, NewName: t.newName, Adopt: t.adopt, Attributes: t.known.Attribute}
 		request.Goal.WasLive = t.planned.WasLive
+		request.Goal.Reinstates = t.planned.Reinstates
 		request.Goal.Reclaims = t.planned.Action == action.Reclaim
 	}
 	t.phase("look", "", time.Time{})
@@ -55,6 +56,7 @@ func (t *task) runState() *decide.RunState {
 	run := &decide.RunState{
 		Execution:        t.lock.Execution,
 		RefusedInPlace:   t.refusedInPlace,
+		LeftLive:         t.refusedUndo.paths(),
 		Managed:          t.planned.Managed,
 		Overwrites:       overwrittenBy(t.planned),
 		Creates:          t.planned.Action == action.Create || t.planned.Action == action.Replace,

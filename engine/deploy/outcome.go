@@ -84,6 +84,7 @@ func Join(list ...Outcome) Outcome {
 // finish releases the lock and builds the outcome.
 func (s *activeRun) finish(ctx context.Context, items []ItemResult, outputs []plan.Output) Outcome {
 	o := Outcome{Execution: s.lock.Execution, Items: items, Outputs: outputs, Caveats: s.collectCaveats(items)}
+	o.ValuesLeft = withValuesLeft(s.plan, items)
 	counts := asPlanned(items)
 	uncertain := s.records.Find((*record.Record).Uncertain)
 	o.Exits = s.exits(counts, uncertain, revisionsLeft(items))
@@ -140,7 +141,7 @@ func (o *Outcome) noteRollbackLimits(p *plan.Plan) {
 
 // failIfReleaseStays keeps a rollback that leaves a part of its release live from exiting 0 (S24). p may be nil.
 func (o *Outcome) failIfReleaseStays(p *plan.Plan) {
-	if p == nil || !p.LeavesRelease {
+	if p == nil || (!p.LeavesRelease && len(o.ValuesLeft) == 0) {
 		return
 	}
 	o.Summary = words.RollbackLeavesUpdates.With(strings.TrimSuffix(o.Summary, "."), p.RolledBackRun).String()
@@ -258,6 +259,10 @@ func (s *activeRun) unlock(ctx context.Context, o *Outcome, counts map[event.Res
 	e.DeletesBlocked = s.live && !s.changesLeft && (o.Exit == ExitBlocked || isCleanUpCutOff)
 	e.OutputsFailed = outputsFailed
 	e.ChangesLeft = s.changesLeft
+	e.ValuesLeft = o.ValuesLeft
+	if len(o.ValuesLeft) > 0 { // The stored exit code does not say so.
+		e.Result = words.RollbackLeavesUpdates.With(o.Summary, s.lock.Of).String()
+	}
 	e.Unapplied = s.unapplied
 	e.Unfollowed = s.unfollowed
 	e.Unticked = s.unticked

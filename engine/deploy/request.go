@@ -186,6 +186,8 @@ type ItemResult struct {
 	PublishesFor string `json:"-"`
 	// Caveats are for Outcome.Caveats. Reason has their text too.
 	Caveats []plan.Caveat `json:"-"`
+	// Left has the release's values that a rollback's update has left live.
+	Left LeftValues `json:"-"`
 	// Sent is set if AWS has executed one of the item's calls.
 	Sent bool `json:"-"`
 	// Moved is set if the resource went to another stack. Action is then Retain, since that is all that this stack does.
@@ -219,6 +221,8 @@ type Outcome struct {
 	Cause     *record.Problem `json:"cause,omitempty"` // the first failure
 	// LeftToDelete is set if the release is live, and names what its clean-up could not remove.
 	LeftToDelete []string `json:"leftToDelete,omitempty"`
+	// ValuesLeft names the resources in which a rollback has left a value of the release live.
+	ValuesLeft []string `json:"valuesLeft,omitempty"`
 	// FailedOutputs is set if the release is live, and names the outputs that could not be resolved.
 	FailedOutputs []string `json:"failedOutputs,omitempty"`
 	// Notes say which outside changes the run has kept or undone, and which updates a rollback has left.

@@ -67,6 +67,8 @@ type task struct {
 
 	earlierRequest earlierRequest
 	drift          driftSeen
+	refusedUndo    refusedUndo
+	leftValues     LeftValues
 
 	judging
 	making
@@ -375,6 +377,7 @@ func (t *task) end(e ending) ItemResult {
 		Result: e.result, Physical: t.planned.Physical, Reason: reason, Moved: t.planned.MovesTo.ID != "", SameRevision: t.sameRevision,
 		RevisionStays: len(t.revisionStays) > 0, AwaitsParameter: t.awaitsParameter, KeepsFailure: t.keepsFailure, Demanded: t.demandedReplacement(e)}
 	r.Caveats = t.caveatsAfter(e.result)
+	r.Left = t.leftValues
 	r.Sent = t.executed || t.failedMidway
 	r.RemovedEarlier = t.planned.Removal && e.result == event.Unchanged && !t.atStart.Has(record.Ref{ID: r.ID, Gen: t.gen})
 	if e.result == event.Skipped && t.refusedAll.ID != "" {

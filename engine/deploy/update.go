@@ -81,7 +81,7 @@ func (t *task) update(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	t.owe(s, u.work)
 	editedAt := rec.EditedAt()
 	if end := t.sendUpdate(ctx, rec, &u); end != proceed {
-		return suggestOmit(s, end)
+		return t.leaveRefusedUndo(s, &u, suggestOmit(s, end))
 	}
 	u.Promised = promisedBy(u.calls)
 	if len(u.calls) > 0 {
@@ -204,7 +204,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if end := t.confirmSwitch(ctx, s, &u); end.ended() {
 		return end
 	}
-	caveats := slices.Concat(u.caveats, omittedChanges(u), unmovedValues(u.Write), s.SettingCaveats())
+	caveats := slices.Concat(u.caveats, omittedChanges(u), t.reportKeptValues(s, &u.Write), unappliedValues(u.Write), s.SettingCaveats())
 	if rec.InFlight.Accepted() || (u.After == nil && withoutWaiting(ctx, obs)) {
 		caveats = append(caveats, words.NotAwaited.With())
 	}

@@ -38,6 +38,7 @@ func Compare(in Input) Result {
 	}
 	w.proveByDerived()
 	w.markSourcesByWitness()
+	w.markReinstated()
 	// The update cannot preserve drift in a value that refers to a secret, so compare again without keeping that.
 	if keepsSecretBesideChange(w.fields) {
 		in.Keep = new(*in.Keep)

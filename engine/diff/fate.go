@@ -13,6 +13,7 @@ const (
 	fateLostWithOld Fate = "lost-with-old"
 	fateEditedOver  Fate = "edited-over"
 	fateStays       Fate = "stays"
+	fateSticky      Fate = "sticky"
 	fateCopied      Fate = "copied"
 )
 
@@ -23,6 +24,7 @@ var fateSentences = map[Fate]words.Code{
 	fateLostWithOld: words.FieldLostWithOld,
 	fateEditedOver:  words.FieldOverwrites,
 	fateStays:       words.FieldStays,
+	fateSticky:      words.FieldSticky,
 }
 
 // reason returns the reason of a field with this fate.
@@ -50,3 +52,6 @@ func (f Field) CopiesDrift() bool { return f.Fate == fateCopied }
 
 // Stays reports whether the template no longer sets the field, and AWS cannot remove its value.
 func (f Field) Stays() bool { return f.Fate == fateStays }
+
+// IsSticky reports whether the deploy removes the field, although AWS is known to keep its value.
+func (f Field) IsSticky() bool { return f.Fate == fateSticky }

@@ -217,6 +217,8 @@ type Input struct {
 	// Restored has the paths at which Desired has a value that was set outside Reclaim, and that a rollback puts back. The
 	// echo after the write gets the deployed value there, so that the restored value is drift again.
 	Restored []value.Path
+	// Reinstated has the paths at which Desired has what AWS showed before an undone release, and the template has nothing.
+	Reinstated []value.Path
 	// Stored is set if the result will be saved. Variables that were set outside Reclaim are then hashed too, because
 	// they may be secrets.
 	Stored bool

@@ -96,6 +96,9 @@ func (w *walker) removed(p place) {
 		w.emit(p, Unverified, fateStays.reason())
 	default:
 		w.emit(p, Removed, plain(words.FieldRemoved.With()))
+		if p.f.Sticky {
+			w.lastField().setReason(fateSticky.reason())
+		}
 		if mustGo || mustLeaveCollection {
 			w.lastField().IfUnchanged = Lost
 		} else {

@@ -139,6 +139,7 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 	}
 	// An item that somebody adds later may get the position of a kept item, and must still count as drift.
 	echo.Lacks = append(echo.Lacks, slices.DeleteFunc(slices.Clone(r.kept), w.isItemOfSharedSet)...)
+	echo.Kept = r.keptValues()
 	return echo
 }
 

@@ -149,6 +149,7 @@ type Item struct {
 	ReturnsTo int `json:"returnsTo,omitempty"`
 
 	RollbackDetails
+	Displacement
 
 	// MovedFrom is the resource's former address, if this plan moves it or finishes its move.
 	MovedFrom record.Address `json:"movedFrom,omitzero"`

@@ -58,7 +58,7 @@ func (i *Item) StageCaveats() words.Messages { return i.Why.Only(words.StageKeep
 
 // KeptOneWayValues returns the messages about the values that the item does not roll back, because AWS would not lower them.
 func (i *Item) KeptOneWayValues() words.Messages {
-	return i.Why.Only(words.OneWayKept, words.OneWayCompanionKept)
+	return i.Why.Only(words.OneWayKept, words.OneWayAdditionKept, words.OneWayCompanionKept)
 }
 
 // LoweredOneWayValues returns the warnings about the values that the item lowers, although AWS normally refuses that.

@@ -60,12 +60,29 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 		}
 	}
 	it.Access = exposure.Compare(rules, edited)
+	if recorded && it.Action != action.Replace {
+		it.Access = withoutStickyNarrowing(rules, edited, it)
+	}
 	if live != nil && recorded {
 		it.Access = append(it.Access, reopened(rules, r, it, withLive(r.New, it.Fields, live))...)
 	}
 	if it.Action == action.Wait && recorded && s.Record.Pending != nil { // Reads may not show the pending write yet.
 		it.Access = append(it.Access, reopened(rules, r, it, s.Record.Pending)...)
 	}
+}
+
+// withoutStickyNarrowing returns an item's access changes without promising the narrowing of a removal that AWS is known
+// to ignore. A widening stays, because AWS may make that removal after all.
+func withoutStickyNarrowing(rules []exposure.Rule, r exposure.Resource, it *plan.Item) []exposure.Change {
+	sticky := lists.Filter(it.Fields, diff.Field.IsSticky)
+	if len(sticky) == 0 {
+		return it.Access
+	}
+	for _, f := range sticky {
+		r.New = value.OfMap(r.New).WithAt(f.Path, value.OfMap(r.Old).At(f.Path)).Fields()
+	}
+	certain := exposure.Compare(rules, r)
+	return lists.Filter(it.Access, func(c exposure.Change) bool { return c.Opens() || slices.ContainsFunc(certain, c.SameAs) })
 }
 
 // reopened returns the additional access that an item opens because the object's actual params differ from the recorded

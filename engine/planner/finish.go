@@ -2,6 +2,7 @@ package planner
 
 import (
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 )
 
@@ -38,4 +39,12 @@ func (u *Unfinished) describe(p *plan.Plan) {
 			it.Marks.ImpliedByYes = true
 		}
 	}
+}
+
+// reinstatesOf returns the displaced values that the unfinished deploy was sending back to a resource.
+func (u *Unfinished) reinstatesOf(id string) value.Map {
+	if planned := u.Plan.Item(id, 0); planned != nil {
+		return planned.Reinstates
+	}
+	return nil
 }

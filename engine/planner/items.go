@@ -93,6 +93,7 @@ func (m *maker) input(ctx context.Context, r *template.Resource, attributes temp
 	goal := m.goal(r, m.decisions.KeepDeployed(r, res, attributes))
 	goal.Planned = planned
 	goal.WasLive = m.liveValuesToRestore(r, goal.Desired)
+	goal.Reinstates, _ = m.valuesToReinstate(r, goal.Desired)
 	return m.decisions.NewInput(decide.Request{ID: r.ID, Provider: p, Goal: goal, Prefetched: m.prefetched[r.ID]}), nil
 }
 
@@ -157,6 +158,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	m.notePublishedDrift(&it)
 	m.noteUndoneCode(&it, s)
 	m.hideBorrowed(s.Record, s.Provider.Schema(), it.Fields)
+	m.findDisplacement(&it, s)
 	m.findAccess(&it, s)
 	findEndOfRetain(&it, s)
 	m.keepSubject(&it, s)

@@ -131,6 +131,9 @@ type maker struct {
 	history *state.History       // see readHistory
 	stuck   map[string]stuckMove // by target ID: the reverse moves that are impossible
 
+	wayBack func() wayBack // nil unless the plan deploys a template
+	staying sync.Map       // by ID: see decide.Subject.ValuesThatStay
+
 	moves      move.Choice
 	confirmed  []record.Move               // tentative moves that were confirmed, which requires planning again
 	implied    []record.Move               // these also require planning again; see movecheck.Input.ImpliedMoves
@@ -261,6 +264,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 		return nil, err
 	}
 	m.offerRolledBack()
+	m.wayBack = sync.OnceValue(func() wayBack { return m.findWayBack(ctx) })
 	groups := m.declaredGroups()
 	m.expectMembers(groups)
 	items := m.templateItems(ctx, m.planResource)
@@ -370,6 +374,9 @@ func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, er
 	}
 	m.markMovedItems(p)
 	if err := m.holdRolledBack(ctx, p); err != nil {
+		return nil, err
+	}
+	if err := m.noteLeftByRollback(ctx, p); err != nil {
 		return nil, err
 	}
 	if err := m.markRevert(ctx, p); err != nil {

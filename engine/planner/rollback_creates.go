@@ -90,7 +90,9 @@ type rollback struct {
 
 // add reports whether the run being rolled back created r, and saves the result in b.made.
 func (b *rollback) add(r *record.Record) bool {
-	b.made[r.Ref()] = r.Made() != nil && r.Made().Maker() == b.execution
+	made := r.Made()
+	isOfUpdate := made != nil && r.Custom != nil && made.Replaces > 0 // A handler's new object stays with that Update.
+	b.made[r.Ref()] = made != nil && made.Maker() == b.execution && !isOfUpdate
 	return b.made[r.Ref()]
 }
 

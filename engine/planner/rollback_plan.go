@@ -248,7 +248,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 			return nil, err
 		}
 	}
-	noteStayingProperties(p)
+	noteValuesThatStay(p)
 	noteRecreated(p, steps)
 	m.noteLiveValues(p)
 	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
@@ -264,9 +264,6 @@ func (m *maker) assumeRestored() {
 		versions := m.state.Generations(r.ID)
 		i := slices.IndexFunc(versions, func(v record.Record) bool { return !m.decisions.MadeByUndone(&v) })
 		if i < 1 || m.back.Hotfixes.Kept[r.ID] != nil || !versions[i].Restorable() || versions[i].Type != r.Type {
-			continue
-		}
-		if versions[i].Custom != nil { // Only the handler can restore an earlier physical ID.
 			continue
 		}
 		for _, newer := range versions[:i] {
@@ -475,16 +472,6 @@ func (m *maker) noteKeptUpdates(p *plan.Plan, steps []record.Step) {
 		p.Note(words.RollbackUpdateStays.With(strings.Join(updated, ", ")))
 		p.HasIrreversibleUpdate = true
 		p.LeavesRelease = true
-	}
-}
-
-// noteStayingProperties adds a plan note for each property that the undone runs set and that AWS cannot remove.
-func noteStayingProperties(p *plan.Plan) {
-	keepsObject := func(it *plan.Item) bool { return it.Action == action.Update || it.Action == action.Noop }
-	for _, it := range lists.Where(p.Items, keepsObject) {
-		for _, f := range lists.Filter(it.Fields, diff.Field.Stays) {
-			p.Note(words.RollbackPropertyStays.With(it.ID, f.Path))
-		}
 	}
 }
 

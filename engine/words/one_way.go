@@ -4,6 +4,8 @@ package words
 var (
 	OneWayKept = define("one-way.kept",
 		"%1 is NOT rolled back, because AWS does not normally lower %2 to %3. Keep %2 in your template.")
+	OneWayAdditionKept = define("one-way.addition-kept",
+		"%1 is NOT rolled back and stays %2, because AWS cannot undo that. Keep it in your template.")
 	OneWayCompanionKept = define("one-way.companion-kept",
 		"%1 is NOT rolled back either, because it must match %2. Keep its current value in your template.")
 	OneWayLowered = define("one-way.lowered",

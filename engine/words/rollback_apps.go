@@ -26,8 +26,6 @@ var (
 			"rule for 0.0.0.0/0 with the protocol -1.")
 	RollbackNeedsOutboundRule = define("back.needs-outbound-rule",
 		"%1  # first revert the commit, and declare an outbound rule for all traffic. A revert alone cuts that traffic")
-	RollbackPropertyStays = define("back.property-stays",
-		"%1: the release's %2 is NOT rolled back, because the earlier template sets no value, and AWS cannot remove one")
 	RollbackAllWaits = define("back.all-waits", "no change can run, because each one waits for a blocked resource")
 	RollbackStacks   = define("back.stacks", "No stack or app has that name either. The store has these stacks: %1")
 )

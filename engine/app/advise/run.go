@@ -179,7 +179,8 @@ func (a *Adviser) addAfterRollbacks(ctx context.Context, advice *command.Suggest
 	var back, stopped []*Attempt
 	for _, at := range after.Attempts {
 		e := at.ending
-		isUnfinished := e.Exit != deploy.ExitDone
+		isUnfinished := e.Exit != deploy.ExitDone && !e.OnlyLeavesValues()
+		a.addWayPastValues(ctx, advice, e.Plan, e.Outcome)
 		switch {
 		case e.Plan.Verb != plan.VerbRollback:
 		case at.wasRolledBack():
@@ -240,6 +241,7 @@ func (a *Adviser) OnIdle(ctx context.Context, c *prepare.Change, part *plan.Plan
 	}
 	if hasWorkLeft := part.CountBlocked() > 0 || part.LeavesRelease; !hasWorkLeft {
 		if part.Verb == plan.VerbRollback {
+			a.addWayPastValues(ctx, &advice, part, deploy.NoChanges(part))
 			a.addRestOfRelease(ctx, &advice, c, part)
 		}
 		return advice

@@ -183,7 +183,10 @@ func (r *StackRun) hasStoppedShort() bool {
 }
 
 // hasWorkLeft is like hasStoppedShort, but ignores work that is left to another stack.
-func (r *StackRun) hasWorkLeft() bool { return r.hasStoppedShort() && !r.onlyUnpublished }
+func (r *StackRun) hasWorkLeft() bool {
+	onlyLeavesValues := r.Result != nil && r.Result.OnlyLeavesValues() // The same rollback would get no further.
+	return r.hasStoppedShort() && !r.onlyUnpublished && !onlyLeavesValues
+}
 
 func (r *StackRun) hasRun() bool { return r.Result != nil && r.Result.Execution != "" }
 

@@ -141,6 +141,7 @@ func leftStackWhole(run *record.Execution) bool {
 func (st stackInRelease) wholeCondition() *Condition {
 	whole := []Subject{{Stack: st.id, ID: WholeStack}}
 	latest := latestChange(st.runs).Verb
+	left := latestChange(st.runs).ValuesLeft
 	switch {
 	case st.waits && st.verb == record.VerbRollback:
 		return &Condition{Verb: st.verb, New: whole}
@@ -152,6 +153,8 @@ func (st stackInRelease) wholeCondition() *Condition {
 		return nil
 	case latest == record.VerbDestroy:
 		return &Condition{Verb: latest, Down: []Outage{{Subject: whole[0], State: Deleted}}}
+	case latest == record.VerbRollback && len(left) > 0:
+		return &Condition{Verb: latest, Partly: lists.Map(left, func(id string) Subject { return Subject{Stack: st.id, ID: id} })}
 	case latest == record.VerbRollback:
 		return &Condition{Verb: latest, Old: whole}
 	}

@@ -33,6 +33,7 @@ type comparison struct {
 	names      *names.Table
 	isRevision func(typ string) bool
 	lacksPlans bool
+	valuesLeft []string // see record.Execution.ValuesLeft
 }
 
 // A plannedRun is a run's plan, with what that run and all later ones have written. That includes their recoveries.
@@ -50,6 +51,7 @@ func (si *Reader) readComparison(v record.View, stack record.StackID, since []*r
 	}
 	c := &comparison{stack: stack, verb: since[len(since)-1].Verb, records: map[string][]*record.Record{}, isRevision: si.IsRevision}
 	c.names = record.Names(records)
+	c.valuesLeft = since[len(since)-1].ValuesLeft
 	c.lacksPlans = journalErr != nil
 	for i := range records {
 		c.records[records[i].ID] = append(c.records[records[i].ID], &records[i])
@@ -267,6 +269,8 @@ func (c *comparison) sortRollback(found *Condition) {
 		subject := c.subject(e.first.ID)
 		switch state := c.progressOf(e); {
 		case state == written && c.isRevision(e.first.Type):
+		case slices.Contains(c.valuesLeft, e.first.ID):
+			found.Partly = append(found.Partly, subject)
 		case state == written, state == unwritten && !e.isInNewestPlan:
 			found.Old = append(found.Old, subject)
 		case state == halfWritten, state == mayExist:

@@ -541,7 +541,7 @@ var catalog = []*kind{
 }
 
 func kindNamed(name string) *kind {
-	for _, k := range slices.Concat(catalog, publishingKinds, []*kind{growingDatabase}) {
+	for _, k := range slices.Concat(catalog, publishingKinds, stickyKinds, []*kind{growingDatabase}) {
 		if k.name == name {
 			return k
 		}

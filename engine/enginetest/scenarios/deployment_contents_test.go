@@ -143,7 +143,7 @@ func (w world) commandOfVersion05(exit int, line, template string) string {
 }
 
 func withAuthorization(template string) string {
-	return strings.Replace(template, "HttpMethod: GET", "HttpMethod: GET, AuthorizationType: AWS_IAM", 1)
+	return strings.Replace(template, "AuthorizationType: NONE", "AuthorizationType: AWS_IAM", 1)
 }
 
 func TestAnUpgradePublishesOnlyWithTheFirstEdit(t *testing.T) {

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"reclaim/engine/app/prepare"
@@ -241,36 +242,54 @@ Resources:
 	})
 }
 
-func TestAHandlerGetsItsOldCodeAndThenItsOldProperties(t *testing.T) { // S48
-	inRollbackWorld(t, func(w rollbackWorld) {
-		var requests []string
-		w.Cloud.HandleCustomResources(func(r *awssim.CustomRequest) {
-			requests = append(requests, fmt.Sprint(r.RequestType, " ", r.PhysicalID, " ", r.ResourceProperties["Name"]))
-			if r.RequestType == "Delete" {
-				r.Answer(nil)
-				return
-			}
-			r.Answer(map[string]any{"PhysicalResourceId": r.ResourceProperties["Name"]})
+// S48: a release's Update gets a new physical ID. Only an ID that names an object lets the rollback do without an Update.
+func TestACustomResourceGoesBackToItsOldObjectOrGetsItsOldProperties(t *testing.T) {
+	const logStream = "2026/01/31/[$LATEST]0f3"
+	for name, c := range map[string]struct {
+		idPrefix string
+		want     []string
+	}{
+		"an object":    {"", []string{"Delete b b"}},
+		"a log stream": {logStream, []string{"Update b a", "Delete b b"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inRollbackWorld(t, func(w rollbackWorld) {
+				var requests []string
+				w.Cloud.HandleCustomResources(func(r *awssim.CustomRequest) {
+					requests = append(requests, fmt.Sprint(r.RequestType, " ", strings.TrimPrefix(r.PhysicalID, logStream), " ", r.ResourceProperties["Name"]))
+					if r.RequestType == "Delete" {
+						r.Answer(nil)
+						return
+					}
+					r.Answer(map[string]any{"PhysicalResourceId": fmt.Sprint(c.idPrefix, r.ResourceProperties["Name"])})
+				})
+				custom := func(name string) string {
+					return function("Code: {ZipFile: "+name+"}") +
+						"\n  Thing: {Type: Custom::Thing, Properties: {ServiceToken: !GetAtt Fn.Arn, Name: " + name + "}}" +
+						"\n  Reader: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: !Ref Thing}}"
+				}
+				mayReplace := func(change *prepare.Change) rig.Consent {
+					grants := plan.GrantsOf(rig.Approved(change).Approvals)
+					grants.Give("Thing", plan.GrantReplace, plan.GrantDataLoss)
+					return rig.Consent{Approvals: grants.Approvals(change.Plan)}
+				}
+				w.deploy(custom("a"))
+				change := w.plan(custom("b") + failsAfter("Reader"))
+				back := w.planRollback(w.Apply(change, mayReplace(change), deploy.ExitError).Execution)
+				before := len(w.Cloud.Log())
+				requests = nil
+				w.Apply(back, mayReplace(back), deploy.ExitDone)
+				if !slices.Equal(requests, c.want) || w.sentSince(before)[0] != "UpdateFunctionCode" {
+					w.Errorf("the handler got %q, want %q; the calls were %v", requests, c.want, w.sentSince(before))
+				}
+				readsOldID := func(r *awssim.Resource) bool { return r.Model["Value"] == c.idPrefix+"a" }
+				if !slices.ContainsFunc(w.objects("AWS::SSM::Parameter"), readsOldID) {
+					w.Errorf("the reader lacks the old ID")
+				}
+				w.wantNothingToDo(w.plan(custom("a")))
+			})
 		})
-		custom := func(name string) string {
-			return function("Code: {ZipFile: "+name+"}") + "\n  Thing: {Type: Custom::Thing, Properties: {ServiceToken: !GetAtt Fn.Arn, Name: " + name + "}}"
-		}
-		mayReplace := func(change *prepare.Change) rig.Consent {
-			grants := plan.GrantsOf(rig.Approved(change).Approvals)
-			grants.Give("Thing", plan.GrantReplace, plan.GrantDataLoss)
-			return rig.Consent{Approvals: grants.Approvals(change.Plan)}
-		}
-		w.deploy(custom("a"))
-		change := w.plan(custom("b") + failsAfter("Thing"))
-		back := w.planRollback(w.Apply(change, mayReplace(change), deploy.ExitError).Execution)
-		before := len(w.Cloud.Log())
-		requests = nil
-		w.Apply(back, mayReplace(back), deploy.ExitDone)
-		if want := []string{"Update b a", "Delete b b"}; !slices.Equal(requests, want) || w.sentSince(before)[0] != "UpdateFunctionCode" {
-			w.Errorf("the handler got %q, want %q; the calls were %v", requests, want, w.sentSince(before))
-		}
-		w.wantNothingToDo(w.plan(custom("a")))
-	})
+	}
 }
 
 // function is a template of a function with more properties, which must include its code.

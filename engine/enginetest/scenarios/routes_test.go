@@ -57,7 +57,7 @@ func apiWithPaths(paths []string) string {
     Properties: {RestApiId: !Ref Api, ParentId: !GetAtt Api.RootResourceId, PathPart: %[1]s}
   %[1]s:
     Type: AWS::ApiGateway::Method
-    Properties: {RestApiId: !Ref Api, ResourceId: !Ref %[1]sPath, HttpMethod: GET, Integration: {Type: MOCK}}`, path)
+    Properties: {RestApiId: !Ref Api, AuthorizationType: NONE, ResourceId: !Ref %[1]sPath, HttpMethod: GET, Integration: {Type: MOCK}}`, path)
 	}
 	return text
 }

@@ -14,6 +14,8 @@ type Echo struct {
 	Shown value.Map `json:"shown,omitempty"`
 	// Lacks lists the paths that no read has returned reliably.
 	Lacks []value.Path `json:"lacks,omitempty"`
+	// Kept has a hash of each value that AWS kept although an update dropped it, for as long as reads show that value.
+	Kept map[value.Path]string `json:"kept,omitempty"`
 	// Before has a hash of each changed param's value before the last write, which identifies a stale read.
 	Before map[string]string `json:"before,omitempty"`
 	// NotApplied names the params whose last write the service acknowledged and ignored.

@@ -105,6 +105,8 @@ type Execution struct {
 	// Unapplied has the logical IDs that the run did not bring to its template, including those that it did not remove.
 	// It is nil if the run has no template, was killed, or predates this field.
 	Unapplied []string `json:"unapplied,omitzero"`
+	// ValuesLeft has the logical IDs in which a finished rollback has left a value of the release live.
+	ValuesLeft []string `json:"valuesLeft,omitempty"`
 	// Unfollowed has the resources that the run changed, while it left out the rest of their group, or a
 	// dependent that needs their new values.
 	Unfollowed []string `json:"unfollowed,omitempty"`
@@ -142,6 +144,7 @@ func (e *Execution) Clone() Execution {
 	c.Only = slices.Clone(e.Only)
 	c.Withheld = slices.Clone(e.Withheld)
 	c.Unapplied = slices.Clone(e.Unapplied)
+	c.ValuesLeft = slices.Clone(e.ValuesLeft)
 	c.Unfollowed = slices.Clone(e.Unfollowed)
 	c.Counts = maps.Clone(e.Counts)
 	c.Problems = slices.Clone(e.Problems)

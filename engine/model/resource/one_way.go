@@ -8,6 +8,8 @@ type OneWay struct {
 	// Companions are the properties whose valid values depend on this property, as a parameter group depends on the
 	// engine version.
 	Companions []value.Path
+	// Unset is set if AWS cannot undo the addition of the property either. It is the value of an object that never had one.
+	Unset string
 	// IsLower reports whether the value a is lower than the value b.
 	IsLower func(a, b string) bool
 }

@@ -16,11 +16,16 @@ func Of(typ string) []resource.OneWay { return byType[typ] }
 
 var byType = map[string][]resource.OneWay{
 	"AWS::DocDB::DBCluster":              {rises("EngineVersion", "DBClusterParameterGroupName")},
+	"AWS::DynamoDB::Table":               {risesFrom("0", "WarmThroughput.ReadUnitsPerSecond"), risesFrom("0", "WarmThroughput.WriteUnitsPerSecond")},
 	"AWS::EC2::Volume":                   {rises("Size", "VolumeType", "Iops", "Throughput")},
 	"AWS::EKS::Cluster":                  {rises("Version")},
 	"AWS::EKS::Nodegroup":                {rises("Version", "ReleaseVersion")},
 	"AWS::ElastiCache::CacheCluster":     {rises("EngineVersion", "CacheParameterGroupName")},
 	"AWS::ElastiCache::ReplicationGroup": {rises("EngineVersion", "Engine", "CacheParameterGroupName")},
+	"AWS::Elasticsearch::Domain": {
+		switchesOn("EncryptionAtRestOptions.Enabled", "EncryptionAtRestOptions.KmsKeyId"),
+		switchesOn("NodeToNodeEncryptionOptions.Enabled"),
+	},
 	"AWS::MSK::Cluster": {
 		rises("BrokerNodeGroupInfo.StorageInfo.EBSStorageInfo.VolumeSize"),
 		rises("KafkaVersion", "ConfigurationInfo"),
@@ -38,11 +43,22 @@ var byType = map[string][]resource.OneWay{
 		rises("AllocatedStorage", "StorageType", "Iops", "StorageThroughput", "MaxAllocatedStorage"),
 		rises("EngineVersion", "DBParameterGroupName", "OptionGroupName"),
 	},
-	"AWS::SSM::Parameter": {{Path: "Tier", IsLower: func(a, b string) bool { return a == "Standard" && b == "Advanced" }}},
+	"AWS::S3::Bucket":     {switchesOn("ObjectLockEnabled")},
+	"AWS::SSM::Parameter": {{Path: "Tier", Unset: "Standard", IsLower: func(a, b string) bool { return a == "Standard" && b == "Advanced" }}},
 }
 
 func rises(path value.Path, companions ...value.Path) resource.OneWay {
 	return resource.OneWay{Path: path, Companions: companions, IsLower: isLower}
+}
+
+// risesFrom is rises for a property that cannot be removed either.
+func risesFrom(unset string, path value.Path) resource.OneWay {
+	return resource.OneWay{Path: path, Unset: unset, IsLower: isLower}
+}
+
+// switchesOn describes a flag that AWS never turns off again.
+func switchesOn(path value.Path, companions ...value.Path) resource.OneWay {
+	return resource.OneWay{Path: path, Companions: companions, Unset: "false", IsLower: func(a, b string) bool { return a == "false" && b == "true" }}
 }
 
 // isLower compares sizes or versions number by number, as far as both have numbers. So 8.0.9 is lower than 8.0.45, but

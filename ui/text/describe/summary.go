@@ -40,6 +40,8 @@ func (c Change) summary() mentions {
 	switch {
 	case isOnlyInDoubt(c.Field) && !new.HasReference():
 		return c.asWhole(label + " restored if changed")
+	case c.Field.IsSticky():
+		return c.asWhole(label + " no longer set, but usually stays")
 	case c.isNewArchive():
 		return c.asWhole(newCode)
 	case isChecksum(c.Field.Path) || c.isPackagedCode() || secret: // the values would tell the reader nothing

@@ -81,7 +81,7 @@ func (s Switch) goesOff(fields []diff.Field) bool {
 			continue
 		}
 		old, new := rawSides(f)
-		if !f.Changes() {
+		if !f.Changes() || f.IsSticky() {
 			if !IsSet(old) {
 				old = new
 			}

@@ -58,7 +58,7 @@ var Switches = []Switch{
 	{"AWS::ElasticLoadBalancingV2::LoadBalancer", "LoadBalancerAttributes[Key=deletion_protection.enabled].Value",
 		ifFalse, "no deletion protection"},
 	{"AWS::RDS::DBInstance", "MultiAZ", ifFalse, "drops Multi-AZ"},
-	{"AWS::ElastiCache::ReplicationGroup", "AutomaticFailoverEnabled", ifFalseOrUnset, "no failover"},
+	{"AWS::ElastiCache::ReplicationGroup", "AutomaticFailoverEnabled", ifFalse, "no failover"},
 	{"AWS::ECS::Service", "DeploymentConfiguration.DeploymentCircuitBreaker.Enable", ifFalse, "drops the circuit breaker"},
 	{"AWS::S3::Bucket", "ReplicationConfiguration.Rules.Status", []string{"Disabled", Unset}, "replication off"},
 

@@ -102,6 +102,7 @@ func tooSoon(err error) error {
 		if strings.Contains(e.Err.Error(), "modified multiple times") {
 			e.Err = words.ExpiryTooSoon.With(e.Err)
 			e.Final = true
+			e.PassesWithin = time.Hour
 		}
 	})
 }

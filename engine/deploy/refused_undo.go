@@ -1,0 +1,103 @@
+package deploy
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"reclaim/engine/decide"
+	"reclaim/engine/diff"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// A release gives a VPC endpoint its first security group, and breaks a function that depends on the endpoint. AWS refuses to
+// remove that property. A rollback that failed there would never reach the function, so it leaves the value, and sends
+// the rest of the update (S24). decide/refused_undo.go has the decision for that next round.
+//
+// One patch may remove several properties, and its refusal need not name the culprit. So each is left alone in turn, and
+// then all of them. If AWS still refuses, the cause is another, and the task fails.
+
+// maxGuesses limits the tries that leave only one of several properties, because each refusal takes some seconds (S14).
+const maxGuesses = 3
+
+// refusedUndo is what a rollback's task has learned from refusals.
+type refusedUndo struct {
+	call    resource.Call       // the last one that AWS has refused for good
+	left    map[string]leftUndo // by the name of the call
+	guessed []value.Path        // the paths that have been left alone
+	until   time.Time           // see LeftValues
+}
+
+// leftUndo is what the next round leaves out of one call.
+type leftUndo struct {
+	paths []value.Path
+	why   words.Message
+}
+
+func (r refusedUndo) paths() (paths []value.Path) {
+	for _, call := range lists.SortedKeys(r.left) {
+		paths = append(paths, r.left[call].paths...)
+	}
+	return paths
+}
+
+// leaveRefusedUndo starts another round instead of a failure, if AWS may have refused a rollback's call only because of
+// a removal, or only for now.
+func (t *task) leaveRefusedUndo(s *decide.Subject, u *preparedUpdate, failure ending) ending {
+	refusal, isRefused := errors.AsType[*resource.Error](failure.why)
+	isOfRollback := t.isRollback() && failure.result == event.Failed && !t.interrupted()
+	if !isOfRollback || !isRefused || refusal.Kind != resource.Rejected {
+		return failure
+	}
+	r := &t.refusedUndo
+	sent := lists.Filter(u.Fields, func(f diff.Field) bool { return f.Changes() && slices.Contains(r.call.Params, f.Path.Top()) })
+	left := r.left[r.call.Name]
+	switch {
+	case refusal.PassesWithin > 0 && len(left.paths) == 0:
+		r.until = t.endOfRefusal(s, refusal.PassesWithin)
+		left.paths = lists.Unique(lists.Map(sent, func(f diff.Field) value.Path { return value.Path(f.Path.Top()) }))
+		left.why = words.RollbackUndoTooSoon.With(plan.JoinPaths(left.paths), words.Clock(r.until))
+	case refusal.Final: // A quota, for example, is no verdict on a removal.
+		return failure
+	default:
+		left.paths = r.nextGuess(left.paths, s.UndoneAdditions(sent))
+		left.why = words.RollbackUndoRefused.With(plan.JoinPaths(left.paths), t.maskSecrets(refusal.Reason()))
+	}
+	if len(left.paths) == 0 {
+		return failure
+	}
+	if r.left == nil {
+		r.left = map[string]leftUndo{}
+	}
+	r.left[r.call.Name] = left
+	return replan
+}
+
+// nextGuess returns the paths to leave next, or nil if none is left to blame. The refused call has left some paths
+// already, and has sent the suspects.
+func (r *refusedUndo) nextGuess(left, suspects []value.Path) []value.Path {
+	suspects = lists.Filter(suspects, func(path value.Path) bool { return !slices.Contains(left, path) })
+	untried := lists.Filter(suspects, func(path value.Path) bool { return !slices.Contains(r.guessed, path) })
+	switch {
+	case len(suspects) == 0:
+		return nil
+	case len(untried) > 0 && len(r.guessed) < maxGuesses:
+		r.guessed = append(r.guessed, untried[0])
+		return untried[:1]
+	}
+	return slices.Concat(left, suspects)
+}
+
+// endOfRefusal returns when AWS takes a change again that it refuses for a period after the last one.
+func (t *task) endOfRefusal(s *decide.Subject, period time.Duration) time.Time {
+	released := t.atStart.Generation(s.Record.Ref())
+	if released == nil || t.now().After(released.TouchedAt.Add(period)) { // Somebody else has made the last change.
+		return t.now().Add(period)
+	}
+	return released.TouchedAt.Add(period)
+}
