@@ -130,11 +130,11 @@ func TestWithoutRefreshNothingIsAddedToAStrangersObject(t *testing.T) { // S69
 	}
 }
 
-func TestOnlyReadsItsSelectionHoweverMuchElseIsEdited(t *testing.T) { // S69
+func TestOnlyReadsEveryEditAndSendsItsSelection(t *testing.T) { // S69
 	w := newWorld(t)
 	w.apply(0, w.plan(groups(1, 1, 1, 1)+after("Near", "G1")))
 	edited := groups(3, 3, 3, 1, 1) + after("Near", "G1")
-	c := w.wantRead("G1 Near", func() *prepare.Change { return w.planOnly(edited, "Near") })
+	c := w.wantRead("G0 G1 G2 G4 Near", func() *prepare.Change { return w.planOnly(edited, "Near") })
 	announced := 0
 	sink := event.SinkFunc(func(e event.Envelope) {
 		if began, ok := e.Event.(event.Began); ok {

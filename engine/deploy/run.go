@@ -1,6 +1,7 @@
 package deploy
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -379,7 +380,7 @@ func (d *deployment) whyNotStart(t *task) ending {
 // withOwnRow returns what an item waits for if it waits for a resource. For a version that has no row, that is the
 // unfinished edit which the version publishes.
 func (d *deployment) withOwnRow(awaited string, it *plan.Item) string {
-	edit := d.remover(record.Ref{ID: awaited}).PublishesFor()
+	edit := cmp.Or(d.find(awaited, 0), &plan.Item{}).PublishesFor()
 	if edit == "" || edit == it.ID || d.hasSucceeded(edit) {
 		return awaited
 	}

@@ -54,6 +54,28 @@ const firstFormatWithUnits = 10
 // hasUnits reports whether --only takes whole groups. An earlier plan selects what it did when it was reviewed or run.
 func (p *Plan) hasUnits() bool { return p.Schema >= firstFormatWithUnits }
 
+// leftBehindWithoutUnits returns the changes that --only must name too in a whole plan without units. Any change that
+// comes after a selected one may be its alias.
+func (p *Plan) leftBehindWithoutUnits(selected map[string]bool) (ids []string) {
+	if p.hasUnits() || len(p.Selected) > 0 || !p.HasTemplate() {
+		return nil
+	}
+	changes := lists.Where(p.Items, func(it *Item) bool { return !it.Removal && it.CanRun() })
+	isBegun := map[string]bool{}
+	begunGroups := map[string]bool{}
+	for _, it := range lists.Filter(changes, func(it *Item) bool { return selected[it.ID] }) {
+		isBegun[it.ID] = true
+		begunGroups[it.Group] = it.Group != ""
+	}
+	for _, it := range lists.Filter(changes, func(it *Item) bool { return !selected[it.ID] }) {
+		if begunGroups[it.Group] || slices.ContainsFunc(it.RunsAfter(), func(id string) bool { return isBegun[id] }) {
+			isBegun[it.ID] = true
+			ids = append(ids, it.ID)
+		}
+	}
+	return ids
+}
+
 // firstFormatWithMarks is the first format with typed decisions. Earlier plans have only the sentences that explain them.
 const firstFormatWithMarks = 8
 

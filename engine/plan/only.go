@@ -30,8 +30,9 @@ func (p *Plan) Select(ids []string) (*Plan, error) {
 		if len(s.unknown) > 0 {
 			return nil, p.NoSuchItem("--only", s.unknown[0])
 		}
+		unnamed := slices.Concat(s.unnamed(), p.leftBehindWithoutUnits(s.selected))
 		p = p.partWith(s.selected)
-		p.unnamed = s.unnamed()
+		p.unnamed = unnamed
 	}
 	return p, nil
 }

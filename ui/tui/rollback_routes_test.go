@@ -147,8 +147,7 @@ func TestZDAndYRestoreARouteWithItsPermission(t *testing.T) { // S90
 
 func TestARouteWaitsForItsUntickedPermission(t *testing.T) { // S91
 	inWorld(t, func(w *world) {
-		u := w.movePath().press("space D").sees("LEFT OUT TOGETHER", "with Invoke").seesNo(lacksPermission)
-		u.press("Y").finish().sees("in part")
+		w.movePath().press("space D").sees("waits for Invoke", "must change together with Invoke").seesNo(lacksPermission)
 		w.wantPath("/new", "/new")
 	})
 }
@@ -171,7 +170,7 @@ func TestARollbackWarnsOfARouteThatIsLiveWithoutItsPermission(t *testing.T) { //
 
 func TestAStageThatIsUntickedInARollbackKeepsItsPermission(t *testing.T) { // S90
 	inWorld(t, func(w *world) {
-		w.movePath().press("down down right down down").sees(">[x] ~ Stage").press("space D Y").finish()
+		w.movePath().press("down down right down").sees(">[x] ~ Stage").press("space D Y").finish()
 		w.wantPath("/new", "/new", "/old")
 	})
 }
@@ -205,6 +204,6 @@ func TestAnEditThatIsDoneInPartDoesNotCountAsDeployed(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkRestAPI(1, "notes"), cdkRestAPI(2, "notes", "tags")).size(120, 40)
 		u.on("GET /tags").press("right down space D Y").finish()
-		u.sees("done in part", "deployed: 0 of 2 edits, 1 in part, 1 left out")
+		u.sees("done in part", "deployed: 0 of 1 edit, 1 in part")
 	})
 }

@@ -86,11 +86,11 @@ func (c *comparison) condition() *Condition {
 		c.sortDeletes(found)
 	case record.VerbRollback:
 		found.Down = c.outages()
-		found.Split = c.splits()
+		found.Split = c.splits(found.Down)
 		c.sortRollback(found)
 	default:
 		found.Down = c.outages()
-		found.Split = c.splits()
+		found.Split = c.splits(found.Down)
 		c.sortDeploy(found)
 	}
 	return found

@@ -24,10 +24,14 @@ func (s Split) isFinished() bool { return len(s.Unchanged)+len(s.Unsure) == 0 }
 func (s Split) size() int        { return len(s.Changed) + len(s.Unsure) + len(s.Unchanged) }
 
 // splits returns the split groups of all plans since the stack was last live. The plan of a retry lacks what the first
-// attempt has written, so an earlier plan's group counts unless a later one that was begun has one of its members.
-func (c *comparison) splits() (found []Split) {
+// attempt has written, so an earlier plan's group counts unless a later one that was begun has one of its members. A group
+// with a member that is down is omitted, because that says more.
+func (c *comparison) splits(down []Outage) (found []Split) {
 	sinceLive := editsByID(c.runs)
 	isAccountedFor := map[string]bool{}
+	for _, o := range down {
+		isAccountedFor[o.ID] = true
+	}
 	for turn, run := range slices.Backward(c.runs) {
 		members := lists.Where(run.Items, c.isListedMember)
 		if len(members) == 0 {
