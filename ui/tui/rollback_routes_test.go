@@ -185,7 +185,7 @@ func TestRowsClaimNeitherUnsentCodeNorAnOutdatedValue(t *testing.T) {
 		u.sees("code restored if changed, memory 640 → 512", "sent again unless AWS still has it")
 
 		// AWS has 640 again, but so would a read that lags behind the rollback.
-		u.press("P D Y").finish().saves("shop.yaml", "v2", "v3").press("P").sees("code v1 → v3, memory set to 640")
+		u.press("P").on("WebFn").press("space D Y").finish().saves("shop.yaml", "v2", "v3").press("P").sees("code v1 → v3, memory set to 640")
 	})
 }
 
