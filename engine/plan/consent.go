@@ -32,7 +32,7 @@ const (
 	InWatch                            // nobody reviews these plans
 	InDestroy                          // whether the stack's typed name approves the change; if not, OnTerminal or InUI applies
 	InAutomaticRollback                // for the removal of what the failed run has made
-	OnOrphanScreen                     // for a delete. BulkTick also means A and a stack's tick, and OwnName is typed in the review
+	OnOrphanScreen                     // for a delete. BulkTick also means A and a stack's tick
 	channelCount
 )
 
@@ -46,7 +46,7 @@ const (
 	OwnTick                  // a tick on the change's own row
 	Pattern                  // a pattern in a flag or in reclaim.yaml
 	Construct                // the name of a removed construct that contains the resource, in a flag
-	StackName                // the stack's name, typed
+	StackName                // the stack's name, typed. On a screen: an OwnTick, and then that name once in the review
 	OwnName                  // the resource's name, in a flag or typed
 	HoldWord                 // see Item.HoldWords; in a flag or typed, it covers one whole release
 	Never                    // the channel cannot approve the change
@@ -89,9 +89,9 @@ var consents = [kindCount][channelCount]Consent{
 	kindReliedOn:          {OwnName, OwnName, OwnTick, Never, Never, OwnName, OwnTick},
 	kindSkipsSignals:      {Pattern, OwnName, OwnName, Never, Never, Never, OwnName},
 	kindRedeploys:         {HoldWord, HoldWord, OwnTick, Never, Never, Never, Never},
-	kindLosesLogs:         {Construct, OwnName, OwnName, Never, Implied, OwnName, OwnName},
-	kindLosesData:         {OwnName, OwnName, OwnName, Never, Implied, OwnName, OwnName},
-	kindLosesRetainedData: {OwnName, OwnName, OwnName, Never, Never, OwnName, OwnName},
+	kindLosesLogs:         {Construct, OwnName, StackName, Never, Implied, OwnName, StackName},
+	kindLosesData:         {OwnName, OwnName, StackName, Never, Implied, OwnName, StackName},
+	kindLosesRetainedData: {OwnName, OwnName, StackName, Never, Never, OwnName, StackName},
 	kindUnproven:          {OwnName, OwnName, OwnName, Never, Never, Never, OwnName},
 }
 
@@ -190,6 +190,11 @@ func (i *Item) YesGives(g Grant) bool { return i.ConsentFor(g, ByFlags) == Impli
 
 // NeedsTypedName reports whether the user must type the resource's name to tick the item in the UI.
 func (i *Item) NeedsTypedName() bool { return i.Consent(InUI) >= OwnName }
+
+// NeedsStackName reports whether the review on a screen asks for the stack's name before it gives the item some grants.
+func (i *Item) NeedsStackName(grants []Grant, c Channel) bool {
+	return slices.ContainsFunc(grants, func(g Grant) bool { return i.ConsentFor(g, c) == StackName })
+}
 
 // IsOrdinary reports whether the item is a create, an update or another change that needs only GrantChange. Unlike
 // NeedsOnlyYes, it does not depend on the user's settings or checkout.

@@ -64,9 +64,9 @@ func (i *Item) shows(lost words.Message) bool {
 	}
 	return lost.Code == words.LosesAddress || slices.ContainsFunc(i.Lost, func(shown words.Message) bool {
 		switch {
-		case isWholeData(shown) && isWholeData(lost): // Ignore AWS's count, which may have changed.
+		case IsWholeData(shown) && IsWholeData(lost): // Ignore AWS's count, which may have changed.
 			return shown.Args[0] == lost.Args[0]
-		case isWholeData(shown): // A replacement's loss covers an update's, unless it reuses an earlier generation.
+		case IsWholeData(shown): // A replacement's loss covers an update's, unless it reuses an earlier generation.
 			return lost.Code == words.LosesByUpdate && i.Action == action.Replace && i.ReturnsTo == 0
 		case shown.Code == words.LosesInside && lost.Code == words.LosesInside: // Only the counts are stable enough to compare.
 			return childrenLost(lost) <= childrenLost(shown)
@@ -75,7 +75,8 @@ func (i *Item) shows(lost words.Message) bool {
 	})
 }
 
-func isWholeData(lost words.Message) bool {
+// IsWholeData reports whether a loss is that of all the data of a resource. Its first argument then names that data.
+func IsWholeData(lost words.Message) bool {
 	return (lost.Code == words.LosesData || lost.Code == words.LosesCountedData) && len(lost.Args) > 0
 }
 

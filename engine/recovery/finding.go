@@ -62,6 +62,8 @@ type Option struct {
 	Effect   words.Messages `json:"effect,omitempty"`   // Follows as codes
 	Typed    string         `json:"typed,omitempty"`    // text that must be typed to confirm; "" for none
 	Data     string         `json:"data,omitempty"`     // the data destroyed with the object, which needs its own consent (S25)
+	// IsTypedForData is set if only Data is the reason for Typed. A screen then asks for the word of its review instead.
+	IsTypedForData bool `json:"-"`
 }
 
 // Candidate is one object that the create may have made.

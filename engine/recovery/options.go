@@ -45,7 +45,7 @@ func (q *inquiry) offerReplace(f *Finding, o *object, typed string) {
 	default:
 		deletion := q.deleteOption(o, typed)
 		replace := Option{Choice: action.Replace, Physical: o.physical, Call: deletion.Call + ", then " + q.schema.CreateCall(q.intent.Params),
-			Loss: deletion.Loss, Typed: deletion.Typed, Data: deletion.Data}
+			Loss: deletion.Loss, Typed: deletion.Typed, Data: deletion.Data, IsTypedForData: deletion.IsTypedForData}
 		f.Offered = append(f.Offered, replace.then(words.ReplacesIt.With(replace.Loss)))
 	}
 }
@@ -180,6 +180,7 @@ func (q *inquiry) deleteOption(o *object, typed string) Option {
 	if q.schema.DataBearing {
 		option.Typed = o.physical
 		option.Data = q.schema.Data
+		option.IsTypedForData = typed == ""
 	}
 	return option.then(words.DeletesIt.With(option.Loss))
 }

@@ -1,11 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"reclaim/engine/app/prepare"
@@ -116,12 +116,29 @@ func (s *session) askNumber(ctx context.Context, q describe.RowQuestion) (descri
 	if err != nil {
 		return describe.RowAnswer{}, err
 	}
-	for _, a := range q.Answers {
-		if line == strconv.Itoa(a.Number) {
-			return a, nil
-		}
+	same := lists.Filter(q.Answers, func(a describe.RowAnswer) bool { return line == a.Key.String() })
+	at, err := s.askWhich(ctx, lists.Map(same, func(a describe.RowAnswer) string { return a.Name + ": " + a.Effect }))
+	if err != nil || at < 0 {
+		return describe.RowAnswer{}, cmp.Or(err, runner.ErrNotApproved)
 	}
-	return describe.RowAnswer{}, runner.ErrNotApproved
+	return same[at], nil
+}
+
+// askWhich returns the index of one of the answers that share a key, or -1. If there are several, the user types a letter,
+// because each digit has its own meaning.
+func (s *session) askWhich(ctx context.Context, answers []string) (int, error) {
+	const alphabet = "abcdefghijklmnopqrstuvwxyz"
+	if len(answers) < 2 {
+		return len(answers) - 1, nil
+	}
+	question := []string{"Which one?"}
+	var letters []string
+	for i, answer := range answers {
+		letters = append(letters, strings.Repeat(string(alphabet[i%len(alphabet)]), 1+i/len(alphabet)))
+		question = append(question, letters[i]+". "+clean.Clean(answer))
+	}
+	line, err := s.ask(ctx, strings.Join(append(question, "type a letter:"), "\n  "))
+	return slices.Index(letters, line), err
 }
 
 // listAnswers puts each answer on a new line, in columns unless a screen reader reads them.
@@ -130,9 +147,9 @@ func (s *session) listAnswers(answers []describe.RowAnswer) string {
 	var list strings.Builder
 	for _, a := range answers {
 		if s.plain {
-			fmt.Fprintf(&list, "\n  %d. %s: %s", a.Number, a.Name, clean.Clean(a.Effect))
+			fmt.Fprintf(&list, "\n  %d. %s: %s", a.Key, a.Name, clean.Clean(a.Effect))
 		} else {
-			fmt.Fprintf(&list, "\n  %d  %-*s  %s", a.Number, width, a.Name, clean.Clean(a.Effect))
+			fmt.Fprintf(&list, "\n  %d  %-*s  %s", a.Key, width, a.Name, clean.Clean(a.Effect))
 		}
 	}
 	return list.String()

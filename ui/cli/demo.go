@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/fileutil"
+	"reclaim/ui/tui/theme"
 )
 
 var demoCommand = spec{
@@ -25,7 +27,7 @@ With --inspect you find a CloudFormation stack whose rollback has failed, and
 a healthy one with an edit to review.
 
 Everything is in FOLDER (default: reclaim-demo). Delete it when you are done.`,
-	flags: "inspect",
+	flags: "inspect theme",
 	run:   (*session).demo,
 }
 
@@ -47,6 +49,9 @@ type demoRun struct {
 func (s *session) demo(ctx context.Context) (err error) {
 	if s.json {
 		return errors.New("demo has no JSON form")
+	}
+	if _, err := theme.Load(s.opt.theme); err != nil {
+		return err
 	}
 	d, err := s.prepareDemo(cmp.Or(s.arg(0), freeFolder("reclaim-demo")))
 	if err != nil {
@@ -76,6 +81,14 @@ func (s *session) demo(ctx context.Context) (err error) {
 	return cmp.Or(err, s.print())
 }
 
+// themeFlag passes --theme on to a UI that runs in the demo's folder.
+func (s *session) themeFlag() string {
+	if theme.IsBuiltIn(s.opt.theme) {
+		return "--theme=" + s.opt.theme
+	}
+	return "--theme=" + fileutil.Absolute(s.opt.theme)
+}
+
 // printDemo is the demo without a terminal.
 func (s *session) printDemo(d *demoRun, story []string) error {
 	status, err := d.command("status", "checkout").Output()
@@ -95,7 +108,7 @@ func (s *session) demoInspect(d *demoRun) error {
 	if err != nil {
 		return fmt.Errorf("prepare the demo: %w", err)
 	}
-	inspect := d.command("inspect", stuckStack, fmt.Sprint("--plain=", s.plain), fmt.Sprint("--no-color=", s.noColor))
+	inspect := d.command("inspect", stuckStack, fmt.Sprint("--plain=", s.plain), fmt.Sprint("--no-color=", s.noColor), s.themeFlag())
 	s.printStory(story)
 	s.rep.text += "\n"
 	s.flushText()

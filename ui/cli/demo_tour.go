@@ -37,7 +37,7 @@ func (s *session) tour(ctx context.Context, d *demoRun) error {
 		isKilled = d.awaitKill(untilKill)
 		kill()
 	})
-	err := s.runUI(untilKill, d.command(demoStack, colour))
+	err := s.runUI(untilKill, d.command(demoStack, colour, s.themeFlag()))
 	kill()
 	killer.Wait()
 	if err != nil || !isKilled || *s.exit != exitKilled {
@@ -52,7 +52,7 @@ func (s *session) tour(ctx context.Context, d *demoRun) error {
 		return err
 	}
 	s.note("the demo has killed the UI with SIGKILL, and starts it again")
-	return s.runUI(context.WithoutCancel(ctx), d.command(colour))
+	return s.runUI(context.WithoutCancel(ctx), d.command(colour, s.themeFlag()))
 }
 
 // awaitKill reports true once the user's deploy has hung for killDelay, and false if ctx ends first.

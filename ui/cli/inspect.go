@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/input/cfn"
@@ -64,17 +63,6 @@ func (s *session) inspect(ctx context.Context) error {
 		return s.inspectRegion(ctx, env)
 	}
 	return s.inspectStack(ctx, env, name)
-}
-
-// openScreen runs the terminal UI on a screen that needs no store.
-func (s *session) openScreen(ctx context.Context, o tui.Options) error {
-	o.In, _ = s.Stdin.(*os.File)
-	o.Out, _ = s.Stdout.(*os.File)
-	o.Theme = s.opt.theme
-	o.NoColor = s.noColor
-	err := tui.Run(ctx, s.app, o)
-	s.rep.codes = append(s.rep.codes, s.interrupt.Code())
-	return err
 }
 
 // noteTrouble gives --detailed-exitcode its answer.

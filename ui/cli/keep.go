@@ -75,7 +75,7 @@ func (s *session) askWhatStays(ctx context.Context, p proposal, questions []keep
 	return p, nil
 }
 
-// askEachResource returns the merged plan's IDs of the resources that are kept for now, and the logical IDs that each stack
+// askEachResource returns the merged plan's IDs of the resources that are left for later, and the logical IDs that each stack
 // lets go, by the stack's path.
 func (s *session) askEachResource(ctx context.Context, p proposal, questions []keepQuestion) (map[string]bool, map[string][]string, error) {
 	kept := map[string]bool{}

@@ -19,6 +19,7 @@ import (
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
+	"reclaim/ui/tui"
 )
 
 var recoverCommand = spec{
@@ -27,8 +28,9 @@ var recoverCommand = spec{
 	long: `Lists the steps of a failed or interrupted run, and how far each step has got.
 For an unfinished update, it shows each property before, as requested and in
 AWS. Checks each uncertain resource in AWS and shows whether it is yours, why,
-and what you can do. On a terminal, it asks about each resource. Otherwise it
-prints the evidence and exits 3, unless --yes or --decide say what to do.
+and what you can do. On a terminal, it opens the recovery screen; with --plain,
+it asks about each resource. Otherwise it prints the evidence and exits 3,
+unless --yes or --decide say what to do.
 
 --yes takes only the steps that need no decision. It reclaims resources that
 have your one-time tag (reclaim:nonce), finishes take-overs, repeats requests
@@ -38,7 +40,7 @@ yet.`,
   reclaim recover orders --yes --scope 123456789012/eu-west-1
   reclaim recover orders --take-lock e-9c41a0b2
   reclaim recover orders --decide Api=reclaim:a1b2c3 --decide Logs=let-go`,
-	flags:    runFlags + "allow-data-loss take-lock decide",
+	flags:    runFlags + "allow-data-loss take-lock decide theme",
 	flagHelp: flagHelp{"take-lock": "take the lock of `RUN`; make sure that its process has ended"},
 	writes:   true,
 	run:      onStack((*session).recover),
@@ -72,6 +74,10 @@ type evidenceJSON struct {
 
 // recover only reports the evidence, unless flags or a person at a terminal can say what to do.
 func (s *session) recover(ctx context.Context, id record.StackID) error {
+	wasShown, err := s.recoverOnScreen(ctx, id)
+	if wasShown || err != nil {
+		return err
+	}
 	automatic := s.opt.Yes && len(s.opt.Decide) == 0 // then the run itself asks AWS, under the lock
 	e, err := s.gatherEvidence(ctx, id, !automatic)
 	if err == nil && len(e.findings) > 0 {
@@ -98,6 +104,36 @@ func (s *session) recover(ctx context.Context, id record.StackID) error {
 		return nil
 	}
 	return err
+}
+
+// recoverOnScreen opens the recovery screen for a person at a terminal, and prints the stack's status once the user has left.
+// It does nothing if flags give answers or ask for events, or if that screen would have nothing to offer.
+func (s *session) recoverOnScreen(ctx context.Context, id record.StackID) (wasShown bool, _ error) {
+	isScripted := s.opt.Yes || len(s.opt.Decide) > 0 || s.opt.events != ""
+	if isScripted || !s.interactive() || !s.isBrief() {
+		return false, nil
+	}
+	status, err := s.app.StackInfo.Status(ctx, id)
+	if err != nil || !tui.CanRecover(&status) {
+		return false, err
+	}
+	if err := cmp.Or(s.checkTakeLock(ctx, status.Lock), s.checkScope(id.Scope)); err != nil {
+		return false, err
+	}
+	s.app.StaysOpen = true
+	err = s.openScreen(ctx, tui.Options{Recover: id})
+	if errors.Is(err, tui.ErrNoTerminal) {
+		return false, nil
+	}
+	if err != nil || ctx.Err() != nil {
+		return true, err
+	}
+	left, err := s.gatherEvidence(ctx, id, false)
+	if err != nil {
+		return true, err
+	}
+	s.reportOpen(ctx, left)
+	return true, s.stackStatus(ctx, []record.StackID{id})
 }
 
 // gatherEvidence reads the stack's lock, findings and steps. If AWS cannot be asked, they come from the store alone.
@@ -134,9 +170,16 @@ func (s *session) stepsOf(ctx context.Context, e *evidence, run *record.Executio
 	return s.app.Repair.ListReleaseIn(ctx, e.stack, run, check, e.findings...)
 }
 
-// reportEvidence makes the evidence the reply, with an exit code for each thing that is still open.
+// reportEvidence makes the evidence the reply.
 func (s *session) reportEvidence(ctx context.Context, e *evidence) {
 	next := s.nextAfterEvidence(ctx, e)
+	s.reportOpen(ctx, e)
+	s.rep.result = evidenceJSON{e.lock, e.unreachable == nil, orEmpty(e.findings), orEmpty(e.steps), orEmpty(next)}
+	s.rep.text += s.page().Findings(e.stack, e.lock, e.verb, e.steps, e.findings, next)
+}
+
+// reportOpen adds an exit code for each thing that is still open.
+func (s *session) reportOpen(ctx context.Context, e *evidence) {
 	if e.lock != nil {
 		s.rep.shown(deploy.ExitLocked, "", s.app.Locked(ctx, e.lock).Error())
 	}
@@ -149,8 +192,6 @@ func (s *session) reportEvidence(ctx context.Context, e *evidence) {
 	if e.unreachable != nil {
 		s.fail(fmt.Errorf("AWS was not checked: %w", e.unreachable))
 	}
-	s.rep.result = evidenceJSON{e.lock, e.unreachable == nil, orEmpty(e.findings), orEmpty(e.steps), orEmpty(next)}
-	s.rep.text += s.page().Findings(e.stack, e.lock, e.verb, e.steps, e.findings, next)
 }
 
 // nextAfterEvidence lists the ways to continue. None of them chooses an answer for the user.

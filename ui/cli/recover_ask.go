@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 
 	"reclaim/engine/app/runner"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/action"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
 	"reclaim/ui/text/describe"
@@ -69,7 +69,7 @@ func (s *session) confirmRecovery(ctx context.Context, e *evidence, r *deploy.Re
 
 // askFinding repeats its question until it gets a valid answer. It returns nil for "later".
 func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total int) (*recovery.Option, error) {
-	inFull := !s.plain // a screen reader gets the evidence only on request
+	var inFull bool // e shows the evidence
 	for {
 		s.rep.text += s.page().Question(f, n, total, inFull)
 		choice, physical, err := s.askChoice(ctx, f)
@@ -101,12 +101,15 @@ func (s *session) askFinding(ctx context.Context, f *recovery.Finding, n, total 
 // askChoice takes an answer's number, or CHOICE[:PHYSICAL].
 func (s *session) askChoice(ctx context.Context, f *recovery.Finding) (choice action.Kind, physical string, err error) {
 	line, err := s.ask(ctx, "Your answer: ")
+	if err != nil {
+		return "", "", err
+	}
 	choice, physical = runner.ParseChoice(line)
-	for _, a := range describe.Answers(f) {
-		if line == strconv.Itoa(a.Key) {
-			choice = a.Option.Choice
-			physical = a.Option.Physical
-		}
+	same := lists.Filter(describe.Answers(f), func(a describe.Answer) bool { return line == a.Key.String() })
+	at, err := s.askWhich(ctx, lists.Map(same, func(a describe.Answer) string { return a.Row + ": " + a.Option.Physical }))
+	if at >= 0 {
+		choice = same[at].Option.Choice
+		physical = same[at].Option.Physical
 	}
 	if choice == action.EnterID && physical == "" {
 		physical, err = s.ask(ctx, "Its ID in AWS: ")

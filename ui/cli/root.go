@@ -95,16 +95,23 @@ func (s *session) ui(ctx context.Context) error {
 	case s.plain:
 		return s.lineMode(ctx, first)
 	}
-	in, _ := s.Stdin.(*os.File)
-	out, _ := s.Stdout.(*os.File)
-	if !s.interactive() || in == nil || out == nil {
+	if !s.interactive() {
 		return tui.ErrNoTerminal
 	}
-	o := tui.Options{Plan: first, InDemo: s.inDemo(), Theme: s.opt.theme, NoColor: s.noColor, In: in, Out: out}
+	o := tui.Options{Plan: first, InDemo: s.inDemo()}
 	if self, err := os.Executable(); err == nil {
 		o.Demo = func() *exec.Cmd { return exec.Command(self, "demo") }
 	}
-	err = tui.Run(ctx, s.app, o)
+	return s.openScreen(ctx, o)
+}
+
+// openScreen runs the terminal UI.
+func (s *session) openScreen(ctx context.Context, o tui.Options) error {
+	o.In, _ = s.Stdin.(*os.File)
+	o.Out, _ = s.Stdout.(*os.File)
+	o.Theme = s.opt.theme
+	o.NoColor = s.noColor
+	err := tui.Run(ctx, s.app, o)
 	s.rep.codes = append(s.rep.codes, s.interrupt.Code())
 	if _, ok := errors.AsType[*tui.StoppedError](err); ok {
 		return workspace.WithExit(deploy.ExitInterrupted, err)

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
+	"reclaim/ui/tui"
 )
 
 var statusCommand = spec{
@@ -22,7 +23,8 @@ var statusCommand = spec{
 recover STACK" for an exit code. With --json the result is always a list.
 
 STACK can also be a CDK stage such as Prod, or a pattern such as 'Prod/*'.
-After --, it must be the name of one stack.`,
+After --, it must be the name of one stack.
+A terminal gets a few lines. Pipe it, or add --plain, for the long form.`,
 	flags: "follow",
 	run:   (*session).status,
 }
@@ -98,10 +100,21 @@ func (s *session) status(ctx context.Context) error {
 	if c := s.app.StoreCopy(); c != nil {
 		location = c.URL + ", refreshed " + words.Age(s.app.Now(), c.AsOf)
 	}
-	s.printf("store %s", location)
-	s.rep.text += "\n" + s.page().Stacks(stacks)
+	if !s.isBrief() || s.app.StoreCopy() != nil {
+		s.printf("store %s", location)
+	}
+	s.rep.text += s.stacksText(ctx, stacks)
 	s.rep.result = lists.Map(stacks, func(stack stackinfo.Status) stackJSON { return stackToJSON(&stack, nil) })
 	return err
+}
+
+// stacksText omits the destroyed stacks on a terminal, unless there is no other.
+func (s *session) stacksText(ctx context.Context, stacks []stackinfo.Status) string {
+	if !s.isBrief() {
+		return "\n" + s.page().Stacks(stacks)
+	}
+	standing := lists.Filter(stacks, func(stack stackinfo.Status) bool { return !stack.Destroyed })
+	return s.page().StackRows(tui.StackRows(ctx, s.app, lists.Or(standing, stacks)))
 }
 
 // namedStackStatus accepts only a stack's name. Generated pipelines check the input of a destroy with it, because a
@@ -129,6 +142,10 @@ func (s *session) stackStatus(ctx context.Context, ids []record.StackID) error {
 			return err
 		}
 		result = append(result, stackToJSON(&own[0], state.Records))
+		if s.isBrief() {
+			texts = append(texts, s.page().StatusBriefly(tui.StackRows(ctx, s.app, own)[0], own[0]))
+			continue
+		}
 		texts = append(texts, s.page().Status(own)+"\n"+
 			s.page().RecordsOfNote(state.Records, state.Unreadable, s.app.Line("state", "list", s.app.ShortName(ctx, id))))
 	}

@@ -122,7 +122,7 @@ func (pg Page) Finding(f *recovery.Finding, n, total int) string {
 	return w.String()
 }
 
-// Question shows a finding with the same numbered answers as the terminal UI. Unless inFull, it leaves the evidence out.
+// Question shows a finding with the same answers as the terminal UI. Unless inFull, it leaves the evidence out.
 func (pg Page) Question(f *recovery.Finding, n, total int, inFull bool) string {
 	w := pg.open()
 	if inFull {

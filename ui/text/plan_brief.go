@@ -184,7 +184,7 @@ func (r review) briefDetails(e *describe.Entry) (out []detail) {
 	}
 	for _, same := range lists.GroupBy(describe.BlockedFields(it.Fields), describe.WhyUnread) {
 		paths := lists.Map(same, func(c describe.Change) string { return describe.Path(c.Field.Path) })
-		out = append(out, detail{tone: warn, text: "! " + words.Some(paths, namesInBrief) + " " + describe.WhyUnread(same[0])})
+		out = append(out, detail{tone: warn, text: "! " + words.Some(paths, namesInBrief) + " blocked: " + describe.WhyUnread(same[0])})
 	}
 	var reasons []detail
 	explained := e.Resources()

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/redact"
 	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
@@ -17,7 +18,7 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// This file prints "reclaim status". Page.stack omits each line that has no text. After a killed deploy, a stack's
+// This file prints the long form of "reclaim status". Page.stack omits each line that has no text. After a killed deploy, a stack's
 // lines include:
 //
 //	orders-prod@123456789012/eu-west-1
@@ -58,8 +59,10 @@ func (pg Page) Stacks(stacks []stackinfo.Status) string {
 // Status shows each stack's lock, its uncertain resources and what to run next.
 func (pg Page) Status(stacks []stackinfo.Status) string {
 	stacks = redact.Apply(pg.Mask, stacks)
-	return cmp.Or(strings.Join(lists.Map(stacks, pg.stack), "\n"), "No stacks yet; plan FILE makes one.\n")
+	return cmp.Or(strings.Join(lists.Map(stacks, pg.stack), "\n"), noStacks)
 }
+
+const noStacks = "No stacks yet; plan FILE makes one.\n"
 
 func (pg Page) stack(s stackinfo.Status) string {
 	w := pg.open()
@@ -92,7 +95,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 		f.toned(bad, "cause", describe.Cause(event.Cause(s.Last.Problems)))
 	}
 	for _, h := range s.Holds {
-		f.toned(warn, "held", "release "+h.Name()+", which "+h.User+" rolled back "+words.Age(w.Now, h.At))
+		f.toned(warn, "held", w.heldRelease(h))
 	}
 	f.toned(warn, "release", unfinishedRelease(&s))
 	f.toned(warn, "destroy", unfinishedDestroy(&s))
@@ -146,7 +149,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 	return w.String()
 }
 
-// addCondition says what is down and what is mixed. c may be nil.
+// addCondition says what is down. c may be nil.
 func addCondition(f labelledLines, c *stackinfo.Condition) {
 	if c == nil {
 		return
@@ -202,4 +205,8 @@ func (pg Page) lastRun(e *record.Execution) string {
 	default:
 		return fmt.Sprintf("%s %s ended %s: %s", describe.Verb(e), e.ID, words.Age(pg.Now, e.Ended), resultOf(e))
 	}
+}
+
+func (w *page) heldRelease(h plan.Hold) string {
+	return "release " + h.Name() + ", which " + h.User + " rolled back " + words.Age(w.Now, h.At)
 }

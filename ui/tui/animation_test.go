@@ -24,21 +24,21 @@ func TestScreensOfTheAnimation(t *testing.T) {
 func (a *animation) takeTour(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.openDemo()
-		a.shoot(u.sees("renamed to Baskets?"), 4.5, "Review: a renamed table would lose its data, so the plan asks first")
+		a.shoot(u.sees("2 items; deletes the table"), 4.5, "Review: a renamed table would lose its data, so the plan asks first")
 		a.shoot(u.press("1 down").sees("BLOCKED", "UNVERIFIED"), 4.5, "One line for each edit. A diff also shows what could not be compared")
 		a.shoot(u.press("D").asked(true), 3, "Nothing changes until you confirm")
 		a.shoot(u.press("Y").wait(3*time.Second).sees("creating"), 3.5, "The deploy is killed halfway, with SIGKILL")
 		u = u.restartDemo()
 		a.shoot(u.sees("deploy died"), 4, "Recover: Reclaim stored every request before sending it")
 		a.shoot(u.press("enter").sees("3 uncertain", "checkout-loadtest"), 5, "Two APIs have your deploy's tag. The stored request shows which is yours")
-		a.shoot(u.press("1 down").sees("reclaim or replace?"), 4.5, "This role is yours, but its path cannot be changed in place")
+		a.shoot(u.press("1 enter down").sees("reclaim or replace?"), 4.5, "This role is yours, but its path cannot be changed in place")
 		a.shoot(u.press("4 down P").asked(true), 3.5, "Reclaim a resource or replace it, without creating a duplicate")
 		a.generated = w.generated()
 		a.shoot(u.press("Y").finish().sees("CheckoutStage"), 2.5, "Then deploy what was left")
 		a.shoot(u.press("D Y").finish().press("o down").sees("3 creating records", "3 items"), 5,
 			"Orphans: each row has its evidence, and says what the resource holds")
 		a.generated += w.generated()
-		a.shoot(u.press("4 down 2 down 3 down D").asked(true), 4, "Delete one, let one go, forget one, and keep the retained table")
+		a.shoot(u.press("7 down 2 down 3 down D").asked(true), 4, "Delete one, let one go, forget one, and keep the retained table")
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
@@ -21,8 +22,8 @@ import (
 // ("topics"), with numbered answers for the one under the cursor.
 //
 //	 ✓ api   OldApi     api        3d  not in the template  delete it
-//	>· auth  Sessions   table      3d  kept on purpose      let it go
-//	 ? auth  LoginLogs  log group  3d  probably not yours   what to do?
+//	>· auth  Sessions   table      3d  retained             let it go
+//	 ! auth  LoginLogs  log group  3d  probably not yours   what to do?
 //	─ Sessions ─
 //	 1 reclaim it      its stack manages it again
 //	 2 let it go ✓     it stays in AWS, unchanged
@@ -54,6 +55,7 @@ type topic struct {
 	key, task         string // identify its row, and its task in a run
 	id, typ, physical string
 	name              string   // what id is shown as
+	nameInAWS         string   // set if that is the name, because a live resource has the same id
 	terms             string   // for find and filter
 	group             int      // its heading; each screen has its own constants
 	optional          bool     // it may be answered, but does not need the user
@@ -72,11 +74,12 @@ type topic struct {
 // answer is one thing that can be done about a topic.
 type answer struct {
 	describe.Answer
-	consequence   string // the short form of Full
-	typed         string // must be typed to choose it; "" for nothing
-	needsOwnKey   bool   // no key that answers several rows gives it
-	sign, section string // in the question
-	instead       func() // asks for more instead of being chosen; may be nil
+	consequence   string           // the short form of Full
+	typed         string           // must be typed to choose it; "" for nothing
+	needsOwnKey   bool             // no key that answers several rows gives it
+	sign, section string           // in the question
+	holds         resource.Holding // of the resource that a recovery would delete, once that is counted
+	instead       func()           // asks for more instead of being chosen; may be nil
 }
 
 // Sections of a sheet's question.
@@ -189,7 +192,7 @@ func (s *sheet) row(same []*topic) widget.Row {
 	t := same[0]
 	row := widget.Row{
 		Key:    t.key,
-		Mark:   "?",
+		Mark:   widget.NeedsYou,
 		Name:   rowName(len(same), t.name, t.typ),
 		Type:   describe.Noun(t.typ),
 		Text:   t.Row,
@@ -210,10 +213,8 @@ func (s *sheet) row(same []*topic) widget.Row {
 		if t.decided() {
 			row.Mark = widget.Done
 		}
-	case t.optional:
-		row.Mark = "="
-		row.Note = ""
-	case t.belowStack, s.whyLocked(t) != "":
+	case t.optional, t.belowStack, s.whyLocked(t) != "":
+		row.Mark = " "
 		row.Note = ""
 	case t.finding != nil:
 		row.Role = theme.Warn
@@ -301,8 +302,7 @@ func (s *sheet) choices() []choice {
 		return nil
 	}
 	return lists.Map(t.answers, func(a *answer) choice {
-		c := choice{number: a.Key, name: a.Row, effect: a.consequence}
-		c.risky = a.typed != "" || a.section == deletes
+		c := choice{key: a.Key, name: a.Row, effect: a.consequence}
 		c.chosen = a == t.chosen
 		choose := func() { s.choose(row, a) }
 		switch {
@@ -372,7 +372,7 @@ func (s *sheet) chooseAlike() {
 		}
 	}
 	s.arrange()
-	s.tell(fmt.Sprint(answered, " more answered. Answer rows that need a typed name one at a time."))
+	s.tell(fmt.Sprint(answered, " more answered. Data and take-overs need an answer on their own rows."))
 }
 
 // keysAround adds the keys of all sheets to a screen's own.
@@ -383,7 +383,7 @@ func (s *sheet) keysAround(own ...widget.Key) widget.Keys {
 	alike := widget.Key{Names: "B", Word: "all like it", Help: "same answer for similar rows", Effect: widget.Chooses, Off: s.waiting(), Do: s.chooseAlike}
 	undo := widget.Key{Names: "U", Help: "undo the answer", Effect: widget.Chooses, Off: s.waiting(), Do: func() { s.choose(row, nil) }}
 	more := s.unanswered()+len(s.deploys) > 0
-	return slices.Concat(choiceKeys(s.choices(), s.waiting()), widget.Keys{next.InFooterIf(more)}, own, widget.Keys{
+	return slices.Concat(s.choiceKeys(s.choices(), s.waiting()), widget.Keys{next.InFooterIf(more)}, own, widget.Keys{
 		alike.InFooterIf(more).OffIf(t.chosen == nil, unanswered),
 		undo.OffIf(t.chosen == nil, unanswered),
 	})
@@ -415,7 +415,7 @@ func (s *sheet) emptyQuestion(answered []*topic, title string, work work) (*ques
 	q := &question{title: title, verb: strings.ReplaceAll(s.verb, "-", " ")}
 	run := s.newRun(s.stack, s.verb, s.command)
 	for _, t := range answered {
-		run.asked[t.task] = intention{t.chosen.sign, t.chosen.Row}
+		run.asked[t.task] = intention{sign: t.chosen.sign, text: t.chosen.Row, name: t.nameInAWS}
 	}
 	q.yes = func() {
 		delete(s.answers, s.stack)
@@ -431,7 +431,7 @@ func answersIn(section string, answered []*topic, explain func(*topic) string) (
 	role := sectionRole(section)
 	var lines widget.Text
 	if section == forgets {
-		entry(&lines, role, ".", some(lists.Map(topics, topicName)), "Only leaves this list. Nothing changes in AWS.")
+		entry(&lines, role, "", some(lists.Map(topics, topicName)), "Only leaves this list. Nothing changes in AWS.")
 	} else {
 		for _, t := range topics {
 			entry(&lines, role, t.chosen.sign, t.name, explain(t)+": "+t.chosen.Full)

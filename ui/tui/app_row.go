@@ -14,16 +14,15 @@ import (
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
-	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
 
 // The first screen has a row for the folder's CDK app or reclaim.yaml, above the stacks. That row reports on the
 // release as a whole (newsOf), and its keys act on all of the app's stacks:
 //
-//	>! reclaim.yaml                               deploy of fb7d2406 died 4m ago
-//	 ? api           1  mixed   ci  8dca6335      fb7d2406 is partly live
-//	 ~ web           1  2d ago  ci  8dca6335      fb7d2406 not started
+//	>! reclaim.yaml                 deploy of fb7d2406 died 4m ago
+//	 ! api           1  2d ago  ci  fb7d2406 is not done
+//	 ~ web           1  2d ago  ci  fb7d2406 not started
 
 // appRow is the data of an app's row, or of a stage's (stages.go).
 type appRow struct {
@@ -64,7 +63,7 @@ func (s *stacksScreen) declares(t project.Template, st *stack) bool {
 }
 
 func (s *stacksScreen) rowOfApp(a *appRow) widget.Row {
-	row := widget.Row{Key: "app " + a.Path, Mark: "*", Name: a.Path, Text: "plan all its stacks as one", Data: a}
+	row := widget.Row{Key: "app " + a.Path, Mark: " ", Name: a.Path, Text: "plan all its stacks as one", Data: a}
 	if a.hasStages {
 		row.Text = "plan all stages as one"
 	}
@@ -73,9 +72,7 @@ func (s *stacksScreen) rowOfApp(a *appRow) widget.Row {
 		row.Text = s.saveRemark(saved)
 	}
 	if news := s.newsOf(a); news != "" {
-		row.Mark = "!"
-		row.Role = theme.Warn
-		row.Wraps = true
+		needsYouStyle.applyTo(&row)
 		row.Text = news
 	}
 	return row

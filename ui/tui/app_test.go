@@ -43,10 +43,10 @@ func TestAnAppIsOneListAndOneQuestion(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		u := w.open("").on("reclaim.yaml").press("enter").settle()
-		u.sees("shop plan 2 stacks", "3 new resources", "data Events new topic", "api Logs new log group", "3 of 3 ticked")
+		u.sees("api, data plan", "3 new resources", "data Events new topic", "api Logs new log group", "3 of 3 ticked")
 		u.press("end").sees("api: Days=7 (from reclaim.yaml)")
-		u.press("D").settle().sees("Deploy shop?", "3 new resources").sent()
-		u.press("Y").finish().sees("shop run deployed: 3 of 3 resources", "✓ + data Events", "✓ + api Logs")
+		u.press("D").settle().sees("Deploy api, data?", "3 new resources").sent()
+		u.press("Y").finish().sees("api, data run deployed: 3 of 3 resources", "✓ + data Events", "✓ + api Logs")
 		u.sent("CreateTopic", "CreateLogGroup", "PutRetentionPolicy",
 			"CreateLogGroup", "PutRetentionPolicy")
 		w.openApp().sees("Nothing to change: 3 resources")
@@ -129,7 +129,7 @@ func (w *world) replaceExported() *user {
 func TestImportersFollowAnExporterOfWhichSomethingElseIsUnticked(t *testing.T) {
 	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
-		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("done in part", "Spare queue not created left out")
+		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("2 of 3 done", "Spare queue not created not ticked")
 	})
 }
 
@@ -138,7 +138,7 @@ func TestAFailedImporterOffersTheRollbackOfItsExporter(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.replaceExported()
 		w.fault(awssim.Denied, "TagResource", 1)
-		u.press("D").settle().press("Y").finish().sees("deploy failed", "old topic not deleted").press("Z").settle().sees("data Events")
+		u.press("D").settle().press("Y").finish().size(80, 35).sees("deploy failed", "old topic not deleted").press("Z").settle().sees("data Events")
 	})
 }
 
@@ -160,7 +160,7 @@ func TestTryingAgainLaterHasTheStacksThatNeverStarted(t *testing.T) {
 		u := w.replaceExported()
 		w.fault(awssim.Denied, "CreateTopic", 1)
 		u.press("D").settle().press("Y").finish()
-		w.open("").on("data").press("enter").settle().press("D").settle().sees("shop plan 2 stacks")
+		w.open("").on("data").press("enter").settle().press("D").settle().sees("api, data plan")
 	})
 }
 
@@ -181,7 +181,7 @@ func TestAFailedStackStopsTheAppWhichCanBePlannedAgain(t *testing.T) {
 		w.twoStacks()
 		w.fault(awssim.Denied, "CreateTopic", 1)
 		u := w.openApp().size(120, 35).press("D").settle().press("Y").finish().sees("CAUSE", "data:Events", "✗ + data Events", "· api the whole stack")
-		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("shop run deployed")
+		u.press("D").settle().sees("data Events", "api Logs").press("D").settle().press("Y").finish().sees("api, data run deployed")
 	})
 }
 
@@ -213,7 +213,7 @@ func TestTheResultOfAnAppBeginsWithWhatFailed(t *testing.T) {
 		u := w.openApp().size(120, 35).press("D").settle()
 		// The delay lets the log group finish before the topic's failure stops their stack.
 		w.cloud.AddFault(awssim.Fault{Operation: "GetTopicAttributes", Kind: awssim.AnsweredLate, Delay: time.Second})
-		u.press("Y").finish().sees("CAUSE", ">✗ + data Events", "✓ + api Queue", "try again").picture("app-failed")
+		u.press("Y").finish().sees("CAUSE", ">✗ + data Events", "✓ + api Queue", "continue").picture("app-failed")
 	})
 }
 
@@ -228,7 +228,7 @@ func TestScreensOfAnApp(t *testing.T) {
 			w.must(os.WriteFile(file, []byte(strings.Replace(string(text), edit[0], edit[1], 1)), 0o600))
 		}
 		u := w.openApp().picture("app", wide)
-		u.press("space").enters("/shop/").press("D").settle().picture("app-question")
+		u.press("space D").settle().picture("app-question")
 	})
 }
 
@@ -243,10 +243,10 @@ func TestALossInTheLastStackComesFirstAndOneRowTicksSeveralStacks(t *testing.T) 
 		release("", 30)
 		w.openApp().press("D").settle().press("Y").finish()
 		release(costTag, 7)
-		u := w.openApp().size(80, 24).sees("2 edits", "LOSES DATA 1 you confirm each by its name >[ ] ~ last Audit", "[x] ~ all 21 roles")
+		u := w.openApp().size(80, 24).sees("2 edits", "LOSES DATA 1 >[ ] ~ last Audit", "[x] ~ all 21 roles")
 		u.on("21 roles").press("space").sees("[ ] ~ all 21 roles").press("D").sees("Nothing is ticked")
-		u.on("21 roles").press("space").on("Audit").press("space").enters("/shop/audit")
-		u.press("D").sees("2 edits").press("Y").finish().sees("shop run deployed: 2 of 2 edits")
+		u.on("21 roles").press("space").on("Audit").press("space")
+		u.press("D").sees("2 edits").press("Y").enters("last").finish().sees("first, last run deployed: 2 of 2 edits")
 	})
 }
 
@@ -267,7 +267,7 @@ func TestTheRowsOfAReviewStayThroughItsRun(t *testing.T) {
 		u.press("D Y").wait(3*time.Second).picture("app-run").sees("2 of 5 edits", ">⡷ ~ api CheckoutFn", "0 of 4")
 		running := names()
 		u.press("]").sees(">· ~ web SiteRole").press("[").sees(">✓ ~ api AuditLogs")
-		u.press("x").sees("api run deploying", "Deploy: timeline").press("x").finish().sees("shop run deployed: 5 of 5 edits")
+		u.press("x").sees("api run deploying", "Deploy: timeline").press("x").finish().sees("4 stacks run deployed: 5 of 5 edits")
 		if !slices.Equal(running, reviewed) || !slices.Equal(names(), reviewed) {
 			w.Errorf("rows %q in the review, %q in the run, and %q in the result", reviewed, running, names())
 		}

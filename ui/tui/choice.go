@@ -3,35 +3,33 @@ package tui
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
+	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
 
-// This file draws the numbered answers in the detail pane, and binds the digits to them:
+// This file draws the answers in the detail pane, and binds the digits to them (see describe.Key):
 //
-//	1 keep for now ✓  it stays in the stack, and every plan asks again
-//	2 let it go       it stays in AWS, unmanaged, with JobsPolicy
-//	3 delete it       deletes it with ALL MESSAGES
+//	2 let it go   it stays in AWS, unmanaged, with JobsPolicy
+//	3 delete it   deletes it with ALL MESSAGES
+//	0 later ✓     it stays in the stack, and the next plan asks again
 
-// choice is a numbered answer for a row. Number 1 never deletes, and 0 is always "later".
+// choice is an answer for a row.
 type choice struct {
-	number       int
+	key          describe.Key
 	name, effect string
-	risky        bool
 	chosen       bool
 	do           func()
 }
 
 // choiceOf returns the choice for one of the answers that a command's questions offer too.
 func choiceOf(a describe.RowAnswer, do func()) choice {
-	return choice{number: a.Number, name: a.Name, effect: a.Effect, risky: a.Risky, do: do}
+	return choice{key: a.Key, name: a.Name, effect: a.Effect, do: do}
 }
 
-// hasKey reports whether one digit chooses it. The others are reached through the palette.
-func (c choice) hasKey() bool { return c.number <= 9 }
+func (c choice) isDanger() bool { return c.key == describe.KeyDelete || c.key == describe.KeyReplace }
 
 // The column in which the effect of a key begins, unless the names of some choices need a wider one.
 const usualEffectColumn, widestEffectColumn = 18, 24
@@ -47,16 +45,12 @@ func offerLine(name, word string, effect widget.Span, column int) widget.Line {
 	return widget.Line{Spans: []widget.Span{key(name), strong(" " + word + gap), effect}, Hang: column}
 }
 
-// label returns the keys that choose it, and its name with a mark if it is chosen.
+// label returns the key that chooses it, and its name with a mark if it is chosen.
 func (c choice) label() (press, name string) {
-	press = strconv.Itoa(c.number)
-	if !c.hasKey() {
-		press = ":" + press
-	}
 	if c.chosen {
-		return press, c.name + " ✓"
+		return c.key.String(), c.name + " ✓"
 	}
-	return press, c.name
+	return c.key.String(), c.name
 }
 
 func choiceText(choices []choice) widget.Text { return choiceLines(choices, effectColumn(choices)) }
@@ -76,8 +70,8 @@ func briefChoices(choices []choice) widget.Text {
 	for _, c := range choices {
 		press, name := c.label()
 		label := strong(" " + name + "   ")
-		if c.risky {
-			label = warn(label.Text)
+		if c.isDanger() {
+			label = bad(label.Text)
 		}
 		l = l.With(key(press), label)
 	}
@@ -98,8 +92,8 @@ func choiceLines(choices []choice, column int) widget.Text {
 	for _, c := range choices {
 		press, name := c.label()
 		effect := plain(c.effect)
-		if c.risky {
-			effect = warn(c.effect)
+		if c.isDanger() {
+			effect = bad(c.effect)
 		}
 		out = append(out, offerLine(press, name, effect, column))
 	}
@@ -107,22 +101,35 @@ func choiceLines(choices []choice, column int) widget.Text {
 }
 
 // choiceKeys binds the digits. off is why nothing can be chosen now.
-func choiceKeys(choices []choice, off string) widget.Keys {
+func (m *model) choiceKeys(choices []choice, off string) widget.Keys {
 	var keys widget.Keys
-	var numbers []string
-	for _, c := range choices {
-		n := strconv.Itoa(c.number)
-		numbers = append(numbers, n)
-		help := c.name
-		if !c.hasKey() {
-			help = n + " " + help
+	var digits []string
+	for _, same := range lists.GroupBy(choices, func(c choice) describe.Key { return c.key }) {
+		k := widget.Key{Names: same[0].key.String(), Help: same[0].name, Effect: widget.Chooses, Off: off, Do: same[0].do}
+		if len(same) > 1 {
+			k.Help += ", or another"
+			k.Do = func() { m.askWhich(same) }
 		}
-		keys = append(keys, widget.Key{Names: n, Help: help, Effect: widget.Chooses, Off: off, Do: c.do})
+		keys = append(keys, k)
+		digits = append(digits, k.Names)
 	}
 	wrong := "Nothing to choose for this row."
 	if len(choices) > 0 {
-		wrong = "Press " + strings.Join(numbers, ", ") + "."
-		keys = append(keys, widget.Key{Names: "digits", Show: strings.Join(numbers[:min(len(numbers), 9)], " "), Word: "choose", Effect: widget.Chooses})
+		wrong = "Press " + strings.Join(digits, ", ") + "."
+		keys = append(keys, widget.Key{Names: "digits", Show: strings.Join(digits, " "), Word: "choose", Effect: widget.Chooses})
 	}
 	return append(keys, widget.Key{Names: "0 1 2 3 4 5 6 7 8 9", Effect: widget.Chooses, Off: cmp.Or(off, wrong)})
+}
+
+const whichMenuTitle = "Which one?"
+
+// askWhich opens the menu of the answers that share a key. A screen that replaces its rows closes it; see uncover.
+func (m *model) askWhich(same []choice) {
+	menu := m.newMenu(whichMenuTitle, "choose")
+	for _, c := range same {
+		menu.add(c.name, c.effect, c.do)
+	}
+	menu.isDialog = true
+	menu.list.Set(menu.rows)
+	m.open(menu)
 }

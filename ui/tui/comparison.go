@@ -18,7 +18,7 @@ import (
 // After a deploy is killed during a create, AWS may have several resources that could be the result ("candidates").
 // This file sets them beside the request, so that the user can tell which one is theirs:
 //
-//	                     requested           1 e3f6b30598        2 6a778224ed
+//	                     requested           first e3f6b30598    second 6a778224ed
 //	created              18:58:01            18:58:01            18:58:08
 //	cors allow origins   https://a.example   https://a.example   (none)
 //	2 properties match
@@ -39,7 +39,7 @@ func (m *model) briefComparison(f *recovery.Finding) widget.Text {
 	for _, c := range candidates {
 		name := "in AWS" // The pane's title has the ID.
 		if len(candidates) > 1 {
-			name = fmt.Sprint(c.N, " ", describe.ShortID(c.Physical))
+			name = describe.Ordinal(f, c) + " " + describe.ShortID(c.Physical)
 		}
 		head = append(head, strong(name))
 		created = append(created, plain(m.clock(c.CreatedAt)))
@@ -172,14 +172,14 @@ func countUnlisted(properties []*comparedProperty) string {
 			matching++
 		}
 	}
-	var more, same string
+	var unshown, same string
 	if differing > mostDifferences {
-		more = words.Count(differing-mostDifferences, "more difference")
+		unshown = words.Count(differing-mostDifferences, "more difference")
 	}
 	if matching > 0 {
 		same = words.Plural(matching, "property matches", "properties match")
 	}
-	return words.Join(", ", more, same, counted("%d "+describe.BlockedRead, blocked), counted("%d unverified", unverified))
+	return words.Join(", ", unshown, same, counted("%d "+describe.BlockedRead, blocked), counted("%d unverified", unverified))
 }
 
 // cutTable aligns rows of equal length in columns. It shortens the widest columns until each row fits on one line.

@@ -35,10 +35,10 @@ func TestAnEditWithAFailedResourceIsNotCompleted(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deployLibrary()
 		w.release(library.NewRoute)
-		u := w.openWith(new(command.PlanOf(library.Assembly, ""))).sees("Api/Deployment").seesNo("Deployment@", "ORDINARY")
+		u := w.openWith(new(command.PlanOf(library.Assembly, ""))).sees("Api/Deployment").seesNo("Deployment@", "OTHER CHANGES")
 		w.fault(awssim.Denied, "AddPermission", 1)
-		u.press("D").seesNo("ORDINARY").press("Y").finish()
-		u.sees("none finished, 1 failed", testScope).seesOnce("try again")
+		u.press("D").seesNo("OTHER CHANGES").press("Y").finish()
+		u.sees("1 edit failed", testScope).seesOnce("continue…")
 	})
 }
 

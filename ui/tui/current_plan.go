@@ -3,7 +3,6 @@ package tui
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -243,8 +242,8 @@ func (s *planScreen) notePlans() {
 	if st := s.home.byID[first]; st != nil {
 		c.name = st.word
 	}
-	if more := len(s.planSet.Steps) - 1; more > 0 {
-		c.name += fmt.Sprint(" +", more)
+	if len(s.planSet.Steps) > 1 {
+		c.name = titleOfStacks(lists.Map(s.planSet.Steps, func(step *prepare.Step) string { return step.Path }))
 	}
 	if c.isWholeApp {
 		c.name = allStacks

@@ -39,7 +39,7 @@ func TestScreensOfTwoStages(t *testing.T) {
 		w.write("app.yaml", fmt.Sprintf(stageLogs, 7))
 		w.deployCommand(command.PlanOf("app.yaml", "prod"))
 		w.deployCommand(command.PlanOf("app.yaml", "staging"))
-		u := w.openWith(new(command.PlanOf("app.yaml", "staging"))).press("esc").sees(">= staging", "P plan staging")
+		u := w.openWith(new(command.PlanOf("app.yaml", "staging"))).press("esc").sees("> staging", "P plan staging")
 		u.saves("app.yaml", "Days: 7", "Days: 14").sees("app.yaml changed after the last plan. P plans again.")
 		u.press("k").sees("app.yaml changed. P plans prod, not staging.", "P plan prod").picture("stacks-other-stage")
 		u.press("j P D Y").finish()
@@ -76,11 +76,11 @@ func (w *world) cdkStages() {
 func TestASelectedStackGetsItsDependenciesAndNamesTheOtherEditedStacks(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.cdkStages()
-		u := w.open(".").press("esc").sees(">* cdk.json", "P plan all").on("Api").sees("P plan Api + deps")
+		u := w.open(".").press("esc").sees("> cdk.json", "P plan all").on("Api").sees("P plan Api + deps")
 		w.edit("src/Prod.yaml", "Days: 7", "Days: 30")
-		u.press("P").sees("Nothing to change in Api +1; Prod has edits")
+		u.press("P").sees("Nothing to change in Api, Data; Prod has edits")
 		w.edit("src/Data.yaml", "Days: 7", "Days: 14")
-		u.press("P").sees("7 → 14", "not in this plan: Prod has edits").press("D Y").finish().sees("P plan Api +1")
+		u.press("P").sees("7 → 14", "not in this plan: Prod has edits").press("D Y").finish().sees("P plan Api, Data")
 		w.wantRetention("Data", 14)
 		w.wantRetention("Prod", 7)
 
@@ -93,9 +93,9 @@ func TestTheAppsRowKeepsAPartOfTheAppUntilTheUserSelectsIt(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.cdkStages()
 		inv := command.Invocation{Verb: command.Plan, Targets: []string{".", "Api"}}
-		u := w.openWith(&inv).press("esc").sees(">* cdk.json", "P plan Data +1")
+		u := w.openWith(&inv).press("esc").sees("> cdk.json", "P plan Api, Data")
 		w.edit("src/Prod.yaml", "Days: 7", "Days: 30")
-		u.notices(".").press("enter").sees("Nothing to change in Data +1; Prod has edits")
+		u.notices(".").press("enter").sees("Nothing to change in Api, Data; Prod has edits")
 		u.press("esc j k").sees("P plan all").press("P").sees("7 → 30")
 	})
 }
@@ -107,7 +107,7 @@ func TestASelectedStackKeepsItsFilesWhateverOthersDeploy(t *testing.T) {
 		w.deployCommand(withParameters(command.PlanOf("app.yaml", ""), "file://mine.json"))
 		w.writeText("mine.json", `{"Days": 14}`)
 		u := w.open("").press("P").sees("7 → 14").press("D Y").finish()
-		u.press("Z space").enters("Logs").press("D Y").finish().sees("rolled back")
+		u.press("Z space D Y").typesWord().finish().sees("rolled back")
 		w.open("").press("P").sees("7 → 14") // The plan of a rollback names no file.
 
 		corrected := withParameters(command.PlanOf("app.yaml", ""), "Days=30")

@@ -114,7 +114,7 @@ func TestAfterASavePDAndYDeployItFromEveryScreen(t *testing.T) {
 							w.Fatalf("esc does not lead to the list: %d screens are open", len(u.m.screens))
 						}
 					}
-					u.press("P").sees("Nothing to change").press("esc").sees("RESOURCES").seesNo("edited")
+					u.press("P").sees("Nothing to change").press("esc").sees("STATE").seesNo("edited")
 					u.ranBuilds(buildsPerPlan).press("G Z D Y").finish().sees("rolled back").ranBuilds(0)
 				})
 			})
@@ -177,11 +177,11 @@ func TestAFailingWatcherDoesNotFailThePlan(t *testing.T) {
 func TestTheListShowsAnEditedTemplate(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
-		u := w.open("").sees(">= shop").seesNo("COMMIT")
+		u := w.open("").sees("> shop").seesNo("COMMIT")
 		u.saves("shop.yaml", "Days: 7", "Days: 14").sees(">~ shop", "template edited, not planned yet")
-		u.saves("shop.yaml", "Days: 14", "Days: 7").sees(">= shop")
+		u.saves("shop.yaml", "Days: 14", "Days: 7").sees("> shop")
 		u.saves("shop.yaml", "Days: 7", "Days: 30").press("enter D Y").sent(retention)
-		u.press("esc").sees(">= shop").press("Z D Y").finish().press("esc").seesNo("edited")
+		u.press("esc").sees("> shop").press("Z D Y").finish().press("esc").seesNo("edited")
 		u.saves("shop.yaml", "Days: 30", "Days: 60").sees("template edited")
 	})
 }

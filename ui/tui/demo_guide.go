@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -33,7 +34,7 @@ func demoStory(st *stack) string {
 		acts = append(acts, "deleted your new role and created it again by hand")
 	}
 	story := "The demo killed Reclaim with SIGKILL, before AWS had responded to " + words.Count(len(st.Uncertain), "create") +
-		". Reclaim stores each request before sending it, with a one-time tag, so it can now search for what exists."
+		". Reclaim stores each request before sending it, with a unique tag, so it can now search for what exists."
 	if len(acts) > 0 {
 		story += "\n\nMeanwhile, a colleague " + strings.Join(acts, ", and ") + ". " +
 			"The colleague kept your tags, so you must also compare the properties."
@@ -149,13 +150,28 @@ func (g *demoGuide) onStacks(s *stacksScreen) string {
 }
 
 func onMenu(s *menu) string {
+	recovery, isRecovery := s.below.(*recoveryScreen)
 	switch {
+	case s.title == whichMenuTitle && isRecovery:
+		return onWhich(s, recovery)
 	case s.title != targetMenuTitle:
 		return "Press `esc` to close this menu."
 	case s.list.Current().Name != demoStack:
 		return s.adviceToSelect(demoStack)
 	}
 	return "Press `enter` to plan " + demoStack + "."
+}
+
+// onWhich leads to the answer that reclaims the API which matches the request.
+func onWhich(s *menu, recovery *recoveryScreen) string {
+	_, t := recovery.selected()
+	for _, c := range describe.Contenders(findingOf(t)) {
+		a := t.answerTo(action.Reclaim, c.Physical)
+		if a != nil && len(describe.FieldChanges(c.Fields)) == 0 && a.Row != s.list.Current().Name {
+			return s.adviceToSelect(a.Row)
+		}
+	}
+	return "This API matches the request. Press `enter` to choose it."
 }
 
 // adviceToSelect names the arrow key that leads to a row.

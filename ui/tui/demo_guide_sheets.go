@@ -118,7 +118,7 @@ func adviceToAnswer(t *topic) string {
 	case lesson.answer != "":
 		return fmt.Sprintf("%s Press `%d` to %s.", lesson.evidence, t.answerTo(lesson.answer, "").Key, lesson.does)
 	case len(describe.Contenders(findingOf(t))) > 1:
-		return "Which API has the requested values? Press its `number`."
+		return "Which API has the requested values? Press `1` to reclaim one."
 	case !findingOf(t).Until.IsZero():
 		return "AWS may still show it. Wait until Reclaim checks again."
 	}

@@ -52,9 +52,9 @@ func (u *user) finishOrRestart() *user {
 
 var (
 	hintLine  = regexp.MustCompile(`demo \d/3 .*\. ─`)
-	hintedKey = regexp.MustCompile(`[Pp]ress (\S+) (?:to|number)`)
-	askedName = regexp.MustCompile(`To (?:confirm|destroy), type ([^\s:]+)`)
-	keyNames  = strings.NewReplacer("↑", "up", "↓", "down", "its", "1") // The older API is the user's.
+	hintedKey = regexp.MustCompile(`[Pp]ress (\S+) to`)
+	askedName = regexp.MustCompile(`To [^:]*, type ([^\s:]+)`)
+	keyNames  = strings.NewReplacer("↑", "up", "↓", "down")
 )
 
 // followHints does only what the demo's hints say, until the tour ends.
@@ -98,22 +98,22 @@ func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
 	for detour, keys := range map[string]struct{ beforeKill, afterKill string }{
 		"none":                         {},
 		"answer the rename later":      {beforeKill: "0"},
-		"deny the rename":              {beforeKill: "2"},
+		"deny the rename":              {beforeKill: "3"},
 		"untick everything":            {beforeKill: "1 U"},
 		"leave out the API":            {beforeKill: "1 down down space D Y"},
 		"leave out the role":           {beforeKill: "1 down down down down space D Y"},
 		"leave the plan":               {beforeKill: "esc"},
 		"clear an orphan first":        {beforeKill: "o down down down 3 D Y"},
-		"reclaim the copy":             {deploy, "enter 2"},
-		"let both APIs go":             {deploy, "enter 3"},
+		"reclaim the copy":             {deploy, "enter 1 down enter"},
+		"let both APIs go":             {deploy, "enter 2"},
 		"reclaim the role":             {deploy, "enter down 1"},
 		"let the role go":              {deploy, "enter down 2"},
 		"delete the role":              {deploy, "enter down 3"},
 		"let the log group go":         {deploy, "enter down down 2"},
 		"leave the API for later":      {deploy, "enter 0 D Y"},
 		"plan without any answer":      {deploy, "enter P Y"},
-		"plan right after recovering":  {deploy, "enter 1 down 4 D P"},
-		"only recover":                 {deploy, "enter 1 down 4 D Y"},
+		"plan right after recovering":  {deploy, "enter 1 enter down 4 D P"},
+		"only recover":                 {deploy, "enter 1 enter down 4 D Y"},
 		"plan before recovering":       {deploy, "P"},
 		"recover the preview first":    {deploy, "down enter D Y"},
 		"reclaim the preview's role":   {beforeKill: "o down down down 1 D Y"},
@@ -133,7 +133,7 @@ func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
 func TestAWrongAnswerInTheDemoGetsItsTrueResult(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.openDemo().press("1 D Y").finishOrRestart()
-		u.press("enter 2").sees("changes 3 properties", "That changes the other API!")
+		u.press("enter 1 down enter").sees("changes 3 properties", "That changes the other API!")
 		u.press("down 1").sees("the next plan asks to replace it", "The next plan then replaces it")
 		u.press("P Y").finish().sees("[ ] +- RefundRole", "path / → /shop/")
 		u.followHints().press("o").sees("probably a copy")

@@ -155,8 +155,16 @@ func (s *deployedScreen) name() string {
 	return s.word
 }
 
+// deployedMark points to a resource that somebody has changed. The heading says how the others stand.
+func deployedMark(r *stackinfo.Resource) string {
+	if describe.StandingOf(r) == describe.ChangedOutside {
+		return widget.NeedsYou
+	}
+	return " "
+}
+
 var standingRoles = map[describe.Standing]theme.Role{
-	describe.ChangedOutside: theme.Bad,
+	describe.ChangedOutside: theme.Warn,
 	describe.NotCompared:    theme.Warn,
 	describe.NotFinished:    theme.Warn,
 	describe.AsDeployed:     theme.Plain,
@@ -227,7 +235,7 @@ func resourceRow(d *stackinfo.Deployed, node resourceNode) widget.Row {
 	r := node.Things[0]
 	standing := describe.StandingOf(r)
 	return widget.Row{
-		Key: refKey(d.Stack, r.ID, r.Gen), Role: standingRoles[standing], Mark: describe.DeployedSign(r),
+		Key: refKey(d.Stack, r.ID, r.Gen), Role: standingRoles[standing], Mark: deployedMark(r),
 		Name: node.Label, Type: describe.Noun(r.Type), Text: describe.DeployedRow(r, d.Names), Aside: uncheckedAside(r),
 		Urgent: standing != describe.AsDeployed, Data: node, Values: func() string { return resourceTerms(r) },
 	}
@@ -235,8 +243,8 @@ func resourceRow(d *stackinfo.Deployed, node resourceNode) widget.Row {
 
 // foldRow stands for a construct. It has the type of the construct's own resource, if there is one.
 func foldRow(d *stackinfo.Deployed, node resourceNode) widget.Row {
-	row := widget.Row{Key: "fold " + d.Stack.String() + " " + node.Path, Mark: describe.DeployedSign(node.Things[0]), Name: node.Label, Closed: true,
-		Within: len(node.Things), Aside: uncheckedAside(node.Things...), Data: node}
+	row := widget.Row{Key: "fold " + d.Stack.String() + " " + node.Path, Mark: deployedMark(node.Things[0]), Name: node.Label, Closed: true,
+		Within: more(len(node.Things)), Aside: uncheckedAside(node.Things...), Data: node}
 	if own := ownResource(node); own != nil {
 		row.Type = describe.Noun(own.Type)
 		row.Text = describe.DeployedRow(own, d.Names)
@@ -293,7 +301,7 @@ func (s *deployedScreen) frame() widget.Frame {
 		d := s.together()
 		f.Title = words.Count(len(d.Resources), "resource")
 		f.Count = describe.DeployedSummary(d)
-		f.Status = dim("from the store; AWS not read")
+		f.Status = dim("from the store, not from AWS")
 		if s.checked() {
 			f.Status = dim("AWS read " + s.ago(d.CheckedAt))
 		}

@@ -15,7 +15,7 @@ func TestWhatIsDeployedComesFromTheStoreAlone(t *testing.T) {
 		w.must(os.RemoveAll(library.Assembly))
 		calls := len(w.cloud.Log())
 
-		u := w.open("").size(120, 40).press("enter").sees("71 resources", "AWS not read").seesNo("Subnet")
+		u := w.open("").size(120, 40).press("enter").sees("71 resources", "not from AWS").seesNo("Subnet")
 		u.on("Lend").picture("resources", tiny).size(120, 40).sees("Runtime", "nodejs22.x", "reclaim resources Library Lend")
 		u.press("]").sees("used by", "Api/Default/loans/GET", "Lend7E861951")
 		u.press("]").sees("UpdateFunctionCode", "ops on laptop")

@@ -2,14 +2,13 @@ package tui
 
 import (
 	"slices"
-	"strings"
 
 	"reclaim/engine/plan"
 	"reclaim/ui/text/describe"
 )
 
 // A destroy is confirmed once. Its deletes start ticked, its question lists every resource that loses data, and the user then
-// types the name of the stack or the app. That name approves all the listed losses (S25).
+// types the word that approves all the listed losses (losses.go).
 
 // destroysStack reports whether the plan destroys a whole stack, as opposed to removing some orphans.
 func (r *review) destroysStack() bool {
@@ -29,15 +28,6 @@ func (r *review) startsTicked(it *plan.Item) bool {
 // isDestroy reports whether the screen's plans destroy their stacks.
 func (s *planScreen) isDestroy() bool { return s.stacks[0].destroysStack() }
 
-// nameToConfirmStacks is what the user types to empty some stacks: the app's name in a destroy of several, and otherwise their names.
-func (s *planScreen) nameToConfirmStacks(stacks []string) string {
-	all := strings.Join(stacks, " ")
-	if s.isDestroy() && len(stacks) > 1 {
-		return describe.NameToType(s.whole.App, all)
-	}
-	return all
-}
-
 // headingOf is the heading of a class of changes. A destroy replaces nothing, and what is ordinary there stays in AWS or is gone already.
 func (s *planScreen) headingOf(c describe.Class) string {
 	switch {
@@ -45,6 +35,17 @@ func (s *planScreen) headingOf(c describe.Class) string {
 		return "DELETES"
 	case c == describe.Ordinary && s.isDestroy() && !slices.ContainsFunc(s.stacks, (*stackPlan).deletesRoutinely):
 		return "DELETES NOTHING"
+	}
+	return classTitle(c)
+}
+
+// classTitle is the heading of a class on a screen. Printed plans keep their headings, for the scripts that read them.
+func classTitle(c describe.Class) string {
+	switch c {
+	case describe.Ordinary:
+		return "OTHER CHANGES"
+	case describe.PartlyRead:
+		return "READS ARE BLOCKED"
 	}
 	return c.Title()
 }

@@ -21,8 +21,8 @@ func TestDestroyingAnAppTakesOneTypedConfirmation(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.appWithData()
 		u := w.open("").press("X").picture("destroy").press("D").picture("destroy-question")
-		u.press("Y").sees("LOSES DATA 3", "PayLogs", "CartLogs", "Stock", "type shop").types("api").refused("enter").sent()
-		u.press("esc Y").enters("shop").sent("DeleteLogGroup", "DeleteLogGroup", "DeleteRole", "DeleteTable")
+		u.press("Y").sees("LOSES DATA 3", "PayLogs", "CartLogs", "Stock", "type 2-stacks").types("api").refused("enter").sent()
+		u.press("esc Y").enters("2-stacks").sent("DeleteLogGroup", "DeleteLogGroup", "DeleteRole", "DeleteTable")
 		u.sees("destroyed: 4 resources deleted, 1 retained").picture("destroy-done")
 	})
 }

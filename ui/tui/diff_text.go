@@ -38,9 +38,9 @@ func diffText(lines []describe.Line, width int) widget.Text {
 }
 
 var (
-	opRoles   = map[delta.Op]theme.Role{delta.Added: theme.Good, delta.Gone: theme.Bad}
+	opRoles   = map[delta.Op]theme.Role{delta.Added: theme.Good, delta.Gone: theme.Dim}
 	markRoles = map[describe.Mark]theme.Role{
-		describe.Reworded: theme.Change, describe.Comes: theme.Good, describe.Goes: theme.Bad, describe.Arrow: theme.Change,
+		describe.Reworded: theme.Change, describe.Comes: theme.Change, describe.Goes: theme.Change, describe.Arrow: theme.Change,
 	}
 )
 

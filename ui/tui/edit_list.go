@@ -194,7 +194,7 @@ func (l *editList) completed() string {
 // result is completed for runs that have succeeded.
 func (l *editList) result() string {
 	n := l.countUnits()
-	result := l.completed() + n.andInPart() + counted(", %d left out", n.leftOut)
+	result := l.completed() + n.andInPart() + counted(", %d not ticked", n.leftOut)
 	unchanged := lists.Filter(slices.Collect(maps.Values(l.parts)), (*editPart).isUnchanged)
 	if len(unchanged) > 0 {
 		result += "; " + words.Count(len(unchanged), "resource") + " needed no change"

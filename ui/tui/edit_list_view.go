@@ -23,16 +23,16 @@ import (
 //
 //	 LOSES DATA
 //	>⣾ -+ Stock     replaces the table, loses all items: key id → sku, …      0:02
-//	 · -  MailLogs  deletes the log group and all log events              left out
-//	 ORDINARY
+//	 · -  MailLogs  deletes the log group and all log events            not ticked
+//	 OTHER CHANGES
 //	 ✓ ~  PayLogs   retention 14 → 365 days                                   0:00
 //
 // rows makes the list. editRowDetail makes the pane, with a line for each resource ("part") of the selected row.
 
 var stageWords = map[describe.Stage]string{
-	describe.StageFailed: "failed", describe.StageUncertain: "uncertain", describe.StageRefused: "blocked",
-	describe.StageStopped: "stopped", describe.StageQueued: "not started", describe.StageDone: "done",
-	describe.StageLeftOut: "left out",
+	describe.StageFailed: "failed", describe.StageUncertain: "may be done", describe.StageRefused: "blocked",
+	describe.StageStopped: "stopped", describe.StageQueued: "not done", describe.StageDone: "done",
+	describe.StageLeftOut: "not ticked",
 }
 
 // rows returns the list under the headings of the review. isLive says whether any run may still continue.
@@ -73,7 +73,7 @@ func (e *editRow) row(stage describe.Stage, state string) widget.Row {
 		Key:    e.key,
 		Role:   role,
 		State:  markRole(stage),
-		Change: cmp.Or(role, changeRole(e.sign, theme.Plain)),
+		Change: outcomeRole(e.sign, stage),
 		Mark:   stageMark(markOf(stage), e.sign),
 		Place:  e.place,
 		Name:   e.name,
@@ -103,7 +103,7 @@ func (e *editRow) textAt(stage describe.Stage) string {
 // awaitsDelete reports whether a replaced object still has its data. A run announces that delete only when it gets there.
 func (p *editPart) awaitsDelete() bool { return p.entry.LosesDataInCleanUp() && !p.hasDeleteTask }
 
-func stageMark(mark, sign string) string { return mark + " " + (sign + "  ")[:2] }
+func stageMark(mark, sign string) string { return mark + " " + (shownSign(sign) + "  ")[:2] }
 
 func stateRole(stage describe.Stage) theme.Role { return cmp.Or(stageRoles[stage], theme.Dim) }
 
@@ -131,9 +131,9 @@ func (e *editRow) state(isLive bool) string {
 	case awaitsItsTurn:
 		return ""
 	case inPart && stage >= describe.StageQueued:
-		return "done in part"
+		return e.partsDone() + " done"
 	case inPart:
-		return stageWords[stage] + " in part"
+		return stageWords[stage] + "; " + e.partsDone() + " done"
 	case !slices.ContainsFunc(e.parts, isChanged):
 		return "unchanged"
 	case stage == describe.StageDone:
@@ -176,7 +176,7 @@ func (e *editRow) partsText(clock func(time.Time) string) (out widget.Text) {
 		} else if p.entry != nil {
 			sign = p.entry.Sign
 		}
-		head := fmt.Sprintf(" %-2s %s", sign, widget.CutPath(names[i], longestName))
+		head := fmt.Sprintf(" %-2s %s", shownSign(sign), widget.CutPath(names[i], longestName))
 		role := cmp.Or(stageRoles[p.stage], changeRole(sign, theme.Plain))
 		gap := strings.Repeat(" ", column-1-widget.Width(head))
 		out = append(out, widget.Line{Hang: column, Spans: []widget.Span{
@@ -192,9 +192,9 @@ func (p *editPart) name() string {
 	case p.step == nil:
 		return p.entry.ShortName()
 	case p.entry == nil:
-		return describe.StepName(p.step, cmp.Or(p.step.Name, p.step.ID))
+		return stepName(p.step, cmp.Or(p.step.Name, p.step.ID))
 	}
-	return describe.StepName(p.step, p.entry.ShortName())
+	return stepName(p.step, p.entry.ShortName())
 }
 
 // noun names a resource within its row, such as "function" or "new version".

@@ -106,5 +106,5 @@ func likeness(c recovery.Candidate) string {
 	case len(c.Fields) > 0:
 		return "as your deploy asked"
 	}
-	return "not compared"
+	return "unverified"
 }

@@ -50,7 +50,7 @@ func (s *stacksScreen) commandOfRecent(recent stackinfo.RecentCommand) *planComm
 	case recent.Plan == nil:
 		return nil
 	}
-	c := &planCommand{name: fmt.Sprint(recent.Stacks[0].Name, " +", len(recent.Stacks)-1), stacks: recent.Stacks}
+	c := &planCommand{name: titleOfStacks(lists.Map(recent.Stacks, func(id record.StackID) string { return id.Name })), stacks: recent.Stacks}
 	if len(recent.Plan.Targets) == 1 && nameOfInvocation(*recent.Plan) == allStacks {
 		c.name = allStacks
 		c.isWholeApp = true

@@ -65,12 +65,12 @@ func TestANewUIRepeatsTheUsualPartOfAnApp(t *testing.T) {
 		edit("7", "14")
 		w.deployAsUser(command.Invocation{Targets: []string{".", "Api"}})
 		edit("14", "30")
-		w.open("").sees("P plan Api +1").press("P D Y").finish()
+		w.open("").sees("P plan Api, Data").press("P D Y").finish()
 		w.wantRetention("Data", 30)
 		w.wantRetention("Prod", 7)
 
 		w.deployAsUser(command.PlanOf(".", ""))
-		w.open("").press("P").sees("> Api +1").press("G").sees("> all")
+		w.open("").press("P").sees("> Api, Data").press("G").sees("> all")
 	})
 }
 

@@ -60,6 +60,7 @@ func (s *forecastScreen) show(v *handover.Review) {
 	s.uncover()
 	s.shown = v
 	s.whole = describe.NewReview(describe.PlanSetOfReview(v))
+	nameAfterStacks(s.whole, "")
 	for _, step := range lists.Filter(v.Steps, func(step handover.ReviewStep) bool { return step.Err != nil }) {
 		s.whole.Notes = append(s.whole.Notes, describe.Note{Text: step.Path + ": " + step.Err.Error()})
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -24,12 +25,12 @@ func strong(s string) widget.Span { return widget.T(theme.Strong, s) }
 func dim(s string) widget.Span    { return widget.T(theme.Dim, s) }
 func bad(s string) widget.Span    { return widget.T(theme.Bad, s) }
 func warn(s string) widget.Span   { return widget.T(theme.Warn, s) }
+func ask(s string) widget.Span    { return widget.T(theme.Ask, s) }
 func good(s string) widget.Span   { return widget.T(theme.Good, s) }
 func info(s string) widget.Span   { return widget.T(theme.Info, s) }
 func key(s string) widget.Span    { return widget.T(theme.Key, s) }
 
-// changeRole returns the colour of a change by its sign: green for a create, yellow for an update and red for a delete.
-// A replacement is red if its risk is, and yellow otherwise. Other signs have no colour.
+// changeRole returns the role of a change by its sign. A replacement counts as a delete if its risk is red.
 func changeRole(sign string, risk theme.Role) theme.Role {
 	isReplacement := sign == "+-" || sign == "-+"
 	switch {
@@ -42,6 +43,17 @@ func changeRole(sign string, risk theme.Role) theme.Role {
 	}
 	return theme.Plain
 }
+
+// shownSign returns the sign of a change on a screen. Printed pages have more signs, whose meaning a screen says in the row.
+func shownSign(sign string) string {
+	if slices.Contains([]string{"+", "~", "-", "+-", "-+", widget.NeedsYou}, sign) {
+		return sign
+	}
+	return ""
+}
+
+// more counts the rows in a fold.
+func more(n int) string { return counted("%d more", n) }
 
 func paragraphs(s string) (out widget.Text) {
 	out.Say(theme.Plain, s)
@@ -82,6 +94,15 @@ func capital(s string) string {
 
 // some lists the first few names and counts the rest.
 func some(names []string) string { return words.Some(names, 6) }
+
+// titleOfStacks names some stacks, or counts them if their names would crowd a title.
+func titleOfStacks(names []string) string {
+	const longest = 18
+	if all := strings.Join(slices.Sorted(slices.Values(names)), ", "); len(names) == 1 || widget.Width(all) <= longest {
+		return all
+	}
+	return words.Count(len(names), "stack")
+}
 
 // rowName names one resource, or counts those that share a row.
 func rowName(n int, id, typ string) string {
@@ -169,7 +190,7 @@ func group(role theme.Role, title string, n int, hint string, rows []widget.Row)
 
 // entry adds a line to the list of a question.
 func entry(to *widget.Text, role theme.Role, sign, name, what string) {
-	to.Pair(widget.T(cmp.Or(changeRole(sign, role), role), fmt.Sprintf(" %-2s %s", sign, name)), 20, widget.T(role, what))
+	to.Pair(widget.T(cmp.Or(changeRole(sign, role), role), fmt.Sprintf(" %-2s %s", shownSign(sign), name)), 20, widget.T(role, what))
 }
 
 // listedEntry is one line of a list of resources in a question or a detail.
@@ -199,7 +220,10 @@ func entryColumns(entries []listedEntry) (place, name int) {
 
 func alignedText(entries []listedEntry, place, name int) (out widget.Text) {
 	for _, e := range entries {
-		head := fmt.Sprintf(" %-2s %-*s%s", e.sign, place, e.place, e.name)
+		head := fmt.Sprintf(" %-2s %-*s%s", shownSign(e.sign), place, e.place, e.name)
+		if e.role == theme.Warn { // The list's heading stands out.
+			e.role = theme.Plain
+		}
 		role := cmp.Or(changeRole(e.sign, e.role), e.role)
 		if widget.Width(e.name) > name {
 			out.Say(role, head)

@@ -27,7 +27,6 @@ func TestADialogIsRedOnlyForADeleteOrATypedName(t *testing.T) {
 		if screen := u.wholeScreen(); !strings.Contains(screen, "Plan: 3 edits") || !strings.Contains(screen, "Deploy shop?") {
 			t.Errorf("the dialog does not lie over the plan:\n%s", screen)
 		}
-		u.press("esc").on("MailLogs").press("space").hasRedBorder(true)
 		u.press("esc").on("MailRole").press("space D").hasRedBorder(true)
 	})
 }

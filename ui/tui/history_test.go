@@ -21,7 +21,7 @@ func TestHistoryRowsNameTheirVerb(t *testing.T) {
 		for range 2 {
 			w.open("").press("X D Y").enters("shop").finish()
 		}
-		w.open("").press("h").sees("destroyed: 1 done", "destroy failed: PayRole", "rolled back: 1 done", "rollback failed: CartRole",
+		w.open("").press("x G h").sees("destroyed: 1 done", "destroy failed: PayRole", "rolled back: 1 done", "rollback failed: CartRole",
 			"deployed: 1 done")
 	})
 }
@@ -60,6 +60,6 @@ func TestAPastRunShowsWhatItChanged(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("Reports", 7))
 		w.deploy("shop.yaml", logs("Reports", 30))
-		w.open("").press("h enter").sees("✓ ~ Reports", "7 → 30").seesNo("try again")
+		w.open("").press("h enter").sees("✓ ~ Reports", "7 → 30").seesNo("continue")
 	})
 }

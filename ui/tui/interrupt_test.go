@@ -19,7 +19,7 @@ func TestAStopEndsTheWaitForADeadRunsUpdate(t *testing.T) {
 		w.write("shop.yaml", logs("Reports", 60))
 		for range 2 {
 			u := w.open("shop.yaml").press("D Y").sees("60 days waits 0:", "earlier run")
-			u.press("ctrl+c").wait(time.Second).sees("deploy stopped", "1 not started").sent()
+			u.press("ctrl+c").wait(time.Second).sees("deploy stopped", "1 not done").sent()
 		}
 	})
 }
@@ -30,6 +30,6 @@ func TestAStopEndsTheWaitForALostCreate(t *testing.T) {
 		w.write("shop.yaml", api("Api", origin))
 		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
 		u := w.open("shop.yaml").press("D Y").sees("Api waits 0:")
-		u.press("ctrl+c").wait(time.Second).sees("UNCERTAIN CREATES", "D only apply answers").seesNo("Stopping")
+		u.press("ctrl+c").wait(time.Second).sees("UNCERTAIN CREATES", "9 wait ✓").seesNo("Stopping")
 	})
 }

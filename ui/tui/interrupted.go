@@ -28,10 +28,10 @@ import (
 // step is one action on one resource. For example, a retry of a release has failed in api:
 //
 //	Cause    api:PayFn: … not authorized to perform: lambda:UpdateFunctionCode    causes
-//	         The list includes earlier attempts.                                  attemptsNote
+//	         The list includes earlier runs.                                      attemptsNote
 //	FAILED         api   PayFn            code old → fixed, memory 256 → 1024
-//	NOT STARTED    web   the whole stack
-//	LIVE           data  JobLogs          retention 7 → 30 days
+//	NOT DONE       web   the whole stack
+//	DONE           data  JobLogs          retention 7 → 30 days
 //
 // The embedded Interruption describes only the one command (stackOf), whereas own covers all attempts (listedStack).
 // Start at readInterrupted. interrupted_rows.go makes the rows.
@@ -168,24 +168,18 @@ func (r *interruptedRelease) stackOf(id record.StackID) stackinfo.InterruptedSta
 	return r.Stacks[at]
 }
 
-// isLiveIn reports whether the finished changes in a stack are live: a deploy made them, and no later run may have
-// changed them.
-func (r *interruptedRelease) isLiveIn(id record.StackID) bool {
-	return r.Run.Verb == record.VerbDeploy && !r.listedStack(id).Overtaken
-}
-
 // pathsWhere names the listed stacks that match. It is "" if there are none.
 func (r *interruptedRelease) pathsWhere(matches func(stackinfo.SpannedStack) bool) string {
 	return some(lists.Map(lists.Filter(r.own.Stacks, matches), func(st stackinfo.SpannedStack) string { return st.Path }))
 }
 
 // attemptsNote says what the list has besides the command's own changes, or is "". For example: "The list includes
-// earlier attempts and 3b73cce5 by ci."
+// earlier runs and 3b73cce5 by ci."
 func (r *interruptedRelease) attemptsNote() string {
 	var sentences []string
 	var attempts string
 	if r.own.Attempt > 1 {
-		attempts = "earlier attempts"
+		attempts = "earlier runs"
 	}
 	others := lists.Map(r.own.Others, func(run record.Execution) string {
 		return cmp.Or(describe.Commit(&run).Row, "another deploy") + " by " + run.Owner.User

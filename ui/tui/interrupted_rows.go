@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,16 +16,15 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// This file groups the rows of an unfinished release by their "fate", which is what became of each change. For example,
-// a deploy of data, api and web was killed while it updated a function:
+// This file groups the rows of an unfinished release by their "fate", which is what became of each change. There are three
+// headings, and a row says the rest. For example, a deploy of data, api and web was killed while it updated a function:
 //
-//	─ 2 edits live, 1 unknown, 1 edit and 1 stack not started ─
-//	 RESULT UNKNOWN
-//	>? ~  api   CheckoutFn       memory 512 → 1024        AWS shows the new value
-//	 NOT STARTED
+//	─ 2 edits done, 1 may be done, 1 edit and 1 stack not done ─
+//	 NOT DONE
+//	>? ~  api   CheckoutFn       may be done: memory 512 → 1024   AWS shows the new value
 //	 · ~  api   OrdersApi        cors allow origins …
 //	 ·    web   the whole stack
-//	 LIVE
+//	 DONE
 //	 ✓ ~  data  BackupRole       max session duration 3600 → 7200
 //	 ✓ ~  api   AuditLogs        retention 30 → 60 days
 //
@@ -35,54 +35,52 @@ type fate int
 
 const (
 	fateFailed fate = iota
-	fateRollbackFailed
-	fateUnknown
-	fateRollbackUnknown
-	fatePartlyDone
-	fatePartlyRolledBack
-	fateRunning
-	fateRollbackRunning
-	fateNotRolledBack
-	fateNotStarted
-	fateLive
-	fateDone // but not live: a removal, a step of a destroy, or a change that a later run may have overwritten
+	fateMayBeDone
+	fateNotDone
+	fateLater // the run did not mean to make the change
+	fateDone
 	fateRolledBack
-	fateLeftOut
 	fateCount
 )
 
-var finishedFates = []fate{fateLive, fateDone, fateRolledBack}
+var finishedFates = []fate{fateDone, fateRolledBack}
+
+const failedHeading, notDoneHeading, doneHeading = "FAILED", "NOT DONE", "DONE"
 
 var fates = [fateCount]struct {
 	heading, counted string
 	role             theme.Role
 }{
-	fateFailed:           {"FAILED", "failed", theme.Bad},
-	fateRollbackFailed:   {"ROLLBACK FAILED", "failed to roll back", theme.Bad},
-	fateUnknown:          {"RESULT UNKNOWN", "unknown", theme.Warn},
-	fateRollbackUnknown:  {"RESULT OF THE ROLLBACK UNKNOWN", "perhaps rolled back", theme.Warn},
-	fatePartlyDone:       {"PARTLY DONE", "partly done", theme.Warn},
-	fatePartlyRolledBack: {"PARTLY ROLLED BACK", "partly rolled back", theme.Warn},
-	fateRunning:          {"RUNNING IN AWS", "running in AWS", theme.Strong},
-	fateRollbackRunning:  {"ROLLBACK RUNNING IN AWS", "rolling back", theme.Strong},
-	fateNotRolledBack:    {"NOT ROLLED BACK", "not rolled back", theme.Warn},
-	fateNotStarted:       {"NOT STARTED", "not started", theme.Strong},
-	fateLive:             {"LIVE", "live", theme.Strong},
-	fateDone:             {"DONE", "done", theme.Strong},
-	fateRolledBack:       {"ROLLED BACK", "rolled back", theme.Strong},
-	fateLeftOut:          {"LEFT OUT", "left out", theme.Dim},
+	fateFailed:     {failedHeading, "failed", theme.Bad},
+	fateMayBeDone:  {notDoneHeading, "may be done", theme.Strong},
+	fateNotDone:    {notDoneHeading, "not done", theme.Strong},
+	fateLater:      {notDoneHeading, "for later", theme.Strong},
+	fateDone:       {doneHeading, "done", theme.Strong},
+	fateRolledBack: {doneHeading, "rolled back", theme.Strong},
 }
 
-// fatesOfStage has the fate of a row of the release itself, and that of a row of its automatic rollback.
-var fatesOfStage = map[describe.Stage]struct{ own, undoing fate }{
-	describe.StageFailed:    {fateFailed, fateRollbackFailed},
-	describe.StageUncertain: {fateUnknown, fateRollbackUnknown},
-	describe.StageStopped:   {fatePartlyDone, fatePartlyRolledBack},
-	describe.StageRunning:   {fateRunning, fateRollbackRunning},
-	describe.StageQueued:    {fateNotStarted, fateNotRolledBack},
-	describe.StageDone:      {fateDone, fateRolledBack},
-	describe.StageLeftOut:   {fateLeftOut, fateNotRolledBack},
+// fateOf returns the fate of a row of the release itself, or of its automatic rollback.
+func fateOf(stage describe.Stage, isUndoing bool) fate {
+	switch {
+	case stage == describe.StageFailed:
+		return fateFailed
+	case stage == describe.StageUncertain:
+		return fateMayBeDone
+	case stage == describe.StageDone && isUndoing:
+		return fateRolledBack
+	case stage == describe.StageDone:
+		return fateDone
+	case stage == describe.StageLeftOut && !isUndoing:
+		return fateLater
+	}
+	return fateNotDone
 }
+
+// stageRemarks stand beside the rows whose heading says too little, unless groupOf has a better remark.
+var stageRemarks = map[describe.Stage]string{describe.StageRunning: "running in AWS", describe.StageStopped: "begun"}
+
+// undoingLead begins the text of a step of an automatic rollback.
+const undoingLead = "rollback: "
 
 // fateGroups has the rows of each fate, and how many edits or resources and how many whole stacks they stand for.
 type fateGroups [fateCount]struct {
@@ -110,25 +108,19 @@ func (r *interruptedRelease) addRows(g *fateGroups, topics []*topic) {
 	own := r.own.rowsWithout(isOutdated)
 	slices.SortStableFunc(own, func(x, y *editRow) int { return r.failureRank(x) - r.failureRank(y) })
 	for _, e := range own {
-		r.addEdit(g, e, func(stage describe.Stage) fate {
-			isLive := func(p *editPart) bool { return r.isLiveIn(p.stack()) && !p.step.MovedAway }
-			if stage == describe.StageDone && !e.leavesStack() && len(lists.Filter(e.parts, isLive)) == len(e.parts) {
-				return fateLive
-			}
-			return fatesOfStage[stage].own
-		})
+		r.addEdit(g, e, false)
 	}
 	for _, e := range r.undoing.rowsWithout(hasOtherRow) {
 		e.key = "rollback " + e.key
-		r.addEdit(g, e, func(stage describe.Stage) fate { return fatesOfStage[stage].undoing })
+		r.addEdit(g, e, true)
 	}
 	for _, m := range r.NeverStarted {
 		mark := stageMark(markOf(describe.StageQueued), "")
-		r.addStack(g, fateNotStarted, m.Stack, widget.Row{Role: theme.Dim, Change: theme.Dim, Mark: mark, Place: m.Path})
+		r.addStack(g, fateNotDone, m.Stack, widget.Row{Role: theme.Dim, Change: theme.Dim, Mark: mark, Place: m.Path})
 	}
 	for _, st := range r.own.Stacks {
 		if st.Rollback.HasRestoredStack() {
-			r.addStack(g, fateRolledBack, st.Stack, widget.Row{Mark: stageMark("=", ""), Place: st.Path, Text: "rolled back"})
+			r.addStack(g, fateRolledBack, st.Stack, widget.Row{Mark: stageMark(widget.Done, ""), Place: st.Path, Text: "rolled back"})
 		}
 	}
 }
@@ -153,13 +145,23 @@ func (r *interruptedRelease) failureRank(e *editRow) int {
 
 // addEdit adds a row to its group, and counts it for the summary: once if the release has edits, and otherwise once for
 // each of its resources.
-func (r *interruptedRelease) addEdit(g *fateGroups, e *editRow, fateOf func(describe.Stage) fate) {
+func (r *interruptedRelease) addEdit(g *fateGroups, e *editRow, isUndoing bool) {
 	if r.hasSeveralStacks() && e.place == "" {
 		e.place = r.pathOf(e.parts[0].stack())
 	}
 	stage, remark := groupOf(e)
-	own := &g[fateOf(stage)]
-	own.rows = append(own.rows, e.row(stage, remark))
+	if fateOf(stage, isUndoing) == fateLater {
+		remark = cmp.Or(remark, fates[fateLater].counted)
+	}
+	row := e.row(stage, cmp.Or(remark, stageRemarks[stage]))
+	if stage == describe.StageUncertain && !strings.Contains(row.Text, "may have") {
+		row.Text = fates[fateMayBeDone].counted + ": " + row.Text
+	}
+	if isUndoing {
+		row.Text = undoingLead + row.Text
+	}
+	own := &g[fateOf(stage, isUndoing)]
+	own.rows = append(own.rows, row)
 	if r.own.layers[0].review.Size.Edits > 0 {
 		own.units++
 		return
@@ -169,7 +171,7 @@ func (r *interruptedRelease) addEdit(g *fateGroups, e *editRow, fateOf func(desc
 		if stage == describe.StageDone && ofResource[0].step.RolloutUnfinished {
 			stage = describe.StageStopped
 		}
-		g[fateOf(stage)].units++
+		g[fateOf(stage, isUndoing)].units++
 	}
 }
 
@@ -177,7 +179,7 @@ func (r *interruptedRelease) addStack(g *fateGroups, f fate, id record.StackID, 
 	row.Key = id.String()
 	row.Name = "the whole stack"
 	if r.hasStepsIn(id) { // The changes of other attempts have their own rows.
-		row.Name = "this attempt"
+		row.Name = "this run"
 	}
 	row.Data = wholeStack{id}
 	g[f].rows = append(g[f].rows, row)
@@ -203,12 +205,6 @@ func (e *editRow) awaitsRollout() bool {
 	return slices.ContainsFunc(e.parts, func(p *editPart) bool { return p.step.RolloutUnfinished })
 }
 
-// leavesStack reports whether the row's own resource is deleted, retained, or only moved away.
-func (e *editRow) leavesStack() bool {
-	first := e.parts[0].step.Action
-	return first.IsRemoval() || (first == repair.StepMove && len(e.parts) == 1)
-}
-
 // hasMadeItsWrites reports whether the row has creates or updates, and all of them are done.
 func (e *editRow) hasMadeItsWrites() bool {
 	writes := lists.Filter(e.parts, func(p *editPart) bool { return !p.step.Action.IsRemoval() })
@@ -227,7 +223,9 @@ func groupOf(e *editRow) (describe.Stage, string) {
 	case e.hasMadeItsWrites() && worst.stage == describe.StageFailed:
 		return worst.stage, "only clean-up failed"
 	case e.hasMadeItsWrites() && worst.stage == describe.StageUncertain:
-		return worst.stage, "only clean-up unknown"
+		return worst.stage, "only its clean-up"
+	case inAWS == describe.NotRead && worst.stage <= describe.StageUncertain:
+		return worst.stage, "read blocked"
 	case inAWS != "" && worst.stage <= describe.StageUncertain:
 		return worst.stage, inAWS
 	case e.isDoneInPart() && worst.stage >= describe.StageQueued:
@@ -246,16 +244,18 @@ func groupOf(e *editRow) (describe.Stage, string) {
 
 // rows returns all rows under their headings.
 func (g *fateGroups) rows() (rows []widget.Row) {
+	var heading string
 	for f, own := range g {
-		if len(own.rows) > 0 {
-			rows = append(rows, widget.Heading(fates[f].role, fates[f].heading, ""))
-			rows = append(rows, own.rows...)
+		if len(own.rows) > 0 && heading != fates[f].heading {
+			heading = fates[f].heading
+			rows = append(rows, widget.Heading(fates[f].role, heading, ""))
 		}
+		rows = append(rows, own.rows...)
 	}
 	return rows
 }
 
-// summary says "2 edits live, 1 uncertain, 1 stack not started".
+// summary says "2 edits done, 1 uncertain, 1 stack not done".
 func (g *fateGroups) summary(unit string, uncertain int) string {
 	var parts []string
 	add := func(f fate) {
@@ -274,11 +274,8 @@ func (g *fateGroups) summary(unit string, uncertain int) string {
 	for _, f := range finishedFates {
 		add(f)
 	}
-	if len(parts) == 0 && g[fateNotRolledBack].units == 0 { // Not "none live", because a failed step may be live in part.
-		parts = append(parts, "none finished")
-	}
 	if uncertain > 0 {
-		parts = append(parts, counted("%d uncertain", uncertain))
+		parts = append(parts, words.Count(uncertain, "uncertain create"))
 	}
 	for f := range fateCount {
 		if !slices.Contains(finishedFates, f) {

@@ -19,7 +19,7 @@ func TestAReleaseCanBeRolledBackIfItsKilledStackHadChangedNothing(t *testing.T) 
 		})
 		w.cloud.AddFault(awssim.Fault{Operation: "DescribeTable", Skip: 1, Kind: awssim.AnsweredLate, Delay: time.Hour})
 		w.killRun(w.beginApp)
-		u := w.open("").press("enter").sees("1 edit live, 1 not started").press("Z Y").finish()
+		u := w.open("").press("enter").sees("1 edit done, 1 not done").press("Z Y").finish()
 		u.press("D Y").sent("UpdateRole").press("esc").seesNo("needs you", "interrupted")
 	})
 }
@@ -42,7 +42,7 @@ func TestWithoutItsPlanAReleaseListsTheResourcesOfItsJournal(t *testing.T) {
 			w.Fatalf("the plan was not pruned: %v", err)
 		}
 		w.must(os.RemoveAll(".reclaim/events"))
-		u.press("r").sees("RESULT UNKNOWN ? ~ PayLogs log group may have been updated no response")
+		u.press("r").sees("NOT DONE ? ~ PayLogs log group may have been updated no response")
 		u.sees("more may have changed")
 	})
 }
@@ -52,7 +52,7 @@ func TestADeleteThatAWSAcceptedIsNotShownAsUnanswered(t *testing.T) {
 		w.deploy("shop.yaml", logs("PayLogs", 7), "Cluster: {Type: AWS::ECS::Cluster}")
 		w.write("shop.yaml", logs("PayLogs", 7))
 		w.kill("shop.yaml", "GetResourceRequestStatus")
-		w.open("").press("enter").sees("DONE >✓ - Cluster cluster deleted").seesNo("no response", "edit live", "LIVE")
+		w.open("").press("enter").sees("DONE >✓ - Cluster cluster deleted").seesNo("no response", "NOT DONE")
 	})
 }
 

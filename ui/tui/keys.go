@@ -153,7 +153,7 @@ func whyNoStack(id record.StackID) string {
 
 // backKeys lead to the screen before this one, or out of the UI.
 func (m *model) backKeys() widget.Keys {
-	first := len(m.screens) == 1
+	first := m.isOutermost()
 	return widget.Keys{
 		widget.Key{Names: "esc", Word: "back", Help: "one step back", Do: m.back}.OffIf(first, "This is the first screen. q quits."),
 		widget.Key{Names: "q", Word: "quit", Help: "back, or quit", Do: m.quit}.InFooterIf(first),

@@ -120,6 +120,6 @@ func TestTheStacksStayCurrentAfterAPause(t *testing.T) {
 		time.Sleep(time.Hour)
 		u.settle()
 		w.deploy("shop.yaml", role("Pay", ""))
-		u.wait(3 * time.Second).sees(">= shop")
+		u.wait(3 * time.Second).sees("> shop")
 	})
 }

@@ -183,10 +183,10 @@ func TestLogsOfAnAppCoverAllItsStacks(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
 		u := w.openApp().press("D Y").finish()
-		if title := u.m.View().WindowTitle; !strings.HasPrefix(title, "shop: deployed") {
+		if title := u.m.View().WindowTitle; !strings.HasPrefix(title, "api, data: deployed") {
 			t.Errorf("the title is %q", title)
 		}
-		u.press("L").wait(5*time.Second).sees("Logs of shop", "data: deployed", "api: deployed", "reclaim logs --follow")
+		u.press("L").wait(5*time.Second).sees("Logs of api, data", "data: deployed", "api: deployed", "reclaim logs --follow")
 		u.m.goHome()
 		u.settle().press("g L").wait(5*time.Second).sees("Logs of the app", "data: deployed", "api: deployed")
 	})

@@ -255,7 +255,7 @@ func (m *model) addMessage(f *widget.Frame, v *view) {
 	planKey, _ := f.Keys.Find("P")
 	canPlan := v.busy == "" && v.err == nil && f.Keys.Has("P")
 	if notice := m.saveNotice(planKey.Place == widget.Left); notice != "" && canPlan {
-		f.Message = line(warn(notice))
+		f.Message = line(strong(notice))
 	}
 	if c := m.home.snapshot.teamCopy; c != nil && c.Problem != "" {
 		urgent(warn(m.staleCopyWarning(c)))
@@ -324,10 +324,17 @@ func (m *model) goHome() {
 	}
 }
 
+// isOutermost reports whether q ends the UI. After "reclaim recover", that is the screen above the stacks, unless the user
+// leaves a run.
+func (m *model) isOutermost() bool {
+	isOnlyRecovering := !m.home.options.Recover.IsZero() && len(m.runs) == 0
+	return len(m.screens) == 1 || (isOnlyRecovering && len(m.screens) == 2)
+}
+
 // quit is q: one step back, and out from the first screen.
 func (m *model) quit() {
 	switch {
-	case len(m.screens) > 1:
+	case !m.isOutermost():
 		m.back()
 	case len(m.runs) > 0:
 		m.tell("Your " + m.runs[0].verb + " of " + m.runs[0].name() + " is running. Press S to stop it.")

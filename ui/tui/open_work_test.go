@@ -33,7 +33,7 @@ func TestEachRollbackAfterAFixGoesBackOneCommand(t *testing.T) {
 		w.open("").press("enter Z").sees("1024 → 256").seesNo("JobLogs").press("D Y").finish()
 		time.Sleep(time.Minute)
 		u := w.open("").sees("deploy unfinished").press("enter").sees(liveJobLogs).seesNo("PayFn", "Z first", "Z leaves")
-		u.press("Z").sees("30 → 7").press("space").enters("/shop/job").press("D Y").sent("PutRetentionPolicy")
+		u.press("Z").sees("30 → 7").press("space D Y").typesWord().sent("PutRetentionPolicy")
 		w.open("").seesNo("need", "unfinished", "not started")
 	})
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -17,6 +16,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -24,11 +24,11 @@ import (
 
 // This file is the orphans screen. An orphan is a resource that Reclaim knows of, but that no stack manages:
 //
-//	 YOURS, LEFT OVER 2
+//	 YOURS 2
 //	 [x] api   OldApi     api        3d  not in the template     delete it
-//	>[ ] auth  Sessions   table      3d  empty; kept on purpose  let it go
+//	>[ ] auth  Sessions   table      3d  empty; retained         let it go
 //	 PROBABLY NOT YOURS 1
-//	 ?   auth  LoginLogs  log group  3d  probably not yours      what to do?
+//	 !   auth  LoginLogs  log group  3d  probably not yours      what to do?
 //
 // The store has either a record of an orphan, as of OldApi, or only a tombstone, which says why the record was dropped,
 // as of the retained table Sessions. Start at openOrphans. topicOf chooses the heading of each orphan.
@@ -62,8 +62,8 @@ const (
 )
 
 var orphanHeadings = []string{
-	unfinished: "UNFINISHED CREATES",
-	leftOver:   "YOURS, LEFT OVER",
+	unfinished: "CREATING RECORDS",
+	leftOver:   "YOURS",
 	notOwned:   "PROBABLY NOT YOURS",
 	unclear:    "CANNOT TELL YET",
 	gone:       "NOTHING THERE",
@@ -207,6 +207,12 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 	if state == verdict.OrphanAbsent && slices.Contains(o.Allowed, action.Forget) {
 		t.fold = fmt.Sprint(o.Stack, o.Type, o.Superseded)
 	}
+	if t.Row == words.WhyDropped(record.WhyRetained) { // The printed list keeps its words, for the scripts that read it.
+		t.Row = "retained"
+	}
+	if o.Seen.Finding != nil {
+		t.Row = withoutCandidates(t.Row, o.Seen.Finding)
+	}
 	if o.IsCreatingRecord() {
 		t.headline = describe.CreatingRecord(&o.Orphan) + " " + t.headline
 	}
@@ -237,6 +243,15 @@ func (s *orphansScreen) topicOf(o *plan.CheckedOrphan) *topic {
 		t.group = notOwned
 	case state == verdict.OrphanAbsent || state == verdict.OrphanClaimed:
 		t.group = gone
+	}
+	if o.Superseded && o.Name() != "" && !s.app.Repair.IsRetainedVersion(&o.Orphan) {
+		t.nameInAWS = describe.ShortID(o.Name())
+		t.name = t.nameInAWS
+		if copied(o) && t.group == notOwned {
+			t.Row += " of " + o.Label()
+		} else {
+			t.Row = o.Label() + ": " + t.Row
+		}
 	}
 	t.optional = t.group == routine
 	t.chosen = preselectedAnswer(t)
@@ -310,7 +325,7 @@ func (s *orphansScreen) frame() widget.Frame {
 	o := s.orphan()
 	f := s.sheet.frame()
 	f.Title = "Orphans: what no stack manages"
-	f.Facts = []widget.Span{plain("of " + cmp.Or(s.stage, "all stacks")), warn(s.attention())}
+	f.Facts = []widget.Span{plain("of " + cmp.Or(s.stage, "all stacks")), ask(s.needy()), plain(s.mayBeRunning())}
 	running := s.runningStacks()
 	if len(running) > 0 {
 		f.Banner.Title = "Incomplete list"
@@ -320,7 +335,7 @@ func (s *orphansScreen) frame() widget.Frame {
 		f.Detail = s.deployDetail(st)
 		return f
 	}
-	if s.attention() == "" && slices.ContainsFunc(s.topics, func(t *topic) bool { return t.chosen != nil }) {
+	if s.needy()+s.mayBeRunning() == "" && slices.ContainsFunc(s.topics, func(t *topic) bool { return t.chosen != nil }) {
 		f.Count = "all answered"
 	}
 	if st := current[*stackOfLeftovers](&s.view); st != nil {
@@ -415,7 +430,7 @@ func (s *orphansScreen) keys() widget.Keys {
 		return append(s.deployKeys(st), keys...)
 	}
 	if whyNoDelete(s.orphan()) != "" {
-		keys = slices.Insert(keys, 0, widget.Key{Names: strconv.Itoa(deleteDigit), Effect: widget.Chooses, Off: deleteRefusal(s.orphan())})
+		keys = slices.Insert(keys, 0, widget.Key{Names: describe.KeyDelete.String(), Effect: widget.Chooses, Off: deleteRefusal(s.orphan())})
 	}
 	return keys
 }

@@ -24,36 +24,33 @@ import (
 // consequence gives those short texts, and effect the long ones for the confirmation. An orphan has either a record or,
 // if its record was dropped, a tombstone. o.Removal is the plan item that would delete an orphan with a record.
 
-// The digits of two answers. No other answer ever has the digit that deletes, whatever a later check finds.
-const deleteDigit, forgetDigit = 3, 4
-
-// orphanAnswers have the numbers that a recovery gives them for a resource that is yours: 1 reclaims, 2 lets it go, 3 deletes.
 var orphanAnswers = []struct {
-	number        int
 	to            action.Kind
 	sign, section string
 }{
-	{1, action.Reclaim, "~", reclaims},
-	{2, action.Abandon, ".", letsGo},
-	{2, action.Noop, "", ""},
-	{deleteDigit, action.Delete, "-", deletes},
-	{forgetDigit, action.Forget, ".", forgets},
-	{0, action.Later, "", ""},
+	{action.Reclaim, "~", reclaims},
+	{action.Abandon, "", letsGo},
+	{action.Noop, "", ""},
+	{action.Delete, "-", deletes},
+	{action.Forget, "", forgets},
+	{action.Later, "", ""},
 }
 
 func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
-	hasNothingToLeave := o.Kind == recovery.OrphanUnfinished || slices.Contains(o.Allowed, action.Forget)
+	// To do nothing lets a resource go only if the store has dropped its record, and AWS has it. Otherwise that is "later".
+	hasNothingToLeave := o.Record != nil || slices.Contains(o.Allowed, action.Forget)
 	for _, row := range orphanAnswers {
 		if !slices.Contains(o.Allowed, row.to) || (row.to == action.Noop && hasNothingToLeave) {
 			continue
 		}
 		a := &answer{sign: row.sign, section: row.section}
-		a.Key = row.number
+		a.Key = describe.KeyOf(row.to)
 		if row.to == action.Delete && onlyDropsRecord(o) {
-			a.Key = forgetDigit
-			a.sign = "."
+			a.Key = describe.KeyForget
+			a.sign = ""
 			a.section = forgets
 			if o.Removal.Action == action.Retain {
+				a.Key = describe.KeyLetGo
 				a.section = letsGo
 			}
 		}
@@ -61,12 +58,12 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		a.consequence = s.consequence(o, row.to)
 		a.Option = recovery.Option{Choice: row.to, Physical: o.Name()}
 		a.needsOwnKey = row.to == action.Delete && o.DeleteConsent() > plan.BulkTick
-		// The review asks for the names of data. Here, the row's name would not say which resource is meant.
-		if a.needsOwnKey && o.MayServeOthers() {
+		if a.needsOwnKey && o.DeleteConsent() >= plan.OwnName {
 			a.typed = nameToConfirm(o.Names, o.ID, o.Name())
 		}
 		out = append(out, a)
 	}
+	slices.SortStableFunc(out, func(a, b *answer) int { return a.Key.Compare(b.Key) })
 	return out
 }
 
@@ -97,11 +94,8 @@ func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.T
 		}
 	case to == action.Abandon && len(o.LetGo) > 1:
 		t.Full += " The same goes for " + some(namesStayingWith(o)) + "."
-	case to == action.Noop && o.Record != nil: // Nothing is let go, because the stack keeps the record.
-		t.Row = describe.KeepForNow
-		if o.Kind == recovery.OrphanUnnamed {
-			t.Full += " To use it again, add it to the template."
-		}
+	case to == action.Later && o.Kind == recovery.OrphanUnnamed:
+		t.Full += " To use it again, add it to the template."
 	case offered:
 		t.Full = option.Follows
 	}

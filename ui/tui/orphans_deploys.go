@@ -21,8 +21,8 @@ import (
 //	 UNFINISHED DEPLOYS 3
 //	>[ ]! pr-11    stack      2d   deploy died; 2 creating records
 //	 [ ]    Files  bucket     2d   exists, yours; empty
-//	 ?      Jobs   queue      2d   not created
-//	 [ ]* pr-12    stack      24h  locked by ci; it may still be running
+//	        Jobs   queue      2d   not created
+//	 [ ]  pr-12    stack      24h  locked by ci; it may still be running
 
 // unendedDeploys returns the stacks that get such a row, the longest silent first.
 func (s *orphansScreen) unendedDeploys() []*stack {
@@ -69,7 +69,7 @@ func (s *orphansScreen) deployRow(st *stack, own []*topic, creates []widget.Row)
 	row := widget.Row{
 		Key:    st.ID.String(),
 		Role:   theme.Warn,
-		Mark:   "!",
+		Mark:   widget.NeedsYou,
 		Name:   st.word,
 		Type:   "stack",
 		Cells:  s.age(st.Unended.LastActive),
@@ -80,16 +80,16 @@ func (s *orphansScreen) deployRow(st *stack, own []*topic, creates []widget.Row)
 	}
 	switch {
 	case st.mayBeRunning():
-		row.Mark = "*"
+		row.Mark = ""
 		row.Text = "locked by " + st.Lock.Owner.User + "; it may still be running"
 	case st.Live != nil && (st.Condition == nil || st.Condition.HasChanged()):
-		row.Text += "; the release may be partly live"
+		row.Text += "; the release is not done"
 	case st.Live != nil:
 		row.Text += "; " + cmp.Or(describe.Commit(st.Live).Row, "the stack") + " is in service"
 	}
 	switch {
 	case s.isPreviewTicked(st):
-		row.Mark = tickedBox + row.Mark
+		row.Mark = tickedBox
 		row.State = theme.Bad
 		row.Change = theme.Deleted
 		row.Urgent = false
@@ -102,10 +102,13 @@ func (s *orphansScreen) deployRow(st *stack, own []*topic, creates []widget.Row)
 // selectedDeploy returns the stack whose row is under the cursor, or nil.
 func (s *orphansScreen) selectedDeploy() *stack { return current[*stack](&s.view) }
 
-// attention counts what needs the user. A deploy counts once, however many creates it has left.
-func (s *orphansScreen) attention() string {
-	unproven := len(lists.Filter(s.deploys, (*stack).mayBeRunning))
-	return words.Join(", ", needYou(s.unanswered()+len(s.deploys)-unproven), counted("%d may be running", unproven))
+// needy counts what needs the user. A deploy counts once, however many creates it has left.
+func (s *orphansScreen) needy() string {
+	return needYou(s.unanswered() + len(s.deploys) - len(lists.Filter(s.deploys, (*stack).mayBeRunning)))
+}
+
+func (s *orphansScreen) mayBeRunning() string {
+	return counted("%d may be running", len(lists.Filter(s.deploys, (*stack).mayBeRunning)))
 }
 
 // stackKeyColumn is where the effect of a key begins in the detail of a stack.

@@ -37,7 +37,7 @@ func TestScreensOfUnfinishedDeploys(t *testing.T) {
 		w.alive.Store("ci", resource.Perhaps)
 		time.Sleep(4 * time.Minute)
 
-		u := w.open("").press("o").sees("2 need you, 1 may be running").picture("orphans-deploys")
+		u := w.open("").press("o").sees("2 need you 1 may be running").picture("orphans-deploys")
 		u.press("X").picture("unlock").press("enter tab").sees(previewJob).picture("orphans-deploy-elsewhere")
 		u.press("X").picture("unlock-elsewhere").press("enter tab").picture("orphans-deploy-in-service").refused("X")
 		u.on("Files").picture("orphans-deploy-create").press("1 B").sees("0 more answered")
@@ -182,7 +182,7 @@ func TestCreatesThatWereLetGoNeedNobodyUntilTheyAppear(t *testing.T) {
 		time.Sleep(30 * time.Minute)
 		u := w.open("").press("o X Y D Y").enters("pr").press("esc").finish().wait(time.Second).settle()
 		u.sees("2 need you", "cannot tell").press("2 B D Y").sent("DeleteTopic").press("esc").sees("3 not found").seesNo("need")
-		u.press("esc").sees("empty").seesNo("need")
+		u.press("esc").sees("1 destroyed stack").seesNo("need")
 		time.Sleep(time.Hour)
 		u.press("o").sees("1 needs you", "created late", "2 not found")
 		w.fault(awssim.Denied, "GetApis", -1)

@@ -5,11 +5,14 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/runner"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
@@ -19,18 +22,20 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// This file has the one review that applies all ticks and answers of the orphans screen. Start at askCleanUp.
+// This file has the one review that applies all ticks and answers of the orphans screen. It has the same parts as a
+// destroy's. Start at askCleanUp.
 //
-//	UNLOCKS, BUT MAY STILL BE RUNNING 1
-//	 *  pr-201          ci on runner-7, last active 60d ago
-//	LOSES DATA 1
-//	 -  pr-101  Carts   table: about 1,204 items
-//	DELETES WHAT IS THROWAWAY OR EMPTY 22
-//	 -  pr-201          21 resources
-//	 -  pr-101          1 empty: ReportLogs
-//	To clean up, type Carts unlock 1
+//	LOSES DATA 2
+//	 -  old   Users  table  1 item
+//	 -  pr-1  Work   queue  about 12 messages
+//	DELETES 9
+//	 -  old   3 empty: Files, Jobs, Logs
+//	 -  pr-1  6 resources without data
+//	STAYS 1
+//	    pr-1  Uploads is retained
+//	To clean up, type 2-stacks
 //
-// The typed phrase names each loss of data (S25), and counts the locks whose runs are not known to be dead (S33).
+// The word approves the losses (losses.go). "unlock 3" follows it if three runs are not known to be dead (S33).
 
 // A plannedPreview is a ticked preview with its destroy, or with the reason why it has none.
 type plannedPreview struct {
@@ -103,14 +108,15 @@ func (s *orphansScreen) review(planned []plannedPreview) {
 	q.rest = append(q.rest, staysListed(planned)...)
 	q.refusal = func() string { return cmp.Or(lists.Map(answered, s.whyLocked)...) }
 	s.guardUnlocks(q, stacks)
-	q.typed = words.Join(" ", deletions.phrase(), q.typed)
+	q.typed = words.Join(" ", s.wordFor(deletions.stacksWithLosses()), q.typed)
 	if locked := lists.Filter(stacks[len(previews):], (*stack).canUnlock); len(locked) > 0 {
 		q.verb = "unlock " + some(lists.Map(locked, stackName)) + ", then " + q.verb
 	}
 	q.where = someScopes(lists.Map(stacks, func(st *stack) string { return whereExactly(st.ID) }))
 	staying := lists.Filter(s.topics, func(t *topic) bool { return t.keeper() != nil })
 	q.body.Labelled("also let go", some(lists.Map(staying, topicName)))
-	q.body.Labelled("first", "checks each resource again, and skips any that has changed")
+	q.body.Say(theme.Plain, "Each orphan is checked again, and stays if it has changed.")
+	run.left = s.leftAfter(planned)
 	s.confirm(q)
 }
 
@@ -123,11 +129,11 @@ func whyNothingToCleanUp(failed []plannedPreview) string {
 
 func cleanUpTitle(orphans, previews int) string {
 	var parts []string
-	if orphans > 0 {
-		parts = append(parts, words.Count(orphans, "orphan"))
-	}
 	if previews > 0 {
 		parts = append(parts, words.Count(previews, "stack"))
+	}
+	if orphans > 0 {
+		parts = append(parts, words.Count(orphans, "orphan"))
 	}
 	return "Clean up " + words.Join(" and ", parts...) + "?"
 }
@@ -144,7 +150,7 @@ func (s *orphansScreen) guardUnlocks(q *question, stacks []*stack) {
 	unproven := lists.Filter(previews, (*stack).mayBeRunning)
 	var warning widget.Text
 	titled(&warning, theme.Warn, "UNLOCKS, BUT MAY STILL BE RUNNING", len(unproven), entryText(lists.Map(unproven, func(st *stack) listedEntry {
-		return listedEntry{role: theme.Warn, sign: "*", name: st.word, what: describe.Who(st.Lock.Owner) + ", last active " + s.lastSign(st)}
+		return listedEntry{role: theme.Warn, name: st.word, what: describe.Who(st.Lock.Owner) + ", last active " + s.lastSign(st)}
 	})))
 	q.dangers = slices.Concat(warning, q.dangers)
 	q.typed = words.Join(" ", q.typed, counted("unlock %d", len(unproven)))
@@ -153,8 +159,8 @@ func (s *orphansScreen) guardUnlocks(q *question, stacks []*stack) {
 // A deletion is one delete of a review.
 type deletion struct {
 	listedEntry
+	stack          record.StackID
 	item           *plan.Item
-	needsName      bool // in the review's phrase
 	isOfPreview    bool
 	mayServeOthers bool // see plan.CheckedOrphan.MayServeOthers
 }
@@ -165,7 +171,8 @@ func (s *orphansScreen) deletionsOf(answered []*topic, previews []plannedPreview
 	for _, p := range previews {
 		own := s.topicsOf(p.ID)
 		for _, it := range lists.Filter(p.destroy.Runs, func(it *plan.Item) bool { return it.Asks(plan.GrantDelete) }) {
-			d := deletion{listedEntry: listedEntry{theme.Bad, "-", p.word, it.ID, cost(it)}, item: it}
+			d := deletion{listedEntry: listedEntry{theme.Bad, "-", p.word, p.destroy.Names.Of(it.ID), cost(it)}, stack: p.ID, item: it}
+			s.addContents(&d, p.destroy.Holds[it])
 			for _, t := range lists.Filter(own, func(t *topic) bool { return isTicked(t) && t.task == refKey(p.ID, it.ID, it.Gen) }) {
 				d = s.deletionOf(t, it)
 			}
@@ -180,22 +187,26 @@ func (s *orphansScreen) deletionsOf(answered []*topic, previews []plannedPreview
 }
 
 func (s *orphansScreen) deletionOf(t *topic, it *plan.Item) deletion {
-	d := deletion{listedEntry: listedEntry{theme.Bad, "-", s.home.lookup(t.orphan.Stack).word, t.name, t.chosen.Full}, item: it}
-	if t.chosen.typed != "" { // The user has typed its name already, below this warning.
-		d.mayServeOthers = true
-		return d
-	}
-	d.needsName = it.Consent(plan.OnOrphanScreen) >= plan.OwnName
-	// A count says nothing about a further loss, such as that of a retained child.
-	if holds := t.orphan.Seen.Holds; d.needsName && holds.State != "" && !holds.IsEmpty() && len(it.Lost) <= 1 {
-		d.what = describe.Noun(t.typ) + ": " + describe.Holding(holds, s.now())
-	}
+	stack := t.orphan.Stack
+	d := deletion{listedEntry: listedEntry{theme.Bad, "-", s.home.lookup(stack).word, t.name, t.chosen.Full}, stack: stack, item: it}
+	d.mayServeOthers = t.chosen.typed != "" // The user has typed its name, below the warning that d.what repeats.
+	s.addContents(&d, t.orphan.Seen.Holds)
 	return d
 }
 
-func (d deletion) losesData() bool {
-	return d.item.Asks(plan.GrantDataLoss) && d.item.Consent(plan.OnOrphanScreen) > plan.BulkTick
+// addContents says what a loss of data holds. The sentence stays if it says more, as about a retained child.
+func (s *orphansScreen) addContents(d *deletion, holds resource.Holding) {
+	if !d.losesData() {
+		return
+	}
+	contents := describe.Noun(d.item.Type) + ": " + describe.Contents(holds, s.app.Types.Data(d.item.Type), s.now())
+	if d.mayServeOthers || len(d.item.Lost) > 1 {
+		contents += ". " + d.what
+	}
+	d.what = contents
 }
+
+func (d deletion) losesData() bool { return d.item.NeedsStackName(d.item.Needs, plan.OnOrphanScreen) }
 
 // isHarmless reports whether the review only counts the delete.
 func (d deletion) isHarmless() bool {
@@ -213,9 +224,25 @@ func (all deletions) text() (out widget.Text) {
 
 	place, name := entryColumns(slices.Concat(losses, others))
 	titled(&out, theme.Bad, "LOSES DATA", len(losses), alignedText(losses, place, name))
-	titled(&out, theme.Bad, deletes, len(others), alignedText(others, place, name))
-	titled(&out, theme.Strong, "DELETES WHAT IS THROWAWAY OR EMPTY", len(harmless), entryText(counts))
+	titled(&out, theme.Bad, deletes, len(others)+len(harmless), slices.Concat(alignedText(others, place, name), entryText(joinEqual(counts))))
 	return out
+}
+
+// joinEqual gives the stacks of which the same is said one line.
+func joinEqual(entries []listedEntry) []listedEntry {
+	return lists.Map(lists.GroupBy(entries, func(e listedEntry) string { return e.what }), func(same []listedEntry) listedEntry {
+		joined := same[0]
+		if len(same) > 1 {
+			joined.name = strings.Join(lists.Map(same, func(e listedEntry) string { return e.name }), ", ")
+			joined.what = "each: " + joined.what
+		}
+		return joined
+	})
+}
+
+// stacksWithLosses returns the stacks whose word the review asks for.
+func (all deletions) stacksWithLosses() []record.StackID {
+	return lists.Map(lists.Filter(all, deletion.losesData), func(d deletion) record.StackID { return d.stack })
 }
 
 // countOfHarmless sums up the harmless deletes of one stack.
@@ -225,7 +252,7 @@ func countOfHarmless(own []deletion) listedEntry {
 	withData := len(lists.Filter(own, func(d deletion) bool { return d.item.Asks(plan.GrantDataLoss) }))
 	switch {
 	case slices.ContainsFunc(own, func(d deletion) bool { return d.isOfPreview }):
-		sum.what = words.Count(len(own), "resource") + counted(", %d with throwaway data", withData)
+		sum.what = words.Count(len(own), "resource") + cmp.Or(counted(", %d with throwaway data", withData), " without data")
 	case slices.ContainsFunc(own, func(d deletion) bool { return !d.item.Marks.IsEmpty }):
 		sum.what = fmt.Sprint(len(own), " throwaway or empty: ", names)
 	default:
@@ -234,25 +261,7 @@ func countOfHarmless(own []deletion) listedEntry {
 	return sum
 }
 
-// phrase returns the names that the user must type. A name that several resources have gets their stacks too.
-func (all deletions) phrase() string {
-	named := lists.Filter(all, func(d deletion) bool { return d.needsName })
-	var typed []string
-	for _, shared := range describe.SharedLosses(lists.Map(named, func(d deletion) *plan.Item { return d.item })) {
-		typed = append(typed, describe.SharedWord(len(shared), shared[0].Type))
-		named = slices.DeleteFunc(named, func(d deletion) bool { return slices.Contains(shared, d.item) })
-	}
-	for _, d := range named {
-		name := describe.NameToType(d.name, d.item.ID)
-		if slices.ContainsFunc(named, func(other deletion) bool { return other.name == d.name && other.place != d.place }) {
-			name = d.place + "/" + name
-		}
-		typed = append(typed, name)
-	}
-	return words.Join(" ", typed...)
-}
-
-// staysListed says what the previews leave for a second pass.
+// staysListed says what the previews leave.
 func staysListed(previews []plannedPreview) (out widget.Text) {
 	var entries []listedEntry
 	count := 0
@@ -262,12 +271,51 @@ func staysListed(previews []plannedPreview) (out widget.Text) {
 			count++
 			continue
 		}
-		retained := lists.Filter(p.destroy.Runs, func(it *plan.Item) bool { return it.Action == action.Retain })
-		if staying := slices.Concat(p.destroy.Leaves, retained); len(staying) > 0 {
-			entries = append(entries, listedEntry{sign: ".", name: p.word, what: some(p.destroy.Names.OfEach(lists.Map(staying, itemID)))})
-			count += len(staying)
+		named := func(items []*plan.Item) string { return some(p.destroy.Names.OfEach(lists.Map(items, itemID))) }
+		what := words.Join("; ", labelled("retained: ", named(p.retained())), labelled("not deleted: ", named(p.destroy.Leaves)))
+		if what != "" {
+			entries = append(entries, listedEntry{name: p.word, what: what})
+			count += len(p.retained()) + len(p.destroy.Leaves)
 		}
 	}
-	titled(&out, theme.Strong, "STAYS ON THE LIST", count, entryText(entries))
+	titled(&out, theme.Strong, "STAYS", count, entryText(joinEqual(entries)))
+	return out
+}
+
+func (p plannedPreview) retained() []*plan.Item {
+	return lists.Filter(p.destroy.Runs, func(it *plan.Item) bool { return it.Action == action.Retain })
+}
+
+// leftAfter says what a clean-up leaves if it succeeds: what still needs the user, and what stays on purpose.
+func (s *orphansScreen) leftAfter(planned []plannedPreview) (out widget.Text) {
+	destroyed := lists.Filter(planned, func(p plannedPreview) bool { return p.err == nil })
+	isDestroyed := func(id record.StackID) bool {
+		return slices.ContainsFunc(destroyed, func(p plannedPreview) bool { return p.ID == id })
+	}
+	var open, staying []string
+	for _, st := range lists.Filter(s.deploys, func(st *stack) bool { return !isDestroyed(st.ID) }) {
+		open = append(open, st.word)
+	}
+	for _, t := range s.topics {
+		name := plan.Qualified(s.home.lookup(t.orphan.Stack).word, t.name)
+		switch choice := cmp.Or(t.chosen, &answer{}).Option.Choice; {
+		case t.orphan.Record != nil && isDestroyed(t.orphan.Stack) && choice != action.Abandon: // The destroy has it.
+		case t.isOpen(), choice == action.Later:
+			open = append(open, name)
+		case choice == action.Noop, choice == action.Abandon:
+			staying = append(staying, name)
+		}
+	}
+	for _, p := range destroyed {
+		qualified := func(it *plan.Item) string { return plan.Qualified(p.word, p.destroy.Names.Of(it.ID)) }
+		open = append(open, lists.Map(p.destroy.Leaves, qualified)...)
+		staying = append(staying, lists.Map(p.retained(), qualified)...)
+	}
+	if len(open) == 0 {
+		out.Say(theme.Plain, "No orphan needs you"+labelled(" in ", s.stage)+".")
+	} else {
+		out.Say(theme.Plain, "Still to decide: "+some(open)+". Press esc to see the list.")
+	}
+	out.Say(theme.Plain, labelled("Stays in AWS: ", some(staying)))
 	return out
 }

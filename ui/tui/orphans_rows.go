@@ -57,7 +57,7 @@ func (s *orphansScreen) rows() []widget.Row {
 	}
 	folded := lists.Map(lists.Filter(s.topics, isFolded), func(t *topic) *recovery.Orphan { return &t.orphan.Orphan })
 	if len(folded) > 0 {
-		rows = append(rows, widget.Row{Key: "routine", Role: theme.Dim, Mark: "=", Text: describe.NothingToDo(folded),
+		rows = append(rows, widget.Row{Key: "routine", Role: theme.Dim, Mark: " ", Text: describe.NothingToDo(folded),
 			Aside: widget.Aside{Role: theme.Dim, Full: unfoldHint, Short: unfoldHint}, Data: &routineOrphans{}})
 	}
 	return rows
@@ -84,6 +84,9 @@ func (s *orphansScreen) orphanRow(same []*topic) widget.Row {
 	}
 	row.Mark = boxOf(t)
 	row.State = row.Role
+	if row.Urgent {
+		row.State = theme.Ask
+	}
 	if isTicked(t) && t.orphan.DeleteConsent() <= plan.BulkTick { // Only a loss stands out among many ticks.
 		row.Role = theme.Plain
 	}

@@ -26,7 +26,7 @@ func TestARetainedResourceIsDeletedByName(t *testing.T) {
 		w.must(w.cloud.Do(a.write("a")))
 		w.must(w.cloud.Do(b.write("b")))
 		u := w.open("").press("o down 3 B").sees("0 more answered")
-		u.press("D").sees("LOSES DATA 1").press("Y").enters("B").sent().press("esc Y").enters("A")
+		u.press("D").sees("LOSES DATA 1").press("Y").enters("A").sent().press("esc Y").typesWord()
 		u.sent("DeleteTable").sees("cleaned up: 1 of 1").press("o").sees(b.name())
 	})
 }
@@ -35,7 +35,7 @@ func TestARetainedResourceNeedsNoAnswerWhileItExists(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("auth.yaml", with(retain, logs("Audit", 7)))
 		w.deploy("auth.yaml", role("Auth", ""))
-		u := w.open("").press("o").sees("kept on purpose", "let it go ✓").seesNo("needs you").refused("D")
+		u := w.open("").press("o").sees("retained", "let it go ✓").seesNo("needs you").refused("D")
 		w.byHand("DeleteLogGroup", named("/shop/audit"), nil)
 		u.wait(time.Minute).press("r").sees("1 needs you")
 	})
@@ -44,7 +44,7 @@ func TestARetainedResourceNeedsNoAnswerWhileItExists(t *testing.T) {
 func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
-		w.open("").press("o").on("LoginLogs").press("3 2").sees("7 need you").refused("space").press("4 D Y").sent()
+		w.open("").press("o").on("LoginLogs").press("3 2").sees("7 need you").refused("space").press("7 D Y").sent()
 	})
 }
 
@@ -52,7 +52,7 @@ func TestAStrangersResourceCannotBeDeletedAsAnOrphan(t *testing.T) {
 func TestAnAnswerForAnOrphanIsBoundToItsEvidence(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
-		u := w.open("").press("o G 4 esc o").sees("2 need you")
+		u := w.open("").press("o G 7 esc o").sees("2 need you")
 		w.byHand("CreateLogGroup", named("/shop/job03"), nil)
 		u.press("r").sees("3 need you", "again: Job03").on("OldApi").press("3 D")
 		w.deploy("api.yaml", api("OldApi", origin), role("Api", "")) // it is wanted again
@@ -80,8 +80,8 @@ func TestARecoveryLeavesNoMisleadingOrphans(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter 1 tab 1").on("Orders").press("3").enters("shop-orders").press("D Y").finish()
-		u.press("o").on("OrdersApi").sees("somebody's copy", "3 need you").seesNo(orphanHeadings[leftOver], "reclaim it")
+		u := w.open("").press("enter 1 enter tab 2").on("Orders").press("3 D Y").enters("orders").finish()
+		u.press("o").on(w.cloud.State().Apis[1].ID).sees("somebody's copy", "3 need you").seesNo("YOURS 1", "reclaim it")
 	})
 }
 
@@ -96,7 +96,7 @@ func TestAnOrphanInUseCannotBeDeleted(t *testing.T) {
 func TestOrphansFollowARunThatEndsBehindThem(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
-		w.open("").press("enter 1 tab 1 D Y esc o").sees("Still running: orders").finish().wait(time.Second).settle().sees("TrailLogs")
+		w.open("").press("enter 1 enter tab 2 D Y esc o").sees("Still running: orders").finish().wait(time.Second).settle().sees("TrailLogs")
 	})
 }
 
@@ -105,7 +105,7 @@ func TestEveryTombstoneOfOneResourceCanBeAnswered(t *testing.T) {
 		w.crash()
 		w.copyAPI("OrdersApi")
 		time.Sleep(time.Hour)
-		w.open("").press("enter 1 tab 1 D Y").finish().press("o tab 2 tab 2 tab 4").seesNo("what to do?")
+		w.open("").press("enter 1 enter tab 2 D Y").finish().press("o tab 2 tab 2 tab 7").seesNo("what to do?")
 	})
 }
 
@@ -113,7 +113,7 @@ func TestATypedNameCountsOnlyForTheRowThatAsked(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter 1 tab 1 D Y").finish().press("o").on("OrdersApi").refused("space").press("3")
+		u := w.open("").press("enter 1 enter tab 2 D Y").finish().press("o").on(w.cloud.State().Apis[1].ID).refused("space").press("3")
 		_, asked := u.m.top().(*orphansScreen).selected()
 		u.before = len(w.cloud.Log())
 		u.send(tea.MouseWheelMsg{Button: tea.MouseWheelDown})
@@ -140,7 +140,7 @@ func TestOnlyADeleteHasTheDigitThree(t *testing.T) {
 		for _, asked := range w.open("").press("o").m.top().(*orphansScreen).topics {
 			for _, a := range asked.answers {
 				sections[a.section] = true
-				if (a.Key == 3) != (a.section == deletes) || (a.Key == 4) != (a.section == forgets) {
+				if (a.Key == 3) != (a.section == deletes) || (a.Key == 7) != (a.section == forgets) {
 					w.Errorf("%s: %d is %q", asked.id, a.Key, a.Row)
 				}
 			}
@@ -162,11 +162,11 @@ func TestAnOrphansRowDoesNotSayThatItsLiveSuccessorIsDeleted(t *testing.T) {
 			w.kill("orders.yaml", operation)
 			u := w.open("").press("enter")
 			_, asked := u.m.top().(*recoveryScreen).selected()
-			u.press("4")
-			if name := asked.answerTo(action.Replace, "").typed; name != "" {
-				u.enters(name)
+			u.press("4 D Y")
+			if asked.answerTo(action.Replace, "").losesData() {
+				u.typesWord()
 			}
-			u.press("D Y").finish().press("o G")
+			u.finish().press("o G")
 			u.sees("nothing to do: 1 deleted").press("x G").sees("earlier "+describe.Noun(asked.typ)+": deleted", "not the current Orders")
 		})
 	}

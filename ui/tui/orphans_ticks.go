@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"slices"
 
@@ -9,16 +11,17 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 	"reclaim/ui/tui/widget"
 )
 
 // This file has the ticks of the orphans screen. A tick on an orphan is the answer "delete it":
 //
-//	[ ]* pr-201        stack      60d  locked by ci; it may still be running
-//	[.]  pr-101        stack           destroyed; 1 of 2 empty
+//	[ ]  pr-201        stack      60d  locked by ci; it may still be running
+//	1/2  pr-101        stack           destroyed; 1 of 2 empty
 //	[ ]    Labels      bucket     94d  2 versions, written 2d ago
-//	[x]    ReportLogs  log group  94d  empty; kept on purpose        delete it
+//	[x]    ReportLogs  log group  94d  empty; retained               delete it
 //
 // A stack's tick, and A, leave out what may hold data, because a production stack retains its tables on purpose; see
 // plan.OnOrphanScreen. A "preview" is a stack whose unended deploy may be abandoned. Its tick also destroys the stack.
@@ -71,9 +74,15 @@ func (s *orphansScreen) setPreviewTick(st *stack, on bool) {
 	s.tickedDeploys[st.Unended.Run.ID] = on
 	creates := lists.Filter(s.topicsOf(st.ID), func(t *topic) bool { return t.belowStack })
 	if on {
-		creates = lists.Filter(creates, s.takesBulkTick)
+		creates = lists.Filter(creates, func(t *topic) bool { return s.takesBulkTick(t) || s.goesWithStack(t) })
 	}
 	s.setTicks(creates, on)
+}
+
+// goesWithStack reports whether the destroy of its stack would delete a topic, and the user has given no other answer.
+func (s *orphansScreen) goesWithStack(t *topic) bool {
+	hasOtherAnswer := t.byHand && t.chosen != nil && !isTicked(t)
+	return s.tickAnswer(t) != nil && !hasOtherAnswer && t.orphan.Removal.Consent(plan.InDestroy) == plan.Implied
 }
 
 // ticksInPreview returns the user's choice for each of a preview's records that has a box or an answer.
@@ -166,7 +175,8 @@ func (s *orphansScreen) toggleLeftovers(id record.StackID) {
 // countUntickedData includes what must be emptied first, such as a bucket with objects.
 func (s *orphansScreen) countUntickedData(topics []*topic) int {
 	return len(lists.Filter(topics, func(t *topic) bool {
-		return !isTicked(t) && (t.orphan.DeleteConsent() == plan.OwnName || s.mustBeEmptied(t.orphan))
+		consent := t.orphan.DeleteConsent()
+		return !isTicked(t) && (consent == plan.StackName || consent == plan.OwnName || s.mustBeEmptied(t.orphan))
 	}))
 }
 
@@ -192,22 +202,53 @@ func (s *orphansScreen) tickDead() {
 			ticked++
 		}
 	}
+	var previews []*stack
 	for _, st := range s.deploys {
 		switch row := s.deployRow(st, nil, nil); {
 		case !row.Matches(s.list.Filter()): // The filter may show the row only for one of its creates.
 		case st.mayBeRunning():
 			running++
 		case st.Unended.MayAbandon:
-			s.setPreviewTick(st, true)
-			ticked++
+			previews = append(previews, st)
 		default:
 			deployed = append(deployed, st.ID)
 		}
 	}
 	s.arrange()
-	skipped := words.Join(", ", counted("%d with data", withData), counted("%d still deployed", len(lists.Unique(deployed))),
-		counted("%d may be running", running))
-	s.tell(fmt.Sprint("Ticked ", ticked, ".", labelled(" Skipped: ", skipped)))
+	s.tickUnused(previews, func(unused int) {
+		skipped := words.Join(", ", counted("%d with data", withData+len(previews)-unused),
+			counted("%d still deployed", len(lists.Unique(deployed))), counted("%d may be running", running))
+		s.tell(fmt.Sprint("Ticked ", ticked+unused, ".", labelled(" Skipped: ", skipped)))
+	})
+}
+
+// tickUnused ticks the previews in whose tables and buckets nobody has stored anything, and reports their number. A stack
+// with such data may be in use although its first deploy has died, so it needs its own tick.
+func (s *orphansScreen) tickUnused(previews []*stack, report func(unused int)) {
+	previews = lists.Filter(previews, func(st *stack) bool {
+		return !slices.ContainsFunc(s.topicsOf(st.ID), func(t *topic) bool {
+			return t.belowStack && t.orphan.Seen.Holds.MayHaveKeptData() && !cmp.Or(t.orphan.Removal, &plan.Item{}).Disposable
+		})
+	})
+	if len(previews) == 0 {
+		report(0)
+		return
+	}
+	load(&s.view, "counting their data", func(ctx context.Context) ([]*stack, error) {
+		hasData := make([]bool, len(previews))
+		failures := make([]error, len(previews))
+		schedule.Each(ctx, len(previews), plan.DefaultParallel, func(i int) {
+			hasData[i], failures[i] = s.app.Repair.MayHaveKeptData(ctx, previews[i].ID)
+		})
+		unused := lists.Filter(previews, func(st *stack) bool { return !hasData[slices.Index(previews, st)] })
+		return unused, cmp.Or(ctx.Err(), cmp.Or(failures...))
+	}, func(unused []*stack) {
+		for _, st := range unused {
+			s.setPreviewTick(st, true)
+		}
+		s.arrange()
+		report(len(unused))
+	})
 }
 
 // whyNoTick says why the row under the cursor cannot be ticked, or is "".
@@ -236,7 +277,7 @@ func (s *orphansScreen) tickKeys() widget.Keys {
 		return !isTicked(t) && s.takesBulkTick(t) && (t.orphan.Kind == recovery.OrphanLeft || s.home.lookup(t.orphan.Stack).Emptied)
 	})
 	tick := widget.Key{Names: "space", Word: "tick", Help: "tick to delete, or untick", Effect: widget.Chooses, Off: s.waiting(), Do: s.toggle}
-	all := widget.Key{Names: "A", Word: "tick all", Help: "tick what dead stacks left, except data", Effect: widget.Chooses,
+	all := widget.Key{Names: "A", Word: "tick all", Help: "tick killed first deploys and empty orphans", Effect: widget.Chooses,
 		Off: s.waiting(), Do: s.tickDead}
 	why := s.whyNoTick()
 	return widget.Keys{tick.OffIf(why != "", why), all.InFooterIf(hasDeadPreview || hasDeadLeftover)}
@@ -244,11 +285,12 @@ func (s *orphansScreen) tickKeys() widget.Keys {
 
 // boxOf returns the box of a row that stands for some topics.
 func boxOf(topics ...*topic) string {
-	switch len(lists.Filter(topics, isTicked)) {
+	ticked := len(lists.Filter(topics, isTicked))
+	switch ticked {
 	case 0:
 		return emptyBox
 	case len(topics):
 		return tickedBox
 	}
-	return partBox
+	return partBox(ticked, len(topics))
 }

@@ -96,7 +96,7 @@ func TestScreensOfLeftoversThatAreClearedInOnePass(t *testing.T) {
 		u.press("space space space down space").picture("orphans-ticks")
 		u.press("down down down down space D").sees("LOSES DATA 2", "table: about 1 item", "MAY STILL BE RUNNING 3").picture("orphans-review")
 		began := time.Now()
-		u.press("Y").enters("Carts Audit").asked(true).press("esc Y").enters("Carts Audit unlock 3").finish().sees("cleaned up")
+		u.press("Y").enters("2-stacks").asked(true).press("esc Y").enters("2-stacks unlock 3").finish().sees("cleaned up")
 		w.wantDeleted(true, append(empty, carts, audit)...)
 		for _, name := range previews {
 			if st := w.statusOf(name); len(st.Counts) > 0 || st.Lock != nil {
@@ -144,7 +144,7 @@ func TestSeveralLogGroupsWithDataTakeOneWord(t *testing.T) {
 		for _, l := range groups {
 			w.must(w.cloud.Do(l.write("a")))
 		}
-		w.open("").press("o down space space space D Y").enters("3-log-groups").finish()
+		w.open("").press("o down space space space D Y").typesWord().finish()
 		w.wantDeleted(true, groups...)
 	})
 }
@@ -157,18 +157,7 @@ func TestDataThatArrivesAfterTheReviewIsKept(t *testing.T) {
 		u := w.open("").press("o A").on("Orders").press("space D")
 		w.must(w.cloud.Do(carts.write("a")))
 		w.must(w.cloud.Do(orders.write("b")))
-		u.press("Y").enters("Orders").sent().sees("no longer empty", "has changed")
-	})
-}
-
-func TestAPreviewKeepsItsDataForASecondPass(t *testing.T) {
-	inWorld(t, func(w *world) {
-		carts, kept := leftover{"Carts", "log group"}, leftover{"Kept", "log group"}
-		w.killCreating("pr", strings.Replace(carts.yaml(), "Retain", "Delete", 1), kept.yaml())
-		w.must(w.cloud.Do(carts.write("a")))
-		u := w.open("").press("o A D").sees("STAYS ON THE LIST 2", "Carts, Kept").press("Y").sent("DeleteTopic").sees("cleaned up")
-		u.press("esc").wait(time.Second).settle().sees("destroyed; 1 of 2 empty").press("A").on("Carts").press("space D Y").enters("Carts").finish()
-		w.wantDeleted(true, carts, kept)
+		u.press("Y").typesWord().sent().sees("no longer empty", "has changed")
 	})
 }
 
@@ -188,7 +177,7 @@ func TestAPreviewLeavesTheCreatesThatNobodyCanRuleOut(t *testing.T) {
 		w.fault(awssim.NotExecutedUnanswered, "CreateQueue", 1)
 		w.killCreating("pr", api("Api", origin), previewJobs)
 		time.Sleep(time.Hour)
-		u := w.open("").press("o A D").sees("STAYS ON THE LIST 1").press("Y").sent("DeleteTopic").sees("Api uncertain")
+		u := w.open("").press("o A D").sees("STAYS 1").press("Y").sent("DeleteTopic").sees("Api uncertain")
 		u.press("esc").wait(time.Second).settle().sees("1 needs you", "cannot tell").press("2 D Y").finish().press("esc").seesNo("need")
 	})
 }
@@ -281,7 +270,7 @@ func TestACleanUpDeletesOnlyWhatIsEmptyOrListedAsALoss(t *testing.T) {
 			if !isOpen {
 				return
 			}
-			losses, _, _ := strings.Cut(u.screen(), "DELETES WHAT")
+			losses, _, _ := strings.Cut(u.screen(), "DELETES ")
 
 			// A clean-up counts before it changes the store, in its check, in its plan and in its run. Write just before one of them.
 			late := all[random.IntN(len(all))]

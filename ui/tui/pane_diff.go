@@ -28,7 +28,7 @@ import (
 //
 // Service is a "follower": a resource that changes only because of this row.
 
-// paneDiff is the diff of a row in the detail pane. An edited value gets a red line and a green line if the pane has
+// paneDiff is the diff of a row in the detail pane. An edited value gets an old and a new line if the pane has
 // room for that, and one line otherwise. A long diff omits its context, which would push edits out of view.
 func (m *model) paneDiff(e *describe.Entry) widget.Text {
 	lines := e.Diff()
@@ -74,11 +74,11 @@ func oldAboveNew(l describe.Line) []describe.Line {
 	return []describe.Line{was, is}
 }
 
-// sideRole is red for the piece before an arrow, and green for the piece after it.
+// sideRole dims the piece before an arrow. Red would mean danger.
 func sideRole(pieces []describe.Piece, i int) theme.Role {
 	switch {
 	case i+1 < len(pieces) && pieces[i+1].Mark == describe.Arrow:
-		return theme.Deleted
+		return theme.Dim
 	case i > 0 && pieces[i-1].Mark == describe.Arrow:
 		return theme.Created
 	}

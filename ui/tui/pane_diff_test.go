@@ -17,9 +17,9 @@ func TestANewRevisionIsADiffAndItsSteps(t *testing.T) {
 
 		styles := u.m.canvas.Theme
 		short := u.size(160, 12).m.View().Content
-		oneLine := styles.Style(theme.Deleted, "web:1.41.3") + styles.Style(theme.Change, " → ") + styles.Style(theme.Created, "web:1.42.0")
+		oneLine := styles.Style(theme.Dim, "web:1.41.3") + styles.Style(theme.Change, " → ") + styles.Style(theme.Created, "web:1.42.0")
 		if !strings.Contains(short, oneLine) {
-			w.Errorf("a short pane lacks the old value in red and the new value in green:\n%s", short)
+			w.Errorf("a short pane lacks the old value dimmed before the new value:\n%s", short)
 		}
 	})
 }

@@ -16,10 +16,10 @@ import (
 
 // This file has the state of the plan screen. The user ticks the changes to run ("send"), and presses D:
 //
-//	─ Plan: 2 edits ─────────────────────────── 1 needs you, 1 of 2 ticked, 1 waits ─
-//	 LOSES DATA 1                                    you confirm each by its name
-//	>[ ] +- data  Logs  replaces the log group, loses all log events: …
-//	 ORDINARY 1
+//	─ Plan: 2 edits ──────────────────────────────────────── 1 of 2 ticked, 1 waits ─
+//	 LOSES DATA 1
+//	>[ ] +- data  Logs  2 streams; replaces the log group: …
+//	 OTHER CHANGES 1
 //	 [x] ~  api   Logs  retention 7 → 30 days                 waits for data:Logs
 //
 // A planScreen has a stackPlan for each stack, here data and api. planner.go makes the plans, review.go holds the
@@ -44,18 +44,19 @@ type planScreen struct {
 	otherStacks []prepare.OtherStack
 	withdrawn   []*stackPlan // see withdrawIfEdited
 
-	planSet   *prepare.PlanSet // nil while there are no plans to show
-	whole     *describe.Review // the rows of all stacks
-	stacks    []*stackPlan
-	stackOf   map[*describe.Stack]*stackPlan
-	rowOf     map[*describe.Entry]*planRow // made on first use
-	units     units                        // what the count of ticks refers to; see plan_tally.go
-	confirmed renameAnswer
-	renames   []record.Move // those that the user has confirmed, and that reclaim.yaml lacks
-	letGo     letGoAnswers
-	switched  []*describe.Entry // the resources whose drift K has switched, until the new plans are shown
-	revision  int               // grows with each change of the ticks, so that rows know when to refresh
-	tally     *tally            // of that revision; made on first use
+	planSet    *prepare.PlanSet // nil while there are no plans to show
+	whole      *describe.Review // the rows of all stacks
+	stacks     []*stackPlan
+	stackOf    map[*describe.Stack]*stackPlan
+	rowOf      map[*describe.Entry]*planRow // made on first use
+	units      units                        // what the count of ticks refers to; see plan_tally.go
+	confirmed  renameAnswer
+	renames    []record.Move // those that the user has confirmed, and that reclaim.yaml lacks
+	letGo      letGoAnswers
+	switched   []*describe.Entry // the resources whose drift K has switched, until the new plans are shown
+	revision   int               // grows with each change of the ticks, so that rows know when to refresh
+	relistSent func()            // brings the contents in the last confirmation up to date; may be nil
+	tally      *tally            // of that revision; made on first use
 
 	takingBack record.Address // the data that the user has asked for, until its plan is on the screen
 }

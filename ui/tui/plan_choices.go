@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"reclaim/engine/model/action"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
@@ -34,6 +35,9 @@ func (s *stackPlan) itemChoices(it *plan.Item) []choice {
 	if it.ReplacementGrants() != nil {
 		return s.replacementChoices(it)
 	}
+	if it.Action == action.Replace && it.CanRun() && it.NeedsStackName(it.Needs, plan.InUI) {
+		return s.keepChoices(it, nil)
+	}
 	if !describe.AdvisesTakeOver(it) {
 		return nil
 	}
@@ -57,13 +61,14 @@ func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 		s.setTicks([]*plan.Item{it}, on || s.ticked[it])
 	}
 	return []choice{
-		{number: 1, name: "only change", effect: "stops if it must be replaced", chosen: !s.mayReplace[it], do: func() { allow(false) }},
-		{number: 2, name: "may replace", effect: "you confirm by typing its name", risky: true, chosen: s.mayReplace[it], do: func() {
-			price := s.replacementCost(it)
-			if it.NeedsTypedName() {
-				price += " " + cost(it)
+		{key: describe.KeyKeep, name: "only change", effect: "stops if it must be replaced", chosen: !s.mayReplace[it], do: func() { allow(false) }},
+		{key: describe.KeyReplace, name: "may replace", effect: s.replacementCost(it), chosen: s.mayReplace[it], do: func() {
+			needsName := func(g plan.Grant) bool { return it.ConsentFor(g, plan.InUI) >= plan.OwnName }
+			if slices.ContainsFunc(slices.Concat(it.Needs, it.ReplacementGrants()), needsName) {
+				s.askRowName(it, capital(s.replacementCost(it))+". "+cost(it), func() { allow(true) })
+			} else {
+				allow(true)
 			}
-			s.askRowName(it, price, func() { allow(true) })
 		}},
 	}
 }
@@ -76,11 +81,11 @@ func mayLoseData(it *plan.Item) bool {
 func (s *stackPlan) replacementCost(it *plan.Item) string {
 	var data string
 	if mayLoseData(it) {
-		data = " with its data (" + s.app.Types.Data(it.Type) + ")"
+		data = " with its data (" + describe.Contents(s.holds[it], s.app.Types.Data(it.Type), s.now()) + ")"
 	}
 	var unguarded string
 	if slices.Contains(it.ReplacementGrants(), plan.GrantUnguarded) {
 		unguarded = ", without the policies or the cfn-init of its template"
 	}
-	return fmt.Sprintf("If needed, deletes the %s%s and creates a new one%s.", describe.Noun(it.Type), data, unguarded)
+	return fmt.Sprintf("if needed, deletes the %s%s and creates a new one%s", describe.Noun(it.Type), data, unguarded)
 }

@@ -29,7 +29,7 @@ import (
 //	Creates an empty one, then deletes the database … with ALL ROWS.          warnings
 //	- StorageEncrypted  false                                                 paneDiff
 //	+ StorageEncrypted  true   forces replacement
-//	? UNVERIFIED  MasterUserPassword  write-only                              uncomparedText
+//	UNVERIFIED  MasterUserPassword  write-only                                uncomparedText
 //	Its storage encrypted cannot be changed in place, so …                    explanation
 //	 ~  Lend   function, env CATALOG_HOST → ‹new Catalog›                     followerText
 //
@@ -85,6 +85,7 @@ func (s *stackPlan) warnings(it *plan.Item) widget.Text {
 		out.Say(role, s.names.In(describe.WithShortID(it, sentence)))
 		role = theme.Plain
 	}
+	out.Labelled("holds", describe.HoldingInFull(s.holds[it], s.now()))
 	out.Say(theme.Plain, s.likenessOfRename(it))
 	return out
 }
@@ -160,12 +161,12 @@ func uncomparedText(it *plan.Item) (out widget.Text) {
 	add := func(label widget.Span, changes []describe.Change, why func(describe.Change) string) {
 		for _, same := range lists.GroupBy(changes, why) {
 			paths := lists.Map(same, func(c describe.Change) string { return describe.Path(c.Field.Path) })
-			out.Pair(label, len("? UNVERIFIED  "), plain(some(paths)+"  "+strings.TrimSuffix(why(same[0]), ".")))
+			out.Pair(label, len("UNVERIFIED  "), plain(some(paths)+"  "+strings.TrimSuffix(why(same[0]), ".")))
 		}
 	}
-	add(warn("! BLOCKED"), describe.BlockedFields(it.Fields), describe.WhyUnread)
+	add(warn("BLOCKED"), describe.BlockedFields(it.Fields), describe.WhyUnread)
 	unverified := describe.Unverified(it.Fields)
-	add(info("? UNVERIFIED"), slices.DeleteFunc(unverified, describe.Change.IsUneditedCode), func(c describe.Change) string { return c.Why })
+	add(strong("UNVERIFIED"), slices.DeleteFunc(unverified, describe.Change.IsUneditedCode), func(c describe.Change) string { return c.Why })
 	return out
 }
 

@@ -57,7 +57,7 @@ func (s *planScreen) aroundKeptRows(ordinary []widget.Row) []widget.Row {
 		hint = "K undoes it"
 	}
 	kept := lists.Map(s.whole.KeptDrift(), func(k describe.KeptDrift) widget.Row { // They have no ticks, because nothing is sent.
-		return widget.Row{Key: k.Of.Key + " kept", Role: keptRole(&k), Mark: "    =", Place: s.whole.Where(k.Of), Name: k.Of.Name,
+		return widget.Row{Key: k.Of.Key + " kept", Role: keptRole(&k), Mark: "     ", Place: s.whole.Where(k.Of), Name: k.Of.Name,
 			Lead: lead, Text: k.Summary, Wraps: k.OpensAccess(), Data: &k}
 	})
 	onTop := len(kept)

@@ -99,7 +99,7 @@ func TestKUndoesDriftWithoutRunningTheAppAgain(t *testing.T) {
 func TestTheResultOfSeveralStacksOffersNoCommandOfOneStack(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.twoStacks()
-		w.openApp().size(300, 30).press("D").settle().press("Y").finish().sees("shop run deployed").seesNo("same as:")
+		w.openApp().size(300, 30).press("D").settle().press("Y").finish().sees("api, data run deployed").seesNo("same as:")
 	})
 }
 

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"reclaim/engine/plan"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
 )
@@ -20,7 +21,7 @@ func (s *stackPlan) failureChoices(it *plan.Item) []choice {
 		s.setTicks([]*plan.Item{it}, accepts || s.ticked[it])
 	}
 	isDefault := !s.acceptsFailure[it] && !s.mayReplace[it]
-	first := choice{number: 1, name: "as planned", effect: "only a success counts as deployed", chosen: isDefault,
+	first := choice{key: describe.KeyKeep, name: "as planned", effect: "only a success counts as deployed", chosen: isDefault,
 		do: func() { choose(false) }}
 	if it.Marks.CannotRetry {
 		first.effect = "it ends as blocked"
@@ -29,13 +30,8 @@ func (s *stackPlan) failureChoices(it *plan.Item) []choice {
 	if it.ReplacementGrants() != nil {
 		choices = append(choices, s.replacementChoices(it)[1:]...)
 	}
-	accept := choice{number: len(choices) + 1, name: "accept it", effect: "only if you have checked that it works", risky: true,
-		chosen: s.acceptsFailure[it], do: func() { choose(true) }}
-	if it.NeedsTypedName() { // Accepting also ticks the row.
-		accept.do = func() {
-			s.askRowName(it, cost(it), func() { choose(true) })
-		}
-	}
+	accept := choice{key: describe.KeyTakeOver, name: "accept it", effect: "only if you have checked that it works",
+		chosen: s.acceptsFailure[it], do: func() { s.afterName(it, func() { choose(true) }) }} // Accepting also ticks the row.
 	return append(choices, accept)
 }
 

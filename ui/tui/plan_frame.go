@@ -33,7 +33,7 @@ func (s *planScreen) frame() widget.Frame {
 	f.Scope = s.scope()
 	f.Facts = []widget.Span{dim(widget.CutMiddle(s.shortPath(st.plan.Template.Path), longestPath))}
 	if s.ofApp() {
-		f.Facts = []widget.Span{plain(s.stacksShown())}
+		f.Facts = []widget.Span{dim(unlessSame(s.stacksShown(), s.whole.App))}
 	} else if st.outside > 0 {
 		f.Count = text.OutsideCount(st.outside)
 	}
@@ -43,6 +43,7 @@ func (s *planScreen) frame() widget.Frame {
 	f.Banner.Lead.Say(theme.Warn, s.otherCommit)
 	if s.whole.Size.Runnable() > 0 {
 		f.Count = s.counted().String()
+		f.Facts = slices.Insert(f.Facts, 0, ask(needYou(s.counted().needYou)))
 	}
 	return f
 }
@@ -173,7 +174,7 @@ func (s *stackPlan) detail() (d widget.Detail) {
 	case it.OverwritesDeploy():
 		d.Lead = slices.Concat(d.Lead, widget.Text{line(plain("To overwrite it anyway, press space."))})
 	case s.startsTicked(it):
-		d.Lead = append(widget.Text{line(warn("Not ticked: you left it out. Press space to tick it."))}, d.Lead...)
+		d.Lead = append(widget.Text{line(warn("You have unticked this. Press space to tick it."))}, d.Lead...)
 	}
 	d.Choices = choiceText(s.itemChoices(it))
 	if s.isUnsavedRename(it) {

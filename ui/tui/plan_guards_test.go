@@ -30,6 +30,6 @@ func TestARunShowsTheWatchOfItsAlarms(t *testing.T) {
 		u := w.open("shop.yaml").press("D Y").wait(time.Minute).sees("alarm-watch", "watching errors")
 		w.byHand("SetAlarmState", map[string]any{"AlarmName": "errors", "StateValue": "ALARM", "StateReason": "too many"}, nil)
 		u.finish().sees("The alarm errors fires").fitsEverySize()
-		w.open("").press("enter").sees("CAUSE", "The alarm errors fires", "P try again…")
+		w.open("").press("enter").sees("CAUSE", "The alarm errors fires", "P continue…")
 	})
 }

@@ -9,7 +9,7 @@ func TestDeployingARevertWithoutChangesEndsTheHold(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("Audit", 7))
 		w.deploy("shop.yaml", logs("Audit", 14))
-		w.open("").press("Z").settle().on("Audit").press("space").enters("Audit").press("D Y").finish()
+		w.open("").press("Z").settle().on("Audit").press("space D Y").typesWord().finish()
 
 		w.write("shop.yaml", logs("Audit", 7))
 		w.open("shop.yaml").sees("Nothing to change: D ends the hold").press("D").sees("End the hold of shop?").press("Y").finish()
@@ -23,7 +23,7 @@ func TestOneTickApprovesAllThatARollbackHolds(t *testing.T) {
 		w.deploy("shop.yaml", logs("Audit", 7), logs("Trail", 7), logs("Other", 7))
 		w.deploy("shop.yaml", logs("Audit", 14), logs("Trail", 14), logs("Other", 7))
 		u := w.open("").press("Z").settle()
-		u.on("Audit").press("space").enters("Audit").on("Trail").press("space").enters("Trail").press("D Y").finish()
+		u.on("Audit").press("space").on("Trail").press("space D Y").typesWord().finish()
 
 		w.write("shop.yaml", logs("Audit", 14), logs("Trail", 14), logs("Other", 30))
 		u = w.open("shop.yaml").sees("HELD AFTER A ROLLBACK", "1 of 3 ticked").on("Audit").sees("rolled it back").picture("plan-held")
@@ -41,12 +41,12 @@ func TestAHeldCreateIsNotUncertain(t *testing.T) {
 		w.deploy("shop.yaml", logs("Audit", 7), logs("Other", 7))
 		w.write("shop.yaml", logs("Audit", 14), hook, logs("Other", 7))
 		w.open("shop.yaml").press("D Y").finish() // The rollback follows before a read can prove a delete.
-		w.open("").press("Z").settle().on("Audit").press("space").enters("Audit").sees("2 of 2 ticked").press("D Y").finish()
+		w.open("").press("Z").settle().on("Audit").press("space").sees("2 of 2 ticked").press("D Y").typesWord().finish()
 		time.Sleep(time.Hour)
 
 		const waiting = `News: {Type: AWS::SNS::Topic, DependsOn: Hook}`
 		w.write("shop.yaml", logs("Audit", 14), hook, waiting, logs("Other", 30))
-		w.open("shop.yaml").press("D Y").finish().on("Hook").sees("left out").seesNo("uncertain", "may have been")
+		w.open("shop.yaml").press("D Y").finish().on("Hook").sees("not ticked").seesNo("uncertain", "may have been")
 	})
 }
 
@@ -57,7 +57,7 @@ func TestAnEditThatWaitsForAHoldDoesNotAskForItsTick(t *testing.T) {
 		}
 		w.deploy("shop.yaml", logs("Audit", 7), reader("one"))
 		w.deploy("shop.yaml", logs("Audit", 14), reader("one"))
-		w.open("").press("Z").settle().on("Audit").press("space").enters("Audit").press("D Y").finish()
+		w.open("").press("Z").settle().on("Audit").press("space D Y").typesWord().finish()
 
 		w.write("shop.yaml", logs("Audit", 14), reader("two"))
 		w.open("shop.yaml").press("D").sees("Hook waits for Audit, which is held").seesNo("Tick that too")

@@ -14,11 +14,11 @@ import (
 
 // This file has the three answers for a row that removes data, such as the delete of the queue Jobs:
 //
-//	1 keep for now ✓  it stays in the stack, and every plan asks again
-//	2 let it go       it stays in AWS, unmanaged, with JobsPolicy
-//	3 delete it       deletes it with ALL MESSAGES
+//	2 let it go   it stays in AWS, unmanaged, with JobsPolicy
+//	3 delete it   deletes it with ALL MESSAGES
+//	0 later ✓     it stays in the stack, and the next plan asks again
 //
-// Answers 1 and 3 untick and tick the row. Answer 2 needs other plans, which retain the queue and its policy, so
+// Answers 0 and 3 untick and tick the row. Answer 2 needs other plans, which retain the queue and its policy, so
 // answerLetGo rewrites a copy of the plans. The originals are kept, so that the user can take the answer back.
 
 // letGoAnswers are the resources that the user has let go on a plan screen.
@@ -28,14 +28,18 @@ type letGoAnswers struct {
 	rewritten *prepare.PlanSet // with them; the answers lapse once the screen shows other plans
 }
 
-// dataChoices returns the answers for an item, or nil unless it can be let go. They have the numbers of the orphans
-// screen.
+// dataChoices returns the answers for an item, or nil unless it can be let go.
 func (s *stackPlan) dataChoices(it *plan.Item) []choice {
-	isLetGo := slices.Contains(it.Needs, plan.GrantLetGo)
 	stay := s.whatStaysWith(it)
-	if !isLetGo && stay == nil {
+	if stay == nil && !slices.Contains(it.Needs, plan.GrantLetGo) {
 		return nil
 	}
+	return s.keepChoices(it, stay)
+}
+
+// keepChoices returns the answers of describe.KeepAnswers.
+func (s *stackPlan) keepChoices(it *plan.Item, stay []string) []choice {
+	isLetGo := slices.Contains(it.Needs, plan.GrantLetGo)
 	return lists.Map(describe.KeepAnswers(s.outline.Entry(it), s.app.Types.Data(it.Type), stay), func(a describe.RowAnswer) choice {
 		keeps := a.Kind == describe.AnswerLeaveOut
 		setTick := func() { s.setTicks([]*plan.Item{it}, !keeps) }
@@ -47,8 +51,8 @@ func (s *stackPlan) dataChoices(it *plan.Item) []choice {
 		case a.Kind == describe.AnswerLetGo && !isLetGo:
 			c.chosen = false
 			c.do = func() { s.answerLetGo(it, true) }
-		case a.Kind == describe.AnswerAsPlanned && s.needsOwnTick(it):
-			c.do = func() { s.askRowName(it, cost(it), setTick) }
+		case a.Kind == describe.AnswerAsPlanned:
+			c.do = func() { s.afterName(it, setTick) }
 		}
 		return c
 	})

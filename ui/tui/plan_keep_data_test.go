@@ -19,7 +19,7 @@ func TestOneKeyLetsGoOfRemovedDataWithItsPolicy(t *testing.T) {
 		u := w.open("shop.yaml").on("JobsPolicy").press("space").on("JobsPolicy").sees("It stays with Jobs")
 		u.on("PayRole").press("space").on("Jobs").picture("plan-keep-data")
 
-		u.press("2").sees("let it go ✓").press("1").sees("LOSES DATA 1", "keep for now ✓")
+		u.press("2").sees("let it go ✓").press("0").sees("LOSES DATA 1", "later ✓")
 		u.press("2").picture("plan-let-go").press("D").sees("stays with Jobs").press("Y").sent("DeleteRole")
 		u.sees("Nothing that Reclaim manages reads Jobs")
 		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
@@ -32,7 +32,7 @@ func TestADestroyLetsGoOfData(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.appWithData()
 		u := w.open("").press("X").on("Stock").press("2 D").sees("LOSES DATA 2").seesNo("all items")
-		u.press("Y").enters("shop").sent("DeleteLogGroup", "DeleteLogGroup", "DeleteRole").sees("2 retained")
+		u.press("Y").enters("2-stacks").sent("DeleteLogGroup", "DeleteLogGroup", "DeleteRole").sees("2 retained")
 	})
 }
 
@@ -73,7 +73,7 @@ func TestOneKeyTakesDataBackWithItsGroup(t *testing.T) {
 		w.revertRemovalOfFiles()
 		w.open("").press("o").sees("Files", "2 kept with data").seesNo("FilesPolicy", "needs you").picture("orphans-kept-with-data")
 
-		u := w.open("shop.yaml").on("Files").sees("1 reclaim it", "2 start empty").seesNo("start empty ✓").picture("plan-starts-empty")
+		u := w.open("shop.yaml").on("Files").sees("1 reclaim it", "5 start empty").seesNo("start empty ✓").picture("plan-starts-empty")
 		u.press("1").sees("RECLAIMS 1", "reclaims").seesNo("LOSES DATA").picture("plan-takes-back")
 		u.press("D Y").sent()
 		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
@@ -86,8 +86,8 @@ func TestANewKeyWaitsUntilTheUserStartsEmpty(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.revertRemovalOfFiles()
 		u := w.open("shop.yaml").on("Key").sees("belongs with the data in Files")
-		u.on("Files").press("2").sees("To confirm, type Files").enters("Files").sees("start empty ✓")
-		u.press("D Y").sent("CreateResource", "CreateBucket", "PutBucketEncryption", "PutBucketPolicy")
+		u.on("Files").press("5").sees("start empty ✓")
+		u.press("D Y").typesWord().sent("CreateResource", "CreateBucket", "PutBucketEncryption", "PutBucketPolicy")
 	})
 }
 

@@ -43,7 +43,7 @@ func (s *stackPlan) rowKeys() widget.Keys {
 	if s.list.HasFolds() {
 		foldWord = "fold"
 	}
-	return slices.Concat(choiceKeys(s.rowChoices(), wait), widget.Keys{
+	return slices.Concat(s.choiceKeys(s.rowChoices(), wait), widget.Keys{
 		widget.Key{Names: "space", Word: "tick", Help: "tick or untick, move down", Effect: widget.Chooses, Off: noTick, Do: s.toggle}.
 			InFooterIf(row == nil || !asksAboutRename(row.Entry)),
 		{Names: "enter", Word: "open", Help: "open the row", Do: s.enter},
@@ -54,7 +54,7 @@ func (s *stackPlan) rowKeys() widget.Keys {
 		s.accessKey(),
 		s.sourceDiffKey(s.home.lookup(s.stack)).OffIf(!s.plan.DeploysFiles(), "This plan is not of your files."),
 		s.quietRefreshKey(),
-		{Names: "R", Word: "recover", Help: "recover a dead deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
+		{Names: "R", Word: "recover", Help: "recover a killed deploy", Effect: widget.Acts, Off: s.home.lookup(s.stack).whyNoRecovery(),
 			Do: func() { s.openRecovery(s.stack, it.ID) }},
 		widget.Key{Names: "B", Word: "tick deletes", Help: "tick all of its kind", Effect: widget.Chooses, Off: wait, Do: s.tickAll}.
 			InFooterIf(!s.plan.HasTemplate() && !s.destroysStack()),

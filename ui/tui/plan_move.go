@@ -11,11 +11,10 @@ import (
 )
 
 // If the user renames the log group Pay to Billing in the template, the plan deletes Pay and creates Billing. This file
-// has the answers that such a row offers. Answer 1 confirms the rename, and plans again with --move. Answer 2 ticks
-// both the delete and the create, once the user has typed the name Pay. plan_rename.go does the same for a whole
-// construct.
+// has the answers that such a row offers. Answer 1 confirms the rename, and plans again with --move. Answer 3 ticks
+// both the delete and the create. plan_rename.go does the same for a whole construct.
 
-// moveChoices are the answers for a removal or a new resource that looks moved. Where several fit, each has its own number.
+// moveChoices are the answers for a removal or a new resource that looks moved.
 func (s *stackPlan) moveChoices(it *plan.Item) []choice {
 	e := s.outline.Entry(it)
 	both := describe.MoveEnds(e)
@@ -28,8 +27,10 @@ func (s *stackPlan) moveChoices(it *plan.Item) []choice {
 		}
 		return choiceOf(a, func() { s.tickReplacing(a.Subject.Item(), both) })
 	})
-	return append(choices, choice{number: 0, name: "later", effect: "leaves out all related changes", do: func() { s.setTicks(both, false) }})
+	return append(choices, choiceOf(describe.LaterAnswer(e, unticksRelated), func() { s.setTicks(both, false) }))
 }
+
+const unticksRelated = "unticks all related changes"
 
 // goToNewMove puts the cursor on a resource whose rename the user has just confirmed, since its former row is gone.
 func (s *stackPlan) goToNewMove(old *plan.Plan) {
@@ -44,19 +45,13 @@ func (s *stackPlan) goToNewMove(old *plan.Plan) {
 	}
 }
 
-// tickReplacing ticks a delete, the create that takes its place, and the changes that they cause. If the delete loses
-// data, the user must first type its name.
+// tickReplacing ticks a delete, the create that takes its place, and the changes that they cause.
 func (s *stackPlan) tickReplacing(old *plan.Item, both []*plan.Item) {
-	tick := func() {
+	s.afterName(old, func() {
 		for _, it := range both {
 			s.tickEntries(s.outline.Entry(it).All(), true)
 		}
-	}
-	if !old.NeedsTypedName() {
-		tick()
-		return
-	}
-	s.askRowName(old, cost(old), tick)
+	})
 }
 
 // likenessOfRename compares the two resources of a suspected rename within the stack, or is "".

@@ -31,12 +31,12 @@ func TestTheCursorFollowsAKeptResource(t *testing.T) {
 	})
 }
 
-func TestSeveralFitsEachHaveANumber(t *testing.T) {
+func TestAKeyWithSeveralFitsAsksWhich(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", unnamedLogs("Pay"), unnamedLogs("Ship"))
 		w.write("shop.yaml", unnamedLogs("Billing"), unnamedLogs("Delivery"))
 		u := w.open("shop.yaml").size(120, 35).on("Pay").sees("Pay becomes Billing", "Pay becomes Delivery")
-		u.press("1").settle().on("Ship").sees("it is a rename").press("1").settle().sees("was Pay", "was Ship")
+		u.press("1").sees("Which one?").press("enter").settle().on("Ship").sees("it is a rename").press("1").settle().sees("was Pay", "was Ship")
 		u.press("D Y").finish().sent("TagResource", "TagResource")
 	})
 }
@@ -46,8 +46,8 @@ func TestANewResourceInsteadOfARenameAsksForTheOldName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", unnamedLogs("Pay"))
 		w.write("shop.yaml", unnamedLogs("Billing"))
-		u := w.open("shop.yaml").on("Pay").sees("a new log group").press("2").sees("To confirm, type Pay")
-		u.enters(w.cloud.State().LogGroups[0].Name).press("D Y").finish().sent("CreateLogGroup", "DeleteLogGroup")
+		u := w.open("shop.yaml").on("Pay").sees("a new log group").press("3")
+		u.press("D Y").typesWord().finish().sent("CreateLogGroup", "DeleteLogGroup")
 	})
 }
 
@@ -73,8 +73,8 @@ func TestTheRowThatWarnsOfAnEmptyTableKeepsItWithOneKey(t *testing.T) {
 	})
 	t.Run("a new one", func(t *testing.T) {
 		inWorld(t, func(w *world) {
-			u := renamed(w).press("2").sees("To confirm, type Carts")
-			u.enters(w.cloud.State().Tables[0].Name).press("D Y").finish().sent("CreateTable", "PutParameter")
+			u := renamed(w).press("5")
+			u.press("D Y").typesWord().finish().sent("CreateTable", "PutParameter")
 		})
 	})
 }
@@ -89,7 +89,7 @@ func TestASuccessorIsNotSentWhileItsUserWaitsForAnotherAnswer(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", queues("Mail", "Jobs")...)
 		w.write("shop.yaml", queues("Post", "Tasks")...)
-		w.open("shop.yaml").size(120, 35).on("Mail").press("2").enters("Mail").sees("2 of 3 ticked, 2 wait")
+		w.open("shop.yaml").size(120, 35).on("Mail").press("5").sees("2 of 3 ticked, 2 wait")
 	})
 }
 
@@ -98,8 +98,8 @@ func TestADeclinedRenameIsNoLongerAQuestion(t *testing.T) {
 		unnamed := ": {Type: AWS::SQS::Queue}"
 		w.deploy("shop.yaml", "Jobs"+unnamed, logs("Pay", 7))
 		w.write("shop.yaml", "Tasks"+unnamed, logs("Pay", 7))
-		u := w.open("shop.yaml").size(120, 40).sees("renamed to Tasks?").press("2").enters("Jobs")
-		u.press("D").sees("not renamed to Tasks").press("Y").finish()
+		u := w.open("shop.yaml").size(120, 40).sees("renamed to Tasks?").press("3")
+		u.press("D").sees("not renamed to Tasks").press("Y").typesWord().finish()
 		u.sees("not renamed to Tasks").seesNo("Tasks?", "Jobs?").sent("CreateQueue", "DeleteQueue")
 	})
 }

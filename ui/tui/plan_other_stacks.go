@@ -30,8 +30,8 @@ func (s *planScreen) otherStackRows() []widget.Row {
 		return nil
 	}
 	text := "not in this plan: " + s.editedElsewhere()
-	detail := s.editedElsewhere() + " that this plan leaves out. Select a stack or the app in the list, and press P."
-	return []widget.Row{{Key: "other stacks", Role: theme.Dim, Mark: "    i", Text: text, OneLine: true, Data: detail}}
+	detail := s.editedElsewhere() + " that this plan does not cover. Select a stack or the app in the list, and press P."
+	return []widget.Row{{Key: "other stacks", Role: theme.Dim, Mark: "     ", Text: text, OneLine: true, Data: detail}}
 }
 
 // changesNothing reports whether the plans have neither a resource to change nor anything to save.

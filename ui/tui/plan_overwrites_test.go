@@ -68,7 +68,7 @@ func TestEachCountSaysThatAnEditIsSentInPart(t *testing.T) {
 		w.write("shop.yaml", append(published("Web", "old"), published("Worker", "new")...)...)
 		u := w.open("shop.yaml").size(120, 40).sees("1 of 2 ticked, 1 in part")
 		u.press("D").sees("0 of 2 edits, 1 in part")
-		u.press("Y").finish().sees("deployed: 0 of 2 edits, 1 in part, 1 left out")
+		u.press("Y").finish().sees("deployed: 0 of 2 edits, 1 in part, 1 not ticked")
 	})
 }
 

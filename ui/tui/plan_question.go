@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -19,8 +20,8 @@ import (
 //
 //	─ Deploy shop? ──────────────────────────────────────── 2 edits ─    questionTitle
 //	 LOSES DATA 1                                                        listSent
-//	  +- data  Logs   replaces the log group, loses all log events: …
-//	 ORDINARY 1
+//	  +- data  Logs   2 streams; replaces the log group: …
+//	 OTHER CHANGES 1
 //	  ~  api   Logs   retention 7 → 30 days
 //	 order       data, api; it stops after a stack that fails            circumstances
 //	 parameters  api:Days=30
@@ -38,19 +39,25 @@ func (s *planScreen) askAbout(sending []*stackPlan) *question {
 	}
 	q.where = someScopes(lists.Map(sending, (*stackPlan).destination))
 	q.dangers.Say(theme.Warn, s.otherCommit)
-	var toType []string
+	var toType []record.StackID
 	for _, st := range sending {
 		owner := st.plan.Template.Displaces // the other template that the stack was deployed from, or ""
 		if owner != "" {
 			q.dangers.Say(theme.Warn, words.SourceQuestion.With(st.stack.Name, owner).String())
 		}
 		onlySavesOutputs := s.ofApp() && len(st.plan.Items) == 0
-		if (st.emptiesStack() || owner != "") && !onlySavesOutputs {
-			toType = append(toType, st.stack.Name)
+		if (st.emptiesStack() || st.needsWord() || owner != "") && !onlySavesOutputs {
+			toType = append(toType, st.stack)
 		}
 	}
-	q.typed = s.nameToConfirmStacks(toType)
+	q.typed = s.wordFor(toType)
+	cautions := len(q.dangers)
 	s.listSent(q, sending)
+	s.relistSent = func() { // A count changes the text of a line, but adds none.
+		counted := &question{}
+		s.listSent(counted, sending)
+		copy(q.dangers[cautions:], counted.dangers)
+	}
 	if s.ofApp() {
 		s.confirm(q)
 		q.command = "" // no one command has the ticks of several stacks
@@ -196,7 +203,7 @@ func (s *planScreen) addSent(byClass *[describe.Unchanged]sentPart, e *describe.
 }
 
 func (s *planScreen) sentLine(e *describe.Entry, class describe.Class) listedEntry {
-	return listedEntry{roleOf(class), e.Sign, s.whole.Where(e), e.Label, words.Join("; ", e.SaysOnceApproved(), s.whoDeployed(e))}
+	return listedEntry{roleOf(class), e.Sign, s.whole.Where(e), e.Label, words.Join("; ", s.withContents(e, e.SaysOnceApproved()), s.whoDeployed(e))}
 }
 
 // addReplacement adds the replacement that the user has allowed an update to turn into. Such a resource is never within another row.
@@ -263,7 +270,7 @@ func (s *planScreen) circumstances(sending []*stackPlan) widget.Text {
 	for _, reminder := range s.whole.Reminders {
 		out.Say(theme.Warn, reminder.String())
 	}
-	out.Labelled("not read", s.whole.Unread.What())
+	out.Labelled("blocked", s.whole.Unread.What())
 	out.Labelled("also", s.whole.Rest(s.whole.NotesOf(describe.Repeats)))
 	return out
 }
@@ -312,13 +319,13 @@ func (s *planScreen) leftOut() (out widget.Text) {
 	for _, same := range lists.GroupBy(s.omissions(), func(o omission) string { return o.waitsFor }) {
 		rows := some(lists.Map(same, func(o omission) string { return o.name }))
 		if same[0].waitsFor == "" {
-			out.Labelled(fmt.Sprint("LEFT OUT ", len(same)), rows+": listed again next time")
+			out.Labelled(fmt.Sprint("NOT TICKED ", len(same)), rows+": listed again next time")
 			continue
 		}
-		together.Pair(plain(" with "+same[0].waitsFor), 12, plain(rows))
+		together.Pair(plain(" for "+same[0].waitsFor), 12, plain(rows))
 		waiting += len(same)
 	}
-	titled(&out, theme.Warn, "LEFT OUT TOGETHER", waiting, together)
+	titled(&out, theme.Warn, "WAITS", waiting, together)
 	for _, row := range s.openRenames() {
 		out.Say(theme.Warn, "Was "+row.Label+" renamed? Go back to answer.")
 	}

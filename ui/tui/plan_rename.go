@@ -12,8 +12,8 @@ import (
 
 // If the user renames the CDK function Report to Daily, its role, policy and log group get new logical IDs too. The
 // plan shows all those deletes and creates as one row, which asks "renamed to Daily?". Answer 1 confirms the rename
-// (rename_answer.go). Answer 2 ticks all parts, after the user has typed the name of each that loses data, here
-// Report/LogGroup. This file has those answers, and the pane of any row that joins several resources into one edit.
+// (rename_answer.go). Answer 3 ticks all parts. This file has those answers, and the pane of any row that joins several
+// resources into one edit.
 
 // rowChoices are the numbered answers for the row under the cursor.
 func (s *stackPlan) rowChoices() []choice {
@@ -33,7 +33,7 @@ func (s *stackPlan) renameChoices(row *describe.Entry) (choices []choice) {
 		}
 		choices = append(choices, choiceOf(a, do))
 	}
-	return append(choices, choice{number: 0, name: "later", effect: "leaves out all related changes", do: func() { s.tickEntries(row.All(), false) }})
+	return append(choices, choiceOf(describe.LaterAnswer(row, unticksRelated), func() { s.tickEntries(row.All(), false) }))
 }
 
 // tickEntries ticks or unticks resources, in whichever stacks they are.
@@ -44,14 +44,12 @@ func (s *planScreen) tickEntries(entries []*describe.Entry, on bool) {
 	}
 }
 
-// confirmParts asks for the name of each part of a row that needs one, such as a loss of data, and then ticks.
+// confirmParts asks for the name of each part of a row that needs one, such as a take-over, and then ticks.
 func (s *planScreen) confirmParts(row *describe.Entry, tick func()) {
 	// Chain the prompts from the last to the first, so that each opens the next.
 	for _, part := range slices.Backward(row.Resources()) {
 		st, it, next := s.stackOf[part.Stack], part.Item(), tick
-		if it.NeedsTypedName() {
-			tick = func() { st.askRowName(it, cost(it), next) }
-		}
+		tick = func() { st.afterName(it, next) }
 	}
 	tick()
 }

@@ -105,8 +105,8 @@ func TestRenamingAConstructWithTwoFunctionsIsOneQuestion(t *testing.T) {
 func TestDecliningARenameAsksForTheNameOfEachLoss(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkFunction("Report", "pass", "Name"), cdkFunction("Daily", "pass", "Name"))
-		u.sees("LogGroup: loses all log events").press("2").sees("To confirm, type Report/LogGroup")
-		u.enters("Report/LogGroup").sees("1 of 1 ticked").press("D").sees("not renamed to Daily", "loses all log events").press("Y").finish()
+		u.sees("LogGroup: loses all log events").press("3")
+		u.sees("1 of 1 ticked").press("D").sees("not renamed to Daily", "loses all log events").press("Y").typesWord().finish()
 		w.open(".").sees("Nothing to change")
 	})
 }

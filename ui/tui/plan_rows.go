@@ -18,10 +18,10 @@ import (
 // This file makes the rows of the plan screen. Each heading is a describe.Class, and each row a describe.Entry:
 //
 //	 LOSES DATA 2
-//	>[ ] +- Catalog          replaces the database, loses all rows: …                             ▸ +3
+//	>[ ] +- Catalog          may hold rows; replaces the database: …                   ▸ 2 more
 //	 OPENS ACCESS 2                                                                      a shows more
 //	 [x] ~  CatalogFirewall  + in tcp 5432 from EVERYONE (0.0.0.0/0)                waits for Catalog
-//	     =  60 resources do not change; 1 note
+//	        60 resources do not change; 1 note
 //
 // Catalog is a "fold" that opens to three resources: the database, and two "followers" that change only because of it.
 // Start at rows. The tick box and the remark at the right edge ("aside") change with the ticks; see refreshPlanRow.
@@ -66,9 +66,9 @@ var classStyles = [describe.Unchanged + 1]struct {
 	describe.WouldFail:       {theme.Bad, ""},
 	describe.NotChecked:      {theme.Warn, ""},
 	describe.DriftStays:      {theme.Warn, ""},
-	describe.LosesData:       {theme.Bad, "you confirm each by its name"},
-	describe.OpensAccess:     {theme.Warn, "a shows more"},
-	describe.DropsProtection: {theme.Warn, "a shows more"},
+	describe.LosesData:       {theme.Bad, ""},
+	describe.OpensAccess:     {theme.Bad, "a shows more"},
+	describe.DropsProtection: {theme.Bad, "a shows more"},
 	describe.Deletes:         {theme.Bad, ""},
 	describe.Unguarded:       {theme.Warn, "you confirm each by its name"},
 	describe.Blocked:         {theme.Warn, "these cannot be sent"},
@@ -90,8 +90,7 @@ func (s *planScreen) rows() []widget.Row {
 	warnings := lists.Map(lists.Filter(news, func(n describe.Note) bool { return n.Warns }), s.noteRow)
 	notes := lists.Map(lists.Filter(news, func(n describe.Note) bool { return !n.Warns }), s.noteRow)
 	notable, ordinary := s.resourceRows()
-	rows := slices.Concat(warnings, s.refusalRows(), s.guardRows(), notable, s.aroundKeptRows(ordinary), s.unreadRows(),
-		notes, s.otherStackRows(), s.restRows(), s.caveatRows())
+	rows := slices.Concat(warnings, s.refusalRows(), s.guardRows(), notable, s.aroundKeptRows(ordinary), notes, s.otherStackRows(), s.restRows(), s.caveatRows())
 	return s.withoutLoneHeading(rows)
 }
 
@@ -117,7 +116,7 @@ func (s *planScreen) noteRow(note describe.Note) widget.Row {
 	if note.Warns {
 		return widget.Row{Key: text, Role: theme.Warn, Mark: "    !", Wraps: true, Tall: true, Text: text, Data: text}
 	}
-	return widget.Row{Key: text, Mark: "    i", Name: "note", Wraps: true, Text: text, Data: text}
+	return widget.Row{Key: text, Mark: "     ", Name: "note", Wraps: true, Text: text, Data: text}
 }
 
 const refusalsTitle = "NOTHING CAN BE SENT"
@@ -188,29 +187,11 @@ func (s *planScreen) resourceRows() (notable, ordinary []widget.Row) {
 	return notable, ordinary
 }
 
-// needsNoName reports whether a row can be ticked without typing a name, as one can that only leaves data behind.
-func needsNoName(row widget.Row) bool {
-	r, isResource := row.Data.(*planRow)
-	return isResource && r.Class == describe.LosesData && r.Item().CanRun() && !r.Item().NeedsTypedName()
-}
-
-func isRenameQuestion(row widget.Row) bool {
-	r, isResource := row.Data.(*planRow)
-	return isResource && asksAboutRename(r.Entry)
-}
-
 func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []widget.Row {
 	hint := classStyles[c].hint
-	if c == describe.LosesData && slices.ContainsFunc(rows, needsNoName) {
-		hint = ""
-	}
 	switch {
 	case s.whole.IsForecast(): // The hints are about ticks.
 		hint = ""
-	case slices.ContainsFunc(rows, isRenameQuestion): // The user should answer the question, not confirm the delete.
-		hint = ""
-	case c == describe.LosesData && s.isDestroy():
-		hint = "you confirm all at once"
 	case c == describe.Blocked && s.whole.Size.Runnable() == 0:
 		hint = "nothing can be deployed yet"
 	}
@@ -226,8 +207,9 @@ func (s *planScreen) appendTree(rows []widget.Row, e *describe.Entry, depth int)
 	if depth > 0 {
 		row.Lead = ""
 	}
-	if len(e.Entries)+len(e.Followers) > 0 {
-		row.Within = len(e.Items) + len(e.Followers)
+	row.Within = more(len(e.Followers))
+	if len(e.Entries) > 0 {
+		row.Within = more(len(e.Items) + len(e.Followers))
 	}
 	rows = append(rows, row)
 	for _, part := range e.Entries {
@@ -247,11 +229,11 @@ func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
 		s.rowOf[e] = data
 	}
 	row := widget.Row{Key: e.Key, Role: roleOf(e.Class), Mark: "    " + data.sign(), Place: s.whole.Where(e), Name: e.Name,
-		Text: e.SaysWithNoun(), Fit: e.Fit, Wraps: e.Class < describe.UndoesDrift, Data: data}
+		Text: s.withContents(e, e.SaysWithNoun()), Fit: e.Fit, Wraps: e.Class < describe.UndoesDrift, Data: data}
 	row.Change = changeRole(e.Sign, row.Role)
 	speaksForItself := e.Class == describe.Ordinary || e.Class == describe.Deletes || e.Class == describe.Unchanged
 	if !speaksForItself {
-		row.Lead = e.Class.Title()
+		row.Lead = classTitle(e.Class)
 	}
 	if e.Kind == describe.OneResource {
 		row.Values = data.searchText
@@ -264,30 +246,29 @@ func (s *planScreen) flatRow(e *describe.Entry) widget.Row {
 	return row
 }
 
-// unreadRows has one row for all that could not be read, if there is any of that.
-func (s *planScreen) unreadRows() []widget.Row {
-	unread := s.whole.Unread
-	if !unread.Any() {
-		return nil
-	}
-	return []widget.Row{{Key: "unread", Mark: "    !", Name: "not compared", Wraps: true, Text: unread.What(), Data: unread.Sentence(), Role: theme.Warn}}
-}
-
 // restRows has one row for the quiet notes and for what does not change, if there is any of that.
 func (s *planScreen) restRows() []widget.Row {
 	var idle string
 	if n := s.whole.Size.Unchanged; n > 0 {
 		idle = words.Plural(n, "resource does not change", "resources do not change")
 	}
-	idle = words.Join(", ", idle, counted("%d not compared", s.whole.Size.NotCompared))
 	if s.listing.unchanged { // They have their own rows then.
 		idle = ""
 	}
-	text := words.Join("; ", idle, describe.CountNotes(s.quietNotes()))
+	var unread string
+	if s.whole.Size.NotCompared > 0 { // A resource that changes says so in its own row.
+		unread = "blocked: " + s.whole.Unread.What()
+	}
+	text := words.Join("; ", idle, unread, describe.CountNotes(s.quietNotes()))
 	if text == "" {
 		return nil
 	}
-	row := widget.Row{Key: "rest", Role: theme.Dim, Mark: "    =", Text: text, OneLine: true, Data: &restRow{}}
+	row := widget.Row{Key: "rest", Role: theme.Dim, Mark: "     ", Text: text, OneLine: true, Data: &restRow{}}
+	if unread != "" {
+		row.Role = theme.Plain
+		row.OneLine = false
+		row.Wraps = true
+	}
 	if slices.ContainsFunc(s.quietNotes(), describe.Note.IsAppWarning) {
 		row.Aside = widget.Aside{Role: theme.Dim, Full: "press G to read", Short: "press G"}
 	}
@@ -300,6 +281,7 @@ func (s *planScreen) quietNotes() []describe.Note {
 
 func (s *planScreen) restDetail() widget.Detail {
 	d := widget.Detail{Title: "The rest"}
+	d.Lead.Labelled("blocked", s.whole.Unread.What())
 	notes := s.quietNotes()
 	for _, warning := range lists.Filter(notes, describe.Note.IsAppWarning) {
 		d.Lead.Say(theme.Plain, s.noteText(warning))
@@ -317,7 +299,7 @@ func (s *planScreen) restDetail() widget.Detail {
 	return d
 }
 
-func (p *planRow) sign() string { return (p.Sign + "  ")[:2] }
+func (p *planRow) sign() string { return (shownSign(p.Sign) + "  ")[:2] }
 
 func (p *planRow) searchText() string {
 	if p.values == "" {
@@ -339,16 +321,22 @@ func refreshPlanRow(row *widget.Row) {
 	}
 	row.Mark = words.Join(" ", p.box, p.sign())
 	row.Aside = p.aside
+	row.State = theme.Plain
+	if p.aside.Role == theme.Ask {
+		row.State = theme.Ask
+	}
 	row.Urgent = p.box != tickedBox && !p.Class.IsIdle() && (p.Kind == describe.OneResource || p.box == emptyBox)
 }
 
 const (
 	tickedBox = "[x]"
-	partBox   = "[.]"
 	emptyBox  = "[ ]"
 )
 
-// box is the tick box of a row: ticked, ticked in part, empty, out of date, or none if nothing in the row can run.
+// partBox takes the place of the box of a row that is ticked in part.
+func partBox(ticked, all int) string { return fmt.Sprint(ticked, "/", all) }
+
+// box is the tick box of a row: ticked, a count such as 2/5, empty, or none if nothing in the row can run.
 // A closed row hides its followers, so it is not empty while one of them would be sent, and not ticked while one is left out.
 func (s *planScreen) box(e *describe.Entry) string {
 	isLeftOut := func(part *describe.Entry) bool { return part.Item().CanRun() && !s.isTicked(part) }
@@ -356,7 +344,7 @@ func (s *planScreen) box(e *describe.Entry) string {
 	case s.whole.IsForecast():
 		return ""
 	case s.stackOf[e.Stack].isStale(it):
-		return "[?]"
+		return " ! "
 	case e.Class == describe.Blocked && e.Sign != "!":
 		return " ! "
 	case !it.CanRun():
@@ -366,7 +354,7 @@ func (s *planScreen) box(e *describe.Entry) string {
 	case s.isOpenRename(e) && !slices.ContainsFunc(e.All(), s.isSent):
 		return emptyBox
 	case slices.ContainsFunc(e.Resources(), s.isTicked), slices.ContainsFunc(e.Followers, s.isSent):
-		return partBox
+		return partBox(len(lists.Filter(e.All(), s.isTicked)), len(e.All()))
 	}
 	return emptyBox
 }
@@ -374,11 +362,28 @@ func (s *planScreen) box(e *describe.Entry) string {
 func (s *planScreen) isTicked(e *describe.Entry) bool { return s.stackOf[e.Stack].ticked[e.Item()] }
 func (s *planScreen) isSent(e *describe.Entry) bool   { return s.stackOf[e.Stack].sends(e.Item()) }
 
+// needsUser reports whether a row has a change that only the user can tick, and that is not ticked yet.
+func (s *planScreen) needsUser(row *describe.Entry) bool {
+	return !s.whole.IsForecast() && slices.ContainsFunc(row.Resources(), func(e *describe.Entry) bool {
+		return e.Item().CanRun() && !s.isTicked(e) && s.stackOf[e.Stack].needsOwnTick(e.Item())
+	})
+}
+
 func (s *planScreen) aside(e *describe.Entry) widget.Aside {
 	remark := e.Status(func(part *describe.Entry) string { return s.stackOf[part.Stack].selection.Waits[part.Item()].LeftOut })
 	if o := overwriteOf(e); o != nil {
 		whose := "overwrites " + o.User
-		return widget.Aside{Role: theme.Warn, Full: words.Join(", ", whose, remark.Full), Short: whose}
+		aside := widget.Aside{Role: theme.Warn, Full: words.Join(", ", whose, remark.Full), Short: whose}
+		if s.needsUser(e) {
+			aside.Role = theme.Ask
+		}
+		return aside
+	}
+	if s.needsUser(e) {
+		return widget.Aside{Role: theme.Ask, Full: "needs you"}
+	}
+	if remark.Row == describe.Follows { // Only its long form says what the row changes with.
+		remark.Row = ""
 	}
 	marks := e.Marks()
 	hasUrgentText := e.Class == describe.LosesData || e.Blocked != ""

@@ -12,9 +12,9 @@ import (
 // the template and stayed in AWS, and now the template declares Files again:
 //
 //	1 reclaim it      uses the retained bucket again, with Key, FilesPolicy
-//	2 start empty     creates a new bucket; the old one stays behind
+//	5 start empty     creates a new bucket; the old one stays behind
 //
-// Answer 1 plans again, and followTakeBack then finds the bucket in the new plan. Answer 2 ticks the create.
+// Answer 1 plans again, and followTakeBack then finds the bucket in the new plan. Answer 5 ticks the create.
 
 // takeBackChoices returns the answers for an item of which describe.OffersTakeBack is true.
 func (s *stackPlan) takeBackChoices(it *plan.Item) []choice {
@@ -25,12 +25,8 @@ func (s *stackPlan) takeBackChoices(it *plan.Item) []choice {
 				s.replanWith(a.Replan)
 			})
 		}
-		tick := func() { s.setTicks([]*plan.Item{it}, true) }
-		c := choiceOf(a, tick)
+		c := choiceOf(a, func() { s.afterName(it, func() { s.setTicks([]*plan.Item{it}, true) }) })
 		c.chosen = s.ticked[it]
-		if it.NeedsTypedName() && !s.ticked[it] {
-			c.do = func() { s.askRowName(it, cost(it), tick) }
-		}
 		return c
 	})
 }
@@ -45,9 +41,9 @@ func (s *planScreen) takenBack() (*stackPlan, *plan.Item) {
 	return nil, nil
 }
 
-// tickTakenBack ticks that data unless it needs its name. It must precede askForTicks, which would ask for this tick.
+// tickTakenBack ticks that data unless that would lose any, or needs its name. It must precede askForTicks, which would ask for this tick.
 func (s *planScreen) tickTakenBack() {
-	if st, it := s.takenBack(); it != nil && it.Action == action.Reclaim && !it.NeedsTypedName() {
+	if st, it := s.takenBack(); it != nil && it.Action == action.Reclaim && it.Consent(plan.InUI) <= plan.OwnTick {
 		st.setTicks([]*plan.Item{it}, true)
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// This file counts the ticks for the plan screen's border, as in "2 need you, 4 of 6 ticked, 2 wait". The count is of
+// This file counts the ticks for the plan screen's border, as in "4 of 6 ticked, 2 wait". The count is of
 // describe.Review.Units, like those of the title, the confirmation and the result. All of them say how many units
 // are sent in part, because "0 of 2" alone would read as if nothing were sent.
 
@@ -93,9 +93,6 @@ func (u *units) blocked() int {
 
 func (t *tally) String() string {
 	count := fmt.Sprintf("%d of %d ticked", t.ticked, t.all) + describe.AndInPart(t.inPart)
-	if t.needYou > 0 {
-		count = words.Plural(t.needYou, "needs you", "need you") + ", " + count
-	}
 	if t.waiting > 0 {
 		count += ", " + words.Plural(t.waiting, "waits", "wait")
 	}

@@ -7,8 +7,6 @@ import (
 	"testing"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"reclaim/engine/support/command"
 	"reclaim/providers/awssim"
 	"reclaim/ui/text/describe"
@@ -20,33 +18,10 @@ func (w *world) retention(group string, days int) {
 	w.byHand(retention, map[string]any{"logGroupName": group, "retentionInDays": days}, nil)
 }
 
-// S25: data goes only by its typed name, and never in bulk.
-func TestALossNeedsItsTypedName(t *testing.T) {
-	inWorld(t, func(w *world) {
-		w.small()
-		u := w.open("shop.yaml").press("U B").sees("1 of 3 ticked")
-		u.on("MailRole").press("B").sees("2 of 3 ticked")
-		u.on("MailLogs").press("space").send(tea.PasteMsg{Content: "/shop/mail"})
-		u.press("ctrl+v enter").enters("/shop/mai").sees("does not match").enters("l").sees("3 of 3 ticked").sent()
-		u.press("D Y").sent(retention, "DeleteRole", "DeleteLogGroup")
-	})
-}
-
-// S25
-func TestEqualLossesTakeOneWord(t *testing.T) {
-	inWorld(t, func(w *world) {
-		w.deploy("shop.yaml", logs("ALogs", 30), logs("BLogs", 30), logs("CLogs", 30), logs("DLogs", 30), logs("ELogs", 30))
-		w.write("shop.yaml", logs("ALogs", 7), logs("BLogs", 7), logs("CLogs", 7), logs("DLogs", 7), logs("ELogs", 1))
-		u := w.open("shop.yaml").on("ALogs").press("space").sees("type 4-log-groups").enters("ALogs").sees("1 of 5 ticked")
-		u.on("BLogs").press("space").sees("BLogs, CLogs, DLogs").enters("3-log-groups").sees("4 of 5 ticked")
-		u.press("D Y").sent(retention, retention, retention, retention)
-	})
-}
-
 func TestOnlyHarmlessTicksOutliveAPlan(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.small()
-		u := w.open("shop.yaml").press("space").enters("/shop/mail").press("space space").sees("2 of 3 ticked")
+		u := w.open("shop.yaml").press("space space space").sees("2 of 3 ticked")
 		w.open("shop.yaml").sees("0 of 3 ticked")
 		u.press("space r").sees("1 of 3 ticked").press("D Y").sent(retention)
 	})
@@ -63,7 +38,7 @@ func TestAFilterHidesRowsButNotTicks(t *testing.T) {
 func TestTheCommandLeavesOutWhatWaitsForAnUntickedRow(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", role("Pay", ""), function("Pay", 128, "pass"), api("Api", origin))
-		w.open("shop.yaml").on("PayRole").press("space").size(200, 50).sees("--only Api --yes").press("D").sees("LEFT OUT TOGETHER 1 with PayRole PayFn").press("Y").sent("CreateApi")
+		w.open("shop.yaml").on("PayRole").press("space").size(200, 50).sees("--only Api --yes").press("D").sees("WAITS 1 for PayRole PayFn").press("Y").sent("CreateApi")
 	})
 }
 
@@ -97,7 +72,7 @@ func TestTakingOverIsPlannedFirstAndTyped(t *testing.T) {
 		w.byHand("CreateLogGroup", named("/shop/audit"), auditTeam)
 		w.retention("/shop/audit", 14)
 		w.write("shop.yaml", logs("AuditLogs", 14))
-		u := w.open("shop.yaml").press("space").sees("Blocked").press("7").sees("Press 1, 2, 3").press("3 B").sees("0 of 1 ticked")
+		u := w.open("shop.yaml").press("space").sees("Blocked").press("7").sees("Press 6, 8, 0").press("6 B").sees("0 of 1 ticked")
 		u.press("space").enters("/shop/audit").sent().press("D Y").sent("TagResource")
 	})
 }
@@ -158,16 +133,19 @@ func (w *world) logsOfALostRole() string {
 	return lost.ID
 }
 
-// S25: a replacement that only the run discovers needs the typed name too.
+// S25: a replacement that only the run discovers needs its own answer too.
 func TestAPossibleReplacementNeedsItsOwnConsent(t *testing.T) {
 	for consent, deletes := range map[bool][]string{false: nil, true: {"CreateLogGroup", "DeleteLogGroup"}} {
 		inWorld(t, func(w *world) {
-			old := w.logsOfALostRole()
-			u := w.open("shop.yaml").on("Logs").press("2").enters(old)
+			w.logsOfALostRole()
+			u := w.open("shop.yaml").on("Logs").press("4")
 			if !consent {
 				u.press("U B")
 			}
-			u.press("D Y").sent(append(deletes, "CreateRole")...)
+			if u.press("D Y"); consent {
+				u.typesWord()
+			}
+			u.sent(append(deletes, "CreateRole")...)
 		})
 	}
 }
@@ -229,8 +207,8 @@ func TestAPlanShowsWhyASettingCannotBeRead(t *testing.T) {
 
 func TestConsentToAPossibleReplacementCanBeTakenBack(t *testing.T) {
 	inWorld(t, func(w *world) {
-		old := w.logsOfALostRole()
-		w.open("shop.yaml").on("Logs").press("2").enters(old).on("Logs").press("1 D Y").sent("CreateRole")
+		w.logsOfALostRole()
+		w.open("shop.yaml").on("Logs").press("4").on("Logs").press("1 D Y").sent("CreateRole")
 	})
 }
 
@@ -246,6 +224,6 @@ func TestNoTickSplitsAChange(t *testing.T) {
 		w.write("shop.yaml", shop("NewLogs", "two")...)
 		u := w.open("shop.yaml").press("T").size(200, 50).sees("waits for Trace", "--only NewLogs --yes")
 		u.on("Access").press("space").on("Access").press("space")
-		u.press("D").sees("LEFT OUT TOGETHER").press("Y").sent("CreateLogGroup", retention)
+		u.press("D").sees("WAITS").press("Y").sent("CreateLogGroup", retention)
 	})
 }

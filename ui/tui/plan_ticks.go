@@ -60,8 +60,8 @@ func (s *stackPlan) toggle() {
 		flip()
 	case on && row.Kind == describe.OneEdit:
 		s.confirmParts(row.Entry, flip)
-	case on && it.NeedsTypedName():
-		s.askRowNameOrSharedWord(it, flip)
+	case on:
+		s.afterName(it, flip)
 	default:
 		flip()
 	}
@@ -130,7 +130,7 @@ func (s *stackPlan) tickAll() {
 		s.setTicks(deletes, true)
 	case len(harmless) == 0:
 		if !s.pointToOpenRename() {
-			s.tell("All ordinary rows are ticked. Press space to tick each of the others.")
+			s.tell("All harmless rows are ticked. Press space to tick each of the others.")
 		}
 	default:
 		s.setTicks(harmless, true)
@@ -229,12 +229,18 @@ func (s *stackPlan) chosenRows() runner.Ticked {
 	return runner.Ticked{Step: s.step, Items: s.selection.Ready, MayReplace: s.mayReplace, AcceptsFailure: s.acceptsFailure}
 }
 
-// askRowName asks for the name in an item's row, which --allow-data-loss takes too (S25). It also accepts the name in
-// AWS. A recovery and the orphans screen must not do the same, because several objects there can share a row's name.
+// askRowName asks for the name in an item's row. It also accepts the name in AWS. A recovery and the orphans screen must
+// not do the same, because several objects there can share a row's name.
 func (s *stackPlan) askRowName(it *plan.Item, cost string, then func()) {
-	s.askName(s.objectTitle(it), cost, s.names.Typed(it.ID), then, s.acceptedNames(it)...)
+	typed := s.names.Typed(it.ID)
+	s.askName(s.objectTitle(it), cost, typed, then, s.outline.Entry(it).Name, nameToConfirm(s.names, it.ID, it.ExistingID()))
 }
 
-func (s *stackPlan) acceptedNames(it *plan.Item) []string {
-	return []string{s.names.Typed(it.ID), s.outline.Entry(it).Name, nameToConfirm(s.names, it.ID, it.ExistingID())}
+// afterName calls tick at once, or after the typed name that a take-over or an unproven resource needs (S25).
+func (s *stackPlan) afterName(it *plan.Item, tick func()) {
+	if it.NeedsTypedName() {
+		s.askRowName(it, cost(it), tick)
+		return
+	}
+	tick()
 }

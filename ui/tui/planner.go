@@ -123,6 +123,7 @@ func (s *planScreen) withdrawIfEdited() {
 	s.withdrawn = s.stacks
 	s.stacks = nil
 	s.planSet = nil
+	s.relistSent = nil
 	s.command = ""
 	s.list.Set(nil)
 }
@@ -165,6 +166,7 @@ func (s *planScreen) replan(makePlans planner) {
 		}
 		<-saved
 		plans := reviewed{planSet: r, whole: describe.NewReview(describe.PlanSetOf(r, r.Selected()))}
+		nameAfterStacks(plans.whole, r.Selection.Stage())
 		plans.whole.HideGeneratedIDs()
 		plans.whole.UseOwnNames(ctx, s.app)
 		plans.whole.FoldRollbackTargets()
@@ -194,6 +196,15 @@ func (s *planScreen) replan(makePlans planner) {
 			s.keepWatching(sources)
 		}
 	})
+}
+
+// nameAfterStacks makes the titles of an app's review name its stage or its stacks. An app's own name is that of its
+// folder, which says nothing in a checkout such as work2.
+func nameAfterStacks(r *describe.Review, stage string) {
+	if r.App != "" {
+		r.App = cmp.Or(stage, titleOfStacks(lists.Map(r.Stacks, func(st *describe.Stack) string { return st.Path })))
+		r.Subject = r.App
+	}
 }
 
 // dropExpansionNotice removes the notice that a template is being expanded. Other notices of a plan stay true after it.
@@ -237,6 +248,7 @@ func (s *planScreen) show(plans reviewed) {
 	s.uncover()
 	old := s.reviewsOnScreen()
 	s.withdrawn = nil
+	s.relistSent = nil
 	r := plans.planSet
 	s.planSet = r
 	s.planner = func(ctx context.Context) (*prepare.PlanSet, error) {
@@ -253,6 +265,7 @@ func (s *planScreen) show(plans reviewed) {
 		st := &stackPlan{planScreen: s, review: plans.reviews[i], step: step, stack: step.Change.Plan.Stack}
 		s.stacks = append(s.stacks, st)
 		s.stackOf[st.outline] = st
+		st.countLosses()
 	}
 	s.notePlans()
 	if s.ofApp() {

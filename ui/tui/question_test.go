@@ -60,8 +60,8 @@ func TestTheQuestionListsExactlyWhatIsSent(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 7), with("DependsOn: PayLogs", role("Pay", "")), role("Cart", ""))
 		w.write("shop.yaml", logs("PayLogs", 14), with("DependsOn: PayLogs", role("Pay", costTag)), role("Cart", costTag))
-		u := w.open("shop.yaml").on("PayLogs").press("space D").sees("1 of 3", "~ CartRole + tag", "with PayLogs PayRole")
-		u.press("Y").sent("TagRole").sees("deployed: 1 of 3 edits, 2 left out")
+		u := w.open("shop.yaml").on("PayLogs").press("space D").sees("1 of 3", "~ CartRole + tag", "for PayLogs PayRole")
+		u.press("Y").sent("TagRole").sees("deployed: 1 of 3 edits, 2 not ticked")
 	})
 }
 
@@ -77,8 +77,8 @@ func TestARefusedKeySaysWhy(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.small()
 		u := w.open("shop.yaml").press("U").refused("D").sees("Nothing is ticked")
-		u.on("MailLogs").press("space").refused("enter").sees("does not match")
-		u.press("esc").on("PayLogs").press("space")
+		u.on("MailLogs").press("space D Y").refused("enter").sees("does not match")
+		u.press("esc esc U").on("PayLogs").press("space")
 		w.open("").press("p D Y").finish()
 		u.wait(time.Second).refused("D").sees("has already run")
 	})

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -27,10 +26,10 @@ import (
 // This file has the recovery screen's state and its answers. If a deploy is killed before AWS responds to a create,
 // that resource is uncertain. Reclaim searches AWS for it, and the result is a recovery.Finding:
 //
-//	 UNCERTAIN CREATES: 2 need you, 2 answered               choose with a number
-//	>?    OrdersApi   api: 2 candidates                           which is yours?
-//	 ?    TrailLogs   log group: probably not yours                   what to do?
-//	 ? =  Orders      table: yours                                   ✓ reclaim it
+//	 UNCERTAIN CREATES                                       choose with a number
+//	>!    OrdersApi   api: 2 match                                which is yours?
+//	 !    TrailLogs   log group: probably not yours                   what to do?
+//	 ?    Orders      table: yours                                   ✓ reclaim it
 //	 ? +  OrdersRole  role: not created                               ✓ create it
 //
 // Start at openRecovery. topicOf turns a finding into a row with answers (see answer_sheet.go), and request turns the
@@ -45,12 +44,11 @@ type recoveryScreen struct {
 	// beforeRemoval is set if the user has come from the plan of a destroy or rollback, and so wants nothing created.
 	beforeRemoval bool
 
-	run      *record.Execution       // of the release; nil if there is none
-	release  *interruptedRelease     // nil until it is read
-	series   *series                 // nil unless the release has just run in this UI
-	summary  string                  // "2 edits live, 1 unknown"; set by rows
-	fittedTo [2]int                  // the size of the terminal for which the rows were folded
-	digits   map[string]answerDigits // by the key of a topic
+	run      *record.Execution   // of the release; nil if there is none
+	release  *interruptedRelease // nil until it is read
+	series   *series             // nil unless the release has just run in this UI
+	summary  string              // "2 edits done, 1 may be done"; set by rows
+	fittedTo [2]int              // the size of the terminal for which the rows were folded
 
 	releasePoll  poller
 	revisionSeen string // of the store, at the last read of the release
@@ -67,7 +65,7 @@ const (
 	failedCreate // left to the next plan, unless the user answers
 )
 
-var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "-+", action.Abandon: ".", action.Wait: "?"}
+var answerSigns = map[action.Kind]string{action.Retry: "+", action.Delete: "-", action.Replace: "-+"}
 
 // openRecovery starts on the row of the logical ID first, if there is such a row.
 func (m *model) openRecovery(id record.StackID, first string) {
@@ -86,7 +84,7 @@ func (s *planScreen) removes() bool {
 
 // newRecovery returns the screen of a stack and of a run's release. The run may be nil.
 func (m *model) newRecovery(id record.StackID, run *record.Execution) *recoveryScreen {
-	s := &recoveryScreen{stacks: m.home.interruptedWith(id), run: run, digits: map[string]answerDigits{}}
+	s := &recoveryScreen{stacks: m.home.interruptedWith(id), run: run}
 	s.sheet = sheet{view: m.newView(s.stacks[0]), verb: verbRecover, listRows: s.rows, sameAs: s.commandLine, spent: m.back}
 	s.applyKey = s.keyThatApplies
 	return s
@@ -140,6 +138,7 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 		inputHash: fmt.Sprintln(f.Rev, f.InputHash, f.Verdict),
 		kind:      f.Row,
 	}
+	t.Row = withoutCandidates(t.Row, &f)
 	if len(describe.Contenders(&f)) > 1 { // The comparison has their IDs.
 		t.physical = ""
 	}
@@ -166,38 +165,15 @@ func (s *recoveryScreen) topicOf(f recovery.Finding) *topic {
 			t.group = ready
 		}
 	}
-	s.digits[key] = s.digits[key].assign(t.answers)
 	return t
 }
 
-// answerDigits has the digit of each answer that a row has shown since the screen was opened. A later check of AWS can add
-// and remove answers, and a digit must not change its meaning while the user is about to press it.
-type answerDigits map[answerID]int
-
-type answerID struct {
-	choice   action.Kind
-	physical string
-}
-
-// assign gives known answers their digits, and others the next free digit. It sorts the answers by those digits.
-func (shown answerDigits) assign(answers []*answer) answerDigits {
-	isFirst := shown == nil
-	if isFirst {
-		shown = answerDigits{}
+// withoutCandidates rewords the row of a finding with several resources. Printed findings keep their word.
+func withoutCandidates(row string, f *recovery.Finding) string {
+	if n := len(describe.Contenders(f)); n > 1 {
+		return fmt.Sprint(n, " match")
 	}
-	numbered := lists.Filter(answers, func(a *answer) bool { return a.Key > 0 }) // 0 is always "later", and comes last.
-	for _, a := range numbered {
-		id := answerID{a.Option.Choice, a.Option.Physical}
-		switch {
-		case shown[id] > 0:
-			a.Key = shown[id]
-		case !isFirst:
-			a.Key = 1 + slices.Max(slices.AppendSeq([]int{1}, maps.Values(shown))) // 1 never deletes.
-		}
-		shown[id] = a.Key
-	}
-	slices.SortFunc(answers[:len(numbered)], func(a, b *answer) int { return a.Key - b.Key })
-	return shown
+	return row
 }
 
 // answerOf turns an option of the engine into an answer. It decides the answer's section and sign in the confirmation,
@@ -219,17 +195,14 @@ func (s *recoveryScreen) answerOf(f *recovery.Finding, offered describe.Answer) 
 		a.instead = s.askID
 		return a
 	}
-	switch {
-	case answerSigns[o.Choice] != "":
-		a.sign = answerSigns[o.Choice]
-	case a.section == sendsCalls:
+	a.sign = answerSigns[o.Choice]
+	if a.sign == "" && a.section == sendsCalls && o.Choice != action.Wait {
 		a.sign = "~"
-	default:
-		a.sign = "="
 	}
-	isOneOfSeveral := len(describe.Contenders(f)) > 1 // For an unproven resource, o.Typed is set.
-	mayDestroy := o.Data != "" || (a.section == deletes && isOneOfSeveral)
-	if o.Typed != "" || mayDestroy || o.Choice == action.Adopt {
+	isOneOfSeveral := len(describe.Contenders(f)) > 1
+	a.needsOwnKey = a.losesData()
+	isUnproven := o.Typed != "" && !o.IsTypedForData
+	if isUnproven || (a.section == deletes && isOneOfSeveral) || o.Choice == action.Adopt {
 		a.typed = nameToConfirm(f.Names, f.ID, cmp.Or(o.Typed, o.Physical))
 	}
 	return a

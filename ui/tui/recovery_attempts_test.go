@@ -40,7 +40,7 @@ func TestScreensOfAReleaseOfSeveralAttempts(t *testing.T) {
 		w.attempt(wholeApp(command.Deploy))
 		w.writeClinic(30, 1024, "fixed")
 		w.attempt(wholeApp(command.Deploy))
-		u := w.open("").press("R").sees("The list includes earlier attempts", liveJobLogs, "MemorySize 256 1024 1024").picture("recovery-attempts")
+		u := w.open("").size(80, 28).press("R").sees("The list includes earlier runs", liveJobLogs, "MemorySize 256 1024 1024").picture("recovery-attempts")
 		u.on("JobLogs").press("x").sees("timeline", "JobLogs")
 
 		w.open("").on("data").press("Z").sees("Roll back", "30 → 7", "1024 → 256")
@@ -88,7 +88,7 @@ func TestAnUnlockBetweenTwoAttemptsDoesNotSplitTheRelease(t *testing.T) {
 		w.fault(awssim.Denied, "CreateApi", -1)
 		w.attempt(deployShop)
 		u := w.open("").size(120, 35).press("enter")
-		u.sees("The list includes earlier attempts", "✓ ~ PayLogs retention 7 → 30", "✓ + PayRole role created")
+		u.sees("The list includes earlier runs", "✓ ~ PayLogs retention 7 → 30", "✓ + PayRole role created")
 		u.press("Z").sees("Roll back", "30 → 7", "PayRole").seesNo("also undoes")
 	})
 }
@@ -131,7 +131,7 @@ func TestTheFieldsOfAttemptsAreJoined(t *testing.T) {
 			"azure brown", "amber"},
 		"whole of a part": {[]string{handler("SKY: amber"), handler("SKY: azure"), handler("")}, "amber", "azure"},
 		"new secret": {[]string{handler("SKY: amber"), handler("SKY: " + noEchoValue), handler("SKY: !Ref Pin, SOIL: brown")},
-			"LIVE", noEchoValue},
+			"DONE", noEchoValue},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w *world) {
@@ -148,12 +148,12 @@ func TestTheFieldsOfAttemptsAreJoined(t *testing.T) {
 func TestAnUnsentCorrectionHasARowBesideTheLiveValue(t *testing.T) {
 	inWorld(t, func(w *world) {
 		subject := func(days int) string { return with("DependsOn: PayRole", logs("Subject", days)) }
-		const live = "LIVE ✓ ~ Subject retention 7 → 14"
+		const live = "DONE ✓ ~ Subject retention 7 → 14"
 		w.deploy("shop.yaml", role("Pay", "Description: old"), subject(7))
 		w.failAfter(role("Pay", "Description: old"), subject(14))
 		w.fault(awssim.Denied, "UpdateRole", -1)
 		w.failAfter(role("Pay", "Description: new"), subject(30))
-		w.open("").size(80, 40).press("enter").sees(live, "NOT STARTED · ~ Subject retention 14 → 30",
+		w.open("").size(80, 40).press("enter").sees(live, "NOT DONE · ~ Subject retention 14 → 30",
 			"FAILED >✗ ~ PayRole", "✗ + Api")
 
 		w.fault(awssim.Denied, retention, -1)
@@ -169,9 +169,9 @@ func TestAnImageIsLiveOnlyOnceItsServiceHasFinished(t *testing.T) {
 		w.edit("shop.yaml", "DesiredCount: 2", "DesiredCount: 3")
 		w.cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.Slow, Delay: 5 * time.Minute})
 		w.kill("shop.yaml")
-		u := w.open("").press("enter").sees("PARTLY DONE", "rollout unfinished").seesNo("LIVE")
+		u := w.open("").press("enter").sees("NOT DONE", "rollout unfinished").seesNo("edit done")
 		time.Sleep(time.Hour)
-		u.press("r").sees("2 edits live").seesNo("rollout unfinished")
+		u.press("r").sees("2 edits done").seesNo("rollout unfinished")
 	})
 }
 
@@ -187,7 +187,7 @@ func TestSuccessiveImagesShareOneRow(t *testing.T) {
 			w.deploy("shop.yaml", service(image)...)
 			w.deploy("shop.yaml", service(image)...)
 		}
-		u := w.open("").press("enter").sees("The list includes earlier attempts and "+commits[0]+" by ops.", "none finished, 1 failed ─")
+		u := w.open("").press("enter").sees("The list includes earlier runs and "+commits[0]+" by ops.", "1 edit failed ─")
 		u.sees("✗ +- Task image web:1 → web:3")
 		u.size(120, 35).press("Z").sees("also undoes")
 	})
@@ -204,10 +204,10 @@ func TestSuccessiveVersionsOfAFunctionAreLiveOnceTheAliasHasMoved(t *testing.T) 
 		w.deploy("shop.yaml", versioned(128)...)
 		w.failAfter(versioned(256)...)
 		w.failAfter(versioned(512)...)
-		w.open("").size(80, 40).press("enter").sees("LIVE ✓ ~ PayFn memory 128 → 512", "1 edit live").seesNo("PARTLY")
+		w.open("").size(80, 40).press("enter").sees("DONE ✓ ~ PayFn memory 128 → 512", "1 edit done").seesNo("PARTLY")
 		w.fault(awssim.Denied, "UpdateFunctionConfiguration", -1)
 		w.failAfter(versioned(1024)...)
-		w.open("").size(80, 40).press("enter").sees("LIVE ✓ ~ PayFn memory 128 → 512",
+		w.open("").size(80, 40).press("enter").sees("DONE ✓ ~ PayFn memory 128 → 512",
 			"✗ ~ PayFn memory 512 → 1024").seesNo("PARTLY")
 	})
 }
@@ -230,7 +230,7 @@ func TestAnAutomaticRollbackOfAFirstDeployLeavesTheCreatesOfAnEarlierAttemptList
 		retry := deployShop
 		retry.OnFailure = command.Rollback
 		w.attempt(retry)
-		w.open("").size(120, 35).press("R").sees("LIVE ✓ + Subject log group created", "ROLLED BACK").seesNo("the whole stack")
+		w.open("").size(120, 35).press("R").sees("DONE ✓ + Subject log group created", "rollback: role not deleted").seesNo("the whole stack")
 	})
 }
 
@@ -260,7 +260,7 @@ func TestAnAttemptWhosePlanIsPrunedKeepsItsRows(t *testing.T) {
 		for range 22 {
 			w.failAfter(logs("Subject", 30))
 		}
-		w.open("").size(80, 40).press("enter").sees("more may have changed", "The list includes earlier attempts", "Some values are missing",
+		w.open("").size(80, 40).press("enter").sees("more may have changed", "The list includes earlier runs", "Some values are missing",
 			"✓ ~ Subject log group updated")
 	})
 }
@@ -299,7 +299,7 @@ func TestAFoldOfEqualEditsOmitsTheStackThatWasRolledBack(t *testing.T) {
 		w.fault(awssim.Denied, "CreateApi", -1)
 		w.attempt(rollingBack(true))
 		u := w.open("").size(120, 35).press("R")
-		u.sees("✓ ~ east Jobs delay seconds 11 → 22", "✓ ~ west Jobs delay seconds 11 → 22", "ROLLED BACK")
+		u.sees("✓ ~ east Jobs delay seconds 11 → 22", "✓ ~ west Jobs delay seconds 11 → 22", "the whole stack rolled back")
 		u.seesNo("3 queues", "web Jobs")
 	})
 }

@@ -44,16 +44,16 @@ func TestScreensOfAFailedRelease(t *testing.T) {
 		w.runUntil(mishap{}, wholeApp(command.Deploy), nil)
 		time.Sleep(2 * time.Minute)
 		u := w.open("").sees("1 needs you", "api:PayFn").seesNo("X destroy").picture("stacks-failed")
-		u.press("R").sees("deploy failed 2m ago", "lambda:UpdateFunctionCode", "1 edit live, 1 failed, 1 stack not started")
+		u.press("R").sees("deploy failed 2m ago", "lambda:UpdateFunctionCode", "1 edit done, 1 failed, 1 stack not done")
 		u.sees("AWS shows 1 of 2", "MemorySize 256 512 512")
-		u.sees("P try again… Z roll back… e edit y copy the error x timeline").picture("recovery-failed")
+		u.sees("P continue… Z roll back… e edit y copy the error x timeline").picture("recovery-failed")
 		u.press("]").sees(">· web").press("[ y").sees("Copied: PayFn").refused("R")
 		u.press("e")
 		if !strings.HasSuffix(strings.Join(u.program.Args, " "), "api.yaml") {
 			w.Errorf("e runs %v", u.program.Args)
 		}
 		u.size(120, 50).press("enter").sees("CALLS", "UpdateFunctionConfiguration").press("esc").sent()
-		u.press("x").sees("timeline", "P try again…").press("P D Y").finish().press("esc").seesNo("needs you", "deploy failed")
+		u.press("x").sees("timeline", "P continue…").press("P D Y").finish().press("esc").seesNo("needs you", "deploy failed")
 	})
 }
 
@@ -66,7 +66,7 @@ func TestScreensOfAnAutomaticRollback(t *testing.T) {
 				watcher = w.open("").on("api").press("w")
 			}
 		})
-		const rows = "LIVE ✓ ~ data JobLogs retention 7 → 30 days ROLLED BACK = api the whole stack rolled back"
+		const rows = "DONE ✓ ~ data JobLogs retention 7 → 30 days ✓ api the whole stack rolled back"
 		watcher.wait(time.Minute).sees("lambda:UpdateFunctionCode", rows)
 		u := w.open("").sees("1 needs you", "failed, rolled back").picture("stacks-rolled-back")
 		u.press("enter").sees("rolled back in part", "lambda:UpdateFunctionCode", rows).press("G").picture("recovery-rolled-back")
@@ -87,7 +87,7 @@ func TestARollbackThatLeavesUpdatesDoesNotHideThem(t *testing.T) {
 				u.sees("failed, rolled back").seesNo("needs you", "in part").press("R").sees("CAUSE", "the whole stack rolled back")
 				return
 			}
-			u.sees("1 needs you").press("enter").sees("in part", "✓ ~ PayRole description old → new ROLLED BACK", "MailRole role deleted")
+			u.sees("1 needs you").press("enter").sees("in part", "✓ ~ PayRole description old → new", "MailRole rollback: role deleted")
 		})
 	}
 }
@@ -108,7 +108,7 @@ func TestTryingAgainDoesNotRepeatARejectedCreate(t *testing.T) {
 				w.begin(w.Context(), "ops", "shop.yaml")()
 			}
 			time.Sleep(time.Hour)
-			u := w.open("").press("enter").on("PayRole").sees("FAILED >✗ + PayRole", "description is invalid", "1 create it").seesNo("create it ✓")
+			u := w.open("").press("enter").on("PayRole").sees("FAILED >✗ + PayRole", "description is invalid", "5 create it").seesNo("create it ✓")
 			if !isKilled {
 				u.picture("recovery-rejected-create")
 			}
@@ -127,7 +127,7 @@ func TestAColleaguesFixJoinsTheOpenList(t *testing.T) {
 		w.runUntil(mishap{}, wholeApp(command.Deploy), nil)
 		u := w.open("").press("enter")
 		w.begin(w.Context(), "ops", "api.yaml")()
-		u.press("r").sees("deploy unfinished", "LIVE ✓ ~ data JobLogs", "✓ ~ api PayFn").seesNo("CAUSE")
+		u.press("r").sees("deploy unfinished", "DONE ✓ ~ data JobLogs", "✓ ~ api PayFn").seesNo("CAUSE")
 	})
 }
 
@@ -136,7 +136,7 @@ func TestAReleaseWhoseDeletesFailedIsLive(t *testing.T) {
 		w.deploy("shop.yaml", role("Mail", ""), logs("PayLogs", 7))
 		w.fault(awssim.Denied, "DeleteRole", -1)
 		w.deploy("shop.yaml", logs("PayLogs", 30))
-		w.open("").press("enter").sees("live, clean-up failed", "FAILED >✗ - MailRole", "LIVE ✓ ~ PayLogs", "Z roll back…")
+		w.open("").press("enter").sees("live, clean-up failed", "FAILED >✗ - MailRole", "DONE ✓ ~ PayLogs", "Z roll back…")
 	})
 }
 
@@ -155,7 +155,7 @@ func TestAValueThatMayBeLateIsReadOnceMore(t *testing.T) {
 		w.cloud.AddFault(awssim.Fault{Operation: "UpdateRole", Kind: awssim.ExecutedLate, Delay: 10 * time.Second, Times: -1})
 		w.kill("shop.yaml")
 		u := w.open("").press("enter").sees("AWS may lag").picture("recovery-late-read")
-		u.wait(3*time.Minute).sees("RESULT UNKNOWN", "Description old new new")
+		u.wait(3*time.Minute).sees("may be done", "Description old new new")
 		reads := len(w.cloud.Log())
 		u.wait(3 * time.Minute)
 		if more := w.cloud.LogAfter(reads); len(more) > 0 {
@@ -169,7 +169,7 @@ func TestAFailureIsShownWithoutCredentials(t *testing.T) {
 		w.prepareHalfUpdate()
 		w.runUntil(mishap{}, wholeApp(command.Deploy), nil)
 		w.fault(awssim.Expired, "*", -1)
-		u := w.open("").press("enter").sees("lambda:UpdateFunctionCode", "FAILED", "P try again…").seesNo("checked just now")
+		u := w.open("").press("enter").sees("lambda:UpdateFunctionCode", "FAILED", "P continue…").seesNo("checked just now")
 		u.picture("recovery-no-credentials")
 	})
 }

@@ -35,7 +35,6 @@ func TestEveryRecoveryQuestionFitsASmallTerminal(t *testing.T) {
 		rows := map[string]bool{}
 		for _, f := range distinctFindings(s.stack) {
 			rows[f.Row] = true
-			clear(s.digits)
 			asked := s.topicOf(f)
 			asked.group = needsYou
 			s.take(append([]*topic{asked}, others...))

@@ -11,13 +11,13 @@ import (
 
 // A recovery's list that does not fit folds the rows that need nobody, so that those which do stay in view:
 //
-//	 UNCERTAIN CREATES: 1 needs you, 2 answered
-//	>?  Refunds   table: maybe yours                what to do?
-//	 ANSWERED  Mail, WorkerSource (new)                    ▸ +2
-//	 LIVE  Jobs (new), IntakeRole, Intake, …               ▸ +8
+//	 UNCERTAIN CREATES
+//	>!  Refunds   table: maybe yours                what to do?
+//	 ANSWERED  Mail, WorkerSource                      ▸ 2 more
+//	 DONE  Jobs, IntakeRole, Intake, …                 ▸ 8 more
 
 // leastRecoveryRows is how many lines such a list keeps, even if the pane below it has more to say.
-const leastRecoveryRows = 10
+const leastRecoveryRows = 9
 
 // rowFold is the data of a fold's row.
 type rowFold struct{}
@@ -30,7 +30,7 @@ func folded(name string, rows []widget.Row) []widget.Row {
 		}
 		return r.Name
 	})
-	fold := widget.Row{Key: "fold " + name, Name: name, IsGroup: true, Closed: true, Within: len(rows), Data: rowFold{}}
+	fold := widget.Row{Key: "fold " + name, Name: name, IsGroup: true, Closed: true, Within: more(len(rows)), Data: rowFold{}}
 	const mostNames = 3
 	if len(names) > mostNames {
 		names = append(names[:mostNames], "…")
@@ -42,14 +42,18 @@ func folded(name string, rows []widget.Row) []widget.Row {
 	})...)
 }
 
-// foldFinished returns the other groups' rows under their headings, and then a fold for each group that is finished or
-// left out.
+// foldFinished returns the other groups' rows under their headings, and then the folds of what is done and what is for later.
+// What a rollback has undone stays in view, because a fold's names would read as deployed.
 func foldFinished(g fateGroups) (open, folds []widget.Row) {
-	for _, f := range append(slices.Clone(finishedFates), fateLeftOut) {
+	fold := func(f fate, name string) {
 		if len(g[f].rows) > 1 {
-			folds = append(folds, folded(fates[f].heading, g[f].rows)...)
+			folds = append(folds, folded(name, g[f].rows)...)
 			g[f].rows = nil
 		}
+	}
+	fold(fateLater, "LATER")
+	if len(g[fateRolledBack].rows) == 0 {
+		fold(fateDone, doneHeading)
 	}
 	return g.rows(), folds
 }

@@ -18,10 +18,9 @@ import (
 // This file has the keys of the recovery screen. To "recover" is to take a dead run's lock and apply the answers about
 // uncertain creates. P and Z do that first if necessary, and then open a plan (recovery_sequel.go):
 //
-//	with uncertain creates   P continue…          Z roll back…   D only apply answers…
-//	without                  P continue…          Z roll back…
-//	without the checkout     P finish 2cd4d7cf…   Z roll back…
+//	P continue…   Z roll back…   enter reasons   tab next
 //
+// D only recovers. The footer names it if there is nothing to continue.
 // The footer has room for only the first few keys, so keys puts those first that the user needs next.
 
 func (s *recoveryScreen) keys() widget.Keys {
@@ -37,7 +36,7 @@ func (s *recoveryScreen) keys() widget.Keys {
 		return keys
 	}
 	next, _ := keys.Find("tab")
-	return slices.Concat(widget.Keys{next}, own, keys)
+	return slices.Concat(own, widget.Keys{next}, keys)
 }
 
 // actionKeys continue the release, roll it back or only recover it. With nothing to recover, D means P.
@@ -55,10 +54,7 @@ func (s *recoveryScreen) actionKeys() widget.Keys {
 		only.Names = "R"
 		return widget.Keys{rest, back, only.InFooterIf(false)}
 	}
-	if rest.Off == "" {
-		only.Word = "only " + only.Word
-	}
-	return widget.Keys{rest, back, only.InFooterIf(s.hasUncertainCreate() || rest.Off != "")}
+	return widget.Keys{rest, back, only.InFooterIf(rest.Off != "")}
 }
 
 // keyThatApplies names the key to press once all rows are answered.

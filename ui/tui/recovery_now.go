@@ -14,19 +14,30 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// This file draws the top of the recovery screen, which says what is broken now:
+// This file draws the top of the recovery screen, which says what is broken now, and then where the two keys lead:
 //
 //	─ Now ─
-//	 DOWN   Partner (role) deleted, not created again; used by Hook
-//	 MIXED  new: Intake, Worker +5   partly: Report   old: WorkerSource
-//	 LOCK   ci on runner-7, last active 14m ago; it may still be running
+//	 DOWN         Partner (role) deleted, not created again; used by Hook
+//	 LOCK         ci on runner-7, last active 14m ago; it may still be running
+//	 P continue   plans the rest from this folder, which is at 2cd4d7cf
+//	 Z roll back  plans the return to 5d1cce70
 
 // nowColumn is where the text begins after a label.
-const nowColumn = len("MIXED  ")
+const nowColumn = len("MAY BE DOWN  ")
 
 func sayNow(out *widget.Text, role theme.Role, label, text string) {
 	if text != "" {
-		out.Pair(widget.T(role, label), nowColumn, widget.T(role, text))
+		out.Pair(widget.T(role, label), nowColumn, plain(text))
+	}
+}
+
+func sayCondition(out *widget.Text, lines []describe.ConditionLine) {
+	for _, l := range lines {
+		role := theme.Strong
+		if l.IsDown {
+			role = theme.Bad
+		}
+		sayNow(out, role, l.Label, l.Text)
 	}
 }
 
@@ -37,15 +48,10 @@ func (s *recoveryScreen) banner() widget.Detail {
 		if s.release.hasSeveralStacks() {
 			writer.PathOf = s.release.pathOf
 		}
-		for _, l := range writer.Lines(c) {
-			if l.IsDown {
-				sayNow(&d.Lead, theme.Bad, l.Label, l.Text)
-			} else {
-				d.Lead.Pair(strong(l.Label), nowColumn, plain(l.Text))
-			}
-		}
+		sayCondition(&d.Lead, writer.Lines(c))
 	}
 	d.Lead = append(d.Lead, s.causesAndCautions()...)
+	d.Choices = s.sequelLines()
 	return d
 }
 

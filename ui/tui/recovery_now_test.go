@@ -10,13 +10,9 @@ import (
 	"time"
 
 	"reclaim/engine/app/stackinfo"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/recovery"
-	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
-	"reclaim/ui/text/describe"
 )
 
 // killReplacement kills a deploy after it has deleted a function's role, and finished six updates. The create of the new
@@ -40,7 +36,7 @@ func TestADeletedRoleIsDownAndAnyFolderFinishesItsRelease(t *testing.T) {
 		w.alive.Store("ci", resource.Perhaps)
 		w.must(os.Remove("shop.yaml"))
 		u := w.open("").size(80, 24).press("enter").picture("recovery-down")
-		u.sees("DOWN HookRole (role) deleted, not created again; used by HookFn", "MIXED new: Logs", "old: HookFn", "now down", "P finish")
+		u.sees("DOWN HookRole (role) deleted, not created again; used by HookFn", "now down", "plans the rest of the release from the store")
 		if count := len(regexp.MustCompile(`\S*\w\S*`).FindAllString(u.screen(), -1)); count > 150 {
 			w.Errorf("the screen has %d words:\n%s", count, u.screen())
 		}
@@ -64,9 +60,9 @@ func TestOnlyARecentDeathIsSuggestedForFinishing(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.small()
 		w.kill("shop.yaml", retention)
-		w.open("").press("enter").sees("P plan this folder…").press(":").types("finish").sees("finish from the store")
+		w.open("").press("enter").sees("plans the rest from this folder").press(":").types("finish").sees("finish from the store")
 		w.must(os.Remove("shop.yaml"))
-		w.open("").press("enter").sees("P finish the release…").seesNo("in a checkout").press("P").sees("Expect a wait of up to")
+		w.open("").press("enter").sees("plans the rest of the release from the store").seesNo("in a checkout").press("P").sees("Expect a wait of up to")
 		time.Sleep(25 * time.Hour)
 		u := w.open("").press("enter").sees("in a checkout: reclaim deploy shop.yaml", "PayLogs").refused("P")
 		u.press(":").enters("finish from").press("Y").finish().sees("PayLogs", "MailLogs")
@@ -91,27 +87,10 @@ func TestALongListFoldsWhatNeedsNobody(t *testing.T) {
 		w.deploy("shop.yaml", many(len(edited), func(n string) string { return logs("Logs"+n, 1) })...)
 		w.write("shop.yaml", append(edited, role("Mail", ""), role("Pay", ""), with("DependsOn: PayRole", table("Orders", "id")))...)
 		w.kill("shop.yaml", "CreateRole", "CreateRole")
-		u := w.open("").size(80, 24).press("enter").sees("MailRole", "Orders table not created", "LIVE Logs00, Logs01, Logs02, … ▸ +12")
-		u.press("G enter").sees("▾ +12").press("G").sees("Logs11 retention")
+		u := w.open("").size(80, 24).press("enter").sees("MailRole", "Orders table not created", "DONE Logs00, Logs01, Logs02, … ▸ 12 more")
+		u.press("G enter").sees("▾ 12 more").press("G").sees("Logs11 retention")
 		u.size(80, 60).sees("Logs05").seesNo("▾")
 	})
-}
-
-func TestAnAnswerKeepsItsDigit(t *testing.T) {
-	var shown answerDigits
-	check := func(offered []action.Kind, want ...int) {
-		t.Helper()
-		f := &recovery.Finding{Offered: lists.Map(offered, func(choice action.Kind) recovery.Option { return recovery.Option{Choice: choice} })}
-		answers := lists.Map(describe.Answers(f), func(a describe.Answer) *answer { return &answer{Answer: a} })
-		shown = shown.assign(answers)
-		got := lists.Map(offered, func(choice action.Kind) int { return (&topic{answers: answers}).answerTo(choice, "").Key })
-		if !slices.Equal(got, want) {
-			t.Errorf("%v have the digits %v, want %v", offered, got, want)
-		}
-	}
-	check([]action.Kind{action.Wait, action.Abandon, action.Retry, action.Later}, 1, 2, 3, 0)
-	check([]action.Kind{action.Reclaim, action.Abandon, action.Delete, action.Later}, 4, 2, 5, 0)
-	check([]action.Kind{action.Retry, action.Reclaim}, 3, 4)
 }
 
 // checkCondition compares the top of the screen with the cloud. The release's own command must be the last one.

@@ -20,9 +20,9 @@ import (
 //
 //	─ Recover orders? ──────────────────────────────────── 4 answers ─
 //	 +  send again  OrdersRole       cannot be duplicated
-//	 =  reclaim     OrdersApi no. 1  nothing is sent
-//	 .  let go      TrailLogs        nothing is deleted
-//	 =  reclaim     Orders           nothing is sent
+//	    reclaim     OrdersApi no. 1  nothing is sent
+//	    let go      TrailLogs        nothing is deleted
+//	    reclaim     Orders           nothing is sent
 //	 Reclaim takes the lock first. Press x for details.
 //	 [ enter Go back ]   [ Y Recover ]   [ P Recover, then plan the rest ]
 
@@ -59,6 +59,9 @@ func (s *recoveryScreen) askRecover(next *sequel) {
 	fullDangers := q.dangers
 	q.refusal = s.whyNotNow
 	lockWarning := s.guardLocks(q, lists.Map(s.stacks, s.home.lookup))
+	losses := lists.Filter(answers.applied, func(t *topic) bool { return t.chosen.losesData() })
+	q.typed = words.Join(" ", s.wordFor(lists.Map(losses, func(t *topic) record.StackID { return t.finding.Stack })), q.typed)
+	s.countLosses(losses)
 	fullRest := slices.Concat(q.rest, laterText(answers.later), s.stepsText())
 	q.update = func() {
 		if q.unfolded {
@@ -94,7 +97,8 @@ func (s *recoveryScreen) answerLines(answers recoveryAnswers) (dangers, rest wid
 	var lines []describe.AnswerLine
 	for _, stack := range s.stacks {
 		answered := lists.Map(lists.Filter(answers.applied, isOfStack(stack)), func(t *topic) describe.Answered {
-			return describe.Answered{Finding: t.finding, Option: t.chosen.Option}
+			return describe.Answered{Finding: t.finding, Option: t.chosen.Option,
+				Contents: describe.Contents(t.chosen.holds, t.chosen.Option.Data, s.now())}
 		})
 		for _, l := range describe.AnswerLines(answered) {
 			l.Name = s.qualified(stack, l.Name)
@@ -102,7 +106,7 @@ func (s *recoveryScreen) answerLines(answers recoveryAnswers) (dangers, rest wid
 		}
 	}
 	for _, same := range lists.GroupBy(answers.later, (*topic).decided) {
-		l := describe.AnswerLine{Sign: "?", Verb: "later", Name: same[0].name, Note: "left as it is"}
+		l := describe.AnswerLine{Verb: "later", Name: same[0].name, Note: "left as it is"}
 		if len(same) > 1 {
 			l.Name = words.Count(len(same), "resource")
 		}
@@ -118,7 +122,7 @@ func (s *recoveryScreen) answerLines(answers recoveryAnswers) (dangers, rest wid
 		nameColumn = max(nameColumn, min(widget.Width(l.Name), room-verbColumn-noteColumn-2))
 	}
 	for _, l := range lines {
-		text := fmt.Sprintf("%-*s%-*s  %s", verbColumn, fmt.Sprintf("%-2s %s", l.Sign, l.Verb), nameColumn, endOf(l.Name, nameColumn), l.Note)
+		text := fmt.Sprintf("%-*s%-*s  %s", verbColumn, fmt.Sprintf("%-2s %s", shownSign(l.Sign), l.Verb), nameColumn, endOf(l.Name, nameColumn), l.Note)
 		if l.Risky {
 			dangers = append(dangers, widget.Line{Spans: []widget.Span{bad(text)}, Hang: verbColumn})
 		} else {
@@ -157,7 +161,7 @@ func laterText(topics []*topic) (out widget.Text) {
 		if t.decided() {
 			fate = "its answer is skipped, because the next plan decides what stays"
 		}
-		entry(&later, theme.Plain, "?", t.name, fate)
+		entry(&later, theme.Plain, "", t.name, fate)
 	}
 	titled(&out, theme.Strong, "LEFT AS THEY ARE", len(later), later)
 	return out

@@ -66,24 +66,24 @@ func TestARecoveryListsTheReleaseAndContinuesIt(t *testing.T) {
 	testtool.Concurrent(t)
 	inShortWorld(t, func(w *world) {
 		w.killRelease(updateFunction)
-		u := w.open("").picture("stacks-interrupted").sees("1 needs you", "is partly live", "not started", " mixed ci")
+		u := w.open("").picture("stacks-interrupted").sees("1 needs you", "is not done", "not started")
 		u.press("enter").picture("recovery-release", tiny, wide)
-		u.sees("deploy died 4m ago", "2 edits live, 1 unknown, 1 edit and 1 stack not started", "checked just now",
-			"RESULT UNKNOWN >? ~ api CheckoutFn", "AWS shows the new value", "web the whole stack", "LIVE ✓ ~ data BackupRole",
+		u.sees("deploy died 4m ago", "2 edits done, 1 may be done, 1 edit and 1 stack not done", "checked just now",
+			"NOT DONE >? ~ api CheckoutFn", "AWS shows the new value", "web the whole stack", "DONE ✓ ~ data BackupRole",
 			updateFunction+" sent", "function version is still 1", "P continue…")
 		u.press("P").asked(true).sent().press("Y").finish().sees("Plan: ", "SiteRole").seesNo("BackupRole", "This folder has")
 		u.on("CheckoutFn").sees("The function itself needs no change").seesNo("Nothing needs to be sent")
-		u.press("D Y").finish().sees("shop run deployed: 3 of 3 edits").seesNo("still to do").press("esc").seesNo("needs you", "died", "+")
+		u.press("D Y").finish().sees("run deployed: 3 of 3 edits").seesNo("still to do").press("esc").seesNo("needs you", "died", "+")
 	})
 }
 
 func TestAnInterruptedReleaseNeedsTheUserUntilItIsRolledBack(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.killRelease("UpdateApi")
-		u := w.open("").press("enter").sees("3 edits live", "clean-up left").press("D Y").finish()
-		u.press("D").sees("Plan: ").press("esc").sees("1 needs you").press("enter").sees("deploy interrupted", "3 edits live")
-		u.press("Z").sees("Roll back to").on("AuditLogs").press("space").enters("/shop/audit").press("D Y").finish()
-		u.sees("shop run rolled back").press("esc").seesNo("needs you", "interrupted", "not started", "+")
+		u := w.open("").press("enter").sees("3 edits done", "clean-up left").press("D Y").finish()
+		u.press("D").sees("Plan: ").press("esc").sees("1 needs you").press("enter").sees("deploy interrupted", "3 edits done")
+		u.press("Z").sees("Roll back to").on("AuditLogs").press("space D Y").typesWord().finish()
+		u.sees("api, data run rolled back").press("esc").seesNo("needs you", "interrupted", "not started", "+")
 		if live := u.m.home.stacks; live[0].Live.Basis.Git != live[len(live)-1].Live.Basis.Git {
 			w.Errorf("the stacks show different commits:\n%s", u.screen())
 		}
@@ -99,8 +99,8 @@ func TestAnotherMachineSeesTheSameRowsFromTheJournal(t *testing.T) {
 		w.writeRelease(3)
 		w.commitAll()
 		u := w.open("").seesNo("died").press("enter").picture("recovery-elsewhere").seesNo("died")
-		u.sees("2 edits live, 1 unknown, 1 edit and 1 stack not started", "it may still be running",
-			"new: stack data", "partly: api:CheckoutFn", "P finish", "F plan this folder…")
+		u.sees("2 edits done, 1 may be done, 1 edit and 1 stack not done", "it may still be running",
+			"from the store", "F plan this folder…")
 		killed := "The unfinished deploy was of " + describe.Commit(u.m.home.stacks[0].Interrupted).Row
 		u.press("F").sees(w.job).press("Y").enters("runner-7").finish().sees("This folder has", killed).press("D").sees(killed).sent()
 	})
@@ -115,13 +115,13 @@ func TestEqualEditsAreListedByHowFarTheyGot(t *testing.T) {
 		w.write("shop.yaml", inTurn(30)...)
 		w.cloud.AddFault(awssim.Fault{Operation: retention, Skip: 1, Kind: awssim.AnsweredLate, Delay: time.Hour})
 		w.kill("shop.yaml")
-		u := w.open("").press("enter").sees("RESULT UNKNOWN >? ~ B", "NOT STARTED · ~ C", "LIVE ✓ ~ A")
+		u := w.open("").press("enter").sees("NOT DONE >? ~ B", "· ~ C", "DONE ✓ ~ A")
 		u.on("C").sees("is still 7").press("D Y").finish().press("esc enter")
 
 		w.fault(awssim.Denied, retention, -1)
 		w.deploy("shop.yaml", inTurn(60)...)
-		u.wait(3*time.Second).sees("DONE ✓ ~ A", "A later run").seesNo("LIVE")
-		w.open("").sees("1 needs you").press("enter").sees("FAILED >✗ ~ A", "The list includes earlier attempts").press("G").sees("✓ ~ A retention 7 → 30")
+		u.wait(3*time.Second).sees("DONE ✓ ~ A", "A later run")
+		w.open("").sees("1 needs you").press("enter").sees("FAILED >✗ ~ A", "The list includes earlier runs").press("G").sees("✓ ~ A retention 7 → 30")
 	})
 }
 
@@ -133,9 +133,9 @@ func TestAFailureBeforeTheKillIsListedWithOrWithoutEvents(t *testing.T) {
 		w.fault(awssim.Throttled, "UpdateRole", 1)
 		w.fault(awssim.Denied, "UpdateRole", 1)
 		w.kill("shop.yaml", retention)
-		w.open("").press("enter").sees("FAILED >✗ ~ PayRole", "RESULT UNKNOWN ? ~ PayLogs")
+		w.open("").press("enter").sees("FAILED >✗ ~ PayRole", "NOT DONE ? ~ PayLogs")
 		w.must(os.RemoveAll(".reclaim/events"))
-		w.open("").press("enter").sees("FAILED >✗ ~ PayRole", "RESULT UNKNOWN ? ~ PayLogs")
+		w.open("").press("enter").sees("FAILED >✗ ~ PayRole", "NOT DONE ? ~ PayLogs")
 	})
 }
 
@@ -144,7 +144,7 @@ func TestADeployThatOnlyLackedItsEndCanBeCompleted(t *testing.T) {
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		w.write("shop.yaml", logs("PayLogs", 7), role("Pay", ""))
 		w.kill("shop.yaml", "CreateRole")
-		u := w.open("").press("enter D Y").finish().press("esc").sees("1 needs you").press("enter").sees("LIVE >✓ + PayRole")
+		u := w.open("").press("enter D Y").finish().press("esc").sees("1 needs you").press("enter").sees("DONE >✓ + PayRole")
 		u.press("P").sees("Nothing to change").press("D Y").sent().press("esc").seesNo("needs you")
 	})
 }
@@ -188,9 +188,9 @@ func (w *world) killRollback() *record.Execution {
 func TestAKilledRollbackIsNotLive(t *testing.T) {
 	inWorld(t, func(w *world) {
 		bad := w.killRollback()
-		u := w.open("").sees("1 needs you", "mixed ci "+describe.Commit(bad).Row, describe.Commit(bad).Row+" rollback not started")
-		u.on("data").press("enter").sees("rollback died", "P continue the rollback…").press("P Y").finish()
-		u.on("AuditLogs").press("space").enters("/shop/audit").press("D Y").finish()
+		u := w.open("").sees("1 needs you", "rollback not started")
+		u.on("data").press("enter").sees("rollback died", "P continue plans the rest of the rollback").press("P Y").finish()
+		u.on("AuditLogs").press("space D Y").typesWord().finish()
 		u.press("esc").sees("Stacks").seesNo("needs you", "not started", "ci "+describe.Commit(bad).Row)
 	})
 }

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
+	"reclaim/engine/app/repair"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
@@ -71,10 +71,12 @@ func (a *answer) mayCreate() bool {
 	return slices.Contains([]action.Kind{action.Retry, action.Replace, action.Wait}, a.Option.Choice)
 }
 
+const continueWord, rollBackWord = "continue", "roll back"
+
 // sequelKeys returns the two keys that follow an unfinished run on every screen: P plans the rest, and Z a rollback.
-func sequelKeys(restWord, verb string, planRest, planRollback func()) (rest, back widget.Key) {
-	rest = widget.Key{Names: "P D", Word: restWord + "…", Help: "plan the rest", Effect: widget.Acts, Do: planRest}
-	back = widget.Key{Names: "Z", Word: "roll back…", Help: "plan a rollback", Effect: widget.Acts, Do: planRollback}
+func sequelKeys(verb string, planRest, planRollback func()) (rest, back widget.Key) {
+	rest = widget.Key{Names: "P D", Word: continueWord + "…", Help: "plan the rest", Effect: widget.Acts, Do: planRest}
+	back = widget.Key{Names: "Z", Word: rollBackWord + "…", Help: "plan a rollback", Effect: widget.Acts, Do: planRollback}
 	return rest, back.OffIf(verb != record.VerbDeploy, "Only a deploy can be rolled back.")
 }
 
@@ -83,7 +85,7 @@ func (s *recoveryScreen) sequelKeys() (rest, back widget.Key) {
 	run := s.release.Run
 	undone := cmp.Or(s.release.own.Later, run)
 	rollback := sequel{label: planTheRollback, removes: true, open: func() { s.openRollback(undone.Stack, undone.ID) }}
-	rest, back = sequelKeys(s.restWord(), run.Verb, func() { s.recoverThen(s.rest()) }, func() { s.recoverThen(rollback) })
+	rest, back = sequelKeys(run.Verb, func() { s.recoverThen(s.rest()) }, func() { s.recoverThen(rollback) })
 	off := s.whyRunning()
 	afterCleanUp := "Press o to continue the clean-up."
 	if s.needsRecovery() {
@@ -114,19 +116,43 @@ func (s *recoveryScreen) deploysCheckout() bool {
 
 const planThisFolder = "plan this folder"
 
-// restWord names P. It promises to continue a deploy only if the checkout is known to have the same source.
-func (s *recoveryScreen) restWord() string {
-	switch verb := s.restVerb(); {
-	case s.finishes():
-		return words.Join(" ", "finish", cmp.Or(describe.Commit(s.release.Run).Row, "the release"))
-	case verb == s.release.Run.Verb && s.hasFailed():
-		return "try again"
-	case verb != record.VerbDeploy:
-		return "continue the " + verb
-	case s.series == nil && s.deploysCheckout() && !s.release.IsCheckedOut():
-		return planThisFolder
+// sequelLines say where P and Z lead. They omit a key that cannot work from here.
+func (s *recoveryScreen) sequelLines() (out widget.Text) {
+	if s.release == nil || s.runningStack() != nil || s.release.Run.IsCleanUp() {
+		return nil
 	}
-	return "continue"
+	if s.whyNoRest() == "" {
+		out = append(out, offerLine("P", continueWord, plain(s.whatContinues()), nowColumn))
+	}
+	if s.release.Run.Verb == record.VerbDeploy {
+		out = append(out, offerLine("Z", rollBackWord, plain(s.release.whatRollsBack()), nowColumn))
+	}
+	return out
+}
+
+// whatContinues says from where P plans, since a folder may have other files than the release had.
+func (s *recoveryScreen) whatContinues() string {
+	switch {
+	case s.finishes():
+		return "plans the rest of " + cmp.Or(describe.Commit(s.release.Run).Row, "the release") + " from the store"
+	case !s.deploysCheckout():
+		return "plans the rest of the " + s.restVerb()
+	}
+	return "plans the rest from this folder" + labelled(", which is at ", cmp.Or(s.release.Checkout, &record.Git{}).Short())
+}
+
+func (r *interruptedRelease) whatRollsBack() string {
+	text := "plans to undo this deploy"
+	if r.own.Before != nil && r.own.Later == nil {
+		text = "plans the return to " + cmp.Or(describe.Commit(r.own.Before).Row, "the previous release")
+	}
+	mayHaveLostData := func(s repair.Step) bool {
+		return s.Action == repair.StepDelete && s.Data != "" && s.State.HasStarted() && !s.Untouched
+	}
+	if slices.ContainsFunc(r.own.Steps, mayHaveLostData) {
+		text += "; deleted data does not come back"
+	}
+	return text
 }
 
 // whyNoCheckout shows the command that continues a deploy whose templates this checkout lacks, or is "".

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/action"
 	"reclaim/providers/awssim"
+	"reclaim/ui/tui/widget"
 )
 
 // unnamedTable is a table with a generated name, so that its replacement is created first.
@@ -21,14 +22,14 @@ func (w *world) replaceSessions() {
 	w.write("shop.yaml", unnamedTable("Sessions", "token"), with("DependsOn: Sessions", logs("Audit", 30)))
 }
 
-const intactTable = "· - Sessions (old) table not deleted; it still has its items"
+const intactTable = "table not deleted; it still has its items"
 
 func TestTheOldTableHasARowBesideAnUncertainCreate(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.replaceSessions()
 		w.kill("shop.yaml", "CreateTable")
-		u := w.open("").press("enter").sees("Sessions (new)", intactTable).seesNo("lost").press("D Y").finish()
-		u.press("esc enter").sees("✓ + Sessions (new) table created", intactTable).picture("recovery-replacement")
+		u := w.open("").press("enter").sees("Sessions", intactTable).seesNo("lost").press("D Y").finish()
+		u.press("esc enter").sees("✓ + Sessions table created", intactTable).picture("recovery-replacement")
 
 		w.fault(awssim.Denied, retention, -1)
 		w.begin(w.Context(), "ops", "shop.yaml")()
@@ -40,8 +41,8 @@ func TestTheResultOfAFailedRunShowsBothTables(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.replaceSessions()
 		w.fault(awssim.Denied, retention, -1)
-		u := w.open("shop.yaml").on("Sessions").press("space").enters(w.cloud.State().Tables[0].Name).press("D Y").finish()
-		u.sees("✓ + Sessions (new) table created", intactTable, ">✗ ~ Audit").seesNo("lost").picture("run-failed-replacement")
+		u := w.open("shop.yaml").on("Sessions").press("space D Y").typesWord().finish()
+		u.sees("✓ + Sessions table created", intactTable, ">✗ ~ Audit").seesNo("lost").picture("run-failed-replacement")
 	})
 }
 
@@ -59,11 +60,11 @@ func TestARefreshShowsHowAnAcceptedUpdateHasEnded(t *testing.T) {
 	for want, fault := range map[string]awssim.Fault{
 		"OutOfMemory":          {Kind: awssim.RolledBack, Code: "NotStabilized", Message: "OutOfMemory"},
 		"AWS reported success": {Kind: awssim.RolledBack},
-		"LIVE":                 {Kind: awssim.Slow},
+		"DONE":                 {Kind: awssim.Slow},
 	} {
 		inShortWorld(t, func(w *world) {
 			w.killServiceUpdate(fault)
-			u := w.open("").press("enter").sees("RUNNING IN AWS", "being updated")
+			u := w.open("").press("enter").sees(">"+widget.Spinning, "being updated")
 			time.Sleep(time.Hour)
 			u.press("r").sees(want).sent()
 			if fault.Code != "" {
@@ -80,7 +81,7 @@ func TestAnUpdateThatHasJustBeenRolledBackIsNotCalledRunning(t *testing.T) {
 		w.cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.RolledBack, Delay: 5 * time.Second})
 		w.kill("shop.yaml")
 		time.Sleep(10 * time.Second)
-		w.open("").size(200, 40).press("enter").sees("AWS has finished the request").seesNo("RUNNING IN AWS")
+		w.open("").size(200, 40).press("enter").sees("AWS has finished the request").seesNo(">" + widget.Spinning)
 	})
 }
 
@@ -88,7 +89,7 @@ func TestAFailedReadLeavesAStepUnknown(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.killServiceUpdate(awssim.Fault{Kind: awssim.Slow})
 		w.fault(awssim.Denied, "GetResourceRequestStatus", -1)
-		w.open("").press("enter").sees("RESULT UNKNOWN", "AWS not read", "AWS accepted it").press("D").asked(true)
+		w.open("").size(80, 35).press("enter").sees("may be done", "read blocked", "AWS accepted it").press("D").asked(true)
 	})
 }
 
@@ -102,7 +103,7 @@ func (w *world) killBeforeCreate() {
 }
 
 func TestRollingBackSendsNoCreate(t *testing.T) {
-	for _, answer := range []string{"", "U 1"} { // The retry is preselected, or chosen by hand.
+	for _, answer := range []string{"", "U 5"} { // The retry is preselected, or chosen by hand.
 		inWorld(t, func(w *world) {
 			w.killBeforeCreate()
 			u := w.open("").press("enter "+answer).sees("all answered").press("Z").sees("Unlock shop?", "skip answer DebugRole")
@@ -159,6 +160,6 @@ func TestAPastRunIsNotCreditedWithALaterDelete(t *testing.T) {
 		w.begin(w.Context(), "ops", "shop.yaml")()
 		u := w.open("").press("enter")
 		w.begin(w.Context(), "ops", "shop.yaml")()
-		u.wait(3*time.Second).size(120, 35).sees("A later run", "Sessions (new) table created", "table deleted in a later run", "✗ ~ Audit")
+		u.wait(3*time.Second).size(120, 35).sees("A later run", "Sessions table created", "table deleted in a later run", "✗ ~ Audit")
 	})
 }

@@ -28,19 +28,9 @@ func TestAnAnswerIsBoundToItsEvidence(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter 1 1").sees("1 needs you").press("tab 1 r esc enter").sees("all answered")
+		u := w.open("").press("enter 1 enter 1 enter").sees("1 needs you").press("tab 2 r esc enter").sees("all answered")
 		w.copyAPI("OrdersApi")
 		u.press("r").sees("1 needs you", "again: OrdersApi")
-	})
-}
-
-// S25: deleting data in a recovery needs the typed name too.
-func TestDeletingInARecoveryIsTyped(t *testing.T) {
-	inShortWorld(t, func(w *world) {
-		w.write("orders.yaml", table("Orders", "id"))
-		w.kill("orders.yaml", "CreateTable")
-		u := w.open("").press("enter 3").enters("yes").press("esc D").seesNo("LOST")
-		u.press("esc 3").enters("shop-orders").press("D").sees("delete", "ALL ITEMS LOST").sent().press("Y").sent("DeleteTable")
 	})
 }
 
@@ -72,7 +62,7 @@ func TestATypedIDIsCheckedFirst(t *testing.T) {
 		w.deploy("shop.yaml", api("Api", origin))
 		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
 		id := w.cloud.State().Apis[0].ID
-		u := w.open("").press("enter").picture("recovery-cannot-tell").press("1").enters(id).sees(id, "1 needs you",
+		u := w.open("").press("enter").picture("recovery-cannot-tell").press("8").enters(id).sees(id, "1 needs you",
 			words.TakesOverAs.With().Row())
 		u.press("r").sees(id).press("D").asked(false).sent()
 	})
@@ -90,7 +80,7 @@ func TestABlockedRowOpensItsRecoveryWhereAnAnswerCanBeTakenBack(t *testing.T) {
 		w.crash()
 		time.Sleep(time.Hour)
 		u := w.open("orders.yaml").on("TrailLogs").press("R").sees("/shop/trail", "2 need you")
-		u.refused("U").press("1").sees("1 needs you").press("U").sees("2 need you").sent()
+		u.refused("U").press("2").sees("1 needs you").press("U").sees("2 need you").sent()
 	})
 }
 
@@ -108,8 +98,8 @@ func TestReplacingInARecoveryDeletesAndCreates(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.write("orders.yaml", table("Orders", "id"))
 		w.kill("orders.yaml", "CreateTable")
-		u := w.open("").press("enter 4").enters("shop-orders").press("D").sees("-+ replace", "ALL ITEMS LOST").sent()
-		u.press("Y").finish().sent("DeleteTable", "CreateTable").sees("recovered")
+		u := w.open("").press("enter 4 D").sees("-+ replace", "LOSES DATA: ").sent()
+		u.press("Y").typesWord().finish().sent("DeleteTable", "CreateTable").sees("recovered")
 	})
 }
 
@@ -139,7 +129,7 @@ func TestLaterDoesNotWaitForThePostponedResource(t *testing.T) {
 		w.write("orders.yaml", table("Orders", "id"))
 		w.kill("orders.yaml", "CreateTable")
 		w.open("").press("enter 0 D Y").wait(2 * time.Second).sees("1 left for later").seesNo("waiting").sent()
-		w.open("").press("enter 1 D Y").sees("waiting").finish().sees("recovered: 1 of 1")
+		w.open("").press("enter 9 D Y").sees("waiting").finish().sees("recovered: 1 of 1")
 	})
 }
 
@@ -149,7 +139,7 @@ func TestATypedIDMayBeAnARN(t *testing.T) {
 		w.deploy("shop.yaml", api("Api", origin))
 		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
 		id := w.cloud.State().Apis[0].ID
-		u := w.open("").press("enter 1").enters(`"arn:aws:apigateway:eu-west-1::/apis/` + id + `",`)
+		u := w.open("").press("enter 8").enters(`"arn:aws:apigateway:eu-west-1::/apis/` + id + `",`)
 		u.sees("api "+id, words.TakesOverAs.With().Row())
 	})
 }

@@ -253,7 +253,7 @@ func (d *badDay) checkScreens() int {
 	return len(isChecked)
 }
 
-// checkList checks that every difference from the good release has a row, and that the LIVE rows are true.
+// checkList checks that every difference from the good release has a row, and that the DONE rows are true.
 func (d *badDay) checkList(screen *recoveryScreen) {
 	now := d.served()
 	unlisted := maps.Clone(now)
@@ -270,12 +270,12 @@ func (d *badDay) checkList(screen *recoveryScreen) {
 		if strings.Contains(text, noEchoValue) || strings.Contains(text, referencedSecret) {
 			d.Errorf("a secret is shown: %s", text)
 		}
-		if heading == "LIVE" {
+		if screen.isLive(heading, row) {
 			d.checkLive(row, now)
 		}
-		isLiveUpdate := heading == "LIVE" && strings.Contains(row.Mark, "~")
+		isLiveUpdate := screen.isLive(heading, row) && strings.Contains(row.Mark, "~")
 		maps.DeleteFunc(unlisted, func(value, subject string) bool {
-			return standsFor(heading, row, subject) && (!isLiveUpdate || strings.Contains(text, value))
+			return standsFor(row, subject) && (!isLiveUpdate || strings.Contains(text, value))
 		})
 	}
 	isOutdated := strings.Contains(flat(screen.causesAndCautions()), "A later run")
@@ -285,13 +285,13 @@ func (d *badDay) checkList(screen *recoveryScreen) {
 }
 
 // standsFor reports whether a row says that a subject may have changed.
-func standsFor(heading string, row widget.Row, subject string) bool {
+func standsFor(row widget.Row, subject string) bool {
 	e, isEdit := row.Data.(*editRow)
 	if !isEdit {
 		return subjectOf(row.Name) == subject
 	}
 	return slices.ContainsFunc(e.parts, func(p *editPart) bool {
-		isLeftOver := p.step.Action.IsRemoval() || strings.Contains(heading, "ROLL")
+		isLeftOver := p.step.Action.IsRemoval() || isUndoing(row)
 		return subjectOf(p.step.ID) == subject && (p.step.State.HasStarted() || isLeftOver)
 	})
 }

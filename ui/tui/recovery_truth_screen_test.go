@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"reclaim/engine/app/repair"
+	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
@@ -66,6 +67,20 @@ func (a *aftermath) checkScreen(steps []repair.Step) {
 	}
 }
 
+func isUndoing(row widget.Row) bool { return strings.HasPrefix(row.Text, undoingLead) }
+
+// isLive reports whether a row says that a create or an update of a deploy is done, and no later run may have changed it.
+func (s *recoveryScreen) isLive(heading string, row widget.Row) bool {
+	e, isEdit := row.Data.(*editRow)
+	if !isEdit || heading != doneHeading || isUndoing(row) || s.release.Run.Verb != record.VerbDeploy {
+		return false
+	}
+	first := e.parts[0].step.Action
+	leaves := first.IsRemoval() || (first == repair.StepMove && len(e.parts) == 1)
+	mayBeOutdated := func(p *editPart) bool { return s.release.listedStack(p.stack()).Overtaken || p.step.MovedAway }
+	return !leaves && !slices.ContainsFunc(e.parts, mayBeOutdated)
+}
+
 func flat(text widget.Text) string {
 	return strings.Join(strings.Fields(strings.Join(lists.Map(text, widget.Line.String), " ")), " ")
 }
@@ -83,7 +98,10 @@ func (a *aftermath) checkFirstSight(u *user, screen *recoveryScreen) {
 		u.sees("CAUSE", a.cause)
 	}
 	if len(screen.uncertain()) > 0 {
-		u.sees("UNCERTAIN CREATES", ">?")
+		u.sees("UNCERTAIN CREATES")
+		if current[[]*topic](&screen.view) == nil {
+			a.Errorf("the cursor is on no uncertain create:\n%s", u.screen())
+		}
 	}
 }
 
@@ -118,7 +136,7 @@ func (a *aftermath) checkRow(heading string, row widget.Row, pane widget.Text, s
 			a.checkRolledBack(heading, s, cloud)
 		}
 	case *editRow:
-		if a.undone != nil && !strings.Contains(heading, "ROLL") {
+		if a.undone != nil && !isUndoing(row) {
 			a.undone.incident = a.incident
 			a.undone.checkRow(heading, row, pane, nil)
 			return nil
@@ -187,7 +205,7 @@ func (a *aftermath) checkBesideDeniedReads(u *user, steps []repair.Step) {
 // checkRolledBack checks that an object which is listed as rolled back is as it was before the deploy.
 func (a *aftermath) checkRolledBack(heading string, s repair.Step, cloud cloudTruth) {
 	id := objectOfStep(s)
-	if heading == "ROLLED BACK" && a.undone.atStart.has(id) && !cloud.hasAsIn(a.undone.atStart, id) {
+	if heading == doneHeading && a.undone != nil && a.undone.atStart.has(id) && !cloud.hasAsIn(a.undone.atStart, id) {
 		a.Errorf("%v is not rolled back", id)
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/ui/tui/widget"
 )
 
 // This file extends recovery_truth_test.go to sequences of commands, in which small successes follow larger failures.
@@ -243,7 +244,7 @@ func (s *sequence) check() {
 	}
 }
 
-// checkList checks that each role which differs from the good release has a row, and that the LIVE rows are true.
+// checkList checks that each role which differs from the good release has a row, and that the DONE rows are true.
 func (s *sequence) checkList(screen *recoveryScreen) {
 	now := s.deployed()
 	unlisted := maps.Clone(now)
@@ -255,10 +256,11 @@ func (s *sequence) checkList(screen *recoveryScreen) {
 			heading = row.Name
 		}
 		isTrue := strings.Contains(row.Text, s.good[name]+" → "+now[name])
-		if heading == "LIVE" && row.Key != "" && !isTrue {
+		if screen.isLive(heading, row) && !isTrue {
 			s.Errorf("%s went from %s to %s, but its row says: %s", name, s.good[name], now[name], row.Text)
 		}
-		if heading != "NOT STARTED" && heading != "LEFT OUT" {
+		hasBegun := !strings.HasPrefix(row.Mark, widget.NotStarted) || row.Aside.Full == "begun"
+		if hasBegun || isUndoing(row) {
 			delete(unlisted, name)
 		}
 	}

@@ -2,12 +2,12 @@ package tui
 
 import (
 	"cmp"
-	"path/filepath"
 	"slices"
 
 	"reclaim/engine/app/stackinfo"
-	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/theme"
 	"reclaim/ui/tui/widget"
@@ -17,11 +17,11 @@ import (
 // changes, grouped by their result (interrupted_rows.go):
 //
 //	─ Now ─                                                            banner (recovery_now.go)
-//	 CAUSE  data:Events: … not authorized to perform: sns:CreateTopic …
-//	─ 2 resources live, 1 failed ─                                     summary
+//	 CAUSE        data:Events: … not authorized to perform: sns:CreateTopic …
+//	─ 2 resources done, 1 failed ─                                     summary
 //	 FAILED                                                            rows
 //	>✗ +  data  Events  topic create failed
-//	 LIVE
+//	 DONE
 //	 ✓ +  api   Queue   queue created
 //
 // A row with numbered answers is a "topic" (answer_sheet.go). Events is one, because a failed create has answers too.
@@ -32,8 +32,7 @@ func (s *recoveryScreen) rows() []widget.Row {
 	uncertain := len(s.uncertain())
 	open := s.unanswered()
 	if open > 0 {
-		answered := counted(", %d answered", uncertain-open)
-		heading = append(heading, widget.Heading(theme.Warn, "UNCERTAIN CREATES: "+needYou(open)+answered, "choose with a number"))
+		heading = append(heading, widget.Heading(theme.Strong, "UNCERTAIN CREATES", "choose with a number"))
 	} else if uncertain > 0 {
 		var hint string
 		if !slices.ContainsFunc(s.topics, func(t *topic) bool { return t.byHand }) {
@@ -53,7 +52,7 @@ func (s *recoveryScreen) rows() []widget.Row {
 		warnings = r.warningRows()
 	}
 	s.addFailedCreates(&groups)
-	s.summary = groups.summary(unit, uncertain)
+	s.summary = words.Join("; ", needYou(open), groups.summary(unit, uncertain))
 	for _, own := range groups {
 		for i := range own.rows { // tab leads to the rows that need an answer, and only then to the failures.
 			own.rows[i].Urgent = own.rows[i].Urgent && open == 0
@@ -63,7 +62,7 @@ func (s *recoveryScreen) rows() []widget.Row {
 }
 
 // addFailedCreates puts the answers for a failed create on the row of its edit. Splitting that row would list the rest
-// of the edit as live. A create gets its own row if it has no edit, or shares the edit with another failed create.
+// of the edit as done. A create gets its own row if it has no edit, or shares the edit with another failed create.
 func (s *recoveryScreen) addFailedCreates(g *fateGroups) {
 	creates := lists.Filter(s.topics, func(t *topic) bool {
 		return t.group == failedCreate && !s.release.stepOf(t.finding).NotChanged
@@ -108,10 +107,13 @@ func (s *recoveryScreen) topicRows(group int) []widget.Row {
 // topicRow fits a question into the columns of the release's rows.
 func (s *recoveryScreen) topicRow(t *topic) widget.Row {
 	row := s.row([]*topic{t})
-	if t.decided() { // Before the name, a tick would mean that the resource is live.
+	if t.decided() { // Before the name, a tick would mean that the change is done.
 		row.Note = row.Mark + " " + row.Note
 	}
-	row.Mark = stageMark(markOf(describe.StageUncertain), cmp.Or(t.chosen, &answer{}).sign)
+	row.Mark = stageMark(widget.MayBeDone, cmp.Or(t.chosen, &answer{}).sign)
+	if t.isOpen() {
+		row.Mark = stageMark(widget.NeedsYou, "")
+	}
 	if t.group == failedCreate {
 		row.Mark = stageMark(markOf(describe.StageFailed), cmp.Or(t.chosen, &answer{sign: "+"}).sign)
 		row.Role = theme.Bad
@@ -120,13 +122,16 @@ func (s *recoveryScreen) topicRow(t *topic) widget.Row {
 	}
 	row.Text = row.Type + ": " + row.Text
 	row.Aside = widget.Aside{Role: row.Role, Full: row.Note, Short: row.Note}
+	if t.isOpen() {
+		row.Aside.Role = theme.Ask
+	}
 	row.Wraps = true
 	row.Type = ""
 	row.Note = ""
 	if s.release == nil {
 		return row
 	}
-	row.Name = describe.StepName(s.release.stepOf(t.finding), t.finding.Label())
+	row.Name = t.finding.Label()
 	if s.release.hasSeveralStacks() {
 		row.Place = s.release.pathOf(t.finding.Stack)
 	}
@@ -206,11 +211,11 @@ func (s *recoveryScreen) causes() []string {
 	return append(s.release.causes(), s.series.failuresBeforeRuns()...)
 }
 
-// releaseName is the name of the app in this folder if the release is of that app, and otherwise names the stacks.
+// releaseName names the release's stage, or its stacks.
 func (s *recoveryScreen) releaseName() string {
-	isInApp := func(t project.Template) bool { return s.home.declares(t, s.home.lookup(s.stack)) }
-	if s.release.hasSeveralStacks() && slices.ContainsFunc(s.home.templates, isInApp) {
-		return filepath.Base(s.folder)
+	members := cmp.Or(s.release.Run.Release, &record.Release{})
+	if !s.release.hasSeveralStacks() || len(members.Stacks) == 0 {
+		return s.name()
 	}
-	return s.name()
+	return cmp.Or(members.Stage, titleOfStacks(lists.Map(members.Stacks, func(m record.Member) string { return m.Path })))
 }

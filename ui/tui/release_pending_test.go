@@ -32,7 +32,7 @@ func TestAReleaseThatStopsBetweenTwoStacksIsUnfinished(t *testing.T) {
 		// This checkout does not have the release, so the stored plan says nothing about api.
 		w.chain(nil)
 		u := w.open("").size(120, 40).sees("1 needs you", "deploy not started")
-		u.press("enter").sees("1 edit live, 1 stack not started", "api the whole stack").seesNo("died").press("esc")
+		u.press("enter").sees("1 edit done, 1 stack not done", "api the whole stack").seesNo("died").press("esc")
 		u.press("h").sees("deploy unfinished", words.NeverStarted.With("api").String())
 	})
 }

@@ -76,7 +76,7 @@ func TestTheHistoryOfAnAppListsReleasesAndRollsOneBack(t *testing.T) {
 		w.deployWithYes()
 		time.Sleep(time.Hour)
 		u := w.open("").press("h").sees("deployed: ~ dataRole, ~ apiRole").picture("app-history")
-		u.press("Z").sees("Roll back to the deploy of", "2 stacks").press("D Y").finish()
+		u.press("Z").sees("Roll back to the deploy of", "api, data plan").press("D Y").finish()
 		u.sees("rolled back").seesNo("in part")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
@@ -93,7 +93,7 @@ func TestAFailedReleaseIsTakenBackInAllItsStacks(t *testing.T) {
 				"\nOutputs: {Link: {Value: !Ref Link, Export: {Name: api}}}")
 		w.fault(awssim.Denied, "CreateRole", 1)
 		u := w.openApp().press("D Y").finish().sees("deploy failed").press("Z")
-		u.on("apiNew").press("space").enters("/shop/apinew").press("D Y").finish().sees("rolled back").seesNo("in part")
+		u.on("apiNew").press("space D Y").typesWord().finish().sees("rolled back").seesNo("in part")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}
@@ -141,7 +141,7 @@ func TestAnUntickedDeleteHoldsBackNoStackOfARollback(t *testing.T) {
 		w.deployWithYes()
 		time.Sleep(time.Hour)
 		u := w.open("").press(":").enters("rollback").press("D Y").finish()
-		u.sees("shop run rolled back in part", "Not rolled back in api: apiNew.", "loses:", "next: reclaim rollback", "--release")
+		u.sees("api, data run rolled back in part", "Not rolled back in api: apiNew.", "loses:", "next: reclaim rollback", "--release")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/ui/text/describe"
@@ -53,8 +54,9 @@ type review struct {
 	// completesEarlier is set if no resource changes, but a run would store a deploy, rollback or destroy as complete.
 	completesEarlier bool
 
-	acceptsFailure map[*plan.Item]bool     // see failureChoices
-	staysWith      map[*plan.Item][]string // the results of whatStaysWith
+	acceptsFailure map[*plan.Item]bool             // see failureChoices
+	staysWith      map[*plan.Item][]string         // the results of whatStaysWith
+	holds          map[*plan.Item]resource.Holding // nil until the losses are counted
 }
 
 func itemID(it *plan.Item) string { return it.ID }

@@ -19,9 +19,9 @@ func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
 		w.deployLibrary()
 		w.release(library.Mixed)
 		w.openLibrary().size(80, 24).sees("6 edits",
-			"Catalog LOSES DATA: replaces the database, loses", "Waitlist LOSES DATA: deletes the table", "+ in tcp 5432", "EVERYONE",
-			"+ dynamodb:*", "Search/Task replaces it: image", "2.8.0", "Overdue Grace.Seconds 259200 → 604800", "+ StorageEncrypted true forces replacement",
-			"? UNVERIFIED MasterUserPassword")
+			"Catalog LOSES DATA: may hold rows;", "Waitlist LOSES DATA: empty for now;", "+ in tcp 5432", "EVERYONE",
+			"+ dynamodb:*", "Search/Task replaces it: image", "2.7.0", "Overdue Grace.Seconds 259200 → 604800", "+ StorageEncrypted true forces replacement",
+			"UNVERIFIED MasterUserPassword")
 	})
 }
 
@@ -45,10 +45,10 @@ func TestAFirstPlanFoldsByConstruct(t *testing.T) {
 	inWorld(t, func(w *world) {
 		library.Bootstrap(w, w.cloud)
 		w.release(library.First)
-		u := w.openLibrary().sees("71 new resources", "Catalog new database", "▸ +4").seesNo("SubnetGroup")
-		u.on("Catalog").press("right").sees("▾ +4", "SubnetGroup").picture("plan-fold")
+		u := w.openLibrary().sees("71 new resources", "Catalog new database", "▸ 4 more").seesNo("SubnetGroup")
+		u.on("Catalog").press("right").sees("▾ 4 more", "SubnetGroup").picture("plan-fold")
 		u.press("space").sees("[ ] + Catalog", "[ ] + SubnetGroup", "67 of 71 ticked")
-		u.on("SubnetGroup").press("space").sees("[.] + Catalog")
+		u.on("SubnetGroup").press("space").sees("1/4 + Catalog")
 		u.press("T").seesNo("▸").press("/").enters("Catalog/Secret").sees("Catalog/Secret")
 	})
 }

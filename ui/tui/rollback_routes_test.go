@@ -147,7 +147,7 @@ func TestZDAndYRestoreARouteWithItsPermission(t *testing.T) { // S90
 
 func TestARouteWaitsForItsUntickedPermission(t *testing.T) { // S91
 	inWorld(t, func(w *world) {
-		w.movePath().press("space D").sees("waits for Invoke", "must change together with Invoke").seesNo(lacksPermission)
+		w.movePath().press("space D").sees("WAITS", "for Invoke", "must change together with Invoke").seesNo(lacksPermission)
 		w.wantPath("/new", "/new")
 	})
 }
@@ -162,7 +162,7 @@ func TestARollbackWarnsOfARouteThatIsLiveWithoutItsPermission(t *testing.T) { //
 		u.press("D Y").finish().wait(time.Hour)
 		w.fault(awssim.Denied, "AddPermission", 1) // A permission that names the stage can only follow it.
 		u.press("Z").on("MailRole").press("space D Y").finish().sees("rollback failed", "lambda:AddPermission")
-		u.press("P").on("MailRole").press("B").on("Invoke").sees(lacksPermission).press("space D").sees("LEFT OUT", lacksPermission)
+		u.size(110, 40).press("P").on("MailRole").press("B").on("Invoke").sees(lacksPermission).press("space D").sees("NOT TICKED", lacksPermission)
 		u.press("Y").finish().sees("caveat", lacksPermission)
 		w.wantPath("/old", "/new")
 	})
@@ -196,7 +196,7 @@ func TestARowThatIsDoneInPartHasNoCheckMark(t *testing.T) {
 		result.edits.stored = nil
 		result.edits.hasSteps = false
 		result.arrange()
-		u.sees("! - GET /tags deletes the route done in part")
+		u.sees("· - GET /tags deletes the route 2 of 3 done")
 	})
 }
 
@@ -204,6 +204,6 @@ func TestAnEditThatIsDoneInPartDoesNotCountAsDeployed(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkRestAPI(1, "notes"), cdkRestAPI(2, "notes", "tags")).size(120, 40)
 		u.on("GET /tags").press("right down space D Y").finish()
-		u.sees("done in part", "deployed: 0 of 1 edit, 1 in part")
+		u.sees("deployed: 0 of 1 edit, 1 in part")
 	})
 }

@@ -10,7 +10,7 @@ import (
 func TestARollbackCreatesADeletedResourceAgain(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.releaseInBoth(logs("apiOne", 7))
-		w.openApp().on("apiTwo").press("space").enters("/shop/apitwo").press("D Y").finish()
+		w.openApp().on("apiTwo").press("space D Y").typesWord().finish()
 		time.Sleep(time.Hour)
 		groups := len(w.cloud.State().LogGroups)
 		w.open("").press("Z").on("apiTwo").sees("created again").press("D Y").finish().seesNo("in part")
@@ -28,7 +28,7 @@ func TestAQueueComesBackOnlyOnceItsNameIsTyped(t *testing.T) {
 		w.deploy("shop.yaml", role("Pay", "Description: none"))
 		time.Sleep(time.Hour)
 		u := w.open("").press("Z").on("Jobs").press("space").sees("comes back empty").picture("rollback-comes-back-empty")
-		u.enters("Jobs").press("D Y").finish().sees("rolled back").seesNo("in part")
+		u.press("D Y").typesWord().finish().sees("rolled back").seesNo("in part")
 	})
 }
 
@@ -54,9 +54,9 @@ func TestARollbackCallsTheReplacementNew(t *testing.T) {
 		w.fault(awssim.Denied, "UpdateRole", 1)
 		w.deploy("shop.yaml", queue("second"), role("Pay", "Description: !Ref Jobs"))
 		time.Sleep(time.Hour)
-		w.open("shop.yaml").sees("Jobs (old)")
-		u := w.open("").press("Z").sees("Jobs (new)").seesNo("(old)").picture("rollback-replaced")
+		w.open("shop.yaml").sees("- first", "was Jobs")
+		u := w.open("").press("Z").sees("- second", "it was Jobs").seesNo("- Jobs").picture("rollback-replaced")
 		u.press("D Y").finish().seesNo("(old)")
-		u.press("esc Z").sees("Jobs (new)").seesNo("(old)")
+		u.press("esc Z").sees("- second", "it was Jobs").seesNo("- Jobs")
 	})
 }

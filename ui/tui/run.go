@@ -39,6 +39,7 @@ type runScreen struct {
 	plan     *describe.Stack      // nil if the run has none, or it is not read yet
 	asked    map[string]intention // by task, in a run without a plan
 	leftOut  map[string]bool      // by refKey: the changes that the run does not send
+	left     widget.Text          // what a clean-up leaves if it succeeds
 	then     func()               // opens the screen that follows a success; may be nil
 	planRest func()               // opens the plan of what the run has left to do
 	series   *series              // nil unless it is ours and has a plan
@@ -70,7 +71,10 @@ func refKey(stack record.StackID, id string, gen int) string {
 }
 
 // intention is what the user chose for a resource.
-type intention struct{ sign, text string }
+type intention struct {
+	sign, text string
+	name       string // replaces the task's own; may be ""
+}
 
 func (m *model) newRun(id record.StackID, verb, command string) *runScreen {
 	r := &runScreen{view: m.newView(id), verb: verb, asked: map[string]intention{}, leftOut: map[string]bool{}}

@@ -95,7 +95,7 @@ func (r *runScreen) leading() *runScreen {
 }
 
 func (r *runScreen) arrangeEdits() {
-	headingOf := describe.Class.Title
+	headingOf := classTitle
 	if r.series != nil {
 		headingOf = r.series.headingOf
 	}
@@ -155,7 +155,7 @@ func (r *runScreen) editsDetail(e *editRow) widget.Detail {
 		d.Lead = r.outcomeText()
 	}
 	if e.worst().stage == describe.StageLeftOut && !r.leavesRelease() {
-		d.Lead.Say(theme.Plain, "The next plan lists what was left out.")
+		d.Lead.Say(theme.Plain, "The next plan lists what was not ticked.")
 	}
 	d.Lead = append(d.Lead, r.remnantText()...)
 	for _, run := range r.siblings() {

@@ -53,7 +53,8 @@ var stageRoles = map[describe.Stage]theme.Role{
 // screenMarks replace the marks that printed pages have for some stages.
 var screenMarks = map[describe.Stage]string{
 	describe.StageFailed: widget.Failed, describe.StageRunning: widget.Spinning,
-	describe.StageQueued: widget.NotStarted, describe.StageLeftOut: widget.NotStarted,
+	describe.StageQueued: widget.NotStarted, describe.StageLeftOut: widget.NotStarted, describe.StageStopped: widget.NotStarted,
+	describe.StageUncertain: widget.MayBeDone, describe.StageRefused: widget.NeedsYou, describe.StageUnchanged: " ",
 }
 
 func markOf(stage describe.Stage) string { return cmp.Or(screenMarks[stage], stage.Mark()) }
@@ -66,9 +67,12 @@ func markRole(stage describe.Stage) theme.Role {
 	return stageRoles[stage]
 }
 
-// outcomeRole is the colour of a change in a run. A change that is not done has the colour of its stage instead.
+// outcomeRole is the colour of a change in a run. A change that has failed or waits has the colour of its stage instead.
 func outcomeRole(sign string, stage describe.Stage) theme.Role {
-	return cmp.Or(stageRoles[stage], changeRole(sign, theme.Plain))
+	if role := stageRoles[stage]; role != theme.Plain && role != theme.Warn {
+		return role
+	}
+	return changeRole(sign, theme.Plain)
 }
 
 const unfoldHint = "x shows them"
@@ -109,7 +113,7 @@ func (r *runScreen) warningRows() []widget.Row {
 
 func warningRow(w event.Warning, timeline *runevents.Timeline, place string) widget.Row {
 	text := words.Join(": ", timeline.Label(w.ID), w.Text)
-	return widget.Row{Key: place + text, Mark: "!   ", Place: place, Name: "warning", Text: text, Data: text}
+	return widget.Row{Key: place + text, Mark: "    ", Place: place, Name: "warning", Text: text, Data: text}
 }
 
 // focus is the task that the cursor stands on until the user moves it, or nil.
@@ -167,13 +171,14 @@ func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
 		return row
 	}
 	row.Key = keyOf(t)
+	asked := r.asked[row.Key]
+	row.Name = cmp.Or(asked.name, row.Name)
 	if r.several != "" {
 		row.Name = plan.Qualified(t.Stack.Name, row.Name)
 	}
 	row.Text = r.story.Says(t)
 	row.Data = t
 	row.Values = func() string { return strings.Join([]string{t.ID, t.Type, t.Physical, t.Reason}, " ") }
-	asked := r.asked[row.Key]
 	if entry.Stage == describe.StageDone || (entry.Stage == describe.StageQueued && t.Result == "") {
 		row.Text = cmp.Or(asked.text, row.Text)
 	}
@@ -184,11 +189,11 @@ func (r *runScreen) rowOf(entry *describe.TimelineRow) widget.Row {
 		row.Text = "left for later"
 	}
 	if entry.Stage == describe.StageRunning && r.silent() {
-		mark = "?"
+		mark = widget.MayBeDone
 		row.Text = "sent, no response yet"
 	}
 	sign := cmp.Or(asked.sign, r.story.Sign(t))
-	row.Mark = fmt.Sprintf("%s %-2s", mark, sign)
+	row.Mark = stageMark(mark, sign)
 	row.Change = outcomeRole(sign, entry.Stage)
 	return row
 }

@@ -141,12 +141,10 @@ func (r *runScreen) waysToContinue() (keys widget.Keys) {
 	if r.died() {
 		return keys
 	}
-	word := "try again"
 	run := &record.Execution{ID: r.execution(), Stack: r.stack, Verb: r.verb}
 	if r.verb == verbRecover {
-		word = "plan the rest"
 		run = cmp.Or(r.home.lookup(r.stack).Interrupted, run)
 	}
-	rest, back := sequelKeys(word, run.Verb, r.planRest, func() { r.openRollback(run.Stack, run.ID) })
+	rest, back := sequelKeys(run.Verb, r.planRest, func() { r.openRollback(run.Stack, run.ID) })
 	return append(keys, rest, back.OffIf(run.ID == "", "The deploy never began, so there is nothing to roll back."))
 }

@@ -33,7 +33,7 @@ func TestStoppingFinishesWhatIsUnderWay(t *testing.T) {
 	testtool.Concurrent(t)
 	for _, keys := range []string{"S Y", "ctrl+c"} {
 		inWorld(t, func(w *world) {
-			w.deploying().press(keys).sees("stopping").sent("CreateRole").sees("deploy stopped", "1 resource live", "P continue…")
+			w.deploying().press(keys).sees("stopping").sent("CreateRole").sees("deploy stopped", "1 resource done", "P continue…")
 		})
 	}
 }
@@ -41,7 +41,7 @@ func TestStoppingFinishesWhatIsUnderWay(t *testing.T) {
 func TestStoppingNowLeadsToRecovery(t *testing.T) {
 	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
-		w.deploying().press("S X").finish().sees("? = PayRole").press("R Y").finish().sent("CreateRole").sees("recovered: 1 of 1")
+		w.deploying().press("S X").finish().sees("? PayRole").press("R Y").finish().sent("CreateRole").sees("recovered: 1 of 1")
 	})
 }
 
@@ -90,7 +90,7 @@ func TestADestroyedStackHasNoOutputs(t *testing.T) {
 	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", "")+"\nOutputs: {Payer: {Value: !Ref PayRole}}")
-		w.open("").sees("Payer").press("X D Y").enters("shop").finish().press("esc").sees("0 destroyed just now").seesNo("Payer")
+		w.open("").sees("Payer").press("X D Y").enters("shop").finish().press("esc").sees("1 destroyed stack").seesNo("Payer")
 	})
 }
 

@@ -250,7 +250,7 @@ func (r *runScreen) ending() widget.Span {
 	case len(r.outcome.FailedOutputs) > 0:
 		return warn(describe.OutputFailed)
 	case len(r.outcome.LeftToDelete) > 0:
-		return warn(fmt.Sprintf("live, %d left to delete", len(r.outcome.LeftToDelete)))
+		return warn(fmt.Sprintf("deployed, %d left to delete", len(r.outcome.LeftToDelete)))
 	case r.in(describe.StageFailed) > 0:
 		return bad(fmt.Sprintf("%d failed, %s done%s", r.in(describe.StageFailed), r.count(), units.andInPart()))
 	}
@@ -370,7 +370,7 @@ func (r *runScreen) outcomeText() (out widget.Text) {
 	case r.keptForOthers():
 		out.Say(theme.Plain, "This stack's changes are done. Kept until the other stacks stop using them: "+some(r.outcome.LeftToDelete)+".")
 	case len(r.outcome.LeftToDelete) > 0:
-		out.Say(theme.Plain, "The release is live. Left to clean up: "+some(r.outcome.LeftToDelete)+".")
+		out.Say(theme.Plain, "The release is deployed. Left to clean up: "+some(r.outcome.LeftToDelete)+".")
 	}
 	return out
 }
@@ -385,6 +385,9 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 		if t.Answer != "" {
 			d.Body.Say(theme.Dim, t.Reason)
 		}
+	case r.succeeded() && len(r.left) > 0:
+		d.Title = "What is left"
+		d.Lead = slices.Clone(r.left)
 	case r.succeeded() && len(r.leftForLater()) > 0:
 		d.Lead.Say(theme.Plain, "Your answers were applied. Still uncertain: "+some(lists.Map(r.leftForLater(), (*runevents.Task).Label))+".")
 	case t != nil && r.story.StageOf(t) <= describe.StageQueued:
@@ -419,6 +422,9 @@ func (r *runScreen) endDetail(t *runevents.Task) widget.Detail {
 		d.Body.Say(theme.Dim, r.gaps)
 	}
 	_, d.Choices = r.nextSteps()
+	if len(d.All()) == 0 {
+		d.Lead.Say(theme.Plain, "This run has ended, and has nothing to continue. Press esc to go back.")
+	}
 	return d
 }
 

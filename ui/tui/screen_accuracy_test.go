@@ -49,10 +49,16 @@ func everyAnswer(t *testing.T, open func(*world) (*user, *sheet), check func(u *
 			w.Logf("%s: %s", asked.name, a.Row)
 			before := w.objects()
 			u.size(120, 35).on(asked.name).press(fmt.Sprint(a.Key))
+			if same := lists.Filter(asked.answers, func(other *answer) bool { return other.Key == a.Key }); len(same) > 1 {
+				u.press(strings.Repeat("down ", slices.Index(same, a)) + "enter")
+			}
 			if a.typed != "" {
 				u.enters(a.typed)
 			}
-			u.press("D Y").finish().seesNo("Cause", "was under way", "failed", "copy the error")
+			if u.press("D Y"); u.m.top().base().field != nil {
+				u.typesWord()
+			}
+			u.finish().seesNo("Cause", "was under way", "failed", "copy the error")
 			want := before + map[action.Kind]int{action.Retry: 1, action.Delete: -1}[a.Option.Choice]
 			if got := w.objects(); got != want {
 				w.Errorf("the cloud has %d objects, want %d", got, want)
@@ -223,7 +229,7 @@ func TestARefusedIDLeavesTheOtherAnswersOnOffer(t *testing.T) {
 		taken := w.cloud.State().Apis[0].ID
 		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
 		w.deploy("shop.yaml", api("Shop", origin), api("Beta", origin))
-		w.open("").press("enter 1").enters(taken).sees("belongs to").press("r").sees("type its ID", "create another")
+		w.open("").press("enter 8").enters(taken).sees("belongs to").press("r").sees("type its ID", "create another")
 	})
 }
 
@@ -240,7 +246,7 @@ func TestThePlanSaysWhatARecoveryHasLetGo(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter").on("TrailLogs").press("1").on("Orders").press("2 D Y").finish()
+		u := w.open("").press("enter").on("TrailLogs").press("2").on("Orders").press("2 D Y").finish()
 		u.press("D").on("TrailLogs").press("enter").sees(letGo).seesNo("retained")
 		u.press("esc").on("Orders").press("enter").sees("You let shop-orders go")
 	})
@@ -272,6 +278,6 @@ func TestARecoveredReleaseIsNotListedAsDeployed(t *testing.T) {
 		w.kill("shop.yaml", "CreateRole")
 		time.Sleep(12 * time.Minute)
 		w.open("").press("enter D Y").finish().sees("recovered")
-		w.open("").seesNo(">= ").sees("deploy interrupted")
+		w.open("").seesNo("> ").sees("deploy interrupted")
 	})
 }

@@ -27,7 +27,7 @@ func TestScreensOfARelease(t *testing.T) {
 		u.press("?").picture("help").press("esc :").types("cat").picture("commands").press("esc")
 		u.on("Waitlist").press("y").picture("copy").press("esc")
 		u.on("ChargeFine's policy").press("enter").picture("plan-policy").press("esc")
-		u.on("Catalog").press("space").types("Cata").picture("plan-typed", tiny).enters("log").sees("[x] +- Catalog")
+		u.on("Catalog").press("space").sees("[x] +- Catalog").press("D Y").types("Lib").picture("plan-typed", tiny).press("esc esc")
 		u.press("D").picture("deploy-question", tiny)
 	})
 }
@@ -44,12 +44,12 @@ func TestScreensOfAWholeApp(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deployLibrary()
 		w.release(library.NewRoute)
-		u := w.openWith(new(command.PlanOf(library.Assembly, ""))).picture("whole-plan", wide).sees("shop plan 2 stacks", "Library POST /renewals")
+		u := w.openWith(new(command.PlanOf(library.Assembly, ""))).picture("whole-plan", wide).sees("Library, Reports plan", "Library POST /renewals")
 		const size = "3 edits"
-		u.sees("Plan: "+size).press("D").picture("whole-question", wide).sees("Deploy shop?", size)
+		u.sees("Plan: "+size).press("D").picture("whole-question", wide).sees("Deploy Library, Reports?", size)
 		w.slow(20*time.Second, "AddPermission")
 		u.press("Y").wait(10*time.Second).picture("whole-run", wide)
-		u.finish().picture("whole-done", wide).sees("shop run deployed: 3 of " + size)
+		u.finish().picture("whole-done", wide).sees("Reports run deployed: 3 of " + size)
 	})
 }
 
@@ -58,11 +58,11 @@ func TestScreensOfWhatAReleaseLeaves(t *testing.T) {
 		w.deployLibrary()
 		w.deployRelease(library.NewImage)
 		w.release(library.NewKey)
-		u := w.openLibrary().on("Loans").press("space").enters("Loans")
+		u := w.openLibrary().on("Loans").press("space")
 		u.press("D").sees("2 edits")
 		w.slow(20*time.Second, "CreateTable")
 		w.fault(awssim.Denied, "DeleteTable", 1)
-		u.press("Y").wait(5*time.Second).picture("release-run", wide).sees("1 of 2 edits")
+		u.press("Y").typesWord().wait(5*time.Second).picture("release-run", wide).sees("1 of 2 edits")
 		u.finish().picture("release-done", wide).sees("live, clean-up failed")
 		w.open("").press("up h").picture("release-history", wide)
 		w.open("").press("o").picture("release-orphans", wide).sees("Loans")

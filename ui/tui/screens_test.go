@@ -42,7 +42,7 @@ func TestScreensOfStacks(t *testing.T) {
 		w.begin(w.Context(), "ops", "search.yaml")
 		u := w.open("").wait(2*time.Second).picture("stacks", tiny)
 		u.on("search").press("enter").picture("run-watched").press("S").sees("only watching").wait(time.Minute).sees("deployed: 3 of 3")
-		u.press("esc").on("billing").press("enter").sees("✗ + BillingRole", "P try again")
+		u.press("esc").on("billing").press("enter").sees("✗ + BillingRole", "P continue")
 	})
 }
 
@@ -64,7 +64,7 @@ func TestScreensOfADeploy(t *testing.T) {
 		u := w.open("shop.yaml")
 		u.on("AuditLogs").picture("plan-blocked")
 		u.on("CartFn").press("enter").picture("plan-code", wide).press("esc")
-		u.on("Stock").press("space").enters("shop-stock")
+		u.on("Stock").press("space")
 		w.slow(4*time.Second, "UpdateApi", "UpdateFunctionCode", "CreateTable")
 		u.press("D").press("Y").wait(2 * time.Second).picture("run")
 		u.press("S").picture("run-stop").press("enter").finish().picture("run-done")
@@ -84,7 +84,7 @@ func TestScreensOfALargePlan(t *testing.T) {
 		}
 		w.deploy("big.yaml", services(1, "")...)
 		w.write("big.yaml", append(services(30, costTag), many(60, func(n string) string { return logs("Job"+n, 7) })...)...)
-		u := w.open("big.yaml").on("20 roles").picture("plan-groups").press("enter").on("Svc03Role").press("space").sees("2 of 4 ticked", "[.] ~ 20 roles")
+		u := w.open("big.yaml").on("20 roles").picture("plan-groups").press("enter").on("Svc03Role").press("space").sees("2 of 4 ticked", "19/20 ~ 20 roles")
 		u.press("/").enters("/shop/job41").sees(">[x] + Job41")
 	})
 }
@@ -117,7 +117,7 @@ func TestScreensWhenSomebodyDeploysMeanwhile(t *testing.T) {
 		w.slow(20*time.Second, "UpdateFunctionConfiguration")
 		w.begin(w.Context(), "ops", "tuning/shop.yaml")
 		u.wait(5 * time.Second).press("D").picture("plan-locked").press("w").wait(40 * time.Second).sees("deployed: 1 of 1")
-		u.press("esc").picture("plan-stale").press("r").picture("plan-replanned").press("D Y").enters("shop").finish().sees("7 of 12 edits, 5 left out")
+		u.press("esc").picture("plan-stale").press("r").picture("plan-replanned").press("D Y").enters("shop").finish().sees("7 of 12 edits, 5 not ticked")
 	})
 }
 
@@ -126,7 +126,7 @@ func TestScreensOfARecovery(t *testing.T) {
 		w.crash()
 		time.Sleep(12 * time.Minute)
 		u := w.open("").press("enter").picture("recovery", tiny, wide).press("enter").picture("recovery-compare")
-		u.press("1 tab").picture("recovery-not-yours").press("1").on("Orders").press("enter").picture("recovery-why")
+		u.press("1").picture("recovery-which").press("enter tab").picture("recovery-not-yours").press("2").on("Orders").press("enter").picture("recovery-why")
 		u.press("D").picture("recovery-question").sent().press("Y").sent("CreateRole").picture("recovered")
 		u.press("D D Y").sent("CreateRole", "CreateFunction").press("h").picture("history")
 		u.press("down v").sees("OrdersApi").press("esc up p home").sees("step 1 of").press("space").wait(time.Minute).sees("partly blocked")
@@ -145,7 +145,7 @@ func TestScreensOfOrphans(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.orphans()
 		u := w.open("").press("o 3 down").picture("orphans")
-		u.press("enter").picture("orphans-why").press("2 tab 4 tab 4 D").picture("orphans-question").sent()
+		u.press("enter").picture("orphans-why").press("2 tab 7 tab 7 D").picture("orphans-question").sent()
 		u.press("Y").sent("DeleteApi").picture("orphans-done").press("o").sees("all answered", "Sessions")
 	})
 }

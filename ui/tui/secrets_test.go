@@ -30,10 +30,10 @@ func TestAMissingSecretIsAskedForOncePerStack(t *testing.T) {
 			w.write("shop.yaml", role("Pay", "Description: !Ref Key")+parameter+"}}")
 			w.write("other.yaml", role("Other", "Description: !Ref Key")+parameter+"}}")
 			u := w.open("shop.yaml").press("enter").enters("no").press("enter").types("swordfish").seesNo("swordfish")
-			u.press("enter D Y").sent("CreateRole").press("esc").on("shop").press("P").sees("= PayRole").refused("D")
+			u.press("enter D Y").sent("CreateRole").press("esc").on("shop").press("P").sees("PayRole").refused("D")
 			u.press("esc").on("other.yaml").press("enter").sees("type Key")
 			w.write("shop.yaml", role("Pay", "Description: !Ref Key")+parameter+declared+"}}")
-			w.open("").press("P enter").enters("swordfish").sees("= PayRole").refused("D")
+			w.open("").press("P enter").enters("swordfish").sees("PayRole").refused("D")
 		})
 	}
 }

@@ -10,11 +10,11 @@ func TestThePlanOfABranchDoesNotChangeTheListOfStacks(t *testing.T) {
 		w.open("").sees("1 resource to change")
 
 		w.write("shop.yaml", logs("PayLogs", 7), logs("MailLogs", 7))
-		w.open("").sees(">= shop", "ops 2").seesNo("1 resource to change")
+		w.open("").sees("> shop", "ops 2").seesNo("1 resource to change")
 
 		w.write("branch/shop.yaml", logs("PayLogs", 7))
 		w.plan(w.as("ci"), "branch/shop.yaml")
-		w.open("").sees(">= shop", "ops 2").seesNo("1 resource to change").press("o").seesNo("MailLogs")
+		w.open("").sees("> shop", "ops 2").seesNo("1 resource to change").press("o").seesNo("MailLogs")
 	})
 }
 

@@ -9,7 +9,6 @@ import (
 	"reclaim/engine/app/repair"
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/deploy"
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -20,11 +19,11 @@ import (
 // This file sums up a stack's status in one state and one remark, for its row on the first screen:
 //
 //	row                                                            state
-//	? orders   deploy died 10m ago, 4 uncertain                    uncertain
+//	! orders   deploy died 10m ago; 4 uncertain creates            uncertain
 //	✗ billing  deploy failed 20m ago: …                            failed
 //	⣾ search   ops is deploying: 1 of 3, 0:02                      running
 //	~ shop     3 resources to change, 1 loses data, planned …      planned
-//	= auth                                                         deployed
+//	  auth                                                         deployed
 //
 // Start at state and summary. A release spans stacks, so Status.Interrupted may be a run in another stack of the same
 // command. releaseStoppedHere tells the two cases apart, and NotReached means that the command never started this
@@ -139,19 +138,11 @@ func (s *stack) showsEdit() bool {
 	return s.edit != "" && isQuiet
 }
 
-// howLive continues a sentence about the deploy that was cut off. Another machine's progress is only in the journal.
-func (s *stack) howLive() string {
-	hasReportedResults := s.Progress != nil && s.Progress.Done() > 0
-	if hasReportedResults || s.Interrupted.Counts[string(event.Done)] > 0 {
-		return " is partly live"
-	}
-	return " may be partly live"
-}
-
 // needsUser reports whether the first line counts the stack. A waiting stack needs the user unless another
 // row shows why the command has stopped.
 func (s *stack) needsUser() bool {
-	return s.state() < elsewhere || s.keepsFailedRelease() || (s.NotReached && s.OnlyWaits)
+	isLeftDown := s.Lock == nil && outageOf(s) != ""
+	return s.state() < elsewhere || isLeftDown || s.keepsFailedRelease() || (s.NotReached && s.OnlyWaits)
 }
 
 // hasWorkLeft reports whether the last plan has changes that were not made, or the last run stopped short and no plan has followed it.
@@ -277,17 +268,25 @@ func (s *stack) whyNoRecovery() string {
 	return ""
 }
 
+// uncertainCreates counts them, or is "".
+func (s *stack) uncertainCreates() string {
+	if len(s.Uncertain) == 0 {
+		return ""
+	}
+	return words.Count(len(s.Uncertain), "uncertain create")
+}
+
 // summary is the remark in a stack's row. A stack that needs nothing has none.
 func (m *model) summary(s *stack) string {
-	unsure := counted("%d uncertain", len(s.Uncertain))
+	unsure := s.uncertainCreates()
 	switch s.state() {
 	case damaged:
 		return words.Count(len(s.Unreadable), "record") + " cannot be read"
 	case uncertain:
 		if s.Lock == nil {
-			return words.Join(", ", m.howItFailed(s), unsure)
+			return words.Join("; ", m.howItFailed(s), unsure)
 		}
-		return s.lock().Row + " " + m.lastSign(s) + labelled(", ", unsure)
+		return s.lock().Row + " " + m.lastSign(s) + labelled("; ", unsure)
 	case interrupted:
 		return m.howItStopped(s.Interrupted, "")
 	case rolledBack:
@@ -312,12 +311,14 @@ func (m *model) summary(s *stack) string {
 }
 
 // emptyRemark is the remark for stacks without resources.
-func emptyRemark(stacks ...*stack) string {
+func emptyRemark(stacks ...*stack) string { return "empty" + retainedRemark(stacks) }
+
+func retainedRemark(stacks []*stack) string {
 	retained := 0
 	for _, st := range stacks {
 		retained += st.Retained
 	}
-	return "empty" + counted(", %d retained in AWS", retained)
+	return counted(", %d retained in AWS", retained)
 }
 
 // howItFailed names a stack's failure, or is "".

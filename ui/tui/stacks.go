@@ -173,6 +173,9 @@ func (s *stacksScreen) tick() {
 		if isFirst {
 			s.adoptUsualCommand()
 		}
+		if isFirst && !s.options.Recover.IsZero() {
+			s.openRecovery(s.options.Recover, "")
+		}
 		if len(s.screens) == 1 && (now.revision == "" || now.revision != s.extrasOf) {
 			s.readExtras(now.stacks, now.revision)
 		}

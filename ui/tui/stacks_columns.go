@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"reclaim/ui/tui/widget"
@@ -12,13 +11,13 @@ import (
 
 const emptyCell = "-"
 
-// addColumns fills in the cells of the list's first row, which has the titles, and of each stack and stage. If any stack
-// has a commit, LACKS and COMMIT replace RESOURCES.
+// addColumns fills in the cells of the list's first row, which has the titles, and of each stack and stage. LACKS
+// needs a stack that has a commit.
 func (s *stacksScreen) addColumns(rows []widget.Row) {
 	hasCommits := slices.ContainsFunc(s.stacks, func(st *stack) bool { return st.Running.Git().Commit != "" })
-	table := map[int][]string{0: {"DEPLOYED", "BY", "RESOURCES"}}
+	table := map[int][]string{0: {"DEPLOYED", "BY"}}
 	if hasCommits {
-		table[0] = []string{"LACKS", "DEPLOYED", "BY", "COMMIT"}
+		table[0] = []string{"LACKS", "DEPLOYED", "BY"}
 	}
 	for i := range rows {
 		if stacks := stacksOfRow(rows[i]); len(stacks) > 0 {
@@ -34,9 +33,6 @@ func (s *stacksScreen) addColumns(rows []widget.Row) {
 	for at, cells := range table {
 		for i, cell := range cells {
 			cells[i] = fmt.Sprintf("%-*s", widths[i], cell)
-			if isCount := !hasCommits && i == len(cells)-1; isCount {
-				cells[i] = fmt.Sprintf("%*s", widths[i], cell)
-			}
 		}
 		rows[at].Cells = strings.Join(cells, "  ")
 	}
@@ -63,15 +59,8 @@ func (s *stacksScreen) cellsOf(stacks []*stack, hasCommits bool) []string {
 		deployed = s.ago(cmp.Or(run.Ended, run.Began))
 		user = widget.Cut(run.Owner.User, longestUser)
 	}
-	if all.isMixed {
-		deployed = "mixed"
-	}
 	if hasCommits {
-		return []string{all.lacks(), deployed, user, cmp.Or(all.git().Short(), emptyCell)}
+		return []string{all.lacks(), deployed, user}
 	}
-	resources := 0
-	for _, st := range stacks {
-		resources += st.Resources()
-	}
-	return []string{deployed, user, strconv.Itoa(resources)}
+	return []string{deployed, user}
 }

@@ -13,6 +13,6 @@ func TestTheListShowsNoCountsFromBeforeTheLastRun(t *testing.T) {
 		u := w.open("").sees("1 resource to change").press("?")
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		u.wait(time.Minute).send(keyPress("esc"))
-		u.sees("= shop").seesNo("not created yet")
+		u.sees("shop").seesNo("not created yet")
 	})
 }

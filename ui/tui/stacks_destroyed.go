@@ -7,26 +7,26 @@ import (
 	"reclaim/ui/tui/widget"
 )
 
-// manyDestroyed is the number from which destroyed stacks share one row, so that old previews bury no live stack.
-const manyDestroyed = 4
-
-// destroyedStacks is the data of that row.
+// destroyedStacks is the data of the row that all destroyed stacks share, so that cleared previews bury no live stack.
 type destroyedStacks struct{}
 
 // hasOnlyHistory reports whether a stack was destroyed, and nothing is left to see or do. It ignores unconfirmed
 // deletes, because an ordinary destroy leaves some.
-func (s *stack) hasOnlyHistory() bool {
-	hasOpenWork := s.Interrupted != nil || s.Retry != nil || s.Resume != nil
-	return s.Destroyed && !s.TrialEnded && len(s.Moving) == 0 && !hasOpenWork
+func (s *stack) hasOnlyHistory() bool { return s.Destroyed && !s.hasOpenWork() }
+
+func (s *stack) hasOpenWork() bool {
+	return s.Interrupted != nil || s.Retry != nil || s.Resume != nil || s.TrialEnded || len(s.Moving) > 0
+}
+
+// isCleared is hasOnlyHistory, but also holds for a stack outside a stage that has left only orphans.
+func (s *stack) isCleared() bool {
+	hasOnlyOrphans := s.Emptied && s.state() == empty && s.Place.Stage == "" && !s.hasOpenWork()
+	return s.hasOnlyHistory() || hasOnlyOrphans
 }
 
 // splitDestroyed separates the stacks that always have a row from those that are folded.
 func splitDestroyed(stacks []*stack) (listed, folded []*stack) {
-	folded = lists.Filter(stacks, (*stack).hasOnlyHistory)
-	if len(folded) < manyDestroyed {
-		return stacks, nil
-	}
-	return lists.Filter(stacks, func(st *stack) bool { return !st.hasOnlyHistory() }), folded
+	return lists.Filter(stacks, func(st *stack) bool { return !st.isCleared() }), lists.Filter(stacks, (*stack).isCleared)
 }
 
 // destroyedRows returns the row for all folded stacks, and their own rows if those are shown.
@@ -35,7 +35,7 @@ func (s *stacksScreen) destroyedRows(folded []*stack) []widget.Row {
 		return nil
 	}
 	all := widget.Row{Key: "destroyed", Role: theme.Dim, Mark: stateStyles[empty].sign,
-		Text: words.Count(len(folded), "destroyed stack"), Data: &destroyedStacks{}}
+		Text: words.Count(len(folded), "destroyed stack") + retainedRemark(folded), Data: &destroyedStacks{}}
 	if !s.showsAll() {
 		all.Aside = widget.Aside{Role: theme.Dim, Full: unfoldHint, Short: unfoldHint}
 		return []widget.Row{all}
@@ -54,6 +54,6 @@ func (s *stacksScreen) destroyedKey() widget.Key {
 
 func destroyedDetail() widget.Detail {
 	d := widget.Detail{Title: "Destroyed stacks"}
-	d.Lead.Say(theme.Plain, "Only their history is left. A stack that has retained a resource, or has unfinished work, keeps its own row.")
+	d.Lead.Say(theme.Plain, "They manage nothing any more. Press x for their rows and their history, or o for what they have left in AWS.")
 	return d
 }

@@ -1,9 +1,6 @@
 package tui
 
-import (
-	"fmt"
-	"testing"
-)
+import "testing"
 
 func TestManyDestroyedStacksShareARow(t *testing.T) {
 	inWorld(t, func(w *world) {
@@ -13,15 +10,10 @@ func TestManyDestroyedStacksShareARow(t *testing.T) {
 		}
 		w.deploy("shop.yaml", logs("PayLogs", 7))
 		destroy("audit", with(retain, logs("AuditLogs", 7)))
-		for n := 1; n < manyDestroyed; n++ {
-			destroy(fmt.Sprint("pr-", n), role("Pay", ""))
-		}
-		w.open("").sees("5 stacks", "pr-1").seesNo("destroyed stacks")
-
-		destroy("pr-4", role("Pay", ""))
-		u := w.open("").sees("2 stacks", "shop", "1 retained in AWS", "4 destroyed stacks").seesNo("pr-1")
-		u.press("G").sees("Only their history is left")
-		u.press("enter").sees("2 stacks", "pr-1", "pr-4").press("x").seesNo("pr-1")
-		u.press("/").enters("pr-3").sees(">· pr-3")
+		destroy("pr-1", role("Pay", ""))
+		u := w.open("").sees("1 stack ", "shop", "2 destroyed stacks, 1 retained in AWS").seesNo("pr-1")
+		u.press("G").sees("They manage nothing any more")
+		u.press("enter").sees("1 stack ", "pr-1", "audit").press("x").seesNo("pr-1")
+		u.press("/").enters("pr-1").sees(">· pr-1")
 	})
 }

@@ -3,7 +3,10 @@ package tui
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"reclaim/engine/app/stackinfo"
@@ -127,43 +130,50 @@ func (all standing) lacksSomething() bool {
 	return all.knowsGap && (all.gap.Lacks > 0 || all.gap.HasEdits || all.leftOut)
 }
 
-// lacks is the cell of the column LACKS.
+// lacks is the cell of the column LACKS: how many commits of the checkout are not deployed. differences has the rest.
 func (all standing) lacks() string {
-	gap := all.gap
 	switch {
-	case all.git().Commit == "":
+	case all.git().Commit == "", all.knowsGap && all.gap.NeedsFetch:
 		return emptyCell
 	case !all.knowsGap:
 		return ""
-	case gap.NeedsFetch:
-		return "?"
-	case gap.IsZero() && !all.leftOut:
-		return "0"
-	case all.isHeld:
+	case all.isHeld && all.lacksSomething():
 		return "held"
-	case gap.IsZero() && len(all.hotfixes) > 0:
+	case all.gap.Lacks == 0 && len(all.hotfixes) > 0:
 		return "hotfix"
-	case gap.IsZero():
-		return "part"
+	case all.gap.Lacks == 0 && all.lacksSomething():
+		return "some"
 	}
-	cell := counted("%d", gap.Lacks) + counted("↓%d", gap.Ahead)
-	if gap.HasEdits {
-		cell += "*"
+	return strconv.Itoa(all.gap.Lacks)
+}
+
+// differences says how else the stacks differ from the checkout, or from each other. It may be "".
+func (all standing) differences() string {
+	var parts []string
+	add := func(applies bool, text string) {
+		if applies {
+			parts = append(parts, text)
+		}
 	}
-	return cell
+	add(all.knowsGap && all.gap.NeedsFetch, "run git fetch")
+	add(all.knowsGap && all.gap.Ahead > 0, "you lack "+words.Count(all.gap.Ahead, "commit"))
+	add(all.knowsGap && all.gap.HasEdits, "uncommitted edits")
+	add(all.isMixed || (all.leftOut && !all.isHeld), "not all done")
+	return strings.Join(parts, "; ")
 }
 
 // showCommit words the row of stacks that need nothing.
 func (s *stacksScreen) showCommit(row *widget.Row, stacks ...*stack) {
 	all := s.standingOf(stacks...)
-	row.Text = all.git().Subject
+	resources := 0
+	for _, st := range stacks {
+		resources += st.Resources()
+	}
+	runs := cmp.Or(words.Join("  ", all.git().Short(), all.git().Subject), words.Count(resources, "resource"))
+	row.Text = words.Join("; ", all.differences(), runs)
 	row.OneLine = true
-	switch {
-	case slices.ContainsFunc(stacks, s.hasDrift):
-		row.Mark = "≠"
-		row.Role = theme.Warn
-	case all.knowsGap && all.gap.Lacks > 0:
-		row.Mark = "↑"
+	if slices.ContainsFunc(stacks, s.hasDrift) {
+		row.Text = "has drift; " + row.Text
 	}
 }
 
@@ -185,29 +195,29 @@ func (all standing) text() (out widget.Text) {
 	}
 	switch {
 	case all.isHeld && all.lacksSomething():
-		out.Say(theme.Warn, "The last deploy has left out what was rolled back. Press P to see it.")
+		out.Say(theme.Warn, "What was rolled back is held. Press P to see it.")
 	case all.leftOut:
-		out.Say(theme.Warn, "The last run has left something out. Press P to see it.")
+		out.Say(theme.Warn, "The last run has not done everything. Press P to see the rest.")
 	}
 	if gap.NeedsFetch {
 		out.Say(theme.Warn, "Your clone lacks the deployed commit. Run: git fetch")
 	}
 	if gap.Ahead > 0 {
-		out.Say(theme.Warn, "↓ Your checkout lacks "+words.Count(gap.Ahead, "deployed commit")+".")
+		out.Say(theme.Warn, "Your checkout lacks "+words.Count(gap.Ahead, "deployed commit")+".")
 	}
 	if gap.HasEdits {
-		out.Say(theme.Plain, "* Your files and the deployed ones differ in edits that are in no commit.")
+		out.Say(theme.Plain, "Your files and the deployed ones differ in edits that are in no commit.")
 	}
 	for _, commit := range all.hotfixes {
 		out = append(out, commitLine("hotfix", record.Git{Commit: commit.ID, Subject: commit.Subject, Author: commit.Author}))
 	}
 	for _, commit := range gap.Newest {
-		out = append(out, commitLine("↑", record.Git{Commit: commit.ID, Subject: commit.Subject, Author: commit.Author}))
+		out = append(out, commitLine("lacks", record.Git{Commit: commit.ID, Subject: commit.Subject, Author: commit.Author}))
 	}
-	out.Say(theme.Dim, counted("↑ and %d more; c shows the diff", gap.Lacks-len(gap.Newest)))
-	return append(out, commitLine("=", git))
+	out.Say(theme.Dim, counted("and %d more; c shows the diff", gap.Lacks-len(gap.Newest)))
+	return append(out, commitLine("runs", git))
 }
 
-func commitLine(sign string, git record.Git) widget.Line {
-	return widget.L(plain(words.Join("  ", sign+" "+git.Short(), git.Subject)), dim(labelled("  ", describe.CommitOrigin(git))))
+func commitLine(label string, git record.Git) widget.Line {
+	return widget.L(dim(fmt.Sprintf("%-7s", label)), plain(words.Join("  ", git.Short(), git.Subject)), dim(labelled("  ", describe.CommitOrigin(git))))
 }

@@ -27,7 +27,7 @@ func TestARollbackThatLeftAnUpdateIsMarkedAsUnfinished(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 30), role("Pay", "Description: good"))
 		w.deploy("shop.yaml", logs("PayLogs", 7), role("Pay", "Description: bad"))
-		u := w.open("").seesNo("mixed").press("Z").on("PayRole").press("space D Y").finish().press("esc").sees("shop mixed")
-		u.press("enter").on("PayRole").press("space D Y").finish().press("esc").sees("= shop just now")
+		u := w.open("").seesNo("two releases").press("Z").on("PayRole").press("space D Y").finish().press("esc").sees("parts of two releases")
+		u.press("enter").on("PayRole").press("space D Y").finish().press("esc").sees("shop just now")
 	})
 }

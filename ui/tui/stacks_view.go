@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -24,32 +25,75 @@ import (
 
 // This file draws the first screen, which lists the stacks by name, so that each is always in the same place:
 //
-//	   STACK    DEPLOYED  BY   RESOURCES
-//	 = auth     2d ago    ops          2
-//	>? orders   -         -            0  deploy died 10m ago, 4 uncertain
-//	 ⣾ search   -         -            1  ops is deploying: 1 of 3, 0:02
+//	   STACK    DEPLOYED  BY   STATE
+//	   auth     2d ago    ops  2 resources
+//	 ✗ gallery  5d ago    ops  DOWN: Photos is deleted; deploy died 4m ago
+//	>! orders   -         -    deploy died 10m ago; 4 uncertain creates
+//	 ⣾ search   -         -    ops is deploying: 1 of 3, 0:02
 //
 // arrange makes the rows, and detail the pane below them. stack.go decides each stack's state and its remark.
 
 // manyStacks is the number from which the frame names the list's order.
 const manyStacks = 30
 
-var stateStyles = [...]struct {
-	sign string
-	role theme.Role
-}{
-	damaged:       {"!", theme.Bad},
-	uncertain:     {"?", theme.Warn},
-	failed:        {widget.Failed, theme.Bad},
-	interrupted:   {"!", theme.Warn},
-	cutShort:      {"!", theme.Warn},
-	elsewhere:     {"*", theme.Warn},
+var stateStyles = [...]rowStyle{
+	damaged:       needsYouStyle,
+	uncertain:     needsYouStyle,
+	failed:        dangerStyle,
+	interrupted:   needsYouStyle,
+	cutShort:      needsYouStyle,
+	elsewhere:     {" ", theme.Plain},
 	running:       {widget.Spinning, theme.Info},
 	rolledBack:    {widget.Failed, theme.Plain},
 	planned:       {"~", theme.Plain},
 	partlyDeleted: {"-", theme.Plain},
-	deployed:      {"=", theme.Plain},
+	deployed:      {" ", theme.Plain},
 	empty:         {widget.NotStarted, theme.Dim},
+}
+
+// A rowStyle is the mark of a stack, a stage or an app.
+type rowStyle struct {
+	sign string
+	role theme.Role
+}
+
+var (
+	needsYouStyle = rowStyle{widget.NeedsYou, theme.Ask}
+	dangerStyle   = rowStyle{widget.Failed, theme.Bad}
+)
+
+// applyTo colours only the mark. The text of an urgent row is never cut.
+func (style rowStyle) applyTo(row *widget.Row) {
+	row.Mark = style.sign
+	row.State = style.role
+	row.Role = style.role
+	if style == needsYouStyle || style == dangerStyle {
+		row.Role = theme.Warn
+		row.Wraps = true
+	}
+}
+
+// showOutage begins the text of a row with what is down in its stacks, if anything is.
+func showOutage(row *widget.Row, stacks ...*stack) {
+	if down := outageOf(stacks...); down != "" {
+		dangerStyle.applyTo(row)
+		row.Text = words.Join("; ", down, row.Text)
+	}
+}
+
+// outageOf says "DOWN: Photos is deleted", or is "". What a destroy has deleted is no outage.
+func outageOf(stacks ...*stack) string {
+	var down []stackinfo.Outage
+	for _, st := range stacks {
+		if c := st.Condition; c != nil && c.Verb != record.VerbDestroy && st.state() != running {
+			down = append(down, c.Down...)
+		}
+	}
+	names := words.Some(lists.Map(down, func(o stackinfo.Outage) string { return cmp.Or(o.Name, o.ID) }), 2)
+	if len(down) == 1 && down[0].State == stackinfo.Deleted {
+		names += " is deleted"
+	}
+	return labelled("DOWN: ", names)
 }
 
 func (s *stacksScreen) arrange() {
@@ -69,7 +113,7 @@ func (s *stacksScreen) arrange() {
 	var rows []widget.Row
 	hasTitles := len(listed) > 0 || (len(folded) > 0 && s.showsAll())
 	if hasTitles {
-		rows = append(rows, widget.Row{Role: theme.Dim, Name: s.firstTitle()})
+		rows = append(rows, widget.Row{Role: theme.Dim, Name: s.firstTitle(), Text: "STATE"})
 	}
 	for _, stage := range s.stages {
 		rows = append(rows, s.stageRows(stage)...)
@@ -149,7 +193,7 @@ func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 	isUnfinished := st.state() == uncertain || st.state() == interrupted
 	if hasAppRow && isUnfinished && st.releaseStoppedHere() && st.Interrupted.Verb == record.VerbDeploy {
 		release := cmp.Or(describe.Commit(st.Interrupted).Row, "deploy")
-		text = words.Join(", ", release+st.howLive(), counted("%d uncertain", len(st.Uncertain)))
+		text = words.Join("; ", release+" is not done", st.uncertainCreates())
 	}
 	if !hasAppRow && st.releaseFailedHere() {
 		text = words.Join(": ", text, briefCause(st.cause()))
@@ -163,17 +207,17 @@ func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 	}
 	row := widget.Row{
 		Key:    st.ID.String(),
-		Role:   style.role,
-		Mark:   style.sign,
 		Name:   st.ID.Name,
 		Text:   text,
 		Urgent: st.needsUser() || st.state() == elsewhere,
 		Data:   st,
 		Values: func() string { return st.ID.String() + " " + st.Template },
 	}
+	style.applyTo(&row)
 	if st.state() == deployed && text == "" {
 		s.showCommit(&row, st)
 	}
+	showOutage(&row, st)
 	if st.word != st.ID.Name { // another stack has the same name
 		row.Text = words.Join(": ", where(st.ID), row.Text)
 	}
@@ -203,7 +247,7 @@ func (s *stacksScreen) starters() (rows []widget.Row) {
 	}
 	if len(s.stacks) == 0 && s.options.Demo != nil {
 		rows = append(rows, widget.Heading(theme.Strong, "PRACTISE", ""),
-			widget.Row{Key: "demo", Mark: "?", Name: "demo", Text: "a three-minute tour, in a simulated cloud", Data: s.options.Demo})
+			widget.Row{Key: "demo", Mark: " ", Name: "demo", Text: "a three-minute tour, in a simulated cloud", Data: s.options.Demo})
 	}
 	return rows
 }
@@ -247,7 +291,7 @@ func (s *stacksScreen) frame() widget.Frame {
 	scopes := lists.Map(lists.Or(listed, s.stacks), func(st *stack) string { return where(st.ID) })
 	f := widget.Frame{Title: "Stacks"}
 	f.Scope = someScopes(scopes)
-	f.Facts = []widget.Span{plain(words.Count(len(listed), "stack")), warn(needy), info(s.activity())}
+	f.Facts = []widget.Span{plain(words.Count(len(listed), "stack")), ask(needy), info(s.activity())}
 	switch {
 	case s.byID == nil:
 		return widget.Frame{Title: f.Title}
@@ -337,6 +381,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 		d.Body.Labelled("job", st.Lock.Owner.Job)
 	}
 	if st.state() != running {
+		d.Lead = append(d.Lead, s.outageText(st)...)
 		d.Lead.Say(theme.Bad, st.cause())
 	}
 	if len(st.Uncertain) > 0 {
@@ -349,7 +394,7 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 		d.Lead.Say(theme.Plain, "Press enter to see what is left to do, or P to plan a deploy instead.")
 	}
 	if st.Running.IsMixed {
-		d.Lead.Say(theme.Dim, "A hotfix or an unfinished run may have mixed two releases.")
+		d.Lead.Say(theme.Dim, "After a hotfix or an unfinished run, it may have parts of two releases.")
 	}
 	if commits := s.standingOf(st).text(); len(commits) > 0 && st.state() > running {
 		d.Body = append(d.Body, commits...)
@@ -364,6 +409,14 @@ func (s *stacksScreen) stackDetail(st *stack) widget.Detail {
 	d.Body.Section("LAST RUNS", s.recentRuns(history))
 	d.Body.Section(outputsTitle(history.Runs), outputText(s.outputs(st.ID)))
 	return d
+}
+
+// outageText has the lines of "status" about what is down.
+func (s *stacksScreen) outageText(st *stack) (out widget.Text) {
+	if st.Condition != nil {
+		sayCondition(&out, describe.ConditionWriter{Width: s.canvas.DetailWidth() - nowColumn}.Lines(st.Condition))
+	}
+	return out
 }
 
 // outputsTitle warns if a run without a template has deleted resources since. runs has the newest first.

@@ -15,10 +15,10 @@ import (
 
 // A stage of a CDK app is one row of the first screen, with its stacks folded beneath it:
 //
-//	   STAGE     LACKS  DEPLOYED  BY  COMMIT
-//	 = Dev       0      5m ago    ci  091bb065  api: coupons           ▸ 3
-//	>↑ Prod      2      2d ago    ci  0fdc3a22  validate the basket    ▸ 3
-//	 * cdk.json                                 plan all stages as one
+//	   STAGE     LACKS  DEPLOYED  BY  STATE
+//	   Dev       0      5m ago    ci  091bb065  api: coupons           ▸ 3 stacks
+//	>  Prod      2      2d ago    ci  0fdc3a22  validate the basket    ▸ 3 stacks
+//	   cdk.json                       plan all stages as one
 //
 // Such a row is an appRow with fewer stacks, so its keys act on exactly those. Start at findStages and stageRows.
 
@@ -101,21 +101,19 @@ func (s *stacksScreen) stageRows(a *appRow) []widget.Row {
 }
 
 func (s *stacksScreen) rowOfStage(a *appRow) widget.Row {
-	row := widget.Row{Key: stageKey(a.stage), Name: a.stage, Data: a, Closed: !s.unfolded, Within: len(a.stacks)}
+	row := widget.Row{Key: stageKey(a.stage), Name: a.stage, Data: a, Closed: !s.unfolded, Within: words.Count(len(a.stacks), "stack")}
 	if len(a.stacks) == 0 {
 		row.Mark = "+"
+		row.Within = ""
 		row.Text = "not deployed yet"
 		return row
 	}
 	first := a.stacks[0]
-	row.Mark = stateStyles[first.state()].sign
-	row.Role = stateStyles[first.state()].role
+	stateStyles[first.state()].applyTo(&row)
 	row.Urgent = slices.ContainsFunc(a.stacks, (*stack).needsUser) || first.state() == elsewhere
 	switch news, saved := s.newsOf(a), s.savedForApp(a); {
 	case news != "":
-		row.Mark = "!"
-		row.Role = theme.Warn
-		row.Wraps = true
+		needsYouStyle.applyTo(&row)
 		row.Text = news
 	case saved != "" && first.state() >= planned:
 		row.Mark = stateStyles[planned].sign
@@ -129,6 +127,7 @@ func (s *stacksScreen) rowOfStage(a *appRow) widget.Row {
 	default:
 		row.Text = words.Join(": ", first.ID.Name, s.summary(first))
 	}
+	showOutage(&row, a.stacks...)
 	return row
 }
 

@@ -120,13 +120,13 @@ func TestAStageIsOneRowWithItsCommitAndWhatItLacks(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		prod := w.prodLacksTwo()
 		u := w.open("").on("Prod")
-		u.sees("= Dev 0 ", "api: coupons", "↑ Prod 2 2d ago ci "+prod+" validate the basket", "gift wrap dev", "dev, on main",
+		u.sees("Dev 0 ", "api: coupons", "Prod 2 2d ago ci "+prod+" validate the basket", "gift wrap dev", "dev, on main",
 			"plan all stages as one", "P plan Prod").seesNo("Prod-Api 2", "mixed").picture("stages")
 		u.press("right").sees("Prod-Data 2 2d ago ci " + prod).press("left")
 
 		u.press("enter").sees("Prod plan").seesNo("Dev").press("D").sees("Deploy Prod?").press("Y").finish().sees("Prod run")
 		w.hasDelays("Prod", "3 7 5 1")
-		u.press("esc").askGit().sees("= Prod 0 ")
+		u.press("esc").askGit().sees("Prod 0 ")
 	})
 }
 
@@ -156,23 +156,23 @@ func TestTheListFollowsTheCheckout(t *testing.T) {
 		w.prodLacksTwo()
 		u := w.open("")
 		w.setDelay("ApiA", 14)
-		u.askGit().sees("= Dev * ", "↑ Prod 2* ").seesNo("template edited")
+		u.askGit().sees("Dev some ", "Prod 2 2d ago ci uncommitted edits").seesNo("template edited")
 		w.deployStages("Dev")
-		u.askGit().sees("= Dev 0 ")
+		u.askGit().sees("Dev 0 ")
 		w.commitAs("wait longer")
-		u.askGit().sees("= Dev 0 ", "↑ Prod 3 ")
+		u.askGit().sees("Dev 0 ", "Prod 3 ")
 
 		// Any file may matter to a CDK app. A deploy that finds no changes stores no run, and its plan is as before.
 		for _, text := range []string{"hello", "hello again"} {
 			w.put("README.md", text)
 			w.commitAs("explain the shop")
-			u.askGit().sees("↑ Dev ")
+			u.askGit().seesNo("Dev 0 ")
 			w.deployStages("Dev")
-			u.askGit().sees("= Dev 0 ")
+			u.askGit().sees("Dev 0 ")
 		}
 
 		testtool.Git(w, ".", "checkout", "HEAD~6")
-		u.askGit().sees("= Prod ↓1 ").on("Prod").sees("Your checkout lacks 1 deployed commit")
+		u.askGit().sees("you lack 1 commit").on("Prod").sees("Your checkout lacks 1 deployed commit")
 
 		w.must(os.RemoveAll(".git"))
 		testtool.Git(w, ".", "init")
@@ -191,12 +191,12 @@ func TestAPlainTemplateLacksOnlyTheCommitsOfItsInputs(t *testing.T) {
 		w.deploy("shop.yaml", packagedFunction(128)...)
 		w.put("README.md", "hello")
 		w.commitAs("explain the shop")
-		u := w.open("").sees("STACK LACKS DEPLOYED BY COMMIT", "= shop 0 ", "ops "+first+" take payments")
+		u := w.open("").sees("STACK LACKS DEPLOYED BY STATE", "shop 0 ", "ops "+first+" take payments")
 		u.press("c").sees("No tracked file differs from " + first)
 
 		w.write("src/vat.py")
 		w.commitAs("add VAT")
-		u.askGit().sees("↑ shop 1 ", "add VAT").seesNo("explain the shop")
+		u.askGit().sees("shop 1 ", "add VAT").seesNo("explain the shop")
 		u.press("enter").sees("new code").types("c").catchUp()
 		if args := strings.Join(u.programs[0].Args, " "); !strings.Contains(args, "diff "+first) || !strings.HasSuffix(args, "-- shop.yaml src") {
 			w.Errorf("ran %s, want the diff of the template and its code", args)
@@ -242,7 +242,7 @@ func TestAStageThatWasDeployedInPartNeverLacksNothing(t *testing.T) {
 		w.commitAs("two edits")
 		w.open("").on("Prod").press("enter").on("A").press("space D Y").finish()
 		w.hasDelays("Prod", "1 1 3 1")
-		w.open("").sees("Prod 1 mixed")
+		w.open("").sees("Prod 1 ")
 
 		w.setDelay("ApiA", 1)
 		w.setDelay("DataA", 1)
@@ -251,7 +251,7 @@ func TestAStageThatWasDeployedInPartNeverLacksNothing(t *testing.T) {
 		w.setDelay("ApiB", 5)
 		w.runCommand(command.Invocation{Verb: command.Deploy, Targets: []string{".", "Dev/Api"}, Once: command.Once{Only: []string{"B"}}})
 		w.setDelay("ApiB", 1)
-		u := w.open("").on("Dev").sees("Dev part mixed", "has left something out")
+		u := w.open("").on("Dev").sees("Dev some ", "not all done")
 		u.press("enter").sees("5 → 1")
 	})
 }
@@ -264,7 +264,7 @@ func TestTheKeysOfAStageCoverExactlyItsStacks(t *testing.T) {
 		u := w.open("").on("Prod")
 		u.press("h").sees("Prod history", "validate the basket").seesNo("Dev", "coupons").press("esc")
 		u.press("i").sees("Prod resources", "4 resources", "Prod-Api", "Prod-Data").seesNo("Dev").press("esc")
-		u.press("d").settle().sees("CHANGED BY SOMEONE 1", "Prod-Data B").press("esc").sees("≠ Prod", "= Dev")
+		u.press("d").settle().sees("CHANGED BY SOMEONE 1", "Prod-Data B").press("esc").sees("ci has drift").seesOnce("has drift")
 		u.press("o").sees("of Prod").press("esc")
 		u.press("L").sees("reclaim logs Prod").press("esc")
 		u.press("X").sees("Prod plan", "Prod/Api", "Prod/Data").seesNo("Dev").press("esc")
@@ -313,7 +313,7 @@ func TestAllStagesAreNeverTheDefault(t *testing.T) {
 		w.open(".").press("D Y").finish()
 		u := w.open("").sees("P plan…").press("P").sees("Dev", "Prod", "all every stack").seesNo("Dev-Api 123")
 		u.press("enter").sees("Dev plan", "Nothing to change").press("esc").sees("P plan Dev")
-		u.press(":").types("plan Prod").press("enter").sees("Prod plan").press("esc").sees(">= Prod", "P plan Prod")
+		u.press(":").types("plan Prod").press("enter").sees("Prod plan").press("esc").sees("> Prod", "P plan Prod")
 	})
 }
 
@@ -362,7 +362,7 @@ func TestZRollsBackOneStageOfARelease(t *testing.T) {
 				u := w.open("").on("Prod").press("Z").sees("Prod plan").seesNo("Dev").press("D Y").finish()
 				w.hasDelays("Prod", "3 1 1 1")
 				w.hasDelays("Dev", "3 1 90 1")
-				u.press("esc").askGit().sees("= Dev 0 ", "↑ Prod held ", good+" good").seesNo("mixed", "needs you")
+				u.press("esc").askGit().sees("Dev 0 ", "Prod held ", good+" good").seesNo("mixed", "needs you")
 
 				w.setDelay("ApiB", 5)
 				w.commitAs("unrelated")
@@ -386,10 +386,10 @@ func TestAKilledRollbackOfOneStageResumesOnlyThatStage(t *testing.T) {
 		w.killRun(func(ctx context.Context) func() { return w.beginCommand(ctx, command.StageRollback(bad, "Prod")) }, "SetQueueAttributes")
 		time.Sleep(time.Hour)
 
-		u := w.open("").sees("= Dev 0 ", ">! Prod", "rollback died").press("enter").sees("P continue the rollback…").press("P Y").finish()
+		u := w.open("").sees("Dev 0 ", ">! Prod", "rollback died").press("enter").sees("P continue plans the rest of the rollback").press("P Y").finish()
 		u.sees("Prod plan").seesNo("Dev").press("D Y").finish()
 		w.hasDelays("Prod", "1 1 1 1")
 		w.hasDelays("Dev", "60 1 60 1")
-		u.press("esc").askGit().sees("= Dev 0 ", "↑ Prod 1 ").seesNo("needs you")
+		u.press("esc").askGit().sees("Dev 0 ", "Prod 1 ").seesNo("needs you")
 	})
 }

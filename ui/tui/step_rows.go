@@ -23,10 +23,10 @@ import (
 // For example, the replacement of the table Sessions was one row of the plan, and the deploy has failed between its two
 // steps. The user needs to know that the old table still has its data:
 //
-//	 NOT STARTED
-//	 · -  Sessions (old)  table not deleted; it still has its items
-//	 LIVE
-//	 ✓ +  Sessions (new)  table created
+//	 NOT DONE
+//	 · -  shop-Sessions-7d42  table not deleted; it still has its items; it was Sessions
+//	 DONE
+//	 ✓ +  Sessions            table created
 //
 // showSteps attaches the steps to the resources ("parts") of an editList. shown then makes the rows, and asks
 // fitOneRow.
@@ -165,9 +165,26 @@ func (l *editList) split(e *describe.Entry, steps []*editPart) []*editRow {
 		first := same[0]
 		row := l.rowOfSteps(first.entry, same)
 		row.key += stepKey(first.step)
-		row.name = describe.StepName(first.step, rowName(len(same), first.entry.ShortName(), first.step.Type))
+		row.name = rowName(len(same), first.name(), first.step.Type)
+		if len(same) == 1 && isNamesake(first.step) {
+			row.text += "; it was " + cmp.Or(first.step.Name, first.step.ID)
+		}
 		return row
 	})
+}
+
+// isNamesake reports whether a step is about a resource that shares its logical ID with the one that stays, as the old
+// table of a replacement does.
+func isNamesake(s *repair.Step) bool {
+	return (s.Side == repair.OldObject || s.RolledBack) && s.Action != repair.StepRestore && s.Physical != ""
+}
+
+// stepName returns the name in AWS for a namesake, and otherwise name.
+func stepName(s *repair.Step, name string) string {
+	if isNamesake(s) {
+		return describe.ShortID(s.Physical)
+	}
+	return name
 }
 
 func stepKey(s *repair.Step) string { return refKey(s.Stack, s.ID, s.Gen) + "/" + string(s.Action) }

@@ -22,9 +22,9 @@ func TestAStopFinishesWhatHasBegunAndListsTheRestAsNotChanged(t *testing.T) {
 		u := w.open("shop.yaml").press("D Y").wait(10 * time.Second)
 		u.press("ctrl+c").wait(time.Minute)
 		w.cloud.ClearFaults()
-		u.finish().sees("deploy stopped", "2 not started").seesNo("failed")
+		u.finish().sees("deploy stopped", "2 not done").seesNo("failed")
 
-		u = w.open("").press("R").sees("1 edit live, 2 not started", "topic not created not changed", "5 not changed")
+		u = w.open("").press("R").sees("1 edit done, 2 not done", "topic not created not changed", "5 not changed")
 		u.seesNo("FAILED", "failed")
 	})
 }

@@ -18,7 +18,7 @@ func TestAFailedDeployOfAnAppFitsOneScreen(t *testing.T) {
 		// By then all that does not need the database is done, so the test does not depend on what starts first.
 		w.cloud.AddFault(awssim.Fault{Operation: "CreateResource", Target: "*::DBSubnetGroup*", Kind: awssim.Slow, Delay: time.Minute})
 		u := w.open("").on(library.Stack).press("enter D Y").finish().fitsEverySize().size(80, 24)
-		u.sees("Catalog: Cannot create more than 40 DB instances (ServiceLimitExceededException)", "PARTLY DONE").seesNo("Outputs")
+		u.sees("Catalog: Cannot create more than 40 DB instances (ServiceLimitExceededException)", "13 of 15 done").seesNo("Outputs")
 		u.press("esc h enter").sees("Deploy: timeline", "did not start")
 		u.press("G enter").seesNo("x shows them").press("/").enters("more than 40").sees(">✗ + Catalog")
 	})

@@ -29,7 +29,7 @@ func TestADeletedTriggerSaysWhatStops(t *testing.T) {
 		},
 	} {
 		t.Run(want, func(t *testing.T) {
-			inWorld(t, func(w *world) { w.edited(slices.Concat(lasting, trigger), lasting).sees(want) })
+			inWorld(t, func(w *world) { w.edited(slices.Concat(lasting, trigger), lasting).size(110, 24).sees(want) })
 		})
 	}
 	t.Run("another rule takes its place", func(t *testing.T) {

@@ -38,6 +38,7 @@ import (
 // Options say how the UI starts.
 type Options struct {
 	Plan    *command.Invocation // opens these plans at once; may be nil
+	Recover record.StackID      // opens this stack's recovery at once, and ends when the user leaves it; may be zero
 	Inspect *Inspect            // shows CloudFormation's stacks in place of the store's; may be nil
 	// Review opens a forecast of CloudFormation's deploy, which needs no store either.
 	Review *handover.ReviewRequest

@@ -33,7 +33,7 @@ func TestAKilledDestroyNamesItsDeleteAndIsResumed(t *testing.T) {
 		time.Sleep(time.Hour)
 		u := w.open("").size(200, 50).press("enter").sees("Api", "--yes --scope").press("D Y").finish()
 		u.press("esc").sees("1 needs you", "destroy interrupted")
-		u.press("enter").sees(">✓ - Api api deleted", "P continue the destroy…").refused("Z").press("P").sees("Destroy: 1")
+		u.press("enter").sees(">✓ - Api api deleted", "P continue plans the rest of the destroy").refused("Z").press("P").sees("Destroy: 1")
 	})
 }
 

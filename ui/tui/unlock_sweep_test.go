@@ -298,10 +298,10 @@ func (u *user) confirmAndCompare(promised string, s lockedScreen) (saidYes bool)
 }
 
 // asksToTypeUnlock reports whether a question wants the typed words that unlock a run which may be alive. That is the
-// host's name, except in the clean-up of a stack that may be abandoned. There they follow the names of the deletes.
+// host's name, except in the clean-up of a stack that may be abandoned. They follow the word for any loss.
 func (u *user) asksToTypeUnlock(q *question) bool {
 	if !strings.HasSuffix(q.verb, "clean up") {
-		return q.typed == "runner-7"
+		return strings.HasSuffix(q.typed, "runner-7")
 	}
 	if unended := u.statusOf("shop").Unended; unended != nil && unended.MayAbandon {
 		return strings.HasSuffix(q.typed, "unlock 1")

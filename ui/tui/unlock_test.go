@@ -74,7 +74,7 @@ func TestContinuingARemovalRepeatsNoCreate(t *testing.T) {
 		inWorld(t, func(w *world) {
 			w.interruptShop(run, lockCase{seen: resource.No})
 			time.Sleep(time.Hour)
-			w.open("").press("enter").sees("not created", "continue the "+run).press("P").sees("rest of the " + run).press("Y").sent()
+			w.open("").press("enter").sees("not created", "plans the rest of the "+run).press("P").sees("rest of the " + run).press("Y").sent()
 		})
 	}
 }
@@ -89,11 +89,11 @@ func TestReclaimingStatesItsChangeInThePlansWords(t *testing.T) {
 	})
 }
 
-func TestOnlyAProvenResourceWithoutDataIsDeletedWithoutItsName(t *testing.T) {
+func TestAProvenResourceWithoutDataIsDeletedWithoutAWord(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("pr.yaml", previewAlerts, table("Notes", "id"))
 		w.kill("pr.yaml", "CreateTopic", "CreateTable")
-		u := w.open("").press("enter").on("Notes").press("3").sees("To confirm, type").press("esc")
+		u := w.open("").press("enter").on("Notes").press("3").sees("delete it ✓").press("U")
 		u.on("Alerts").press("3 D").sees("delete").press("Y").sent("DeleteTopic")
 	})
 }

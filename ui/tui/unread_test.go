@@ -16,11 +16,11 @@ func TestWhatCouldNotBeReadIsNeverUnchanged(t *testing.T) {
 		w.open("shop.yaml").sees("Nothing to change: 2 resources").seesNo("not compared")
 
 		w.fault(awssim.Denied, "DescribeContinuousBackups", 100)
-		w.open("shop.yaml").sees("Nothing to change in what could be read", "NOT COMPARED 1", "DOES NOT CHANGE 1", denial)
+		w.open("shop.yaml").sees("Nothing to change in what could be read", "READS ARE BLOCKED 1", "DOES NOT CHANGE 1", denial)
 		w.open("").size(120, 40).press("d").sees("COULD NOT BE READ 1", "1 property not compared").seesNo("no drift")
 
 		w.write("shop.yaml", orders, logs("Audit", 7), logs("Mail", 7))
-		u := w.open("shop.yaml").sees("1 resource does not change, 1 not compared", denial)
+		u := w.open("shop.yaml").sees("1 resource does not change; blocked: 1 property", denial)
 		u.press("D").settle().sees(denial)
 	})
 }

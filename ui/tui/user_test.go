@@ -162,6 +162,16 @@ func (u *user) types(text string) *user {
 
 func (u *user) enters(text string) *user { return u.types(text).press("enter") }
 
+// typesWord types the word that a review asks for after Y, because it loses data.
+func (u *user) typesWord() *user {
+	u.Helper()
+	q, isQuestion := u.m.top().(*question)
+	if !isQuestion || q.field == nil {
+		u.Fatalf("no review asks for a word:\n%s", u.screen())
+	}
+	return u.enters(q.typed)
+}
+
 // on moves the cursor to a row.
 func (u *user) on(name string) *user {
 	u.Helper()

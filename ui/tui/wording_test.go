@@ -8,12 +8,12 @@ import (
 
 func TestADeleteIsInThePresentTenseUntilItIsDone(t *testing.T) {
 	inWorld(t, func(w *world) {
-		const planned = "deletes the log group and all log events"
+		const planned = "deletes the log group"
 		w.small()
 		w.slow(10*time.Second, "DeleteLogGroup")
 		u := w.open("shop.yaml").sees(planned, "deletes the role").seesNo("deleted", "lost")
-		u.on("MailRole").press("space").on("MailLogs").press("space").enters("MailLogs")
-		u.press("D").sees(planned).press("Y").wait(time.Second).sees(planned).seesNo("events lost")
+		u.on("MailRole").press("space").on("MailLogs").press("space")
+		u.press("D").sees(planned).press("Y").typesWord().wait(time.Second).sees(planned).seesNo("events lost")
 		u.finish().sees("log group deleted: all log events lost", "role deleted")
 	})
 }
@@ -22,19 +22,8 @@ func TestAReplacedTableIsNotCalledLostBeforeItsDelete(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.replaceSessions()
 		w.slow(20*time.Second, retention)
-		u := w.open("shop.yaml").on("Sessions").press("space").enters("Sessions").press("D Y").wait(10 * time.Second)
+		u := w.open("shop.yaml").on("Sessions").press("space D Y").typesWord().wait(10 * time.Second)
 		u.sees("✓ +- Sessions replaces the table").seesNo("items lost").finish().sees("table replaced, all items lost")
-	})
-}
-
-func TestAPlanAsksForTheNameOfTheRow(t *testing.T) {
-	inWorld(t, func(w *world) {
-		w.small()
-		for _, name := range []string{"MailLogs", "/shop/mail"} {
-			u := w.open("shop.yaml").on("MailLogs").press("space").sees("To confirm, type MailLogs")
-			u.enters(name).sees("[x] - MailLogs")
-		}
-		w.open("shop.yaml").on("MailLogs").press("space").enters("PayLogs").sees("does not match")
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -27,10 +28,11 @@ type Abandonment struct {
 	Names  *names.Table
 	// Runs are the items that the review approves. Leaves are the others, whose records become orphans.
 	Runs, Leaves []*plan.Item
+	Holds        map[*plan.Item]resource.Holding // see CountLosses
 }
 
 // PlanAbandonment plans the destroy of a deploy's stack. ticks has the user's choice for single records. Any other
-// record is removed if a stack's tick approves that, so data that is not throwaway stays.
+// record is removed as in a destroy, so the review must list the losses, and ask for the stack's name (S25).
 func (rp *Repair) PlanAbandonment(ctx context.Context, d *stackinfo.UnendedDeploy, ticks map[record.Ref]bool) (*Abandonment, error) {
 	c, err := rp.planner.PlanAbandonment(ctx, d.Run.Stack)
 	if err != nil {
@@ -40,10 +42,10 @@ func (rp *Repair) PlanAbandonment(ctx context.Context, d *stackinfo.UnendedDeplo
 		if isTicked, hasChoice := ticks[it.Ref()]; hasChoice {
 			return isTicked
 		}
-		return it.Consent(plan.OnOrphanScreen) <= plan.BulkTick
+		return it.Consent(plan.InDestroy) == plan.Implied || it.Consent(plan.OnOrphanScreen) <= plan.BulkTick
 	})
 	leaves := lists.Where(c.Plan.Items, func(it *plan.Item) bool { return !slices.Contains(runs, it) })
-	return &Abandonment{Stack: d.Run.Stack, Deploy: d, Names: c.Plan.Names(), Runs: runs, Leaves: leaves}, nil
+	return &Abandonment{Stack: d.Run.Stack, Deploy: d, Names: c.Plan.Names(), Runs: runs, Leaves: leaves, Holds: rp.CountLosses(ctx, c)}, nil
 }
 
 // readyItems returns the approved items of a plan that do not wait for an unapproved one.

@@ -163,7 +163,8 @@ func typedWord(p *plan.Plan) string {
 }
 
 func keyInUI(p *plan.Plan) string {
-	keys := map[plan.Consent]string{plan.Implied: "ticked", plan.BulkTick: "B", plan.OwnTick: "tick", plan.OwnName: "typed name"}
+	keys := map[plan.Consent]string{plan.Implied: "ticked", plan.BulkTick: "B", plan.OwnTick: "tick", plan.StackName: "tick, stack",
+		plan.OwnName: "typed name"}
 	return keys[p.Items[0].Consent(plan.InUI)]
 }
 

@@ -52,13 +52,6 @@ func (st InterruptedStack) Runs() []*record.Execution {
 	return []*record.Execution{st.Run, st.Rollback.Run}
 }
 
-// IsCheckedOut reports whether a deploy would certainly use the same source as the release did.
-func (in *Interruption) IsCheckedOut() bool {
-	git := in.Run.Basis.Git
-	wasCleanCommit := git.Commit != "" && !git.Dirty
-	return wasCleanCommit && in.Checkout != nil && in.Checkout.Is(git)
-}
-
 // Interruption describes the release of a run, such as Status.Interrupted. It reads the store and the checkout.
 func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Interruption, error) {
 	in := &Interruption{}

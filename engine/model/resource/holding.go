@@ -21,6 +21,8 @@ type Holding struct {
 	Why       string       `json:"why,omitempty"`      // why the state is unknown
 	// MayBeWebsite is set for an empty bucket, unless a read has shown that it has no website configuration.
 	MayBeWebsite bool `json:"mayBeWebsite,omitempty"`
+	// IsPassing is set for data that only passes through or piles up, as messages and logs do. Nobody has put it there to keep it.
+	IsPassing bool `json:"-"`
 }
 
 // HoldingState is the result of a count. Only HoldsNothing permits a delete without an approval for data (S25).
@@ -42,6 +44,9 @@ const (
 
 // IsEmpty reports whether the object is proven empty.
 func (h Holding) IsEmpty() bool { return h.State == HoldsNothing }
+
+// MayHaveKeptData reports whether a count has failed to prove that a table, a bucket or the like is empty.
+func (h Holding) MayHaveKeptData() bool { return h.State != "" && !h.IsEmpty() && !h.IsPassing }
 
 // IsWithin reports whether a delete would lose no more than an earlier count has shown.
 func (h Holding) IsWithin(earlier Holding) bool {

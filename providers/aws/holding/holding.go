@@ -27,8 +27,9 @@ import (
 
 // A counter counts the data of one type, given an object's physical ID.
 type counter struct {
-	unit  string
-	count func(ctx context.Context, s *session.Session, physical string) (resource.Holding, error)
+	unit      string
+	isPassing bool // see resource.Holding
+	count     func(ctx context.Context, s *session.Session, physical string) (resource.Holding, error)
 }
 
 const (
@@ -37,12 +38,12 @@ const (
 )
 
 var counters = map[string]counter{
-	"AWS::DynamoDB::GlobalTable": {"item", countItems},
-	tableType:                    {"item", countItems},
-	"AWS::ECR::Repository":       {"image", countImages},
-	"AWS::Logs::LogGroup":        {"stream", countStreams},
-	"AWS::S3::Bucket":            {"version", countBucket},
-	queueType:                    {"message", countMessages},
+	"AWS::DynamoDB::GlobalTable": {"item", false, countItems},
+	tableType:                    {"item", false, countItems},
+	"AWS::ECR::Repository":       {"image", false, countImages},
+	"AWS::Logs::LogGroup":        {"stream", true, countStreams},
+	"AWS::S3::Bucket":            {"version", false, countBucket},
+	queueType:                    {"message", true, countMessages},
 }
 
 // timeLimit keeps a count that gets no response from holding up a list of orphans.
@@ -59,6 +60,7 @@ func Count(ctx context.Context, s *session.Session, typ, physical string) resour
 		h = resource.Holding{State: resource.HoldsUnknown, Why: err.Error()}
 	}
 	h.Unit = cmp.Or(h.Unit, c.unit)
+	h.IsPassing = c.isPassing
 	return h
 }
 

@@ -1,6 +1,7 @@
 package sandbox
 
 import (
+	"cmp"
 	_ "embed"
 	"fmt"
 	"os"
@@ -166,24 +167,24 @@ func (d demo) deployEarlierReleases() error {
 	if err != nil {
 		return err
 	}
-	err = d.addCoupons()
+	err = cmp.Or(d.fill("Coupons", "code", "SPRING10", "SUMMER15", "WELCOME5"), d.fill("Carts", "session", "ana", "bo"))
 	if err != nil {
 		return err
 	}
 	return d.deploy("checkout.yaml", earlier, nil)
 }
 
-// addCoupons gives the list of orphans some data to count.
-func (d demo) addCoupons() error {
+// fill gives a table an item for each value of its key, so that a plan or the list of orphans has data to count.
+func (d demo) fill(id, key string, values ...string) error {
 	for _, table := range d.cloud.State().Tables {
-		if !strings.Contains(table.Name, "Coupons") {
+		if !strings.Contains(table.Name, id) {
 			continue
 		}
-		for _, code := range []string{"SPRING10", "SUMMER15", "WELCOME5"} {
-			item := map[string]any{"code": map[string]any{"S": code}}
+		for _, v := range values {
+			item := map[string]any{key: map[string]any{"S": v}}
 			err := d.cloud.Do(awssim.Action{Op: "PutItem", Params: map[string]any{"TableName": table.Name, "Item": item}})
 			if err != nil {
-				return fmt.Errorf("add a coupon: %w", err)
+				return fmt.Errorf("add an item to %s: %w", id, err)
 			}
 		}
 	}

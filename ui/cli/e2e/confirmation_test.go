@@ -127,7 +127,7 @@ func dialogues() map[string]dialogue {
 		"no rename": {
 			before: onlyApp(table("Images")), after: onlyApp(table("Pictures")),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"a new table", "2"}, {"type Images", "Images"}},
+			exchanges: []exchange{{"a new table", "3"}, {"type Images", "Images"}},
 			sends:     map[string]int{"CreateTable": 1, "DeleteTable": 1},
 		},
 		"a renamed construct": {
@@ -147,19 +147,19 @@ func dialogues() map[string]dialogue {
 			before:    apiAndData([]string{mode("a"), table("Orders")}, []string{logs}),
 			after:     apiAndData([]string{mode("a")}, []string{logs, table("Orders")}),
 			command:   "deploy reclaim.yaml",
-			exchanges: []exchange{{"a new table", "2"}, {"type api:Orders to", "api:Orders"}},
+			exchanges: []exchange{{"a new table", "5"}, {"type api:Orders to", "api:Orders"}},
 			sends:     map[string]int{"CreateTable": 1, "DeleteTable": 1},
 		},
 		"a take-over": {
 			before: onlyApp(mode("a")), after: onlyApp(mode("a"), taken), prepare: takeName,
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"take it over", "3"}, {"type Worker", "Worker"}},
+			exchanges: []exchange{{"take it over", "6"}, {"type Worker", "Worker"}},
 			sends:     map[string]int{"CreateLogGroup": 0},
 		},
 		"a take-over in an app": {
 			before: apiAndData([]string{mode("a")}, []string{jobs}), after: apiAndData([]string{mode("a"), taken}, []string{jobs}), prepare: takeName,
 			command:   "deploy reclaim.yaml",
-			exchanges: []exchange{{"take it over", "3"}, {"type api:Worker", "api:Worker"}},
+			exchanges: []exchange{{"take it over", "6"}, {"type api:Worker", "api:Worker"}},
 			sends:     map[string]int{"CreateLogGroup": 0},
 		},
 		"taking data back": {
@@ -182,7 +182,7 @@ func dialogues() map[string]dialogue {
 		"no rename of a Japanese construct": {
 			before: onlyApp(queueAt("A1B2C3D4", "注文")), after: onlyApp(queueAt("B1B2C3D4", "受注")),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"Was the queue 注文 renamed to 受注?", "2"}, {"type 注文 to approve", "注文"}},
+			exchanges: []exchange{{"Was the queue 注文 renamed to 受注?", "3"}, {"type 注文 to approve", "注文"}},
 			sends:     map[string]int{"DeleteQueue": 1},
 		},
 		"the logical ID of a Japanese construct": {
@@ -194,13 +194,13 @@ func dialogues() map[string]dialogue {
 		"keeping a construct with a newline in its name": {
 			before: onlyApp(mode("a"), queueAt("AB1A2B3C4D", `A\nB`)), after: onlyApp(mode("b")),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"type AB1A2B3C4D", "keep"}, {`the queue A\nB?`, "1"}, {`Left out: A\nB.`, "yes"}},
+			exchanges: []exchange{{"type AB1A2B3C4D", "keep"}, {`the queue A\nB?`, "0"}, {`Left out: A\nB.`, "yes"}},
 			exit:      4, sends: map[string]int{"DeleteQueue": 0}, leavesWork: true,
 		},
 		"starting empty": {
 			before: withQueue, prepare: removeAndRevert,
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"start empty", "2"}, {"type Jobs to approve", "Jobs"}},
+			exchanges: []exchange{{"start empty", "5"}, {"type Jobs to approve", "Jobs"}},
 			sends:     map[string]int{"CreateQueue": 1, "CreateResource": 1},
 		},
 		"a destroy of the key of a retained queue": {
@@ -228,25 +228,25 @@ func dialogues() map[string]dialogue {
 			before:    onlyApp(mode("a"), table("Orders"), user),
 			after:     onlyApp(mode("b"), tableWithKey("Orders", "pk", ""), user),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"type Orders", "keep"}, {"the table Orders?", "1"}, {"Left out: Name, Orders.", "yes"}},
+			exchanges: []exchange{{"type Orders", "keep"}, {"the table Orders?", "0"}, {"Left out: Name, Orders.", "yes"}},
 			exit:      4, sends: map[string]int{"CreateTable": 0, "PutParameter": 0, "SetTopicAttributes": 1}, leavesWork: true,
 		},
 		"keeping one of two for now": {
 			before: onlyApp(mode("a"), jobs, logs), after: onlyApp(mode("b")),
 			command:   "deploy app.yaml --allow-delete *",
-			exchanges: []exchange{{"type Jobs,Logs", "keep"}, {"the log group Logs?", "3"}, {"the queue Jobs?", "1"}, {"Left out: Jobs.", "Logs"}},
+			exchanges: []exchange{{"type Jobs,Logs", "keep"}, {"the log group Logs?", "3"}, {"the queue Jobs?", "0"}, {"Left out: Jobs.", "Logs"}},
 			exit:      4, sends: map[string]int{"DeleteQueue": 0, "DeleteLogGroup": 1}, leavesWork: true,
 		},
 		"keeping all changes of one stack": {
 			before: apiAndData([]string{mode("a")}, []string{front, jobs}), after: apiAndData([]string{mode("b")}, []string{front}),
 			command:   "deploy reclaim.yaml",
-			exchanges: []exchange{{"type data:Jobs", "keep"}, {"data:Jobs?", "1"}, {"Left out: data:Jobs.", "yes"}},
+			exchanges: []exchange{{"type data:Jobs", "keep"}, {"data:Jobs?", "0"}, {"Left out: data:Jobs.", "yes"}},
 			exit:      4, sends: map[string]int{"DeleteQueue": 0}, leavesWork: true,
 		},
 		"a rollback that keeps new data": {
 			before: onlyApp(mode("a")), after: onlyApp(mode("b"), jobs, front), prepare: release,
 			command:   "rollback app",
-			exchanges: []exchange{{"type Jobs", "keep"}, {"the queue Jobs?", "1"}, {"type app", "app"}},
+			exchanges: []exchange{{"type Jobs", "keep"}, {"the queue Jobs?", "0"}, {"type app", "app"}},
 			exit:      4, sends: map[string]int{"DeleteQueue": 0, "DeleteApi": 1}, leavesWork: true,
 		},
 		"a rollback": {
@@ -435,8 +435,8 @@ func TestAnAllOrNothingDeployDoesNotOfferToKeepForNow(t *testing.T) { // S61
 	w.answering("yes", 0, "deploy", file)
 	w.file("app.yaml", resources("News: {Type: AWS::SNS::Topic, Properties: {DisplayName: b}}"))
 	changes := w.changes()
-	code, _, asked := person(t, w.dir, []string{"keep", "1", "yes"}, "deploy", file, "--all-or-nothing")
-	if code != 1 || w.changes() != changes || strings.Contains(asked, "keep for now") {
+	code, _, asked := person(t, w.dir, []string{"keep", "0", "yes"}, "deploy", file, "--all-or-nothing")
+	if code != 1 || w.changes() != changes || strings.Contains(asked, "later") {
 		t.Fatalf("exit %d after %d changes\n%s", code, w.changes()-changes, asked)
 	}
 	w.answering("keep 2 app", 0, "deploy", file, "--all-or-nothing")

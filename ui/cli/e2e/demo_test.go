@@ -11,11 +11,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-var (
-	hintedKey = regexp.MustCompile(`demo \d/3 .*[Pp]ress (\S+) (?:to|number)\b.*\. ─`)
-	// comparedNames matches the row of names below "requested" and the two candidates.
-	comparedNames = regexp.MustCompile(`(?m)^│ name +(\S+) +(\S+) +(\S+) `)
-)
+var hintedKey = regexp.MustCompile(`demo \d/3 .*[Pp]ress (\S+) to\b.*\. ─`)
 
 // A tourist takes the demo's tour, and presses only what the screen tells them to.
 type tourist struct {
@@ -32,9 +28,6 @@ func (u *tourist) reads(evidence ...string) {
 	})
 	u.keys++
 	switch key := hintedKey.FindStringSubmatch(text)[1]; key {
-	case "its":
-		names := comparedNames.FindStringSubmatch(text)
-		u.press(fmt.Sprint(slices.Index(names[2:], names[1]) + 1))
 	case "Y":
 		u.answersYes()
 	default:
@@ -49,13 +42,17 @@ func TestStoryTheDemoLeadsThroughReviewRecoveryAndOrphans(t *testing.T) {
 			t.Parallel()
 			u := &tourist{screen: newSlowWorld(t).terminal(size[0], size[1])}
 			u.command("reclaim demo")
-			u.reads("demo 1/3", "renamed to Baskets?")
+			u.reads("demo 1/3", "2 items; deletes the table")
 			u.reads("was Carts", "select Charge")
 			u.reads("BLOCKED", "UNVERIFIED", "blocked, 1 unverified", "Press D")
 			u.reads("Deploy checkout?", "Press Y")
 
 			u.reads("demo 2/3", demoStory, "3 uncertain", "colleague")
-			u.reads("2 need you, 1 answered", "which is yours?", "checkout-loadtest")
+			u.reads("2 need you", "which is yours?", "checkout-loadtest")
+			if strings.Contains(u.shows("Which one?", "Press "), "to select") { // The copy may come first.
+				u.key("Down", "Press enter")
+			}
+			u.reads("Which one?", "Press enter")
 			u.reads("That API matches the request")
 			u.reads("yours, but path differs", "reclaim or replace?", "/shop/", "replace the role")
 			u.reads("✓ replace it", "select AccessLogs")
@@ -72,10 +69,10 @@ func TestStoryTheDemoLeadsThroughReviewRecoveryAndOrphans(t *testing.T) {
 			u.reads("select Worker")
 			u.reads("A creating record", "to delete it")
 			u.reads("select Coupons")
-			u.reads("3 items; kept on purpose", "Press D")
+			u.reads("3 items; retained", "Press D")
 			u.reads("DELETES 1", "FORGETS 1", "Press Y")
 			u.shows("cleaned up", "That was the tour")
-			if u.keys > 25 {
+			if u.keys > 26 {
 				t.Errorf("the tour took %d keys", u.keys)
 			}
 			u.key("C-c", "To return to the demo")

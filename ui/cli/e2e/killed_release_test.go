@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -105,14 +104,16 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 			var commits []string
 			if c.otherCommit {
 				commits = []string{w.commitRelease(3), second}
-				offer = "P finish " + second + "…"
+				offer = "plans the rest of " + second + " from the store"
 			}
 
 			s := w.terminal(80, 24)
 			s.command("reclaim")
 			s.shows(">! reclaim.yaml", second+" not started")
-			s.until("shows api as mixed", s.text, regexp.MustCompile(`api +\d +mixed +\S+ +`+first).MatchString)
-			s.key("Enter", state, offer, first+" → "+second, "1 edit live, 1 unknown, 1 edit and 1 stack not started",
+			if !c.elsewhere {
+				s.shows(second + " is not done")
+			}
+			s.key("Enter", state, offer, first+" → "+second, "1 edit done, 1 may be done, 1 edit and 1 stack not done",
 				"? ~  api   Role0", "· ~  api   Route", "web   the whole stack", "✓ ~  data  Schema")
 			s.confirmsAfter(c.key)
 			if c.elsewhere {
@@ -125,7 +126,7 @@ func TestStoryAKilledReleaseIsContinuedOrRolledBack(t *testing.T) {
 			}
 			s.confirms()
 			s.shows("took ")
-			s.key("Escape", "─ Stacks", ">* reclaim.yaml")
+			s.key("Escape", "─ Stacks", ">  reclaim.yaml")
 
 			w.commitRelease(c.wantRelease)
 			w.exits(0, "plan", "reclaim.yaml", "--detailed-exitcode")
@@ -163,8 +164,8 @@ func TestStoryAKilledCDKReleaseIsContinuedFromAFreshClone(t *testing.T) {
 	otherProject.shell("git remote set-url origin https://example.com/acme/blog.git")
 	s := otherProject.terminal(80, 24)
 	s.command("reclaim")
-	s.shows(" * cdk.json", ">? api", "1 needs you")
-	s.key("Enter", "P finish "+commit+"…")
+	s.shows("   cdk.json", ">! api", "1 needs you")
+	s.key("Enter", "plans the rest of "+commit+" from the store")
 	s.key("F", "run this in a checkout of "+commit)
 
 	s = clone().terminal(80, 24)

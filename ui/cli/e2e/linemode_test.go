@@ -62,7 +62,9 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 			s.command(numberOf(t, text, "reclaim"))
 		case strings.HasPrefix(text, "CheckoutApi"):
 			candidate := regexp.MustCompile(`Number (\d), ` + made).FindStringSubmatch(text)[1]
-			s.command(numberOf(t, text, "reclaim the "+map[string]string{"1": "first", "2": "second"}[candidate]))
+			s.command("1")
+			s.shows("Which one?", "type a letter")
+			s.command(map[string]string{"1": "a", "2": "b"}[candidate])
 		default:
 			s.command(numberOf(t, text, "let "))
 		}

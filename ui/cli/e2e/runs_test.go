@@ -26,7 +26,7 @@ func TestADeployOfAnotherProcessIsWatchedInTheInterface(t *testing.T) {
 	if code := p.wait(); code != 0 {
 		t.Errorf("the deploy exits %d\n%s", code, p.stderr.String())
 	}
-	s.key("q", "= checkout")
+	s.key("q", "─ Stacks", ">  checkout")
 	s.press("q")
 	s.restored(0)
 }
@@ -52,7 +52,7 @@ func TestTheDemoStartsFromAnEmptyFolder(t *testing.T) {
 	s := newWorld(t).terminal(80, 24)
 	s.command("reclaim")
 	s.shows("no stacks", "demo")
-	s.key("Enter", "renamed to Baskets?", "demo 1/3")
+	s.key("Enter", "renamed from Carts?", "demo 1/3")
 	s.key("C-c", "no stacks")
 	s.press("q")
 	s.restored(0)

@@ -66,7 +66,7 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 		w.wantsSent("CreateRole", 0)
 
 		s.confirms()
-		s.shows("deployed: 1 of 2 edits, 1 left out")
+		s.shows("deployed: 1 of 2 edits, 1 not ticked")
 		w.wantsSent("CreateRole", 10)
 		w.wantsSent("DeleteTable", 0)
 		s.press("q", "q")
@@ -74,10 +74,10 @@ func TestStoryReviewAndDeploy(t *testing.T) {
 
 		s.command("reclaim shop.yaml")
 		s.shows("0 of 1 ticked")
-		s.key("Space", "ALL ITEMS", "type Stock")
-		s.types("shop-stock")
-		s.key("Enter", "1 of 1 ticked")
+		s.key("Space", "1 of 1 ticked")
 		s.confirms()
+		s.shows("LOSES DATA", "type shop")
+		s.command("shop")
 		s.shows("deployed: 1 of 1")
 		w.exits(0, "plan", "shop.yaml", "--detailed-exitcode")
 	})
@@ -92,22 +92,23 @@ func (w *world) recoverByKeys(s *screen, choice string, answerLogGroup func()) {
 	if log := w.sim.Log(); len(log) != heard {
 		w.t.Errorf("the first screen asked the cloud: %+v", log[heard:])
 	}
-	if strings.Contains(s.key("Enter", "2 need you", "the second"), "1 "+made) { // both may be from the same second
-		s.press("1")
-	} else {
-		s.press("2")
+	isFirst := strings.Contains(s.key("Enter", "2 need you", "the second"), "first "+made) // both may be from the same second
+	s.key("1", "Which one?")
+	if !isFirst {
+		s.press("Down")
 	}
+	s.press("Enter")
 	s.key("Tab", "1 needs you", letGo)
 	answerLogGroup()
 	s.shows("all answered")
 	s.confirms()
-	s.shows("recovered: 3 of 3", "plan the rest")
+	s.shows("recovered: 3 of 3", "P continue")
 	w.recovered(nonces, made, copied, choice)
 }
 
 func TestStoryRecoverAndCompleteTheStack(t *testing.T) {
 	atBothSizes(t, newSlowWorld, func(w *world, s *screen) {
-		w.recoverByKeys(s, "abandon", func() { s.press("1") })
+		w.recoverByKeys(s, "abandon", func() { s.press("2") })
 		text, err := os.ReadFile(w.path("checkout.yaml"))
 		must(w.t, err)
 		w.file("checkout.yaml", strings.ReplaceAll(string(text), "/shop/", "/store/")) // the old name is the stranger's
@@ -123,7 +124,7 @@ func TestAStrangersResourceIsTakenOverByKeys(t *testing.T) {
 	w := newSlowWorld(t)
 	s := w.terminal(200, 50)
 	w.recoverByKeys(s, "adopt", func() {
-		s.key("2", "type "+groups)
+		s.key("6", "type "+groups)
 		s.command(groups)
 	})
 }
@@ -164,8 +165,8 @@ func TestStoryClearEightOrphans(t *testing.T) {
 
 		s.command("reclaim")
 		s.shows("2 stacks")
-		s.key("o", "7 need you", "empty; kept on purpose", "checked")
-		s.press("3", "Tab", "4", "Tab", "4")
+		s.key("o", "7 need you", "empty; retained", "checked")
+		s.press("3", "Tab", "7", "Tab", "7")
 		s.confirms()
 		s.shows("cleaned up: 7 of 7")
 		w.wantsSent("DeleteApi", 1)
@@ -190,7 +191,7 @@ func TestStorySomebodyDeploysMeanwhile(t *testing.T) {
 		s.key("w", watching, "0 of 1")
 		release()
 		s.shows("deployed: 1 of 1")
-		s.key("Escape", "[?]", "1 of 2 ticked", "shop.yaml")
+		s.key("Escape", "CHANGED SINCE YOU PLANNED", "1 of 2 ticked", "shop.yaml")
 		s.key("r", "theirs → mine", "overwrites ", "1 of 2 ticked", "planned ")
 		s.key("Space", "2 of 2 ticked")
 		s.confirms()
@@ -199,4 +200,15 @@ func TestStorySomebodyDeploysMeanwhile(t *testing.T) {
 		s.shows("deployed: 2 of 2")
 		w.exits(0, "plan", "shop.yaml", "--detailed-exitcode")
 	})
+}
+
+func TestStoryRecoverOpensItsScreenAndLeavesTheStatus(t *testing.T) {
+	t.Parallel()
+	w := newSlowWorld(t)
+	s := w.terminal(80, 24)
+	w.crash()
+	s.command("reclaim recover checkout")
+	s.shows("checkout recovery", "2 need you", "P continue", "Z roll back")
+	s.key("q", "uncertain create: ", "next: reclaim recover checkout")
+	s.restored(3)
 }

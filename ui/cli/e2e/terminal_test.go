@@ -128,7 +128,7 @@ func TestRecoverAtATerminalStepsThroughAndSendsNothingBeforeTheSummary(t *testin
 		"looked at again, then left":            {"look", ""},
 	} {
 		code, out, questions := person(t, w.dir, typed, "recover", "api")
-		if code != 3 || !strings.Contains(out, "reclaim:") || len(w.status().Uncertain) != 1 {
+		if code != 3 || !strings.Contains(out, "1. reclaim it") || len(w.status().Uncertain) != 1 {
 			t.Errorf("%s: exit %d\n%s\n%s", why, code, out, questions)
 		}
 	}
@@ -224,5 +224,19 @@ func TestADecisionToDeleteAsksAboutDataLoss(t *testing.T) {
 	code, _, questions = person(t, w.dir, []string{"delete", "/orders", "Logs", "yes"}, "recover", "logs")
 	if code != 0 || w.sent("DeleteLogGroup") != 1 {
 		t.Errorf("with consent: exit %d, deleted %d times\n%s", code, w.sent("DeleteLogGroup"), questions)
+	}
+}
+
+func TestStatusIsBriefOnlyForAPersonAtATerminal(t *testing.T) {
+	w := uncertain(t)
+	_, brief, _ := person(t, w.dir, nil, "status", "api")
+	wants(t, "a terminal", brief, "uncertain create: Api", "next: reclaim recover api\n")
+	if strings.Count(brief, "\n") > 6 || strings.Contains(brief, "records") {
+		t.Errorf("status prints\n%s", brief)
+	}
+	_, inCI, _ := atTerminal(w.dir, "true", nil, "status", "api")
+	_, plain, _ := person(t, w.dir, nil, "status", "api", "--plain")
+	for _, long := range []string{inCI, plain, w.exits(0, "status", "api").stdout} {
+		wants(t, "the long form", long, "records    1 creating")
 	}
 }

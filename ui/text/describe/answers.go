@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/recovery"
@@ -23,8 +22,9 @@ import (
 
 // Answered is a finding with the option that was chosen for it.
 type Answered struct {
-	Finding *recovery.Finding
-	Option  recovery.Option
+	Finding  *recovery.Finding
+	Option   recovery.Option
+	Contents string // what the option would destroy, as far as it was counted; may be ""
 }
 
 // AnswerLine is a line of the last question before a recovery.
@@ -74,7 +74,7 @@ func answerLine(a Answered) AnswerLine {
 		l.Risky = true
 		l.Note = "no data is lost"
 		if o.Data != "" {
-			l.Note = strings.ToUpper(words.All(o.Data)) + " LOST"
+			l.Note = LosesData.Title() + ": " + cmp.Or(a.Contents, words.All(o.Data))
 		}
 	case action.Adopt:
 		l.Risky = true

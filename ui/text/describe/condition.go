@@ -17,7 +17,6 @@ import (
 // This file words the first lines of the recovery screen and of "status":
 //
 //	DOWN   Partner (role) deleted, not created again; used by Hook
-//	MIXED  new: Intake, Worker +5   partly: Report   old: WorkerSource
 
 // A ConditionLine is a labelled line of a condition. The label is "" if the line continues the one before it.
 type ConditionLine struct {
@@ -42,9 +41,10 @@ var outageWords = map[stackinfo.OutageState]string{
 	stackinfo.HalfRecreated:  "created again, but not finished",
 }
 
-// Lines returns what is down, and then what is mixed.
+// Lines returns what is down, and then what a destroy has left.
 func (w ConditionWriter) Lines(c *stackinfo.Condition) []ConditionLine {
-	down, rest := w.outages(c.Down), w.mixed(c)
+	down := w.outages(c.Down)
+	var rest ConditionLine
 	if c.Verb == record.VerbDestroy {
 		down, rest = w.destroyed(c)
 	}
@@ -110,24 +110,6 @@ func (w ConditionWriter) destroyed(c *stackinfo.Condition) (down []string, left 
 	return down, ConditionLine{Label: "LEFT", Text: fitGroups(w.Width, w.group("", slices.Concat(c.Old, c.Partly, c.New)))}
 }
 
-func (w ConditionWriter) mixed(c *stackinfo.Condition) ConditionLine {
-	hasNew := len(c.New)+len(c.Partly) > 0
-	hasOld := c.HasOld()
-	isKnown := len(c.Down) == 0 && !c.LacksPlans // Otherwise a sentence about all resources could be untrue.
-	isRollback := c.Verb == record.VerbRollback
-	switch {
-	case isKnown && !isRollback && !hasNew:
-		return ConditionLine{Label: "OLD", Text: "no existing resource has changed"}
-	case isKnown && !isRollback && !hasOld:
-		return ConditionLine{Label: "NEW", Text: "every create and update is live"}
-	case isRollback:
-		text := fitGroups(w.Width, w.group("back: ", c.Old), w.group("partly: ", c.Partly), w.group("not back: ", c.New))
-		return ConditionLine{Label: "MIXED", Text: text}
-	}
-	return ConditionLine{Label: "MIXED", Text: fitGroups(w.Width, w.group("new: ", c.New), w.group("partly: ", c.Partly), w.group("old: ", c.Old),
-		w.group("not created: ", c.NotCreated), w.group("uncertain: ", c.Uncertain))}
-}
-
 // A nameGroup is a list of names after a label.
 type nameGroup struct {
 	label string
@@ -163,12 +145,12 @@ func fitGroups(width int, groups ...nameGroup) string {
 	return text()
 }
 
-// firstNames lists at most limit names, and counts the others: "Intake, Worker +5".
+// firstNames lists at most limit names, and counts the others: "Intake, Worker and 5 more".
 func firstNames(names []string, limit int) string {
 	if len(names) <= limit {
 		return words.Join(", ", names...)
 	}
-	return fmt.Sprintf("%s +%d", words.Join(", ", names[:limit]...), len(names)-limit)
+	return fmt.Sprintf("%s and %d more", words.Join(", ", names[:limit]...), len(names)-limit)
 }
 
 // WaitForCalls announces the rest of the wait for a killed run's last request (S33).

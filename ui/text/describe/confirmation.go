@@ -11,7 +11,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// This file decides what the user must type to confirm a plan, in the terminal UI and at a command's question (S90).
+// This file decides what the user must type to confirm a plan (S90). Shared words are for a command's question, which has no
+// ticks.
 
 // NameToType returns name, or the fallback if name is a long path, URL or ARN, or hard to type.
 func NameToType(name, fallback string) string {

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // hashedTypes are the types whose logical IDs the CDK and SAM end with a hash of the content.
@@ -33,7 +34,23 @@ func (r *Review) HideGeneratedIDs() {
 		e.Label = e.Stack.withoutHashes(e.Label)
 		e.reword(e.Stack.withoutHashes)
 		e.Causes = lists.Map(e.Causes, e.Stack.withoutHashes)
+		e.useNameInAWS()
 	}
+}
+
+// useNameInAWS renames the row of a resource that shares its logical ID with a live one, such as the table that a
+// replacement has left. Nobody must take its delete for that of the live table. The text names the ID, which flags take.
+func (e *Entry) useNameInAWS() {
+	it := e.Item()
+	if e.Stack.generationSuffix(it) == "" || it.Physical == "" || it.Superseded || strings.Contains(it.Physical, "|") {
+		return // An ID that is made of several tells a person nothing.
+	}
+	if e.saysOnlyDeleted() {
+		e.Change = ""
+	}
+	e.Name = ShortID(it.Physical)
+	e.Label = e.Name
+	e.Change = words.Join("; ", e.Change, "it was "+e.Stack.Names.Of(it.ID))
 }
 
 // findHashes collects the names that withoutHashes shortens.

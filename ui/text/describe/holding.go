@@ -1,10 +1,13 @@
 package describe
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
 
@@ -28,6 +31,45 @@ func Holding(h resource.Holding, now time.Time) string {
 		return text
 	}
 	return text + ", written " + words.Age(now, h.LastWrite)
+}
+
+// Contents says what a delete would lose: "about 1,204 items" or, without a count, "may hold items". data names what the
+// resource's type stores.
+func Contents(h resource.Holding, data string, now time.Time) string {
+	switch {
+	case h.State == "":
+		return "may hold " + ownData(data)
+	case h.State == resource.HoldsUnknown:
+		return "may hold " + ownData(data) + " (count failed)"
+	case h.IsEmpty():
+		return "empty for now"
+	}
+	return Holding(h, now)
+}
+
+// WithContents rewords the text of a row that loses all the data of a resource, so that it begins with what is lost:
+// "about 1,204 items; replaces the table: key id → userId". The contents of a fold's parts come last. holdsOf returns the
+// count of one of the row's resources.
+func (e *Entry) WithContents(text string, holdsOf func(*Entry) resource.Holding, now time.Time) string {
+	for _, part := range e.Resources() {
+		it := part.Item()
+		at := slices.IndexFunc(it.Lost, plan.IsWholeData)
+		if at < 0 || !it.CanRun() {
+			continue
+		}
+		holds := holdsOf(part)
+		own := Contents(holds, it.Lost[at].Args[0], now)
+		if holds.State == "" {
+			own += amountOf(it.Lost[at])
+		}
+		if part != e {
+			text += "; " + part.Label + ": " + own
+			continue
+		}
+		planned := partOfLoss(it, it.Lost[at]).planned
+		text = own + "; " + strings.NewReplacer(" and "+strings.TrimPrefix(planned, loses), "", ", "+planned, "").Replace(text)
+	}
+	return text
 }
 
 // HoldingInFull is Holding, with the reason why a count proves nothing.

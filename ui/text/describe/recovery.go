@@ -10,10 +10,11 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// This file words a recovery's findings and numbers their answers. A create is uncertain if no response to it was
+// This file words a recovery's findings and their answers. A create is uncertain if no response to it was
 // recorded. A finding says whether its resource exists and whose it is, and a candidate is a resource in AWS that the
 // create may have made.
 
@@ -59,39 +60,27 @@ func SecondCreate(c resource.Class) string {
 // Answer is one numbered thing to do about a finding.
 type Answer struct {
 	Text
-	Key    int
+	Key    Key
 	Option recovery.Option
 }
 
-// Answers numbers a finding's options, harmless ones first. Number 1 never deletes, and 0 is "later". Checking again is not an answer.
+// Answers returns a finding's options in the order of their keys. Checking again is not an answer.
 func Answers(f *recovery.Finding) []Answer {
-	options := slices.DeleteFunc(slices.Clone(f.Offered), func(o recovery.Option) bool { return o.Choice == action.Recheck })
-	slices.SortStableFunc(options, func(a, b recovery.Option) int { return cmp.Compare(risk(f, a), risk(f, b)) })
-	var out []Answer
-	key := 0
-	for _, o := range options {
-		key++
-		switch o.Choice {
-		case action.Later:
-			key = 0
-		case action.Delete, action.Replace:
-			key = max(key, 2)
-		}
-		out = append(out, Answer{Option(f, o), key, o})
-	}
-	return out
+	options := lists.Filter(f.Offered, func(o recovery.Option) bool { return o.Choice != action.Recheck })
+	answers := lists.Map(options, func(o recovery.Option) Answer { return Answer{Option(f, o), KeyOf(o.Choice), o} })
+	slices.SortStableFunc(answers, func(a, b Answer) int { return a.Key.Compare(b.Key) })
+	return answers
 }
 
-// riskyChoices are the choices that give something up, from the mildest on. "Later" only has to come last.
-var riskyChoices = []action.Kind{action.Abandon, action.Retry, action.Adopt, action.Delete, action.Replace, action.Later}
-
-// risk returns an option's rank: first what a recovery would do automatically, then the other harmless options, and
-// then riskyChoices.
-func risk(f *recovery.Finding, o recovery.Option) int {
-	if f.Auto && o.Choice == f.Default {
-		return -2
+// Ordinal tells one of several candidates from the others: "first", or "no. 3". A bare digit would look like a key.
+func Ordinal(f *recovery.Finding, c recovery.Candidate) string {
+	switch {
+	case len(f.Candidates) != 2:
+		return fmt.Sprint("no. ", c.N)
+	case c.N == f.Candidates[0].N:
+		return "first"
 	}
-	return slices.Index(riskyChoices, o.Choice) // -1 for a harmless one
+	return "second"
 }
 
 // Option says what one option does. Among several candidates it names its own by number.
@@ -102,11 +91,11 @@ func Option(f *recovery.Finding, o recovery.Option) Text {
 	}
 	if i := slices.IndexFunc(f.Candidates, func(c recovery.Candidate) bool { return c.Physical == o.Physical }); i >= 0 {
 		if len(f.Candidates) == 2 {
-			t.Row = Choice(o.Choice) + " the " + []string{"first", "second"}[i]
+			t.Row = Choice(o.Choice) + " the " + Ordinal(f, f.Candidates[i])
 			t.Full += fmt.Sprintf(" Number %d is not changed.", f.Candidates[1-i].N)
 		} else {
-			t.Row = fmt.Sprintf("%s no. %d", Choice(o.Choice), f.Candidates[i].N)
-			t.Full += " The other candidates are not changed."
+			t.Row = Choice(o.Choice) + " " + Ordinal(f, f.Candidates[i])
+			t.Full += " The others are not changed."
 		}
 	} else if o.Choice == action.Abandon && len(f.Candidates) == 2 {
 		t.Row = "let both go"

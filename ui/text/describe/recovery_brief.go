@@ -20,8 +20,8 @@ import (
 // a log group, and a log group with that name now exists:
 //
 //	It lacks your deploy's tag, so it is probably not yours.                 Headline
-//	1 let it go      it stays in AWS; your template needs another name       Consequence
-//	2 take it over   overwrites it; the next deploy asks to DELETE DATA
+//	2 let it go      it stays in AWS; your template needs another name       Consequence
+//	6 take it over   overwrites it; the next deploy asks to DELETE DATA
 //
 // None of these texts repeats a physical ID, which those screens show once.
 

@@ -11,13 +11,13 @@ import (
 	"reclaim/engine/recovery"
 )
 
-func TestTheFirstAnswerIsHarmless(t *testing.T) {
+func TestEachAnswerHasItsOwnKey(t *testing.T) {
 	for offered, want := range map[string]string{
-		"adopt abandon look later":              "1 abandon 2 adopt 0 later",
-		"delete abandon look later":             "1 abandon 2 delete 0 later",
-		"later retry enter-id abandon":          "1 enter-id 2 abandon 3 retry 0 later",
-		"reclaim replace reclaim abandon later": "1 reclaim 2 reclaim 3 abandon 4 replace 0 later",
-		"delete later":                          "2 delete 0 later",
+		"adopt abandon look later":              "2 abandon 6 adopt 0 later",
+		"delete abandon look later":             "2 abandon 3 delete 0 later",
+		"later retry enter-id abandon":          "2 abandon 5 retry 8 enter-id 0 later",
+		"reclaim replace reclaim abandon later": "1 reclaim 1 reclaim 2 abandon 4 replace 0 later",
+		"wait continue later":                   "1 continue 9 wait 0 later",
 	} {
 		var f recovery.Finding
 		for choice := range strings.FieldsSeq(offered) {

@@ -321,6 +321,9 @@ func (e *Entry) Remark(waitsFor func(*Entry) string, all bool) string {
 // Marks counts the settings that cannot be compared, as Unchecked does. It leaves out unedited code, or every function would have a mark.
 func (e *Entry) Marks() Text { return uncheckedCounts(e.Unreadable, e.Unverified-e.SameCode) }
 
+// Follows is the short Status of an entry that changes because another does.
+const Follows = "follows"
+
 // Status says what keeps an entry from running, or what it follows from. Its Row is for where room is short.
 // waitsFor returns the ID that holds a resource back, or "".
 func (e *Entry) Status(waitsFor func(*Entry) string) Text {
@@ -342,7 +345,7 @@ func (e *Entry) Status(waitsFor func(*Entry) string) Text {
 		}
 		return Text{Row: row, Full: row + " for " + waiting[0].Stack.Names.Of(waitsFor(waiting[0]))}
 	case len(e.Causes) > 0:
-		return Text{Row: "follows", Full: "changes with " + words.Some(e.Causes, 1)}
+		return Text{Row: Follows, Full: "changes with " + words.Some(e.Causes, 1)}
 	}
 	return Text{}
 }

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 
 	"reclaim/engine/model/action"
@@ -11,15 +12,14 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file has the numbered answers for a row of a plan. For example, if the template no longer has the queue Jobs,
-// KeepAnswers offers:
+// This file has the answers for a row of a plan. For example, if the template no longer has the queue Jobs, KeepAnswers
+// offers:
 //
-//	1 keep for now   it stays in the stack, and every plan asks again
-//	2 let it go      it stays in AWS, unmanaged, with JobsPolicy
-//	3 delete it      deletes it with ALL MESSAGES
+//	2 let it go   it stays in AWS, unmanaged, with JobsPolicy
+//	3 delete it   deletes it with ALL MESSAGES
+//	0 later       it stays in the stack, and the next plan asks again
 //
-// The terminal UI, a command's questions and --plain all use the same numbers and words. Number 1 never deletes, and no
-// answer approves a change.
+// The terminal UI, a command's questions and --plain all use the same keys (keys.go) and words. No answer approves a change.
 
 // AnswerKind says what choosing a RowAnswer does.
 type AnswerKind int
@@ -34,28 +34,19 @@ const (
 	AnswerEdit                           // the user edits the template
 )
 
-// A RowAnswer is one numbered answer for a row.
+// A RowAnswer is one answer for a row.
 type RowAnswer struct {
-	Number       int
+	Key          Key
 	Name, Effect string
 	Kind         AnswerKind
-	Risky        bool
 	Subject      *Entry        // the row or resource that the answer acts on
 	Moves        []record.Move // for AnswerMove; the move of the row's own resource comes first
 	Replan       command.Once  // what to pass to Planner.Replan, for the kinds that plan again
 }
 
-// numbered numbers answers from 1.
-func numbered(answers []RowAnswer) []RowAnswer {
-	for i := range answers {
-		answers[i].Number = i + 1
-	}
-	return answers
-}
-
 func moveAnswer(row *Entry, effect string, moves ...record.Move) RowAnswer {
 	values := lists.Map(moves, func(m record.Move) string { return m.From.String() + "=" + m.To.String() })
-	return RowAnswer{Name: "it is a rename", Effect: effect, Kind: AnswerMove, Subject: row, Moves: moves, Replan: command.Once{Moves: values}}
+	return RowAnswer{Key: KeyKeep, Name: "it is a rename", Effect: effect, Kind: AnswerMove, Subject: row, Moves: moves, Replan: command.Once{Moves: values}}
 }
 
 // RenameAnswers returns the answers for a construct that seems renamed. Each answer is for all of the construct's parts.
@@ -68,8 +59,8 @@ func RenameAnswers(row *Entry) (answers []RowAnswer) {
 		}
 		answers = append(answers, a)
 	}
-	return numbered(append(answers, RowAnswer{Name: "not a rename", Effect: "removes " + row.Name + ", and creates the new " + row.Noun,
-		Kind: AnswerAsPlanned, Risky: true, Subject: row}))
+	return append(answers, RowAnswer{Key: KeyDelete, Name: "not a rename", Effect: "removes " + row.Name + ", and creates the new " + row.Noun,
+		Kind: AnswerAsPlanned, Subject: row})
 }
 
 // MoveAnswers returns the answers for a removal or a new resource that looks moved. Each possible move has its own answer.
@@ -99,19 +90,20 @@ func MoveAnswers(e *Entry) (answers []RowAnswer) {
 		answers = append(answers, nothingMovedAnswer(e))
 	case old >= 0 && len(ends) == 2:
 		oldName := e.Stack.Names.Of(ends[old].ID)
-		effect := "creates one, and deletes " + oldName
+		a := RowAnswer{Key: KeyDelete, Name: "a new " + noun, Effect: "creates one, and deletes " + oldName, Kind: AnswerAsPlanned,
+			Subject: e.Stack.Entry(ends[old])}
 		if ends[old].LeavesData {
-			effect = "creates an empty one; " + oldName + " stays behind"
+			a.Key = KeyCreate
+			a.Effect = "creates an empty one; " + oldName + " stays behind"
 		}
-		answers = append(answers, RowAnswer{Name: "a new " + noun, Effect: effect, Kind: AnswerAsPlanned, Risky: true,
-			Subject: e.Stack.Entry(ends[old])})
+		answers = append(answers, a)
 	}
-	return numbered(answers)
+	return answers
 }
 
 func nothingMovedAnswer(e *Entry) RowAnswer {
-	return RowAnswer{Name: "a new " + Noun(e.Item().Type), Effect: "plans again as if nothing had moved", Kind: AnswerNothingMoved,
-		Risky: true, Subject: e, Replan: command.Once{Moves: []string{plan.MoveNone}}}
+	return RowAnswer{Key: KeyCreate, Name: "a new " + Noun(e.Item().Type), Effect: "plans again as if nothing had moved",
+		Kind: AnswerNothingMoved, Subject: e, Replan: command.Once{Moves: []string{plan.MoveNone}}}
 }
 
 // MoveEnds returns the runnable items of a resource's stack that share a suggested move with that resource.
@@ -127,11 +119,16 @@ func (r *Review) TakenNameAnswers(e *Entry, restCanRun bool) []RowAnswer {
 	if restCanRun {
 		ifLeft = "the rest can be deployed"
 	}
-	return numbered([]RowAnswer{
-		{Name: "leave it out", Effect: ifLeft, Kind: AnswerLeaveOut, Subject: e},
-		{Name: "other name", Effect: "rename it in the template, under " + e.Item().ID, Kind: AnswerEdit, Subject: e},
-		r.takeOverAnswer(e, e.Item().Physical, "take it over", "shows the changes; you confirm by typing its name"),
-	})
+	return []RowAnswer{
+		r.takeOverAnswer(e, e.Item().Physical, KeyTakeOver, "take it over", "shows the changes; you confirm by typing its name"),
+		{Key: KeyName, Name: "other name", Effect: "rename it in the template, under " + e.Item().ID, Kind: AnswerEdit, Subject: e},
+		LaterAnswer(e, ifLeft),
+	}
+}
+
+// LaterAnswer returns the answer that leaves a row out of the run.
+func LaterAnswer(e *Entry, effect string) RowAnswer {
+	return RowAnswer{Key: KeyLater, Name: Resolution(action.Later).Row, Effect: effect, Kind: AnswerLeaveOut, Subject: e}
 }
 
 // OffersTakeBack reports whether an item creates an empty resource, although the stack can take its retained data back.
@@ -148,50 +145,54 @@ func (r *Review) TakeBackAnswers(e *Entry) []RowAnswer {
 	if len(members) > 0 {
 		effect += ", with " + words.Some(lists.Map(members, func(member *plan.Item) string { return e.Stack.Names.Of(member.ID) }), 6)
 	}
-	return numbered([]RowAnswer{
-		r.takeOverAnswer(e, it.RetainedObject(), Resolution(action.Reclaim).Row, effect),
-		{Name: "start empty", Effect: "creates a new " + noun + "; the old one stays behind", Kind: AnswerAsPlanned, Risky: true,
+	return []RowAnswer{
+		r.takeOverAnswer(e, it.RetainedObject(), KeyKeep, Resolution(action.Reclaim).Row, effect),
+		{Key: KeyCreate, Name: "start empty", Effect: "creates a new " + noun + "; the old one stays behind", Kind: AnswerAsPlanned,
 			Subject: e},
-	})
+	}
 }
 
 // takeOverAnswer returns an answer that plans again with the take-over of the physical resource.
-func (r *Review) takeOverAnswer(e *Entry, physical, name, effect string) RowAnswer {
+func (r *Review) takeOverAnswer(e *Entry, physical string, key Key, name, effect string) RowAnswer {
 	id := e.Item().ID
 	if r.source != nil && r.source.Selection.OfApp {
 		id = plan.Qualified(e.Stack.Path, id)
 	}
-	return RowAnswer{Name: name, Effect: effect, Kind: AnswerTakeOver, Subject: e, Replan: command.Once{TakeOver: []string{id + "=" + physical}}}
+	return RowAnswer{Key: key, Name: name, Effect: effect, Kind: AnswerTakeOver, Subject: e,
+		Replan: command.Once{TakeOver: []string{id + "=" + physical}}}
 }
 
-// KeepForNow names the answer that leaves a resource in its stack, although the template lacks it.
-const KeepForNow = "keep for now"
-
-// KeepAnswers returns the answers for a change that the user may not want: keep the resource for now, let it go, or
-// make the change. data is what the resource's type stores, and staying is the result of StaysIfLetGo. The numbers are
-// those of the orphans screen, even if an answer is missing, so that 2 never deletes.
-func KeepAnswers(e *Entry, data string, staying []string) []RowAnswer {
+// KeepAnswers returns the answers for a change that the user may not want: let the resource go, make the change, or decide
+// later. data is what the resource's type stores, and staying is the result of StaysIfLetGo.
+func KeepAnswers(e *Entry, data string, staying []string) (answers []RowAnswer) {
 	it := e.Item()
-	keep := RowAnswer{Number: 1, Name: KeepForNow, Effect: "it stays in the stack, and every plan asks again", Kind: AnswerLeaveOut, Subject: e}
-	if !it.Removal {
-		keep.Effect = "nothing about it changes, and every plan asks again"
-	}
-	answers := []RowAnswer{keep}
 	isLetGo := slices.Contains(it.Needs, plan.GrantLetGo)
 	if isLetGo || staying != nil {
-		answers = append(answers, RowAnswer{Number: 2, Name: Resolution(action.Abandon).Row,
+		answers = append(answers, RowAnswer{Key: KeyLetGo, Name: Resolution(action.Abandon).Row,
 			Effect: LetGoEffect(e.Stack.Names.OfEach(staying)), Kind: AnswerLetGo, Subject: e})
 	}
-	if isLetGo || !it.CanRun() {
-		return answers
+	if !isLetGo && it.CanRun() {
+		answers = append(answers, plannedAnswer(e, data))
 	}
-	effect := words.Join("; ", e.Stack.Names.In(Loss(it).Row), "you confirm by typing its name")
-	change := RowAnswer{Number: 3, Name: "as planned", Effect: effect, Kind: AnswerAsPlanned, Risky: true, Subject: e}
-	if it.Removal && it.Action != action.Retain {
-		change.Name = Resolution(action.Delete).Row
-		change.Effect = Deletion(data)
+	if it.Removal {
+		return append(answers, LaterAnswer(e, "it stays in the stack, and the next plan asks again"))
 	}
-	return append(answers, change)
+	return append(answers, LaterAnswer(e, "nothing changes, and the next plan asks again"))
+}
+
+// plannedAnswer returns the answer that makes a change as it is planned.
+func plannedAnswer(e *Entry, data string) RowAnswer {
+	it := e.Item()
+	a := RowAnswer{Key: keyAsPlanned(it), Name: "as planned", Effect: cmp.Or(e.Stack.Names.In(Loss(it).Row), e.Says()),
+		Kind: AnswerAsPlanned, Subject: e}
+	switch {
+	case it.Removal && it.Action != action.Retain:
+		a.Name = Resolution(action.Delete).Row
+		a.Effect = Deletion(data)
+	case it.Action == action.Replace:
+		a.Name = "replace it"
+	}
+	return a
 }
 
 // LetGoEffect says what letting go does. others are the names of the resources that stay too.

@@ -91,7 +91,7 @@ func (r *Review) moveQuestion(e *Entry) RowQuestion {
 	}
 	canDecline := slices.ContainsFunc(q.Answers, func(a RowAnswer) bool { return a.Kind != AnswerMove })
 	if !canDecline { // In the terminal UI, the user declines by ticking the rows, or on the row of the move's other end.
-		q.Answers = numbered(append(q.Answers, r.notMovedAnswer(e)))
+		q.Answers = append(q.Answers, r.notMovedAnswer(e))
 	}
 	return q
 }
@@ -117,6 +117,6 @@ func (r *Review) notMovedAnswer(removal *Entry) RowAnswer {
 	if len(waiting) > 0 {
 		return nothingMovedAnswer(removal)
 	}
-	return RowAnswer{Name: "not a rename", Effect: "plans to remove " + r.Qualified(removal.Stack, removal.Name),
-		Kind: AnswerAsPlanned, Risky: true, Subject: removal}
+	return RowAnswer{Key: keyAsPlanned(removal.Item()), Name: "not a rename",
+		Effect: "plans to remove " + r.Qualified(removal.Stack, removal.Name), Kind: AnswerAsPlanned, Subject: removal}
 }

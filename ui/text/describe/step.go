@@ -120,7 +120,7 @@ func stepWords(s *repair.Step) string {
 
 // ownData returns a name for a type's data that can follow "its".
 func ownData(data string) string {
-	if words.All(data) == data {
+	if data == "" || words.All(data) == data {
 		return "data"
 	}
 	return data

@@ -174,5 +174,5 @@ func WhyUnread(c Change) string {
 	if len(u.denied) == 0 {
 		return c.Why
 	}
-	return "not read: " + u.denials()
+	return u.denials()
 }

@@ -1,5 +1,6 @@
 // Package theme gives each role of text its style.
 //
+// There are two colours: red for danger, and orange for what needs the user. A theme file can colour the other roles.
 // A colour never says anything alone, so the theme without colours loses nothing. Text keeps WCAG AA contrast (4.5 to 1)
 // on a known background, in true colour, with 256 colours and with 16. Start at [Load]; file.go reads a user's own theme.
 package theme
@@ -23,8 +24,9 @@ const (
 	Dim          // can be skipped
 	Strong       // titles and headings
 	Rule         // the border of a pane that does not have the keys
-	Bad          // lost or failed
-	Warn         // needs a person
+	Bad          // danger: deletes, opens access, is down or has failed
+	Ask          // needs the user: only the mark and its question, until that is answered
+	Warn         // is worth reading, but asks nothing
 	Change       // the changed part of a line in a diff
 	Good         // done, yours, added
 	Info         // runs now
@@ -58,25 +60,22 @@ type palette map[string][depths]string
 const selectedText, selectedBack = "selected-text", "selected-background"
 
 // Terminals vary the 16 colours. Only bright ones and light grey are safe on dark, and red, magenta and blue on light.
-// On an unknown background none of them is. Of the 256 colours, no yellow reaches 4.5 to 1 on both black and white, so at that
+// On an unknown background none of them is. Of the 256 colours, no orange reaches 4.5 to 1 on both black and white, so at that
 // depth Auto settles for 3 to 1 on white.
 var palettes = map[string]palette{
 	Dark: {
 		"text": {}, "dim": {"#949ba6", "248", "7"}, "rule": {"#8a93a0", "246", "7"},
-		"bad": {"#ff7a6e", "210", "9"}, "warn": {"#f7a24f", "215", "11"}, "good": {"#6fd08c", "114", "10"},
-		"change": {"#e6cc66", "185", "11"}, "info": {"#74b9ff", "117", "14"},
+		"bad": {"#ff7a6e", "210", "9"}, "warn": {"#f7a24f", "215", "11"}, "good": {}, "change": {}, "info": {},
 		selectedText: {"#ffffff", "231", "15"}, selectedBack: {"#1c324d", "237", "4"},
 	},
 	Light: {
 		"dim": {"#5f6672", "241"}, "rule": {"#636c76", "241"},
-		"bad": {"#b3261e", "124", "1"}, "warn": {"#8a5a00", "94", "5"}, "good": {"#1b7a3d", "22", "4"},
-		"change": {"#6f5600", "58", "5"}, "info": {"#0b5cad", "25", "4"},
+		"bad": {"#b3261e", "124", "1"}, "warn": {"#a84f00", "94", "5"},
 		selectedText: {"#ffffff", "231", "15"}, selectedBack: {"#12335c", "17", "4"},
 	},
 	Auto: {
 		"dim": {"#757575", "243"}, "rule": {"#757575", "243"},
-		"bad": {"#e0322d", "167"}, "warn": {"#b45f06", "166"}, "good": {"#28862e", "29"},
-		"change": {"#8b7200", "136"}, "info": {"#1077cb", "32"},
+		"bad": {"#e0322d", "167"}, "warn": {"#b45f06", "166"},
 		selectedText: {"#ffffff", "231"}, selectedBack: {"#1c324d", "237"},
 	},
 	None: {},
@@ -92,6 +91,9 @@ type Theme struct {
 
 // codes switch a style on and off. A frame has hundreds of spans, and asking lipgloss for each would take half of its time.
 type codes struct{ on, off string }
+
+// IsBuiltIn reports whether --theme takes a name for one of the program's own themes, and not for a file.
+func IsBuiltIn(name string) bool { return palettes[name] != nil }
 
 // Load returns the theme of a name, or the one in a file.
 func Load(name string) (Theme, error) {
@@ -146,11 +148,12 @@ func (p palette) at(depth int) Theme {
 		Strong:  fg("text").Bold(true),
 		Rule:    fg("rule"),
 		Bad:     fg("bad").Bold(true),
-		Warn:    fg("warn").Bold(lacks("warn")),
+		Ask:     fg("warn").Bold(true),
+		Warn:    fg("change").Bold(true),
 		Change:  fg("change").Bold(true),
 		Good:    fg("good"),
 		Info:    fg("info"),
-		Key:     fg("info").Bold(true).Underline(lacks("info")),
+		Key:     fg("info").Bold(true).Underline(lacks("bad")),
 		Marked:  lipgloss.NewStyle().Reverse(true),
 		Created: fg("good"),
 		Updated: fg("change"),
@@ -175,7 +178,7 @@ func codesOf(style lipgloss.Style) codes {
 
 // barColours has the palette's key for each role that keeps its colour on the selection bar.
 var barColours = map[Role]string{
-	Bad: "bad", Warn: "warn", Change: "change", Good: "good", Info: "info", Created: "good", Updated: "change", Deleted: "bad",
+	Bad: "bad", Ask: "warn", Change: "change", Good: "good", Info: "info", Created: "good", Updated: "change", Deleted: "bad",
 }
 
 // readableOnBar returns the colour of a key that has enough contrast on the selection bar, or "" if there is none.

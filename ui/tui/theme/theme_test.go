@@ -88,7 +88,7 @@ func TestThemesKeepToTheTerminalsColourDepth(t *testing.T) {
 				t.Errorf("%s, %s: the selected line looks like every other", name, p)
 			}
 		}
-		if out := th.At(colorprofile.ANSI256).Style(Info, "word"); name != "none" && !of256Text.MatchString(out) {
+		if out := th.At(colorprofile.ANSI256).Style(Bad, "word"); name != "none" && !of256Text.MatchString(out) {
 			t.Errorf("%s has no colours on a terminal of 256: %q", name, out)
 		}
 	}
@@ -181,21 +181,31 @@ func TestBadThemeFileNamesTheLine(t *testing.T) {
 	}
 }
 
-func TestChangesKeepDistinctColoursOnTheSelectionBar(t *testing.T) {
+func TestBothColoursStayDistinctOnTheSelectionBar(t *testing.T) {
 	for _, name := range []string{Auto, Dark, Light} {
 		for _, depth := range []int{depthAll, depth256} {
 			th := palettes[name].at(depth)
 			styles := map[string]bool{}
-			for _, r := range []Role{Plain, Created, Updated, Deleted} {
+			for _, r := range []Role{Plain, Ask, Bad} {
 				styles[th.OnBar(r, "x")] = true
 			}
-			if len(styles) != 4 {
-				t.Errorf("%s at depth %d: want four styles, got %v", name, depth, styles)
+			if len(styles) != 3 {
+				t.Errorf("%s at depth %d: want three styles, got %v", name, depth, styles)
 			}
 		}
 	}
 	none := palettes[None].at(depthAll)
 	if got, want := none.OnBar(Deleted, "x"), none.OnBar(Plain, "x"); got != want {
 		t.Errorf("without colours: %q, want %q", got, want)
+	}
+}
+
+func TestOnlyDangerAndQuestionsHaveAColour(t *testing.T) {
+	for _, name := range []string{Auto, Dark, Light} {
+		for _, r := range []Role{Plain, Strong, Warn, Change, Good, Info, Key, Created, Updated} {
+			if out := palettes[name].at(depthAll).Style(r, "x"); ofAllText.MatchString(out) {
+				t.Errorf("%s, role %d: %q", name, r, out)
+			}
+		}
 	}
 }

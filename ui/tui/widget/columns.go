@@ -1,7 +1,6 @@
 package widget
 
 import (
-	"strconv"
 	"strings"
 
 	"reclaim/ui/tui/theme"
@@ -9,7 +8,7 @@ import (
 
 // This file lays out one row of a list in columns. All rows of a list get the same widths:
 //
-//	 [ ] +- Catalog          replaces the database, loses all rows: …                             ▸ +3
+//	 [ ] +- Catalog          may hold rows; replaces the database: …                          ▸ 2 more
 //	 [x] ~  CatalogFirewall  + in tcp 5432 from EVERYONE (0.0.0.0/0)                waits for Catalog
 //	 mark   name             text                                                   aside        fold
 //
@@ -46,8 +45,8 @@ func (c *columns) include(r *Row, lead int) {
 	}
 	text := lead + quickWidth(r.Text[:min(len(r.Text), measuredText)])
 	fold := 0
-	if r.Within > 0 {
-		fold = Width("▸ +") + len(strconv.Itoa(r.Within))
+	if r.Within != "" {
+		fold = Width("▸ ") + len(r.Within)
 	}
 	c.place = max(c.place, quickWidth(r.Place))
 	c.name = max(c.name, levelIndent*r.Depth+quickWidth(r.Name))
@@ -131,7 +130,7 @@ func (c columns) draw(r *Row, fold string, width, height int) (lines Text, isCut
 	if r.Note != "" {
 		note := min(c.note, room/2)
 		text := min(room-note-columnGap, c.text)
-		return Text{head.With(Cell(r.Role, r.Text, text), T(theme.Plain, spaces(columnGap)+Cut(r.Note, note)))}, false
+		return Text{head.With(Cell(r.textRole(), r.Text, text), T(r.noteRole(), spaces(columnGap)+Cut(r.Note, note)))}, false
 	}
 	if r.Fit == nil {
 		return c.wrapWarning(r, head, fold, width, height)
@@ -186,7 +185,7 @@ func (c columns) wrap(r *Row, head Line, fold string, hang, width, height int) (
 		isCut = flushRight < hang
 		var part string
 		part, rest = breakAt(rest, width-1-hang, !isLast)
-		lines = append(lines, L(T(theme.Plain, spaces(hang)), T(r.Role, part)))
+		lines = append(lines, L(T(theme.Plain, spaces(hang)), T(r.textRole(), part)))
 	}
 	return lines, isCut
 }
@@ -229,9 +228,9 @@ func beside(r *Row, fold string, room int, mayBreak bool) (line Line, rest strin
 	}
 	width := left(aside)
 	first, rest := breakAt(r.Text, width, mayBreak)
-	line = L(T(r.Role, first))
+	line = L(T(r.textRole(), first))
 	if aside+fold != "" {
-		line = L(Cell(r.Role, first, width))
+		line = L(Cell(r.textRole(), first, width))
 	}
 	if aside != "" {
 		line = line.With(T(r.Aside.Role, spaces(columnGap)+aside))

@@ -20,7 +20,7 @@ type Frame struct {
 	Progress     *Progress // fills the border above the list; may be nil
 
 	Split  Split
-	Banner Detail // its title and lead stand above the list
+	Banner Detail // its title, lead and choices stand above the list
 	List   *List
 	// LeastRows is how many lines a list keeps above its detail, if it has that many rows.
 	LeastRows int
@@ -110,6 +110,8 @@ const (
 	Done       = "✓"
 	Failed     = "✗"
 	NotStarted = "·"
+	NeedsYou   = "!"
+	MayBeDone  = "?"
 	// Spinning stands for the current frame of a spinner. The caller of Draw replaces it, so a tick rebuilds no row.
 	Spinning = "⡷"
 )
@@ -117,4 +119,4 @@ const (
 // ASCII replaces the signs of a drawn frame, cell for cell, for terminals that lack them.
 var ASCII = strings.NewReplacer("─", "-", "━", "=", "│", "|", "┃", "#", "╭", "+", "╮", "+", "╰", "+", "╯", "+", "├", "+", "┤", "+",
 	Done, "v", Failed, "x", NotStarted, ".", "→", ">", "←", "<", "…", "~", "‹", "<", "›", ">",
-	"«", "[", "»", "]", "█", "#", "░", ".", "↑", "^", "↓", "v", "▸", ">", "▾", "v", "└", "`", "≠", "~")
+	"«", "[", "»", "]", "█", "#", "░", ".", "↑", "^", "↓", "v", "▸", ">", "▾", "v", "└", "`")

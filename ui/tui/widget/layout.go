@@ -14,6 +14,7 @@ import (
 //	├─ detail ─┤         │          ││          │   │          │
 //	╰──────────╯         ╰──────────╯╰──────────╯   ╰──────────╯
 //
+// A plan has its detail beside the list from 120 columns, because the user reads each diff.
 // The banner is optional. The "divider" is the border between a list and the detail below it.
 
 // Split is the kind of a screen. Together with the terminal's size, it decides where the borders are.
@@ -37,7 +38,8 @@ const (
 // Sizes at which the layout changes.
 const (
 	// SideBySide is the width from which the detail stands beside the list. The rows of a CDK app need about 105 columns.
-	SideBySide = 160
+	SideBySide       = 160
+	reviewSideBySide = 120 // the same for a Review
 
 	roomyWidth    = 100 // from which a list keeps its headings, with gaps above them
 	detailHeight  = 18  // from which a list has a detail below it
@@ -63,7 +65,12 @@ func (c Canvas) borderLines() int {
 	return 2
 }
 
-func (c Canvas) sideWidth() int { return max(c.Width*2/5, narrowestSide) }
+func (c Canvas) sideWidth() int {
+	if c.Width < SideBySide { // The list of a review needs the larger part.
+		return c.Width * 9 / 20
+	}
+	return max(c.Width*2/5, narrowestSide)
+}
 
 func textWidth(pane int) int { return min(pane-textMargins, longestLine) }
 
@@ -100,7 +107,7 @@ func (c Canvas) body(f Frame, height int) (lines []string, last border) {
 		return c.loneDetail(f, height)
 	case c.Short():
 		return c.column(c.Width, c.bannerAndList(f, c.Width, height-1)...)
-	case c.Width >= SideBySide && f.Split != Copy:
+	case c.Width >= SideBySide && f.Split != Copy, c.Width >= reviewSideBySide && f.Split == Review:
 		return c.detailBeside(f, height)
 	}
 	return c.detailBelow(f, height)
@@ -196,10 +203,17 @@ func detailPane(d Detail, width, height int) pane {
 // banner returns the pane above a list, if there is one, and how many of the list's lines are left.
 func (c Canvas) banner(f Frame, width, height int) (panes []pane, rest int) {
 	most := min(max((c.Height-headerAndFooter)/3-1, 2), height-c.borderLines()-fewestRows)
-	if len(f.Banner.Lead) == 0 || most < 1 {
+	if len(f.Banner.Lead)+len(f.Banner.Choices) == 0 || most < 1 {
 		return nil, height
 	}
 	text := shorten(f.Banner.Lead.Wrap(width-textMargins), most)
+	choices := f.Banner.Choices.Wrap(width - textMargins)
+	if len(text)+len(choices) <= height-c.borderLines()-fewestRows { // Otherwise the footer has their keys.
+		text = append(text, choices...)
+	}
+	if len(text) == 0 {
+		return nil, height
+	}
 	return []pane{{title: f.Banner.Title, role: theme.Rule, text: text, height: len(text), margin: 1}}, height - len(text) - c.borderLines()
 }
 

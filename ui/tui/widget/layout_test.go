@@ -44,7 +44,7 @@ func listOf(rows ...Row) *List {
 }
 
 func TestNothingIsCutWhileTheScreenHasRoom(t *testing.T) {
-	for _, width := range []int{80, 100, 120, 160, 200} {
+	for _, width := range []int{80, 100, 119, 160, 200} { // From 120 on, the diff takes a part of the width.
 		for words := 1; words <= 12; words++ {
 			l := listOf(
 				Row{Key: "a", Mark: "[x] ~", Place: "ParcelApi", Name: "CancelParcel/LogGroup", Text: strings.Repeat("word ", words) + "end"},

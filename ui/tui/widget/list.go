@@ -326,7 +326,7 @@ func (l *List) draw(at int, shared columns, width, height int) (lines Text, isCu
 	case r.IsGroup:
 		return Text{Spread(L(T(theme.Strong, " "+r.Name), T(theme.Plain, "  "+r.Text)), T(theme.Dim, l.foldSign(i)), width-1)}, false
 	case r.isHeading() && r.Cells != "":
-		return Text{L(T(r.Role, shared.head(r).String()))}, false
+		return Text{L(T(r.Role, shared.head(r).String()+r.Text))}, false
 	case r.isHeading():
 		return Text{Spread(L(T(r.Role, " "+r.Name)), T(theme.Dim, r.Note), width-1)}, false
 	}

@@ -10,7 +10,7 @@ import (
 // Row is one line of a list: a heading, or something that the cursor can stand on.
 type Row struct {
 	Key        string     // identifies the thing across refreshes; "" for a heading
-	Role       theme.Role // of the mark and the text
+	Role       theme.Role // of the mark and the text; see textRole
 	Change     theme.Role // of the name, and of the sign that ends the mark: the colour of a create, an update or a delete
 	State      theme.Role // of the sign that begins the mark, such as Done; Plain for the colour of the row
 	Mark       string
@@ -37,8 +37,8 @@ type Row struct {
 	Closed bool
 	// IsGroup draws a fold like a heading, so that it does not seem to belong to the heading above it.
 	IsGroup bool
-	// Within is the number beside the sign of a fold.
-	Within int
+	// Within counts what a fold contains, beside its sign: "2 more".
+	Within string
 
 	Urgent bool          // tab stops here
 	Values func() string // what find and filter search beside the visible text; may be nil
@@ -60,13 +60,36 @@ func (r *Row) isHeading() bool { return r.Key == "" }
 
 func (r *Row) isSentence() bool { return r.Name == "" }
 
-// MarkSpans splits the mark before its last word, which gets the colour of the row's change.
+// MarkSpans splits the mark before its last word, which gets the colour of the row's change. NeedsYou has its own colour.
 func (r *Row) MarkSpans() (before, sign Span) {
+	part := func(role theme.Role, text string) Span {
+		if strings.Contains(text, NeedsYou) {
+			return T(theme.Ask, text)
+		}
+		return T(cmp.Or(role, r.textRole()), text)
+	}
 	at := strings.LastIndex(strings.TrimRight(r.Mark, " "), " ") + 1
 	if at == 0 {
-		return Span{}, T(cmp.Or(r.State, r.Change, r.Role), r.Mark)
+		return Span{}, part(cmp.Or(r.State, r.Change), r.Mark)
 	}
-	return T(cmp.Or(r.State, r.Role), r.Mark[:at]), T(cmp.Or(r.Change, r.Role), r.Mark[at:])
+	return part(r.State, r.Mark[:at]), part(r.Change, r.Mark[at:])
+}
+
+// textRole draws the text of a named row with theme.Warn as plain. Such a row only keeps its lines; its mark or its heading
+// stands out.
+func (r *Row) textRole() theme.Role {
+	if r.Role == theme.Warn && !r.isSentence() {
+		return theme.Plain
+	}
+	return r.Role
+}
+
+// noteRole colours the question of a row that needs the user.
+func (r *Row) noteRole() theme.Role {
+	if r.Urgent {
+		return theme.Ask
+	}
+	return theme.Plain
 }
 
 // Matches reports whether the row contains every word of query.

@@ -1,9 +1,6 @@
 package widget
 
-import (
-	"slices"
-	"strconv"
-)
+import "slices"
 
 func isFold(rows []Row, i int) bool {
 	return i+1 < len(rows) && rows[i+1].Depth > rows[i].Depth && !rows[i].isHeading()
@@ -15,9 +12,9 @@ func (l *List) foldSign(i int) string {
 	case !isFold(l.rows, i):
 		return ""
 	case l.isOpen(i):
-		return "▾ +" + strconv.Itoa(l.rows[i].Within)
+		return "▾ " + l.rows[i].Within
 	}
-	return "▸ +" + strconv.Itoa(l.rows[i].Within)
+	return "▸ " + l.rows[i].Within
 }
 
 // isOpen reports whether a fold shows its rows. Under a filter all do.

@@ -9,11 +9,11 @@ func sampleTree() *List {
 	l := new(List)
 	l.Set([]Row{
 		Heading(0, "HEADING", ""),
-		{Key: "net", Name: "net", Closed: true, Within: 2},
-		{Key: "public", Name: "public", Depth: 1, Closed: true, Within: 1},
+		{Key: "net", Name: "net", Closed: true, Within: "2 more"},
+		{Key: "public", Name: "public", Depth: 1, Closed: true, Within: "1 more"},
 		{Key: "subnet", Name: "subnet", Depth: 2},
 		{Key: "gateway", Name: "gateway", Depth: 1},
-		{Key: "table", Name: "table", Closed: true, Within: 1},
+		{Key: "table", Name: "table", Closed: true, Within: "1 more"},
 		{Key: "reader", Name: "reader", Depth: 1},
 	})
 	return l
@@ -35,14 +35,14 @@ func TestFoldsOpenAndClose(t *testing.T) {
 		do   func()
 		want string
 	}{
-		{func() {}, "> net ▸ +2 table ▸ +1"},
-		{l.Open, "> net ▾ +2 public ▸ +1 gateway table ▸ +1"},
-		{l.Open, "net ▾ +2 > public ▸ +1 gateway table ▸ +1"},
-		{l.Close, "> net ▾ +2 public ▸ +1 gateway table ▸ +1"},
-		{l.MoveOn, "net ▾ +2 public ▸ +1 gateway > table ▸ +1"},
-		{l.Open, "net ▾ +2 public ▸ +1 gateway > table ▾ +1 reader"},
-		{func() { l.Set(l.all) }, "net ▾ +2 public ▸ +1 gateway > table ▾ +1 reader"},
-		{l.Close, "net ▾ +2 public ▸ +1 gateway > table ▸ +1"},
+		{func() {}, "> net ▸ 2 more table ▸ 1 more"},
+		{l.Open, "> net ▾ 2 more public ▸ 1 more gateway table ▸ 1 more"},
+		{l.Open, "net ▾ 2 more > public ▸ 1 more gateway table ▸ 1 more"},
+		{l.Close, "> net ▾ 2 more public ▸ 1 more gateway table ▸ 1 more"},
+		{l.MoveOn, "net ▾ 2 more public ▸ 1 more gateway > table ▸ 1 more"},
+		{l.Open, "net ▾ 2 more public ▸ 1 more gateway > table ▾ 1 more reader"},
+		{func() { l.Set(l.all) }, "net ▾ 2 more public ▸ 1 more gateway > table ▾ 1 more reader"},
+		{l.Close, "net ▾ 2 more public ▸ 1 more gateway > table ▸ 1 more"},
 	} {
 		step.do()
 		if got := shown(l); got != step.want {
@@ -54,11 +54,11 @@ func TestFoldsOpenAndClose(t *testing.T) {
 func TestFindAndFilterLookIntoClosedFolds(t *testing.T) {
 	found, filtered := sampleTree(), sampleTree()
 	found.Find("subnet", 1)
-	if got, want := shown(found), "net ▾ +2 public ▾ +1 > subnet gateway table ▸ +1"; got != want {
+	if got, want := shown(found), "net ▾ 2 more public ▾ 1 more > subnet gateway table ▸ 1 more"; got != want {
 		t.Errorf("found: %q, want %q", got, want)
 	}
 	filtered.SetFilter("subnet")
-	if got, want := shown(filtered), "> net ▾ +2 public ▾ +1 subnet"; got != want {
+	if got, want := shown(filtered), "> net ▾ 2 more public ▾ 1 more subnet"; got != want {
 		t.Errorf("filtered: %q, want %q", got, want)
 	}
 }
