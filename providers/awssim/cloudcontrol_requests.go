@@ -283,9 +283,13 @@ func (s *Server) runUpdate(c *call, t *registry.Type, r *ResourceRequest) *failu
 	}
 	after := models.Copy(r.Model)
 	read := s.shown(c, t, at)
+	if models.Repeated(t, at.Model, read, after) != "" {
+		return fail("NotUpdatable", 0, "Immutable")
+	}
 	if f := s.admitUpdate(c, t, read, after); f != nil {
 		return f
 	}
+	models.SettleUnedited(t, at.Model, read, after)
 	if len(at.StackTags) > 0 {
 		if f := separateStackTags(t, read, after); f != nil {
 			return f

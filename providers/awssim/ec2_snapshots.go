@@ -7,6 +7,7 @@ const volumeSnapshotType = "AWS::EC2::Snapshot"
 func volumeSnapshotOperations() []operation {
 	return []operation{
 		{"CreateSnapshot", []string{"VolumeId"}, (*Server).createVolumeSnapshot},
+		{"DeleteVolume", []string{"VolumeId"}, (*Server).deleteVolume},
 		{"DescribeSnapshots", nil, (*Server).describeVolumeSnapshots},
 	}
 }
@@ -20,6 +21,17 @@ func (s *Server) createVolumeSnapshot(c *call) (any, *failure) {
 	snapshot.Model = properties{"VolumeId": volume, "Description": c.str("Description")}
 	s.startWork(c, snapshot, "pending", snapshotTime)
 	return showVolumeSnapshot(c, snapshot), nil
+}
+
+func (s *Server) deleteVolume(c *call) (any, *failure) {
+	volume := s.resource(c, "AWS::EC2::Volume", c.str("VolumeId"))
+	if volume == nil {
+		return nil, reject("InvalidVolume.NotFound", "The volume '%s' does not exist.", c.str("VolumeId"))
+	}
+	if s.userOf(c, volume) != nil {
+		return nil, reject("VolumeInUse", "Volume %s is currently attached", volume.ID)
+	}
+	return tree{"return": true}, s.dropResource(c, volume, c.now)
 }
 
 func showVolumeSnapshot(c *call, snapshot *Resource) tree {

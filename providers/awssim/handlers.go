@@ -100,6 +100,9 @@ func (s *Server) admitUpdate(c *call, t *registry.Type, read, updated map[string
 	if path := models.NotUpdatable(t, read, updated); path != "" {
 		return fail("NotUpdatable", 0, "Resource handler returned message: %s cannot be updated in place", path)
 	}
+	if path := models.ChangedConstant(t, read, updated); path != "" {
+		return fail("InvalidRequest", 0, "Invalid request provided: Updates are not allowed for property - %s.", path)
+	}
 	if reason := models.RefusedUpdate(t, read, updated); reason != "" {
 		return fail("InvalidRequest", 0, "%s", reason)
 	}

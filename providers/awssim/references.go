@@ -71,6 +71,11 @@ func protection(model map[string]any) string {
 			return name
 		}
 	}
+	for _, replica := range several(model, "Replicas") {
+		if setting := protection(asObject(replica)); setting != "" {
+			return setting
+		}
+	}
 	attributes := tagPairs(model["LoadBalancerAttributes"]) // a list of Key and Value, too
 	if attributes["deletion_protection.enabled"] == any("true") {
 		return "deletion_protection.enabled"

@@ -16,27 +16,30 @@ var habitsText string
 
 // Habits are what a service does with the objects of one type.
 type Habits struct {
-	Made    []Pair      // read-only property → its form, in the order in which they are created
-	Renewed []string    // those of Made that each update makes anew
-	OnlyIf  []Pair      // one of Made → the property that must be true for the service to make it
-	Splits  [][]string  // a property, followed by the properties that it joins with "|"
-	Filled  []Pair      // property → the value that it gets when none is given
-	Kept    []Pair      // property → the form in which the service keeps it
-	Dropped []Pair      // property → a value that the service does not keep
-	Blanks  []Pair      // property → an empty value that reads add, and updates refuse
-	Rivals  [][]string  // sets of properties of which an update may have only one
-	Rejects []Rejection // properties that an update must not contain under some conditions
-	HeldBy  []Link      // an object that such a property names cannot be deleted
-	Owns    []Link      // an object that names this one is deleted with it
-	Gather  []Sibling   // lists that show the objects of another type
-	Unique  [][]string  // sets of properties that no two objects have in common
-	Fixed   []Fixed     // the changes of conditionally create-only properties that the handler refuses
-	Lower   []string    // kept in lower case
-	Ordered []string    // lists whose order the service keeps, although the registry calls them unordered
-	Roles   []string    // roles that the service must be able to assume
-	Sticky  []string    // removing it is answered with success, and changes nothing
-	Rises   []string    // sizes and versions that an update cannot lower
-	Slow    int         // how many times as long as usual it takes
+	Made     []Pair      // read-only property → its form, in the order in which they are created
+	Renewed  []string    // those of Made that each update makes anew
+	OnlyIf   []Pair      // one of Made → the property that must be true for the service to make it
+	Splits   [][]string  // a property, followed by the properties that it joins with "|"
+	Filled   []Pair      // property → the value that it gets when none is given
+	Kept     []Pair      // property → the form in which the service keeps it
+	Dropped  []Pair      // property → a value that the service does not keep
+	Blanks   []Pair      // property → an empty value that reads add, and updates refuse
+	Rivals   [][]string  // sets of properties of which an update may have only one
+	Rejects  []Rejection // properties that an update must not contain under some conditions
+	HeldBy   []Link      // an object that such a property names cannot be deleted
+	Owns     []Link      // an object that names this one is deleted with it
+	Gather   []Sibling   // lists that show the objects of another type
+	Unique   [][]string  // sets of properties that no two objects have in common
+	Fixed    []Fixed     // the changes of conditionally create-only properties that the handler refuses
+	Lower    []string    // kept in lower case
+	Ordered  []string    // lists whose order the service keeps, although the registry calls them unordered
+	Roles    []string    // roles that the service must be able to assume
+	Sticky   []string    // removing it is answered with success, and changes nothing
+	Rises    []string    // sizes and versions that an update cannot lower
+	Once     []string    // write-only values that an update keeps if it lacks them, and refuses if it repeats them
+	Constant []string    // properties that an update must leave exactly as they were read
+	Loses    []Pair      // property → another one, whose removal clears it too
+	Slow     int         // how many times as long as usual it takes
 
 	ShowsStackTags bool // reads have the aws: tags of the CloudFormation stack that made the object
 }
@@ -132,6 +135,12 @@ func (h *Habits) add(line string) (err error) {
 		h.Sticky = strings.Fields(rest)
 	case first == "rises":
 		h.Rises = strings.Fields(rest)
+	case first == "once":
+		h.Once = strings.Fields(rest)
+	case first == "constant":
+		h.Constant = strings.Fields(rest)
+	case first == "loses":
+		h.Loses = append(h.Loses, Pair{second, value})
 	case first == "slow":
 		h.Slow, err = strconv.Atoi(rest)
 	default:

@@ -56,10 +56,10 @@ func TestHabitsNameTypesAndPropertiesThatAreThere(t *testing.T) {
 				t.Errorf("%s: %s", name, wrong)
 			}
 		}
-		for _, p := range slices.Concat(h.Made, h.Filled, h.Kept, h.Dropped, h.Blanks) {
+		for _, p := range slices.Concat(h.Made, h.Filled, h.Kept, h.Dropped, h.Blanks, h.Loses) {
 			there(name, p.Name)
 		}
-		for _, path := range slices.Concat(slices.Concat(h.Unique...), slices.Concat(h.Rivals...), h.Renewed, h.Lower, h.Sticky, h.Roles) {
+		for _, path := range slices.Concat(slices.Concat(h.Unique...), slices.Concat(h.Rivals...), h.Once, h.Constant, h.Renewed, h.Lower, h.Sticky, h.Roles) {
 			there(name, path)
 		}
 		for _, r := range h.Rejects {

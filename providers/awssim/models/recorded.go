@@ -74,7 +74,7 @@ func (a addition) apply(property *registry.Property, object map[string]any, key 
 		if text, complete := fillIn(a.value, object, p); old == nil && complete {
 			return literal(property, text)
 		}
-	case ":":
+	case ":", "newer":
 		return literal(property, a.value)
 	case "text":
 		if old != nil {

@@ -10,6 +10,9 @@ func TestRecordedAdditionsNamePropertiesThatAreThere(t *testing.T) {
 		typ := typeOf(t, name)
 		for _, a := range all {
 			property := typ.Root.Field(strings.Split(a.path, "/")...)
+			if a.how == "newer" && property == nil {
+				continue
+			}
 			if property == nil || (a.when.Name != "" && typ.Root.Field(a.when.Name) == nil) {
 				t.Errorf("%s has no %s, or no %s", name, a.path, a.when.Name)
 				continue
