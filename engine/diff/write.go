@@ -73,10 +73,10 @@ type Write struct {
 }
 
 // Unmoved returns the paths of the fields that were written, but have the same live value as before the write. It
-// considers only the fields whose IfUnchanged has the given value, such as Lost.
+// considers only the fields whose IfUnchanged has the given value, such as Lost. The Vanished values count as Lost.
 func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
 	if meaning == Lost {
-		paths = w.unappliedSources()
+		paths = slices.Concat(w.unappliedSources(), w.Vanished())
 	}
 	written := slices.DeleteFunc(slices.Clone(w.Fields), func(f Field) bool { return f.IfUnchanged != meaning || f.Immutable })
 	//seed:unmoved
