@@ -16,10 +16,10 @@ import (
 
 // requireDataLossApproval makes an update require the user's approval if writing these params destroys data, as a
 // shorter RetentionInDays does in a log group (S25). If the current value could not be read, the recorded value is
-// used.
-func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observation, write []string) {
+// used. repeated has the unedited values that the update sends again.
+func (s *Subject) requireDataLossApproval(it *plan.Item, obs *resource.Observation, write []string, repeated []value.Path) {
 	schema := s.Provider.Schema()
-	var lost words.Messages
+	lost := s.lostByRepeating(repeated)
 	for _, l := range schema.Losses {
 		if !slices.Contains(write, l.Param) || s.partOfCreate(l.Param) {
 			continue

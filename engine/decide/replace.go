@@ -182,10 +182,25 @@ func (s *Subject) replacementCauses(fields []diff.Field, obs *resource.Observati
 			cause = append(cause, refused)
 		}
 	}
+	if s.namesStage() {
+		for _, param := range changes.Write {
+			cause = append(cause, value.Path(param))
+		}
+	}
 	if replaces := s.Provider.Schema().Replaces; replaces != nil {
 		cause = append(cause, replaces(obs.Params, diff.WithKeptDrift(s.Desired, fields))...)
 	}
 	return cause
+}
+
+// namesStage reports whether the resource is a revision that creates its own stage, before or after the change. Only a
+// create passes on that stage's name and settings, so any edit publishes a new revision.
+func (s *Subject) namesStage() bool {
+	stage := s.Provider.Schema().Stage
+	if stage == nil || s.Record == nil {
+		return false
+	}
+	return !s.Desired[stage.Param].IsNil() || !s.Record.Params[stage.Param].IsNil()
 }
 
 // blockIfRetyped blocks a change of type where both types mean the same object, as AWS::DynamoDB::Table and GlobalTable do with one

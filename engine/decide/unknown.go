@@ -130,6 +130,7 @@ type preview struct {
 	withheld []string     // see SyncCalls
 	omitted  []value.Path // the paths under omit: that the calls leave out, or may
 	excluded []value.Path // see resource.Call.Excluded
+	repeated []value.Path // see RepeatedBy
 	largest  int          // the greatest resource.Call.Size
 }
 
@@ -152,6 +153,7 @@ func (s *Subject) previewCalls(c resource.Change, fields []diff.Field) (preview,
 		known.Write = nil
 	}
 	p := preview{names: callNames(calls), params: resource.ParamsOf(calls), withheld: withheld, omitted: resource.OmittedBy(calls)}
+	p.repeated = s.RepeatedBy(calls, fields)
 	for _, call := range calls {
 		p.excluded = append(p.excluded, call.Excluded...)
 		p.largest = max(p.largest, call.Size)

@@ -64,7 +64,7 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	if it.Action == "" && s.needsWholeRead(obs, write) {
 		it.Act(action.Wait, plan.GrantChange, words.ReadIsPartial.With(obs.NotReady))
 		markInPlace(it, s.Provider.Schema())
-		s.requireDataLossApproval(it, obs, write)
+		s.requireDataLossApproval(it, obs, write, nil)
 		return
 	}
 	if it.Action == "" && s.blockIfStillReplica(it, obs) {
@@ -93,6 +93,7 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	calls := append(s.previewTagCalls(obs, s.TagsAfterMove(obs, preview.params)), preview.names...)
 	it.Calls = append(it.Calls, calls...)
 	s.noteOmitted(it, preview.omitted)
+	noteRepeated(it, preview.repeated)
 	s.chooseAction(it, calls, work)
 	for _, warning := range DoubtfulRemovals(s.Provider.Schema(), res.Fields) {
 		it.Also(warning)
@@ -103,7 +104,7 @@ func (s *Subject) planSync(it *plan.Item, obs *resource.Observation) {
 	if len(res.Late) > 0 && it.Action == action.Update && !work.Supersedes { // A call that is built from a late read would write the old value back.
 		s.wait(it, words.ReadIsLate.With(strings.Join(res.Late, ", ")))
 	}
-	s.requireDataLossApproval(it, obs, write)
+	s.requireDataLossApproval(it, obs, write, preview.repeated)
 }
 
 // needsWholeRead reports whether a partial read is too little for the decision (S30). Calls that are built from such a

@@ -76,6 +76,7 @@ type activeRun struct {
 	tagFailures  tagFailures
 	turns        *Turns
 	used         sync.Map // record.Ref → when this run last changed something that depends on it
+	usersDeleted sync.Map // record.Ref → when this run last deleted something that depends on it
 
 	logsDue       sync.Map // record.Ref → when the last log lines of a handler that depends on it have arrived
 	leftForDeploy sync.Map // the logical IDs of take-overs that only a deploy from the template can finish

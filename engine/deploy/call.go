@@ -155,6 +155,7 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		//seed:failed-midway
 		if failedMidway { // The request is over, but any of its values may have been written, so they stay pending (S86).
 			t.beforeUpdate = nil
+			t.intact = false
 			t.failedMidway = true
 			t.executed = t.executed || c.MayBeHalfApplied == nil // Otherwise a stopping run asks the provider.
 		}

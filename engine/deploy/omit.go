@@ -21,12 +21,16 @@ import (
 // leaving a value out has changed it.
 
 // suggestOmit adds the entry for reclaim.yaml to a failure whose message mentions properties that the template does not set.
+// If the message mentions no property, it lists what the update has carried besides the edit.
 func suggestOmit(s *decide.Subject, end ending) ending {
 	e, ok := errors.AsType[*resource.Error](end.why)
-	if !ok || len(e.Undeclared) == 0 {
-		return end
+	switch {
+	case !ok:
+	case len(e.Undeclared) > 0:
+		end.why = words.OmitSuggested.With(withoutPeriod{end.why}, plan.JoinPaths(e.Undeclared), s.NameInSettings(), inYAML(e.Undeclared))
+	case len(e.Carried) > 0:
+		end.why = words.CarriedListed.With(withoutPeriod{end.why}, plan.JoinPaths(e.Carried), s.NameInSettings())
 	}
-	end.why = words.OmitSuggested.With(withoutPeriod{end.why}, plan.JoinPaths(e.Undeclared), s.NameInSettings(), inYAML(e.Undeclared))
 	return end
 }
 
@@ -46,6 +50,16 @@ type withoutPeriod struct{ error }
 func (e withoutPeriod) Error() string { return strings.TrimSuffix(e.error.Error(), ".") }
 
 func (e withoutPeriod) Unwrap() error { return e.error }
+
+// uneditedCaveats returns the caveats about the unedited values that an update has lost, or has sent again.
+func uneditedCaveats(s *decide.Subject, u preparedUpdate) (caveats words.Messages) {
+	if vanished := u.Vanished(); len(vanished) > 0 {
+		caveats = append(caveats, words.ValuesVanished.With(plan.JoinPaths(vanished)))
+	}
+	unrepeated := resource.CorrectionsOf(u.calls...).Unrepeated
+	repeated := lists.Filter(s.RepeatedBy(u.calls, u.Fields), func(path value.Path) bool { return !slices.ContainsFunc(unrepeated, path.Within) })
+	return append(caveats, s.RepeatedSecrets(repeated)...)
+}
 
 // omittedChanges returns a caveat for each value that the update has left out and thereby changed, or may have.
 func omittedChanges(u preparedUpdate) (caveats words.Messages) {

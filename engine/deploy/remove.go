@@ -73,6 +73,7 @@ func (t *task) deleteAndDrop(ctx context.Context, s *decide.Subject, tomb *recor
 	sent, end := t.sendDelete(ctx, s)
 	if !end.ended() {
 		end = t.awaitRelease(ctx, rec)
+		t.noteDeletedUser(rec)
 	}
 	switch {
 	case t.expiring: // Somebody may still confirm it, so a tombstone keeps it in sight (S18).

@@ -71,6 +71,9 @@ func (r *retrier) shouldRetry(err error) bool {
 	if r.t.isFreedLate(err) {
 		return r.refusedFor() < crash.Scale(r.t.provider.Schema().Deadlines.Delete)
 	}
+	if r.mayCountFormerUser(e) {
+		return true
+	}
 	if r.paused >= retryBudget {
 		return false
 	}

@@ -242,22 +242,22 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if end := t.save(uncancelled(ctx, rec.ID), rec, words.RunInSync.With().String()); end.ended() {
 		return end
 	}
-	if rec.Pending != nil && !hasPostponed && len(u.Unmoved(diff.Lost)) == 0 {
+	if rec.Pending != nil && !hasPostponed && len(u.Missing()) == 0 {
 		t.awaitSuccessors(s)
 	}
 	t.publish(s.Declared(), output)
-	return t.doneWith(caveats...)
+	return t.doneWith(append(caveats, uneditedCaveats(s, u)...)...)
 }
 
 // recordWrite puts what an update has deployed into its record. A param that was not written, or not applied, keeps its value.
 func (t *task) recordWrite(s *decide.Subject, u preparedUpdate) {
 	rec := s.Record
-	notApplied := lists.Map(u.Unmoved(diff.Lost), value.Path.Top)
+	notApplied := lists.Map(u.Missing(), value.Path.Top)
 	params := s.Deployed(u.Fields, cmp.Or(u.After, u.Observed))
 	for _, name := range slices.Concat(u.withheld, notApplied) {
 		params = params.With(name, u.Recorded[name])
 	}
-	rec.Unconfirmed = stillUnconfirmed(rec, u, slices.Concat(u.withheld, notApplied))
+	rec.Unconfirmed = union(stillUnconfirmed(rec, u, slices.Concat(u.withheld, notApplied)), u.Vanished())
 	rec.Echo = u.Echo(params)
 	rec.Params = params
 	applied := slices.DeleteFunc(slices.Clone(u.written), func(param string) bool { return slices.Contains(notApplied, param) })

@@ -65,6 +65,14 @@ func (c Caveat) reason() reason { return reason{sentence: caveatSentences[c].Wit
 // plain returns a reason that has a message and no caveat.
 func plain(sentence words.Message) reason { return reason{sentence: sentence} }
 
+// HasWriteOnlyPart reports whether the field is unverified because no read returns a part of its value.
+func (f Field) HasWriteOnlyPart() bool { return f.Caveat == writeOnly }
+
+// Explain replaces the sentence that explains the field's verdict.
+func (f *Field) Explain(sentence words.Message) {
+	f.setReason(reason{sentence: sentence, caveat: f.Caveat, fate: f.Fate})
+}
+
 // setReason replaces the field's reason.
 func (f *Field) setReason(why reason) {
 	f.Code = why.sentence.Code

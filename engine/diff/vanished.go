@@ -9,6 +9,9 @@ import (
 // A release removes a stack set's ManagedExecution, and the handler clears its Description as well. If the read after
 // that update became the echo, later plans would show no change, although AWS lacks what the template sets (S29).
 
+// Missing returns the template's values that AWS lacks after the write, and that the next plan must send again.
+func (w Write) Missing() []value.Path { return slices.Concat(w.Unmoved(Lost), w.Vanished()) }
+
 // Vanished returns the declared, unedited values that the read before the write had, and the read after it lacks. A
 // value that merely differs does not count, because AWS moves some values itself.
 func (w Write) Vanished() (paths []value.Path) {

@@ -73,10 +73,10 @@ type Write struct {
 }
 
 // Unmoved returns the paths of the fields that were written, but have the same live value as before the write. It
-// considers only the fields whose IfUnchanged has the given value, such as Lost. The Vanished values count as Lost.
+// considers only the fields whose IfUnchanged has the given value, such as Lost.
 func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
 	if meaning == Lost {
-		paths = slices.Concat(w.unappliedSources(), w.Vanished())
+		paths = w.unappliedSources()
 	}
 	written := slices.DeleteFunc(slices.Clone(w.Fields), func(f Field) bool { return f.IfUnchanged != meaning || f.Immutable })
 	//seed:unmoved
@@ -122,7 +122,7 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 	if !KeepsEcho(w.Schema, w.Sealer) {
 		return nil
 	}
-	r := echoBuilder{Write: w, before: newWalker(w.Input), lost: w.Unmoved(Lost), kept: w.Unmoved(Kept)}
+	r := echoBuilder{Write: w, before: newWalker(w.Input), lost: w.Missing(), kept: w.Unmoved(Kept)}
 	r.after = newWalker(Input{Schema: w.Schema, Desired: w.Desired, Recorded: deployed, Observed: w.After, Sealer: w.Sealer})
 	hashes := r.before.echo.hashes
 	echo := &record.Echo{Key: hashes.short(keyCheck), Schema: schemaHash(w.Schema), Shown: value.Map{}, Before: map[string]string{}}

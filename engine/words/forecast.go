@@ -105,7 +105,7 @@ var (
 	FailsSignIn = defineRow("fails.sign-in", "its sign-in is fixed",
 		"Cognito cannot change the %1 of a user pool. Undo the edit, or add a second pool and migrate the users.")
 	FailsKeyKind = defineRow("fails.key-kind", "%1 is fixed",
-		"CloudFormation neither changes the %1 of a KMS key nor replaces the key. Undo the edit, or add a second key.")
+		"KMS cannot change the %1 of a key, and no deploy replaces the key. Undo the edit, or add a second key.")
 	FailsPoolAttribute = defineRow("fails.pool-attribute", "%1 is fixed",
 		"You can add optional attributes to a user pool, but you cannot change or remove existing attributes. Undo "+
 			"the edit of %1.")

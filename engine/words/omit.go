@@ -23,6 +23,18 @@ var (
 			"plan a replacement, remove that entry under omit: from reclaim.yaml")
 )
 
+// What else an update through Cloud Control carries, and what its handler does beside the edit.
+var (
+	FieldSentAgain  = define("field.sent-again", "sends %1 again, because an update needs it and AWS never returns it")
+	SecretSentAgain = define("update.secret-sent-again",
+		"the update sent the unedited secret %1 again. If that secret was changed outside the template, AWS may have undone the change")
+	CarriedListed = define("omit.carried",
+		"%1. Besides the edit, the update sent %2. If AWS refuses one of those, leave it out by adding this to reclaim.yaml: omit: {%3: [PATH]}")
+	ValuesVanished = define("update.values-vanished",
+		"AWS dropped %1 during the update, although the template still sets that. The next deploy sends it again")
+	LeftStopped = define("update.left-stopped", "%1. AWS stopped %2 for this update, and did not start it again. Start it yourself")
+)
+
 // Changes that a service accepts and then does not carry out.
 var (
 	DomainChangeFailed = define("domain.change-failed",

@@ -219,6 +219,39 @@ var updates = map[string]update{
 		typ: "Cognito::UserPool", properties: `UserPoolTier: %s`, before: "LITE", after: "PLUS",
 		want: map[string]string{"UserPoolTier": "PLUS", "Schema": "phone_number_verified"},
 	},
+	"a LITE pool gets a tag": {
+		typ: "Cognito::UserPool", properties: `UserPoolTier: LITE, UserPoolTags: {team: %s}`, before: "shop", after: "billing",
+		want: map[string]string{"UserPoolTags": "billing"},
+	},
+	"a sharded cache gets backups": {
+		typ: "ElastiCache::ReplicationGroup", before: "1", after: "7",
+		properties: `ReplicationGroupDescription: carts, NumNodeGroups: 2, SnapshotRetentionLimit: %s`,
+		want:       map[string]string{"SnapshotRetentionLimit": "7", "NumNodeGroups": "2"},
+	},
+	"a file system with a replica in one zone gets another throughput mode": {
+		typ: "EFS::FileSystem", before: "bursting", after: "elastic",
+		properties: `ReplicationConfiguration: {Destinations: [{AvailabilityZoneName: eu-west-2a}]}, ThroughputMode: %s`,
+		want:       map[string]string{"ThroughputMode": "elastic", "ReplicationConfiguration": "eu-west-2a"},
+	},
+	"a global table with two replicas gets a write limit": {
+		typ: "DynamoDB::GlobalTable", before: "100", after: "500",
+		properties: `BillingMode: PAY_PER_REQUEST, AttributeDefinitions: [{AttributeName: id, AttributeType: S}],
+      KeySchema: [{AttributeName: id, KeyType: HASH}], StreamSpecification: {StreamViewType: NEW_AND_OLD_IMAGES},
+      Replicas: [{Region: eu-west-1}, {Region: eu-west-2}], WriteOnDemandThroughputSettings: {MaxWriteRequestUnits: %s}`,
+		want: map[string]string{"WriteOnDemandThroughputSettings": "500", "Replicas": "eu-west-2"},
+	},
+	"a state machine's alias gets another version": {
+		typ: "StepFunctions::StateMachineAlias", before: "1", after: "2",
+		properties: `Name: live, DeploymentPreference: {Type: ALL_AT_ONCE,
+      StateMachineVersionArn: "arn:aws:states:eu-west-1:123456789012:stateMachine:orders:%s"}`,
+		want: map[string]string{"RoutingConfiguration": "orders:2"},
+	},
+	"a delivery to a log group gets another delimiter": {
+		typ: "Logs::Delivery", before: "a", after: "b",
+		properties: `DeliverySourceName: api, DeliveryDestinationArn: "arn:aws:logs:eu-west-1:123456789012:delivery-destination:logs",
+      FieldDelimiter: %s`,
+		want: map[string]string{"FieldDelimiter": "b"},
+	},
 	"a user pool gets another attribute": {
 		typ: "Cognito::UserPool", after: `, {Name: plan, AttributeDataType: String}`,
 		properties: `Schema: [{Name: email, Required: true}, {Name: tenant, AttributeDataType: String}%s]`,

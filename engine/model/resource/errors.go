@@ -61,6 +61,8 @@ type Error struct {
 	PassesWithin time.Duration
 	// Undeclared lists paths that the error message mentions, and that the update copied from a read, not the template.
 	Undeclared []value.Path
+	// Carried lists what the update sent besides the edit, if the error message mentions no property at all.
+	Carried []value.Path
 }
 
 // LacksPermission reports whether err is a denial that an additional permission could fix.

@@ -105,6 +105,8 @@ type Call struct {
 	Omitted []value.Path
 	// Excluded are the paths of the read that the call leaves out because the service is known to reject them.
 	Excluded []value.Path
+	// WriteOnly has the paths at which the call of a Patched type sends a value that no read returns, edited or not.
+	WriteOnly []value.Path
 	// Promised returns what the type's Witness must be once Run has succeeded, or Absent if that is unknown. It may be nil.
 	Promised func() value.Value
 	// Size is the number of characters that count against Schema.MaxRequest, or 0.

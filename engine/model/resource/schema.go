@@ -161,6 +161,8 @@ type Schema struct {
 	HoldsLogs bool
 	// Losses lists the updates that destroy data.
 	Losses []Loss
+	// Resets says what is lost if an update sends the unedited write-only value at a path again (S25).
+	Resets map[value.Path]string `json:"-"`
 
 	// Waiting.
 

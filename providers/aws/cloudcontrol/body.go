@@ -16,14 +16,38 @@ import (
 func (p *provider) Body(c resource.Create) ([]byte, error) {
 	state := map[string]any{}
 	for name, v := range p.withTexts(p.withName(c)) {
-		if wire.Set(v) {
-			state[name] = typed(p.schema.Param(name), v)
+		f := p.schema.Param(name)
+		if rest := withoutReadOnly(f, v); wire.Set(rest) {
+			state[name] = typed(f, rest)
 		}
 	}
 	if len(c.Tags) > 0 && p.schema.Taggable() {
 		state[p.schema.TagParam] = p.tags(c.Params[p.schema.TagParam], c.Tags)
 	}
 	return encode(state)
+}
+
+// withoutReadOnly returns a declared value without its read-only members, which CloudFormation ignores and Cloud Control
+// refuses. An object that had only such members is left out too.
+func withoutReadOnly(f *resource.Field, v value.Value) value.Value {
+	switch {
+	case f == nil:
+		return v
+	case f.ReadOnly:
+		return value.Value{}
+	case f.Type != resource.TObject || len(v.Fields()) == 0:
+		return v
+	}
+	rest := value.Map{}
+	for name, member := range v.Fields() {
+		if kept := withoutReadOnly(f.Lookup(name), member); kept.IsSet() {
+			rest[name] = kept
+		}
+	}
+	if len(rest) == 0 {
+		return value.Value{}
+	}
+	return value.OfMap(rest)
 }
 
 // withTexts converts numbers and booleans where the type takes only texts, as CloudFormation does with every value.

@@ -1,6 +1,7 @@
 package cloudcontrol_test
 
 import (
+	"strings"
 	"testing"
 
 	"reclaim/engine/model/resource"
@@ -58,7 +59,7 @@ func TestOnlyAReadSaysThatAFailedDeleteIsDone(t *testing.T) {
 		gone bool
 		want resource.Kind
 	}{
-		"in use":      {"resource sg-1 has a dependent object", false, resource.Busy},
+		"in use":      {"Target group is currently in use by a rule", false, resource.Busy},
 		"still there": {"No application found", false, resource.Uncertain},
 		"gone":        {"No application found", true, resource.NotFound},
 	} {
@@ -94,5 +95,53 @@ func TestAMemberAddedSinceTheReadStays(t *testing.T) {
 	}
 	if tags := wire.Tags(o.Params["Tags"]); tags["theirs"] == "" || tags["ours"] == "" {
 		t.Errorf("tags are %v, want both", tags)
+	}
+}
+
+func TestAFailedUpdateSaysThatItHasLeftAnInstanceStopped(t *testing.T) {
+	const instance = "AWS::EC2::Instance"
+	sim, p := open(t, instance, nil)
+	c, err := p.Create(t.Context(), resource.Create{Params: value.Map{"InstanceType": value.Of("t3.small")}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	running, err := p.Read(t.Context(), c.Key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, state := range []string{"running", "stopped"} {
+		if err := sim.Sim.SetProperties(instance, c.Key["InstanceId"], map[string]any{"State/Name": state}); err != nil {
+			t.Fatal(err)
+		}
+		sim.Sim.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.HandlerFails, Code: "InvalidRequest", Message: "No."})
+		calls, err := p.Sync(resource.Change{Key: c.Key, Observed: running, Write: []string{"InstanceType"},
+			Desired: value.Map{"InstanceType": value.Of("t3.large")}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = calls[0].Run(t.Context())
+		if err == nil || strings.Contains(err.Error(), "did not start it again") != (state == "stopped") {
+			t.Errorf("the instance is %s, and the error is %v", state, err)
+		}
+	}
+}
+
+func TestOnlyACreateThatWasRefusedBeforeAnyChangeSkipsTheWaitForLeftovers(t *testing.T) {
+	for _, tt := range []struct {
+		typ, code, says string
+		want            resource.Refusal
+	}{
+		{"AWS::KMS::Key", "InvalidRequest", "Policy contains a statement with one or more invalid principals.", resource.RefusedUpFront},
+		{"AWS::KMS::Key", "Throttling", "Rate exceeded", resource.RefusedMidway},
+		{"AWS::Cognito::UserPool", "InvalidRequest", "Role does not have permission to publish with SNS", resource.RefusedUpFront},
+		{"AWS::ApiGateway::RestApi", "Throttling", "Too Many Requests", resource.RefusedUpFront},
+		{"AWS::ApiGateway::RestApi", "GeneralServiceException", "Too Many Requests (Status Code: 429)", resource.RefusedUpFront},
+		{"AWS::ApiGateway::RestApi", "InvalidRequest", "Errors found during import", resource.RefusedMidway},
+	} {
+		sim, p := open(t, tt.typ, nil)
+		sim.Sim.AddFault(awssim.Fault{Operation: "CreateResource", Kind: awssim.HandlerFails, Code: tt.code, Message: tt.says})
+		if _, err := p.Create(t.Context(), resource.Create{Params: value.Map{}}); resource.RefusalOf(err) != tt.want {
+			t.Errorf("%s: %v is refused %q, want %q", tt.typ, err, resource.RefusalOf(err), tt.want)
+		}
 	}
 }

@@ -135,7 +135,9 @@ func (b *patch) applyCorrections() {
 // withdraw takes back the step that repeats an unedited value, so that the model has what the read has.
 func (b *patch) withdraw(path value.Path) {
 	b.steps = slices.DeleteFunc(b.steps, func(s step) bool { return s.Op == "add" && pathOfPointer(s.Path) == path })
-	b.repeated = slices.DeleteFunc(b.repeated, func(repeated value.Path) bool { return repeated == path })
+	isIt := func(other value.Path) bool { return other == path }
+	b.repeated = slices.DeleteFunc(b.repeated, isIt)
+	b.unread = slices.DeleteFunc(b.unread, isIt)
 	b.params = slices.DeleteFunc(b.params, func(param string) bool { return param == string(path) })
 	b.model = b.model.WithAt(path, b.c.Observed.At(path))
 }

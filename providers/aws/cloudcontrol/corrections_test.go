@@ -61,6 +61,22 @@ func (r refusedPatch) lastTry(t *testing.T) *patch {
 	return b
 }
 
+// check compares the model that the last try sends with has and lacks.
+func (r refusedPatch) check(t *testing.T, name string) {
+	t.Helper()
+	model := r.lastTry(t).model
+	for path := range strings.FieldsSeq(r.has) {
+		if len(model.AllAt(value.Path(path))) == 0 {
+			t.Errorf("%s: the last try lacks %s: %s", name, path, model)
+		}
+	}
+	for path := range strings.FieldsSeq(r.lacks) {
+		if len(model.AllAt(value.Path(path))) > 0 {
+			t.Errorf("%s: the last try has %s: %s", name, path, model)
+		}
+	}
+}
+
 func TestARefusalReversesOnlyTheGuessThatItPointsAt(t *testing.T) {
 	database := func(r refusedPatch) refusedPatch {
 		r.typ, r.write, r.declared = "RDS::DBInstance", "DBInstanceClass", `{"DBInstanceClass":"b","MultiAZ":true,"ApplyImmediately":true}`
@@ -104,16 +120,6 @@ func TestARefusalReversesOnlyTheGuessThatItPointsAt(t *testing.T) {
 			refusals: rejected("Pattern"), has: "FilterCriteria.Filters[0].Pattern",
 		},
 	} {
-		model := r.lastTry(t).model
-		for path := range strings.FieldsSeq(r.has) {
-			if len(model.AllAt(value.Path(path))) == 0 {
-				t.Errorf("%s: the last try lacks %s: %s", name, path, model)
-			}
-		}
-		for path := range strings.FieldsSeq(r.lacks) {
-			if len(model.AllAt(value.Path(path))) > 0 {
-				t.Errorf("%s: the last try has %s: %s", name, path, model)
-			}
-		}
+		r.check(t, name)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/support/lazy"
 	"reclaim/engine/words"
+	"reclaim/providers/aws/exposed"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/snapshot"
 	"reclaim/providers/aws/wire"
@@ -19,7 +20,7 @@ func (p *provider) Unmake(d resource.Delete, observed *resource.Observation) ([]
 	if observed == nil {
 		return nil, nil
 	}
-	if setting := protection(observed.Params); setting != "" {
+	if setting := exposed.DeletionProtection(p.schema, observed.Params); setting != "" {
 		return nil, resource.ProtectedError{Property: setting, Err: words.DeleteProtected.With(setting)}
 	}
 	calls, err := snapshot.Calls(p.session, p.schema, d, observed)
@@ -73,7 +74,8 @@ func (p *provider) deleteByHandler(ctx context.Context, key resource.Key) error 
 // deleteFailed corrects the error of a handler's delete: the object may be gone after all, or only in use for now.
 func (p *provider) deleteFailed(ctx context.Context, key resource.Key, e *resource.Error) error {
 	// Some handlers report an object that is gone under another code.
-	if _, err := p.Read(resource.AfterAccepted(ctx), key); session.Gone(err) {
+	now, err := p.Read(resource.AfterAccepted(ctx), key)
+	if session.Gone(err) {
 		return err
 	}
 	switch {
@@ -87,19 +89,27 @@ func (p *provider) deleteFailed(ctx context.Context, key resource.Key, e *resour
 		e.Kind = resource.Rejected
 		e.Executed = resource.No
 		e.Err = words.RepositoryHasImages.With()
-	case inUse().MatchString(e.Err.Error()):
+		e.Final = true
+	case p.schema.FreedLate && heldByService().MatchString(e.Err.Error()):
+		e.Kind = resource.InUse
+		e.Executed = resource.No
+	case occupied().MatchString(e.Err.Error()):
 		e.Kind = resource.Busy
 		e.Executed = resource.No
-		if p.schema.FreedLate {
-			e.Kind = resource.InUse
-		}
+	case e.Code == "GeneralServiceException" && e.Executed != resource.No && err == nil && !now.Deleting:
+		e.Refusal = resource.RefusedMidway // The request is over, so it may be repeated.
 	}
 	return e
 }
 
-// inUse matches the errors of a delete that works once another delete has finished.
-var inUse = lazy.Regexp(`(?i)DependencyViolation|\bin use\b|has (a )?dependen|` +
-	`has some mapped public address|operation running on the cluster`)
+// Any refused delete is repeated for a while after the run has deleted one of the object's users. These patterns are for
+// the users that no reference shows.
+var (
+	// heldByService matches the refusals of the types in freedLate.
+	heldByService = lazy.Regexp(`(?i)DependencyViolation|\bin use\b|has (a )?dependen|has some mapped public address`)
+	// occupied matches a target group that ECS has written into a listener rule, and a cluster that Redshift works on.
+	occupied = lazy.Regexp(`(?i)\bin use\b|operation running on the cluster`)
+)
 
 // freedLate lists the types that AWS itself keeps in use for many minutes after their last user is deleted: through the network interfaces
 // of functions, tasks and load balancers, their public addresses, or a certificate's deployment.

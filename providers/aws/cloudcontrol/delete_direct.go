@@ -50,13 +50,14 @@ var SES = api.Service{
 
 var directDeletes = map[string]directDelete{
 	repositoryType:                       {api.ECR, "DeleteRepository", "repositoryName", withImages},
+	"AWS::EC2::Volume":                   {snapshot.EC2, "DeleteVolume", "VolumeId", noOptions},
 	"AWS::KMS::Key":                      {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
 	"AWS::KMS::ReplicaKey":               {kms, "ScheduleKeyDeletion", "KeyId", waitingDays},
 	"AWS::RDS::DBCluster":                {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", databaseOptions},
 	"AWS::RDS::DBInstance":               {snapshot.RDS, "DeleteDBInstance", "DBInstanceIdentifier", databaseOptions},
 	"AWS::ElastiCache::CacheCluster":     {snapshot.ElastiCache, "DeleteCacheCluster", "CacheClusterId", leftToHandler},
 	"AWS::ElastiCache::ReplicationGroup": {snapshot.ElastiCache, "DeleteReplicationGroup", "ReplicationGroupId", leftToHandler},
-	"AWS::Neptune::DBCluster":            {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", leftToHandler},
+	"AWS::Neptune::DBCluster":            {snapshot.RDS, "DeleteDBCluster", "DBClusterIdentifier", databaseOptions},
 	"AWS::Redshift::Cluster":             {snapshot.Redshift, "DeleteCluster", "ClusterIdentifier", leftToHandler},
 	"AWS::SES::Template":                 {SES, "DeleteTemplate", "TemplateName", noOptions},
 }
@@ -64,7 +65,8 @@ var directDeletes = map[string]directDelete{
 // leftToHandler is for a type that needs its service's delete only for a final snapshot.
 func leftToHandler(resource.Delete, value.Map) value.Map { return nil }
 
-// noOptions is for a type whose handler cannot delete at all. That of an SES template responds "not found".
+// noOptions is for a type whose handler is of no use. That of an SES template responds "not found", and that of a volume
+// sometimes takes a snapshot that nobody has asked for.
 func noOptions(resource.Delete, value.Map) value.Map { return value.Map{} }
 
 // waitingDays passes on how long KMS keeps a deleted key.

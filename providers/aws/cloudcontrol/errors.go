@@ -73,6 +73,9 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 	if f.kind == resource.Uncertain && clientError().MatchString(event.Text("StatusMessage")) {
 		f.kind = resource.Rejected
 		f.done = resource.No
+		if throttle().MatchString(event.Text("StatusMessage")) {
+			f.kind = resource.Throttled
+		}
 	}
 	var why error = words.NoReason.With()
 	if message := event.Text("StatusMessage"); message != "" {
@@ -108,11 +111,16 @@ func (p *provider) failed(operation string, s status) *resource.Error {
 // clientError matches how a handler quotes a service's 4xx answer. EC2's handlers give a reached quota no code of its own.
 var clientError = lazy.Regexp(`Status Code: 4\d\d\b`)
 
+// throttle matches a service's throttle that a handler has passed on under a general code.
+var throttle = lazy.Regexp(`(?i)rate exceeded|too many requests`)
+
 // unusableRole matches the refusal of a role or an instance profile that the service cannot use yet. Services check that before they
 // create anything. The texts about profiles are those of EC2, Auto Scaling and Image Builder at which terraform-provider-aws tries again.
 var unusableRole = lazy.Regexp(`(?i)(authorized to|unable to|required to|cannot|could not)( be)? assume|` +
 	`role validation failed|invalid (IAM ?)?instance ?profile|has no associated IAM Roles|instance profile does not exist|` +
-	`role is not authorized to access the Log Destination`)
+	`role is not authorized to access the Log Destination|` +
+	`statement with one or more invalid principals|` + // KMS
+	`does not have a trust relationship|does not have permission to publish with SNS`) // Cognito
 
 // createFailed is the error of an accepted create that did not succeed. A handler makes several calls and undoes none,
 // so its failure alone does not show that nothing was made (S10).
@@ -132,12 +140,21 @@ func (p *provider) createFailed(s status) *resource.Error {
 	taggedLater := p.schema.Taggable() && !p.facts.Tags.OnCreate
 	switch {
 	case taggedLater && !p.schema.KeyByParams(): // no search would find what it left
-	case unusableRole().MatchString(s.event.Text("StatusMessage")):
+	case unusableRole().MatchString(s.event.Text("StatusMessage")), p.wasTurnedAway(s, e):
 		e.Refusal = resource.RefusedUpFront
 	default:
 		e.Refusal = resource.RefusedMidway
 	}
 	return e
+}
+
+// rationedCreates lists the types whose create call has a limit of its own, far below that of the handler's other calls.
+var rationedCreates = []string{"AWS::ApiGateway::Deployment", "AWS::ApiGateway::Resource", "AWS::ApiGateway::RestApi"}
+
+// wasTurnedAway reports whether a create has met such a limit, and so has failed at its first call.
+func (p *provider) wasTurnedAway(s status, e *resource.Error) bool {
+	isLimit := e.Kind == resource.Throttled || e.Kind == resource.Busy
+	return isLimit && s.event.Text("Identifier") == "" && slices.Contains(rationedCreates, p.schema.Type)
 }
 
 // createdByOneCall lists the types whose create handler only overwrites a setting of the account, with a single call.

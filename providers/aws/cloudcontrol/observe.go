@@ -66,12 +66,17 @@ func unlistedIn(s *resource.Schema, read value.Map) value.Map {
 	return read.Without(slices.Collect(maps.Keys(facts.Root.Fields))...)
 }
 
-// isDeleting reports whether the object's own status, such as Status or DBInstanceStatus, shows a running delete. The
-// status of a feature, such as ReplicationStatus, does not count.
+// isDeleting reports whether the object's own status shows a running delete.
 func isDeleting(s *resource.Schema, output value.Map) bool {
+	return hasStatus(s, output, "DELETING", "DELETE_IN_PROGRESS")
+}
+
+// hasStatus reports whether the object's own status, such as Status or DBInstanceStatus, is one of these. The status of a
+// feature, such as ReplicationStatus, does not count.
+func hasStatus(s *resource.Schema, output value.Map, statuses ...string) bool {
 	kind := s.Type[strings.LastIndexByte(s.Type, ':')+1:]
-	return slices.ContainsFunc([]string{"Status", "State", kind + "Status", kind + "State"}, func(name string) bool {
-		return slices.Contains([]string{"DELETING", "DELETE_IN_PROGRESS"}, strings.ToUpper(output.Text(name)))
+	return slices.ContainsFunc([]string{"Status", "State", "State.Name", kind + "Status", kind + "State"}, func(name string) bool {
+		return slices.Contains(statuses, strings.ToUpper(output.Text(name)))
 	})
 }
 

@@ -26,7 +26,7 @@ func (b *patch) dropOmitted() {
 
 // omit takes a value out of the patched model. If a step only repeats that write-only value, the step is withdrawn.
 func (b *patch) omit(path value.Path) {
-	if slices.Contains(b.repeated, path) {
+	if slices.Contains(b.repeated, path) || slices.Contains(b.unread, path) {
 		b.withdraw(path)
 	}
 	if wire.Set(b.model.At(path)) {
@@ -50,10 +50,26 @@ func (b *patch) explain(refusal *resource.Error) *resource.Error {
 		e.Final = true
 		e.Err = words.CorrectionNotUpdatable.With(reason, joinPaths(b.corrections.removed))
 	case e.Kind == resource.Rejected || failedInHandler:
-		named := lists.Filter(b.members(wordsOf(reason)), func(m member) bool { return m.isNamed && !b.isDeclared(m) })
-		e.Undeclared = lists.Map(innermost(named), func(m member) value.Path { return m.path })
+		named := lists.Filter(b.members(wordsOf(reason)), func(m member) bool { return m.isNamed })
+		undeclared := lists.Filter(named, func(m member) bool { return !b.isDeclared(m) })
+		e.Undeclared = lists.Map(innermost(undeclared), func(m member) value.Path { return m.path })
+		if len(named) == 0 && b.refusesValues(refusal) && !e.Final {
+			e.Carried = b.carried()
+		}
 	}
 	return &e
+}
+
+// carried returns what the patched model has besides the template's readable values: those that the patch repeats, and
+// the outermost undeclared ones.
+func (b *patch) carried() []value.Path {
+	paths := slices.Clone(b.repeated)
+	for _, m := range b.members(nil) {
+		if m.path == m.names && !b.isDeclared(m) && !slices.ContainsFunc(paths, m.path.Within) {
+			paths = append(paths, m.path)
+		}
+	}
+	return paths
 }
 
 func joinPaths(paths []value.Path) string {

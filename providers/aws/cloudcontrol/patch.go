@@ -23,6 +23,7 @@ type patch struct {
 	omitted  []value.Path // the paths that it removes at the user's request
 	excluded []value.Path // the paths that it removes because of an exclusion
 	repeated []value.Path // the unedited values that it sends again
+	unread   []value.Path // the other values with write-only parts that it sends, which may be unedited too
 	// placeholders are the empty values that it removes.
 	placeholders []value.Path
 
@@ -205,12 +206,20 @@ func (b *patch) put(path string, f *resource.Field, recorded, desired, observed 
 			b.add(path, typed(f, all))
 		}
 	case f.Shared:
+		if path == pointer("", quirks[b.p.schema.Type].overlaid) {
+			desired = overLiveItems(f, desired, observed)
+		}
 		if all := merged(f, recorded, desired, observed); !same(f, all, observed) {
 			b.add(path, typed(f, all))
 		}
+	case f.WriteOnly && path != pointer("", f.Name) && same(f, desired, value.OfMap(b.c.Acknowledged).At(pathOfPointer(path))):
+		b.sendAgain(path, f, desired) // Only another member of its param is edited.
 	case !same(f, desired, observed):
 		b.expect(path, recorded, desired, observed)
 		b.addPayload(path, f, desired)
+		if hasWriteOnly(f, desired) {
+			b.unread = append(b.unread, pathOfPointer(path))
+		}
 	}
 }
 
@@ -299,6 +308,38 @@ func appended(f *resource.Field, desired, observed value.Value) value.Value {
 		return slices.ContainsFunc(observed.Items(), func(live value.Value) bool { return covers(f.Elem, declared, live) })
 	})
 	return merged(f, value.Value{}, value.ListOf(unmatched...), observed)
+}
+
+// overLiveItems returns the declared items of a list, each with the other members of the live item of its name.
+func overLiveItems(f *resource.Field, desired, observed value.Value) value.Value {
+	return value.ListOf(lists.Map(desired.Items(), func(declared value.Value) value.Value {
+		return over(declared, liveItem(f, declared, observed))
+	})...)
+}
+
+// liveItem returns the item of a read that has the name of a declared one, or Absent.
+func liveItem(list *resource.Field, declared, observed value.Value) value.Value {
+	for _, live := range observed.Items() {
+		if covers(list.Elem, nameOf(list, declared), live) {
+			return live
+		}
+	}
+	return value.Value{}
+}
+
+// over returns a declared value with the members that only the live one has.
+func over(declared, live value.Value) value.Value {
+	if !wire.Set(declared) {
+		return live
+	}
+	if declared.Kind() != value.Object {
+		return declared
+	}
+	all := declared.Fields()
+	for name, member := range live.Fields() {
+		all = all.With(name, over(declared.Get(name), member))
+	}
+	return value.OfMap(all)
 }
 
 // nameOf reduces a declared member to what names it, such as its Key or PolicyName. The live member of that name is then ours whatever

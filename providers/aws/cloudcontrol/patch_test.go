@@ -140,7 +140,7 @@ func TestAnEditThatNoPatchCanCarryIsImmutable(t *testing.T) {
 
 // A rule for a missing property would be silently ignored.
 func TestRulesForUpdatesAreOfWhatThereIs(t *testing.T) {
-	paths := slices.Collect(maps.Keys(repeated))
+	paths := slices.AppendSeq(slices.Clone(lastingPlaceholders), maps.Keys(repeated))
 	for typ, rules := range exclusions {
 		for _, rule := range rules {
 			paths = append(paths, typ+"/"+rule.path)
@@ -148,7 +148,7 @@ func TestRulesForUpdatesAreOfWhatThereIs(t *testing.T) {
 				paths = append(paths, typ+"/"+path)
 				return value.Value{}
 			}
-			rule.when(states{read: note, patched: note, deployed: note, desired: note})
+			rule.when(states{read: note, patched: note, deployed: note, desired: note, outputs: note})
 		}
 	}
 	for _, path := range paths {

@@ -29,6 +29,7 @@ type quirk struct {
 
 	texts      string           // an object param whose members must be sent as texts, although the schema allows any JSON
 	appendOnly string           // a list param whose items can only be added
+	overlaid   string           // a shared list whose items the handler takes only with all the members that a read shows
 	attributes []string         // extra attributes for GetAtt
 	fields     map[string]field // by path, without "*"
 	anywhere   map[string]field // by name, for a property that the type has in many places
@@ -44,6 +45,8 @@ type quirk struct {
 	check func(params value.Map) []resource.Problem
 	// stages splits a change that the handler takes only in steps. It returns nil if one patch will do.
 	stages func(resource.Change) []stage
+	// serial is resource.Schema.Serial.
+	serial resource.Serial
 	// refuses says why the service cannot make a change, or returns nil.
 	refuses func(resource.Change) error
 }
@@ -56,9 +59,11 @@ type field struct {
 	// fills names the items that the service adds to the list.
 	fills []string
 	// empty is the service's default. An update sends it explicitly, because a removal succeeds without effect.
-	empty  any
-	secret bool // although its name does not say so
-	stays  bool // cannot be unset
+	empty     any
+	secret    bool // although its name does not say so
+	stays     bool // cannot be unset
+	needsItem bool // an update refuses the empty list that a read has
+	replaces  bool // the handler accepts an edit, and ignores it
 }
 
 // apply puts the corrections into a field.
@@ -71,12 +76,21 @@ func (q field) apply(f *resource.Field) {
 	f.Fills = q.fills
 	f.Stays = q.stays
 	f.Sensitive = f.Sensitive || q.secret
+	if q.needsItem {
+		f.Min = new(int64(1))
+	}
+	if q.replaces {
+		f.Mode = resource.Immutable
+	}
 	if q.empty != nil {
 		f.Default = value.Of(q.empty)
 	}
 }
 
-var shared = field{shared: true}
+var (
+	shared    = field{shared: true}
+	needsItem = field{needsItem: true}
+)
 
 // processorParameters are those of a Firehose processor. A Lambda processor gets defaults for the ones that it lacks.
 var processorParameters = field{fills: []string{"BufferIntervalInSeconds", "BufferSizeInMBs", "NumberOfRetries", "RoleArn"}}
@@ -138,7 +152,7 @@ func spaceOf(name string, q quirk) resource.NameSpace {
 var quirks = map[string]quirk{
 	"AWS::ApiGateway::ApiKey":            {fields: map[string]field{"Value": {secret: true}}},
 	"AWS::ApiGateway::Authorizer":        {ref: "AuthorizerId"},
-	"AWS::ApiGateway::Deployment":        {ref: "DeploymentId"},
+	"AWS::ApiGateway::Deployment":        {ref: "DeploymentId", serial: resource.Serial{Of: "AWS::ApiGateway::RestApi", By: []string{"RestApiId"}}},
 	"AWS::ApiGateway::DocumentationPart": {ref: "DocumentationPartId"},
 	"AWS::ApiGateway::DomainName":        {given: true},
 	"AWS::ApiGateway::Model":             {ref: "Name"},
@@ -176,7 +190,10 @@ var quirks = map[string]quirk{
 	"AWS::Cassandra::Keyspace":          {under: true, longest: 48},
 	"AWS::Cassandra::Table":             {under: true, longest: 48},
 	"AWS::CodeDeploy::DeploymentGroup":  {ref: "DeploymentGroupName"},
-	"AWS::CodePipeline::Webhook":        {ref: "Name"},
+	"AWS::CodePipeline::Pipeline": {anywhere: map[string]field{ // the filters of a trigger
+		"Events": needsItem, "Excludes": needsItem, "Includes": needsItem, "PullRequest": needsItem, "Push": needsItem,
+	}},
+	"AWS::CodePipeline::Webhook": {ref: "Name"},
 	"AWS::Cognito::UserPool": {appendOnly: "Schema", fields: map[string]field{
 		"DeletionProtection": {empty: "INACTIVE"},
 		"MfaConfiguration":   {empty: "OFF"},
@@ -194,7 +211,7 @@ var quirks = map[string]quirk{
 	"AWS::DynamoDB::GlobalTable":             {uniqueID: "TableId", stages: indexStages, refuses: otherExpiry},
 	"AWS::EC2::EIP":                          {ref: "PublicIp"},
 	"AWS::EC2::FlowLog":                      {anyCase: true}, // The CDK writes fileFormat.
-	"AWS::EC2::Instance": {fields: map[string]field{
+	"AWS::EC2::Instance": {overlaid: "BlockDeviceMappings", fields: map[string]field{
 		"MetadataOptions":     {stays: true},
 		"Volumes":             shared,
 		"BlockDeviceMappings": shared,
@@ -223,7 +240,7 @@ var quirks = map[string]quirk{
 	},
 	"AWS::ECS::Cluster":                         {fields: map[string]field{"ClusterSettings": {stays: true}, "CapacityProviders": shared}},
 	"AWS::ECS::Service":                         {ref: "ServiceArn", fields: map[string]field{"Cluster": {empty: "default"}}},
-	"AWS::ECS::TaskDefinition":                  {counted: true},
+	"AWS::ECS::TaskDefinition":                  {counted: true, fields: map[string]field{"TrustedExecutionConfiguration": {replaces: true}}},
 	"AWS::ElastiCache::CacheCluster":            {fold: true, longest: 50},
 	"AWS::ElastiCache::ParameterGroup":          {fold: true},
 	"AWS::ElastiCache::ReplicationGroup":        {fold: true, nameKey: "ReplicationGroupId", longest: 40},

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/providers/aws/revision"
 	"reclaim/providers/aws/wire"
 )
@@ -31,6 +32,9 @@ type states struct {
 	patched  model // after the steps so far
 	deployed model // what the last deploy declared
 	desired  model // what the object should have now
+	outputs  model // the attributes before the update
+
+	edited []string // the params that the update changes
 }
 
 // model returns the value at a path of names joined by "/".
@@ -45,6 +49,7 @@ const (
 
 // exclusions lists the known cases by type. They apply in their order, and each sees what the earlier ones have removed.
 var exclusions = map[string][]exclusion{
+	"AWS::Amplify::App":                   {{"CustomHeaders", always}}, // A read has them as JSON, and an update takes only YAML.
 	"AWS::ApiGateway::RestApi":            {{"Policy", policyComesFromBody}},
 	"AWS::AppSync::FunctionConfiguration": resolverSources,
 	"AWS::AppSync::Resolver":              resolverSources,
@@ -54,11 +59,15 @@ var exclusions = map[string][]exclusion{
 		{"AvailabilityZoneIds", beside("VPCZoneIdentifier")},
 		{spotOptions + "SpotInstancePools", not(where(spotOptions+"SpotAllocationStrategy", "", "lowest-price"))},
 	},
-	// A read shows the next run as StartTime. An update that repeats it makes the action run once more at the old time.
-	"AWS::AutoScaling::ScheduledAction": {{"StartTime", beside("Recurrence")}},
+	"AWS::AutoScaling::ScheduledAction": {
+		// A read shows the next run as StartTime. An update that repeats it makes the action run once more at the old time.
+		{"StartTime", beside("Recurrence")},
+		{"EndTime", where("EndTime", "null")},
+	},
 	"AWS::Batch::ComputeEnvironment": {
 		outsideLimits("ComputeResources/DesiredvCpus", "ComputeResources/MinvCpus", "ComputeResources/MaxvCpus"),
 	},
+	"AWS::Bedrock::Flow": {{"Definition", beside("DefinitionString", "DefinitionS3Location")}},
 	"AWS::CloudFront::Distribution": {
 		{certificate + "SslSupportMethod", not(beside(certificate+"AcmCertificateArn", certificate+"IamCertificateId"))},
 		{certificate + "CloudFrontDefaultCertificate", beside(certificate+"AcmCertificateArn", certificate+"IamCertificateId")},
@@ -70,15 +79,21 @@ var exclusions = map[string][]exclusion{
 			{"AdminCreateUserConfig/UnusedAccountValidityDays", beside("Policies/PasswordPolicy/TemporaryPasswordValidityDays")},
 			{"Policies/PasswordPolicy/TemporaryPasswordValidityDays", beside("AdminCreateUserConfig/UnusedAccountValidityDays")},
 		},
+		[]exclusion{{"AcrConfiguration", where("UserPoolTier", "LITE")}},
 		mirrors("LambdaConfig/PreTokenGeneration", "LambdaConfig/PreTokenGenerationConfig"),
 		mirrors("EmailVerificationMessage", "VerificationMessageTemplate/EmailMessage"),
 		mirrors("EmailVerificationSubject", "VerificationMessageTemplate/EmailSubject"),
 		mirrors("SmsVerificationMessage", "VerificationMessageTemplate/SmsMessage"),
 	),
+	"AWS::EC2::NetworkInterface": { // the addresses that EC2 has assigned for the old count
+		{"PrivateIpAddresses", allOf(edits("SecondaryPrivateIpAddressCount"), beside("SecondaryPrivateIpAddressCount"))},
+		{"Ipv4Prefixes", allOf(edits("Ipv4PrefixCount"), beside("Ipv4PrefixCount"))},
+		{"Ipv6Prefixes", allOf(edits("Ipv6PrefixCount"), beside("Ipv6PrefixCount"))},
+	},
 	"AWS::EC2::VPCEndpoint": {{"PolicyDocument", hasDefaultEndpointPolicy}},
-	"AWS::EC2::Volume": {
-		{"Iops", where("VolumeType", "gp2", "sc1", "st1", "standard")},
-		{"Throughput", where("VolumeType", "gp2", "io1", "io2", "sc1", "st1", "standard")},
+	"AWS::EC2::Volume": { // Beside new tags alone, a removal would make the handler ask for an empty modification.
+		{"Iops", allOf(editsMoreThan("Tags"), where("VolumeType", "gp2", "sc1", "st1", "standard"))},
+		{"Throughput", allOf(editsMoreThan("Tags"), where("VolumeType", "gp2", "io1", "io2", "sc1", "st1", "standard"))},
 	},
 	"AWS::ECS::Service": {{"DesiredCount", where("SchedulingStrategy", "DAEMON")}},
 	// The handler treats any change of these as an update of the nodes' version, so they go only with such an update.
@@ -98,14 +113,21 @@ var exclusions = map[string][]exclusion{
 		{"HealthCheckPath", where("HealthCheckProtocol", "TCP")},
 		{"Matcher", where("HealthCheckProtocol", "TCP")},
 	},
+	"AWS::Events::EventBusPolicy": {{"Statement", beside("Action", "Principal", "Condition")}},
 	"AWS::Glue::Job": {
 		{"AllocatedCapacity", beside("MaxCapacity", "WorkerType")},
 		{"MaxCapacity", beside("AllocatedCapacity", "WorkerType")},
 	},
-	"AWS::GuardDuty::Detector":             {{"DataSources", always}, {"Features", always}},
+	"AWS::GuardDuty::Detector": {{"DataSources", always}, {"Features", always}},
+	"AWS::KinesisAnalyticsV2::Application": slices.Concat(
+		flinkDefaults("CheckpointConfiguration", "CheckpointingEnabled", "CheckpointInterval", "MinPauseBetweenCheckpoints"),
+		flinkDefaults("MonitoringConfiguration", "LogLevel", "MetricsLevel"),
+		flinkDefaults("ParallelismConfiguration", "AutoScalingEnabled", "Parallelism", "ParallelismPerKPU"),
+	),
 	"AWS::KinesisFirehose::DeliveryStream": {{"ExtendedS3DestinationConfiguration", beside("S3DestinationConfiguration")}},
 	// Lambda leaves a weight of 1 on the old version if the new one fails to start. The next version would get no calls.
-	"AWS::Lambda::Alias": {{"RoutingConfig", allOf(changed("FunctionVersion"), hasFullWeight)}},
+	"AWS::Lambda::Alias":  {{"RoutingConfig", allOf(changed("FunctionVersion"), hasFullWeight)}},
+	"AWS::Logs::Delivery": {{"S3EnableHiveCompatiblePath", deliversToLogGroup}, {"S3SuffixPath", deliversToLogGroup}},
 	"AWS::OpenSearchService::Domain": {
 		{"AdvancedOptions/override_main_response_version", always},
 		{"AIMLOptions", switchedOff("AIMLOptions")},
@@ -114,15 +136,24 @@ var exclusions = map[string][]exclusion{
 	},
 	"AWS::RDS::DBCluster": {
 		{"DBClusterParameterGroupName", allOf(changed("EngineVersion"), startsWith("DBClusterParameterGroupName", "default."))},
+		{"EnableGlobalWriteForwarding", allOf(edits("GlobalClusterIdentifier"), not(beside("GlobalClusterIdentifier")))},
 		{"PerformanceInsightsKmsKeyId", not(where("PerformanceInsightsEnabled", "true"))},
 		{"PerformanceInsightsRetentionPeriod", not(where("PerformanceInsightsEnabled", "true"))},
 	},
 	"AWS::RDS::DBInstance": {
+		{"DomainDnsIps", usesManagedDirectory},
+		{"DomainFqdn", usesManagedDirectory},
 		{"Iops", hasSmallGP3Volume},
 		{"Iops", where("StorageType", "gp2", "standard")},
 		{"StorageThroughput", hasSmallGP3Volume},
 	},
-	"AWS::StepFunctions::StateMachine": {{"DefinitionString", beside("Definition", "DefinitionS3Location")}},
+	"AWS::SSM::Document":                    {{"VersionName", edits("Content")}},
+	"AWS::StepFunctions::StateMachine":      {{"DefinitionString", beside("Definition", "DefinitionS3Location")}},
+	"AWS::StepFunctions::StateMachineAlias": {{"RoutingConfiguration", beside("DeploymentPreference")}},
+	"AWS::VpcLattice::ServiceNetworkVpcAssociation": {{
+		"DnsOptions/PrivateDnsSpecifiedDomains",
+		allOf(editsMoreThan("Tags"), where("DnsOptions/PrivateDnsPreference", "ALL_DOMAINS", "VERIFIED_DOMAINS_ONLY")),
+	}},
 }
 
 // resolverSources removes the text that a read returns for an S3 location. Beside a new location, nobody has reported
@@ -134,6 +165,22 @@ var resolverSources = []exclusion{
 }
 
 var dropsTLS = allOf(changed("Protocol"), not(where("Protocol", "HTTPS", "TLS")))
+
+// restartsFlink holds for the edits with which a Flink application gets its whole configuration, and restarts.
+var restartsFlink = edits("ApplicationConfiguration", "RunConfiguration", "RuntimeEnvironment", "ServiceExecutionRole")
+
+// flinkDefaults returns the exclusions for the settings that a read shows beside the ConfigurationType DEFAULT.
+func flinkDefaults(block string, settings ...string) []exclusion {
+	parent := "ApplicationConfiguration/FlinkApplicationConfiguration/" + block + "/"
+	return lists.Map(settings, func(name string) exclusion {
+		return exclusion{parent + name, allOf(restartsFlink, where(parent+"ConfigurationType", "DEFAULT"))}
+	})
+}
+
+func deliversToLogGroup(s states) bool { return s.outputs("DeliveryDestinationType").Reveal() == "CWL" }
+
+// usesManagedDirectory holds if a database is in a directory of Directory Service, before or after the update.
+func usesManagedDirectory(s states) bool { return !wire.Empty(s.read("Domain")) || beside("Domain")(s) }
 
 // mirrors returns the exclusions for two properties that must agree. An edit of one removes the read's old value of the other.
 func mirrors(a, b string) []exclusion { return []exclusion{{a, changed(b)}, {b, changed(a)}} }
@@ -217,6 +264,20 @@ func changed(path string) condition {
 	return func(s states) bool { return !value.Equal(s.read(path), s.patched(path)) }
 }
 
+// edits holds if the update changes one of the params. Unlike changed, it also sees write-only values, and no repeats.
+func edits(params ...string) condition {
+	return func(s states) bool {
+		return slices.ContainsFunc(s.edited, func(param string) bool { return slices.Contains(params, param) })
+	}
+}
+
+// editsMoreThan holds if the update changes another param than this one.
+func editsMoreThan(param string) condition {
+	return func(s states) bool {
+		return slices.ContainsFunc(s.edited, func(other string) bool { return other != param })
+	}
+}
+
 // switchedOff holds if nothing within the value at the path is true.
 func switchedOff(path string) condition {
 	return func(s states) bool {
@@ -236,6 +297,8 @@ func (b *patch) states() states {
 		patched:  func(path string) value.Value { return b.model.At(pathOf(path)) },
 		deployed: func(path string) value.Value { return at(b.c.Recorded, path) },
 		desired:  func(path string) value.Value { return at(b.c.Desired, path) },
+		outputs:  func(path string) value.Value { return at(b.c.Observed.Output, path) },
+		edited:   b.c.Write,
 	}
 }
 

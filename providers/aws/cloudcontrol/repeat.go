@@ -10,7 +10,7 @@ import (
 	"reclaim/providers/aws/wire"
 )
 
-// repeated says when an update carries a property that nobody edited, where the rule of patch.repeats is wrong.
+// repeated says when an update carries a property that nobody edited, where the rule of isRepeatedByDefault is wrong.
 var repeated = map[string]condition{
 	// Each write has an effect: it deploys code, or sets a password.
 	"AWS::ElastiCache::User/AuthenticationMode":                                never,
@@ -19,6 +19,26 @@ var repeated = map[string]condition{
 	"AWS::OpenSearchService::Domain/AdvancedSecurityOptions/MasterUserOptions": never,
 	"AWS::SecretsManager::Secret/GenerateSecretString":                         never,
 	"AWS::SecretsManager::Secret/SecretString":                                 never,
+
+	// Measured on AWS: the handler acts on each of these, and keeps it if it is left out. Some must accompany certain edits.
+	"AWS::Backup::BackupVault/LockConfiguration":                                editsMoreThan("BackupVaultTags"),
+	"AWS::BedrockAgentCore::ApiKeyCredentialProvider/ApiKey":                    edits("ApiKeySecretConfig", "ApiKeySecretSource"),
+	"AWS::BedrockAgentCore::OAuth2CredentialProvider/Oauth2ProviderConfigInput": never,
+	"AWS::DataSync::LocationAzureBlob/AzureBlobSasConfiguration":                edits("AzureBlobAuthenticationType", "CmkSecretConfig", "CustomSecretConfig"),
+	"AWS::EC2::VPNConnection/VpnTunnelOptionsSpecifications":                    never,
+	"AWS::ElasticBeanstalk::Environment/OptionSettings":                         edits("PlatformArn", "TemplateName"),
+	"AWS::KinesisAnalyticsV2::Application/ApplicationConfiguration":             restartsFlink,
+	"AWS::KinesisAnalyticsV2::Application/RunConfiguration":                     restartsFlink,
+	"AWS::MemoryDB::User/AuthenticationMode":                                    edits("AccessString"),
+	"AWS::Route53Resolver::FirewallDomainList/Domains":                          edits("DomainFileUrl"),
+	"AWS::SES::EmailIdentity/DkimSigningAttributes":                             editsMoreThan("Tags"),
+	"AWS::Synthetics::Canary/Code":                                              edits("RuntimeVersion"),
+
+	// Measured on AWS: the handler refuses an update that repeats one of these.
+	"AWS::Bedrock::Flow/DefinitionString":                        edits("DefinitionSubstitutions"),
+	"AWS::EFS::FileSystem/ReplicationConfiguration":              never,
+	"AWS::ElastiCache::ReplicationGroup/NumNodeGroups":           never,
+	"AWS::StepFunctions::StateMachineAlias/DeploymentPreference": never,
 
 	// A read has the text that these locations name, so the update loses nothing without them.
 	"AWS::AppSync::FunctionConfiguration/CodeS3Location":                    never,
@@ -36,7 +56,9 @@ var repeated = map[string]condition{
 	"AWS::Batch::ComputeEnvironment/UpdatePolicy":              not(onFargate),
 	"AWS::CloudFront::KeyValueStore/ImportSource":              never,
 
+	"AWS::Amplify::App/CustomHeaders":                   always, // a read has them as JSON, which an update refuses
 	"AWS::GuardDuty::Detector/Features":                 always, // a read has two features that exclude each other
+	"AWS::IAM::VirtualMFADevice/Users":                  always, // required, and no read has them
 	"AWS::SSM::Document/Attachments":                    always, // a new version has only those that come with it
 	"AWS::StepFunctions::StateMachine/DefinitionString": always, // a read has the old substitutions filled in
 }
@@ -56,10 +78,11 @@ func (b *patch) repeat(path string, f *resource.Field, desired, observed value.V
 	if !wire.Set(desired) || fixed(f) {
 		return
 	}
-	_, listed := repeated[b.p.schema.Type+path]
+	when, listed := repeated[b.p.schema.Type+path]
 	switch {
-	case listed || f.WriteOnly:
-		if b.repeats(path, f) {
+	case listed && !when(b.states()):
+	case f.WriteOnly:
+		if listed || isRepeatedByDefault(path, f) {
 			b.sendAgain(path, f, desired)
 		}
 	case f.Type == resource.TObject && observed.Kind() == value.Object:
@@ -67,7 +90,7 @@ func (b *patch) repeat(path string, f *resource.Field, desired, observed value.V
 			m := &f.Fields[i]
 			b.repeat(pointer(path, m.Name), m, desired.Get(m.Name), observed.Get(m.Name))
 		}
-	case (!f.Shared || !wire.Set(observed)) && hasWriteOnly(f, desired):
+	case listed, (!f.Shared || !wire.Set(observed)) && hasWriteOnly(f, desired):
 		b.sendAgain(path, f, desired)
 	}
 }
@@ -81,12 +104,10 @@ func (b *patch) sendAgain(path string, f *resource.Field, desired value.Value) {
 	}
 }
 
-// repeats reports whether an unedited write-only property is sent. A handler compares the patched model with a read, so to it every
-// repeated value is a change. RDS would set the password again, and refuse the snapshot that a database was restored from.
-func (b *patch) repeats(path string, f *resource.Field) bool {
-	if when, listed := repeated[b.p.schema.Type+path]; listed {
-		return when(b.states())
-	}
+// isRepeatedByDefault reports whether an unedited write-only property is sent. A handler compares the patched model with
+// a read, so to it every repeated value is a change. RDS would set the password again, and refuse the snapshot that a
+// database was restored from.
+func isRepeatedByDefault(path string, f *resource.Field) bool {
 	topLevel := path == pointer("", f.Name)
 	password := topLevel && strings.HasSuffix(f.Name, "Password")
 	return f.Required || (!password && f.Mode != resource.MaybeMutable)

@@ -13,16 +13,20 @@ import (
 
 // requestName describes a name that a create must carry, although the object is addressed by an ARN.
 type requestName struct {
-	param   string
-	longest int
+	param    string
+	longest  int
+	reserved string // a first word that the service refuses
+	isLower  bool
 }
 
 // requestNames has the types whose handlers may rely on CloudFormation's stack and logical ID to make up a name. Cloud
 // Control passes neither.
 var requestNames = map[string]requestName{
-	"AWS::ECS::Service":                         {"ServiceName", 255},
-	"AWS::ElasticLoadBalancingV2::LoadBalancer": {"Name", 32},
-	"AWS::ElasticLoadBalancingV2::TargetGroup":  {"Name", 32},
+	"AWS::ECS::Service":                         {param: "ServiceName", longest: 255, reserved: "internal"},
+	"AWS::ElasticLoadBalancingV2::LoadBalancer": {param: "Name", longest: 32, reserved: "internal"},
+	"AWS::ElasticLoadBalancingV2::TargetGroup":  {param: "Name", longest: 32, reserved: "internal"},
+	"AWS::VpcLattice::Service":                  {param: "Name", longest: 40, reserved: "svc", isLower: true},
+	"AWS::VpcLattice::TargetGroup":              {param: "Name", longest: 128, reserved: "tg", isLower: true},
 }
 
 // withName returns the params of a create, with a name if the type needs one. The name is only in the request, so the
@@ -45,11 +49,15 @@ func (r requestName) nameOf(marks resource.Tags) string {
 	stack, _, _ := strings.Cut(marks[resource.TagStack], "@")
 	room := r.longest - len(suffix) - len("--")
 	stack = namePart(stack, room/2)
-	if strings.HasPrefix(strings.ToLower(stack)+"-", "internal-") { // Elastic Load Balancing refuses that prefix.
+	if strings.HasPrefix(strings.ToLower(stack)+"-", r.reserved+"-") {
 		stack = namePart("r-"+stack, room/2)
 	}
 	id := namePart(lastSegment(marks[resource.TagResource]), room-len(stack))
-	return namePart(stack+"-"+id+"-"+suffix, r.longest)
+	name := namePart(stack+"-"+id+"-"+suffix, r.longest)
+	if r.isLower {
+		return strings.ToLower(name)
+	}
+	return name
 }
 
 // namePart returns at most limit characters of a text, with only letters, digits and single inner hyphens.

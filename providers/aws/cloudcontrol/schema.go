@@ -122,6 +122,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.HeldBy = heldBy[t.Name]
 	s.Data = dataOf(t.Name)
 	s.Losses = lossy.Of(t.Name)
+	s.Resets = lossy.ByRepeating(t.Name)
 	s.OneWay = oneway.Of(t.Name)
 	s.Address = addresses[t.Name]
 	s.DataBearing = s.Data != ""
@@ -137,6 +138,7 @@ func schemaOf(t *registry.Type) *resource.Schema {
 	s.Undeletable = q.undeletable || s.Setting.OfRegion()
 	s.Obstacles = t.Name == repositoryType
 	s.Check = q.check
+	s.Serial = q.serial
 	s.DeriveKey = q.deriveKey
 	s.FreedLate = slices.Contains(freedLate, t.Name)
 	s.InPlace = t.InPlace()

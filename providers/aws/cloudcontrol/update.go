@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/providers/aws/impossible"
 	"reclaim/providers/aws/wire"
 )
 
@@ -21,6 +22,9 @@ func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
 		if err := refuses(c); err != nil {
 			return nil, err
 		}
+	}
+	if why := impossible.Edits(p.schema.Type, p.liveState(c), c.Desired, c.Write); len(why) > 0 {
+		return nil, why[0]
 	}
 	if c.ForceDeployment {
 		c = withForcedDeployment(c)
@@ -34,6 +38,22 @@ func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
 		return nil, err
 	}
 	return inSequence(patches, direct), nil
+}
+
+// liveState returns what a read shows, in the terms of the template. A list that can only grow has just the items that
+// the template names, because no patch touches the others.
+func (p *provider) liveState(c resource.Change) value.Map {
+	f := p.schema.Param(quirks[p.schema.Type].appendOnly)
+	if f == nil {
+		return c.Observed.Params
+	}
+	var items []value.Value
+	for _, declared := range c.Desired[f.Name].Items() {
+		if live := liveItem(f, declared, c.Observed.Params[f.Name]); wire.Set(live) {
+			items = append(items, over(nameOf(f, declared), live))
+		}
+	}
+	return c.Observed.Params.With(f.Name, value.ListOf(items...))
 }
 
 // patchCalls returns one UpdateResource call for each stage of a change.
@@ -57,14 +77,15 @@ func (p *provider) patchCalls(c resource.Change) (calls []resource.Call, _ error
 		}
 		sender := &patchSender{planned: b, identifier: identifier, corrections: b.corrections}
 		calls = append(calls, resource.Call{
-			Name:     "UpdateResource",
-			Detail:   strings.Join(b.params, ", ") + s.detail,
-			Params:   b.touchedParams(),
-			Excluded: b.excluded,
-			Omitted:  b.omitted,
-			Run:      sender.send,
-			Promised: p.promised(s.Change),
-			Size:     utf8.RuneCount(document),
+			Name:      "UpdateResource",
+			Detail:    strings.Join(b.params, ", ") + s.detail,
+			Params:    b.touchedParams(),
+			Excluded:  b.excluded,
+			Omitted:   b.omitted,
+			WriteOnly: slices.Concat(b.repeated, b.unread),
+			Run:       sender.send,
+			Promised:  p.promised(s.Change),
+			Size:      utf8.RuneCount(document),
 
 			MayBeHalfApplied: sender.mayBeHalfApplied,
 			Corrections:      sender.correctionsSoFar,

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/words"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/wire"
 )
@@ -44,7 +45,7 @@ func (s *patchSender) send(ctx context.Context) error {
 	if !ok || refusal.Err == nil {
 		return s.withCause(err)
 	}
-	return s.learn(b, refusal)
+	return s.withStop(ctx, s.learn(b, refusal))
 }
 
 // learn notes what the next try must know about a refused patch, and returns the error for the engine.
@@ -68,6 +69,23 @@ func (s *patchSender) learn(b *patch, refusal *resource.Error) error {
 		return err
 	}
 	return s.withCause(err)
+}
+
+// withStop adds to a handler's failure that the handler has stopped the object. For example, EC2's stops an instance to
+// change its type, and does not start it again if EC2 refuses that type.
+func (s *patchSender) withStop(ctx context.Context, failure error) error {
+	b := s.planned
+	wasRunning := hasStatus(b.p.schema, b.c.Observed.Output, "RUNNING")
+	if !wasRunning || resource.RefusalOf(failure) != resource.RefusedMidway {
+		return failure
+	}
+	now, err := b.p.Read(resource.AfterAccepted(ctx), b.c.Key)
+	if err != nil || !hasStatus(b.p.schema, now.Output, "STOPPED", "STOPPING") {
+		return failure
+	}
+	e := *session.Typed(failure)
+	e.Err = words.LeftStopped.With(strings.TrimSuffix(e.Err.Error(), "."), b.p.schema.Physical(b.c.Key))
+	return &e
 }
 
 // correctionsSoFar implements resource.Call.Corrections.

@@ -1,11 +1,35 @@
 package exposed
 
 import (
+	"cmp"
 	"slices"
 
 	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/providers/aws/wire"
 )
+
+// againstDeletion is the name of the settings that make AWS refuse a delete.
+const againstDeletion = "deletion protection"
+
+// DeletionProtection names the setting that would make the delete of an object fail, or returns "" if none is on.
+func DeletionProtection(s *resource.Schema, params value.Map) string {
+	isOn := func(setting value.Value) bool {
+		text := cmp.Or(setting.Fields().Text("Mode"), setting.Reveal()) // Some types have an object with a mode.
+		return slices.Contains([]string{"true", "ACTIVE", "ENABLED", "prevent-all-deletion"}, text)
+	}
+	for _, rule := range s.Exposure {
+		setting, isSwitch := rule.(exposure.Switch)
+		if isSwitch && setting.Name == againstDeletion && slices.ContainsFunc(value.OfMap(params).AllAt(value.Path(setting.Path)), isOn) {
+			return setting.Path
+		}
+	}
+	if attribute := "deletion_protection.enabled"; wire.Tags(params["LoadBalancerAttributes"])[attribute] == "true" {
+		return attribute
+	}
+	return ""
+}
 
 // commonSwitches are the properties that mean the same in every type that has them, by name. A type's own rule comes first.
 var commonSwitches = map[string]exposure.Switch{
@@ -25,7 +49,7 @@ var commonSwitches = map[string]exposure.Switch{
 	"DeletionProtectionEnabled":    deletionProtection,
 	"DeleteProtection":             deletionProtection,
 	"DisableApiTermination":        deletionProtection,
-	"TerminationProtectionEnabled": {Area: exposure.Protection, Name: "deletion protection", Open: off},
+	"TerminationProtectionEnabled": {Area: exposure.Protection, Name: againstDeletion, Open: off},
 }
 
 var protections = map[string][]exposure.Rule{
@@ -40,7 +64,7 @@ var protections = map[string][]exposure.Rule{
 	},
 	"AWS::DynamoDB::GlobalTable": {
 		protectedIf("point-in-time recovery", "Replicas.PointInTimeRecoverySpecification.PointInTimeRecoveryEnabled"),
-		protectedIf("deletion protection", "Replicas.DeletionProtectionEnabled"),
+		protectedIf(againstDeletion, "Replicas.DeletionProtectionEnabled"),
 		protectedIf("encryption with a KMS key", "SSESpecification.SSEEnabled"),
 	},
 	"AWS::EFS::FileSystem": {protectedBy("backups", "BackupPolicy.Status", "DISABLED", "DISABLED")},
@@ -89,7 +113,7 @@ var backupDays = exposure.Switch{
 }
 
 // deletionProtection has each service's word for off.
-var deletionProtection = protectedBy("deletion protection", "", "false", "false", "INACTIVE", "DISABLED", "none")
+var deletionProtection = protectedBy(againstDeletion, "", "false", "false", "INACTIVE", "DISABLED", "none")
 
 // dataProtection reads what is masked or refused. Such a policy grants nothing.
 var dataProtection = protectedBy("data protection for", "DataProtectionPolicy.Statement.DataIdentifier", "", "")

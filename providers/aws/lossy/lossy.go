@@ -11,6 +11,14 @@ import (
 // Of returns a type's updates that destroy data.
 func Of(typ string) []resource.Loss { return byType[typ] }
 
+// ByRepeating returns a type's resource.Schema.Resets.
+func ByRepeating(typ string) map[value.Path]string { return byRepeating[typ] }
+
+var byRepeating = map[string]map[value.Path]string{
+	// Cloud Control accepts no login profile without its password, and the handler sets that password in every update.
+	"AWS::IAM::User": {"LoginProfile.Password": "the user's current password, because AWS sets the template's password again"},
+}
+
 var byType = map[string][]resource.Loss{
 	"AWS::APS::Workspace":                                {period("WorkspaceConfiguration.RetentionPeriodInDays", "older metrics", 150)},
 	"AWS::BedrockAgentCore::Harness":                     {limit("Memory.ManagedMemoryConfiguration.EventExpiryDuration", "older events")},

@@ -50,7 +50,7 @@ var kinds = map[string]kind{
 	"AWS::ElastiCache::ReplicationGroup": cache(groupOrMember),
 
 	"AWS::EC2::Volume": {
-		service:      ec2,
+		service:      EC2,
 		create:       "CreateSnapshot",
 		describe:     "DescribeSnapshots",
 		sourceMember: "VolumeId",
@@ -108,12 +108,16 @@ var ElastiCache = api.Service{
 	},
 }
 
-var ec2 = api.Service{
+// EC2 serves volumes.
+var EC2 = api.Service{
 	ID:     "EC2",
 	Host:   "ec2",
 	Speaks: api.EC2Query("2016-11-15"),
 	Codes: map[string]resource.Kind{
 		"InvalidSnapshot.NotFound":              resource.NotFound,
+		"InvalidVolume.NotFound":                resource.NotFound,
+		"IncorrectState":                        resource.Busy,
+		"VolumeInUse":                           resource.Busy,
 		"SnapshotCreationPerVolumeRateExceeded": resource.Throttled,
 	},
 }

@@ -124,7 +124,10 @@ func objectsInTheWay(c *api.Client) func(context.Context, value.Map) []resource.
 
 // notEmpty adds the next step to S3's refusal to delete a bucket.
 func notEmpty(_ context.Context, err error, key resource.Key) error {
-	return native.Retype(err, "BucketNotEmpty", func(e *resource.Error) { e.Err = hasObjects(key["BucketName"]) })
+	return native.Retype(err, "BucketNotEmpty", func(e *resource.Error) {
+		e.Err = hasObjects(key["BucketName"])
+		e.Final = true
+	})
 }
 
 func hasObjects(bucket string) error {
