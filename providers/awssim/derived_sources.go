@@ -27,3 +27,8 @@ func (s *Server) takePolicyFromBody(_ *call, model map[string]any) *failure {
 	}
 	return nil
 }
+
+// takeNewPolicyFromBody applies an update's document before a removed Policy is put back, because the import replaces that policy.
+func (s *Server) takeNewPolicyFromBody(c *call, _, updated map[string]any) *failure {
+	return s.takePolicyFromBody(c, updated)
+}

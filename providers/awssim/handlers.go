@@ -44,7 +44,7 @@ func handlerOf(typeName string) typeHandler {
 	case "AWS::AppSync::Resolver", "AWS::AppSync::FunctionConfiguration":
 		return typeHandler{write: (*Server).fetchResolverCode}
 	case "AWS::ApiGateway::RestApi":
-		return typeHandler{write: (*Server).takePolicyFromBody}
+		return typeHandler{write: (*Server).takePolicyFromBody, update: (*Server).takeNewPolicyFromBody}
 	case machineType:
 		return typeHandler{write: (*Server).assembleDefinition}
 	case machineVersionType:
