@@ -316,13 +316,14 @@ func (u *user) wantOnlyWritesOf(verb, next, shown string, writes []awssim.Reques
 	}
 	mayCreate := (verb == "deploy" || verb == "recover") && !removalWord.MatchString(next)
 	for _, write := range writes {
-		signs := `[-+~=?]+`
+		name := resourceOfService[write.Service]
+		listed := `[-+~]+ .*\b` + name + `|wait +` + name + `|` + name + ` +not visible yet`
 		deletes := strings.HasPrefix(write.Operation, "Delete")
 		creates := strings.HasPrefix(write.Operation, "Create")
 		if deletes {
-			signs = `-`
+			listed = `- .*\b` + name
 		}
-		row := regexp.MustCompile(`(?m)^ +` + signs + ` .*\b` + resourceOfService[write.Service] + `\b`).FindString(shown)
+		row := regexp.MustCompile(`(?m)^ +(` + listed + `)\b`).FindString(shown)
 		isListed := row != "" && !strings.Contains(row, "later")
 		restores := verb == "roll back" && write.Service == "iam" // The earlier release had the role.
 		fitsVerb := verb != "unlock" && (verb != "destroy" || deletes) && (mayCreate || restores || !creates)

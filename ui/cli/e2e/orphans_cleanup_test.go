@@ -78,7 +78,7 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	w.wantsOrphans("tombstone A of notes", "tombstone Api of lost", "tombstone B of notes",
 		"tombstone C of notes", "unfinished Api of half", "unnamed Sums of site")
 	s.command("reclaim")
-	s.shows("4 stacks")
+	s.shows("3 stacks", "1 destroyed stack")
 	asked := w.changes()
 	s.key("o", "5 need you", "checked")
 	s.key("1", "4 need you") // reclaims the unfinished API
@@ -86,7 +86,7 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	s.press("Tab")
 	s.key("3", "3 need you") // deletes the file
 	s.press("Tab")
-	s.key("4", "all answered")
+	s.key("7", "all answered")
 	// The question opens first. If it opened while the UI still saw the next command's lock, it would refuse for good.
 	s.key("D", "Go back")
 	w.exits(0, "orphans", "resolve", "notes", "B", "forget", "--yes") // makes our answer for it stale
