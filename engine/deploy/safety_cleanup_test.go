@@ -291,7 +291,10 @@ func TestAnAutomaticRollbackUndoesOnlyTheFailedRun(t *testing.T) {
 	dependentsRun("the return to an old object is skipped", false,
 		ifPlanned(action.Update, func(it *plan.Item) { it.Restores = 1 }))
 	dependentsRun("a rename is skipped", false, movedBack)
-	dependentsRun("a part of a group is skipped", false, ifPlanned(action.Update, func(it *plan.Item) { it.Group = "api" }))
+	inGroup := func(it *plan.Item) { it.Group = "api" }
+	dependentsRun("a part of a group is skipped", false, ifPlanned(action.Update, inGroup), ifAlsoPlanned("Policy", action.Update, inGroup))
+	dependentsRun("the rest of its group only publishes", true, ifPlanned(action.Update, inGroup),
+		ifAlsoPlanned("Live", action.Update, inGroup, func(it *plan.Item) { it.Marks.Carries = true }))
 }
 
 // S23
