@@ -24,28 +24,22 @@ func (t *task) postponeRevokes(s *decide.Subject) {
 	}
 	unfinished := lists.Where(d.part.Items, func(it *plan.Item) bool { return !it.Removal && !d.hasSucceeded(it.ID) })
 	t.awaitedRules = s.PostponeRevokes(unfinished)
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if len(t.awaitedRules) > 0 && !slices.Contains(d.postponing, t) {
-		d.postponing = append(d.postponing, t)
+	if len(t.awaitedRules) > 0 {
+		d.runAgainLater(t)
 	}
 }
 
-// sendPostponedRevokes finishes each update whose awaited rules exist. Any other stays unfinished in its record.
-func (d *deployment) sendPostponedRevokes(ctx context.Context) {
-	for _, t := range d.postponing {
-		isMissing := func(id string) bool { return !d.hasSucceeded(id) }
-		if len(t.awaitedRules) == 0 || isMissing(t.planned.ID) || slices.ContainsFunc(t.awaitedRules, isMissing) {
-			continue
-		}
-		t.isRevoking = true
-		t.acted = true
-		t.lastRead = nil
-		result := t.reconcile(d.withWaitOptions(ctx, t.planned))
-		if !result.Result.Succeeded() {
-			d.items = slices.DeleteFunc(d.items, func(r ItemResult) bool { return r.ID == result.ID })
-			d.addResult(t.planned, result)
-		}
+// revokeRules finishes an update whose awaited rules exist. Any other stays unfinished in its record.
+func (t *task) revokeRules(ctx context.Context) {
+	d := t.deployment
+	isMissing := func(id string) bool { return !d.hasSucceeded(id) }
+	if isMissing(t.planned.ID) || slices.ContainsFunc(t.awaitedRules, isMissing) {
+		return
+	}
+	t.acted = true
+	result := t.revoke(ctx)
+	if !result.Result.Succeeded() {
+		d.replaceResult(t.planned, result)
 	}
 }
 

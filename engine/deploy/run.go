@@ -197,7 +197,7 @@ type deployment struct {
 	moved      map[string]bool         // IDs that got another object or other values, which the plan did not show
 	items      []ItemResult
 	holders    []*decide.Subject // see awaitSuccessors
-	postponing []*task           // see postponeRevokes
+	postponing []*task           // see runAgainLater
 }
 
 func newDeployment(sh *activeRun, r Request) *deployment {

@@ -104,7 +104,8 @@ type making struct {
 	workDeadline    time.Time      // see workWait.deadline
 
 	awaitedRules []string // the items whose rules must exist before the update revokes others; see postponeRevokes
-	isRevoking   bool     // those rules exist
+	access       keptAccess
+	isRevoking   bool // the task runs again, for the revokes that it has postponed
 
 	awaitsParameter bool // see ItemResult.AwaitsParameter
 }
@@ -186,7 +187,7 @@ type step func(t *task, ctx context.Context, s *decide.Subject, it *plan.Item) e
 // steps has an entry for every action of a plan.
 var steps = map[action.Kind]step{
 	action.Create:  (*task).create,
-	action.Update:  (*task).update,
+	action.Update:  (*task).updateKeepingAccess,
 	action.Replace: (*task).replace,
 	action.Delete:  (*task).delete,
 	action.Noop:    (*task).unchanged,
@@ -207,7 +208,12 @@ func (t *task) reconcile(ctx context.Context) ItemResult {
 	ctx = resource.WithHalt(ctx, t.halt.stopped)
 	defer t.awaitTurnToLeave()()
 	for n := range maxRounds {
-		if end := t.round(ctx, n); end.ended() {
+		end := t.round(ctx, n)
+		if end.result.Succeeded() && t.keepsAccess() {
+			return t.pauseForUsers()
+		}
+		if end.ended() {
+			t.access.users = nil
 			return t.end(end)
 		}
 	}
@@ -290,7 +296,8 @@ func (t *task) mayContinue(ctx context.Context, round int) ending {
 	if ctx.Err() != nil {
 		return ends(event.Skipped, words.RunStopped.With())
 	}
-	if why := t.halt.draining(); why != "" && round == 0 && !t.hasBegun() && !t.permitsLiveRoutes() {
+	mustRun := t.hasBegun() || t.permitsLiveRoutes() || t.isRevoking
+	if why := t.halt.draining(); why != "" && round == 0 && !mustRun {
 		return ends(event.Skipped, words.RunNotStarted.With(words.Stopping(why)))
 	}
 	if round == 0 && !t.postponed {

@@ -215,6 +215,7 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 	if rec.Identity.IsZero() {
 		rec.Identity = obs.Identity // Not every create returns it.
 	}
+	usedBefore := rec.DependsOn
 	s.Annotate(rec)
 	if rec.Incomplete != "" { // The update has added any missing ownership tags.
 		rec.Nonce = cmp.Or(s.Change(obs, nil).Own[resource.TagNonce], rec.Nonce)
@@ -225,6 +226,10 @@ func (t *task) finishUpdate(ctx context.Context, s *decide.Subject, u preparedUp
 		rec.Status = record.Updating
 	} else {
 		rec.PendingRollout = nil
+	}
+	if t.keepsAccess() { // The joint document still names the old dependencies.
+		rec.Status = record.Updating
+		rec.DependsOn = union(usedBefore, rec.DependsOn)
 	}
 	rec.Intent = rec.Intent.Settled()
 	if rec.InFlight.Unanswered() { // An accepted request stays until a run has seen its outcome (S88).

@@ -38,6 +38,9 @@ type Marks struct {
 	// Precedes lists the resources for whose updates the item does not wait, although it refers to them: a new rule's
 	// security groups, or the function of an alias that is rolled back. Item.DependsOn omits them.
 	Precedes []string `json:"precedesGroups,omitempty"`
+	// KeepsAccessFor is set on an update that removes a grant from a role. It lists the changes of the role's users, which
+	// the revoke waits for.
+	KeepsAccessFor []string `json:"keepsAccessFor,omitempty"`
 	// FollowsRules is set on the update of the rule's own group, which waits for the rule.
 	FollowsRules bool `json:"followsRules,omitempty"`
 

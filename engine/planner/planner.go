@@ -329,6 +329,7 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	m.orderDeployments(items) // It comes after the groups, which would tie a deployment to all that its routes used.
 	m.groupWithUsers(items)
 	m.awaitPermissions(items)
+	m.markKeptAccess(items)
 	return items, nil
 }
 

@@ -351,7 +351,9 @@ func (m *maker) guardRepairs(it *plan.Item, s *decide.Subject) {
 	for _, f := range s.ChangedSince(it) {
 		// Check the earlier plans, because a record keeps only its last unfinished write, and several runs may have
 		// failed.
-		isExplained := func(p *plan.Plan, earlier *plan.Item) bool { return explains(p, earlier, f) }
+		isExplained := func(p *plan.Plan, earlier *plan.Item) bool {
+			return explains(p, earlier, f) || m.wroteJointDocument(earlier, f)
+		}
 		if !m.back.plans.haveItem(it.ID, isExplained) {
 			it.Need(plan.GrantOverwrite)
 			it.Also(outsideChangeMessage(f, s.Provider.Schema()))

@@ -1,6 +1,7 @@
 // Package scenarios runs the real application against the simulated cloud, on a simulated clock, and checks what the
 // cloud has afterwards. It contains only tests. The start of a file's name gives its topic:
 //
+//   - add_first: live code has its own variables and grants at every moment, and a plain revoke never waits (S98).
 //   - drift: which outside changes a deploy keeps, and what its plan says about the others (S66).
 //   - empty: with only --yes, no edit gives the app an empty table, a new key or a second schedule (S74).
 //   - expired: credentials that expire during a wait.

@@ -72,7 +72,12 @@ func (s *editedShop) write() {
 // try runs a command, and kills it at its nth commit, call or response. It returns -1 after a kill.
 func (w world) try(n int32, args ...string) (exit int, out string) {
 	var occasions atomic.Int32
-	life, ctx := rig.NewLife(func() bool { return occasions.Add(1) == n })
+	return w.tryUntil(func() bool { return occasions.Add(1) == n }, args...)
+}
+
+// tryUntil is try with a function that is asked at each occasion whether to kill the command.
+func (w world) tryUntil(dies func() bool, args ...string) (exit int, out string) {
+	life, ctx := rig.NewLife(dies)
 	defer life.End()
 	a := rig.NewApp(w.Dir, mortalCloud{w.Cloud, life})
 	variables := map[string]string{"RECLAIM_STORE": a.StorePath, "AWS_REGION": "eu-west-1"}

@@ -147,6 +147,8 @@ type Schema struct {
 	Replaces func(have, want value.Map) []value.Path
 	// DeleteFirst is set if a replacement must delete the old object before it creates the new one.
 	DeleteFirst bool
+	// InlinePolicies is set if the type writes inline policies of a role.
+	InlinePolicies *InlinePolicies `json:"-"`
 	// RoleGrant is set if the object stops working when its role is created again.
 	RoleGrant RoleGrant
 	Address   string // the address that a replacement loses, such as "its URL"

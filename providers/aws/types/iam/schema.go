@@ -31,6 +31,8 @@ func roleSchema() *resource.Schema {
 		Name: &resource.NameRule{Param: "RoleName", Max: roleNameMax},
 		Tags: resource.TagList,
 
+		InlinePolicies: policiesOfRole,
+
 		Unsupported: map[string]string{"MaxSigninSessionDuration": native.NotInAPI},
 	}
 }
