@@ -29,7 +29,9 @@ var keepsAllData = map[string]string{
 		CertificateManager::Account.ExpiryEventsConfiguration CloudFront::Distribution.DistributionConfig CloudWatch::AlarmMuteRule.ExpireDate
 		CustomerProfiles::EventTrigger.EventTriggerLimits ElasticLoadBalancing::LoadBalancer.LBCookieStickinessPolicy
 		ElasticLoadBalancingV2::Listener.MutualAuthentication IoT::AccountAuditConfiguration.AuditCheckConfigurations
-		IoT::TopicRule.TopicRulePayload Location::APIKey.* NetworkFirewall::FirewallPolicy.FirewallPolicy AppSync::ApiKey.Expires`,
+		IoT::TopicRule.TopicRulePayload Location::APIKey.* NetworkFirewall::FirewallPolicy.FirewallPolicy AppSync::ApiKey.Expires
+		BcmPricingCalculator::BillEstimate.ExpiresAt BcmPricingCalculator::WorkloadEstimate.ExpiresAt IoT::Job.PresignedUrlConfig
+		BedrockAgentCore::OAuth2CredentialProvider.Oauth2ProviderConfigInput LicenseManager::LicenseConfiguration.LicenseExpiry`,
 	"is a hook, a script or a support plan": `AutoScaling::AutoScalingGroup.* AutoScaling::LifecycleHook.LifecycleTransition
 		EC2::VPNConnection.VpnTunnelOptionsSpecifications ECS::Service.DeploymentConfiguration PCS::ComputeNodeGroup.NodeLifecycleActions
 		SageMaker::Cluster.InstanceGroups SageMaker::Domain.* SageMaker::Space.* SageMaker::UserProfile.*
@@ -39,10 +41,12 @@ var keepsAllData = map[string]string{
 		DMS::Endpoint.MicrosoftSqlServerSettings DocDB::DBCluster.PreferredBackupWindow DocDBElastic::Cluster.PreferredBackupWindow
 		Lightsail::Database.PreferredBackupWindow Neptune::DBCluster.PreferredBackupWindow RDS::DBCluster.PreferredBackupWindow
 		RDS::DBInstance.PreferredBackupWindow RDS::DBInstance.SourceDBInstanceAutomatedBackupsArn ResilienceHubV2::Policy.DataRecovery
-		Backup::BackupVault.BackupVaultName Backup::LogicallyAirGappedBackupVault.BackupVaultName ODB::CloudVmCluster.DbNodes`,
+		Backup::BackupVault.BackupVaultName Backup::LogicallyAirGappedBackupVault.BackupVaultName ODB::CloudVmCluster.DbNodes
+		BackupExternal::ResourceProvider.* BackupExternal::ResourceTarget.TargetConfiguration`,
 	"is a name, a label or a switch that removes nothing": `AutoScaling::LifecycleHook.LifecycleHookName Glue::Table.TableInput
 		IoT::SecurityProfile.AdditionalMetricsToRetainV2 Route53::HostedZone.HostedZoneFeatures
-		SageMaker::StudioLifecycleConfig.StudioLifecycleConfigName`,
+		SageMaker::StudioLifecycleConfig.StudioLifecycleConfigName Lambda::Runtime.ReleaseLifecycle Lambda::RuntimeAlias.ReleaseLifecycle
+		ODB::AutonomousDatabase.IsBackupRetentionLocked`,
 }
 
 var suggestsLoss = regexp.MustCompile(`(?i)retention|retain|expir|backup|lifecycle`)

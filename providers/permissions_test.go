@@ -10,7 +10,7 @@ import (
 	"reclaim/providers"
 )
 
-func TestOnlyOneTypeLetsAPlannerReadSecrets(t *testing.T) {
+func TestOnlyTwoTypesLetAPlannerReadSecrets(t *testing.T) {
 	var revealing []string
 	for _, typ := range providers.Names() {
 		statements := access.NewPolicy(providers.Permissions(access.Usage{PlanOnly: true, Types: []string{typ}})).Statement
@@ -24,7 +24,7 @@ func TestOnlyOneTypeLetsAPlannerReadSecrets(t *testing.T) {
 			revealing = append(revealing, typ)
 		}
 	}
-	if !slices.Equal(revealing, []string{"AWS::MSK::BatchScramSecret"}) {
+	if !slices.Equal(revealing, []string{"AWS::IoTManagedIntegrations::AccountAssociation", "AWS::MSK::BatchScramSecret"}) {
 		t.Errorf("a planner of these types can read secrets: %q", revealing)
 	}
 }

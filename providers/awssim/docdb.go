@@ -47,6 +47,7 @@ var (
 			"Port":                        27017,
 			"PreferredBackupWindow":       "03:10-03:40",
 			"PreferredMaintenanceWindow":  "thu:04:03-thu:04:33",
+			"ServerlessV2PlatformVersion": "1",
 			"StorageEncrypted":            false,
 		},
 	}

@@ -66,6 +66,7 @@ type roleXML struct {
 	AssumeRolePolicyDocument string
 	Description              *string
 	MaxSessionDuration       int `xml:",omitempty"`
+	MaxSigninSessionDuration int `xml:",omitempty"`
 	PermissionsBoundary      *boundaryXML
 	Tags                     *members[tagXML]
 	RoleLastUsed             *struct{}
@@ -80,6 +81,7 @@ func (s *Server) showListedRole(r *Role) roleXML {
 	x := s.showBriefRole(r)
 	x.Description = r.Description
 	x.MaxSessionDuration = r.MaxSession
+	x.MaxSigninSessionDuration = r.MaxSignIn
 	return x
 }
 
@@ -115,6 +117,7 @@ func (s *Server) createRole(c *call) (any, *failure) {
 	trust := c.need("AssumeRolePolicyDocument", documentShape)
 	r.Description = c.opt("Description", descriptionShape)
 	r.MaxSession = c.integer("MaxSessionDuration", defaultSession, defaultSession, maxSession)
+	r.MaxSignIn = c.signInDuration()
 	boundary := c.opt("PermissionsBoundary", arnShape)
 	tags := c.tagList("Tags")
 	if f := c.violations(); f != nil {
@@ -207,6 +210,11 @@ func (s *Server) getRole(c *call, r *Role) (any, *failure) {
 func (s *Server) updateRole(c *call) (any, *failure) {
 	description := c.opt("Description", descriptionShape)
 	session := c.integer("MaxSessionDuration", defaultSession, defaultSession, maxSession)
+	signIn := c.signInDuration()
+	resetsSignIn := c.str("ResetMaxSigninSessionDuration") == "true"
+	if resetsSignIn && signIn != 0 {
+		return nil, reject("InvalidInput", "MaxSigninSessionDuration cannot be both set and reset.")
+	}
 	r, f := s.changeRole(c)
 	if f != nil {
 		return nil, f
@@ -215,7 +223,16 @@ func (s *Server) updateRole(c *call) (any, *failure) {
 		r.Description = description
 	}
 	r.MaxSession = session
+	if resetsSignIn || signIn != 0 {
+		r.MaxSignIn = signIn
+	}
 	return struct{}{}, nil
+}
+
+// signInDuration returns a request's MaxSigninSessionDuration, or 0.
+func (c *call) signInDuration() int {
+	const ninetyDays = 90 * 24 * 3600
+	return c.integer("MaxSigninSessionDuration", 0, defaultSession, ninetyDays)
 }
 
 func (s *Server) updateRoleDescription(c *call) (any, *failure) {

@@ -60,7 +60,8 @@ type Role struct {
 	ARN         string            `json:"arn"`
 	Trust       string            `json:"trust"` // JSON, with role principals as unique IDs, as IAM stores them
 	Description *string           `json:"description,omitempty"`
-	MaxSession  int               `json:"maxSessionDuration"` // seconds
+	MaxSession  int               `json:"maxSessionDuration"`                 // seconds
+	MaxSignIn   int               `json:"maxSigninSessionDuration,omitempty"` // seconds; 0 if it is not set
 	Boundary    string            `json:"permissionsBoundary,omitempty"`
 	Tags        map[string]string `json:"tags"`
 	Inline      map[string]string `json:"inlinePolicies"` // name → JSON

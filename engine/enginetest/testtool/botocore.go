@@ -5,12 +5,12 @@ import (
 	"testing"
 )
 
-// Botocore returns a Python that has AWS's API models. It is that of ministack, whose botocore is as new as our facts.
+// Botocore returns a Python that has AWS's API models. It is that of moto, whose botocore is as new as our facts.
 func Botocore(t testing.TB) string {
 	t.Helper()
-	ministack, err := filepath.EvalSymlinks(Need(t, "ministack"))
+	moto, err := filepath.EvalSymlinks(Need(t, "moto_server"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Need(t, filepath.Join(filepath.Dir(ministack), "python3"))
+	return Need(t, filepath.Join(filepath.Dir(moto), "python3"))
 }

@@ -33,6 +33,9 @@ func hasNewDeleteRule(have, want value.Value) bool {
 	return hasNewItem(have.Items(), slices.DeleteFunc(slices.Clone(want.Items()), keepsImages))
 }
 
+// hasNewRule treats every new or edited rule as a loss. It is for lists of rules that cannot be ranked.
+func hasNewRule(have, want value.Value) bool { return hasNewItem(have.Items(), want.Items()) }
+
 func hasNewItem(have, want []value.Value) bool {
 	return slices.ContainsFunc(want, func(item value.Value) bool {
 		return !slices.ContainsFunc(have, func(old value.Value) bool { return wire.SameDocument(old, item) })

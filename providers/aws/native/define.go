@@ -25,9 +25,6 @@ type Definition struct {
 // Types has every native type by name. Only Define changes it.
 var Types = map[string]Definition{}
 
-// NotInAPI is why a property is refused that CloudFormation has, but the published model of the service's API does not.
-const NotInAPI = "the service's published API has no member for it yet"
-
 // IDIsRef is the attribute Id of a type for which CloudFormation makes up an identifier. It gives what Ref does.
 var IDIsRef = resource.Alias{Name: "Id"}
 

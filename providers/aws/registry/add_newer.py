@@ -1,4 +1,4 @@
-"""Prints the schemas of FACTS.zip, one a line, with the properties, attributes and permissions that cfn-lint has and they lack.
+"""Prints the schemas of FACTS.zip, one a line, with the types, properties, attributes and permissions that cfn-lint has and they lack.
 It contacts nothing.
 
   add_newer.py FACTS.zip FOLDER
@@ -7,6 +7,8 @@ FOLDER is cfnlint/data/schemas of the package cfn-lint (MIT No Attribution), whi
 to each schema, and those would refuse what AWS takes. So only the shape of a new member is taken from it, and further values of an enum.
 Each handler gains the permissions that it needs now, since a new property often needs a new call. Identifiers and the set of handlers stay
 as they are, because stored records depend on them.
+
+A new type likewise has only its shape, apart from the limits of the properties that may name an object. A generated name must fit those.
 """
 import json
 import pathlib
@@ -17,6 +19,8 @@ SCALARS = ("type", "$ref", "required", "default", "insertionOrder", "uniqueItems
 NAMED = ("properties", "patternProperties")
 ALTERNATIVES = ("oneOf", "anyOf", "allOf")
 MODES = ("readOnlyProperties", "writeOnlyProperties", "createOnlyProperties", "conditionalCreateOnlyProperties")
+OF_TYPE = MODES + ("typeName", "primaryIdentifier", "additionalIdentifiers", "replacementStrategy", "handlers", "taggable", "tagging")
+LIMITS = ("pattern", "minLength", "maxLength")
 
 
 def definition(node):
@@ -103,11 +107,34 @@ class Update:
                     self.old[mode].append(pointer)
 
 
+def new_type(source):
+    schema = {key: source[key] for key in OF_TYPE if key in source}
+    schema.update(Update(schema, source).shape({key: source[key] for key in ("properties", "required") if key in source}))
+    for name, member in source["properties"].items():
+        if "/properties/" + name in source.get("primaryIdentifier", []) + source.get("createOnlyProperties", []):
+            limits = resolved(source, member)
+            if limits.get("type") == "string":
+                schema["properties"][name] = {"type": "string"} | {key: limits[key] for key in LIMITS if key in limits}
+    return schema
+
+
 facts = zipfile.ZipFile(sys.argv[1])
 folder = pathlib.Path(sys.argv[2])
-files = json.loads((folder / "providers/us-east-1.json").read_text())
+files = {}
+for region in sorted((folder / "providers").glob("*-*.json"), key=lambda path: path.stem == "us-east-1"):  # That Region's schema wins.
+    files |= json.loads(region.read_text())
+in_first_region = json.loads((folder / "providers/us-east-1.json").read_text())
+
+
+def source_of(type_name):
+    return json.loads((folder / "resources" / (files[type_name] + ".json")).read_text())
+
+
 for type_name in facts.namelist():
     schema = json.loads(facts.read(type_name))
-    if type_name in files:
-        Update(schema, json.loads((folder / "resources" / (files[type_name] + ".json")).read_text())).run()
+    if type_name in in_first_region:
+        Update(schema, source_of(type_name)).run()
     print(json.dumps(schema))
+for type_name in sorted(files.keys() - set(facts.namelist())):
+    if type_name.startswith("AWS::") and "handlers" in source_of(type_name):
+        print(json.dumps(new_type(source_of(type_name))))

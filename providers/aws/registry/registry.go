@@ -4,7 +4,7 @@
 //
 // facts.zip has the schemas of AWS's public registry without descriptions. They come from the copy in
 // github.com/pulumi/pulumi-aws-native (Apache License 2.0) of August 2026. `make facts FOLDER=…` rebuilds it.
-// The properties, attributes and permissions that those types have gained since come from cfn-lint 1.64.0, by `make newer-facts`.
+// Newer types, properties, attributes and permissions come from cfn-lint 1.65.0, by `make newer-facts`.
 package registry
 
 import "encoding/json"

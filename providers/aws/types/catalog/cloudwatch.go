@@ -43,7 +43,7 @@ func detectorSchema(s *resource.Schema) {
 	s.Identity = resource.Upsert
 	s.Derived = map[string][]string{"Watches": append([]string{singleMetric, metricMath}, plainMetric...)}
 	inPlace(s, "Configuration")
-	refuseMembers(s, native.NotInAPI, "Configuration", "AdaptationSpeed", "OutlierFilteringStrength")
+	defaults(s, map[string]any{"Configuration.AdaptationSpeed": "NORMAL", "Configuration.OutlierFilteringStrength": "MODERATE"})
 	refuse(s, "Reclaim knows a detector only by what it watches", "AnomalyDetectorId")
 	for _, path := range []string{"Dimensions", singleMetric + ".Dimensions", metricMath + ".MetricDataQueries.MetricStat.Metric.Dimensions"} {
 		field(s, path).Set = true

@@ -16,7 +16,8 @@ func TestAnomalyDetector(t *testing.T) {
 	s := native.Types[detector].Schema()
 	configured := func(day int) value.Value {
 		at := fmt.Sprintf("2030-01-%02dT", day)
-		return object("MetricTimeZone", fmt.Sprint("Etc/GMT+", day), "ExcludedTimeRanges", list(object("StartTime", at+"00:00:00", "EndTime", at+"12:00:00")))
+		return object("MetricTimeZone", fmt.Sprint("Etc/GMT+", day), "ExcludedTimeRanges", list(object("StartTime", at+"00:00:00", "EndTime", at+"12:00:00")),
+			"AdaptationSpeed", []string{"FAST", "SLOW"}[day%2], "OutlierFilteringStrength", []string{"MINIMAL", "STRICT"}[day%2])
 	}
 	watching := func(name string, what func(metric string) value.Map) providertest.Case {
 		return providertest.Case{

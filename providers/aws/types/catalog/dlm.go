@@ -31,8 +31,9 @@ func snapshotPolicySchema(s *resource.Schema) {
 	mutable(s)
 	refuse(s, "it is for default policies; write schedules in PolicyDetails",
 		"DefaultPolicy", "CreateInterval", "RetainInterval", "CopyTags", "ExtendDeletion", "CrossRegionCopyTargets", "Exclusions")
-	refuse(s, native.NotInAPI, "PolicyClass", "CrossRegionCopyConfiguration")
-	refuseMembers(s, native.NotInAPI, "PolicyDetails", "CrossRegionCopyConfiguration")
+	const multiAZ = "it is for Multi-AZ policies, which Reclaim cannot manage yet; write schedules in PolicyDetails"
+	refuse(s, multiAZ, "PolicyClass", "CrossRegionCopyConfiguration")
+	refuseMembers(s, multiAZ, "PolicyDetails", "CrossRegionCopyConfiguration")
 	alias(s, "PolicyId", "Id")
 	for _, name := range []string{"Description", "ExecutionRoleArn", "State", "PolicyDetails"} {
 		s.Param(name).Required = true

@@ -54,7 +54,6 @@ func docClusterSchema(s *resource.Schema) {
 	s.Address = "its endpoint"
 	s.Losses = []resource.Loss{{Param: "BackupRetentionPeriod", What: "older backups", When: resource.Shorter}}
 	refuse(s, "Reclaim cannot join global clusters yet", "GlobalClusterIdentifier")
-	refuse(s, native.NotInAPI, "ServerlessV2PlatformVersion")
 	keptIfDropped := []string{"DBClusterParameterGroupName", "EngineVersion", "MasterUserPassword", "MasterUserSecretKmsKeyId", "PreferredBackupWindow",
 		"PreferredMaintenanceWindow", rotatePassword, "ServerlessV2ScalingConfiguration", "VpcSecurityGroupIds"}
 	inPlace(s, keptIfDropped...)

@@ -28,7 +28,7 @@ func init() { define("AWS::Lambda::EventSourceMapping", lambda, mappingSchema, n
 func mappingSchema(s *resource.Schema) {
 	s.Doc = "Invokes a function with the records of a queue, stream or topic."
 	s.Parent = []string{"FunctionName"}
-	refuseMembers(s, native.NotInAPI, "SelfManagedKafkaEventSourceConfig", "ConsumptionMode")
+	defaults(s, map[string]any{"SelfManagedKafkaEventSourceConfig.ConsumptionMode": "Stream"})
 	defaults(s, map[string]any{
 		"Enabled":                        true,
 		"BisectBatchOnFunctionError":     false,

@@ -47,7 +47,7 @@ func bucketSchema(s *resource.Schema) {
 	s.Losses = []resource.Loss{lossy.Objects}
 	refuse(s, "S3 then refuses the call by which Reclaim writes a bucket's tags", "AbacStatus")
 	refuse(s, "it creates tables that no record would know; set it with the AWS CLI", "MetadataConfiguration", "MetadataTableConfiguration")
-	refuse(s, native.NotInAPI, "DefaultStorageClass")
+	refuse(s, "Reclaim does not read or write this setting yet; set it with the AWS CLI", "DefaultStorageClass")
 	defaults(s, map[string]any{
 		"AccessControl":                  "Private",
 		"ObjectLockEnabled":              false,

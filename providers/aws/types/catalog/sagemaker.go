@@ -33,7 +33,6 @@ func endpointConfigSchema(s *resource.Schema) {
 	s.FoldKey = true
 	s.Ref = "Id"
 	alias(s, "EndpointConfigArn", "Id")
-	refuse(s, native.NotInAPI, "CrossRegionTrafficConfig")
 	s.Parent = nil
 	s.Param(name).Mode = resource.KeyParam
 	s.Name = &resource.NameRule{Param: name, Max: 63, NoDot: true}

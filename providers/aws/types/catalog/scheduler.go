@@ -38,7 +38,6 @@ func scheduleSchema(s *resource.Schema) {
 	s.Outputs = append(s.Outputs, resource.Output{Name: "Name", Doc: "Its name."}) // as in those records
 	s.Param("GroupName").Mode = resource.KeyParam
 	s.Check = checkScheduleDates
-	refuseMembers(s, native.NotInAPI, "Target", "EventBridgePutEventsV2Parameters", "EventBridgePutRawEventsParameters")
 	defaults(s, map[string]any{"GroupName": defaultGroup, "State": "ENABLED", "ScheduleExpressionTimezone": "UTC"})
 	defaults(s, map[string]any{"Target.RetryPolicy": map[string]any{"MaximumEventAgeInSeconds": 86400, "MaximumRetryAttempts": 185}})
 	field(s, "Target.EcsParameters.Tags").Elem = &resource.Field{

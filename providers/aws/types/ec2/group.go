@@ -37,6 +37,10 @@ func groupSchema(s *resource.Schema) {
 	s.Param(egress.param()).GivesWay = looksLikeDefault
 	s.Param(egress.param()).Quota = usualRuleQuota
 	s.Param(ingress.param()).Quota = usualRuleQuota
+	s.Params = slices.DeleteFunc(s.Params, func(f resource.Field) bool { return f.Name == "MaxRules" })
+	s.Unsupported = map[string]string{
+		"MaxRules": "EC2 applies it in the background and can fail later, which Reclaim does not follow yet; set it with the AWS CLI",
+	}
 	mirrorSourceOwner(s)
 	s.Check = func(params value.Map) []resource.Problem {
 		return slices.Concat(ingress.checkList(params), egress.checkList(params))

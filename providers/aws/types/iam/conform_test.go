@@ -49,6 +49,7 @@ func roleCase(t *testing.T, b *providertest.Backend) providertest.Case {
 				"AssumeRolePolicyDocument": trustOf(t, "lambda.amazonaws.com"),
 				"Description":              value.Of("Writes the ledger"),
 				"MaxSessionDuration":       value.Of(7200),
+				"MaxSigninSessionDuration": value.Of(86400),
 				"ManagedPolicyArns":        value.Of([]string{managed + "ReadOnlyAccess"}),
 				"PermissionsBoundary":      value.Of(managed + "PowerUserAccess"),
 				"Policies":                 value.ListOf(inline(t, "write", "s3:PutObject"), inline(t, "read", "s3:GetObject")),
@@ -59,6 +60,7 @@ func roleCase(t *testing.T, b *providertest.Backend) providertest.Case {
 			"AssumeRolePolicyDocument": trustOf(t, "ecs-tasks.amazonaws.com"),
 			"Description":              value.Of("Writes and reads the ledger"),
 			"MaxSessionDuration":       value.Of(10800),
+			"MaxSigninSessionDuration": value.Of(172800),
 			"ManagedPolicyArns":        value.Of([]string{managed + "SecurityAudit"}),
 			"PermissionsBoundary":      value.Of(managed + "ReadOnlyAccess"),
 			"Policies":                 value.ListOf(inline(t, "write", "s3:DeleteObject"), inline(t, "list", "s3:ListBucket")),
@@ -69,7 +71,7 @@ func roleCase(t *testing.T, b *providertest.Backend) providertest.Case {
 			"Policies":          value.ListOf(inline(t, "theirs", "s3:GetBucketAcl")),
 			"Tags":              value.ListOf(tag("scanner", "seen")),
 		},
-		Together: []string{"Description", "MaxSessionDuration"},
+		Together: []string{"Description", "MaxSessionDuration", "MaxSigninSessionDuration"},
 		Absent:   resource.Key{"RoleName": "nobody-here"},
 		Busy:     "ConcurrentModification", CreateOp: "CreateRole", DeleteOp: "DeleteRole", ReadOp: "GetRole", ListOp: "ListRoles", Page: 100,
 		Parts: map[string]string{
@@ -88,6 +90,7 @@ func TestMoto(t *testing.T) {
 	t.Run("Role", func(t *testing.T) {
 		c := roleCase(t, b)
 		c.Page = 5 // slow: a full page takes moto ten seconds
+		c.Lacks = map[string]string{"MaxSigninSessionDuration": "moto does not keep it"}
 		providertest.Run(t, c)
 	})
 	t.Run("RolePolicyAttachment", func(t *testing.T) {

@@ -22,10 +22,13 @@ var (
 	listInline   = list("ListRolePolicies", "PolicyNames")
 	listProfiles = list("ListInstanceProfilesForRole", "InstanceProfiles")
 
-	roleSettings = []string{"Description", "MaxSessionDuration"}
+	roleSettings = []string{"Description", "MaxSessionDuration", signInDuration}
 )
 
-const trust = "AssumeRolePolicyDocument"
+const (
+	trust          = "AssumeRolePolicyDocument"
+	signInDuration = "MaxSigninSessionDuration"
+)
 
 func newRole(c *api.Client, s *resource.Schema) resource.Provider {
 	p := native.New(c, s, native.Type{
@@ -162,13 +165,17 @@ func readDocuments(ctx context.Context, p *native.Provider, o *resource.Observat
 	return nil
 }
 
-// settingSteps sends both settings, since UpdateRole resets the one that it is not given.
+// settingSteps sends all settings, since UpdateRole resets a session duration that it is not given. It keeps the duration
+// of a sign-in unless it is told otherwise.
 func settingSteps(c resource.Change, params []string) []native.Step {
 	in := wire.Pick(c.Desired, params)
 	for name, v := range wire.Pick(c.Observed.Params, params) {
 		if !slices.Contains(c.Write, name) && v.IsSet() {
 			in[name] = v
 		}
+	}
+	if slices.Contains(c.Write, signInDuration) && !wire.Set(c.Desired[signInDuration]) {
+		in = in.Without(signInDuration).With("Reset"+signInDuration, value.Of(true))
 	}
 	return []native.Step{{Detail: "description and session duration", Members: in}}
 }

@@ -2,7 +2,6 @@ package iam
 
 import (
 	"reclaim/engine/model/resource"
-	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 )
 
@@ -32,8 +31,6 @@ func roleSchema() *resource.Schema {
 		Tags: resource.TagList,
 
 		InlinePolicies: policiesOfRole,
-
-		Unsupported: map[string]string{"MaxSigninSessionDuration": native.NotInAPI},
 	}
 }
 
@@ -44,6 +41,7 @@ func roleParams() []resource.Field {
 		document(trust, "Trust policy: who may assume the role."),
 		prop.Text("Description", "Description of the role.").Default("").Max(1000),
 		prop.Int("MaxSessionDuration", "Longest session, in seconds.").Default(3600).Between(3600, 43200),
+		prop.Int("MaxSigninSessionDuration", "Longest session of a sign-in such as aws login, in seconds.").Unfilled().Between(3600, 7776000),
 		prop.Text("ManagedPolicyArns", "Managed policies to attach. Those that others attach are kept.").Set().Shared(),
 		prop.Text("PermissionsBoundary", "ARN of the managed policy that limits the role's permissions.").Default("").OrEmpty(),
 		prop.Object("Policies", "Inline policies. Those that others add are kept.",

@@ -6,7 +6,6 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/wire"
 )
@@ -14,7 +13,8 @@ import (
 // FunctionType is the CloudFormation name of the type.
 const FunctionType = "AWS::Lambda::Function"
 
-const noManagedInstances = "a capacity provider needs published versions, which this type does not create; use an on-demand function"
+const noManagedInstances = "Reclaim cannot deploy to Lambda Managed Instances yet, because it neither publishes " +
+	"$LATEST.PUBLISHED nor waits for instances; use an on-demand function"
 
 func functionSchema() *resource.Schema {
 	return &resource.Schema{
@@ -40,7 +40,7 @@ func functionSchema() *resource.Schema {
 		Name: &resource.NameRule{Param: "FunctionName", Max: 64, NoDot: true},
 		Unsupported: map[string]string{
 			"AcceleratorConfig":        noManagedInstances,
-			"RuntimeConfig":            native.NotInAPI,
+			"RuntimeConfig":            "Reclaim cannot deploy a customer-managed runtime yet; set Runtime, or use an image",
 			"CapacityProviderConfig":   noManagedInstances,
 			"FunctionScalingConfig":    noManagedInstances,
 			"PublishToLatestPublished": noManagedInstances,

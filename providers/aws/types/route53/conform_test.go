@@ -133,6 +133,8 @@ func records(t *testing.T, b *providertest.Backend) {
 		variant(b, id, "network",
 			address(params("SetIdentifier", "blue", "CidrRoutingConfig", map[string]any{"CollectionId": "c1", "LocationName": "home"})),
 			params("CidrRoutingConfig", map[string]any{"CollectionId": "c1", "LocationName": "work"})),
+		variant(b, id, "local", address(params("SetIdentifier", "blue", "AZAffinity", map[string]any{"LocationType": "Region", "LocationId": "eu-west-1"})),
+			params("AZAffinity", map[string]any{"LocationType": "AvailabilityZone", "LocationId": "euw1-az1"})),
 		variant(b, id, "near", address(params("SetIdentifier", "blue", "GeoProximityLocation", map[string]any{"AWSRegion": "eu-west-1", "Bias": 5})),
 			params("GeoProximityLocation", map[string]any{"AWSRegion": "eu-west-1", "Bias": 6})),
 		variant(b, id, "nearby", address(params("SetIdentifier", "blue",
@@ -143,7 +145,8 @@ func records(t *testing.T, b *providertest.Backend) {
 	if b.Name == "moto" {
 		for i := range cases {
 			cases[i].Disagrees = map[string]string{"second create": "moto overwrites the record"}
-			cases[i].Lacks = map[string]string{"CidrRoutingConfig": "moto does not keep it", "GeoProximityLocation": "moto does not keep it"}
+			cases[i].Lacks = map[string]string{"CidrRoutingConfig": "moto does not keep it", "GeoProximityLocation": "moto does not keep it",
+				"AZAffinity": "moto does not keep it"}
 		}
 	}
 	providertest.Run(t, cases...)

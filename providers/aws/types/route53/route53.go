@@ -80,9 +80,6 @@ func schemaOf(name string) *resource.Schema {
 	s.Doc = "A DNS record of a hosted zone."
 	s.Ref = "Name"
 	if name == recordType {
-		const affinity = "AZAffinity"
-		s.Unsupported = map[string]string{affinity: native.NotInAPI}
-		s.Params = slices.DeleteFunc(s.Params, func(f resource.Field) bool { return f.Name == affinity })
 		s.Exclusive = []resource.Exclusive{{Param: "Name", Within: []string{"Zone", "Name"}, Clash: oneIsCNAME}}
 	}
 	if name == groupType {
