@@ -15,6 +15,7 @@ import (
 //
 // Neither CI system tells that commit by itself. On GitHub, a workflow that follows another starts at the branch's
 // newest commit, and reports that commit to a third workflow. On both, a job also succeeds if it deploys only a part.
+// Sources: workflow_run in GitHub's "Events that trigger workflows", and Azure/azure-rest-api-specs#36477.
 
 // longestGitHubChain is how many workflows GitHub runs in a row: the first, and three that follow it.
 const longestGitHubChain = 4
