@@ -84,6 +84,7 @@ type Cloud struct {
 	timeouts  map[string]time.Duration
 	aws       *session.Session // nil when every type is local
 	lookup    *lookup.Reader   // with aws
+	probe     hollowProbe
 
 	mu        sync.Mutex
 	providers map[string]resource.Provider

@@ -158,6 +158,9 @@ func whyNotFound(found planner.Located) Remark {
 	if found.Err != nil {
 		return unreadable(found.Err)
 	}
+	if found.Unseen {
+		return remark(words.EmulatorCannotSee, "It")
+	}
 	return remark(words.InspectNotFound)
 }
 

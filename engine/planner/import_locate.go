@@ -34,6 +34,8 @@ func (im *importer) locate(ctx context.Context, p resource.Provider, id string, 
 	switch {
 	case found.Object != nil:
 		return found.Object, nil
+	case found.Unseen:
+		return nil, words.EmulatorCannotSee.With(id).AsRefusal()
 	case found.Err != nil:
 		return nil, fmt.Errorf("read %s (%s): %w", id, listed.Physical, found.Err)
 	}
@@ -48,6 +50,7 @@ func (im *importer) reader(p resource.Provider) resource.Reader {
 type Located struct {
 	Object *resource.Observation // nil if it was not found
 	Gone   bool                  // a read by exact key found nothing; a guess or search cannot prove this (S12)
+	Unseen bool                  // an emulator did not find it, but may not be able to
 	Err    error                 // the first read that failed, if there is no Object
 }
 
@@ -106,6 +109,10 @@ func Locate(ctx context.Context, from resource.Reader, physical string, res deci
 	}
 	if obs != nil {
 		return Located{Object: obs}
+	}
+	emulator, isEmulator := from.Cloud.(resource.Emulator)
+	if failure == nil && isEmulator && emulator.MayPretend(ctx, schema.Type) {
+		return Located{Unseen: true}
 	}
 	return Located{Gone: gone, Err: failure}
 }

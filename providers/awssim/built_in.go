@@ -14,6 +14,8 @@ func (s *Server) builtIn(c *call, typeName string) []*Resource {
 		return s.defaultVpcs(c)
 	case subnetType:
 		return s.defaultSubnets(c)
+	case "AWS::Events::EventBus":
+		return []*Resource{{Type: typeName, ID: defaultBus, Model: properties{"Name": defaultBus, "Arn": c.eventARN("event-bus/" + defaultBus)}}}
 	case "AWS::IAM::ManagedPolicy":
 		return s.awsPolicies()
 	}

@@ -42,7 +42,7 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 	}
 	w := c.Stack
 	grants := plan.GrantsOf(approved.approvals)
-	caveats := inputCaveats(c, part, only)
+	caveats := append(inputCaveats(c, part, only), emulatorCaveats(ctx, c)...)
 	if rn.planner.RestoresAssets(ctx, c, part) {
 		if err := rn.planner.PublishFiles(ctx, w, c.Plan, grants, ctl); err != nil {
 			return Result{}, err

@@ -1,6 +1,9 @@
 package runner
 
 import (
+	"context"
+	"strings"
+
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
@@ -33,4 +36,22 @@ func inputCaveats(c *prepare.Change, part *plan.Plan, only []string) []plan.Cave
 		return caveats
 	}
 	return append(caveats, plan.CaveatsOf("", words.OnlyLeavesOut.With(workspace.ShortList(leftOut)))...)
+}
+
+// emulatorCaveats names the template's resources that an emulator may only pretend to have. It includes the unchanged
+// ones, because an earlier deploy has not created them either.
+func emulatorCaveats(ctx context.Context, c *prepare.Change) []plan.Caveat {
+	if c.Stack.Graph == nil {
+		return nil
+	}
+	var ids []string
+	for _, r := range c.Stack.Graph.Resources {
+		if c.Stack.Cloud.MayPretend(ctx, r.Type) {
+			ids = append(ids, r.ID)
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	return plan.CaveatsOf("", words.EmulatorMayLack.With(strings.Join(c.Plan.Names().OfEach(ids), ", ")))
 }

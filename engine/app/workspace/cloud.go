@@ -29,6 +29,7 @@ import (
 type Cloud interface {
 	resource.Cloud
 	resource.Counter
+	resource.Emulator
 	resource.Expirer
 	resource.Learner
 	resource.LogReader

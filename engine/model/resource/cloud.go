@@ -27,6 +27,13 @@ type Expirer interface {
 	AsksForCode() bool
 }
 
+// Emulator is a Cloud whose endpoint may only emulate AWS.
+type Emulator interface {
+	// MayPretend reports whether calls for a type may not reach its service. A success then does not prove that an object
+	// exists, and "not found" does not prove that it is gone.
+	MayPretend(ctx context.Context, typ string) bool
+}
+
 // Learner is a Cloud that can fetch the current schema of a type.
 type Learner interface {
 	// Learn reports whether it found a better schema. An unknown type is not an error.

@@ -14,11 +14,13 @@ import (
 // call sends one operation for this type. The engine decides whether a create or a delete is sent again (S10, S20).
 func (p *provider) call(ctx context.Context, operation string, members value.Map) (value.Map, session.Reply, error) {
 	once := operation == "CreateResource" || operation == "DeleteResource"
-	return p.client.Call(ctx, api.Request{
+	answer, reply, err := p.client.Call(ctx, api.Request{
 		Operation: operation,
 		Members:   members.With("TypeName", value.Of(p.schema.Type)),
 		Once:      once,
 	})
+	p.session.NoteCloudControl(reply)
+	return answer, reply, err
 }
 
 // submit starts a request. Without a token it makes one up, so that a retry cannot apply a change twice.

@@ -61,6 +61,8 @@ type Session struct {
 	rateLimited *atomic.Bool // the endpoint is AWS, or simulates its rate limits
 	bucketTags  func() map[string]string
 
+	unsimulatedCloudControl atomic.Bool // see NoteCloudControl
+
 	// verifying is held while Verify asks STS. It is no mutex, because that call may wait for a prompt.
 	verifying chan struct{}
 
