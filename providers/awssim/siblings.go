@@ -28,8 +28,6 @@ func (s *Server) shown(c *call, t *registry.Type, r *Resource) map[string]any {
 	}
 	if s.cfg.used() {
 		models.AsRecorded(t, out, s.place(c))
-	} else {
-		models.WithDefaults(t, out, s.place(c))
 	}
 	return out
 }

@@ -71,6 +71,7 @@ func (m *maker) fill() {
 			m.set(f.Name, literal(m.t.Root.Field(strings.Split(f.Name, "/")...), m.expand(f.Value)))
 		}
 	}
+	fillRecorded(m.t, m.model, m.Place)
 	for _, name := range Keys(m.t.Root.Fields) {
 		if d := m.t.Root.Fields[name].Default; d != nil && m.model[name] == nil {
 			if v, err := Decode(`{"v":` + string(d) + `}`); err == nil && v["v"] != nil {

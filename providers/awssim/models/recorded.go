@@ -18,7 +18,7 @@ var recordedText string
 
 // addition is one line of recorded.txt.
 type addition struct {
-	always bool // an empty account shows it too
+	always bool // an object has it in an empty account too
 	when   Pair // the property and value that the model needs for it; zero for any model
 	path   string
 	how    string
@@ -47,9 +47,9 @@ func AsRecorded(t *registry.Type, shown map[string]any, p Place) {
 	addAll(additions()[t.Name], t, shown, p)
 }
 
-// WithDefaults gives a read only those of the recorded defaults that every account shows.
-func WithDefaults(t *registry.Type, shown map[string]any, p Place) {
-	addAll(slices.DeleteFunc(slices.Clone(additions()[t.Name]), func(a addition) bool { return !a.always }), t, shown, p)
+// fillRecorded gives a model those of the recorded defaults that it has in every account.
+func fillRecorded(t *registry.Type, model map[string]any, p Place) {
+	addAll(slices.DeleteFunc(slices.Clone(additions()[t.Name]), func(a addition) bool { return !a.always }), t, model, p)
 }
 
 func addAll(all []addition, t *registry.Type, shown map[string]any, p Place) {
