@@ -131,12 +131,15 @@ func (o *Outcome) failOutputs(names []string) {
 
 // rollbackLimits are the codes of the notes which say that a bad value may be live after a rollback.
 var rollbackLimits = []words.Code{words.RollbackUpdateStays, words.RollbackRestoresLive,
-	words.StaysWithoutFlag, words.RollbackLeavesRelease, words.RollbackMisses, words.RollbackPropertyStays,
+	words.StaysWithoutFlag, words.RollbackLeavesRelease, words.RollbackMisses,
 	words.RollbackLeavesStage, words.RollbackLeavesOneWay, words.OutputsStayWithdrawn}
 
 // noteRollbackLimits repeats the plan's rollbackLimits, so that the result does not imply that a good release is live.
 func (o *Outcome) noteRollbackLimits(p *plan.Plan) {
 	o.Notes = append(o.Notes, p.NotesOf(rollbackLimits...)...)
+	for _, it := range leavingAsPlanned(p, o.Items) {
+		o.Notes = append(o.Notes, it.WhyValuesStay().String())
+	}
 }
 
 // failIfReleaseStays keeps a rollback that leaves a part of its release live from exiting 0 (S24). p may be nil.

@@ -23,6 +23,9 @@ type LeftValues struct {
 	Paths []value.Path
 	// Until is set if AWS refuses to undo one of them only for a while.
 	Until time.Time
+	// AreGone is set if the update has changed all values that its plan expected to stay. For example, a stream that
+	// returns to on-demand no longer has a ShardCount.
+	AreGone bool
 }
 
 func (s *activeRun) isRollback() bool { return s.plan != nil && s.plan.Verb == plan.VerbRollback }
@@ -52,6 +55,9 @@ func (t *task) reportKeptValues(s *decide.Subject, w *diff.Write) (caveats words
 	}
 	kept := keptValues(s, w)
 	t.leftValues = LeftValues{Paths: t.refusedUndo.paths(), Until: t.refusedUndo.until}
+	t.leftValues.AreGone = w.After != nil && !slices.ContainsFunc(t.planned.StaysLive, func(path value.Path) bool {
+		return value.Equal(value.OfMap(w.Observed.Params).At(path), value.OfMap(w.After.Params).At(path))
+	})
 	switch {
 	case len(kept) == 0:
 		return caveats
@@ -72,7 +78,7 @@ func withValuesLeft(p *plan.Plan, results []ItemResult) (ids []string) {
 	if p == nil {
 		return nil
 	}
-	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return len(it.StaysLive) > 0 }) {
+	for _, it := range leavingAsPlanned(p, results) {
 		ids = append(ids, it.ID)
 	}
 	for _, r := range results {
@@ -81,6 +87,14 @@ func withValuesLeft(p *plan.Plan, results []ItemResult) (ids []string) {
 		}
 	}
 	return lists.Unique(ids)
+}
+
+// leavingAsPlanned returns the items whose plan.Item.StaysLive has come true.
+func leavingAsPlanned(p *plan.Plan, results []ItemResult) []*plan.Item {
+	return lists.Where(p.Items, func(it *plan.Item) bool {
+		isDisproved := func(r ItemResult) bool { return r.ID == it.ID && r.Left.AreGone }
+		return it.LeavesValues() && !slices.ContainsFunc(results, isDisproved)
+	})
 }
 
 // OnlyLeavesValues reports whether a rollback has done all its work, and exits 4 only because AWS keeps some values.

@@ -1,6 +1,9 @@
 package plan
 
-import "reclaim/engine/model/value"
+import (
+	"reclaim/engine/model/value"
+	"reclaim/engine/words"
+)
 
 // Displacement has the fields of an Item about the properties that a release adds. AWS often keeps such a value when an
 // update removes the property again, so going back sends what AWS showed before (S24).
@@ -15,7 +18,10 @@ type Displacement struct {
 	StaysLive []value.Path `json:"staysLive,omitempty"`
 }
 
-// LeavesValues reports whether the plan is a rollback that cannot take back a property of the release.
-func (p *Plan) LeavesValues() bool {
-	return p.Any(func(it *Item) bool { return len(it.StaysLive) > 0 })
+// LeavesValues reports whether the item is of a rollback that cannot take back a property of the release.
+func (i *Item) LeavesValues() bool { return len(i.StaysLive) > 0 }
+
+// WhyValuesStay returns the note about the item's StaysLive.
+func (i *Item) WhyValuesStay() words.Message {
+	return words.RollbackPropertyStays.With(i.ID, JoinPaths(i.StaysLive))
 }

@@ -223,8 +223,8 @@ func (w wayBack) writtenAmong(r *record.Record, paths []value.Path) []value.Path
 
 // noteValuesThatStay adds a plan note for each resource in which a rollback leaves a value of the release.
 func noteValuesThatStay(p *plan.Plan) {
-	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return len(it.StaysLive) > 0 }) {
-		p.Note(words.RollbackPropertyStays.With(it.ID, plan.JoinPaths(it.StaysLive)))
+	for _, it := range lists.Where(p.Items, (*plan.Item).LeavesValues) {
+		p.Note(it.WhyValuesStay())
 	}
 }
 

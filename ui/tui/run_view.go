@@ -247,6 +247,8 @@ func (r *runScreen) ending() widget.Span {
 		return warn(words.WithCaveats(describe.Success(r.verb, r.timeline.Tasks)+total, len(r.outcome.Caveats)))
 	case r.succeeded():
 		return success(describe.Success(r.verb, r.timeline.Tasks)+total, len(r.outcome.Caveats))
+	case r.outcome.OnlyLeavesValues():
+		return warn(describe.RolledBackInPart + total)
 	case len(r.outcome.FailedOutputs) > 0:
 		return warn(describe.OutputFailed)
 	case len(r.outcome.LeftToDelete) > 0:
