@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/managedprops"
+	"reclaim/providers/aws/oneway"
 	"reclaim/providers/aws/prop"
 	"reclaim/providers/aws/wire"
 )
@@ -74,6 +75,7 @@ func tableSchema() *resource.Schema {
 		Tags:              resource.TagList,
 		Data:              "items",
 		Losses:            losses,
+		OneWay:            oneway.Of(TableType),
 		Replaces:          retypedKeys,
 		ManagedProperties: managedprops.Of("AWS::DynamoDB::Table"),
 		Deadlines:         resource.Deadlines{Call: time.Minute, Settle: 30 * time.Minute, Delete: 10 * time.Minute},
