@@ -80,8 +80,9 @@ func TestARecoveryListsItsLossAndAsksForTheWord(t *testing.T) {
 func TestAClearsPreviewsWithTheirQueuesButSkipsAFilledTable(t *testing.T) {
 	inWorld(t, func(w *world) {
 		const queue, topic = "Work: {Type: AWS::SQS::Queue}", "Alerts: {Type: AWS::SNS::Topic, DependsOn: Work}"
-		for name, more := range map[string]string{"pr-1": with(retain, logs("Audit", 7)), "pr-2": role("Pay", ""), "first": table("Users", "id")} {
-			w.write(name+".yaml", queue, topic, more)
+		more := map[string]string{"first": table("Users", "id"), "pr-1": with(retain, logs("Audit", 7)), "pr-2": role("Pay", "")}
+		for _, name := range []string{"first", "pr-1", "pr-2"} {
+			w.write(name+".yaml", queue, topic, more[name])
 			w.kill(name+".yaml", "CreateTopic")
 		}
 		time.Sleep(time.Minute)

@@ -128,7 +128,7 @@ func TestACleanUpNeedsAnAnswerAndCanBeStopped(t *testing.T) {
 			w.deployCreates(file, logs(file[:3], 7))
 		}
 		w.slow(20*time.Second, "DeleteApi")
-		w.open("").press("o").refused("D").press("3 B").sees("all answered").press("D Y S Y").sent("DeleteApi")
+		w.open("").press("o").refused("D").press("3 tab 3").sees("all answered").press("D Y S Y").sent("DeleteApi")
 	})
 }
 

@@ -147,7 +147,7 @@ func TestZDAndYRestoreARouteWithItsPermission(t *testing.T) { // S90
 
 func TestARouteWaitsForItsUntickedPermission(t *testing.T) { // S91
 	inWorld(t, func(w *world) {
-		w.movePath().press("space D").sees("WAITS", "for Invoke", "must change together with Invoke").seesNo(lacksPermission)
+		w.movePath().press("space D").sees("waits for Invoke", "must change together with Invoke").seesNo(lacksPermission)
 		w.wantPath("/new", "/new")
 	})
 }
