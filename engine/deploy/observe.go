@@ -69,10 +69,12 @@ func (t *task) runState() *decide.RunState {
 		ChecksMembers:    t.checksMembers(),
 		AcceptsFailure:   slices.Contains(t.grants, plan.GrantReclaim),
 		DeletesFirst:     t.inTheWay,
-		ReturnsTo:        t.planned.ReturnsTo,
 		Restores:         t.planned.Restores > 0,
 		Retains:          t.planned.Action == action.Retain,
 		Replaced:         t.deletesFirst && t.mode == removingReplaced,
+	}
+	if !t.replaced { // A return gives the record a new generation, so its number does not show that the return is done.
+		run.ReturnsTo = t.planned.ReturnsTo
 	}
 	if t.planned.ReclaimsRetained && !t.acted {
 		run.RetainedToReclaim = t.planned.Key
