@@ -130,7 +130,7 @@ func (s *session) historyMenu(stack string) step {
 		for _, run := range runs {
 			entries = append(entries, s.entry("steps of "+run.Verb+" "+run.ID, historyCommand, stack, run.ID))
 			if run.Verb == string(plan.VerbDeploy) {
-				entries = append(entries, s.entry("roll back "+run.ID+": shows the plan and asks", rollbackCommand, run.ID))
+				entries = append(entries, s.entry("roll back "+run.ID+": shows the plan and asks", spec{run: (*session).rollBackChosen}, run.ID))
 			}
 		}
 		return entries

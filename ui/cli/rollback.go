@@ -63,6 +63,11 @@ func (s *session) rollback(ctx context.Context) error {
 	if err := s.checkArgs(s.cmd); err != nil {
 		return err
 	}
+	return s.rollBackChosen(ctx)
+}
+
+// rollBackChosen rolls back what the arguments name. They have been checked, or come from a menu of line mode.
+func (s *session) rollBackChosen(ctx context.Context) error {
 	s.opt.Release = s.opt.Release || len(s.args) > 1
 	impliesUndoing := s.opt.Release || s.opt.recreate
 	if impliesUndoing && !s.opt.UndoesUpdates() {
