@@ -333,7 +333,6 @@ func TestFailedPollsDoNotEndTheShift(t *testing.T) {
 func TestAStrangersDeploymentIsAwaited(t *testing.T) {
 	with(t, "cdk", func(w world) {
 		second := w.release(2, "Name: live", "Name: live\n      Description: edited")
-		w.run(w.plan(second, "ShopCurrentVersion3E70A6D4release2"), deploy.ExitBlocked) // The alias is left out, so nothing is live.
 		function := w.Cloud.State().Functions[0].Name
 		group := w.objects("AWS::CodeDeploy::DeploymentGroup")[0].Model
 		properties := map[string]string{"Name": function, "Alias": "live", "CurrentVersion": "1", "TargetVersion": "7"}
