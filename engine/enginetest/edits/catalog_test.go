@@ -66,6 +66,9 @@ var (
 		"[{Key: stage, Value: test}, {Key: team, Value: shop}]")
 	description = has("Description", optional, "first", "First", "second")
 	concurrency = has("ReservedConcurrentExecutions", optional, "5", "0")
+
+	// keptDescription is for the types whose description AWS keeps when it is dropped.
+	keptDescription = has("Description", required, description.values...)
 )
 
 const repository = "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop"
@@ -188,7 +191,7 @@ var catalog = []*kind{
 		has("Name", naming), // A deleted secret keeps its name for days, so it has no fixed one here.
 		has("Value", required|opaque|inForms, "SecretString: swordfish", "SecretString: Swordfish", "SecretString: "+rotatedSecret,
 			"GenerateSecretString: {PasswordLength: 32}", "GenerateSecretString: {PasswordLength: 40}"),
-		description,
+		keptDescription,
 		tags,
 	}},
 	// Its value stays, because a changed one reaches those who use it only with their next update.
@@ -320,7 +323,7 @@ var catalog = []*kind{
 		has("Mode", optional, "overwrite", "merge"),
 		has("FailOnWarnings", optional, "true", "false"),
 		has("Parameters", optional, "{basepath: ignore}", "{basepath: prepend}"),
-		description,
+		keptDescription,
 		tags,
 	}},
 	{name: "Machine", typ: "AWS::StepFunctions::StateMachine", properties: []property{
@@ -421,7 +424,7 @@ var catalog = []*kind{
 			"{ImageId: ami-11111111, UserData: !Base64 echo one}", "{ImageId: ami-11111111, UserData: !Base64 echo two}",
 			"{InstanceType: t3.small, SecurityGroupIds: [!Ref <Group>]}"),
 		has("VersionDescription", optional, "first", "second"),
-		has("TagSpecifications", optional, "[{ResourceType: launch-template, Tags: [{Key: team, Value: shop}]}]",
+		has("TagSpecifications", required, "[{ResourceType: launch-template, Tags: [{Key: team, Value: shop}]}]",
 			"[{ResourceType: launch-template, Tags: [{Key: team, Value: store}]}]"),
 	}},
 	{name: "Follower", typ: "AWS::AutoScaling::AutoScalingGroup", properties: []property{
