@@ -114,10 +114,11 @@ func (m *maker) valuesToReinstate(r *template.Resource, declared value.Map) (sen
 		return m.opts.Finishes.reinstatesOf(r.ID), nil
 	}
 	isOfFiles := m.back == nil && m.opts.Stored == nil
-	recorded := value.OfMap(state.SentParams(rec))
-	if isOfFiles && !dropsMember(recorded, value.OfMap(declared)) { // Most deploys then read no earlier plan.
+	dropsProperty := dropsMember(rec.Params, declared) || dropsMember(rec.Pending, declared)
+	if isOfFiles && !dropsProperty { // Most deploys then read no earlier plan.
 		return nil, nil
 	}
+	recorded := value.OfMap(state.SentParams(rec))
 	way := m.wayBack()
 	displaced := displacedBy(way.updatesOf(rec))
 	for _, name := range displaced.Keys() {
@@ -138,9 +139,9 @@ func (m *maker) valuesToReinstate(r *template.Resource, declared value.Map) (sen
 }
 
 // dropsMember reports whether an object has a member, at any depth, that another object lacks.
-func dropsMember(old, now value.Value) bool {
-	for name, member := range old.Fields() {
-		if now.Get(name).IsNil() || dropsMember(member, now.Get(name)) {
+func dropsMember(old, now value.Map) bool {
+	for name, member := range old {
+		if now[name].IsNil() || dropsMember(member.Fields(), now[name].Fields()) {
 			return true
 		}
 	}

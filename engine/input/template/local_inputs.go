@@ -13,8 +13,12 @@ import (
 
 // InputPaths returns the local files and folders that resources read, and that none of them writes.
 func (g *Graph) InputPaths() []string {
+	inputs := g.localPaths(isInput)
+	if len(inputs) == 0 { // Finding the outputs evaluates each resource that has one.
+		return nil
+	}
 	written := g.localPaths(isOutput)
-	return slices.DeleteFunc(g.localPaths(isInput), func(path string) bool { return slices.Contains(written, path) })
+	return slices.DeleteFunc(inputs, func(path string) bool { return slices.Contains(written, path) })
 }
 
 func (g *Graph) localPaths(isOfKind func(*resource.Field) bool) (paths []string) {
