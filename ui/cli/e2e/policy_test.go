@@ -110,7 +110,7 @@ func TestAPlannerReadsOnlyItsOwnFunctionsAndParameters(t *testing.T) {
 	app := `Parameters:
   Zone: {Type: "AWS::SSM::Parameter::Value<String>", Default: /shared/zone}
   Token: {Type: String, NoEcho: true, Default: a-long-secret}
-` + role + functionLine("Api", `Environment: {Variables: {A: !Sub "${Token} {{resolve:ssm:/shared/${AWS::Region}/size:1}}", B: !Ref Zone}}`) +
+` + role + functionLine("Api", `Environment: {Variables: {SIZE: !Sub "${Token} {{resolve:ssm:/shared/${AWS::Region}/size:1}}", ZONE: !Ref Zone}}`) +
 		functionLine("Fixed", `FunctionName: !Sub "checkout-${AWS::Region}"`) + `
   Version: {Type: AWS::Lambda::Version, Properties: {FunctionName: !GetAtt Fixed.Arn}}
   Generated: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: x}}

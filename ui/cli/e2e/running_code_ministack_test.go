@@ -67,7 +67,7 @@ func TestEachReleaseAnswersWithItsOwnCodeOnMinistack(t *testing.T) {
 	run := f.failsOnceCodeIsSent("rolled-back")
 	f.exits(0, slices.Concat([]string{"rollback", run, "--undo-updates"}, ministackConsent)...)
 	f.answers("after-failure")
-	f.releases("after-rollback")
+	f.releases("after-rollback", "--allow-overwrite", "rolled-back")
 
 	f.exits(0, "plan", "api.yaml", "--detailed-exitcode")
 	f.exits(0, "drift", "api", "--detailed-exitcode")
@@ -117,10 +117,10 @@ func (f *functionStory) deploy(release, limit string, flags ...string) []string 
 	return slices.Concat([]string{"deploy", "api.yaml", "--parameters", "Release=" + release, "Limit=" + limit}, flags, ministackConsent)
 }
 
-func (f *functionStory) releases(release string) {
+func (f *functionStory) releases(release string, flags ...string) {
 	f.t.Helper()
 	f.upload(release)
-	f.exits(0, f.deploy(release, unlimited)...)
+	f.exits(0, f.deploy(release, unlimited, flags...)...)
 	f.answers(release)
 }
 
