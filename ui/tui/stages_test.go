@@ -390,6 +390,6 @@ func TestAKilledRollbackOfOneStageResumesOnlyThatStage(t *testing.T) {
 		u.sees("Prod plan").seesNo("Dev").press("D Y").finish()
 		w.hasDelays("Prod", "1 1 1 1")
 		w.hasDelays("Dev", "60 1 60 1")
-		u.press("esc").askGit().sees("Dev 0 ", "Prod 1 ").seesNo("needs you")
+		u.press("esc").askGit().sees("Dev 0 ", "Prod held ").seesNo("needs you")
 	})
 }
