@@ -91,8 +91,9 @@ func (a *aftermath) checkFirstSight(u *user, screen *recoveryScreen) {
 	switch {
 	case a.ending == denied:
 		u.sees("CAUSE")
-		if a.cause == "" || !strings.Contains(u.screen(), a.cause) { // The command's own failure may have come first.
-			u.sees("AccessDenied")
+		showsOwnFailure := a.cause != "" && strings.Contains(u.screen(), a.cause) // It may have come first.
+		if !showsOwnFailure && !strings.Contains(u.screen(), "AccessDenied") {    // A long ARN can push that code out of the banner.
+			u.sees("is not authorized to perform:")
 		}
 	case a.ending == undisturbed, a.undone != nil:
 		u.sees("CAUSE", a.cause)

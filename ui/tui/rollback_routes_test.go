@@ -168,10 +168,10 @@ func TestARollbackWarnsOfARouteThatIsLiveWithoutItsPermission(t *testing.T) { //
 	})
 }
 
-func TestAStageThatIsUntickedInARollbackKeepsItsPermission(t *testing.T) { // S90
+func TestARollbackOfARouteWaitsForItsUntickedStage(t *testing.T) { // S90
 	inWorld(t, func(w *world) {
-		w.movePath().press("down down right down").sees(">[x] ~ Stage").press("space D Y").finish()
-		w.wantPath("/new", "/new", "/old")
+		w.movePath().on("Api").press("right down").sees(">[x] ~ Stage").press("space D").sees("waits for Stage").asked(false)
+		w.wantPath("/new", "/new")
 	})
 }
 

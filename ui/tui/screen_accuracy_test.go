@@ -78,7 +78,8 @@ func (u *user) rowsOfRun() map[string]string {
 	marks := map[string]string{}
 	for _, row := range u.m.top().base().list.Rows() {
 		if row.Key != "" {
-			marks[row.Name] += strings.Fields(row.Mark)[0]
+			mark, _, _ := strings.Cut(strings.TrimSpace(row.Mark), " ")
+			marks[row.Name] += mark
 		}
 	}
 	return marks
@@ -101,9 +102,9 @@ func TestTheScreenAfterEachAnswerOfARecoveryAgreesWithStatusAndTheCloud(t *testi
 			want[id] = "?"
 		}
 		got := u.rowsOfRun()
-		if got["caveat"] != "" { // The only expected caveat is about a kept resource that differs from its template.
+		if _, hasCaveat := got["caveat"]; hasCaveat { // The only expected caveat is about a kept resource that differs from its template.
 			u.sees("The resource is kept")
-			want["caveat"] = "!"
+			want["caveat"] = ""
 		}
 		if fmt.Sprint(got) != fmt.Sprint(want) {
 			u.Errorf("rows %v, want %v", got, want)
@@ -211,7 +212,7 @@ func TestAnUntouchedPlanSendsWhatYesWould(t *testing.T) {
 	}
 }
 
-func TestOnlyATickByHandSendsARowBeforeTheStackThatItComesAfter(t *testing.T) {
+func TestNoTickSendsARowBeforeTheStackThatItComesAfter(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.chain(nil)
 		w.deployWithYes()
@@ -219,7 +220,8 @@ func TestOnlyATickByHandSendsARowBeforeTheStackThatItComesAfter(t *testing.T) {
 			"data": {logs("dataOne", 1), logs("dataTwo", 7), role("data", "")}, "api": {logs("apiOne", 30), logs("apiTwo", 7), role("api", "")},
 		})
 		u := w.openApp().press("D").sees("apiOne waits for data:dataOne").asked(false)
-		u.on("apiOne").press("space").on("apiOne").press("space D").sees("is sent without data:dataOne").press("Y").sent(retention)
+		u.on("apiOne").press("space").on("apiOne").press("space D").sees("apiOne waits for data:dataOne").asked(false).sent()
+		u.on("dataOne").press("space D Y").typesWord().sent(retention, retention)
 	})
 }
 

@@ -38,11 +38,11 @@ func TestAMissingSecretIsAskedForOncePerStack(t *testing.T) {
 	}
 }
 
-func TestATypedParameterKeepsItsSpaces(t *testing.T) {
+func TestATypedParameterKeepsOnlyItsInnerSpaces(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", file("Page", "!Ref Key")+"\nParameters: {Key: {Type: String, NoEcho: true}}")
 		w.open("shop.yaml").press("enter").enters(" open sesame ").press("D Y").finish()
-		if got, err := os.ReadFile("out/Page"); string(got) != " open sesame " {
+		if got, err := os.ReadFile("out/Page"); string(got) != "open sesame" {
 			t.Errorf("deployed %q, %v", got, err)
 		}
 	})
