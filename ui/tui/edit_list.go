@@ -108,7 +108,7 @@ func storedEditList(ctx context.Context, a *app.App, plans plan.Bundle) *editLis
 
 func (l *editList) rowOf(e *describe.Entry) *editRow {
 	row := &editRow{entry: e, key: e.Key, sign: e.Sign, place: l.review.Where(e), name: e.Label}
-	row.parts = lists.Map(e.All(), func(part *describe.Entry) *editPart { return l.parts[part] })
+	row.parts = lists.Map(e.AllInOrder(), func(part *describe.Entry) *editPart { return l.parts[part] })
 	row.text = strings.TrimPrefix(e.SaysOnceApproved(), describe.StillToDo) // The state says whether that is so.
 	if slices.ContainsFunc(e.All(), l.isLeftOut) {
 		row.text = e.SaysWithNoun()

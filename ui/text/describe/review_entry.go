@@ -159,6 +159,13 @@ func (e *Entry) HasParts() bool { return e.Kind == OneConstruct || e.Kind == One
 // All returns every resource that the row stands for: its own, its followers, and then what publishes them.
 func (e *Entry) All() []*Entry { return append(e.counted(), e.publishing...) }
 
+// AllInOrder is All with each new version or deployment before the followers, which switch to it.
+func (e *Entry) AllInOrder() []*Entry {
+	isNew := func(part *Entry) bool { return part.Item().Intended() == action.Create }
+	superseded := slices.DeleteFunc(slices.Clone(e.publishing), isNew)
+	return slices.Concat(e.Resources(), lists.Filter(e.publishing, isNew), e.Followers, superseded)
+}
+
 // counted is All without the versions and deployments that have disappeared.
 func (e *Entry) counted() []*Entry { return append(e.Resources(), e.Followers...) }
 
