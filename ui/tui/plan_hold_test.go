@@ -63,3 +63,41 @@ func TestAnEditThatWaitsForAHoldDoesNotAskForItsTick(t *testing.T) {
 		w.open("shop.yaml").press("D").sees("Hook waits for Audit, which is held").seesNo("Tick that too")
 	})
 }
+
+func TestTheFirstScreenShowsAHoldOutsideGitUntilItEnds(t *testing.T) {
+	inWorld(t, func(w *world) {
+		const hook, result = `Hook: {Type: AWS::SNS::Topic}`, "Later deploys hold the release"
+		w.deploy("shop.yaml", logs("Audit", 7), logs("Other", 7))
+		w.deploy("shop.yaml", logs("Audit", 14), hook, logs("Other", 7))
+		u := w.open("").seesNo("held").press("Z").settle().on("Audit").press("space D Y").typesWord().finish().sees(result)
+		u.press("esc").wait(longestPause).sees("1 release held", "What was rolled back is held")
+
+		w.write("shop.yaml", logs("Audit", 14), hook, logs("Other", 30))
+		w.open("shop.yaml").press("D Y").finish().seesNo(result)
+		w.open("").sees("1 release held", "What was rolled back is held")
+
+		w.open("shop.yaml").on("Audit").press("space D Y").finish()
+		w.open("").seesNo("held")
+	})
+}
+
+func TestATickApprovesOneOfTwoHeldReleases(t *testing.T) {
+	inWorld(t, func(w *world) {
+		app := func(first, second string) []string {
+			return []string{role("Pay", "Description: "+first), role("Mail", "Description: "+first), role("Web", "Description: "+second)}
+		}
+		w.deploy("shop.yaml", app("good", "good")...)
+		w.deploy("shop.yaml", app("bad", "good")...)
+		w.open("").press("Z").settle().press("D Y").finish()
+		time.Sleep(time.Hour)
+		w.write("shop.yaml", app("bad", "bad")...)
+		w.open("shop.yaml").sees("space ticks them all").press("D Y").finish().press("Z").settle().press("D Y").finish()
+		time.Sleep(time.Hour)
+		w.open("").sees("2 releases held")
+
+		u := w.open("shop.yaml").sees("space ticks one release", "0 of 3 ticked").seesNo("them all")
+		u.on("PayRole").press("space").sees("2 of 3 ticked", "[ ] ~ WebRole").press("D Y").sent("UpdateRole", "UpdateRole")
+		w.open("").sees("1 release held")
+		w.open("shop.yaml").sees("space ticks them all", "0 of 1 ticked", "[ ] ~ WebRole")
+	})
+}

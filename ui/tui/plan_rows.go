@@ -194,8 +194,15 @@ func (s *planScreen) section(c describe.Class, count int, rows []widget.Row) []w
 		hint = ""
 	case c == describe.Blocked && s.whole.Size.Runnable() == 0:
 		hint = "nothing can be deployed yet"
+	case c == describe.Held && s.holdsSeveralReleases():
+		hint = "space ticks one release"
 	}
 	return group(roleOf(c), s.headingOf(c), count, hint, rows)
+}
+
+func (s *planScreen) holdsSeveralReleases() bool {
+	holds := lists.Map(s.stacks, func(st *stackPlan) []plan.Hold { return st.plan.HoldsOn(st.itemsWhere((*plan.Item).IsHeld)) })
+	return len(plan.ByRelease(slices.Concat(holds...))) > 1
 }
 
 // appendTree appends an entry's row, closed, with the rows within it and those that follow from it.

@@ -89,6 +89,16 @@ func (r *runScreen) remnantText() (text widget.Text) {
 	return text
 }
 
+// holdText says what a finished rollback means for later deploys.
+func (r *runScreen) holdText() (text widget.Text) {
+	s := r.series
+	isEndedRollback := s != nil && !s.live && r.verb == string(plan.VerbRollback)
+	if isEndedRollback && slices.ContainsFunc(s.runs, (*seriesRun).done) {
+		text.Say(theme.Plain, "Later deploys hold the release until you revert or approve it.")
+	}
+	return text
+}
+
 // isBackIn reports whether a series of several runs leaves nothing of the release in one stack. The series may be nil.
 func (s *series) isBackIn(id record.StackID) bool {
 	return s != nil && len(s.runs) > 1 && !slices.ContainsFunc(s.remnants, func(rest remnant) bool { return rest.stack == id })

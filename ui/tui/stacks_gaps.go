@@ -83,6 +83,7 @@ type standing struct {
 }
 
 func (s *stacksScreen) standingOf(stacks ...*stack) (all standing) {
+	all.isHeld = heldIn(stacks...) != ""
 	deployed := lists.Filter(stacks, func(st *stack) bool { return st.Running.Deploy != nil })
 	if len(deployed) == 0 {
 		return all
@@ -99,7 +100,6 @@ func (s *stacksScreen) standingOf(stacks ...*stack) (all standing) {
 		all.gap = all.gap.Union(gap.Gap)
 		all.isMixed = all.isMixed || st.Running.IsMixed || st.Running.Git().Commit != all.oldest.Running.Git().Commit
 		all.leftOut = all.leftOut || (st.Running.LeftOut && !isSettled) || len(st.Holds) > 0
-		all.isHeld = all.isHeld || len(st.Holds) > 0
 	}
 	all.takeOutHotfixes(deployed)
 	return all
@@ -183,20 +183,21 @@ func (s *stacksScreen) hasDrift(st *stack) bool {
 	return wasFound && lastRun == lastRunOf(&st.Status) && st.Place.Stage != ""
 }
 
-// text explains the cell of LACKS, and lists the missing commits above the one that runs. It is empty without a commit.
+// text explains the cell of LACKS, and lists the missing commits above the one that runs. Without a commit, it
+// only explains a hold.
 func (all standing) text() (out widget.Text) {
+	if all.isHeld {
+		out.Say(theme.Warn, "What was rolled back is held. Press P to see it.")
+	}
 	git := all.git()
 	if git.Commit == "" {
-		return nil
+		return out
 	}
 	var gap stackinfo.Gap
 	if all.knowsGap {
 		gap = all.gap
 	}
-	switch {
-	case all.isHeld && all.lacksSomething():
-		out.Say(theme.Warn, "What was rolled back is held. Press P to see it.")
-	case all.leftOut:
+	if all.leftOut && !all.isHeld {
 		out.Say(theme.Warn, "The last run has not done everything. Press P to see the rest.")
 	}
 	if gap.NeedsFetch {

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -79,6 +80,25 @@ func showOutage(row *widget.Row, stacks ...*stack) {
 		dangerStyle.applyTo(row)
 		row.Text = words.Join("; ", down, row.Text)
 	}
+}
+
+// showHolds adds the held releases of some stacks to their row, after the news of a run that is under way or has stopped.
+// The most urgent stack comes first.
+func showHolds(row *widget.Row, stacks ...*stack) {
+	if stacks[0].state() <= running {
+		row.Text = words.Join("; ", row.Text, heldIn(stacks...))
+	} else {
+		row.Text = words.Join("; ", heldIn(stacks...), row.Text)
+	}
+}
+
+// heldIn says "1 release held", or is "".
+func heldIn(stacks ...*stack) string {
+	holds := slices.Concat(lists.Map(stacks, func(st *stack) []plan.Hold { return st.Holds })...)
+	if len(holds) == 0 {
+		return ""
+	}
+	return words.Count(len(plan.ByRelease(holds)), "release") + " held"
 }
 
 // outageOf says "DOWN: Photos is deleted", or is "". What a destroy has deleted is no outage.
@@ -217,6 +237,7 @@ func (s *stacksScreen) stackRow(st *stack, hasAppRow bool) widget.Row {
 	if st.state() == deployed && text == "" {
 		s.showCommit(&row, st)
 	}
+	showHolds(&row, st)
 	showOutage(&row, st)
 	if st.word != st.ID.Name { // another stack has the same name
 		row.Text = words.Join(": ", where(st.ID), row.Text)

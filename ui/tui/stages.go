@@ -127,6 +127,7 @@ func (s *stacksScreen) rowOfStage(a *appRow) widget.Row {
 	default:
 		row.Text = words.Join(": ", first.ID.Name, s.summary(first))
 	}
+	showHolds(&row, a.stacks...)
 	showOutage(&row, a.stacks...)
 	return row
 }

@@ -28,9 +28,7 @@ func StackRows(ctx context.Context, a *app.App, statuses []stackinfo.Status) []t
 			git := st.Running.Git()
 			row.State = words.Join(": ", "deployed "+m.ago(cmp.Or(run.Ended, run.Began)), words.Join(" ", git.Short(), git.Subject))
 		}
-		if len(st.Holds) > 0 {
-			row.State = words.Count(len(st.Holds), "release") + " held; " + row.State
-		}
+		row.State = words.Join("; ", heldIn(st), row.State)
 		if st.state() == running {
 			row.Sign = ""
 		} else {
