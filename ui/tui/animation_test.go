@@ -39,6 +39,7 @@ func (a *animation) takeTour(t *testing.T) {
 			"Orphans: each row has its evidence, and says what the resource holds")
 		a.generated += w.generated()
 		a.shoot(u.press("7 down 2 down 3 down D").asked(true), 4, "Delete one, let one go, forget one, and keep the retained table")
+		u.press("Y").finish().sees("Stays in AWS:", "Let go, but not found: preview:PreviewApi").seesNo(", preview:PreviewApi")
 	})
 }
 

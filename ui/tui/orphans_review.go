@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
@@ -292,7 +293,7 @@ func (s *orphansScreen) leftAfter(planned []plannedPreview) (out widget.Text) {
 	isDestroyed := func(id record.StackID) bool {
 		return slices.ContainsFunc(destroyed, func(p plannedPreview) bool { return p.ID == id })
 	}
-	var open, staying []string
+	var open, staying, unseen []string
 	for _, st := range lists.Filter(s.deploys, func(st *stack) bool { return !isDestroyed(st.ID) }) {
 		open = append(open, st.word)
 	}
@@ -302,8 +303,11 @@ func (s *orphansScreen) leftAfter(planned []plannedPreview) (out widget.Text) {
 		case t.orphan.Record != nil && isDestroyed(t.orphan.Stack) && choice != action.Abandon: // The destroy has it.
 		case t.isOpen(), choice == action.Later:
 			open = append(open, name)
-		case choice == action.Noop, choice == action.Abandon:
+		case choice != action.Noop && choice != action.Abandon:
+		case isInAWS(t.orphan):
 			staying = append(staying, name)
+		default:
+			unseen = append(unseen, name)
 		}
 	}
 	for _, p := range destroyed {
@@ -317,5 +321,11 @@ func (s *orphansScreen) leftAfter(planned []plannedPreview) (out widget.Text) {
 		out.Say(theme.Plain, "Still to decide: "+some(open)+". Press esc to see the list.")
 	}
 	out.Say(theme.Plain, labelled("Stays in AWS: ", some(staying)))
+	out.Say(theme.Plain, labelled("Let go, but not found: ", some(unseen)))
 	return out
+}
+
+// isInAWS reports whether the check of an orphan has found a resource.
+func isInAWS(o *plan.CheckedOrphan) bool {
+	return slices.Contains([]verdict.Kind{verdict.OrphanFound, verdict.OrphanSeveral, verdict.OrphanAnother}, o.Seen.State)
 }
