@@ -66,9 +66,9 @@ func TestAFailedUpdateShowsThePartThatAWSHas(t *testing.T) {
 		w.deploy("shop.yaml", payFunction("old", variables("TABLE: blue, DEBUG: all")+", ReservedConcurrentExecutions: 5"))
 		w.deployDenied("UpdateFunctionCode", logs("Audit", 7),
 			payFunction("new", variables("TABLE: green, LOGS: !GetAtt Audit.Arn")+", ReservedConcurrentExecutions: 20"))
-		w.compares(1, "failed: AWS shows 3 of 5",
+		w.compares(1, "failed: AWS shows 2 of 5",
 			"Code | old | new | unverified",
-			"env DEBUG | all | (none) | (none)",
+			"env DEBUG | all | (none) | all", // The old code still runs, so it keeps its variable.
 			"env LOGS | (none) | arn:aws:logs:eu-wes…oup:/shop/audit:* | as requested",
 			"env TABLE | blue | green | green",
 			"ReservedConcurrentExecutions | 5 | 20 | 5")
