@@ -34,6 +34,13 @@ func (w world) servedRoutes() string {
 	return w.json(w.Cloud.State().ServedBy(w.objects("AWS::ApiGateway::Stage")[0]).Frozen)
 }
 
+// wantPlanToPublish checks that a template replaces an outdated deployment. Only JSON has a row for every deployment.
+func (w world) wantPlanToPublish(template string) {
+	w.Helper()
+	args := []string{"plan", w.WriteFile("web.yaml", template), "--json"}
+	w.wantSays(w.runCommand(w.Cloud, deploy.ExitDone, args), words.Publishes)
+}
+
 func TestARevertReplacesADeploymentWhoseFunctionWasDeleted(t *testing.T) {
 	for _, approval := range []string{
 		"--allow-revisions --allow-delete Release2",
@@ -47,7 +54,8 @@ func TestARevertReplacesADeploymentWhoseFunctionWasDeleted(t *testing.T) {
 				w.command(deploy.ExitDone, command, good)
 				w.command(deploy.ExitBlocked, command+"--allow-delete Order,OrderPath,Checkout,Role"+keepsRevisions, api(2, "Cart"))
 
-				w.wantSays(w.command(deploy.ExitBlocked, command+"--all-or-nothing"+keepsRevisions, good), words.Publishes)
+				w.wantPlanToPublish(good)
+				w.command(deploy.ExitBlocked, command+"--all-or-nothing"+keepsRevisions, good)
 				w.wantNoCaveat(w.command(deploy.ExitDone, command+approval, good))
 				w.wantText(w.servedRoutes(), w.Cloud.State().Functions[0].Name)
 				w.wantText(w.command(deploy.ExitDone, command, good), "No changes.")
@@ -151,7 +159,8 @@ func TestAnUpgradePublishesOnlyWithTheFirstEdit(t *testing.T) {
 		template := api(1, "Cart")
 		w.commandOfVersion05(deploy.ExitDone, deployWeb, template)
 		w.wantText(w.command(deploy.ExitDone, deployWeb, template), "No changes.")
-		w.wantSays(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), words.Publishes)
+		w.wantPlanToPublish(withAuthorization(template))
+		w.command(deploy.ExitDone, deployWeb, withAuthorization(template))
 		w.wantText(w.servedRoutes(), "AWS_IAM")
 		w.wantText(w.command(deploy.ExitDone, deployWeb, withAuthorization(template)), "No changes.")
 		w.wantNoCaveat(w.command(deploy.ExitDone, deployWeb, template))

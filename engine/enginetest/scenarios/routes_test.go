@@ -126,9 +126,11 @@ func forEachRoutedAPI(t *testing.T, test func(w world, api routedAPI)) {
 func TestADeploymentWaitsForTheApprovalOfARoutesDelete(t *testing.T) {
 	forEachRoutedAPI(t, func(w world, api routedAPI) {
 		w.command(deploy.ExitDone, deployWeb, api(1, "Cart", "Old", "Older"))
+		routes := w.json(w.objects(routeType))
 		out := w.command(deploy.ExitBlocked, deployWeb+" --allow-delete Older", api(2, "Cart", "New"))
 		w.wantText(out, "needs --allow-delete Old")
-		w.wantRoutes("Cart Old Older", 4)
+		w.wantRoutes("Cart Old Older", 3)
+		w.want("the routes, which wait with their deployment (S61)", w.json(w.objects(routeType)), routes)
 
 		w.wantNoCaveat(w.command(deploy.ExitDone, deployWeb+anyDelete, api(2, "Cart", "New")))
 		w.wantRoutes("Cart New", 2)
