@@ -69,6 +69,8 @@ func TestAStateMachineAliasServesTheDefinitionThatItsVersionFroze(t *testing.T) 
 	second := k.made(machineVersionType, versionModel, machine)
 	k.want("before the alias moves", k.serves(alias, "DefinitionString"), "one")
 	k.want("the delete of a version in use", k.deleteCode(machineVersionType, first), "InvalidRequest")
-	k.setCode(machineAliasType, alias, `{"DeploymentPreference":{"Type":"ALL_AT_ONCE","StateMachineVersionArn":"`+second+`"}}`)
+	preference := `"DeploymentPreference":{"Type":"ALL_AT_ONCE","StateMachineVersionArn":"` + second + `"}`
+	k.want("a move beside the routes that were read", k.setCode(machineAliasType, alias, `{`+preference+`}`), "InvalidRequest")
+	k.want("a move without them", k.setCode(machineAliasType, alias, `{"RoutingConfiguration":null,`+preference+`}`), "")
 	k.want("after it", k.serves(alias, "DefinitionString"), "two")
 }
