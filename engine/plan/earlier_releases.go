@@ -150,7 +150,7 @@ func (i *Item) marksFromCodes() Marks {
 		Recreates:            says(words.RollbackCreatesAgain, words.RollbackMayCreateAgain),
 		RestoresRoute:        says(words.RollbackRestoresRoute),
 		ComesBackEmpty:       says(words.RollbackComesBackEmpty, words.RollbackNewKey),
-		MayKeepLogs:          says(words.RollbackMayKeepLogs),
+		MayKeepData:          says(words.RollbackMayKeepData),
 		KeepsOutboundRules:   says(words.RollbackKeepsOutbound),
 		UsedAfterRollback:    says(words.StillUsed),
 		KeptByRollback:       says(words.RollbackKeepsRetained),

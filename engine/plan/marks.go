@@ -100,8 +100,8 @@ type Marks struct {
 	ComesBackEmpty bool `json:"comesBackEmpty,omitempty"`
 	// SkipsSnapshot is set if a database has failed, so that its delete cannot take the final snapshot.
 	SkipsSnapshot bool `json:"skipsSnapshot,omitempty"`
-	// MayKeepLogs is set on a rollback's update that would lose logs, and that nothing has to wait for.
-	MayKeepLogs bool `json:"mayKeepLogs,omitempty"`
+	// MayKeepData is set on a rollback's update that would lose data, and that nothing has to wait for.
+	MayKeepData bool `json:"mayKeepLogs,omitempty"`
 	// MayKeepStream is set on a rollback's update that closes a stream which has a reader. Nothing has to wait for it.
 	MayKeepStream bool `json:"mayKeepStream,omitempty"`
 	// KeepsOutboundRules is set if a rollback's item is blocked because it would cut a group's outbound traffic.

@@ -45,12 +45,12 @@ func (i *Item) MarkRestoredAccess() {
 func (i *Item) ReplacesServedRoute() bool { return i.Action == action.Replace && i.Marks.RestoresRoute }
 
 // MayStayInPlace reports whether a rollback's item holds back neither its dependents nor later stacks if it is not
-// approved. That holds for the update of a log group that would lose logs, because others need only the group's
-// name. It also holds for the replacement of a route, because the earlier deployment serves the earlier route anyway.
+// approved. That holds for an update that would only lose data, such as a log group's, because others need only the
+// resource's name. It also holds for the replacement of a route, because the earlier deployment serves the earlier route anyway.
 // And it holds for an update that would close a stream which is still read, even if that update is blocked.
 func (i *Item) MayStayInPlace() bool {
-	losesLogs := i.Action == action.Update && i.Marks.MayKeepLogs
-	return losesLogs || i.Marks.MayKeepStream || i.ReplacesServedRoute()
+	losesData := i.Action == action.Update && i.Marks.MayKeepData
+	return losesData || i.Marks.MayKeepStream || i.ReplacesServedRoute()
 }
 
 // MayKeepRoutes reports whether an item of the plan runs although a delete in its DeletesFirst is not approved. That

@@ -242,7 +242,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	m.noteRollbackTarget(p)
 	m.noteKeptHotfixes(p)
 	m.noteKeptUpdates(p, steps)
-	m.markKeepableLogs(p)
+	m.markKeepableData(p)
 	if target.Requested {
 		if err := m.markCreatesOf(ctx, p.Items, target.run); err != nil {
 			return nil, err
@@ -477,15 +477,16 @@ func (m *maker) noteKeptUpdates(p *plan.Plan, steps []record.Step) {
 	}
 }
 
-// markKeepableLogs marks the updates for which plan.Item.MayStayInPlace is true. No other type qualifies, because the
-// earlier code may need the rest of, for example, a table's update.
-func (m *maker) markKeepableLogs(p *plan.Plan) {
+// markKeepableData marks the updates for which plan.Item.MayStayInPlace is true: those that would lose logs, and those whose
+// only change would lose data, such as a table's restore points. The earlier code may need the rest of any other update.
+func (m *maker) markKeepableData(p *plan.Plan) {
 	for _, it := range lists.Where(p.Items, isUpdate) {
-		losesLogs := it.Asks(plan.GrantDataLoss) && m.graph.Resource(it.ID).Schema.HoldsLogs
+		onlyLosesData := len(decide.ClassifyChanges(it.Fields).Write) == 1 && !resource.IsCustom(it.Type)
+		isNotNeeded := onlyLosesData || m.graph.Resource(it.ID).Schema.HoldsLogs
 		keepsObject := it.Restores == 0 && it.MovedFrom.ID == "" && !it.MayBeReplaced()
-		if losesLogs && keepsObject && it.Group == "" {
-			it.Also(words.RollbackMayKeepLogs.With())
-			it.Marks.MayKeepLogs = true
+		if it.Asks(plan.GrantDataLoss) && isNotNeeded && keepsObject && it.Group == "" {
+			it.Also(words.RollbackMayKeepData.With())
+			it.Marks.MayKeepData = true
 		}
 	}
 }

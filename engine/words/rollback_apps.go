@@ -16,8 +16,8 @@ var (
 
 // What a rollback leaves as it is.
 var (
-	RollbackMayKeepLogs = define("back.may-keep-logs",
-		"If you do not approve this loss, the log group stays as it is, and the rest of the rollback still runs.")
+	RollbackMayKeepData = define("back.may-keep-logs",
+		"If you do not approve this loss, the resource stays as it is, and the rest of the rollback still runs.")
 	RollbackOldLogsStay = define("back.old-logs-stay",
 		"The log group needs a new name. The earlier logs stay in %1, which was retained.")
 	RollbackKeepsOutbound = defineRow("back.keeps-outbound", "would cut all traffic",
