@@ -215,11 +215,7 @@ func (c *recoveryRun) decision(rec *record.Record) *record.Decision {
 // fromIntent returns a source that uses the recorded params instead of a template. The record has only hashes of
 // secrets, so a deploy must finish a resource that needs them.
 func fromIntent(rec *record.Record) *source {
-	var deps []string
-	for _, d := range rec.DependsOn {
-		deps = append(deps, d.ID)
-	}
-	return &source{dependsOn: deps,
+	return &source{
 		resolve: func(_ context.Context, now *record.Record) (decide.Resolved, error) {
 			if now == nil {
 				now = rec

@@ -575,7 +575,7 @@ func (d *deployment) newTask(it *plan.Item) (*task, error) {
 // source returns a source that resolves the item's params from the template when the task asks for them.
 func (d *deployment) source(it *plan.Item) *source {
 	r := d.req.Graph.Resource(it.ID)
-	return &source{dependsOn: r.DependsOn, stackID: r.StackID(),
+	return &source{stackID: r.StackID(),
 		resolve: func(ctx context.Context, rec *record.Record) (decide.Resolved, error) {
 			name := decide.PinnedName(rec, r.Schema)
 			if name == "" {

@@ -31,9 +31,8 @@ import (
 
 // source gives a task its desired params.
 type source struct {
-	resolve   func(ctx context.Context, rec *record.Record) (decide.Resolved, error)
-	dependsOn []string
-	stackID   string // the ID of the stack, as a handler is told it
+	resolve func(ctx context.Context, rec *record.Record) (decide.Resolved, error)
+	stackID string // the ID of the stack, as a handler is told it
 }
 
 // mode says why a task runs, and so what it may do.

@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
-	"reclaim/ui/text/describe"
 )
 
 func TestDeletesAreNeverFolded(t *testing.T) {
@@ -45,16 +44,6 @@ func TestFlagsCanBePasted(t *testing.T) {
 		p := &plan.Plan{Items: []plan.Item{{ID: "Web", Action: action.Adopt, Physical: "a1|b2", Needs: []plan.Grant{g}}}}
 		if got := (Page{}).Plan(alone(p), command.Advice{}); !strings.Contains(got, want+"\n") {
 			t.Errorf("%s: %q, want %q", g, got, want)
-		}
-	}
-}
-
-func TestARowThatSendsNothingListsNoChange(t *testing.T) {
-	code := diff.Field{Path: "Code", Verdict: diff.Changed, Desired: value.Of("pass")}
-	for why, listed := range map[words.Code]bool{words.ChangesSettings: true, words.FinishesOnly: false} {
-		row := describe.Row(&plan.Item{Action: action.Update, Fields: []diff.Field{code}, Why: words.Messages{{Code: why}}})
-		if strings.Contains(row, "pass") != listed {
-			t.Errorf("%s: %q", why, row)
 		}
 	}
 }

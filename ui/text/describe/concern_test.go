@@ -39,7 +39,7 @@ func TestAChangeThatNeedsAttentionIsNotOrdinary(t *testing.T) {
 		it.Type = "AWS::" + c.typ
 		var row string
 		if ClassOf(&it, "") == NeedsAttention {
-			row = Row(&it)
+			row = itemRow(&it)
 		}
 		if row != c.row {
 			t.Errorf("%s from %s to %s: got %q, want %q", c.path, c.old, c.new, row, c.row)

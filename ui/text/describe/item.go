@@ -18,7 +18,7 @@ import (
 
 // This file words one item of a plan, in two lengths. For a table that is deleted and created again with another key:
 //
-//	Row         loses all items: key id → sku
+//	row         loses all items: key id → sku
 //	Sentences   Deletes the table stock with ALL ITEMS (AWS last counted 12), …
 //
 // A row joins the data loss (loss.go), the planner's reason (Item.Why) and the edits (row_edits.go). ownRow has a case
@@ -56,9 +56,6 @@ func intendedSign(it *plan.Item, changes []Change) string {
 	return Sign(&plan.Item{Action: it.Intended(), Order: it.Order})
 }
 
-// Row says in a few words what an item changes, or would if it were not blocked. A loss comes first.
-func Row(it *plan.Item) string { return row(it, editsOf(it, rowChanges(it), "", nil), nil) }
-
 // rowChanges are the changes that an item's row may name. A create has none: all of it is new.
 func rowChanges(it *plan.Item) []Change {
 	if meant := it.Intended(); meant == action.Noop || meant == action.Create {
@@ -67,7 +64,8 @@ func rowChanges(it *plan.Item) []Change {
 	return Changes(it)
 }
 
-// row is Row with the item's edits already listed. names replaces logical IDs with display names, and may be nil.
+// row says in a few words what an item changes, or would if it were not blocked. A loss comes first. names replaces
+// logical IDs with display names, and may be nil.
 func row(it *plan.Item, edits rowEdits, names *names.Table) string {
 	if hasForecastNews(it) {
 		return names.In(forecastRow(it, ownRow(it, edits.String(), names)))

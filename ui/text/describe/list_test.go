@@ -46,7 +46,7 @@ func TestTheDiffOfAList(t *testing.T) {
 +       2  c`},
 	} {
 		it := update("Steps", quoted(t, c.old), quoted(t, c.new))
-		if row, diff := Row(&it), diffOf(&it, false); row != c.row || diff != c.diff {
+		if row, diff := itemRow(&it), diffOf(&it, false); row != c.row || diff != c.diff {
 			t.Errorf("%s: got %q%s\nwant %q%s", name, row, diff, c.row, c.diff)
 		}
 	}

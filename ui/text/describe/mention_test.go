@@ -41,7 +41,7 @@ func TestARowAccountsForEveryEdit(t *testing.T) {
 	} {
 		it := update(value.Path(c.path), quoted(t, c.old), quoted(t, c.new))
 		it.Type = c.typ
-		if got := Row(&it); got != c.row {
+		if got := itemRow(&it); got != c.row {
 			t.Errorf("got %q, want %q", got, c.row)
 		}
 	}

@@ -55,7 +55,7 @@ func TestARowSaysWhatChangesOldBeforeNew(t *testing.T) {
 		"policy t - s3:Put":       {"Policies[PolicyName=t].PolicyDocument", allow(`"s3:Get","s3:Put"`), allow(`"s3:Get"`), Ordinary},
 	} {
 		it := update(c.path, parse(t, c.old), parse(t, c.new))
-		if got := Row(&it); got != want || ClassOf(&it, "") != c.class {
+		if got := itemRow(&it); got != want || ClassOf(&it, "") != c.class {
 			t.Errorf("%q under %s, want %q under %s", got, ClassOf(&it, "").Title(), want, c.class.Title())
 		}
 	}
@@ -86,14 +86,14 @@ func TestRowsAndSentencesStartWithTheLoss(t *testing.T) {
 	it := update("KeySchema[0].AttributeName", value.Of("id"), value.Of("sku"))
 	it.Type, it.Old, it.Action, it.Order, it.Cause = "AWS::DynamoDB::Table", "stock", action.Replace, plan.DeleteFirst, []value.Path{"KeySchema"}
 	it.Needs, it.Loss, it.Lost = []plan.Grant{plan.GrantDataLoss}, "items", words.Messages{words.LosesCountedData.With("items", 12)}
-	if got := Row(&it); got != "loses all items (about 12): key id → sku" {
+	if got := itemRow(&it); got != "loses all items (about 12): key id → sku" {
 		t.Error(got)
 	}
 	if got := Sentences(&it)[0]; !strings.HasPrefix(got, "Deletes the table stock with ALL ITEMS (AWS last counted 12)") {
 		t.Error(got)
 	}
-	if it.Lost = nil; !strings.HasPrefix(Row(&it), "loses items") {
-		t.Errorf("in a plan without codes: %s", Row(&it))
+	if it.Lost = nil; !strings.HasPrefix(itemRow(&it), "loses items") {
+		t.Errorf("in a plan without codes: %s", itemRow(&it))
 	}
 }
 
@@ -126,7 +126,7 @@ func TestNoDescriptionShowsASecret(t *testing.T) {
 		parse(t, `{"hunter2":1}`).AsSensitive()} {
 		for _, it := range []plan.Item{update("Policy", value.Of("a\nb"), v), update("Policy", v, value.Of([]string{"a"}))} {
 			c := Changes(&it)[0]
-			if all := fmt.Sprint(Row(&it), Sentences(&it), c, Lines([]Change{c}, true)); strings.Contains(all, "hunter2") {
+			if all := fmt.Sprint(itemRow(&it), Sentences(&it), c, Lines([]Change{c}, true)); strings.Contains(all, "hunter2") {
 				t.Error(all)
 			}
 		}

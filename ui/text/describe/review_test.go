@@ -110,7 +110,7 @@ func TestARowUnderAnotherHeadingStillOpensAccess(t *testing.T) {
 	} {
 		it.ID = "Policy"
 		it.Access = lifted
-		if row := Row(&it); !strings.Contains(row, "denies s3:*") {
+		if row := itemRow(&it); !strings.Contains(row, "denies s3:*") {
 			t.Errorf("%s: the row is %q", name, row)
 		}
 		if said := strings.Join(Sentences(&it), " "); it.Action == action.Delete && !strings.Contains(said, "denies s3:*") {
