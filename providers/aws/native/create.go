@@ -37,7 +37,7 @@ func (p *Provider) Create(ctx context.Context, c resource.Create) (resource.Crea
 		tags := wire.Tags(c.Params[s.TagParam])
 		maps.Copy(tags, c.Tags)
 		if len(tags) > 0 { // services refuse an empty list
-			in = in.With(s.TagParam, p.Tags.write(tags))
+			in = in.With(s.TagParam, p.Tags.encode(tags))
 		}
 	}
 	answer, reply, err := p.call(ctx, op, in, true)

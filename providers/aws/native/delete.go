@@ -87,7 +87,7 @@ func (p *Provider) confirm(ctx context.Context, d resource.Delete, o *resource.O
 	op := p.Type.Delete.Name
 	hasNonce := d.Nonce != "" && p.Type.Schema.Taggable()
 	if _, known := d.Expect.Same(o.Identity); !known && hasNonce {
-		if err := p.leaveGaps(ctx, o, p.readTags(ctx, earlyCalls{}, o)); err != nil {
+		if err := p.leaveGaps(ctx, o, p.fetchTagsOrGap(ctx, earlyCalls{}, o)); err != nil {
 			return err
 		}
 	}

@@ -75,7 +75,7 @@ func (p *Provider) readParts(ctx context.Context, early earlyCalls, o *resource.
 	}
 	// A brief read needs no tags if the create returned an identity to compare with.
 	if !resource.NeedOf(ctx).Brief || p.SilentCreate || o.Identity.IsZero() {
-		failures = p.readTags(ctx, early, o)
+		failures = p.fetchTagsOrGap(ctx, early, o)
 	}
 	wg.Wait()
 	for i, part := range parts {

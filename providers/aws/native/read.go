@@ -111,9 +111,9 @@ func (t *Type) observe(answer value.Map, parent resource.Key, served time.Time, 
 	o.CreatedAt = wire.Time(got[t.Created])
 	o.Identity = resource.Identity{UniqueID: got.Text(t.UniqueID), CreatedAt: o.CreatedAt}
 	if t.Schema.TagParam != "" && t.Tags.Read.Name == "" {
-		t.tagged(o, got[t.Schema.TagParam], source)
+		t.observeTags(o, got[t.Schema.TagParam], source)
 	} else if t.Tags.Inline && !wire.Empty(answer["Tags"]) {
-		t.tagged(o, answer["Tags"], source)
+		t.observeTags(o, answer["Tags"], source)
 	}
 	for _, name := range t.Hidden {
 		if !o.Params[name].IsSet() {

@@ -32,14 +32,14 @@ func (p *Provider) Sync(c resource.Change) ([]resource.Call, error) {
 	}
 	c.Write = p.writable(c)
 
-	calls := p.retag(c, "ownership tags", c.Own, c.Disown, nil)
+	calls := p.ownershipTagCalls(c)
 	removals, rest := p.removals(c)
 	calls = append(calls, removals...)
 	c.Write = rest
 	for _, w := range p.Writes {
 		calls = append(calls, p.write(w, c)...)
 	}
-	return append(calls, p.syncTags(c)...), nil
+	return append(calls, p.templateTagCalls(c)...), nil
 }
 
 // writable returns the changed params without those that no call can unset, or that this object does not take.
