@@ -19,3 +19,9 @@ type Reader struct {
 func New(ws *workspace.Workspace) *Reader {
 	return &Reader{Workspace: ws, checkouts: map[string]project.Checkout{}}
 }
+
+// IsRevision reports whether the objects of a type are revisions, such as task definitions.
+func (si *Reader) IsRevision(typ string) bool {
+	schema, isKnown := si.Types.Lookup(typ)
+	return isKnown && schema.Revision
+}

@@ -239,10 +239,11 @@ func (si *Reader) status(v record.View, id record.StackID, shared statusCache) (
 type statusCache struct {
 	apps      assembly.Cache
 	rollbacks *release.Rollbacks
+	rests     rollbackRests
 }
 
 func newStatusCache(v record.View) statusCache {
-	return statusCache{apps: assembly.Cache{}, rollbacks: release.NewRollbacks(v)}
+	return statusCache{apps: assembly.Cache{}, rollbacks: release.NewRollbacks(v), rests: newRollbackRests(v)}
 }
 
 // inProgress reports whether a running process is creating or taking over the resource.
@@ -310,7 +311,7 @@ func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error
 	s.Open = work.RunsOf(s.ID)
 	s.StoppedShort = s.StoppedShort || len(s.Open) > 0
 	if run := cmp.Or(openRemoval(work, s.ID), planned); run != nil {
-		si.addRest(v, s, work, run)
+		si.addRest(v, s, work, run, shared.rests)
 	}
 	s.addLive(runs)
 	custody := record.CustodyOf(runs)
@@ -432,7 +433,7 @@ func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Exec
 	// A locked stack gets no advice to roll back. Finding the rollback decodes every plan of the release, and the UI reads
 	// the status every second during a run.
 	if s.Lock == nil {
-		s.rollback = si.rollbackOfUnfinished(v, s, runs, work, stopped)
+		s.rollback = rollbackOfUnfinished(v, s, runs, work, stopped)
 	}
 	return cmp.Or(err, si.addInterrupted(v, s, work, stopped))
 }
@@ -479,8 +480,8 @@ func openRemoval(work *release.OpenWork, stack record.StackID) *record.Execution
 
 // addRest records in s the work that r left unfinished, and the command that resumes it. r is the result of openRemoval,
 // or else the stack's last run that had a plan.
-func (si *Reader) addRest(v record.View, s *Status, work *release.OpenWork, r *record.Execution) {
-	rest := restOfRollbackRun(v, r)
+func (si *Reader) addRest(v record.View, s *Status, work *release.OpenWork, r *record.Execution, rests rollbackRests) {
+	rest := rests.ofRun(r)
 	isStuck := r.Release.IsRollback() && IsReleaseStuck(rest)
 	if isStuck || OnlyKeepsNewResources(rest) {
 		s.fixForward = new(si.FixForward(v, rest))
@@ -500,7 +501,7 @@ func (si *Reader) addRest(v record.View, s *Status, work *release.OpenWork, r *r
 	}
 	leftStacks := r.Release.IsRollback() && blocked == nil && len(work.WaitingFor(r)) > 0
 	if r.Ended.IsZero() || s.Unfinished != nil || leftStacks {
-		s.Resume = si.Resumption(v, r, workspace.ShortName(v, s.ID))
+		s.Resume = si.resumption(v, r, workspace.ShortName(v, s.ID), rests)
 	}
 	if s.Resume != nil {
 		s.restoring = si.HarmlessRollback(*s.Resume, rest, r.Release.IsRollback())

@@ -162,6 +162,10 @@ func (si *Reader) retryOf(v record.View, last *record.Execution, pending []recor
 // Resumption returns the command that resumes a run, with a warning about the data that resuming would lose. It is nil
 // for a deploy. The command for a rollback has the approvals that its remaining steps need.
 func (si *Reader) Resumption(v record.View, run *record.Execution, stack string) *command.Suggestion {
+	return si.resumption(v, run, stack, newRollbackRests(v))
+}
+
+func (si *Reader) resumption(v record.View, run *record.Execution, stack string, rests rollbackRests) *command.Suggestion {
 	args := run.ResumeArgs(stack)
 	if args == nil {
 		return nil
@@ -175,7 +179,7 @@ func (si *Reader) Resumption(v record.View, run *record.Execution, stack string)
 	case p.Verb == plan.VerbRollback:
 		rest := restOfRollback(v, p)
 		if run.Release.IsRollback() {
-			rest = restOfReleaseRollback(v, run.Release).Merged()
+			rest = rests.ofRelease(run.Release).Merged()
 		}
 		resume.Approvals = plan.Grants{}.MissingFlags(rest)
 		resume.Loses = Losses(rest)
