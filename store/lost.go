@@ -47,7 +47,7 @@ func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []
 	byStack := map[record.StackID][]string{}
 	// The files are listed before the store is read. A run is recorded before its first event, so one that starts now is not unknown.
 	for _, run := range spools(s.dir) {
-		id := spoolStack(filepath.Join(s.dir, spoolDir, run+spoolExt))
+		id := s.stackOfSpool(run)
 		wanted := stack == (record.StackID{}) || stack == id
 		if id != (record.StackID{}) && wanted {
 			byStack[id] = append(byStack[id], run)
@@ -112,6 +112,19 @@ func (s *Store) beforeRebuild(run string, e record.Execution) bool {
 	var last struct{ At time.Time } // not the file's time, which a copy of the folder changes
 	_, err := s.ReadSpool(run, 0, func(b []byte) { line = b })
 	return err == nil && json.Unmarshal(line, &last) == nil && last.At.Before(e.Began)
+}
+
+// stackOfSpool is spoolStack, but reads a run's first event only once. Each stack of an app asks about all event files,
+// and a run never changes its stack.
+func (s *Store) stackOfSpool(run string) record.StackID {
+	if known, isKnown := s.spoolStacks.Load(run); isKnown {
+		return known.(record.StackID)
+	}
+	stack := spoolStack(filepath.Join(s.dir, spoolDir, run+spoolExt))
+	if !stack.IsZero() { // Otherwise the event may still be written.
+		s.spoolStacks.Store(run, stack)
+	}
+	return stack
 }
 
 // spoolStack returns the stack in a spool's first event, or zero if that is unreadable. Check reports such files.

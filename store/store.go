@@ -45,6 +45,7 @@ type Store struct {
 	closed  bool
 
 	caches        decodeCaches
+	spoolStacks   sync.Map  // from a run's ID to its record.StackID; see stackOfSpool
 	ignoreChecked sync.Once // see repairGitignore
 }
 

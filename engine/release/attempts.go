@@ -53,18 +53,19 @@ type deployLog struct {
 
 func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
 	all := map[record.StackID][]record.Execution{}
-	stacks := []record.StackID{stack}
+	var stacks stackSet
+	stacks.add(stack)
 	var deploys []*record.Execution
-	for i := 0; i < len(stacks); i++ {
-		runs, err := v.Executions(stacks[i])
+	for i := 0; i < len(stacks.inOrder); i++ {
+		runs, err := v.Executions(stacks.inOrder[i])
 		if err != nil {
 			return nil, err
 		}
-		all[stacks[i]] = runs
+		all[stacks.inOrder[i]] = runs
 		for _, run := range lists.Where(runs, isDeployOfRelease) {
 			deploys = append(deploys, run)
 			for _, member := range run.Release.Stacks {
-				stacks = appendNew(stacks, member.Stack)
+				stacks.add(member.Stack)
 			}
 		}
 	}
@@ -96,9 +97,8 @@ func newDeployLog(v record.View, all map[record.StackID][]record.Execution, depl
 	for _, runs := range byCommand(deploys) {
 		a := l.addAttempt(membersOf(runs[0].Release))
 		a.runs = runs
+		a.pending = meantToRun(runs)
 		for _, run := range runs {
-			a.pending = appendNew(a.pending, run.Release.Pending()...)
-			a.pending = appendNew(a.pending, run.Stack)
 			a.addCleanUps(run.Release)
 			l.attemptOf[run.ID] = a
 		}
@@ -149,14 +149,35 @@ func (a *attempt) leftOutCleanUps() []record.StackID {
 	})
 }
 
-// appendNew appends the stacks that a list lacks.
-func appendNew(list []record.StackID, stacks ...record.StackID) []record.StackID {
-	for _, stack := range stacks {
-		if !slices.Contains(list, stack) {
-			list = append(list, stack)
+// meantToRun returns the stacks that a command has run, or that one of its runs lists as pending.
+func meantToRun(runs []*record.Execution) []record.StackID {
+	var stacks stackSet
+	for _, run := range runs {
+		for _, member := range run.Release.Stacks {
+			if member.Pending {
+				stacks.add(member.Stack)
+			}
 		}
+		stacks.add(run.Stack)
 	}
-	return list
+	return stacks.inOrder
+}
+
+// A stackSet has each stack once, in the order in which they were added. Its zero value is ready.
+type stackSet struct {
+	inOrder []record.StackID
+	has     map[record.StackID]bool
+}
+
+func (s *stackSet) add(stack record.StackID) {
+	if s.has[stack] {
+		return
+	}
+	if s.has == nil {
+		s.has = map[record.StackID]bool{}
+	}
+	s.has[stack] = true
+	s.inOrder = append(s.inOrder, stack)
 }
 
 func isDeployOfRelease(run *record.Execution) bool {
@@ -346,7 +367,6 @@ func (a *attempt) repeats(earlier *attempt) bool {
 	})
 }
 
-// hasSource reports whether a run, which may be nil, has stored its templates.
 // AreRetries reports whether two deploys of a stack had the same commit and inputs, and at least one did not finish.
 func AreRetries(x, y *record.Execution) bool {
 	return x.Basis.Git.Commit == y.Basis.Git.Commit && areRetriesInAnyCommit(x, y)
@@ -358,6 +378,7 @@ func areRetriesInAnyCommit(x, y *record.Execution) bool {
 	return isSame && (x.HasStoppedShort() || y.HasStoppedShort())
 }
 
+// hasSource reports whether a run, which may be nil, has stored its templates.
 func hasSource(run *record.Execution) bool { return run != nil && run.Basis.Source != "" }
 
 func haveSameInputs(x, y *record.Execution) bool {
