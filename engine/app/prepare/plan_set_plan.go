@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
@@ -25,6 +26,8 @@ import (
 // reorders the stacks if the plans reveal new dependencies. An error in one stack does not stop the others from being
 // planned; see PlanSet.Err.
 func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
+	ctx, stopSharing := project.ShareGitAnswers(ctx)
+	defer stopSharing()
 	shared := &comparisons{}
 	for _, m := range s.Members {
 		m.Request.from = s.from

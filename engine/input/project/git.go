@@ -75,8 +75,13 @@ func gitIn(ctx context.Context, dir string) func(args ...string) (string, error)
 	return func(args ...string) (string, error) { return runGit(ctx, dir, "", args...) }
 }
 
-// runGit runs git with some input. It forbids every protocol, because a partial clone would fetch what it lacks.
+// runGit runs git with some input, unless the context already has its answer.
 func runGit(ctx context.Context, dir, input string, args ...string) (string, error) {
+	return askOnce(ctx, append([]string{dir, input}, args...), func() (string, error) { return execGit(ctx, dir, input, args) })
+}
+
+// execGit starts a git process. It forbids every protocol, because a partial clone would fetch what it lacks.
+func execGit(ctx context.Context, dir, input string, args []string) (string, error) {
 	options := []string{"-C", dir, "--no-optional-locks", "--literal-pathspecs", "-c", "core.fsmonitor=false"}
 	cmd := exec.CommandContext(ctx, "git", append(options, args...)...)
 	cmd.Env = append(os.Environ(), "GIT_NO_LAZY_FETCH=1", "GIT_ALLOW_PROTOCOL=")

@@ -1,6 +1,7 @@
 package project
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"testing"
@@ -41,4 +42,31 @@ func TestTheCommitOfATemplateIsMarkedIfItDoesNotTellAll(t *testing.T) {
 
 	write("shop.yaml", "edited")
 	check("another file is edited", "generated.json", head, true)
+}
+
+func TestASharedAnswerOfGitLastsUntilSharingStops(t *testing.T) {
+	dir := t.TempDir()
+	testtool.Git(t, dir, "init", "--quiet")
+	commit := func() string {
+		testtool.Git(t, dir, "commit", "--quiet", "--allow-empty", "--message", "Next")
+		return testtool.Git(t, dir, "rev-parse", "HEAD")
+	}
+	check := func(ctx context.Context, why, want string) {
+		t.Helper()
+		if got, _ := Commit(ctx, filepath.Join(dir, "shop.yaml")); got != want {
+			t.Errorf("%s: got %q, want %q", why, got, want)
+		}
+	}
+	first := commit()
+	shared, stop := ShareGitAnswers(t.Context())
+	cancelled, cancel := context.WithCancel(shared)
+	cancel()
+	check(cancelled, "a caller has given up", "")
+	check(shared, "after that failure", first)
+
+	second := commit()
+	check(shared, "while sharing", first)
+	check(t.Context(), "in another context", second)
+	stop()
+	check(shared, "after sharing", second)
 }

@@ -84,9 +84,12 @@ func remotes(ctx context.Context, dir string) (addresses []string) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, "git", "--git-dir", gitDir, "config", "--local", "--null", "--get-regexp", `^remote\..*\.url$`)
-	out := optional.Value(cmd.Output()) // without git or without a remote, the name is not known
-	for entry := range strings.SplitSeq(string(out), "\x00") {
+	args := []string{"--git-dir", gitDir, "config", "--local", "--null", "--get-regexp", `^remote\..*\.url$`}
+	out := optional.Value(askOnce(ctx, args, func() (string, error) { // without git or without a remote, the name is not known
+		printed, err := exec.CommandContext(ctx, "git", args...).Output()
+		return string(printed), err
+	}))
+	for entry := range strings.SplitSeq(out, "\x00") {
 		switch key, address, found := strings.Cut(entry, "\n"); {
 		case key == "remote.origin.url":
 			addresses = slices.Insert(addresses, 0, address)
