@@ -35,6 +35,8 @@ func (form appForm) benchmark(b *testing.B) {
 		for range growthRounds {
 			form.live(b, fewStacks, few)
 			form.live(b, manyStacks, many)
+			form.rollBack(b, fewStacks, few)
+			form.rollBack(b, manyStacks, many)
 		}
 		for row := range few {
 			b.ReportMetric(median(many[row]).Seconds(), "s/"+row)
@@ -47,11 +49,7 @@ func (form appForm) benchmark(b *testing.B) {
 func (form appForm) live(b *testing.B, size int, costs map[string][]time.Duration) {
 	startCloud(b, awssim.Config{Scale: 0.01}) // Waiting is not measured here, and an export waits for each stack in turn.
 	dir := b.TempDir()
-	var stacks []string
-	for i := range size {
-		stacks = append(stacks, fmt.Sprint("s", i))
-		write(b, filepath.Join(dir, stacks[i]+".yaml"), logGroupsKept(7))
-	}
+	stacks := writeStacks(b, dir, size, 7)
 	target := form(b, dir, stacks)
 	measure := func(row string, args ...string) { costs[row] = append(costs[row], run(b, dir, args...).cpu) }
 
@@ -63,6 +61,30 @@ func (form appForm) live(b *testing.B, size int, costs map[string][]time.Duratio
 	run(b, dir, "export", target, "--to-cloudformation", "--yes", "--scope", cloudScope)
 	measure("import", "import", "--from-cloudformation", target, "--keep-stack", "--yes", "--scope", cloudScope)
 	measure("plan-on-trial", "plan", target)
+}
+
+// rollBack releases an edit of every stack and rolls it back. It adds the CPU time of each row to costs.
+func (form appForm) rollBack(b *testing.B, size int, costs map[string][]time.Duration) {
+	startCloud(b, awssim.Config{Scale: 0.01})
+	dir := b.TempDir()
+	stacks := writeStacks(b, dir, size, 7)
+	target := form(b, dir, stacks)
+	measure := func(row string, args ...string) { costs[row] = append(costs[row], run(b, dir, args...).cpu) }
+
+	run(b, dir, "deploy", target, "--yes", "--scope", cloudScope)
+	writeStacks(b, dir, size, 30)
+	run(b, dir, "deploy", target, "--yes", "--scope", cloudScope)
+	measure("rollback", "rollback", stacks[0], "--release", "--yes", "--scope", cloudScope)
+	measure("status", "status")
+}
+
+// writeStacks writes the templates of some stacks, and returns their names.
+func writeStacks(b *testing.B, dir string, size, days int) (stacks []string) {
+	for i := range size {
+		stacks = append(stacks, fmt.Sprint("s", i))
+		write(b, filepath.Join(dir, stacks[i]+".yaml"), logGroupsKept(days))
+	}
+	return stacks
 }
 
 // logGroupsKept is a template of log groups, of which the first keeps its logs for some days.
