@@ -21,6 +21,7 @@ var (
 	HoldAdviceByHand = define("hold.advice-by-hand",
 		"If your files correct what was wrong, pass --allow-overwrite rolled-back, or name that resource in --undo-drift")
 	HoldSincePlan   = define("hold.since-plan", "%1 This plan is older than that rollback, so nothing was sent. Next: %2")
+	HoldNotInPlan   = define("hold.not-in-plan", "%1 This plan was made without a check for that rollback, so nothing was sent. Next: %2")
 	HoldAdviceWatch = define("hold.advice-watch", revertRelease+"approve that in an ordinary deploy")
 	HoldCaution     = define("hold.caution", "only if your files correct what was rolled back")
 )

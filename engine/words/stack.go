@@ -21,6 +21,8 @@ var (
 	NoOutputsLeft = define("stack.no-outputs-left", "%1 has no outputs: it has no resources left. Next: %2")
 	StackIsNoRun  = define("stack.is-no-run",
 		"%1 is a stack, but this command needs the ID of a run, such as a deploy. Next: %2")
+	RollbackTakesName = define("stack.rollback-takes-name",
+		"Only scripts and --yes need that ID, so that repeating a rollback is safe. On a terminal, the stack's name is enough")
 	StageIsNoRun = define("stack.stage-is-no-run",
 		"%1 is a stage. With --yes or without a terminal, a rollback needs the ID of a run, so that repeating it is safe. Next: %2")
 	EmptyRun  = define("stack.empty-run", "expected the ID of a run, such as e-5c6b32bd, got an empty value. Next: %1")

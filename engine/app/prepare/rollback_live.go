@@ -2,6 +2,7 @@ package prepare
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -142,6 +143,9 @@ func (sl *Selector) findRunToRollBack(ctx context.Context, run string) (record.S
 	stack, err := sl.stackInfo.FindRun(ctx, run)
 	if err == nil || run == "" {
 		return stack, err
+	}
+	if message, isMessage := errors.AsType[words.Message](err); isMessage && message.Code == words.StackIsNoRun {
+		err = fmt.Errorf("%w\n%s", err, words.RollbackTakesName.With().String())
 	}
 	named, nameErr := sl.stackInfo.StacksMeantBy(ctx, run)
 	all := optional.Value(workspace.Read(ctx, sl.Workspace, record.View.Stacks))

@@ -163,11 +163,19 @@ func (rn *Runner) checkPlanKnowsRollbacks(ctx context.Context, part *Part) error
 		if !slices.Contains(slices.Concat(standing.Redeploys, allowanceOf(part.Request.Allow).Redeploys), h.Release) {
 			again := rn.planner.Invocation(part.Change).As(command.Plan)
 			again.Out = part.planFile
-			return words.HoldSincePlan.With(h.Message(), rn.Command(again)).AsRefusal()
+			return whyPlanLacks(part.Plan, h).With(h.Message(), rn.Command(again)).AsRefusal()
 		}
 		part.endsHolds = append(part.endsHolds, h.Release)
 	}
 	return nil
+}
+
+// whyPlanLacks explains why a saved plan does not have a hold. Versions up to 0.7 held nothing, even after a rollback.
+func whyPlanLacks(p *plan.Plan, h plan.Hold) words.Code {
+	if p.MadeAt.After(h.At) {
+		return words.HoldNotInPlan
+	}
+	return words.HoldSincePlan
 }
 
 // holdsMissedBy returns the holds that a saved plan of the user's files would have if it were made now.
