@@ -2,7 +2,6 @@ package prepare
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -144,10 +143,10 @@ func (sl *Selector) findRunToRollBack(ctx context.Context, run string) (record.S
 	if err == nil || run == "" {
 		return stack, err
 	}
-	if message, isMessage := errors.AsType[words.Message](err); isMessage && message.Code == words.StackIsNoRun {
+	named, nameErr := sl.stackInfo.StacksMeantBy(ctx, run)
+	if slices.ContainsFunc(named, func(id record.StackID) bool { return id.Matches(run) }) {
 		err = fmt.Errorf("%w\n%s", err, words.RollbackTakesName.With().String())
 	}
-	named, nameErr := sl.stackInfo.StacksMeantBy(ctx, run)
 	all := optional.Value(workspace.Read(ctx, sl.Workspace, record.View.Stacks))
 	if isUnknown := len(named) == 0 && nameErr == nil; isUnknown && len(all) > 0 {
 		names := lists.Unique(lists.Map(all, func(id record.StackID) string { return id.Name }))

@@ -45,7 +45,9 @@ func askOnce(ctx context.Context, question []string, ask func() (string, error))
 	}
 	out, err := ask()
 	if err == nil || saysNo(err) {
-		answer.isKnown, answer.out, answer.refusal = true, out, err
+		answer.isKnown = true
+		answer.out = out
+		answer.refusal = err
 	}
 	return out, err
 }
