@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"net/http"
 	"os"
-	"sync"
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
@@ -46,7 +45,7 @@ func Env(transport http.RoundTripper) workspace.Env {
 			return providers.Open(ctx, providerConfig(c, transport), types)
 		},
 		MachineID: store.MachineID,
-		Owner:     sync.OnceValue(owner),
+		Owner:     workspace.StartedByPerson(store.Owner),
 		Alive:     store.Alive,
 	}
 }
