@@ -16,8 +16,8 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// This file binds a plan to all that decides an image's content. For example, a Dockerfile has "COPY --from=shared . /app",
-// and the app passes buildContexts: {shared: '../shared'}. The CDK neither stages nor hashes that folder, so the image's
+// This file binds a plan to all that decides an image's content. For example, a Dockerfile has "COPY --from=common . /app",
+// and the app passes buildContexts: {common: '../common'}. The CDK neither stages nor hashes that folder, so the image's
 // tag stays the same when a file in it is edited.
 
 // withBuildInputs adds an image's options and named contexts to the hash of its folder. Caches, secrets and the
