@@ -158,7 +158,7 @@ func (sh *Shared) referredToBy(parts []*record.Record, publication *record.Recor
 		if r.Physical == "" || isPartOf(r, publication, schema) || isUnrelated {
 			continue
 		}
-		ids := state.IdentifiersOf(r).WithoutNumbers()
+		ids := state.IdentifiersOf(r).WithoutSmallNumbers()
 		if ids.In(text) || (isOwn && ids.InDependent(text)) {
 			uses = append(uses, r.Physical)
 		}

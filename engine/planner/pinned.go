@@ -57,7 +57,7 @@ func (m *maker) keepFor(pin *plan.Item, used *record.Record, deleter *plan.Item,
 		name = plan.Qualified(used.Stack.Name, name)
 	}
 	why := words.PinUses.With(pin.ID, name, plan.ApprovalLine(plan.GrantUnguarded, name, ""))
-	ids := state.IdentifiersOf(used).WithoutNumbers()
+	ids := state.IdentifiersOf(used).WithoutSmallNumbers()
 	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
 		if it == deleter || m.dropsReference(it, ids) {
 			it.Block(verdict.StillUsed, why)

@@ -54,8 +54,9 @@ func ownIdentifiers(r *record.Record, schema *resource.Schema) (ids []identifier
 			texts = append(texts, text)
 		}
 	}
-	for _, text := range Identifiers(lists.Unique(texts)).WithoutNumbers() {
-		if text != name && !isParam(text) {
+	for _, text := range Identifiers(lists.Unique(texts)).WithoutSmallNumbers() {
+		isOthers := isParam(text) || text == r.Stack.Scope.Account
+		if text != name && !isOthers {
 			isAssigned := text == r.Physical && len(text) >= shortestID && !resource.IsCustom(r.Type)
 			ids = append(ids, identifier{text: text, needsNoun: len(text) < distinctiveLength && !isAssigned})
 		}

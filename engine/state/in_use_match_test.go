@@ -26,6 +26,11 @@ func TestOnlyAReferenceThatWouldBreakIsAUse(t *testing.T) {
 	orders, long := table("orders"), table("orders-of-the-shop")
 	recreated := state.Ending{Record: orders.Record, NextNames: []string{"orders"}}
 	api := state.Ending{Record: &record.Record{Type: "AWS::ApiGateway::RestApi", Physical: "a1b2c3d4e5"}}
+	deployment := state.Ending{Record: &record.Record{Type: "AWS::ApiGateway::Deployment", Physical: "154753|a1b2c3d4e5",
+		Output: value.Map{"DeploymentId": value.Of("154753")}}}
+	group := state.Ending{Record: &record.Record{Type: "AWS::EC2::SecurityGroup", Physical: "sg-0a1b2c3d",
+		Stack:  record.StackID{Scope: resource.Scope{Account: "123456789012"}},
+		Output: value.Map{"OwnerId": value.Of("123456789012"), "RuleId": value.Of("8080")}}}
 	policy := state.Ending{Record: &record.Record{Type: "AWS::S3::BucketPolicy", Physical: "uploads-of-the-shop",
 		Params: value.Map{"Bucket": value.Of("uploads-of-the-shop")}}}
 	reader := &resource.Schema{Type: "AWS::Lambda::Function", Name: &resource.NameRule{Param: "FunctionName"}}
@@ -53,6 +58,10 @@ func TestOnlyAReferenceThatWouldBreakIsAUse(t *testing.T) {
 		{long, "Variables", `{"SOURCE": "https://sqs.eu-west-1.amazonaws.com/123456789012/orders-of-the-shop"}`, false},
 		{long, "Variables", `{"SOURCE": "arn:aws:sns:eu-west-1:123456789012:orders-of-the-shop"}`, false},
 		{api, "Variables", `{"URL": "https://a1b2c3d4e5.execute-api.eu-west-1.amazonaws.com/prod"}`, true},
+		{deployment, "DeploymentId", `"154753"`, true},
+		{deployment, "Variables", `{"LIMIT": "154753"}`, false},
+		{group, "SourceSecurityGroupOwnerId", `"123456789012"`, false},
+		{group, "TargetGroupPort", `"8080"`, false},
 		{policy, "Variables", `{"BUCKET": "uploads-of-the-shop"}`, false},
 	} {
 		var v value.Value

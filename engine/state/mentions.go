@@ -38,9 +38,13 @@ func (ids Identifiers) ARNs() []string {
 	return slices.Compact(slices.Sorted(slices.Values(lists.Filter(ids, isARN))))
 }
 
-// WithoutNumbers leaves out the identifiers that have only digits, such as a version's, because any number may match those.
-func (ids Identifiers) WithoutNumbers() Identifiers {
-	return lists.Filter(ids, func(id string) bool { return strings.Trim(id, "0123456789") != "" })
+// shortestRandomID is the length of the shortest IDs that AWS draws at random. An API deployment's has six letters or
+// digits, so about one in 2,000 has only digits.
+const shortestRandomID = 6
+
+// WithoutSmallNumbers leaves out numbers such as a version's or a port, because unrelated values often equal those.
+func (ids Identifiers) WithoutSmallNumbers() Identifiers {
+	return lists.Filter(ids, func(id string) bool { return len(id) >= shortestRandomID || strings.Trim(id, "0123456789") != "" })
 }
 
 // Mentions reports whether a value refers to a record's object.
