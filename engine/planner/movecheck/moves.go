@@ -242,6 +242,9 @@ func aboutMove(it *plan.Item, match move.Match) words.Messages {
 
 // holdRetained prevents --yes alone from dropping the record of a retained resource that may have moved.
 func (in *Input) holdRetained(it *plan.Item) {
+	if it.IsPart() { // A bucket's policy already waits for the approval of its bucket.
+		return
+	}
 	if schema := in.schemaOf(it.Type); schema.DataBearing {
 		needApprovalToLeaveData(it, words.LeftUnused.With(schema.Data))
 		return
