@@ -20,8 +20,8 @@ import (
 // the team rolls it back. The next merge only edits a topic, but its files still have the broken Api. The deploy updates
 // the topic, and Api waits for an approval. Start at holdRolledBack.
 //
-// The rule compares no values, on purpose. An unrelated merge also makes new code, and generated names differ in every
-// plan, so a changed value does not show a fix.
+// A changed value frees nothing, on purpose. An unrelated merge also makes new code, and generated names differ in every
+// plan, so only git shows that the files lack the release.
 
 // A Lineage relates the files of a plan to those of earlier deploys. Where git cannot tell, the answer is no.
 type Lineage interface {
@@ -33,6 +33,8 @@ type Lineage interface {
 	HasReverted(ctx context.Context, r *release.Reversal) bool
 	// HasRevertedInputs is HasReverted for the stack's own template, code and settings.
 	HasRevertedInputs(ctx context.Context, r *release.Reversal) bool
+	// LacksRelease reports whether the stack's own files have no edit of some deploys that were rolled back.
+	LacksRelease(ctx context.Context, r *release.Reversal, undone []record.Execution) bool
 }
 
 // holdRolledBack sets Plan.Holds in a plan of the user's files, and makes each held item need plan.GrantRedeploy. The
@@ -75,6 +77,7 @@ func (m *maker) holdRolledBack(ctx context.Context, p *plan.Plan) error {
 type rejection struct {
 	*release.Rejection
 	restored, left []string
+	undone         []record.Execution // the runs of Rejection.Undone
 }
 
 // holdsOfRollbacks returns a hold for each rollback that stands. A hold that has ended still applies to the commits
@@ -85,11 +88,9 @@ func (m *maker) holdsOfRollbacks(ctx context.Context, p *plan.Plan) (holds []pla
 		return nil, err
 	}
 	for _, r := range rejections {
-		held := idsWhere(p, func(it *plan.Item) bool { return m.bringsBack(it, r) })
-		// After a revert, a resource may still have other merges' code, or an image that is built for each commit. But a
-		// hotfix's commit may already have had the edits that its deploy left out, and that the release then sent.
-		if len(held) > 0 && r.Span != nil && m.opts.Lineage.HasRevertedInputs(ctx, r.Span) {
-			held = lists.Filter(held, r.Span.To.MayHaveLeftOut)
+		held, err := m.heldBy(ctx, p, r)
+		if err != nil {
+			return nil, err
 		}
 		stands := r.EndedBy == nil && (r.Rejected.Stack == m.stack || len(held) > 0)
 		isOldJob := r.EndedBy != nil && len(held) > 0 && m.opts.Lineage.IsBetween(ctx, r.Rejected, r.EndedBy)
@@ -102,6 +103,46 @@ func (m *maker) holdsOfRollbacks(ctx context.Context, p *plan.Plan) (holds []pla
 		holds = append(holds, h)
 	}
 	return holds, nil
+}
+
+// heldBy returns the logical IDs of the items that a rollback holds. Files that lack the release may edit what the rollback
+// has restored, as with other merges' code or a hotfix.
+func (m *maker) heldBy(ctx context.Context, p *plan.Plan, r rejection) ([]string, error) {
+	suspects := lists.Where(p.Items, func(it *plan.Item) bool { return m.bringsBack(it, r) })
+	held := lists.Unique(lists.Map(suspects, func(it *plan.Item) string { return it.ID }))
+	if len(held) == 0 || r.Span == nil || !m.opts.Lineage.LacksRelease(ctx, r.Span, r.undone) {
+		return held, nil
+	}
+	plans, err := readUndonePlans(ctx, m.env.Store, r.undone)
+	if err != nil {
+		return nil, err
+	}
+	wasUndone := func(it *plan.Item) bool {
+		return plans.haveItem(it.ID, func(_ *plan.Plan, undone *plan.Item) bool { return m.repeats(it, undone) })
+	}
+	if slices.ContainsFunc(suspects, wasUndone) { // Git does not see an outdated build, or a value from the environment.
+		return held, nil
+	}
+	// A hotfix's commit may already have had the edits that its deploy left out, and that the release then sent.
+	return lists.Filter(held, r.Span.To.MayHaveLeftOut), nil
+}
+
+// repeats reports whether an item creates or removes a resource as an earlier item did, or sends one of its edited values.
+func (m *maker) repeats(it, earlier *plan.Item) bool {
+	switch {
+	case m.schemaOf(it.Type).Revision: // Every release creates and removes those.
+		return false
+	case it.Removal || earlier.Removal:
+		return it.Removal == earlier.Removal
+	case it.Action == action.Create || earlier.Action == action.Create:
+		return it.Action == earlier.Action
+	}
+	isEdit := func(f diff.Field) bool { return f.Edited && f.Changes() }
+	released := lists.Filter(earlier.Fields, isEdit)
+	return slices.ContainsFunc(lists.Filter(it.Fields, isEdit), func(f diff.Field) bool {
+		sent := m.env.Sealer.Seal(f.Desired)
+		return slices.ContainsFunc(released, func(e diff.Field) bool { return e.Path == f.Path && value.Equal(e.Desired, sent) })
+	})
 }
 
 // readRejections reads the rollbacks of the stack, and of the stacks from which the plan moves a resource.
@@ -125,7 +166,8 @@ func (m *maker) readRejections(ctx context.Context, p *plan.Plan) (rejections []
 				if err != nil {
 					return err
 				}
-				rejections = append(rejections, rejection{r, restored, left})
+				undone := lists.Filter(runs, func(run record.Execution) bool { return slices.Contains(r.Undone, run.ID) })
+				rejections = append(rejections, rejection{r, restored, left, undone})
 			}
 		}
 		return nil

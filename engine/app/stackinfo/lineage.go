@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 )
 
@@ -65,26 +66,69 @@ func (l Lineage) HasReverted(ctx context.Context, r *release.Reversal) bool {
 
 // HasRevertedInputs is HasReverted for the files from which the stack is made, now or in the release.
 func (l Lineage) HasRevertedInputs(ctx context.Context, r *release.Reversal) bool {
-	mine, theirs := l.mine().Inputs, r.From.Basis.Checkout.Inputs
-	if mine == nil || theirs == nil {
-		return l.HasReverted(ctx, r)
-	}
-	return l.hasRevertedAt(ctx, r, slices.Concat(mine, theirs))
+	return l.hasRevertedAt(ctx, r, l.inputsWith(r.From))
 }
 
-// hasRevertedAt is the one proof of a revert: the checkout is committed, descends from the release, and has each file at
+// inputsWith returns the paths from which the stack is made, now or in a run. nil means all paths.
+func (l Lineage) inputsWith(run *record.Execution) []string {
+	mine, theirs := l.mine().Inputs, run.Basis.Checkout.Inputs
+	if mine == nil || theirs == nil {
+		return nil
+	}
+	return slices.Concat(mine, theirs)
+}
+
+// isCommitted reports whether git knows all inputs of the checkout.
+func (l Lineage) isCommitted() bool { return !l.mine().Uncommitted && l.mine().BaseTree != "" }
+
+// LacksRelease reports whether git proves that the stack's inputs have none of a release's edits, because they were reverted
+// or never merged. undone has the deploys that were rolled back. The newest stands for them all only in its descendants,
+// because it may be a hotfix from a branch that never had the others.
+func (l Lineage) LacksRelease(ctx context.Context, r *release.Reversal, undone []record.Execution) bool {
+	return l.isCommitted() && l.ask(ctx, func(ctx context.Context, c *checkout) (bool, error) {
+		lacksEdits := func(run *record.Execution) bool {
+			return slices.ContainsFunc(commitsBefore(r), func(before string) bool {
+				return optional.Value(c.history.LacksEdits(ctx, before, commitToPull(run), l.inputsWith(run)))
+			})
+		}
+		descends, err := c.history.Contains(ctx, commitToPull(r.From))
+		if err != nil {
+			return false, err
+		}
+		if descends {
+			return lacksEdits(r.From), nil
+		}
+		mayHave := func(run record.Execution) bool { return l.retypesParameter(&run, r.To) || !lacksEdits(&run) }
+		return len(undone) > 0 && !slices.ContainsFunc(undone, mayHave), nil
+	})
+}
+
+// retypesParameter reports whether the plan is passed a parameter with which a run has changed an earlier one's value. Git
+// cannot tell what such a value stands for: a new image tag may be a rebuild of the run's image.
+func (l Lineage) retypesParameter(run, earlier *record.Execution) bool {
+	return slices.ContainsFunc(l.mine().Typed, func(name string) bool {
+		return !value.Equal(run.Basis.Parameters[name], earlier.Basis.Parameters[name])
+	})
+}
+
+// commitsBefore returns the commits that matched the stack before a release. The clone may lack either.
+func commitsBefore(r *release.Reversal) []string {
+	return lists.Unique([]string{r.Since, commitToPull(r.To)})
+}
+
+// hasRevertedAt proves a revert: the checkout is committed, descends from the release, and has each file at
 // some paths that the release has edited as it was before. Any commit that matched the stack may stand for "before".
 func (l Lineage) hasRevertedAt(ctx context.Context, r *release.Reversal, paths []string) bool {
-	released, mine := commitToPull(r.From), l.mine()
-	if released == "" || mine.Uncommitted || mine.BaseTree == "" {
+	released := commitToPull(r.From)
+	if released == "" || !l.isCommitted() {
 		return false
 	}
 	return l.ask(ctx, func(ctx context.Context, c *checkout) (bool, error) {
 		if descends, err := c.history.Contains(ctx, released); !descends || err != nil {
 			return false, err
 		}
-		return slices.ContainsFunc([]string{r.Since, commitToPull(r.To)}, func(before string) bool {
-			return optional.Value(c.history.HasReverted(ctx, before, released, paths)) // The clone may lack that commit.
+		return slices.ContainsFunc(commitsBefore(r), func(before string) bool {
+			return optional.Value(c.history.HasReverted(ctx, before, released, paths))
 		}), nil
 	})
 }

@@ -150,19 +150,25 @@ func (h *History) IsTipOfMain(ctx context.Context) (bool, error) {
 // HasReverted reports whether two commits differ at or below some paths, and Head has each of the differing files as the
 // earlier one had it. nil means all paths.
 func (h *History) HasReverted(ctx context.Context, earlier, later string, paths []string) (bool, error) {
+	edits, differs, err := h.editsBetween(ctx, earlier, later, paths)
+	staysEdited := func(change BlobChange) bool { return differs[change.Path] }
+	return len(edits) > 0 && !slices.ContainsFunc(edits, staysEdited), err
+}
+
+// editsBetween returns the files at or below some paths that differ between two commits, and the paths at which Head
+// differs from the earlier one.
+func (h *History) editsBetween(ctx context.Context, earlier, later string, paths []string) (_ []BlobChange, differs map[string]bool, _ error) {
 	if !isCommitID(earlier) || !isCommitID(later) {
-		return false, nil
+		return nil, nil, nil
 	}
 	edited, editedErr := h.gitAt(ctx, orEverything(paths), "diff-tree", "-r", "-z", earlier, later)
 	since, sinceErr := h.Committed(ctx, earlier, orEverything(paths))
 	if err := cmp.Or(editedErr, sinceErr); err != nil {
-		return false, err
+		return nil, nil, err
 	}
-	differs := map[string]bool{}
+	differs = map[string]bool{}
 	for _, change := range since {
 		differs[change.Path] = true
 	}
-	edits := parseRawDiff(edited)
-	staysEdited := func(change BlobChange) bool { return differs[change.Path] }
-	return len(edits) > 0 && !slices.ContainsFunc(edits, staysEdited), nil
+	return parseRawDiff(edited), differs, nil
 }
