@@ -170,7 +170,12 @@ func (s *Subject) Asks() func(param string) bool {
 			return true
 		}
 		f := schema.Param(name)
-		return f != nil && ((needsEcho && f.Loose) || (s.showsAddedMembers() && schema.ListsMembers(name)))
+		if f == nil {
+			return false
+		}
+		isEchoed := needsEcho && f.Loose
+		mayShowMembers := s.showsAddedMembers() && schema.ListsMembers(name)
+		return isEchoed || mayShowMembers
 	}
 }
 
@@ -178,7 +183,8 @@ func (s *Subject) Asks() func(param string) bool {
 // unanswered create cannot tell those from its own.
 func (s *Subject) showsAddedMembers() bool {
 	isAsked := s.run == nil || s.run.ChecksMembers
-	return !s.Wanted && isAsked && s.Record != nil && s.Record.Status != record.Creating
+	knowsOwnMembers := s.Record != nil && s.Record.Status != record.Creating
+	return !s.Wanted && isAsked && knowsOwnMembers
 }
 
 // FieldsAtRemoval compares the object of a removal with its record. It returns nil unless the removal looks for members.

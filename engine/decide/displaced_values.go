@@ -24,7 +24,8 @@ import (
 // Displaced returns plan.Item.Displaces. Call it once the item's fields hide all that may be secret.
 func (s *Subject) Displaced(it *plan.Item) value.Map {
 	mayUpdate := it.Action == action.Update || it.Action == action.Wait
-	if !mayUpdate || !s.IsDeploy() || !s.wantsRecordedObject() || s.IsCustom() {
+	wasRead := s.wantsRecordedObject() && !s.IsCustom()
+	if !mayUpdate || !s.IsDeploy() || !wasRead {
 		return nil
 	}
 	in := s.Comparison(s.Look.Obs)
@@ -34,7 +35,8 @@ func (s *Subject) Displaced(it *plan.Item) value.Map {
 	displaced := value.Map{}
 	for _, path := range s.addedPaths(it.Fields) {
 		isSetByHand := func(f diff.Field) bool {
-			return f.Path.Overlaps(path) && (f.CopiesDrift() || f.OverwritesByEdit() || f.MayBeKept())
+			hasDrifted := f.CopiesDrift() || f.OverwritesByEdit() || f.MayBeKept()
+			return hasDrifted && f.Path.Overlaps(path)
 		}
 		if !slices.ContainsFunc(it.Fields, isSetByHand) { // A rollback restores that as drift; see restoreLiveValues.
 			displaced[string(path)] = s.displacedAt(path, it.Fields)
@@ -134,7 +136,8 @@ func changesInPlace(schema *resource.Schema, path value.Path) bool {
 
 // reinstate puts the values that the undone release has displaced into Desired. Call it once s.managed is set.
 func (s *Subject) reinstate() {
-	if len(s.reinstates) == 0 || s.Record == nil || s.Look.Obs == nil || s.mustReplace() { // A new object gets AWS's defaults.
+	isRead := s.Record != nil && s.Look.Obs != nil
+	if len(s.reinstates) == 0 || !isRead || s.mustReplace() { // A new object gets AWS's defaults.
 		return
 	}
 	for _, name := range s.reinstates.Keys() {

@@ -25,7 +25,8 @@ func (s *Subject) JointPolicies() (joint value.Value, ok bool) {
 // far they reach.
 func (s *Subject) EditsRoleLimits() bool {
 	inline := s.Provider.Schema().InlinePolicies
-	return inline != nil && s.Wanted && s.Record != nil && inline.EditsLimits(s.Record.Params, s.Desired)
+	isUpdate := s.Wanted && s.Record != nil
+	return inline != nil && isUpdate && inline.EditsLimits(s.Record.Params, s.Desired)
 }
 
 // WithPolicies returns a copy of the subject that wants other inline policies.

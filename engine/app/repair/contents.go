@@ -52,8 +52,9 @@ func failedCounts(n int, err error) []resource.Holding {
 // CountLosses counts the data of each resource that a change would delete or might replace with its data.
 func (rp *Repair) CountLosses(ctx context.Context, c *prepare.Change) map[*plan.Item]resource.Holding {
 	losses := lists.Where(c.Plan.Items, func(it *plan.Item) bool {
-		return it.CanRun() && !it.LeavesData && it.Action != action.Create &&
-			slices.Contains(slices.Concat(it.Needs, it.ReplacementGrants()), plan.GrantDataLoss)
+		mayLoseData := slices.Contains(slices.Concat(it.Needs, it.ReplacementGrants()), plan.GrantDataLoss)
+		mayDelete := it.Action != action.Create && !it.LeavesData
+		return it.CanRun() && mayDelete && mayLoseData
 	})
 	if len(losses) == 0 {
 		return nil

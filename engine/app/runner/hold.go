@@ -144,7 +144,9 @@ func (p *Part) givesUp(h plan.Hold) bool {
 func (p *Part) onlyMovesHold() bool {
 	isWhole := len(p.only) == 0 && len(p.Plan.Selected) == 0
 	movesHold := p.Plan.Verb == plan.VerbRollback || p.Plan.EndsHold() || slices.ContainsFunc(p.Plan.Holds, p.givesUp)
-	return p.Request.Yes && p.Request.Verb != command.Watch && isWhole && movesHold && p.Plan.OnlyCleansUp()
+	isRequested := p.Request.Yes && p.Request.Verb != command.Watch
+	isWholeCleanUp := isWhole && p.Plan.OnlyCleansUp()
+	return isRequested && isWholeCleanUp && movesHold
 }
 
 // checkPlanKnowsRollbacks refuses a saved plan that was made before a rollback, and that changes what the rollback has
