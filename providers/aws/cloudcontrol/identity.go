@@ -25,8 +25,9 @@ func identityOf(s *resource.Schema, key resource.Key, params value.Map) resource
 	return resource.Identity{}
 }
 
-// predictable matches what is not random although no param has it: a short word, a counter, an account or a region.
-var predictable = lazy.Regexp(`^(.{0,5}|\d{1,12}|default)$|[a-z]{2}-[a-z]+-\d$`)
+// predictable matches what is not random although no param has it: a short word or counter, a date, an account or a region.
+// Six or seven digits count as random, because API Gateway draws IDs of that length, and a few have no letter.
+var predictable = lazy.Regexp(`^(.{0,5}|\d{8,12}|default)$|[a-z]{2}-[a-z]+-\d$`)
 
 // drawn reports whether the end of an identifier comes from the service alone.
 func drawn(end string, settings value.Value) bool {

@@ -15,6 +15,7 @@ func TestOnlyADrawnIdentifierIsAUniqueID(t *testing.T) {
 		{"EC2::VPC", "vpc-0123456789abcdef0", `{"Tags":[{"Key":"Name","Value":"vpc-0123456789abcdef0"}]}`, true},
 		{"EC2::SecurityGroup", "sg-0123456789", `{"SecurityGroupIngress":[{"SourceSecurityGroupId":"sg-0123456789"}]}`, true},
 		{"ApiGateway::Resource", "a1b2c3d4e5|fqzrkw", `{"PathPart":"kw"}`, true},
+		{"ApiGateway::Deployment", "154753|a1b2c3d4e5", `{}`, true},
 		{"SecretsManager::Secret", "arn:aws:secretsmanager" + in + "secret:orders-Ab12Cd", `{"Name":"orders"}`, true},
 		{"ElasticLoadBalancingV2::TargetGroup", "arn:aws:elasticloadbalancing" + in + "targetgroup/orders/0123456789abcdef", `{"Name":"orders"}`, true},
 		{"ECS::TaskDefinition", "arn:aws:ecs" + in + "task-definition/orders:7", `{"Family":"orders"}`, true},
