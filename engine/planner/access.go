@@ -221,12 +221,12 @@ func (m *maker) textForUnknown(awaited string) string {
 
 // relateAccess completes the items' access changes with details that depend on other items, such as whether a new
 // resource gets access to existing data.
-func (m *maker) relateAccess(items []plan.Item) {
+func (m *maker) relateAccess() {
+	items := m.plan.Items
 	guarded := sync.OnceValue(m.guardedBy)
 	var all []*exposure.Change
 	for i := range items {
 		it := &items[i]
-		m.settleShared(it, items)
 		for j := range it.Access {
 			c := &it.Access[j]
 			all = append(all, c)

@@ -18,7 +18,8 @@ import (
 
 // annotate adds display details to each changed item: its location in the template, and descriptions of its unknown
 // values. No decision depends on them.
-func (m *maker) annotate(p *plan.Plan) {
+func (m *maker) annotate() {
+	p := m.plan
 	var table *names.Table
 	var t tracer
 	for i := range p.Items {

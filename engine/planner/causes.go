@@ -27,7 +27,8 @@ import (
 
 // traceCauses sets Follows on fields and CausedBy on items. The result affects which changes wait for each other, but
 // not their actions.
-func (m *maker) traceCauses(ctx context.Context, items []plan.Item) {
+func (m *maker) traceCauses(ctx context.Context) {
+	items := m.plan.Items
 	if len(m.subjects) == 0 {
 		return
 	}

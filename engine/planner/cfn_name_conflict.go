@@ -31,16 +31,21 @@ func (m *maker) planFirstDeploy(ctx context.Context) (*plan.Plan, error) {
 		found, err = m.opts.InCloudFormation(asking, m.stack.Name)
 		done <- err
 	}()
-	items, err := m.deployItems(ctx)
-	if err != nil {
-		return nil, err
+	m.awaitNamesake = func() (bool, error) {
+		defer time.AfterFunc(nameConflictGrace, cancel).Stop()
+		err := <-done
+		return found, err
 	}
-	defer time.AfterFunc(nameConflictGrace, cancel).Stop()
-	err = <-done
-	if err := m.checkNameConflict(found, err); err != nil {
-		return nil, err
+	m.departures = nil
+	return m.planTemplate(ctx)
+}
+
+// checkCloudFormation refuses a plan that would create a second time what CloudFormation has.
+func (m *maker) checkCloudFormation(ctx context.Context) error {
+	if m.awaitNamesake != nil {
+		return m.checkNameConflict(m.awaitNamesake())
 	}
-	return m.assemble(ctx, items)
+	return m.checkGainedOnTrial(ctx, idsOf(m.graph), m.plan.Items)
 }
 
 // nameConflictGrace is how long a plan waits for CloudFormation, which may be unreachable from a private network. It is
@@ -57,7 +62,7 @@ func (m *maker) mayHaveNameConflict(s *state.Stack) bool {
 
 // checkMovesForNameConflicts refuses to move a resource into a stack that only CloudFormation manages. The new record
 // would make that stack appear to be managed by Reclaim, and would prevent importing it.
-func (m *maker) checkMovesForNameConflicts(ctx context.Context, p *plan.Plan) error {
+func (m *maker) checkMovesForNameConflicts(ctx context.Context) error {
 	checked := map[string]bool{}
 	for _, move := range m.moves.Moves {
 		to := record.StackID{Name: move.To.Stack, Scope: m.stack.Scope}
@@ -79,7 +84,7 @@ func (m *maker) checkMovesForNameConflicts(ctx context.Context, p *plan.Plan) er
 		case err != nil && target.LeftToCloudFormation:
 			return words.LeftUnchecked.With(to.Name, err).AsRefusal()
 		case err != nil:
-			p.Note(words.CFNNameUnchecked.With(to.Name))
+			m.plan.Note(words.CFNNameUnchecked.With(to.Name))
 		case found:
 			return words.MoveIntoCFNStack.With(move.From, to.Name, decide.ImportCommand(m.env.Flags, to)).AsRefusal()
 		}

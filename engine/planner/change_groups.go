@@ -19,7 +19,8 @@ import (
 // table. Both changes "leave" Old, so they get the same Item.Group. Start at groupChanges.
 
 // groupChanges groups the changes that stop using the same object. Groups that share a change are merged.
-func (m *maker) groupChanges(items []plan.Item) {
+func (m *maker) groupChanges() {
+	items := m.plan.Items
 	// leavers maps each object to the changes that stop using it, and leaves is the reverse.
 	leavers := map[record.Ref][]*plan.Item{}
 	leaves := map[*plan.Item][]record.Ref{}
@@ -166,7 +167,8 @@ func (m *maker) mayLackApproval(it *plan.Item) bool {
 }
 
 // noteGroups explains each group in which a change waits only because it is a member.
-func noteGroups(p *plan.Plan) {
+func (m *maker) noteGroups() {
+	p := m.plan
 	members := lists.Where(p.Items, func(it *plan.Item) bool {
 		return it.Group != "" && it.Action != action.Noop && len(it.LooksMoved) == 0 && it.PublishesFor() == ""
 	})

@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
 	"reclaim/engine/state"
 )
 
@@ -20,7 +19,8 @@ import (
 
 // blockClaimed blocks a create if its physical key is already claimed by another record, or by another item of this
 // plan.
-func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
+func (m *maker) blockClaimed(ctx context.Context) error {
+	items := m.plan.Items
 	first := make(map[string]int, len(items)) // by claim: the index of the first item that has it
 	err := m.env.Store.Read(ctx, func(v record.View) error {
 		clear(first)
@@ -66,10 +66,10 @@ func (m *maker) blockClaimed(ctx context.Context, items []plan.Item) error {
 // blockNamesOfOtherStacks blocks a create or a replacement whose unique name is taken by another stack's object, because AWS would
 // refuse it. Claims do not reveal this conflict if AWS assigns the key. planEarlyDeletes handles conflicts within one
 // stack.
-func (m *maker) blockNamesOfOtherStacks(items []plan.Item) {
+func (m *maker) blockNamesOfOtherStacks() {
 	holders := sync.OnceValue(m.othersByUniqueName)
-	for i := range items {
-		it := &items[i]
+	for i := range m.plan.Items {
+		it := &m.plan.Items[i]
 		params := it.Desired
 		if s := m.subjects[it.Ref()]; s != nil && it.Action == action.Replace {
 			params = m.env.Sealer.SealMap(s.Desired)

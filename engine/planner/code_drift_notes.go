@@ -13,7 +13,8 @@ import (
 
 // noteCodeThatStays adds plan notes about resources whose code will still differ from the template after the deploy
 // (S84).
-func noteCodeThatStays(p *plan.Plan) {
+func (m *maker) noteCodeThatStays() {
+	p := m.plan
 	for i := range p.Items {
 		it := &p.Items[i]
 		for _, note := range acceptedEarlier(it.ID, it.Fields) {

@@ -24,10 +24,9 @@ import (
 //
 // Start at markImpliedByYes. plan/consent.go says what the mark means in each channel.
 
-// markImpliedByYes sets Marks.ImpliedByYes on what an edit or a move supersedes. Call it after every step that can block
-// an item.
-func (m *maker) markImpliedByYes(items []plan.Item) {
-	for _, it := range lists.Where(items, (*plan.Item).CanRun) {
+// markImpliedByYes sets Marks.ImpliedByYes on what an edit or a move supersedes.
+func (m *maker) markImpliedByYes() {
+	for _, it := range lists.Where(m.plan.Items, (*plan.Item).CanRun) {
 		it.Marks.ImpliedByYes = m.replacesAttachment(it) || m.replacesFailedVersion(it) || m.isPartOfMoved(it)
 	}
 }
@@ -111,8 +110,15 @@ func pathOf(id, construct string) string {
 // rely on its topic or its role.
 const recentRelease = 24 * time.Hour
 
-// markCreatesOf sets Marks.ImpliedByYes on the deletes of what the release of a deploy has created (S24). Call it once
-// the items have their order, their access and all their approvals.
+// markUndoneCreates lets --yes delete what the release of a requested rollback has created.
+func (m *maker) markUndoneCreates(ctx context.Context) error {
+	if !m.undo.Requested {
+		return nil
+	}
+	return m.markCreatesOf(ctx, m.plan.Items, m.undo.run)
+}
+
+// markCreatesOf sets Marks.ImpliedByYes on the deletes of what the release of a deploy has created (S24).
 func (m *maker) markCreatesOf(ctx context.Context, items []plan.Item, deployed *record.Execution) error {
 	deletes := lists.Where(items, (*plan.Item).RemovesWithoutLoss)
 	if len(deletes) == 0 {

@@ -35,7 +35,8 @@ type deleteFirstPlanner struct {
 }
 
 // planEarlyDeletes orders the deletes that must come first, and blocks the items for which no order works.
-func (m *maker) planEarlyDeletes(items []plan.Item) {
+func (m *maker) planEarlyDeletes() {
+	items := m.plan.Items
 	if len(m.subjects) == 0 {
 		return
 	}

@@ -20,9 +20,9 @@ import (
 // deployment serves every route. Whatever a route uses, such as its path or function, is still deleted last.
 
 // orderDeployments puts each new deployment after the changes and route deletes of its API. An old deployment that gets
-// its callers back waits for the changes too. A blocked delete holds back no deployment, so call it after every step that
-// can block an item.
-func (m *maker) orderDeployments(items []plan.Item) {
+// its callers back waits for the changes too. A blocked delete holds back no deployment.
+func (m *maker) orderDeployments() {
+	items := m.plan.Items
 	getsCallers := func(it *plan.Item) bool {
 		return (createsObject(it) || it.ReturnsTo > 0 || it.ReclaimsRetained) && it.CanRun() && m.isDeployment(it)
 	}

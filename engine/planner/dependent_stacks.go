@@ -240,8 +240,8 @@ func (m *maker) awaitedUsers(ctx context.Context) func(record.StackID, *record.R
 }
 
 // keepForOthers blocks the removal of objects that another stack still imports, unless that stack is part of this deploy.
-func (m *maker) keepForOthers(ctx context.Context, items []plan.Item) error {
-	removals := lists.Where(items, func(it *plan.Item) bool {
+func (m *maker) keepForOthers(ctx context.Context) error {
+	removals := lists.Where(m.plan.Items, func(it *plan.Item) bool {
 		letsGo := it.Action == action.Retain && it.MovesTo.ID == ""
 		return it.Removal && (it.Action == action.Delete || letsGo) && it.Order != plan.DeleteFirst
 	})
@@ -288,7 +288,8 @@ func (i Impact) refusalAmong(p *plan.Plan, all []Impact) error {
 //	deploy --as-of       deploy    set             nil
 //	a rollback           deploy    set             set
 //	a destroy            destroy   nil             nil
-func (m *maker) reviewUsers(ctx context.Context, p *plan.Plan) error {
+func (m *maker) reviewUsers(ctx context.Context) error {
+	p := m.plan
 	if m.opts.Exporting { // This plan never runs. The export reports any differences itself.
 		return nil
 	}
@@ -387,7 +388,8 @@ func keptImports(ctx context.Context, env decide.Env, stack record.StackID) (kep
 
 // noteKeptImports adds a note for each value that the plan reuses from an earlier deploy because the other stack no
 // longer outputs it.
-func (m *maker) noteKeptImports(ctx context.Context, p *plan.Plan) error {
+func (m *maker) noteKeptImports(ctx context.Context) error {
+	p := m.plan
 	if !slices.ContainsFunc(p.Basis.Answers, resource.Answered.IsFromStack) {
 		return nil
 	}

@@ -8,15 +8,15 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
-	"reclaim/engine/plan"
 	"reclaim/engine/redact"
 	"reclaim/engine/support/optional"
 )
 
-// disclosure returns what public text, such as a pull request comment, may show of a finished plan. Package redact
+// disclose stores what public text, such as a pull request comment, may show of a finished plan. Package redact
 // shows a value only if its words are known to be public. The functions below tell it where to learn such words: from
 // the records, the stack's history, its stored template, and the stacks that it imports from.
-func (m *maker) disclosure(ctx context.Context, p *plan.Plan) *plan.Disclosure {
+func (m *maker) disclose(ctx context.Context) {
+	p := m.plan
 	schemas := func(typ string) (*resource.Schema, bool) {
 		provider, known := m.env.Cloud.Provider(typ)
 		if !known {
@@ -51,7 +51,7 @@ func (m *maker) disclosure(ctx context.Context, p *plan.Plan) *plan.Disclosure {
 		}
 		d.FailedRuns[r.ID] = lastFailedRun(optional.Value(m.state.Runs()), r.ID)
 	}
-	return d
+	p.Disclosure = d
 }
 
 // lastFailedRun returns the newest run in which a resource failed or that died, or else the last run.

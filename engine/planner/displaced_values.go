@@ -223,16 +223,16 @@ func (w wayBack) writtenAmong(r *record.Record, paths []value.Path) []value.Path
 }
 
 // noteValuesThatStay adds a plan note for each resource in which a rollback leaves a value of the release.
-func noteValuesThatStay(p *plan.Plan) {
-	for _, it := range lists.Where(p.Items, (*plan.Item).LeavesValues) {
-		p.Note(it.WhyValuesStay())
+func (m *maker) noteValuesThatStay() {
+	for _, it := range lists.Where(m.plan.Items, (*plan.Item).LeavesValues) {
+		m.plan.Note(it.WhyValuesStay())
 	}
 }
 
 // noteLeftByRollback repeats, in the plan of a revert, what the release's rollback has left live. That plan may have no
-// changes, and would otherwise end the hold as if all were well. Call it after holdRolledBack.
-func (m *maker) noteLeftByRollback(ctx context.Context, p *plan.Plan) error {
-	for _, hold := range lists.Filter(p.Holds, func(h plan.Hold) bool { return h.IsReverted && h.Rejected != nil }) {
+// changes, and would otherwise end the hold as if all were well.
+func (m *maker) noteLeftByRollback(ctx context.Context) error {
+	for _, hold := range lists.Filter(m.plan.Holds, func(h plan.Hold) bool { return h.IsReverted && h.Rejected != nil }) {
 		way := sync.OnceValue(func() wayBack { return m.readWayBack(ctx, hold.Release, m.runsUndoneWith(hold.Rejected), nil) })
 		for _, r := range m.graph.Resources {
 			staying, isFound := m.staying.Load(r.ID)
@@ -240,7 +240,7 @@ func (m *maker) noteLeftByRollback(ctx context.Context, p *plan.Plan) error {
 				continue
 			}
 			if left := way().writtenAmong(m.state.Peek(r.ID), staying.([]value.Path)); len(left) > 0 {
-				p.Note(words.RevertLeavesValue.With(r.ID, plan.JoinPaths(left), hold.Release))
+				m.plan.Note(words.RevertLeavesValue.With(r.ID, plan.JoinPaths(left), hold.Release))
 			}
 		}
 	}

@@ -27,7 +27,8 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 	if err != nil {
 		return nil, err
 	}
-	d := &plan.Drift{Stack: stack, Notes: m.newPlan("", nil).Notes}
+	m.describeStack()
+	d := &plan.Drift{Stack: stack, Notes: m.plan.Notes}
 	records := slices.DeleteFunc(slices.Clone(m.state.Records()), func(r record.Record) bool {
 		away := state.OnAnotherMachine(&r, env.Cloud.Machine())
 		if away {

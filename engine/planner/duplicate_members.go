@@ -20,7 +20,8 @@ import (
 // it from the resource into the list, the deploy would find it in the list, and then delete it with the old resource.
 
 // blockDoubleMembers blocks an object that is declared in both forms, or that switches between them.
-func (m *maker) blockDoubleMembers(items []plan.Item) {
+func (m *maker) blockDoubleMembers() {
+	items := m.plan.Items
 	owners := map[string][]*plan.Item{} // by physical ID in lower case
 	for i := range items {
 		if it := &items[i]; !it.Removal && m.memberTypes[it.Type] {

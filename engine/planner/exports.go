@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file checks a plan's exports and imports against other stacks. Start at reviewExports. It refuses a plan if, for
+// This file checks a plan's exports and imports against other stacks. It refuses a plan if, for
 // example:
 //   - the stack declares the export "jobs", and another stack or CloudFormation already exports that name
 //     (checkExports);
@@ -24,17 +24,6 @@ import (
 //   - a rollback would take back an export that another stack has begun to import (checkRollbackExports).
 //
 // dependent_stacks.go has the effects of a changed export on its importers.
-
-// reviewExports compares a deploy's plan with what other stacks export and use.
-func (m *maker) reviewExports(ctx context.Context, p *plan.Plan) error {
-	for _, review := range []func(context.Context, *plan.Plan) error{m.checkExports, m.checkRepairedExports, m.reviewUsers, m.noteKeptImports} {
-		if err := review(ctx, p); err != nil {
-			return err
-		}
-	}
-	m.noteImportersInCloudFormation(ctx, p)
-	return nil
-}
 
 // basis returns the graph's stack ID and lookup results, with secrets replaced by hashes.
 func basis(env decide.Env, g *template.Graph) record.Basis {
@@ -48,8 +37,8 @@ func basis(env decide.Env, g *template.Graph) record.Basis {
 }
 
 // checkExports refuses a plan that declares an export name which another stack already exports.
-func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
-	exports := lists.Filter(p.Outputs, func(o plan.Output) bool { return o.Export != "" })
+func (m *maker) checkExports(ctx context.Context) error {
+	exports := lists.Filter(m.plan.Outputs, func(o plan.Output) bool { return o.Export != "" })
 	if m.stack.Scope.IsLocal() || len(exports) == 0 {
 		return nil
 	}
@@ -74,14 +63,17 @@ func (m *maker) checkExports(ctx context.Context, p *plan.Plan) error {
 	return m.checkCloudFormationExports(ctx, added)
 }
 
-// checkRollbackExports refuses a rollback if an export that the given run or a later one added or changed is imported
+// checkRollbackExports refuses a rollback if an export that the undone run or a later one added or changed is imported
 // by a stack that is not rolled back too.
-func (m *maker) checkRollbackExports(ctx context.Context, execution string) error {
+func (m *maker) checkRollbackExports(ctx context.Context) error {
+	if len(m.plan.Items) == 0 {
+		return nil
+	}
 	runs, err := m.state.Runs()
 	if err != nil {
 		return err
 	}
-	now, changed := outputsSince(runs, execution)
+	now, changed := outputsSince(runs, m.undo.Run)
 	uses, err := state.ReadUses(ctx, m.env.Store, m.stack)
 	uses = lists.Filter(uses, func(u state.Use) bool { return !slices.Contains(m.opts.Others, u.By.Name) })
 	for _, o := range lists.Filter(now, changed) {
@@ -114,7 +106,7 @@ func recheckExports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	if err := RecheckImports(ctx, env, p); err != nil {
 		return err
 	}
-	return (&maker{env: env, stack: p.Stack}).checkExports(ctx, p)
+	return (&maker{env: env, stack: p.Stack, plan: p}).checkExports(ctx)
 }
 
 // RecheckImports refuses a plan if an export or output that it reads has changed or been removed since planning, or if a
@@ -124,6 +116,13 @@ func RecheckImports(ctx context.Context, env decide.Env, p *plan.Plan) error {
 		return err
 	}
 	return CheckImportedValues(ctx, env, p)
+}
+
+// checkRestoredImports is RecheckImports for a restored template, which has the answers of its earlier deploy.
+func (m *maker) checkRestoredImports(ctx context.Context) error {
+	env := m.env
+	env.Store = m.unmoved
+	return RecheckImports(ctx, env, m.plan)
 }
 
 // StaleImportError means that an imported value has changed since the plan was made.
@@ -192,7 +191,8 @@ func (m *maker) checkCloudFormationExports(ctx context.Context, names []resource
 // checkRepairedExports adds a note for each imported export whose resource was deleted and is being recreated. Such a
 // repair does not require deploying the importers. It is refused if the template also edits the export, unless the
 // importer is part of this deploy.
-func (m *maker) checkRepairedExports(ctx context.Context, p *plan.Plan) error {
+func (m *maker) checkRepairedExports(ctx context.Context) error {
+	p := m.plan
 	repaired := lists.Filter(p.Outputs, func(o plan.Output) bool { return o.Export != "" && isRecreated(p, o.Value) })
 	if len(repaired) == 0 {
 		return nil

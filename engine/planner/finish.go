@@ -14,8 +14,8 @@ type Unfinished struct {
 	Git  record.Git // the commit that it deployed
 }
 
-// describe makes a plan that of the unfinished deploy's files, and gives its items the marks that only git could tell.
-// The pipeline's next deploy then finds its own commit, and does not stop as it would after a rollback (S94).
+// describe makes a plan that of the unfinished deploy's files. The pipeline's next deploy then finds its own commit,
+// and does not stop as it would after a rollback (S94).
 func (u *Unfinished) describe(p *plan.Plan) {
 	was := u.Plan
 	p.Template.SHA256 = was.Template.SHA256
@@ -25,9 +25,16 @@ func (u *Unfinished) describe(p *plan.Plan) {
 	p.Basis.Checkout = was.Basis.Checkout
 	p.Basis.Template = was.Basis.Template
 	p.Basis.Repository = was.Basis.Repository
-	find := was.Finder()
-	for i := range p.Items {
-		it := &p.Items[i]
+}
+
+// repeatUnfinishedMarks gives the items of a finish the marks that only git could tell the unfinished deploy.
+func (m *maker) repeatUnfinishedMarks() {
+	if m.opts.Finishes == nil {
+		return
+	}
+	find := m.opts.Finishes.Plan.Finder()
+	for i := range m.plan.Items {
+		it := &m.plan.Items[i]
 		planned := find(it.ID, it.Gen)
 		if planned == nil || !it.CanRun() {
 			continue

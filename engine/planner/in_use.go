@@ -192,7 +192,8 @@ func (m *maker) endingsOf(items []plan.Item) Endings {
 }
 
 // markIgnoredUses marks the items that --allow-unguarded names, if they end something or may turn out to.
-func (m *maker) markIgnoredUses(items []plan.Item) {
+func (m *maker) markIgnoredUses() {
+	items := m.plan.Items
 	if len(m.env.Unguarded) == 0 {
 		return
 	}
@@ -209,7 +210,8 @@ func (m *maker) markIgnoredUses(items []plan.Item) {
 
 // keepInUse holds back the items that would end something whose reader the command does not switch. keepForOthers does
 // the same for imports.
-func (m *maker) keepInUse(ctx context.Context, items []plan.Item) error {
+func (m *maker) keepInUse(ctx context.Context) error {
+	items := m.plan.Items
 	endings := m.endingsOf(items)
 	if len(endings.All) == 0 || m.endsTrial() {
 		return nil
@@ -279,7 +281,7 @@ func (m *maker) endsOutput(u state.Use) bool {
 	if !u.Names(u.Ending.Record) || u.HoldsObject() || m.graph == nil {
 		return u.Names(u.Ending.Record)
 	}
-	resolved, _ := m.graph.ResolveEachOutput(m.attributesFor(nil)) // assemble reports each failure.
+	resolved, _ := m.graph.ResolveEachOutput(m.attributesFor(nil)) // resolveOutputs reports each failure.
 	planned, stays := u.In(plan.AppendOutputs(nil, resolved, m.env.Sealer))
 	return u.Of == m.stack && (!stays || (!planned.Value.HasUnknown() && !value.Equal(planned.Value, u.Value)))
 }

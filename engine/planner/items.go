@@ -216,7 +216,8 @@ func (m *maker) inheritBlock(it *plan.Item) {
 // blockDependents blocks the dependents of items that were blocked after their own decision. items must be in
 // dependency order. It also blocks the removal of an old generation whose successor must itself be replaced by a later
 // plan. A part that stays with blocked data blocks nothing; see plan.Plan.WaitingParts.
-func blockDependents(items []plan.Item) {
+func (m *maker) blockDependents() {
+	items := m.plan.Items
 	stays := map[string]bool{}
 	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Removal && it.Action == action.Blocked }) {
 		stays[it.ID] = true

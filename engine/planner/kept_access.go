@@ -17,7 +17,8 @@ import (
 // and the running code would be denied until it is replaced. deploy/kept_access.go acts on the mark.
 
 // markKeptAccess marks each update that removes a grant from a role whose users change too.
-func (m *maker) markKeptAccess(items []plan.Item) {
+func (m *maker) markKeptAccess() {
+	items := m.plan.Items
 	policies := lists.Where(items, func(it *plan.Item) bool {
 		return it.Action == action.Update && it.Writes() && m.schemaOf(it.Type).InlinePolicies != nil
 	})

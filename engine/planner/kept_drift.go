@@ -64,11 +64,10 @@ func opensAccess(kept *diff.Field, s *decide.Subject) bool {
 	return slices.ContainsFunc(changes, exposure.Change.Opens)
 }
 
-// hideKeptVariables hashes the kept values that may be secrets, also those that a replacement loses (S32). Call it
-// after blockDeletesOfKeptTargets, which reads them.
-func (m *maker) hideKeptVariables(items []plan.Item) {
-	for i := range items {
-		for _, f := range lists.Where(items[i].Fields, func(f *diff.Field) bool { return f.MayBeSecret }) {
+// hideKeptVariables hashes the kept values that may be secrets, also those that a replacement loses (S32).
+func (m *maker) hideKeptVariables() {
+	for i := range m.plan.Items {
+		for _, f := range lists.Where(m.plan.Items[i].Fields, func(f *diff.Field) bool { return f.MayBeSecret }) {
 			f.ConcealRead(m.env.Sealer)
 		}
 	}
@@ -125,13 +124,13 @@ func holdersAmong(items []plan.Item, stack string) []keptHolder {
 // record has that dependency, because the template never had it.
 //
 // A superseded revision just stays, as when somebody has moved an alias back to it. A block would stop every release.
-func (m *maker) blockDeletesOfKeptTargets(items []plan.Item) {
-	holders := slices.Concat(holdersAmong(items, ""), keptHolders(m.stack, m.peers()))
+func (m *maker) blockDeletesOfKeptTargets() {
+	holders := slices.Concat(holdersAmong(m.plan.Items, ""), keptHolders(m.stack, m.peers()))
 	if len(holders) == 0 {
 		return
 	}
 	schemas := state.SchemasOf(m.env.Cloud)
-	endings := m.endingsOf(items)
+	endings := m.endingsOf(m.plan.Items)
 	for _, e := range endings.All {
 		it := endings.items[e.Record]
 		at := slices.IndexFunc(holders, func(h keptHolder) bool { return h.referenceTo(e, schemas) != "" })
@@ -180,7 +179,8 @@ func (h keptHolder) referenceTo(e state.Ending, schemas state.SchemaFunc) value.
 }
 
 // noteDrift stores the user's choices in a plan, and names the resources whose outside changes a deploy undoes.
-func (m *maker) noteDrift(p *plan.Plan) {
+func (m *maker) noteDrift() {
+	p := m.plan
 	p.Drift = plan.DriftChoices{Setting: cmp.Or(m.env.Drift, command.DriftKeep), DriftFlags: m.driftFlags.typed}
 	if len(m.opts.Others) == 0 { // Every stack of an app gets every pattern.
 		p.Note(m.driftFlags.idle...)

@@ -14,7 +14,8 @@ import (
 )
 
 // compareWithLastDeploy compares the plan's source and parameters with those of the last deploy.
-func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
+func (m *maker) compareWithLastDeploy(ctx context.Context) error {
+	p := m.plan
 	var last *record.Execution
 	var previous, ofTrial value.Map
 	var halfImported bool
@@ -54,10 +55,7 @@ func (m *maker) compareWithLastDeploy(ctx context.Context, p *plan.Plan) error {
 		noteTrialParameters(p, ofTrial)
 	}
 	m.noteLostPolicies(p, source)
-	if err := m.checkMovesForNameConflicts(ctx, p); err != nil {
-		return err
-	}
-	return m.checkMovesOutOfImports(ctx)
+	return nil
 }
 
 // compareParameters stores in now which parameters have changed since the run last. Default values are stored only in

@@ -26,7 +26,8 @@ import (
 
 // obeyGuardsOfMoves blocks the moves that would bypass a stack guard. Either stack's deploy can apply a move, so both
 // plans make this check.
-func (m *maker) obeyGuardsOfMoves(ctx context.Context, items []plan.Item) error {
+func (m *maker) obeyGuardsOfMoves(ctx context.Context) error {
+	items := m.plan.Items
 	guards, err := m.guardsAroundMoves(ctx)
 	if err != nil {
 		return err
@@ -148,7 +149,8 @@ func lackingSettings(from, to record.Guards) string {
 
 // noteForbiddenMoves explains, on both items of a suggested move, that the guard which blocks the removal also forbids
 // the move.
-func (m *maker) noteForbiddenMoves(items []plan.Item) {
+func (m *maker) noteForbiddenMoves() {
+	items := m.plan.Items
 	kept := map[record.Address]bool{}
 	for _, it := range lists.Where(items, (*plan.Item).Forbidden) {
 		if it.Removal && len(it.Never.Under(record.NeverDelete)) > 0 {

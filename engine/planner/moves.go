@@ -195,7 +195,8 @@ func (m *maker) assumeMoved(ctx context.Context, moves []record.Move) error {
 }
 
 // noteMoves puts the chosen moves into the plan.
-func (m *maker) noteMoves(p *plan.Plan) {
+func (m *maker) noteMoves() {
+	p := m.plan
 	p.Moves = m.moves.Moves
 	p.NothingElseMoved = m.opts.Move.None
 	for _, note := range m.moves.Notes {
@@ -205,9 +206,9 @@ func (m *maker) noteMoves(p *plan.Plan) {
 }
 
 // markMovedItems sets Item.MovedFrom, by which a hold follows a resource to its new address.
-func (m *maker) markMovedItems(p *plan.Plan) {
-	for i := range p.Items {
-		it := &p.Items[i]
+func (m *maker) markMovedItems() {
+	for i := range m.plan.Items {
+		it := &m.plan.Items[i]
 		r := m.state.Peek(it.ID)
 		if r == nil || !r.TagsBehind || it.Removal {
 			continue
@@ -241,3 +242,6 @@ func recheckCreates(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	}
 	return nil
 }
+
+// addDepartures adds the items of the resources that move to other stacks. Of the earlier passes, only the guards see them.
+func (m *maker) addDepartures() { m.plan.Items = append(m.plan.Items, m.departures...) }

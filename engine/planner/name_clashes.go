@@ -20,8 +20,8 @@ func TakesNameOf(cloud resource.Cloud, p *plan.Plan, others plan.Earlier) bool {
 }
 
 // blockNamedEarlier blocks each item that would take a name which an earlier stack of the same deploy takes.
-func (m *maker) blockNamedEarlier(items []plan.Item) {
-	for _, c := range findNameClashes(m.env.Cloud, m.stack.Scope, items, m.env.Earlier) {
+func (m *maker) blockNamedEarlier() {
+	for _, c := range findNameClashes(m.env.Cloud, m.stack.Scope, m.plan.Items, m.env.Earlier) {
 		c.item.Block(verdict.ClaimedTwice, words.SameNameInStack.With(c.other.Names().Typed(c.otherID), c.other.Stack.Name))
 		c.item.MentionCDKNameFlag(c.schema)
 	}

@@ -17,7 +17,8 @@ import (
 // deployed again. The run makes the same comparison once it has made its changes, and reports its own result (S89).
 
 // noteNotLive warns of each publication that will differ from the template, and marks the changes that its callers do not get.
-func (m *maker) noteNotLive(ctx context.Context, p *plan.Plan) {
+func (m *maker) noteNotLive(ctx context.Context) {
+	p := m.plan
 	if m.opts.importing {
 		return
 	}

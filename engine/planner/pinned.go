@@ -19,7 +19,8 @@ import (
 // blocked. So is the update of the role's policy, because the version would lose its access to the old queue.
 
 // keepForPinned blocks each change of a deploy that would take a resource away from a pinned publication.
-func (m *maker) keepForPinned(items []plan.Item) {
+func (m *maker) keepForPinned() {
+	items := m.plan.Items
 	pins := lists.Where(items, func(it *plan.Item) bool {
 		return !it.Removal && !createsObject(it) && m.decisions.IsPinned(it.ID)
 	})

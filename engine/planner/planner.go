@@ -2,7 +2,7 @@
 // rebuilds.
 //
 // Start at [Make]. It asks package decide about each resource in dependency order, and then makes the checks that
-// compare items (deployItems). For example, the user removes one subnet and adds another with the same address range.
+// compare items (passes.go). For example, the user removes one subnet and adds another with the same address range.
 // decide plans a delete and a create. Only this package sees that the delete must run first.
 //
 // [MakeRollbackTo] does the same for a stored source. [MakeDestroy] and [MakeRollback] work from records alone.
@@ -24,6 +24,7 @@ package planner
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -124,6 +125,8 @@ type maker struct {
 	known     *plan.Known
 	search    *search // nil without a template
 	graph     *template.Graph
+	verb      verbs
+	plan      *plan.Plan
 	undo      *rollback        // set only for a rollback
 	back      *rollbackPlanner // set only for a rollback to an earlier deploy's template
 
@@ -140,6 +143,12 @@ type maker struct {
 	orphans    map[string]move.OrphanMatch // by logical ID
 	departures []plan.Item                 // the items of resources that move to other stacks
 	unmoved    record.Store                // the real store; env.Store shows the moves as done
+
+	returning     []declaredGroup
+	searchNotes   words.Messages
+	outputs       []template.ResolvedOutput
+	awaitNamesake func() (bool, error)        // see planFirstDeploy
+	checkIsFinal  func(context.Context) error // see stopIfNotFinal
 
 	guards     *stackGuards
 	driftFlags driftFlags
@@ -174,20 +183,18 @@ func idsOf(g *template.Graph) (ids []string) {
 
 // Make plans a deploy. It reads every resource that the template or the stack's records name, unless the options limit that.
 func Make(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, o Options) (*plan.Plan, error) {
-	narrow := newReading(g, o)
-	p, err := makeReading(ctx, env, g, stack, o, narrow)
-	if err != nil || narrow == nil {
-		return p, err
-	}
-	needsAll, err := endsSomething(ctx, env, p)
-	switch {
-	case err != nil:
-		return nil, err
-	case needsAll:
+	p, err := makeReading(ctx, env, g, stack, o, newReading(g, o))
+	if errors.Is(err, errMustReadAll) {
 		return makeReading(ctx, env, g, stack, o, nil)
 	}
-	return p, nil
+	return p, err
 }
+
+// These errors discard a plan which shows that it must be made again with other inputs.
+var (
+	errPlanAgain   = errors.New("the plan has found more to do")
+	errMustReadAll = errors.New("the plan ends an object")
+)
 
 // makeReading makes one plan, in which r chooses the objects to read. If that plan finds further moves of Lambda
 // versions (suspected_moves.go), it plans again with those moves.
@@ -201,10 +208,17 @@ func makeReading(ctx context.Context, env decide.Env, g *template.Graph, stack r
 		return nil, err
 	}
 	if m.mayHaveNameConflict(m.state) {
+		m.checkIsFinal = m.checkHasReadEnough
 		return m.planFirstDeploy(ctx)
 	}
+	m.checkIsFinal = func(ctx context.Context) error {
+		if len(m.confirmed)+len(m.implied) > 0 {
+			return errPlanAgain
+		}
+		return m.checkHasReadEnough(ctx)
+	}
 	p, err := m.planDeploy(ctx)
-	if err != nil || len(m.confirmed)+len(m.implied) == 0 {
+	if !errors.Is(err, errPlanAgain) {
 		return p, err
 	}
 	o.Move.Confirmed = slices.Concat(o.Move.Confirmed, m.confirmed)
@@ -224,6 +238,8 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 		return nil, err
 	}
 	m.opts = o
+	m.verb = verbDeploy
+	m.plan.Verb = plan.VerbDeploy
 	m.decisions.SetChangedRoutes(o.ChangedRoutes)
 	m.search = newSearch(ctx, env.Cloud, m.state)
 	if o.Throwaway && !m.state.MayBeThrowaway() { // Nobody has agreed to lose the stack's existing data (S25).
@@ -243,19 +259,11 @@ func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 	if err := m.checkTrialRecords(ctx); err != nil {
 		return nil, err
 	}
-	items, err := m.deployItems(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if err := m.checkGainedOnTrial(ctx, idsOf(m.graph), items); err != nil {
-		return nil, err
-	}
-	return m.assemble(ctx, append(items, m.departures...))
+	return m.planTemplate(ctx)
 }
 
-// deployItems plans each resource individually, and then runs the checks that compare items. The order of the checks
-// matters.
-func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
+// planTemplate decides about each resource of the template and each unwanted record, and then runs the passes.
+func (m *maker) planTemplate(ctx context.Context) (*plan.Plan, error) {
 	m.decisions.AwaitUsers(m.awaitedUsers(ctx))
 	if err := m.readHistory(ctx); err != nil {
 		return nil, err
@@ -265,169 +273,31 @@ func (m *maker) deployItems(ctx context.Context) ([]plan.Item, error) {
 	}
 	m.offerRolledBack()
 	m.wayBack = sync.OnceValue(func() wayBack { return m.findWayBack(ctx) })
-	groups := m.declaredGroups()
-	m.expectMembers(groups)
+	m.returning = m.declaredGroups()
+	m.expectMembers(m.returning)
 	items := m.templateItems(ctx, m.planResource)
 	items = append(items, m.removals(ctx, m.unwanted())...)
 	if m.err != nil {
 		return nil, m.err
 	}
 	m.attributeEdited(m.comparisonsOf(items))
-	// These steps order or block items. Each step sees what the earlier steps have blocked.
-	m.blockNamesOfOtherStacks(items)
-	m.blockNamedEarlier(items)
-	m.markIgnoredUses(items)
-	m.blockDeletesOfKeptTargets(items)
-	m.blockUnpublishedDrift(ctx, items)
-	m.hideKeptVariables(items)
-	m.keepForPinned(items)
-	m.blockRecreatedRoles(items)
-	m.planEarlyDeletes(items)
-	if err := m.blockClaimed(ctx, items); err != nil {
-		return nil, err
-	}
-	if err := m.keepForOthers(ctx, items); err != nil {
-		return nil, err
-	}
-	if err := m.keepInUse(ctx, items); err != nil {
-		return nil, err
-	}
-	m.blockRenamed(items)
-	m.blockDoubleMembers(items)
-	if err := m.markSuspectedMoves(ctx, items); err != nil {
-		return nil, err
-	}
-	m.obeyNever(items)
-	if err := m.obeyGuardsOfMoves(ctx, items); err != nil {
-		return nil, err
-	}
-	m.noteForbiddenMoves(items)
-	if m.back != nil {
-		undone := slices.Concat(record.PartlyUndone(m.back.Runs, m.back.Target.ID), m.since)
-		if err := m.keepOutboundRules(ctx, items, undone); err != nil {
-			return nil, err
-		}
-		m.putAliasesFirst(items)
-	}
-	blockDependents(items)
-	if m.back != nil {
-		m.keepWhole(items, m.since...)
-		m.fitRecreated(items)
-		m.adviseTakeOverByDeploy(items)
-	}
-	m.markImpliedByYes(items)
-
-	// These steps only group, order and annotate the items.
-	m.groupChanges(items)
-	m.relateAccess(items)
-	m.traceCauses(ctx, items)
-	m.guardHotfixes(items)
-	m.markSupportingResources(items)
-	holdMembers(items, groups)
-	m.holdSourcesOfGuarded(items)
-	m.orderGroupRules(items)
-	m.orderDeployments(items) // It comes after the groups, which would tie a deployment to all that its routes used.
-	m.groupWithUsers(items)
-	m.awaitPermissions(items)
-	m.markKeptAccess(items)
-	return items, nil
+	m.searchNotes = m.search.notes()
+	return m.finish(ctx, items)
 }
 
-// assemble builds the finished plan from the items, and adds the template's inputs, outputs and notes.
-func (m *maker) assemble(ctx context.Context, items []plan.Item) (*plan.Plan, error) {
-	env := m.env
-	g := m.graph
-	o := m.opts
-	outputs, err := m.resolveOutputs()
+// finish runs the passes of the plan's verb over the decided items, and gives the plan its fingerprint.
+func (m *maker) finish(ctx context.Context, items []plan.Item) (*plan.Plan, error) {
+	if m.err != nil {
+		return nil, m.err
+	}
+	m.plan.Items = items
+	passErr := m.runPasses(ctx)
+	err := cmp.Or(m.err, passErr) // A pass may ask for a decision again.
 	if err != nil {
 		return nil, err
 	}
-	p := m.newPlan(plan.VerbDeploy, items)
-	p.Template = m.templateRef()
-	p.Note(o.Notes...)
-	p.Selected = o.Selected
-	p.ChangedRoutes = o.ChangedRoutes
-	p.Basis = basis(env, g)
-	p.Basis.CDK = o.CDK
-	p.Basis.Throwaway = m.throwaway()
-	p.Basis.Tags = o.Tags
-	p.Basis.Overridden = o.Overridden
-	p.NoRefresh = o.NoRefresh
-	p.AsksCloudFormation = o.InCloudFormation != nil && !m.stack.Scope.IsLocal()
-	if o.NoRefresh && m.reading != nil {
-		p.Note(words.NoRefresh.With())
-	}
-	noteCodeThatStays(p)
-	m.noteDrift(p)
-	if o.Uploads != nil {
-		hashes, notes := o.Uploads(p)
-		p.Template.Assets = hashes
-		p.Note(notes...)
-	}
-	if o.RenamedFrom != nil && !o.Move.None {
-		p.RenamedFrom = o.RenamedFrom(p)
-	}
-	if first := p.Awaits(); first != "" {
-		p.Note(words.PlanAwaits.With(first))
-	}
-	if err := m.compareWithLastDeploy(ctx, p); err != nil {
-		return nil, err
-	}
-	m.markMovedItems(p)
-	if err := m.holdRolledBack(ctx, p); err != nil {
-		return nil, err
-	}
-	if err := m.noteLeftByRollback(ctx, p); err != nil {
-		return nil, err
-	}
-	if err := m.markRevert(ctx, p); err != nil {
-		return nil, err
-	}
-	m.annotate(p)
-	if o.Stored != nil {
-		o.Stored.describe(p)
-	}
-	if o.Finishes != nil {
-		o.Finishes.describe(p)
-	}
-	p.Outputs = plan.AppendOutputs(nil, outputs, env.Sealer)
-	m.noteMoves(p)
-	m.noteGuards(p)
-	m.noteMissingAlarms(ctx, p)
-	m.search.addNotes(p)
-	m.noteLost(p)
-	m.noteNotLive(ctx, p)
-	m.noteRecreatedRoles(p)
-	noteGroups(p)
-	noteInit(p, g)
-	for _, notice := range g.Notices {
-		p.Note(notice.Message)
-	}
-	if err := m.reviewExports(ctx, p); err != nil {
-		return nil, err
-	}
-	return m.finish(ctx, p)
-}
-
-// resolveOutputs returns the outputs that the stack will have after the deploy. An output that cannot be resolved is an
-// error, except in an earlier deploy's template: nobody can correct a stored template, and a rollback must still be
-// able to restore it.
-func (m *maker) resolveOutputs() ([]template.ResolvedOutput, error) {
-	if m.opts.Stored == nil {
-		return m.graph.ResolveOutputs(m.attributesFor(nil))
-	}
-	outputs, _ := m.graph.ResolveEachOutput(m.attributesFor(nil)) // The run reports each failure.
-	return outputs, nil
-}
-
-// templateRef says which template and inputs the plan is made from.
-func (m *maker) templateRef() plan.TemplateRef {
-	ref := m.opts.Template
-	ref.Path = m.graph.Path
-	ref.SHA256 = m.graph.SHA256
-	ref.Sources = m.graph.Sources
-	ref.Parameters = m.env.Sealer.SealMap(m.graph.Parameters)
-	return ref
+	m.plan.Fingerprint, err = plan.Fingerprint(m.plan)
+	return m.plan, err
 }
 
 // newMaker reads a stack's records and runs. g is nil where there is no template.
@@ -444,6 +314,7 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 		return nil, fmt.Errorf("read the runs of %s: %w", stack, err)
 	}
 	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}, unmoved: env.Store}
+	m.plan = &plan.Plan{Schema: plan.FormatVersion, Stack: stack}
 	m.use(records)
 	m.guards, err = m.readGuards(records)
 	return m, err
@@ -498,58 +369,19 @@ func (m *maker) schemaOf(typ string) *resource.Schema {
 	return p.Schema()
 }
 
-// newPlan returns a plan of the items, with the notes that every kind of plan has.
-func (m *maker) newPlan(v plan.Verb, items []plan.Item) *plan.Plan {
-	for i := range items {
-		it := &items[i]
-		m.label(it)
-		if s := m.subjects[it.Ref()]; s != nil {
-			s.SpareRemovals(it, m.itemsByStack(items))
-		}
-	}
-	p := &plan.Plan{Schema: plan.FormatVersion, Stack: m.stack, StoreID: m.state.Stores[0], Verb: v, MadeAt: m.env.Now().UTC(), Items: items}
-	if m.throwaway() {
-		p.Note(words.IsThrowaway.With(m.stack.Name))
-		p.IsThrowaway = true
-	}
-	for _, b := range m.state.Bad {
-		p.Note(words.BadRecord.With(b.Key, b.Reason))
-	}
-	if h := m.state.Lock; h != nil {
-		p.Locked = true
-		p.Note(words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
-	}
-	m.noteReboots(p)
-	noteKeptOneWayValues(p)
-	return p
-}
-
-// label sets an item's Construct and HandsOver from the template, or else from its record. A run stores them even if
-// the resource is unchanged.
-func (m *maker) label(it *plan.Item) {
-	if m.inTemplate(it.ID) {
-		r := m.graph.Resource(it.ID)
-		it.Construct = r.Construct()
-		it.HandsOver = r.HandedOver()
-	} else if r := m.state.Generation(it.Ref()); r != nil {
-		it.Construct = r.Construct
-		it.HandsOver = r.HandsOver
-	}
-}
-
 func (m *maker) throwaway() bool { return m.opts.Throwaway || m.state.Throwaway() }
-
-// finish completes a plan whose items are final, and gives the plan its fingerprint.
-func (m *maker) finish(ctx context.Context, p *plan.Plan) (*plan.Plan, error) {
-	m.showVersionsOfDeleted(p)
-	p.Disclosure = m.disclosure(ctx, p)
-	var err error
-	p.Fingerprint, err = plan.Fingerprint(p)
-	return p, err
-}
 
 // PartialError means that some nested templates could not be read.
 type PartialError struct{ words.Message }
 
 // Unwrap returns the underlying message.
 func (e PartialError) Unwrap() error { return e.Message }
+
+// stopIfNotFinal ends the passes if the plan shows that it must be made again. The remaining passes might refuse such a
+// plan for nothing, or ask git in vain.
+func (m *maker) stopIfNotFinal(ctx context.Context) error {
+	if m.checkIsFinal == nil {
+		return nil
+	}
+	return m.checkIsFinal(ctx)
+}

@@ -25,7 +25,7 @@ import (
 //   - Every plan reads the edited resources, their dependents, and the resources that are about to get a new version. A
 //     selected change may belong to one group with any of those, or need a name that one of them frees (S60, S61).
 //   - With --only alone, the plan also reads the selected resources and their dependencies.
-//   - A plan that ends an object is made again, and then reads every object (endsSomething).
+//   - A plan that ends an object is made again, and then reads every object (checkHasReadEnough).
 type reading struct {
 	selected map[string]bool // the IDs that are read even if they are not edited
 }
@@ -58,16 +58,27 @@ func newReading(g *template.Graph, o Options) *reading {
 	return r
 }
 
-// endsSomething reports whether the selected part of a plan deletes an object or closes a stream. Only a read of every
-// resource shows whether somebody has pointed one at that object (S66). Superseded revisions do not count, because every
-// release has some.
-func endsSomething(ctx context.Context, env decide.Env, p *plan.Plan) (bool, error) {
-	endings, err := readEndings(ctx, env.Store, state.SchemasOf(env.Cloud), p)
+// checkHasReadEnough returns errMustReadAll if the selected part of a plan that has skipped reads deletes an object or
+// closes a stream. Only a read of every resource shows whether somebody has pointed one at that object (S66).
+// Superseded revisions do not count, because every release has some.
+func (m *maker) checkHasReadEnough(ctx context.Context) error {
+	if m.reading == nil {
+		return nil
+	}
+	p := m.plan
+	endings, err := readEndings(ctx, m.unmoved, state.SchemasOf(m.env.Cloud), p)
+	if err != nil {
+		return err
+	}
 	selected, _ := p.WithDependencies(p.Selected) // The caller reports unknown names.
-	return slices.ContainsFunc(endings.All, func(e state.Ending) bool {
-		it := endings.items[e.Record]
+	counts := func(e state.Ending) bool {
+		it := endings.ItemOf(state.Use{Ending: &e})
 		return !it.Superseded && (len(p.Selected) == 0 || selected[it.ID])
-	}), err
+	}
+	if slices.ContainsFunc(endings.All, counts) {
+		return errMustReadAll
+	}
+	return nil
 }
 
 // mustRead reports whether a resource needs a read. follows is set if one of its direct or indirect dependencies

@@ -5,13 +5,13 @@ import (
 
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
-	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
 
 // noteReboots adds a note for each edit that may take effect only after a reboot. CloudFormation reboots an RDS instance
 // after its parameter group has changed, but Reclaim leaves the time of that outage to the user.
-func (m *maker) noteReboots(p *plan.Plan) {
+func (m *maker) noteReboots() {
+	p := m.plan
 	for i := range p.Items {
 		it := &p.Items[i]
 		writesInPlace := it.Action == action.Update || it.Action == action.Adopt || it.Action == action.Reclaim

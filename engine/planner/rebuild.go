@@ -159,7 +159,8 @@ func (su *surveyor) addExports(ctx context.Context) error {
 		return err
 	}
 	su.result.Outputs = slices.DeleteFunc(outputs, func(o template.ResolvedOutput) bool { return o.Value.HasUnknown() })
-	return su.checkExports(ctx, &plan.Plan{Outputs: plan.AppendOutputs(nil, su.result.Outputs, su.env.Sealer)})
+	su.plan.Outputs = plan.AppendOutputs(nil, su.result.Outputs, su.env.Sealer)
+	return su.checkExports(ctx)
 }
 
 // addUnnamed lists the objects in the stack's inventory that match no resource found from the template, so that the

@@ -20,7 +20,7 @@ import (
 // blockRecreatedRoles blocks each role that would certainly be created again under such a name. Nobody can edit the
 // template of an earlier deploy, so its roles only get the warning. So does a role that an earlier run has begun to delete,
 // because a block would then leave the function without any role.
-func (m *maker) blockRecreatedRoles(items []plan.Item) {
+func (m *maker) blockRecreatedRoles() {
 	if m.opts.Stored != nil {
 		return
 	}
@@ -29,13 +29,14 @@ func (m *maker) blockRecreatedRoles(items []plan.Item) {
 		isUnderWay := recorded != nil && recorded.DeleteBegun()
 		return it.MayCreate() && (it.Action == action.Create || it.Action == action.Replace) && !isUnderWay
 	}
-	for role, holders := range m.recreatedRoles(items, isCreated) {
+	for role, holders := range m.recreatedRoles(m.plan.Items, isCreated) {
 		role.Block(verdict.Unsupported, words.RoleNeedsNewName.With(words.Some(holders, maxNamed)))
 	}
 }
 
 // noteRecreatedRoles warns of each role that may still be created again under such a name.
-func (m *maker) noteRecreatedRoles(p *plan.Plan) {
+func (m *maker) noteRecreatedRoles() {
+	p := m.plan
 	var selected map[string]bool
 	if len(p.Selected) > 0 {
 		selected, _ = p.WithDependencies(p.Selected)

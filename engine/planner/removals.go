@@ -49,53 +49,27 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 			records = append(records, r)
 		}
 	}
-	items := m.removals(ctx, records)
-	if m.err != nil {
-		return nil, m.err
+	m.plan.Verb = plan.VerbDestroy
+	m.plan.Removes = only
+	switch {
+	case len(records) == 0 && m.state.HandedOver: // CloudFormation now owns the stack's guards and exports.
+		m.verb = verbLeave
+		m.opts.Notes = words.Messages{words.CFNExportAlready.With(stack.Name)}
+	case len(records) == 0 && m.state.LeftToCloudFormation:
+		m.verb = verbLeave
+		m.opts.Notes = words.Messages{words.CFNExportTrialEnded.With(stack.Name)}
+	case len(only) > 0:
+		m.verb = verbRemove
+	default:
+		m.verb = verbDestroy
 	}
-	if err := m.keepForOthers(ctx, items); err != nil {
-		return nil, err
-	}
-	m.markIgnoredUses(items)
-	if err := m.keepInUse(ctx, items); err != nil {
-		return nil, err
-	}
-	m.keepInService(items)
-	if !env.IgnoreProtection {
-		m.obeyNever(items)
-	}
-	blockDependents(items)
-	p := m.newPlan(plan.VerbDestroy, items)
-	p.Removes = only
-	if m.state.HandedOver && len(items) == 0 { // CloudFormation now owns the stack's guards and exports.
-		p.Note(words.CFNExportAlready.With(stack.Name))
-		return m.finish(ctx, p)
-	}
-	if m.state.LeftToCloudFormation && len(items) == 0 {
-		p.Note(words.CFNExportTrialEnded.With(stack.Name))
-		return m.finish(ctx, p)
-	}
-	m.noteGuards(p)
-	m.noteInCloudFormation(p)
-	if err := m.noteImportsFromReclaim(ctx, p); err != nil {
-		return nil, err
-	}
-	if len(only) == 0 {
-		m.noteLost(p)
-		if err := m.reviewUsers(ctx, p); err != nil {
-			return nil, err
-		}
-	}
-	return m.finish(ctx, p)
+	return m.finish(ctx, m.removals(ctx, records))
 }
 
 // keepInService blocks the delete of an orphan whose successor has not become healthy (S79).
-func (m *maker) keepInService(items []plan.Item) {
-	if len(m.state.Removes) == 0 {
-		return
-	}
-	for i := range items {
-		it := &items[i]
+func (m *maker) keepInService() {
+	for i := range m.plan.Items {
+		it := &m.plan.Items[i]
 		deletesObject := it.Action == action.Delete && !it.DropsOnlyRecord()
 		if deletesObject && record.AwaitsSuccessor(m.state.Records(), it.Ref()) {
 			it.Block(verdict.StillUsed, words.SuccessorNotReady.With())
@@ -160,7 +134,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	var users undoneUsers
 	if m.undo != nil {
 		users = m.usersInRollback(r)
-		request.Rollback = &decide.Rollback{Execution: m.undo.execution, UsedBy: users.staying}
+		request.Rollback = &decide.Rollback{Execution: m.undo.Run, UsedBy: users.staying}
 		waitsFor = users.first
 	}
 	s, err := decide.Observe(ctx, m.decisions.NewInput(request))
@@ -249,7 +223,8 @@ func afterDependents(items []plan.Item, uses func(user, used *plan.Item) bool) [
 
 // noteLost warns, in a plan with deletes, about resources that will not be deleted because their records were lost. The
 // plan may delete the handler that such a custom resource needs (S48).
-func (m *maker) noteLost(p *plan.Plan) {
+func (m *maker) noteLost() {
+	p := m.plan
 	if !p.Any(func(it *plan.Item) bool { return it.Action == action.Delete }) {
 		return
 	}

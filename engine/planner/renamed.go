@@ -20,7 +20,8 @@ import (
 
 // blockRenamed blocks the removal of an object that the template now declares under another logical ID, unless the new
 // item deletes it first.
-func (m *maker) blockRenamed(items []plan.Item) {
+func (m *maker) blockRenamed() {
+	items := m.plan.Items
 	wanted := sync.OnceValue(func() map[string][]*plan.Item { return m.wantedByClaim(items) })
 	for i := range items {
 		it := &items[i]

@@ -13,7 +13,8 @@ import (
 // showVersionsOfDeleted shows a retained version as deleted if the plan deletes its parent, such as its function. AWS then deletes the
 // version too, whatever its policy says. This changes only what the plan shows, so it comes after all rules that treat the version as
 // retained, and adds no approval.
-func (m *maker) showVersionsOfDeleted(p *plan.Plan) {
+func (m *maker) showVersionsOfDeleted() {
+	p := m.plan
 	remover := p.Remover()
 	losesParent := func(version *record.Record) bool {
 		return version != nil && slices.ContainsFunc(m.state.Records(), func(parent record.Record) bool {

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 )
@@ -131,13 +130,13 @@ func (m *maker) expectMembers(groups []declaredGroup) {
 // holdMembers makes each member wait while its data is blocked or not approved (S61). A key that returned alone would be
 // part of the next destroy. The create of a new member waits too, because the user may yet take the data back, and a
 // new key would then be in the old key's place.
-func holdMembers(items []plan.Item, groups []declaredGroup) {
-	if len(groups) == 0 {
+func (m *maker) holdMembers() {
+	if len(m.returning) == 0 {
 		return
 	}
-	wanted := wantedByID(items)
+	wanted := wantedByID(m.plan.Items)
 	isSettled := map[string]bool{}
-	for _, group := range groups {
+	for _, group := range m.returning {
 		data := wanted[group.Data.ID]
 		mayWait := group.reason != byRecord && data.Action != action.Noop
 		isOffered := data.Action == action.Create || data.Action == action.Blocked

@@ -14,7 +14,8 @@ import (
 
 // putAliasesFirst makes each version that still exists, and its aliases, wait for the function's dependencies instead of
 // the function.
-func (m *maker) putAliasesFirst(items []plan.Item) {
+func (m *maker) putAliasesFirst() {
+	items := m.plan.Items
 	wanted := wantedByID(items)
 	for _, version := range lists.Where(items, m.isExistingVersion) {
 		aliases := lists.Where(items, func(it *plan.Item) bool {

@@ -44,55 +44,41 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	if err != nil {
 		return nil, err
 	}
-	execution := target.Run
 	since, err := stepsOf(ctx, env.Store, stack, target.since...)
 	if err != nil {
 		return nil, err
 	}
-	steps := lists.Filter(since, func(s record.Step) bool { return s.Execution == execution })
-	m.undo = &rollback{execution: execution, made: map[record.Ref]bool{}, onlyNoted: onlyNotedSince(since, execution)}
+	m.verb = verbUndoRun
+	m.opts.Notes = notes
+	m.plan.Basis.LacksTarget = !target.HasSource()
+	m.undo.undoneIDs = []string{target.Run}
+	m.undo.steps = lists.Filter(since, func(s record.Step) bool { return s.Execution == target.Run })
+	m.undo.onlyNoted = onlyNotedSince(since, target.Run)
 	var made []*record.Record
 	for i := range m.state.Records() {
 		if r := &m.state.Records()[i]; m.undo.add(r) {
 			made = append(made, r)
 		}
 	}
-	sortByFirstStep(made, steps)
-	p, err := m.planUndoing(ctx, target, made, execution)
-	if err != nil {
-		return nil, err
-	}
-	p.Note(notes...)
-	p.Basis.LacksTarget = !target.HasSource()
-	var earlier release.EarlierWork
-	var deleted map[string]bool
-	err = env.Store.Read(ctx, func(v record.View) (err error) {
-		earlier, err = release.EarlierWorkOf(v, target.run)
-		if err != nil {
-			return err
-		}
-		deleted, err = release.DeletedBy(v, stack, []string{execution})
-		return err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("read what the release has changed in %s: %w", stack, err)
-	}
-	m.noteWhatStays(p, target, steps, earlier.Updated, deleted)
-	return m.finish(ctx, p)
+	sortByFirstStep(made, m.undo.steps)
+	return m.finish(ctx, m.removals(ctx, made))
 }
 
-// rollback is the state of planning one rollback.
+// rollback is what every kind of rollback knows about the runs that it undoes.
 type rollback struct {
-	execution string
-	made      map[record.Ref]bool // the generations to remove, because the undone runs created them
-	onlyNoted map[string]bool     // see onlyNotedSince
+	RollbackTarget
+	undoneIDs []string            // of the runs whose creates it removes
+	steps     []record.Step       // their journal; nil for the rollback of a whole stack
+	made      map[record.Ref]bool // the generations to remove, because those runs created them
+	onlyNoted map[string]bool     // the logical IDs whose records Run has rewritten without a call
+	dead      []deadValue         // among the SSM values that a restored template uses
 }
 
 // add reports whether the run being rolled back created r, and saves the result in b.made.
 func (b *rollback) add(r *record.Record) bool {
 	made := r.Made()
 	isOfUpdate := made != nil && r.Custom != nil && made.Replaces > 0 // A handler's new object stays with that Update.
-	b.made[r.Ref()] = made != nil && made.Maker() == b.execution && !isOfUpdate
+	b.made[r.Ref()] = made != nil && made.Maker() == b.Run && !isOfUpdate
 	return b.made[r.Ref()]
 }
 
@@ -152,16 +138,12 @@ func MakeUndoStack(ctx context.Context, env decide.Env, stack record.StackID, ta
 	}
 	m.opts.Others = others
 	m.decisions.SetRollback("", target.since, len(others) > 0)
-	m.undo = &rollback{execution: target.Run, made: map[record.Ref]bool{}}
+	m.verb = verbUndoStack
+	m.plan.Undone = target.since
+	m.plan.Basis.LacksTarget = true
+	m.undo.undoneIDs = target.since
 	made := m.createdSince(lists.Where(m.state.Records(), m.decisions.MadeByUndone))
-	p, err := m.planUndoing(ctx, target, made, target.since...)
-	if err != nil {
-		return nil, err
-	}
-	p.Undone = target.since
-	p.Basis.LacksTarget = true
-	m.noteKeptRecords(p)
-	return m.finish(ctx, p)
+	return m.finish(ctx, m.removals(ctx, made))
 }
 
 // newRollbackMaker returns the maker of a rollback that has no template.
@@ -174,37 +156,10 @@ func newRollbackMaker(ctx context.Context, env decide.Env, stack record.StackID,
 		return nil, err
 	}
 	m.since = target.since
+	m.undo = &rollback{RollbackTarget: target, made: map[record.Ref]bool{}}
+	m.plan.Verb = plan.VerbRollback
+	m.plan.RolledBackRun = target.Run
 	return m, m.readHistory(ctx)
-}
-
-// planUndoing plans the removal of the records that some undone runs have made.
-func (m *maker) planUndoing(ctx context.Context, target RollbackTarget, made []*record.Record, undone ...string,
-) (*plan.Plan, error) {
-	items := m.removals(ctx, made)
-	if m.err != nil {
-		return nil, m.err
-	}
-	if len(items) > 0 {
-		if err := m.checkRollbackExports(ctx, m.undo.execution); err != nil {
-			return nil, err
-		}
-	}
-	m.markIgnoredUses(items)
-	if err := m.keepInUse(ctx, items); err != nil {
-		return nil, err
-	}
-	m.obeyNever(items)
-	if err := m.keepOutboundRules(ctx, items, undone); err != nil {
-		return nil, err
-	}
-	items, stageNotes := m.keepStages(ctx, items, target)
-	blockDependents(items)
-	m.keepWhole(items, undone...)
-	p := m.newPlan(plan.VerbRollback, items)
-	p.Note(stageNotes...)
-	m.noteGuards(p)
-	p.RolledBackRun = m.undo.execution
-	return p, nil
 }
 
 // A lastingChange is something that a run did to a resource, and that removing its creates does not undo.
@@ -227,10 +182,30 @@ var stayingSentences = map[lastingChange]words.Code{
 }
 
 // noteWhatStays adds plan notes about the changes that a rollback without a template does not undo, including updates
-// by the run's earlier attempts. deleted has the logical IDs whose objects the run has deleted.
-func (m *maker) noteWhatStays(p *plan.Plan, target RollbackTarget, steps []record.Step, updatedEarlier []string,
-	deleted map[string]bool) {
-	staying := m.undo.notUndone(m.state, m.history, steps, p.Items)
+// by the run's earlier attempts.
+func (m *maker) noteWhatStays(ctx context.Context) error {
+	var earlier release.EarlierWork
+	var deleted map[string]bool
+	err := m.env.Store.Read(ctx, func(v record.View) (err error) {
+		earlier, err = release.EarlierWorkOf(v, m.undo.run)
+		if err != nil {
+			return err
+		}
+		deleted, err = release.DeletedBy(v, m.stack, m.undo.undoneIDs)
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("read what the release has changed in %s: %w", m.stack, err)
+	}
+	m.noteLastingChanges(earlier.Updated, deleted)
+	return nil
+}
+
+// noteLastingChanges implements noteWhatStays. deleted has the logical IDs whose objects the run has deleted.
+func (m *maker) noteLastingChanges(updatedEarlier []string, deleted map[string]bool) {
+	p := m.plan
+	target := m.undo.RollbackTarget
+	staying := notUndone(m.undo, m.state, m.history, p.Items)
 	if len(updatedEarlier) > 0 {
 		staying[lastingUpdate] = lists.Unique(slices.Concat(staying[lastingUpdate], updatedEarlier))
 	}
@@ -354,7 +329,7 @@ func keepUsed(items []plan.Item, isNew func(id string) bool, keeps func(retained
 }
 
 // notUndone returns the IDs of the resources whose changes the rollback does not undo, grouped by kind of change.
-func (b *rollback) notUndone(records *state.Stack, history *state.History, steps []record.Step, items []plan.Item) map[lastingChange][]string {
+func notUndone(b *rollback, records *state.Stack, history *state.History, items []plan.Item) map[lastingChange][]string {
 	ordersOnly := map[string]bool{}
 	for i := range items {
 		for _, user := range items[i].OnlyOrders {
@@ -368,15 +343,15 @@ func (b *rollback) notUndone(records *state.Stack, history *state.History, steps
 		r := &records.Records()[i]
 		recorded[r.Ref()] = true
 		ids[r.ID] = true
-		if in := r.Made(); r.CreatedBy == b.execution && in == nil {
+		if in := r.Made(); r.CreatedBy == b.Run && in == nil {
 			what[r.ID] = lastingTakeOver
-		} else if r.CreatedBy == b.execution && !b.made[r.Ref()] {
+		} else if r.CreatedBy == b.Run && !b.made[r.Ref()] {
 			what[r.ID] = lastingOfOtherRun
 		}
 	}
-	writes := release.WritesIn(steps)
+	writes := release.WritesIn(b.steps)
 	hasSuccessor := map[string]bool{} // From then on, a step of the old generation belongs to its delete, and updates nothing.
-	for _, s := range steps {
+	for _, s := range b.steps {
 		hasSuccessor[s.ID] = hasSuccessor[s.ID] || s.IsCreate()
 		isWrite := (s.Name == record.StepPersist(s.ID) || s.IsCall()) && !writes.WasRefused(s.ID)
 		switch ref := (record.Ref{ID: s.ID, Gen: s.Gen}); {

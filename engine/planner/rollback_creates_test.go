@@ -15,7 +15,7 @@ func TestARetainedObjectsDependenciesAreNotRolledBack(t *testing.T) {
 		{ID: "Role", Action: action.Delete, DependsOn: []string{"Kept"}, Needs: []plan.Grant{plan.GrantDelete}},
 		{ID: "Key", Action: action.Delete, DependsOn: []string{"Role"}}, {ID: "Free", Action: action.Delete}}
 	keepUsed(items, func(string) bool { return false }, func(_, _ record.Ref) bool { return true })
-	blockDependents(items)
+	(&maker{plan: &plan.Plan{Items: items}}).blockDependents()
 	var got []string
 	for _, it := range items {
 		got = append(got, it.ID+" "+string(it.Action)+" "+string(it.Reason))

@@ -15,7 +15,7 @@ import (
 // edited one of the release's resources. Such a resource needs an approval by name.
 
 // guardHotfixes requires approval for each change that takes back what a partial deploy wrote.
-func (m *maker) guardHotfixes(items []plan.Item) {
+func (m *maker) guardHotfixes() {
 	if m.opts.Stored == nil {
 		return
 	}
@@ -25,7 +25,7 @@ func (m *maker) guardHotfixes(items []plan.Item) {
 	}
 	// A revision follows its function, and a superseded one serves nobody.
 	takesBack := func(it *plan.Item) bool { return it.CanRun() && !it.OnlyFollows() && !m.schemaOf(it.Type).Captures }
-	for _, it := range lists.Where(items, takesBack) {
+	for _, it := range lists.Where(m.plan.Items, takesBack) {
 		if writer := cmp.Or(contested[it.ID], m.opts.Stored.LostLayerOf(it.ID)); writer != nil {
 			it.Overwrites = &plan.Overwrite{Run: writer.ID, User: writer.Owner.User, At: writer.Began, Lacks: plan.LacksDeploy}
 			it.Need(plan.GrantOverwrite)
@@ -39,9 +39,9 @@ func (m *maker) mayTakeBackHotfix(id string) bool {
 }
 
 // noteKeptHotfixes adds a plan note for each later partial deploy whose resources the rollback leaves.
-func (m *maker) noteKeptHotfixes(p *plan.Plan) {
+func (m *maker) noteKeptHotfixes() {
 	kept := m.back.Hotfixes.Kept
 	for _, ids := range lists.GroupBy(lists.SortedKeys(kept), func(id string) string { return kept[id].ID }) {
-		p.Note(words.RollbackKeepsHotfix.With(strings.Join(p.Names().OfEach(ids), ", "), release.Label(kept[ids[0]])))
+		m.plan.Note(words.RollbackKeepsHotfix.With(strings.Join(m.plan.Names().OfEach(ids), ", "), release.Label(kept[ids[0]])))
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
 	"reclaim/engine/planner/movecheck"
 	"reclaim/engine/release"
 	"reclaim/engine/state"
@@ -100,7 +99,7 @@ func unfinishedRelease(v record.View, exporter, importer record.StackID) (string
 
 // noteUnfinishedRelease suggests rolling back an earlier run if the rollback's target deploy never reached all
 // importers.
-func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
+func (m *maker) noteUnfinishedRelease(ctx context.Context) error {
 	return m.env.Store.Read(ctx, func(v record.View) error {
 		behind, err := ImportersBehind(v, m.stack)
 		for _, importer := range behind {
@@ -108,8 +107,8 @@ func (m *maker) noteUnfinishedRelease(ctx context.Context, p *plan.Plan) error {
 			if err != nil {
 				return err
 			}
-			if run != "" && !slices.Contains(p.Undone, run) {
-				noteOnce(p, words.RollbackToUnfinished.With(importer.Name, movecheck.RollbackLine(m.env.Flags, run)))
+			if run != "" && !slices.Contains(m.plan.Undone, run) {
+				noteOnce(m.plan, words.RollbackToUnfinished.With(importer.Name, movecheck.RollbackLine(m.env.Flags, run)))
 			}
 		}
 		return err

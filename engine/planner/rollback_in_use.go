@@ -45,14 +45,13 @@ func (b PartialRollback) Stripping() map[*plan.Item]string {
 
 // keepWhole blocks a rollback's removal of a new object's parts, such as a security group's rules, if the object stays
 // in use.
-func (m *maker) keepWhole(items []plan.Item, undone ...string) {
-	back := PartialRollback{Items: items, Records: m.state, Undone: undone, Runs: (*plan.Item).CanRun}
+func (m *maker) keepWhole() {
+	back := PartialRollback{Items: m.plan.Items, Records: m.state, Undone: m.undo.undoneIDs, Runs: (*plan.Item).CanRun}
 	for it, object := range back.Stripping() {
 		if it.Removal {
 			it.Block(verdict.DependencyBlocked, words.RollbackStaysWith.With(object))
 		}
 	}
-	blockDependents(items)
 }
 
 // rollbackSteps indexes a rollback's items by the IDs of their records.

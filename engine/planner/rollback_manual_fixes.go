@@ -233,12 +233,12 @@ func (m *maker) guardManualValues(it *plan.Item, s *decide.Subject) {
 }
 
 // noteLiveValues adds a plan note for each resource in which the rollback restores manual values.
-func (m *maker) noteLiveValues(p *plan.Plan) {
-	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.CanRun() && len(it.WasLive) > 0 }) {
+func (m *maker) noteLiveValues() {
+	for _, it := range lists.Where(m.plan.Items, func(it *plan.Item) bool { return it.CanRun() && len(it.WasLive) > 0 }) {
 		paths := lists.Map(it.WasLive.Keys(), func(name string) value.Path { return value.Path(name) })
 		paths = slices.DeleteFunc(paths, m.schemaOf(it.Type).Witness.Covers)
 		if len(paths) > 0 {
-			p.Note(words.RollbackRestoresLive.With(it.ID, plan.JoinPaths(paths)))
+			m.plan.Note(words.RollbackRestoresLive.With(it.ID, plan.JoinPaths(paths)))
 		}
 	}
 }

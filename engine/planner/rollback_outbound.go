@@ -21,7 +21,11 @@ import (
 // Removing the declared rule would then leave no rule at all, so that is blocked, unless the group is removed too.
 
 // keepOutboundRules blocks the removal of all outbound rules of each group whose default rule the undone runs revoked.
-func (m *maker) keepOutboundRules(ctx context.Context, items []plan.Item, undone []string) error {
+func (m *maker) keepOutboundRules(ctx context.Context) error {
+	undone := m.undo.undoneIDs
+	if m.back != nil {
+		undone = slices.Concat(record.PartlyUndone(m.back.Runs, m.back.Target.ID), undone)
+	}
 	revokers := lists.Where(m.state.Records(), func(r *record.Record) bool {
 		return r.MayHaveLastingEffect() && len(r.Lasting.Revoked) == 0 && slices.Contains(undone, r.Lasting.Run)
 	})
@@ -30,7 +34,7 @@ func (m *maker) keepOutboundRules(ctx context.Context, items []plan.Item, undone
 		if list.Group == "" {
 			continue
 		}
-		removing := lists.Where(items, func(it *plan.Item) bool { return m.removesRuleOf(it, list) })
+		removing := lists.Where(m.plan.Items, func(it *plan.Item) bool { return m.removesRuleOf(it, list) })
 		sendsCall := slices.ContainsFunc(removing, func(it *plan.Item) bool { return !it.DropsOnlyRecord() })
 		if !sendsCall {
 			continue

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/plan"
 	"reclaim/engine/planner/movecheck"
 	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
@@ -26,7 +25,8 @@ import (
 // reviewChangedOutputs adds a plan note for each output of another stack whose value has changed since the rollback's
 // target deploy read it. It refuses the rollback if a recreated revision would contain a value that one of the undone
 // releases has set.
-func (m *maker) reviewChangedOutputs(ctx context.Context, p *plan.Plan) error {
+func (m *maker) reviewChangedOutputs(ctx context.Context) error {
+	p := m.plan
 	for _, present := range lists.Filter(p.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupOutput }) {
 		hasOtherValue := func(a resource.Answered) bool {
 			return a.Lookup == present.Lookup && !value.Equal(a.Value, present.Value)

@@ -78,7 +78,7 @@ func WithoutDeadParameters(ctx context.Context, env decide.Env, stack record.Sta
 // blockIfSendsRemoved blocks an item that would send the dead value of a deleted SSM parameter. The rest of the stack can
 // still be rolled back.
 func (m *maker) blockIfSendsRemoved(it *plan.Item) {
-	for _, d := range m.back.dead {
+	for _, d := range m.undo.dead {
 		if d.isRemoved && d.isSentBy(it) {
 			it.Block(verdict.NotRolledBack, words.RollbackValueIsDead.With(d.Lookup, d.writer.Name, d.deleted.ID))
 		}
@@ -87,14 +87,14 @@ func (m *maker) blockIfSendsRemoved(it *plan.Item) {
 
 // checkSendsNoDeleted refuses a rollback that would send an SSM value which refers to a deleted object. A resource that
 // already has the value may keep it.
-func checkSendsNoDeleted(env decide.Env, p *plan.Plan, dead []deadValue) error {
-	for _, d := range dead {
-		if !p.Any(d.isSentBy) {
+func (m *maker) checkSendsNoDeleted(context.Context) error {
+	for _, d := range m.undo.dead {
+		if !m.plan.Any(d.isSentBy) {
 			continue
 		}
-		provider, isKnown := env.Cloud.Provider(d.deleted.Type)
+		provider, isKnown := m.env.Cloud.Provider(d.deleted.Type)
 		if isKnown && d.isRecreatedByRollback(provider.Schema()) {
-			first := movecheck.RollbackLine(env.Flags, d.run.ID)
+			first := movecheck.RollbackLine(m.env.Flags, d.run.ID)
 			return words.RollbackParameterNeedsWriter.With(d.Lookup, d.writer.Name, d.deleted.ID, first).AsRefusal()
 		}
 		return words.RollbackParameterDeleted.With(d.Lookup, d.writer.Name, d.deleted.ID).AsRefusal()

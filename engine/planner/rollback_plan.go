@@ -2,6 +2,7 @@ package planner
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -143,7 +144,6 @@ type rollbackPlanner struct {
 	started   startedItems    // only for an automatic rollback
 	deleted   map[string]bool // by ID; see readDeleted
 	manual    map[plannedObject]manualChanges
-	dead      []deadValue // among the SSM values that the rollback uses
 
 	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
 	published map[string]resource.Copies // by ID; see driftToOverwrite
@@ -190,7 +190,7 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := b.readManualChanges(ctx, env.Store, writesByRun); err != nil {
 		return nil, err
 	}
-	b.dead, err = findDeadValues(ctx, env, stack, basis(env, g))
+	dead, err := findDeadValues(ctx, env, stack, basis(env, g))
 	if err != nil {
 		return nil, err
 	}
@@ -215,46 +215,33 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 		return nil, err
 	}
 	m.assumeRestored()
-	m.undo = &rollback{execution: target.Run, made: map[record.Ref]bool{}}
-	p, err := m.planDeploy(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if drifted := m.driftToOverwrite(ctx); len(drifted) > 0 && b.published == nil {
-		return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target, published: drifted}, o)
-	}
-	if len(m.implied) > 0 {
-		o.Move.Implied = slices.Concat(o.Move.Implied, m.implied)
-		return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target, published: b.published}, o)
-	}
-	if err := RecheckImports(ctx, env, p); err != nil {
-		return nil, err
-	}
-	if err := checkSendsNoDeleted(env, p, b.dead); err != nil {
-		return nil, err
-	}
-	if err := m.reviewChangedOutputs(ctx, p); err != nil {
-		return nil, err
-	}
-	p.Verb = plan.VerbRollback
-	p.RolledBackRun = target.Run
-	p.Undone = undone
-	m.noteRollbackTarget(p)
-	m.noteKeptHotfixes(p)
-	m.noteKeptUpdates(p, steps)
-	m.markKeepableData(p)
-	if target.Requested {
-		if err := m.markCreatesOf(ctx, p.Items, target.run); err != nil {
-			return nil, err
+	m.verb = verbRestore
+	m.undo = &rollback{RollbackTarget: target, undoneIDs: undone, steps: steps, made: map[record.Ref]bool{}, dead: dead}
+	again := &rollbackPlanner{RollbackTarget: target, published: b.published}
+	m.checkIsFinal = func(ctx context.Context) error {
+		drifted := m.driftToOverwrite(ctx)
+		switch {
+		case len(drifted) > 0 && b.published == nil:
+			again.published = drifted
+		case len(m.implied) > 0:
+			o.Move.Implied = slices.Concat(o.Move.Implied, m.implied)
+		default:
+			return nil
 		}
+		return errPlanAgain
 	}
-	noteValuesThatStay(p)
-	noteRecreated(p, steps)
-	m.noteLiveValues(p)
-	if err := m.noteUnfinishedRelease(ctx, p); err != nil {
-		return nil, err
+	p, err := m.planDeploy(ctx)
+	if errors.Is(err, errPlanAgain) {
+		return makeRollbackTo(ctx, env, g, stack, again, o)
 	}
-	return m.finish(ctx, p)
+	return p, err
+}
+
+// describeRollback turns the plan of a restored template, which earlier passes have treated as a deploy, into a rollback.
+func (m *maker) describeRollback() {
+	m.plan.Verb = plan.VerbRollback
+	m.plan.RolledBackRun = m.undo.Run
+	m.plan.Undone = m.undo.undoneIDs
 }
 
 // assumeRestored makes the replaced generations current again in the in-memory records, so that dependents are planned
@@ -385,9 +372,9 @@ func explains(p *plan.Plan, it *plan.Item, now diff.Field) bool {
 	})
 }
 
-// noteRollbackTarget adds plan notes about the rollback's target, the other deploys that it undoes, and the records that it
-// keeps.
-func (m *maker) noteRollbackTarget(p *plan.Plan) {
+// noteRollbackTarget adds plan notes about the rollback's target, and the other deploys that it undoes.
+func (m *maker) noteRollbackTarget() {
+	p := m.plan
 	var others []string
 	for _, run := range m.back.Undone {
 		isSameRelease := run.ID == m.back.Run || release.AreRetries(&run, m.back.run)
@@ -407,7 +394,6 @@ func (m *maker) noteRollbackTarget(p *plan.Plan) {
 	if len(others) > 0 {
 		p.Note(words.RollbackUndoesMore.With(strings.Join(others, ", ")))
 	}
-	m.noteKeptRecords(p)
 }
 
 // checkNotRejected refuses to return to a deploy that the user has tried to roll back. An automatic rollback does not
@@ -436,7 +422,7 @@ func (b *rollbackPlanner) checkNotRejected(ctx context.Context, env decide.Env) 
 
 // noteKeptRecords adds plan notes about the records that the rollback keeps, although a deploy of the same template
 // would remove them.
-func (m *maker) noteKeptRecords(p *plan.Plan) {
+func (m *maker) noteKeptRecords() {
 	var foreign, replaced []string
 	for _, r := range m.state.Records() {
 		// A custom resource's handler may respond to an Update with a replaced generation's physical ID, which makes
@@ -452,17 +438,18 @@ func (m *maker) noteKeptRecords(p *plan.Plan) {
 		}
 	}
 	if len(foreign) > 0 {
-		p.Note(words.RollbackNotCreated.With(strings.Join(slices.Compact(foreign), ", ")))
+		m.plan.Note(words.RollbackNotCreated.With(strings.Join(slices.Compact(foreign), ", ")))
 	}
 	if len(replaced) > 0 {
-		p.Note(words.RollbackReplacedStays.With(strings.Join(slices.Compact(replaced), ", ")))
+		m.plan.Note(words.RollbackReplacedStays.With(strings.Join(slices.Compact(replaced), ", ")))
 	}
 }
 
 // noteKeptUpdates adds a plan note about the resources that the undone runs updated, and that the rollback neither removes
-// nor restores because the target's template lacks them. steps is the journal of those runs.
-func (m *maker) noteKeptUpdates(p *plan.Plan, steps []record.Step) {
-	writes := release.WritesIn(steps)
+// nor restores because the target's template lacks them.
+func (m *maker) noteKeptUpdates() {
+	p := m.plan
+	writes := release.WritesIn(m.undo.steps)
 	var updated []string
 	for _, r := range m.state.Records() {
 		isKept := !m.inTemplate(r.ID) && !m.undo.made[r.Ref()] && !m.staysMoved(r.ID)
@@ -479,8 +466,8 @@ func (m *maker) noteKeptUpdates(p *plan.Plan, steps []record.Step) {
 
 // markKeepableData marks the updates for which plan.Item.MayStayInPlace is true: those that would lose logs, and those whose
 // only change would lose data, such as a table's restore points. The earlier code may need the rest of any other update.
-func (m *maker) markKeepableData(p *plan.Plan) {
-	for _, it := range lists.Where(p.Items, isUpdate) {
+func (m *maker) markKeepableData() {
+	for _, it := range lists.Where(m.plan.Items, isUpdate) {
 		onlyLosesData := len(decide.ClassifyChanges(it.Fields).Write) == 1 && !resource.IsCustom(it.Type)
 		isNotNeeded := onlyLosesData || m.graph.Resource(it.ID).Schema.HoldsLogs
 		keepsObject := it.Restores == 0 && it.MovedFrom.ID == "" && !it.MayBeReplaced()
@@ -512,9 +499,9 @@ func (m *maker) guardQuestionMarks(it *plan.Item) {
 }
 
 // adviseTakeOverByDeploy replaces the advice to pass --take-over, because a rollback does not have that flag.
-func (m *maker) adviseTakeOverByDeploy(items []plan.Item) {
+func (m *maker) adviseTakeOverByDeploy() {
 	byDeploy := words.RollbackTakesNothingOver.With(m.env.Flags.Line(command.Plan, "--as-of", m.back.Target.ID))
-	for i := range items {
-		items[i].ReplaceAdvice(words.TakeOverWith, byDeploy)
+	for i := range m.plan.Items {
+		m.plan.Items[i].ReplaceAdvice(words.TakeOverWith, byDeploy)
 	}
 }

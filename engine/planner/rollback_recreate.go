@@ -35,7 +35,8 @@ func (b *rollbackPlanner) readDeleted(ctx context.Context, st record.Store, stac
 }
 
 // fitRecreated completes the items that create a resource again.
-func (m *maker) fitRecreated(items []plan.Item) {
+func (m *maker) fitRecreated() {
+	items := m.plan.Items
 	deletes := lists.Where(items, m.isDeleteWithoutData)
 	for i := range items {
 		it := &items[i]
@@ -48,13 +49,14 @@ func (m *maker) fitRecreated(items []plan.Item) {
 }
 
 // noteRecreated adds a plan note about the resources that are created again. For each that comes back empty, it names the
-// final snapshot in steps, which is the journal of the undone runs.
-func noteRecreated(p *plan.Plan, steps []record.Step) {
+// final snapshot in the journal of the undone runs.
+func (m *maker) noteRecreated() {
+	p := m.plan
 	if p.Recreates() {
 		p.Note(words.RollbackCreatesSome.With())
 	}
 	oldest := map[string]string{} // by logical ID; a later snapshot is of an object that the undone runs created
-	for _, step := range slices.Backward(steps) {
+	for _, step := range slices.Backward(m.undo.steps) {
 		if snapshot, found := words.FinalSnapshotIn(step.Detail); found {
 			oldest[step.ID] = snapshot
 		}

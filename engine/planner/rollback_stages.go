@@ -7,7 +7,6 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/verdict"
-	"reclaim/engine/plan"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
 )
@@ -15,11 +14,11 @@ import (
 // keepStages protects the live stages in a rollback without a template, which cannot point a stage back (S24). It blocks
 // a delete that would take a stage offline. It leaves out a retain, with a note, because a later run needs the revision's
 // record to point the stage back.
-func (m *maker) keepStages(ctx context.Context, items []plan.Item, target RollbackTarget,
-) (rest []plan.Item, notes words.Messages) {
-	mustStay := m.stageMustStay(ctx, target)
-	rest = items[:0]
-	for _, it := range items {
+func (m *maker) keepStages(ctx context.Context) {
+	mustStay := m.stageMustStay(ctx, m.undo.RollbackTarget)
+	var notes words.Messages
+	rest := m.plan.Items[:0]
+	for _, it := range m.plan.Items {
 		switch s := m.subjects[it.Ref()]; {
 		case s == nil:
 		case s.EndsStage(&it) && mustStay(s):
@@ -31,7 +30,8 @@ func (m *maker) keepStages(ctx context.Context, items []plan.Item, target Rollba
 		}
 		rest = append(rest, it)
 	}
-	return rest, notes
+	m.plan.Items = rest
+	m.opts.Notes = append(notes, m.opts.Notes...)
 }
 
 // stageMustStay returns a function that reports whether a revision's stage may be older than the undone run. The stage

@@ -17,9 +17,9 @@ import (
 // refers. If the stage switched although the replacement was not approved, it would serve only /new, while the function
 // permitted only /old.
 
-// awaitPermissions makes each change that puts routes live wait for the new permissions of those routes. Call it after
-// every other step that orders items, so that it closes no cycle.
-func (m *maker) awaitPermissions(items []plan.Item) {
+// awaitPermissions makes each change that puts routes live wait for the new permissions of those routes.
+func (m *maker) awaitPermissions() {
+	items := m.plan.Items
 	isNewPermission := func(it *plan.Item) bool {
 		return it.BringsNew() && m.inTemplate(it.ID) && m.graph.Resource(it.ID).Schema.PermitsCaller != ""
 	}

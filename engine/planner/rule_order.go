@@ -19,7 +19,8 @@ import (
 // orderGroupRules makes each update that revokes inline rules wait for the group's new standalone rules of the same
 // direction. The order stays if the group has no room for both, or if a rule also waits for the group through another
 // resource.
-func (m *maker) orderGroupRules(items []plan.Item) {
+func (m *maker) orderGroupRules() {
+	items := m.plan.Items
 	groups := lists.Where(items, func(it *plan.Item) bool {
 		keepsID := it.Action == action.Update && !it.MayBeReplaced()
 		return keepsID && len(ruleLists(m.schemaOf(it.Type))) > 0

@@ -20,6 +20,13 @@ import (
 // that port 22 closes. The new resource is the rule's "successor", and a deployed resource that also declares it is a
 // "keeper".
 
+// settleSharedMembers calls settleShared for each item.
+func (m *maker) settleSharedMembers() {
+	for i := range m.plan.Items {
+		m.settleShared(&m.plan.Items[i], m.plan.Items)
+	}
+}
+
 // settleShared keeps an item from reporting that it removes a member which another resource still declares. If several
 // stacks drop the member in one deploy, the last one reports the removal, because only it sees all the plans.
 func (m *maker) settleShared(it *plan.Item, items []plan.Item) {

@@ -72,8 +72,11 @@ func (g *stackGuards) forbidAnything() bool {
 
 // obeyNever blocks the items that a never guard forbids. It also attaches the matching guards to each item for the run
 // to enforce, because an update may turn out to be a replacement.
-func (m *maker) obeyNever(items []plan.Item) {
-	if !m.guards.forbidAnything() || m.opts.importing || m.endsTrial() {
+func (m *maker) obeyNever() {
+	items := m.plan.Items
+	isWaived := m.plan.Verb == plan.VerbDestroy && m.env.IgnoreProtection
+	isExempt := isWaived || m.opts.importing || m.endsTrial()
+	if isExempt || !m.guards.forbidAnything() {
 		return
 	}
 	var tables []*names.Table
@@ -203,7 +206,8 @@ func (m *maker) forbid(it *plan.Item, staying, lifted record.Guards) {
 }
 
 // noteGuards sets the guards that the plan's run will store, and lists the guard changes for display.
-func (m *maker) noteGuards(p *plan.Plan) {
+func (m *maker) noteGuards() {
+	p := m.plan
 	g := m.guards
 	p.Basis.Guards = g.wanted
 	p.Basis.Lifts = g.lifted
@@ -294,7 +298,8 @@ func (m *maker) isAlarmsOwnName(it *plan.Item, entry string) bool {
 
 // noteMissingAlarms warns about configured alarms that do not exist. It checks newly added alarms even if the plan has
 // no changes, because such a deploy would store a typo without noticing.
-func (m *maker) noteMissingAlarms(ctx context.Context, p *plan.Plan) {
+func (m *maker) noteMissingAlarms(ctx context.Context) {
+	p := m.plan
 	reader, hasAlarms := m.env.Cloud.(resource.AlarmReader)
 	watches := p.HasChanges() || p.Watch.Owed != ""
 	var needed []string

@@ -18,7 +18,8 @@ import (
 // launch template's update is grouped with Web's, and waits too.
 
 // holdSourcesOfGuarded groups each change that a guard stops with the changes that cause it.
-func (m *maker) holdSourcesOfGuarded(items []plan.Item) {
+func (m *maker) holdSourcesOfGuarded() {
+	items := m.plan.Items
 	guarded := lists.Where(items, func(it *plan.Item) bool { return len(m.guardedFields(it)) > 0 })
 	if len(guarded) == 0 {
 		return

@@ -17,15 +17,15 @@ import (
 // The two edits may belong together: new code stops reading a table, and the policy drops the permission. If the
 // function's update is held back, the policy's update must wait too. Serves is not set if the supported resource has no
 // edit of its own, and changes only because another resource does.
-func (m *maker) markSupportingResources(items []plan.Item) {
-	updates := lists.Where(items, func(it *plan.Item) bool {
+func (m *maker) markSupportingResources() {
+	updates := lists.Where(m.plan.Items, func(it *plan.Item) bool {
 		return it.Action == action.Update && !it.Removal && slices.ContainsFunc(it.Fields, diff.Field.Changes)
 	})
 	if len(updates) == 0 {
 		return
 	}
 	purposes := newPurposes(m.graph)
-	wanted := wantedByID(items)
+	wanted := wantedByID(m.plan.Items)
 	for _, it := range updates {
 		served := purposes.of(it.ID)
 		for served != "" && wanted[served].Action == action.Noop {

@@ -9,11 +9,18 @@ import (
 
 // noteInit warns about resources with cfn-init metadata. Editing that metadata has no effect and produces no plan item,
 // so the user would not otherwise find out.
-func noteInit(p *plan.Plan, g *template.Graph) {
-	users := lists.Filter(g.Resources, (*template.Resource).UsesInit)
+func (m *maker) noteInit() {
+	users := lists.Filter(m.graph.Resources, (*template.Resource).UsesInit)
 	if len(users) > 0 {
 		ids := lists.Map(users, func(r *template.Resource) string { return r.ID })
-		p.Note(words.InitIsIdle.With(words.Some(ids, maxNamed)))
+		m.plan.Note(words.InitIsIdle.With(words.Some(ids, maxNamed)))
+	}
+}
+
+// noteNotices repeats what the template's parser has to say.
+func (m *maker) noteNotices() {
+	for _, notice := range m.graph.Notices {
+		m.plan.Note(notice.Message)
 	}
 }
 

@@ -54,7 +54,8 @@ func GivesBack(p *plan.Plan, u state.Use) bool {
 }
 
 // noteInCloudFormation adds a note to a destroy plan if CloudFormation still manages the stack.
-func (m *maker) noteInCloudFormation(p *plan.Plan) {
+func (m *maker) noteInCloudFormation() {
+	p := m.plan
 	switch {
 	case !m.state.InCloudFormation():
 	case m.endsTrial():

@@ -16,7 +16,8 @@ import (
 
 // noteImportersInCloudFormation warns if a trial changes an exported output that stacks managed only by CloudFormation
 // import. Those stacks will not see the change.
-func (m *maker) noteImportersInCloudFormation(ctx context.Context, p *plan.Plan) {
+func (m *maker) noteImportersInCloudFormation(ctx context.Context) {
+	p := m.plan
 	if m.opts.CloudFormation == nil || !m.state.InCloudFormation() {
 		return
 	}
@@ -43,7 +44,7 @@ func (m *maker) noteImportersInCloudFormation(ctx context.Context, p *plan.Plan)
 
 // noteImportsFromReclaim warns, when a trial ends, about imported values that Reclaim exports and CloudFormation does
 // not. The stack's resources continue to use those values, but the stack is no longer tracked as an importer.
-func (m *maker) noteImportsFromReclaim(ctx context.Context, p *plan.Plan) error {
+func (m *maker) noteImportsFromReclaim(ctx context.Context) error {
 	if !m.endsTrial() {
 		return nil
 	}
@@ -66,7 +67,7 @@ func (m *maker) noteImportsFromReclaim(ctx context.Context, p *plan.Plan) error 
 			inReclaim := slices.ContainsFunc(record.LastOutputs(runs), gives)
 			inCloudFormation := slices.ContainsFunc(record.TrialOutputs(runs), gives)
 			if inReclaim && !inCloudFormation {
-				p.Note(words.TrialImportLost.With(m.stack.Name, a.Name, a.From))
+				m.plan.Note(words.TrialImportLost.With(m.stack.Name, a.Name, a.From))
 			}
 		}
 		return nil

@@ -19,8 +19,9 @@ import (
 // Start at groupWithUsers.
 
 // groupWithUsers ties each revision and each ended value to the resources that switch away from it, and each publication
-// to the parts that its callers lack. Call it after orderDeployments.
-func (m *maker) groupWithUsers(items []plan.Item) {
+// to the parts that its callers lack.
+func (m *maker) groupWithUsers() {
+	items := m.plan.Items
 	u := units{maker: m, items: items, wanted: wantedByID(items), switching: map[*plan.Item][]*plan.Item{}}
 	for _, user := range lists.Where(items, u.maySwitch) {
 		u.tieToRevisions(user)

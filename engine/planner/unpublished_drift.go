@@ -17,11 +17,11 @@ import (
 // the drift, so its new deployment would open /admin to everybody.
 
 // blockUnpublishedDrift blocks each new publication of a deploy that would give its callers kept code or opened access.
-func (m *maker) blockUnpublishedDrift(ctx context.Context, items []plan.Item) {
+func (m *maker) blockUnpublishedDrift(ctx context.Context) {
 	if m.back != nil || m.opts.importing { // A rollback undoes such drift instead; see driftToOverwrite.
 		return
 	}
-	for _, publication := range lists.Where(items, createsObject) {
+	for _, publication := range lists.Where(m.plan.Items, createsObject) {
 		m.blockIfPublishesDrift(ctx, publication)
 	}
 }

@@ -205,7 +205,7 @@ func (se *search) listedNames(s *decide.Subject) (generated, guessed []string) {
 	return slices.Compact(generated), guessed
 }
 
-// noteFailure saves a search error, which addNotes later reports in the plan.
+// noteFailure saves a search error, which the plan later reports.
 func (se *search) noteFailure(err error) {
 	se.mu.Lock()
 	defer se.mu.Unlock()
@@ -220,13 +220,14 @@ func (se *search) notePossibleDuplicate(id string) {
 	se.possibleDuplicates = append(se.possibleDuplicates, id)
 }
 
-// addNotes warns of creates that may duplicate an existing object.
-func (se *search) addNotes(p *plan.Plan) {
+// notes warns of creates that may duplicate an existing object.
+func (se *search) notes() (notes words.Messages) {
 	if len(se.possibleDuplicates) > 0 {
 		slices.Sort(se.possibleDuplicates)
-		p.Note(words.SecondOne.With(strings.Join(se.possibleDuplicates, ", ")))
+		notes = append(notes, words.SecondOne.With(strings.Join(se.possibleDuplicates, ", ")))
 	}
 	if len(se.failures) > 0 {
-		p.Note(words.SearchFailed.With(strings.Join(slices.Sorted(maps.Keys(se.failures)), "; ")))
+		notes = append(notes, words.SearchFailed.With(strings.Join(slices.Sorted(maps.Keys(se.failures)), "; ")))
 	}
+	return notes
 }
