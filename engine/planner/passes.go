@@ -130,4 +130,8 @@ var passes = []pass{
 
 	// What may public text show?
 	row(phaseNote, all|verbLeave, (*maker).disclose),
+
+	// What depends on who plans?
+	row(phaseImply, deploy, (*maker).chooseRevisions),
+	row(phaseImply, deploy, (*maker).markOverwrites),
 }

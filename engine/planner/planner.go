@@ -99,6 +99,11 @@ type Options struct {
 	Others []string
 	// Lineage relates the plan's files to earlier runs. It is nil unless the plan is of the user's files.
 	Lineage Lineage
+	// MarkOverwrites is set with Lineage. It gives a plan its Basis.Checkout, and marks the items that would overwrite a
+	// run which that checkout lacks. It returns a note if git fails.
+	MarkOverwrites func(context.Context, *plan.Plan) (words.Messages, error)
+	// Revisions says whether --yes may remove superseded revisions. It is nil if the user has not chosen.
+	Revisions *bool
 	// HeldElsewhere has the holds of the command's other stages. Each holds back every change of this stack.
 	HeldElsewhere []plan.Hold
 	// Move holds the moves that the user requested.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/input/project"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -61,11 +62,12 @@ func (pl *Planner) Standing(p *plan.Plan) (plan.Allowance, error) {
 		Redeploys: allow.Redeploys}, nil
 }
 
-// ChooseRevisions applies --allow-revisions to a plan. Without that flag, a deploy takes the setting from reclaim.yaml.
-func (pl *Planner) ChooseRevisions(p *plan.Plan, flag *bool) {
-	if p.Verb == plan.VerbDeploy {
-		file := optional.Value(pl.Project()) // Standing reports a mistake in the file before any run.
-		flag = cmp.Or(flag, file.Allowed(p.Stack.Name).Revisions)
+// RevisionsOf returns the value of --allow-revisions for a plan. Without that flag, a deploy takes the setting from
+// reclaim.yaml.
+func (pl *Planner) RevisionsOf(verb plan.Verb, stack record.StackID, flag *bool) *bool {
+	if verb != plan.VerbDeploy {
+		return flag
 	}
-	p.ChooseRevisions(flag)
+	file := optional.Value(pl.Project()) // Standing reports a mistake in the file before any run.
+	return cmp.Or(flag, file.Allowed(stack.Name).Revisions)
 }

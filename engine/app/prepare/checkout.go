@@ -28,7 +28,7 @@ import (
 // commit to app.yaml, and with a new file orders/auth.py, it has the branch's base and the hashes of those two files.
 // An edited README is no input, and so is left out.
 //
-// Start at markOverwrites. checkout_inputs.go says which files are inputs.
+// Start at lineage.MarkOverwrites. checkout_inputs.go says which files are inputs.
 
 // mostCheckoutFiles limits Checkout.Files, because every command decodes every run.
 const mostCheckoutFiles = 200
@@ -58,26 +58,55 @@ func (all *comparisons) start(ctx context.Context, in inputs, inPipeline bool) f
 	return await
 }
 
-func (pl *Planner) isInPipeline() bool { return pl.Getenv("CI") != "" || pl.Owner().Job != "" }
+func isInPipeline(ws *workspace.Workspace) bool { return ws.Getenv("CI") != "" || ws.Owner().Job != "" }
 
-// checkoutOf returns the checkout of a target. What git cannot tell stays empty.
-func (pl *Planner) checkoutOf(w *workspace.Stack, t *Target, found comparison) record.Checkout {
+// A lineage relates the files from which one stack is planned to the stack's earlier runs.
+type lineage struct {
+	stackinfo.Lineage
+	ws        *workspace.Workspace
+	stackInfo *stackinfo.Reader
+	stack     *workspace.Stack
+	target    *Target
+	compared  func() comparison // waits for git
+
+	first *firstPlan // nil until a plan is marked
+}
+
+// firstPlan has what a stack's first plan was compared with. The plans for suggested commands use the same, although the
+// stack may have run by then.
+type firstPlan struct {
+	runs     []record.Execution
+	checkout record.Checkout
+}
+
+// newLineage starts to compare a bound target's inputs with their commit.
+func (pl *Planner) newLineage(ctx context.Context, all *comparisons, w *workspace.Stack, t *Target) *lineage {
+	l := &lineage{ws: pl.Workspace, stackInfo: pl.stackInfo, stack: w, target: t}
+	l.compared = all.start(ctx, inputsOf(t, w.Graph), isInPipeline(pl.Workspace))
+	l.Lineage = pl.stackInfo.LineageOf(w.Sealer, l.checkout)
+	return l
+}
+
+// checkout returns the target's checkout, without Since. What git cannot tell stays empty.
+func (l *lineage) checkout() record.Checkout {
+	found := l.compared()
+	sealer := l.stack.Sealer
 	checkout := record.Checkout{WorkTree: found.workTree, Uncommitted: found.isUncommitted,
-		Typed: t.typedParameters(found.tracks), InPipeline: pl.isInPipeline()}
-	canHash := w.Sealer.HasKey() || len(found.changed) == 0
+		Typed: l.target.typedParameters(found.tracks), InPipeline: isInPipeline(l.ws)}
+	canHash := sealer.HasKey() || len(found.changed) == 0
 	switch {
 	case found.failure != nil && checkout.InPipeline:
-		checkout.Base = cmp.Or(lists.Map(commitVariables, pl.Getenv)...)
+		checkout.Base = cmp.Or(lists.Map(commitVariables, l.ws.Getenv)...)
 	case found.failure == nil && canHash && len(found.changed) <= mostCheckoutFiles:
 		checkout.Base = found.base.ID
 		checkout.BaseTree = found.base.Tree
 		checkout.BaseTime = found.base.Time
-		checkout.Files = hashBlobs(w.Sealer, found.changed)
+		checkout.Files = hashBlobs(sealer, found.changed)
 	}
-	canHashEdits := w.Sealer.HasKey() || len(found.edits) == 0
+	canHashEdits := sealer.HasKey() || len(found.edits) == 0
 	if found.failure == nil && canHashEdits {
 		checkout.Head = found.head
-		checkout.Edits = stackinfo.HashEdits(w.Sealer, found.edits)
+		checkout.Edits = stackinfo.HashEdits(sealer, found.edits)
 		checkout.Inputs = found.inputs
 	}
 	return checkout
@@ -184,53 +213,36 @@ func (t *Target) typedParameters(isTracked func(file string) bool) (typed []stri
 	return typed
 }
 
-// markOverwrites adds the checkout to a new plan of the user's files, and marks what the plan would overwrite.
-func (pl *Planner) markOverwrites(ctx context.Context, c *Change, found comparison) error {
-	p := c.Plan
-	p.Basis.Checkout = pl.checkoutOf(c.Stack, c.Target, found)
-	runs, err := pl.Runs(ctx, p.Stack) // A run may have ended since the template was bound.
-	if err != nil {
-		return err
-	}
-	p.Basis.Checkout.Since, err = pl.lastMatch(ctx, c, runs)
-	if err != nil {
-		return err
-	}
-	pl.markVariations(c, runs)
-	notes, err := pl.stackInfo.MarkOverwrites(ctx, p, runs, c.Stack.Sealer)
-	if found.failure != nil && !errors.Is(found.failure, project.ErrNoGit) {
-		notes = words.Messages{words.GitFailed.With(found.failure)}
-	}
-	if err != nil || len(notes) == 0 {
-		return err
-	}
-	p.Note(notes...)
-	p.Fingerprint, err = plan.Fingerprint(p)
-	return err
-}
-
-// lastMatch returns Checkout.Since for a plan that has the rest of its checkout.
-func (pl *Planner) lastMatch(ctx context.Context, c *Change, runs []record.Execution) (string, error) {
-	mine := c.Plan.Basis.Checkout
-	if mine.Head == "" || len(runs) == 0 {
-		return "", nil
-	}
-	last, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (*plan.Plan, error) { return plan.LastUsable(v, c.Plan.Stack) })
-	return pl.stackInfo.LineageOf(c.Stack.Sealer, func() record.Checkout { return mine }).LastMatch(ctx, last, runs), err
-}
-
-// markVariations makes c.PlanWith mark its plans too, so that a suggested --move says whose deploy it would overwrite.
-func (pl *Planner) markVariations(c *Change, runs []record.Execution) {
-	planWith := c.PlanWith
-	checkout := c.Plan.Basis.Checkout
-	c.PlanWith = func(ctx context.Context, v Variation) (*plan.Plan, error) {
-		p, err := planWith(ctx, v)
+// MarkOverwrites adds the checkout to a new plan of the user's files, and marks what the plan would overwrite.
+func (l *lineage) MarkOverwrites(ctx context.Context, p *plan.Plan) (words.Messages, error) {
+	if l.first == nil {
+		first, err := l.readFirst(ctx)
 		if err != nil {
 			return nil, err
 		}
-		p.Basis.Checkout = checkout
-		notes, err := pl.stackInfo.MarkOverwrites(ctx, p, runs, c.Stack.Sealer)
-		p.Note(notes...)
-		return p, err
+		l.first = first
 	}
+	p.Basis.Checkout = l.first.checkout
+	notes, err := l.stackInfo.MarkOverwrites(ctx, p, l.first.runs, l.stack.Sealer)
+	if failure := l.compared().failure; failure != nil && !errors.Is(failure, project.ErrNoGit) {
+		notes = words.Messages{words.GitFailed.With(failure)}
+	}
+	return notes, err
+}
+
+// readFirst reads the stack's runs, and completes the checkout with its Since.
+func (l *lineage) readFirst(ctx context.Context) (*firstPlan, error) {
+	checkout := l.checkout()
+	runs, err := l.ws.Runs(ctx, l.stack.ID) // A run may have ended since the template was bound.
+	if err != nil {
+		return nil, err
+	}
+	if checkout.Head != "" && len(runs) > 0 {
+		last, err := workspace.Read(ctx, l.ws, func(v record.View) (*plan.Plan, error) { return plan.LastUsable(v, l.stack.ID) })
+		if err != nil {
+			return nil, err
+		}
+		checkout.Since = l.LastMatch(ctx, last, runs)
+	}
+	return &firstPlan{runs: runs, checkout: checkout}, nil
 }

@@ -34,9 +34,9 @@ func (pl *Planner) CredentialsWarning(ctx context.Context, c *Change, approvals 
 	span := plan.Estimate(part, pl.Types.Lookup, cmp.Or(pl.Parallel, plan.DefaultParallel))
 	expiry := words.CredentialsExpire.With(words.Stamp(at), words.Span(left))
 	switch {
-	case pl.isInPipeline() && left < span.Least:
+	case isInPipeline(pl.Workspace) && left < span.Least:
 		return words.CredentialsTooShort.With(expiry, words.Span(span.Least)).String()
-	case pl.isInPipeline():
+	case isInPipeline(pl.Workspace):
 		return ""
 	case left < span.Least:
 		expiry = words.CredentialsTooShort.With(expiry, words.Span(span.Least))

@@ -123,7 +123,7 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 	w.Peers = r.peers
 	w.Unguarded = r.Unguarded
 	t.Params.GiveExported(w.Graph.Conceals)
-	compared := r.comparisons.start(ctx, inputsOf(t, w.Graph), pl.isInPipeline())
+	lineage := pl.newLineage(ctx, r.comparisons, w, t)
 	c, err := pl.planTemplate(ctx, w, t, r.Moves, planner.Options{
 		Adopt:    takeOver,
 		Reclaim:  decidedIDs(w, r.Decide),
@@ -134,16 +134,14 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		Others:   r.others,
 		Unbuilt:  t.built.labelInSource,
 
-		HeldElsewhere: r.heldElsewhere,
-		Lineage:       pl.stackInfo.LineageOf(w.Sealer, func() record.Checkout { return pl.checkoutOf(w, t, compared()) }),
-		ChangedRoutes: r.changedRoutes(),
-		Throwaway:     r.isOfEarlierPlan() && r.from.declaresThrowaway(t.runs),
+		HeldElsewhere:  r.heldElsewhere,
+		Lineage:        lineage,
+		MarkOverwrites: lineage.MarkOverwrites,
+		ChangedRoutes:  r.changedRoutes(),
+		Throwaway:      r.isOfEarlierPlan() && r.from.declaresThrowaway(t.runs),
 	})
 	if err == nil && deploys(r.Invocation) {
 		err = pl.checkMovesUnlocked(ctx, c.Plan)
-	}
-	if err == nil {
-		err = pl.markOverwrites(ctx, c, compared())
 	}
 	if err != nil {
 		return nil, err
@@ -258,6 +256,7 @@ func (pl *Planner) addCloudFormationOptions(o *planner.Options, w *workspace.Sta
 func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []string, o planner.Options) error {
 	c.runs = t.runs
 	c.OnlySaved = t.deploysOnlySaved()
+	o.Revisions = pl.RevisionsOf(plan.VerbDeploy, c.Stack.ID, pl.Asked.Revisions)
 	c.PlanWith = func(ctx context.Context, v Variation) (*plan.Plan, error) {
 		o := o
 		if len(v.TakeOver) > 0 {
@@ -275,7 +274,6 @@ func (pl *Planner) makePlan(ctx context.Context, c *Change, t *Target, moves []s
 		if err != nil {
 			return nil, fmt.Errorf("plan %s: %w", w.ID, err)
 		}
-		pl.ChooseRevisions(p, pl.Asked.Revisions)
 		return p, nil
 	}
 	var err error

@@ -149,7 +149,7 @@ func (rn *Runner) proposePart(ctx context.Context, step *prepare.Step, letGo []s
 	if err := step.Change.CheckStoreCurrent(ctx); err != nil {
 		return nil, planApprovals{}, err
 	}
-	rn.planner.ChooseRevisions(whole, step.Request.Revisions)
+	whole.ChooseRevisions(rn.planner.RevisionsOf(whole.Verb, whole.Stack, step.Request.Revisions)) // A saved plan has its maker's.
 	inv, err := withoutLetGo(step.Request.Invocation)
 	if err != nil {
 		return nil, planApprovals{}, err
