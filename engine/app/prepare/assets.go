@@ -16,6 +16,9 @@ import (
 	"reclaim/engine/words"
 )
 
+// An Uploader finds the files and images that a plan needs and AWS lacks, and publishes them.
+type Uploader struct{ *workspace.Workspace }
+
 // hasAssets reports whether the stack has assets that may need uploading. A template restored from an earlier run has
 // only the assets' destinations, so it has nothing to upload.
 func hasAssets(w *workspace.Stack) bool {
@@ -24,26 +27,26 @@ func hasAssets(w *workspace.Stack) bool {
 
 // publisher returns the stack's asset publisher, creating it on first use. A plan and its deploy share the publisher
 // and its cache.
-func (pl *Planner) publisher(w *workspace.Stack) asset.Publisher {
+func (u Uploader) publisher(w *workspace.Stack) asset.Publisher {
 	if w.Publisher == nil {
-		w.Publisher = &cachingPublisher{Publisher: w.Cloud.Publisher(), now: pl.Now}
+		w.Publisher = &cachingPublisher{Publisher: w.Cloud.Publisher(), now: u.Now}
 	}
 	return w.Publisher
 }
 
 // missingAssets returns what the deploy of a plan would upload.
-func (pl *Planner) missingAssets(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]asset.Asset, error) {
+func (u Uploader) missingAssets(ctx context.Context, w *workspace.Stack, p *plan.Plan) ([]asset.Asset, error) {
 	if !hasAssets(w) {
 		return nil, nil
 	}
-	return asset.Missing(ctx, pl.publisher(w), assetsFor(w, p))
+	return asset.Missing(ctx, u.publisher(w), assetsFor(w, p))
 }
 
 // planAssets returns the hashes of the assets that the deploy will upload, because the deploy may run on another
 // machine. It also returns a plan note that announces the upload, or says why the assets could not be checked.
-func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes map[string]string, notes []words.Message) {
+func (u Uploader) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hashes map[string]string, notes []words.Message) {
 	w := c.Stack
-	missing, err := pl.missingAssets(ctx, w, p)
+	missing, err := u.missingAssets(ctx, w, p)
 	if err != nil {
 		_, c.LacksBucket = errors.AsType[asset.NoBootstrapError](err)
 		return asset.Hashes(assetsFor(w, p)), []words.Message{words.AssetsUnchecked.With(err)}
@@ -68,8 +71,8 @@ func (pl *Planner) planAssets(ctx context.Context, c *Change, p *plan.Plan) (has
 
 // RestoresAssets reports whether a deploy without changes must upload assets that AWS reports missing, as after
 // "cdk gc". part is the selected part of the plan of the bound change c. A check that fails proves nothing.
-func (pl *Planner) RestoresAssets(ctx context.Context, c *Change, part *plan.Plan) bool {
-	return AnnouncesOnlyAssets(part) && len(optional.Value(pl.missingAssets(ctx, c.Stack, c.Plan))) > 0
+func (u Uploader) RestoresAssets(ctx context.Context, c *Change, part *plan.Plan) bool {
+	return AnnouncesOnlyAssets(part) && len(optional.Value(u.missingAssets(ctx, c.Stack, c.Plan))) > 0
 }
 
 // AnnouncesOnlyAssets reports whether a plan changes no resource, but did not find all of its assets.
@@ -77,13 +80,13 @@ func AnnouncesOnlyAssets(p *plan.Plan) bool { return len(p.Template.Assets) > 0 
 
 // packBuiltCode packs the code that the plans would upload from the output of a build, so that their runs no longer
 // need that folder. It sets the error of a step whose code has changed since it was planned.
-func (pl *Planner) packBuiltCode(ctx context.Context, r *PlanSet) {
+func (u Uploader) packBuiltCode(ctx context.Context, r *PlanSet) {
 	for _, step := range r.Planned() {
 		if step.Request.output == nil || step.Err != nil {
 			continue
 		}
 		w := step.Change.Stack
-		missing := optional.Value(pl.missingAssets(ctx, w, step.Change.Plan)) // CheckAssets reports the error.
+		missing := optional.Value(u.missingAssets(ctx, w, step.Change.Plan)) // CheckAssets reports the error.
 		step.Err = asset.PackAhead(ctx, w.Graph.Assets, missing)
 		step.Change.isPacked = true
 	}
@@ -113,14 +116,14 @@ func (c *Change) CheckInputs() error {
 }
 
 // PublishFiles uploads a stack's file assets. It runs before the stack is locked, so a kill leaves nothing to recover (S51).
-func (pl *Planner) PublishFiles(ctx context.Context, w *workspace.Stack, p *plan.Plan, grants plan.Grants, ctl Control) error {
+func (u Uploader) PublishFiles(ctx context.Context, w *workspace.Stack, p *plan.Plan, grants plan.Grants, ctl Control) error {
 	if !hasAssets(w) {
 		return nil
 	}
 	ctx, cancel := ctl.cancelOnStop(ctx)
 	defer cancel()
 	files := slices.DeleteFunc(approvedAssets(w, p, grants), asset.Asset.IsImage)
-	return asset.Publish(ctx, pl.publisher(w), files, pl.ReportUpload)
+	return asset.Publish(ctx, u.publisher(w), files, u.ReportUpload)
 }
 
 // cancelOnStop returns a context that also ends on a graceful stop, for work that is safe to abandon.

@@ -22,7 +22,7 @@ type CodeHistory struct {
 }
 
 // CodeHistory finds the commit of the deploy that sent the live code.
-func (pl *Planner) CodeHistory(ctx context.Context, c *Change) CodeHistory {
+func (c *Change) CodeHistory(ctx context.Context) CodeHistory {
 	h := CodeHistory{change: c}
 	last := record.LastWholeDeploy(c.runs)
 	isFromCheckout := c.Stack != nil && c.Plan.Basis.AsOf == ""

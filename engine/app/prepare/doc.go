@@ -10,4 +10,6 @@
 // A [Planner] plans each stack, which produces a [Change] (plan.go), and orders the changes into a [PlanSet]
 // (plan_set*.go). A plan may also come from a file (plan_saved.go), an earlier deploy (plan_stored.go) or a rollback
 // (plan_rollback.go). Start at [Planner.Plan].
+//
+// An [Uploader] publishes the files and images that a plan needs (assets*.go, images.go).
 package prepare

@@ -42,12 +42,12 @@ type Renaming struct {
 
 // findRenamings returns the deployed stacks that may be former names of a new stack. It skips stacks that a move in
 // pairs already refers to.
-func (pl *Planner) findRenamings(ctx context.Context, id record.StackID, t *Target, pairs []move.Pair) ([]Renaming, error) {
+func findRenamings(ctx context.Context, ws *workspace.Workspace, id record.StackID, t *Target, pairs []move.Pair) ([]Renaming, error) {
 	s, canBeRenamed := stackWithFormerNames(t, t.project)
 	if !canBeRenamed || record.LastWholeDeploy(t.runs) != nil {
 		return nil, nil
 	}
-	return workspace.Read(ctx, pl.Workspace, func(v record.View) (found []Renaming, _ error) {
+	return workspace.Read(ctx, ws, func(v record.View) (found []Renaming, _ error) {
 		ids, err := v.Stacks()
 		if err != nil {
 			return nil, err
@@ -57,7 +57,7 @@ func (pl *Planner) findRenamings(ctx context.Context, id record.StackID, t *Targ
 			if old.Scope != id.Scope || named {
 				continue
 			}
-			renaming, err := pl.renamingFrom(ctx, v, old, s)
+			renaming, err := renamingFrom(ctx, ws, v, old, s)
 			if err := record.SkipDamaged(err); err != nil {
 				return nil, err
 			}
@@ -127,7 +127,7 @@ func (c *Change) renamedFrom(p *plan.Plan) (stacks []plan.FormerStack) {
 
 // renamingFrom returns a Renaming if s seems to be the deployed stack old under a new name, and otherwise nil. If some
 // of old's entries in the store are damaged, it returns a partial result together with the error.
-func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.StackID, s stackinfo.AppStack) (*Renaming, error) {
+func renamingFrom(ctx context.Context, ws *workspace.Workspace, v record.View, old record.StackID, s stackinfo.AppStack) (*Renaming, error) {
 	succeeds, err := s.IsSuccessorOf(ctx, v, old)
 	if !succeeds {
 		return nil, err
@@ -140,7 +140,7 @@ func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.S
 		From:       old.Name,
 		To:         s.Name,
 		IsUsed:     isUsed,
-		hasState:   slices.ContainsFunc(records, pl.hasState),
+		hasState:   slices.ContainsFunc(records, func(r record.Record) bool { return hasState(ws, r) }),
 		mayBeStage: !s.HadFixedName(record.LastDeploy(runs)),
 		ids:        lists.Map(records, func(r record.Record) string { return r.ID }),
 		Parameters: params.Readable(basis.Parameters),
@@ -148,8 +148,8 @@ func (pl *Planner) renamingFrom(ctx context.Context, v record.View, old record.S
 }
 
 // hasState reports whether a second copy of a resource would lack the app's data, or repeat a job.
-func (pl *Planner) hasState(r record.Record) bool {
-	schema, isKnown := pl.Types.Lookup(r.Type)
+func hasState(ws *workspace.Workspace, r record.Record) bool {
+	schema, isKnown := ws.Types.Lookup(r.Type)
 	return isKnown && (schema.HoldsAppData() || schema.IsJob())
 }
 

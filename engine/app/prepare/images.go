@@ -12,16 +12,16 @@ import (
 )
 
 // ApprovedImages returns the container images that the approved part of a bound change may need.
-func (pl *Planner) ApprovedImages(c *Change, grants plan.Grants) asset.StackImages {
+func (u Uploader) ApprovedImages(c *Change, grants plan.Grants) asset.StackImages {
 	if !hasAssets(c.Stack) || !slices.ContainsFunc(c.Stack.Graph.Assets, asset.Asset.IsImage) {
 		return asset.StackImages{}
 	}
 	images := lists.Filter(approvedAssets(c.Stack, c.Plan, grants), asset.Asset.IsImage)
-	return asset.StackImages{Publisher: pl.publisher(c.Stack), Images: images}
+	return asset.StackImages{Publisher: u.publisher(c.Stack), Images: images}
 }
 
 // DeferredImages returns all container images of a stack that can only be planned after other stacks are deployed.
-func (pl *Planner) DeferredImages(ctx context.Context, s *Step) (asset.StackImages, error) {
+func (u Uploader) DeferredImages(ctx context.Context, s *Step) (asset.StackImages, error) {
 	if s.Request.CDK == nil {
 		return asset.StackImages{}, nil
 	}
@@ -29,7 +29,7 @@ func (pl *Planner) DeferredImages(ctx context.Context, s *Step) (asset.StackImag
 	if len(images) == 0 {
 		return asset.StackImages{}, nil
 	}
-	cloud, id, err := pl.Locate(ctx, s.Name, s.Region(), pl.Types.AnyCloudType())
+	cloud, id, err := u.Locate(ctx, s.Name, s.Region(), u.Types.AnyCloudType())
 	if err != nil {
 		return asset.StackImages{}, err
 	}
@@ -38,15 +38,15 @@ func (pl *Planner) DeferredImages(ctx context.Context, s *Step) (asset.StackImag
 }
 
 // PublishImages builds and pushes the images that are missing, and shows each build's output like that of a CDK app.
-func (pl *Planner) PublishImages(ctx context.Context, stacks []asset.StackImages, ctl Control) error {
+func (u Uploader) PublishImages(ctx context.Context, stacks []asset.StackImages, ctl Control) error {
 	ctx, cancel := ctl.cancelOnStop(ctx)
 	defer cancel()
 	watch := func(announcement words.Message, run func(io.Writer) error) error {
-		output := newLineWriter(pl.StartApp(announcement))
+		output := newLineWriter(u.StartApp(announcement))
 		err := run(output)
 		output.end(err)
 		return err
 	}
-	err := asset.PublishImages(ctx, stacks, asset.ImageProgress{Watch: watch, Report: pl.ReportUpload})
+	err := asset.PublishImages(ctx, stacks, asset.ImageProgress{Watch: watch, Report: u.ReportUpload})
 	return inheritedSecrets().hideIn(err)
 }

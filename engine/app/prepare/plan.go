@@ -199,7 +199,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Notes = slices.Concat(o.Notes, unmatched, unmatchedOmits)
 	pl.selector.addThrowawayOptions(&o, w.ID)
 	if !o.Throwaway {
-		c.Renamings, err = pl.findRenamings(ctx, w.ID, t, request.Pairs)
+		c.Renamings, err = findRenamings(ctx, pl.Workspace, w.ID, t, request.Pairs)
 		if err != nil {
 			return nil, err
 		}
@@ -213,7 +213,7 @@ func (pl *Planner) planTemplate(ctx context.Context, w *workspace.Stack, t *Targ
 	o.Set = slices.Collect(maps.Keys(t.Params.Values))
 	o.Template.Listed = append(o.Template.Listed, t.Params.ListedArgs(w.Graph.Parameters)...)
 	o.Notes = append(o.Notes, leftOutNotes(w)...)
-	o.Uploads = func(p *plan.Plan) (map[string]string, []words.Message) { return pl.planAssets(ctx, c, p) }
+	o.Uploads = func(p *plan.Plan) (map[string]string, []words.Message) { return pl.uploader.planAssets(ctx, c, p) }
 	o.NoRefresh = pl.Asked.NoRefresh
 	o.Template.Expansions = t.Expansions
 	o.Template.Inputs = w.Graph.InputHashes()

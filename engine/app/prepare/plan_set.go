@@ -103,7 +103,7 @@ func (pl *Planner) buildAndPlan(ctx context.Context, s *Selection, lock *folderL
 		return pl.buildAndPlan(s.Sharing(ctx), s, lock)
 	}
 	if !s.use.OnlyPlan {
-		pl.packBuiltCode(ctx, r)
+		pl.uploader.packBuiltCode(ctx, r)
 	}
 	if !s.IsSecondRound() && s.Asked.Finish == "" {
 		pl.findDropped(ctx, r)
@@ -329,7 +329,7 @@ func (pl *Planner) CheckAssets(ctx context.Context, steps []*Step) error {
 	errs := make([]error, len(steps))
 	schedule.Each(ctx, len(steps), pl.StacksAtOnce(), func(i int) {
 		if w := steps[i].Change.Stack; w != nil {
-			_, errs[i] = pl.missingAssets(ctx, w, steps[i].Change.Plan)
+			_, errs[i] = pl.uploader.missingAssets(ctx, w, steps[i].Change.Plan)
 		}
 	})
 	return cmp.Or(errs...)

@@ -43,8 +43,8 @@ func (rn *Runner) apply(ctx context.Context, approved *Part, ctl prepare.Control
 	w := c.Stack
 	grants := plan.GrantsOf(approved.approvals)
 	caveats := append(inputCaveats(c, part, only), emulatorCaveats(ctx, c)...)
-	if rn.planner.RestoresAssets(ctx, c, part) {
-		if err := rn.planner.PublishFiles(ctx, w, c.Plan, grants, ctl); err != nil {
+	if rn.uploader.RestoresAssets(ctx, c, part) {
+		if err := rn.uploader.PublishFiles(ctx, w, c.Plan, grants, ctl); err != nil {
 			return Result{}, err
 		}
 	}
@@ -198,7 +198,7 @@ func (rn *Runner) beforeFirstChange(ctx context.Context, c *prepare.Change, part
 		err = rn.BackUp(ctx, c.Stack, string(part.Verb))
 	}
 	if err == nil && grants.CoversAny(part) {
-		err = rn.planner.PublishFiles(ctx, c.Stack, c.Plan, grants, ctl)
+		err = rn.uploader.PublishFiles(ctx, c.Stack, c.Plan, grants, ctl)
 	}
 	return err
 }

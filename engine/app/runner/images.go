@@ -23,19 +23,19 @@ func (rn *Runner) publishImages(ctx context.Context, parts []*Part, deferred []*
 		if err != nil {
 			return err
 		}
-		if changes || rn.planner.RestoresAssets(ctx, c, part.Plan) {
-			stacks = append(stacks, rn.planner.ApprovedImages(c, grants))
+		if changes || rn.uploader.RestoresAssets(ctx, c, part.Plan) {
+			stacks = append(stacks, rn.uploader.ApprovedImages(c, grants))
 		}
 	}
 	if len(stacks) == 0 {
 		return nil
 	}
 	for _, step := range deferred {
-		images, err := rn.planner.DeferredImages(ctx, step)
+		images, err := rn.uploader.DeferredImages(ctx, step)
 		if err != nil {
 			return err
 		}
 		stacks = append(stacks, images)
 	}
-	return rn.planner.PublishImages(ctx, stacks, ctl)
+	return rn.uploader.PublishImages(ctx, stacks, ctl)
 }

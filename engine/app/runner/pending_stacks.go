@@ -94,7 +94,7 @@ func (rn *Runner) uploadUnlessStarted(ctx context.Context, part *Part, ctl prepa
 		return
 	}
 	if c := part.bound; c != nil && !part.leftOut {
-		optional.Step(rn.planner.PublishFiles(ctx, c.Stack, c.Plan, plan.GrantsOf(part.approvals), ctl))
+		optional.Step(rn.uploader.PublishFiles(ctx, c.Stack, c.Plan, plan.GrantsOf(part.approvals), ctl))
 	}
 }
 

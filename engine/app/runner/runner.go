@@ -16,6 +16,7 @@ type Runner struct {
 	stackInfo *stackinfo.Reader
 	selector  *prepare.Selector
 	planner   *prepare.Planner
+	uploader  prepare.Uploader
 	adviser   *advise.Adviser
 
 	turns     deploy.Turns // shared by all runs
@@ -25,5 +26,5 @@ type Runner struct {
 
 // New returns a Runner that uses the given workspace and lower layers.
 func New(ws *workspace.Workspace, si *stackinfo.Reader, sl *prepare.Selector, pl *prepare.Planner, a *advise.Adviser) *Runner {
-	return &Runner{Workspace: ws, stackInfo: si, selector: sl, planner: pl, adviser: a}
+	return &Runner{Workspace: ws, stackInfo: si, selector: sl, planner: pl, uploader: prepare.Uploader{Workspace: ws}, adviser: a}
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"reclaim/engine/app"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/support/lists"
@@ -34,7 +33,7 @@ type codeNews struct {
 }
 
 // nameCode lets the rows of new code say which files it has.
-func (r *Review) nameCode(ctx context.Context, a *app.App) {
+func (r *Review) nameCode(ctx context.Context) {
 	histories := map[*Stack]prepare.CodeHistory{}
 	compared := map[[2]string][]asset.FileChange{}
 	for _, row := range r.Edits() {
@@ -45,7 +44,7 @@ func (r *Review) nameCode(ctx context.Context, a *app.App) {
 				continue
 			}
 			if _, known := histories[e.Stack]; !known {
-				histories[e.Stack] = a.Planner.CodeHistory(ctx, change)
+				histories[e.Stack] = change.CodeHistory(ctx)
 			}
 			news := &codeNews{isEarlier: e.Stack.Plan.Basis.AsOf != ""}
 			oldKey, newKey := e.changes[i].archiveKeys()

@@ -96,7 +96,7 @@ func NewReview(of PlanSet) *Review {
 // UseOwnNames rewords the rows for a terminal, with the app's own files, commits and constructs. Some of that depends on the machine
 // and on the store, so a log and a pull request go without it.
 func (r *Review) UseOwnNames(ctx context.Context, a *app.App) {
-	r.nameCode(ctx, a)
+	r.nameCode(ctx)
 	r.nameObjects()
 	r.nameTriggers(ctx, a)
 }
