@@ -35,7 +35,7 @@ func spoolPath(dir, execution string) (string, error) {
 func (s *Store) pruneSpools(newest string) error {
 	held := map[string]bool{newest: true}
 	err := s.Read(context.Background(), func(v record.View) error {
-		stacks, err := v.Stacks()
+		stacks, err := v.(*view).stacksIn(bucketLocks)
 		if err != nil {
 			return err
 		}

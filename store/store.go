@@ -42,6 +42,7 @@ type Store struct {
 	mu      sync.Mutex    // guards the fields below
 	snap    *snapshot     // newest private copy, nil when there is none
 	running bool          // this process has a stack locked
+	hasRun  bool          // it has had one locked, so it may open the file for writing
 	closed  bool
 
 	caches        decodeCaches
@@ -93,7 +94,7 @@ func (s *Store) Read(ctx context.Context, f func(record.View) error) error {
 		return err
 	}
 	s.mu.Lock()
-	running := s.running
+	readsInPlace := s.running || (s.hasRun && record.IsAmongRuns(ctx))
 	closed := s.closed
 	s.mu.Unlock()
 	if s.team != nil && !closed {
@@ -104,7 +105,7 @@ func (s *Store) Read(ctx context.Context, f func(record.View) error) error {
 	switch {
 	case closed:
 		return fmt.Errorf("read store: %w", ErrClosed)
-	case running:
+	case readsInPlace:
 		return s.live.read(run)
 	default:
 		return s.readSnapshot(ctx, run)
@@ -117,6 +118,7 @@ func (s *Store) setRunning(yes bool) {
 	defer s.mu.Unlock()
 	s.running = yes
 	if yes {
+		s.hasRun = true
 		s.dropSnapshot()
 	}
 }

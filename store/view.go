@@ -13,6 +13,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/lists"
 )
 
 // view is a record.View on one bbolt transaction. bucket, get and scan turn bbolt's panics into record.ErrDamaged.
@@ -29,6 +30,7 @@ type scans struct {
 	stacks   atomic.Pointer[[]record.StackID]
 	suspects atomic.Pointer[map[string][]byte]
 	lists    sync.Map // from listKey to *decodedList[T]
+	derived  sync.Map // see record.Derive
 }
 
 // scanOnce returns the result that is kept, or else scans and keeps that.
@@ -44,6 +46,14 @@ func scanOnce[T any](kept *atomic.Pointer[T], scan func() (T, error)) (T, error)
 }
 
 var _ record.View = (*view)(nil)
+
+// Derived makes the view a record.Rememberer.
+func (v *view) Derived() *sync.Map {
+	if v.scans == nil {
+		return nil
+	}
+	return &v.scans.derived
+}
 
 func (v *view) bucket(name string) (b *bolt.Bucket, err error) {
 	defer guard(v.path, &err)
@@ -221,8 +231,9 @@ func (v *view) stacksIn(buckets ...string) (all []record.StackID, err error) {
 			return nil, err
 		}
 	}
+	all = lists.Unique(all)
 	slices.SortFunc(all, byStackKey)
-	return slices.Compact(all), nil
+	return all, nil
 }
 
 // appendStacks appends the stacks of one bucket. It reads only the first key of each, and then seeks past the others.

@@ -44,6 +44,7 @@ type attempt struct {
 }
 
 // A deployLog has the runs and the deploy commands of all stacks that have ever been deployed together with one stack.
+// Its maps and attempts are shared, and never change once it is made.
 type deployLog struct {
 	view      record.View
 	runs      map[record.StackID][]record.Execution
@@ -51,7 +52,35 @@ type deployLog struct {
 	attemptOf map[string]*attempt // by the ID of a deploy run
 }
 
+// readDeployLog returns the log of a stack's app. All stacks of an app start at the same stack, and so share one log.
 func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
+	runs, err := v.Executions(stack)
+	if err != nil {
+		return nil, err
+	}
+	if newest := newestMatch(runs, isDeployOfRelease); newest != nil && len(newest.Release.Stacks) > 0 {
+		l, err := sharedLogFrom(v, newest.Release.Stacks[0].Stack)
+		if err != nil || l.runs[stack] != nil { // The first stack may have no run that leads back here.
+			return l, err
+		}
+	}
+	return sharedLogFrom(v, stack)
+}
+
+// sharedLogFrom calls readLogFrom only once for each stack and state of the store.
+func sharedLogFrom(v record.View, stack record.StackID) (*deployLog, error) {
+	type logFrom record.StackID
+	shared, err := record.Derive(v, logFrom(stack), func() (*deployLog, error) { return readLogFrom(v, stack) })
+	if err != nil {
+		return nil, err
+	}
+	l := *shared
+	l.view = v // The read that has made the log may have ended.
+	return &l, nil
+}
+
+// readLogFrom reads the runs of a stack, of the stacks that its deploys have selected, of theirs, and so on.
+func readLogFrom(v record.View, stack record.StackID) (*deployLog, error) {
 	all := map[record.StackID][]record.Execution{}
 	var stacks stackSet
 	stacks.add(stack)

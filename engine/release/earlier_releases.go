@@ -1,6 +1,7 @@
 package release
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -29,13 +30,15 @@ func isSincePlanOf(v record.View, run, other *record.Execution) bool {
 }
 
 // addAttemptWithoutRelease adds a deploy that has no record.Release to the log, as a command of one stack.
-func (l *deployLog) addAttemptWithoutRelease(deployed *record.Execution) *attempt {
+// Other readers of the log do not see it.
+func (l *deployLog) addAttemptWithoutRelease(deployed *record.Execution) {
+	l.attempts = slices.Clone(l.attempts)
+	l.attemptOf = maps.Clone(l.attemptOf)
 	stacks := []record.StackID{deployed.Stack}
 	a := l.addAttempt(stacks)
 	a.pending = stacks
 	a.runs = []*record.Execution{deployed}
 	l.attemptOf[deployed.ID] = a
-	return a
 }
 
 // nameAtPath is the name that the CDK gives a stack unless the app chooses another.

@@ -25,12 +25,21 @@ type Rollbacks struct {
 	closing  map[record.StackID]*plan.Plan // nil if the stack does not end with a rollback
 	undone   map[*plan.Plan]deployCommands
 	standing map[*plan.Plan][]record.Execution
+	stages   map[record.StackID]string
+	views    map[string]record.View // by stage
+	live     map[stackInStage][]record.Execution
+}
+
+type stackInStage struct {
+	stack record.StackID
+	stage string
 }
 
 // NewRollbacks returns the Rollbacks of a view. They must not be used after that read has ended.
 func NewRollbacks(v record.View) *Rollbacks {
 	return &Rollbacks{view: v, closing: map[record.StackID]*plan.Plan{}, undone: map[*plan.Plan]deployCommands{},
-		standing: map[*plan.Plan][]record.Execution{}}
+		standing: map[*plan.Plan][]record.Execution{}, stages: map[record.StackID]string{}, views: map[string]record.View{},
+		live: map[stackInStage][]record.Execution{}}
 }
 
 // remembered returns the result of find for a key, and calls find only once for each key.
@@ -69,8 +78,8 @@ func (r *Rollbacks) UndoneReleaseRun(stack record.StackID, runs []record.Executi
 // their stacks, oldest first. It first collects the undone commands, and then looks for their runs in each stack. It
 // ignores other stages.
 func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execution) {
-	stage := StageOf(r.view, rollback.Stack)
-	v := Within(r.view, stage)
+	stage := r.stageOf(rollback.Stack)
+	v := r.within(stage)
 	undone := slices.Clone(remembered(r.undone, rollback, r.undoneBy))
 	if undone == nil {
 		return nil
@@ -80,14 +89,13 @@ func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execut
 	// A stack that failed twice is rolled back past both releases, so the other stacks must be too.
 	for _, other := range r.lastInApp(&undone[0]) {
 		theirs := remembered(r.undone, other, r.undoneBy)
-		isOfStage := stage == "" || StageOf(r.view, other.Stack) == stage
+		isOfStage := stage == "" || r.stageOf(other.Stack) == stage
 		if isOfStage && slices.ContainsFunc(theirs, isUndone) {
-			undone = append(undone, theirs...)
+			undone = undone.with(theirs)
 		}
 	}
 	for _, name := range undone[0].Basis.AppStacks {
-		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: rollback.Stack.Scope}))
-		runs = withoutRolledBack(slices.DeleteFunc(slices.Clone(runs), keepsRelease))
+		runs := remembered(r.live, stackInStage{record.StackID{Name: name, Scope: rollback.Stack.Scope}, stage}, r.liveRuns)
 		runs = withoutClosingHotfixes(runs, isUndone)
 		began := firstInEffect(runs, isUndone)
 		if began < 0 || !isUndone(runs[len(runs)-1]) {
@@ -104,6 +112,20 @@ func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execut
 	}
 	slices.SortFunc(standing, byStart)
 	return standing
+}
+
+func (r *Rollbacks) stageOf(stack record.StackID) string {
+	return remembered(r.stages, stack, func(stack record.StackID) string { return StageOf(r.view, stack) })
+}
+
+func (r *Rollbacks) within(stage string) record.View {
+	return remembered(r.views, stage, func(stage string) record.View { return Within(r.view, stage) })
+}
+
+// liveRuns returns the runs that have led to a stack's present release.
+func (r *Rollbacks) liveRuns(s stackInStage) []record.Execution {
+	runs := optional.Value(r.within(s.stage).Executions(s.stack))
+	return withoutRolledBack(slices.DeleteFunc(slices.Clone(runs), keepsRelease))
 }
 
 // keepsRelease is true for the runs that leave a stack with the release that it had: repairs of records, moves between
@@ -136,6 +158,19 @@ func (c deployCommands) have(v record.View, e record.Execution) bool {
 		// terminal UI session can deploy several times, so e must then also have begun after the listed run's plan.
 		return areOfSameCommand(&listed, &e) && (listed.Release != nil || isSincePlanOf(v, &listed, &e))
 	})
+}
+
+// with adds other commands. A run without a Release is always added, because its command is only guessed.
+func (c deployCommands) with(others deployCommands) deployCommands {
+	for _, run := range others {
+		isSame := func(listed record.Execution) bool {
+			return listed.Release != nil && listed.Release.ID == run.Release.ID
+		}
+		if run.Release == nil || !slices.ContainsFunc(c, isSame) {
+			c = append(c, run)
+		}
+	}
+	return c
 }
 
 // undoneBy returns the deploys of an app that a rollback undoes, with their earlier attempts.

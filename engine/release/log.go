@@ -60,7 +60,6 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 // CountAdjacentAttempts returns how many entries of a Log belong to each release, the newest release first. Attempts
 // are counted together only if no other command ran between them.
 func CountAdjacentAttempts(v record.View, entries []*Entry) (counts []int, err error) {
-	logs := map[record.StackID]*deployLog{}
 	l := &deployLog{}
 	var attempts []*attempt // of the release that is being counted
 	for _, entry := range entries {
@@ -74,13 +73,12 @@ func CountAdjacentAttempts(v record.View, entries []*Entry) (counts []int, err e
 		if deployed == nil {
 			continue
 		}
-		if logs[deployed.Stack] == nil {
-			logs[deployed.Stack], err = readDeployLog(v, deployed.Stack)
+		if l.attemptOf[deployed.ID] == nil {
+			l, err = readDeployLog(v, deployed.Stack)
 		}
 		if err != nil {
 			return nil, err
 		}
-		l = logs[deployed.Stack]
 		attempts = l.releaseOf(l.attemptOf[deployed.ID])
 	}
 	return counts, nil

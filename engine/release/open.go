@@ -3,9 +3,11 @@ package release
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
 )
 
@@ -33,12 +35,24 @@ type request struct {
 }
 
 // ReadOpenWork returns the open work of a stack, of the named stacks of its app, and of the stacks that have shared a
-// recent command with those. It skips damaged runs.
+// recent command with those. It skips damaged runs. All stacks of an app share the result.
 func ReadOpenWork(v record.View, stack record.StackID, appStacks []string) (*OpenWork, error) {
+	type workOf struct {
+		scope resource.Scope
+		names string
+	}
+	if !slices.Contains(appStacks, stack.Name) {
+		appStacks = slices.Concat(appStacks, []string{stack.Name})
+	}
+	key := workOf{stack.Scope, strings.Join(appStacks, "\x00")}
+	return record.Derive(v, key, func() (*OpenWork, error) { return readOpenWork(v, stack.Scope, appStacks) })
+}
+
+func readOpenWork(v record.View, scope resource.Scope, names []string) (*OpenWork, error) {
 	w := &OpenWork{runs: map[record.StackID][]record.Execution{}, open: map[record.StackID][]*record.Execution{},
 		unfinished: map[record.StackID]*record.Execution{}}
-	ofApp := lists.Map(appStacks, func(name string) record.StackID { return record.StackID{Name: name, Scope: stack.Scope} })
-	if err := w.readRuns(v, append(ofApp, stack)); err != nil {
+	stacks := lists.Map(names, func(name string) record.StackID { return record.StackID{Name: name, Scope: scope} })
+	if err := w.readRuns(v, stacks); err != nil {
 		return nil, err
 	}
 	w.groupRequests()

@@ -58,12 +58,8 @@ func (pl *Planner) finishRollback(ctx context.Context, run string, changes ...*C
 	if err := pl.noteWhatStaysLive(ctx, run, changes); err != nil {
 		return err
 	}
-	for _, c := range lists.Filter(changes, func(c *Change) bool { return len(c.Plan.Items) > 0 }) {
-		if err := pl.save(ctx, c); err != nil {
-			return err
-		}
-	}
-	return nil
+	withItems := lists.Filter(changes, func(c *Change) bool { return len(c.Plan.Items) > 0 })
+	return cmp.Or(pl.saveAll(ctx, withItems)...)
 }
 
 // planInTurn plans the stacks' rollbacks in order. Each plan uses the exports that the preceding rollbacks will

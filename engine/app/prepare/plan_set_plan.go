@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sync"
 
-	"reclaim/engine/input/project"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
 	"reclaim/engine/support/lists"
@@ -26,7 +25,7 @@ import (
 // reorders the stacks if the plans reveal new dependencies. An error in one stack does not stop the others from being
 // planned; see PlanSet.Err.
 func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
-	ctx, stopSharing := project.ShareGitAnswers(ctx)
+	ctx, stopSharing := s.ShareGitAnswers(ctx)
 	defer stopSharing()
 	shared := &comparisons{}
 	for _, m := range s.Members {
@@ -48,7 +47,10 @@ func (pl *Planner) planDeploys(ctx context.Context, s *Selection) *PlanSet {
 	}
 	r.Bundle().NameHolds()
 	pl.warnOfLateWriters(r.Steps)
-	pl.saveAll(ctx, r.Planned())
+	planned := r.Planned()
+	for i, err := range pl.saveAll(ctx, lists.Map(planned, func(step *Step) *Change { return step.Change })) {
+		planned[i].Err = err
+	}
 	for _, step := range r.Steps {
 		pl.hintAtExportersInCFN(ctx, s.Project, step)
 	}
@@ -75,13 +77,15 @@ func (pl *Planner) planInWaves(ctx context.Context, r *PlanSet) {
 }
 
 // saveAll saves the plans concurrently, after all of them are made, so that the writes can share commits. Saving
-// between plans would force each next plan to copy the store again.
-func (pl *Planner) saveAll(ctx context.Context, planned []*Step) {
+// between plans would force each next plan to copy the store again. It returns the error of each change.
+func (pl *Planner) saveAll(ctx context.Context, changes []*Change) []error {
+	errs := make([]error, len(changes))
 	var saving sync.WaitGroup
-	for _, step := range planned {
-		saving.Go(func() { step.Err = pl.save(ctx, step.Change) })
+	for i, c := range changes {
+		saving.Go(func() { errs[i] = pl.save(ctx, c) })
 	}
 	saving.Wait()
+	return errs
 }
 
 // planStep plans one step. It marks the step as deferred if a value is missing that an earlier stack may still provide.

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/app/advise"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/command"
@@ -70,9 +71,15 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 	if err := rn.storeAssignments(ctx, p, pending); err != nil {
 		return Ran{}, err
 	}
+	ctx, stopSharing := p.PlanSet.Selection.ShareGitAnswers(ctx) // All runs store the same commit.
+	defer stopSharing()
 	stopUploads := rn.uploadAhead(ctx, pending, control)
 	// The dispatcher calls begin and end on this goroutine. Only the function that begin returns runs concurrently.
 	stacks := rn.planner.NewDispatcher(p.steps)
+	inStacks := ctx
+	if len(p.steps) > 1 {
+		inStacks = record.AmongRuns(ctx)
+	}
 	begin := func(step *prepare.Step) func() {
 		if control.IsInterrupted(ctx) {
 			return nil
@@ -88,7 +95,7 @@ func (rn *Runner) Run(ctx context.Context, p *Proposal, h Hooks) (Ran, error) {
 			part.changeOfReader = p.changeOfReader
 			part.awaitOthers = func(users []string) string { return stacks.Pause(step, users) }
 		}
-		return func() { rn.runStack(ctx, runs[step], ctl) }
+		return func() { rn.runStack(inStacks, runs[step], ctl) }
 	}
 	var ended []*StackRun
 	var publishing command.Suggestions

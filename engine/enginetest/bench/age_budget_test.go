@@ -81,16 +81,23 @@ func runInProcess(t *testing.T, dir string, cloud *awssim.Server, args []string)
 		}
 		return watchedStore{st, rows}, nil
 	}
+	output := succeedIn(t, env, args)
+	for row := range rows.repeated {
+		t.Errorf("%s has decoded %d rows twice, such as %+v", args, len(rows.repeated), row)
+		break
+	}
+	return output
+}
+
+// succeedIn runs a command that must succeed, and returns its output.
+func succeedIn(t *testing.T, env workspace.Env, args []string) string {
+	t.Helper()
 	var stdout, stderr strings.Builder
 	program := cli.App{Env: env, Stdin: strings.NewReader(""), Stdout: &stdout, Stderr: &stderr,
 		Signals: func() (<-chan os.Signal, func()) { return nil, func() {} }}
 	exit := program.Run(t.Context(), args)
 	if exit != 0 {
 		t.Fatalf("%s: exit %d\n%s%s", args, exit, &stdout, &stderr)
-	}
-	for row := range rows.repeated {
-		t.Errorf("%s has decoded %d rows twice, such as %+v", args, len(rows.repeated), row)
-		break
 	}
 	return stdout.String()
 }

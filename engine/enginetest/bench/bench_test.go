@@ -151,9 +151,9 @@ func folder(b *testing.B, dir, name string) string {
 	return path
 }
 
-func write(b *testing.B, path string, data []byte) {
-	b.Helper()
+func write(t testing.TB, path string, data []byte) {
+	t.Helper()
 	if err := os.WriteFile(path, data, 0o644); err != nil {
-		b.Fatal(err)
+		t.Fatal(err)
 	}
 }

@@ -49,13 +49,13 @@ func (form appForm) benchmark(b *testing.B) {
 func (form appForm) live(b *testing.B, size int, costs map[string][]time.Duration) {
 	startCloud(b, awssim.Config{Scale: 0.01}) // Waiting is not measured here, and an export waits for each stack in turn.
 	dir := b.TempDir()
-	stacks := writeStacks(b, dir, size, 7)
+	stacks := writeStacks(b, dir, size, 1)
 	target := form(b, dir, stacks)
 	measure := func(row string, args ...string) { costs[row] = append(costs[row], run(b, dir, args...).cpu) }
 
 	run(b, dir, "deploy", target, "--yes", "--scope", cloudScope)
 	measure("plan", "plan", target, "--detailed-exitcode")
-	write(b, filepath.Join(dir, stacks[0]+".yaml"), logGroupsKept(30))
+	write(b, filepath.Join(dir, stacks[0]+".yaml"), logGroupsOf(2))
 	measure("edit", "deploy", target, "--yes", "--scope", cloudScope)
 	measure("export-dry-run", "export", target, "--to-cloudformation", "--dry-run")
 	run(b, dir, "export", target, "--to-cloudformation", "--yes", "--scope", cloudScope)
@@ -67,29 +67,30 @@ func (form appForm) live(b *testing.B, size int, costs map[string][]time.Duratio
 func (form appForm) rollBack(b *testing.B, size int, costs map[string][]time.Duration) {
 	startCloud(b, awssim.Config{Scale: 0.01})
 	dir := b.TempDir()
-	stacks := writeStacks(b, dir, size, 7)
+	stacks := writeStacks(b, dir, size, 1)
 	target := form(b, dir, stacks)
 	measure := func(row string, args ...string) { costs[row] = append(costs[row], run(b, dir, args...).cpu) }
 
 	run(b, dir, "deploy", target, "--yes", "--scope", cloudScope)
-	writeStacks(b, dir, size, 30)
+	writeStacks(b, dir, size, 2)
 	run(b, dir, "deploy", target, "--yes", "--scope", cloudScope)
 	measure("rollback", "rollback", stacks[0], "--release", "--yes", "--scope", cloudScope)
 	measure("status", "status")
+	measure("history", "history")
 }
 
 // writeStacks writes the templates of some stacks, and returns their names.
-func writeStacks(b *testing.B, dir string, size, days int) (stacks []string) {
+func writeStacks(b *testing.B, dir string, size, release int) (stacks []string) {
 	for i := range size {
 		stacks = append(stacks, fmt.Sprint("s", i))
-		write(b, filepath.Join(dir, stacks[i]+".yaml"), logGroupsKept(days))
+		write(b, filepath.Join(dir, stacks[i]+".yaml"), logGroupsOf(release))
 	}
 	return stacks
 }
 
-// logGroupsKept is a template of log groups, of which the first keeps its logs for some days.
-func logGroupsKept(days int) []byte {
-	text := fmt.Appendf(nil, "Resources:\n  G0: {Type: AWS::Logs::LogGroup, Properties: {RetentionInDays: %d}}\n", days)
+// logGroupsOf is a template of log groups, of which the first has a release's number as a tag.
+func logGroupsOf(release int) []byte {
+	text := fmt.Appendf(nil, "Resources:\n  G0: {Type: AWS::Logs::LogGroup, Properties: {Tags: [{Key: release, Value: r%d}]}}\n", release)
 	for i := 1; i < groupsPerStack; i++ {
 		text = fmt.Appendf(text, "  G%d: {Type: AWS::Logs::LogGroup}\n", i)
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -20,23 +21,20 @@ const GitTimeout = 5 * time.Second
 // Commit returns the git commit that is checked out around a template, or "" if git cannot tell.
 // dirty is set if tracked files have changes, or the template itself was never added. Other new files, such as saved plans, do not count.
 func Commit(ctx context.Context, template string) (commit string, dirty bool) {
-	dir, name := inExistingFolder(template)
-	if workTree(dir) == "" {
-		return "", false
-	}
 	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
 	defer cancel()
-	git := gitIn(ctx, dir)
-	commit, err := git("rev-parse", "--verify", "HEAD")
+	dir, name := inExistingFolder(template)
+	clone, err := OpenClone(ctx, dir)
 	if err != nil {
 		return "", false
 	}
-	changed, statusErr := git("status", "--porcelain", "--untracked-files=no")
-	notAdded, listErr := git("ls-files", "--others", "--exclude-standard", "--", name)
+	folder, _ := clone.PathOf(dir) // The clone is the one around dir.
+	changed, statusErr := clone.git(ctx, "status", "--porcelain", "--untracked-files=no")
+	_, notAdded, listErr := clone.List(ctx, []string{path.Join(folder, name)})
 	if statusErr != nil || listErr != nil { // a commit without its mark would claim too much
 		return "", false
 	}
-	return commit, changed != "" || notAdded != ""
+	return clone.Head, changed != "" || len(notAdded) > 0
 }
 
 // inExistingFolder splits a path at the deepest folder that exists. During a review, another stage's build may remove

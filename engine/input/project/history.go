@@ -161,7 +161,7 @@ func (h *History) editsBetween(ctx context.Context, earlier, later string, paths
 	if !isCommitID(earlier) || !isCommitID(later) {
 		return nil, nil, nil
 	}
-	edited, editedErr := h.gitAt(ctx, orEverything(paths), "diff-tree", "-r", "-z", earlier, later)
+	edits, editedErr := h.between(ctx, earlier, later, orEverything(paths))
 	since, sinceErr := h.Committed(ctx, earlier, orEverything(paths))
 	if err := cmp.Or(editedErr, sinceErr); err != nil {
 		return nil, nil, err
@@ -170,5 +170,5 @@ func (h *History) editsBetween(ctx context.Context, earlier, later string, paths
 	for _, change := range since {
 		differs[change.Path] = true
 	}
-	return parseRawDiff(edited), differs, nil
+	return edits, differs, nil
 }

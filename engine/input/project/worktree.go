@@ -129,12 +129,13 @@ func (c *Clone) MergeBase(ctx context.Context) (string, error) {
 
 // List returns the files at or below some paths. It leaves out the files that git ignores.
 func (c *Clone) List(ctx context.Context, paths []string) (tracked, untracked []string, _ error) {
-	out, err := c.gitAt(ctx, paths, "ls-files", "-z", "-t", "--cached", "--others", "--exclude-standard")
+	out, err := c.gitAt(ctx, c.widened(ctx, paths), "ls-files", "-z", "-t", "--cached", "--others", "--exclude-standard")
 	for entry := range strings.SplitSeq(out, "\x00") {
 		switch tag, name, found := strings.Cut(entry, " "); {
+		case !found || !isAtOrBelowAny(paths, name):
 		case tag == "?":
 			untracked = append(untracked, name)
-		case found:
+		default:
 			tracked = append(tracked, name)
 		}
 	}
@@ -154,20 +155,32 @@ type BlobChange struct{ Path, Old, New string }
 
 // Committed returns the files at or below some paths that differ between an earlier commit and Head.
 func (c *Clone) Committed(ctx context.Context, earlier string, paths []string) ([]BlobChange, error) {
-	if earlier == c.Head {
+	return c.between(ctx, earlier, c.Head, paths)
+}
+
+// between returns the files at or below some paths that differ between two commits.
+func (c *Clone) between(ctx context.Context, earlier, later string, paths []string) ([]BlobChange, error) {
+	if earlier == later {
 		return nil, nil
 	}
-	out, err := c.gitAt(ctx, paths, "diff-tree", "-r", "-z", earlier, c.Head)
-	return parseRawDiff(out), err
+	out, err := c.gitAt(ctx, c.widened(ctx, paths), "diff-tree", "-r", "-z", earlier, later)
+	return changesAt(paths, parseRawDiff(out)), err
+}
+
+// changesAt returns the changes of the files at or below some paths.
+func changesAt(paths []string, changes []BlobChange) []BlobChange {
+	return lists.Filter(changes, func(change BlobChange) bool { return isAtOrBelowAny(paths, change.Path) })
 }
 
 // Edits returns the tracked files at or below some paths that differ from Head. nil means all paths.
 func (c *Clone) Edits(ctx context.Context, paths []string) ([]BlobChange, error) {
-	out, err := c.gitAt(ctx, orEverything(paths), "diff-index", "-z", "--ignore-submodules", c.Head)
+	paths = orEverything(paths)
+	out, err := c.gitAt(ctx, c.widened(ctx, paths), "diff-index", "-z", "--ignore-submodules", c.Head)
 	if err != nil {
 		return nil, err
 	}
-	return c.WithNewBlobs(ctx, parseRawDiff(out)) // Git lists a file that was only touched, too.
+	edits, err := c.WithNewBlobs(ctx, parseRawDiff(out)) // Git lists a file that was only touched, too.
+	return changesAt(paths, edits), err
 }
 
 func orEverything(paths []string) []string { return lists.Or(paths, []string{"."}) }
@@ -189,6 +202,10 @@ func (c *Clone) WithNewBlobs(ctx context.Context, files []BlobChange) (changes [
 func IsAtOrBelow(folder, path string) bool {
 	rest, found := strings.CutPrefix(path, folder)
 	return folder == "." || (found && (rest == "" || rest[0] == '/'))
+}
+
+func isAtOrBelowAny(folders []string, path string) bool {
+	return slices.ContainsFunc(folders, func(folder string) bool { return IsAtOrBelow(folder, path) })
 }
 
 // parseRawDiff reads git's raw format with -z. An entry has a colon, a mode and a blob ID for each parent, then the

@@ -8,6 +8,7 @@ import (
 
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/input/asset"
+	"reclaim/engine/input/project"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/delta"
@@ -34,6 +35,8 @@ type codeNews struct {
 
 // nameCode lets the rows of new code say which files it has.
 func (r *Review) nameCode(ctx context.Context) {
+	ctx, stopSharing := project.ShareGitAnswers(ctx, "")
+	defer stopSharing()
 	histories := map[*Stack]prepare.CodeHistory{}
 	compared := map[[2]string][]asset.FileChange{}
 	for _, row := range r.Edits() {
