@@ -159,6 +159,12 @@ linters:
         planner-inspect-and-forecast:
           files: ["${base-path}/engine/{planner,inspect,forecast,cfnexport,logtail}/**", "!$test"]
           deny: [{pkg: reclaim/engine/deploy, desc: "these packages only read, so they cannot reach the code that sends changes"}]
+        passes:
+          files: ["${base-path}/engine/planner/*/**", "!$test"]
+          deny: [{pkg: reclaim/engine/planner$, desc: "a pass sees only pass.Draft, and the planner lists the passes"}]
+        pass:
+          files: ["${base-path}/engine/planner/pass/**", "!$test"]
+          deny: [{pkg: reclaim/engine/planner/, desc: "every pass builds on the draft"}]
         below-the-application:
           files: ["${base-path}/engine/**", "!${base-path}/engine/{app,enginetest}/**", "!$test"]
           deny: [{pkg: reclaim/engine/app, desc: "app calls the rest of the engine, not the other way round"}]

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -40,7 +40,7 @@ func (d *deployment) guardExports(ctx context.Context) error {
 		return fmt.Errorf("read the outputs of %s: %w", d.stack, err)
 	}
 	// Acquire has refreshed every stack since it stored the lock, so this read sees each earlier withdrawal (S62).
-	if err := planner.RecheckImports(ctx, d.env.forPlan(), d.req.Plan); err != nil {
+	if err := crossstack.RecheckImports(ctx, d.env.forPlan(), d.req.Plan); err != nil {
 		return err
 	}
 	doomed := d.doomed()
@@ -63,8 +63,8 @@ func (d *deployment) checkNoImportBreaks(ctx context.Context) error {
 	if len(d.part.EarlyDeletes()) == 0 {
 		return nil
 	}
-	impacts, err := planner.Impacts(record.LatestOfAll(ctx), d.env.Store, d.part)
-	if i := slices.IndexFunc(impacts, planner.Impact.Breaks); i >= 0 {
+	impacts, err := crossstack.Impacts(record.LatestOfAll(ctx), d.env.Store, d.part)
+	if i := slices.IndexFunc(impacts, crossstack.Impact.Breaks); i >= 0 {
 		return impacts[i].Refusal(d.req.Plan)
 	}
 	return err
@@ -198,7 +198,7 @@ func (d *deployment) checkNotImported(ctx context.Context, outputs []plan.Output
 	}
 	uses, err := state.ReadUses(ctx, d.env.Store, d.stack)
 	uses = slices.DeleteFunc(uses, func(u state.Use) bool {
-		return planner.GivesBack(d.req.Plan, u) || planner.EndsExportAgain(d.req.Plan, u)
+		return crossstack.GivesBack(d.req.Plan, u) || crossstack.EndsExportAgain(d.req.Plan, u)
 	})
 	for _, o := range outputs {
 		for _, importer := range uses.Importers(d.stack, o) {

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/custody"
 	"reclaim/engine/state"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
@@ -25,7 +26,7 @@ import (
 func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Outcome, error) {
 	p := im.Plan
 	// Taking the lock records the stack's ID, so a stack that must be refused is refused before that too.
-	if err := errors.Join(im.Check(p), planner.CanImport(ctx, env.Store, p.Stack, p.Basis.StackID)); err != nil {
+	if err := errors.Join(im.Check(p), custody.CanImport(ctx, env.Store, p.Stack, p.Basis.StackID)); err != nil {
 		return Outcome{}, err
 	}
 	lock := env.newLock(p.Stack, record.VerbImport)
@@ -60,7 +61,7 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 
 // recordImport commits the imported records, and drops those of any earlier import of the stack.
 func (s *activeRun) recordImport(ctx context.Context, im *planner.Import) error {
-	if err := planner.CanImport(ctx, s.env.Store, s.stack, s.lock.Basis.StackID); err != nil {
+	if err := custody.CanImport(ctx, s.env.Store, s.stack, s.lock.Basis.StackID); err != nil {
 		return err
 	}
 	s.stackSecrets.add(im.Graph.Parameters)

@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/guard"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -23,7 +23,7 @@ import (
 // that is deleted first. In a rollback, the dependents of such a change still go back.
 func (d *deployment) holdForReaders(ctx context.Context) (*deployment, error) {
 	schemas := state.SchemasOf(d.env.Cloud)
-	endings := planner.EndingsOf(d.part, d.atStart.Records(), schemas)
+	endings := guard.EndingsOf(d.part, d.atStart.Records(), schemas)
 	if !slices.ContainsFunc(endings.All, func(e state.Ending) bool { return e.IsImmediate }) {
 		return d, nil
 	}
@@ -58,7 +58,7 @@ func (d *deployment) willRun(it *plan.Item) bool {
 // going to run.
 func (d *deployment) changeOfReader(u state.Use) (_ *plan.Item, willRun bool) {
 	if u.By == d.stack {
-		it := planner.ChangeOfReader(d.part.Items, u.Reader)
+		it := guard.ChangeOfReader(d.part.Items, u.Reader)
 		return it, it != nil && d.willRun(it)
 	}
 	if d.req.ChangeOfReader == nil {
@@ -68,7 +68,7 @@ func (d *deployment) changeOfReader(u state.Use) (_ *plan.Item, willRun bool) {
 }
 
 // endingsAmong returns those of the leaving generations whose objects are deleted, unless --allow-unguarded names them.
-// Unlike planner.EndingsOf, it includes what only the run knows, such as the old object of a replacement that no plan showed.
+// Unlike guard.EndingsOf, it includes what only the run knows, such as the old object of a replacement that no plan showed.
 func (d *deployment) endingsAmong(leaving []*record.Record) (endings []state.Ending) {
 	for _, r := range leaving {
 		it := d.remover(r.Ref())

@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -70,8 +71,8 @@ func (w *world) importersRefusal(text string) error {
 	if err != nil {
 		return err
 	}
-	impacts, err := planner.Impacts(w.t.Context(), w.store, p)
-	if i := slices.IndexFunc(impacts, planner.Impact.NeedsFollower); i >= 0 {
+	impacts, err := crossstack.Impacts(w.t.Context(), w.store, p)
+	if i := slices.IndexFunc(impacts, crossstack.Impact.NeedsFollower); i >= 0 {
 		return impacts[i].Refusal(p)
 	}
 	return err

@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/guard"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -19,7 +19,7 @@ import (
 // skipStepsOfObjectsInUse skips the steps of an automatic rollback that would remove something from a new object which
 // stays in use (S24).
 func (f *failedRun) skipStepsOfObjectsInUse(r *Request) {
-	back := planner.PartialRollback{Items: r.Plan.Items, Records: f.records, Undone: []string{f.back.RolledBackRun}, RecordID: f.presentID}
+	back := guard.PartialRollback{Items: r.Plan.Items, Records: f.records, Undone: []string{f.back.RolledBackRun}, RecordID: f.presentID}
 	for again := true; again; { // A skipped step holds back others, which may leave more in use.
 		again = false
 		back.Runs = r.willRun()
@@ -55,7 +55,7 @@ func (d *deployment) strippingDeletes() map[*plan.Item]string {
 		return d.hasSucceeded(it.ID)
 	}
 	undone := append([]string{p.RolledBackRun}, p.Undone...)
-	return planner.PartialRollback{Items: p.Items, Records: d.journal.records, Undone: undone, Runs: runs}.Stripping()
+	return guard.PartialRollback{Items: p.Items, Records: d.journal.records, Undone: undone, Runs: runs}.Stripping()
 }
 
 // awaitedByPermission returns a resource that is not rolled back, if an item of a rollback removes the release's Lambda

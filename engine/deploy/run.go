@@ -17,6 +17,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/custody"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
 )
@@ -78,7 +79,7 @@ func Run(ctx context.Context, env Env, r Request) (Outcome, error) {
 	sh.inputCaveats = r.Caveats
 	sh.plan = r.part()
 	sh.atStart.Removes = r.Plan.Removes
-	sh.atStart.Disowned = planner.DisownedIn(r.Plan)
+	sh.atStart.Disowned = custody.DisownedIn(r.Plan)
 	sh.decisions.SetRollback(r.Plan.Basis.AsOf, r.Plan.Undone, len(r.Others) > 0)
 	sh.decisions.SetChangedRoutes(r.Plan.ChangedRoutes)
 	if r.Plan.Verb == plan.VerbRollback && !r.automatic {
@@ -142,7 +143,7 @@ func checkRequest(env Env, r Request) error {
 	if r.Plan.StoreID != env.Store.ID() {
 		return words.RunOtherStore.With(short, r.Plan.StoreID, env.Store.ID())
 	}
-	if from := r.Plan.Awaits(); from != "" { // planner.Settle must fill in the imported values first.
+	if from := r.Plan.Awaits(); from != "" { // crossstack.Settle must fill in the imported values first.
 		return words.PlanIsAPreview.With(from).AsRefusal()
 	}
 	gens := map[string][]int{}

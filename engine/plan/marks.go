@@ -87,7 +87,7 @@ type Marks struct {
 	Recreates bool `json:"recreates,omitempty"`
 	// HeldBy has the Release of each hold on the item, if its command holds several releases; see Bundle.NameHolds.
 	HeldBy []string `json:"-"`
-	// ImpliedByYes is set if --yes approves the item's delete or replacement, also in a deploy; see planner/consent.go.
+	// ImpliedByYes is set if --yes approves the item's delete or replacement, also in a deploy; see planner/approve/consent.go.
 	ImpliedByYes bool `json:"impliedByYes,omitempty"`
 	// OnlyDropsRoutes is set if a rollback replaces an API deployment only because it has routes that are still to be
 	// deleted. The item sends nothing unless one of those deletes is approved.

@@ -2,10 +2,8 @@ package planner
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/diff"
@@ -16,8 +14,8 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/state"
-	"reclaim/engine/support/lazy"
 	"reclaim/engine/support/lists"
 )
 
@@ -26,7 +24,7 @@ import (
 // Package exposure does the comparison. This file supplies the old and new params, and "aliases" that map ARNs to
 // logical IDs, so that a policy which only follows a replaced table is not reported as new access.
 //
-// findAccess and findLostAccess handle one item. relateAccess then adds what depends on other items.
+// findAccess and findLostAccess handle one item. note.RelateAccess then adds what depends on other items.
 
 // findAccess sets an item's access changes, such as new permissions or open ports. It applies the type's exposure rules
 // to the template's edits, and to the drift that the item reverts.
@@ -35,7 +33,7 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	if len(rules) == 0 || it.Action == action.Noop {
 		return
 	}
-	r := exposure.Resource{ID: it.ID, Aliases: m.aliases(it.ID, s.DependsOn), New: exposure.WithTexts(m.env.Sealer.SealMap(s.Desired), m.textForUnknown)}
+	r := exposure.Resource{ID: it.ID, Aliases: m.Aliases(it.ID, s.DependsOn), New: exposure.WithTexts(m.Env.Sealer.SealMap(s.Desired), m.textForUnknown)}
 	live := s.Look.Object()
 	recorded := s.Record != nil && len(s.Record.Params) > 0
 	awaitsTakeOver := it.Reason == verdict.Foreign && it.Retained != ""
@@ -51,7 +49,7 @@ func (m *maker) findAccess(it *plan.Item, s *decide.Subject) {
 	r.TakenAway = s.TakenAway(it)
 	r.GivenBack = s.GivenBack()
 	if it.Action == action.Replace && live != nil {
-		r.Replacement = &exposure.Replacement{Actual: live.Params, GetsOutboundRule: func() bool { return m.graph.HasOutboundRuleOf(s.ID) }}
+		r.Replacement = &exposure.Replacement{Actual: live.Params, GetsOutboundRule: func() bool { return m.Graph.HasOutboundRuleOf(s.ID) }}
 	}
 	edited := r
 	if recorded && it.Action != action.Replace {
@@ -132,14 +130,14 @@ func findEndOfRetain(it *plan.Item, s *decide.Subject) {
 // findLostAccess sets the access changes caused by removing a resource. A plan without a template, such as a destroy,
 // lists only the Deny statements that a retained resource loses.
 func (m *maker) findLostAccess(it *plan.Item, r *record.Record, schema *resource.Schema) {
-	leaves := !m.inTemplate(r.ID) && m.state.IsCurrent(r.Ref())
+	leaves := !m.InTemplate(r.ID) && m.State.IsCurrent(r.Ref())
 	if !leaves || it.Action == action.Retain || len(r.Params) == 0 {
 		return
 	}
-	it.Access = slices.DeleteFunc(m.declaredAccess(r, schema), func(c exposure.Change) bool {
+	it.Access = slices.DeleteFunc(m.DeclaredAccess(r, schema), func(c exposure.Change) bool {
 		subject, ours := exposure.Mentioned(c.Subject)
-		gone := ours && !m.inTemplate(subject) && m.isDeletedWithRecord(subject)
-		if m.graph == nil {
+		gone := ours && !m.InTemplate(subject) && m.isDeletedWithRecord(subject)
+		if m.Graph == nil {
 			return !c.Deny || !ours || gone || !c.IsPolicyOf(subject)
 		}
 		return c.Deny && gone // Removing a Deny opens nothing if its subject is deleted too.
@@ -149,175 +147,69 @@ func (m *maker) findLostAccess(it *plan.Item, r *record.Record, schema *resource
 // findRestoredAccess adds the access that a removal opens, because it restores a group's default rules.
 func (m *maker) findRestoredAccess(it *plan.Item, s *decide.Subject) {
 	if restored := s.GivenBack(); len(restored) > 0 && it.Action == action.Delete {
-		r := exposure.Resource{ID: it.ID, Aliases: m.aliases(it.ID, nil), GivenBack: restored}
+		r := exposure.Resource{ID: it.ID, Aliases: m.Aliases(it.ID, nil), GivenBack: restored}
 		it.Access = append(it.Access, exposure.Compare(s.Provider.Schema().Exposure, r)...)
 	}
 }
 
-// declaredAccess returns the access that a record's params declare, as the changes that its delete would make.
-func (m *maker) declaredAccess(r *record.Record, schema *resource.Schema) []exposure.Change {
-	if len(schema.Exposure) == 0 {
-		return nil
-	}
-	return exposure.Compare(schema.Exposure, exposure.Resource{ID: r.ID, Aliases: m.aliases(r.ID, nil), Old: r.Params})
-}
-
 // isDeletedWithRecord reports whether removing a resource deletes its object too.
 func (m *maker) isDeletedWithRecord(id string) bool {
-	r := m.state.Current(id)
+	r := m.State.Current(id)
 	return r != nil && !state.Keeps(r.DeletionPolicy)
 }
 
-// aliases maps physical names and ARNs to logical IDs, for a resource and for its current and former dependencies.
-func (m *maker) aliases(id string, uses []string) exposure.Aliases {
-	aliases := maps.Clone(m.importAliases())
-	add := func(id string, v value.Value) {
-		if text, ok := v.Str(); ok && text != "" {
-			aliases[text] = id
-		}
+// textForUnknown returns the string to use for an attribute that is not known yet, such as "Orders.Arn". It prefers the last
+// deployed value, because a replacement rarely changes an attribute such as a port.
+func (m *maker) textForUnknown(awaited string) string {
+	id, attribute, _ := strings.Cut(awaited, ".")
+	deployed, _ := decide.RecordedAttribute(m.Env.Cloud, m.State.Current(id), attribute)
+	if text, ok := deployed.Str(); ok {
+		return text
 	}
-	for _, used := range uses {
-		for _, attribute := range identifiers {
-			v, _ := m.known.Attribute(used, attribute)
-			add(used, v)
-		}
+	r := m.Graph.Resource(id)
+	if r == nil { // For example, it is an export of a stack that is not deployed yet.
+		return exposure.Awaited(m.Env.Earlier.NameOf(id) + strings.TrimPrefix(awaited, id))
 	}
-	ids := append([]string{id}, uses...)
-	if r := m.state.Current(id); r != nil {
-		ids = append(ids, lists.Map(r.DependsOn, func(d record.Ref) string { return d.ID })...)
+	if slices.Contains(pass.Identifiers, attribute) || attribute == r.Schema.Ref || strings.HasSuffix(attribute, "Id") {
+		return exposure.Mention(id)
 	}
-	for _, used := range ids {
-		for _, r := range m.state.Generations(used) {
-			add(used, value.Of(r.Physical))
-			for _, attribute := range identifiers {
-				v, _ := decide.RecordedAttribute(m.env.Cloud, &r, attribute)
-				add(used, v)
+	return exposure.Mention(id) + "." + attribute
+}
+
+// replacedImports maps the old and new imported values of each replaced resource to one alias, such as Data/Jobs. A
+// permission that switches to the replacement is then not reported as new access.
+func (m *maker) replacedImports() exposure.Aliases {
+	aliases := exposure.Aliases{}
+	for _, p := range m.Env.Earlier {
+		for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Replace && it.Old != "" }) {
+			for _, text := range m.importedNames(p, it) {
+				aliases[text] = p.Stack.Name + "/" + p.Names().Of(it.ID)
 			}
 		}
 	}
 	return aliases
 }
 
-// identifiers are the attributes that identify a resource. The empty string means Ref.
-var identifiers = []string{"", "Arn"}
-
-// textForUnknown returns the string to use for an attribute that is not known yet, such as "Orders.Arn". It prefers the last
-// deployed value, because a replacement rarely changes an attribute such as a port.
-func (m *maker) textForUnknown(awaited string) string {
-	id, attribute, _ := strings.Cut(awaited, ".")
-	deployed, _ := decide.RecordedAttribute(m.env.Cloud, m.state.Current(id), attribute)
-	if text, ok := deployed.Str(); ok {
-		return text
-	}
-	r := m.graph.Resource(id)
-	if r == nil { // For example, it is an export of a stack that is not deployed yet.
-		return exposure.Awaited(m.env.Earlier.NameOf(id) + strings.TrimPrefix(awaited, id))
-	}
-	if slices.Contains(identifiers, attribute) || attribute == r.Schema.Ref || strings.HasSuffix(attribute, "Id") {
-		return exposure.Mention(id)
-	}
-	return exposure.Mention(id) + "." + attribute
-}
-
-// relateAccess completes the items' access changes with details that depend on other items, such as whether a new
-// resource gets access to existing data.
-func (m *maker) relateAccess() {
-	items := m.plan.Items
-	guarded := sync.OnceValue(m.guardedBy)
-	var all []*exposure.Change
-	for i := range items {
-		it := &items[i]
-		for j := range it.Access {
-			c := &it.Access[j]
-			all = append(all, c)
-			subject, ours := exposure.Mentioned(c.Subject)
-			if !ours {
-				continue
-			}
-			c.Initial = m.isNew(it.ID) && m.isNew(subject)
-			if c.Initial && c.GrantsDataAccess() {
-				c.ExistingData = lists.Filter(c.Resources, func(pattern string) bool { return m.existsAlready(pattern, items) })
-			}
-			if c.Kind == exposure.Traffic && !c.Outbound {
-				c.Guards = guarded()[subject]
-			}
-		}
-	}
-	exposure.SettleMoves(all)
-	m.settleRevoked(items)
-}
-
-// settleRevoked keeps the plan from reporting a permission as revoked if an unchanged or blocked resource still grants
-// it.
-func (m *maker) settleRevoked(items []plan.Item) {
-	standing := sync.OnceValue(func() []exposure.Change { return m.standingAccess(items) })
-	for i := range items {
-		it := &items[i]
-		switch {
-		case it.Action == action.Blocked:
-			it.Access = slices.DeleteFunc(it.Access, exposure.Change.Revokes)
-		case slices.ContainsFunc(it.Access, exposure.Change.Revokes):
-			it.Access = exposure.SettleStanding(it.Access, standing())
-		}
-	}
-}
-
-// standingAccess returns the access declared by the deployed resources that the plan does not change.
-func (m *maker) standingAccess(items []plan.Item) (declared []exposure.Change) {
-	for _, it := range lists.Where(items, func(it *plan.Item) bool { return !it.CanRun() }) {
-		r := m.state.Generation(it.Ref())
-		p, known := m.env.Cloud.Provider(it.Type)
-		isDeployed := r != nil && r.Status == record.Created && r.Type == it.Type
-		if isDeployed && known && len(p.Schema().Exposure) > 0 {
-			whole := exposure.Resource{ID: r.ID, Aliases: m.aliases(r.ID, nil), New: r.Params}
-			declared = append(declared, exposure.Compare(p.Schema().Exposure, whole)...)
-		}
-	}
-	return declared
-}
-
-// isNew reports whether the plan creates a resource for the first time, or finishes such a create from an earlier run.
-func (m *maker) isNew(id string) bool {
-	it := m.items[id]
-	r := m.state.Current(id)
-	neverMade := r == nil || (r.Status == record.Creating && r.Gen == 1)
-	mayHaveExisted := it == nil || it.Action == action.Adopt || it.MayCreateAgain()
-	return neverMade && !mayHaveExisted
-}
-
-// existsAlready reports whether the Resource of a policy statement names something that neither the items nor the plans
-// of earlier stacks create. It returns false for the CDK's asset bucket, which holds no application data.
-func (m *maker) existsAlready(pattern string, items []plan.Item) bool {
-	if id, ours := exposure.FirstMentioned(pattern); ours {
-		return !m.isNew(id)
-	}
-	if exposure.HasAwaited(pattern) || cdkAssets().MatchString(pattern) {
-		return false
-	}
-	steps := strings.FieldsFunc(pattern, func(r rune) bool { return strings.ContainsRune(":/*", r) })
-	creates := func(it plan.Item) bool {
-		return it.Intended() == action.Create && slices.Contains(steps, state.OwnName(cmp.Or(it.Name, it.Physical)))
-	}
-	createdEarlier := slices.ContainsFunc(m.env.Earlier, func(p *plan.Plan) bool { return slices.ContainsFunc(p.Items, creates) })
-	return !createdEarlier && !slices.ContainsFunc(items, creates)
-}
-
-var cdkAssets = lazy.Regexp(`:s3:::cdk-\w+-assets-`)
-
-// guardedBy maps each resource, such as a security group, to its dependents, excluding those that are firewall rules.
-func (m *maker) guardedBy() map[string][]string {
-	isFirewall := func(rule exposure.Rule) bool {
-		_, ok := rule.(exposure.Firewall)
-		return ok
-	}
-	users := map[string][]string{}
-	for _, r := range m.graph.Resources {
-		if slices.ContainsFunc(r.Schema.Exposure, isFirewall) {
+// importedNames returns the old and the new value of each import that switches from a replaced object to its
+// replacement.
+func (m *maker) importedNames(p *plan.Plan, replaced *plan.Item) (texts []string) {
+	before, _ := record.UsedApart(m.Runs)
+	for _, was := range before {
+		old, _ := was.Value.Str()
+		if was.From != p.Stack.Name || state.OwnName(old) != state.OwnName(replaced.Old) {
 			continue
 		}
-		for _, used := range r.DependsOn {
-			users[used] = append(users[used], r.ID)
+		use := state.Use{Lookup: was.Lookup}
+		output, _ := use.In(p.Outputs)
+		now, isKnown := output.Value.Str()
+		successor := state.OwnName(cmp.Or(replaced.Name, replaced.Physical))
+		switch {
+		case isKnown && now == strings.TrimSuffix(old, state.OwnName(old))+successor:
+			texts = append(texts, old, now)
+		case slices.Equal(plan.Awaited(output.Value), []string{replaced.ID}):
+			attribute := strings.TrimPrefix(output.Value.Waits()[0], replaced.ID)
+			texts = append(texts, old, exposure.Awaited(plan.Qualified(p.Stack.Name, p.Names().Of(replaced.ID))+attribute))
 		}
 	}
-	return users
+	return texts
 }

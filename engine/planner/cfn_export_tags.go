@@ -13,6 +13,8 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/custody"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
@@ -69,9 +71,9 @@ func idInCloudFormation(r *record.Record, schema *resource.Schema) string {
 // lossesOfTemplate returns the objects that the template's resources replace or update. An update counts only
 // the tags of this stack's namesake, because an object that was taken over from another stack may keep that stack's tags.
 func (m *maker) lossesOfTemplate() (losses []loss) {
-	for _, it := range m.items {
-		l := lossOf(it, m.subjects[it.Ref()])
-		mayBeExported := l.untagged || cfn.NameOf(l.taggedBy) == m.stack.Name
+	for _, it := range m.Decided {
+		l := lossOf(it, m.Subjects[it.Ref()])
+		mayBeExported := l.untagged || cfn.NameOf(l.taggedBy) == m.Stack.Name
 		switch {
 		case l.deletes:
 			losses = append(losses, l)
@@ -85,8 +87,8 @@ func (m *maker) lossesOfTemplate() (losses []loss) {
 // stackFinder returns what asks CloudFormation for a stack, or nil if CloudFormation cannot be asked, or is known to have
 // this stack too.
 func (m *maker) stackFinder() resource.StackFinder {
-	cloud, canAsk := m.env.Cloud.(resource.StackFinder)
-	bothHaveIt := m.state.InCloudFormation() || m.opts.importing || m.opts.Exporting
+	cloud, canAsk := m.Env.Cloud.(resource.StackFinder)
+	bothHaveIt := m.State.InCloudFormation() || m.Request.Importing || m.Request.Exporting
 	if !canAsk || bothHaveIt {
 		return nil
 	}
@@ -95,7 +97,7 @@ func (m *maker) stackFinder() resource.StackFinder {
 
 // isInCloudFormation reports whether CloudFormation has a stack. It needs a stackFinder.
 func (m *maker) isInCloudFormation(ctx context.Context, stack string) (bool, error) {
-	asking, cancel := context.WithTimeout(ctx, nameConflictGrace)
+	asking, cancel := context.WithTimeout(ctx, custody.NameConflictGrace)
 	defer cancel()
 	return m.stackFinder().InCloudFormation(asking, stack)
 }
@@ -105,10 +107,10 @@ func (m *maker) isInCloudFormation(ctx context.Context, stack string) (bool, err
 // ends a call whose response was not needed.
 func (m *maker) askForNamesake(ctx context.Context, removed []*record.Record) (hasNamesake func() (bool, error), stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
-	ask := sync.OnceValues(func() (bool, error) { return m.isInCloudFormation(ctx, m.stack.Name) })
+	ask := sync.OnceValues(func() (bool, error) { return m.isInCloudFormation(ctx, m.Stack.Name) })
 	mayDelete := slices.ContainsFunc(removed, func(r *record.Record) bool { return !state.Keeps(r.DeletionPolicy) })
 	var asking sync.WaitGroup
-	if mayDelete && m.stackFinder() != nil && !m.stack.Scope.IsLocal() {
+	if mayDelete && m.stackFinder() != nil && !m.Stack.Scope.IsLocal() {
 		asking.Go(func() { optional.Value(ask()) }) // A later call returns the result and its error.
 	}
 	hasNamesake = func() (bool, error) {
@@ -135,12 +137,12 @@ func (m *maker) checkNotExported(ctx context.Context, losses []loss, hasNamesake
 			byStack[l.taggedBy] = append(byStack[l.taggedBy], l.id)
 		}
 		if l.untagged { // CloudFormation does not tag every type, but an export keeps the stack's name.
-			byStack[m.stack.Name] = append(byStack[m.stack.Name], l.id)
+			byStack[m.Stack.Name] = append(byStack[m.Stack.Name], l.id)
 		}
 	}
 	for _, stack := range lists.SortedKeys(byStack) {
 		ids := slices.Sorted(slices.Values(byStack[stack]))
-		isNamedByTag := stack != m.stack.Name // Missing tags alone must not stop somebody who cannot reach CloudFormation.
+		isNamedByTag := stack != m.Stack.Name // Missing tags alone must not stop somebody who cannot reach CloudFormation.
 		ask := hasNamesake
 		if isNamedByTag {
 			ask = func() (bool, error) { return m.isInCloudFormation(ctx, stack) }
@@ -148,13 +150,13 @@ func (m *maker) checkNotExported(ctx context.Context, losses []loss, hasNamesake
 		found, err := ask()
 		switch {
 		case err != nil && isNamedByTag:
-			return words.CFNExportOwnerUnchecked.With(words.Some(ids, maxNamed), cfn.NameOf(stack), err).AsRefusal()
+			return words.CFNExportOwnerUnchecked.With(words.Some(ids, pass.MaxNamed), cfn.NameOf(stack), err).AsRefusal()
 		case found:
-			forget := m.env.Flags.Line("state", "forget", m.stack.String(), ids[0])
-			return words.CFNExportOlderStore.With(words.Some(ids, maxNamed), cfn.NameOf(stack), forget).AsRefusal()
+			forget := m.Env.Flags.Line("state", "forget", m.Stack.String(), ids[0])
+			return words.CFNExportOlderStore.With(words.Some(ids, pass.MaxNamed), cfn.NameOf(stack), forget).AsRefusal()
 		}
 	}
-	if _, wasAsked := byStack[m.stack.Name]; wasAsked {
+	if _, wasAsked := byStack[m.Stack.Name]; wasAsked {
 		return nil
 	}
 	return m.checkNotListed(ctx, lists.Filter(losses, func(l loss) bool { return l.deletes && l.physical != "" }), hasNamesake)
@@ -164,8 +166,8 @@ func (m *maker) checkNotExported(ctx context.Context, losses []loss, hasNamesake
 // because an export cannot always remove Reclaim's tags. It asks about the objects only if CloudFormation has a stack
 // of this name. A failed read stops nothing, so that a delete does not depend on access to CloudFormation.
 func (m *maker) checkNotListed(ctx context.Context, deletes []loss, hasNamesake func() (bool, error)) error {
-	cloud, canAsk := m.env.Cloud.(resource.OwnerFinder)
-	if !canAsk || len(deletes) == 0 || m.stack.Scope.IsLocal() {
+	cloud, canAsk := m.Env.Cloud.(resource.OwnerFinder)
+	if !canAsk || len(deletes) == 0 || m.Stack.Scope.IsLocal() {
 		return nil
 	}
 	if !optional.Value(hasNamesake()) {
@@ -173,7 +175,7 @@ func (m *maker) checkNotListed(ctx context.Context, deletes []loss, hasNamesake 
 	}
 	owners := make([]string, len(deletes))
 	schedule.Each(ctx, len(deletes), m.parallel(), func(i int) {
-		asking, cancel := context.WithTimeout(ctx, nameConflictGrace)
+		asking, cancel := context.WithTimeout(ctx, custody.NameConflictGrace)
 		defer cancel()
 		owners[i] = optional.Value(cloud.OwnerInCloudFormation(asking, deletes[i].typ, deletes[i].physical))
 	})
@@ -188,6 +190,6 @@ func (m *maker) checkNotListed(ctx context.Context, deletes []loss, hasNamesake 
 		}
 	}
 	slices.Sort(ids)
-	forget := m.env.Flags.Line("state", "forget", m.stack.String(), ids[0])
-	return words.CFNExportListed.With(words.Some(ids, maxNamed), cfn.NameOf(owner), forget).AsRefusal()
+	forget := m.Env.Flags.Line("state", "forget", m.Stack.String(), ids[0])
+	return words.CFNExportListed.With(words.Some(ids, pass.MaxNamed), cfn.NameOf(owner), forget).AsRefusal()
 }

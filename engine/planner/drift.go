@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/note"
 	"reclaim/engine/recovery"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -27,9 +28,9 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 	if err != nil {
 		return nil, err
 	}
-	m.describeStack()
-	d := &plan.Drift{Stack: stack, Notes: m.plan.Notes}
-	records := slices.DeleteFunc(slices.Clone(m.state.Records()), func(r record.Record) bool {
+	note.DescribeStack(m.Draft)
+	d := &plan.Drift{Stack: stack, Notes: m.Plan.Notes}
+	records := slices.DeleteFunc(slices.Clone(m.State.Records()), func(r record.Record) bool {
 		away := state.OnAnotherMachine(&r, env.Cloud.Machine())
 		if away {
 			d.Notes = append(d.Notes, words.NotComparable.With(r.ID).String())
@@ -41,9 +42,9 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 	m.concludeDrift(records, d.Items)
 	d.NoteCustom()
 	for _, it := range d.Items {
-		d.Notes = append(d.Notes, lists.Map(acceptedEarlier(it.ID, it.Fields), words.Message.String)...)
+		d.Notes = append(d.Notes, lists.Map(note.AcceptedEarlier(it.ID, it.Fields), words.Message.String)...)
 	}
-	if m.state.Exporting != nil {
+	if m.State.Exporting != nil {
 		d.Notes = append(d.Notes, words.CFNExportDriftMeanwhile.With().String())
 	}
 	return d, ctx.Err()
@@ -53,7 +54,7 @@ func FindDrift(ctx context.Context, env decide.Env, stack record.StackID) (*plan
 func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 	ctx = trace.WithResource(ctx, r.ID)
 	it := plan.DriftItem{ID: r.ID, Type: r.Type, Gen: r.Gen, Status: r.Status, Physical: r.Physical, Construct: r.Construct}
-	p, ok := m.env.Cloud.Provider(r.Type)
+	p, ok := m.Env.Cloud.Provider(r.Type)
 	switch {
 	case !ok:
 		it.Set(verdict.ReadFailed, words.TypeUnknown.With(r.Type))
@@ -72,7 +73,7 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 		it.Set(verdict.ReadFailed, words.DriftNoID.With())
 		return it
 	}
-	m.decisions.Drift(ctx, r, p, &it)
+	m.Decisions.Drift(ctx, r, p, &it)
 	attributeOutside(m.declaringSiblings, r, p.Schema(), it.Fields)
 	m.hideBorrowed(r, p.Schema(), it.Fields)
 	m.hideUnrecorded(r, p.Schema(), it.Fields)
@@ -84,10 +85,10 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 // changes. The export's copy of a policy may be a role's only source of permissions, so the user must not be told to
 // remove it (S83).
 func (m *maker) allowForExport(it *plan.DriftItem) {
-	if m.state.Exporting == nil {
+	if m.State.Exporting == nil {
 		return
 	}
-	export := m.state.Exporting.Basis.CFNExport
+	export := m.State.Exporting.Basis.CFNExport
 	isCopy := func(f diff.Field) bool { return f.Outside && strings.Contains(string(f.Path), export.Name) }
 	it.Fields = slices.DeleteFunc(it.Fields, isCopy)
 	if it.State == verdict.DriftGone {
@@ -105,7 +106,7 @@ func (m *maker) concludeDrift(records []record.Record, items []plan.DriftItem) {
 	m.attributeEdited(all)
 	for i := range items {
 		it := &items[i]
-		if p, known := m.env.Cloud.Provider(it.Type); known {
+		if p, known := m.Env.Cloud.Provider(it.Type); known {
 			it.Access = openedByOthers(&records[i], p.Schema(), it.Fields)
 		}
 		if it.State == verdict.DriftOutside && len(plan.Outside(it.Fields)) == 0 {

@@ -6,6 +6,7 @@ import (
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/names"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -13,14 +14,6 @@ import (
 // This file decides which resources --keep-drift and --undo-drift mean. For example, with --keep-drift '*' --undo-drift
 // Api, both flags match Api. A name is more exact than a pattern, so Api's drift is undone, and all other drift is
 // kept. If both flags match a resource equally exactly, the command fails.
-
-// driftFlags are --keep-drift and --undo-drift, matched against a template.
-type driftFlags struct {
-	// typed has the flags with one spelling for each resource's name, so that a later choice can replace its opposite.
-	typed command.DriftFlags
-	modes map[string]command.DriftMode // by logical ID
-	idle  words.Messages               // about the patterns that match nothing
-}
 
 // precision says how exactly a flag's value identifies a resource. If both flags match, the more exact value wins.
 type precision int
@@ -32,31 +25,31 @@ const (
 	byName
 )
 
-func matchDriftFlags(g *template.Graph, given command.DriftFlags) (driftFlags, error) {
+func matchDriftFlags(g *template.Graph, given command.DriftFlags) (pass.DriftFlags, error) {
 	if !given.ChoosesDrift() {
-		return driftFlags{}, nil
+		return pass.DriftFlags{}, nil
 	}
 	keep, err := matchDriftFlag(g, command.DriftKeep, given.KeepDrift)
 	if err != nil {
-		return driftFlags{}, err
+		return pass.DriftFlags{}, err
 	}
 	undo, err := matchDriftFlag(g, command.DriftUndo, given.UndoDrift)
 	if err != nil {
-		return driftFlags{}, err
+		return pass.DriftFlags{}, err
 	}
 	modes := map[string]command.DriftMode{}
-	for _, id := range idsOf(g) {
+	for _, id := range pass.IDsOf(g) {
 		switch {
 		case keep.precision[id] > undo.precision[id]:
 			modes[id] = command.DriftKeep
 		case undo.precision[id] > keep.precision[id]:
 			modes[id] = command.DriftUndo
 		case keep.precision[id] != unmatched:
-			return driftFlags{}, words.DriftFlagsOverlap.With(plan.TemplateNames(g).Typed(id))
+			return pass.DriftFlags{}, words.DriftFlagsOverlap.With(plan.TemplateNames(g).Typed(id))
 		}
 	}
 	typed := command.DriftFlags{KeepDrift: keep.typed, UndoDrift: undo.typed}
-	return driftFlags{typed: typed, modes: modes, idle: slices.Concat(keep.idle, undo.idle)}, nil
+	return pass.DriftFlags{Typed: typed, Modes: modes, Idle: slices.Concat(keep.idle, undo.idle)}, nil
 }
 
 // driftFlag is one of the two flags, matched against a template.
@@ -97,5 +90,5 @@ func resourcesMeant(g *template.Graph, table *names.Table, word string) ([]strin
 		return slices.Concat(named, table.Under(word)), byConstruct
 	}
 	matches := table.Matcher(word)
-	return slices.DeleteFunc(idsOf(g), func(id string) bool { return !matches(id, g.Resource(id).Type) }), byPattern
+	return slices.DeleteFunc(pass.IDsOf(g), func(id string) bool { return !matches(id, g.Resource(id).Type) }), byPattern
 }

@@ -20,15 +20,15 @@ import (
 // siblings returns the resources with an unresolved create that may be identical to the create of id, and that must
 // therefore be planned first. It excludes dependents of id.
 func (m *maker) siblings(id string) []string {
-	own := m.graph.Resource(id)
-	if !own.Schema.IdentifiedOnlyByParams() || m.state.Current(id) != nil {
+	own := m.Graph.Resource(id)
+	if !own.Schema.IdentifiedOnlyByParams() || m.State.Current(id) != nil {
 		return nil
 	}
 	var out []string
-	for i := range m.state.Records() {
-		r := &m.state.Records()[i]
+	for i := range m.State.Records() {
+		r := &m.State.Records()[i]
 		unresolved := r.ID != id && r.Type == own.Type && r.Status == record.Creating
-		if unresolved && m.inTemplate(r.ID) && !m.waitsFor(r.ID, id, map[string]bool{}) {
+		if unresolved && m.InTemplate(r.ID) && !m.waitsFor(r.ID, id, map[string]bool{}) {
 			out = append(out, r.ID)
 		}
 	}
@@ -41,19 +41,19 @@ func (m *maker) waitsFor(id, on string, seen map[string]bool) bool {
 		return false
 	}
 	seen[id] = true
-	r := m.graph.Resource(id)
+	r := m.Graph.Resource(id)
 	return r != nil && slices.ContainsFunc(r.DependsOn, func(d string) bool { return d == on || m.waitsFor(d, on, seen) })
 }
 
 // orderAfterSiblings makes a create wait for unresolved creates with the same type and params, because recovery could
 // not tell their objects apart. It blocks the create if that order is impossible.
 func (m *maker) orderAfterSiblings(it *plan.Item, s *resource.Schema) {
-	if it.Action != action.Create || !s.IdentifiedOnlyByParams() || m.state.Current(it.ID) != nil {
+	if it.Action != action.Create || !s.IdentifiedOnlyByParams() || m.State.Current(it.ID) != nil {
 		return
 	}
 	before := m.siblings(it.ID)
-	for i := range m.state.Records() {
-		switch r := &m.state.Records()[i]; {
+	for i := range m.State.Records() {
+		switch r := &m.State.Records()[i]; {
 		case r.ID == it.ID || !decide.EqualCreate(r, s, it.Desired):
 			continue
 		case slices.Contains(before, r.ID):

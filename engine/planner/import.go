@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -16,6 +15,9 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/custody"
+	"reclaim/engine/planner/pass"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -106,50 +108,21 @@ func (im *Import) Objects() []record.ImportedObject {
 // planWith plans a deploy as if the store contained the given records. If records is nil, it uses the stored ones.
 func (im *Import) planWith(ctx context.Context, env decide.Env, stack record.StackID, records []record.Record) (*plan.Plan, error) {
 	o := im.Options
-	o.importing = true
+	o.Importing = true
 	m, err := newTemplateMaker(ctx, env, im.Graph, stack, o)
 	if err != nil {
 		return nil, err
 	}
 	if records != nil {
-		m.state.Reset(records, m.state.Tombstones())
-		m.use(m.state)
+		m.State.Reset(records, m.State.Tombstones())
+		m.use(m.State)
 	}
 	return m.planDeploy(ctx)
 }
 
-// CanImport returns an error if the stack already has records. It allows repeating an import: all records come from an
-// import of the CloudFormation stack with the given ID, and no deploy has run since.
-func CanImport(ctx context.Context, st record.Store, stack record.StackID, id string) error {
-	return st.Read(ctx, func(v record.View) error {
-		records, bad, err := v.Records(stack)
-		if err != nil || len(records)+len(bad) == 0 {
-			return err
-		}
-		runs, err := v.Executions(stack)
-		imported := map[string]bool{}
-		for _, e := range runs {
-			if e.Verb == string(plan.VerbDeploy) {
-				clear(imported)
-			}
-			imported[e.ID] = e.Verb == record.VerbImport && e.Basis.StackID == id
-		}
-		if err == nil && (len(bad) > 0 || slices.ContainsFunc(records, func(r record.Record) bool { return !imported[r.CreatedBy] })) {
-			return words.ImportNameTaken.With(stack.Name).AsRefusal()
-		}
-		return err
-	})
-}
-
 // source returns a resource of the graph as CloudFormation lists it.
 func (im *Import) source(id string) (*cfn.Stack, cfn.Resource) {
-	dir, name := path.Split(id)
-	for _, s := range im.Stacks {
-		if s.Path == dir {
-			return s, s.Resources[name]
-		}
-	}
-	return nil, cfn.Resource{}
+	return custody.ListedIn(im.Stacks, id)
 }
 
 // match refuses the import unless the template and the CloudFormation stack have the same resources. Otherwise
@@ -337,4 +310,23 @@ func (im *Import) Prove(ctx context.Context, env decide.Env) error {
 		return err
 	}
 	return im.Check(p)
+}
+
+// checkCanRecord calls custody.CanImport. If that refuses a stack on trial, it returns advice on restarting the trial instead
+// of reporting a name conflict.
+func (im *Import) checkCanRecord(ctx context.Context, env decide.Env, stack record.StackID) error {
+	refusal := custody.CanImport(ctx, env.Store, stack, im.Stacks[0].ID)
+	if refusal == nil {
+		return nil
+	}
+	s, err := state.Read(ctx, env.Store, stack, env.Now())
+	if err != nil || !s.InCloudFormation() {
+		return refusal
+	}
+	imported := lists.Filter(s.Records(), func(r record.Record) bool { return s.CloudFormationHas(&r) })
+	missing := custody.Unrecorded(pass.IDsOf(im.Graph), imported)
+	if len(missing) == 0 {
+		return words.TrialOutdated.With(custody.RestartTrial(env, s)).AsRefusal()
+	}
+	return words.TrialLacksRecords.With(words.Some(missing, 10), custody.RestartTrial(env, s)).AsRefusal()
 }

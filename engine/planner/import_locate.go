@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/planner/custody"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
@@ -170,7 +171,7 @@ func (im *importer) checkOwner(ctx context.Context, rec *record.Record, obs *res
 		return words.ImportOwned.With(rec.ID, rec.Physical, tagged).AsRefusal()
 	case store != "" && store != im.env.Store.ID() && !inherited:
 		rebuild := im.env.Flags.Line("state", "rebuild", "FILE", "--stack", im.stack.Name)
-		return words.ImportOtherStore.With(rec.ID, rec.Physical, store, rebuild, endTrialCommand(im.env.Flags, im.stack, nil)).AsRefusal()
+		return words.ImportOtherStore.With(rec.ID, rec.Physical, store, rebuild, custody.EndTrialCommand(im.env.Flags, im.stack, nil)).AsRefusal()
 	}
 	return err
 }

@@ -12,9 +12,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
 )
@@ -26,23 +24,23 @@ import (
 
 // templateItems plans the template's resources in dependency order. The items are valid only if m.err is nil.
 func (m *maker) templateItems(ctx context.Context, planOne func(context.Context, *template.Resource) (plan.Item, error)) []plan.Item {
-	g := m.graph
+	g := m.Graph
 	nodes := make([]schedule.Node, len(g.Resources))
 	items := schedule.Results[plan.Item](len(g.Resources))
-	m.items = make(map[string]*plan.Item, len(g.Resources))
+	m.Decided = make(map[string]*plan.Item, len(g.Resources))
 	for i, r := range g.Resources {
-		nodes[i] = schedule.Node{Name: r.ID, After: slices.Concat(r.DependsOn, m.siblings(r.ID), m.decisions.PartsBefore(r.ID))}
-		m.items[r.ID] = &items[i]
+		nodes[i] = schedule.Node{Name: r.ID, After: slices.Concat(r.DependsOn, m.siblings(r.ID), m.Decisions.PartsBefore(r.ID))}
+		m.Decided[r.ID] = &items[i]
 	}
 	m.writes = map[string]bool{}
-	m.desired = map[string]value.Map{}
-	m.memberTypes = m.findMemberTypes()
-	m.referenced = referenced(g)
+	m.Desired = map[string]value.Map{}
+	m.MemberTypes = m.findMemberTypes()
+	m.Referenced = referenced(g)
 	m.prefetched = m.prefetch(ctx)
 	schedule.Run(ctx, nodes, m.parallel(), func(ctx context.Context, id string) {
 		it, err := planOne(ctx, g.Resource(id))
 		m.fail(err)
-		*m.items[id] = it
+		*m.Decided[id] = it
 		m.noteChange(g.Resource(id), &it)
 		writesFile := g.Resource(id).Schema.Local && it.Action != action.Noop
 		if writesFile || len(m.writers(it.DependsOn)) > 0 {
@@ -56,7 +54,7 @@ func (m *maker) templateItems(ctx context.Context, planOne func(context.Context,
 
 // planResource plans one resource of the template, and reads its object if necessary.
 func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.Item, error) {
-	in, err := m.input(ctx, r, m.attributesFor(r), m.planned)
+	in, err := m.input(ctx, r, m.AttributesFor(r), m.Planned)
 	if err != nil {
 		return plan.Item{}, err
 	}
@@ -73,33 +71,28 @@ func (m *maker) planResource(ctx context.Context, r *template.Resource) (plan.It
 	return m.makeItem(ctx, s)
 }
 
-func (m *maker) planned(id string) *plan.Item { return m.items[id] }
-
-// paramsOf returns the params that a resource of the template will have, as far as they are known.
-func (m *maker) paramsOf(id string) value.Map { return m.graph.Resource(id).Sketch(m.known.Attribute) }
-
 // input resolves a resource's params into the input for package decide. planned returns the items of its dependencies.
 // If planned is nil, their records are used instead.
 func (m *maker) input(ctx context.Context, r *template.Resource, attributes template.AttributeFunc, planned func(string) *plan.Item) (decide.Input, error) {
-	p, ok := m.env.Cloud.Provider(r.Type)
+	p, ok := m.Env.Cloud.Provider(r.Type)
 	if !ok {
 		return decide.Input{}, fmt.Errorf("%s (line %d): type %s is not supported", r.ID, r.Line, r.Type)
 	}
-	rec := m.state.Peek(r.ID)
-	res, err := decide.Resolve(ctx, p, r, attributes, m.stack.Name, decide.PinnedName(rec, r.Schema), m.writers(r.DependsOn))
+	rec := m.State.Peek(r.ID)
+	res, err := decide.Resolve(ctx, p, r, attributes, m.Stack.Name, decide.PinnedName(rec, r.Schema), m.writers(r.DependsOn))
 	if err != nil {
 		return decide.Input{}, err
 	}
-	goal := m.goal(r, m.decisions.KeepDeployed(r, res, attributes))
+	goal := m.goal(r, m.Decisions.KeepDeployed(r, res, attributes))
 	goal.Planned = planned
 	goal.WasLive = m.liveValuesToRestore(r, goal.Desired)
 	goal.Reinstates, _ = m.valuesToReinstate(r, goal.Desired)
-	return m.decisions.NewInput(decide.Request{ID: r.ID, Provider: p, Goal: goal, Prefetched: m.prefetched[r.ID]}), nil
+	return m.Decisions.NewInput(decide.Request{ID: r.ID, Provider: p, Goal: goal, Prefetched: m.prefetched[r.ID]}), nil
 }
 
 // observe resolves a resource's params and reads its object.
 func (m *maker) observe(ctx context.Context, r *template.Resource) (*decide.Subject, error) {
-	in, err := m.input(ctx, r, m.attributesFor(r), m.planned)
+	in, err := m.input(ctx, r, m.AttributesFor(r), m.Planned)
 	if err != nil {
 		return nil, err
 	}
@@ -121,9 +114,9 @@ func (m *maker) observeInput(ctx context.Context, in decide.Input) (*decide.Subj
 
 // goal returns a resource's desired state, including a generated name and any requested take-over.
 func (m *maker) goal(r *template.Resource, res decide.Resolved) *decide.Goal {
-	g := &decide.Goal{Resolved: res, Reclaims: slices.Contains(m.opts.Reclaim, r.ID), Drift: m.driftFlags.modes}
+	g := &decide.Goal{Resolved: res, Reclaims: slices.Contains(m.opts.Reclaim, r.ID), Drift: m.DriftFlags.Modes}
 	if res.Generated {
-		g.NewName = decide.NewName(m.stack.Name, r.ID, r.Schema.Name.For(res.Desired))
+		g.NewName = decide.NewName(m.Stack.Name, r.ID, r.Schema.Name.For(res.Desired))
 	}
 	if physical, ok := m.opts.Adopt[r.ID]; ok {
 		g.Adopt = &physical
@@ -141,7 +134,7 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 	if err := m.blockIfUnrecorded(ctx, &it, s); err != nil {
 		return plan.Item{}, err
 	}
-	if m.back != nil {
+	if m.restoration != nil {
 		m.fitToRollback(ctx, &it, s)
 	}
 	m.blockIfStuck(&it)
@@ -172,16 +165,16 @@ func (m *maker) makeItem(ctx context.Context, s *decide.Subject) (plan.Item, err
 // keepSubject saves the subject of an item that changes a recorded resource, for the checks that compare items.
 func (m *maker) keepSubject(it *plan.Item, s *decide.Subject) {
 	affectsStage := s.EndsStage(it) || s.RetainsServed(it)
-	isCompared := m.graph != nil || len(it.Leaves) > 0 || affectsStage
+	isCompared := m.Graph != nil || len(it.Leaves) > 0 || affectsStage
 	if !isCompared || s.Record == nil || it.Action == action.Noop {
 		return
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.subjects == nil {
-		m.subjects = map[record.Ref]*decide.Subject{}
+	if m.Subjects == nil {
+		m.Subjects = map[record.Ref]*decide.Subject{}
 	}
-	m.subjects[it.Ref()] = s
+	m.Subjects[it.Ref()] = s
 	if it.ReturnsTo > 0 {
 		m.restored[record.Ref{ID: it.ID, Gen: it.ReturnsTo}] = true
 	}
@@ -206,41 +199,9 @@ func (m *maker) inheritBlock(it *plan.Item) {
 		return
 	}
 	for _, id := range it.DependsOn {
-		if m.items[id].Action == action.Blocked {
+		if m.Decided[id].Action == action.Blocked {
 			it.BlockWith(id)
 			return
-		}
-	}
-}
-
-// blockDependents blocks the dependents of items that were blocked after their own decision. items must be in
-// dependency order. It also blocks the removal of an old generation whose successor must itself be replaced by a later
-// plan. A part that stays with blocked data blocks nothing; see plan.Plan.WaitingParts.
-func (m *maker) blockDependents() {
-	items := m.plan.Items
-	stays := map[string]bool{}
-	for _, it := range lists.Where(items, func(it *plan.Item) bool { return it.Removal && it.Action == action.Blocked }) {
-		stays[it.ID] = true
-	}
-	blocked := map[string]bool{}
-	replacedNext := map[string]bool{}
-	for i := range items {
-		it := &items[i]
-		if it.Removal && replacedNext[it.ID] && it.CanRun() {
-			it.Block(verdict.DependencyBlocked, words.WaitsForReplacement.With(it.ID))
-		}
-		if len(it.Cause) > 0 && (it.Action == action.Reclaim || it.Action == action.Adopt) {
-			replacedNext[it.ID] = true
-		}
-		if blocked[it.ID] && slices.Contains(it.DependsOn, it.ID) && it.CanRun() {
-			it.Block(verdict.DependencyBlocked, words.OldOneWaits.With())
-		}
-		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
-			it.BlockWith(it.DependsOn[j])
-		}
-		staysWithData := it.IsPart() && stays[it.Serves]
-		if it.Action == action.Blocked && !staysWithData && !it.Marks.MayKeepStream {
-			blocked[it.ID] = true
 		}
 	}
 }
@@ -287,46 +248,73 @@ func referenced(g *template.Graph) map[string]bool {
 
 // publish makes the item's values available to its dependents.
 func (m *maker) publish(it *plan.Item, s *decide.Subject) {
-	m.decisions.Expect(it, s)
-	it.Marks.StopsFollowing = m.decisions.StopsFollowing(it.ID)
+	m.Decisions.Expect(it, s)
+	it.Marks.StopsFollowing = m.Decisions.StopsFollowing(it.ID)
 	desired := s.Declared()
 	if it.Name != s.Name && it.Name != "" {
 		desired = desired.With(s.Provider.Schema().Name.Param, value.Of(it.Name))
 	}
-	if m.referenced[it.ID] {
+	if m.Referenced[it.ID] {
 		params := desired
 		if s.Generated && decide.AwaitsImmutable(it) { // A replacement would get a new name.
 			params = params.Without(s.Provider.Schema().Name.Param)
 		}
-		m.known.Set(it.ID, s.Provider.Schema(), params, decide.PlannedOutput(it, s))
+		m.Known.Set(it.ID, s.Provider.Schema(), params, decide.PlannedOutput(it, s))
 	}
-	if m.memberTypes[it.Type] {
+	if m.MemberTypes[it.Type] {
 		m.mu.Lock()
-		m.desired[it.ID] = desired
+		m.Desired[it.ID] = desired
 		m.mu.Unlock()
 	}
 	// A rollback must know the source of a consumer that does not come back; see release.FindUnreadSource.
 	mayStayAway := it.Action == action.Blocked || it.Action == action.Wait
-	if m.back != nil && mayStayAway && s.Provider.Schema().Consumer.Source != "" {
+	if m.restoration != nil && mayStayAway && s.Provider.Schema().Consumer.Source != "" {
 		return
 	}
-	if !m.opts.Exporting { // An export must see the values that were accepted or ignored too, and its plan is never saved.
+	if !m.Request.Exporting { // An export must see the values that were accepted or ignored too, and its plan is never saved.
 		trim(it, s.Provider.Schema())
 	}
 }
 
-// attributesFor returns the function that resolves Ref and Fn::GetAtt for a resource or, if user is nil, for the
-// stack's outputs. An attribute is unknown if a resource that contributes to it changes first. For example, a new
-// VPCCidrBlock extends its VPC's list of blocks.
-func (m *maker) attributesFor(user *template.Resource) template.AttributeFunc {
-	changesFirst := func(filler string) bool {
-		first := user == nil || m.graph.Precedes(filler, user.ID)
-		return first && m.items[filler].CanRun()
+// noteUndoneCode warns if a Lambda version contains the code that its function's update reverts. Versions are
+// immutable, so the version's alias continues to serve that code.
+func (m *maker) noteUndoneCode(version *plan.Item, s *decide.Subject) {
+	if version.Action != action.Noop || !s.Provider.Schema().Revision {
+		return
 	}
-	return func(id, attr string) (value.Value, bool) {
-		if slices.ContainsFunc(m.graph.Fillers(id, attr), changesFirst) {
-			return value.Value{}, false
+	for _, id := range version.DependsOn {
+		function := m.Decided[id]
+		if function == nil || !function.UndoesOutsideCode() {
+			continue
 		}
-		return m.known.Attribute(id, attr)
+		witness := m.Graph.Resource(id).Schema.Witness
+		published := witness.In(s.Look.Obs)
+		runsIt := func(f diff.Field) bool {
+			return f.Path == value.Path(witness.Name) && value.Equal(f.Observed, published)
+		}
+		if published.IsSet() && slices.ContainsFunc(function.Fields, runsIt) {
+			version.Also(words.RevisionKeepsCode.With(version.ID, id))
+		}
 	}
+}
+
+// findMemberTypes returns the stack's types that can also be declared inline, such as policies, and the types that can
+// contain them, such as roles.
+func (m *maker) findMemberTypes() map[string]bool {
+	out := map[string]bool{}
+	add := func(s *resource.Schema) {
+		if s.MemberOf != nil {
+			out[s.Type] = true
+			out[s.MemberOf.Type] = true
+		}
+	}
+	for _, r := range m.Graph.Resources {
+		add(r.Schema)
+	}
+	for i := range m.State.Records() {
+		if p, ok := m.Env.Cloud.Provider(m.State.Records()[i].Type); ok {
+			add(p.Schema())
+		}
+	}
+	return out
 }

@@ -12,6 +12,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -32,25 +33,25 @@ func (m *maker) chooseMoves(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	m.runs = stacks[0].Runs
-	request := m.opts.Move
-	if m.opts.Stored != nil {
-		m.since = runsAfter(m.runs, m.opts.Stored.AsOf)
+	m.Runs = stacks[0].Runs
+	request := m.Request.Move
+	if m.Request.Stored != nil {
+		m.since = runsAfter(m.Runs, m.Request.Stored.AsOf)
 		request.Back = m.reverseMoves()
 	}
 	if request.None { // --move none accepts the current IDs where a move cannot be reversed.
-		m.stuck = nil
+		m.Stuck = nil
 	}
-	m.moves, err = move.Choose(ctx, m.moveEnv(), request, stacks, neighbours.OtherStacks)
+	m.Moves, err = move.Choose(ctx, m.moveEnv(), request, stacks, neighbours.OtherStacks)
 	if err != nil {
 		return err
 	}
-	for _, mv := range m.moves.Moves {
-		if mv.To.Stack != m.stack.Name {
-			m.departures = append(m.departures, departure(m.state.Current(mv.From.ID), mv.To))
+	for _, mv := range m.Moves.Moves {
+		if mv.To.Stack != m.Stack.Name {
+			m.Departures = append(m.Departures, departure(m.State.Current(mv.From.ID), mv.To))
 		}
 	}
-	return m.assumeMoved(ctx, m.moves.Moves)
+	return m.assumeMoved(ctx, m.Moves.Moves)
 }
 
 // Neighbours are the other stacks of an app, to and from which a resource may move.
@@ -68,25 +69,25 @@ type NeighbourQuery struct {
 	Expand bool
 }
 
-func (m *maker) moveEnv() move.Env { return move.Env{Cloud: m.env.Cloud, Sealer: m.env.Sealer} }
+func (m *maker) moveEnv() move.Env { return move.Env{Cloud: m.Env.Cloud, Sealer: m.Env.Sealer} }
 
 // runsAfter returns the IDs of the runs that came after the given run.
 func runsAfter(runs []record.Execution, id string) []string {
-	return runIDs(runs[slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })+1:])
+	return pass.RunIDs(runs[slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })+1:])
 }
 
 // movableStacks returns this stack followed by its neighbours, each with its stored records and runs.
 func (m *maker) movableStacks(ctx context.Context, neighbours Neighbours) ([]move.Stack, error) {
 	own := neighbours.Own
-	own.ID = m.stack
-	own.Graph = m.graph
-	own.Records = m.state.Records()
+	own.ID = m.Stack
+	own.Graph = m.Graph
+	own.Records = m.State.Records()
 	stacks := []move.Stack{own}
 	for _, s := range neighbours.Stacks {
-		s.Records = lists.Filter(m.state.Others, func(r record.Record) bool { return r.Stack == s.ID })
+		s.Records = lists.Filter(m.State.Others, func(r record.Record) bool { return r.Stack == s.ID })
 		stacks = append(stacks, s)
 	}
-	return stacks, m.env.Store.Read(ctx, func(v record.View) error {
+	return stacks, m.Env.Store.Read(ctx, func(v record.View) error {
 		for i := range stacks {
 			if err := m.readPast(v, &stacks[i]); err != nil {
 				return fmt.Errorf("read the earlier runs of %s: %w", stacks[i].ID.Name, err)
@@ -126,24 +127,24 @@ func departure(r *record.Record, to record.Address) plan.Item {
 
 // moveIsTyped reports whether any requested pair comes from --move rather than from reclaim.yaml.
 func (m *maker) moveIsTyped() bool {
-	return slices.ContainsFunc(m.opts.Move.Pairs, func(p move.Pair) bool { return !p.FromProject })
+	return slices.ContainsFunc(m.Request.Move.Pairs, func(p move.Pair) bool { return !p.FromProject })
 }
 
 // neighbours loads the app's other templates, but only if a resource may have moved. Most plans skip this work.
 func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
-	loses := slices.ContainsFunc(m.state.Records(), func(r record.Record) bool {
-		p, known := m.env.Cloud.Provider(r.Type)
+	loses := slices.ContainsFunc(m.State.Records(), func(r record.Record) bool {
+		p, known := m.Env.Cloud.Provider(r.Type)
 		movable := known && move.KeepsItsObject(p.Schema())
-		return !m.inTemplate(r.ID) && (movable || r.MovedIn() || len(m.opts.Move.Pairs) > 0)
+		return !m.InTemplate(r.ID) && (movable || r.MovedIn() || len(m.Request.Move.Pairs) > 0)
 	})
 	typesElsewhere := map[string]bool{}
-	for i := range m.state.Others {
-		typesElsewhere[m.state.Others[i].Type] = true
+	for i := range m.State.Others {
+		typesElsewhere[m.State.Others[i].Type] = true
 	}
-	mayGain := slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool {
-		return typesElsewhere[r.Type] && m.state.Current(r.ID) == nil && move.KeepsItsObject(r.Schema)
+	mayGain := slices.ContainsFunc(m.Graph.Resources, func(r *template.Resource) bool {
+		return typesElsewhere[r.Type] && m.State.Current(r.ID) == nil && move.KeepsItsObject(r.Schema)
 	})
-	namesNew := len(m.opts.Move.Pairs) > 0 && slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool { return m.state.Peek(r.ID) == nil })
+	namesNew := len(m.Request.Move.Pairs) > 0 && slices.ContainsFunc(m.Graph.Resources, func(r *template.Resource) bool { return m.State.Peek(r.ID) == nil })
 	mayMove := m.moveIsTyped() || loses || mayGain || namesNew
 	if m.opts.Neighbours == nil || !mayMove {
 		return Neighbours{}, nil
@@ -154,21 +155,21 @@ func (m *maker) neighbours(ctx context.Context) (Neighbours, error) {
 // swapsOnlyRevisions reports whether the template adds and removes only revisions, as in a release that changes only
 // code.
 func (m *maker) swapsOnlyRevisions() bool {
-	dropsOther := slices.ContainsFunc(m.state.Records(), func(r record.Record) bool {
-		p, known := m.env.Cloud.Provider(r.Type)
+	dropsOther := slices.ContainsFunc(m.State.Records(), func(r record.Record) bool {
+		p, known := m.Env.Cloud.Provider(r.Type)
 		isRevision := known && p.Schema().Revision
-		return !m.inTemplate(r.ID) && !isRevision
+		return !m.InTemplate(r.ID) && !isRevision
 	})
-	addsOther := slices.ContainsFunc(m.graph.Resources, func(r *template.Resource) bool { return m.state.Peek(r.ID) == nil && !r.Schema.Revision })
+	addsOther := slices.ContainsFunc(m.Graph.Resources, func(r *template.Resource) bool { return m.State.Peek(r.ID) == nil && !r.Schema.Revision })
 	return !dropsOther && !addsOther
 }
 
 // holdersOfWanted lists the stacks that hold a resource which moved out of this stack and which the template declares
 // again.
 func (m *maker) holdersOfWanted() (stacks []string) {
-	for i := range m.state.Others {
-		r := &m.state.Others[i]
-		wantedBack := func(was record.Departure) bool { return was.From.Stack == m.stack.Name && m.inTemplate(was.From.ID) }
+	for i := range m.State.Others {
+		r := &m.State.Others[i]
+		wantedBack := func(was record.Departure) bool { return was.From.Stack == m.Stack.Name && m.InTemplate(was.From.ID) }
 		if slices.ContainsFunc(r.MovedFrom, wantedBack) {
 			stacks = append(stacks, r.Stack.Name)
 		}
@@ -181,43 +182,17 @@ func (m *maker) assumeMoved(ctx context.Context, moves []record.Move) error {
 	if len(moves) == 0 {
 		return nil
 	}
-	preview, err := move.Preview(ctx, m.env.Store, m.stack.Scope, moves)
+	preview, err := move.Preview(ctx, m.Env.Store, m.Stack.Scope, moves)
 	if err != nil {
 		return fmt.Errorf("read the records that move: %w", err)
 	}
-	records, err := state.Read(ctx, preview, m.stack, m.env.Now())
+	records, err := state.Read(ctx, preview, m.Stack, m.Env.Now())
 	if err != nil {
 		return err
 	}
-	m.env.Store = preview
+	m.Env.Store = preview
 	m.use(records)
 	return nil
-}
-
-// noteMoves puts the chosen moves into the plan.
-func (m *maker) noteMoves() {
-	p := m.plan
-	p.Moves = m.moves.Moves
-	p.NothingElseMoved = m.opts.Move.None
-	for _, note := range m.moves.Notes {
-		p.Note(note)
-	}
-	m.moveCheckInput().NoteEarlierObjects(p)
-}
-
-// markMovedItems sets Item.MovedFrom, by which a hold follows a resource to its new address.
-func (m *maker) markMovedItems() {
-	for i := range m.plan.Items {
-		it := &m.plan.Items[i]
-		r := m.state.Peek(it.ID)
-		if r == nil || !r.TagsBehind || it.Removal {
-			continue
-		}
-		it.MovedFrom = r.LastAddress()
-		if it.Action == action.Replace {
-			it.Also(words.MovedAndReplaced.With(it.MovedFrom.In(m.stack.Name)))
-		}
-	}
 }
 
 // recheckCreates refuses a saved plan if another run has since created one of its resources and that resource has
@@ -242,6 +217,3 @@ func recheckCreates(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	}
 	return nil
 }
-
-// addDepartures adds the items of the resources that move to other stacks. Of the earlier passes, only the guards see them.
-func (m *maker) addDepartures() { m.plan.Items = append(m.plan.Items, m.departures...) }

@@ -80,7 +80,7 @@ func (s Siblings) createdItem(holder *record.Record, list *resource.Field, item 
 }
 
 func (m *maker) declaringSiblings() Siblings {
-	return Siblings{ByText: m.byText(), Cloud: m.env.Cloud, Sealer: m.env.Sealer}
+	return Siblings{ByText: m.byText(), Cloud: m.Env.Cloud, Sealer: m.Env.Sealer}
 }
 
 // comparison pairs a record with the fields of its diff against AWS.
@@ -93,10 +93,10 @@ type comparison struct {
 // security group rule that was edited by hand no longer matches its record. The rule's own resource reports that drift,
 // so the group must not report it again.
 func (m *maker) attributeEdited(all []comparison) {
-	edited := Siblings{ByText: map[string][]*record.Record{}, Cloud: m.env.Cloud, Sealer: m.env.Sealer}
+	edited := Siblings{ByText: map[string][]*record.Record{}, Cloud: m.Env.Cloud, Sealer: m.Env.Sealer}
 	for _, c := range all {
 		differing := lists.Where(c.fields, func(f *diff.Field) bool { return f.Verdict == diff.Differs || f.IsKept() })
-		p, known := m.env.Cloud.Provider(c.record.Type)
+		p, known := m.Env.Cloud.Provider(c.record.Type)
 		if len(differing) == 0 || !known || p.Schema().Sharing == nil {
 			continue
 		}
@@ -109,7 +109,7 @@ func (m *maker) attributeEdited(all []comparison) {
 	}
 	for _, c := range all {
 		for _, f := range lists.Where(c.fields, func(f *diff.Field) bool { return f.Outside }) {
-			p, _ := m.env.Cloud.Provider(c.record.Type) // Only a known type has fields.
+			p, _ := m.Env.Cloud.Provider(c.record.Type) // Only a known type has fields.
 			list := p.Schema().Param(f.Path.Top())
 			for _, by := range edited.ByText[strings.ToLower(c.record.Physical)] {
 				isItsItem := func(item value.Value) bool { return edited.sharesItem(by, c.record, list, item) }
@@ -125,7 +125,7 @@ func (m *maker) attributeEdited(all []comparison) {
 func (m *maker) comparisonsOf(items []plan.Item) []comparison {
 	all := make([]comparison, 0, len(items))
 	for i := range items {
-		if r := m.state.Peek(items[i].ID); r != nil && !items[i].Removal {
+		if r := m.State.Peek(items[i].ID); r != nil && !items[i].Removal {
 			all = append(all, comparison{record: r, fields: items[i].Fields})
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -49,11 +50,11 @@ func (m *maker) keepWith(it *plan.Item, r *record.Record, holderItem *plan.Item,
 	if isBlocked {
 		it.BlockWith(holder.ID)
 	}
-	p, isKnown := m.env.Cloud.Provider(r.Type)
+	p, isKnown := m.Env.Cloud.Provider(r.Type)
 	if !isKnown || !deletesObject || it.Serves != "" || !m.mayLoseData(holderItem) {
 		return
 	}
-	access := m.declaredAccess(r, p.Schema())
+	access := m.DeclaredAccess(r, p.Schema())
 	policy := lists.Filter(access, func(c exposure.Change) bool { return c.IsPolicyOf(holder.ID) })
 	isPart := plan.IsPartOf(p.Schema(), access, holder.ID, holder.Type) || (isBlocked && len(policy) > 0)
 	if !isPart {
@@ -70,12 +71,12 @@ func (m *maker) keepWith(it *plan.Item, r *record.Record, holderItem *plan.Item,
 // and so open the data. The policy's own DeletionPolicy still decides, and a replacement or a rollback is left alone.
 func (m *maker) retainWith(it *plan.Item, r *record.Record, holderItem *plan.Item, holder *record.Record) {
 	isLeftToUs := it.DeletesObject() && r.DeletionPolicy == "" && r.Status == record.Created
-	leavesStack := m.undo == nil && !m.inTemplate(r.ID) && m.state.IsCurrent(r.Ref()) && m.state.IsCurrent(holder.Ref())
+	leavesStack := m.Rollback == nil && !m.InTemplate(r.ID) && m.State.IsCurrent(r.Ref()) && m.State.IsCurrent(holder.Ref())
 	if !isLeftToUs || !leavesStack || !holderItem.IsRetainedByPolicy() || state.Service(r.Type) != state.Service(holder.Type) {
 		return
 	}
-	schema, holderSchema := m.schemaOf(r.Type), m.schemaOf(holder.Type)
-	policy := lists.Filter(m.declaredAccess(r, schema), func(c exposure.Change) bool { return c.IsPolicyOf(holder.ID) })
+	schema, holderSchema := m.SchemaOf(r.Type), m.SchemaOf(holder.Type)
+	policy := lists.Filter(m.DeclaredAccess(r, schema), func(c exposure.Change) bool { return c.IsPolicyOf(holder.ID) })
 	denies := slices.ContainsFunc(policy, func(c exposure.Change) bool { return c.Deny })
 	if !denies || !holderSchema.DataBearing {
 		return
@@ -87,7 +88,7 @@ func (m *maker) retainWith(it *plan.Item, r *record.Record, holderItem *plan.Ite
 // noteAllowed tells whom a policy that may stay still allows something.
 func noteAllowed(it *plan.Item, policy []exposure.Change) {
 	if allowed := allowedBy(policy); len(allowed) > 0 {
-		it.Also(words.PartAllows.With(words.Some(allowed, maxNamed)))
+		it.Also(words.PartAllows.With(words.Some(allowed, pass.MaxNamed)))
 	}
 }
 
@@ -96,7 +97,7 @@ func (m *maker) mayLoseData(it *plan.Item) bool {
 	if it.Action != action.Blocked {
 		return it.Asks(plan.GrantDataLoss)
 	}
-	p, isKnown := m.env.Cloud.Provider(it.Type)
+	p, isKnown := m.Env.Cloud.Provider(it.Type)
 	return isKnown && p.Schema().DataBearing && it.Intended() == action.Delete
 }
 

@@ -1,9 +1,9 @@
 // Package planner plans a whole stack: a deploy, a destroy or a rollback. It also finds drift, and prepares imports and
 // rebuilds.
 //
-// Start at [Make]. It asks package decide about each resource in dependency order, and then makes the checks that
-// compare items (passes.go). For example, the user removes one subnet and adds another with the same address range.
-// decide plans a delete and a create. Only this package sees that the delete must run first.
+// Start at [Make]. It asks package decide about each resource in dependency order, and then runs the passes that compare
+// items. For example, the user removes one subnet and adds another with the same address range. decide plans a delete
+// and a create. Only a pass sees that the delete must run first. passes.go lists every pass of every verb.
 //
 // [MakeRollbackTo] does the same for a stored source. [MakeDestroy] and [MakeRollback] work from records alone.
 //
@@ -31,159 +31,59 @@ import (
 	"sync"
 
 	"reclaim/engine/decide"
-	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
-	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
-	"reclaim/engine/model/value"
-	"reclaim/engine/move"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/custody"
+	"reclaim/engine/planner/pass"
+	"reclaim/engine/planner/past"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
-// Options holds the caller's settings for planning a deploy.
+// Options holds the caller's settings for planning a deploy. Only the decisions about single resources see those that
+// are not in Request.
 type Options struct {
+	pass.Request
+
 	Adopt map[string]string // --take-over: logical ID → physical ID, or "" for the object that the template names
 	// Reclaim lists the logical IDs passed to --decide. For these resources, the user wants the stack to manage the
 	// existing object, even if an earlier decision let go of that object.
 	Reclaim []string
-	// Template describes how the user specified the template and its parameters. The planner adds the resolved values
-	// and the assets.
-	Template plan.TemplateRef
-	// Set lists the parameters that have explicit values instead of their defaults.
-	Set []string
-	// Source says where the template is kept.
-	Source Source
-	// Throwaway marks the stack as ephemeral. Only the stack's first deploy can do so.
-	Throwaway bool
-	// Notes are added to Plan.Notes.
-	Notes []words.Message
-	// Selected lists the resources passed to --only. Of the others, only the edited ones are read.
-	Selected []string
-	// NoRefresh skips reading unedited resources, and assumes that they match their records.
-	NoRefresh bool
 	// Drift overrides the stack's drift setting for some resources.
 	Drift command.DriftFlags
-	// ChangedRoutes is set in a second round; see plan.Plan.ChangedRoutes.
-	ChangedRoutes map[string][]string
 	// Early has reads that were made before the template was known. It may be nil.
 	Early *EarlyReads
-	// Uploads returns the asset hashes for TemplateRef.Assets, and plan notes about the assets. It is called with the
-	// unfinished plan, once the items and the selection are set. It may be nil.
-	Uploads func(*plan.Plan) (hashes map[string]string, notes []words.Message)
-	// RenamedFrom returns Plan.RenamedFrom. It is called like Uploads, and may be nil.
-	RenamedFrom func(*plan.Plan) []plan.FormerStack
-	// CDK, AppStacks, Tags and Overridden are copied into the plan's Basis.
-	CDK        record.CDK
-	AppStacks  []string
-	Tags       map[string]string
-	Overridden map[string]string
-	// Unbuilt returns the place in the user's own template for a line of a built one. It may be nil.
-	Unbuilt func(file string, line int) (plan.Source, bool)
-	// Stored is set if the graph is from an earlier run's source.
-	Stored *Stored
-	// Finishes is set if the graph is from the source of an unfinished deploy.
-	Finishes *Unfinished
 	// MissingAsset is set with Stored or Finishes. It returns the name of an asset of that source which one of the
 	// strings refers to and which does not exist, or "".
 	MissingAsset func(ctx context.Context, texts []string) (string, error)
-	// InCloudFormation reports whether CloudFormation has deployed a stack. Nil skips that check.
-	InCloudFormation func(ctx context.Context, stack string) (bool, error)
-	// CloudFormation returns the client used to check whether the CloudFormation stack has changed during a trial. Nil
-	// skips that check.
-	CloudFormation func() cfn.Service
-	// Others names the stacks that are deployed together with this one.
-	Others []string
-	// Lineage relates the plan's files to earlier runs. It is nil unless the plan is of the user's files.
-	Lineage Lineage
-	// MarkOverwrites is set with Lineage. It gives a plan its Basis.Checkout, and marks the items that would overwrite a
-	// run which that checkout lacks. It returns a note if git fails.
-	MarkOverwrites func(context.Context, *plan.Plan) (words.Messages, error)
-	// Revisions says whether --yes may remove superseded revisions. It is nil if the user has not chosen.
-	Revisions *bool
-	// HeldElsewhere has the holds of the command's other stages. Each holds back every change of this stack.
-	HeldElsewhere []plan.Hold
-	// Move holds the moves that the user requested.
-	Move move.Request
 	// Neighbours loads the other stacks of the app. It is nil for a stack that has none.
 	Neighbours func(context.Context, NeighbourQuery) (Neighbours, error)
-
-	// Exporting is set if the plan only verifies, for an export to CloudFormation, that nothing differs from the
-	// template.
-	Exporting bool
-
-	// importing is set for an import or a state rebuild, during which CloudFormation may still have the stack and its
-	// exports.
-	importing bool
 }
 
-// maker holds the state needed to build one plan.
+// maker decides about the single resources of one plan, and so fills in the draft that the passes complete.
 type maker struct {
-	env       decide.Env
-	stack     record.StackID
-	opts      Options
-	state     *state.Stack
-	decisions *decide.Shared
-	known     *plan.Known
-	search    *search // nil without a template
-	graph     *template.Graph
-	verb      verbs
-	plan      *plan.Plan
-	undo      *rollback        // set only for a rollback
-	back      *rollbackPlanner // set only for a rollback to an earlier deploy's template
+	*pass.Draft
 
-	since   []string             // the runs after the deploy that a rollback or --as-of restores
-	history *state.History       // see readHistory
-	stuck   map[string]stuckMove // by target ID: the reverse moves that are impossible
+	opts        Options      // Draft.Request is the copy of its Request that counts
+	search      *search      // nil without a template
+	restoration *restoration // set only for a rollback to an earlier deploy's template
 
-	wayBack func() wayBack // nil unless the plan deploys a template
-	staying sync.Map       // by ID: see decide.Subject.ValuesThatStay
+	since   []string            // the runs after the deploy that a rollback or --as-of restores
+	wayBack func() past.WayBack // nil unless the plan deploys a template
 
-	moves      move.Choice
-	confirmed  []record.Move               // tentative moves that were confirmed, which requires planning again
-	implied    []record.Move               // these also require planning again; see movecheck.Input.ImpliedMoves
-	orphans    map[string]move.OrphanMatch // by logical ID
-	departures []plan.Item                 // the items of resources that move to other stacks
-	unmoved    record.Store                // the real store; env.Store shows the moves as done
+	reading     *reading                      // nil if every resource is read
+	changing    sync.Map                      // IDs of the planned items that change, or depend on one that does
+	prefetched  map[string]*decide.Prefetched // by ID
+	byText      func() map[string][]*record.Record
+	withSecrets func() []*template.Resource // see resourcesWithSecrets
 
-	returning     []declaredGroup
-	searchNotes   words.Messages
-	outputs       []template.ResolvedOutput
-	awaitNamesake func() (bool, error)        // see planFirstDeploy
-	checkIsFinal  func(context.Context) error // see stopIfNotFinal
-
-	guards     *stackGuards
-	driftFlags driftFlags
-
-	reading    *reading                      // nil if every resource is read
-	changing   sync.Map                      // IDs of the planned items that change, or depend on one that does
-	prefetched map[string]*decide.Prefetched // by ID
-	items      map[string]*plan.Item         // by ID; each is complete before its dependents are planned
-	runs       []record.Execution            // of the stack; only a deploy reads them
-	referenced map[string]bool               // IDs that another resource or an output refers to
-	byText     func() map[string][]*record.Record
-
-	importAliases func() exposure.Aliases     // see replacedImports
-	withSecrets   func() []*template.Resource // see resourcesWithSecrets
-
-	mu          sync.Mutex
-	restored    map[record.Ref]bool            // replaced generations that are current again; see decide.Observed.RefusedCreate
-	subjects    map[record.Ref]*decide.Subject // the subjects of the items that change a recorded resource
-	writes      map[string]bool                // see writers
-	memberTypes map[string]bool                // see findMemberTypes
-	desired     map[string]value.Map           // by ID: params for memberTypes, since trim drops them from items
-	users       map[string][]string            // see usersByID
-	err         error
-}
-
-func idsOf(g *template.Graph) (ids []string) {
-	for _, r := range g.Resources {
-		ids = append(ids, r.ID)
-	}
-	return ids
+	mu       sync.Mutex          // also guards Draft.Subjects and Draft.Desired
+	restored map[record.Ref]bool // replaced generations that are current again; see decide.Observed.RefusedCreate
+	writes   map[string]bool     // see writers
+	users    map[string][]string // see usersByID
+	err      error
 }
 
 // Make plans a deploy. It reads every resource that the template or the stack's records name, unless the options limit that.
@@ -202,22 +102,23 @@ var (
 )
 
 // makeReading makes one plan, in which r chooses the objects to read. If that plan finds further moves of Lambda
-// versions (suspected_moves.go), it plans again with those moves.
+// versions (guard/suspected_moves.go), it plans again with those moves.
 func makeReading(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, o Options, r *reading) (*plan.Plan, error) {
 	m, err := newTemplateMaker(ctx, env, g, stack, o)
 	if err != nil {
 		return nil, err
 	}
 	m.reading = r
+	m.SkipsReads = r != nil
 	if err := m.chooseMoves(ctx); err != nil {
 		return nil, err
 	}
-	if m.mayHaveNameConflict(m.state) {
-		m.checkIsFinal = m.checkHasReadEnough
+	if custody.MayHaveNameConflict(m.Draft, m.State) {
+		m.CheckIsFinal = m.checkHasReadEnough
 		return m.planFirstDeploy(ctx)
 	}
-	m.checkIsFinal = func(ctx context.Context) error {
-		if len(m.confirmed)+len(m.implied) > 0 {
+	m.CheckIsFinal = func(ctx context.Context) error {
+		if len(m.Confirmed)+len(m.Implied) > 0 {
 			return errPlanAgain
 		}
 		return m.checkHasReadEnough(ctx)
@@ -226,8 +127,8 @@ func makeReading(ctx context.Context, env decide.Env, g *template.Graph, stack r
 	if !errors.Is(err, errPlanAgain) {
 		return p, err
 	}
-	o.Move.Confirmed = slices.Concat(o.Move.Confirmed, m.confirmed)
-	o.Move.Implied = slices.Concat(o.Move.Implied, m.implied)
+	o.Move.Confirmed = slices.Concat(o.Move.Confirmed, m.Confirmed)
+	o.Move.Implied = slices.Concat(o.Move.Implied, m.Implied)
 	return makeReading(ctx, env, g, stack, o, r)
 }
 
@@ -239,29 +140,30 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 	if err != nil {
 		return nil, err
 	}
-	if err := CheckNotExporting(env.Flags, m.state); err != nil && !o.Exporting {
+	if err := CheckNotExporting(env.Flags, m.State); err != nil && !o.Exporting {
 		return nil, err
 	}
 	m.opts = o
-	m.verb = verbDeploy
-	m.plan.Verb = plan.VerbDeploy
-	m.decisions.SetChangedRoutes(o.ChangedRoutes)
-	m.search = newSearch(ctx, env.Cloud, m.state)
-	if o.Throwaway && !m.state.MayBeThrowaway() { // Nobody has agreed to lose the stack's existing data (S25).
+	m.Request = o.Request
+	m.Verb = pass.Deploy
+	m.Plan.Verb = plan.VerbDeploy
+	m.Decisions.SetChangedRoutes(o.ChangedRoutes)
+	m.search = newSearch(ctx, env.Cloud, m.State)
+	if o.Throwaway && !m.State.MayBeThrowaway() { // Nobody has agreed to lose the stack's existing data (S25).
 		return nil, words.ThrowawayTooLate.With(stack.Name)
 	}
 	for id := range o.Adopt {
 		if g.Resource(id) == nil {
-			known := append(plan.TemplateNames(g).All(), idsOf(g)...)
+			known := append(plan.TemplateNames(g).All(), pass.IDsOf(g)...)
 			return nil, fmt.Errorf("--take-over %s: the template has no such resource%s", id, template.DidYouMean(id, known))
 		}
 	}
-	m.driftFlags, err = matchDriftFlags(g, o.Drift)
+	m.DriftFlags, err = matchDriftFlags(g, o.Drift)
 	return m, err
 }
 
 func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
-	if err := m.checkTrialRecords(ctx); err != nil {
+	if err := custody.CheckTrialRecords(ctx, m.Draft); err != nil {
 		return nil, err
 	}
 	return m.planTemplate(ctx)
@@ -269,7 +171,7 @@ func (m *maker) planDeploy(ctx context.Context) (*plan.Plan, error) {
 
 // planTemplate decides about each resource of the template and each unwanted record, and then runs the passes.
 func (m *maker) planTemplate(ctx context.Context) (*plan.Plan, error) {
-	m.decisions.AwaitUsers(m.awaitedUsers(ctx))
+	m.Decisions.AwaitUsers(m.awaitedUsers(ctx))
 	if err := m.readHistory(ctx); err != nil {
 		return nil, err
 	}
@@ -277,16 +179,16 @@ func (m *maker) planTemplate(ctx context.Context) (*plan.Plan, error) {
 		return nil, err
 	}
 	m.offerRolledBack()
-	m.wayBack = sync.OnceValue(func() wayBack { return m.findWayBack(ctx) })
-	m.returning = m.declaredGroups()
-	m.expectMembers(m.returning)
+	m.wayBack = sync.OnceValue(func() past.WayBack { return m.findWayBack(ctx) })
+	m.Returning = m.declaredGroups()
+	m.expectMembers(m.Returning)
 	items := m.templateItems(ctx, m.planResource)
 	items = append(items, m.removals(ctx, m.unwanted())...)
 	if m.err != nil {
 		return nil, m.err
 	}
 	m.attributeEdited(m.comparisonsOf(items))
-	m.searchNotes = m.search.notes()
+	m.SearchNotes = m.search.notes()
 	return m.finish(ctx, items)
 }
 
@@ -295,14 +197,14 @@ func (m *maker) finish(ctx context.Context, items []plan.Item) (*plan.Plan, erro
 	if m.err != nil {
 		return nil, m.err
 	}
-	m.plan.Items = items
-	passErr := m.runPasses(ctx)
+	m.Plan.Items = items
+	passErr := passes.Run(ctx, m.Draft)
 	err := cmp.Or(m.err, passErr) // A pass may ask for a decision again.
 	if err != nil {
 		return nil, err
 	}
-	m.plan.Fingerprint, err = plan.Fingerprint(m.plan)
-	return m.plan, err
+	m.Plan.Fingerprint, err = plan.Fingerprint(m.Plan)
+	return m.Plan, err
 }
 
 // newMaker reads a stack's records and runs. g is nil where there is no template.
@@ -318,41 +220,42 @@ func newMaker(ctx context.Context, env decide.Env, stack record.StackID, g *temp
 	if err != nil {
 		return nil, fmt.Errorf("read the runs of %s: %w", stack, err)
 	}
-	m := &maker{env: env, stack: stack, graph: g, known: plan.NewKnown(), restored: map[record.Ref]bool{}, unmoved: env.Store}
-	m.plan = &plan.Plan{Schema: plan.FormatVersion, Stack: stack}
+	d := &pass.Draft{Env: env, Unmoved: env.Store, Stack: stack, Graph: g, Known: plan.NewKnown()}
+	d.Plan = &plan.Plan{Schema: plan.FormatVersion, Stack: stack}
+	m := &maker{Draft: d, restored: map[record.Ref]bool{}}
 	m.use(records)
-	m.guards, err = m.readGuards(records)
+	m.Guards, err = m.ReadGuards(records)
 	return m, err
 }
 
 // use sets the records on which the plan is based, and rebuilds the state derived from them.
 func (m *maker) use(records *state.Stack) {
-	records.NormalizeRecords(m.env.Cloud.Provider)
-	m.state = records
-	m.decisions = decide.NewShared(m.env, records, records, m.graph)
-	m.decisions.SetChangedRoutes(m.opts.ChangedRoutes)
-	if m.back != nil {
-		m.decisions.SetRollback(m.back.Target.ID, runIDs(m.back.Undone), len(m.opts.Others) > 0)
-		m.decisions.LeaveUnsent(m.back.started.onlyRecorded)
-		m.decisions.SetRecreating(m.back.deleted, m.back.published)
+	records.NormalizeRecords(m.Env.Cloud.Provider)
+	m.State = records
+	m.Decisions = decide.NewShared(m.Env, records, records, m.Graph)
+	m.Decisions.SetChangedRoutes(m.Request.ChangedRoutes)
+	if m.restoration != nil {
+		m.Decisions.SetRollback(m.restoration.Target.ID, pass.RunIDs(m.restoration.Undone), len(m.Request.Others) > 0)
+		m.Decisions.LeaveUnsent(m.restoration.started.OnlyRecorded)
+		m.Decisions.SetRecreating(m.restoration.deleted, m.restoration.published)
 	}
-	if m.back != nil && m.back.Requested {
-		m.decisions.SetRequested()
+	if m.restoration != nil && m.restoration.Requested {
+		m.Decisions.SetRequested()
 	}
 	m.byText = sync.OnceValue(records.ByText)
-	m.importAliases = sync.OnceValue(m.replacedImports)
+	m.ImportAliases = sync.OnceValue(m.replacedImports)
 	m.withSecrets = sync.OnceValue(m.resourcesWithSecrets)
 }
 
 // readHistory loads the history of moved, retained and deleted objects. Call it after choosing the moves, which it
 // treats as done.
 func (m *maker) readHistory(ctx context.Context) (err error) {
-	m.history, err = state.ReadHistory(ctx, m.env.Store, m.state, m.since)
-	m.decisions.UseHistory(m.history)
+	m.History, err = state.ReadHistory(ctx, m.Env.Store, m.State, m.since)
+	m.Decisions.UseHistory(m.History)
 	return err
 }
 
-func (m *maker) parallel() int { return cmp.Or(m.env.Parallel, plan.DefaultParallel) }
+func (m *maker) parallel() int { return cmp.Or(m.Env.Parallel, plan.DefaultParallel) }
 
 // fail keeps the first error.
 func (m *maker) fail(err error) {
@@ -363,30 +266,8 @@ func (m *maker) fail(err error) {
 	}
 }
 
-// inTemplate reports whether the template names a resource.
-func (m *maker) inTemplate(id string) bool { return m.graph != nil && m.graph.Resource(id) != nil }
-
-func (m *maker) address(id string) record.Address { return record.Address{Stack: m.stack.Name, ID: id} }
-
-// schemaOf returns a type's schema. The type must be supported, as that of a decided item always is.
-func (m *maker) schemaOf(typ string) *resource.Schema {
-	p, _ := m.env.Cloud.Provider(typ)
-	return p.Schema()
-}
-
-func (m *maker) throwaway() bool { return m.opts.Throwaway || m.state.Throwaway() }
-
 // PartialError means that some nested templates could not be read.
 type PartialError struct{ words.Message }
 
 // Unwrap returns the underlying message.
 func (e PartialError) Unwrap() error { return e.Message }
-
-// stopIfNotFinal ends the passes if the plan shows that it must be made again. The remaining passes might refuse such a
-// plan for nothing, or ask git in vain.
-func (m *maker) stopIfNotFinal(ctx context.Context) error {
-	if m.checkIsFinal == nil {
-		return nil
-	}
-	return m.checkIsFinal(ctx)
-}

@@ -31,7 +31,7 @@ func (m *maker) foreseeNewValue(it *plan.Item, s *decide.Subject) {
 	replacement := s.AsReplacement(*it)
 	it.MayNeed = replacement.Needs
 	changes := func(id string) bool {
-		dependency := m.items[id]
+		dependency := m.Decided[id]
 		return dependency != nil && (dependency.Action == action.Update || dependency.Action == action.Replace)
 	}
 	mayMove := func(f diff.Field) bool { return f.Immutable && slices.ContainsFunc(plan.Awaited(f.Desired), changes) }

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/guard"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -65,14 +66,14 @@ func (m *maker) checkHasReadEnough(ctx context.Context) error {
 	if m.reading == nil {
 		return nil
 	}
-	p := m.plan
-	endings, err := readEndings(ctx, m.unmoved, state.SchemasOf(m.env.Cloud), p)
+	p := m.Plan
+	endings, err := guard.ReadEndings(ctx, m.Unmoved, state.SchemasOf(m.Env.Cloud), p)
 	if err != nil {
 		return err
 	}
 	selected, _ := p.WithDependencies(p.Selected) // The caller reports unknown names.
 	counts := func(e state.Ending) bool {
-		it := endings.ItemOf(state.Use{Ending: &e})
+		it := endings.ItemEnding(e)
 		return !it.Superseded && (len(p.Selected) == 0 || selected[it.ID])
 	}
 	if slices.ContainsFunc(endings.All, counts) {
@@ -85,7 +86,7 @@ func (m *maker) checkHasReadEnough(ctx context.Context) error {
 // changes.
 func (m *maker) mustRead(choice *reading, r *template.Resource, in decide.Input, follows bool) bool {
 	mayChange := !in.Settled() || follows || in.Edited() || m.isAboutToBePublished(r)
-	return choice.selected[r.ID] || mayChange || (m.referenced[r.ID] && in.LacksOutputs())
+	return choice.selected[r.ID] || mayChange || (m.Referenced[r.ID] && in.LacksOutputs())
 }
 
 // isAboutToBePublished reports whether the plan may publish a new version of a resource's code. The resource must then
@@ -94,12 +95,12 @@ func (m *maker) isAboutToBePublished(r *template.Resource) bool {
 	if r.Schema.Witness.Name == "" {
 		return false
 	}
-	return slices.ContainsFunc(m.graph.Resources, func(version *template.Resource) bool {
+	return slices.ContainsFunc(m.Graph.Resources, func(version *template.Resource) bool {
 		if !version.Schema.Captures || !slices.Contains(version.DependsOn, r.ID) {
 			return false
 		}
-		recorded := m.state.Peek(version.ID)
-		return recorded == nil || recorded.Uncertain() || m.state.IsProvisional(recorded) || len(m.decisions.Differences(version.ID)) > 0
+		recorded := m.State.Peek(version.ID)
+		return recorded == nil || recorded.Uncertain() || m.State.IsProvisional(recorded) || len(m.Decisions.Differences(version.ID)) > 0
 	})
 }
 
@@ -108,7 +109,7 @@ func costsNoCall(r *template.Resource) bool { return r.Schema.Local || resource.
 
 // skipsRead reports whether a reading plans a resource from its record, without reading AWS. choice may be nil.
 func (m *maker) skipsRead(choice *reading, r *template.Resource, in decide.Input) bool {
-	undoesDrift := m.driftFlags.modes[r.ID] == command.DriftUndo
+	undoesDrift := m.DriftFlags.Modes[r.ID] == command.DriftUndo
 	return choice != nil && !undoesDrift && !costsNoCall(r) && !m.mustRead(choice, r, in, m.followsChange(r))
 }
 
@@ -133,8 +134,8 @@ func (m *maker) noteChange(planned *template.Resource, it *plan.Item) {
 func (m *maker) toleratesFailedRead(r *template.Resource, in decide.Input, readErr error) bool {
 	_, isWrongScope := errors.AsType[*resource.WrongScope](readErr)
 	isDenied := readErr != nil && verdict.OfError(readErr) == verdict.Denied && !isWrongScope
-	isDeploy := m.back == nil && !m.opts.importing && !m.opts.Exporting
-	keepsDrift := cmp.Or(m.driftFlags.modes[r.ID], m.env.Drift).Keeps()
+	isDeploy := m.restoration == nil && !m.Request.Importing && !m.Request.Exporting
+	keepsDrift := cmp.Or(m.DriftFlags.Modes[r.ID], m.Env.Drift).Keeps()
 	return isDenied && isDeploy && keepsDrift && m.skipsRead(&reading{}, r, in)
 }
 
@@ -157,13 +158,13 @@ func (m *maker) unreadItem(in decide.Input) plan.Item {
 // A resource that it misses is read when it is planned.
 func (m *maker) likelyReads(ctx context.Context) (likely []*template.Resource) {
 	if m.reading == nil {
-		return m.graph.Resources
+		return m.Graph.Resources
 	}
 	recorded := func(id, attribute string) (value.Value, bool) {
-		return decide.RecordedAttribute(m.env.Cloud, m.state.Current(id), attribute)
+		return decide.RecordedAttribute(m.Env.Cloud, m.State.Current(id), attribute)
 	}
 	changing := map[string]bool{}
-	for _, r := range m.graph.Resources {
+	for _, r := range m.Graph.Resources {
 		follows := slices.ContainsFunc(r.DependsOn, func(id string) bool { return changing[id] })
 		changing[r.ID] = follows
 		if r.Schema.Local { // resolving it would read its files once more

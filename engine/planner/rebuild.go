@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -34,16 +35,16 @@ type surveyor struct {
 // MakeSurvey finds the objects of a stack that has no records. from is the ID of the lost store, or "" for any. It only reads.
 func MakeSurvey(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, from string) (*plan.Survey, error) {
 	// Plan as for an import, because the original CloudFormation stack may still have the same exports.
-	m, err := newTemplateMaker(ctx, env, g, stack, Options{importing: true})
+	m, err := newTemplateMaker(ctx, env, g, stack, Options{Importing: true})
 	if err != nil {
 		return nil, err
 	}
-	if !m.state.Empty() {
+	if !m.State.Empty() {
 		return nil, words.RebuildRecorded.With(stack.Name)
 	}
-	m.state.Stores = []string{from} // Treat the lost store's tags as this store's own.
+	m.State.Stores = []string{from} // Treat the lost store's tags as this store's own.
 	m.search.ownStoreOnly = true
-	m.decisions.SearchThoroughly()
+	m.Decisions.SearchThoroughly()
 	sv := &plan.Survey{Stack: stack, Baselines: map[string]diff.Input{}}
 	su := &surveyor{maker: m, result: sv, proven: plan.NewKnown()}
 	m.templateItems(ctx, su.surveyResource)
@@ -138,7 +139,7 @@ func (su *surveyor) add(s *decide.Subject) error {
 		}
 	}
 	if entry.Physical != "" { // Its values are needed to find its dependents.
-		su.known.Set(s.ID, schema, s.Desired, obs.Output)
+		su.Known.Set(s.ID, schema, s.Desired, obs.Output)
 	}
 	return nil
 }
@@ -153,28 +154,28 @@ func searchFinds(schema *resource.Schema) bool {
 // next deploy restores the other outputs.
 func (su *surveyor) addExports(ctx context.Context) error {
 	isImport := func(a resource.Answered) bool { return a.Kind == resource.LookupExport }
-	su.result.Basis.Answers = lists.Filter(su.graph.Answers, isImport)
-	outputs, err := su.graph.ResolveOutputs(su.proven.Attribute)
+	su.result.Basis.Answers = lists.Filter(su.Graph.Answers, isImport)
+	outputs, err := su.Graph.ResolveOutputs(su.proven.Attribute)
 	if err != nil {
 		return err
 	}
 	su.result.Outputs = slices.DeleteFunc(outputs, func(o template.ResolvedOutput) bool { return o.Value.HasUnknown() })
-	su.plan.Outputs = plan.AppendOutputs(nil, su.result.Outputs, su.env.Sealer)
-	return su.checkExports(ctx)
+	su.Plan.Outputs = plan.AppendOutputs(nil, su.result.Outputs, su.Env.Sealer)
+	return crossstack.CheckExports(ctx, su.Draft)
 }
 
 // addUnnamed lists the objects in the stack's inventory that match no resource found from the template, so that the
 // user learns of them.
 func (su *surveyor) addUnnamed() error {
 	for why := range su.search.failures {
-		return words.RebuildUnread.With(su.stack.Name, why)
+		return words.RebuildUnread.With(su.Stack.Name, why)
 	}
 	if su.search.inventory == nil {
 		return nil
 	}
 	listed, err := su.search.inventory("")
 	if err != nil {
-		return words.RebuildUnread.With(su.stack.Name, err)
+		return words.RebuildUnread.With(su.Stack.Name, err)
 	}
 	for _, l := range listed {
 		if !slices.ContainsFunc(su.result.Found, func(f plan.Surveyed) bool { return resource.TagValueOf(f.ID) == l.Resource }) {
@@ -192,7 +193,7 @@ func (su *surveyor) addRecord(s *decide.Subject, obs *resource.Observation) {
 	baseline, isUsable := baselineOf(s, obs, inferred)
 	if isUsable {
 		r.Params = baseline.Recorded
-		r.Unconfirmed = unconfirmedInputs(su.graph, su.graph.Resource(s.ID), baseline)
+		r.Unconfirmed = unconfirmedInputs(su.Graph, su.Graph.Resource(s.ID), baseline)
 		baseline.Desired = baseline.Recorded
 		su.result.Baselines[s.ID] = baseline
 	}
@@ -236,7 +237,7 @@ func (su *surveyor) lastParams(s *decide.Subject, obs *resource.Observation) (la
 	}
 	// Treat values from a custom resource as secret, because only the lost record said whether they were (S32).
 	fromHandler := slices.ContainsFunc(s.DependsOn, func(id string) bool {
-		r := su.graph.Resource(id)
+		r := su.Graph.Resource(id)
 		return r != nil && resource.IsCustom(r.Type)
 	})
 	for name, v := range s.Desired {

@@ -3,14 +3,16 @@ package planner
 import (
 	"context"
 	"slices"
+	"sync"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/input/cfn"
-	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/resource"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/custody"
+	"reclaim/engine/planner/pass"
+	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/schedule"
 	"reclaim/engine/words"
@@ -38,56 +40,45 @@ func makeRemovals(ctx context.Context, env decide.Env, stack record.StackID, onl
 	if err != nil {
 		return nil, err
 	}
-	if err := CheckNotExporting(env.Flags, m.state); err != nil {
+	if err := CheckNotExporting(env.Flags, m.State); err != nil {
 		return nil, err
 	}
-	m.state.Removes = only
-	m.state.Disowned = m.disownedBy(present)
+	m.State.Removes = only
+	m.State.Disowned = custody.DisownedBy(m.Draft, present)
 	var records []*record.Record
-	for i := range m.state.Records() {
-		if r := &m.state.Records()[i]; len(only) == 0 || slices.Contains(only, r.Ref()) {
+	for i := range m.State.Records() {
+		if r := &m.State.Records()[i]; len(only) == 0 || slices.Contains(only, r.Ref()) {
 			records = append(records, r)
 		}
 	}
-	m.plan.Verb = plan.VerbDestroy
-	m.plan.Removes = only
+	m.Plan.Verb = plan.VerbDestroy
+	m.Plan.Removes = only
 	switch {
-	case len(records) == 0 && m.state.HandedOver: // CloudFormation now owns the stack's guards and exports.
-		m.verb = verbLeave
-		m.opts.Notes = words.Messages{words.CFNExportAlready.With(stack.Name)}
-	case len(records) == 0 && m.state.LeftToCloudFormation:
-		m.verb = verbLeave
-		m.opts.Notes = words.Messages{words.CFNExportTrialEnded.With(stack.Name)}
+	case len(records) == 0 && m.State.HandedOver: // CloudFormation now owns the stack's guards and exports.
+		m.Verb = pass.Leave
+		m.Request.Notes = words.Messages{words.CFNExportAlready.With(stack.Name)}
+	case len(records) == 0 && m.State.LeftToCloudFormation:
+		m.Verb = pass.Leave
+		m.Request.Notes = words.Messages{words.CFNExportTrialEnded.With(stack.Name)}
 	case len(only) > 0:
-		m.verb = verbRemove
+		m.Verb = pass.Remove
 	default:
-		m.verb = verbDestroy
+		m.Verb = pass.Destroy
 	}
 	return m.finish(ctx, m.removals(ctx, records))
-}
-
-// keepInService blocks the delete of an orphan whose successor has not become healthy (S79).
-func (m *maker) keepInService() {
-	for i := range m.plan.Items {
-		it := &m.plan.Items[i]
-		deletesObject := it.Action == action.Delete && !it.DropsOnlyRecord()
-		if deletesObject && record.AwaitsSuccessor(m.state.Records(), it.Ref()) {
-			it.Block(verdict.StillUsed, words.SuccessorNotReady.With())
-		}
-	}
 }
 
 // unwanted returns the records of removed resources and replaced generations.
 func (m *maker) unwanted() []*record.Record {
 	var out []*record.Record
-	for i := range m.state.Records() {
-		r := &m.state.Records()[i]
-		if m.graph.Resource(r.ID) == nil || (!m.state.IsCurrent(r.Ref()) && !m.restored[r.Ref()]) {
+	for i := range m.State.Records() {
+		r := &m.State.Records()[i]
+		if m.Graph.Resource(r.ID) == nil || (!m.State.IsCurrent(r.Ref()) && !m.restored[r.Ref()]) {
 			out = append(out, r)
 		}
 	}
-	out = slices.DeleteFunc(out, func(r *record.Record) bool { return m.staysMoved(r.ID) }) // The earlier template has it under another ID.
-	if m.back != nil {
+	out = slices.DeleteFunc(out, func(r *record.Record) bool { return m.StaysMoved(r.ID) }) // The earlier template has it under another ID.
+	if m.restoration != nil {
 		return m.createdSince(out)
 	}
 	return out
@@ -115,7 +106,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 			out = append(out, *it)
 		}
 	}
-	if m.undo != nil {
+	if m.Rollback != nil {
 		keepUsed(out, m.isNewWithRetainPolicy, m.keepsDependency)
 	}
 	return afterDependents(out, m.userTest())
@@ -124,7 +115,7 @@ func (m *maker) removals(ctx context.Context, records []*record.Record) []plan.I
 // remove reads one record's object and decides about its removal. The subject is nil if nothing could be read.
 func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *decide.Subject, error) {
 	it := plan.Item{ID: r.ID, Type: r.Type, Gen: r.Gen, Rev: r.Rev, Status: r.Status, Physical: r.Physical, Removal: true, DependsOn: m.dependents(r)}
-	p, ok := m.env.Cloud.Provider(r.Type)
+	p, ok := m.Env.Cloud.Provider(r.Type)
 	if !ok {
 		it.Block(verdict.Unsupported, words.TypeUnknown.With(r.Type))
 		return &it, nil, nil
@@ -132,12 +123,12 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	request := decide.Request{ID: r.ID, Gen: r.Gen, Provider: p}
 	waitsFor := it.DependsOn
 	var users undoneUsers
-	if m.undo != nil {
+	if m.Rollback != nil {
 		users = m.usersInRollback(r)
-		request.Rollback = &decide.Rollback{Execution: m.undo.Run, UsedBy: users.staying}
+		request.Rollback = &decide.Rollback{Execution: m.Rollback.Run, UsedBy: users.staying}
 		waitsFor = users.first
 	}
-	s, err := decide.Observe(ctx, m.decisions.NewInput(request))
+	s, err := decide.Observe(ctx, m.Decisions.NewInput(request))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -147,7 +138,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	if successor := s.SupersededBy(); successor != "" && (it.MayUse(plan.GrantDelete) || it.Marks.Publishes) {
 		it.Superseded = true
 		// Until its successor exists, this is the last revision, so deleting it is treated as data loss (S25).
-		mayBeMissing := m.undo == nil || createsObject(m.items[successor])
+		mayBeMissing := m.Rollback == nil || pass.CreatesObject(m.Decided[successor])
 		if mayBeMissing && !slices.Contains(it.DependsOn, successor) {
 			it.DependsOn = append(it.DependsOn, successor)
 		}
@@ -163,7 +154,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 // dependents returns the IDs of the resources that must be deleted or updated before r can be removed.
 func (m *maker) dependents(r *record.Record) []string {
 	out := slices.DeleteFunc(slices.Clone(m.users[r.ID]), func(id string) bool { return id == r.ID })
-	if m.inTemplate(r.ID) {
+	if m.InTemplate(r.ID) {
 		out = append(out, r.ID) // The record's own ID means the generation that replaced r.
 	}
 	slices.Sort(out)
@@ -173,13 +164,13 @@ func (m *maker) dependents(r *record.Record) []string {
 // usersByID maps each ID to its dependents in records and template, possibly with repeats.
 func (m *maker) usersByID() map[string][]string {
 	out := map[string][]string{}
-	for i := range m.state.Records() {
-		for _, d := range m.state.Records()[i].DependsOn {
-			out[d.ID] = append(out[d.ID], m.state.Records()[i].ID)
+	for i := range m.State.Records() {
+		for _, d := range m.State.Records()[i].DependsOn {
+			out[d.ID] = append(out[d.ID], m.State.Records()[i].ID)
 		}
 	}
-	if m.graph != nil {
-		for _, g := range m.graph.Resources {
+	if m.Graph != nil {
+		for _, g := range m.Graph.Resources {
 			for _, id := range g.DependsOn {
 				out[id] = append(out[id], g.ID)
 			}
@@ -195,7 +186,7 @@ func (m *maker) userTest() func(user, used *plan.Item) bool {
 	users := map[*plan.Item][]record.Ref{}
 	return func(user, used *plan.Item) bool {
 		if users[used] == nil {
-			users[used] = m.state.Dependents(record.Ref{ID: used.ID, Gen: used.Gen})
+			users[used] = m.State.Dependents(record.Ref{ID: used.ID, Gen: used.Gen})
 		}
 		return user.ID == used.ID || slices.Contains(users[used], record.Ref{ID: user.ID, Gen: user.Gen})
 	}
@@ -221,28 +212,13 @@ func afterDependents(items []plan.Item, uses func(user, used *plan.Item) bool) [
 	return lists.Map(sorted, func(it *plan.Item) plan.Item { return *it })
 }
 
-// noteLost warns, in a plan with deletes, about resources that will not be deleted because their records were lost. The
-// plan may delete the handler that such a custom resource needs (S48).
-func (m *maker) noteLost() {
-	p := m.plan
-	if !p.Any(func(it *plan.Item) bool { return it.Action == action.Delete }) {
-		return
-	}
-	var custom, others []string
-	for _, t := range m.state.Tombstones() {
-		switch {
-		case !t.Lost() || m.inTemplate(t.ID):
-			continue
-		case resource.IsCustom(t.Type):
-			custom = append(custom, t.ID)
-		default:
-			others = append(others, t.ID)
-		}
-	}
-	for _, id := range slices.Compact(custom) {
-		p.Note(words.LostNoDelete.With(id, plan.ApprovalLine(plan.GrantAdopt, id, "ID")))
-	}
-	if len(others) > 0 {
-		p.Note(words.LostNotDeleted.With(words.Join(", ", slices.Compact(others)...)))
+// awaitedUsers returns a function that reports whether a stack is part of this deploy and uses a record's object.
+func (m *maker) awaitedUsers(ctx context.Context) func(record.StackID, *record.Record) bool {
+	readUses := sync.OnceValues(func() (state.Uses, error) { return state.ReadUses(ctx, m.Env.Store, m.Stack) })
+	return func(user record.StackID, r *record.Record) bool {
+		uses, err := readUses()
+		m.fail(record.SkipDamaged(err)) // If an entry is damaged, the delete stays blocked.
+		isUser := slices.ContainsFunc(uses, func(u state.Use) bool { return u.By == user && u.Names(r) })
+		return isUser && slices.Contains(m.Request.Others, user.Name)
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/guard"
+	"reclaim/engine/planner/pass"
 )
 
 // S24: a retained object keeps its dependencies, transitively.
@@ -15,7 +17,7 @@ func TestARetainedObjectsDependenciesAreNotRolledBack(t *testing.T) {
 		{ID: "Role", Action: action.Delete, DependsOn: []string{"Kept"}, Needs: []plan.Grant{plan.GrantDelete}},
 		{ID: "Key", Action: action.Delete, DependsOn: []string{"Role"}}, {ID: "Free", Action: action.Delete}}
 	keepUsed(items, func(string) bool { return false }, func(_, _ record.Ref) bool { return true })
-	(&maker{plan: &plan.Plan{Items: items}}).blockDependents()
+	guard.BlockDependents(&pass.Draft{Plan: &plan.Plan{Items: items}})
 	var got []string
 	for _, it := range items {
 		got = append(got, it.ID+" "+string(it.Action)+" "+string(it.Reason))

@@ -13,6 +13,8 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/pass"
+	"reclaim/engine/planner/past"
 	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -34,60 +36,20 @@ type manualChanges struct {
 }
 
 // readManualChanges finds the manual changes in the undone plans. writes has those of the undone runs.
-func (b *rollbackPlanner) readManualChanges(ctx context.Context, st record.Store, writes map[string]release.Writes) error {
+func (b *restoration) readManualChanges(ctx context.Context, st record.Store, writes map[string]release.Writes) error {
 	ids := record.PartlyUndone(b.Runs, b.Target.ID)
 	partlyUndone := lists.Filter(b.Runs, func(run record.Execution) bool { return slices.Contains(ids, run.ID) })
-	earlierPlans, err := readUndonePlans(ctx, st, partlyUndone)
+	earlierPlans, err := past.Read(ctx, st, partlyUndone)
 	if err != nil {
 		return err
 	}
-	earlier := earlierPlans.updates(func(string, string) bool { return true })
-	b.manual = map[plannedObject]manualChanges{}
-	for object, items := range b.plans.updates(func(run, id string) bool { return writes[run].Touched(id) }) {
-		isManual := func(first diff.Field) bool { return foundManualValue(first, firstWrites(earlier[object])) }
-		b.manual[object] = manualChanges{edits: lists.Filter(firstWrites(items), isManual), read: items[0].Fields}
+	earlier := earlierPlans.Updates(func(string, string) bool { return true })
+	b.manual = map[past.Object]manualChanges{}
+	for object, items := range b.plans.Updates(func(run, id string) bool { return writes[run].Touched(id) }) {
+		isManual := func(first diff.Field) bool { return foundManualValue(first, past.FirstWrites(earlier[object])) }
+		b.manual[object] = manualChanges{edits: lists.Filter(past.FirstWrites(items), isManual), read: items[0].Fields}
 	}
 	return nil
-}
-
-// A plannedObject identifies an item's object across plans. The logical ID does not, because a move changes it.
-type plannedObject struct{ resourceType, physical string }
-
-func isUpdate(it *plan.Item) bool { return it.Action == action.Update }
-
-// updates returns the deploys' updates of each object, oldest first. It stops at a plan that is pruned or damaged, because
-// that plan's run may have sent anything.
-func (plans undonePlans) updates(wasStarted func(run, id string) bool) map[plannedObject][]*plan.Item {
-	mayUpdate := func(it *plan.Item) bool { return isUpdate(it) || it.Action == action.Wait }
-	updates := map[plannedObject][]*plan.Item{}
-	for _, u := range plans {
-		if u.run.Refused || u.run.Verb != record.VerbDeploy {
-			continue
-		}
-		if u.isLost() {
-			break
-		}
-		for _, it := range lists.Where(u.plan.Items, mayUpdate) {
-			if wasStarted(u.run.ID, it.ID) {
-				object := plannedObject{it.Type, it.Physical}
-				updates[object] = append(updates[object], it)
-			}
-		}
-	}
-	return updates
-}
-
-// firstWrites returns the first field that some items send or record at each path. Later ones show nothing, because the
-// live value may by then be the work of an undone run.
-func firstWrites(items []*plan.Item) (first []diff.Field) {
-	for _, it := range items {
-		isFirst := func(f diff.Field) bool {
-			isWrite := f.Changes() || (f.Verdict == diff.Match && f.Edited)
-			return isWrite && !slices.ContainsFunc(first, func(earlier diff.Field) bool { return earlier.Path.Overlaps(f.Path) })
-		}
-		first = append(first, lists.Filter(it.Fields, isFirst)...)
-	}
-	return first
 }
 
 // foundManualValue reports whether a write was an edit that met an outside change. Drift that a deploy has undone without
@@ -105,11 +67,11 @@ func foundManualValue(write diff.Field, earlier []diff.Field) bool {
 
 // manualChangesOf returns the manual changes of a resource's present object. A plan that is no rollback has none.
 func (m *maker) manualChangesOf(id string) manualChanges {
-	r := m.state.Peek(id)
-	if m.back == nil || r == nil {
+	r := m.State.Peek(id)
+	if m.restoration == nil || r == nil {
 		return manualChanges{}
 	}
-	return m.back.manual[plannedObject{r.Type, r.Physical}]
+	return m.restoration.manual[past.Object{Type: r.Type, Physical: r.Physical}]
 }
 
 // A remedy says what a rollback does about one manual value.
@@ -124,13 +86,13 @@ const (
 
 // remedyFor chooses what to do about the manual value that an edit of r has met. declared has r's params.
 func (m *maker) remedyFor(r *template.Resource, declared value.Map, edit diff.Field) remedy {
-	rec := m.state.Peek(r.ID)
-	wanted := value.OfMap(m.env.Sealer.SealMap(declared))
+	rec := m.State.Peek(r.ID)
+	wanted := value.OfMap(m.Env.Sealer.SealMap(declared))
 	differs := func(params value.Map) bool {
 		return !value.Equal(value.OfMap(params).At(edit.Path), wanted.At(edit.Path))
 	}
 	isRolledBack := !differs(rec.Params) && (rec.Pending == nil || !differs(rec.Pending))
-	copies, isPublished := m.back.published[r.ID]
+	copies, isPublished := m.restoration.published[r.ID]
 	isSecret := value.ListOf(edit.Observed, edit.Desired, edit.Recorded).HasSecret()
 	isListItem := isInList(wanted, edit.Path) || isInList(value.OfMap(state.SentParams(rec)), edit.Path)
 	switch {
@@ -177,15 +139,15 @@ func (m *maker) manualValueOpensAccess(r *template.Resource, wanted value.Value,
 // moved an alias to an old version.
 func (m *maker) namesDeleted(r *template.Resource, v value.Value) bool {
 	isNamed := func(it *plan.Item) bool {
-		if !m.back.deleted[it.ID] || (!it.DeletesObject() && it.Action != action.Replace) {
+		if !m.restoration.deleted[it.ID] || (!it.DeletesObject() && it.Action != action.Replace) {
 			return false
 		}
 		ids := state.Identifiers{it.ExistingID()}
-		isOfSameType := func(id string) bool { return m.graph.Resource(id).Type == it.Type }
+		isOfSameType := func(id string) bool { return m.Graph.Resource(id).Type == it.Type }
 		isOwnName := v.IsScalar() && v.Reveal() == state.OwnName(it.ExistingID())
 		return ids.In(v) || (isOwnName && slices.ContainsFunc(r.DependsOn, isOfSameType))
 	}
-	return slices.ContainsFunc(m.back.plans, func(u undonePlan) bool { return !u.isLost() && u.plan.Any(isNamed) })
+	return slices.ContainsFunc(m.restoration.plans, func(u past.Plan) bool { return !u.IsLost() && u.Stored.Any(isNamed) })
 }
 
 // liveValuesToRestore returns the plan.Item.WasLive of a resource with these params.
@@ -216,9 +178,9 @@ func (m *maker) liveValuesToRestore(r *template.Resource, declared value.Map) va
 func (m *maker) guardManualValues(it *plan.Item, s *decide.Subject) {
 	paths := map[remedy][]value.Path{}
 	for _, edit := range m.manualChangesOf(it.ID).edits {
-		remedy := m.remedyFor(m.graph.Resource(it.ID), s.Declared(), edit)
+		remedy := m.remedyFor(m.Graph.Resource(it.ID), s.Declared(), edit)
 		isSent := slices.ContainsFunc(it.Fields, func(f diff.Field) bool { return f.Changes() && f.Path.Overlaps(edit.Path) })
-		if remedy == restoreManual || (isSent && isUpdate(it)) {
+		if remedy == restoreManual || (isSent && pass.IsUpdate(it)) {
 			paths[remedy] = append(paths[remedy], edit.Path)
 		}
 	}
@@ -229,16 +191,5 @@ func (m *maker) guardManualValues(it *plan.Item, s *decide.Subject) {
 	if lost := paths[cannotBeRestored]; len(lost) > 0 {
 		it.Need(plan.GrantOverwrite)
 		it.Also(words.RollbackLosesManualFix.With(it.ID, plan.JoinPaths(lost)))
-	}
-}
-
-// noteLiveValues adds a plan note for each resource in which the rollback restores manual values.
-func (m *maker) noteLiveValues() {
-	for _, it := range lists.Where(m.plan.Items, func(it *plan.Item) bool { return it.CanRun() && len(it.WasLive) > 0 }) {
-		paths := lists.Map(it.WasLive.Keys(), func(name string) value.Path { return value.Path(name) })
-		paths = slices.DeleteFunc(paths, m.schemaOf(it.Type).Witness.Covers)
-		if len(paths) > 0 {
-			m.plan.Note(words.RollbackRestoresLive.With(it.ID, plan.JoinPaths(paths)))
-		}
 	}
 }

@@ -15,7 +15,11 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/crossstack"
+	"reclaim/engine/planner/pass"
+	"reclaim/engine/planner/past"
 	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
@@ -31,31 +35,9 @@ import (
 // Start at makeRollbackTo and fitToRollback. This file's functions named note… only add messages, and those named
 // guard… may require a further approval.
 
-// RollbackTarget describes the rollback of a run: the deploy that it returns to, and the runs that it undoes.
-type RollbackTarget struct {
-	Run    string
-	Runs   []record.Execution // all runs of the stack
-	Target *record.Execution  // the run to return to, or nil; see release.TargetOf
-	Undone []record.Execution // all runs after Target
-	// Layers and Hotfixes say which run's template each resource returns to. They are set if Target is.
-	Layers   record.Layers
-	Hotfixes release.Hotfixes
-	// Restored is the deploy whose commit the stack runs again; see release.Sightings.LastMatch. It is set if Target is.
-	Restored *record.Execution
-	// Requested is set if the user asked for the rollback, and is false for an automatic rollback.
-	Requested bool
-	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
-	BindWith func(context.Context, resource.Answered) (*template.Graph, error)
-	// BindEarlier returns the graph of Target's stored template, for a rollback that does not deploy it. It may be nil.
-	BindEarlier func(context.Context) (*template.Graph, error)
-
-	run   *record.Execution // the execution whose ID is Run
-	since []string          // Run, and the runs after it
-}
-
 // FindRollbackTarget finds the deploy that rolling back a run returns to. It returns an error if the run cannot be rolled
 // back.
-func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackID, execution string) (RollbackTarget, error) {
+func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackID, execution string) (pass.RollbackTarget, error) {
 	var all []record.Execution
 	var at int
 	var layers record.Layers
@@ -82,24 +64,24 @@ func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackI
 		return err
 	})
 	if err != nil {
-		return RollbackTarget{}, fmt.Errorf("read the history of %s: %w", stack, err)
+		return pass.RollbackTarget{}, fmt.Errorf("read the history of %s: %w", stack, err)
 	}
 	i := slices.IndexFunc(all, func(e record.Execution) bool { return e.ID == execution })
 	switch {
 	case i < 0:
-		return RollbackTarget{}, words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
+		return pass.RollbackTarget{}, words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
 	case record.CustodyOf(all).Holder == record.TrialEnded: // The run's changes remain in AWS, but no records are left to undo them with.
 		again := decide.ImportCommand(env.Flags, stack) + " --keep-stack"
-		return RollbackTarget{}, words.TrialNoRollback.With(stack.Name, again).AsRefusal()
+		return pass.RollbackTarget{}, words.TrialNoRollback.With(stack.Name, again).AsRefusal()
 	case all[i].Verb == record.VerbDestroy:
-		return RollbackTarget{}, refuseDestroy(env, stack, all[i:])
+		return pass.RollbackTarget{}, refuseDestroy(env, stack, all[i:])
 	case all[i].Of != "":
-		return RollbackTarget{}, words.RollbackOfRollback.With(execution, env.Flags.Line(all[i].ResumeArgs(stack.String())...))
+		return pass.RollbackTarget{}, words.RollbackOfRollback.With(execution, env.Flags.Line(all[i].ResumeArgs(stack.String())...))
 	}
 	if err := CheckNotHandedOver(all[i:]); err != nil {
-		return RollbackTarget{}, err
+		return pass.RollbackTarget{}, err
 	}
-	target := RollbackTarget{Run: execution, Runs: all, Layers: layers, Hotfixes: hotfixes, run: &all[i], since: runIDs(all[i:])}
+	target := pass.RollbackTarget{Run: execution, Runs: all, Layers: layers, Hotfixes: hotfixes, RolledBack: &all[i], Since: pass.RunIDs(all[i:])}
 	if at >= 0 {
 		target.Target = &all[at]
 		target.Undone = all[at+1:]
@@ -119,31 +101,16 @@ func refuseDestroy(env decide.Env, stack record.StackID, runs []record.Execution
 	return words.RollbackOfDestroy.With(destroy.ID, env.Flags.Line("destroy", stack.String()))
 }
 
-// HasSource reports whether the target's deploy stored its source.
-func (w RollbackTarget) HasSource() bool { return w.Target != nil && w.Target.Basis.Source != "" }
-
-// SupersededBy returns the later rollback that went back past the target, or nil. See release.SupersedingRollback.
-func (w RollbackTarget) SupersededBy() *record.Execution {
-	if w.Target == nil {
-		return nil
-	}
-	return release.SupersedingRollback(w.Runs, w.Run, w.Target.ID)
-}
-
-func runIDs(runs []record.Execution) []string {
-	return lists.Map(runs, func(e record.Execution) string { return e.ID })
-}
-
-// rollbackPlanner is the state of planning a rollback to an earlier deploy.
-type rollbackPlanner struct {
-	RollbackTarget
+// restoration is the state of planning a rollback to an earlier deploy.
+type restoration struct {
+	pass.RollbackTarget
 	writes    release.Writes  // of the undone runs, and of those that Target only partly undid
 	movesBack map[string]bool // the IDs that resources get back
 	restores  map[string]int  // by ID: the replaced generation that becomes current again
-	plans     undonePlans
-	started   startedItems    // only for an automatic rollback
-	deleted   map[string]bool // by ID; see readDeleted
-	manual    map[plannedObject]manualChanges
+	plans     past.Plans
+	started   past.StartedItems // only for an automatic rollback
+	deleted   map[string]bool   // by ID; see readDeleted
+	manual    map[past.Object]manualChanges
 
 	leftDrift map[string][]value.Path    // by ID; see noteLeftDrift
 	published map[string]resource.Copies // by ID; see driftToOverwrite
@@ -152,13 +119,13 @@ type rollbackPlanner struct {
 // MakeRollbackTo plans a rollback to target.Target. g is the graph of that deploy's stored template. Unlike an ordinary
 // deploy, the rollback changes only what the undone runs touched, creates only what they deleted, and removes only what
 // they created.
-func MakeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, target RollbackTarget, o Options) (*plan.Plan, error) {
-	return makeRollbackTo(ctx, env, g, stack, &rollbackPlanner{RollbackTarget: target}, o)
+func MakeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, target pass.RollbackTarget, o Options) (*plan.Plan, error) {
+	return makeRollbackTo(ctx, env, g, stack, &restoration{RollbackTarget: target}, o)
 }
 
 // makeRollbackTo implements MakeRollbackTo. If a recreated publication, such as a Lambda version, would publish drift, it plans again
 // to overwrite that drift. Only the first plan reveals which publications are recreated. It also plans again with implied moves.
-func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, b *rollbackPlanner, o Options) (*plan.Plan, error) {
+func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stack record.StackID, b *restoration, o Options) (*plan.Plan, error) {
 	target := b.RollbackTarget
 	m, err := newTemplateMaker(ctx, env, g, stack, o)
 	if err != nil {
@@ -167,12 +134,12 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := b.checkNotRejected(ctx, env); err != nil {
 		return nil, err
 	}
-	undone := runIDs(target.Undone)
+	undone := pass.RunIDs(target.Undone)
 	steps, err := stepsOf(ctx, env.Store, stack, undone...)
 	if err != nil {
 		return nil, err
 	}
-	b.plans, err = readUndonePlans(ctx, env.Store, target.Undone)
+	b.plans, err = past.Read(ctx, env.Store, target.Undone)
 	if err != nil {
 		return nil, err
 	}
@@ -190,12 +157,12 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	if err := b.readManualChanges(ctx, env.Store, writesByRun); err != nil {
 		return nil, err
 	}
-	dead, err := findDeadValues(ctx, env, stack, basis(env, g))
+	dead, err := crossstack.FindDeadValues(ctx, env, stack, pass.BasisOf(env, g))
 	if err != nil {
 		return nil, err
 	}
 	if !target.Requested {
-		b.started = b.plans.startedItems(writesByRun)
+		b.started = b.plans.StartedItems(writesByRun)
 	}
 	leftSteps, err := stepsOf(ctx, env.Store, stack, record.PartlyUndone(target.Runs, target.Target.ID)...)
 	if err != nil {
@@ -208,23 +175,23 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	b.movesBack = map[string]bool{}
 	b.restores = map[string]int{}
 	b.leftDrift = map[string][]value.Path{}
-	m.back = b
+	m.restoration = b
 	m.since = undone
-	m.decisions.SetRollback(target.Target.ID, undone, len(o.Others) > 0)
+	m.Decisions.SetRollback(target.Target.ID, undone, len(o.Others) > 0)
 	if err := m.assumeMovedBack(ctx); err != nil {
 		return nil, err
 	}
 	m.assumeRestored()
-	m.verb = verbRestore
-	m.undo = &rollback{RollbackTarget: target, undoneIDs: undone, steps: steps, made: map[record.Ref]bool{}, dead: dead}
-	again := &rollbackPlanner{RollbackTarget: target, published: b.published}
-	m.checkIsFinal = func(ctx context.Context) error {
+	m.Verb = pass.Restore
+	m.Rollback = &pass.Rollback{RollbackTarget: target, UndoneIDs: undone, Steps: steps, Made: map[record.Ref]bool{}, DeadValues: dead}
+	again := &restoration{RollbackTarget: target, published: b.published}
+	m.CheckIsFinal = func(ctx context.Context) error {
 		drifted := m.driftToOverwrite(ctx)
 		switch {
 		case len(drifted) > 0 && b.published == nil:
 			again.published = drifted
-		case len(m.implied) > 0:
-			o.Move.Implied = slices.Concat(o.Move.Implied, m.implied)
+		case len(m.Implied) > 0:
+			o.Move.Implied = slices.Concat(o.Move.Implied, m.Implied)
 		default:
 			return nil
 		}
@@ -237,39 +204,32 @@ func makeRollbackTo(ctx context.Context, env decide.Env, g *template.Graph, stac
 	return p, err
 }
 
-// describeRollback turns the plan of a restored template, which earlier passes have treated as a deploy, into a rollback.
-func (m *maker) describeRollback() {
-	m.plan.Verb = plan.VerbRollback
-	m.plan.RolledBackRun = m.undo.Run
-	m.plan.Undone = m.undo.undoneIDs
-}
-
 // assumeRestored makes the replaced generations current again in the in-memory records, so that dependents are planned
 // with the old objects' values.
 func (m *maker) assumeRestored() {
-	for _, r := range m.graph.Resources {
-		versions := m.state.Generations(r.ID)
-		i := slices.IndexFunc(versions, func(v record.Record) bool { return !m.decisions.MadeByUndone(&v) })
-		if i < 1 || m.back.Hotfixes.Kept[r.ID] != nil || !versions[i].Restorable() || versions[i].Type != r.Type {
+	for _, r := range m.Graph.Resources {
+		versions := m.State.Generations(r.ID)
+		i := slices.IndexFunc(versions, func(v record.Record) bool { return !m.Decisions.MadeByUndone(&v) })
+		if i < 1 || m.restoration.Hotfixes.Kept[r.ID] != nil || !versions[i].Restorable() || versions[i].Type != r.Type {
 			continue
 		}
 		for _, newer := range versions[:i] {
 			newer.RollBack()
-			m.state.Put(&newer)
+			m.State.Put(&newer)
 		}
 		versions[i].Restore()
-		m.state.Put(&versions[i])
-		m.back.restores[r.ID] = versions[i].Gen
+		m.State.Put(&versions[i])
+		m.restoration.restores[r.ID] = versions[i].Gen
 	}
-	m.use(m.state) // Rebuild the indexes, which depend on the current generations.
+	m.use(m.State) // Rebuild the indexes, which depend on the current generations.
 }
 
 // createdSince returns the unwanted records that the undone runs created, and marks them for removal. A rollback keeps
 // all others, such as resources that were taken over.
 func (m *maker) createdSince(unwanted []*record.Record) []*record.Record {
-	made := lists.Filter(unwanted, m.decisions.MadeByUndone)
+	made := lists.Filter(unwanted, m.Decisions.MadeByUndone)
 	for _, r := range made {
-		m.undo.made[r.Ref()] = true
+		m.Rollback.Made[r.Ref()] = true
 	}
 	return made
 }
@@ -280,9 +240,9 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 	if it.ReclaimsRetained {
 		return
 	}
-	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.items[id].CanRun() })
-	_, isPublished := m.back.published[it.ID]
-	isTouched := m.back.writes.Touched(it.ID) || m.back.movesBack[it.ID]
+	follows := slices.ContainsFunc(it.DependsOn, func(id string) bool { return m.Decided[id].CanRun() })
+	_, isPublished := m.restoration.published[it.ID]
+	isTouched := m.restoration.writes.Touched(it.ID) || m.restoration.movesBack[it.ID]
 	untouched := !isTouched && !follows && !renumbersOnly(it, s) && !isPublished && !it.Marks.Publishes
 	m.noteLeftDrift(it.ID, s.LeftDrift())
 	if r := s.Record; r != nil && untouched && it.Action != action.Noop {
@@ -304,7 +264,7 @@ func (m *maker) fitToRollback(ctx context.Context, it *plan.Item, s *decide.Subj
 		it.Also(words.RollbackOverwritesToPublish.With())
 	}
 	m.guardLastingDrift(it, s.Provider.Schema())
-	if gen := m.back.restores[it.ID]; gen > 0 && it.Action != action.Blocked {
+	if gen := m.restoration.restores[it.ID]; gen > 0 && it.Action != action.Blocked {
 		it.Restores = gen
 		why := it.Why
 		if it.Action == action.Noop {
@@ -341,19 +301,19 @@ func (m *maker) guardRepairs(it *plan.Item, s *decide.Subject) {
 		isExplained := func(p *plan.Plan, earlier *plan.Item) bool {
 			return explains(p, earlier, f) || m.wroteJointDocument(earlier, f)
 		}
-		if !m.back.plans.haveItem(it.ID, isExplained) {
+		if !m.restoration.plans.HaveItem(it.ID, isExplained) {
 			it.Need(plan.GrantOverwrite)
 			it.Also(outsideChangeMessage(f, s.Provider.Schema()))
 		}
 	}
 	hadDrifted := func(o record.ImportedObject) bool { return o.ID == it.ID && o.Drifted }
-	if slices.ContainsFunc(m.back.Target.Basis.ImportedObjects, hadDrifted) && slices.ContainsFunc(it.Fields, diff.Field.Changes) {
+	if slices.ContainsFunc(m.restoration.Target.Basis.ImportedObjects, hadDrifted) && slices.ContainsFunc(it.Fields, diff.Field.Changes) {
 		it.Need(plan.GrantOverwrite)
 		it.Also(words.RollbackToDriftedImport.With())
 	}
 	m.guardQuestionMarks(it)
 	tookIn := func(_ *plan.Plan, earlier *plan.Item) bool { return earlier.Marks.TakesInExisting }
-	if len(it.Leaves) > 0 && m.back.plans.haveItem(it.ID, tookIn) {
+	if len(it.Leaves) > 0 && m.restoration.plans.HaveItem(it.ID, tookIn) {
 		it.Need(plan.GrantOverwrite)
 		it.Also(words.RollbackRevokesTakenIn.With())
 	}
@@ -372,33 +332,9 @@ func explains(p *plan.Plan, it *plan.Item, now diff.Field) bool {
 	})
 }
 
-// noteRollbackTarget adds plan notes about the rollback's target, and the other deploys that it undoes.
-func (m *maker) noteRollbackTarget() {
-	p := m.plan
-	var others []string
-	for _, run := range m.back.Undone {
-		isSameRelease := run.ID == m.back.Run || release.AreRetries(&run, m.back.run)
-		if run.Verb == string(plan.VerbDeploy) && !isSameRelease && !run.Refused && !m.back.Hotfixes.KeepsAllOf(run.ID) {
-			others = append(others, release.Label(&run))
-		}
-	}
-	shown := m.back.Target
-	if shown.IsRollbackInEffect() && !shown.WentLive() { // An unfinished rollback stands for the deploy that it was returning to.
-		shown = release.OriginOf(shown, m.back.Runs)
-	}
-	p.Note(words.RollbackTo.With(shown.ID, words.Stamp(shown.Began)))
-	reversal := release.Reversal{From: m.back.run, To: m.back.Restored}
-	if from, to, ok := reversal.Commits(); ok {
-		p.Note(words.RollbackCommits.With(from, to))
-	}
-	if len(others) > 0 {
-		p.Note(words.RollbackUndoesMore.With(strings.Join(others, ", ")))
-	}
-}
-
 // checkNotRejected refuses to return to a deploy that the user has tried to roll back. An automatic rollback does not
 // pass over such a deploy either, because the failed deploy is probably its fix (S24).
-func (b *rollbackPlanner) checkNotRejected(ctx context.Context, env decide.Env) error {
+func (b *restoration) checkNotRejected(ctx context.Context, env decide.Env) error {
 	suspects := []*record.Execution{b.Target}
 	if !b.Requested {
 		suspects = append(suspects, lists.Where(b.Undone, func(e *record.Execution) bool { return e.ID != b.Run && e.WentLive() })...)
@@ -420,69 +356,11 @@ func (b *rollbackPlanner) checkNotRejected(ctx context.Context, env decide.Env) 
 	})
 }
 
-// noteKeptRecords adds plan notes about the records that the rollback keeps, although a deploy of the same template
-// would remove them.
-func (m *maker) noteKeptRecords() {
-	var foreign, replaced []string
-	for _, r := range m.state.Records() {
-		// A custom resource's handler may respond to an Update with a replaced generation's physical ID, which makes
-		// that generation current again.
-		it := m.items[r.ID] // nil if the template lacks the resource
-		mayComeBack := r.Custom != nil && it != nil && it.CanRun()
-		switch {
-		case m.undo.made[r.Ref()], m.staysMoved(r.ID):
-		case !m.inTemplate(r.ID):
-			foreign = append(foreign, r.ID)
-		case !m.state.IsCurrent(r.Ref()) && !mayComeBack:
-			replaced = append(replaced, r.ID)
-		}
-	}
-	if len(foreign) > 0 {
-		m.plan.Note(words.RollbackNotCreated.With(strings.Join(slices.Compact(foreign), ", ")))
-	}
-	if len(replaced) > 0 {
-		m.plan.Note(words.RollbackReplacedStays.With(strings.Join(slices.Compact(replaced), ", ")))
-	}
-}
-
-// noteKeptUpdates adds a plan note about the resources that the undone runs updated, and that the rollback neither removes
-// nor restores because the target's template lacks them.
-func (m *maker) noteKeptUpdates() {
-	p := m.plan
-	writes := release.WritesIn(m.undo.steps)
-	var updated []string
-	for _, r := range m.state.Records() {
-		isKept := !m.inTemplate(r.ID) && !m.undo.made[r.Ref()] && !m.staysMoved(r.ID)
-		if isKept && writes.Called(r.ID) && m.state.IsCurrent(r.Ref()) && !r.DeleteBegun() {
-			updated = append(updated, r.ID)
-		}
-	}
-	if len(updated) > 0 {
-		p.Note(words.RollbackUpdateStays.With(strings.Join(updated, ", ")))
-		p.HasIrreversibleUpdate = true
-		p.LeavesRelease = true
-	}
-}
-
-// markKeepableData marks the updates for which plan.Item.MayStayInPlace is true: those that would lose logs, and those whose
-// only change would lose data, such as a table's restore points. The earlier code may need the rest of any other update.
-func (m *maker) markKeepableData() {
-	for _, it := range lists.Where(m.plan.Items, isUpdate) {
-		onlyLosesData := len(decide.ClassifyChanges(it.Fields).Write) == 1 && !resource.IsCustom(it.Type)
-		isNotNeeded := onlyLosesData || m.graph.Resource(it.ID).Schema.HoldsLogs
-		keepsObject := it.Restores == 0 && it.MovedFrom.ID == "" && !it.MayBeReplaced()
-		if it.Asks(plan.GrantDataLoss) && isNotNeeded && keepsObject && it.Group == "" {
-			it.Also(words.RollbackMayKeepData.With())
-			it.Marks.MayKeepData = true
-		}
-	}
-}
-
 // guardQuestionMarks warns before a rollback restores an imported value containing "?", which CloudFormation may have
 // substituted for a non-ASCII character. Code has many real question marks, so approval is required only if the
 // deployed value contains such a character.
 func (m *maker) guardQuestionMarks(it *plan.Item) {
-	counts := m.back.Target.Basis.QuestionMarks
+	counts := m.restoration.Target.Basis.QuestionMarks
 	for _, f := range lists.Filter(it.Fields, diff.Field.Changes) {
 		isUnchecked := counts[it.ID]+counts[it.ID+"."+f.Path.Top()] > 0
 		imported := strings.Join(state.Scalars(f.Desired), "")
@@ -498,10 +376,27 @@ func (m *maker) guardQuestionMarks(it *plan.Item) {
 	}
 }
 
-// adviseTakeOverByDeploy replaces the advice to pass --take-over, because a rollback does not have that flag.
-func (m *maker) adviseTakeOverByDeploy() {
-	byDeploy := words.RollbackTakesNothingOver.With(m.env.Flags.Line(command.Plan, "--as-of", m.back.Target.ID))
-	for i := range m.plan.Items {
-		m.plan.Items[i].ReplaceAdvice(words.TakeOverWith, byDeploy)
+// wroteJointDocument reports whether an earlier item explains a field's live value as the first of its two writes.
+func (m *maker) wroteJointDocument(earlier *plan.Item, now diff.Field) bool {
+	return len(earlier.Marks.KeepsAccessFor) > 0 && slices.ContainsFunc(earlier.Fields, func(f diff.Field) bool {
+		return f.Path == now.Path && m.SchemaOf(earlier.Type).InlinePolicies.IsJoint(now.Observed, f.Observed, f.Desired)
+	})
+}
+
+// blockIfSendsRemoved blocks an item that would send the dead value of a deleted SSM parameter. The rest of the stack can
+// still be rolled back.
+func (m *maker) blockIfSendsRemoved(it *plan.Item) {
+	for _, d := range m.Rollback.DeadValues {
+		if d.IsRemoved && d.IsSentBy(it) {
+			it.Block(verdict.NotRolledBack, words.RollbackValueIsDead.With(d.Lookup, d.Writer.Name, d.Deleted.ID))
+		}
 	}
+}
+
+// readDeleted finds the resources that the rollback may create again.
+func (b *restoration) readDeleted(ctx context.Context, st record.Store, stack record.StackID) error {
+	return st.Read(ctx, func(v record.View) (err error) {
+		b.deleted, err = release.DeletedBy(v, stack, pass.RunIDs(b.Undone))
+		return err
+	})
 }

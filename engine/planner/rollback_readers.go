@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/release"
 )
 
@@ -19,16 +20,16 @@ func (m *maker) noteSkippedReader(ctx context.Context, it *plan.Item, s *decide.
 		return
 	}
 	var unrestored []release.UnrestoredParameter
-	m.fail(m.env.Store.Read(ctx, func(v record.View) (err error) {
-		unrestored, err = release.UnrestoredParameters(v, m.stack, runIDs(m.back.Undone))
+	m.fail(m.Env.Store.Read(ctx, func(v record.View) (err error) {
+		unrestored, err = release.UnrestoredParameters(v, m.Stack, pass.RunIDs(m.restoration.Undone))
 		return err
 	}))
 	for _, parameter := range unrestored {
-		scope := m.stack.Scope
+		scope := m.Stack.Scope
 		scope.Region = parameter.Region
 		restores := func(p *plan.Plan) bool { return p.WrittenParameter(scope, parameter.Name).IsSet() }
-		if resource.ReadsParameter(it.Type, s.Desired, parameter.Name) && !slices.ContainsFunc(m.env.Earlier, restores) {
-			it.Explain(parameter.WhySkipped(m.env.Flags))
+		if resource.ReadsParameter(it.Type, s.Desired, parameter.Name) && !slices.ContainsFunc(m.Env.Earlier, restores) {
+			it.Explain(parameter.WhySkipped(m.Env.Flags))
 			return
 		}
 	}

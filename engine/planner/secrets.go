@@ -24,7 +24,7 @@ func (m *maker) hideUnrecorded(r *record.Record, schema *resource.Schema, fields
 		return f.By == diff.ByCloud || (f.Path.Top() == schema.Witness.Name && f.Observed.IsSet())
 	}
 	for _, f := range lists.Where(fields, mayHaveSecret) {
-		f.ConcealRead(m.env.Sealer)
+		f.ConcealRead(m.Env.Sealer)
 	}
 }
 
@@ -41,7 +41,7 @@ func (m *maker) hideBorrowed(r *record.Record, schema *resource.Schema, fields [
 		return
 	}
 	for _, f := range borrowed {
-		f.ConcealRead(m.env.Sealer)
+		f.ConcealRead(m.Env.Sealer)
 	}
 }
 
@@ -67,10 +67,10 @@ func (m *maker) mayBorrowSecret(r *record.Record, typ string) bool {
 
 // resourcesWithSecrets returns the template's resources that have a secret in a property.
 func (m *maker) resourcesWithSecrets() []*template.Resource {
-	if m.graph == nil {
+	if m.Graph == nil {
 		return nil
 	}
-	return lists.Filter(m.graph.Resources, func(r *template.Resource) bool {
+	return lists.Filter(m.Graph.Resources, func(r *template.Resource) bool {
 		params := value.OfMap(r.Sketch(nil))
 		return params.HasSecret() || params.AwaitsReference()
 	})

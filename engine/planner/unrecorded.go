@@ -145,8 +145,8 @@ func (se *search) findNamesakes(ctx context.Context, s *decide.Subject) error {
 // resource. The user takes the object over, or asks for a second one with --allow-unguarded.
 func (m *maker) blockIfUnrecorded(ctx context.Context, it *plan.Item, s *decide.Subject) error {
 	schema := s.Provider.Schema()
-	isDeploy := m.back == nil && !m.opts.importing
-	mayBeNewStage := m.state.Empty() && !s.Generated // Another stage has equal properties, but other generated names.
+	isDeploy := m.restoration == nil && !m.Request.Importing
+	mayBeNewStage := m.State.Empty() && !s.Generated // Another stage has equal properties, but other generated names.
 	if it.Action != action.Create || !s.MayCreateDuplicate(it) || schema.HasTags() || !isDeploy || mayBeNewStage {
 		return nil
 	}
@@ -154,8 +154,8 @@ func (m *maker) blockIfUnrecorded(ctx context.Context, it *plan.Item, s *decide.
 	if isAccountedFor || err != nil {
 		return err
 	}
-	table := plan.TemplateNames(m.graph)
-	if slices.Contains(slices.Concat(lists.Map(m.env.Unguarded, table.Lookup)...), it.ID) {
+	table := plan.TemplateNames(m.Graph)
+	if slices.Contains(slices.Concat(lists.Map(m.Env.Unguarded, table.Lookup)...), it.ID) {
 		it.Marks.AllowsDuplicate = true
 		return nil
 	}
@@ -169,11 +169,11 @@ func (m *maker) accountsFor(ctx context.Context, s *decide.Subject) (isKnown boo
 	isOfLookalike := func(t record.Tombstone) bool {
 		return t.Type == schema.Type && slices.Contains(s.Lookalikes, schema.Physical(t.Key))
 	}
-	if slices.ContainsFunc(slices.Concat(m.state.Tombstones(), m.state.Unconfirmed, m.state.OthersRetained), isOfLookalike) {
+	if slices.ContainsFunc(slices.Concat(m.State.Tombstones(), m.State.Unconfirmed, m.State.OthersRetained), isOfLookalike) {
 		return true, nil
 	}
-	err := m.env.Store.Read(ctx, func(v record.View) error {
-		steps, err := v.Steps(m.stack, 0, 0)
+	err := m.Env.Store.Read(ctx, func(v record.View) error {
+		steps, err := v.Steps(m.Stack, 0, 0)
 		isKnown = slices.ContainsFunc(steps, func(step record.Step) bool { return step.ID == s.ID })
 		return record.SkipDamaged(err)
 	})

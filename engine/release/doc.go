@@ -24,10 +24,10 @@
 //  2. prepare.Selector.selectRelease calls [FindRollback]. There, deployLog.releaseOf collects the release's attempts,
 //     deployLog.partOf finds each stack's target with targetBefore, and inRollbackOrder puts shop before data.
 //  3. prepare.PlanSet.planInTurn plans the stacks in that order. For each, prepare.Planner.planRollbackTo loads the
-//     target's stored template, and planner.WithRecreatedValues updates the values that come from other stacks.
+//     target's stored template, and crossstack.WithRecreatedValues updates the values that come from other stacks.
 //  4. planner.MakeRollbackTo plans that template like a deploy, with decide.Decide for each resource. [DeletedBy] shows that
 //     the release deleted Daily, so decide.Subject.blockCreatesInRollback lets the create pass. decide.Subject.decideRollback
-//     plans the delete of Hourly, and planner.maker.fitRecreated makes Daily wait for the approval of that delete.
+//     plans the delete of Hourly, and order.FitRecreated makes Daily wait for the approval of that delete.
 //  5. cli.session.approve asks, and runner.Runner.Run starts the stacks one after the other, each with deploy.Run.
 //  6. Each task reads and decides again, and deploy.task.permit compares the result with the plan. The calls are PutRule
 //     for Daily, then SetQueueAttributes, and only after all updates DeleteRule for Hourly.

@@ -11,7 +11,8 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
+	"reclaim/engine/planner/guard"
 	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
@@ -30,7 +31,7 @@ func (a *Adviser) addImporters(ctx context.Context, advice *command.Suggestions,
 	var missing, obsolete []string
 	for _, c := range refused {
 		// A stack that imports the value indirectly must be deployed too.
-		mustFollow := func(i planner.Impact) bool { return i.NeedsFollower() || (i.Of != c.Plan.Stack && !i.IsWeak()) }
+		mustFollow := func(i crossstack.Impact) bool { return i.NeedsFollower() || (i.Of != c.Plan.Stack && !i.IsWeak()) }
 		for _, i := range lists.Filter(c.Impacts, mustFollow) {
 			isInDeploy := c.PlanSet != nil && c.PlanSet.StepOf(i.Use) != nil
 			if !isInDeploy && !i.Breaks() {
@@ -80,7 +81,7 @@ func (a *Adviser) addReaders(ctx context.Context, advice *command.Suggestions, p
 }
 
 // readersToAdd returns the paths of the app's stacks that have one of the readings, and that the command leaves out.
-func (a *Adviser) readersToAdd(c *prepare.Change, readings []planner.Reading) (paths []string) {
+func (a *Adviser) readersToAdd(c *prepare.Change, readings []guard.Reading) (paths []string) {
 	for _, r := range readings {
 		if path := a.pathInApp(c, r.By.Name); path != "" && !c.RunsWith(r.By) {
 			paths = append(paths, path)
@@ -90,11 +91,11 @@ func (a *Adviser) readersToAdd(c *prepare.Change, readings []planner.Reading) (p
 }
 
 // readings returns the present uses of what a change's plan ends. An error only omits advice.
-func (a *Adviser) readings(ctx context.Context, c *prepare.Change, p *plan.Plan) []planner.Reading {
+func (a *Adviser) readings(ctx context.Context, c *prepare.Change, p *plan.Plan) []guard.Reading {
 	if c.Stack == nil {
 		return nil
 	}
-	return optional.Value(planner.Readings(ctx, c.Stack.Store, a.Types.Lookup, p))
+	return optional.Value(guard.Readings(ctx, c.Stack.Store, a.Types.Lookup, p))
 }
 
 // isObsolete reports whether a stack was removed from the change's app, and the app needs none of the stack's resources.
@@ -150,11 +151,11 @@ func (a *Adviser) addDestroyAfterDependents(ctx context.Context, advice *command
 // addDestroyWithReaders suggests a destroy that includes the stacks which still refer to a resource. It has no approvals,
 // so that the user sees what else it would delete.
 func (a *Adviser) addDestroyWithReaders(ctx context.Context, advice *command.Suggestions, destroy command.Invocation, c *prepare.Change) {
-	outside := lists.Filter(a.readings(ctx, c, c.Plan), func(r planner.Reading) bool { return !c.RunsWith(r.By) })
+	outside := lists.Filter(a.readings(ctx, c, c.Plan), func(r guard.Reading) bool { return !c.RunsWith(r.By) })
 	if len(*advice) > 0 || len(outside) == 0 || len(destroy.Only) > 0 || len(c.Plan.Removes) > 0 || a.DestroysThrowaway() {
 		return
 	}
-	readers := lists.Unique(lists.Map(outside, func(r planner.Reading) string { return a.ShortName(ctx, r.By) }))
+	readers := lists.Unique(lists.Map(outside, func(r guard.Reading) string { return a.ShortName(ctx, r.By) }))
 	destroy.Targets = slices.Concat(destroy.Targets, readers)
 	advice.Add(stackinfo.Remarked(destroy.Suggest(), words.AlsoDestroysReaders, workspace.ShortList(readers)))
 }
@@ -167,7 +168,7 @@ func (a *Adviser) addRollbackWithReaders(ctx context.Context, advice *command.Su
 	}
 	whole, plans := a.restOfStage(ctx, &prepare.Change{Plan: p, Stack: c.Stack}, p.RolledBackRun)
 	hasReader := func(e plan.Entry) bool {
-		return slices.ContainsFunc(readings, func(r planner.Reading) bool { return r.By == e.Plan.Stack })
+		return slices.ContainsFunc(readings, func(r guard.Reading) bool { return r.By == e.Plan.Stack })
 	}
 	if whole != nil && slices.ContainsFunc(plans, hasReader) {
 		advice.Add(a.suggestHarmlessFirst(*whole, plans)...)

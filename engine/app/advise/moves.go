@@ -14,7 +14,7 @@ import (
 	"reclaim/engine/model/names"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/custody"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -140,7 +140,7 @@ func (a *Adviser) addMoving(ctx context.Context, advice *command.Suggestions, p 
 		p.inv.Moves = slices.Concat(p.inv.Moves, values)
 		entries = append(entries, movedEntries(p.plans())...)
 		err := p.planAgain(ctx)
-		if onTrial, ok := errors.AsType[planner.MoveOnTrialError](err); ok { // Until the import is finished, even the plan would be refused.
+		if onTrial, ok := errors.AsType[custody.MoveOnTrialError](err); ok { // Until the import is finished, even the plan would be refused.
 			advice.Add(stackinfo.Remarked(command.Verbatim(onTrial.Finish), words.TrialFinishes))
 		}
 		if err != nil {

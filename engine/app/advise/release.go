@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -118,7 +118,7 @@ func isAllRolledBack(r *prepare.PlanSet, finished []*Attempt) bool {
 func (a *Adviser) addImportersOfRenewed(ctx context.Context, advice *command.Suggestions, c *prepare.Change) {
 	// A failed read only omits advice.
 	lines := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (lines command.Suggestions, _ error) {
-		importers, err := planner.ImportersBehind(v, c.Plan.Stack)
+		importers, err := crossstack.ImportersBehind(v, c.Plan.Stack)
 		for _, importer := range append(importers, c.Plan.Stack) {
 			runs := optional.Value(v.Executions(importer))
 			last := record.TargetBefore(runs, len(runs))

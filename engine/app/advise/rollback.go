@@ -11,7 +11,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -64,7 +64,7 @@ func (a *Adviser) addRollbackAfterReaders(ctx context.Context, advice *command.S
 	var readers []string
 	for _, u := range lists.Filter(uses, func(u state.Use) bool { return u.IsWeak() && u.OutputStatus == state.Ended }) {
 		runs := optional.Value(a.Runs(ctx, u.By))
-		readers = append(readers, planner.RunThatBeganToUse(runs, u.Lookup))
+		readers = append(readers, crossstack.RunThatBeganToUse(runs, u.Lookup))
 	}
 	before := len(*advice)
 	for _, run := range lists.Unique(readers) {

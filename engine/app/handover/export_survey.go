@@ -22,6 +22,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -336,8 +337,8 @@ func (v *exportSurvey) checkImportedValues(ctx context.Context, p *plan.Plan) er
 	if v.needsDeploy { // The deploy that is already required also updates the exported outputs.
 		return nil
 	}
-	impacts, err := planner.Impacts(ctx, v.opened.Store, p)
-	for _, i := range lists.Filter(impacts, planner.Impact.NeedsFollower) {
+	impacts, err := crossstack.Impacts(ctx, v.opened.Store, p)
+	for _, i := range lists.Filter(impacts, crossstack.Impact.NeedsFollower) {
 		v.Block("", words.CFNExportExportOutdated.With(i.Lookup.Name, i.By.Name))
 		v.needsDeploy = true
 	}

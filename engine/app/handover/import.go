@@ -23,6 +23,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
@@ -245,7 +246,7 @@ func (ho *Handover) bindImport(ctx context.Context, im *Import) (err error) {
 		return err
 	}
 	// Record no repository for the stack, because the saved template is only a stand-in for the user's source.
-	source := planner.Source{BesideStore: prepare.SourceOf(ctx, ho.Workspace, w, fileutil.Absolute(t.File)).BesideStore}
+	source := pass.Source{BesideStore: prepare.SourceOf(ctx, ho.Workspace, w, fileutil.Absolute(t.File)).BesideStore}
 	im.survey.Files = im.Files
 	im.survey.Options = planner.Options{Source: source, Set: slices.Collect(maps.Keys(t.Params.Values)), Tags: t.StoredTags()}
 	runs, err := ho.Runs(ctx, w.ID)

@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/record"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/custody"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
@@ -44,7 +44,7 @@ func splitQuestionMarks(runs []record.Execution, stacks []*cfn.Stack) (corrected
 // repeated. The resources are then recorded again, so that a rollback or an export uses the corrected template.
 func takesCorrection(ctx context.Context, im *Import, runs []record.Execution, stacks []*cfn.Stack) bool {
 	corrected, _ := splitQuestionMarks(runs, stacks)
-	return len(corrected) > 0 && !hasPassedCheck(runs, stacks) && planner.CanImport(ctx, im.opened.Store, im.Stack, stacks[0].ID) == nil
+	return len(corrected) > 0 && !hasPassedCheck(runs, stacks) && custody.CanImport(ctx, im.opened.Store, im.Stack, stacks[0].ID) == nil
 }
 
 // hasPassedCheck reports whether the import's last step has already set Retain on the root stack's resources.

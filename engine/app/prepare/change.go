@@ -11,7 +11,8 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
+	"reclaim/engine/planner/guard"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -28,12 +29,12 @@ type Change struct {
 	Stack    *workspace.Stack  // nil until Planner.Bind, if only the plan is known
 	Target   *Target           // nil without a template, or if the template comes from an earlier run
 	stored   *StoredTarget     // the earlier run's template, for a rollback or an --as-of plan
-	restored *record.Execution // see planner.RollbackTarget; nil unless a rollback returns to a deploy
+	restored *record.Execution // see pass.RollbackTarget; nil unless a rollback returns to a deploy
 	finishes *finishing        // set by --finish
 	params   map[string]string // includes secrets, which the plan lacks
 	takeOver map[string]string
-	Impacts  []planner.Impact  // the plan's effects on other stacks
-	Readings []planner.Reading // the uses that other stacks make of what the plan ends, other than imports
+	Impacts  []crossstack.Impact // the plan's effects on other stacks
+	Readings []guard.Reading     // the uses that other stacks make of what the plan ends, other than imports
 	// storedOutputs are the stack's outputs in the store at the time when the plan was made or loaded.
 	storedOutputs    []record.Output
 	runs             []record.Execution // the stack's runs when the template was bound
@@ -133,11 +134,11 @@ func DropsRecord(it *plan.Item) bool {
 
 // findImpacts sets c.Impacts and c.Readings to the plan's effects on other stacks.
 func (c *Change) findImpacts(ctx context.Context) (err error) {
-	c.Impacts, err = planner.Impacts(ctx, c.Stack.Store, c.Plan)
+	c.Impacts, err = crossstack.Impacts(ctx, c.Stack.Store, c.Plan)
 	if err != nil {
 		return err
 	}
-	c.Readings, err = planner.Readings(ctx, c.Stack.Store, state.SchemasOf(c.Stack.Cloud), c.Plan)
+	c.Readings, err = guard.Readings(ctx, c.Stack.Store, state.SchemasOf(c.Stack.Cloud), c.Plan)
 	return err
 }
 

@@ -134,11 +134,10 @@ func (pl *Planner) planDeploy(ctx context.Context, r Request) (*Change, error) {
 		Others:   r.others,
 		Unbuilt:  t.built.labelInSource,
 
-		HeldElsewhere:  r.heldElsewhere,
-		Lineage:        lineage,
-		MarkOverwrites: lineage.MarkOverwrites,
-		ChangedRoutes:  r.changedRoutes(),
-		Throwaway:      r.isOfEarlierPlan() && r.from.declaresThrowaway(t.runs),
+		HeldElsewhere: r.heldElsewhere,
+		Lineage:       lineage,
+		ChangedRoutes: r.changedRoutes(),
+		Throwaway:     r.isOfEarlierPlan() && r.from.declaresThrowaway(t.runs),
 	})
 	if err == nil && deploys(r.Invocation) {
 		err = pl.checkMovesUnlocked(ctx, c.Plan)

@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -95,7 +95,7 @@ func (pl *Planner) planFinish(ctx context.Context, r Request) (*Change, error) {
 	}
 	o := s.Options(w)
 	o.Stored = nil
-	o.Finishes = &planner.Unfinished{Run: r.finishes.first.ID, Plan: was, Git: s.Run.Basis.Git}
+	o.Finishes = &pass.Unfinished{Run: r.finishes.first.ID, Plan: was, Git: s.Run.Basis.Git}
 	o.Template = was.Template
 	o.Template.Assets = nil
 	o.Template.Unchanged = nil

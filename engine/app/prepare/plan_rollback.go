@@ -15,6 +15,8 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -37,7 +39,7 @@ func (pl *Planner) planRollbacks(ctx context.Context, s *Selection) (*PlanSet, e
 	if err == nil && r.sharePlansIfHeld(ctx) {
 		err = r.planInTurn(ctx, pl.planRollbackOf)
 	}
-	if stale, lacksImport := errors.AsType[planner.StaleImportError](err); lacksImport && s.Asked.Release {
+	if stale, lacksImport := errors.AsType[crossstack.StaleImportError](err); lacksImport && s.Asked.Release {
 		return nil, words.ReleaseLacksImport.With(stale.Import.Lookup, stale.Import.From).AsRefusal()
 	}
 	if err != nil {
@@ -71,7 +73,7 @@ func (r *PlanSet) planInTurn(ctx context.Context, planOne func(context.Context, 
 		request.others = r.OthersOf(step)
 		request.peers = step.peers
 		step.Change, err = planOne(ctx, step.ID, request)
-		if _, lacksImport := errors.AsType[planner.StaleImportError](err); lacksImport {
+		if _, lacksImport := errors.AsType[crossstack.StaleImportError](err); lacksImport {
 			err = cmp.Or(whyNoExportReturns(r.Steps[:i]), err)
 		}
 		if err != nil {
@@ -183,7 +185,7 @@ func (pl *Planner) planRollback(ctx context.Context, w *workspace.Stack, r rollb
 
 // bindEarlier returns the graph of the deploy before the undone runs. It takes a copy of the stack, because binding
 // sets the stack's graph.
-func (pl *Planner) bindEarlier(ctx context.Context, w workspace.Stack, target planner.RollbackTarget) (*template.Graph, error) {
+func (pl *Planner) bindEarlier(ctx context.Context, w workspace.Stack, target pass.RollbackTarget) (*template.Graph, error) {
 	s, err := pl.loadLayers(ctx, &w, target.Runs, target.Layers, nil)
 	if err != nil {
 		return nil, err
@@ -196,7 +198,7 @@ func (pl *Planner) bindEarlier(ctx context.Context, w workspace.Stack, target pl
 }
 
 // planRollbackTo plans a rollback to the stored template and parameters of an earlier deploy.
-func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, target planner.RollbackTarget, known Secrets, notes ...words.Message,
+func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, target pass.RollbackTarget, known Secrets, notes ...words.Message,
 ) (*Change, error) {
 	s, err := pl.loadLayers(ctx, w, target.Runs, target.Layers, target.Hotfixes.Kept)
 	if err != nil {
@@ -212,11 +214,11 @@ func (pl *Planner) planRollbackTo(ctx context.Context, w *workspace.Stack, targe
 		s.Params.Given = append(s.Params.Given, command.Secret(name))
 	}
 	basisOf := func(layer *StoredTarget) (record.Basis, error) {
-		basis, err := planner.WithPresentOutputs(ctx, pl.PlanEnv(w), w.ID, layer.Run.Basis)
+		basis, err := crossstack.WithPresentOutputs(ctx, pl.PlanEnv(w), w.ID, layer.Run.Basis)
 		if err != nil {
 			return basis, err
 		}
-		return planner.WithRecreatedValues(ctx, pl.PlanEnv(w), w.ID, basis, layer.Run.Began)
+		return crossstack.WithRecreatedValues(ctx, pl.PlanEnv(w), w.ID, basis, layer.Run.Began)
 	}
 	if err := pl.bindStored(ctx, w, s, basisOf); err != nil {
 		return nil, err

@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
@@ -25,17 +25,17 @@ import (
 // resolve the conflict and could proceed, the new error suggests that command.
 func (pl *Planner) withRollbackAdvice(ctx context.Context, stack record.StackID, refusal error) error {
 	line := func(run string) string { return pl.Line(command.Rollback, run) }
-	held, isHeld := errors.AsType[planner.ImporterAheadError](refusal)
+	held, isHeld := errors.AsType[crossstack.ImporterAheadError](refusal)
 	if isHeld && pl.canRollBackFully(ctx, held.Run) {
 		return words.ExportRollsBack.With(held.Export, held.Importer, line(held.Run)).AsRefusal()
 	}
-	stale, lacksImport := errors.AsType[planner.StaleImportError](refusal)
+	stale, lacksImport := errors.AsType[crossstack.StaleImportError](refusal)
 	if !lacksImport {
 		return refusal
 	}
 	exporter := record.StackID{Name: stale.Import.From, Scope: stack.Scope}
 	runs := optional.Value(pl.Runs(ctx, exporter)) // the refusal stands if the store cannot say more
-	run := planner.RunThatWithdrew(runs, stale.Import)
+	run := crossstack.RunThatWithdrew(runs, stale.Import)
 	if !pl.canRollBackFully(ctx, run) {
 		return refusal
 	}

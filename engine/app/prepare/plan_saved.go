@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
@@ -128,7 +129,7 @@ func (pl *Planner) WithImportsSettled(ctx context.Context, c *Change) (*Change, 
 	settled.Stack = &w
 	var err error
 	if s := c.stored; s != nil {
-		settled.Plan, w.Graph, err = planner.Settle(ctx, pl.PlanEnv(&w), c.Plan, func(rebind planner.Rebind) (*template.Graph, error) {
+		settled.Plan, w.Graph, err = crossstack.Settle(ctx, pl.PlanEnv(&w), c.Plan, func(rebind crossstack.Rebind) (*template.Graph, error) {
 			return s.composeWith(func(layer *StoredTarget) (*template.Graph, error) {
 				if layer == s {
 					return rebind(s.Template, pl.storedBinding(&w, s), c.Plan.Basis)
@@ -138,7 +139,7 @@ func (pl *Planner) WithImportsSettled(ctx context.Context, c *Change) (*Change, 
 		})
 		return &settled, err
 	}
-	settled.Plan, w.Graph, err = planner.Settle(ctx, pl.PlanEnv(&w), c.Plan, func(rebind planner.Rebind) (*template.Graph, error) {
+	settled.Plan, w.Graph, err = crossstack.Settle(ctx, pl.PlanEnv(&w), c.Plan, func(rebind crossstack.Rebind) (*template.Graph, error) {
 		return rebind(c.Target.Template, pl.bindingAgain(ctx, c), c.Plan.Basis)
 	})
 	return &settled, c.Target.Relabel(err)

@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -347,14 +348,14 @@ func (pl *Planner) NeedsNewPlan(ctx context.Context, s *Step) (bool, error) {
 	}
 	env := pl.PlanEnv(s.Change.Stack)
 	env.Earlier = nil // The earlier plans have run, so use their actual results.
-	err := planner.CheckImportedValues(ctx, env, s.Change.Plan)
-	if _, changed := errors.AsType[planner.StaleImportError](err); changed && s.Saved == nil {
+	err := crossstack.CheckImportedValues(ctx, env, s.Change.Plan)
+	if _, changed := errors.AsType[crossstack.StaleImportError](err); changed && s.Saved == nil {
 		return true, nil
 	}
 	if err != nil {
 		return false, err
 	}
-	moved, err := planner.ChangedLookups(ctx, env, s.Change.Plan)
+	moved, err := crossstack.ChangedLookups(ctx, env, s.Change.Plan)
 	// An earlier stack cannot have changed an application, so the reviewed template stays valid.
 	moved = slices.DeleteFunc(moved, func(a resource.Answered) bool { return a.Kind == resource.LookupApplication })
 	if err != nil || s.Saved == nil {
@@ -376,7 +377,7 @@ func (s *Step) changes() bool {
 func LacksValue(err error) bool {
 	problems, _ := errors.AsType[template.Problems](err)
 	_, partial := errors.AsType[planner.PartialError](err)
-	_, hasNoValue := errors.AsType[planner.NoValueError](err)
+	_, hasNoValue := errors.AsType[crossstack.NoValueError](err)
 	isMissing := func(p template.Problem) bool { return p.Kind == template.MissingOutsideValue }
 	return partial || hasNoValue || slices.ContainsFunc(problems, isMissing)
 }

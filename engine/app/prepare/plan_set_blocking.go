@@ -9,7 +9,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 )
@@ -51,7 +51,7 @@ func (c *Change) mayBeLeft(it *plan.Item) bool {
 // hasFollowers reports whether other stacks must change together with this one, as the importers of a changed export
 // must. It is true for every rollback.
 func (c *Change) hasFollowers() bool {
-	return c.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(c.Impacts, planner.Impact.NeedsFollower)
+	return c.Plan.Verb == plan.VerbRollback || slices.ContainsFunc(c.Impacts, crossstack.Impact.NeedsFollower)
 }
 
 // WouldHoldUp predicts whether later stacks would have to wait after an unattended run of the approved items of part.

@@ -7,7 +7,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 )
 
 func update(id string) plan.Item {
@@ -31,7 +31,7 @@ func TestWhetherTheNextStackWaitsAfterADeployWithOnlyYes(t *testing.T) {
 	type items = []plan.Item
 	for why, c := range map[string]struct {
 		plan    plan.Plan
-		impacts []planner.Impact
+		impacts []crossstack.Impact
 		waits   bool
 		blocks  bool // whatever is approved
 	}{
@@ -43,7 +43,7 @@ func TestWhetherTheNextStackWaitsAfterADeployWithOnlyYes(t *testing.T) {
 		"a guard forbids the delete": {plan: plan.Plan{Items: items{blockedBy(verdict.Forbidden, removal("Jobs"))}},
 			waits: true, blocks: true},
 		"the next one may create it again":   {plan: plan.Plan{Items: items{update("Api"), inDoubt}}, waits: true},
-		"the app must not stay half changed": {plan: plan.Plan{Items: items{update("Api"), inDoubt}}, impacts: []planner.Impact{changedImport()}},
+		"the app must not stay half changed": {plan: plan.Plan{Items: items{update("Api"), inDoubt}}, impacts: []crossstack.Impact{changedImport()}},
 		"there is nothing but the clean-up":  {plan: plan.Plan{Items: items{removal("Jobs")}}},
 		"a new output would not be stored":   {plan: plan.Plan{Items: items{removal("Jobs")}, Outputs: []plan.Output{{Name: "Url"}}}, waits: true},
 		"a guard would not be stored, either": {plan: plan.Plan{Items: items{removal("Jobs")}, Guards: []plan.GuardChange{{Key: record.NeverDelete}}},

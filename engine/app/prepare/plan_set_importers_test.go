@@ -9,16 +9,16 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/state"
 	"reclaim/engine/words"
 )
 
 // changedImport says that a plan of data changes the export "events", which api imports.
-func changedImport() planner.Impact {
+func changedImport() crossstack.Impact {
 	use := state.Use{By: record.StackID{Name: "api"}, Of: record.StackID{Name: "data"}, Value: value.Of("old")}
 	use.Lookup = resource.Lookup{Kind: resource.LookupExport, Name: "events"}
-	return planner.Impact{Use: use, Changes: true}
+	return crossstack.Impact{Use: use, Changes: true}
 }
 
 // S62
@@ -26,7 +26,7 @@ func TestAnExportChangesOnlyIfItsImporterFollows(t *testing.T) {
 	type app struct {
 		*PlanSet
 		api    *Step
-		impact *planner.Impact
+		impact *crossstack.Impact
 	}
 	stays := func(why words.Message) words.Message { return words.ImporterStays.With("events", "api", why) }
 	for why, c := range map[string]struct {
@@ -55,7 +55,7 @@ func TestAnExportChangesOnlyIfItsImporterFollows(t *testing.T) {
 		}, words.ImportDeletedFirst.With(changedImport().Lookup, "api", "Events", "Events")},
 	} {
 		data := stepAfter("data")
-		data.Change.Impacts = []planner.Impact{changedImport()}
+		data.Change.Impacts = []crossstack.Impact{changedImport()}
 		api := stepAfter("api", data)
 		api.Change.Plan = &plan.Plan{Stack: record.StackID{Name: "api"}, Items: []plan.Item{update("Handler")}}
 		r := &PlanSet{Steps: []*Step{data, api}}

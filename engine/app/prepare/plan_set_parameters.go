@@ -5,7 +5,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -105,7 +105,7 @@ func (s *Step) checkNoneMovedByDeploy(moved []resource.Answered) error {
 	for _, a := range moved {
 		isSame := func(other resource.Answered) bool { return other.Lookup == a.Lookup }
 		if !slices.ContainsFunc(s.Change.movedAtStart, isSame) {
-			return planner.StaleImportError{Message: words.ParameterChangedByDeploy.With(a.Lookup, s.Path).AsRefusal(), Import: a}
+			return crossstack.StaleImportError{Message: words.ParameterChangedByDeploy.With(a.Lookup, s.Path).AsRefusal(), Import: a}
 		}
 	}
 	return nil

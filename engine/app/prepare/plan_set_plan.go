@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/guard"
 	"reclaim/engine/support/lists"
 )
 
@@ -147,7 +147,7 @@ func (o *ordering) place(wave []*Step) {
 // takesNameOfAny reports whether the step's plan would create a resource with a physical name that one of the other
 // steps' plans also claims.
 func (s *Step) takesNameOfAny(steps []*Step) bool {
-	return s.Change != nil && planner.TakesNameOf(s.Change.Stack.Cloud, s.Change.Plan, plansOf(steps))
+	return s.Change != nil && guard.TakesNameOf(s.Change.Stack.Cloud, s.Change.Plan, plansOf(steps))
 }
 
 // leavesToAny reports whether the step's plan relies on one of the other steps to keep a shared object. That step may

@@ -7,7 +7,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/guard"
 	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
@@ -49,7 +49,7 @@ func (r *PlanSet) ChangeOfReader(u state.Use) (*Step, *plan.Item) {
 		return s, nil
 	}
 	p := s.Change.Plan
-	change := planner.ChangeOfReader(p.Items, u.Reader)
+	change := guard.ChangeOfReader(p.Items, u.Reader)
 	if change != nil && s.isNarrowed() {
 		selected, _ := p.WithDependencies(lists.Or(s.Request.Only, p.Selected)) // The run reports unknown names.
 		if !selected[change.ID] {
@@ -91,7 +91,7 @@ func (r *PlanSet) sharePlansIfHeld(ctx context.Context) bool {
 	planned := r.Planned()
 	isHeld := func(s *Step) bool {
 		c := s.Change
-		held, err := planner.IsHeldBy(ctx, c.Stack.Store, state.SchemasOf(c.Stack.Cloud), c.Plan, c.Readings, plansOf(lists.Without(planned, s)))
+		held, err := guard.IsHeldBy(ctx, c.Stack.Store, state.SchemasOf(c.Stack.Cloud), c.Plan, c.Readings, plansOf(lists.Without(planned, s)))
 		return held || err != nil // The new plan reports the error.
 	}
 	if len(planned) < 2 || !slices.ContainsFunc(planned, isHeld) {

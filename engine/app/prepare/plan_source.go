@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/optional"
@@ -21,7 +21,7 @@ import (
 
 // SourceOf identifies a template by its repository and path, so that the planner can tell whether the stack was
 // deployed from the same source.
-func SourceOf(ctx context.Context, ws *workspace.Workspace, w *workspace.Stack, template string) planner.Source {
+func SourceOf(ctx context.Context, ws *workspace.Workspace, w *workspace.Stack, template string) pass.Source {
 	checkout := project.CheckoutOf(ctx, template)
 	isLocal := ws.TeamStore() == nil
 	top := project.Root(filepath.Dir(template)) // where the project's local store would be
@@ -29,7 +29,7 @@ func SourceOf(ctx context.Context, ws *workspace.Workspace, w *workspace.Stack, 
 		top = filepath.Dir(fileutil.Absolute(w.Store.Dir()))
 	}
 	besideStore := optional.Value(filepath.Rel(top, template)) // empty if the paths are on different volumes
-	source := planner.Source{Names: checkout.Names, Path: checkout.Path, BesideStore: filepath.ToSlash(besideStore)}
+	source := pass.Source{Names: checkout.Names, Path: checkout.Path, BesideStore: filepath.ToSlash(besideStore)}
 	source.IsCopyOf = func(run *record.Execution) bool {
 		movedWithStore := isLocal && run.Basis.Template == source.BesideStore
 		return movedWithStore || checkout.HasCommit(ctx, run.Basis.Git.Commit)

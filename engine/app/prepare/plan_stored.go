@@ -20,6 +20,8 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
@@ -215,7 +217,7 @@ func (s *StoredTarget) Options(w *workspace.Stack) planner.Options {
 		Template: plan.TemplateRef{App: s.app, Given: s.Params.GivenArgs(w.Graph.Parameters, fileutil.Absolute), Inputs: w.Graph.InputHashes()},
 		Set:      set,
 		Notes:    s.notes,
-		Stored:   &planner.Stored{Run: s.Run, AsOf: s.layers.Top().ID, Layers: s.layers.taken, LostLayerOf: s.lostLayerOf},
+		Stored:   &pass.Stored{Run: s.Run, AsOf: s.layers.Top().ID, Layers: s.layers.taken, LostLayerOf: s.lostLayerOf},
 
 		MissingAsset: missingUpload(w),
 	}
@@ -266,7 +268,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 	maps.Copy(s.Params.Values, given)
 	s.Params.Given = r.Parameters
 	err = pl.bindStored(ctx, w, s, func(layer *StoredTarget) (record.Basis, error) {
-		return planner.WithoutDeadParameters(ctx, pl.PlanEnv(w), w.ID, layer.basisAsOf())
+		return crossstack.WithoutDeadParameters(ctx, pl.PlanEnv(w), w.ID, layer.basisAsOf())
 	})
 	if err != nil {
 		return nil, err
@@ -391,7 +393,7 @@ func (pl *Planner) reopenStored(ctx context.Context, p *plan.Plan, r Request) (*
 		if layer == s {
 			return p.Basis, nil
 		}
-		return planner.WithoutDeadParameters(ctx, pl.PlanEnv(w), w.ID, layer.basisAsOf())
+		return crossstack.WithoutDeadParameters(ctx, pl.PlanEnv(w), w.ID, layer.basisAsOf())
 	})
 	if err != nil {
 		return nil, err

@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -82,7 +83,7 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 
 // planPartOfRelease plans one stack's part of a release rollback. Unlike the rollback of a single run, it fails if the
 // earlier template is no longer stored.
-func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, target planner.RollbackTarget, r rollbackRequest) (*Change, error) {
+func (pl *Planner) planPartOfRelease(ctx context.Context, w *workspace.Stack, target pass.RollbackTarget, r rollbackRequest) (*Change, error) {
 	if r.ofRelease.IsAdded() {
 		p, err := planner.MakeUndoStack(ctx, pl.PlanEnv(w), w.ID, target, w.Others)
 		if err != nil {

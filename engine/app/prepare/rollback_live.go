@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
@@ -111,7 +111,7 @@ func (e SupersededError) Unwrap() error { return e.Message }
 
 // checkNotSuperseded refuses to return to a release that has since been rolled back. The user probably wants to delete
 // what the first rollback left, so the error suggests a command that does that.
-func (pl *Planner) checkNotSuperseded(ctx context.Context, target planner.RollbackTarget) error {
+func (pl *Planner) checkNotSuperseded(ctx context.Context, target pass.RollbackTarget) error {
 	later := target.SupersededBy()
 	if later == nil {
 		return nil

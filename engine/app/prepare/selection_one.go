@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/record"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -93,7 +93,7 @@ func (sl *Selector) selectRun(ctx context.Context, s *Selection) error {
 	if err != nil || !isWhole {
 		return err
 	}
-	runs, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (map[record.StackID]string, error) { return planner.RunsToRollBack(v, id, run) })
+	runs, err := workspace.Read(ctx, sl.Workspace, func(v record.View) (map[record.StackID]string, error) { return crossstack.RunsToRollBack(v, id, run) })
 	if err != nil {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/note"
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -67,7 +68,7 @@ func (rp *Repair) PrepareRebuild(ctx context.Context, m *prepare.Member, from st
 	for name := range t.Params.Values {
 		survey.Basis.Parameters = survey.Basis.Parameters.With(name, w.Graph.Parameters[name])
 	}
-	survey.Basis.Encrypted = planner.Encrypted(w.Graph, survey.Basis.Parameters, w.Sealer)
+	survey.Basis.Encrypted = note.Encrypted(w.Graph, survey.Basis.Parameters, w.Sealer)
 	if err := rp.findTrial(ctx, w, survey); err != nil {
 		return nil, err
 	}

@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/move"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -60,7 +61,7 @@ func (rn *Runner) whyOvertaken(ctx context.Context, c *prepare.Change, only []st
 	if len(ids) > 0 {
 		return words.PlanOvertaken.With(workspace.ShortList(c.Plan.Names().OfEach(ids)), c.Plan.Stack.Name), nil
 	}
-	return planner.WhySendsDeleted(ctx, rn.PlanEnv(c.Stack), selected)
+	return crossstack.WhySendsDeleted(ctx, rn.PlanEnv(c.Stack), selected)
 }
 
 // checkSavedPlansCurrent refuses saved plans before any of them runs if one is overtaken, so that no part of a stale

@@ -14,7 +14,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/crossstack"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -65,7 +65,7 @@ func (rn *Runner) runStack(ctx context.Context, r *StackRun, ctl prepare.Control
 		r.mayBePassed = r.Step.Change.MayBePassed(r.Part.Plan)
 	case !r.LeftOut():
 		result, err := rn.apply(ctx, r.Part, ctl)
-		_, isReshaped := errors.AsType[planner.ReshapedError](err)
+		_, isReshaped := errors.AsType[crossstack.ReshapedError](err)
 		switch {
 		case isReshaped && r.Step.Saved == nil: // Nothing was sent. Plan again with the actual imported values.
 			r.Outdated = true
@@ -202,7 +202,7 @@ func (r *StackRun) whyStoppedBeforeRun() error {
 	}
 	blocksRelease := r.Part.Change.RollsBackRelease() && r.Part.Plan.Any((*plan.Item).IsBlockedForGood)
 	concernsStatus := r.Part.Plan.Verb != plan.VerbRollback || blocksRelease
-	_, isStale := errors.AsType[planner.StaleImportError](r.Err)
+	_, isStale := errors.AsType[crossstack.StaleImportError](r.Err)
 	_, isOvertaken := errors.AsType[idleOvertakenError](r.Err)
 	switch {
 	case !concernsStatus, r.hasRun(), r.Outdated, r.state() == prepare.StepSucceeded:

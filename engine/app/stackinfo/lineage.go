@@ -17,7 +17,7 @@ import (
 )
 
 // A Lineage tells a revert from an older checkout, whose files are the same. For example, commit B adds an alarm to A, and
-// commit C reverts B. A repeated job of A lacks the alarm too, but only C comes after B. It implements planner.Lineage.
+// commit C reverts B. A repeated job of A lacks the alarm too, but only C comes after B. It implements pass.Lineage.
 // If git fails, every answer is no.
 type Lineage struct {
 	reader *Reader

@@ -6,7 +6,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/decide"
 	"reclaim/engine/model/record"
-	"reclaim/engine/planner"
+	"reclaim/engine/planner/custody"
 	"reclaim/engine/state"
 	"reclaim/engine/support/optional"
 	"reclaim/engine/words"
@@ -46,7 +46,7 @@ func (si *Reader) FinishImportCommand(ctx context.Context, id record.StackID) st
 func (si *Reader) WarnIfHalfImported(ctx context.Context, id record.StackID) {
 	if optional.Value(si.HalfImported(ctx, id)) {
 		importers := optional.Value(si.TrialImporters(ctx, id))
-		si.Tell(planner.UnfinishedImport(si.Flags(), id, importers, si.TrialObstacles(ctx, id), si.LettingGo(ctx, id)))
+		si.Tell(custody.UnfinishedImport(si.Flags(), id, importers, si.TrialObstacles(ctx, id), si.LettingGo(ctx, id)))
 	}
 }
 

@@ -1,0 +1,45 @@
+package note
+
+import (
+	"context"
+	"sync"
+
+	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
+	"reclaim/engine/planner/pass"
+	"reclaim/engine/planner/past"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+)
+
+// ValuesThatStay adds a plan note for each resource in which a rollback leaves a value of the release.
+func ValuesThatStay(d *pass.Draft) {
+	for _, it := range lists.Where(d.Plan.Items, (*plan.Item).LeavesValues) {
+		d.Plan.Note(it.WhyValuesStay())
+	}
+}
+
+// LeftByRollback repeats, in the plan of a revert, what the release's rollback has left live. That plan may have no
+// changes, and would otherwise end the hold as if all were well.
+func LeftByRollback(ctx context.Context, d *pass.Draft) error {
+	for _, hold := range lists.Filter(d.Plan.Holds, func(h plan.Hold) bool { return h.IsReverted && h.Rejected != nil }) {
+		readWay := sync.OnceValues(func() (past.WayBack, error) {
+			plans, err := past.Read(ctx, d.Env.Store, d.RunsUndoneWith(hold.Rejected))
+			return past.NewWayBack(hold.Release, plans, nil), err
+		})
+		for _, r := range d.Graph.Resources {
+			staying, isFound := d.Staying.Load(r.ID)
+			if !isFound {
+				continue
+			}
+			way, err := readWay()
+			if err != nil {
+				return err
+			}
+			if left := way.WrittenAmong(d.State.Peek(r.ID), staying.([]value.Path)); len(left) > 0 {
+				d.Plan.Note(words.RevertLeavesValue.With(r.ID, plan.JoinPaths(left), hold.Release))
+			}
+		}
+	}
+	return nil
+}
