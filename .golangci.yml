@@ -44,6 +44,9 @@ linters:
       - {linters: [forbidigo], text: messages must not, path: '^engine/(words|enginetest)/|(_test|_codes|/earlier_releases)\.go$'}
       # Copying a code decides nothing.
       - {linters: [forbidigo], source: '\bCode: +[\w.]+\.Code\b|\.(Code|NoteCodes) = '}
+      # Only the planner's passes must declare that they read approvals.
+      - {linters: [forbidigo], text: ask pass.Draft, path-except: ^engine/planner/}
+      - {linters: [forbidigo], text: ask pass.Draft, path: '^engine/planner/(pass/|.*_test\.go$)'}
       # This package wraps rapid.Check.
       - {linters: [forbidigo], path: ^engine/enginetest/seeded/}
 
@@ -55,6 +58,8 @@ linters:
           msg: &codes messages must not decide behaviour; use a typed field, such as one of plan.Marks
         - pattern: '^(words\.Message|diff\.Field|template\.(Problem|Notice)|cfnexport\.Obstacle|inspect\.Remark|recovery\.Line)\.Code$'
           msg: *codes
+        - pattern: '^plan\.Item\.(NeedsOnlyYes|YesGives|Consent|ConsentFor)$'
+          msg: ask pass.Draft.NeedsOnlyYes, so that the test of phases knows who reads approvals
         - pattern: '^rapid\.(Check|MakeCheck)$'
           msg: use seeded.Check, which draws the same cases on every run
 

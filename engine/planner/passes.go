@@ -22,7 +22,17 @@ const (
 )
 
 // passes has every step that follows the decisions about single resources, for every verb, in the order in which they
-// run. The order of a plan's notes and edges is part of its fingerprint.
+// run. A plan is finished when its last pass has run. Each row starts with the pass's phase:
+//
+//	Block     decides whether items run, and may order them or require approvals instead
+//	Order     says what waits for what, and what runs together
+//	Require   adds to the approvals that items need
+//	Imply     says which of those approvals --yes gives
+//	Check     may refuse the whole plan
+//	Note      only describes
+//
+// In tests, a pass that does more than its phase allows panics. passes_test.go has the rules for a row's place. Moving a
+// row may reorder a plan's notes or edges, which changes its fingerprint.
 var passes = pass.List{
 	// Which items can run? Each pass sees what the earlier ones have blocked.
 	pass.Check(undo, crossstack.CheckRollbackExports),
@@ -48,7 +58,7 @@ var passes = pass.List{
 	pass.Note(ofTemplate, guard.NoteForbiddenMoves),
 	pass.Block(restore|undo, guard.KeepOutboundRules),
 	pass.Block(undo, guard.KeepStages),
-	pass.Order(restore, order.PutAliasesFirst),
+	pass.Order(restore, order.PutAliasesFirst).ReadingApprovals(),
 	pass.Block(all, guard.BlockDependents),
 	pass.Block(restore|undo, guard.KeepWhole),
 	pass.Block(restore|undo, guard.BlockDependents),
@@ -67,8 +77,8 @@ var passes = pass.List{
 	pass.Order(ofTemplate, order.HoldSourcesOfGuarded),
 	pass.Order(ofTemplate, order.RulesBeforeGroups),
 	pass.Order(ofTemplate, order.DeploymentsAfterRoutes),
-	pass.Order(ofTemplate, order.GroupWithUsers),
-	pass.Order(ofTemplate, order.AwaitPermissions),
+	pass.Order(ofTemplate, order.GroupWithUsers).ReadingApprovals(),
+	pass.Order(ofTemplate, order.AwaitPermissions).ReadingApprovals(),
 	pass.Order(ofTemplate, order.MarkKeptAccess),
 	pass.Check(ofTemplate, custody.CheckCloudFormation),
 	pass.Block(ofTemplate, guard.AddDepartures),
@@ -93,7 +103,7 @@ var passes = pass.List{
 	// What do earlier releases mean for the approvals?
 	pass.Require(deploy, approve.HoldRolledBack),
 	pass.Note(deploy, note.LeftByRollback),
-	pass.Imply(deploy, approve.MarkRevert),
+	pass.Imply(deploy, approve.MarkRevert).ReadingApprovals(),
 	pass.Imply(deploy, approve.RepeatUnfinishedMarks),
 
 	// What else must the user know, and what does the plan mean for other stacks?
@@ -109,7 +119,7 @@ var passes = pass.List{
 	pass.Note(ofTemplate|pass.Destroy, note.LostRecords),
 	pass.Note(ofTemplate, note.NotLive),
 	pass.Note(ofTemplate, guard.NoteRecreatedRoles),
-	pass.Note(ofTemplate, note.WaitingGroups),
+	pass.Note(ofTemplate, note.WaitingGroups).ReadingApprovals(),
 	pass.Note(ofTemplate, note.IdleInit),
 	pass.Note(ofTemplate, note.TemplateNotices),
 	pass.Check(ofTemplate, crossstack.CheckExports),
@@ -131,7 +141,7 @@ var passes = pass.List{
 	pass.Note(restore, note.KeptHotfixes),
 	pass.Note(restore, note.KeptUpdates),
 	pass.Order(restore, order.MarkKeepableData),
-	pass.Imply(restore, approve.MarkUndoneCreates),
+	pass.Imply(restore, approve.MarkUndoneCreates).ReadingApprovals(),
 	pass.Note(restore, note.ValuesThatStay),
 	pass.Note(restore, note.Recreated),
 	pass.Note(restore, note.LiveValues),

@@ -135,7 +135,7 @@ func markCreatesOf(ctx context.Context, d *pass.Draft, items []plan.Item, deploy
 	}
 	p := &plan.Plan{Items: items}
 	// Code of the release that stays live may need anything that the release has created, but it needs no route.
-	staysLive := p.Any(keepsRelease) || slices.ContainsFunc(d.Env.Earlier, leavesRelease)
+	staysLive := keepsRelease(d, p) || slices.ContainsFunc(d.Env.Earlier, func(other *plan.Plan) bool { return leavesRelease(d, other) })
 	neededBy := p.EarlyDeletes()
 	for _, it := range deletes {
 		made := d.State.Generation(it.Ref()).Made()
@@ -177,14 +177,17 @@ func retractableRuns(d *pass.Draft, v record.View, deployed *record.Execution) (
 	return ids, nil
 }
 
-// keepsRelease reports whether a resource stays as the release left it, unless the user approves more than --yes does.
-func keepsRelease(it *plan.Item) bool {
-	return !it.Removal && it.Action != action.Noop && !it.NeedsOnlyYes() && !it.MayStayInPlace()
+// keepsRelease reports whether some resource stays as the release left it, unless the user approves more than --yes does.
+func keepsRelease(d *pass.Draft, p *plan.Plan) bool {
+	return p.Any(func(it *plan.Item) bool {
+		isChange := !it.Removal && it.Action != action.Noop
+		return isChange && !d.NeedsOnlyYes(it) && !it.MayStayInPlace()
+	})
 }
 
 // leavesRelease is like keepsRelease, for another stack. --yes never empties a stack that the release has added.
-func leavesRelease(p *plan.Plan) bool {
-	return p.Any(keepsRelease) || (!p.HasTemplate() && !p.Unchanged())
+func leavesRelease(d *pass.Draft, p *plan.Plan) bool {
+	return keepsRelease(d, p) || (!p.HasTemplate() && !p.Unchanged())
 }
 
 // mayOpenAccess reports whether a delete opens access. Item.Access assumes that all deletes are approved. So it omits the

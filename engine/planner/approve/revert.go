@@ -25,7 +25,7 @@ func MarkRevert(ctx context.Context, d *pass.Draft) error {
 	if d.Request.Lineage == nil || len(p.Selected) > 0 {
 		return nil
 	}
-	deletes := lists.Where(p.Items, func(it *plan.Item) bool { return it.RemovesWithoutLoss() && !it.NeedsOnlyYes() })
+	deletes := lists.Where(p.Items, func(it *plan.Item) bool { return it.RemovesWithoutLoss() && !d.NeedsOnlyYes(it) })
 	makers := lists.Map(deletes, func(it *plan.Item) string { return d.State.Generation(it.Ref()).CreatedBy })
 	for at := range d.Runs {
 		deployed := &d.Runs[at]

@@ -156,7 +156,7 @@ func importsDroppedBy(it *plan.Item, outdated []resource.Answered) []resource.An
 // --yes usually approves, because the user's settings and checkout can withhold them.
 func mayLackApproval(d *pass.Draft, it *plan.Item) bool {
 	if d.RestoresTemplate() {
-		return !it.NeedsOnlyYes()
+		return !d.NeedsOnlyYes(it)
 	}
 	return !it.IsOrdinary()
 }

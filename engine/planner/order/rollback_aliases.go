@@ -20,10 +20,10 @@ func PutAliasesFirst(d *pass.Draft) {
 	wanted := pass.WantedByID(items)
 	for _, version := range lists.Where(items, func(it *plan.Item) bool { return isExistingVersion(d, it) }) {
 		aliases := lists.Where(items, func(it *plan.Item) bool {
-			return it.Action == action.Update && it.NeedsOnlyYes() && slices.Contains(it.DependsOn, version.ID)
+			return it.Action == action.Update && d.NeedsOnlyYes(it) && slices.Contains(it.DependsOn, version.ID)
 		})
 		for _, id := range d.Decisions.PartsOf(version.ID) {
-			if len(aliases) > 0 && mayFollowAliases(wanted[id]) && !mayTakeBackHotfix(d, id) {
+			if len(aliases) > 0 && mayFollowAliases(d, wanted[id]) && !mayTakeBackHotfix(d, id) {
 				putBeforeFunction(version, aliases, wanted[id], items)
 			}
 		}
@@ -38,9 +38,9 @@ func isExistingVersion(d *pass.Draft, it *plan.Item) bool {
 
 // mayFollowAliases reports whether a function is only updated in place, or would be if its archive still existed. One
 // that waits for an approval holds its aliases back too.
-func mayFollowAliases(function *plan.Item) bool {
+func mayFollowAliases(d *pass.Draft, function *plan.Item) bool {
 	isInPlace := function.Intended() == action.Update && !function.MayBeReplaced() && function.Restores == 0
-	return isInPlace && (function.NeedsOnlyYes() || function.Marks.LacksAsset)
+	return isInPlace && (d.NeedsOnlyYes(function) || function.Marks.LacksAsset)
 }
 
 // putBeforeFunction makes a function wait for some aliases of its version, unless that would close a cycle.

@@ -44,7 +44,7 @@ func holdRoutes(d *pass.Draft, permission *plan.Item, changes []*plan.Item, item
 		awaitPermission(d, change, permission, items)
 	}
 	permission.Marks.HoldsRoutes = len(changes) > 0
-	if len(changes) > 0 && !permission.NeedsOnlyYes() {
+	if len(changes) > 0 && !d.NeedsOnlyYes(permission) {
 		held := lists.Map(changes, func(it *plan.Item) string { return it.ID })
 		permission.Also(words.HoldsRoutes.With(words.Some(held, pass.MaxNamed)))
 	}

@@ -69,7 +69,16 @@ type Draft struct {
 	AwaitNamesake func() (bool, error)
 	// CheckIsFinal returns an error if the planner is going to discard this draft, and to plan again. It may be nil.
 	CheckIsFinal func(context.Context) error
+
+	hasReadApprovals bool // in the current pass
 }
 
 // RestoresTemplate reports whether the plan is a rollback to the template of an earlier deploy.
 func (d *Draft) RestoresTemplate() bool { return d.Verb == Restore }
+
+// NeedsOnlyYes reports whether --yes alone approves an item, as far as the passes have come. A pass may ask that in no
+// other way, and its row must say ReadingApprovals.
+func (d *Draft) NeedsOnlyYes(it *plan.Item) bool {
+	d.hasReadApprovals = true
+	return it.NeedsOnlyYes()
+}

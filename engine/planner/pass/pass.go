@@ -7,8 +7,12 @@ package pass
 
 import (
 	"context"
+	"path"
+	"reflect"
+	"runtime"
+	"testing"
 
-	"reclaim/engine/support/lists"
+	"reclaim/engine/support/invariant"
 )
 
 // Verbs is a set of the kinds of plan.
@@ -45,6 +49,8 @@ type Func interface {
 type Pass struct {
 	Phase Phase
 	Verbs Verbs
+	// ReadsApprovals is set if the pass calls Draft.NeedsOnlyYes.
+	ReadsApprovals bool
 
 	run any // a Func
 }
@@ -68,6 +74,17 @@ func Check[F Func](v Verbs, run F) Pass { return Pass{Phase: PhaseCheck, Verbs: 
 // Note returns a pass that only describes the plan and its items.
 func Note[F Func](v Verbs, run F) Pass { return Pass{Phase: PhaseNote, Verbs: v, run: run} }
 
+// ReadingApprovals returns the pass, declared as one that asks what --yes approves. No later pass may change the answer.
+func (p Pass) ReadingApprovals() Pass {
+	p.ReadsApprovals = true
+	return p
+}
+
+// Name returns the name of the pass's function, such as "guard.BlockClaimed".
+func (p Pass) Name() string {
+	return path.Base(runtime.FuncForPC(reflect.ValueOf(p.run).Pointer()).Name())
+}
+
 func (p Pass) call(ctx context.Context, d *Draft) error {
 	switch run := p.run.(type) {
 	case func(*Draft):
@@ -83,17 +100,18 @@ func (p Pass) call(ctx context.Context, d *Draft) error {
 // A List has passes in the order in which they run.
 type List []Pass
 
-// For returns the passes that run for a verb.
-func (l List) For(verb Verbs) List {
-	return lists.Filter(l, func(p Pass) bool { return p.Verbs&verb != 0 })
-}
-
-// Run runs the passes of the draft's verb, until one fails.
+// Run runs the passes of the draft's verb, until one fails. In tests, it panics if a pass does what its row forbids.
 func (l List) Run(ctx context.Context, d *Draft) error {
-	for _, p := range l.For(d.Verb) {
+	audit := audit{isOn: testing.Testing() && len(d.Plan.Items) <= mostAudited}
+	for _, p := range l {
+		if p.Verbs&d.Verb == 0 {
+			continue
+		}
+		audit.begin(d)
 		if err := p.call(ctx, d); err != nil {
 			return err
 		}
+		invariant.Check(audit.end(p, d))
 	}
 	return nil
 }
