@@ -71,6 +71,9 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 	//seed:reverse-moves
 	c.addUnlessTaken(r.Back)
 	c.addUnlessTaken(r.Implied)
+	if !r.None {
+		c.addGeneratedParts()
+	}
 	after := c.stacksAfterMoves()
 	matches := c.findMatches(ctx, env, after)
 	for !r.None && c.acceptParts(matches) { // Moving one child of a construct can make others match.
@@ -78,7 +81,7 @@ func Choose(ctx context.Context, env Env, r Request, stacks []Stack, elsewhere [
 		matches = c.findMatches(ctx, env, after)
 	}
 	if r.Detected {
-		matches = c.acceptDetected(matches, r.Pairs)
+		matches = c.withGeneratedParts(c.acceptDetected(matches, r.Pairs))
 		after = c.stacksAfterMoves()
 	}
 	choice := Choice{Switches: findSwitches(env, after, matches), chooser: c}

@@ -69,6 +69,7 @@ type side struct {
 	pathless pathless
 
 	revisionless string // see revisionlessOf
+	idless       string // see idlessOf
 }
 
 // signatures lists the signatures by which two sides can match, strongest first. An empty signature never matches.
@@ -85,6 +86,7 @@ var signatures = []struct {
 	{func(s side) string { return within(s.stage, s.unnamed) }, SameSettings},
 	{func(s side) string { return within(s.at.Stack, s.pathless.withLastPart) }, SameSettings},
 	{func(s side) string { return within(s.at.Stack, s.pathless.settings) }, SameSettings},
+	{func(s side) string { return within(s.at.Stack, s.idless) }, SameSettings},
 	{func(s side) string { return within(s.stage, s.place) }, SameSettings},
 	{func(s side) string { return within(s.stage, s.sameID) }, SameID},
 	{func(s side) string { return within(s.at.Stack, s.untagged) }, OtherTags},
@@ -258,6 +260,7 @@ func removedSide(r *record.Record, schema *resource.Schema, stage string, usesRe
 	s.sameID = idSignature(r.ID, schema, params)
 	s.untagged = untaggedOf(schema, params)
 	s.revisionless = revisionlessOf(schema, params, usesRevision)
+	s.idless = idlessOf(r.ID, schema, params)
 	return s
 }
 
@@ -323,6 +326,9 @@ func (d *detector) added(ctx context.Context) (sides []side) {
 				pathless: pathlessOf(r.Schema, sealed),
 			}
 			added.revisionless = revisionlessOf(r.Schema, sealed, d.usesDeclaredRevision(&s, r))
+			if r.SAMOrigin() != "" {
+				added.idless = idlessOf(r.ID, r.Schema, sealed)
+			}
 			if r.Schema.Name != nil {
 				added.unnamed = unhashedOf(r.Schema, sealed)
 			}

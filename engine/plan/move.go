@@ -19,6 +19,8 @@ type Suggestion struct {
 	// ParentStays is set for an entry point, such as a route, whose API or function stays in the template. Deleting the
 	// entry point and creating it again loses nothing, so a pattern may approve the delete (S25).
 	ParentStays bool `json:"parentStays,omitempty"`
+	// Whole is the move of the resource from which SAM has generated this one, if any. A plan file does not store it.
+	Whole record.Move `json:"-"`
 }
 
 // hasSuspectedMove reports whether the item has a suggested move that prevents approving the item by a pattern.

@@ -344,7 +344,8 @@ func spellMoves(moves []record.Move, plans []*plan.Plan) (values []string) {
 	return values
 }
 
-// partsOfRenames returns the suggested moves that need no flag, because the move of their CDK construct includes them.
+// partsOfRenames returns the suggested moves that need no flag, because the move of their CDK construct or their SAM
+// resource includes them.
 func partsOfRenames(p *plan.Plan) map[record.Move]bool {
 	table := p.Names()
 	ofConstructs := lists.Filter(p.Suggestions(), func(s plan.Suggestion) bool {
@@ -352,6 +353,10 @@ func partsOfRenames(p *plan.Plan) map[record.Move]bool {
 		return s.Certain && !s.BetweenStacks() && hasConstructs
 	})
 	parts := map[record.Move]bool{}
+	certain := lists.Filter(p.Suggestions(), func(s plan.Suggestion) bool { return s.Certain })
+	for _, s := range certain {
+		parts[s.Move] = slices.ContainsFunc(certain, func(whole plan.Suggestion) bool { return whole.Move == s.Whole })
+	}
 	for _, whole := range ofConstructs {
 		if parts[whole.Move] {
 			continue

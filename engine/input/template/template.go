@@ -65,6 +65,8 @@ type Template struct {
 
 	// lines has the line of each resource in a template with macros, including those that only a macro can read.
 	lines map[string]int
+	// ofSAM has the logical IDs of the AWS::Serverless resources that the file declared before it was expanded.
+	ofSAM map[string]bool
 
 	late   []byte   // the file's text, if it must be parsed again once the parameters are given
 	looped []string // the types of resources in loops whose items are not known yet
@@ -115,9 +117,10 @@ func (p *parser) parse(src []byte) *Template {
 	}
 	var t *Template
 	if macros := macrosOf(root); len(macros) > 0 {
-		lines := resourceLines(root)
+		lines, ofSAM := resourceLines(root), resourcesOfSAM(root)
 		t = p.withMacros(root, macros)
 		t.lines = lines
+		t.ofSAM = ofSAM
 	} else {
 		t = p.template(root)
 	}
@@ -216,6 +219,31 @@ func (t *Template) LineOfOrigin(id string) int {
 		line = t.lines[id[:end]]
 	}
 	return line
+}
+
+// SAMOrigin returns the logical ID of the AWS::Serverless resource from which SAM has generated r, such as Save for SaveRole.
+// It is "" for a resource that the user has written.
+func (r *Resource) SAMOrigin() string {
+	id := r.declared.id
+	if _, isWritten := r.bound.lines[id]; isWritten {
+		return ""
+	}
+	for end := len(id) - 1; end > 0; end-- {
+		if r.bound.ofSAM[id[:end]] {
+			return r.bound.prefix + id[:end]
+		}
+	}
+	return ""
+}
+
+func resourcesOfSAM(root *node) map[string]bool {
+	ids := map[string]bool{}
+	for _, n := range root.get("Resources").members() {
+		if typ := n.get("Type"); typ != nil && strings.HasPrefix(typ.text, "AWS::Serverless::") {
+			ids[n.key] = true
+		}
+	}
+	return ids
 }
 
 func resourceLines(root *node) map[string]int {

@@ -109,6 +109,7 @@ func (in *Input) suggestTo(it *plan.Item, match move.Match, olds, news []record.
 			guessed := match.Evidence.Guessed() || in.Moves.IsOfFormerStack(mv)
 			it.LooksMoved = append(it.LooksMoved, plan.Suggestion{
 				Move: mv, Typed: in.Moves.Typed(mv), Certain: match.Certain(), Guessed: guessed, ParentStays: in.parentStays(mv),
+				Whole: in.Moves.WholeOf(mv),
 			})
 			flags = append(flags, in.flagsMakingRoom(mv))
 		}
