@@ -18,12 +18,7 @@ import (
 // planResuming plans again after taking each dead run's lock that stops it. For a deploy it also finishes what is certain.
 func (s *session) planResuming(ctx context.Context, verb string, stacks *prepare.Selection) (*prepare.PlanSet, error) {
 	if stacks.IsSaved() && (s.opt.resume || s.opt.takeLock != "") {
-		next := s.app.Line("recover", stacks.Members[0].Saved.Stack.String())
-		if stacks.OfApp {
-			next = s.app.Line("status")
-		}
-		return nil, fmt.Errorf("--resume and --take-lock need a template: a saved plan is stale after a recovery. "+
-			"Recover first, then plan and review again. Next: %s", next)
+		return nil, s.refuseResumeOfSaved(ctx, stacks)
 	}
 	var taken string // the run whose lock was taken last
 	for {
@@ -41,6 +36,26 @@ func (s *session) planResuming(ctx context.Context, verb string, stacks *prepare
 		}
 		taken = locked.Lock.Execution
 	}
+}
+
+// refuseResumeOfSaved explains why a saved plan cannot take a lock. A run that is alive needs no recovery, so its lock is
+// the error then.
+func (s *session) refuseResumeOfSaved(ctx context.Context, stacks *prepare.Selection) error {
+	next := s.app.Line("status")
+	for _, m := range stacks.Members {
+		lock, err := s.app.Lock(ctx, m.Saved.Stack)
+		switch {
+		case err != nil:
+			return err
+		case lock == nil:
+		case lock.Alive == resource.Yes:
+			return s.app.Locked(ctx, lock)
+		case !stacks.OfApp:
+			next = s.app.Locked(ctx, lock).Next[0]
+		}
+	}
+	return fmt.Errorf("--resume and --take-lock need a template: a saved plan is stale after a recovery. "+
+		"Recover first, then plan and review again. Next: %s", next)
 }
 
 // resume takes the lock of a dead run, if err is about one and the user agrees. Otherwise it returns err.
