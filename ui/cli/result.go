@@ -83,7 +83,7 @@ func (r *runReport) printShortfall(planSet *prepare.PlanSet) {
 		paths := lists.Map(steps, func(step *prepare.Step) string { return step.Path })
 		parts = append(parts, workspace.ShortList(paths)+" "+r.fateOf(steps[0]))
 	}
-	r.rep.text += r.page().Shortfall(words.Join(": ", cmp.Or(planSet.Selection.Stage(), planSet.Selection.AppName()), strings.Join(parts, "; ")))
+	r.rep.text += r.page().Shortfall(words.Join(": ", planSet.Selection.Heading(), strings.Join(parts, "; ")))
 }
 
 func (r *runReport) fateOf(step *prepare.Step) string {

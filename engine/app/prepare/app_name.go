@@ -2,7 +2,6 @@ package prepare
 
 import (
 	"cmp"
-	"context"
 	"os"
 	"path/filepath"
 	"slices"
@@ -10,8 +9,8 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/assembly"
 	"reclaim/engine/model/record"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/support/optional"
 )
 
 // AppName returns the display name of the selected app, which is the name of its folder. It returns "" for a standalone
@@ -31,14 +30,29 @@ func (s *Selection) AppName() string {
 	return filepath.Base(absolute)
 }
 
-// Subject returns what a result calls the selection: the app if all of its stacks are selected, and otherwise the
-// selected stages and stacks. "shop destroyed" must not describe the teardown of a preview. It is "" for a standalone template.
+// Subject returns what a result calls the selection: the app if all of its stacks are selected, and otherwise, or in a
+// rollback, the selected stages and stacks. "shop destroyed" must not describe the teardown of a preview. It is "" for a
+// standalone template.
 func (s *Selection) Subject() string {
-	if !s.OfApp || len(s.Members) == 0 || s.isWholeApp() {
+	if !s.OfApp || len(s.Members) == 0 {
+		return s.AppName()
+	}
+	if s.isWholeApp() && !s.isRollback() {
 		return s.AppName()
 	}
 	return workspace.ShortList(lists.Unique(lists.Map(s.Members, s.wordFor)))
 }
+
+// Heading returns the word before a list of the selected stacks: their stage, or else their app. It may be "".
+func (s *Selection) Heading() string {
+	if s.isRollback() {
+		return s.Stage()
+	}
+	return cmp.Or(s.Stage(), s.AppName())
+}
+
+// isRollback reports whether the stacks are rolled back. That needs no files, so the working folder may not be the app's.
+func (s *Selection) isRollback() bool { return s.Asked.Verb == command.Rollback }
 
 // Stage returns the stage whose stacks are exactly the selected ones, or "".
 func (s *Selection) Stage() string {
@@ -69,8 +83,6 @@ func (s *Selection) wholeStageOf(m *Member) string {
 func (s *Selection) isWholeApp() bool {
 	var all []string
 	switch first := s.Members[0]; {
-	case s.undoesWholeApp:
-		return true
 	case first.Saved != nil:
 		all = first.Saved.Basis.AppStacks
 	case first.Request.CDK != nil:
@@ -78,22 +90,9 @@ func (s *Selection) isWholeApp() bool {
 	default:
 		all = s.Project.Names()
 	}
-	return coversApp(lists.Map(s.Members, func(m *Member) string { return m.Name }), all)
-}
-
-// selectedWholeApp reports whether the release of a stack's run had selected every stack of its app.
-func (sl *Selector) selectedWholeApp(ctx context.Context, stack record.StackID, runID string) bool {
-	for _, run := range optional.Value(sl.Runs(ctx, stack)) {
-		if run.ID == runID && run.Release != nil {
-			selected := lists.Map(run.Release.Stacks, func(m record.Member) string { return m.Stack.Name })
-			return coversApp(selected, run.Basis.AppStacks)
-		}
+	isLeftOut := func(name string) bool {
+		return !slices.ContainsFunc(s.Members, func(m *Member) bool { return m.Name == name })
 	}
-	return false
-}
-
-func coversApp(selected, all []string) bool {
-	isLeftOut := func(name string) bool { return !slices.Contains(selected, name) }
 	return len(all) > 0 && !slices.ContainsFunc(all, isLeftOut)
 }
 

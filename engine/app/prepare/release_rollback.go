@@ -68,7 +68,6 @@ func (sl *Selector) selectRelease(ctx context.Context, s *Selection) error {
 	s.release.Undoes = run
 	s.release.Stage = stage
 	s.hotfixed = rollback.Hotfixed
-	s.undoesWholeApp = stage == "" && sl.selectedWholeApp(ctx, stack, run)
 	s.Members = recordedMembers(lists.Map(rollback.Stacks, func(part *release.StackRollback) record.StackID { return part.Stack }))
 	if err := sl.distributeFlags(ctx, s); err != nil {
 		return err

@@ -113,10 +113,8 @@ type Selection struct {
 	rounds  *rounds // nil until the stacks are planned
 	// hotfixed names the stacks that the rollback of a release leaves out; see release.Rollback.
 	hotfixed []string
-	// undoesWholeApp is set in the rollback of a release that had selected every stack of its app.
-	undoesWholeApp bool
-	use            Use
-	built          *buildOutput // of the builds that have run for the stacks; may be nil
+	use      Use
+	built    *buildOutput // of the builds that have run for the stacks; may be nil
 }
 
 func newSelection(inv command.Invocation, now time.Time) *Selection {
