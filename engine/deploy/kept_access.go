@@ -9,7 +9,6 @@ import (
 	"reclaim/engine/decide"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
-	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -51,11 +50,11 @@ func (t *task) keepAccess(s *decide.Subject, it *plan.Item) (*decide.Subject, *p
 	return s, new(decide.Decide(s))
 }
 
-// isStillToChange reports whether the run is going to change a resource, or has tried to and failed.
+// isStillToChange reports whether the run is asked to change a resource, and has not done so. One that fails, is blocked or
+// lacks an approval goes on running its old code.
 func (d *deployment) isStillToChange(id string) bool {
-	it := d.remover(record.Ref{ID: id})
-	isChosen := it != nil && it.CanRun() && d.approved(it) && d.held[it] == ""
-	return isChosen && !d.hasSucceeded(id)
+	isSelected := d.part.Any(func(it *plan.Item) bool { return it.ID == id })
+	return isSelected && !d.hasSucceeded(id)
 }
 
 func (t *task) keepsAccess() bool { return len(t.access.users) > 0 }
@@ -92,7 +91,7 @@ func (t *task) finishKeptAccess(ctx context.Context) ItemResult {
 	unchanged := slices.DeleteFunc(t.access.users, d.hasSucceeded)
 	t.access.users = nil
 	if len(unchanged) > 0 {
-		t.warn(words.AccessStayed.With())
+		t.warn(words.AccessStayed.With(t.names.Of(unchanged[0])))
 		return t.end(ends(event.Skipped, words.RunWaitsFor.With(unchanged[0])))
 	}
 	return t.revoke(ctx)

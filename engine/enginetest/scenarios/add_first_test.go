@@ -130,6 +130,33 @@ func TestARunThatKeepsAccessSaysSoAndItsAutomaticRollbackRemovesTheNewGrant(t *t
 	})
 }
 
+// Two functions share a role, so its policy does not wait with either of them (S61).
+func TestAFunctionThatIsHeldBackKeepsItsGrant(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	sharingRole := func(app featureApp, name string) string {
+		app.extra = `  Other:
+    Type: AWS::Lambda::Function
+    Properties: {FunctionName: other, Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: index.run, Code: {ZipFile: pass}}
+`
+		return strings.Replace(app.template(), "{Role: !GetAtt", "{FunctionName: "+name+", Role: !GetAtt", 1)
+	}
+	for reason, name := range map[string]string{"its replacement lacks an approval": "renamed", "its new name is taken": "other"} {
+		t.Run(reason, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.deployShop(sharingRole(withFeatures(1, "Audit"), "api"), deploy.ExitDone)
+				withoutAudit := sharingRole(withFeatures(2), name)
+				sent, out := w.deployShop(withoutAudit, deploy.ExitBlocked)
+				w.want("writes", sent, "[]")
+				w.wantSays(out, words.AccessStayed)
+
+				sent, _ = w.deployShop(withoutAudit, deploy.ExitDone, "--only", "Policy")
+				w.want("writes with --only", sent, fmt.Sprint([]string{putPolicy}))
+			})
+		})
+	}
+}
+
 func TestAGrantThatWasRevokedByHandDoesNotReturn(t *testing.T) {
 	testtool.Long(t)
 	inWorld(t, func(w world) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
 	"reclaim/engine/plan"
@@ -115,7 +116,8 @@ func (r roleUsers) changingUsersOf(roles []*plan.Item) []*plan.Item {
 		}
 	}
 	return lists.Filter(lists.Unique(users), func(it *plan.Item) bool {
-		changes := it.Writes() || it.Action == action.Replace
+		hasBlockedChange := it.Action == action.Blocked && slices.ContainsFunc(it.Fields, diff.Field.Changes)
+		changes := it.Writes() || it.Action == action.Replace || hasBlockedChange
 		return changes && !isRevision(it) && r.SchemaOf(it.Type).InlinePolicies == nil
 	})
 }
