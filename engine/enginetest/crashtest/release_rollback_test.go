@@ -14,7 +14,8 @@ import (
 	"reclaim/providers/awssim/models"
 )
 
-// layeredApp has the templates of an app whose function reads its layer from SSM. %[1]s names the release.
+// layeredApp has the templates of an app whose function reads its layer from SSM, and has a grant for each release.
+// %[1]s names the release.
 var layeredApp = map[string]string{
 	"base.yaml": `Resources:
   Layer: {Type: AWS::Lambda::LayerVersion, Properties: {LayerName: rules, Content: {S3Bucket: code, S3Key: %[1]s.zip}}}
@@ -27,6 +28,7 @@ Resources:
     Type: AWS::IAM::Role
     Properties:
       AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Action: sts:AssumeRole, Principal: {Service: lambda.amazonaws.com}}]}
+      Policies: [{PolicyName: own, PolicyDocument: {Statement: [{Effect: Allow, Action: s3:GetObject, Resource: "arn:aws:s3:::code/%[1]s.zip"}]}}]
   Fn:
     Type: AWS::Lambda::Function
     Properties: {Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: index.main, Code: {ZipFile: %[1]s}, Layers: [!Ref Arn]}
@@ -36,7 +38,7 @@ Resources:
 	"jobs.yaml": "Resources: {Topic%[1]s: {Type: AWS::SNS::Topic}}",
 }
 
-// S24, S62
+// S24, S62, S98
 func TestTheRollbackOfAReleaseIsKilledAtEveryPoint(t *testing.T) {
 	t.Parallel()
 	w := newSimWorld(t)
@@ -61,6 +63,9 @@ func TestTheRollbackOfAReleaseIsKilledAtEveryPoint(t *testing.T) {
 		if served := w.servedWithLayer(); served != good {
 			t.Fatalf("the alias serves %s, want %s", served, good)
 		}
+		if policies := w.policiesOfLayeredApp(); strings.Contains(policies, "Bad.zip") {
+			t.Fatalf("the role still allows %s", policies)
+		}
 		for typ, want := range map[string]int{"AWS::Lambda::LayerVersion": 1, "AWS::Lambda::Version": 1, "AWS::SNS::Topic": 0} {
 			if got := len(w.living(typ)); got != want {
 				t.Fatalf("the cloud has %d of %s, want %d", got, typ, want)
@@ -70,7 +75,8 @@ func TestTheRollbackOfAReleaseIsKilledAtEveryPoint(t *testing.T) {
 	})
 }
 
-// samLikeAPI is a REST API whose one route calls a function. %[1]s is the route's path, and %[2]d the function's timeout.
+// samLikeAPI is a REST API whose one route calls a function. %[1]s is the route's path, %[2]d the function's timeout, and
+// %[3]s has further properties of the API.
 const samLikeAPI = `Resources:
   Role%[1]s:
     Type: AWS::IAM::Role
@@ -81,7 +87,7 @@ const samLikeAPI = `Resources:
     Properties: {Role: !GetAtt Role%[1]s.Arn, Runtime: python3.13, Handler: index.main, Code: {ZipFile: pass}, Timeout: %[2]d}
   Api:
     Type: AWS::ApiGateway::RestApi
-    Properties: {Name: shop, Body: {swagger: "2.0", info: {title: shop}, paths: {/%[1]s: {get: {x-amazon-apigateway-integration: {type: mock}}}}}}
+    Properties: {Name: shop, %[3]sBody: {swagger: "2.0", info: {title: shop}, paths: {/%[1]s: {get: {x-amazon-apigateway-integration: {type: mock}}}}}}
   Invoke:
     Type: AWS::Lambda::Permission
     Properties: {FunctionName: !Ref Fn, Action: lambda:InvokeFunction, Principal: apigateway.amazonaws.com,
@@ -90,20 +96,21 @@ const samLikeAPI = `Resources:
   Prod: {Type: AWS::ApiGateway::Stage, Properties: {RestApiId: !Ref Api, StageName: prod, DeploymentId: !Ref Deployment%[1]s}}
 `
 
-// The release has changed a path and renamed a role. Only the delete of the new role needs more than --yes (S24, S91).
+// The release has changed a path, renamed a role, and added a property that AWS keeps when it is removed. Only the delete of
+// the new role needs more than --yes (S24, S91). A hotfix follows, which must not end the hold either (S97).
 func TestARollbackOfARouteIsKilledAtEveryPoint(t *testing.T) {
 	t.Parallel()
 	w := newSimWorld(t)
 	withYes := func(args ...string) []string {
 		return append(args, "--yes", "--scope", w.cloud.scope(), "--parallel", "1")
 	}
-	release := func(path string, timeout int) {
+	release := func(path string, timeout int, added string) {
 		must(t, os.WriteFile(w.path("stack/reclaim.yaml"), []byte("stacks: {orders: {template: api.yaml}}"), 0o600))
-		must(t, os.WriteFile(w.path("stack/api.yaml"), fmt.Appendf(nil, samLikeAPI, path, timeout), 0o600))
+		must(t, os.WriteFile(w.path("stack/api.yaml"), fmt.Appendf(nil, samLikeAPI, path, timeout, added), 0o600))
 		w.exits(0, withYes("deploy", stack, "--allow-delete", "*", "--allow-replace", "*", "--move", "none")...)
 	}
-	release("old", 30)
-	release("new", 5)
+	release("old", 30, "")
+	release("new", 5, "ApiKeySourceType: AUTHORIZER, ")
 
 	rollback := withYes("rollback", w.lastDeploy(), "--allow-delete", "AWS::IAM::Role")
 	w.killAtPoints("", rollback, func(point string) {
@@ -112,13 +119,35 @@ func TestARollbackOfARouteIsKilledAtEveryPoint(t *testing.T) {
 			t.Fatalf("the stage serves %s, but the function permits %v", served, permitted)
 		}
 		w.exits(0, append(rollback, "--resume")...)
-		if served, permitted := w.servedPath(); served != "/old" || !slices.Equal(permitted, []string{"/old"}) {
-			t.Fatalf("the stage serves %s, and the function permits %v", served, permitted)
-		}
-		if deployments := len(w.living("AWS::ApiGateway::Deployment")); deployments != 1 {
-			t.Fatalf("the API has %d deployments", deployments)
+		w.wantOldAPI()
+	})
+
+	w.exits(0, append(rollback, "--resume")...) // The last point may not have been reached.
+	bad, err := os.ReadFile(w.path("stack/api.yaml"))
+	must(t, err)
+	must(t, os.WriteFile(w.path("stack/api.yaml"), append(bad, "  Hotfix: {Type: AWS::SNS::Topic}\n"...), 0o600))
+	w.killAtPoints("", withYes("deploy", stack, "--only", "Hotfix"), func(point string) {
+		t.Log("the hotfix is killed at", point)
+		w.exits(4, withYes("deploy", stack, "--resume")...)
+		w.wantOldAPI()
+		if topics := len(w.living("AWS::SNS::Topic")); topics != 1 {
+			t.Fatalf("the hotfix has made %d topics", topics)
 		}
 	})
+}
+
+// wantOldAPI checks that samLikeAPI has nothing of its second release.
+func (w *simWorld) wantOldAPI() {
+	w.t.Helper()
+	if served, permitted := w.servedPath(); served != "/old" || !slices.Equal(permitted, []string{"/old"}) {
+		w.t.Fatalf("the stage serves %s, and the function permits %v", served, permitted)
+	}
+	if deployments := len(w.living("AWS::ApiGateway::Deployment")); deployments != 1 {
+		w.t.Fatalf("the API has %d deployments", deployments)
+	}
+	if source := models.Text(w.living("AWS::ApiGateway::RestApi")[0].Model, "ApiKeySourceType"); source != "HEADER" {
+		w.t.Fatalf("the API's keys come from %s", source)
+	}
 }
 
 // servedPath returns the path that the stage of samLikeAPI serves, and the paths that may call the function.
@@ -142,7 +171,8 @@ func (w *simWorld) writeLayeredApp(release string) {
 	}
 }
 
-// servedWithLayer describes the code that the alias serves, and the content of its layer. That layer must exist.
+// servedWithLayer describes the code that the alias serves, and the content of its layer. That layer must exist, and
+// the role must have the grant of its release.
 func (w *simWorld) servedWithLayer() string {
 	w.t.Helper()
 	state := w.sim.State()
@@ -152,5 +182,14 @@ func (w *simWorld) servedWithLayer() string {
 	if i < 0 {
 		w.t.Fatalf("the alias serves %v, whose layer was deleted", served)
 	}
-	return fmt.Sprint(served["codeSha256"], " with ", models.Text(layers[i].Model, "Content.S3Key"))
+	content := models.Text(layers[i].Model, "Content.S3Key")
+	if policies := w.policiesOfLayeredApp(); !strings.Contains(policies, content) {
+		w.t.Fatalf("the alias serves %s, but the role allows %s", content, policies)
+	}
+	return fmt.Sprint(served["codeSha256"], " with ", content)
+}
+
+func (w *simWorld) policiesOfLayeredApp() string {
+	ours := slices.DeleteFunc(w.sim.State().Roles, func(role *awssim.Role) bool { return role.Name == stranger })
+	return fmt.Sprint(ours[0].Inline)
 }

@@ -87,8 +87,7 @@ func (s undoStory) mustName(t *testing.T, property string) {
 
 // checkLeavesOnly checks that the last command has rolled back all but one property, and has said so.
 func (u *undoer) checkLeavesOnly(property string, exit int) {
-	log := u.log.String()
-	output := strings.Join(strings.Fields(log[strings.LastIndex(log, "$ reclaim "):]), " ")
+	output := strings.Join(strings.Fields(u.lastOutput()), " ")
 	if exit != deploy.ExitBlocked || !strings.Contains(output, property+" is NOT rolled back") {
 		fail("a rollback hides a value that stays", "exit %d", exit)
 	}

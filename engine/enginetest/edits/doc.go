@@ -10,6 +10,7 @@
 //	-run Random -publishing 1                      only stories of aliases and stages
 //	-run UnderUndo                                 only stories with drift: undo; -run 'RandomEdits$' has the others
 //	-run OneRollback -first-undo 100 -undos 500    other releases that are undone, and more of them
+//	-run AddsAndRevokes -undos 300                 more releases that add a property and revoke a grant
 //	-run EachResourceHad -undos 300                more stories of partial deploys
 //	-run Finished -finishes 100                    more releases that are killed, and finished from the store
 //	-run Stage -first-api-story 9 -api-stories 100 other stories of a REST API's stages, and more of them
@@ -89,6 +90,10 @@
 // twice with only --yes. Each resource then has its earlier live values, or waits for a named approval. Only revisions and
 // replaced permissions are deleted, and the repeat sends nothing.
 //
+// Other releases add a property that AWS keeps when it is removed, and change a function's code while its role loses a
+// grant. Their rollback has only --yes, and may be killed. The cloud then equals that of the earlier release, or the exit code
+// is 4 and the result names the property. A hotfix with --only follows, and changes nothing else.
+//
 // # Stories of partial deploys
 //
 // A fourth search deploys an app with a parameter, a nested stack and an alias. Each release is whole, has --only or an
@@ -143,8 +148,8 @@
 //
 // # What it leaves out
 //
-//   - Properties that AWS keeps when they are removed from the template, the order of lists, and the description of a
-//     shared rule.
+//   - An ordinary deploy that removes a property which AWS keeps, the order of lists, and the description of a shared
+//     rule.
 //   - Anything that a fresh deploy also gets wrong, and anything in which the simulated cloud differs from AWS.
 //   - An HTTP API's Body, which is expanded into separate resources, and a hotfix that only changes the KMS key of a
 //     function's archive.

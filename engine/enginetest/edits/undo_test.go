@@ -335,10 +335,14 @@ func (u *undoer) rollBackWithKill(n int) (wasKilled bool) {
 	return p.struck()
 }
 
+func (u *undoer) lastOutput() string {
+	log := u.log.String()
+	return log[strings.LastIndex(log, "$ reclaim "):]
+}
+
 // firstSuggestion returns the arguments of the first command that the last run has suggested.
 func (u *undoer) firstSuggestion() []string {
-	log := u.log.String()
-	lastRun := log[strings.LastIndex(log, "$ reclaim "):]
+	lastRun := u.lastOutput()
 	match := regexp.MustCompile(`next: +reclaim ([^#\n]*)`).FindStringSubmatch(lastRun)
 	if match == nil {
 		fail("a failed rollback suggests no command", "%s", lastRun)

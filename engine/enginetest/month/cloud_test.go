@@ -6,10 +6,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
+	"strings"
 
 	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
+	"reclaim/providers/awssim/models"
 )
 
 // A configuration is what a function or a version runs with.
@@ -26,11 +29,14 @@ type view struct {
 	authorization  string
 	queues, tables []string
 	delays         map[string]string // by queue
+	topics         []string          // to which the functions may publish
+	path, label    string
 }
 
 func (m *month) view() view {
 	state := m.cloud.State()
 	v := view{delays: map[string]string{}, tables: lists.Map(state.Tables, func(t *awssim.Table) string { return t.Name })}
+	v.topics = grantedTopics(state.Roles[0])
 	for _, f := range state.Functions {
 		if f.Name == "worker" {
 			m.convert(f.FunctionConfig, &v.worker)
@@ -47,6 +53,9 @@ func (m *month) view() view {
 			served := m.servedBy(state, r)
 			m.convert(served["configuration"], &v.alias)
 			v.aliasCode = fmt.Sprint(served["codeSha256"])
+			v.label = models.Text(r.Model, "Description")
+		case r.Type == "AWS::ElasticLoadBalancingV2::TargetGroup":
+			v.path = models.Text(r.Model, "HealthCheckPath")
 		case r.Type == "AWS::ApiGateway::Stage":
 			var method struct{ AuthorizationType string }
 			m.convert(m.servedBy(state, r)["GET /"], &method)
@@ -54,6 +63,16 @@ func (m *month) view() view {
 		}
 	}
 	return v
+}
+
+const topicARN = "arn:aws:sns:eu-west-1:123456789012:"
+
+var topicInPolicy = regexp.MustCompile(topicARN + `([\w-]+)`)
+
+// grantedTopics returns the names of the topics in a role's inline policies.
+func grantedTopics(role *awssim.Role) []string {
+	matches := topicInPolicy.FindAllStringSubmatch(fmt.Sprint(role.Inline), -1)
+	return lists.Map(matches, func(match []string) string { return match[1] })
 }
 
 func (tm *team) servedBy(state awssim.State, pointer *awssim.Resource) map[string]any {
@@ -80,6 +99,10 @@ func (m *month) checkNothingInUseIsGone() {
 	if len(v.tables) != len(m.tables) {
 		m.Fatalf("the tables are %q, want %v", v.tables, m.tables)
 	}
+	m.checkMayPublish(v, v.worker)
+	if m.source.versioning != pinned { // A pinned version keeps its variables, whatever the release does.
+		m.checkMayPublish(v, v.alias)
+	}
 	for _, c := range []configuration{v.worker, v.alias} {
 		if queue := path.Base(c.Environment.Variables["QUEUE"]); !slices.Contains(v.queues, queue) {
 			m.Fatalf("callers use %s, but the queues are %q", queue, v.queues)
@@ -93,15 +116,23 @@ func (m *month) checkNothingInUseIsGone() {
 	}
 }
 
+func (m *month) checkMayPublish(v view, c configuration) {
+	m.Helper()
+	if topic := c.Environment.Variables["REPORTS"]; topic != "" && !slices.Contains(v.topics, topic) {
+		m.Fatalf("live code uses %s, but its role allows %q", topic, v.topics)
+	}
+}
+
 // checkCallersGet compares what the stack api serves with a commit. An excused alias may serve anything.
 func (m *month) checkCallersGet(want source, isAliasExcused bool) {
 	m.Helper()
 	v := m.view()
 	describe := func(c configuration) string {
 		_, hasCoupons := c.Environment.Variables["COUPONS"]
-		return fmt.Sprint(c.Environment.Variables["MODE"], " ", path.Base(c.Environment.Variables["QUEUE"]), " ", hasCoupons)
+		return fmt.Sprint(c.Environment.Variables["MODE"], " ", path.Base(c.Environment.Variables["QUEUE"]), " ", hasCoupons,
+			" ", c.Environment.Variables["REPORTS"])
 	}
-	wanted := fmt.Sprint("m", want.mode, " ", want.queueName(), " ", want.hasCoupons)
+	wanted := fmt.Sprint("m", want.mode, " ", want.queueName(), " ", want.hasCoupons, " ", want.reportsTopic())
 	if got := describe(v.worker); got != wanted {
 		m.Fatalf("the worker has %s, want %s", got, wanted)
 	}
@@ -112,6 +143,9 @@ func (m *month) checkCallersGet(want source, isAliasExcused bool) {
 	isAliasRight := describe(v.alias) == wanted && v.aliasCode == v.workerCode
 	if !isAliasRight && !isAliasExcused {
 		m.Fatalf("the alias serves %s and the code %s, want %s and %s", describe(v.alias), v.aliasCode, wanted, v.workerCode)
+	}
+	if !slices.Equal(v.topics, strings.Fields(want.reportsTopic())) {
+		m.Fatalf("the role allows %q, want %q", v.topics, want.reportsTopic())
 	}
 	if v.authorization != want.authorization() {
 		m.Fatalf("the stage's authorization is %s, want %s", v.authorization, want.authorization())

@@ -118,9 +118,10 @@ func (tm *team) runOn(at machine, hit mishap, args ...string) reply {
 		args = append(slices.Clip(args), "--scope", "123456789012/eu-west-1")
 	}
 	r := reply{isKilled: true}
-	if printed := tm.print(at, hit, append(slices.Clip(args), "--json")); printed != "" {
+	tm.output = tm.print(at, hit, append(slices.Clip(args), "--json"))
+	if tm.output != "" {
 		r.isKilled = false
-		tm.must(json.Unmarshal([]byte(printed), &r))
+		tm.must(json.Unmarshal([]byte(tm.output), &r))
 		r.outcomes = tm.outcomesOf(r)
 	}
 	tm.Logf("$ reclaim %s: exit %d, killed %t %v", strings.ReplaceAll(strings.Join(args, " "), tm.dir+"/", ""), r.Exit, r.isKilled, r.Problems)

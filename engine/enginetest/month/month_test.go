@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/deploy"
 	"reclaim/providers/awssim"
 )
 
@@ -83,7 +84,7 @@ func (m *month) edit() (isOrdinary bool) {
 	isOrdinary = true
 	for range 1 + m.random.IntN(2) {
 		m.edits++
-		switch m.random.IntN(7) {
+		switch m.random.IntN(11) {
 		case 0, 1:
 			m.source.code = m.edits
 		case 2:
@@ -98,15 +99,36 @@ func (m *month) edit() (isOrdinary bool) {
 		case 6:
 			m.source.hasCoupons = !m.source.hasCoupons
 			isOrdinary = false
+		case 7, 8:
+			m.source.reports = m.setOrDrop(m.source.reports)
+			m.source.code = m.edits
+		case 9:
+			m.source.path = m.setOrDrop(m.source.path)
+		case 10:
+			m.source.label = m.setOrDrop(m.source.label)
 		}
 	}
 	m.commit()
 	return isOrdinary
 }
 
+// setOrDrop returns the next number of an optional setting.
+func (m *month) setOrDrop(old int) int {
+	if old > 0 && m.oneIn(2) {
+		return 0
+	}
+	return m.edits
+}
+
+// A baseline is the commit before a release, and what the cloud had then. That includes the values that AWS had kept.
+type baseline struct {
+	source
+	live view
+}
+
 // release takes one commit to its callers, and sometimes back.
 func (m *month) release() {
-	before := m.source
+	before := baseline{m.source, m.view()}
 	isOrdinary := m.edit()
 	send := m.deploy
 	if m.oneIn(2) {
@@ -132,14 +154,14 @@ func (m *month) release() {
 }
 
 // send runs the first command of a release.
-func (m *month) send(command func(mishap) reply, hit mishap, before source, isOrdinary bool) reply {
+func (m *month) send(command func(mishap) reply, hit mishap, before baseline, isOrdinary bool) reply {
 	r := command(hit)
 	if isOrdinary && hit == (mishap{}) && !r.succeeded() {
 		m.Fatalf("an ordinary release needs a second command: %s", r.Result)
 	}
 	automatic := r.of("api").Rollback
-	if isOrdinary && automatic != nil && automatic.Exit == 0 {
-		m.checkCallersGet(before, before.versioning == pinned)
+	if isOrdinary && automatic != nil && automatic.Exit != deploy.ExitError {
+		m.checkRolledBack(r, automatic.Exit, before)
 	}
 	return r
 }
@@ -189,18 +211,40 @@ func (m *month) checkDeployed(r reply) {
 	m.Helper()
 	namesPin := slices.ContainsFunc(r.of("api").Caveats, func(c caveat) bool { return strings.Contains(c.Message, "Live") })
 	m.checkCallersGet(m.source, m.source.versioning == pinned && namesPin)
-	if v := m.view(); len(v.queues) != 1 || v.delays[m.source.queueName()] != fmt.Sprint(m.source.delay) {
+	v := m.view()
+	if len(v.queues) != 1 || v.delays[m.source.queueName()] != fmt.Sprint(m.source.delay) {
 		m.Fatalf("the queues' delays are %v", v.delays)
+	}
+	lacksPath := m.source.path > 0 && v.path != m.source.checkedPath()
+	lacksLabel := m.source.label > 0 && v.label != m.source.aliasLabel()
+	if lacksPath || lacksLabel {
+		m.Fatalf("the path is %q, and the label is %q", v.path, v.label)
+	}
+}
+
+// checkRolledBack allows only a first label to stay, because AWS had shown nothing in its place. The rollback must say so.
+func (m *month) checkRolledBack(r reply, exit int, before baseline) {
+	m.Helper()
+	m.checkCallersGet(before.source, before.versioning == pinned)
+	v := m.view()
+	if v.path != before.live.path {
+		m.Fatalf("the path is %s, but was %s", v.path, before.live.path)
+	}
+	labelStays := v.label != before.live.label
+	saysSo := exit == deploy.ExitBlocked && strings.Contains(string(r.Result), "Description is NOT rolled back")
+	switch {
+	case labelStays && (before.live.label != "" || !saysSo):
+		m.Fatalf("the label is %q, but was %q: %s", v.label, before.live.label, r.Result)
+	case !labelStays && exit != deploy.ExitDone:
+		m.Fatalf("a rollback needs a second command: %s", r.Result)
 	}
 }
 
 // rollBack undoes an ordinary release with one command, and deploys the revert of its commit, which ends the hold.
-func (m *month) rollBack(run string, before source) {
-	if r := m.run(mishap{}, "rollback", run, "--release"); !r.succeeded() {
-		m.Fatalf("a rollback needs a second command: %s", r.Result)
-	}
-	m.checkCallersGet(before, before.versioning == pinned)
-	m.source = before
+func (m *month) rollBack(run string, before baseline) {
+	r := m.run(mishap{}, "rollback", run, "--release")
+	m.checkRolledBack(r, r.Exit, before)
+	m.source = before.source
 	m.commit()
 	revert := m.deploy(mishap{})
 	if !revert.succeeded() {

@@ -33,6 +33,11 @@ type source struct {
 	queue, delay    int // another queue has another name, and so replaces the last one
 	needsSignIn     bool
 	hasCoupons      bool
+
+	// Each of these is absent from the template while it is 0.
+	reports int // a topic that the functions have a variable and a grant for
+	path    int // the health check's path, which AWS keeps when it is removed, and which has a default
+	label   int // the alias's description, which AWS keeps too, and which has none
 }
 
 func (s source) files() map[string]string {
@@ -44,6 +49,26 @@ func (s source) files() map[string]string {
 }
 
 func (s source) queueName() string { return fmt.Sprint("jobs-", s.queue) }
+
+func (s source) reportsTopic() string { return numbered("reports-", s.reports) }
+func (s source) checkedPath() string  { return numbered("/health", s.path) }
+func (s source) aliasLabel() string   { return numbered("label", s.label) }
+
+// numbered returns the value of an optional setting, or "" for the number 0.
+func numbered(prefix string, n int) string {
+	if n == 0 {
+		return ""
+	}
+	return fmt.Sprint(prefix, n)
+}
+
+// optional returns a further member of a YAML mapping, unless its value is "".
+func optional(name, value string) string {
+	if value == "" {
+		return ""
+	}
+	return ", " + name + ": " + value
+}
 
 func (s source) authorization() string {
 	if s.needsSignIn {
@@ -82,22 +107,30 @@ func (s source) api() string {
 	if s.hasCoupons {
 		variables += ", COUPONS: " + outputOfData("Coupons")
 	}
+	variables += optional("REPORTS", s.reportsTopic())
+	grants := `{Effect: Allow, Action: "logs:PutLogEvents", Resource: "*"}`
+	if s.reports > 0 {
+		grants += `, {Effect: Allow, Action: "sns:Publish", Resource: "` + topicARN + s.reportsTopic() + `"}`
+	}
 	function := fmt.Sprintf(`Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: index.run, MemorySize: 128,
     Code: {ZipFile: "run = %d"}, Environment: {Variables: {%s}}`, s.code, variables)
 	version, policy := s.version()
 	return fmt.Sprintf(`Resources:
   Role: {Type: AWS::IAM::Role, Properties: {AssumeRolePolicyDocument: {Version: "2012-10-17",
-    Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: "sts:AssumeRole"}]}}}
+    Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: "sts:AssumeRole"}]},
+    Policies: [{PolicyName: own, PolicyDocument: {Version: "2012-10-17", Statement: [%[5]s]}}]}}
   Worker: {Type: AWS::Lambda::Function, Properties: {FunctionName: worker, %[1]s}}
   Shop: {Type: AWS::Lambda::Function, Properties: {FunctionName: shop, %[1]s}}
   %[2]s: {Type: AWS::Lambda::Version, DeletionPolicy: %[3]s, Properties: {FunctionName: !Ref Shop}}
-  Live: {Type: AWS::Lambda::Alias, Properties: {Name: live, FunctionName: !Ref Shop, FunctionVersion: !GetAtt %[2]s.Version}}
+  Live: {Type: AWS::Lambda::Alias, Properties: {Name: live, FunctionName: !Ref Shop, FunctionVersion: !GetAtt %[2]s.Version%[6]s}}
   Rest: {Type: AWS::ApiGateway::RestApi, Properties: {Name: shop}}
   Get: {Type: AWS::ApiGateway::Method, Properties: {RestApiId: !Ref Rest, ResourceId: !GetAtt Rest.RootResourceId,
     HttpMethod: GET, AuthorizationType: %[4]s, Integration: {Type: MOCK}}}
   Deployment: {Type: AWS::ApiGateway::Deployment, DependsOn: Get, Properties: {RestApiId: !Ref Rest}}
   Stage: {Type: AWS::ApiGateway::Stage, Properties: {RestApiId: !Ref Rest, DeploymentId: !Ref Deployment, StageName: prod}}
-`, function, version, policy, s.authorization())
+  Targets: {Type: AWS::ElasticLoadBalancingV2::TargetGroup, Properties: {Protocol: HTTP, Port: 80, VpcId: vpc-0a1b2c3d%[7]s}}
+`, function, version, policy, s.authorization(), grants,
+		optional("Description", s.aliasLabel()), optional("HealthCheckPath", s.checkedPath()))
 }
 
 // version returns the logical ID and the DeletionPolicy of the function's version. As in the CDK and SAM, a generated ID
@@ -105,9 +138,9 @@ func (s source) api() string {
 func (s source) version() (id, policy string) {
 	switch s.versioning {
 	case likeCDK:
-		return fmt.Sprintf("ShopCurrentVersion%016x%016x", s.code, s.mode), "Delete"
+		return fmt.Sprintf("ShopCurrentVersion%016x%08x%08x", s.code, s.mode, s.reports), "Delete"
 	case likeSAM:
-		return fmt.Sprintf("ShopVersion%05x%05x", s.code, s.mode), "Retain"
+		return fmt.Sprintf("ShopVersion%04x%03x%03x", s.code, s.mode, s.reports), "Retain"
 	default:
 		return fmt.Sprint("Release", s.pin), "Delete"
 	}

@@ -5,8 +5,11 @@ package month
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
+
+	"reclaim/providers/awssim/models"
 )
 
 // A part is a resource of the staged app. It has one property that the team edits.
@@ -15,15 +18,18 @@ type part string
 const (
 	jobs   part = "Jobs"   // a queue of the stack Data, which Shop and Worker import
 	mail   part = "Mail"   // a queue of Data that nothing uses
-	shop   part = "Shop"   // a function of the stack Api, which callers reach through an alias
+	shop   part = "Shop"   // a function of the stack Api, with an alias for its callers, and a grant that each edit swaps
 	worker part = "Worker" // a function of Api
 	hook   part = "Hook"   // a function of Api that uses nothing of Data
 	news   part = "News"   // a topic of Api, which is absent while its value is 0
+	probe  part = "Probe"  // a target group of Api, which has no health check path while its value is 0; AWS keeps a removed one
+	patch  part = "Patch"  // a second setting of Worker, in lines of its own, which only a branch from a good commit edits
 )
 
 var (
 	lastingParts = []part{jobs, mail, shop, worker, hook}
-	allParts     = []part{jobs, mail, shop, worker, hook, news}
+	allParts     = []part{jobs, mail, shop, worker, hook, news, probe}
+	allValues    = append(slices.Clone(allParts), patch)
 	bothStages   = []string{"Dev", "Prod"}
 )
 
@@ -39,7 +45,7 @@ type values map[part]int
 
 // differences returns the parts in which two sets of values differ.
 func (v values) differences(other values) (parts []part) {
-	for _, p := range allParts {
+	for _, p := range allValues {
 		if v[p] != other[p] {
 			parts = append(parts, p)
 		}
@@ -77,23 +83,47 @@ func (v values) data() string {
 }
 
 func (v values) api() string {
-	function := func(p part, queue string) string {
-		return fmt.Sprintf(`%[1]q: {"Type": "AWS::Lambda::Function", "Properties": {"FunctionName": "STAGE-%[1]s",
-    "Role": {"Fn::GetAtt": ["Role", "Arn"]}, "Runtime": "python3.13", "Handler": "index.run", "Code": {"ZipFile": "run = %[2]d"},
-    "Environment": {"Variables": {"VALUE": "%[2]d", "QUEUE": %[3]s}}}}`, p, v[p], queue)
+	function := func(p part, queue, role, dependency string) string {
+		description := values{worker: v[patch]}[p]
+		return fmt.Sprintf(`%[1]q: {"Type": "AWS::Lambda::Function", "DependsOn": %[5]q, "Properties": {
+    "Description": "%[6]d",
+    "FunctionName": "STAGE-%[1]s",
+    "Role": {"Fn::GetAtt": [%[4]q, "Arn"]}, "Runtime": "python3.13", "Handler": "index.run", "Code": {"ZipFile": "run = %[2]d"},
+    "Environment": {"Variables": {"VALUE": "%[2]d", "QUEUE": %[3]s}}}}`, p, v[p], queue, role, dependency, description)
 	}
 	const imported = `{"Fn::ImportValue": "STAGE-jobs"}`
-	resources := []string{function(shop, imported), function(worker, imported), function(hook, `"none"`),
-		`"Role": {"Type": "AWS::IAM::Role", "Properties": {"AssumeRolePolicyDocument": {"Version": "2012-10-17",
-    "Statement": [{"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}]}}}`,
+	role := func(id string) string {
+		return fmt.Sprintf(`%[1]q: {"Type": "AWS::IAM::Role", "Properties": {"RoleName": "STAGE-%[1]s", "AssumeRolePolicyDocument": {
+    "Statement": [{"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}]}}}`, id)
+	}
+	checkedPath := ""
+	if v[probe] > 0 {
+		checkedPath = fmt.Sprintf(`, "HealthCheckPath": "/%d"`, v[probe])
+	}
+	resources := []string{role("Role"), role("ShopRole"), function(shop, imported, "ShopRole", "ShopPolicy"),
+		function(worker, imported, "Role", "Role"), function(hook, `"none"`, "Role", "Role"),
+		fmt.Sprintf(`"ShopPolicy": {"Type": "AWS::IAM::Policy", "Properties": {"PolicyName": "own", "Roles": [{"Ref": "ShopRole"}],
+    "PolicyDocument": {"Statement": [{"Effect": "Allow", "Action": "sns:Publish", "Resource": "%s%d"}]}}}`, topicARN, v[shop]),
+		`"Probe": {"Type": "AWS::ElasticLoadBalancingV2::TargetGroup",
+    "Properties": {"Name": "STAGE-Probe", "Protocol": "HTTP", "Port": 80, "VpcId": "vpc-0a1b2c3d"` + checkedPath + "}}",
 		fmt.Sprintf(`"ShopCurrentVersion%032[1]x": {"Type": "AWS::Lambda::Version", "Properties": {"FunctionName": {"Ref": "Shop"}}},
   "Live": {"Type": "AWS::Lambda::Alias", "Properties": {"Name": "live", "FunctionName": {"Ref": "Shop"},
     "FunctionVersion": {"Fn::GetAtt": ["ShopCurrentVersion%032[1]x", "Version"]}}}`, v[shop])}
 	if v[news] > 0 {
-		resources = append(resources,
+		resources = slices.Insert(resources, 1,
 			fmt.Sprintf(`"News": {"Type": "AWS::SNS::Topic", "Properties": {"TopicName": "STAGE-News", "DisplayName": "%d"}}`, v[news]))
 	}
-	return `{"Resources": {` + strings.Join(resources, ",\n  ") + "}}"
+	return `{"Resources": {` + strings.Join(resources, ",\n\n  ") + "}}"
+}
+
+// granted returns the values of Shop that its role allows in a stage.
+func (tm *team) granted(stage string) []string {
+	for _, role := range tm.cloud.State().Roles {
+		if role.Name == stage+"-ShopRole" {
+			return grantedTopics(role)
+		}
+	}
+	return nil
 }
 
 // served reads a stage's values from the cloud. For Shop, that is what its alias serves.
@@ -114,6 +144,9 @@ func (tm *team) served(stage string) values {
 	}
 	for _, f := range state.Functions {
 		note(f.Name, valueOf(f.FunctionConfig))
+		if f.Name == stage+"-Worker" {
+			note(stage+"-Patch", f.Description)
+		}
 	}
 	for _, r := range state.Resources {
 		switch {
@@ -122,6 +155,8 @@ func (tm *team) served(stage string) values {
 			note(path.Base(r.ID), r.Model["DelaySeconds"])
 		case r.Type == "AWS::SNS::Topic":
 			note(fmt.Sprint(r.Model["TopicName"]), r.Model["DisplayName"])
+		case r.Type == "AWS::ElasticLoadBalancingV2::TargetGroup":
+			note(models.Text(r.Model, "Name"), strings.Replace(models.Text(r.Model, "HealthCheckPath"), "/", "0", 1))
 		case r.Type == "AWS::Lambda::Alias" && strings.Contains(r.ID, stage+"-Shop"):
 			note(stage+"-Shop", valueOf(tm.servedBy(state, r)["configuration"]))
 		}

@@ -3,6 +3,8 @@
 package month
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -27,11 +29,12 @@ type stagedMonth struct {
 	edits    int
 	hotfixes values            // Prod must never serve anything older
 	rejected map[string]values // by stage: what was rolled back, until it is reverted or approved
+	keptPath map[string]int    // by stage: the value of Probe that AWS has kept after a revert
 }
 
 func TestAMonthWithIncidentsInTwoStages(t *testing.T) {
 	playMonths(t, func(tm *team, _ uint64) {
-		m := &stagedMonth{team: tm, source: values{}, hotfixes: values{}}
+		m := &stagedMonth{team: tm, source: values{}, hotfixes: values{}, keptPath: map[string]int{}}
 		m.pipeline = machine{number: 1, folder: m.path("checkout")}
 		m.laptop = machine{number: 2, folder: m.path("laptop")}
 		m.must(os.Mkdir(m.pipeline.folder, 0o700))
@@ -105,6 +108,9 @@ func (m *stagedMonth) run(at machine, stages []string, hit mishap, args ...strin
 		if !slices.Contains(stages, stage) && !maps.Equal(now, before[stage]) {
 			m.Fatalf("a command for %s has changed %s from %v to %v", stages, stage, before[stage], now)
 		}
+		if granted := m.granted(stage); now[shop] > 0 && !slices.Contains(granted, fmt.Sprint(now[shop])) {
+			m.Fatalf("%s serves %d in Shop, but its role allows %v", stage, now[shop], granted)
+		}
 		for p, bad := range m.rejected[stage] {
 			if now[p] == bad {
 				m.Fatalf("%s has the rejected value %d in %s", stage, bad, p)
@@ -140,6 +146,25 @@ func (m *stagedMonth) wantServed(stage string, want values) {
 	if got := m.served(stage); len(got.differences(want)) > 0 {
 		m.Fatalf("%s serves %v, want %v", stage, got, want)
 	}
+	if granted := m.granted(stage); len(granted) != 1 {
+		m.Fatalf("Shop's role in %s allows %v", stage, granted)
+	}
+}
+
+// newest returns what a stage serves once it has the newest commit.
+func (m *stagedMonth) newest(stage string) values { return m.withKeptPath(m.source, stage) }
+
+func (m *stagedMonth) withKeptPath(commit values, stage string) values {
+	v := maps.Clone(commit)
+	v[probe] = cmp.Or(v[probe], m.keptPath[stage])
+	return v
+}
+
+func (m *stagedMonth) wantNewestEverywhere() {
+	m.Helper()
+	for _, stage := range bothStages {
+		m.wantServed(stage, m.newest(stage))
+	}
 }
 
 // commands returns the stages of each command of a release: both at once, or Dev and then Prod.
@@ -156,8 +181,7 @@ func (m *stagedMonth) release() {
 	for _, stages := range m.commands() {
 		m.wantExit(m.deploy(stages, mishap{}), 0)
 	}
-	m.wantServed("Dev", m.source)
-	m.wantServed("Prod", m.source)
+	m.wantNewestEverywhere()
 }
 
 // hotfix deploys one function to Prod with --only, whatever else is merged or held. That function has no other new edit.
@@ -176,11 +200,29 @@ func (m *stagedMonth) hotfix() {
 	m.hotfixes[p] = m.source[p]
 }
 
+// hotfixOnBranch edits Worker on a branch from the good commit if Prod's rollback has restored it, and reports whether it has.
+// That needs no approval, and leaves the main branch held. An edit of the release's own lines would count as its fix.
+func (m *stagedMonth) hotfixOnBranch(good values) bool {
+	if m.rejected["Prod"][worker] == 0 {
+		return false
+	}
+	onMain := m.source
+	m.git("checkout", "good")
+	m.source = maps.Clone(good)
+	m.merge(patch)
+	m.wantExit(m.deploy([]string{"Prod"}, mishap{}), 0)
+	m.wantServed("Prod", m.newest("Prod"))
+	m.hotfixes[patch] = m.source[patch]
+	m.git("checkout", "main")
+	m.source = onMain
+	return true
+}
+
 // killAndFinish kills a job, whose checkout then disappears. The laptop runs each finish that status suggests. Unless
 // something is held, a stage then has all of the release, or none of it.
 func (m *stagedMonth) killAndFinish(stages []string) {
 	before := m.servedByStage()
-	if r := m.deploy(stages, mishap{killAt: 1 + m.random.Int64N(16)}); !r.isKilled {
+	if r := m.deploy(stages, mishap{killAt: 1 + m.random.Int64N(20)}); !r.isKilled {
 		return
 	}
 	m.must(os.Rename(m.pipeline.folder, m.path("gone")))
@@ -193,7 +235,7 @@ func (m *stagedMonth) killAndFinish(stages []string) {
 	m.must(os.Rename(m.path("gone"), m.pipeline.folder))
 	for stage, now := range m.servedByStage() {
 		if m.rejected == nil && !maps.Equal(now, before[stage]) {
-			m.wantServed(stage, m.source)
+			m.wantServed(stage, m.newest(stage))
 		}
 	}
 }
@@ -202,7 +244,8 @@ func (m *stagedMonth) killAndFinish(stages []string) {
 func (m *stagedMonth) playIncident() {
 	good := maps.Clone(m.source)
 	before := m.servedByStage()
-	bad := lists.Unique([]part{m.pick(lastingParts), m.pick(allParts)})
+	m.git("branch", "--force", "good")
+	bad := lists.Unique([]part{m.pick(lastingParts), m.pick(slices.Concat(allParts, []part{probe, worker}))})
 	m.merge(bad...)
 	var rolledBack []string
 	if m.oneIn(3) {
@@ -216,8 +259,14 @@ func (m *stagedMonth) playIncident() {
 	for _, stage := range rolledBack {
 		m.rollBack(stage, before[stage])
 	}
+	hadGoodCommit := len(before["Prod"].differences(m.withKeptPath(good, "Prod"))) == 0
+	isBranched := hadGoodCommit && m.hotfixOnBranch(good)
 	for range m.random.IntN(4) {
 		m.workOn(rolledBack)
+	}
+	if isBranched {
+		m.git("merge", "--strategy", "ours", "good") // The next commit has the branch's edit.
+		m.source[patch] = m.hotfixes[patch]
 	}
 	if m.oneIn(2) {
 		for _, p := range bad {
@@ -240,7 +289,7 @@ func (m *stagedMonth) rollBack(stage string, before values) {
 	m.wantExit(m.run(m.laptop, []string{stage}, mishap{}, next...), 0)
 	m.wantServed(stage, before)
 	m.rejected[stage] = values{}
-	for _, p := range before.differences(m.source) {
+	for _, p := range before.differences(m.newest(stage)) {
 		m.rejected[stage][p] = m.source[p]
 	}
 }
@@ -279,7 +328,7 @@ func (m *stagedMonth) workOn(held []string) {
 func (m *stagedMonth) endIncident() {
 	for _, stages := range m.commands() {
 		changesRestored := func(stage string) bool {
-			return slices.ContainsFunc(m.served(stage).differences(m.source), func(p part) bool { return m.rejected[stage][p] > 0 })
+			return slices.ContainsFunc(m.served(stage).differences(m.newest(stage)), func(p part) bool { return m.rejected[stage][p] > 0 })
 		}
 		needsApproval := slices.ContainsFunc(stages, changesRestored)
 		r := m.deploy(stages, mishap{})
@@ -295,10 +344,21 @@ func (m *stagedMonth) endIncident() {
 			r = m.follow(r, stages, "--allow-delete")
 		}
 		m.wantExit(r, 0)
+		m.acceptKeptPath(r, stages)
 	}
 	m.rejected = nil
-	m.wantServed("Dev", m.source)
-	m.wantServed("Prod", m.source)
+	m.wantNewestEverywhere()
+}
+
+// acceptKeptPath lets a stage keep a path that a revert has removed, if the revert names it. A stage that was not rolled back
+// gets its earlier path only if git proves the revert.
+func (m *stagedMonth) acceptKeptPath(r reply, stages []string) {
+	namesPath := func(c caveat) bool { return strings.Contains(c.Message, "HealthCheckPath") }
+	for _, stage := range stages {
+		if slices.ContainsFunc(r.of(stage+"-Api").Caveats, namesPath) {
+			m.keptPath[stage] = m.served(stage)[probe]
+		}
+	}
 }
 
 // follow runs the suggested command that has a word.

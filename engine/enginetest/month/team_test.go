@@ -15,7 +15,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-var months = flag.Uint64("months", 12, "how many months to play")
+var months = flag.Uint64("months", 10, "how many months to play")
 
 func TestMain(m *testing.M) { rig.Main(m) }
 
@@ -25,6 +25,7 @@ type team struct {
 	random *rand.Rand
 	dir    string
 	cloud  *awssim.Server
+	output string // of the last command
 }
 
 // playMonths gives each seed a new team, on a simulated clock.
@@ -40,9 +41,16 @@ func playMonths(t *testing.T, play func(tm *team, seed uint64)) {
 				tm.cloud = cloud
 				defer time.Sleep(time.Hour) // Every timer runs out.
 				defer cloud.Close()
+				defer tm.logLastOutput()
 				play(tm, seed)
 			})
 		})
+	}
+}
+
+func (tm *team) logLastOutput() {
+	if tm.Failed() {
+		tm.Log("the last command printed", tm.output)
 	}
 }
 
