@@ -234,7 +234,7 @@ func (s *Server) startHandler(r *ResourceRequest) {
 	switch {
 	case r.Fate != nil && r.Fate.Kind == HandlerFails:
 		// The handler fails before it changes anything.
-	case s.overRestAPILimit(c, t.Name, restAPICalls(r.Model)):
+	case s.overRestAPILimit(c, t.Name, restAPICalls(r.Model)), s.overOwnQuota(c, r):
 		f = fail("Throttling", 0, tooManyRequests)
 	case r.Operation == "CREATE":
 		f = s.runCreate(c, t, r)

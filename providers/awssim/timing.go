@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -24,6 +25,8 @@ var timingText string
 // timingTable is timing.txt, which explains its lines.
 type timingTable struct {
 	handlers map[string]time.Duration
+	changes  map[string]time.Duration
+	quotas   map[string]rateLimit
 	work     map[string]workTime
 	rates    []rateLimit
 }
@@ -31,12 +34,14 @@ type timingTable struct {
 type workTime struct{ likeAWS, quick time.Duration }
 
 type rateLimit struct {
-	service, calls   string
-	perSecond, burst int
+	service, calls string
+	perSecond      float64
+	burst          int
 }
 
 var timing = sync.OnceValue(func() *timingTable {
-	table := &timingTable{handlers: map[string]time.Duration{}, work: map[string]workTime{}}
+	table := &timingTable{handlers: map[string]time.Duration{}, changes: map[string]time.Duration{},
+		quotas: map[string]rateLimit{}, work: map[string]workTime{}}
 	for line := range strings.Lines(timingText) {
 		words := strings.Fields(line)
 		if len(words) == 0 || strings.HasPrefix(line, "#") {
@@ -55,6 +60,15 @@ func (t *timingTable) add(words []string) error {
 		d, err := time.ParseDuration(words[2])
 		t.handlers[words[1]] = d
 		return err
+	case kind == "change" && len(words) == 3:
+		d, err := time.ParseDuration(words[2])
+		t.changes[words[1]] = d
+		return err
+	case kind == "quota" && len(words) == 4:
+		count, countErr := strconv.Atoi(words[2])
+		period, periodErr := time.ParseDuration(words[3])
+		t.quotas[words[1]] = rateLimit{service: restAPILimit.service, calls: words[1], perSecond: float64(count) / period.Seconds(), burst: count}
+		return errors.Join(countErr, periodErr)
 	case kind == "work" && len(words) == 4:
 		likeAWS, err := time.ParseDuration(words[2])
 		quick, quickErr := time.ParseDuration(words[3])
@@ -102,11 +116,11 @@ func (s *Server) requestTimes(r *ResourceRequest) (pending, running time.Duratio
 	if !s.cfg.LikeAWS {
 		return s.scaled(pendingTime), s.scaled(handlerTime * time.Duration(models.Of(r.Type).Slow))
 	}
-	whole := otherHandlerTime(r.Type)
+	whole := cmp.Or(timing().changes[r.Type], otherHandlerTime(r.Type))
 	if r.Operation == "CREATE" {
 		whole = HandlerTime(r.Type)
 	}
-	start := timing().handlers["start"]
+	start := min(timing().handlers["start"], whole)
 	return s.scaled(start), s.scaled(whole - start)
 }
 
@@ -140,7 +154,7 @@ func (s *Server) overLimit(x *exchange) bool {
 // take removes n tokens from a bucket, and reports whether the bucket had them.
 func (s *Server) take(name bucket, limit rateLimit, now time.Time, n int) bool {
 	if s.buckets[name] == nil {
-		s.buckets[name] = rate.NewLimiter(rate.Limit(float64(limit.perSecond)/s.cfg.Scale), limit.burst)
+		s.buckets[name] = rate.NewLimiter(rate.Limit(limit.perSecond/s.cfg.Scale), limit.burst)
 	}
 	return s.buckets[name].AllowN(now, n)
 }
@@ -167,4 +181,31 @@ func (s *Server) overRestAPILimit(c *call, typeName string, calls int) bool {
 		return false
 	}
 	return !s.take(bucket{c.account, c.region, restAPILimit.service, restAPILimit.calls}, restAPILimit, c.now, calls)
+}
+
+// overOwnQuota takes a token from the quota of a request's own operation, and reports whether there was none. The caller
+// holds the lock.
+func (s *Server) overOwnQuota(c *call, r *ResourceRequest) bool {
+	quota, isLimited := timing().quotas[quotaOf(r)]
+	if !s.cfg.LikeAWS || !isLimited {
+		return false
+	}
+	return !s.take(bucket{c.account, c.region, quota.service, quota.calls}, quota, c.now, 1)
+}
+
+// quotaOf returns the name of a request's quota in timing.txt, or "".
+func quotaOf(r *ResourceRequest) string {
+	switch r.Operation + " " + r.Type {
+	case "CREATE AWS::ApiGateway::Resource":
+		return "new-path"
+	case "DELETE AWS::ApiGateway::RestApi":
+		return "deleted-api"
+	case "CREATE AWS::ApiGateway::RestApi":
+		endpoints := several(asObject(r.Model["EndpointConfiguration"]), "Types")
+		if len(endpoints) == 0 || endpoints[0] == "EDGE" {
+			return "new-edge-api"
+		}
+		return "new-regional-api"
+	}
+	return ""
 }

@@ -17,6 +17,11 @@ func TestTheTimingTableNamesWhatExists(t *testing.T) {
 			t.Errorf("there is no type %s", name)
 		}
 	}
+	for name := range timing().changes {
+		if _, isType := registry.Lookup(name); !isType {
+			t.Errorf("there is no type %s", name)
+		}
+	}
 	for _, limit := range timing().rates {
 		service, served := services[limit.service]
 		_, isOperation := service.operations[limit.calls]

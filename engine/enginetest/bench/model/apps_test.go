@@ -3,6 +3,7 @@
 package model
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -43,29 +44,20 @@ func spreading(user, dependency string) time.Duration {
 	return 0
 }
 
-// longestPath returns when the last resource of a plan ends, if each starts as soon as its dependencies allow.
-func longestPath(p *plan.Plan, takes func(typ string) time.Duration, gap func(user, dependency string) time.Duration) time.Duration {
+// criticalPath is the least time of a first deploy: the check of the account (S2), the plan's reads, and the time until the
+// last resource ends if each starts as soon as its dependencies allow.
+func criticalPath(p *plan.Plan) time.Duration {
 	ends := map[string]time.Duration{}
 	var longest time.Duration
 	for _, it := range p.Items { // they are in the order of their dependencies
 		var start time.Duration
 		for _, id := range it.DependsOn {
-			start = max(start, ends[id]+gap(it.Type, p.Item(id, 0).Type))
+			start = max(start, ends[id]+spreading(it.Type, p.Item(id, 0).Type))
 		}
-		ends[it.ID] = start + takes(it.Type)
+		ends[it.ID] = start + leastTime(it.Type)
 		longest = max(longest, ends[it.ID])
 	}
-	return longest
-}
-
-// criticalPath is the least time of a first deploy: the check of the account (S2), the plan's reads, and the longest path.
-func criticalPath(p *plan.Plan) time.Duration {
-	return 2*callTime + longestPath(p, leastTime, spreading)
-}
-
-// handlersPath is the longest path if each resource takes as long as its CloudFormation handler, and nothing else takes any time.
-func handlersPath(p *plan.Plan) time.Duration {
-	return longestPath(p, awssim.HandlerTime, func(_, _ string) time.Duration { return 0 })
+	return 2*callTime + longest
 }
 
 // template joins the named parts in testdata.
@@ -89,8 +81,7 @@ func TestAppsInAVPC(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w *world) {
 				p, took := w.deploy(w.template(parts...), false)
-				w.report("first deploy ÷ critical path", took, criticalPath(p), 1.15)
-				w.Logf("%d resources; through CloudFormation's handlers the longest path is %.0f s", len(p.Items), handlersPath(p).Seconds())
+				w.report(fmt.Sprintf("first deploy of %d resources ÷ critical path", len(p.Items)), took, criticalPath(p), 1.15)
 			})
 		})
 	}

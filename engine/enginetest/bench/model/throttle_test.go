@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"reclaim/providers/awssim"
 )
 
 func logGroups(n int) string {
@@ -63,5 +65,24 @@ func TestOperationsThatShareARateLimit(t *testing.T) {
 		w.deploy(functions(count), false)
 		_, took := w.deploy(functions(count), false)
 		w.report("no change ÷ its reads at the limit", took, least, 1.1)
+	})
+}
+
+// API Gateway creates one edge API in 30 seconds, and deletes one as rarely, so the handlers of the other two are throttled.
+func TestThreeRESTAPIsWaitForTheirTurns(t *testing.T) {
+	const template = `Resources:
+  Shop: {Type: AWS::ApiGateway::RestApi, Properties: {Name: shop}}
+  Admin: {Type: AWS::ApiGateway::RestApi, Properties: {Name: admin}}
+  Hooks: {Type: AWS::ApiGateway::RestApi, Properties: {Name: hooks}}
+`
+	least := 2*30*time.Second + awssim.HandlerTime("AWS::ApiGateway::RestApi")
+	inWorld(t, func(w *world) {
+		p, deployed := w.deploy(template, false)
+		destroyed := w.destroy(p.Stack)
+		w.report("first deploy ÷ its creates at the limit", deployed, least, 1.5)
+		w.report("destroy ÷ its deletes at the limit", destroyed, least, 1.5)
+		if min(deployed, destroyed) < least {
+			w.Error("the model has not applied the limit")
+		}
 	})
 }
