@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lazy"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -111,6 +112,15 @@ func (s *Spec) SetScope(list string) error {
 // Scope returns the value of --scope for the jobs.
 func (s Spec) Scope() string {
 	return s.Account + "/" + strings.Join(s.Regions, ","+s.Account+"/")
+}
+
+// namesForRollback returns StackNames, and the stages or the app's folder, which also stand for stacks that are added later.
+func (s Spec) namesForRollback() []string {
+	wider := s.Stacks
+	if !s.SelectsStacks() {
+		wider = []string{"."}
+	}
+	return lists.Unique(slices.Concat(s.StackNames, wider))
 }
 
 // SelectsStacks reports whether any argument chooses the environment's stacks.

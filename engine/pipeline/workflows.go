@@ -169,7 +169,7 @@ func (s Setup) values(app App) *strings.Replacer {
 		"__SCOPE__", strconv.Quote(s.Scope()),
 		"__SETUP_STACK__", strconv.Quote(s.Name),
 		"__STACKS__", strconv.Quote(strings.Join(s.Stacks, " ")),
-		"__STACK_NAMES__", strconv.Quote(strings.Join(s.StackNames, " ")),
+		"__STACK_NAMES__", strconv.Quote(strings.Join(s.namesForRollback(), " ")),
 		"__CONFIG_ENV__", strconv.Quote(s.ConfigEnv),
 		"__BUILD_COMMAND__", app.buildCommand(),
 		"__BUILD_OUTPUT__", strconv.Quote(app.Output),

@@ -53,6 +53,23 @@ func DescribeLastChange(v record.View, flags command.Flags, stacks ...record.Sta
 	return words.LastChangeWas.With(Label(changes[0])), nil
 }
 
+// CheckLastChangeIsIn fails if the last release of the stacks that are deployed together has changed none of the named
+// ones. For example, one merge breaks billing, the next changes only worker, and a script names billing. It may mean
+// either release, so the error has the command for each.
+func CheckLastChangeIsIn(v record.View, flags command.Flags, named, together []record.StackID) error {
+	changes, err := runsOfLastChange(WithinStageOf(v, together...), together)
+	isNamed := func(run *record.Execution) bool { return slices.Contains(named, run.Stack) }
+	if len(changes) == 0 || slices.ContainsFunc(changes, isNamed) {
+		return err
+	}
+	ofNamed, err := DescribeLastChange(v, flags, named...)
+	if err != nil {
+		return err
+	}
+	last := changes[0]
+	return words.LastChangeIsElsewhere.With(Label(last), last.Stack.Name, rollbackLine(flags, last), ofNamed)
+}
+
 // WithItsApp returns a stack, followed by the other stacks of its app.
 func WithItsApp(v record.View, stack record.StackID) []record.StackID {
 	stacks := []record.StackID{stack}

@@ -10,6 +10,9 @@ var (
 	LastChangeWas         = define("back.last-change", "The last release that changed a resource was %1.")
 	LastChangeRollsBack   = define("back.last-change-command",
 		"The last release that changed a resource was %1. To roll back that release: %2")
+	LastChangeIsElsewhere = define("back.last-change-elsewhere",
+		"the last release, %1, changed %2 and none of the stacks that you named. To roll back that release: %3\n"+
+			"As for the named stacks: %4")
 	RollbackOfFirstRelease = define("back.first-release",
 		"%1 has no earlier release to return to, so a rollback would delete its resources. If you want that, "+
 			"use the destroy command")

@@ -175,9 +175,10 @@ func (sl *Selector) LastReleaseOf(ctx context.Context, name string) (*record.Exe
 	return sl.lastChangeOf(ctx, name, stacks)
 }
 
-// LastReleaseOfAll is LastReleaseOf for the stacks of several names, and those that are deployed together with them. It
-// skips a later name that has no stack yet. It returns nil if the first name is a run, and fails if that name is unknown,
-// so that a mistyped run, followed by a stage, never means the stage's last release.
+// LastReleaseOfAll is LastReleaseOf for the stacks of several names, where no question may follow. It fails if their app
+// has a later release that changed none of them. It skips a later name that has no stack yet. It returns nil if the first
+// name is a run, and fails if that name is unknown, so that a mistyped run, followed by a stage, never means the stage's
+// last release.
 func (sl *Selector) LastReleaseOfAll(ctx context.Context, names []string) (*record.Execution, error) {
 	var stacks []record.StackID
 	for _, name := range names {
@@ -191,13 +192,17 @@ func (sl *Selector) LastReleaseOfAll(ctx context.Context, names []string) (*reco
 			return nil, err
 		}
 	}
-	stacks, err := workspace.Read(ctx, sl.Workspace, func(v record.View) ([]record.StackID, error) {
-		return release.WithCompanions(v, stacks)
+	together, err := workspace.Read(ctx, sl.Workspace, func(v record.View) ([]record.StackID, error) {
+		together, err := release.WithCompanions(v, stacks)
+		if err != nil {
+			return nil, err
+		}
+		return together, release.CheckLastChangeIsIn(v, sl.Flags(), stacks, together)
 	})
 	if err != nil {
 		return nil, err
 	}
-	return sl.lastChangeOf(ctx, workspace.ShortList(names), stacks)
+	return sl.lastChangeOf(ctx, workspace.ShortList(names), together)
 }
 
 func (sl *Selector) lastChangeOf(ctx context.Context, name string, stacks []record.StackID) (*record.Execution, error) {

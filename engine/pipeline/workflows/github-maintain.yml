@@ -7,7 +7,7 @@ env:
   RECLAIM_STORE: __STORE__
   AWS_REGION: __REGION__
   SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
-  STACK_NAMES: __STACK_NAMES__ # a stack that is deployed together with these counts too
+  STACK_NAMES: __STACK_NAMES__ # for a rollback; a stage or the app's folder stands for all its stacks
 
 on:
   workflow_dispatch:

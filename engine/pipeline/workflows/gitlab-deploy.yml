@@ -9,7 +9,7 @@
     AWS_REGION: __REGION__
     SCOPE: __SCOPE__ # every ACCOUNT/REGION that the jobs may change, separated by commas
     SETUP_STACK: __SETUP_STACK__
-    STACK_NAMES: __STACK_NAMES__ # for a rollback; a stack that is deployed together with these counts too
+    STACK_NAMES: __STACK_NAMES__ # for a rollback; a stage or the app's folder stands for all its stacks
     #if subfolder
     APP_FOLDER: __FOLDER__
     #end

@@ -44,7 +44,8 @@ func (p *teamProject) undoRelease() {
 	p.byHand("PutRetentionPolicy", map[string]any{"logGroupName": "audit", "retentionInDays": 30})
 	back := inputs{"action": "roll-back-release", "run": release, "data-loss": "Audit"}
 	back["overwrite"] = p.printed(p.maintain(4, back), "--allow-overwrite", ",")
-	p.maintain(0, back)
+	delete(back, "run")
+	wants(p.t, "the log", p.maintain(0, back), ", . is "+release)
 	p.hasRetention("audit", 7)
 
 	write(p.t, p.repository, "app.sh", "exit 1")

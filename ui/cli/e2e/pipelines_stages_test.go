@@ -176,7 +176,7 @@ func (p *teamProject) rollBackAndHotfix() {
 	back := inputs{"action": "roll-back-release", "data-loss": "Audit"}
 	for range 2 { // A repeated job goes no further back.
 		log := p.maintain(0, back)
-		if !testtool.Says(log, words.RollbackOfLast.With("Prod-Api", "*"+bad.commit[:7]+"*", "*", actor)) {
+		if !testtool.Says(log, words.RollbackOfLast.With("Prod-Api, Prod", "*"+bad.commit[:7]+"*", "*", actor)) {
 			p.t.Errorf("the log does not name the release:\n%s", log)
 		}
 		p.hasRetention("Prod-audit", 7)
