@@ -29,7 +29,11 @@ func (h *History) LacksEdits(ctx context.Context, earlier, later string, paths [
 	if err != nil || len(edits) == 0 {
 		return false, err
 	}
-	blobs, err := h.Blobs(ctx, lists.Map(edits, func(edit BlobChange) string { return edit.Path }))
+	ofApp, err := h.between(ctx, earlier, later, h.widened(ctx, orEverything(paths))) // All its stacks share one answer.
+	if err != nil {
+		return false, err
+	}
+	blobs, err := h.Blobs(ctx, lists.Map(ofApp, func(edit BlobChange) string { return edit.Path }))
 	if err != nil {
 		return false, err
 	}
