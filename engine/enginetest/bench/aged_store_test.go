@@ -109,8 +109,8 @@ func (p agedProject) prepare(command string) []string {
 	case "plan":
 		p.writeWorker(realReleases, 60)
 		return []string{command, "reclaim.yaml"}
-	case "deploy":
-		return append([]string{command, "reclaim.yaml"}, unattended...)
+	case "deploy": // From the second round on, it repeats the edit that was rolled back.
+		return append([]string{command, "reclaim.yaml", "--allow-overwrite", "rolled-back"}, unattended...)
 	case "rollback":
 		newest := runID.FindString(p.succeed("history", "worker"))
 		return append([]string{command, newest, "--release"}, unattended...)

@@ -230,7 +230,7 @@ func start(b *testing.B, program, dir string) (output <-chan string, stop func()
 			chunks <- string(buffer[:n])
 		}
 	}()
-	for text := ""; !strings.Contains(text, "RESOURCES"); {
+	for text := ""; !strings.Contains(text, "DEPLOYED"); {
 		chunk, open := <-chunks
 		if text += chunk; !open {
 			b.Fatalf("the program ended: %q", text)
