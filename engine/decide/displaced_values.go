@@ -35,7 +35,7 @@ func (s *Subject) Displaced(it *plan.Item) value.Map {
 	displaced := value.Map{}
 	for _, path := range s.addedPaths(it.Fields) {
 		isSetByHand := func(f diff.Field) bool {
-			hasDrifted := f.CopiesDrift() || f.OverwritesByEdit() || f.MayBeKept()
+			hasDrifted := f.CopiesDrift() || f.OverwritesByEdit()
 			return hasDrifted && f.Path.Overlaps(path)
 		}
 		if !slices.ContainsFunc(it.Fields, isSetByHand) { // A rollback restores that as drift; see restoreLiveValues.

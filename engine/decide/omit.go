@@ -58,7 +58,7 @@ func (s *Subject) editsWriteOnly(path value.Path, write []string) bool {
 // an object that Reclaim has created shows what AWS filled in. That of an imported one may hold somebody's settings.
 func (s *Subject) SetOnlyByService(fields []diff.Field) func(value.Path) bool {
 	r := s.Record
-	if r == nil || r.Origin != record.ByCreate || r.Echo == nil || r.Echo.IsOfRebuild {
+	if r.Origin != record.ByCreate || r.Echo == nil || r.Echo.IsOfRebuild {
 		return nil
 	}
 	in := s.Comparison(s.Look.Obs)

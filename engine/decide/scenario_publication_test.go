@@ -4,8 +4,10 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/enginetest/fakes"
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -125,4 +127,20 @@ func TestOnlyAPinnedVersionInAnOutputNeedsANewLogicalID(t *testing.T) {
 	s.when("it is pinned").has(advises(words.PublicationExported), true)
 	s.when("it follows its source", deployed("Note: state"), func(w *world) { w.schema.Copies.State = "Note" }).
 		has(advises(words.PublishedWithNextEdit), true)
+}
+
+// S89
+func TestARunThatHasReclaimedARetainedPublicationPublishesNoOther(t *testing.T) {
+	hasReclaimed := running(decide.RunState{ReplacesOutdated: true, RetainedToReclaim: resource.Key{"Id": "id-orders"}})
+	given(t, publication).when("the record has the retained key", hasReclaimed).plans("noop")
+}
+
+// S89
+func TestARevisionWithItsOwnStageIsReplacedByAnyEdit(t *testing.T) {
+	mayNameStage := func(w *world) { w.schema.Stage = &resource.Stage{Type: otherSchema.Type, Param: "Note", Serves: "Id"} }
+	isReplaced := func(o outcome) any { return o.item.Action == action.Replace }
+	s := given(t, assignedID, revision, mayNameStage)
+	s.when("it names no stage", resized).has(isReplaced, false)
+	s.when("it gets a stage", declares("Note: prod")).has(isReplaced, true)
+	s.when("it loses its stage", had("Note: prod")).has(isReplaced, true)
 }

@@ -427,3 +427,13 @@ func TestAPartialReadIsWaitedOutOnlyIfItMatters(t *testing.T) {
 	s.when("only the hidden tags could identify it", noUniqueID).plans("wait")
 	given(t, partial, noUniqueID).when("it shows our nonce").plans("noop")
 }
+
+// S25
+func TestOnlyAnUneditedValueThatNoReadReturnsIsSentAgain(t *testing.T) {
+	calls := []resource.Call{{WriteOnly: []value.Path{"Code", "Note"}}}
+	repeated := func(o outcome) any { return joined(o.RepeatedBy(calls, o.item.Fields)) }
+	s := given(t, declares("Code: one"), recorded("Code: one"), resized)
+	s.when("the code is unedited").has(repeated, "Code")
+	s.when("the code is edited", declares("Code: two")).has(repeated, "")
+	s.when("a readable value comes from a secret", deployed("Note: '{{resolve:secretsmanager:db}}'")).has(repeated, "Code")
+}

@@ -29,6 +29,17 @@ func TestAnUnapprovedDeleteBlocksACustomResourceThatWasNotReplaced(t *testing.T)
 	when("the delete is approved", goesOn, ifGranted(plan.GrantDelete), ifPlanned(action.Delete, needing(plan.GrantDelete)))
 }
 
+// S63
+func TestOnlyItsOwnRollbackExcusesTheChangedRecordOfACustomResource(t *testing.T) {
+	changedByRun := func(isRolledBack bool) premise {
+		return func(s *situation) { s.stored[0].RolledBack = isRolledBack }
+	}
+	when := safetyRule(t, func(s *situation) event.Result { return s.stepOfOrders().approved(s.ctx, &s.decided).result },
+		ifRecorded("Orders", handledByFunction), ifPlanned(action.Delete), ifDecided(action.Delete, func(it *plan.Item) { it.Rev++ }))
+	when("the run has restored its predecessor", goesOn, changedByRun(true))
+	when("the record has changed otherwise", event.Stale, changedByRun(false))
+}
+
 func TestACustomDeleteIsSkippedOnlyForASuccessorThatStays(t *testing.T) {
 	sameTarget := func(r *record.Record) {
 		r.Type = ordersType

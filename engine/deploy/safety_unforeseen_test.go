@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/enginetest/fakes"
@@ -16,6 +17,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/invariant"
 	"reclaim/engine/support/schedule"
+	"reclaim/engine/words"
 )
 
 // S20. The service has answered a delete with "not found", but a read shows an object at the key.
@@ -246,4 +248,40 @@ func TestARunNoticesThatItsOwnResumeHasTakenTheLock(t *testing.T) {
 	if err := run.journal.checkLock(t.Context()); !errors.Is(err, record.ErrStale) {
 		t.Errorf("got %v, want %v", err, record.ErrStale)
 	}
+}
+
+// S41
+func TestAFailureCountsAsShownOnlyIfThePlanHadIt(t *testing.T) {
+	isShown := safetyRule(t, func(s *situation) bool { return s.runState().ShownAsFailed })
+	showedFailure := ifPlanned(action.Update, func(it *plan.Item) { it.Incomplete = "the image is missing" })
+	isShown("the plan has shown the failure", true, showedFailure)
+	isShown("the run has changed the object since", false, showedFailure, ifActed)
+	isShown("the plan has shown a working object", false)
+}
+
+func TestAMissingAttributeIsBlamedOnAWSOnlyIfItsResourceHasFinished(t *testing.T) {
+	when := safetyRule(t, func(s *situation) words.Code { return s.whyMissing([]string{"Api.Url"}).Code })
+	when("the resource is deployed", words.AttributeNotReturned, ifRecorded("Api"))
+	when("it has no record", words.RunMissingValue)
+}
+
+// S14
+func TestOnlyADoubtfulRefusalShortensAPause(t *testing.T) {
+	pauseAfter := func(refusal error) time.Duration {
+		retries := &retrier{t: newSituation(t, nil).task, due: fakes.Now}
+		return retries.fitToBriefLimit(refusal, time.Hour)
+	}
+	if got := pauseAfter(refusedAs(resource.NotReady)); got != briefLimit {
+		t.Errorf("after a doubtful refusal: got %s, want %s", got, briefLimit)
+	}
+	if got := pauseAfter(errors.New("the connection is closed")); got != time.Hour {
+		t.Errorf("after an error that is not the service's: got %s", got)
+	}
+}
+
+func TestASkippedResourceNamesWhatItWaitsFor(t *testing.T) {
+	when := safetyRule(t, func(s *situation) string { return s.deployment.withOwnRow("Version", s.planned) })
+	when("that resource has a row", "Version", ifAlsoPlanned("Version", action.Create))
+	when("it is shown under a function's edit", "Api",
+		ifAlsoPlanned("Version", action.Create, needing(plan.GrantChange), func(it *plan.Item) { it.Marks.ShownUnder = "Api" }))
 }

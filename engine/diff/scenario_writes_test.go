@@ -239,3 +239,34 @@ func TestADefaultThatAKilledWriteRevealedIsNoOutsideChange(t *testing.T) {
 	s.when("a member has its default").equal(overwrites(s.reads("Logging: {Enabled: true, Public: false}")), false)
 	s.when("it has another value").equal(overwrites(s.reads("Logging: {Enabled: true, Public: true}")), true)
 }
+
+// S29
+func TestOnlyAValueThatAnUpdateCanSendAgainCountsAsVanished(t *testing.T) {
+	lacks := func(s scenario, paths ...value.Path) {
+		t.Helper()
+		s.equal(fmt.Sprint(s.write.Vanished()), fmt.Sprint(paths))
+	}
+	isDenied := func(w *diff.Write) { w.After.Gaps = map[value.Path]resource.Gap{"Class": {Kind: resource.GapDenied}} }
+	s := deployed(t, "Text: a, Class: a, Engine: a").echoed().declares("Text: b")
+	lacks(s.when("the update has cleared another value").writes("Text: b, Class: null"), "Class")
+	lacks(s.when("the service has moved that value").writes("Text: b, Class: moved"))
+	lacks(s.when("the last read of that value is denied").writes("Text: b, Class: null", isDenied))
+	lacks(s.when("the value is create-only").writes("Text: b, Engine: null"))
+}
+
+// S17
+func TestAnUpdateMayLeaveOutOnlyWhatNobodyButTheServiceHasSet(t *testing.T) {
+	mayLeaveOut := func(s scenario, path value.Path, want bool) {
+		t.Helper()
+		s.equal(diff.IsSetOnlyByService(s.in, s.fields(), path), want)
+	}
+	s := deployed(t, "Text: a").reads("Count: 3, Labels: {a: b}, Engine: a").echoed()
+	mayLeaveOut(s.when("the service has filled it in"), "Count", true)
+	mayLeaveOut(s.when("somebody has changed it").reads("Count: 4"), "Count", false)
+	mayLeaveOut(s.when("that change is accepted").reads("Count: 4").accepted(), "Count", false)
+	mayLeaveOut(s.when("the service has filled in a create-only value"), "Engine", true)
+	mayLeaveOut(s.when("another system manages that value").ignoring("Engine"), "Engine", false)
+
+	resent := []diff.Field{{Path: "Labels.a", Keep: true}}
+	s.when("a write must resend one of its entries").equal(diff.IsSetOnlyByService(s.in, resent, "Labels"), false)
+}

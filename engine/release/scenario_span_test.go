@@ -3,6 +3,7 @@ package release_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/release"
@@ -35,4 +36,14 @@ func TestTheRunsThatAnUnfinishedReleaseLists(t *testing.T) {
 	when("a later attempt has run the stack", "db2 web2 web9", retry, deploy("web4", source("web2"), failed))
 	when("a later attempt has stopped earlier", "db2 db4 web2 web9", retry, deploy("db4", failed, webPending))
 	when("an earlier version stored no release", "db2 web2 web9", deploy("web9", failed, noRelease))
+}
+
+func TestARunHasAppliedSinceATimeUnlessItHadEndedBefore(t *testing.T) {
+	isKilled := func(e *record.Execution) { e.Ended = time.Time{} }
+	sinceBeginning := func(after time.Duration) func(string, bool, ...entry) {
+		return rule(t, func(s *store) bool { return release.HasAppliedSince(s.of(db), s.last().Began.Add(after)) })
+	}
+	sinceBeginning(-time.Second)("a later run was killed", true, deploy("db2", isKilled))
+	sinceBeginning(time.Millisecond)("the run was under way", true, deploy("db2"))
+	sinceBeginning(time.Minute)("the run had ended", false, deploy("db2"))
 }
