@@ -91,12 +91,12 @@ jobs:
     permissions: {contents: read, id-token: write, pull-requests: write}
     steps:
       - uses: actions/checkout@v5
-        # The history tells a revert from an older commit. The files of earlier commits are not needed.
+        # The history tells a revert from an older commit. Large files of earlier commits are not needed.
         #if first
-        with: {persist-credentials: false, fetch-depth: 0, filter: "blob:none"}
+        with: {persist-credentials: false, fetch-depth: 0, filter: "blob:limit=1m"}
         #end
       #if after
-        with: {ref: "__COMMIT__", persist-credentials: false, fetch-depth: 0, filter: "blob:none"}
+        with: {ref: "__COMMIT__", persist-credentials: false, fetch-depth: 0, filter: "blob:limit=1m"}
       - name: Check that the commit is on this branch
         run: git merge-base --is-ancestor HEAD "$GITHUB_SHA"
       #end
