@@ -30,8 +30,8 @@ const (
 	OnTerminal                         // the word that is typed at a command's question
 	InUI                               // the terminal UI
 	InWatch                            // nobody reviews these plans
-	InDestroy                          // whether the stack's typed name approves the change; if not, OnTerminal or InUI applies
-	InAutomaticRollback                // for the removal of what the failed run has made
+	InDestroy                          // whether the stack's typed name approves the change; with Never, OnTerminal or InUI applies
+	InAutomaticRollback                // for the removal of what the failed run has made; only --allow-data-loss gives OwnName
 	OnOrphanScreen                     // for a delete. BulkTick also means A and a stack's tick
 	channelCount
 )
