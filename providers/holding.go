@@ -8,10 +8,10 @@ import (
 )
 
 // Count implements resource.Counter.
-func (c *Cloud) Count(ctx context.Context, typ string, key resource.Key) resource.Holding {
+func (c *Cloud) Count(ctx context.Context, typ string, key resource.Key) resource.DataCount {
 	schema, isKnown := Lookup(typ)
 	if c.aws == nil || !isKnown {
-		return resource.Holding{}
+		return resource.DataCount{}
 	}
 	return holding.Count(ctx, c.aws, typ, schema.Physical(key))
 }

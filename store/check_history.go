@@ -129,8 +129,8 @@ func (c *checker) checkLocks() error {
 }
 
 func (c *checker) checkExecutions() error {
-	return checkEach(c, bucketExecutions, func(e *record.Execution) record.StackID { return e.Stack },
-		func(f record.Flaw, _ record.StackID, rest string, e *record.Execution) {
+	return checkEach(c, bucketExecutions, func(e *record.Run) record.StackID { return e.Stack },
+		func(f record.Flaw, _ record.StackID, rest string, e *record.Run) {
 			c.runs[rest] = true
 			c.runs[e.ID] = true
 			if e.ID != rest {

@@ -28,7 +28,7 @@ func init() {
 		r := fileRecord(f.Stack, 1)
 		at := crash.With(ctx, r.ID)
 		err = s.Write(at, f, func(t record.Tx) error { return t.PutRecord(&r, record.Step{Name: "s"}) })
-		return errors.Join(err, s.Release(ctx, f, record.Execution{ID: "x1", Stack: f.Stack}))
+		return errors.Join(err, s.Release(ctx, f, record.Run{ID: "x1", Stack: f.Stack}))
 	}
 }
 

@@ -45,7 +45,7 @@ func storeWithHistory(t *testing.T) *store.Store {
 		s.AddEvidence(ctx, record.Evidence{Stack: other, ID: "Role", Gen: 2, Nonce: "5f0e"}),
 		s.SaveDecision(ctx, record.Decision{Stack: other, ID: "Role", Gen: 2, Choice: action.Reclaim, Who: "ops", At: time.Now().UTC()}),
 		s.SavePlan(ctx, stack, "p", []byte("plan")),
-		s.Release(ctx, f, record.Execution{ID: "x1", Stack: stack, Verb: "deploy", Result: "3 done"}))
+		s.Release(ctx, f, record.Run{ID: "x1", Stack: stack, Verb: "deploy", Result: "3 done"}))
 	return s
 }
 

@@ -47,7 +47,7 @@ func (v *view) Steps(s record.StackID, from uint64, limit int) ([]record.Step, e
 }
 
 // PutExecution writes the summary of an execution of the fence's stack.
-func (t *tx) PutExecution(e record.Execution) error {
+func (t *tx) PutExecution(e record.Run) error {
 	if err := t.checkStack("run "+e.ID, e.Stack); err != nil {
 		return err
 	}
@@ -57,23 +57,23 @@ func (t *tx) PutExecution(e record.Execution) error {
 	return t.putExecution(e)
 }
 
-func (t *tx) putExecution(e record.Execution) error {
+func (t *tx) putExecution(e record.Run) error {
 	return t.put(bucketExecutions, executionKey(e.Stack, e.ID), e)
 }
 
-var runTable = table[record.Execution]{
+var runTable = table[record.Run]{
 	bucket:  bucketExecutions,
-	stackOf: func(e *record.Execution) record.StackID { return e.Stack },
+	stackOf: func(e *record.Run) record.StackID { return e.Stack },
 	order:   oldestFirst,
 }
 
 // Executions returns the stack's executions, oldest first.
-func (v *view) Executions(s record.StackID) ([]record.Execution, error) {
+func (v *view) Executions(s record.StackID) ([]record.Run, error) {
 	return sharedRows(v, runTable, s)
 }
 
 // oldestFirst returns the indexes of runs in the order in which they began. It sorts indexes, because a run is large.
-func oldestFirst(runs []record.Execution) []int {
+func oldestFirst(runs []record.Run) []int {
 	order := make([]int, len(runs))
 	for i := range order {
 		order[i] = i

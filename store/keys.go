@@ -22,7 +22,7 @@ const (
 	bucketEpochs     = "epochs"     // stack → last epoch given; never removed (S33)
 	bucketEvidence   = "evidence"   // stack, number → Evidence
 	bucketTombstones = "tombstones" // stack, ID, generation, sequence → Tombstone
-	bucketExecutions = "executions" // stack, ID → Execution
+	bucketExecutions = "executions" // stack, ID → Run
 	bucketSources    = "sources"    // stack, digest → Source.Packed
 	bucketClaims     = "claims"     // claim → key in records (S3)
 )

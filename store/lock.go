@@ -122,7 +122,7 @@ func (t *tx) raiseEpoch(s record.StackID) (epoch uint64, err error) {
 }
 
 // Release removes the lock and writes the run's summary in one commit. It then checks that the lock is gone.
-func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Execution) error {
+func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Run) error {
 	crash.At(ctx, crash.BeforeRelease)
 	err := s.commits.do(&job{ctx: ctx, fence: &fence, f: func(t *tx) error {
 		if err := t.PutExecution(e); err != nil {

@@ -60,8 +60,8 @@ func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []
 				return err
 			}
 			for _, run := range runs {
-				accountsForRun := func(e record.Execution) bool { return e.ID == run }
-				rebuiltSince := func(e record.Execution) bool { return s.beforeRebuild(run, e) }
+				accountsForRun := func(e record.Run) bool { return e.ID == run }
+				rebuiltSince := func(e record.Run) bool { return s.beforeRebuild(run, e) }
 				if !slices.ContainsFunc(known, accountsForRun) && !slices.ContainsFunc(known, rebuiltSince) {
 					files = append(files, filepath.Join(s.dir, spoolDir, run+spoolExt))
 				}
@@ -104,7 +104,7 @@ func (s *Store) importUnknownRuns(events map[string]string) error {
 }
 
 // beforeRebuild reports whether e rebuilt the stack after a run's last event, and so found what that run created.
-func (s *Store) beforeRebuild(run string, e record.Execution) bool {
+func (s *Store) beforeRebuild(run string, e record.Run) bool {
 	if e.Verb != record.VerbRebuild || e.Ended.IsZero() || e.Exit != 0 {
 		return false
 	}

@@ -15,7 +15,7 @@ import (
 
 // A history has the lists of a stack that readers share.
 type history struct {
-	runs       []record.Execution
+	runs       []record.Run
 	tombstones []record.Tombstone
 	steps      []record.Step
 }

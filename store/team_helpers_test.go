@@ -125,7 +125,7 @@ func (l locked) drop(id string) error {
 }
 
 func (l locked) release() error {
-	return l.Release(ctx, l.Fence, record.Execution{Stack: l.Stack, ID: l.Execution})
+	return l.Release(ctx, l.Fence, record.Run{Stack: l.Stack, ID: l.Execution})
 }
 
 // stacksOf refreshes and checks a store, and returns its content.

@@ -46,9 +46,9 @@ func newTx(btx *bolt.Tx, path string) *tx {
 }
 
 // Executions returns clones, because a job may edit a run in order to store it, and may run more than once.
-func (t *tx) Executions(s record.StackID) ([]record.Execution, error) {
+func (t *tx) Executions(s record.StackID) ([]record.Run, error) {
 	runs, err := t.view.Executions(s)
-	return cloneEach(runs, (*record.Execution).Clone), err
+	return cloneEach(runs, (*record.Run).Clone), err
 }
 
 // Tombstones returns clones; see Executions.

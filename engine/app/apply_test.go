@@ -85,7 +85,7 @@ type (
 func (noWrites) Write(context.Context, record.Fence, func(record.Tx) error) error {
 	return record.ErrWrite
 }
-func (noRelease) Release(context.Context, record.Fence, record.Execution) error {
+func (noRelease) Release(context.Context, record.Fence, record.Run) error {
 	return record.ErrWrite
 }
 

@@ -21,7 +21,7 @@ func (s *Subject) countData(ctx context.Context) {
 	switch obs := s.ownObject(); {
 	case obs == nil:
 	case obs.Deleting && s.Record.Status == record.Deleting: // AWS has accepted our delete, so waiting for it loses nothing more.
-		s.Holds = resource.Holding{State: resource.HoldsNothing}
+		s.Holds = resource.DataCount{State: resource.HoldsNothing}
 	default:
 		s.Holds = resource.Count(ctx, s.shared.env.Cloud, s.Record.Type, obs.Key)
 	}

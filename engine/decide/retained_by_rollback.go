@@ -28,7 +28,7 @@ func (s *Subject) reclaimAfterRollback(it *plan.Item, obs *resource.Observation)
 	isUnknownAndImmutable := func(f diff.Field) bool { return f.Immutable && f.Verdict == diff.Unknown }
 	mayNeedReplacement := len(it.Cause) > 0 || slices.ContainsFunc(it.Fields, isUnknownAndImmutable)
 	mayHaveOtherOwner := s.wasLetGo(obs.Key) || obs.Owner[resource.TagCloudFormation] != ""
-	byRollback := slices.ContainsFunc(optional.Value(s.shared.atStart.Runs()), func(run record.Execution) bool {
+	byRollback := slices.ContainsFunc(optional.Value(s.shared.atStart.Runs()), func(run record.Run) bool {
 		return run.ID == tombstone.DroppedBy() && run.Verb == record.VerbRollback
 	})
 	if !byRollback || mayNeedReplacement || mayHaveOtherOwner {

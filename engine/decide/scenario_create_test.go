@@ -310,7 +310,7 @@ func maybeMutable(param string) setup {
 // S58
 func TestAFileOfAnotherCheckoutIsLeftThere(t *testing.T) {
 	deployedFrom := func(template string) setup {
-		return func(w *world) { w.runs = []record.Execution{{ID: firstRun, Template: template}} }
+		return func(w *world) { w.runs = []record.Run{{ID: firstRun, Template: template}} }
 	}
 	file := func(w *world) {
 		w.schema.Key = []string{"Machine", "Name"}

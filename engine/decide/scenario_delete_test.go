@@ -412,7 +412,7 @@ func TestAParentIsNotDeletedFirstWhileItsChildrenStay(t *testing.T) {
 
 // S50
 func TestATrialLeavesCloudFormationsObjectsInPlace(t *testing.T) {
-	s := given(t, func(w *world) { w.runs = []record.Execution{{ID: firstRun, Verb: record.VerbImport}} })
+	s := given(t, func(w *world) { w.runs = []record.Run{{ID: firstRun, Verb: record.VerbImport}} })
 	s.when("an object is updated", resized).plans("update")
 	s.when("a recovery updates it", resized, noTemplate).plans("update")
 	s.when("its members change", onMembers, had("Members: [a]"), declares("Members: [a, b]")).

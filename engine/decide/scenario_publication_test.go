@@ -51,7 +51,7 @@ func TestAPublicationWithoutContentsGetsThemIfItsPartsAreKnown(t *testing.T) {
 func TestOnlyTheEditOfAnUnfinishedReleaseCountsAsUnpublished(t *testing.T) {
 	isInDoubt := func(o outcome) any { return o.world.contentsBeforeEdit().Parts[0].Digest == "" }
 	completed := func(id string, at time.Time) setup {
-		return func(w *world) { w.runs = append(w.runs, record.Execution{ID: id, Verb: record.VerbDeploy, Ended: at}) }
+		return func(w *world) { w.runs = append(w.runs, record.Run{ID: id, Verb: record.VerbDeploy, Ended: at}) }
 	}
 	s := given(t, publication, inRun, completed(firstRun, hourAgo), with("Function", justWritten))
 	s.when("no complete run has followed the edit").has(isInDoubt, true)

@@ -224,7 +224,7 @@ func TestReclaimingARetainedObjectRemovesOnlyWhatWeHadSet(t *testing.T) {
 
 // unreleased makes the last run a deploy that has failed.
 func unreleased(w *world) {
-	w.runs = []record.Execution{{ID: lastRun, Verb: record.VerbDeploy, Exit: 1, Ended: hourAgo, ChangesLeft: true}}
+	w.runs = []record.Run{{ID: lastRun, Verb: record.VerbDeploy, Exit: 1, Ended: hourAgo, ChangesLeft: true}}
 }
 
 // S25

@@ -213,7 +213,7 @@ func TestAStoredSourceAsksForASecretOnlyIfACallNeedsIt(t *testing.T) {
 func TestADeployReclaimsWhatARollbackRetainedWithoutAsking(t *testing.T) {
 	const asks = "reclaim needs reclaim"
 	ran := func(id, verb string) setup {
-		return func(w *world) { w.runs = []record.Execution{{ID: id, Verb: verb}} }
+		return func(w *world) { w.runs = []record.Run{{ID: id, Verb: verb}} }
 	}
 	s := given(t, retained, ran(lastRun, record.VerbRollback))
 	s.when("the object is unchanged").plans("reclaim")

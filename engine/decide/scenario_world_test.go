@@ -52,7 +52,7 @@ type world struct {
 	t        *testing.T
 	fixtures []*fixture
 	outputs  value.Map // the template's Outputs
-	runs     []record.Execution
+	runs     []record.Run
 	env      decide.Env
 	run      *decide.RunState // nil in a plan
 	undo     *decide.Rollback

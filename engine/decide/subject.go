@@ -85,13 +85,13 @@ type Subject struct {
 
 // Observed is what the reads have found out.
 type Observed struct {
-	Now        time.Time         // when the reads began
-	Look       Look              // the read at the object's key
-	Finding    *recovery.Finding // of a record that needs a verdict
-	Custom     *Custom           // nil unless it is a custom resource
-	Lookalikes []string          // physical IDs of unclaimed objects that the user may mean
-	Holds      resource.Holding  // see countData
-	DeleteLags bool              // a read still showed an object that the stack has just deleted
+	Now        time.Time          // when the reads began
+	Look       Look               // the read at the object's key
+	Finding    *recovery.Finding  // of a record that needs a verdict
+	Custom     *Custom            // nil unless it is a custom resource
+	Lookalikes []string           // physical IDs of unclaimed objects that the user may mean
+	Holds      resource.DataCount // see countData
+	DeleteLags bool               // a read still showed an object that the stack has just deleted
 
 	// RetainedToReclaim is the tombstone of the retained object that the resource reclaims, or nil. See Retaken.
 	RetainedToReclaim *record.Tombstone

@@ -32,7 +32,7 @@ type activeRun struct {
 	plan           *plan.Plan          // nil if the run has none
 	canGoBack      bool                // an earlier deploy has a source that a rollback of this run could return to
 	earlier        release.EarlierWork // of the tries before a deploy
-	changesLeft    bool                // see record.Execution
+	changesLeft    bool                // see record.Run
 	unapplied      []string            // likewise
 	unfollowed     []string            // likewise
 	unticked       bool                // likewise
@@ -50,11 +50,11 @@ type activeRun struct {
 	publishesFor   map[string]string // by ID; see event.Item
 	records        *state.Stack      // as committed
 	atStart        *state.Stack
-	decisions      *decide.Shared     // nil in a run that changes only the store
-	earlierRuns    []record.Execution // see loadEarlierRuns
-	slots          chan struct{}      // one slot for each of --parallel
+	decisions      *decide.Shared // nil in a run that changes only the store
+	earlierRuns    []record.Run   // see loadEarlierRuns
+	slots          chan struct{}  // one slot for each of --parallel
 
-	// For the run's summary; see record.Execution.
+	// For the run's summary; see record.Run.
 	outputSources map[string][]record.Ref
 	staleOutputs  []string
 	failedOutputs []string     // of a live release; see Outcome.FailedOutputs
@@ -67,8 +67,8 @@ type activeRun struct {
 	alarmStop *AlarmStop // nil unless the alarms have failed the deploy
 	neededGap string     // see Outcome
 
-	leftOut      atomic.Int64 // see record.Execution
-	notChanged   refList      // see record.Execution
+	leftOut      atomic.Int64 // see record.Run
+	notChanged   refList      // see record.Run
 	problems     problems
 	interruption interruption
 	siblings     siblings
@@ -152,8 +152,8 @@ func releaseUnstarted(ctx context.Context, env Env, lock record.Lock, unapplied 
 func NewExecution() string { return "e-" + random(4) }
 
 // NewRelease returns a release without stacks.
-func NewRelease(began time.Time) *record.Release {
-	return &record.Release{ID: "r-" + random(4), Began: began.UTC()}
+func NewRelease(began time.Time) *record.Command {
+	return &record.Command{ID: "r-" + random(4), Began: began.UTC()}
 }
 
 func random(n int) string {

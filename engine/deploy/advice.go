@@ -13,10 +13,10 @@ import (
 // Ending is all that a run knows for the choice of the next command. It does not know what the user typed, so Env.Advise chooses.
 type Ending struct {
 	Outcome
-	Run  record.Execution
+	Run  record.Run
 	Plan *plan.Plan // nil if the run had none
 	// Interrupted is the run whose lock this one took, or nil.
-	Interrupted *record.Execution
+	Interrupted *record.Run
 	Renew       string     // the command that renews expired credentials, or ""
 	Uncertain   bool       // a record is left that needs a recovery
 	AlarmStop   *AlarmStop // nil unless the alarms have failed the deploy

@@ -72,11 +72,11 @@ type alarmWatch struct {
 func (r *Request) needsWatch() bool { return len(r.Plan.Watch.Alarms) > 0 && r.part().HasChanges() }
 
 // owesWatch reports whether a plan has alarms, and an earlier deploy, other than run, has not passed its alarm watch.
-func owesWatch(runs []record.Execution, p *plan.Plan, run string) bool {
+func owesWatch(runs []record.Run, p *plan.Plan, run string) bool {
 	if len(p.Watch.Alarms) == 0 {
 		return false
 	}
-	earlier := slices.DeleteFunc(slices.Clone(runs), func(e record.Execution) bool { return e.ID == run })
+	earlier := slices.DeleteFunc(slices.Clone(runs), func(e record.Run) bool { return e.ID == run })
 	return record.Unwatched(earlier) != nil
 }
 

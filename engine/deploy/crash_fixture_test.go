@@ -61,7 +61,7 @@ func (s mortalStore) Read(ctx context.Context, f func(record.View) error) error 
 	return s.Store.Read(ctx, f)
 }
 
-func (s mortalStore) Release(ctx context.Context, f record.Fence, e record.Execution) error {
+func (s mortalStore) Release(ctx context.Context, f record.Fence, e record.Run) error {
 	if err := s.m.act(); err != nil {
 		return err
 	}

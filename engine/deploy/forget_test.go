@@ -178,7 +178,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 	if o := w.run(approved(p, nil)); o.Exit != 0 || len(w.sim.State().Apis) != 0 || len(w.records()) != 0 {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
 	}
-	var runs []record.Execution // removing one resource is not recorded as a destroy
+	var runs []record.Run // removing one resource is not recorded as a destroy
 	must(t, w.store.Read(t.Context(), func(v record.View) (err error) { runs, err = v.Executions(w.stack); return err }))
 	if last := runs[len(runs)-1]; last.Verb != "destroy" || !slices.Equal(last.Only, []string{"Api"}) {
 		t.Errorf("kept as %s limited to %v", last.Verb, last.Only)
@@ -231,7 +231,7 @@ func TestAnOrphanThatIsUsedStays(t *testing.T) {
 // Resuming the removal of an old generation must not destroy the current one.
 func TestTheNextCommandAfterAnInterruptedRun(t *testing.T) {
 	testtool.Concurrent(t)
-	for want, run := range map[string]record.Execution{
+	for want, run := range map[string]record.Run{
 		"":                          {Verb: "deploy"},
 		"destroy orders":            {Verb: "destroy"},
 		"destroy orders --only Api": {Verb: "destroy", Only: []string{"Api"}},

@@ -97,7 +97,7 @@ func (t *task) takesOverGuarded(ctx context.Context, rec *record.Record) (bool, 
 	if !takesOver {
 		return false, nil
 	}
-	var runs []record.Execution
+	var runs []record.Run
 	err := t.env.Store.Read(ctx, func(v record.View) (err error) {
 		runs, err = v.Executions(t.stack)
 		return err

@@ -200,7 +200,7 @@ func (w *world) tamper(change func(*record.Record)) {
 		}
 		return nil
 	}))
-	must(w.t, w.store.Release(w.t.Context(), fence, record.Execution{ID: lock.Execution, Stack: w.stack, Verb: "tamper"}))
+	must(w.t, w.store.Release(w.t.Context(), fence, record.Run{ID: lock.Execution, Stack: w.stack, Verb: "tamper"}))
 }
 
 func (w *world) state() *state.Stack {

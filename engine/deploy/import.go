@@ -118,11 +118,11 @@ func (t *task) tombstoneAfterTrial(ctx context.Context, rec *record.Record) *rec
 
 // writtenSinceImport reports whether a later run than the import may have changed a record's object.
 func (t *task) writtenSinceImport(ctx context.Context, rec *record.Record) bool {
-	var runs []record.Execution
+	var runs []record.Run
 	err := t.env.Store.Read(ctx, func(v record.View) (err error) {
 		runs, err = v.Executions(t.stack)
 		return err
 	})
-	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == rec.CreatedBy && e.BeginsTrial() })
+	i := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == rec.CreatedBy && e.BeginsTrial() })
 	return err != nil || i < 0 || rec.TouchedAt.After(runs[i].Ended)
 }

@@ -24,7 +24,7 @@ import (
 // NeedsRun reports whether a plan without changes must run anyway: to store guards, outputs, construct paths or a new
 // source, to watch alarms again, to record that an orphan is in the template again, or to confirm earlier
 // deletes (S21) or writes (S66).
-func NeedsRun(v record.View, runs []record.Execution, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
+func NeedsRun(v record.View, runs []record.Run, cloud resource.Cloud, p *plan.Plan, now time.Time) (bool, error) {
 	if p.Verb == plan.VerbDeploy && p.TightensGuards() {
 		return true, nil
 	}
@@ -66,7 +66,7 @@ func NeedsRun(v record.View, runs []record.Execution, cloud resource.Cloud, p *p
 // HasUnstoredTemplate reports whether a deploy without changes must run to store its templates, because an export to
 // CloudFormation and a rollback use those of the last complete deploy. For example, another stack's deploy may have
 // moved a resource out of this stack.
-func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g *template.Graph, sealer value.Sealer) (bool, error) {
+func HasUnstoredTemplate(v record.View, runs []record.Run, p *plan.Plan, g *template.Graph, sealer value.Sealer) (bool, error) {
 	canStore := g != nil && sealer.HasKey()
 	if !p.IsComplete() || !canStore {
 		return false, nil
@@ -89,7 +89,7 @@ func HasUnstoredTemplate(v record.View, runs []record.Execution, p *plan.Plan, g
 
 // SupersedesUnfinished reports whether a deploy without changes must run to take the place of an unfinished rollback.
 // It also must after a deploy with blocked deletes or several layers, because an export needs one complete template.
-func SupersedesUnfinished(runs []record.Execution, p *plan.Plan) bool {
+func SupersedesUnfinished(runs []record.Run, p *plan.Plan) bool {
 	last := record.TargetBefore(runs, len(runs))
 	if !p.IsComplete() || last < 0 {
 		return false
@@ -101,7 +101,7 @@ func SupersedesUnfinished(runs []record.Execution, p *plan.Plan) bool {
 // hasNewSource reports whether the template's repository or path has changed since the last deploy. Unless the change
 // is stored now, a later edit would look like an unrelated template. It reports false if the source was never recorded,
 // because that can wait for the stack's next change.
-func hasNewSource(runs []record.Execution, p *plan.Plan) bool {
+func hasNewSource(runs []record.Run, p *plan.Plan) bool {
 	last := record.LastWithParameters(runs)
 	known := last != nil && last.Basis.Repository.Path != "" && p.Basis.Repository.Path != ""
 	if !known {
@@ -113,7 +113,7 @@ func hasNewSource(runs []record.Execution, p *plan.Plan) bool {
 }
 
 // wantsDropped reports whether a plan has a resource that the last deploy left as an orphan.
-func wantsDropped(v record.View, runs []record.Execution, p *plan.Plan) (bool, error) {
+func wantsDropped(v record.View, runs []record.Run, p *plan.Plan) (bool, error) {
 	deployed, err := plan.LastDeployed(v, runs)
 	if deployed == nil {
 		return false, err
@@ -123,7 +123,7 @@ func wantsDropped(v record.View, runs []record.Execution, p *plan.Plan) (bool, e
 }
 
 // EndsRollback reports whether a rollback without changes must still store its target's outputs and parameters.
-func EndsRollback(runs []record.Execution, p *plan.Plan) bool {
+func EndsRollback(runs []record.Run, p *plan.Plan) bool {
 	if !p.HasTemplate() {
 		return false
 	}

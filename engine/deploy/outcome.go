@@ -215,7 +215,7 @@ func (s *activeRun) exits(counts map[event.Result]int, uncertain []record.Record
 
 // WasCancelled reports whether somebody stopped a run. It reads the stored summary, because the exit codes of a failed
 // or blocked item outrank that of an interrupt. Use the result only for display.
-func WasCancelled(run *record.Execution) bool {
+func WasCancelled(run *record.Run) bool {
 	return words.SaysInterrupted(run.Result)
 }
 

@@ -47,7 +47,7 @@ func (d *deployment) outputs(ctx context.Context) (outputs []plan.Output, failed
 
 // publishOutputs stores a summary of the run with its outputs, before the run has ended. Only the end of the run warns
 // of outputs that have failed or are too large.
-func (d *deployment) publishOutputs(ctx context.Context, run record.Execution) error {
+func (d *deployment) publishOutputs(ctx context.Context, run record.Run) error {
 	outputs, _ := d.outputs(ctx)
 	if outputs != nil && checkOutputsFit(outputs) == nil {
 		run.Outputs = outputs

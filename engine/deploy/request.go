@@ -81,7 +81,7 @@ type Request struct {
 	Strict    bool                // recover nothing automatically (S19)
 	Adopt     map[string]string   // ID → physical ID or "", as the plan was made with
 	Asked     *command.Invocation // is stored with the run; may be nil
-	Release   *record.Release     // likewise
+	Release   *record.Command     // likewise
 	EndsHolds []string            // likewise
 	OnFailure *OnFailure          // nil: a failed run keeps what it created
 	// NoWait says which types need not be waited for; nil for none.

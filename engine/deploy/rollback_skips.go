@@ -112,10 +112,10 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 
 // addLeftByTarget marks as changed earlier the resources that the rollback's target, an unfinished rollback, may not
 // have restored, unless a later run has changed them. A hotfix with --only stays marked until a rollback has undone it.
-func (f *failedRun) addLeftByTarget(journal []record.Step, runs []record.Execution) {
+func (f *failedRun) addLeftByTarget(journal []record.Step, runs []record.Run) {
 	ids := record.PartlyUndone(runs, f.back.Basis.AsOf)
-	partlyUndone := map[string]*record.Execution{}
-	for _, run := range lists.Where(runs, func(e *record.Execution) bool { return slices.Contains(ids, e.ID) }) {
+	partlyUndone := map[string]*record.Run{}
+	for _, run := range lists.Where(runs, func(e *record.Run) bool { return slices.Contains(ids, e.ID) }) {
 		partlyUndone[run.ID] = run
 	}
 	isLeft := map[string]bool{}
@@ -138,7 +138,7 @@ func (f *failedRun) addLeftByTarget(journal []record.Step, runs []record.Executi
 
 // withoutRolledBack removes the journal steps of each resource that a run changed and that its rollback then fully
 // restored.
-func (f *failedRun) withoutRolledBack(steps []record.Step, runs []record.Execution) []record.Step {
+func (f *failedRun) withoutRolledBack(steps []record.Step, runs []record.Run) []record.Step {
 	for _, rollback := range runs {
 		if rollback.Of == "" || rollback.Ended.IsZero() {
 			continue
@@ -159,7 +159,7 @@ func (f *failedRun) withoutRolledBack(steps []record.Step, runs []record.Executi
 
 // hasFinished reports whether a rollback finished all its work on a resource that it changed. It may have left other
 // resources to the user.
-func (f *failedRun) hasFinished(rollback *record.Execution, id string) bool {
+func (f *failedRun) hasFinished(rollback *record.Run, id string) bool {
 	if rollback.Exit != ExitBlocked {
 		return rollback.Exit == ExitDone
 	}

@@ -38,7 +38,7 @@ func TestDeletesWaitForEveryChangeThatMayReplaceTheirObjects(t *testing.T) {
 func TestADeleteWaitsForTheOtherStacks(t *testing.T) {
 	behind := ifSoFar(func(s *situation) { s.deployment.others.behind = "web" })
 	imported := ifSoFar(func(s *situation) { s.deployment.others.kept = map[record.Ref]state.Use{s.planned.Ref(): {}} })
-	ofRelease := func(s *situation) { s.request.Release = &record.Release{Undoes: "run-1"} }
+	ofRelease := func(s *situation) { s.request.Release = &record.Command{Undoes: "run-1"} }
 	when := safetyRule(t, func(s *situation) event.Result { return s.deployment.whyNotStart(s.task).result },
 		ifPlanned(action.Delete), ifRecorded("Orders"))
 	when("no stack uses the object", goesOn)

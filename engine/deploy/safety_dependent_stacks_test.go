@@ -35,9 +35,9 @@ func (webReaderView) Records(stack record.StackID) ([]record.Record, []record.Ba
 	return []record.Record{{Stack: stack, ID: "Site", Gen: 1, Status: record.Created}}, nil, nil
 }
 
-func (webReaderView) Executions(stack record.StackID) ([]record.Execution, error) {
+func (webReaderView) Executions(stack record.StackID) ([]record.Run, error) {
 	table := value.Of("orders")
-	run := record.Execution{ID: "run-1", Stack: stack, Verb: "deploy", Ended: fakes.Now, Outputs: []record.Output{}}
+	run := record.Run{ID: "run-1", Stack: stack, Verb: "deploy", Ended: fakes.Now, Outputs: []record.Output{}}
 	if stack == webReader {
 		lookup := resource.Lookup{Kind: resource.LookupOutput, Name: fakes.Stack.Name, Output: "Table"}
 		answer := resource.Answer{Value: table, From: fakes.Stack.Name}
@@ -46,13 +46,13 @@ func (webReaderView) Executions(stack record.StackID) ([]record.Execution, error
 		run.Outputs = []record.Output{{Name: "Table", Value: table}}
 		run.OutputSources = map[string][]record.Ref{"Table": {{ID: "Orders", Gen: 2}}}
 	}
-	return []record.Execution{run}, nil
+	return []record.Run{run}, nil
 }
 
 // S60
 func TestADeleteLetsTheStacksThatReadItsObjectGoFirst(t *testing.T) {
 	withWeb := func(s *situation) { s.request.Others = []string{"web"} }
-	rollback := func(s *situation) { s.request.Release = &record.Release{Undoes: "run-1"} }
+	rollback := func(s *situation) { s.request.Release = &record.Command{Undoes: "run-1"} }
 	updatesOther := ifAlsoPlanned("Other", action.Update)
 	when := safetyRule(t, func(s *situation) string {
 		d := s.deployment

@@ -171,8 +171,8 @@ func (s exportingStore) Read(_ context.Context, read func(record.View) error) er
 	return read(exportingView{exported: s.exported})
 }
 
-func (v exportingView) Executions(record.StackID) ([]record.Execution, error) {
-	return []record.Execution{{Outputs: []record.Output{{Name: "Table", Export: "table", Value: v.exported}}}}, nil
+func (v exportingView) Executions(record.StackID) ([]record.Run, error) {
+	return []record.Run{{Outputs: []record.Output{{Name: "Table", Export: "table", Value: v.exported}}}}, nil
 }
 
 // slowExports lists one export, and answers only after the time that an export may take to appear.

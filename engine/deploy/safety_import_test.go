@@ -15,12 +15,12 @@ import (
 
 // S72. CloudFormation's template does not show what a trial has changed, so the next import needs a tombstone.
 func TestAnEndedTrialRemembersEveryObjectThatItMayHaveChanged(t *testing.T) {
-	imported := record.Execution{ID: "run-1", Verb: record.VerbImport, Ended: fakes.Now.Add(-time.Minute)}
+	imported := record.Run{ID: "run-1", Verb: record.VerbImport, Ended: fakes.Now.Add(-time.Minute)}
 	recordedBy := func(run string, options ...recordOption) premise {
 		return ifRecorded("Orders", append(options, func(r *record.Record) { r.CreatedBy = run })...)
 	}
 	when := safetyRule(t, func(s *situation) bool { return s.tombstoneAfterTrial(s.ctx, s.record()) != nil },
-		ifStoreIsCanned, ifEarlierRuns(imported, record.Execution{ID: "run-2", Verb: record.VerbDeploy, Ended: fakes.Now}))
+		ifStoreIsCanned, ifEarlierRuns(imported, record.Run{ID: "run-2", Verb: record.VerbDeploy, Ended: fakes.Now}))
 	when("it is as it was imported", false, recordedBy("run-1"))
 	when("a deploy has written it", true, recordedBy("run-1", justTouched))
 	when("it was renamed", true, recordedBy("run-1", func(r *record.Record) { r.MovedFrom = []record.Departure{{Gen: 1}} }))

@@ -171,7 +171,7 @@ func TestAResourceWhoseDeleteHasBegunIsNotRenamed(t *testing.T) {
 func TestAnOutputFollowsItsRenamedResource(t *testing.T) {
 	b := newBareStore(t)
 	lock := b.lock("shop", record.VerbDeploy, "me", bareRecord("shop", "Orders"))
-	deployed := record.Execution{ID: "run-1", Stack: lock.Stack, Verb: record.VerbDeploy, Ended: fakes.Now,
+	deployed := record.Run{ID: "run-1", Stack: lock.Stack, Verb: record.VerbDeploy, Ended: fakes.Now,
 		Outputs: []record.Output{{Name: "Arn"}}, OutputSources: map[string][]record.Ref{"Arn": {{ID: "Orders", Gen: 2}}}}
 	for n := range 50 { // The order of the outputs is random, and the renamed one must count even if it is not the last.
 		deployed.OutputSources[fmt.Sprint("Other", n)] = []record.Ref{{ID: "Logs", Gen: 1}}
@@ -221,7 +221,7 @@ func TestADepartureIsReportedOnlyIfTheObjectHasLeft(t *testing.T) {
 func TestAMoveOutOfAGuardedStackNeedsItsOwnApproval(t *testing.T) {
 	everything := record.Guard{Key: record.NeverDelete, Value: "*"}
 	guardedBy := func(guards ...record.Guard) premise {
-		return ifEarlierRuns(record.Execution{Verb: record.VerbDeploy, Basis: record.Basis{Guards: guards}})
+		return ifEarlierRuns(record.Run{Verb: record.VerbDeploy, Basis: record.Basis{Guards: guards}})
 	}
 	lifted := func(it *plan.Item) { it.Lifted = record.Guards{everything} }
 	asks := needing(plan.GrantUnguarded)

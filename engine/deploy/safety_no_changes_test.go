@@ -23,7 +23,7 @@ func runOrSkip(runs bool, err error) string {
 	return "skips"
 }
 
-var completeDeploy = record.Execution{ID: "run-1", Verb: record.VerbDeploy, Plan: "saved", Ended: fakes.Now}
+var completeDeploy = record.Run{ID: "run-1", Verb: record.VerbDeploy, Plan: "saved", Ended: fakes.Now}
 
 // ifLastDeployRemoved saves a plan of the last deploy that was to delete a resource.
 func ifLastDeployRemoved(id string) premise {

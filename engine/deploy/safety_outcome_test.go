@@ -17,10 +17,10 @@ import (
 // summaryStore keeps the last summary that a run stores.
 type summaryStore struct {
 	situationStore
-	summary *record.Execution
+	summary *record.Run
 }
 
-func (s summaryStore) Release(_ context.Context, _ record.Fence, e record.Execution) error {
+func (s summaryStore) Release(_ context.Context, _ record.Fence, e record.Run) error {
 	*s.summary = e
 	return nil
 }
@@ -31,16 +31,16 @@ func (s summaryStore) Write(_ context.Context, _ record.Fence, write func(record
 
 type summaryTx struct {
 	record.Tx
-	summary *record.Execution
+	summary *record.Run
 }
 
-func (tx summaryTx) PutExecution(e record.Execution) error {
+func (tx summaryTx) PutExecution(e record.Run) error {
 	*tx.summary = e
 	return nil
 }
 
 // summaryAfter ends a run whose items have these results, and returns what the history says of it.
-func (s *situation) summaryAfter(items ...ItemResult) (summary record.Execution) {
+func (s *situation) summaryAfter(items ...ItemResult) (summary record.Run) {
 	s.env.Store = summaryStore{summary: &summary}
 	s.lock.Plan = "saved"
 	s.finish(s.ctx, items, nil)
@@ -88,7 +88,7 @@ func TestTheHistorySaysHowFarADeployGot(t *testing.T) {
 	after(ItemResult{ID: "Old", Result: event.Uncertain})("a delete is uncertain", "exit 3, deletes blocked")
 
 	killed := safetyRule(t, func(s *situation) bool {
-		var summary record.Execution
+		var summary record.Run
 		s.env.Store = summaryStore{summary: &summary}
 		s.lock.Verb = record.VerbDeploy
 		s.deployment.storeLive(s.ctx)

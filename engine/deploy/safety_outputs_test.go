@@ -105,7 +105,7 @@ func TestAPlanWithoutChangesRunsOnlyToStoreSomethingNew(t *testing.T) {
 	}
 	deployedFrom := func(repository, path string) premise {
 		return func(s *situation) {
-			s.history = []record.Execution{{Verb: record.VerbDeploy, Ended: fakes.Now, Template: "/src/a.yaml",
+			s.history = []record.Run{{Verb: record.VerbDeploy, Ended: fakes.Now, Template: "/src/a.yaml",
 				Basis: from(repository, path)}}
 		}
 	}
@@ -125,17 +125,17 @@ func TestAPlanWithoutChangesRunsOnlyToStoreSomethingNew(t *testing.T) {
 	source("no source was recorded", false, deployedFrom("", ""))
 	source("nothing was deployed", false, func(s *situation) { s.history = nil })
 
-	lastRun := func(change func(*record.Execution)) premise { return func(s *situation) { change(&s.history[0]) } }
+	lastRun := func(change func(*record.Run)) premise { return func(s *situation) { change(&s.history[0]) } }
 	rollback := safetyRule(t, func(s *situation) bool { return EndsRollback(s.history, s.plan) },
 		ifVerb(plan.VerbRollback), func(s *situation) {
 			s.request.Plan.Basis.AsOf = "run-0"
-			s.history = []record.Execution{{Verb: record.VerbRollback, Of: "run-1", Ended: fakes.Now,
+			s.history = []record.Run{{Verb: record.VerbRollback, Of: "run-1", Ended: fakes.Now,
 				Basis: s.request.Plan.Basis}}
 		})
 	rollback("the same rollback has succeeded", false)
-	rollback("it has failed", true, lastRun(func(e *record.Execution) { e.Exit = ExitError }))
-	rollback("it had another target", true, lastRun(func(e *record.Execution) { e.Basis.AsOf = "run-9" }))
-	rollback("a deploy has returned to the target", true, lastRun(func(e *record.Execution) {
+	rollback("it has failed", true, lastRun(func(e *record.Run) { e.Exit = ExitError }))
+	rollback("it had another target", true, lastRun(func(e *record.Run) { e.Basis.AsOf = "run-9" }))
+	rollback("a deploy has returned to the target", true, lastRun(func(e *record.Run) {
 		e.Verb = record.VerbDeploy
 		e.Of = ""
 	}))

@@ -47,14 +47,14 @@ func TestAnAutomaticRollbackSkipsWhatAnEarlierRunHasLeftChanged(t *testing.T) {
 		ifJournalHas("first", "Orders", "Logs"))
 
 	rolledBack := func(exit int, problems ...record.Problem) premise {
-		return ifEarlierRuns(record.Execution{ID: "back", Verb: record.VerbRollback, Of: "first", Ended: fakes.Now,
+		return ifEarlierRuns(record.Run{ID: "back", Verb: record.VerbRollback, Of: "first", Ended: fakes.Now,
 			Exit: exit, Problems: problems})
 	}
 	when := safetyRule(t, leftToAPerson(release.EarlierWork{}), ifRecorded("Orders"),
 		ifJournalHas("first", "Orders"), ifJournalHas("back", "Orders"))
 	when("a rollback has restored it", "", rolledBack(ExitDone))
 	when("that rollback has failed", "Orders", rolledBack(ExitError))
-	when("it was killed", "Orders", ifEarlierRuns(record.Execution{ID: "back", Verb: record.VerbRollback, Of: "first"}))
+	when("it was killed", "Orders", ifEarlierRuns(record.Run{ID: "back", Verb: record.VerbRollback, Of: "first"}))
 	when("it has left another resource alone", "Logs", rolledBack(ExitDone), ifJournalHas("first", "Logs"))
 	when("another run has changed the resource too", "Orders", rolledBack(ExitDone), ifJournalHas("second", "Orders"))
 	when("it was blocked at another resource", "", rolledBack(ExitBlocked, record.Problem{ID: "Logs"}))

@@ -394,9 +394,9 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 	}
 }
 
-func (w *world) executions() []record.Execution {
+func (w *world) executions() []record.Run {
 	w.t.Helper()
-	var out []record.Execution
+	var out []record.Run
 	must(w.t, w.store.Read(w.t.Context(), func(v record.View) (err error) { out, err = v.Executions(w.stack); return err }))
 	return out
 }

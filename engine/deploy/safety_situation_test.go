@@ -42,7 +42,7 @@ type situation struct {
 	service   func(fakes.Provider) resource.Provider // gives the providers more abilities
 	sent      []string                               // the changing calls that such a service has received
 	warnings  []string
-	history   []record.Execution
+	history   []record.Run
 	interrupt chan struct{}
 }
 

@@ -52,7 +52,7 @@ func (v *cannedView) Records(stack record.StackID) ([]record.Record, []record.Ba
 	return lists.Filter(records, func(r record.Record) bool { return r.Stack == stack }), nil, err
 }
 
-func (v *cannedView) Executions(record.StackID) ([]record.Execution, error) {
+func (v *cannedView) Executions(record.StackID) ([]record.Run, error) {
 	return cannedAnswer(v, "Executions", v.s.history)
 }
 
@@ -93,7 +93,7 @@ func ifStoreCannotRead(method string) premise {
 	return ifSoFar(func(s *situation) { s.canned().unreadable = method })
 }
 
-func ifEarlierRuns(runs ...record.Execution) premise { return func(s *situation) { s.history = runs } }
+func ifEarlierRuns(runs ...record.Run) premise { return func(s *situation) { s.history = runs } }
 
 // A bareStore is a real store that a test fills directly. Its stacks are in the scope of fakes.Stack.
 type bareStore struct {

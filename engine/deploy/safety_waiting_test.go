@@ -214,7 +214,7 @@ func TestARunWaitsOutTheCallOfAnEarlierRun(t *testing.T) {
 		return ifRecorded("Orders", func(r *record.Record) { r.Intent.Attempts = []record.Attempt{a} })
 	}
 	ranOn := func(owner record.Owner) premise {
-		return ifSoFar(func(s *situation) { s.earlierRuns = []record.Execution{{ID: earlierRun, Owner: owner}} })
+		return ifSoFar(func(s *situation) { s.earlierRuns = []record.Run{{ID: earlierRun, Owner: owner}} })
 	}
 	tookLock := func(host string, alive resource.Tri) premise {
 		return ifSoFar(func(s *situation) {

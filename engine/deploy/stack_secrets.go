@@ -48,7 +48,7 @@ const mostTraces = 1000
 
 // summarizeSecrets adds to a run's summary what later commands need to hide the stack's secrets, unless an earlier run has
 // stored it: the traces of the secrets, and the handlers whose logs may have further ones (S49).
-func (s *activeRun) summarizeSecrets(summary *record.Execution) {
+func (s *activeRun) summarizeSecrets(summary *record.Run) {
 	runs := optional.Value(s.atStart.Runs())
 	isStored := map[value.Trace]bool{}
 	for i := range runs {

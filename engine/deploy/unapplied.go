@@ -21,7 +21,7 @@ import (
 // News as unapplied, so that a later rollback takes News from an earlier template. The next deploy only replaces News,
 // and stores that it finishes the first run, so that both are rolled back as one release.
 
-// unappliedOf returns record.Execution.Unapplied for a run of a plan, given the items that the run has applied.
+// unappliedOf returns record.Run.Unapplied for a run of a plan, given the items that the run has applied.
 func unappliedOf(p *plan.Plan, isApplied func(*plan.Item) bool) []string {
 	if !p.HasTemplate() {
 		return nil
@@ -57,7 +57,7 @@ func (d *deployment) hasApplied(it *plan.Item) bool {
 	return succeeded(d.results[it.ID])
 }
 
-// findUnfollowed returns record.Execution.Unfollowed.
+// findUnfollowed returns record.Run.Unfollowed.
 func (d *deployment) findUnfollowed() (ids []string) {
 	if d.req.Graph == nil {
 		return nil
@@ -104,7 +104,7 @@ func (d *deployment) hasUnticked() bool {
 	})
 }
 
-// runFinishedBy returns record.Execution.Finishes for a request that is about to run.
+// runFinishedBy returns record.Run.Finishes for a request that is about to run.
 func runFinishedBy(ctx context.Context, st record.Store, r *Request) (finished string, _ error) {
 	if r.Plan.Verb != plan.VerbDeploy {
 		return "", nil
@@ -129,9 +129,9 @@ func runFinishedBy(ctx context.Context, st record.Store, r *Request) (finished s
 
 // lastPartialDeploy returns the last deploy if it has left something out, or else nil. A refused deploy counts only if
 // no partial deploy precedes it.
-func lastPartialDeploy(runs []record.Execution) *record.Execution {
-	partial := []*record.Execution{record.LastWithParameters(runs), record.LastDeploy(runs)}
-	return cmp.Or(lists.Filter(partial, func(run *record.Execution) bool {
+func lastPartialDeploy(runs []record.Run) *record.Run {
+	partial := []*record.Run{record.LastWithParameters(runs), record.LastDeploy(runs)}
+	return cmp.Or(lists.Filter(partial, func(run *record.Run) bool {
 		return run != nil && run.Verb == record.VerbDeploy && len(run.Unapplied) > 0
 	})...)
 }

@@ -29,7 +29,7 @@ func (d *deployment) isLive() bool {
 	return d.req.Plan.Verb == plan.VerbDeploy && d.halt.draining() == "" && !d.part.Any(d.isUnfinishedChange)
 }
 
-// hasChangesLeft returns the value of record.Execution.ChangesLeft.
+// hasChangesLeft returns the value of record.Run.ChangesLeft.
 func (d *deployment) hasChangesLeft() bool {
 	if d.req.Plan.Verb == plan.VerbDeploy {
 		return !d.live || d.others.behind != ""

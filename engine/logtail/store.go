@@ -22,7 +22,7 @@ const (
 // A storedStack is one read of a stack.
 type storedStack struct {
 	records  []record.Record
-	runs     []record.Execution
+	runs     []record.Run
 	names    *names.Table
 	isLocked bool
 }
@@ -109,7 +109,7 @@ func (t *Tail) changedStacks(v record.View) (map[record.StackID]*storedStack, er
 	return changed, nil
 }
 
-func endAlike(a, b []record.Execution) bool {
+func endAlike(a, b []record.Run) bool {
 	return len(a) == len(b) && (len(a) == 0 || a[len(a)-1].Ended.Equal(b[len(b)-1].Ended))
 }
 
@@ -170,7 +170,7 @@ type markKey struct {
 
 // addMarks adds an entry for each start and end of a run in the request's period, once.
 func (t *Tail) addMarks() {
-	add := func(run *record.Execution, at time.Time, isEnd bool) {
+	add := func(run *record.Run, at time.Time, isEnd bool) {
 		key := markKey{run.Stack, run.ID, at.UnixNano(), isEnd}
 		isTooLate := !t.request.Until.IsZero() && at.After(t.request.Until)
 		if at.Before(t.request.Since) || isTooLate || t.marked[key] {

@@ -65,8 +65,8 @@ type Entry struct {
 	ID, Name               string // the resource's logical ID and its display name
 	Group, Stream, Message string
 
-	Run   *record.Execution // nil unless the entry is a mark
-	IsEnd bool              // the mark is for the end of the run
+	Run   *record.Run // nil unless the entry is a mark
+	IsEnd bool        // the mark is for the end of the run
 }
 
 // An Update is the result of one step.

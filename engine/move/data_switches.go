@@ -166,7 +166,7 @@ func newUsedStack(s Stack) *usedStack {
 
 // sourcesOf returns the resources that each of a run's outputs refers to. Imports by earlier versions of Reclaim did
 // not store them, so in that case they are inferred from the output values.
-func sourcesOf(run *record.Execution, records []record.Record) map[string][]record.Ref {
+func sourcesOf(run *record.Run, records []record.Record) map[string][]record.Ref {
 	if run.OutputSources != nil {
 		return run.OutputSources
 	}

@@ -82,7 +82,7 @@ func withOrphans(env Env, stacks []Stack, retained []*record.Tombstone) ([]Stack
 // deploy since. Such a deploy shows that the stack does not need the object, and further guessing would hold up every
 // new resource of that type.
 func (c *chooser) isFreshFromTrial(tombstone *record.Tombstone) bool {
-	deployedSince := slices.ContainsFunc(c.own().Runs, func(run record.Execution) bool { return run.Began.After(tombstone.At) && run.DeploysAll() })
+	deployedSince := slices.ContainsFunc(c.own().Runs, func(run record.Run) bool { return run.Began.After(tombstone.At) && run.DeploysAll() })
 	return !deployedSince && record.EndsTrial(c.stack(tombstone.Stack.Name).Runs, tombstone.DroppedBy())
 }
 

@@ -16,7 +16,7 @@ type Stack struct {
 	ID      record.StackID
 	Graph   *template.Graph // nil if the template cannot be read
 	Records []record.Record
-	Runs    []record.Execution
+	Runs    []record.Run
 	// Path is the stack's path in a CDK app, or "". --move accepts it instead of the stack name.
 	Path string
 	// Stage separates the environments of one app. Equal properties suggest a move only between stacks of the same

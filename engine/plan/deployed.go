@@ -9,7 +9,7 @@ import (
 // Deployed describes the resources that a stack should have, according to its past runs. Plans that never ran are
 // ignored.
 type Deployed struct {
-	Run *record.Execution // the last deploy of the whole stack, or a later rollback that left only deletes
+	Run *record.Run // the last deploy of the whole stack, or a later rollback that left only deletes
 	// Items holds the items of that deploy's plan, followed by the items of later partial deploys and unfinished
 	// rollbacks. The removals of a later run are omitted, unless the run is a rollback that left only deletes.
 	Items []Item
@@ -17,7 +17,7 @@ type Deployed struct {
 
 // LastDeployed loads the items of the last whole-stack deploy and of the runs after it. It returns nil if there is no
 // such deploy, or if one of the plans is missing or unusable.
-func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
+func LastDeployed(v record.View, runs []record.Run) (*Deployed, error) {
 	run := record.LastWholeDeploy(runs)
 	if run == nil {
 		return nil, nil
@@ -27,7 +27,7 @@ func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
 		return nil, err
 	}
 	deployed := &Deployed{Run: run, Items: p.Items}
-	at := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run.ID })
+	at := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == run.ID })
 	for _, later := range runs[at+1:] {
 		hasTemplate := later.Verb == record.VerbDeploy || later.Basis.AsOf != ""
 		if later.Refused || !hasTemplate {
@@ -50,7 +50,7 @@ func LastDeployed(v record.View, runs []record.Execution) (*Deployed, error) {
 // addRollback replaces the items of the resources that a rollback's plan covers. The other items stay, because a
 // rollback's plan omits what earlier deploys have left over. A resource whose removal is blocked is still needed, such
 // as the last outbound rule of a security group.
-func (d *Deployed) addRollback(run *record.Execution, p *Plan) {
+func (d *Deployed) addRollback(run *record.Run, p *Plan) {
 	items := slices.DeleteFunc(p.Items, func(it Item) bool { return it.Removal && !it.CanRun() })
 	covered := map[string]bool{}
 	for i := range items {

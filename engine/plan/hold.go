@@ -21,7 +21,7 @@ type Hold struct {
 	Since   string    `json:"since,omitempty"`  // the last commit before the release, abbreviated
 	User    string    `json:"user,omitempty"`   // who rolled it back
 	At      time.Time `json:"at,omitzero"`
-	// Commands has the commands that have deployed the release and rolled it back; see record.Execution.CommandID.
+	// Commands has the commands that have deployed the release and rolled it back; see record.Run.CommandID.
 	Commands []string `json:"commands,omitempty"`
 	// Stage is set if the rollback was in another stage of the command, and this stack's stage never had the release.
 	Stage string `json:"stage,omitempty"`
@@ -34,7 +34,7 @@ type Hold struct {
 	// IsUnfinished is set if the rollback was cut off or has failed. The approval then gives it up, even if nothing is held.
 	IsUnfinished bool `json:"isUnfinished,omitempty"`
 	// Rejected is the release's run in the stack that was rolled back. A plan file does not store it.
-	Rejected *record.Execution `json:"-"`
+	Rejected *record.Run `json:"-"`
 }
 
 // RolledBack is the value of --allow-overwrite, and the word on a terminal, that approves the held changes of the

@@ -89,7 +89,7 @@ func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 }
 
 // WhyNotEmpty refuses the delete of an object that was reviewed as empty, given its latest count.
-func WhyNotEmpty(holds resource.Holding) words.Message {
+func WhyNotEmpty(holds resource.DataCount) words.Message {
 	if holds.State == resource.HoldsUnknown {
 		return words.NotCountedAgain.With(holds.Why)
 	}

@@ -17,7 +17,7 @@ func TestOnlyAWorthlessOrphanTakesTheBulkTick(t *testing.T) {
 	}{
 		"nothing was counted":      {func(*CheckedOrphan) {}, OwnTick},
 		"it is empty":              {empty, BulkTick},
-		"it is an empty website":   {func(o *CheckedOrphan) { empty(o); o.Seen.Holds = resource.Holding{MayBeWebsite: true} }, OwnTick},
+		"it is an empty website":   {func(o *CheckedOrphan) { empty(o); o.Seen.Holds = resource.DataCount{MayBeWebsite: true} }, OwnTick},
 		"it is throwaway":          {func(o *CheckedOrphan) { o.Removal.Disposable = true }, BulkTick},
 		"its create is unfinished": {func(o *CheckedOrphan) { o.Kind = recovery.OrphanUnfinished }, BulkTick},
 		"its delete is unfinished": {func(o *CheckedOrphan) { o.Kind = recovery.OrphanDeleting }, BulkTick},

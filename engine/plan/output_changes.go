@@ -14,7 +14,7 @@ import (
 
 // OutputsDiffer reports whether a plan without resource changes must still run. A deploy must run to store new outputs,
 // imports or parameters. A destroy must run to end a stack that has no resources.
-func (p *Plan) OutputsDiffer(v record.View, runs []record.Execution) (bool, error) {
+func (p *Plan) OutputsDiffer(v record.View, runs []record.Run) (bool, error) {
 	if p.Verb == VerbDestroy && len(p.Items) == 0 && len(p.Removes) == 0 {
 		return record.DeployedLast(runs), nil
 	}
@@ -44,14 +44,14 @@ func (p *Plan) OutputsDiffer(v record.View, runs []record.Execution) (bool, erro
 
 // OnlyOutputsChange reports whether a deploy would change no resource, but would change an output or export, or stop
 // importing a value.
-func (p *Plan) OnlyOutputsChange(runs []record.Execution) bool {
+func (p *Plan) OnlyOutputsChange(runs []record.Run) bool {
 	used, _ := record.UsedApart(runs)
 	dropsImport := p.IsComplete() && importsMore(used, p.Basis.Answers)
 	return p.outputsAreFinal() && (dropsImport || !sameOutputs(storedOutputs(runs), p.Outputs))
 }
 
 // storedOutputs returns the outputs that the runs have stored last, including those that a later run has invalidated.
-func storedOutputs(runs []record.Execution) []Output {
+func storedOutputs(runs []record.Run) []Output {
 	last := LastWithOutputs(runs)
 	if last == nil || record.DestroyedLast(runs) {
 		return nil
@@ -65,7 +65,7 @@ func (p *Plan) outputsAreFinal() bool {
 }
 
 // LastWithOutputs returns the newest run that stored outputs, or nil.
-func LastWithOutputs(runs []record.Execution) *record.Execution {
+func LastWithOutputs(runs []record.Run) *record.Run {
 	for i := range slices.Backward(runs) {
 		if runs[i].Outputs != nil {
 			return &runs[i]

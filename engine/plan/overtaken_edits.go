@@ -19,7 +19,7 @@ import (
 //
 // An older plan that ran later is no rival, because the plan of a second merge includes the first merge. Neither is a
 // deploy that was rolled back.
-func (p *Plan) EditedByNewer(v record.View, records []record.Record, runs []record.Execution) (ids []string, _ error) {
+func (p *Plan) EditedByNewer(v record.View, records []record.Record, runs []record.Run) (ids []string, _ error) {
 	readNewer := sync.OnceValues(func() ([]*Plan, error) { return p.newerPlans(v, runs) })
 	edits := map[string]*Item{}
 	for _, it := range lists.Where(p.Items, (*Item).editsExisting) {
@@ -52,8 +52,8 @@ func hasThirdValue(r *record.Record, f diff.Field) bool {
 
 // newerPlans returns the plans that were made after p and have run, in the order of their runs. It has nil for a later
 // run whose plan the store no longer has.
-func (p *Plan) newerPlans(v record.View, runs []record.Execution) (newer []*Plan, _ error) {
-	for _, run := range lists.Where(runs, func(e *record.Execution) bool { return e.Plan != "" && e.Began.After(p.MadeAt) }) {
+func (p *Plan) newerPlans(v record.View, runs []record.Run) (newer []*Plan, _ error) {
+	for _, run := range lists.Where(runs, func(e *record.Run) bool { return e.Plan != "" && e.Began.After(p.MadeAt) }) {
 		other, err := LoadUsable(v, run.Plan)
 		if err != nil {
 			return nil, err

@@ -33,9 +33,9 @@ func OutputsNow(g *template.Graph, records []record.Record, sealer value.Sealer)
 
 // UndoneOutputs returns the names of the outputs that a later run has added, exported or changed, and that the run of
 // the selected part would drop, stop exporting or set back. declared returns the result of OutputsNow.
-func (p *Plan) UndoneOutputs(selected *Plan, runs []record.Execution, now time.Time, declared func() []Output) (names []string) {
+func (p *Plan) UndoneOutputs(selected *Plan, runs []record.Run, now time.Time, declared func() []Output) (names []string) {
 	// A run that seems to end in the future had another clock. If that run counted, a new plan would be refused too.
-	firstLater := slices.IndexFunc(runs, func(e record.Execution) bool {
+	firstLater := slices.IndexFunc(runs, func(e record.Run) bool {
 		at := cmp.Or(e.Ended, e.Began) // A deploy that was killed in its clean-up has outputs, but no end.
 		return at.After(p.MadeAt) && !at.After(now)
 	})

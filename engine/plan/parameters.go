@@ -27,7 +27,7 @@ func (p *Plan) SetParameters() value.Map {
 }
 
 // LastParameters returns the explicitly set parameters of the stack's last deploy or rebuild.
-func LastParameters(v record.View, runs []record.Execution) (value.Map, error) {
+func LastParameters(v record.View, runs []record.Run) (value.Map, error) {
 	last := record.LastWithParameters(runs)
 	if last == nil {
 		return nil, nil
@@ -46,7 +46,7 @@ func LastParameters(v record.View, runs []record.Execution) (value.Map, error) {
 }
 
 // LastBasis returns a Basis that holds only the stack's LastParameters and the encrypted parameters of the same run.
-func LastBasis(v record.View, runs []record.Execution) (record.Basis, error) {
+func LastBasis(v record.View, runs []record.Run) (record.Basis, error) {
 	last := record.LastWithParameters(runs)
 	if last == nil {
 		return record.Basis{}, nil

@@ -20,7 +20,7 @@ import (
 // reuses the stack ID and Availability Zones from the stack's runs. planned holds a saved plan's stack ID and lookup
 // results, and is nil for a new plan.
 func Bind(ctx context.Context, env decide.Env, t *template.Template, in template.Binding, stack record.StackID,
-	runs []record.Execution, planned *record.Basis) (*template.Graph, error) {
+	runs []record.Run, planned *record.Basis) (*template.Graph, error) {
 	if stack.Scope.IsLocal() {
 		g, err := t.Bind(in)
 		if err == nil && len(g.Lookups) > 0 {
@@ -47,7 +47,7 @@ func RecheckSavedPlan(ctx context.Context, env decide.Env, p *plan.Plan) ([]reso
 }
 
 // basisOf returns the stack ID and the lookup results that a run must reuse.
-func basisOf(stack record.StackID, runs []record.Execution, planned *record.Basis) record.Basis {
+func basisOf(stack record.StackID, runs []record.Run, planned *record.Basis) record.Basis {
 	if planned != nil && planned.StackID != "" {
 		return *planned
 	}

@@ -25,8 +25,8 @@ func CheckNotExporting(flags command.Flags, s *state.Stack) error {
 
 // CheckNotHandedOver refuses to roll back or redeploy runs[0] if one of the runs finished an export to CloudFormation.
 // Doing so would create every resource again.
-func CheckNotHandedOver(runs []record.Execution) error {
-	if slices.ContainsFunc(runs, func(e record.Execution) bool { return e.HandsOver() }) {
+func CheckNotHandedOver(runs []record.Run) error {
+	if slices.ContainsFunc(runs, func(e record.Run) bool { return e.HandsOver() }) {
 		return words.CFNExportSince.With(runs[0].ID).AsRefusal()
 	}
 	return nil

@@ -29,7 +29,7 @@ import (
 // Any other deploy only removes the property. A team may drop DesiredCount to hand it to auto scaling, and last year's
 // value could then cause an outage.
 
-func (m *maker) readWayBack(ctx context.Context, release string, runs []record.Execution, isTaken func() bool) past.WayBack {
+func (m *maker) readWayBack(ctx context.Context, release string, runs []record.Run, isTaken func() bool) past.WayBack {
 	plans, err := past.Read(ctx, m.Env.Store, runs)
 	m.fail(err)
 	return past.NewWayBack(release, plans, isTaken)
@@ -42,7 +42,7 @@ func (m *maker) findWayBack(ctx context.Context) past.WayBack {
 		return past.NewWayBack(m.restoration.Run, m.restoration.plans, always)
 	}
 	if m.Request.Stored != nil {
-		undone := lists.Filter(m.Runs, func(run record.Execution) bool { return slices.Contains(m.since, run.ID) })
+		undone := lists.Filter(m.Runs, func(run record.Run) bool { return slices.Contains(m.since, run.ID) })
 		last := record.LastDeploy(undone)
 		if last == nil {
 			return past.WayBack{}

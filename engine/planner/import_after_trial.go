@@ -37,7 +37,7 @@ func handoverTombstones(ctx context.Context, st record.Store, stack record.Stack
 
 // followsTrial reports whether an ended trial has deployed to a stack's resources.
 func followsTrial(ctx context.Context, st record.Store, stack record.StackID) (bool, error) {
-	var deployed *record.Execution
+	var deployed *record.Run
 	err := st.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(stack)
 		_, deployed = record.LastTrialWithDeploy(runs)

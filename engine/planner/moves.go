@@ -72,8 +72,8 @@ type NeighbourQuery struct {
 func (m *maker) moveEnv() move.Env { return move.Env{Cloud: m.Env.Cloud, Sealer: m.Env.Sealer} }
 
 // runsAfter returns the IDs of the runs that came after the given run.
-func runsAfter(runs []record.Execution, id string) []string {
-	return pass.RunIDs(runs[slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })+1:])
+func runsAfter(runs []record.Run, id string) []string {
+	return pass.RunIDs(runs[slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == id })+1:])
 }
 
 // movableStacks returns this stack followed by its neighbours, each with its stored records and runs.

@@ -38,7 +38,7 @@ type manualChanges struct {
 // readManualChanges finds the manual changes in the undone plans. writes has those of the undone runs.
 func (b *restoration) readManualChanges(ctx context.Context, st record.Store, writes map[string]release.Writes) error {
 	ids := record.PartlyUndone(b.Runs, b.Target.ID)
-	partlyUndone := lists.Filter(b.Runs, func(run record.Execution) bool { return slices.Contains(ids, run.ID) })
+	partlyUndone := lists.Filter(b.Runs, func(run record.Run) bool { return slices.Contains(ids, run.ID) })
 	earlierPlans, err := past.Read(ctx, st, partlyUndone)
 	if err != nil {
 		return err

@@ -38,7 +38,7 @@ import (
 // FindRollbackTarget finds the deploy that rolling back a run returns to. It returns an error if the run cannot be rolled
 // back.
 func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackID, execution string) (pass.RollbackTarget, error) {
-	var all []record.Execution
+	var all []record.Run
 	var at int
 	var layers record.Layers
 	var hotfixes release.Hotfixes
@@ -66,7 +66,7 @@ func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackI
 	if err != nil {
 		return pass.RollbackTarget{}, fmt.Errorf("read the history of %s: %w", stack, err)
 	}
-	i := slices.IndexFunc(all, func(e record.Execution) bool { return e.ID == execution })
+	i := slices.IndexFunc(all, func(e record.Run) bool { return e.ID == execution })
 	switch {
 	case i < 0:
 		return pass.RollbackTarget{}, words.RollbackNoRun.With(execution, stack, env.Flags.Line("history", stack.String()))
@@ -92,7 +92,7 @@ func FindRollbackTarget(ctx context.Context, env decide.Env, stack record.StackI
 
 // refuseDestroy returns the error for rolling back runs[0], which is a destroy. It suggests finishing the destroy only
 // if that covered the whole stack and no deploy has run since.
-func refuseDestroy(env decide.Env, stack record.StackID, runs []record.Execution) error {
+func refuseDestroy(env decide.Env, stack record.StackID, runs []record.Run) error {
 	destroy := &runs[0]
 	deployedSince := record.LastDeploy(runs) != nil
 	if len(destroy.Only) > 0 || deployedSince {
@@ -335,9 +335,9 @@ func explains(p *plan.Plan, it *plan.Item, now diff.Field) bool {
 // checkNotRejected refuses to return to a deploy that the user has tried to roll back. An automatic rollback does not
 // pass over such a deploy either, because the failed deploy is probably its fix (S24).
 func (b *restoration) checkNotRejected(ctx context.Context, env decide.Env) error {
-	suspects := []*record.Execution{b.Target}
+	suspects := []*record.Run{b.Target}
 	if !b.Requested {
-		suspects = append(suspects, lists.Where(b.Undone, func(e *record.Execution) bool { return e.ID != b.Run && e.WentLive() })...)
+		suspects = append(suspects, lists.Where(b.Undone, func(e *record.Run) bool { return e.ID != b.Run && e.WentLive() })...)
 	}
 	return env.Store.Read(ctx, func(v record.View) error {
 		for _, suspect := range suspects {

@@ -220,15 +220,15 @@ type orphanFinder struct {
 	named   *Named
 	running bool // a run is under way
 
-	destroy  *record.Execution // the stack's open destroy, or nil
-	restores []string          // the runs that have reclaimed a tombstone since
-	hasMoved bool              // a move between stacks has run since
+	destroy  *record.Run // the stack's open destroy, or nil
+	restores []string    // the runs that have reclaimed a tombstone since
+	hasMoved bool        // a move between stacks has run since
 }
 
 // findOpenDestroy sets f.destroy if the newest open request is a destroy. It skips refused runs, because a destroy that
 // never began must not make orphans of resources that are in service.
-func (f *orphanFinder) findOpenDestroy(runs []record.Execution) {
-	hasBegun := func(run *record.Execution) bool { return run.IsRequest() && !run.Refused }
+func (f *orphanFinder) findOpenDestroy(runs []record.Run) {
+	hasBegun := func(run *record.Run) bool { return run.IsRequest() && !run.Refused }
 	newest := cmp.Or(lists.Filter(record.OpenRuns(runs), hasBegun)...)
 	if newest == nil || newest.Verb != record.VerbDestroy {
 		return

@@ -28,7 +28,7 @@ type OrphanCheck struct {
 	// Duplicate qualifies verdict.OrphanFound: a request that got no answer made the object, beside the one that was recorded.
 	Duplicate bool `json:"duplicate,omitempty"`
 	// Holds is the count of the data in an object that is ours. The caller fills it in.
-	Holds resource.Holding `json:"holds,omitzero"`
+	Holds resource.DataCount `json:"holds,omitzero"`
 
 	// Whose qualifies verdict.OrphanAnother with the words that a recovery has for the same evidence, such as "maybe yours".
 	Whose string `json:"-"`

@@ -15,7 +15,7 @@ import (
 type orphanView struct {
 	memoryView
 	lock *record.Lock
-	runs []record.Execution
+	runs []record.Run
 }
 
 func (v orphanView) Lock(record.StackID) (record.Lock, bool, error) {
@@ -24,7 +24,7 @@ func (v orphanView) Lock(record.StackID) (record.Lock, bool, error) {
 	}
 	return *v.lock, true, nil
 }
-func (v orphanView) Executions(record.StackID) ([]record.Execution, error) { return v.runs, nil }
+func (v orphanView) Executions(record.StackID) ([]record.Run, error) { return v.runs, nil }
 
 func of(id string, gen int, s record.Status) record.Record {
 	return record.Record{Stack: stack, ID: id, Gen: gen, Type: "T", Status: s, UpdatedAt: t0}
@@ -41,7 +41,7 @@ func TestWhichRecordsAreOrphans(t *testing.T) {
 	names := &Named{IDs: map[string]bool{"Api": true, "Fn": true, "Tick": true}, Source: "site.yaml"}
 	for why, c := range map[string]struct {
 		lock  *record.Lock
-		runs  []record.Execution
+		runs  []record.Run
 		named *Named
 		want  []string
 	}{
@@ -51,11 +51,11 @@ func TestWhichRecordsAreOrphans(t *testing.T) {
 		"a run is under way":          {lock: alive, named: names},
 		"the template names some records": {named: names,
 			want: []string{"Api 1 unfinished", "Fn 1 replaced", "Logs 1 unnamed", "Role 1 unfinished", "Table 1 deleting"}},
-		"the last run destroyed the stack": {runs: []record.Execution{{ID: "e-1", Verb: "deploy"}, {ID: "e-2", Verb: "destroy"}},
+		"the last run destroyed the stack": {runs: []record.Run{{ID: "e-1", Verb: "deploy"}, {ID: "e-2", Verb: "destroy"}},
 			want: []string{"Api 1 unfinished", "Fn 1 replaced", "Fn 2 left", "Logs 1 left", "Role 1 unfinished", "Table 1 deleting", "Tick 1 left"}},
-		"a destroy was limited": {runs: []record.Execution{{ID: "e-2", Verb: "destroy", Only: []string{"Logs"}}}, want: unfinished},
-		"a deploy came after":   {runs: []record.Execution{{ID: "e-2", Verb: "destroy"}, {ID: "e-3", Verb: "deploy"}}, want: unfinished},
-		"a destroy crashed":     {lock: dead, runs: []record.Execution{{ID: "e-2", Verb: "destroy"}}, want: unfinished},
+		"a destroy was limited": {runs: []record.Run{{ID: "e-2", Verb: "destroy", Only: []string{"Logs"}}}, want: unfinished},
+		"a deploy came after":   {runs: []record.Run{{ID: "e-2", Verb: "destroy"}, {ID: "e-3", Verb: "deploy"}}, want: unfinished},
+		"a destroy crashed":     {lock: dead, runs: []record.Run{{ID: "e-2", Verb: "destroy"}}, want: unfinished},
 	} {
 		v := orphanView{memoryView{records: all}, c.lock, c.runs}
 		list, err := Orphans(v, stack, c.named, func(h record.Lock) resource.Tri {

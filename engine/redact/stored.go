@@ -23,7 +23,7 @@ func (m *Mask) AddStack(ctx context.Context, store record.Store, sealer value.Se
 	}
 	m.addName(stack)
 	var records []record.Record
-	var runs []record.Execution
+	var runs []record.Run
 	var deploys []storedDeploy
 	optional.Step(store.Read(ctx, func(v record.View) (err error) {
 		runs = optional.Value(v.Executions(stack))
@@ -60,7 +60,7 @@ func (m *Mask) AddExporters(ctx context.Context, store record.Store, sealer valu
 
 // storedDeploy is a run whose values the stack may still have.
 type storedDeploy struct {
-	run    record.Execution
+	run    record.Run
 	plan   *plan.Plan // nil if the store no longer has it, or it is not needed
 	source []byte
 }
@@ -69,7 +69,7 @@ type storedDeploy struct {
 const mostUnfinished = 5
 
 // readDeploys returns the last complete deploy and the runs after it, the newest first.
-func readDeploys(v record.View, runs []record.Execution) (deploys []storedDeploy) {
+func readDeploys(v record.View, runs []record.Run) (deploys []storedDeploy) {
 	for _, run := range slices.Backward(runs) {
 		isLast := run.Complete() && run.Basis.AsOf == ""
 		if !isLast && (run.Plan == "" || len(deploys) >= mostUnfinished) {

@@ -22,14 +22,14 @@ import (
 // to leave something out, as with --only.
 //
 // Start at readDeployLog, which links the attempts, and releaseOf, which follows the links. Despite its name, a
-// record.Release is only one command.
+// record.Command is only one command.
 
 // An attempt is one deploy command.
 type attempt struct {
 	index   int              // in deployLog.attempts
 	members []record.StackID // all selected stacks, in plan order
 	pending []record.StackID // the stacks that it meant to run
-	runs    []*record.Execution
+	runs    []*record.Run
 
 	cleanUps map[record.StackID]string // see record.Member.CleanUp
 
@@ -47,7 +47,7 @@ type attempt struct {
 // Its maps and attempts are shared, and never change once it is made.
 type deployLog struct {
 	view      record.View
-	runs      map[record.StackID][]record.Execution
+	runs      map[record.StackID][]record.Run
 	attempts  []*attempt          // the oldest first
 	attemptOf map[string]*attempt // by the ID of a deploy run
 }
@@ -81,10 +81,10 @@ func sharedLogFrom(v record.View, stack record.StackID) (*deployLog, error) {
 
 // readLogFrom reads the runs of a stack, of the stacks that its deploys have selected, of theirs, and so on.
 func readLogFrom(v record.View, stack record.StackID) (*deployLog, error) {
-	all := map[record.StackID][]record.Execution{}
+	all := map[record.StackID][]record.Run{}
 	var stacks stackSet
 	stacks.add(stack)
-	var deploys []*record.Execution
+	var deploys []*record.Run
 	for i := 0; i < len(stacks.inOrder); i++ {
 		runs, err := v.Executions(stacks.inOrder[i])
 		if err != nil {
@@ -103,25 +103,25 @@ func readLogFrom(v record.View, stack record.StackID) (*deployLog, error) {
 
 // readLogOrOwnRuns is readDeployLog for the stack that has some runs. If another stack's history is unreadable, the log
 // has only those runs, because that must not prevent a rollback.
-func readLogOrOwnRuns(v record.View, runs []record.Execution) *deployLog {
+func readLogOrOwnRuns(v record.View, runs []record.Run) *deployLog {
 	l, err := readDeployLog(v, runs[0].Stack)
 	if err != nil {
-		return newDeployLog(v, map[record.StackID][]record.Execution{runs[0].Stack: runs}, lists.Where(runs, isDeployOfRelease))
+		return newDeployLog(v, map[record.StackID][]record.Run{runs[0].Stack: runs}, lists.Where(runs, isDeployOfRelease))
 	}
 	return l
 }
 
 // including returns the log with a deploy that may not have been stored yet.
-func (l *deployLog) including(run *record.Execution) *deployLog {
+func (l *deployLog) including(run *record.Run) *deployLog {
 	if l.attemptOf[run.ID] != nil {
 		return l
 	}
-	deploys := slices.Concat(lists.Map(l.attempts, func(a *attempt) []*record.Execution { return a.runs })...)
+	deploys := slices.Concat(lists.Map(l.attempts, func(a *attempt) []*record.Run { return a.runs })...)
 	return newDeployLog(l.view, l.runs, append(deploys, run))
 }
 
 // newDeployLog links the attempts that the deploys among some runs belong to.
-func newDeployLog(v record.View, all map[record.StackID][]record.Execution, deploys []*record.Execution) *deployLog {
+func newDeployLog(v record.View, all map[record.StackID][]record.Run, deploys []*record.Run) *deployLog {
 	l := &deployLog{view: v, runs: all, attemptOf: map[string]*attempt{}}
 	for _, runs := range byCommand(deploys) {
 		a := l.addAttempt(membersOf(runs[0].Release))
@@ -158,7 +158,7 @@ func (l *deployLog) addAttempt(members []record.StackID) *attempt {
 	return a
 }
 
-func (a *attempt) addCleanUps(r *record.Release) {
+func (a *attempt) addCleanUps(r *record.Command) {
 	for _, m := range r.Stacks {
 		if m.CleanUp == "" {
 			continue
@@ -179,7 +179,7 @@ func (a *attempt) leftOutCleanUps() []record.StackID {
 }
 
 // meantToRun returns the stacks that a command has run, or that one of its runs lists as pending.
-func meantToRun(runs []*record.Execution) []record.StackID {
+func meantToRun(runs []*record.Run) []record.StackID {
 	var stacks stackSet
 	for _, run := range runs {
 		for _, member := range run.Release.Stacks {
@@ -209,16 +209,16 @@ func (s *stackSet) add(stack record.StackID) {
 	s.inOrder = append(s.inOrder, stack)
 }
 
-func isDeployOfRelease(run *record.Execution) bool {
+func isDeployOfRelease(run *record.Run) bool {
 	return run.Verb == record.VerbDeploy && run.Release != nil
 }
 
-func membersOf(r *record.Release) []record.StackID {
+func membersOf(r *record.Command) []record.StackID {
 	return lists.Map(r.Stacks, func(m record.Member) record.StackID { return m.Stack })
 }
 
 // runIn returns the attempt's last run in a stack, or nil.
-func (a *attempt) runIn(stack record.StackID) *record.Execution {
+func (a *attempt) runIn(stack record.StackID) *record.Run {
 	for _, run := range slices.Backward(a.runs) {
 		if run.Stack == stack {
 			return run
@@ -282,11 +282,11 @@ func (a *attempt) link(next *attempt, isRetry bool) {
 }
 
 // isFinished reports whether a deploy has made every change that it was allowed to make.
-func isFinished(run *record.Execution) bool { return run.IsSuccessfulDeploy() || run.IsFinishedPart() }
+func isFinished(run *record.Run) bool { return run.IsSuccessfulDeploy() || run.IsFinishedPart() }
 
 // mends reports whether a finished deploy has applied the resources at which an earlier run, which may be nil, has
 // failed. If that run was killed or never began, only a deploy of the whole stack is sure to have done so.
-func mends(run, failed *record.Execution) bool {
+func mends(run, failed *record.Run) bool {
 	if run.WentLive() {
 		return true
 	}
@@ -300,13 +300,13 @@ func mends(run, failed *record.Execution) bool {
 
 // hasFailed reports whether the attempt was stopped by anything other than a block or a missing approval.
 func (a *attempt) hasFailed() bool {
-	isBroken := func(run *record.Execution) bool { return !run.Refused && !isFinished(run) }
+	isBroken := func(run *record.Run) bool { return !run.Refused && !isFinished(run) }
 	return a.inheritsFailure || a.stoppedBetweenStacks() || slices.ContainsFunc(a.runs, isBroken)
 }
 
 // stoppedBetweenStacks reports whether the attempt never started some stack, although none was blocked or lacked an approval.
 func (a *attempt) stoppedBetweenStacks() bool {
-	isHeldBack := func(run *record.Execution) bool {
+	isHeldBack := func(run *record.Run) bool {
 		return run.Refused || (run.IsFinishedPart() && run.HasStoppedShort())
 	}
 	neverStarted := func(stack record.StackID) bool { return a.runIn(stack) == nil }
@@ -321,7 +321,7 @@ func (a *attempt) isPartialByChoice() bool {
 
 // hasSelection reports whether the user has limited a run, with --only or by unticking a row. A second round selects
 // resources itself, in a stored template.
-func hasSelection(run *record.Execution) bool {
+func hasSelection(run *record.Run) bool {
 	return run.Unticked || (len(run.Only) > 0 && run.Basis.AsOf == "")
 }
 
@@ -347,7 +347,7 @@ func (a *attempt) findContinuation(stack record.StackID, later []*attempt) {
 
 // mayContinue reports whether the attempt changes nothing but what an earlier one has left out.
 func (a *attempt) mayContinue(earlier *attempt) bool {
-	return !slices.ContainsFunc(a.runs, func(run *record.Execution) bool {
+	return !slices.ContainsFunc(a.runs, func(run *record.Run) bool {
 		own := earlier.runIn(run.Stack)
 		if own == nil {
 			wasLeftOut := slices.Contains(earlier.pending, run.Stack) || slices.Contains(earlier.leftOutCleanUps(), run.Stack)
@@ -361,8 +361,8 @@ func (a *attempt) mayContinue(earlier *attempt) bool {
 }
 
 // firstRunIn returns the attempt's first run in a stack, which must exist.
-func (a *attempt) firstRunIn(stack record.StackID) *record.Execution {
-	return a.runs[slices.IndexFunc(a.runs, func(run *record.Execution) bool { return run.Stack == stack })]
+func (a *attempt) firstRunIn(stack record.StackID) *record.Run {
+	return a.runs[slices.IndexFunc(a.runs, func(run *record.Run) bool { return run.Stack == stack })]
 }
 
 // findCleanUp finds the retry that runs a clean-up which the attempt has left out. Only the next attempt that selects
@@ -385,7 +385,7 @@ func (a *attempt) covers(earlier *attempt) bool {
 
 // repeats reports whether none of the attempt's runs shows a difference from an earlier attempt.
 func (a *attempt) repeats(earlier *attempt) bool {
-	return !slices.ContainsFunc(a.runs, func(run *record.Execution) bool {
+	return !slices.ContainsFunc(a.runs, func(run *record.Run) bool {
 		if before := earlier.runIn(run.Stack); hasSource(before) {
 			return !haveSameInputs(before, run)
 		}
@@ -397,32 +397,32 @@ func (a *attempt) repeats(earlier *attempt) bool {
 }
 
 // AreRetries reports whether two deploys of a stack had the same commit and inputs, and at least one did not finish.
-func AreRetries(x, y *record.Execution) bool {
+func AreRetries(x, y *record.Run) bool {
 	return x.Basis.Git.Commit == y.Basis.Git.Commit && areRetriesInAnyCommit(x, y)
 }
 
 // areRetriesInAnyCommit is AreRetries without the comparison of the commits.
-func areRetriesInAnyCommit(x, y *record.Execution) bool {
+func areRetriesInAnyCommit(x, y *record.Run) bool {
 	isSame := hasSource(x) && haveSameInputs(x, y) && !readsOtherValues(x, y)
 	return isSame && (x.HasStoppedShort() || y.HasStoppedShort())
 }
 
 // hasSource reports whether a run, which may be nil, has stored its templates.
-func hasSource(run *record.Execution) bool { return run != nil && run.Basis.Source != "" }
+func hasSource(run *record.Run) bool { return run != nil && run.Basis.Source != "" }
 
-func haveSameInputs(x, y *record.Execution) bool {
+func haveSameInputs(x, y *record.Run) bool {
 	return x.Basis.Source == y.Basis.Source && maps.EqualFunc(x.Basis.Parameters, y.Basis.Parameters, value.Equal)
 }
 
 // readsOtherValues reports whether a lookup, such as an SSM parameter, had different results in two runs.
-func readsOtherValues(x, y *record.Execution) bool {
+func readsOtherValues(x, y *record.Run) bool {
 	return slices.ContainsFunc(x.Basis.Answers, func(a resource.Answered) bool {
 		differs := func(b resource.Answered) bool { return a.Lookup == b.Lookup && !value.Equal(a.Value, b.Value) }
 		return slices.ContainsFunc(y.Basis.Answers, differs)
 	})
 }
 
-func haveSameCommit(x, y *record.Execution) bool {
+func haveSameCommit(x, y *record.Run) bool {
 	return x.Basis.Git.Commit != "" && !x.Basis.Git.Dirty && x.Basis.Git.Is(y.Basis.Git)
 }
 
@@ -435,12 +435,12 @@ func (l *deployLog) releaseOf(start *attempt) []*attempt {
 
 // RunsOf returns the deploys of a run's release in all stacks, oldest first: those of its own command, of the commands
 // that it continues, and of their retries. A run that stored no command is a release of its own.
-func RunsOf(v record.View, deployed *record.Execution) ([]*record.Execution, error) {
+func RunsOf(v record.View, deployed *record.Run) ([]*record.Run, error) {
 	l, own, err := readAttempt(v, deployed)
 	if err != nil {
 		return nil, err
 	}
-	return slices.Concat(lists.Map(l.releaseOf(own), func(a *attempt) []*record.Execution { return a.runs })...), nil
+	return slices.Concat(lists.Map(l.releaseOf(own), func(a *attempt) []*record.Run { return a.runs })...), nil
 }
 
 // newestSuccessor returns the last attempt that retries or corrects an attempt, however indirectly, or else that attempt.

@@ -9,7 +9,7 @@ import (
 )
 
 // Label names a deploy in a message: "e-5c6b32bd (commit 1a2b3c4d)", or only its ID if the commit is not known.
-func Label(deployed *record.Execution) string {
+func Label(deployed *record.Run) string {
 	if deployed.Basis.Git.Commit == "" {
 		return deployed.ID
 	}
@@ -18,7 +18,7 @@ func Label(deployed *record.Execution) string {
 
 // A Reversal has the deploy that a rollback undoes, and the deploy that it returns to.
 type Reversal struct {
-	From, To *record.Execution
+	From, To *record.Run
 	// Since is a later commit than To's that also matched the stack, or ""; see record.Checkout.Since.
 	Since string
 }
@@ -33,7 +33,7 @@ func ReadReversals(v record.View, stacks ...record.StackID) (map[string]*Reversa
 		if err != nil {
 			return nil, err
 		}
-		for _, rollback := range lists.Where(runs, func(e *record.Execution) bool { return e.Of != "" }) {
+		for _, rollback := range lists.Where(runs, func(e *record.Run) bool { return e.Of != "" }) {
 			undone, target := indexOf(runs, rollback.Of), indexOf(runs, rollback.Basis.AsOf)
 			if undone < 0 || target < 0 {
 				continue

@@ -1,9 +1,9 @@
 // Package release answers questions about the deploys of an app from the store alone: which runs were one command, which
 // request is still unfinished, and which stacks still have a release that another one has rolled back.
 //
-//   - A run is one stack's part of a command. [record.Execution.CommandID] identifies that command.
+//   - A run is one stack's part of a command. [record.Run.CommandID] identifies that command.
 //   - An attempt is a deploy command.
-//   - A release is the attempts that retry or correct each other. Despite its name, a [record.Release] is one command.
+//   - A release is the attempts that retry or correct each other. Despite its name, a [record.Command] is one command.
 //
 // The package never calls AWS. Functions that only serve advice skip unreadable data, which "state check" reports.
 //

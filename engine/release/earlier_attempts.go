@@ -24,7 +24,7 @@ type EarlierWork struct {
 
 // EarlierWorkOf returns the work of the earlier attempts of a deploy, which need not have begun. The result is empty if
 // there is no complete deploy to roll back to.
-func EarlierWorkOf(v record.View, run *record.Execution) (EarlierWork, error) {
+func EarlierWorkOf(v record.View, run *record.Run) (EarlierWork, error) {
 	all, err := v.Executions(run.Stack)
 	if err != nil || run.Verb != record.VerbDeploy {
 		return EarlierWork{}, err
@@ -86,18 +86,18 @@ func workOf(v record.View, stack record.StackID, own, others []string) (EarlierW
 //
 // Equal inputs do not make one release (attempts.go): a hotfix beside an unticked row has the templates of the full
 // deploy that follows it. They decide alone only for a run that stored no command.
-func earlierAttempts(v record.View, runs []record.Execution, run *record.Execution) []record.Execution {
+func earlierAttempts(v record.View, runs []record.Run, run *record.Run) []record.Run {
 	repeated := repeatedBy(runs, run)
 	if len(repeated) == 0 || run.Release == nil {
 		return repeated
 	}
 	l := readLogOrOwnRuns(v, runs).including(run)
-	return lists.Filter(repeated, func(e record.Execution) bool { return e.Release == nil || l.isInReleaseOf(run.ID, e.ID) })
+	return lists.Filter(repeated, func(e record.Run) bool { return e.Release == nil || l.isInReleaseOf(run.ID, e.ID) })
 }
 
 // repeatedBy returns the unfinished deploys of the same templates and parameters that came right before a run, the
 // latest first.
-func repeatedBy(runs []record.Execution, run *record.Execution) (tries []record.Execution) {
+func repeatedBy(runs []record.Run, run *record.Run) (tries []record.Run) {
 	for _, e := range slices.Backward(before(runs, run)) {
 		if e.Verb != record.VerbDeploy {
 			continue
@@ -111,7 +111,7 @@ func repeatedBy(runs []record.Execution, run *record.Execution) (tries []record.
 }
 
 // before returns the runs that precede run, or all runs if run has not begun.
-func before(runs []record.Execution, run *record.Execution) []record.Execution {
+func before(runs []record.Run, run *record.Run) []record.Run {
 	if i := indexOf(runs, run.ID); i >= 0 {
 		return runs[:i]
 	}

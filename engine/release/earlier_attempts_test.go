@@ -9,17 +9,17 @@ import (
 
 func TestAStoppedDeployOfTheSameTemplatesIsAnEarlierTry(t *testing.T) {
 	t.Parallel()
-	of := func(source, size string) func(*record.Execution) {
-		return func(e *record.Execution) {
+	of := func(source, size string) func(*record.Run) {
+		return func(e *record.Run) {
 			e.Basis.Source = source
 			e.Basis.Parameters = value.Map{"Size": value.Of(size)}
 		}
 	}
 	same := of("v2", "1")
-	run := func(id string, exit int, edit func(*record.Execution)) record.Execution {
+	run := func(id string, exit int, edit func(*record.Run)) record.Run {
 		return deployed(id, "shop-db", exit, nil, edit)
 	}
-	for want, earlier := range map[string][]record.Execution{
+	for want, earlier := range map[string][]record.Run{
 		"":    {run("a", 1, of("v2", "2"))},
 		"a":   {run("done", 0, same), run("a", 130, same)},
 		"b":   {run("a", 1, same), run("other", 1, of("v3", "1")), run("b", 1, same)},
@@ -34,17 +34,17 @@ func TestAStoppedDeployOfTheSameTemplatesIsAnEarlierTry(t *testing.T) {
 
 func TestADoubtLastsUntilACompleteDeploy(t *testing.T) {
 	t.Parallel()
-	withholding := func(e *record.Execution) { e.Withheld = []record.Address{{Stack: "shop-db", ID: "Events"}} }
+	withholding := func(e *record.Run) { e.Withheld = []record.Address{{Stack: "shop-db", ID: "Events"}} }
 	good := deployed("good", "shop-db", 0, nil)
 	own := deployed("own", "shop-db", 4, nil, withholding)
 	other := deployed("other", "shop-web", 0, nil, withholding)
 	for _, c := range []struct {
-		runs []record.Execution
+		runs []record.Run
 		want string
 	}{
-		{[]record.Execution{good, own, deployed("failed", "shop-db", 1, nil)}, "own"},
-		{[]record.Execution{good, other, deployed("next", "shop-web", 0, nil)}, "other"},
-		{[]record.Execution{own, other, good}, ""},
+		{[]record.Run{good, own, deployed("failed", "shop-db", 1, nil)}, "own"},
+		{[]record.Run{good, other, deployed("next", "shop-web", 0, nil)}, "other"},
+		{[]record.Run{own, other, good}, ""},
 	} {
 		withheld, err := Withheld(inOrder(c.runs...), stack("shop-db"), appStacks)
 		if withheld["Events"] != c.want || err != nil {

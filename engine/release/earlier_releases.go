@@ -13,31 +13,31 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// Early builds of version 0.1 stored a run's request, but not its record.Release. This file has heuristics that apply
+// Early builds of version 0.1 stored a run's request, but not its record.Command. This file has heuristics that apply
 // only to those runs.
 
-// wereOfOneProcess reports whether the same process made two runs that have no record.Release. They then belong to one
+// wereOfOneProcess reports whether the same process made two runs that have no record.Command. They then belong to one
 // command, unless a terminal UI session deployed several releases.
-func wereOfOneProcess(x, y *record.Execution) bool {
+func wereOfOneProcess(x, y *record.Run) bool {
 	return x.Release == nil && y.Release == nil && x.Owner == y.Owner
 }
 
 // isSincePlanOf reports whether other began after run's plan was made, which separates run's release from earlier
 // releases of the same UI session. It returns false if the store no longer has that plan.
-func isSincePlanOf(v record.View, run, other *record.Execution) bool {
+func isSincePlanOf(v record.View, run, other *record.Run) bool {
 	p := optional.Value(plan.Load(v, run.Plan))
 	return p != nil && !other.Began.Before(p.MadeAt)
 }
 
-// addAttemptWithoutRelease adds a deploy that has no record.Release to the log, as a command of one stack.
+// addAttemptWithoutRelease adds a deploy that has no record.Command to the log, as a command of one stack.
 // Other readers of the log do not see it.
-func (l *deployLog) addAttemptWithoutRelease(deployed *record.Execution) {
+func (l *deployLog) addAttemptWithoutRelease(deployed *record.Run) {
 	l.attempts = slices.Clone(l.attempts)
 	l.attemptOf = maps.Clone(l.attemptOf)
 	stacks := []record.StackID{deployed.Stack}
 	a := l.addAttempt(stacks)
 	a.pending = stacks
-	a.runs = []*record.Execution{deployed}
+	a.runs = []*record.Run{deployed}
 	l.attemptOf[deployed.ID] = a
 }
 
@@ -46,7 +46,7 @@ func nameAtPath(path string) string { return strings.ReplaceAll(path, "/", "-") 
 
 // targetsMatch reports whether a deploy's targets select the whole app or match the named stack. A deploy may select only
 // some of an app's stages.
-func targetsMatch(run *record.Execution, stack string) bool {
+func targetsMatch(run *record.Run, stack string) bool {
 	targets := run.Request.Targets
 	namesWholeApp := len(targets) == 1 && targets[0] != run.Stack.Name
 	fits := func(path string) bool { return names.Glob(nameAtPath(path))(stack) }
@@ -55,7 +55,7 @@ func targetsMatch(run *record.Execution, stack string) bool {
 
 // wentLiveWithoutHolds reports whether a version up to 0.7 has deployed the user's files. Those versions held nothing
 // after a rollback, so the team has either reverted the release or brought it back. Only later ones store Unapplied.
-func wentLiveWithoutHolds(deployed *record.Execution) bool {
+func wentLiveWithoutHolds(deployed *record.Run) bool {
 	return deployed.Unapplied == nil && !deployed.Ended.IsZero() && deployed.Basis.AsOf == "" && deployed.WentLive()
 }
 
@@ -63,7 +63,7 @@ func wentLiveWithoutHolds(deployed *record.Execution) bool {
 // deploy has stored their end, although the team has long moved on.
 func withoutUnheld(v record.View, all []*Rejection) ([]*Rejection, error) {
 	startsHold := func(r *Rejection) bool {
-		return slices.ContainsFunc(r.Rollbacks, func(rollback *record.Execution) bool { return rollback.Basis.StartsHold })
+		return slices.ContainsFunc(r.Rollbacks, func(rollback *record.Run) bool { return rollback.Basis.StartsHold })
 	}
 	if len(lists.Filter(all, startsHold)) == len(all) {
 		return all, nil
@@ -92,9 +92,9 @@ func (l *deployLog) hadGoneLive(r *Rejection) bool {
 // a job because what it has deployed so far is bad. A cancel between two stacks cuts off no run, and shows only in the
 // stacks that never started.
 func (a *attempt) wasOnlyCutOff() bool {
-	hasFailure := func(run *record.Execution) bool { return run.Counts[string(event.Failed)] > 0 }
-	isUnfinished := func(run *record.Execution) bool { return !isFinished(run) }
+	hasFailure := func(run *record.Run) bool { return run.Counts[string(event.Failed)] > 0 }
+	isUnfinished := func(run *record.Run) bool { return !isFinished(run) }
 	endedBetweenStacks := a.stoppedBetweenStacks() && !a.inheritsFailure && !slices.ContainsFunc(a.runs, isUnfinished)
-	wasCutOff := endedBetweenStacks || slices.ContainsFunc(a.runs, (*record.Execution).IsCutOff)
+	wasCutOff := endedBetweenStacks || slices.ContainsFunc(a.runs, (*record.Run).IsCutOff)
 	return wasCutOff && !slices.ContainsFunc(a.runs, hasFailure)
 }

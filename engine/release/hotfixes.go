@@ -17,23 +17,23 @@ import (
 
 // Hotfixes has the partial deploys that a rollback passes over, by the logical IDs of which they are the last writers.
 type Hotfixes struct {
-	Kept      map[string]*record.Execution // none of the undone deploys has written the resource
-	Contested map[string]*record.Execution // one of them has, or its dependents can only go back with it
+	Kept      map[string]*record.Run // none of the undone deploys has written the resource
+	Contested map[string]*record.Run // one of them has, or its dependents can only go back with it
 }
 
 // KeepsAllOf reports whether a run is a hotfix of which the rollback takes nothing back.
 func (h Hotfixes) KeepsAllOf(run string) bool {
-	isRun := func(e *record.Execution) bool { return e.ID == run }
-	isAmong := func(writers map[string]*record.Execution) bool {
+	isRun := func(e *record.Run) bool { return e.ID == run }
+	isAmong := func(writers map[string]*record.Run) bool {
 		return slices.ContainsFunc(slices.Collect(maps.Values(writers)), isRun)
 	}
 	return isAmong(h.Kept) && !isAmong(h.Contested)
 }
 
 // HotfixesAfter returns the hotfixes that the rollback of the run id meets on its way back to runs[target].
-func HotfixesAfter(v record.View, runs []record.Execution, target int, id string) (Hotfixes, error) {
+func HotfixesAfter(v record.View, runs []record.Run, target int, id string) (Hotfixes, error) {
 	since := runs[target+1:]
-	parts := lists.Where(since, func(e *record.Execution) bool {
+	parts := lists.Where(since, func(e *record.Run) bool {
 		return e.Verb == record.VerbDeploy && e.ID != id && e.IsFinishedPart()
 	})
 	if len(parts) == 0 {
@@ -44,12 +44,12 @@ func HotfixesAfter(v record.View, runs []record.Execution, target int, id string
 	if err != nil {
 		return Hotfixes{}, err
 	}
-	parts = lists.Filter(parts, func(e *record.Execution) bool { return !l.isInReleaseOf(id, e.ID) && !l.isInReleaseOf(e.ID, id) })
+	parts = lists.Filter(parts, func(e *record.Run) bool { return !l.isInReleaseOf(id, e.ID) && !l.isInReleaseOf(e.ID, id) })
 	writes, err := ReadWritesByRun(v, stack, runIDs(since)...)
 	if err != nil {
 		return Hotfixes{}, err
 	}
-	found := Hotfixes{Kept: map[string]*record.Execution{}, Contested: map[string]*record.Execution{}}
+	found := Hotfixes{Kept: map[string]*record.Run{}, Contested: map[string]*record.Run{}}
 	isUndone := map[string]bool{} // by logical ID
 	for i := range since {
 		run := &since[i]
@@ -71,8 +71,8 @@ func HotfixesAfter(v record.View, runs []record.Execution, target int, id string
 }
 
 // keptBy returns the later hotfixes whose resources a rollback has left as they were, by logical ID.
-func keptBy(runs []record.Execution, rollback *record.Execution) map[string]*record.Execution {
-	kept := map[string]*record.Execution{}
+func keptBy(runs []record.Run, rollback *record.Run) map[string]*record.Run {
+	kept := map[string]*record.Run{}
 	for id, layer := range rollback.Basis.Layers {
 		if at := indexOf(runs, layer); at > indexOf(runs, rollback.Basis.AsOf) {
 			kept[id] = &runs[at]
@@ -84,7 +84,7 @@ func keptBy(runs []record.Execution, rollback *record.Execution) map[string]*rec
 // HotfixesOver returns the hotfixes that a stack has on top of the deploy target, by logical ID: those that a rollback to
 // that deploy would meet, or has kept. A "deploy --as-of" is suggested where a rollback cannot go on, so it must not
 // silently take them back either.
-func HotfixesOver(v record.View, runs []record.Execution, target string) (map[string]*record.Execution, error) {
+func HotfixesOver(v record.View, runs []record.Run, target string) (map[string]*record.Run, error) {
 	at := indexOf(runs, target)
 	released := cmp.Or(lists.Where(runs[at+1:], mayHaveApplied)...)
 	if released == nil {
@@ -94,10 +94,10 @@ func HotfixesOver(v record.View, runs []record.Execution, target string) (map[st
 	if err != nil {
 		return nil, err
 	}
-	found := map[string]*record.Execution{}
+	found := map[string]*record.Run{}
 	maps.Copy(found, met.Kept)
 	maps.Copy(found, met.Contested)
-	maps.DeleteFunc(found, func(_ string, writer *record.Execution) bool { return writer.Basis.AsOf == target })
+	maps.DeleteFunc(found, func(_ string, writer *record.Run) bool { return writer.Basis.AsOf == target })
 	if rollback := closingRollback(runs); rollback != nil && rollback.Basis.AsOf == target {
 		maps.Copy(found, keptBy(runs, rollback))
 	}
@@ -106,7 +106,7 @@ func HotfixesOver(v record.View, runs []record.Execution, target string) (map[st
 
 // RefuseKeptHotfix returns an error if a run is a hotfix that the stack's closing rollback has kept, and otherwise nil.
 // The hotfix's own rollback would return to the release that was rolled back.
-func RefuseKeptHotfix(flags command.Flags, runs []record.Execution, id string) error {
+func RefuseKeptHotfix(flags command.Flags, runs []record.Run, id string) error {
 	rollback := closingRollback(runs)
 	if rollback == nil || rollback.Refused {
 		return nil
@@ -120,17 +120,17 @@ func RefuseKeptHotfix(flags command.Flags, runs []record.Execution, id string) e
 }
 
 // isHotfix reports whether a deploy was meant to leave out a part of its stack, and has finished the rest.
-func (l *deployLog) isHotfix(run *record.Execution) bool {
+func (l *deployLog) isHotfix(run *record.Run) bool {
 	own := l.attemptOf[run.ID]
 	return own != nil && own.isPartialByChoice() && run.IsFinishedPart()
 }
 
 // ReadLayers returns the layers of a stack after runs[at]. A run that did not store what it left out, because it was
 // killed or is from an earlier version, has applied what it sent without a problem.
-func ReadLayers(v record.View, runs []record.Execution, at int) (record.Layers, error) {
+func ReadLayers(v record.View, runs []record.Run, at int) (record.Layers, error) {
 	layers := record.LayersAfter(runs, at)
 	unsummarized := layers.Unsummarized()
-	writes, err := ReadWritesByRun(v, runs[at].Stack, lists.Map(unsummarized, func(e *record.Execution) string { return e.ID })...)
+	writes, err := ReadWritesByRun(v, runs[at].Stack, lists.Map(unsummarized, func(e *record.Run) string { return e.ID })...)
 	layers.Sent = map[string][]string{}
 	for _, run := range unsummarized {
 		hasProblem := func(id string) bool {

@@ -13,8 +13,8 @@ import (
 // updates db and fails in web, and the user rolls back only web. The app is now half old and half new. StillInEffect
 // returns db's run for web's rollback, and UndoneReleaseRun returns the same run for the status of db.
 //
-//   - A run (record.Execution) is one stack's part of a command: that deploy has one run in db, and one in web.
-//   - An attempt is one deploy command. Despite its name, Execution.Release identifies only that command.
+//   - A run (record.Run) is one stack's part of a command: that deploy has one run in db, and one in web.
+//   - An attempt is one deploy command. Its runs share a record.Command, in Run.Release.
 //   - A release is the attempts that retry or correct each other.
 //   - A rollback is a run too. Its Of is the run that it undoes, and its Basis.AsOf the run that it returns to.
 
@@ -24,10 +24,10 @@ type Rollbacks struct {
 	view     record.View
 	closing  map[record.StackID]*plan.Plan // nil if the stack does not end with a rollback
 	undone   map[*plan.Plan]deployCommands
-	standing map[*plan.Plan][]record.Execution
+	standing map[*plan.Plan][]record.Run
 	stages   map[record.StackID]string
 	views    map[string]record.View // by stage
-	live     map[stackInStage][]record.Execution
+	live     map[stackInStage][]record.Run
 }
 
 type stackInStage struct {
@@ -38,8 +38,8 @@ type stackInStage struct {
 // NewRollbacks returns the Rollbacks of a view. They must not be used after that read has ended.
 func NewRollbacks(v record.View) *Rollbacks {
 	return &Rollbacks{view: v, closing: map[record.StackID]*plan.Plan{}, undone: map[*plan.Plan]deployCommands{},
-		standing: map[*plan.Plan][]record.Execution{}, stages: map[record.StackID]string{}, views: map[string]record.View{},
-		live: map[stackInStage][]record.Execution{}}
+		standing: map[*plan.Plan][]record.Run{}, stages: map[record.StackID]string{}, views: map[string]record.View{},
+		live: map[stackInStage][]record.Run{}}
 }
 
 // remembered returns the result of find for a key, and calls find only once for each key.
@@ -54,9 +54,9 @@ func remembered[K comparable, V any](known map[K]V, key K, find func(K) V) V {
 
 // UndoneReleaseRun returns the run that deployed a release to this stack, if that release is still in effect here and
 // another stack has rolled it back. Otherwise it returns "".
-func (r *Rollbacks) UndoneReleaseRun(stack record.StackID, runs []record.Execution) string {
+func (r *Rollbacks) UndoneReleaseRun(stack record.StackID, runs []record.Run) string {
 	runs = withoutRolledBack(runs)
-	runs = withoutClosingHotfixes(runs, func(e record.Execution) bool { return IsOfSeveral(&e) })
+	runs = withoutClosingHotfixes(runs, func(e record.Run) bool { return IsOfSeveral(&e) })
 	if len(runs) == 0 {
 		return ""
 	}
@@ -77,7 +77,7 @@ func (r *Rollbacks) UndoneReleaseRun(stack record.StackID, runs []record.Executi
 // StillInEffect returns the deploys that belong to the release which a rollback undoes, and that are still in effect in
 // their stacks, oldest first. It first collects the undone commands, and then looks for their runs in each stack. It
 // ignores other stages.
-func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execution) {
+func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Run) {
 	stage := r.stageOf(rollback.Stack)
 	v := r.within(stage)
 	undone := slices.Clone(remembered(r.undone, rollback, r.undoneBy))
@@ -85,7 +85,7 @@ func (r *Rollbacks) StillInEffect(rollback *plan.Plan) (standing []record.Execut
 		return nil
 	}
 	// isUndone reads the variable undone, so it also matches the commands that the next loop adds.
-	isUndone := func(e record.Execution) bool { return undone.have(v, e) }
+	isUndone := func(e record.Run) bool { return undone.have(v, e) }
 	// A stack that failed twice is rolled back past both releases, so the other stacks must be too.
 	for _, other := range r.lastInApp(&undone[0]) {
 		theirs := remembered(r.undone, other, r.undoneBy)
@@ -123,21 +123,21 @@ func (r *Rollbacks) within(stage string) record.View {
 }
 
 // liveRuns returns the runs that have led to a stack's present release.
-func (r *Rollbacks) liveRuns(s stackInStage) []record.Execution {
+func (r *Rollbacks) liveRuns(s stackInStage) []record.Run {
 	runs := optional.Value(r.within(s.stage).Executions(s.stack))
 	return withoutRolledBack(slices.DeleteFunc(slices.Clone(runs), keepsRelease))
 }
 
 // keepsRelease is true for the runs that leave a stack with the release that it had: repairs of records, moves between
 // stacks, deletes of orphans, and refused runs.
-func keepsRelease(run record.Execution) bool {
+func keepsRelease(run record.Run) bool {
 	editsRecords := slices.Contains([]string{record.VerbRecover, record.VerbRestore, record.VerbForget, record.VerbMove}, run.Verb)
 	return editsRecords || run.IsCleanUp() || run.Refused
 }
 
 // withoutClosingHotfixes drops the hotfixes at the end of some runs, back to one that mustStay, and the runs among them
 // that keep the release. The release below a hotfix is still in effect, and its rollback keeps the hotfix.
-func withoutClosingHotfixes(runs []record.Execution, mustStay func(record.Execution) bool) []record.Execution {
+func withoutClosingHotfixes(runs []record.Run, mustStay func(record.Run) bool) []record.Run {
 	for i, run := range slices.Backward(runs) {
 		isHotfix := run.Verb == record.VerbDeploy && hasSelection(&run) && run.IsFinishedPart()
 		isDropped := keepsRelease(run) || (isHotfix && !mustStay(run))
@@ -149,11 +149,11 @@ func withoutClosingHotfixes(runs []record.Execution, mustStay func(record.Execut
 }
 
 // deployCommands lists deploy commands of an app. Each command is represented by the run of one of its stacks.
-type deployCommands []record.Execution
+type deployCommands []record.Run
 
 // have reports whether e, a run of any stack, is a deploy that belongs to one of the commands.
-func (c deployCommands) have(v record.View, e record.Execution) bool {
-	return e.Verb == record.VerbDeploy && slices.ContainsFunc(c, func(listed record.Execution) bool {
+func (c deployCommands) have(v record.View, e record.Run) bool {
+	return e.Verb == record.VerbDeploy && slices.ContainsFunc(c, func(listed record.Run) bool {
 		// Runs that older versions of Reclaim stored have no Release, so areOfSameCommand compares their processes. One
 		// terminal UI session can deploy several times, so e must then also have begun after the listed run's plan.
 		return areOfSameCommand(&listed, &e) && (listed.Release != nil || isSincePlanOf(v, &listed, &e))
@@ -163,7 +163,7 @@ func (c deployCommands) have(v record.View, e record.Execution) bool {
 // with adds other commands. A run without a Release is always added, because its command is only guessed.
 func (c deployCommands) with(others deployCommands) deployCommands {
 	for _, run := range others {
-		isSame := func(listed record.Execution) bool {
+		isSame := func(listed record.Run) bool {
 			return listed.Release != nil && listed.Release.ID == run.Release.ID
 		}
 		if run.Release == nil || !slices.ContainsFunc(c, isSame) {
@@ -176,23 +176,23 @@ func (c deployCommands) with(others deployCommands) deployCommands {
 // undoneBy returns the deploys of an app that a rollback undoes, with their earlier attempts.
 func (r *Rollbacks) undoneBy(rollback *plan.Plan) deployCommands {
 	own := optional.Value(r.view.Executions(rollback.Stack))
-	undone := lists.Filter(own, func(e record.Execution) bool { return IsOfSeveral(&e) && IsUndoneBy(rollback, e) })
+	undone := lists.Filter(own, func(e record.Run) bool { return IsOfSeveral(&e) && IsUndoneBy(rollback, e) })
 	if len(undone) == 0 {
 		return nil
 	}
-	hadSameFlags := func(earlier record.Execution) bool { // This also compares the other stacks' parameters.
+	hadSameFlags := func(earlier record.Run) bool { // This also compares the other stacks' parameters.
 		return earlier.Request != nil && slices.Equal(earlier.Request.Parameters, undone[0].Request.Parameters)
 	}
 	return append(undone, lists.Filter(earlierAttempts(r.view, own, &undone[0]), hadSameFlags)...)
 }
 
 // IsUndoneBy reports whether a rollback's plan undoes the given run.
-func IsUndoneBy(rollback *plan.Plan, run record.Execution) bool {
+func IsUndoneBy(rollback *plan.Plan, run record.Run) bool {
 	return run.ID == rollback.RolledBackRun || slices.Contains(rollback.Undone, run.ID)
 }
 
 // lastInApp returns the plans of the closing rollbacks of the stacks in the app of a deploy.
-func (r *Rollbacks) lastInApp(deployed *record.Execution) []*plan.Plan {
+func (r *Rollbacks) lastInApp(deployed *record.Run) []*plan.Plan {
 	plans := lists.Map(deployed.Basis.AppStacks, func(name string) *plan.Plan {
 		return remembered(r.closing, record.StackID{Name: name, Scope: deployed.Stack.Scope}, r.closingPlan)
 	})
@@ -210,7 +210,7 @@ func (r *Rollbacks) closingPlan(stack record.StackID) *plan.Plan {
 
 // closingRollback returns the rollback that a stack's runs end with, or nil. It looks past each "deploy --as-of" of
 // that rollback's target, and past the runs that keep a release.
-func closingRollback(runs []record.Execution) *record.Execution {
+func closingRollback(runs []record.Run) *record.Run {
 	var target string // of the later deploys
 	for i, run := range slices.Backward(runs) {
 		switch {
@@ -230,23 +230,23 @@ func closingRollback(runs []record.Execution) *record.Execution {
 
 // finishesRollback reports whether the last of some runs is a "deploy --as-of" of the target of the rollback before it.
 // Such a deploy does what the rollback could not, such as a take-over, and is no new release.
-func finishesRollback(runs []record.Execution) bool {
+func finishesRollback(runs []record.Run) bool {
 	return runs[len(runs)-1].Verb == record.VerbDeploy && closingRollback(runs) != nil
 }
 
 // withoutRolledBack returns the runs up to and including the rollback's target, if the stack's last run is a rollback.
 // Otherwise it returns all runs.
-func withoutRolledBack(runs []record.Execution) []record.Execution {
+func withoutRolledBack(runs []record.Run) []record.Run {
 	if len(runs) == 0 || runs[len(runs)-1].Of == "" {
 		return runs
 	}
 	origin := OriginOf(&runs[len(runs)-1], runs)
-	return runs[:slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == origin.ID })+1]
+	return runs[:slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == origin.ID })+1]
 }
 
 // isAllCreatedBy reports whether one run created every resource of its stack, so that its rollback empties the stack. A
 // resource that was moved in or taken over would remain, and may depend on the deleted resources.
-func isAllCreatedBy(v record.View, run *record.Execution) bool {
+func isAllCreatedBy(v record.View, run *record.Run) bool {
 	records := optional.Value(record.UsableRecords(v, run.Stack))
 	cameOtherwise := func(r record.Record) bool { return r.CreatedBy != run.ID || r.Origin == record.ByAdopt }
 	return len(records) > 0 && !slices.ContainsFunc(records, cameOtherwise)
@@ -255,7 +255,7 @@ func isAllCreatedBy(v record.View, run *record.Execution) bool {
 // firstInEffect returns the index of a release's first run after any other release last went live, or -1.
 // Rolling back further would also undo a hotfix between two attempts. Refused runs are skipped, because they changed
 // nothing.
-func firstInEffect(runs []record.Execution, isOfRelease func(record.Execution) bool) int {
+func firstInEffect(runs []record.Run, isOfRelease func(record.Run) bool) int {
 	first := -1
 	for i, e := range slices.Backward(runs) {
 		if isOfRelease(e) && !e.Refused {

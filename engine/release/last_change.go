@@ -13,7 +13,7 @@ import (
 
 // LastChange returns a run of the newest deploy command that has changed a resource in one of some stacks, or may have.
 // The run may be nil.
-func LastChange(v record.View, stacks []record.StackID) (*record.Execution, error) {
+func LastChange(v record.View, stacks []record.StackID) (*record.Run, error) {
 	runs, err := runsOfLastChange(v, stacks)
 	if len(runs) == 0 {
 		return nil, err
@@ -21,7 +21,7 @@ func LastChange(v record.View, stacks []record.StackID) (*record.Execution, erro
 	return runs[0], nil
 }
 
-func runsOfLastChange(v record.View, stacks []record.StackID) ([]*record.Execution, error) {
+func runsOfLastChange(v record.View, stacks []record.StackID) ([]*record.Run, error) {
 	entries, err := Log(v, stacks)
 	for _, entry := range entries {
 		if runs := lists.Where(entry.Undoable(), mayHaveChanged); len(runs) > 0 {
@@ -58,7 +58,7 @@ func DescribeLastChange(v record.View, flags command.Flags, stacks ...record.Sta
 // either release, so the error has the command for each.
 func CheckLastChangeIsIn(v record.View, flags command.Flags, named, together []record.StackID) error {
 	changes, err := runsOfLastChange(WithinStageOf(v, together...), together)
-	isNamed := func(run *record.Execution) bool { return slices.Contains(named, run.Stack) }
+	isNamed := func(run *record.Run) bool { return slices.Contains(named, run.Stack) }
 	if len(changes) == 0 || slices.ContainsFunc(changes, isNamed) {
 		return err
 	}
@@ -81,7 +81,7 @@ func WithItsApp(v record.View, stack record.StackID) []record.StackID {
 
 // IsFirstOf reports whether a deploy's release has no predecessor in any of the stacks, so that its rollback would only
 // delete them.
-func IsFirstOf(v record.View, deployed *record.Execution, stacks []record.StackID) (bool, error) {
+func IsFirstOf(v record.View, deployed *record.Run, stacks []record.StackID) (bool, error) {
 	l, err := readDeployLog(v, deployed.Stack)
 	if err != nil {
 		return false, err
@@ -119,13 +119,13 @@ func StacksWithCommitOf(v record.View, rollback *plan.Plan) []record.StackID {
 			return false
 		}
 		live := deploysInEffect(optional.Value(v.Executions(stack)))
-		return slices.ContainsFunc(live, func(e *record.Execution) bool { return e.ID == last.ID })
+		return slices.ContainsFunc(live, func(e *record.Run) bool { return e.ID == last.ID })
 	})
 }
 
 // IsIdleNewestDeploy reports whether a run is the newest deploy among a stack's runs, and changed no resource. A user
 // who rolls back such a run probably meant the release before it.
-func IsIdleNewestDeploy(runs []record.Execution, id string) bool {
+func IsIdleNewestDeploy(runs []record.Run, id string) bool {
 	for _, e := range slices.Backward(runs) {
 		if e.Verb == record.VerbDeploy && !e.Refused {
 			return e.ID == id && !mayHaveChanged(&e)

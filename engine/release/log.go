@@ -11,9 +11,9 @@ import (
 
 // An Entry is one command in the history of some stacks.
 type Entry struct {
-	Runs       []record.Execution // the oldest first, with automatic rollbacks; never empty
-	Recoveries []record.Execution // the recoveries that directly followed one of Runs
-	Reversal   *Reversal          // set if one of Runs is a rollback to an earlier deploy
+	Runs       []record.Run // the oldest first, with automatic rollbacks; never empty
+	Recoveries []record.Run // the recoveries that directly followed one of Runs
+	Reversal   *Reversal    // set if one of Runs is a rollback to an earlier deploy
 }
 
 // Log returns what has run in some stacks, the newest command first. A run that names no release is a command of its own.
@@ -23,8 +23,8 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 		return nil, err
 	}
 	var entries []*Entry
-	entryOf := map[string]*Entry{}             // by CommandID
-	runsOf := map[*Entry][]*record.Execution{} // A run is large, so it is copied only once, after sorting.
+	entryOf := map[string]*Entry{}       // by CommandID
+	runsOf := map[*Entry][]*record.Run{} // A run is large, so it is copied only once, after sorting.
 	for _, stack := range stacks {
 		runs, err := v.Executions(stack)
 		if err != nil {
@@ -49,8 +49,8 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 	}
 	for _, entry := range entries {
 		runs := runsOf[entry]
-		slices.SortStableFunc(runs, func(a, b *record.Execution) int { return cmp.Or(a.Began.Compare(b.Began), turnOf(a)-turnOf(b)) })
-		entry.Runs = lists.Map(runs, func(run *record.Execution) record.Execution { return *run })
+		slices.SortStableFunc(runs, func(a, b *record.Run) int { return cmp.Or(a.Began.Compare(b.Began), turnOf(a)-turnOf(b)) })
+		entry.Runs = lists.Map(runs, func(run *record.Run) record.Run { return *run })
 	}
 	slices.Reverse(entries)
 	slices.SortStableFunc(entries, func(a, b *Entry) int { return b.Runs[0].Began.Compare(a.Runs[0].Began) })
@@ -85,26 +85,26 @@ func CountAdjacentAttempts(v record.View, entries []*Entry) (counts []int, err e
 }
 
 // turnOf returns the index of a run's stack in its release, or -1.
-func turnOf(run *record.Execution) int {
-	members := cmp.Or(run.Release, &record.Release{}).Stacks
+func turnOf(run *record.Run) int {
+	members := cmp.Or(run.Release, &record.Command{}).Stacks
 	return slices.IndexFunc(members, func(m record.Member) bool { return m.Stack == run.Stack })
 }
 
 // Undoable returns the deploys of the command that may have changed something.
-func (e *Entry) Undoable() []record.Execution {
-	return slices.DeleteFunc(slices.Clone(e.Runs), func(run record.Execution) bool { return run.Verb != record.VerbDeploy || run.Refused })
+func (e *Entry) Undoable() []record.Run {
+	return slices.DeleteFunc(slices.Clone(e.Runs), func(run record.Run) bool { return run.Verb != record.VerbDeploy || run.Refused })
 }
 
 // mayHaveChanged is false for a run that went live and ended without changing a resource, such as one that has only
 // confirmed earlier deletes.
-func mayHaveChanged(run *record.Execution) bool {
+func mayHaveChanged(run *record.Run) bool {
 	changes := run.Counts[string(event.Done)] + run.Counts[string(event.Kept)] + run.Counts[string(event.Uncertain)]
 	return !run.WentLive() || run.Ended.IsZero() || changes > 0
 }
 
 // StaysInSomeStack reports whether the command has deployed a stack that it has not rolled back.
 func (e *Entry) StaysInSomeStack() bool {
-	return slices.ContainsFunc(e.Undoable(), func(deployed record.Execution) bool {
-		return !slices.ContainsFunc(e.Runs, func(run record.Execution) bool { return run.Of != "" && run.Stack == deployed.Stack })
+	return slices.ContainsFunc(e.Undoable(), func(deployed record.Run) bool {
+		return !slices.ContainsFunc(e.Runs, func(run record.Run) bool { return run.Of != "" && run.Stack == deployed.Stack })
 	})
 }

@@ -17,9 +17,9 @@ import (
 
 // onlyCreated reports whether some runs created a resource, and sent calls only for the generations that they created.
 // It returns false if a journal is unreadable, because the result only chooses a message.
-func onlyCreated(v record.View, runs []record.Execution) bool {
+func onlyCreated(v record.View, runs []record.Run) bool {
 	createdAny := false
-	for _, ofStack := range lists.GroupBy(runs, func(e record.Execution) record.StackID { return e.Stack }) {
+	for _, ofStack := range lists.GroupBy(runs, func(e record.Run) record.StackID { return e.Stack }) {
 		steps, err := v.Steps(ofStack[0].Stack, 0, 0)
 		if err != nil {
 			return false
@@ -44,7 +44,7 @@ func (l *deployLog) withStackRollbacks(refusal error, flags command.Flags, attem
 	var lines []string
 	for _, stack := range slices.Backward(stacksOf(attempts)) {
 		s := l.partOf(attempts, stack)
-		isHotfix := func(e *record.Execution) bool { return e.WentLive() && !isAfterAll(e, attempts) }
+		isHotfix := func(e *record.Run) bool { return e.WentLive() && !isAfterAll(e, attempts) }
 		if s == nil || !l.isInEffect(attempts, stack) || slices.ContainsFunc(l.deploysAfter(attempts, stack), isHotfix) {
 			continue
 		}

@@ -20,16 +20,16 @@ import (
 // OpenWork is the work that the commands of an app have begun, and that is neither done nor given up.
 type OpenWork struct {
 	stacks     []record.StackID
-	runs       map[record.StackID][]record.Execution
-	open       map[record.StackID][]*record.Execution // the newest first
-	requests   []*request                             // the newest first
-	unfinished map[record.StackID]*record.Execution   // see UnfinishedRollback
-	requestOf  map[string]*request                    // by CommandID
+	runs       map[record.StackID][]record.Run
+	open       map[record.StackID][]*record.Run // the newest first
+	requests   []*request                       // the newest first
+	unfinished map[record.StackID]*record.Run   // see UnfinishedRollback
+	requestOf  map[string]*request              // by CommandID
 }
 
 // A request is one deploy, rollback or destroy command.
 type request struct {
-	runs    []*record.Execution // the oldest first, without automatic rollbacks
+	runs    []*record.Run // the oldest first, without automatic rollbacks
 	waiting []record.StackID
 	isOld   bool // one of its stacks has had record.KeptDeploys successful deploys since
 }
@@ -49,8 +49,8 @@ func ReadOpenWork(v record.View, stack record.StackID, appStacks []string) (*Ope
 }
 
 func readOpenWork(v record.View, scope resource.Scope, names []string) (*OpenWork, error) {
-	w := &OpenWork{runs: map[record.StackID][]record.Execution{}, open: map[record.StackID][]*record.Execution{},
-		unfinished: map[record.StackID]*record.Execution{}}
+	w := &OpenWork{runs: map[record.StackID][]record.Run{}, open: map[record.StackID][]*record.Run{},
+		unfinished: map[record.StackID]*record.Run{}}
 	stacks := lists.Map(names, func(name string) record.StackID { return record.StackID{Name: name, Scope: scope} })
 	if err := w.readRuns(v, stacks); err != nil {
 		return nil, err
@@ -102,7 +102,7 @@ func (w *OpenWork) readRuns(v record.View, queue []record.StackID) error {
 // groupRequests groups the recent runs into commands. It also includes all runs since the oldest open run, because any
 // of their commands may have found that run's stack unchanged.
 func (w *OpenWork) groupRequests() {
-	var oldest *record.Execution
+	var oldest *record.Run
 	for _, stack := range w.stacks {
 		for _, run := range w.open[stack] {
 			if !run.LeftOnlyCleanUp() && (oldest == nil || run.Began.Before(oldest.Began)) {
@@ -110,7 +110,7 @@ func (w *OpenWork) groupRequests() {
 			}
 		}
 	}
-	var relevant []*record.Execution
+	var relevant []*record.Run
 	for _, stack := range w.stacks {
 		runs := w.runs[stack]
 		from := len(runs) - len(record.RecentRuns(runs))
@@ -133,38 +133,38 @@ func (w *OpenWork) groupRequests() {
 }
 
 // RunsOf returns the open runs of a stack, the newest first.
-func (w *OpenWork) RunsOf(stack record.StackID) []*record.Execution { return w.open[stack] }
+func (w *OpenWork) RunsOf(stack record.StackID) []*record.Run { return w.open[stack] }
 
 // IsOpen reports whether a run has open work. An automatic rollback has open work while its deploy does.
-func (w *OpenWork) IsOpen(run *record.Execution) bool {
-	return slices.ContainsFunc(w.open[run.Stack], func(open *record.Execution) bool {
+func (w *OpenWork) IsOpen(run *record.Run) bool {
+	return slices.ContainsFunc(w.open[run.Stack], func(open *record.Run) bool {
 		return open.ID == run.ID || run.IsAutomaticRollbackOf(open)
 	})
 }
 
 // WasRolledBackAutomatically reports whether an open deploy has started its own rollback.
-func (w *OpenWork) WasRolledBackAutomatically(deployed *record.Execution) bool {
-	return slices.ContainsFunc(record.RecentRuns(w.runs[deployed.Stack]), func(run record.Execution) bool {
+func (w *OpenWork) WasRolledBackAutomatically(deployed *record.Run) bool {
+	return slices.ContainsFunc(record.RecentRuns(w.runs[deployed.Stack]), func(run record.Run) bool {
 		return run.IsAutomaticRollbackOf(deployed)
 	})
 }
 
 // RunsWith returns the open runs of a run's command, in all stacks.
-func (w *OpenWork) RunsWith(run *record.Execution) []*record.Execution {
+func (w *OpenWork) RunsWith(run *record.Run) []*record.Run {
 	return lists.Filter(w.commandOf(run).runs, w.IsOpen)
 }
 
 // WaitingFor returns the stacks that wait for a run's command.
-func (w *OpenWork) WaitingFor(run *record.Execution) []record.StackID {
+func (w *OpenWork) WaitingFor(run *record.Run) []record.StackID {
 	return w.commandOf(run).waiting
 }
 
-func (w *OpenWork) commandOf(run *record.Execution) *request {
+func (w *OpenWork) commandOf(run *record.Run) *request {
 	return cmp.Or(w.requestOf[run.CommandID()], &request{})
 }
 
 // AwaitedBy returns a run of the newest command that a stack waits for, or nil.
-func (w *OpenWork) AwaitedBy(stack record.StackID) *record.Execution {
+func (w *OpenWork) AwaitedBy(stack record.StackID) *record.Run {
 	for _, r := range w.requests {
 		if slices.Contains(r.waiting, stack) {
 			return w.leadingRun(r)
@@ -174,12 +174,12 @@ func (w *OpenWork) AwaitedBy(stack record.StackID) *record.Execution {
 }
 
 // LeadingRun returns the run that best explains why a run's command is unfinished. It is the same for all stacks.
-func (w *OpenWork) LeadingRun(run *record.Execution) *record.Execution {
+func (w *OpenWork) LeadingRun(run *record.Run) *record.Run {
 	return cmp.Or(w.leadingRun(w.commandOf(run)), run)
 }
 
-func (w *OpenWork) leadingRun(r *request) *record.Execution {
-	stopped := lists.Filter(r.runs, (*record.Execution).HasStoppedShort)
+func (w *OpenWork) leadingRun(r *request) *record.Run {
+	stopped := lists.Filter(r.runs, (*record.Run).HasStoppedShort)
 	return cmp.Or(slices.Concat(lists.Filter(stopped, w.IsOpen), stopped, lists.Filter(r.runs, ranPlan), r.runs)...)
 }
 
@@ -188,11 +188,11 @@ func (w *OpenWork) OwesChanges(stack record.StackID) bool {
 	return w.AwaitedBy(stack) != nil || slices.ContainsFunc(w.open[stack], owesChanges)
 }
 
-func owesChanges(open *record.Execution) bool { return open.IsRequest() && !open.LeftOnlyCleanUp() }
+func owesChanges(open *record.Run) bool { return open.IsRequest() && !open.LeftOnlyCleanUp() }
 
 // IsLastDeploySomewhere reports whether a run's command has made the last deploy of any stack.
-func (w *OpenWork) IsLastDeploySomewhere(run *record.Execution) bool {
-	return slices.ContainsFunc(w.commandOf(run).runs, func(own *record.Execution) bool {
+func (w *OpenWork) IsLastDeploySomewhere(run *record.Run) bool {
+	return slices.ContainsFunc(w.commandOf(run).runs, func(own *record.Run) bool {
 		for _, other := range slices.Backward(w.runs[own.Stack]) {
 			if other.Verb == record.VerbDeploy {
 				return other.ID == own.ID
@@ -230,13 +230,13 @@ func (r *request) began() time.Time {
 
 // isLimited reports whether the command ran with --only.
 func (r *request) isLimited() bool {
-	return slices.ContainsFunc(r.runs, func(run *record.Execution) bool {
+	return slices.ContainsFunc(r.runs, func(run *record.Run) bool {
 		return len(run.Only) > 0 || (run.Request != nil && len(run.Request.Only) > 0)
 	})
 }
 
 // membersWithout returns the selected stacks that have none of some runs.
-func (r *request) membersWithout(runs []*record.Execution) []record.Member {
+func (r *request) membersWithout(runs []*record.Run) []record.Member {
 	hasRun := map[record.StackID]bool{}
 	for _, run := range runs {
 		hasRun[run.Stack] = true

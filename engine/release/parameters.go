@@ -13,7 +13,7 @@ import (
 // WithNewerParameters updates the --parameters values of an unfinished deploy for each stack that was deployed again
 // since. For example, a deploy with db:Size=2 failed, and a hotfix then deployed db with Size=3. The suggested retry
 // has db:Size=3, so that it does not revert the hotfix.
-func WithNewerParameters(v record.View, stopped *record.Execution, values []string) []string {
+func WithNewerParameters(v record.View, stopped *record.Run, values []string) []string {
 	var paths []string
 	for _, value := range values {
 		path, _, _ := strings.Cut(value, ":")
@@ -57,7 +57,7 @@ func GivenAtDeploy(v record.View, stack record.StackID) ([]string, error) {
 
 // OriginOf returns the run whose templates and parameters run uses. For a rollback or a deploy with --as-of, that is the
 // original deploy. Otherwise it is run itself.
-func OriginOf(run *record.Execution, runs []record.Execution) *record.Execution {
+func OriginOf(run *record.Run, runs []record.Run) *record.Run {
 	for i := len(runs) - 1; i >= 0 && run.Basis.AsOf != ""; i-- {
 		if runs[i].ID == run.Basis.AsOf {
 			run = &runs[i]

@@ -8,7 +8,7 @@ import (
 
 func TestGoingBackKeepsTheOrigin(t *testing.T) {
 	t.Parallel()
-	runs := []record.Execution{
+	runs := []record.Run{
 		{ID: "import", Verb: record.VerbImport},
 		{ID: "deploy", Verb: record.VerbDeploy},
 		{ID: "rollback", Verb: record.VerbRollback, Basis: record.Basis{AsOf: "import"}},

@@ -16,7 +16,7 @@ func (e *Entry) NeverStarted(v record.View) ([]record.StackID, error) {
 	}
 	var missing []record.StackID
 	for _, stack := range lists.Unique(pending) {
-		isOfCommand := func(run *record.Execution) bool {
+		isOfCommand := func(run *record.Run) bool {
 			return run.Stack == stack && ranPlan(run) && areOfSameCommand(run, &e.Runs[0])
 		}
 		if newestMatch(e.Runs, isOfCommand) != nil {
@@ -35,4 +35,4 @@ func (e *Entry) NeverStarted(v record.View) ([]record.StackID, error) {
 
 // ranPlan reports whether a run has started one of its stack's plans. A recovery has not, and neither has a move that another
 // stack's deploy has made.
-func ranPlan(run *record.Execution) bool { return run.Plan != "" }
+func ranPlan(run *record.Run) bool { return run.Plan != "" }

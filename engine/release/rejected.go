@@ -15,21 +15,21 @@ import (
 // The bad release is still db's previous deploy, so db goes further back, as web has. If the first rollback was refused
 // in every stack, nothing shows what the user wants now, and the second one stops.
 
-// A rejection is the attempts to roll back a release that is still one stack's previous deploy.
-type rejection struct {
-	at        int                 // the index of the release's deploy among the stack's runs
-	rollbacks []*record.Execution // in any stack; never empty
+// A triedRollback is the attempts to roll back a release that is still one stack's previous deploy.
+type triedRollback struct {
+	at        int           // the index of the release's deploy among the stack's runs
+	rollbacks []*record.Run // in any stack; never empty
 }
 
 // UnappliedRollback reports whether the user has tried to roll back target, and that rollback was refused or never
 // reached this stack. back is the command that tries again. runs are all runs of the target's stack.
-func UnappliedRollback(v record.View, runs []record.Execution, target string) (back command.Invocation, found bool) {
+func UnappliedRollback(v record.View, runs []record.Run, target string) (back command.Invocation, found bool) {
 	l := readLogOrOwnRuns(v, runs)
 	r := l.rejectionOf(runs, target)
 	if r == nil {
 		return back, false
 	}
-	wasOfRelease := slices.ContainsFunc(r.rollbacks, func(e *record.Execution) bool { return e.Release.IsRollback() })
+	wasOfRelease := slices.ContainsFunc(r.rollbacks, func(e *record.Run) bool { return e.Release.IsRollback() })
 	own := l.attemptOf[runs[r.at].ID]
 	// After a later deploy, the release's rollback is refused in favour of that deploy's, which leads back here.
 	isSuperseded := own != nil && len(l.laterDeploys(l.releaseOf(own))) > 0
@@ -41,17 +41,17 @@ func UnappliedRollback(v record.View, runs []record.Execution, target string) (b
 	return back, true
 }
 
-// rejectionOf returns the rejection of target, or nil. If target is itself a rollback, the deploy that it returned to is
+// rejectionOf returns the attempts to roll back target, or nil. If target is itself a rollback, the deploy that it returned to is
 // checked. A deploy that only created resources is ignored, because later releases may use those resources.
-func (l *deployLog) rejectionOf(runs []record.Execution, target string) *rejection {
+func (l *deployLog) rejectionOf(runs []record.Run, target string) *triedRollback {
 	at := deployBehind(runs, target)
 	if at < 0 {
 		return nil
 	}
 	deployed := &runs[at]
-	isRefusedRollback := func(e *record.Execution) bool { return e.Of == deployed.ID && e.Refused && len(e.Only) == 0 }
+	isRefusedRollback := func(e *record.Run) bool { return e.Of == deployed.ID && e.Refused && len(e.Only) == 0 }
 	rollbacks := slices.Concat(lists.Where(runs[at:], isRefusedRollback), l.releaseRollbacksOf(deployed))
-	rollbacks = slices.DeleteFunc(rollbacks, func(e *record.Execution) bool { return l.isConfirmedAfter(deployed, e) })
+	rollbacks = slices.DeleteFunc(rollbacks, func(e *record.Run) bool { return l.isConfirmedAfter(deployed, e) })
 	if len(rollbacks) == 0 {
 		return nil
 	}
@@ -59,21 +59,21 @@ func (l *deployLog) rejectionOf(runs []record.Execution, target string) *rejecti
 	if previous < 0 || onlyCreated(l.view, runs[previous+1:at+1]) {
 		return nil
 	}
-	return &rejection{at: at, rollbacks: rollbacks}
+	return &triedRollback{at: at, rollbacks: rollbacks}
 }
 
 // hasRunBefore reports whether one of the rollbacks was not refused, and began before a run.
-func (r *rejection) hasRunBefore(run *record.Execution) bool {
-	return slices.ContainsFunc(r.rollbacks, func(e *record.Execution) bool { return !e.Refused && e.Began.Before(run.Began) })
+func (r *triedRollback) hasRunBefore(run *record.Run) bool {
+	return slices.ContainsFunc(r.rollbacks, func(e *record.Run) bool { return !e.Refused && e.Began.Before(run.Began) })
 }
 
 // releaseRollbacksOf returns the runs, in any stack, that were to roll back a deploy's whole release, or its stage.
-func (l *deployLog) releaseRollbacksOf(deployed *record.Execution) (rollbacks []*record.Execution) {
+func (l *deployLog) releaseRollbacksOf(deployed *record.Run) (rollbacks []*record.Run) {
 	if l.attemptOf[deployed.ID] == nil || !mayHaveChanged(deployed) {
 		return nil
 	}
 	stage := StageOf(l.view, deployed.Stack)
-	undoesRelease := func(e *record.Execution) bool {
+	undoesRelease := func(e *record.Run) bool {
 		if !e.Release.UndoesStage(stage) || e.Began.Before(deployed.Began) {
 			return false
 		}
@@ -88,7 +88,7 @@ func (l *deployLog) releaseRollbacksOf(deployed *record.Execution) (rollbacks []
 
 // isConfirmedAfter reports whether a deploy command after a rollback has found a stack unchanged, while the stack still
 // had a deploy. The user's files then still ask for that deploy.
-func (l *deployLog) isConfirmedAfter(deployed, rollback *record.Execution) bool {
+func (l *deployLog) isConfirmedAfter(deployed, rollback *record.Run) bool {
 	own := l.attemptOf[deployed.ID]
 	if own == nil {
 		return false

@@ -39,8 +39,8 @@ type StackRollback struct {
 	// DeletesAfter names the stacks whose deletes come before this stack's.
 	DeletesAfter []string
 
-	target *record.Execution  // the deploy to return to; nil if the release has added the stack
-	since  []record.Execution // all runs after target
+	target *record.Run  // the deploy to return to; nil if the release has added the stack
+	since  []record.Run // all runs after target
 }
 
 // IsAdded reports whether the release has added the stack, so that its rollback only deletes.
@@ -104,7 +104,7 @@ func (s *StackRollback) hasWorkLeft() bool {
 
 // wasChanged is false if all runs since the target stopped before their first step.
 func (s *StackRollback) wasChanged(v record.View) bool {
-	if len(lists.Where(s.since, (*record.Execution).WentLive)) > 0 {
+	if len(lists.Where(s.since, (*record.Run).WentLive)) > 0 {
 		return true
 	}
 	return len(optional.Value(ReadWrites(v, s.Stack, runIDs(s.since)...))) > 0
@@ -143,7 +143,7 @@ func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*a
 		if isTargetUndone && !l.isInEffect(attempts, stack) {
 			continue
 		}
-		if slices.ContainsFunc(l.deploysAfter(attempts, stack), (*record.Execution).WentLive) {
+		if slices.ContainsFunc(l.deploysAfter(attempts, stack), (*record.Run).WentLive) {
 			rollback.Hotfixed = append(rollback.Hotfixed, stack.Name)
 			continue
 		}
@@ -162,7 +162,7 @@ func (l *deployLog) rollbackOf(v record.View, flags command.Flags, attempts []*a
 
 // isInEffect reports whether a stack has a deploy of some attempts that no rollback has undone.
 func (l *deployLog) isInEffect(attempts []*attempt, stack record.StackID) bool {
-	return slices.ContainsFunc(deploysInEffect(l.runs[stack]), func(e *record.Execution) bool {
+	return slices.ContainsFunc(deploysInEffect(l.runs[stack]), func(e *record.Run) bool {
 		return slices.Contains(attempts, l.attemptOf[e.ID])
 	})
 }
@@ -180,7 +180,7 @@ func (l *deployLog) lastRunOf(attempts []*attempt, stack record.StackID) int {
 // partOf returns the rollback of the attempts' changes to one stack, or nil if they have not changed that stack.
 func (l *deployLog) partOf(attempts []*attempt, stack record.StackID) *StackRollback {
 	runs := l.runs[stack]
-	isOfRelease := func(e record.Execution) bool {
+	isOfRelease := func(e record.Run) bool {
 		if e.Of != "" { // A rollback to one of the attempts has left the release in place.
 			e = *OriginOf(&e, runs)
 		}
@@ -200,18 +200,18 @@ func (l *deployLog) partOf(attempts []*attempt, stack record.StackID) *StackRoll
 
 // isFurtherBack reports whether the stack has since been rolled back past the target. To return to the target would then deploy a
 // release that the user has undone.
-func (s *StackRollback) isFurtherBack(runs []record.Execution) bool {
+func (s *StackRollback) isFurtherBack(runs []record.Run) bool {
 	if s.IsAdded() {
 		return false
 	}
 	origin := OriginOf(s.target, runs).ID
-	isOrigin := func(e *record.Execution) bool { return OriginOf(e, runs).ID == origin }
+	isOrigin := func(e *record.Run) bool { return OriginOf(e, runs).ID == origin }
 	return !slices.ContainsFunc(deploysInEffect(runs), isOrigin)
 }
 
 // deploysInEffect returns a stack's deploys and imports that no rollback has undone, the newest first. A rollback counts even if it
 // has left something to delete.
-func deploysInEffect(runs []record.Execution) (deploys []*record.Execution) {
+func deploysInEffect(runs []record.Run) (deploys []*record.Run) {
 	for i := len(runs) - 1; i >= 0; i-- {
 		e := &runs[i]
 		switch {
@@ -235,13 +235,13 @@ func deploysInEffect(runs []record.Execution) (deploys []*record.Execution) {
 
 // deploysAfter returns the deploys in effect that have changed a stack since the last run of some attempts, the newest first.
 // It omits the hotfixes that followed all attempts, because a rollback keeps those (hotfixes.go).
-func (l *deployLog) deploysAfter(attempts []*attempt, stack record.StackID) []*record.Execution {
+func (l *deployLog) deploysAfter(attempts []*attempt, stack record.StackID) []*record.Run {
 	runs := l.runs[stack]
 	laterIndexes := map[string]int{}
 	for i := l.lastRunOf(attempts, stack) + 1; i < len(runs); i++ {
 		laterIndexes[runs[i].ID] = i
 	}
-	return lists.Filter(deploysInEffect(runs), func(e *record.Execution) bool {
+	return lists.Filter(deploysInEffect(runs), func(e *record.Run) bool {
 		at, isLater := laterIndexes[e.ID]
 		isKeptHotfix := isLater && l.isHotfix(e) && isAfterAll(e, attempts)
 		if !isLater || isKeptHotfix {
@@ -255,7 +255,7 @@ func (l *deployLog) deploysAfter(attempts []*attempt, stack record.StackID) []*r
 
 // laterDeploys returns the deploys that came after all attempts and may rely on them. In a stack that the release
 // selected but had no changes for, that is only a deploy which reads an output of a changed stack.
-func (l *deployLog) laterDeploys(attempts []*attempt) (later []record.Execution) {
+func (l *deployLog) laterDeploys(attempts []*attempt) (later []record.Run) {
 	var changed []string
 	for _, a := range attempts {
 		changed = append(changed, lists.Map(a.pending, func(stack record.StackID) string { return stack.Name })...)
@@ -273,12 +273,12 @@ func (l *deployLog) laterDeploys(attempts []*attempt) (later []record.Execution)
 }
 
 // isAfterAll reports whether a run began after the last of some attempts began.
-func isAfterAll(run *record.Execution, attempts []*attempt) bool {
+func isAfterAll(run *record.Run, attempts []*attempt) bool {
 	return run.Began.After(attempts[len(attempts)-1].runs[0].Began)
 }
 
 // rollbackLine returns the command that rolls back a deploy, with its whole release if that was recorded.
-func rollbackLine(flags command.Flags, deployed *record.Execution) string {
+func rollbackLine(flags command.Flags, deployed *record.Run) string {
 	if isDeployOfRelease(deployed) {
 		return flags.Line(command.StageRollback(deployed.ID, deployed.Release.Stage).Args()...)
 	}
@@ -288,12 +288,12 @@ func rollbackLine(flags command.Flags, deployed *record.Execution) string {
 }
 
 // check refuses the rollback if the stack could only be restored in part.
-func (s *StackRollback) check(v record.View, runs []record.Execution) error {
+func (s *StackRollback) check(v record.View, runs []record.Run) error {
 	records, _, err := v.Records(s.Stack)
 	if err != nil {
 		return err
 	}
-	isMove := func(e record.Execution) bool { return e.Verb == record.VerbMove && !e.Refused }
+	isMove := func(e record.Run) bool { return e.Verb == record.VerbMove && !e.Refused }
 	gotRecords := s.IsAdded() && len(lists.Where(records, (*record.Record).MovedIn)) > 0
 	if gotRecords || slices.ContainsFunc(s.since, isMove) {
 		return words.ReleaseMoved.With(s.Stack.Name).AsRefusal()
@@ -319,7 +319,7 @@ func (s *StackRollback) check(v record.View, runs []record.Execution) error {
 func (s *StackRollback) undoes(run string) bool { return indexOf(s.since, run) >= 0 }
 
 // indexOf returns the index of a run, or -1. It starts at the end, because most searches are for a recent run.
-func indexOf(runs []record.Execution, id string) int {
+func indexOf(runs []record.Run, id string) int {
 	for i := len(runs) - 1; i >= 0; i-- {
 		if runs[i].ID == id {
 			return i
@@ -329,7 +329,7 @@ func indexOf(runs []record.Execution, id string) int {
 }
 
 // newestMatch returns the last run that matches, or nil.
-func newestMatch(runs []record.Execution, match func(*record.Execution) bool) *record.Execution {
+func newestMatch(runs []record.Run, match func(*record.Run) bool) *record.Run {
 	for i := len(runs) - 1; i >= 0; i-- {
 		if match(&runs[i]) {
 			return &runs[i]
@@ -338,8 +338,8 @@ func newestMatch(runs []record.Execution, match func(*record.Execution) bool) *r
 	return nil
 }
 
-func runIDs(runs []record.Execution) []string {
-	return lists.Map(runs, func(e record.Execution) string { return e.ID })
+func runIDs(runs []record.Run) []string {
+	return lists.Map(runs, func(e record.Run) string { return e.ID })
 }
 
-func byStart(x, y record.Execution) int { return x.Began.Compare(y.Began) }
+func byStart(x, y record.Run) int { return x.Began.Compare(y.Began) }

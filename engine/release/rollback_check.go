@@ -12,7 +12,7 @@ import (
 // MayRollBack reports whether it is safe to suggest rolling back a run. It returns false if a resource has since moved to
 // another stack, because the rollback would run without restoring that resource, and if the store cannot be read. It does
 // not check whether the rollback would be refused, because a refusal says how to continue.
-func MayRollBack(v record.View, stack record.StackID, runs []record.Execution, run string) bool {
+func MayRollBack(v record.View, stack record.StackID, runs []record.Run, run string) bool {
 	runs = withoutRolledBack(runs)
 	ids := runIDs(runs)
 	target := record.LastWhole(runs, slices.Index(ids, run))
@@ -22,8 +22,8 @@ func MayRollBack(v record.View, stack record.StackID, runs []record.Execution, r
 
 // MissedRollback returns a stack's last deploy if that deploy has failed, and its changes are still in service although it asked for
 // an automatic rollback. Otherwise it returns nil. A rollback that is refused stores no run.
-func MissedRollback(v record.View, runs []record.Execution) *record.Execution {
-	last := newestMatch(runs, func(e *record.Execution) bool { return ranPlan(e) && !e.Refused })
+func MissedRollback(v record.View, runs []record.Run) *record.Run {
+	last := newestMatch(runs, func(e *record.Run) bool { return ranPlan(e) && !e.Refused })
 	if last == nil {
 		return nil
 	}

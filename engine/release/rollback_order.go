@@ -58,7 +58,7 @@ func inRollbackOrder(v record.View, deployed []*StackRollback) ([]*StackRollback
 // releaseReadsFrom reports whether one of the stack's deploys since the target has read a value of another stack.
 func (s *StackRollback) releaseReadsFrom(producer *StackRollback) bool {
 	isFromIt := func(a resource.Answered) bool { return producerOf(s.Stack, a) == producer.Stack }
-	return slices.ContainsFunc(s.since, func(e record.Execution) bool {
+	return slices.ContainsFunc(s.since, func(e record.Run) bool {
 		return e.Verb == record.VerbDeploy && slices.ContainsFunc(e.Basis.Answers, isFromIt)
 	})
 }
@@ -108,7 +108,7 @@ func RecordedParameter(records []record.Record, parameter resource.Parameter) (v
 // the same after a partial rollback, so a repeated command keeps its order.
 func (s *StackRollback) hasChangedOutput(q resource.Lookup) bool {
 	was := outputOf(s.target, q)
-	return slices.ContainsFunc(s.since, func(e record.Execution) bool {
+	return slices.ContainsFunc(s.since, func(e record.Run) bool {
 		if e.Outputs == nil {
 			return slices.Contains(e.StaleOutputs, was.Name)
 		}
@@ -118,7 +118,7 @@ func (s *StackRollback) hasChangedOutput(q resource.Lookup) bool {
 
 // RunThatChangedOutput returns the run to roll back in the stack that produces an output, if run's release gave that
 // output its present value. Otherwise it returns "".
-func RunThatChangedOutput(v record.View, run *record.Execution, present resource.Answered) (string, error) {
+func RunThatChangedOutput(v record.View, run *record.Run, present resource.Answered) (string, error) {
 	l, err := readDeployLog(v, run.Stack)
 	if err != nil || l.attemptOf[run.ID] == nil {
 		return "", err
@@ -128,7 +128,7 @@ func RunThatChangedOutput(v record.View, run *record.Execution, present resource
 	if producer == nil || producer.IsAdded() || HasOutput(producer.target, present) {
 		return "", nil
 	}
-	hasSetIt := func(e record.Execution) bool {
+	hasSetIt := func(e record.Run) bool {
 		return slices.Contains(attempts, l.attemptOf[e.ID]) && HasOutput(&e, present)
 	}
 	if !slices.ContainsFunc(producer.since, hasSetIt) {
@@ -138,12 +138,12 @@ func RunThatChangedOutput(v record.View, run *record.Execution, present resource
 }
 
 // HasOutput reports whether a run has left its stack with the value that another stack has read.
-func HasOutput(run *record.Execution, read resource.Answered) bool {
+func HasOutput(run *record.Run, read resource.Answered) bool {
 	return value.Equal(outputOf(run, read.Lookup).Value, read.Value)
 }
 
 // outputOf returns the output of a run that a lookup asks for, or the zero Output.
-func outputOf(run *record.Execution, q resource.Lookup) record.Output {
+func outputOf(run *record.Run, q resource.Lookup) record.Output {
 	use := state.Use{Lookup: q}
 	output, _ := use.In(run.Outputs)
 	return output

@@ -13,7 +13,7 @@ import (
 //
 // Deploy 3 may be of another commit, as when the user commits the edit between the two deploys. It is then undone with
 // deploy 2 only if it has deleted something, which deploy 2's templates cannot restore.
-func TargetOf(v record.View, runs []record.Execution, id string) (int, error) {
+func TargetOf(v record.View, runs []record.Run, id string) (int, error) {
 	at := indexOf(runs, id)
 	if at < 0 {
 		return -1, nil
@@ -38,7 +38,7 @@ func TargetOf(v record.View, runs []record.Execution, id string) (int, error) {
 }
 
 // repeatsForDeletes reports whether next is a successful retry of first, a deploy whose clean-up was blocked or cut off.
-func repeatsForDeletes(first, next *record.Execution) bool {
+func repeatsForDeletes(first, next *record.Run) bool {
 	areDeploys := isDeployOfRelease(first) && isDeployOfRelease(next)
 	return areDeploys && areRetriesInAnyCommit(first, next) && !first.Complete() && next.IsSuccessfulDeploy()
 }
@@ -48,7 +48,7 @@ func repeatsForDeletes(first, next *record.Execution) bool {
 //
 // It also passes over a partial deploy that left a dependent behind. For example, --only gave a launch template a new
 // image, but not its group. Beside that launch template, the group's earlier template would ask for the new image too.
-func (l *deployLog) targetBefore(runs []record.Execution, at int) int {
+func (l *deployLog) targetBefore(runs []record.Run, at int) int {
 	target := record.TargetBefore(runs, l.firstOfRelease(runs, at))
 	for target >= 0 {
 		if runs[target].IsFinishedPart() && len(runs[target].Unfollowed) > 0 {
@@ -65,7 +65,7 @@ func (l *deployLog) targetBefore(runs []record.Execution, at int) int {
 }
 
 // firstOfRelease returns the index of the first run in the release of runs[at] since the stack last had one whole template.
-func (l *deployLog) firstOfRelease(runs []record.Execution, at int) int {
+func (l *deployLog) firstOfRelease(runs []record.Run, at int) int {
 	own := l.attemptOf[runs[at].ID]
 	if own == nil {
 		return at

@@ -28,7 +28,7 @@ func (history) Source(_ record.StackID, digest string) ([]byte, error) {
 }
 
 // ofApp returns the release of a command that selects both stacks, and means to run some.
-func ofApp(id string, pending ...string) *record.Release {
+func ofApp(id string, pending ...string) *record.Command {
 	r := selecting(id, "Db", "Web")
 	for i := range r.Stacks {
 		r.Stacks[i].Pending = slices.Contains(pending, r.Stacks[i].Stack.Name)
@@ -36,12 +36,12 @@ func ofApp(id string, pending ...string) *record.Release {
 	return r
 }
 
-func withSource(digest string) func(*record.Execution) {
-	return func(e *record.Execution) { e.Basis.Source = digest }
+func withSource(digest string) func(*record.Run) {
+	return func(e *record.Run) { e.Basis.Source = digest }
 }
 
-func returning(id, name, undone, target string) record.Execution {
-	return record.Execution{ID: id, Stack: stack(name), Verb: record.VerbRollback, Of: undone, Basis: record.Basis{AsOf: target, Source: target}}
+func returning(id, name, undone, target string) record.Run {
+	return record.Run{ID: id, Stack: stack(name), Verb: record.VerbRollback, Of: undone, Basis: record.Basis{AsOf: target, Source: target}}
 }
 
 // rolledBackFrom returns the runs that the rollback of a run's release starts from, in its order, or else the code of its refusal.
@@ -55,7 +55,7 @@ func (h history) rolledBackFrom(run string) string {
 
 // S24
 func TestARollbackSelectsAllAttemptsOfItsRelease(t *testing.T) {
-	type runs = []record.Execution
+	type runs = []record.Run
 	good := runs{deployed("db0", dbStack, 0, ofApp("r0")), deployed("web0", webStack, 0, ofApp("r0"))}
 	first := ofApp("r1", dbStack, webStack)
 	db := deployed("db1", dbStack, 0, first)
@@ -65,7 +65,7 @@ func TestARollbackSelectsAllAttemptsOfItsRelease(t *testing.T) {
 	next := deployed("next", webStack, 0, ofApp("r3"))
 	webHotfix := deployed("hotfix", webStack, 0, selecting("h", "Web"))
 	dbHotfix := deployed("hotfix", dbStack, 0, selecting("h", "Db"))
-	leavesDelete := func(e *record.Execution) { e.CleanUpLeft = true }
+	leavesDelete := func(e *record.Run) { e.CleanUpLeft = true }
 	superseded := string(words.ReleaseSuperseded)
 	for _, c := range []struct {
 		name      string
@@ -102,13 +102,13 @@ func TestARollbackSelectsAllAttemptsOfItsRelease(t *testing.T) {
 
 // S62
 func TestAProducerGoesFirstOnlyIfItHasChangedWhatWasRead(t *testing.T) {
-	exports := func(name, text string) func(*record.Execution) {
-		return func(e *record.Execution) {
+	exports := func(name, text string) func(*record.Run) {
+		return func(e *record.Run) {
 			e.Outputs = []record.Output{{Name: name, Export: name, Value: value.Of(text)}}
 		}
 	}
 	for _, q := range []resource.Lookup{{Kind: resource.LookupExport, Name: "Arn"}, {Kind: resource.LookupOutput, Name: dbStack, Output: "Arn"}} {
-		reads := func(e *record.Execution) {
+		reads := func(e *record.Run) {
 			e.Basis.Answers = []resource.Answered{{Lookup: q, Answer: resource.Answer{Value: value.Of("old"), From: dbStack}}}
 		}
 		for _, c := range []struct{ name, text, want string }{{"Arn", "old", "web1 db1"}, {"Arn", "new", "db1 web1"}, {"Other", "old", "db1 web1"}} {
@@ -130,13 +130,13 @@ func TestAStackStaysInItsAppAfterARollback(t *testing.T) {
 
 // S24
 func TestADeployWithBlockedDeletesIsUndoneOnlyWithItsRerun(t *testing.T) {
-	type runs = []record.Execution
-	keepsTable := func(e *record.Execution) {
+	type runs = []record.Run
+	keepsTable := func(e *record.Run) {
 		e.DeletesBlocked = true
 		e.Counts = map[string]int{"done": 1, "blocked": 1}
 	}
-	reads := func(image string) func(*record.Execution) {
-		return func(e *record.Execution) {
+	reads := func(image string) func(*record.Run) {
+		return func(e *record.Run) {
 			e.Basis.Answers = []resource.Answered{{Answer: resource.Answer{Value: value.Of(image)}}}
 		}
 	}

@@ -17,16 +17,16 @@ import (
 type Rejection struct {
 	// ID names the hold in every stack of the release. It is the run that was passed to the rollback.
 	ID        string
-	Rejected  *record.Execution   // the deploy that was rolled back in this stack
-	Undone    []string            // that deploy, and the other deploys that were undone with it
-	Span      *Reversal           // from the newest undone deploy to the restored one; nil if the rollback only deleted
-	Rollbacks []*record.Execution // oldest first; there are several if the command was repeated
-	EndedBy   *record.Execution   // the deploy that has ended the hold; nil while the rollback stands
+	Rejected  *record.Run   // the deploy that was rolled back in this stack
+	Undone    []string      // that deploy, and the other deploys that were undone with it
+	Span      *Reversal     // from the newest undone deploy to the restored one; nil if the rollback only deleted
+	Rollbacks []*record.Run // oldest first; there are several if the command was repeated
+	EndedBy   *record.Run   // the deploy that has ended the hold; nil while the rollback stands
 }
 
 // Rejections returns the rollbacks of a stack that stand, and those whose hold one of its record.RecentRuns has ended,
 // oldest first. runs are all runs of the stack.
-func Rejections(v record.View, runs []record.Execution) ([]*Rejection, error) {
+func Rejections(v record.View, runs []record.Run) ([]*Rejection, error) {
 	var all []*Rejection
 	for i := range runs {
 		switch run := &runs[i]; {
@@ -47,14 +47,14 @@ func Rejections(v record.View, runs []record.Execution) ([]*Rejection, error) {
 }
 
 // Holds returns the holds of a stack that have not ended, oldest first.
-func Holds(v record.View, runs []record.Execution) ([]plan.Hold, error) {
+func Holds(v record.View, runs []record.Run) ([]plan.Hold, error) {
 	all, err := Rejections(v, runs)
 	standing := lists.Filter(all, func(r *Rejection) bool { return r.EndedBy == nil })
 	return lists.Map(standing, (*Rejection).Hold), record.SkipDamaged(err)
 }
 
 // withRollback adds a rollback to the rejection that it continues, or as a new one.
-func withRollback(all []*Rejection, earlier []record.Execution, rollback *record.Execution) []*Rejection {
+func withRollback(all []*Rejection, earlier []record.Run, rollback *record.Run) []*Rejection {
 	at := indexOf(earlier, rollback.Of)
 	if at < 0 || isAutomatic(rollback, earlier) {
 		return all
@@ -62,7 +62,7 @@ func withRollback(all []*Rejection, earlier []record.Execution, rollback *record
 	undone := []string{rollback.Of}
 	var span *Reversal
 	if target := indexOf(earlier, rollback.Basis.AsOf); target >= 0 && target < at {
-		isDeploy := func(e record.Execution) bool { return e.Verb == record.VerbDeploy && !e.Refused }
+		isDeploy := func(e record.Run) bool { return e.Verb == record.VerbDeploy && !e.Refused }
 		undone = lists.Unique(append(undone, runIDs(lists.Filter(earlier[target+1:], isDeploy))...))
 		span = reversalBetween(earlier, target, indexOf(earlier, undone[len(undone)-1]))
 	}
@@ -80,11 +80,11 @@ func withRollback(all []*Rejection, earlier []record.Execution, rollback *record
 			id = rollback.ID
 		}
 	}
-	return append(all, &Rejection{ID: id, Rejected: &earlier[at], Undone: undone, Span: span, Rollbacks: []*record.Execution{rollback}})
+	return append(all, &Rejection{ID: id, Rejected: &earlier[at], Undone: undone, Span: span, Rollbacks: []*record.Run{rollback}})
 }
 
 // isEndedBy reports whether a deploy ends the hold. Whoever names the rejected deploy in --as-of has asked for it.
-func (r *Rejection) isEndedBy(deployed *record.Execution) bool {
+func (r *Rejection) isEndedBy(deployed *record.Run) bool {
 	asksForRelease := deployed.Basis.AsOf == r.Rejected.ID && len(deployed.Only) == 0
 	return r.EndedBy == nil && (asksForRelease || wentLiveWithoutHolds(deployed) || slices.Contains(deployed.Basis.EndsHolds, r.ID))
 }
@@ -94,7 +94,7 @@ func (r *Rejection) Hold() plan.Hold {
 	first := r.Rollbacks[0]
 	h := plan.Hold{Release: r.ID, Commit: r.Rejected.Basis.Git.Short(), User: first.Owner.User,
 		At: first.Began.UTC(), IsUnfinished: r.Unfinished() != nil, Rejected: r.Rejected}
-	h.Commands = append([]string{r.Rejected.CommandID()}, lists.Map(r.Rollbacks, (*record.Execution).CommandID)...)
+	h.Commands = append([]string{r.Rejected.CommandID()}, lists.Map(r.Rollbacks, (*record.Run).CommandID)...)
 	if r.Span != nil {
 		h.Commit = r.Span.From.Basis.Git.Short()
 		h.Since = cmp.Or(record.Git{Commit: r.Span.Since}, r.Span.To.Basis.Git).Short()
@@ -104,7 +104,7 @@ func (r *Rejection) Hold() plan.Hold {
 
 // Unfinished returns the last rollback if it was cut off or has failed, so that the release may still be in service.
 // Otherwise it returns nil.
-func (r *Rejection) Unfinished() *record.Execution {
+func (r *Rejection) Unfinished() *record.Run {
 	last := r.Rollbacks[len(r.Rollbacks)-1]
 	if last.Outcome() >= record.RunLive || last.IsFinishedPart() {
 		return nil
@@ -117,7 +117,7 @@ func (r *Rejection) Unfinished() *record.Execution {
 // leaves a queue or table to be deleted as an orphan.
 func (r *Rejection) Changes(v record.View) (restored, left []string, _ error) {
 	stack := r.Rejected.Stack
-	rollbacks := lists.Map(r.Rollbacks, func(e *record.Execution) string { return e.ID })
+	rollbacks := lists.Map(r.Rollbacks, func(e *record.Run) string { return e.ID })
 	back, backErr := ReadWrites(v, stack, rollbacks...)
 	released, releasedErr := ReadWrites(v, stack, r.Undone...)
 	records, recordsErr := record.UsableRecords(v, stack)
@@ -145,7 +145,7 @@ func movedBy(runs []string, records []record.Record) (ids []string) {
 // addUnfinishedRollbacks keeps a standing rollback open after a deploy has followed it. That deploy's files still had
 // the release, so it has not finished the rollback's work.
 func (w *OpenWork) addUnfinishedRollbacks(v record.View, stack record.StackID) error {
-	isStoppedRollback := func(e record.Execution) bool { return e.Verb == record.VerbRollback && e.HasStoppedShort() }
+	isStoppedRollback := func(e record.Run) bool { return e.Verb == record.VerbRollback && e.HasStoppedShort() }
 	if !slices.ContainsFunc(w.runs[stack], isStoppedRollback) {
 		return nil
 	}
@@ -160,6 +160,6 @@ func (w *OpenWork) addUnfinishedRollbacks(v record.View, stack record.StackID) e
 }
 
 // UnfinishedRollback returns a stack's rollback that is still open although a deploy has followed it, or nil.
-func (w *OpenWork) UnfinishedRollback(stack record.StackID) *record.Execution {
+func (w *OpenWork) UnfinishedRollback(stack record.StackID) *record.Run {
 	return w.unfinished[stack]
 }

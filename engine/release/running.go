@@ -25,11 +25,11 @@ import (
 type Running struct {
 	// Deploy is the newest complete deploy that ran the stack or found it unchanged, and that was not rolled back. In the
 	// second case it is another stack's run, and has a commit.
-	Deploy *record.Execution
+	Deploy *record.Run
 	// Own is the stack's own deploy or import that Deploy stands for.
-	Own *record.Execution
+	Own *record.Run
 	// Since is the run that has put Deploy into service: Deploy itself, or a rollback.
-	Since *record.Execution
+	Since *record.Run
 
 	// Hotfixes are the commits that deploys with --only have put into service since.
 	Hotfixes []string
@@ -48,9 +48,9 @@ func (r Running) Git() record.Git {
 
 // A sighting is a deploy that has found a stack unchanged.
 type sighting struct {
-	run        *record.Execution // of another stack
-	at         time.Time         // when the command began to plan
-	hasCleanUp bool              // the stack had something to delete, which was not approved
+	run        *record.Run // of another stack
+	at         time.Time   // when the command began to plan
+	hasCleanUp bool        // the stack had something to delete, which was not approved
 }
 
 // Sightings has the sightings of each stack, the oldest first.
@@ -64,7 +64,7 @@ func ReadSightings(v record.View, stacks ...record.StackID) (Sightings, error) {
 
 // LastMatch returns the deploy whose commit a stack ran when the run after an earlier one began. That is the last deploy
 // that found the stack as the earlier run had left it, or else that run's origin. runs are all runs of the stack.
-func (s Sightings) LastMatch(earlier *record.Execution, runs []record.Execution) *record.Execution {
+func (s Sightings) LastMatch(earlier *record.Run, runs []record.Run) *record.Run {
 	origin := OriginOf(earlier, runs)
 	seen := s[earlier.Stack]
 	return cmp.Or(lastBeforeNextRun(seen, earlier, runs), lastBeforeNextRun(seen, origin, runs), origin)
@@ -85,8 +85,8 @@ func ReadRunning(v record.View, stacks ...record.StackID) (map[record.StackID]Ru
 }
 
 // readWithNeighbours returns the runs of some stacks, and of the other stacks of their apps and of their recent commands.
-func readWithNeighbours(v record.View, stacks []record.StackID) (map[record.StackID][]record.Execution, error) {
-	all := map[record.StackID][]record.Execution{}
+func readWithNeighbours(v record.View, stacks []record.StackID) (map[record.StackID][]record.Run, error) {
+	all := map[record.StackID][]record.Run{}
 	queue := slices.Clone(stacks)
 	isQueued := map[string]bool{}
 	for i := 0; i < len(queue); i++ {
@@ -114,16 +114,16 @@ func readWithNeighbours(v record.View, stacks []record.StackID) (map[record.Stac
 
 // findSightings returns the sightings among some runs. A command counts for a stack only if all its runs in that
 // stack's stage have gone live, and are still in effect.
-func findSightings(runs map[record.StackID][]record.Execution) Sightings {
+func findSightings(runs map[record.StackID][]record.Run) Sightings {
 	stageOf := map[record.StackID]string{}
 	isInEffect := map[string]bool{}
-	var deploys []*record.Execution
+	var deploys []*record.Run
 	for stack, own := range runs {
 		stageOf[stack] = assembly.StageOfRuns(own)
 		for _, run := range deploysInEffect(own) {
 			isInEffect[run.ID] = run.WentLive()
 		}
-		deploys = append(deploys, lists.Where(own, func(run *record.Execution) bool {
+		deploys = append(deploys, lists.Where(own, func(run *record.Run) bool {
 			return isDeployOfRelease(run) && len(run.Release.Stacks) > 1 && run.Basis.Git.Commit != "" && run.Basis.AsOf == ""
 		})...)
 	}
@@ -150,7 +150,7 @@ func findSightings(runs map[record.StackID][]record.Execution) Sightings {
 }
 
 // runningIn returns what a stack with some runs and sightings runs.
-func runningIn(runs []record.Execution, sightings []sighting) Running {
+func runningIn(runs []record.Run, sightings []sighting) Running {
 	at := lastWholeInService(runs)
 	if at < 0 {
 		return Running{}
@@ -180,22 +180,22 @@ func runningIn(runs []record.Execution, sightings []sighting) Running {
 }
 
 // hotfixCommits returns the commits of the deploys with --only that are in service on top of runs[whole].
-func hotfixCommits(runs []record.Execution, whole int) []string {
-	later := lists.Filter(deploysInEffect(runs), func(run *record.Execution) bool { return indexOf(runs, run.ID) > whole })
-	hotfixes := lists.Filter(slices.AppendSeq(later, maps.Values(keptBy(runs, &runs[whole]))), func(run *record.Execution) bool {
+func hotfixCommits(runs []record.Run, whole int) []string {
+	later := lists.Filter(deploysInEffect(runs), func(run *record.Run) bool { return indexOf(runs, run.ID) > whole })
+	hotfixes := lists.Filter(slices.AppendSeq(later, maps.Values(keptBy(runs, &runs[whole]))), func(run *record.Run) bool {
 		return run.IsSuccessfulDeploy() && len(run.Only) > 0 && run.Basis.Git.Commit != ""
 	})
-	return lists.Map(hotfixes, func(run *record.Execution) string { return run.Basis.Git.Commit })
+	return lists.Map(hotfixes, func(run *record.Run) string { return run.Basis.Git.Commit })
 }
 
 // isCleanedUp reports whether a run has left only deletes, and later clean-ups have made all of them.
-func isCleanedUp(run *record.Execution, runs []record.Execution) bool {
+func isCleanedUp(run *record.Run, runs []record.Run) bool {
 	namesAllThatIsLeft := len(run.Unapplied) > 0 && len(run.Unapplied) >= run.Counts[string(event.Blocked)]
 	if !run.LeftOnlyCleanUp() || !namesAllThatIsLeft {
 		return false
 	}
 	left := run.Unapplied
-	for _, later := range lists.Where(runs[indexOf(runs, run.ID)+1:], (*record.Execution).IsCleanUp) {
+	for _, later := range lists.Where(runs[indexOf(runs, run.ID)+1:], (*record.Run).IsCleanUp) {
 		if !later.HasStoppedShort() {
 			left = lists.Filter(left, func(id string) bool { return !slices.Contains(later.Only, id) })
 		}
@@ -204,7 +204,7 @@ func isCleanedUp(run *record.Execution, runs []record.Execution) bool {
 }
 
 // lastBeforeNextRun returns the last deploy that found a stack unchanged between one of its runs and the next, or nil.
-func lastBeforeNextRun(sightings []sighting, run *record.Execution, runs []record.Execution) *record.Execution {
+func lastBeforeNextRun(sightings []sighting, run *record.Run, runs []record.Run) *record.Run {
 	next := cmp.Or(lists.Where(runs[indexOf(runs, run.ID)+1:], mayHaveApplied)...)
 	if next == nil {
 		return nil
@@ -218,8 +218,8 @@ func lastBeforeNextRun(sightings []sighting, run *record.Execution, runs []recor
 
 // lastWholeInService returns the index of the last run that stands for the whole stack, or -1. It skips a rollback that
 // was cut off, because that may have restored nothing.
-func lastWholeInService(runs []record.Execution) int {
-	isInService := func(run *record.Execution) bool {
+func lastWholeInService(runs []record.Run) int {
+	isInService := func(run *record.Run) bool {
 		return run.WentLive() || (run.IsRollbackInEffect() && !run.IsCutOff())
 	}
 	at := record.TargetBefore(runs, len(runs))
@@ -230,7 +230,7 @@ func lastWholeInService(runs []record.Execution) int {
 }
 
 // mayHaveApplied reports whether a run has applied some of a plan, other than the removal of orphans.
-func mayHaveApplied(run *record.Execution) bool {
+func mayHaveApplied(run *record.Run) bool {
 	return ranPlan(run) && !run.Refused && !run.IsCleanUp()
 }
 

@@ -36,7 +36,7 @@ func TestAReleaseIsNotRolledBackUnderADeployThatReliesOnIt(t *testing.T) {
 	when("the same templates change nothing", "db2", deploy("db3", source("db2"), nothingDone))
 	when("the same templates change something", superseded, deploy("db3", source("db2")))
 	when("the same templates fail", superseded, deploy("db3", source("db2"), nothingDone, failed))
-	onlyTable := func(e *record.Execution) { e.Only = []string{"Table"} }
+	onlyTable := func(e *record.Run) { e.Only = []string{"Table"} }
 	when("a hotfix follows", "db2", deploy("db3", onlyTable))
 	when("that hotfix fails", superseded, deploy("db3", onlyTable, failed))
 	when("a move was refused", "db2", deploy("db3", verb(record.VerbMove), refused))
@@ -60,11 +60,11 @@ func TestAReleaseIsNotRolledBackUnderADeployThatReliesOnIt(t *testing.T) {
 
 // S24
 func TestAHotfixJoinsAFailedReleaseOnlyIfItMendsTheFailure(t *testing.T) {
-	when := rule(t, rollbackOf("web3"), deploy("db2"), deploy("web2", failed, func(e *record.Execution) {
+	when := rule(t, rollbackOf("web3"), deploy("db2"), deploy("web2", failed, func(e *record.Run) {
 		e.Problems = []record.Problem{{ID: "Api", Result: string(event.Failed)}}
 	}))
 	hotfix := func(id, unapplied string) entry {
-		return deploy("web3", func(e *record.Execution) {
+		return deploy("web3", func(e *record.Run) {
 			e.Only = []string{id}
 			e.Unapplied = []string{unapplied}
 		})
@@ -86,7 +86,7 @@ func TestOnlyAPartialDeployIsAHotfixThatARollbackMustAskAbout(t *testing.T) {
 // S24
 func TestARunOfOneStageNamesTheSameReleaseInAnother(t *testing.T) {
 	inStage := func(stage string) option {
-		return func(e *record.Execution) {
+		return func(e *record.Run) {
 			e.Template = "cdk.out/assembly-" + stage + "/template.json"
 			e.Basis.CDK.Stack = e.Stack.Name
 		}
@@ -124,11 +124,11 @@ func TestOnlyAnUnappliedRollbackOfAWholeDeployRejectsIt(t *testing.T) {
 	}, deploy("db2"))
 	when("its rollback was refused", true, rollback("db3", "db2", "db1", refused))
 	when("that rollback had --only", false,
-		rollback("db3", "db2", "db1", refused, func(e *record.Execution) { e.Only = []string{"Table"} }))
+		rollback("db3", "db2", "db1", refused, func(e *record.Run) { e.Only = []string{"Table"} }))
 	when("the next deploy was refused", false, deploy("db3", refused))
 	when("its rollback has run", false, rollback("db3", "db2", "db1", noRelease))
 
-	ofRelease := func(run string) option { return func(e *record.Execution) { e.Release.Undoes = run } }
+	ofRelease := func(run string) option { return func(e *record.Run) { e.Release.Undoes = run } }
 	when("its release was rolled back in the other stack", true, deploy("web2"),
 		rollback("web3", "web2", "web1", ofRelease("web2")))
 	when("that release had no change for this stack", false, changing("db2", nothingDone), deploy("web2"),
@@ -142,7 +142,7 @@ func TestOnlyAnUnappliedRollbackOfAWholeDeployRejectsIt(t *testing.T) {
 // S24
 func TestAStackThatNeverStartedJoinsTheReleaseOnlyWithItsRetry(t *testing.T) {
 	commit := func(id string, dirty bool) option {
-		return func(e *record.Execution) { e.Basis.Git = record.Git{Commit: id, Dirty: dirty} }
+		return func(e *record.Run) { e.Basis.Git = record.Git{Commit: id, Dirty: dirty} }
 	}
 	superseded := string(words.ReleaseSuperseded)
 	when := rule(t, rollbackOf("db2"))
@@ -163,7 +163,7 @@ func TestAStackThatNeverStartedJoinsTheReleaseOnlyWithItsRetry(t *testing.T) {
 
 // S24
 func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
-	deletesBlocked := func(e *record.Execution) {
+	deletesBlocked := func(e *record.Run) {
 		e.Exit = 4
 		e.DeletesBlocked = true
 	}
@@ -176,7 +176,7 @@ func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
 		return runs[target].ID
 	})
 	readsImage := func(id string) option {
-		return func(e *record.Execution) {
+		return func(e *record.Run) {
 			e.Basis.Answers = []resource.Answered{
 				answer(resource.Lookup{Kind: resource.LookupParameter, Name: "/image"}, "", id),
 				answer(resource.Lookup{Kind: resource.LookupParameter, Name: "/size"}, "", "large"),
@@ -189,7 +189,7 @@ func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
 	when("it repeats a deploy that was killed in its clean-up", "db1", deploy("db3", killedInCleanUp), repeat)
 	when("it follows such a deploy with other templates", "db3", deploy("db3", killedInCleanUp), deploy("db4"))
 	when("it repeats the first deploy", "", withoutFirstDeploy(db), blocked, repeat)
-	otherCommit := func(e *record.Execution) { e.Basis.Git.Commit = "b" }
+	otherCommit := func(e *record.Run) { e.Basis.Git.Commit = "b" }
 	committed := deploy("db4", source("db3"), otherCommit)
 	deletesRoute := func(s *store) {
 		s.steps = append(s.steps, record.Step{
@@ -280,7 +280,7 @@ func TestStatusFindsAFailedDeployThatMissedItsRollback(t *testing.T) {
 	when("the deploy asked for none", "", deploy("db2", failed))
 	when("the request is unknown", "", deploy("db2", failed, noRequest))
 	when("only its clean-up has failed", "", deploy("db2", cleanUpFailed, rollsBackOnFailure))
-	when("it was interrupted", "", deploy("db2", rollsBackOnFailure, func(e *record.Execution) { e.Exit = 130 }))
+	when("it was interrupted", "", deploy("db2", rollsBackOnFailure, func(e *record.Run) { e.Exit = 130 }))
 	when("it has changed nothing", "", missed, changing("db2", nothingDone))
 	when("an earlier attempt has changed something", "db3", recorded(record.Record{Stack: db, ID: "Table"}),
 		deploy("db2", failed), called("Table", "before"),
@@ -330,7 +330,7 @@ func TestStatusFindsTheStackThatStillHasAnUndoneRelease(t *testing.T) {
 	when("a deploy was refused after the rollback", "db2", back, deploy("web4", refused))
 	when("a later deploy has failed here", "", back, deploy("db4", failed))
 	when("this stack has failed instead", "db2", back, changing("db2", failed),
-		changing("web2", func(e *record.Execution) { e.Exit = 0 }))
+		changing("web2", func(e *record.Run) { e.Exit = 0 }))
 	when("the other stack had no request", "", back, changing("web2", noRequest))
 	when("the app has an undeployed stack", "db2", back, changing("db2", withNewStack), changing("web2", withNewStack))
 	when("the release has created this stack", "db2", back, withoutFirstDeploy(db), createdBy("db2", record.ByCreate))
@@ -342,7 +342,7 @@ func TestStatusFindsTheStackThatStillHasAnUndoneRelease(t *testing.T) {
 	retryBack := rollback("web4", "web3", "web1")
 	when("a retry is rolled back", "db2", retry(), retryBack)
 	when("the retry had other flags", "",
-		retry(func(e *record.Execution) { e.Request.Parameters = []string{"db:Size=2"} }), retryBack)
+		retry(func(e *record.Run) { e.Request.Parameters = []string{"db:Size=2"} }), retryBack)
 	when("the first attempt's flags are unknown", "", changing("web2", noRequest), retry(), retryBack)
 	when("a rollback undoes two releases", "db2", deploy("web3", failed), retryBack,
 		func(s *store) { s.plans["web4"].Undone = []string{"web2", "web3"} })
@@ -353,7 +353,7 @@ func TestEqualTemplatesDoNotJoinAnEarlierReleaseToARollback(t *testing.T) {
 	when := rule(t, func(s *store) string { return release.NewRollbacks(s).UndoneReleaseRun(db, s.of(db)) }, deploy("db2"))
 	rest := deploy("web3", source("web2"))
 	back := rollback("web4", "web3", "web2")
-	only := func(e *record.Execution) { e.Only = []string{"Cart"} }
+	only := func(e *record.Run) { e.Only = []string{"Cart"} }
 	when("a row was unticked", "", deploy("web2", unticked), rest, back)
 	when("--only has left its edit unpublished", "", deploy("web2", heldBack, only), rest, back)
 	when("--only has succeeded", "", deploy("web2", only), rest, back)
@@ -361,14 +361,14 @@ func TestEqualTemplatesDoNotJoinAnEarlierReleaseToARollback(t *testing.T) {
 }
 
 // heldBack makes a deploy leave out a change, although nothing fails.
-func heldBack(e *record.Execution) {
+func heldBack(e *record.Run) {
 	e.Exit = record.ExitBlocked
 	e.ChangesLeft = true
 }
 
-func unticked(e *record.Execution) {
+func unticked(e *record.Run) {
 	heldBack(e)
 	e.Unticked = true
 }
 
-func withNewStack(e *record.Execution) { e.Basis.AppStacks = []string{"db", "web", "new"} }
+func withNewStack(e *record.Run) { e.Basis.AppStacks = []string{"db", "web", "new"} }

@@ -12,11 +12,11 @@ func (s *store) running(stack record.StackID) release.Running {
 	return invariant.Must(release.ReadRunning(s, stack))[stack]
 }
 
-func ofCommit(id string) option { return func(e *record.Execution) { e.Basis.Git.Commit = id } }
+func ofCommit(id string) option { return func(e *record.Run) { e.Basis.Git.Commit = id } }
 
 func TestAStackRunsTheLastCommitThatItWasFoundToMatch(t *testing.T) {
-	webHasChanges := func(e *record.Execution) { e.Release.Stacks[1].HasChanges = true }
-	webHasCleanUp := func(e *record.Execution) { e.Release.Stacks[1].CleanUp = "digest" }
+	webHasChanges := func(e *record.Run) { e.Release.Stacks[1].HasChanges = true }
+	webHasCleanUp := func(e *record.Run) { e.Release.Stacks[1].CleanUp = "digest" }
 	when := rule(t, func(s *store) string { return s.running(web).Git().Commit },
 		changing("web1", ofCommit("one")), deploy("db2", ofCommit("two")))
 	when("the deploy found it unchanged", "two")
@@ -47,7 +47,7 @@ func TestARollbackNamesTheCommitThatItsStackRunsAgain(t *testing.T) {
 func TestNothingIsLeftOutOnceTheLeftoversOfARollbackAreDeleted(t *testing.T) {
 	leftOut := func(s *store) bool { return invariant.Must(release.ReadRunning(s, db))[db].LeftOut }
 	leaves := func(ids ...string) entry {
-		return rollback("db3", "db2", "db1", func(e *record.Execution) {
+		return rollback("db3", "db2", "db1", func(e *record.Run) {
 			e.Exit = 4
 			e.Counts["blocked"] = len(ids)
 			e.Unapplied = ids

@@ -26,7 +26,7 @@ var (
 // A store has the history of the app. It always begins with release 1, which has deployed both stacks.
 type store struct {
 	record.View
-	runs    []record.Execution
+	runs    []record.Run
 	records []record.Record
 	steps   []record.Step
 	plans   map[string]*plan.Plan // by run ID
@@ -35,7 +35,7 @@ type store struct {
 // An entry adds something to the history. An option changes the run that is being added.
 type (
 	entry  func(*store)
-	option func(*record.Execution)
+	option func(*record.Run)
 )
 
 // rule returns a function that checks the answer to one question for some histories, which all start with common.
@@ -57,11 +57,11 @@ func deploy(id string, options ...option) entry {
 	return func(s *store) {
 		digit := strings.IndexAny(id, "0123456789")
 		began := time.Unix(int64(10*len(s.runs)+10), 0)
-		run := record.Execution{
+		run := record.Run{
 			ID: id, Stack: record.StackID{Name: id[:digit]}, Verb: record.VerbDeploy, Plan: id,
 			Began: began, Ended: began.Add(time.Second), Counts: map[string]int{"done": 1},
 			Request: &command.Invocation{Verb: command.Deploy, Targets: []string{"cdk.out"}},
-			Release: &record.Release{ID: id[digit : digit+1],
+			Release: &record.Command{ID: id[digit : digit+1],
 				Stacks: []record.Member{{Path: "db", Stack: db}, {Path: "web", Stack: web}}},
 			Basis: record.Basis{AppStacks: appStacks, Source: id},
 		}
@@ -97,7 +97,7 @@ func recovery(id string) entry {
 // withoutFirstDeploy removes a stack from release 1.
 func withoutFirstDeploy(stack record.StackID) entry {
 	return func(s *store) {
-		s.runs = lists.Filter(s.runs, func(e record.Execution) bool { return e.ID != stack.Name+"1" })
+		s.runs = lists.Filter(s.runs, func(e record.Run) bool { return e.ID != stack.Name+"1" })
 	}
 }
 
@@ -120,65 +120,65 @@ func called(id, phase string) entry {
 }
 
 func verb(name string) option {
-	return func(e *record.Execution) {
+	return func(e *record.Run) {
 		e.Verb = name
 		e.Request.Verb = name
 	}
 }
 
-func source(digest string) option { return func(e *record.Execution) { e.Basis.Source = digest } }
+func source(digest string) option { return func(e *record.Run) { e.Basis.Source = digest } }
 
-func failed(e *record.Execution) {
+func failed(e *record.Run) {
 	e.Exit = 1
 	e.ChangesLeft = true
 	e.Counts["failed"] = 1
 }
 
-func cleanUpFailed(e *record.Execution) {
+func cleanUpFailed(e *record.Run) {
 	failed(e)
 	e.ChangesLeft = false
 	e.CleanUpLeft = true
 }
 
-func killedInCleanUp(e *record.Execution) {
+func killedInCleanUp(e *record.Run) {
 	e.Ended = time.Time{}
 	e.Counts = nil
 	e.CleanUpLeft = true
 }
 
-func stoppedInCleanUp(e *record.Execution) {
+func stoppedInCleanUp(e *record.Run) {
 	e.Exit = record.ExitInterrupted
 	e.DeletesBlocked = true
 }
 
-func refused(e *record.Execution) {
+func refused(e *record.Run) {
 	e.Exit = 4
 	e.Refused = true
 	e.Counts = nil
 }
 
-func nothingDone(e *record.Execution) { delete(e.Counts, "done") }
+func nothingDone(e *record.Run) { delete(e.Counts, "done") }
 
-func noPlan(e *record.Execution) { e.Plan = "" }
+func noPlan(e *record.Run) { e.Plan = "" }
 
-func noRequest(e *record.Execution) { e.Request = nil }
+func noRequest(e *record.Run) { e.Request = nil }
 
-func noRelease(e *record.Execution) { e.Release = nil }
+func noRelease(e *record.Run) { e.Release = nil }
 
 // alone makes the command select only the run's stack.
-func alone(e *record.Execution) {
+func alone(e *record.Run) {
 	e.Request.Targets = nil
 	e.Release.Stacks = []record.Member{{Path: e.Stack.Name, Stack: e.Stack}}
 }
 
-func webPending(e *record.Execution) { e.Release.Stacks[1].Pending = true }
+func webPending(e *record.Run) { e.Release.Stacks[1].Pending = true }
 
-func rollsBackOnFailure(e *record.Execution) { e.Request.OnFailure = command.Rollback }
+func rollsBackOnFailure(e *record.Run) { e.Request.OnFailure = command.Rollback }
 
 var tableExport = resource.Lookup{Kind: resource.LookupExport, Name: "table"}
 
 func exports(name string) option {
-	return func(e *record.Execution) {
+	return func(e *record.Run) {
 		e.Outputs = []record.Output{{Name: "Table", Export: tableExport.Name, Value: value.Of(name)}}
 	}
 }
@@ -188,22 +188,22 @@ func answer(q resource.Lookup, from, text string) resource.Answered {
 }
 
 func reads(a resource.Answered) option {
-	return func(e *record.Execution) { e.Basis.Answers = []resource.Answered{a} }
+	return func(e *record.Run) { e.Basis.Answers = []resource.Answered{a} }
 }
 
 func imports(name string) option { return reads(answer(tableExport, db.Name, name)) }
 
-func (s *store) last() *record.Execution { return &s.runs[len(s.runs)-1] }
+func (s *store) last() *record.Run { return &s.runs[len(s.runs)-1] }
 
-func (s *store) run(id string) *record.Execution {
-	return &s.runs[slices.IndexFunc(s.runs, func(e record.Execution) bool { return e.ID == id })]
+func (s *store) run(id string) *record.Run {
+	return &s.runs[slices.IndexFunc(s.runs, func(e record.Run) bool { return e.ID == id })]
 }
 
-func (s *store) of(stack record.StackID) []record.Execution {
-	return lists.Filter(s.runs, func(e record.Execution) bool { return e.Stack == stack })
+func (s *store) of(stack record.StackID) []record.Run {
+	return lists.Filter(s.runs, func(e record.Run) bool { return e.Stack == stack })
 }
 
-func (s *store) Executions(stack record.StackID) ([]record.Execution, error) { return s.of(stack), nil }
+func (s *store) Executions(stack record.StackID) ([]record.Run, error) { return s.of(stack), nil }
 
 func (s *store) Records(stack record.StackID) ([]record.Record, []record.BadRecord, error) {
 	return lists.Filter(s.records, func(r record.Record) bool { return r.Stack == stack }), nil, nil
@@ -232,4 +232,4 @@ func (s *store) Plan(run string) ([]byte, bool, error) {
 	return encoded, true, err
 }
 
-func idOf(run *record.Execution) string { return cmp.Or(run, &record.Execution{}).ID }
+func idOf(run *record.Run) string { return cmp.Or(run, &record.Run{}).ID }

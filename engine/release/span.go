@@ -25,9 +25,9 @@ type Span struct {
 	Attempt int // the position of the deploy among its release's attempts, from 1
 	Stacks  []StackSpan
 	// Others has the listed deploys that are of another commit or of another release, oldest first.
-	Others []record.Execution
+	Others []record.Run
 	// Later is the deploy that must be rolled back before the release, or nil; see NextToUndo.
-	Later *record.Execution
+	Later *record.Run
 }
 
 // A StackSpan is one stack's part of a Span.
@@ -35,7 +35,7 @@ type StackSpan struct {
 	Stack record.StackID
 	Path  string
 	// Runs has all runs of the stack, of which Runs[From:To] are in the span.
-	Runs     []record.Execution
+	Runs     []record.Run
 	From, To int
 	// KeepsChanges is set if the rollback of NextToUndo leaves some of the span's runs in effect.
 	KeepsChanges bool
@@ -44,7 +44,7 @@ type StackSpan struct {
 // SpanOf returns the span that leads up to a deploy. It includes the later commands that stopped before they reached
 // the deploy's stack, because that stack still shows the deploy as its failure. While the deploy has open work, the span
 // also includes every deploy since the oldest open command began.
-func SpanOf(v record.View, deployed *record.Execution) (Span, error) {
+func SpanOf(v record.View, deployed *record.Run) (Span, error) {
 	l, own, err := readAttempt(v, deployed)
 	if err != nil {
 		return Span{}, err
@@ -64,7 +64,7 @@ func SpanOf(v record.View, deployed *record.Execution) (Span, error) {
 		st.From = l.startOf(st, listed)
 		st.KeepsChanges = l.keepsChanges(st, undone)
 		span.Stacks = append(span.Stacks, st)
-		span.Others = append(span.Others, lists.Filter(st.Listed(), func(run record.Execution) bool {
+		span.Others = append(span.Others, lists.Filter(st.Listed(), func(run record.Run) bool {
 			a := l.attemptOf[run.ID]
 			hasOtherCommit := a != own && run.Basis.Git.Commit != deployed.Basis.Git.Commit
 			return run.Verb == record.VerbDeploy && !run.Refused && (hasOtherCommit || !slices.Contains(attempts, a))
@@ -75,7 +75,7 @@ func SpanOf(v record.View, deployed *record.Execution) (Span, error) {
 }
 
 // readAttempt returns the log of a deploy's app, and the deploy's command.
-func readAttempt(v record.View, deployed *record.Execution) (*deployLog, *attempt, error) {
+func readAttempt(v record.View, deployed *record.Run) (*deployLog, *attempt, error) {
 	l, err := readDeployLog(v, deployed.Stack)
 	if err != nil {
 		return nil, nil, err
@@ -88,7 +88,7 @@ func readAttempt(v record.View, deployed *record.Execution) (*deployLog, *attemp
 
 // NextToUndo returns a run of the command that goes first if an unfinished deploy is rolled back. That is the newest
 // later deploy that may rely on the release, or else the release's last attempt. One rollback never undoes both (S24).
-func NextToUndo(v record.View, deployed *record.Execution) (*record.Execution, error) {
+func NextToUndo(v record.View, deployed *record.Run) (*record.Run, error) {
 	l, own, err := readAttempt(v, deployed)
 	if err != nil {
 		return nil, err
@@ -97,9 +97,9 @@ func NextToUndo(v record.View, deployed *record.Execution) (*record.Execution, e
 }
 
 // laterDeploy returns the newest deploy that prevents the rollback of an attempt's release, or nil.
-func (l *deployLog) laterDeploy(own *attempt) *record.Execution {
+func (l *deployLog) laterDeploy(own *attempt) *record.Run {
 	later := l.laterDeploys(l.releaseOf(l.newestSuccessor(own)))
-	later = lists.Filter(later, func(run record.Execution) bool { return l.attemptOf[run.ID] != nil })
+	later = lists.Filter(later, func(run record.Run) bool { return l.attemptOf[run.ID] != nil })
 	if len(later) == 0 {
 		return nil
 	}
@@ -109,7 +109,7 @@ func (l *deployLog) laterDeploy(own *attempt) *record.Execution {
 // keepsChanges reports whether the rollback of some attempts skips a stack, or returns it to one of the span's runs.
 func (l *deployLog) keepsChanges(st StackSpan, attempts []*attempt) bool {
 	part := l.partOf(attempts, st.Stack)
-	if part == nil || slices.ContainsFunc(l.deploysAfter(attempts, st.Stack), (*record.Execution).WentLive) {
+	if part == nil || slices.ContainsFunc(l.deploysAfter(attempts, st.Stack), (*record.Run).WentLive) {
 		return true
 	}
 	return !part.IsAdded() && indexOf(st.Listed(), part.target.ID) >= 0
@@ -160,7 +160,7 @@ func (l *deployLog) pastRollbacks(st StackSpan, listed []*attempt, own *attempt)
 }
 
 // Listed returns the stack's runs in the span, oldest first.
-func (st StackSpan) Listed() []record.Execution { return st.Runs[st.From:st.To] }
+func (st StackSpan) Listed() []record.Run { return st.Runs[st.From:st.To] }
 
 // laterStoppedBefore returns the attempts between own and the next attempt in a stack that meant to run that stack.
 func (l *deployLog) laterStoppedBefore(stack record.StackID, own *attempt) (later []*attempt) {
@@ -197,8 +197,8 @@ func (l *deployLog) withUnfinishedReleases(attempts []*attempt) []*attempt {
 
 // unfinishedRuns returns the deploys and rollbacks that show that a release may be live in part. That includes an
 // automatic rollback just before the span, because it has restored only its own stack.
-func (st StackSpan) unfinishedRuns() []*record.Execution {
-	unfinished := lists.Where(st.Listed(), (*record.Execution).HasStoppedShort)
+func (st StackSpan) unfinishedRuns() []*record.Run {
+	unfinished := lists.Where(st.Listed(), (*record.Run).HasStoppedShort)
 	if st.From > 0 && isAutomatic(&st.Runs[st.From-1], st.Runs) {
 		unfinished = append(unfinished, &st.Runs[st.From-1])
 	}
@@ -230,7 +230,7 @@ func (l *deployLog) startOf(st StackSpan, attempts []*attempt) int {
 }
 
 // isBaseline reports whether a run has left its stack in a state that the changes of some attempts are measured from.
-func (l *deployLog) isBaseline(run *record.Execution, attempts []*attempt) bool {
+func (l *deployLog) isBaseline(run *record.Run, attempts []*attempt) bool {
 	destroysStack := run.Verb == record.VerbDestroy && len(run.Only) == 0
 	hasRestoredAll := run.IsRollbackInEffect() && run.Outcome() >= record.RunLive
 	leftOnlyBlockedDeletes := hasRestoredAll && run.Counts[string(event.Blocked)] > 0

@@ -28,7 +28,7 @@ func StageOf(v record.View, stacks ...record.StackID) string {
 }
 
 // stageOfMember also knows the stage of a stack that has never run. runs are those of the member's stack.
-func stageOfMember(m record.Member, runs []record.Execution) string {
+func stageOfMember(m record.Member, runs []record.Run) string {
 	if len(runs) == 0 {
 		return m.Stage
 	}
@@ -41,7 +41,7 @@ func Within(v record.View, stage string) record.View {
 	if stage == "" {
 		return v
 	}
-	return &stageView{View: v, stage: stage, runs: map[record.StackID][]record.Execution{}, isInStage: map[record.StackID]bool{}}
+	return &stageView{View: v, stage: stage, runs: map[record.StackID][]record.Run{}, isInStage: map[record.StackID]bool{}}
 }
 
 // WithinStageOf is Within for the stage that all of some stacks are in.
@@ -52,11 +52,11 @@ func WithinStageOf(v record.View, stacks ...record.StackID) record.View {
 type stageView struct {
 	record.View
 	stage     string
-	runs      map[record.StackID][]record.Execution
+	runs      map[record.StackID][]record.Run
 	isInStage map[record.StackID]bool
 }
 
-func (s *stageView) Executions(stack record.StackID) ([]record.Execution, error) {
+func (s *stageView) Executions(stack record.StackID) ([]record.Run, error) {
 	if runs, isKnown := s.runs[stack]; isKnown {
 		return runs, nil
 	}
@@ -65,7 +65,7 @@ func (s *stageView) Executions(stack record.StackID) ([]record.Execution, error)
 		return nil, err
 	}
 	runs = slices.Clone(runs)
-	for _, run := range lists.Where(runs, func(run *record.Execution) bool { return run.Release != nil }) {
+	for _, run := range lists.Where(runs, func(run *record.Run) bool { return run.Release != nil }) {
 		part := *run.Release
 		part.Stacks = lists.Filter(part.Stacks, s.has)
 		part.Stage = s.stage
@@ -85,7 +85,7 @@ func (s *stageView) has(m record.Member) bool {
 }
 
 // RunInStage returns a run that a stage has had in the same command as a stack's run, which may be that run itself.
-func RunInStage(v record.View, flags command.Flags, stack record.StackID, id, stage string) (*record.Execution, error) {
+func RunInStage(v record.View, flags command.Flags, stack record.StackID, id, stage string) (*record.Run, error) {
 	runs, err := v.Executions(stack)
 	if err != nil {
 		return nil, err
@@ -103,7 +103,7 @@ func RunInStage(v record.View, flags command.Flags, stack record.StackID, id, st
 		if err != nil {
 			return nil, err
 		}
-		isOfCommand := func(run *record.Execution) bool { return run.Verb == named.Verb && areOfSameCommand(run, named) }
+		isOfCommand := func(run *record.Run) bool { return run.Verb == named.Verb && areOfSameCommand(run, named) }
 		if run := newestMatch(theirs, isOfCommand); run != nil {
 			return run, nil
 		}

@@ -22,7 +22,7 @@ import (
 
 // lastAsked returns the last run in which the user asked to change a stack, or nil. It skips automatic rollbacks, and
 // rollbacks that leave the stack with outdated imported values, because the deploy before them is still unfinished.
-func lastAsked(v record.View, runs []record.Execution) (*record.Execution, error) {
+func lastAsked(v record.View, runs []record.Run) (*record.Run, error) {
 	for i, r := range slices.Backward(runs) {
 		isRollback := r.Of != ""
 		if !r.IsRequest() || isAutomatic(&r, runs[:i]) {
@@ -45,7 +45,7 @@ func lastAsked(v record.View, runs []record.Execution) (*record.Execution, error
 // CompletesEarlierRequest reports whether a plan without changes ends open work. The plan must then be stored as an
 // empty run. Otherwise status would repeat the old request forever, and a later rollback would return to a state before
 // this release.
-func CompletesEarlierRequest(v record.View, runs []record.Execution, p *plan.Plan) (bool, error) {
+func CompletesEarlierRequest(v record.View, runs []record.Run, p *plan.Plan) (bool, error) {
 	if p.DestroysStack() && p.Unchanged() { // Only a run marks the stack as destroyed.
 		return slices.ContainsFunc(record.OpenRuns(runs), isDestroy), nil
 	}
@@ -64,7 +64,7 @@ func CompletesEarlierRequest(v record.View, runs []record.Execution, p *plan.Pla
 	if err != nil {
 		return false, err
 	}
-	isEnded := func(open *record.Execution) bool {
+	isEnded := func(open *record.Run) bool {
 		isRefusedRollback := open.Refused && open.Verb == record.VerbRollback
 		getsNoFurther := open.Complete() && !p.Unchanged() // The same clean-up is left.
 		return !isRefusedRollback && !getsNoFurther
@@ -75,7 +75,7 @@ func CompletesEarlierRequest(v record.View, runs []record.Execution, p *plan.Pla
 	return work.awaitsRemovedStack(p), nil
 }
 
-func isDestroy(run *record.Execution) bool { return run.Verb == record.VerbDestroy && run.IsRequest() }
+func isDestroy(run *record.Run) bool { return run.Verb == record.VerbDestroy && run.IsRequest() }
 
 // awaitsRemovedStack reports whether a command of a plan's stack has a waiting stack that the app no longer has.
 func (w *OpenWork) awaitsRemovedStack(p *plan.Plan) bool {
@@ -88,7 +88,7 @@ func (w *OpenWork) awaitsRemovedStack(p *plan.Plan) bool {
 
 // isImpossibleRollback reports whether a run is a release's rollback that was refused, and that no approval can finish.
 // Status asks for a deploy until one is stored, even if the fix changes only other stacks. run may be nil.
-func isImpossibleRollback(v record.View, run *record.Execution) bool {
+func isImpossibleRollback(v record.View, run *record.Run) bool {
 	if run == nil || !run.Refused || !run.Release.IsRollback() {
 		return false
 	}
@@ -104,30 +104,30 @@ func outdatedImports(v record.View, stack record.StackID) (state.Uses, error) {
 
 // StoppedInApp returns a run of the newest deploy or destroy to repeat for a stack, or nil. That is the stack's own open
 // deploy, a command that the stack waits for, or a command that is open in another stack and was the last to select this one.
-func (w *OpenWork) StoppedInApp(v record.View, stack record.StackID) (*record.Execution, error) {
+func (w *OpenWork) StoppedInApp(v record.View, stack record.StackID) (*record.Run, error) {
 	own, err := lastAsked(v, w.runs[stack])
 	if err != nil {
 		return nil, err
 	}
-	own = cmp.Or(own, &record.Execution{})
+	own = cmp.Or(own, &record.Run{})
 	outdated, err := outdatedImports(v, stack)
 	if err != nil {
 		return nil, err
 	}
-	var newest *record.Execution
-	consider := func(run *record.Execution) {
+	var newest *record.Run
+	consider := func(run *record.Run) {
 		if newest == nil || (!areOfSameCommand(run, newest) && run.Began.After(newest.Began)) {
 			newest = run
 		}
 	}
-	if open := cmp.Or(lists.Filter(w.open[stack], (*record.Execution).IsRequest)...); IsOfDeploy(open) {
+	if open := cmp.Or(lists.Filter(w.open[stack], (*record.Run).IsRequest)...); IsOfDeploy(open) {
 		consider(open)
 	}
 	lacksValues := own.HasStoppedShort() && len(outdated) > 0 // Its rollback has not restored the imported values.
 	if IsOfDeploy(own) && (lacksValues || len(w.WaitingFor(own)) > 0) {
 		consider(own)
 	}
-	wasLeftBehind := func(run *record.Execution) bool { return run.Began.After(own.Began) && selects(run, stack) }
+	wasLeftBehind := func(run *record.Run) bool { return run.Began.After(own.Began) && selects(run, stack) }
 	for _, r := range w.requests {
 		run := w.leadingRun(r)
 		isOpen := len(r.waiting) > 0 || w.IsOpen(run)
@@ -155,7 +155,7 @@ func (w *OpenWork) StoppedInApp(v record.View, stack record.StackID) (*record.Ex
 
 // StacksOfApp returns the names of the stacks in a stack's app, as recorded by its last deploy. For a stack that was
 // never deployed it uses onlyPlan, which may be nil.
-func StacksOfApp(runs []record.Execution, onlyPlan *plan.Plan) []string {
+func StacksOfApp(runs []record.Run, onlyPlan *plan.Plan) []string {
 	if deployed := record.LastDeploy(runs); deployed != nil {
 		// A rollback runs without the app, so only its target knows the stacks.
 		deployed = OriginOf(deployed, runs)

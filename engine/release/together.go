@@ -16,7 +16,7 @@ func WithCompanions(v record.View, stacks []record.StackID) ([]record.StackID, e
 		return nil, err
 	}
 	found := slices.Clone(stacks)
-	isWholeDeploy := func(run *record.Execution) bool { return run.Verb == record.VerbDeploy && len(run.Only) == 0 }
+	isWholeDeploy := func(run *record.Run) bool { return run.Verb == record.VerbDeploy && len(run.Only) == 0 }
 	for _, stack := range all {
 		runs, err := v.Executions(stack)
 		if record.SkipDamaged(err) != nil {

@@ -17,7 +17,7 @@ import (
 
 // deployBehind returns the index of a run or, if the run is a rollback, of the deploy that it returned to. It returns -1
 // if there is no such run.
-func deployBehind(runs []record.Execution, id string) int {
+func deployBehind(runs []record.Run, id string) int {
 	at := indexOf(runs, id)
 	for at >= 0 && runs[at].Of != "" {
 		at = indexOf(runs[:at], runs[at].Basis.AsOf)
@@ -26,29 +26,29 @@ func deployBehind(runs []record.Execution, id string) int {
 }
 
 // rollbacksUndoing returns the rollbacks in effect that undo a run, alone or with other runs, oldest first.
-func rollbacksUndoing(runs []record.Execution, id string) []*record.Execution {
+func rollbacksUndoing(runs []record.Run, id string) []*record.Run {
 	at := indexOf(runs, id)
-	return lists.Where(runs[at+1:], func(e *record.Execution) bool {
+	return lists.Where(runs[at+1:], func(e *record.Run) bool {
 		return e.IsRollbackInEffect() && indexOf(runs, e.Basis.AsOf) < at
 	})
 }
 
 // AreUpdatesUndone reports whether a rollback has undone all updates of a run. That rollback may have left deletes.
-func AreUpdatesUndone(runs []record.Execution, id string) bool {
-	return slices.ContainsFunc(rollbacksUndoing(runs, id), func(e *record.Execution) bool {
+func AreUpdatesUndone(runs []record.Run, id string) bool {
+	return slices.ContainsFunc(rollbacksUndoing(runs, id), func(e *record.Run) bool {
 		return e.Outcome() >= record.RunLive
 	})
 }
 
 // HasChangesInEffect reports whether a deploy may have changed a resource, and no rollback has undone it. runs are those
 // of its stack.
-func HasChangesInEffect(runs []record.Execution, deployed *record.Execution) bool {
+func HasChangesInEffect(runs []record.Run, deployed *record.Run) bool {
 	return !deployed.Refused && mayHaveChanged(deployed) && !AreUpdatesUndone(runs, deployed.ID)
 }
 
 // LiveSince returns the start of the first deploy that put what a run created into service: the run itself, or a later
 // one that finished. It returns the zero time if there is none.
-func LiveSince(runs []record.Execution, id string) time.Time {
+func LiveSince(runs []record.Run, id string) time.Time {
 	for _, run := range runs[max(indexOf(runs, id), 0):] {
 		if run.Verb == record.VerbDeploy && !run.Refused && isFinished(&run) {
 			return run.Began
@@ -59,7 +59,7 @@ func LiveSince(runs []record.Execution, id string) time.Time {
 
 // SupersedingRollback returns the newest rollback that undid a run and went back past target, or nil. target is the run
 // to which the run's own rollback returns. Returning to target would deploy a release that the user has rejected (S24).
-func SupersedingRollback(runs []record.Execution, id, target string) *record.Execution {
+func SupersedingRollback(runs []record.Run, id, target string) *record.Run {
 	for _, e := range slices.Backward(rollbacksUndoing(runs, id)) {
 		if deployBehind(runs, e.ID) < deployBehind(runs, target) {
 			return e

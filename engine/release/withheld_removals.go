@@ -30,7 +30,7 @@ func Withheld(v record.View, stack record.StackID, appStacks []string) (map[stri
 		if err != nil {
 			return nil, err
 		}
-		runs = slices.Concat(runs, lists.Filter(theirs, func(e record.Execution) bool { return e.Began.After(settled) }))
+		runs = slices.Concat(runs, lists.Filter(theirs, func(e record.Run) bool { return e.Began.After(settled) }))
 	}
 	withheld := map[string]string{}
 	for _, e := range runs {

@@ -12,7 +12,7 @@ import (
 // A history is a view of a store that has only runs.
 type history struct {
 	record.View
-	runs []record.Execution
+	runs []record.Run
 }
 
 func stack(name string) record.StackID { return record.StackID{Name: name} }
@@ -20,8 +20,8 @@ func stack(name string) record.StackID { return record.StackID{Name: name} }
 var appStacks = []string{"shop-db", "shop-web"}
 
 // selecting returns the release of a command that names stacks of the app by their paths. Their names differ from those.
-func selecting(id string, paths ...string) *record.Release {
-	r := &record.Release{ID: id}
+func selecting(id string, paths ...string) *record.Command {
+	r := &record.Command{ID: id}
 	for _, path := range paths {
 		r.Put(record.Member{Path: path, Stack: stack("shop-" + strings.ToLower(path))})
 	}
@@ -29,8 +29,8 @@ func selecting(id string, paths ...string) *record.Release {
 }
 
 // deployed returns a run with an ID, and with a source of the same name unless an edit changes that.
-func deployed(id, name string, exit int, of *record.Release, edits ...func(*record.Execution)) record.Execution {
-	e := record.Execution{ID: id, Stack: stack(name), Verb: record.VerbDeploy, Exit: exit, Release: of, Plan: id,
+func deployed(id, name string, exit int, of *record.Command, edits ...func(*record.Run)) record.Run {
+	e := record.Run{ID: id, Stack: stack(name), Verb: record.VerbDeploy, Exit: exit, Release: of, Plan: id,
 		Request: &command.Invocation{Verb: command.Deploy, Targets: []string{"out"}}, Basis: record.Basis{AppStacks: appStacks, Source: id}}
 	for _, edit := range edits {
 		edit(&e)
@@ -39,7 +39,7 @@ func deployed(id, name string, exit int, of *record.Release, edits ...func(*reco
 }
 
 // inOrder lets some runs follow each other, all in one process.
-func inOrder(runs ...record.Execution) history {
+func inOrder(runs ...record.Run) history {
 	for i := range runs {
 		runs[i].Began = time.Unix(int64(2*i+1), 0)
 		runs[i].Ended = runs[i].Began.Add(time.Second)
@@ -47,11 +47,11 @@ func inOrder(runs ...record.Execution) history {
 	return history{runs: runs}
 }
 
-func (h history) of(name string) []record.Execution {
-	return lists.Filter(h.runs, func(e record.Execution) bool { return e.Stack.Name == name })
+func (h history) of(name string) []record.Run {
+	return lists.Filter(h.runs, func(e record.Run) bool { return e.Stack.Name == name })
 }
 
-func (h history) Executions(id record.StackID) ([]record.Execution, error) { return h.of(id.Name), nil }
+func (h history) Executions(id record.StackID) ([]record.Run, error) { return h.of(id.Name), nil }
 
 func (history) Stacks() ([]record.StackID, error) { return lists.Map(appStacks, stack), nil }
 
@@ -65,6 +65,6 @@ func (history) Steps(record.StackID, uint64, int) ([]record.Step, error) { retur
 
 func (history) Plan(string) ([]byte, bool, error) { return nil, false, nil }
 
-func ids(runs []record.Execution) string {
-	return strings.Join(lists.Map(runs, func(e record.Execution) string { return e.ID }), " ")
+func ids(runs []record.Run) string {
+	return strings.Join(lists.Map(runs, func(e record.Run) string { return e.ID }), " ")
 }

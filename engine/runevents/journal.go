@@ -31,7 +31,7 @@ func Journal(st record.Store, lock record.Lock) Source {
 		now, _, lockErr := v.Lock(lock.Stack)
 		locked = now.Execution == lock.Execution
 		runs, runErr := v.Executions(lock.Stack)
-		if i := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == lock.Execution && !r.Ended.IsZero() }); i >= 0 {
+		if i := slices.IndexFunc(runs, func(r record.Run) bool { return r.ID == lock.Execution && !r.Ended.IsZero() }); i >= 0 {
 			j.end(runs[i])
 		}
 		return cmp.Or(stepErr, lockErr, runErr)
@@ -47,7 +47,7 @@ func Journal(st record.Store, lock record.Lock) Source {
 }
 
 // Retell derives the events of a past run from its steps. p is its plan, or nil if that is gone too.
-func Retell(v record.View, run record.Execution, p *plan.Plan, steps []record.Step) []event.Envelope {
+func Retell(v record.View, run record.Run, p *plan.Plan, steps []record.Step) []event.Envelope {
 	j := &journal{run: run}
 	var written []event.Item
 	if p == nil {
@@ -68,7 +68,7 @@ func Retell(v record.View, run record.Execution, p *plan.Plan, steps []record.St
 }
 
 // itemsOfSteps stands in for a plan. It knows only the resources that the run has written to.
-func itemsOfSteps(v record.View, run record.Execution, steps []record.Step) (items []event.Item) {
+func itemsOfSteps(v record.View, run record.Run, steps []record.Step) (items []event.Item) {
 	records := optional.Value(record.UsableRecords(v, run.Stack)) // they only add names and types
 	table := record.Names(records)
 	types := map[string]string{}
@@ -102,7 +102,7 @@ func concernsTask(s record.Step) bool {
 
 // journal turns the steps of one run into events. Steps show writes only, so a task seems to start with its first change.
 type journal struct {
-	run     record.Execution
+	run     record.Run
 	events  []event.Envelope
 	planned bool // the run's plan is known
 	tasks   map[record.Ref]*journalTask
@@ -245,7 +245,7 @@ func (j *journal) settle(t *journalTask, at time.Time, e event.Settled) {
 }
 
 // end settles what the steps left open, by the run's summary.
-func (j *journal) end(run record.Execution) {
+func (j *journal) end(run record.Run) {
 	ended := event.Ended{Counts: map[event.Result]int{}, Exit: run.Exit, Summary: run.Result, Released: true}
 	for result, n := range run.Counts {
 		ended.Counts[event.Result(result)] = n

@@ -97,17 +97,17 @@ func TestTheJournalAloneTellsAPastRun(t *testing.T) {
 		step(0, "Role", record.StepCreating("Role", 1), ""), step(4, "Role", record.StepPersist("Role"), ""),
 		step(4, "Fn", record.StepCall("Fn", "Update", "before"), ""), step(6, "Fn", record.StepCall("Fn", "Update", "rejected"), "too big"),
 	}
-	ended := record.Execution{ID: "e-1", Began: start, Ended: second(7), Exit: 1, Counts: map[string]int{"done": 1, "failed": 1}}
+	ended := record.Run{ID: "e-1", Began: start, Ended: second(7), Exit: 1, Counts: map[string]int{"done": 1, "failed": 1}}
 	summarized := ended
 	summarized.Problems = []record.Problem{{ID: "Fn", Gen: 1, Result: "failed", Reason: "Update: too big", Answer: "too big (Limit)", At: second(6)}}
 	for why, c := range map[string]struct {
-		run            record.Execution
+		run            record.Run
 		result         event.Result
 		reason, answer string
 	}{
 		"its summary has the failure": {summarized, event.Failed, "Update: too big", "too big (Limit)"},
 		"an older version wrote it":   {ended, event.Failed, "too big", ""},
-		"it died":                     {record.Execution{ID: "e-1", Began: start}, "", "", ""},
+		"it died":                     {record.Run{ID: "e-1", Began: start}, "", "", ""},
 	} {
 		var l Timeline
 		for _, e := range Retell(noRecords{}, c.run, nil, steps) {

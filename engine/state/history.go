@@ -50,14 +50,14 @@ type History struct {
 	trials   []*record.Tombstone    // see LeftByTrials
 	unread   bool                   // some records or tombstones of another stack could not be read
 
-	runs map[record.StackID][]record.Execution // loaded only where needed to interpret a tombstone
+	runs map[record.StackID][]record.Run // loaded only where needed to interpret a tombstone
 }
 
 // ReadHistory loads the tombstones, runs and journal steps that a History needs. undone lists the runs since an earlier
 // deploy, oldest first. If undone is not empty, the history describes the objects of that deploy.
 func ReadHistory(ctx context.Context, st record.Store, s *Stack, undone []string) (*History, error) {
 	h := &History{stack: s, undone: map[string]int{}, traces: map[string][]Fate{}, earlier: map[string]Fate{}, unread: s.OthersBad}
-	h.runs = map[record.StackID][]record.Execution{}
+	h.runs = map[record.StackID][]record.Run{}
 	for i, run := range undone {
 		h.undone[run] = i
 	}
@@ -114,9 +114,9 @@ func (h *History) KeptByTrial(f Fate) bool {
 
 // runsSinceDrop returns the run that dropped the record of a retained object, followed by the stack's later runs. It
 // returns nil if that run is not known.
-func (h *History) runsSinceDrop(tombstone *record.Tombstone) []record.Execution {
+func (h *History) runsSinceDrop(tombstone *record.Tombstone) []record.Run {
 	runs := h.runs[tombstone.Stack]
-	i := slices.IndexFunc(runs, func(run record.Execution) bool { return run.ID == tombstone.DroppedBy() })
+	i := slices.IndexFunc(runs, func(run record.Run) bool { return run.ID == tombstone.DroppedBy() })
 	if i < 0 {
 		return nil
 	}
@@ -132,8 +132,8 @@ func (h *History) KeptByDestroy(f Fate) bool {
 	if len(runs) == 0 {
 		return len(h.stack.Records()) == 0
 	}
-	isDestroy := func(run record.Execution) bool { return run.Verb == record.VerbDestroy && len(run.Only) == 0 }
-	hasDestroyed := func(run record.Execution) bool { return isDestroy(run) && !run.HasStoppedShort() }
+	isDestroy := func(run record.Run) bool { return run.Verb == record.VerbDestroy && len(run.Only) == 0 }
+	hasDestroyed := func(run record.Run) bool { return isDestroy(run) && !run.HasStoppedShort() }
 	return isDestroy(runs[0]) || slices.ContainsFunc(runs, hasDestroyed)
 }
 
@@ -153,8 +153,8 @@ func (h *History) NeverWentLive(f Fate) bool {
 	}
 	runs := h.runs[f.Tombstone.Stack]
 	before := runs[:len(runs)-len(h.runsSinceDrop(f.Tombstone))]
-	created := slices.IndexFunc(before, func(run record.Execution) bool { return run.ID == f.Tombstone.CreatedBy })
-	wentLive := func(run record.Execution) bool { return run.Verb == record.VerbDeploy && run.WentLive() }
+	created := slices.IndexFunc(before, func(run record.Run) bool { return run.ID == f.Tombstone.CreatedBy })
+	wentLive := func(run record.Run) bool { return run.Verb == record.VerbDeploy && run.WentLive() }
 	return created >= 0 && !slices.ContainsFunc(before[created:], wentLive)
 }
 
@@ -309,7 +309,7 @@ func (h *History) Retained() []*record.Tombstone { return h.retained }
 
 // Assign associates a new logical ID with a retained object, so that Fate finds the object under that ID. runs are the
 // runs of the tombstone's stack.
-func (h *History) Assign(id string, tombstone *record.Tombstone, runs []record.Execution) {
+func (h *History) Assign(id string, tombstone *record.Tombstone, runs []record.Run) {
 	h.traces[id] = append(h.traces[id], Fate{Kind: Retained, Tombstone: tombstone, Run: tombstone.DroppedBy()})
 	h.runs[tombstone.Stack] = runs
 }

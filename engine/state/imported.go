@@ -52,7 +52,7 @@ func (s *Stack) SucceedsImported(r *record.Record) bool {
 }
 
 // openImports returns the objects of each import, by run ID. It omits imports that were finished or whose trial ended.
-func openImports(runs []record.Execution) map[string][]record.ImportedObject {
+func openImports(runs []record.Run) map[string][]record.ImportedObject {
 	imports := map[string][]record.ImportedObject{}
 	for _, run := range runs {
 		switch {

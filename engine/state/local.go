@@ -14,7 +14,7 @@ import (
 // copy of the file, and does not delete the original (S58).
 
 // templateDirs returns the folder of each run's template, if the stack has local files.
-func templateDirs(runs []record.Execution, records []record.Record) map[string]string {
+func templateDirs(runs []record.Run, records []record.Record) map[string]string {
 	if !slices.ContainsFunc(records, isLocalFile) {
 		return nil
 	}

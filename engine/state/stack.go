@@ -38,7 +38,7 @@ type Stack struct {
 	// resources the stack owns.
 	Moving []record.Move
 	// Exporting is the last run of an unfinished export to CloudFormation, or nil.
-	Exporting *record.Execution
+	Exporting *record.Run
 	// HandedOver is set if the stack was exported to CloudFormation, and Reclaim has not managed it since.
 	HandedOver bool
 	// LeftToCloudFormation is like HandedOver, but is also set if the stack's trial has ended.
@@ -56,7 +56,7 @@ type Stack struct {
 	// LettingGo says that CloudFormation may have deleted its stack by now; see record.LettingGo.
 	LettingGo bool
 
-	runs         []record.Execution // see Runs
+	runs         []record.Run // see Runs
 	runsErr      error
 	unreleased   []string                           // see record.UnreleasedRuns
 	templateDirs map[string]string                  // by run ID
@@ -395,4 +395,4 @@ func (s *Stack) unlink(ref record.Ref) {
 
 // Runs returns the runs that the stack had when it was read, oldest first. Callers must not change them. The error is
 // non-nil if a stored run is damaged. Read tolerates such damage, so that the stack can still be repaired.
-func (s *Stack) Runs() ([]record.Execution, error) { return s.runs, s.runsErr }
+func (s *Stack) Runs() ([]record.Run, error) { return s.runs, s.runsErr }

@@ -81,7 +81,7 @@ func (u *Use) hasValue(v value.Value) bool {
 }
 
 // followSealing calls SealAs if one of the runs of the stack u.Of has sealed the use's value.
-func (u *Use) followSealing(runs []record.Execution) {
+func (u *Use) followSealing(runs []record.Run) {
 	var before record.Output
 	for i := range runs {
 		o, has := u.In(runs[i].Outputs)
@@ -141,7 +141,7 @@ func (u *Use) In(outputs []record.Output) (record.Output, bool) {
 
 // isInCloudFormation reports whether the stack u.Of is on trial after the given runs, and its CloudFormation stack
 // outputs the same value as u.Value.
-func (u *Use) isInCloudFormation(runs []record.Execution) bool {
+func (u *Use) isInCloudFormation(runs []record.Run) bool {
 	o, has := u.In(record.TrialOutputs(runs))
 	return has && u.hasValue(o.Value)
 }
@@ -314,7 +314,7 @@ func ReadUses(ctx context.Context, st record.Store, stack record.StackID) (uses 
 // account reads from any stack, so callers must filter it, for example with Use.Names. If the given stack cannot have
 // dependents, UsesOf returns nil without reading the other stacks.
 func UsesOf(v record.View, stack record.StackID) (Uses, error) {
-	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
+	l := &runReader{view: v, runs: map[record.StackID][]record.Run{}}
 	if !l.mayHaveUsers(stack) {
 		return nil, l.err
 	}
@@ -373,7 +373,7 @@ func (l *runReader) partedByMove(stack, other record.StackID, known Uses) (uses 
 
 // hasExchanged reports whether a resource has ever moved between a stack and another one.
 func (l *runReader) hasExchanged(stack record.StackID) bool {
-	hasMoveRun := slices.ContainsFunc(l.runsOf(stack), func(e record.Execution) bool { return e.Verb == record.VerbMove })
+	hasMoveRun := slices.ContainsFunc(l.runsOf(stack), func(e record.Run) bool { return e.Verb == record.VerbMove })
 	return hasMoveRun || len(lists.Where(l.recordsOf(stack), (*record.Record).MovedIn)) > 0
 }
 
@@ -381,8 +381,8 @@ func (l *runReader) hasExchanged(stack record.StackID) bool {
 // that has not ended, or that failed before any plan item had a result. Such a run may not have checked that its
 // imported values were still available.
 func UsesBy(v record.View, stack record.StackID) (Uses, error) {
-	l := &runReader{view: v, runs: map[record.StackID][]record.Execution{}}
-	hasChecked := func(e *record.Execution) bool { return e.Outcome() >= record.RunLive || len(e.Counts) > 0 }
+	l := &runReader{view: v, runs: map[record.StackID][]record.Run{}}
+	hasChecked := func(e *record.Run) bool { return e.Outcome() >= record.RunLive || len(e.Counts) > 0 }
 	all := l.usesBy(stack, hasChecked)
 	return all, l.err
 }
@@ -390,11 +390,11 @@ func UsesBy(v record.View, stack record.StackID) (Uses, error) {
 // A runReader reads each stack's runs once, and keeps the first error.
 type runReader struct {
 	view record.View
-	runs map[record.StackID][]record.Execution
+	runs map[record.StackID][]record.Run
 	err  error
 }
 
-func (l *runReader) runsOf(stack record.StackID) []record.Execution {
+func (l *runReader) runsOf(stack record.StackID) []record.Run {
 	runs, known := l.runs[stack]
 	if !known {
 		var err error
@@ -415,12 +415,12 @@ func (l *runReader) mayHaveUsers(stack record.StackID) bool {
 	if stack.Scope.IsLocal() {
 		return false
 	}
-	hadOutputs := slices.ContainsFunc(l.runsOf(stack), func(e record.Execution) bool { return len(e.Outputs) > 0 })
+	hadOutputs := slices.ContainsFunc(l.runsOf(stack), func(e record.Run) bool { return len(e.Outputs) > 0 })
 	return hadOutputs || l.hasExchanged(stack)
 }
 
 // usesBy returns the uses of a stack, according to those of its runs that count.
-func (l *runReader) usesBy(stack record.StackID, counts func(*record.Execution) bool) (all Uses) {
+func (l *runReader) usesBy(stack record.StackID, counts func(*record.Run) bool) (all Uses) {
 	runs := l.runsOf(stack)
 	needed, inLeftovers := record.UsedApartAmong(runs, counts)
 	if len(needed)+len(inLeftovers) == 0 || !l.isInForce(stack) {
@@ -444,7 +444,7 @@ func (l *runReader) usesBy(stack record.StackID, counts func(*record.Execution) 
 
 // rollbacksOutlasted computes OutlastedRollbacks from the runs of both stacks. A rollback counts if the importer still
 // needed the value when the exporter's next run began, or if the rollback returned to another one that counts.
-func (u *Use) rollbacksOutlasted(exporter, importer []record.Execution, counts func(*record.Execution) bool) (ids []string) {
+func (u *Use) rollbacksOutlasted(exporter, importer []record.Run, counts func(*record.Run) bool) (ids []string) {
 	if u.IsWeak() {
 		return nil
 	}
@@ -453,7 +453,7 @@ func (u *Use) rollbacksOutlasted(exporter, importer []record.Execution, counts f
 		if !rollback.IsRollbackInEffect() {
 			continue
 		}
-		isEarlier := func(e *record.Execution) bool { return e.Began.Before(exporter[next].Began) && counts(e) }
+		isEarlier := func(e *record.Run) bool { return e.Began.Before(exporter[next].Began) && counts(e) }
 		needed, _ := record.UsedApartAmong(importer, isEarlier)
 		if u.IsAmong(needed) || slices.Contains(ids, rollback.Basis.AsOf) {
 			ids = append(ids, rollback.ID)
@@ -537,7 +537,7 @@ func (l *runReader) trace(by record.StackID, a resource.Answered, depth int) (Us
 }
 
 // forwardedOrigins returns the origins of the values that a run read from other stacks and included in an output.
-func (l *runReader) forwardedOrigins(stack record.StackID, run *record.Execution, output string, depth int) (origins []origin) {
+func (l *runReader) forwardedOrigins(stack record.StackID, run *record.Run, output string, depth int) (origins []origin) {
 	for _, a := range lists.Filter(run.Basis.Answers, func(a resource.Answered) bool { return isMadeOf(output, a.Value) }) {
 		u, _ := l.trace(stack, a, depth+1)
 		origins = append(origins, u.origins...)

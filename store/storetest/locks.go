@@ -95,14 +95,14 @@ var locks = map[string]func(*fixture){
 		}
 		f.view(func(v record.View) error {
 			got, err := v.Executions(orders)
-			if d := cmp.Diff([]record.Execution{execution("x1")}, got); d != "" {
+			if d := cmp.Diff([]record.Run{execution("x1")}, got); d != "" {
 				f.Error(d)
 			}
 			return err
 		})
 	},
 	"a run is recorded when it gets the lock and when it loses it": func(f *fixture) {
-		want := func(what string, want ...record.Execution) {
+		want := func(what string, want ...record.Run) {
 			f.Helper()
 			f.view(func(v record.View) error {
 				got, err := v.Executions(orders)
@@ -139,7 +139,7 @@ var locks = map[string]func(*fixture){
 		f.must(f.s.Release(ctx, fence, e))
 		f.view(func(v record.View) error {
 			got, err := v.Executions(orders)
-			if d := cmp.Diff([]record.Execution{e}, got); d != "" {
+			if d := cmp.Diff([]record.Run{e}, got); d != "" {
 				f.Error(d)
 			}
 			return err
@@ -154,8 +154,8 @@ var locks = map[string]func(*fixture){
 	},
 }
 
-func execution(id string) record.Execution {
-	return record.Execution{ID: id, Stack: orders, Verb: record.VerbDeploy, Began: now, Ended: now.Add(1), Result: "done"}
+func execution(id string) record.Run {
+	return record.Run{ID: id, Stack: orders, Verb: record.VerbDeploy, Began: now, Ended: now.Add(1), Result: "done"}
 }
 
 // fences tests transactions that have lost their lock (S33, S34).

@@ -29,7 +29,7 @@ several. It reads only the store.` + inferredHelp,
 
 // runJSON has a null exit code until the run has ended.
 type runJSON struct {
-	record.Execution
+	record.Run
 	Exit *int `json:"exit"`
 }
 
@@ -45,12 +45,12 @@ type journalJSON struct {
 	Decisions []record.Decision `json:"decisions"`
 }
 
-func runToJSON(e *record.Execution) *runJSON {
+func runToJSON(e *record.Run) *runJSON {
 	switch {
 	case e == nil:
 		return nil
 	case e.Ended.IsZero():
-		return &runJSON{Execution: *e}
+		return &runJSON{Run: *e}
 	default:
 		return &runJSON{*e, &e.Exit}
 	}
@@ -106,7 +106,7 @@ func (s *session) runsAsJSON(ctx context.Context, stacks []record.StackID) error
 }
 
 func historyToJSON(h stackinfo.History) []historyEntryJSON {
-	return orEmpty(lists.Map(h.Runs, func(e record.Execution) historyEntryJSON {
+	return orEmpty(lists.Map(h.Runs, func(e record.Run) historyEntryJSON {
 		return historyEntryJSON{runToJSON(&e), h.Lock != nil && h.Lock.Execution == e.ID}
 	}))
 }
@@ -134,7 +134,7 @@ func (s *session) stackHistory(ctx context.Context, id record.StackID) error {
 		s.rep.result = entries
 		return s.printRuns(ctx, id, h)
 	}
-	i := slices.IndexFunc(h.Runs, func(e record.Execution) bool { return e.ID == run })
+	i := slices.IndexFunc(h.Runs, func(e record.Run) bool { return e.ID == run })
 	if i < 0 {
 		return fmt.Errorf("no run %s in %s. Next: %s", run, id, s.app.Line("history", h.Name))
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 func TestAStacksLabelNamesItsUnfinishedRun(t *testing.T) {
-	if label := stackLabel(&stackinfo.Status{Unfinished: &record.Execution{Verb: "destroy"}}); !strings.Contains(label, "destroy") {
+	if label := stackLabel(&stackinfo.Status{Unfinished: &record.Run{Verb: "destroy"}}); !strings.Contains(label, "destroy") {
 		t.Error(label)
 	}
 }

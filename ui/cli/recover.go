@@ -162,7 +162,7 @@ func (s *session) gatherEvidence(ctx context.Context, id record.StackID, check b
 
 // stepsOf returns the steps of all attempts of a run's release. JSON has only the run's own steps, because scripts rely
 // on that.
-func (s *session) stepsOf(ctx context.Context, e *evidence, run *record.Execution, check bool) ([]repair.Step, error) {
+func (s *session) stepsOf(ctx context.Context, e *evidence, run *record.Run, check bool) ([]repair.Step, error) {
 	if s.json {
 		return s.app.Repair.StepStatesIn(ctx, e.stack, run, check, e.findings...)
 	}

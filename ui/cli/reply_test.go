@@ -33,7 +33,7 @@ func TestJSONEscapesControlCharacters(t *testing.T) {
 
 func TestARunHasNoExitCodeBeforeItHasEnded(t *testing.T) {
 	began := time.Date(2026, 3, 1, 14, 0, 0, 0, time.UTC)
-	for want, e := range map[string]record.Execution{
+	for want, e := range map[string]record.Run{
 		`"exit":null`: {ID: "e-1", Began: began},
 		`"exit":0`:    {ID: "e-1", Began: began, Ended: began.Add(time.Second)},
 		`"exit":3`:    {ID: "e-1", Began: began, Ended: began.Add(time.Second), Exit: 3},

@@ -114,7 +114,7 @@ func (s *session) chooseReleaseOfNames(ctx context.Context) error {
 }
 
 // chooseRelease replaces the arguments with those that roll back the release of a deploy.
-func (s *session) chooseRelease(ctx context.Context, last *record.Execution) error {
+func (s *session) chooseRelease(ctx context.Context, last *record.Run) error {
 	s.args = []string{last.ID}
 	if last.Release == nil || len(s.opt.Only) > 0 || !s.opt.UndoesUpdates() {
 		return nil

@@ -51,7 +51,7 @@ func TestPagesMatchTheirGoldenFiles(t *testing.T) {
 		"lock.golden": pg.Lock(lock, record.Owner{Host: "ci-7"}, []string{"reclaim recover orders-prod --take-lock e-9c41"}),
 		"status.golden": pg.Status([]stackinfo.Status{{ID: stack, Lock: &lock, Counts: map[record.Status]int{record.Creating: 1, record.Created: 4},
 			Uncertain: []string{"OrdersRole"}, Tombstones: 1, Unreadable: []record.BadRecord{{Key: "OrdersOld/1", Reason: "scope"}},
-			Last:   &record.Execution{ID: "e-9c41", Verb: "deploy", Began: noon.Add(-time.Hour)},
+			Last:   &record.Run{ID: "e-9c41", Verb: "deploy", Began: noon.Add(-time.Hour)},
 			Advice: command.Advice{Next: []string{"reclaim recover orders-prod --take-lock e-9c41"}}},
 			{ID: record.StackID{Name: "site", Scope: resource.Scope{Partition: "local", Account: "m1"}}}}),
 		"outcome.golden": pg.Outcome(&deploy.Outcome{Execution: "e-77", Exit: 6, Exits: []int{6, 3},

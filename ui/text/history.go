@@ -63,9 +63,9 @@ func (pg Page) Releases(releases []stackinfo.Release) string {
 	return w.String()
 }
 
-func verbOf(e *record.Execution) string { return words.Join(" of ", describe.Verb(e), e.Of) }
+func verbOf(e *record.Run) string { return words.Join(" of ", describe.Verb(e), e.Of) }
 
-func resultOf(e *record.Execution) string {
+func resultOf(e *record.Run) string {
 	if e.LeftOut > 0 {
 		return describe.RunCounts(e)
 	}
@@ -73,7 +73,7 @@ func resultOf(e *record.Execution) string {
 }
 
 // endOf says how a run ended, as far as that is known. success is the wording for a run that succeeded.
-func endOf(e *record.Execution, success string, lock *workspace.Lock) (string, tone) {
+func endOf(e *record.Run, success string, lock *workspace.Lock) (string, tone) {
 	took := e.Ended.Sub(e.Began).Round(100 * time.Millisecond)
 	switch {
 	case !e.Ended.IsZero() && e.Exit == 0:

@@ -13,7 +13,7 @@ import (
 )
 
 func TestHistoryRowsNameTheirVerb(t *testing.T) {
-	for want, run := range map[string]record.Execution{
+	for want, run := range map[string]record.Run{
 		"deploy":           {Verb: "deploy"},
 		"destroy":          {Verb: "destroy", Exit: 1},
 		"recover":          {Verb: "recover"},
@@ -29,7 +29,7 @@ func TestHistoryRowsNameTheirVerb(t *testing.T) {
 }
 
 func TestAHistoryRowWrapsInOneColumn(t *testing.T) {
-	runs := asReleases(record.Execution{ID: "e-1", Verb: "deploy", Ended: noon, Result: strings.Repeat("long ", 20)})
+	runs := asReleases(record.Run{ID: "e-1", Verb: "deploy", Ended: noon, Result: strings.Repeat("long ", 20)})
 	lines := strings.Split(Page{}.History(stack, runs, nil), "\n")
 	if strings.IndexFunc(lines[2], unicode.IsLetter) != strings.IndexFunc(lines[3], unicode.IsLetter) {
 		t.Errorf("not aligned: %q", lines)
@@ -37,10 +37,10 @@ func TestAHistoryRowWrapsInOneColumn(t *testing.T) {
 }
 
 func TestARollbackRowHasTheSubjectOfTheCommitThatItNames(t *testing.T) {
-	deployed := func(commit, subject string) *record.Execution {
-		return &record.Execution{Basis: record.Basis{Git: record.Git{Commit: commit, Subject: subject}}}
+	deployed := func(commit, subject string) *record.Run {
+		return &record.Run{Basis: record.Basis{Git: record.Git{Commit: commit, Subject: subject}}}
 	}
-	runs := asReleases(record.Execution{ID: "e-4", Verb: "rollback", Of: "e-3", Ended: noon, Basis: deployed("aaaa", "last edit").Basis})
+	runs := asReleases(record.Run{ID: "e-4", Verb: "rollback", Of: "e-3", Ended: noon, Basis: deployed("aaaa", "last edit").Basis})
 	runs[0].Reversal = &release.Reversal{From: deployed("cccc", "bad"), To: deployed("bbbb", "found unchanged")}
 	for _, got := range []string{Page{}.History(stack, runs, nil), Page{}.Releases(runs)} {
 		if !strings.Contains(got, "cccc to bbbb") || !strings.Contains(got, "found unchanged") {
@@ -49,12 +49,12 @@ func TestARollbackRowHasTheSubjectOfTheCommitThatItNames(t *testing.T) {
 	}
 }
 
-func asReleases(run record.Execution) []stackinfo.Release {
-	return []stackinfo.Release{{Entry: &release.Entry{Runs: []record.Execution{run}}}}
+func asReleases(run record.Run) []stackinfo.Release {
+	return []stackinfo.Release{{Entry: &release.Entry{Runs: []record.Run{run}}}}
 }
 
 func TestARunThatNeverStartedIsNotPartlyDone(t *testing.T) {
-	stale := record.Execution{ID: "e-2", Verb: "rollback", Of: "e-1", Began: noon, Ended: noon, Exit: 4, Refused: true}
+	stale := record.Run{ID: "e-2", Verb: "rollback", Of: "e-1", Began: noon, Ended: noon, Exit: 4, Refused: true}
 	if got := (Page{}).History(stack, asReleases(stale), nil); !strings.Contains(got, "blocked") || strings.Contains(got, "partly") {
 		t.Errorf("want a blocked rollback in\n%s", got)
 	}

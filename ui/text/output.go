@@ -28,7 +28,7 @@ func WhyNotKnown(o record.Output) string {
 }
 
 // Outputs shows the outputs that a deploy left.
-func (pg Page) Outputs(e *record.Execution) string {
+func (pg Page) Outputs(e *record.Run) string {
 	w := pg.open()
 	w.line(bold, e.Stack.String(), "  as of ", e.ID, ", ", words.Stamp(cmp.Or(e.Ended, e.Began)))
 	if len(e.Outputs) == 0 {

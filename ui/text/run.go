@@ -30,7 +30,7 @@ const timelineRoom = 20
 const fewSteps = 30
 
 // Run tells one run: who ran it, why it failed, its timeline, what it changed, and its decisions and steps. lock may be nil.
-func (pg Page) Run(e *record.Execution, lock *workspace.Lock, past *stackinfo.Past) string {
+func (pg Page) Run(e *record.Run, lock *workspace.Lock, past *stackinfo.Past) string {
 	past = redact.Apply(pg.Mask, past)
 	e = redact.Apply(pg.Mask, e)
 	story := describe.Tell(describe.Run{Timeline: past.Timeline(), Live: lock.Runs(e), Now: pg.Now, Review: describe.ReviewOfRun(past.Plan)})
@@ -51,7 +51,7 @@ func (pg Page) Run(e *record.Execution, lock *workspace.Lock, past *stackinfo.Pa
 }
 
 // Steps lists what a run wrote to the journal, and the decisions that it applied.
-func (pg Page) Steps(e *record.Execution, lock *workspace.Lock, journal stackinfo.Journal) string {
+func (pg Page) Steps(e *record.Run, lock *workspace.Lock, journal stackinfo.Journal) string {
 	w := pg.open()
 	w.runHead(e, lock)
 	w.decisions(journal.Decisions)
@@ -59,7 +59,7 @@ func (pg Page) Steps(e *record.Execution, lock *workspace.Lock, journal stackinf
 	return w.String()
 }
 
-func (w *page) runHead(e *record.Execution, lock *workspace.Lock) {
+func (w *page) runHead(e *record.Run, lock *workspace.Lock) {
 	w.line(bold, words.Join("  ", e.ID, verbOf(e), e.Stack.String()))
 	f := w.labelledLines(2, 10)
 	f.addf("by", "%s, pid %d", describe.Who(e.Owner), e.Owner.PID)

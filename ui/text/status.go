@@ -196,7 +196,7 @@ func unfinishedDestroy(s *stackinfo.Status) string {
 	return ""
 }
 
-func (pg Page) lastRun(e *record.Execution) string {
+func (pg Page) lastRun(e *record.Run) string {
 	switch {
 	case e == nil:
 		return "never run"

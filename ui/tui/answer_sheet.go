@@ -74,12 +74,12 @@ type topic struct {
 // answer is one thing that can be done about a topic.
 type answer struct {
 	describe.Answer
-	consequence   string           // the short form of Full
-	typed         string           // must be typed to choose it; "" for nothing
-	needsOwnKey   bool             // no key that answers several rows gives it
-	sign, section string           // in the question
-	holds         resource.Holding // of the resource that a recovery would delete, once that is counted
-	instead       func()           // asks for more instead of being chosen; may be nil
+	consequence   string             // the short form of Full
+	typed         string             // must be typed to choose it; "" for nothing
+	needsOwnKey   bool               // no key that answers several rows gives it
+	sign, section string             // in the question
+	holds         resource.DataCount // of the resource that a recovery would delete, once that is counted
+	instead       func()             // asks for more instead of being chosen; may be nil
 }
 
 // Sections of a sheet's question.

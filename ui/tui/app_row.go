@@ -99,7 +99,7 @@ func (a *appRow) toRecover() *stack {
 }
 
 // unfinishedDeploy returns a run of the release that the row reports as unfinished, or nil.
-func (a *appRow) unfinishedDeploy() *record.Execution {
+func (a *appRow) unfinishedDeploy() *record.Run {
 	run := cmp.Or(a.toRecover(), &stack{}).Interrupted
 	if run == nil || run.Verb != record.VerbDeploy {
 		return nil

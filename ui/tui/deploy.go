@@ -138,7 +138,7 @@ func (s *planScreen) stackToUnlock(sending []*stackPlan) *stack {
 // whyOutdated says what has happened since the plan that keeps it from running.
 func (s *stackPlan) whyOutdated() string {
 	locked := s.home.lookup(s.stack).whyLocked()
-	ran := slices.ContainsFunc(s.since.Runs, func(e record.Execution) bool { return e.Plan == s.plan.Fingerprint })
+	ran := slices.ContainsFunc(s.since.Runs, func(e record.Run) bool { return e.Plan == s.plan.Fingerprint })
 	switch {
 	case locked != "":
 		return locked + " Your ticks stay."

@@ -42,14 +42,14 @@ func (s *historyScreen) tick() {
 		s.err = err
 		if err == nil {
 			s.history = h
-			s.list.Set(lists.Map(h.Runs, func(e record.Execution) widget.Row {
+			s.list.Set(lists.Map(h.Runs, func(e record.Run) widget.Row {
 				return s.runRow(&e, cmp.Or(describe.RollbackCommits(h.Reversals[e.ID]), describe.Commit(&e).Row), h.Lock)
 			}))
 		}
 	})
 }
 
-func (m *model) runRow(e *record.Execution, commit string, lock *workspace.Lock) widget.Row {
+func (m *model) runRow(e *record.Run, commit string, lock *workspace.Lock) widget.Row {
 	row := widget.Row{
 		Key:   e.ID,
 		Mark:  widget.Done,
@@ -91,7 +91,7 @@ func (m *model) runRow(e *record.Execution, commit string, lock *workspace.Lock)
 }
 
 // problemsText lets a search find a run by anything that went wrong in it.
-func problemsText(e *record.Execution) string {
+func problemsText(e *record.Run) string {
 	return strings.Join(lists.Map(e.Problems, func(p record.Problem) string { return " " + p.ID + " " + p.Name + " " + p.Reason }), "")
 }
 
@@ -109,7 +109,7 @@ func (s *historyScreen) frame() widget.Frame {
 	f := widget.Frame{Title: "Deploys: newest first"}
 	f.Scope = s.scope()
 	d := &f.Detail
-	e := current[*record.Execution](&s.view)
+	e := current[*record.Run](&s.view)
 	if e == nil {
 		if s.history.Name != "" && len(s.history.Runs) == 0 {
 			d.Lead.Say(theme.Plain, "Nothing has run in this stack yet.")
@@ -140,12 +140,12 @@ func (s *historyScreen) frame() widget.Frame {
 }
 
 func (s *historyScreen) copies() []clip {
-	e := cmp.Or(current[*record.Execution](&s.view), &record.Execution{})
+	e := cmp.Or(current[*record.Run](&s.view), &record.Run{})
 	return []clip{{"run", e.ID}, {"commit", e.Basis.Git.Commit}, {"error", describe.Cause(event.Cause(e.Problems))}}
 }
 
 func (s *historyScreen) keys() widget.Keys {
-	e := current[*record.Execution](&s.view)
+	e := current[*record.Run](&s.view)
 	off := s.waiting()
 	if off == "" && e == nil {
 		off = "No run is selected."
@@ -166,7 +166,7 @@ func (s *historyScreen) keys() widget.Keys {
 	}
 }
 
-func (m *model) openRun(e *record.Execution) {
+func (m *model) openRun(e *record.Run) {
 	if st := m.home.lookup(e.Stack); st.Lock.Runs(e) {
 		m.watch(st)
 		return
@@ -174,7 +174,7 @@ func (m *model) openRun(e *record.Execution) {
 	m.openPast(e, asTimeline)
 }
 
-func (s *historyScreen) openSteps(e *record.Execution) {
+func (s *historyScreen) openSteps(e *record.Run) {
 	loadOver(&s.view, func(ctx context.Context) (stackinfo.Past, error) { return s.app.StackInfo.Past(ctx, *e) }, func(past stackinfo.Past) {
 		s.openPrinted("Steps", func(p text.Page) string { return p.Steps(e, s.history.Lock, past.Journal) })
 	})

@@ -52,7 +52,7 @@ type stepList struct {
 	layers []*editList // one for each of Listing.Layers, and at least one
 }
 
-func readInterrupted(ctx context.Context, a *app.App, run *record.Execution) (*interruptedRelease, error) {
+func readInterrupted(ctx context.Context, a *app.App, run *record.Run) (*interruptedRelease, error) {
 	in, err := a.StackInfo.Interruption(ctx, run)
 	if err != nil {
 		return nil, err
@@ -63,8 +63,8 @@ func readInterrupted(ctx context.Context, a *app.App, run *record.Execution) (*i
 	if err != nil {
 		return nil, err
 	}
-	var rollback *record.Execution
-	runs := lists.Map(r.runs(), func(run *record.Execution) string { return run.ID })
+	var rollback *record.Run
+	runs := lists.Map(r.runs(), func(run *record.Run) string { return run.ID })
 	for _, st := range r.own.Stacks {
 		if st.Rollback != nil {
 			rollback = st.Rollback.Run
@@ -85,7 +85,7 @@ func readInterrupted(ctx context.Context, a *app.App, run *record.Execution) (*i
 }
 
 // readStepList returns an empty list if run is nil.
-func readStepList(ctx context.Context, a *app.App, run *record.Execution) (l stepList, err error) {
+func readStepList(ctx context.Context, a *app.App, run *record.Run) (l stepList, err error) {
 	l.Listing = &repair.Listing{}
 	if run != nil {
 		l.Listing, err = a.Repair.ListRelease(ctx, run)
@@ -120,7 +120,7 @@ func (l *stepList) show(checked []repair.Step) {
 
 // pathOf returns a stack's name on the command line.
 func (r *interruptedRelease) pathOf(id record.StackID) string {
-	for _, m := range cmp.Or(r.Run.Release, &record.Release{}).Stacks {
+	for _, m := range cmp.Or(r.Run.Release, &record.Command{}).Stacks {
 		if m.Stack == id {
 			return m.Path
 		}
@@ -155,8 +155,8 @@ func (r *interruptedRelease) hasStepsIn(id record.StackID) bool {
 }
 
 // runOf returns the run that has given a step its state. It returns nil for a move, and for an automatic rollback.
-func (r *interruptedRelease) runOf(s *repair.Step) *record.Execution {
-	return cmp.Or(lists.Filter(r.listedStack(s.Stack).Planned, func(run *record.Execution) bool { return run.ID == s.Run })...)
+func (r *interruptedRelease) runOf(s *repair.Step) *record.Run {
+	return cmp.Or(lists.Filter(r.listedStack(s.Stack).Planned, func(run *record.Run) bool { return run.ID == s.Run })...)
 }
 
 // stackOf returns a stack that the command itself has started, or the zero value.
@@ -181,7 +181,7 @@ func (r *interruptedRelease) attemptsNote() string {
 	if r.own.Attempt > 1 {
 		attempts = "earlier runs"
 	}
-	others := lists.Map(r.own.Others, func(run record.Execution) string {
+	others := lists.Map(r.own.Others, func(run record.Run) string {
 		return cmp.Or(describe.Commit(&run).Row, "another deploy") + " by " + run.Owner.User
 	})
 	if included := words.Join(" and ", attempts, some(lists.Unique(others))); included != "" {
@@ -201,8 +201,8 @@ func (r *interruptedRelease) attemptsNote() string {
 }
 
 // pathsOfCommand names the stacks in which the command of a run has listed runs, or else the run's own stack.
-func (r *interruptedRelease) pathsOfCommand(run *record.Execution) string {
-	isOfCommand := func(other *record.Execution) bool { return stackinfo.IsSameCommand(other, run) }
+func (r *interruptedRelease) pathsOfCommand(run *record.Run) string {
+	isOfCommand := func(other *record.Run) bool { return stackinfo.IsSameCommand(other, run) }
 	paths := r.pathsWhere(func(st stackinfo.SpannedStack) bool { return slices.ContainsFunc(st.Planned, isOfCommand) })
 	return cmp.Or(paths, r.pathOf(run.Stack))
 }
@@ -222,18 +222,18 @@ func (r *interruptedRelease) stackToContinue() record.StackID {
 }
 
 // runs returns all runs of the command, including its automatic rollbacks.
-func (r *interruptedRelease) runs() []*record.Execution {
+func (r *interruptedRelease) runs() []*record.Run {
 	return slices.Concat(lists.Map(r.Stacks, stackinfo.InterruptedStack.Runs)...)
 }
 
 // took is the time from the start of the first run until the end of the last run, or "" if a run has no end.
 func (r *interruptedRelease) took() string {
 	runs := append(r.runs(), r.Run)
-	ends := lists.Map(runs, func(run *record.Execution) time.Time { return run.Ended })
+	ends := lists.Map(runs, func(run *record.Run) time.Time { return run.Ended })
 	if slices.ContainsFunc(ends, time.Time.IsZero) {
 		return ""
 	}
-	starts := lists.Map(runs, func(run *record.Execution) time.Time { return run.Began })
+	starts := lists.Map(runs, func(run *record.Run) time.Time { return run.Began })
 	return describe.Stopwatch(slices.MaxFunc(ends, time.Time.Compare).Sub(slices.MinFunc(starts, time.Time.Compare)))
 }
 
@@ -252,12 +252,12 @@ func (r *interruptedRelease) failureOf(stack record.StackID, id string) *record.
 }
 
 // hasFailure reports whether a run has failed, even if an uncertain resource has decided its exit code.
-func hasFailure(run *record.Execution) bool {
+func hasFailure(run *record.Run) bool {
 	return describe.Failed(run) || run.Counts[string(event.Failed)] > 0
 }
 
 // causeOf says why a run has failed, or is "". It uses the stored problems and not the steps, because an alarm is no step.
-func causeOf(run *record.Execution) string {
+func causeOf(run *record.Run) string {
 	switch {
 	case event.Cause(run.Problems) != nil:
 		return describe.Cause(event.Cause(run.Problems))
@@ -268,7 +268,7 @@ func causeOf(run *record.Execution) string {
 }
 
 // causeIn says why the release has stopped in a stack, or is "". A blocked change starts an automatic rollback too.
-func causeIn(run *record.Execution, rollback *stackinfo.AutomaticRollback) string {
+func causeIn(run *record.Run, rollback *stackinfo.AutomaticRollback) string {
 	if rollback != nil && len(run.Problems) > 0 {
 		return describe.Cause(&run.Problems[0])
 	}
@@ -314,7 +314,7 @@ func (r *interruptedRelease) commits() string {
 }
 
 // otherCommitWarning names both commits, unless a deploy of the checkout continues an interrupted deploy or git knows neither.
-func otherCommitWarning(interrupted *record.Execution, checkout record.Git) string {
+func otherCommitWarning(interrupted *record.Run, checkout record.Git) string {
 	was := interrupted.Basis.Git
 	if was.Is(checkout) && !was.Dirty {
 		return ""
@@ -323,7 +323,7 @@ func otherCommitWarning(interrupted *record.Execution, checkout record.Git) stri
 		return "The unfinished deploy had uncommitted changes."
 	}
 	name := func(git record.Git) string {
-		commit := cmp.Or(describe.Commit(&record.Execution{Basis: record.Basis{Git: git}}).Row, "an unknown commit")
+		commit := cmp.Or(describe.Commit(&record.Run{Basis: record.Basis{Git: git}}).Row, "an unknown commit")
 		return strings.Replace(commit, "*", " with uncommitted changes", 1)
 	}
 	return "This folder has " + name(checkout) + ". The unfinished deploy was of " + name(was) + "."

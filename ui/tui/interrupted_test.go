@@ -59,7 +59,7 @@ func TestADeleteThatAWSAcceptedIsNotShownAsUnanswered(t *testing.T) {
 func TestTheSameCommitIsNotNamedTwice(t *testing.T) {
 	dirty := record.Git{Commit: "0123456789abcdef", Dirty: true}
 	for _, checkout := range []record.Git{dirty, {Commit: dirty.Commit}} {
-		got := otherCommitWarning(&record.Execution{Basis: record.Basis{Git: dirty}}, checkout)
+		got := otherCommitWarning(&record.Run{Basis: record.Basis{Git: dirty}}, checkout)
 		if got != "The unfinished deploy had uncommitted changes." {
 			t.Errorf("with %+v: %s", checkout, got)
 		}

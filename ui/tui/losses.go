@@ -50,10 +50,10 @@ func (s *stackPlan) needsWord() bool {
 
 // countLosses counts in the background, so that no key waits for it.
 func (s *stackPlan) countLosses() {
-	count := func(ctx context.Context) (map[*plan.Item]resource.Holding, error) {
+	count := func(ctx context.Context) (map[*plan.Item]resource.DataCount, error) {
 		return s.app.Repair.CountLosses(ctx, s.change), nil
 	}
-	background(&s.view, count, func(holds map[*plan.Item]resource.Holding, _ error) {
+	background(&s.view, count, func(holds map[*plan.Item]resource.DataCount, _ error) {
 		isOnScreen := slices.Contains(s.stacks, s)
 		if len(holds) == 0 || !isOnScreen {
 			return
@@ -74,7 +74,7 @@ func (s *planScreen) withContents(e *describe.Entry, text string) string {
 	if e.Class != describe.LosesData || s.whole.IsForecast() {
 		return text
 	}
-	return e.WithContents(text, func(part *describe.Entry) resource.Holding { return s.stackOf[part.Stack].holds[part.Item()] }, s.now())
+	return e.WithContents(text, func(part *describe.Entry) resource.DataCount { return s.stackOf[part.Stack].holds[part.Item()] }, s.now())
 }
 
 // countLosses counts what the chosen answers would destroy, for the question that is about to open.
@@ -85,10 +85,10 @@ func (s *recoveryScreen) countLosses(answered []*topic) {
 		containers := lists.Map(found, func(c recovery.Candidate) repair.Container {
 			return repair.Container{Type: f.Type, Key: c.Observation.Key}
 		})
-		count := func(ctx context.Context) ([]resource.Holding, error) {
+		count := func(ctx context.Context) ([]resource.DataCount, error) {
 			return s.app.Repair.CountContents(ctx, f.Stack, containers), nil
 		}
-		background(&s.view, count, func(counts []resource.Holding, _ error) { chosen.holds = cmp.Or(counts...) })
+		background(&s.view, count, func(counts []resource.DataCount, _ error) { chosen.holds = cmp.Or(counts...) })
 	}
 }
 

@@ -359,7 +359,7 @@ func (s *orphansScreen) frame() widget.Frame {
 		f.Detail.Lead.Say(theme.Warn, whyNoDelete(o))
 	}
 	if !o.Seen.Holds.IsEmpty() { // The row may lack the room for more than that word.
-		f.Detail.Body.Labelled("holds", describe.HoldingInFull(o.Seen.Holds, s.now()))
+		f.Detail.Body.Labelled("holds", describe.DataCountInFull(o.Seen.Holds, s.now()))
 	}
 	if o.ID != "" {
 		f.Detail.Body.Labelled("stack", o.Stack.Name+", "+where(o.Stack))

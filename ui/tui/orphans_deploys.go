@@ -153,8 +153,8 @@ func (s *orphansScreen) whatDeployLeft(st *stack) string {
 }
 
 // otherStacksOf names the other stacks of a run's release that have resources, or is "".
-func (s *orphansScreen) otherStacksOf(run *record.Execution) string {
-	others := lists.Filter(cmp.Or(run.Release, &record.Release{}).Stacks, func(m record.Member) bool {
+func (s *orphansScreen) otherStacksOf(run *record.Run) string {
+	others := lists.Filter(cmp.Or(run.Release, &record.Command{}).Stacks, func(m record.Member) bool {
 		return m.Stack != run.Stack && len(s.home.lookup(m.Stack).Counts) > 0
 	})
 	return some(lists.Map(others, func(m record.Member) string { return m.Stack.Name }))

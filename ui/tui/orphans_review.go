@@ -196,7 +196,7 @@ func (s *orphansScreen) deletionOf(t *topic, it *plan.Item) deletion {
 }
 
 // addContents says what a loss of data holds. The sentence stays if it says more, as about a retained child.
-func (s *orphansScreen) addContents(d *deletion, holds resource.Holding) {
+func (s *orphansScreen) addContents(d *deletion, holds resource.DataCount) {
 	if !d.losesData() {
 		return
 	}

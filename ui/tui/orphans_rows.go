@@ -69,7 +69,7 @@ func (s *orphansScreen) orphanRow(same []*topic) widget.Row {
 	row := s.row(same)
 	row.Cells = s.age(t.orphan.Since)
 	row.OneLine = true
-	holds := describe.Holding(t.orphan.Seen.Holds, s.now())
+	holds := describe.DataCount(t.orphan.Seen.Holds, s.now())
 	switch {
 	case t.group != leftOver:
 		row.Text = words.Join("; ", t.Row, holds)

@@ -37,8 +37,8 @@ type planScreen struct {
 	goal    string // names the planner in the question that unlocks for it, such as planTheDestroy
 	listing listing
 
-	interrupted *record.Execution // the run that the plans are to continue, or nil
-	otherCommit string            // see otherCommitWarning
+	interrupted *record.Run // the run that the plans are to continue, or nil
+	otherCommit string      // see otherCommitWarning
 
 	origin      *planCommand // nil unless the plans are new ones of the user's files, or are expected to be
 	otherStacks []prepare.OtherStack

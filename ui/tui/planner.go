@@ -36,7 +36,7 @@ func (m *model) openPlan(id record.StackID, goal string, first planner) {
 }
 
 // openPlanFrom shows any plans. For origin and interrupted, which may be nil, see planScreen.
-func (m *model) openPlanFrom(origin *planCommand, interrupted *record.Execution, id record.StackID, goal string, first planner) {
+func (m *model) openPlanFrom(origin *planCommand, interrupted *record.Run, id record.StackID, goal string, first planner) {
 	s := &planScreen{view: m.newView(id), planner: first, goal: goal, interrupted: interrupted, origin: origin}
 	m.open(s)
 	s.refresh()

@@ -44,7 +44,7 @@ type recoveryScreen struct {
 	// beforeRemoval is set if the user has come from the plan of a destroy or rollback, and so wants nothing created.
 	beforeRemoval bool
 
-	run      *record.Execution   // of the release; nil if there is none
+	run      *record.Run         // of the release; nil if there is none
 	release  *interruptedRelease // nil until it is read
 	series   *series             // nil unless the release has just run in this UI
 	summary  string              // "2 edits done, 1 may be done"; set by rows
@@ -83,7 +83,7 @@ func (s *planScreen) removes() bool {
 }
 
 // newRecovery returns the screen of a stack and of a run's release. The run may be nil.
-func (m *model) newRecovery(id record.StackID, run *record.Execution) *recoveryScreen {
+func (m *model) newRecovery(id record.StackID, run *record.Run) *recoveryScreen {
 	s := &recoveryScreen{stacks: m.home.interruptedWith(id), run: run}
 	s.sheet = sheet{view: m.newView(s.stacks[0]), verb: verbRecover, listRows: s.rows, sameAs: s.commandLine, spent: m.back}
 	s.applyKey = s.keyThatApplies

@@ -138,7 +138,7 @@ func (s *recoveryScreen) turn(by int) {
 }
 
 // selectedRun returns the run behind the selected row, or else the command's run in that row's stack, or nil.
-func (s *recoveryScreen) selectedRun() *record.Execution {
+func (s *recoveryScreen) selectedRun() *record.Run {
 	if s.release == nil {
 		return nil
 	}
@@ -170,7 +170,7 @@ func (s *recoveryScreen) copies() []clip {
 	ids := lists.Map(cmp.Or(t.finding, &recovery.Finding{}).Candidates, func(c recovery.Candidate) clip {
 		return clip{fmt.Sprint("ID ", c.N), c.Physical}
 	})
-	run := cmp.Or(s.selectedRun(), &record.Execution{})
+	run := cmp.Or(s.selectedRun(), &record.Run{})
 	clips := slices.Concat([]clip{{"error", strings.Join(s.causes(), "; ")}}, lists.Or(ids, []clip{{"ID", selected.physical}}),
 		nameClips(selected.name, selected.id), []clip{{"run", run.ID}, {"job", run.Owner.Job}})
 	if run.WentLive() {

@@ -122,7 +122,7 @@ func (s *recoveryScreen) endStepCheck() {
 // runsNow returns a text that changes whenever a run begins, ends or dies in one of the release's stacks.
 func (s *recoveryScreen) runsNow() string {
 	return fmt.Sprint(lists.Map(s.members(), func(st *stack) string {
-		last := cmp.Or(st.Last, &record.Execution{})
+		last := cmp.Or(st.Last, &record.Run{})
 		return fmt.Sprint(last.ID, last.Ended.IsZero(), st.state() == running)
 	}))
 }

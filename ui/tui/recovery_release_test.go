@@ -172,7 +172,7 @@ func TestASuccessfulWaitEndsTheRecovery(t *testing.T) {
 }
 
 // killRollback deploys two releases, and kills the rollback in its first stack. It returns a run of the second release.
-func (w *world) killRollback() *record.Execution {
+func (w *world) killRollback() *record.Run {
 	for n := range 2 {
 		w.writeRelease(n + 1)
 		w.commitAll()

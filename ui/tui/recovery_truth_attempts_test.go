@@ -169,7 +169,7 @@ func (d *badDay) editSome(version, count int) {
 }
 
 // prepareAttempt does what a team may do after a failure, and returns the command of the next attempt.
-func (d *badDay) prepareAttempt(number int, failed *record.Execution) command.Invocation {
+func (d *badDay) prepareAttempt(number int, failed *record.Run) command.Invocation {
 	inv := wholeApp(command.Deploy)
 	switch d.dice.IntN(7) {
 	case 0, 1:
@@ -190,7 +190,7 @@ func (d *badDay) prepareAttempt(number int, failed *record.Execution) command.In
 }
 
 // endBadly runs a command with a mishap among its first calls. It returns one of the command's runs, or nil.
-func (d *badDay) endBadly(inv command.Invocation, calls int) *record.Execution {
+func (d *badDay) endBadly(inv command.Invocation, calls int) *record.Run {
 	const killsPerCall = 5
 	m := mishap{[]ending{undisturbed, killed, cancelled, denied}[d.dice.IntN(4)], 1 + d.dice.IntN(calls)}
 	if m.ending == killed {

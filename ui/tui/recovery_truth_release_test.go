@@ -221,13 +221,13 @@ func (report beginnings) Emit(e event.Envelope) {
 }
 
 // runsSince returns the runs of all stacks that began at a time or later.
-func (w *world) runsSince(began time.Time) (runs []record.Execution) {
+func (w *world) runsSince(began time.Time) (runs []record.Run) {
 	w.must(w.store.Read(w.Context(), func(v record.View) error {
 		stacks, err := v.Stacks()
 		for _, stack := range stacks {
 			own, err := v.Executions(stack)
 			w.must(err)
-			runs = append(runs, lists.Filter(own, func(run record.Execution) bool { return !run.Began.Before(began) })...)
+			runs = append(runs, lists.Filter(own, func(run record.Run) bool { return !run.Began.Before(began) })...)
 		}
 		return err
 	}))
@@ -236,10 +236,10 @@ func (w *world) runsSince(began time.Time) (runs []record.Execution) {
 
 // runSince returns a run of the command that began at a time. It prefers a run of a plan to a move, and a run that has
 // stopped short to one that has succeeded.
-func (w *world) runSince(began time.Time) *record.Execution {
+func (w *world) runSince(began time.Time) *record.Run {
 	runs := w.runsSince(began)
-	planned := lists.Where(runs, func(run *record.Execution) bool { return run.Plan != "" })
-	return slices.Concat(lists.Filter(planned, (*record.Execution).HasStoppedShort), planned, []*record.Execution{&runs[0]})[0]
+	planned := lists.Where(runs, func(run *record.Run) bool { return run.Plan != "" })
+	return slices.Concat(lists.Filter(planned, (*record.Run).HasStoppedShort), planned, []*record.Run{&runs[0]})[0]
 }
 
 // An objectID names an object of writeEveryAction. Only the second release makes a second generation.

@@ -60,7 +60,7 @@ type sequence struct {
 	written   roleValues // in the templates
 	requested roleValues // by the last command that covered each role; a role whose delete was given up has no entry
 	good      roleValues // by the good release
-	failed    *record.Execution
+	failed    *record.Run
 }
 
 // play ends with rollbacks if onlyDeploys is set, and otherwise with a deploy of each stack.
@@ -171,7 +171,7 @@ func (s *sequence) hasImportsOf(stack string) bool {
 }
 
 // run runs a command, and notes what it has requested of some stacks. It returns one of the command's runs, or nil.
-func (s *sequence) run(m mishap, inv command.Invocation, stacks ...string) *record.Execution {
+func (s *sequence) run(m mishap, inv command.Invocation, stacks ...string) *record.Run {
 	s.Logf("%v: %+v", inv.Args(), m)
 	began := time.Now()
 	s.runUntil(m, inv, nil)

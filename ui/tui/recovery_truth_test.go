@@ -108,7 +108,7 @@ type aftermath struct {
 	watcher   *user // may be nil
 
 	// These describe the command or, once that has begun, its automatic rollback.
-	run      *record.Execution
+	run      *record.Run
 	atStart  cloudTruth
 	cloudNow func() cloudTruth
 	undone   *aftermath // the deploy before the automatic rollback, or nil
@@ -144,7 +144,7 @@ func (w *world) play(in incident) *aftermath {
 	a.run = w.runSince(began)
 	if a.undone != nil {
 		a.undone.run = a.run
-		a.run = lists.Where(w.runsSince(began), func(run *record.Execution) bool { return run.Of != "" })[0]
+		a.run = lists.Where(w.runsSince(began), func(run *record.Run) bool { return run.Of != "" })[0]
 	}
 	if in.isLate {
 		time.Sleep(time.Hour)

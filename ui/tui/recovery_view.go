@@ -213,7 +213,7 @@ func (s *recoveryScreen) causes() []string {
 
 // releaseName names the release's stage, or its stacks.
 func (s *recoveryScreen) releaseName() string {
-	members := cmp.Or(s.release.Run.Release, &record.Release{})
+	members := cmp.Or(s.release.Run.Release, &record.Command{})
 	if !s.release.hasSeveralStacks() || len(members.Stacks) == 0 {
 		return s.name()
 	}

@@ -120,7 +120,7 @@ func (s *releasesScreen) frame() widget.Frame {
 func (s *releasesScreen) keys() widget.Keys {
 	r := current[*describe.Release](&s.view)
 	off := s.waiting()
-	var undoable []record.Execution
+	var undoable []record.Run
 	if r == nil {
 		off = cmp.Or(off, "No release is selected.")
 	} else {
@@ -129,7 +129,7 @@ func (s *releasesScreen) keys() widget.Keys {
 			undoable = append(undoable, attempt.Undoable()...)
 		}
 	}
-	locked := cmp.Or(lists.Map(undoable, func(e record.Execution) string { return s.home.lookup(e.Stack).whyLocked() })...)
+	locked := cmp.Or(lists.Map(undoable, func(e record.Run) string { return s.home.lookup(e.Stack).whyLocked() })...)
 	back := widget.Key{Names: "Z", Word: undoRelease, Help: "plan the release's rollback", Effect: widget.Acts,
 		Off: cmp.Or(off, locked), Do: func() { s.openNamed(record.StackID{}, wholeRollback(&undoable[0])) }}
 	return widget.Keys{

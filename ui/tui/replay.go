@@ -35,12 +35,12 @@ const (
 )
 
 // openPast shows a run that is over.
-func (m *model) openPast(e *record.Execution, how pastView) {
+func (m *model) openPast(e *record.Run, how pastView) {
 	read := func(ctx context.Context) (stackinfo.Past, error) { return m.app.StackInfo.Past(ctx, *e) }
 	loadOver(m.top().base(), read, func(past stackinfo.Past) { m.showPast(e, past, how) })
 }
 
-func (m *model) showPast(e *record.Execution, past stackinfo.Past, how pastView) *runScreen {
+func (m *model) showPast(e *record.Run, past stackinfo.Past, how pastView) *runScreen {
 	st := m.home.lookup(e.Stack)
 	r := m.newRun(e.Stack, e.Verb, m.app.Line("history", st.word, e.ID))
 	r.outcome.Outcome = deploy.Outcome{Execution: e.ID, Exit: e.Exit, Summary: e.Result, Outputs: e.Outputs}

@@ -47,16 +47,16 @@ type review struct {
 	holdsUp    string              // the resource for whose approval they wait
 	heldBy     string              // that of an earlier stack for which this one waits, as STACK:NAME, or ""
 	since      stackinfo.Since
-	stale      map[string]*record.Execution // who changed a resource after the plan
+	stale      map[string]*record.Run // who changed a resource after the plan
 
 	onlyOutputs   bool // no resource changes, but a deploy would save new outputs or parameters
 	changesAccess bool
 	// completesEarlier is set if no resource changes, but a run would store a deploy, rollback or destroy as complete.
 	completesEarlier bool
 
-	acceptsFailure map[*plan.Item]bool             // see failureChoices
-	staysWith      map[*plan.Item][]string         // the results of whatStaysWith
-	holds          map[*plan.Item]resource.Holding // nil until the losses are counted
+	acceptsFailure map[*plan.Item]bool               // see failureChoices
+	staysWith      map[*plan.Item][]string           // the results of whatStaysWith
+	holds          map[*plan.Item]resource.DataCount // nil until the losses are counted
 }
 
 func itemID(it *plan.Item) string { return it.ID }
@@ -138,7 +138,7 @@ func (r *review) tickDefaults(unticked []string) {
 
 func (r *review) setSince(since stackinfo.Since) {
 	r.since = since
-	r.stale = map[string]*record.Execution{}
+	r.stale = map[string]*record.Run{}
 	for _, c := range since.Changed {
 		r.stale[c.ID] = c.Run
 	}

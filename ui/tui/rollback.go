@@ -31,7 +31,7 @@ func (m *model) openRollbackIn(stage string, id record.StackID, run string) {
 }
 
 // rollBackOrResume plans the rollback of a run or, if the run is itself a rollback, the rest of that rollback.
-func (m *model) rollBackOrResume(run *record.Execution) {
+func (m *model) rollBackOrResume(run *record.Run) {
 	if run.Release.IsRollback() {
 		m.openNamed(run.Stack, run.Release.Resumption())
 		return
@@ -41,7 +41,7 @@ func (m *model) rollBackOrResume(run *record.Execution) {
 
 // wholeRollback rolls back the release of a deploy, within the stage for which the run was read. The history
 // shows a run without a recorded release as a release of its own.
-func wholeRollback(run *record.Execution) command.Invocation {
+func wholeRollback(run *record.Run) command.Invocation {
 	if run.Release == nil {
 		return stackinfo.Undoing(run.ID)
 	}
@@ -51,9 +51,9 @@ func wholeRollback(run *record.Execution) command.Invocation {
 // rollbackKey plans the rollback of the last release that has changed one of some stacks. If they have an unfinished
 // deploy, it goes back one command towards the release before that deploy. unfinished may be nil. stage names the
 // stage that it is limited to, or is "".
-func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, stage string, stacks ...record.StackID) widget.Key {
+func (s *stacksScreen) rollbackKey(off string, unfinished *record.Run, stage string, stacks ...record.StackID) widget.Key {
 	locked := cmp.Or(lists.Map(stacks, func(id record.StackID) string { return s.lookup(id).whyLocked() })...)
-	findRun := func(ctx context.Context) (*record.Execution, error) {
+	findRun := func(ctx context.Context) (*record.Run, error) {
 		if unfinished != nil {
 			return s.app.StackInfo.NextToUndo(ctx, unfinished, stage)
 		}
@@ -65,7 +65,7 @@ func (s *stacksScreen) rollbackKey(off string, unfinished *record.Execution, sta
 		case run == nil:
 			return nil, cmp.Or(err, errNothingDeployed)
 		case len(stacks) == 1:
-			return s.app.Planner.OpenRollback(ctx, run.ID, cmp.Or(run.Release, &record.Release{}).Stage)
+			return s.app.Planner.OpenRollback(ctx, run.ID, cmp.Or(run.Release, &record.Command{}).Stage)
 		}
 		return s.app.Planner.Open(ctx, wholeRollback(run))
 	}

@@ -52,9 +52,9 @@ type runScreen struct {
 	control   *control // nil unless the run is ours
 	film      *film    // nil unless it is played again
 
-	watched      *record.Execution // nil unless the run is of another process
-	recovery     *recoveryScreen   // nil unless the run is a timeline of that screen
-	recoveryPoll poller            // see yieldToRecovery
+	watched      *record.Run     // nil unless the run is of another process
+	recovery     *recoveryScreen // nil unless the run is a timeline of that screen
+	recoveryPoll poller          // see yieldToRecovery
 
 	superseded bool   // it is a past run, and others have followed it
 	gaps       string // what is no longer known of a past run

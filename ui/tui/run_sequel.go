@@ -141,7 +141,7 @@ func (r *runScreen) waysToContinue() (keys widget.Keys) {
 	if r.died() {
 		return keys
 	}
-	run := &record.Execution{ID: r.execution(), Stack: r.stack, Verb: r.verb}
+	run := &record.Run{ID: r.execution(), Stack: r.stack, Verb: r.verb}
 	if r.verb == verbRecover {
 		run = cmp.Or(r.home.lookup(r.stack).Interrupted, run)
 	}

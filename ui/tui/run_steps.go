@@ -86,9 +86,9 @@ func stepsOfRelease(ctx context.Context, a *app.App, run plannedRun) ([]repair.S
 	return a.Repair.StepStates(ctx, stored, false)
 }
 
-func storedRun(ctx context.Context, a *app.App, stack record.StackID, id string) (*record.Execution, error) {
+func storedRun(ctx context.Context, a *app.App, stack record.StackID, id string) (*record.Run, error) {
 	runs, err := a.Runs(ctx, stack)
-	at := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })
+	at := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == id })
 	if at < 0 {
 		return nil, cmp.Or(err, fmt.Errorf("the store has no run %s of %s", id, stack.Name))
 	}

@@ -189,7 +189,7 @@ func (m *model) lockedElsewhere(s *stack) string {
 
 // howItStopped says in a few words what became of a release. It says "died" only if this machine can prove that.
 // commit names a deploy, and may be "".
-func (m *model) howItStopped(run *record.Execution, commit string) string {
+func (m *model) howItStopped(run *record.Run, commit string) string {
 	st := m.home.lookup(run.Stack)
 	verb := describe.Verb(run)
 	if run.Verb == record.VerbDeploy {
@@ -218,7 +218,7 @@ func (m *model) howItStopped(run *record.Execution, commit string) string {
 }
 
 // isAwaited reports whether any stack waits for the command of a run.
-func (m *model) isAwaited(run *record.Execution) bool {
+func (m *model) isAwaited(run *record.Run) bool {
 	return slices.ContainsFunc(m.home.stacks, func(st *stack) bool {
 		return st.NotReached && stackinfo.IsSameCommand(st.Interrupted, run)
 	})

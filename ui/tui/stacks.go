@@ -64,7 +64,7 @@ func (e stackExtra) countsOf(st *stack) repair.Counts {
 	return e.counts
 }
 
-func lastEndOf(st *stackinfo.Status) time.Time { return cmp.Or(st.Last, &record.Execution{}).Ended }
+func lastEndOf(st *stackinfo.Status) time.Time { return cmp.Or(st.Last, &record.Run{}).Ended }
 
 func (m *model) openStacks(o Options) {
 	m.home = &stacksScreen{view: m.newView(record.StackID{}), options: o, driftedAt: map[record.StackID]string{}}
@@ -85,7 +85,7 @@ func (s *stacksScreen) lookup(id record.StackID) *stack {
 // there are none, it returns that stack.
 func (s *stacksScreen) interruptedWith(id record.StackID) []record.StackID {
 	own := s.lookup(id)
-	lockedFor := func(st *stack) *record.Execution { // A move between stacks has a lock, but no plan.
+	lockedFor := func(st *stack) *record.Run { // A move between stacks has a lock, but no plan.
 		if st.Lock == nil {
 			return nil
 		}

@@ -68,12 +68,12 @@ func (s *stacksScreen) findGapsNow() {
 	s.findGaps()
 }
 
-func lastRunOf(st *stackinfo.Status) string { return cmp.Or(st.Last, &record.Execution{}).ID }
+func lastRunOf(st *stackinfo.Status) string { return cmp.Or(st.Last, &record.Run{}).ID }
 
 // A standing is what some stacks run, and what they lack of the checkout.
 type standing struct {
 	oldest *stack // runs the oldest deploy; nil if none is deployed
-	since  *record.Execution
+	since  *record.Run
 
 	isMixed, leftOut, isHeld bool
 

@@ -195,7 +195,7 @@ func (s *stacksScreen) compareStacks(a, b *stack) int {
 	if !s.byAge {
 		return byName
 	}
-	began := func(st *stack) time.Time { return cmp.Or(st.Last, &record.Execution{}).Began }
+	began := func(st *stack) time.Time { return cmp.Or(st.Last, &record.Run{}).Began }
 	return cmp.Or(began(b).Compare(began(a)), byName)
 }
 
@@ -441,7 +441,7 @@ func (s *stacksScreen) outageText(st *stack) (out widget.Text) {
 }
 
 // outputsTitle warns if a run without a template has deleted resources since. runs has the newest first.
-func outputsTitle(runs []record.Execution) string {
+func outputsTitle(runs []record.Run) string {
 	for _, e := range runs {
 		if e.Outputs != nil {
 			break

@@ -85,14 +85,14 @@ func (a *Adviser) suggestHarmlessFirst(back command.Invocation, plans plan.Bundl
 // restored. c is the change that led to the rollback.
 func (a *Adviser) addRestOfRelease(ctx context.Context, advice *command.Suggestions, c *prepare.Change, rollback *plan.Plan) (added bool) {
 	// A failed read only omits advice.
-	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Execution, error) {
+	standing := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) ([]record.Run, error) {
 		return release.NewRollbacks(v).StillInEffect(rollback), nil
 	}))
-	standing = slices.DeleteFunc(standing, func(run record.Execution) bool { return release.IsUndoneBy(rollback, run) || c.PlanSet.Undoes(run) })
+	standing = slices.DeleteFunc(standing, func(run record.Run) bool { return release.IsUndoneBy(rollback, run) || c.PlanSet.Undoes(run) })
 	if len(standing) == 0 || c.RollsBackRelease() {
 		return false
 	}
-	stacks := workspace.ShortList(lists.Map(standing, func(run record.Execution) string { return run.Stack.Name }))
+	stacks := workspace.ShortList(lists.Map(standing, func(run record.Run) string { return run.Stack.Name }))
 	back, plans := a.restOfStage(ctx, c, rollback.RolledBackRun)
 	if back == nil {
 		a.Tell(words.ReleaseCannotRollBack.With(stacks))

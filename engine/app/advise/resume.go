@@ -38,7 +38,7 @@ func (a *Adviser) addResumption(ctx context.Context, advice *command.Suggestions
 
 // onDeadRun suggests the command that resumes a run whose process died. It makes no plan, because that command shows its
 // own plan and advice.
-func (a *Adviser) onDeadRun(ctx context.Context, dead *record.Execution) command.Suggestions {
+func (a *Adviser) onDeadRun(ctx context.Context, dead *record.Run) command.Suggestions {
 	// A failed read only omits advice.
 	advice := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (resuming command.Suggestions, _ error) {
 		if resume := a.stackInfo.Resumption(v, dead, dead.Stack.String()); resume != nil {
@@ -50,7 +50,7 @@ func (a *Adviser) onDeadRun(ctx context.Context, dead *record.Execution) command
 }
 
 // recoveriesOfSame suggests recovering the other stacks that a dead run's process had locked.
-func (a *Adviser) recoveriesOfSame(ctx context.Context, dead *record.Execution) (lines command.Suggestions) {
+func (a *Adviser) recoveriesOfSame(ctx context.Context, dead *record.Run) (lines command.Suggestions) {
 	locks := optional.Value(a.Locks(ctx, ""))
 	for _, lock := range locks {
 		if lock.Stack != dead.Stack && lock.Owner == dead.Owner {

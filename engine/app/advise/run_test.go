@@ -50,7 +50,7 @@ func TestWhichCommandsFollowAnEnding(t *testing.T) {
 			[]string{"rollback e-1", "state forget shop Jobs --gen 2"}},
 	} {
 		a := adviserOf(workspace.Options{})
-		c.ending.Run = record.Execution{ID: "e-1", Stack: shop, Verb: record.VerbDeploy}
+		c.ending.Run = record.Run{ID: "e-1", Stack: shop, Verb: record.VerbDeploy}
 		wantNext(t, why, a.Advice(a.OnRun(t.Context(), c.ending)...), c.want...)
 	}
 }
@@ -109,7 +109,7 @@ func TestHowADeployGoesOnAfterItHasStopped(t *testing.T) {
 		change.Plan.NoRefresh = c.noRefresh
 		at := &Attempt{Change: change, Part: change.Plan, Only: c.only}
 		c.ending.Plan = change.Plan
-		c.ending.Run = record.Execution{ID: "e-1", Stack: shop, Verb: record.VerbDeploy}
+		c.ending.Run = record.Run{ID: "e-1", Stack: shop, Verb: record.VerbDeploy}
 		at.End(c.ending)
 		wantNext(t, why, a.Advice(a.OnEnding(t.Context(), at)...), c.want)
 	}

@@ -169,7 +169,7 @@ func (ho *Handover) PlanExport(ctx context.Context, s *prepare.Selection, m *pre
 // newestOnTrial returns the ID of a trial's last deploy if its templates are stored, or "". That deploy may be
 // incomplete: one blocked replacement keeps every deploy of a trial incomplete, and the review must still show the export
 // obstacles that those deploys added.
-func newestOnTrial(runs []record.Execution) string {
+func newestOnTrial(runs []record.Run) string {
 	last := record.LastDeploy(runs)
 	isStored := last != nil && last.Basis.Source != "" && slices.Contains(record.KeptSources(runs), last.Basis.Source)
 	if !isStored || !record.CustodyOf(runs).IsOnTrial() {
@@ -196,8 +196,8 @@ func (ho *Handover) secretsOfExport(ctx context.Context, id record.StackID) []st
 
 // recallSentTemplate rebuilds the template that the export sent to CloudFormation, so that a cancellation can add Retain
 // policies to it. Errors are ignored, because most cancellations need no template, and the change set is checked anyway.
-func (ho *Handover) recallSentTemplate(ctx context.Context, e *Export, runs []record.Execution) {
-	i := slices.IndexFunc(runs, func(run record.Execution) bool { return run.ID == e.request.CFNExport.Of })
+func (ho *Handover) recallSentTemplate(ctx context.Context, e *Export, runs []record.Run) {
+	i := slices.IndexFunc(runs, func(run record.Run) bool { return run.ID == e.request.CFNExport.Of })
 	if i < 0 {
 		return
 	}

@@ -60,7 +60,7 @@ func (v *exportSurvey) checkProducers(ctx context.Context, earlier []record.Stac
 
 // checkStillOffered adds an obstacle if the stack uses an output that its producer has removed. The plan does not show
 // that, because the stack keeps the last known value (S62).
-func (v *exportSurvey) checkStillOffered(used resource.Answered, producer []record.Execution) {
+func (v *exportSurvey) checkStillOffered(used resource.Answered, producer []record.Run) {
 	use := state.Use{Lookup: used.Lookup}
 	_, isOffered := use.In(record.LastOutputs(producer))
 	if used.Found() && !isOffered && !record.DestroyedLast(producer) {

@@ -24,7 +24,7 @@ import (
 
 // splitQuestionMarks splits the template locations where the last import recorded a "?". A location is corrected if it has fewer
 // question marks now, and open otherwise.
-func splitQuestionMarks(runs []record.Execution, stacks []*cfn.Stack) (corrected, open []string) {
+func splitQuestionMarks(runs []record.Run, stacks []*cfn.Stack) (corrected, open []string) {
 	run := record.CustodyOf(runs).Trial()
 	if run == nil {
 		return nil, nil
@@ -42,15 +42,15 @@ func splitQuestionMarks(runs []record.Execution, stacks []*cfn.Stack) (corrected
 
 // takesCorrection reports whether the user has corrected a "?" since the last import, and the import can still be
 // repeated. The resources are then recorded again, so that a rollback or an export uses the corrected template.
-func takesCorrection(ctx context.Context, im *Import, runs []record.Execution, stacks []*cfn.Stack) bool {
+func takesCorrection(ctx context.Context, im *Import, runs []record.Run, stacks []*cfn.Stack) bool {
 	corrected, _ := splitQuestionMarks(runs, stacks)
 	return len(corrected) > 0 && !hasPassedCheck(runs, stacks) && custody.CanImport(ctx, im.opened.Store, im.Stack, stacks[0].ID) == nil
 }
 
 // hasPassedCheck reports whether the import's last step has already set Retain on the root stack's resources.
 // CloudFormation's template then lacks the user's deletion policies.
-func hasPassedCheck(runs []record.Execution, stacks []*cfn.Stack) bool {
-	return stacks[0].Retained() && slices.ContainsFunc(runs, func(e record.Execution) bool { return e.Verb == record.VerbLetGo })
+func hasPassedCheck(runs []record.Run, stacks []*cfn.Stack) bool {
+	return stacks[0].Retained() && slices.ContainsFunc(runs, func(e record.Run) bool { return e.Verb == record.VerbLetGo })
 }
 
 // warnOfQuestionMarks repeats the warning about possibly lost characters before the import's last step, because that step

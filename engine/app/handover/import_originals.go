@@ -36,7 +36,7 @@ func (ho *Handover) originalsOf(ctx context.Context, im *Import, out string) (te
 // importedTemplates returns the templates that the last import stored. The files on disk may have been edited since.
 func (ho *Handover) importedTemplates(ctx context.Context, im *Import) (templates [][]byte) {
 	runs := optional.Value(ho.Runs(ctx, im.Stack))
-	imports := lists.Where(runs, (*record.Execution).BeginsTrial)
+	imports := lists.Where(runs, (*record.Run).BeginsTrial)
 	if len(imports) == 0 {
 		return nil
 	}

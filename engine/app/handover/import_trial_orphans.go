@@ -112,7 +112,7 @@ func (ho *Handover) noteTrialUpdates(ctx context.Context, p *plan.Plan) {
 }
 
 // exportedSince reports whether the stack was exported to CloudFormation after the given run.
-func exportedSince(runs []record.Execution, run string) bool {
-	i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run })
-	return slices.ContainsFunc(runs[i+1:], func(e record.Execution) bool { return e.HandsOver() })
+func exportedSince(runs []record.Run, run string) bool {
+	i := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == run })
+	return slices.ContainsFunc(runs[i+1:], func(e record.Run) bool { return e.HandsOver() })
 }

@@ -69,7 +69,7 @@ func (s *Selection) wordFor(m *Member) string { return cmp.Or(s.wholeStageOf(m),
 func (s *Selection) wholeStageOf(m *Member) string {
 	own := m.Request.CDK
 	if own == nil {
-		return cmp.Or(s.release, &record.Release{}).Stage
+		return cmp.Or(s.release, &record.Command{}).Stage
 	}
 	isLeftOut := func(stack *assembly.Stack) bool {
 		return stack.Stage() == own.Stage() && !slices.ContainsFunc(s.Members, func(m *Member) bool { return m.Path == stack.Path })

@@ -281,7 +281,7 @@ func (bd *Binder) bindToStack(ctx context.Context, w *workspace.Stack, t *Target
 // BindOnline binds a template with the values that it looks up. It fetches the schemas that the offline check did not
 // ask for, such as that of a resource whose condition depends on the Region.
 func (bd *Binder) BindOnline(ctx context.Context, w *workspace.Stack, t *Target, in template.Binding,
-	runs []record.Execution) (*template.Graph, error) {
+	runs []record.Run) (*template.Graph, error) {
 	graph, err := planner.Bind(ctx, bd.PlanEnv(w), t.Template, in, w.ID, runs, t.Basis)
 	fetched := bd.fetchSchemas(ctx, t, bd.Types.Outdated(err))
 	if fetched {

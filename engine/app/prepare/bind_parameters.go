@@ -25,7 +25,7 @@ import (
 // for the value, passes it to Supply and plans again, and recallParameters fills it in.
 
 // KeepParameters gives omitted parameters the values of a stack's last deploy, and returns that deploy's parameters.
-func (bd *Binder) KeepParameters(ctx context.Context, id record.StackID, runs []record.Execution, t *Target) (value.Map, error) {
+func (bd *Binder) KeepParameters(ctx context.Context, id record.StackID, runs []record.Run, t *Target) (value.Map, error) {
 	declared := t.Template.Parameters()
 	if !slices.ContainsFunc(declared, t.Params.MayKeep) {
 		return nil, nil

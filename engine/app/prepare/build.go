@@ -32,7 +32,7 @@ const configEnvVariable = "RECLAIM_CONFIG_ENV"
 type build struct{ command, env string }
 
 // newBuild returns a stack's build. env is the value of --config-env, or "". runs are the stack's runs.
-func newBuild(file project.File, stack, env string, runs []record.Execution) build {
+func newBuild(file project.File, stack, env string, runs []record.Run) build {
 	line := file.BuildOf(stack)
 	if line == "" {
 		return build{}
@@ -41,12 +41,12 @@ func newBuild(file project.File, stack, env string, runs []record.Execution) bui
 }
 
 // lastConfigEnv returns the samconfig.toml environment of the last deploy that had one, or "".
-func lastConfigEnv(runs []record.Execution) string {
+func lastConfigEnv(runs []record.Run) string {
 	return cmp.Or(lastWithConfigEnv(runs), &command.Invocation{}).ConfigEnv
 }
 
 // lastWithConfigEnv returns the request of the last deploy that had a samconfig.toml environment, or nil.
-func lastWithConfigEnv(runs []record.Execution) *command.Invocation {
+func lastWithConfigEnv(runs []record.Run) *command.Invocation {
 	for _, run := range slices.Backward(runs) {
 		if run.Request != nil && run.Request.ConfigEnv != "" && !run.Refused {
 			return run.Request

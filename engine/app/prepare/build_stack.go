@@ -103,7 +103,7 @@ func stackOfTemplate(file project.File, r Request) string {
 
 // runsOfNamed returns the runs of the stack that a name means for this command. It returns none if the store has no such
 // stack.
-func (sl *Selector) runsOfNamed(ctx context.Context, name string, known record.StackID) ([]record.Execution, error) {
+func (sl *Selector) runsOfNamed(ctx context.Context, name string, known record.StackID) ([]record.Run, error) {
 	if name != "" && name == known.Name {
 		return sl.Runs(ctx, known)
 	}

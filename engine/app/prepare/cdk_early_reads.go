@@ -104,7 +104,7 @@ func (sl *Selector) readEarly(ctx context.Context, stacks []deployedStack, e *ea
 type deployedStack struct {
 	id   record.StackID
 	path string // in the app
-	last record.Execution
+	last record.Run
 }
 
 func (s deployedStack) place() assembly.Place {

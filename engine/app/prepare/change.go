@@ -29,7 +29,7 @@ type Change struct {
 	Stack    *workspace.Stack  // nil until Planner.Bind, if only the plan is known
 	Target   *Target           // nil without a template, or if the template comes from an earlier run
 	stored   *StoredTarget     // the earlier run's template, for a rollback or an --as-of plan
-	restored *record.Execution // see pass.RollbackTarget; nil unless a rollback returns to a deploy
+	restored *record.Run       // see pass.RollbackTarget; nil unless a rollback returns to a deploy
 	finishes *finishing        // set by --finish
 	params   map[string]string // includes secrets, which the plan lacks
 	takeOver map[string]string
@@ -37,10 +37,10 @@ type Change struct {
 	Readings []guard.Reading     // the uses that other stacks make of what the plan ends, other than imports
 	// storedOutputs are the stack's outputs in the store at the time when the plan was made or loaded.
 	storedOutputs    []record.Output
-	runs             []record.Execution // the stack's runs when the template was bound
-	isPacked         bool               // the code to upload is packed already; see packBuiltCode
-	hasBuiltTemplate bool               // the plan's own build has written the template
-	Release          *record.Release    // the release that this change is part of
+	runs             []record.Run    // the stack's runs when the template was bound
+	isPacked         bool            // the code to upload is packed already; see packBuiltCode
+	hasBuiltTemplate bool            // the plan's own build has written the template
+	Release          *record.Command // the release that this change is part of
 	// movedAtStart lists a saved plan's lookups whose values had already changed when the command began. The deploy uses
 	// the saved values.
 	movedAtStart []resource.Answered
@@ -153,7 +153,7 @@ type Variation struct {
 // stack since.
 func (c *Change) WasDeployed() bool { return c.wasDeployed }
 
-func wasDeployed(p *plan.Plan, runs []record.Execution) bool {
+func wasDeployed(p *plan.Plan, runs []record.Run) bool {
 	for _, e := range slices.Backward(runs) {
 		if !stackinfo.IsRunOf(&e, p) {
 			return false

@@ -75,7 +75,7 @@ type lineage struct {
 // firstPlan has what a stack's first plan was compared with. The plans for suggested commands use the same, although the
 // stack may have run by then.
 type firstPlan struct {
-	runs     []record.Execution
+	runs     []record.Run
 	checkout record.Checkout
 }
 

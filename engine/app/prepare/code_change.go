@@ -38,7 +38,7 @@ func (c *Change) CodeHistory(ctx context.Context) CodeHistory {
 
 // isLastToSendCode reports whether run is the stack's latest run and completely deployed a checkout, so that all live
 // code comes from its commit.
-func isLastToSendCode(run *record.Execution, runs []record.Execution) bool {
+func isLastToSendCode(run *record.Run, runs []record.Run) bool {
 	return run.Complete() && run.Basis.AsOf == "" && runs[len(runs)-1].ID == run.ID
 }
 

@@ -117,7 +117,7 @@ func (pl *Planner) hintAtExportersInCFN(ctx context.Context, file project.File, 
 type lackedOutput struct {
 	lookup   resource.Lookup
 	exporter record.StackID
-	runs     []record.Execution // of the exporter
+	runs     []record.Run // of the exporter
 }
 
 // mayLack reports whether err may be caused by a missing value for lookup q. An error without template problems does

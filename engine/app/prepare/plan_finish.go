@@ -28,7 +28,7 @@ import (
 // A finishing is one stack's part of the deploy to finish.
 type finishing struct {
 	stackinfo.StackToFinish
-	first *record.Execution // see stackinfo.Remainder.Run
+	first *record.Run // see stackinfo.Remainder.Run
 }
 
 // selectToFinish selects the stacks that a run's command has left. They run one after another, in that command's order.

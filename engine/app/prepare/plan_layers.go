@@ -21,7 +21,7 @@ import (
 type storedLayers struct {
 	record.Layers
 	// hotfixes has the later runs whose resources a rollback keeps, by logical ID.
-	hotfixes map[string]*record.Execution
+	hotfixes map[string]*record.Run
 	others   []*StoredTarget
 	// oldest replaces the layers whose templates are gone.
 	oldest *StoredTarget
@@ -31,8 +31,8 @@ type storedLayers struct {
 
 // loadLayers loads the templates of some layers and hotfixes. It returns the newest layer that still has its template,
 // which leads to the others.
-func (pl *Planner) loadLayers(ctx context.Context, w *workspace.Stack, runs []record.Execution, layers record.Layers,
-	hotfixes map[string]*record.Execution) (*StoredTarget, error) {
+func (pl *Planner) loadLayers(ctx context.Context, w *workspace.Stack, runs []record.Run, layers record.Layers,
+	hotfixes map[string]*record.Run) (*StoredTarget, error) {
 	loaded, err := pl.loadRemaining(ctx, w, runs, layers.Runs())
 	if err != nil {
 		return nil, err
@@ -40,7 +40,7 @@ func (pl *Planner) loadLayers(ctx context.Context, w *workspace.Stack, runs []re
 	s := loaded[0]
 	s.layers = storedLayers{Layers: layers, hotfixes: hotfixes, others: loaded[1:], oldest: loaded[len(loaded)-1]}
 	ofHotfixes := lists.Map(lists.SortedKeys(hotfixes), s.layerOfResource)
-	ofHotfixes = lists.Filter(lists.Unique(ofHotfixes), func(run *record.Execution) bool { return run != nil && s.loaded(run) == nil })
+	ofHotfixes = lists.Filter(lists.Unique(ofHotfixes), func(run *record.Run) bool { return run != nil && s.loaded(run) == nil })
 	later, err := pl.loadRemaining(ctx, w, runs, ofHotfixes)
 	if _, areGone := errors.AsType[NoSourceError](err); areGone {
 		return s, nil
@@ -50,7 +50,7 @@ func (pl *Planner) loadLayers(ctx context.Context, w *workspace.Stack, runs []re
 }
 
 // loadRemaining loads the templates of those runs that still have one. It returns a NoSourceError if all are gone.
-func (pl *Planner) loadRemaining(ctx context.Context, w *workspace.Stack, runs []record.Execution, wanted []*record.Execution,
+func (pl *Planner) loadRemaining(ctx context.Context, w *workspace.Stack, runs []record.Run, wanted []*record.Run,
 ) (loaded []*StoredTarget, _ error) {
 	var whyGone error
 	for _, run := range wanted {
@@ -77,12 +77,12 @@ func (s *StoredTarget) withLayers() []*StoredTarget {
 }
 
 // loaded returns the layer of a run, or nil if its template is gone.
-func (s *StoredTarget) loaded(run *record.Execution) *StoredTarget {
+func (s *StoredTarget) loaded(run *record.Run) *StoredTarget {
 	return cmp.Or(lists.Filter(s.withLayers(), func(layer *StoredTarget) bool { return layer.Run.ID == run.ID })...)
 }
 
 // layerOfResource returns the run whose template describes a resource, or nil if the stack lacked the resource.
-func (s *StoredTarget) layerOfResource(id string) *record.Execution {
+func (s *StoredTarget) layerOfResource(id string) *record.Run {
 	if hotfix := s.layers.hotfixes[id]; hotfix != nil {
 		return record.TemplateOf(s.runs, hotfix, id)
 	}
@@ -90,7 +90,7 @@ func (s *StoredTarget) layerOfResource(id string) *record.Execution {
 }
 
 // lostLayerOf returns the run whose template describes a resource if that template is gone, and otherwise nil.
-func (s *StoredTarget) lostLayerOf(id string) *record.Execution {
+func (s *StoredTarget) lostLayerOf(id string) *record.Run {
 	run := s.layerOfResource(id)
 	if run == nil || s.loaded(run) != nil {
 		return nil
@@ -113,7 +113,7 @@ func (s *StoredTarget) composeWith(bind func(layer *StoredTarget) (*template.Gra
 // compose joins the layers' graphs, and remembers what it takes from other layers than the target.
 func (s *StoredTarget) compose(graphs map[*StoredTarget]*template.Graph) *template.Graph {
 	taken := map[string]string{}
-	take := func(into map[string]*template.Graph, prefix, name string, run *record.Execution) {
+	take := func(into map[string]*template.Graph, prefix, name string, run *record.Run) {
 		if run == nil {
 			into[name] = nil
 			taken[prefix+name] = ""

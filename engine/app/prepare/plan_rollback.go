@@ -277,8 +277,8 @@ func (pl *Planner) planRollbackAfter(ctx context.Context, c *Change, r rollbackR
 // RollbackTarget returns the deploy that a rollback restores. If the stacks return to different deploys, it returns the
 // newest. The result is nil if the plan set is not a rollback, or if the rollback only deletes. isPartial is set if that
 // deploy's command left something out in one of the stacks.
-func (r *PlanSet) RollbackTarget() (newest *record.Execution, isPartial bool) {
-	var targets []*record.Execution
+func (r *PlanSet) RollbackTarget() (newest *record.Run, isPartial bool) {
+	var targets []*record.Run
 	for _, s := range r.Planned() {
 		if s.Change.restored != nil {
 			targets = append(targets, s.Change.restored)
@@ -287,15 +287,15 @@ func (r *PlanSet) RollbackTarget() (newest *record.Execution, isPartial bool) {
 	if len(targets) == 0 {
 		return nil, false
 	}
-	newest = slices.MaxFunc(targets, func(x, y *record.Execution) int { return x.Began.Compare(y.Began) })
-	isPartOfNewest := func(e *record.Execution) bool { return e.IsFinishedPart() && e.CommandID() == newest.CommandID() }
+	newest = slices.MaxFunc(targets, func(x, y *record.Run) int { return x.Began.Compare(y.Began) })
+	isPartOfNewest := func(e *record.Run) bool { return e.IsFinishedPart() && e.CommandID() == newest.CommandID() }
 	return newest, slices.ContainsFunc(targets, isPartOfNewest)
 }
 
 // RolledBackDeploy returns the newest deploy that the user has asked to roll back. Like RollbackTarget, it may be nil.
-func (r *PlanSet) RolledBackDeploy() (newest *record.Execution) {
+func (r *PlanSet) RolledBackDeploy() (newest *record.Run) {
 	for _, s := range r.Planned() {
-		isUndone := func(e *record.Execution) bool { return e.ID == s.Change.Plan.RolledBackRun }
+		isUndone := func(e *record.Run) bool { return e.ID == s.Change.Plan.RolledBackRun }
 		for _, run := range lists.Where(s.Change.runs, isUndone) {
 			if newest == nil || run.Began.After(newest.Began) {
 				newest = run

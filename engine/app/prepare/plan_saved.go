@@ -194,7 +194,7 @@ func (pl *Planner) checkPlanFits(p *plan.Plan, w *workspace.Stack, t *Target) er
 
 // checkParametersKept rejects a saved whole-stack plan if a later deploy has changed a parameter. The run would store
 // the plan's value, while resources that the plan considers unchanged would keep the newer value.
-func (pl *Planner) checkParametersKept(p *plan.Plan, last *record.Execution) error {
+func (pl *Planner) checkParametersKept(p *plan.Plan, last *record.Run) error {
 	if !last.Began.After(p.MadeAt) || len(p.Selected) > 0 {
 		return nil
 	}

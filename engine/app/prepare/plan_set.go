@@ -394,7 +394,7 @@ func (r *PlanSet) Selected() plan.Bundle {
 }
 
 // Undoes reports whether the plan set rolls back the given run. r may be nil.
-func (r *PlanSet) Undoes(run record.Execution) bool {
+func (r *PlanSet) Undoes(run record.Run) bool {
 	return r != nil && slices.ContainsFunc(r.Planned(), func(s *Step) bool { return release.IsUndoneBy(s.Change.Plan, run) })
 }
 

@@ -63,10 +63,10 @@ func (pl *Planner) findRejected(ctx context.Context, c *Change) {
 }
 
 // hasHad reports whether the command or the commit of a deploy has reached the change's stack, or found it unchanged.
-func (c *Change) hasHad(deployed *record.Execution) bool {
+func (c *Change) hasHad(deployed *record.Run) bool {
 	stack, git := c.Plan.Stack, deployed.Basis.Git
 	wasUnchanged := deployed.Release != nil && deployed.Release.Has(stack) && !deployed.Release.IsPending(stack)
-	return wasUnchanged || slices.ContainsFunc(c.runs, func(run record.Execution) bool {
+	return wasUnchanged || slices.ContainsFunc(c.runs, func(run record.Run) bool {
 		hasSameCommit := git.Commit != "" && !git.Dirty && run.Basis.Git.Is(git)
 		hasDeployed := run.Verb == record.VerbDeploy && !run.Refused
 		return hasDeployed && (hasSameCommit || run.CommandID() == deployed.CommandID())

@@ -8,7 +8,7 @@ import (
 	"reclaim/engine/plan"
 )
 
-// A release (record.Release) lists the stacks of one command, and is stored with the run of each. If a deploy of data
+// A release (record.Command) lists the stacks of one command, and is stored with the run of each. If a deploy of data
 // and api is killed in data, that list is how status knows that api was never reached. This file fills in the list.
 
 // joinRelease makes the steps members of the selection's release.

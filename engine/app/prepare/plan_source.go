@@ -30,7 +30,7 @@ func SourceOf(ctx context.Context, ws *workspace.Workspace, w *workspace.Stack, 
 	}
 	besideStore := optional.Value(filepath.Rel(top, template)) // empty if the paths are on different volumes
 	source := pass.Source{Names: checkout.Names, Path: checkout.Path, BesideStore: filepath.ToSlash(besideStore)}
-	source.IsCopyOf = func(run *record.Execution) bool {
+	source.IsCopyOf = func(run *record.Run) bool {
 		movedWithStore := isLocal && run.Basis.Template == source.BesideStore
 		return movedWithStore || checkout.HasCommit(ctx, run.Basis.Git.Commit)
 	}

@@ -234,7 +234,7 @@ func (from *earlierPlan) tagsBeside(files []params.File, followsDeploys bool) []
 
 // declaresThrowaway reports whether the new plan repeats the plan's --throwaway. After a stack's first run, its history
 // decides.
-func (from *earlierPlan) declaresThrowaway(runs []record.Execution) bool {
+func (from *earlierPlan) declaresThrowaway(runs []record.Run) bool {
 	return from.Basis.Throwaway && (from.isRepeated || len(runs) == 0)
 }
 

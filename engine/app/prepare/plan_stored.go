@@ -40,7 +40,7 @@ import (
 // A StoredTarget has its template and parameters from an earlier run, instead of files and flags.
 type StoredTarget struct {
 	Target
-	Run       *record.Execution
+	Run       *record.Run
 	Source    *template.Source
 	Withheld  value.Map // the hashes of the secret parameters, including defaults
 	notes     []words.Message
@@ -60,7 +60,7 @@ type Secrets struct {
 }
 
 // LoadStored reads the source and parameters of one of a stack's runs.
-func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, runs []record.Execution, run *record.Execution) (*StoredTarget, error) {
+func (pl *Planner) LoadStored(ctx context.Context, w *workspace.Stack, runs []record.Run, run *record.Run) (*StoredTarget, error) {
 	if run.Basis.Source == "" {
 		return nil, NoSourceError{words.SourceNone.With()}
 	}
@@ -291,7 +291,7 @@ func (pl *Planner) MakeAsOf(ctx context.Context, r Request) (*Change, error) {
 		return nil, err
 	}
 	o := s.Options(w)
-	o.Stored.Hotfixes, err = workspace.Read(ctx, pl.Workspace, func(v record.View) (map[string]*record.Execution, error) {
+	o.Stored.Hotfixes, err = workspace.Read(ctx, pl.Workspace, func(v record.View) (map[string]*record.Run, error) {
 		return release.HotfixesOver(v, s.runs, r.AsOf)
 	})
 	if err != nil {
@@ -335,7 +335,7 @@ func (pl *Planner) openAsOf(ctx context.Context, id string) (*workspace.Stack, *
 	if err != nil {
 		return nil, nil, err
 	}
-	at := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })
+	at := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == id })
 	if err := planner.CheckNotHandedOver(runs[at:]); err != nil {
 		return nil, nil, err
 	}

@@ -30,7 +30,7 @@ import (
 // noteWhatStaysLive adds warnings to the plan that undoes run, if the changes leave the run's release in another stack, or
 // if they restore nothing because the run changed nothing.
 func (pl *Planner) noteWhatStaysLive(ctx context.Context, run string, changes []*Change) error {
-	undoesRun := func(c *Change) bool { return release.IsUndoneBy(c.Plan, record.Execution{ID: run}) }
+	undoesRun := func(c *Change) bool { return release.IsUndoneBy(c.Plan, record.Run{ID: run}) }
 	own := slices.IndexFunc(changes, undoesRun)
 	if own < 0 {
 		return nil
@@ -167,7 +167,7 @@ func (sl *Selector) findRunToRollBack(ctx context.Context, run string) (record.S
 // LastReleaseOf returns a deploy of the newest release that changed a stack, or any stack of a stage or an app, even if that
 // release is already rolled back. It returns nil for any other name, and refuses a first release. If the stacks are in
 // one stage, the deploy's Release names that stage; see release.Within.
-func (sl *Selector) LastReleaseOf(ctx context.Context, name string) (*record.Execution, error) {
+func (sl *Selector) LastReleaseOf(ctx context.Context, name string) (*record.Run, error) {
 	stacks, err := sl.stackInfo.StacksMeantBy(ctx, name)
 	if len(stacks) == 0 || err != nil {
 		return nil, err
@@ -179,7 +179,7 @@ func (sl *Selector) LastReleaseOf(ctx context.Context, name string) (*record.Exe
 // has a later release that changed none of them. It skips a later name that has no stack yet. It returns nil if the first
 // name is a run, and fails if that name is unknown, so that a mistyped run, followed by a stage, never means the stage's
 // last release.
-func (sl *Selector) LastReleaseOfAll(ctx context.Context, names []string) (*record.Execution, error) {
+func (sl *Selector) LastReleaseOfAll(ctx context.Context, names []string) (*record.Run, error) {
 	var stacks []record.StackID
 	for _, name := range names {
 		meant, err := sl.stackInfo.StacksMeantBy(ctx, name)
@@ -205,8 +205,8 @@ func (sl *Selector) LastReleaseOfAll(ctx context.Context, names []string) (*reco
 	return sl.lastChangeOf(ctx, workspace.ShortList(names), together)
 }
 
-func (sl *Selector) lastChangeOf(ctx context.Context, name string, stacks []record.StackID) (*record.Execution, error) {
-	return workspace.Read(ctx, sl.Workspace, func(v record.View) (*record.Execution, error) {
+func (sl *Selector) lastChangeOf(ctx context.Context, name string, stacks []record.StackID) (*record.Run, error) {
+	return workspace.Read(ctx, sl.Workspace, func(v record.View) (*record.Run, error) {
 		v = release.WithinStageOf(v, stacks...)
 		last, err := release.LastChange(v, stacks)
 		if err != nil {

@@ -109,7 +109,7 @@ type Selection struct {
 	Clouds  *workspace.SharedClouds
 	from    *earlierPlan // see Command
 	// release is stored with each run. It keeps all stacks when only some are planned again; see joinRelease.
-	release *record.Release
+	release *record.Command
 	rounds  *rounds // nil until the stacks are planned
 	// hotfixed names the stacks that the rollback of a release leaves out; see release.Rollback.
 	hotfixed []string

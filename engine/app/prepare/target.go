@@ -52,8 +52,8 @@ type Target struct {
 	lastOrigins map[string]plan.Origin // the origins of the parameters inherited from that plan
 	Basis       *record.Basis          // set when a saved plan is applied
 
-	project project.File       // reclaim.yaml; set when the template is loaded
-	runs    []record.Execution // the stack's runs, oldest first; read once, when the stack is opened
+	project project.File // reclaim.yaml; set when the template is loaded
+	runs    []record.Run // the stack's runs, oldest first; read once, when the stack is opened
 	// storeErr is a failure of the store while the target was resolved. OpenTemplate returns it, because the store can
 	// decide which stack, template and guards are meant. Commands that need no store, such as validate, continue.
 	storeErr error
@@ -175,8 +175,8 @@ func (sl *Selector) recordedStacks(ctx context.Context) ([]stackinfo.Status, err
 func (t *Target) noteStoreError(err error) { t.storeErr = cmp.Or(t.storeErr, err) }
 
 // lastDeploy returns the last deploy of an opened target's stack, or an empty run.
-func (t *Target) lastDeploy() *record.Execution {
-	return cmp.Or(record.LastDeploy(t.runs), &record.Execution{})
+func (t *Target) lastDeploy() *record.Run {
+	return cmp.Or(record.LastDeploy(t.runs), &record.Run{})
 }
 
 // withTarget fills in the target of a request that names no template, if there is only one candidate.

@@ -49,7 +49,7 @@ func (sl *Selector) findOverrides(ctx context.Context, t *Target) error {
 }
 
 // stillOverrides reports whether a parameter's last value has overridden the one that samconfig.toml has now.
-func (t *Target) stillOverrides(v record.View, name string, runs []record.Execution, sealer value.Sealer) (bool, error) {
+func (t *Target) stillOverrides(v record.View, name string, runs []record.Run, sealer value.Sealer) (bool, error) {
 	inFile := t.sam.Parameters[name]
 	last := record.LastWithParameters(runs)
 	deployed, isReadable := params.Readable(last.Basis.Parameters)[name]
@@ -79,8 +79,8 @@ func (t *Target) stillOverrides(v record.View, name string, runs []record.Execut
 	return false, nil
 }
 
-func runsBefore(run *record.Execution, runs []record.Execution) []record.Execution {
-	return runs[:slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run.ID })]
+func runsBefore(run *record.Run, runs []record.Run) []record.Run {
+	return runs[:slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == run.ID })]
 }
 
 // overriddenValues returns record.Basis.Overridden for a bound target.
@@ -112,7 +112,7 @@ func (t *Target) overrideNotes() words.Messages {
 }
 
 // lastTagArgs returns the values of --tags that a stack's deploys have added to the tags in samconfig.toml.
-func (sl *Selector) lastTagArgs(ctx context.Context, runs []record.Execution) ([]string, error) {
+func (sl *Selector) lastTagArgs(ctx context.Context, runs []record.Run) ([]string, error) {
 	return workspace.Read(ctx, sl.Workspace, func(v record.View) ([]string, error) {
 		for run := record.LastWithParameters(runs); run != nil; run = record.LastWithParameters(runsBefore(run, runs)) {
 			run = release.OriginOf(run, runs)

@@ -23,7 +23,7 @@ import (
 // A guessedStack is the stack whose past deploys a target follows. It is zero if the store has none of that name.
 type guessedStack struct {
 	id   record.StackID
-	runs []record.Execution
+	runs []record.Run
 }
 
 // guessStack sets t.guess. region is the one that samconfig.toml gives the target, or "".

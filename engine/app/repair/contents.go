@@ -26,7 +26,7 @@ type Container struct {
 }
 
 // CountContents counts the data in some resources of a stack. A count that fails has the state resource.HoldsUnknown.
-func (rp *Repair) CountContents(ctx context.Context, id record.StackID, containers []Container) []resource.Holding {
+func (rp *Repair) CountContents(ctx context.Context, id record.StackID, containers []Container) []resource.DataCount {
 	if len(containers) == 0 {
 		return nil
 	}
@@ -37,20 +37,20 @@ func (rp *Repair) CountContents(ctx context.Context, id record.StackID, containe
 	return rp.countIn(ctx, w, containers)
 }
 
-func (rp *Repair) countIn(ctx context.Context, w *workspace.Stack, containers []Container) []resource.Holding {
-	counts := make([]resource.Holding, len(containers))
+func (rp *Repair) countIn(ctx context.Context, w *workspace.Stack, containers []Container) []resource.DataCount {
+	counts := make([]resource.DataCount, len(containers))
 	schedule.Each(ctx, len(containers), cmp.Or(rp.Parallel, plan.DefaultParallel), func(i int) {
 		counts[i] = w.Cloud.Count(ctx, containers[i].Type, containers[i].Key)
 	})
 	return counts
 }
 
-func failedCounts(n int, err error) []resource.Holding {
-	return slices.Repeat([]resource.Holding{{State: resource.HoldsUnknown, Why: err.Error()}}, n)
+func failedCounts(n int, err error) []resource.DataCount {
+	return slices.Repeat([]resource.DataCount{{State: resource.HoldsUnknown, Why: err.Error()}}, n)
 }
 
 // CountLosses counts the data of each resource that a change would delete or might replace with its data.
-func (rp *Repair) CountLosses(ctx context.Context, c *prepare.Change) map[*plan.Item]resource.Holding {
+func (rp *Repair) CountLosses(ctx context.Context, c *prepare.Change) map[*plan.Item]resource.DataCount {
 	losses := lists.Where(c.Plan.Items, func(it *plan.Item) bool {
 		mayLoseData := slices.Contains(slices.Concat(it.Needs, it.ReplacementGrants()), plan.GrantDataLoss)
 		mayDelete := it.Action != action.Create && !it.LeavesData
@@ -59,14 +59,14 @@ func (rp *Repair) CountLosses(ctx context.Context, c *prepare.Change) map[*plan.
 	if len(losses) == 0 {
 		return nil
 	}
-	byItem := map[*plan.Item]resource.Holding{}
+	byItem := map[*plan.Item]resource.DataCount{}
 	for i, holds := range rp.countItems(ctx, c, losses) {
 		byItem[losses[i]] = holds
 	}
 	return byItem
 }
 
-func (rp *Repair) countItems(ctx context.Context, c *prepare.Change, items []*plan.Item) []resource.Holding {
+func (rp *Repair) countItems(ctx context.Context, c *prepare.Change, items []*plan.Item) []resource.DataCount {
 	stored, err := rp.State(ctx, c.Plan.Stack)
 	if err != nil {
 		return failedCounts(len(items), err)
@@ -98,5 +98,5 @@ func (rp *Repair) MayHaveKeptData(ctx context.Context, id record.StackID) (bool,
 		return r.Status != record.Creating && rp.Types.Data(r.Type) != "" && !state.Disposable(&r)
 	})
 	counts := rp.CountContents(ctx, id, lists.Map(created, func(r record.Record) Container { return Container{r.Type, r.Key} }))
-	return slices.ContainsFunc(counts, resource.Holding.MayHaveKeptData), nil
+	return slices.ContainsFunc(counts, resource.DataCount.MayHaveKeptData), nil
 }

@@ -21,13 +21,13 @@ func (s runsStore) Read(_ context.Context, f func(record.View) error) error { re
 
 type runsView struct {
 	record.View
-	runs []record.Execution
+	runs []record.Run
 }
 
-func (v runsView) Executions(record.StackID) ([]record.Execution, error) { return v.runs, nil }
+func (v runsView) Executions(record.StackID) ([]record.Run, error) { return v.runs, nil }
 
 // repairOf has no reclaim.yaml. Its shell is set to the region of shop.
-func repairOf(runs ...record.Execution) *Repair {
+func repairOf(runs ...record.Run) *Repair {
 	st := runsStore{view: runsView{runs: runs}}
 	ws := &workspace.Workspace{Env: workspace.Env{
 		Getenv:    func(name string) string { return map[string]string{"AWS_REGION": shop.Scope.Region}[name] },

@@ -59,7 +59,7 @@ func TestAGuardKeepsARecordFromBeingForgotten(t *testing.T) {
 		for i, status := range c.versions {
 			records = append(records, record.Record{Stack: shop, ID: "Orders", Type: "AWS::DynamoDB::Table", Gen: i + 1, Status: status})
 		}
-		rp := repairOf(record.Execution{Verb: record.VerbDeploy, Basis: record.Basis{Guards: record.Guards{c.guard}}})
+		rp := repairOf(record.Run{Verb: record.VerbDeploy, Basis: record.Basis{Guards: record.Guards{c.guard}}})
 		err := rp.checkMayForget(t.Context(), forgettingRecord(&records[0], records), records)
 		if words.IsRefusal(err) != c.refused || (err != nil) != c.refused {
 			t.Errorf("%s: got %v", why, err)

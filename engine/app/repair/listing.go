@@ -40,7 +40,7 @@ type Listing struct {
 }
 
 // ListRelease returns the listing of a run's release, with the states that the store shows. It writes nothing (S37).
-func (rp *Repair) ListRelease(ctx context.Context, run *record.Execution) (*Listing, error) {
+func (rp *Repair) ListRelease(ctx context.Context, run *record.Run) (*Listing, error) {
 	l, err := workspace.Read(ctx, rp.Workspace, func(v record.View) (*Listing, error) { return rp.readListing(v, run) })
 	if err != nil {
 		return nil, fmt.Errorf("read the steps of %s: %w", run.ID, err)
@@ -49,7 +49,7 @@ func (rp *Repair) ListRelease(ctx context.Context, run *record.Execution) (*List
 }
 
 // ListReleaseIn returns the steps of ListRelease that concern one stack. check and known are as for StepStates.
-func (rp *Repair) ListReleaseIn(ctx context.Context, stack record.StackID, run *record.Execution, check bool,
+func (rp *Repair) ListReleaseIn(ctx context.Context, stack record.StackID, run *record.Run, check bool,
 	known ...recovery.Finding) ([]Step, error) {
 	l, err := rp.ListRelease(ctx, run)
 	if err != nil {
@@ -99,7 +99,7 @@ func (l *Listing) With(checked []Step) []Step {
 	return steps
 }
 
-func (rp *Repair) readListing(v record.View, run *record.Execution) (*Listing, error) {
+func (rp *Repair) readListing(v record.View, run *record.Run) (*Listing, error) {
 	span, err := rp.stackInfo.SpanOf(v, run)
 	if err != nil {
 		return nil, err
@@ -163,7 +163,7 @@ func (rp *Repair) addStack(v record.View, l *Listing, stack stackinfo.SpannedSta
 }
 
 // readHistories returns the history of each run. A run is part of the next run's history if both had one saved plan.
-func (log *stackLog) readHistories(v record.View, runs []*record.Execution) (histories []*stackHistory, _ error) {
+func (log *stackLog) readHistories(v record.View, runs []*record.Run) (histories []*stackHistory, _ error) {
 	for _, run := range slices.Backward(runs) {
 		if len(histories) > 0 && histories[0].ownRuns[run.ID] {
 			continue

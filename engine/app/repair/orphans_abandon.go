@@ -28,7 +28,7 @@ type Abandonment struct {
 	Names  *names.Table
 	// Runs are the items that the review approves. Leaves are the others, whose records become orphans.
 	Runs, Leaves []*plan.Item
-	Holds        map[*plan.Item]resource.Holding // see CountLosses
+	Holds        map[*plan.Item]resource.DataCount // see CountLosses
 }
 
 // PlanAbandonment plans the destroy of a deploy's stack. ticks has the user's choice for single records. Any other

@@ -168,7 +168,7 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID) error {
 // withoutChangedData counts again what each delete would lose. It returns the answers that still hold, and reports the
 // others as stale, because an approval covers only the data that the review showed (S25).
 func (cl *cleaner) withoutChangedData(ctx context.Context, w *workspace.Stack) (valid []Answer) {
-	counts := make([]resource.Holding, len(cl.answers))
+	counts := make([]resource.DataCount, len(cl.answers))
 	schedule.Each(ctx, len(cl.answers), cmp.Or(cl.Parallel, plan.DefaultParallel), func(i int) {
 		c := cl.answers[i]
 		counts[i] = c.Seen.Holds

@@ -59,7 +59,7 @@ func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []reco
 
 // droppedBy returns the logical IDs that the stack no longer wants, and the deploy that dropped them. A resource is
 // omitted if that deploy was cut off before it went live, because it may still be in service, and a rollback keeps it.
-func droppedBy(v record.View, runs []record.Execution, last *plan.Deployed) (*record.Execution, map[string]bool, error) {
+func droppedBy(v record.View, runs []record.Run, last *plan.Deployed) (*record.Run, map[string]bool, error) {
 	dropped := last.Dropped()
 	if !stackinfo.IsCutOffEarly(*last.Run) {
 		return last.Run, dropped, nil

@@ -153,17 +153,17 @@ type trackedStep struct {
 //
 // With check, StepStates asks AWS about the failed and unknown steps. A caller that has just gathered findings passes
 // them as known, so that AWS is not asked twice.
-func (rp *Repair) StepStates(ctx context.Context, run *record.Execution, check bool, known ...recovery.Finding) ([]Step, error) {
+func (rp *Repair) StepStates(ctx context.Context, run *record.Run, check bool, known ...recovery.Finding) ([]Step, error) {
 	return rp.stepStatesWhere(ctx, run, check, known, func(*trackedStep) bool { return true })
 }
 
 // StepStatesIn is StepStates for one stack of the release. It includes the moves out of that stack.
-func (rp *Repair) StepStatesIn(ctx context.Context, stack record.StackID, run *record.Execution, check bool,
+func (rp *Repair) StepStatesIn(ctx context.Context, stack record.StackID, run *record.Run, check bool,
 	known ...recovery.Finding) ([]Step, error) {
 	return rp.stepStatesWhere(ctx, run, check, known, func(s *trackedStep) bool { return s.Concerns(stack) })
 }
 
-func (rp *Repair) stepStatesWhere(ctx context.Context, run *record.Execution, check bool, known []recovery.Finding,
+func (rp *Repair) stepStatesWhere(ctx context.Context, run *record.Run, check bool, known []recovery.Finding,
 	isWanted func(*trackedStep) bool) ([]Step, error) {
 	steps, err := workspace.Read(ctx, rp.Workspace, func(v record.View) ([]*trackedStep, error) {
 		return rp.storedSteps(v, run)
@@ -179,7 +179,7 @@ func (rp *Repair) stepStatesWhere(ctx context.Context, run *record.Execution, ch
 }
 
 // storedSteps returns the steps of a release, with the states that the store shows. Moves come first, as in a run.
-func (rp *Repair) storedSteps(v record.View, run *record.Execution) ([]*trackedStep, error) {
+func (rp *Repair) storedSteps(v record.View, run *record.Run) ([]*trackedStep, error) {
 	stacks, err := rp.stackInfo.StacksOfRelease(v, run)
 	if err != nil {
 		return nil, err
@@ -225,7 +225,7 @@ func (rp *Repair) addFields(s *trackedStep, o objectHistory) {
 
 // StepsNotStarted returns the steps of a plan that has got no run. Only the process that made such a plan knows it.
 func (rp *Repair) StepsNotStarted(p *plan.Plan) []Step {
-	h := &stackHistory{stack: p.Stack, plan: p, run: &record.Execution{}}
+	h := &stackHistory{stack: p.Stack, plan: p, run: &record.Run{}}
 	return lists.Map(append(moveSteps([]*stackHistory{h}), h.plannedSteps()...), rp.withData)
 }
 

@@ -22,8 +22,8 @@ import (
 // stackHistory is what the store has about one stack since a release began.
 type stackHistory struct {
 	stack record.StackID
-	run   *record.Execution // nil if the release has not started the stack
-	plan  *plan.Plan        // nil without a run, or if the plan was pruned
+	run   *record.Run // nil if the release has not started the stack
+	plan  *plan.Plan  // nil without a run, or if the plan was pruned
 	names *names.Table
 
 	ownRuns     map[string]bool // see runsSince
@@ -48,27 +48,27 @@ type objectHistory struct {
 // A stackLog is what one read of the store has found about a stack. It serves the histories of several runs.
 type stackLog struct {
 	stack       record.StackID
-	runs        []record.Execution
+	runs        []record.Run
 	releaseRuns map[string]bool // see stackHistory
 	entries     []record.Step   // of the runs that one of those histories may need
 	records     []record.Record
 	tombstones  []record.Tombstone
 }
 
-func readStackHistory(v record.View, stack stackinfo.ReleaseStack, of *record.Execution) (*stackHistory, error) {
-	releaseRuns := lists.Filter(stack.Runs, func(run record.Execution) bool {
+func readStackHistory(v record.View, stack stackinfo.ReleaseStack, of *record.Run) (*stackHistory, error) {
+	releaseRuns := lists.Filter(stack.Runs, func(run record.Run) bool {
 		return stackinfo.IsSameCommand(&run, of) && (run.Verb == of.Verb || run.Verb == record.VerbMove)
 	})
 	log, err := readStackLog(v, stack.ID, stack.Runs, releaseRuns)
 	if err != nil {
 		return nil, err
 	}
-	p, err := plan.LoadUsable(v, cmp.Or(stack.Run, &record.Execution{}).Plan)
+	p, err := plan.LoadUsable(v, cmp.Or(stack.Run, &record.Run{}).Plan)
 	return log.historyOf(stack.Run, p), err
 }
 
 // readStackLog reads what is needed to judge releaseRuns, which are some of a stack's runs.
-func readStackLog(v record.View, stack record.StackID, runs, releaseRuns []record.Execution) (*stackLog, error) {
+func readStackLog(v record.View, stack record.StackID, runs, releaseRuns []record.Run) (*stackLog, error) {
 	log := &stackLog{stack: stack, runs: runs, releaseRuns: map[string]bool{}}
 	if len(releaseRuns) == 0 {
 		return log, nil
@@ -89,7 +89,7 @@ func readStackLog(v record.View, stack record.StackID, runs, releaseRuns []recor
 }
 
 // historyOf returns the history since a run began. The run and its plan may be nil.
-func (log *stackLog) historyOf(run *record.Execution, p *plan.Plan) *stackHistory {
+func (log *stackLog) historyOf(run *record.Run, p *plan.Plan) *stackHistory {
 	h := &stackHistory{stack: log.stack, run: run, plan: p, releaseRuns: log.releaseRuns}
 	h.objects = map[record.Ref]objectHistory{}
 	h.generations = map[string][]int{}
@@ -107,10 +107,10 @@ func (log *stackLog) historyOf(run *record.Execution, p *plan.Plan) *stackHistor
 
 // runsSince returns the IDs of a run's own runs, and of all later runs. Its own runs are the run itself, the recoveries
 // that directly follow it, and the attempts with the same saved plan that directly precede it.
-func runsSince(runs []record.Execution, run *record.Execution) (own, later map[string]bool) {
+func runsSince(runs []record.Run, run *record.Run) (own, later map[string]bool) {
 	own = map[string]bool{run.ID: true}
 	later = map[string]bool{}
-	at := slices.IndexFunc(runs, func(other record.Execution) bool { return other.ID == run.ID })
+	at := slices.IndexFunc(runs, func(other record.Run) bool { return other.ID == run.ID })
 	first := at
 	for i, earlier := range slices.Backward(runs[:at]) {
 		if run.Plan != "" && earlier.Plan == run.Plan {

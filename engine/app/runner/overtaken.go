@@ -92,7 +92,7 @@ func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, selected *pl
 		if err := cmp.Or(recordsErr, runsErr); err != nil || len(bad) > 0 { // A run refuses unusable records itself.
 			return err
 		}
-		runs = slices.DeleteFunc(slices.Clone(runs), func(e record.Execution) bool { return e.ID == ownRun || e.Refused })
+		runs = slices.DeleteFunc(slices.Clone(runs), func(e record.Run) bool { return e.ID == ownRun || e.Refused })
 		pending, err := move.Pending(v, c.Plan.Stack.Scope, c.Plan.Moves)
 		if err != nil || len(pending) > 0 || completedLast(c.Plan, runs) {
 			return err
@@ -119,7 +119,7 @@ func (rn *Runner) overtaken(ctx context.Context, c *prepare.Change, selected *pl
 }
 
 // completedLast reports whether the last of the runs has applied all of a plan, as when a pipeline repeats a job.
-func completedLast(p *plan.Plan, runs []record.Execution) bool {
+func completedLast(p *plan.Plan, runs []record.Run) bool {
 	if len(runs) == 0 {
 		return false
 	}

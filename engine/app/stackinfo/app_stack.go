@@ -72,7 +72,7 @@ func StackOfFile(file string) AppStack {
 
 // HasLeft reports whether a stack belonged to this app and has since been removed from the app. last is that stack's
 // last deploy, which may have run in another checkout.
-func (s AppStack) HasLeft(ctx context.Context, last *record.Execution) bool {
+func (s AppStack) HasLeft(ctx context.Context, last *record.Run) bool {
 	if last == nil || s.IsListed(last.Stack.Name) {
 		return false
 	}
@@ -128,12 +128,12 @@ func (s AppStack) IsSuccessorOf(ctx context.Context, v record.View, old record.S
 }
 
 // HadFixedName reports whether the stack of a deploy got its name in the way that s does, as opposed to from --stack.
-func (s AppStack) HadFixedName(deploy *record.Execution) bool {
+func (s AppStack) HadFixedName(deploy *record.Run) bool {
 	return s.isNamedByFile || WasListed(deploy)
 }
 
 // WasListed reports whether the app itself named the stack of a deploy, as opposed to --stack or a template's file name.
-func WasListed(deploy *record.Execution) bool {
+func WasListed(deploy *record.Run) bool {
 	return deploy != nil && slices.Contains(deploy.Basis.AppStacks, deploy.Stack.Name)
 }
 
@@ -148,7 +148,7 @@ func (s AppStack) NamesVary(ctx context.Context, v record.View, former []record.
 	if err != nil {
 		return false, err
 	}
-	var deploys []record.Execution
+	var deploys []record.Run
 	for _, id := range stacks {
 		if id.Scope != former[0].Scope || s.IsListed(id.Name) {
 			continue
@@ -157,14 +157,14 @@ func (s AppStack) NamesVary(ctx context.Context, v record.View, former []record.
 		if err != nil {
 			return false, err
 		}
-		deploys = append(deploys, lists.Filter(runs, func(run record.Execution) bool {
+		deploys = append(deploys, lists.Filter(runs, func(run record.Run) bool {
 			return run.Verb == record.VerbDeploy && !run.Refused && WasListed(&run)
 		})...)
 	}
 	for _, old := range former {
-		own := lists.Filter(deploys, func(run record.Execution) bool { return run.Stack == old })
-		isOfOtherStage := func(run record.Execution) bool {
-			listsIt := func(ours record.Execution) bool { return slices.Contains(ours.Basis.AppStacks, run.Stack.Name) }
+		own := lists.Filter(deploys, func(run record.Run) bool { return run.Stack == old })
+		isOfOtherStage := func(run record.Run) bool {
+			listsIt := func(ours record.Run) bool { return slices.Contains(ours.Basis.AppStacks, run.Stack.Name) }
 			wereTogether := slices.Contains(run.Basis.AppStacks, old.Name) || slices.ContainsFunc(own, listsIt)
 			return !wereTogether && run.Began.After(own[0].Began) && s.HasLeft(ctx, &run)
 		}
@@ -187,7 +187,7 @@ func (s AppStack) mayNeed(ctx context.Context, v record.View, old record.StackID
 }
 
 // hasOtherContext reports whether a deploy ran the app with other context values than this one.
-func (s AppStack) hasOtherContext(v record.View, deploy *record.Execution) (bool, error) {
+func (s AppStack) hasOtherContext(v record.View, deploy *record.Run) (bool, error) {
 	p, err := plan.LoadUsable(v, deploy.Plan)
 	return p != nil && p.Template.App != nil && !slices.Equal(p.Template.App.Context, s.context), err
 }

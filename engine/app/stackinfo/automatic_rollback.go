@@ -7,7 +7,7 @@ import (
 
 // An AutomaticRollback is the rollback that a failed deploy has started in its own stack.
 type AutomaticRollback struct {
-	Run  *record.Execution
+	Run  *record.Run
 	Plan *plan.Plan // nil if the store no longer keeps it
 }
 

@@ -108,7 +108,7 @@ func (si *Reader) Baselines(ctx context.Context, s *Status) ([]Baseline, error) 
 
 // showsCheckoutDeployed reports whether a plan has compared all files of a known commit, and has found no changes. An
 // assembly that Reclaim did not synthesize may be of any commit.
-func showsCheckoutDeployed(p *plan.Plan, runs []record.Execution) bool {
+func showsCheckoutDeployed(p *plan.Plan, runs []record.Run) bool {
 	isFresh := p.Template.App == nil || assembly.IsApp(p.Template.App.Dir)
 	isOfCheckout := p.DeploysFiles() && p.Basis.Checkout.Head != "" && isFresh
 	comparedAllFiles := isOfCheckout && len(p.Selected) == 0

@@ -26,7 +26,7 @@ func DeployAsOf(rollback *plan.Plan) command.Invocation {
 }
 
 // blockedRollback returns the plan of a run if that run is a rollback which can never finish, and otherwise nil.
-func blockedRollback(v record.View, r *record.Execution) *plan.Plan {
+func blockedRollback(v record.View, r *record.Run) *plan.Plan {
 	if r.Of == "" || r.Exit != deploy.ExitBlocked {
 		return nil
 	}

@@ -15,15 +15,15 @@ import (
 
 // Since is what happened after a plan was made.
 type Since struct {
-	Edited  bool               // the template file has changed
-	Runs    []record.Execution // newest first
-	Changed []RecordChange     // sorted by ID
+	Edited  bool           // the template file has changed
+	Runs    []record.Run   // newest first
+	Changed []RecordChange // sorted by ID
 }
 
 // RecordChange names a resource whose record changed, and the last run that changed it. Run.Owner started that run.
 type RecordChange struct {
 	ID  string
-	Run *record.Execution
+	Run *record.Run
 }
 
 // ChangedSince returns what happened after a plan was made. It does not call AWS.
@@ -32,7 +32,7 @@ func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error)
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (Since, error) {
 		runs, err := workspace.RunsOf(v, p.Stack)
 		lock, lockErr := si.LockOf(v, p.Stack)
-		since.Runs = slices.DeleteFunc(runs, func(e record.Execution) bool {
+		since.Runs = slices.DeleteFunc(runs, func(e record.Run) bool {
 			stillRuns := lock != nil && lock.Execution == e.ID
 			return e.Began.Before(p.MadeAt) && !e.Ended.After(p.MadeAt) && !stillRuns
 		})
@@ -46,10 +46,10 @@ func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error)
 
 // changedRecords returns the records that runs have changed since p was made. The journal shows which run wrote a record,
 // and the record's revision shows whether the plan already saw that write.
-func changedRecords(v record.View, p *plan.Plan, runs []record.Execution) ([]RecordChange, error) {
-	writers := map[string]*record.Execution{}
+func changedRecords(v record.View, p *plan.Plan, runs []record.Run) ([]RecordChange, error) {
+	writers := map[string]*record.Run{}
 	err := EachStep(v, p.Stack, func(step *record.Step) {
-		if i := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == step.Execution }); i >= 0 && step.ID != "" {
+		if i := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == step.Execution }); i >= 0 && step.ID != "" {
 			writers[step.ID] = &runs[i]
 		}
 	})
@@ -74,19 +74,19 @@ func changedRecords(v record.View, p *plan.Plan, runs []record.Execution) ([]Rec
 }
 
 // RunOf returns the newest run of a plan, or nil if the plan was never applied.
-func (si *Reader) RunOf(ctx context.Context, p *plan.Plan) (*record.Execution, error) {
+func (si *Reader) RunOf(ctx context.Context, p *plan.Plan) (*record.Run, error) {
 	h, err := si.History(ctx, p.Stack)
 	return RunOf(h.Runs, p), err
 }
 
 // IsRunOf reports whether run e applied plan p. It also compares times, because planning again can produce the same
 // fingerprint.
-func IsRunOf(e *record.Execution, p *plan.Plan) bool {
+func IsRunOf(e *record.Run, p *plan.Plan) bool {
 	return e.Plan == p.Fingerprint && !e.Began.Before(p.MadeAt)
 }
 
 // RunOf returns the first element of runs that applied p, or nil.
-func RunOf(runs []record.Execution, p *plan.Plan) *record.Execution {
+func RunOf(runs []record.Run, p *plan.Plan) *record.Run {
 	for i := range runs {
 		if e := &runs[i]; IsRunOf(e, p) {
 			return e

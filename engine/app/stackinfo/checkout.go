@@ -47,13 +47,13 @@ func HashBlob(sealer value.Sealer, id string) string {
 	return sum[:min(len(sum), digits)]
 }
 
-func deploysFiles(run *record.Execution) bool {
+func deploysFiles(run *record.Run) bool {
 	return run.Verb == record.VerbDeploy && run.Basis.AsOf == ""
 }
 
 // isOwn reports whether a run was made from this very checkout. One from the user's other work tree was not, or a hotfix
 // from there would be reverted unseen.
-func (c *checkout) isOwn(run *record.Execution) bool {
+func (c *checkout) isOwn(run *record.Run) bool {
 	mine, theirs := c.plan.Basis.Checkout.WorkTree, run.Basis.Checkout.WorkTree
 	isSameUser := run.Owner.IsSameUser(c.self)
 	switch {
@@ -71,13 +71,13 @@ func (c *checkout) isOwn(run *record.Execution) bool {
 }
 
 // isCommittedHotfix reports whether a run has deployed a part of a branch's commit with --only.
-func isCommittedHotfix(run *record.Execution) bool {
+func isCommittedHotfix(run *record.Run) bool {
 	return deploysFiles(run) && len(run.Only) > 0 && commitToPull(run) != "" && run.Basis.Git.Branch != ""
 }
 
 // trusts reports whether the checkout has a run, whatever its files are now. That holds for its own runs, except for a
 // hotfix on a branch that it has left. Back on main, the next release would otherwise revert that hotfix unseen.
-func (c *checkout) trusts(ctx context.Context, run *record.Execution) (bool, error) {
+func (c *checkout) trusts(ctx context.Context, run *record.Run) (bool, error) {
 	if !c.isOwn(run) || !isCommittedHotfix(run) {
 		return c.isOwn(run), nil
 	}
@@ -98,7 +98,7 @@ type lack struct {
 }
 
 // lackOf returns what the checkout lacks of a deploy or rollback, or nil if it has the run.
-func (c *checkout) lackOf(ctx context.Context, run *record.Execution) (*lack, error) {
+func (c *checkout) lackOf(ctx context.Context, run *record.Run) (*lack, error) {
 	if isTrusted, err := c.trusts(ctx, run); isTrusted || err != nil {
 		return nil, err
 	}
@@ -136,7 +136,7 @@ func (c *checkout) isOtherBranch(ctx context.Context, branch string) (bool, erro
 }
 
 // commitToPull returns the commit that has all inputs of a run, or "".
-func commitToPull(run *record.Execution) string {
+func commitToPull(run *record.Run) string {
 	theirs, git := run.Basis.Checkout, run.Basis.Git
 	if theirs.Uncommitted || (theirs.Base == "" && git.Dirty) {
 		return ""
@@ -146,7 +146,7 @@ func commitToPull(run *record.Execution) string {
 
 // changedParameter returns a parameter whose value was typed for a run, and that the plan changes, or "". One job of a
 // pipeline may change what another has passed, such as a version, because a file of the repository has both commands.
-func (c *checkout) changedParameter(run *record.Execution) string {
+func (c *checkout) changedParameter(run *record.Run) string {
 	theirs := run.Basis.Checkout
 	if theirs.InPipeline && c.plan.Basis.Checkout.InPipeline {
 		return ""
@@ -170,7 +170,7 @@ func (c *checkout) openHistory(ctx context.Context) (err error) {
 }
 
 // hasFiles reports whether the checkout has, or has moved on from, the files that somebody else has deployed.
-func (c *checkout) hasFiles(ctx context.Context, run *record.Execution) (has, mayBeCutOff bool, err error) {
+func (c *checkout) hasFiles(ctx context.Context, run *record.Run) (has, mayBeCutOff bool, err error) {
 	if c.history == nil {
 		return false, false, nil
 	}
@@ -199,7 +199,7 @@ func (c *checkout) hasFiles(ctx context.Context, run *record.Execution) (has, ma
 
 // containsBase reports whether HEAD contains the Base of a run. A shallow clone is taken to contain every commit that
 // is no newer than its oldest.
-func (c *checkout) containsBase(ctx context.Context, run *record.Execution) (bool, error) {
+func (c *checkout) containsBase(ctx context.Context, run *record.Run) (bool, error) {
 	theirs := run.Basis.Checkout
 	if theirs.Base == "" || theirs.Base == c.plan.Basis.Checkout.Base {
 		return true, nil
@@ -215,7 +215,7 @@ func (c *checkout) containsBase(ctx context.Context, run *record.Execution) (boo
 
 // hasEachFile looks for each file of a run in the work tree, in the run's own commit, and in the commits since the run.
 // Earlier commits prove nothing, because the run may have reverted them.
-func (c *checkout) hasEachFile(ctx context.Context, run *record.Execution) (bool, error) {
+func (c *checkout) hasEachFile(ctx context.Context, run *record.Run) (bool, error) {
 	missing := maps.Clone(run.Basis.Checkout.Files)
 	if len(missing) == 0 {
 		return true, nil

@@ -97,7 +97,7 @@ func (c *Condition) add(other *Condition) {
 // A stackInRelease is a stack with its part in an unfinished release.
 type stackInRelease struct {
 	id     record.StackID
-	runs   []record.Execution
+	runs   []record.Run
 	verb   string // of the release's command
 	hasRun bool   // that command or an earlier attempt has run in the stack
 	waits  bool   // that command has yet to start the stack
@@ -123,15 +123,15 @@ func (si *Reader) conditionOf(v record.View, st stackInRelease) (*Condition, err
 }
 
 // changesSinceLive returns the runs that may have changed a stack since it last matched one template, oldest first.
-func changesSinceLive(runs []record.Execution) []*record.Execution {
+func changesSinceLive(runs []record.Run) []*record.Run {
 	from := len(runs)
 	for from > 0 && !leftStackWhole(&runs[from-1]) {
 		from--
 	}
-	return lists.Where(runs[from:], func(run *record.Execution) bool { return mayHaveChangedStack(*run) })
+	return lists.Where(runs[from:], func(run *record.Run) bool { return mayHaveChangedStack(*run) })
 }
 
-func leftStackWhole(run *record.Execution) bool {
+func leftStackWhole(run *record.Run) bool {
 	hasRestored := run.IsRollbackInEffect() && run.Outcome() >= record.RunLive
 	hasDestroyed := run.Verb == record.VerbDestroy && !run.IsCleanUp() && !run.HasStoppedShort()
 	return run.WentLive() || hasRestored || hasDestroyed || run.HandsOver()
@@ -188,13 +188,13 @@ func (si *Reader) conditionOfRelease(v record.View, in *Interruption) (*Conditio
 
 // addCondition sets s.Condition. A run that was only blocked is no interruption, so it gets one only if something is or may
 // be down.
-func (si *Reader) addCondition(v record.View, s *Status, runs []record.Execution) (err error) {
+func (si *Reader) addCondition(v record.View, s *Status, runs []record.Run) (err error) {
 	if s.Interrupted != nil {
 		hasRun := s.hasEarlierAttempt || IsSameCommand(latestChange(runs), s.Interrupted)
 		s.Condition, err = si.conditionOf(v, stackInRelease{id: s.ID, runs: runs, verb: s.Interrupted.Verb, hasRun: hasRun, waits: s.NotReached})
 		return err
 	}
-	leftSomeBehind := slices.ContainsFunc(changesSinceLive(runs), func(run *record.Execution) bool { return len(run.Unfollowed) > 0 })
+	leftSomeBehind := slices.ContainsFunc(changesSinceLive(runs), func(run *record.Run) bool { return len(run.Unfollowed) > 0 })
 	mayBeDown := s.StoppedShort || leftSomeBehind
 	if !mayBeDown || s.Lock != nil {
 		return nil

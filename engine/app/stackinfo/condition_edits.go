@@ -33,7 +33,7 @@ type comparison struct {
 	names      *names.Table
 	isRevision func(typ string) bool
 	lacksPlans bool
-	valuesLeft []string // see record.Execution.ValuesLeft
+	valuesLeft []string // see record.Run.ValuesLeft
 }
 
 // A plannedRun is a run's plan, with what that run and all later ones have written. That includes their recoveries.
@@ -42,7 +42,7 @@ type plannedRun struct {
 	writesSince release.Writes
 }
 
-func (si *Reader) readComparison(v record.View, stack record.StackID, since []*record.Execution) (*comparison, error) {
+func (si *Reader) readComparison(v record.View, stack record.StackID, since []*record.Run) (*comparison, error) {
 	records, recordsErr := record.UsableRecords(v, stack)
 	journal, journalErr := v.Steps(stack, 0, 0)
 	runs, runsErr := v.Executions(stack)
@@ -59,7 +59,7 @@ func (si *Reader) readComparison(v record.View, stack record.StackID, since []*r
 	isLater := map[string]bool{}
 	for _, run := range slices.Backward(runs) {
 		isLater[run.ID] = true
-		if !slices.ContainsFunc(since, func(e *record.Execution) bool { return e.ID == run.ID }) {
+		if !slices.ContainsFunc(since, func(e *record.Run) bool { return e.ID == run.ID }) {
 			continue
 		}
 		p, err := plan.LoadUsable(v, run.Plan)

@@ -110,7 +110,7 @@ func resourcesOf(records []record.Record, table *names.Table, inOutputs map[reco
 }
 
 // outputsByResource maps each resource to the outputs that refer to it. run is the run that stored the outputs.
-func outputsByResource(v record.View, id record.StackID, outputs []record.Output, run *record.Execution) (map[record.Ref][]StackOutput, error) {
+func outputsByResource(v record.View, id record.StackID, outputs []record.Output, run *record.Run) (map[record.Ref][]StackOutput, error) {
 	if run == nil {
 		return nil, nil
 	}

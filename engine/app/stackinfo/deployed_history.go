@@ -29,7 +29,7 @@ type HistoryEntry struct {
 func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string][]HistoryEntry, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string][]HistoryEntry, error) {
 		runs, runErr := v.Executions(id)
-		byID := map[string]*record.Execution{}
+		byID := map[string]*record.Run{}
 		for i := range runs {
 			byID[runs[i].ID] = &runs[i]
 		}
@@ -38,7 +38,7 @@ func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string]
 		histories := map[string][]HistoryEntry{}
 		stepErr := EachStep(v, id, func(step *record.Step) {
 			if step.ID != "" && !renames.carry(histories, step) {
-				histories[step.ID] = withStep(histories[step.ID], step, cmp.Or(byID[step.Execution], &record.Execution{}))
+				histories[step.ID] = withStep(histories[step.ID], step, cmp.Or(byID[step.Execution], &record.Run{}))
 			}
 		})
 		for _, history := range histories {
@@ -96,7 +96,7 @@ func (r renames) carry(histories map[string][]HistoryEntry, step *record.Step) (
 }
 
 // withStep adds a step of a run to a resource's history, which is sorted oldest first.
-func withStep(history []HistoryEntry, step *record.Step, run *record.Execution) []HistoryEntry {
+func withStep(history []HistoryEntry, step *record.Step, run *record.Run) []HistoryEntry {
 	// Skip bookkeeping steps, whose effect another entry already shows.
 	if step.Name == record.StepRetired(step.ID, step.Gen) || step.Name == record.StepConfirmed(step.ID) {
 		return history

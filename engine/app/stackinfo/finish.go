@@ -27,8 +27,8 @@ import (
 
 // A Remainder is what is left of a deploy command.
 type Remainder struct {
-	Run    *record.Execution // a run of that command; never one that --finish has started
-	Stacks []StackToFinish   // in the command's order
+	Run    *record.Run     // a run of that command; never one that --finish has started
+	Stacks []StackToFinish // in the command's order
 	// Done has the command's stacks that need nothing, and that no run has changed since.
 	Done  []record.Member
 	Notes words.Messages // about the stacks that are left out
@@ -39,7 +39,7 @@ type StackToFinish struct {
 	record.Member
 	Planned *plan.Plan
 	// Run is the stack's run in the command. For a stack that never started, it has what that run would have stored.
-	Run *record.Execution
+	Run *record.Run
 }
 
 // Remainder returns what is left of a run's command. named has the stacks and stages to finish, or is empty for all stages
@@ -54,12 +54,12 @@ func (si *Reader) Remainder(ctx context.Context, id string, named []string) (*Re
 		if err != nil {
 			return nil, err
 		}
-		at := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == id })
+		at := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == id })
 		return si.remainderOf(v, &runs[at], named)
 	})
 }
 
-func (si *Reader) remainderOf(v record.View, asked *record.Execution, named []string) (*Remainder, error) {
+func (si *Reader) remainderOf(v record.View, asked *record.Run, named []string) (*Remainder, error) {
 	status := si.Line("status", workspace.ShortName(v, asked.Stack))
 	if !deploysFiles(asked) || asked.Release == nil {
 		return nil, words.FinishNoDeploy.With(asked.ID, status)
@@ -95,7 +95,7 @@ func (si *Reader) remainderOf(v record.View, asked *record.Execution, named []st
 }
 
 // firstOfFinish returns the run that a run of --finish was to finish. It returns any other run itself.
-func firstOfFinish(v record.View, run *record.Execution) (*record.Execution, error) {
+func firstOfFinish(v record.View, run *record.Run) (*record.Run, error) {
 	if run.Basis.FromStore == "" {
 		return run, nil
 	}
@@ -108,7 +108,7 @@ func firstOfFinish(v record.View, run *record.Execution) (*record.Execution, err
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}
-		if at := slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == run.Basis.FromStore }); at >= 0 {
+		if at := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == run.Basis.FromStore }); at >= 0 {
 			return &runs[at], nil
 		}
 	}
@@ -127,7 +127,7 @@ func (m finishMember) isNamedBy(name string) bool {
 	return isOfStage || name == m.Path || m.Stack.Matches(name)
 }
 
-func (si *Reader) membersToFinish(v record.View, run *record.Execution) ([]finishMember, error) {
+func (si *Reader) membersToFinish(v record.View, run *record.Run) ([]finishMember, error) {
 	members, err := si.membersOf(v, run)
 	if err != nil {
 		return nil, err
@@ -136,7 +136,7 @@ func (si *Reader) membersToFinish(v record.View, run *record.Execution) ([]finis
 	if err != nil {
 		return nil, err
 	}
-	finishesCommand := func(later *record.Execution) bool {
+	finishesCommand := func(later *record.Run) bool {
 		return slices.ContainsFunc(members, func(m member) bool { return m.run != nil && m.run.ID == later.Basis.FromStore })
 	}
 	return lists.Map(members, func(m member) finishMember {
@@ -158,15 +158,15 @@ func (si *Reader) membersToFinish(v record.View, run *record.Execution) ([]finis
 }
 
 // runsSince returns the member's runs after its run in a command or, without one, since that command began to plan.
-func (m member) runsSince(command *record.Release) []*record.Execution {
+func (m member) runsSince(command *record.Command) []*record.Run {
 	if m.run != nil {
 		return lists.Where(m.runs[m.at+1:], record.AnyRun)
 	}
-	return lists.Where(m.runs, func(run *record.Execution) bool { return run.Began.After(command.Began) })
+	return lists.Where(m.runs, func(run *record.Run) bool { return run.Began.After(command.Began) })
 }
 
 // addStage adds the stacks of one stage to rest, or says why they are left out.
-func (si *Reader) addStage(v record.View, rest *Remainder, stage []finishMember, asked *record.Execution, named []string) error {
+func (si *Reader) addStage(v record.View, rest *Remainder, stage []finishMember, asked *record.Run, named []string) error {
 	isWanted := func(m finishMember) bool { return len(named) == 0 || slices.ContainsFunc(named, m.isNamedBy) }
 	isAskedFor := func(m finishMember) bool {
 		return slices.ContainsFunc(named, m.isNamedBy) || (len(named) == 0 && m.Stack == asked.Stack)
@@ -205,7 +205,7 @@ func (si *Reader) addStage(v record.View, rest *Remainder, stage []finishMember,
 }
 
 // readInputs loads the member's plan, and checks that the store has all that finishing the stack needs.
-func (m finishMember) readInputs(v record.View, first *record.Execution) (none StackToFinish, _ error) {
+func (m finishMember) readInputs(v record.View, first *record.Run) (none StackToFinish, _ error) {
 	p, err := plan.LoadUsable(v, m.Plan)
 	if err != nil {
 		return none, err
@@ -215,7 +215,7 @@ func (m finishMember) readInputs(v record.View, first *record.Execution) (none S
 	}
 	run := m.run
 	if run == nil {
-		run = &record.Execution{ID: first.ID, Stack: m.Stack, Plan: m.Plan, Template: p.Template.Path, Basis: p.Basis}
+		run = &record.Run{ID: first.ID, Stack: m.Stack, Plan: m.Plan, Template: p.Template.Path, Basis: p.Basis}
 		run.Basis.Git = first.Basis.Git
 	}
 	run = new(*run)
@@ -261,6 +261,6 @@ func (si *Reader) IsLockOfProcess(ctx context.Context, lock record.Lock, run str
 	if err != nil {
 		return false
 	}
-	isOfProcess := func(e record.Execution) bool { return e.ID == run && e.Owner == lock.Owner }
+	isOfProcess := func(e record.Run) bool { return e.ID == run && e.Owner == lock.Owner }
 	return slices.ContainsFunc(optional.Value(si.Runs(ctx, stack)), isOfProcess)
 }

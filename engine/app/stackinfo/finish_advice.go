@@ -75,6 +75,6 @@ func (si *Reader) AdviseFinishing(ctx context.Context, stacks []Status) error {
 // finishing returns the command that finishes the release, and takes the locks that it has left.
 func (in *Interruption) finishing() command.Suggestion {
 	locked := cmp.Or(lists.Filter(in.Stacks, func(st InterruptedStack) bool { return st.isLocked })...)
-	takeLock := command.Optional("--take-lock", cmp.Or(locked.Run, &record.Execution{}).ID)
+	takeLock := command.Optional("--take-lock", cmp.Or(locked.Run, &record.Run{}).ID)
 	return command.Words(append(command.Finishing(in.Run.ID).Args(), takeLock...)...)
 }

@@ -71,7 +71,7 @@ func (si *Reader) FixForward(v record.View, rest plan.Bundle) command.Suggestion
 func (si *Reader) PlanOfUndoneApp(v record.View, rollback plan.Bundle) command.Suggestion {
 	for _, e := range rollback {
 		runs := optional.Value(v.Executions(e.Plan.Stack))
-		undone := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == e.Plan.RolledBackRun })
+		undone := slices.IndexFunc(runs, func(r record.Run) bool { return r.ID == e.Plan.RolledBackRun })
 		if undone < 0 {
 			continue
 		}

@@ -17,9 +17,9 @@ import (
 
 // History lists the runs of a stack.
 type History struct {
-	Runs []record.Execution // newest first
-	Lock *workspace.Lock    // nil if the stack is not locked
-	Name string             // see workspace.ShortName
+	Runs []record.Run    // newest first
+	Lock *workspace.Lock // nil if the stack is not locked
+	Name string          // see workspace.ShortName
 
 	Reversals map[string]*release.Reversal // by the ID of a rollback
 }
@@ -60,7 +60,7 @@ func (si *Reader) removedIDs(ctx context.Context, id record.StackID) (map[string
 		runs, runErr := v.Executions(id)
 		stepErr := EachStep(v, id, func(step *record.Step) {
 			ids[step.ID] = step.ID != ""
-			isRollback := func(e record.Execution) bool { return e.ID == step.Execution && e.Of != "" }
+			isRollback := func(e record.Run) bool { return e.ID == step.Execution && e.Of != "" }
 			if step.Name == record.StepDropped(step.ID) && slices.ContainsFunc(runs, isRollback) {
 				rolledBack[step.ID] = true
 			}
@@ -107,7 +107,7 @@ func (si *Reader) FindRun(ctx context.Context, run string) (record.StackID, erro
 		}
 		for _, id := range ids {
 			runs, err := v.Executions(id)
-			if err != nil || slices.ContainsFunc(runs, func(e record.Execution) bool { return e.ID == run }) {
+			if err != nil || slices.ContainsFunc(runs, func(e record.Run) bool { return e.ID == run }) {
 				return id, err
 			}
 		}
@@ -120,8 +120,8 @@ func (si *Reader) FindRun(ctx context.Context, run string) (record.StackID, erro
 
 // Outputs are a stack's outputs as of its last deploy.
 type Outputs struct {
-	Run   *record.Execution  // has the values
-	Since []record.Execution // later runs; they may have changed the stack
+	Run   *record.Run  // has the values
+	Since []record.Run // later runs; they may have changed the stack
 }
 
 // Outputs returns a stack's last stored outputs, or an error that explains why there are none. It reads only the store.
@@ -143,7 +143,7 @@ func (si *Reader) Outputs(ctx context.Context, id record.StackID) (Outputs, erro
 		}
 		out.Run = new(*out.Run) // The stored run is shared.
 		out.Run.Outputs = record.LastOutputs(runs)
-		out.Since = lists.Filter(runs, func(run record.Execution) bool { return run.Began.After(out.Run.Began) })
+		out.Since = lists.Filter(runs, func(run record.Run) bool { return run.Began.After(out.Run.Began) })
 		return out, nil
 	})
 }
@@ -180,6 +180,6 @@ func (si *Reader) DecryptOutput(ctx context.Context, id record.StackID, o record
 }
 
 // ChangesOnlyOutputs reports whether a plan changes an output or its export, and no resource.
-func ChangesOnlyOutputs(p *plan.Plan, runs []record.Execution) bool {
+func ChangesOnlyOutputs(p *plan.Plan, runs []record.Run) bool {
 	return len(p.Selected) == 0 && p.OnlyOutputsChange(runs) // a deploy with --only cannot resolve every output
 }

@@ -84,7 +84,7 @@ func (si *Reader) RunsAsReleases(ctx context.Context, h History) ([]Release, err
 }
 
 // plansOfRun returns the part of its plan that a run selected, or nil if the store no longer has the plan.
-func plansOfRun(v record.View, run *record.Execution) (plan.Bundle, error) {
+func plansOfRun(v record.View, run *record.Run) (plan.Bundle, error) {
 	p, err := plan.LoadUsable(v, run.Plan)
 	if p == nil {
 		return nil, err
@@ -116,16 +116,16 @@ func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Re
 
 // LastChange returns a run of the newest deploy command that may have changed a resource in one of the stacks, or nil.
 // If the stacks are in one stage, the run's Release names that stage. It reads only the store.
-func (si *Reader) LastChange(ctx context.Context, stacks []record.StackID) (*record.Execution, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) {
+func (si *Reader) LastChange(ctx context.Context, stacks []record.StackID) (*record.Run, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Run, error) {
 		return release.LastChange(release.WithinStageOf(v, stacks...), stacks)
 	})
 }
 
 // NextToUndo returns the result of release.NextToUndo for an unfinished deploy, within a stage unless that is "". It
 // reads only the store.
-func (si *Reader) NextToUndo(ctx context.Context, deployed *record.Execution, stage string) (*record.Execution, error) {
-	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Execution, error) {
+func (si *Reader) NextToUndo(ctx context.Context, deployed *record.Run, stage string) (*record.Run, error) {
+	return workspace.Read(ctx, si.Workspace, func(v record.View) (*record.Run, error) {
 		return release.NextToUndo(release.Within(v, stage), deployed)
 	})
 }

@@ -19,7 +19,7 @@ import (
 
 // An Interruption describes an unfinished release: the stacks that it has started, and how it can be continued.
 type Interruption struct {
-	Run          *record.Execution // the run by which the release was found; never an automatic rollback
+	Run          *record.Run // the run by which the release was found; never an automatic rollback
 	Stacks       []InterruptedStack
 	NeverStarted []record.Member // the stacks that wait for the release
 	// Checkout is the commit that a deploy would use now. It is nil if this checkout lacks the templates, and empty without git.
@@ -35,7 +35,7 @@ type Interruption struct {
 type InterruptedStack struct {
 	Path     string
 	Plan     *plan.Plan // nil if the store no longer keeps it
-	Run      *record.Execution
+	Run      *record.Run
 	Rollback *AutomaticRollback // may be nil
 	Template string             // the file of Plan in this checkout, or ""
 	// Overtaken is set if a later run, other than Rollback, may have changed the stack.
@@ -45,15 +45,15 @@ type InterruptedStack struct {
 }
 
 // Runs returns the stack's runs in the release, oldest first.
-func (st InterruptedStack) Runs() []*record.Execution {
+func (st InterruptedStack) Runs() []*record.Run {
 	if st.Rollback == nil {
-		return []*record.Execution{st.Run}
+		return []*record.Run{st.Run}
 	}
-	return []*record.Execution{st.Run, st.Rollback.Run}
+	return []*record.Run{st.Run, st.Rollback.Run}
 }
 
 // Interruption describes the release of a run, such as Status.Interrupted. It reads the store and the checkout.
-func (si *Reader) Interruption(ctx context.Context, run *record.Execution) (*Interruption, error) {
+func (si *Reader) Interruption(ctx context.Context, run *record.Run) (*Interruption, error) {
 	in := &Interruption{}
 	var work *release.OpenWork
 	members, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]member, error) {
@@ -113,7 +113,7 @@ func (m member) readInterrupted(v record.View) (InterruptedStack, error) {
 	p, planErr := plan.LoadUsable(v, m.run.Plan)
 	rollback, rollbackErr := m.readRollback(v)
 	st := InterruptedStack{Path: m.Path, Plan: p, Run: m.run, Rollback: rollback, isLocked: m.lock != nil}
-	st.Overtaken = slices.ContainsFunc(m.runs[m.at+1:], func(later record.Execution) bool {
+	st.Overtaken = slices.ContainsFunc(m.runs[m.at+1:], func(later record.Run) bool {
 		return mayHaveChangedStack(later) && !later.IsAutomaticRollbackOf(m.run)
 	})
 	return st, cmp.Or(planErr, rollbackErr)
@@ -140,13 +140,13 @@ func checkoutOf(ctx context.Context, file string) *record.Git {
 // A ReleaseStack is one stack of a release, with all its runs.
 type ReleaseStack struct {
 	ID        record.StackID
-	Runs      []record.Execution
-	Run       *record.Execution // its run in the release, or nil
-	Overtaken bool              // a later run may have changed the stack
+	Runs      []record.Run
+	Run       *record.Run // its run in the release, or nil
+	Overtaken bool        // a later run may have changed the stack
 }
 
 // StacksOfRelease returns the stacks of a run's release.
-func (si *Reader) StacksOfRelease(v record.View, run *record.Execution) ([]ReleaseStack, error) {
+func (si *Reader) StacksOfRelease(v record.View, run *record.Run) ([]ReleaseStack, error) {
 	members, err := si.membersOf(v, run)
 	return lists.Map(members, func(m member) ReleaseStack {
 		return ReleaseStack{ID: m.Stack, Runs: m.runs, Run: m.run, Overtaken: m.isOvertaken()}

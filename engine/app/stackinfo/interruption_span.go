@@ -10,10 +10,10 @@ import (
 
 // A Span is a release.Span, with what the list of an unfinished release must know about each stack.
 type Span struct {
-	Attempt int                // see release.Span; 0 unless the command is a deploy
-	Others  []record.Execution // see release.Span
-	Later   *record.Execution  // see release.Span
-	Before  *record.Execution  // the newest deploy whose commit was live before the span, or nil
+	Attempt int          // see release.Span; 0 unless the command is a deploy
+	Others  []record.Run // see release.Span
+	Later   *record.Run  // see release.Span
+	Before  *record.Run  // the newest deploy whose commit was live before the span, or nil
 	Stacks  []SpannedStack
 }
 
@@ -22,7 +22,7 @@ type SpannedStack struct {
 	release.StackSpan
 	// Planned has the span's runs that may have applied a plan, oldest first. It includes the command's own run, even
 	// if that was refused.
-	Planned []*record.Execution
+	Planned []*record.Run
 	// Rollback is the automatic rollback of the last of Planned, or nil.
 	Rollback *AutomaticRollback
 	// Overtaken is set if a run after the span, other than Rollback, may have changed the stack.
@@ -31,7 +31,7 @@ type SpannedStack struct {
 
 // SpanOf returns the runs to list for a command. For a deploy, these are all runs since the last good release. For any
 // other command, and if a stored run is damaged, they are the command's own runs.
-func (si *Reader) SpanOf(v record.View, run *record.Execution) (Span, error) {
+func (si *Reader) SpanOf(v record.View, run *record.Run) (Span, error) {
 	members, err := si.membersOf(v, run)
 	if err != nil {
 		return Span{}, err
@@ -79,13 +79,13 @@ func (m member) ownSpan() release.StackSpan {
 	return st
 }
 
-func readSpanned(v record.View, st release.StackSpan, of *record.Execution) (spanned SpannedStack, err error) {
+func readSpanned(v record.View, st release.StackSpan, of *record.Run) (spanned SpannedStack, err error) {
 	spanned.StackSpan = st
-	spanned.Planned = lists.Where(st.Listed(), func(run *record.Execution) bool {
+	spanned.Planned = lists.Where(st.Listed(), func(run *record.Run) bool {
 		isOwn := run.Verb == of.Verb && IsSameCommand(run, of)
 		return isOwn || mayHaveChangedStack(*run)
 	})
-	var rollback *record.Execution
+	var rollback *record.Run
 	for i := st.To; i < len(st.Runs); i++ {
 		later := &st.Runs[i]
 		if slices.ContainsFunc(spanned.Planned, later.IsAutomaticRollbackOf) {

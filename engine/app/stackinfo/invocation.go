@@ -125,7 +125,7 @@ func (si *Reader) InvocationOfSaved(p *plan.Plan, name string) command.Invocatio
 
 // invocationOfRun returns the command that repeats a run's stored request, with this checkout's paths. It returns the
 // zero Invocation if the run has stored no request, or if the command needs a plan that the store no longer has.
-func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.Invocation {
+func (si *Reader) invocationOfRun(v record.View, run *record.Run) command.Invocation {
 	if run.Request == nil {
 		return command.Invocation{}
 	}
@@ -154,7 +154,7 @@ func (si *Reader) invocationOfRun(v record.View, run *record.Execution) command.
 
 // deployPlanOf returns the plan of run if run is a deploy, and otherwise the plan of the stack's last deploy. It returns
 // nil if the store no longer has that plan. The plan has this checkout's paths.
-func (si *Reader) deployPlanOf(v record.View, run *record.Execution) *plan.Plan {
+func (si *Reader) deployPlanOf(v record.View, run *record.Run) *plan.Plan {
 	if run.Verb != command.Deploy {
 		runs := optional.Value(v.Executions(run.Stack))
 		run = cmp.Or(record.LastDeploy(runs), run)
@@ -177,7 +177,7 @@ func TakeOverValues(takeOver map[string]string) (values []string) {
 // preferSAMProject points p at the current folder's SAM template, if the stack has only been imported and samconfig.toml
 // names it. The import cannot record that template itself, because Reclaim ignores samconfig.toml for a template that
 // already has a stack.
-func (si *Reader) preferSAMProject(p *plan.Plan, last *record.Execution) {
+func (si *Reader) preferSAMProject(p *plan.Plan, last *record.Run) {
 	listed := optional.Value(si.Listed(p.Stack.Name))
 	path := samconfig.In(fileutil.WorkingDir())
 	hasOwnSource := last.Verb != record.VerbImport || last.Basis.CDK.Stack != "" || listed.Template != ""
@@ -191,7 +191,7 @@ func (si *Reader) preferSAMProject(p *plan.Plan, last *record.Execution) {
 }
 
 // SecretsToGive returns a --parameters placeholder for each secret that the user must pass to the stack's next plan.
-func (si *Reader) SecretsToGive(runs []record.Execution) (args []string) {
+func (si *Reader) SecretsToGive(runs []record.Run) (args []string) {
 	last := record.LastWithParameters(runs)
 	if last == nil {
 		return nil

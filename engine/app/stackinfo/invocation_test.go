@@ -113,7 +113,7 @@ func TestOnlyASecretThatNothingElseGivesIsAskedFor(t *testing.T) {
 	} {
 		si := ledgerOfShop(shopView{})
 		si.Getenv = func(string) string { return c.shell }
-		if got := si.SecretsToGive([]record.Execution{{Verb: record.VerbDeploy, Basis: c.basis}}); !slices.Equal(got, c.want) {
+		if got := si.SecretsToGive([]record.Run{{Verb: record.VerbDeploy, Basis: c.basis}}); !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %q, want %q", why, got, c.want)
 		}
 	}

@@ -40,7 +40,7 @@ func (si *Reader) StacksOfLastRelease(ctx context.Context) ([]record.StackID, er
 }
 
 // newestRun returns a stack's run that is under way, or else its last one, or nil.
-func newestRun(s Status) *record.Execution {
+func newestRun(s Status) *record.Run {
 	if s.Lock != nil {
 		return new(s.Lock.Begun())
 	}

@@ -32,7 +32,7 @@ func (si *Reader) LineageOf(sealer value.Sealer, mine func() record.Checkout) Li
 
 // HasHad reports whether the checkout has moved on from the files of a deploy. If that deploy has no known commit, this is
 // assumed only by hand and outside git. A pipeline may be repeating an older job, and a git that fails may hide one.
-func (l Lineage) HasHad(ctx context.Context, run *record.Execution) bool {
+func (l Lineage) HasHad(ctx context.Context, run *record.Run) bool {
 	theirs := run.Basis.Checkout
 	if run.Basis.Git.Commit == "" && theirs.Base == "" {
 		_, err := project.OpenClone(ctx, l.mine().WorkTree)
@@ -50,7 +50,7 @@ func (l Lineage) HasHad(ctx context.Context, run *record.Execution) bool {
 
 // IsBetween reports whether the checkout has had one deploy, and lacks the commit of a later one. That deploy must have been
 // of the default branch, because other files may reach it in another form, or never.
-func (l Lineage) IsBetween(ctx context.Context, earlier, later *record.Execution) bool {
+func (l Lineage) IsBetween(ctx context.Context, earlier, later *record.Run) bool {
 	isOfMain := commitToPull(later) != "" && len(later.Basis.Checkout.Files) == 0
 	lacksLater := func(ctx context.Context, c *checkout) (bool, error) {
 		has, err := c.containsBase(ctx, later)
@@ -70,7 +70,7 @@ func (l Lineage) HasRevertedInputs(ctx context.Context, r *release.Reversal) boo
 }
 
 // inputsWith returns the paths from which the stack is made, now or in a run. nil means all paths.
-func (l Lineage) inputsWith(run *record.Execution) []string {
+func (l Lineage) inputsWith(run *record.Run) []string {
 	mine, theirs := l.mine().Inputs, run.Basis.Checkout.Inputs
 	if mine == nil || theirs == nil {
 		return nil
@@ -84,9 +84,9 @@ func (l Lineage) isCommitted() bool { return !l.mine().Uncommitted && l.mine().B
 // LacksRelease reports whether git proves that the stack's inputs have none of a release's edits, because they were reverted
 // or never merged. undone has the deploys that were rolled back. The newest stands for them all only in its descendants,
 // because it may be a hotfix from a branch that never had the others.
-func (l Lineage) LacksRelease(ctx context.Context, r *release.Reversal, undone []record.Execution) bool {
+func (l Lineage) LacksRelease(ctx context.Context, r *release.Reversal, undone []record.Run) bool {
 	return l.isCommitted() && l.ask(ctx, func(ctx context.Context, c *checkout) (bool, error) {
-		lacksEdits := func(run *record.Execution) bool {
+		lacksEdits := func(run *record.Run) bool {
 			return slices.ContainsFunc(commitsBefore(r), func(before string) bool {
 				return optional.Value(c.history.LacksEdits(ctx, before, commitToPull(run), l.inputsWith(run)))
 			})
@@ -98,14 +98,14 @@ func (l Lineage) LacksRelease(ctx context.Context, r *release.Reversal, undone [
 		if descends {
 			return lacksEdits(r.From), nil
 		}
-		mayHave := func(run record.Execution) bool { return l.retypesParameter(&run, r.To) || !lacksEdits(&run) }
+		mayHave := func(run record.Run) bool { return l.retypesParameter(&run, r.To) || !lacksEdits(&run) }
 		return len(undone) > 0 && !slices.ContainsFunc(undone, mayHave), nil
 	})
 }
 
 // retypesParameter reports whether the plan is passed a parameter with which a run has changed an earlier one's value. Git
 // cannot tell what such a value stands for: a new image tag may be a rebuild of the run's image.
-func (l Lineage) retypesParameter(run, earlier *record.Execution) bool {
+func (l Lineage) retypesParameter(run, earlier *record.Run) bool {
 	return slices.ContainsFunc(l.mine().Typed, func(name string) bool {
 		return !value.Equal(run.Basis.Parameters[name], earlier.Basis.Parameters[name])
 	})
@@ -135,7 +135,7 @@ func (l Lineage) hasRevertedAt(ctx context.Context, r *release.Reversal, paths [
 
 // LastMatch returns Checkout.Since for a new plan. last is the stack's previous plan, which may be nil, and which hands
 // its own answer on. The commit of somebody's branch does not count, because it may never be merged as it is.
-func (l Lineage) LastMatch(ctx context.Context, last *plan.Plan, runs []record.Execution) string {
+func (l Lineage) LastMatch(ctx context.Context, last *plan.Plan, runs []record.Run) string {
 	if last == nil || !last.DeploysFiles() || release.HasAppliedSince(runs, last.MadeAt) {
 		return ""
 	}
@@ -161,7 +161,7 @@ func (l Lineage) ask(ctx context.Context, question func(context.Context, *checko
 
 // hasHadBase is a stricter containsBase. A shallow clone of a hotfix branch is newer than a release on main too, so
 // a clone's age counts only on main.
-func (c *checkout) hasHadBase(ctx context.Context, run *record.Execution) (bool, error) {
+func (c *checkout) hasHadBase(ctx context.Context, run *record.Run) (bool, error) {
 	base := cmp.Or(run.Basis.Checkout.Base, run.Basis.Git.Commit)
 	if contains, err := c.history.Contains(ctx, base); contains || err != nil || !c.history.IsShallow {
 		return contains, err

@@ -24,7 +24,7 @@ import (
 
 // MarkOverwrites sets Item.Overwrites in a new plan of the user's files, which must have its Basis.Checkout. If git
 // fails, it marks nothing, and returns a note for the plan.
-func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []record.Execution, sealer value.Sealer) (words.Messages, error) {
+func (si *Reader) MarkOverwrites(ctx context.Context, p *plan.Plan, runs []record.Run, sealer value.Sealer) (words.Messages, error) {
 	if !p.Any(mayOverwrite) && !p.Any(removesWithYes) {
 		return nil, nil
 	}
@@ -98,7 +98,7 @@ func candidatesOf(p *plan.Plan) map[string]*plan.Item {
 
 // A judgedRun is a deploy or a rollback, with what the checkout lacks of it.
 type judgedRun struct {
-	*record.Execution
+	*record.Run
 	lack   *lack  // nil if the checkout has the run, and for an automatic rollback
 	undoes string // the deploy that has started this run as its automatic rollback, or ""
 	writes release.Writes
@@ -106,28 +106,28 @@ type judgedRun struct {
 
 // judgeRecentRuns returns the runs, the newest first, after the last one that has left the whole stack as the checkout
 // knows it. It starts no git if all runs are the checkout's own, and none is a hotfix.
-func (c *checkout) judgeRecentRuns(ctx context.Context, runs []record.Execution) (recent []*judgedRun, _ error) {
+func (c *checkout) judgeRecentRuns(ctx context.Context, runs []record.Run) (recent []*judgedRun, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, project.GitTimeout)
 	defer cancel()
-	mayBeLacked := func(run record.Execution) bool {
+	mayBeLacked := func(run record.Run) bool {
 		return deploysOrRollsBack(&run) && (!c.isOwn(&run) || isCommittedHotfix(&run))
 	}
 	first := slices.IndexFunc(runs, mayBeLacked)
 	for i := len(runs) - 1; first >= 0 && i >= first; i-- {
-		run := &judgedRun{Execution: &runs[i]}
-		if !deploysOrRollsBack(run.Execution) {
+		run := &judgedRun{Run: &runs[i]}
+		if !deploysOrRollsBack(run.Run) {
 			if run.CoversStack() { // After a destroy or an import, nothing is left of earlier runs.
 				break
 			}
 			continue
 		}
-		if undone := record.UndoneAutomaticallyBy(run.Execution, runs[:i]); undone != nil {
+		if undone := record.UndoneAutomaticallyBy(run.Run, runs[:i]); undone != nil {
 			run.undoes = undone.ID
 			recent = append(recent, run)
 			continue
 		}
 		var err error
-		run.lack, err = c.lackOf(ctx, run.Execution)
+		run.lack, err = c.lackOf(ctx, run.Run)
 		if err != nil {
 			return nil, err
 		}
@@ -139,7 +139,7 @@ func (c *checkout) judgeRecentRuns(ctx context.Context, runs []record.Execution)
 	return recent, nil
 }
 
-func deploysOrRollsBack(run *record.Execution) bool {
+func deploysOrRollsBack(run *record.Run) bool {
 	return !run.Refused && (run.Verb == record.VerbDeploy || run.Verb == record.VerbRollback)
 }
 
@@ -147,13 +147,13 @@ func deploysOrRollsBack(run *record.Execution) bool {
 // may be of a newer branch, which had other people's work.
 func (c *checkout) settlesStack(ctx context.Context, run *judgedRun) (bool, error) {
 	leftNothing := run.Outcome() == record.RunClean && len(run.Only) == 0 && run.LeftOut == 0 && !run.ChangesLeft
-	if run.lack != nil || !leftNothing || !deploysFiles(run.Execution) {
+	if run.lack != nil || !leftNothing || !deploysFiles(run.Run) {
 		return false, nil
 	}
-	if !c.isOwn(run.Execution) {
+	if !c.isOwn(run.Run) {
 		return true, nil
 	}
-	return c.containsBase(ctx, run.Execution)
+	return c.containsBase(ctx, run.Run)
 }
 
 // A conflict is a run that has given a resource something other than what an item gives it.

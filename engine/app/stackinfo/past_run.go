@@ -21,7 +21,7 @@ type Past struct {
 }
 
 // Past returns the journal, events and plan of one run. It reads only the store.
-func (si *Reader) Past(ctx context.Context, run record.Execution) (Past, error) {
+func (si *Reader) Past(ctx context.Context, run record.Run) (Past, error) {
 	var written []event.Envelope
 	if err := si.eachEvent(run.ID, func(e event.Envelope) { written = append(written, e) }); err != nil {
 		return Past{}, err
@@ -46,7 +46,7 @@ func (si *Reader) Past(ctx context.Context, run record.Execution) (Past, error) 
 
 // coversRun reports whether a run's events appear complete: there are some, and if the run has ended, the last is
 // event.Ended. A full disk can truncate an event file.
-func coversRun(events []event.Envelope, run record.Execution) bool {
+func coversRun(events []event.Envelope, run record.Run) bool {
 	if len(events) == 0 {
 		return false
 	}

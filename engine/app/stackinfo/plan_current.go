@@ -43,7 +43,7 @@ func (si *Reader) CurrentPlanIn(v record.View, id record.StackID) (*plan.Plan, e
 
 // isOfThisCheckout reports whether a plan was made from the stack's own template, with the content that the file has in
 // this checkout now. deployed may be nil.
-func (si *Reader) isOfThisCheckout(p *plan.Plan, deployed *record.Execution) bool {
+func (si *Reader) isOfThisCheckout(p *plan.Plan, deployed *record.Run) bool {
 	switch {
 	case p.Verb != plan.VerbDeploy:
 		return true

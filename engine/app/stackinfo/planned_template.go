@@ -20,7 +20,7 @@ func (t PlannedTemplate) IsEdited() bool {
 
 // PlannedTemplateIn returns the template of a stack's last plan of the user's files, or the zero value. current is the
 // result of CurrentPlanIn, and runs has the newest run first.
-func (si *Reader) PlannedTemplateIn(v record.View, id record.StackID, current *plan.Plan, runs []record.Execution) (PlannedTemplate, error) {
+func (si *Reader) PlannedTemplateIn(v record.View, id record.StackID, current *plan.Plan, runs []record.Run) (PlannedTemplate, error) {
 	var err error
 	p := current
 	switch {
@@ -40,7 +40,7 @@ func (si *Reader) PlannedTemplateIn(v record.View, id record.StackID, current *p
 }
 
 // lastDeployOfFiles returns the plan of the newest deploy that did not use a stored template, or nil.
-func lastDeployOfFiles(v record.View, runs []record.Execution) (*plan.Plan, error) {
+func lastDeployOfFiles(v record.View, runs []record.Run) (*plan.Plan, error) {
 	for i := range runs {
 		if run := &runs[i]; run.Verb == record.VerbDeploy && run.Basis.AsOf == "" {
 			return plan.LoadUsable(v, run.Plan)

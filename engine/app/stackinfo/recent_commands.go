@@ -35,7 +35,7 @@ func (si *Reader) RecentCommands(ctx context.Context) ([]RecentCommand, error) {
 		if err != nil {
 			return nil, err
 		}
-		var own []*record.Execution
+		var own []*record.Run
 		for _, id := range ids {
 			runs, err := v.Executions(id)
 			if record.SkipDamaged(err) != nil {
@@ -43,8 +43,8 @@ func (si *Reader) RecentCommands(ctx context.Context) ([]RecentCommand, error) {
 			}
 			own = append(own, lists.Where(runs, isOwn)...)
 		}
-		slices.SortStableFunc(own, func(a, b *record.Execution) int { return b.Began.Compare(a.Began) })
-		commands := lists.GroupBy(own, (*record.Execution).CommandID)
+		slices.SortStableFunc(own, func(a, b *record.Run) int { return b.Began.Compare(a.Began) })
+		commands := lists.GroupBy(own, (*record.Run).CommandID)
 		for _, runs := range commands[:min(len(commands), recentCommands)] {
 			stacks := stacksOfCommand(runs[0])
 			i := slices.IndexFunc(recent, func(c RecentCommand) bool { return slices.Equal(c.Stacks, stacks) })
@@ -62,14 +62,14 @@ func (si *Reader) RecentCommands(ctx context.Context) ([]RecentCommand, error) {
 
 // ownDeployFilter returns a function that reports whether this user has deployed files of this folder in a run. Below a
 // reclaim.yaml, the folder is that of the file.
-func (si *Reader) ownDeployFilter() func(*record.Execution) bool {
+func (si *Reader) ownDeployFilter() func(*record.Run) bool {
 	self := si.Owner()
 	workTree := si.WorkTree()
 	folder := optional.Value(si.Getwd())
 	if file := optional.Value(si.Project()); file.Path != "" {
 		folder = filepath.Dir(file.Path)
 	}
-	return func(run *record.Execution) bool {
+	return func(run *record.Run) bool {
 		isOfUser := run.Owner.SystemUser() == self.SystemUser() && (si.TeamStore() == nil || run.Owner.SharesHost(self))
 		isOfWorkTree := cmp.Or(run.Basis.Checkout.WorkTree, workTree) == workTree
 		return deploysFiles(run) && isOfUser && isOfWorkTree && fileutil.IsInside(folder, run.Template)
@@ -77,7 +77,7 @@ func (si *Reader) ownDeployFilter() func(*record.Execution) bool {
 }
 
 // stacksOfCommand returns the stacks that a run's command has selected, by name.
-func stacksOfCommand(run *record.Execution) []record.StackID {
+func stacksOfCommand(run *record.Run) []record.StackID {
 	stacks := []record.StackID{run.Stack}
 	if run.Release != nil {
 		stacks = append(stacks, lists.Map(run.Release.Stacks, func(m record.Member) record.StackID { return m.Stack })...)
@@ -87,7 +87,7 @@ func stacksOfCommand(run *record.Execution) []record.StackID {
 }
 
 // planOfCommand returns RecentCommand.Plan. It keeps only the flags that say what is planned.
-func (si *Reader) planOfCommand(v record.View, run *record.Execution, stacks []record.StackID) *command.Invocation {
+func (si *Reader) planOfCommand(v record.View, run *record.Run, stacks []record.StackID) *command.Invocation {
 	if len(stacks) == 1 || run.Request == nil || len(run.Request.Targets) == 0 {
 		return nil
 	}

@@ -40,7 +40,7 @@ func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.Stac
 
 // lastDeployedOrPlanned returns a stack's last deploy, or nil. For a stack without runs, it builds a substitute from
 // the last plan.
-func lastDeployedOrPlanned(v record.View, id record.StackID) (*record.Execution, error) {
+func lastDeployedOrPlanned(v record.View, id record.StackID) (*record.Run, error) {
 	runs, err := v.Executions(id)
 	if err := record.SkipDamaged(err); err != nil {
 		return nil, err
@@ -52,7 +52,7 @@ func lastDeployedOrPlanned(v record.View, id record.StackID) (*record.Execution,
 	if p == nil {
 		return nil, err
 	}
-	return &record.Execution{Stack: id, Template: p.Template.Path, Basis: p.Basis}, nil
+	return &record.Run{Stack: id, Template: p.Template.Path, Basis: p.Basis}, nil
 }
 
 // markUnlisted marks a stack that was removed from reclaim.yaml, and suggests destroying the stack if it is obsolete.
@@ -68,7 +68,7 @@ func (si *Reader) markUnlisted(v record.View, s *Status) error {
 
 // markRemoved marks a stack that was removed from its CDK app, and suggests destroying the stack unless the app still
 // needs it.
-func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assembly.Cache) (err error) {
+func (s *Status) markRemoved(v record.View, runs []record.Run, apps assembly.Cache) (err error) {
 	for _, r := range runs {
 		if r.Template == s.Template && r.Plan != "" {
 			s.Removed = r.Basis.CDK.Stack != "" && apps.Removed(r.Template, r.Basis.CDK.Stack)
@@ -88,7 +88,7 @@ func (s *Status) markRemoved(v record.View, runs []record.Execution, apps assemb
 
 // deployedWithout reports whether the CDK app lacked the named stack at the newest deploy from the assembly in dir.
 func deployedWithout(v record.View, stack, dir string) (bool, error) {
-	newest := &record.Execution{}
+	newest := &record.Run{}
 	ids, err := v.Stacks()
 	if err := record.SkipDamaged(err); err != nil {
 		return false, err

@@ -27,7 +27,7 @@ func newRollbackRests(v record.View) rollbackRests {
 
 // ofRun returns a rollback's unfinished plan items. For the rollback of a release, it covers all stacks. It returns nil
 // if run is not a rollback, has not ended, or no longer has its plan.
-func (r rollbackRests) ofRun(run *record.Execution) plan.Bundle {
+func (r rollbackRests) ofRun(run *record.Run) plan.Bundle {
 	if run.Of == "" || run.Ended.IsZero() {
 		return nil
 	}
@@ -41,7 +41,7 @@ func (r rollbackRests) ofRun(run *record.Execution) plan.Bundle {
 	return plan.Bundle{{Plan: restOfRollback(r.view, p)}}
 }
 
-func (r rollbackRests) ofRelease(rollback *record.Release) plan.Bundle {
+func (r rollbackRests) ofRelease(rollback *record.Command) plan.Bundle {
 	return lists.Map(rollback.Stacks, func(m record.Member) plan.Entry {
 		key := rollbackInStack{rollback.ID, m.Stack}
 		if r.known[key] == nil {
@@ -52,10 +52,10 @@ func (r rollbackRests) ofRelease(rollback *record.Release) plan.Bundle {
 }
 
 // restInStack returns what the rollback of a release has left in one stack. The plan may be empty, but is never nil.
-func restInStack(v record.View, stack record.StackID, rollback *record.Release) *plan.Plan {
+func restInStack(v record.View, stack record.StackID, rollback *record.Command) *plan.Plan {
 	nothing := &plan.Plan{Stack: stack, Verb: plan.VerbRollback}
 	runs := optional.Value(v.Executions(stack))
-	hasFinished := func(run record.Execution) bool {
+	hasFinished := func(run record.Run) bool {
 		return run.Release != nil && run.Release.ID == rollback.ID && !run.HasStoppedShort()
 	}
 	if slices.ContainsFunc(runs, hasFinished) {
@@ -70,7 +70,7 @@ func restInStack(v record.View, stack record.StackID, rollback *record.Release) 
 
 // lastRollbackPlan starts from the stack's last plan, because a stack that the command has not reached has no run. It may
 // return nil, or a plan of another verb.
-func lastRollbackPlan(v record.View, stack record.StackID, runs []record.Execution) *plan.Plan {
+func lastRollbackPlan(v record.View, stack record.StackID, runs []record.Run) *plan.Plan {
 	last := optional.Value(plan.LastUsable(v, stack))
 	isPlannedSince := last != nil && last.Verb != plan.VerbRollback
 	if isPlannedSince && len(runs) > 0 && runs[len(runs)-1].Release.IsRollback() {

@@ -11,11 +11,11 @@ import (
 // appView has stacks that were rolled back together. It counts how often a stack's last plan is looked up.
 type appView struct {
 	shopView
-	runsOf  map[record.StackID][]record.Execution
+	runsOf  map[record.StackID][]record.Run
 	lookups *int
 }
 
-func (v appView) Executions(id record.StackID) ([]record.Execution, error) { return v.runsOf[id], nil }
+func (v appView) Executions(id record.StackID) ([]record.Run, error) { return v.runsOf[id], nil }
 
 func (v appView) LastPlan(record.StackID) (string, error) {
 	*v.lookups++
@@ -24,14 +24,14 @@ func (v appView) LastPlan(record.StackID) (string, error) {
 
 func TestTheStatusOfARolledBackAppLoadsNoMorePlansPerStackAsItGrows(t *testing.T) {
 	lookupsPerStack := func(size, exit int) int {
-		rollback := &record.Release{ID: "r-back", Undoes: "e-bad"}
-		v := appView{runsOf: map[record.StackID][]record.Execution{}, lookups: new(0)}
+		rollback := &record.Command{ID: "r-back", Undoes: "e-bad"}
+		v := appView{runsOf: map[record.StackID][]record.Run{}, lookups: new(0)}
 		for i := range size {
 			id := record.StackID{Name: fmt.Sprint("s", i), Scope: shop.Scope}
 			rollback.Stacks = append(rollback.Stacks, record.Member{Stack: id, Path: id.Name})
-			run := record.Execution{ID: "e-" + id.Name, Stack: id, Ended: time.Unix(2, 0), Exit: exit}
+			run := record.Run{ID: "e-" + id.Name, Stack: id, Ended: time.Unix(2, 0), Exit: exit}
 			run.Verb, run.Of, run.Plan, run.Release = record.VerbRollback, "e-bad", "p", rollback
-			v.runsOf[id] = []record.Execution{run}
+			v.runsOf[id] = []record.Run{run}
 		}
 		si, shared := ledgerOfShop(v.shopView), newStatusCache(v)
 		for id := range v.runsOf {

@@ -29,24 +29,24 @@ type Status struct {
 	Running  release.Running
 	Lock     *workspace.Lock     // nil if it is not locked
 	Progress *runevents.Progress // of the run that has the lock, or nil
-	Last     *record.Execution
+	Last     *record.Run
 	// Open has the stack's runs with open work, the newest first; see release.OpenWork.
-	Open []*record.Execution
+	Open []*record.Run
 	// StoppedShort is set if the stack has an open run, or if its last run has stopped short and is no request, such as an import.
 	StoppedShort bool
 	// Unfinished is the open destroy or rollback that still has resources to delete, or nil.
-	Unfinished *record.Execution
+	Unfinished *record.Run
 	// Pending lists the stacks that wait for the deploy that Retry repeats. It may include this stack.
 	Pending []record.StackID
 	// Interrupted is the stack's newest open run that failed, was stopped or was killed. Otherwise it is such a run in another
 	// stack of the same command, or any run of a command that has waiting stacks. It is nil while that command is known to be running.
-	Interrupted       *record.Execution
+	Interrupted       *record.Run
 	OnlyWaits         bool               // the command of Interrupted has waiting stacks, and no open run that shows why
 	Attempt           int                // the position of Interrupted among the attempts of a deploy, from 1; otherwise 0
 	NotReached        bool               // the stack waits for the command of Interrupted
 	AutomaticRollback *AutomaticRollback // of Interrupted in this stack, or nil
 	// Live is the last complete run, or a later rollback that ran to its end, or nil.
-	Live      *record.Execution
+	Live      *record.Run
 	Unended   *UnendedDeploy // nil unless the latest change is a deploy that has no end, and is not known to be running
 	Condition *Condition     // nil unless a release is unfinished in this stack
 	Holds     []plan.Hold    // those that have not ended
@@ -87,7 +87,7 @@ type Status struct {
 	Retry       *command.Invocation // repeats an unfinished deploy of the stack or its app, or is nil
 	Fingerprint string              // of the last plan of Template, or ""
 
-	signedIn          record.Execution    // a run of the stopped command, or else the result of lastSignedIn
+	signedIn          record.Run          // a run of the stopped command, or else the result of lastSignedIn
 	hasEarlierAttempt bool                // the release of Interrupted has run in this stack
 	givenUp           bool                // it was destroyed and not planned again, though it may have left tombstones
 	mayHaveOrphans    bool                // it has a tombstone, other than one that only detects a late create
@@ -112,15 +112,15 @@ func (s *Status) Resources() (n int) {
 }
 
 // IsOpen reports whether a run, which may be nil, is one of the stack's open runs or the automatic rollback of one.
-func (s *Status) IsOpen(run *record.Execution) bool {
-	return run != nil && slices.ContainsFunc(s.Open, func(open *record.Execution) bool {
+func (s *Status) IsOpen(run *record.Run) bool {
+	return run != nil && slices.ContainsFunc(s.Open, func(open *record.Run) bool {
 		return open.ID == run.ID || run.IsAutomaticRollbackOf(open)
 	})
 }
 
 // RemovalToResume returns a run of the destroy or rollback that is to be continued for the stack, or nil. The run is
 // another stack's if this stack waits for a rollback.
-func (s *Status) RemovalToResume() *record.Execution {
+func (s *Status) RemovalToResume() *record.Run {
 	if s.Unfinished == nil && s.NotReached && s.Interrupted.Release.IsRollback() {
 		return s.Interrupted
 	}
@@ -273,7 +273,7 @@ func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error
 			s.Fingerprint = fingerprint
 		}
 	}
-	var planned *record.Execution
+	var planned *record.Run
 	for i, r := range runs {
 		s.Last = &runs[i]
 		hasStopped := r.HasStoppedShort() && !r.IsRequest()
@@ -360,7 +360,7 @@ func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error
 // addRestOfImport sets s.Resume if the stack's import was interrupted, and otherwise s.finish. They are separate because
 // a trial may last for many releases, and finishing it deletes the CloudFormation stack. The user must not mistake that
 // command for resuming a run.
-func (si *Reader) addRestOfImport(v record.View, s *Status, runs []record.Execution) {
+func (si *Reader) addRestOfImport(v record.View, s *Status, runs []record.Run) {
 	importers := optional.Value(record.TrialImporters(v, s.ID))
 	finish := si.InRegion(s.ID.Scope, record.ImportArgs(s.ID.Name, importers...))
 	stopped := stoppedImport(runs)
@@ -381,7 +381,7 @@ func (si *Reader) addRestOfImport(v record.View, s *Status, runs []record.Execut
 }
 
 // stoppedImport returns the latest import run if it did not finish and no plan has run since. Otherwise it returns nil.
-func stoppedImport(runs []record.Execution) *record.Execution {
+func stoppedImport(runs []record.Run) *record.Run {
 	for i, r := range slices.Backward(runs) {
 		isOfImport := r.Verb == record.VerbImport || r.Verb == record.VerbLetGo
 		if isOfImport && r.HasStoppedShort() {
@@ -395,7 +395,7 @@ func stoppedImport(runs []record.Execution) *record.Execution {
 }
 
 // stoppedImportOfImporter returns an unfinished import run of a stack on trial that uses id's outputs, or nil.
-func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution {
+func stoppedImportOfImporter(v record.View, id record.StackID) *record.Run {
 	for _, name := range optional.Value(record.TrialImporters(v, id)) {
 		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: id.Scope}))
 		if stopped := stoppedImport(runs); stopped != nil {
@@ -407,9 +407,9 @@ func stoppedImportOfImporter(v record.View, id record.StackID) *record.Execution
 
 // basisAfterRollback returns the run whose request a plan should repeat, or nil. The last of runs is the rollback. A
 // permanently blocked rollback never finishes, so its target is returned.
-func basisAfterRollback(v record.View, runs []record.Execution) *record.Execution {
+func basisAfterRollback(v record.View, runs []record.Run) *record.Run {
 	rollback := &runs[len(runs)-1]
-	target := slices.IndexFunc(runs, func(r record.Execution) bool { return r.ID == rollback.Basis.AsOf })
+	target := slices.IndexFunc(runs, func(r record.Run) bool { return r.ID == rollback.Basis.AsOf })
 	if target >= 0 && blockedRollback(v, rollback) != nil {
 		return &runs[target]
 	}
@@ -418,7 +418,7 @@ func basisAfterRollback(v record.View, runs []record.Execution) *record.Executio
 
 // addStoppedRequest sets the commands that retry or roll back an unfinished deploy of this stack or its app. It also sets
 // the command that finishes an app's destroy which has not reached this stack.
-func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Execution, work *release.OpenWork) error {
+func (si *Reader) addStoppedRequest(v record.View, s *Status, runs []record.Run, work *release.OpenWork) error {
 	stopped, err := work.StoppedInApp(v, s.ID)
 	switch {
 	case stopped == nil:
@@ -444,7 +444,7 @@ func (s *Status) leavesNothing() bool {
 }
 
 // markEnded records in s that the last run has destroyed the stack or ended its trial, unless a deploy was planned since.
-func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) error {
+func (si *Reader) markEnded(v record.View, s *Status, runs []record.Run) error {
 	wasDestroyed := record.DestroyedLast(runs)
 	trialHasEnded := record.CustodyOf(runs).Holder == record.TrialEnded
 	// A clean-up has deleted the last resources that a destroy had left.
@@ -466,8 +466,8 @@ func (si *Reader) markEnded(v record.View, s *Status, runs []record.Execution) e
 // openRemoval returns the stack's newest open request if that is a destroy or rollback. Otherwise it returns a run of
 // the rollback that the stack waits for, unless another stack still offers to resume that rollback. Last comes a
 // rollback that a deploy has followed without finishing it. It may return nil.
-func openRemoval(work *release.OpenWork, stack record.StackID) *record.Execution {
-	open := cmp.Or(lists.Filter(work.RunsOf(stack), (*record.Execution).IsRequest)...)
+func openRemoval(work *release.OpenWork, stack record.StackID) *record.Run {
+	open := cmp.Or(lists.Filter(work.RunsOf(stack), (*record.Run).IsRequest)...)
 	if open != nil && (open.Verb == record.VerbDestroy || open.Verb == record.VerbRollback) {
 		return open
 	}
@@ -480,7 +480,7 @@ func openRemoval(work *release.OpenWork, stack record.StackID) *record.Execution
 
 // addRest records in s the work that r left unfinished, and the command that resumes it. r is the result of openRemoval,
 // or else the stack's last run that had a plan.
-func (si *Reader) addRest(v record.View, s *Status, work *release.OpenWork, r *record.Execution, rests rollbackRests) {
+func (si *Reader) addRest(v record.View, s *Status, work *release.OpenWork, r *record.Run, rests rollbackRests) {
 	rest := rests.ofRun(r)
 	isStuck := r.Release.IsRollback() && IsReleaseStuck(rest)
 	if isStuck || OnlyKeepsNewResources(rest) {

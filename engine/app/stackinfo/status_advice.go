@@ -139,7 +139,7 @@ func (s *Status) addUndoingRelease(advice *command.Suggestions) {
 
 // retryOf returns the command that repeats an unfinished deploy, or nil if that needs a plan which the store no longer
 // has. pending lists the stacks that the deploy never started.
-func (si *Reader) retryOf(v record.View, last *record.Execution, pending []record.StackID) *command.Invocation {
+func (si *Reader) retryOf(v record.View, last *record.Run, pending []record.StackID) *command.Invocation {
 	inv := si.invocationOfRun(v, last)
 	if inv.Verb == "" {
 		return nil
@@ -161,11 +161,11 @@ func (si *Reader) retryOf(v record.View, last *record.Execution, pending []recor
 
 // Resumption returns the command that resumes a run, with a warning about the data that resuming would lose. It is nil
 // for a deploy. The command for a rollback has the approvals that its remaining steps need.
-func (si *Reader) Resumption(v record.View, run *record.Execution, stack string) *command.Suggestion {
+func (si *Reader) Resumption(v record.View, run *record.Run, stack string) *command.Suggestion {
 	return si.resumption(v, run, stack, newRollbackRests(v))
 }
 
-func (si *Reader) resumption(v record.View, run *record.Execution, stack string, rests rollbackRests) *command.Suggestion {
+func (si *Reader) resumption(v record.View, run *record.Run, stack string, rests rollbackRests) *command.Suggestion {
 	args := run.ResumeArgs(stack)
 	if args == nil {
 		return nil

@@ -19,7 +19,7 @@ import (
 // This file finds the run that is live in a stack, and the interrupted release that still needs the user.
 
 // addLive sets s.Live.
-func (s *Status) addLive(runs []record.Execution) {
+func (s *Status) addLive(runs []record.Run) {
 	at := liveBefore(runs, len(runs))
 	if at < 0 {
 		return
@@ -29,7 +29,7 @@ func (s *Status) addLive(runs []record.Execution) {
 
 // liveBefore returns the index of the run that was live before runs[at], or -1. It skips a rollback that was cut off,
 // which is the next rollback's target but may have restored nothing.
-func liveBefore(runs []record.Execution, at int) int {
+func liveBefore(runs []record.Run, at int) int {
 	at = record.LastWhole(runs, at)
 	for at >= 0 && IsCutOffEarly(runs[at]) {
 		at = record.LastWhole(runs, at)
@@ -38,31 +38,31 @@ func liveBefore(runs []record.Execution, at int) int {
 }
 
 // IsCutOffEarly reports whether a run was cut off before it went live.
-func IsCutOffEarly(run record.Execution) bool { return run.IsCutOff() && !run.WentLive() }
+func IsCutOffEarly(run record.Run) bool { return run.IsCutOff() && !run.WentLive() }
 
 // hasFailedOrUnknownResult reports whether a run of a plan has ended with an error, or with a change that got no result.
 // The exit code alone does not tell, because "blocked" outranks "failed".
-func hasFailedOrUnknownResult(run record.Execution) bool {
+func hasFailedOrUnknownResult(run record.Run) bool {
 	hasSuchItem := run.Counts[string(event.Failed)]+run.Counts[string(event.Uncertain)] > 0
 	return run.Plan != "" && (run.Exit == deploy.ExitError || hasSuchItem)
 }
 
 // mayHaveChangedStack reports whether a run has applied some of a plan, other than the removal of orphans.
-func mayHaveChangedStack(run record.Execution) bool {
+func mayHaveChangedStack(run record.Run) bool {
 	return run.Plan != "" && !run.Refused && !run.IsCleanUp()
 }
 
 // needsRecoveryScreen reports whether an open run has failed or was cut off. A run that was only blocked has not.
-func (s *Status) needsRecoveryScreen(run *record.Execution) bool {
+func (s *Status) needsRecoveryScreen(run *record.Run) bool {
 	wasCancelled := run.Plan != "" && run.Exit == deploy.ExitBlocked && deploy.WasCancelled(run)
 	leftUncertain := run.Plan != "" && run.Exit == deploy.ExitUncertain && !run.Refused && len(s.Uncertain) > 0
 	return run.IsCutOff() || hasFailedOrUnknownResult(*run) || wasCancelled || leftUncertain
 }
 
 // addInterrupted sets s.Interrupted and the fields that describe it. stopped is a run of the command to repeat, or nil.
-func (si *Reader) addInterrupted(v record.View, s *Status, work *release.OpenWork, stopped *record.Execution) error {
-	firstInterrupted := func(open []*record.Execution) *record.Execution {
-		return cmp.Or(lists.Filter(open, func(run *record.Execution) bool {
+func (si *Reader) addInterrupted(v record.View, s *Status, work *release.OpenWork, stopped *record.Run) error {
+	firstInterrupted := func(open []*record.Run) *record.Run {
+		return cmp.Or(lists.Filter(open, func(run *record.Run) bool {
 			return s.needsRecoveryScreen(run) || work.WasRolledBackAutomatically(run)
 		})...)
 	}
@@ -83,7 +83,7 @@ func (si *Reader) addInterrupted(v record.View, s *Status, work *release.OpenWor
 	open := work.RunsWith(known)
 	waiting := work.WaitingFor(known)
 	s.Interrupted = cmp.Or(own, firstInterrupted(open))
-	s.OnlyWaits = len(waiting) > 0 && !slices.ContainsFunc(open, func(run *record.Execution) bool {
+	s.OnlyWaits = len(waiting) > 0 && !slices.ContainsFunc(open, func(run *record.Run) bool {
 		return !run.LeftOnlyCleanUp() || s.needsRecoveryScreen(run)
 	})
 	if s.Interrupted == nil && (known == awaited || s.OnlyWaits) {
@@ -107,7 +107,7 @@ func (si *Reader) addInterrupted(v record.View, s *Status, work *release.OpenWor
 
 // RunWithOpenSteps returns the run whose steps say what is unfinished in the stack, or nil. An automatic rollback makes
 // the steps of its deploy outdated.
-func (s *Status) RunWithOpenSteps() *record.Execution {
+func (s *Status) RunWithOpenSteps() *record.Run {
 	switch {
 	case s.AutomaticRollback == nil:
 		return s.Interrupted
@@ -118,25 +118,25 @@ func (s *Status) RunWithOpenSteps() *record.Execution {
 }
 
 // IsSameCommand reports whether two runs belong to one command. Either may be nil.
-func IsSameCommand(a, b *record.Execution) bool {
+func IsSameCommand(a, b *record.Run) bool {
 	return a != nil && b != nil && a.CommandID() == b.CommandID()
 }
 
 // member is one stack of a release, with its history.
 type member struct {
 	record.Member
-	runs     []record.Execution
-	run      *record.Execution // its run in the release, or nil
-	at       int               // the index of run in runs
-	rollback *record.Execution // the automatic rollback of run, or nil
-	lock     *workspace.Lock   // nil unless run or rollback still has the lock
+	runs     []record.Run
+	run      *record.Run     // its run in the release, or nil
+	at       int             // the index of run in runs
+	rollback *record.Run     // the automatic rollback of run, or nil
+	lock     *workspace.Lock // nil unless run or rollback still has the lock
 }
 
 func (m member) isRunning() bool { return m.lock != nil && m.lock.Alive == resource.Yes }
 
 // membersOf returns the stacks of a run's release. An automatic rollback shares the release of its deploy, so only runs
 // with the same verb count. Damaged runs and locks are skipped.
-func (si *Reader) membersOf(v record.View, of *record.Execution) ([]member, error) {
+func (si *Reader) membersOf(v record.View, of *record.Run) ([]member, error) {
 	members := []member{{Member: record.Member{Path: of.Stack.Name, Stack: of.Stack}}}
 	if of.Release != nil && len(of.Release.Stacks) == 1 {
 		members[0].Assignment = of.Release.Stacks[0].Assignment

@@ -10,7 +10,7 @@ import (
 )
 
 // liveStatus returns a status that says only what is live after some runs.
-func liveStatus(t *testing.T, runs []record.Execution) Status {
+func liveStatus(t *testing.T, runs []record.Run) Status {
 	t.Helper()
 	running, err := release.ReadRunning(shopView{runs: runs}, shop)
 	if err != nil {
@@ -23,7 +23,7 @@ func liveStatus(t *testing.T, runs []record.Execution) Status {
 
 func TestADeployWithBlockedDeletesIsLiveAndEndsAnInterruption(t *testing.T) {
 	ended := time.Unix(1, 0)
-	runs := []record.Execution{
+	runs := []record.Run{
 		{ID: "bad", Verb: record.VerbDeploy, Plan: "a", Ended: ended},
 		{ID: "killed", Verb: record.VerbDeploy, Plan: "b"},
 		{ID: "revert", Verb: record.VerbDeploy, Plan: "c", Ended: ended, Exit: deploy.ExitBlocked, DeletesBlocked: true},
@@ -38,7 +38,7 @@ func TestADeployWithBlockedDeletesIsLiveAndEndsAnInterruption(t *testing.T) {
 }
 
 func TestAStackIsMixedAfterARollbackThatKeptAHotfix(t *testing.T) {
-	s := liveStatus(t, []record.Execution{
+	s := liveStatus(t, []record.Run{
 		{ID: "good", Verb: record.VerbDeploy, Plan: "a", Ended: time.Unix(1, 0)},
 		{ID: "bad", Verb: record.VerbDeploy, Plan: "b", Ended: time.Unix(2, 0)},
 		{ID: "hotfix", Verb: record.VerbDeploy, Plan: "c", Ended: time.Unix(3, 0), Only: []string{"Cart"}},
@@ -51,19 +51,19 @@ func TestAStackIsMixedAfterARollbackThatKeptAHotfix(t *testing.T) {
 }
 
 func TestOnlyADeployThatWasKilledInItsCleanUpIsLive(t *testing.T) {
-	good := record.Execution{ID: "good", Verb: record.VerbDeploy, Plan: "a", Ended: time.Unix(1, 0)}
+	good := record.Run{ID: "good", Verb: record.VerbDeploy, Plan: "a", Ended: time.Unix(1, 0)}
 	for name, c := range map[string]struct {
-		killed  record.Execution
+		killed  record.Run
 		live    string
 		isMixed bool
 	}{
-		"in its clean-up": {record.Execution{Verb: record.VerbDeploy, CleanUpLeft: true}, "killed", false},
-		"in an update":    {record.Execution{Verb: record.VerbDeploy}, "good", true},
-		"a rollback":      {record.Execution{Verb: record.VerbRollback, Basis: record.Basis{AsOf: "older"}}, "good", true},
+		"in its clean-up": {record.Run{Verb: record.VerbDeploy, CleanUpLeft: true}, "killed", false},
+		"in an update":    {record.Run{Verb: record.VerbDeploy}, "good", true},
+		"a rollback":      {record.Run{Verb: record.VerbRollback, Basis: record.Basis{AsOf: "older"}}, "good", true},
 	} {
 		c.killed.ID = "killed"
 		c.killed.Plan = "b"
-		s := liveStatus(t, []record.Execution{good, c.killed})
+		s := liveStatus(t, []record.Run{good, c.killed})
 		if s.Live.ID != c.live || s.Running.IsMixed != c.isMixed {
 			t.Errorf("%s: %s is live, mixed: %t", name, s.Live.ID, s.Running.IsMixed)
 		}

@@ -13,8 +13,8 @@ import (
 
 // rollbackOfUnfinished returns the command that undoes a failed, cancelled or partly undone release, or nil. stopped is a
 // run of the app's unfinished deploy, or nil.
-func rollbackOfUnfinished(v record.View, s *Status, runs []record.Execution, work *release.OpenWork,
-	stopped *record.Execution) command.Suggestions {
+func rollbackOfUnfinished(v record.View, s *Status, runs []record.Run, work *release.OpenWork,
+	stopped *record.Run) command.Suggestions {
 	if overdue := cmp.Or(s.undoneRelease, missedRollback(v, runs)); overdue != "" {
 		return overdueRollback(v, s.ID, runs, overdue)
 	}
@@ -30,7 +30,7 @@ func rollbackOfUnfinished(v record.View, s *Status, runs []record.Execution, wor
 
 // overdueRollback returns the command that undoes a run which should already be undone, or nil. It prefers the rollback
 // of the whole release to that of the one stack.
-func overdueRollback(v record.View, stack record.StackID, runs []record.Execution, run string) command.Suggestions {
+func overdueRollback(v record.View, stack record.StackID, runs []record.Run, run string) command.Suggestions {
 	if whole := rollbackOfRelease(v, stack, run, release.StageOf(v, stack)); whole != nil {
 		return whole
 	}
@@ -52,12 +52,12 @@ func rollbackOfRelease(v record.View, stack record.StackID, run, stage string) c
 
 // missedRollback returns the ID of a failed deploy whose automatic rollback did not run, or "". It also returns ""
 // unless the preceding complete deploy stored its templates, which the rollback needs.
-func missedRollback(v record.View, runs []record.Execution) string {
+func missedRollback(v record.View, runs []record.Run) string {
 	failed := release.MissedRollback(v, runs)
 	if failed == nil {
 		return ""
 	}
-	target := record.TargetBefore(runs, slices.IndexFunc(runs, func(e record.Execution) bool { return e.ID == failed.ID }))
+	target := record.TargetBefore(runs, slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == failed.ID }))
 	if target < 0 || runs[target].Basis.Source == "" {
 		return ""
 	}

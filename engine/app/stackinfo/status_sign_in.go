@@ -18,13 +18,13 @@ import (
 // names a template or an app would plan a second copy of the stack.
 
 // lastSignedIn returns the newest run whose credentials are known to have reached its stack, or an empty run.
-func lastSignedIn(runs []record.Execution) record.Execution {
+func lastSignedIn(runs []record.Run) record.Run {
 	for _, run := range slices.Backward(runs) {
 		if run.Plan != "" || run.Verb == record.VerbImport {
 			return run
 		}
 	}
-	return record.Execution{}
+	return record.Run{}
 }
 
 // flagsFor returns the flags of the commands that a status suggests. They include the --role-arn and --profile of the
@@ -45,7 +45,7 @@ func (si *Reader) flagsFor(s *Status) command.Flags {
 
 // destroyAgain suggests repeating the destroy of an app. If the store has one of its stacks in another account or Region
 // too, the command gets --scope, because other credentials would otherwise destroy that copy.
-func (si *Reader) destroyAgain(v record.View, run *record.Execution) command.Suggestion {
+func (si *Reader) destroyAgain(v record.View, run *record.Run) command.Suggestion {
 	again := si.invocationOfRun(v, run).Suggest()
 	stacks := []record.StackID{run.Stack}
 	if run.Release != nil {

@@ -21,7 +21,7 @@ var shop = record.StackID{Name: "shop", Scope: resource.Scope{Account: "1", Regi
 // shopView has one stack.
 type shopView struct {
 	record.View
-	runs       []record.Execution
+	runs       []record.Run
 	records    []record.Record
 	bad        []record.BadRecord
 	tombstones []record.Tombstone
@@ -30,7 +30,7 @@ type shopView struct {
 }
 
 func (v shopView) Stacks() ([]record.StackID, error)                     { return []record.StackID{shop}, nil }
-func (v shopView) Executions(record.StackID) ([]record.Execution, error) { return v.runs, nil }
+func (v shopView) Executions(record.StackID) ([]record.Run, error)       { return v.runs, nil }
 func (v shopView) Tombstones(record.StackID) ([]record.Tombstone, error) { return v.tombstones, nil }
 func (v shopView) Plan(string) ([]byte, bool, error)                     { return v.plan, v.plan != nil, nil }
 func (v shopView) LastPlan(record.StackID) (string, error)               { return "", nil }
@@ -80,8 +80,8 @@ func wantNext(t *testing.T, why string, got command.Advice, want []string) {
 	}
 }
 
-func endedRun(id, verb string, exit int) record.Execution {
-	return record.Execution{ID: id, Stack: shop, Verb: verb, Exit: exit, Plan: "plan of " + id, Template: "shop.yaml", Ended: time.Unix(1, 0)}
+func endedRun(id, verb string, exit int) record.Run {
+	return record.Run{ID: id, Stack: shop, Verb: verb, Exit: exit, Plan: "plan of " + id, Template: "shop.yaml", Ended: time.Unix(1, 0)}
 }
 
 func TestAStatusLeadsOnFromWhatTheStoreHas(t *testing.T) {
@@ -106,7 +106,7 @@ func TestAStatusLeadsOnFromWhatTheStoreHas(t *testing.T) {
 	exported := halfExported
 	exported.Exit = deploy.ExitDone
 
-	type runs = []record.Execution
+	type runs = []record.Run
 	created := []record.Record{{ID: "Logs", Status: record.Created}}
 	creating := []record.Record{{ID: "Logs", Status: record.Creating}}
 	retained := []record.Tombstone{{Stack: shop, ID: "Orders", Why: record.WhyRetained}}

@@ -15,7 +15,7 @@ import (
 // An UnendedDeploy is a stack's latest change, if that is a deploy without a recorded end. The deploy was killed, or is
 // still running on another machine.
 type UnendedDeploy struct {
-	Run        *record.Execution
+	Run        *record.Run
 	Lock       *workspace.Lock // the stack's lock, or nil if it was unlocked since
 	LastActive time.Time
 	WasLive    bool // an earlier run has put the stack into service
@@ -38,16 +38,16 @@ func (d *UnendedDeploy) CompareSilence(other *UnendedDeploy) int {
 }
 
 // latestChange returns the newest run that may have changed a stack, or an empty run.
-func latestChange(runs []record.Execution) *record.Execution {
+func latestChange(runs []record.Run) *record.Run {
 	for i, run := range slices.Backward(runs) {
 		if mayHaveChangedStack(run) || run.WentLive() || run.HandsOver() {
 			return &runs[i]
 		}
 	}
-	return &record.Execution{}
+	return &record.Run{}
 }
 
-func isUnendedDeploy(run *record.Execution) bool {
+func isUnendedDeploy(run *record.Run) bool {
 	return run.Verb == record.VerbDeploy && run.Ended.IsZero()
 }
 
@@ -72,7 +72,7 @@ func (s *Status) addLatestChange(v record.View, records []record.Record) error {
 	return nil
 }
 
-func (s *Status) describeUnended(run *record.Execution, runs []record.Execution, records []record.Record) *UnendedDeploy {
+func (s *Status) describeUnended(run *record.Run, runs []record.Run, records []record.Record) *UnendedDeploy {
 	d := &UnendedDeploy{Run: run, Lock: s.Lock, LastActive: run.Began}
 	if s.Lock != nil {
 		d.LastActive = cmp.Or(s.Lock.LastWrite, s.Lock.Since)

@@ -165,6 +165,6 @@ func (ws *Workspace) AfterLock(ctx context.Context, lock *Lock) command.Suggesti
 }
 
 // Runs reports whether run holds this lock and may still be running. l may be nil.
-func (l *Lock) Runs(run *record.Execution) bool {
+func (l *Lock) Runs(run *record.Run) bool {
 	return l != nil && l.Execution == run.ID && l.Alive != resource.No
 }

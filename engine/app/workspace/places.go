@@ -68,11 +68,11 @@ func PlaceOf(v record.View, id record.StackID) (Place, error) {
 
 // isDestroyed reports whether a stack was destroyed. It still is after a clean-up of its orphans, unless that has left a
 // record.
-func isDestroyed(v record.View, id record.StackID, runs []record.Execution) (bool, error) {
+func isDestroyed(v record.View, id record.StackID, runs []record.Run) (bool, error) {
 	if record.DestroyedLast(runs) {
 		return true, nil
 	}
-	isCleanUp := func(e record.Execution) bool {
+	isCleanUp := func(e record.Run) bool {
 		return e.IsCleanUp() || e.Verb == record.VerbRestore || e.Verb == record.VerbForget
 	}
 	if !slices.ContainsFunc(runs, isCleanUp) { // That spares most stacks a copy of all their runs.
@@ -95,7 +95,7 @@ func (p *Place) setSource(template string, basis record.Basis) {
 
 // pathInRuns returns the path under which a stack was last deployed from a stage, or "". A command that found the stack
 // in the store, such as a rollback, has stored its name instead.
-func pathInRuns(runs []record.Execution, stage string) string {
+func pathInRuns(runs []record.Run, stage string) string {
 	for _, run := range slices.Backward(runs) {
 		if run.Release == nil || assembly.StageOf(run.Template) != stage {
 			continue

@@ -37,12 +37,12 @@ func CheckNoRunMissing(ctx context.Context, st Store, stack record.StackID) erro
 }
 
 // Runs returns a stack's runs, oldest first. They are shared: do not change them.
-func (ws *Workspace) Runs(ctx context.Context, id record.StackID) ([]record.Execution, error) {
-	return Read(ctx, ws, func(v record.View) ([]record.Execution, error) { return v.Executions(id) })
+func (ws *Workspace) Runs(ctx context.Context, id record.StackID) ([]record.Run, error) {
+	return Read(ctx, ws, func(v record.View) ([]record.Run, error) { return v.Executions(id) })
 }
 
 // RunsOf returns a stack's runs, newest first. The list is the caller's own, but the runs' maps and slices are shared.
-func RunsOf(v record.View, id record.StackID) ([]record.Execution, error) {
+func RunsOf(v record.View, id record.StackID) ([]record.Run, error) {
 	runs, err := v.Executions(id)
 	newestFirst := slices.Clone(runs)
 	slices.Reverse(newestFirst)
@@ -50,8 +50,8 @@ func RunsOf(v record.View, id record.StackID) ([]record.Execution, error) {
 }
 
 // LastDeploy returns a stack's newest deploy that was not rolled back, even if that deploy failed. It returns the zero
-// Execution if there is none, or if the stack has been destroyed since.
-func (ws *Workspace) LastDeploy(ctx context.Context, id record.StackID) (record.Execution, error) {
+// Run if there is none, or if the stack has been destroyed since.
+func (ws *Workspace) LastDeploy(ctx context.Context, id record.StackID) (record.Run, error) {
 	runs, err := ws.Runs(ctx, id)
-	return *cmp.Or(record.LastDeploy(runs), &record.Execution{}), err
+	return *cmp.Or(record.LastDeploy(runs), &record.Run{}), err
 }

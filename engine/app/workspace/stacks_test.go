@@ -23,9 +23,9 @@ type sameName struct {
 	live, destroyed []record.StackID
 }
 
-func (v sameName) Executions(id record.StackID) ([]record.Execution, error) {
+func (v sameName) Executions(id record.StackID) ([]record.Run, error) {
 	if slices.Contains(v.live, id) || slices.Contains(v.destroyed, id) {
-		return []record.Execution{{}}, nil
+		return []record.Run{{}}, nil
 	}
 	return nil, nil
 }

@@ -140,7 +140,7 @@ type watchedView struct {
 	rows *decodedRows
 }
 
-func (v watchedView) Executions(id record.StackID) ([]record.Execution, error) {
+func (v watchedView) Executions(id record.StackID) ([]record.Run, error) {
 	runs, err := v.View.Executions(id)
 	for i := range runs {
 		if runs[i].Owner.User == copiedUser { // The row of the command's own run changes.

@@ -141,7 +141,7 @@ func isPreview(s *record.StackExport) bool { return strings.HasPrefix(s.Stack.Na
 // A copiedHistory has the rows that will precede the real ones of a stack.
 type copiedHistory struct {
 	real       *record.StackExport
-	runs       []record.Execution
+	runs       []record.Run
 	steps      []record.Step
 	tombstones []record.Tombstone
 }
@@ -159,7 +159,7 @@ func (h *copiedHistory) addRelease(n int, age time.Duration, seq *uint64) {
 	run.Plan = fmt.Sprintf("%08x%s", n, model.Plan[8:])
 	run.Basis.Source = fmt.Sprintf("%08x%s", n, model.Basis.Source[8:])
 	run.Basis.Git = record.Git{Commit: fmt.Sprintf("%040x", n)}
-	run.Release = &record.Release{ID: fmt.Sprintf("r-%08x", n), Began: model.Release.Began.Add(-age), Stacks: model.Release.Stacks}
+	run.Release = &record.Command{ID: fmt.Sprintf("r-%08x", n), Began: model.Release.Began.Add(-age), Stacks: model.Release.Stacks}
 
 	const failure, secondFailure, kill, rollback = 7, 17, 27, 30
 	switch turn, stack := n%40, run.Stack.Name; {
@@ -187,7 +187,7 @@ func (h *copiedHistory) addRelease(n int, age time.Duration, seq *uint64) {
 }
 
 // addSteps copies the steps of a run, with the tombstones that those steps have left.
-func (h *copiedHistory) addSteps(model, run *record.Execution, n int, seq *uint64) {
+func (h *copiedHistory) addSteps(model, run *record.Run, n int, seq *uint64) {
 	age := model.Began.Sub(run.Began)
 	for _, step := range lists.Filter(h.real.Journal, func(s record.Step) bool { return s.Execution == model.ID }) {
 		left := lists.Filter(h.real.Tombstones, func(t record.Tombstone) bool { return t.Seq == step.Seq })
@@ -250,7 +250,7 @@ func addPreviews(export *record.Export, count int) {
 		for _, run := range model.Executions {
 			run.Stack = preview.Stack
 			run.ID = ownID(run.ID)
-			run.Release = &record.Release{ID: ownID(run.Release.ID), Began: run.Release.Began,
+			run.Release = &record.Command{ID: ownID(run.Release.ID), Began: run.Release.Began,
 				Stacks: []record.Member{{Path: preview.Stack.Name, Stack: preview.Stack}}}
 			preview.Executions = append(preview.Executions, run)
 		}

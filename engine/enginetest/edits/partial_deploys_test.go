@@ -300,7 +300,7 @@ func forgetUnapplied(env *workspace.Env) {
 
 type forgetfulStore struct{ workspace.Store }
 
-func (s forgetfulStore) Release(ctx context.Context, fence record.Fence, run record.Execution) error {
+func (s forgetfulStore) Release(ctx context.Context, fence record.Fence, run record.Run) error {
 	run.Unapplied = nil
 	return s.Store.Release(ctx, fence, run)
 }

@@ -69,7 +69,7 @@ func (o object) isSame(other object) bool {
 }
 
 // runs returns the stack's runs, oldest first.
-func (w *world) runs() (runs []record.Execution) {
+func (w *world) runs() (runs []record.Run) {
 	if w.stack.IsZero() {
 		return nil
 	}

@@ -56,7 +56,7 @@ func query[Arg, Result any](f *fault, of func(Arg) (Result, error), arg Arg) (no
 	return of(arg)
 }
 
-func (v failingView) Executions(id record.StackID) ([]record.Execution, error) {
+func (v failingView) Executions(id record.StackID) ([]record.Run, error) {
 	return query(v.fault, v.View.Executions, id)
 }
 

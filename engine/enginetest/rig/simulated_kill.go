@@ -79,7 +79,7 @@ func (s mortalStore) Write(ctx context.Context, fence record.Fence, write func(r
 	return s.Store.Write(ctx, fence, write)
 }
 
-func (s mortalStore) Release(ctx context.Context, fence record.Fence, run record.Execution) error {
+func (s mortalStore) Release(ctx context.Context, fence record.Fence, run record.Run) error {
 	if err := s.life.survive(); err != nil {
 		return err
 	}

@@ -94,7 +94,7 @@ func (w world) appOfCommands(cloud http.RoundTripper) *app.App {
 }
 
 // lastRun returns the latest run of the stack web.
-func (w world) lastRun() record.Execution {
+func (w world) lastRun() record.Run {
 	w.Helper()
 	a := w.appOfCommands(w.Cloud)
 	change, err := rig.Plan(w.Context(), a, rig.Request{Target: filepath.Join(w.Dir, "web.yaml")})
@@ -313,7 +313,7 @@ func (w world) killRun(n int32, makePlan func(context.Context, *app.App) (*prepa
 }
 
 // killAtEachPoint kills a release that removes the route Old at each point, and recovers. It then calls finish.
-func killAtEachPoint(t *testing.T, finish func(w world, api routedAPI, killed record.Execution)) {
+func killAtEachPoint(t *testing.T, finish func(w world, api routedAPI, killed record.Run)) {
 	testtool.Long(t)
 	t.Parallel()
 	for name, api := range routedAPIs {
@@ -344,7 +344,7 @@ func forEachKillPoint(t *testing.T, killAt func(w world, point int32) (wasKilled
 }
 
 // wantOldOrNewRelease checks that the stage serves one whole release, and that the killed run is live only with the new one.
-func (w world) wantOldOrNewRelease(killed record.Execution) {
+func (w world) wantOldOrNewRelease(killed record.Run) {
 	w.Helper()
 	if killed.Outcome() != record.RunUnfinished || w.servedPaths() != "Cart Old" {
 		w.wantRoutes("Cart", 1)
@@ -352,14 +352,14 @@ func (w world) wantOldOrNewRelease(killed record.Execution) {
 }
 
 func TestAKilledReleaseThatRemovesARouteCanBeContinued(t *testing.T) {
-	killAtEachPoint(t, func(w world, api routedAPI, _ record.Execution) {
+	killAtEachPoint(t, func(w world, api routedAPI, _ record.Run) {
 		w.command(deploy.ExitDone, deployWeb+anyDelete, api(2, "Cart"))
 		w.wantRoutes("Cart", 1)
 	})
 }
 
 func TestAKilledReleaseThatRemovesARouteCanBeRolledBack(t *testing.T) { // S24
-	killAtEachPoint(t, func(w world, _ routedAPI, killed record.Execution) {
+	killAtEachPoint(t, func(w world, _ routedAPI, killed record.Run) {
 		rollBack := "rollback " + killed.ID + undoUpdate + " --allow-revisions"
 		if w.servedPaths() == "Cart" { // The clean-up may have begun.
 			rollBack += " --recreate"

@@ -31,7 +31,7 @@ func (s *Stack) StagePath() string {
 
 // StageOfRuns returns the stage from which a stack was last deployed or imported. It returns "" if the stack is not in
 // a stage, or not of a CDK app. runs are the stack's runs, oldest first.
-func StageOfRuns(runs []record.Execution) string {
+func StageOfRuns(runs []record.Run) string {
 	if run := PlacingRun(runs); run != nil {
 		return StageOf(run.Template)
 	}
@@ -39,7 +39,7 @@ func StageOfRuns(runs []record.Execution) string {
 }
 
 // PlacingRun returns the last run that says where a stack is in its CDK app, or nil if the stack is not of one.
-func PlacingRun(runs []record.Execution) *record.Execution {
+func PlacingRun(runs []record.Run) *record.Run {
 	for i, run := range slices.Backward(runs) {
 		switch {
 		case run.Basis.CDK.Stack != "" && run.Template != "":

@@ -15,9 +15,9 @@ func TestTheOutermostStageCounts(t *testing.T) {
 		"/assembly-line/cdk.out/Api.template.json":                       "",
 	} {
 		stack := &Stack{Template: template}
-		run := record.Execution{Verb: record.VerbDeploy, Template: template, Basis: record.Basis{CDK: record.CDK{Stack: "Api"}}}
-		recovery := record.Execution{Verb: record.VerbRecover}
-		stored := StageOfRuns([]record.Execution{run, recovery})
+		run := record.Run{Verb: record.VerbDeploy, Template: template, Basis: record.Basis{CDK: record.CDK{Stack: "Api"}}}
+		recovery := record.Run{Verb: record.VerbRecover}
+		stored := StageOfRuns([]record.Run{run, recovery})
 		if stack.Stage() != want || stored != want {
 			t.Errorf("%s is in %q by its assembly and in %q by its runs; want %q", template, stack.Stage(), stored, want)
 		}
@@ -25,7 +25,7 @@ func TestTheOutermostStageCounts(t *testing.T) {
 }
 
 func TestAPlainTemplateHasNoStage(t *testing.T) {
-	runs := []record.Execution{
+	runs := []record.Run{
 		{Verb: record.VerbDeploy, Template: "/cdk.out/assembly-Prod/Api.template.json", Basis: record.Basis{CDK: record.CDK{Stack: "Api"}}},
 		{Verb: record.VerbDeploy, Template: "/assembly-line/api.yaml"},
 	}

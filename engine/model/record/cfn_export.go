@@ -17,16 +17,16 @@ type CFNExport struct {
 	ThenSecrets []string `json:"thenSecrets,omitempty"`
 }
 
-func (e *Execution) bringsRecords() bool {
+func (e *Run) bringsRecords() bool {
 	writesRecords := e.Verb == VerbDeploy || e.Verb == VerbImport || e.Verb == VerbRebuild
 	return writesRecords && !e.Refused
 }
 
 // HandsOver reports whether the run completed an export to CloudFormation.
-func (e *Execution) HandsOver() bool { return e.completed(VerbExport) }
+func (e *Run) HandsOver() bool { return e.completed(VerbExport) }
 
 // DeploysAll reports whether a run has finished a deploy of every resource.
-func (e *Execution) DeploysAll() bool { return e.completed(VerbDeploy) }
+func (e *Run) DeploysAll() bool { return e.completed(VerbDeploy) }
 
 // endsStack reports whether the run destroyed or exported the whole stack, so that earlier runs no longer apply.
-func (e *Execution) endsStack() bool { return e.completed(VerbDestroy) || e.HandsOver() }
+func (e *Run) endsStack() bool { return e.completed(VerbDestroy) || e.HandsOver() }

@@ -15,11 +15,11 @@ const (
 // Custody says whether Reclaim, CloudFormation or both manage a stack.
 type Custody struct {
 	Holder Holder
-	run    *Execution // see Trial and Export
+	run    *Run // see Trial and Export
 }
 
 // CustodyOf computes a stack's custody from its runs, which must be ordered oldest first.
-func CustodyOf(runs []Execution) (c Custody) {
+func CustodyOf(runs []Run) (c Custody) {
 	for i := range runs {
 		c = c.after(&runs[i])
 	}
@@ -35,19 +35,19 @@ func (c Custody) IsLeftToCloudFormation() bool {
 }
 
 // Trial returns the run that began the stack's trial, or nil if it is not on trial.
-func (c Custody) Trial() *Execution { return c.runOf(OnTrial) }
+func (c Custody) Trial() *Run { return c.runOf(OnTrial) }
 
 // Export returns the last run of an unfinished export, or nil.
-func (c Custody) Export() *Execution { return c.runOf(Exporting) }
+func (c Custody) Export() *Run { return c.runOf(Exporting) }
 
-func (c Custody) runOf(h Holder) *Execution {
+func (c Custody) runOf(h Holder) *Run {
 	if c.Holder != h {
 		return nil
 	}
 	return c.run
 }
 
-func (c Custody) after(e *Execution) Custody {
+func (c Custody) after(e *Run) Custody {
 	isOfExport := e.Basis.CFNExport != nil && !e.Refused
 	switch {
 	case e.Refused && c.IsLeftToCloudFormation(): // A refused run has recorded nothing, even if it is an import.

@@ -28,10 +28,10 @@ func TestWhoHasAStack(t *testing.T) {
 		"deploy export import:refused":        HandedOver,
 		"deploy export deploy:failed":         Ours,
 	} {
-		var runs []Execution
+		var runs []Run
 		for run := range strings.FieldsSeq(history) {
 			verb, trouble, _ := strings.Cut(run, ":")
-			e := Execution{Verb: verb, Ended: time.Unix(1, 0), Refused: trouble == "refused"}
+			e := Run{Verb: verb, Ended: time.Unix(1, 0), Refused: trouble == "refused"}
 			if trouble != "" {
 				e.Exit = 1
 			}

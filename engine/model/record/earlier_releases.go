@@ -18,8 +18,8 @@ func (b *Basis) Wanted() Guards {
 
 // protectedByEarlierRelease reports whether runs of those builds left termination protection on. In those
 // builds, any deploy that was not refused could turn the protection off.
-func protectedByEarlierRelease(runs []Execution) bool {
-	last := lastInEffect(runs, func(e *Execution) bool {
+func protectedByEarlierRelease(runs []Run) bool {
+	last := lastInEffect(runs, func(e *Run) bool {
 		if e.Basis.CDK.Protected {
 			return e.deploys() || e.Verb == VerbRebuild
 		}
@@ -34,7 +34,7 @@ const earlierUnapprovedDelete = "It was not approved; it needs --allow-delete "
 // listsOnlyUnapprovedDeletes reports whether a run's problems prove that it left nothing but unapproved deletes. It
 // substitutes for DeletesBlocked, which some builds of version 0.1 did not store. An unset ChangesLeft is no proof, because
 // the earliest builds did not store that either.
-func (e *Execution) listsOnlyUnapprovedDeletes() bool {
+func (e *Run) listsOnlyUnapprovedDeletes() bool {
 	listsAll := len(e.Problems) > 0 && len(e.Problems) == e.Counts["blocked"] && e.Counts["skipped"] == 0
 	isOther := func(p Problem) bool { return !strings.HasPrefix(p.Reason, earlierUnapprovedDelete) }
 	return listsAll && !e.ChangesLeft && !slices.ContainsFunc(e.Problems, isOther)
@@ -43,4 +43,4 @@ func (e *Execution) listsOnlyUnapprovedDeletes() bool {
 // mayHaveLeftOnlyDeletes reports whether a deploy was blocked, but did not fail. For those builds, that is
 // no proof that the deploy went live. It only keeps the deploy's revisions from being provisional, because they may be
 // in service.
-func (e *Execution) mayHaveLeftOnlyDeletes() bool { return e.Verb == VerbDeploy && e.wasOnlyBlocked() }
+func (e *Run) mayHaveLeftOnlyDeletes() bool { return e.Verb == VerbDeploy && e.wasOnlyBlocked() }

@@ -39,7 +39,7 @@ type StackExport struct {
 	Records    []Record    `json:"records"`
 	Tombstones []Tombstone `json:"tombstones"`
 	Journal    []Step      `json:"journal"`
-	Executions []Execution `json:"executions"`
+	Executions []Run       `json:"executions"`
 	Decisions  []Decision  `json:"decisions"`
 	Evidence   []Evidence  `json:"evidence"`
 	Sources    []Source    `json:"sources,omitempty"`

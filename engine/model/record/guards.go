@@ -138,8 +138,8 @@ func (g GivenGuards) Apply(stored Guards) (wanted, lifted Guards) {
 
 // StoredGuards computes a stack's current guards from its runs. Every run adds its guards, even if the run fails. Only a
 // successful deploy of the whole stack, without --as-of, removes individual guards (S80).
-func StoredGuards(runs []Execution) (stored Guards) {
-	first := slices.IndexFunc(runs, func(e Execution) bool { return len(e.Basis.Guards)+len(e.Basis.Lifts) > 0 })
+func StoredGuards(runs []Run) (stored Guards) {
+	first := slices.IndexFunc(runs, func(e Run) bool { return len(e.Basis.Guards)+len(e.Basis.Lifts) > 0 })
 	if first < 0 {
 		first = len(runs)
 	}
@@ -166,7 +166,7 @@ func StoredGuards(runs []Execution) (stored Guards) {
 func (b *Basis) Obeyed() Guards { return b.Wanted().And(b.Lifts...) }
 
 // Unwatched returns the newest deploy whose changes are live but have not passed alarm monitoring, or nil.
-func Unwatched(runs []Execution) *Execution {
+func Unwatched(runs []Run) *Run {
 	for i := range slices.Backward(runs) {
 		switch e := &runs[i]; {
 		case e.WatchPassed, e.endsStack(), e.wentBack():

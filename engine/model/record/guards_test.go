@@ -10,21 +10,21 @@ func TestOnlyAWholeGoodDeployLiftsAGuard(t *testing.T) { // S80
 	lift := Basis{Lifts: Guards{Protection}}
 	ended := time.Now()
 	for name, test := range map[string]struct {
-		run  Execution
+		run  Run
 		kept bool
 	}{
-		"a good deploy":     {Execution{Verb: VerbDeploy, Ended: ended, Basis: lift}, false},
-		"a whole destroy":   {Execution{Verb: VerbDestroy, Ended: ended}, false},
-		"a killed deploy":   {Execution{Verb: VerbDeploy, Basis: lift}, true},
-		"a failed deploy":   {Execution{Verb: VerbDeploy, Ended: ended, Exit: 1, Basis: lift}, true},
-		"a failed clean-up": {Execution{Verb: VerbDeploy, Ended: ended, Exit: 1, CleanUpLeft: true, Basis: lift}, true},
-		"--only":            {Execution{Verb: VerbDeploy, Ended: ended, Only: []string{"A"}, Basis: lift}, true},
-		"--as-of":           {Execution{Verb: VerbDeploy, Ended: ended, Basis: Basis{AsOf: "e-1", Lifts: lift.Lifts}}, true},
-		"a rollback":        {Execution{Verb: VerbRollback, Ended: ended, Basis: Basis{AsOf: "e-1", Lifts: lift.Lifts}}, true},
-		"a rebuild":         {Execution{Verb: VerbRebuild, Ended: ended, Basis: lift}, true},
+		"a good deploy":     {Run{Verb: VerbDeploy, Ended: ended, Basis: lift}, false},
+		"a whole destroy":   {Run{Verb: VerbDestroy, Ended: ended}, false},
+		"a killed deploy":   {Run{Verb: VerbDeploy, Basis: lift}, true},
+		"a failed deploy":   {Run{Verb: VerbDeploy, Ended: ended, Exit: 1, Basis: lift}, true},
+		"a failed clean-up": {Run{Verb: VerbDeploy, Ended: ended, Exit: 1, CleanUpLeft: true, Basis: lift}, true},
+		"--only":            {Run{Verb: VerbDeploy, Ended: ended, Only: []string{"A"}, Basis: lift}, true},
+		"--as-of":           {Run{Verb: VerbDeploy, Ended: ended, Basis: Basis{AsOf: "e-1", Lifts: lift.Lifts}}, true},
+		"a rollback":        {Run{Verb: VerbRollback, Ended: ended, Basis: Basis{AsOf: "e-1", Lifts: lift.Lifts}}, true},
+		"a rebuild":         {Run{Verb: VerbRebuild, Ended: ended, Basis: lift}, true},
 	} {
 		for release, basis := range map[string]Basis{"this": {Guards: Guards{Protection}}, "an earlier": {CDK: CDK{Protected: true}}} {
-			runs := []Execution{{Verb: VerbDeploy, Basis: basis}, test.run}
+			runs := []Run{{Verb: VerbDeploy, Basis: basis}, test.run}
 			if kept := StoredGuards(runs).Protect(); kept != test.kept {
 				t.Errorf("%s after a deploy of %s release: protected %t", name, release, kept)
 			}
@@ -33,9 +33,9 @@ func TestOnlyAWholeGoodDeployLiftsAGuard(t *testing.T) { // S80
 }
 
 func TestWhatAnEarlierReleaseHasLiftedStaysLifted(t *testing.T) {
-	protected := Execution{Verb: VerbDeploy, Basis: Basis{CDK: CDK{Protected: true}}}
+	protected := Run{Verb: VerbDeploy, Basis: Basis{CDK: CDK{Protected: true}}}
 	for _, refused := range []bool{true, false} {
-		if got := StoredGuards([]Execution{protected, {Verb: VerbDeploy, Refused: refused}}).Protect(); got != refused {
+		if got := StoredGuards([]Run{protected, {Verb: VerbDeploy, Refused: refused}}).Protect(); got != refused {
 			t.Errorf("after a deploy without protection, refused %t: protected %t", refused, got)
 		}
 	}

@@ -35,7 +35,7 @@ func dependenciesOf(r *Record, records []Record) (physicalIDs []string) {
 }
 
 // HandlersIn returns the handlers that a stack's runs have stored.
-func HandlersIn(runs []Execution) (tokens []string) {
+func HandlersIn(runs []Run) (tokens []string) {
 	for i := range runs {
 		tokens = append(tokens, runs[i].Handlers...)
 	}

@@ -29,7 +29,7 @@ type ImportedObject struct {
 
 // Imported returns the CloudFormation stacks of the last import, parents first. It returns nil if that import failed or
 // records may have been dropped since, because CloudFormation must not release a resource that has no record.
-func Imported(runs []Execution) []ImportedStack {
+func Imported(runs []Run) []ImportedStack {
 	for _, e := range slices.Backward(runs) {
 		if e.completed(VerbImport) {
 			return e.Basis.Imported
@@ -44,7 +44,7 @@ func Imported(runs []Execution) []ImportedStack {
 }
 
 // TrialOutputs returns the CloudFormation stack's outputs at the time of the import, or nil once the trial has ended.
-func TrialOutputs(runs []Execution) []Output {
+func TrialOutputs(runs []Run) []Output {
 	for _, e := range slices.Backward(runs) {
 		if e.EndsImport() {
 			break
@@ -103,7 +103,7 @@ func stackMayBeGone(v View, id StackID) (bool, error) {
 
 // LastTrialWithDeploy finds the newest ended trial that included a deploy, and returns the trial's first run and last
 // deploy. Both are nil if there is no such trial, or if the stack was exported or destroyed since.
-func LastTrialWithDeploy(runs []Execution) (began, deployed *Execution) {
+func LastTrialWithDeploy(runs []Run) (began, deployed *Run) {
 	for i, e := range slices.Backward(runs) {
 		if !e.endsStack() {
 			continue
@@ -119,7 +119,7 @@ func LastTrialWithDeploy(runs []Execution) (began, deployed *Execution) {
 }
 
 // ImportedSince reports whether an import finished after a time, and only Reclaim has managed the stack since.
-func ImportedSince(runs []Execution, at time.Time) bool {
+func ImportedSince(runs []Run, at time.Time) bool {
 	for _, e := range slices.Backward(runs) {
 		if e.HandsOver() || e.BeginsTrial() {
 			return false
@@ -133,7 +133,7 @@ func ImportedSince(runs []Execution, at time.Time) bool {
 
 // LeftSince reports whether an export or an ended trial left the stack to CloudFormation after a time, even if the stack
 // was imported again later.
-func LeftSince(runs []Execution, at time.Time) bool {
+func LeftSince(runs []Run, at time.Time) bool {
 	for i, e := range runs {
 		leaves := e.HandsOver() || e.givesUpTrial(runs[:i])
 		if leaves && e.Ended.After(at) {
@@ -143,15 +143,15 @@ func LeftSince(runs []Execution, at time.Time) bool {
 	return false
 }
 
-func (e *Execution) givesUpTrial(earlier []Execution) bool {
+func (e *Run) givesUpTrial(earlier []Run) bool {
 	return e.completed(VerbDestroy) && CustodyOf(earlier).IsOnTrial()
 }
 
 // EndsTrial reports whether a run was a destroy of a stack on trial, which retains everything whatever its policy says.
-func EndsTrial(runs []Execution, run string) bool { return slices.Contains(TrialDestroys(runs), run) }
+func EndsTrial(runs []Run, run string) bool { return slices.Contains(TrialDestroys(runs), run) }
 
 // TrialDestroys returns the IDs of all runs for which EndsTrial holds.
-func TrialDestroys(runs []Execution) (ids []string) {
+func TrialDestroys(runs []Run) (ids []string) {
 	var custody Custody
 	for i := range runs {
 		run := &runs[i]
@@ -165,13 +165,13 @@ func TrialDestroys(runs []Execution) (ids []string) {
 
 // BeginsTrial reports whether the run records objects that a CloudFormation stack also manages. An import does that, and
 // so does a rebuild that finds such objects.
-func (e *Execution) BeginsTrial() bool {
+func (e *Run) BeginsTrial() bool {
 	return e.Verb == VerbImport || (e.Verb == VerbRebuild && len(e.Basis.Imported) > 0)
 }
 
 // TrialRebuilt reports whether the records of a stack on trial come from a rebuild. A rebuild misses objects that tags
 // cannot find, so the user can end such a trial but cannot finish the import.
-func TrialRebuilt(runs []Execution) bool {
+func TrialRebuilt(runs []Run) bool {
 	for _, e := range slices.Backward(runs) {
 		if e.BeginsTrial() || e.EndsImport() {
 			return e.Verb == VerbRebuild
@@ -181,7 +181,7 @@ func TrialRebuilt(runs []Execution) bool {
 }
 
 // EndsImport reports whether the run ended a trial, either by finishing the import or by dropping the records.
-func (e *Execution) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
+func (e *Run) EndsImport() bool { return e.completed(VerbLetGo) || e.completed(VerbDestroy) }
 
 // TrialImporters returns the other stacks on trial that use a stack's outputs, directly or indirectly, with consumers
 // before their producers. Their imports must finish first, and they may use outputs that only this stack's trial has
@@ -216,7 +216,7 @@ func ImportArgs(stack string, importers ...string) []string {
 	return slices.Concat([]string{"import", "--from-cloudformation"}, importers, []string{stack})
 }
 
-func answersAtImport(runs []Execution) []resource.Answered {
+func answersAtImport(runs []Run) []resource.Answered {
 	for _, e := range slices.Backward(runs) {
 		if e.Verb == VerbImport {
 			return e.Basis.Answers

@@ -12,39 +12,39 @@ import (
 
 // Six functions find a stack's "last" deploy. Each history starts with the complete deploy "good".
 func TestWhichRunIsTheLast(t *testing.T) {
-	good := Execution{ID: "good", Verb: VerbDeploy}
-	bad := Execution{ID: "bad", Verb: VerbDeploy}
-	failed := Execution{ID: "bad", Verb: VerbDeploy, Exit: 1}
-	refused := Execution{ID: "bad", Verb: VerbDeploy, Exit: 4, Refused: true}
-	partial := Execution{ID: "bad", Verb: VerbDeploy, Only: []string{"Api"}}
-	leftDeletes := Execution{ID: "bad", Verb: VerbDeploy, Exit: 4, DeletesBlocked: true}
-	back := Execution{ID: "back", Verb: VerbRollback, Of: "bad", Basis: Basis{AsOf: "good"}}
-	partlyBack := Execution{ID: "back", Verb: VerbRollback, Of: "bad", Basis: Basis{AsOf: "good"}, Exit: 4}
-	onlyDeletes := Execution{ID: "back", Verb: VerbRollback, Of: "bad"}
-	rebuild := Execution{ID: "anew", Verb: VerbRebuild, Basis: Basis{Parameters: value.Map{}}}
-	destroy := Execution{ID: "gone", Verb: VerbDestroy}
+	good := Run{ID: "good", Verb: VerbDeploy}
+	bad := Run{ID: "bad", Verb: VerbDeploy}
+	failed := Run{ID: "bad", Verb: VerbDeploy, Exit: 1}
+	refused := Run{ID: "bad", Verb: VerbDeploy, Exit: 4, Refused: true}
+	partial := Run{ID: "bad", Verb: VerbDeploy, Only: []string{"Api"}}
+	leftDeletes := Run{ID: "bad", Verb: VerbDeploy, Exit: 4, DeletesBlocked: true}
+	back := Run{ID: "back", Verb: VerbRollback, Of: "bad", Basis: Basis{AsOf: "good"}}
+	partlyBack := Run{ID: "back", Verb: VerbRollback, Of: "bad", Basis: Basis{AsOf: "good"}, Exit: 4}
+	onlyDeletes := Run{ID: "back", Verb: VerbRollback, Of: "bad"}
+	rebuild := Run{ID: "anew", Verb: VerbRebuild, Basis: Basis{Parameters: value.Map{}}}
+	destroy := Run{ID: "gone", Verb: VerbDestroy}
 
 	// The columns are LastDeploy, LastWholeDeploy, LastWithParameters, LastComplete, and LastWhole and TargetBefore of a next run.
 	for _, c := range []struct {
 		want, history string
-		then          []Execution
+		then          []Run
 	}{
-		{"bad   bad   bad   bad   bad   bad ", "a complete deploy", []Execution{bad}},
-		{"bad   bad   bad   good  good  good", "a failed deploy", []Execution{failed}},
-		{"bad   good  good  good  good  good", "a refused deploy", []Execution{refused}},
-		{"bad   good  bad   good  good  bad ", "a deploy with --only", []Execution{partial}},
-		{"bad   bad   bad   good  bad   bad ", "a deploy with blocked deletes", []Execution{leftDeletes}},
-		{"back  back  back  back  back  back", "a complete rollback", []Execution{bad, back}},
-		{"bad   bad   back  bad   back  back", "a rollback that exits 4", []Execution{bad, partlyBack}},
-		{"good  good  good  good  good  good", "a rollback that only deletes", []Execution{bad, onlyDeletes}},
-		{"good  good  anew  good  good  good", "a rebuild", []Execution{rebuild}},
-		{"none  none  none  none  none  none", "a destroy", []Execution{destroy}},
+		{"bad   bad   bad   bad   bad   bad ", "a complete deploy", []Run{bad}},
+		{"bad   bad   bad   good  good  good", "a failed deploy", []Run{failed}},
+		{"bad   good  good  good  good  good", "a refused deploy", []Run{refused}},
+		{"bad   good  bad   good  good  bad ", "a deploy with --only", []Run{partial}},
+		{"bad   bad   bad   good  bad   bad ", "a deploy with blocked deletes", []Run{leftDeletes}},
+		{"back  back  back  back  back  back", "a complete rollback", []Run{bad, back}},
+		{"bad   bad   back  bad   back  back", "a rollback that exits 4", []Run{bad, partlyBack}},
+		{"good  good  good  good  good  good", "a rollback that only deletes", []Run{bad, onlyDeletes}},
+		{"good  good  anew  good  good  good", "a rebuild", []Run{rebuild}},
+		{"none  none  none  none  none  none", "a destroy", []Run{destroy}},
 	} {
-		runs := append([]Execution{good}, c.then...)
+		runs := append([]Run{good}, c.then...)
 		for i := range runs {
 			runs[i].Ended = time.Unix(1, 0)
 		}
-		id := func(run *Execution) string { return cmp.Or(run, &Execution{ID: "none"}).ID }
+		id := func(run *Run) string { return cmp.Or(run, &Run{ID: "none"}).ID }
 		at := func(i int) string {
 			if i < 0 {
 				return "none"

@@ -21,14 +21,14 @@ type Layers struct {
 	// Sent has the logical IDs that each of the Unsummarized runs has written without a problem, by the run's ID.
 	Sent map[string][]string
 
-	runs  []Execution  // all runs of the stack
-	parts []*Execution // the runs that applied only some of their template, the newest first
-	base  *Execution   // the run before parts, whose template describes all the rest; nil if there is none
+	runs  []Run  // all runs of the stack
+	parts []*Run // the runs that applied only some of their template, the newest first
+	base  *Run   // the run before parts, whose template describes all the rest; nil if there is none
 }
 
 // LayersAfter returns the layers of a stack after runs[at]. Only a finished part rests on earlier runs. A run that has
 // failed stands for its whole template, because nobody wants to return to half of it.
-func LayersAfter(runs []Execution, at int) Layers {
+func LayersAfter(runs []Run, at int) Layers {
 	if !runs[at].IsFinishedPart() {
 		return Layers{runs: runs, base: &runs[at]}
 	}
@@ -36,14 +36,14 @@ func LayersAfter(runs []Execution, at int) Layers {
 }
 
 // SingleLayer returns the layers in which the template of one run describes everything.
-func SingleLayer(run *Execution) Layers {
+func SingleLayer(run *Run) Layers {
 	alone := *run
 	alone.Basis.Layers = nil
 	return Layers{base: &alone}
 }
 
 // layersUpTo walks back from runs[at] to the last run that left nothing out.
-func layersUpTo(runs []Execution, at int) Layers {
+func layersUpTo(runs []Run, at int) Layers {
 	l := Layers{runs: runs}
 	undone := map[string]bool{}
 	for i := at; i >= 0 && l.base == nil && !runs[i].endsStack(); i-- {
@@ -63,7 +63,7 @@ func layersUpTo(runs []Execution, at int) Layers {
 }
 
 // Top returns the run after which the stack had these layers.
-func (l Layers) Top() *Execution {
+func (l Layers) Top() *Run {
 	if len(l.parts) == 0 {
 		return l.base
 	}
@@ -71,13 +71,13 @@ func (l Layers) Top() *Execution {
 }
 
 // Unsummarized returns the layers that did not store what they left out, so that only their journal tells.
-func (l Layers) Unsummarized() []*Execution {
-	return lists.Filter(l.parts, func(run *Execution) bool { return run.Unapplied == nil })
+func (l Layers) Unsummarized() []*Run {
+	return lists.Filter(l.parts, func(run *Run) bool { return run.Unapplied == nil })
 }
 
 // OfResource returns the run whose template describes a resource, or says that it does not exist. It returns nil if no
 // run has applied the resource.
-func (l Layers) OfResource(id string) *Execution {
+func (l Layers) OfResource(id string) *Run {
 	for _, run := range l.parts {
 		isApplied := !slices.Contains(run.Unapplied, id)
 		if run.Unapplied == nil {
@@ -92,7 +92,7 @@ func (l Layers) OfResource(id string) *Execution {
 
 // OfOutput returns the run whose template gave an output its value, or nil if the stack lacked that output. A partial
 // deploy keeps an output's stored value unless one of its sources changes, so that is the first run with the value.
-func (l Layers) OfOutput(name string) *Execution {
+func (l Layers) OfOutput(name string) *Run {
 	writer := l.Top()
 	if len(l.parts) == 0 || writer.Outputs == nil {
 		return TemplateOf(l.runs, writer, OutputPrefix+name)
@@ -118,10 +118,10 @@ func (l Layers) OfOutput(name string) *Execution {
 }
 
 // Runs returns the runs whose templates are needed: Top, and then the others, the newest first.
-func (l Layers) Runs() []*Execution {
+func (l Layers) Runs() []*Run {
 	const anyOther = "" // stands for the resources that no run lists
 	ids := []string{anyOther}
-	needed := map[*Execution]bool{l.base: true}
+	needed := map[*Run]bool{l.base: true}
 	for _, run := range l.chain() {
 		ids = append(ids, run.Unapplied...)
 		ids = append(ids, l.Sent[run.ID]...)
@@ -134,7 +134,7 @@ func (l Layers) Runs() []*Execution {
 	for _, o := range top.Outputs {
 		needed[l.OfOutput(o.Name)] = true
 	}
-	found := []*Execution{top}
+	found := []*Run{top}
 	delete(needed, top)
 	delete(needed, nil)
 	for i := len(l.runs) - 1; i >= 0 && len(found) <= len(needed); i-- {
@@ -146,13 +146,13 @@ func (l Layers) Runs() []*Execution {
 }
 
 // chain returns the parts, followed by the base if there is one.
-func (l Layers) chain() []*Execution {
+func (l Layers) chain() []*Run {
 	return lists.Without(append(slices.Clone(l.parts), l.base), nil)
 }
 
 // TemplateOf returns the run from whose template a run, which may be nil, has taken a resource or an output. That is
 // the run itself, unless it restored several layers. The result is nil if those lacked the resource.
-func TemplateOf(runs []Execution, run *Execution, id string) *Execution {
+func TemplateOf(runs []Run, run *Run, id string) *Run {
 	if run == nil {
 		return nil
 	}
@@ -160,5 +160,5 @@ func TemplateOf(runs []Execution, run *Execution, id string) *Execution {
 	if !isLayered {
 		return run
 	}
-	return cmp.Or(lists.Where(runs, func(e *Execution) bool { return e.ID == layer })...)
+	return cmp.Or(lists.Where(runs, func(e *Run) bool { return e.ID == layer })...)
 }

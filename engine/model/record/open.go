@@ -5,28 +5,28 @@ import "slices"
 // This file finds the work that a stack's own runs have left open. Package release adds what other stacks' runs show.
 
 // IsCleanUp reports whether a run deletes only selected resources, such as orphans.
-func (e *Execution) IsCleanUp() bool { return e.Verb == VerbDestroy && len(e.Only) > 0 }
+func (e *Run) IsCleanUp() bool { return e.Verb == VerbDestroy && len(e.Only) > 0 }
 
 // IsRequest reports whether a run belongs to a deploy, a rollback or a destroy, as a move between stacks may. An answer,
 // such as a recovery or a clean-up, is no request.
-func (e *Execution) IsRequest() bool {
+func (e *Run) IsRequest() bool {
 	isMoveOfDeploy := e.Verb == VerbMove && e.Request != nil
 	return isMoveOfDeploy || (e.appliesPlan() && !e.IsCleanUp())
 }
 
-func (e *Execution) appliesPlan() bool {
+func (e *Run) appliesPlan() bool {
 	return e.Verb == VerbDeploy || e.Verb == VerbRollback || e.Verb == VerbDestroy
 }
 
 // CoversStack reports whether a run replaces all that earlier runs asked of its stack. Such a run either finishes
 // their work, or takes that work over.
-func (e *Execution) CoversStack() bool {
+func (e *Run) CoversStack() bool {
 	isForWholeStack := e.appliesPlan() && len(e.Only) == 0
 	return !e.Refused && (isForWholeStack || e.Verb == VerbImport || e.HandsOver())
 }
 
 // IsAutomaticRollbackOf reports whether a run is a rollback that a deploy has started itself.
-func (e *Execution) IsAutomaticRollbackOf(deployed *Execution) bool {
+func (e *Run) IsAutomaticRollbackOf(deployed *Run) bool {
 	askedForRollback := deployed.Request != nil && deployed.Request.RollsBack()
 	if e.Of != deployed.ID || !askedForRollback {
 		return false
@@ -38,7 +38,7 @@ func (e *Execution) IsAutomaticRollbackOf(deployed *Execution) bool {
 }
 
 // UndoneAutomaticallyBy returns the deploy that has started a run as its rollback, or nil. runs are those of its stack.
-func UndoneAutomaticallyBy(run *Execution, runs []Execution) *Execution {
+func UndoneAutomaticallyBy(run *Run, runs []Run) *Run {
 	if run.Of == "" {
 		return nil
 	}
@@ -52,7 +52,7 @@ func UndoneAutomaticallyBy(run *Execution, runs []Execution) *Execution {
 
 // RecentRuns returns a stack's runs from its fifth newest successful deploy on. Any work from before that deploy is
 // given up, because a team that has moved on must not be reminded of it, and the store may no longer have its templates.
-func RecentRuns(runs []Execution) []Execution {
+func RecentRuns(runs []Run) []Run {
 	deploys := 0
 	for i := range slices.Backward(runs) {
 		if runs[i].IsSuccessfulDeploy() {
@@ -67,7 +67,7 @@ func RecentRuns(runs []Execution) []Execution {
 
 // OpenRuns returns the runs that have stopped short, and whose work no later run of the stack has ended or taken over,
 // the newest first. An automatic rollback belongs to its deploy, so it is never returned and ends nothing.
-func OpenRuns(runs []Execution) (open []*Execution) {
+func OpenRuns(runs []Run) (open []*Run) {
 	runs = RecentRuns(runs)
 	var later laterRuns
 	for i := range slices.Backward(runs) {
@@ -95,7 +95,7 @@ type laterRuns struct {
 	finished   [][]string // the resources of each successful request
 }
 
-func (l *laterRuns) add(run *Execution) {
+func (l *laterRuns) add(run *Run) {
 	hasRun := run.appliesPlan() && !run.Refused
 	l.exist = true
 	l.hasRequest = l.hasRequest || run.IsRequest()
@@ -108,7 +108,7 @@ func (l *laterRuns) add(run *Execution) {
 }
 
 // end reports whether the later runs end the work of a run that has stopped short.
-func (l *laterRuns) end(run *Execution) bool {
+func (l *laterRuns) end(run *Run) bool {
 	removes := run.Verb == VerbDestroy || run.Verb == VerbRollback
 	includesRun := func(only []string) bool {
 		return !slices.ContainsFunc(run.Only, func(id string) bool { return !slices.Contains(only, id) })

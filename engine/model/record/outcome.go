@@ -19,7 +19,7 @@ const (
 )
 
 // Outcome returns how far the run got with the resources that it selected.
-func (e *Execution) Outcome() Outcome {
+func (e *Run) Outcome() Outcome {
 	hasEnded := !e.Ended.IsZero()
 	hasResults := len(e.Counts) > 0 // A run has no counts if it was killed, or could not start.
 	switch {
@@ -36,7 +36,7 @@ func (e *Execution) Outcome() Outcome {
 }
 
 // HasStoppedShort reports whether a run has died, is still under way, or has ended with an exit code other than 0.
-func (e *Execution) HasStoppedShort() bool { return e.Ended.IsZero() || e.Exit != 0 }
+func (e *Run) HasStoppedShort() bool { return e.Ended.IsZero() || e.Exit != 0 }
 
 // The stored exit codes that matter to an outcome. Package deploy has all exit codes.
 const (
@@ -45,28 +45,28 @@ const (
 )
 
 // IsCutOff reports whether a run of a plan has no end, or was stopped by a signal.
-func (e *Execution) IsCutOff() bool {
+func (e *Run) IsCutOff() bool {
 	return e.Plan != "" && (e.Ended.IsZero() || e.Exit == ExitInterrupted)
 }
 
 // IsSuccessfulDeploy reports whether a deploy has made the creates and updates of all resources that it selected.
-func (e *Execution) IsSuccessfulDeploy() bool { return e.Verb == VerbDeploy && e.Outcome() >= RunLive }
+func (e *Run) IsSuccessfulDeploy() bool { return e.Verb == VerbDeploy && e.Outcome() >= RunLive }
 
 // WentLive reports whether a run put its template into service in the whole stack. Unlike Complete, it includes a deploy
 // whose clean-up has not had its turn, because a team may keep an old table through many releases (S24).
-func (e *Execution) WentLive() bool {
+func (e *Run) WentLive() bool {
 	return e.Complete() || (e.IsSuccessfulDeploy() && e.ranOnWholeStack())
 }
 
 // Complete reports whether a run left the whole stack as its template says: a deploy, an import, or a rollback to one of these.
-func (e *Execution) Complete() bool {
+func (e *Run) Complete() bool {
 	return e.completed(VerbDeploy) || e.completed(VerbImport) || e.wentBack()
 }
 
 // LeftOnlyCleanUp reports whether a deploy or rollback has stopped short, but has made all its creates and updates. A
 // team may keep an old table for months, so the list of orphans reports what is left. A rollback qualifies only if its
 // deletes were blocked. If a delete has failed or is uncertain, the rollback is still to be resumed.
-func (e *Execution) LeftOnlyCleanUp() bool {
+func (e *Run) LeftOnlyCleanUp() bool {
 	if e.Verb == VerbRollback {
 		return e.Outcome() == RunLive && !e.Refused && e.wasOnlyBlocked()
 	}
@@ -75,7 +75,7 @@ func (e *Execution) LeftOnlyCleanUp() bool {
 
 // IsFinishedPart reports whether a deploy or a rollback has left out a part of its template, although nothing failed. The
 // cause is --only, a missing approval or a block. What the run did change is in service, so a rollback can return to it.
-func (e *Execution) IsFinishedPart() bool {
+func (e *Run) IsFinishedPart() bool {
 	if !e.appliesTemplate() || e.isWhole() {
 		return false
 	}
@@ -86,7 +86,7 @@ func (e *Execution) IsFinishedPart() bool {
 
 // MayHaveLeftOut reports whether a run that did not fail may have left a resource unlike its template. Versions up to 0.7
 // did not store which resources a partial deploy left out.
-func (e *Execution) MayHaveLeftOut(id string) bool {
+func (e *Run) MayHaveLeftOut(id string) bool {
 	if e.Unapplied == nil {
 		return e.IsFinishedPart()
 	}
@@ -94,27 +94,27 @@ func (e *Execution) MayHaveLeftOut(id string) bool {
 }
 
 // appliesTemplate reports whether a run is a deploy or a rollback that has a template, and was not refused.
-func (e *Execution) appliesTemplate() bool {
+func (e *Run) appliesTemplate() bool {
 	returnsToDeploy := e.Verb == VerbRollback && e.Basis.AsOf != ""
 	return !e.Refused && (e.Verb == VerbDeploy || returnsToDeploy)
 }
 
 // isWhole reports whether a run's template stands for the whole stack.
-func (e *Execution) isWhole() bool { return e.WentLive() || e.IsRollbackInEffect() }
+func (e *Run) isWhole() bool { return e.WentLive() || e.IsRollbackInEffect() }
 
 // wasOnlyBlocked reports whether one of a run's items was blocked, and none has failed or is uncertain.
-func (e *Execution) wasOnlyBlocked() bool {
+func (e *Run) wasOnlyBlocked() bool {
 	hasFailed := e.Counts["failed"]+e.Counts["uncertain"] > 0
 	return e.Counts["blocked"] > 0 && !hasFailed
 }
 
 // ranOnWholeStack reports whether a run had no --only, and was not refused.
-func (e *Execution) ranOnWholeStack() bool { return len(e.Only) == 0 && !e.Refused }
+func (e *Run) ranOnWholeStack() bool { return len(e.Only) == 0 && !e.Refused }
 
 // completed reports whether a run has the verb, had no --only, and got through its clean-up.
-func (e *Execution) completed(verb string) bool {
+func (e *Run) completed(verb string) bool {
 	return e.Verb == verb && len(e.Only) == 0 && e.Outcome() >= RunComplete
 }
 
 // wentBack reports whether a run is a rollback that reached an earlier deploy. One without a source only removes what a run created.
-func (e *Execution) wentBack() bool { return e.completed(VerbRollback) && e.Basis.AsOf != "" }
+func (e *Run) wentBack() bool { return e.completed(VerbRollback) && e.Basis.AsOf != "" }

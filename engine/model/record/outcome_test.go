@@ -21,11 +21,11 @@ type runKind struct {
 }
 
 // answersFor returns a run's outcome, followed by the names of the questions that are true for the run.
-func answersFor(run Execution) []string {
+func answersFor(run Run) []string {
 	outcomes := map[Outcome]string{RunUnfinished: "UNFINISHED", RunLive: "LIVE", RunComplete: "COMPLETE", RunClean: "CLEAN"}
 	answers := []string{outcomes[run.Outcome()]}
-	failed := Execution{ID: "failed", Verb: VerbDeploy}
-	ids := UnreleasedRuns([]Execution{failed, run})
+	failed := Run{ID: "failed", Verb: VerbDeploy}
+	ids := UnreleasedRuns([]Run{failed, run})
 	for _, q := range []struct {
 		name   string
 		answer bool
@@ -36,7 +36,7 @@ func answersFor(run Execution) []string {
 		{"only-clean-up", run.LeftOnlyCleanUp()},
 		{"provisional", slices.Contains(ids, run.ID)},
 		{"keeps-earlier-provisional", slices.Contains(ids, failed.ID)},
-		{"partly-undoes", PartlyUndone([]Execution{failed, run}, run.ID) != nil},
+		{"partly-undoes", PartlyUndone([]Run{failed, run}, run.ID) != nil},
 	} {
 		if q.answer {
 			answers = append(answers, q.name)
@@ -45,7 +45,7 @@ func answersFor(run Execution) []string {
 	return answers
 }
 
-func checkKinds(t *testing.T, base Execution, kinds []runKind) {
+func checkKinds(t *testing.T, base Run, kinds []runKind) {
 	t.Helper()
 	for _, kind := range kinds {
 		run := base
@@ -68,7 +68,7 @@ const (
 
 // S24, S60
 func TestHowFarADeployGot(t *testing.T) {
-	checkKinds(t, Execution{Verb: VerbDeploy}, []runKind{
+	checkKinds(t, Run{Verb: VerbDeploy}, []runKind{
 		{"succeeded", hasEnd, "CLEAN complete went-live successful"},
 		{"succeeded with --only", hasEnd + `"only": ["Api"], `, "CLEAN successful keeps-earlier-provisional"},
 		{"a delete failed", hasEnd + `"exit": 1, "cleanUpLeft": true, `, "COMPLETE complete" + live},
@@ -99,7 +99,7 @@ func TestHowFarADeployGot(t *testing.T) {
 // Some builds of version 0.1 did not store deletesBlocked, and the earliest did not store changesLeft either.
 func TestHowFarADeployOfAnEarlierVersionGot(t *testing.T) {
 	const blocked = hasEnd + `"exit": 4, `
-	checkKinds(t, Execution{Verb: VerbDeploy}, []runKind{
+	checkKinds(t, Run{Verb: VerbDeploy}, []runKind{
 		{"an unapproved delete", blocked + unapprovedDelete + `"counts": {"blocked": 1}, `, "LIVE" + live},
 		{"the same with --only", blocked + unapprovedDelete + `"counts": {"blocked": 1}, "only": ["Old"], `,
 			"LIVE successful only-clean-up keeps-earlier-provisional"},
@@ -124,7 +124,7 @@ func TestHowFarARollbackGot(t *testing.T) {
 		restored     = "LIVE" + unreleased
 		partlyUndoes = unfinished + " partly-undoes"
 	)
-	checkKinds(t, Execution{Verb: VerbRollback, Of: "failed", Basis: Basis{AsOf: "good"}}, []runKind{
+	checkKinds(t, Run{Verb: VerbRollback, Of: "failed", Basis: Basis{AsOf: "good"}}, []runKind{
 		{"succeeded", hasEnd, "CLEAN complete went-live"},
 		{"succeeded without a template", hasEnd + `"basis": {"asOf": ""}, `, "CLEAN" + unreleased},
 		{"succeeded with a selection", hasEnd + `"only": ["Api"], `, "CLEAN" + unreleased},
@@ -142,7 +142,7 @@ func TestHowFarARollbackGot(t *testing.T) {
 }
 
 func TestHowFarOtherRunsGot(t *testing.T) {
-	checkKinds(t, Execution{}, []runKind{
+	checkKinds(t, Run{}, []runKind{
 		{"an import", hasEnd + `"verb": "import", `, "CLEAN complete went-live"},
 		{"a failed import", hasEnd + `"verb": "import", "exit": 1, "counts": {"failed": 1}, `, unfinished},
 		{"a recovery", hasEnd + `"verb": "recover", `, "CLEAN" + unreleased},

@@ -44,7 +44,7 @@ func (o Output) AnswerFrom(stack string) resource.Answer {
 }
 
 // LastOutputs returns a stack's newest stored outputs, except those that a later run has invalidated.
-func LastOutputs(runs []Execution) []Output {
+func LastOutputs(runs []Run) []Output {
 	var stale []string
 	for _, e := range slices.Backward(runs) {
 		if e.endsStack() || e.Outputs != nil {
@@ -63,13 +63,13 @@ func HasExports(v View, id StackID) (bool, error) {
 
 // Stands reports whether a stack still exists, so that its outputs and imports apply. A stack exists if it has records,
 // or if it was last deployed from a template without resources.
-func Stands(v View, id StackID, runs []Execution) (bool, error) {
+func Stands(v View, id StackID, runs []Run) (bool, error) {
 	records, bad, err := v.Records(id)
 	return len(records)+len(bad) > 0 || DeployedLast(runs), err
 }
 
 // DeployedLast reports whether the last run that changed anything was a complete deploy.
-func DeployedLast(runs []Execution) bool {
+func DeployedLast(runs []Run) bool {
 	for i := range slices.Backward(runs) {
 		if e := &runs[i]; !e.Refused && !e.Ended.IsZero() {
 			return e.completed(VerbDeploy)
@@ -79,7 +79,7 @@ func DeployedLast(runs []Execution) bool {
 }
 
 // DestroyedLast reports whether the last run was a complete destroy.
-func DestroyedLast(runs []Execution) bool {
+func DestroyedLast(runs []Run) bool {
 	return len(runs) > 0 && runs[len(runs)-1].completed(VerbDestroy)
 }
 
@@ -107,7 +107,7 @@ type Exported struct {
 // Exports returns what the stacks of a scope export, by name.
 func Exports(v View, sc resource.Scope) (map[string]Exported, error) {
 	out := map[string]Exported{}
-	err := eachStack(v, sc, func(id StackID, runs []Execution) error {
+	err := eachStack(v, sc, func(id StackID, runs []Run) error {
 		outputs := slices.DeleteFunc(LastOutputs(runs), func(o Output) bool { return o.Export == "" })
 		if len(outputs) == 0 {
 			return nil
@@ -124,7 +124,7 @@ func Exports(v View, sc resource.Scope) (map[string]Exported, error) {
 }
 
 // eachStack calls visit with the runs of each stack of a scope.
-func eachStack(v View, sc resource.Scope, visit func(StackID, []Execution) error) error {
+func eachStack(v View, sc resource.Scope, visit func(StackID, []Run) error) error {
 	all, err := v.Stacks()
 	if err != nil {
 		return err

@@ -7,7 +7,7 @@ import (
 
 // UnreleasedRuns returns the IDs of the runs since a stack's last finished release. The revisions that these runs created are
 // provisional: CloudFormation would have discarded them in a rollback. A deploy with --only that made all its changes is left out.
-func UnreleasedRuns(runs []Execution) (ids []string) {
+func UnreleasedRuns(runs []Run) (ids []string) {
 	for i := range slices.Backward(runs) {
 		e := &runs[i]
 		isOtherCompleteRun := e.Verb != VerbDeploy && e.Complete()
@@ -27,7 +27,7 @@ func UnreleasedRuns(runs []Execution) (ids []string) {
 }
 
 // RestoreSameDeploy reports whether the runs x and y are both rollbacks to one deploy, directly or through other rollbacks.
-func RestoreSameDeploy(runs []Execution, x, y string) bool {
+func RestoreSameDeploy(runs []Run, x, y string) bool {
 	restored := map[string]string{}
 	for i := range runs {
 		if e := &runs[i]; e.Verb == VerbRollback {

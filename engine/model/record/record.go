@@ -3,7 +3,7 @@
 // An object is a physical resource in AWS, and its params are its properties. A [Record] tracks one object, which is one
 // generation of a template's resource; a replacement creates the next generation. Before a create is sent, the record
 // gets an [Intent] with a nonce, the one-time tag that later proves ownership. Each change is committed with a journal
-// [Step], by a run ([Execution]) that holds the stack's [Lock]. A dropped record whose object may still exist leaves a
+// [Step], by a [Run] that holds the stack's [Lock]. A dropped record whose object may still exist leaves a
 // [Tombstone]. A value is sealed if its secrets have been replaced by keyed hashes.
 //
 // Nothing in this package reads a clock, a file or a cloud. Stores keep these types as JSON, so member names and code

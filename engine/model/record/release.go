@@ -9,9 +9,9 @@ import (
 	"reclaim/engine/support/lazy"
 )
 
-// Release identifies the command that started a run, and so links the runs of an app's stacks. An automatic rollback
-// shares its deploy's Release. It is not part of Basis, because any command can run a saved plan.
-type Release struct {
+// A Command identifies the command that started a run, and so links the runs of an app's stacks. An automatic rollback
+// shares its deploy's Command. It is not part of Basis, because any command can run a saved plan.
+type Command struct {
 	ID     string    `json:"id"`
 	Began  time.Time `json:"began"`
 	Stacks []Member  `json:"stacks"` // every selected stack, even if it never started
@@ -25,7 +25,7 @@ type Release struct {
 }
 
 // CommandID identifies the command of a run. A run without a Release is a command of its own.
-func (e *Execution) CommandID() string {
+func (e *Run) CommandID() string {
 	if e.Release == nil {
 		return e.ID
 	}
@@ -33,17 +33,17 @@ func (e *Execution) CommandID() string {
 }
 
 // IsRollback reports whether the command is the rollback of a whole release. The release may be nil.
-func (r *Release) IsRollback() bool { return r != nil && r.Undoes != "" }
+func (r *Command) IsRollback() bool { return r != nil && r.Undoes != "" }
 
 // UndoesStage reports whether the command is the rollback of a release, and does not leave a stage out.
-func (r *Release) UndoesStage(stage string) bool {
+func (r *Command) UndoesStage(stage string) bool {
 	return r.IsRollback() && (r.Stage == "" || r.Stage == stage)
 }
 
 // Resumption returns the command that continues the rollback of a release.
-func (r *Release) Resumption() command.Invocation { return command.StageRollback(r.Undoes, r.Stage) }
+func (r *Command) Resumption() command.Invocation { return command.StageRollback(r.Undoes, r.Stage) }
 
-// Member is one stack of a Release.
+// Member is one stack of a Command.
 type Member struct {
 	Path  string  `json:"path"` // the stack's name on the command line
 	Stack StackID `json:"stack"`
@@ -72,15 +72,15 @@ type Assignment struct {
 }
 
 // Has reports whether the command selected a stack.
-func (r *Release) Has(stack StackID) bool {
+func (r *Command) Has(stack StackID) bool {
 	return slices.ContainsFunc(r.Stacks, func(m Member) bool { return m.Stack == stack })
 }
 
 // IsPending reports whether the command meant to run a stack. The release may be nil.
-func (r *Release) IsPending(stack StackID) bool { return slices.Contains(r.Pending(), stack) }
+func (r *Command) IsPending(stack StackID) bool { return slices.Contains(r.Pending(), stack) }
 
 // Pending returns the stacks that the command meant to run. The release may be nil.
-func (r *Release) Pending() (stacks []StackID) {
+func (r *Command) Pending() (stacks []StackID) {
 	if r == nil {
 		return nil
 	}
@@ -93,7 +93,7 @@ func (r *Release) Pending() (stacks []StackID) {
 }
 
 // At returns the stack that has a path.
-func (r *Release) At(path string) (stack StackID, found bool) {
+func (r *Command) At(path string) (stack StackID, found bool) {
 	i := slices.IndexFunc(r.Stacks, func(m Member) bool { return m.Path == path })
 	if i < 0 {
 		return StackID{}, false
@@ -103,7 +103,7 @@ func (r *Release) At(path string) (stack StackID, found bool) {
 
 // Put adds a member, or replaces the one that has its path. Fields that are set stay so, since earlier runs have stored
 // them.
-func (r *Release) Put(member Member) {
+func (r *Command) Put(member Member) {
 	i := slices.IndexFunc(r.Stacks, func(m Member) bool { return m.Path == member.Path })
 	if i < 0 {
 		r.Stacks = append(r.Stacks, member)

@@ -10,7 +10,7 @@ import (
 )
 
 // ResumeArgs returns the arguments that resume an interrupted run. It is nil for a deploy, which needs a new plan.
-func (e *Execution) ResumeArgs(stack string) []string {
+func (e *Run) ResumeArgs(stack string) []string {
 	inv := command.Invocation{Verb: e.Verb, Once: command.Once{Only: e.Only}}
 	switch {
 	case e.Verb == VerbImport: // It may have been a trial, so resuming it must not delete CloudFormation's stack.

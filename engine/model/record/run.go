@@ -40,7 +40,7 @@ type Lock struct {
 	// Request has the deploy's arguments and flags, without secrets. Earlier releases stored none.
 	Request *command.Invocation `json:"request,omitempty"`
 	// Release is nil for a run without a plan, such as a recovery, and for runs that predate this field.
-	Release *Release `json:"release,omitempty"`
+	Release *Command `json:"release,omitempty"`
 	// Withheld lists resources, in any stack, that the deploy does not delete because they may only have moved.
 	Withheld []Address `json:"withheld,omitempty"`
 	// Finishes is the previous deploy, if this one changes only what that deploy has left out.
@@ -54,9 +54,9 @@ type Lock struct {
 	Silence time.Duration `json:"silence,omitempty"`
 }
 
-// Begun returns the Execution that is stored when the lock's run starts.
-func (h Lock) Begun() Execution {
-	return Execution{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
+// Begun returns the Run that is stored when the lock's run starts.
+func (h Lock) Begun() Run {
+	return Run{ID: h.Execution, Stack: h.Stack, Verb: h.Verb, Of: h.Of, Plan: h.Plan, Template: h.Template,
 		Only: h.Only, Gen: h.Gen, Epoch: h.Epoch, Owner: h.Owner, Began: h.Since, Basis: h.Basis, Request: h.Request,
 		Release: h.Release, Withheld: h.Withheld, Finishes: h.Finishes, Silence: h.Silence}
 }
@@ -64,9 +64,9 @@ func (h Lock) Begun() Execution {
 // Fence returns the token with which the lock's owner writes to the store.
 func (h Lock) Fence() Fence { return Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch} }
 
-// Execution is the summary of one run. It is stored when the run takes the lock, before a deploy's clean-up, and when
+// A Run is the summary of one run. It is stored when the run takes the lock, before a deploy's clean-up, and when
 // the run releases the lock. Ended is therefore zero for a run that was killed. Outcome says how far the run got.
-type Execution struct {
+type Run struct {
 	ID       string              `json:"id"`
 	Stack    StackID             `json:"stack"`
 	Verb     string              `json:"verb"`
@@ -82,7 +82,7 @@ type Execution struct {
 	Gen      int                 `json:"gen,omitempty"`    // see Lock
 	Basis    Basis               `json:"basis,omitzero"`
 	Request  *command.Invocation `json:"request,omitempty"`  // see Lock
-	Release  *Release            `json:"release,omitempty"`  // see Lock
+	Release  *Command            `json:"release,omitempty"`  // see Lock
 	Withheld []Address           `json:"withheld,omitempty"` // see Lock
 	Finishes string              `json:"finishes,omitempty"` // see Lock
 	Silence  time.Duration       `json:"silence,omitempty"`  // see Lock
@@ -139,7 +139,7 @@ type Execution struct {
 }
 
 // Clone returns a copy with its own lists, maps and Request. Their elements, and the Release, are still shared.
-func (e *Execution) Clone() Execution {
+func (e *Run) Clone() Run {
 	c := *e
 	c.Only = slices.Clone(e.Only)
 	c.Withheld = slices.Clone(e.Withheld)

@@ -149,17 +149,17 @@ type CDK struct {
 // LastDeploy returns the newest deploy, even if it failed, or the complete import or rollback that came after it. Only a
 // complete rollback undoes a deploy here: after one that exits 4, LastDeploy returns the rolled-back deploy. It
 // returns nil if the stack was destroyed or exported since.
-func LastDeploy(runs []Execution) *Execution { return lastInEffect(runs, (*Execution).deploys) }
+func LastDeploy(runs []Run) *Run { return lastInEffect(runs, (*Run).deploys) }
 
 // LastWholeDeploy is LastDeploy without the deploys that were refused, or limited to some resources.
-func LastWholeDeploy(runs []Execution) *Execution {
-	return lastInEffect(runs, func(e *Execution) bool { return e.deploys() && !e.Refused && len(e.Only) == 0 })
+func LastWholeDeploy(runs []Run) *Run {
+	return lastInEffect(runs, func(e *Run) bool { return e.deploys() && !e.Refused && len(e.Only) == 0 })
 }
 
 // LastWithParameters returns the run whose parameters the stack has. Unlike LastDeploy, it counts a rebuild and an
 // unfinished rollback, but no refused deploy.
-func LastWithParameters(runs []Execution) *Execution {
-	return lastInEffect(runs, func(e *Execution) bool {
+func LastWithParameters(runs []Run) *Run {
+	return lastInEffect(runs, func(e *Run) bool {
 		if e.Verb == VerbRebuild {
 			return e.Exit == 0 && e.Basis.Parameters != nil
 		}
@@ -168,10 +168,10 @@ func LastWithParameters(runs []Execution) *Execution {
 }
 
 // deploys reports whether a run is a deploy, however it ended, or a complete run that has the same effect.
-func (e *Execution) deploys() bool { return e.Verb == VerbDeploy || e.Complete() }
+func (e *Run) deploys() bool { return e.Verb == VerbDeploy || e.Complete() }
 
 // lastInEffect returns the newest matching run that no destroy, export or rollback has undone, or nil.
-func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
+func lastInEffect(runs []Run, fits func(*Run) bool) *Run {
 	undone := map[string]bool{}
 	for i, e := range slices.Backward(runs) {
 		switch {
@@ -188,7 +188,7 @@ func lastInEffect(runs []Execution, fits func(*Execution) bool) *Execution {
 
 // StackIDOf returns a stack's AWS::StackId, or "" if the stack was destroyed or never had one. It skips refused runs,
 // whose plans may be of a stack that has been destroyed and created again.
-func StackIDOf(runs []Execution) string {
+func StackIDOf(runs []Run) string {
 	for _, e := range slices.Backward(runs) {
 		hasID := e.Basis.StackID != "" && !e.Refused
 		if e.endsStack() || hasID {
@@ -199,7 +199,7 @@ func StackIDOf(runs []Execution) string {
 }
 
 // Used returns the lookup answers that a stack may still depend on, the newest first.
-func Used(runs []Execution) []resource.Answered {
+func Used(runs []Run) []resource.Answered {
 	needed, inLeftovers := UsedApart(runs)
 	return slices.Concat(needed, inLeftovers)
 }
@@ -207,15 +207,15 @@ func Used(runs []Execution) []resource.Answered {
 // UsedApart splits the result of Used. needed has the lookups of the last complete deploy, and of later runs that were
 // not refused. inLeftovers has older lookups whose values a resource may still contain, because that deploy left deletes
 // undone or was a rollback, which changes only some resources.
-func UsedApart(runs []Execution) (needed, inLeftovers []resource.Answered) {
+func UsedApart(runs []Run) (needed, inLeftovers []resource.Answered) {
 	return UsedApartAmong(runs, AnyRun)
 }
 
 // AnyRun is the filter that accepts every run.
-func AnyRun(*Execution) bool { return true }
+func AnyRun(*Run) bool { return true }
 
 // UsedApartAmong is UsedApart for only those runs that count.
-func UsedApartAmong(runs []Execution, counts func(*Execution) bool) (needed, inLeftovers []resource.Answered) {
+func UsedApartAmong(runs []Run, counts func(*Run) bool) (needed, inLeftovers []resource.Answered) {
 	into := &needed
 	for i := len(runs) - 1; i >= 0; i-- {
 		e := &runs[i]

@@ -69,7 +69,7 @@ func (r *Record) AllParams() []value.Map {
 
 // TeachSecrets adds the stored secrets of a stack to a finder. It includes all runs, because an old log line or a
 // forgotten copy may have an old password.
-func TeachSecrets(finder *value.Finder, records []Record, runs []Execution) {
+func TeachSecrets(finder *value.Finder, records []Record, runs []Run) {
 	for i := range runs {
 		finder.AddTraces(runs[i].Secrets)
 		finder.Learn(value.OfMap(runs[i].Basis.Parameters))

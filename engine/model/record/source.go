@@ -19,13 +19,13 @@ const KeptDeploys = 5
 // KeptSources returns the digests of the sources that a stack keeps: those of its newest rollback targets and of its last
 // run, each with its layers. An unfinished import keeps its own, since its last step needs the characters that
 // CloudFormation does not show.
-func KeptSources(runs []Execution) []string {
+func KeptSources(runs []Run) []string {
 	if len(runs) == 0 {
 		return nil
 	}
 	last := len(runs) - 1
-	kept := []*Execution{&runs[last]}
-	targets := slices.Concat(newestWithSources(runs, (*Execution).isWhole), newestWithSources(runs, (*Execution).IsFinishedPart))
+	kept := []*Run{&runs[last]}
+	targets := slices.Concat(newestWithSources(runs, (*Run).isWhole), newestWithSources(runs, (*Run).IsFinishedPart))
 	if runs[last].appliesTemplate() && runs[last].Ended.IsZero() { // It may yet turn out to be partial.
 		targets = append(targets, last)
 	}
@@ -37,12 +37,12 @@ func KeptSources(runs []Execution) []string {
 	if e := CustodyOf(runs).Trial(); e != nil {
 		kept = append(kept, e)
 	}
-	return lists.Unique(lists.Map(kept, func(e *Execution) string { return e.Basis.Source }))
+	return lists.Unique(lists.Map(kept, func(e *Run) string { return e.Basis.Source }))
 }
 
 // KeptPlans returns the fingerprints of the plans that a stack keeps whatever their size or age: those of its newest
 // rollback targets, and of the first attempt after each. Only they show the manual values that a rollback restores.
-func KeptPlans(runs []Execution) (fingerprints []string) {
+func KeptPlans(runs []Run) (fingerprints []string) {
 	next := ""
 	targets := 0
 	for _, e := range slices.Backward(runs) {
@@ -59,7 +59,7 @@ func KeptPlans(runs []Execution) (fingerprints []string) {
 
 // newestWithSources returns the indexes of the newest matching runs that have up to KeptDeploys distinct sources. Of
 // runs with the same source, it returns only the newest few, whose layers may differ.
-func newestWithSources(runs []Execution, matches func(*Execution) bool) (indexes []int) {
+func newestWithSources(runs []Run, matches func(*Run) bool) (indexes []int) {
 	var digests []string
 	for i := len(runs) - 1; i >= 0 && len(digests) < KeptDeploys; i-- {
 		digest := runs[i].Basis.Source
@@ -79,21 +79,21 @@ func newestWithSources(runs []Execution, matches func(*Execution) bool) (indexes
 
 // TargetBefore returns the index of the last run before runs[at] that a rollback can return to: one that went live, a
 // rollback in effect, or a finished part. It is -1 if there is none, or if the stack was destroyed since.
-func TargetBefore(runs []Execution, at int) int {
-	return lastBefore(runs, at, (*Execution).isRollbackTarget)
+func TargetBefore(runs []Run, at int) int {
+	return lastBefore(runs, at, (*Run).isRollbackTarget)
 }
 
-func (e *Execution) isRollbackTarget() bool { return e.isWhole() || e.IsFinishedPart() }
+func (e *Run) isRollbackTarget() bool { return e.isWhole() || e.IsFinishedPart() }
 
 // LastWhole is TargetBefore without the finished parts.
-func LastWhole(runs []Execution, at int) int { return lastBefore(runs, at, (*Execution).isWhole) }
+func LastWhole(runs []Run, at int) int { return lastBefore(runs, at, (*Run).isWhole) }
 
 // LastComplete returns the index of the last complete run, or -1. Unlike LastWhole, it skips unfinished rollbacks
 // and deploys with blocked deletes.
-func LastComplete(runs []Execution) int { return lastBefore(runs, len(runs), (*Execution).Complete) }
+func LastComplete(runs []Run) int { return lastBefore(runs, len(runs), (*Run).Complete) }
 
 // lastBefore returns the index of the last matching run before runs[at] that was not rolled back by then, or -1.
-func lastBefore(runs []Execution, at int, matches func(*Execution) bool) int {
+func lastBefore(runs []Run, at int, matches func(*Run) bool) int {
 	undone := map[string]bool{}
 	for i, e := range slices.Backward(runs) {
 		switch {
@@ -111,13 +111,13 @@ func lastBefore(runs []Execution, at int, matches func(*Execution) bool) int {
 
 // IsRollbackInEffect reports whether a run is a rollback of the whole stack to an earlier template, whatever it left
 // undone. The user has rejected the release that it undoes, so no later rollback may return to that release (S24).
-func (e *Execution) IsRollbackInEffect() bool {
+func (e *Run) IsRollbackInEffect() bool {
 	return e.Verb == VerbRollback && e.Basis.AsOf != "" && e.ranOnWholeStack()
 }
 
 // PartlyUndone returns the IDs of the runs whose updates may still be in service after the run target, because target
 // is a rollback that did not restore every resource. The result includes target, and is nil for any other run.
-func PartlyUndone(runs []Execution, target string) (ids []string) {
+func PartlyUndone(runs []Run, target string) (ids []string) {
 	for _, e := range slices.Backward(runs) {
 		if e.ID == target {
 			leftUpdates := e.IsRollbackInEffect() && e.Outcome() == RunUnfinished

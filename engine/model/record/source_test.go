@@ -12,21 +12,21 @@ func TestWhichRollbackIsInEffect(t *testing.T) {
 	back := Basis{AsOf: "good", Source: "restored"}
 	blocked := map[string]int{"blocked": 1}
 	for name, c := range map[string]struct {
-		rollback     Execution
+		rollback     Run
 		want         string
 		partlyUndone []string
 	}{
-		"it left a delete":   {Execution{Basis: back, Ended: ended, Exit: 4, Counts: blocked}, "back", nil},
-		"it left an update":  {Execution{Basis: back, Ended: ended, Exit: 1, ChangesLeft: true}, "back", []string{"back", "bad"}},
-		"it was killed":      {Execution{Basis: back}, "back", []string{"back", "bad"}},
-		"it was refused":     {Execution{Basis: back, Ended: ended, Exit: 4, Refused: true}, "bad", nil},
-		"it had --only":      {Execution{Basis: back, Ended: ended, Only: []string{"Api"}}, "bad", nil},
-		"it had no template": {Execution{Ended: ended, Exit: 4}, "bad", nil},
+		"it left a delete":   {Run{Basis: back, Ended: ended, Exit: 4, Counts: blocked}, "back", nil},
+		"it left an update":  {Run{Basis: back, Ended: ended, Exit: 1, ChangesLeft: true}, "back", []string{"back", "bad"}},
+		"it was killed":      {Run{Basis: back}, "back", []string{"back", "bad"}},
+		"it was refused":     {Run{Basis: back, Ended: ended, Exit: 4, Refused: true}, "bad", nil},
+		"it had --only":      {Run{Basis: back, Ended: ended, Only: []string{"Api"}}, "bad", nil},
+		"it had no template": {Run{Ended: ended, Exit: 4}, "bad", nil},
 	} {
 		c.rollback.ID = "back"
 		c.rollback.Verb = VerbRollback
 		c.rollback.Of = "bad"
-		runs := []Execution{
+		runs := []Run{
 			{ID: "good", Verb: VerbDeploy, Ended: ended}, {ID: "bad", Verb: VerbDeploy, Ended: ended}, c.rollback, {Verb: VerbRecover},
 		}
 		if target := runs[LastWhole(runs, len(runs))].ID; target != c.want || LastWithParameters(runs).ID != c.want {

@@ -85,7 +85,7 @@ type View interface {
 	// Steps returns a stack's journal, starting at the sequence number from. A limit of 0 returns all steps.
 	Steps(s StackID, from uint64, limit int) ([]Step, error)
 	Lock(StackID) (Lock, bool, error)
-	Executions(StackID) ([]Execution, error)
+	Executions(StackID) ([]Run, error)
 	Decisions(StackID) ([]Decision, error)
 	Evidence(StackID) ([]Evidence, error)
 	// Source returns Source.Packed, or nil if the store does not have it.
@@ -124,7 +124,7 @@ type Tx interface {
 	DropTombstone(t Tombstone, step Step) error
 	PutStep(Step) (uint64, error)
 	PutDecision(Decision) error
-	PutExecution(Execution) error
+	PutExecution(Run) error
 }
 
 // Store keeps records durably. Package store implements it, and storetest is its conformance suite.
@@ -145,7 +145,7 @@ type Store interface {
 	// Take replaces the lock that the run with the ID from holds with h, and increases the epoch.
 	Take(ctx context.Context, from string, h Lock) (Lock, error)
 	// Release unlocks the stack if the fence still has the lock.
-	Release(ctx context.Context, fence Fence, e Execution) error
+	Release(ctx context.Context, fence Fence, e Run) error
 	// ClearLock removes a dead run's lock. With no run given, it removes only an unreadable lock.
 	ClearLock(ctx context.Context, s StackID, execution string) error
 

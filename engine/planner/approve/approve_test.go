@@ -35,7 +35,7 @@ func TestAFinishInheritsAnApprovalOnlyForTheSameRemoval(t *testing.T) {
 
 // S24
 func TestTakingBackAHotfixNeedsAnApproval(t *testing.T) {
-	hotfix := &record.Execution{ID: "hotfix"}
+	hotfix := &record.Run{ID: "hotfix"}
 	for name, c := range map[string]struct {
 		item plan.Item
 		want bool
@@ -47,10 +47,10 @@ func TestTakingBackAHotfixNeedsAnApproval(t *testing.T) {
 		"its resource will not change": {drafts.Blocked(drafts.Update("Api")), false},
 	} {
 		d := drafts.New(c.item)
-		lost := map[string]*record.Execution{"Worker": hotfix}
+		lost := map[string]*record.Run{"Worker": hotfix}
 		d.Request.Stored = &pass.Stored{
-			Hotfixes:    map[string]*record.Execution{"Api": hotfix},
-			LostLayerOf: func(id string) *record.Execution { return lost[id] },
+			Hotfixes:    map[string]*record.Run{"Api": hotfix},
+			LostLayerOf: func(id string) *record.Run { return lost[id] },
 		}
 		GuardHotfixes(d)
 		if got := slices.Contains(d.Plan.Items[0].Needs, plan.GrantOverwrite); got != c.want {

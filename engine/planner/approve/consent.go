@@ -120,7 +120,7 @@ func MarkUndoneCreates(ctx context.Context, d *pass.Draft) error {
 }
 
 // markCreatesOf sets Marks.ImpliedByYes on the deletes of what the release of a deploy has created (S24).
-func markCreatesOf(ctx context.Context, d *pass.Draft, items []plan.Item, deployed *record.Execution) error {
+func markCreatesOf(ctx context.Context, d *pass.Draft, items []plan.Item, deployed *record.Run) error {
 	deletes := lists.Where(items, (*plan.Item).RemovesWithoutLoss)
 	if len(deletes) == 0 {
 		return nil
@@ -151,7 +151,7 @@ func markCreatesOf(ctx context.Context, d *pass.Draft, items []plan.Item, deploy
 
 // retractableRuns returns the IDs of a release's runs in this stack whose creates are not live yet, or went live
 // recently. It returns none if another stack of the same stage keeps the release, because its code may use those creates.
-func retractableRuns(d *pass.Draft, v record.View, deployed *record.Execution) (ids []string, _ error) {
+func retractableRuns(d *pass.Draft, v record.View, deployed *record.Run) (ids []string, _ error) {
 	ofRelease, err := release.RunsOf(v, deployed)
 	if err != nil {
 		return nil, err

@@ -66,7 +66,7 @@ func HoldRolledBack(ctx context.Context, d *pass.Draft) error {
 type takenBack struct {
 	*release.Rejection
 	restored, left []string
-	undone         []record.Execution // the runs of Rejection.Undone
+	undone         []record.Run // the runs of Rejection.Undone
 }
 
 // holdsOfRollbacks returns a hold for each rollback that stands. A hold that has ended still applies to the commits
@@ -155,7 +155,7 @@ func readRejections(ctx context.Context, d *pass.Draft, p *plan.Plan) (rejection
 				if err != nil {
 					return err
 				}
-				undone := lists.Filter(runs, func(run record.Execution) bool { return slices.Contains(r.Undone, run.ID) })
+				undone := lists.Filter(runs, func(run record.Run) bool { return slices.Contains(r.Undone, run.ID) })
 				rejections = append(rejections, takenBack{r, restored, left, undone})
 			}
 		}

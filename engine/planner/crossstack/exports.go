@@ -76,7 +76,7 @@ func CheckRollbackExports(ctx context.Context, d *pass.Draft) error {
 
 // outputsSince returns the stack's current outputs, and a function that reports whether the given run or a later one
 // added or changed an output.
-func outputsSince(runs []record.Execution, execution string) (now []plan.Output, changed func(plan.Output) bool) {
+func outputsSince(runs []record.Run, execution string) (now []plan.Output, changed func(plan.Output) bool) {
 	var before []plan.Output
 	for _, e := range runs {
 		if e.ID == execution {

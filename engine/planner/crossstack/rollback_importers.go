@@ -41,7 +41,7 @@ func RunsToRollBack(v record.View, stack record.StackID, run string) (map[record
 }
 
 // RunThatWithdrew returns the exporter's newest deploy whose rollback would export the imported value again, or "".
-func RunThatWithdrew(runs []record.Execution, imported resource.Answered) string {
+func RunThatWithdrew(runs []record.Run, imported resource.Answered) string {
 	for i, e := range slices.Backward(runs) {
 		if e.Verb != record.VerbDeploy || e.Refused {
 			continue
@@ -91,7 +91,7 @@ func unfinishedRelease(v record.View, exporter, importer record.StackID) (string
 		return "", err
 	}
 	theirs, err := v.Executions(importer)
-	began := slices.IndexFunc(theirs, func(e record.Execution) bool { return e.ID == together[importer] })
+	began := slices.IndexFunc(theirs, func(e record.Run) bool { return e.ID == together[importer] })
 	if err != nil || record.LastComplete(theirs) >= began {
 		return "", err
 	}
@@ -140,7 +140,7 @@ func refuseRollback(ctx context.Context, d *pass.Draft, target string, imported 
 		if err := cmp.Or(err, ourErr, theirErr); err != nil {
 			return err
 		}
-		hadThatValue := func(e record.Execution) bool {
+		hadThatValue := func(e record.Run) bool {
 			return e.ID == target && exportsOf{d.Stack.Name, e.Outputs}.has(resource.Lookup{Name: export}, imported.Value)
 		}
 		if slices.ContainsFunc(ours, hadThatValue) { // The importer uses the target's value, so rolling it back would undo a good release.
@@ -157,8 +157,8 @@ func refuseRollback(ctx context.Context, d *pass.Draft, target string, imported 
 
 // RunThatBeganToUse returns the newest deploy that started to use a lookup or got a new value for it, or "". It ignores
 // rollbacks, because one that only removed resources leaves the value in use.
-func RunThatBeganToUse(runs []record.Execution, used resource.Lookup) string {
-	imported := func(e *record.Execution) value.Value {
+func RunThatBeganToUse(runs []record.Run, used resource.Lookup) string {
+	imported := func(e *record.Run) value.Value {
 		for _, a := range e.Basis.Answers {
 			if a.Lookup == used {
 				return a.Value
@@ -221,13 +221,13 @@ func (x exportsOf) has(q resource.Lookup, v value.Value) bool {
 	return slices.ContainsFunc(x.outputs, func(o record.Output) bool { return o.Export == q.Name && value.Equal(o.Value, v) })
 }
 
-func (x exportsOf) importsIn(e *record.Execution) []resource.Answered {
+func (x exportsOf) importsIn(e *record.Run) []resource.Answered {
 	return lists.Filter(e.Basis.Answers, func(a resource.Answered) bool { return a.Kind == resource.LookupExport && a.From == x.stack })
 }
 
 // runThatLeft returns the importer's deploy that switched from the exports in x to newer ones. It returns "" if the
 // importer only added imports. Such an importer can be rolled back separately, which the user has not requested.
-func (x exportsOf) runThatLeft(runs []record.Execution) string {
+func (x exportsOf) runThatLeft(runs []record.Run) string {
 	isNewer := func(a resource.Answered) bool { return !x.has(a.Lookup, a.Value) }
 	for i, e := range slices.Backward(runs) {
 		before := record.LastWhole(runs, i)

@@ -57,7 +57,7 @@ func ReviewChangedOutputs(ctx context.Context, d *pass.Draft) error {
 }
 
 // runThatChangedOutput calls release.RunThatChangedOutput for each undone run, and returns the first non-empty result.
-func runThatChangedOutput(ctx context.Context, env decide.Env, undone []record.Execution, present resource.Answered) (string, error) {
+func runThatChangedOutput(ctx context.Context, env decide.Env, undone []record.Run, present resource.Answered) (string, error) {
 	var run string
 	err := env.Store.Read(ctx, func(v record.View) (err error) {
 		for i := 0; i < len(undone) && run == "" && err == nil; i++ {

@@ -243,9 +243,9 @@ func isDeleteOf(it *plan.Item, s record.Step) bool {
 }
 
 // isUndone reports whether a later or a planned rollback returns to a deploy before runs[i].
-func isUndone(runs []record.Execution, i int, earlier plan.Earlier) bool {
+func isUndone(runs []record.Run, i int, earlier plan.Earlier) bool {
 	before := pass.RunIDs(runs[:i])
-	hasUndone := func(e record.Execution) bool {
+	hasUndone := func(e record.Run) bool {
 		return e.Verb == record.VerbRollback && !e.Refused && slices.Contains(before, e.Basis.AsOf)
 	}
 	willUndo := func(p *plan.Plan) bool { return slices.Contains(p.Undone, runs[i].ID) }

@@ -94,7 +94,7 @@ func namesCreatedAgain(ctx context.Context, env decide.Env, scope resource.Scope
 func madeByRollbacks(v record.View, stack record.StackID, since time.Time) ([]record.Record, error) {
 	runs, runErr := v.Executions(stack)
 	records, _, recordErr := v.Records(stack)
-	isRollback := func(e record.Execution) bool { return e.Verb == record.VerbRollback && !e.Began.Before(since) }
+	isRollback := func(e record.Run) bool { return e.Verb == record.VerbRollback && !e.Began.Before(since) }
 	rollbacks := pass.RunIDs(lists.Filter(runs, isRollback))
 	made := lists.Filter(records, func(r record.Record) bool { return slices.Contains(rollbacks, r.CreatedBy) })
 	return made, cmp.Or(runErr, recordErr)
@@ -143,7 +143,7 @@ func exportAfterRollback(ctx context.Context, env decide.Env, scope resource.Sco
 			return err
 		}
 		origin := release.OriginOf(plan.LastWithOutputs(runs), runs)
-		hadOldValue := func(e record.Execution) bool {
+		hadOldValue := func(e record.Run) bool {
 			return release.HasOutput(&e, old) && release.OriginOf(&e, runs).ID == origin.ID
 		}
 		if slices.ContainsFunc(runs, hadOldValue) {

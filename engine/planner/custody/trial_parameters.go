@@ -18,7 +18,7 @@ import (
 // LeftByTrial returns the parameter values that an ended trial deployed, if the stack has been imported again but not
 // deployed since. The resources still have those values. Parameters that were changed in CloudFormation meanwhile are
 // omitted.
-func LeftByTrial(runs []record.Execution) value.Map {
+func LeftByTrial(runs []record.Run) value.Map {
 	imported := record.LastWithParameters(runs)
 	if imported == nil || imported.Verb != record.VerbImport {
 		return nil

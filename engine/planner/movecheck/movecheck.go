@@ -29,7 +29,7 @@ type Input struct {
 
 	State     *state.Stack
 	History   *state.History
-	Runs      []record.Execution
+	Runs      []record.Run
 	AppStacks []string
 	Earlier   plan.Earlier // the plans of the stacks that are deployed before this one
 

@@ -192,7 +192,7 @@ func (in *Input) changesOnlyTags(it *plan.Item) bool {
 // repeat the same create forever.
 func (in *Input) wasRefusedAsSame(id string, subject *record.Record) bool {
 	isRefusal := func(p record.Problem) bool { return p.ID == id && p.SameRevision && !subject.EditedAt().After(p.At) }
-	return slices.ContainsFunc(in.Runs, func(run record.Execution) bool { return slices.ContainsFunc(run.Problems, isRefusal) })
+	return slices.ContainsFunc(in.Runs, func(run record.Run) bool { return slices.ContainsFunc(run.Problems, isRefusal) })
 }
 
 // SubjectsOfRevision returns the logical IDs of the resources that a deployed revision belongs to, such as a version's

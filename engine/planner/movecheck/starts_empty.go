@@ -347,7 +347,7 @@ func (in *Input) NoteEarlierObjects(p *plan.Plan) {
 // restores it.
 func (in *Input) restoreAdvice(tombstone *record.Tombstone, id, run string) words.Message {
 	physical := in.schemaOf(tombstone.Type).Physical(tombstone.Key)
-	byRollback := slices.ContainsFunc(in.Runs, func(e record.Execution) bool { return e.ID == run && e.Of != "" })
+	byRollback := slices.ContainsFunc(in.Runs, func(e record.Run) bool { return e.ID == run && e.Of != "" })
 	switch {
 	case !byRollback:
 		return words.EarlierOne.With(id, physical, run, RollbackLine(in.Flags, run))

@@ -56,7 +56,7 @@ func Disclose(ctx context.Context, d *pass.Draft) {
 }
 
 // lastFailedRun returns the newest run in which a resource failed or that died, or else the last run.
-func lastFailedRun(runs []record.Execution, id string) string {
+func lastFailedRun(runs []record.Run, id string) string {
 	isFailure := func(p record.Problem) bool { return p.ID == id && event.Result(p.Result).Fails() }
 	for _, run := range slices.Backward(runs) {
 		if run.Ended.IsZero() || slices.ContainsFunc(run.Problems, isFailure) {

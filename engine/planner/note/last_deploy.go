@@ -18,7 +18,7 @@ import (
 // CompareWithLastDeploy compares the plan's source and parameters with those of the last deploy.
 func CompareWithLastDeploy(ctx context.Context, d *pass.Draft) error {
 	p := d.Plan
-	var last *record.Execution
+	var last *record.Run
 	var previous, ofTrial value.Map
 	var halfImported bool
 	var source []byte
@@ -62,7 +62,7 @@ func CompareWithLastDeploy(ctx context.Context, d *pass.Draft) error {
 
 // compareParameters stores in now which parameters have changed since the run last. Default values are stored only in
 // that run's plan. If the plan is pruned or damaged, defaults are assumed to be unchanged.
-func compareParameters(v record.View, now *plan.TemplateRef, last *record.Execution) error {
+func compareParameters(v record.View, now *plan.TemplateRef, last *record.Run) error {
 	if len(now.Origins) == 0 && len(last.Basis.Parameters) == 0 {
 		return nil
 	}
@@ -86,7 +86,7 @@ func compareParameters(v record.View, now *plan.TemplateRef, last *record.Execut
 
 // noteParameters stores the explicitly set parameters in the plan. It adds notes about parameters that keep their
 // previous values or revert to their defaults.
-func noteParameters(d *pass.Draft, p *plan.Plan, last *record.Execution, previous value.Map) {
+func noteParameters(d *pass.Draft, p *plan.Plan, last *record.Run, previous value.Map) {
 	now := p.Template.Parameters
 	if len(now) == 0 {
 		return

@@ -18,7 +18,7 @@ import (
 
 // checkSource records the plan's source, and marks the plan if the stack was deployed from a different project. last
 // may be nil.
-func checkSource(d *pass.Draft, p *plan.Plan, last *record.Execution) {
+func checkSource(d *pass.Draft, p *plan.Plan, last *record.Run) {
 	source := d.Request.Source
 	p.Basis.Template = source.BesideStore
 	p.Basis.Repository = source.Repository()
@@ -48,7 +48,7 @@ func checkSource(d *pass.Draft, p *plan.Plan, last *record.Execution) {
 }
 
 // displaces reports whether a plan appears to come from a different project than the last deploy.
-func displaces(d *pass.Draft, p *plan.Plan, last *record.Execution) bool {
+func displaces(d *pass.Draft, p *plan.Plan, last *record.Run) bool {
 	source := d.Request.Source
 	was := last.Basis.Repository
 	bothNamed := was.Name != "" && len(source.Names) > 0

@@ -33,8 +33,8 @@ type Draft struct {
 	Env     decide.Env
 	Unmoved record.Store // the real store
 	State   *state.Stack
-	History *state.History     // nil for a destroy
-	Runs    []record.Execution // of the stack; only a deploy reads them
+	History *state.History // nil for a destroy
+	Runs    []record.Run   // of the stack; only a deploy reads them
 	Guards  *StackGuards
 
 	// What the decisions have found.

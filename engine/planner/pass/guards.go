@@ -15,7 +15,7 @@ import (
 type StackGuards struct {
 	Stored, Wanted, Lifted record.Guards
 	Given                  record.Guards
-	Unwatched              *record.Execution // see record.Unwatched
+	Unwatched              *record.Run // see record.Unwatched
 	// Records are the stack's records before the plan's moves.
 	Records []record.Record
 }

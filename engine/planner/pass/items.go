@@ -58,8 +58,8 @@ func IDsOf(g *template.Graph) (ids []string) {
 func IsUpdate(it *plan.Item) bool { return it.Action == action.Update }
 
 // RunIDs returns the IDs of some runs.
-func RunIDs(runs []record.Execution) []string {
-	return lists.Map(runs, func(e record.Execution) string { return e.ID })
+func RunIDs(runs []record.Run) []string {
+	return lists.Map(runs, func(e record.Run) string { return e.ID })
 }
 
 // CreatesObject reports whether an item creates a new object, rather than restoring an earlier one.

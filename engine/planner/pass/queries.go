@@ -15,8 +15,8 @@ import (
 func (d *Draft) IsDeployment(it *plan.Item) bool { return d.SchemaOf(it.Type).Copies.IsOfAPI() }
 
 // RunsUndoneWith returns the runs that the rollback of a deploy would undo.
-func (d *Draft) RunsUndoneWith(deploy *record.Execution) []record.Execution {
-	at := slices.IndexFunc(d.Runs, func(run record.Execution) bool { return run.ID == deploy.ID })
+func (d *Draft) RunsUndoneWith(deploy *record.Run) []record.Run {
+	at := slices.IndexFunc(d.Runs, func(run record.Run) bool { return run.ID == deploy.ID })
 	if at < 0 {
 		return nil
 	}

@@ -102,15 +102,15 @@ func (u *Unfinished) ReinstatesOf(id string) value.Map {
 // A Lineage relates the files of a plan to those of earlier deploys. Where git cannot tell, the answer is no.
 type Lineage interface {
 	// HasHad reports whether the files are those of a deploy, or have moved on from them.
-	HasHad(ctx context.Context, deployed *record.Execution) bool
+	HasHad(ctx context.Context, deployed *record.Run) bool
 	// IsBetween reports whether the files have had one deploy, and are older than the commit of a later one.
-	IsBetween(ctx context.Context, earlier, later *record.Execution) bool
+	IsBetween(ctx context.Context, earlier, later *record.Run) bool
 	// HasReverted reports whether a later commit has restored every file that a release has edited.
 	HasReverted(ctx context.Context, r *release.Reversal) bool
 	// HasRevertedInputs is HasReverted for the stack's own template, code and settings.
 	HasRevertedInputs(ctx context.Context, r *release.Reversal) bool
 	// LacksRelease reports whether the stack's own files have no edit of some deploys that were rolled back.
-	LacksRelease(ctx context.Context, r *release.Reversal, undone []record.Execution) bool
+	LacksRelease(ctx context.Context, r *release.Reversal, undone []record.Run) bool
 	// MarkOverwrites gives a plan its Basis.Checkout, and marks the items that would overwrite a run which the files lack.
 	// It returns a note if git fails.
 	MarkOverwrites(ctx context.Context, p *plan.Plan) (words.Messages, error)
@@ -126,7 +126,7 @@ type Source struct {
 	BesideStore string
 	// IsCopyOf reports whether evidence other than the repository name shows that a run deployed this project. It must
 	// be set if Path is.
-	IsCopyOf func(*record.Execution) bool
+	IsCopyOf func(*record.Run) bool
 	// Accepted is set if the user named the stack explicitly, which allows deploying it from a different source.
 	Accepted bool
 }
@@ -141,15 +141,15 @@ func (s Source) Repository() record.Repository {
 
 // Stored holds the extra inputs for planning an earlier run's stored template.
 type Stored struct {
-	Run *record.Execution // the run that deployed the template
+	Run *record.Run // the run that deployed the template
 	// AsOf is the run whose result the plan restores. It differs from Run only if its own template is gone.
 	AsOf string
 	// Layers is copied into the plan's Basis.
 	Layers map[string]string
 	// Hotfixes has the later deploys whose resources a "deploy --as-of" may change only with an approval, by logical ID.
-	Hotfixes map[string]*record.Execution
+	Hotfixes map[string]*record.Run
 	// LostLayerOf returns the run whose template described a resource, if that template is gone, and otherwise nil.
-	LostLayerOf func(id string) *record.Execution
+	LostLayerOf func(id string) *record.Run
 }
 
 // Describe sets a plan's source metadata from the earlier run instead of the current checkout.

@@ -45,7 +45,7 @@ type DeadValue struct {
 	Writer    record.StackID
 	Deleted   *plan.Item        // the item that deleted or replaced the object
 	IDs       state.Identifiers // the deleted object's identifiers
-	Run       *record.Execution // the first run whose plan had that item
+	Run       *record.Run       // the first run whose plan had that item
 	IsUndone  bool              // a rollback has undone that run, or is planned to
 	IsRemoved bool              // the writer has deleted the parameter too
 }
@@ -69,14 +69,14 @@ func (d DeadValue) IsRecreatedByRollback(schema *resource.Schema) bool {
 // RollbackTarget describes the rollback of a run: the deploy that it returns to, and the runs that it undoes.
 type RollbackTarget struct {
 	Run    string
-	Runs   []record.Execution // all runs of the stack
-	Target *record.Execution  // the run to return to, or nil; see release.TargetOf
-	Undone []record.Execution // all runs after Target
+	Runs   []record.Run // all runs of the stack
+	Target *record.Run  // the run to return to, or nil; see release.TargetOf
+	Undone []record.Run // all runs after Target
 	// Layers and Hotfixes say which run's template each resource returns to. They are set if Target is.
 	Layers   record.Layers
 	Hotfixes release.Hotfixes
 	// Restored is the deploy whose commit the stack runs again; see release.Sightings.LastMatch. It is set if Target is.
-	Restored *record.Execution
+	Restored *record.Run
 	// Requested is set if the user asked for the rollback, and is false for an automatic rollback.
 	Requested bool
 	// BindWith rebuilds the target's graph with a different result for one lookup. It must be set if Requested is.
@@ -84,15 +84,15 @@ type RollbackTarget struct {
 	// BindEarlier returns the graph of Target's stored template, for a rollback that does not deploy it. It may be nil.
 	BindEarlier func(context.Context) (*template.Graph, error)
 
-	RolledBack *record.Execution // the run whose ID is Run
-	Since      []string          // Run, and the runs after it
+	RolledBack *record.Run // the run whose ID is Run
+	Since      []string    // Run, and the runs after it
 }
 
 // HasSource reports whether the target's deploy stored its source.
 func (w RollbackTarget) HasSource() bool { return w.Target != nil && w.Target.Basis.Source != "" }
 
 // SupersededBy returns the later rollback that went back past the target, or nil. See release.SupersedingRollback.
-func (w RollbackTarget) SupersededBy() *record.Execution {
+func (w RollbackTarget) SupersededBy() *record.Run {
 	if w.Target == nil {
 		return nil
 	}

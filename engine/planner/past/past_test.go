@@ -15,11 +15,11 @@ func TestTheFirstUpdateShowsWhatAReleaseDisplaced(t *testing.T) {
 		it := drafts.Update("Targets")
 		it.Physical = "targets"
 		it.Displaces = value.Map{"Path": value.Of(earlier)}
-		return Plan{run: record.Execution{Verb: record.VerbDeploy}, Stored: drafts.New(it).Plan}
+		return Plan{run: record.Run{Verb: record.VerbDeploy}, Stored: drafts.New(it).Plan}
 	}
 	refused := deployThatFound("/refused")
 	refused.run.Refused = true
-	lost := Plan{run: record.Execution{Verb: record.VerbDeploy}}
+	lost := Plan{run: record.Run{Verb: record.VerbDeploy}}
 	for name, c := range map[string]struct {
 		plans Plans
 		want  string

@@ -15,7 +15,7 @@ import (
 
 // An Plan is the stored plan of a run that a rollback undoes.
 type Plan struct {
-	run    record.Execution
+	run    record.Run
 	Stored *plan.Plan // nil if the plan is pruned or damaged
 }
 
@@ -23,7 +23,7 @@ type Plan struct {
 type Plans []Plan
 
 // Read loads the plans of some runs. It leaves out the runs that had no plan, such as a move.
-func Read(ctx context.Context, st record.Store, runs []record.Execution) (Plans, error) {
+func Read(ctx context.Context, st record.Store, runs []record.Run) (Plans, error) {
 	var plans Plans
 	err := st.Read(ctx, func(v record.View) error {
 		for _, run := range runs {

@@ -48,7 +48,7 @@ type Inputs struct {
 	NoRefresh            bool     `json:"noRefresh,omitempty"`
 	ToCloudFormation     bool     `json:"-"` // No run stores the request of an export.
 	Cancel               bool     `json:"-"`
-	Release              bool     `json:"-"` // A rollback's runs store this in their record.Release.
+	Release              bool     `json:"-"` // A rollback's runs store this in their record.Command.
 }
 
 // Once are the flags that a suggested command drops when their work is done.

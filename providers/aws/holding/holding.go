@@ -28,8 +28,8 @@ import (
 // A counter counts the data of one type, given an object's physical ID.
 type counter struct {
 	unit      string
-	isPassing bool // see resource.Holding
-	count     func(ctx context.Context, s *session.Session, physical string) (resource.Holding, error)
+	isPassing bool // see resource.DataCount
+	count     func(ctx context.Context, s *session.Session, physical string) (resource.DataCount, error)
 }
 
 const (
@@ -50,14 +50,14 @@ var counters = map[string]counter{
 const timeLimit = 30 * time.Second
 
 // Count returns what an object holds, or the zero value if its type cannot be counted. After any error, the state is unknown.
-func Count(ctx context.Context, s *session.Session, typ, physical string) resource.Holding {
+func Count(ctx context.Context, s *session.Session, typ, physical string) resource.DataCount {
 	c, isCountable := counters[typ]
 	if !isCountable {
-		return resource.Holding{}
+		return resource.DataCount{}
 	}
 	h, err := c.count(ctx, s, physical)
 	if err != nil {
-		h = resource.Holding{State: resource.HoldsUnknown, Why: err.Error()}
+		h = resource.DataCount{State: resource.HoldsUnknown, Why: err.Error()}
 	}
 	h.Unit = cmp.Or(h.Unit, c.unit)
 	h.IsPassing = c.isPassing
@@ -77,8 +77,8 @@ func call(ctx context.Context, c *api.Client, operation string, members value.Ma
 }
 
 // ofPage returns the holding for the first page of a list. Even an empty page proves nothing if another follows.
-func ofPage(entries int, hasMore bool) resource.Holding {
-	h := resource.Holding{State: resource.HoldsData, Count: int64(entries)}
+func ofPage(entries int, hasMore bool) resource.DataCount {
+	h := resource.DataCount{State: resource.HoldsData, Count: int64(entries)}
 	switch {
 	case hasMore:
 		h.Precision = resource.LowerBound
@@ -100,13 +100,13 @@ func latest(entries []value.Value, member string) (last time.Time) {
 
 // countBucket counts versions and delete markers, either of which makes S3 refuse to delete the bucket. If there are
 // none, it counts unfinished multipart uploads, whose parts S3 would delete with the bucket.
-func countBucket(ctx context.Context, s *session.Session, bucket string) (resource.Holding, error) {
+func countBucket(ctx context.Context, s *session.Session, bucket string) (resource.DataCount, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeLimit)
 	defer cancel()
 	client := s3.Open(s)
 	page, err := client.FirstVersions(ctx, bucket)
 	if err != nil {
-		return resource.Holding{}, err
+		return resource.DataCount{}, err
 	}
 	versions, err := ofS3Page(page, slices.Concat(api.Items(page["Version"]), api.Items(page["DeleteMarker"])), "LastModified")
 	if err != nil || !versions.IsEmpty() {
@@ -114,7 +114,7 @@ func countBucket(ctx context.Context, s *session.Session, bucket string) (resour
 	}
 	page, err = client.FirstUploads(ctx, bucket)
 	if err != nil {
-		return resource.Holding{}, err
+		return resource.DataCount{}, err
 	}
 	uploads, err := ofS3Page(page, api.Items(page["Upload"]), "Initiated")
 	if !uploads.IsEmpty() {
@@ -125,9 +125,9 @@ func countBucket(ctx context.Context, s *session.Session, bucket string) (resour
 }
 
 // ofS3Page returns the holding for the entries of the first page of one of S3's lists. written names their time.
-func ofS3Page(page value.Map, entries []value.Value, written string) (resource.Holding, error) {
+func ofS3Page(page value.Map, entries []value.Value, written string) (resource.DataCount, error) {
 	if !wire.Set(page["IsTruncated"]) {
-		return resource.Holding{}, errIncomplete
+		return resource.DataCount{}, errIncomplete
 	}
 	hasMore := page["IsTruncated"].IsTrue()
 	h := ofPage(len(entries), hasMore)
@@ -140,36 +140,36 @@ func ofS3Page(page value.Map, entries []value.Value, written string) (resource.H
 // scanLimit keeps the scan of a table that has just been filled cheap.
 const scanLimit = 25
 
-func countItems(ctx context.Context, s *session.Session, name string) (resource.Holding, error) {
+func countItems(ctx context.Context, s *session.Session, name string) (resource.DataCount, error) {
 	client := api.Open(s, native.Types[tableType].Service)
 	request := value.Map{"TableName": value.Of(name)}
 	described, err := call(ctx, client, "DescribeTable", request, "Table")
 	if err != nil {
-		return resource.Holding{}, err
+		return resource.DataCount{}, err
 	}
 	table := described["Table"].Fields()
 	if estimate, _ := table["ItemCount"].Int(); estimate > 0 {
-		return resource.Holding{State: resource.HoldsData, Count: estimate, Precision: resource.Estimated}, nil
+		return resource.DataCount{State: resource.HoldsData, Count: estimate, Precision: resource.Estimated}, nil
 	}
 	request = request.With("Select", value.Of("COUNT")).With("ConsistentRead", value.Of(true)).With("Limit", value.Of(scanLimit))
 	page, err := call(ctx, client, "Scan", request, "Count")
 	if err != nil {
-		return resource.Holding{}, err
+		return resource.DataCount{}, err
 	}
 	items, isNumber := page["Count"].Int()
 	if !isNumber {
-		return resource.Holding{}, errIncomplete
+		return resource.DataCount{}, errIncomplete
 	}
 	h := ofPage(int(items), !wire.Empty(page["LastEvaluatedKey"]))
 	isElsewhere := func(replica value.Value) bool { return replica.Fields().Text("RegionName") != s.Region() }
 	if h.IsEmpty() && slices.ContainsFunc(table["Replicas"].Items(), isElsewhere) {
-		return resource.Holding{}, words.ReplicaMayHoldItems.With()
+		return resource.DataCount{}, words.ReplicaMayHoldItems.With()
 	}
 	return h, nil
 }
 
 // countStreams asks for the streams with the latest events first, so that the first page shows the last write.
-func countStreams(ctx context.Context, s *session.Session, group string) (resource.Holding, error) {
+func countStreams(ctx context.Context, s *session.Session, group string) (resource.DataCount, error) {
 	request := value.Map{"logGroupName": value.Of(group), "orderBy": value.Of("LastEventTime"), "descending": value.Of(true)}
 	page, err := call(ctx, api.Open(s, logevents.Service), "DescribeLogStreams", request, "logStreams")
 	streams := page["logStreams"].Items()
@@ -179,7 +179,7 @@ func countStreams(ctx context.Context, s *session.Session, group string) (resour
 }
 
 // countImages includes archived images, which ECR omits by default.
-func countImages(ctx context.Context, s *session.Session, repository string) (resource.Holding, error) {
+func countImages(ctx context.Context, s *session.Session, repository string) (resource.DataCount, error) {
 	request := value.Map{"repositoryName": value.Of(repository), "filter": wire.Object("imageStatus", "ANY")}
 	page, err := call(ctx, api.Open(s, api.ECR), "DescribeImages", request, "imageDetails")
 	images := page["imageDetails"].Items()
@@ -192,8 +192,8 @@ func countImages(ctx context.Context, s *session.Session, repository string) (re
 }
 
 // countMessages never reports an empty queue, because SQS's counts must stay at zero for several minutes to mean that.
-func countMessages(ctx context.Context, s *session.Session, url string) (resource.Holding, error) {
+func countMessages(ctx context.Context, s *session.Session, url string) (resource.DataCount, error) {
 	request := value.Map{"QueueUrl": value.Of(url), "AttributeNames": value.Of(wire.MessageCounts())}
 	response, err := call(ctx, api.Open(s, native.Types[queueType].Service), "GetQueueAttributes", request, "Attributes")
-	return resource.Holding{State: resource.HoldsData, Count: wire.Messages(response["Attributes"].Fields()), Precision: resource.Estimated}, err
+	return resource.DataCount{State: resource.HoldsData, Count: wire.Messages(response["Attributes"].Fields()), Precision: resource.Estimated}, err
 }

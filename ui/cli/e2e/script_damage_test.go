@@ -31,7 +31,7 @@ func makeKeyless(ts *testscript.TestScript, _ bool, args []string) {
 		r.Status = record.Status(args[2])
 	}
 	ts.Check(s.Write(context.Background(), fence, func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: record.StepPersist(r.ID)}) }))
-	ts.Check(s.Release(context.Background(), fence, record.Execution{ID: h.Execution, Stack: id, Verb: "deploy"}))
+	ts.Check(s.Release(context.Background(), fence, record.Run{ID: h.Execution, Stack: id, Verb: "deploy"}))
 }
 
 // unusable NAME ID adds a record that cannot be decoded.

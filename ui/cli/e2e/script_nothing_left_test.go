@@ -92,10 +92,10 @@ func (d *watchedDeploy) workspace() *workspace.Workspace {
 
 // readRuns returns the deploys that the command has run, and their plans. To save time, it returns none for a store's
 // first deploy under make test.
-func (d *watchedDeploy) readRuns(ws *workspace.Workspace) (runs []record.Execution, plans []*plan.Plan, err error) {
+func (d *watchedDeploy) readRuns(ws *workspace.Workspace) (runs []record.Run, plans []*plan.Plan, err error) {
 	plans, err = workspace.Read(context.Background(), ws, func(v record.View) (plans []*plan.Plan, _ error) {
 		all, err := runsOfAllStacks(v)
-		runs = lists.Filter(all, func(e record.Execution) bool { return e.Verb == record.VerbDeploy && !e.Began.Before(d.began) })
+		runs = lists.Filter(all, func(e record.Run) bool { return e.Verb == record.VerbDeploy && !e.Began.Before(d.began) })
 		if err != nil || (len(runs) == len(all) && testing.Short()) {
 			return nil, record.SkipDamaged(err)
 		}
@@ -115,7 +115,7 @@ func (d *watchedDeploy) readRuns(ws *workspace.Workspace) (runs []record.Executi
 
 // planOfInputs returns the command that plans all that a run's command has read, without the flags that apply only once.
 // A run of several stacks has stored its whole command. Otherwise its plan names the inputs.
-func (d *watchedDeploy) planOfInputs(info *stackinfo.Reader, run record.Execution, p *plan.Plan) command.Invocation {
+func (d *watchedDeploy) planOfInputs(info *stackinfo.Reader, run record.Run, p *plan.Plan) command.Invocation {
 	inv := *run.Request
 	asked := run.Stack.Scope
 	asked.Region = inv.Region
@@ -151,14 +151,14 @@ func (d *watchedDeploy) filesChangedSince(plans []*plan.Plan) (bool, error) {
 }
 
 // runsOfAllStacks returns the oldest run first.
-func runsOfAllStacks(v record.View) (all []record.Execution, _ error) {
+func runsOfAllStacks(v record.View) (all []record.Run, _ error) {
 	stacks, err := v.Stacks()
 	for _, stack := range stacks {
 		runs, runsErr := v.Executions(stack)
 		err = errors.Join(err, runsErr)
 		all = append(all, runs...)
 	}
-	slices.SortStableFunc(all, func(a, b record.Execution) int { return a.Began.Compare(b.Began) })
+	slices.SortStableFunc(all, func(a, b record.Run) int { return a.Began.Compare(b.Began) })
 	return all, err
 }
 

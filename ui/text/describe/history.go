@@ -14,19 +14,19 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file words how a stored run (a record.Execution) has ended, for the history and for status. Start at Ended. A
+// This file words how a stored run (a record.Run) has ended, for the history and for status. Start at Ended. A
 // change is "left out" if it was not approved. The stored counts include such a change among the blocked ones.
 
-func count(e *record.Execution, r event.Result) int { return e.Counts[string(r)] }
+func count(e *record.Run, r event.Result) int { return e.Counts[string(r)] }
 
 // Failed reports whether a run failed. Its exit code alone does not tell, because "blocked" outranks "failed".
-func Failed(e *record.Execution) bool {
+func Failed(e *record.Run) bool {
 	failedAndBlocked := e.Exit == deploy.ExitBlocked && count(e, event.Failed) > 0
 	return e.Exit == deploy.ExitError || failedAndBlocked
 }
 
 // Partial reports whether a run stopped short only because some changes were not approved.
-func Partial(e *record.Execution) bool {
+func Partial(e *record.Run) bool {
 	if e.Exit != deploy.ExitBlocked || Failed(e) {
 		return false
 	}
@@ -34,7 +34,7 @@ func Partial(e *record.Execution) bool {
 }
 
 // onlyDroppedRecords reports whether a finished destroy has kept every object, as the end of a trial does.
-func onlyDroppedRecords(e *record.Execution) bool {
+func onlyDroppedRecords(e *record.Run) bool {
 	isFinishedDestroy := e.Verb == record.VerbDestroy && e.Exit == deploy.ExitDone
 	return isFinishedDestroy && count(e, event.Kept) > 0 && count(e, event.Done) == 0
 }
@@ -56,7 +56,7 @@ func Success(verb string, tasks []*runevents.Task) string {
 const OutputFailed = "live, output failed"
 
 // Ended is Ending for a stored run.
-func Ended(e *record.Execution) string {
+func Ended(e *record.Run) string {
 	switch {
 	case e.Ended.IsZero():
 		return "did not finish"
@@ -81,7 +81,7 @@ func Ended(e *record.Execution) string {
 }
 
 // RunCounts is Counts for a stored run. It tells what was left out from what was blocked.
-func RunCounts(e *record.Execution) string {
+func RunCounts(e *record.Run) string {
 	if e.LeftOut == 0 || e.Counts == nil {
 		return Counts(e.Counts)
 	}
@@ -92,7 +92,7 @@ func RunCounts(e *record.Execution) string {
 
 // Unfinished says why a destroy or rollback still has resources to delete. resources is how many the stack has now.
 // That is the count to show for a destroy, because a clean-up may have deleted some since.
-func Unfinished(e *record.Execution, resources int) string {
+func Unfinished(e *record.Run, resources int) string {
 	if !Partial(e) {
 		return e.Verb + " " + Ended(e)
 	}
@@ -103,7 +103,7 @@ func Unfinished(e *record.Execution, resources int) string {
 }
 
 // Gaps says what is no longer known of a past run, or "".
-func Gaps(e *record.Execution, past *stackinfo.Past) string {
+func Gaps(e *record.Run, past *stackinfo.Past) string {
 	var gaps []string
 	if past.Retold && len(past.Steps) > 0 {
 		gaps = append(gaps, "This machine has no recording of the run. The times shown come from the run's journal.")
@@ -115,7 +115,7 @@ func Gaps(e *record.Execution, past *stackinfo.Past) string {
 }
 
 // Commit names the git commit of a run, or is "". The row has a * if the work tree had changes.
-func Commit(e *record.Execution) Text {
+func Commit(e *record.Run) Text {
 	git := e.Basis.Git
 	if git.Dirty {
 		return Text{git.Short(), git.Commit + ", with changes that were not committed"}

@@ -32,11 +32,11 @@ const stacksNamed = 5
 // Release is one command of the history, in words.
 type Release struct {
 	stackinfo.Release
-	Worst  *record.Execution // the run that says most of how it ended
-	Ending string            // "died, recovered"
-	Commit string            // "" if it is not known, or if Ending has the commits
-	Story  string            // see CommitStory; of a rollback, the commit that it returns to
-	Edits  []*Entry          // that its plans had, the most dangerous first; none once the store has dropped those
+	Worst  *record.Run // the run that says most of how it ended
+	Ending string      // "died, recovered"
+	Commit string      // "" if it is not known, or if Ending has the commits
+	Story  string      // see CommitStory; of a rollback, the commit that it returns to
+	Edits  []*Entry    // that its plans had, the most dangerous first; none once the store has dropped those
 	// Attempts has the earlier attempts that are folded into this one, the newest first.
 	Attempts []*Release
 }
@@ -46,10 +46,10 @@ func TellRelease(of stackinfo.Release) *Release {
 	r := &Release{Release: of, Worst: &of.Runs[0], Attempts: lists.Map(of.Earlier, TellRelease)}
 	// A later test overrides an earlier one: a run without an end is worse than a failed run, which is worse than any
 	// other that stopped short.
-	for _, says := range []func(record.Execution) bool{
-		func(e record.Execution) bool { return e.Exit != deploy.ExitDone },
-		func(e record.Execution) bool { return Failed(&e) },
-		func(e record.Execution) bool { return e.Ended.IsZero() },
+	for _, says := range []func(record.Run) bool{
+		func(e record.Run) bool { return e.Exit != deploy.ExitDone },
+		func(e record.Run) bool { return Failed(&e) },
+		func(e record.Run) bool { return e.Ended.IsZero() },
 	} {
 		if i := slices.IndexFunc(of.Runs, says); i >= 0 {
 			r.Worst = &of.Runs[i]
@@ -179,7 +179,7 @@ func (r *Release) unsentItems() (unsent map[*plan.Item]bool, isComplete bool) {
 	unsent = map[*plan.Item]bool{}
 	isComplete = true
 	for _, step := range r.Plans {
-		i := slices.IndexFunc(r.Runs, func(e record.Execution) bool { return e.Stack == step.Plan.Stack })
+		i := slices.IndexFunc(r.Runs, func(e record.Run) bool { return e.Stack == step.Plan.Stack })
 		if i < 0 {
 			return unsent, false
 		}
@@ -204,8 +204,8 @@ func (r *Release) unsentItems() (unsent map[*plan.Item]bool, isComplete bool) {
 
 // RunIDs names each run with its stack: "Api e-3351e108, Workers e-bb6fe1ab; recovery: Api e-1c0ffee1".
 func (r *Release) RunIDs() string {
-	list := func(runs []record.Execution) string {
-		return strings.Join(lists.Map(runs, func(e record.Execution) string { return e.Stack.Name + " " + e.ID }), ", ")
+	list := func(runs []record.Run) string {
+		return strings.Join(lists.Map(runs, func(e record.Run) string { return e.Stack.Name + " " + e.ID }), ", ")
 	}
 	if len(r.Recoveries) == 0 {
 		return list(r.Runs)

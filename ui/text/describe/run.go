@@ -172,7 +172,7 @@ func Lock(h *record.Lock, alive resource.Tri) Text {
 }
 
 // Verb says what a run did. A destroy of only some resources is a clean-up. Only a store is restored, so an orphan is kept.
-func Verb(e *record.Execution) string {
+func Verb(e *record.Run) string {
 	if e.Verb == "restore" {
 		return "keep"
 	}

@@ -11,9 +11,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// Holding says what a count has found: "empty", "about 1,204 items" or "2 versions, written 2d ago". It is "" if nothing
+// DataCount says what a count has found: "empty", "about 1,204 items" or "2 versions, written 2d ago". It is "" if nothing
 // was counted.
-func Holding(h resource.Holding, now time.Time) string {
+func DataCount(h resource.DataCount, now time.Time) string {
 	switch {
 	case h.State == "":
 		return ""
@@ -35,7 +35,7 @@ func Holding(h resource.Holding, now time.Time) string {
 
 // Contents says what a delete would lose: "about 1,204 items" or, without a count, "may hold items". data names what the
 // resource's type stores.
-func Contents(h resource.Holding, data string, now time.Time) string {
+func Contents(h resource.DataCount, data string, now time.Time) string {
 	switch {
 	case h.State == "":
 		return "may hold " + ownData(data)
@@ -44,13 +44,13 @@ func Contents(h resource.Holding, data string, now time.Time) string {
 	case h.IsEmpty():
 		return "empty for now"
 	}
-	return Holding(h, now)
+	return DataCount(h, now)
 }
 
 // WithContents rewords the text of a row that loses all the data of a resource, so that it begins with what is lost:
 // "about 1,204 items; replaces the table: key id → userId". The contents of a fold's parts come last. holdsOf returns the
 // count of one of the row's resources.
-func (e *Entry) WithContents(text string, holdsOf func(*Entry) resource.Holding, now time.Time) string {
+func (e *Entry) WithContents(text string, holdsOf func(*Entry) resource.DataCount, now time.Time) string {
 	for _, part := range e.Resources() {
 		it := part.Item()
 		at := slices.IndexFunc(it.Lost, plan.IsWholeData)
@@ -72,9 +72,9 @@ func (e *Entry) WithContents(text string, holdsOf func(*Entry) resource.Holding,
 	return text
 }
 
-// HoldingInFull is Holding, with the reason why a count proves nothing.
-func HoldingInFull(h resource.Holding, now time.Time) string {
-	text := Holding(h, now)
+// DataCountInFull is DataCount, with the reason why a count proves nothing.
+func DataCountInFull(h resource.DataCount, now time.Time) string {
+	text := DataCount(h, now)
 	switch {
 	case h.State == resource.HoldsUnknown:
 		return "unknown: " + h.Why

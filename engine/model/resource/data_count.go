@@ -8,11 +8,11 @@ import (
 // Counter is a Cloud that can count the data in some types of objects. It never returns the data itself.
 type Counter interface {
 	// Count returns what the object at key holds, or the zero value if its type cannot be counted.
-	Count(ctx context.Context, typ string, key Key) Holding
+	Count(ctx context.Context, typ string, key Key) DataCount
 }
 
-// Holding says how much data an object holds. The zero value means that nothing was counted.
-type Holding struct {
+// DataCount says how much data an object holds. The zero value means that nothing was counted.
+type DataCount struct {
 	State     HoldingState `json:"state"`
 	Count     int64        `json:"count"`
 	Unit      string       `json:"unit"` // what was counted, in the singular: "item"
@@ -43,21 +43,21 @@ const (
 )
 
 // IsEmpty reports whether the object is proven empty.
-func (h Holding) IsEmpty() bool { return h.State == HoldsNothing }
+func (h DataCount) IsEmpty() bool { return h.State == HoldsNothing }
 
 // MayHaveKeptData reports whether a count has failed to prove that a table, a bucket or the like is empty.
-func (h Holding) MayHaveKeptData() bool { return h.State != "" && !h.IsEmpty() && !h.IsPassing }
+func (h DataCount) MayHaveKeptData() bool { return h.State != "" && !h.IsEmpty() && !h.IsPassing }
 
 // IsWithin reports whether a delete would lose no more than an earlier count has shown.
-func (h Holding) IsWithin(earlier Holding) bool {
+func (h DataCount) IsWithin(earlier DataCount) bool {
 	isSame := h.State == earlier.State && h.Count == earlier.Count && h.LastWrite.Equal(earlier.LastWrite)
 	return h.IsEmpty() || isSame
 }
 
 // Count calls cloud.Count if cloud is a Counter, and otherwise returns the zero value.
-func Count(ctx context.Context, cloud Cloud, typ string, key Key) Holding {
+func Count(ctx context.Context, cloud Cloud, typ string, key Key) DataCount {
 	if counter, ok := cloud.(Counter); ok {
 		return counter.Count(ctx, typ, key)
 	}
-	return Holding{}
+	return DataCount{}
 }
