@@ -189,7 +189,7 @@ func (t *task) recordRejection(ctx context.Context, rec *record.Record, c resour
 		rec.PendingRollout = t.beforeUpdate.PendingRollout
 		t.beforeUpdate = nil
 	}
-	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, "rejected"), why); err != nil {
+	if err := t.journal.put(uncancelled(ctx, rec.ID), rec, record.StepCall(rec.ID, c.Name, record.CallRejected), why); err != nil {
 		return t.commitFailed(err)
 	}
 	return proceed

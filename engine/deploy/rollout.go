@@ -158,7 +158,7 @@ func (t *task) recordRefusedStart(ctx context.Context, rec *record.Record, why e
 		stored = t.beforeUpdate.Clone()
 		stored.Rev = rec.Rev
 	}
-	end := t.commitWork(uncancelled(ctx, rec.ID), stored, record.StepCall(rec.ID, rec.PendingRollout.Call, "rejected"), why.Error())
+	end := t.commitWork(uncancelled(ctx, rec.ID), stored, record.StepCall(rec.ID, rec.PendingRollout.Call, record.CallRejected), why.Error())
 	rec.Rev = stored.Rev
 	return end
 }

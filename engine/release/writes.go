@@ -1,8 +1,6 @@
 package release
 
 import (
-	"strings"
-
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/lists"
 )
@@ -72,7 +70,7 @@ func (w Writes) add(step *record.Step) {
 	t := w[step.ID]
 	t.endsInCall = false
 	switch {
-	case step.IsCall() && strings.HasSuffix(step.Name, ":rejected"):
+	case step.IsRejectedCall():
 		t.refusals++
 	case step.IsCall():
 		t.calls++

@@ -3,7 +3,6 @@ package repair
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/names"
@@ -206,10 +205,6 @@ func isPersist(entry record.Step) bool { return entry.Name == record.StepPersist
 
 func isRetirement(entry record.Step) bool {
 	return entry.Name == record.StepRetired(entry.ID, entry.Gen)
-}
-
-func isRejection(entry record.Step) bool {
-	return entry.IsCall() && strings.HasSuffix(entry.Name, ":rejected")
 }
 
 // isWork reports whether an entry is about a request to AWS, or about the wait for its result.

@@ -201,7 +201,7 @@ func (h *stackHistory) judgeJournal(s *trackedStep, o objectHistory, problem rec
 
 // judgeUnfinished judges a step that has begun and has not succeeded.
 func (s *trackedStep) judgeUnfinished(o objectHistory, problem record.Problem) {
-	if call := o.lastCall(); isFailure(problem) || isRejection(call) {
+	if call := o.lastCall(); isFailure(problem) || call.IsRejectedCall() {
 		s.set(StepFailed, cmp.Or(problem.Reason, call.Detail))
 		return
 	}

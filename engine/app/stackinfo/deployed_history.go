@@ -111,7 +111,7 @@ func withStep(history []HistoryEntry, step *record.Step, run *record.Run) []Hist
 	t.Note = cmp.Or(step.Detail, t.Note)
 	call, when, isCall := callOf(step)
 	switch {
-	case isCall && when == "rejected":
+	case isCall && when == record.CallRejected:
 		t.Refused = step.Detail
 	case isCall:
 		t.Refused = ""

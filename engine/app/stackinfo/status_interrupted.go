@@ -7,7 +7,6 @@ import (
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
-	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/plan"
@@ -43,7 +42,7 @@ func IsCutOffEarly(run record.Run) bool { return run.IsCutOff() && !run.WentLive
 // hasFailedOrUnknownResult reports whether a run of a plan has ended with an error, or with a change that got no result.
 // The exit code alone does not tell, because "blocked" outranks "failed".
 func hasFailedOrUnknownResult(run record.Run) bool {
-	hasSuchItem := run.Counts[string(event.Failed)]+run.Counts[string(event.Uncertain)] > 0
+	hasSuchItem := run.HasFailedItem()
 	return run.Plan != "" && (run.Exit == deploy.ExitError || hasSuchItem)
 }
 

@@ -35,7 +35,7 @@ const earlierUnapprovedDelete = "It was not approved; it needs --allow-delete "
 // substitutes for DeletesBlocked, which some builds of version 0.1 did not store. An unset ChangesLeft is no proof, because
 // the earliest builds did not store that either.
 func (e *Run) listsOnlyUnapprovedDeletes() bool {
-	listsAll := len(e.Problems) > 0 && len(e.Problems) == e.Counts["blocked"] && e.Counts["skipped"] == 0
+	listsAll := len(e.Problems) > 0 && len(e.Problems) == e.Counts[countBlocked] && e.Counts[countSkipped] == 0
 	isOther := func(p Problem) bool { return !strings.HasPrefix(p.Reason, earlierUnapprovedDelete) }
 	return listsAll && !e.ChangesLeft && !slices.ContainsFunc(e.Problems, isOther)
 }

@@ -79,8 +79,7 @@ func (e *Run) IsFinishedPart() bool {
 	if !e.appliesTemplate() || e.isWhole() {
 		return false
 	}
-	hasFailed := e.Counts["failed"]+e.Counts["uncertain"] > 0
-	wasOnlyHeldBack := !e.Ended.IsZero() && e.Exit == ExitBlocked && !hasFailed
+	wasOnlyHeldBack := !e.Ended.IsZero() && e.Exit == ExitBlocked && !e.HasFailedItem()
 	return e.Outcome() >= RunLive || wasOnlyHeldBack
 }
 
@@ -104,8 +103,7 @@ func (e *Run) isWhole() bool { return e.WentLive() || e.IsRollbackInEffect() }
 
 // wasOnlyBlocked reports whether one of a run's items was blocked, and none has failed or is uncertain.
 func (e *Run) wasOnlyBlocked() bool {
-	hasFailed := e.Counts["failed"]+e.Counts["uncertain"] > 0
-	return e.Counts["blocked"] > 0 && !hasFailed
+	return e.Counts[countBlocked] > 0 && !e.HasFailedItem()
 }
 
 // ranOnWholeStack reports whether a run had no --only, and was not refused.
@@ -118,3 +116,14 @@ func (e *Run) completed(verb string) bool {
 
 // wentBack reports whether a run is a rollback that reached an earlier deploy. One without a source only removes what a run created.
 func (e *Run) wentBack() bool { return e.completed(VerbRollback) && e.Basis.AsOf != "" }
+
+// These keys of Run.Counts are values of event.Result, which imports this package.
+const (
+	countFailed    = "failed"
+	countUncertain = "uncertain"
+	countBlocked   = "blocked"
+	countSkipped   = "skipped"
+)
+
+// HasFailedItem reports whether an item of the run has failed, or has an uncertain result.
+func (e *Run) HasFailedItem() bool { return e.Counts[countFailed]+e.Counts[countUncertain] > 0 }

@@ -61,6 +61,12 @@ func (s Step) IsCreate() bool { return s.Name == StepCreating(s.ID, s.Gen) }
 // IsCall reports whether the step is a StepCall.
 func (s Step) IsCall() bool { return strings.HasPrefix(s.Name, "call:") }
 
+// CallRejected ends the name of a StepCall that AWS has refused, and so has not executed.
+const CallRejected = "rejected"
+
+// IsRejectedCall reports whether the step is a StepCall that AWS has refused.
+func (s Step) IsRejectedCall() bool { return s.IsCall() && strings.HasSuffix(s.Name, ":"+CallRejected) }
+
 // IsSettle reports whether the step is a StepSettle.
 func (s Step) IsSettle() bool { return strings.HasPrefix(s.Name, StepPersist(s.ID)+":settle:") }
 
