@@ -43,8 +43,8 @@ func TestOnlyAReadShowsThatAValueIsGoneWhichWasExpectedToStay(t *testing.T) {
 	isGone := safetyRule(t, func(s *situation) bool {
 		w := s.removalOfNote()
 		w.After = s.reads[0].object
-		s.reportKeptValues(&decide.Subject{}, w)
-		return s.leftValues.AreGone
+		caveats := s.reportKeptValues(&decide.Subject{}, w)
+		return s.leftValues.AreGone && len(caveats) == 0
 	}, ifVerb(plan.VerbRollback), ifRecorded("Orders"), ifPlanned(action.Update, expectsNote))
 	isGone("the read lacks it", true, ifReads(showing()))
 	isGone("the read has it", false, ifReads(showing(withNote)))
