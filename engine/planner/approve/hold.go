@@ -97,7 +97,11 @@ func holdsOfRollbacks(ctx context.Context, d *pass.Draft, p *plan.Plan) (holds [
 // heldBy returns the logical IDs of the items that a rollback holds. Files that lack the release may edit what the rollback
 // has restored, as with other merges' code or a hotfix.
 func heldBy(ctx context.Context, d *pass.Draft, p *plan.Plan, r takenBack) ([]string, error) {
-	suspects := lists.Where(p.Items, func(it *plan.Item) bool { return bringsBack(d, it, r) })
+	renamed, err := possibleRenames(ctx, d, p, r)
+	if err != nil {
+		return nil, err
+	}
+	suspects := lists.Where(p.Items, func(it *plan.Item) bool { return bringsBack(d, it, r) || slices.Contains(renamed, it) })
 	held := lists.Unique(lists.Map(suspects, func(it *plan.Item) string { return it.ID }))
 	if len(held) == 0 || r.Span == nil || !d.Request.Lineage.LacksRelease(ctx, r.Span, r.undone) {
 		return held, nil
@@ -114,6 +118,21 @@ func heldBy(ctx context.Context, d *pass.Draft, p *plan.Plan, r takenBack) ([]st
 	}
 	// A hotfix's commit may already have had the edits that its deploy left out, and that the release then sent.
 	return lists.Filter(held, r.Span.To.MayHaveLeftOut), nil
+}
+
+// possibleRenames returns the creates that may be a rejected resource under another logical ID: the release has added or
+// edited a resource of that type, and the template no longer has it. Every release renames revisions, so those do not count.
+func possibleRenames(ctx context.Context, d *pass.Draft, p *plan.Plan, r takenBack) ([]*plan.Item, error) {
+	creates := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Create && !d.SchemaOf(it.Type).Revision })
+	if len(creates) == 0 || r.Rejected.Stack != d.Stack {
+		return nil, nil
+	}
+	dropped := slices.DeleteFunc(slices.Concat(r.restored, r.left), d.InTemplate)
+	plans, err := past.Read(ctx, d.Env.Store, r.undone)
+	return lists.Filter(creates, func(it *plan.Item) bool {
+		isOfItsType := func(_ *plan.Plan, undone *plan.Item) bool { return undone.Type == it.Type && !undone.Removal }
+		return slices.ContainsFunc(dropped, func(id string) bool { return plans.HaveItem(id, isOfItsType) })
+	}), err
 }
 
 // repeats reports whether an item creates or removes a resource as an earlier item did, or sends one of its edited values.
