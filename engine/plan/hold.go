@@ -73,6 +73,13 @@ func (p *Plan) EndsHold() bool {
 	return slices.ContainsFunc(p.Holds, func(h Hold) bool { return h.IsReverted })
 }
 
+// CountsWithoutSending reports whether a run starts or ends a hold even if none of its changes is approved. That is so if
+// they only clean up, or if the plan reverts one release while another is held.
+func (p *Plan) CountsWithoutSending() bool {
+	revertsOneOfSeveral := p.EndsHold() && p.Any((*Item).IsHeld)
+	return revertsOneOfSeveral || p.OnlyCleansUp()
+}
+
 // AwaitsHeld reports whether some values of --only name no held resource, but depend on one.
 func (p *Plan) AwaitsHeld(only []string) bool {
 	if len(only) == 0 || !p.Any((*Item).IsHeld) {

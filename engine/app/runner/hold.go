@@ -138,15 +138,15 @@ func (p *Part) givesUp(h plan.Hold) bool {
 	return isWhole && (isUnfinished || slices.Contains(p.Request.Redeploys, h.Release))
 }
 
-// onlyMovesHold reports whether a part must run although its only changes are deletes that --yes does not approve. For
+// onlyMovesHold reports whether a part must run although --yes approves none of its changes. For
 // example, a release only adds a queue. Its rollback makes that queue an orphan and starts the hold, and its revert ends
 // the hold, whether or not anybody approves the delete.
 func (p *Part) onlyMovesHold() bool {
 	isWhole := len(p.only) == 0 && len(p.Plan.Selected) == 0
 	movesHold := p.Plan.Verb == plan.VerbRollback || p.Plan.EndsHold() || slices.ContainsFunc(p.Plan.Holds, p.givesUp)
 	isRequested := p.Request.Yes && p.Request.Verb != command.Watch
-	isWholeCleanUp := isWhole && p.Plan.OnlyCleansUp()
-	return isRequested && isWholeCleanUp && movesHold
+	counts := isWhole && p.Plan.CountsWithoutSending()
+	return isRequested && counts && movesHold
 }
 
 // checkPlanKnowsRollbacks refuses a saved plan that was made before a rollback, and that changes what the rollback has
