@@ -63,8 +63,8 @@ func gitOf(ctx context.Context, template string) (git record.Git) {
 
 // BackUp copies the store before a run drops records.
 func (rn *Runner) BackUp(ctx context.Context, w *workspace.Stack, verb string) error {
-	rn.backingUp.Lock()
-	defer rn.backingUp.Unlock()
+	rn.backingUp <- struct{}{}
+	defer func() { <-rn.backingUp }()
 	path, err := w.Store.Backup(ctx, "", "before-"+verb)
 	if err != nil {
 		return fmt.Errorf("back up the store before the %s: %w. Nothing was changed", verb, err)

@@ -1,8 +1,6 @@
 package runner
 
 import (
-	"sync"
-
 	"reclaim/engine/app/advise"
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/stackinfo"
@@ -19,12 +17,15 @@ type Runner struct {
 	uploader  prepare.Uploader
 	adviser   *advise.Adviser
 
-	turns     deploy.Turns // shared by all runs
-	outputs   outputsFiles
-	backingUp sync.Mutex // stacks that run together must not pick the same name for their backups
+	turns   deploy.Turns // shared by all runs
+	outputs outputsFiles
+	// backingUp admits one backup at a time, so that stacks which run together do not pick the same name. It is no mutex,
+	// because a backup may sleep, and waiting for a mutex stops the tests' simulated clock.
+	backingUp chan struct{}
 }
 
 // New returns a Runner that uses the given workspace and lower layers.
 func New(ws *workspace.Workspace, si *stackinfo.Reader, sl *prepare.Selector, pl *prepare.Planner, a *advise.Adviser) *Runner {
-	return &Runner{Workspace: ws, stackInfo: si, selector: sl, planner: pl, uploader: prepare.Uploader{Workspace: ws}, adviser: a}
+	return &Runner{Workspace: ws, stackInfo: si, selector: sl, planner: pl, uploader: prepare.Uploader{Workspace: ws}, adviser: a,
+		backingUp: make(chan struct{}, 1)}
 }
