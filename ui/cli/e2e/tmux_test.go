@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"testing"
 	"time"
+	"unicode"
 
 	"reclaim/engine/enginetest/testtool"
 )
@@ -27,9 +28,8 @@ const prompt = "shell>"
 
 // Labels by which the tests know where they are. The tests of ui/tui check the wording around them.
 const (
-	letGo               = "let it go"
-	demoStory           = "What just happened"
-	checkingCredentials = "checking your"
+	letGo     = "let it go"
+	demoStory = "What just happened"
 )
 
 // terminal opens a terminal of a size in the world's folder.
@@ -118,6 +118,13 @@ func (s *screen) until(what string, read func() string, matches func(string) boo
 func (s *screen) hides(part string) {
 	s.w.t.Helper()
 	s.until("hides "+part, s.text, func(text string) bool { return !strings.Contains(text, part) })
+}
+
+// settles waits until no spinner turns. A screen shows what it knows while it still reads AWS, but refuses the keys that act.
+func (s *screen) settles() {
+	s.w.t.Helper()
+	isOfSpinner := func(r rune) bool { return unicode.Is(unicode.Braille, r) }
+	s.until("stops its spinner", s.text, func(text string) bool { return !strings.ContainsFunc(text, isOfSpinner) })
 }
 
 // idle waits for a new prompt. An old one shows while the program still reads the keys.
@@ -254,9 +261,10 @@ func (s *screen) answersYes() {
 // confirmsAfter is confirms for another key that opens a question.
 func (s *screen) confirmsAfter(key string) {
 	s.w.t.Helper()
+	s.settles()
 	asked := s.w.changes()
 	s.key(key, "Go back")
-	s.hides(checkingCredentials)
+	s.settles()
 	time.Sleep(350 * time.Millisecond)
 	if s.w.changes() != asked {
 		s.w.t.Error("something was sent before Y")
