@@ -32,7 +32,8 @@ func (c *chooser) addGeneratedParts() {
 			}
 			from.ID += strings.TrimPrefix(r.ID, origin)
 			old := c.records.newest(from)
-			if old == nil || old.Type != r.Type || !hasObject(old) || c.stillWanted(from) {
+			hadPart := old != nil && old.Type == r.Type && hasObject(old)
+			if !hadPart || c.stillWanted(from) {
 				continue
 			}
 			if part := c.records.pinned(from, s.address(r.ID)); c.isFree(part) {
@@ -96,7 +97,8 @@ func (c Choice) WholeOf(m record.Move) record.Move {
 	}
 	s := c.chooser.stack(m.To.Stack)
 	r := s.Graph.Resource(m.To.ID)
-	if r == nil || r.SAMOrigin() == "" || !KeepsItsObject(r.Schema) || c.chooser.stillWanted(m.From) {
+	isMovablePart := r != nil && r.SAMOrigin() != "" && KeepsItsObject(r.Schema)
+	if !isMovablePart || c.chooser.stillWanted(m.From) {
 		return record.Move{}
 	}
 	from, hasSameSuffix := strings.CutSuffix(m.From.ID, strings.TrimPrefix(r.ID, r.SAMOrigin()))
