@@ -32,7 +32,6 @@ func (m *maker) planFirstDeploy(ctx context.Context) (*plan.Plan, error) {
 		err := <-done
 		return found, err
 	}
-	m.Departures = nil
 	return m.planTemplate(ctx)
 }
 
