@@ -31,6 +31,9 @@ type Hold struct {
 	IDs []string `json:"ids,omitempty"`
 	// IsReverted is set if the plan shows that the release was reverted, so that its deploy ends the hold.
 	IsReverted bool `json:"isReverted,omitempty"`
+	// IsBypassed is set if the files are of a branch that never had the release. Their approval does not end the hold,
+	// because the default branch still has the release.
+	IsBypassed bool `json:"isBypassed,omitempty"`
 	// IsUnfinished is set if the rollback was cut off or has failed. The approval then gives it up, even if nothing is held.
 	IsUnfinished bool `json:"isUnfinished,omitempty"`
 	// Rejected is the release's run in the stack that was rolled back. A plan file does not store it.

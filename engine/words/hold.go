@@ -18,6 +18,9 @@ var (
 			"from %1, which the rollback has restored, and deploy that branch")
 	HoldEnds         = define("hold.ends", "Your files bring nothing of release %1 back. Deploy them to end its hold.")
 	HoldUnknown      = define("hold.unknown", "--allow-overwrite %1 has no effect: these stacks hold no such release")
+	HoldAdviceBranch = define("hold.advice-branch",
+		"This branch never had the release, but edits what it changed. If that edit is a fix, pass --allow-overwrite rolled-back. "+
+			"The hold stays for your main branch")
 	HoldAdviceByHand = define("hold.advice-by-hand",
 		"If your files correct what was wrong, pass --allow-overwrite rolled-back, or name that resource in --undo-drift")
 	HoldSincePlan   = define("hold.since-plan", "%1 This plan is older than that rollback, so nothing was sent. Next: %2")

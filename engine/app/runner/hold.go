@@ -87,6 +87,8 @@ func (p *Proposal) WhyHeld() string {
 		advice = words.HoldAdviceSeveral.With(strings.Join(lists.Unique(toType), ", "))
 	case slices.Contains(runs, ""):
 		advice = words.HoldAdviceByHand.With()
+	case holds[0].IsBypassed:
+		advice = words.HoldAdviceBranch.With()
 	}
 	return strings.Join(append(lines, advice.String()), "\n")
 }
@@ -122,7 +124,8 @@ func (p *Proposal) findEndedHolds() {
 	for _, part := range p.Parts {
 		for _, h := range part.Change.Plan.Holds {
 			isOfOwnRollback := h.Release != "" && h.Stage == ""
-			isSettled := h.IsReverted || part.givesUp(h) || isApproved(h.Release, part.Change.Stage())
+			isFixed := !h.IsBypassed && isApproved(h.Release, part.Change.Stage())
+			isSettled := h.IsReverted || isFixed || part.givesUp(h)
 			if isOfOwnRollback && isSettled {
 				part.endsHolds = append(part.endsHolds, h.Release)
 			}

@@ -51,12 +51,25 @@ func (l Lineage) HasHad(ctx context.Context, run *record.Run) bool {
 // IsBetween reports whether the checkout has had one deploy, and lacks the commit of a later one. That deploy must have been
 // of the default branch, because other files may reach it in another form, or never.
 func (l Lineage) IsBetween(ctx context.Context, earlier, later *record.Run) bool {
-	isOfMain := commitToPull(later) != "" && len(later.Basis.Checkout.Files) == 0
 	lacksLater := func(ctx context.Context, c *checkout) (bool, error) {
 		has, err := c.containsBase(ctx, later)
 		return !has && err == nil, err
 	}
-	return isOfMain && l.ask(ctx, lacksLater) && l.HasHad(ctx, earlier)
+	return isOfMain(later) && l.ask(ctx, lacksLater) && l.HasHad(ctx, earlier)
+}
+
+// BranchesOffBefore reports whether a deploy was of the default branch, and the checkout's history lacks its commit. A
+// shallow clone cannot show that.
+func (l Lineage) BranchesOffBefore(ctx context.Context, run *record.Run) bool {
+	return isOfMain(run) && l.ask(ctx, func(ctx context.Context, c *checkout) (bool, error) {
+		descends, err := c.history.Contains(ctx, commitToPull(run))
+		return !descends && !c.history.IsShallow && err == nil, err
+	})
+}
+
+// isOfMain reports whether a run has deployed a commit whose inputs the default branch has too.
+func isOfMain(run *record.Run) bool {
+	return commitToPull(run) != "" && len(run.Basis.Checkout.Files) == 0
 }
 
 // HasReverted reports whether git proves that the checkout has reverted a release, in every file of the repository.

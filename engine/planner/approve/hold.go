@@ -89,6 +89,7 @@ func holdsOfRollbacks(ctx context.Context, d *pass.Draft, p *plan.Plan) (holds [
 		h := r.Hold()
 		h.IDs = held
 		h.IsReverted = len(held) == 0 && showsNoRelease(d, p, r) && d.Request.Lineage.HasHad(ctx, r.Rejected)
+		h.IsBypassed = d.Request.Lineage.BranchesOffBefore(ctx, r.Rejected)
 		holds = append(holds, h)
 	}
 	return holds, nil
@@ -97,18 +98,19 @@ func holdsOfRollbacks(ctx context.Context, d *pass.Draft, p *plan.Plan) (holds [
 // heldBy returns the logical IDs of the items that a rollback holds. Files that lack the release may edit what the rollback
 // has restored, as with other merges' code or a hotfix.
 func heldBy(ctx context.Context, d *pass.Draft, p *plan.Plan, r takenBack) ([]string, error) {
-	renamed, err := possibleRenames(ctx, d, p, r)
-	if err != nil {
-		return nil, err
-	}
-	suspects := lists.Where(p.Items, func(it *plan.Item) bool { return bringsBack(d, it, r) || slices.Contains(renamed, it) })
-	held := lists.Unique(lists.Map(suspects, func(it *plan.Item) string { return it.ID }))
-	if len(held) == 0 || r.Span == nil || !d.Request.Lineage.LacksRelease(ctx, r.Span, r.undone) {
-		return held, nil
+	suspects := lists.Where(p.Items, func(it *plan.Item) bool { return bringsBack(d, it, r) })
+	creates := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Create })
+	if len(suspects)+len(creates) == 0 {
+		return nil, nil
 	}
 	plans, err := past.Read(ctx, d.Env.Store, r.undone)
 	if err != nil {
 		return nil, err
+	}
+	renamed := lists.Filter(creates, func(it *plan.Item) bool { return mayBeRenamed(d, it, r, plans) })
+	held := idsWhere(p, func(it *plan.Item) bool { return slices.Contains(suspects, it) || slices.Contains(renamed, it) })
+	if len(held) == 0 || r.Span == nil || !d.Request.Lineage.LacksRelease(ctx, r.Span, r.undone) {
+		return held, nil
 	}
 	wasUndone := func(it *plan.Item) bool {
 		return plans.HaveItem(it.ID, func(_ *plan.Plan, undone *plan.Item) bool { return repeats(d, it, undone) })
@@ -120,19 +122,15 @@ func heldBy(ctx context.Context, d *pass.Draft, p *plan.Plan, r takenBack) ([]st
 	return lists.Filter(held, r.Span.To.MayHaveLeftOut), nil
 }
 
-// possibleRenames returns the creates that may be a rejected resource under another logical ID: the release has added or
+// mayBeRenamed reports whether a create may be a rejected resource under another logical ID: the release has added or
 // edited a resource of that type, and the template no longer has it. Every release renames revisions, so those do not count.
-func possibleRenames(ctx context.Context, d *pass.Draft, p *plan.Plan, r takenBack) ([]*plan.Item, error) {
-	creates := lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Create && !d.SchemaOf(it.Type).Revision })
-	if len(creates) == 0 || r.Rejected.Stack != d.Stack {
-		return nil, nil
+func mayBeRenamed(d *pass.Draft, create *plan.Item, r takenBack, undone past.Plans) bool {
+	if r.Rejected.Stack != d.Stack || d.SchemaOf(create.Type).Revision {
+		return false
 	}
-	dropped := slices.DeleteFunc(slices.Concat(r.restored, r.left), d.InTemplate)
-	plans, err := past.Read(ctx, d.Env.Store, r.undone)
-	return lists.Filter(creates, func(it *plan.Item) bool {
-		isOfItsType := func(_ *plan.Plan, undone *plan.Item) bool { return undone.Type == it.Type && !undone.Removal }
-		return slices.ContainsFunc(dropped, func(id string) bool { return plans.HaveItem(id, isOfItsType) })
-	}), err
+	isOfItsType := func(_ *plan.Plan, it *plan.Item) bool { return it.Type == create.Type && !it.Removal }
+	isDropped := func(id string) bool { return !d.InTemplate(id) && undone.HaveItem(id, isOfItsType) }
+	return slices.ContainsFunc(r.restored, isDropped) || slices.ContainsFunc(r.left, isDropped)
 }
 
 // repeats reports whether an item creates or removes a resource as an earlier item did, or sends one of its edited values.

@@ -105,6 +105,8 @@ type Lineage interface {
 	HasHad(ctx context.Context, deployed *record.Run) bool
 	// IsBetween reports whether the files have had one deploy, and are older than the commit of a later one.
 	IsBetween(ctx context.Context, earlier, later *record.Run) bool
+	// BranchesOffBefore reports whether the files are of a branch that has never had a deploy of the default branch.
+	BranchesOffBefore(ctx context.Context, deployed *record.Run) bool
 	// HasReverted reports whether a later commit has restored every file that a release has edited.
 	HasReverted(ctx context.Context, r *release.Reversal) bool
 	// HasRevertedInputs is HasReverted for the stack's own template, code and settings.
