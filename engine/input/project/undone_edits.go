@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -43,16 +44,29 @@ func (h *History) LacksEdits(ctx context.Context, earlier, later string, paths [
 		if isAsBefore {
 			continue
 		}
-		hasLinesToCompare := !slices.Contains([]string{edit.Old, edit.New, now}, "")
-		if !hasLinesToCompare || now == edit.New {
-			return false, nil
+		lacks := false
+		switch {
+		case !isFile, edit.Old == "", edit.New == "", now == edit.New: // No lines can be compared, or all are the release's.
+		case now == "":
+			lacks, err = h.hasMovedOld(ctx, edit, lists.SortedKeys(differs))
+		default:
+			lacks, err = h.lacksLines(ctx, earlier, later, edit)
 		}
-		lacks, err := h.lacksLines(ctx, earlier, later, edit)
 		if !lacks || err != nil {
 			return false, err
 		}
 	}
 	return true, nil
+}
+
+// hasMovedOld is LacksEdits for a file that is gone, perhaps because its folder was renamed. Some of the changed files must
+// have its name, and each of those its old contents.
+func (h *History) hasMovedOld(ctx context.Context, file BlobChange, changed []string) (bool, error) {
+	hasItsName := func(other string) bool { return other != file.Path && path.Base(other) == path.Base(file.Path) }
+	namesakes := lists.Filter(changed, hasItsName)
+	blobs, err := h.Blobs(ctx, namesakes)
+	differs := func(namesake string) bool { return blobs[namesake] != file.Old }
+	return len(namesakes) > 0 && !slices.ContainsFunc(namesakes, differs), err
 }
 
 // lacksLines is LacksEdits for one file. All its diffs start from the later commit, so that their line numbers agree.
@@ -136,8 +150,8 @@ func (h hunk) isCoveredBy(other hunk) bool {
 }
 
 // hunks runs one of git's diff commands for a file. It drops the space at the end of each line.
-func (h *History) hunks(ctx context.Context, path, command string, commits ...string) (hunks []hunk, _ error) {
-	out, err := h.gitAt(ctx, []string{path}, append([]string{command, "--patch", "--unified=0"}, commits...)...)
+func (h *History) hunks(ctx context.Context, file, command string, commits ...string) (hunks []hunk, _ error) {
+	out, err := h.gitAt(ctx, []string{file}, append([]string{command, "--patch", "--unified=0"}, commits...)...)
 	if err != nil {
 		return nil, err
 	}
