@@ -25,6 +25,8 @@ type storedLayers struct {
 	others   []*StoredTarget
 	// oldest replaces the layers whose templates are gone.
 	oldest *StoredTarget
+	// otherIDs has, for each logical ID of a renamed object, all the IDs that it has had in the stack.
+	otherIDs map[string][]string
 	// taken is record.Basis.Layers, once the templates are bound.
 	taken map[string]string
 }
@@ -39,6 +41,12 @@ func (pl *Planner) loadLayers(ctx context.Context, w *workspace.Stack, runs []re
 	}
 	s := loaded[0]
 	s.layers = storedLayers{Layers: layers, hotfixes: hotfixes, others: loaded[1:], oldest: loaded[len(loaded)-1]}
+	if len(loaded) > 1 || len(hotfixes) > 0 {
+		s.layers.otherIDs, err = readOtherIDs(ctx, w)
+		if err != nil {
+			return nil, err
+		}
+	}
 	ofHotfixes := lists.Map(lists.SortedKeys(hotfixes), s.layerOfResource)
 	ofHotfixes = lists.Filter(lists.Unique(ofHotfixes), func(run *record.Run) bool { return run != nil && s.loaded(run) == nil })
 	later, err := pl.loadRemaining(ctx, w, runs, ofHotfixes)
@@ -47,6 +55,23 @@ func (pl *Planner) loadLayers(ctx context.Context, w *workspace.Stack, runs []re
 	}
 	s.layers.others = slices.Concat(s.layers.others, later)
 	return s, err
+}
+
+// readOtherIDs returns storedLayers.otherIDs.
+func readOtherIDs(ctx context.Context, w *workspace.Stack) (map[string][]string, error) {
+	otherIDs := map[string][]string{}
+	err := w.Store.Read(ctx, func(v record.View) error {
+		records, err := record.UsableRecords(v, w.ID)
+		for _, r := range lists.Where(records, func(r *record.Record) bool { return len(r.MovedFrom) > 0 }) {
+			within := lists.Filter(r.MovedFrom, func(d record.Departure) bool { return d.From.Stack == w.ID.Name })
+			ids := append(lists.Map(within, func(d record.Departure) string { return d.From.ID }), r.ID)
+			for _, id := range ids {
+				otherIDs[id] = append(otherIDs[id], ids...)
+			}
+		}
+		return err
+	})
+	return otherIDs, err
 }
 
 // loadRemaining loads the templates of those runs that still have one. It returns a NoSourceError if all are gone.
@@ -138,5 +163,5 @@ func (s *StoredTarget) compose(graphs map[*StoredTarget]*template.Graph) *templa
 		return graphs[s]
 	}
 	s.layers.taken = taken
-	return graphs[s].Compose(resources, outputs)
+	return graphs[s].Compose(resources, outputs, s.layers.otherIDs)
 }

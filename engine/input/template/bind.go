@@ -37,6 +37,7 @@ type bound struct {
 	excluded map[string]string                   // the resources that do not exist: their ID to the condition that is false
 	schemas  map[string]*resource.Schema         // by type
 	answers  map[resource.Lookup]resource.Answer // what earlier lookups have found
+	renamed  map[string]string                   // the IDs that resources have in a composed graph, if they differ
 
 	evaluated   *int // the bytes of text that Bind has evaluated, in all nested stacks together
 	isSimulated bool // the stack is in the simulated cloud

@@ -1,6 +1,7 @@
 package template
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -14,8 +15,9 @@ import (
 // Resource carries its own parameters and lookups, so each one still evaluates as it did in its own graph.
 
 // Compose returns a copy of g in which some resources and outputs come from other graphs of the same stack. One that
-// maps to nil, or to a graph that lacks it, is absent. An output of an absent resource is absent too.
-func (g *Graph) Compose(resources, outputs map[string]*Graph) *Graph {
+// maps to nil, or to a graph that lacks it, is absent. An output of an absent resource is absent too. otherIDs has the
+// further logical IDs under which a resource's object has been recorded. The graphs must not be used on their own afterwards.
+func (g *Graph) Compose(resources, outputs map[string]*Graph, otherIDs map[string][]string) *Graph {
 	c := &composition{top: g, from: map[string]*Graph{}}
 	for _, r := range g.Resources {
 		c.from[r.ID] = g
@@ -25,6 +27,9 @@ func (g *Graph) Compose(resources, outputs map[string]*Graph) *Graph {
 		if other != nil && other.byID[id] != nil {
 			c.from[id] = other
 		}
+	}
+	for _, own := range lists.Unique(slices.Collect(maps.Values(c.from))) {
+		own.rename(c.renamesIn(own, otherIDs))
 	}
 	for _, id := range lists.SortedKeys(c.from) {
 		c.addReferencesOf(id)
@@ -54,6 +59,31 @@ type composition struct {
 }
 
 func (c *composition) resource(id string) *Resource { return c.from[id].byID[id] }
+
+// renamesIn returns the present ID of each resource of a graph that is absent only because it was renamed. For example, a
+// deploy renamed a table, and left out the function. The function's older template must not bring a second table.
+func (c *composition) renamesIn(g *Graph, otherIDs map[string][]string) map[string]string {
+	renamed := map[string]string{}
+	for _, r := range g.Resources {
+		isSame := func(id string) bool { return c.from[id] != nil && g.byID[id] == nil && c.resource(id).Type == r.Type }
+		same := lists.Filter(otherIDs[r.ID], isSame)
+		if c.from[r.ID] == nil && len(same) > 0 {
+			renamed[r.ID] = same[0]
+		}
+	}
+	return renamed
+}
+
+// rename makes a graph's references lead to other logical IDs.
+func (g *Graph) rename(renamed map[string]string) {
+	for _, r := range g.Resources {
+		r.bound.renamed = renamed
+		r.DependsOn = slices.Sorted(slices.Values(lists.Map(r.DependsOn, r.bound.composedID)))
+	}
+}
+
+// composedID returns the logical ID to which a reference leads.
+func (b *bound) composedID(id string) string { return cmp.Or(b.renamed[id], id) }
 
 // addReferencesOf adds the absent resources that a resource refers to, from that resource's own graph.
 func (c *composition) addReferencesOf(id string) {

@@ -222,8 +222,9 @@ func (e *evaluation) resourceAttribute(n *node) result {
 			return result{v: name, at: n, hasID: refersToID(n) && e.comparedWith == ""}
 		}
 	}
+	id := e.composedID(e.prefix + n.text)
 	if e.attributes != nil {
-		if v, ok := e.attributes(e.prefix+n.text, n.attr); ok {
+		if v, ok := e.attributes(id, n.attr); ok {
 			if !v.IsSet() && resource.IsCustom(e.byID[n.text].typ) {
 				return e.missingCustomAttribute(n)
 			}
@@ -233,7 +234,7 @@ func (e *evaluation) resourceAttribute(n *node) result {
 			return result{v: v, at: n}
 		}
 	}
-	return result{v: value.Wait(e.prefix + n.source()), at: n, hasID: e.isDistinctID(n)}
+	return result{v: value.Wait(id + strings.TrimPrefix(n.source(), n.text)), at: n, hasID: e.isDistinctID(n)}
 }
 
 // missingCustomAttribute reports a reference to an attribute that a custom resource's handler has not returned.

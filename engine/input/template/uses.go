@@ -31,7 +31,7 @@ func (r *Resource) Uses() []Use {
 // Awaits reports whether the resource waits for the dependency id itself, as with DependsOn, and not only for one of
 // its values.
 func (r *Resource) Awaits(id string) bool {
-	listed := slices.ContainsFunc(r.declared.dependsOn, func(n *node) bool { return r.bound.prefix+n.text == id })
+	listed := slices.ContainsFunc(r.declared.dependsOn, func(n *node) bool { return r.bound.composedID(r.bound.prefix+n.text) == id })
 	return listed || !slices.Contains(r.reads(), id)
 }
 
