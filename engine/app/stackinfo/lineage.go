@@ -30,9 +30,9 @@ func (si *Reader) LineageOf(sealer value.Sealer, mine func() record.Checkout) Li
 	return Lineage{reader: si, sealer: sealer, mine: mine}
 }
 
-// HasHad reports whether the checkout has moved on from the files of a deploy. If that deploy has no known commit, this is
+// hasHad reports whether the checkout has moved on from the files of a deploy. If that deploy has no known commit, this is
 // assumed only by hand and outside git. A pipeline may be repeating an older job, and a git that fails may hide one.
-func (l Lineage) HasHad(ctx context.Context, run *record.Run) bool {
+func (l Lineage) hasHad(ctx context.Context, run *record.Run) bool {
 	theirs := run.Basis.Checkout
 	if run.Basis.Git.Commit == "" && theirs.Base == "" {
 		_, err := project.OpenClone(ctx, l.mine().WorkTree)
@@ -51,25 +51,29 @@ func (l Lineage) HasHad(ctx context.Context, run *record.Run) bool {
 // IsBetween reports whether the checkout has had one deploy, and lacks the commit of a later one. That deploy must have been
 // of the default branch, because other files may reach it in another form, or never.
 func (l Lineage) IsBetween(ctx context.Context, earlier, later *record.Run) bool {
+	isOfMain := commitToPull(later) != "" && len(later.Basis.Checkout.Files) == 0
 	lacksLater := func(ctx context.Context, c *checkout) (bool, error) {
 		has, err := c.containsBase(ctx, later)
 		return !has && err == nil, err
 	}
-	return isOfMain(later) && l.ask(ctx, lacksLater) && l.HasHad(ctx, earlier)
+	return isOfMain && l.ask(ctx, lacksLater) && l.hasHad(ctx, earlier)
 }
 
-// BranchesOffBefore reports whether a deploy was of the default branch, and the checkout's history lacks its commit. A
+// BranchesOffBefore reports whether git shows that the checkout has never had a committed deploy, not even as a squash. A
 // shallow clone cannot show that.
 func (l Lineage) BranchesOffBefore(ctx context.Context, run *record.Run) bool {
-	return isOfMain(run) && l.ask(ctx, func(ctx context.Context, c *checkout) (bool, error) {
+	lacksCommit := func(ctx context.Context, c *checkout) (bool, error) {
 		descends, err := c.history.Contains(ctx, commitToPull(run))
 		return !descends && !c.history.IsShallow && err == nil, err
-	})
+	}
+	return commitToPull(run) != "" && l.ask(ctx, lacksCommit) && !l.hasHad(ctx, run)
 }
 
-// isOfMain reports whether a run has deployed a commit whose inputs the default branch has too.
-func isOfMain(run *record.Run) bool {
-	return commitToPull(run) != "" && len(run.Basis.Checkout.Files) == 0
+// Supersedes reports whether the checkout has moved on from a deploy for good. Uncommitted files cannot supersede a
+// commit, which everybody else still has.
+func (l Lineage) Supersedes(ctx context.Context, run *record.Run) bool {
+	isAsLasting := !l.mine().Uncommitted || commitToPull(run) == ""
+	return isAsLasting && l.hasHad(ctx, run)
 }
 
 // HasReverted reports whether git proves that the checkout has reverted a release, in every file of the repository.

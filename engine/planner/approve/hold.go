@@ -88,7 +88,7 @@ func holdsOfRollbacks(ctx context.Context, d *pass.Draft, p *plan.Plan) (holds [
 		}
 		h := r.Hold()
 		h.IDs = held
-		h.IsReverted = len(held) == 0 && showsNoRelease(d, p, r) && d.Request.Lineage.HasHad(ctx, r.Rejected)
+		h.IsReverted = len(held) == 0 && showsNoRelease(d, p, r) && d.Request.Lineage.Supersedes(ctx, r.Rejected)
 		h.IsBypassed = d.Request.Lineage.BranchesOffBefore(ctx, r.Rejected)
 		holds = append(holds, h)
 	}

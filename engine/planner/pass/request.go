@@ -101,11 +101,11 @@ func (u *Unfinished) ReinstatesOf(id string) value.Map {
 
 // A Lineage relates the files of a plan to those of earlier deploys. Where git cannot tell, the answer is no.
 type Lineage interface {
-	// HasHad reports whether the files are those of a deploy, or have moved on from them.
-	HasHad(ctx context.Context, deployed *record.Run) bool
+	// Supersedes reports whether the files have moved on from those of a deploy, and are committed if those were.
+	Supersedes(ctx context.Context, deployed *record.Run) bool
 	// IsBetween reports whether the files have had one deploy, and are older than the commit of a later one.
 	IsBetween(ctx context.Context, earlier, later *record.Run) bool
-	// BranchesOffBefore reports whether the files are of a branch that has never had a deploy of the default branch.
+	// BranchesOffBefore reports whether the files are of a branch that has never had the commit of a deploy.
 	BranchesOffBefore(ctx context.Context, deployed *record.Run) bool
 	// HasReverted reports whether a later commit has restored every file that a release has edited.
 	HasReverted(ctx context.Context, r *release.Reversal) bool
