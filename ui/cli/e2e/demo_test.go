@@ -20,19 +20,38 @@ type tourist struct {
 }
 
 // reads waits for a screen with some evidence, and presses the key that its hint names.
-func (u *tourist) reads(evidence ...string) {
+func (u *tourist) reads(evidence ...string) (key string) {
 	u.w.t.Helper()
 	text := u.until(fmt.Sprintf("shows %q and a whole hint", evidence), u.text, func(text string) bool {
 		lacks := func(part string) bool { return !strings.Contains(text, part) }
 		return hintedKey.MatchString(text) && !slices.ContainsFunc(evidence, lacks)
 	})
 	u.keys++
-	switch key := hintedKey.FindStringSubmatch(text)[1]; key {
+	key = hintedKey.FindStringSubmatch(text)[1]
+	switch key {
 	case "Y":
 		u.answersYes()
 	default:
 		u.press(strings.NewReplacer("↓", "Down", "enter", "Enter").Replace(key))
 	}
+	return key
+}
+
+// answers is reads for an answer on the orphans screen, and repeats it until the hint moves on. That screen checks AWS a
+// second time if it opened before the UI had noticed the deploy's end, and refuses answers meanwhile.
+func (u *tourist) answers(evidence ...string) {
+	u.w.t.Helper()
+	key := u.reads(evidence...)
+	u.until("accepts the answer "+key, u.text, func(text string) bool {
+		hint := hintedKey.FindStringSubmatch(text)
+		if hint == nil {
+			return false
+		}
+		if hint[1] == key {
+			u.press(key)
+		}
+		return hint[1] != key
+	})
 }
 
 func TestStoryTheDemoLeadsThroughReviewRecoveryAndOrphans(t *testing.T) {
@@ -63,11 +82,11 @@ func TestStoryTheDemoLeadsThroughReviewRecoveryAndOrphans(t *testing.T) {
 			u.reads("demo 3/3", "deployed: 1 of 1 edit")
 
 			u.reads("3 creating records", "not created", "cannot tell", "exists, yours", "probably a copy", "select Logs")
-			u.reads("A creating record", "forget the record")
+			u.answers("A creating record", "forget the record")
 			u.reads("select PreviewApi")
-			u.reads("A creating record", "to let it go")
+			u.answers("A creating record", "to let it go")
 			u.reads("select Worker")
-			u.reads("A creating record", "to delete it")
+			u.answers("A creating record", "to delete it")
 			u.reads("select Coupons")
 			u.reads("3 items; retained", "Press D")
 			u.reads("DELETES 1", "FORGETS 1", "Press Y")
