@@ -53,6 +53,23 @@ func Holds(v record.View, runs []record.Run) ([]plan.Hold, error) {
 	return lists.Map(standing, (*Rejection).Hold), record.SkipDamaged(err)
 }
 
+// HoldsOnTemplateOf returns the holds that kept resources out of a run which has failed or was refused, and that have not
+// ended. Such a run stands for its whole template, so --as-of would otherwise send what the run itself had to hold.
+func HoldsOnTemplateOf(v record.View, runs []record.Run, run *record.Run) ([]plan.Hold, error) {
+	if run.WentLive() || run.IsFinishedPart() {
+		return nil, nil
+	}
+	p, err := plan.LoadUsable(v, run.Plan)
+	if p == nil {
+		return nil, err
+	}
+	standing, err := Holds(v, runs)
+	return lists.Filter(p.Holds, func(h plan.Hold) bool {
+		stands := slices.ContainsFunc(standing, func(other plan.Hold) bool { return other.Release == h.Release })
+		return stands && len(h.IDs) > 0
+	}), err
+}
+
 // withRollback adds a rollback to the rejection that it continues, or as a new one.
 func withRollback(all []*Rejection, earlier []record.Run, rollback *record.Run) []*Rejection {
 	at := indexOf(earlier, rollback.Of)

@@ -33,6 +33,8 @@ func HoldRolledBack(ctx context.Context, d *pass.Draft) error {
 	switch {
 	case d.Request.Finishes != nil: // Only the unfinished command had the checkout.
 		holds = lists.Filter(d.Request.Finishes.Plan.Holds, func(h plan.Hold) bool { return h.Release != "" })
+	case d.Request.Stored != nil && len(d.Request.Stored.Holds) > 0:
+		holds = d.Request.Stored.Holds
 	case d.Request.Lineage != nil:
 		var err error
 		holds, err = holdsOfRollbacks(ctx, d, p)

@@ -150,6 +150,8 @@ type Stored struct {
 	Layers map[string]string
 	// Hotfixes has the later deploys whose resources a "deploy --as-of" may change only with an approval, by logical ID.
 	Hotfixes map[string]*record.Run
+	// Holds has the holds that still apply to a "deploy --as-of"; see release.HoldsOnTemplateOf.
+	Holds []plan.Hold
 	// LostLayerOf returns the run whose template described a resource, if that template is gone, and otherwise nil.
 	LostLayerOf func(id string) *record.Run
 }
