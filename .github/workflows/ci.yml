@@ -26,6 +26,9 @@ jobs:
           # The newest patch, because govulncheck also reports what Go has mended since.
           go-version: 1.27.x
           check-latest: true
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
       # .ci/run installs MinIO and actionlint with micromamba.
       - uses: mamba-org/setup-micromamba@v3
         with:
