@@ -20,6 +20,7 @@ func stackOperations() []operation {
 	stack := []string{"StackName"}
 	return []operation{
 		{"CreateStack", stack, (*Server).createStack},
+		{"UpdateStack", stack, on((*Server).stack, (*Server).updateStack)},
 		{"DescribeStacks", stack, on((*Server).stack, (*Server).describeStacks)},
 		{"ListStackResources", stack, on((*Server).stack, (*Server).listStackResources)},
 		{"GetTemplate", stack, (*Server).getTemplate},
@@ -109,6 +110,8 @@ func stackStatus(r *Resource, now time.Time) string {
 		return "DELETE_COMPLETE"
 	case !r.GoneAt.IsZero():
 		return "DELETE_IN_PROGRESS"
+	case isUpdating(r, now):
+		return "UPDATE_IN_PROGRESS"
 	}
 	return models.Text(r.Model, "StackStatus")
 }
@@ -141,6 +144,7 @@ func (s *Server) describeStacks(c *call, r *Resource) (any, *failure) {
 		"StackId":                     r.ID,
 		"StackName":                   r.Model["StackName"],
 		"StackStatus":                 stackStatus(r, c.now),
+		"Description":                 stackTemplate(r)["Description"],
 		"Parameters":                  parameters,
 		"Outputs":                     outputs,
 		"ParentId":                    r.Parts["ParentId"],

@@ -68,7 +68,7 @@ func (r *stackRun) create(id, typ string, p map[string]any) (string, map[string]
 	case policyHolders[typ].typ != "":
 		r.setHeldPolicy(typ, p, string(mustJSON(p["PolicyDocument"])))
 		return name, nil
-	case isCustom(typ), typ == "AWS::CDK::Metadata":
+	case isCustom(typ), typ == "AWS::CDK::Metadata", typ == handleType:
 		return name, p
 	case typeOf(typ) == nil:
 		return name, asObject(r.fail("unrecognized resource type %s", typ))
