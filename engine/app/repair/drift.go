@@ -45,6 +45,7 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 	if err != nil {
 		return nil, nil, fmt.Errorf("check %s: %w", id, err)
 	}
+	rp.addMissingAssets(ctx, w, d)
 	existsInCFN := <-nameConflict
 	if existsInCFN && len(d.Items) > 0 {
 		d.Notes = append(d.Notes, words.DriftSameNameInCFN.With(id.Name, rp.Line(rp.InRegion(id.Scope, []string{"inspect", id.Name})...)).String())

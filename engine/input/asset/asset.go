@@ -53,7 +53,12 @@ type Publisher interface {
 }
 
 // Bucket is where local code goes that no CDK app packaged. The first upload creates it.
-func Bucket(sc resource.Scope) string { return "reclaim-assets-" + sc.Account + "-" + sc.Region }
+func Bucket(sc resource.Scope) string { return ownBucketPrefix + sc.Account + "-" + sc.Region }
+
+const ownBucketPrefix = "reclaim-assets-"
+
+// IsInOwnBucket reports whether the asset goes to the Bucket of some account and Region.
+func (a Asset) IsInOwnBucket() bool { return strings.HasPrefix(a.Store, ownBucketPrefix) }
 
 // In fills in the placeholders of an asset manifest.
 func (a Asset) In(sc resource.Scope) Asset {
@@ -89,6 +94,15 @@ const parallel = 8
 
 // Missing returns the assets that are not published yet, each once. It fails if this machine cannot produce one of them.
 func Missing(ctx context.Context, p Publisher, assets []Asset) ([]Asset, error) {
+	return unpublished(ctx, p, assets, Asset.check)
+}
+
+// Unpublished is like Missing, but needs no sources.
+func Unpublished(ctx context.Context, p Publisher, assets []Asset) ([]Asset, error) {
+	return unpublished(ctx, p, assets, func(Asset) error { return nil })
+}
+
+func unpublished(ctx context.Context, p Publisher, assets []Asset, check func(Asset) error) ([]Asset, error) {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallel)
 	seen := map[string]bool{}
@@ -105,7 +119,7 @@ func Missing(ctx context.Context, p Publisher, assets []Asset) ([]Asset, error) 
 				return err
 			}
 			missing[i] = true
-			return a.check()
+			return check(a)
 		})
 	}
 	if err := group.Wait(); err != nil {
