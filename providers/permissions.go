@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"reclaim/engine/input/asset"
+	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/access"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/lists"
@@ -34,7 +35,7 @@ func Permissions(u access.Usage) []access.Statement {
 	if !u.InAWS && !slices.ContainsFunc(u.Types, inAWS) {
 		return nil
 	}
-	allowed := slices.Concat(forTypes(u), forTemplates(u), forStagedTemplates(u), forHandlers(u), forAssets(u), forExport(u))
+	allowed := slices.Concat(forTypes(u), forTemplates(u), forStagedTemplates(u), forHandlers(u), forAssets(u), forAssetList(u), forExport(u))
 	if u.PlanOnly {
 		allowed = append(allowed, forOwnNames(u)...)
 		return slices.Concat(decryptionLimits(allowed), forAPIKeys(u, allowed), allowed)
@@ -192,6 +193,17 @@ func forAssets(u access.Usage) []access.Statement {
 		statements = append(statements, access.Allow("ImageLogin", []string{"ecr:GetAuthorizationToken"}, "*"))
 	}
 	return statements
+}
+
+// forAssetList allows writing the stacks that list assets for cdk gc. A plan does not read the list.
+func forAssetList(u access.Usage) []access.Statement {
+	if !u.AssetList || u.PlanOnly {
+		return nil
+	}
+	stacks := "arn:*:cloudformation:*:*:stack/" + cfn.AssetListPrefix + "*"
+	actions := []string{"cloudformation:CreateStack", "cloudformation:DeleteStack", "cloudformation:GetTemplate", "cloudformation:TagResource",
+		"cloudformation:UpdateStack"}
+	return []access.Statement{access.Allow("AssetList", actions, stacks)}
 }
 
 func s3ARN(path string) string { return "arn:*:s3:::" + path }

@@ -29,6 +29,15 @@ func (c *Cloud) Macros() macro.Service { return cloudformation.Open(c.aws) }
 // CloudFormation returns the service from which stacks are taken over.
 func (c *Cloud) CloudFormation() cfn.Service { return cloudformation.Open(c.aws) }
 
+// AssetLists returns what writes the stacks that list assets. It is nil if CloudFormation has another endpoint than the other
+// services, because the collector of these assets would not read it there (S1).
+func (c *Cloud) AssetLists() cfn.AssetLists {
+	if c.aws == nil || !c.aws.SharesEndpoint(cloudformation.Service.ID) {
+		return nil
+	}
+	return cloudformation.Open(c.aws)
+}
+
 // ReadOnly makes the cloud refuse all but reads from now on, and returns what reads CloudFormation's stacks.
 func (c *Cloud) ReadOnly() cfn.Reader {
 	c.aws.ForbidWrites()

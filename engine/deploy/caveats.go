@@ -47,7 +47,7 @@ func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 	if s.plan != nil && hasChanged {
 		caveats = slices.DeleteFunc(s.plan.Caveats(), plan.Caveat.IsNotLive) // The run has found its own.
 	}
-	caveats = slices.Concat(s.contentCaveats, caveats, s.stageCaveats, s.inputCaveats, s.outputCaveats)
+	caveats = slices.Concat(s.contentCaveats, caveats, s.stageCaveats, s.inputCaveats, s.outputCaveats, s.listCaveats)
 	for i := range items {
 		caveats = append(caveats, items[i].Caveats...)
 	}

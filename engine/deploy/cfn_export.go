@@ -42,7 +42,8 @@ type ExportRequest struct {
 // current state, so a killed run can simply be run again. It returns an error only if the run did not start.
 func Export(ctx context.Context, env Env, r ExportRequest) (Outcome, error) {
 	return runExport(ctx, env, r.StackExport, record.VerbExport, words.CFNExportDone.With(), func(ctx context.Context, x *exporter) error {
-		if r.Route == nil {
+		if r.Route == nil { // A killed run has dropped the records.
+			x.listCaveats = x.deleteAssetList(ctx, nil)
 			return nil
 		}
 		x.stackSecrets.Learn(r.Route.Parameters())
@@ -56,7 +57,11 @@ func Export(ctx context.Context, env Env, r ExportRequest) (Outcome, error) {
 		if err != nil {
 			return err
 		}
-		return x.letGoOfRecords(ctx, s, r.Protect)
+		if err := x.letGoOfRecords(ctx, s, r.Protect); err != nil {
+			return err
+		}
+		x.listCaveats = x.deleteAssetList(ctx, nil) // CloudFormation's own template names the assets now.
+		return nil
 	})
 }
 

@@ -50,11 +50,20 @@ func LetGo(ctx context.Context, env Env, last LastStep) (Outcome, error) {
 	lock := env.newLock(stack, record.VerbLetGo)
 	lock.Basis.Guards = last.Guards
 	lock.Basis.ImportedWith = last.ImportedWith
+	var keys []string
+	if env.keepsAssets() {
+		var err error
+		keys, err = env.storedKeys(ctx, stack)
+		if err != nil {
+			return Outcome{}, err
+		}
+	}
+	lock.Basis.ListsAssets = len(keys) > 0
 	return runStoreChanges(ctx, env, lock, []event.Item{item}, nil, func(ctx context.Context, s *activeRun) ending {
 		defer s.watchDrain(ctx)()
 		h := newHandover(s, last.Service)
 		h.followsTrial = last.FollowsTrial
-		lost, err := h.run(ctx)
+		lost, err := h.run(ctx, keys)
 		switch {
 		case err == nil && len(lost) == 0:
 			return ends(event.Done, words.LetGoDone.With())
@@ -96,7 +105,7 @@ func (h *handover) maskError(err error) error { return maskedError(err, h.maskSe
 
 // run deletes the imported CloudFormation stacks, and returns the resources that are missing or unreadable afterwards.
 // Parents come first, because a parent that retains its nested stacks leaves them as separate stacks.
-func (h *handover) run(ctx context.Context) (lost []string, _ error) {
+func (h *handover) run(ctx context.Context, assetKeys []string) (lost []string, _ error) {
 	var stacks []record.ImportedStack
 	err := h.env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(h.stack)
@@ -117,6 +126,9 @@ func (h *handover) run(ctx context.Context) (lost []string, _ error) {
 		if err != nil {
 			return nil, err
 		}
+	}
+	if err := h.listImportedAssets(ctx, assetKeys); err != nil {
+		return nil, err
 	}
 	for _, imported := range stacks {
 		if err := h.letGo(ctx, imported); err != nil {

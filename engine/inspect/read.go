@@ -106,6 +106,9 @@ func (in *Inspection) findTop(ctx context.Context, name string) (*cfn.Stack, err
 	if named == nil {
 		return nil, words.ImportNoStack.With(name)
 	}
+	if named.IsAssetList() {
+		return nil, words.AssetListIsNoApp.With(named.Name)
+	}
 	top := named
 	for top.ParentID != "" {
 		parent, err := in.env.Stacks.Find(ctx, cmp.Or(top.RootID, top.ParentID))

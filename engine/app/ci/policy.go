@@ -96,6 +96,11 @@ func (ci *CI) addUsage(ctx context.Context, u *access.Usage, t *prepare.Target) 
 		return err
 	}
 	u.Alarms = u.Alarms || ci.watchesAlarms(ctx, t.Name, listed.Guards.Guards)
+	file, err := ci.Project()
+	if err != nil {
+		return err
+	}
+	u.AssetList = u.AssetList || (!file.SkipsAssetList && len(g.BootstrapKeys()) > 0)
 	u.InAWS = u.InAWS || t.CDK != nil
 	uses := g.AccountUse()
 	u.Parameters = u.Parameters || uses.Parameters

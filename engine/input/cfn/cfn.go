@@ -4,7 +4,7 @@
 // The package only reads: package deploy makes the calls that change something. Start with Read, and with
 // ChangeSet.Check, which proves that the import's last step changes no resource. Receiver serves the export to
 // CloudFormation, which package cfnexport plans. Reader serves package inspect, which also reads broken and deleted
-// stacks.
+// stacks. AssetLists serves the stacks that list assets for "cdk gc".
 package cfn
 
 import (
@@ -27,6 +27,7 @@ type Stack struct {
 	ID, Name                  string
 	ParentID, RootID          string // of a nested stack
 	Status, Reason            string
+	Description               string
 	Protected                 bool
 	Parameters, Outputs, Tags map[string]string
 	Resolved                  map[string]string // by parameter: what SSM had at the last deploy
@@ -73,6 +74,8 @@ func read(ctx context.Context, service Service, name, path string) ([]*Stack, er
 		return nil, err
 	case s == nil:
 		return nil, words.ImportNoStack.With(name)
+	case s.IsAssetList():
+		return nil, words.AssetListIsNoApp.With(s.Name)
 	case path == "" && s.ParentID != "":
 		return nil, words.ImportNested.With(s.Name, NameOf(s.ParentID))
 	case !s.Stable():
@@ -103,7 +106,7 @@ func ReadRemaining(ctx context.Context, service Service, name string) ([]*Stack,
 
 func readRemaining(ctx context.Context, service Service, name, path string) ([]*Stack, error) {
 	s, err := service.Describe(ctx, name)
-	if err != nil || s == nil || s.Status == "DELETE_IN_PROGRESS" {
+	if err != nil || s == nil || s.IsBeingDeleted() {
 		return nil, err
 	}
 	if err := service.Inspect(ctx, s); err != nil {
@@ -142,6 +145,9 @@ func (s *Stack) RolledBack() bool { return s.Status == "UPDATE_ROLLBACK_COMPLETE
 
 // Deleted reports whether only the stack's history is left.
 func (s *Stack) Deleted() bool { return s.Status == "DELETE_COMPLETE" }
+
+// IsBeingDeleted reports whether CloudFormation has accepted the stack's delete, and not finished it.
+func (s *Stack) IsBeingDeleted() bool { return s.Status == "DELETE_IN_PROGRESS" }
 
 // Busy reports whether CloudFormation is working on the stack.
 func (s *Stack) Busy() bool { return strings.HasSuffix(s.Status, "_IN_PROGRESS") }

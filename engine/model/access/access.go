@@ -31,6 +31,7 @@ type Usage struct {
 	Macros              bool     `json:",omitempty"`
 	Alarms              bool     `json:",omitempty"` // a deploy watches some
 	LocalCode           bool     `json:",omitempty"` // it goes to Reclaim's own bucket
+	AssetList           bool     `json:",omitempty"` // a CloudFormation stack lists the assets for cdk gc
 	Uploads             []Upload `json:",omitempty"`
 	// Names has the objects whose content a planner may read, by type. A * stands for any text.
 	Names map[string][]string `json:",omitempty"`

@@ -68,6 +68,8 @@ type Basis struct {
 	Lifts  Guards `json:"lifts,omitempty"`
 	// NeedsWatch is set if the deploy has alarms and may have changed something. Plans omit it; see Unwatched.
 	NeedsWatch bool `json:"needsWatch,omitempty"`
+	// ListsAssets is set if the run may write the stack's asset list (S99). Plans omit it.
+	ListsAssets bool `json:"listsAssets,omitempty"`
 	// StartsHold is set on a rollback that somebody has requested. Plans omit it, as did versions up to 0.8.
 	StartsHold bool `json:"startsHold,omitempty"`
 	// EndsHolds names the rolled-back releases that this deploy has reverted, or was approved to bring back. Plans omit it.

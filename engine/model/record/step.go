@@ -55,6 +55,9 @@ func StepConfirmed(id string) string { return StepPersist(id) + ":confirmed" }
 // StepExport names a step that records the progress of an export to CloudFormation, for a run that resumes it.
 func StepExport(name, what string) string { return "export:" + name + ":" + what }
 
+// StepAssetList names the step before a request that changes the stack's asset list in CloudFormation.
+func StepAssetList(operation string) string { return "asset-list:" + operation }
+
 // IsCreate reports whether the step is a StepCreating.
 func (s Step) IsCreate() bool { return s.Name == StepCreating(s.ID, s.Gen) }
 

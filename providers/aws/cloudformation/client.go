@@ -1,6 +1,6 @@
 // Package cloudformation calls the CloudFormation service, for the few things that only it can do: it runs macros
-// (transform.go), reads a stack and its history (stacks.go, history.go), and takes a stack over or hands one back by change sets
-// (changesets.go, receive.go).
+// (transform.go), reads a stack and its history (stacks.go, history.go), takes a stack over or hands one back by change sets
+// (changesets.go, receive.go), and writes the stacks that list assets (asset_lists.go).
 // It only translates. Whether a stack may be changed or deleted is for its callers to decide.
 package cloudformation
 

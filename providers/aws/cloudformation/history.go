@@ -20,7 +20,9 @@ var _ cfn.Reader = (*Client)(nil)
 func (c *Client) Stacks(ctx context.Context) (stacks []*cfn.Stack, err error) {
 	listed, _, err := c.list(ctx, "ListStacks", "StackSummaries", map[string]any{})
 	for _, item := range listed {
-		stacks = append(stacks, stackOf(item.Fields()))
+		if s := stackOf(item.Fields()); !s.IsAssetList() {
+			stacks = append(stacks, s)
+		}
 	}
 	return stacks, err
 }

@@ -46,6 +46,8 @@ func stackOf(m value.Map) *cfn.Stack {
 		Triggers:       slices.Sorted(maps.Keys(pairs(rollback["RollbackTriggers"], "Arn", "Type"))),
 		MonitoringTime: time.Duration(minutes) * time.Minute,
 
+		Description: m.Text("Description"),
+
 		RootID:     m.Text("RootId"),
 		Resolved:   pairs(m["Parameters"], "ParameterKey", "ResolvedValue"),
 		ID:         m.Text("StackId"),
@@ -73,8 +75,12 @@ func (c *Client) Deployed(ctx context.Context, stack string) (bool, error) {
 	if !found {
 		status, found = pairs(out["Stacks"], "StackId", "StackStatus")[stack]
 	}
+	isAssetList := slices.ContainsFunc(api.Items(out["Stacks"]), func(described value.Value) bool {
+		s := stackOf(described.Fields())
+		return s.IsAssetList() && s.Tags[resource.TagStore] != ""
+	})
 	empty := []string{"REVIEW_IN_PROGRESS", "ROLLBACK_COMPLETE", "DELETE_IN_PROGRESS", "DELETE_COMPLETE"}
-	return found && !slices.Contains(empty, status), session.SkipGone(err)
+	return found && !isAssetList && !slices.Contains(empty, status), session.SkipGone(err)
 }
 
 // pairs turns a list into a map, by the members of its items that hold the key and the text.

@@ -29,6 +29,7 @@ var scriptCommands = map[string]func(*testscript.TestScript, bool, []string){
 	"fault":       addFault,
 	"faultless":   dropFaults,
 	"follows":     followsNext,
+	"gc-keeps":    collectorKeeps,
 	"insert":      insertLines,
 	"interrupts":  interrupts,
 	"json":        jsonHolds,
