@@ -48,13 +48,30 @@ type Function struct {
 	SourceKey  string            `json:"sourceKmsKeyArn,omitempty"`
 	Tags       map[string]string `json:"tags"`
 	Broken     string            `json:"broken,omitempty"` // "create" or "update": what ended in state Failed
-	Reserved   *int              `json:"reservedConcurrency,omitempty"`
-	Recursion  string            `json:"recursiveLoop"`
-	RuntimeOn  string            `json:"updateRuntimeOn"`
-	RuntimeARN string            `json:"runtimeVersionArn,omitempty"`
-	SigningARN string            `json:"codeSigningConfigArn,omitempty"`
-	Policy     []*Permission     `json:"policy"`
-	Invoked    int               `json:"invoked"` // how often it ran
+	// Serving is the code that the function still runs after an update of its code has failed. Reads show the failed code until
+	// the next update.
+	Serving    *FunctionCode `json:"serving,omitempty"`
+	Reserved   *int          `json:"reservedConcurrency,omitempty"`
+	Recursion  string        `json:"recursiveLoop"`
+	RuntimeOn  string        `json:"updateRuntimeOn"`
+	RuntimeARN string        `json:"runtimeVersionArn,omitempty"`
+	SigningARN string        `json:"codeSigningConfigArn,omitempty"`
+	Policy     []*Permission `json:"policy"`
+	Invoked    int           `json:"invoked"` // how often it ran
+}
+
+// FunctionCode identifies a function's code.
+type FunctionCode struct {
+	CodeSha256 string `json:"codeSha256"`
+	ImageURI   string `json:"imageUri,omitempty"`
+}
+
+// LiveCode returns the code that invocations run.
+func (f *Function) LiveCode() FunctionCode {
+	if f.Serving != nil {
+		return *f.Serving
+	}
+	return FunctionCode{f.CodeSha256, f.ImageURI}
 }
 
 func functionOperations() []operation {
@@ -356,6 +373,10 @@ func (s *Server) updateFunctionConfiguration(c *call, fn *Function) (any, *failu
 			return nil, f
 		}
 	}
+	live := fn.LiveCode()
+	changed.CodeSha256 = live.CodeSha256
+	changed.ImageURI = live.ImageURI
+	changed.Serving = nil
 	*fn = changed
 	s.startUpdate(c, fn)
 	return fn.show(c.now), nil
@@ -375,6 +396,10 @@ func (s *Server) updateFunctionCode(c *call, fn *Function) (any, *failure) {
 	}
 	if f := changed.setArchitectures(in.Architectures); f != nil {
 		return nil, f
+	}
+	changed.Serving = nil
+	if c.neverReady {
+		changed.Serving = new(fn.LiveCode())
 	}
 	*fn = changed
 	s.startUpdate(c, fn)
