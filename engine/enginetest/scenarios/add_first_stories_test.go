@@ -16,64 +16,52 @@ import (
 	"reclaim/providers/awssim"
 )
 
-var addFirstStories = flags.Int("add-first", 20, "the number of stories in TestLiveCodeAlwaysHasItsVariablesAndGrants")
+var addFirstStories = flags.Int("add-first", 32, "the number of stories in TestLiveCodeAlwaysHasWhatItNeeds")
 
-// A featureApp is a function that has a variable and a grant for each of its tables.
-type featureApp struct {
-	policyType string         // "" for a policy in the role
-	code       int            // rises with each edit of the code
-	tables     map[string]int // the generation of each feature's table
-	extra      string         // further resources
-}
-
-func tableOf(feature string, generation int) string { return fmt.Sprintf("%s-%d", feature, generation) }
-
-func (a featureApp) template() string {
-	statements := []string{`{Sid: Logs, Effect: Allow, Action: "logs:PutLogEvents", Resource: "*"}`}
-	var variables []string
-	for _, feature := range lists.SortedKeys(a.tables) {
-		table := tableOf(feature, a.tables[feature])
-		variables = append(variables, feature+": "+table)
-		statements = append(statements, fmt.Sprintf(
-			`{Sid: %s, Effect: Allow, Action: "dynamodb:PutItem", Resource: "arn:aws:dynamodb:eu-west-1:123456789012:table/%s"}`, feature, table))
-	}
-	policy := `PolicyName: app, PolicyDocument: {Version: "2012-10-17", Statement: [` + strings.Join(statements, ", ") + "]}"
-	inRole, separate, dependsOn := "Policies: [{"+policy+"}]", "", "Role"
-	if a.policyType != "" {
-		holder := map[string]string{"AWS::IAM::Policy": "Roles: [!Ref Role]", "AWS::IAM::RolePolicy": "RoleName: !Ref Role"}[a.policyType]
-		inRole, separate, dependsOn = "", "Policy: {Type: "+a.policyType+", Properties: {"+holder+", "+policy+"}}", "Policy"
-	}
-	return fmt.Sprintf(`Resources:
-  Role:
-    Type: AWS::IAM::Role
-    Properties:
-      AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: "sts:AssumeRole"}]}
-      %s
-  %s
-  Api:
-    Type: AWS::Lambda::Function
-    DependsOn: %s
-    Properties:
-      {Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: index.run, Code: {ZipFile: "release = %d"}, Environment: {Variables: {%s}}}
-%s`, inRole, separate, dependsOn, a.code, strings.Join(variables, ", "), a.extra)
-}
-
-// edited returns the app after a release that adds, removes or swaps features, or moves one to a new table.
+// edited returns the app after a release that adds, removes or swaps features and indexes, moves a feature to a new table,
+// and adds or drops a layer, memory or a function that shares the role.
 func (a featureApp) edited(random *rand.Rand, release int) featureApp {
-	next := featureApp{policyType: a.policyType, code: a.code, tables: map[string]int{}}
+	next := a
+	next.tables = map[string]int{}
+	changesCode := func() bool {
+		if random.IntN(4) > 0 {
+			return false
+		}
+		next.code = release
+		return true
+	}
+	toggled := func(list []string, name string) []string {
+		if slices.Contains(list, name) {
+			return lists.Without(list, name)
+		}
+		return append(slices.Clone(list), name)
+	}
 	for _, feature := range []string{"Audit", "Carts", "Orders"} {
 		generation, isPresent := a.tables[feature]
-		switch choice := random.IntN(4); {
-		case choice == 0:
-			next.code = release
+		switch {
+		case changesCode():
 			if !isPresent {
 				next.tables[feature] = release
 			}
-		case choice == 1 && isPresent:
+		case isPresent && random.IntN(3) == 0:
 			next.tables[feature] = release
 		case isPresent:
 			next.tables[feature] = generation
 		}
+	}
+	for _, index := range []string{"byDay", "byUser"} {
+		if changesCode() {
+			next.indexes = toggled(next.indexes, index)
+		}
+	}
+	if changesCode() { // Only one, because a swapped layer precedes the code.
+		next.layers = toggled(a.layers, []string{"tools", "tracing"}[random.IntN(2)])
+	}
+	if changesCode() {
+		next.memory = []int{0, 256, 512}[random.IntN(3)]
+	}
+	if changesCode() {
+		next.peers = toggled(a.peers, "Worker")
 	}
 	return next
 }
@@ -84,32 +72,24 @@ type featureStory struct {
 	mu      sync.Mutex
 	sending featureApp            // the app whose code may arrive next
 	apps    map[string]featureApp // by the hash of their code
+	// isCleaningUp is set while a run may delete Worker. Its grants and indexes go just before it does.
+	isCleaningUp bool
 }
 
-// grantsAndVariables returns the text of the role's policies, and the function's variables.
-func (w world) grantsAndVariables() (policies string, variables map[string]string) {
-	state := w.Cloud.State()
-	if environment := state.Functions[0].Environment; environment != nil {
-		variables = environment.Variables
-	}
-	return fmt.Sprint(state.Roles[0].Inline), variables
-}
-
-// checkLiveCode fails the test if the live code lacks a variable, or may not use the table that a variable names.
+// checkLiveCode fails the test if a function lacks something that its live code needs.
 func (s *featureStory) checkLiveCode() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	functions := s.Cloud.State().Functions
-	if len(functions) == 0 {
-		return
-	}
-	if _, isKnown := s.apps[functions[0].CodeSha256]; !isKnown {
-		s.apps[functions[0].CodeSha256] = s.sending
-	}
-	policies, variables := s.grantsAndVariables()
-	for feature := range s.apps[functions[0].CodeSha256].tables {
-		if variables[feature] == "" || !strings.Contains(policies, "table/"+variables[feature]) {
-			s.Errorf("the live code cannot use %s: it has %v and %s", feature, variables, policies)
+	live := s.liveApp()
+	for _, f := range live.functions {
+		hash := f.LiveCode().CodeSha256
+		if _, isKnown := s.apps[hash]; !isKnown {
+			s.apps[hash] = s.sending
+		}
+		api := live.function("Api")
+		isReplacedByApi := s.isCleaningUp && f != api && api != nil && s.apps[api.LiveCode().CodeSha256].code == s.sending.code
+		if missing := live.lacks(f, s.apps[hash]); len(missing) > 0 && !isReplacedByApi {
+			s.Errorf("the live code of %s lacks %v: it has %v, %v, %s and %v", f.Name, missing, variablesOf(f), f.Layers, live.policies, live.indexes)
 		}
 	}
 }
@@ -130,62 +110,102 @@ func (s *featureStory) run(killAt int, args ...string) (exit int, out string) {
 func (s *featureStory) finish(app featureApp, args ...string) (out string) {
 	s.Helper()
 	exit, out := s.run(0, append(args, "--resume")...)
-	policies, variables := s.grantsAndVariables()
-	hasOnlyApp := len(variables) == len(app.tables) && strings.Count(policies, "table/") == len(app.tables)
-	for feature, generation := range app.tables {
-		hasOnlyApp = hasOnlyApp && variables[feature] == tableOf(feature, generation)
-	}
-	if exit != deploy.ExitDone || !hasOnlyApp {
-		s.Fatalf("exit %d with %v and %s, want %v:\n%s", exit, variables, policies, app.tables, out)
+	if live := s.liveApp(); exit != deploy.ExitDone || !live.isExactly(app) {
+		s.Fatalf("exit %d with %s, want %+v:\n%s", exit, s.json(live.functions)+live.policies+fmt.Sprint(live.indexes), app, out)
 	}
 	return out
 }
 
 var startedRun = regexp.MustCompile(`run (e-[0-9a-f]{8})`)
 
-// release deploys an app, perhaps with a kill or a refusal, and then finishes it or rolls it back. It returns the live app.
+// fixByHand changes a value that the next release edits too, so that the release's rollback has to restore it.
+func (s *featureStory) fixByHand(random *rand.Rand, live, next featureApp) {
+	cloud := s.liveApp()
+	switch choice := random.IntN(4); {
+	case choice == 0 && live.memory != next.memory:
+		s.outside(putSettings, members{"FunctionName": cloud.function("Api").Name, "MemorySize": live.memory + 192})
+	case choice == 1 && live.policyType != "" && live.policyType != managedPolicyType && fmt.Sprint(live.tables) != fmt.Sprint(next.tables):
+		role := s.Cloud.State().Roles[0]
+		withoutLogs := regexp.MustCompile(`\{[^{}]*PutLogEvents[^{}]*\},`).ReplaceAllString(role.Inline["app"], "")
+		s.outside(putPolicy, members{"RoleName": role.Name, "PolicyName": "app", "PolicyDocument": withoutLogs})
+	}
+}
+
+// mishap arms a refusal or a late failure, or returns when to kill the next command.
+func (s *featureStory) mishap(random *rand.Rand) (killAt int) {
+	switch random.IntN(6) {
+	case 0, 1:
+		return 1 + random.IntN(40)
+	case 2, 3:
+		operations := []string{putCode, putSettings, putPolicy, "UpdateTable"}
+		s.Cloud.AddFault(awssim.Fault{Operation: operations[random.IntN(len(operations))], Kind: awssim.Denied, Times: -1, Skip: random.IntN(2)})
+	case 4:
+		s.Cloud.AddFault(awssim.Fault{Operation: putCode, Kind: awssim.NeverReady, Skip: random.IntN(2)})
+	}
+	return 0
+}
+
+// release deploys an app, perhaps in parts or with a mishap, and then finishes it or rolls it back. It returns the live app.
 func (s *featureStory) release(random *rand.Rand, live, next featureApp) featureApp {
 	s.sending = next
-	args := []string{"deploy", s.WriteFile("shop.yaml", next.template())}
-	killAt := 0
-	switch random.IntN(3) {
-	case 0:
-		killAt = 1 + random.IntN(20)
-	case 1:
-		operations := []string{"UpdateFunctionCode", "UpdateFunctionConfiguration", "PutRolePolicy"}
-		s.Cloud.AddFault(awssim.Fault{Operation: operations[random.IntN(3)], Kind: awssim.Denied, Times: -1, Skip: random.IntN(2)})
+	s.isCleaningUp = false
+	s.fixByHand(random, live, next)
+	args := []string{"deploy", s.WriteFile("shop.yaml", next.template()), "--move", "none"}
+	dropsWorker := len(next.peers) < len(live.peers)
+	isInParts := len(live.peers) > 0 && random.IntN(2) == 0
+	if isInParts { // Worker keeps its old code meanwhile.
+		part := args
+		if !dropsWorker {
+			part = append(slices.Clone(args), "--only", "Api")
+		}
+		s.run(0, part...)
+	}
+	if dropsWorker {
+		args = append(args, "--allow-delete", "Worker")
+		s.isCleaningUp = true
 	}
 	sentBefore := len(s.Cloud.Log())
-	_, out := s.run(killAt, args...)
+	_, out := s.run(s.mishap(random), args...)
 	s.Cloud.ClearFaults()
 	hasWritten := slices.ContainsFunc(s.Cloud.LogAfter(sentBefore), func(r awssim.Request) bool { return r.Changing && r.Executed })
-	if !hasWritten || random.IntN(2) == 0 {
+	if !hasWritten || dropsWorker || random.IntN(2) == 0 {
 		s.finish(next, args...)
 		return next
 	}
-	rollback := []string{"rollback", startedRun.FindStringSubmatch(out)[1]}
-	s.run(random.IntN(16), append(rollback, "--resume")...)
-	s.finish(live, rollback...)
-	if random.IntN(2) == 0 {
+	s.sending = live
+	s.isCleaningUp = len(next.peers) > len(live.peers)
+	rollback := []string{"rollback", startedRun.FindStringSubmatch(out)[1], "--allow-delete", "*"}
+	s.run(random.IntN(32), append(rollback, "--resume")...)
+	if isInParts { // The rollback may return to the first part, which no app describes.
+		s.run(0, append(rollback, "--resume")...)
+		s.checkLiveCode()
+	} else {
+		s.finish(live, rollback...)
+	}
+	if !isInParts && random.IntN(2) == 0 {
 		return live
 	}
+	s.sending = next
+	s.isCleaningUp = false
 	s.finish(next, append(args, "--allow-overwrite", "rolled-back")...)
 	return next
 }
 
-func TestLiveCodeAlwaysHasItsVariablesAndGrants(t *testing.T) {
+// S98
+func TestLiveCodeAlwaysHasWhatItNeeds(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()
-	seeds := []uint64{134} // Its rollback is killed after it has written a joint policy.
 	for seed := range uint64(*addFirstStories) {
-		seeds = append(seeds, seed)
-	}
-	for _, seed := range lists.Unique(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			inWorld(t, func(w world) {
 				random := rand.New(rand.NewPCG(seed, 0))
-				policyType := []string{"", "AWS::IAM::Policy", "AWS::IAM::RolePolicy"}[seed%3]
-				live := featureApp{policyType: policyType, tables: map[string]int{"Audit": 0, "Orders": 0}}
+				live := withFeatures(0, "Audit", "Orders")
+				live.policyType = []string{"", "AWS::IAM::Policy", "AWS::IAM::RolePolicy", managedPolicyType}[seed%4]
+				live.tableType = []string{plainTableType, plainTableType, globalTableType}[seed%3]
+				live.indexes = []string{"byUser"}
+				live.layers = []string{"tools"}
+				live.memory = 256
+				live.peers = strings.Fields([]string{"", "Worker"}[seed/4%2])
 				s := &featureStory{world: w, sending: live, apps: map[string]featureApp{}}
 				s.finish(live, "deploy", w.WriteFile("shop.yaml", live.template()))
 				for release := 1; release <= 3; release++ {

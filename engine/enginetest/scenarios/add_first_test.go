@@ -19,15 +19,6 @@ const (
 	putCode     = "UpdateFunctionCode"
 )
 
-// withFeatures returns an app with a separate policy, some code, and a table for each feature.
-func withFeatures(code int, features ...string) featureApp {
-	app := featureApp{policyType: "AWS::IAM::Policy", code: code, tables: map[string]int{}}
-	for _, feature := range features {
-		app.tables[feature] = 0
-	}
-	return app
-}
-
 // writesOf runs a command, and returns the changes that AWS has executed.
 func (w world) writesOf(wantExit int, args ...string) (operations []string, out string) {
 	w.Helper()
@@ -226,15 +217,17 @@ func TestARevokeWaitsForWhatSelectsARevision(t *testing.T) {
 	}
 }
 
+const errorAlarm = `  Errors:
+    Type: AWS::CloudWatch::Alarm
+    Properties: {Namespace: Shop, MetricName: Errors, Statistic: Sum, Period: 60, EvaluationPeriods: 1, Threshold: 0, ComparisonOperator: GreaterThanThreshold}
+`
+
 func TestTheRevokeComesBeforeTheAlarmWatchEnds(t *testing.T) {
 	testtool.Long(t)
 	inWorld(t, func(w world) {
 		project := w.WriteFile("reclaim.yaml", "stacks: {shop: {template: shop.yaml, alarms: [Errors], alarm-time: 10m}}")
 		release := func(app featureApp) {
-			app.extra = `  Errors:
-    Type: AWS::CloudWatch::Alarm
-    Properties: {Namespace: Shop, MetricName: Errors, Statistic: Sum, Period: 60, EvaluationPeriods: 1, Threshold: 0, ComparisonOperator: GreaterThanThreshold}
-`
+			app.extra = errorAlarm
 			w.WriteFile("shop.yaml", app.template())
 			w.writesOf(deploy.ExitDone, "deploy", project)
 		}

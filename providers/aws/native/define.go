@@ -10,6 +10,7 @@ import (
 	"reclaim/providers/aws/arnparts"
 	"reclaim/providers/aws/auxiliary"
 	"reclaim/providers/aws/exposed"
+	"reclaim/providers/aws/kept"
 	"reclaim/providers/aws/revision"
 	"reclaim/providers/aws/session"
 	"reclaim/providers/aws/trigger"
@@ -43,6 +44,7 @@ func Define(name string, service api.Service, schema func() *resource.Schema, op
 		}
 		s.Exposure = exposed.Rules(s)
 		s.PermissionDelay = exposed.PermissionDelay(s.Type)
+		kept.Describe(s)
 		revision.Describe(s)
 		arnparts.Describe(s)
 		auxiliary.Describe(s)

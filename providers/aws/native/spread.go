@@ -21,6 +21,8 @@ type Spread struct {
 	Put       func(at Place, document string) api.Request
 	// Document takes the document out of the response to Get. It is absent if the target has none.
 	Document func(at Place, answer value.Map) (value.Value, error)
+	// Refused is as in Type, for Put. It may be nil.
+	Refused func(ctx context.Context, err error, status int, params value.Map) error
 }
 
 // Place is one object that has the document.
@@ -201,6 +203,9 @@ func (p *spread) put(ctx context.Context, at Place, params value.Map, once bool)
 	_, reply, err := p.client.Call(ctx, request)
 	if session.Gone(err) {
 		session.Typed(err).Kind = resource.NotReady
+	}
+	if err != nil && p.Refused != nil {
+		err = p.Refused(ctx, err, reply.Status, params)
 	}
 	return reply, wire.Conceal(err, params)
 }

@@ -49,9 +49,10 @@ func checkPolicy(params value.Map) []resource.Problem {
 
 // policy puts one document on every role, user and group that the key names.
 var policy = native.Spread{
-	Get:  func(at native.Place) api.Request { return policyRequest("Get", at, nil) },
-	Put:  func(at native.Place, document string) api.Request { return policyRequest("Put", at, document) },
-	Drop: func(at native.Place) api.Request { return policyRequest("Delete", at, nil) },
+	Get:     func(at native.Place) api.Request { return policyRequest("Get", at, nil) },
+	Put:     func(at native.Place, document string) api.Request { return policyRequest("Put", at, document) },
+	Drop:    func(at native.Place) api.Request { return policyRequest("Delete", at, nil) },
+	Refused: adviseIfFull,
 	Document: func(at native.Place, answer value.Map) (value.Value, error) {
 		doc, err := decodeDocument(answer.Text("PolicyDocument"))
 		if err != nil {

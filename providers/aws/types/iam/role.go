@@ -101,11 +101,14 @@ func roleRefused(ctx context.Context, err error, status int, params value.Map) e
 	return adviseIfFull(ctx, err, status, params)
 }
 
-// adviseIfFull says how to get past a quota on a role's policies.
+// adviseIfFull says how to get past a quota on a role's policies, and blames the old statements that a document keeps.
 func adviseIfFull(_ context.Context, err error, _ int, _ value.Map) error {
 	return native.Retype(err, "LimitExceeded", func(e *resource.Error) {
 		if e.Op == "AttachRolePolicy" || e.Op == "PutRolePolicy" {
 			e.Err = words.RoleIsFull.With(e.Err)
+		}
+		if e.Op == "PutRolePolicy" {
+			e.Blames = []string{"Policies", "PolicyDocument"}
 		}
 	})
 }

@@ -82,6 +82,9 @@ func adjust(o *resource.Observation, answer value.Map) {
 	update := answer.Text("LastUpdateStatus")
 	stillWorking := state == "Pending" || update == "InProgress"
 	o.Failed = !stillWorking && (state == "Failed" || update == "Failed")
+	if o.Failed { // The read may name an image that never ran, which must not count as deployed.
+		delete(o.Params, "Code")
+	}
 	if !o.Params["Code"].IsSet() {
 		o.Gaps["Code"] = resource.Gap{Kind: resource.GapNotReturned, Reason: "Lambda returns only the hash of an archive"}
 	}

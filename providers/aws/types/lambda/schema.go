@@ -17,7 +17,7 @@ const noManagedInstances = "Reclaim cannot deploy to Lambda Managed Instances ye
 	"$LATEST.PUBLISHED nor waits for instances; use an on-demand function"
 
 func functionSchema() *resource.Schema {
-	return &resource.Schema{
+	s := &resource.Schema{
 		Doc:      "A Lambda function with its code, settings and role.",
 		Identity: resource.Named,
 		Check:    checkFunction,
@@ -54,6 +54,8 @@ func functionSchema() *resource.Schema {
 		Window:    10 * time.Second,
 		Deadlines: resource.Deadlines{Call: time.Minute, Settle: 10 * time.Minute, Delete: time.Minute},
 	}
+	s.Keeping = &resource.Keeping{For: resource.OwnCode, Join: func(e resource.Edit) value.Map { return joinConfigurations(s, e) }}
+	return s
 }
 
 func shorterHistory(have, want value.Value) bool {

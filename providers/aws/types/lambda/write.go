@@ -13,18 +13,14 @@ import (
 )
 
 var (
-	updateCode = native.Op{Name: "UpdateFunctionCode", Method: http.MethodPut, Path: oneFunction + "/code", Members: lift("Code")}
-	codeParams = []string{"Code", "CodeSha256", "Architectures"}
+	updateConfiguration = native.Op{Name: "UpdateFunctionConfiguration", Method: http.MethodPut, Path: oneFunction + "/configuration", Fill: fillLogging}
+	updateCode          = native.Op{Name: "UpdateFunctionCode", Method: http.MethodPut, Path: oneFunction + "/code", Members: lift("Code")}
+	codeParams          = []string{"Code", "CodeSha256", "Architectures"}
 )
 
 // writes has the configuration before the code, which may rely on it.
 var writes = []native.Write{
-	{Op: native.Op{
-		Name:   "UpdateFunctionConfiguration",
-		Method: http.MethodPut,
-		Path:   oneFunction + "/configuration",
-		Fill:   fillLogging,
-	}},
+	{Op: updateConfiguration},
 	{Op: updateCode, Params: codeParams, Steps: codeSteps},
 	{
 		Op:     native.Op{Name: "PutFunctionCodeSigningConfig", Method: http.MethodPut, Path: signing},
@@ -77,10 +73,11 @@ func fillLogging(_ context.Context, params value.Map) (value.Map, error) {
 
 // validate refuses an update that Lambda cannot make, or whose archive is no longer the planned one.
 func validate(c resource.Change) error {
-	const (
-		op      = "UpdateFunctionConfiguration"
-		durable = "DurableConfig"
-	)
+	const durable = "DurableConfig"
+	op := updateConfiguration.Name
+	if err := checkRoomForVariables(c); err != nil {
+		return err
+	}
 	for _, name := range []string{"Runtime", "Handler"} {
 		if slices.Contains(c.Write, name) && wire.Empty(c.Desired[name]) {
 			return native.Rejected(op, name+" is required when the code is an archive; set it")

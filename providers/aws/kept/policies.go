@@ -1,8 +1,9 @@
-package iam
+package kept
 
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/model/resource"
@@ -10,43 +11,82 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// This file joins a role's old and new inline policies. For example, a policy moves dynamodb:PutItem from the table Old
+// This file joins a role's old and new policies. For example, a policy moves dynamodb:PutItem from the table Old
 // to the table New. The joint document allows both, so that the function works before and after it has switched.
 //
 // A "permission" is one action on one resource, with its statement's effect and conditions. Permissions are compared as
 // text, so s3:Get* does not include s3:GetObject.
 
-const quotaExceeded = "LimitExceeded"
+const (
+	policies = "Policies"
+	document = "PolicyDocument"
+	attached = "ManagedPolicyArns"
+)
 
-// policiesOfRole is the resource.InlinePolicies of a role, whose Policies are a list of named documents.
-var policiesOfRole = &resource.InlinePolicies{
-	Param:    "Policies",
-	TooLarge: quotaExceeded,
-	Join:     joinPolicies,
-	IsJoint:  isJoint,
-	EditsLimits: func(deployed, desired value.Map) bool {
-		isDetached := func(arn value.Value) bool { // A managed policy may have a Deny.
-			return !slices.ContainsFunc(desired["ManagedPolicyArns"].Items(), arn.Equal)
-		}
-		return editsAny(deployed, desired, trust, "PermissionsBoundary") || slices.ContainsFunc(deployed["ManagedPolicyArns"].Items(), isDetached)
-	},
+// IAM's quotas, in characters.
+const (
+	maxInline  = 10240 // of all inline policies of a role
+	maxManaged = 6144
+)
+
+// describePolicy describes a type with one document, whose param roles names its roles.
+func describePolicy(s *resource.Schema, roles string, join func(resource.Edit) value.Map, fit func(...value.Value) bool) {
+	editsHolders := func(deployed, desired value.Map) bool { return editsAny(deployed, desired, roles, "Users", "Groups") }
+	s.Keeping = &resource.Keeping{For: resource.RoleUsers, Join: join}
+	s.RolePolicies = &resource.RolePolicies{Param: document, Roles: roles, Fit: fit, IsJoint: isJoint, EditsLimits: editsHolders}
 }
 
-// separatePolicy is the resource.InlinePolicies of a type with one document, whose param roles names its roles.
-func separatePolicy(roles string) *resource.InlinePolicies {
-	const param = "PolicyDocument"
-	return &resource.InlinePolicies{
-		Param:    param,
-		Roles:    roles,
-		TooLarge: quotaExceeded,
-		IsJoint:  isJoint,
-		Join: func(written []value.Value, live, desired value.Map) (value.Value, bool) {
-			isOnlyOfRoles := len(desired["Users"].Items())+len(desired["Groups"].Items()) == 0
-			edit := documentEdit{written: written, live: live[param], desired: desired[param]}
-			return edit.joint(), isOnlyOfRoles && edit.mayWait() && len(edit.dropped()) > 0
-		},
-		EditsLimits: func(deployed, desired value.Map) bool { return editsAny(deployed, desired, roles, "Users", "Groups") },
+// joinDocument joins the document of a policy that only roles have.
+func joinDocument(e resource.Edit) value.Map {
+	isOnlyOfRoles := len(e.Template["Users"].Items())+len(e.Template["Groups"].Items()) == 0
+	edit := documentEdit{written: sent(e, document), live: e.Observed.Params[document], desired: e.Template[document]}
+	if !isOnlyOfRoles || !edit.mayWait() || len(edit.dropped()) == 0 {
+		return nil
 	}
+	return value.Map{document: edit.joint()}
+}
+
+// joinManagedDocument checks the size first, because Cloud Control would store a refusal as a failed update.
+func joinManagedDocument(e resource.Edit) value.Map {
+	joint := joinDocument(e)
+	if sizeOf(joint[document]) > maxManaged {
+		return nil
+	}
+	return joint
+}
+
+// sent returns the values of a param that Reclaim may have sent.
+func sent(e resource.Edit, param string) []value.Value {
+	return []value.Value{e.Acknowledged[param], e.Pending[param]}
+}
+
+func fitInRole(documents ...value.Value) bool { return sizeOf(value.ListOf(documents...)) <= maxInline }
+
+// sizeOf overestimates the length of a value as compact JSON. It assumes a long ARN for what it cannot see.
+func sizeOf(v value.Value) int {
+	const longARN, punctuation = 256, len(`"":`)
+	if len(v.Fields())+len(v.Items()) == 0 {
+		if v.HasUnknown() || v.HasSecret() {
+			return longARN
+		}
+		return len(strconv.Quote(v.Reveal()))
+	}
+	size := 1 // for the opening bracket; each member brings a comma, or the closing one
+	for name, member := range v.Fields() {
+		size += len(name) + punctuation + sizeOf(member) + 1
+	}
+	for _, item := range v.Items() {
+		size += sizeOf(item) + 1
+	}
+	return size
+}
+
+// editsRole is the resource.RolePolicies.EditsLimits of a role.
+func editsRole(deployed, desired value.Map) bool {
+	isDetached := func(arn value.Value) bool { // A managed policy may have a Deny.
+		return !slices.ContainsFunc(desired[attached].Items(), arn.Equal)
+	}
+	return editsAny(deployed, desired, "AssumeRolePolicyDocument", "PermissionsBoundary") || slices.ContainsFunc(deployed[attached].Items(), isDetached)
 }
 
 func editsAny(deployed, desired value.Map, params ...string) bool {
@@ -54,19 +94,20 @@ func editsAny(deployed, desired value.Map, params ...string) bool {
 }
 
 // joinPolicies joins each of a role's policies with the live one of the same name, and keeps one that is dropped whole.
-func joinPolicies(written []value.Value, live, desired value.Map) (_ value.Value, dropsAny bool) {
-	if desired["Policies"].Kind() == value.Unknown {
-		return value.Value{}, false
+func joinPolicies(e resource.Edit) value.Map {
+	if e.Template[policies].Kind() == value.Unknown {
+		return nil
 	}
-	joint := slices.Clone(desired["Policies"].Items())
-	for _, policy := range live["Policies"].Items() {
+	dropsAny := false
+	joint := slices.Clone(e.Template[policies].Items())
+	for _, policy := range e.Observed.Params[policies].Items() {
 		isSame := func(other value.Value) bool {
 			return strings.EqualFold(other.Fields().Text("PolicyName"), policy.Fields().Text("PolicyName"))
 		}
-		edit := documentEdit{live: policy.Get("PolicyDocument")}
-		for _, list := range written {
+		edit := documentEdit{live: policy.Get(document)}
+		for _, list := range sent(e, policies) {
 			for _, own := range lists.Filter(list.Items(), isSame) {
-				edit.written = append(edit.written, own.Get("PolicyDocument"))
+				edit.written = append(edit.written, own.Get(document))
 			}
 		}
 		if len(edit.written) == 0 { // It is somebody else's, and stays anyway.
@@ -75,18 +116,21 @@ func joinPolicies(written []value.Value, live, desired value.Map) (_ value.Value
 		at := slices.IndexFunc(joint, isSame)
 		if at < 0 {
 			at = len(joint)
-			joint = append(joint, value.OfMap(policy.Fields().Without("PolicyDocument")))
+			joint = append(joint, value.OfMap(policy.Fields().Without(document)))
 		}
-		edit.desired = joint[at].Get("PolicyDocument")
+		edit.desired = joint[at].Get(document)
 		if !edit.mayWait() {
-			return value.Value{}, false
+			return nil
 		}
 		if len(edit.dropped()) > 0 || edit.desired.IsNil() {
-			joint[at] = value.OfMap(joint[at].Fields().With("PolicyDocument", edit.joint()))
+			joint[at] = value.OfMap(joint[at].Fields().With(document, edit.joint()))
 			dropsAny = true
 		}
 	}
-	return value.ListOf(joint...), dropsAny
+	if !dropsAny {
+		return nil
+	}
+	return value.Map{policies: value.ListOf(joint...)}
 }
 
 // A documentEdit is the update of one policy's document.
@@ -95,15 +139,15 @@ type documentEdit struct {
 	live, desired value.Value
 }
 
-// mayWait reports whether the edit's revokes may wait. They may not if it changes a Deny, if somebody has added to the
-// document by hand, or if a secret hides what it changes.
+// mayWait reports whether the edit's revokes may wait. They may not if it changes a Deny, if it drops something that
+// somebody has added by hand, or if a secret hides what it changes.
 func (e documentEdit) mayWait() bool {
 	all := append([]value.Value{e.live, e.desired}, e.written...)
 	if slices.ContainsFunc(all, value.Value.HasSecret) || e.desired.Kind() == value.Unknown {
 		return false
 	}
 	keepsDenials := maps.Equal(permissionsIn(denials(e.live)), permissionsIn(denials(e.desired)))
-	return keepsDenials && len(beyond(statementsOf(e.live), statementsOf(e.written...))) == 0
+	return keepsDenials && len(beyond(statementsOf(e.live), statementsOf(append(e.written, e.desired)...))) == 0
 }
 
 // dropped returns the live statements with a permission that the edit removes.
@@ -124,20 +168,20 @@ func (e documentEdit) joint() value.Value {
 	return value.OfMap(e.desired.Fields().With("Statement", value.ListOf(statements...)))
 }
 
-func isJoint(document, old, new value.Value) bool {
-	permissions := permissionsIn(statementsOf(document))
+func isJoint(joint, old, new value.Value) bool {
+	permissions := permissionsIn(statementsOf(joint))
 	return len(permissions) > 0 && maps.Equal(permissions, permissionsIn(statementsOf(old, new)))
 }
 
 func statementsOf(documents ...value.Value) (statements []value.Value) {
-	for _, document := range documents {
-		statements = append(statements, document.Get("Statement").AsList()...)
+	for _, d := range documents {
+		statements = append(statements, d.Get("Statement").AsList()...)
 	}
 	return statements
 }
 
-func denials(document value.Value) []value.Value {
-	return lists.Filter(statementsOf(document), func(s value.Value) bool { return s.Fields().Text("Effect") == "Deny" })
+func denials(d value.Value) []value.Value {
+	return lists.Filter(statementsOf(d), func(s value.Value) bool { return s.Fields().Text("Effect") == "Deny" })
 }
 
 // beyond returns the statements that have a permission which none of the others has.

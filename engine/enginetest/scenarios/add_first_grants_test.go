@@ -1,0 +1,394 @@
+package scenarios
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+// These tests are about shared roles, new grants and indexes (S98).
+
+func withWorker(app featureApp) featureApp {
+	return app.with(func(a *featureApp) { a.peers = []string{"Worker"} })
+}
+
+func withIndexes(code int, names ...string) featureApp {
+	return withFeatures(code).with(func(a *featureApp) { a.tableType, a.indexes = plainTableType, names })
+}
+
+func (w world) wantGrants(want ...string) {
+	w.Helper()
+	policies := w.liveApp().policies
+	granted := lists.Filter([]string{"Audit", "Carts", "Orders"}, func(feature string) bool { return strings.Contains(policies, "table/"+feature) })
+	w.want("grants", granted, fmt.Sprint(want))
+}
+
+func TestOnlyOneFunctionLeavesTheGrantOfAnother(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.deployShop(withWorker(withFeatures(1, "Audit")).template(), deploy.ExitDone)
+		next := withWorker(withFeatures(2, "Carts")).template()
+		_, out := w.deployShop(next, deploy.ExitDone, "--only", "Api")
+		w.wantGrants("Audit", "Carts")
+		w.wantSays(out, words.AccessStayed)
+		w.wantText(out, "caveat: Policy: ")
+
+		sent, out := w.deployShop(next, deploy.ExitDone)
+		w.want("writes", sent, fmt.Sprint([]string{putSettings, putCode, putSettings, putPolicy}))
+		w.wantGrants("Carts")
+
+		_, out = w.writesOf(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
+		live := w.liveApp()
+		w.want("variables after the rollback", fmt.Sprint(variablesOf(live.function("Api")), variablesOf(live.function("Worker"))),
+			"map[Carts:Carts-0] map[Audit:Audit-0]")
+		w.wantGrants("Audit", "Carts")
+		w.wantSays(out, words.AccessStayed)
+	})
+}
+
+func TestARollbackThatKeepsAHotfixKeepsItsGrant(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	for name, c := range map[string]struct {
+		isHotfixFirst bool
+		want          []string
+	}{
+		"the hotfix builds on the release": {false, []string{"Audit", "Orders"}},
+		"the release builds on the hotfix": {true, []string{"Orders"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				// release deploys a grant for each feature, and other code for Api than for Worker.
+				release := func(api, worker int, features []string, flags ...string) (run string) {
+					template := strings.ReplaceAll(withWorker(withFeatures(worker, features...)).template(), "Audit: Audit-0, ", "")
+					_, out := w.deployShop(strings.Replace(template, fmt.Sprint("release = ", worker), fmt.Sprint("api = ", api), 1), deploy.ExitDone, flags...)
+					return startedRun.FindStringSubmatch(out)[1]
+				}
+				before, after := []string{"Orders"}, []string{"Audit", "Orders"}
+				release(1, 1, before)
+				api := 1
+				if c.isHotfixFirst {
+					api = 2
+					release(api, 1, before, "--only", "Api")
+				}
+				bad := release(api, 2, after)
+				if !c.isHotfixFirst {
+					release(2, 2, after, "--only", "Api")
+				}
+				w.writesOf(deploy.ExitDone, "rollback", bad)
+				w.wantGrants(c.want...)
+			})
+		})
+	}
+}
+
+func TestNamingThePolicyWaitsOnlyForTheSelectedFunctions(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		w.deployShop(withWorker(withFeatures(1, "Audit")).template(), deploy.ExitDone)
+		sent, _ := w.deployShop(withWorker(withFeatures(2)).template(), deploy.ExitDone, "--only", "Api,Policy")
+		w.want("writes", sent, fmt.Sprint([]string{putCode, putSettings, putPolicy}))
+	})
+}
+
+func TestADeletedFunctionKeepsItsGrantAndIndexUntilItsDeleteIsCertain(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	const trigger = "  Hourly: {Type: AWS::Events::Rule, Properties: {ScheduleExpression: rate(1 hour), Targets: [{Id: worker, Arn: !GetAtt Worker.Arn}]}}\n"
+	const queue = "  Jobs: {Type: AWS::SQS::Queue}\n"
+	for name, c := range map[string]struct {
+		oldExtra, newExtra string
+		flags              []string
+		wantExit           int
+	}{
+		"it is approved":                {flags: []string{"--allow-delete", "Worker"}},
+		"and so is its trigger":         {oldExtra: trigger, flags: []string{"--allow-delete", "Worker,Hourly"}},
+		"it lacks an approval":          {wantExit: deploy.ExitBlocked},
+		"its trigger lacks an approval": {oldExtra: trigger, flags: []string{"--allow-delete", "Worker"}, wantExit: deploy.ExitBlocked},
+		"--only leaves it out":          {flags: []string{"--only", "Api"}},
+		"a create has failed":           {newExtra: queue, flags: []string{"--allow-delete", "Worker"}, wantExit: deploy.ExitError},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				old := withWorker(withIndexes(1, "byUser")).with(func(a *featureApp) { a.tables, a.extra = map[string]int{"Audit": 0}, c.oldExtra })
+				w.deployShop(old.template(), deploy.ExitDone)
+				if c.newExtra != "" {
+					w.Cloud.AddFault(awssim.Fault{Operation: "CreateQueue", Kind: awssim.Denied, Times: -1})
+				}
+				next := withIndexes(2).with(func(a *featureApp) { a.extra = c.newExtra })
+				sent, _ := w.deployShop(next.template(), c.wantExit, append(c.flags, "--move", "none")...)
+				live := w.liveApp()
+				if worker := live.function("Worker"); worker != nil {
+					w.want("what Worker lacks", live.lacks(worker, old), "[]")
+					return
+				}
+				w.want("the app is as declared", live.isExactly(next), "true")
+				w.want("the last write", sent[len(sent)-1], "DeleteFunction")
+			})
+		})
+	}
+}
+
+func TestAFunctionThatGoesKeepsItsGrantDuringTheAlarmWatch(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		project := w.WriteFile("reclaim.yaml", "stacks: {shop: {template: shop.yaml, alarms: [Errors], alarm-time: 10m}}")
+		release := func(app featureApp, flags ...string) {
+			app.extra = errorAlarm
+			w.WriteFile("shop.yaml", app.template())
+			w.writesOf(deploy.ExitDone, append([]string{"deploy", project}, flags...)...)
+		}
+		release(withWorker(withFeatures(1, "Audit")))
+		release(withFeatures(2), "--allow-delete", "Worker")
+		revoke := w.sent(putPolicy)[1]
+		w.want("the revoke follows the watch", revoke.At.Sub(w.sent(putCode)[0].At) > 9*time.Minute, "true")
+		w.want("the delete follows the revoke", w.sent("DeleteFunction")[0].N > revoke.N, "true")
+	})
+}
+
+func TestAFailedRevokeBeforeTheCleanUpFailsTheRelease(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		w.deployShop(withWorker(withFeatures(1, "Audit")).template(), deploy.ExitDone)
+		w.Cloud.AddFault(awssim.Fault{Operation: putPolicy, Kind: awssim.Denied, Times: -1})
+		sent, _ := w.deployShop(withFeatures(2).template(), deploy.ExitError, "--allow-delete", "Worker")
+		w.want("writes", sent, fmt.Sprint([]string{putCode, putSettings}))
+	})
+}
+
+func TestAReplacedFunctionKeepsItsGrantWhileItsTriggerHasNotSwitched(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		named := func(name string, app featureApp) string {
+			app.properties = "FunctionName: " + name
+			app.extra = "  Hourly: {Type: AWS::Events::Rule, Properties: {ScheduleExpression: rate(1 hour), Targets: [{Id: api, Arn: !GetAtt Api.Arn}]}}\n"
+			return app.template()
+		}
+		w.deployShop(named("old", withFeatures(1, "Audit")), deploy.ExitDone)
+		w.Cloud.AddFault(awssim.Fault{Operation: "PutTargets", Kind: awssim.Denied, Times: -1})
+		w.deployShop(named("new", withFeatures(2, "Carts")), deploy.ExitError, "--allow-replace", "Api")
+		w.wantGrants("Audit", "Carts")
+
+		w.Cloud.ClearFaults()
+		w.deployShop(named("new", withFeatures(2, "Carts")), deploy.ExitDone, "--allow-delete", "Api")
+		w.wantGrants("Carts")
+	})
+}
+
+// attachedByRole turns an app's managed policy into one that its role lists.
+func attachedByRole(template string) string {
+	return strings.NewReplacer("Roles: [!Ref Role], ", "", "      AssumeRole", "      ManagedPolicyArns: [!Ref Policy]\n      AssumeRole",
+		"DependsOn: Policy", "DependsOn: Role").Replace(template)
+}
+
+func TestAManagedPolicyKeepsItsGrantIfBothFit(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	for name, c := range map[string]struct {
+		edit func(string) string
+		want []string
+	}{
+		"it names its role": {strings.Clone, []string{"Audit", "Carts"}},
+		"its role lists it": {attachedByRole, []string{"Audit", "Carts"}},
+		"it is too large":   {strings.NewReplacer(`-0"`, strings.Repeat("0", 3500)+`"`).Replace, []string{"Carts"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				managed := func(app featureApp) string {
+					app.policyType = managedPolicyType
+					return c.edit(app.template())
+				}
+				w.deployShop(managed(withFeatures(1, "Audit")), deploy.ExitDone)
+				w.Cloud.AddFault(refusal(putCode, "Could not unzip uploaded file."))
+				w.deployShop(managed(withFeatures(2, "Carts")), deploy.ExitError)
+				w.wantGrants(c.want...)
+
+				w.Cloud.ClearFaults()
+				w.deployShop(managed(withFeatures(2, "Carts")), deploy.ExitDone)
+				w.wantGrants("Carts")
+			})
+		})
+	}
+}
+
+func TestOldGrantsStayOnlyIfAllOfARolesPoliciesFit(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	for name, c := range map[string]struct {
+		typ      string
+		from, to int // the size of the other policy
+		isKept   bool
+	}{
+		"there is room":             {"AWS::IAM::Policy", 100, 1000, true},
+		"the other one grows":       {"AWS::IAM::Policy", 100, 4000, false},
+		"the other one is new":      {"AWS::IAM::Policy", 0, 4000, false},
+		"the other one is managed":  {managedPolicyType, 100, 4000, true},
+		"the other one is the same": {"AWS::IAM::Policy", 1000, 1000, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				release := func(app featureApp, size int) string {
+					name := map[bool]string{true: "ManagedPolicyName", false: "PolicyName"}[c.typ == managedPolicyType]
+					if size > 0 {
+						app.extra = fmt.Sprintf(`  Other: {Type: %s, DependsOn: Policy, Properties: {%s: other, Roles: [!Ref Role], PolicyDocument:
+    {Version: "2012-10-17", Statement: [{Effect: Allow, Action: "s3:GetObject", Resource: "arn:aws:s3:::%s"}]}}}
+`, c.typ, name, strings.Repeat("x", size))
+					}
+					return strings.ReplaceAll(app.template(), `-0"`, strings.Repeat("0", 3500)+`"`)
+				}
+				w.deployShop(release(withFeatures(1, "Audit"), c.from), deploy.ExitDone)
+				sent, out := w.deployShop(release(withFeatures(2, "Carts"), c.to), deploy.ExitDone)
+				w.want("a revoke follows the code", slices.Contains(sent[slices.Index(sent, putCode):], putPolicy), fmt.Sprint(c.isKept))
+				w.want("the plan says that there is no room", strings.Contains(out, words.NoRoomForOldAccess.With().Row()), fmt.Sprint(!c.isKept))
+				w.wantNothingLeft()
+			})
+		})
+	}
+}
+
+// delayOf returns how long after the last grant before it the newest call of an operation was sent.
+func (w world) delayOf(operation string) time.Duration {
+	w.Helper()
+	calls := w.sent(operation)
+	call := calls[len(calls)-1]
+	grants := lists.Filter(w.Cloud.Log(), func(r awssim.Request) bool {
+		isGrant := r.Operation == putPolicy || r.Operation == "AttachRolePolicy" || r.Params["TypeName"] == managedPolicyType
+		return isGrant && r.Changing && r.N < call.N
+	})
+	return call.At.Sub(grants[len(grants)-1].At)
+}
+
+func TestNewCodeWaitsForItsGrant(t *testing.T) {
+	t.Parallel()
+	withoutDependsOn := strings.NewReplacer("DependsOn: Policy", "DependsOn: Role").Replace
+	outsideRole := strings.NewReplacer("Roles: [!Ref Role]", "Roles: [given]", "!GetAtt Role.Arn", `"arn:aws:iam::123456789012:role/given"`).Replace
+	for name, c := range map[string]struct {
+		policyType string
+		edit       func(string) string
+	}{
+		"it depends on the policy":    {"AWS::IAM::Policy", strings.Clone},
+		"it does not depend on it":    {"AWS::IAM::Policy", withoutDependsOn},
+		"the role has the policy":     {"", strings.Clone},
+		"a managed policy":            {managedPolicyType, withoutDependsOn},
+		"one that the role lists":     {managedPolicyType, attachedByRole},
+		"a role outside of the stack": {"AWS::IAM::Policy", outsideRole},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if c.policyType != "" {
+				testtool.Long(t)
+			}
+			inWorld(t, func(w world) {
+				w.outside("CreateRole", members{"RoleName": "given",
+					"AssumeRolePolicyDocument": `{"Statement": [{"Effect": "Allow", "Principal": {"Service": "lambda.amazonaws.com"}, "Action": "sts:AssumeRole"}]}`})
+				release := func(app featureApp, flags ...string) string {
+					app.policyType = c.policyType
+					_, out := w.deployShop(c.edit(app.template()), deploy.ExitDone, append(flags, "--visibility-delay", "40s")...)
+					return out
+				}
+				awaits := words.AwaitsAccess.With().Row()
+				w.want("a first deploy waits", strings.Contains(release(withFeatures(1, "Audit")), awaits), "false")
+				w.wantText(release(withFeatures(2, "Audit", "Carts"), "--only", "Api"), awaits)
+				w.want("the code has waited", w.delayOf(putCode) >= 40*time.Second && w.delayOf(putCode) < time.Minute, "true")
+				w.want("a revoke waits", strings.Contains(release(withFeatures(3, "Audit")), awaits), "false")
+			})
+		})
+	}
+}
+
+func TestAFunctionDoesNotWaitForAPolicyThatRefersToIt(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		release := func(app featureApp) (sent []string) {
+			template := strings.NewReplacer("DependsOn: Policy", "DependsOn: Role", `Resource: "*"`, "Resource: !GetAtt Api.Arn").Replace(withWorker(app).template())
+			sent, _ = w.deployShop(template, deploy.ExitDone)
+			return sent
+		}
+		release(withFeatures(1))
+		w.want("writes", release(withFeatures(2, "Audit")), fmt.Sprint([]string{putSettings, putCode, putPolicy, putSettings, putCode}))
+	})
+}
+
+func TestAnAliasThatIsRolledBackFirstWaitsForItsGrant(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		release := func(app featureApp) (out string) {
+			app.extra = fmt.Sprintf(`  Version%[1]d: {Type: AWS::Lambda::Version, DeletionPolicy: Retain, Properties: {FunctionName: !Ref Api}}
+  Live: {Type: AWS::Lambda::Alias, Properties: {Name: live, FunctionName: !Ref Api, FunctionVersion: !GetAtt Version%[1]d.Version}}
+`, app.code)
+			_, out = w.deployShop(app.template(), deploy.ExitDone)
+			return out
+		}
+		release(withFeatures(1, "Audit"))
+		run := startedRun.FindStringSubmatch(release(withFeatures(2)))[1]
+		w.want("the version has the old variable", strings.Contains(w.json(w.Cloud.State().ServedBy(w.objects("AWS::Lambda::Alias")[0]).Frozen), "Audit"), "false")
+
+		sent, _ := w.writesOf(deploy.ExitDone, "rollback", run, "--visibility-delay", "40s")
+		w.want("writes", sent, fmt.Sprint([]string{putPolicy, "UpdateResource", putSettings, putCode}))
+		w.want("the alias has waited", w.delayOf("UpdateResource") >= 40*time.Second, "true")
+	})
+}
+
+func TestAnIndexLeavesAfterTheCode(t *testing.T) {
+	t.Parallel()
+	provisioned := strings.NewReplacer("BillingMode: PAY_PER_REQUEST", "ProvisionedThroughput: {ReadCapacityUnits: 1, WriteCapacityUnits: 1}",
+		"Projection: {", "ProvisionedThroughput: {ReadCapacityUnits: 2, WriteCapacityUnits: 2}, Projection: {").Replace
+	renamedIndex := withIndexes(2, "byDay").template()
+	for name, c := range map[string]struct {
+		from, to string
+		flags    []string
+		want     string
+	}{
+		"a rename":             {to: renamedIndex, want: "[Create code Delete]"},
+		"a removal":            {to: withIndexes(2).template(), want: "[code Delete]"},
+		"under --no-wait":      {to: renamedIndex, flags: []string{"--no-wait"}, want: "[Create code Delete]"},
+		"a provisioned table":  {from: provisioned(withIndexes(1, "byUser").template()), to: provisioned(renamedIndex), want: "[Create code Delete]"},
+		"nothing else changes": {to: withIndexes(1, "byDay").template(), want: "[Delete Create]"},
+		"only the table":       {to: renamedIndex, flags: []string{"--only", "Table"}, want: "[Delete Create]"},
+		"a new billing mode":   {to: provisioned(renamedIndex), want: "[Delete Create code]"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if name != "a rename" {
+				testtool.Long(t)
+			}
+			inWorld(t, func(w world) {
+				w.deployShop(lists.Without([]string{c.from, withIndexes(1, "byUser").template()}, "")[0], deploy.ExitDone)
+				w.deployShop(c.to, deploy.ExitDone, c.flags...)
+				var order []string
+				for _, r := range lists.Filter(w.Cloud.Log(), func(r awssim.Request) bool { return r.Executed }) {
+					updates, _ := r.Params["GlobalSecondaryIndexUpdates"].([]any)
+					switch {
+					case r.Operation == putCode:
+						order = append(order, "code")
+					case len(updates) > 0:
+						order = append(order, lists.SortedKeys(updates[0].(members))...)
+					}
+				}
+				w.want("order", order, c.want)
+			})
+		})
+	}
+}
+
+func TestASavedPlanListsBothTurnsOfATableWhoseIndexStaysAfterAFailure(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		w.deployShop(withIndexes(1, "byUser").template(), deploy.ExitDone)
+		saved := filepath.Join(w.Dir, "rename.plan")
+		_, out := w.try(0, "plan", w.WriteFile("shop.yaml", withIndexes(2, "byDay").template()), "--out", saved, "--all")
+		w.wantSays(out, words.IndexStays)
+		w.want("the calls are in order", strings.Index(out, "add index byDay") < strings.Index(out, "remove index byUser"), "true")
+
+		w.Cloud.AddFault(refusal(putCode, "Could not unzip uploaded file."))
+		_, out = w.writesOf(deploy.ExitError, "deploy", saved)
+		w.wantSays(out, words.IndexStayed)
+		w.want("indexes", w.liveApp().indexes, "[byDay byUser]")
+	})
+}
