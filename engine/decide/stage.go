@@ -24,6 +24,7 @@ import (
 //   - If the template has another deployment for prod, as after a revert to First, the stage is pointed to that "heir"
 //     (successor). That also happens if a policy retains Second.
 //   - If somebody else uses prod, Second stays in AWS, and only its record is dropped (observeStage, leaveToStage).
+//   - If the stack declares prod as a resource, the stage is pointed to its own DeploymentId (declared_stage.go).
 //   - Otherwise prod is deleted together with Second.
 
 // stageState is what is known of the stage that a revision names, if the revision is to be removed.
@@ -103,13 +104,13 @@ func (s *Subject) canaryOn(stage resource.Key) string {
 func (s *Subject) successor() *resource.Successor {
 	heir := s.stageHeir()
 	if heir == "" {
-		return nil
+		return s.revisionOfOwnStage()
 	}
 	key := s.keyOfHeir(heir)
 	if key.Equal(s.Record.Key) {
 		return &resource.Successor{}
 	}
-	return &resource.Successor{Key: key}
+	return &resource.Successor{Key: key, HasOwnStage: s.ownStage() != nil}
 }
 
 // keyOfHeir returns the key of the heir's object, or nil if that object has yet to be created. In a plan, the object
@@ -134,11 +135,11 @@ func (s *Subject) CallsBeforeRetain(it *plan.Item) []resource.Call {
 	if !canPoint || !it.IsRetainedByPolicy() {
 		return nil
 	}
-	successor := s.successor()
-	if successor == nil || s.createdByThisRun(s.shared.records.Peek(s.stageHeir())) {
+	heir := s.stageHeir()
+	if heir == "" || s.createdByThisRun(s.shared.records.Peek(heir)) {
 		return nil
 	}
-	return p.PointStage(s.Record.Key, s.Record.Params, *successor)
+	return p.PointStage(s.Record.Key, s.Record.Params, *s.successor())
 }
 
 // observeStage reads the stage that a revision's delete would take offline, if the stage may have to stay.
@@ -230,7 +231,9 @@ func (s *Subject) leaveToStage(it *plan.Item) {
 func (s *Subject) StageName() string { return s.recordedStage()[s.recordedSchema().Stage.Param] }
 
 // EndsStage reports whether an item deletes a revision together with the stage that serves it.
-func (s *Subject) EndsStage(it *plan.Item) bool { return s.stage.serves && it.MayUse(plan.GrantDelete) }
+func (s *Subject) EndsStage(it *plan.Item) bool {
+	return s.stage.serves && it.MayUse(plan.GrantDelete) && s.ownStage() == nil
+}
 
 // RetainsServed reports whether a rollback's item retains a new revision that its stage still serves.
 func (s *Subject) RetainsServed(it *plan.Item) bool {

@@ -8,9 +8,10 @@ var (
 	StageOfOtherStack = define("stage.of-other-stack", "the stack %1 also uses the stage")
 	StageOfCFNStack   = define("stage.of-cloudformation",
 		"the stage has CloudFormation's tags, so another stack may use it")
-	StageOfCanary  = define("stage.of-canary", "the canary deployment %1 needs the stage")
-	StageWasShared = define("stage.was-shared", "another stack used the stage when the plan was made")
-	StageUnread    = define("stage.unread",
+	StageOfCanary     = define("stage.of-canary", "the canary deployment %1 needs the stage")
+	StageWasShared    = define("stage.was-shared", "another stack used the stage when the plan was made")
+	ManagedByRevision = define("managed.by-deployment", "the StageName of %1")
+	StageUnread       = define("stage.unread",
 		"Reclaim cannot tell whether deleting this deployment takes the stage %1 offline: %2")
 	RollbackKeepsStage = defineRow("back.keeps-stage", "stage would go offline",
 		"The stage %1 serves this deployment, so deleting the deployment would take the API offline. To give the "+

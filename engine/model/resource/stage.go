@@ -3,7 +3,7 @@ package resource
 import "reclaim/engine/model/value"
 
 // A Stage describes the object that a revision's create also creates, or points to the new revision. For example, a
-// REST API's deployment does that to the stage in its StageName. The stage is no resource of the template, and several
+// REST API's deployment does that to the stage in its StageName. The stage is usually no resource of the template, and several
 // revisions, also of different stacks, may name the same stage.
 //
 // The stage's key consists of the revision's RevisionOf and Param. Its Serves param has the ID of the revision in
@@ -23,6 +23,8 @@ func (s *Stage) IsCanary(params value.Map) bool { return !params[s.Canary].IsNil
 // A Successor is the revision that gets the stage of a revision which is being deleted.
 type Successor struct {
 	Key Key // empty until the successor is created
+	// HasOwnStage is set if the stage is a resource of the revision's stack.
+	HasOwnStage bool
 }
 
 // A StagePointer is a Provider that can give a revision's Stage to its successor without deleting the revision.

@@ -77,13 +77,15 @@ func (p *provider) PointStage(key resource.Key, recorded value.Map, successor re
 // while a stage points to it, and the handler is not told the name.
 //
 // After a revert or a rollback, the successor is an older deployment whose create has pointed the stage to it long ago. The stage is
-// then pointed to that deployment again, since deleting the stage would take the API offline.
+// then pointed to that deployment again, since deleting the stage would take the API offline. A stage that the stack declares is
+// never deleted here, because its delete has its own policy and approval.
 func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 	name := d.Recorded.Text("StageName")
 	if p.schema.Type != deploymentType || name == "" || d.Spare || p.schema.Stage.IsCanary(d.Recorded) {
 		return nil
 	}
 	successorID := idOf(d.Successor)
+	returnsOwnStage := successorID != "" && d.Successor.HasOwnStage
 	run := func(ctx context.Context) error {
 		schema, _ := Schema(stageType)
 		handler := Provider(p.session, schema).(*provider)
@@ -95,7 +97,7 @@ func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 		movedOn := stage.Params.Text("DeploymentId") != d.Key["DeploymentId"]
 		// Only Reclaim's tags show a resource of its own. CloudFormation also tags the stage that a StageName creates.
 		isDeclared := stage.Owner[resource.TagStore] != ""
-		if movedOn || isDeclared {
+		if movedOn || (isDeclared && !returnsOwnStage) {
 			return nil
 		}
 		if successorID == "" {
@@ -105,7 +107,7 @@ func (p *provider) stageCalls(d resource.Delete) []resource.Call {
 		if err != nil {
 			return err
 		}
-		return handler.update(ctx, identifier, []step{{Op: "add", Path: "/DeploymentId", Value: successorID}})
+		return session.SkipGone(handler.update(ctx, identifier, []step{{Op: "add", Path: "/DeploymentId", Value: successorID}}))
 	}
 	if successorID != "" {
 		return []resource.Call{{Name: "UpdateResource", Detail: "stage " + name, Run: run}}
