@@ -24,7 +24,7 @@ var storedCodes = []struct {
 		"not created", "exists but unreadable", "not visible yet", "gone since", "replayable", "uncertain", "foreign",
 		"deletion pending", "access denied", "invalid read", "read failed",
 		"dependency blocked", "dependency absent", "claimed twice", "not rolled back", "still used", "unsupported", "as recorded",
-		"differs", "set outside", "gone", "another object", "not rolled out", "unfinished", "found", "several", "claimed", "another", "absent",
+		"differs", "set outside", "gone", "another object", "not rolled out", "not checked", "unfinished", "found", "several", "claimed", "another", "absent",
 		"forbidden",
 	}},
 	{"model/verdict", "Outcome", []string{"going", "rejected", "exists", "uncertain", "acknowledged"}},

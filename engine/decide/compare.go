@@ -179,15 +179,18 @@ func (s *Subject) Asks() func(param string) bool {
 	}
 }
 
-// showsAddedMembers reports whether a removal must look for the members that others have added. The record of an
-// unanswered create cannot tell those from its own.
+// showsAddedMembers reports whether a delete must look for the members that others have added. The record of an
+// unanswered create cannot tell those from its own. The plan of a replacement has them among its fields.
 func (s *Subject) showsAddedMembers() bool {
-	isAsked := s.run == nil || s.run.ChecksMembers
+	isAsked := !s.Wanted
+	if s.run != nil {
+		isAsked = s.run.ChecksMembers
+	}
 	knowsOwnMembers := s.Record != nil && s.Record.Status != record.Creating
-	return !s.Wanted && isAsked && knowsOwnMembers
+	return isAsked && knowsOwnMembers
 }
 
-// FieldsAtRemoval compares the object of a removal with its record. It returns nil unless the removal looks for members.
+// FieldsAtRemoval compares an object that is to be deleted with its record. It returns nil unless the delete looks for members.
 func (s *Subject) FieldsAtRemoval() []diff.Field {
 	if !s.showsAddedMembers() || s.Look.Obs == nil || s.IsCustom() {
 		return nil

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -17,21 +18,28 @@ import (
 // deletes a topic with --yes alone. While that plan awaits its approval, another team subscribes a queue to the topic.
 // AWS would delete the subscription with the topic.
 
-// checksMembers reports whether the task has yet to send a delete whose plan showed no members of others.
+// checksMembers reports whether the task has yet to send a delete whose plan showed no members of others. That includes
+// the delete of a replacement's old object, whether it comes first or last.
 func (t *task) checksMembers() bool {
-	isPlannedRemoval := !t.unplanned() && t.planned.Removal
+	mayDelete := t.planned.Removal || t.planned.Order == plan.DeleteFirst
 	hasBegun := t.acted || t.planned.Status == record.Deleting
-	return isPlannedRemoval && !hasBegun && !t.planned.Marks.LosesMembers
+	return mayDelete && t.mode != recovering && !hasBegun && !t.planned.Marks.LosesMembers
 }
 
 // permitLostMembers blocks a delete if its object has gained members since the plan. It first reads again after the
 // visibility delay, because a read may still show a member that another stack of the command has just deleted.
 func (t *task) permitLostMembers(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
-	if !it.DeletesObject() {
+	deletesFirst := it.Action == action.Replace && it.Order == plan.DeleteFirst
+	if !t.checksMembers() || (!it.DeletesObject() && !deletesFirst) {
 		return proceed
 	}
-	added := strings.Join(planner.AddedMembers(s, t.declaringSiblings), ", ")
+	var members []string
+	var err error
+	t.withSlot(func() { members, err = planner.AddedMembers(ctx, s, t.declaringSiblings) })
+	added := strings.Join(members, ", ")
 	switch {
+	case err != nil:
+		return failed(err)
 	case added == "":
 		return proceed
 	case t.sawMembers:

@@ -206,7 +206,8 @@ func (d *deployment) replacedBy(it *plan.Item) *record.Record {
 // task.
 func (d *deployment) oldVersionTask(it *plan.Item, old *record.Record) (*task, error) {
 	removal := &plan.Item{ID: old.ID, Type: old.Type, Gen: old.Gen, Action: action.Delete, Removal: true, Physical: old.Physical,
-		DependsOn: append(slices.Clone(d.users[it.ID]), it.ID), Never: it.Never.Under(record.NeverReplace), Lifted: it.Lifted.Under(record.NeverReplace)}
+		DependsOn: append(slices.Clone(d.users[it.ID]), it.ID), Never: it.Never.Under(record.NeverReplace), Lifted: it.Lifted.Under(record.NeverReplace),
+		Status: old.Status, Marks: plan.Marks{LosesMembers: it.Marks.LosesMembers}}
 	t, err := d.newTask(removal)
 	t.mode = removingReplaced
 	t.grants = d.grants(it)

@@ -16,7 +16,8 @@ import (
 // DriftStates returns all states in display order.
 func DriftStates() []verdict.Kind {
 	return []verdict.Kind{verdict.DriftUnfinished, verdict.Denied, verdict.InvalidRead, verdict.ReadFailed, verdict.DriftGone,
-		verdict.DriftAnother, verdict.DriftDiffers, verdict.DriftOwesWork, verdict.DriftOutside, verdict.NotVisible, verdict.DriftNone}
+		verdict.DriftAnother, verdict.DriftDiffers, verdict.DriftOwesWork, verdict.DriftOutside, verdict.NotVisible, verdict.DriftUnchecked,
+		verdict.DriftNone}
 }
 
 // DriftItem is the result of comparing one resource's record with its object in AWS.

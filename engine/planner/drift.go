@@ -78,7 +78,19 @@ func (m *maker) drift(ctx context.Context, r *record.Record) plan.DriftItem {
 	m.hideBorrowed(r, p.Schema(), it.Fields)
 	m.hideUnrecorded(r, p.Schema(), it.Fields)
 	m.allowForExport(&it)
+	if m.isOnlyPretended(ctx, &it) {
+		it.Set(verdict.DriftUnchecked, words.EmulatorUnchecked.With())
+	}
+	m.Decisions.DriftOfRoutes(ctx, r, p, &it)
 	return it
+}
+
+// isOnlyPretended reports whether an item's result proves nothing, because an emulator's Cloud Control only keeps what
+// it is sent, and never asks the service.
+func (m *maker) isOnlyPretended(ctx context.Context, it *plan.DriftItem) bool {
+	emulator, isEmulator := m.Env.Cloud.(resource.Emulator)
+	showsNoChange := it.State == verdict.DriftNone || it.State == verdict.DriftGone
+	return isEmulator && showsNoChange && emulator.MayPretend(ctx, it.Type)
 }
 
 // allowForExport keeps the changes made by an unfinished export to CloudFormation from being reported as outside

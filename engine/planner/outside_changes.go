@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/state"
@@ -289,23 +291,30 @@ func noteNotKept(it *plan.Item, schema *resource.Schema) {
 	}
 }
 
-// noteLostMembers warns about the members that somebody has added to an object which an item deletes.
-func (m *maker) noteLostMembers(it *plan.Item, s *decide.Subject) {
-	if !it.DeletesObject() {
+// noteLostMembers warns about the members that somebody has added to an object which an item deletes. A replacement has
+// only the routes of an API left to find, because noteNotKept has seen its fields.
+func (m *maker) noteLostMembers(ctx context.Context, it *plan.Item, s *decide.Subject) {
+	if !it.DeletesObject() && it.Action != action.Replace {
 		return
 	}
-	if lost := AddedMembers(s, m.declaringSiblings); len(lost) > 0 {
+	lost, err := AddedMembers(ctx, s, m.declaringSiblings)
+	if err != nil {
+		it.Block(verdict.ReadFailed, words.ReadFailed.With(err))
+	}
+	if len(lost) > 0 {
 		it.Also(words.MembersAreLost.With(strings.Join(lost, ", ")))
 		it.Marks.LosesMembers = true
 	}
 }
 
-// AddedMembers names the members that somebody has added to the object of a removal, and that no sibling declares.
-func AddedMembers(s *decide.Subject, siblings func() Siblings) []string {
+// AddedMembers names the members and routes that somebody has added to an object that is to be deleted, and that no
+// sibling declares.
+func AddedMembers(ctx context.Context, s *decide.Subject, siblings func() Siblings) ([]string, error) {
 	schema := s.Provider.Schema()
 	fields := lists.Filter(s.FieldsAtRemoval(), func(f diff.Field) bool { return schema.ListsMembers(f.Path.Top()) })
 	attributeOutside(siblings, s.Record, schema, fields)
-	return lists.Map(lists.Where(fields, setOutside), func(f *diff.Field) string { return nameOfLost(f, schema) })
+	routes, err := s.AddedRoutes(ctx)
+	return lists.Map(lists.Where(append(fields, routes...), setOutside), func(f *diff.Field) string { return nameOfLost(f, schema) }), err
 }
 
 // nameOfLost returns a label for a discarded field. A firewall rule is described by its ports and peer, because the

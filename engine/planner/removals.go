@@ -144,7 +144,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 		}
 	}
 	it.Disposable = s.Disposable()
-	m.noteLostMembers(&it, s)
+	m.noteLostMembers(ctx, &it, s)
 	m.findLostAccess(&it, r, p.Schema())
 	m.findRestoredAccess(&it, s)
 	m.keepSubject(&it, s)

@@ -41,3 +41,6 @@ var (
 		"All APIs of the Region use this setting, so it stays as it is. Reclaim only stops tracking it.")
 	ByOtherStackOrTeam = define("setting.managed-by", "another stack or team")
 )
+
+// RoutesUnread is the error of the call that lists an API's routes or methods.
+var RoutesUnread = define("api.routes-unread", "the API's routes could not be listed: %1")

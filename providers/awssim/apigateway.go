@@ -277,6 +277,7 @@ func (s *Server) deleteCors(c *call, p *Api) (any, *failure) {
 }
 
 var gatewayRoutes = []restRoute{
+	{"GET", "restapis/{restApiId}/resources", "GetResources", http.StatusOK},
 	{"GET", "restapis/{restApiId}/gatewayresponses/{responseType}", "GetGatewayResponse", http.StatusOK},
 	{"POST", "v2/apis", "CreateApi", http.StatusCreated},
 	{"GET", "v2/apis", "GetApis", http.StatusOK},

@@ -104,26 +104,14 @@ func (s *Server) freezeAPI(c *call, deployment *Resource) {
 	if api := s.resource(c, restAPIType, apiID); api != nil {
 		deployment.Frozen = copyOf(api.Model, "Body", "BodyS3Location")
 	}
+	paths := s.restPaths(c)
 	for _, method := range s.resources(c, restMethodType) {
 		if models.Text(method.Model, "RestApiId") != apiID {
 			continue
 		}
-		route := models.Text(method.Model, "HttpMethod") + " /" + s.restPath(c, models.Text(method.Model, "ResourceId"))
+		route := models.Text(method.Model, "HttpMethod") + " /" + paths(models.Text(method.Model, "ResourceId"))
 		copied := models.Copy(method.Model)
 		delete(copied, "ResourceId") // Callers see only the path, which keeps its meaning if it is created again.
 		deployment.Frozen[route] = copied
 	}
-}
-
-// restPath returns the path of a REST API's resource, without the leading slash. The root resource has the empty path.
-func (s *Server) restPath(c *call, resourceID string) string {
-	r := find(s.resources(c, restResourceType), func(r *Resource) bool { return models.Text(r.Model, "ResourceId") == resourceID })
-	if r == nil {
-		return ""
-	}
-	part := models.Text(r.Model, "PathPart")
-	if parent := s.restPath(c, models.Text(r.Model, "ParentId")); parent != "" {
-		return parent + "/" + part
-	}
-	return part
 }

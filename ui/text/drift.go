@@ -63,7 +63,8 @@ func isNotCompared(it *plan.DriftItem) bool {
 	return it.State == verdict.DriftNone && describe.HasUnreadDrift(it)
 }
 
-var driftTones = map[verdict.Kind]tone{verdict.DriftNone: faint, verdict.NotVisible: warn, verdict.DriftOwesWork: warn}
+var driftTones = map[verdict.Kind]tone{verdict.DriftNone: faint, verdict.NotVisible: warn, verdict.DriftOwesWork: warn,
+	verdict.DriftUnchecked: warn}
 
 func (w *page) drifted(it *plan.DriftItem, table *names.Table) {
 	if (it.State == verdict.DriftNone || it.State == verdict.DriftOutside) && !w.All {

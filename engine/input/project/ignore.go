@@ -34,7 +34,8 @@ func (f File) Ignores(stack string) Ignores { return slices.Concat(f.ignores, f.
 func (all Ignores) For(id, construct string, schema *resource.Schema) []resource.Managed {
 	var managed []resource.Managed
 	for _, ignore := range all {
-		hasPath := schema.Param(ignore.Path.Top()) != nil || schema.Witness.Covers(ignore.Path)
+		isOfRoutes := schema.Routes != nil && schema.Routes.Name == ignore.Path.Top()
+		hasPath := schema.Param(ignore.Path.Top()) != nil || schema.Witness.Covers(ignore.Path) || isOfRoutes
 		if hasPath && ignore.selects(id, construct, schema.Type) {
 			managed = append(managed, resource.Managed{Path: ignore.Path, By: words.ManagedByOthers.With().String()})
 		}
@@ -146,7 +147,7 @@ func misfit(schema *resource.Schema, path value.Path) (text, hint string) {
 	if string(path) == schema.Witness.Name { // It may be an output, which stands for its sources.
 		return "", ""
 	}
-	field := &resource.Field{Type: resource.TObject, Fields: schema.Params}
+	field := &resource.Field{Type: resource.TObject, Fields: slices.Concat(schema.Params, schema.Routes.Fields())}
 	reached := ""
 	for _, match := range pathStep().FindAllStringSubmatch(string(path), -1) {
 		step := match[0]

@@ -71,6 +71,7 @@ const (
 	DriftGone       Kind = "gone"
 	DriftAnother    Kind = "another object" // something else is at the recorded key
 	DriftOwesWork   Kind = "not rolled out" // its last request, or the work that follows its write, has not succeeded
+	DriftUnchecked  Kind = "not checked"    // an emulator's Cloud Control cannot tell
 	DriftUnfinished Kind = "unfinished"     // its create is uncertain and needs recovery
 )
 

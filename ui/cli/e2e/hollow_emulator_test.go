@@ -61,6 +61,10 @@ func TestADeployNamesWhatAnEmulatorMayLack(t *testing.T) {
 				t.Errorf("with a hollow Cloud Control: %t, the deploy prints:\n%s", isHollow, printed)
 			}
 		}
+		printed := w.exits(0, "drift", "shop", "--detailed-exitcode").stdout
+		if strings.Contains(printed, "1 not checked") != isHollow || strings.Contains(printed, "No drift") == isHollow {
+			t.Errorf("with a hollow Cloud Control: %t, drift prints:\n%s", isHollow, printed)
+		}
 	}
 }
 

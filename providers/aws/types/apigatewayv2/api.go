@@ -1,6 +1,7 @@
 package apigatewayv2
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
+	"reclaim/providers/aws/session"
 )
 
 // APIType is the CloudFormation name of the type.
@@ -39,9 +41,10 @@ func apiSchema() *resource.Schema {
 			"RouteKey":       quick,
 			"Target":         quick,
 		},
-		Tags:      resource.TagMap,
-		Serial:    perAPI,
-		Deadlines: deadlines,
+		TrafficTraits: resource.TrafficTraits{Routes: &resource.RouteList{Name: routeList, Type: RouteType}},
+		Tags:          resource.TagMap,
+		Serial:        perAPI,
+		Deadlines:     deadlines,
 	}
 }
 
@@ -75,6 +78,32 @@ func apiParams() []resource.Field {
 		prop.Text("IpAddressType", "IP versions that can call the API.").Default("ipv4").OneOf("ipv4", "dualstack"),
 		tagMap(),
 	)
+}
+
+const routeList = "Routes"
+
+// apiProvider also lists an API's routes.
+type apiProvider struct{ *native.Provider }
+
+func openAPI(c *api.Client, s *resource.Schema) resource.Provider {
+	return apiProvider{native.New(c, s, apiType(c))}
+}
+
+// ListRoutes implements resource.RouteLister. The routes of a Body are resources of their own, so no param defines any.
+func (p apiProvider) ListRoutes(ctx context.Context, o *resource.Observation, _ ...value.Map) (routes []resource.Route, _ error) {
+	err := sibling(p.Client, RouteType).Each(ctx, o.Key, func(route *resource.Observation) error {
+		name := route.Params.Text("RouteKey")
+		routes = append(routes, resource.Route{
+			Key:           resource.Key{"ApiId": o.Key["ApiId"], "RouteId": route.Key["RouteId"], "RouteKey": name},
+			Name:          name,
+			Authorization: cmp.Or(route.Params.Text("AuthorizationType"), defaultAuthorization),
+		})
+		return nil
+	})
+	if err != nil {
+		return nil, session.SkipGone(session.Gap(o, routeList, err))
+	}
+	return routes, nil
 }
 
 func apiType(c *api.Client) native.Type {

@@ -51,7 +51,7 @@ func tagMap() prop.Prop {
 }
 
 func init() {
-	native.Define(APIType, service, apiSchema, native.Table(apiType))
+	native.Define(APIType, service, apiSchema, openAPI)
 	native.Define(AuthorizerType, service, authorizerSchema, native.Table(authorizerType))
 	native.Define(IntegrationType, service, integrationSchema, native.Table(integrationType))
 	native.Define(RouteType, service, routeSchema, native.Table(routeType))
@@ -60,7 +60,11 @@ func init() {
 
 // sibling returns the provider of another type of this service.
 func sibling(c *api.Client, typ string) *native.Provider {
-	return native.Types[typ].Open(c).(*native.Provider)
+	p := native.Types[typ].Open(c)
+	if ofAPI, isAPI := p.(apiProvider); isAPI {
+		return ofAPI.Provider
+	}
+	return p.(*native.Provider)
 }
 
 // operations returns the standard REST operations under path.
