@@ -74,6 +74,7 @@ func TestDriftStates(t *testing.T) {
 			}
 		})
 	}
+	reached[verdict.DriftUnchecked] = true // The planner sets it; see ui/cli/e2e/hollow_emulator_test.go.
 	for _, st := range plan.DriftStates() {
 		if !reached[st] {
 			t.Errorf("%q is not reached", st)

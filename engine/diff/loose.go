@@ -154,6 +154,8 @@ func knownSpelling(f *resource.Field, x, y string) bool {
 		return true
 	case f.Equal == resource.Qualified && (strings.HasSuffix(y, ":"+x) || strings.HasSuffix(x, ":"+y)):
 		return true
+	case f.Equal == resource.ParameterName && resource.SameParameterName(x, y):
+		return true
 	case f.Equal == resource.SSHKey && slices.Equal(firstTwo(x), firstTwo(y)):
 		return true
 	}

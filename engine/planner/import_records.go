@@ -75,6 +75,10 @@ func (im *importer) record(ctx context.Context, r *template.Resource) (record.Re
 	}
 	params := im.withoutMissingStackTags(r.Schema, AsDeployed(r.Schema, res, obs), obs)
 	output := r.Schema.Conceal(obs.Output, params)
+	if ref := r.Schema.Output(r.Schema.Ref); ref != nil && ref.OfCreate { // Only CloudFormation knows what its create gave.
+		_, listed := im.source(r.ID)
+		output = output.With(ref.Name, value.Of(listed.Physical))
+	}
 	im.known.Set(r.ID, r.Schema, params, output)
 	rec.SetKey(r.Schema, obs.Key)
 	rec.Identity = obs.Identity

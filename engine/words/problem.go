@@ -88,7 +88,6 @@ var (
 	UnsupportedParameterType = define("template.unsupported-parameter-type", "the parameter type %1 is not supported")
 	AttributeWantsText       = define("template.attribute-wants-text", "%1 takes a string, found %2")
 	AttributeWantsTexts      = define("template.attribute-wants-texts", "%1 takes a list of strings, found %2")
-	NoEchoValue              = define("template.no-echo-value", "NoEcho must be true or false, found %1")
 	AttributeWantsNumber     = define("template.attribute-wants-number", "%1 must be a number, found %2")
 	DefaultWantsText         = define("template.default-wants-text", "Default takes a string, found %1")
 	BadDefault               = define("template.bad-default", "the default %1")

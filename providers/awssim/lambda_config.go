@@ -91,9 +91,9 @@ type (
 	}
 	SnapStart     struct{ ApplyOn string }
 	DurableConfig struct {
-		ExecutionTimeout      *int   `json:",omitempty"` // seconds
-		RetentionPeriodInDays *int   `json:",omitempty"`
-		KMSKeyArn             string `json:",omitempty"`
+		ExecutionTimeout      *int    `json:",omitempty"` // seconds
+		RetentionPeriodInDays *int    `json:",omitempty"`
+		KMSKeyArn             *string `json:",omitempty"`
 	}
 	TenancyIsolation struct{ TenantIsolationMode string }
 )
@@ -154,7 +154,16 @@ func (f *Function) setDurable(in *functionInput) *failure {
 	if in.Code == nil && f.DurableConfig == nil {
 		return badFunction("Durable execution can only be enabled when a function is created.")
 	}
-	f.DurableConfig = in.DurableConfig
+	// An update keeps each member that it omits. Source: go-to-k/cdkd#7881.
+	sent, kept := in.DurableConfig, cmp.Or(f.DurableConfig, &DurableConfig{RetentionPeriodInDays: new(14)})
+	f.DurableConfig = &DurableConfig{
+		ExecutionTimeout:      cmp.Or(sent.ExecutionTimeout, kept.ExecutionTimeout),
+		RetentionPeriodInDays: cmp.Or(sent.RetentionPeriodInDays, kept.RetentionPeriodInDays),
+		KMSKeyArn:             cmp.Or(sent.KMSKeyArn, kept.KMSKeyArn),
+	}
+	if key := sent.KMSKeyArn; key != nil && *key == "" {
+		f.DurableConfig.KMSKeyArn = nil
+	}
 	return nil
 }
 

@@ -40,7 +40,7 @@ func (c *call) functionInput() (*functionInput, *failure) {
 	c.text("role", in.Role, functionRole)
 	c.text("handler", in.Handler, handlerShape)
 	c.text("kMSKeyArn", in.KMSKeyArn, lambdaKeyShape)
-	c.bounds("timeout", in.Timeout, 1, 900)
+	c.bounds("timeout", in.Timeout, 1, 5400)
 	c.bounds("memorySize", in.MemorySize, 128, 10240)
 	c.oneOf("packageType", in.PackageType, "Zip", "Image")
 	if in.CodeSigningConfigArn != "" {
@@ -50,7 +50,7 @@ func (c *call) functionInput() (*functionInput, *failure) {
 		c.check("layers", arn, layerShape)
 	}
 	if e := in.EphemeralStorage; e != nil {
-		c.bounds("ephemeralStorage.size", &e.Size, 512, 10240)
+		c.bounds("ephemeralStorage.size", &e.Size, 512, 32768)
 	}
 	if t := in.TracingConfig; t != nil {
 		c.oneOf("tracingConfig.mode", t.Mode, "Active", "PassThrough")

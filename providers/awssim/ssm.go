@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"cmp"
 	"encoding/hex"
 	"fmt"
 	"maps"
@@ -32,6 +33,23 @@ func noParameter(name string) *failure {
 	return reject("ParameterNotFound", "Parameter %s not found.", name)
 }
 
+// parameterNamed finds a parameter by either spelling of its name.
+func (s *Server) parameterNamed(c *call, name string) *Resource {
+	return cmp.Or(s.resource(c, parameterType, name), s.resource(c, parameterType, respelledParameter(name)))
+}
+
+// respelledParameter adds or removes the first slash of a name of one level, which means the same. Source: go-to-k/cdkd#6272.
+func respelledParameter(name string) string {
+	bare, hasSlash := strings.CutPrefix(name, "/")
+	switch {
+	case strings.Contains(bare, "/"):
+		return name
+	case hasSlash:
+		return bare
+	}
+	return "/" + name
+}
+
 var parameterNameShape = newShape(1, 2048, `[a-zA-Z0-9_./:-]+`)
 
 func (s *Server) putParameter(c *call) (any, *failure) {
@@ -51,7 +69,7 @@ func (s *Server) putParameter(c *call) (any, *failure) {
 			model[key] = v
 		}
 	}
-	r := s.resource(c, parameterType, name)
+	r := s.parameterNamed(c, name)
 	switch {
 	case r != nil && !overwrite:
 		return nil, reject("ParameterAlreadyExists",
@@ -117,11 +135,11 @@ func (s *Server) shownParameter(c *call, asked string) map[string]any {
 	if p := publicParameter(c, name); p != nil {
 		return p
 	}
-	r := s.seen(c, parameterType, name)
+	r := s.parameterNamed(c, name)
 	if r == nil && asked != name {
-		r = s.seen(c, parameterType, strings.TrimPrefix(name, "/"))
+		r = s.parameterNamed(c, strings.TrimPrefix(name, "/"))
 	}
-	if r == nil {
+	if r == nil || !c.sees(r.Birth) {
 		return nil
 	}
 	version := max(versionOf(r), 1)
@@ -200,7 +218,7 @@ func parameterFits(r *Resource, key string, values []string) bool {
 		text, tagged := tagsOf(r)[tagKey].(string)
 		return tagged && slices.Contains(values, text)
 	}
-	return key == "Name" && slices.Contains(values, r.ID)
+	return key == "Name" && (slices.Contains(values, r.ID) || slices.Contains(values, respelledParameter(r.ID)))
 }
 
 // describeParameters returns everything but the value.
@@ -253,7 +271,7 @@ func (s *Server) deleteParameter(c *call) (any, *failure) {
 	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	r := s.resource(c, parameterType, name)
+	r := s.parameterNamed(c, name)
 	if r == nil {
 		return nil, noParameter(name)
 	}
@@ -269,7 +287,7 @@ func (s *Server) deleteParameters(c *call) (any, *failure) {
 	deleted := []string{}
 	missing := []string{}
 	for _, name := range names {
-		r := s.resource(c, parameterType, name)
+		r := s.parameterNamed(c, name)
 		if r == nil {
 			missing = append(missing, name)
 			continue
@@ -289,7 +307,7 @@ func (s *Server) taggedParameter(c *call) (*Resource, *failure) {
 	if f := c.violations(); f != nil {
 		return nil, f
 	}
-	r := s.resource(c, parameterType, id)
+	r := s.parameterNamed(c, id)
 	if kind != "Parameter" || r == nil {
 		return nil, reject("InvalidResourceId", "The resource ID isn't valid. Verify that you entered the correct ID and try again.")
 	}

@@ -29,7 +29,7 @@ func createReadsBack(t *testing.T, c *Case) {
 		t.Errorf("read says identity %v, create said %v", got.Identity, o.made.Identity)
 	}
 	for name, v := range o.made.Output {
-		if !value.Equal(v, got.Output[name]) && !c.Provider.Schema().Output(name).Once {
+		if out := c.Provider.Schema().Output(name); !value.Equal(v, got.Output[name]) && !out.Once && !out.OfCreate {
 			t.Errorf("read says output %s %v, create said %v", name, got.Output[name], v)
 		}
 	}

@@ -153,8 +153,8 @@ func (e *evaluation) within(f *resource.Field, r result, n int64, unit string) b
 }
 
 func (e *evaluation) fitInt(f *resource.Field, r result) value.Value {
-	n, ok := r.v.Int()
-	if !ok || !number().MatchString(r.v.Reveal()) {
+	n, ok := value.Num(asJSONNumber(r.v.Reveal())).Int()
+	if !ok || !r.isStringOr(value.Number) {
 		return e.wrong(f, r, "", "a whole number")
 	}
 	if len(f.Ints) > 0 && !slices.Contains(f.Ints, n) {
@@ -170,17 +170,17 @@ func (e *evaluation) fitInt(f *resource.Field, r result) value.Value {
 	return value.Of(n)
 }
 
-// fitNumber keeps a number as written. The service decides its precision.
+// fitNumber keeps a number's digits as written. The service decides its precision.
 func (e *evaluation) fitNumber(f *resource.Field, r result) value.Value {
-	text := r.v.Reveal()
-	if !r.isStringOr(value.Number) || !number().MatchString(text) {
+	text := asJSONNumber(r.v.Reveal())
+	if !r.isStringOr(value.Number) || text == "" {
 		return e.wrong(f, r, "", "a number")
 	}
 	return value.Num(text)
 }
 
 func (e *evaluation) fitBool(f *resource.Field, r result) value.Value {
-	text := r.v.Reveal()
+	text := strings.ToLower(r.v.Reveal())
 	if !r.isStringOr(value.Bool) || (text != "true" && text != "false") {
 		return e.wrong(f, r, "", "true or false")
 	}
@@ -313,13 +313,14 @@ func (e *evaluation) fitJSON(f *resource.Field, r result) value.Value {
 		return e.bad(r.at, words.HintRenameKey, words.MarkAsKey.With(quote(mark))).v
 	}
 	if f.Equal == resource.IAMPolicy {
-		if f.Name == trustPolicy {
+		isOfIAM := strings.HasPrefix(e.resourceType, "AWS::IAM::")
+		if !isOfIAM || f.Name == trustPolicy {
 			doc = withUsualEffects(doc)
 		}
 		if f.UniqueSids {
 			e.distinctSids(f, r, doc)
 		}
-		for _, problem := range policyProblems(doc) {
+		for _, problem := range policyProblems(doc, isOfIAM) {
 			e.fail(r.at, words.HintPolicy, problem)
 		}
 	}
@@ -337,7 +338,7 @@ func marked(doc value.Value) (mark string) {
 	return mark
 }
 
-// loosen applies CloudFormation's coercions to a Loose field: a value for a list of one, JSON text for an object, and true in any case.
+// loosen applies CloudFormation's coercions to a Loose field: a value for a list of one, and JSON text for an object.
 // Any list of strings accepts one string.
 func loosen(f *resource.Field, r result) result {
 	wantsTexts := f.Type == resource.TList && f.Elem != nil && f.Elem.Type == resource.TString
@@ -354,8 +355,6 @@ func loosen(f *resource.Field, r result) result {
 		if parsed, err := value.ParseJSON([]byte(r.v.Reveal())); err == nil && parsed.Kind() == value.Object {
 			r.v = parsed
 		}
-	case f.Type == resource.TBool && r.v.Kind() == value.String:
-		r.v = value.Of(strings.ToLower(r.v.Reveal()))
 	}
 	if secret {
 		r.v = r.v.AsSensitive()

@@ -32,6 +32,7 @@ type evaluation struct {
 	naming      []*declared // the resources whose stated names are being evaluated
 	// comparedWith is the constant that a condition compares the value with. See result.hasID.
 	comparedWith string
+	resourceType string // the type of the resource whose properties are being fitted
 }
 
 func (e *evaluation) fail(n *node, hint string, f words.Message) {

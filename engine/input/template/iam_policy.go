@@ -14,24 +14,35 @@ var (
 	statementMembers = []string{"Sid", "Effect", "Principal", "NotPrincipal", "Action", "NotAction", "Resource", "NotResource", "Condition"}
 )
 
-// policyProblems lists what breaks the grammar of every kind of policy. Unknown and secret parts pass.
-func policyProblems(doc value.Value) []words.Message {
+// policyProblems lists what breaks the grammar of every kind of policy, and in a policy of IAM also what IAM is known to
+// refuse. Unknown and secret parts pass.
+func policyProblems(doc value.Value, isOfIAM bool) []words.Message {
 	if doc.Sensitive() {
 		return nil
 	}
-	problems := slices.Concat(strayMembers(doc, policyMembers), notOneOf(doc, "Version", "2012-10-17", "2008-10-17"))
+	problems := strayMembers(doc, policyMembers)
+	if isOfIAM {
+		problems = append(problems, notOneOf(doc, "Version", "2012-10-17", "2008-10-17")...)
+	}
 	for _, st := range doc.Get("Statement").AsList() {
 		problems = slices.Concat(problems, strayMembers(st, statementMembers), notOneOf(st, "Effect", "Allow", "Deny"))
-		for _, action := range slices.Concat(st.Get("Action").AsList(), st.Get("NotAction").AsList()) {
-			if text, ok := plainText(action); ok && text != "*" && strings.Count(text, ":") != 1 {
-				problems = append(problems, words.PolicyAction.With(show(action)))
-			}
+		if isOfIAM {
+			problems = append(problems, malformedActions(st)...)
 		}
 	}
 	return problems
 }
 
-// trustPolicy is the one kind of policy whose Effect IAM was seen to take in any case.
+func malformedActions(statement value.Value) (problems []words.Message) {
+	for _, action := range slices.Concat(statement.Get("Action").AsList(), statement.Get("NotAction").AsList()) {
+		if text, ok := plainText(action); ok && text != "*" && strings.Count(text, ":") != 1 {
+			problems = append(problems, words.PolicyAction.With(show(action)))
+		}
+	}
+	return problems
+}
+
+// trustPolicy is the one kind of IAM's policies whose Effect may be in any case, as that of S3's policies may.
 const trustPolicy = "AssumeRolePolicyDocument"
 
 // withUsualEffects spells each Effect as Allow or Deny, so that nothing else has to know about other cases.

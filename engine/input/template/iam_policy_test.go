@@ -21,7 +21,7 @@ func TestAMalformedPolicyIsFoundOffline(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := words.Messages(policyProblems(doc)); want == "" && len(got) > 0 || want != "" && !got.Has(want) {
+		if got := words.Messages(policyProblems(doc, true)); want == "" && len(got) > 0 || want != "" && !got.Has(want) {
 			t.Errorf("%s: got %v, want %q", text, got, want)
 		}
 	}

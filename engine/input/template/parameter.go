@@ -150,12 +150,10 @@ func (p *parser) texts(n *node, key string) []string {
 	return out
 }
 
+// noEcho hides the parameter for any word but false, because a value that was meant to be hidden must not be shown.
 func (p *parser) noEcho(n *node) bool {
 	text := p.text(n, "NoEcho")
-	if text != "" && text != "true" && text != "false" {
-		p.fail(n.get("NoEcho"), words.HintBoolean, words.NoEchoValue.With(quote(text)))
-	}
-	return text == "true"
+	return text != "" && !strings.EqualFold(text, "false")
 }
 
 // bound returns the decimal text of a limit.
@@ -199,10 +197,10 @@ func (p *parser) defaultOf(n *node, d *parameter) {
 	}
 }
 
-// decimal reads a number as JSON writes it.
+// decimal reads a decimal number.
 func decimal(text string) (float64, bool) {
-	f, err := strconv.ParseFloat(text, 64)
-	return f, err == nil && number().MatchString(text)
+	f, err := strconv.ParseFloat(asJSONNumber(text), 64)
+	return f, err == nil
 }
 
 // check returns what is wrong with a value, and the next step. It never quotes a NoEcho value.

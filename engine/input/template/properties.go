@@ -18,6 +18,7 @@ func (e *evaluation) properties(r *Resource) value.Map {
 	m := value.Map{}
 	before := len(*e.problems)
 	given := map[string]bool{}
+	e.resourceType = r.Type
 	for _, n := range r.declared.props.members() {
 		res := e.resolved(e.eval(n))
 		if text, _ := res.v.Str(); text == noValue { // CloudFormation drops such a property, so parameters have it as their default

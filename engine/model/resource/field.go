@@ -180,17 +180,18 @@ const (
 type Equivalence string
 
 const (
-	Exact      Equivalence = ""
-	IAMPolicy  Equivalence = "iam-policy"       // see engine/diff/policy.go
-	JSONDoc    Equivalence = "json"             // compared as JSON documents
-	FoldCase   Equivalence = "case-insensitive" // strings, or a list's items
-	EmptyIsNil Equivalence = "empty-is-absent"  // {} and [] and "" equal absent
-	ARNStar    Equivalence = "arn-star"         // one trailing ":*" does not count
-	AtLeast    Equivalence = "at-least"         // the service may raise this number, so a higher one matches
-	KMSKey     Equivalence = "kms-key"          // a key's ID equals its ARN; an alias cannot be compared with either
-	SSHKey     Equivalence = "ssh-key"          // a public key: what follows the key is a comment
-	Qualified  Equivalence = "qualified"        // the service may put words before a name, as in custom:tenant
-	OffIsNil   Equivalence = "off-is-absent"    // an object equals absent unless its first boolean field is true
+	Exact         Equivalence = ""
+	IAMPolicy     Equivalence = "iam-policy"       // see engine/diff/policy.go
+	JSONDoc       Equivalence = "json"             // compared as JSON documents
+	FoldCase      Equivalence = "case-insensitive" // strings, or a list's items
+	EmptyIsNil    Equivalence = "empty-is-absent"  // {} and [] and "" equal absent
+	ARNStar       Equivalence = "arn-star"         // one trailing ":*" does not count
+	AtLeast       Equivalence = "at-least"         // the service may raise this number, so a higher one matches
+	KMSKey        Equivalence = "kms-key"          // a key's ID equals its ARN; an alias cannot be compared with either
+	SSHKey        Equivalence = "ssh-key"          // a public key: what follows the key is a comment
+	Qualified     Equivalence = "qualified"        // the service may put words before a name, as in custom:tenant
+	ParameterName Equivalence = "parameter-name"   // see SameParameterName
+	OffIsNil      Equivalence = "off-is-absent"    // an object equals absent unless its first boolean field is true
 )
 
 type pattern struct {

@@ -30,6 +30,8 @@ type Output struct {
 	Needs string `json:"-"`
 	// Once is set for a secret that only the create returns: see KeepOnce and Recall.
 	Once bool `json:",omitempty"`
+	// OfCreate is set if the create decides the value, and a read can only stand in for a lost one: see Recall.
+	OfCreate bool `json:"-"`
 }
 
 // IsOff reports whether the param that an output Needs is unset or false.
@@ -113,9 +115,13 @@ func (s *Schema) KeepOnce(created value.Map, sealer value.Sealer) value.Map {
 }
 
 // Recall returns a read's outputs with the Once outputs that KeepOnce stored in the object's record. If sealer cannot
-// decrypt one, Recall still copies the encrypted form, so that the record does not lose it.
+// decrypt one, Recall still copies the encrypted form, so that the record does not lose it. The recorded value of an
+// OfCreate output stays too.
 func (s *Schema) Recall(read, recorded value.Map, sealer value.Sealer) value.Map {
 	for _, o := range s.Outputs {
+		if o.OfCreate && recorded[o.Name].IsScalar() {
+			read = read.With(o.Name, recorded[o.Name])
+		}
 		if !o.Once {
 			continue
 		}

@@ -2,6 +2,7 @@ package resource
 
 import (
 	"slices"
+	"strings"
 
 	"reclaim/engine/model/value"
 )
@@ -53,4 +54,10 @@ func containsName(v value.Value, name string) bool {
 		}
 	}
 	return slices.ContainsFunc(v.Items(), func(item value.Value) bool { return containsName(item, name) })
+}
+
+// SameParameterName reports whether two names mean one SSM parameter. A name of one level may omit its first slash.
+func SameParameterName(a, b string) bool {
+	bare := strings.TrimPrefix(a, "/")
+	return a == b || (bare == strings.TrimPrefix(b, "/") && !strings.Contains(bare, "/"))
 }

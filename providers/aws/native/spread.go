@@ -129,7 +129,12 @@ func (p *spread) Create(ctx context.Context, c resource.Create) (resource.Create
 	if err != nil {
 		return resource.Created{}, err
 	}
-	return resource.Created{Key: c.Key, ServedAt: reply.ServedAt, Unsent: p.unsent(c.Params)}, nil
+	created := resource.Created{Key: c.Key, ServedAt: reply.ServedAt, Unsent: p.unsent(c.Params)}
+	if p.schema.HasOutput("Id") {
+		targets := c.Params[p.over[0]].Items()
+		created.Output = value.Map{"Id": targets[len(targets)-1]}
+	}
+	return created, nil
 }
 
 // Sync implements resource.Provider. Puts come first, so that a mistyped target fails before any other loses the document.

@@ -175,7 +175,8 @@ func Conceal(err error, params value.Map) error {
 	return &c
 }
 
-// Time reads a time: seconds or milliseconds since 1970, or text.
+// Time reads a time: seconds or milliseconds since 1970, or text. As in CloudFormation, text without a zone is in UTC.
+// It returns the zero time for anything else.
 func Time(v value.Value) time.Time {
 	if n, err := strconv.ParseFloat(v.Reveal(), 64); err == nil {
 		if n < 1e11 { // as milliseconds that would be before 1974
@@ -183,8 +184,12 @@ func Time(v value.Value) time.Time {
 		}
 		return time.UnixMilli(int64(math.Round(n))).UTC()
 	}
-	at, _ := time.Parse(time.RFC3339, v.Reveal())
-	return at.UTC()
+	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04:05", "2006-01-02T15:04Z07:00", "2006-01-02T15:04", time.DateOnly} {
+		if at, err := time.Parse(layout, v.Reveal()); err == nil {
+			return at.UTC()
+		}
+	}
+	return time.Time{}
 }
 
 // Like returns v, marked as sensitive if origin is.

@@ -32,7 +32,7 @@ func authorizerParams() []resource.Field {
 		apiID(),
 		prop.Text("Name", "Name of the authorizer.").Required().Between(1, 128),
 		prop.Text("AuthorizerType", "REQUEST calls a function. JWT (HTTP only) checks a token.").Required().OneOf("REQUEST", "JWT"),
-		prop.Text("IdentitySource", "Where a request has the caller's identity. JWT takes one source.").Min(1).Set().OrEmpty(),
+		prop.Text("IdentitySource", "Where a request has the caller's identity. JWT takes one source.").Set().OrEmpty(),
 		prop.Object("JwtConfiguration", "Which tokens are accepted (JWT).",
 			prop.Text("Audience", "A token must name one of these recipients.").Set(),
 			prop.Text("Issuer", "URL of the issuer.")).Stays().OrEmpty(),

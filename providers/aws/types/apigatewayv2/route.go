@@ -2,8 +2,6 @@ package apigatewayv2
 
 import (
 	"net/http"
-	"slices"
-	"strings"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -22,7 +20,6 @@ func routeSchema() *resource.Schema {
 	return inAPI(&resource.Schema{
 		Doc:       "Sends matching requests to an integration. Its route key is unique within the API.",
 		Identity:  resource.Named,
-		Check:     checkRoute,
 		Key:       []string{"ApiId", "RouteId"},
 		Natural:   []string{"ApiId", "RouteKey"},
 		Exclusive: []resource.Exclusive{{Param: "RouteKey", Within: []string{"ApiId"}, Clash: matchSameRequests}},
@@ -40,20 +37,6 @@ func matchSameRequests(a, b value.Map) bool {
 	return shape(a) != "" && shape(a) == shape(b)
 }
 
-var methods = []string{"ANY", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT"}
-
-// checkRoute checks keys of the form "METHOD /path". Any other key may belong to a WebSocket API.
-func checkRoute(m value.Map) []resource.Problem {
-	if method, _, hasPath := strings.Cut(m.Text("RouteKey"), " /"); hasPath && !slices.Contains(methods, method) {
-		return []resource.Problem{{
-			Param: "RouteKey",
-			Text:  "the route key does not start with an HTTP method in upper case",
-			Hint:  "Use one of " + strings.Join(methods, ", "),
-		}}
-	}
-	return nil
-}
-
 func routeParams() []resource.Field {
 	return prop.All(
 		apiID(),
@@ -61,7 +44,7 @@ func routeParams() []resource.Field {
 		prop.Text("Target", "Where requests go, as integrations/ID.").Default("").Max(128),
 		prop.Text("AuthorizationType", "How callers are authorized. CUSTOM calls a function. JWT is for HTTP only.").
 			Default(defaultAuthorization).OneOf(defaultAuthorization, "AWS_IAM", "CUSTOM", "JWT"),
-		prop.Text("AuthorizerId", "ID of the authorizer, for CUSTOM and JWT.").Min(1),
+		prop.Text("AuthorizerId", "ID of the authorizer, for CUSTOM and JWT.").OrEmpty(),
 		prop.Text("AuthorizationScopes", "A token must have one of these scopes (JWT).").Between(1, 64).Set().OrEmpty(),
 		prop.Bool("ApiKeyRequired", "Whether callers need an API key (WEBSOCKET).").Default(false),
 		prop.Text("ModelSelectionExpression", "Selects the request model (WEBSOCKET).").Default(""),

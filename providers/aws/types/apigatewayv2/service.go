@@ -47,7 +47,7 @@ func inAPI(s *resource.Schema) *resource.Schema {
 func apiID() prop.Prop { return prop.Text("ApiId", "ID of the API.").Key().Required().Min(1) }
 
 func tagMap() prop.Prop {
-	return prop.Text("Tags", "Tags. Those that others add are kept.").Max(256).Map().Shared()
+	return prop.Text("Tags", "Tags. Those that others add are kept.").Map().Shared()
 }
 
 func init() {

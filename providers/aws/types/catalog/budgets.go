@@ -3,12 +3,12 @@ package catalog
 import (
 	"context"
 	"strconv"
-	"time"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
+	"reclaim/providers/aws/wire"
 )
 
 var budgets = api.Service{
@@ -108,10 +108,8 @@ func epochSeconds(date value.Value) value.Value {
 	if n, err := strconv.ParseInt(date.Reveal(), 10, 64); err == nil {
 		return value.Of(n)
 	}
-	for _, layout := range []string{time.RFC3339, time.DateOnly} {
-		if t, err := time.Parse(layout, date.Reveal()); err == nil {
-			return value.Of(t.Unix())
-		}
+	if at := wire.Time(date); !at.IsZero() {
+		return value.Of(at.Unix())
 	}
 	return date
 }

@@ -28,6 +28,7 @@ const shardMetrics = "DesiredShardLevelMetrics"
 func streamSchema(s *resource.Schema) {
 	s.Doc = "A stream of records."
 	s.Data = "records"
+	unchecked(s, "Tags.Value")
 	s.Losses = []resource.Loss{{Param: "RetentionPeriodHours", What: "older records", When: resource.Shorter}}
 	defaults(s, map[string]any{
 		"MaxRecordSizeInKiB": 1024,

@@ -28,6 +28,10 @@ func init() { define("AWS::Lambda::EventSourceMapping", lambda, mappingSchema, n
 func mappingSchema(s *resource.Schema) {
 	s.Doc = "Invokes a function with the records of a queue, stream or topic."
 	s.Parent = []string{"FunctionName"}
+	for _, path := range []string{"DestinationConfig.OnFailure.Destination", "EventSourceArn", "KmsKeyArn"} {
+		arn := field(s, path)
+		arn.Min, arn.Max = nil, nil // Lambda takes an empty ARN, and a longer one than the registry says.
+	}
 	defaults(s, map[string]any{"SelfManagedKafkaEventSourceConfig.ConsumptionMode": "Stream"})
 	defaults(s, map[string]any{
 		"Enabled":                        true,

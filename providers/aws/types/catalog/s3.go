@@ -57,8 +57,10 @@ func bucketSchema(s *resource.Schema) {
 		"OwnershipControls":              map[string]any{"Rules": []any{map[string]any{"ObjectOwnership": "BucketOwnerEnforced"}}},
 	})
 	s.Check = func(params value.Map) []resource.Problem {
-		return slices.Concat(checkBucketName(params), checkNamespace(params), checkBucketACL(params))
+		return slices.Concat(checkBucketName(params), checkNamespace(params), checkBucketACL(params), checkEmptySettings(params))
 	}
+	const rules = "LifecycleConfiguration.Rules."
+	unchecked(s, rules+"ExpirationDate", rules+"Transition.TransitionDate", rules+"Transitions.TransitionDate")
 	s.Param("ObjectLockEnabled").Stays = true
 	field(s, "LifecycleConfiguration.TransitionDefaultMinimumObjectSize").WriteOnly = true // it is sent as a header
 	for _, path := range []string{"LifecycleConfiguration.Rules.ExpiredObjectDeleteMarker", "ReplicationConfiguration.Rules.Prefix"} {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"slices"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -269,4 +270,30 @@ func checkBucketACL(params value.Map) []resource.Problem {
 		Unsure:  true,
 		Hint:    "Add OwnershipControls with ObjectOwnership: ObjectWriter, or grant the access in a bucket policy",
 	}}
+}
+
+// neverEmpty has the objects that CloudFormation refuses without a member. Sending one would silently remove a setting,
+// such as the bucket's default retention.
+var neverEmpty = []value.Path{
+	"LoggingConfiguration.TargetObjectKeyFormat",
+	"ObjectLockConfiguration",
+	"ObjectLockConfiguration.Rule",
+	"ObjectLockConfiguration.Rule.DefaultRetention",
+	"ObjectLockConfiguration.Rule.DefaultRetention.DefaultEventHold",
+	"ReplicationConfiguration.Rules.SourceSelectionCriteria",
+	"WebsiteConfiguration.RoutingRules.RedirectRule",
+}
+
+func checkEmptySettings(params value.Map) (problems []resource.Problem) {
+	isEmpty := func(v value.Value) bool { return v.Kind() == value.Object && len(v.Fields()) == 0 }
+	for _, path := range neverEmpty {
+		if slices.ContainsFunc(value.OfMap(params).AllAt(path), isEmpty) {
+			problems = append(problems, resource.Problem{
+				Param: path.Top(),
+				Text:  string(path) + " is empty, which CloudFormation refuses",
+				Hint:  "Give it a member, or leave it out to remove the setting",
+			})
+		}
+	}
+	return problems
 }

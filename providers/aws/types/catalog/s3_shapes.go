@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"strings"
+	"time"
 
 	"reclaim/engine/model/value"
 	"reclaim/providers/aws/api"
@@ -113,8 +114,8 @@ func modernRule(rule value.Map) value.Map {
 // midnight drops the milliseconds that S3 adds to a date.
 func midnight(name string) func(value.Map) value.Map {
 	return func(m value.Map) value.Map {
-		if day, ok := strings.CutSuffix(m.Text(name), ".000Z"); ok {
-			return m.With(name, value.Of(day+"Z"))
+		if day := wire.Time(value.Of(m.Text(name))); !day.IsZero() {
+			return m.With(name, value.Of(day.Format(time.RFC3339)))
 		}
 		return m
 	}

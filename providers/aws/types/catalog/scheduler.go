@@ -37,7 +37,6 @@ func scheduleSchema(s *resource.Schema) {
 	s.Ref = "Name"
 	s.Outputs = append(s.Outputs, resource.Output{Name: "Name", Doc: "Its name."}) // as in those records
 	s.Param("GroupName").Mode = resource.KeyParam
-	s.Check = checkScheduleDates
 	defaults(s, map[string]any{"GroupName": defaultGroup, "State": "ENABLED", "ScheduleExpressionTimezone": "UTC"})
 	defaults(s, map[string]any{"Target.RetryPolicy": map[string]any{"MaximumEventAgeInSeconds": 86400, "MaximumRetryAttempts": 185}})
 	field(s, "Target.EcsParameters.Tags").Elem = &resource.Field{
@@ -45,20 +44,6 @@ func scheduleSchema(s *resource.Schema) {
 		Loose: true,
 		Elem:  &resource.Field{Type: resource.TString, Loose: true},
 	}
-}
-
-func checkScheduleDates(params value.Map) (problems []resource.Problem) {
-	for _, name := range scheduleDates {
-		text, known := params[name].Str()
-		if _, err := time.Parse(time.RFC3339, text); known && err != nil && !params[name].HasReference() {
-			problems = append(problems, resource.Problem{
-				Param: name,
-				Text:  name + " is not a date and time",
-				Hint:  "Write it as 2030-01-31T12:00:00.000Z",
-			})
-		}
-	}
-	return problems
 }
 
 func schedule(*api.Client) native.Type {

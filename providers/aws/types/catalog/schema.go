@@ -41,14 +41,10 @@ func policyOn(targets string, serial resource.Serial, operation, doc string) fun
 		documents(s, "PolicyDocument")
 		s.Param("PolicyDocument").Equal = resource.IAMPolicy
 		s.Param("PolicyDocument").UniqueSids = targets == "Topics" // SNS wants that, as IAM does (aws/aws-cdk#30)
-		// CloudFormation makes up a text for Ref and Id. The first target serves as well.
+		// For a queue's policy, CloudFormation makes up a text for Ref and Id. A topic's rule serves as well.
 		s.Aliases = nil
 		s.Ref = "Id"
-		s.Outputs = []resource.Output{{
-			Name:    "Id",
-			Doc:     "The first of its targets.",
-			Follows: []value.Path{value.Path(targets)},
-		}}
+		s.Outputs = []resource.Output{{Name: "Id", Doc: "The last of the targets that it was created with.", OfCreate: true}}
 	}
 }
 
@@ -144,6 +140,15 @@ func textMaps(s *resource.Schema, paths ...string) {
 func writeOnly(s *resource.Schema, paths ...string) {
 	for _, path := range paths {
 		field(s, path).WriteOnly = true
+	}
+}
+
+// unchecked leaves it to the service to judge the spelling and length of the strings at some paths. The registry is
+// stricter there than the service or CloudFormation is.
+func unchecked(s *resource.Schema, paths ...string) {
+	for _, path := range paths {
+		f := field(s, path)
+		f.Enum, f.Pattern, f.Min, f.Max = nil, "", nil, nil
 	}
 }
 

@@ -36,6 +36,8 @@ func parameterSchema(s *resource.Schema) {
 		s.Param(name).WriteOnly = false
 	}
 	s.Param("Tier").Stays = true
+	s.Param("Name").Equal = resource.ParameterName
+	unchecked(s, "DataType")
 }
 
 func parameter(*api.Client) native.Type {
@@ -47,7 +49,9 @@ func parameter(*api.Client) native.Type {
 			return m.Without("Name").With("ParameterFilters", value.ListOf(value.OfMap(filter)))
 		},
 		Pick: func(answer, at value.Map) value.Map {
-			return native.First(answer["Parameters"], func(p value.Map) bool { return p.Text("Name") == at.Text("Name") })
+			return native.First(answer["Parameters"], func(p value.Map) bool {
+				return resource.SameParameterName(p.Text("Name"), at.Text("Name"))
+			})
 		},
 	}
 	return native.Type{

@@ -7,7 +7,8 @@ import (
 
 // scheduleProblem says why EventBridge would refuse a schedule; "" if its form is right.
 func scheduleProblem(schedule string) string {
-	kind, rest, _ := strings.Cut(strings.TrimSpace(schedule), "(")
+	kind, rest, _ := strings.Cut(strings.ToLower(strings.TrimSpace(schedule)), "(") // EventBridge judges case and spaces.
+	kind = strings.TrimSpace(kind)
 	inner, closed := strings.CutSuffix(rest, ")")
 	fields := strings.Fields(strings.ReplaceAll(inner, ", ", " ")) // published templates put commas between the fields of a cron
 	switch {

@@ -17,7 +17,7 @@ var holders = []string{"Roles", "Users", "Groups"}
 // policySchema puts every role, user and group into the key (S43).
 func policySchema() *resource.Schema {
 	names := func(name, doc string) prop.Prop {
-		return entityName(name, doc, roleNameMax).Set().Equal(resource.FoldCase)
+		return entityName(name, doc, groupNameMax).Set().Equal(resource.FoldCase)
 	}
 	s := inlineSchema("One inline policy, shared by several roles, users and groups. "+inlineNote, names("Roles", "Names of roles."))
 	s.Params = append(s.Params, prop.All(names("Users", "Names of users."), names("Groups", "Names of groups."))...)

@@ -65,7 +65,7 @@ func (p *permission) Schema() *resource.Schema { return p.schema }
 // functionForm matches the ways to name a function: NAME, function:NAME, ACCOUNT:function:NAME and the ARN, each with or
 // without an alias. Its groups are the region, the account of an ARN, the account of the short form, and the name with its alias.
 const functionForm = `(?:arn:aws[a-zA-Z-]*:lambda:([a-z0-9-]+):(\d{12}):function:|(\d{12}):function:|function:)?` +
-	`([a-zA-Z0-9_-]{1,64}(?::(?:\$LATEST|[a-zA-Z0-9_-]+))?)`
+	`([a-zA-Z0-9_.-]+(?::(?:\$LATEST(?:\.PUBLISHED)?|[a-zA-Z0-9_-]+))?)`
 
 var functionParts = lazy.Regexp("^" + functionForm + "$")
 

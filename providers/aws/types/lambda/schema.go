@@ -82,10 +82,10 @@ func functionParams() []resource.Field {
 		prop.Text("Runtime", "Runtime of an archive, such as nodejs22.x or python3.13."),
 		prop.Text("Handler", "Method that Lambda calls, such as index.handler.").Max(128).Pattern(`[^\s]+`),
 		prop.Text("Description", "Description of the function.").Default("").Max(256),
-		prop.Int("Timeout", "Longest run, in seconds.").Default(3).Between(1, 900),
+		prop.Int("Timeout", "Longest run, in seconds.").Default(3).Between(1, 5400),
 		prop.Int("MemorySize", "Memory, in MiB.").Default(128).Between(128, 32768),
 		prop.Object("EphemeralStorage", "The function's /tmp folder.",
-			prop.Int("Size", "Size, in MiB.").Required().Default(512).Between(512, 10240)).Default(wire.Object("Size", 512)),
+			prop.Int("Size", "Size, in MiB.").Required().Default(512).Between(512, 32768)).Default(wire.Object("Size", 512)),
 		prop.Text("Architectures", "x86_64 or arm64.").OneOf("x86_64", "arm64").List().Default([]string{"x86_64"}).Between(1, 1),
 	)
 }
@@ -124,8 +124,8 @@ func settingParams() []resource.Field {
 		prop.Object("DeadLetterConfig", "Where failed asynchronous events go.", prop.Text("TargetArn", "ARN of a queue or topic.").OrEmpty()).OrEmpty(),
 		prop.Object("DurableConfig", "Durable executions. It can change, but cannot be added or removed later.",
 			prop.Int("ExecutionTimeout", "Longest execution, in seconds.").Required().Between(1, 31622400),
-			prop.Text("KMSKeyArn", "ARN of the key that encrypts its history."),
-			prop.Int("RetentionPeriodInDays", "Days to keep its history.").Between(1, 90)),
+			prop.Text("KMSKeyArn", "ARN of the key that encrypts its history.").OrEmpty(),
+			prop.Int("RetentionPeriodInDays", "Days to keep its history.").Default(14).Between(1, 90)),
 		prop.Object("TenancyConfig", "Tenant isolation.",
 			prop.Text("TenantIsolationMode", "Isolation mode.").Required().OneOf("PER_TENANT")).Immutable(),
 		prop.Int("ReservedConcurrentExecutions", "Reserved and maximum concurrency. 0 stops the function.").Unfilled().Min(0),
