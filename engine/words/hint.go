@@ -45,6 +45,7 @@ const (
 	HintSelfNesting        = "Check whether a template nests itself"
 	HintTemplateURL        = "Write a path, or https://BUCKET.s3.amazonaws.com/KEY"
 	HintPlainValue         = "Pass a plain value, or deploy the nested template as a stack of its own"
+	HintOctal              = "Remove the leading zero, which means an octal number in YAML"
 	HintNumber             = "Write a number"
 	HintCommaList          = "Write the list as one comma-separated string"
 	HintUTF8               = "Pass the value as UTF-8"

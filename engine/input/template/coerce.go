@@ -157,6 +157,9 @@ func (e *evaluation) fitInt(f *resource.Field, r result) value.Value {
 	if !ok || !r.isStringOr(value.Number) {
 		return e.wrong(f, r, "", "a whole number")
 	}
+	if r.at.mayBeOctal() {
+		return e.wrong(f, r, words.HintOctal, "a whole number")
+	}
 	if len(f.Ints) > 0 && !slices.Contains(f.Ints, n) {
 		allowed := make([]string, len(f.Ints))
 		for i, a := range f.Ints {

@@ -15,10 +15,12 @@ func TestValuesTakeTheSchemasType(t *testing.T) {
 		resource, param string
 		want            value.Value
 	}{
-		"a number in quotes":                {`AWS::Logs::LogGroup, Properties: {RetentionInDays: "14"}`, "RetentionInDays", value.Of(14)},
-		"a number between spaces":           {`AWS::Logs::LogGroup, Properties: {RetentionInDays: " 30 "}`, "RetentionInDays", value.Of(30)},
-		"a number with a plus sign":         {`AWS::Logs::LogGroup, Properties: {RetentionInDays: "+05"}`, "RetentionInDays", value.Of(5)},
-		"a boolean in any case":             {`AWS::Logs::LogGroup, Properties: {DeletionProtectionEnabled: "True"}`, "DeletionProtectionEnabled", value.Of(true)},
+		"a number in quotes":                  {`AWS::Logs::LogGroup, Properties: {RetentionInDays: "14"}`, "RetentionInDays", value.Of(14)},
+		"a number between spaces":             {`AWS::Logs::LogGroup, Properties: {RetentionInDays: " 30 "}`, "RetentionInDays", value.Of(30)},
+		"a number with a plus sign":           {`AWS::Logs::LogGroup, Properties: {RetentionInDays: "+014"}`, "RetentionInDays", value.Of(14)},
+		"a leading zero that changes nothing": {`AWS::Logs::LogGroup, Properties: {RetentionInDays: 07}`, "RetentionInDays", value.Of(7)},
+		"a boolean in any case": {`AWS::ApiGatewayV2::Api, Properties: {Name: a, ProtocolType: HTTP, DisableExecuteApiEndpoint: "True"}`,
+			"DisableExecuteApiEndpoint", value.Of(true)},
 		"a whole number with a fraction":    {`AWS::Logs::LogGroup, Properties: {RetentionInDays: 14.0}`, "RetentionInDays", value.Of(14)},
 		"a number for a string":             {`Test::Any, Properties: {Text: 1.10}`, "Text", value.Of("1.10")},
 		"an account ID with a leading zero": {`Test::Any, Properties: {Text: 012345678901}`, "Text", value.Of("012345678901")},

@@ -2,6 +2,7 @@ package template
 
 import (
 	"cmp"
+	"strconv"
 	"strings"
 
 	"reclaim/engine/support/lazy"
@@ -23,4 +24,11 @@ func asJSONNumber(text string) string {
 		return ""
 	}
 	return sign + strings.TrimSuffix(cmp.Or(whole, "0")+"."+fraction, ".") + exponent
+}
+
+// mayBeOctal reports whether a literal is another number in YAML 1.1 than it seems: 014 without quotes is 12 there.
+func (n *node) mayBeOctal() bool {
+	octal, err := strconv.ParseInt(n.text, 8, 64)
+	hasLeadingZero := strings.HasPrefix(strings.TrimLeft(n.text, "+-"), "0")
+	return n.op == opLiteral && n.unquoted && hasLeadingZero && err == nil && max(octal, -octal) > 7
 }

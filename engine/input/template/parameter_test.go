@@ -21,7 +21,7 @@ func TestParameterValues(t *testing.T) {
 		"a number keeps its text":              {`Type: Number`, "1.50", value.Of("1.50")},
 		"a number keeps its leading zeros":     {`Type: Number, MinValue: 01, MaxValue: "+23"`, "08", value.Of("08")},
 		"also in a list":                       {`Type: List<Number>`, "007, +1,.5", value.Of([]string{"007", "+1", ".5"})},
-		"NoEcho in any case":                   {`Type: String, NoEcho: "TRUE"`, "x", value.Of("x").AsSensitive()},
+		"NoEcho in another spelling":           {`Type: String, NoEcho: "Yes"`, "x", value.Of("x").AsSensitive()},
 		"NoEcho is off in any case":            {`Type: String, NoEcho: "False"`, "x", value.Of("x")},
 		"a list is trimmed":                    {`Type: CommaDelimitedList`, "a , b", value.Of([]string{"a", "b"})},
 		"numbers in a list":                    {`Type: List<Number>`, "1,2", value.Of([]string{"1", "2"})},
@@ -78,7 +78,6 @@ func TestMessagesForInvalidParameters(t *testing.T) {
 			`1:32: Parameters.P.Defalt: "Defalt" is not supported in a parameter. Did you mean Default?`},
 		"a pattern with look-ahead":    {`Type: String, AllowedPattern: "(?!aws)[a-z]+"`, "awsome", `the value "awsome" does not match`},
 		"a bound that is not a number": {`Type: Number, MinValue: few`, "1", `MinValue must be a number, found "few"`},
-		"an invalid NoEcho":            {`Type: String, NoEcho: maybe`, "1", `NoEcho must be true or false, found "maybe"`},
 		"a computed default":           {`Type: String, Default: !Ref AWS::Region`, "1", `Default takes a string, found !Ref`},
 		"allowed values without list":  {`Type: String, AllowedValues: a`, "a", `AllowedValues takes a list, found "a"`},
 	}

@@ -191,7 +191,7 @@ func TestMessagesForInvalidTemplates(t *testing.T) {
 		"a word for a number": {prop(`{RetentionInDays: many}`),
 			`1:74: Resources.L.Properties.RetentionInDays: RetentionInDays expects a whole number, found "many"`},
 		"an octal number": {prop(`{RetentionInDays: 014}`),
-			`1:74: Resources.L.Properties.RetentionInDays: RetentionInDays expects a whole number, found "014"`},
+			`1:74: Resources.L.Properties.RetentionInDays: RetentionInDays expects a whole number, found "014". Remove the leading zero`},
 		"a number not allowed": {prop(`{RetentionInDays: 15}`),
 			`1:74: Resources.L.Properties.RetentionInDays: RetentionInDays expects one of 1, 7, 14, 30, 365, 3653, found 15`},
 		"a word not allowed": {prop(`{LogGroupClass: STANDART}`),

@@ -51,6 +51,7 @@ type node struct {
 	kind      value.Kind // of a literal
 	constant  bool       // of a reference: its value is needed before any resource exists, as in Conditions
 	secret    bool       // of a literal: a macro put a NoEcho value into it
+	unquoted  bool       // of a literal in YAML
 	line, col int32
 	text      string
 	attr      string

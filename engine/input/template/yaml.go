@@ -201,6 +201,7 @@ func (r *yamlReader) scalar(n *node, y *yaml.Node) {
 // plain gives an unquoted scalar its kind. CloudFormation reads YAML 1.1, where yes, on and the like are booleans.
 func (r *yamlReader) plain(n *node) {
 	n.kind = plainKind(n.text)
+	n.unquoted = true
 }
 
 // booleans are the boolean words of YAML 1.1.
