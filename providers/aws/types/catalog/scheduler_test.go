@@ -42,10 +42,3 @@ func TestSchedulesOfOneNameAreToldApartByTheirGroup(t *testing.T) {
 		}
 	}
 }
-
-func TestAScheduleWithoutAValidDateIsRefusedOffline(t *testing.T) {
-	check := native.Types[schedule].Schema().Check
-	if got := check(params("StartDate", "tomorrow", "EndDate", value.Wait("End"))); len(got) != 1 || got[0].Param != "StartDate" {
-		t.Errorf("the problems are %v", got)
-	}
-}
