@@ -8,6 +8,9 @@ import (
 	"strings"
 
 	"reclaim/engine/support/fileutil"
+	"reclaim/engine/support/lazy"
+	"reclaim/engine/support/lists"
+	"reclaim/engine/support/optional"
 )
 
 // libraryDummies has a pattern for the dummy values of aws-cdk-lib, by provider. A manifest never declares the dummy of
@@ -19,6 +22,30 @@ var libraryDummies = map[string]string{
 	ImageProvider:      `ami-1234\b`,
 	ParameterProvider:  `(?i)dummy[-_]value[-_]for[-_]`,
 	KeyProvider:        `1234abcd-12ab-34cd-56ef-1234567890ab`,
+}
+
+// dummyID matches the dummy values that an app passes on to a further lookup.
+var dummyID = lazy.Regexp(`\b(vpc-12345|sg-(1234|12345|12345678|123456789012))\b|dummy-value-for-|:loadbalancer/\w+/my-load-balancer/`)
+
+// usesDummy reports whether the lookup searches for another lookup's dummy value. For example, without the result for a
+// load balancer, the CDK asks for that load balancer's VPC, vpc-12345. Only the first lookup is the user's to supply.
+func (a *Assembly) usesDummy(l Lookup) bool {
+	hasDummy := func(l Lookup) bool {
+		var query map[string]any
+		optional.Step(json.Unmarshal(l.Query, &query)) // Props that are no object have no dummy.
+		delete(query, "dummyValue")
+		return slices.ContainsFunc(stringsIn(query), dummyID().MatchString)
+	}
+	return hasDummy(l) && slices.ContainsFunc(a.Missing, func(other Lookup) bool { return !hasDummy(other) })
+}
+
+// blamed returns the lookups that the user has to supply, so that some missing lookups get their results.
+func (a *Assembly) blamed(lookups []Lookup) []Lookup {
+	isOriginal := func(l Lookup) bool { return !a.usesDummy(l) }
+	if own := lists.Filter(lookups, isOriginal); len(own) > 0 || len(lookups) == 0 {
+		return own
+	}
+	return lists.Filter(a.Missing, isOriginal)
 }
 
 // dummyMatcher returns a function that reports whether a string contains the lookup's dummy value. It returns nil if

@@ -212,7 +212,7 @@ func (a *App) explainMissing(out *Assembly, results lookupResults) {
 			l.outcome = foreign
 			l.callerAccount = a.Account
 		}
-		if !result.reason.IsZero() {
+		if !result.reason.IsZero() && !out.usesDummy(*l) {
 			out.FailedLookups = append(out.FailedLookups, result.reason)
 		}
 	}

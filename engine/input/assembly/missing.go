@@ -49,7 +49,7 @@ func (a *Assembly) LookupNotes() words.Messages {
 	if len(a.Missing) == 0 {
 		return nil
 	}
-	return words.Messages{words.AssemblyBesideMissing.With(words.Some(keysOf(a.Missing), maxListed))}
+	return words.Messages{words.AssemblyBesideMissing.With(words.Some(keysOf(a.blamed(a.Missing)), maxListed))}
 }
 
 // affectingLookups returns the missing lookups with whose dummy values the stack may have been synthesized (S52). The
@@ -80,7 +80,7 @@ func (l Lookup) mayBeReadBy(s *Stack, account string) bool {
 func (a *Assembly) refusals(lookups []Lookup) []error {
 	usableStacks := sync.OnceValue(a.usableStacks)
 	var required, optional []error
-	for _, l := range lookups {
+	for _, l := range a.blamed(lookups) {
 		if l.isOptional() {
 			optional = append(optional, l.refusal(usableStacks))
 		} else {

@@ -97,6 +97,26 @@ func TestAStackWithItsOwnDummyDoesNotBlameAnotherAccount(t *testing.T) {
 	}
 }
 
+func TestALookupOfADummyValueIsNotBlamed(t *testing.T) {
+	const vpc = `{'key': 'by-id', 'provider': 'vpc-provider', 'props': {'account': 'dev', 'filter': {'vpc-id': 'vpc-12345'}}}`
+	for missing, blamed := range map[string]string{
+		vpc: "by-id",
+		vpc + `, {'key': 'balancer', 'provider': 'load-balancer', 'props': {'account': 'dev', 'dummyValue': {'vpcId': 'vpc-12345'}}}`: "balancer",
+		`{'key': 'by-id', 'provider': 'security-group', 'props': {'account': 'dev', 'vpcId': 'vpc-12345'}},
+			{'key': 'by-name', 'provider': 'vpc-provider', 'props': {'account': 'prod'}}`: "by-name",
+	} {
+		a, err := Read(folder(t, map[string]string{"t.json": `{'A': 'vpc-12345'}`, manifestName: `{'missing': [` + missing + `],
+			'artifacts': {'Dev': {STACK, 'environment': 'aws://dev/r', 'properties': {'templateFile': 't.json'}}}}`}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		err = a.Check(a.Stacks...)
+		if err == nil || !strings.Contains(err.Error(), blamed) || strings.Count(err.Error(), "dummy value") != 1 {
+			t.Errorf("got %v, want only %s", err, blamed)
+		}
+	}
+}
+
 func TestAHugeManifestIsRefused(t *testing.T) {
 	dir := folder(t, map[string]string{manifestName: `{}`})
 	if err := os.Truncate(filepath.Join(dir, manifestName), maxFileSize+1); err != nil {
