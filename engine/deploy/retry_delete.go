@@ -13,8 +13,8 @@ import (
 // the last task has stopped. Each service has its own words for such a refusal, so the run goes by what it has just
 // done instead (S14).
 
-// releaseLimit is how long AWS may count a user that has gone. A network load balancer holds a certificate for about five minutes.
-const releaseLimit = 6 * time.Minute
+// releaseLimit is how long AWS may count a user that has gone, unless the type has its own ReleaseTime.
+const releaseLimit = 2 * time.Minute
 
 // lastingRefusals are the kinds of error that a user's going cannot cause.
 var lastingRefusals = []resource.Kind{
@@ -29,7 +29,8 @@ func (r *retrier) mayCountFormerUser(e *resource.Error) bool {
 		return false
 	}
 	at, hasLostUser := r.t.usersDeleted.Load(r.rec.Ref())
-	return hasLostUser && r.t.now().Before(at.(time.Time).Add(crash.Scale(releaseLimit)))
+	limit := max(releaseLimit, r.t.provider.Schema().ReleaseTime)
+	return hasLostUser && r.t.now().Before(at.(time.Time).Add(crash.Scale(limit)))
 }
 
 // noteDeletedUser remembers that the objects which a record depends on have just lost that user.

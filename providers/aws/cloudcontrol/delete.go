@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"strings"
+	"time"
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
@@ -160,4 +161,11 @@ func (p *provider) asRecorded(recorded value.Map, o *resource.Observation) bool 
 		}
 	}
 	return compared
+}
+
+// releaseTimes has the types that a network load balancer's listener holds for about five minutes after its delete.
+var releaseTimes = map[string]time.Duration{
+	"AWS::CertificateManager::Certificate":    6 * time.Minute,
+	"AWS::ElasticLoadBalancingV2::TrustStore": 6 * time.Minute,
+	"AWS::IAM::ServerCertificate":             6 * time.Minute,
 }
