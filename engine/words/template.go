@@ -29,9 +29,10 @@ const HintMacroNeedsValue = "The nested template's transform needs the value. " 
 
 // Mistakes in a policy document.
 var (
-	PolicyMember = define("template.policy-member", "the policy has the key %1, but only these keys are allowed: %2")
-	PolicyValue  = define("template.policy-value", "the policy's %1 is %2, and must be %3")
-	PolicyAction = define("template.policy-action", "the action %1 is not written as service:Action")
+	PolicyMember   = define("template.policy-member", "the policy has the key %1, but only these keys are allowed: %2")
+	TemplateIsPipe = define("template.is-pipe", "%1 is a pipe, and a plan reads its template more than once. Save the template in a file")
+	PolicyValue    = define("template.policy-value", "the policy's %1 is %2, and must be %3")
+	PolicyAction   = define("template.policy-action", "the action %1 is not written as service:Action")
 )
 
 // HintPolicy follows each of them.

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/signin"
 )
 
@@ -49,6 +50,7 @@ func (in *interrupts) signal(sig os.Signal) {
 	in.code.CompareAndSwap(0, code)
 	if handle := in.handler.Load(); handle == nil || !(*handle)(sig) {
 		in.cancel()
+		fileutil.StopPipes()
 	}
 	in.signIns.Withdraw()
 }

@@ -30,6 +30,7 @@ import (
 	"strings"
 
 	"reclaim/engine/input/serverless"
+	"reclaim/engine/support/fileutil"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
@@ -151,16 +152,23 @@ func (t *Template) reparse(b *binder) *Template {
 
 // ParseFile is Parse of a file, which may also be the state file of a Serverless package (serverless.go).
 func ParseFile(path string) (*Template, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, fmt.Errorf("read template: %w", err)
-	}
-	defer f.Close()
-	src, err := io.ReadAll(io.LimitReader(f, MaxBytes+1))
+	src, err := readStart(path)
 	if err != nil {
 		return nil, fmt.Errorf("read template: %w", err)
 	}
 	return (&parser{path: path, isState: serverless.IsState(path)}).parseFirst(src)
+}
+
+// readStart reads at most one byte more of a file than a template may have.
+func readStart(path string) ([]byte, error) {
+	return fileutil.ReadStoppably(path, func() ([]byte, error) {
+		f, err := os.Open(path)
+		if err != nil {
+			return nil, err
+		}
+		defer f.Close()
+		return io.ReadAll(io.LimitReader(f, MaxBytes+1))
+	})
 }
 
 func tooLarge(path string) Problem {

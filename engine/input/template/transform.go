@@ -3,8 +3,6 @@ package template
 import (
 	"crypto/sha256"
 	"fmt"
-	"io"
-	"os"
 	"strings"
 
 	"reclaim/engine/model/resource"
@@ -183,12 +181,7 @@ func (g *Graph) LocalFiles() []string { return lists.SortedKeys(g.files) }
 
 // readBounded reads a file that may not be larger than a template.
 func readBounded(path string) ([]byte, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	src, err := io.ReadAll(io.LimitReader(f, MaxBytes+1))
+	src, err := readStart(path)
 	if err == nil && len(src) > MaxBytes {
 		err = fmt.Errorf("%s is larger than %d MiB", path, MaxBytes>>20)
 	}

@@ -59,7 +59,9 @@ func writing(b []byte) func(io.Writer) error {
 
 // ReadAtMost reads a file, unless it is larger than limit, which is a whole number of MiB. A regular file that is too large is
 // refused without reading it.
-func ReadAtMost(path string, limit int64) ([]byte, error) { return readAtMost(os.Open, path, limit) }
+func ReadAtMost(path string, limit int64) ([]byte, error) {
+	return ReadStoppably(path, func() ([]byte, error) { return readAtMost(os.Open, path, limit) })
+}
 
 // ReadInRoot is like ReadAtMost, for a file inside root.
 func ReadInRoot(root *os.Root, path string, limit int64) ([]byte, error) {
