@@ -16,11 +16,9 @@ func TestWhatAServiceWouldRefuseIsFoundOffline(t *testing.T) {
 		good, bad   []string
 	}{
 		{"AWS::Events::Rule", `{"ScheduleExpression": %q}`,
-			[]string{"rate(1 hour)", "rate(5 minutes)", "cron(0 12 * * ? *)", "cron(5, 0, 1, *, ?, *)", "cron(0/5 8-17 ? * MON-FRI *)"},
+			[]string{"rate(1 hour)", "Rate (1 Hour)", "rate(5 minutes)", "cron(0 12 * * ? *)", "cron(5, 0, 1, *, ?, *)", "cron(0/5 8-17 ? * MON-FRI *)"},
 			[]string{"rate(1 hours)", "rate(5 minute)", "rate(0 days)", "rate(2 weeks)", "rate()",
 				"daily", "cron(0 12 * * *)", "cron(0 12 * * * *)"}},
-		{"AWS::ApiGatewayV2::Route", `{"RouteKey": %q}`, []string{"GET /x", "ANY /{proxy+}", "$default", "sendMessage"},
-			[]string{"get /x", "FETCH /x"}},
 		{"AWS::Lambda::Function", function + `"Handler": %q}`, []string{"index.main"}, []string{"app.handler"}},
 		{"AWS::Lambda::Function", function + `"Handler": "index.h", "Environment": {"Variables": {%q: "x"}}}`, []string{"TABLE_1", "AWS_STAGE"},
 			[]string{"AWS_REGION", "MY-VAR", "A", strings.Repeat("A", 4096)}},

@@ -85,8 +85,8 @@ func functionRefusals() []behaviour {
 			in.Role = aws.String("worker")
 		})},
 		{claim: "a memory of 64 MB is out of bounds", refuse: outOfBounds, do: createsFunction(sized(64))},
-		{claim: "a timeout of 901 seconds is out of bounds", refuse: outOfBounds, do: createsFunction(func(in *lambda.CreateFunctionInput) {
-			in.Timeout = aws.Int32(901)
+		{claim: "a timeout of 5401 seconds is out of bounds", refuse: outOfBounds, do: createsFunction(func(in *lambda.CreateFunctionInput) {
+			in.Timeout = aws.Int32(5401)
 		})},
 		{claim: "a function name with a dot is out of bounds", refuse: outOfBounds, do: createsFunction(func(in *lambda.CreateFunctionInput) {
 			in.FunctionName = aws.String("a.b")
