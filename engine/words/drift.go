@@ -21,6 +21,8 @@ var (
 	DriftLeadsTo     = define("drift.leads-to", "It now points to %1.")
 	DriftHalfUpdated = define("drift.half-updated",
 		"An interrupted update may have caused this difference.")
+	DriftUpdatesLeft = define("drift.updates-left",
+		"The last %1 has not finished updating %2. A resource that matches its record may still not match the template.")
 	DriftOwesWork = define("drift.owes-work",
 		"No run has finished %1, so both the old and the new release of your app may be in service. Run a plan to "+
 			"see what is left to do.")

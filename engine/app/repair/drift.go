@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner"
+	"reclaim/engine/planner/pass"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -57,12 +58,15 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 		status, err := rp.stackInfo.Status(ctx, id)
 		return d, status.Next, err
 	}
-	if !d.Drifted() && !d.OwesWork() {
+	differs := d.Drifted() || d.OwesWork()
+	if !differs && (len(runs) == 0 || runs[len(runs)-1].WentLive()) {
 		return d, next, nil
 	}
 	status, err := rp.stackInfo.Status(ctx, id)
+	isMixed := noteUnfinishedUpdates(d, status.Condition)
 	switch {
-	case status.Unfinished != nil: // A deploy would restore what the unfinished rollback or destroy is removing.
+	case !differs && !isMixed:
+	case !differs, status.Unfinished != nil: // A deploy would restore what an unfinished rollback or destroy is removing.
 		next = append(next, rp.Line("status", rp.ShortName(ctx, id)))
 	case status.Replan != nil && w.Project.Drift(id.Name).Keeps(): // A plain plan would show no change.
 		next = append(next, rp.Advice(rp.planUndoing(d, *status.Replan)).Next...)
@@ -70,6 +74,24 @@ func (rp *Repair) Drift(ctx context.Context, id record.StackID) (d *plan.Drift, 
 		next = append(next, rp.Command(*status.Replan))
 	}
 	return d, next, err
+}
+
+// noteUnfinishedUpdates names the updates that a stopped run has left, and reports whether there are any. Their resources
+// may well be as recorded, so "No drift" alone would read as an all-clear. c may be nil.
+func noteUnfinishedUpdates(d *plan.Drift, c *stackinfo.Condition) bool {
+	if c == nil || c.Verb == record.VerbDestroy {
+		return false
+	}
+	notBegun := c.Old
+	if c.Verb == record.VerbRollback {
+		notBegun = c.New
+	}
+	ids := lists.Map(slices.Concat(c.Partly, notBegun), func(s stackinfo.Subject) string { return s.ID })
+	ids = lists.Without(ids, stackinfo.WholeStack)
+	if len(ids) > 0 {
+		d.Notes = append(d.Notes, words.DriftUpdatesLeft.With(c.Verb, words.Some(ids, pass.MaxNamed)).String())
+	}
+	return len(ids) > 0
 }
 
 // planUndoing suggests the plan that undoes the drift of the values and resources which the template declares.
