@@ -30,7 +30,7 @@ func (s *Subject) ParamsOfLiveCode() value.Map {
 	for _, path := range differingPaths("", deployed, pending) {
 		isOurWrite := !overlaps(path, notPending) || s.halfWritten(path.Top())
 		old := deployed.At(path)
-		isSecret := old.HasSecret() || (old.IsSet() && pending.At(path).HasSecret()) // Its old value may have been revoked.
+		isSecret := old.HasSecret() || pending.At(path).HasSecret() // Its old value may have been revoked.
 		if isOurWrite && !isSecret {
 			params = params.WithAt(path, old)
 		}

@@ -46,6 +46,9 @@ func (t *task) watchNewCode(s *decide.Subject, u preparedUpdate) []resource.Call
 			if err == nil {
 				code.noteExecuted(c, u.resolved)
 			}
+			if blamed, refusal := t.kept.blamedBy(err); len(blamed) > 0 && sendsCode(c) {
+				refusal.Final = true // No retry can help while those are kept.
+			}
 			return err
 		}
 		return c
@@ -70,7 +73,10 @@ func (t *task) takeBackIfCodeFailed(ctx context.Context, s *decide.Subject, end 
 	if end.result != event.Failed || t.newCode.before == nil || mayBeOnItsWay {
 		return end
 	}
-	calls, err := t.callsToTakeBack(s)
+	calls, err := t.callsToTakeBack(s, true)
+	if err != nil { // The old variables may have no room beside a secret that the update has added.
+		calls, err = t.callsToTakeBack(s, false)
+	}
 	if err == nil && len(calls) == 0 {
 		return end
 	}
@@ -95,13 +101,13 @@ func (t *task) hasGivenUp(ctx context.Context, rec *record.Record) bool {
 }
 
 // callsToTakeBack returns the calls that restore the configuration of the old code.
-func (t *task) callsToTakeBack(s *decide.Subject) ([]resource.Call, error) {
+func (t *task) callsToTakeBack(s *decide.Subject, keepsAdded bool) ([]resource.Call, error) {
 	schema := t.provider.Schema()
 	configured := t.newCode.configured
 	back := resource.Change{Key: s.Record.Key, Desired: t.newCode.before, Recorded: configured, Observed: s.Look.Obs}
 	for _, param := range union(back.Desired.Keys(), configured.Keys()) {
 		isConfiguration := param != schema.TagParam && !schema.Witness.Covers(value.Path(param))
-		wanted := withNewSecrets(back.Desired[param], configured[param])
+		wanted := withNewSecrets(back.Desired[param], configured[param], keepsAdded)
 		if !isConfiguration || value.Equal(wanted, configured[param]) {
 			continue
 		}
@@ -115,13 +121,16 @@ func (t *task) callsToTakeBack(s *decide.Subject) ([]resource.Call, error) {
 	return slices.DeleteFunc(calls, sendsCode), err
 }
 
-// withNewSecrets returns old with the new value of each secret that it has, because the old value may have been revoked.
-func withNewSecrets(old, new value.Value) value.Value {
-	if old.IsScalar() && new.Sensitive() {
+// withNewSecrets returns old with the secrets of new, because their old values may have been revoked. A secret that old
+// lacks is added only if keepsAdded is set.
+func withNewSecrets(old, new value.Value, keepsAdded bool) value.Value {
+	if new.IsScalar() && new.Sensitive() && (old.IsSet() || keepsAdded) {
 		return new
 	}
-	for name, member := range old.Fields() {
-		old = value.OfMap(old.Fields().With(name, withNewSecrets(member, new.Get(name))))
+	for name, member := range new.Fields() {
+		if kept := withNewSecrets(old.Get(name), member, keepsAdded); kept.IsSet() {
+			old = value.OfMap(old.Fields().With(name, kept))
+		}
 	}
 	return old
 }

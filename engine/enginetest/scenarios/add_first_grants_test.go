@@ -1,18 +1,25 @@
 package scenarios
 
 import (
+	"bytes"
 	"fmt"
+	"io"
+	"net/http"
+	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
+	"reclaim/ui/cli"
 )
 
 // These tests are about shared roles, new grants and indexes (S98).
@@ -303,6 +310,72 @@ func TestNewCodeWaitsForItsGrant(t *testing.T) {
 	}
 }
 
+func TestARetryAfterAnInterruptFinishesTheWaitForAGrant(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		w.deployShop(withFeatures(1).template(), deploy.ExitDone)
+		args := slices.Concat([]string{"deploy", w.WriteFile("shop.yaml", withFeatures(2, "Audit").template()), "--visibility-delay", "3h"}, unattended)
+		signals := make(chan os.Signal, 1)
+		time.AfterFunc(time.Minute, func() { signals <- os.Interrupt })
+		program := cli.App{Env: rig.NewApp(w.Dir, w.Cloud).Env, Stdin: strings.NewReader(""), Stdout: io.Discard, Stderr: io.Discard}
+		program.Signals = func() (<-chan os.Signal, func()) { return signals, func() {} }
+		began := time.Now()
+		exit := program.Run(w.Context(), append(args, "--store", w.App.StorePath))
+		w.want("the interrupt ends the wait", exit != deploy.ExitDone && time.Since(began) < 2*time.Minute, "true")
+		w.wantSent(putPolicy, 2)
+		w.wantSent(putSettings, 0)
+
+		w.writesOf(deploy.ExitDone, args[:4]...)
+		w.want("the code has waited", w.delayOf(putCode) >= 3*time.Hour, "true")
+		w.deployShop(withFeatures(3).template(), deploy.ExitDone, "--visibility-delay", "3h")
+		w.deployShop(withFeatures(4).template(), deploy.ExitDone, "--visibility-delay", "3h")
+		w.want("code waits after a revoke", w.delayOf(putCode) >= 2*time.Hour, "false")
+	})
+}
+
+func TestAHotfixRunsWithoutAGrantThatIsHeld(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		release := func(code int, features ...string) string {
+			return strings.NewReplacer("DependsOn: Policy", "DependsOn: Role", "Audit: Audit-0", "").Replace(withFeatures(code, features...).template())
+		}
+		w.deployShop(release(1), deploy.ExitDone)
+		_, out := w.deployShop(release(1, "Audit"), deploy.ExitDone)
+		w.writesOf(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
+
+		sent, out := w.deployShop(release(2, "Audit"), deploy.ExitDone, "--only", "Api")
+		w.want("writes", sent, fmt.Sprint([]string{putCode}))
+		w.wantSays(out, words.AccessIsHeld)
+	})
+}
+
+func TestDriftNamesTheUpdatesThatAStoppedRunHasLeft(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		note := func() string {
+			_, out := w.try(0, "drift", "shop")
+			return regexp.MustCompile(`(?s)The last .*?\.`).FindString(strings.Join(strings.Fields(out), " "))
+		}
+		w.deployShop(withFeatures(1, "Audit").template(), deploy.ExitDone)
+		w.want("the note after a deploy", note(), "")
+
+		w.Cloud.AddFault(refusal(putCode, "Could not unzip uploaded file."))
+		w.deployShop(withFeatures(2, "Carts").template(), deploy.ExitError)
+		w.want("the note after a failure", note(), "The last deploy has not finished updating Policy, Api.")
+
+		w.Cloud.ClearFaults()
+		_, out := w.deployShop(withFeatures(2, "Carts").template(), deploy.ExitDone)
+		rollback := []string{"rollback", startedRun.FindStringSubmatch(out)[1]}
+		w.Cloud.AddFault(awssim.Fault{Operation: putPolicy, Kind: awssim.Denied, Times: -1})
+		w.writesOf(deploy.ExitError, rollback...)
+		w.wantIn(note(), "The last rollback", "Api", "Policy")
+
+		w.Cloud.ClearFaults()
+		w.writesOf(deploy.ExitDone, rollback...)
+		w.want("the note after a rollback", note(), "")
+	})
+}
+
 func TestAFunctionDoesNotWaitForAPolicyThatRefersToIt(t *testing.T) {
 	testtool.Long(t)
 	inWorld(t, func(w world) {
@@ -375,6 +448,39 @@ func TestAnIndexLeavesAfterTheCode(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAnIndexStaysWhileItsSuccessorIsStillBeingBuilt(t *testing.T) {
+	testtool.Long(t)
+	inRequestWorld(t, func(w *requestWorld) {
+		w.deploy(withIndexes(1, "byUser").template(), deploy.ExitDone)
+		built := regexp.MustCompile(`("IndexName":"byDay".*?"IndexStatus":)"ACTIVE"`)
+		w.rewrite = func(r *http.Response) {
+			body, err := io.ReadAll(r.Body)
+			w.Must(err)
+			body = built.ReplaceAll(body, []byte(`$1"CREATING"`))
+			r.Body = io.NopCloser(bytes.NewReader(body))
+			r.ContentLength = int64(len(body))
+			r.Header.Del("X-Amz-Crc32")
+		}
+		result := w.deploy(withIndexes(2, "byDay").template(), deploy.ExitDone)
+		w.wantSays(result.reasons(), words.StillBackfilling, words.IndexAwaitsNew)
+		w.want("indexes", w.liveApp().indexes, "[byDay byUser]")
+	})
+}
+
+func TestARollbackReportsAValueThatItsFirstTurnHasLeft(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		global := func(a *featureApp) { a.tableType = globalTableType }
+		w.deployShop(withIndexes(1).with(global).template(), deploy.ExitDone)
+		limited := strings.Replace(withIndexes(2, "byUser").with(global).template(), "BillingMode:", "WriteOnDemandThroughputSettings: {MaxWriteRequestUnits: 1}, BillingMode:", 1)
+		_, out := w.deployShop(limited, deploy.ExitDone)
+		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.RolledBack})
+		_, out = w.writesOf(deploy.ExitBlocked, "rollback", startedRun.FindStringSubmatch(out)[1])
+		w.wantSays(out, words.RollbackValueStays)
+		w.want("indexes", w.liveApp().indexes, "[]")
+	})
 }
 
 func TestASavedPlanListsBothTurnsOfATableWhoseIndexStaysAfterAFailure(t *testing.T) {

@@ -209,6 +209,10 @@ func TestARefusalThatAKeptSettingMayCauseIsTriedWithoutIt(t *testing.T) {
 					return false
 				}, append([]string{"deploy", path}, unattended...)...)
 				w.want("writes", w.lambdaWritesAfter(before), c.want)
+				if c.isBlamed && c.fault.Operation == putCode {
+					refused := lists.Filter(w.sent(putCode), func(r awssim.Request) bool { return r.Fault != "" })
+					w.want("the refused code is retried", len(refused) > 2, "false") // The first try meets a busy function.
+				}
 				w.want("success", exit == deploy.ExitDone, fmt.Sprint(c.isBlamed))
 				w.want("the warning", testtool.Says(out, words.NoRoomForSettings.With()), fmt.Sprint(c.isBlamed))
 			})
@@ -385,6 +389,24 @@ func TestASecretKeepsItsNewValueBesideOldCode(t *testing.T) {
 				api := w.liveApp().function("Api")
 				w.want("the function", fmt.Sprint(api.Handler, variablesOf(api)), "index.runmap[KEY:value-of-current]")
 				w.wantNotStored("value-of-")
+			})
+		})
+	}
+}
+
+func TestAnAddedSecretStaysBesideOldCodeIfItFits(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	for size, want := range map[int]string{10: "[KEY OLD]", 3000: "[OLD]"} {
+		t.Run(fmt.Sprint(size), func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.outside("CreateSecret", members{"Name": "key", "SecretString": strings.Repeat("k", size)})
+				w.release(withFeatures(1).with(func(a *featureApp) { a.variables = "OLD: " + strings.Repeat("x", size) }), deploy.ExitDone)
+				w.Cloud.AddFault(refusal(putCode, "Could not unzip uploaded file."))
+				w.release(renamed().with(func(a *featureApp) { a.variables = `KEY: "{{resolve:secretsmanager:key}}"` }), deploy.ExitError)
+				api := w.liveApp().function("Api")
+				w.want("the handler", api.Handler, "index.run")
+				w.want("variables", lists.SortedKeys(variablesOf(api)), want)
 			})
 		})
 	}

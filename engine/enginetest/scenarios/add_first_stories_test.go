@@ -87,8 +87,8 @@ func (s *featureStory) checkLiveCode() {
 			s.apps[hash] = s.sending
 		}
 		api := live.function("Api")
-		isReplacedByApi := s.isCleaningUp && f != api && api != nil && s.apps[api.LiveCode().CodeSha256].code == s.sending.code
-		if missing := live.lacks(f, s.apps[hash]); len(missing) > 0 && !isReplacedByApi {
+		isAboutToGo := s.isCleaningUp && f != api && len(s.apps[api.LiveCode().CodeSha256].peers) == 0
+		if missing := live.lacks(f, s.apps[hash]); len(missing) > 0 && !isAboutToGo {
 			s.Errorf("the live code of %s lacks %v: it has %v, %v, %s and %v", f.Name, missing, variablesOf(f), f.Layers, live.policies, live.indexes)
 		}
 	}
@@ -165,7 +165,15 @@ func (s *featureStory) release(random *rand.Rand, live, next featureApp) feature
 		s.isCleaningUp = true
 	}
 	sentBefore := len(s.Cloud.Log())
-	_, out := s.run(s.mishap(random), args...)
+	killAt := s.mishap(random)
+	if killAt == 0 && random.IntN(4) == 0 {
+		s.isCleaningUp = len(next.peers) != len(live.peers)
+		s.run(0, append(slices.Clone(args), "--on-failure", "rollback", "--undo-updates")...)
+		s.Cloud.ClearFaults()
+		s.finish(next, args...)
+		return next
+	}
+	_, out := s.run(killAt, args...)
 	s.Cloud.ClearFaults()
 	hasWritten := slices.ContainsFunc(s.Cloud.LogAfter(sentBefore), func(r awssim.Request) bool { return r.Changing && r.Executed })
 	if !hasWritten || dropsWorker || random.IntN(2) == 0 {
