@@ -39,6 +39,7 @@ type Habits struct {
 	Once     []string    // write-only values that an update keeps if it lacks them, and refuses if it repeats them
 	Constant []string    // properties that an update must leave exactly as they were read
 	Loses    []Pair      // property → another one, whose removal clears it too
+	Merges   [][]string  // a list whose items keep the members that an update omits, followed by the members that identify an item
 	Slow     int         // how many times as long as usual it takes
 
 	ShowsStackTags bool // reads have the aws: tags of the CloudFormation stack that made the object
@@ -133,6 +134,8 @@ func (h *Habits) add(line string) (err error) {
 		h.Ordered = strings.Fields(rest)
 	case first == "sticky":
 		h.Sticky = strings.Fields(rest)
+	case first == "merges":
+		h.Merges = append(h.Merges, strings.Fields(rest))
 	case first == "rises":
 		h.Rises = strings.Fields(rest)
 	case first == "once":

@@ -1,6 +1,7 @@
 package models
 
 import (
+	"maps"
 	"slices"
 
 	"reclaim/providers/aws/registry"
@@ -29,4 +30,30 @@ func isRemoved(t *registry.Type, path string, before, updated map[string]any) bo
 		return slices.Contains(rivals, path) && slices.ContainsFunc(rivals, isGiven)
 	})
 	return !wasEmpty && !isGiven(path) && !hasRival
+}
+
+// keepOmittedMembers gives each item of a merged list the members that it had before the update, and now lacks.
+func keepOmittedMembers(t *registry.Type, before, updated map[string]any) {
+	for _, line := range Of(t.Name).Merges {
+		list, keys := line[0], line[1:]
+		for _, item := range objectsIn(updated[list]) {
+			for _, old := range objectsIn(before[list]) {
+				if !slices.ContainsFunc(keys, func(key string) bool { return old[key] != item[key] }) {
+					kept := maps.Clone(old)
+					maps.Copy(kept, item)
+					maps.Copy(item, kept)
+				}
+			}
+		}
+	}
+}
+
+func objectsIn(list any) (objects []map[string]any) {
+	items, _ := list.([]any)
+	for _, item := range items {
+		if object, isObject := item.(map[string]any); isObject {
+			objects = append(objects, object)
+		}
+	}
+	return objects
 }

@@ -149,4 +149,5 @@ func Keep(t *registry.Type, before, after map[string]any) {
 			Put(after, path, v)
 		}
 	}
+	keepOmittedMembers(t, before, after)
 }
