@@ -19,7 +19,12 @@ func StillKept(in Input) []value.Path {
 	if echo.Echo == nil || in.Observed == nil {
 		return nil
 	}
-	return lists.Filter(lists.SortedKeys(echo.Kept), func(path value.Path) bool { return echo.Kept[path] == echo.hashAt(in.Observed, path) })
+	return lists.Filter(lists.SortedKeys(echo.Kept), func(path value.Path) bool { return echo.isStillKept(in.Observed, path) })
+}
+
+// isStillKept reports whether a read shows the value that AWS has kept at a path. That is no outside change.
+func (e echoes) isStillKept(read *resource.Observation, path value.Path) bool {
+	return e.Echo != nil && e.Kept[path] != "" && e.Kept[path] == e.hashAt(read, path)
 }
 
 // keptValues returns record.Echo.Kept for the echo after a write.

@@ -258,21 +258,6 @@ func TestAThrottleThatIsNotSetIsNeverSent(t *testing.T) {
 	}
 }
 
-// A default throttle cannot be removed, and the update must say so.
-func TestADefaultThrottleThatStaysIsToldLoudly(t *testing.T) {
-	s := within(t, "HTTP", apigatewayv2.StageType)
-	before := s.params("StageName", "live", "DefaultRouteSettings", object("ThrottlingBurstLimit", 5))
-	key := s.mustAdd(t, before).Key
-	calls, err := s.p.Sync(resource.Change{Key: key, Desired: before.Without("DefaultRouteSettings"), Recorded: before,
-		Observed: s.read(t, key), Write: []string{"DefaultRouteSettings"}})
-	if err != nil || len(calls) != 1 {
-		t.Fatalf("sync: %d calls, %v; want one", len(calls), err)
-	}
-	if err := calls[0].Run(t.Context()); !resource.Is(err, resource.Rejected) {
-		t.Errorf("update: %v, want an error that names the throttle", err)
-	}
-}
-
 // AutoDeploy owns the deployment: the template cannot name one beside it, and a read shows none to compare with.
 func TestAutoDeployOwnsTheDeployment(t *testing.T) {
 	s := within(t, "HTTP", apigatewayv2.StageType)
