@@ -13,7 +13,7 @@ import (
 // service DesiredCount 1, and auto scaling has raised it to 9. A deploy must not reset it, so an update of other
 // properties sends 9. Only if the user edits DesiredCount is the template's value sent.
 //
-// An automatic rollback may mark a path RecordOnly. Its record then gets the template's value, and AWS does not.
+// A rollback may mark a path RecordOnly. Its record then gets the template's value, and AWS does not.
 
 // leaveIfManaged adds a field that causes no write if p is managed, and reports whether it handled p. If the template
 // edits the value, it returns false so that the edit is sent, unless the path is RecordOnly.

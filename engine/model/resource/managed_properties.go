@@ -11,8 +11,8 @@ import (
 type Managed struct {
 	Path value.Path `json:"path"`
 	By   string     `json:"by"` // completes the phrase "managed by"
-	// RecordOnly is set if not even an edit of the path is sent. Only the plan of an automatic rollback sets it, and
-	// that plan runs in the process that made it.
+	// RecordOnly is set if not even an edit of the path is sent. A plan that has it is a rollback, which runs in the
+	// process that made it, or a run finds it again.
 	RecordOnly bool `json:"-"`
 }
 
