@@ -42,14 +42,16 @@ func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error)
 		orphans, orphanErr := rp.StoredOrphans(v, id, deployed)
 		template, templateErr := rp.stackInfo.PlannedTemplateIn(v, id, last, runs)
 		c.Template = template
-		if last != nil {
+		rollback := rollbackInEffect(runs)
+		isOutdated := deploys && rollback != nil && last.MadeAt.Before(rollback.Ended)
+		if last != nil && !isOutdated {
 			c.countPlan(last, deploys && stackinfo.RunOf(runs, last) == nil)
 		}
 		if len(runs) > 0 && runs[0].Ended.After(c.BlockedAt) {
 			c.Blocked = runs[0].Counts[string(event.Blocked)]
 			c.BlockedAt = runs[0].Ended
 		}
-		if deploys {
+		if deploys && rollback == nil { // What a rollback has removed is not missing, although the user's files still declare it.
 			c.Missing = countMissing(last, records)
 		}
 		c.Orphans = len(slices.DeleteFunc(orphans, func(o recovery.Orphan) bool {
@@ -57,6 +59,15 @@ func (rp *Repair) Counts(ctx context.Context, id record.StackID) (Counts, error)
 		}))
 		return c, cmp.Or(planErr, runErr, recordErr, deployErr, orphanErr, templateErr)
 	})
+}
+
+// rollbackInEffect returns a stack's latest change if that is a rollback, or nil. runs are the newest first.
+func rollbackInEffect(runs []record.Run) *record.Run {
+	latest := slices.IndexFunc(runs, func(run record.Run) bool { return !run.Refused && run.Plan != "" })
+	if latest < 0 || runs[latest].Verb != record.VerbRollback {
+		return nil
+	}
+	return &runs[latest]
 }
 
 // countMissing counts the resources that a plan declares and that have no record, or only an uncertain one.
