@@ -135,6 +135,9 @@ func (t *task) runCall(ctx context.Context, rec *record.Record, c resource.Call)
 		if end.ended() {
 			return end
 		}
+		if err == nil || !resource.DefinitelyNotExecuted(err) {
+			t.noteSentCode(c)
+		}
 		if err == nil {
 			rec.InFlight = nil
 			t.beforeUpdate = nil

@@ -171,6 +171,7 @@ func NoChanges(p *plan.Plan, caveats ...plan.Caveat) Outcome {
 	o.noteDeniedReads(p)
 	o.noteRollbackLimits(p)
 	o.failIfReleaseStays(p)
+	o.noteEarlierCode(p)
 	o.countCaveats()
 	slices.Sort(o.Exits)
 	o.Exits = slices.Compact(o.Exits)

@@ -44,7 +44,7 @@ func TestOnlyAReadShowsThatAValueIsGoneWhichWasExpectedToStay(t *testing.T) {
 		w := s.removalOfNote()
 		w.After = s.reads[0].object
 		caveats := s.reportKeptValues(&decide.Subject{}, w)
-		return s.leftValues.AreGone && len(caveats) == 0
+		return len(s.leftValues.Foreseen) == 0 && len(caveats) == 0
 	}, ifVerb(plan.VerbRollback), ifRecorded("Orders"), ifPlanned(action.Update, expectsNote))
 	isGone("the read lacks it", true, ifReads(showing()))
 	isGone("the read has it", false, ifReads(showing(withNote)))

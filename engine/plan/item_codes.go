@@ -58,11 +58,13 @@ func (i *Item) StageCaveats() words.Messages { return i.Why.Only(words.StageKeep
 
 // KeptOneWayValues returns the messages about the values that the item does not roll back, because AWS would not lower them.
 func (i *Item) KeptOneWayValues() words.Messages {
-	return i.Why.Only(words.OneWayKept, words.OneWayAdditionKept, words.OneWayCompanionKept)
+	return i.Why.Only(words.OneWayKept, words.OneWayAdditionKept, words.OneWayCompanionKept, words.OneWayItemsKept, words.OneWayUnitKept)
 }
 
 // LoweredOneWayValues returns the warnings about the values that the item lowers, although AWS normally refuses that.
-func (i *Item) LoweredOneWayValues() words.Messages { return i.Why.Only(words.OneWayLowered) }
+func (i *Item) LoweredOneWayValues() words.Messages {
+	return i.Why.Only(words.OneWayLowered, words.UnitStays)
+}
 
 // RouteWarning returns the warning for a rollback that leaves the item out, if the item restores the Lambda permission
 // of an API's route. Otherwise it returns nil.

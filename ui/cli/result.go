@@ -10,9 +10,11 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/model/event"
+	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text"
+	"reclaim/ui/text/describe"
 )
 
 // execute runs what has no plan with progress on stderr and a graceful Ctrl-C. Its result becomes the reply.
@@ -98,6 +100,8 @@ func (r *runReport) fateOf(step *prepare.Step) string {
 		return "not finished"
 	case run.Result.Exit != deploy.ExitDone && run.Result.Execution == "":
 		return "unchanged with work left"
+	case run.Result.Exit != deploy.ExitDone && run.Part.Plan.Verb == plan.VerbRollback:
+		return describe.RolledBackInPart
 	case run.Result.Exit != deploy.ExitDone:
 		return "live with work left"
 	case run.Result.Execution == "":

@@ -76,6 +76,7 @@ func (pg Page) Advice(advice command.Advice) string {
 
 // outcome ends with what the reader looks for: the cause of a failure, or else the outputs.
 func (w *page) outcome(o *deploy.Outcome) {
+	w.earlierCode(o.EarlierCode)
 	byResult := map[event.Result][]deploy.ItemResult{}
 	listed := o.Items
 	if !w.All {
@@ -117,6 +118,20 @@ func (w *page) outcome(o *deploy.Outcome) {
 	}
 	if o.Cause == nil && !w.KnownOutputs {
 		w.outputs(w.withoutCDKExports(o.Outputs))
+	}
+}
+
+// earlierCode starts the result of a rollback.
+func (w *page) earlierCode(code deploy.EarlierCode) {
+	t := good
+	switch {
+	case len(code.NotLive) > 0:
+		t = bad
+	case len(code.InDoubt) > 0:
+		t = warn
+	}
+	if sentences := code.Sentences(); len(sentences) > 0 {
+		w.para(0, t, words.Join(": ", w.Stack, sentences.String()))
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"reclaim/engine/deploy"
@@ -46,18 +45,6 @@ func TestASecretIsNotNeededUnlessACallSendsIt(t *testing.T) { // S32
 	})
 }
 
-func TestAnUnchangedSecretIsNeededIfTheCallSendsItsWholeMap(t *testing.T) { // S32
-	inRollbackWorld(t, func(w rollbackWorld) {
-		w.deploy(withSecret("one", "old"), "Key=swordfish")
-		run := w.fail(withSecret("two", "old")+failsAfter("Fn"), "Key=swordfish")
-		if it := w.wantItem(w.planRollback(run), "Fn", action.Blocked, words.SecretAgain); !strings.Contains(it.Detail, "Key=") {
-			w.Error(it.Detail)
-		}
-		w.rollBack(run, "Key=swordfish")
-		w.wantInCloud(`"KEY":"swordfish"`, `"LEVEL":"one"`)
-	})
-}
-
 func TestOnlyTheEarlierValueOfASecretServes(t *testing.T) { // S32
 	inRollbackWorld(t, func(w rollbackWorld) {
 		good := w.deploy(withSecret("one", "old"), "Key=swordfish")
@@ -68,8 +55,7 @@ func TestOnlyTheEarlierValueOfASecretServes(t *testing.T) { // S32
 		w.wantInCloud(`"KEY":"rotated-key"`)
 
 		wrong := w.planRollback(run, "Key=rotated-key")
-		w.wantItem(wrong, "Fn", action.Blocked, words.SecretAgain)
-		if !says(wrong.Plan.Notes, words.SecretNotTheOld.With("Key", good)) {
+		if !says(wrong.Plan.Notes, words.SecretNotTheOld.With("Key", good)) || !says(wrong.Plan.Notes, words.RollbackSecretStays.With("Fn")) {
 			w.Errorf("the notes are %q", wrong.Plan.Notes)
 		}
 		w.rollBack(run, "Key=swordfish")
@@ -88,7 +74,7 @@ func TestARollbackAfterAFailureHasTheRunsSecrets(t *testing.T) {
 	})
 }
 
-func TestAPasswordInTheTemplateBlocksOnlyACallThatNeedsIt(t *testing.T) { // S32
+func TestAPasswordInTheTemplateStaysOnlyIfTheReleaseHasChangedIt(t *testing.T) { // S32
 	inRollbackWorld(t, func(w rollbackWorld) {
 		const secret = "Resources:\n  Secret: {Type: AWS::SecretsManager::Secret, Properties: {SecretString: %s}}" +
 			"\n  Queue: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: %d}}"
@@ -98,7 +84,11 @@ func TestAPasswordInTheTemplateBlocksOnlyACallThatNeedsIt(t *testing.T) { // S32
 		w.wantNothingToDo(w.plan(good))
 
 		run := w.fail(fmt.Sprintf(secret, "another", 1) + failsAfter("Secret"))
-		w.wantItem(w.planRollback(run), "Secret", action.Blocked, words.SecretNotStored)
+		back := w.planRollback(run)
+		if !says(back.Plan.Notes, words.RollbackTextSecretStays.With("Secret", "SecretString")) {
+			w.Errorf("the notes are %q", back.Plan.Notes)
+		}
+		w.apply(back, deploy.ExitBlocked)
 	})
 }
 

@@ -10,6 +10,8 @@ type OneWay struct {
 	Companions []value.Path
 	// Unset is set if AWS cannot undo the addition of the property either. It is the value of an object that never had one.
 	Unset string
-	// IsLower reports whether the value a is lower than the value b.
+	// IsUnit is set if the property is the unit of its one companion. AWS keeps it once it is set, but takes any other unit.
+	IsUnit bool
+	// IsLower reports whether the value a is lower than the value b. It is nil for a list whose items can only be added.
 	IsLower func(a, b string) bool
 }

@@ -1,0 +1,251 @@
+package scenarios
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
+)
+
+const clientType = "AWS::Cognito::UserPoolClient"
+
+func poolClient(properties string) string {
+	return `
+  Users: {Type: AWS::Cognito::UserPool}
+  It: {Type: AWS::Cognito::UserPoolClient, Properties: {UserPoolId: !Ref Users, ` + properties + "}}"
+}
+
+func restStage(members string) string {
+	return `
+  Rest: {Type: AWS::ApiGateway::RestApi, Properties: {Name: shop}}
+  Get: {Type: AWS::ApiGateway::Method, Properties:
+    {RestApiId: !Ref Rest, ResourceId: !GetAtt Rest.RootResourceId, HttpMethod: GET, AuthorizationType: NONE, Integration: {Type: MOCK}}}
+  Deployment: {Type: AWS::ApiGateway::Deployment, DependsOn: Get, Properties: {RestApiId: !Ref Rest}}
+  It: {Type: AWS::ApiGateway::Stage, Properties: {RestApiId: !Ref Rest, DeploymentId: !Ref Deployment, StageName: prod,
+    MethodSettings: [{HttpMethod: "*", ResourcePath: "/*", MetricsEnabled: true, ` + members + "}]}}"
+}
+
+func httpStage(properties string) string {
+	return `
+  Http: {Type: AWS::ApiGatewayV2::Api, Properties: {Name: shop, ProtocolType: HTTP}}
+  It: {Type: AWS::ApiGatewayV2::Stage, Properties: {ApiId: !Ref Http, StageName: prod, AutoDeploy: true, ` + properties + "}}"
+}
+
+func resourceOf(typ string) func(properties string) string {
+	return func(properties string) string {
+		return "\n  It: {Type: AWS::" + typ + ", Properties: {" + properties + "}}"
+	}
+}
+
+// S24: a value that a template can correct exits 4. One that nothing can ever change does not.
+func TestARollbackRestoresTheCodeAndNamesEachValueThatStaysOnce(t *testing.T) {
+	t.Parallel()
+	const versioned, attribute = "VersioningConfiguration: {Status: Enabled}, ", "{Name: %s, AttributeDataType: String, Mutable: true}"
+	plan, team := fmt.Sprintf(attribute, "plan"), fmt.Sprintf(attribute, "team")
+	for name, c := range map[string]struct {
+		resource         func(string) string
+		good, bad, named string
+		exit             int
+	}{
+		"a member of a list's item": {restStage, "", "ThrottlingRateLimit: 1", "ThrottlingRateLimit", deploy.ExitBlocked},
+		"an HTTP API's throttle":    {httpStage, "", "DefaultRouteSettings: {ThrottlingRateLimit: 1}", "DefaultRouteSettings", deploy.ExitBlocked},
+		"a unit": {poolClient, "", "RefreshTokenValidity: 2160, TokenValidityUnits: {RefreshToken: hours}",
+			"RefreshToken", deploy.ExitBlocked},
+		"an object lock": {resourceOf("S3::Bucket"), versioned, versioned + "ObjectLockEnabled: true, ObjectLockConfiguration: {ObjectLockEnabled: Enabled}",
+			"ObjectLockConfiguration", deploy.ExitDone},
+		"a first attribute":   {resourceOf("Cognito::UserPool"), "", "Schema: [" + team + "]", "team", deploy.ExitDone},
+		"a further attribute": {resourceOf("Cognito::UserPool"), "Schema: [" + plan + "]", "Schema: [" + team + ", " + plan + "]", "team", deploy.ExitDone},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withBadRelease(t, func(w *badRelease) {
+				w.releases(c.resource(c.good)+api("good", "!Ref It"), c.resource(c.bad)+api("bad", "!Ref It"))
+				first := w.rollsBack(c.exit)
+				w.wantGoodCode()
+				w.wantNamedOnce(first, c.named)
+				sent := len(w.Cloud.Log())
+				if again := w.rollsBack(c.exit); c.exit != deploy.ExitDone {
+					w.wantNamedOnce(again, c.named)
+				}
+				w.want("the repeat's writes", w.sentSince(sent), "[]")
+				if strings.Contains(first, "remove it in AWS") {
+					w.Errorf("the advice cannot be followed:\n%s", first)
+				}
+			})
+		})
+	}
+}
+
+// S24
+func TestARepeatedRollbackSucceedsOnceTheReleasesValueIsGone(t *testing.T) {
+	withBadRelease(t, func(w *badRelease) {
+		w.releases(restStage(""), restStage("ThrottlingRateLimit: 1"))
+		w.rollsBack(deploy.ExitBlocked)
+		w.setOutside("AWS::ApiGateway::Stage", "MethodSettings", []any{members{"HttpMethod": "*", "ResourcePath": "/*", "ThrottlingRateLimit": 10000}})
+		w.rollsBack(deploy.ExitDone)
+	})
+}
+
+// S24
+func TestAValueThatAWSShowedBeforeTheReleaseIsNotTheReleases(t *testing.T) {
+	withBadRelease(t, func(w *badRelease) {
+		w.deploysGood(restStage("ThrottlingRateLimit: 1"))
+		w.releases(restStage("DataTraceEnabled: false"), restStage("DataTraceEnabled: true, ThrottlingRateLimit: 1"))
+		w.rollsBack(deploy.ExitDone)
+	})
+}
+
+// S24
+func TestARollbackThatAWSDoesNotApplyExits4(t *testing.T) {
+	withBadRelease(t, func(w *badRelease) {
+		usagePlan := resourceOf("ApiGateway::UsagePlan")
+		w.releases(usagePlan("Description: good"), usagePlan("Description: bad"))
+		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.RolledBack})
+		w.wantMessage(w.rollsBack(deploy.ExitBlocked), words.NotApplied.With("Description"), words.AfterLateWrite.With("*", "It"))
+		w.rollsBack(deploy.ExitDone)
+	})
+}
+
+// S24: the earlier 30 would mean 30 hours.
+func TestANumberStaysWithItsUnit(t *testing.T) {
+	withBadRelease(t, func(w *badRelease) {
+		w.releases(poolClient(""), poolClient("RefreshTokenValidity: 2160, TokenValidityUnits: {RefreshToken: hours}"))
+		w.wantMessage(w.rollsBack(deploy.ExitBlocked), words.AfterSettingValue.With("*", "It"))
+		w.want("the number", w.model(clientType, "RefreshTokenValidity"), "2160")
+
+		out := w.deploys(deploy.ExitDone, poolClient(""))
+		w.wantMessage(out, words.UnitStays.With("RefreshTokenValidity", "*", "hours"))
+		w.want("the number", w.model(clientType, "RefreshTokenValidity"), "2160")
+	})
+}
+
+// S24
+func TestANumberGoesBackIfItsUnitIsTheDefault(t *testing.T) {
+	withBadRelease(t, func(w *badRelease) {
+		w.releases(poolClient(""), poolClient("RefreshTokenValidity: 1, TokenValidityUnits: {RefreshToken: days}"))
+		w.rollsBack(deploy.ExitBlocked)
+		w.want("the number", w.model(clientType, "RefreshTokenValidity"), "30")
+	})
+}
+
+// S31
+func TestADeployThatDropsAnHTTPAPIsThrottleHasACaveat(t *testing.T) {
+	withBadRelease(t, func(w *badRelease) {
+		w.deploysGood(httpStage("DefaultRouteSettings: {ThrottlingBurstLimit: 5}"))
+		w.wantSays(w.deploys(deploy.ExitDone, httpStage("")), words.FieldSticky, words.RemovalIgnored)
+		exit, _ := w.try(0, "drift", "shop", "--detailed-exitcode")
+		w.want("the exit code of drift", exit, "0")
+	})
+}
+
+// S24
+func TestARollbackLeavesTheParameterGroupOfAnUpgrade(t *testing.T) {
+	t.Parallel()
+	database := func(group string, version int) string {
+		return fmt.Sprintf(`
+  %s: {Type: AWS::RDS::DBParameterGroup, Properties: {Description: shop, Family: postgres%d}}
+  Db: {Type: AWS::RDS::DBInstance, Properties: {Engine: postgres, EngineVersion: "%[2]d.4", AllowMajorVersionUpgrade: true, DBInstanceClass: db.t4g.micro,
+    AllocatedStorage: "20", MasterUsername: shop, ManageMasterUserPassword: true, DBParameterGroupName: !Ref %[1]s}}`, group, version)
+	}
+	for group, c := range map[string]struct{ approval, groups string }{
+		"Group":   {"--allow-replace", "1"},
+		"Group17": {"--allow-delete", "2"}, // The earlier template's own group comes back too.
+	} {
+		t.Run(group, func(t *testing.T) {
+			withBadRelease(t, func(w *badRelease) {
+				const host, groupType = "!GetAtt Db.Endpoint.Address", "AWS::RDS::DBParameterGroup"
+				w.releases(database("Group", 16)+api("good", host), database(group, 17)+api("bad", host), c.approval, "Group")
+				upgraded := w.objects(groupType)[0].ID
+				w.rollsBack(deploy.ExitDone)
+				w.wantGoodCode()
+				w.rollsBack(deploy.ExitDone)
+				w.want("the groups", len(w.objects(groupType)), c.groups)
+				w.want("the database's group", w.model("AWS::RDS::DBInstance", "DBParameterGroupName"), upgraded)
+			})
+		})
+	}
+}
+
+// S24
+func TestARollbackChecksTheCodeBehindAnS3Key(t *testing.T) {
+	t.Parallel()
+	app := func(key string) string {
+		return strings.Replace(api("inline", "a"), "ZipFile: inline", "S3Bucket: code, S3Key: "+key, 1)
+	}
+	for name, c := range map[string]struct {
+		overwritten, hotfixed bool
+		flags                 []string
+		exit                  int
+	}{
+		"the key has its code":     {exit: deploy.ExitDone},
+		"the key is overwritten":   {overwritten: true, exit: deploy.ExitBlocked},
+		"a hotfix ran before that": {hotfixed: true, flags: []string{"--allow-overwrite", "Api"}, exit: deploy.ExitDone},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withBadRelease(t, func(w *badRelease) {
+				upload := func(key, code string) {
+					w.outside("PutObject", members{"Bucket": "code", "Key": key, "Body": "PK\x05\x06" + strings.Repeat("\x00", 18) + code})
+				}
+				w.outside("CreateBucket", members{"Bucket": "code",
+					"Body": "<CreateBucketConfiguration><LocationConstraint>eu-west-1</LocationConstraint></CreateBucketConfiguration>"})
+				upload("app.zip", "good")
+				upload("app-2.zip", "bad")
+				w.deploysGood(app("app.zip"))
+				if c.hotfixed {
+					upload("fix.zip", "fix")
+					w.outside("UpdateFunctionCode", members{"FunctionName": "api", "S3Bucket": "code", "S3Key": "fix.zip"})
+				}
+				if c.overwritten {
+					upload("app.zip", "bad")
+				}
+				w.deploysBad(app("app-2.zip"), c.flags...)
+				for range 2 {
+					out := w.rollsBack(c.exit, c.flags...)
+					if c.overwritten {
+						w.wantMessage(out, words.EarlierCodeIsNotLive.With("Api"), words.RollbackOtherCode.With("Api"), words.AfterUploading.With("*", "Api"))
+					} else {
+						w.wantGoodCode()
+					}
+				}
+			})
+		})
+	}
+}
+
+// S24
+func TestARollbackSaysIfAnImageHasNoFixedTag(t *testing.T) {
+	t.Parallel()
+	for image, isMoving := range map[string]bool{"web:latest": true, "registry:5000/web": true, "web:1": false, "web@sha256:0a1b": false} {
+		t.Run(image, func(t *testing.T) {
+			withBadRelease(t, func(w *badRelease) {
+				w.releases(webService(image, ""), webService("web:2", ""))
+				out := w.rollsBack(deploy.ExitDone)
+				w.want("the caveat", testtool.Says(out, words.RollbackMovingTag.With("Web", image)), fmt.Sprint(isMoving))
+				w.want("the doubt", testtool.Says(out, words.EarlierCodeIsInDoubt.With("Web")), fmt.Sprint(isMoving))
+			})
+		})
+	}
+}
+
+// S62
+func TestAnImporterTakesWhatItsExporterHasAfterGoingBack(t *testing.T) {
+	withBadRelease(t, func(w *badRelease) {
+		project := w.WriteFile("reclaim.yaml", "stacks: {images: {template: images.yaml}, web: {template: web.yaml}}\n")
+		w.WriteFile("web.yaml", `Resources:
+  Group: {Type: AWS::AutoScaling::AutoScalingGroup, Properties:
+    {MinSize: "0", MaxSize: "2", AvailabilityZones: [eu-west-1a], LaunchTemplate: {LaunchTemplateName: web, Version: !ImportValue version}}}`)
+		for image := range 2 {
+			w.WriteFile("images.yaml", fmt.Sprintf(`Outputs: {Version: {Value: !GetAtt Launch.LatestVersionNumber, Export: {Name: version}}}
+Resources:
+  Launch: {Type: AWS::EC2::LaunchTemplate, Properties: {LaunchTemplateName: web, LaunchTemplateData: {ImageId: ami-0aaaaaaaaaaaaaaa%d}}}`, image))
+			w.exits(deploy.ExitDone, "deploy", project)
+		}
+		for range 2 {
+			w.exits(deploy.ExitDone, "rollback", "images", "web", "--release")
+			w.wantText(w.model("AWS::AutoScaling::AutoScalingGroup", "LaunchTemplate"), `"Version":"3"`)
+		}
+	})
+}
