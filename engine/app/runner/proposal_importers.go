@@ -32,7 +32,7 @@ func (p *Proposal) checkImportersFollow() error {
 	runs := func(s *prepare.Step, it *plan.Item) bool {
 		// No prompt offers a stalled change (proposal_stalled.go), so the user has not declined it.
 		wasNotAsked := stalled[s][it.Ref()] && !s.Request.Yes
-		return granted[s].Covers(it) || wasNotAsked || it.MayStayInPlace()
+		return granted[s].Covers(it) || wasNotAsked || it.LetsOtherStacksGoBack()
 	}
 	for _, part := range p.Parts {
 		if err := p.PlanSet.CheckImportersOf(part.Step, runs); err != nil {

@@ -45,7 +45,7 @@ func IsReleaseStuck(rest plan.Bundle) bool {
 
 // holdsUpRelease reports whether the later stacks of a release's rollback wait for an item.
 func holdsUpRelease(it *plan.Item) bool {
-	return needsRestoring(it) && !it.IsOfDeletedResource() && !it.MayStayInPlace()
+	return needsRestoring(it) && !it.IsOfDeletedResource() && !it.LetsOtherStacksGoBack()
 }
 
 // FixForward suggests planning a reverted or corrected app. rest is the remaining work of a rollback that cannot finish.
