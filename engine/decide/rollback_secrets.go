@@ -47,11 +47,11 @@ func (s *Subject) takeLiveSecrets() {
 
 func (s *Subject) withLiveSecrets(p secretPlace) value.Value {
 	switch {
-	case p.want.Kind() == value.Hash: // The record has the earlier secret.
-		return s.shownSecret(p.want, s.Look.Obs.Params[p.path.Top()])
+	case p.want.Kind() == value.Hash:
+		return s.recordedSecret(p)
 	case len(template.WithheldIn(p.want)) == 0 && !p.want.HasHash():
 	case p.want.Kind() == value.Unknown:
-		return s.deployedSecret(p)
+		return s.deployedSecret(p, template.WithheldIn(p.want))
 	case p.want.Sensitive(): // It is hashed as a whole, so no part of it can be matched.
 	case p.want.Kind() == value.Object:
 		members := value.Map{}
@@ -63,6 +63,15 @@ func (s *Subject) withLiveSecrets(p secretPlace) value.Value {
 		return value.ListOf(lists.Map(p.want.Items(), func(item value.Value) value.Value { return s.withLiveSecrets(p.item(item)) })...)
 	}
 	return p.want
+}
+
+// recordedSecret is for a place at which the record has the earlier secret. An unfinished update may have sent another.
+func (s *Subject) recordedSecret(p secretPlace) value.Value {
+	shown := s.shownSecret(p.want, s.Look.Obs.Params[p.path.Top()])
+	if !shown.HasHash() || p.isSettled() {
+		return shown
+	}
+	return s.deployedSecret(p, lists.Filter(s.withheld, func(w template.Withheld) bool { return value.Equal(w.Hash, p.want) }))
 }
 
 // shownSecret returns the part of a live param that has a hash, and otherwise that hash.
@@ -77,19 +86,17 @@ func (s *Subject) shownSecret(hash, param value.Value) value.Value {
 	return found
 }
 
-// deployedSecret returns the deployed value in place of one that waits for a secret, or that value itself if the deployed
+// deployedSecret returns the deployed value in place of one that waits for some secrets, or that value itself if the deployed
 // one is in doubt or would stop working.
-func (s *Subject) deployedSecret(p secretPlace) value.Value {
+func (s *Subject) deployedSecret(p secretPlace, secrets []template.Withheld) value.Value {
 	hash := s.Sealer.Seal(p.live.AsSensitive())
 	isOurs := p.live.IsScalar() && (value.Equal(hash, p.recorded) || value.Equal(hash, p.pending))
-	isSettled := p.pending.IsNil() || value.Equal(p.pending, p.recorded)
-	secrets := template.WithheldIn(p.want)
 	deployed := p.live.AsSensitive()
 	switch {
 	case isOurs && len(secrets) == 1 && value.Equal(secrets[0].Hash, hash): // It is the earlier secret.
 		return deployed
 	case isOurs && !s.namesDroppedDependency(p.live.Reveal()):
-	case p.live.IsNil() && p.recorded.Kind() == value.Hash && isSettled: // No read shows a database's password.
+	case p.live.IsNil() && p.recorded.Kind() == value.Hash && p.isSettled(): // No read shows a database's password.
 		deployed = p.recorded
 	default:
 		return p.want
@@ -111,6 +118,9 @@ func (s *Subject) namesDroppedDependency(text string) bool {
 		return isInText(r.Physical) || slices.ContainsFunc(state.Scalars(value.OfMap(r.Output)), isInText)
 	})
 }
+
+// isSettled reports whether no unfinished update has sent another value.
+func (p secretPlace) isSettled() bool { return p.pending.IsNil() || value.Equal(p.pending, p.recorded) }
 
 func (p secretPlace) member(name string) secretPlace {
 	inner := p.below(p.want.Get(name), func(v value.Value) value.Value { return v.Get(name) })

@@ -180,7 +180,6 @@ func (resendingProvider) Sync(resource.Change) ([]resource.Call, error) {
 
 // S32
 func TestAStoredSourceAsksForASecretOnlyIfACallNeedsIt(t *testing.T) {
-	fromStore := func(w *world) { w.usesStoredSource = true }
 	s := given(t, fromStore, declares("Note: {Ref: Password}"), had("Note: hunter2"))
 	s.when("nothing has changed").plans("noop")
 	s.when("no call carries the secret", resized).plans("update").sends("PutSize")

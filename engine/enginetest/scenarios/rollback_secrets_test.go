@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 )
 
@@ -15,6 +16,7 @@ func withKey(key string) []string { return []string{"--parameters", "Key=" + key
 
 // S24, S32
 func TestARollbackLeavesOnlyAChangedSecret(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for name, variable := range map[string]string{"alone": "!Ref Key", "in a text": `!Sub "Bearer ${Key}"`} {
 		t.Run(name, func(t *testing.T) {
@@ -36,8 +38,23 @@ func TestARollbackLeavesOnlyAChangedSecret(t *testing.T) {
 	}
 }
 
+// S24, S32
+func TestARollbackLeavesTheSecretOfAReleaseThatWasKilled(t *testing.T) {
+	testtool.Long(t)
+	withBadRelease(t, func(w *badRelease) {
+		w.deploysGood(keyParameter+api("good", "!Ref Key"), withKey("key-of-may")...)
+		isReleased := func() bool { return !w.hasGoodCode() && strings.Contains(w.json(w.Cloud.State().Functions), "key-of-june") }
+		_, out := w.tryUntil(isReleased, "deploy", w.WriteFile("shop.yaml", keyParameter+api("bad", "!Ref Key")), "--parameters", "Key=key-of-june",
+			"--yes", "--scope", "123456789012/eu-west-1")
+		w.release = startedRun.FindStringSubmatch(out)[1]
+		w.wantNamedOnce(w.rollsBack(deploy.ExitBlocked, "--resume"), "USES")
+		w.wantGoodCode()
+	})
+}
+
 // S32
 func TestARollbackNeedsNoSecretThatHasNotChanged(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for name, variable := range map[string]string{"alone": "!Ref Key", "in a text": `!Sub "Bearer ${Key}"`} {
 		t.Run(name, func(t *testing.T) {
@@ -53,6 +70,7 @@ func TestARollbackNeedsNoSecretThatHasNotChanged(t *testing.T) {
 
 // S32: the variables of a container are a list, and the release has moved them.
 func TestEachVariableOfAContainerKeepsItsOwnSecret(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	const parameters = "Parameters: {Key: {Type: String, NoEcho: true}, Other: {Type: String, NoEcho: true}}\nResources:"
 	app := func(image, variables string) string {
@@ -73,6 +91,7 @@ func TestEachVariableOfAContainerKeepsItsOwnSecret(t *testing.T) {
 
 // S32
 func TestARollbackIsBlockedIfTheLiveSecretCannotServe(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	const queue = "\n  %s: {Type: AWS::SQS::Queue}"
 	url := func(name string) string {
@@ -118,6 +137,7 @@ func TestARollbackGoesPastAChangedPassword(t *testing.T) {
 
 // S32
 func TestARollbackTakesASecretDefaultFromTheTemplate(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		const withDefault = "Parameters: {Key: {Type: String, NoEcho: true, Default: key-by-default}}\nResources:"
 		w.releases(withDefault+api("good", "a, KEY: !Ref Key"), withDefault+api("bad", "a"))
