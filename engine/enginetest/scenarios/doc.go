@@ -18,7 +18,7 @@
 //   - replace: a replacement reads its secrets before it changes anything (S22).
 //   - request: a failed or unfinished request never becomes "deployed" (S88).
 //   - required: the tags that an organization requires on Reclaim's own change sets and buckets.
-//   - rollback: rollbacks to an earlier deploy, and deploys of a stored source.
+//   - rollback: rollbacks to an earlier deploy, their order and what they leave (S24), and deploys of a stored source.
 //   - signin: keys that expire during a deploy, and prompts for MFA codes.
 //   - stop: a stopping run finishes each resource that it has begun, and leaves the others alone (S40).
 //   - switches: plans, forecasts and comments rank each property that gets switched off.

@@ -2,10 +2,13 @@ package scenarios
 
 import (
 	"cmp"
+	"encoding/base64"
 	"fmt"
+	"strings"
 	"testing"
 
 	"reclaim/engine/deploy"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/words"
 	"reclaim/providers/awssim"
 )
@@ -40,26 +43,26 @@ func (w *badRelease) servedTask() *awssim.Resource {
 
 // S66
 func TestARollbackSendsAServicesCountOnlyOverTheReleasesOwn(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
-		good, bad string
-		scaledTo  int
-		want      string
+		goodScaler, badCount string
+		scaledTo             int
+		want                 string
 	}{
-		"the count has grown":       {serviceScaler, "DesiredCount: 4}}" + serviceScaler, 40, "40"},
-		"the release dropped it":    {serviceScaler, "}}" + serviceScaler, 40, "40"},
-		"the release added scaling": {"", "DesiredCount: 4}}" + serviceScaler, 40, "40"},
-		"the release set 0":         {serviceScaler, "DesiredCount: 0}}" + serviceScaler, 0, "2"},
+		"the count has grown":       {serviceScaler, "DesiredCount: 4", 40, "40"},
+		"the release dropped it":    {serviceScaler, "", 40, "40"},
+		"the release added scaling": {"", "DesiredCount: 4", 40, "40"},
+		"the release set 0":         {serviceScaler, "DesiredCount: 0", 0, "2"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withBadRelease(t, func(w *badRelease) {
-				open := webService("web:2", "")
-				w.releases(webService("web:1", "DesiredCount: 2")+c.good, open[:len(open)-len("}}")]+c.bad)
+				w.releases(webService("web:1", "DesiredCount: 2")+c.goodScaler, webService("web:2", c.badCount)+serviceScaler)
 				if c.scaledTo > 0 {
 					w.setOutside(serviceType, "DesiredCount", c.scaledTo)
 				}
 				flags := []string{"--allow-delete", "Scaling"}
-				if c.good != "" {
+				if c.goodScaler != "" {
 					flags = nil
 				}
 				w.rollsBack(deploy.ExitDone, flags...)
@@ -87,6 +90,7 @@ func TestARepeatedRollbackStillLeavesTheCount(t *testing.T) {
 
 // S24
 func TestAKeptValueThatSomebodyHasChangedIsAManualFix(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		w.releases(webService("web:1", "DesiredCount: 2"), webService("web:2", ""))
 		w.setOutside(serviceType, "DesiredCount", 40)
@@ -99,6 +103,7 @@ func TestAKeptValueThatSomebodyHasChangedIsAManualFix(t *testing.T) {
 
 // S66
 func TestARollbackLeavesATablesScaledCapacity(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	table := func(capacity string) string {
 		return `
@@ -135,6 +140,7 @@ func TestARollbackLeavesATablesScaledCapacity(t *testing.T) {
 
 // S66
 func TestARollbackLeavesAGroupsScaledSize(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	const groupType = "AWS::AutoScaling::AutoScalingGroup"
 	group := func(image, size, most int) string {
@@ -160,6 +166,7 @@ func TestARollbackLeavesAGroupsScaledSize(t *testing.T) {
 
 // S66
 func TestARollbackLeavesAnAliasesScaledConcurrency(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		const aliasType, concurrency = "AWS::Lambda::Alias", "ProvisionedConcurrencyConfig"
 		app := func(code string, warm int) string {
@@ -179,6 +186,7 @@ func TestARollbackLeavesAnAliasesScaledConcurrency(t *testing.T) {
 
 // S66
 func TestARollbackLeavesOnlyTheIgnoredValuesThatHaveMoved(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		w.WriteFile("reclaim.yaml", "ignore: {Api: Environment}\n")
 		w.releases(api("good", "a, LEVEL: a"), api("bad", "b, LEVEL: b"))
@@ -186,5 +194,33 @@ func TestARollbackLeavesOnlyTheIgnoredValuesThatHaveMoved(t *testing.T) {
 		w.rollsBack(deploy.ExitDone)
 		w.wantGoodCode()
 		w.wantInCloud(`"USES":"c"`, `"LEVEL":"a"`)
+	})
+}
+
+// S66
+func TestARollbackLeavesALimitThatTheReleasesScheduleHasMoved(t *testing.T) {
+	testtool.Long(t)
+	withBadRelease(t, func(w *badRelease) {
+		const targetType = "AWS::ApplicationAutoScaling::ScalableTarget"
+		scheduled := strings.Replace(serviceScaler, "MinCapacity: 0",
+			`MinCapacity: 1, ScheduledActions: [{ScheduledActionName: peak, Schedule: "cron(0 8 * * ? *)", ScalableTargetAction: {MinCapacity: 20}}]`, 1)
+		w.releases(webService("web:1", "")+serviceScaler, webService("web:1", "")+scheduled)
+		w.setOutside(targetType, "MinCapacity", 20)
+		w.attempt("rollback", w.release)
+		w.want("the least capacity", w.model(targetType, "MinCapacity"), "20")
+		w.want("the schedule", w.objects(targetType)[0].Model["ScheduledActions"], "<nil>")
+	})
+}
+
+// S66, S84: a rollback never says "rolled back" over somebody else's code.
+func TestARollbackAsksBeforeItOverwritesIgnoredCode(t *testing.T) {
+	testtool.Long(t)
+	withBadRelease(t, func(w *badRelease) {
+		w.WriteFile("reclaim.yaml", "ignore: {Api: [Code, CodeSha256]}\n")
+		w.releases(api("good", "a"), api("bad", "a"))
+		w.outside("UpdateFunctionCode", members{"FunctionName": "api", "ZipFile": base64.StdEncoding.EncodeToString([]byte(zipWith("other")))})
+		w.rollsBack(deploy.ExitBlocked)
+		w.rollsBack(deploy.ExitDone, "--allow-overwrite", "Api")
+		w.wantGoodCode()
 	})
 }

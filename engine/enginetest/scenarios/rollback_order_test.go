@@ -158,6 +158,7 @@ func neighbourNamed(name string) neighbourOfCode {
 
 // S24: a new task or function may read a parameter only at its start.
 func TestTheCodeWaitsBrieflyForASetting(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for delay, want := range map[time.Duration]time.Duration{10 * time.Second: 10 * time.Second, time.Hour: 15 * time.Second} {
 		t.Run(delay.String(), func(t *testing.T) {
@@ -174,6 +175,7 @@ func TestTheCodeWaitsBrieflyForASetting(t *testing.T) {
 
 // S24
 func TestTheCodeWaitsForWhatItNeeds(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for name, operation := range map[string]string{"grant": "PutRolePolicy", "mode": "PutParameter", "orders": "UpdateTable"} {
 		t.Run(name, func(t *testing.T) {
@@ -199,6 +201,7 @@ func TestASettingWithoutItsApprovalHoldsBackNoCode(t *testing.T) {
 
 // S24: the earlier code would be denied, which may be worse than the release.
 func TestAServiceWaitsForTheFailedGrantOfItsTaskRole(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	const trust = `AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Principal: {Service: ecs-tasks.amazonaws.com}, Action: "sts:AssumeRole"}]}`
 	for name, c := range map[string]struct{ inRole, inPolicy string }{
@@ -228,6 +231,7 @@ func TestAServiceWaitsForTheFailedGrantOfItsTaskRole(t *testing.T) {
 
 // S24, S14: a resource that uses something new would otherwise get a minute for each try.
 func TestARefusedRemovalDelaysTheRestOfItsUpdateOnlyBriefly(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		const balancerType = "AWS::ElasticLoadBalancingV2::LoadBalancer"
 		app := func(release int, added string) string {
@@ -248,6 +252,7 @@ func TestARefusedRemovalDelaysTheRestOfItsUpdateOnlyBriefly(t *testing.T) {
 
 // S24, S60
 func TestOnlyASettingLetsLaterStacksGoBack(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for operation, isSetting := range map[string]bool{"SetQueueAttributes": true, "PutParameter": false} {
 		t.Run(operation, func(t *testing.T) {
@@ -280,4 +285,82 @@ Resources:
 			})
 		})
 	}
+}
+
+// S24, S62
+func TestAnImportersUnapprovedSettingHoldsBackNoStack(t *testing.T) {
+	testtool.Long(t)
+	withBadRelease(t, func(w *badRelease) {
+		project := w.WriteFile("reclaim.yaml", "stacks: {data: {template: data.yaml}, shop: {template: shop.yaml}}\n")
+		for release := 1; release <= 2; release++ {
+			w.WriteFile("data.yaml", fmt.Sprintf(`Outputs: {Mode: {Value: !GetAtt Mode.Value, Export: {Name: mode}}}
+Resources:
+  Mode: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: mode%d}}`, release))
+			w.WriteFile("shop.yaml", "Resources:"+strings.Replace(appWith(release, neighbourNamed("limit")), "USES: a", "USES: !ImportValue mode", 1))
+			w.exits(deploy.ExitDone, "deploy", project)
+			w.goodCode = cmp.Or(w.goodCode, w.apiCode())
+		}
+		w.outside("PutParameter", members{"Name": "limit", "Type": "String", "Value": "by hand", "Overwrite": true})
+		w.exits(deploy.ExitBlocked, "rollback", "data", "shop", "--release")
+		w.wantGoodCode()
+		w.wantInCloud(`"USES":"mode1"`)
+		w.exits(deploy.ExitDone, "rollback", "data", "shop", "--release", "--allow-overwrite", "shop:limit")
+	})
+}
+
+// S24
+func TestAnAutomaticRollbackGoesPastAFailedSetting(t *testing.T) {
+	testtool.Long(t)
+	withBadRelease(t, func(w *badRelease) {
+		w.deploysGood(appWith(1, neighbourNamed("jobs")))
+		w.Cloud.AddFault(awssim.Fault{Operation: "SetQueueAttributes", Kind: awssim.Denied, Skip: 1, Times: -1})
+		out := w.deploys(deploy.ExitError, appWith(2, neighbourNamed("jobs"))+failsAfter("Api"), "--on-failure", "rollback")
+		w.wantGoodCode()
+		w.wantMessage(out, words.EarlierCodeIsLive.With("Api"))
+	})
+}
+
+// S24, S98
+func TestTheResultSaysHowFarTheCodeHasGot(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	for name, c := range map[string]struct {
+		fault awssim.Fault
+		want  words.Code
+	}{
+		"it is refused":             {awssim.Fault{Operation: "UpdateFunctionCode", Kind: awssim.Denied}, words.EarlierCodeIsNotLive},
+		"it gets no response":       {awssim.Fault{Operation: "UpdateFunctionCode", Kind: awssim.ExecutedUnanswered}, words.EarlierCodeIsInDoubt},
+		"a later removal is denied": {awssim.Fault{Operation: "UpdateFunctionConfiguration", Kind: awssim.Denied}, words.EarlierCodeIsLive},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withBadRelease(t, func(w *badRelease) {
+				w.releases(api("good", "a"), api("bad", "a, ADDED: b"))
+				c.fault.Times = -1
+				w.Cloud.AddFault(c.fault)
+				w.wantMessage(w.rollsBack(deploy.ExitError), c.want.With("Api"))
+			})
+		})
+	}
+}
+
+// S24
+func TestTheResultSaysNothingOfCodeThatItHasNotTouched(t *testing.T) {
+	testtool.Long(t)
+	withBadRelease(t, func(w *badRelease) {
+		w.releases(api("good", "a"), api("good", "b"))
+		w.want("a good rollback speaks of code", strings.Contains(w.rollsBack(deploy.ExitDone), "earlier code"), "false")
+	})
+}
+
+// S24
+func TestARollbackThatIsKilledBesideASlowSettingIsFinishedByARepeat(t *testing.T) {
+	testtool.Long(t)
+	withBadRelease(t, func(w *badRelease) {
+		w.releases(appWith(1, neighbourNamed("partners")), appWith(2, neighbourNamed("partners")))
+		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateResource", Kind: awssim.Slow, Delay: 10 * time.Minute})
+		exit, _ := w.tryUntil(w.hasGoodCode, "rollback", w.release, "--yes", "--scope", "123456789012/eu-west-1")
+		w.want("the exit code of a kill", exit, "-1")
+		w.rollsBack(deploy.ExitDone, "--resume")
+		w.want("the setting", w.model("AWS::ApiGateway::UsagePlan", "Description"), "partners1")
+	})
 }

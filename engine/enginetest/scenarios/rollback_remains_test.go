@@ -35,6 +35,9 @@ func httpStage(properties string) string {
   It: {Type: AWS::ApiGatewayV2::Stage, Properties: {ApiId: !Ref Http, StageName: prod, AutoDeploy: true, ` + properties + "}}"
 }
 
+// zipWith returns an empty archive that differs by its comment.
+func zipWith(comment string) string { return "PK\x05\x06" + strings.Repeat("\x00", 18) + comment }
+
 func resourceOf(typ string) func(properties string) string {
 	return func(properties string) string {
 		return "\n  It: {Type: AWS::" + typ + ", Properties: {" + properties + "}}"
@@ -43,6 +46,7 @@ func resourceOf(typ string) func(properties string) string {
 
 // S24: a value that a template can correct exits 4. One that nothing can ever change does not.
 func TestARollbackRestoresTheCodeAndNamesEachValueThatStaysOnce(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	const versioned, attribute = "VersioningConfiguration: {Status: Enabled}, ", "{Name: %s, AttributeDataType: String, Mutable: true}"
 	plan, team := fmt.Sprintf(attribute, "plan"), fmt.Sprintf(attribute, "team")
@@ -91,6 +95,7 @@ func TestARepeatedRollbackSucceedsOnceTheReleasesValueIsGone(t *testing.T) {
 
 // S24
 func TestAValueThatAWSShowedBeforeTheReleaseIsNotTheReleases(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		w.deploysGood(restStage("ThrottlingRateLimit: 1"))
 		w.releases(restStage("DataTraceEnabled: false"), restStage("DataTraceEnabled: true, ThrottlingRateLimit: 1"))
@@ -100,6 +105,7 @@ func TestAValueThatAWSShowedBeforeTheReleaseIsNotTheReleases(t *testing.T) {
 
 // S24
 func TestARollbackThatAWSDoesNotApplyExits4(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		usagePlan := resourceOf("ApiGateway::UsagePlan")
 		w.releases(usagePlan("Description: good"), usagePlan("Description: bad"))
@@ -124,6 +130,7 @@ func TestANumberStaysWithItsUnit(t *testing.T) {
 
 // S24
 func TestANumberGoesBackIfItsUnitIsTheDefault(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		w.releases(poolClient(""), poolClient("RefreshTokenValidity: 1, TokenValidityUnits: {RefreshToken: days}"))
 		w.rollsBack(deploy.ExitBlocked)
@@ -133,6 +140,7 @@ func TestANumberGoesBackIfItsUnitIsTheDefault(t *testing.T) {
 
 // S31
 func TestADeployThatDropsAnHTTPAPIsThrottleHasACaveat(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		w.deploysGood(httpStage("DefaultRouteSettings: {ThrottlingBurstLimit: 5}"))
 		w.wantSays(w.deploys(deploy.ExitDone, httpStage("")), words.FieldSticky, words.RemovalIgnored)
@@ -143,6 +151,7 @@ func TestADeployThatDropsAnHTTPAPIsThrottleHasACaveat(t *testing.T) {
 
 // S24
 func TestARollbackLeavesTheParameterGroupOfAnUpgrade(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	database := func(group string, version int) string {
 		return fmt.Sprintf(`
@@ -171,6 +180,7 @@ func TestARollbackLeavesTheParameterGroupOfAnUpgrade(t *testing.T) {
 
 // S24
 func TestARollbackChecksTheCodeBehindAnS3Key(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	app := func(key string) string {
 		return strings.Replace(api("inline", "a"), "ZipFile: inline", "S3Bucket: code, S3Key: "+key, 1)
@@ -187,7 +197,7 @@ func TestARollbackChecksTheCodeBehindAnS3Key(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withBadRelease(t, func(w *badRelease) {
 				upload := func(key, code string) {
-					w.outside("PutObject", members{"Bucket": "code", "Key": key, "Body": "PK\x05\x06" + strings.Repeat("\x00", 18) + code})
+					w.outside("PutObject", members{"Bucket": "code", "Key": key, "Body": zipWith(code)})
 				}
 				w.outside("CreateBucket", members{"Bucket": "code",
 					"Body": "<CreateBucketConfiguration><LocationConstraint>eu-west-1</LocationConstraint></CreateBucketConfiguration>"})
@@ -217,6 +227,7 @@ func TestARollbackChecksTheCodeBehindAnS3Key(t *testing.T) {
 
 // S24
 func TestARollbackSaysIfAnImageHasNoFixedTag(t *testing.T) {
+	testtool.Long(t)
 	t.Parallel()
 	for image, isMoving := range map[string]bool{"web:latest": true, "registry:5000/web": true, "web:1": false, "web@sha256:0a1b": false} {
 		t.Run(image, func(t *testing.T) {
@@ -232,6 +243,7 @@ func TestARollbackSaysIfAnImageHasNoFixedTag(t *testing.T) {
 
 // S62
 func TestAnImporterTakesWhatItsExporterHasAfterGoingBack(t *testing.T) {
+	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		project := w.WriteFile("reclaim.yaml", "stacks: {images: {template: images.yaml}, web: {template: web.yaml}}\n")
 		w.WriteFile("web.yaml", `Resources:
