@@ -80,15 +80,22 @@ func (c *comparison) sortGroup(group []*plan.Item, edits, sinceLive map[string]*
 				split.Changed = append(split.Changed, subject)
 			}
 		case it.Action == action.Noop:
-			if earlier := sinceLive[it.ID]; earlier != nil && c.progressOfFirst(earlier) == written {
+			if earlier := sinceLive[it.ID]; earlier != nil && !isAddition(earlier.first) && c.progressOfFirst(earlier) == written {
 				split.Changed = append(split.Changed, subject)
 			}
 		default:
-			split.add(subject, c.progressOfFirst(edits[it.ID]))
+			state := c.progressOfFirst(edits[it.ID])
+			if state == uncreated || !isAddition(sinceLive[it.ID].first) {
+				split.add(subject, state)
+			}
 		}
 	}
 	return split
 }
+
+// isAddition reports whether an item creates a resource that had no callers before, such as a new route. That it exists
+// already takes nothing down. A deployment that names its own stage does take over that stage's callers.
+func isAddition(it *plan.Item) bool { return it.Action == action.Create && !it.Marks.HasOwnStage }
 
 func (s *Split) add(member Subject, state progress) {
 	switch state {
