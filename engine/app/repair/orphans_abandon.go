@@ -2,6 +2,7 @@ package repair
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"reclaim/engine/app/stackinfo"
@@ -100,6 +101,10 @@ func (cl *cleaner) destroyAsReviewed(ctx context.Context) error {
 	// A deploy that begins after this check makes the plan stale.
 	if _, err := cl.sameDeploy(ctx); err != nil {
 		return err
+	}
+	// The status of a stack that the destroy does not empty is read from this plan.
+	if err := plan.Save(ctx, c.Stack.Store, c.Plan); err != nil {
+		return fmt.Errorf("save the plan: %w", err)
 	}
 	for _, it := range cl.abandoned.Runs {
 		cl.approved[it.Ref()] = it
