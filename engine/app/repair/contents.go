@@ -87,9 +87,9 @@ func containerOf(it *plan.Item, records []record.Record) Container {
 	return Container{records[at].Type, records[at].Key}
 }
 
-// MayHaveKeptData reports whether somebody may have stored data in a table or a bucket that a stack has created, and that
+// MayBeInUse reports whether somebody may have put data into a table, a bucket or a queue that a stack has created, and that
 // is not throwaway. It does not count unfinished creates, which the check of orphans does.
-func (rp *Repair) MayHaveKeptData(ctx context.Context, id record.StackID) (bool, error) {
+func (rp *Repair) MayBeInUse(ctx context.Context, id record.StackID) (bool, error) {
 	stored, err := rp.State(ctx, id)
 	if err != nil {
 		return false, err
@@ -98,5 +98,5 @@ func (rp *Repair) MayHaveKeptData(ctx context.Context, id record.StackID) (bool,
 		return r.Status != record.Creating && rp.Types.Data(r.Type) != "" && !state.Disposable(&r)
 	})
 	counts := rp.CountContents(ctx, id, lists.Map(created, func(r record.Record) Container { return Container{r.Type, r.Key} }))
-	return slices.ContainsFunc(counts, resource.DataCount.MayHaveKeptData), nil
+	return slices.ContainsFunc(counts, resource.DataCount.MayBeInUse), nil
 }

@@ -21,8 +21,8 @@ type DataCount struct {
 	Why       string       `json:"why,omitempty"`      // why the state is unknown
 	// MayBeWebsite is set for an empty bucket, unless a read has shown that it has no website configuration.
 	MayBeWebsite bool `json:"mayBeWebsite,omitempty"`
-	// IsPassing is set for data that only passes through or piles up, as messages and logs do. Nobody has put it there to keep it.
-	IsPassing bool `json:"-"`
+	// ShowsNoUse is set for log streams, which pile up by themselves, and for a queue in which no message was counted.
+	ShowsNoUse bool `json:"-"`
 }
 
 // HoldingState is the result of a count. Only HoldsNothing permits a delete without an approval for data (S25).
@@ -45,8 +45,9 @@ const (
 // IsEmpty reports whether the object is proven empty.
 func (h DataCount) IsEmpty() bool { return h.State == HoldsNothing }
 
-// MayHaveKeptData reports whether a count has failed to prove that a table, a bucket or the like is empty.
-func (h DataCount) MayHaveKeptData() bool { return h.State != "" && !h.IsEmpty() && !h.IsPassing }
+// MayBeInUse reports whether a count has found data that somebody may have put into a table, a bucket, a queue or the like,
+// or has failed.
+func (h DataCount) MayBeInUse() bool { return h.State != "" && !h.IsEmpty() && !h.ShowsNoUse }
 
 // IsWithin reports whether a delete would lose no more than an earlier count has shown.
 func (h DataCount) IsWithin(earlier DataCount) bool {

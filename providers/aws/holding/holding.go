@@ -27,23 +27,23 @@ import (
 
 // A counter counts the data of one type, given an object's physical ID.
 type counter struct {
-	unit      string
-	isPassing bool // see resource.DataCount
-	count     func(ctx context.Context, s *session.Session, physical string) (resource.DataCount, error)
+	unit  string
+	count func(ctx context.Context, s *session.Session, physical string) (resource.DataCount, error)
 }
 
 const (
-	tableType = "AWS::DynamoDB::Table"
-	queueType = "AWS::SQS::Queue"
+	tableType    = "AWS::DynamoDB::Table"
+	queueType    = "AWS::SQS::Queue"
+	logGroupType = "AWS::Logs::LogGroup"
 )
 
 var counters = map[string]counter{
-	"AWS::DynamoDB::GlobalTable": {"item", false, countItems},
-	tableType:                    {"item", false, countItems},
-	"AWS::ECR::Repository":       {"image", false, countImages},
-	"AWS::Logs::LogGroup":        {"stream", true, countStreams},
-	"AWS::S3::Bucket":            {"version", false, countBucket},
-	queueType:                    {"message", true, countMessages},
+	"AWS::DynamoDB::GlobalTable": {"item", countItems},
+	tableType:                    {"item", countItems},
+	"AWS::ECR::Repository":       {"image", countImages},
+	logGroupType:                 {"stream", countStreams},
+	"AWS::S3::Bucket":            {"version", countBucket},
+	queueType:                    {"message", countMessages},
 }
 
 // timeLimit keeps a count that gets no response from holding up a list of orphans.
@@ -60,7 +60,8 @@ func Count(ctx context.Context, s *session.Session, typ, physical string) resour
 		h = resource.DataCount{State: resource.HoldsUnknown, Why: err.Error()}
 	}
 	h.Unit = cmp.Or(h.Unit, c.unit)
-	h.IsPassing = c.isPassing
+	hasNoMessage := typ == queueType && err == nil && h.Count == 0
+	h.ShowsNoUse = typ == logGroupType || hasNoMessage
 	return h
 }
 
