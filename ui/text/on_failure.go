@@ -41,6 +41,7 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 			kept = append(kept, it.ID+" (the original is deleted first, so the replacement and its dependencies stay)")
 		case partOf >= 0: // It belongs to a resource whose data stays.
 			kept = append(kept, it.ID+" (stays with "+keptData[partOf].ID+")")
+		case it.PublishesFor() != "" && undoesUpdates: // The plan has no row for it either. It goes with the update.
 		case !known || !schema.DeleteLosesData(desiredParams(it)) || slices.Contains(mayLose, it.ID):
 			deleted = append(deleted, it.ID)
 		case resource.IsCustom(it.Type) || (schema.Revision && undoesUpdates): // only the rollback's own plan can tell
@@ -67,13 +68,14 @@ func (pg Page) OnFailure(p *plan.Plan, schemaOf func(typ string) (*resource.Sche
 	table := p.Names()
 	w := pg.open()
 	w.line(warn, "if a resource fails: rollback"+fateOfUpdates(p, undoesUpdates))
-	w.labelledLines(2, 10).add("deleted", table.In(strings.Join(deleted, ", ")))
+	fates := w.labelledLines(2, len("would be deleted  "))
+	fates.add("would be deleted", table.In(strings.Join(deleted, ", ")))
 	if tied := tiedToUpdates(p); len(tied) > 0 && !undoesUpdates {
-		w.labelledLines(2, 10).add("may stay", strings.Join(table.OfEach(tied), ", ")+" (if an updated resource already uses one of them)")
+		fates.add("may stay", strings.Join(table.OfEach(tied), ", ")+" (if an updated resource already uses one of them)")
 	}
-	w.labelledLines(2, 10).add("kept", table.In(strings.Join(kept, ", ")))
-	w.labelledLines(2, 10).add("undone", table.In(strings.Join(undone, ", ")))
-	if len(deleted)+len(kept) == 0 {
+	fates.add("would be kept", table.In(strings.Join(kept, ", ")))
+	fates.add("would be undone", table.In(strings.Join(undone, ", ")))
+	if !p.Any((*plan.Item).MayCreate) {
 		w.para(2, plain, "nothing is deleted: this plan creates nothing")
 	}
 	return w.String()
