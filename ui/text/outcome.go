@@ -113,7 +113,7 @@ func (w *page) outcome(o *deploy.Outcome) {
 		w.labelledLines(0, 9).toned(bad, "cause:", datedCause(o, describe.Cause(o.Cause)))
 		w.para(0, plain, labelled("run ", o.Execution))
 	case !w.ResultFollows || o.Exit != deploy.ExitDone || len(o.LeftToDelete) > 0:
-		w.para(0, t, words.Join(": ", w.Stack, o.Summary)+bracketed(labelled("run ", o.Execution)))
+		w.para(0, t, words.Join(": ", w.Stack, briefSummary(o))+bracketed(labelled("run ", o.Execution)))
 		w.labelledLines(0, 9).toned(bad, "cause:", datedCause(o, w.wholeCause(o)))
 	}
 	if o.Cause == nil && !w.KnownOutputs {
