@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/recovery"
 	"reclaim/engine/words"
 )
@@ -32,6 +33,22 @@ func (o *CheckedOrphan) Name() string { return cmp.Or(o.Seen.Physical, o.Physica
 func (o *CheckedOrphan) InputHash() string {
 	return fmt.Sprintln(o.Seen.State, o.Name(), cmp.Or(o.Record, &record.Record{}).Rev,
 		cmp.Or(o.Seen.Finding, &recovery.Finding{}).InputHash, cmp.Or(o.Removal, &Item{}).Needs)
+}
+
+// StaysOnPurpose reports whether the check has found a tombstone's object, and a policy has retained that object or a
+// person has let it go.
+func (o *CheckedOrphan) StaysOnPurpose() bool {
+	t := o.Tombstone
+	if t == nil || o.Seen.State != verdict.OrphanFound {
+		return false
+	}
+	return t.Why == record.WhyRetained || t.Why == record.WhyLetGo || t.LetGo == o.Name()
+}
+
+// mayBeLeft reports whether the answer to let an orphan go can be noted in its tombstone. A late request has no stored one.
+func (o *CheckedOrphan) mayBeLeft() bool {
+	isStored := o.Tombstone != nil && o.Tombstone.Why != record.WhyLate
+	return isStored && o.Seen.State == verdict.OrphanFound && !o.StaysOnPurpose()
 }
 
 func (o *CheckedOrphan) ref() record.Ref { return record.Ref{ID: o.ID, Gen: o.Gen} }
@@ -80,9 +97,9 @@ func AllowAnswers(orphans []*CheckedOrphan, records []record.Record) {
 			action.Reclaim: o.Tombstone != nil && recorded[o.ID],
 			action.Forget:  tombstoneStays[o.ref()], // A generation's tombstones are forgotten together.
 		}
-		if o.LetGo != nil && len(o.Users) == 0 {
+		if (o.LetGo != nil && len(o.Users) == 0) || o.mayBeLeft() {
 			o.Allowed = append(o.Allowed, action.Abandon)
-			refused[action.Noop] = true // Both would have the same key, and "later" leaves the orphan alone too.
+			refused[action.Noop] = true // Both would have the same name, and "later" leaves the orphan alone too.
 		}
 		o.Allowed = slices.DeleteFunc(o.Allowed, func(to action.Kind) bool { return refused[to] })
 	}

@@ -144,6 +144,9 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID) error {
 		return err
 	}
 	tombstones := slices.DeleteFunc(answers, func(c Answer) bool { return c.Tombstone == nil })
+	letsGo := func(c Answer) bool { return c.To == action.Abandon }
+	staying := lists.Filter(tombstones, letsGo)
+	tombstones = slices.DeleteFunc(tombstones, letsGo)
 	for _, group := range lists.GroupBy(tombstones, func(c Answer) [3]any { return [3]any{c.ID, c.Gen, c.To} }) {
 		first := group[0]
 		if cl.skips(ctx, first) {
@@ -158,6 +161,9 @@ func (cl *cleaner) run(ctx context.Context, id record.StackID) error {
 		default:
 			cl.outcomes = append(cl.outcomes, r.Outcome)
 		}
+	}
+	for _, c := range staying {
+		cl.leave(ctx, w, c)
 	}
 	if err := cl.deleteAsApproved(ctx, id); err != nil {
 		return err

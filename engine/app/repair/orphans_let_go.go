@@ -5,6 +5,9 @@ import (
 	"slices"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/runner"
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/deploy"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
@@ -53,4 +56,17 @@ func (cl *cleaner) planRemoval(ctx context.Context, id record.StackID) (*prepare
 	r := prepare.Alone(c, command.Invocation{})
 	err = cl.planner.LetGo(ctx, r, map[*prepare.Step][]string{r.Steps[0]: cl.letGo})
 	return r.Steps[0].Change, err
+}
+
+// leave lets go of an orphan that has only a tombstone. That deletes nothing, so AWS is not asked again.
+func (cl *cleaner) leave(ctx context.Context, w *workspace.Stack, c Answer) {
+	if cl.skips(ctx, c) {
+		return
+	}
+	request := deploy.LeaveRequest{Tombstone: *c.Tombstone, Physical: c.Name(), Who: cl.Who()}
+	r, err := runner.Execute(ctx, cl.runner, w, cl.ctl, deploy.Leave, request)
+	if err != nil {
+		r.Outcome = notStarted(&c.Orphan, resultOf(err), workspace.ExitCode(err), err.Error())
+	}
+	cl.outcomes = append(cl.outcomes, r.Outcome)
 }

@@ -73,7 +73,7 @@ func isDestroyed(v record.View, id record.StackID, runs []record.Run) (bool, err
 		return true, nil
 	}
 	isCleanUp := func(e record.Run) bool {
-		return e.IsCleanUp() || e.Verb == record.VerbRestore || e.Verb == record.VerbForget
+		return e.IsCleanUp() || slices.Contains([]string{record.VerbRestore, record.VerbForget, record.VerbLeave}, e.Verb)
 	}
 	if !slices.ContainsFunc(runs, isCleanUp) { // That spares most stacks a copy of all their runs.
 		return false, nil

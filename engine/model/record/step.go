@@ -40,6 +40,9 @@ func StepRetired(id string, gen int) string {
 // StepForget names the step that forgets a generation or its tombstones. The step is their only remaining trace (S18).
 func StepForget(id string, gen int) string { return fmt.Sprintf("state:forget:%s:%d", id, gen) }
 
+// StepLeave names the step that notes in a tombstone that its object was let go.
+func StepLeave(id string, gen int) string { return fmt.Sprintf("state:leave:%s:%d", id, gen) }
+
 // StepRestore names the step that turns a tombstone back into a record.
 func StepRestore(id string, gen int) string { return fmt.Sprintf("state:restore:%s:%d", id, gen) }
 

@@ -54,6 +54,10 @@ type Tombstone struct {
 	// Judged is set if a person let an uncertain create go while an object without proof had its name.
 	Judged Judgement `json:"judged,omitzero"`
 
+	// LetGo is the physical ID of the object that a person has since let go, such as a copy that a recovery did not choose.
+	// Why stays as it is, because it says whose the object may be.
+	LetGo string `json:"letGo,omitempty"`
+
 	// Transit is set while the resource moves between stacks.
 	Transit *Transit `json:"transit,omitempty"`
 }
