@@ -34,7 +34,7 @@ var manualRows = map[kind]string{
 var manualCells = []map[Consent]string{
 	ByFlags:    {Implied: "`--yes`", Pattern: "pattern", Construct: "construct", OwnName: "name", HoldWord: "`rolled-back`"},
 	OnTerminal: {Implied: "`yes`", StackName: "stack's name", OwnName: "name", HoldWord: "`rolled-back`"},
-	InUI:       {Implied: "ticked", BulkTick: "tick, or `B`", OwnTick: "tick", StackName: "tick, then stack's name", OwnName: "typed name"},
+	InUI:       {Implied: "ticked", BulkTick: "tick, or `A`", OwnTick: "tick", StackName: "tick, then stack's name", OwnName: "typed name"},
 }
 
 func TestGoldenFilesOfTheManualsTable(t *testing.T) {

@@ -144,6 +144,8 @@ type Finding struct {
 	RequestedAt time.Time `json:"-"`
 	// Refused is set if the service says that the last request failed, and the reads show that it left nothing.
 	Refused bool `json:"-"`
+	// HasNamesake is set if the stack has a created resource with the same logical ID, which this one was to replace.
+	HasNamesake bool `json:"-"`
 	// MayRunLate is set if a retry goes ahead although the service could still execute the earlier request. The retry
 	// needs its own nonce, so that its object can be told from a duplicate that the earlier request creates late (S15).
 	MayRunLate bool `json:"-"`

@@ -24,22 +24,23 @@ func TestScreensOfTheAnimation(t *testing.T) {
 func (a *animation) takeTour(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.openDemo()
-		a.shoot(u.sees("2 items; deletes the table"), 4.5, "Review: a renamed table would lose its data, so the plan asks first")
-		a.shoot(u.press("1 down").sees("BLOCKED", "UNVERIFIED"), 4.5, "One line for each edit. A diff also shows what could not be compared")
+		a.shoot(u.press("down").sees("+ MemorySize 512", "BLOCKED", "UNVERIFIED"), 5, "Review: one line for each edit, and a diff that shows what could not be compared")
+		a.shoot(u.press("up enter").sees("2 items; deletes the table"), 4.5, "A renamed table would lose its data, so the plan asks first")
+		u.press("enter down")
 		a.shoot(u.press("D").asked(true), 3, "Nothing changes until you confirm")
 		a.shoot(u.press("Y").wait(3*time.Second).sees("creating"), 3.5, "The deploy is killed halfway, with SIGKILL")
 		u = u.restartDemo()
 		a.shoot(u.sees("deploy died"), 4, "Recover: Reclaim stored every request before sending it")
-		a.shoot(u.press("enter").sees("3 uncertain", "checkout-loadtest"), 5, "Two APIs have your deploy's tag. The stored request shows which is yours")
-		a.shoot(u.press("1 enter down").sees("reclaim or replace?"), 4.5, "This role is yours, but its path cannot be changed in place")
-		a.shoot(u.press("4 down P").asked(true), 3.5, "Reclaim a resource or replace it, without creating a duplicate")
+		a.shoot(u.press("enter enter").sees("3 uncertain", "checkout-loadtest"), 5, "Two APIs have your deploy's tag. The stored request shows which is yours")
+		a.shoot(u.press("enter down enter down").sees("reclaim or replace?"), 4.5, "This role is yours, but its path cannot be changed in place")
+		a.shoot(u.press("enter down P").asked(true), 3.5, "Reclaim a resource or replace it, without creating a duplicate")
 		a.generated = w.generated()
 		a.shoot(u.press("Y").finish().sees("CheckoutStage"), 2.5, "Then deploy what was left")
 		a.shoot(u.press("D Y").finish().press("o down").sees("3 creating records", "3 items"), 5,
 			"Orphans: each row has its evidence, and says what the resource holds")
 		a.generated += w.generated()
-		a.shoot(u.press("7 down 2 down 3 down D").asked(true), 4, "Delete one, let one go, forget one, and keep the retained table")
-		u.press("Y").finish().sees("Stays in AWS:", "Let go, but not found: preview:PreviewApi").seesNo(", preview:PreviewApi")
+		a.shoot(u.press("down <let-go> down down down <let-go> A D").asked(true), 4, "Destroy the killed preview, let go of what may not be yours, and keep the table")
+		a.shoot(u.press("Y").finish().sees("Tour complete"), 4, "Take this tour yourself, without an AWS account: reclaim demo")
 	})
 }
 

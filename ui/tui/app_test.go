@@ -129,7 +129,7 @@ func (w *world) replaceExported() *user {
 func TestImportersFollowAnExporterOfWhichSomethingElseIsUnticked(t *testing.T) {
 	testtool.Concurrent(t)
 	inWorld(t, func(w *world) {
-		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("2 of 3 done", "Spare queue not created not ticked")
+		w.replaceExported().on("Spare").press("space D").settle().press("Y").finish().sees("2 of 3 done", "Spare queue not created not sent")
 	})
 }
 
@@ -171,7 +171,7 @@ func TestKeepingARenamedResourceKeepsTheTicksOfItsImporters(t *testing.T) {
 		w.openApp().press("D").settle().press("Y").finish()
 		w.edit("data.yaml", "Events", "News")
 		w.edit("reclaim.yaml", "7", "14")
-		w.openApp().on("Events").press("1").settle().sees("was Events", "[x] ~ api Logs")
+		w.openApp().on("Events").press("<keep>").settle().sees("was Events", "[x] ~ api Logs")
 	})
 }
 

@@ -63,7 +63,7 @@ func TestAnAnswerBuildsAgainOnlyAfterASave(t *testing.T) {
 		u.press("enter").enters("b").settle().ranBuilds(1).press("D Y").finish()
 
 		u.saves("template.yaml", "Jobs", "Tasks").press("P").ranBuilds(1).sees("renamed to Tasks?")
-		u.notices(".").press("1").settle().ranBuilds(0).sees("was Jobs").press("down").sees("changed after")
+		u.notices(".").press("enter").settle().ranBuilds(0).sees("was Jobs").press("down").sees("changed after")
 	})
 }
 
@@ -102,8 +102,8 @@ func TestAnOldBuildStopsThePlanUntilTheLineIsAdded(t *testing.T) {
 		w.write("template.yaml", "# The build drops this line.", logs("PayLogs", 14))
 		w.must(os.WriteFile("sam", []byte("#!/bin/sh\ngrep -v '#' template.yaml >"+builtTemplate), 0o700))
 		w.Setenv("PATH", w.dir+":"+os.Getenv("PATH"))
-		u := w.open(builtTemplate).size(120, 40).sees("Run sam build first", "1 add the line").refused("D")
-		u.press("1").sees("7 → 14", "log group template.yaml:3").press("e").edited("+3", "template.yaml")
+		u := w.open(builtTemplate).size(120, 40).sees("Run sam build first", "enter add the line").refused("D")
+		u.press("enter").sees("7 → 14", "log group template.yaml:3").press("e").edited("+3", "template.yaml")
 	})
 }
 
@@ -146,7 +146,7 @@ func TestMSavesAConfirmedRename(t *testing.T) {
 		w.deploy("shop.yaml", "Jobs: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 7}}")
 		w.write("shop.yaml", "Tasks: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 7}}")
 		u := w.open("shop.yaml").size(120, 40).sees("renamed to Tasks?").refused("M")
-		u.press("1").sees("M save rename").press("M").sees("was Jobs").seesNo("M save rename").refused("M")
+		u.press("enter").sees("M save rename").press("M").sees("was Jobs").seesNo("M save rename").refused("M")
 		w.open("shop.yaml").size(120, 40).sees("was Jobs").seesNo("renamed to Tasks?").press("D Y").finish()
 	})
 }

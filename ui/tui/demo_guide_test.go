@@ -68,10 +68,10 @@ func (u *user) followHints() *user {
 			u.enters(name[1])
 		case strings.Contains(hintLine.FindString(screen), "Wait"):
 			u.wait(10 * time.Second)
+		case strings.Contains(screen, "Tour complete"):
+			return u
 		case key == nil:
 			u.Fatalf("no hint names a key:\n%s", screen)
-		case key[1] == "ctrl+c":
-			return u
 		default:
 			u.wantFooterWords(hintLine.FindString(screen), key[1])
 			u.press(keyNames.Replace(key[1]))
@@ -81,47 +81,48 @@ func (u *user) followHints() *user {
 	return u
 }
 
-// wantFooterWords checks that a hint names a key's action as the footer does. A numbered answer has its words in the pane.
+// wantFooterWords checks that a hint names a key's action as the footer does.
 func (u *user) wantFooterWords(hint, key string) {
 	u.Helper()
 	lines := strings.Split(strings.TrimSpace(u.screen()), "\n")
 	for entry := range strings.SplitSeq(strings.TrimSpace(lines[len(lines)-1]), "   ") {
 		action, isOfKey := strings.CutPrefix(strings.TrimSuffix(entry, "…"), key+" ")
-		if isOfKey && !strings.HasSuffix(action, "choose") && !strings.Contains(hint, action) {
+		if isOfKey && key != "↑↓" && !strings.Contains(hint, action) {
 			u.Errorf("the footer says %q, but the hint is %q", entry, hint)
 		}
 	}
 }
 
 func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
-	const deploy = "1 D Y"
+	const deploy, answers = "<keep> D Y", "enter <keep> down <replace>"
 	for detour, keys := range map[string]struct{ beforeKill, afterKill string }{
 		"none":                         {},
-		"answer the rename later":      {beforeKill: "0"},
-		"deny the rename":              {beforeKill: "3"},
-		"untick everything":            {beforeKill: "1 U"},
-		"leave out the API":            {beforeKill: "1 down down space D Y"},
-		"leave out the role":           {beforeKill: "1 down down down down space D Y"},
+		"answer the rename later":      {beforeKill: "<later>"},
+		"deny the rename":              {beforeKill: "<delete>"},
+		"untick everything":            {beforeKill: "<keep> U"},
+		"leave out the API":            {beforeKill: "<keep> down down space D Y"},
+		"leave out the role":           {beforeKill: "<keep> down down down down space D Y"},
 		"leave the plan":               {beforeKill: "esc"},
-		"clear an orphan first":        {beforeKill: "o down down down 3 D Y"},
-		"reclaim the copy":             {deploy, "enter 1 down enter"},
-		"let both APIs go":             {deploy, "enter 2"},
-		"reclaim the role":             {deploy, "enter down 1"},
-		"let the role go":              {deploy, "enter down 2"},
-		"delete the role":              {deploy, "enter down 3"},
-		"let the log group go":         {deploy, "enter down down 2"},
-		"leave the API for later":      {deploy, "enter 0 D Y"},
+		"clear an orphan first":        {beforeKill: "o down down down <delete> D Y"},
+		"reclaim the copy":             {deploy, "enter enter down enter"},
+		"let both APIs go":             {deploy, "enter <let-go>"},
+		"reclaim the role":             {deploy, "enter down <keep>"},
+		"let the role go":              {deploy, "enter down <let-go>"},
+		"delete the role":              {deploy, "enter down <delete>"},
+		"let the log group go":         {deploy, "enter down down <let-go>"},
+		"leave the API for later":      {deploy, "enter <later> D Y"},
 		"plan without any answer":      {deploy, "enter P Y"},
-		"plan right after recovering":  {deploy, "enter 1 enter down 4 D P"},
-		"only recover":                 {deploy, "enter 1 enter down 4 D Y"},
+		"plan right after recovering":  {deploy, answers + " D P"},
+		"only recover":                 {deploy, answers + " D Y"},
 		"plan before recovering":       {deploy, "P"},
 		"recover the preview first":    {deploy, "down enter D Y"},
-		"reclaim the preview's role":   {beforeKill: "o down down down 1 D Y"},
+		"reclaim the preview's role":   {beforeKill: "o down down down <keep> D Y"},
 		"wander to the preview's past": {deploy, "down h"},
 	} {
 		t.Run(detour, func(t *testing.T) {
 			inWorld(t, func(w *world) {
 				u := w.openDemo().press(keys.beforeKill).finishOrRestart().press(keys.afterKill).followHints()
+				u.press("enter").seesNo("needs you", "need you")
 				if p := w.plan(w.as("ops"), "checkout.yaml").Plan; p.HasChanges() || p.CountBlocked() > 0 {
 					w.Errorf("the release is not complete:\n%s", u.open("checkout.yaml").screen())
 				}
@@ -132,11 +133,11 @@ func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
 
 func TestAWrongAnswerInTheDemoGetsItsTrueResult(t *testing.T) {
 	inWorld(t, func(w *world) {
-		u := w.openDemo().press("1 D Y").finishOrRestart()
-		u.press("enter 1 down enter").sees("changes 3 properties", "That changes the other API!")
-		u.press("down 1").sees("the next plan asks to replace it", "The next plan then replaces it")
+		u := w.openDemo().press("<keep> D Y").finishOrRestart()
+		u.press("enter enter down enter").sees("changes 3 properties", "That changes the other API!")
+		u.press("down <keep>").sees("the next plan asks to replace it", "The next plan then replaces it")
 		u.press("P Y").finish().sees("[ ] +- RefundRole", "path / → /shop/")
-		u.followHints().press("o").sees("probably a copy")
+		u.followHints().press("enter o").sees("probably a copy")
 		for _, role := range w.cloud.State().Roles {
 			if strings.Contains(role.Name, demoRole) && role.Path != "/shop/" {
 				w.Errorf("the reclaimed role still has the path %s", role.Path)
@@ -147,5 +148,32 @@ func TestAWrongAnswerInTheDemoGetsItsTrueResult(t *testing.T) {
 				w.Errorf("the reclaimed copy is still named %s", api.Name)
 			}
 		}
+	})
+}
+
+func TestTheTourEndsWithWhatTheUserHasDone(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.openDemo().followHints().picture("demo-summary")
+		u.sees("✓ Saved data the table Carts is now Baskets", "✓ Recovered reclaimed AccessLogs, CheckoutApi; replaced RefundRole",
+			"✓ Deployed the rest of the killed release; checkout has 8 resources", "✓ Cleaned up destroyed the killed preview; let go PreviewApi",
+			"✓ Left alone the other API, and the retained table Coupons")
+		u.press("enter").size(120, 40)
+		for _, route := range []string{"", "P", "h", "i", "o", "o x", "x G", "x G h"} {
+			u.follow(route)
+			u.settle().seesNo("needs you", "need you", "what to do?", " ! ", ">!", "Tour complete")
+		}
+	})
+}
+
+func TestTheSummaryOfTheTourClaimsNothingThatWasNotDone(t *testing.T) {
+	inWorld(t, func(w *world) {
+		u := w.openDemo().press("<delete>").followHints().sees("Tour complete", "Deployed").seesNo("Saved data")
+		if u.press("q"); !u.quit {
+			w.Error("q does not quit")
+		}
+	})
+	inWorld(t, func(w *world) {
+		u := w.openDemo().press("<keep> D Y").finishOrRestart().press("enter <keep> Z Y")
+		u.followHints().sees("✓ Rolled back").seesNo("Saved data", "Deployed")
 	})
 }

@@ -28,8 +28,9 @@ func (s *recoveryScreen) openEvidence() {
 		d.Body = append(d.Body, s.candidates(f)...)
 		d.Body.Section("", fullComparison(f, s.canvas.Width, p.unfolded))
 		d.Body.Section("", s.why(f))
+		d.Body.Section("", s.warningsOfRow())
 		d.Choices.Say(theme.Dim, f.NoReplace)
-		return d
+		return p.withBanner(d)
 	})
 	p.own = widget.Keys{p.foldKey("equal parts")}
 }

@@ -30,6 +30,6 @@ func TestAStopEndsTheWaitForALostCreate(t *testing.T) {
 		w.write("shop.yaml", api("Api", origin))
 		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
 		u := w.open("shop.yaml").press("D Y").sees("Api waits 0:")
-		u.press("ctrl+c").wait(time.Second).sees("UNCERTAIN CREATES", "9 wait ✓").seesNo("Stopping")
+		u.press("ctrl+c").wait(time.Second).sees("UNCERTAIN CREATES", "● wait").seesNo("Stopping")
 	})
 }

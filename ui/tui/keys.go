@@ -42,17 +42,22 @@ func (m *model) press(msg tea.KeyPressMsg) {
 func (m *model) activeKeys() widget.Keys {
 	s := m.top()
 	v := s.base()
+	_, isChoosing := s.(*answerList)
 	switch {
 	case v.field != nil:
 		return slices.Concat(v.field.keys, m.processKeys())
+	case isChoosing:
+		return slices.Concat(s.keys(), m.processKeys())
 	case v.modal:
 		return slices.Concat(s.keys(), moveKeys(v), m.processKeys())
 	}
+	own := s.keys()
+	z, _ := own.Find("z")
 	var short widget.Keys
-	if m.canvas.Short() && v.pager == nil { // the detail, with the choices, is not in view
+	if m.canvas.Short() && v.pager == nil && z.Word == "" { // The detail pane is not in view.
 		short = widget.Keys{{Names: "z", Word: "detail", Help: "the detail alone", Do: v.zoom}}
 	}
-	return slices.Concat(matchKeys(v), short, s.keys(), m.appOutputKeys(), m.placeKeys(s), m.backKeys(),
+	return slices.Concat(matchKeys(v), short, own, m.appOutputKeys(), m.placeKeys(s), m.backKeys(),
 		moveKeys(v), readKeys(v), m.wayKeys(), m.processKeys())
 }
 

@@ -11,7 +11,7 @@ import (
 
 // routes lead from the first screen to every other.
 var routes = []string{"", "enter", "enter enter", "enter D", "G enter", "G enter enter", "G enter D",
-	"G h", "G h p", "o", "o G 3 D", "t", "y", ":", "?"}
+	"G h", "G h enter", "o", "o G enter", "o G space D", "t", "y", ":", "?"}
 
 var harmlessKeys = strings.Fields("a b c d e f g h i j k l m n o p q r s t u v w x y z 0 1 2 3 4 5 6 7 8 9 space enter tab esc down / : ?")
 

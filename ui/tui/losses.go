@@ -23,9 +23,9 @@ import (
 //	 -  Work   about 3 messages; deletes the queue
 //	To deploy, type photos
 
-// wordFor returns the word that confirms the losses of some stacks: the stack's name, their stage, or else their number,
-// which nobody types out of habit. It is "" for no stacks.
-func (m *model) wordFor(ids []record.StackID) string {
+// wordFor returns the word that confirms the losses of some stacks: the stack's name, their stage, or else the number of all
+// stacks in the review, which nobody types out of habit. It is "" for no stacks.
+func (m *model) wordFor(ids []record.StackID, reviewed int) string {
 	ids = lists.Unique(ids)
 	switch len(ids) {
 	case 0:
@@ -33,7 +33,7 @@ func (m *model) wordFor(ids []record.StackID) string {
 	case 1:
 		return ids[0].Name
 	}
-	counted := fmt.Sprint(len(ids), "-stacks")
+	counted := fmt.Sprint(reviewed, "-stacks")
 	stages := lists.Unique(lists.Map(ids, func(id record.StackID) string { return m.home.lookup(id).Place.Stage }))
 	if len(stages) > 1 {
 		return counted

@@ -71,7 +71,7 @@ func TestARecoveryListsItsLossAndAsksForTheWord(t *testing.T) {
 		w.kill("orders.yaml", "CreateTable", "CreateTable")
 		time.Sleep(time.Minute)
 		w.fillTable("shop-orders")
-		u := w.open("").press("enter").on("Orders").press("3 B").sees("0 more answered")
+		u := w.open("").press("enter").on("Orders").press("<delete> B").sees("0 more answered")
 		u.press("D").sees("Orders LOSES DATA:", "1 item").press("Y").sent().enters("orders").sent("DeleteTable")
 	})
 }
@@ -94,5 +94,34 @@ func TestAClearsPreviewsWithTheirQueuesButSkipsAFilledTable(t *testing.T) {
 			w.Errorf("the filled table is gone")
 		}
 		u.press("esc esc").wait(longestPause).sees("first", "2 destroyed stacks, 1 retained in AWS").seesNo("pr-1", "pr-2")
+	})
+}
+
+// S25
+func TestASkipsAStackWhoseQueueMayHaveMessages(t *testing.T) {
+	inWorld(t, func(w *world) {
+		for _, name := range []string{"first", "pr-1"} {
+			w.write(name+".yaml", "Work: {Type: AWS::SQS::Queue, Properties: {QueueName: "+name+"}}", "Alerts: {Type: AWS::SNS::Topic, DependsOn: Work}")
+			w.kill(name+".yaml", "CreateTopic")
+		}
+		time.Sleep(time.Minute)
+		w.byHand("SendMessage", map[string]any{"QueueUrl": "https://sqs.eu-west-1.amazonaws.com/123456789012/first", "MessageBody": "order"}, nil)
+		u := w.open("").press("o A").sees("Ticked 1, with all of pr-1. Skipped: 1 with data")
+		u.press("D Y").enters("pr-1").sent("DeleteQueue", "DeleteTopic")
+
+		w.fault(awssim.Denied, "GetQueueAttributes", -1)
+		w.open("").press("o A").sees("Ticked 0. Skipped: 1 with data")
+	})
+}
+
+func TestTheWordOfACleanUpCountsTheStacksOfItsTitle(t *testing.T) {
+	inWorld(t, func(w *world) {
+		const topic = "Alerts: {Type: AWS::SNS::Topic, DependsOn: Work}"
+		for name, work := range map[string]string{"pr-1": "SQS::Queue", "pr-2": "SQS::Queue", "pr-3": "Events::EventBus, Properties: {Name: pr-3}"} {
+			w.write(name+".yaml", "Work: {Type: AWS::"+work+"}", topic)
+			w.kill(name+".yaml", "CreateTopic")
+		}
+		time.Sleep(time.Minute)
+		w.open("").press("o A D").sees("Clean up 3 stacks?", "LOSES DATA 2", "Y Clean up…").press("Y").sees("type 3-stacks")
 	})
 }

@@ -56,7 +56,7 @@ func TestEveryScreenCopiesItsNames(t *testing.T) {
 			{"", "stack", "orders"},
 			{"h", "run", "e-"},
 			{"enter", "name", "OrdersApi"},
-			{"enter enter", "name", "OrdersApi"},
+			{"enter z", "name", "OrdersApi"},
 			{"o", "stack", "orders"},
 			{"o down", "name", "Orders"},
 			{"t", "type", "AWS::ApiGatewayV2::Api"},

@@ -72,7 +72,7 @@ func TestARecoveryFromADestroysPlanPreselectsNoCreate(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.killBeforeCreate()
 		w.unlockAll()
-		w.open("").press("R").sees("all answered")
-		w.open("").press("X R").sees("1 needs you").seesNo("all answered")
+		w.open("").press("R").sees("Reclaim has proposed each answer")
+		w.open("").press("X R").sees("1 needs you").seesNo("✓ create it")
 	})
 }

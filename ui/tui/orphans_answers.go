@@ -13,13 +13,13 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// This file has the numbered answers of the orphans screen. The engine says which ones an orphan allows. For a retained
+// This file has the answers of the orphans screen. The engine says which ones an orphan allows. For a retained
 // table, they are:
 //
-//	1 reclaim it      its stack manages it again
-//	2 let it go ✓     it stays in AWS, unchanged
-//	3 delete it       deletes it with ALL ITEMS
-//	0 later
+//	○ reclaim it      its stack manages it again
+//	● let it go       it stays in AWS, unchanged
+//	○ delete it       deletes it with ALL ITEMS
+//	○ later
 //
 // consequence gives those short texts, and effect the long ones for the confirmation. An orphan has either a record or,
 // if its record was dropped, a tombstone. o.Removal is the plan item that would delete an orphan with a record.
@@ -44,13 +44,13 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 			continue
 		}
 		a := &answer{sign: row.sign, section: row.section}
-		a.Key = describe.KeyOf(row.to)
+		a.Purpose = describe.PurposeOf(row.to)
 		if row.to == action.Delete && onlyDropsRecord(o) {
-			a.Key = describe.KeyForget
+			a.Purpose = describe.ToForget
 			a.sign = ""
 			a.section = forgets
 			if o.Removal.Action == action.Retain {
-				a.Key = describe.KeyLetGo
+				a.Purpose = describe.ToLetGo
 				a.section = letsGo
 			}
 		}
@@ -63,7 +63,7 @@ func (s *orphansScreen) answersOf(o *plan.CheckedOrphan) (out []*answer) {
 		}
 		out = append(out, a)
 	}
-	slices.SortStableFunc(out, func(a, b *answer) int { return a.Key.Compare(b.Key) })
+	slices.SortStableFunc(out, func(a, b *answer) int { return cmp.Compare(a.Purpose, b.Purpose) })
 	return out
 }
 
@@ -92,6 +92,8 @@ func (s *orphansScreen) effect(o *plan.CheckedOrphan, to action.Kind) describe.T
 		if copied(o) {
 			t.Full = "This resource may belong to somebody else. " + t.Full
 		}
+	case to == action.Abandon && o.Tombstone != nil:
+		t = describe.Resolution(action.Noop)
 	case to == action.Abandon && len(o.LetGo) > 1:
 		t.Full += " The same goes for " + some(namesStayingWith(o)) + "."
 	case to == action.Later && o.Kind == recovery.OrphanUnnamed:
@@ -118,6 +120,8 @@ func (s *orphansScreen) consequence(o *plan.CheckedOrphan, to action.Kind) strin
 	switch option, offered := o.Option(to, &o.Seen); {
 	case offered:
 		return describe.Consequence(o.Seen.Finding, option)
+	case to == action.Abandon && o.Tombstone != nil:
+		return orphanConsequences[action.Noop]
 	case to == action.Abandon:
 		return describe.LetGoEffect(namesStayingWith(o))
 	case to != action.Delete:

@@ -15,7 +15,8 @@ import (
 // This file writes the shell commands that would do the same as the ticks and answers of the orphans screen.
 
 func (s *orphansScreen) commandLine() string {
-	lines := lists.Map(s.ownAnswers(), func(t *topic) string {
+	hasCommand := func(t *topic) bool { return t.orphan.Tombstone == nil || t.chosen.Option.Choice != action.Abandon }
+	lines := lists.Map(lists.Filter(s.ownAnswers(), hasCommand), func(t *topic) string {
 		o := t.orphan
 		to := t.chosen.Option.Choice
 		stack := s.home.lookup(o.Stack).word

@@ -104,7 +104,8 @@ func (s *orphansScreen) selectedDeploy() *stack { return current[*stack](&s.view
 
 // needy counts what needs the user. A deploy counts once, however many creates it has left.
 func (s *orphansScreen) needy() string {
-	return needYou(s.unanswered() + len(s.deploys) - len(lists.Filter(s.deploys, (*stack).mayBeRunning)))
+	open := lists.Filter(s.deploys, func(st *stack) bool { return !st.mayBeRunning() && !s.isPreviewTicked(st) })
+	return needYou(s.unanswered() + len(open))
 }
 
 func (s *orphansScreen) mayBeRunning() string {

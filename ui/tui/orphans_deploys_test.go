@@ -40,7 +40,7 @@ func TestScreensOfUnfinishedDeploys(t *testing.T) {
 		u := w.open("").press("o").sees("2 need you 1 may be running").picture("orphans-deploys")
 		u.press("X").picture("unlock").press("enter tab").sees(previewJob).picture("orphans-deploy-elsewhere")
 		u.press("X").picture("unlock-elsewhere").press("enter tab").picture("orphans-deploy-in-service").refused("X")
-		u.on("Files").picture("orphans-deploy-create").press("1 B").sees("0 more answered")
+		u.on("Files").picture("orphans-deploy-create").press("<keep> B").sees("0 more answered")
 		u.press("D").sees("Unlock pr-11, then clean up").picture("orphans-unlock").press("enter").sent()
 		u.press("f").enters("Audit").sees("shop stack", "Audit log group").seesNo("pr-12")
 	})
@@ -168,8 +168,8 @@ func TestOnlyTheUnfinishedCreatesOfALockedStackHaveAnswers(t *testing.T) {
 		w.write("shop.yaml", role("Pay", ""), previewAlerts, previewJobs)
 		w.fault(awssim.NotExecutedUnanswered, "CreateQueue", 1)
 		w.kill("shop.yaml", "CreateTopic")
-		u := w.open("").press("o").on("OldApi").sees("a rollback may need").picture("orphans-locked").refused("3")
-		u.on("Alerts").press("3 D").sees("Unlock shop, then clean up").press("Y").sent("DeleteTopic").sees("cleaned up: 1 of 1")
+		u := w.open("").press("o").on("OldApi").sees("a rollback may need").picture("orphans-locked").lacksAnswer("<delete>")
+		u.on("Alerts").press("<delete> D").sees("Unlock shop, then clean up").press("Y").sent("DeleteTopic").sees("cleaned up: 1 of 1")
 	})
 }
 
@@ -181,7 +181,7 @@ func TestCreatesThatWereLetGoNeedNobodyUntilTheyAppear(t *testing.T) {
 		w.kill("pr.yaml", "CreateTopic")
 		time.Sleep(30 * time.Minute)
 		u := w.open("").press("o X Y D Y").enters("pr").press("esc").finish().wait(time.Second).settle()
-		u.sees("2 need you", "cannot tell").press("2 B D Y").sent("DeleteTopic").press("esc").sees("3 not found").seesNo("need")
+		u.sees("2 need you", "cannot tell").press("<let-go> B D Y").sent("DeleteTopic").press("esc").sees("3 not found").seesNo("need")
 		u.press("esc").sees("1 destroyed stack").seesNo("need")
 		time.Sleep(time.Hour)
 		u.press("o").sees("1 needs you", "created late", "2 not found")

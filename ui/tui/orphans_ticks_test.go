@@ -96,7 +96,7 @@ func TestScreensOfLeftoversThatAreClearedInOnePass(t *testing.T) {
 		u.press("space space space down space").picture("orphans-ticks")
 		u.press("down down down down space D").sees("LOSES DATA 2", "table: about 1 item", "MAY STILL BE RUNNING 3").picture("orphans-review")
 		began := time.Now()
-		u.press("Y").enters("2-stacks").asked(true).press("esc Y").enters("2-stacks unlock 3").finish().sees("cleaned up")
+		u.press("Y").enters("5-stacks").asked(true).press("esc Y").enters("5-stacks unlock 3").finish().sees("cleaned up")
 		w.wantDeleted(true, append(empty, carts, audit)...)
 		for _, name := range previews {
 			if st := w.statusOf(name); len(st.Counts) > 0 || st.Lock != nil {
@@ -122,7 +122,7 @@ func TestNoBulkKeyTicksDataOrADeployedStack(t *testing.T) {
 
 		u := w.open("").press("o A").sees("Ticked 1", "3 with data, 1 still deployed", "may hold images", "about 0 messages", "empty it first")
 		u.on("Full").refused("space").press("c").sees("Copied: https://console.aws.amazon.com/")
-		u.on("prod").press("space").seesNo("[x]").on("prod").press("space").on("Orders").press("3 B").sees("0 more answered").press("U")
+		u.on("prod").press("space").seesNo("[x]").on("prod").press("space").on("Orders").press("<delete> B").sees("0 more answered").press("U")
 		u.press("D Y").sent("DeleteLogGroup")
 		w.wantDeleted(true, logs)
 		u.press("esc").on("shop").press("space D Y").sent("DeleteLogGroup", "DeleteLogGroup")
@@ -178,7 +178,7 @@ func TestAPreviewLeavesTheCreatesThatNobodyCanRuleOut(t *testing.T) {
 		w.killCreating("pr", api("Api", origin), previewJobs)
 		time.Sleep(time.Hour)
 		u := w.open("").press("o A D").sees("STAYS 1").press("Y").sent("DeleteTopic").sees("Api uncertain")
-		u.press("esc").wait(time.Second).settle().sees("1 needs you", "cannot tell").press("2 D Y").finish().press("esc").seesNo("need")
+		u.press("esc").wait(time.Second).settle().sees("1 needs you", "cannot tell").press("<let-go> D Y").finish().press("esc").seesNo("need")
 	})
 }
 

@@ -72,21 +72,26 @@ func (m *model) openPage(content func(*page) widget.Detail) *page {
 // zoom shows a screen's banner and detail without its list.
 func (m *model) zoom() {
 	m.openPage(func(p *page) widget.Detail {
-		below := p.below.frame()
-		d := below.Detail
-		d.Lead = slices.Concat(below.Banner.Lead, d.Lead) // The banner may have been cut too.
-		if err := p.below.base().err; err != nil {
-			known := d
-			d = m.errorDetail(err)
-			if len(below.Banner.Lead) > 0 { // The cause of a failure must be readable without credentials.
-				d.Body.Section("", slices.Concat(known.Lead, known.Body))
-			}
-		}
+		d := p.withBanner(p.below.frame().Detail)
 		if m.canvas.Short() { // the choices must not be a page away
 			d.Body, d.Choices = d.Choices, d.Body
 		}
 		return d
 	}).live = true
+}
+
+// withBanner puts the error and the banner of the screen below above a detail, since z is also the way to read the rest of those.
+func (p *page) withBanner(d widget.Detail) widget.Detail {
+	d.Lead = slices.Concat(p.below.frame().Banner.Lead, d.Lead)
+	below := p.below.base()
+	if below.err == nil {
+		return d
+	}
+	failure := p.errorDetail(below.err)
+	if len(below.list.Rows()) > 0 || len(p.below.frame().Banner.Lead) > 0 { // What was known must be readable without credentials.
+		failure.Body.Section("", slices.Concat(d.Lead, d.Body))
+	}
+	return failure
 }
 
 // openPrinted shows what a command would print.

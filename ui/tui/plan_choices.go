@@ -10,11 +10,11 @@ import (
 	"reclaim/ui/text/describe"
 )
 
-// This file decides which numbered answers the pane offers for a resource of the plan. Most kinds have their own file.
+// This file decides which answers the pane offers for a resource of the plan. Most kinds have their own file.
 // The answers here are for a name that is already taken in AWS, and for an update that may turn out to need a
 // replacement.
 
-// itemChoices are the numbered choices for removed or returning data, a name that is taken, a failed request, or a change that may need a
+// itemChoices are the choices for removed or returning data, a name that is taken, a failed request, or a change that may need a
 // replacement.
 func (s *stackPlan) itemChoices(it *plan.Item) []choice {
 	if s.whole.IsForecast() {
@@ -61,8 +61,8 @@ func (s *stackPlan) replacementChoices(it *plan.Item) []choice {
 		s.setTicks([]*plan.Item{it}, on || s.ticked[it])
 	}
 	return []choice{
-		{key: describe.KeyKeep, name: "only change", effect: "stops if it must be replaced", chosen: !s.mayReplace[it], do: func() { allow(false) }},
-		{key: describe.KeyReplace, name: "may replace", effect: s.replacementCost(it), chosen: s.mayReplace[it], do: func() {
+		{purpose: describe.ToKeep, name: "only change", effect: "stops if it must be replaced", chosen: !s.mayReplace[it], do: func() { allow(false) }},
+		{purpose: describe.ToReplace, name: "may replace", effect: s.replacementCost(it), chosen: s.mayReplace[it], do: func() {
 			needsName := func(g plan.Grant) bool { return it.ConsentFor(g, plan.InUI) >= plan.OwnName }
 			if slices.ContainsFunc(slices.Concat(it.Needs, it.ReplacementGrants()), needsName) {
 				s.askRowName(it, capital(s.replacementCost(it))+". "+cost(it), func() { allow(true) })

@@ -19,7 +19,7 @@ func TestASmallScreenShowsEveryEditBeforeUnchangedCode(t *testing.T) {
 		w.deploy("shop.yaml", release(5, inline(19))...)
 		w.write("shop.yaml", release(6, inline(21))...)
 		u := w.open("shop.yaml").size(80, 24).on("Cart")
-		u.sees("timeout 5 → 6; also env BANK, env LIMIT", "bank-5 → bank-6", "0.«21»").seesNo("def total", "equal lines")
+		u.sees("timeout 5 → 6; also env BANK, env LIMIT", "bank-5 → bank-6", "+ 3 tax = 0.21").seesNo("def total", "equal lines")
 		u.press("enter").sees("def total", "equal lines")
 
 		w.write("src/cart.py")
@@ -33,7 +33,7 @@ func TestASmallScreenShowsEveryEditBeforeUnchangedCode(t *testing.T) {
 func TestThePaneOfANewResourceShowsItsLongValues(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("shop.yaml", role("Cart", ""), function("Cart", 128, "def total():\n    return 42\n"))
-		w.open("shop.yaml").on("CartFn").sees("+ MemorySize 128", "return 42").seesNo(withheld, "Sha256")
+		w.open("shop.yaml").on("CartFn").sees("+ MemorySize 128", "return 42").seesNo("shows it", "Sha256")
 	})
 }
 

@@ -21,7 +21,7 @@ func (s *stackPlan) failureChoices(it *plan.Item) []choice {
 		s.setTicks([]*plan.Item{it}, accepts || s.ticked[it])
 	}
 	isDefault := !s.acceptsFailure[it] && !s.mayReplace[it]
-	first := choice{key: describe.KeyKeep, name: "as planned", effect: "only a success counts as deployed", chosen: isDefault,
+	first := choice{purpose: describe.ToKeep, name: "as planned", effect: "only a success counts as deployed", chosen: isDefault,
 		do: func() { choose(false) }}
 	if it.Marks.CannotRetry {
 		first.effect = "it ends as blocked"
@@ -30,7 +30,7 @@ func (s *stackPlan) failureChoices(it *plan.Item) []choice {
 	if it.ReplacementGrants() != nil {
 		choices = append(choices, s.replacementChoices(it)[1:]...)
 	}
-	accept := choice{key: describe.KeyTakeOver, name: "accept it", effect: "only if you have checked that it works",
+	accept := choice{purpose: describe.ToTakeOver, name: "accept it", effect: "only if you have checked that it works",
 		chosen: s.acceptsFailure[it], do: func() { s.afterName(it, func() { choose(true) }) }} // Accepting also ticks the row.
 	return append(choices, accept)
 }

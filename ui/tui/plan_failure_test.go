@@ -14,10 +14,10 @@ func TestOnlyTheUsersChoiceAcceptsAFailedUpdate(t *testing.T) {
 		w.deploy("shop.yaml", "Hub: {Type: AWS::EC2::TransitGateway, Properties: {Description: new}}")
 
 		// Unticking the row withdraws the choice.
-		u := w.open("shop.yaml").on("Hub").sees("last update failed", "accept it").press("6 U B D")
+		u := w.open("shop.yaml").on("Hub").sees("last update failed", "accept it").press("<take-over> U B D")
 		u.seesNo("FAILURE ACCEPTED").press("Y").sent().sees("blocked")
 
-		w.open("shop.yaml").on("Hub").press("6 D").sees("FAILURE ACCEPTED").press("Y").sent()
+		w.open("shop.yaml").on("Hub").press("<take-over> D").sees("FAILURE ACCEPTED").press("Y").sent()
 		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
 			w.Error("the accepted failure is still on the record")
 		}

@@ -14,11 +14,11 @@ import (
 
 // This file has the three answers for a row that removes data, such as the delete of the queue Jobs:
 //
-//	2 let it go   it stays in AWS, unmanaged, with JobsPolicy
-//	3 delete it   deletes it with ALL MESSAGES
-//	0 later ✓     it stays in the stack, and the next plan asks again
+//	○ let it go   it stays in AWS, unmanaged, with JobsPolicy
+//	○ delete it   deletes it with ALL MESSAGES
+//	● later       it stays in the stack, and the next plan asks again
 //
-// Answers 0 and 3 untick and tick the row. Answer 2 needs other plans, which retain the queue and its policy, so
+// The last two tick and untick the row. The first needs other plans, which retain the queue and its policy, so
 // answerLetGo rewrites a copy of the plans. The originals are kept, so that the user can take the answer back.
 
 // letGoAnswers are the resources that the user has let go on a plan screen.

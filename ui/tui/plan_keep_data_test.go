@@ -19,8 +19,8 @@ func TestOneKeyLetsGoOfRemovedDataWithItsPolicy(t *testing.T) {
 		u := w.open("shop.yaml").on("JobsPolicy").press("space").on("JobsPolicy").sees("It stays with Jobs")
 		u.on("PayRole").press("space").on("Jobs").picture("plan-keep-data")
 
-		u.press("2").sees("let it go ✓").press("0").sees("LOSES DATA 1", "later ✓")
-		u.press("2").picture("plan-let-go").press("D").sees("stays with Jobs").press("Y").sent("DeleteRole")
+		u.press("<let-go>").sees("● let it go").press("<later>").sees("LOSES DATA 1", "● later")
+		u.press("<let-go>").picture("plan-let-go").press("D").sees("stays with Jobs").press("Y").sent("DeleteRole")
 		u.sees("Nothing that Reclaim manages reads Jobs")
 		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
 			w.Error("the next plan has changes")
@@ -31,7 +31,7 @@ func TestOneKeyLetsGoOfRemovedDataWithItsPolicy(t *testing.T) {
 func TestADestroyLetsGoOfData(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.appWithData()
-		u := w.open("").press("X").on("Stock").press("2 D").sees("LOSES DATA 2").seesNo("all items")
+		u := w.open("").press("X").on("Stock").press("<let-go> D").sees("LOSES DATA 2").seesNo("all items")
 		u.press("Y").enters("2-stacks").sent("DeleteLogGroup", "DeleteLogGroup", "DeleteRole").sees("2 retained")
 	})
 }
@@ -42,7 +42,7 @@ func TestTheOrphansScreenLetsGoOfALeftoverWithItsPolicy(t *testing.T) {
 		w.write("shop.yaml", logs("PayLogs", 14))
 		w.open("shop.yaml").press("D Y").sent("PutRetentionPolicy")
 
-		u := w.open("").press("o").on("Jobs").press("2").sees("stays with Jobs", "all answered").picture("orphans-let-go")
+		u := w.open("").press("o").on("Jobs").press("<let-go>").sees("stays with Jobs", "all answered").picture("orphans-let-go")
 		u.press("D").sees("JobsPolicy").press("Y").sent()
 		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
 			w.Error("the next plan has changes")
@@ -73,8 +73,8 @@ func TestOneKeyTakesDataBackWithItsGroup(t *testing.T) {
 		w.revertRemovalOfFiles()
 		w.open("").press("o").sees("Files", "2 kept with data").seesNo("FilesPolicy", "needs you").picture("orphans-kept-with-data")
 
-		u := w.open("shop.yaml").on("Files").sees("1 reclaim it", "5 start empty").seesNo("start empty ✓").picture("plan-starts-empty")
-		u.press("1").sees("RECLAIMS 1", "reclaims").seesNo("LOSES DATA").picture("plan-takes-back")
+		u := w.open("shop.yaml").on("Files").sees("○ reclaim it", "○ start empty").seesNo("● start empty").picture("plan-starts-empty")
+		u.press("<keep>").sees("RECLAIMS 1", "reclaims").seesNo("LOSES DATA").picture("plan-takes-back")
 		u.press("D Y").sent()
 		if w.plan(w.as("ops"), "shop.yaml").Plan.HasChanges() {
 			w.Error("the next plan has changes")
@@ -86,7 +86,7 @@ func TestANewKeyWaitsUntilTheUserStartsEmpty(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.revertRemovalOfFiles()
 		u := w.open("shop.yaml").on("Key").sees("belongs with the data in Files")
-		u.on("Files").press("5").sees("start empty ✓")
+		u.on("Files").press("<create>").sees("● start empty")
 		u.press("D Y").typesWord().sent("CreateResource", "CreateBucket", "PutBucketEncryption", "PutBucketPolicy")
 	})
 }
@@ -112,6 +112,6 @@ func TestACreateBesideRetainedDataNamesTheNewTable(t *testing.T) {
 func TestDataThatIsTakenBackAsksForNoTick(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.returnAuditTable()
-		w.open("shop.yaml").on("Audit").sees("[ ] + Audit").press("1").sees("1 of 1 ticked").seesNo("Needs a new tick")
+		w.open("shop.yaml").on("Audit").sees("[ ] + Audit").press("<keep>").sees("1 of 1 ticked").seesNo("Needs a new tick")
 	})
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // If the user renames the log group Pay to Billing in the template, the plan deletes Pay and creates Billing. This file
-// has the answers that such a row offers. Answer 1 confirms the rename, and plans again with --move. Answer 3 ticks
+// has the answers that such a row offers. "It is a rename" plans again with --move. "A new log group" ticks
 // both the delete and the create. plan_rename.go does the same for a whole construct.
 
 // moveChoices are the answers for a removal or a new resource that looks moved.

@@ -13,7 +13,7 @@ func TestOneKeyKeepsARenamedResource(t *testing.T) {
 				w.deploy("shop.yaml", "Pay"+resource)
 				w.write("shop.yaml", "Billing"+resource)
 				u := w.open("shop.yaml").press("o").sees("No orphans").press("esc")
-				u.on("Pay").sees("it is a rename").press("1").settle().sees("was Pay")
+				u.on("Pay").sees("it is a rename").press("<keep>").settle().sees("was Pay")
 				u.press("D Y").finish().sent("TagResource")
 			})
 		})
@@ -24,19 +24,19 @@ func TestTheCursorFollowsAKeptResource(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", unnamedLogs("Pay"), "Alerts: {Type: AWS::SNS::Topic}")
 		w.write("shop.yaml", unnamedLogs("Billing"), "Jobs: {Type: AWS::SQS::Queue}")
-		u := w.open("shop.yaml").on("Pay").press("1").settle()
+		u := w.open("shop.yaml").on("Pay").press("<keep>").settle()
 		if name := u.m.top().base().list.Current().Name; name != "Billing" {
 			t.Errorf("the cursor is on %s:\n%s", name, u.screen())
 		}
 	})
 }
 
-func TestAKeyWithSeveralFitsAsksWhich(t *testing.T) {
+func TestEachPossibleMoveHasItsOwnAnswer(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", unnamedLogs("Pay"), unnamedLogs("Ship"))
 		w.write("shop.yaml", unnamedLogs("Billing"), unnamedLogs("Delivery"))
 		u := w.open("shop.yaml").size(120, 35).on("Pay").sees("Pay becomes Billing", "Pay becomes Delivery")
-		u.press("1").sees("Which one?").press("enter").settle().on("Ship").sees("it is a rename").press("1").settle().sees("was Pay", "was Ship")
+		u.press("<keep>").on("Ship").sees("it is a rename").press("<keep>").settle().sees("was Pay", "was Ship")
 		u.press("D Y").finish().sent("TagResource", "TagResource")
 	})
 }
@@ -46,7 +46,7 @@ func TestANewResourceInsteadOfARenameAsksForTheOldName(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", unnamedLogs("Pay"))
 		w.write("shop.yaml", unnamedLogs("Billing"))
-		u := w.open("shop.yaml").on("Pay").sees("a new log group").press("3")
+		u := w.open("shop.yaml").on("Pay").sees("a new log group").press("<delete>")
 		u.press("D Y").typesWord().finish().sent("CreateLogGroup", "DeleteLogGroup")
 	})
 }
@@ -65,7 +65,7 @@ func TestTheRowThatWarnsOfAnEmptyTableKeepsItWithOneKey(t *testing.T) {
 	}
 	t.Run("keep it", func(t *testing.T) {
 		inWorld(t, func(w *world) {
-			renamed(w).press("1").settle().sees("was Carts").press("D Y").finish()
+			renamed(w).press("<keep>").settle().sees("was Carts").press("D Y").finish()
 			if tables := w.cloud.State().Tables; len(tables) != 1 {
 				t.Errorf("the cloud has %d tables", len(tables))
 			}
@@ -73,7 +73,7 @@ func TestTheRowThatWarnsOfAnEmptyTableKeepsItWithOneKey(t *testing.T) {
 	})
 	t.Run("a new one", func(t *testing.T) {
 		inWorld(t, func(w *world) {
-			u := renamed(w).press("5")
+			u := renamed(w).press("<create>")
 			u.press("D Y").typesWord().finish().sent("CreateTable", "PutParameter")
 		})
 	})
@@ -89,7 +89,7 @@ func TestASuccessorIsNotSentWhileItsUserWaitsForAnotherAnswer(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", queues("Mail", "Jobs")...)
 		w.write("shop.yaml", queues("Post", "Tasks")...)
-		w.open("shop.yaml").size(120, 35).on("Mail").press("5").sees("2 of 3 ticked, 2 wait")
+		w.open("shop.yaml").size(120, 35).on("Mail").press("<create>").sees("2 of 3 ticked, 2 wait")
 	})
 }
 
@@ -98,7 +98,7 @@ func TestADeclinedRenameIsNoLongerAQuestion(t *testing.T) {
 		unnamed := ": {Type: AWS::SQS::Queue}"
 		w.deploy("shop.yaml", "Jobs"+unnamed, logs("Pay", 7))
 		w.write("shop.yaml", "Tasks"+unnamed, logs("Pay", 7))
-		u := w.open("shop.yaml").size(120, 40).sees("renamed to Tasks?").press("3")
+		u := w.open("shop.yaml").size(120, 40).sees("renamed to Tasks?").press("<delete>")
 		u.press("D").sees("not renamed to Tasks").press("Y").typesWord().finish()
 		u.sees("not renamed to Tasks").seesNo("Tasks?", "Jobs?").sent("CreateQueue", "DeleteQueue")
 	})

@@ -170,6 +170,6 @@ func TestConfirmingARenameKeepsTheFunctionAndTicksNoOverwrite(t *testing.T) {
 		w.cdkApp("", cdkFunction("Report", "fixed", "Name")...)
 		w.deployCommand(command.PlanOf(".", ""))
 		w.cdkApp("", cdkFunction("Daily", "pass", "Name")...)
-		w.open(".").size(120, 40).press("1").settle().sees("[ ] ~ Daily was Report", "overwrites ci").seesNo("new function")
+		w.open(".").size(120, 40).press("<keep>").settle().sees("[ ] ~ Daily was Report", "overwrites ci").seesNo("new function")
 	})
 }

@@ -65,7 +65,7 @@ func TestRenamingAFunctionIsOneQuestion(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w *world) {
 				u := w.edited(cdkFunction(c.from, "pass", "Name"), cdkFunction(c.to, c.code, "Name"))
-				u.sees("1 edit", "LOSES DATA", c.asks).press("1").settle().sees("replaces its policy").seesNo("needs you", "renamed to")
+				u.sees("1 edit", "LOSES DATA", c.asks).press("<keep>").settle().sees("replaces its policy").seesNo("needs you", "renamed to")
 				w.wantAppRuns(1)
 				calls := []string{"TagRole", "TagResource", "TagResource", "PutRolePolicy", "DeleteRolePolicy"}
 				if c.code != "pass" {
@@ -84,7 +84,7 @@ func TestTwoRenamedFunctionsAreTwoQuestions(t *testing.T) {
 	}
 	inWorld(t, func(w *world) {
 		u := w.edited(both("Report", "Scan"), both("Daily", "Read")).sees("2 edits", "renamed to Daily?", "renamed to Read?")
-		u.on("Report").press("1").settle().on("Scan").press("1").settle().sees("2 of 2 ticked", "was Report", "was Scan")
+		u.on("Report").press("<keep>").settle().on("Scan").press("<keep>").settle().sees("2 of 2 ticked", "was Report", "was Scan")
 		w.wantAppRuns(1)
 		u.press("r").settle()
 		w.wantAppRuns(2)
@@ -97,7 +97,7 @@ func TestRenamingAConstructWithTwoFunctionsIsOneQuestion(t *testing.T) {
 	}
 	inWorld(t, func(w *world) {
 		u := w.edited(construct("Jobs"), construct("Batch")).sees("1 edit", "renamed to Batch?")
-		u.press("1").settle().sees("1 of 1 ticked", "keeps 8 resources").seesNo("renamed to")
+		u.press("<keep>").settle().sees("1 of 1 ticked", "keeps 8 resources").seesNo("renamed to")
 	})
 }
 
@@ -105,7 +105,7 @@ func TestRenamingAConstructWithTwoFunctionsIsOneQuestion(t *testing.T) {
 func TestDecliningARenameAsksForTheNameOfEachLoss(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.edited(cdkFunction("Report", "pass", "Name"), cdkFunction("Daily", "pass", "Name"))
-		u.sees("LogGroup: loses all log events").press("3")
+		u.sees("LogGroup: loses all log events").press("<delete>")
 		u.sees("1 of 1 ticked").press("D").sees("not renamed to Daily", "loses all log events").press("Y").typesWord().finish()
 		w.open(".").sees("Nothing to change")
 	})
@@ -119,8 +119,8 @@ func TestHintsLeadToARenamesQuestionAndItsAnswerTicksEveryPart(t *testing.T) {
 	}
 	inWorld(t, func(w *world) {
 		u := w.edited(app("Report"), app("Daily")).seesNo("space tick")
-		u.press("0 G").refused("D").sees("Was Report renamed?", ">[ ] - Report")
-		u.press("1").settle().sees("1 of 1 ticked").press("r").sees("1 of 1 ticked")
+		u.press("<later> G").refused("D").sees("Was Report renamed?", ">[ ] - Report")
+		u.press("<keep>").settle().sees("1 of 1 ticked").press("r").sees("1 of 1 ticked")
 		u.press("D").seesNo("LEFT OUT").press("Y").finish().sees("✓ ~ Daily was Report").seesNo("LogGroup")
 		u.press("x").sees("Deploy: timeline", "Daily/LogGroup")
 		w.open(".").sees("Nothing to change")
@@ -135,7 +135,7 @@ func TestConfirmingARenameDoesNotTickALossOfData(t *testing.T) {
 			renamed[i] = strings.Replace(resource, "/aws/lambda/", "/jobs/", 1)
 		}
 		u := w.edited(cdkFunction("Report", "pass", "Name"), renamed)
-		u.on("Report").press("1").settle().sees("was Report", "LOSES DATA", "1 needs you")
+		u.on("Report").press("<keep>").settle().sees("was Report", "LOSES DATA", "1 needs you")
 	})
 }
 
@@ -187,7 +187,7 @@ func TestANewIndexIsOneRowUnlessAPolicyHasAnotherEdit(t *testing.T) {
 
 func TestARefreshForgetsARenameWhoseNewNameIsGone(t *testing.T) {
 	inWorld(t, func(w *world) {
-		u := w.edited(cdkFunction("Report", "pass", "Name"), cdkFunction("Daily", "pass", "Name")).press("1").settle().sees("was Report")
+		u := w.edited(cdkFunction("Report", "pass", "Name"), cdkFunction("Daily", "pass", "Name")).press("<keep>").settle().sees("was Report")
 		w.cdkApp("", cdkFunction("Report", "edited", "Name")...)
 		u.press("P").sees("[x] ~ Report").seesNo("has no target")
 	})

@@ -11,10 +11,10 @@ import (
 // This file has the two answers for a new resource whose earlier data was retained. For example, the bucket Files left
 // the template and stayed in AWS, and now the template declares Files again:
 //
-//	1 reclaim it      uses the retained bucket again, with Key, FilesPolicy
-//	5 start empty     creates a new bucket; the old one stays behind
+//	○ reclaim it      uses the retained bucket again, with Key, FilesPolicy
+//	○ start empty     creates a new bucket; the old one stays behind
 //
-// Answer 1 plans again, and followTakeBack then finds the bucket in the new plan. Answer 5 ticks the create.
+// The first plans again, and followTakeBack then finds the bucket in the new plan. The second ticks the create.
 
 // takeBackChoices returns the answers for an item of which describe.OffersTakeBack is true.
 func (s *stackPlan) takeBackChoices(it *plan.Item) []choice {

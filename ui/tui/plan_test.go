@@ -72,7 +72,7 @@ func TestTakingOverIsPlannedFirstAndTyped(t *testing.T) {
 		w.byHand("CreateLogGroup", named("/shop/audit"), auditTeam)
 		w.retention("/shop/audit", 14)
 		w.write("shop.yaml", logs("AuditLogs", 14))
-		u := w.open("shop.yaml").press("space").sees("Blocked").press("7").sees("Press 6, 8, 0").press("6 B").sees("0 of 1 ticked")
+		u := w.open("shop.yaml").press("space").sees("Blocked").refused("6").sees("Press enter").press("<take-over> B").sees("0 of 1 ticked")
 		u.press("space").enters("/shop/audit").sent().press("D Y").sent("TagResource")
 	})
 }
@@ -138,7 +138,7 @@ func TestAPossibleReplacementNeedsItsOwnConsent(t *testing.T) {
 	for consent, deletes := range map[bool][]string{false: nil, true: {"CreateLogGroup", "DeleteLogGroup"}} {
 		inWorld(t, func(w *world) {
 			w.logsOfALostRole()
-			u := w.open("shop.yaml").on("Logs").press("4")
+			u := w.open("shop.yaml").on("Logs").press("<replace>")
 			if !consent {
 				u.press("U B")
 			}
@@ -201,14 +201,14 @@ func TestAPlanShowsWhyASettingCannotBeRead(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", role("Pay", policy(`"s3:GetObject"`)))
 		w.fault(awssim.Denied, "ListRolePolicies", -1)
-		w.open("shop.yaml").on("PayRole").sees("ListRolePolicies").press("enter").sees("ListRolePolicies", "PolicyDocument")
+		w.open("shop.yaml").on("PayRole").sees("ListRolePolicies").press("enter").sees("BLOCKED iam:ListRolePolicies is denied", "PolicyDocument")
 	})
 }
 
 func TestConsentToAPossibleReplacementCanBeTakenBack(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.logsOfALostRole()
-		w.open("shop.yaml").on("Logs").press("4").on("Logs").press("1 D Y").sent("CreateRole")
+		w.open("shop.yaml").on("Logs").press("<replace>").on("Logs").press("<keep> D Y").sent("CreateRole")
 	})
 }
 

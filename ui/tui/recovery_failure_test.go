@@ -108,7 +108,7 @@ func TestTryingAgainDoesNotRepeatARejectedCreate(t *testing.T) {
 				w.begin(w.Context(), "ops", "shop.yaml")()
 			}
 			time.Sleep(time.Hour)
-			u := w.open("").press("enter").on("PayRole").sees("FAILED >✗ + PayRole", "description is invalid", "5 create it").seesNo("create it ✓")
+			u := w.open("").press("enter").on("PayRole").sees("FAILED >✗ + PayRole", "description is invalid", "○ create it").seesNo("● create it")
 			if !isKilled {
 				u.picture("recovery-rejected-create")
 			}

@@ -18,6 +18,7 @@ import (
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 	"reclaim/ui/text/describe"
+	"reclaim/ui/tui/widget"
 )
 
 // verdictRows are the labels of all findings in docs/dev/rules.md.
@@ -47,23 +48,30 @@ func TestEveryRecoveryQuestionFitsASmallTerminal(t *testing.T) {
 }
 
 func squeezedLines(screen string) []string {
-	return lists.Map(strings.Split(strings.ReplaceAll(screen, "✓", ""), "\n"), func(l string) string {
+	return lists.Map(strings.Split(strings.NewReplacer(">"+widget.Chosen, "", ">"+widget.Unchosen, "", widget.Chosen, "", widget.Unchosen, "").Replace(screen), "\n"), func(l string) string {
 		return strings.Join(strings.Fields(l), " ")
 	})
 }
 
+// whileChoosing returns the screen with the list of answers open.
+func (u *user) whileChoosing() string {
+	u.send(keyPress("enter"))
+	defer u.send(keyPress("esc"))
+	return u.screen()
+}
+
 func (u *user) showsWholeQuestion(asked *topic) {
-	screen := u.screen()
+	for _, a := range asked.answers { // While their list is closed, the answers may share one line.
+		u.sees(" " + a.Row)
+	}
+	screen := u.whileChoosing()
 	lines := squeezedLines(screen)
 	pane := strings.Join(lines[:22], " ") // without the command and the keys
 	if !strings.Contains(pane, asked.headline) {
 		u.Fatalf("the question is cut:\n%s", screen)
 	}
-	if len(describe.Contenders(asked.finding)) < 2 { // The list keeps ten lines, so the answers may share one.
-		for _, a := range asked.answers {
-			u.sees(fmt.Sprint(a.Key, " ", a.Row))
-		}
-		screen = u.size(80, 40).screen()
+	if len(describe.Contenders(asked.finding)) < 2 { // The answer does not depend on the whole comparison.
+		screen = u.size(80, 40).whileChoosing()
 		lines = squeezedLines(screen)
 		pane = strings.Join(lines[:38], " ")
 		u.size(80, 24)
@@ -72,8 +80,8 @@ func (u *user) showsWholeQuestion(asked *topic) {
 		u.Fatalf("the question is cut:\n%s", screen)
 	}
 	for _, a := range asked.answers {
-		if !slices.Contains(lines, words.Join(" ", fmt.Sprint(a.Key), a.Row, a.consequence)) {
-			u.Fatalf("answer %d does not take one line:\n%s", a.Key, screen)
+		if !slices.Contains(lines, words.Join(" ", a.Row, a.consequence)) {
+			u.Fatalf("answer %q does not take one line:\n%s", a.Row, screen)
 		}
 		isUnexplained := a.consequence == "" && a.Option.Choice != action.Later
 		hidesDelete := a.section == deletes && !strings.Contains(a.consequence, "deletes")
@@ -82,7 +90,7 @@ func (u *user) showsWholeQuestion(asked *topic) {
 			return strings.Contains(a.consequence, word)
 		})
 		if isUnexplained || hidesDelete || (overwrites && !statesChange) {
-			u.Fatalf("answer %d does not say what it does:\n%s", a.Key, screen)
+			u.Fatalf("answer %q does not say what it does:\n%s", a.Row, screen)
 		}
 	}
 	for _, c := range describe.Contenders(asked.finding) {

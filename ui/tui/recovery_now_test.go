@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/providers/awssim"
+	"reclaim/ui/text/describe"
 )
 
 // killReplacement kills a deploy after it has deleted a function's role, and finished six updates. The create of the new
@@ -127,4 +128,42 @@ func (a *aftermath) checkCondition(c *stackinfo.Condition) {
 			}
 		}
 	}
+}
+
+func TestUncertainCreatesAreNeverFolded(t *testing.T) {
+	inWorld(t, func(w *world) {
+		topics := many(11, func(n string) string { return "Later" + n + ": {Type: AWS::SNS::Topic}" })
+		w.deploy("shop.yaml", append(topics, role("Pay", "Description: old"))...)
+		groups := many(4, func(n string) string { return logs("Logs"+n, 7) })
+		later := many(11, func(n string) string {
+			return "Later" + n + ": {Type: AWS::SNS::Topic, DependsOn: Logs00, Properties: {DisplayName: topic " + n + "}}"
+		})
+		w.write("shop.yaml", slices.Concat(groups, later, []string{role("Pay", "Description: new")})...)
+		w.kill("shop.yaml", append(slices.Repeat([]string{"CreateLogGroup"}, len(groups)), "UpdateRole")...)
+		time.Sleep(time.Hour)
+		u := w.open("").press("enter").picture("recovery-folded")
+		u.sees("UNCERTAIN CREATES", "Logs00 log group: yours", "Logs03 log group: yours", "MAY BE DONE ? ~ PayRole", "NOT DONE", "▸ 11 more")
+	})
+}
+
+func TestTheResultOfARecoveryStaysAboveThePlanUntilTheNextRun(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.crash()
+		time.Sleep(time.Hour)
+		const result = "✓ reclaimed Orders, OrdersApi; created OrdersRole; still uncertain: TrailLogs"
+		u := w.open("").size(100, 24).press("enter <keep> P Y").finish().sees("Plan:", result).press("P").sees(result)
+		u.press("D Y").finish().press("P").sees("plan").seesNo("Recovered")
+	})
+}
+
+func TestANewRouteThatIsNotServedYetIsNotSaidToBeDown(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.deploy("shop.yaml", cdkRestAPI(1, "notes")...)
+		w.fault(awssim.Denied, "UpdateResource", -1)
+		w.deploy("shop.yaml", cdkRestAPI(2, "notes", "tags")...)
+		w.open("").size(120, 40).press("enter").sees("FAILED", "Stage").seesNo(describe.MayBeDown)
+
+		w.deploy("shop.yaml", cdkRestAPI(2, "notes", "tags")...) // The retry finds the route unchanged.
+		w.open("").size(120, 40).press("enter").sees("FAILED", "Stage").seesNo(describe.MayBeDown)
+	})
 }

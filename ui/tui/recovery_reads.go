@@ -14,7 +14,8 @@ import (
 )
 
 // The recovery screen reads in three stages: the release from the store, the unfinished creates from AWS, and then the
-// failed and unknown steps from AWS. Only a recovery waits for the second stage, and nothing waits for the third.
+// failed and unknown steps from AWS. Only a key that leads to a recovery waits for the second stage (postpone.go), and nothing
+// waits for the third.
 
 // refresh starts the first stage. A damaged journal must not prevent the recovery, so the second follows an error too.
 func (s *recoveryScreen) refresh() {
@@ -26,7 +27,7 @@ func (s *recoveryScreen) refresh() {
 		s.checkCreates(nil)
 		return
 	}
-	attempt(&s.view, "reading the store", s.readRelease, func(release *interruptedRelease, err error) {
+	attempt(&s.view, readingStore, s.readRelease, func(release *interruptedRelease, err error) {
 		s.showRelease(release, err)
 		s.checkCreates(err)
 	})
@@ -52,7 +53,7 @@ func (s *recoveryScreen) checkCreates(storeErr error) {
 		entered[t.key] = t.finding.Entered
 	}
 	stacks := s.stacks
-	attempt(&s.view, "checking AWS", func(ctx context.Context) (all []recovery.Finding, _ error) {
+	attempt(&s.view, checkingAWS, func(ctx context.Context) (all []recovery.Finding, _ error) {
 		for _, stack := range stacks {
 			found, err := s.findings(ctx, stack, entered)
 			if err != nil {

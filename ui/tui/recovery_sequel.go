@@ -97,7 +97,15 @@ func (s *recoveryScreen) sequelKeys() (rest, back widget.Key) {
 	}
 	rest.Off = cmp.Or(off, s.whyNoRest())
 	back.Off = cmp.Or(off, back.Off)
-	return rest.OffIf(run.IsCleanUp(), afterCleanUp), back
+	return s.afterCheck(rest.OffIf(run.IsCleanUp(), afterCleanUp)), s.afterCheck(back)
+}
+
+// afterCheck lets a key wait for the check of AWS, if the check is all that keeps the key from working.
+func (s *recoveryScreen) afterCheck(k widget.Key) widget.Key {
+	if k.Off != s.waiting() {
+		return k
+	}
+	return s.afterRead(k)
 }
 
 // restVerb is the verb of the plan that P opens. A later destroy or rollback that is unfinished comes before the release.
@@ -197,12 +205,12 @@ func (s *recoveryScreen) otherRestKeys() widget.Keys {
 		off = s.whyNotNow()
 	}
 	if !s.finishes() {
-		return widget.Keys{{Names: "finish", Show: ":finish", Help: "finish from the store", Effect: widget.Acts, Off: off,
-			Do: func() { s.recoverThen(s.finish()) }}}
+		return widget.Keys{s.afterCheck(widget.Key{Names: "finish", Show: ":finish", Help: "finish from the store", Effect: widget.Acts, Off: off,
+			Do: func() { s.recoverThen(s.finish()) }})}
 	}
 	folder := widget.Key{Names: "F", Word: planThisFolder + "…", Help: planThisFolder, Effect: widget.Acts,
 		Off: cmp.Or(off, s.whyNoCheckout()), Do: func() { s.recoverThen(s.restFromHere()) }}
-	return widget.Keys{folder.InFooterIf(s.release.Checkout != nil)}
+	return widget.Keys{s.afterCheck(folder).InFooterIf(s.release.Checkout != nil)}
 }
 
 // rest is what P opens.

@@ -1,12 +1,10 @@
 package tui
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 	"time"
 
-	"reclaim/engine/model/action"
 	"reclaim/providers/awssim"
 	"reclaim/ui/tui/widget"
 )
@@ -103,10 +101,10 @@ func (w *world) killBeforeCreate() {
 }
 
 func TestRollingBackSendsNoCreate(t *testing.T) {
-	for _, answer := range []string{"", "U 5"} { // The retry is preselected, or chosen by hand.
+	for _, answer := range []string{"", "U <create>"} { // The retry is preselected, or chosen by hand.
 		inWorld(t, func(w *world) {
 			w.killBeforeCreate()
-			u := w.open("").press("enter "+answer).sees("all answered").press("Z").sees("Unlock shop?", "skip answer DebugRole")
+			u := w.open("").press("enter "+answer).sees("✓ create it").press("Z").sees("Unlock shop?", "skip answer DebugRole")
 			if answer == "" {
 				u.picture("recovery-unlock")
 			}
@@ -120,9 +118,7 @@ func TestRollingBackSendsNoCreate(t *testing.T) {
 func TestRollingBackAppliesAnAnswerThatWasChosenByHand(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.killBeforeCreate()
-		u := w.open("").press("enter")
-		letGo := u.m.top().(*recoveryScreen).topics[0].answerTo(action.Abandon, "")
-		u.press(fmt.Sprint(letGo.Key, " Z")).sees("1 answer").press("Y").sent().sees("Roll back").seesNo("DebugRole")
+		w.open("").press("enter <let-go> Z").sees("1 answer").press("Y").sent().sees("✓ let go DebugRole", "Roll back to the deploy of 18:58: 1 resource")
 	})
 }
 

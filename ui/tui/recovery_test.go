@@ -28,7 +28,7 @@ func TestAnAnswerIsBoundToItsEvidence(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter 1 enter 1 enter").sees("1 needs you").press("tab 2 r esc enter").sees("all answered")
+		u := w.open("").press("enter <keep> <keep>").sees("1 needs you").press("tab <let-go> r esc enter").sees("all answered")
 		w.copyAPI("OrdersApi")
 		u.press("r").sees("1 needs you", "again: OrdersApi")
 	})
@@ -51,7 +51,7 @@ func TestNothingIsRecoveredWithoutACheck(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.crash()
 		w.fault(awssim.Denied, "GetCallerIdentity", -1)
-		w.open("").press("enter 1 D").sees("not checked").press("Y").sent()
+		w.open("").press("enter D").sees("not checked").press("Y").sent()
 	})
 }
 
@@ -62,7 +62,7 @@ func TestATypedIDIsCheckedFirst(t *testing.T) {
 		w.deploy("shop.yaml", api("Api", origin))
 		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
 		id := w.cloud.State().Apis[0].ID
-		u := w.open("").press("enter").picture("recovery-cannot-tell").press("8").enters(id).sees(id, "1 needs you",
+		u := w.open("").press("enter").picture("recovery-cannot-tell").press("<name>").enters(id).sees(id, "1 needs you",
 			words.TakesOverAs.With().Row())
 		u.press("r").sees(id).press("D").asked(false).sent()
 	})
@@ -80,7 +80,7 @@ func TestABlockedRowOpensItsRecoveryWhereAnAnswerCanBeTakenBack(t *testing.T) {
 		w.crash()
 		time.Sleep(time.Hour)
 		u := w.open("orders.yaml").on("TrailLogs").press("R").sees("/shop/trail", "2 need you")
-		u.refused("U").press("2").sees("1 needs you").press("U").sees("2 need you").sent()
+		u.refused("U").press("<let-go>").sees("1 needs you").press("U").sees("2 need you").sent()
 	})
 }
 
@@ -98,7 +98,7 @@ func TestReplacingInARecoveryDeletesAndCreates(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.write("orders.yaml", table("Orders", "id"))
 		w.kill("orders.yaml", "CreateTable")
-		u := w.open("").press("enter 4 D").sees("-+ replace", "LOSES DATA: ").sent()
+		u := w.open("").press("enter <replace> D").sees("-+ replace", "LOSES DATA: ").sent()
 		u.press("Y").typesWord().finish().sent("DeleteTable", "CreateTable").sees("recovered")
 	})
 }
@@ -128,8 +128,8 @@ func TestLaterDoesNotWaitForThePostponedResource(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.write("orders.yaml", table("Orders", "id"))
 		w.kill("orders.yaml", "CreateTable")
-		w.open("").press("enter 0 D Y").wait(2 * time.Second).sees("1 left for later").seesNo("waiting").sent()
-		w.open("").press("enter 9 D Y").sees("waiting").finish().sees("recovered: 1 of 1")
+		w.open("").press("enter <later> D Y").wait(2 * time.Second).sees("1 left for later").seesNo("waiting").sent()
+		w.open("").press("enter D Y").sees("waiting").finish().sees("recovered: 1 of 1")
 	})
 }
 
@@ -139,7 +139,7 @@ func TestATypedIDMayBeAnARN(t *testing.T) {
 		w.deploy("shop.yaml", api("Api", origin))
 		w.byHand("CreateApi", map[string]any{"name": "other", "protocolType": "HTTP"}, nil)
 		id := w.cloud.State().Apis[0].ID
-		u := w.open("").press("enter 8").enters(`"arn:aws:apigateway:eu-west-1::/apis/` + id + `",`)
+		u := w.open("").press("enter <name>").enters(`"arn:aws:apigateway:eu-west-1::/apis/` + id + `",`)
 		u.sees("api "+id, words.TakesOverAs.With().Row())
 	})
 }
@@ -156,7 +156,7 @@ func TestAResourceThatAnotherRecordOwnsIsNoCandidate(t *testing.T) {
 		time.Sleep(time.Hour)
 		u := w.open("")
 		killed := u.m.home.stacks[0].Lock.Execution
-		u.press("enter 0 D Y").finish()
+		u.press("enter <later> D Y").finish()
 		a := w.as("ops")
 		rollback, err := rig.PlanRollback(w.Context(), a, killed, true)
 		w.must(err)

@@ -49,7 +49,7 @@ func (a renameAnswer) covers(e *describe.Entry) bool {
 	return isPart && onlyReplaces && it.Loss == "" && len(it.LooksMoved) == 0 && !it.MayHaveMoved
 }
 
-// asksAboutRename reports whether a row has numbered answers about a suspected rename.
+// asksAboutRename reports whether a row has answers about a suspected rename.
 func asksAboutRename(row *describe.Entry) bool {
 	return len(row.Renames) > 0 || (row.Kind == describe.OneResource && len(row.Item().LooksMoved) > 0)
 }
@@ -81,6 +81,6 @@ func (s *planScreen) pointToOpenRename() bool {
 		return false
 	}
 	s.stackOf[open[0].Stack].goTo(open[0].Item())
-	s.tell("Was " + open[0].Label + " renamed? Press the number of your answer first.")
+	s.tell("Was " + open[0].Label + " renamed? Press enter to answer that first.")
 	return true
 }

@@ -43,7 +43,7 @@ func TestAMoveThatIsSavedInDevNeedsNoAnswerInProd(t *testing.T) {
 		planOf := func(stacks string) *user {
 			return w.openWith(&command.Invocation{Verb: command.Plan, Targets: []string{"out", stacks}}).size(120, 40)
 		}
-		planOf("Dev/*").on("Data/Jobs").press("1").sees("M save rename").press("M").seesNo("M save rename").press("D Y").finish()
+		planOf("Dev/*").on("Data/Jobs").press("<keep>").sees("M save rename").press("M").seesNo("M save rename").press("D Y").finish()
 		saved, err := os.ReadFile("reclaim.yaml")
 		w.must(err)
 		if !strings.Contains(string(saved), "*/Data:Jobs=*/Api:Jobs") {

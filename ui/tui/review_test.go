@@ -21,7 +21,7 @@ func TestOneSmallScreenNamesAllEditsOfARealApp(t *testing.T) {
 		w.openLibrary().size(80, 24).sees("6 edits",
 			"Catalog LOSES DATA: may hold rows;", "Waitlist LOSES DATA: empty for now;", "+ in tcp 5432", "EVERYONE",
 			"+ dynamodb:*", "Search/Task replaces it: image", "2.7.0", "Overdue Grace.Seconds 259200 → 604800", "+ StorageEncrypted true forces replacement",
-			"UNVERIFIED MasterUserPassword")
+			"MasterUserPassword (sensitive) UNVERIFIED")
 	})
 }
 

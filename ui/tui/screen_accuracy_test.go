@@ -48,10 +48,7 @@ func everyAnswer(t *testing.T, open func(*world) (*user, *sheet), check func(u *
 			asked, a := all[n].topic, all[n].answer
 			w.Logf("%s: %s", asked.name, a.Row)
 			before := w.objects()
-			u.size(120, 35).on(asked.name).press(fmt.Sprint(a.Key))
-			if same := lists.Filter(asked.answers, func(other *answer) bool { return other.Key == a.Key }); len(same) > 1 {
-				u.press(strings.Repeat("down ", slices.Index(same, a)) + "enter")
-			}
+			u.size(120, 35).on(asked.name).choose(a.Row)
 			if a.typed != "" {
 				u.enters(a.typed)
 			}
@@ -231,7 +228,7 @@ func TestARefusedIDLeavesTheOtherAnswersOnOffer(t *testing.T) {
 		taken := w.cloud.State().Apis[0].ID
 		w.fault(awssim.NotExecutedUnanswered, "CreateApi", 1)
 		w.deploy("shop.yaml", api("Shop", origin), api("Beta", origin))
-		w.open("").press("enter 8").enters(taken).sees("belongs to").press("r").sees("type its ID", "create another")
+		w.open("").press("enter <name>").enters(taken).sees("belongs to").press("r").sees("type its ID", "create another")
 	})
 }
 
@@ -248,7 +245,7 @@ func TestThePlanSaysWhatARecoveryHasLetGo(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crash()
 		time.Sleep(time.Hour)
-		u := w.open("").press("enter").on("TrailLogs").press("2").on("Orders").press("2 D Y").finish()
+		u := w.open("").press("enter").on("TrailLogs").press("<let-go>").on("Orders").press("<let-go> D Y").finish()
 		u.press("D").on("TrailLogs").press("enter").sees(letGo).seesNo("retained")
 		u.press("esc").on("Orders").press("enter").sees("You let shop-orders go")
 	})

@@ -156,7 +156,7 @@ func TestTheListFollowsTheCheckout(t *testing.T) {
 		w.prodLacksTwo()
 		u := w.open("")
 		w.setDelay("ApiA", 14)
-		u.askGit().sees("Dev some ", "Prod 2 2d ago ci uncommitted edits").seesNo("template edited")
+		u.askGit().sees("Dev edits ", "Prod 2 2d ago ci uncommitted edits").seesNo("template edited")
 		w.deployStages("Dev")
 		u.askGit().sees("Dev 0 ")
 		w.commitAs("wait longer")
@@ -251,7 +251,7 @@ func TestAStageThatWasDeployedInPartNeverLacksNothing(t *testing.T) {
 		w.setDelay("ApiB", 5)
 		w.runCommand(command.Invocation{Verb: command.Deploy, Targets: []string{".", "Dev/Api"}, Once: command.Once{Only: []string{"B"}}})
 		w.setDelay("ApiB", 1)
-		u := w.open("").on("Dev").sees("Dev some ", "not all done")
+		u := w.open("").on("Dev").sees("Dev edits ", "not all done")
 		u.press("enter").sees("5 → 1")
 	})
 }

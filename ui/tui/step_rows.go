@@ -176,7 +176,7 @@ func (l *editList) split(e *describe.Entry, steps []*editPart) []*editRow {
 // isNamesake reports whether a step is about a resource that shares its logical ID with the one that stays, as the old
 // table of a replacement does.
 func isNamesake(s *repair.Step) bool {
-	return (s.Side == repair.OldObject || s.RolledBack) && s.Action != repair.StepRestore && s.Physical != ""
+	return (s.Side == repair.OldObject || s.RolledBack || s.HasNamesake) && s.Action != repair.StepRestore && s.Physical != ""
 }
 
 // stepName returns the name in AWS for a namesake, and otherwise name.
@@ -237,7 +237,7 @@ func (p *editPart) oldValue() string {
 	}
 	changes := describe.Changes(p.entry.Item())
 	lines := p.entry.Diff() // It shows no more of a value than the review does.
-	if len(changes) != 1 || len(lines) != 1 || !isOldAndNew(lines[0]) || len(lines[0].Pieces[0].Text) > longestValue {
+	if len(changes) != 1 || len(lines) != 1 || !lines[0].IsOldAndNew() || len(lines[0].Pieces[0].Text) > longestValue {
 		return ""
 	}
 	return changes[0].Label + " is still " + lines[0].Pieces[0].Text

@@ -63,7 +63,7 @@ func TestOrphansNameTheirStackAndACommandThatNeedsNoTerminal(t *testing.T) {
 			w.deploy(file, api("Api", origin))
 			w.deployCreates(file, logs(file[:3], 7))
 		}
-		w.open("").size(200, 50).press("o").sees("[ ] one Api", "[ ] two Api").press("3 D").sees("--yes", "--scope", "--allow-delete Api")
+		w.open("").size(200, 50).press("o").sees("[ ] one Api", "[ ] two Api").press("<delete> D").sees("--yes", "--scope", "--allow-delete Api")
 	})
 }
 

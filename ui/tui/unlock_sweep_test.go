@@ -198,7 +198,7 @@ func (u *user) take(r route) *user {
 	if chosen == nil {
 		u.Fatalf("%s is not offered:\n%s", r.answer, u.screen())
 	}
-	u.press(fmt.Sprint(chosen.Key))
+	u.choose(chosen.Row)
 	if chosen.typed != "" {
 		u.enters(chosen.typed)
 	}

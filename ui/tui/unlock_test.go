@@ -10,7 +10,7 @@ import (
 )
 
 // The keys that lead to each kind of question that takes a lock.
-var lockQuestions = map[string]string{"unlock": "X", "recovery": "R D", "clean-up": "o down 1 D"}
+var lockQuestions = map[string]string{"unlock": "X", "recovery": "R D", "clean-up": "o down <keep> D"}
 
 func TestAQuestionRefusesOnceTheRunThatHasTheLockWrites(t *testing.T) {
 	for name, keys := range lockQuestions {
@@ -42,7 +42,7 @@ func TestOneHostNameDoesNotUnlockTwoJobs(t *testing.T) {
 			w.killPreview("ci", name)
 		}
 		w.alive.Store("ci", resource.Perhaps)
-		u := w.open("").press("o down 2 tab down 2 D").sees("Different jobs").asked(false)
+		u := w.open("").press("o down <let-go> tab down <let-go> D").sees("Different jobs").asked(false)
 		u.press("esc U D Y").enters("runner-7").sent()
 		if w.statusOf("pr-1").Lock != nil || w.statusOf("pr-2").Lock == nil {
 			w.Error("only pr-1 should be unlocked")
@@ -85,7 +85,7 @@ func TestReclaimingStatesItsChangeInThePlansWords(t *testing.T) {
 		w.write("pr.yaml", strings.Replace(table("Notes", "id"), "BillingMode", backups, 1))
 		w.kill("pr.yaml", "CreateTable")
 		time.Sleep(time.Minute)
-		w.open("").press("enter").picture("recovery-one-change").sees("1 reclaim it ✓ backups false → true").seesNo("overwrites", `{"`)
+		w.open("").press("enter").picture("recovery-one-change").sees("● reclaim it backups false → true").seesNo("overwrites", `{"`)
 	})
 }
 
@@ -93,7 +93,7 @@ func TestAProvenResourceWithoutDataIsDeletedWithoutAWord(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.write("pr.yaml", previewAlerts, table("Notes", "id"))
 		w.kill("pr.yaml", "CreateTopic", "CreateTable")
-		u := w.open("").press("enter").on("Notes").press("3").sees("delete it ✓").press("U")
-		u.on("Alerts").press("3 D").sees("delete").press("Y").sent("DeleteTopic")
+		u := w.open("").press("enter").on("Notes").press("<delete>").sees("● delete it").press("U")
+		u.on("Alerts").press("<delete> D").sees("delete").press("Y").sent("DeleteTopic")
 	})
 }

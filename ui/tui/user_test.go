@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
+	"reclaim/ui/text/describe"
 	"reclaim/ui/tui/widget"
 )
 
@@ -143,11 +144,63 @@ func keyPress(name string) tea.KeyPressMsg {
 	return tea.KeyPressMsg{Code: []rune(name)[0], Text: name}
 }
 
-// press presses keys at the pace of somebody who reads.
+// press presses keys at the pace of somebody who reads. A word in angle brackets, such as <delete>, stands for the keys that
+// choose the row's first answer with that purpose.
 func (u *user) press(keys string) *user {
+	u.Helper()
 	for name := range strings.FieldsSeq(keys) {
-		u.send(keyPress(name))
+		if purpose, isAnswer := purposes[name]; isAnswer {
+			u.chooseFirst(name, func(c choice) bool { return c.purpose == purpose })
+		} else {
+			u.send(keyPress(name))
+		}
 		u.settle()
+	}
+	return u
+}
+
+var purposes = map[string]describe.Purpose{
+	"<keep>": describe.ToKeep, "<create>": describe.ToCreate, "<wait>": describe.ToWait, "<replace>": describe.ToReplace,
+	"<let-go>": describe.ToLetGo, "<delete>": describe.ToDelete, "<forget>": describe.ToForget, "<take-over>": describe.ToTakeOver,
+	"<name>": describe.ToName, "<later>": describe.ToPostpone,
+}
+
+// choose chooses the row's answer with a name.
+func (u *user) choose(name string) *user {
+	u.Helper()
+	u.chooseFirst(name, func(c choice) bool { return c.name == name })
+	return u.settle()
+}
+
+// chooseFirst opens the row's answers, moves down to the first that matches, and chooses it. No time passes meanwhile.
+func (u *user) chooseFirst(wanted string, matches func(choice) bool) {
+	u.Helper()
+	u.send(keyPress("enter"))
+	list, isOpen := u.m.top().(*answerList)
+	if !isOpen || !slices.ContainsFunc(list.choices, matches) {
+		u.Fatalf("the row has no answer %s:\n%s", wanted, u.screen())
+	}
+	for list.at != slices.IndexFunc(list.choices, matches) {
+		u.send(keyPress("down"))
+	}
+	u.send(keyPress("enter"))
+}
+
+// answers returns the answers that enter offers for the row.
+func (u *user) answers() []choice {
+	if k, _ := u.m.activeKeys().Find("enter"); k.Word != "answer…" || k.Off != "" {
+		return nil
+	}
+	u.send(keyPress("enter"))
+	defer u.send(keyPress("esc"))
+	return u.m.top().(*answerList).choices
+}
+
+// lacksAnswer checks that the row has no answer with a purpose, which is written as for press.
+func (u *user) lacksAnswer(purpose string) *user {
+	u.Helper()
+	if slices.ContainsFunc(u.answers(), func(c choice) bool { return c.purpose == purposes[purpose] }) {
+		u.Fatalf("the row has the answer %s:\n%s", purpose, u.screen())
 	}
 	return u
 }

@@ -44,6 +44,6 @@ func TestTheDetailOfAQueueHasItsNameInsteadOfItsURL(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.deploy("shop.yaml", "Jobs: {Type: AWS::SQS::Queue, Properties: {QueueName: jobs}}")
 		w.write("shop.yaml", "Jobs: {Type: AWS::SQS::Queue, Properties: {QueueName: work}}")
-		w.open("shop.yaml").sees("deletes the queue jobs with").seesNo("https://").press("enter").sees("https://")
+		w.open("shop.yaml").sees("deletes the queue jobs with").seesNo("https://").press("z").sees("https://")
 	})
 }

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -38,11 +39,22 @@ func (rp *Repair) Findings(ctx context.Context, id record.StackID, check bool) (
 	if err != nil {
 		return nil, fmt.Errorf("check %s: %w", id, err)
 	}
-	if len(findings) > 0 {
-		table := rp.stackInfo.Names(ctx, id)
-		for i := range findings {
-			findings[i].Naming = recovery.NamingOf(table, findings[i].ID)
-		}
+	if len(findings) == 0 {
+		return findings, nil
+	}
+	stored, err := rp.Records(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	created := map[string][]int{} // the generations of each logical ID
+	for _, r := range lists.Where(stored.Records, func(r *record.Record) bool { return !r.Uncertain() }) {
+		created[r.ID] = append(created[r.ID], r.Gen)
+	}
+	table := rp.stackInfo.Names(ctx, id)
+	for i := range findings {
+		f := &findings[i]
+		f.Naming = recovery.NamingOf(table, f.ID)
+		f.HasNamesake = len(lists.Without(created[f.ID], f.Gen)) > 0
 	}
 	return findings, nil
 }
@@ -69,6 +81,7 @@ func (rp *Repair) Identify(ctx context.Context, f *recovery.Finding, physical st
 	}
 	judged := recovery.Judge(evidence)
 	judged.Naming = f.Naming
+	judged.HasNamesake = f.HasNamesake
 	return judged, nil
 }
 

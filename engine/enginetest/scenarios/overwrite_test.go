@@ -43,7 +43,7 @@ func TestOnlyItsNameOverwritesADeployOnATerminal(t *testing.T) {
 		bob.setTimeout("Jobs", 60)
 		tm.wantSays(answer(1, "yes\nyes\n"), words.OverwritesCommit)
 		bob.wantTimeouts(30, 900)
-		tm.wantSays(answer(4, "keep\n0\nyes\n"), words.RunLeftOut)
+		tm.wantSays(answer(4, "keep\nlater\nyes\n"), words.RunLeftOut)
 		bob.wantTimeouts(60, 900)
 		answer(0, "Mail\n")
 		bob.wantTimeouts(60, 30)
@@ -329,7 +329,7 @@ func TestTheReverseOfAColleaguesRenameIsMarkedAndSuggestedWithCaution(t *testing
 func TestARollbackKeepsAnEarlierPartialDeploy(t *testing.T) {
 	for name, deployJobs := range map[string]func(bob *clone){
 		"keep": func(bob *clone) {
-			bob.typed = "keep\n0\nyes\n"
+			bob.typed = "keep\nlater\nyes\n"
 			bob.run(4, "deploy", bob.template())
 		},
 		"only": func(bob *clone) { bob.deploy("--only", "Jobs") },

@@ -121,51 +121,51 @@ func dialogues() map[string]dialogue {
 		"a rename": {
 			before: onlyApp(table("Images")), after: onlyApp(table("Pictures")),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"Was the table Images renamed to Pictures?", "1"}, {"type yes", "yes"}},
+			exchanges: []exchange{{"Was the table Images renamed to Pictures?", "rename"}, {"type yes", "yes"}},
 			sends:     map[string]int{"CreateTable": 0, "DeleteTable": 0},
 		},
 		"no rename": {
 			before: onlyApp(table("Images")), after: onlyApp(table("Pictures")),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"a new table", "3"}, {"type Images", "Images"}},
+			exchanges: []exchange{{"a new table", "delete"}, {"type Images", "Images"}},
 			sends:     map[string]int{"CreateTable": 1, "DeleteTable": 1},
 		},
 		"a renamed construct": {
 			before: onlyApp(construct("Old")...), after: onlyApp(construct("New")...),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"Old renamed to New?", "1"}, {"type yes", "yes"}},
+			exchanges: []exchange{{"Old renamed to New?", "rename"}, {"type yes", "yes"}},
 			sends:     map[string]int{"CreateTable": 0, "DeleteTable": 0, "CreateQueue": 0, "DeleteQueue": 0},
 		},
 		"a move to another stack": {
 			before:    apiAndData([]string{mode("a"), table("Orders")}, []string{logs}),
 			after:     apiAndData([]string{mode("a")}, []string{logs, table("Orders")}),
 			command:   "deploy reclaim.yaml",
-			exchanges: []exchange{{"api:Orders moved to data:Orders?", "1"}, {"type yes", "yes"}},
+			exchanges: []exchange{{"api:Orders moved to data:Orders?", "rename"}, {"type yes", "yes"}},
 			sends:     map[string]int{"CreateTable": 0, "DeleteTable": 0},
 		},
 		"no move to another stack": {
 			before:    apiAndData([]string{mode("a"), table("Orders")}, []string{logs}),
 			after:     apiAndData([]string{mode("a")}, []string{logs, table("Orders")}),
 			command:   "deploy reclaim.yaml",
-			exchanges: []exchange{{"a new table", "5"}, {"type api:Orders to", "api:Orders"}},
+			exchanges: []exchange{{"a new table", "create"}, {"type api:Orders to", "api:Orders"}},
 			sends:     map[string]int{"CreateTable": 1, "DeleteTable": 1},
 		},
 		"a take-over": {
 			before: onlyApp(mode("a")), after: onlyApp(mode("a"), taken), prepare: takeName,
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"take it over", "6"}, {"type Worker", "Worker"}},
+			exchanges: []exchange{{"take it over", "take-over"}, {"type Worker", "Worker"}},
 			sends:     map[string]int{"CreateLogGroup": 0},
 		},
 		"a take-over in an app": {
 			before: apiAndData([]string{mode("a")}, []string{jobs}), after: apiAndData([]string{mode("a"), taken}, []string{jobs}), prepare: takeName,
 			command:   "deploy reclaim.yaml",
-			exchanges: []exchange{{"take it over", "6"}, {"type api:Worker", "api:Worker"}},
+			exchanges: []exchange{{"take it over", "take-over"}, {"type api:Worker", "api:Worker"}},
 			sends:     map[string]int{"CreateLogGroup": 0},
 		},
 		"taking data back": {
 			before: withQueue, prepare: removeAndRevert,
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"uses the retained queue again, with Key", "1"}, {"type app", "app"}},
+			exchanges: []exchange{{"uses the retained queue again, with Key", "reclaim"}, {"type app", "app"}},
 			sends:     map[string]int{"CreateQueue": 0, "CreateResource": 0},
 		},
 		"taking data back that nothing refers to": {
@@ -176,13 +176,13 @@ func dialogues() map[string]dialogue {
 				w.file("app.yaml", resources(mode("b"), retained))
 			},
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"uses the retained table again", "1"}, {"type app", "app"}},
+			exchanges: []exchange{{"uses the retained table again", "reclaim"}, {"type app", "app"}},
 			sends:     map[string]int{"CreateTable": 0},
 		},
 		"no rename of a Japanese construct": {
 			before: onlyApp(queueAt("A1B2C3D4", "注文")), after: onlyApp(queueAt("B1B2C3D4", "受注")),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"Was the queue 注文 renamed to 受注?", "3"}, {"type 注文 to approve", "注文"}},
+			exchanges: []exchange{{"Was the queue 注文 renamed to 受注?", "delete"}, {"type 注文 to approve", "注文"}},
 			sends:     map[string]int{"DeleteQueue": 1},
 		},
 		"the logical ID of a Japanese construct": {
@@ -194,13 +194,13 @@ func dialogues() map[string]dialogue {
 		"keeping a construct with a newline in its name": {
 			before: onlyApp(mode("a"), queueAt("AB1A2B3C4D", `A\nB`)), after: onlyApp(mode("b")),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"type AB1A2B3C4D", "keep"}, {`the queue A\nB?`, "0"}, {`Left out: A\nB.`, "yes"}},
+			exchanges: []exchange{{"type AB1A2B3C4D", "keep"}, {`the queue A\nB?`, "later"}, {`Left out: A\nB.`, "yes"}},
 			exit:      4, sends: map[string]int{"DeleteQueue": 0}, leavesWork: true,
 		},
 		"starting empty": {
 			before: withQueue, prepare: removeAndRevert,
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"start empty", "5"}, {"type Jobs to approve", "Jobs"}},
+			exchanges: []exchange{{"start empty", "create"}, {"type Jobs to approve", "Jobs"}},
 			sends:     map[string]int{"CreateQueue": 1, "CreateResource": 1},
 		},
 		"a destroy of the key of a retained queue": {
@@ -212,7 +212,7 @@ func dialogues() map[string]dialogue {
 		"letting go": {
 			before: onlyApp(mode("a"), jobs), after: onlyApp(mode("b")),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"type Jobs", "keep"}, {"What happens to the queue Jobs?", "2"}, {"type app to approve:", "app"}},
+			exchanges: []exchange{{"type Jobs", "keep"}, {"What happens to the queue Jobs?", "let-go"}, {"type app to approve:", "app"}},
 			sends:     map[string]int{"DeleteQueue": 0},
 		},
 		"letting go of a full bucket": {
@@ -221,32 +221,32 @@ func dialogues() map[string]dialogue {
 				must(w.t, w.sim.Do(awssim.Action{Op: "PutObject", Region: "eu-west-1", Params: map[string]any{"Bucket": "files", "Key": "a"}}))
 			},
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"type yes to approve, or keep", "keep"}, {"the bucket Files?", "2"}, {"type app", "app"}},
+			exchanges: []exchange{{"type yes to approve, or keep", "keep"}, {"the bucket Files?", "let-go"}, {"type app", "app"}},
 			sends:     map[string]int{"DeleteBucket": 0},
 		},
 		"keeping a table that would be replaced": {
 			before:    onlyApp(mode("a"), table("Orders"), user),
 			after:     onlyApp(mode("b"), tableWithKey("Orders", "pk", ""), user),
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"type Orders", "keep"}, {"the table Orders?", "0"}, {"Left out: Name, Orders.", "yes"}},
+			exchanges: []exchange{{"type Orders", "keep"}, {"the table Orders?", "later"}, {"Left out: Name, Orders.", "yes"}},
 			exit:      4, sends: map[string]int{"CreateTable": 0, "PutParameter": 0, "SetTopicAttributes": 1}, leavesWork: true,
 		},
 		"keeping one of two for now": {
 			before: onlyApp(mode("a"), jobs, logs), after: onlyApp(mode("b")),
 			command:   "deploy app.yaml --allow-delete *",
-			exchanges: []exchange{{"type Jobs,Logs", "keep"}, {"the log group Logs?", "3"}, {"the queue Jobs?", "0"}, {"Left out: Jobs.", "Logs"}},
+			exchanges: []exchange{{"type Jobs,Logs", "keep"}, {"the log group Logs?", "delete"}, {"the queue Jobs?", "later"}, {"Left out: Jobs.", "Logs"}},
 			exit:      4, sends: map[string]int{"DeleteQueue": 0, "DeleteLogGroup": 1}, leavesWork: true,
 		},
 		"keeping all changes of one stack": {
 			before: apiAndData([]string{mode("a")}, []string{front, jobs}), after: apiAndData([]string{mode("b")}, []string{front}),
 			command:   "deploy reclaim.yaml",
-			exchanges: []exchange{{"type data:Jobs", "keep"}, {"data:Jobs?", "0"}, {"Left out: data:Jobs.", "yes"}},
+			exchanges: []exchange{{"type data:Jobs", "keep"}, {"data:Jobs?", "later"}, {"Left out: data:Jobs.", "yes"}},
 			exit:      4, sends: map[string]int{"DeleteQueue": 0}, leavesWork: true,
 		},
 		"a rollback that keeps new data": {
 			before: onlyApp(mode("a")), after: onlyApp(mode("b"), jobs, front), prepare: release,
 			command:   "rollback app",
-			exchanges: []exchange{{"type Jobs", "keep"}, {"the queue Jobs?", "0"}, {"type app", "app"}},
+			exchanges: []exchange{{"type Jobs", "keep"}, {"the queue Jobs?", "later"}, {"type app", "app"}},
 			exit:      4, sends: map[string]int{"DeleteQueue": 0, "DeleteApi": 1}, leavesWork: true,
 		},
 		"a rollback": {
@@ -268,7 +268,7 @@ func dialogues() map[string]dialogue {
 		"a destroy that lets go": {
 			before:    onlyApp(front, jobs),
 			command:   "destroy app",
-			exchanges: []exchange{{"type app", "keep"}, {"the queue Jobs?", "2"}, {"type app", "app"}},
+			exchanges: []exchange{{"type app", "keep"}, {"the queue Jobs?", "let-go"}, {"type app", "app"}},
 			sends:     map[string]int{"DeleteQueue": 0, "DeleteApi": 1},
 		},
 		"a destroy of an app": {
@@ -484,7 +484,7 @@ func TestNoFirstQuestionMeetsAScript(t *testing.T) {
 		"a flag has its ID": {"", []string{"deploy", file, "--allow-delete", "Images"}},
 	} {
 		_, _, asked := atTerminal(w.dir, c.ci, nil, c.args...)
-		if strings.Contains(asked, "type a number") || !strings.Contains(testtool.Unwrap(asked), "type Images to approve") {
+		if strings.Contains(asked, "type one of the words") || !strings.Contains(testtool.Unwrap(asked), "type Images to approve") {
 			t.Errorf("%s: want only the confirmation:\n%s", why, asked)
 		}
 	}

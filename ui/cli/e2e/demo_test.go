@@ -11,7 +11,7 @@ import (
 	"reclaim/providers/awssim"
 )
 
-var hintedKey = regexp.MustCompile(`demo \d/3 .*[Pp]ress (\S+) to\b.*\. ─`)
+var hintedKey = regexp.MustCompile(`demo \d/3 .*[Pp]ress (\S+) to\b.*\. [─╯]`)
 
 // A tourist takes the demo's tour, and presses only what the screen tells them to.
 type tourist struct {
@@ -37,23 +37,6 @@ func (u *tourist) reads(evidence ...string) (key string) {
 	return key
 }
 
-// answers is reads for an answer on the orphans screen, and repeats it until the hint moves on. That screen checks AWS a
-// second time if it opened before the UI had noticed the deploy's end, and refuses answers meanwhile.
-func (u *tourist) answers(evidence ...string) {
-	u.w.t.Helper()
-	key := u.reads(evidence...)
-	u.until("accepts the answer "+key, u.text, func(text string) bool {
-		hint := hintedKey.FindStringSubmatch(text)
-		if hint == nil {
-			return false
-		}
-		if hint[1] == key {
-			u.press(key)
-		}
-		return hint[1] != key
-	})
-}
-
 func TestStoryTheDemoLeadsThroughReviewRecoveryAndOrphans(t *testing.T) {
 	t.Parallel()
 	for _, size := range [][2]int{{80, 24}, {120, 35}} {
@@ -62,39 +45,45 @@ func TestStoryTheDemoLeadsThroughReviewRecoveryAndOrphans(t *testing.T) {
 			u := &tourist{screen: newSlowWorld(t).terminal(size[0], size[1])}
 			u.command("reclaim demo")
 			u.reads("demo 1/3", "2 items; deletes the table")
+			u.reads("it is a rename", "to choose it")
 			u.reads("was Carts", "select Charge")
 			u.reads("BLOCKED", "UNVERIFIED", "blocked, 1 unverified", "Press D")
 			u.reads("Deploy checkout?", "Press Y")
 
 			u.reads("demo 2/3", demoStory, "3 uncertain", "colleague")
 			u.reads("2 need you", "which is yours?", "checkout-loadtest")
-			if strings.Contains(u.shows("Which one?", "Press "), "to select") { // The copy may come first.
+			if strings.Contains(u.shows("enter choose", "Press "), "to select") { // The copy may come first.
 				u.key("Down", "Press enter")
 			}
-			u.reads("Which one?", "Press enter")
+			u.reads("This one matches the request")
 			u.reads("That API matches the request")
-			u.reads("yours, but path differs", "reclaim or replace?", "/shop/", "replace the role")
+			u.reads("yours, but path differs", "reclaim or replace?", "/shop/", "cannot be changed in place. Press")
+			u.reads(`select "replace it"`)
+			u.reads("Nothing uses the role yet")
 			u.reads("✓ replace it", "select AccessLogs")
 			u.reads("It has your deploy's tag", "Press P")
 			u.reads("Recover checkout?", "Press Y")
-			u.reads("Plan: 1 edit", "CheckoutStage")
+			u.reads("reclaimed AccessLogs, CheckoutApi; replaced RefundRole", "Plan: 1 edit", "CheckoutStage")
 			u.reads("Deploy checkout?", "Press Y")
 			u.reads("demo 3/3", "deployed: 1 of 1 edit")
 
 			u.reads("3 creating records", "not created", "cannot tell", "exists, yours", "probably a copy", "select Logs")
-			u.answers("A creating record", "forget the record")
 			u.reads("select PreviewApi")
-			u.answers("A creating record", "to let it go")
+			u.reads("A creating record", "to answer")
+			u.reads("Reclaim remembers the request")
 			u.reads("select Worker")
-			u.answers("A creating record", "to delete it")
 			u.reads("select Coupons")
-			u.reads("3 items; retained", "Press D")
-			u.reads("DELETES 1", "FORGETS 1", "Press Y")
-			u.shows("cleaned up", "That was the tour")
-			if u.keys > 26 {
+			u.reads("3 items; retained", "Its 3 items stay")
+			u.reads("You did not choose this API")
+			u.reads("It stays as it is. Press")
+			u.reads("Press A")
+			u.reads("The preview is ticked")
+			u.reads("DELETES 1", "LETS GO 2", "Press Y")
+			u.shows("Tour complete", "Saved data", "Left alone")
+			if u.keys > 30 {
 				t.Errorf("the tour took %d keys", u.keys)
 			}
-			u.key("C-c", "To return to the demo")
+			u.key("q", "To return to the demo")
 			u.restored(0)
 
 			u.w.wantsCloudAfterTour()
@@ -136,9 +125,10 @@ func TestTheDemoRestoresTheTerminalAfterItsKill(t *testing.T) {
 	t.Parallel()
 	s := newSlowWorld(t).terminal(80, 24)
 	s.command("reclaim demo")
-	s.shows("Press 1")
+	s.shows("Press enter")
 	s.turnsMouseOn()
-	s.key("1", "was Carts")
+	s.chooses("it is a rename")
+	s.shows("was Carts")
 	s.confirms()
 	s.shows(demoStory)
 	s.key("q", "To return to the demo")

@@ -166,7 +166,6 @@ func TestStoryAKilledCDKReleaseIsContinuedFromAFreshClone(t *testing.T) {
 	s.command("reclaim")
 	s.shows("   cdk.json", ">! api", "1 needs you")
 	s.key("Enter", "plans the rest of "+commit+" from the store")
-	s.settles()
 	s.key("F", "run this in a checkout of "+commit)
 
 	s = clone().terminal(80, 24)

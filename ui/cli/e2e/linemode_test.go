@@ -55,18 +55,16 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 	s.command(numberOf(t, text, "recover "))
 	for n := range 3 {
 		record := fmt.Sprintf("%d of 3. ", n+1)
-		text = s.asks("Your answer", record)
+		text = s.asks("Type one of the words", record)
 		_, text, _ = strings.Cut(text, record)
 		switch {
 		case strings.HasPrefix(text, "CheckoutRole"):
-			s.command(numberOf(t, text, "reclaim"))
+			s.command("reclaim")
 		case strings.HasPrefix(text, "CheckoutApi"):
 			candidate := regexp.MustCompile(`Number (\d), ` + made).FindStringSubmatch(text)[1]
-			s.command("1")
-			s.shows("Which one?", "type a letter")
-			s.command(map[string]string{"1": "a", "2": "b"}[candidate])
+			s.command("reclaim-" + candidate)
 		default:
-			s.command(numberOf(t, text, "let "))
+			s.command("let-go")
 		}
 	}
 	s.shows("lock?", "type "+w.status().Lock.Execution)

@@ -11,8 +11,8 @@ func TestLineModeKeepsARenamedResource(t *testing.T) {
 		t.Fatalf("exit %d: %s", code, said)
 	}
 	write(t, dir, "site.yaml", "Resources:\n  Home"+page)
-	_, out := byLines(t, dir, "1", "1", "1", "3", "1", "yes", "b", "q")
-	wants(t, "the move", out, "1. it is a rename", "was Page, and is kept")
+	_, out := byLines(t, dir, "1", "1", "1", "3", "rename", "yes", "b", "q")
+	wants(t, "the move", out, "rename: it is a rename", "was Page, and is kept")
 	if code, plan, _ := person(t, dir, nil, "plan", file, "--detailed-exitcode"); code != 0 {
 		t.Errorf("exit %d: %s\nafter:\n%s", code, plan, out)
 	}

@@ -81,12 +81,14 @@ func TestOrphansAreSweptUpByKeys(t *testing.T) {
 	s.shows("3 stacks", "1 destroyed stack")
 	asked := w.changes()
 	s.key("o", "5 need you", "checked")
-	s.key("1", "4 need you") // reclaims the unfinished API
-	s.press("Down", "1")     // reclaims the API that was let go, instead of leaving it
+	s.chooses("reclaim") // the unfinished API
+	s.key("Down", "4 need you")
+	s.chooses("reclaim") // the API that was let go
 	s.press("Tab")
-	s.key("3", "3 need you") // deletes the file
-	s.press("Tab")
-	s.key("7", "all answered")
+	s.chooses("delete") // the file
+	s.key("Tab", "3 need you")
+	s.chooses("forget")
+	s.shows("all answered")
 	// The question opens first. If it opened while the UI still saw the next command's lock, it would refuse for good.
 	s.key("D", "Go back")
 	w.exits(0, "orphans", "resolve", "notes", "B", "forget", "--yes") // makes our answer for it stale
@@ -114,7 +116,8 @@ func TestASweepFromElsewhereForgetsNothing(t *testing.T) {
 	s.command("reclaim --region us-east-1")
 	s.shows("1 stack")
 	s.key("o", "cannot tell", "Omit --region")
-	s.key("2", "all answered")
+	s.chooses(letGo)
+	s.shows("all answered")
 	s.key("D", "Nothing is ticked")
 	s.press("q")
 	s.shows("1 stack")

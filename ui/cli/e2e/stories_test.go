@@ -92,12 +92,11 @@ func (w *world) recoverByKeys(s *screen, choice string, answerLogGroup func()) {
 	if log := w.sim.Log(); len(log) != heard {
 		w.t.Errorf("the first screen asked the cloud: %+v", log[heard:])
 	}
-	isFirst := strings.Contains(s.key("Enter", "2 need you", "the second"), "first "+made) // both may be from the same second
-	s.key("1", "Which one?")
-	if !isFirst {
-		s.press("Down")
+	if strings.Contains(s.key("Enter", "2 need you", "the second"), "first "+made) { // Both may be from the same second.
+		s.chooses("reclaim the first")
+	} else {
+		s.chooses("reclaim the second")
 	}
-	s.press("Enter")
 	s.key("Tab", "1 needs you", letGo)
 	answerLogGroup()
 	s.shows("all answered")
@@ -108,7 +107,7 @@ func (w *world) recoverByKeys(s *screen, choice string, answerLogGroup func()) {
 
 func TestStoryRecoverAndCompleteTheStack(t *testing.T) {
 	atBothSizes(t, newSlowWorld, func(w *world, s *screen) {
-		w.recoverByKeys(s, "abandon", func() { s.press("2") })
+		w.recoverByKeys(s, "abandon", func() { s.chooses(letGo) })
 		text, err := os.ReadFile(w.path("checkout.yaml"))
 		must(w.t, err)
 		w.file("checkout.yaml", strings.ReplaceAll(string(text), "/shop/", "/store/")) // the old name is the stranger's
@@ -124,7 +123,8 @@ func TestAStrangersResourceIsTakenOverByKeys(t *testing.T) {
 	w := newSlowWorld(t)
 	s := w.terminal(200, 50)
 	w.recoverByKeys(s, "adopt", func() {
-		s.key("6", "type "+groups)
+		s.chooses("take it over")
+		s.shows("type " + groups)
 		s.command(groups)
 	})
 }
@@ -166,7 +166,11 @@ func TestStoryClearEightOrphans(t *testing.T) {
 		s.command("reclaim")
 		s.shows("2 stacks")
 		s.key("o", "7 need you", "empty; retained", "checked")
-		s.press("3", "Tab", "7", "Tab", "7")
+		s.chooses("delete")
+		for range 2 {
+			s.press("Tab")
+			s.chooses("forget")
+		}
 		s.confirms()
 		s.shows("cleaned up: 7 of 7")
 		w.wantsSent("DeleteApi", 1)

@@ -5,13 +5,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
-	"unicode"
 
 	"reclaim/engine/enginetest/testtool"
 )
@@ -28,8 +28,9 @@ const prompt = "shell>"
 
 // Labels by which the tests know where they are. The tests of ui/tui check the wording around them.
 const (
-	letGo     = "let it go"
-	demoStory = "What just happened"
+	letGo               = "let it go"
+	demoStory           = "What just happened"
+	checkingCredentials = "checking your"
 )
 
 // terminal opens a terminal of a size in the world's folder.
@@ -118,13 +119,6 @@ func (s *screen) until(what string, read func() string, matches func(string) boo
 func (s *screen) hides(part string) {
 	s.w.t.Helper()
 	s.until("hides "+part, s.text, func(text string) bool { return !strings.Contains(text, part) })
-}
-
-// settles waits until no spinner turns. A screen shows what it knows while it still reads AWS, but refuses the keys that act.
-func (s *screen) settles() {
-	s.w.t.Helper()
-	isOfSpinner := func(r rune) bool { return unicode.Is(unicode.Braille, r) }
-	s.until("stops its spinner", s.text, func(text string) bool { return !strings.ContainsFunc(text, isOfSpinner) })
 }
 
 // idle waits for a new prompt. An old one shows while the program still reads the keys.
@@ -222,6 +216,21 @@ func (s *screen) key(name string, shows ...string) string {
 	return s.shows(shows...)
 }
 
+var selectedAnswer = regexp.MustCompile(`>[○●] .*`)
+
+// chooses opens the answers of the selected row, moves down to the one with a name, and chooses it.
+func (s *screen) chooses(name string) {
+	s.w.t.Helper()
+	selected := func() string { return selectedAnswer.FindString(s.text()) }
+	s.key("Enter", "enter choose", " "+name)
+	for at := selected(); !strings.Contains(at, "○ "+name) && !strings.Contains(at, "● "+name); {
+		s.press("Down")
+		at = s.until("selects another answer than "+at, selected, func(now string) bool { return now != at && now != "" })
+	}
+	s.press("Enter")
+	s.hides("enter choose")
+}
+
 // confirms presses D and then Y, which only counts once there was time to read the question.
 func (s *screen) confirms() {
 	s.w.t.Helper()
@@ -261,10 +270,9 @@ func (s *screen) answersYes() {
 // confirmsAfter is confirms for another key that opens a question.
 func (s *screen) confirmsAfter(key string) {
 	s.w.t.Helper()
-	s.settles()
 	asked := s.w.changes()
 	s.key(key, "Go back")
-	s.settles()
+	s.hides(checkingCredentials)
 	time.Sleep(350 * time.Millisecond)
 	if s.w.changes() != asked {
 		s.w.t.Error("something was sent before Y")

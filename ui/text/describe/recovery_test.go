@@ -1,7 +1,6 @@
 package describe
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
@@ -11,13 +10,13 @@ import (
 	"reclaim/engine/recovery"
 )
 
-func TestEachAnswerHasItsOwnKey(t *testing.T) {
+func TestAnswersAreListedInTheOrderOfTheirPurposes(t *testing.T) {
 	for offered, want := range map[string]string{
-		"adopt abandon look later":              "2 abandon 6 adopt 0 later",
-		"delete abandon look later":             "2 abandon 3 delete 0 later",
-		"later retry enter-id abandon":          "2 abandon 5 retry 8 enter-id 0 later",
-		"reclaim replace reclaim abandon later": "1 reclaim 1 reclaim 2 abandon 4 replace 0 later",
-		"wait continue later":                   "1 continue 9 wait 0 later",
+		"adopt abandon look later":              "abandon adopt later",
+		"delete abandon look later":             "abandon delete later",
+		"later retry enter-id abandon":          "retry abandon enter-id later",
+		"reclaim replace reclaim abandon later": "reclaim reclaim replace abandon later",
+		"wait continue later":                   "continue wait later",
 	} {
 		var f recovery.Finding
 		for choice := range strings.FieldsSeq(offered) {
@@ -25,7 +24,7 @@ func TestEachAnswerHasItsOwnKey(t *testing.T) {
 		}
 		var got []string
 		for _, a := range Answers(&f) {
-			got = append(got, fmt.Sprintf("%d %s", a.Key, a.Option.Choice))
+			got = append(got, string(a.Option.Choice))
 		}
 		if strings.Join(got, " ") != want {
 			t.Errorf("%s: got %q, want %s", offered, got, want)

@@ -117,6 +117,6 @@ func (r *Review) notMovedAnswer(removal *Entry) RowAnswer {
 	if len(waiting) > 0 {
 		return nothingMovedAnswer(removal)
 	}
-	return RowAnswer{Key: keyAsPlanned(removal.Item()), Name: "not a rename",
+	return RowAnswer{Purpose: purposeAsPlanned(removal.Item()), Name: "not a rename",
 		Effect: "plans to remove " + r.Qualified(removal.Stack, removal.Name), Kind: AnswerAsPlanned, Subject: removal}
 }

@@ -42,7 +42,7 @@ func TestEveryTextColourKeepsAAContrast(t *testing.T) {
 				against = against[:1] // a terminal of 16 colours has black or white
 			}
 			for key, v := range p {
-				if v[d] == "" || key == "selected-background" {
+				if v[d] == "" || strings.HasSuffix(key, "-background") {
 					continue
 				}
 				behind := against
@@ -118,7 +118,7 @@ func TestAnUnknownThemeListsTheValidOnes(t *testing.T) {
 
 func TestThemeFileSetsColours(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "paper")
-	text := "# for a paper white terminal\nbase: light\n\nbad : #880000\ninfo: #004488\nselected-background: #004400\n"
+	text := "# for a paper white terminal\nbase: light\n\nbad : #880000\ninfo: \"#004488\"\nselected-background: #004400\n"
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -163,7 +163,7 @@ func TestThemesAreDocumented(t *testing.T) {
 
 func TestBadThemeFileNamesTheLine(t *testing.T) {
 	for why, c := range map[string]struct{ text, want string }{
-		"an unknown key":                      {"base: dark\nhighlight: #ffffff\n", `f:2: no key "highlight": want base, background, bad, change`},
+		"an unknown key":                      {"base: dark\nhighlight: #ffffff\n", `f:2: no key "highlight": want base, background, bad, blocked`},
 		"no colon":                            {"\nbad #ffffff", `f:2: "bad #ffffff": want a key, a colon and a value`},
 		"a colour by name":                    {"bad: red", `f:1: bad: colour "red": want #rrggbb`},
 		"a short colour":                      {"bad: #fff", `want #rrggbb`},
@@ -172,6 +172,7 @@ func TestBadThemeFileNamesTheLine(t *testing.T) {
 		"low contrast":                        {"base: dark\ndim: #333333", "f:2: dim on background has contrast 1.7"},
 		"low contrast on a custom background": {"# mine\nbackground: #808080", "f:2: "},
 		"low contrast when selected":          {"selected-text: #000000", "f:1: selected-text on selected-background"},
+		"low contrast in a diff":              {"old-background: #ff8888", "f:1: bad on old-background"},
 		"an escape sequence is shown":         {"\x1b[31m: x", `f:1: no key "\x1b[31m"`},
 		"light colours for a dark terminal":   {"base: light\nbackground: #000000", "f:2: "},
 	} {
@@ -200,11 +201,47 @@ func TestBothColoursStayDistinctOnTheSelectionBar(t *testing.T) {
 	}
 }
 
-func TestOnlyDangerAndQuestionsHaveAColour(t *testing.T) {
+func TestTextKeepsAAContrastOnTheBackgroundsOfADiffAndInBadges(t *testing.T) {
+	usualText := map[string]string{Dark: "#cccccc", Light: "#333333"}
+	check := func(what, text, back string) {
+		if got := contrast(lipgloss.Color(text), lipgloss.Color(back)); back != "" && got < leastContrast {
+			t.Errorf("%s: contrast %.2f", what, got)
+		}
+	}
+	for d := range depth16 {
+		check("danger", badText[d], badFill[d])
+		check("needs you", askText[d], askFill[d])
+		for name, text := range usualText {
+			p := palettes[name]
+			check(name+" old line", p["bad"][d], p[oldBack][d])
+			check(name+" new line", p["good"][d], p[newBack][d])
+			check(name+" old words", text, p[oldWordsBack][d])
+			check(name+" new words", text, p[newWordsBack][d])
+		}
+	}
+}
+
+func TestWithFewColoursBadgesAreReversedAndChangedWordsUnderlined(t *testing.T) {
+	for name, th := range map[string]Theme{"16 colours": palettes[Dark].at(depth16), None: palettes[None].at(depthAll)} {
+		if !th.Of(BadBadge).GetReverse() || !th.Of(AskBadge).GetReverse() || !th.Of(OldWords).GetUnderline() || !th.Of(NewWords).GetUnderline() {
+			t.Errorf("%s: %q, %q", name, th.Style(BadBadge, "x"), th.Style(NewWords, "x"))
+		}
+		if th.Behind(Created)(Plain, "x") != "x" {
+			t.Errorf("%s: a new line has a background", name)
+		}
+	}
+}
+
+func TestEachMeaningHasItsOwnColour(t *testing.T) {
 	for _, name := range []string{Auto, Dark, Light} {
-		for _, r := range []Role{Plain, Strong, Warn, Change, Good, Info, Key, Created, Updated} {
-			if out := palettes[name].at(depthAll).Style(r, "x"); ofAllText.MatchString(out) {
-				t.Errorf("%s, role %d: %q", name, r, out)
+		for _, depth := range []int{depthAll, depth256} {
+			meanings := map[string]string{}
+			for _, key := range []string{"bad", "warn", "good", "change", "info", "blocked", "unverified"} {
+				colour := palettes[name][key][depth]
+				if colour == "" || meanings[colour] != "" {
+					t.Errorf("%s at depth %d: %s has the colour %q of %q", name, depth, key, colour, meanings[colour])
+				}
+				meanings[colour] = key
 			}
 		}
 	}
