@@ -49,9 +49,10 @@ func (w *world) compares(run int, want ...string) repair.Step {
 	return step
 }
 
-// deployDenied deploys the stack shop while AWS denies an operation.
+// deployDenied deploys the stack shop while AWS denies an operation. A function's configuration cannot be taken back.
 func (w *world) deployDenied(operation string, resources ...string) {
 	w.fault(awssim.Denied, operation, -1)
+	w.cloud.AddFault(awssim.Fault{Operation: "UpdateFunctionConfiguration", Kind: awssim.Denied, Skip: 1, Times: -1})
 	w.deploy("shop.yaml", resources...)
 }
 
