@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io/fs"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -247,15 +248,21 @@ func TestAKeptSecretIsNotStored(t *testing.T) {
 	})
 }
 
-func TestCodeThatDoesNotArriveKeepsItsSettings(t *testing.T) {
+func TestOnlyCodeThatDoesNotArriveKeepsItsSettings(t *testing.T) {
 	testtool.Long(t)
-	inWorld(t, func(w world) {
-		w.release(withSettings(1, "MemorySize: 512"), deploy.ExitDone)
-		w.Cloud.AddFault(awssim.Fault{Operation: putCode, Kind: awssim.Refused, Status: 200})
-		_, out := w.release(withSettings(2), deploy.ExitDone)
-		w.wantSays(out, words.SettingsStayed)
-		w.want("memory", w.liveApp().function("Api").MemorySize, "512")
-	})
+	t.Parallel()
+	for ignored, wantMemory := range map[string]string{putCode: "512", "PutFunctionConcurrency": "128"} {
+		t.Run(ignored, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.release(withSettings(1, "MemorySize: 512, ReservedConcurrentExecutions: 5"), deploy.ExitDone)
+				w.Cloud.AddFault(awssim.Fault{Operation: ignored, Kind: awssim.Refused, Status: http.StatusOK, Times: -1})
+				_, out := w.release(withSettings(2, "ReservedConcurrentExecutions: 9"), deploy.ExitDone)
+				w.want("memory", w.liveApp().function("Api").MemorySize, wantMemory)
+				w.wantSays(out, words.NotApplied)
+				w.want("the caveat", testtool.Says(out, words.SettingsStayed.With()), fmt.Sprint(ignored == putCode))
+			})
+		})
+	}
 }
 
 // renamed returns an app whose new code has another handler, and needs a layer and a wrapper.
@@ -314,14 +321,13 @@ func TestCodeThatFailsGetsItsConfigurationBack(t *testing.T) {
 }
 
 // killOnce deploys an app, and kills the command as soon as the function Api is in some state.
-func (w world) killOnce(app featureApp, isReached func(api *awssim.Function) bool) (out string) {
+func (w world) killOnce(app featureApp, isReached func(api *awssim.Function) bool, flags ...string) {
 	w.Helper()
-	args := append([]string{"deploy", w.WriteFile("shop.yaml", app.template())}, unattended...)
+	args := slices.Concat([]string{"deploy", w.WriteFile("shop.yaml", app.template())}, flags, unattended)
 	exit, out := w.tryUntil(func() bool { return isReached(w.liveApp().function("Api")) }, args...)
 	if exit != -1 {
 		w.Fatalf("the deploy was not killed:\n%s", out)
 	}
-	return out
 }
 
 func TestAConfigurationStaysIfItsCodeMayBeLive(t *testing.T) {
@@ -353,6 +359,35 @@ func TestAfterAKillNewCodeKeepsItsOwnConfiguration(t *testing.T) {
 		w.release(renamed().with(func(a *featureApp) { a.code, a.handler = 3, "third" }), deploy.ExitError, "--resume")
 		w.want("the function", w.configurationOfApi(), second)
 	})
+}
+
+func TestTheRecordSuppliesTheConfigurationAfterSeveralStoppedRuns(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	hasLayer := func(name string) func(*awssim.Function) bool {
+		return func(api *awssim.Function) bool { return slices.Contains(api.Layers, layerARN(name)) }
+	}
+	for name, stop := range map[string]func(world){
+		"killed while its code was failing": func(w world) {
+			w.Cloud.AddFault(awssim.Fault{Operation: putCode, Kind: awssim.NeverReady, Skip: 1})
+			w.killOnce(renamed(), func(api *awssim.Function) bool { return api.Serving != nil })
+		},
+		"killed twice, with other layers": func(w world) {
+			w.killOnce(withSettings(2, layersProperty("first")), hasLayer("first"))
+			w.killOnce(renamed(), hasLayer("tracing"), "--resume")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.release(withSettings(1, layersProperty("tools")), deploy.ExitDone)
+				old := w.configurationOfApi()
+				stop(w)
+				w.Cloud.AddFault(refusal(putCode, "Could not unzip uploaded file."))
+				w.release(renamed(), deploy.ExitError, "--resume")
+				w.want("the function", w.configurationOfApi(), old)
+			})
+		})
+	}
 }
 
 func TestAManualValueSurvivesRepeatedRefusals(t *testing.T) {
