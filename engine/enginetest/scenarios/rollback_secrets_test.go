@@ -43,7 +43,9 @@ func TestARollbackLeavesTheSecretOfAReleaseThatWasKilled(t *testing.T) {
 	testtool.Long(t)
 	withBadRelease(t, func(w *badRelease) {
 		w.deploysGood(keyParameter+api("good", "!Ref Key"), withKey("key-of-may")...)
-		isReleased := func() bool { return !w.hasGoodCode() && strings.Contains(w.json(w.Cloud.State().Functions), "key-of-june") }
+		isReleased := func() bool {
+			return !w.hasGoodCode() && strings.Contains(w.json(w.Cloud.State().Functions), "key-of-june")
+		}
 		_, out := w.tryUntil(isReleased, "deploy", w.WriteFile("shop.yaml", keyParameter+api("bad", "!Ref Key")), "--parameters", "Key=key-of-june",
 			"--yes", "--scope", "123456789012/eu-west-1")
 		w.release = startedRun.FindStringSubmatch(out)[1]
