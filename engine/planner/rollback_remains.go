@@ -92,14 +92,15 @@ func (m *maker) expectEarlierCode(it *plan.Item, s *decide.Subject) {
 	case wasHotfix || !before.IsScalar() || before.HasSecret(): // The earlier template never named that code.
 	case slices.ContainsFunc(it.Fields, editsCode):
 		it.Marks.Remains.CodeHash = before
-	case m.hasSentCodeBack(s, release) && !value.Equal(witness.In(s.Look.Obs), before):
+	case hasSentCodeBack(it, s, release) && !value.Equal(witness.In(s.Look.Obs), before):
 		it.Marks.Remains.Code = plan.CodeIsLost
 	}
 }
 
 // hasSentCodeBack reports whether the release has changed a function's code, and the code is now what Reclaim has sent last.
-func (m *maker) hasSentCodeBack(s *decide.Subject, release manualChanges) bool {
+func hasSentCodeBack(it *plan.Item, s *decide.Subject, release manualChanges) bool {
 	witness := s.Provider.Schema().Witness
 	wasReleased := slices.ContainsFunc(release.read, func(f diff.Field) bool { return witness.Covers(f.Path) && f.Changes() })
-	return wasReleased && !slices.ContainsFunc(s.LeftDrift(), witness.Covers)
+	isHotfix := func(f diff.Field) bool { return witness.Covers(f.Path) && f.ManagedBy != "" }
+	return wasReleased && !slices.ContainsFunc(it.Fields, isHotfix)
 }

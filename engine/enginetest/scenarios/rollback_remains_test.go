@@ -182,9 +182,6 @@ func TestARollbackLeavesTheParameterGroupOfAnUpgrade(t *testing.T) {
 func TestARollbackChecksTheCodeBehindAnS3Key(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()
-	app := func(key string) string {
-		return strings.Replace(api("inline", "a"), "ZipFile: inline", "S3Bucket: code, S3Key: "+key, 1)
-	}
 	for name, c := range map[string]struct {
 		overwritten, hotfixed bool
 		flags                 []string
@@ -196,22 +193,14 @@ func TestARollbackChecksTheCodeBehindAnS3Key(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			withBadRelease(t, func(w *badRelease) {
-				upload := func(key, code string) {
-					w.outside("PutObject", members{"Bucket": "code", "Key": key, "Body": zipWith(code)})
-				}
-				w.outside("CreateBucket", members{"Bucket": "code",
-					"Body": "<CreateBucketConfiguration><LocationConstraint>eu-west-1</LocationConstraint></CreateBucketConfiguration>"})
-				upload("app.zip", "good")
-				upload("app-2.zip", "bad")
-				w.deploysGood(app("app.zip"))
+				w.deploysFromS3()
 				if c.hotfixed {
-					upload("fix.zip", "fix")
-					w.outside("UpdateFunctionCode", members{"FunctionName": "api", "S3Bucket": "code", "S3Key": "fix.zip"})
+					w.hotfixes()
 				}
 				if c.overwritten {
-					upload("app.zip", "bad")
+					w.uploads("app.zip", "bad")
 				}
-				w.deploysBad(app("app-2.zip"), c.flags...)
+				w.deploysBad(apiInS3("app-2.zip", "a"), c.flags...)
 				for range 2 {
 					out := w.rollsBack(c.exit, c.flags...)
 					if c.overwritten {
@@ -223,6 +212,53 @@ func TestARollbackChecksTheCodeBehindAnS3Key(t *testing.T) {
 			})
 		})
 	}
+}
+
+// S24
+func TestAHotfixAfterARollbackIsNoOverwrittenKey(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	for name, c := range map[string]struct{ key, drift string }{
+		"the release changed the code": {"app-2.zip", "keep"},
+		"deploys undo drift":           {"app-2.zip", "undo"},
+		"it changed a variable":        {"app.zip", "keep"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withBadRelease(t, func(w *badRelease) {
+				w.WriteFile("reclaim.yaml", "drift: "+c.drift)
+				w.deploysFromS3()
+				w.deploysBad(apiInS3(c.key, "b"))
+				w.rollsBack(deploy.ExitDone)
+				w.hotfixes()
+				_, out := w.attempt("rollback", w.release)
+				w.want("the key is blamed", testtool.Says(out, words.RollbackOtherCode.With("Api")), "false")
+				w.want("the code is called live", testtool.Says(out, words.EarlierCodeIsLive.With("Api")), "false")
+				w.want("the hotfix is overwritten", w.hasGoodCode(), "false")
+			})
+		})
+	}
+}
+
+func apiInS3(key, variable string) string {
+	return strings.Replace(api("inline", variable), "ZipFile: inline", "S3Bucket: code, S3Key: "+key, 1)
+}
+
+// deploysFromS3 deploys the good code from app.zip, and puts the bad code at app-2.zip.
+func (w *badRelease) deploysFromS3() {
+	w.outside("CreateBucket", members{"Bucket": "code",
+		"Body": "<CreateBucketConfiguration><LocationConstraint>eu-west-1</LocationConstraint></CreateBucketConfiguration>"})
+	w.uploads("app.zip", "good")
+	w.uploads("app-2.zip", "bad")
+	w.deploysGood(apiInS3("app.zip", "a"))
+}
+
+func (w *badRelease) uploads(key, code string) {
+	w.outside("PutObject", members{"Bucket": "code", "Key": key, "Body": zipWith(code)})
+}
+
+func (w *badRelease) hotfixes() {
+	w.uploads("fix.zip", "fix")
+	w.outside("UpdateFunctionCode", members{"FunctionName": "api", "S3Bucket": "code", "S3Key": "fix.zip"})
 }
 
 // S24
