@@ -33,7 +33,7 @@ stacks, and of any that are deployed together with them.
 unless it has been live for over 24 hours. Any other delete or replacement, and
 each loss of data, needs its own flag.
 
-Secrets are not stored. If a change needs a secret, pass its earlier value.
+To restore a secret that the release has changed, pass its earlier value.
 
 If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`,
 	example: `  reclaim rollback shop
