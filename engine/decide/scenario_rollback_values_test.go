@@ -70,6 +70,8 @@ func TestARollbackTakesASecretFromAReadOnlyIfItHasSentIt(t *testing.T) {
 
 	s = given(t, rollingBack, fromStore, declares("Note: {Ref: Password}"), had("Note: hunter2@database"))
 	s.when("the secret names an object that goes", with("Database"), used("Database", 2)).says(words.SecretAgain).has(left, "")
+	s.when("the secret has that object's address", with("Cache", recordedOutput("Host: database")), used("Cache", 2)).
+		says(words.SecretAgain)
 	s.when("the secret names an object that stays", dependsOn("Database")).has(left, "Note")
 	s.when("another object goes", with("Queue"), used("Queue", 2)).has(left, "Note")
 }
