@@ -35,7 +35,7 @@ func TestScreensOfARelease(t *testing.T) {
 func TestScreensOfAKilledRelease(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.crashLibrary()
-		u := w.open("").sees("Overdue/Role").press("enter").picture("recovery-app").sees("Search/Logs")
+		u := w.open("").sees("Overdue/Role").press("enter").picture("recovery-app").sees("Search/Logs", "▸ 26 more")
 		u.press("y").sees("logical ID")
 	})
 }
@@ -63,7 +63,7 @@ func TestScreensOfWhatAReleaseLeaves(t *testing.T) {
 		w.slow(20*time.Second, "CreateTable")
 		w.fault(awssim.Denied, "DeleteTable", 1)
 		u.press("Y").typesWord().wait(5*time.Second).picture("release-run", wide).sees("1 of 2 edits")
-		u.finish().picture("release-done", wide).sees("live, clean-up failed")
+		u.finish().picture("release-done", wide).sees("live, clean-up failed").seesNo("table Library-Loans")
 		w.open("").press("up h").picture("release-history", wide)
 		w.open("").press("o").picture("release-orphans", wide).sees("Loans")
 	})
