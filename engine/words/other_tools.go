@@ -52,6 +52,8 @@ var (
 			"the template that sam package writes.")
 	NoPluginStep = defineRow("guard.no-plugin-step", "its plugin's protection",
 		"Reclaim does not %1, so the new API would go live without the protection of the plugin %2.")
+	NoAccessLog = defineRow("guard.no-access-log", "its access log",
+		"Reclaim does not apply provider.logs.restApi, so the new API would log no requests until you set its stage's access log.")
 	NoEncryption = defineRow("guard.no-encryption", "your key for the code",
 		"Reclaim does not support kms_key_id or a deployment bucket's sseKMSKeyId, so it uploads the code without "+
 			"that key. To use the key with SAM, deploy the template that sam package writes.")

@@ -66,6 +66,7 @@ type Package struct {
 	Parameters             map[string]string
 	Previous               []string // the parameters with UsePreviousValue
 	Encrypts               bool     // the framework would upload the code under the user's own key
+	LogsRequests           bool     // the framework would give the REST API's stage an access log
 	SkippedSteps           []SkippedStep
 	UnknownPlugins         []string // they may have steps that only serverless deploy runs
 	Unapplied              []string // the settings that the framework applies outside the template
@@ -144,6 +145,7 @@ func Read(file string, state State) (*Package, error) {
 	p.Encrypts = r.isOn(provider+"deploymentBucketObject.sseKMSKeyId") || r.isOn(provider+"deploymentBucketObject.sseCustomerKey")
 	p.SkippedSteps, p.UnknownPlugins = r.plugins()
 	p.Unapplied = r.unapplied()
+	p.LogsRequests = r.logsRequests()
 	p.artifacts = r.artifacts()
 	for _, text := range r.state("service.layers") {
 		optional.Step(json.Unmarshal(text, &p.layers)) // The paths only help to find an edit.

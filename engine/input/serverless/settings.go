@@ -125,6 +125,13 @@ func (r *reader) unapplied() (settings []string) {
 	return settings
 }
 
+// logsRequests reports whether logs.restApi asks for an access log, as it does unless accessLogging is false.
+func (r *reader) logsRequests() bool {
+	const logs = provider + "logs.restApi"
+	isFalse := func(text json.RawMessage) bool { return string(text) == "false" }
+	return r.isOn(logs) && !slices.ContainsFunc(r.state(logs+".accessLogging"), isFalse)
+}
+
 // isOn reports whether a setting asks for anything. An empty map does, as in "restApi: {}".
 func (r *reader) isOn(path string) bool {
 	return slices.ContainsFunc(r.state(path), func(text json.RawMessage) bool {
