@@ -3,8 +3,11 @@ package deploy
 import (
 	"slices"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -50,6 +53,30 @@ func (s *activeRun) collectCaveats(items []ItemResult) (caveats []plan.Caveat) {
 	caveats = slices.Concat(s.contentCaveats, caveats, s.stageCaveats, s.inputCaveats, s.outputCaveats, s.listCaveats)
 	for i := range items {
 		caveats = append(caveats, items[i].Caveats...)
+	}
+	return caveats
+}
+
+// caveatsToStore returns the caveats of the run's summary. They include those that the command adds afterwards.
+func (s *activeRun) caveatsToStore(o *Outcome) []record.Caveat {
+	all := o.Caveats
+	if o.Exit == ExitDone {
+		all = slices.Concat(all, s.routeCaveats)
+	}
+	return lists.Map(all, func(c plan.Caveat) record.Caveat {
+		return record.Caveat{ID: c.ID, Code: string(c.Code), Message: c.Message}
+	})
+}
+
+// unpublishedByCommand returns the caveats about routes that another stack's stage does not serve, unless the command
+// also deploys that stack, and so publishes them in a second round.
+func (d *deployment) unpublishedByCommand(unpublished []decide.Unpublished) (caveats []plan.Caveat) {
+	for _, u := range unpublished {
+		isOfAPI := func(m record.Member) bool { return m.Stack == u.Stack }
+		isPublishedLater := len(d.lock.Only) == 0 && d.lock.Release != nil && slices.ContainsFunc(d.lock.Release.Stacks, isOfAPI)
+		if !isPublishedLater {
+			caveats = append(caveats, plan.CaveatsOf("", u.Caveat())...)
+		}
 	}
 	return caveats
 }

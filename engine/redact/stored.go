@@ -76,7 +76,7 @@ func readDeploys(v record.View, runs []record.Run) (deploys []storedDeploy) {
 			continue
 		}
 		d := storedDeploy{run: run}
-		if len(run.Basis.Parameters) > 0 || len(run.Problems) > 0 || run.Basis.CDK.Stack != "" {
+		if len(run.Basis.Parameters) > 0 || len(run.Remarks()) > 0 || run.Basis.CDK.Stack != "" {
 			d.plan = optional.Value(plan.LoadUsable(v, run.Plan))
 		}
 		if run.Basis.Source != "" {
@@ -121,14 +121,14 @@ func (m *Mask) addDeploys(newestFirst []storedDeploy, sealer value.Sealer) {
 	}
 }
 
-// addQuotedValues registers the values that a run's stored errors and suggested commands may quote. The plan has only
+// addQuotedValues registers the values that a run's stored errors, caveats and suggested commands may quote. The plan has only
 // the hashes of some, such as a variable that somebody added in the console.
 func (m *Mask) addQuotedValues(d storedDeploy, sealer value.Sealer) {
 	if d.plan == nil {
 		return
 	}
 	m.addAssignments(d.plan)
-	if len(d.run.Problems) == 0 || !m.isFirst(runID(d.run.ID)) {
+	if len(d.run.Remarks()) == 0 || !m.isFirst(runID(d.run.ID)) {
 		return
 	}
 	learn(m, d.plan.Items)
@@ -139,21 +139,21 @@ func (m *Mask) addQuotedValues(d storedDeploy, sealer value.Sealer) {
 	finder := value.NewFinder(sealer, value.IsTooShort)
 	finder.Learn(value.ListOf(read...))
 	finder.Learn(value.OfMap(d.run.Basis.Parameters))
-	for _, problem := range d.run.Problems {
-		m.Suspect(finder.Find(problem.Reason)...)
+	for _, text := range d.run.Remarks() {
+		m.Suspect(finder.Find(text)...)
 	}
 }
 
 type runID string
 
-// AddHistory extends AddStack to the errors of all earlier runs. If the store no longer has a run's plan, nothing says
-// what the run's errors may quote, so they are hidden as a whole.
+// AddHistory extends AddStack to the errors and caveats of all earlier runs. If the store no longer has a run's plan, nothing says
+// what those may quote, so they are hidden as a whole.
 func (m *Mask) AddHistory(ctx context.Context, store record.Store, sealer value.Sealer, stack record.StackID) {
 	m.AddStack(ctx, store, sealer, stack)
 	optional.Step(store.Read(ctx, func(v record.View) error {
 		runs, err := v.Executions(stack)
 		for _, run := range runs {
-			if len(run.Problems) == 0 || run.Plan == "" {
+			if len(run.Remarks()) == 0 || run.Plan == "" {
 				continue
 			}
 			p := optional.Value(plan.LoadUsable(v, run.Plan))
@@ -161,9 +161,7 @@ func (m *Mask) AddHistory(ctx context.Context, store record.Store, sealer value.
 				m.addQuotedValues(storedDeploy{run: run, plan: p}, sealer)
 				continue
 			}
-			for _, problem := range run.Problems {
-				m.Suspect(problem.Reason, problem.Answer)
-			}
+			m.Suspect(run.Remarks()...)
 		}
 		return err
 	}))

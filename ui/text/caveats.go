@@ -3,6 +3,8 @@ package text
 import (
 	"fmt"
 
+	"reclaim/engine/model/names"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
@@ -21,6 +23,21 @@ func (w *page) caveats(stack string, caveats []plan.Caveat) {
 	}
 	if rest := len(caveats) - len(listed); rest > 0 {
 		w.remark(fmt.Sprintf("caveat: and %d more; --json lists all", rest))
+	}
+}
+
+// storedCaveats lists the caveats of a past run. p is its plan, and may be nil.
+func (w *page) storedCaveats(caveats []record.Caveat, p *plan.Plan) {
+	if len(caveats) == 0 {
+		return
+	}
+	var table *names.Table
+	if p != nil {
+		table = p.Names()
+	}
+	w.section(plain, "caveats")
+	for _, c := range caveats {
+		w.para(2, warn, table.In(words.Join(": ", c.ID, c.Message)))
 	}
 }
 

@@ -37,6 +37,7 @@ func (pg Page) Run(e *record.Run, lock *workspace.Lock, past *stackinfo.Past) st
 	w := pg.open()
 	w.runHead(e, lock)
 	w.problems(story)
+	w.storedCaveats(e.Caveats, past.Plan)
 	w.timeline(story)
 	w.para(2, faint, describe.Gaps(e, past))
 	w.changed(story)
