@@ -45,4 +45,7 @@ var (
 	NeedsReboot = define("parameter-group.needs-reboot",
 		"If the edit of %1 changes a static parameter, reboot the databases that use this group after the deploy. The "+
 			"parameter takes effect only then, and Reclaim does not reboot them.")
+	NeverPatched = define("cloud-control.never-updates",
+		"%1 cannot be changed, because Cloud Control refuses every update of %2, for lack of its write-only %3. Make the "+
+			"change with the service's own CLI or console, and deploy again to record it, or undo the edit")
 )

@@ -26,6 +26,9 @@ func (p *provider) Sync(c resource.Change) ([]resource.Call, error) {
 	if why := impossible.Edits(p.schema.Type, p.liveState(c), c.Desired, c.Write); len(why) > 0 {
 		return nil, why[0]
 	}
+	if missed := missedByPatches(p.facts); missed != "" {
+		return p.syncOnlyTags(c, missed)
+	}
 	if c.ForceDeployment {
 		c = withForcedDeployment(c)
 	}
