@@ -15,7 +15,7 @@ import (
 
 // Asks reports whether the item needs the grant, either now or if its update turns into a replacement.
 func (i *Item) Asks(g Grant) bool {
-	return slices.Contains(i.Needs, g) || slices.Contains(i.MayNeed, g)
+	return slices.Contains(i.Needs, g) || slices.Contains(i.MayNeed, g) || (g == GrantUnguarded && i.Marks.MayReboot)
 }
 
 // destroys reports whether the item deletes or replaces its object.

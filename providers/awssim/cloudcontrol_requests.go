@@ -313,6 +313,9 @@ func (s *Server) runUpdate(c *call, t *registry.Type, r *ResourceRequest) *failu
 		r.Restores = at.Model
 	}
 	at.Model = after
+	if updated := handlerOf(r.Type).updated; updated != nil {
+		updated(s, c, at)
+	}
 	r.Event = identifying(t, at)
 	return nil
 }

@@ -114,7 +114,7 @@ func documentDBOperations() []operation {
 		name := []string{k.id}
 		all = append(all,
 			operation{"Create" + k.noun, name, k.create},
-			operation{"Describe" + k.noun + "s", name, on(k.find, k.describe)},
+			operation{"Describe" + k.noun + "s", name, orOfRDS(k.noun, on(k.find, k.describe))},
 		)
 		if k.noun != docParameterGroups.noun {
 			all = append(all, operation{"Modify" + k.noun, name, on(k.find, k.modify)})

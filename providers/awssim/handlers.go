@@ -10,6 +10,7 @@ type typeHandler struct {
 	write   func(s *Server, c *call, model map[string]any) *failure         // refuses or rewrites the model of a create or an update
 	update  func(s *Server, c *call, read, updated map[string]any) *failure // refuses an update before write sees it
 	made    func(s *Server, c *call, r *Resource)
+	updated func(s *Server, c *call, r *Resource)
 	read    func(s *Server, c *call, r *Resource, shown map[string]any)
 	forms   func(r *Resource, shown map[string]any)        // adds the second form of a value to a read, in a used account
 	keep    func(s *Server, c *call, r *Resource) *failure // refuses a delete
@@ -53,8 +54,13 @@ func handlerOf(typeName string) typeHandler {
 		return typeHandler{write: (*Server).routeMachineAlias}
 	case restDeploymentType:
 		return typeHandler{write: (*Server).refuseDeployment, made: (*Server).deployAPI}
-	case dbInstanceType, dbClusterType:
-		return typeHandler{write: (*Server).forgetManagedPassword, made: (*Server).startReplication, deleted: (*Server).takeUnaskedSnapshot}
+	case dbInstanceType:
+		return typeHandler{write: (*Server).forgetManagedPassword, made: (*Server).startInstance, updated: (*Server).boot,
+			deleted: (*Server).takeUnaskedSnapshot}
+	case dbClusterType:
+		return typeHandler{write: (*Server).forgetManagedPassword, deleted: (*Server).takeUnaskedSnapshot}
+	case dbParameterGroupType, dbClusterParameterGroupType:
+		return typeHandler{updated: (*Server).applyParameters}
 	case secretType:
 		return typeHandler{write: (*Server).keepNewestValue}
 	case scalingGroupType:

@@ -56,6 +56,7 @@ func databaseOperations() []operation {
 	return slices.Concat(instanceSnapshots.operations(), clusterSnapshots.operations(), []operation{
 		{"DeleteDBInstance", []string{dbInstances.member}, on(dbInstances.find, (*Server).deleteDBInstance)},
 		{"DeleteDBCluster", []string{dbClusters.member}, on(dbClusters.find, (*Server).deleteDBCluster)},
+		{"RebootDBInstance", []string{dbInstances.member}, on(dbInstances.find, (*Server).rebootInstance)},
 		{"PromoteReadReplica", []string{dbInstances.member}, on(dbInstances.find, (*Server).promoteInstance)},
 		{"PromoteReadReplicaDBCluster", []string{dbClusters.member}, on(dbClusters.find, (*Server).promoteCluster)},
 	})
