@@ -22,7 +22,7 @@ var manualRows = map[kind]string{
 	kindDeletesFirst:      "replacement with downtime (`=delete-first`)",
 	kindChangesCustody:    "reclaims or lets go (`--decide`)",
 	kindReliedOn:          "loses others' subscriptions or kept drift, may be a move, or leaves data behind",
-	kindSkipsSignals:      "[skips signals](rollouts.md#signals-and-cfn-init) (`--allow-unguarded`)",
+	kindSkipsSignals:      "[skips signals](rollouts.md#signals-and-cfn-init), or [reboots a database](../reference/types.md#updates-that-reboot-a-database) (`--allow-unguarded`)",
 	kindRedeploys:         "[repeats a rolled-back release](roll-back.md#the-hold) (`--allow-overwrite`)",
 	kindLosesLogs:         "deletes logs (`--allow-data-loss`)",
 	kindLosesData:         "loses other data (`--allow-data-loss`)",

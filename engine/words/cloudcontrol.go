@@ -48,10 +48,10 @@ var (
 	NeverPatched = define("cloud-control.never-updates",
 		"%1 cannot be changed, because Cloud Control refuses every update of %2, for lack of its write-only %3. Make the "+
 			"change with the service's own CLI or console, and deploy again to record it, or undo the edit")
-	UpdateReboots = defineRow("database.update-reboots", "avoiding a reboot",
+	UpdateReboots = defineRow("database.update-reboots", "uptime during a reboot",
 		"A static parameter awaits a reboot of this database, so RDS reboots it in any update, even of a tag. Approve "+
 			"that outage, or first reboot the database at a time that you choose.")
-	UpdateMayReboot = defineRow("database.reboot-unknown", "ruling out a reboot",
+	UpdateMayReboot = defineRow("database.reboot-unknown", "uptime, if it reboots",
 		"RDS reboots this database in any update if a static parameter awaits that, and Reclaim cannot tell whether one does: %1")
 	UpdateAfterGroup = define("database.update-after-group",
 		"If the edit of %1 changes a static parameter of this database, its update would reboot it, and so waits unless "+

@@ -42,7 +42,7 @@ If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`
 	flags: deleteFlags + "release recreate undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded " +
 		"allow-probably-yours parameters only timeout resume take-lock",
 	flagHelp: flagHelp{
-		"allow-unguarded": "allow changing `ID` although it is still in use, or despite a guard that was just removed from reclaim.yaml",
+		"allow-unguarded": "allow changing `ID` although it is still in use or would reboot, or despite a guard that was just removed from reclaim.yaml",
 		"resume":          "take a dead run's lock, then roll back",
 		"parameters":      "the earlier value of a secret: `NAME=VALUE`, or file://FILE",
 	},
