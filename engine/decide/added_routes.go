@@ -49,7 +49,9 @@ func (s *Subject) undeclaredRoutes(list *resource.RouteList, routes []resource.R
 	isRoute := func(r *record.Record) bool { return r.Type == list.Type && r.Claim != "" }
 	claims := map[string]bool{}
 	for r := range s.shared.atStart.All {
-		claims[r.Claim] = isRoute(r)
+		if isRoute(r) {
+			claims[r.Claim] = true
+		}
 	}
 	for _, r := range s.shared.records.Find(isRoute) {
 		claims[r.Claim] = true
