@@ -20,6 +20,9 @@ import (
 
 // missedByPatches returns the required property that no patched model of a type can have, or "".
 func missedByPatches(t *registry.Type) string {
+	if _, updates := t.Handlers["update"]; !updates { // Every edit replaces such an object.
+		return ""
+	}
 	for _, name := range t.Root.Required {
 		if slices.Contains(t.WriteOnly, name) && slices.Contains(t.CreateOnly, name) {
 			return name
