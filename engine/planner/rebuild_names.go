@@ -104,7 +104,8 @@ func namesIn(s *decide.Subject, listed []resource.Listed, likely func(s *decide.
 		case l.Resource == resource.TagValueOf(s.ID):
 			name := tail[strings.IndexAny(tail, ":/")+1:]
 			names = append(names, name, lastPart(tail))
-			if strings.HasPrefix(tail, "parameter/") { // The ARN of a parameter drops the slash with which its name may begin.
+			// The ARN of a parameter drops its name's first slash, which only a name of several levels needs.
+			if strings.HasPrefix(tail, "parameter/") && strings.Contains(name, "/") {
 				names = append(names, "/"+name)
 			}
 		case l.Resource == "" && likely(s, strings.ToLower(lastPart(tail))):
