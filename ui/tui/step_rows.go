@@ -176,7 +176,7 @@ func (l *editList) split(e *describe.Entry, steps []*editPart) []*editRow {
 // isNamesake reports whether a step is about a resource that shares its logical ID with the one that stays, as the old
 // table of a replacement does.
 func isNamesake(s *repair.Step) bool {
-	return (s.Side == repair.OldObject || s.RolledBack || s.HasNamesake) && s.Action != repair.StepRestore && s.Physical != ""
+	return (s.Side == repair.OldObject || s.RolledBack) && s.Action != repair.StepRestore && s.Physical != ""
 }
 
 // stepName returns the name in AWS for a namesake, and otherwise name.

@@ -106,8 +106,6 @@ type Step struct {
 	WasWaiting bool `json:"-"`
 	// RolledBack is set if the object is the new side of a replacement that a rollback has undone.
 	RolledBack bool `json:"-"`
-	// HasNamesake is set if the step removes an object, and another with the same logical ID stays.
-	HasNamesake bool `json:"-"`
 	// ByLaterRun is set if a later run has removed the object.
 	ByLaterRun bool `json:"-"`
 	// Call is the call whose result the store lacks, or nil.

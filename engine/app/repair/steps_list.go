@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/state"
-	"reclaim/engine/support/lists"
 )
 
 // This file lists the steps of one stack's run. Most items of a plan are one step, but the replacement of a table is
@@ -34,7 +33,6 @@ func (h *stackHistory) steps() []*trackedStep {
 		h.judge(s)
 	}
 	markReplacements(steps)
-	h.markNamesakes(steps)
 	clearUntouchedIfEmptied(steps)
 	return steps
 }
@@ -204,22 +202,6 @@ func markReplacements(steps []*trackedStep) {
 		case slices.ContainsFunc(byID[s.ID], isOlder):
 			s.Side = NewObject
 		}
-	}
-}
-
-// markNamesakes marks the removals beside which another generation stays. For example, a release has created a second table
-// Users and failed, and the deploy of its revert deletes that table.
-func (h *stackHistory) markNamesakes(steps []*trackedStep) {
-	removals := lists.Filter(steps, func(s *trackedStep) bool { return s.Action.IsRemoval() })
-	isRemoved := map[record.Ref]bool{}
-	for _, s := range removals {
-		isRemoved[s.Ref()] = true
-	}
-	for _, s := range removals {
-		s.HasNamesake = slices.ContainsFunc(h.generations[s.ID], func(gen int) bool {
-			other := record.Ref{ID: s.ID, Gen: gen}
-			return h.objects[other].record != nil && !isRemoved[other]
-		})
 	}
 }
 
