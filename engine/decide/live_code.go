@@ -30,8 +30,8 @@ func (s *Subject) ParamsOfLiveCode() value.Map {
 	for _, path := range differingPaths("", deployed, pending) {
 		isOurWrite := !overlaps(path, notPending) || s.halfWritten(path.Top())
 		old := deployed.At(path)
-		isSecret := old.HasSecret() || pending.At(path).HasSecret() // Its old value may have been revoked.
-		if isOurWrite && !isSecret {
+		mayBeRevoked := old.HasSecret() || (old.IsSet() && pending.At(path).HasSecret())
+		if isOurWrite && !mayBeRevoked {
 			params = params.WithAt(path, old)
 		}
 	}

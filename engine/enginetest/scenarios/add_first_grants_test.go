@@ -226,6 +226,14 @@ func TestAManagedPolicyKeepsItsGrantIfBothFit(t *testing.T) {
 	}
 }
 
+// otherPolicy returns a further policy of an app's role, which allows reading a bucket.
+func otherPolicy(id, typ, bucket string) string {
+	name := map[bool]string{true: "ManagedPolicyName", false: "PolicyName"}[typ == managedPolicyType]
+	return fmt.Sprintf(`  %[1]s: {Type: %s, DependsOn: Policy, Properties: {%s: %[1]s, Roles: [!Ref Role], PolicyDocument:
+    {Version: "2012-10-17", Statement: [{Effect: Allow, Action: "s3:GetObject", Resource: "arn:aws:s3:::%[4]s"}]}}}
+`, id, typ, name, bucket)
+}
+
 func TestOldGrantsStayOnlyIfAllOfARolesPoliciesFit(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()
@@ -243,11 +251,8 @@ func TestOldGrantsStayOnlyIfAllOfARolesPoliciesFit(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w world) {
 				release := func(app featureApp, size int) string {
-					name := map[bool]string{true: "ManagedPolicyName", false: "PolicyName"}[c.typ == managedPolicyType]
 					if size > 0 {
-						app.extra = fmt.Sprintf(`  Other: {Type: %s, DependsOn: Policy, Properties: {%s: other, Roles: [!Ref Role], PolicyDocument:
-    {Version: "2012-10-17", Statement: [{Effect: Allow, Action: "s3:GetObject", Resource: "arn:aws:s3:::%s"}]}}}
-`, c.typ, name, strings.Repeat("x", size))
+						app.extra = otherPolicy("Other", c.typ, strings.Repeat("x", size))
 					}
 					return strings.ReplaceAll(app.template(), `-0"`, strings.Repeat("0", 3500)+`"`)
 				}
@@ -259,6 +264,23 @@ func TestOldGrantsStayOnlyIfAllOfARolesPoliciesFit(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAManagedPolicyKeepsItsGrantBesideLargeInlinePolicies(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		release := func(app featureApp, bucket string) string {
+			app.policyType = managedPolicyType
+			for _, id := range []string{"First", "Second"} {
+				app.extra += otherPolicy(id, "AWS::IAM::Policy", strings.Repeat(bucket, 3000))
+			}
+			return app.template()
+		}
+		w.deployShop(release(withFeatures(1, "Audit"), "x"), deploy.ExitDone)
+		w.Cloud.AddFault(refusal(putCode, "Could not unzip uploaded file."))
+		w.deployShop(release(withFeatures(2, "Carts"), "y"), deploy.ExitError)
+		w.wantGrants("Audit", "Carts")
+	})
 }
 
 // delayOf returns how long after the last grant before it the newest call of an operation was sent.

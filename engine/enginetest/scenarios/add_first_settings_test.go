@@ -164,13 +164,14 @@ func TestARollbackRestoresAManualValueAfterTheCode(t *testing.T) {
 			return withFeatures(code, features...).with(func(a *featureApp) { a.memory, a.variables = memory, "LEVEL: "+level })
 		}
 		w.release(app(1, 256, "info"), deploy.ExitDone)
-		w.outside(putSettings, members{"FunctionName": w.liveApp().function("Api").Name, "MemorySize": 512})
-		_, out := w.release(app(2, 1024, "info", "Audit"), deploy.ExitDone)
+		w.outside(putSettings, members{"FunctionName": w.liveApp().function("Api").Name, "MemorySize": 512,
+			"Environment": members{"Variables": members{"LEVEL": "debug"}}})
+		_, out := w.release(app(2, 1024, "warn", "Audit"), deploy.ExitDone)
 
 		writes, _ := w.lambdaWrites(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
 		api := w.liveApp().function("Api")
-		w.want("writes", writes, "[code Environment+MemorySize]")
-		w.want("settings", fmt.Sprint(api.MemorySize, variablesOf(api)), "512 map[LEVEL:info]")
+		w.want("writes", writes, "[Environment code Environment+MemorySize]")
+		w.want("settings", fmt.Sprint(api.MemorySize, variablesOf(api)), "512 map[LEVEL:debug]")
 	})
 }
 
@@ -406,42 +407,41 @@ func TestAManualValueSurvivesRepeatedRefusals(t *testing.T) {
 func TestASecretKeepsItsNewValueBesideOldCode(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()
-	for _, isKilled := range []bool{false, true} {
-		t.Run(fmt.Sprint("killed: ", isKilled), func(t *testing.T) {
+	const (
+		revoked = `KEY: "{{resolve:secretsmanager:revoked}}"`
+		current = `KEY: "{{resolve:secretsmanager:current}}"`
+		large   = `KEY: "{{resolve:secretsmanager:large}}"`
+	)
+	filler := strings.Repeat("x", 3000)
+	for name, c := range map[string]struct {
+		from, to string
+		isKilled bool // an earlier run has written the configuration
+		want     string
+	}{
+		"it is rotated":                  {from: revoked, to: current, want: "KEY:value-of-current"},
+		"it is rotated by a killed run":  {from: revoked, to: current, isKilled: true, want: "KEY:value-of-current"},
+		"it was plain text":              {from: "KEY: leaked", to: current, want: "KEY:value-of-current"},
+		"it was plain text until a kill": {from: "KEY: leaked", to: current, isKilled: true, want: "KEY:value-of-current"},
+		"it is new":                      {from: "OLD: x", to: current, want: "KEY:value-of-current OLD:x"},
+		"it has no room":                 {from: "OLD: " + filler, to: large, want: "OLD:" + filler},
+		"it has no room after a kill":    {from: "OLD: " + filler, to: large, isKilled: true, want: "OLD:" + filler},
+	} {
+		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w world) {
-				withSecret := func(app featureApp, name string) featureApp {
-					w.outside("CreateSecret", members{"Name": name, "SecretString": "value-of-" + name})
-					app.variables = flow(app.variables, `KEY: "{{resolve:secretsmanager:`+name+`}}"`)
-					return app
+				for secret, text := range map[string]string{"revoked": "revoked", "current": "current", "large": filler} {
+					w.outside("CreateSecret", members{"Name": secret, "SecretString": "value-of-" + text})
 				}
-				w.release(withSecret(withFeatures(1), "revoked"), deploy.ExitDone)
-				next := withSecret(renamed(), "current")
-				if isKilled {
+				w.release(withFeatures(1).with(func(a *featureApp) { a.variables = c.from }), deploy.ExitDone)
+				next := renamed().with(func(a *featureApp) { a.variables = flow(a.variables, c.to) })
+				if c.isKilled {
 					w.killOnce(next, func(api *awssim.Function) bool { return api.Handler == "index.serve" })
 				}
 				w.Cloud.AddFault(refusal(putCode, "Could not unzip uploaded file."))
 				w.release(next, deploy.ExitError, "--resume")
 				api := w.liveApp().function("Api")
-				w.want("the function", fmt.Sprint(api.Handler, variablesOf(api)), "index.runmap[KEY:value-of-current]")
-				w.wantNotStored("value-of-")
-			})
-		})
-	}
-}
-
-func TestAnAddedSecretStaysBesideOldCodeIfItFits(t *testing.T) {
-	testtool.Long(t)
-	t.Parallel()
-	for size, want := range map[int]string{10: "[KEY OLD]", 3000: "[OLD]"} {
-		t.Run(fmt.Sprint(size), func(t *testing.T) {
-			inWorld(t, func(w world) {
-				w.outside("CreateSecret", members{"Name": "key", "SecretString": strings.Repeat("k", size)})
-				w.release(withFeatures(1).with(func(a *featureApp) { a.variables = "OLD: " + strings.Repeat("x", size) }), deploy.ExitDone)
-				w.Cloud.AddFault(refusal(putCode, "Could not unzip uploaded file."))
-				w.release(renamed().with(func(a *featureApp) { a.variables = `KEY: "{{resolve:secretsmanager:key}}"` }), deploy.ExitError)
-				api := w.liveApp().function("Api")
 				w.want("the handler", api.Handler, "index.run")
-				w.want("variables", lists.SortedKeys(variablesOf(api)), want)
+				w.want("variables", variablesOf(api), "map["+c.want+"]")
+				w.wantNotStored("value-of-")
 			})
 		})
 	}
