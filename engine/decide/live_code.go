@@ -30,8 +30,7 @@ func (s *Subject) ParamsOfLiveCode() value.Map {
 	for _, path := range differingPaths("", deployed, pending) {
 		isOurWrite := !overlaps(path, notPending) || s.halfWritten(path.Top())
 		old := deployed.At(path)
-		mayBeRevoked := old.HasSecret() || (old.IsSet() && pending.At(path).HasSecret())
-		if isOurWrite && !mayBeRevoked {
+		if isOurWrite && !old.HasSecret() { // The record has only a secret's reference.
 			params = params.WithAt(path, old)
 		}
 	}

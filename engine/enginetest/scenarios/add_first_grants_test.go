@@ -226,6 +226,24 @@ func TestAManagedPolicyKeepsItsGrantIfBothFit(t *testing.T) {
 	}
 }
 
+func TestAGrantStaysThoughThePlanHasReadAStalePolicy(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		w.deployShop(withFeatures(1).template(), deploy.ExitDone)
+		granted := strings.Replace(withFeatures(1, "Audit").template(), "Audit: Audit-0", "", 1)
+		w.deployShop(granted, deploy.ExitDone, "--visibility-delay", "2h")
+		// While the next plan is made, reads show the first document.
+		written := w.sent(putPolicy)
+		show := func(put awssim.Request) { w.Must(w.Cloud.Do(awssim.Action{Op: putPolicy, Params: put.Params})) }
+		show(written[0])
+		time.AfterFunc(time.Minute, func() { show(written[1]) })
+		w.Cloud.AddFault(refusal(putCode, "Could not unzip uploaded file."))
+		_, out := w.deployShop(withFeatures(2, "Carts").template(), deploy.ExitError, "--visibility-delay", "2h")
+		w.wantSays(out, words.ReadIsLate)
+		w.wantGrants("Audit", "Carts")
+	})
+}
+
 // otherPolicy returns a further policy of an app's role, which allows reading a bucket.
 func otherPolicy(id, typ, bucket string) string {
 	name := map[bool]string{true: "ManagedPolicyName", false: "PolicyName"}[typ == managedPolicyType]
