@@ -538,3 +538,21 @@ func TestASavedPlanListsBothTurnsOfATableWhoseIndexStaysAfterAFailure(t *testing
 		w.want("indexes", w.liveApp().indexes, "[byDay byUser]")
 	})
 }
+
+func TestARollbackToAManualIndexRemovesTheOtherAfterTheCode(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		global := func(a *featureApp) { a.tableType = globalTableType }
+		w.deployShop(withIndexes(1).with(global).template(), deploy.ExitDone)
+		table := lists.Filter(w.Cloud.State().Resources, func(r *awssim.Resource) bool { return r.Type == globalTableType })[0]
+		w.outside("UpdateResource", members{"TypeName": globalTableType, "Identifier": table.Model["TableName"], "PatchDocument": `[
+			{"op": "add", "path": "/AttributeDefinitions/-", "value": {"AttributeName": "byUser", "AttributeType": "S"}},
+			{"op": "add", "path": "/GlobalSecondaryIndexes", "value": [
+				{"IndexName": "byUser", "KeySchema": [{"AttributeName": "byUser", "KeyType": "HASH"}], "Projection": {"ProjectionType": "ALL"}}]}]`})
+		release := strings.Replace(withIndexes(2, "byUser", "byDay").with(global).template(), "BillingMode:", "TimeToLiveSpecification: {Enabled: false}, BillingMode:", 1)
+		_, out := w.deployShop(release, deploy.ExitDone)
+		sent, _ := w.writesOf(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
+		w.want("the last write", sent[len(sent)-1], "UpdateResource")
+		w.want("indexes", w.liveApp().indexes, "[byUser]")
+	})
+}
