@@ -278,7 +278,10 @@ func notApproved(it *plan.Item, missing []plan.Grant) ending {
 	lacking.Needs = missing
 	flags := lacking.Approvals(nil)
 	why := words.RunNotApproved.With(command.Shell(flags...))
-	if len(flags) == 0 { // --yes would have approved it, so the user has chosen what runs, as with the answer "keep".
+	switch {
+	case lacking.IsHeld():
+		why = words.RunIsHeld.With()
+	case len(flags) == 0: // --yes would have approved it, so the user has chosen what runs, as with the answer "keep".
 		why = words.RunLeftOut.With()
 	}
 	if slices.Contains(missing, plan.GrantOverwrite) { // An automatic rollback shows no plan that would give the reason.

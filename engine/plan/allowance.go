@@ -20,13 +20,13 @@ type Allowance struct {
 	IsOfFlags bool
 	// Losses has the logical IDs that --allow-data-loss names, so that a flag's pattern may remove those resources too.
 	Losses []string
-	// Redeploys names the rolled-back releases whose changes may return; see Hold.Release.
-	Redeploys []string
+	// Redeploys has the runs in --allow-overwrite. EndHolds has those in --end-hold or reclaim.yaml. See Hold.
+	Redeploys, EndHolds []string
 }
 
 // Allow adds the grants that the allowance gives to the items of p.
 func (g Grants) Allow(p *Plan, a Allowance) {
-	g.giveRedeploys(p, a.Redeploys)
+	g.giveRedeploys(p, a)
 	if len(a.Deletes)+len(a.Replaces)+len(a.Unguarded) == 0 {
 		return
 	}

@@ -2,7 +2,6 @@ package plan
 
 import (
 	"slices"
-	"strings"
 
 	"reclaim/engine/model/action"
 	"reclaim/engine/support/command"
@@ -53,8 +52,6 @@ func (i *Item) Approval(g Grant) []string {
 	switch g {
 	case GrantChange:
 		return nil
-	case GrantRedeploy:
-		arg = strings.Join(i.HoldWords(), ",")
 	case GrantDeleteFirst:
 		arg += "=" + string(DeleteFirst)
 	case GrantAdopt:
@@ -77,12 +74,13 @@ func (i *Item) Approvals(given []Grant) []string {
 	return slices.Concat(lists.Map(i.missing(given), i.Approval)...)
 }
 
-// missing returns the grants for which the item needs a flag besides --yes and the given approvals.
+// missing returns the grants for which the item needs a flag besides --yes and the given approvals. It omits the approval of
+// a hold, which is only ever shown beside its condition; see Bundle.HoldAdvice.
 func (i *Item) missing(given []Grant) []Grant {
 	needsFlag := func(g Grant) bool { return slices.Contains(i.Needs, g) && !slices.Contains(given, g) && !i.YesGives(g) }
 	return lists.Filter(i.Needs, func(g Grant) bool {
 		comesWithDeleteFirst := g == GrantReplace && needsFlag(GrantDeleteFirst)
-		return needsFlag(g) && !comesWithDeleteFirst
+		return needsFlag(g) && !comesWithDeleteFirst && g != GrantRedeploy
 	})
 }
 

@@ -169,3 +169,9 @@ func (g Grants) GiveEarlierPublishing(p *Plan) {
 		}
 	}
 }
+
+// firstFormatWithWholeHolds is the first format in which git frees no change after a rollback.
+const firstFormatWithWholeHolds = 11
+
+// HoldsWholeDeploy reports whether the plan's Holds are complete. An earlier plan may have guessed that its files lack a release.
+func (p *Plan) HoldsWholeDeploy() bool { return p.Schema >= firstFormatWithWholeHolds }

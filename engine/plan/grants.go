@@ -147,17 +147,14 @@ func (g Grants) FinishReplacements(p *Plan) {
 	}
 }
 
-// MissingFlags returns the flags, ready to paste, that would let the rest of a plan run. It leaves out --yes.
+// MissingFlags returns the flags, ready to paste, that would let the rest of a plan run. It leaves out --yes, and the
+// approval of a hold.
 func (g Grants) MissingFlags(p *Plan) string {
 	values := map[string][]string{}
 	var beyondPatterns []string // the values of --allow-delete that '*' does not cover
 	namer := sync.OnceValue(p.namer)
 	for _, it := range lists.Where(p.Items, (*Item).CanRun) {
 		for _, grant := range it.missing(g[it.ID]) {
-			if grant == GrantRedeploy {
-				values[grant.Flag()] = append(values[grant.Flag()], lists.Map(it.HoldWords(), command.Quote)...)
-				continue
-			}
 			rest := strings.TrimPrefix(it.Approval(grant)[1], it.ID)
 			value := command.Quote(namer().word(it, grant) + rest)
 			values[grant.Flag()] = append(values[grant.Flag()], value)

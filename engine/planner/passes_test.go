@@ -82,6 +82,7 @@ func TestEachPassFollowsThoseThatItNeeds(t *testing.T) {
 		{"note.MarkMovedItems", "approve.HoldRolledBack", "a hold follows a resource to its new address"},
 		{"approve.HoldRolledBack", "note.LeftByRollback", "the note is about the holds that a revert ends"},
 		{"approve.HoldRolledBack", "order.AwaitNewAccess", "--only must not bring a held policy along"},
+		{"order.AwaitNewAccess", "approve.MarkRunsWithout", "a hotfix waits for no held grant"},
 		{"approve.HoldRolledBack", "approve.MarkRevert", "--yes must not delete what is held"},
 		{"order.MarkKeepableData", "approve.MarkUndoneCreates", "an update that may stay keeps no release live"},
 		{"guard.StopIfNotFinal", "crossstack.CheckRestoredImports", "a plan that is discarded must not be refused"},

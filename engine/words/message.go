@@ -181,6 +181,15 @@ func (list Messages) String() string {
 	return strings.Join(texts, " ")
 }
 
+// Lines is String with each message on a line of its own.
+func (list Messages) Lines() string {
+	texts := make([]string, len(list))
+	for i, m := range list {
+		texts[i] = m.String()
+	}
+	return strings.Join(texts, "\n")
+}
+
 // endsInCommand reports whether the message's text ends in a suggested command or flag, with no full stop.
 func (m Message) endsInCommand(text string) bool {
 	isLastCommand := func(arg string) bool {

@@ -9,6 +9,8 @@ var (
 		"The pinned %1 still uses %2. Give %1 a new logical ID, which publishes the edit, or keep %2. If %1 can do without it: %3")
 	WouldPublishDrift = defineRow("revision.would-publish-drift", "would publish drift",
 		"Callers would get an outside change of %1 (%2) that nobody has published. To drop that change: %3. To publish it: %4")
+	RunPublicationReclaimed = define("run.revision-reclaimed",
+		"%1 is managed again. The stack had retained that version, and the function has not changed since.")
 	RunPublicationBorrowed = define("run.revision-borrowed",
 		"Somebody else has already published this state as %1. The stack uses that version, and will never delete it.")
 	NotOursToDelete = define("revision.borrowed", "Somebody else has published this version.")

@@ -51,6 +51,7 @@ func (s *session) askConfirmation(ctx context.Context, p proposal, c confirmatio
 	s.rep.text += s.page().Dangers(c.shown) + s.page().Reminders(p.review.Reminders)
 	s.rep.text += s.page().Reminders(p.routeWarnings(c.sent))
 	s.sayWhatRollsBack(p.PlanSet)
+	s.rep.text += s.page().HoldAdvice(p.HoldAdvice())
 	wanted := s.wordsToType(p, c.sent, s.sharedWords)
 	inFull := s.wordsToType(p, c.sent, s.typedNames)
 	instruction := "type " + clean.Clean(strings.Join(wanted, ",")) + " to approve" // One word, for scripts that repeat it.
@@ -91,6 +92,9 @@ func (s *session) confirmationText(p proposal, c confirmation) string {
 	question := fmt.Sprintf("%s %s%s?", verb, p.count(counted), where)
 	if len(notRetained) == 0 {
 		question = fmt.Sprintf("Stop managing %s%s? This deletes nothing.", workspace.ShortList(s.ownNames(c.sent)), where)
+	}
+	if len(p.HoldAdvice()) > 0 {
+		question = fmt.Sprintf("Deploy %s once? The hold stays.", p.count(counted))
 	}
 	if len(c.leftOut) > 0 {
 		question += " Left out: " + workspace.ShortList(c.leftOut) + "."

@@ -18,9 +18,9 @@ var rootFlagGroups = []flagGroup{{"Planning options", "tags config-env no-refres
 // flagGroups sort the flags of a long help text. A flag that none names is a daily one, and stands first.
 var flagGroups = []flagGroup{
 	{"Approvals", "allow-delete allow-replace allow-data-loss allow-revisions allow-unguarded all-or-nothing allow-overwrite " +
-		"allow-probably-yours ignore-protection"},
+		"end-hold allow-probably-yours ignore-protection"},
 	{"Renamed and existing resources", "move take-over decide ignore-cloudformation"},
-	{"Failures and rollback", "on-failure undo-updates as-of finish resume take-lock strict"},
+	{"Failures and rollback", "on-failure undo-updates as-of finish resume take-lock strict promote-from"},
 	{"More planning options", "plan exclusively tags config-env reset-parameter transform throwaway"},
 	{"Changes made outside Reclaim", "keep-drift undo-drift"},
 	{"Speed and progress", "no-refresh no-wait full-wait parallel timeout events"},

@@ -16,7 +16,8 @@ var verbs = []string{command.Plan, command.Deploy, command.Destroy, command.Roll
 // neverRepeated are the flags that a suggested command must not take over from the typed one: consent, which comes from the plan or
 // is for one run, and what only concerns the output. --template-file is repeated as an argument.
 var neverRepeated = strings.Fields(`yes scope resume take-lock decide allow-delete allow-replace allow-revisions allow-data-loss
-	allow-probably-yours allow-overwrite allow-unguarded allow-gap allow-recreate dry-run events all markdown detailed-exitcode template-file`)
+	allow-probably-yours allow-overwrite allow-unguarded allow-gap allow-recreate end-hold dry-run events all markdown detailed-exitcode
+	template-file`)
 
 func TestTheInvocationHasEveryFlagOfItsVerbs(t *testing.T) {
 	_, root := tree()

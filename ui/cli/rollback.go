@@ -29,20 +29,24 @@ STAGE to roll back only that stage's stacks. A job that knows no RUN passes
 --release with the names of its stacks. That undoes the last release of those
 stacks, and of any that are deployed together with them.
 
---yes also deletes the release's revisions, and its new resources without data
-unless it has been live for over 24 hours. Any other delete or replacement, and
-each loss of data, needs its own flag.
+--yes also deletes the release's revisions. For 24 hours after the release, it
+deletes new wiring too, such as a function, a role or a route. Any other delete
+or replacement, and each loss of data, needs its own flag.
+
+Afterwards the release is held: a deploy that would change these stacks sends
+nothing until the release is reverted or fixed. --why tells your colleagues why.
 
 To restore a secret that the release has changed, pass its earlier value.
 
 If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`,
-	example: `  reclaim rollback shop
+	example: `  reclaim rollback shop --why 'checkout returns 500'
   reclaim rollback e-5c6b32bd --release --yes --scope $SCOPE
   reclaim rollback e-5c6b32bd --allow-delete Jobs --allow-data-loss Jobs`,
 	flags: deleteFlags + "release recreate undo-updates allow-overwrite allow-replace allow-revisions allow-unguarded " +
-		"allow-probably-yours parameters only timeout resume take-lock",
+		"allow-probably-yours parameters only timeout resume take-lock why",
 	flagHelp: flagHelp{
 		"allow-unguarded": "allow changing `ID` although it is still in use or would reboot, or despite a guard that was just removed from reclaim.yaml",
+		"why":             "`REASON` for the rollback, which status and each held deploy show",
 		"resume":          "take a dead run's lock, then roll back",
 		"parameters":      "the earlier value of a secret: `NAME=VALUE`, or file://FILE",
 	},

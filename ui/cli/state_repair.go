@@ -37,7 +37,7 @@ type forgottenJSON struct {
 }
 
 func (s *session) stateForget(ctx context.Context, id record.StackID) error {
-	f, err := s.app.Repair.PrepareForget(ctx, repair.ForgetRequest{Stack: id, ID: s.arg(1), Gen: s.opt.gen, Tombstones: s.opt.note, Why: s.opt.why})
+	f, err := s.app.Repair.PrepareForget(ctx, repair.ForgetRequest{Stack: id, ID: s.arg(1), Gen: s.opt.gen, Tombstones: s.opt.note, Why: s.opt.Why})
 	if err != nil {
 		return err
 	}

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
 	"reclaim/engine/runevents"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -19,8 +21,8 @@ import (
 var statusCommand = spec{
 	use:   "status [STACK]",
 	short: "Show each stack's lock, last run and next step",
-	long: `Reads only the store. It exits 0 even if a stack needs attention; use "reclaim
-recover STACK" for an exit code. With --json the result is always a list.
+	long: `Reads no resource from AWS. It exits 0 even if a stack needs attention; use
+"reclaim recover STACK" for an exit code. With --json the result is a list.
 
 STACK can also be a CDK stage such as Prod, or a pattern such as 'Prod/*'.
 After --, it must be the name of one stack.
@@ -33,6 +35,7 @@ type stackJSON struct {
 	Stack        string                `json:"stack"`
 	Condition    *stackinfo.Condition  `json:"condition,omitempty"` // of an unfinished release
 	Lock         *workspace.Lock       `json:"hold"`
+	Holds        []plan.Hold           `json:"holds,omitempty"` // open, or ended by a deploy that this checkout lacks
 	Last         *runJSON              `json:"last"`
 	Counts       map[record.Status]int `json:"counts"`
 	Uncertain    []string              `json:"uncertain"`
@@ -57,6 +60,7 @@ func stackToJSON(s *stackinfo.Status, records []record.Record) stackJSON {
 		Stack:        s.ID.String(),
 		Condition:    s.Condition,
 		Lock:         s.Lock,
+		Holds:        slices.Concat(s.Holds, s.LackedFixes),
 		Last:         runToJSON(s.Last),
 		Counts:       s.Counts,
 		Uncertain:    orEmpty(s.Uncertain),
@@ -95,6 +99,7 @@ func (s *session) status(ctx context.Context) error {
 	if err := s.app.StackInfo.AdviseFinishing(ctx, stacks); err != nil {
 		return err
 	}
+	s.app.StackInfo.FindLackedFixes(ctx, stacks)
 	s.app.MaskStacks(ctx, lists.Map(stacks, func(stack stackinfo.Status) record.StackID { return stack.ID })...)
 	location, _, err := s.app.StoreLocation()
 	if c := s.app.StoreCopy(); c != nil {
@@ -114,7 +119,7 @@ func (s *session) stacksText(ctx context.Context, stacks []stackinfo.Status) str
 		return "\n" + s.page().Stacks(stacks)
 	}
 	standing := lists.Filter(stacks, func(stack stackinfo.Status) bool { return !stack.Destroyed })
-	return s.page().StackRows(tui.StackRows(ctx, s.app, lists.Or(standing, stacks)))
+	return s.page().StackRows(tui.StackRows(ctx, s.app, lists.Or(standing, stacks))) + s.page().HeldReleases(stacks)
 }
 
 // namedStackStatus accepts only a stack's name. Generated pipelines check the input of a destroy with it, because a
@@ -141,6 +146,7 @@ func (s *session) stackStatus(ctx context.Context, ids []record.StackID) error {
 		if err := s.app.StackInfo.AdviseFinishing(ctx, own); err != nil {
 			return err
 		}
+		s.app.StackInfo.FindLackedFixes(ctx, own)
 		result = append(result, stackToJSON(&own[0], state.Records))
 		if s.isBrief() {
 			texts = append(texts, s.page().StatusBriefly(tui.StackRows(ctx, s.app, own)[0], own[0]))

@@ -79,6 +79,7 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	}
 	m.next(mask.Advice(next.Printed()))
 	m.approvals(r)
+	m.hold(pg.holdLines(r.Review))
 	if of.IsForecast() {
 		m.linef("\n%s", describe.ForecastCaveat)
 	}
@@ -147,6 +148,17 @@ func (m *markdown) approvals(r review) {
 		condition = ", only if nothing was renamed"
 	}
 	m.linef("\n**Needs approval%s:** %s", condition, sentence(flags))
+}
+
+// hold writes the result of Page.holdLines.
+func (m *markdown) hold(lines words.Messages) {
+	for _, line := range lines {
+		if line.Code == words.HoldWouldStop {
+			m.linef("\n%s", strong(line.String()))
+		} else {
+			m.linef("\n%s", sentence(line.String()))
+		}
+	}
 }
 
 func (m *markdown) next(advice command.Advice) {

@@ -33,7 +33,7 @@ import (
 func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 	of = of.ForPublic(pg.Mask)
 	if pg.isBrief(of) {
-		return pg.briefPlan(of, next)
+		return pg.briefPlan(of, next) + pg.holdEnding(of)
 	}
 	w := pg.open()
 	r := pg.review(of)
@@ -65,7 +65,7 @@ func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 		w.para(0, faint, words.NamesProposed.With(r.fingerprint()).String())
 	}
 	w.adviceWithReminders(next, of.Reminders)
-	return pg.planHead(of) + w.String()
+	return pg.planHead(of) + w.String() + pg.holdEnding(of)
 }
 
 // foldAbove is how many harmless rows of a section are listed before the rest is only counted.

@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/app/stackinfo"
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
-	"reclaim/engine/plan"
 	"reclaim/engine/redact"
 	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
@@ -94,8 +93,11 @@ func (pg Page) stack(s stackinfo.Status) string {
 	if s.Last != nil {
 		f.toned(bad, "cause", describe.Cause(event.Cause(s.Last.Problems)))
 	}
-	for _, h := range s.Holds {
+	for _, h := range holdsOf(s) {
 		f.toned(warn, "held", w.heldRelease(h))
+		for _, detail := range h.Details() {
+			f.add("", w.Mask.Text(detail.String()))
+		}
 	}
 	f.toned(warn, "release", unfinishedRelease(&s))
 	f.toned(warn, "destroy", unfinishedDestroy(&s))
@@ -205,8 +207,4 @@ func (pg Page) lastRun(e *record.Run) string {
 	default:
 		return fmt.Sprintf("%s %s ended %s: %s", describe.Verb(e), e.ID, words.Age(pg.Now, e.Ended), resultOf(e))
 	}
-}
-
-func (w *page) heldRelease(h plan.Hold) string {
-	return "release " + h.Name() + ", which " + h.User + " rolled back " + words.Age(w.Now, h.At)
 }

@@ -95,9 +95,7 @@ func (w *page) briefFacts(row StackRow, s *stackinfo.Status) {
 		w.para(0, plain, "uncertain create: "+words.Some(s.Names.OfEach(s.Uncertain), 4))
 	}
 	w.para(0, plain, labelled("cause: ", row.Cause))
-	for _, h := range s.Holds {
-		w.para(0, warn, "held: "+w.heldRelease(h))
-	}
+	w.briefHolds(holdsOf(*s))
 	if s.Lock != nil && s.Lock.Owner.Job != "" {
 		w.line(plain, "job: "+s.Lock.Owner.Job)
 	}

@@ -367,7 +367,7 @@ func TestZRollsBackOneStageOfARelease(t *testing.T) {
 				w.setDelay("ApiB", 5)
 				w.commitAs("unrelated")
 				w.deployStages("Prod")
-				w.hasDelays("Prod", "3 5 1 1")
+				w.hasDelays("Prod", "3 1 1 1") // The hold stops the unrelated edit too.
 				u.askGit().sees("Prod held ")
 			})
 		})

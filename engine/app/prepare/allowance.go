@@ -59,7 +59,7 @@ func (pl *Planner) Standing(p *plan.Plan) (plan.Allowance, error) {
 		return lists.Map(patterns, func(pattern project.Pattern) string { return pattern.Text })
 	}
 	return plan.Allowance{Deletes: texts(allow.Deletes), Replaces: texts(allow.Replaces), Unguarded: texts(allow.Unguarded),
-		Redeploys: allow.Redeploys}, nil
+		EndHolds: allow.Redeploys}, nil
 }
 
 // RevisionsOf returns the value of --allow-revisions for a plan. Without that flag, a deploy takes the setting from

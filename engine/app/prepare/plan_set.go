@@ -300,6 +300,7 @@ func (s *Step) Entry(p *plan.Plan) plan.Entry {
 func (r *PlanSet) Rest(steps []*Step) *Selection {
 	rest := *r.Selection
 	rest.Members = membersOf(steps)
+	rest.isRest = true
 	return &rest
 }
 

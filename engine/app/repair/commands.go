@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/recovery"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -109,5 +110,7 @@ func (rp *Repair) ApplyCommand(c *prepare.Change, approvals []plan.Approval) str
 	if yesRunsMore {
 		inv.Only = []string{strings.Join(only, ",")}
 	}
-	return line(inv.Args(), risky...)
+	held := lists.Filter(p.HeldItems(), approved.Covers)
+	once := lists.Unique(slices.Concat(lists.Map(held, (*plan.Item).HoldWords)...))
+	return line(slices.Concat(inv.Args(), command.Each(plan.GrantRedeploy.Flag(), once)), risky...)
 }

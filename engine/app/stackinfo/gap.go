@@ -192,7 +192,7 @@ func (f *GapFinder) gapFrom(ctx context.Context, id record.StackID, b Baseline, 
 		if len(changes) == 0 || b.edits == "" {
 			return len(changes) == 0 && b.edits == ""
 		}
-		sealer := f.sealerOf(ctx, id)
+		sealer := f.si.sealerOf(ctx, id)
 		return sealer.HasKey() && HashEdits(sealer, changes) == b.edits
 	}
 	switch {
@@ -232,8 +232,8 @@ func remember[T any](cache map[string]T, key string, q question, ask func() (T, 
 }
 
 // sealerOf returns a Sealer without a key if the store's key cannot be read. No hash matches then.
-func (f *GapFinder) sealerOf(ctx context.Context, id record.StackID) value.Sealer {
-	st, err := f.si.Store()
+func (si *Reader) sealerOf(ctx context.Context, id record.StackID) value.Sealer {
+	st, err := si.Store()
 	if err != nil {
 		return value.Sealer{}
 	}

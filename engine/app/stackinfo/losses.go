@@ -77,9 +77,6 @@ func lossesOf(it *plan.Item, name, stack string, deleted map[string]bool) (losse
 // CautionOfOverwrites says whose deploys or rollbacks a plan would overwrite, or returns "". With --yes, the suggested command would not ask.
 func CautionOfOverwrites(p *plan.Plan) string {
 	marked := lists.Where(p.Items, (*plan.Item).OverwritesDeploy)
-	if p.Any((*plan.Item).IsHeld) {
-		return words.HoldCaution.With().String()
-	}
 	if len(marked) == 0 {
 		return ""
 	}

@@ -50,6 +50,8 @@ type Status struct {
 	Unended   *UnendedDeploy // nil unless the latest change is a deploy that has no end, and is not known to be running
 	Condition *Condition     // nil unless a release is unfinished in this stack
 	Holds     []plan.Hold    // those that have not ended
+	// LackedFixes has the ended holds that would stop a deploy of this checkout. Only FindLackedFixes sets it.
+	LackedFixes []plan.Hold
 	// CallsEndBy is the time until which a run may have to wait for a killed run's last calls, or zero.
 	CallsEndBy time.Time
 
@@ -87,17 +89,18 @@ type Status struct {
 	Retry       *command.Invocation // repeats an unfinished deploy of the stack or its app, or is nil
 	Fingerprint string              // of the last plan of Template, or ""
 
-	signedIn          record.Run          // a run of the stopped command, or else the result of lastSignedIn
-	hasEarlierAttempt bool                // the release of Interrupted has run in this stack
-	givenUp           bool                // it was destroyed and not planned again, though it may have left tombstones
-	mayHaveOrphans    bool                // it has a tombstone, other than one that only detects a late create
-	finish            *command.Suggestion // finishes the import of a stack on trial
-	cancel            *command.Suggestion // cancels an unfinished export, unless Resume does
-	undoneRelease     string              // the run that deployed a release which another stack has rolled back, or ""
-	rollback          command.Suggestions // see rollbackOfUnfinished
-	restoring         command.Suggestions // resumes a rollback with fewer approvals than Resume
-	fixForward        *command.Suggestion // plans a reverted or corrected app after a rollback that cannot finish
-	destroy           *command.Suggestion // set if it has records, and is Removed or a destroy of its app has stopped
+	endedHolds        []*release.Rejection // those that a checkout may still lack the fix of
+	signedIn          record.Run           // a run of the stopped command, or else the result of lastSignedIn
+	hasEarlierAttempt bool                 // the release of Interrupted has run in this stack
+	givenUp           bool                 // it was destroyed and not planned again, though it may have left tombstones
+	mayHaveOrphans    bool                 // it has a tombstone, other than one that only detects a late create
+	finish            *command.Suggestion  // finishes the import of a stack on trial
+	cancel            *command.Suggestion  // cancels an unfinished export, unless Resume does
+	undoneRelease     string               // the run that deployed a release which another stack has rolled back, or ""
+	rollback          command.Suggestions  // see rollbackOfUnfinished
+	restoring         command.Suggestions  // resumes a rollback with fewer approvals than Resume
+	fixForward        *command.Suggestion  // plans a reverted or corrected app after a rollback that cannot finish
+	destroy           *command.Suggestion  // set if it has records, and is Removed or a destroy of its app has stopped
 }
 
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
@@ -336,10 +339,12 @@ func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error
 	if s.HandedOver {
 		return nil
 	}
-	s.Holds, err = release.Holds(v, runs)
-	if err != nil {
+	rejections, err := release.Rejections(v, runs)
+	if err := record.SkipDamaged(err); err != nil {
 		return err
 	}
+	s.Holds = release.OpenHolds(rejections)
+	s.endedHolds = lists.Filter(rejections, func(r *release.Rejection) bool { return r.EndedBy != nil })
 	s.Replan = si.replanning(v, s, onlyPlan)
 	s.undoneRelease = shared.rollbacks.UndoneReleaseRun(s.ID, runs)
 	if err := si.addStoppedRequest(v, s, runs, work); err != nil {

@@ -39,6 +39,21 @@ func (c *Clone) Describe(ctx context.Context) (LogEntry, error) {
 	return entries[0], nil
 }
 
+// CommitsBetween lists the commits of the repository around a folder that lead from one commit to another, the newest first.
+// It omits merges, whose subjects only name a branch. It fails if the clone lacks either commit.
+func CommitsBetween(ctx context.Context, dir, earlier, later string) ([]LogEntry, error) {
+	if !isCommitID(earlier) || !isCommitID(later) {
+		return nil, ErrUnknownCommit
+	}
+	ctx, cancel := context.WithTimeout(ctx, GitTimeout)
+	defer cancel()
+	c, err := OpenClone(ctx, dir)
+	if err != nil {
+		return nil, err
+	}
+	return c.log(ctx, "--no-merges", earlier+".."+later, "--")
+}
+
 // Branch returns the name of the branch that is checked out, or "" if HEAD is detached.
 func (c *Clone) Branch(ctx context.Context) (string, error) {
 	ref, err := c.git(ctx, "symbolic-ref", "--quiet", "HEAD")

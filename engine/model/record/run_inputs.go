@@ -72,8 +72,12 @@ type Basis struct {
 	ListsAssets bool `json:"listsAssets,omitempty"`
 	// StartsHold is set on a rollback that somebody has requested. Plans omit it, as did versions up to 0.8.
 	StartsHold bool `json:"startsHold,omitempty"`
-	// EndsHolds names the rolled-back releases that this deploy has reverted, or was approved to bring back. Plans omit it.
+	// HoldNote goes with StartsHold. Versions up to 0.9 stored none.
+	HoldNote HoldNote `json:"holdNote,omitzero"`
+	// EndsHolds names the rolled-back releases whose holds this deploy ends, by a revert or by --end-hold. Plans omit it.
 	EndsHolds []string `json:"endsHolds,omitempty"`
+	// HasFixes names the rolled-back releases whose holds an earlier deploy has ended, if this checkout has that deploy.
+	HasFixes []string `json:"hasFixes,omitempty"`
 }
 
 // UndoesUpdates reports whether the command that repeats a rollback undoes updates. It does unless the user chose to only
@@ -98,7 +102,9 @@ func (b Basis) clone() Basis {
 	b.ImportFlags = slices.Clone(b.ImportFlags)
 	b.Guards = slices.Clone(b.Guards)
 	b.Lifts = slices.Clone(b.Lifts)
+	b.HoldNote.Subjects = slices.Clone(b.HoldNote.Subjects)
 	b.EndsHolds = slices.Clone(b.EndsHolds)
+	b.HasFixes = slices.Clone(b.HasFixes)
 	if b.CFNExport != nil {
 		b.CFNExport = new(*b.CFNExport)
 	}
@@ -116,7 +122,7 @@ type Git struct {
 	Commit string `json:"commit"`
 	Dirty  bool   `json:"dirty,omitempty"` // the work tree had uncommitted changes
 	// Subject, Author and Branch are for display, and are cut to GitTextLimit. Anybody who can commit has chosen these
-	// strings, so they never appear in a command or in public text. Branch is "" for a detached HEAD.
+	// strings, so they never appear in a command, and in public text only as a part of a hold. Branch is "" for a detached HEAD.
 	Subject string `json:"subject,omitempty"`
 	Author  string `json:"author,omitempty"`
 	Branch  string `json:"branch,omitempty"`

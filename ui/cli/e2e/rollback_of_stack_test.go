@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -30,9 +31,9 @@ func (a twoSites) edit(blog, shop string) {
 	write(a.t, a.dir, "shop.yaml", strings.NewReplacer("page.html", "shop", "hello", shop).Replace(page))
 }
 
-func (a twoSites) release(blog, shop string) {
+func (a twoSites) release(blog, shop string, flags ...string) {
 	a.edit(blog, shop)
-	a.exits(0, "deploy", "reclaim.yaml", "--yes", "--allow-overwrite", "rolled-back")
+	a.exits(0, append([]string{"deploy", "reclaim.yaml", "--yes"}, flags...)...)
 }
 
 // exits runs a command at a terminal, answers yes, and returns all output.
@@ -86,9 +87,10 @@ func TestTheRollbackOfAStackCoversTheAttemptsThatCorrectedItsRelease(t *testing.
 
 func TestTheRollbackOfAnAppUndoesItsLastRelease(t *testing.T) {
 	a := newTwoSites(t)
+	var endHold []string
 	for _, name := range []string{a.dir, filepath.Base(a.dir), filepath.Join(a.dir, "reclaim.yaml")} {
-		a.release("bad", "bad")
-		a.exits(0, "rollback", name)
+		a.release("bad", "bad", endHold...)
+		endHold = strings.Fields(regexp.MustCompile(`--end-hold \S+`).FindString(a.exits(0, "rollback", name)))
 		a.serves("first", "first")
 	}
 }

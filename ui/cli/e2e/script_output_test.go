@@ -12,6 +12,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/plan"
 	"reclaim/engine/words"
 )
 
@@ -99,6 +100,20 @@ func setExecution(ts *testscript.TestScript, _ bool, args []string) {
 		ts.Fatalf("%s is %q, want an execution, in\n%s", path, id, ts.ReadFile("stdout"))
 	}
 	ts.Setenv(args[0], id)
+}
+
+// held sets $HELD to the runs of all held releases, as --end-hold takes them.
+func setHeld(ts *testscript.TestScript, _ bool, _ []string) {
+	var reply struct{ Result []struct{ Holds []plan.Hold } }
+	ts.Check(json.Unmarshal([]byte(runCommand(ts, "reclaim", []string{"status", "--json"}).stdout), &reply))
+	var holds []plan.Hold
+	for _, stack := range reply.Result {
+		holds = append(holds, stack.Holds...)
+	}
+	if len(holds) == 0 {
+		ts.Fatalf("nothing is held")
+	}
+	ts.Setenv("HELD", strings.Join(plan.RunsOf(holds), ","))
 }
 
 // mode PERM FILE checks a file's permissions.

@@ -30,6 +30,7 @@ var scriptCommands = map[string]func(*testscript.TestScript, bool, []string){
 	"faultless":   dropFaults,
 	"follows":     followsNext,
 	"gc-keeps":    collectorKeeps,
+	"held":        setHeld,
 	"insert":      insertLines,
 	"interrupts":  interrupts,
 	"json":        jsonHolds,

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/words"
 )
 
 func retention(days int) string {
@@ -69,6 +70,33 @@ func TestWatchDeploysEachSaveAndOutlivesErrors(t *testing.T) { // S70
 	if code, left := p.wait(), w.status().Counts["created"]; code != 0 || left != 3 || w.sent("DeleteTopic") > 0 {
 		t.Errorf("exit %d with %d records, after %d deletes", code, left, w.sent("DeleteTopic"))
 	}
+}
+
+func TestWatchStopsDuringAHoldAndNeverEndsIt(t *testing.T) { // S97
+	testtool.Long(t)
+	testtool.Concurrent(t)
+	t.Parallel()
+	w := newWorld(t)
+	mode := func(value string) string {
+		return "Resources: {Mode: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: " + value + "}}}"
+	}
+	deploy := func(value string) string {
+		w.file("app.yaml", mode(value))
+		_, result, _ := strings.Cut(w.exits(0, "deploy", "app.yaml", "--yes", "--scope", scope).stdout, "\nrun ")
+		return runID.FindString(result)
+	}
+	deploy("good")
+	bad := deploy("bad")
+	w.exits(0, "rollback", bad, "--yes", "--scope", scope)
+	w.file("reclaim.yaml", "allow: {redeploy: ["+bad+"]}")
+	p := w.watch("app.yaml", "--yes")
+	p.deploys(words.HoldAdviceWatch.With().String(), "NOT up to date")
+	w.save("app.yaml", mode("good"))
+	p.deploys(": up to date")
+	if sent := w.sent("PutParameter"); sent != 3 {
+		t.Errorf("the parameter was written %d times", sent)
+	}
+	wants(t, "the status", w.exits(0, "status").stdout, "release "+bad)
 }
 
 func TestWatchHoldsBackWhatWouldOverwriteADeploy(t *testing.T) { // S94

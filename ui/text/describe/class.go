@@ -85,8 +85,8 @@ func plannedClass(it *plan.Item, changes []Change, account string) Class {
 		return Blocked
 	case it.LeavesData, slices.Contains(it.Needs, plan.GrantDataLoss):
 		return LosesData
-	case it.IsHeld():
-		return min(Held, plannedClass(it.WithoutHold(), changes, account))
+	case it.IsHeld(): // Under another heading, such as OPENS ACCESS, it would pass for a part of the user's own edit.
+		return Held
 	case isRoutineRemoval(it):
 		return routineClass(it, changes, account)
 	case it.Action == action.Replace || slices.Contains(it.Needs, plan.GrantReplace) || slices.Contains(it.Needs, plan.GrantDelete):

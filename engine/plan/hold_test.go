@@ -1,0 +1,81 @@
+package plan
+
+import (
+	"slices"
+	"testing"
+
+	"reclaim/engine/model/action"
+	"reclaim/engine/support/lists"
+)
+
+func heldUpdate(id string) Item {
+	return Item{ID: id, Action: action.Update, Needs: []Grant{GrantChange, GrantRedeploy}}
+}
+
+func idsOfItems(items []*Item) []string {
+	return lists.Map(items, func(it *Item) string { return it.ID })
+}
+
+// S97
+func TestAnApprovalCountsOnlyForItsOwnHold(t *testing.T) {
+	p := &Plan{Verb: VerbDeploy, Items: []Item{heldUpdate("One"), heldUpdate("Both"), heldUpdate("Stale"), heldUpdate("Alias")}, Holds: []Hold{
+		{Release: "e-1", IDs: []string{"One", "Both"}},
+		{Release: "e-2", IDs: []string{"Both"}},
+		{Release: "e-3", EndedBy: "e-fix", IDs: []string{"Stale"}},
+		{Revision: "7", IDs: []string{"Alias"}},
+	}}
+	for _, c := range []struct {
+		given Allowance
+		want  []string
+	}{
+		{Allowance{}, nil},
+		{Allowance{Redeploys: []string{"e-1"}}, []string{"One"}},
+		{Allowance{EndHolds: []string{"e-1"}}, []string{"One"}},
+		{Allowance{Redeploys: []string{"e-2"}}, nil},
+		{Allowance{Redeploys: []string{"e-2"}, EndHolds: []string{"e-1"}}, []string{"One", "Both"}},
+		{Allowance{Redeploys: []string{"e-3"}, EndHolds: []string{"e-3", "e-fix", ""}}, nil},
+		{Allowance{Redeploys: []string{"e-fix"}}, []string{"Stale"}},
+	} {
+		grants := Grants{}
+		grants.Allow(p, c.given)
+		approved := lists.Filter(p.HeldItems(), func(it *Item) bool { return grants.Has(it.ID, GrantRedeploy) })
+		if got := idsOfItems(approved); !slices.Equal(got, c.want) {
+			t.Errorf("%+v approves %v, want %v", c.given, got, c.want)
+		}
+	}
+	if got := RunsOf(p.Stops()); !slices.Equal(got, []string{"e-1", "e-2", "e-3"}) {
+		t.Errorf("%q stop the command", got)
+	}
+}
+
+// S97
+func TestOnlyAWholePlanOfFilesMayEndAHold(t *testing.T) {
+	whole := func() *Plan { return &Plan{Verb: VerbDeploy, Items: []Item{heldUpdate("Api")}} }
+	selected, asOf := whole(), whole()
+	selected.Selected = []string{"Api"}
+	asOf.Basis.AsOf = "e-1"
+	part, err := whole().Select([]string{"Api"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := lists.Map([]*Plan{whole(), selected, asOf, part}, (*Plan).MayEndHold); !slices.Equal(got, []bool{true, false, false, false}) {
+		t.Errorf("got %v", got)
+	}
+}
+
+// S97: Worker needs nothing of the held change of Work, but that change still comes first if it is approved.
+func TestAnItemRunsWithoutAHeldDependencyOnlyIfThatIsLeftOut(t *testing.T) {
+	work := heldUpdate("Work")
+	work.DependsOn = []string{"Key"}
+	p := &Plan{Verb: VerbDeploy, Items: []Item{
+		{ID: "Key", Action: action.Update},
+		work,
+		{ID: "Worker", Action: action.Update, DependsOn: []string{"Work"}, Marks: Marks{RunsWithout: []string{"Work"}}},
+		{ID: "Reader", Action: action.Update, DependsOn: []string{"Work"}},
+	}}
+	for leftOut, want := range map[string][]string{"Work": {"Key", "Worker"}, "Key": nil} {
+		if got := idsOfItems(p.Approve(func(it *Item) bool { return it.ID != leftOut }).Ready); !slices.Equal(got, want) {
+			t.Errorf("without %s, %v run, want %v", leftOut, got, want)
+		}
+	}
+}
