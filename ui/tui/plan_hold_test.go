@@ -3,34 +3,99 @@ package tui
 import (
 	"testing"
 	"time"
+
+	"reclaim/engine/enginetest/testtool"
+	"reclaim/engine/support/command"
 )
 
-func TestDeployingARevertWithoutChangesEndsTheHold(t *testing.T) {
-	inWorld(t, func(w *world) {
-		w.deploy("shop.yaml", logs("Audit", 7))
-		w.deploy("shop.yaml", logs("Audit", 14))
-		w.open("").press("Z").settle().on("Audit").press("space D Y").typesWord().finish()
+// heldRun returns the run of the newest held release of a stack.
+func (w *world) heldRun(stack string) string {
+	w.Helper()
+	holds := w.statusOf(stack).Holds
+	if len(holds) == 0 {
+		w.Fatalf("%s has no hold", stack)
+	}
+	return holds[len(holds)-1].Release
+}
 
-		w.write("shop.yaml", logs("Audit", 7))
-		w.open("shop.yaml").sees("Nothing to change: D ends the hold").press("D").sees("End the hold of shop?").press("Y").finish()
-		w.write("shop.yaml", logs("Audit", 30))
-		w.open("shop.yaml").sees("1 of 1 ticked").seesNo("HELD")
+// rollBackAudit rolls back a release that has changed the log group Audit, but not Other.
+func (w *world) rollBackAudit() (run string) {
+	w.deploy("shop.yaml", logs("Audit", 7), logs("Other", 7))
+	w.deploy("shop.yaml", logs("Audit", 14), logs("Other", 7))
+	w.open("").press("Z").settle().on("Audit").press("space D Y").typesWord().finish()
+	return w.heldRun("shop")
+}
+
+func TestYDeploysOnceAndOnlyTheTypedRunEndsAHold(t *testing.T) {
+	inWorld(t, func(w *world) {
+		run := w.rollBackAudit()
+
+		w.write("shop.yaml", logs("Audit", 14), logs("Other", 30))
+		u := w.open("shop.yaml").sees("HELD AFTER A ROLLBACK", "0 of 2 ticked").on("Audit").sees("rolled it back").picture("plan-held")
+		u.on("Other").sees("No row starts ticked").seesNo("You have unticked").press("space D")
+		u.sees("Y Deploy once", "Only a deploy of all rows").seesNo("end the hold…").press("Y").sent("PutRetentionPolicy")
+		u.sees("The hold stays")
+		w.wantRetention("/shop/audit", 7)
+
+		w.write("shop.yaml", logs("Audit", 30), logs("Other", 30))
+		w.open("shop.yaml").on("Audit").press("space D").seesOnce("is held:").press("Y").finish().sees("The hold stays")
+		w.wantRetention("/shop/audit", 30)
+
+		w.write("shop.yaml", logs("Audit", 60), logs("Other", 30))
+		u = w.open("shop.yaml").on("Audit").press("space D").picture("confirm-held").press("E").sees("End the hold of shop?")
+		u.enters("shop").sees("not the run of a held release").press("esc").sent()
+		u.press("D E").enters(run).sent("PutRetentionPolicy").sees("The hold has ended")
+
+		w.write("shop.yaml", logs("Audit", 90), logs("Other", 30))
+		w.open("shop.yaml").sees("1 of 1 ticked").seesNo("HELD").press("D").sees("Y Deploy ]")
 	})
 }
 
-func TestOneTickApprovesAllThatARollbackHolds(t *testing.T) {
+func TestARevertOutsideGitEndsTheHoldWithItsRun(t *testing.T) {
 	inWorld(t, func(w *world) {
-		w.deploy("shop.yaml", logs("Audit", 7), logs("Trail", 7), logs("Other", 7))
-		w.deploy("shop.yaml", logs("Audit", 14), logs("Trail", 14), logs("Other", 7))
-		u := w.open("").press("Z").settle()
-		u.on("Audit").press("space").on("Trail").press("space D Y").typesWord().finish()
+		run := w.rollBackAudit()
+		w.write("shop.yaml", logs("Audit", 7), logs("Other", 7))
+		u := w.open("shop.yaml").sees("if this is the merged revert, D ends the hold").press("D").sees("End the hold of shop?")
+		u.enters(run).sent().sees("The hold has ended")
+		w.open("").seesNo("held")
+	})
+}
 
-		w.write("shop.yaml", logs("Audit", 14), logs("Trail", 14), logs("Other", 30))
-		u = w.open("shop.yaml").sees("HELD AFTER A ROLLBACK", "1 of 3 ticked").on("Audit").sees("rolled it back").picture("plan-held")
-		u.press("space").sees("3 of 3 ticked").on("Trail").press("space").sees("1 of 3 ticked")
-		u.on("Trail").press("space D Y").finish()
-		w.write("shop.yaml", logs("Audit", 30), logs("Trail", 14), logs("Other", 30))
-		w.open("shop.yaml").sees("1 of 1 ticked").seesNo("HELD")
+func TestARevertInGitEndsTheHoldAndAnOlderCheckoutIsRefused(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w *world) {
+		git := func(args ...string) { testtool.GitAt(w, time.Now(), ".", args...) }
+		release := func(days int) {
+			w.write("shop.yaml", logs("Audit", days))
+			git("add", "shop.yaml")
+			git("commit", "--message", "Keep the audit log")
+			w.deployCommand(command.PlanOf("shop.yaml", ""))
+		}
+		git("init")
+		release(7)
+		release(14)
+		w.open("").press("Z").settle().on("Audit").press("space D Y").typesWord().finish()
+		w.open("").sees("Its commits: Keep the audit log (dev)")
+
+		git("revert", "--no-edit", "HEAD")
+		w.open("shop.yaml").sees("Nothing to change: D ends the hold").press("D").sees("End the hold of shop?").press("Y").finish()
+		git("checkout", "HEAD~")
+		w.open("shop.yaml").on("Audit").sees("lacks the fix").press("space").refused("D").sent()
+	})
+}
+
+func TestOneTickIsOneRowAndTheConfirmationNamesWhatWasRestored(t *testing.T) {
+	inWorld(t, func(w *world) {
+		app := func(description string) []string {
+			return []string{role("Pay", "Description: "+description), role("Mail", "Description: "+description),
+				role("Web", "Description: "+description), role("Own", "Description: own "+description)}
+		}
+		w.deploy("shop.yaml", app("good")...)
+		w.deploy("shop.yaml", app("bad")...)
+		w.open("").press("Z").settle().press("D Y").finish()
+
+		u := w.open("shop.yaml").on("OwnRole").press("space").sees("1 of 2 ticked")
+		u.on("3 roles").press("space D").seesOnce("PayRole", "MailRole", "WebRole", "OwnRole")
 	})
 }
 
@@ -46,58 +111,81 @@ func TestAHeldCreateIsNotUncertain(t *testing.T) {
 
 		const waiting = `News: {Type: AWS::SNS::Topic, DependsOn: Hook}`
 		w.write("shop.yaml", logs("Audit", 14), hook, waiting, logs("Other", 30))
-		w.open("shop.yaml").press("D Y").finish().on("Hook").sees("not ticked").seesNo("uncertain", "may have been")
+		u := w.open("shop.yaml").on("Other").press("space D Y").finish()
+		u.on("Hook").sees("not ticked").seesNo("uncertain", "may have been")
 	})
 }
 
-func TestAnEditThatWaitsForAHoldDoesNotAskForItsTick(t *testing.T) {
+func TestAnEditWaitsOnlyForAHeldValueThatItNeeds(t *testing.T) {
 	inWorld(t, func(w *world) {
-		reader := func(value string) string {
-			return `Hook: {Type: AWS::SSM::Parameter, DependsOn: Audit, Properties: {Type: String, Value: ` + value + `}}`
+		app := func(mode, title string) []string {
+			return []string{`Mode: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: ` + mode + `}}`,
+				`Copy: {Type: AWS::SNS::Topic, Properties: {DisplayName: !Sub "` + title + ` ${Mode.Value}"}}`,
+				`Hook: {Type: AWS::SNS::Topic, Properties: {DisplayName: !Sub "` + title + ` ${Mode}"}}`}
 		}
-		w.deploy("shop.yaml", logs("Audit", 7), reader("one"))
-		w.deploy("shop.yaml", logs("Audit", 14), reader("one"))
-		w.open("").press("Z").settle().on("Audit").press("space D Y").typesWord().finish()
+		w.deploy("shop.yaml", app("good", "one")...)
+		w.deploy("shop.yaml", app("bad", "one")...)
+		w.open("").press("Z").settle().press("D Y").finish()
 
-		w.write("shop.yaml", logs("Audit", 14), reader("two"))
-		w.open("shop.yaml").press("D").sees("Hook waits for Audit, which is held").seesNo("Tick that too")
+		w.write("shop.yaml", app("bad", "two")...)
+		u := w.open("shop.yaml").on("Copy").press("space D").sees("Copy waits for Mode, which is held").seesNo("Tick that too")
+		u.on("Hook").press("space D Y").sent("SetTopicAttributes")
 	})
 }
 
-func TestTheFirstScreenShowsAHoldOutsideGitUntilItEnds(t *testing.T) {
+func TestTheFirstScreenSaysWhoRolledBackAndWhy(t *testing.T) {
 	inWorld(t, func(w *world) {
-		const hook, result = `Hook: {Type: AWS::SNS::Topic}`, "Later deploys hold the release"
-		w.deploy("shop.yaml", logs("Audit", 7), logs("Other", 7))
-		w.deploy("shop.yaml", logs("Audit", 14), hook, logs("Other", 7))
-		u := w.open("").seesNo("held").press("Z").settle().on("Audit").press("space D Y").typesWord().finish().sees(result)
-		u.press("esc").wait(longestPause).sees("1 release held", "What was rolled back is held")
-
-		w.write("shop.yaml", logs("Audit", 14), hook, logs("Other", 30))
-		w.open("shop.yaml").press("D Y").finish().seesNo(result)
-		w.open("").sees("1 release held", "What was rolled back is held")
-
-		w.open("shop.yaml").on("Audit").press("space D Y").finish()
-		w.open("").seesNo("held")
+		w.deploy("shop.yaml", role("Pay", "Description: good"))
+		w.deploy("shop.yaml", role("Pay", "Description: bad"))
+		u := w.open("").seesNo("held").press("Z").settle().press("D W").enters("checkout returns 500").sent("UpdateRole")
+		u.sees("Later deploys will stop").press("esc").wait(longestPause)
+		u.sees("1 release held", "dev rolled it back", "Why: checkout returns 500")
 	})
 }
 
-func TestATickApprovesOneOfTwoHeldReleases(t *testing.T) {
+func TestATypedRunEndsOneOfTwoHolds(t *testing.T) {
 	inWorld(t, func(w *world) {
 		app := func(first, second string) []string {
-			return []string{role("Pay", "Description: "+first), role("Mail", "Description: "+first), role("Web", "Description: "+second)}
+			return []string{role("Pay", "Description: "+first), role("Web", "Description: "+second)}
 		}
 		w.deploy("shop.yaml", app("good", "good")...)
 		w.deploy("shop.yaml", app("bad", "good")...)
 		w.open("").press("Z").settle().press("D Y").finish()
+		first := w.heldRun("shop")
 		time.Sleep(time.Hour)
 		w.write("shop.yaml", app("bad", "bad")...)
-		w.open("shop.yaml").sees("space ticks them all").press("D Y").finish().press("Z").settle().press("D Y").finish()
+		w.open("shop.yaml").on("WebRole").press("space D Y").finish().press("Z").settle().press("D Y").finish()
 		time.Sleep(time.Hour)
 		w.open("").sees("2 releases held")
 
-		u := w.open("shop.yaml").sees("space ticks one release", "0 of 3 ticked").seesNo("them all")
-		u.on("PayRole").press("space").sees("2 of 3 ticked", "[ ] ~ WebRole").press("D Y").sent("UpdateRole", "UpdateRole")
-		w.open("").sees("1 release held")
-		w.open("shop.yaml").sees("space ticks them all", "0 of 1 ticked", "[ ] ~ WebRole")
+		w.write("shop.yaml", app("fixed", "good")...)
+		u := w.open("shop.yaml").on("PayRole").press("space D E").seesNo("type e-")
+		u.enters(first).sent("UpdateRole").sees("The hold stays")
+		w.open("").sees("1 release held").seesNo(first)
+	})
+}
+
+func TestAHoldOfSeveralStacks(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w *world) {
+		edit := func(data, api, web string) {
+			w.chain(map[string][]string{"data": {role("Data", "Description: "+data)}, "api": {role("Api", "Description: "+api)},
+				"web": {role("Web", "Description: "+web)}})
+		}
+		edit("good", "good", "one")
+		w.deployWithYes()
+		edit("bad", "worse", "one")
+		w.openApp().press("D Y").finish().press("Z").settle().press("D Y").finish()
+		run := w.heldRun("data")
+
+		edit("bad", "worse", "two")
+		u := w.openApp().sees("0 of 3 ticked").on("WebRole").press("space D").seesOnce("is held:")
+		u.press("Y").sent("UpdateRole").sees("The hold stays")
+
+		edit("fixed", "good", "two") // Only data has a row, but the hold ends in api too.
+		w.openApp().on("DataRole").press("space D E").enters(run).sent("UpdateRole").sees("The hold has ended")
+		if holds := w.statusOf("api").Holds; len(holds) > 0 {
+			w.Errorf("api has the holds %+v", holds)
+		}
 	})
 }

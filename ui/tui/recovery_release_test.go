@@ -195,7 +195,7 @@ func TestAKilledRollbackIsNotLive(t *testing.T) {
 	})
 }
 
-func TestAKilledRollbackIsOfferedUntilADeployIsApprovedToGiveItUp(t *testing.T) {
+func TestAKilledRollbackIsOfferedUntilADeployEndsItsHold(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.deploy("shop.yaml", logs("PayLogs", 30))
 		w.deploy("shop.yaml", logs("PayLogs", 7))
@@ -207,7 +207,7 @@ func TestAKilledRollbackIsOfferedUntilADeployIsApprovedToGiveItUp(t *testing.T) 
 		u := w.open("").press("enter D Y").finish().press("esc P").sees("D marks the deploy as complete")
 		u.press("D Y").sent().press("esc").sees("Stacks", "rollback interrupted")
 		approved := command.PlanOf("shop.yaml", "")
-		approved.RolledBack = true
+		approved.EndHolds = []string{w.heldRun("shop")}
 		w.deployCommand(approved)
 		w.open("").sees("Stacks").seesNo("needs you", "+")
 	})
