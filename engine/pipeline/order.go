@@ -52,6 +52,17 @@ func (s Spec) CheckOrder(others []Spec) error {
 	return nil
 }
 
+// Follow finds the environment After among the others. If it has the same store, the deploy job passes its stacks in
+// --promote-from. Otherwise the jobs rely on its rollback job, which withdraws the mark of a rolled-back commit.
+func (s *Spec) Follow(others []Spec) {
+	s.AfterStacks = nil
+	for _, other := range others {
+		if other.System == s.System && other.Environment == s.After && SameStore(other.Store, s.Store) {
+			s.AfterStacks = lists.Unique(slices.Concat(other.StackNames, other.Stacks)) // A stage covers its later stacks too.
+		}
+	}
+}
+
 // DeployWorkflow returns the path of the workflow that plans and deploys.
 func (s Spec) DeployWorkflow() string { return s.workflows()[0].path }
 

@@ -32,7 +32,7 @@ reclaim-wait-__ENV__:
             | select(.workflow_run | .head_repository_id == .repository_id and .head_branch == env.BRANCH)
             | .name | capture("^deployed-\(env.AFTER)-(?<commit>[0-9a-f]+)$").commit][0] // ""')
           if [ -z "$commit" ]; then
-            echo "::error::$AFTER has not deployed all of this commit. Deploy it there, or run this workflow with skip-wait."
+            echo "::error::$AFTER has not deployed all of this commit, or has rolled it back. Deploy it there, or run this workflow with skip-wait."
             exit 1
           fi
           echo "$AFTER has deployed $commit." >>"$GITHUB_STEP_SUMMARY"

@@ -1,3 +1,4 @@
+flags+=(${WHY:+--why="$WHY"})
 if [ "$ACTION" = roll-back-release ]; then
   flags+=(--release)
   read -ra targets <<<"${RUN:-$STACK_NAMES}"

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"cmp"
+	"encoding/json"
 	"io/fs"
 	"maps"
 	"os"
@@ -19,7 +20,7 @@ type gitHub struct {
 	*teamProject
 	artifacts string
 	runs      []*workflowRun
-	uploaded  []any // as the API lists the artifacts
+	uploads   int
 }
 
 // A workflowRun is one run of a workflow.
@@ -86,6 +87,8 @@ const ghStandIn = `case "$GH_TOKEN $*" in
 	jq "{artifacts: map(select(.workflow_run.id == ${id##*/}))}" "$state/artifacts.json" | jq -r "$4" ;;
 "secret api "*"/actions/artifacts?name="*)
 	jq --arg name "${2#*=}" '{artifacts: map(select(.name == $name))}' "$state/artifacts.json" | jq -r "$4" ;;
+"secret api "*/actions/artifacts/*" --method DELETE --silent")
+	rest=$(jq "map(select(.id != ${2##*/}))" "$state/artifacts.json") && echo "$rest" >"$state/artifacts.json" ;;
 "secret pr comment 7 --body-file "*) cp "$5" "$state/comment" ;;
 *) exit 1 ;;
 esac`
@@ -93,6 +96,7 @@ esac`
 func newGitHub(p *teamProject) ciSystem {
 	g := &gitHub{teamProject: p, artifacts: p.t.TempDir()}
 	p.file("comments.json", "[]")
+	p.file("artifacts.json", "[]")
 	p.standIn("gh", "state='"+p.dir+"'\n"+ghStandIn)
 	return g
 }
@@ -111,7 +115,9 @@ func (g *gitHub) run(job string, on trigger) (int, string) {
 		var w workflow
 		g.readPipeline(file, &w)
 		if found, ok := w.Jobs[job]; ok {
-			return g.runSteps(w, job, found, g.newRun(w, on))
+			run := g.newRun(w, on)
+			run.contexts["needs.reclaim-wait-production.outputs.commit"] = on.commit
+			return g.runSteps(w, job, found, run)
 		}
 	}
 	g.t.Fatalf("no job %s", job)
@@ -226,8 +232,9 @@ func (g *gitHub) runSteps(w workflow, jobName string, job workflowJob, run *work
 			"failure()":                           exit != 0,
 			"${{ !cancelled() }}":                 true,
 			"github.event_name != 'pull_request'": exit == 0 && on.request == "",
-			"${{ !cancelled() && github.event_name == 'pull_request' }}": on.request != "",
-			"${{ !inputs.only && !inputs.as-of }}":                       exit == 0 && run.holds(strings.Trim(step.If, "${}")),
+			"${{ !cancelled() && github.event_name == 'pull_request' }}":    on.request != "",
+			"${{ !cancelled() && startsWith(inputs.action, 'roll-back') }}": strings.HasPrefix(on.inputs["action"], "roll-back"),
+			"${{ !inputs.only && !inputs.as-of }}":                          exit == 0 && run.holds(strings.Trim(step.If, "${}")),
 		}[step.If]
 		switch {
 		case !known:
@@ -275,10 +282,7 @@ func (g *gitHub) use(r *runner, run *workflowRun, action string, with map[string
 		} else {
 			r.copyFile(with["path"], r.workspace, artifact)
 		}
-		g.uploaded = append(g.uploaded, map[string]any{"name": with["name"], "workflow_run": map[string]any{
-			"id": run.id, "repository_id": 22, "head_repository_id": 22, "head_branch": g.branchOf(run.cause),
-		}})
-		g.file("artifacts.json", string(g.encode(g.uploaded)))
+		g.listArtifact(with["name"], run)
 	case "actions/download-artifact":
 		must(g.t, os.CopyFS(filepath.Join(r.workspace, with["path"]), os.DirFS(filepath.Join(g.artifacts, with["name"]))))
 	case "aws-actions/configure-aws-credentials":
@@ -292,6 +296,17 @@ func (g *gitHub) use(r *runner, run *workflowRun, action string, with map[string
 	default:
 		g.t.Fatalf("unknown action %s", action)
 	}
+}
+
+// listArtifact adds an artifact to the list that the API serves.
+func (g *gitHub) listArtifact(name string, run *workflowRun) {
+	var listed []any
+	must(g.t, json.Unmarshal([]byte(g.read(g.path("artifacts.json"))), &listed))
+	g.uploads++
+	listed = append(listed, map[string]any{"id": g.uploads, "name": name, "workflow_run": map[string]any{
+		"id": run.id, "repository_id": 22, "head_repository_id": 22, "head_branch": g.branchOf(run.cause),
+	}})
+	g.file("artifacts.json", string(g.encode(listed)))
 }
 
 var expression = regexp.MustCompile(`\$\{\{ .*? }}`)

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"go.yaml.in/yaml/v3"
 )
@@ -102,6 +103,17 @@ func newGitLab(p *teamProject) ciSystem {
 			fmt.Fprint(&g.notes, r.PostFormValue("body"))
 		}
 	})
+	var packageFiles sync.Map
+	routes.HandleFunc("/projects/42/packages/generic/{name}/{version}/{file}", func(w http.ResponseWriter, r *http.Request) {
+		switch _, isStored := packageFiles.Load(r.URL.Path); {
+		case r.Header.Get("Job-Token") != "job":
+			w.WriteHeader(http.StatusUnauthorized)
+		case r.Method == http.MethodPut:
+			packageFiles.Store(r.URL.Path, true)
+		case !isStored:
+			http.NotFound(w, r)
+		}
+	})
 	api := httptest.NewServer(routes)
 	p.t.Cleanup(api.Close)
 	g.api = api.URL
@@ -142,7 +154,7 @@ func (g *gitLab) runWith(name string, on trigger, ofRule map[string]string) (int
 	maps.Copy(r.variables, map[string]string{
 		"CI_API_V4_URL": g.api, "CI_MERGE_REQUEST_PROJECT_ID": "42", "CI_MERGE_REQUEST_IID": on.request,
 		"RECLAIM_URL": g.releaseURL, "RECLAIM_SHA256": g.release, "COMMENT_TOKEN": "secret", "CI_PROJECT_DIR": r.workspace,
-		"CI_COMMIT_SHA": on.commit, "GITLAB_USER_LOGIN": actor,
+		"CI_COMMIT_SHA": on.commit, "GITLAB_USER_LOGIN": actor, "CI_PROJECT_ID": "42", "CI_JOB_TOKEN": "job",
 		// The project has these variables for its other jobs. Reclaim's jobs must use their roles instead.
 		"AWS_ACCESS_KEY_ID": "other", "AWS_SECRET_ACCESS_KEY": "other", "AWS_PROFILE": "other",
 	})
@@ -158,7 +170,7 @@ func (g *gitLab) runWith(name string, on trigger, ofRule map[string]string) (int
 		r.checkOut(on.commit)
 	}
 	for _, needed := range job.Needs {
-		must(g.t, os.CopyFS(r.workspace, os.DirFS(g.artifacts[jobIn(on, needed)])))
+		must(g.t, os.CopyFS(r.workspace, os.DirFS(cmp.Or(g.artifacts[jobIn(on, needed)], g.t.TempDir()))))
 	}
 
 	exit := r.shell(strings.Join(slices.Concat(job.BeforeScript, job.Script), "\n"), nil)

@@ -53,7 +53,7 @@ func (p *teamProject) undoRelease() {
 	p.hasRetention("audit", 14)
 }
 
-// holdRelease has three incidents. A revert ends the first, the checkbox the second, and reclaim.yaml the third.
+// holdRelease has three incidents. The input end-hold ends the first two, after a revert and a fix, and reclaim.yaml the third.
 func (p *teamProject) holdRelease() {
 	p.setUp()
 	merge := func(audit, trail int) {
@@ -61,33 +61,38 @@ func (p *teamProject) holdRelease() {
 		p.merge()
 	}
 	rollBack := func(log string) {
-		p.maintain(0, inputs{"action": "roll-back-release", "run": runID.FindString(log), "data-loss": "Audit"})
+		p.maintain(0, inputs{"action": "roll-back-release", "run": runID.FindString(log), "data-loss": "Audit", "why": "audits $(fail)"})
 	}
 	merge(7, 7)
 	p.planAndDeploy(0, nil)
 	merge(14, 7)
 	rollBack(p.planAndDeploy(0, nil))
 	merge(14, 14)
-	p.planAndDeploy(4, nil)
+	wants(p.t, "the log", p.planAndDeploy(4, nil), "Why: audits $(fail)", "Its commits: Edit (test)")
 	p.hasRetention("audit", 7)
-	merge(7, 14)
-	p.planAndDeploy(0, nil)
+	p.hasRetention("trail", 7)
+	p.planAndDeploy(0, inputs{"only": "Trail"})
 	p.hasRetention("trail", 14)
+	merge(7, 14)
+	p.planAndDeploy(0, inputs{"end-hold": p.printed(p.planAndDeploy(0, nil), "--end-hold", ",")})
 
 	merge(30, 14)
 	rollBack(p.planAndDeploy(0, nil))
 	merge(60, 14)
-	p.planAndDeploy(4, nil)
-	p.planAndDeploy(0, inputs{"rolled-back": "true"})
+	p.planAndDeploy(4, inputs{"only": "Audit"})
+	p.planAndDeploy(0, inputs{"only": "Audit", "overwrite": "rolled-back"})
 	p.hasRetention("audit", 60)
+	merge(90, 30)
+	p.planAndDeploy(0, inputs{"end-hold": p.printed(p.planAndDeploy(4, nil), "--end-hold", ",")})
+	p.hasRetention("audit", 90)
 
-	merge(90, 14)
+	merge(120, 30)
 	rollBack(p.planAndDeploy(0, nil))
-	merge(120, 14)
+	merge(150, 30)
 	p.commitRedeploy(p.planAndDeploy(4, nil))
-	merge(120, 14)
+	merge(150, 30)
 	p.planAndDeploy(0, nil)
-	p.hasRetention("audit", 120)
+	p.hasRetention("audit", 150)
 }
 
 // commitRedeploy adds the line that a held deploy has printed to reclaim.yaml.

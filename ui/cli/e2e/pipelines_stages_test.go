@@ -26,6 +26,7 @@ func TestPipelinesOfTwoStages(t *testing.T) {
 			"stops what dev lacks":         (*teamProject).stopUntested,
 			"skips the wait":               (*teamProject).skipWait,
 			"sends a hotfix during a hold": (*teamProject).rollBackAndHotfix,
+			"stops what dev rolled back":   (*teamProject).stopRolledBack,
 			"rolls back a killed job":      (*teamProject).rollBackKilledJob,
 		} {
 			t.Run(system+" "+title, func(t *testing.T) {
@@ -33,6 +34,10 @@ func TestPipelinesOfTwoStages(t *testing.T) {
 				story(newProjectOfTwoStages(t, system))
 			})
 		}
+		t.Run(system+" withdraws a commit from another account", func(t *testing.T) {
+			t.Parallel()
+			newProjectWithDev(t, system).withdrawCommit()
+		})
 	}
 }
 
@@ -60,19 +65,30 @@ jq -n '{artifacts: [("Dev", "Prod") | {key: "assembly-\(.)", value: {type: "cdk:
 
 // newProjectOfTwoStages has deployed retentions of 7 days to both stages.
 func newProjectOfTwoStages(t *testing.T, system string) *teamProject {
+	p := newProjectWithDev(t, system)
+	p.setUp("Prod", "--after", "dev")
+	p.includeLastPipeline()
+	p.releaseToBoth(p.merge())
+	return p
+}
+
+// newProjectWithDev has only set up dev.
+func newProjectWithDev(t *testing.T, system string) *teamProject {
 	p := newCDKProject(t, system)
 	write(t, p.repository, "app.sh", appOfTwoStages)
 	write(t, p.repository, ".gitignore", "cdk.out\n")
 	must(t, os.Mkdir(filepath.Join(p.repository, "stacks"), 0o700))
 	p.mergeRetentions(7, 7)
 	p.setUp("Dev", "--environment", "dev")
-	p.setUp("Prod", "--after", "dev")
-	if system == "gitlab" {
-		included := p.read(filepath.Join(p.repository, pipeline.GitLabFile))
-		write(t, p.repository, pipeline.GitLabFile, included+pipeline.GitLabInclude(p.generated.Files[1])[1]+"\n")
-	}
-	p.releaseToBoth(p.merge())
 	return p
+}
+
+// includeLastPipeline adds a further environment to .gitlab-ci.yml, as init has asked.
+func (p *teamProject) includeLastPipeline() {
+	if p.system == "gitlab" {
+		included := p.read(filepath.Join(p.repository, pipeline.GitLabFile))
+		write(p.t, p.repository, pipeline.GitLabFile, included+pipeline.GitLabInclude(p.generated.Files[1])[1]+"\n")
+	}
 }
 
 // merge commits every file to the main branch, and returns the trigger of that push.
@@ -191,8 +207,48 @@ func (p *teamProject) rollBackAndHotfix() {
 	p.releaseTo(4, pipeline.Production, held)
 	p.hasRetention("Prod-audit", 7)
 
-	p.mergeRetentions(7, 30) // A revert ends the hold.
-	p.releaseToBoth(p.byHandWith(inputs{"data-loss": "Audit"}))
+	p.mergeRetentions(7, 30) // Production has nothing left to send, but the revert is behind another merge.
+	log := p.releaseToBoth(p.byHandWith(inputs{"data-loss": "Audit"}))
+	log = p.releaseToBoth(p.byHandWith(inputs{"end-hold": p.printed(log, "--end-hold", ",")}))
+	wants(p.t, "the log", log, words.HoldHasEnded.With().String())
+}
+
+// stopRolledBack rolls dev back by hand, so only the shared store knows.
+func (p *teamProject) stopRolledBack() {
+	bad := p.mergeRetentions(14, 7)
+	p.releaseTo(0, "dev", bad)
+	p.laptop.exits(0, slices.Concat([]string{"rollback", "Dev", "--release", "--allow-data-loss", "Audit", "--why", "too long"}, consent)...)
+	wants(p.t, "the log", p.releaseTo(4, pipeline.Production, bad), "rolled commit "+bad.commit[:8]+" back in Dev-Api", "Why: too long")
+	p.hasRetention("Prod-audit", 7)
+
+	p.releaseTo(0, pipeline.Production, p.byHandWith(inputs{"skip-wait": "true"}))
+	p.hasRetention("Prod-audit", 14)
+}
+
+// withdrawCommit has production in another account, so it runs only jobs that end before they need AWS.
+func (p *teamProject) withdrawCommit() {
+	p.init("Prod", "--after", "dev", "--scope", "210987654321/eu-west-1")
+	p.includeLastPipeline()
+	p.merge()
+	good := p.byHandWith(inputs{})
+	p.releaseTo(0, "dev", good)
+	p.mergeRetentions(14, 7)
+	bad := p.byHandWith(inputs{})
+	p.releaseTo(0, "dev", bad)
+	ends := func(exit int, job string, on trigger, texts ...string) {
+		p.t.Helper()
+		got, log := p.ci.run(job, on)
+		if got != exit {
+			p.t.Fatalf("%s exits %d, want %d\n%s", job, got, exit, log)
+		}
+		wants(p.t, "the log", log, texts...)
+	}
+	ends(0, "reclaim-wait-production", bad)
+
+	ends(0, "reclaim-maintain-dev", p.byHandWith(inputs{"action": "roll-back-release", "data-loss": "Audit"}))
+	ends(1, "reclaim-wait-production", bad, "rolled")
+	ends(1, "reclaim-deploy-production", bad, "dev has rolled this commit back")
+	ends(0, "reclaim-wait-production", good)
 }
 
 // rollBackKilledJob kills a release that changes only a stack which is newer than the workflows.
