@@ -16,6 +16,7 @@ import (
 	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/crash"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -141,10 +142,14 @@ func (t *task) checkCodeOfNewest(ctx context.Context, s *decide.Subject, newest 
 }
 
 // useNewestPublication ends the publishing of a version if "already exists" has proved that the newest version is up to date.
-// If that version is the replaced one, it stays. It lets the task proceed if the newest version is of no use.
+// If that version is the replaced one, it stays, and if the stack has retained it, it returns. It lets the task proceed if
+// the newest version is of no use.
 func (t *task) useNewestPublication(ctx context.Context, s *decide.Subject, refused *record.Record, newest string) ending {
 	old := t.records.Current(refused.ID)
-	if old == nil || old.Gen != refused.Intent.Replaces || newest == "" {
+	if old == nil {
+		return t.reclaimPublication(ctx, s, refused, newest)
+	}
+	if old.Gen != refused.Intent.Replaces || newest == "" {
 		return proceed
 	}
 	if old.Physical != newest {
@@ -153,7 +158,26 @@ func (t *task) useNewestPublication(ctx context.Context, s *decide.Subject, refu
 	if value.DigestMap(old.Params) != value.DigestMap(refused.Intent.Params) {
 		return proceed
 	}
-	return t.keepPublication(ctx, old, refused, old.IsBorrowed(), words.RunPublicationKept.With(newest))
+	return t.keepPublication(ctx, persisting(old, words.RunPublicationKept.With(newest)), refused, old.IsBorrowed())
+}
+
+// reclaimPublication records a version again that a policy of this stack has retained (S73). For example, a rename of a
+// function publishes version 3, and its rollback retains that version. The second try of the rename needs an equal one.
+func (t *task) reclaimPublication(ctx context.Context, s *decide.Subject, refused *record.Record, physical string) ending {
+	schema := t.provider.Schema()
+	retained := lists.Where(t.records.Tombstones(), func(tomb *record.Tombstone) bool {
+		return tomb.Type == refused.Type && tomb.Why == record.WhyRetained && schema.Physical(tomb.Key) == physical
+	})
+	if len(retained) == 0 {
+		return proceed
+	}
+	rec, end := t.recordOfPublication(ctx, s, refused, physical)
+	if rec == nil {
+		return end
+	}
+	why := words.RunPublicationReclaimed.With(physical)
+	revived := change{rec: rec, revives: new(*retained[0]), step: record.StepRestore(rec.ID, rec.Gen), why: why.String()}
+	return t.keepPublication(ctx, revived, refused, false)
 }
 
 // borrowPublication records a version that somebody else has published, as with a hotfix that the template has since got too.
@@ -161,38 +185,56 @@ func (t *task) borrowPublication(ctx context.Context, s *decide.Subject, refused
 	if !t.planned.Marks.Publishes {
 		return proceed
 	}
+	rec, end := t.recordOfPublication(ctx, s, refused, physical)
+	if rec == nil {
+		return end
+	}
+	return t.keepPublication(ctx, persisting(rec, words.RunPublicationBorrowed.With(physical)), refused, true)
+}
+
+// recordOfPublication returns a record for an existing version, in place of a refused create. The record is nil if the version
+// has an owner already, or other settings than the template.
+func (t *task) recordOfPublication(ctx context.Context, s *decide.Subject, refused *record.Record, physical string) (*record.Record, ending) {
 	schema := t.provider.Schema()
 	key, err := schema.ParsePhysical(physical, t.env.Cloud.Machine())
 	if err != nil {
-		return failed(err)
+		return nil, failed(err)
 	}
 	claimant, err := record.ClaimantIn(ctx, t.env.Store, schema.Claim(t.stack.Scope, key))
 	if err != nil {
-		return failed(err)
+		return nil, failed(err)
 	}
 	obs := t.read(ctx, key).Obs
 	if claimant != nil || obs == nil {
-		return proceed
+		return nil, proceed
 	}
 	if isEqual, _ := diff.EqualParams(schema, s.Desired, obs.Params, obs.Gaps, t.env.Sealer); !isEqual {
-		return proceed
+		return nil, proceed
 	}
-	borrowed := t.recordFor(s, &plan.Item{ID: refused.ID, Type: refused.Type, Gen: refused.Gen}, obs)
-	borrowed.Origin = record.ByAdopt
-	borrowed.Status = record.Updating
-	borrowed.Params = refused.Intent.Params
-	return t.keepPublication(ctx, borrowed, refused, true, words.RunPublicationBorrowed.With(physical))
+	rec := t.recordFor(s, &plan.Item{ID: refused.ID, Type: refused.Type, Gen: refused.Gen}, obs)
+	rec.Origin = record.ByAdopt
+	rec.Status = record.Updating
+	rec.Params = refused.Intent.Params
+	return rec, proceed
 }
 
-// keepPublication gives the record of an existing version the contents that the refused create would have had.
-func (t *task) keepPublication(ctx context.Context, kept, refused *record.Record, isBorrowed bool, why words.Message) ending {
+func persisting(rec *record.Record, why words.Message) change {
+	return change{rec: rec, step: record.StepPersist(rec.ID), why: why.String()}
+}
+
+// keepPublication commits the record of an existing version, with the contents that the refused create would have had.
+func (t *task) keepPublication(ctx context.Context, kept change, refused *record.Record, isBorrowed bool) ending {
 	if refused.Contents != nil {
-		kept.Contents = new(*refused.Contents)
-		kept.Contents.Borrowed = isBorrowed
+		kept.rec.Contents = new(*refused.Contents)
+		kept.rec.Contents.Borrowed = isBorrowed
 	}
 	t.keptPublication = true
-	t.leftBehind = append(t.leftBehind, why.String())
-	return cmp.Or(t.save(ctx, kept, why.String()), replan)
+	t.leftBehind = append(t.leftBehind, kept.why)
+	if err := t.journal.commit(ctx, kept); err != nil {
+		return t.commitFailed(err)
+	}
+	t.acted = true
+	return replan
 }
 
 // explainSameRevision returns the message for a create that was refused because an equal revision exists. It suggests
