@@ -36,6 +36,8 @@ const (
 
 var unattended = []string{"--yes", "--scope", cloudScope}
 
+var heldRelease = regexp.MustCompile(`held +release (e-\w+)`)
+
 // agedCommands are in the order in which they can be repeated: the rollback undoes the deploy.
 var agedCommands = []string{"status", "history", "orphans", "plan", "deploy", "rollback"}
 
@@ -110,7 +112,10 @@ func (p agedProject) prepare(command string) []string {
 		p.writeWorker(realReleases, 60)
 		return []string{command, "reclaim.yaml"}
 	case "deploy": // From the second round on, it repeats the edit that was rolled back.
-		return append([]string{command, "reclaim.yaml", "--allow-overwrite", "rolled-back"}, unattended...)
+		if held := heldRelease.FindStringSubmatch(p.succeed("status", "worker")); held != nil {
+			return append([]string{command, "reclaim.yaml", "--end-hold", held[1]}, unattended...)
+		}
+		return append([]string{command, "reclaim.yaml"}, unattended...)
 	case "rollback":
 		newest := runID.FindString(p.succeed("history", "worker"))
 		return append([]string{command, newest, "--release"}, unattended...)

@@ -95,9 +95,10 @@ Resources:
 // A partialStory plays releases that leave something out, and rolls some of them back.
 type partialStory struct {
 	*undoer
-	random *rand.Rand
-	files  shop
-	edits  int // makes each value new
+	random     *rand.Rand
+	files      shop
+	edits      int      // makes each value new
+	rolledBack []string // the runs, whose holds the next whole deploy ends
 }
 
 func (s *partialStory) play() {
@@ -160,16 +161,20 @@ func (s *partialStory) deployEdits() {
 	inv := s.checkOutFiles()
 	switch s.random.IntN(4) {
 	case 0:
-		s.mustExit(s.approved(inv), deploy.ExitDone)
+		s.mustExit(s.endingHolds(s.approved(inv)), deploy.ExitDone)
 	case 1:
-		s.mustExit(s.approved(inv, plan.GrantReplace), deploy.ExitDone, deploy.ExitBlocked)
+		s.mustExit(s.endingHolds(s.approved(inv, plan.GrantReplace)), deploy.ExitDone, deploy.ExitBlocked)
 	case 2:
 		inv.Only = []string{urgent}
-		s.mustExit(s.approvedInPart(inv), deploy.ExitDone)
+		s.mustExit(s.endingHolds(s.approvedInPart(inv)), deploy.ExitDone)
 	case 3:
 		isNeeded := other == urgent || other == "Jobs" // Others depend on that queue.
 		s.deployUnticking(inv, func(it *plan.Item) bool { return strings.HasPrefix(it.ID, other) && !isNeeded })
 	}
+}
+
+func (s *partialStory) endingHolds(args []string) []string {
+	return append(args, command.Each("--end-hold", s.rolledBack)...)
 }
 
 // approvedInPart returns the arguments of a deploy with --only, with the approvals that the selected part needs.
@@ -209,6 +214,7 @@ func (s *partialStory) mustExit(args []string, wanted ...int) (exit int) {
 
 // rollBackTo rolls a run back with --yes, and then with the approvals that are left. written has the release's names.
 func (s *partialStory) rollBackTo(before map[string]string, run string, written []string) {
+	s.rolledBack = append(s.rolledBack, run)
 	back := command.ReleaseRollback(run)
 	earlierCalls := len(s.cloud.Log())
 	exit := s.mustExit(back.Args(), deploy.ExitDone, deploy.ExitBlocked)

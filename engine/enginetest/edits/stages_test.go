@@ -70,6 +70,7 @@ type apiTeam struct {
 	namings        []apiNaming // for each stage
 
 	commits []apiCommit
+	endHold string // a flag for each release that was rolled back
 	// servedAfterPart has the routes of each stage after the runs that left an edit out, which no commit describes.
 	servedAfterPart map[string][]map[string]apiRoute
 }
@@ -215,6 +216,7 @@ func (a *apiTeam) release(c apiCommit) (run string) {
 
 // rollBack rolls a release back, at first perhaps without approving the deletes of its routes.
 func (a *apiTeam) rollBack(run string) {
+	a.endHold += " --end-hold " + run
 	for _, flags := range anyOf(a, []string{allowsAll}, []string{keepsRoutes, allowsAll}) {
 		if exit, _ := a.command("rollback " + run + " --release " + flags); exit == 0 {
 			return
@@ -253,10 +255,10 @@ func (a *apiTeam) withPinsRenamed(c apiCommit) apiCommit {
 	return c
 }
 
-// deploy always approves a release that was rolled back, because the team commits on top of such releases.
+// deploy always ends the hold of a release that was rolled back, because the team commits on top of such releases.
 func (a *apiTeam) deploy(template, flags string) (exit int, out string) {
 	a.Log(template)
-	return a.command("deploy --stack shop --move none --allow-overwrite rolled-back "+flags, a.WriteFile("shop.yaml", template))
+	return a.command("deploy --stack shop --move none "+flags+a.endHold, a.WriteFile("shop.yaml", template))
 }
 
 var (

@@ -43,6 +43,7 @@ type outcome struct {
 	Caveats   []caveat
 	Rollback  *outcome
 	Stacks    []reply
+	Holds     []struct{ Release string }
 
 	stack string
 }

@@ -15,7 +15,7 @@
 //     That code has the grant that it needs.
 //   - After exit code 0, callers get the template's values, unless a caveat names a pinned version. Hotfixes stay.
 //   - After a rollback, callers get the release before, unless the exit code is 4 and the result names a value that AWS
-//     keeps. The revert needs no approval, and neither does the next release.
+//     keeps. The revert needs only --end-hold, and the next release no approval.
 //   - The suggestions end, and an ordinary release needs none.
 //
 // # Two stages
@@ -26,7 +26,7 @@
 //
 //   - After every command, Prod has each hotfix, no stage has a rejected value, and a stage that was not named is unchanged.
 //     The code behind the alias has its grant.
-//   - During a hold, hotfixes deploy, and so do the merges that use nothing of what is held. A restored function takes a
+//   - During a hold, hotfixes deploy, and a merge changes nothing in any stage of its command. A restored function takes a
 //     hotfix from a branch of the good commit, and the main branch stays held.
-//   - An ordinary release and a whole revert need one command, and a fix or a partial revert needs two.
+//   - An ordinary release and a plain revert need one command. A fix, or a revert among other merges, needs --end-hold.
 package month

@@ -240,13 +240,13 @@ func (m *month) checkRolledBack(r reply, exit int, before baseline) {
 	}
 }
 
-// rollBack undoes an ordinary release with one command, and deploys the revert of its commit, which ends the hold.
+// rollBack undoes an ordinary release with one command, and deploys the revert of its commit. Without git, that needs --end-hold.
 func (m *month) rollBack(run string, before baseline) {
 	r := m.run(mishap{}, "rollback", run, "--release")
 	m.checkRolledBack(r, r.Exit, before)
 	m.source = before.source
 	m.commit()
-	revert := m.deploy(mishap{})
+	revert := m.run(mishap{}, "deploy", m.path("reclaim.yaml"), "--end-hold", run)
 	if !revert.succeeded() {
 		m.Fatalf("a revert needs a second command: %s", revert.Result)
 	}

@@ -201,7 +201,7 @@ func (m *stagedMonth) hotfix() {
 }
 
 // hotfixOnBranch edits Worker on a branch from the good commit if Prod's rollback has restored it, and reports whether it has.
-// That needs no approval, and leaves the main branch held. An edit of the release's own lines would count as its fix.
+// Its approval leaves the main branch held.
 func (m *stagedMonth) hotfixOnBranch(good values) bool {
 	if m.rejected["Prod"][worker] == 0 {
 		return false
@@ -210,7 +210,7 @@ func (m *stagedMonth) hotfixOnBranch(good values) bool {
 	m.git("checkout", "good")
 	m.source = maps.Clone(good)
 	m.merge(patch)
-	m.wantExit(m.deploy([]string{"Prod"}, mishap{}), 0)
+	m.wantExit(m.deploy([]string{"Prod"}, mishap{}, "--allow-overwrite", "rolled-back"), 0)
 	m.wantServed("Prod", m.newest("Prod"))
 	m.hotfixes[patch] = m.source[patch]
 	m.git("checkout", "main")
@@ -261,14 +261,16 @@ func (m *stagedMonth) playIncident() {
 	}
 	hadGoodCommit := len(before["Prod"].differences(m.withKeptPath(good, "Prod"))) == 0
 	isBranched := hadGoodCommit && m.hotfixOnBranch(good)
-	for range m.random.IntN(4) {
+	others := m.random.IntN(4)
+	for range others {
 		m.workOn(rolledBack)
 	}
 	if isBranched {
 		m.git("merge", "--strategy", "ours", "good") // The next commit has the branch's edit.
 		m.source[patch] = m.hotfixes[patch]
 	}
-	if m.oneIn(2) {
+	isReverted := m.oneIn(2)
+	if isReverted {
 		for _, p := range bad {
 			m.source[p] = good[p]
 		}
@@ -276,7 +278,7 @@ func (m *stagedMonth) playIncident() {
 	} else {
 		m.merge(bad...)
 	}
-	m.endIncident()
+	m.endIncident(isReverted && hadGoodCommit && others == 0 && !isBranched)
 }
 
 // rollBack names only the stage, and runs the command that the refusal suggests.
@@ -308,36 +310,47 @@ func (m *stagedMonth) workOn(held []string) {
 	p := m.pick(unrelated)
 	m.merge(p)
 	stages := [][]string{bothStages, held[:1]}[m.random.IntN(2)]
-	prod := m.served("Prod")
+	before := m.servedByStage()
 	if m.oneIn(3) {
 		m.killAndFinish(stages)
 	}
 	m.wantExit(m.deploy(stages, mishap{}), 4)
-	neverHadRelease := !slices.Contains(held, "Prod")
-	if neverHadRelease {
-		m.wantServed("Prod", prod)
-	}
-	usesHeldQueue := p.stack() == "Api" && m.isRejected(jobs)
-	mayWait := usesHeldQueue || (neverHadRelease && len(stages) > 1)
-	if got := m.served(held[0])[p]; got != m.source[p] && !mayWait {
-		m.Fatalf("%s lacks the unrelated edit of %s", held[0], p)
+	for stage, served := range before {
+		m.wantServed(stage, served)
 	}
 }
 
-// endIncident deploys a revert or a fix. Only a command that changes what a rollback has restored needs the suggested approval.
-func (m *stagedMonth) endIncident() {
+// heldRuns returns the releases that some stages hold.
+func (m *stagedMonth) heldRuns(stages []string) (runs []string) {
+	for _, stage := range stages {
+		for _, stack := range m.run(m.laptop, nil, mishap{}, "status", stage).outcomes {
+			for _, hold := range stack.Holds {
+				runs = append(runs, hold.Release)
+			}
+		}
+	}
+	return lists.Unique(runs)
+}
+
+// endIncident deploys a revert or a fix. Only a plain revert needs no approval.
+func (m *stagedMonth) endIncident(isPlainRevert bool) {
 	for _, stages := range m.commands() {
 		changesRestored := func(stage string) bool {
 			return slices.ContainsFunc(m.served(stage).differences(m.newest(stage)), func(p part) bool { return m.rejected[stage][p] > 0 })
 		}
-		needsApproval := slices.ContainsFunc(stages, changesRestored)
+		mustStop := slices.ContainsFunc(stages, changesRestored)
 		r := m.deploy(stages, mishap{})
+		if mustStop {
+			m.wantExit(r, 4)
+		}
 		for _, stage := range stages {
 			delete(m.rejected, stage)
 		}
-		if needsApproval {
-			m.wantExit(r, 4)
-			r = m.follow(r, stages, "rolled-back")
+		if held := m.heldRuns(stages); len(held) > 0 {
+			if isPlainRevert {
+				m.Fatalf("a plain revert leaves the holds of %v", held)
+			}
+			r = m.deploy(stages, mishap{}, "--end-hold", strings.Join(held, ","))
 		}
 		// A stage that was not rolled back deletes the release's topic only if no other merge has edited its template.
 		if r.Exit == 4 && strings.Contains(string(r.Result), string(news)) && m.source[news] == 0 {

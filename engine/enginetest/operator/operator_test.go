@@ -142,7 +142,20 @@ func (op *operator) give(o order, m mishap) reply {
 	if o.app == shop {
 		op.releases = append(op.releases, release{began, o.source, o.moves, o.shown, op.witness.now, objectsAfter(o.shown, r), r})
 	}
+	if o.app == shop && args.verb() == "rollback" {
+		op.approveHolds()
+	}
 	return r
+}
+
+// approveHolds adds each held release to reclaim.yaml, because the story's next commit stands for its fix.
+func (op *operator) approveHolds() {
+	for _, status := range resultOf[[]stackStatus](op.ask("status")) {
+		for _, hold := range status.Holds {
+			op.redeploys = lists.Unique(append(op.redeploys, hold.Release))
+		}
+	}
+	op.write(shop, map[string]tree{"reclaim.yaml": op.settings})
 }
 
 // change runs a command unattended, and lets the cloud settle.

@@ -223,6 +223,7 @@ func (r record) address() address { return address{r.Stack.Name, r.ID} }
 type stackStatus struct {
 	Stack string
 	Hold  *struct{}
+	Holds []struct{ Release string }
 	advice
 }
 

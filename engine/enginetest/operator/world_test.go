@@ -31,6 +31,9 @@ type world struct {
 
 	follower  *logFollower      // nil until the app is deployed, and outside stories
 	queueKeys map[string]string // by queue: the key that it had when it first had its Deny policy
+
+	settings  tree     // the reclaim.yaml of shop
+	redeploys []string // the rolled-back releases, whose holds that file ends
 }
 
 // A folder has the source of one app.
@@ -72,6 +75,12 @@ func (w *world) path(in folder, name string) string { return filepath.Join(w.dir
 
 func (w *world) write(in folder, files map[string]tree) {
 	w.latest = reply{}
+	if settings := files["reclaim.yaml"]; settings != nil && in == shop {
+		w.settings = settings
+		if len(w.redeploys) > 0 {
+			settings["allow"].(tree)["redeploy"] = w.redeploys
+		}
+	}
 	for name, content := range files {
 		path := w.path(in, name)
 		check(os.MkdirAll(filepath.Dir(path), 0o700))

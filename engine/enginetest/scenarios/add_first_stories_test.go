@@ -74,6 +74,7 @@ type featureStory struct {
 	apps    map[string]featureApp // by the hash of their code
 	// isCleaningUp is set while a run may delete Worker. Its grants and indexes go just before it does.
 	isCleaningUp bool
+	endHold      []string // the flag for the last release that was rolled back
 }
 
 // checkLiveCode fails the test if a function lacks something that its live code needs.
@@ -151,6 +152,7 @@ func (s *featureStory) release(random *rand.Rand, live, next featureApp) feature
 	s.isCleaningUp = false
 	s.fixByHand(random, live, next)
 	args := []string{"deploy", s.WriteFile("shop.yaml", next.template()), "--move", "none"}
+	args = append(args, s.endHold...)
 	dropsWorker := len(next.peers) < len(live.peers)
 	isInParts := len(live.peers) > 0 && random.IntN(2) == 0
 	if isInParts { // Worker keeps its old code meanwhile.
@@ -183,6 +185,7 @@ func (s *featureStory) release(random *rand.Rand, live, next featureApp) feature
 	s.sending = live
 	s.isCleaningUp = len(next.peers) > len(live.peers)
 	rollback := []string{"rollback", startedRun.FindStringSubmatch(out)[1], "--allow-delete", "*"}
+	s.endHold = []string{"--end-hold", rollback[1]}
 	s.run(random.IntN(32), append(rollback, "--resume")...)
 	if isInParts { // The rollback may return to the first part, which no app describes.
 		s.run(0, append(rollback, "--resume")...)
@@ -195,7 +198,7 @@ func (s *featureStory) release(random *rand.Rand, live, next featureApp) feature
 	}
 	s.sending = next
 	s.isCleaningUp = false
-	s.finish(next, append(args, "--allow-overwrite", "rolled-back")...)
+	s.finish(next, append(args, s.endHold...)...)
 	return next
 }
 

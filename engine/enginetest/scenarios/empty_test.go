@@ -213,8 +213,9 @@ func (s *editedShop) play(step shopStep) {
 	if !hasAdded || !step.RollsBack || step.KillAt > 0 {
 		return
 	}
-	s.mustRun("rollback", runInOutput.FindStringSubmatch(out)[1])
-	s.mustRun("deploy", filepath.Join(s.Dir, "reclaim.yaml"), "--allow-overwrite", "rolled-back")
+	run := runInOutput.FindStringSubmatch(out)[1]
+	s.mustRun("rollback", run)
+	s.mustRun("deploy", filepath.Join(s.Dir, "reclaim.yaml"), "--end-hold", run)
 	s.wantOriginals()
 }
 

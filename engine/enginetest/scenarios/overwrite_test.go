@@ -148,6 +148,18 @@ func TestTheSameFolderOnAnotherMachineIsSomebodyElses(t *testing.T) {
 
 var deployedRun = regexp.MustCompile(`e-[0-9a-f]{8}`)
 
+// S97
+func TestAHoldCoversItsReleaseButNotAColleaguesLaterDeploy(t *testing.T) {
+	withAnaAndBob(t, func(ana, bob *clone) {
+		run := deployedRun.FindString(ana.setTimeout("Mail", 900).commit().deploy())
+		ana.run(0, "rollback", run, "--undo-updates", "--yes", "--scope", teamScope)
+		bob.setTimeout("Mail", 45).commit().wantMarks("map[]")
+
+		ana.setTimeout("Mail", 60).commit().deploy("--allow-overwrite", "rolled-back")
+		bob.wantMarks("map[Mail:ana commit]")
+	})
+}
+
 func TestNobodyHasAnothersRollbackOrTypedParameter(t *testing.T) {
 	withAnaAndBob(t, func(ana, bob *clone) {
 		run := deployedRun.FindString(ana.setTimeout("Mail", 900).commit().git("push origin main").deploy())
@@ -156,7 +168,7 @@ func TestNobodyHasAnothersRollbackOrTypedParameter(t *testing.T) {
 		bob.git("pull").wantMarks("map[]") // The hold's approval is enough.
 		bob.want("Mail is held", bob.plan().Any((*plan.Item).IsHeld), "true")
 
-		ana.deploy("--parameters", "Delay=5", "--allow-overwrite", "rolled-back")
+		ana.deploy("--parameters", "Delay=5", "--end-hold", run)
 		bob.setTimeout("Mail", 60).wantMarks("map[]")
 		bob.git("checkout .").wantMarks("map[Jobs:ana parameter]", "--parameters", "Delay=7")
 

@@ -122,7 +122,7 @@ func TestANumberStaysWithItsUnit(t *testing.T) {
 		w.wantMessage(w.rollsBack(deploy.ExitBlocked), words.AfterSettingValue.With("*", "It"))
 		w.want("the number", w.model(clientType, "RefreshTokenValidity"), "2160")
 
-		out := w.deploys(deploy.ExitDone, poolClient(""))
+		out := w.deploys(deploy.ExitDone, poolClient(""), "--end-hold", w.release)
 		w.wantMessage(out, words.UnitStays.With("RefreshTokenValidity", "*", "hours"))
 		w.want("the number", w.model(clientType, "RefreshTokenValidity"), "2160")
 	})

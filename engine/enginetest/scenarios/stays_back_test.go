@@ -3,18 +3,19 @@ package scenarios
 import (
 	"fmt"
 	"math/rand/v2"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
+	"reclaim/providers/awssim"
 )
 
-// S24: a pipeline deploys a bad release, and somebody rolls it back. Merges, repeated jobs and hotfixes follow at random,
-// before and after the revert or the fix. None of them has more than --yes, so none may bring a rejected value back.
-func TestNoSequenceWithOnlyYesBringsARejectedValueBack(t *testing.T) {
+// S97: a pipeline deploys a bad release, and somebody rolls it back. Merges, repeated jobs and hotfixes follow at random,
+// before and after the revert or the fix. None of them has more than --yes, so none may send a held change.
+func TestNoSequenceWithOnlyYesSendsAHeldChange(t *testing.T) {
 	testtool.Long(t)
 	releases := map[string][]string{"one function": {"Orders"}, "several functions": {"Orders", "Billing"}, "an image": {"Task"}}
 	for name, broken := range releases {
@@ -53,29 +54,29 @@ type incident struct {
 	host       *clone   // merges into main
 	broken     []string // the resources that the bad release edits
 	isShallow  bool
-	isReverted bool // or else fixed
-	merges     int  // each has a tag with its number; 1 is the good release, and 2 the bad one
+	isReverted bool   // or else fixed
+	bad        string // the run of the bad release
+	isHeld     bool
+	merges     int // each has a tag with its number; 1 is the good release, and 2 the bad one
 }
 
 func (in *incident) play() {
 	in.host.write("app.yaml", incidentTemplate)
 	in.merge().deploy()
 	in.setBroken("good", "bad")
-	in.merge().deploy()
-	in.host.run(0, "rollback", in.lastDeploy(), "--yes", "--scope", teamScope)
-	in.wander()
+	_, result, _ := strings.Cut(in.merge().deploy(), "\nrun ")
+	in.bad = deployedRun.FindString(result)
+	in.host.run(0, "rollback", in.bad, "--yes", "--scope", teamScope)
+	in.isHeld = true
+	in.wander(12)
 
 	if in.isReverted {
-		in.host.git("revert --no-commit merge2")
-		in.merge().deploy()
+		in.revert()
 	} else {
-		in.setBroken("bad", "fixed")
-		job := in.merge()
-		job.run(4, job.deployArgs()...)
-		in.approve(job)
-		in.wantIn(in.inService(), in.broken[0]+"-fixed")
+		in.fix()
 	}
-	in.wander()
+	in.isHeld = false
+	in.wander(4) // The refusal of a checkout without the fix lasts for five deploys.
 
 	in.setBroken("good", "next")
 	in.setBroken("fixed", "next")
@@ -83,12 +84,23 @@ func (in *incident) play() {
 	in.wantIn(in.inService(), in.broken[0]+"-next")
 }
 
-// approve deploys the fix: with the flag in a shallow clone, and otherwise with the word on a terminal, where yes is too little.
-func (in *incident) approve(job *clone) {
-	if in.isShallow {
-		job.deploy("--allow-overwrite", "rolled-back")
+// revert ends the hold without an approval, if git can prove the revert. That needs the history, and all files as they were.
+func (in *incident) revert() {
+	in.host.git("checkout merge1 -- .")
+	job := in.merge()
+	if !in.isShallow {
+		job.deploy("--only", "Jobs,Mail") // This takes back the edits that have gone live during the hold.
+		in.wantSays(job.deploy(), words.HoldHasEnded)
 		return
 	}
+	in.wantSays(job.deploy("--end-hold", in.bad), words.HoldHasEnded)
+}
+
+// fix deploys the fix once with the word on a terminal, where yes is too little, and then ends the hold.
+func (in *incident) fix() {
+	in.setBroken("bad", "fixed")
+	job := in.merge()
+	job.run(4, job.deployArgs()...)
 	asking := lists.Without(job.deployArgs(), "--yes")
 	job.variables = nil
 	job.typed = "yes\n"
@@ -96,47 +108,64 @@ func (in *incident) approve(job *clone) {
 		in.Fatalf("a typed yes has approved the hold:\n%s", stdout)
 	}
 	job.typed = "rolled-back\n"
-	job.run(0, asking...)
+	_, stderr := job.run(0, asking...)
+	in.wantSays(stderr, words.HoldStays)
+	in.wantIn(in.inService(), in.broken[0]+"-fixed")
+	job.typed = ""
+	in.wantSays(job.deploy("--end-hold", in.bad), words.HoldHasEnded)
 }
 
-// wander plays some jobs that have only --yes.
-func (in *incident) wander() {
-	for step := range 5 {
-		var job *clone
-		var flags []string
-		switch in.dice.IntN(5) {
-		case 0, 1:
-			in.editUnrelated()
-			job = in.merge()
-		case 2:
-			job = in.jobOf(fmt.Sprint("merge", 1+in.dice.IntN(in.merges)), "main")
-		case 3:
-			branch := fmt.Sprint("hotfix", in.clones)
-			in.host.git("checkout -b "+branch+" merge1").setTimeout("Jobs", 200+step).commit().git("push origin "+branch, "checkout main")
-			job = in.jobOf(branch, branch)
-		case 4:
-			job = in.jobOf(fmt.Sprint("merge", in.merges), "main")
-			flags = []string{"--only", "Mail,Service"}
-		}
+// wander plays some jobs that have only --yes. During the hold, only --only may send anything, and only to the queues.
+func (in *incident) wander(steps int) {
+	for step := range steps {
+		job, flags := in.nextJob(step)
+		before, served := len(in.Cloud.Log()), in.inService()
 		exit, stdout, stderr := job.try(job.deployArgs(flags...)...)
-		if !slices.Contains([]int{0, 4}, exit) || strings.Contains(in.inService(), "-bad") {
-			in.Fatalf("step %d exits %d, and the cloud has %s\n%s%s", step, exit, in.inService(), stdout, stderr)
+		changes := lists.Filter(in.Cloud.LogAfter(before), func(r awssim.Request) bool { return r.Changing })
+		maySend := exit == 0 && (!in.isHeld || len(flags) > 0)
+		if !slices.Contains([]int{0, 4}, exit) || (len(changes) > 0 && !maySend) || in.inService() != served {
+			in.Fatalf("step %d exits %d after %d changes, and the cloud has %s\n%s%s", step, exit, len(changes), in.inService(), stdout, stderr)
 		}
 	}
 }
 
-// editUnrelated gives the function Orders new code, or edits a queue in the release's own file. Only git tells a revert
-// from such new code, and only if it has the history, and no other merge has edited the release's files.
-func (in *incident) editUnrelated() {
-	editsCode := in.dice.IntN(2) == 0
-	if in.isReverted {
-		editsCode = !in.isShallow
+// nextJob returns the job of an ordinary git habit.
+func (in *incident) nextJob(step int) (job *clone, flags []string) {
+	branch := fmt.Sprint("branch", in.clones)
+	push := func() *clone {
+		in.host.commit().git("push origin "+branch, "checkout main")
+		return in.jobOf(branch, branch)
 	}
-	if editsCode {
+	switch in.dice.IntN(9) {
+	case 0:
 		in.host.appendTo("Orders/b.py", fmt.Sprint("# ", in.merges))
-	} else {
+		return in.merge(), nil
+	case 1:
 		in.host.setTimeout("Mail", 100+in.merges)
+		return in.merge(), nil
+	case 2:
+		in.host.setTimeout("Mail", 100+in.merges)
+		return in.merge(), []string{"--only", "Mail"}
+	case 3:
+		return in.jobOf(fmt.Sprint("merge", 1+in.dice.IntN(in.merges)), "main"), nil
+	case 4:
+		return in.jobOf("merge2", "main"), []string{"--only", strings.Join(in.broken, ",")}
+	case 5: // a hotfix from the good release
+		in.host.git("checkout -b "+branch+" merge1").setTimeout("Jobs", 200+step)
+	case 6: // the release as another commit, as after a rebase
+		in.host.git("checkout -b "+branch+" merge1", "cherry-pick --no-commit merge2")
+	case 7: // the release under other logical IDs
+		in.host.git("checkout -b " + branch + " merge2")
+		for _, id := range in.broken {
+			in.host.write("app.yaml", strings.NewReplacer(" "+id+": ", " New"+id+": ", "!Ref "+id, "!Ref New"+id).Replace(in.host.read("app.yaml")))
+		}
+	case 8: // a revert of the release's revert. After the hold, that is how a team tries a release again.
+		in.host.git("checkout -b " + branch + " merge2")
+		if in.isHeld {
+			in.host.git("revert --no-edit HEAD", "revert --no-commit HEAD")
+		}
 	}
+	return push(), nil
 }
 
 func (in *incident) setBroken(from, to string) {
@@ -162,11 +191,6 @@ func (in *incident) jobOf(ref, branch string) *clone {
 	job := in.clone("ci", options...).git("update-ref refs/remotes/origin/" + branch + " HEAD")
 	job.variables = map[string]string{"CI": "true"}
 	return job
-}
-
-func (in *incident) lastDeploy() string {
-	stdout, _ := in.host.run(0, "history", "app")
-	return regexp.MustCompile(`e-[0-9a-f]+`).FindString(stdout)
 }
 
 // inService returns the functions' descriptions, and the containers that the service runs.

@@ -57,11 +57,12 @@ func playOwnershipChanges(w tagWorld, denied []string) {
 	moved := w.deploy(0, "--move=Orders=Sales", "--move=Pipe=Filter", "--move=Api=Front", "--move=Pool=Users")
 	after("a move", "Sales")
 	w.wantNoChanges()
-	w.approved(0, "rollback", runID.FindStringSubmatch(moved)[1], "--undo-updates")
+	run := runID.FindStringSubmatch(moved)[1]
+	w.approved(0, "rollback", run, "--undo-updates")
 	after("the move's rollback", "Orders")
 
 	w.declare(all[1:]...)
-	w.deploy(0, "--allow-overwrite=rolled-back") // The rollback has moved Orders, so its next edit is held.
+	w.deploy(0, "--end-hold", run)
 	after("a retain", "Orders")
 	w.declare(all...)
 	w.deploy(0, takeOver)
