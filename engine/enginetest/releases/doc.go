@@ -23,6 +23,8 @@
 //   - global-table has a global table whose ID was not recorded, and a saved plan that updates the table.
 //   - substitutions has a saved plan that edits state machines with secrets in their substitutions.
 //   - outdated has a saved plan that replaces an outdated API deployment.
+//   - held has a rolled-back release, its git repository, and the saved plan of a hotfix branch. In hold-ended, a fix has
+//     ended that hold.
 //   - moved has a stack that was imported from CloudFormation before its store was moved.
 //
 // testdata/networks has networks that earlier releases created through Cloud Control, and whose types are now native.
