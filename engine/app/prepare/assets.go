@@ -10,6 +10,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/asset"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
@@ -69,8 +70,8 @@ func (u Uploader) planAssets(ctx context.Context, c *Change, p *plan.Plan) (hash
 	return asset.Hashes(missing), append(notes, words.AssetsToUpload.With(words.Count(len(missing), "asset"), strings.Join(stores, ", ")))
 }
 
-// RestoresAssets reports whether a deploy without changes must upload assets that AWS reports missing, as after
-// "cdk gc". part is the selected part of the plan of the bound change c. A check that fails proves nothing.
+// RestoresAssets reports whether a deploy without changes must upload assets that AWS reports missing because somebody
+// has deleted them. part is the selected part of the plan of the bound change c. A check that fails proves nothing.
 func (u Uploader) RestoresAssets(ctx context.Context, c *Change, part *plan.Plan) bool {
 	return AnnouncesOnlyAssets(part) && len(optional.Value(u.missingAssets(ctx, c.Stack, c.Plan))) > 0
 }
@@ -102,6 +103,15 @@ func leftOutNotes(w *workspace.Stack) (notes []words.Message) {
 	}
 	slices.SortFunc(notes, func(a, b words.Message) int { return slices.Compare(a.Args, b.Args) })
 	return slices.CompactFunc(notes, words.Message.Equal)
+}
+
+// assetListNotes announces the stack's asset list, if the plan's deploy will be the first to write one (S99).
+func assetListNotes(w *workspace.Stack, runs []record.Run) []words.Message {
+	writesList := !w.Project.SkipsAssetList && w.Cloud.AssetLists() != nil
+	if !writesList || record.HasListedAssets(runs) || len(w.Graph.BootstrapKeys()) == 0 {
+		return nil
+	}
+	return []words.Message{words.AssetListNew.With()}
 }
 
 // CheckInputs refuses to run a plan if a resource would read other local files than those that were planned (S51).

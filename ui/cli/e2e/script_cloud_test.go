@@ -43,11 +43,13 @@ func addFault(ts *testscript.TestScript, _ bool, args []string) {
 // faultless clears all faults.
 func dropFaults(ts *testscript.TestScript, _ bool, _ []string) { cloudOf(ts).sim.ClearFaults() }
 
-// action JSON has a stranger do something in the simulated cloud.
-func strangerActs(ts *testscript.TestScript, _ bool, args []string) {
+// action JSON has a stranger do something in the simulated cloud. With !, the cloud must answer with an error.
+func strangerActs(ts *testscript.TestScript, neg bool, args []string) {
 	var a awssim.Action
 	ts.Check(json.Unmarshal([]byte(args[0]), &a))
-	ts.Check(cloudOf(ts).sim.Do(a))
+	if err := cloudOf(ts).sim.Do(a); (err != nil) != neg {
+		ts.Fatalf("the action's error is %v", err)
+	}
 }
 
 // cloud prints the state of the simulated cloud as JSON.
