@@ -135,9 +135,6 @@ var (
 		"the assets must be uploaded to %1, which does not exist. Create it, or run: cdk bootstrap aws://%2/%3")
 	AssetNoDocker = define("asset.no-docker",
 		"the image %1 needs %2, which is not installed. Install it, or set CDK_DOCKER to another program")
-	AssetsCollectable = define("asset.collectable",
-		"cdk gc knows only CloudFormation's stacks, so it would delete assets that this stack uses. Do not run it "+
-			"in this account and Region, or bootstrap this app with its own qualifier and toolkit stack.")
 	StackReadsNew = define("assembly.reads-new",
 		"%1 reads values that have only just been deployed, so it needs a new plan")
 	AssetChanged     = define("asset.changed", "%1 changed after the plan was made. Plan again")

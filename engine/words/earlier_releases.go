@@ -22,7 +22,7 @@ func CodeOfOldNote(text string) Code {
 // oldNotes are the messages that [CodeOfOldNote] recognizes. When you first reword one of them, add its old sentence to
 // formerSentences.
 var oldNotes = []Code{
-	AssemblyNewer, AssemblyTopics, AssetsCollectable, AssetsToUpload, ChangeTogether, Disowned, ForecastNoDrift,
+	AssemblyNewer, AssemblyTopics, AssetsToUpload, ChangeTogether, Disowned, ForecastNoDrift,
 	ImportLettingGo, ImportUnfinished, IsThrowaway, CFNExportAlready, NoBootstrap, NoRefresh, ParametersImported,
 	ParametersKept, PlanAwaits, RevisionStaysBehind, RouteStaysServed, StageStaysBehind, TrialEnds, TrialUnfinishedHeld,
 	VersionKept, WatchesAfter, Watches, AssemblyWarning,
@@ -58,11 +58,6 @@ func matchesSentence(fixed []string, text string) bool {
 
 // formerSentences has the wordings that earlier releases stored, where those differ from the current ones.
 var formerSentences = map[Code][]string{
-	AssetsCollectable: {
-		"cdk gc knows only CloudFormation's stacks, so it would delete assets that are in use " +
-			"here. Do not run it in this account and region, or bootstrap this app with a qualifier and toolkit stack " +
-			"of its own.",
-	},
 	ChangeTogether: {
 		"%1 change together, since they leave the same resource. If one cannot run, none " +
 			"does; --only splits them, which can leave the rest broken",

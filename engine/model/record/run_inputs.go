@@ -151,7 +151,7 @@ type CDK struct {
 	Stack     string `json:"stack,omitempty"`     // the stack's name in the app
 	Rerun     bool   `json:"rerun,omitempty"`     // Reclaim ran the app, with no context from the command line
 	Protected bool   `json:"protected,omitempty"` // termination protection, as earlier releases stored it; see Basis.Wanted
-	HasAssets bool   `json:"hasAssets,omitempty"` // the stack uses the bucket or repository of cdk bootstrap
+	HadAssets bool   `json:"hasAssets,omitempty"` // nothing sets it, but the fingerprints of plans up to version 0.9 cover it
 }
 
 // LastDeploy returns the newest deploy, even if it failed, or the complete import or rollback that came after it. Only a
