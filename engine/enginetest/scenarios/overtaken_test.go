@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
@@ -129,5 +130,31 @@ func TestAStackWithoutChangesIsOvertakenByADeployFromAnotherMachine(t *testing.T
 		err = applyUnchanged()
 		w.wantText(fmt.Sprint(err), words.PlanOvertaken.With("Topic0", "web").String())
 		w.wantSent("SetTopicAttributes", 1)
+	})
+}
+
+// S100. The older job has passed every check before the newer one deploys, and both change the same topic.
+func TestAJobIsRefusedUnderItsLockIfANewerCommitHasPassedIt(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.App.Getenv = func(name string) string { return map[string]string{"CI": "true"}[name] }
+		testtool.Git(w, w.Dir, "init")
+		planCommit := func(title string) *prepare.Change {
+			testtool.Git(w, w.Dir, "add", w.writeTopics("club", title))
+			testtool.Git(w, w.Dir, "commit", "--message", title)
+			return w.planTopics("club", title)
+		}
+		first := planCommit("first")
+		w.Apply(first, rig.Approved(first), deploy.ExitDone)
+		older, newer := planCommit("older"), planCommit("newer")
+		w.Apply(newer, rig.Approved(newer), deploy.ExitDone)
+
+		_, err := rig.Apply(w.Context(), w.App, older, rig.Approved(older), prepare.Control{})
+		w.wantText(fmt.Sprint(err), "a pipeline has deployed a newer commit to club")
+		w.wantSent("SetTopicAttributes", 1)
+		runs, err := w.App.Runs(w.Context(), older.Plan.Stack)
+		w.Must(err)
+		if last := runs[len(runs)-1]; !last.Refused {
+			w.Errorf("the last run is no refusal: %+v", last)
+		}
 	})
 }

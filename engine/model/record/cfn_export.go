@@ -28,5 +28,5 @@ func (e *Run) HandsOver() bool { return e.completed(VerbExport) }
 // DeploysAll reports whether a run has finished a deploy of every resource.
 func (e *Run) DeploysAll() bool { return e.completed(VerbDeploy) }
 
-// endsStack reports whether the run destroyed or exported the whole stack, so that earlier runs no longer apply.
-func (e *Run) endsStack() bool { return e.completed(VerbDestroy) || e.HandsOver() }
+// EndsStack reports whether the run destroyed or exported the whole stack, so that earlier runs no longer apply.
+func (e *Run) EndsStack() bool { return e.completed(VerbDestroy) || e.HandsOver() }

@@ -105,7 +105,7 @@ func stackMayBeGone(v View, id StackID) (bool, error) {
 // deploy. Both are nil if there is no such trial, or if the stack was exported or destroyed since.
 func LastTrialWithDeploy(runs []Run) (began, deployed *Run) {
 	for i, e := range slices.Backward(runs) {
-		if !e.endsStack() {
+		if !e.EndsStack() {
 			continue
 		}
 		if !e.givesUpTrial(runs[:i]) {

@@ -46,7 +46,7 @@ func SingleLayer(run *Run) Layers {
 func layersUpTo(runs []Run, at int) Layers {
 	l := Layers{runs: runs}
 	undone := map[string]bool{}
-	for i := at; i >= 0 && l.base == nil && !runs[i].endsStack(); i-- {
+	for i := at; i >= 0 && l.base == nil && !runs[i].EndsStack(); i-- {
 		run := &runs[i]
 		leftNothing := run.IsFinishedPart() && run.Unapplied != nil && len(run.Unapplied) == 0
 		switch {

@@ -47,7 +47,7 @@ func (o Output) AnswerFrom(stack string) resource.Answer {
 func LastOutputs(runs []Run) []Output {
 	var stale []string
 	for _, e := range slices.Backward(runs) {
-		if e.endsStack() || e.Outputs != nil {
+		if e.EndsStack() || e.Outputs != nil {
 			return slices.DeleteFunc(slices.Clone(e.Outputs), func(o Output) bool { return slices.Contains(stale, o.Name) })
 		}
 		stale = append(stale, e.StaleOutputs...)

@@ -15,7 +15,7 @@ func UnreleasedRuns(runs []Run) (ids []string) {
 		// A deploy has ChangesLeft while another stack is behind, and the app may then still be rolled back.
 		isReleased := isLiveDeploy && !e.Refused && !e.ChangesLeft
 		switch {
-		case isOtherCompleteRun, e.endsStack():
+		case isOtherCompleteRun, e.EndsStack():
 			return ids
 		case !isReleased:
 			ids = append(ids, e.ID)

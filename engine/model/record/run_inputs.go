@@ -93,6 +93,7 @@ func (b Basis) clone() Basis {
 	b.AppStacks = slices.Clone(b.AppStacks)
 	b.Checkout.Files = maps.Clone(b.Checkout.Files)
 	b.Checkout.Inputs = slices.Clone(b.Checkout.Inputs)
+	b.Checkout.Ancestors = slices.Clone(b.Checkout.Ancestors)
 	b.Checkout.Typed = slices.Clone(b.Checkout.Typed)
 	b.Tags = maps.Clone(b.Tags)
 	b.Imported = slices.Clone(b.Imported)
@@ -183,7 +184,7 @@ func lastInEffect(runs []Run, fits func(*Run) bool) *Run {
 	undone := map[string]bool{}
 	for i, e := range slices.Backward(runs) {
 		switch {
-		case e.endsStack():
+		case e.EndsStack():
 			return nil
 		case e.completed(VerbRollback) && !e.wentBack():
 			undone[e.Of] = true
@@ -199,7 +200,7 @@ func lastInEffect(runs []Run, fits func(*Run) bool) *Run {
 func StackIDOf(runs []Run) string {
 	for _, e := range slices.Backward(runs) {
 		hasID := e.Basis.StackID != "" && !e.Refused
-		if e.endsStack() || hasID {
+		if e.EndsStack() || hasID {
 			return e.Basis.StackID
 		}
 	}
@@ -230,7 +231,7 @@ func UsedApartAmong(runs []Run, counts func(*Run) bool) (needed, inLeftovers []r
 		if !counts(e) {
 			continue
 		}
-		if e.endsStack() {
+		if e.EndsStack() {
 			break
 		}
 		if !e.Refused {

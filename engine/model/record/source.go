@@ -97,7 +97,7 @@ func lastBefore(runs []Run, at int, matches func(*Run) bool) int {
 	undone := map[string]bool{}
 	for i, e := range slices.Backward(runs) {
 		switch {
-		case e.endsStack():
+		case e.EndsStack():
 			return -1
 		case i >= at:
 		case matches(&runs[i]) && !undone[e.ID]:
