@@ -84,7 +84,9 @@ func (t *task) takeBackIfCodeFailed(ctx context.Context, s *decide.Subject, end 
 		return end
 	}
 	if err == nil {
+		refusalOfCode := t.refusal // It stays the cause, even if the function is busy at first.
 		err = t.takeBack(ctx, rec, calls).why
+		t.refusal = refusalOfCode
 	}
 	result := words.ConfigurationIsBack.With()
 	if err != nil {
