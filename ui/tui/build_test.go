@@ -63,7 +63,7 @@ func TestAnAnswerBuildsAgainOnlyAfterASave(t *testing.T) {
 		u.press("enter").enters("b").settle().ranBuilds(1).press("D Y").finish()
 
 		u.saves("template.yaml", "Jobs", "Tasks").press("P").ranBuilds(1).sees("renamed to Tasks?")
-		u.notices(".").press("enter").settle().ranBuilds(0).sees("was Jobs").press("down").sees("changed after")
+		u.notices(".").press("<keep>").settle().ranBuilds(0).sees("was Jobs").press("down").sees("changed after")
 	})
 }
 
@@ -146,7 +146,7 @@ func TestMSavesAConfirmedRename(t *testing.T) {
 		w.deploy("shop.yaml", "Jobs: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 7}}")
 		w.write("shop.yaml", "Tasks: {Type: AWS::SQS::Queue, Properties: {DelaySeconds: 7}}")
 		u := w.open("shop.yaml").size(120, 40).sees("renamed to Tasks?").refused("M")
-		u.press("enter").sees("M save rename").press("M").sees("was Jobs").seesNo("M save rename").refused("M")
+		u.press("<keep>").sees("M save rename").press("M").sees("was Jobs").seesNo("M save rename").refused("M")
 		w.open("shop.yaml").size(120, 40).sees("was Jobs").seesNo("renamed to Tasks?").press("D Y").finish()
 	})
 }

@@ -122,7 +122,12 @@ func TestNoAnswerInTheDemoLeadsToADeadEnd(t *testing.T) {
 		t.Run(detour, func(t *testing.T) {
 			inWorld(t, func(w *world) {
 				u := w.openDemo().press(keys.beforeKill).finishOrRestart().press(keys.afterKill).followHints()
-				u.press("enter").seesNo("needs you", "need you")
+				u.press("enter")
+				if keepsPreview := detour == "recover the preview first"; keepsPreview {
+					u.sees("1 needs you", "preview - - deploy interrupted")
+				} else {
+					u.seesNo("needs you", "need you")
+				}
 				if p := w.plan(w.as("ops"), "checkout.yaml").Plan; p.HasChanges() || p.CountBlocked() > 0 {
 					w.Errorf("the release is not complete:\n%s", u.open("checkout.yaml").screen())
 				}

@@ -30,7 +30,7 @@ func TestAFailedImageBuildShowsItsOutputAndChangesNoStack(t *testing.T) {
 		w.Setenv("CDK_DOCKER", filepath.Join(w.dir, "docker"))
 		err := w.cloud.Do(awssim.Action{Service: "ecr", Op: "CreateRepository", Params: map[string]any{"repositoryName": "images"}})
 		w.must(err)
-		u := w.open("out").seesNo("note").press("D").seesNo("upload")
+		u := w.open("out").seesNo("upload").press("D").seesNo("upload")
 		u.m.app.WatchApp = func(announcement words.Message) workspace.AppWatcher {
 			return slowWatcher{u.m.watchApp(announcement)}
 		}

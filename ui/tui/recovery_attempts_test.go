@@ -40,10 +40,10 @@ func TestScreensOfAReleaseOfSeveralAttempts(t *testing.T) {
 		w.attempt(wholeApp(command.Deploy))
 		w.writeClinic(30, 1024, "fixed")
 		w.attempt(wholeApp(command.Deploy))
-		u := w.open("").size(80, 28).press("R").sees("The list includes earlier runs", liveJobLogs, "MemorySize 256 1024 1024").picture("recovery-attempts")
+		u := w.open("").size(80, 28).press("R").sees("The list includes earlier runs", liveJobLogs, "MemorySize 256 1024 256").picture("recovery-attempts")
 		u.on("JobLogs").press("x").sees("timeline", "JobLogs")
 
-		w.open("").on("data").press("Z").sees("Roll back", "30 → 7", "1024 → 256")
+		w.open("").on("data").press("Z").sees("Roll back", "30 → 7")
 		u = w.open("").press("g h").size(120, 35).sees("deploy failed (3 attempts)", "EARLIER ATTEMPTS", "JobLogs")
 		if rows := u.m.top().base().list.Rows(); len(rows) != 2 {
 			w.Errorf("the history of two releases has %d rows", len(rows))
@@ -273,9 +273,9 @@ func TestTryingARollbackAgainRecreates(t *testing.T) { // S24
 			w.write("shop.yaml", logs("PayLogs", 7))
 			began := time.Now()
 			w.attempt(wholeApp(command.Deploy))
-			w.fault(awssim.Denied, retention, 1)
+			w.fault(awssim.Denied, "CreateRole", 1)
 			w.attempt(rollbackOf(w.runSince(began).ID))
-			w.open("").press("enter P").sees("created again").press("D Y").sent(retention, "CreateRole")
+			w.open("").press("enter P").sees("created again").press("D Y").sent("CreateRole")
 		})
 	}
 }

@@ -21,7 +21,7 @@ func (w *world) writeClinic(days, memory int, code string) {
 	w.must(os.WriteFile("reclaim.yaml", []byte(stacks), 0o600))
 }
 
-// prepareHalfUpdate prepares a release in which a function gets its new memory, but not its new code.
+// prepareHalfUpdate prepares a release in which Lambda accepts a function's new memory, and refuses its new code.
 func (w *world) prepareHalfUpdate() {
 	over := time.After(time.Hour)
 	w.writeClinic(7, 256, "old")
@@ -45,7 +45,7 @@ func TestScreensOfAFailedRelease(t *testing.T) {
 		time.Sleep(2 * time.Minute)
 		u := w.open("").sees("1 needs you", "api:PayFn").seesNo("X destroy").picture("stacks-failed")
 		u.press("R").sees("deploy failed 2m ago", "lambda:UpdateFunctionCode", "1 edit done, 1 failed, 1 stack not done")
-		u.sees("AWS shows 1 of 2", "MemorySize 256 512 512")
+		u.sees("AWS shows 0 of 2", "MemorySize 256 512 256")
 		u.sees("P continue… Z roll back… e edit y copy the error x timeline").picture("recovery-failed")
 		u.press("]").sees(">· web").press("[ y").sees("Copied: PayFn").refused("R")
 		u.press("e")

@@ -180,11 +180,14 @@ func TestRowsClaimNeitherUnsentCodeNorAnOutdatedValue(t *testing.T) {
 		w.deploy("shop.yaml", role("Web", ""), function("Web", 512, "v1"))
 		w.write("shop.yaml", role("Web", ""), function("Web", 640, "v2"))
 		w.fault(awssim.Denied, "UpdateFunctionCode", -1)
+		keepsNewMemory := awssim.Fault{Operation: "UpdateFunctionConfiguration", Kind: awssim.Denied, Skip: 1}
+		w.cloud.AddFault(keepsNewMemory)
 		u := w.open("shop.yaml").size(120, 40).press("D Y").finish().press("Z D Y").finish()
-		u.sent("UpdateFunctionConfiguration", "UpdateFunctionCode", "UpdateFunctionConfiguration")
+		u.sent("UpdateFunctionConfiguration", "UpdateFunctionCode", "UpdateFunctionConfiguration", "UpdateFunctionConfiguration")
 		u.sees("code restored if changed, memory 640 → 512", "sent again unless AWS still has it")
 
 		// AWS has 640 again, but so would a read that lags behind the rollback.
+		w.cloud.AddFault(keepsNewMemory)
 		u.press("P").on("WebFn").press("space D Y").finish().saves("shop.yaml", "v2", "v3").press("P").sees("code v1 → v3, memory set to 640")
 	})
 }

@@ -129,6 +129,8 @@ func TestARollbackOfARouteIsKilledAtEveryPoint(t *testing.T) {
 	w.killAtPoints("", withYes("deploy", stack, "--only", "Hotfix"), func(point string) {
 		t.Log("the hotfix is killed at", point)
 		w.exits(4, withYes("deploy", stack, "--resume")...)
+		w.exits(0, withYes("deploy", stack, "--only", "Hotfix")...)
+		w.exits(4, withYes("deploy", stack)...)
 		w.wantOldAPI()
 		if topics := len(w.living("AWS::SNS::Topic")); topics != 1 {
 			t.Fatalf("the hotfix has made %d topics", topics)

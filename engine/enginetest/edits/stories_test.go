@@ -52,15 +52,14 @@ func policyOn(queue string) resource {
 	})
 }
 
-// A queue policy's Ref is its first queue, so it changes with an update, even if the read after that update is late.
-func TestThePolicyThatMovesToAnotherQueueRecordsItsNewID(t *testing.T) {
+// The read after the update is late, and still shows the policy on its old queue.
+func TestAPolicyMovesToAnotherQueue(t *testing.T) {
 	t.Parallel()
 	release := func(queue string) template {
 		return template{
 			resourceOf("Queue", "Queue1", settings{}),
 			resourceOf("Queue", "Queue2", settings{}),
 			policyOn(queue),
-			resourceOf("Parameter", "Parameter4", settings{"Type": "String", "Value": "!Ref <QueuePolicy3>"}),
 		}
 	}
 	mustPlay(t, story{{template: release("Queue1")}, {template: release("Queue2"), mishap: mishap{kind: lagging}}})

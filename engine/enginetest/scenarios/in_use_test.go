@@ -73,7 +73,9 @@ func (w *useWorld) play() {
 	case "rollback":
 		w.writeRelease(2)
 		w.mustRun(finish...)
-		command = []string{"rollback", w.lastRun(selected[0])}
+		release := w.lastRun(selected[0])
+		command = []string{"rollback", release}
+		finish = append(finish, "--end-hold", release)
 		if len(selected) > 1 {
 			command = append(command, "--release")
 		}

@@ -359,6 +359,7 @@ func TestARollbackKeepsAnEarlierPartialDeploy(t *testing.T) {
 						ana.run(0, append([]string{"rollback", run, "--yes", "--scope", teamScope}, flags...)...)
 						ana.wantTimeouts(60, 900)
 						ana.git("revert --no-edit HEAD")
+						ana.deploy("--end-hold", run)
 					}
 				})
 			})

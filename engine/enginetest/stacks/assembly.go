@@ -188,7 +188,8 @@ func (l *cdkLife) deploy(kills ...moment) step {
 	}
 }
 
-// updateAsset changes a function's code as the CDK would. That must take one upload, and one call for each function with this code.
+// updateAsset changes a function's code as the CDK would. That must take one upload, one update of the asset list, and one
+// call for each function with this code.
 func (l *cdkLife) updateAsset(ctx context.Context) error {
 	for _, a := range l.assets {
 		functions := 0
@@ -210,10 +211,10 @@ func (l *cdkLife) updateAsset(ctx context.Context) error {
 		err = l.deploy().do(ctx)
 		calls = l.trap.count("") - calls
 		updates = l.trap.count(codeUpdates) - updates
-		if err == nil && (updates != functions || calls != updates+1) {
+		if err == nil && (updates != functions || calls != updates+2) {
 			return fmt.Errorf("%d calls with %d code updates, for %d functions", calls, updates, functions)
 		}
-		l.notes = append(l.notes, fmt.Sprintf("one changed asset: 1 upload, %d code update(s), no other call", updates))
+		l.notes = append(l.notes, fmt.Sprintf("one changed asset: 1 upload, 1 asset list, %d code update(s), no other call", updates))
 		return err
 	}
 	return nil

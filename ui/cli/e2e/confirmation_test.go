@@ -153,13 +153,13 @@ func dialogues() map[string]dialogue {
 		"a take-over": {
 			before: onlyApp(mode("a")), after: onlyApp(mode("a"), taken), prepare: takeName,
 			command:   "deploy app.yaml",
-			exchanges: []exchange{{"take it over", "take-over"}, {"type Worker", "Worker"}},
+			exchanges: []exchange{{"is taken", "take-over"}, {"type Worker", "Worker"}},
 			sends:     map[string]int{"CreateLogGroup": 0},
 		},
 		"a take-over in an app": {
 			before: apiAndData([]string{mode("a")}, []string{jobs}), after: apiAndData([]string{mode("a"), taken}, []string{jobs}), prepare: takeName,
 			command:   "deploy reclaim.yaml",
-			exchanges: []exchange{{"take it over", "take-over"}, {"type api:Worker", "api:Worker"}},
+			exchanges: []exchange{{"is taken", "take-over"}, {"type api:Worker", "api:Worker"}},
 			sends:     map[string]int{"CreateLogGroup": 0},
 		},
 		"taking data back": {
@@ -439,7 +439,7 @@ func TestAnAllOrNothingDeployDoesNotOfferToKeepForNow(t *testing.T) { // S61
 	if code != 1 || w.changes() != changes || strings.Contains(asked, "later") {
 		t.Fatalf("exit %d after %d changes\n%s", code, w.changes()-changes, asked)
 	}
-	w.answering("keep 2 app", 0, "deploy", file, "--all-or-nothing")
+	w.answering("keep let-go app", 0, "deploy", file, "--all-or-nothing")
 	w.wantsSent("DeleteQueue", 0)
 }
 

@@ -150,14 +150,14 @@ func TestTheInterfaceIsSuspendedAndResumed(t *testing.T) {
 	s.shows("3 uncertain")
 	s.turnsMouseOn()
 	s.press("R")
-	s.shows("2 need you; ")
+	s.shows("2 need you")
 	for _, size := range [][2]int{{120, 40}, {80, 24}} {
 		s.press("C-z")
 		s.shows("Stopped")
 		s.sane()
 		s.must("resize-window", "-x", fmt.Sprint(size[0]), "-y", fmt.Sprint(size[1]))
 		s.command("fg")
-		s.shows("2 need you; ", "─ CheckoutApi")
+		s.shows("2 need you", "─ CheckoutApi")
 		s.until("is as wide as the terminal", s.text, func(text string) bool {
 			return regexp.MustCompile(fmt.Sprintf(`\n╰.{%d}╯\n`, size[0]-2)).MatchString(text)
 		})

@@ -280,7 +280,7 @@ func TestTheUIRecoversItsOwnDeployThatCouldNotReleaseItsLock(t *testing.T) {
 	s.shows("store not writable", "R recover")
 	w.sim.ClearFaults()
 	wants(t, "the status in another terminal", w.run("status", "app").stdout, "--take-lock")
-	s.key("R", "deploy died", "all answered")
+	s.key("R", "deploy died", "proposed each answer")
 	s.confirms()
 	s.shows("recovered: 1 of 1")
 	w.wantsSent("CreateRole", 1)

@@ -142,7 +142,7 @@ func TestStoryTheUIDiesWithSevenCreatesUnanswered(t *testing.T) {
 
 		s.command("reclaim")
 		s.shows("deploy died", "7 uncertain")
-		s.key("Enter", "all answered")
+		s.key("Enter", "proposed each answer")
 		s.confirms()
 		s.shows("recovered: 7 of 7")
 		w.wantsSent("CreateRole", 7)

@@ -128,7 +128,7 @@ func TestRecoverAtATerminalStepsThroughAndSendsNothingBeforeTheSummary(t *testin
 		"looked at again, then left":            {"look", ""},
 	} {
 		code, out, questions := person(t, w.dir, typed, "recover", "api")
-		if code != 3 || !strings.Contains(out, "1. reclaim it") || len(w.status().Uncertain) != 1 {
+		if code != 3 || !strings.Contains(out, "reclaim: Adds") || len(w.status().Uncertain) != 1 {
 			t.Errorf("%s: exit %d\n%s\n%s", why, code, out, questions)
 		}
 	}
