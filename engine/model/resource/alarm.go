@@ -4,14 +4,23 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 )
 
-// Alarm is the state of one of the alarms that a deploy watches.
+// Alarm is the state of a CloudWatch alarm.
 type Alarm struct {
 	Name, ARN string
 	Firing    bool
-	Reason    string // CloudWatch's explanation of the state
+	Reason    string    // CloudWatch's explanation of the state
+	Since     time.Time // when the state began
+	// ByDesign is set if nobody is to act when the alarm fires: it only scales something, or its actions are turned off.
+	// A deploy that lists the alarm still stops.
+	ByDesign bool
+	Function string // the physical ID of the AlarmFunctionType whose metric it watches, or ""
 }
+
+// AlarmFunctionType is the type of an Alarm's Function.
+const AlarmFunctionType = "AWS::Lambda::Function"
 
 // AlarmReader is a Cloud that can read CloudWatch alarms.
 type AlarmReader interface {

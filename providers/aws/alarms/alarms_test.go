@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"reclaim/engine/input/cfn"
 	"reclaim/engine/model/record"
@@ -63,6 +64,12 @@ func readsAlarms(t *testing.T, b *providertest.Backend, count int) {
 		t.Fatalf("%d of %d alarms: %v", len(found), count, err)
 	}
 	firing := slices.DeleteFunc(found, func(a resource.Alarm) bool { return !a.Firing })
+	for i := range firing {
+		if time.Since(firing[i].Since).Abs() > time.Hour {
+			t.Errorf("the state began at %v", firing[i].Since)
+		}
+		firing[i].Since = time.Time{}
+	}
 	if want := (resource.Alarm{Name: "errors 1", ARN: scope.AlarmARN("errors 1"), Firing: true, Reason: "too many"}); !slices.Equal(firing, []resource.Alarm{want}) {
 		t.Errorf("%+v fire, want %+v", firing, want)
 	}
