@@ -89,3 +89,15 @@ func InBackground(ctx context.Context) context.Context {
 
 // IsInBackground reports whether ctx derives from InBackground.
 func IsInBackground(ctx context.Context) bool { return ctx.Value(backgroundKey{}) != nil }
+
+type withoutAskingKey struct{}
+
+// WithoutAsking marks work that is not worth even a first sign-in. Such work never asks for an MFA code, and never runs a
+// credential_process, which may open a browser or a password dialog. It uses the keys that other work has got from
+// those sources, and otherwise fails with ErrNeedsPrompt.
+func WithoutAsking(ctx context.Context) context.Context {
+	return context.WithValue(ctx, withoutAskingKey{}, true)
+}
+
+// MayAsk reports whether ctx does not derive from WithoutAsking.
+func MayAsk(ctx context.Context) bool { return ctx.Value(withoutAskingKey{}) == nil }

@@ -36,6 +36,7 @@ type keyRequest struct {
 type KeyCache struct {
 	*keyState
 	fetch   keySource
+	canAsk  bool      // fetch itself can prompt
 	parent  *KeyCache // has the keys that assume this cache's role; nil if the source is no role
 	signIns *signin.Coordinator
 }
@@ -104,7 +105,7 @@ func (c *KeyCache) renewIfDue(ctx context.Context) (keys aws.Credentials, _ *ren
 		return keys, nil, nil
 	case c.running != nil:
 		return keys, c.running, nil
-	case signin.IsInBackground(ctx) && c.renewalPrompts():
+	case signin.IsInBackground(ctx) && c.renewalPrompts(), !signin.MayAsk(ctx) && c.renewalCanAsk():
 		if keys.HasKeys() {
 			return keys, nil, nil
 		}
@@ -162,6 +163,13 @@ func (c *KeyCache) isPromptDue() bool {
 	return c.isDue() && c.renewalPrompts()
 }
 
+// isAskingDue reports whether the keys are due, and their renewal could prompt.
+func (c *KeyCache) isAskingDue() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.isDue() && c.renewalCanAsk()
+}
+
 // renew runs a renewal. It takes no call's context, because the renewal serves many calls and may outlast them, and
 // because its requests must not be mistaken for a call's own attempts.
 func (c *KeyCache) renew(r *renewal) {
@@ -215,4 +223,8 @@ func (c *KeyCache) wasJustTried() bool {
 
 func (c *KeyCache) renewalPrompts() bool {
 	return c.hasPrompted.Load() || (c.parent != nil && c.parent.isPromptDue())
+}
+
+func (c *KeyCache) renewalCanAsk() bool {
+	return c.canAsk || (c.parent != nil && c.parent.isAskingDue())
 }

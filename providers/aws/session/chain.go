@@ -61,18 +61,18 @@ func (ch *chain) build(cfg aws.Config, signIns *signin.Coordinator) *KeyCache {
 	profile := rootProfile(cfg)
 	source, canPrompt := ch.rootSource(cfg, signIns)
 	path := []string{profile.Profile, profile.CredentialProcess}
-	link := func(parent *KeyCache, fetch keySource) *KeyCache {
+	link := func(parent *KeyCache, fetch keySource, canAsk bool) *KeyCache {
 		state := &keyState{}
 		if canPrompt {
 			state = signin.Shared[keyState](signIns, fmt.Sprintf("%q", path))
 		}
-		return &KeyCache{keyState: state, fetch: fetch, parent: parent, signIns: signIns}
+		return &KeyCache{keyState: state, fetch: fetch, canAsk: canAsk, parent: parent, signIns: signIns}
 	}
-	cache := link(nil, source)
+	cache := link(nil, source, canPrompt)
 	for _, o := range ch.roles {
 		canPrompt = canPrompt || o.SerialNumber != nil
 		path = append(path, o.RoleARN, o.RoleSessionName, aws.ToString(o.ExternalID), aws.ToString(o.SerialNumber))
-		cache = link(cache, role{options: o, source: cache, at: ch.at}.fetch)
+		cache = link(cache, role{options: o, source: cache, at: ch.at}.fetch, o.SerialNumber != nil)
 	}
 	return cache
 }
