@@ -33,12 +33,12 @@ func Age(now, t time.Time) string {
 	case d < 0:
 		return "just now"
 	default:
-		return elapsed(d) + " ago"
+		return Elapsed(d) + " ago"
 	}
 }
 
-// elapsed is a time that passed, in one unit: "38s".
-func elapsed(d time.Duration) string {
+// Elapsed is a time that passed, in one unit: "38s".
+func Elapsed(d time.Duration) string {
 	switch {
 	case d < time.Minute:
 		return fmt.Sprintf("%ds", int(d.Seconds()))

@@ -154,7 +154,7 @@ func (s *stacksScreen) startOnUrgentRow(apps []*appRow) {
 	if slices.ContainsFunc(apps, func(a *appRow) bool { return s.newsOf(a) != "" }) {
 		return // The app's row comes first, and reports on the whole release.
 	}
-	urgent := lists.Filter(s.stacks, func(st *stack) bool { return st.needsUser() || st.state() <= running })
+	urgent := lists.Filter(s.stacks, func(st *stack) bool { return st.needsUser() || st.state() <= running || s.countNewAlarms(st) > 0 })
 	if len(urgent) > 0 {
 		first := slices.MinFunc(urgent, compareByNeed)
 		s.list.StartAt(func(r *widget.Row) bool { return slices.Contains(stacksOfRow(*r), first) })

@@ -54,7 +54,7 @@ func (m *model) logsKey(s screen) widget.Key {
 		OffIf(len(target.stacks) == 0, "Select a deployed stack first.")
 }
 
-// logTargetOf returns a result's release, or the selected app, resource or stack.
+// logTargetOf returns a result's release, the function of a row's alarm, or the selected app, resource or stack.
 func (m *model) logTargetOf(s screen) logTarget {
 	switch s := s.(type) {
 	case *page:
@@ -64,6 +64,9 @@ func (m *model) logTargetOf(s screen) logTarget {
 	case *deployedScreen:
 		return s.logTarget()
 	case *stacksScreen:
+		if target, isFound := s.alarmedLogs(); isFound {
+			return target
+		}
 		if a := current[*appRow](&s.view); a != nil {
 			return logTarget{title: cmp.Or(a.stage, "the app"), stacks: a.ids(), args: []string{a.word()}}
 		}
@@ -102,14 +105,19 @@ func (s *deployedScreen) logTarget() logTarget {
 	if !slices.ContainsFunc(node.Things, func(r *stackinfo.Resource) bool { return logtail.HasLogs(r.Type) }) {
 		return target
 	}
-	target = s.logTargetOfStack(s.subject())
-	target.name = node.Path
+	name := node.Path
 	if len(node.Things) == 1 {
-		target.name = s.names().Typed(node.Things[0].ID)
+		name = s.names().Typed(node.Things[0].ID)
 	}
-	target.title = target.name
-	target.args = append(target.args, target.name)
-	return target
+	return s.logTargetOfStack(s.subject()).only(name)
+}
+
+// only limits a stack's logs to a resource or a construct.
+func (t logTarget) only(name string) logTarget {
+	t.name = name
+	t.title = name
+	t.args = append(t.args, name)
+	return t
 }
 
 func (m *model) openLogs(target logTarget) {

@@ -33,12 +33,8 @@ func (ws *Workspace) OpenLogs(ctx context.Context, request logtail.Request) (*lo
 type scopedLogs struct{ stack *Stack }
 
 func (s scopedLogs) LogEvents(ctx context.Context, q resource.LogQuery) (resource.LogPage, error) {
-	scope, err := Verify(ctx, s.stack.Cloud)
-	switch {
-	case err != nil:
+	if err := s.stack.checkScope(ctx); err != nil {
 		return resource.LogPage{}, err
-	case scope != s.stack.ID.Scope:
-		return resource.LogPage{}, WrongScope(s.stack.ID, scope)
 	}
 	return s.stack.Cloud.LogEvents(ctx, q)
 }
