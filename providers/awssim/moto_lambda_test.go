@@ -31,7 +31,7 @@ var motoLambdaDisagrees = map[string]string{
 		"a role takes seconds to be known everywhere; moto knows it at once",
 	"a role of another account cannot be passed":                     "denials have status 403; moto answers its code with 400",
 	"a memory of 64 MB is out of bounds":                             motoLambdaBounds,
-	"a timeout of 5401 seconds is out of bounds":                      motoLambdaBounds,
+	"a timeout of 5401 seconds is out of bounds":                     motoLambdaBounds,
 	"a function name with a dot is out of bounds":                    motoLambdaBounds,
 	"a function of an archive needs a handler":                       motoLambdaBounds,
 	"a runtime that there is not is refused":                         motoLambdaBounds,
