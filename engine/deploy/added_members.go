@@ -53,6 +53,17 @@ func (t *task) permitLostMembers(ctx context.Context, s *decide.Subject, it *pla
 	return replan
 }
 
+// parentGoesWithMembers reports whether the run will delete the subject's parent with what others have added to it. Such
+// an addition can block the subject's delete, which comes first: a route that somebody has added may use our integration.
+func (t *task) parentGoesWithMembers(s *decide.Subject) bool {
+	parent := s.OwnParent()
+	if parent == nil || t.deployment == nil {
+		return false
+	}
+	it := t.deployment.remover(record.Ref{ID: parent.ID, Gen: parent.Gen})
+	return it != nil && it.DeletesObject() && it.Marks.LosesMembers && t.deployment.approved(it)
+}
+
 // declaringSiblings returns the records that may declare a member, including those that this run has made or removed.
 func (t *task) declaringSiblings() planner.Siblings {
 	byText := t.atStart.ByText()

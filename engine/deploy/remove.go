@@ -168,6 +168,7 @@ func (t *task) sendDelete(ctx context.Context, s *decide.Subject) (*sentDelete, 
 		return nil, ends(event.Stale, words.SnapshotNowImpossible.With())
 	}
 	d := s.DeleteOf(obs, t.consented())
+	d.ParentGoes = t.parentGoesWithMembers(s)
 	d.Left = func(note string) {
 		t.leftBehind = append(t.leftBehind, note)
 		t.journal.putOrHalt(uncancelled(ctx, rec.ID), rec, record.StepPersist(rec.ID), note)

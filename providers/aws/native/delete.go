@@ -38,6 +38,11 @@ func (p *Provider) Delete(ctx context.Context, d resource.Delete) error {
 			return err
 		}
 	}
+	if d.ParentGoes && p.DeleteUsers != nil {
+		if err := p.DeleteUsers(ctx, d.Key); err != nil {
+			return err
+		}
+	}
 	at, err := p.addressFor(ctx, op, d.Key, o)
 	if err != nil {
 		return err

@@ -100,6 +100,8 @@ type Type struct {
 	// Refused corrects the error of a create or a write, InUse that of a delete.
 	Refused func(ctx context.Context, err error, status int, params value.Map) error
 	InUse   func(ctx context.Context, err error, key resource.Key) error
+	// DeleteUsers deletes the other children of the object's parent that use the object; see resource.Delete.ParentGoes.
+	DeleteUsers func(ctx context.Context, key resource.Key) error
 	// Clear has the operation that removes a param, and Drops the one that removes one Member of it.
 	Clear, Drops map[string]Op
 	// MergesMaps is set if an update keeps the entries of a map that it omits, and removes those that it sends empty.

@@ -63,7 +63,7 @@ func authorizerType(c *api.Client) native.Type {
 		return value.Of(defaultTTL)
 	}}
 	t.Writes[0].Fill = resetOtherKind
-	t.InUse = usedBy(c, func(route value.Map, key resource.Key) bool {
+	usedBy(c, &t, func(route value.Map, key resource.Key) bool {
 		return route.Text("AuthorizerId") == key["AuthorizerId"]
 	})
 	return t

@@ -89,7 +89,7 @@ func integrationType(c *api.Client) native.Type {
 	}
 	t.Writes[0].Fill = func(ctx context.Context, m value.Map) (value.Map, error) { return fillTimeout(ctx, c, m) }
 	t.Writes[0].Steps = updateIntegration
-	t.InUse = usedBy(c, func(route value.Map, key resource.Key) bool {
+	usedBy(c, &t, func(route value.Map, key resource.Key) bool {
 		return route.Text("Target") == "integrations/"+key["IntegrationId"]
 	})
 	return t

@@ -11,6 +11,7 @@ import (
 
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 	"reclaim/providers/aws/api"
 	"reclaim/providers/aws/native"
 	"reclaim/providers/aws/prop"
@@ -107,21 +108,37 @@ func tags(c *api.Client, path func(key value.Map) string) native.Tags {
 	}
 }
 
-// usedBy names the routes that block a delete. The service reports them with the code of a concurrent change.
-func usedBy(c *api.Client, uses func(route value.Map, key resource.Key) bool) func(context.Context, error, resource.Key) error {
-	return func(ctx context.Context, err error, key resource.Key) error {
+// usedBy tells a type which routes block its delete. The service reports them with the code of a concurrent change.
+func usedBy(c *api.Client, t *native.Type, uses func(route value.Map, key resource.Key) bool) {
+	users := func(ctx context.Context, key resource.Key) (routes []*resource.Observation, _ error) {
+		err := sibling(c, RouteType).Each(ctx, key, func(route *resource.Observation) error {
+			if uses(route.Params, key) {
+				routes = append(routes, route)
+			}
+			return nil
+		})
+		return routes, err
+	}
+	t.InUse = func(ctx context.Context, err error, key resource.Key) error {
 		return native.Retype(err, conflict, func(e *resource.Error) {
-			var users []string
-			listErr := sibling(c, RouteType).Each(ctx, key, func(o *resource.Observation) error {
-				if uses(o.Params, key) {
-					users = append(users, "route "+o.Params.Text("RouteKey"))
-				}
-				return nil
-			})
-			if listErr == nil && len(users) > 0 {
+			routes, listErr := users(ctx, key)
+			if listErr == nil && len(routes) > 0 {
 				e.Kind = resource.InUse
-				e.Blockers = users
+				e.Blockers = lists.Map(routes, func(o *resource.Observation) string { return "route " + o.Params.Text("RouteKey") })
 			}
 		})
+	}
+	t.DeleteUsers = func(ctx context.Context, key resource.Key) error {
+		routes, err := users(ctx, key)
+		if err != nil {
+			return err
+		}
+		for _, route := range routes {
+			err := sibling(c, RouteType).Delete(ctx, resource.Delete{Key: route.Key, Expect: route.Identity, Recorded: route.Params})
+			if err != nil && !resource.Is(err, resource.NotFound) {
+				return err
+			}
+		}
+		return nil
 	}
 }
