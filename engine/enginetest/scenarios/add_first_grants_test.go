@@ -389,6 +389,28 @@ func TestAHotfixRunsWithoutAGrantThatIsHeld(t *testing.T) {
 	})
 }
 
+func TestTheFixOfAHeldFunctionNeedsTheGrantOfItsRelease(t *testing.T) {
+	testtool.Long(t)
+	for _, dependency := range []string{"DependsOn: Policy", "DependsOn: Role"} {
+		t.Run(dependency, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				release := func(code int, features ...string) string {
+					return strings.ReplaceAll(withFeatures(code, features...).template(), "DependsOn: Policy", dependency)
+				}
+				w.deployShop(release(1), deploy.ExitDone)
+				_, out := w.deployShop(release(2, "Audit"), deploy.ExitDone)
+				w.writesOf(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
+
+				sent, out := w.deployShop(release(3, "Audit"), deploy.ExitBlocked, "--only", "Api")
+				w.want("writes", sent, "[]")
+				w.wantSays(out, words.HoldAdviceNeeded)
+				sent, _ = w.deployShop(release(3, "Audit"), deploy.ExitDone, "--only", "Api", "--allow-overwrite", "rolled-back")
+				w.want("the first write", sent[0], "PutRolePolicy")
+			})
+		})
+	}
+}
+
 func TestDriftNamesTheUpdatesThatAStoppedRunHasLeft(t *testing.T) {
 	testtool.Long(t)
 	inWorld(t, func(w world) {
