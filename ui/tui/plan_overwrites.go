@@ -2,6 +2,7 @@ package tui
 
 import (
 	"cmp"
+	"slices"
 
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
@@ -51,7 +52,11 @@ func (s *stackPlan) awaitedItem(wait plan.Wait, matches func(*plan.Item) bool) *
 }
 
 // overwriteAdvice says how to go on without overwriting a run.
-func overwriteAdvice(run *plan.Overwrite) string {
+func (s *stackPlan) overwriteAdvice(run *plan.Overwrite) string {
+	mayPullRelease := slices.ContainsFunc(s.plan.Holds, plan.Hold.IsOpen)
+	if run.NeedsPull() && mayPullRelease {
+		return "Cherry-pick " + run.Name + ", then press P."
+	}
 	if run.NeedsPull() {
 		return "Pull " + run.User + "'s work, then press P."
 	}
