@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/model/access"
 	"reclaim/engine/model/resource"
 	"reclaim/providers"
 )
@@ -133,5 +134,24 @@ func TestUpdatesThatBypassCloudControlHaveTheirActions(t *testing.T) {
 				t.Errorf("an update of %s lacks %s", typ, action)
 			}
 		}
+	}
+}
+
+// The registry lists what CloudFormation's handlers call, also for the properties that a native type refuses.
+func TestNoActionIsNamedAfterARefusedProperty(t *testing.T) {
+	for _, name := range []string{"Abac", "DefaultStorageClass", "MetadataTable", "s3tables:", "ScalingConfig", "CapacityProvider", "Import"} {
+		usage := access.Usage{Types: []string{"AWS::S3::Bucket", "AWS::Lambda::Function", "AWS::DynamoDB::Table"}}
+		for _, statement := range providers.Permissions(usage) {
+			if i := slices.IndexFunc(statement.Action, func(action string) bool { return strings.Contains(action, name) }); i >= 0 {
+				t.Errorf("a deploy needs %s", statement.Action[i])
+			}
+		}
+	}
+}
+
+func TestAnExportReadsEvenTheRefusedProperties(t *testing.T) {
+	statements := providers.Permissions(access.Usage{Export: true, Types: []string{"AWS::S3::Bucket"}})
+	if !slices.ContainsFunc(statements, func(s access.Statement) bool { return slices.Contains(s.Action, "s3:GetBucketAbac") }) {
+		t.Errorf("an export gets %v", statements)
 	}
 }

@@ -142,7 +142,7 @@ func forHandlers(u access.Usage) []access.Statement {
 	return []access.Statement{access.Allow("HandlerSecrets", []string{"s3:GetObject"}, objects...)}
 }
 
-// forExport allows an export and its cancelling. CloudFormation's handlers act with the caller's rights, which forTypes has.
+// forExport allows an export and its cancelling. CloudFormation's handlers act with the caller's rights, most of which forTypes has.
 func forExport(u access.Usage) []access.Statement {
 	if !u.Export {
 		return nil
@@ -151,6 +151,9 @@ func forExport(u access.Usage) []access.Statement {
 		"cloudformation:CreateChangeSet", "cloudformation:DeleteChangeSet", "cloudformation:DeleteStack", "cloudformation:DescribeChangeSet",
 		"cloudformation:DescribeStackEvents", "cloudformation:ExecuteChangeSet", "cloudformation:GetStackPolicy", "cloudformation:GetTemplate",
 		"cloudformation:ListImports", "cloudformation:ListStackResources", "cloudformation:UpdateTerminationProtection",
+	}
+	for _, typ := range u.Types {
+		actions = append(actions, exportReads[typ]...)
 	}
 	return []access.Statement{access.Allow("Export", actions, "*")}
 }
