@@ -55,6 +55,7 @@ func TestStacksAreOrderedAndSelected(t *testing.T) {
 	for patterns, want := range map[string]string{
 		"": "Data Api Prod/EU/Api", "*": "Data Api", "Api": "Data Api", "D*": "Data", "Prod/**": "Prod/EU/Api",
 		"live Data": "Data Prod/EU/Api", "Prod/*/Api": "Prod/EU/Api", "Prod/*": "", "Data Nope": "",
+		"li*": "Prod/EU/Api", "*i*": "Data Api Prod/EU/Api",
 	} {
 		stacks, err := a.Select(strings.Fields(patterns))
 		if got := strings.Join(Paths(a.WithDependencies(stacks)), " "); got != want || (err != nil) != (want == "") {

@@ -19,9 +19,9 @@ type Place struct {
 // Place returns the stack's name, path and stage.
 func (s *Stack) Place() Place { return Place{Name: s.Name, Path: s.Path, Stage: s.Stage()} }
 
-// Meant returns the stacks that some words select, in the order of all. A word selects stacks by their name, path or
-// pattern, and otherwise the stage of exactly that name. As in the CDK, * stays within a stage and ** crosses stages.
-// No words select every stack.
+// Meant returns the stacks that some words select, in the order of all. A word selects stacks by their name or path, or
+// a pattern of either, and otherwise the stage of exactly that name. As in the CDK, a path's * stays within a stage, and **
+// crosses stages. No words select every stack.
 func Meant[T any](all []T, placeOf func(T) Place, words ...string) []T {
 	isMeant := make([]bool, len(all))
 	for _, word := range words {
@@ -45,7 +45,9 @@ func Meant[T any](all []T, placeOf func(T) Place, words ...string) []T {
 func IsPattern(word string) bool { return strings.ContainsAny(word, "*?[") }
 
 func (p Place) matches(pattern string) bool {
-	return pattern == p.Name || match(strings.Split(pattern, "/"), strings.Split(p.Path, "/"))
+	parts := strings.Split(pattern, "/")
+	meansTopLevel := pattern == "*" // It fits every name, but in the CDK it selects no stack of a stage.
+	return match(parts, strings.Split(p.Path, "/")) || (!meansTopLevel && match(parts, []string{p.Name}))
 }
 
 func match(pattern, parts []string) bool {
