@@ -27,7 +27,8 @@ With --yes, --json, an --allow flag or CI set, or without a terminal, name a RUN
 instead. Add --release to roll back every stack that RUN's release changed, or a
 STAGE to roll back only that stage's stacks. A job that knows no RUN passes
 --release with the names of its stacks. That undoes the last release of those
-stacks, and of any that are deployed together with them.
+stacks, and of any that are deployed together with them. With a RUN after the
+names, it undoes that run's release and all later ones, the newest first.
 
 --yes also deletes the release's revisions. For 24 hours after the release, it
 deletes new wiring too, such as a function, a role or a route. Any other delete
@@ -58,6 +59,9 @@ If a rollback is interrupted, run it again. "reclaim history STACK" lists runs.`
 func (s *session) rollback(ctx context.Context) error {
 	if len(s.args) > 1 && s.arg(1) == "" { // An unset shell variable must not mean every stage.
 		return errors.New("expected a STAGE, got an empty argument")
+	}
+	if s.namesStacksAndRun() {
+		return s.rollBackSeries(ctx)
 	}
 	if s.opt.Release && s.arg(0) != "" {
 		if err := s.chooseReleaseOfNames(ctx); err != nil {
