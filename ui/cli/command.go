@@ -15,6 +15,7 @@ import (
 	"reclaim/engine/input/params"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
+	"reclaim/engine/pipeline"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
 )
@@ -74,6 +75,7 @@ func (s *session) build(sp spec, flags *pflag.FlagSet) *cobra.Command {
 		s.app.NeedsLatest = sp.needsLatest
 		s.app.Asked = s.opt.As(c.Name())
 		s.app.Parallel = cmp.Or(s.opt.Parallel, plan.DefaultParallel)
+		s.job = pipeline.CurrentJob(s.Getenv)
 		s.startMask()
 		if sp.run == nil {
 			return fmt.Errorf("%s needs a subcommand: %s", c.CommandPath(), strings.Join(subcommands(c), ", "))

@@ -5,10 +5,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
 	"reclaim/engine/model/action"
+	"reclaim/engine/pipeline"
 	"reclaim/engine/plan"
 	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
@@ -77,7 +79,7 @@ func (pg Page) Markdown(of *describe.Review, next command.Advice, all string) st
 	if r.Hidden > 0 {
 		m.linef("\n%s", describe.HiddenValues(r.Hidden, "`--all` without `--markdown`"))
 	}
-	m.next(mask.Advice(next.Printed()))
+	m.next(mask.Advice(next.Printed()), pg.Job)
 	m.approvals(r)
 	m.hold(pg.holdLines(r.Review))
 	if of.IsForecast() {
@@ -92,6 +94,17 @@ func MarkdownUnplanned(errors []string) string {
 	m := &markdown{all: "the same command without --markdown"}
 	m.linef("### reclaim: no plan")
 	m.unplanned(errors)
+	return m.b.String()
+}
+
+// MarkdownStop starts the summary of a plan job whose deploy cannot pass. lead introduces run, and both may be "". run is
+// an indented block, in which nothing is markup.
+func MarkdownStop(why, lead, run string) string {
+	m := &markdown{}
+	m.linef("**No reviewer is asked.** %s\n", sentence(why))
+	if run != "" {
+		m.linef("%s\n\n    %s\n", sentence(lead), clean.Clean(run))
+	}
 	return m.b.String()
 }
 
@@ -148,6 +161,24 @@ func (m *markdown) approvals(r review) {
 		condition = ", only if nothing was renamed"
 	}
 	m.linef("\n**Needs approval%s:** %s", condition, sentence(flags))
+	m.allowance(open.NeededAllowance())
+}
+
+// allowance writes the lines of reclaim.yaml that approve the plans, unless there are none or too many to copy.
+func (m *markdown) allowance(needed plan.Allowance) {
+	lines := []string{"allow:"}
+	add := func(key string, patterns []string) {
+		if len(patterns) > 0 {
+			lines = append(lines, "  "+key+": ["+strings.Join(lists.Map(patterns, strconv.Quote), ", ")+"]")
+		}
+	}
+	add("delete", needed.Deletes)
+	add("replace", needed.Replaces)
+	add("unguarded", needed.Unguarded)
+	block := strings.Join(lines, "\n") // The quotes keep each pattern on its line, so none can end the fence.
+	if len(lines) > 1 && len(block) <= gateBytes {
+		m.linef("\nTo let the merge deploy at once, add this to what reclaim.yaml allows:\n\n```yaml\n%s\n```", block)
+	}
 }
 
 // hold writes the result of Page.holdLines.
@@ -161,7 +192,7 @@ func (m *markdown) hold(lines words.Messages) {
 	}
 }
 
-func (m *markdown) next(advice command.Advice) {
+func (m *markdown) next(advice command.Advice, job *pipeline.Job) {
 	if len(advice.Moved) > 0 {
 		m.linef("\nIn reclaim.yaml, instead of --move: %s", sentence("moved: "+advice.MovedList()))
 	}
@@ -169,7 +200,7 @@ func (m *markdown) next(advice command.Advice) {
 		if lost := advice.Loses[c]; lost != "" {
 			m.linef("\n**loses:** <code>%s</code>", inertUpTo(lost, commandRunes))
 		}
-		m.linef("\nnext: <code>%s</code>", inertUpTo(c, commandRunes))
+		m.linef("\nnext: <code>%s</code>", inertUpTo(job.Rewrite(c), commandRunes))
 	}
 }
 

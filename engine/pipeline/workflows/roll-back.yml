@@ -1,10 +1,7 @@
-flags+=(${WHY:+--why="$WHY"})
-if [ "$ACTION" = roll-back-release ]; then
-  flags+=(--release)
-  read -ra targets <<<"${RUN:-$STACK_NAMES}"
-else
-  targets=("${RUN:?this action needs a run from the log of the deploy, such as e-5c6b32bd}")
-fi
+flags+=(--release ${WHY:+--why="$WHY"})
+# Any other word would pass for the name of a stack, and only the last release would be undone.
+[[ $RUN =~ ^\ *(e-[0-9a-f]{8})?\ *$ ]] || { echo "RUN must be empty, or one run such as e-5c6b32bd" >&2; exit 1; }
+read -ra targets <<<"$STACK_NAMES $RUN"
 if [ "$TAKE_LOCK" = true ]; then
   # This job has waited for the environment's other jobs. A lock without a job may be in use, and stays.
   dead=$(reclaim status --json | jq -r 'first(.result[].hold | select(.owner.job)

@@ -47,6 +47,7 @@ type workflowJob struct {
 	Needs       yaml.Node // a name, or a list of names
 	Outputs     map[string]string
 	Environment string
+	Concurrency struct{ Group string }
 	Defaults    workflowDefaults
 	Steps       []workflowStep
 }
@@ -83,6 +84,9 @@ const ghStandIn = `case "$GH_TOKEN $*" in
 *" api repos/"*" --hostname github.com") echo '{"id": 22, "owner": {"id": 11}}' ;;
 "secret api "*"/issues/7/comments --paginate --jq "*) jq -r "$5" "$state/comments.json" ;;
 "secret api "*" --field body=@"*) cp "${6#body=@}" "$state/comment" && echo "$4 $2" >>"$state/gh.log" ;;
+"secret api "*/reclaim-maintain-*.yml/runs" --jq "*) jq -r "$4" "$state/maintain-runs.json" ;;
+"secret api "*/reclaim-deploy-*.yml/runs?status=in_progress" --paginate --jq "*) jq -r "$5" "$state/deploy-runs.json" ;;
+"secret api "*/actions/runs/1/jobs" --jq "*) jq -r "$4" "$state/jobs.json" ;;
 "secret api "*/actions/runs/*) id=${2%/artifacts}
 	jq "{artifacts: map(select(.workflow_run.id == ${id##*/}))}" "$state/artifacts.json" | jq -r "$4" ;;
 "secret api "*"/actions/artifacts?name="*)
@@ -97,6 +101,8 @@ func newGitHub(p *teamProject) ciSystem {
 	g := &gitHub{teamProject: p, artifacts: p.t.TempDir()}
 	p.file("comments.json", "[]")
 	p.file("artifacts.json", "[]")
+	p.file("maintain-runs.json", `{"workflow_runs": [{"status": "completed", "html_url": "https://ci.example.com/runs/0"}]}`)
+	p.file("deploy-runs.json", `{"workflow_runs": []}`)
 	p.standIn("gh", "state='"+p.dir+"'\n"+ghStandIn)
 	return g
 }
@@ -234,6 +240,7 @@ func (g *gitHub) runSteps(w workflow, jobName string, job workflowJob, run *work
 			"github.event_name != 'pull_request'": exit == 0 && on.request == "",
 			"${{ !cancelled() && github.event_name == 'pull_request' }}":    on.request != "",
 			"${{ !cancelled() && startsWith(inputs.action, 'roll-back') }}": strings.HasPrefix(on.inputs["action"], "roll-back"),
+			"${{ !cancelled() && inputs.action == 'roll-back-release' }}":   on.inputs["action"] == "roll-back-release",
 			"${{ !inputs.only && !inputs.as-of }}":                          exit == 0 && run.holds(strings.Trim(step.If, "${}")),
 		}[step.If]
 		switch {

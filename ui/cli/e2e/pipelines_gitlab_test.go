@@ -155,6 +155,7 @@ func (g *gitLab) runWith(name string, on trigger, ofRule map[string]string) (int
 		"CI_API_V4_URL": g.api, "CI_MERGE_REQUEST_PROJECT_ID": "42", "CI_MERGE_REQUEST_IID": on.request,
 		"RECLAIM_URL": g.releaseURL, "RECLAIM_SHA256": g.release, "COMMENT_TOKEN": "secret", "CI_PROJECT_DIR": r.workspace,
 		"CI_COMMIT_SHA": on.commit, "GITLAB_USER_LOGIN": actor, "CI_PROJECT_ID": "42", "CI_JOB_TOKEN": "job",
+		"GITLAB_CI": "true", "CI_PROJECT_URL": "https://gitlab.com/" + g.name, "CI_DEFAULT_BRANCH": g.branch,
 		// The project has these variables for its other jobs. Reclaim's jobs must use their roles instead.
 		"AWS_ACCESS_KEY_ID": "other", "AWS_SECRET_ACCESS_KEY": "other", "AWS_PROFILE": "other",
 	})

@@ -66,7 +66,7 @@ func (p *teamProject) deployWithContext() {
 	p.hasTables(1)
 
 	write(p.t, p.repository, "reclaim.yaml", "profile: [") // This file stops a job that runs in the root.
-	p.maintain(0, inputs{"action": "roll-back", "run": p.lastRun("Data"), "delete": "Orders", "data-loss": "Orders"})
+	p.maintain(0, inputs{"action": "roll-back-release", "run": p.lastRun("Data"), "delete": "Orders", "data-loss": "Orders"})
 	p.hasTables(0)
 }
 

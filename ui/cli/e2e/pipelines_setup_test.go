@@ -129,7 +129,7 @@ func (p *teamProject) failUntilSetUp() {
 	if log := p.job(1, "plan", trigger{}); !strings.Contains(log, "Edit this step") {
 		p.t.Errorf("the build step does not ask to be edited:\n%s", log)
 	}
-	for action, input := range map[string]string{"roll-back": "RUN", "take-lock": "STACK", "destroy": "STACK"} {
+	for action, input := range map[string]string{"finish": "RUN", "take-lock": "STACK", "destroy": "STACK"} {
 		log := p.job(1, "maintain", trigger{inputs: inputs{"action": action}})
 		if !strings.Contains(log, input+": this action needs") {
 			p.t.Errorf("%s does not ask for %s:\n%s", action, input, log)

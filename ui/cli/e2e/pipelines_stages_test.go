@@ -27,6 +27,10 @@ func TestPipelinesOfTwoStages(t *testing.T) {
 			"skips the wait":               (*teamProject).skipWait,
 			"sends a hotfix during a hold": (*teamProject).rollBackAndHotfix,
 			"stops what dev rolled back":   (*teamProject).stopRolledBack,
+			"removes a feature":            (*teamProject).removeFeature,
+			"stops a held deploy early":    (*teamProject).stopHeldEarly,
+			"rolls back past a release":    (*teamProject).rollBackPastLater,
+			"refuses a waiting deploy":     (*teamProject).refuseWaitingDeploy,
 			"rolls back a killed job":      (*teamProject).rollBackKilledJob,
 		} {
 			t.Run(system+" "+title, func(t *testing.T) {
@@ -181,7 +185,11 @@ func (p *teamProject) skipWait() {
 
 	// The earlier merge then passes dev, and must not undo the fix.
 	p.releaseTo(0, "dev", waiting)
-	p.releaseTo(4, pipeline.Production, waiting)
+	log = p.stopsInPlan(pipeline.Production, waiting, words.OlderCommit.With(waiting.commit[:8], "Prod-Api", "*"))
+	p.hasRetention("Prod-audit", 30)
+	wants(p.t, "the log", log, "roll-back-release")
+	newest := p.byHandWith(p.pasted(log))
+	p.releaseToBoth(newest)
 	p.hasRetention("Prod-audit", 30)
 }
 
@@ -265,9 +273,7 @@ func (p *teamProject) rollBackKilledJob() {
 	p.byHand("PutRetentionPolicy", map[string]any{"logGroupName": "Prod-queue", "retentionInDays": 14}) // The request arrives.
 
 	back := inputs{"action": "roll-back-release", "data-loss": "Queue"}
-	p.printed(p.maintain(5, back), "--take-lock", "")
-	back["take-lock"] = "true"
-	p.maintain(0, back)
+	p.maintain(0, p.pasted(p.maintain(5, back)))
 	p.hasRetention("Prod-queue", 7)
 	p.hasRetention("Prod-audit", 7)
 }

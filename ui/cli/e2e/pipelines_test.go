@@ -58,6 +58,7 @@ func TestGeneratedPipelines(t *testing.T) {
 		"reviews for CloudFormation":  (*teamProject).forecast,
 		"attaches and detaches":       (*teamProject).attachAndDetach,
 		"passes Cancel on to Reclaim": (*teamProject).cancelDeploy,
+		"lets a rollback go first":    (*teamProject).putRollbackFirst,
 		"edits only its own comment":  (*teamProject).editOwnComment,
 	} {
 		t.Run("github "+title, func(t *testing.T) {
@@ -111,10 +112,11 @@ func (p *teamProject) reviewAndDeploy() {
 	p.hasTables(1)
 
 	// A delete needs a person.
-	p.job(0, "plan", trigger{})
+	approved := p.pasted(p.job(4, "plan", trigger{}))
+	p.job(0, "plan", trigger{inputs: approved})
 	p.job(4, "deploy", trigger{})
 	p.hasTables(1)
-	p.job(0, "deploy", trigger{inputs: inputs{"delete": "Orders", "data-loss": "Orders"}})
+	p.job(0, "deploy", trigger{inputs: approved})
 	p.hasTables(0)
 
 	write(p.t, p.repository, "app.sh", "exit 1")
@@ -184,7 +186,7 @@ func (p *teamProject) takeLockAndRollBack() {
 	p.job(0, "plan", trigger{})
 	p.job(0, "deploy", trigger{})
 
-	back := inputs{"action": "roll-back", "run": runID.FindString(p.exits(0, "history", "Data", store).stdout)}
+	back := inputs{"action": "roll-back-release", "run": runID.FindString(p.exits(0, "history", "Data", store).stdout)}
 	p.maintain(4, back)
 	p.hasTables(1)
 	back["delete"] = "Orders"
