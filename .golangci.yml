@@ -319,6 +319,7 @@ linters:
             - "!$test"
             - "!${base-path}/engine/input/{cfn,project,template}/**"
             - "!${base-path}/engine/enginetest/stacks/**"
+            - "!${base-path}/providers/aws/cloudcontrol/rest_methods.go" # lists the paths of an OpenAPI document
             - "!${base-path}/providers/awssim/**"
             - "!${base-path}/ui/text/delta/**"
           deny: [{pkg: go.yaml.in/yaml/, desc: "YAML is read by the parsers, which keep positions"}]

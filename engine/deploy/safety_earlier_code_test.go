@@ -69,7 +69,9 @@ func TestOnlyAReadOfTheSentCodeShowsThatItsSourceWasOverwritten(t *testing.T) {
 		w := s.returnOfCode()
 		w.Schema.Witness = resource.Witness{Name: "Hash", Sources: []string{"Note"}}
 		w.After = s.reads[0].object
-		s.reportKeptValues(&decide.Subject{}, w)
+		if caveats := s.reportKeptValues(&decide.Subject{}, w); len(caveats) > 0 {
+			t.Errorf("other code is a caveat too: %v", caveats)
+		}
 		return s.leftValues.HasOtherCode
 	}, ifVerb(plan.VerbRollback), ifRecorded("Orders"), ifPlanned(action.Update, expectsHash))
 	isOther("the hash is the earlier one", false, ifReads(showingCode("good", "h-good")))

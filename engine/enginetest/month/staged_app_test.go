@@ -33,13 +33,6 @@ var (
 	bothStages   = []string{"Dev", "Prod"}
 )
 
-func (p part) stack() string {
-	if p == jobs || p == mail {
-		return "Data"
-	}
-	return "Api"
-}
-
 // values are what a commit declares, or what a stage serves. Each edit has a higher value than all before it.
 type values map[part]int
 
