@@ -7,46 +7,61 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"reclaim/engine/planner/pass"
+	"reclaim/engine/support/lists"
 )
 
-// A pass that changes an approval belongs before every pass that reads approvals. Otherwise the reader has ordered or
-// grouped the items by an answer that no longer holds. The exceptions name the last reader that each of them follows.
-func TestNoPassChangesAnApprovalThatAnEarlierOneHasRead(t *testing.T) {
-	exceptions := map[string]string{
-		// An alias must get free of its blocked function before that block spreads, so it is judged by its own decision.
-		"guard.BlockDependents":     "order.PutAliasesFirst",
-		"guard.KeepWhole":           "order.PutAliasesFirst",
-		"approve.MarkImpliedByYes":  "order.PutAliasesFirst",
-		"guard.SettleSharedMembers": "order.PutAliasesFirst",
-		"approve.GuardHotfixes":     "order.PutAliasesFirst",
+// personalPasses depend on who plans. They follow all that is in the fingerprint, and so all else.
+var personalPasses = []string{"approve.ChooseRevisions", "approve.MarkOverwrites"}
 
-		// These items are added whole, and nothing waits for them.
-		"guard.AddDepartures": "order.AwaitPermissions",
+func indexOf(name string) int {
+	return slices.IndexFunc(passes, func(p pass.Pass) bool { return p.Name() == name })
+}
 
-		// These need the finished order or the moves. A deploy's groups do not depend on what --yes approves; see
-		// order.mayLackApproval.
-		"approve.HoldRolledBack":        "order.AwaitPermissions",
-		"approve.MarkRevert":            "order.AwaitPermissions",
-		"approve.RepeatUnfinishedMarks": "approve.MarkRevert",
-
-		// The note on groups is in the fingerprint, which must not depend on who plans.
-		"approve.ChooseRevisions": "note.WaitingGroups",
-		"approve.MarkOverwrites":  "note.WaitingGroups",
-
-		// These come after all the passes that a rollback shares with a deploy, and only that note misses them.
-		"guard.ShowVersionsOfDeleted": "note.WaitingGroups",
-		"approve.MarkUndoneCreates":   "note.WaitingGroups",
+func TestOnlyPersonalPassesFollowTheDisclosure(t *testing.T) {
+	later := lists.Map(passes[indexOf("note.Disclose")+1:], pass.Pass.Name)
+	if d := cmp.Diff(personalPasses, later); d != "" {
+		t.Errorf("note.Disclose decides what public text may show of a finished plan, so list a pass with + before it:\n%s", d)
 	}
-	found := map[string]string{}
-	for i, p := range passes {
-		for _, reader := range passes[:i] {
-			if p.Phase.ChangesApprovals() && reader.ReadsApprovals && reader.Verbs&p.Verbs != 0 {
-				found[p.Name()] = reader.Name()
-			}
+}
+
+// A pass that changes an approval belongs before every pass that reads approvals. Otherwise the reader has ordered,
+// grouped or described the items by an answer that no longer holds.
+func TestNoPassChangesAnApprovalThatAnEarlierOneHasRead(t *testing.T) {
+	exceptions := []string{
+		"guard.AddDepartures",           // Its items are added whole, and nothing waits for them.
+		"approve.RepeatUnfinishedMarks", // In a finish, it stands for the personal passes.
+		"guard.ShowVersionsOfDeleted",   // It changes only what the plan shows, and every rule must still see a retained version.
+		"approve.MarkUndoneCreates",     // It approves deletes if --yes approves the rest of the rollback, so it needs all other answers.
+	}
+	var found []string
+	shared := passes[:indexOf("note.Disclose")]
+	for i, p := range shared {
+		hasRead := func(reader pass.Pass) bool { return reader.ReadsApprovals && reader.Verbs&p.Verbs != 0 }
+		if p.Phase.ChangesApprovals() && slices.ContainsFunc(shared[:i], hasRead) {
+			found = append(found, p.Name())
 		}
 	}
 	if d := cmp.Diff(exceptions, found); d != "" {
-		t.Errorf("a pass with + changes approvals that the second one has read, so list it earlier:\n%s", d)
+		t.Errorf("list a pass with + before the first row of its verbs that is ReadingApprovals:\n%s", d)
+	}
+}
+
+// order.AwaitPermissions adds an edge only if that closes no cycle, so it must see all other edges.
+func TestNoPassOrdersItemsAfterThePermissions(t *testing.T) {
+	exceptions := []string{
+		"guard.AddDepartures",         // It adds no edge.
+		"order.AwaitNewAccess",        // It needs the holds, and itself omits an edge that would close a cycle.
+		"guard.ShowVersionsOfDeleted", // It adds no edge.
+		"order.CodeAfterGrants",       // It completes order.AwaitNewAccess, with the same check for cycles.
+	}
+	var found []string
+	for _, p := range passes[indexOf("order.AwaitPermissions"):] {
+		if p.Phase.ChangesOrder() && p.Name() != "order.AwaitPermissions" {
+			found = append(found, p.Name())
+		}
+	}
+	if d := cmp.Diff(exceptions, found); d != "" {
+		t.Errorf("list a pass with + before order.AwaitPermissions, or as a Mark if it adds no edge:\n%s", d)
 	}
 }
 
@@ -77,8 +92,9 @@ func TestEachPassFollowsThoseThatItNeeds(t *testing.T) {
 		{"cause.Trace", "order.MarkSupportingResources", "only a resource with an edit of its own is served"},
 		{"order.GroupChanges", "order.DeploymentsAfterRoutes", "a deployment would be tied to all that its routes used"},
 		{"order.DeploymentsAfterRoutes", "order.GroupWithUsers", "a deployment's unit has the routes that it deletes first"},
-		{"order.GroupWithUsers", "order.AwaitPermissions", "the last edges must close no cycle"},
-		{"order.RulesBeforeGroups", "order.AwaitPermissions", "the last edges must close no cycle"},
+		{"order.AwaitPermissions", "note.HeldRoutes", "the note names the changes that wait"},
+		{"note.MarkMovedItems", "note.Moves", "a moved resource that is replaced gets a note"},
+		{"order.AwaitNewAccess", "order.CodeAfterGrants", "a function's wait has a mark and a note, and needs no second edge"},
 		{"note.MarkMovedItems", "approve.HoldRolledBack", "a hold follows a resource to its new address"},
 		{"approve.HoldRolledBack", "note.LeftByRollback", "the note is about the holds that a revert ends"},
 		{"approve.HoldRolledBack", "order.AwaitNewAccess", "--only must not bring a held policy along"},
@@ -88,9 +104,6 @@ func TestEachPassFollowsThoseThatItNeeds(t *testing.T) {
 		{"guard.StopIfNotFinal", "crossstack.CheckRestoredImports", "a plan that is discarded must not be refused"},
 		{"guard.StopIfNotFinal", "approve.MarkOverwrites", "git is asked only about the final plan"},
 	} {
-		indexOf := func(name string) int {
-			return slices.IndexFunc(passes, func(p pass.Pass) bool { return p.Name() == name })
-		}
 		if first := indexOf(c.first); first < 0 || indexOf(c.then) < first {
 			t.Errorf("%s must come before %s: %s", c.first, c.then, c.why)
 		}

@@ -2,18 +2,23 @@ package note
 
 import (
 	"reclaim/engine/model/action"
+	"reclaim/engine/plan"
 	"reclaim/engine/planner/guard"
 	"reclaim/engine/planner/pass"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
-// Moves puts the chosen moves into the plan.
+// Moves puts the chosen moves into the plan, and says which moved resources are also replaced.
 func Moves(d *pass.Draft) {
 	p := d.Plan
 	p.Moves = d.Moves.Moves
 	p.NothingElseMoved = d.Request.Move.None
 	for _, note := range d.Moves.Notes {
 		p.Note(note)
+	}
+	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return it.Action == action.Replace && it.MovedFrom.ID != "" }) {
+		it.Also(words.MovedAndReplaced.With(it.MovedFrom.In(d.Stack.Name)))
 	}
 	guard.MoveCheckInput(d).NoteEarlierObjects(p)
 }
@@ -27,8 +32,5 @@ func MarkMovedItems(d *pass.Draft) {
 			continue
 		}
 		it.MovedFrom = r.LastAddress()
-		if it.Action == action.Replace {
-			it.Also(words.MovedAndReplaced.With(it.MovedFrom.In(d.Stack.Name)))
-		}
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/planner/pass"
 	"reclaim/engine/support/lists"
-	"reclaim/engine/words"
 )
 
 // This file keeps an API's route from going live before its Lambda permission (S61). For example, the path of a SAM
@@ -19,6 +18,7 @@ import (
 // permitted only /old.
 
 // AwaitPermissions makes each change that puts routes live wait for the new permissions of those routes.
+// note.HeldRoutes explains the result.
 func AwaitPermissions(d *pass.Draft) {
 	items := d.Plan.Items
 	isNewPermission := func(it *plan.Item) bool {
@@ -28,6 +28,7 @@ func AwaitPermissions(d *pass.Draft) {
 	if len(permissions) == 0 {
 		return
 	}
+	d.HeldRoutes = map[string][]string{}
 	if d.RestoresTemplate() {
 		awaitRestoredPermissions(d, permissions, items)
 		return
@@ -44,15 +45,11 @@ func holdRoutes(d *pass.Draft, permission *plan.Item, changes []*plan.Item, item
 		awaitPermission(d, change, permission, items)
 	}
 	permission.Marks.HoldsRoutes = len(changes) > 0
-	if len(changes) > 0 && !d.NeedsOnlyYes(permission) {
-		held := lists.Map(changes, func(it *plan.Item) string { return it.ID })
-		permission.Also(words.HoldsRoutes.With(words.Some(held, pass.MaxNamed)))
-	}
+	d.HeldRoutes[permission.ID] = lists.Map(changes, func(it *plan.Item) string { return it.ID })
 }
 
 // awaitRestoredPermissions is AwaitPermissions for a rollback (S91). Unchanged routes count too, because the stage may
-// return to a deployment that still exists. A permission gets a warning if its routes can be live without it: it is
-// blocked, it must follow the stage, or an earlier attempt has already restored the routes.
+// return to a deployment that still exists.
 func awaitRestoredPermissions(d *pass.Draft, permissions []*plan.Item, items []plan.Item) {
 	hasRoutes := func(it *plan.Item) bool {
 		return !it.Removal && d.InTemplate(it.ID) && d.SchemaOf(it.Type).PublishesTo != ""
@@ -68,9 +65,6 @@ func awaitRestoredPermissions(d *pass.Draft, permissions []*plan.Item, items []p
 			changes = lists.Where(items, func(it *plan.Item) bool { return putsLive(d, it, needing) })
 		}
 		holdRoutes(d, permission, changes, items)
-		if !permission.Marks.HoldsRoutes || permission.FollowsRoutes() {
-			permission.Also(words.RouteNeedsPermission.With(permission.ID))
-		}
 	}
 }
 

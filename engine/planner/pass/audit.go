@@ -21,7 +21,7 @@ type effect struct {
 }
 
 var effects = []effect{
-	{"the order", []Phase{PhaseBlock, PhaseOrder}, differInOrder},
+	{"the order", orderingPhases, differInOrder},
 	{"the needed approvals", []Phase{PhaseBlock, PhaseRequire}, func(was, now *plan.Item) bool { return !slices.Equal(was.Needs, now.Needs) }},
 	{"the marks for --yes", []Phase{PhaseImply}, differInMarksForYes},
 	{"the consent", approvingPhases, func(was, now *plan.Item) bool {
@@ -42,6 +42,11 @@ func differInMarksForYes(was, now *plan.Item) bool {
 	isSame := a.ImpliedByYes == b.ImpliedByYes && a.OfMissingDeploy == b.OfMissingDeploy && a.Revisions == b.Revisions
 	return !isSame
 }
+
+// ChangesOrder reports whether the passes of a phase may add edges and groups.
+func (p Phase) ChangesOrder() bool { return slices.Contains(orderingPhases, p) }
+
+var orderingPhases = []Phase{PhaseBlock, PhaseOrder}
 
 // ChangesApprovals reports whether the passes of a phase may change what approves an item.
 func (p Phase) ChangesApprovals() bool { return slices.Contains(approvingPhases, p) }

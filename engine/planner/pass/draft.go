@@ -60,9 +60,10 @@ type Draft struct {
 	Stuck      map[string]StuckMove        // by target ID: the reverse moves that are impossible
 
 	// What a pass leaves for a later one, or for the planner.
-	Outputs   []template.ResolvedOutput
-	Confirmed []record.Move // tentative moves that were confirmed, which requires planning again
-	Implied   []record.Move // these also require planning again; see movecheck.Input.ImpliedMoves
+	Outputs    []template.ResolvedOutput
+	HeldRoutes map[string][]string // by the ID of a new permission: the changes that put its routes live
+	Confirmed  []record.Move       // tentative moves that were confirmed, which requires planning again
+	Implied    []record.Move       // these also require planning again; see movecheck.Input.ImpliedMoves
 
 	// AwaitNamesake waits for CloudFormation to say whether it has a stack of this name. It is nil unless this may be the
 	// stack's first deploy.

@@ -34,6 +34,7 @@ type Phase string
 const (
 	PhaseBlock   Phase = "Block"
 	PhaseOrder   Phase = "Order"
+	PhaseMark    Phase = "Mark"
 	PhaseRequire Phase = "Require"
 	PhaseImply   Phase = "Imply"
 	PhaseCheck   Phase = "Check"
@@ -61,6 +62,9 @@ func Block[F Func](v Verbs, run F) Pass { return Pass{Phase: PhaseBlock, Verbs: 
 
 // Order returns a pass that says what waits for what, and what runs together.
 func Order[F Func](v Verbs, run F) Pass { return Pass{Phase: PhaseOrder, Verbs: v, run: run} }
+
+// Mark returns a pass that tells the run how to carry out items, with plan.Marks. It adds no edge and no group.
+func Mark[F Func](v Verbs, run F) Pass { return Pass{Phase: PhaseMark, Verbs: v, run: run} }
 
 // Require returns a pass that adds to the approvals that items need.
 func Require[F Func](v Verbs, run F) Pass { return Pass{Phase: PhaseRequire, Verbs: v, run: run} }

@@ -32,7 +32,7 @@ func complaintAbout(t *testing.T, p Pass) (complaint string) {
 }
 
 func TestAPassMayDoOnlyWhatItsPhaseAllows(t *testing.T) {
-	phases := []Phase{PhaseBlock, PhaseOrder, PhaseRequire, PhaseImply, PhaseCheck, PhaseNote}
+	phases := []Phase{PhaseBlock, PhaseOrder, PhaseMark, PhaseRequire, PhaseImply, PhaseCheck, PhaseNote}
 	for name, c := range map[string]struct {
 		change  func(*plan.Plan, *plan.Item)
 		allowed []Phase
