@@ -26,7 +26,6 @@ const cfnNameKept = 16
 // lost AWS::StackId or a custom resource.
 //
 // A moved resource is named after its former address, so the last resort is to read every name that looks generated.
-// su.tagged caches the logical ID of each object read, by type and name, to avoid repeating those reads.
 func (su *surveyor) findUnderOtherNames(ctx context.Context, s *decide.Subject) error {
 	if err := su.findAmong(ctx, s, resembles); err != nil || !s.Generated {
 		return err
@@ -37,49 +36,74 @@ func (su *surveyor) findUnderOtherNames(ctx context.Context, s *decide.Subject) 
 // findAmong reads each inventory object for whose name likely returns true, and stores those with s's ownership tags in
 // s.Look. It does nothing if s's object was already found, or an earlier read failed.
 func (su *surveyor) findAmong(ctx context.Context, s *decide.Subject, likely func(*decide.Subject, string) bool) error {
-	if su.search.inventory == nil || s.Look.Err != nil {
-		return nil
-	}
 	schema := s.Provider.Schema()
 	param := nameParam(schema)
-	foundAtKey := s.Look.Obs != nil && s.OwnTags(s.Look.Obs.Owner)
-	if param == "" || len(s.Look.Ours) > 0 || foundAtKey {
+	if su.search.inventory == nil || param == "" || !isMissing(s) {
 		return nil
 	}
-	var found decide.Look
 	listed, failure := su.search.inventory(schema.Type)
+	matches := nameMatches{failure: failure}
 	for _, name := range namesIn(s, listed, likely) {
+		// su.tagged has the logical ID in the tags of each object that was read, so no other resource reads that object again.
 		object := schema.Type + " " + name
-		if id, read := su.tagged.Load(object); read && id != resource.TagValueOf(s.ID) {
+		if id, wasRead := su.tagged.Load(object); wasRead && id != resource.TagValueOf(s.ID) {
 			continue
 		}
 		at, err := decide.Observe(ctx, s.AsNamed(param, name))
 		if err != nil {
 			return err
 		}
-		if at.Look.Err != nil && !resource.Is(at.Look.Err, resource.Rejected) { // A guessed name may be invalid.
-			failure = at.Look.Err
-		}
-		obs := at.Look.Object()
-		if obs != nil && obs.Owner == nil {
-			failure = words.OwnerUnreadable.With()
-		}
-		if obs != nil && obs.Owner != nil {
+		if obs := at.Look.Object(); obs != nil && obs.Owner != nil {
 			su.tagged.Store(object, obs.Owner[resource.TagResource])
 		}
-		if obs != nil && s.OwnTags(obs.Owner) && !slices.ContainsFunc(decide.KeysOf(found.Ours), obs.Key.Equal) {
-			at.Look.Ours = append(found.Ours, resource.Candidate{Observation: *obs, ByTags: true})
-			found = at.Look
-		}
+		matches.add(s, at.Look)
 	}
-	if len(found.Ours) > 0 {
-		s.Look = found
-	}
-	if len(found.Ours) == 1 && found.Obs != nil {
-		s.Look.Ours = nil // Treat a single match as a direct read by name.
-	}
-	s.Look.Err = failure
+	s.Look = matches.applyTo(s.Look)
 	return nil
+}
+
+// isMissing reports whether the reads so far have succeeded, and have found no object with the subject's tags.
+func isMissing(s *decide.Subject) bool {
+	isFoundAtKey := s.Look.Obs != nil && s.OwnTags(s.Look.Obs.Owner)
+	return s.Look.Err == nil && len(s.Look.Ours) == 0 && !isFoundAtKey
+}
+
+// nameMatches collects the reads of the guessed names of one resource.
+type nameMatches struct {
+	ours    []resource.Candidate // the objects that have the resource's tags
+	last    decide.Look          // the read of the last of those
+	failure error                // the last reason why an object may have been missed
+}
+
+func (m *nameMatches) add(s *decide.Subject, look decide.Look) {
+	if look.Err != nil && !resource.Is(look.Err, resource.Rejected) { // A guessed name may be invalid.
+		m.failure = look.Err
+	}
+	obs := look.Object()
+	if obs == nil {
+		return
+	}
+	if obs.Owner == nil {
+		m.failure = words.OwnerUnreadable.With()
+	}
+	isNew := !slices.ContainsFunc(decide.KeysOf(m.ours), obs.Key.Equal)
+	if s.OwnTags(obs.Owner) && isNew {
+		m.ours = append(m.ours, resource.Candidate{Observation: *obs, ByTags: true})
+		m.last = look
+	}
+}
+
+// applyTo returns the read that has found nothing, updated with the matches.
+func (m *nameMatches) applyTo(look decide.Look) decide.Look {
+	if len(m.ours) > 0 {
+		look = m.last
+		look.Ours = m.ours
+	}
+	if len(m.ours) == 1 && look.Obs != nil { // A single match is treated as a direct read by name.
+		look.Ours = nil
+	}
+	look.Err = m.failure
+	return look
 }
 
 // nameParam returns the param that holds the name of a taggable type, or "".
