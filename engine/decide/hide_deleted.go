@@ -37,7 +37,7 @@ func (s *Subject) hideLeaving(ctx context.Context, l *Look) error {
 
 // mayDeleteToFreeKey reports whether a record's object may be deleted early, so that the subject can have its key. The template must no
 // longer want that object, and no policy may retain it. An object of a type that holds data never qualifies: a table with a new logical
-// ID has probably only been renamed, and would come back empty (S3). A run goes by the deletes of its plan, and does not decide anew.
+// ID has probably only been renamed, and would come back empty (S3). A run uses the deletes of its plan, and does not decide again.
 func (s *Subject) mayDeleteToFreeKey(r *record.Record) bool {
 	if s.run != nil {
 		return s.deletedFirst(r)

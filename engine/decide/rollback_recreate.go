@@ -31,7 +31,7 @@ func (sh *Shared) SetRecreating(deleted map[string]bool, published map[string]re
 // is allowed to.
 func (s *Subject) mayCreateAgain(it *plan.Item) bool { return s.isRecreating() && s.canCreateAgain(it) }
 
-// isRecreating reports whether the rollback creates the subject again if that is necessary. A run goes by its plan.
+// isRecreating reports whether the rollback creates the subject again if that is necessary. A run takes the answer from its plan.
 func (s *Subject) isRecreating() bool {
 	if s.run != nil {
 		return s.run.CreatesAgain

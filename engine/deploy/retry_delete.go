@@ -10,7 +10,7 @@ import (
 )
 
 // A destroy deletes an ECS service, and then its cluster. The service is gone, but ECS refuses the cluster's delete until
-// the last task has stopped. Each service has its own words for such a refusal, so the run goes by what it has just
+// the last task has stopped. Each service has its own words for such a refusal, so the run relies on what it has just
 // done instead (S14).
 
 // releaseLimit is how long AWS may count a user that has gone, unless the type has its own ReleaseTime.

@@ -109,7 +109,7 @@ func (f *forecaster) dataStores(rows []*row) (own, earlier []dataStore) {
 	return own, earlier
 }
 
-// findSwitches finds the data that stays behind. It first goes by the settings that switch, and then guesses among what is left.
+// findSwitches finds the data that stays behind. It first follows the properties that switch, and then guesses among the rest.
 func (f *forecaster) findSwitches(rows []*row) {
 	if !slices.ContainsFunc(rows, (*row).holdsAppData) {
 		return

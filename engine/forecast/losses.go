@@ -24,7 +24,7 @@ import (
 //
 // An update can lose data too, as a log group's shorter retention does. Start at addFate.
 
-// addFate says what becomes of the object and its data. A removal goes by the deployed template's policy.
+// addFate says what becomes of the object and its data. A removal uses the deployed template's policy.
 func (f *forecaster) addFate(r *row) {
 	f.dropIgnoredPolicies(r)
 	switch {

@@ -21,8 +21,7 @@ import (
 // approve, the next one joins it only by changing nothing else (mayContinue). Nothing joins a command whose user chose
 // to leave something out, as with --only.
 //
-// Start at readDeployLog, which links the attempts, and releaseOf, which follows the links. Despite its name, a
-// record.Command is only one command.
+// Start at readDeployLog, which links the attempts, and releaseOf, which follows the links.
 
 // An attempt is one deploy command.
 type attempt struct {

@@ -2,8 +2,8 @@
 // request is still unfinished, and which stacks still have a release that another one has rolled back.
 //
 //   - A run is one stack's part of a command. [record.Run.CommandID] identifies that command.
-//   - An attempt is a deploy command.
-//   - A release is the attempts that retry or correct each other. Despite its name, a [record.Command] is one command.
+//   - An attempt is a deploy command. Each of its runs stores that command as a [record.Command].
+//   - A release is the attempts that retry or correct each other.
 //
 // The package never calls AWS. Functions that only serve advice skip unreadable data, which "state check" reports.
 //

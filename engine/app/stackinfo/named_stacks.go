@@ -56,7 +56,7 @@ func (si *Reader) appFolderOf(v record.View, id record.StackID) string {
 }
 
 // namesFolder reports whether an argument is the name, the path or the project file of an app's folder. An app that was
-// deployed from its cdk.out also goes by the folder around that assembly.
+// deployed from its cdk.out can also be named by the folder around that assembly.
 func namesFolder(arg, folder string) bool {
 	if folder == "" {
 		return false

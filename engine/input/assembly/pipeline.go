@@ -115,7 +115,7 @@ func (a *Assembly) deployedByCommands(buildSpec string) (stacks []*Stack) {
 	return stacks
 }
 
-// deployedByAction goes by an action's template if that is of the app, since stacks of several stages can have one name.
+// deployedByAction identifies a stack by the action's template if that is the app's, since stacks of several stages can have one name.
 func (a *Assembly) deployedByAction(owner *Stack, action value.Value) []*Stack {
 	provider := writtenText(action.Get("ActionTypeId").Get("Provider"))
 	settings := action.Get("Configuration")

@@ -39,7 +39,8 @@ var keys = settings.Table[Config]{
 	"output": {Silent: true}, "guided": {Silent: true}, "save_params": {Silent: true},
 }
 
-// packageKeys is keys for sam package, whose work a deploy does too. Its guards of code hold, but it never chooses what goes where.
+// packageKeys returns the keys that are read from the settings of sam package. A deploy uploads code too, so it must notice
+// that those settings ask for signed or encrypted code. They never choose the stack, the Region or the template.
 func packageKeys() settings.Table[Config] {
 	table := maps.Clone(keys)
 	maps.DeleteFunc(table, func(_ string, key settings.Key[Config]) bool { return !key.Named && !key.Silent })

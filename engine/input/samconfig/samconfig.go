@@ -54,7 +54,8 @@ func firstFile(dir string, names ...string) string {
 	return ""
 }
 
-// Read reads one environment. Its settings for deploy win over its global ones, and those for package add their guards.
+// Read reads one environment. Its settings for deploy win over its global ones, and those for package add only
+// signing and encryption.
 func Read(path, env string) (*Config, error) {
 	file, err := decode(path)
 	if err != nil {

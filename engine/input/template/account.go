@@ -23,7 +23,7 @@ type AccountUse struct {
 	BootstrapVersions []string
 }
 
-// AccountUse goes by the template's text, so it needs no value to be known, and counts both branches of a condition.
+// AccountUse reads only the template's text, so it needs no value to be known, and counts both branches of a condition.
 func (g *Graph) AccountUse() AccountUse {
 	var uses AccountUse
 	consider := func(text string) {

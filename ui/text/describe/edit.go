@@ -162,7 +162,7 @@ func (e edit) place() []value.Step {
 }
 
 // segments spells steps as the template does, one text for each property: "ContainerDefinitions[web]", "Image".
-// An environment variable is "env NAME" in each of its spellings, and the Value of a named pair goes by the name alone.
+// An environment variable is "env NAME" in each of its spellings, and the Value of a named pair is shown under the name alone.
 func segments(steps []value.Step) []string {
 	var out []string
 	for i, step := range steps {
