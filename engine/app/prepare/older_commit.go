@@ -46,7 +46,6 @@ func (r *PlanSet) OlderCommit() *OlderCommit {
 // change nothing. The suggestion after an unfinished rollback has a change without a plan.
 func OlderCommitAmong(changes []*Change) *OlderCommit {
 	changes = lists.Filter(changes, func(c *Change) bool { return c.Plan != nil })
-	changes = lists.Filter(changes, func(c *Change) bool { return c.Plan != nil }) // Advice makes up changes without one.
 	found := lists.Without(lists.Map(changes, func(c *Change) *OlderCommit { return OlderCommitOf(c.Plan, c.runs) }), nil)
 	if len(found) == 0 || !slices.ContainsFunc(changes, (*Change).changesStack) {
 		return nil
