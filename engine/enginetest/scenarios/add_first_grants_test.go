@@ -373,20 +373,28 @@ func TestARetryAfterAnInterruptFinishesTheWaitForAGrant(t *testing.T) {
 	})
 }
 
-func TestAHotfixRunsWithoutAGrantThatIsHeld(t *testing.T) {
+func TestAHotfixRunsWithoutAHeldGrantButNotWithoutItsOwn(t *testing.T) {
 	testtool.Long(t)
-	inWorld(t, func(w world) {
-		release := func(code int, features ...string) string {
-			return strings.NewReplacer("DependsOn: Policy", "DependsOn: Role", "Audit: Audit-0", "").Replace(withFeatures(code, features...).template())
-		}
-		w.deployShop(release(1), deploy.ExitDone)
-		_, out := w.deployShop(release(1, "Audit"), deploy.ExitDone)
-		w.writesOf(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
+	for _, dependency := range []string{"DependsOn: Policy", "DependsOn: Role"} {
+		t.Run(dependency, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				release := func(code int, features ...string) string {
+					return strings.NewReplacer("DependsOn: Policy", dependency, "Audit: Audit-0", "").Replace(withFeatures(code, features...).template())
+				}
+				w.deployShop(release(1), deploy.ExitDone)
+				_, out := w.deployShop(release(1, "Audit"), deploy.ExitDone)
+				w.writesOf(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
 
-		sent, out := w.deployShop(release(2, "Audit"), deploy.ExitDone, "--only", "Api")
-		w.want("writes", sent, fmt.Sprint([]string{putCode}))
-		w.wantSays(out, words.AccessIsHeld)
-	})
+				sent, out := w.deployShop(release(2, "Audit"), deploy.ExitDone, "--only", "Api")
+				w.want("writes", sent, fmt.Sprint([]string{putCode}))
+				w.wantSays(out, words.AccessIsHeld)
+
+				sent, out = w.deployShop(release(3, "Jobs"), deploy.ExitBlocked, "--only", "Api")
+				w.want("writes with a grant of its own", sent, "[]")
+				w.wantSays(out, words.HoldAdviceNeeded)
+			})
+		})
+	}
 }
 
 func TestTheFixOfAHeldFunctionNeedsTheGrantOfItsRelease(t *testing.T) {

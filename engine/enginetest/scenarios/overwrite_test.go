@@ -356,6 +356,23 @@ func TestTheStopOfAHotfixBranchNamesTheCommitThatItWouldOverwrite(t *testing.T) 
 	})
 }
 
+func TestARollbackPastALaterReleaseHoldsEachReleaseByItself(t *testing.T) {
+	withAnaAndBob(t, func(ana, _ *clone) {
+		ana.setTimeout("Mail", 900).commit().deploy()
+		runOf := func(out string) string { return regexp.MustCompile(`run (e-\w+)`).FindStringSubmatch(out)[1] }
+		bad := runOf(ana.setTimeout("Mail", 1).commit().deploy())
+		later := runOf(ana.setTimeout("Jobs", 60).commit().deploy())
+		ana.run(0, "rollback", "app", bad, "--release", "--yes", "--scope", teamScope)
+
+		_, stop := ana.git("revert --no-edit HEAD").run(4, ana.deployArgs()...)
+		if !strings.Contains(stop, "Release "+bad) || strings.Contains(stop, "--end-hold e-") {
+			t.Errorf("the stop does not describe the bad release, or offers to end both holds at once:\n%s", stop)
+		}
+		ana.run(4, ana.deployArgs("--end-hold", later)...)
+		ana.wantTimeouts(30, 900)
+	})
+}
+
 func TestARollbackKeepsAnEarlierPartialDeploy(t *testing.T) {
 	for name, deployJobs := range map[string]func(bob *clone){
 		"keep": func(bob *clone) {

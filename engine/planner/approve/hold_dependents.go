@@ -36,13 +36,13 @@ func MarkRunsWithout(d *pass.Draft) {
 	}
 }
 
-// needsChangeOf reports whether an item publishes a held change, was released with its new access, or refers to a value that
+// needsChangeOf reports whether an item publishes a held change, awaits its new access, or refers to a value that
 // the held resource lacks without it.
 func needsChangeOf(d *pass.Draft, it, held *plan.Item) bool {
 	if it.Group != "" && it.Group == held.Group {
 		return true
 	}
-	if it.IsHeld() && slices.Contains(it.Marks.AwaitsAccessOf, held.ID) {
+	if slices.Contains(it.Marks.AwaitsAccessOf, held.ID) {
 		return true
 	}
 	declared := d.Graph.Resource(it.ID)
