@@ -35,6 +35,9 @@ func objects(state awssim.State) ([]string, error) {
 			if o.Type == "AWS::SNS::Subscription" && !o.GoneAt.IsZero() {
 				continue // SNS deletes it some time after its topic
 			}
+			if o.Type == "AWS::CloudFormation::Stack" && !o.GoneAt.IsZero() {
+				continue // A destroy does not wait for the delete of its asset list.
+			}
 			if strings.HasSuffix(o.Type, "Snapshot") {
 				continue // it is meant to outlive its database
 			}
