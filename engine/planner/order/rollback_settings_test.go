@@ -50,6 +50,7 @@ func TestWhichUpdatesOfARollbackAreSettings(t *testing.T) {
 	isHandler := func(c settingCase) { c.api.Type = custom }
 	swapsItem := restores("Indexes", []any{"byOwner"}, []any{"byUser"})
 	awaited := value.Wait("Jobs.Arn")
+	revoke := exposure.Change{Kind: exposure.Statement, Effect: exposure.Narrower, Removed: true}
 	for name, c := range map[string]struct {
 		change    func(settingCase)
 		isSetting bool
@@ -74,6 +75,8 @@ func TestWhichUpdatesOfARollbackAreSettings(t *testing.T) {
 		"code":                        {func(c settingCase) { c.schema.Code = []string{"Note"} }, false},
 		"a definition":                {func(c settingCase) { c.schema.Witness.Name = "Note" }, false},
 		"a change of access":          {func(c settingCase) { c.jobs.Access = []exposure.Change{{}} }, false},
+		"a revoke":                    {func(c settingCase) { c.jobs.Access = []exposure.Change{revoke} }, true},
+		"a revoke beside a grant":     {func(c settingCase) { c.jobs.Access = []exposure.Change{revoke, {Effect: exposure.Wider}} }, false},
 		"a policy":                    {func(c settingCase) { c.schema.PermissionDelay = time.Second }, false},
 		"a removed object":            {restores("Stream", nil, map[string]any{"View": "KEYS"}), false},
 		"a removed member":            {restores("Options.Mode", nil, "a"), false},
