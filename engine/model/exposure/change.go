@@ -96,6 +96,12 @@ func (c Change) Opens() bool {
 	return mayWiden && isNotable
 }
 
+// WidensOwnAccess reports whether the change may let its subject do more, as opposed to letting others use the subject.
+func (c Change) WidensOwnAccess() bool {
+	mayWiden := c.Effect == Wider || (c.Effect == Unclear && !c.Removed)
+	return c.Area == Permissions && len(c.Principals) == 0 && mayWiden
+}
+
 // IsPolicyOf reports whether the change is a statement in the resource policy of the resource with this logical ID.
 func (c Change) IsPolicyOf(id string) bool {
 	return c.Kind == Statement && c.Subject == Mention(id) && len(c.Principals) > 0

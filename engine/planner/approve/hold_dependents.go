@@ -42,7 +42,7 @@ func needsChangeOf(d *pass.Draft, it, held *plan.Item) bool {
 	if it.Group != "" && it.Group == held.Group {
 		return true
 	}
-	if slices.Contains(it.Marks.AwaitsAccessOf, held.ID) {
+	if slices.Contains(it.Marks.AwaitsAccessOf, held.ID) && !d.Plan.MayLackHeldAccess(it, held) {
 		return true
 	}
 	declared := d.Graph.Resource(it.ID)
