@@ -61,7 +61,11 @@ func (t *task) parentGoesWithMembers(s *decide.Subject) bool {
 		return false
 	}
 	it := t.deployment.remover(record.Ref{ID: parent.ID, Gen: parent.Gen})
-	return it != nil && it.DeletesObject() && it.Marks.LosesMembers && t.deployment.approved(it)
+	if it == nil {
+		return false
+	}
+	takesMembersAlong := it.DeletesObject() && it.Marks.LosesMembers
+	return takesMembersAlong && t.deployment.approved(it)
 }
 
 // declaringSiblings returns the records that may declare a member, including those that this run has made or removed.
