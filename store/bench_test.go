@@ -112,7 +112,7 @@ func BenchmarkWatched(b *testing.B) {
 
 // timedCreates makes n creates as a run does, a line in the spool for each commit, and returns how long each commit took.
 func timedCreates(b *testing.B, s *store.Store, f record.Fence, n int) []time.Duration {
-	w, err := s.SpoolWriter(f.Execution)
+	w, err := s.SpoolWriter(f.RunID)
 	must(b, err)
 	defer w.Close()
 	took := make([]time.Duration, 2*n)

@@ -17,7 +17,7 @@ func (s *Store) Check(ctx context.Context, known func(typ string) bool) ([]recor
 	err := s.readSnapshot(ctx, func(v *view) error {
 		c.view = v
 		for _, check := range []func() error{c.checkRecords, c.checkClaims, c.checkClaimIndex, c.checkTombstones, c.checkJournal,
-			c.checkStepNumbers, c.checkReferences, c.checkLocks, c.checkExecutions, c.checkPlanIndex, c.checkPlans,
+			c.checkStepNumbers, c.checkReferences, c.checkLocks, c.checkRuns, c.checkPlanIndex, c.checkPlans,
 			c.checkDecisions, c.checkEvidence, c.checkSums} {
 			if err := check(); err != nil {
 				return err

@@ -59,7 +59,7 @@ func (c *checker) checkTombstones() error {
 func (c *checker) checkJournal() error {
 	return checkEach(c, bucketJournal, func(s *record.Step) record.StackID { return s.Stack },
 		func(f record.Flaw, s record.StackID, rest string, step *record.Step) {
-			c.runs[step.Execution] = true
+			c.runs[step.RunID] = true
 			c.ids[resourceName(s, step.ID)] = true
 			c.removed[resourceName(s, step.ID)] = step.Name == record.StepDropped(step.ID)
 			f.Kind = record.FlawJournal
@@ -108,7 +108,7 @@ func (c *checker) checkLocks() error {
 	return checkEach(c, bucketLocks, func(h *record.Lock) record.StackID { return h.Stack },
 		func(f record.Flaw, s record.StackID, _ string, h *record.Lock) {
 			for from := h; from != nil; from = from.Taken {
-				c.runs[from.Execution] = true
+				c.runs[from.RunID] = true
 			}
 			f.Kind = record.FlawLock
 			f.Remedy = "check who has it, then clear it"
@@ -121,15 +121,15 @@ func (c *checker) checkLocks() error {
 				f.Text = fmt.Sprintf("it has number %d, but the counter is at %d", h.Epoch, last)
 				c.add(f)
 			}
-			if h.Execution == "" {
+			if h.RunID == "" {
 				f.Text = "it names no run"
 				c.add(f)
 			}
 		})
 }
 
-func (c *checker) checkExecutions() error {
-	return checkEach(c, bucketExecutions, func(e *record.Run) record.StackID { return e.Stack },
+func (c *checker) checkRuns() error {
+	return checkEach(c, bucketRuns, func(e *record.Run) record.StackID { return e.Stack },
 		func(f record.Flaw, _ record.StackID, rest string, e *record.Run) {
 			c.runs[rest] = true
 			c.runs[e.ID] = true

@@ -207,8 +207,8 @@ func openAndLock(dir, name string) (*store.Store, record.Fence, error) {
 		return nil, record.Fence{}, err
 	}
 	of := named(name)
-	h, err := s.Acquire(ctx, record.Lock{Stack: of, Execution: "x1", Owner: store.Owner()})
-	return s, record.Fence{Stack: of, Execution: "x1", Epoch: h.Epoch}, err
+	h, err := s.Acquire(ctx, record.Lock{Stack: of, RunID: "x1", Owner: store.Owner()})
+	return s, record.Fence{Stack: of, RunID: "x1", Epoch: h.Epoch}, err
 }
 
 // child is another process on a store.

@@ -60,7 +60,7 @@ func (c *committer) do(j *job) error {
 	}
 	if j.fence != nil {
 		j.stack = j.fence.Stack
-		j.run = j.fence.Execution
+		j.run = j.fence.RunID
 	}
 	j.done = make(chan struct{})
 	if !c.add(j) {

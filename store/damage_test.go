@@ -160,7 +160,7 @@ func TestAStackReportsItsRowsUnderDamagedKeys(t *testing.T) {
 		return err
 	})
 	must(t, err)
-	if _, err := s.Acquire(ctx, record.Lock{Stack: stack, Execution: "x2", Owner: store.Owner()}); !errors.Is(err, record.ErrDamaged) {
+	if _, err := s.Acquire(ctx, record.Lock{Stack: stack, RunID: "x2", Owner: store.Owner()}); !errors.Is(err, record.ErrDamaged) {
 		t.Errorf("a stack whose lock is under another key was given away: %v", err)
 	}
 }

@@ -11,7 +11,7 @@ func TestEachReadOfARecordIsCurrentAndItsOwn(t *testing.T) {
 	t.Parallel()
 	s := newStore(t)
 	shop := record.StackID{Name: "shop", Scope: resource.Scope{Partition: "aws", Account: "123456789012", Region: "eu-west-1"}}
-	h, err := s.Acquire(ctx, record.Lock{Stack: shop, Execution: "x1"})
+	h, err := s.Acquire(ctx, record.Lock{Stack: shop, RunID: "x1"})
 	must(t, err)
 	r := fileRecord(shop, 1)
 	put := func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: record.StepCreating(r.ID, 1)}) }

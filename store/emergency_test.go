@@ -15,7 +15,7 @@ import (
 
 func evidence(ids ...string) (out []record.Evidence) {
 	for _, id := range ids {
-		out = append(out, record.Evidence{Stack: stack, ID: id, Gen: 1, Nonce: "n-" + id, Execution: "x0", Source: "?"})
+		out = append(out, record.Evidence{Stack: stack, ID: id, Gen: 1, Nonce: "n-" + id, RunID: "x0", Source: "?"})
 	}
 	return out
 }
@@ -64,7 +64,7 @@ func TestAnEmergencyFileIsAnnouncedAndImportedOnceAsEvidence(t *testing.T) { // 
 	}
 	// A crash between the commit and the rename leaves the file where it was.
 	must(t, os.WriteFile(path, copied, 0o600))
-	if _, err := next.Take(ctx, f.Execution, record.Lock{Stack: stack, Execution: "x2"}); err != nil {
+	if _, err := next.Take(ctx, f.RunID, record.Lock{Stack: stack, RunID: "x2"}); err != nil {
 		t.Fatal(err)
 	}
 	if got := importedEvidence(t, next); len(got) != 2 {

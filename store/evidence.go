@@ -79,7 +79,7 @@ func (t *tx) addNewEvidence(id record.StackID, list []record.Evidence) error {
 // sameEvidence reports whether two pieces of evidence tell of the same answer, wherever each was imported from.
 func sameEvidence(a, b record.Evidence) bool {
 	sameRecord := a.ID == b.ID && a.Gen == b.Gen
-	sameRequest := a.Nonce == b.Nonce && a.Execution == b.Execution
+	sameRequest := a.Nonce == b.Nonce && a.RunID == b.RunID
 	sameAnswer := a.At.Equal(b.At) && maps.Equal(a.Key, b.Key)
 	return sameRecord && sameRequest && sameAnswer
 }

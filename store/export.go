@@ -68,12 +68,12 @@ func (v *view) exportStack(id record.StackID) (record.StackExport, []record.BadR
 	records, bad, recordErr := v.Records(id)
 	tombstones, tombstoneErr := v.Tombstones(id)
 	steps, stepErr := v.Steps(id, 0, 0)
-	runs, runErr := v.Executions(id)
+	runs, runErr := v.Runs(id)
 	decisions, decisionErr := v.Decisions(id)
 	evidence, evidenceErr := v.Evidence(id)
 	sources, sourceErr := v.readableSources(id)
 	out := record.StackExport{Stack: id, Epoch: epoch, KeyID: key, Records: emptyNotNil(records), Tombstones: emptyNotNil(tombstones),
-		Journal: emptyNotNil(steps), Executions: emptyNotNil(runs), Decisions: emptyNotNil(decisions), Evidence: emptyNotNil(evidence),
+		Journal: emptyNotNil(steps), Runs: emptyNotNil(runs), Decisions: emptyNotNil(decisions), Evidence: emptyNotNil(evidence),
 		Sources: sources}
 	if locked {
 		out.Lock = &lock

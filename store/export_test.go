@@ -27,13 +27,13 @@ func storeWithHistory(t *testing.T) *store.Store {
 	sealer, err := s.SealerOf(ctx, stack)
 	must(t, err)
 	other := record.StackID{Name: "orders", Scope: resource.Scope{Partition: "aws", Account: "123456789012", Region: "eu-west-1"}}
-	h, err := s.Acquire(ctx, record.Lock{Stack: other, Execution: "e-9c41", Verb: "deploy", Owner: store.Owner(), Since: time.Now().UTC()})
+	h, err := s.Acquire(ctx, record.Lock{Stack: other, RunID: "e-9c41", Verb: "deploy", Owner: store.Owner(), Since: time.Now().UTC()})
 	must(t, err)
 	r := record.Record{Stack: other, ID: "Role", Type: "AWS::IAM::Role", Gen: 2, Status: record.Creating, Intent: &record.Intent{Nonce: "5f0e"},
 		Pending: sealer.SealMap(value.Map{"Secret": value.Of("hunter2").AsSensitive()})}
 	gone := fileRecord(stack, 9)
 	must(t,
-		s.Write(ctx, record.Fence{Stack: other, Execution: "e-9c41", Epoch: h.Epoch}, func(tx record.Tx) error {
+		s.Write(ctx, record.Fence{Stack: other, RunID: "e-9c41", Epoch: h.Epoch}, func(tx record.Tx) error {
 			return tx.PutRecord(&r, record.Step{Name: record.StepCreating("Role", 2)})
 		}),
 		putFile(s, f, 9),
@@ -83,7 +83,7 @@ func TestAnImportedStoreHoldsWhatWasExported(t *testing.T) {
 		t.Error(d)
 	}
 	// The counters continue, so no epoch or step number is reused.
-	h, err := to.Acquire(ctx, record.Lock{Stack: stack, Execution: "x2", Owner: store.Owner()})
+	h, err := to.Acquire(ctx, record.Lock{Stack: stack, RunID: "x2", Owner: store.Owner()})
 	if err != nil || h.Epoch != 2 {
 		t.Errorf("epoch %d, %v; want 2", h.Epoch, err)
 	}

@@ -73,11 +73,11 @@ func (t *tx) checkFence(f record.Fence) error {
 	case err != nil:
 		return err
 	case !found:
-		return fmt.Errorf("write %s: run %s: %w (the stack is unlocked now)", f.Stack, f.Execution, record.ErrStale)
+		return fmt.Errorf("write %s: run %s: %w (the stack is unlocked now)", f.Stack, f.RunID, record.ErrStale)
 	//seed:check-fence
-	case h.Execution != f.Execution || h.Epoch != f.Epoch:
-		return fmt.Errorf("write %s: run %s with lock number %d: %w (%s has number %d)", f.Stack, f.Execution, f.Epoch,
-			record.ErrStale, h.Execution, h.Epoch)
+	case h.RunID != f.RunID || h.Epoch != f.Epoch:
+		return fmt.Errorf("write %s: run %s with lock number %d: %w (%s has number %d)", f.Stack, f.RunID, f.Epoch,
+			record.ErrStale, h.RunID, h.Epoch)
 	}
 	return nil
 }

@@ -26,7 +26,7 @@ type content struct {
 	Bad        []record.BadRecord
 	Lock       record.Lock
 	Tombstones []record.Tombstone
-	Rest       []any // journal, executions, decisions, evidence, plan
+	Rest       []any // journal, runs, decisions, evidence, plan
 }
 
 func readContent(s *store.Store) (all content, err error) {
@@ -36,7 +36,7 @@ func readContent(s *store.Store) (all content, err error) {
 		all.Lock, _, errs[1] = v.Lock(stack)
 		all.Tombstones, errs[2] = v.Tombstones(stack)
 		steps, e3 := v.Steps(stack, 0, 0)
-		runs, e4 := v.Executions(stack)
+		runs, e4 := v.Runs(stack)
 		decisions, e5 := v.Decisions(stack)
 		evidence, e6 := v.Evidence(stack)
 		fingerprint, e7 := v.LastPlan(stack)
@@ -57,7 +57,7 @@ func TestWhateverHappensToAByteIsHarmlessOrReported(t *testing.T) {
 	whole := usedPages(t, dir)
 	truth, err := readFile(t, whole, nil)
 	must(t, err)
-	if len(truth.Records) != 99 || len(truth.Tombstones) != 1 || truth.Lock.Execution == "" {
+	if len(truth.Records) != 99 || len(truth.Tombstones) != 1 || truth.Lock.RunID == "" {
 		t.Fatalf("the store to be damaged has %d records, %v and %v", len(truth.Records), truth.Tombstones, truth.Lock)
 	}
 	seed := testtool.Seed()

@@ -57,9 +57,9 @@ func openStore(t testing.TB, dir string, o store.Options) *store.Store {
 // lockStack locks stack.
 func lockStack(t testing.TB, s record.Store) record.Fence {
 	t.Helper()
-	h, err := s.Acquire(ctx, record.Lock{Stack: stack, Execution: "x1", Verb: "deploy", Owner: store.Owner()})
+	h, err := s.Acquire(ctx, record.Lock{Stack: stack, RunID: "x1", Verb: "deploy", Owner: store.Owner()})
 	must(t, err)
-	return record.Fence{Stack: stack, Execution: "x1", Epoch: h.Epoch}
+	return record.Fence{Stack: stack, RunID: "x1", Epoch: h.Epoch}
 }
 
 // putFile writes one fileRecord.
@@ -78,9 +78,9 @@ func fileRecord(s record.StackID, i int) record.Record {
 	return record.Record{Stack: s, ID: id, Type: "Std::FS::File", Gen: 1, Status: record.Creating, Origin: record.ByCreate,
 		Key: resource.Key{"Machine": "0123456789abcdef", "Path": path}, Physical: path, Claim: "local/0123456789abcdef/" + path,
 		Pending: params, DeletionPolicy: record.PolicyDelete, UpdateReplacePolicy: record.PolicyDelete,
-		Intent: &record.Intent{Nonce: "0011223344556677", Execution: "x1", At: time.Now(), Name: path,
+		Intent: &record.Intent{Nonce: "0011223344556677", RunID: "x1", At: time.Now(), Name: path,
 			Params: params, Preflight: record.Preflight{Absent: true, Source: "lstat", At: time.Now()},
-			Attempts: []record.Attempt{{N: 1, Execution: "x1", SentAt: time.Now(), Outcome: verdict.Sent}}},
+			Attempts: []record.Attempt{{N: 1, RunID: "x1", SentAt: time.Now(), Outcome: verdict.Sent}}},
 		UpdatedAt: time.Now()}
 }
 

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-// PutStep appends a step of the fence's execution and returns its sequence number.
+// PutStep appends a step of the fence's run and returns its sequence number.
 func (t *tx) PutStep(step record.Step) (uint64, error) {
 	if step.Stack.IsZero() {
 		step.Stack = t.fence.Stack
@@ -21,7 +21,7 @@ func (t *tx) PutStep(step record.Step) (uint64, error) {
 	if step.Name == "" {
 		return 0, errors.New("write step: it has no name")
 	}
-	step.Execution = t.fence.Execution
+	step.RunID = t.fence.RunID
 	step.Epoch = t.fence.Epoch
 	var err error
 	//seed:journal-number
@@ -46,29 +46,29 @@ func (v *view) Steps(s record.StackID, from uint64, limit int) ([]record.Step, e
 	return list(v, bucketJournal, s, number(from), limit, stepTable.stackOf)
 }
 
-// PutExecution writes the summary of an execution of the fence's stack.
-func (t *tx) PutExecution(e record.Run) error {
+// PutRun writes the summary of a run of the fence's stack.
+func (t *tx) PutRun(e record.Run) error {
 	if err := t.checkStack("run "+e.ID, e.Stack); err != nil {
 		return err
 	}
 	if e.ID == "" {
 		return errors.New("write run: it has no ID")
 	}
-	return t.putExecution(e)
+	return t.putRun(e)
 }
 
-func (t *tx) putExecution(e record.Run) error {
-	return t.put(bucketExecutions, executionKey(e.Stack, e.ID), e)
+func (t *tx) putRun(e record.Run) error {
+	return t.put(bucketRuns, runKey(e.Stack, e.ID), e)
 }
 
 var runTable = table[record.Run]{
-	bucket:  bucketExecutions,
+	bucket:  bucketRuns,
 	stackOf: func(e *record.Run) record.StackID { return e.Stack },
 	order:   oldestFirst,
 }
 
-// Executions returns the stack's executions, oldest first.
-func (v *view) Executions(s record.StackID) ([]record.Run, error) {
+// Runs returns the stack's runs, oldest first.
+func (v *view) Runs(s record.StackID) ([]record.Run, error) {
 	return sharedRows(v, runTable, s)
 }
 

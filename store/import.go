@@ -133,7 +133,7 @@ func (t *tx) importStack(e *record.StackExport, keys keyring) error {
 	return errors.Join(
 		putAll(t, bucketTombstones, e.Tombstones, tombstoneKey),
 		putAll(t, bucketJournal, e.Journal, func(s record.Step) string { return numberedKey(s.Stack, s.Seq) }),
-		putAll(t, bucketExecutions, e.Executions, func(x record.Run) string { return executionKey(x.Stack, x.ID) }),
+		putAll(t, bucketRuns, e.Runs, func(x record.Run) string { return runKey(x.Stack, x.ID) }),
 		putAll(t, bucketDecisions, e.Decisions, decisionKey),
 		putAll(t, bucketEvidence, e.Evidence, func(x record.Evidence) string { return numberedKey(x.Stack, x.Seq) }))
 }

@@ -22,13 +22,13 @@ const (
 	bucketEpochs     = "epochs"     // stack → last epoch given; never removed (S33)
 	bucketEvidence   = "evidence"   // stack, number → Evidence
 	bucketTombstones = "tombstones" // stack, ID, generation, sequence → Tombstone
-	bucketExecutions = "executions" // stack, ID → Run
+	bucketRuns       = "executions" // stack, ID → Run
 	bucketSources    = "sources"    // stack, digest → Source.Packed
 	bucketClaims     = "claims"     // claim → key in records (S3)
 )
 
 var buckets = []string{bucketMeta, bucketRecords, bucketJournal, bucketPlans, bucketPlanIndex, bucketDecisions,
-	bucketLocks, bucketEpochs, bucketEvidence, bucketTombstones, bucketExecutions, bucketSources, bucketClaims}
+	bucketLocks, bucketEpochs, bucketEvidence, bucketTombstones, bucketRuns, bucketSources, bucketClaims}
 
 // Keys of the meta bucket.
 const (
@@ -102,7 +102,7 @@ func resourceKey(id string, gen int) string {
 	return url.PathEscape(id) + "/" + "00000000"[:max(0, 8-len(n))] + n
 }
 
-func executionKey(s record.StackID, id string) string { return stackKey(s) + id }
+func runKey(s record.StackID, id string) string { return stackKey(s) + id }
 
 // splitRecordKey is the reverse of recordKey.
 func splitRecordKey(key string) (s record.StackID, id string, gen int, err error) {

@@ -33,14 +33,14 @@ func (s *Store) Take(ctx context.Context, from string, h record.Lock) (record.Lo
 }
 
 // lockOf returns a stack's lock if it belongs to the run.
-func (t *tx) lockOf(s record.StackID, execution string) (*record.Lock, error) {
+func (t *tx) lockOf(s record.StackID, runID string) (*record.Lock, error) {
 	now, found, err := t.Lock(s)
 	switch {
 	case err != nil:
 		return nil, err
 	case !found:
-		return nil, fmt.Errorf("run %s: %w", execution, record.ErrNoLock)
-	case now.Execution != execution:
+		return nil, fmt.Errorf("run %s: %w", runID, record.ErrNoLock)
+	case now.RunID != runID:
 		return nil, &record.LockedError{Lock: now}
 	}
 	return &now, nil
@@ -48,12 +48,12 @@ func (t *tx) lockOf(s record.StackID, execution string) (*record.Lock, error) {
 
 // lockStack writes h with the next epoch. allow may refuse, and returns the lock that h replaces.
 func (s *Store) lockStack(ctx context.Context, h record.Lock, allow func(*tx) (*record.Lock, error)) (record.Lock, error) {
-	if h.Stack.IsZero() || h.Execution == "" {
+	if h.Stack.IsZero() || h.RunID == "" {
 		return record.Lock{}, errors.New("a lock needs a stack and a run")
 	}
 	quiet := s.measureSilence(ctx, h.Stack)
 	keys, _ := s.keyFile() // SealerOf reports a bad key file
-	err := s.commits.do(&job{ctx: ctx, stack: h.Stack, run: h.Execution, f: func(t *tx) (err error) {
+	err := s.commits.do(&job{ctx: ctx, stack: h.Stack, run: h.RunID, f: func(t *tx) (err error) {
 		h.Taken, err = allow(t)
 		if err != nil {
 			return err
@@ -92,21 +92,21 @@ func (s *Store) lockStack(ctx context.Context, h record.Lock, allow func(*tx) (*
 // recordStart records the start of h's run, and the fate of the run that it took the lock from.
 func (t *tx) recordStart(h record.Lock) error {
 	if h.Taken != nil {
-		if err := t.recordInterruption(*h.Taken, "its lock was taken by "+h.Execution+" ("+h.Verb+")"); err != nil {
+		if err := t.recordInterruption(*h.Taken, "its lock was taken by "+h.RunID+" ("+h.Verb+")"); err != nil {
 			return err
 		}
 	}
-	return t.putExecution(h.Begun())
+	return t.putRun(h.Begun())
 }
 
 // recordInterruption records why a run has no end.
 func (t *tx) recordInterruption(h record.Lock, why string) error {
 	e := h.Begun()
-	if _, err := t.read(bucketExecutions, executionKey(h.Stack, h.Execution), &e); err != nil {
+	if _, err := t.read(bucketRuns, runKey(h.Stack, h.RunID), &e); err != nil {
 		return err
 	}
 	e.Result = why
-	return t.putExecution(e)
+	return t.putRun(e)
 }
 
 // raiseEpoch returns a stack's next epoch. The counter outlives locks, so no epoch is reused.
@@ -125,7 +125,7 @@ func (t *tx) raiseEpoch(s record.StackID) (epoch uint64, err error) {
 func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Run) error {
 	crash.At(ctx, crash.BeforeRelease)
 	err := s.commits.do(&job{ctx: ctx, fence: &fence, f: func(t *tx) error {
-		if err := t.PutExecution(e); err != nil {
+		if err := t.PutRun(e); err != nil {
 			return err
 		}
 		return t.remove(bucketLocks, stackKey(fence.Stack))
@@ -138,7 +138,7 @@ func (s *Store) Release(ctx context.Context, fence record.Fence, e record.Run) e
 	}
 	return s.live.read(func(v *view) error {
 		h, found, err := v.Lock(fence.Stack)
-		stillOurs := found && h.Execution == fence.Execution && h.Epoch == fence.Epoch
+		stillOurs := found && h.RunID == fence.RunID && h.Epoch == fence.Epoch
 		if err == nil && stillOurs {
 			err = fmt.Errorf("%w: %s: %s is still locked after its release", record.ErrWrite, s.path, fence.Stack)
 		}
@@ -155,12 +155,12 @@ func (s *Store) unlocked(stack record.StackID) {
 }
 
 // ClearLock removes a dead run's lock. The epoch stays, so that run can never write again.
-// An empty execution removes only an unreadable lock.
-func (s *Store) ClearLock(ctx context.Context, stack record.StackID, execution string) error {
+// An empty runID removes only an unreadable lock.
+func (s *Store) ClearLock(ctx context.Context, stack record.StackID, runID string) error {
 	return s.commits.do(&job{ctx: ctx, stack: stack, f: func(t *tx) error {
-		h, err := t.lockOf(stack, execution)
+		h, err := t.lockOf(stack, runID)
 		switch {
-		case execution == "" && errors.Is(err, record.ErrDamaged): // its run is unknown, so no summary can be updated
+		case runID == "" && errors.Is(err, record.ErrDamaged): // its run is unknown, so no summary can be updated
 			return t.remove(bucketLocks, stackKey(stack))
 		case err != nil:
 			return fmt.Errorf("clear the lock of %s: %w", stack, err)
@@ -201,7 +201,7 @@ func (v *view) Lock(s record.StackID) (h record.Lock, found bool, err error) {
 	switch {
 	case found && h.Stack != s:
 		return record.Lock{}, false, v.undecodable(bucketLocks, key, fmt.Errorf("it belongs to stack %s", h.Stack))
-	case found && h.Execution == "":
+	case found && h.RunID == "":
 		return record.Lock{}, false, v.undecodable(bucketLocks, key, errors.New("it names no run"))
 	}
 	return h, found, err

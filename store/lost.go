@@ -55,7 +55,7 @@ func (s *Store) UnknownRuns(ctx context.Context, stack record.StackID) (files []
 	}
 	err = s.Read(ctx, func(v record.View) error {
 		for id, runs := range byStack {
-			known, err := v.Executions(id)
+			known, err := v.Runs(id)
 			if err != nil {
 				return err
 			}

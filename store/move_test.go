@@ -32,7 +32,7 @@ func TestMoveThereAndBack(t *testing.T) { // S57
 	back := openPlace(t, folder(local))
 	wantStacks(t, back, want)
 	wantError(t, openError(team.place(t)), record.ErrMoved)
-	_, err := there.Acquire(ctx, record.Lock{Stack: named("new"), Execution: "x2"})
+	_, err := there.Acquire(ctx, record.Lock{Stack: named("new"), RunID: "x2"})
 	wantError(t, err, record.ErrMoved)
 	wantError(t, there.AddEvidence(ctx, record.Evidence{Stack: named("a")}), record.ErrMoved)
 	for _, s := range []*store.Store{there, back} {

@@ -61,7 +61,7 @@ func (t *tx) prunePlans(stack record.StackID, fingerprint, key string) error {
 	if err != nil {
 		return err
 	}
-	runs, _ := t.view.Executions(stack) // a damaged run must not keep a plan from being saved
+	runs, _ := t.view.Runs(stack) // a damaged run must not keep a plan from being saved
 	ran := map[string]bool{}
 	for _, run := range runs {
 		if !run.Refused {

@@ -52,7 +52,7 @@ func TestAReleasedStoreOpensWhole(t *testing.T) {
 	must(t, s.Read(ctx, func(v record.View) error {
 		stacks, err := v.Stacks()
 		for _, stack := range stacks {
-			runs, err := v.Executions(stack)
+			runs, err := v.Runs(stack)
 			must(t, err)
 			for _, run := range runs {
 				text, kept, err := v.Plan(run.Plan)
@@ -66,7 +66,7 @@ func TestAReleasedStoreOpensWhole(t *testing.T) {
 		return err
 	}))
 	if plans < 4 {
-		t.Errorf("%d executions with a plan, want those of both stacks", plans)
+		t.Errorf("%d runs with a plan, want those of both stacks", plans)
 	}
 }
 

@@ -21,7 +21,7 @@ type history struct {
 }
 
 func historyIn(v record.View) (history, error) {
-	runs, runErr := v.Executions(stack)
+	runs, runErr := v.Runs(stack)
 	tombstones, tombstoneErr := v.Tombstones(stack)
 	steps, stepErr := v.Steps(stack, 0, 0)
 	return history{runs, tombstones, steps}, errors.Join(runErr, tombstoneErr, stepErr)
@@ -39,7 +39,7 @@ func readHistory(t *testing.T, s *store.Store) (h history) {
 // beginRun locks the stack, and leaves a tombstone and a step.
 func beginRun(t *testing.T, s *store.Store, id string) record.Lock {
 	t.Helper()
-	lock, err := s.Acquire(ctx, record.Lock{Stack: stack, Execution: id, Basis: record.Basis{Tags: map[string]string{"team": "shop"}}})
+	lock, err := s.Acquire(ctx, record.Lock{Stack: stack, RunID: id, Basis: record.Basis{Tags: map[string]string{"team": "shop"}}})
 	must(t, err)
 	must(t, s.Write(ctx, lock.Fence(), func(tx record.Tx) error {
 		tombstone := record.Tombstone{Stack: stack, ID: id, Type: "Std::FS::File", Gen: 1, Nonces: []string{"first"}}
@@ -134,7 +134,7 @@ func TestASharedListHidesNoLaterDamage(t *testing.T) {
 
 	for range 2 {
 		must(t, s.Read(ctx, func(v record.View) error {
-			runs, err := v.Executions(stack)
+			runs, err := v.Runs(stack)
 			if !errors.Is(err, record.ErrDamaged) || len(runs) != 1 {
 				t.Errorf("got %d runs and %v, want the sound run and an error", len(runs), err)
 			}

@@ -38,7 +38,7 @@ func (t *tx) putSource(stack record.StackID, s record.Source) error {
 	if stored, _ := t.value(bucketSources, sourceKey(stack, s.Digest)); stored != nil { // a damaged one is written again
 		return nil
 	}
-	runs, err := t.view.Executions(stack)
+	runs, err := t.view.Runs(stack)
 	if err != nil {
 		return err
 	}

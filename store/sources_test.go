@@ -26,7 +26,7 @@ func openForSources(t *testing.T, dir string) *Store {
 // deployWithSource records a run whose source is "packed", with the digest "d".
 func deployWithSource(t *testing.T, s *Store, run string) {
 	t.Helper()
-	wanted := record.Lock{Stack: sourceStack, Execution: run, Verb: "deploy", Basis: record.Basis{Source: "d"}, Source: []byte("packed")}
+	wanted := record.Lock{Stack: sourceStack, RunID: run, Verb: "deploy", Basis: record.Basis{Source: "d"}, Source: []byte("packed")}
 	lock, err := s.Acquire(t.Context(), wanted)
 	if err == nil {
 		err = s.Release(t.Context(), lock.Fence(), lock.Begun())

@@ -23,12 +23,12 @@ const (
 
 const spoolExt = ".ndjson"
 
-// spoolPath is the file of an execution's events.
-func spoolPath(dir, execution string) (string, error) {
-	if execution == "" || strings.HasPrefix(execution, ".") || strings.ContainsAny(execution, "/\\\x00") {
-		return "", fmt.Errorf("%q is not a run ID", execution)
+// spoolPath is the file of a run's events.
+func spoolPath(dir, runID string) (string, error) {
+	if runID == "" || strings.HasPrefix(runID, ".") || strings.ContainsAny(runID, "/\\\x00") {
+		return "", fmt.Errorf("%q is not a run ID", runID)
 	}
-	return filepath.Join(dir, spoolDir, execution+spoolExt), nil
+	return filepath.Join(dir, spoolDir, runID+spoolExt), nil
 }
 
 // pruneSpools removes the oldest spools beyond the limits. newest is about to be written and counts too.
@@ -43,7 +43,7 @@ func (s *Store) pruneSpools(newest string) error {
 			if h, ok, err := v.Lock(id); err != nil {
 				return err
 			} else if ok {
-				held[h.Execution] = true
+				held[h.RunID] = true
 			}
 		}
 		return nil
@@ -83,15 +83,15 @@ func (s *Store) pruneSpools(newest string) error {
 
 // SpoolWriter appends to a run's event file, and prunes old ones. It does not buffer, so followers see whole lines.
 // It does not sync either: the journal is the durable record.
-func (s *Store) SpoolWriter(execution string) (io.WriteCloser, error) {
-	path, err := spoolPath(s.dir, execution)
+func (s *Store) SpoolWriter(runID string) (io.WriteCloser, error) {
+	path, err := spoolPath(s.dir, runID)
 	if err != nil {
 		return nil, err
 	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return nil, fmt.Errorf("open event file: %w", err)
 	}
-	if err := s.pruneSpools(execution); err != nil {
+	if err := s.pruneSpools(runID); err != nil {
 		s.opts.Log("old event files were not removed: %v", err)
 	}
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o600)
@@ -102,8 +102,8 @@ func (s *Store) SpoolWriter(execution string) (io.WriteCloser, error) {
 }
 
 // ReadSpool calls line for each complete line that a run has written from an offset on. It returns the offset of the next line.
-func (s *Store) ReadSpool(execution string, offset int64, line func([]byte)) (int64, error) {
-	path, err := spoolPath(s.dir, execution)
+func (s *Store) ReadSpool(runID string, offset int64, line func([]byte)) (int64, error) {
+	path, err := spoolPath(s.dir, runID)
 	if err != nil {
 		return offset, err
 	}

@@ -40,9 +40,9 @@ func spools(t *testing.T, s *store.Store) []string {
 }
 
 // startSpool opens a new run's spool, which prunes old ones.
-func startSpool(t *testing.T, s *store.Store, execution string) {
+func startSpool(t *testing.T, s *store.Store, runID string) {
 	t.Helper()
-	w, err := s.SpoolWriter(execution)
+	w, err := s.SpoolWriter(runID)
 	must(t, err)
 	w.Close()
 }
@@ -50,7 +50,7 @@ func startSpool(t *testing.T, s *store.Store, execution string) {
 func TestOldSpoolsArePruned(t *testing.T) {
 	t.Parallel()
 	s := newStore(t)
-	lockStack(t, s) // of execution x1, which may be watched
+	lockStack(t, s) // of run x1, which may be watched
 	writeSpool(t, s, "x1.ndjson", 100, 1000)
 	writeSpool(t, s, "notes.txt", 100, 2000) // not ours
 	for i := range 80 {

@@ -119,7 +119,7 @@ func TestAReadOnlyStoreRefusesEveryWrite(t *testing.T) {
 	s := newStore(t)
 	f := lockStack(t, s)
 	r := openStore(t, s.Dir(), store.Options{ReadOnly: true})
-	_, acquired := r.Acquire(ctx, record.Lock{Stack: stack, Execution: "x2"})
+	_, acquired := r.Acquire(ctx, record.Lock{Stack: stack, RunID: "x2"})
 	for name, err := range map[string]error{"write": putFile(r, f, 1), "acquire": acquired,
 		"plan": r.SavePlan(ctx, stack, "p", nil), "clear": r.ClearLock(ctx, stack, "x1"), "forget": r.ForgetPlans(ctx, stack)} {
 		if !errors.Is(err, record.ErrWrite) {
@@ -217,7 +217,7 @@ func TestAnUnreadableLockCanOnlyBeCleared(t *testing.T) {
 			s := newStore(t)
 			f := lockStack(t, s)
 			tamper(t, s.Dir(), spoil)
-			next := record.Lock{Stack: stack, Execution: "x2", Verb: "deploy", Owner: store.Owner()}
+			next := record.Lock{Stack: stack, RunID: "x2", Verb: "deploy", Owner: store.Owner()}
 			_, acquired := s.Acquire(ctx, next)
 			_, taken := s.Take(ctx, "x1", next)
 			_, fromNobody := s.Take(ctx, "", next)

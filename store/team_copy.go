@@ -84,7 +84,7 @@ func (t *team) isDormant(id record.StackID) bool {
 	var active bool
 	err := t.store.live.read(func(v *view) error {
 		lock, _, lockErr := v.Lock(id)
-		active = lock.Execution != ""
+		active = lock.RunID != ""
 		scanErr := v.scan(bucketRecords, stackKey(id), "", func(string, []byte) error {
 			active = true
 			return errStop

@@ -137,7 +137,7 @@ func TestTeamRunStopsItsHeartbeatAfterATakeover(t *testing.T) {
 	}}.place(t)
 	place.Team.Heartbeat = time.Millisecond
 	old := lock(t, openPlace(t, place), "a")
-	must(t, team.machine(t).ClearLock(ctx, old.Stack, old.Execution))
+	must(t, team.machine(t).ClearLock(ctx, old.Stack, old.RunID))
 	for beats.Store(0); decoded(t, exported(t, old.Store)).Stacks[0].Lock != nil; time.Sleep(time.Millisecond) {
 		if beats.Load() > 5 {
 			t.Fatal("it keeps beating")

@@ -109,9 +109,9 @@ type locked struct {
 
 func lock(t *testing.T, s *store.Store, name string) locked {
 	t.Helper()
-	h, err := s.Acquire(ctx, record.Lock{Stack: named(name), Execution: "x1", Owner: store.Owner()})
+	h, err := s.Acquire(ctx, record.Lock{Stack: named(name), RunID: "x1", Owner: store.Owner()})
 	must(t, err)
-	return locked{s, record.Fence{Stack: h.Stack, Execution: h.Execution, Epoch: h.Epoch}}
+	return locked{s, record.Fence{Stack: h.Stack, RunID: h.RunID, Epoch: h.Epoch}}
 }
 
 func (l locked) put(id string) error {
@@ -125,7 +125,7 @@ func (l locked) drop(id string) error {
 }
 
 func (l locked) release() error {
-	return l.Release(ctx, l.Fence, record.Run{Stack: l.Stack, ID: l.Execution})
+	return l.Release(ctx, l.Fence, record.Run{Stack: l.Stack, ID: l.RunID})
 }
 
 // stacksOf refreshes and checks a store, and returns its content.
@@ -150,7 +150,7 @@ func wantStacks(t *testing.T, s *store.Store, want []record.StackExport) {
 }
 
 func tryLock(s *store.Store, name string) error {
-	_, err := s.Acquire(ctx, record.Lock{Stack: named(name), Execution: "x2"})
+	_, err := s.Acquire(ctx, record.Lock{Stack: named(name), RunID: "x2"})
 	return err
 }
 

@@ -22,9 +22,9 @@ func (t *team) confirmLock(ctx context.Context, h record.Lock) error {
 	defer t.stopHeartbeat(h.Stack) // only after ClearLock, because only a run may write to a sealed store
 	// A lock that was taken over stays, so that the next run also waits for the calls of the one before.
 	if h.Taken != nil {
-		return fmt.Errorf("%w: run %s took the lock and cannot continue: %w", record.ErrWrite, h.Execution, err)
+		return fmt.Errorf("%w: run %s took the lock and cannot continue: %w", record.ErrWrite, h.RunID, err)
 	}
-	return errors.Join(err, t.store.ClearLock(ctx, h.Stack, h.Execution))
+	return errors.Join(err, t.store.ClearLock(ctx, h.Stack, h.RunID))
 }
 
 func (t *team) startHeartbeat(h record.Lock) {
@@ -49,7 +49,7 @@ func (t *team) beat(ctx context.Context, h record.Lock) {
 			t.stopHeartbeat(h.Stack)
 			return
 		}
-		_ = t.await(ctx, func(ctx context.Context) error { return t.log.Beat(ctx, h.Stack, h.Execution) })
+		_ = t.await(ctx, func(ctx context.Context) error { return t.log.Beat(ctx, h.Stack, h.RunID) })
 	}
 }
 
@@ -74,9 +74,9 @@ func (t *team) refreshLock(ctx context.Context, id record.StackID) error {
 	if err != nil {
 		return err
 	}
-	locked := lock.Execution != ""
+	locked := lock.RunID != ""
 	if running := len(t.ownLocks()) > 0; locked && !running { // a run has no use for heartbeats, and no time
-		beat, err := t.log.LastBeat(ctx, id, lock.Execution)
+		beat, err := t.log.LastBeat(ctx, id, lock.RunID)
 		if err != nil {
 			return err
 		}

@@ -31,11 +31,11 @@ func TestRunsKeepTheirOrderWhateverTheClocksSay(t *testing.T) { // S12
 	t.Parallel()
 	s := newStore(t)
 	for i := range 3 {
-		h, err := s.Acquire(ctx, record.Lock{Stack: stack, Execution: fmt.Sprint(i), Since: time.Unix(int64(1000-i), 0)})
+		h, err := s.Acquire(ctx, record.Lock{Stack: stack, RunID: fmt.Sprint(i), Since: time.Unix(int64(1000-i), 0)})
 		must(t, err, s.Release(ctx, h.Fence(), h.Begun()))
 	}
 	must(t, s.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if got := runs[0].ID + runs[1].ID + runs[2].ID; got != "012" {
 			t.Errorf("the order is %s", got)
 		}

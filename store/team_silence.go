@@ -30,7 +30,7 @@ func (s *Store) measureSilence(ctx context.Context, stack record.StackID) silenc
 	var newest position
 	var mayHaveOpenCall bool
 	err := s.live.read(func(v *view) error {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if err != nil {
 			return err
 		}

@@ -41,7 +41,7 @@ func TestTeamLockCheckSeesATakeover(t *testing.T) { // S33
 	t.Parallel()
 	team := newShared(t)
 	old := lock(t, team.machine(t), "a")
-	must(t, team.machine(t).ClearLock(ctx, old.Stack, old.Execution))
+	must(t, team.machine(t).ClearLock(ctx, old.Stack, old.RunID))
 	must(t, old.Read(record.Latest(ctx), func(v record.View) error {
 		_, found, err := v.Lock(old.Stack)
 		if found {
@@ -69,7 +69,7 @@ func TestTeamStaleRunLeavesANewerClaimAlone(t *testing.T) { // S55
 	t.Parallel()
 	team := newShared(t)
 	old, other := lock(t, team.machine(t), "a"), team.machine(t)
-	must(t, other.ClearLock(ctx, old.Stack, old.Execution), lock(t, other, "a").put("Role"))
+	must(t, other.ClearLock(ctx, old.Stack, old.RunID), lock(t, other, "a").put("Role"))
 	before, err := os.ReadFile(team.files(t, "claims/*")[0])
 	must(t, err)
 	wantError(t, old.put("Role"), record.ErrStale)

@@ -45,19 +45,19 @@ func newTx(btx *bolt.Tx, path string) *tx {
 	return &tx{view: view{tx: btx, path: path}, batch: &batch{btx: btx}}
 }
 
-// Executions returns clones, because a job may edit a run in order to store it, and may run more than once.
-func (t *tx) Executions(s record.StackID) ([]record.Run, error) {
-	runs, err := t.view.Executions(s)
+// Runs returns clones, because a job may edit a run in order to store it, and may run more than once.
+func (t *tx) Runs(s record.StackID) ([]record.Run, error) {
+	runs, err := t.view.Runs(s)
 	return cloneEach(runs, (*record.Run).Clone), err
 }
 
-// Tombstones returns clones; see Executions.
+// Tombstones returns clones; see Runs.
 func (t *tx) Tombstones(s record.StackID) ([]record.Tombstone, error) {
 	tombstones, err := t.view.Tombstones(s)
 	return cloneEach(tombstones, (*record.Tombstone).Clone), err
 }
 
-// Steps decodes the steps again, so that they belong to the caller; see Executions.
+// Steps decodes the steps again, so that they belong to the caller; see Runs.
 func (t *tx) Steps(s record.StackID, from uint64, limit int) ([]record.Step, error) {
 	return list(&t.view, bucketJournal, s, number(from), limit, stepTable.stackOf)
 }

@@ -207,10 +207,10 @@ func (v *view) Ancestors() []string {
 }
 
 // A stack is listed if it has a key in one of these buckets.
-var stackBuckets = []string{bucketRecords, bucketLocks, bucketExecutions, bucketTombstones, bucketEvidence, bucketPlans}
+var stackBuckets = []string{bucketRecords, bucketLocks, bucketRuns, bucketTombstones, bucketEvidence, bucketPlans}
 
 // A stack is in use if it has a key in one of these buckets. An epoch alone counts, because it must never be reused.
-var usedBuckets = []string{bucketRecords, bucketLocks, bucketExecutions, bucketTombstones, bucketEvidence, bucketJournal,
+var usedBuckets = []string{bucketRecords, bucketLocks, bucketRuns, bucketTombstones, bucketEvidence, bucketJournal,
 	bucketDecisions, bucketEpochs}
 
 // Stacks returns all stacks, ordered by name and scope.

@@ -64,7 +64,7 @@ func TestPlanAndEventFilesAreNotPackagedAsCode(t *testing.T) {
 	p := w.plan(strings.Replace(function, "{ZipFile: pass}", ".", 1)).Plan
 	w.write("ci.plan", string(must(plan.Encode(p))))
 	w.write("new.ndjson", "")
-	w.write("old.ndjson", string(must(json.Marshal(event.Envelope{N: 1, Execution: "e-1", Event: event.Began{}}))))
+	w.write("old.ndjson", string(must(json.Marshal(event.Envelope{N: 1, RunID: "e-1", Event: event.Began{}}))))
 	_, err := w.Planner.Bind(w.ctx, &prepare.Change{Plan: p})
 	w.check(err)
 	notes := w.planOne(command.PlanOf("app.yaml", "")).Plan.Notes
@@ -96,7 +96,7 @@ func TestRecoverComesNextAfterAnOutageOfTheStore(t *testing.T) {
 		c := w.plan(logGroup)
 		c.Stack.Store = broken(must(w.Store()))
 		r := w.apply(deploy.ExitStore, c)
-		if want := w.Line("recover", c.Plan.Stack.String(), "--take-lock", r.Execution); !slices.Equal(r.Next, []string{want}) {
+		if want := w.Line("recover", c.Plan.Stack.String(), "--take-lock", r.RunID); !slices.Equal(r.Next, []string{want}) {
 			t.Errorf("%T: next is %q", c.Stack.Store, r.Next)
 		}
 	}
@@ -106,7 +106,7 @@ func TestRecoverComesNextAfterAnOutageOfTheStore(t *testing.T) {
 func TestAnUnansweredDeleteRequestIsUncertain(t *testing.T) {
 	w := newWorld(t)
 	id := w.plan(logGroup).Plan.Stack
-	lock := must(must(w.Store()).Acquire(w.ctx, record.Lock{Stack: id, Execution: "e-1", Verb: "destroy"}))
+	lock := must(must(w.Store()).Acquire(w.ctx, record.Lock{Stack: id, RunID: "e-1", Verb: "destroy"}))
 	r := record.Record{Stack: id, ID: "Thing", Type: "Custom::Thing", Gen: 1, Status: record.Deleting,
 		Custom: &record.Custom{Request: record.Request{ID: "open", Type: resource.DeleteRequest}}}
 	step := record.Step{Name: record.StepPersist(r.ID)}
@@ -122,10 +122,10 @@ func TestTheRestOfAStoppedDestroyIsADestroy(t *testing.T) {
 	w.apply(0, c)
 	id := c.Plan.Stack
 	for exit, want := range map[int]plan.Verb{deploy.ExitInterrupted: plan.VerbDestroy, deploy.ExitDone: plan.VerbDeploy} {
-		lock := must(must(w.Store()).Acquire(w.ctx, record.Lock{Stack: id, Execution: deploy.NewExecution(), Verb: "destroy", Plan: "p", Since: w.Now()}))
+		lock := must(must(w.Store()).Acquire(w.ctx, record.Lock{Stack: id, RunID: deploy.NewRunID(), Verb: "destroy", Plan: "p", Since: w.Now()}))
 		run := lock.Begun()
 		run.Ended, run.Exit = w.Now(), exit
-		w.check(must(w.Store()).Release(w.ctx, record.Fence{Stack: id, Execution: lock.Execution, Epoch: lock.Epoch}, run))
+		w.check(must(w.Store()).Release(w.ctx, record.Fence{Stack: id, RunID: lock.RunID, Epoch: lock.Epoch}, run))
 		if got := must(w.Planner.PlanRest(w.ctx, id)).Steps[0].Change.Plan.Verb; got != want {
 			t.Errorf("after exit %d: %s", exit, got)
 		}

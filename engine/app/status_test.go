@@ -20,7 +20,7 @@ Resources:
 		w := newWorld(t)
 		w.apply(0, w.plan(content))
 		c := w.plan(content, "More=yes")
-		id, run := c.Plan.Stack, w.apply(0, c).Execution
+		id, run := c.Plan.Stack, w.apply(0, c).RunID
 		w.apply(0, w.planOne(command.Invocation{Verb: command.Rollback, Targets: []string{run}}), plan.GrantDelete)
 		if args := must(w.StackInfo.Status(w.ctx, id)).Replan.Args(); slices.Contains(args, "More=yes") {
 			t.Errorf("status suggests %q", args)

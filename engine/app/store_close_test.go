@@ -31,7 +31,7 @@ func TestTheStoreClosesDuringAReadOfALock(t *testing.T) {
 		return st, err
 	}
 	stack := w.plan(logGroup).Plan.Stack
-	must(st.Acquire(w.ctx, record.Lock{Stack: stack, Execution: "e-running", Verb: "deploy", Owner: w.Owner()}))
+	must(st.Acquire(w.ctx, record.Lock{Stack: stack, RunID: "e-running", Verb: "deploy", Owner: w.Owner()}))
 	hang := time.AfterFunc(3*time.Minute, func() { panic("Close and the read wait for each other") })
 	defer hang.Stop()
 
@@ -43,7 +43,7 @@ func TestTheStoreClosesDuringAReadOfALock(t *testing.T) {
 	}))
 
 	w.check(<-closed)
-	if lock == nil || lock.Execution != "e-running" {
+	if lock == nil || lock.RunID != "e-running" {
 		t.Errorf("the read found the lock %+v", lock)
 	}
 }

@@ -122,7 +122,7 @@ func (s *Subject) addUnfinishedCreate(in *diff.Input) {
 // If an earlier run got no response, none can: its role with the path /shop/ may since have been deleted, and created
 // again with the same tags and the path /. The schema then decides which spellings are equal (S16).
 func (s *Subject) valuesOfCreate(intent *record.Intent) diff.Ownership {
-	isOfThisRun := s.run != nil && intent.Maker() == s.run.Execution
+	isOfThisRun := s.run != nil && intent.Maker() == s.run.RunID
 	switch {
 	case isOfThisRun && intent.Confirmed():
 		return diff.OwnsAll

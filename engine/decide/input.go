@@ -147,13 +147,13 @@ type Goal struct {
 
 // Rollback says which run is undone.
 type Rollback struct {
-	Execution string
-	UsedBy    string // a resource that stays and refers to the record; only a plan checks that
+	RunID  string
+	UsedBy string // a resource that stays and refers to the record; only a plan checks that
 }
 
 // RunState is the whole difference between a plan and its deploy.
 type RunState struct {
-	Execution         string
+	RunID             string
 	RefusedInPlace    []value.Path       // fields that the service refused to change in place during this run
 	LeftLive          []value.Path       // what the service has refused to undo during this rollback
 	Creates           bool               // the plan has shown a new object for the resource
@@ -217,7 +217,7 @@ func (sh *Shared) NewInput(r Request) Input {
 		s.Record.Restore()
 	}
 	if r.Rollback != nil && s.Record != nil {
-		s.Undo = sh.undoOf(r.Rollback.Execution, s.Record)
+		s.Undo = sh.undoOf(r.Rollback.RunID, s.Record)
 		s.Undo.UsedBy = r.Rollback.UsedBy
 	}
 	return Input{s}

@@ -51,7 +51,7 @@ func (s *Subject) parentsToCheck(schema *resource.Schema) []*record.Record {
 	if s.Record == nil {
 		return nil
 	}
-	isNew := s.run != nil && s.Record.CreatedBy == s.run.Execution
+	isNew := s.run != nil && s.Record.CreatedBy == s.run.RunID
 	showsOwnerItself := schema.Local || schema.HasTags()
 	if isNew || showsOwnerItself {
 		return nil

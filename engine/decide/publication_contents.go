@@ -76,7 +76,7 @@ func (s *Subject) missedEdits() []string {
 
 func (s *Subject) missedOf(publication *record.Record, copied *record.Contents) []string {
 	sh := s.shared
-	if sent := publication.FirstSend(); s.run != nil && sent != nil && sent.Execution == s.run.Execution {
+	if sent := publication.FirstSend(); s.run != nil && sent != nil && sent.RunID == s.run.RunID {
 		return nil // Another publication would copy the same.
 	}
 	recordOf := func(id string) *record.Record {

@@ -90,7 +90,7 @@ func replacements() map[string]decision {
 			old.Gen, old.Status, old.Physical, old.Identity = 1, record.Retired, "before", resource.Identity{UniqueID: "U0"}
 			s.retired, s.next.Obs = []record.Record{old}, fakes.Observation()
 			s.next.Obs.Key, s.next.Obs.Identity = resource.Key{"Name": "before"}, old.Identity
-			s.Record.Intent = &record.Intent{Execution: "e-new"}
+			s.Record.Intent = &record.Intent{RunID: "e-new"}
 		}), action: action.Blocked, reason: verdict.ClaimedTwice, says: words.OldResourceStillExists.With("before", "reclaim rollback e-new")},
 		"a stranger's object at the old version's name blocks": {of: recorded(named, desired("Name", "before"), func(s *Subject) {
 			old := *s.Record

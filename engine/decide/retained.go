@@ -224,7 +224,7 @@ func (s *Subject) movesFrom(last record.Address, gen int) []record.Departure {
 	}
 	for i := range moves {
 		moves[i].Gen = gen
-		moves[i].Execution = s.runState().Execution
+		moves[i].RunID = s.runState().RunID
 	}
 	return moves
 }

@@ -23,7 +23,7 @@ import (
 
 // Undo is the context of one record in a rollback (S23, S24).
 type Undo struct {
-	Execution   string         // the run that is undone
+	RunID       string         // the run that is undone
 	UsedBy      string         // a resource that stays and refers to the record, or ""
 	Later       int            // a later generation that is recorded, or 0
 	NeedsOld    bool           // the object may go only if Old can stand for the resource
@@ -57,8 +57,8 @@ func (s *Subject) decideRollback(it *plan.Item) {
 	r := s.Record
 	u := s.Undo
 	switch in := r.Made(); {
-	case in == nil || in.Maker() != u.Execution:
-		it.Block(verdict.NotRolledBack, words.NotFromThatDeploy.With(u.Execution))
+	case in == nil || in.Maker() != u.RunID:
+		it.Block(verdict.NotRolledBack, words.NotFromThatDeploy.With(u.RunID))
 		return
 	case u.UsedBy != "":
 		it.Block(verdict.StillUsed, words.StillUsed.With(u.UsedBy))
@@ -101,9 +101,9 @@ func (s *Subject) blockIfUnmarked(it *plan.Item, obs *resource.Observation) bool
 	case !s.recordedSchema().Taggable(), marked:
 		return false
 	case obs.Owner == nil:
-		it.Block(verdict.NotRolledBack, words.OwnerUnreadable.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
+		it.Block(verdict.NotRolledBack, words.OwnerUnreadable.With(), words.NotFromThatDeploy.With(s.Undo.RunID))
 	default:
-		it.Block(verdict.NotRolledBack, words.TagGone.With(), words.NotFromThatDeploy.With(s.Undo.Execution))
+		it.Block(verdict.NotRolledBack, words.TagGone.With(), words.NotFromThatDeploy.With(s.Undo.RunID))
 	}
 	return true
 }
@@ -152,7 +152,7 @@ func (s *Subject) canRestore(it *plan.Item) bool {
 // adaptToRollback explains a removal as part of a rollback.
 func (s *Subject) adaptToRollback(it *plan.Item) {
 	if it.Action == action.Delete && s.Finding == nil && len(it.Calls) > 0 {
-		it.Explain(words.CreatedByRun.With(s.Undo.Execution))
+		it.Explain(words.CreatedByRun.With(s.Undo.RunID))
 	}
 	removes := it.Action == action.Delete || it.Action == action.Retain
 	if old := s.Undo.Old; old != nil && removes && !s.shared.isRollback() {
@@ -161,8 +161,8 @@ func (s *Subject) adaptToRollback(it *plan.Item) {
 }
 
 // undoOf returns a record's Undo without UsedBy.
-func undoOf(execution string, r *record.Record, records *state.Stack) *Undo {
-	u := &Undo{Execution: execution}
+func undoOf(runID string, r *record.Record, records *state.Stack) *Undo {
+	u := &Undo{RunID: runID}
 	made := r.Made()
 	u.NeedsOld = made != nil && (made.Replaces > 0 || made.DeleteFirst)
 	for _, other := range records.Generations(r.ID) {

@@ -17,9 +17,9 @@ import (
 // rolledBack is a first generation that run e-1 created, in a rollback.
 func rolledBack(s *resource.Schema, changes ...func(*Subject)) Subject {
 	return removed(s, append([]func(*Subject){func(sub *Subject) {
-		sub.current, sub.Undo = true, &Undo{Execution: "e-1"}
-		sub.Record.Intent = &record.Intent{Nonce: fakes.Nonce, Execution: "e-1",
-			Attempts: []record.Attempt{{N: 1, Execution: "e-1", Outcome: verdict.Acknowledged}}}
+		sub.current, sub.Undo = true, &Undo{RunID: "e-1"}
+		sub.Record.Intent = &record.Intent{Nonce: fakes.Nonce, RunID: "e-1",
+			Attempts: []record.Attempt{{N: 1, RunID: "e-1", Outcome: verdict.Acknowledged}}}
 	}}, changes...)...)
 }
 
@@ -49,7 +49,7 @@ func withoutIdentity(s *Subject) {
 
 func rollbacks() map[string]decision {
 	deletes := []plan.Grant{plan.GrantDelete}
-	unsure, sure := record.Attempt{Execution: "e-1", Outcome: verdict.MaybeRun}, record.Attempt{Execution: "e-2", Outcome: verdict.Acknowledged}
+	unsure, sure := record.Attempt{RunID: "e-1", Outcome: verdict.MaybeRun}, record.Attempt{RunID: "e-2", Outcome: verdict.Acknowledged}
 	return map[string]decision{
 		"S24: an object that the run created is deleted": {of: rolledBack(named),
 			action: action.Delete, needs: deletes, says: words.CreatedByRun.With("e-1"), check: calls("delete")},
@@ -59,9 +59,9 @@ func rollbacks() map[string]decision {
 		"S24: another run's object stays": {of: rolledBack(named, attempts(sure)),
 			action: action.Blocked, reason: verdict.NotRolledBack, says: words.NotFromThatDeploy.With("e-1")},
 		"S24: an object that either of two runs created stays": {of: rolledBack(named,
-			attempts(unsure, record.Attempt{Execution: "e-2", Outcome: verdict.MaybeRun})), action: action.Blocked, reason: verdict.NotRolledBack},
+			attempts(unsure, record.Attempt{RunID: "e-2", Outcome: verdict.MaybeRun})), action: action.Blocked, reason: verdict.NotRolledBack},
 		"S24: an object from another run's retry stays": {of: rolledBack(named,
-			attempts(record.Attempt{Execution: "e-1", Outcome: verdict.Rejected}, sure)), action: action.Blocked,
+			attempts(record.Attempt{RunID: "e-1", Outcome: verdict.Rejected}, sure)), action: action.Blocked,
 			reason: verdict.NotRolledBack},
 		"S4: an adopted object is never removed": {of: rolledBack(named, rec(func(r *record.Record) { r.Origin = record.ByAdopt })),
 			action: action.Blocked, reason: verdict.NotRolledBack},
@@ -138,8 +138,8 @@ func rollbacks() map[string]decision {
 func judgedInRun(v verdict.Kind, candidates ...*resource.Observation) func(*Subject) {
 	return func(s *Subject) {
 		judged(v, candidates...)(s)
-		s.Record.Intent.Execution = "e-1"
-		s.Record.Intent.Attempts = []record.Attempt{{N: 1, Execution: "e-1", Outcome: verdict.Sent}}
+		s.Record.Intent.RunID = "e-1"
+		s.Record.Intent.Attempts = []record.Attempt{{N: 1, RunID: "e-1", Outcome: verdict.Sent}}
 	}
 }
 

@@ -45,7 +45,7 @@ func (view) Evidence(record.StackID) ([]record.Evidence, error) { return nil, ni
 
 func (view) Plan(string) ([]byte, bool, error) { return nil, false, nil }
 
-func (v view) Executions(stack record.StackID) ([]record.Run, error) {
+func (v view) Runs(stack record.StackID) ([]record.Run, error) {
 	if stack != fakes.Stack {
 		return nil, nil
 	}

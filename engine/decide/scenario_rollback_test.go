@@ -82,7 +82,7 @@ func TestARollbackDeletesOnlyWhatTheUndoneRunCreated(t *testing.T) {
 		plans(notRolledBack)
 	s.when("the unfinished create is not of a revision").plans(deletes)
 
-	s = given(t, destroying, createdBy(lastRun), func(w *world) { w.undo = &decide.Rollback{Execution: lastRun} })
+	s = given(t, destroying, createdBy(lastRun), func(w *world) { w.undo = &decide.Rollback{RunID: lastRun} })
 	restores := func(o outcome) any { return o.item.OldFate != "" }
 	s.when("a first deploy is undone").plans(deletes).has(restores, false)
 	s.when("the object was imported", noIntent).plans(notRolledBack)

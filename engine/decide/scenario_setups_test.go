@@ -286,16 +286,16 @@ func noNonce(w *world) { w.record.Nonce = "" }
 func noIntent(w *world) { w.record.Intent = nil }
 
 func intentOf(run, nonce string) *record.Intent {
-	attempt := record.Attempt{N: 1, Execution: run, SentAt: hourAgo, Outcome: verdict.Acknowledged}
-	return &record.Intent{Nonce: nonce, Execution: run, At: hourAgo, Attempts: []record.Attempt{attempt},
+	attempt := record.Attempt{N: 1, RunID: run, SentAt: hourAgo, Outcome: verdict.Acknowledged}
+	return &record.Intent{Nonce: nonce, RunID: run, At: hourAgo, Attempts: []record.Attempt{attempt},
 		Preflight: record.Preflight{At: hourAgo, Absent: true}}
 }
 
 func createdBy(run string) setup {
 	return func(w *world) {
 		w.record.CreatedBy = run
-		w.record.Intent.Execution = run
-		w.record.Intent.Attempts[0].Execution = run
+		w.record.Intent.RunID = run
+		w.record.Intent.Attempts[0].RunID = run
 	}
 }
 
@@ -350,7 +350,7 @@ var (
 func movedFrom(id string) setup {
 	return func(w *world) {
 		from := record.Address{Stack: fakes.Stack.Name, ID: id}
-		w.record.MovedFrom = append(w.record.MovedFrom, record.Departure{From: from, Gen: 2, Execution: lastRun})
+		w.record.MovedFrom = append(w.record.MovedFrom, record.Departure{From: from, Gen: 2, RunID: lastRun})
 	}
 }
 
@@ -405,7 +405,7 @@ func inFailedState(w *world) {
 
 // running decides as the run of a plan does.
 func running(state decide.RunState) setup {
-	state.Execution = thisRun
+	state.RunID = thisRun
 	return func(w *world) { w.run = &state }
 }
 
@@ -421,7 +421,7 @@ func asOfFirstRun(w *world) { w.undone = []string{lastRun} }
 // rollingBack returns to the first run, whose template the scenario declares.
 func rollingBack(w *world) {
 	asOfFirstRun(w)
-	w.undo = &decide.Rollback{Execution: lastRun}
+	w.undo = &decide.Rollback{RunID: lastRun}
 	afterStart(func(w *world) { w.shared.SetRollback(firstRun, w.undone, false) })(w)
 }
 

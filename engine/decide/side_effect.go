@@ -91,7 +91,7 @@ func (s *Subject) finishesOwnCreate() bool {
 }
 
 func (s *Subject) createdByThisRun(r *record.Record) bool {
-	return s.run != nil && r != nil && r.Made() != nil && r.Made().Maker() == s.run.Execution
+	return s.run != nil && r != nil && r.Made() != nil && r.Made().Maker() == s.run.RunID
 }
 
 // needless is the kind of an effect that is neither made nor shown, because a template says what is to be there.
@@ -296,7 +296,7 @@ func (s *Subject) NoteLasting(r *record.Record, occasion resource.Occasion) {
 		onOlderObject := e.kind == plan.Sent || (e.kind == plan.SentAsRoutine && e.Routine)
 		matters := e.Stays != "" || len(e.Revokes) > 0
 		if e.With == occasion && onOlderObject && matters && s.run != nil {
-			r.Lasting = record.Lasting{Run: s.run.Execution, Text: e.Stays, Revoked: e.Revokes, Owed: e.MayFollow}
+			r.Lasting = record.Lasting{Run: s.run.RunID, Text: e.Stays, Revoked: e.Revokes, Owed: e.MayFollow}
 		}
 	}
 	s.NoteRestoring(r)

@@ -58,7 +58,7 @@ func (s *Subject) hasNewParent() bool {
 	}
 	isNew := func(id string) bool {
 		r := s.shared.records.Peek(id)
-		return s.run != nil && r != nil && r.Made() != nil && r.CreatedBy == s.run.Execution && state.Mentions(s.Desired[param], r)
+		return s.run != nil && r != nil && r.Made() != nil && r.CreatedBy == s.run.RunID && state.Mentions(s.Desired[param], r)
 	}
 	return s.Desired.Text(param) == "" || slices.ContainsFunc(s.DependsOn, isNew)
 }

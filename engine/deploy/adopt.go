@@ -98,7 +98,7 @@ func (t *task) takeOver(ctx context.Context, s *decide.Subject, it *plan.Item) e
 
 // recordFor returns a new record for an existing object.
 func (t *task) recordFor(s *decide.Subject, it *plan.Item, obs *resource.Observation) *record.Record {
-	rec := &record.Record{Stack: t.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, CreatedBy: t.lock.Execution}
+	rec := &record.Record{Stack: t.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, CreatedBy: t.lock.RunID}
 	s.Annotate(rec)
 	t.attach(rec, obs)
 	return rec

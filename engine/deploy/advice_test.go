@@ -16,7 +16,7 @@ func TestACleanUpOfSeveralOrphansIsNotResumedAsADestroy(t *testing.T) {
 	p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, record.Ref{ID: "Role", Gen: 1}, record.Ref{ID: "Api", Gen: 1})
 	must(t, err)
 	w.run(deploy.Request{Plan: p})
-	if args := w.executions()[1].ResumeArgs("orders"); args[0] != "orphans" {
+	if args := w.runs()[1].ResumeArgs("orders"); args[0] != "orphans" {
 		t.Errorf("it suggests %q", args)
 	}
 }
@@ -26,7 +26,7 @@ func TestALockLostAfterTheLastChangeIsNoFailureOfTheStore(t *testing.T) {
 	env := w.env()
 	env.Sink = event.SinkFunc(func(e event.Envelope) {
 		if _, last := e.Event.(event.Settled); last {
-			must(t, w.store.ClearLock(t.Context(), w.stack, e.Execution))
+			must(t, w.store.ClearLock(t.Context(), w.stack, e.RunID))
 		}
 	})
 	o, err := deploy.Run(t.Context(), env, w.request(stack(api)))

@@ -216,7 +216,7 @@ func (t *task) journalCall(ctx context.Context, rec *record.Record, call string)
 	now := t.now().UTC()
 	rec.TouchedAt = now
 	rec.DeleteRefused = false
-	rec.InFlight = &record.InFlight{Call: call, Execution: t.lock.Execution, SentAt: now, Deadline: crash.Scale(t.provider.Schema().Deadlines.Call)}
+	rec.InFlight = &record.InFlight{Call: call, RunID: t.lock.RunID, SentAt: now, Deadline: crash.Scale(t.provider.Schema().Deadlines.Call)}
 	if err := t.journal.put(ctx, rec, record.StepCall(rec.ID, call, "before"), ""); err != nil {
 		return t.commitFailed(err)
 	}

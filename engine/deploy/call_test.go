@@ -59,8 +59,8 @@ func (w *world) takeOver() {
 	w.t.Helper()
 	old := w.state().Lock
 	next := *old
-	next.Execution = "e-other"
-	_, err := w.store.Take(w.t.Context(), old.Execution, next)
+	next.RunID = "e-other"
+	_, err := w.store.Take(w.t.Context(), old.RunID, next)
 	must(w.t, err)
 }
 

@@ -155,7 +155,7 @@ func (x *exporter) propose(ctx context.Context, r ExportRequest, stage *cfnexpor
 	}
 	draft := stage.Draft
 	draft.Stack = x.stack.Name
-	draft.Name = prefix + x.lock.Execution
+	draft.Name = prefix + x.lock.RunID
 	draft.Parameters = r.Parameters
 	var id, stack string
 	err := x.call(ctx, x.stack.Name, resource.Call{Name: "CreateChangeSet", Detail: draft.Name, Run: func(ctx context.Context) (err error) {
@@ -275,7 +275,7 @@ func (x *exporter) letGoOfRecords(ctx context.Context, s *cfn.Stack, protect boo
 func (x *exporter) awaitExports(ctx context.Context, s *cfn.Stack) error {
 	var exports []record.Output
 	err := x.env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(x.stack)
+		runs, err := v.Runs(x.stack)
 		exports = lists.Filter(record.LastOutputs(runs), func(o record.Output) bool { return o.Export != "" })
 		return err
 	})

@@ -50,7 +50,7 @@ type exporter struct {
 // run ends with the message finished.
 func runExport(ctx context.Context, env Env, l StackExport, verb string, finished words.Message, do func(context.Context, *exporter) error) (Outcome, error) {
 	lock := env.newLock(l.Stack, verb)
-	ctx = trace.WithRun(ctx, lock.Execution)
+	ctx = trace.WithRun(ctx, lock.RunID)
 	lock.Basis.CFNExport = &l.CFNExport
 	lock, err := env.Store.Acquire(ctx, lock)
 	if err != nil {
@@ -88,7 +88,7 @@ func runExport(ctx context.Context, env Env, l StackExport, verb string, finishe
 // the caller's own.
 func (l StackExport) checkNoRunSince(ctx context.Context, st record.Store) error {
 	return st.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(l.Stack)
+		runs, err := v.Runs(l.Stack)
 		if n := len(runs); err == nil && (n < 2 || runs[n-2].ID != l.LastRun) {
 			return words.CFNExportStale.With(l.Stack.Name).AsRefusal()
 		}

@@ -50,7 +50,7 @@ func (t *task) create(ctx context.Context, s *decide.Subject, it *plan.Item) end
 		return t.send(ctx, s, t.newRecord(s, it.Gen), t.dropGone(s)...)
 	}
 	// The record's object is gone. It is created again, unless this very run has just created it.
-	if t.acted && rec.CreatedBy == t.lock.Execution && !rec.AckedAt.IsZero() {
+	if t.acted && rec.CreatedBy == t.lock.RunID && !rec.AckedAt.IsZero() {
 		return failed(words.RunNeverVisible.With(rec.Physical))
 	}
 	if end := t.awaitFreeKey(ctx, s); end.ended() {
@@ -100,7 +100,7 @@ func (t *task) newRecord(s *decide.Subject, gen int) *record.Record {
 	schema := t.provider.Schema()
 	r := &record.Record{
 		Stack: t.stack, ID: t.planned.ID, Type: schema.Type, Gen: gen, Status: record.Creating, Origin: record.ByCreate,
-		CreatedBy: t.lock.Execution,
+		CreatedBy: t.lock.RunID,
 	}
 	s.Annotate(r)
 	r.Throwaway = t.lock.Basis.Throwaway && t.atStart.MayBeThrowaway() // The plan may be from before another first deploy.
@@ -121,7 +121,7 @@ func (t *task) newIntent(s *decide.Subject) *record.Intent {
 	now := t.now().UTC()
 	//seed:new-nonce
 	in := &record.Intent{
-		Nonce: random(16), Execution: t.lock.Execution, At: now, Params: t.env.Sealer.SealMap(s.Desired),
+		Nonce: random(16), RunID: t.lock.RunID, At: now, Params: t.env.Sealer.SealMap(s.Desired),
 		Preflight: s.Look.Preflight(),
 	}
 	if s.Generated {
@@ -215,7 +215,7 @@ func (t *task) send(ctx context.Context, s *decide.Subject, rec *record.Record, 
 func (t *task) addAttempt(rec *record.Record) time.Time {
 	now := t.now().UTC()
 	rec.Intent.Attempts = append(slices.Clone(rec.Intent.Attempts), record.Attempt{
-		N: len(rec.Intent.Attempts) + 1, Execution: t.lock.Execution, SentAt: now, Outcome: verdict.Sent})
+		N: len(rec.Intent.Attempts) + 1, RunID: t.lock.RunID, SentAt: now, Outcome: verdict.Sent})
 	rec.TouchedAt = now
 	return now
 }

@@ -254,7 +254,7 @@ func hasAllOutputs(s *resource.Schema, output value.Map) bool {
 // keepEvidence saves an acknowledgement that could not be committed: as evidence (S34), or for the emergency file (S36).
 func (t *task) keepEvidence(ctx context.Context, rec *record.Record, why error) {
 	e := record.Evidence{At: t.now().UTC(), Stack: t.stack, ID: rec.ID, Type: rec.Type, Gen: rec.Gen, Nonce: rec.Intent.Nonce,
-		Key: rec.Key, Identity: rec.Identity, Execution: t.lock.Execution, Epoch: t.lock.Epoch, Source: "stale holder"}
+		Key: rec.Key, Identity: rec.Identity, RunID: t.lock.RunID, Epoch: t.lock.Epoch, Source: "stale holder"}
 	//seed:late-evidence
 	if errors.Is(why, record.ErrStale) && t.env.Store.AddEvidence(uncancelled(ctx, rec.ID), e) == nil {
 		return

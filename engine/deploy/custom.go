@@ -136,7 +136,7 @@ func (c *customStep) reclaimRetained(ctx context.Context, it *plan.Item) ending 
 	if waits := value.OfMap(c.s.Desired).Waits(); len(waits) > 0 {
 		return failed(c.whyMissing(waits))
 	}
-	c.rec = &record.Record{Stack: c.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, Origin: record.ByAdopt, CreatedBy: c.lock.Execution,
+	c.rec = &record.Record{Stack: c.stack, ID: it.ID, Type: it.Type, Gen: it.Gen, Origin: record.ByAdopt, CreatedBy: c.lock.RunID,
 		Custom: &record.Custom{StackID: c.wanted.stackID}}
 	setPhysical(c.rec, it.Physical, nil)
 	return c.updateRecord(ctx)

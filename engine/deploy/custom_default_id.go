@@ -38,7 +38,7 @@ func (s *activeRun) restoreDefaultID(tomb *record.Tombstone) (*record.Record, en
 		return nil, ends(event.Blocked, words.CustomDefaultIDUndeletable.With(physical))
 	}
 	rec := &record.Record{Stack: s.stack, ID: tomb.ID, Type: tomb.Type, Gen: tomb.Gen, Status: record.Retired,
-		Origin: current.Origin, CreatedBy: s.lock.Execution, Construct: tomb.Construct, Params: tomb.Params,
+		Origin: current.Origin, CreatedBy: s.lock.RunID, Construct: tomb.Construct, Params: tomb.Params,
 		DependsOn: current.DependsOn, Custom: &record.Custom{StackID: current.Custom.StackID, DefaultID: true},
 		TouchedAt: tomb.At, UpdatedAt: s.now().UTC()}
 	setPhysical(rec, physical, nil)

@@ -151,7 +151,7 @@ func (c *customStep) runOwnHandler(ctx context.Context, r resource.CustomRequest
 // openMailbox sets the request's times and returns the URL for its response. The request's deadline is never later than
 // the URL's expiry.
 func (c *customStep) openMailbox(ctx context.Context, q *record.Request) (string, error) {
-	q.Execution = c.lock.Execution
+	q.RunID = c.lock.RunID
 	q.SentAt = c.now().UTC()
 	q.Deadline = q.SentAt
 	if resource.HandledByReclaim(q.Properties) {
@@ -185,7 +185,7 @@ func (c *customStep) open(ctx context.Context, q record.Request) ending {
 		r.Intent.Last().Request = q.ID
 	}
 	if resource.HandledByReclaim(q.Properties) { // These are calls of our own, which the next run must wait out (S33).
-		r.InFlight = &record.InFlight{Call: string(q.Type), Execution: q.Execution, SentAt: r.TouchedAt,
+		r.InFlight = &record.InFlight{Call: string(q.Type), RunID: q.RunID, SentAt: r.TouchedAt,
 			Deadline: crash.Scale(c.provider.Schema().Deadlines.Call)}
 	}
 	return c.save(ctx, words.CustomRecorded.With(q.Type, q.ID))

@@ -52,8 +52,8 @@ func (c *customStep) noteNewObject(old *record.Record, q record.Request, a *reso
 		return
 	}
 	c.rec.Origin = record.ByCreate
-	c.rec.Intent = &record.Intent{Execution: q.Execution, At: q.SentAt, Replaces: old.Gen,
-		Attempts: []record.Attempt{{N: 1, Execution: q.Execution, SentAt: q.SentAt, Outcome: verdict.Acknowledged}}}
+	c.rec.Intent = &record.Intent{RunID: q.RunID, At: q.SentAt, Replaces: old.Gen,
+		Attempts: []record.Attempt{{N: 1, RunID: q.RunID, SentAt: q.SentAt, Outcome: verdict.Acknowledged}}}
 }
 
 // restoreObject makes the generation current again that the undone release has replaced.

@@ -527,7 +527,7 @@ func TestCustomResourcesGetTheirNestedStacksID(t *testing.T) {
 	outer, err := template.Parse(filepath.Join(w.dir, "outer.yaml"), []byte(stack("  A"+nested, "  B"+nested)))
 	must(t, err)
 	in := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
-	g, err := planner.Bind(t.Context(), w.planEnv(), outer, in, w.stack, w.executions(), nil)
+	g, err := planner.Bind(t.Context(), w.planEnv(), outer, in, w.stack, w.runs(), nil)
 	must(t, err)
 	p := w.plan(g)
 	w.exits(0, w.run(approved(p, g)))

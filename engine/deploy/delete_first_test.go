@@ -158,7 +158,7 @@ func TestADeleteThatFreesWhatItsSuccessorNeedsComesFirst(t *testing.T) {
 			o := w.run(r)
 			wantDone(t, o)
 			w.wantNoop(text)
-			if it := w.planRollback(o.Execution).Item("New", 0); it.Action != action.Blocked {
+			if it := w.planRollback(o.RunID).Item("New", 0); it.Action != action.Blocked {
 				t.Errorf("a rollback would %s the successor, although the old one is gone", it.Action)
 			}
 		})
@@ -233,7 +233,7 @@ func TestDeleteFirstExtendsToRemovedAndReplacedDependents(t *testing.T) {
 	wantDone(t, o)
 	w.wantNoop(text)
 	w.wantRecorded("Address", "Balancer", "Listener", "Targets")
-	if it := w.planRollback(o.Execution).Item("Listener", 0); it.Action != action.Blocked {
+	if it := w.planRollback(o.RunID).Item("Listener", 0); it.Action != action.Blocked {
 		t.Errorf("a rollback would %s the only listener", it.Action)
 	}
 }

@@ -15,11 +15,11 @@ import (
 
 // emitter numbers events and hands them to the sink in order.
 type emitter struct {
-	mu        sync.Mutex
-	n         uint64
-	execution string
-	clock     Clock
-	sink      event.Sink
+	mu    sync.Mutex
+	n     uint64
+	runID string
+	clock Clock
+	sink  event.Sink
 }
 
 func (e *emitter) emit(ev event.Event) {
@@ -27,7 +27,7 @@ func (e *emitter) emit(ev event.Event) {
 	defer e.mu.Unlock()
 	e.n++
 	if e.sink != nil {
-		e.sink.Emit(event.Envelope{N: e.n, At: e.clock.Now().UTC(), Execution: e.execution, Event: ev})
+		e.sink.Emit(event.Envelope{N: e.n, At: e.clock.Now().UTC(), RunID: e.runID, Event: ev})
 	}
 }
 

@@ -265,7 +265,7 @@ func (x *explorer) destroyAll(e deploy.Env) {
 // rollbackOne checks that a rollback deletes only what its run created.
 func (x *explorer) rollbackOne(e deploy.Env) {
 	var ids []string
-	for _, ex := range x.executions() {
+	for _, ex := range x.runs() {
 		if ex.Verb == "deploy" || ex.Verb == "recover" {
 			ids = append(ids, ex.ID)
 		}
@@ -273,10 +273,10 @@ func (x *explorer) rollbackOne(e deploy.Env) {
 	if len(ids) == 0 {
 		return
 	}
-	execution := rapid.SampledFrom(ids).Draw(x.rt, "execution")
+	runID := rapid.SampledFrom(ids).Draw(x.rt, "execution")
 	others := map[string]string{}
 	for _, r := range x.state().Records() {
-		if r.CreatedBy != execution && r.Nonce != "" && (r.Intent == nil || r.Intent.Maker() != execution) {
+		if r.CreatedBy != runID && r.Nonce != "" && (r.Intent == nil || r.Intent.Maker() != runID) {
 			others[r.Nonce] = r.ID
 		}
 	}
@@ -289,7 +289,7 @@ func (x *explorer) rollbackOne(e deploy.Env) {
 	}
 	time.Sleep(5 * time.Millisecond) // do not blame the rollback for an earlier run's delayed request
 	before := there()
-	p, err := planner.MakeRollback(x.rt.Context(), x.planning(e), x.stack, execution)
+	p, err := planner.MakeRollback(x.rt.Context(), x.planning(e), x.stack, runID)
 	if err != nil {
 		x.mayFail(err)
 		return
@@ -299,7 +299,7 @@ func (x *explorer) rollbackOne(e deploy.Env) {
 	after := there()
 	for nonce, id := range others {
 		if before[nonce] && !after[nonce] {
-			x.rt.Errorf("a rollback of %s removed %s, which it did not make", execution, id)
+			x.rt.Errorf("a rollback of %s removed %s, which it did not make", runID, id)
 		}
 	}
 }
@@ -316,7 +316,7 @@ func (x *explorer) roundTrip(p *plan.Plan) {
 func (x *explorer) recovering(e deploy.Env, r deploy.RecoverRequest) {
 	s := x.state()
 	if s.Lock != nil {
-		r.TakeLock = s.Lock.Execution
+		r.TakeLock = s.Lock.RunID
 	}
 	r.Stack, r.Parallel = x.stack, 1
 	x.outcome(deploy.Recover(x.rt.Context(), e, r))

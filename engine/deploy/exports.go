@@ -93,7 +93,7 @@ func (d *deployment) interruptedExports(ctx context.Context, doomed map[record.R
 // readHistory reads the stored outputs of earlier runs, and whether there is a deploy to roll back to.
 func (d *deployment) readHistory(ctx context.Context) error {
 	return d.env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(d.stack)
+		runs, err := v.Runs(d.stack)
 		good := record.LastWhole(runs, len(runs))
 		d.canGoBack = good >= 0 && runs[good].Basis.Source != ""
 		d.stored.list = record.LastOutputs(runs)
@@ -185,7 +185,7 @@ func (d *deployment) withdraw(ctx context.Context, ends func(plan.Output) bool) 
 	}
 	run := d.lock.Begun()
 	run.StaleOutputs = d.stored.withdrawn
-	if err := d.env.Store.Write(ctx, d.lock.Fence(), func(tx record.Tx) error { return tx.PutExecution(run) }); err != nil {
+	if err := d.env.Store.Write(ctx, d.lock.Fence(), func(tx record.Tx) error { return tx.PutRun(run) }); err != nil {
 		return fmt.Errorf("withdraw the outputs of %s: %w", d.stack, err)
 	}
 	return d.checkNotImported(record.LatestOfAll(ctx), ending)

@@ -27,7 +27,7 @@ func (w *world) importRequest() deploy.Request {
 	parsed, err := template.Parse("b.yaml", []byte(stack(setting("Copy", "!ImportValue jobs"))))
 	must(w.t, err)
 	binding := template.Binding{Stack: w.stack.Name, Scope: w.stack.Scope, Schemas: providers.Lookup}
-	g, err := planner.Bind(w.t.Context(), w.planEnv(), parsed, binding, w.stack, w.executions(), nil)
+	g, err := planner.Bind(w.t.Context(), w.planEnv(), parsed, binding, w.stack, w.runs(), nil)
 	must(w.t, err)
 	return approved(w.plan(g), g)
 }
@@ -35,7 +35,7 @@ func (w *world) importRequest() deploy.Request {
 // outputs returns the stored outputs that are known, by name.
 func (w *world) outputs() map[string]string {
 	out := map[string]string{}
-	for _, o := range record.LastOutputs(w.executions()) {
+	for _, o := range record.LastOutputs(w.runs()) {
 		if text, known := o.Value.Str(); known {
 			out[o.Name] = text
 		}
@@ -58,9 +58,9 @@ func TestAnExportEndsWithItsResource(t *testing.T) {
 		wantDone(t, w.deploy(stack(logs, entry("Jobs", "SQS::Queue", "", "DependsOn: Logs"))+
 			"Outputs: {Arn: {Value: !GetAtt Jobs.Arn, Export: {Name: jobs}}, Logs: {Value: !Ref Logs, Export: {Name: logs}}}\n"))
 		if olderVersion {
-			run := w.executions()[0]
+			run := w.runs()[0]
 			run.OutputSources = nil
-			lock, err := w.store.Acquire(t.Context(), record.Lock{Stack: w.stack, Execution: run.ID, Verb: run.Verb})
+			lock, err := w.store.Acquire(t.Context(), record.Lock{Stack: w.stack, RunID: run.ID, Verb: run.Verb})
 			must(t, err)
 			must(t, w.store.Release(t.Context(), lock.Fence(), run))
 		}

@@ -179,7 +179,7 @@ func TestATombstoneBecomesARecordAgain(t *testing.T) {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
 	}
 	var runs []record.Run // removing one resource is not recorded as a destroy
-	must(t, w.store.Read(t.Context(), func(v record.View) (err error) { runs, err = v.Executions(w.stack); return err }))
+	must(t, w.store.Read(t.Context(), func(v record.View) (err error) { runs, err = v.Runs(w.stack); return err }))
 	if last := runs[len(runs)-1]; last.Verb != "destroy" || !slices.Equal(last.Only, []string{"Api"}) {
 		t.Errorf("kept as %s limited to %v", last.Verb, last.Only)
 	}
@@ -248,7 +248,7 @@ func TestTheNextCommandAfterAnInterruptedRun(t *testing.T) {
 	p, err := planner.MakeRemoval(t.Context(), w.planEnv(), w.stack, r.Ref())
 	must(t, err)
 	w.run(approved(p, nil))
-	if all := w.executions(); all[len(all)-1].Gen != r.Gen {
+	if all := w.runs(); all[len(all)-1].Gen != r.Gen {
 		t.Errorf("the run does not say which generation it was about: %+v", all[len(all)-1])
 	}
 }

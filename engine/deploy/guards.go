@@ -23,7 +23,7 @@ import (
 
 // CheckGuards refuses a plan if its stack now has a guard that the plan did not take into account.
 func CheckGuards(v record.View, p *plan.Plan) error {
-	runs, err := v.Executions(p.Stack)
+	runs, err := v.Runs(p.Stack)
 	if err != nil {
 		return fmt.Errorf("read the guards of %s: %w", p.Stack, err)
 	}
@@ -62,7 +62,7 @@ func checkGuardsOfMoves(v record.View, r *Request, moves []record.Move) error {
 
 // forbidMove returns the stored guards that forbid a move, which they treat as a delete.
 func forbidMove(v record.View, source record.StackID, m record.Move) (record.Guards, error) {
-	runs, err := v.Executions(source)
+	runs, err := v.Runs(source)
 	guards := record.StoredGuards(runs).Under(record.NeverDelete)
 	if len(guards) == 0 || err != nil {
 		return nil, err
@@ -99,7 +99,7 @@ func (t *task) takesOverGuarded(ctx context.Context, rec *record.Record) (bool, 
 	}
 	var runs []record.Run
 	err := t.env.Store.Read(ctx, func(v record.View) (err error) {
-		runs, err = v.Executions(t.stack)
+		runs, err = v.Runs(t.stack)
 		return err
 	})
 	if err != nil {
@@ -138,8 +138,8 @@ func checkGuardsBeforeLock(ctx context.Context, env Env, r *Request, moves []rec
 // earlier deploy's alarm watch is still pending.
 func checkGuardsUnderLock(ctx context.Context, env Env, p *plan.Plan, lock record.Lock) (owed bool, _ error) {
 	err := env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(p.Stack)
-		owed = owesWatch(runs, p, lock.Execution)
+		runs, err := v.Runs(p.Stack)
+		owed = owesWatch(runs, p, lock.RunID)
 		return cmp.Or(err, CheckGuards(v, p))
 	})
 	if words.IsRefusal(err) {

@@ -184,9 +184,9 @@ func (s *failingStore) Write(ctx context.Context, f record.Fence, fn func(record
 // tamper changes records behind the engine's back, as an older version or a crash could have left them.
 func (w *world) tamper(change func(*record.Record)) {
 	w.t.Helper()
-	lock, err := w.store.Acquire(w.t.Context(), record.Lock{Stack: w.stack, Execution: deploy.NewExecution(), Verb: "tamper", Owner: store.Owner()})
+	lock, err := w.store.Acquire(w.t.Context(), record.Lock{Stack: w.stack, RunID: deploy.NewRunID(), Verb: "tamper", Owner: store.Owner()})
 	must(w.t, err)
-	fence := record.Fence{Stack: w.stack, Execution: lock.Execution, Epoch: lock.Epoch}
+	fence := record.Fence{Stack: w.stack, RunID: lock.RunID, Epoch: lock.Epoch}
 	must(w.t, w.store.Write(w.t.Context(), fence, func(tx record.Tx) error {
 		list, _, err := tx.Records(w.stack)
 		if err != nil {
@@ -200,7 +200,7 @@ func (w *world) tamper(change func(*record.Record)) {
 		}
 		return nil
 	}))
-	must(w.t, w.store.Release(w.t.Context(), fence, record.Run{ID: lock.Execution, Stack: w.stack, Verb: "tamper"}))
+	must(w.t, w.store.Release(w.t.Context(), fence, record.Run{ID: lock.RunID, Stack: w.stack, Verb: "tamper"}))
 }
 
 func (w *world) state() *state.Stack {

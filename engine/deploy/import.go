@@ -30,7 +30,7 @@ func Import(ctx context.Context, env Env, im *planner.Import, parallel int) (Out
 		return Outcome{}, err
 	}
 	lock := env.newLock(p.Stack, record.VerbImport)
-	ctx = trace.WithRun(ctx, lock.Execution)
+	ctx = trace.WithRun(ctx, lock.RunID)
 	lock.Template = p.Template.Path
 	lock.Basis = p.Basis
 	lock.Basis.ImportedObjects = im.Objects()
@@ -70,7 +70,7 @@ func (s *activeRun) recordImport(ctx context.Context, im *planner.Import) error 
 		changes = append(changes, change{rec: &old, step: record.StepDropped(old.ID), drop: true})
 	}
 	for _, r := range im.Records {
-		r.CreatedBy = s.lock.Execution
+		r.CreatedBy = s.lock.RunID
 		if r.Custom != nil {
 			p, _ := s.env.Cloud.Provider(r.Type)
 			secrets := decide.NewSecrets(p.(resource.Handler), s.env.Sealer)
@@ -120,7 +120,7 @@ func (t *task) tombstoneAfterTrial(ctx context.Context, rec *record.Record) *rec
 func (t *task) writtenSinceImport(ctx context.Context, rec *record.Record) bool {
 	var runs []record.Run
 	err := t.env.Store.Read(ctx, func(v record.View) (err error) {
-		runs, err = v.Executions(t.stack)
+		runs, err = v.Runs(t.stack)
 		return err
 	})
 	i := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == rec.CreatedBy && e.BeginsTrial() })

@@ -108,7 +108,7 @@ func (h *handover) maskError(err error) error { return maskedError(err, h.maskSe
 func (h *handover) run(ctx context.Context, assetKeys []string) (lost []string, _ error) {
 	var stacks []record.ImportedStack
 	err := h.env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(h.stack)
+		runs, err := v.Runs(h.stack)
 		stacks = record.Imported(runs)
 		if n := len(runs); n > 1 { // the last one is this run
 			h.repeats = runs[n-2].Verb == record.VerbLetGo && runs[n-2].Exit == ExitBlocked
@@ -229,7 +229,7 @@ func (h *handover) setRetain(ctx context.Context, s *cfn.Stack) error {
 	}
 	var id string
 	err = h.change(ctx, "CreateChangeSet", s, func(ctx context.Context) (err error) {
-		id, err = h.service.CreateChangeSet(ctx, s, "reclaim-retain-"+h.lock.Execution, body)
+		id, err = h.service.CreateChangeSet(ctx, s, "reclaim-retain-"+h.lock.RunID, body)
 		return err
 	})
 	if err != nil {

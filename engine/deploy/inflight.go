@@ -34,7 +34,7 @@ func (s *activeRun) loadEarlierRuns(ctx context.Context) error {
 		return nil
 	}
 	return s.env.Store.Read(ctx, func(v record.View) (err error) {
-		s.earlierRuns, err = v.Executions(s.stack)
+		s.earlierRuns, err = v.Runs(s.stack)
 		return err
 	})
 }
@@ -64,11 +64,11 @@ func (s *activeRun) inFlightUntil(rec *record.Record) (until time.Time) {
 	if p.Schema().Local && s.lock.Taken != nil && s.env.Alive(s.lock.Taken.Owner) == resource.No {
 		return time.Time{} // A local call dies with its process.
 	}
-	if c := rec.InFlight; c.Unanswered() && c.Execution != s.lock.Execution {
-		until = s.sentBy(c.Execution, c.SentAt).Add(c.Deadline)
+	if c := rec.InFlight; c.Unanswered() && c.RunID != s.lock.RunID {
+		until = s.sentBy(c.RunID, c.SentAt).Add(c.Deadline)
 	}
-	if a := rec.UnansweredCreate(); a != nil && a.Execution != s.lock.Execution {
-		sent := s.sentBy(a.Execution, a.SentAt)
+	if a := rec.UnansweredCreate(); a != nil && a.RunID != s.lock.RunID {
+		sent := s.sentBy(a.RunID, a.SentAt)
 		if !rec.AckedAt.IsZero() { // A recovery has already waited for it, but the attempt stays on the record for good.
 			sent = earlier(sent, a.SentAt)
 		}

@@ -133,7 +133,7 @@ func (j *journal) write(ctx context.Context, changes []change) error {
 		for i, c := range changes {
 			written[i].Rev = c.rec.Rev // A store may try the transaction more than once.
 			now := j.clock.Now().UTC()
-			step := record.Step{At: now, Execution: j.fence.Execution, Epoch: j.fence.Epoch, Stack: j.fence.Stack,
+			step := record.Step{At: now, RunID: j.fence.RunID, Epoch: j.fence.Epoch, Stack: j.fence.Stack,
 				ID: c.rec.ID, Gen: c.rec.Gen, Name: c.step, Detail: c.why}
 			if step.Deletes() {
 				step.ARNs = state.IdentifiersOf(c.rec).ARNs()
@@ -206,7 +206,7 @@ func (j *journal) checkLock(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		ours := locked && lock.Execution == j.fence.Execution && lock.Epoch == j.fence.Epoch
+		ours := locked && lock.RunID == j.fence.RunID && lock.Epoch == j.fence.Epoch
 		if !ours {
 			return record.ErrStale
 		}
@@ -236,6 +236,6 @@ func (j *journal) addTombstone(ctx context.Context, tomb record.Tombstone, step 
 func (j *journal) createdAny() bool {
 	return j.records.Any(func(r *record.Record) bool {
 		in := r.Made()
-		return in != nil && in.Maker() == j.fence.Execution
+		return in != nil && in.Maker() == j.fence.RunID
 	})
 }

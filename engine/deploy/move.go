@@ -107,7 +107,7 @@ func (w *rewrite) records() (left []record.Record, _ error) {
 	}
 	var writes []func() error
 	for i := range records {
-		after, by, changed := move.Record(&records[i], w.moves, w.lock.Execution)
+		after, by, changed := move.Record(&records[i], w.moves, w.lock.RunID)
 		if after.Address() != records[i].Address() {
 			if err := w.tx.DropRecord(&records[i], nil, w.step(records[i].ID, by)); err != nil {
 				return nil, err
@@ -153,7 +153,7 @@ func (w *rewrite) moveTombstones() error {
 // outputSources applies the moves to the sources of the stored outputs, so that a later delete still withdraws those
 // outputs first (S62).
 func (w *rewrite) outputSources() error {
-	runs, err := w.tx.Executions(w.lock.Stack)
+	runs, err := w.tx.Runs(w.lock.Stack)
 	last := plan.LastWithOutputs(runs)
 	if err != nil || last == nil {
 		return err
@@ -167,5 +167,5 @@ func (w *rewrite) outputSources() error {
 	if !changed {
 		return nil
 	}
-	return w.tx.PutExecution(*last)
+	return w.tx.PutRun(*last)
 }

@@ -313,7 +313,7 @@ func lockPartner(ctx context.Context, env Env, own record.Lock, stack record.Sta
 	lock, err := env.Store.Acquire(ctx, wanted)
 	locked, ok := errors.AsType[*record.LockedError](err)
 	if ok && own.Taken != nil && locked.Lock.Owner == own.Taken.Owner {
-		return env.Store.Take(ctx, locked.Lock.Execution, wanted)
+		return env.Store.Take(ctx, locked.Lock.RunID, wanted)
 	}
 	return lock, err
 }

@@ -179,7 +179,7 @@ func TestALinkIsProvenOnlyBetweenOurOwnObjects(t *testing.T) {
 			if got := w.records()["Link"].Origin; got != c.want {
 				t.Errorf("its origin is %s, want %s", got, c.want)
 			}
-			removal := w.planRollback(o.Execution).Item("Link", 0)
+			removal := w.planRollback(o.RunID).Item("Link", 0)
 			if !removal.CanRun() || removal.Asks(plan.GrantPresumed) != (c.want == record.Presumed) {
 				t.Errorf("a rollback plans %s, which needs %v", removal.Action, removal.Needs)
 			}

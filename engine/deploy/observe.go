@@ -24,7 +24,7 @@ func (t *task) observe(ctx context.Context) (*decide.Subject, error) {
 	request := decide.Request{ID: t.planned.ID, Gen: t.gen, Provider: t.provider, Run: t.runState(), Prefetched: t.lastRead}
 	t.lastRead = nil
 	if t.undo != "" {
-		request.Rollback = &decide.Rollback{Execution: t.undo}
+		request.Rollback = &decide.Rollback{RunID: t.undo}
 	}
 	if t.wanted != nil {
 		resolved, err := t.wanted.resolve(ctx, rec)
@@ -54,7 +54,7 @@ func (t *task) observe(ctx context.Context) (*decide.Subject, error) {
 // runState returns what this run knows of the resource beyond its plan.
 func (t *task) runState() *decide.RunState {
 	run := &decide.RunState{
-		Execution:        t.lock.Execution,
+		RunID:            t.lock.RunID,
 		RefusedInPlace:   t.refusedInPlace,
 		LeftLive:         t.refusedUndo.paths(),
 		Managed:          t.planned.Managed,

@@ -100,9 +100,9 @@ func TestRecoverLeavesAnUnfinishedFileThatIsOutOfReach(t *testing.T) {
 			w, lost := newWorld(t), t.TempDir()
 			w.switchTo("runner", lost)
 			deployNote(t, w, "one", action.Create)
-			lock, err := w.store.Acquire(t.Context(), record.Lock{Stack: w.stack, Execution: "e-dead"})
+			lock, err := w.store.Acquire(t.Context(), record.Lock{Stack: w.stack, RunID: "e-dead"})
 			must(t, err)
-			must(t, w.store.Write(t.Context(), record.Fence{Stack: w.stack, Execution: "e-dead", Epoch: lock.Epoch}, func(tx record.Tx) error {
+			must(t, w.store.Write(t.Context(), record.Fence{Stack: w.stack, RunID: "e-dead", Epoch: lock.Epoch}, func(tx record.Tx) error {
 				r, _, _ := tx.Record(w.stack, "Note", 1)
 				r.Status = record.Creating
 				return tx.PutRecord(&r, record.Step{Name: record.StepCreating("Note", 1)})

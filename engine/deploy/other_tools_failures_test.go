@@ -284,7 +284,7 @@ func TestAnObjectThatARollbackKeptIsReused(t *testing.T) {
 	w := newWorld(t)
 	text := stack(withPolicy(logs, "DeletionPolicy", "Retain"))
 	o := w.deploy(text)
-	if back := w.rollback(o.Execution); back.Exit != 0 || len(w.sim.State().LogGroups) != 1 || len(w.state().Tombstones()) != 1 {
+	if back := w.rollback(o.RunID); back.Exit != 0 || len(w.sim.State().LogGroups) != 1 || len(w.state().Tombstones()) != 1 {
 		t.Fatalf("rollback: exit %d, tombstones %v", back.Exit, w.state().Tombstones())
 	}
 	w.elapse()

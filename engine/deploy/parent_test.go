@@ -46,7 +46,7 @@ func TestTheChildOfAStrangersParentIsLeftAlone(t *testing.T) {
 	text := stack(roleA, asCDK(policy))
 	for name, request := range map[string]func(*world) deploy.Request{
 		"destroy":  func(w *world) deploy.Request { return approved(w.planDestroy(), nil) },
-		"rollback": func(w *world) deploy.Request { return approved(w.planRollback(w.executions()[0].ID), nil) },
+		"rollback": func(w *world) deploy.Request { return approved(w.planRollback(w.runs()[0].ID), nil) },
 		"remove":   func(w *world) deploy.Request { return w.request(stack(roleA)) },
 		"update":   func(w *world) deploy.Request { return w.request(strings.Replace(text, "s3:PutObject", "s3:*", 1)) },
 		"only": func(w *world) deploy.Request {

@@ -121,7 +121,7 @@ func (d *deployment) followsCompleteRun() bool {
 	}
 	verbs := []string{record.VerbDeploy, record.VerbRollback, record.VerbDestroy, record.VerbImport}
 	for _, run := range slices.Backward(runs) {
-		if run.ID != d.lock.Execution && !run.Refused && slices.Contains(verbs, run.Verb) {
+		if run.ID != d.lock.RunID && !run.Refused && slices.Contains(verbs, run.Verb) {
 			return run.Complete()
 		}
 	}

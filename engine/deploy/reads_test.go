@@ -113,9 +113,9 @@ func TestAnInterruptedTakeoverWaitIsNotSkipped(t *testing.T) {
 	wantDone(t, w.deploy(stack(logs)))
 	w.tamper(func(r *record.Record) {
 		r.Status = record.Updating
-		r.InFlight = &record.InFlight{Call: "PutRetentionPolicy", Execution: "e-far", SentAt: w.clock.Now().Add(-time.Hour), Deadline: time.Minute}
+		r.InFlight = &record.InFlight{Call: "PutRetentionPolicy", RunID: "e-far", SentAt: w.clock.Now().Add(-time.Hour), Deadline: time.Minute}
 	})
-	_, err := w.store.Acquire(t.Context(), record.Lock{Stack: w.stack, Execution: "e-far", Verb: "deploy", Owner: record.Owner{Host: "elsewhere"}})
+	_, err := w.store.Acquire(t.Context(), record.Lock{Stack: w.stack, RunID: "e-far", Verb: "deploy", Owner: record.Owner{Host: "elsewhere"}})
 	must(t, err)
 	wantDone(t, w.recover(deploy.RecoverRequest{TakeLock: "e-far"}))
 

@@ -53,7 +53,7 @@ func dropLostTombstones(tx record.Tx, r *record.Record, step record.Step) error 
 // recordSurvey writes the records, and for each unproven resource a tombstone that blocks its next create.
 func (s *activeRun) recordSurvey(tx record.Tx, sv *plan.Survey) error {
 	for _, r := range sv.Records {
-		r.CreatedBy = s.lock.Execution
+		r.CreatedBy = s.lock.RunID
 		r.Params = s.env.Sealer.SealMap(r.Params)
 		if baseline, hasOne := sv.Baselines[r.ID]; hasOne {
 			baseline.Recorded = r.Params

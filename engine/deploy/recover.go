@@ -31,7 +31,7 @@ import (
 // It returns an error only if the run did not start.
 func Recover(ctx context.Context, env Env, r RecoverRequest) (Outcome, error) {
 	lock := env.newLock(r.Stack, record.VerbRecover)
-	ctx = trace.WithRun(ctx, lock.Execution)
+	ctx = trace.WithRun(ctx, lock.RunID)
 	var err error
 	if r.TakeLock != "" {
 		lock, err = env.Store.Take(ctx, r.TakeLock, lock)
@@ -111,7 +111,7 @@ func (c *recoveryRun) keepDecisions(ctx context.Context) {
 	}
 	err := c.journal.st.Write(context.WithoutCancel(ctx), c.journal.fence, func(tx record.Tx) error {
 		for _, d := range c.req.Decide {
-			d.Execution = c.lock.Execution
+			d.RunID = c.lock.RunID
 			for _, it := range c.items {
 				if it.ID == d.ID {
 					d.Outcome = strings.TrimSuffix(string(it.Result)+": "+it.Reason, ": ")

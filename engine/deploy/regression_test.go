@@ -151,7 +151,7 @@ func TestARollbackKeepsWhatAnUnansweredUpdateMayReferTo(t *testing.T) {
 			t.Fatalf("%s, want the update of the file to fail", problems(o))
 		}
 		for _, id := range []string{"Role", "Api"} {
-			if it := w.planRollback(o.Execution).Item(id, 0); it.Action != want {
+			if it := w.planRollback(o.RunID).Item(id, 0); it.Action != want {
 				t.Errorf("executed %v: %s is planned to %s: %s", executed, id, it.Action, it.Detail)
 			}
 		}

@@ -83,7 +83,7 @@ func TestARollbackWithdrawsTheExportsOfWhatItDeleted(t *testing.T) {
 		w := newWorld(t)
 		wantDone(t, w.deploy(stack(role)))
 		o := w.deploy(stack(role, jobsQueue) + "Outputs: {Arn: {Value: !GetAtt Jobs.Arn, Export: {Name: jobs}}" + more + "}\n")
-		wantDone(t, w.run(approved(w.planRollback(o.Execution), nil)))
+		wantDone(t, w.run(approved(w.planRollback(o.RunID), nil)))
 		must(t, w.planEnv().Store.Read(t.Context(), func(v record.View) error {
 			exports, err := record.Exports(v, w.stack.Scope)
 			if _, stale := exports["jobs"]; stale || len(exports) != want {

@@ -56,7 +56,7 @@ func (t *task) awaitCreate(ctx context.Context, rec *record.Record, id string, c
 		t.drainExpired(err)
 		return status, err
 	}
-	if last := rec.Intent.Last(); last != nil && last.Execution == t.lock.Execution {
+	if last := rec.Intent.Last(); last != nil && last.RunID == t.lock.RunID {
 		w.since = last.SentAt // The create call has already used some or all of the timeout.
 	}
 	t.askPerson(rec)

@@ -84,14 +84,14 @@ func readFailedRun(ctx context.Context, st record.Store, planned, back *plan.Pla
 			return err
 		}
 		f.records = state.New(records, nil)
-		runs, err := v.Executions(back.Stack)
+		runs, err := v.Runs(back.Stack)
 		if err != nil {
 			return err
 		}
 		journal, err := v.Steps(back.Stack, 0, 0)
-		steps := lists.Filter(journal, func(s record.Step) bool { return slices.Contains(earlier, s.Execution) })
+		steps := lists.Filter(journal, func(s record.Step) bool { return slices.Contains(earlier, s.RunID) })
 		isUpdateOfTry := func(s record.Step) bool {
-			return slices.Contains(tries.Runs, s.Execution) && slices.Contains(tries.Updated, s.ID)
+			return slices.Contains(tries.Runs, s.RunID) && slices.Contains(tries.Updated, s.ID)
 		}
 		writes := release.WritesIn(slices.DeleteFunc(f.withoutRolledBack(steps, runs), isUpdateOfTry))
 		for id := range writes {
@@ -121,7 +121,7 @@ func (f *failedRun) addLeftByTarget(journal []record.Step, runs []record.Run) {
 	isLeft := map[string]bool{}
 	hasHotfix := map[string]bool{}
 	for _, s := range journal {
-		run := partlyUndone[s.Execution]
+		run := partlyUndone[s.RunID]
 		isLeft[s.ID] = run != nil
 		switch {
 		case run == nil:
@@ -145,12 +145,12 @@ func (f *failedRun) withoutRolledBack(steps []record.Step, runs []record.Run) []
 		}
 		takenBack := map[string]bool{}
 		for _, s := range steps {
-			if s.Execution == rollback.ID && f.hasFinished(&rollback, s.ID) {
+			if s.RunID == rollback.ID && f.hasFinished(&rollback, s.ID) {
 				takenBack[s.ID] = true
 			}
 		}
 		steps = lists.Filter(steps, func(s record.Step) bool {
-			isOfPair := s.Execution == rollback.ID || s.Execution == rollback.Of
+			isOfPair := s.RunID == rollback.ID || s.RunID == rollback.Of
 			return !isOfPair || !takenBack[s.ID]
 		})
 	}

@@ -127,7 +127,7 @@ func (t *task) markSent(rec *record.Record, job resource.Job) time.Time {
 	sent.Nonce = job.Nonce
 	sent.Before = t.env.Sealer.SealMap(job.Before)
 	sent.SentAt = t.now().UTC()
-	sent.Execution = t.lock.Execution
+	sent.RunID = t.lock.RunID
 	rec.PendingRollout = sent
 	return sent.SentAt
 }

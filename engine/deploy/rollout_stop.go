@@ -162,7 +162,7 @@ func StopWork(ctx context.Context, env Env, r StopRequest) (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
-	ctx = trace.WithRun(ctx, lock.Execution)
+	ctx = trace.WithRun(ctx, lock.RunID)
 	sh, err := begin(ctx, env, lock, nil, r.Parallel)
 	if err != nil {
 		return Outcome{}, abort(ctx, env, lock, err)

@@ -167,7 +167,7 @@ func (t *task) pollWork(ctx context.Context, rec *record.Record) (p resource.Pro
 	t.withSlot(func() { p, err = t.rolloutProvider().Poll(ctx, rec.PendingRollout.Job) })
 	hasBegun := err == nil && p.State != resource.JobAbsent && p.State != resource.JobBusy
 	if hasBegun && len(rec.PendingRollout.Policy) > 0 { // The commit that ends the work stores this at the latest.
-		rec.RolledOut = &record.RolledOut{Run: rec.PendingRollout.Execution, Policy: rec.PendingRollout.Policy}
+		rec.RolledOut = &record.RolledOut{Run: rec.PendingRollout.RunID, Policy: rec.PendingRollout.Policy}
 	}
 	if err != nil || p.ID == "" || rec.PendingRollout.ID != "" {
 		return p, proceed, err
@@ -181,8 +181,8 @@ func (t *task) pollWork(ctx context.Context, rec *record.Record) (p resource.Pro
 // startShowsBy returns the time from which a poll is certain to show the rollout, if its start was executed (S12, S33).
 func (t *task) startShowsBy(f *record.PendingRollout) time.Time {
 	sent := f.SentAt
-	if f.Execution != t.lock.Execution {
-		sent = t.sentBy(f.Execution, sent)
+	if f.RunID != t.lock.RunID {
+		sent = t.sentBy(f.RunID, sent)
 	}
 	schema := t.provider.Schema()
 	return sent.Add(crash.Scale(schema.Deadlines.Call + schema.Window))

@@ -69,7 +69,7 @@ func (k *killedExport) DeleteStack(context.Context, string) error {
 func (w *world) journalKilledExport(k *killedExport) deploy.StackExport {
 	w.t.Helper()
 	export := record.CFNExport{Name: deploy.NewExportName()}
-	lock, err := w.store.Acquire(w.t.Context(), record.Lock{Stack: w.stack, Execution: deploy.NewExecution(),
+	lock, err := w.store.Acquire(w.t.Context(), record.Lock{Stack: w.stack, RunID: deploy.NewRunID(),
 		Verb: record.VerbExport, Owner: store.Owner(), Basis: record.Basis{CFNExport: &export}})
 	must(w.t, err)
 	steps := map[string]string{
@@ -90,7 +90,7 @@ func (w *world) journalKilledExport(k *killedExport) deploy.StackExport {
 	run := lock.Begun()
 	run.Exit = deploy.ExitBlocked
 	must(w.t, w.store.Release(w.t.Context(), lock.Fence(), run))
-	return deploy.StackExport{Stack: w.stack, CFNExport: export, Service: k, LastRun: lock.Execution}
+	return deploy.StackExport{Stack: w.stack, CFNExport: export, Service: k, LastRun: lock.RunID}
 }
 
 // S82, S18

@@ -184,7 +184,7 @@ func TestAReplicatedRevisionMayStayOnlyIfItsSuccessorDoesNotNeedItsPlace(t *test
 // S24
 func TestOnlyAFailedReleaseRollsItselfBack(t *testing.T) {
 	undoesUpdates := func(s *situation) { s.request.OnFailure.UndoUpdates = true }
-	created := ifRecorded("Orders", func(r *record.Record) { r.Intent.Execution = currentRun })
+	created := ifRecorded("Orders", func(r *record.Record) { r.Intent.RunID = currentRun })
 	hasTarget := ifSoFar(func(s *situation) { s.canGoBack = true })
 	after := func(result event.Result) func(*situation) bool {
 		return func(s *situation) bool {
@@ -262,7 +262,7 @@ func TestAnAutomaticRollbackUndoesOnlyTheFailedRun(t *testing.T) {
 		return f
 	}
 	madeBy := func(run string) premise {
-		return ifRecorded("Orders", func(r *record.Record) { r.Intent.Execution = run })
+		return ifRecorded("Orders", func(r *record.Record) { r.Intent.RunID = run })
 	}
 	deletes := func(changedEarlier ...string) func(string, bool, ...premise) {
 		return safetyRule(t, func(s *situation) bool { return !failedRunOf(s, changedEarlier...).skips().has("Orders") },

@@ -51,7 +51,7 @@ func (unclaimedView) Tombstones(record.StackID) ([]record.Tombstone, error) { re
 
 func (unclaimedView) Evidence(record.StackID) ([]record.Evidence, error) { return nil, nil }
 
-func (unclaimedView) Executions(record.StackID) ([]record.Run, error) { return nil, nil }
+func (unclaimedView) Runs(record.StackID) ([]record.Run, error) { return nil, nil }
 
 func (unclaimedView) Records(record.StackID) ([]record.Record, []record.BadRecord, error) {
 	return nil, nil, nil

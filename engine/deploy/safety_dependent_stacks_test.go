@@ -35,7 +35,7 @@ func (webReaderView) Records(stack record.StackID) ([]record.Record, []record.Ba
 	return []record.Record{{Stack: stack, ID: "Site", Gen: 1, Status: record.Created}}, nil, nil
 }
 
-func (webReaderView) Executions(stack record.StackID) ([]record.Run, error) {
+func (webReaderView) Runs(stack record.StackID) ([]record.Run, error) {
 	table := value.Of("orders")
 	run := record.Run{ID: "run-1", Stack: stack, Verb: "deploy", Ended: fakes.Now, Outputs: []record.Output{}}
 	if stack == webReader {

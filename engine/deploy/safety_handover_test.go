@@ -171,7 +171,7 @@ func (s exportingStore) Read(_ context.Context, read func(record.View) error) er
 	return read(exportingView{exported: s.exported})
 }
 
-func (v exportingView) Executions(record.StackID) ([]record.Run, error) {
+func (v exportingView) Runs(record.StackID) ([]record.Run, error) {
 	return []record.Run{{Outputs: []record.Output{{Name: "Table", Export: "table", Value: v.exported}}}}, nil
 }
 

@@ -30,7 +30,7 @@ func TestStrictRecoversNothingByItself(t *testing.T) {
 		t.Run(string(kind), func(t *testing.T) {
 			w := newWorld(t)
 			w.dieAfter(stack(role), 2, awssim.Fault{Operation: "CreateRole", Kind: kind})
-			must(t, w.store.ClearLock(t.Context(), w.stack, w.state().Lock.Execution))
+			must(t, w.store.ClearLock(t.Context(), w.stack, w.state().Lock.RunID))
 			w.elapse()
 			before := len(w.sim.Log())
 			g := w.graph(stack(role))
@@ -66,7 +66,7 @@ func TestReclaimThenReplaceAreTwoApprovals(t *testing.T) {
 	testtool.Concurrent(t)
 	w := newWorld(t)
 	w.dieAfter(stack(role), 4)
-	lock := w.state().Lock.Execution
+	lock := w.state().Lock.RunID
 	before := len(w.sim.Log())
 	o := w.recover(deploy.RecoverRequest{TakeLock: lock, Auto: true})
 	if o.Exit != 0 || w.records()["Role"].Status == record.Creating {
@@ -100,7 +100,7 @@ func TestTakingALockWaitsForCallsInFlight(t *testing.T) {
 		}
 		return nil
 	}
-	w.exits(0, w.recover(deploy.RecoverRequest{TakeLock: old.Execution, Auto: true}))
+	w.exits(0, w.recover(deploy.RecoverRequest{TakeLock: old.RunID, Auto: true}))
 	if first.Before(sentAt.Add(30 * time.Second)) { // the role's call deadline
 		t.Errorf("the first call was sent %s after the dead holder's", first.Sub(sentAt))
 	}
@@ -112,7 +112,7 @@ func TestALockedStackRefusesChanges(t *testing.T) {
 	w := newWorld(t)
 	w.dieAfter(stack(role), 3)
 	_, err := deploy.Run(t.Context(), w.env(), w.request(stack(role)))
-	if held, ok := errors.AsType[*record.LockedError](err); !ok || held.Lock.Execution != w.state().Lock.Execution {
+	if held, ok := errors.AsType[*record.LockedError](err); !ok || held.Lock.RunID != w.state().Lock.RunID {
 		t.Errorf("deploy: %v", err)
 	}
 	if _, err := deploy.Recover(t.Context(), w.env(), deploy.RecoverRequest{Stack: w.stack, TakeLock: "e-other", Auto: true}); err == nil {

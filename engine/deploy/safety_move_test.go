@@ -176,11 +176,11 @@ func TestAnOutputFollowsItsRenamedResource(t *testing.T) {
 	for n := range 50 { // The order of the outputs is random, and the renamed one must count even if it is not the last.
 		deployed.OutputSources[fmt.Sprint("Other", n)] = []record.Ref{{ID: "Logs", Gen: 1}}
 	}
-	b.write(lock, func(tx record.Tx, _ record.Step) error { return tx.PutExecution(deployed) })
+	b.write(lock, func(tx record.Tx, _ record.Step) error { return tx.PutRun(deployed) })
 
 	invariant.Must(moveWithinStack(t.Context(), b.env, lock, []record.Move{moveOf("shop:Orders", "shop:Sales")}))
 	b.must(b.env.Store.Read(t.Context(), func(v record.View) error {
-		sources := plan.LastWithOutputs(invariant.Must(v.Executions(lock.Stack))).OutputSources["Arn"]
+		sources := plan.LastWithOutputs(invariant.Must(v.Runs(lock.Stack))).OutputSources["Arn"]
 		if !slices.Equal(sources, []record.Ref{{ID: "Sales", Gen: 2}}) {
 			t.Errorf("the output refers to %v", sources)
 		}

@@ -34,7 +34,7 @@ type summaryTx struct {
 	summary *record.Run
 }
 
-func (tx summaryTx) PutExecution(e record.Run) error {
+func (tx summaryTx) PutRun(e record.Run) error {
 	*tx.summary = e
 	return nil
 }

@@ -23,7 +23,7 @@ func ifJournalHas(run string, ids ...string) premise {
 	return ifSoFar(func(s *situation) {
 		view := s.canned()
 		for _, id := range ids {
-			view.steps = append(view.steps, record.Step{Execution: run, ID: id})
+			view.steps = append(view.steps, record.Step{RunID: run, ID: id})
 		}
 	})
 }
@@ -70,7 +70,7 @@ func TestAnAutomaticRollbackSkipsWhatDependsOnAnEarlierChange(t *testing.T) {
 	when("it takes a value from a skipped resource", "Group Orders", takesValue, ifJournalHas("first", "Group"))
 
 	by := func(run, oldID string) record.Departure {
-		return record.Departure{From: record.Address{Stack: fakes.Stack.Name, ID: oldID}, Gen: 2, Execution: run}
+		return record.Departure{From: record.Address{Stack: fakes.Stack.Name, ID: oldID}, Gen: 2, RunID: run}
 	}
 	renamed := func(id string, moves ...record.Departure) premise {
 		return func(s *situation) {

@@ -21,17 +21,17 @@ import (
 	"reclaim/providers/awssim"
 )
 
-func (w *world) planRollback(execution string) *plan.Plan {
+func (w *world) planRollback(runID string) *plan.Plan {
 	w.t.Helper()
-	p, err := planner.MakeRollback(w.t.Context(), w.planEnv(), w.stack, execution)
+	p, err := planner.MakeRollback(w.t.Context(), w.planEnv(), w.stack, runID)
 	must(w.t, err)
 	return p
 }
 
-// rollback rolls an execution back with every approval that the plan asks for.
-func (w *world) rollback(execution string) deploy.Outcome {
+// rollback rolls a run back with every approval that the plan asks for.
+func (w *world) rollback(runID string) deploy.Outcome {
 	w.t.Helper()
-	return w.run(approved(w.planRollback(execution), nil))
+	return w.run(approved(w.planRollback(runID), nil))
 }
 
 // names are the names of everything in the cloud, and of the files there are.
@@ -72,14 +72,14 @@ func (w *world) withoutDeletes(text string) deploy.Outcome {
 }
 
 // S24: a rollback removes only what the run created, dependents first.
-func TestARollbackRemovesWhatTheExecutionMade(t *testing.T) {
+func TestARollbackRemovesWhatTheRunMade(t *testing.T) {
 	w := newWorld(t)
 	w.stranger("CreateLogGroup", map[string]any{"logGroupName": "/theirs", "tags": map[string]any{"owner": "them"}})
 	w.deploy(stack(role))
 	o := w.deploy(whole)
 	before := len(w.sim.Log())
 	w.wantNames("Api", "Logs", "Logs", "Role", "where.env")
-	back := w.rollback(o.Execution)
+	back := w.rollback(o.RunID)
 	if back.Exit != 0 || len(w.records()) != 1 || w.records()["Role"].Status != record.Created {
 		t.Fatalf("exit %d %+v, records %v", back.Exit, back.Items, w.records())
 	}
@@ -90,7 +90,7 @@ func TestARollbackRemovesWhatTheExecutionMade(t *testing.T) {
 		}
 	}
 	w.wantNoop(stack(role))
-	if back := w.rollback(o.Execution); back.Exit != 0 || len(back.Items) != 0 {
+	if back := w.rollback(o.RunID); back.Exit != 0 || len(back.Items) != 0 {
 		t.Errorf("again: exit %d %+v", back.Exit, back.Items)
 	}
 }
@@ -103,7 +103,7 @@ func TestARollbackDeletesTheNewestFirst(t *testing.T) {
 	for _, it := range o.Items {
 		made = append(made, it.ID)
 	}
-	for _, it := range w.planRollback(o.Execution).Items {
+	for _, it := range w.planRollback(o.RunID).Items {
 		removed = append(removed, it.ID)
 	}
 	slices.Reverse(removed)
@@ -120,7 +120,7 @@ func TestARollbackKeepsWhatSomethingOutsideRefersTo(t *testing.T) {
 	if o.Exit != 0 {
 		t.Fatalf("exit %d %+v", o.Exit, o.Items)
 	}
-	p := w.planRollback(o.Execution)
+	p := w.planRollback(o.RunID)
 	for _, id := range []string{"Role", "Api"} {
 		if it := p.Item(id, 0); it.Action != action.Blocked || it.Reason != verdict.StillUsed || !strings.Contains(it.Detail, "File") {
 			t.Errorf("%s is planned to %s: %s", id, it.Action, it.Detail)
@@ -131,7 +131,7 @@ func TestARollbackKeepsWhatSomethingOutsideRefersTo(t *testing.T) {
 	}) {
 		t.Errorf("the notes say nothing of File: %q", p.Notes)
 	}
-	w.rollback(o.Execution)
+	w.rollback(o.RunID)
 	w.wantNames("Api", "Role", "where.env")
 	b, err := os.ReadFile(filepath.Join(w.dir, "out", "where.env"))
 	if err != nil || !strings.HasPrefix(string(b), "url=") {
@@ -171,7 +171,7 @@ func TestRollingAReplacementBackMakesTheOldGenerationCurrentFirst(t *testing.T) 
 		}
 		return nil
 	}
-	back := w.rollback(o.Execution)
+	back := w.rollback(o.RunID)
 	h.changing = nil
 	if back.Exit != 0 || deletes != 1 {
 		t.Fatalf("exit %d, %d deletes: %+v", back.Exit, deletes, back.Items)
@@ -189,11 +189,11 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		w.deploy(stack(role))
 		o := w.deploy(stack(pathed(role)))
 		before := len(w.sim.Log())
-		p := w.planRollback(o.Execution)
+		p := w.planRollback(o.RunID)
 		if it := p.Item("Role", 0); it.Action != action.Blocked || !it.Why.Has(words.OldOneGone) {
 			t.Errorf("planned %s: %s", it.Action, it.Detail)
 		}
-		if back := w.rollback(o.Execution); back.Exit != deploy.ExitBlocked || len(w.changing(before)) != 0 || len(w.sim.State().Roles) != 1 {
+		if back := w.rollback(o.RunID); back.Exit != deploy.ExitBlocked || len(w.changing(before)) != 0 || len(w.sim.State().Roles) != 1 {
 			t.Errorf("exit %d, sent %v", back.Exit, w.changing(before))
 		}
 	})
@@ -201,7 +201,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		w := newWorld(t)
 		w.deploy(stack(logs))
 		o := w.deploy(stack(strings.Replace(logs, "RetentionInDays", "LogGroupClass: INFREQUENT_ACCESS, RetentionInDays", 1)))
-		if it := w.planRollback(o.Execution).Item("Logs", 0); o.Exit != 0 || it.Action != action.Blocked || !it.Why.Has(words.OldOneGone) {
+		if it := w.planRollback(o.RunID).Item("Logs", 0); o.Exit != 0 || it.Action != action.Blocked || !it.Why.Has(words.OldOneGone) {
 			t.Errorf("exit %d, planned %+v", o.Exit, it)
 		}
 	})
@@ -218,7 +218,7 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		})
 		w.stranger("DeleteLogGroup", map[string]any{"logGroupName": "/orders/app"})
 		w.elapse()
-		if it := w.planRollback(o.Execution).Item("Logs", 0); it.Gen != 2 || it.Action != action.Blocked || !it.Why.Has(words.OldOneGone) {
+		if it := w.planRollback(o.RunID).Item("Logs", 0); it.Gen != 2 || it.Action != action.Blocked || !it.Why.Has(words.OldOneGone) {
 			t.Errorf("planned %+v", it)
 		}
 	})
@@ -228,10 +228,10 @@ func TestRollingAReplacementBackRefuses(t *testing.T) {
 		w.sim.AddFault(awssim.Fault{Operation: "DeleteRolePolicy", Kind: awssim.Denied, Times: 9})
 		o := w.deploy(pathed(whole))
 		w.sim.ClearFaults()
-		if it := w.planRollback(o.Execution).Item("Role", 0); it.Gen != 2 || it.Action != action.Blocked || it.Reason != verdict.StillUsed {
+		if it := w.planRollback(o.RunID).Item("Role", 0); it.Gen != 2 || it.Action != action.Blocked || it.Reason != verdict.StillUsed {
 			t.Errorf("planned %+v", it)
 		}
-		w.rollback(o.Execution)
+		w.rollback(o.RunID)
 		if n := len(w.sim.State().Roles); n != 2 {
 			t.Errorf("%d roles", n)
 		}
@@ -259,7 +259,7 @@ func TestARollbackRemovesNothingAdoptedOrMerelyPresumed(t *testing.T) {
 		t.Fatalf("%+v", o.Items)
 	}
 	all := []plan.Grant{plan.GrantChange, plan.GrantDelete, plan.GrantDataLoss}
-	back := w.planRollback(o.Execution)
+	back := w.planRollback(o.RunID)
 	r := deploy.Request{Plan: back}
 	for _, it := range back.Items {
 		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: all})
@@ -269,7 +269,7 @@ func TestARollbackRemovesNothingAdoptedOrMerelyPresumed(t *testing.T) {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
 	}
 	w.wantNames("Logs", "plain.env")
-	wantDone(t, w.rollback(o.Execution))
+	wantDone(t, w.rollback(o.RunID))
 	w.wantNames("Logs")
 }
 
@@ -285,7 +285,7 @@ func TestARollbackOfUnfinishedCreates(t *testing.T) {
 	if f := w.findings(); f["Api"].Verdict != verdict.Ours || f["Role"].Verdict != verdict.NotCreated {
 		t.Fatalf("%+v", f)
 	}
-	back := w.rollback(o.Execution)
+	back := w.rollback(o.RunID)
 	if tombs := w.state().Tombstones(); back.Exit != 0 || len(w.things()) != 0 || len(w.records()) != 0 || len(tombs) == 0 {
 		t.Errorf("exit %d %+v, %v, tombstones %v", back.Exit, back.Items, w.things(), tombs)
 	}
@@ -295,7 +295,7 @@ func TestARollbackOfUnfinishedCreates(t *testing.T) {
 func TestARollbackNeedsApprovalForDataLoss(t *testing.T) {
 	w := newWorld(t)
 	o := w.deploy(stack(logs, api))
-	p := w.planRollback(o.Execution)
+	p := w.planRollback(o.RunID)
 	r := deploy.Request{Plan: p}
 	for _, it := range p.Items {
 		r.Approvals = append(r.Approvals, plan.Approval{ID: it.ID, Gen: it.Gen, Grants: []plan.Grant{plan.GrantChange, plan.GrantDelete}})
@@ -304,10 +304,10 @@ func TestARollbackNeedsApprovalForDataLoss(t *testing.T) {
 		t.Errorf("exit %d %+v", o.Exit, o.Items)
 	}
 	w.wantNames("Logs")
-	if it := w.planRollback(o.Execution).Item("Logs", 0); it.Loss == "" {
+	if it := w.planRollback(o.RunID).Item("Logs", 0); it.Loss == "" {
 		t.Errorf("the plan names no loss: %+v", it)
 	}
-	yesOnly := w.planRollback(o.Execution)
+	yesOnly := w.planRollback(o.RunID)
 	if o := w.run(deploy.Request{Plan: yesOnly, Approvals: yes(yesOnly)}); o.Exit != deploy.ExitBlocked || len(w.things()) != 1 {
 		t.Errorf("--yes: exit %d, %v", o.Exit, w.things())
 	}
@@ -317,7 +317,7 @@ func TestARollbackNeedsApprovalForDataLoss(t *testing.T) {
 func TestPoliciesInARollback(t *testing.T) {
 	w := newWorld(t)
 	o := w.deploy(stack(withPolicy(api, "DeletionPolicy", "RetainExceptOnCreate"), withPolicy(role, "DeletionPolicy", "Retain")))
-	back := w.rollback(o.Execution)
+	back := w.rollback(o.RunID)
 	if tombs := w.state().Tombstones(); back.Exit != 0 || len(tombs) != 1 || tombs[0].ID != "Role" || len(w.records()) != 0 {
 		t.Errorf("exit %d %+v, tombstones %v", back.Exit, back.Items, w.state().Tombstones())
 	}
@@ -328,16 +328,16 @@ func TestPoliciesInARollback(t *testing.T) {
 func TestWhatCannotBeRolledBack(t *testing.T) {
 	w := newWorld(t)
 	o := w.deploy(stack(api))
-	back := w.rollback(o.Execution)
+	back := w.rollback(o.RunID)
 	w.deploy(stack(api))
 	gone := w.destroy()
-	for execution, want := range map[string]words.Message{
-		gone.Execution: words.RollbackOfDestroy.With(gone.Execution, "reclaim *"),
-		back.Execution: words.RollbackOfRollback.With(back.Execution, "reclaim *"),
-		"e-none":       words.RollbackNoRun.With("e-none", "*", "reclaim *"),
+	for runID, want := range map[string]words.Message{
+		gone.RunID: words.RollbackOfDestroy.With(gone.RunID, "reclaim *"),
+		back.RunID: words.RollbackOfRollback.With(back.RunID, "reclaim *"),
+		"e-none":   words.RollbackNoRun.With("e-none", "*", "reclaim *"),
 	} {
-		if _, err := planner.MakeRollback(t.Context(), w.planEnv(), w.stack, execution); err == nil || !testtool.Says(err.Error(), want) {
-			t.Errorf("%s: %v, want %q", execution, err, want)
+		if _, err := planner.MakeRollback(t.Context(), w.planEnv(), w.stack, runID); err == nil || !testtool.Says(err.Error(), want) {
+			t.Errorf("%s: %v, want %q", runID, err, want)
 		}
 	}
 }
@@ -356,15 +356,15 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 				r.Status, r.InFlight = record.Retired, nil
 			}
 		})
-		execution := ""
-		for _, e := range w.executions() {
+		runID := ""
+		for _, e := range w.runs() {
 			if e.Verb == "deploy" {
-				execution = e.ID
+				runID = e.ID
 			}
 		}
 		e, m := w.env(), &mortal{left: n}
 		m.wrap(&e)
-		_, err := deploy.Run(t.Context(), e, approved(w.planRollback(execution), nil))
+		_, err := deploy.Run(t.Context(), e, approved(w.planRollback(runID), nil))
 		if err != nil && !errors.Is(err, errDead) {
 			t.Fatal(err)
 		}
@@ -375,15 +375,15 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 			}
 			return // no crash point is left
 		}
-		if h.Of != execution {
+		if h.Of != runID {
 			t.Errorf("the lock does not say what is rolled back: %+v", h)
 		}
 		w.elapse()
-		w.recover(deploy.RecoverRequest{Auto: true, TakeLock: h.Execution})
-		if args := new(h.Begun()).ResumeArgs(""); !slices.Equal(args, []string{"rollback", execution, "--undo-updates=false"}) {
+		w.recover(deploy.RecoverRequest{Auto: true, TakeLock: h.RunID})
+		if args := new(h.Begun()).ResumeArgs(""); !slices.Equal(args, []string{"rollback", runID, "--undo-updates=false"}) {
 			t.Errorf("the rollback goes on with %q", args)
 		}
-		if o := w.rollback(execution); o.Exit != 0 {
+		if o := w.rollback(runID); o.Exit != 0 {
 			t.Fatalf("after %d acts: exit %d %+v", n, o.Exit, o.Items)
 		}
 		w.wantNames("Api")
@@ -394,10 +394,10 @@ func TestARollbackResumesAfterACrashAnywhere(t *testing.T) {
 	}
 }
 
-func (w *world) executions() []record.Run {
+func (w *world) runs() []record.Run {
 	w.t.Helper()
 	var out []record.Run
-	must(w.t, w.store.Read(w.t.Context(), func(v record.View) (err error) { out, err = v.Executions(w.stack); return err }))
+	must(w.t, w.store.Read(w.t.Context(), func(v record.View) (err error) { out, err = v.Runs(w.stack); return err }))
 	return out
 }
 
@@ -423,7 +423,7 @@ func TestAFailedRunIsRolledBackWhenAsked(t *testing.T) {
 				t.Fatalf("%+v, rollback %+v", o, o.Rollback)
 			}
 			if o.Rollback != nil {
-				if all := w.executions(); all[len(all)-1].Of != o.Execution || all[len(all)-1].Verb != "rollback" {
+				if all := w.runs(); all[len(all)-1].Of != o.RunID || all[len(all)-1].Verb != "rollback" {
 					t.Errorf("the last execution is %+v", all[len(all)-1])
 				}
 			}

@@ -75,7 +75,7 @@ func ifRollingOut(s *situation) {
 	}
 	job := resource.Job{FollowUp: resource.FollowUp{Call: "Start", Cancel: "Stop"}, ID: "d-1", SentAt: fakes.Now}
 	ifRecorded("Orders", inStatus(record.Updating), func(r *record.Record) {
-		r.PendingRollout = &record.PendingRollout{Job: job, Execution: currentRun, Policy: fakes.Params()}
+		r.PendingRollout = &record.PendingRollout{Job: job, RunID: currentRun, Policy: fakes.Params()}
 	})(s)
 }
 

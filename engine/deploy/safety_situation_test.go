@@ -88,7 +88,7 @@ func newSituation(t *testing.T, premises []premise) *situation {
 		Sink: event.SinkFunc(s.keepWarning), Drain: s.interrupt}
 	records := state.New(s.stored, nil)
 	records.Stores = []string{fakes.Store, fakes.Ancestor}
-	run := newActiveRun(env, record.Lock{Stack: fakes.Stack, Execution: currentRun, Since: fakes.Now}, records, 1)
+	run := newActiveRun(env, record.Lock{Stack: fakes.Stack, RunID: currentRun, Since: fakes.Now}, records, 1)
 	run.decisions = decide.NewShared(env.forPlan(), run.records, run.atStart, s.request.Graph)
 	run.plan = s.request.Plan
 	run.names = run.plan.Names()

@@ -52,7 +52,7 @@ func (v *cannedView) Records(stack record.StackID) ([]record.Record, []record.Ba
 	return lists.Filter(records, func(r record.Record) bool { return r.Stack == stack }), nil, err
 }
 
-func (v *cannedView) Executions(record.StackID) ([]record.Run, error) {
+func (v *cannedView) Runs(record.StackID) ([]record.Run, error) {
 	return cannedAnswer(v, "Executions", v.s.history)
 }
 

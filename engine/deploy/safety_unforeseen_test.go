@@ -243,7 +243,7 @@ func TestARunNoticesThatItsOwnResumeHasTakenTheLock(t *testing.T) {
 	b.must(err)
 	b.must(run.journal.checkLock(t.Context()))
 
-	_, err = b.env.Store.Take(t.Context(), lock.Execution, lock)
+	_, err = b.env.Store.Take(t.Context(), lock.RunID, lock)
 	b.must(err)
 	if err := run.journal.checkLock(t.Context()); !errors.Is(err, record.ErrStale) {
 		t.Errorf("got %v, want %v", err, record.ErrStale)

@@ -206,7 +206,7 @@ func TestARunWaitsOutTheCallOfAnEarlierRun(t *testing.T) {
 	sentAt := fakes.Now.Add(-45 * time.Second)
 	call := func(run, request string) premise {
 		return ifRecorded("Orders", func(r *record.Record) {
-			r.InFlight = &record.InFlight{Execution: run, SentAt: sentAt, Deadline: time.Minute, Request: request}
+			r.InFlight = &record.InFlight{RunID: run, SentAt: sentAt, Deadline: time.Minute, Request: request}
 		})
 	}
 	create := func(a record.Attempt) premise {
@@ -241,11 +241,11 @@ func TestARunWaitsOutTheCallOfAnEarlierRun(t *testing.T) {
 	when("a dead process wrote a file", 0, call(earlierRun, ""), local, tookLock(here.Host, resource.No))
 	when("that process may be alive", rest, call(earlierRun, ""), local, tookLock(here.Host, resource.Perhaps))
 	when("that process is unknown", rest, call(earlierRun, ""), local)
-	when("a create got no response", rest, create(record.Attempt{Execution: earlierRun, Outcome: verdict.Sent}))
-	when("it is this run's create", 0, create(record.Attempt{Execution: currentRun, Outcome: verdict.Sent}))
-	when("AWS has refused the create", 0, create(record.Attempt{Execution: earlierRun, Outcome: verdict.Rejected}))
+	when("a create got no response", rest, create(record.Attempt{RunID: earlierRun, Outcome: verdict.Sent}))
+	when("it is this run's create", 0, create(record.Attempt{RunID: currentRun, Outcome: verdict.Sent}))
+	when("AWS has refused the create", 0, create(record.Attempt{RunID: earlierRun, Outcome: verdict.Rejected}))
 	when("AWS has accepted the create", 0,
-		create(record.Attempt{Execution: earlierRun, Outcome: verdict.Sent, Request: "request-1"}))
+		create(record.Attempt{RunID: earlierRun, Outcome: verdict.Sent, Request: "request-1"}))
 }
 
 // S80

@@ -81,7 +81,7 @@ func (t *task) share(ctx context.Context, s *decide.Subject, rec *record.Record,
 	}
 	nonce := obs.Owner[resource.TagNonce]
 	madeByThisRun := func(r record.Record) bool {
-		return r.CreatedBy == t.lock.Execution && slices.Contains(r.Nonces(), nonce)
+		return r.CreatedBy == t.lock.RunID && slices.Contains(r.Nonces(), nonce)
 	}
 	if slices.ContainsFunc(sharers, madeByThisRun) { // It proves that to a rollback, in whichever order the records go (S24).
 		rec.Nonce = nonce

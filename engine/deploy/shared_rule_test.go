@@ -268,7 +268,7 @@ func TestARollbackRemovesASharedRuleOnlyIfItsRunMadeIt(t *testing.T) {
 			w := newWorld(t)
 			wantDone(t, w.deploy(stack(c.before)))
 			o := w.deploy(stack(c.before, c.added))
-			wantDone(t, w.rollback(o.Execution))
+			wantDone(t, w.rollback(o.RunID))
 			w.wantRules(c.want...)
 			w.wantNoop(stack(c.before))
 		})

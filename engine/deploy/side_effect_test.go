@@ -179,7 +179,7 @@ func TestARollbackRestoresTheDefaultOutboundRule(t *testing.T) {
 	t.Run("the rule was created", func(t *testing.T) {
 		w := newWorld(t)
 		w.deploysRules(firewall(), allOut)
-		back := w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution)
+		back := w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).RunID)
 		w.wantSideEffects(back, "Mail", plan.Sent)
 		w.exits(0, w.run(approved(back, nil)))
 		w.pass(time.Minute)
@@ -188,7 +188,7 @@ func TestARollbackRestoresTheDefaultOutboundRule(t *testing.T) {
 	t.Run("an earlier version has not recorded what it revoked", func(t *testing.T) {
 		w := newWorld(t)
 		w.deploysRules(firewall(), allOut)
-		release := w.deploy(stack(firstOutboundRules["Mail"])).Execution
+		release := w.deploy(stack(firstOutboundRules["Mail"])).RunID
 		w.tamper(func(r *record.Record) { r.Lasting.Revoked = nil })
 		if rule := w.planRollback(release).Item("Mail", 0); rule.CanRun() || !rule.Marks.KeepsOutboundRules {
 			t.Errorf("the plan would %s the only outbound rule: %s", rule.Action, rule.Detail)
@@ -199,7 +199,7 @@ func TestARollbackRestoresTheDefaultOutboundRule(t *testing.T) {
 			w := newWorld(t)
 			w.deploysRules(firewall(), allOut)
 			w.sim.AddFault(awssim.Fault{Operation: refused, Kind: awssim.Denied})
-			failed := w.deploy(stack(firstOutboundRules["Mail"])).Execution
+			failed := w.deploy(stack(firstOutboundRules["Mail"])).RunID
 			w.pass(time.Minute)
 			back := w.planRollback(failed)
 			w.wantSideEffects(back, "Mail")
@@ -210,7 +210,7 @@ func TestARollbackRestoresTheDefaultOutboundRule(t *testing.T) {
 	}
 	t.Run("the group goes too", func(t *testing.T) {
 		w := newWorld(t)
-		w.wantSideEffects(w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).Execution), "Mail")
+		w.wantSideEffects(w.planRollback(w.deploy(stack(firstOutboundRules["Mail"])).RunID), "Mail")
 	})
 }
 
@@ -218,7 +218,7 @@ func TestADeploymentSparesAStageThatATemplateDeclares(t *testing.T) {
 	const deployment = "  It: {Type: AWS::ApiGateway::Deployment, Properties: {RestApiId: a1b2c3, StageName: live}}\n"
 	w := newWorld(t, instantCloud)
 	w.deploysWith(deployment, "It", plan.SentAsRoutine)
-	w.wantSideEffects(w.planRollback(w.executions()[0].ID), "It", plan.SentAsRoutine, plan.NotUndone)
+	w.wantSideEffects(w.planRollback(w.runs()[0].ID), "It", plan.SentAsRoutine, plan.NotUndone)
 
 	stage := "  Stage: {Type: AWS::ApiGateway::Stage, Properties: {RestApiId: a1b2c3, StageName: live, DeploymentId: " +
 		w.records()["It"].Key["DeploymentId"] + "}}\n"
@@ -256,6 +256,6 @@ func TestAPlanShowsWhatReclaimDoesInPlaceOfTheCDKsHandlers(t *testing.T) {
 		w := newCustomWorld(t)
 		w.deploysWith(handlerNamed(fn)+"  Thing: {Type: Custom::LogRetention, Properties: {ServiceToken: !GetAtt "+fn+
 			".Arn, LogGroupName: /a, RetentionInDays: 90}}\n", "Thing", plan.SentAsRoutine)
-		w.wantSideEffects(w.planRollback(w.executions()[0].ID), "Thing", plan.NotUndone)
+		w.wantSideEffects(w.planRollback(w.runs()[0].ID), "Thing", plan.NotUndone)
 	})
 }

@@ -48,7 +48,7 @@ func runLocked(ctx context.Context, env Env, lock record.Lock, records *state.St
 		record.Names(records.Records()))
 	end := do(ctx, s)
 	counts := map[event.Result]int{end.result: len(items)}
-	o := Outcome{Execution: lock.Execution, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil, 0)}
+	o := Outcome{RunID: lock.RunID, Summary: summary(counts, s.halt.draining()), Exits: s.exits(counts, nil, 0)}
 	o.Caveats = s.listCaveats
 	o.NeededGap = s.neededGap
 	if end.result == event.Done {

@@ -16,7 +16,7 @@ func StoredSources(ctx context.Context, st record.Store, sealer value.Sealer, st
 	var packed [][]byte
 	err := st.Read(ctx, func(v record.View) error {
 		packed = nil
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if err != nil {
 			return err
 		}

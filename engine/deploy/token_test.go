@@ -420,7 +420,7 @@ func (w *world) lockedBy() string {
 	var held string
 	must(w.t, w.store.Read(w.t.Context(), func(v record.View) error {
 		h, _, err := v.Lock(w.stack)
-		held = h.Execution
+		held = h.RunID
 		return err
 	}))
 	return held

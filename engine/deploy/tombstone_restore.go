@@ -107,7 +107,7 @@ func (s *activeRun) attachProven(rec *record.Record, schema *resource.Schema, c 
 		rec.Params = tomb.Params
 	}
 	rec.Output = s.env.Sealer.SealMap(schema.Conceal(c.Output, tomb.Params))
-	rec.CreatedBy = s.lock.Execution
+	rec.CreatedBy = s.lock.RunID
 	if rec.Nonce != "" {
 		rec.Origin = record.ByCreate
 	}

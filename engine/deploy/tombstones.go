@@ -28,7 +28,7 @@ func (s *activeRun) tombstone(rec *record.Record, why record.DropReason, note st
 func (t *task) stayingTombstone(s *decide.Subject, why record.DropReason, note string) *record.Tombstone {
 	rec := s.Record
 	tomb := t.tombstone(rec, why, note)
-	tomb.Inherit(rec, t.lock.Execution)
+	tomb.Inherit(rec, t.lock.RunID)
 	if !rec.Status.Unfinished() && rec.Custom == nil {
 		tomb.Params = rec.Params
 		tomb.DependsOn = rec.DependsOn
@@ -53,6 +53,6 @@ func (s *activeRun) lateCreateTombstone(rec *record.Record) *record.Tombstone {
 // for the next import (S72).
 func (s *activeRun) handoverTombstone(rec *record.Record, text string) *record.Tombstone {
 	tombstone := s.tombstone(rec, record.WhyHandedOver, text)
-	tombstone.Inherit(rec, s.lock.Execution)
+	tombstone.Inherit(rec, s.lock.RunID)
 	return tombstone
 }

@@ -110,7 +110,7 @@ func runFinishedBy(ctx context.Context, st record.Store, r *Request) (finished s
 		return "", nil
 	}
 	err := st.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(r.Plan.Stack)
+		runs, err := v.Runs(r.Plan.Stack)
 		previous := lastPartialDeploy(runs)
 		isOtherChange := func(it *plan.Item) bool {
 			removesOldRevision := it.Removal && it.Superseded

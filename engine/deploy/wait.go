@@ -127,7 +127,7 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 func (t *task) releaseBeforeEcho(ctx context.Context, s *decide.Subject, u *preparedUpdate) ending {
 	schema := t.provider.Schema()
 	rec := s.Record
-	isNew := rec.CreatedBy == t.lock.Execution && rec.Origin == record.ByCreate && rec.Incomplete == ""
+	isNew := rec.CreatedBy == t.lock.RunID && rec.Origin == record.ByCreate && rec.Incomplete == ""
 	output := s.Look.Obs.Output
 	hasFinalOutputs := hasAllOutputs(schema, output) && !outputsMove(schema)
 	needsRead := schema.Serial.ReadBack || u.work.Next != nil

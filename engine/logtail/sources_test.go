@@ -11,15 +11,15 @@ import (
 
 func TestOnlyTheLogsThatAreSwitchedOnAndInCloudWatchAreFound(t *testing.T) {
 	const rest, access = `"RestApiId": "a1", "StageName": "live"`, `{"DestinationArn": "arn:aws:logs:eu-west-1:1:log-group:/access"}`
-	const execution = "API-Gateway-Execution-Logs_a1/live"
+	const runID = "API-Gateway-Execution-Logs_a1/live"
 	for _, c := range []struct {
 		typ, params string
 		want        []string
 	}{
 		{restStageType, `{` + rest + `, "AccessLogSetting": ` + access + `, "MethodSettings": [{"LoggingLevel": "OFF"}]}`, []string{"/access"}},
-		{restStageType, `{` + rest + `, "MethodSettings": [{}, {"LoggingLevel": "ERROR"}]}`, []string{execution}},
+		{restStageType, `{` + rest + `, "MethodSettings": [{}, {"LoggingLevel": "ERROR"}]}`, []string{runID}},
 		{restStageType, `{` + rest + `, "AccessLogSetting": {"DestinationArn": "arn:aws:firehose:eu-west-1:1:deliverystream/a"}}`, nil},
-		{deploymentType, `{` + rest + `, "StageDescription": {"LoggingLevel": "INFO"}}`, []string{execution}},
+		{deploymentType, `{` + rest + `, "StageDescription": {"LoggingLevel": "INFO"}}`, []string{runID}},
 		{httpStageType, `{"ApiId": "w1", "StageName": "live", "RouteSettings": {"send": {"LoggingLevel": "INFO"}}}`,
 			[]string{"/aws/apigateway/w1/live"}},
 		{taskType, `{"ContainerDefinitions": [{"LogConfiguration": {"Options": {"log_group_name": "/ecs/$(ecs_cluster)"}}},

@@ -94,7 +94,7 @@ func (t *Tail) changedStacks(v record.View) (map[record.StackID]*storedStack, er
 		if !slices.ContainsFunc(t.request.Stacks, func(asked record.StackID) bool { return asked.Scope == id.Scope }) {
 			continue
 		}
-		runs, runErr := v.Executions(id)
+		runs, runErr := v.Runs(id)
 		_, isLocked, lockErr := v.Lock(id)
 		if known := t.stacks[id]; known != nil && !isLocked && !known.isLocked && endAlike(known.runs, runs) {
 			continue

@@ -28,7 +28,7 @@ func destination(moves []record.Move, from record.Address) (record.Move, bool) {
 
 // Record returns a record as it is after the moves, which happen all at once. by is the move of the record itself, or zero.
 // changed is also set if only one of its dependencies moves.
-func Record(r *record.Record, moves []record.Move, execution string) (after *record.Record, by record.Move, changed bool) {
+func Record(r *record.Record, moves []record.Move, runID string) (after *record.Record, by record.Move, changed bool) {
 	after = r.Clone()
 	by, moved := destination(moves, r.Address())
 	if moved {
@@ -37,7 +37,7 @@ func Record(r *record.Record, moves []record.Move, execution string) (after *rec
 		after.Rev = 0
 		after.Construct = ""
 		after.TagsBehind = true
-		departure := record.Departure{From: by.From, Gen: by.Gen, Execution: execution, Construct: r.Construct, Back: by.Back}
+		departure := record.Departure{From: by.From, Gen: by.Gen, RunID: runID, Construct: r.Construct, Back: by.Back}
 		after.MovedFrom = append(slices.Clone(r.MovedFrom), departure)
 	}
 	after.DependsOn = Refs(r.DependsOn, r.Stack.Name, after.Stack.Name, moves)
@@ -164,7 +164,7 @@ func Stacks(scope resource.Scope, moves []record.Move) []record.StackID {
 
 // ReverseMoves returns the moves that restore the logical IDs from before the undone runs. It does not reverse moves between
 // stacks.
-func ReverseMoves(records []record.Record, undone func(execution string) bool) []record.Move {
+func ReverseMoves(records []record.Record, undone func(runID string) bool) []record.Move {
 	all := index{}
 	all.add(records)
 	var moves []record.Move
@@ -172,7 +172,7 @@ func ReverseMoves(records []record.Record, undone func(execution string) bool) [
 		r := &records[i]
 		was := r.Address()
 		for _, d := range slices.Backward(r.MovedFrom) {
-			if !undone(d.Execution) || d.From.Stack != r.Stack.Name {
+			if !undone(d.RunID) || d.From.Stack != r.Stack.Name {
 				break
 			}
 			was = d.From

@@ -341,7 +341,7 @@ func TestGoingBackReturnsToTheReplacedTableIfItsSuccessorIsGone(t *testing.T) {
 		w.must(w.cloud.Do(awssim.Action{Op: "DeleteTable", Params: map[string]any{"TableName": result.Items[0].Physical}}))
 		time.Sleep(time.Hour)
 
-		change := back(good, result.Execution)
+		change := back(good, result.RunID)
 		if it := change.Plan.Item("Carts", 0); it.LeavesData || slices.Contains(it.Needs, plan.GrantDataLoss) {
 			w.Errorf("a table that is gone is said to have data: %s", it.Detail)
 		}

@@ -37,7 +37,7 @@ func CheckNotHandedOver(runs []record.Run) error {
 // Reclaim.
 func CheckMadeSinceHandover(ctx context.Context, env decide.Env, p *plan.Plan) error {
 	return env.Store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(p.Stack)
+		runs, err := v.Runs(p.Stack)
 		if record.LeftSince(runs, p.MadeAt) {
 			return words.CFNExportSincePlan.With(p.Stack.Name).AsRefusal()
 		}

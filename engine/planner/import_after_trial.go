@@ -39,7 +39,7 @@ func handoverTombstones(ctx context.Context, st record.Store, stack record.Stack
 func followsTrial(ctx context.Context, st record.Store, stack record.StackID) (bool, error) {
 	var deployed *record.Run
 	err := st.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		_, deployed = record.LastTrialWithDeploy(runs)
 		return err
 	})
@@ -67,7 +67,7 @@ func (im *importer) recallMoves(rec *record.Record) {
 	tombstone := im.handedOver[i]
 	rec.MovedFrom = lists.Map(tombstone.MovedFrom, record.Departure.BeforeImport)
 	if last := tombstone.LastAddress(); last != rec.Address() {
-		byImport := record.Departure{From: last, Execution: tombstone.DroppedBy(), Construct: tombstone.Construct, Back: rec.WasAt(rec.Address())}
+		byImport := record.Departure{From: last, RunID: tombstone.DroppedBy(), Construct: tombstone.Construct, Back: rec.WasAt(rec.Address())}
 		rec.MovedFrom = append(rec.MovedFrom, byImport)
 	}
 }

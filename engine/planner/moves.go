@@ -100,7 +100,7 @@ func (m *maker) movableStacks(ctx context.Context, neighbours Neighbours) ([]mov
 // readPast loads a stack's runs. It also loads the tombstones and moved IDs if --move specifies a pair, or if the stack
 // was exported to CloudFormation or has ended a trial.
 func (m *maker) readPast(v record.View, s *move.Stack) (err error) {
-	s.Runs, err = v.Executions(s.ID)
+	s.Runs, err = v.Runs(s.ID)
 	hadTrial := len(record.TrialDestroys(s.Runs)) > 0
 	needsMore := m.moveIsTyped() || record.CustodyOf(s.Runs).Holder == record.HandedOver || hadTrial
 	if err != nil || !needsMore {

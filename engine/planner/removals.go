@@ -125,7 +125,7 @@ func (m *maker) remove(ctx context.Context, r *record.Record) (*plan.Item, *deci
 	var users undoneUsers
 	if m.Rollback != nil {
 		users = m.usersInRollback(r)
-		request.Rollback = &decide.Rollback{Execution: m.Rollback.Run, UsedBy: users.staying}
+		request.Rollback = &decide.Rollback{RunID: m.Rollback.Run, UsedBy: users.staying}
 		waitsFor = users.first
 	}
 	s, err := decide.Observe(ctx, m.Decisions.NewInput(request))

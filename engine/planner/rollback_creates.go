@@ -28,8 +28,8 @@ import (
 
 // MakeRollback plans to remove what a run created, newest first, from records and journal alone. It makes replaced
 // generations current again, but does not undo updates (S23, S24).
-func MakeRollback(ctx context.Context, env decide.Env, stack record.StackID, execution string) (*plan.Plan, error) {
-	target, err := FindRollbackTarget(ctx, env, stack, execution)
+func MakeRollback(ctx context.Context, env decide.Env, stack record.StackID, runID string) (*plan.Plan, error) {
+	target, err := FindRollbackTarget(ctx, env, stack, runID)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +50,7 @@ func MakeUndoCreates(ctx context.Context, env decide.Env, stack record.StackID, 
 	m.Request.Notes = notes
 	m.Plan.Basis.LacksTarget = !target.HasSource()
 	m.Rollback.UndoneIDs = []string{target.Run}
-	m.Rollback.Steps = lists.Filter(since, func(s record.Step) bool { return s.Execution == target.Run })
+	m.Rollback.Steps = lists.Filter(since, func(s record.Step) bool { return s.RunID == target.Run })
 	m.Rollback.OnlyNoted = onlyNotedSince(since, target.Run)
 	var made []*record.Record
 	for i := range m.State.Records() {
@@ -99,11 +99,11 @@ func (m *maker) onlyWaitsFor(user, r *record.Record) bool {
 
 // onlyNotedSince returns the logical IDs whose records the given run rewrote without calling AWS, as for a new
 // DependsOn, and that no later run has touched.
-func onlyNotedSince(steps []record.Step, execution string) map[string]bool {
+func onlyNotedSince(steps []record.Step, runID string) map[string]bool {
 	noted := map[string]bool{}
 	for _, s := range steps {
 		_, seen := noted[s.ID]
-		justNoted := s.Execution == execution && s.Name == record.StepPersist(s.ID)
+		justNoted := s.RunID == runID && s.Name == record.StepPersist(s.ID)
 		noted[s.ID] = justNoted && !seen
 	}
 	return noted
@@ -143,14 +143,14 @@ func newRollbackMaker(ctx context.Context, env decide.Env, stack record.StackID,
 }
 
 // stepsOf returns the journal steps of the given runs.
-func stepsOf(ctx context.Context, st record.Store, stack record.StackID, executions ...string) ([]record.Step, error) {
-	if len(executions) == 0 {
+func stepsOf(ctx context.Context, st record.Store, stack record.StackID, runIDs ...string) ([]record.Step, error) {
+	if len(runIDs) == 0 {
 		return nil, nil
 	}
 	var out []record.Step
 	err := st.Read(ctx, func(v record.View) error {
 		all, err := v.Steps(stack, 0, 0)
-		out = lists.Filter(all, func(s record.Step) bool { return slices.Contains(executions, s.Execution) })
+		out = lists.Filter(all, func(s record.Step) bool { return slices.Contains(runIDs, s.RunID) })
 		return err
 	})
 	if err != nil {

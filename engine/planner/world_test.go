@@ -53,7 +53,7 @@ func (v memoryView) Lock(record.StackID) (record.Lock, bool, error) {
 
 func (memoryView) Stacks() ([]record.StackID, error) { return nil, nil }
 
-func (memoryView) Executions(record.StackID) ([]record.Run, error) { return nil, nil }
+func (memoryView) Runs(record.StackID) ([]record.Run, error) { return nil, nil }
 
 func (v memoryView) Claimant(claim string) (record.Record, bool, error) {
 	for _, r := range slices.Concat(v.records, v.others) {

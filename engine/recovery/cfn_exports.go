@@ -19,7 +19,7 @@ func ReadHandovers(v record.View) (all Handovers, _ error) {
 		return nil, err
 	}
 	for _, id := range ids {
-		runs, err := v.Executions(id)
+		runs, err := v.Runs(id)
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}

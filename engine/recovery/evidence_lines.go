@@ -30,7 +30,7 @@ func (q *inquiry) lines() []Line {
 	out = append(out, q.attemptLines()...)
 	for _, e := range q.Stray {
 		id := cmp.Or(e.Identity.UniqueID, q.schema.Physical(e.Key), "it")
-		out = append(out, Line{Source: e.Source, At: e.At, Seq: e.Seq}.with(For, words.SignLateReport, e.Execution, id))
+		out = append(out, Line{Source: e.Source, At: e.At, Seq: e.Seq}.with(For, words.SignLateReport, e.RunID, id))
 	}
 	return append(out, q.statusLines()...)
 }

@@ -64,7 +64,7 @@ func params() value.Map {
 // evidence is an unanswered create with nothing found an hour later.
 func evidence(t testing.TB, s *resource.Schema, changes ...func(*Evidence)) Evidence {
 	t.Helper()
-	intent := &record.Intent{Nonce: nonce, Execution: "e-1", At: t0, Params: params(),
+	intent := &record.Intent{Nonce: nonce, RunID: "e-1", At: t0, Params: params(),
 		Preflight: record.Preflight{At: t0.Add(-time.Second), Absent: true, Source: "GetThing"},
 		Attempts:  []record.Attempt{{N: 1, SentAt: t0, Outcome: verdict.Sent}}}
 	if s.KeyByParams() {

@@ -174,7 +174,7 @@ func TestStrayAcknowledgement(t *testing.T) {
 	s := classes["Assigned taggable"]
 	r, rec := newRig(t, "Assigned taggable", candidate(s, "X7", ourTags, ourNonce))
 	r.view.evidence = []record.Evidence{{ID: "Orders", Gen: 2, Key: resource.Key{"Id": "X7"}, Identity: resource.Identity{UniqueID: "X7"},
-		Execution: "e-1", Source: "stale holder"}}
+		RunID: "e-1", Source: "stale holder"}}
 	find := r.gatherer(t)
 	cloud := find.Cloud.(fakeCloud)
 	orphanFinder := cloud.provider.(fakeFinder)

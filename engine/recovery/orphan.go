@@ -94,7 +94,7 @@ func Orphans(v record.View, stack record.StackID, named *Named, alive func(recor
 	if err != nil {
 		return nil, err
 	}
-	runs, err := v.Executions(stack)
+	runs, err := v.Runs(stack)
 	if err != nil {
 		return nil, err
 	}

@@ -24,7 +24,7 @@ func (v orphanView) Lock(record.StackID) (record.Lock, bool, error) {
 	}
 	return *v.lock, true, nil
 }
-func (v orphanView) Executions(record.StackID) ([]record.Run, error) { return v.runs, nil }
+func (v orphanView) Runs(record.StackID) ([]record.Run, error) { return v.runs, nil }
 
 func of(id string, gen int, s record.Status) record.Record {
 	return record.Record{Stack: stack, ID: id, Gen: gen, Type: "T", Status: s, UpdatedAt: t0}
@@ -32,9 +32,9 @@ func of(id string, gen int, s record.Status) record.Record {
 
 // Healthy records and those of an active run are not orphans.
 func TestWhichRecordsAreOrphans(t *testing.T) {
-	dead := &record.Lock{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "dead"}}
-	alive := &record.Lock{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "alive"}}
-	far := &record.Lock{Stack: stack, Execution: "e-1", Owner: record.Owner{Host: "far"}}
+	dead := &record.Lock{Stack: stack, RunID: "e-1", Owner: record.Owner{Host: "dead"}}
+	alive := &record.Lock{Stack: stack, RunID: "e-1", Owner: record.Owner{Host: "alive"}}
+	far := &record.Lock{Stack: stack, RunID: "e-1", Owner: record.Owner{Host: "far"}}
 	all := []record.Record{of("Api", 1, record.Creating), of("Fn", 1, record.Retired), of("Fn", 2, record.Created), of("Logs", 1, record.Created),
 		of("Role", 1, record.Adopting), of("Table", 1, record.Deleting), of("Tick", 1, record.Updating)}
 	unfinished := []string{"Api 1 unfinished", "Fn 1 replaced", "Role 1 unfinished", "Table 1 deleting"}

@@ -26,7 +26,7 @@ func (m *Mask) AddStack(ctx context.Context, store record.Store, sealer value.Se
 	var runs []record.Run
 	var deploys []storedDeploy
 	optional.Step(store.Read(ctx, func(v record.View) (err error) {
-		runs = optional.Value(v.Executions(stack))
+		runs = optional.Value(v.Runs(stack))
 		deploys = readDeploys(v, runs)
 		records, _, err = v.Records(stack)
 		return err
@@ -151,7 +151,7 @@ type runID string
 func (m *Mask) AddHistory(ctx context.Context, store record.Store, sealer value.Sealer, stack record.StackID) {
 	m.AddStack(ctx, store, sealer, stack)
 	optional.Step(store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		for _, run := range runs {
 			if len(run.Remarks()) == 0 || run.Plan == "" {
 				continue

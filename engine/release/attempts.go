@@ -53,7 +53,7 @@ type deployLog struct {
 
 // readDeployLog returns the log of a stack's app. All stacks of an app start at the same stack, and so share one log.
 func readDeployLog(v record.View, stack record.StackID) (*deployLog, error) {
-	runs, err := v.Executions(stack)
+	runs, err := v.Runs(stack)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func readLogFrom(v record.View, stack record.StackID) (*deployLog, error) {
 	stacks.add(stack)
 	var deploys []*record.Run
 	for i := 0; i < len(stacks.inOrder); i++ {
-		runs, err := v.Executions(stacks.inOrder[i])
+		runs, err := v.Runs(stacks.inOrder[i])
 		if err != nil {
 			return nil, err
 		}

@@ -29,7 +29,7 @@ func ReadReversals(v record.View, stacks ...record.StackID) (map[string]*Reversa
 	readSightings := sync.OnceValues(func() (Sightings, error) { return ReadSightings(v, stacks...) })
 	reversals := map[string]*Reversal{}
 	for _, stack := range stacks {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if err != nil {
 			return nil, err
 		}

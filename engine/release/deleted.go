@@ -19,7 +19,7 @@ import (
 // DeletedBy returns the logical IDs of the resources that some runs of a stack have deleted, or begun to delete. A
 // resource that was already gone, or that a policy retained, is not among them.
 func DeletedBy(v record.View, stack record.StackID, ids []string) (map[string]bool, error) {
-	runs, runErr := v.Executions(stack)
+	runs, runErr := v.Runs(stack)
 	journal, journalErr := v.Steps(stack, 0, 0)
 	if err := cmp.Or(runErr, journalErr); err != nil {
 		return nil, err

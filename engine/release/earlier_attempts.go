@@ -25,7 +25,7 @@ type EarlierWork struct {
 // EarlierWorkOf returns the work of the earlier attempts of a deploy, which need not have begun. The result is empty if
 // there is no complete deploy to roll back to.
 func EarlierWorkOf(v record.View, run *record.Run) (EarlierWork, error) {
-	all, err := v.Executions(run.Stack)
+	all, err := v.Runs(run.Stack)
 	if err != nil || run.Verb != record.VerbDeploy {
 		return EarlierWork{}, err
 	}
@@ -119,5 +119,5 @@ func before(runs []record.Run, run *record.Run) []record.Run {
 }
 
 func stepsOf(steps []record.Step, runs []string) []record.Step {
-	return lists.Filter(steps, func(s record.Step) bool { return slices.Contains(runs, s.Execution) })
+	return lists.Filter(steps, func(s record.Step) bool { return slices.Contains(runs, s.RunID) })
 }

@@ -41,7 +41,7 @@ func DescribeLastChange(v record.View, flags command.Flags, stacks ...record.Sta
 		return words.Message{}, err
 	}
 	for _, change := range changes {
-		runs, err := v.Executions(change.Stack)
+		runs, err := v.Runs(change.Stack)
 		if err != nil {
 			return words.Message{}, err
 		}
@@ -73,7 +73,7 @@ func CheckLastChangeIsIn(v record.View, flags command.Flags, named, together []r
 // WithItsApp returns a stack, followed by the other stacks of its app.
 func WithItsApp(v record.View, stack record.StackID) []record.StackID {
 	stacks := []record.StackID{stack}
-	for _, name := range StacksOfApp(optional.Value(v.Executions(stack)), nil) {
+	for _, name := range StacksOfApp(optional.Value(v.Runs(stack)), nil) {
 		stacks = append(stacks, record.StackID{Name: name, Scope: stack.Scope})
 	}
 	return lists.Unique(stacks)
@@ -102,7 +102,7 @@ func IsFirstOf(v record.View, deployed *record.Run, stacks []record.StackID) (bo
 // It ignores other stages.
 func StacksWithCommitOf(v record.View, rollback *plan.Plan) []record.StackID {
 	v = WithinStageOf(v, rollback.Stack)
-	runs := optional.Value(v.Executions(rollback.Stack))
+	runs := optional.Value(v.Runs(rollback.Stack))
 	commitOf := func(id string) string {
 		if at := indexOf(runs, id); at >= 0 {
 			return OriginOf(&runs[at], runs).Basis.Git.Commit
@@ -118,7 +118,7 @@ func StacksWithCommitOf(v record.View, rollback *plan.Plan) []record.StackID {
 		if last == nil || last.Basis.Git.Commit != commit {
 			return false
 		}
-		live := deploysInEffect(optional.Value(v.Executions(stack)))
+		live := deploysInEffect(optional.Value(v.Runs(stack)))
 		return slices.ContainsFunc(live, func(e *record.Run) bool { return e.ID == last.ID })
 	})
 }

@@ -26,7 +26,7 @@ func Log(v record.View, stacks []record.StackID) ([]*Entry, error) {
 	entryOf := map[string]*Entry{}       // by CommandID
 	runsOf := map[*Entry][]*record.Run{} // A run is large, so it is copied only once, after sorting.
 	for _, stack := range stacks {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if err != nil {
 			return nil, err
 		}

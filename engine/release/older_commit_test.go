@@ -19,7 +19,7 @@ func inJob(commits string) option {
 func TestOvertakenBy(t *testing.T) {
 	answerFor := func(mine record.Checkout) func(*store) string {
 		return func(s *store) string {
-			runs, _ := s.Executions(web)
+			runs, _ := s.Runs(web)
 			switch o := release.OvertakenBy(mine, runs); {
 			case o == nil:
 				return "deploys"

@@ -82,7 +82,7 @@ func (w *OpenWork) readRuns(v record.View, queue []record.StackID) error {
 		if _, isRead := w.runs[stack]; isRead {
 			continue
 		}
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if err := record.SkipDamaged(err); err != nil {
 			return err
 		}

@@ -24,7 +24,7 @@ func WithNewerParameters(v record.View, stopped *record.Run, values []string) []
 		if !isMember {
 			continue
 		}
-		runs := optional.Value(v.Executions(stack))
+		runs := optional.Value(v.Runs(stack))
 		last := record.LastDeploy(runs)
 		if last != nil && last.Of != "" { // A rollback uses its target's values.
 			last = OriginOf(last, runs)
@@ -43,7 +43,7 @@ func WithNewerParameters(v record.View, stopped *record.Run, values []string) []
 // GivenAtDeploy returns the values of --parameters with which a stack was last deployed. After a rollback, they are the
 // values of the rollback's target.
 func GivenAtDeploy(v record.View, stack record.StackID) ([]string, error) {
-	runs, err := v.Executions(stack)
+	runs, err := v.Runs(stack)
 	last := record.LastWithParameters(runs)
 	if last == nil || err != nil {
 		return nil, err

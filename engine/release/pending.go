@@ -22,7 +22,7 @@ func (e *Entry) NeverStarted(v record.View) ([]record.StackID, error) {
 		if newestMatch(e.Runs, isOfCommand) != nil {
 			continue
 		}
-		runs, err := v.Executions(stack) // The entry may come from a log of fewer stacks.
+		runs, err := v.Runs(stack) // The entry may come from a log of fewer stacks.
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}

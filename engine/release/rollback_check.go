@@ -40,7 +40,7 @@ func MissedRollback(v record.View, runs []record.Run) *record.Run {
 
 // hasMovedOut reports whether one of the runs moved a resource that predates them from this stack to another stack.
 func hasMovedOut(v record.View, stack record.StackID, runs []string) (bool, error) {
-	isByRuns := func(d record.Departure) bool { return d.From.Stack == stack.Name && slices.Contains(runs, d.Execution) }
+	isByRuns := func(d record.Departure) bool { return d.From.Stack == stack.Name && slices.Contains(runs, d.RunID) }
 	wasGiven := func(r record.Record) bool {
 		return slices.ContainsFunc(r.MovedFrom, isByRuns) && !slices.Contains(runs, r.CreatedBy)
 	}
@@ -65,7 +65,7 @@ func hasMovedOut(v record.View, stack record.StackID, runs []string) (bool, erro
 func IsBehindARollback(v record.View, importer record.StackID) bool {
 	uses := optional.Value(state.UsesBy(v, importer))
 	return slices.ContainsFunc(uses, func(u state.Use) bool {
-		runs := optional.Value(v.Executions(u.Of))
+		runs := optional.Value(v.Runs(u.Of))
 		_, isExported := u.In(record.LastOutputs(runs))
 		return u.IsOutdatedImportFrom(u.Of) && isExported && runs[len(runs)-1].Of != ""
 	})

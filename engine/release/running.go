@@ -94,7 +94,7 @@ func readWithNeighbours(v record.View, stacks []record.StackID) (map[record.Stac
 		if _, isRead := all[stack]; isRead {
 			continue
 		}
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}

@@ -193,7 +193,7 @@ func TestARollbackSkipsOnlyTheDeploysThatItsRunRepeats(t *testing.T) {
 	committed := deploy("db4", source("db3"), otherCommit)
 	deletesRoute := func(s *store) {
 		s.steps = append(s.steps, record.Step{
-			Execution: s.last().ID, ID: "Route", Name: record.StepDropped("Route"), Detail: string(record.WhyDeleted),
+			RunID: s.last().ID, ID: "Route", Name: record.StepDropped("Route"), Detail: string(record.WhyDeleted),
 		})
 	}
 	when("another commit has deleted nothing", "db3", blocked, deletesRoute, committed)
@@ -257,7 +257,7 @@ func TestARollbackOfAReleaseIsOfferedOnlyIfItHasWork(t *testing.T) {
 
 func TestNoRollbackIsSuggestedAfterAResourceHasMovedOut(t *testing.T) {
 	moved := func(from, to record.StackID, createdBy, movedBy string) entry {
-		departure := record.Departure{From: record.Address{Stack: from.Name}, Execution: movedBy}
+		departure := record.Departure{From: record.Address{Stack: from.Name}, RunID: movedBy}
 		return recorded(record.Record{Stack: to, CreatedBy: createdBy, MovedFrom: []record.Departure{departure}})
 	}
 	otherRegion := record.StackID{Name: web.Name, Scope: resource.Scope{Region: "us-east-1"}}

@@ -115,7 +115,7 @@ func recorded(r record.Record) entry { return func(s *store) { s.records = appen
 // called journals a call of the last run. phase is "before" or "rejected".
 func called(id, phase string) entry {
 	return func(s *store) {
-		s.steps = append(s.steps, record.Step{Execution: s.last().ID, ID: id, Name: record.StepCall(id, "Update", phase)})
+		s.steps = append(s.steps, record.Step{RunID: s.last().ID, ID: id, Name: record.StepCall(id, "Update", phase)})
 	}
 }
 
@@ -203,7 +203,7 @@ func (s *store) of(stack record.StackID) []record.Run {
 	return lists.Filter(s.runs, func(e record.Run) bool { return e.Stack == stack })
 }
 
-func (s *store) Executions(stack record.StackID) ([]record.Run, error) { return s.of(stack), nil }
+func (s *store) Runs(stack record.StackID) ([]record.Run, error) { return s.of(stack), nil }
 
 func (s *store) Records(stack record.StackID) ([]record.Record, []record.BadRecord, error) {
 	return lists.Filter(s.records, func(r record.Record) bool { return r.Stack == stack }), nil, nil

@@ -15,7 +15,7 @@ func onlyTable(e *record.Run) { e.Only = []string{"Table"} }
 // created journals a create of the last run.
 func created(id string) entry {
 	return func(s *store) {
-		s.steps = append(s.steps, record.Step{Execution: s.last().ID, ID: id, Name: record.StepCreating(id, 0)})
+		s.steps = append(s.steps, record.Step{RunID: s.last().ID, ID: id, Name: record.StepCreating(id, 0)})
 	}
 }
 

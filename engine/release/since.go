@@ -65,7 +65,7 @@ func IsUndone(v record.View, deployed *record.Run) (bool, error) {
 
 func areUndone(v record.View, deploys []*record.Run) bool {
 	return !slices.ContainsFunc(deploys, func(deployed *record.Run) bool {
-		runs, err := v.Executions(deployed.Stack)
+		runs, err := v.Runs(deployed.Stack)
 		switch {
 		case err != nil:
 			return true

@@ -19,7 +19,7 @@ import (
 // StageOf returns the stage that all of some stacks are in, or "". It skips damaged runs.
 func StageOf(v record.View, stacks ...record.StackID) string {
 	stages := lists.Unique(lists.Map(stacks, func(stack record.StackID) string {
-		return assembly.StageOfRuns(optional.Value(v.Executions(stack)))
+		return assembly.StageOfRuns(optional.Value(v.Runs(stack)))
 	}))
 	if len(stages) != 1 {
 		return ""
@@ -56,11 +56,11 @@ type stageView struct {
 	isInStage map[record.StackID]bool
 }
 
-func (s *stageView) Executions(stack record.StackID) ([]record.Run, error) {
+func (s *stageView) Runs(stack record.StackID) ([]record.Run, error) {
 	if runs, isKnown := s.runs[stack]; isKnown {
 		return runs, nil
 	}
-	runs, err := s.View.Executions(stack)
+	runs, err := s.View.Runs(stack)
 	if err != nil || assembly.StageOfRuns(runs) != s.stage {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func (s *stageView) Executions(stack record.StackID) ([]record.Run, error) {
 func (s *stageView) has(m record.Member) bool {
 	has, isKnown := s.isInStage[m.Stack]
 	if !isKnown {
-		has = stageOfMember(m, optional.Value(s.View.Executions(m.Stack))) == s.stage
+		has = stageOfMember(m, optional.Value(s.View.Runs(m.Stack))) == s.stage
 		s.isInStage[m.Stack] = has
 	}
 	return has
@@ -86,7 +86,7 @@ func (s *stageView) has(m record.Member) bool {
 
 // RunInStage returns a run that a stage has had in the same command as a stack's run, which may be that run itself.
 func RunInStage(v record.View, flags command.Flags, stack record.StackID, id, stage string) (*record.Run, error) {
-	runs, err := v.Executions(stack)
+	runs, err := v.Runs(stack)
 	if err != nil {
 		return nil, err
 	}
@@ -99,7 +99,7 @@ func RunInStage(v record.View, flags command.Flags, stack record.StackID, id, st
 		return nil, words.ReleaseUnknown.With(id).AsRefusal()
 	}
 	for _, m := range named.Release.Stacks {
-		theirs, err := Within(v, stage).Executions(m.Stack)
+		theirs, err := Within(v, stage).Runs(m.Stack)
 		if err != nil {
 			return nil, err
 		}

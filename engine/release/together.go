@@ -18,7 +18,7 @@ func WithCompanions(v record.View, stacks []record.StackID) ([]record.StackID, e
 	found := slices.Clone(stacks)
 	isWholeDeploy := func(run *record.Run) bool { return run.Verb == record.VerbDeploy && len(run.Only) == 0 }
 	for _, stack := range all {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if record.SkipDamaged(err) != nil {
 			return nil, err
 		}

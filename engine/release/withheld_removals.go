@@ -16,7 +16,7 @@ import (
 // The run may belong to the app's stack that received the new resource. Runs before the last complete deploy are
 // ignored, because that deploy has moved, removed or kept the resource.
 func Withheld(v record.View, stack record.StackID, appStacks []string) (map[string]string, error) {
-	runs, err := v.Executions(stack)
+	runs, err := v.Runs(stack)
 	if err != nil {
 		return nil, err
 	}
@@ -26,7 +26,7 @@ func Withheld(v record.View, stack record.StackID, appStacks []string) (map[stri
 		settled = runs[0].Began
 	}
 	for _, name := range lists.Filter(appStacks, func(name string) bool { return name != stack.Name }) {
-		theirs, err := v.Executions(record.StackID{Name: name, Scope: stack.Scope})
+		theirs, err := v.Runs(record.StackID{Name: name, Scope: stack.Scope})
 		if err != nil {
 			return nil, err
 		}

@@ -51,7 +51,7 @@ func (h history) of(name string) []record.Run {
 	return lists.Filter(h.runs, func(e record.Run) bool { return e.Stack.Name == name })
 }
 
-func (h history) Executions(id record.StackID) ([]record.Run, error) { return h.of(id.Name), nil }
+func (h history) Runs(id record.StackID) ([]record.Run, error) { return h.of(id.Name), nil }
 
 func (history) Stacks() ([]record.StackID, error) { return lists.Map(appStacks, stack), nil }
 

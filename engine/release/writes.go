@@ -56,7 +56,7 @@ func ReadWritesByRun(v record.View, stack record.StackID, runs ...string) (map[s
 	}
 	journal, err := v.Steps(stack, 0, 0)
 	for i := range journal {
-		if w, isWanted := byRun[journal[i].Execution]; isWanted {
+		if w, isWanted := byRun[journal[i].RunID]; isWanted {
 			w.add(&journal[i])
 		}
 	}

@@ -95,13 +95,13 @@ func (s Source) Follow(ctx context.Context, dead func() bool, sink event.Sink) (
 
 // DiedError says that a watched run died before it ended.
 type DiedError struct {
-	Execution string
-	Locked    bool // it left its lock
+	RunID  string
+	Locked bool // it left its lock
 }
 
 func (e *DiedError) Error() string {
 	if e.Locked {
-		return "the process of " + e.Execution + " is dead, and left its lock"
+		return "the process of " + e.RunID + " is dead, and left its lock"
 	}
-	return "the process of " + e.Execution + " is dead, and its lock is gone: somebody has recovered it, or its last events were not written"
+	return "the process of " + e.RunID + " is dead, and its lock is gone: somebody has recovered it, or its last events were not written"
 }

@@ -97,9 +97,9 @@ func TestEachRunHasItsOwnEventFile(t *testing.T) {
 	failures := 0
 	r := &Recorder{Files: st, Failed: func(error) { failures++ }}
 	for _, run := range []string{"../refused", "ended", "killed"} {
-		r.Emit(event.Envelope{Execution: run, Event: event.Began{}})
+		r.Emit(event.Envelope{RunID: run, Event: event.Began{}})
 		if run != "killed" {
-			r.Emit(event.Envelope{Execution: run, Event: event.Ended{}})
+			r.Emit(event.Envelope{RunID: run, Event: event.Ended{}})
 		}
 	}
 	if r.Close(); failures != 1 {

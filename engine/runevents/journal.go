@@ -29,9 +29,9 @@ func Journal(st record.Store, lock record.Lock) Source {
 			j.step(v, s)
 		}
 		now, _, lockErr := v.Lock(lock.Stack)
-		locked = now.Execution == lock.Execution
-		runs, runErr := v.Executions(lock.Stack)
-		if i := slices.IndexFunc(runs, func(r record.Run) bool { return r.ID == lock.Execution && !r.Ended.IsZero() }); i >= 0 {
+		locked = now.RunID == lock.RunID
+		runs, runErr := v.Runs(lock.Stack)
+		if i := slices.IndexFunc(runs, func(r record.Run) bool { return r.ID == lock.RunID && !r.Ended.IsZero() }); i >= 0 {
 			j.end(runs[i])
 		}
 		return cmp.Or(stepErr, lockErr, runErr)
@@ -119,7 +119,7 @@ type journalTask struct {
 }
 
 func (j *journal) add(at time.Time, e event.Event) {
-	j.events = append(j.events, event.Envelope{N: uint64(len(j.events) + 1), At: at, Execution: j.run.ID, Event: e})
+	j.events = append(j.events, event.Envelope{N: uint64(len(j.events) + 1), At: at, RunID: j.run.ID, Event: e})
 }
 
 // begin announces the changes of the plan, or without one the given items.
@@ -165,7 +165,7 @@ func (j *journal) task(ref record.Ref) *journalTask {
 
 // step reports a new phase of its task. If the record is still as this step wrote it, its status also tells whether the task is done.
 func (j *journal) step(v record.View, s record.Step) {
-	if s.Execution != j.run.ID {
+	if s.RunID != j.run.ID {
 		return
 	}
 	if !concernsTask(s) {

@@ -19,9 +19,9 @@ type Recorder struct {
 
 // Emit appends an event to the file of its run.
 func (r *Recorder) Emit(e event.Envelope) {
-	if r.run != e.Execution { // a rollback can follow a failed deploy
+	if r.run != e.RunID { // a rollback can follow a failed deploy
 		r.Close()
-		r.run = e.Execution
+		r.run = e.RunID
 		if f, err := r.Files.SpoolWriter(r.run); err != nil {
 			r.Failed(err)
 		} else {

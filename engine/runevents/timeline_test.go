@@ -91,7 +91,7 @@ func (noRecords) Record(record.StackID, string, int) (record.Record, bool, error
 
 func TestTheJournalAloneTellsAPastRun(t *testing.T) {
 	step := func(at int, id, name, detail string) record.Step {
-		return record.Step{At: second(at), Execution: "e-1", ID: id, Gen: 1, Name: name, Detail: detail}
+		return record.Step{At: second(at), RunID: "e-1", ID: id, Gen: 1, Name: name, Detail: detail}
 	}
 	steps := []record.Step{
 		step(0, "Role", record.StepCreating("Role", 1), ""), step(4, "Role", record.StepPersist("Role"), ""),

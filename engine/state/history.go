@@ -102,7 +102,7 @@ func (h *History) read(v record.View) error {
 // them, and one damaged stack must not stop the plans of others.
 func (h *History) readRuns(v record.View, stack record.StackID) (err error) {
 	if _, isRead := h.runs[stack]; !isRead {
-		h.runs[stack], err = v.Executions(stack)
+		h.runs[stack], err = v.Runs(stack)
 	}
 	return record.SkipDamaged(err)
 }
@@ -214,7 +214,7 @@ func (h *History) readJournal(v record.View, tombstones []record.Tombstone) erro
 	h.lastStep = map[string]record.Step{}
 	for _, step := range steps {
 		if step.Name == record.StepDropped(step.ID) {
-			droppedBy[step.Seq] = step.Execution
+			droppedBy[step.Seq] = step.RunID
 		}
 		if step.Name != record.StepConfirmed(step.ID) {
 			h.lastStep[step.ID] = step
@@ -222,7 +222,7 @@ func (h *History) readJournal(v record.View, tombstones []record.Tombstone) erro
 	}
 	for i := range tombstones {
 		if tombstone := &tombstones[i]; len(tombstone.DroppedFrom) == 0 {
-			tombstone.DroppedFrom = []record.Departure{{From: tombstone.Address(), Gen: tombstone.Gen, Execution: droppedBy[tombstone.Seq]}}
+			tombstone.DroppedFrom = []record.Departure{{From: tombstone.Address(), Gen: tombstone.Gen, RunID: droppedBy[tombstone.Seq]}}
 		}
 	}
 	return err
@@ -246,7 +246,7 @@ func (h *History) traceTombstone(tombstone *record.Tombstone) {
 			h.retained = append(h.retained, tombstone)
 		}
 		// A tombstone is renamed along with its resource, so DroppedFrom may lack its current address.
-		present := []record.Departure{{From: tombstone.Address(), Execution: tombstone.DroppedBy()}}
+		present := []record.Departure{{From: tombstone.Address(), RunID: tombstone.DroppedBy()}}
 		h.trace(fate, tombstone.CreatedBy, tombstone.MovedFrom, slices.Concat(tombstone.DroppedFrom, present))
 	}
 }
@@ -280,9 +280,9 @@ func (h *History) trace(fate Fate, createdBy string, moves, drops []record.Depar
 		if d.From.Stack != h.stack.ID.Name {
 			continue
 		}
-		fate.Run = d.Execution
+		fate.Run = d.RunID
 		h.traces[d.From.ID] = append(h.traces[d.From.ID], fate)
-		if h.isUndone(d.Execution) && (first == nil || h.undone[d.Execution] < h.undone[first.Execution]) {
+		if h.isUndone(d.RunID) && (first == nil || h.undone[d.RunID] < h.undone[first.RunID]) {
 			first = &d
 		}
 	}
@@ -292,8 +292,8 @@ func (h *History) trace(fate Fate, createdBy string, moves, drops []record.Depar
 	// An address holds one object at a time. If the undone runs moved or dropped several objects from one address, the
 	// first of those objects belonged to the earlier deploy.
 	other, taken := h.earlier[first.From.ID]
-	if !taken || h.undone[first.Execution] < h.undone[other.Run] {
-		fate.Run = first.Execution
+	if !taken || h.undone[first.RunID] < h.undone[other.Run] {
+		fate.Run = first.RunID
 		fate.Undone = true
 		h.earlier[first.From.ID] = fate
 	}
@@ -391,7 +391,7 @@ func (h *History) logged(id string) Fate {
 	if !found {
 		return Fate{}
 	}
-	fate := Fate{Run: step.Execution, Undone: h.isUndone(step.Execution)}
+	fate := Fate{Run: step.RunID, Undone: h.isUndone(step.RunID)}
 	switch {
 	case step.Deletes():
 		fate.Kind = Deleted

@@ -44,4 +44,4 @@ func (s *Stack) OutOfReach(r *record.Record, machine string) bool {
 }
 
 // TemplateDir returns the folder of the template that a run deployed, if the stack has local files.
-func (s *Stack) TemplateDir(execution string) string { return s.templateDirs[execution] }
+func (s *Stack) TemplateDir(runID string) string { return s.templateDirs[runID] }

@@ -56,7 +56,7 @@ func read(v record.View, id record.StackID, now time.Time) (*Stack, error) {
 	if locked {
 		s.Lock = &lock
 	}
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	canDoWithout := errors.Is(err, record.ErrDamaged) && !slices.ContainsFunc(records, needsRuns)
 	if err != nil && !canDoWithout { // A damaged run must not keep the stack from being repaired.
 		return nil, err
@@ -168,7 +168,7 @@ func tracesOf(v record.View, id record.StackID, records []record.Record) (traces
 	if !slices.ContainsFunc(records, func(r record.Record) bool { return value.OfMap(r.Params).HasHash() }) {
 		return nil, nil
 	}
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	for i := range runs {
 		traces = append(traces, runs[i].Secrets...)
 	}

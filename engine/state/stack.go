@@ -317,14 +317,14 @@ func (s *Stack) NamesReplaced(id string, version record.Ref) bool {
 // the release; see record.UnreleasedRuns.
 func (s *Stack) IsProvisional(r *record.Record) bool {
 	sent := r.FirstSend()
-	return sent != nil && slices.Contains(s.unreleased, sent.Execution)
+	return sent != nil && slices.Contains(s.unreleased, sent.RunID)
 }
 
 // WasRecreatedFor reports whether a record's object was created by the rollback with the given ID, or by another rollback
 // to the same deploy.
 func (s *Stack) WasRecreatedFor(r *record.Record, rollback string) bool {
 	sent := r.FirstSend()
-	return sent != nil && record.RestoreSameDeploy(s.runs, sent.Execution, rollback)
+	return sent != nil && record.RestoreSameDeploy(s.runs, sent.RunID, rollback)
 }
 
 // OverridesPolicy reports whether r is to be deleted despite its Retain policy. This happens when the user asks to

@@ -188,12 +188,12 @@ func (o origin) names(r *record.Record, standing OutputStatus) bool {
 	}
 	at, next := r.Address(), r.Address()
 	for _, d := range slices.Backward(r.MovedFrom) {
-		isPlanned := d.Execution == "" // A plan treats its moves as done.
-		hasMoved := r.Gen <= d.Gen && (isPlanned || slices.Contains(o.later, d.Execution))
+		isPlanned := d.RunID == "" // A plan treats its moves as done.
+		hasMoved := r.Gen <= d.Gen && (isPlanned || slices.Contains(o.later, d.RunID))
 		if hasMoved && d.From.Stack == o.stack && next.Stack != o.stack { // The move removed the record from the sources.
 			return o.spells(r)
 		}
-		if hasMoved && (isPlanned || slices.Contains(o.unseen, d.Execution)) {
+		if hasMoved && (isPlanned || slices.Contains(o.unseen, d.RunID)) {
 			at = d.From
 		}
 		next = d.From
@@ -398,7 +398,7 @@ func (l *runReader) runsOf(stack record.StackID) []record.Run {
 	runs, known := l.runs[stack]
 	if !known {
 		var err error
-		runs, err = l.view.Executions(stack)
+		runs, err = l.view.Runs(stack)
 		l.err = cmp.Or(l.err, err)
 		l.runs[stack] = runs
 	}

@@ -126,12 +126,12 @@ func (t *team) lock(s *store.Store, name string) record.Fence {
 func takeLock(s *store.Store, name string) (record.Fence, error) {
 	id := record.StackID{Name: name,
 		Scope: resource.Scope{Partition: "aws", Account: "111111111111", Region: "eu-west-1", Endpoint: "[::1]:80"}}
-	want := record.Lock{Stack: id, Execution: rand.Text(), Owner: store.Owner()}
+	want := record.Lock{Stack: id, RunID: rand.Text(), Owner: store.Owner()}
 	got, err := s.Acquire(ctx, want)
 	if held, ok := errors.AsType[*record.LockedError](err); ok {
-		got, err = s.Take(ctx, held.Lock.Execution, want)
+		got, err = s.Take(ctx, held.Lock.RunID, want)
 	}
-	return record.Fence{Stack: id, Execution: got.Execution, Epoch: got.Epoch}, err
+	return record.Fence{Stack: id, RunID: got.RunID, Epoch: got.Epoch}, err
 }
 
 // put writes a record that claims the resource of the same name.

@@ -85,7 +85,7 @@ var claims = map[string]func(*fixture){
 func (f *fixture) claimed(first, next record.Record) {
 	f.Helper()
 	f.must(f.put(f.acquire(first.Stack, "x1"), &first))
-	fence := record.Fence{Stack: next.Stack, Execution: "x1", Epoch: 1}
+	fence := record.Fence{Stack: next.Stack, RunID: "x1", Epoch: 1}
 	if next.Stack != first.Stack {
 		fence = f.acquire(next.Stack, "x2")
 	}

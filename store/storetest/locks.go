@@ -27,8 +27,8 @@ var locks = map[string]func(*fixture){
 	"the same name in another scope is another stack": func(f *fixture) { // S1
 		f.acquire(orders, "x1")
 		f.acquire(abroad, "x2")
-		if h, _ := f.holder(abroad); h.Execution != "x2" {
-			f.Errorf("abroad is held by %q", h.Execution)
+		if h, _ := f.holder(abroad); h.RunID != "x2" {
+			f.Errorf("abroad is held by %q", h.RunID)
 		}
 	},
 	"every acquisition raises the epoch, after a release, a clear and in another process too": func(f *fixture) {
@@ -43,7 +43,7 @@ var locks = map[string]func(*fixture){
 			return h
 		}
 		h := next(f.s.Acquire(ctx, lock(orders, "x1")))
-		f.must(f.s.Release(ctx, record.Fence{Stack: orders, Execution: "x1", Epoch: h.Epoch}, execution("x1")))
+		f.must(f.s.Release(ctx, record.Fence{Stack: orders, RunID: "x1", Epoch: h.Epoch}, finishedRun("x1")))
 		next(f.other().Acquire(ctx, lock(orders, "x2")))
 		f.must(f.s.ClearLock(ctx, orders, "x2"))
 		next(f.s.Acquire(ctx, lock(orders, "x3")))
@@ -53,11 +53,11 @@ var locks = map[string]func(*fixture){
 		f.acquire(orders, "x1")
 		_, err := f.s.Take(ctx, "x0", lock(orders, "x2"))
 		var held *record.LockedError
-		if !errors.As(err, &held) || held.Lock.Execution != "x1" {
+		if !errors.As(err, &held) || held.Lock.RunID != "x1" {
 			f.Fatalf("got %v, want a LockedError that names x1", err)
 		}
-		if h, _ := f.holder(orders); h.Execution != "x1" {
-			f.Errorf("the lock is now %q's", h.Execution)
+		if h, _ := f.holder(orders); h.RunID != "x1" {
+			f.Errorf("the lock is now %q's", h.RunID)
 		}
 	},
 	"a taken lock keeps the former one, and not the one before": func(f *fixture) {
@@ -67,8 +67,8 @@ var locks = map[string]func(*fixture){
 		_, err = f.s.Take(ctx, "x2", lock(orders, "x3"))
 		f.must(err)
 		h, _ := f.holder(orders)
-		keepsOnlyFormer := h.Taken != nil && h.Taken.Execution == "x2" && h.Taken.Taken == nil
-		if h.Execution != "x3" || !keepsOnlyFormer {
+		keepsOnlyFormer := h.Taken != nil && h.Taken.RunID == "x2" && h.Taken.Taken == nil
+		if h.RunID != "x3" || !keepsOnlyFormer {
 			f.Errorf("got %+v", h)
 		}
 	},
@@ -80,7 +80,7 @@ var locks = map[string]func(*fixture){
 	"clearing names the run, so that a newer lock is not cleared": func(f *fixture) {
 		f.acquire(orders, "x2")
 		var held *record.LockedError
-		if err := f.s.ClearLock(ctx, orders, "x1"); !errors.As(err, &held) || held.Lock.Execution != "x2" {
+		if err := f.s.ClearLock(ctx, orders, "x1"); !errors.As(err, &held) || held.Lock.RunID != "x2" {
 			f.Errorf("got %v, want a LockedError that names x2", err)
 		}
 		if _, found := f.holder(orders); !found {
@@ -89,13 +89,13 @@ var locks = map[string]func(*fixture){
 	},
 	"a release ends the lock and leaves the summary": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
-		f.must(f.s.Release(ctx, fence, execution("x1")))
+		f.must(f.s.Release(ctx, fence, finishedRun("x1")))
 		if _, found := f.holder(orders); found {
 			f.Error("the lock is still there")
 		}
 		f.view(func(v record.View) error {
-			got, err := v.Executions(orders)
-			if d := cmp.Diff([]record.Run{execution("x1")}, got); d != "" {
+			got, err := v.Runs(orders)
+			if d := cmp.Diff([]record.Run{finishedRun("x1")}, got); d != "" {
 				f.Error(d)
 			}
 			return err
@@ -105,7 +105,7 @@ var locks = map[string]func(*fixture){
 		want := func(what string, want ...record.Run) {
 			f.Helper()
 			f.view(func(v record.View) error {
-				got, err := v.Executions(orders)
+				got, err := v.Runs(orders)
 				if d := cmp.Diff(want, got); d != "" {
 					f.Errorf("%s: %s", what, d)
 				}
@@ -121,7 +121,7 @@ var locks = map[string]func(*fixture){
 		want("while it runs", begun)
 		later := lock(orders, "x2")
 		later.Since = now.Add(1)
-		later, err = f.s.Take(ctx, fence.Execution, later)
+		later, err = f.s.Take(ctx, fence.RunID, later)
 		f.must(err)
 		begun.Result = "its lock was taken by x2 (deploy)"
 		want("after its lock was taken", begun, later.Begun())
@@ -132,13 +132,13 @@ var locks = map[string]func(*fixture){
 	},
 	"a release keeps counts and outputs": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
-		e := execution("x1")
+		e := finishedRun("x1")
 		e.Exit = 4
 		e.Counts = map[string]int{"blocked": 1}
 		e.Outputs = []record.Output{{Name: "Url", Value: value.Of("https://example.com"), Description: "where"}}
 		f.must(f.s.Release(ctx, fence, e))
 		f.view(func(v record.View) error {
-			got, err := v.Executions(orders)
+			got, err := v.Runs(orders)
 			if d := cmp.Diff([]record.Run{e}, got); d != "" {
 				f.Error(d)
 			}
@@ -148,13 +148,13 @@ var locks = map[string]func(*fixture){
 	"a lock outlives the process that made it": func(f *fixture) {
 		fence := f.acquire(orders, "x1")
 		h, found := f.holder(orders)
-		if !found || h.Execution != fence.Execution || h.Epoch != fence.Epoch {
+		if !found || h.RunID != fence.RunID || h.Epoch != fence.Epoch {
 			f.Errorf("another process sees %+v, %v", h, found)
 		}
 	},
 }
 
-func execution(id string) record.Run {
+func finishedRun(id string) record.Run {
 	return record.Run{ID: id, Stack: orders, Verb: record.VerbDeploy, Began: now, Ended: now.Add(1), Result: "done"}
 }
 
@@ -162,7 +162,7 @@ func execution(id string) record.Run {
 var fences = map[string]func(*fixture){
 	"nothing is written without a lock": func(f *fixture) {
 		r := role(orders, "A", 1, "")
-		f.refused(f.put(record.Fence{Stack: orders, Execution: "x1", Epoch: 1}, &r), record.ErrStale)
+		f.refused(f.put(record.Fence{Stack: orders, RunID: "x1", Epoch: 1}, &r), record.ErrStale)
 		if got := f.records(orders); got != nil {
 			f.Errorf("got %v", got)
 		}
@@ -179,7 +179,7 @@ var fences = map[string]func(*fixture){
 			"drop":      func(t record.Tx) error { return t.DropRecord(&r, nil, record.Step{Name: "s"}) },
 			"step":      func(t record.Tx) error { _, err := t.PutStep(record.Step{Name: "s"}); return err },
 			"decision":  func(t record.Tx) error { return t.PutDecision(record.Decision{Stack: orders, ID: "A", Gen: 1}) },
-			"execution": func(t record.Tx) error { return t.PutExecution(execution("x1")) },
+			"execution": func(t record.Tx) error { return t.PutRun(finishedRun("x1")) },
 			"nothing":   func(record.Tx) error { return nil },
 		} {
 			if err := f.s.Write(ctx, fence, write); !errors.Is(err, record.ErrStale) {
@@ -209,9 +209,9 @@ var fences = map[string]func(*fixture){
 		old := f.acquire(orders, "x1")
 		_, err := f.s.Take(ctx, "x1", lock(orders, "x2"))
 		f.must(err)
-		f.refused(f.s.Release(ctx, old, execution("x1")), record.ErrStale)
-		if h, _ := f.holder(orders); h.Execution != "x2" {
-			f.Errorf("the lock is %q's", h.Execution)
+		f.refused(f.s.Release(ctx, old, finishedRun("x1")), record.ErrStale)
+		if h, _ := f.holder(orders); h.RunID != "x2" {
+			f.Errorf("the lock is %q's", h.RunID)
 		}
 	},
 	"what a stale run learned is kept as evidence": func(f *fixture) { // S34
@@ -219,7 +219,7 @@ var fences = map[string]func(*fixture){
 		_, err := f.other().Take(ctx, "x1", lock(orders, "x2"))
 		f.must(err)
 		for _, id := range []string{"B", "A"} {
-			f.must(f.s.AddEvidence(ctx, record.Evidence{At: now, Stack: orders, ID: id, Gen: 1, Nonce: "n", Execution: "x1",
+			f.must(f.s.AddEvidence(ctx, record.Evidence{At: now, Stack: orders, ID: id, Gen: 1, Nonce: "n", RunID: "x1",
 				Epoch: 1, Source: "stale holder"}))
 		}
 		f.view(func(v record.View) error {

@@ -19,7 +19,7 @@ var records = map[string]func(*fixture){
 		if d := cmp.Diff([]record.Record{r}, f.records(orders)); d != "" {
 			f.Error(d)
 		}
-		want := []record.Step{{Seq: r.Seq, At: now, Execution: "x1", Epoch: fence.Epoch, Stack: orders, ID: "A", Gen: 1,
+		want := []record.Step{{Seq: r.Seq, At: now, RunID: "x1", Epoch: fence.Epoch, Stack: orders, ID: "A", Gen: 1,
 			Name: "state:persist:A"}}
 		if d := cmp.Diff(want, f.steps(orders, 0, 0)); d != "" {
 			f.Error(d)

@@ -63,9 +63,9 @@ var sources = map[string]func(*fixture){
 
 // deployWith runs a deploy that only stores its source. The digest is its plan's fingerprint too. A deploy that
 // fails leaves one resource unapplied.
-func (f *fixture) deployWith(execution, digest, packed string, exit int) {
+func (f *fixture) deployWith(runID, digest, packed string, exit int) {
 	f.Helper()
-	wanted := lock(orders, execution)
+	wanted := lock(orders, runID)
 	wanted.Plan = digest
 	wanted.Basis.Source = digest
 	wanted.Source = []byte(packed)

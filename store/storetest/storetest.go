@@ -60,15 +60,15 @@ func (f *fixture) refused(err, want error) {
 }
 
 // acquire locks a stack and returns its fence.
-func (f *fixture) acquire(s record.StackID, execution string) record.Fence {
+func (f *fixture) acquire(s record.StackID, runID string) record.Fence {
 	f.Helper()
-	h, err := f.s.Acquire(ctx, lock(s, execution))
+	h, err := f.s.Acquire(ctx, lock(s, runID))
 	f.must(err)
-	return record.Fence{Stack: s, Execution: execution, Epoch: h.Epoch}
+	return record.Fence{Stack: s, RunID: runID, Epoch: h.Epoch}
 }
 
-func lock(s record.StackID, execution string) record.Lock {
-	return record.Lock{Stack: s, Execution: execution, Verb: record.VerbDeploy, Since: now, Template: "/srv/" + s.Name + ".yaml",
+func lock(s record.StackID, runID string) record.Lock {
+	return record.Lock{Stack: s, RunID: runID, Verb: record.VerbDeploy, Since: now, Template: "/srv/" + s.Name + ".yaml",
 		Owner: record.Owner{User: "ann", Host: "build-1", PID: 4711}}
 }
 

@@ -79,7 +79,7 @@ var unlocked = map[string]func(*fixture){
 		later.At = now.Add(1)
 		later.Choice = action.Abandon
 		f.must(f.s.SaveDecision(ctx, later))
-		d.Execution = "x1"
+		d.RunID = "x1"
 		d.Outcome = "reclaimed"
 		f.must(f.s.Write(ctx, f.acquire(orders, "x1"), func(t record.Tx) error { return t.PutDecision(d) }))
 		f.view(func(v record.View) error {

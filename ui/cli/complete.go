@@ -137,7 +137,7 @@ func (c *completion) addFromStack(kind string, id record.StackID) {
 		c.add(c.app.ShortName(c.ctx, id), id.Scope.String())
 	case "LOCK":
 		if lock, _ := c.app.Lock(c.ctx, id); lock != nil {
-			c.add(lock.Execution, lock.Verb+of)
+			c.add(lock.RunID, lock.Verb+of)
 		}
 	case "RUN":
 		h, _ := c.app.StackInfo.History(c.ctx, id)

@@ -73,7 +73,7 @@ type acceptedJSON struct {
 func (s *session) acceptDrift(ctx context.Context, d *plan.Drift) error {
 	s.rep.text = s.page().Accepting(d)
 	r, err := s.execute(func(ctl prepare.Control) (runner.Result, error) { return s.app.Repair.AcceptDrift(ctx, d, ctl) })
-	if r.Execution != "" {
+	if r.RunID != "" {
 		s.rep.result = acceptedJSON{d, r.Outcome}
 	}
 	return err

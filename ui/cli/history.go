@@ -107,7 +107,7 @@ func (s *session) runsAsJSON(ctx context.Context, stacks []record.StackID) error
 
 func historyToJSON(h stackinfo.History) []historyEntryJSON {
 	return orEmpty(lists.Map(h.Runs, func(e record.Run) historyEntryJSON {
-		return historyEntryJSON{runToJSON(&e), h.Lock != nil && h.Lock.Execution == e.ID}
+		return historyEntryJSON{runToJSON(&e), h.Lock != nil && h.Lock.RunID == e.ID}
 	}))
 }
 

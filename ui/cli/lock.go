@@ -89,9 +89,9 @@ func (s *session) lockClear(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.Execution == run })
+	i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.RunID == run })
 	if i < 0 && len(locks) == 1 {
-		return fmt.Errorf("%s is locked: specify the run, not the stack. Next: %s", locks[0].Stack, s.app.Line("lock", "clear", locks[0].Execution))
+		return fmt.Errorf("%s is locked: specify the run, not the stack. Next: %s", locks[0].Stack, s.app.Line("lock", "clear", locks[0].RunID))
 	}
 	if i < 0 {
 		return fmt.Errorf("no run %s has a lock. Next: %s", run, s.app.Line("lock", "show"))
@@ -120,13 +120,13 @@ func (s *session) confirmClear(ctx context.Context, allowed bool, risk, name str
 func (s *session) removeLock(ctx context.Context, id record.StackID, run string, lock *workspace.Lock) error {
 	left, err := s.app.ClearLock(ctx, id, run)
 	j := clearedJSON{Lock: left}
-	if err == nil && (left == nil || left.Execution != run) {
+	if err == nil && (left == nil || left.RunID != run) {
 		j.Removed = lock
 		s.printf("Removed the lock of %s. Its records are unchanged.", id)
 		s.printf("next: %s", s.app.Line("recover", id.String()))
 	}
 	if left != nil {
-		s.rep.problem(Problem{Exit: deploy.ExitLocked, Message: fmt.Sprintf("%s is still locked, by run %s", id, left.Execution)})
+		s.rep.problem(Problem{Exit: deploy.ExitLocked, Message: fmt.Sprintf("%s is still locked, by run %s", id, left.RunID)})
 	}
 	s.rep.result = j
 	return err

@@ -203,7 +203,7 @@ func (s *session) nextAfterEvidence(ctx context.Context, e *evidence) []string {
 	case e.lock != nil && e.lock.Alive == resource.Yes:
 		return s.app.Locked(ctx, e.lock).Next
 	case e.lock != nil:
-		args = append(args, "--take-lock", e.lock.Execution)
+		args = append(args, "--take-lock", e.lock.RunID)
 	}
 	next := []string{s.app.Line(args...)}
 	scope := prepare.ScopeArgs(e.stack.Scope)
@@ -249,7 +249,7 @@ func (s *session) checkTakeLock(ctx context.Context, lock *workspace.Lock) error
 		s.note("the lock of %s is already gone; continuing", s.opt.takeLock)
 		s.opt.takeLock = ""
 	case lock == nil:
-	case s.opt.takeLock != "" && s.opt.takeLock != lock.Execution:
+	case s.opt.takeLock != "" && s.opt.takeLock != lock.RunID:
 		return fmt.Errorf("--take-lock names %s, but %w", s.opt.takeLock, s.app.Locked(ctx, lock))
 	case lock.Alive == resource.Yes, s.opt.takeLock == "" && !s.interactive():
 		return s.app.Locked(ctx, lock)

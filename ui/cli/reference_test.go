@@ -76,11 +76,11 @@ var jsonRoots = []jsonref.Root{
 
 // eventLine has the members that event.Envelope writes by hand. The scripts check real event files against the page.
 type eventLine struct {
-	N         uint64    `json:"n"`
-	At        time.Time `json:"at"`
-	Execution string    `json:"execution"`
-	Kind      string    `json:"kind"`
-	Data      any       `json:"data"`
+	N     uint64    `json:"n"`
+	At    time.Time `json:"at"`
+	RunID string    `json:"execution"`
+	Kind  string    `json:"kind"`
+	Data  any       `json:"data"`
 }
 
 // verbsAsActions are no constants of action.Kind. A run without a plan reports its own verb as the action of its items.

@@ -58,7 +58,7 @@ func (s *session) reportResult(pg text.Page, r *runner.Result) {
 	if r.Emergency != "" {
 		s.rep.shown(deploy.ExitStore, "", "the store could not be written; the evidence is in "+r.Emergency)
 	}
-	pg.AfterProgress = s.Terminal.Together && r.Execution != "" // then the progress lines are already there
+	pg.AfterProgress = s.Terminal.Together && r.RunID != "" // then the progress lines are already there
 	if s.watching != nil {
 		pg.KnownOutputs = s.watching.knows(s.rep.stack, r.Outputs)
 	}
@@ -98,13 +98,13 @@ func (r *runReport) fateOf(step *prepare.Step) string {
 		return "not started"
 	case !run.Succeeded():
 		return "not finished"
-	case run.Result.Exit != deploy.ExitDone && run.Result.Execution == "":
+	case run.Result.Exit != deploy.ExitDone && run.Result.RunID == "":
 		return "unchanged with work left"
 	case run.Result.Exit != deploy.ExitDone && run.Part.Plan.Verb == plan.VerbRollback:
 		return describe.RolledBackInPart
 	case run.Result.Exit != deploy.ExitDone:
 		return "live with work left"
-	case run.Result.Execution == "":
+	case run.Result.RunID == "":
 		return "unchanged"
 	}
 	return "done"

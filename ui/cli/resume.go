@@ -24,7 +24,7 @@ func (s *session) planResuming(ctx context.Context, verb string, stacks *prepare
 	for {
 		r, err := s.planAsking(ctx, stacks)
 		locked, ok := errors.AsType[*workspace.LockedError](err)
-		if !ok || locked.Lock.Execution == taken || stacks.IsSaved() {
+		if !ok || locked.Lock.RunID == taken || stacks.IsSaved() {
 			return r, err
 		}
 		switch resumeErr := s.resume(ctx, locked, verb); {
@@ -34,7 +34,7 @@ func (s *session) planResuming(ctx context.Context, verb string, stacks *prepare
 		case resumeErr != nil:
 			return r, resumeErr
 		}
-		taken = locked.Lock.Execution
+		taken = locked.Lock.RunID
 	}
 }
 
@@ -73,7 +73,7 @@ func (s *session) resume(ctx context.Context, err error, verb string) error {
 	stopped := func(r runner.Result) bool {
 		return s.interrupt.Code() != 0 || r.Exit == deploy.ExitStore || r.Exit == deploy.ExitLocked
 	}
-	request := deploy.RecoverRequest{Stack: locked.Lock.Stack, TakeLock: locked.Lock.Execution, Auto: finish,
+	request := deploy.RecoverRequest{Stack: locked.Lock.Stack, TakeLock: locked.Lock.RunID, Auto: finish,
 		BeforeRollback: verb == command.Rollback}
 	r, err := s.execute(func(ctl prepare.Control) (runner.Result, error) {
 		r, err := s.app.Repair.Recover(ctx, request, ctl)

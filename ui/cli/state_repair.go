@@ -55,7 +55,7 @@ func (s *session) stateForget(ctx context.Context, id record.StackID) error {
 
 func (s *session) forget(ctx context.Context, f *repair.Forgetting) error {
 	r, err := s.execute(func(ctl prepare.Control) (runner.Result, error) { return s.app.Repair.Forget(ctx, f, ctl) })
-	if r.Execution != "" {
+	if r.RunID != "" {
 		s.rep.result = forgottenJSON{r.Outcome, f, r.Backup}
 	}
 	return err

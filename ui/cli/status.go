@@ -183,7 +183,7 @@ func (s *session) follow(ctx context.Context, id record.StackID) error {
 		return nil
 	}
 	if err == nil {
-		s.printf("%s: %s (exit %d)", o.Execution, o.Summary, o.Exit)
+		s.printf("%s: %s (exit %d)", o.RunID, o.Summary, o.Exit)
 	}
 	return err
 }

@@ -40,7 +40,7 @@ func TestNothingFromOutsideReachesTheTerminalRaw(t *testing.T) {
 	f.ID, f.Type, f.Physical, f.Summary = evil, evil, evil, evil
 	f.Lines[0].Text, f.Lines[0].Source, f.Timeline[0].Text, f.Candidates[0].Physical, f.Offered[0].Follows = evil, evil, evil, evil, evil
 	h := sampleLock()
-	h.Owner.User, h.Owner.Host, h.Template, h.Verb, h.Execution = evil, evil, evil, evil, evil
+	h.Owner.User, h.Owner.Host, h.Template, h.Verb, h.RunID = evil, evil, evil, evil, evil
 	rec := record.Record{ID: evil, Type: evil, Physical: evil, Note: evil, Nonce: evil, Params: value.Map{evil: value.Of(evil)}}
 	var live strings.Builder
 	l := NewLive(&live, Page{})

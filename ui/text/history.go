@@ -80,7 +80,7 @@ func endOf(e *record.Run, success string, lock *workspace.Lock) (string, tone) {
 		return fmt.Sprintf("%s in %s: %s", success, took, e.Result), good
 	case !e.Ended.IsZero():
 		return fmt.Sprintf("%s (exit %d) after %s: %s", describe.Ended(e), e.Exit, took, resultOf(e)), bad
-	case lock != nil && lock.Execution == e.ID:
+	case lock != nil && lock.RunID == e.ID:
 		return "has the lock; its process is " + lock.Liveness(), warn
 	case e.Result != "":
 		return "did not finish: " + e.Result, bad

@@ -18,7 +18,7 @@ import (
 
 func run(l *Live, events ...event.Event) {
 	for i, e := range events {
-		l.Emit(event.Envelope{N: uint64(i + 1), At: noon, Execution: "e-1", Event: e})
+		l.Emit(event.Envelope{N: uint64(i + 1), At: noon, RunID: "e-1", Event: e})
 	}
 }
 
@@ -187,7 +187,7 @@ func TestATerminalShowsProgressInPlaceAndKeepsOnlyWhatMatters(t *testing.T) {
 			defer l.mu.Unlock()
 			return onScreen(out.String())
 		}
-		emit := func(e event.Event) { l.Emit(event.Envelope{At: time.Now(), Execution: "e-1", Event: e}) }
+		emit := func(e event.Event) { l.Emit(event.Envelope{At: time.Now(), RunID: "e-1", Event: e}) }
 		emit(began(72))
 		for i := range 72 {
 			emit(event.Phase{ID: fmt.Sprint(i), Phase: "create"})

@@ -15,7 +15,7 @@ import (
 
 // LockLine describes a lock in one line.
 func LockLine(h *workspace.Lock) string {
-	return fmt.Sprintf("%s, %s, pid %d, %s since %s: %s", h.Execution, describe.Who(h.Owner), h.Owner.PID, h.Verb, words.Stamp(h.Since), h.Liveness())
+	return fmt.Sprintf("%s, %s, pid %d, %s since %s: %s", h.RunID, describe.Who(h.Owner), h.Owner.PID, h.Verb, words.Stamp(h.Since), h.Liveness())
 }
 
 // Lock shows a lock and its process, as seen from the process here.
@@ -23,7 +23,7 @@ func (pg Page) Lock(h workspace.Lock, here record.Owner, next []string) string {
 	w := pg.open()
 	w.line(bad, "locked "+h.Stack.String())
 	f := w.labelledLines(2, 11)
-	f.add("run", h.Execution)
+	f.add("run", h.RunID)
 	f.add("command", h.Verb)
 	f.add("since", words.Stamp(h.Since))
 	f.add("template", h.Template)

@@ -35,7 +35,7 @@ func (pg Page) Outcome(o *deploy.Outcome) string {
 	w := pg.open()
 	w.outcome(o)
 	if o.Rollback != nil {
-		w.section(bold, "rollback of "+o.Execution)
+		w.section(bold, "rollback of "+o.RunID)
 		w.outcome(o.Rollback)
 	}
 	if !pg.AdviceFollows {
@@ -111,9 +111,9 @@ func (w *page) outcome(o *deploy.Outcome) {
 	case !w.Brief:
 		w.para(0, t, o.Summary)
 		w.labelledLines(0, 9).toned(bad, "cause:", datedCause(o, describe.Cause(o.Cause)))
-		w.para(0, plain, labelled("run ", o.Execution))
+		w.para(0, plain, labelled("run ", o.RunID))
 	case !w.ResultFollows || o.Exit != deploy.ExitDone || len(o.LeftToDelete) > 0:
-		w.para(0, t, words.Join(": ", w.Stack, briefSummary(o))+bracketed(labelled("run ", o.Execution)))
+		w.para(0, t, words.Join(": ", w.Stack, briefSummary(o))+bracketed(labelled("run ", o.RunID)))
 		w.labelledLines(0, 9).toned(bad, "cause:", datedCause(o, w.wholeCause(o)))
 	}
 	if o.Cause == nil && !w.KnownOutputs {

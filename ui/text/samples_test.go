@@ -77,7 +77,7 @@ func sampleFinding() recovery.Finding {
 }
 
 func sampleLock() workspace.Lock {
-	return workspace.Lock{Alive: resource.No, Lock: record.Lock{Stack: stack, Execution: "e-9c41", Epoch: 3, Verb: "deploy", Since: noon.Add(-time.Hour),
+	return workspace.Lock{Alive: resource.No, Lock: record.Lock{Stack: stack, RunID: "e-9c41", Epoch: 3, Verb: "deploy", Since: noon.Add(-time.Hour),
 		Owner: record.Owner{User: "ops", Host: "ci-7", PID: 48213}, Template: "/srv/orders.yaml"}}
 }
 

@@ -74,7 +74,7 @@ func (pg Page) Record(r *record.Record, table *names.Table) string {
 		f.add("updated", words.Stamp(r.UpdatedAt))
 	}
 	f.add("made by", r.CreatedBy)
-	departure := func(d record.Departure) string { return fmt.Sprintf("%s (%s)", d.From.In(r.Stack.Name), d.Execution) }
+	departure := func(d record.Departure) string { return fmt.Sprintf("%s (%s)", d.From.In(r.Stack.Name), d.RunID) }
 	f.add("moved from", words.Join(", ", lists.Map(r.MovedFrom, departure)...))
 	dependency := func(d record.Ref) string { return fmt.Sprintf("%s (generation %d)", table.Of(d.ID), d.Gen) }
 	f.add("depends on", words.Join(", ", lists.Map(r.DependsOn, dependency)...))
@@ -89,17 +89,17 @@ func (pg Page) Record(r *record.Record, table *names.Table) string {
 	}
 	if c := r.InFlight; c != nil && !c.Unanswered() {
 		request := cmp.Or(c.Request, c.DeleteRequest)
-		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, accepted as request %s", c.Call, words.Stamp(c.SentAt), c.Execution, request))
+		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, accepted as request %s", c.Call, words.Stamp(c.SentAt), c.RunID, request))
 	} else if c != nil {
-		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no response recorded", c.Call, words.Stamp(c.SentAt), c.Execution))
+		f.toned(warn, "in flight", fmt.Sprintf("%s, sent %s by %s, no response recorded", c.Call, words.Stamp(c.SentAt), c.RunID))
 	}
 	if r.PendingRollout != nil {
 		f.toned(warn, "unfinished", describe.OwedWork(r.PendingRollout))
 	}
 	if create := r.Intent; create != nil {
-		f.addf("create", "one-time tag %s, written %s by %s", create.Nonce, words.Stamp(create.At), create.Execution)
+		f.addf("create", "one-time tag %s, written %s by %s", create.Nonce, words.Stamp(create.At), create.RunID)
 		for _, a := range create.Attempts {
-			f.addf("request", "%d, sent %s by %s: %s", a.N, words.Stamp(a.SentAt), a.Execution, answerTo(a))
+			f.addf("request", "%d, sent %s by %s: %s", a.N, words.Stamp(a.SentAt), a.RunID, answerTo(a))
 		}
 		if len(r.Former) > 0 {
 			f.add("earlier creates", fmt.Sprint(len(r.Former)))

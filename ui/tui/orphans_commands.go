@@ -32,7 +32,7 @@ func (s *orphansScreen) commandLine() string {
 		return s.app.Line(append(args, prepare.ScopeArgs(o.Stack.Scope)...)...)
 	})
 	for _, st := range s.tickedPreviews() {
-		takeLock := command.Optional("--take-lock", st.fence().Execution)
+		takeLock := command.Optional("--take-lock", st.fence().RunID)
 		lines = append(lines, s.app.Line(slices.Concat([]string{"destroy", st.word}, takeLock, prepare.ScopeArgs(st.ID.Scope))...))
 	}
 	if len(lines) == 0 {
@@ -47,7 +47,7 @@ func (s *orphansScreen) unlockCommands() (lines []string) {
 		o := own[0].orphan
 		if st := s.home.lookup(o.Stack); st.canUnlock() {
 			later := decision(record.Decision{ID: o.ID, Choice: action.Later}, o.Names)
-			args := []string{"recover", st.word, "--take-lock", st.Lock.Execution, "--decide", later}
+			args := []string{"recover", st.word, "--take-lock", st.Lock.RunID, "--decide", later}
 			lines = append(lines, s.app.Line(append(args, prepare.ScopeArgs(o.Stack.Scope)...)...))
 		}
 	}

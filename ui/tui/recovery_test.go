@@ -155,7 +155,7 @@ func TestAResourceThatAnotherRecordOwnsIsNoCandidate(t *testing.T) {
 		w.kill("shop.yaml", "CreateResource")
 		time.Sleep(time.Hour)
 		u := w.open("")
-		killed := u.m.home.stacks[0].Lock.Execution
+		killed := u.m.home.stacks[0].Lock.RunID
 		u.press("enter <later> D Y").finish()
 		a := w.as("ops")
 		rollback, err := rig.PlanRollback(w.Context(), a, killed, true)

@@ -226,7 +226,7 @@ func (w *world) unlockAll() {
 		state, err := a.State(w.Context(), st.ID)
 		w.must(err)
 		all := lists.Map(state.Records, func(r record.Record) string { return r.ID })
-		request := deploy.RecoverRequest{Stack: st.ID, TakeLock: st.Lock.Execution, Later: all}
+		request := deploy.RecoverRequest{Stack: st.ID, TakeLock: st.Lock.RunID, Later: all}
 		_, err = a.Repair.Recover(w.Context(), request, prepare.Control{})
 		w.must(err)
 	}

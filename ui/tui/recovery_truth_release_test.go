@@ -225,7 +225,7 @@ func (w *world) runsSince(began time.Time) (runs []record.Run) {
 	w.must(w.store.Read(w.Context(), func(v record.View) error {
 		stacks, err := v.Stacks()
 		for _, stack := range stacks {
-			own, err := v.Executions(stack)
+			own, err := v.Runs(stack)
 			w.must(err)
 			runs = append(runs, lists.Filter(own, func(run record.Run) bool { return !run.Began.Before(began) })...)
 		}

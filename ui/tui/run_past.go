@@ -19,10 +19,10 @@ func (m *model) openPast(e *record.Run) {
 func (m *model) showPast(e *record.Run, past stackinfo.Past) *runScreen {
 	st := m.home.lookup(e.Stack)
 	r := m.newRun(e.Stack, e.Verb, m.app.Line("history", st.word, e.ID))
-	r.outcome.Outcome = deploy.Outcome{Execution: e.ID, Exit: e.Exit, Summary: e.Result, Outputs: e.Outputs}
+	r.outcome.Outcome = deploy.Outcome{RunID: e.ID, Exit: e.Exit, Summary: e.Result, Outputs: e.Outputs}
 	r.superseded = st.Last == nil || st.Last.ID != e.ID
 	if e.Ended.IsZero() {
-		r.failure = &runevents.DiedError{Execution: e.ID}
+		r.failure = &runevents.DiedError{RunID: e.ID}
 	}
 	m.open(r)
 	r.plan = describe.ReviewOfRun(past.Plan)

@@ -29,7 +29,7 @@ func (r *runScreen) readSteps() {
 	if edits == nil || r.anyLive() || r.stoppedRun() != nil || !slices.ContainsFunc(r.siblings(), (*runScreen).hasWorkLeft) {
 		return
 	}
-	runs := lists.Map(r.siblings(), func(run *runScreen) plannedRun { return plannedRun{run.plan.Plan, run.execution()} })
+	runs := lists.Map(r.siblings(), func(run *runScreen) plannedRun { return plannedRun{run.plan.Plan, run.runID()} })
 	read := func(ctx context.Context) ([]repair.Step, error) { return stepsOfRuns(ctx, r.app, runs) }
 	background(&r.view, read, func(steps []repair.Step, err error) {
 		if err != nil {
@@ -44,15 +44,15 @@ func (r *runScreen) readSteps() {
 }
 
 func (r *runScreen) hasWorkLeft() bool {
-	return r.execution() == "" || !r.succeeded() || r.keptForOthers() || len(r.leftOut) > 0
+	return r.runID() == "" || !r.succeeded() || r.keptForOthers() || len(r.leftOut) > 0
 }
 
-// execution returns the ID of a run that is over, or "" if it never began.
-func (r *runScreen) execution() string {
+// runID returns the ID of a run that is over, or "" if it never began.
+func (r *runScreen) runID() string {
 	if died, ok := errors.AsType[*runevents.DiedError](r.failure); ok {
-		return died.Execution
+		return died.RunID
 	}
-	return r.outcome.Execution
+	return r.outcome.RunID
 }
 
 // plannedRun is a stack's plan with the ID of its run, which is "" if the run never began.

@@ -196,7 +196,7 @@ func (m *model) howItStopped(run *record.Run, commit string) string {
 		verb += labelled(" of ", commit)
 	}
 	when := m.ago(cmp.Or(run.Ended, run.Began))
-	switch hasLock := st.Lock != nil && st.Lock.Execution == run.ID; {
+	switch hasLock := st.Lock != nil && st.Lock.RunID == run.ID; {
 	case hasLock && st.lockedBy(resource.No):
 		return verb + " died " + m.lastSign(st)
 	case hasLock:

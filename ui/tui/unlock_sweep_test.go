@@ -184,7 +184,7 @@ func (w *world) statusOf(stack string) stackinfo.Status {
 func (w *world) unlock(stack string) {
 	w.Helper()
 	lock := w.statusOf(stack).Lock
-	_, err := w.as("ops").Repair.Recover(w.Context(), deploy.Unlocking(lock.Stack, lock.Execution), prepare.Control{})
+	_, err := w.as("ops").Repair.Recover(w.Context(), deploy.Unlocking(lock.Stack, lock.RunID), prepare.Control{})
 	w.must(err)
 }
 

@@ -81,7 +81,7 @@ func (a *Adviser) wasLeftEarlier(ctx context.Context, p *plan.Plan) bool {
 		return true
 	}
 	deployed := optional.Value(workspace.Read(ctx, a.Workspace, func(v record.View) (*plan.Deployed, error) {
-		runs, err := v.Executions(p.Stack)
+		runs, err := v.Runs(p.Stack)
 		if err != nil {
 			return nil, err
 		}

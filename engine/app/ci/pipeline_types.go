@@ -58,7 +58,7 @@ func typesOfStack(v record.View, id record.StackID, sealer value.Sealer) (types 
 	for i := range records {
 		types = append(types, records[i].Type)
 	}
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	if err != nil {
 		return nil, err
 	}

@@ -74,7 +74,7 @@ func (v *exportSurvey) notePendingMoves(ctx context.Context) error {
 	}
 	own := v.opened.ID
 	pending, err := workspace.Read(ctx, v.Workspace, func(view record.View) ([]move.Pair, error) {
-		stage := assembly.StageOfRuns(optional.Value(view.Executions(own)))
+		stage := assembly.StageOfRuns(optional.Value(view.Runs(own)))
 		return lists.Filter(move.InStageOf(stage, request.Pairs), func(entry move.Pair) bool {
 			if !isCalled(view, own, entry.New.Stack) {
 				return isPendingIn(view, own, entry)
@@ -93,7 +93,7 @@ func isCalled(v record.View, id record.StackID, name string) bool {
 	if name == id.Name {
 		return true
 	}
-	runs := optional.Value(v.Executions(id))
+	runs := optional.Value(v.Runs(id))
 	last := record.LastWholeDeploy(runs)
 	if last == nil {
 		return false

@@ -102,7 +102,7 @@ func lastInputs(v record.View, status *stackinfo.Status) (*plan.Plan, error) {
 		return plan.Last(v, status.ID)
 	}
 	p, planErr := plan.Load(v, status.Fingerprint)
-	runs, runsErr := v.Executions(status.ID)
+	runs, runsErr := v.Runs(status.ID)
 	if err := cmp.Or(planErr, runsErr); err != nil {
 		return nil, err
 	}

@@ -24,7 +24,7 @@ type runsView struct {
 	runs []record.Run
 }
 
-func (v runsView) Executions(record.StackID) ([]record.Run, error) { return v.runs, nil }
+func (v runsView) Runs(record.StackID) ([]record.Run, error) { return v.runs, nil }
 
 // repairOf has no reclaim.yaml. Its shell is set to the region of shop.
 func repairOf(runs ...record.Run) *Repair {

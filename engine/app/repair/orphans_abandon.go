@@ -68,7 +68,7 @@ func (cl *cleaner) lockToTake(ctx context.Context) (string, error) {
 	case reviewed.Lock == nil || now.Lock.Fence() != reviewed.Lock.Fence() || now.LastActive.After(reviewed.LastActive):
 		return "", workspace.BlockedBy(words.PreviewHasChanged.With())
 	}
-	return now.Lock.Execution, nil
+	return now.Lock.RunID, nil
 }
 
 // sameDeploy reads the reviewed deploy again. It fails unless that is still the stack's latest change.

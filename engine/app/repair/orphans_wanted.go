@@ -33,7 +33,7 @@ import (
 
 // namedByDeploy returns the resources that the deployed template wants, or nil if that is not known.
 func (rp *Repair) namedByDeploy(v record.View, id record.StackID, records []record.Record) (*recovery.Named, error) {
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	if err != nil {
 		return nil, err
 	}

@@ -77,7 +77,7 @@ func readStackLog(v record.View, stack record.StackID, runs, releaseRuns []recor
 	}
 	own, later := runsSince(runs, &releaseRuns[0])
 	journalErr := stackinfo.EachStep(v, stack, func(entry *record.Step) {
-		if run := entry.Execution; own[run] || later[run] || log.releaseRuns[run] {
+		if run := entry.RunID; own[run] || later[run] || log.releaseRuns[run] {
 			log.entries = append(log.entries, *entry)
 		}
 	})
@@ -98,7 +98,7 @@ func (log *stackLog) historyOf(run *record.Run, p *plan.Plan) *stackHistory {
 		h.ownRuns, laterRuns = runsSince(log.runs, run)
 	}
 	for _, entry := range log.entries {
-		h.addEntry(entry, laterRuns[entry.Execution])
+		h.addEntry(entry, laterRuns[entry.RunID])
 	}
 	h.addRecords(log.records, log.tombstones)
 	return h
@@ -140,8 +140,8 @@ func (h *stackHistory) addEntry(entry record.Step, isLater bool) {
 	case entry.Name == record.StepConfirmed(entry.ID) && !h.objects[ref].wasDropped():
 		// The entry is about an object that an earlier run has deleted. A new object may have the same generation.
 	case entry.Name == record.StepMove(entry.ID):
-		h.moveEntries[ref] = h.moveEntries[ref] || h.releaseRuns[entry.Execution]
-	case h.ownRuns[entry.Execution]:
+		h.moveEntries[ref] = h.moveEntries[ref] || h.releaseRuns[entry.RunID]
+	case h.ownRuns[entry.RunID]:
 		if len(h.objects[ref].own) == 0 {
 			h.written = append(h.written, ref)
 		}

@@ -55,13 +55,13 @@ func (h *stackHistory) diedBeforeRetry(rec *record.Record) bool {
 	last := rec.Intent.Last()
 	awaitedRetry := rec.Refused() && last.Retries
 	wasKilled := h.run.Ended.IsZero()
-	return awaitedRetry && last.Execution == h.run.ID && wasKilled
+	return awaitedRetry && last.RunID == h.run.ID && wasKilled
 }
 
 // wasSkippedAfterRefusal reports whether the stopping run did not retry a step's first call, and neither a recovery nor
 // a later removal has continued the step.
 func (h *stackHistory) wasSkippedAfterRefusal(s *trackedStep, o objectHistory) bool {
-	hasLastEntry := len(o.own) > 0 && o.own[len(o.own)-1].Execution == h.run.ID
+	hasLastEntry := len(o.own) > 0 && o.own[len(o.own)-1].RunID == h.run.ID
 	mayBeRemoved := s.Action.IsRemoval() && len(o.later) > 0
 	return hasLastEntry && !mayBeRemoved && slices.Contains(h.run.NotChanged, s.Ref())
 }
@@ -70,7 +70,7 @@ func (h *stackHistory) wasSkippedAfterRefusal(s *trackedStep, o objectHistory) b
 // promises that nothing was sent. An earlier attempt may have changed the object.
 func (h *stackHistory) judgeSkipped(s *trackedStep, o objectHistory) {
 	s.set(StepFailed, words.RunRetryLeftOut.With().String())
-	s.NotChanged = !o.has(func(entry record.Step) bool { return entry.Execution != h.run.ID })
+	s.NotChanged = !o.has(func(entry record.Step) bool { return entry.RunID != h.run.ID })
 	if len(o.later) > 0 {
 		s.record = nil
 	}
@@ -143,8 +143,8 @@ func (s *trackedStep) judgeUnsent(o objectHistory, problem record.Problem) {
 // judgeWrite judges a step that has begun, and that is no removal.
 func (h *stackHistory) judgeWrite(s *trackedStep, o objectHistory, problem record.Problem) {
 	last := o.own[len(o.own)-1]
-	madeNothing := isDrop(last) && last.Execution == h.run.ID && s.Action == StepCreate
-	hasOwnCall := o.record != nil && o.record.InFlight != nil && h.ownRuns[o.record.InFlight.Execution]
+	madeNothing := isDrop(last) && last.RunID == h.run.ID && s.Action == StepCreate
+	hasOwnCall := o.record != nil && o.record.InFlight != nil && h.ownRuns[o.record.InFlight.RunID]
 	switch {
 	case madeNothing: // The run dropped the record of its own failed create.
 		s.set(StepFailed, cmp.Or(problem.Reason, last.Detail))

@@ -56,7 +56,7 @@ func (h *stackHistory) moves(releaseRuns map[string]bool) (moves []record.Move) 
 		if len(r.MovedFrom) == 0 {
 			continue
 		}
-		if last := r.MovedFrom[len(r.MovedFrom)-1]; last.Gen == r.Gen && releaseRuns[last.Execution] {
+		if last := r.MovedFrom[len(r.MovedFrom)-1]; last.Gen == r.Gen && releaseRuns[last.RunID] {
 			moves = append(moves, record.Move{From: last.From, To: r.Address(), Gen: r.Gen, Physical: r.Physical})
 		}
 	}

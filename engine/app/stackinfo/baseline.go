@@ -92,7 +92,7 @@ func (si *Reader) Baselines(ctx context.Context, s *Status) ([]Baseline, error) 
 	}
 	return workspace.Read(ctx, si.Workspace, func(v record.View) ([]Baseline, error) {
 		p, planErr := plan.LastUsable(v, s.ID)
-		runs, runErr := v.Executions(s.ID)
+		runs, runErr := v.Runs(s.ID)
 		isNewer := p != nil && s.Lock == nil && p.MadeAt.After(cmp.Or(s.Last.Ended, s.Last.Began))
 		if !isNewer || !showsCheckoutDeployed(p, runs) {
 			return deployed, cmp.Or(planErr, runErr)

@@ -33,7 +33,7 @@ func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error)
 		runs, err := workspace.RunsOf(v, p.Stack)
 		lock, lockErr := si.LockOf(v, p.Stack)
 		since.Runs = slices.DeleteFunc(runs, func(e record.Run) bool {
-			stillRuns := lock != nil && lock.Execution == e.ID
+			stillRuns := lock != nil && lock.RunID == e.ID
 			return e.Began.Before(p.MadeAt) && !e.Ended.After(p.MadeAt) && !stillRuns
 		})
 		if err := errors.Join(err, lockErr); err != nil || len(since.Runs) == 0 {
@@ -49,7 +49,7 @@ func (si *Reader) ChangedSince(ctx context.Context, p *plan.Plan) (Since, error)
 func changedRecords(v record.View, p *plan.Plan, runs []record.Run) ([]RecordChange, error) {
 	writers := map[string]*record.Run{}
 	err := EachStep(v, p.Stack, func(step *record.Step) {
-		if i := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == step.Execution }); i >= 0 && step.ID != "" {
+		if i := slices.IndexFunc(runs, func(e record.Run) bool { return e.ID == step.RunID }); i >= 0 && step.ID != "" {
 			writers[step.ID] = &runs[i]
 		}
 	})

@@ -171,7 +171,7 @@ func (si *Reader) conditionOfRelease(v record.View, in *Interruption) (*Conditio
 	waiting := lists.Map(in.NeverStarted, func(m record.Member) record.StackID { return m.Stack })
 	all := &Condition{}
 	for _, id := range lists.Unique(slices.Concat(started, waiting)) {
-		runs, err := v.Executions(id)
+		runs, err := v.Runs(id)
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}

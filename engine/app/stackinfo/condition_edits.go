@@ -45,7 +45,7 @@ type plannedRun struct {
 func (si *Reader) readComparison(v record.View, stack record.StackID, since []*record.Run) (*comparison, error) {
 	records, recordsErr := record.UsableRecords(v, stack)
 	journal, journalErr := v.Steps(stack, 0, 0)
-	runs, runsErr := v.Executions(stack)
+	runs, runsErr := v.Runs(stack)
 	if err := cmp.Or(recordsErr, record.SkipDamaged(journalErr), record.SkipDamaged(runsErr)); err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (si *Reader) readComparison(v record.View, stack record.StackID, since []*r
 		if len(c.runs) == 0 {
 			c.names = p.Names()
 		}
-		steps := lists.Filter(journal, func(step record.Step) bool { return isLater[step.Execution] })
+		steps := lists.Filter(journal, func(step record.Step) bool { return isLater[step.RunID] })
 		c.runs = slices.Insert(c.runs, 0, plannedRun{p, release.WritesIn(steps)})
 	}
 	return c, nil

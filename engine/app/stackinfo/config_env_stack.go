@@ -53,7 +53,7 @@ func (si *Reader) deployedWith(ctx context.Context, stacks []record.StackID, env
 	usedEnv := func(run record.Run) bool { return run.Request != nil && run.Request.ConfigEnv == env }
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (found []record.StackID, _ error) {
 		for _, id := range stacks {
-			runs, err := v.Executions(id)
+			runs, err := v.Runs(id)
 			if err := record.SkipDamaged(err); err != nil {
 				return nil, err
 			}

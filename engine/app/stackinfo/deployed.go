@@ -60,7 +60,7 @@ type StackOutput struct {
 func (si *Reader) Deployed(ctx context.Context, id record.StackID) (*Deployed, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (*Deployed, error) {
 		records, bad, recordErr := v.Records(id)
-		runs, runErr := v.Executions(id)
+		runs, runErr := v.Runs(id)
 		if err := cmp.Or(recordErr, runErr); err != nil {
 			return nil, err
 		}

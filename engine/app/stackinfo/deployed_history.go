@@ -28,7 +28,7 @@ type HistoryEntry struct {
 // Histories returns what runs did to each resource of a stack, by logical ID and newest first. It reads only the store.
 func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string][]HistoryEntry, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string][]HistoryEntry, error) {
-		runs, runErr := v.Executions(id)
+		runs, runErr := v.Runs(id)
 		byID := map[string]*record.Run{}
 		for i := range runs {
 			byID[runs[i].ID] = &runs[i]
@@ -38,7 +38,7 @@ func (si *Reader) Histories(ctx context.Context, id record.StackID) (map[string]
 		histories := map[string][]HistoryEntry{}
 		stepErr := EachStep(v, id, func(step *record.Step) {
 			if step.ID != "" && !renames.carry(histories, step) {
-				histories[step.ID] = withStep(histories[step.ID], step, cmp.Or(byID[step.Execution], &record.Run{}))
+				histories[step.ID] = withStep(histories[step.ID], step, cmp.Or(byID[step.RunID], &record.Run{}))
 			}
 		})
 		for _, history := range histories {
@@ -68,7 +68,7 @@ func renamesOf(records []record.Record) renames {
 		to := records[i].Address()
 		for _, d := range slices.Backward(records[i].MovedFrom) {
 			if d.From.Stack == records[i].Stack.Name && to.Stack == d.From.Stack {
-				all.ahead[moveStep{run: d.Execution, id: d.From.ID, gen: d.Gen}] = to.ID
+				all.ahead[moveStep{run: d.RunID, id: d.From.ID, gen: d.Gen}] = to.ID
 			}
 			to = d.From
 		}
@@ -81,7 +81,7 @@ func (r renames) carry(histories map[string][]HistoryEntry, step *record.Step) (
 	if step.Name != record.StepMove(step.ID) {
 		return false
 	}
-	at := moveStep{run: step.Execution, id: step.ID, gen: step.Gen}
+	at := moveStep{run: step.RunID, id: step.ID, gen: step.Gen}
 	if to, ok := r.ahead[at]; ok {
 		r.underway[moveStep{run: at.run, id: to, gen: at.gen}] = histories[step.ID]
 		delete(r.ahead, at)
@@ -101,10 +101,10 @@ func withStep(history []HistoryEntry, step *record.Step, run *record.Run) []Hist
 	if step.Name == record.StepRetired(step.ID, step.Gen) || step.Name == record.StepConfirmed(step.ID) {
 		return history
 	}
-	i := slices.IndexFunc(history, func(t HistoryEntry) bool { return t.Run == step.Execution && t.Gen == step.Gen })
+	i := slices.IndexFunc(history, func(t HistoryEntry) bool { return t.Run == step.RunID && t.Gen == step.Gen })
 	if i < 0 {
 		i = len(history)
-		history = append(history, HistoryEntry{Run: step.Execution, Verb: run.Verb, Owner: run.Owner, Gen: step.Gen})
+		history = append(history, HistoryEntry{Run: step.RunID, Verb: run.Verb, Owner: run.Owner, Gen: step.Gen})
 	}
 	t := &history[i]
 	t.At = step.At

@@ -50,7 +50,7 @@ func (si *Reader) Remainder(ctx context.Context, id string, named []string) (*Re
 		return nil, err
 	}
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (*Remainder, error) {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if err != nil {
 			return nil, err
 		}
@@ -104,7 +104,7 @@ func firstOfFinish(v record.View, run *record.Run) (*record.Run, error) {
 		return nil, err
 	}
 	for _, stack := range stacks {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}
@@ -254,7 +254,7 @@ func mayMoveBetweenStacks(v record.View, p *plan.Plan) string {
 // IsLockOfProcess reports whether a lock is that of a run, or another lock of that run's process. A killed job leaves a
 // lock in each stack that it was deploying.
 func (si *Reader) IsLockOfProcess(ctx context.Context, lock record.Lock, run string) bool {
-	if lock.Execution == run {
+	if lock.RunID == run {
 		return true
 	}
 	stack, err := si.FindRun(ctx, run)

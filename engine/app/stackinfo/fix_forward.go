@@ -70,7 +70,7 @@ func (si *Reader) FixForward(v record.View, rest plan.Bundle) command.Suggestion
 // deployed. The command omits that run's moves and parameters, because those belong to the bad release.
 func (si *Reader) PlanOfUndoneApp(v record.View, rollback plan.Bundle) command.Suggestion {
 	for _, e := range rollback {
-		runs := optional.Value(v.Executions(e.Plan.Stack))
+		runs := optional.Value(v.Runs(e.Plan.Stack))
 		undone := slices.IndexFunc(runs, func(r record.Run) bool { return r.ID == e.Plan.RolledBackRun })
 		if undone < 0 {
 			continue

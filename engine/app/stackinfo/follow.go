@@ -33,7 +33,7 @@ func (si *Reader) addProgress(s *Status) error {
 	if s.Lock == nil {
 		return nil
 	}
-	timeline, err := si.RecordedTimeline(s.Lock.Execution)
+	timeline, err := si.RecordedTimeline(s.Lock.RunID)
 	if p := timeline.Progress(); p.Events > 0 {
 		s.Progress = p
 	}
@@ -43,13 +43,13 @@ func (si *Reader) addProgress(s *Status) error {
 // Follow sends all events of another process's run to sink, and returns its outcome. It does not slow the run down. If
 // the process dies, the error is a *runevents.DiedError and the outcome has the commands to run next.
 func (si *Reader) Follow(ctx context.Context, lock record.Lock, sink event.Sink) (deploy.Outcome, error) {
-	o := deploy.Outcome{Execution: lock.Execution}
+	o := deploy.Outcome{RunID: lock.RunID}
 	st, err := si.Store()
 	if err != nil {
 		return o, err
 	}
-	source := runevents.File(st, lock.Execution)
-	written := optional.Value(st.ReadSpool(lock.Execution, 0, func([]byte) {})) // The journal can replace the event file.
+	source := runevents.File(st, lock.RunID)
+	written := optional.Value(st.ReadSpool(lock.RunID, 0, func([]byte) {})) // The journal can replace the event file.
 	if written == 0 && si.TeamStore() != nil {
 		if si.Offline {
 			return o, words.FollowOffline.With()
@@ -73,17 +73,17 @@ func (si *Reader) Follow(ctx context.Context, lock record.Lock, sink event.Sink)
 // afterDeath builds Follow's result for a run whose process has died.
 func (si *Reader) afterDeath(ctx context.Context, dead record.Lock) (deploy.Outcome, error) {
 	name := si.ShortName(ctx, dead.Stack)
-	o := deploy.Outcome{Execution: dead.Execution}
+	o := deploy.Outcome{RunID: dead.RunID}
 	o.Advice = si.Advice(command.Words("status", name))
 	lock, err := si.Lock(ctx, dead.Stack)
 	if err != nil {
 		return o, err
 	}
-	stillLocked := lock != nil && lock.Execution == dead.Execution
+	stillLocked := lock != nil && lock.RunID == dead.RunID
 	if stillLocked {
 		o.Exit = deploy.ExitLocked
 		o.Exits = []int{deploy.ExitLocked}
 		o.Advice = si.Advice(workspace.NextAfterLock(name, lock))
 	}
-	return o, &runevents.DiedError{Execution: dead.Execution, Locked: stillLocked}
+	return o, &runevents.DiedError{RunID: dead.RunID, Locked: stillLocked}
 }

@@ -63,11 +63,11 @@ func (v lockedView) Lock(record.StackID) (record.Lock, bool, error) {
 
 // An end that the process wrote just before it exited counts, even if the watcher had not seen it yet.
 func TestWatchReportsHowTheRunEnded(t *testing.T) {
-	lock := record.Lock{Stack: record.StackID{Name: "orders"}, Execution: "e-1", Verb: "deploy"}
+	lock := record.Lock{Stack: record.StackID{Name: "orders"}, RunID: "e-1", Verb: "deploy"}
 	next := lock
-	next.Execution = "e-2"
+	next.RunID = "e-2"
 	line := func(n uint64, e event.Event) string {
-		b, err := json.Marshal(event.Envelope{N: n, Execution: "e-1", Event: e})
+		b, err := json.Marshal(event.Envelope{N: n, RunID: "e-1", Event: e})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -90,13 +90,13 @@ func TestWatchReportsHowTheRunEnded(t *testing.T) {
 		"its end was written just before it was gone": {[]string{began}, []string{began, ended}, resource.No, nil,
 			deploy.Outcome{Exit: 3, Exits: []int{3}, Summary: "1 uncertain", Advice: command.Advice{Next: []string{"reclaim recover orders"}}}, nil, 2},
 		"it dies": {[]string{began}, []string{began, foreign}, resource.No, &lock,
-			deploy.Outcome{Exit: 5, Exits: []int{5}, Advice: command.Advice{Next: []string{take}}}, &runevents.DiedError{Execution: "e-1", Locked: true}, 1},
+			deploy.Outcome{Exit: 5, Exits: []int{5}, Advice: command.Advice{Next: []string{take}}}, &runevents.DiedError{RunID: "e-1", Locked: true}, 1},
 		"it dies before its first event": {nil, nil, resource.No, &lock, deploy.Outcome{Exit: 5, Exits: []int{5}, Advice: command.Advice{Next: []string{take}}},
-			&runevents.DiedError{Execution: "e-1", Locked: true}, 0},
+			&runevents.DiedError{RunID: "e-1", Locked: true}, 0},
 		"it dies, and its lock was taken": {[]string{began}, []string{began}, resource.No, &next,
-			deploy.Outcome{Advice: command.Advice{Next: []string{"reclaim status orders"}}}, &runevents.DiedError{Execution: "e-1"}, 1},
+			deploy.Outcome{Advice: command.Advice{Next: []string{"reclaim status orders"}}}, &runevents.DiedError{RunID: "e-1"}, 1},
 		"it dies, and its lock was cleared": {[]string{began}, []string{began}, resource.No, nil,
-			deploy.Outcome{Advice: command.Advice{Next: []string{"reclaim status orders"}}}, &runevents.DiedError{Execution: "e-1"}, 1},
+			deploy.Outcome{Advice: command.Advice{Next: []string{"reclaim status orders"}}}, &runevents.DiedError{RunID: "e-1"}, 1},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			t.Log(why)
@@ -114,7 +114,7 @@ func TestWatchReportsHowTheRunEnded(t *testing.T) {
 			if d := cmp.Diff(c.died, died); d != "" || (err == nil) != (c.died == nil) {
 				t.Errorf("error %v: %s", err, d)
 			}
-			c.want.Execution = "e-1"
+			c.want.RunID = "e-1"
 			if d := cmp.Diff(c.want, got); d != "" {
 				t.Error(d)
 			}
@@ -129,7 +129,7 @@ func TestAWatchEndsWithItsContext(t *testing.T) {
 	si := ledgerOf(lockedStore{lines: new([]string)}, func(record.Owner) resource.Tri { return resource.Yes })
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := si.Follow(ctx, record.Lock{Execution: "e-1"}, event.SinkFunc(func(event.Envelope) {})); !errors.Is(err, context.Canceled) {
+	if _, err := si.Follow(ctx, record.Lock{RunID: "e-1"}, event.SinkFunc(func(event.Envelope) {})); !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v", err)
 	}
 }

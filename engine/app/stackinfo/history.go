@@ -42,12 +42,12 @@ func (si *Reader) History(ctx context.Context, id record.StackID) (History, erro
 
 func journalOf(v record.View, id record.StackID, run string) (j Journal, _ error) {
 	stepErr := EachStep(v, id, func(step *record.Step) {
-		if step.Execution == run {
+		if step.RunID == run {
 			j.Steps = append(j.Steps, *step)
 		}
 	})
 	decisions, err := v.Decisions(id)
-	j.Decisions = slices.DeleteFunc(decisions, func(d record.Decision) bool { return d.Execution != run })
+	j.Decisions = slices.DeleteFunc(decisions, func(d record.Decision) bool { return d.RunID != run })
 	return j, cmp.Or(stepErr, err)
 }
 
@@ -57,10 +57,10 @@ func (si *Reader) removedIDs(ctx context.Context, id record.StackID) (map[string
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (map[string]bool, error) {
 		ids := map[string]bool{}
 		rolledBack := map[string]bool{} // an older generation of these may stay
-		runs, runErr := v.Executions(id)
+		runs, runErr := v.Runs(id)
 		stepErr := EachStep(v, id, func(step *record.Step) {
 			ids[step.ID] = step.ID != ""
-			isRollback := func(e record.Run) bool { return e.ID == step.Execution && e.Of != "" }
+			isRollback := func(e record.Run) bool { return e.ID == step.RunID && e.Of != "" }
 			if step.Name == record.StepDropped(step.ID) && slices.ContainsFunc(runs, isRollback) {
 				rolledBack[step.ID] = true
 			}
@@ -106,7 +106,7 @@ func (si *Reader) FindRun(ctx context.Context, run string) (record.StackID, erro
 			return none, err
 		}
 		for _, id := range ids {
-			runs, err := v.Executions(id)
+			runs, err := v.Runs(id)
 			if err != nil || slices.ContainsFunc(runs, func(e record.Run) bool { return e.ID == run }) {
 				return id, err
 			}
@@ -127,7 +127,7 @@ type Outputs struct {
 // Outputs returns a stack's last stored outputs, or an error that explains why there are none. It reads only the store.
 func (si *Reader) Outputs(ctx context.Context, id record.StackID) (Outputs, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (Outputs, error) {
-		runs, runErr := v.Executions(id)
+		runs, runErr := v.Runs(id)
 		stands, recordErr := record.Stands(v, id, runs)
 		out := Outputs{Run: plan.LastWithOutputs(runs)}
 		switch err := cmp.Or(runErr, recordErr); {
@@ -151,7 +151,7 @@ func (si *Reader) Outputs(ctx context.Context, id record.StackID) (Outputs, erro
 // OutputsDiffer reports whether a deploy without changes must still run, to store new outputs or parameters.
 func (si *Reader) OutputsDiffer(ctx context.Context, p *plan.Plan) (bool, error) {
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) {
-		runs, err := v.Executions(p.Stack)
+		runs, err := v.Runs(p.Stack)
 		if err != nil {
 			return false, err
 		}

@@ -100,7 +100,7 @@ func releaseOf(v record.View, entry *release.Entry, locks []*workspace.Lock) (Re
 	}
 	r := Release{Entry: entry, Missing: missing}
 	for _, run := range entry.Runs {
-		if i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.Execution == run.ID }); i >= 0 {
+		if i := slices.IndexFunc(locks, func(l *workspace.Lock) bool { return l.RunID == run.ID }); i >= 0 {
 			r.Lock = locks[i]
 		}
 		plans, err := plansOfRun(v, &run)

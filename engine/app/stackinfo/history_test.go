@@ -26,13 +26,13 @@ func (v *steps) Steps(_ record.StackID, from uint64, limit int) ([]record.Step, 
 }
 
 func (v *steps) Decisions(record.StackID) ([]record.Decision, error) {
-	return []record.Decision{{ID: "a", Execution: "e-1"}, {ID: "b", Execution: "e-2"}, {ID: "c"}}, nil
+	return []record.Decision{{ID: "a", RunID: "e-1"}, {ID: "b", RunID: "e-2"}, {ID: "c"}}, nil
 }
 
 func TestAJournalIsReadInPages(t *testing.T) {
 	v := &steps{}
 	for i := range 2*stepsPerPage + 1 {
-		v.list = append(v.list, record.Step{Seq: uint64(3 * i), Execution: []string{"e-1", "e-2"}[i%2]})
+		v.list = append(v.list, record.Step{Seq: uint64(3 * i), RunID: []string{"e-1", "e-2"}[i%2]})
 	}
 	j, err := journalOf(v, record.StackID{}, "e-1")
 	got, decisions := j.Steps, j.Decisions
@@ -45,7 +45,7 @@ func TestAJournalIsReadInPages(t *testing.T) {
 	if len(decisions) != 1 || decisions[0].ID != "a" {
 		t.Errorf("decisions %v", decisions)
 	}
-	if !strings.HasPrefix(got[0].Execution, "e-1") {
+	if !strings.HasPrefix(got[0].RunID, "e-1") {
 		t.Error(got[0])
 	}
 }

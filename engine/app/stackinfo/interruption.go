@@ -57,7 +57,7 @@ func (si *Reader) Interruption(ctx context.Context, run *record.Run) (*Interrupt
 	in := &Interruption{}
 	var work *release.OpenWork
 	members, err := workspace.Read(ctx, si.Workspace, func(v record.View) ([]member, error) {
-		runs, err := v.Executions(run.Stack)
+		runs, err := v.Runs(run.Stack)
 		if err := record.SkipDamaged(err); err != nil {
 			return nil, err
 		}

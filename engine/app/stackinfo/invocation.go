@@ -156,7 +156,7 @@ func (si *Reader) invocationOfRun(v record.View, run *record.Run) command.Invoca
 // nil if the store no longer has that plan. The plan has this checkout's paths.
 func (si *Reader) deployPlanOf(v record.View, run *record.Run) *plan.Plan {
 	if run.Verb != command.Deploy {
-		runs := optional.Value(v.Executions(run.Stack))
+		runs := optional.Value(v.Runs(run.Stack))
 		run = cmp.Or(record.LastDeploy(runs), run)
 	}
 	p := optional.Value(plan.Load(v, run.Plan))

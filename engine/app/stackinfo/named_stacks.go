@@ -44,7 +44,7 @@ func (si *Reader) appFolderOf(v record.View, id record.StackID) string {
 	if file := optional.Value(si.Project()); file.Stacks[id.Name].Template != "" {
 		return filepath.Dir(file.Path)
 	}
-	for _, run := range slices.Backward(optional.Value(v.Executions(id))) {
+	for _, run := range slices.Backward(optional.Value(v.Runs(id))) {
 		if run.Verb != record.VerbDeploy {
 			continue
 		}

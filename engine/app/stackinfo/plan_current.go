@@ -23,7 +23,7 @@ func (si *Reader) CurrentPlanIn(v record.View, id record.StackID) (*plan.Plan, e
 	if err != nil {
 		return nil, err
 	}
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	if err := record.SkipDamaged(err); err != nil {
 		return nil, err
 	}

@@ -37,7 +37,7 @@ func (si *Reader) RecentCommands(ctx context.Context) ([]RecentCommand, error) {
 		}
 		var own []*record.Run
 		for _, id := range ids {
-			runs, err := v.Executions(id)
+			runs, err := v.Runs(id)
 			if record.SkipDamaged(err) != nil {
 				return nil, err
 			}

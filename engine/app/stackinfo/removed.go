@@ -41,7 +41,7 @@ func (si *Reader) HasLeftList(ctx context.Context, v record.View, id record.Stac
 // lastDeployedOrPlanned returns a stack's last deploy, or nil. For a stack without runs, it builds a substitute from
 // the last plan.
 func lastDeployedOrPlanned(v record.View, id record.StackID) (*record.Run, error) {
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	if err := record.SkipDamaged(err); err != nil {
 		return nil, err
 	}
@@ -94,7 +94,7 @@ func deployedWithout(v record.View, stack, dir string) (bool, error) {
 		return false, err
 	}
 	for _, id := range ids {
-		runs, err := v.Executions(id)
+		runs, err := v.Runs(id)
 		if err := record.SkipDamaged(err); err != nil {
 			return false, err
 		}

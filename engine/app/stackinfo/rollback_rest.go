@@ -54,7 +54,7 @@ func (r rollbackRests) ofRelease(rollback *record.Command) plan.Bundle {
 // restInStack returns what the rollback of a release has left in one stack. The plan may be empty, but is never nil.
 func restInStack(v record.View, stack record.StackID, rollback *record.Command) *plan.Plan {
 	nothing := &plan.Plan{Stack: stack, Verb: plan.VerbRollback}
-	runs := optional.Value(v.Executions(stack))
+	runs := optional.Value(v.Runs(stack))
 	hasFinished := func(run record.Run) bool {
 		return run.Release != nil && run.Release.ID == rollback.ID && !run.HasStoppedShort()
 	}

@@ -15,7 +15,7 @@ type appView struct {
 	lookups *int
 }
 
-func (v appView) Executions(id record.StackID) ([]record.Run, error) { return v.runsOf[id], nil }
+func (v appView) Runs(id record.StackID) ([]record.Run, error) { return v.runsOf[id], nil }
 
 func (v appView) LastPlan(record.StackID) (string, error) {
 	*v.lookups++

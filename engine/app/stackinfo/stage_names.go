@@ -54,7 +54,7 @@ func (s AppStack) deploysUnderOtherNames(ctx context.Context, v record.View, sco
 		if id.Scope != scope || s.IsListed(id.Name) {
 			continue
 		}
-		runs, err := v.Executions(id)
+		runs, err := v.Runs(id)
 		if err != nil {
 			return nil, err
 		}

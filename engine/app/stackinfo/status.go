@@ -232,7 +232,7 @@ func (si *Reader) status(v record.View, id record.StackID, shared statusCache) (
 	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
 	s.Advice = si.flagsFor(&s).Advice(s.Suggestions)
 	if s.StoppedShort {
-		si.addWait(&s, records, optional.Value(v.Executions(id)))
+		si.addWait(&s, records, optional.Value(v.Runs(id)))
 	}
 	err := s.addLatestChange(v, records)
 	return s, err
@@ -255,17 +255,17 @@ func inProgress(r *record.Record, lock *workspace.Lock) bool {
 		return false
 	}
 	if q := r.OpenRequest(); q != nil {
-		return q.Execution == lock.Execution
+		return q.RunID == lock.RunID
 	}
 	if last := r.Intent.Last(); last != nil && r.Status == record.Creating {
-		return last.Execution == lock.Execution
+		return last.RunID == lock.RunID
 	}
-	return r.CreatedBy == lock.Execution
+	return r.CreatedBy == lock.RunID
 }
 
 // addLastRun fills in the last run, the last template, and the commands that continue from there.
 func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error {
-	runs, err := v.Executions(s.ID)
+	runs, err := v.Runs(s.ID)
 	if err != nil {
 		return err
 	}
@@ -402,7 +402,7 @@ func stoppedImport(runs []record.Run) *record.Run {
 // stoppedImportOfImporter returns an unfinished import run of a stack on trial that uses id's outputs, or nil.
 func stoppedImportOfImporter(v record.View, id record.StackID) *record.Run {
 	for _, name := range optional.Value(record.TrialImporters(v, id)) {
-		runs := optional.Value(v.Executions(record.StackID{Name: name, Scope: id.Scope}))
+		runs := optional.Value(v.Runs(record.StackID{Name: name, Scope: id.Scope}))
 		if stopped := stoppedImport(runs); stopped != nil {
 			return stopped
 		}
@@ -521,7 +521,7 @@ func (si *Reader) Revision(ctx context.Context) (string, error) {
 		ids, err := v.Stacks()
 		for _, id := range ids {
 			last, planErr := v.PlanRevision(id)
-			runs, runErr := v.Executions(id)
+			runs, runErr := v.Runs(id)
 			lock, lockErr := si.LockOf(v, id)
 			mayRun := lock != nil && lock.Alive != resource.No
 			if err := cmp.Or(planErr, runErr, lockErr); err != nil || mayRun {

@@ -28,7 +28,7 @@ func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *com
 	p, err := plan.Load(v, s.Fingerprint)
 	p = AsItRan(p, s.Template)
 	if err != nil || p == nil || p.Template.Path != s.Template { // The store keeps only the newest plans, and none of an import.
-		runs := optional.Value(v.Executions(s.ID))
+		runs := optional.Value(v.Runs(s.ID))
 		p = &plan.Plan{Stack: s.ID, Template: plan.TemplateRef{Path: s.Template}}
 		if last := record.LastDeploy(runs); last != nil {
 			p.Basis.CDK = last.Basis.CDK

@@ -145,7 +145,7 @@ func (si *Reader) membersOf(v record.View, of *record.Run) ([]member, error) {
 	}
 	for i := range members {
 		m := &members[i]
-		runs, runErr := v.Executions(m.Stack)
+		runs, runErr := v.Runs(m.Stack)
 		lock, lockErr := si.LockOf(v, m.Stack)
 		if err := cmp.Or(record.SkipDamaged(runErr), record.SkipDamaged(lockErr)); err != nil {
 			return nil, err
@@ -160,7 +160,7 @@ func (si *Reader) membersOf(v record.View, of *record.Run) ([]member, error) {
 				m.rollback = run
 			}
 		}
-		if m.run != nil && lock != nil && lock.Execution == cmp.Or(m.rollback, m.run).ID {
+		if m.run != nil && lock != nil && lock.RunID == cmp.Or(m.rollback, m.run).ID {
 			m.lock = lock
 		}
 	}
@@ -174,7 +174,7 @@ func (si *Reader) CompletesEarlierRequest(ctx context.Context, p *plan.Plan) (bo
 		return false, nil
 	}
 	return workspace.Read(ctx, si.Workspace, func(v record.View) (bool, error) {
-		runs, err := v.Executions(p.Stack)
+		runs, err := v.Runs(p.Stack)
 		if err != nil {
 			return false, err
 		}

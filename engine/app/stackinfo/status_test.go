@@ -30,7 +30,7 @@ type shopView struct {
 }
 
 func (v shopView) Stacks() ([]record.StackID, error)                     { return []record.StackID{shop}, nil }
-func (v shopView) Executions(record.StackID) ([]record.Run, error)       { return v.runs, nil }
+func (v shopView) Runs(record.StackID) ([]record.Run, error)             { return v.runs, nil }
 func (v shopView) Tombstones(record.StackID) ([]record.Tombstone, error) { return v.tombstones, nil }
 func (v shopView) Plan(string) ([]byte, bool, error)                     { return v.plan, v.plan != nil, nil }
 func (v shopView) LastPlan(record.StackID) (string, error)               { return "", nil }
@@ -40,7 +40,7 @@ func (v shopView) Records(record.StackID) ([]record.Record, []record.BadRecord, 
 }
 
 func (v shopView) Lock(record.StackID) (record.Lock, bool, error) {
-	return v.lock, v.lock.Execution != "", nil
+	return v.lock, v.lock.RunID != "", nil
 }
 
 func (v shopView) Steps(record.StackID, uint64, int) ([]record.Step, error) { return nil, nil }
@@ -116,10 +116,10 @@ func TestAStatusLeadsOnFromWhatTheStoreHas(t *testing.T) {
 	}{
 		"it is deployed":       {shopView{runs: runs{deployed}, records: created}, []string{"plan shop.yaml"}},
 		"a create is in doubt": {shopView{runs: runs{deployed}, records: creating}, []string{"recover shop"}},
-		"a run is under way": {shopView{records: creating, lock: record.Lock{Execution: "e-2", Owner: record.Owner{PID: livePID}}},
+		"a run is under way": {shopView{records: creating, lock: record.Lock{RunID: "e-2", Owner: record.Owner{PID: livePID}}},
 			[]string{"status shop --follow"}},
-		"a run was killed": {shopView{records: creating, lock: record.Lock{Execution: "e-2"}}, []string{"recover shop --take-lock e-2"}},
-		"no run starts while a record is damaged": {shopView{bad: []record.BadRecord{{}}, lock: record.Lock{Execution: "e-2"}},
+		"a run was killed": {shopView{records: creating, lock: record.Lock{RunID: "e-2"}}, []string{"recover shop --take-lock e-2"}},
+		"no run starts while a record is damaged": {shopView{bad: []record.BadRecord{{}}, lock: record.Lock{RunID: "e-2"}},
 			[]string{"state check"}},
 
 		"it is destroyed":                  {shopView{runs: runs{deployed, destroyed}}, nil},

@@ -38,10 +38,10 @@ func (si *Reader) addWait(s *Status, records []record.Record, runs []record.Run)
 			continue
 		}
 		if call.Unanswered() {
-			await(call.Execution, call.SentAt, call.Deadline)
+			await(call.RunID, call.SentAt, call.Deadline)
 		}
 		if create != nil && r.AckedAt.IsZero() {
-			await(create.Execution, create.SentAt, crash.Scale(schema.Deadlines.Call))
+			await(create.RunID, create.SentAt, crash.Scale(schema.Deadlines.Call))
 		}
 	}
 }

@@ -59,7 +59,7 @@ func (s *Status) addLatestChange(v record.View, records []record.Record) error {
 	if !isInterrupted && !isEmpty {
 		return nil
 	}
-	runs, err := v.Executions(s.ID)
+	runs, err := v.Runs(s.ID)
 	if err != nil {
 		return err
 	}
@@ -126,7 +126,7 @@ func (si *Reader) UnendedDeploys(ctx context.Context, only record.StackID) ([]Ad
 		}
 		shared := newStatusCache(v)
 		for _, id := range ids {
-			runs, err := v.Executions(id)
+			runs, err := v.Runs(id)
 			if err != nil {
 				return nil, err
 			}
@@ -147,7 +147,7 @@ func (si *Reader) UnendedDeploys(ctx context.Context, only record.StackID) ([]Ad
 }
 
 func (si *Reader) adviseOnUnended(stack string, s *Status) AdvisedDeploy {
-	takeLock := command.Optional("--take-lock", cmp.Or(s.Lock, &workspace.Lock{}).Execution)
+	takeLock := command.Optional("--take-lock", cmp.Or(s.Lock, &workspace.Lock{}).RunID)
 	flags := si.flagsFor(s)
 	line := func(verb string) string { return flags.Line(append([]string{verb, stack}, takeLock...)...) }
 	d := AdvisedDeploy{UnendedDeploy: s.Unended, Stack: stack, Keep: line(record.VerbRecover)}

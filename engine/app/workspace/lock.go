@@ -47,7 +47,7 @@ func (e *LockedError) Error() string {
 		next = words.LockNextIfEnded
 	}
 	messages := words.Messages{
-		words.LockHeld.With(l.Stack, l.Verb, l.Execution, l.Owner.User, l.Owner.Host, l.Owner.PID, words.Stamp(l.Since), l.Liveness()),
+		words.LockHeld.With(l.Stack, l.Verb, l.RunID, l.Owner.User, l.Owner.Host, l.Owner.PID, words.Stamp(l.Since), l.Liveness()),
 	}
 	if !l.LastWrite.IsZero() {
 		messages = append(messages, words.LockLastWrite.With(words.Stamp(l.LastWrite)))
@@ -94,7 +94,7 @@ func (ws *Workspace) LockOf(v record.View, id record.StackID) (*Lock, error) {
 func (ws *Workspace) IsRunAlive(h record.Lock) resource.Tri {
 	alive := ws.IsAlive(h.Owner)
 	st := ws.openedStore()
-	if alive == resource.Yes && st != nil && optional.Value(runevents.HasLeftLock(st, h.Execution)) {
+	if alive == resource.Yes && st != nil && optional.Value(runevents.HasLeftLock(st, h.RunID)) {
 		return resource.No
 	}
 	return alive
@@ -131,7 +131,7 @@ func (ws *Workspace) Locks(ctx context.Context, typed string) ([]*Lock, error) {
 			switch lock, err := ws.LockOf(v, id); {
 			case err != nil && matches:
 				return nil, &UnreadableLockError{id, err}
-			case lock != nil && (matches || lock.Execution == typed):
+			case lock != nil && (matches || lock.RunID == typed):
 				locks = append(locks, lock)
 			}
 		}
@@ -156,7 +156,7 @@ func NextAfterLock(stack string, lock *Lock) command.Suggestion {
 	if lock.Alive == resource.Yes {
 		return command.Words("status", stack, "--follow")
 	}
-	return command.Words("recover", stack, "--take-lock", lock.Execution)
+	return command.Words("recover", stack, "--take-lock", lock.RunID)
 }
 
 // AfterLock is NextAfterLock with the stack's short name.
@@ -166,5 +166,5 @@ func (ws *Workspace) AfterLock(ctx context.Context, lock *Lock) command.Suggesti
 
 // Runs reports whether run holds this lock and may still be running. l may be nil.
 func (l *Lock) Runs(run *record.Run) bool {
-	return l != nil && l.Execution == run.ID && l.Alive != resource.No
+	return l != nil && l.RunID == run.ID && l.Alive != resource.No
 }

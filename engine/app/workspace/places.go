@@ -36,7 +36,7 @@ type Place struct {
 // that is not of a CDK app is its name. It skips damaged runs.
 func PlaceOf(v record.View, id record.StackID) (Place, error) {
 	place := Place{ID: id, Place: assembly.Place{Name: id.Name, Path: id.Name}}
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	if err := record.SkipDamaged(err); err != nil {
 		return place, err
 	}

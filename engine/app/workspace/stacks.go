@@ -159,7 +159,7 @@ func (ws *Workspace) InThisCloud(id record.StackID) bool {
 
 // OnlyPlanned reports whether a stack has no runs, records or tombstones, so that the store has at most its plans.
 func OnlyPlanned(v record.View, id record.StackID) (bool, error) {
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	records, bad, recordErr := v.Records(id)
 	tombstones, tombstoneErr := v.Tombstones(id)
 	return len(runs)+len(records)+len(bad)+len(tombstones) == 0, errors.Join(err, recordErr, tombstoneErr)
@@ -173,7 +173,7 @@ func PlannedByMistake(v record.View, id record.StackID, all []record.StackID) bo
 			return false
 		}
 		unused, err := OnlyPlanned(v, id)
-		if runs := optional.Value(v.Executions(other)); !unused || err != nil || len(runs) == 0 {
+		if runs := optional.Value(v.Runs(other)); !unused || err != nil || len(runs) == 0 {
 			return false
 		}
 		mine := optional.Value(plan.Last(v, id))

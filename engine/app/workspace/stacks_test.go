@@ -23,7 +23,7 @@ type sameName struct {
 	live, destroyed []record.StackID
 }
 
-func (v sameName) Executions(id record.StackID) ([]record.Run, error) {
+func (v sameName) Runs(id record.StackID) ([]record.Run, error) {
 	if slices.Contains(v.live, id) || slices.Contains(v.destroyed, id) {
 		return []record.Run{{}}, nil
 	}

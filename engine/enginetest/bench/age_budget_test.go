@@ -140,8 +140,8 @@ type watchedView struct {
 	rows *decodedRows
 }
 
-func (v watchedView) Executions(id record.StackID) ([]record.Run, error) {
-	runs, err := v.View.Executions(id)
+func (v watchedView) Runs(id record.StackID) ([]record.Run, error) {
+	runs, err := v.View.Runs(id)
 	for i := range runs {
 		if runs[i].Owner.User == copiedUser { // The row of the command's own run changes.
 			v.rows.note(rowID{"runs", id.Name, runs[i].Epoch}, runs[i].ID)

@@ -154,7 +154,7 @@ type copiedHistory struct {
 // addRelease adds the stack's part of a release. Of every 40 releases, two fail, one is killed before it reaches the
 // last stack, and one is a rollback, whose hold the next one ends. seq is the last number in the journal.
 func (h *copiedHistory) addRelease(n int, age time.Duration, seq *uint64) {
-	model := &h.real.Executions[len(h.real.Executions)-1]
+	model := &h.real.Runs[len(h.real.Runs)-1]
 	run := model.Clone()
 	run.ID = fmt.Sprintf("e-%08x", crc32.ChecksumIEEE(fmt.Append(nil, model.ID, n))) // Real IDs are in no order either.
 	run.Epoch = uint64(len(h.runs) + 1)
@@ -194,12 +194,12 @@ func (h *copiedHistory) addRelease(n int, age time.Duration, seq *uint64) {
 // addSteps copies the steps of a run, with the tombstones that those steps have left.
 func (h *copiedHistory) addSteps(model, run *record.Run, n int, seq *uint64) {
 	age := model.Began.Sub(run.Began)
-	for _, step := range lists.Filter(h.real.Journal, func(s record.Step) bool { return s.Execution == model.ID }) {
+	for _, step := range lists.Filter(h.real.Journal, func(s record.Step) bool { return s.RunID == model.ID }) {
 		left := lists.Filter(h.real.Tombstones, func(t record.Tombstone) bool { return t.Seq == step.Seq })
 		*seq++
 		step.Seq = *seq
 		step.At = step.At.Add(-age)
-		step.Execution = run.ID
+		step.RunID = run.ID
 		step.Epoch = run.Epoch
 		h.steps = append(h.steps, step)
 		for _, tombstone := range left {
@@ -218,7 +218,7 @@ func olderVersion(t record.Tombstone, n int, dropped record.Step) record.Tombsto
 	for part, arn := range t.Key {
 		t.Key[part] = fmt.Sprintf("%s%03d", arn, n)
 	}
-	t.DroppedFrom = []record.Departure{{From: t.Address(), Gen: t.Gen, Execution: dropped.Execution}}
+	t.DroppedFrom = []record.Departure{{From: t.Address(), Gen: t.Gen, RunID: dropped.RunID}}
 	return t
 }
 
@@ -227,8 +227,8 @@ func (h *copiedHistory) putFirst(lastSeq uint64) {
 	s := h.real
 	lastEpoch := uint64(len(h.runs))
 	s.Epoch += lastEpoch
-	for i := range s.Executions {
-		s.Executions[i].Epoch += lastEpoch
+	for i := range s.Runs {
+		s.Runs[i].Epoch += lastEpoch
 	}
 	for i := range s.Journal {
 		s.Journal[i].Epoch += lastEpoch
@@ -240,7 +240,7 @@ func (h *copiedHistory) putFirst(lastSeq uint64) {
 	for i := range s.Records {
 		s.Records[i].Seq += lastSeq
 	}
-	s.Executions = slices.Concat(h.runs, s.Executions)
+	s.Runs = slices.Concat(h.runs, s.Runs)
 	s.Journal = slices.Concat(h.steps, s.Journal)
 	s.Tombstones = slices.Concat(h.tombstones, s.Tombstones)
 }
@@ -252,18 +252,18 @@ func addPreviews(export *record.Export, count int) {
 		preview := record.StackExport{Stack: model.Stack, Epoch: model.Epoch}
 		preview.Stack.Name = fmt.Sprint("pr-", n+2)
 		ownID := func(id string) string { return fmt.Sprintf("%s%04x", id[:len(id)-4], n) }
-		for _, run := range model.Executions {
+		for _, run := range model.Runs {
 			run.Stack = preview.Stack
 			run.ID = ownID(run.ID)
 			run.Release = &record.Command{ID: ownID(run.Release.ID), Began: run.Release.Began,
 				Stacks: []record.Member{{Path: preview.Stack.Name, Stack: preview.Stack}}}
-			preview.Executions = append(preview.Executions, run)
+			preview.Runs = append(preview.Runs, run)
 		}
 		for _, step := range model.Journal {
 			export.JournalSeq++
 			step.Seq = export.JournalSeq
 			step.Stack = preview.Stack
-			step.Execution = ownID(step.Execution)
+			step.RunID = ownID(step.RunID)
 			preview.Journal = append(preview.Journal, step)
 		}
 		for _, tombstone := range model.Tombstones {

@@ -101,7 +101,7 @@ func (w world) plan(template string, only ...string) *prepare.Change {
 
 func (w world) planRollback(run runner.Result) *prepare.Change {
 	w.Helper()
-	change, err := rig.PlanRollback(w.Context(), w.App, run.Execution, true)
+	change, err := rig.PlanRollback(w.Context(), w.App, run.RunID, true)
 	w.must(err)
 	return change
 }

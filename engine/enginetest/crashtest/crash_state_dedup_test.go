@@ -49,7 +49,7 @@ func (w *world) commits() (lines []string) {
 		records, _, recordsErr := v.Records(of)
 		tombstones, notesErr := v.Tombstones(of)
 		steps, stepsErr := v.Steps(of, 0, 0)
-		runs, runsErr := v.Executions(of)
+		runs, runsErr := v.Runs(of)
 		_, locked, lockErr := v.Lock(of)
 		ended := lists.Filter(runs, func(e record.Run) bool { return !e.Ended.IsZero() })
 		lines = append(lines, fmt.Sprintln(of.Name, locked, len(tombstones), len(steps), len(runs), len(ended)))

@@ -253,7 +253,7 @@ func (w *simWorld) wantIntentBeforeCall(point string) {
 		steps, err := v.Steps(of, 0, 0)
 		for _, s := range steps {
 			create := s.Name == record.StepCreating(id, s.Gen) && s.Detail == ""
-			if s.ID == id && s.Execution == lock.Execution && (create || strings.HasSuffix(s.Name, ":before")) {
+			if s.ID == id && s.RunID == lock.RunID && (create || strings.HasSuffix(s.Name, ":before")) {
 				calls = append(calls, s)
 			}
 		}

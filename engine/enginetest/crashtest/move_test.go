@@ -121,7 +121,7 @@ func (w *world) lockOf(name string) string {
 	if a := w.reclaim(nil, "status", name); json.Unmarshal(a.Result, &stacks) != nil || len(stacks) != 1 {
 		w.t.Fatal(a.text)
 	}
-	return stacks[0].Lock.Execution
+	return stacks[0].Lock.RunID
 }
 
 // wantMoved checks that the cloud has the same objects as before, that the role's tags name its new address, and that no lock is left.

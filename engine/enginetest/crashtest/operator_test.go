@@ -308,7 +308,7 @@ func (w *world) findings() []recovery.Finding {
 func (w *world) recoverArgs(lock *record.Lock) []string {
 	args := append([]string{"recover", stack}, w.consent()...)
 	if lock != nil {
-		args = append(args, "--take-lock", lock.Execution)
+		args = append(args, "--take-lock", lock.RunID)
 	}
 	return args
 }

@@ -43,11 +43,11 @@ func TestARealHandlerOutlivesKilledRunsOnMinistack(t *testing.T) {
 
 	// The answer arrives while the next run waits for it.
 	w.killWhileHandlerWorks("Update-second", w.deploy("second"))
-	killed := w.lock().Execution
+	killed := w.lock().RunID
 	next := w.start(nil, append(w.deploy("second"), "--resume")...)
 	w.await("the next run", func() bool {
 		lock := w.lock()
-		return lock != nil && lock.Execution != killed
+		return lock != nil && lock.RunID != killed
 	})
 	w.release("Update-second")
 	if a := next.wait(); a.Exit != 0 {

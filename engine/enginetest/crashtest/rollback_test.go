@@ -14,7 +14,7 @@ func (w *world) lastDeploy() (id string) {
 	w.t.Helper()
 	var last time.Time
 	w.reads(func(v record.View, of record.StackID) error {
-		list, err := v.Executions(of)
+		list, err := v.Runs(of)
 		for _, e := range list {
 			if e.Verb == "deploy" && e.Began.After(last) {
 				id, last = e.ID, e.Began
@@ -29,11 +29,11 @@ func (w *world) lastDeploy() (id string) {
 }
 
 // rollbackArgs are the arguments of a rollback, with every approval that it needs.
-func (w *world) rollbackArgs(execution string) []string {
+func (w *world) rollbackArgs(runID string) []string {
 	w.t.Helper()
-	args := append([]string{"rollback", execution}, append(w.consent(), "--allow-delete", "*")...)
+	args := append([]string{"rollback", runID}, append(w.consent(), "--allow-delete", "*")...)
 	for _, r := range w.records() {
-		if (r.ID == "OrdersLogs" || r.ID == "OrdersTable") && r.CreatedBy == execution {
+		if (r.ID == "OrdersLogs" || r.ID == "OrdersTable") && r.CreatedBy == runID {
 			args = append(args, "--allow-data-loss", r.ID)
 		}
 	}

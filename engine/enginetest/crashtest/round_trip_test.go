@@ -292,7 +292,7 @@ func (tr trip) recoverFromKill() {
 		tr.t.Fatalf("of %v, only these are tracked: %v", tr.ids, tracked)
 	}
 	for name, lock := range locks {
-		tr.exits(0, append([]string{"recover", name, "--take-lock", lock.Execution}, tr.consent()...)...)
+		tr.exits(0, append([]string{"recover", name, "--take-lock", lock.RunID}, tr.consent()...)...)
 	}
 }
 

@@ -199,7 +199,7 @@ func (pl *player) deploy(t template, m mishap, grants plan.Grants, meddled *medd
 		}
 		pl.checkedDeploys++
 		pl.tried = []template{t}
-		if pl.rollsBack && result.Execution != "" { // a plan without changes makes no run
+		if pl.rollsBack && result.RunID != "" { // a plan without changes makes no run
 			pl.rememberGood(t)
 		}
 	case m.harmless() && acceptFailures(result, grants):

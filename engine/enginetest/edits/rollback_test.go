@@ -76,7 +76,7 @@ func (w *world) runs() (runs []record.Run) {
 	p := w.start()
 	defer p.end()
 	check(must(p.Store()).Read(p.ctx, func(v record.View) (err error) {
-		runs, err = v.Executions(w.stack)
+		runs, err = v.Runs(w.stack)
 		return err
 	}))
 	return runs

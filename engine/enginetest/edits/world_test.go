@@ -133,7 +133,7 @@ func (w *world) recoverStack(stack record.StackID) runner.Result {
 	}
 	request := deploy.RecoverRequest{Stack: stack, Auto: !w.onlyTakesLock}
 	if status.Lock != nil {
-		request.TakeLock = status.Lock.Execution
+		request.TakeLock = status.Lock.RunID
 	}
 	result := w.decide(p, request, action.Retry, func(string) bool { return !w.onlyTakesLock })
 

@@ -29,7 +29,7 @@ func (x *run) check() {
 // checkTracked checks that the store knows every live object of ours, and that duplicates exist only where the user took that risk.
 func (x *run) checkTracked(s *state.Stack) {
 	for _, o := range x.cloud.objects {
-		if o.stranger && !o.cameBack || !o.live() || x.asleep != nil && o.maker == x.asleep.execution {
+		if o.stranger && !o.cameBack || !o.live() || x.asleep != nil && o.maker == x.asleep.runID {
 			continue
 		}
 		switch where := x.trackedAs(s, o); {

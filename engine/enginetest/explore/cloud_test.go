@@ -27,7 +27,7 @@ type object struct {
 	stranger bool   // made by somebody else
 	nonce    string // that its create carried
 	forID    string // the logical ID that its create carried
-	maker    string // the execution whose create made it
+	maker    string // the run whose create made it
 	late     bool   // made by a request that got no answer in time
 	outlived bool   // that request arrived after its token had expired
 	raced    bool   // changed by a process that had just lost its lock

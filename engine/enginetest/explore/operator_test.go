@@ -130,7 +130,7 @@ func (x *run) runRecovery(p *process) {
 	}
 	r := deploy.RecoverRequest{Stack: stackID, Auto: true, Parallel: 1}
 	if h := x.state().Lock; h != nil {
-		r.TakeLock = h.Execution
+		r.TakeLock = h.RunID
 	}
 	for _, f := range found {
 		if o, ok := x.decide(p, &f); ok {

@@ -214,7 +214,7 @@ func (c *cloud) withNonce(nonce string) *object {
 // checkWrite checks that a write is allowed.
 func (x *run) checkWrite(p *process, o *object, call string) {
 	v := o.last()
-	o.raced = o.raced || p.execution != x.holder
+	o.raced = o.raced || p.runID != x.holder
 	since := p.lastRead(o.typ, o.key())
 	changedUnseen := v.stranger && v.n > p.planned && v.n <= since && o.versions[0].n <= p.planned
 	switch {
@@ -266,7 +266,7 @@ func (p *process) shows(id, call string) bool {
 
 // checkDelete checks that a delete is allowed.
 func (x *run) checkDelete(p *process, o *object) {
-	o.raced = o.raced || p.execution != x.holder
+	o.raced = o.raced || p.runID != x.holder
 	switch {
 	case o.stranger && !o.adopted && !x.unidentified(o):
 		x.broken("a stranger's %s was deleted", o.id)

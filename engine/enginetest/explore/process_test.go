@@ -18,7 +18,7 @@ import (
 type process struct {
 	x            *run
 	name         string
-	execution    string // the run ID of its lock
+	runID        string // the run ID of its lock
 	dead         bool
 	full         bool              // the disk is full
 	stalled      chan struct{}     // closed when it wakes
@@ -138,8 +138,8 @@ func (s processStore) Write(ctx context.Context, f record.Fence, fn func(record.
 		if err == nil {
 			maps.DeleteFunc(s.p.x.sent, func(_ string, last sent) bool { return last.by == s.p })
 		}
-		if err == nil && f.Execution != s.p.x.holder {
-			s.p.x.broken("S33: execution %s committed, and %s holds the stack", f.Execution, s.p.x.holder)
+		if err == nil && f.RunID != s.p.x.holder {
+			s.p.x.broken("S33: execution %s committed, and %s holds the stack", f.RunID, s.p.x.holder)
 		}
 		return err
 	})
@@ -162,7 +162,7 @@ func (s processStore) held(h record.Lock, where string, f func() (record.Lock, e
 		if out.Epoch <= x.epoch {
 			x.broken("S33: epoch %d was given after %d", out.Epoch, x.epoch)
 		}
-		x.epoch, x.holder, s.p.execution = out.Epoch, h.Execution, h.Execution
+		x.epoch, x.holder, s.p.runID = out.Epoch, h.RunID, h.RunID
 		return nil
 	})
 	return out, err

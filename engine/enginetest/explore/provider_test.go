@@ -170,8 +170,8 @@ func (b provider) send(op, about string, fate []string, exec func(lag bool) erro
 	p.x.mayWake(p, op)
 	x.clock.pass(tick)
 	x.deliverLate()
-	if p.execution != x.holder && !p.woken {
-		x.broken("S33: %s sent %s of %s, and %s holds the stack", p.execution, op, b.schema.Type, x.holder)
+	if p.runID != x.holder && !p.woken {
+		x.broken("S33: %s sent %s of %s, and %s holds the stack", p.runID, op, b.schema.Type, x.holder)
 	}
 	if last := x.sent[about]; last.by != nil && last.by != p && (last.by.dead || last.by == x.asleep) && x.clock.now.Before(last.at.Add(callTime)) {
 		x.broken("S33: %s of %s is sent while a call of a former holder may still be carried out", op, b.schema.Type)
@@ -249,7 +249,7 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 	var out resource.Created
 	params, tags := plain(c.Params), map[string]string(c.Tags)
 	key, _ := b.schema.KeyOf(c.Params, "")
-	since, maker, answered := b.p.lastRead(typ, key), b.p.execution, false
+	since, maker, answered := b.p.lastRead(typ, key), b.p.runID, false
 	possible := createFaults
 	if typ == typeUpsert {
 		possible = append(slices.Clone(possible), tagsLate)
@@ -303,7 +303,7 @@ func (b provider) Create(_ context.Context, c resource.Create) (resource.Created
 // answered notes an acknowledgement that the process has to record next.
 func (p *process) answered(nonce string) {
 	p.unacked = nonce
-	if p.execution != p.x.holder {
+	if p.runID != p.x.holder {
 		p.x.owed[nonce] = p
 	}
 }
@@ -433,7 +433,7 @@ func expected(d resource.Delete, o resource.Observation, tagged bool) bool {
 // checkAckRecorded checks that an acknowledgement is recorded before the next call (S8).
 func (p *process) checkAckRecorded(op string) {
 	nonce := p.unacked
-	if p.unacked = ""; nonce == "" || p.full || p.execution != p.x.holder {
+	if p.unacked = ""; nonce == "" || p.full || p.runID != p.x.holder {
 		return
 	}
 	if !p.x.acked(nonce) {

@@ -64,7 +64,7 @@ type run struct {
 	unwanted     map[string]bool   // IDs that the user will abandon
 	accepts      map[string]bool   // IDs whose failed request the user accepts with --decide
 	tried        map[string]int    // number of decisions, by ID and row
-	rolled       string            // the execution that is rolled back
+	rolled       string            // the run that is rolled back
 	first        string            // the first run's ID; "" if it never got the lock
 	skipRecovery bool              // the operator's next run comes without a recovery
 	back         bool              // the operator's next run is the rollback
@@ -85,7 +85,7 @@ type world struct {
 	cloud *cloud
 	now   time.Time
 	epoch uint64
-	first string // the execution that made what is there
+	first string // the run that made what is there
 }
 
 var began = time.Date(2026, 3, 1, 9, 0, 0, 0, time.UTC)

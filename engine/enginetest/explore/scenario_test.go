@@ -140,7 +140,7 @@ func (s *scenario) prepare() (*world, error) {
 	if s.verb == "rollback" {
 		deploys(s.to)
 	}
-	first, err := lastExecution(x)
+	first, err := lastRunID(x)
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +186,7 @@ func (s *scenario) play(x *run, seen func(at string) bool) {
 			verb = "deploy"
 		}
 		x.apply(p, x.makePlan(p, verb))
-		x.first = p.execution
+		x.first = p.runID
 	})
 	if len(x.given) > 0 { // the recovery must find the object, or it only waits
 		x.elapse()
@@ -267,7 +267,7 @@ func (s *scenario) round(x *run, seen func(string) bool, end stack, n int) bool 
 		x.elapse()
 	}
 	if h := x.state().Lock; x.skipRecovery && h != nil && x.asleep == nil {
-		if err := x.store.ClearLock(context.Background(), stackID, h.Execution); err != nil {
+		if err := x.store.ClearLock(context.Background(), stackID, h.RunID); err != nil {
 			x.broken("a dead run's lock cannot be cleared: %v", err)
 		}
 		x.known = nil
@@ -342,9 +342,9 @@ func (x *run) stop(seen func(string) bool, at string) bool {
 	return x.explored
 }
 
-func lastExecution(x *run) (id string, err error) {
+func lastRunID(x *run) (id string, err error) {
 	err = x.store.Read(context.Background(), func(v record.View) error {
-		list, err := v.Executions(stackID)
+		list, err := v.Runs(stackID)
 		for _, e := range list {
 			if e.Exit != deploy.ExitDone {
 				return broken(x)

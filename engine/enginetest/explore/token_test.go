@@ -159,13 +159,13 @@ func (b tokenProvider) take(c resource.Create, how course, lag, late bool) *requ
 	r := &request{name: fmt.Sprint("request-", len(x.cloud.requests)), token: c.Token, typ: b.schema.Type, nonce: nonce, params: plain(c.Params),
 		at: x.clock.now, how: how, state: resource.RequestRunning}
 	x.cloud.requests = append(x.cloud.requests, r)
-	raced := b.p.execution != x.holder
+	raced := b.p.runID != x.holder
 	finish := func() {
 		first := x.cloud.withNonce(nonce)
 		if x.finish(r, c.Tags, lag); r.object == nil {
 			return
 		}
-		r.object.maker, r.object.late, r.object.raced = b.p.execution, late || how.slow && how.unnamed, raced
+		r.object.maker, r.object.late, r.object.raced = b.p.runID, late || how.slow && how.unnamed, raced
 		r.object.outlived = outlived
 		if first != nil && !late {
 			x.broken("a second object was made under the nonce of %s, which is there", first.id)
@@ -206,7 +206,7 @@ func (x *run) finish(r *request, tags resource.Tags, lag bool) {
 
 // named checks that the name of a request is recorded as soon as it is known.
 func (x *run) named(p *process, name string) {
-	if p.dead || p.full || p.execution != x.holder {
+	if p.dead || p.full || p.runID != x.holder {
 		return
 	}
 	if !slices.ContainsFunc(x.state().Records(), func(r record.Record) bool { return r.Intent.Request() == name }) {

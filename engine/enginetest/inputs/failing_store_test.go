@@ -56,8 +56,8 @@ func query[Arg, Result any](f *fault, of func(Arg) (Result, error), arg Arg) (no
 	return of(arg)
 }
 
-func (v failingView) Executions(id record.StackID) ([]record.Run, error) {
-	return query(v.fault, v.View.Executions, id)
+func (v failingView) Runs(id record.StackID) ([]record.Run, error) {
+	return query(v.fault, v.View.Runs, id)
 }
 
 func (v failingView) Tombstones(id record.StackID) ([]record.Tombstone, error) {

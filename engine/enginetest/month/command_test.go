@@ -36,14 +36,14 @@ type reply struct {
 
 // An outcome has the members of the results of runs, plans and status that the team reads.
 type outcome struct {
-	Execution string
-	Exit      int
-	Next      []string
-	Loses     map[string]string
-	Caveats   []caveat
-	Rollback  *outcome
-	Stacks    []reply
-	Holds     []struct{ Release string }
+	RunID    string `json:"execution"`
+	Exit     int
+	Next     []string
+	Loses    map[string]string
+	Caveats  []caveat
+	Rollback *outcome
+	Stacks   []reply
+	Holds    []struct{ Release string }
 
 	stack string
 }

@@ -147,7 +147,7 @@ func (m *month) release() {
 	}
 	first := m.send(send, hit, before, isOrdinary)
 	m.finish(first, send)
-	run := first.of("api").Execution
+	run := first.of("api").RunID
 	if isOrdinary && first.succeeded() && run != "" && m.oneIn(3) {
 		m.rollBack(run, before)
 	}

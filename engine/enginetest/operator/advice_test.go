@@ -129,17 +129,18 @@ func checkEvents(r reply, file string) {
 	ended := map[string]advice{}
 	for text := range bytes.Lines(content) {
 		var e struct {
-			Execution, Kind string
-			Data            json.RawMessage
+			RunID string `json:"execution"`
+			Kind  string
+			Data  json.RawMessage
 		}
 		check(json.Unmarshal(text, &e))
 		if e.Kind == "ended" {
-			ended[e.Execution] = resultOf[advice](reply{Result: e.Data})
+			ended[e.RunID] = resultOf[advice](reply{Result: e.Data})
 		}
 	}
 	for _, one := range lists.Filter(r.byStack(), reply.hasRun) {
 		result := resultOf[outcome](one).last()
-		ofEvent := ended[result.Execution]
+		ofEvent := ended[result.RunID]
 		isMissing := func(line string) bool { return !slices.Contains(result.Next, line) }
 		if slices.ContainsFunc(ofEvent.Next, isMissing) || (!r.isOfApp() && !result.equal(ofEvent)) {
 			fail("the last event has other advice than the JSON", "%v\n%v", ofEvent, result.advice)

@@ -184,8 +184,8 @@ func (w *world) noteEnd(r reply) {
 	var summaries []string
 	for _, one := range r.byStack() {
 		result := resultOf[outcome](one)
-		for run := &result; run != nil && run.Execution != ""; run = run.Rollback {
-			summaries = append(summaries, stackName(one.Stack), run.Execution, run.Summary)
+		for run := &result; run != nil && run.RunID != ""; run = run.Rollback {
+			summaries = append(summaries, stackName(one.Stack), run.RunID, run.Summary)
 		}
 	}
 	w.note("      exit %d %s", r.Exit, strings.Join(summaries, " "))

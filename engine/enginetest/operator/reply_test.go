@@ -65,7 +65,7 @@ func (r reply) wasDenied() bool {
 
 // hasRun reports whether a command has got as far as a run.
 func (r reply) hasRun() bool {
-	return r.killed || slices.ContainsFunc(r.byStack(), func(one reply) bool { return resultOf[outcome](one).Execution != "" })
+	return r.killed || slices.ContainsFunc(r.byStack(), func(one reply) bool { return resultOf[outcome](one).RunID != "" })
 }
 
 func (r reply) isEmptyPlan() bool {
@@ -109,8 +109,9 @@ func asksForCommit(text string) bool {
 
 // An outcome is the result of a run.
 type outcome struct {
-	Execution, Summary string
-	Notes              []string
+	RunID   string `json:"execution"`
+	Summary string
+	Notes   []string
 	advice
 	Rollback *outcome
 }

@@ -98,7 +98,7 @@ func (op *operator) checkNamesRestOfRelease(id string, r reply) {
 
 // otherStacksWithReleaseOf returns the other stacks that a run's command has changed, and in which nothing has run since.
 func (op *operator) otherStacksWithReleaseOf(id string) (found []string) {
-	isRun := func(one reply) bool { return resultOf[outcome](one).Execution == id }
+	isRun := func(one reply) bool { return resultOf[outcome](one).RunID == id }
 	at := slices.IndexFunc(op.releases, func(r release) bool { return slices.ContainsFunc(r.reply.stacks, isRun) })
 	if at < 0 { // The command had one stack, or was killed.
 		return nil
@@ -108,7 +108,7 @@ func (op *operator) otherStacksWithReleaseOf(id string) (found []string) {
 			continue
 		}
 		stack := stackName(one.Stack)
-		if op.history(stack)[0].ID == resultOf[outcome](one).Execution {
+		if op.history(stack)[0].ID == resultOf[outcome](one).RunID {
 			found = append(found, stack)
 		}
 	}

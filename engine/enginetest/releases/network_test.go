@@ -88,7 +88,7 @@ func (p *pinned) recoverNetwork() {
 	}
 	request := deploy.RecoverRequest{Stack: status.ID, Auto: true}
 	if status.Lock != nil {
-		request.TakeLock = status.Lock.Execution
+		request.TakeLock = status.Lock.RunID
 	}
 	_, err = p.app.Repair.Recover(p.Context(), request, prepare.Control{})
 	must(p.T, err)

@@ -178,7 +178,7 @@ func (p *pinned) finishJobs() {
 	if status.Lock == nil || len(status.Uncertain) != 3 {
 		p.Fatalf("want the killed run's lock and three uncertain creates, got %+v", status)
 	}
-	_, err = p.app.Repair.Recover(p.Context(), deploy.RecoverRequest{Stack: jobs, TakeLock: status.Lock.Execution, Auto: true}, prepare.Control{})
+	_, err = p.app.Repair.Recover(p.Context(), deploy.RecoverRequest{Stack: jobs, TakeLock: status.Lock.RunID, Auto: true}, prepare.Control{})
 	must(p.T, err)
 	p.deploy(p.plan("jobs"))
 }

@@ -34,7 +34,7 @@ func TestTheSavedPlanOfAFailedCreateFinishesIt(t *testing.T) {
 func TestAKilledUpdateIsRepeatedBeforeTheOldTaskDefinitionIsDeleted(t *testing.T) {
 	eachUnfinishedRequest(t, func(p *pinned) {
 		p.approved(deploy.ExitDone, "deploy", p.path("service.yaml"), "--stack", "killed", "--parameters", "Image=app:2",
-			"--allow-revisions", "--take-lock", p.status("killed").Lock.Execution)
+			"--allow-revisions", "--take-lock", p.status("killed").Lock.RunID)
 		p.wantChanges("UpdateResource", "DeleteResource")
 		p.exits(deploy.ExitDone, "plan", p.path("service.yaml"), "--stack", "killed", "--detailed-exitcode")
 	})

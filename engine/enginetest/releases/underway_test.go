@@ -211,7 +211,7 @@ func (p *pinned) setAlarm(state string) {
 
 func (p *pinned) takeLock(stack string) {
 	p.Helper()
-	p.approved(deploy.ExitDone, "recover", stack, "--take-lock", p.status(stack).Lock.Execution)
+	p.approved(deploy.ExitDone, "recover", stack, "--take-lock", p.status(stack).Lock.RunID)
 }
 
 func (p *pinned) status(stack string) stackinfo.Status {

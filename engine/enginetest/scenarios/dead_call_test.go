@@ -166,7 +166,7 @@ func (w *datedTeam) unlock(m teamMachine) time.Time {
 	stacks, err := m.StackInfo.Stacks(m.ctx)
 	w.must(err)
 	if lock := stacks[0].Lock; lock != nil {
-		_, err = m.Repair.Recover(m.ctx, deploy.Unlocking(lock.Stack, lock.Execution), prepare.Control{})
+		_, err = m.Repair.Recover(m.ctx, deploy.Unlocking(lock.Stack, lock.RunID), prepare.Control{})
 		w.must(err)
 	}
 	return stacks[0].CallsEndBy

@@ -44,7 +44,7 @@ func TestAVersionCopiesKeptValuesAlsoInARollback(t *testing.T) {
 		w.wantWhy(w.plan().Plan, "VersionTwo", words.WouldPublishDrift)
 		release := w.planWith(rig.Request{KeepDrift: []string{"Api"}})
 		w.wantWhy(release.Plan, "VersionTwo", words.KeptIsPublished, "MemorySize", "Code", "Timeout")
-		run := w.run(release, deploy.ExitDone).Execution
+		run := w.run(release, deploy.ExitDone).RunID
 		w.wantIn(w.object(versionType), hash, ":512", `"BUILD":"two"`)
 
 		back, err := rig.PlanRollback(w.Context(), w.App, run, true)
@@ -180,7 +180,7 @@ func TestARollbackRestoresAVariableBesideOneThatWasSetOutside(t *testing.T) {
 			inDriftWorld(t, setting, apiFunction, func(w *driftWorld) {
 				w.configure("Environment", members{"Variables": members{"MODE": "live", "BUILD": "one", "KEY": "theirs"}})
 				w.edit("Environment: {Variables: {MODE: live, BUILD: one}}", "")
-				run := w.run(w.plan(), deploy.ExitDone).Execution
+				run := w.run(w.plan(), deploy.ExitDone).RunID
 
 				w.configure("Environment", members{"Variables": members{"MODE": "fixed", "KEY": "theirs"}})
 				back, err := rig.PlanRollback(w.Context(), w.App, run, true)

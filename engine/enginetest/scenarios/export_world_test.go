@@ -72,7 +72,7 @@ func (w exportWorld) deploy(stack, template string, parameters ...string) (run s
 	w.Helper()
 	change, err := w.plan(stack, template, parameters...)
 	w.Must(err)
-	return w.Apply(change, rig.Approved(change), deploy.ExitDone).Execution
+	return w.Apply(change, rig.Approved(change), deploy.ExitDone).RunID
 }
 
 func exportOf(targets ...string) command.Invocation {

@@ -53,7 +53,7 @@ func TestAHangingCreateIsCancelled(t *testing.T) {
 					w.failNext("CreateResource", hang)
 					hanging := w.deploy(service("v1"), exit)
 					w.noWait = false
-					w.wantSays(c.next(w, hanging.Execution).planned(), words.CancelsCreate)
+					w.wantSays(c.next(w, hanging.RunID).planned(), words.CancelsCreate)
 					w.wantSent("CancelResourceRequest", 1)
 					w.wantObjects(serviceType, c.services)
 				})

@@ -162,8 +162,8 @@ func TestARepeatedRollbackForcesADeployment(t *testing.T) {
 	inRequestWorld(t, func(w *requestWorld) {
 		failed := w.failUpdate(service("v1"), service("v2"))
 		w.failNext("UpdateResource", 0)
-		w.rollBack(failed.Execution, deploy.ExitError)
-		w.wantSays(w.rollBack(failed.Execution, deploy.ExitDone).planned(), words.ForcesDeployment)
+		w.rollBack(failed.RunID, deploy.ExitError)
+		w.wantSays(w.rollBack(failed.RunID, deploy.ExitDone).planned(), words.ForcesDeployment)
 		w.wantServes("v1")
 	})
 }
@@ -178,14 +178,14 @@ func TestARollbackWithoutARemedyContinuesButIsNotDone(t *testing.T) {
 		good := w.deploy(withDependent("2"), deploy.ExitDone)
 		bad := w.deploy(withDependent("3"), deploy.ExitDone)
 		w.failNext("UpdateResource", 0)
-		w.rollBack(bad.Execution, deploy.ExitError)
-		again := w.rollBack(bad.Execution, deploy.ExitBlocked)
+		w.rollBack(bad.RunID, deploy.ExitError)
+		again := w.rollBack(bad.RunID, deploy.ExitBlocked)
 		w.wantSays(again.planned(), words.FailureStays)
-		w.wantText(again.Next[0], "deploy --as-of "+good.Execution)
+		w.wantText(again.Next[0], "deploy --as-of "+good.RunID)
 		w.wantText(again.Next[0], "Web=reclaim")
 		w.wantParameter("n2")
 		w.wantText(w.driftOf("Web").Detail, breaker)
-		asOf := command.Invocation{Verb: command.Deploy, Inputs: command.Inputs{AsOf: good.Execution}}
+		asOf := command.Invocation{Verb: command.Deploy, Inputs: command.Inputs{AsOf: good.RunID}}
 		accept("Web")(&asOf)
 		w.run(asOf, deploy.ExitDone)
 	})

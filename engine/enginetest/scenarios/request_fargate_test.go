@@ -68,7 +68,7 @@ func TestTheLifeOfAFargateService(t *testing.T) {
 
 		w.Log("Another failed release is rolled back.")
 		w.failNext("UpdateResource", time.Minute)
-		w.rollBack(w.deployLibrary("v4", deploy.ExitError, fix...).Execution, deploy.ExitDone)
+		w.rollBack(w.deployLibrary("v4", deploy.ExitError, fix...).RunID, deploy.ExitDone)
 		w.wantServes("search:v2")
 		if last := w.deployLibrary("v2", deploy.ExitDone, fix...); last.plan.HasChanges() {
 			w.Errorf("the last plan has changes: %s", last.planned())

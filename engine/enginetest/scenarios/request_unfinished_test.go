@@ -22,7 +22,7 @@ func (w *requestWorld) leaveHanging() string {
 	w.deploy(service("v1"), deploy.ExitDone)
 	w.failNext("UpdateResource", hang)
 	w.killAfter = "GetResourceRequestStatus"
-	return w.deploy(service("v2"), killed).Execution
+	return w.deploy(service("v2"), killed).RunID
 }
 
 func TestAHangingUpdateIsCancelled(t *testing.T) {

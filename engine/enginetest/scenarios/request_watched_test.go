@@ -31,13 +31,13 @@ func TestTheEndOfAWaitStartsNoRollbackWhileECSWatches(t *testing.T) {
 			inRequestWorld(t, func(w *requestWorld) {
 				w.outlastWait(serviceWith("v1", configuration))
 				r := w.deploy(serviceWith("v2", configuration), deploy.ExitError, asWorkflow)
-				if r.Rollback != nil || !strings.Contains(r.Next[0], "deploy --finish "+r.Execution) {
+				if r.Rollback != nil || !strings.Contains(r.Next[0], "deploy --finish "+r.RunID) {
 					w.Fatalf("with %s, the rollback is %+v, and the advice %q", configuration, r.Rollback, r.Next)
 				}
 				w.wantText(r.Summary, "no rollback was started")
 				w.wantObjects(taskType, 2)
 
-				w.run(command.Finishing(r.Execution), deploy.ExitDone)
+				w.run(command.Finishing(r.RunID), deploy.ExitDone)
 				w.wantSent("CancelResourceRequest", 0)
 				w.wantSent("UpdateResource", 1)
 			})

@@ -173,7 +173,7 @@ func (w *requestWorld) recover(sink event.Sink) error {
 	if err != nil {
 		return err
 	}
-	request := deploy.RecoverRequest{Stack: w.stack, Auto: true, TakeLock: status.Lock.Execution}
+	request := deploy.RecoverRequest{Stack: w.stack, Auto: true, TakeLock: status.Lock.RunID}
 	_, err = w.App.Repair.Recover(w.Context(), request, prepare.Control{Sink: sink})
 	return err
 }

@@ -73,16 +73,16 @@ func TestAnAutomaticRollbackKeepsWhatAnEarlierRunCreated(t *testing.T) { // S24
 				w.deploy(queue(1, 10))
 				w.fail(earlier + failsAfter("Events"))
 				result := w.failAndRollBack(w.plan(earlier+alerts+failsAfter("Alerts")), deploy.ExitBlocked)
-				w.wantRecords(result.Execution, "Events", "Queue")
+				w.wantRecords(result.RunID, "Events", "Queue")
 				if len(result.Outputs) != 1 || result.Outputs[0].Value.HasUnknown() {
 					w.Errorf("the outputs are %v", result.Outputs)
 				}
-				further := "rollback " + result.Execution
+				further := "rollback " + result.RunID
 				if !slices.ContainsFunc(result.Next, func(line string) bool { return strings.Contains(line, further) }) {
 					w.Errorf("it suggests %q", result.Next)
 				}
-				w.rollBack(result.Execution)
-				w.wantRecords(result.Execution, "Queue")
+				w.rollBack(result.RunID)
+				w.wantRecords(result.RunID, "Queue")
 			})
 		})
 	}
@@ -114,7 +114,7 @@ func TestWhatAWSRefusedEarlierDoesNotLimitAnAutomaticRollback(t *testing.T) { //
 		w.fail(queue(2, 10))
 		w.Cloud.ClearFaults()
 		result := w.failAndRollBack(w.plan(queue(2, 10)+events+failsAfter("Queue, Events")), deploy.ExitError)
-		w.wantRecords(result.Execution, "Queue")
+		w.wantRecords(result.RunID, "Queue")
 		w.wantQueue(1, 10)
 	})
 }
@@ -130,7 +130,7 @@ func TestAnAutomaticRollbackMovesBackOnlyWhatItsRunMoved(t *testing.T) { // S24,
 		w.deployOnly(w.planMoving(topics("A2", "B"), "A=A2"), "A2")
 		edited := strings.Replace(topics("A2", "B2"), "Type: String,", "Type: String, Description: new,", 1)
 		result := w.failAndRollBack(w.planMoving(edited+failsAfter("B2, Name"), "B=B2"), deploy.ExitError)
-		w.wantRecords(result.Execution, "A2", "B", "Name")
+		w.wantRecords(result.RunID, "A2", "B", "Name")
 		if n := len(w.objects(topicType)); n != 2 {
 			w.Errorf("there are %d topics", n)
 		}
@@ -147,7 +147,7 @@ func TestAnAutomaticRollbackDeletesNoReplacementThatThePlanDidNotList(t *testing
 		grants := plan.GrantsOf(rig.Approved(change).Approvals)
 		grants.Give("Alarm", plan.GrantReplace)
 		r := rig.Consent{Approvals: grants.Approvals(change.Plan), Run: command.Run{OnFailure: command.Rollback}}
-		w.wantRecords(w.Apply(change, r, deploy.ExitBlocked).Execution, "Alarm", "Alarm")
+		w.wantRecords(w.Apply(change, r, deploy.ExitBlocked).RunID, "Alarm", "Alarm")
 	})
 }
 
@@ -158,14 +158,14 @@ func TestALossThatTheDeployNeedsDoesNotReachItsRollback(t *testing.T) { // S25
 		inRollbackWorld(t, func(w rollbackWorld) {
 			w.deploy(fmt.Sprintf(named, "a"))
 			result := w.failAndRollBack(w.plan(fmt.Sprintf(named, "b")+failsAfter("Queue")), deploy.ExitBlocked, "Queue")
-			w.wantRecords(result.Execution, "Queue", "Queue")
+			w.wantRecords(result.RunID, "Queue", "Queue")
 		})
 	})
 	t.Run("one that it does not need deletes what is new", func(t *testing.T) {
 		inRollbackWorld(t, func(w rollbackWorld) {
 			w.deploy("Resources:" + events)
 			result := w.failAndRollBack(w.plan(fmt.Sprintf(named, "b")+events+failsAfter("Queue")), deploy.ExitError, "Queue")
-			w.wantRecords(result.Execution, "Events")
+			w.wantRecords(result.RunID, "Events")
 		})
 	})
 }

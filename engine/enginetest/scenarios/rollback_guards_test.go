@@ -107,7 +107,7 @@ func TestAWatchThatIsCutShortIsOwed(t *testing.T) {
 		result, err := rig.Apply(ctx, w.App, change, rig.Approved(change), prepare.Control{})
 		w.Must(err)
 		again := w.plan(titled("b") + oldTopic)
-		if result.Exit != deploy.ExitInterrupted || !again.Plan.Unchanged() || again.Plan.Watch.Owed != result.Execution {
+		if result.Exit != deploy.ExitInterrupted || !again.Plan.Unchanged() || again.Plan.Watch.Owed != result.RunID {
 			w.Fatalf("exit %d, then %+v, owed: %q", result.Exit, again.Plan.Counts(), again.Plan.Watch.Owed)
 		}
 		w.fireAfter(9 * time.Minute)

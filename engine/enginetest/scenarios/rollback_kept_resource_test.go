@@ -18,7 +18,7 @@ func (w rollbackWorld) applyWithout(change *prepare.Change, id string) string {
 	w.Helper()
 	options := rig.Approved(change)
 	options.Approvals = slices.DeleteFunc(options.Approvals, func(a plan.Approval) bool { return a.ID == id })
-	return w.Apply(change, options, deploy.ExitBlocked).Execution
+	return w.Apply(change, options, deploy.ExitBlocked).RunID
 }
 
 // S24

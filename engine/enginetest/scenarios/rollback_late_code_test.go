@@ -37,7 +37,7 @@ func TestAResumedRollbackWaitsForALateReadOfCode(t *testing.T) {
 		bad, err := rig.Apply(w.Context(), w.App, change, rig.Approved(change), prepare.Control{})
 		w.Must(err)
 
-		back := w.planRollback(bad.Execution)
+		back := w.planRollback(bad.RunID)
 		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateFunctionCode", Kind: awssim.AnsweredLate, Delay: time.Minute})
 		sent := len(w.Cloud.LogAfter(0))
 		ctx, cancel := context.WithTimeout(w.Context(), 3*time.Second)
@@ -48,7 +48,7 @@ func TestAResumedRollbackWaitsForALateReadOfCode(t *testing.T) {
 			w.Fatalf("the rollback did not stop after sending the code: %s", stopped.Summary)
 		}
 
-		w.rollBack(bad.Execution)
+		w.rollBack(bad.RunID)
 		if served() != good {
 			w.Errorf("the alias serves the code %v, want %v", served(), good)
 		}

@@ -51,7 +51,7 @@ func TestOnlyTheEarlierValueOfASecretServes(t *testing.T) { // S32
 		change := w.plan(withSecret("one", "old")+failsAfter("Fn"), "Key=rotated-key")
 		r := rig.Approved(change)
 		r.OnFailure = command.Rollback
-		run := w.Apply(change, r, deploy.ExitBlocked).Execution
+		run := w.Apply(change, r, deploy.ExitBlocked).RunID
 		w.wantInCloud(`"KEY":"rotated-key"`)
 
 		wrong := w.planRollback(run, "Key=rotated-key")

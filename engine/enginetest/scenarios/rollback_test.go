@@ -42,7 +42,7 @@ func TestAllRunsSinceTheLastCompleteDeployAreUndone(t *testing.T) { // S24
 		part := w.plan(queue(3, 20) + topic)
 		only := rig.Approved(part)
 		only.Only = []string{"Queue"}
-		third := w.Apply(part, only, deploy.ExitDone).Execution
+		third := w.Apply(part, only, deploy.ExitDone).RunID
 
 		back := w.planRollback(second)
 		if p := back.Plan; p.Basis.AsOf != good || !says(p.Notes, words.RollbackUndoesMore.With(first+", "+third)) {
@@ -115,7 +115,7 @@ func TestGoingBackToAShorterRetentionLosesData(t *testing.T) { // S25
 		change := w.plan(fmt.Sprintf(logs, 90) + failsAfter("Logs"))
 		r := rig.Approved(change)
 		r.OnFailure = command.Rollback
-		run := w.Apply(change, r, deploy.ExitBlocked).Execution
+		run := w.Apply(change, r, deploy.ExitBlocked).RunID
 		if it := w.wantItem(w.planRollback(run), "Logs", action.Update); !slices.Contains(it.Needs, plan.GrantDataLoss) {
 			w.Errorf("it needs only %v", it.Needs)
 		}
@@ -275,7 +275,7 @@ func TestACustomResourceGoesBackToItsOldObjectOrGetsItsOldProperties(t *testing.
 				}
 				w.deploy(custom("a"))
 				change := w.plan(custom("b") + failsAfter("Reader"))
-				back := w.planRollback(w.Apply(change, mayReplace(change), deploy.ExitError).Execution)
+				back := w.planRollback(w.Apply(change, mayReplace(change), deploy.ExitError).RunID)
 				before := len(w.Cloud.Log())
 				requests = nil
 				w.Apply(back, mayReplace(back), deploy.ExitDone)

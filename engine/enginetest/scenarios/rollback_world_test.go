@@ -36,7 +36,7 @@ func (w rollbackWorld) plan(template string, parameters ...string) *prepare.Chan
 // apply runs a plan with its own approvals, and returns the run.
 func (w rollbackWorld) apply(change *prepare.Change, exit int) string {
 	w.Helper()
-	return w.Apply(change, rig.Approved(change), exit).Execution
+	return w.Apply(change, rig.Approved(change), exit).RunID
 }
 
 func (w rollbackWorld) deploy(template string, parameters ...string) string {

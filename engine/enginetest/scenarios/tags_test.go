@@ -153,7 +153,7 @@ func (w tagWorld) editRecord(edit func(*record.Record)) {
 	w.Must(a.Close())
 	st, err := store.Open(filepath.Join(w.Dir, w.store), store.Options{})
 	w.Must(err)
-	lock, err := st.Acquire(w.Context(), record.Lock{Stack: stack, Execution: "e-00000001", Verb: record.VerbRecover})
+	lock, err := st.Acquire(w.Context(), record.Lock{Stack: stack, RunID: "e-00000001", Verb: record.VerbRecover})
 	w.Must(err)
 	w.Must(st.Write(w.Context(), lock.Fence(), func(tx record.Tx) error {
 		records, _, err := tx.Records(stack)

@@ -195,7 +195,7 @@ func (l *life) recover(ctx context.Context) error {
 	}
 	args := append([]string{"recover", l.stack}, l.consent()...)
 	if h := a.Result.Lock; h != nil {
-		args = append(args, "--take-lock", h.Execution)
+		args = append(args, "--take-lock", h.RunID)
 	}
 	a, err = l.reclaim(ctx, args...)
 	if err != nil || a.Exit != deploy.ExitUncertain {

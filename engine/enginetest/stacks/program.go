@@ -38,9 +38,11 @@ type answer struct {
 		}
 		Obstacles []struct{ Message string } // of an export
 		Policy    json.RawMessage
-		Stacks    []answer                    // of an assembly
-		Lock      *struct{ Execution string } `json:"hold"`
-		Findings  []struct {
+		Stacks    []answer // of an assembly
+		Lock      *struct {
+			RunID string `json:"execution"`
+		} `json:"hold"`
+		Findings []struct {
 			ID, Type, Row, Verdict, Summary string
 			Auto                            bool
 		}

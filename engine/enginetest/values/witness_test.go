@@ -90,7 +90,7 @@ func (s *stack) wantFailure(resources string, fault awssim.Fault) runner.Result 
 
 func (s *stack) rollBack(run runner.Result) {
 	s.Helper()
-	change, err := rig.PlanRollback(s.Context(), s.app, run.Execution, true)
+	change, err := rig.PlanRollback(s.Context(), s.app, run.RunID, true)
 	s.must(err)
 	for _, it := range change.Plan.Items {
 		if it.Action == action.Update && !it.NeedsOnlyYes() {

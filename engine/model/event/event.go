@@ -19,10 +19,10 @@ type Event interface{ event() string }
 
 // Envelope is an event with its place in the stream, as it is written to NDJSON and given to sinks.
 type Envelope struct {
-	N         uint64    // from 1, without gaps, per execution
-	At        time.Time // local clock
-	Execution string
-	Event     Event
+	N     uint64    // from 1, without gaps, per run
+	At    time.Time // local clock
+	RunID string
+	Event Event
 	// Stack is set if the runs of several stacks share one sink at the same time. It is not written to NDJSON.
 	Stack record.StackID
 }
@@ -36,7 +36,7 @@ type SinkFunc func(Envelope)
 // Emit calls f.
 func (f SinkFunc) Emit(e Envelope) { f(e) }
 
-// Began is the first event of an execution.
+// Began is the first event of a run.
 type Began struct {
 	Stack record.StackID `json:"stack"`
 	Verb  string         `json:"verb"`

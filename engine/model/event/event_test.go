@@ -99,7 +99,7 @@ func TestEveryEventSurvivesJSON(t *testing.T) {
 			full, n := reflect.New(reflect.TypeOf(empty)).Elem(), 0
 			fill(full, &n)
 			for what, e := range map[string]Event{"empty": empty, "full": full.Interface().(Event)} {
-				want := Envelope{N: 7, At: time.Date(2026, 3, 1, 14, 1, 7, 1, time.UTC), Execution: "e-1", Event: e}
+				want := Envelope{N: 7, At: time.Date(2026, 3, 1, 14, 1, 7, 1, time.UTC), RunID: "e-1", Event: e}
 				line, err := json.Marshal(want)
 				if err != nil {
 					t.Fatal(err)
@@ -120,7 +120,7 @@ func TestEveryEventSurvivesJSON(t *testing.T) {
 }
 
 func TestTheKindComesBeforeTheData(t *testing.T) {
-	line, err := json.Marshal(Envelope{N: 3, At: time.Date(2026, 3, 1, 14, 1, 7, 0, time.UTC), Execution: "e-1", Event: Warning{Text: "x"}})
+	line, err := json.Marshal(Envelope{N: 3, At: time.Date(2026, 3, 1, 14, 1, 7, 0, time.UTC), RunID: "e-1", Event: Warning{Text: "x"}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,11 +8,11 @@ import (
 
 // wire is an Envelope as it is written.
 type wire struct {
-	N         uint64          `json:"n"`
-	At        time.Time       `json:"at"`
-	Execution string          `json:"execution"`
-	Kind      string          `json:"kind"`
-	Data      json.RawMessage `json:"data"`
+	N     uint64          `json:"n"`
+	At    time.Time       `json:"at"`
+	RunID string          `json:"execution"`
+	Kind  string          `json:"kind"`
+	Data  json.RawMessage `json:"data"`
 }
 
 // MarshalJSON writes one NDJSON line's value: n, at, execution, kind, data.
@@ -24,7 +24,7 @@ func (e Envelope) MarshalJSON() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("write event %d: %w", e.N, err)
 	}
-	return json.Marshal(wire{N: e.N, At: e.At, Execution: e.Execution, Kind: e.Event.event(), Data: data})
+	return json.Marshal(wire{N: e.N, At: e.At, RunID: e.RunID, Kind: e.Event.event(), Data: data})
 }
 
 // UnmarshalJSON reads what MarshalJSON writes. An unknown kind is an error that names it.
@@ -35,7 +35,7 @@ func (e *Envelope) UnmarshalJSON(b []byte) error {
 	}
 	e.N = w.N
 	e.At = w.At
-	e.Execution = w.Execution
+	e.RunID = w.RunID
 	decoder, ok := decoders[w.Kind]
 	if !ok {
 		return fmt.Errorf("event %d: unknown kind %q", w.N, w.Kind)

@@ -27,7 +27,7 @@ type Custom struct {
 type Request struct {
 	ID         string               `json:"id"`
 	Type       resource.RequestType `json:"type"`
-	Execution  string               `json:"execution"`
+	RunID      string               `json:"execution"`
 	Properties value.Map            `json:"properties,omitempty"` // sealed
 	Old        value.Map            `json:"old,omitempty"`        // the previous properties, for an Update; sealed
 	Bucket     string               `json:"bucket,omitempty"`     // receives the response, under a key derived from ID

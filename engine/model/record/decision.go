@@ -24,7 +24,7 @@ type Decision struct {
 	Who       string       `json:"who"`
 	At        time.Time    `json:"at"`
 	Looks     []Look       `json:"looks"`
-	Execution string       `json:"execution,omitempty"` // the run that applied the decision
+	RunID     string       `json:"execution,omitempty"` // the run that applied the decision
 	Outcome   string       `json:"outcome,omitempty"`
 }
 
@@ -38,16 +38,16 @@ type Look struct {
 // Evidence identifies an object whose create AWS acknowledged after the run had lost its lock or its store (S34, S36).
 // Only a recovery applies evidence to a record.
 type Evidence struct {
-	Seq       uint64            `json:"seq"`
-	At        time.Time         `json:"at"`
-	Stack     StackID           `json:"stack"`
-	ID        string            `json:"id"`
-	Type      string            `json:"type"`
-	Gen       int               `json:"gen"`
-	Nonce     string            `json:"nonce,omitempty"`
-	Key       resource.Key      `json:"key,omitempty"`
-	Identity  resource.Identity `json:"identity,omitzero"`
-	Execution string            `json:"execution"`
-	Epoch     uint64            `json:"epoch"`
-	Source    string            `json:"source"` // "stale holder", "emergency file"
+	Seq      uint64            `json:"seq"`
+	At       time.Time         `json:"at"`
+	Stack    StackID           `json:"stack"`
+	ID       string            `json:"id"`
+	Type     string            `json:"type"`
+	Gen      int               `json:"gen"`
+	Nonce    string            `json:"nonce,omitempty"`
+	Key      resource.Key      `json:"key,omitempty"`
+	Identity resource.Identity `json:"identity,omitzero"`
+	RunID    string            `json:"execution"`
+	Epoch    uint64            `json:"epoch"`
+	Source   string            `json:"source"` // "stale holder", "emergency file"
 }

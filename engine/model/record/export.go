@@ -39,7 +39,7 @@ type StackExport struct {
 	Records    []Record    `json:"records"`
 	Tombstones []Tombstone `json:"tombstones"`
 	Journal    []Step      `json:"journal"`
-	Executions []Run       `json:"executions"`
+	Runs       []Run       `json:"executions"`
 	Decisions  []Decision  `json:"decisions"`
 	Evidence   []Evidence  `json:"evidence"`
 	Sources    []Source    `json:"sources,omitempty"`
@@ -150,7 +150,7 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 			return fmt.Errorf("%s.sources[%d]: it needs a digest and content", at, i)
 		}
 	}
-	for i, x := range s.Executions {
+	for i, x := range s.Runs {
 		if x.Stack != s.Stack || x.ID == "" {
 			return fmt.Errorf("%s.executions[%d]: it belongs to %s, ID %q", at, i, x.Stack, x.ID)
 		}
@@ -160,7 +160,7 @@ func (c *exportCheck) stack(at string, s *StackExport) error {
 
 // lockFits reports whether the lock belongs to this stack, names a run, and has an epoch that the store has issued.
 func (s *StackExport) lockFits() bool {
-	return s.Lock.Stack == s.Stack && s.Lock.Execution != "" && s.Lock.Epoch <= s.Epoch
+	return s.Lock.Stack == s.Stack && s.Lock.RunID != "" && s.Lock.Epoch <= s.Epoch
 }
 
 var statuses = []Status{Creating, Adopting, Acknowledged, Created, Updating, Deleting, Retired}

@@ -79,7 +79,7 @@ func LettingGo(v View, id StackID) (bool, error) {
 }
 
 func stackMayBeGone(v View, id StackID) (bool, error) {
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	if err := SkipDamaged(err); err != nil {
 		return false, err
 	}
@@ -97,7 +97,7 @@ func stackMayBeGone(v View, id StackID) (bool, error) {
 	}
 	steps, err := v.Steps(id, 0, 0)
 	signs := []string{StepCall(id.Name, CallDeleteStack, "before"), StepStackGone(id.Name)}
-	isSign := func(s Step) bool { return slices.Contains(signs, s.Name) && slices.Contains(attempts, s.Execution) }
+	isSign := func(s Step) bool { return slices.Contains(signs, s.Name) && slices.Contains(attempts, s.RunID) }
 	return slices.ContainsFunc(steps, isSign), SkipDamaged(err)
 }
 
@@ -193,7 +193,7 @@ func TrialImporters(v View, id StackID) ([]string, error) {
 		return nil, err
 	}
 	for _, other := range ids {
-		runs, err := v.Executions(other)
+		runs, err := v.Runs(other)
 		if err := SkipDamaged(err); err != nil {
 			return nil, err
 		}

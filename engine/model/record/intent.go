@@ -15,7 +15,7 @@ type Intent struct {
 	Nonce     string        `json:"nonce"`
 	Token     string        `json:"token,omitempty"`
 	Body      string        `json:"body,omitempty"` // keyed hash of the request body, for a resource.Bodied provider
-	Execution string        `json:"execution"`
+	RunID     string        `json:"execution"`
 	At        time.Time     `json:"at"`
 	Offset    time.Duration `json:"offset"` // service's clock minus ours, at the preflight
 	Name      string        `json:"name,omitempty"`
@@ -42,7 +42,7 @@ type Preflight struct {
 // Attempt is one sending of a create request.
 type Attempt struct {
 	N         int             `json:"n"`
-	Execution string          `json:"execution"`
+	RunID     string          `json:"execution"`
 	SentAt    time.Time       `json:"sentAt"` // local clock, corrected by Intent.Offset for comparison with the service's
 	Outcome   verdict.Outcome `json:"outcome"`
 	Code      string          `json:"code,omitempty"`
@@ -102,16 +102,16 @@ func (i *Intent) Maker() string {
 	for _, a := range i.Attempts {
 		switch {
 		case a.Outcome == verdict.Acknowledged:
-			return a.Execution
+			return a.RunID
 		case !a.MaybeExecuted():
-		case maker != "" && maker != a.Execution:
+		case maker != "" && maker != a.RunID:
 			return ""
 		default:
-			maker = a.Execution
+			maker = a.RunID
 		}
 	}
 	if maker == "" {
-		return i.Execution
+		return i.RunID
 	}
 	return maker
 }

@@ -59,7 +59,7 @@ func (m Move) Involves(stack string) bool { return m.From.Stack == stack || m.To
 type Departure struct {
 	From      Address `json:"from"`
 	Gen       int     `json:"gen"` // the newest generation that moved; later ones began at the new address
-	Execution string  `json:"execution"`
+	RunID     string  `json:"execution"`
 	Construct string  `json:"construct,omitempty"` // its path in a CDK app at that time
 	Back      bool    `json:"back,omitempty"`      // as in Move
 }

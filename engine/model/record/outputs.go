@@ -57,7 +57,7 @@ func LastOutputs(runs []Run) []Output {
 
 // HasExports reports whether a stack exports anything.
 func HasExports(v View, id StackID) (bool, error) {
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	return slices.ContainsFunc(LastOutputs(runs), func(o Output) bool { return o.Export != "" }), err
 }
 
@@ -85,7 +85,7 @@ func DestroyedLast(runs []Run) bool {
 
 // OutputOf returns an output of a stack as its last deploy left it.
 func OutputOf(v View, id StackID, name string) (Output, bool, error) {
-	runs, err := v.Executions(id)
+	runs, err := v.Runs(id)
 	if err != nil {
 		return Output{}, false, err
 	}
@@ -133,7 +133,7 @@ func eachStack(v View, sc resource.Scope, visit func(StackID, []Run) error) erro
 		if id.Scope != sc {
 			continue
 		}
-		runs, err := v.Executions(id)
+		runs, err := v.Runs(id)
 		if err != nil {
 			return err
 		}

@@ -16,8 +16,8 @@ type PendingRollout struct {
 	Target value.Map `json:"target,omitempty"`
 	// New is set if the rollout is part of the object's create; see resource.Policy.
 	New bool `json:"new,omitempty"`
-	// Execution is the run that started the rollout.
-	Execution string `json:"execution,omitempty"`
+	// RunID names the run that started the rollout.
+	RunID string `json:"execution,omitempty"`
 	// Policy is the UpdatePolicy that required the rollout. Earlier releases did not store it.
 	Policy value.Map `json:"policy,omitempty"`
 }

@@ -69,10 +69,10 @@ const (
 
 // InFlight is a mutating call that is in the journal, and whose outcome is not known yet.
 type InFlight struct {
-	Call      string        `json:"call"`
-	Execution string        `json:"execution"`
-	SentAt    time.Time     `json:"sentAt"`
-	Deadline  time.Duration `json:"deadline"`
+	Call     string        `json:"call"`
+	RunID    string        `json:"execution"`
+	SentAt   time.Time     `json:"sentAt"`
+	Deadline time.Duration `json:"deadline"`
 	// Request is the service's ID of an update that it has accepted, and Sent has the values of that update (S88).
 	Request string     `json:"request,omitempty"`
 	Sent    SentValues `json:"sent,omitzero"`

@@ -8,7 +8,7 @@ import (
 
 // S24: only the attempts say which run created an object.
 func TestWhichRunCreatedAnObject(t *testing.T) {
-	by := func(execution string, o verdict.Outcome) Attempt { return Attempt{Execution: execution, Outcome: o} }
+	by := func(runID string, o verdict.Outcome) Attempt { return Attempt{RunID: runID, Outcome: o} }
 	for why, c := range map[string]struct {
 		attempts []Attempt
 		want     string
@@ -22,7 +22,7 @@ func TestWhichRunCreatedAnObject(t *testing.T) {
 		"only refusals: the intent's run":        {[]Attempt{by("e-2", verdict.Rejected)}, "e-1"},
 		"no attempts: the intent's run":          {nil, "e-1"},
 	} {
-		if got := (&Intent{Execution: "e-1", Attempts: c.attempts}).Maker(); got != c.want {
+		if got := (&Intent{RunID: "e-1", Attempts: c.attempts}).Maker(); got != c.want {
 			t.Errorf("%s: %q, want %q", why, got, c.want)
 		}
 	}

@@ -8,15 +8,15 @@ import (
 
 // Step is one journal entry. Steps are never changed.
 type Step struct {
-	Seq       uint64    `json:"seq"`
-	At        time.Time `json:"at"`
-	Execution string    `json:"execution"`
-	Epoch     uint64    `json:"epoch"`
-	Stack     StackID   `json:"stack"`
-	ID        string    `json:"id,omitempty"`
-	Gen       int       `json:"gen,omitempty"`
-	Name      string    `json:"name"` // such as state:persist:<id>:creating:<gen>
-	Detail    string    `json:"detail,omitempty"`
+	Seq    uint64    `json:"seq"`
+	At     time.Time `json:"at"`
+	RunID  string    `json:"execution"`
+	Epoch  uint64    `json:"epoch"`
+	Stack  StackID   `json:"stack"`
+	ID     string    `json:"id,omitempty"`
+	Gen    int       `json:"gen,omitempty"`
+	Name   string    `json:"name"` // such as state:persist:<id>:creating:<gen>
+	Detail string    `json:"detail,omitempty"`
 	// ARNs has the ARNs of the object that the step deleted, so that a rollback can recognize references to it.
 	ARNs []string `json:"arns,omitempty"`
 }

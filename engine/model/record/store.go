@@ -11,9 +11,9 @@ import (
 // Fence is the fencing token of a lock. The store checks it on every write to records, the journal and tombstones, so
 // that a run which has lost its lock cannot write (S33).
 type Fence struct {
-	Stack     StackID
-	Execution string
-	Epoch     uint64
+	Stack StackID
+	RunID string
+	Epoch uint64
 }
 
 // Errors of the store that callers branch on.
@@ -49,7 +49,7 @@ type LockedError struct{ Lock Lock }
 
 // Error names the lock's owner.
 func (e *LockedError) Error() string {
-	return fmt.Sprintf("%s is locked by run %s (%s, %s on %s, pid %d)", e.Lock.Stack, e.Lock.Execution,
+	return fmt.Sprintf("%s is locked by run %s (%s, %s on %s, pid %d)", e.Lock.Stack, e.Lock.RunID,
 		e.Lock.Verb, e.Lock.Owner.User, e.Lock.Owner.Host, e.Lock.Owner.PID)
 }
 
@@ -68,7 +68,7 @@ func (e *ClaimedError) Error() string {
 
 // View is a consistent snapshot of the store. Its results stay valid after the read.
 //
-// All readers share the results of Executions, Tombstones and Steps, because those lists grow with every release. Do
+// All readers share the results of Runs, Tombstones and Steps, because those lists grow with every release. Do
 // not change such a list, its elements, or their maps and slices: clone before you sort, reverse, delete or edit. In
 // tests, closing the store panics if a list has changed. The other methods, and those of a Tx, return copies.
 type View interface {
@@ -85,7 +85,7 @@ type View interface {
 	// Steps returns a stack's journal, starting at the sequence number from. A limit of 0 returns all steps.
 	Steps(s StackID, from uint64, limit int) ([]Step, error)
 	Lock(StackID) (Lock, bool, error)
-	Executions(StackID) ([]Run, error)
+	Runs(StackID) ([]Run, error)
 	Decisions(StackID) ([]Decision, error)
 	Evidence(StackID) ([]Evidence, error)
 	// Source returns Source.Packed, or nil if the store does not have it.
@@ -124,7 +124,7 @@ type Tx interface {
 	DropTombstone(t Tombstone, step Step) error
 	PutStep(Step) (uint64, error)
 	PutDecision(Decision) error
-	PutExecution(Run) error
+	PutRun(Run) error
 }
 
 // Store keeps records durably. Package store implements it, and storetest is its conformance suite.
@@ -147,7 +147,7 @@ type Store interface {
 	// Release unlocks the stack if the fence still has the lock.
 	Release(ctx context.Context, fence Fence, e Run) error
 	// ClearLock removes a dead run's lock. With no run given, it removes only an unreadable lock.
-	ClearLock(ctx context.Context, s StackID, execution string) error
+	ClearLock(ctx context.Context, s StackID, runID string) error
 
 	// SavePlan stores a plan. It is the only write of a read-only command (S37). After ErrReadOnly, such a command can
 	// continue without a stored plan.

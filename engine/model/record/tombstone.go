@@ -131,7 +131,7 @@ func (t Tombstone) DroppedBy() string {
 	if len(t.DroppedFrom) == 0 {
 		return ""
 	}
-	return t.DroppedFrom[len(t.DroppedFrom)-1].Execution
+	return t.DroppedFrom[len(t.DroppedFrom)-1].RunID
 }
 
 // Inherit copies the history of the record that a run drops to its tombstone.
@@ -139,7 +139,7 @@ func (t *Tombstone) Inherit(r *Record, run string) {
 	t.CreatedBy = r.CreatedBy
 	t.Contents = r.Contents
 	t.MovedFrom = r.MovedFrom
-	t.DroppedFrom = append(slices.Clone(r.DroppedFrom), Departure{From: r.Address(), Gen: r.Gen, Execution: run})
+	t.DroppedFrom = append(slices.Clone(r.DroppedFrom), Departure{From: r.Address(), Gen: r.Gen, RunID: run})
 }
 
 // Inherit copies a tombstone's history to the record that is restored from it.

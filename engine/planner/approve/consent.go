@@ -157,7 +157,7 @@ func retractableRuns(d *pass.Draft, v record.View, deployed *record.Run) (ids []
 		return nil, err
 	}
 	for _, run := range ofRelease {
-		runs, err := v.Executions(run.Stack)
+		runs, err := v.Runs(run.Stack)
 		if err != nil {
 			return nil, err
 		}

@@ -80,7 +80,7 @@ func Impacts(ctx context.Context, store record.Store, p *plan.Plan) (impacts []I
 		return nil, err
 	}
 	err = store.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(p.Stack)
+		runs, err := v.Runs(p.Stack)
 		if err != nil {
 			return err
 		}

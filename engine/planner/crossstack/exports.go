@@ -76,10 +76,10 @@ func CheckRollbackExports(ctx context.Context, d *pass.Draft) error {
 
 // outputsSince returns the stack's current outputs, and a function that reports whether the given run or a later one
 // added or changed an output.
-func outputsSince(runs []record.Run, execution string) (now []plan.Output, changed func(plan.Output) bool) {
+func outputsSince(runs []record.Run, runID string) (now []plan.Output, changed func(plan.Output) bool) {
 	var before []plan.Output
 	for _, e := range runs {
-		if e.ID == execution {
+		if e.ID == runID {
 			before = now
 		}
 		if e.Outputs != nil {

@@ -135,7 +135,7 @@ func checkNotDeleted(ctx context.Context, env decide.Env, scope resource.Scope, 
 	scope.Region = cmp.Or(old.Region, scope.Region)
 	producer := record.StackID{Name: old.From, Scope: scope}
 	return env.Store.Read(ctx, func(v record.View) error {
-		runs, runsErr := v.Executions(producer)
+		runs, runsErr := v.Runs(producer)
 		steps, stepsErr := v.Steps(producer, 0, 0)
 		var sources []record.Ref
 		since := map[string]bool{}
@@ -148,7 +148,7 @@ func checkNotDeleted(ctx context.Context, env decide.Env, scope resource.Scope, 
 			since[run.ID] = true
 		}
 		for _, step := range steps {
-			if since[step.Execution] && step.Deletes() && slices.Contains(sources, record.Ref{ID: step.ID, Gen: step.Gen}) {
+			if since[step.RunID] && step.Deletes() && slices.Contains(sources, record.Ref{ID: step.ID, Gen: step.Gen}) {
 				return words.RollbackOutputDeleted.With(producer.Name, step.ID).AsRefusal()
 			}
 		}

@@ -103,7 +103,7 @@ func hasProducerRun(v record.View, scope resource.Scope, a resource.Answered) (b
 		producers = lists.Filter(stacks, func(s record.StackID) bool { return s.Name == a.From && s.Scope.Account == scope.Account })
 	}
 	for _, producer := range producers {
-		runs, err := v.Executions(producer)
+		runs, err := v.Runs(producer)
 		ran := slices.ContainsFunc(runs, func(e record.Run) bool { return e.Plan == a.Version && !e.Refused })
 		if ran || err != nil {
 			return ran, err

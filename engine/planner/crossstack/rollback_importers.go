@@ -58,7 +58,7 @@ func RunThatWithdrew(runs []record.Run, imported resource.Answered) string {
 // lastJointRelease returns, by stack, the runs of the newest release in which the importer switched to the exporter's
 // new values, or nil.
 func lastJointRelease(v record.View, exporter, importer record.StackID) (map[record.StackID]string, error) {
-	runs, err := v.Executions(exporter)
+	runs, err := v.Runs(exporter)
 	for _, e := range slices.Backward(runs) {
 		if e.Verb != record.VerbDeploy || e.Refused {
 			continue
@@ -90,7 +90,7 @@ func unfinishedRelease(v record.View, exporter, importer record.StackID) (string
 	if together == nil {
 		return "", err
 	}
-	theirs, err := v.Executions(importer)
+	theirs, err := v.Runs(importer)
 	began := slices.IndexFunc(theirs, func(e record.Run) bool { return e.ID == together[importer] })
 	if err != nil || record.LastComplete(theirs) >= began {
 		return "", err
@@ -135,8 +135,8 @@ func refuseRollback(ctx context.Context, d *pass.Draft, target string, imported 
 	export := imported.Export
 	return d.Env.Store.Read(ctx, func(v record.View) error {
 		together, err := lastJointRelease(v, d.Stack, importer)
-		ours, ourErr := v.Executions(d.Stack)
-		theirs, theirErr := v.Executions(importer)
+		ours, ourErr := v.Runs(d.Stack)
+		theirs, theirErr := v.Runs(importer)
 		if err := cmp.Or(err, ourErr, theirErr); err != nil {
 			return err
 		}
@@ -181,7 +181,7 @@ func RunThatBeganToUse(runs []record.Run, used resource.Lookup) string {
 // importersOfNewValues finds the stacks that import a value which rolling back run would withdraw. It maps each to the run that
 // switched to that value, or to "" if the stack only added the import and gave up no older one.
 func importersOfNewValues(v record.View, stack record.StackID, run string) (map[record.StackID]string, error) {
-	runs, err := v.Executions(stack)
+	runs, err := v.Runs(stack)
 	if err != nil {
 		return nil, err
 	}
@@ -199,7 +199,7 @@ func importersOfNewValues(v record.View, stack record.StackID, run string) (map[
 		if u.Of != stack || u.IsWeak() || back.has(u.Lookup, u.Value) {
 			continue
 		}
-		theirs, err := v.Executions(u.By)
+		theirs, err := v.Runs(u.By)
 		if err != nil {
 			return nil, err
 		}

@@ -128,7 +128,7 @@ func (w parameterWriter) valueOf(read resource.Answered) (_ value.Value, isWritt
 
 // hasPlannedDelete reports whether the plan of one of the stack's runs deletes the parameter.
 func (w parameterWriter) hasPlannedDelete(v record.View, read resource.Answered) (bool, error) {
-	runs, err := v.Executions(w.id)
+	runs, err := v.Runs(w.id)
 	for _, run := range runs {
 		p, err := plan.LoadUsable(v, run.Plan)
 		if err != nil {
@@ -190,7 +190,7 @@ func deadValuesIn(v record.View, reader record.StackID, basis record.Basis, earl
 // findDelete searches a stack's history for the delete of an object that a value names. It returns nil if there is none.
 // The journal proves the delete and has the object's ARNs, and the run's plan has its physical ID.
 func findDelete(v record.View, writer record.StackID, old resource.Answered, earlier plan.Earlier) (*pass.DeadValue, error) {
-	runs, err := v.Executions(writer)
+	runs, err := v.Runs(writer)
 	if err != nil {
 		return nil, err
 	}
@@ -209,7 +209,7 @@ func findDelete(v record.View, writer record.StackID, old resource.Answered, ear
 		}
 		since := pass.RunIDs(runs[i:])
 		for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return removedPhysicalID(it) != "" }) {
-			at := slices.IndexFunc(deletes, func(s record.Step) bool { return isDeleteOf(it, s) && slices.Contains(since, s.Execution) })
+			at := slices.IndexFunc(deletes, func(s record.Step) bool { return isDeleteOf(it, s) && slices.Contains(since, s.RunID) })
 			if at < 0 {
 				continue
 			}

@@ -82,7 +82,7 @@ func CheckMovesOutOfImports(ctx context.Context, d *pass.Draft) error {
 				continue
 			}
 			from := record.StackID{Name: move.From.Stack, Scope: d.Stack.Scope}
-			runs, err := v.Executions(from)
+			runs, err := v.Runs(from)
 			if err != nil {
 				return fmt.Errorf("read the history of %s: %w", from, err)
 			}

@@ -60,7 +60,7 @@ func NoteImportsFromReclaim(ctx context.Context, d *pass.Draft) error {
 				continue
 			}
 			seen[a.Name] = true
-			runs, err := v.Executions(record.StackID{Name: a.From, Scope: d.Stack.Scope})
+			runs, err := v.Runs(record.StackID{Name: a.From, Scope: d.Stack.Scope})
 			if err != nil {
 				return fmt.Errorf("read the history of %s: %w", a.From, err)
 			}

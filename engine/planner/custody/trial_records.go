@@ -143,7 +143,7 @@ func refuseUnrecorded(ctx context.Context, d *pass.Draft, stackID string, ids []
 // droppedSinceImport returns the ID of CloudFormation's stack, and the resources that were imported from it and have no record now.
 func droppedSinceImport(ctx context.Context, st record.Store, stack record.StackID) (stackID string, dropped []string, err error) {
 	err = st.Read(ctx, func(v record.View) error {
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		if err != nil || record.Imported(runs) != nil {
 			return err
 		}
@@ -158,7 +158,7 @@ func droppedSinceImport(ctx context.Context, st record.Store, stack record.Stack
 			}
 			stackID = e.Basis.StackID
 			for _, s := range steps {
-				if s.Execution == e.ID && s.Name == record.StepPersist(s.ID) {
+				if s.RunID == e.ID && s.Name == record.StepPersist(s.ID) {
 					imported = append(imported, s.ID)
 				}
 			}
@@ -203,7 +203,7 @@ func CanImport(ctx context.Context, st record.Store, stack record.StackID, id st
 		if err != nil || len(records)+len(bad) == 0 {
 			return err
 		}
-		runs, err := v.Executions(stack)
+		runs, err := v.Runs(stack)
 		imported := map[string]bool{}
 		for _, e := range runs {
 			if e.Verb == string(plan.VerbDeploy) {

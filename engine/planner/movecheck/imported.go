@@ -50,7 +50,7 @@ func (in *Input) addressOnLastTrial(r *record.Record) (_ record.Address, found b
 		if run.DeploysAll() {
 			break
 		}
-		if run.ID == last.Execution {
+		if run.ID == last.RunID {
 			return last.From, record.EndsTrial(in.Runs, run.ID)
 		}
 	}

@@ -46,7 +46,7 @@ func TestNoEmptyResourceTakesThePlaceOfAnotherStacks(t *testing.T) {
 	hasLeft := func(s *scene) {
 		s.create("Carts", table)
 		s.others = []record.Record{recordOf("data", "Carts", table)}
-		s.others[0].MovedFrom = []record.Departure{{From: at("Carts"), Gen: 1, Execution: "e-1"}}
+		s.others[0].MovedFrom = []record.Departure{{From: at("Carts"), Gen: 1, RunID: "e-1"}}
 	}
 	cases{
 		"a table seems to arrive":    {arrives(table), review{moves: "data:Carts=shop:Carts", blocks: "Carts"}},

@@ -49,7 +49,7 @@ func TestASwitchBetweenDeployedTablesWaitsOnlyIfAMoveConnectsThem(t *testing.T) 
 		}
 	}
 	cameFrom := func(id string) []record.Departure {
-		return []record.Departure{{From: at(id), Gen: 1, Execution: "e-1"}}
+		return []record.Departure{{From: at(id), Gen: 1, RunID: "e-1"}}
 	}
 	unapplied := func(s *scene) { s.Moves.Unapplied = []record.Move{{From: at("Carts"), To: at("Baskets")}} }
 	cases{

@@ -292,8 +292,8 @@ func (in *Input) blockCrossing(old *record.Record, users []*plan.Item) {
 		if other == nil || len(other.MovedFrom) == 0 {
 			continue
 		}
-		if was := departureFrom(old, other.Address()); was != nil && was.Execution != "" {
-			user.Block(verdict.ClaimedTwice, words.CrossesSwap.With(old.ID, other.ID, was.Execution, RollbackLine(in.Flags, was.Execution)))
+		if was := departureFrom(old, other.Address()); was != nil && was.RunID != "" {
+			user.Block(verdict.ClaimedTwice, words.CrossesSwap.With(old.ID, other.ID, was.RunID, RollbackLine(in.Flags, was.RunID)))
 		}
 	}
 }

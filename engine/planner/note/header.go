@@ -36,7 +36,7 @@ func DescribeStack(d *pass.Draft) {
 	}
 	if h := d.State.Lock; h != nil {
 		p.Locked = true
-		p.Note(words.PlanLocked.With(h.Execution, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
+		p.Note(words.PlanLocked.With(h.RunID, h.Verb, h.Owner.User, h.Owner.Host, h.Owner.PID))
 	}
 }
 

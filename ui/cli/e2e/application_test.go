@@ -235,7 +235,7 @@ func TestDeployAsksBeforeItTakesADeadRunsLock(t *testing.T) {
 	dead.StartTick = "1"
 	st, err := a.Store()
 	if err == nil {
-		_, err = st.Acquire(t.Context(), record.Lock{Stack: id, Execution: "e-dead", Verb: "deploy", Owner: dead, Since: a.Now()})
+		_, err = st.Acquire(t.Context(), record.Lock{Stack: id, RunID: "e-dead", Verb: "deploy", Owner: dead, Since: a.Now()})
 	}
 	must(t, errors.Join(err, a.Close()))
 	if code, _, asked := person(t, w.dir, []string{"no"}, "deploy", w.path("page.yaml")); code != 5 || w.status().Lock == nil {

@@ -46,8 +46,8 @@ func deployedFiles(t *testing.T) (*world, string) {
 }
 
 // with replaces the placeholder by a run's ID.
-func with(execution string, args []string) []string {
-	return strings.Split(strings.ReplaceAll(strings.Join(args, "\x00"), "EXECUTION", execution), "\x00")
+func with(runID string, args []string) []string {
+	return strings.Split(strings.ReplaceAll(strings.Join(args, "\x00"), "EXECUTION", runID), "\x00")
 }
 
 // snapshot leaves out backups and the lock file, which a refused command may write.
@@ -69,12 +69,12 @@ func TestEveryCommandNamesAStoreThatItCannotUseAndLeavesIt(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w, execution := deployedFiles(t)
+			w, runID := deployedFiles(t)
 			db := w.path(".reclaim/store.db")
 			must(t, c.spoil(db))
 			before := w.snapshot(".")
 			for _, args := range append(append([][]string{{"plan", "notes.yaml"}, {"state", "backup"}}, readers...), changers...) {
-				r := w.run(with(execution, args)...)
+				r := w.run(with(runID, args)...)
 				if r.code != 1 && r.code != 6 {
 					t.Errorf("%v: exit %d, want 1 or 6", args, r.code)
 				}
@@ -106,7 +106,7 @@ func putIn(db, bucket, key, value string) error {
 // A damaged record blocks changes but not reads, and the remedy that state check prints works.
 func TestADamagedRecordBlocksOnlyChanges(t *testing.T) {
 	t.Parallel()
-	w, execution := deployedFiles(t)
+	w, runID := deployedFiles(t)
 	db := w.path(".reclaim/store.db")
 	key := "notes/local/" + store.MachineID() + "///First/00000001"
 	must(t, editIn(db, "records", key, func(b []byte) []byte { b[len(b)/2] ^= 4; return b }))
@@ -120,7 +120,7 @@ func TestADamagedRecordBlocksOnlyChanges(t *testing.T) {
 	out := "reclaim state forget notes@local/" + store.MachineID() + " First --gen 1"
 	wants(t, "check", check.stdout, "First", "checksum", out)
 	for _, args := range changers[:4] {
-		r := w.run(with(execution, args)...)
+		r := w.run(with(runID, args)...)
 		if r.code == 0 {
 			t.Errorf("%v: exit 0\n%s%s", args, r.stdout, r.stderr)
 		}
@@ -148,17 +148,17 @@ func editIn(db, bucket, key string, change func([]byte) []byte) error {
 
 func TestAReadOnlyStoreCanBeRead(t *testing.T) {
 	t.Parallel()
-	w, execution := deployedFiles(t)
+	w, runID := deployedFiles(t)
 	db := w.path(".reclaim/store.db")
 	must(t, os.Chmod(db, 0o400))
 	before := w.snapshot(".")
 	for _, args := range readers {
-		if r := w.unprivileged(t, with(execution, args)...); r.code != 0 {
+		if r := w.unprivileged(t, with(runID, args)...); r.code != 0 {
 			t.Errorf("%v: exit %d\n%s%s", args, r.code, r.stdout, r.stderr)
 		}
 	}
 	for _, args := range append([][]string{{"plan", "notes.yaml"}}, changers...) {
-		r := w.unprivileged(t, with(execution, args)...)
+		r := w.unprivileged(t, with(runID, args)...)
 		if args[0] == "recover" { // nothing is uncertain, so it writes nothing
 			continue
 		}

@@ -46,7 +46,7 @@ func TestTextAndJSONEndWithTheSameCode(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.crash()
-	lock := w.status().Lock.Execution
+	lock := w.status().Lock.RunID
 	for _, args := range [][]string{
 		{"status"}, {"state", "list"}, {"lock", "show"}, {"plan", "checkout.yaml"}, {"plan", "checkout.yaml", "--detailed-exitcode"},
 		{"show"}, {"recover", "checkout"}, {"deploy", "checkout.yaml", "--yes", "--scope", scope}, {"destroy", "checkout", "--yes", "--scope", scope},

@@ -35,7 +35,7 @@ func TestALiveLockIsClearedOnlyWhenItsRunIsTyped(t *testing.T) {
 	s, err := store.Open(filepath.Join(dir, ".reclaim"), store.Options{})
 	must(t, err)
 	o := store.Owner()
-	_, err = s.Acquire(context.Background(), record.Lock{Stack: localStack("site"), Execution: "e-live", Verb: "deploy", Owner: o, Since: time.Now()})
+	_, err = s.Acquire(context.Background(), record.Lock{Stack: localStack("site"), RunID: "e-live", Verb: "deploy", Owner: o, Since: time.Now()})
 	must(t, err)
 	s.Close()
 	for _, typed := range []string{"", "yes", "site"} {

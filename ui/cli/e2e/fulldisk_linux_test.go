@@ -37,7 +37,7 @@ func TestADiskThatIsFullInTheMiddleOfADeploy(t *testing.T) {
 	must(t, os.Remove(filler))
 	left := w.status()
 	w.wantsOurs()
-	w.exits(0, "recover", "checkout", "--take-lock", left.Lock.Execution, "--yes", "--scope", scope)
+	w.exits(0, "recover", "checkout", "--take-lock", left.Lock.RunID, "--yes", "--scope", scope)
 	w.exits(0, "deploy", "checkout.yaml", "--yes", "--scope", scope)
 	if !exists(path+".imported") || w.sent("CreateRole") != 1 || w.sent("CreateApi") != 1 {
 		t.Errorf("imported: %v; CreateRole was sent %d times, CreateApi %d", exists(path+".imported"), w.sent("CreateRole"), w.sent("CreateApi"))

@@ -79,7 +79,7 @@ func TestASecondInterruptStopsNowAndNamesWhatIsUncertain(t *testing.T) {
 	}
 	line := []string{"recover", "checkout", "--yes", "--scope", scope}
 	if left.Lock != nil {
-		line = append(line, "--take-lock", left.Lock.Execution)
+		line = append(line, "--take-lock", left.Lock.RunID)
 	}
 	w.exits(0, line...)
 	if n := len(w.sim.State().Roles); n != 1 || w.sent("CreateRole") != 1 {

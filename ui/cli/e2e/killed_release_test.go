@@ -48,7 +48,7 @@ func (w *world) moveLocksToRunner(shared string) {
 	for _, stack := range stacks {
 		if lock := stack.Lock; lock != nil {
 			lock.Owner.Host = "runner-7"
-			_, err = s.Take(w.t.Context(), lock.Execution, *lock)
+			_, err = s.Take(w.t.Context(), lock.RunID, *lock)
 			must(w.t, err)
 		}
 	}

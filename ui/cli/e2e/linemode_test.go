@@ -67,11 +67,11 @@ func TestAKilledDeployIsRecoveredByLines(t *testing.T) {
 			s.command("let-go")
 		}
 	}
-	s.shows("lock?", "type "+w.status().Lock.Execution)
+	s.shows("lock?", "type "+w.status().Lock.RunID)
 	if w.changes() != asked {
 		t.Errorf("%d changing calls were sent before anything was confirmed", w.changes()-asked)
 	}
-	s.command(w.status().Lock.Execution)
+	s.command(w.status().Lock.RunID)
 	s.shows("let go, CheckoutLogs, nothing is deleted", "type yes")
 	s.command("yes")
 	s.shows("\nrun e-", "lock       none")
@@ -176,7 +176,7 @@ func lockForADeadRun(t *testing.T, dir string) {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	h := record.Lock{Execution: fmt.Sprintf("e-%x", time.Now().Nanosecond()), Verb: "deploy", Owner: store.Owner(), Since: time.Now()}
+	h := record.Lock{RunID: fmt.Sprintf("e-%x", time.Now().Nanosecond()), Verb: "deploy", Owner: store.Owner(), Since: time.Now()}
 	h.Owner.StartTick = "1"
 	err = s.Read(t.Context(), func(v record.View) error {
 		ids, err := v.Stacks()

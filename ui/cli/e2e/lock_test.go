@@ -20,12 +20,12 @@ func TestASecondRunIsRefusedWhileTheFirstLives(t *testing.T) {
 	}
 	for _, args := range [][]string{
 		{"deploy", "checkout.yaml", "--yes", "--scope", scope}, {"destroy", "checkout", "--yes", "--scope", scope},
-		{"recover", "checkout", "--yes", "--scope", scope}, {"recover", "checkout", "--yes", "--scope", scope, "--take-lock", held.Execution},
+		{"recover", "checkout", "--yes", "--scope", scope}, {"recover", "checkout", "--yes", "--scope", scope, "--take-lock", held.RunID},
 	} {
 		r := w.exits(5, args...)
 		wants(t, fmt.Sprint(args), r.stdout+r.stderr, "running", fmt.Sprint("pid ", held.Owner.PID), "reclaim status checkout --follow")
 	}
-	r := w.exits(5, "lock", "clear", held.Execution)
+	r := w.exits(5, "lock", "clear", held.RunID)
 	wants(t, "lock clear", r.stderr, "running", "--force")
 	release()
 	if code := p.wait(); code != 0 {
@@ -40,10 +40,10 @@ func TestASecondRunIsRefusedWhileTheFirstLives(t *testing.T) {
 func (w *world) stalled() (p *process, release func()) {
 	w.t.Helper()
 	p, release = w.waiting("--json")
-	execution := w.status().Lock.Execution
+	runID := w.status().Lock.RunID
 	p.signal(syscall.SIGSTOP)
-	w.exits(5, "recover", "checkout", "--take-lock", execution, "--yes", "--scope", scope) // it still seems alive
-	w.exits(0, "lock", "clear", execution, "--force")
+	w.exits(5, "recover", "checkout", "--take-lock", runID, "--yes", "--scope", scope) // it still seems alive
+	w.exits(0, "lock", "clear", runID, "--force")
 	return p, release
 }
 

@@ -11,7 +11,7 @@ func TestNextCommandsChooseNothing(t *testing.T) {
 	t.Parallel()
 	w := newSlowWorld(t)
 	made, copied := w.crash()
-	lock := w.status().Lock.Execution
+	lock := w.status().Lock.RunID
 	take := "reclaim recover checkout --take-lock " + lock
 	var e struct {
 		Next []string

@@ -91,14 +91,14 @@ func TestIndependentStacksRunTogetherWithOneIdentityCheck(t *testing.T) {
 	last := map[string]int{}
 	for line := range strings.Lines(string(text)) {
 		var e struct {
-			N         int
-			Execution string
+			N     int
+			RunID string `json:"execution"`
 		}
 		must(t, json.Unmarshal([]byte(line), &e))
-		if e.N != last[e.Execution]+1 {
-			t.Fatalf("event %d of %s follows %d", e.N, e.Execution, last[e.Execution])
+		if e.N != last[e.RunID]+1 {
+			t.Fatalf("event %d of %s follows %d", e.N, e.RunID, last[e.RunID])
 		}
-		last[e.Execution] = e.N
+		last[e.RunID] = e.N
 	}
 	if len(last) != 4 {
 		t.Errorf("the events are of %d runs, want four", len(last))

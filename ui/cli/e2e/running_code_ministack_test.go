@@ -140,10 +140,12 @@ func (f *functionStory) killedOnceCodeIsSent(release string) {
 func (f *functionStory) failsOnceCodeIsSent(release string) string {
 	f.t.Helper()
 	f.upload(release)
-	var outcome struct{ Execution string }
+	var outcome struct {
+		RunID string `json:"execution"`
+	}
 	f.exits(1, f.deploy(release, limited, "--json")...).decode(f.t, &outcome)
 	f.answers(release)
-	return outcome.Execution
+	return outcome.RunID
 }
 
 // upload puts the code of a release into the bucket, and returns its key.

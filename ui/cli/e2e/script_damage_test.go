@@ -23,15 +23,15 @@ func makeKeyless(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(err)
 	defer s.Close()
 	id := localStack(args[0])
-	h, err := s.Acquire(context.Background(), record.Lock{Stack: id, Execution: "e-keyless", Verb: "deploy", Owner: store.Owner()})
+	h, err := s.Acquire(context.Background(), record.Lock{Stack: id, RunID: "e-keyless", Verb: "deploy", Owner: store.Owner()})
 	ts.Check(err)
-	fence := record.Fence{Stack: id, Execution: h.Execution, Epoch: h.Epoch}
+	fence := record.Fence{Stack: id, RunID: h.RunID, Epoch: h.Epoch}
 	r := record.Record{Stack: id, ID: args[1], Type: "Std::FS::File", Gen: 1, Status: record.Created}
 	if len(args) > 2 {
 		r.Status = record.Status(args[2])
 	}
 	ts.Check(s.Write(context.Background(), fence, func(tx record.Tx) error { return tx.PutRecord(&r, record.Step{Name: record.StepPersist(r.ID)}) }))
-	ts.Check(s.Release(context.Background(), fence, record.Run{ID: h.Execution, Stack: id, Verb: "deploy"}))
+	ts.Check(s.Release(context.Background(), fence, record.Run{ID: h.RunID, Stack: id, Verb: "deploy"}))
 }
 
 // unusable NAME ID adds a record that cannot be decoded.
@@ -61,7 +61,7 @@ func makeLock(ts *testscript.TestScript, _ bool, args []string) {
 	}
 	o.User = "ops"
 	id := localStack(args[0])
-	h := record.Lock{Stack: id, Execution: "e-" + args[0], Verb: "deploy", Owner: o, Since: time.Now()}
+	h := record.Lock{Stack: id, RunID: "e-" + args[0], Verb: "deploy", Owner: o, Since: time.Now()}
 	if len(args) > 3 {
 		h.Verb, h.Only, h.Plan = args[3], args[4:], "made"
 	}

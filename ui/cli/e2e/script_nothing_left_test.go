@@ -154,7 +154,7 @@ func (d *watchedDeploy) filesChangedSince(plans []*plan.Plan) (bool, error) {
 func runsOfAllStacks(v record.View) (all []record.Run, _ error) {
 	stacks, err := v.Stacks()
 	for _, stack := range stacks {
-		runs, runsErr := v.Executions(stack)
+		runs, runsErr := v.Runs(stack)
 		err = errors.Join(err, runsErr)
 		all = append(all, runs...)
 	}

@@ -87,8 +87,8 @@ func capture(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Setenv(args[0], match[len(match)-1])
 }
 
-// execution NAME [PATH] sets a variable to the execution that the JSON on stdout names, at result.execution or at PATH.
-func setExecution(ts *testscript.TestScript, _ bool, args []string) {
+// execution NAME [PATH] sets a variable to the ID of the run that the JSON on stdout names, at result.execution or at PATH.
+func setRunID(ts *testscript.TestScript, _ bool, args []string) {
 	path := "result.execution"
 	if len(args) > 1 {
 		path = args[1]

@@ -24,7 +24,7 @@ var scriptCommands = map[string]func(*testscript.TestScript, bool, []string){
 	"action":      strangerActs,
 	"capture":     capture,
 	"cloud":       printCloud,
-	"execution":   setExecution,
+	"execution":   setRunID,
 	"exits":       exits,
 	"fault":       addFault,
 	"faultless":   dropFaults,

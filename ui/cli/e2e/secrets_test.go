@@ -234,7 +234,7 @@ func (w *secretWorld) isKilledAndRecovered() {
 	w.sim.ClearFaults()
 	w.says(0, "orphans", "--json")
 	w.says(3, "recover", "app", "--json")
-	w.changes(0, "recover", "app", "--take-lock", w.status().Lock.Execution)
+	w.changes(0, "recover", "app", "--take-lock", w.status().Lock.RunID)
 }
 
 func (w *secretWorld) reviews() {

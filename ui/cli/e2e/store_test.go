@@ -46,8 +46,8 @@ func TestAStoreThatCannotBeWrittenStopsTheRun(t *testing.T) {
 			if left.Lock == nil || left.Lock.Alive != "no" || len(left.Uncertain) != 1 {
 				t.Fatalf("the store holds %+v, want the lock of the dead run and one uncertain create", left)
 			}
-			wants(t, "recover", w.wantsOurs(), "--take-lock "+left.Lock.Execution)
-			w.exits(0, "recover", "checkout", "--take-lock", left.Lock.Execution, "--yes", "--scope", scope)
+			wants(t, "recover", w.wantsOurs(), "--take-lock "+left.Lock.RunID)
+			w.exits(0, "recover", "checkout", "--take-lock", left.Lock.RunID, "--yes", "--scope", scope)
 			if exists(path) || !exists(path+".imported") {
 				t.Errorf("the emergency file waits still: %v; imported: %v", exists(path), exists(path+".imported"))
 			}

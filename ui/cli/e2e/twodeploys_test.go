@@ -37,7 +37,7 @@ func TestOneOfTwoConcurrentRunsGetsTheLock(t *testing.T) {
 	if held == nil || held.Owner.PID != winner.cmd.Process.Pid || held.Alive != "no" {
 		t.Fatalf("the lock is %+v, want one of the dead process %d", held, winner.cmd.Process.Pid)
 	}
-	take := []string{"recover", "checkout", "--take-lock", held.Execution, "--yes", "--scope", scope}
+	take := []string{"recover", "checkout", "--take-lock", held.RunID, "--yes", "--scope", scope}
 	one, other := w.start(take...), w.start(take...)
 	codes := []int{one.wait(), other.wait()}
 	slices.Sort(codes)
@@ -74,7 +74,7 @@ func TestALockTakenUnderALiveProcess(t *testing.T) {
 	if far := w.status().Lock; far.Alive != "unknown" {
 		t.Fatalf("a process on another machine is %q", far.Alive)
 	}
-	w.exits(0, "recover", "checkout", "--take-lock", held.Execution, "--yes", "--scope", scope)
+	w.exits(0, "recover", "checkout", "--take-lock", held.RunID, "--yes", "--scope", scope)
 	w.exits(0, "deploy", "checkout.yaml", "--yes", "--scope", scope)
 	before := w.exits(0, "state", "list", "--json").stdout
 	release()

@@ -240,9 +240,9 @@ func (r result) decode(t *testing.T, into any) answer {
 type status struct {
 	Stack string
 	Lock  *struct {
-		Execution string
-		Alive     string
-		Owner     record.Owner
+		RunID string `json:"execution"`
+		Alive string
+		Owner record.Owner
 	} `json:"hold"`
 	Last *struct {
 		ID, Verb, Result string
