@@ -1,6 +1,7 @@
 package awssim
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -93,6 +94,32 @@ func grantsOf(document, action, resource, via string) (grants, denies bool) {
 		case st["Condition"] == nil:
 			grants = true
 		}
+	}
+	return grants, denies
+}
+
+// RoleAllows reports whether a role's inline and customer managed policies allow an action. A deleted role allows nothing.
+func (st State) RoleAllows(roleARN, action, resource string) bool {
+	r := find(st.Roles, func(r *Role) bool { return r.ARN == roleARN })
+	if r == nil {
+		return false
+	}
+	grants, denies := st.grantsOfRole(r, action, resource)
+	return grants && !denies
+}
+
+// grantsOfRole is grantsOf for all inline and customer managed policies of a role.
+func (st State) grantsOfRole(r *Role, action, resource string) (grants, denies bool) {
+	documents := slices.Collect(maps.Values(r.Inline))
+	for _, p := range st.Policies {
+		if slices.Contains(r.Attached, p.ARN) {
+			documents = append(documents, p.Document)
+		}
+	}
+	for _, document := range documents {
+		isGranted, isDenied := grantsOf(document, action, resource, "")
+		grants = grants || isGranted
+		denies = denies || isDenied
 	}
 	return grants, denies
 }

@@ -112,24 +112,10 @@ func (s *Server) roleMay(fn *Function, action, group string) bool {
 	if r == nil {
 		return false
 	}
-	var documents []string
-	allowed := false
-	for _, name := range sortedKeys(r.Inline) {
-		documents = append(documents, r.Inline[name])
-	}
-	for _, arn := range r.Attached {
-		if p := find(s.state.Policies, func(p *Policy) bool { return p.ARN == arn }); p != nil {
-			documents = append(documents, p.Document)
-		}
-		allowed = allowed || slices.Contains(logWriters, strings.TrimPrefix(arn, "arn:aws:iam::aws:policy"))
-	}
+	writesLogs := slices.ContainsFunc(r.Attached, func(arn string) bool {
+		return slices.Contains(logWriters, strings.TrimPrefix(arn, "arn:aws:iam::aws:policy"))
+	})
 	resource := (&LogGroup{Account: fn.Account, Region: fn.Region, Name: group}).arn() + ":log-stream:x"
-	for _, document := range documents {
-		grants, denies := grantsOf(document, action, resource, "")
-		if denies {
-			return false
-		}
-		allowed = allowed || grants
-	}
-	return allowed
+	grants, denies := s.state.grantsOfRole(r, action, resource)
+	return (grants || writesLogs) && !denies
 }
