@@ -23,9 +23,9 @@ func (w *world) deployAlarmed(delay int) {
 	w.exits(0, "deploy", "shop.yaml", "--yes", "--scope", scope)
 }
 
-func (w *world) setAlarm(state string) {
+func (w *world) setAlarm(name, state string) {
 	w.t.Helper()
-	params := map[string]any{"AlarmName": "errors", "StateValue": state, "StateReason": "Threshold Crossed"}
+	params := map[string]any{"AlarmName": name, "StateValue": state, "StateReason": "Threshold Crossed"}
 	must(w.t, w.sim.Do(awssim.Action{Op: "SetAlarmState", Params: params}))
 }
 
@@ -34,7 +34,7 @@ func TestStoryOfAnAlarmThatARollbackEnds(t *testing.T) {
 	w := newWorld(t)
 	w.deployAlarmed(1)
 	w.deployAlarmed(900)
-	w.setAlarm("ALARM")
+	w.setAlarm("errors", "ALARM")
 	s := w.terminal(100, 30)
 	s.command("reclaim")
 	s.shows("ALARM Errors, since this release", "Threshold Crossed")
@@ -42,7 +42,7 @@ func TestStoryOfAnAlarmThatARollbackEnds(t *testing.T) {
 	s.confirms()
 	s.shows("rolled back: 1 of 1")
 	s.key("Escape", "ALARM Errors, since the rolled-back release")
-	w.setAlarm("OK")
+	w.setAlarm("errors", "OK")
 	s.until("ends the alarm", s.text, func(text string) bool { // r does not repeat a read that is under way.
 		s.press("r")
 		return !strings.Contains(text, "ALARM")
@@ -69,7 +69,7 @@ func TestAlarmsAreNotWorthASignIn(t *testing.T) {
 			w.withPromptingProfiles()
 			w.file("vault.sh", "touch vault-ran\n"+vaultScript)
 			w.deployAlarmed(1)
-			w.setAlarm("ALARM")
+			w.setAlarm("errors", "ALARM")
 			s := w.terminal(100, 30)
 			s.command("reclaim --profile " + profile)
 			s.shows("not read: plan a stack (P) to sign in")

@@ -19,6 +19,8 @@ type cloud struct {
 	front *httptest.Server // nil until listen
 	url   string
 	gate  atomic.Pointer[gate]
+
+	afterCall atomic.Pointer[func()] // if set, runs after each call from another process
 }
 
 // newCloud returns a cloud that only this process can reach.
@@ -77,6 +79,9 @@ func (c *cloud) serve(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
+	if observe := c.afterCall.Load(); observe != nil {
+		defer (*observe)()
+	}
 	g := c.gate.Load()
 	if g == nil || !g.holds(r, body) {
 		c.sim.ServeHTTP(rw, r)

@@ -276,7 +276,7 @@ func (p *teamProject) branchOf(on trigger) string {
 func (w *world) newRepository(system, name, branch string) *teamProject {
 	t := w.t
 	p := &teamProject{world: w, system: system, name: name, branch: branch, repository: t.TempDir(), standIns: t.TempDir()}
-	p.laptop = &world{t: t, dir: p.repository, env: append(slices.Clone(w.env), "PATH="+p.standIns+":"+os.Getenv("PATH"))}
+	p.laptop = &world{t: t, dir: p.repository, cloud: w.cloud, env: append(slices.Clone(w.env), "PATH="+p.standIns+":"+os.Getenv("PATH"))}
 	p.onLaptop(fmt.Sprintf(`git init --quiet; git remote add origin git@%s.com:%s.git
 		git symbolic-ref refs/remotes/origin/HEAD refs/remotes/origin/%s`, system, name, branch))
 	p.ci = map[string]func(*teamProject) ciSystem{"github": newGitHub, "gitlab": newGitLab}[system](p)

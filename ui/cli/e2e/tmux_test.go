@@ -270,12 +270,18 @@ func (s *screen) answersYes() {
 // confirmsAfter is confirms for another key that opens a question.
 func (s *screen) confirmsAfter(key string) {
 	s.w.t.Helper()
+	s.answersAfter(key, "Y")
+}
+
+// answersAfter opens a question with a key, leaves time to read it, and presses the key of an answer.
+func (s *screen) answersAfter(key, answer string) {
+	s.w.t.Helper()
 	asked := s.w.changes()
 	s.key(key, "Go back")
 	s.hides(checkingCredentials)
 	time.Sleep(350 * time.Millisecond)
 	if s.w.changes() != asked {
-		s.w.t.Error("something was sent before Y")
+		s.w.t.Error("something was sent before " + answer)
 	}
-	s.press("Y")
+	s.press(answer)
 }
