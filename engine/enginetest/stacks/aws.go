@@ -27,13 +27,14 @@ var scopeShape = regexp.MustCompile(`^([0-9]{12})/([a-z0-9-]+)$`)
 // publicAPI matches the resource types and the SAM events that create an API Gateway endpoint.
 var publicAPI = regexp.MustCompile(`\b(ApiGateway::RestApi|ApiGatewayV2::Api|(Serverless::|Type: )(Http)?Api)\b`)
 
-// cheapStacks returns the paths in dir that a run on AWS tests by default. None of their resources has a fixed name,
-// and with cheapParameters only two alarms are billed by the hour.
+// cheapStacks returns the paths in dir that a run on AWS tests by default, starting with the questions. None of
+// their resources has a fixed name, and with cheapParameters only two alarms are billed by the hour.
 func cheapStacks(dir string) []string {
-	names := []string{
+	names := lists.Map(questions, func(q question) string { return filepath.Join(questionsDir, q.template) })
+	names = append(names,
 		"native/uploads.yaml", "sam/notes.yaml", "typical/invoice-run.yaml", "typical/network.yaml",
 		"typical/parcel-events.json", "typical/weather-api.json", "typical/web-api.yaml", "unproven",
-	}
+	)
 	return lists.Map(names, func(name string) string { return filepath.Join(dir, name) })
 }
 
@@ -123,6 +124,9 @@ func (a *account) ask(files []string, in io.Reader, out io.Writer) error {
 		}
 		name := filepath.Base(file)
 		fmt.Fprintf(out, "  stack %s-%d from %s:\n    %s\n", a.prefix, i+1, name, strings.Join(t.Types(), ", "))
+		if q := questionOf(file); q != nil {
+			fmt.Fprintf(out, "    It asks: %s\n", q.text)
+		}
 		if args := cheapParameters[name]; args != nil {
 			fmt.Fprintf(out, "    %s leaves out what is billed by the hour.\n", strings.Join(args, " "))
 		}
@@ -130,7 +134,7 @@ func (a *account) ask(files []string, in io.Reader, out io.Writer) error {
 	if withAPI > 0 {
 		fmt.Fprintf(out, "%d of the stacks have a public API, which anyone can call while they exist.\n", withAPI)
 	}
-	fmt.Fprintln(out, "Each stack that can be exported also becomes a CloudFormation stack of that name for a while.")
+	fmt.Fprintln(out, "Each stack that asks nothing and can be exported also becomes a CloudFormation stack of that name for a while.")
 	fmt.Fprintf(out, "The functions' log groups stay, and so do the buckets %s.\n", strings.Join(a.buckets(), " and "))
 	fmt.Fprintln(out, "Use an empty account, because the traces of this run can show the account's other resources.")
 	fmt.Fprintln(out, "Ctrl-C stops the run and removes the stacks.")

@@ -34,6 +34,9 @@ const (
 	testKeyID   = "AKIA" + testAccount
 	testSecret  = "canary-secret-access-key"
 	weatherAPI  = "typical/weather-api.json"
+
+	addedProperty = "questions/added-property.yaml"
+	globalTable   = "questions/global-table.yaml"
 )
 
 // accountCase is one run against the stand-in for a real account.
@@ -63,10 +66,35 @@ func TestTheWayToARealAccountOnThisMachine(t *testing.T) {
 		traces:     []string{`"Action":"Import","LogicalResourceId":"ForecastFunction"`, "CreateVpc", exampleAccount},
 		neverCalls: "CreateNatGateway",
 	}, {
+		name:  "the open questions",
+		files: []string{"questions/new-grant.yaml", addedProperty, "questions/rest-stage.yaml", globalTable},
+		says: []string{"4 of 4 lived", "ends?\n    this cloud cannot tell", "returned null", "has added?\n    yes",
+			`Users.AutoVerifiedAttributes was absent, then ["email"], and after the rollback is absent`,
+			`["email"]}, and after the rollback is {"AttributesRequireVerificationBeforeUpdate":[]}`,
+			"stage work, and leave no drift?\n    yes", `Stage.Description was absent, and is "Second release"`,
+			"table work, and leave no drift?\n    yes", "Table.GlobalSecondaryIndexes was absent, and is [{"},
+		traces:     []string{"has added?\n    yes", `"TypeName":"AWS::DynamoDB::GlobalTable"`},
+		neverCalls: "CreateChangeSet",
+	}, {
+		name:  "an edit is refused",
+		files: []string{globalTable},
+		fault: &awssim.Fault{Operation: "UpdateResource", Kind: awssim.Denied},
+		says:  []string{"drift?\n    no: ", "Table.GlobalSecondaryIndexes was absent, and is absent", "BROKEN"},
+	}, {
+		name:  "a rollback is refused",
+		files: []string{addedProperty},
+		fault: &awssim.Fault{Operation: "UpdateResource", Kind: awssim.Denied, Skip: 1, Times: -1},
+		says:  []string{"has added?\n    no: ", `then ["email"], and after the rollback is ["email"]`, "BROKEN"},
+	}, {
+		name:        "an interrupt before the answers",
+		files:       []string{addedProperty, globalTable},
+		interruptAt: "UpdateResource",
+		says:        []string{"no answer: see the row of added-property.yaml", "no answer: see the row of global-table.yaml"},
+	}, {
 		name:      "an emulator with its own certificate",
-		files:     []string{"sam/notes.yaml", "unproven/custom-resource.yaml", "native/uploads.yaml"},
+		files:     []string{"sam/notes.yaml", "unproven/custom-resource.yaml", "native/uploads.yaml", "questions/new-grant.yaml"},
 		behindTLS: true,
-		says:      []string{"3 templates on https://127.0.0.1:", "3 of 3 lived", ", answered"},
+		says:      []string{"4 templates on https://127.0.0.1:", "4 of 4 lived", ", answered"},
 	}, {
 		name:       "another account",
 		account:    "999999999999",

@@ -34,9 +34,10 @@ type life struct {
 	// abort ends at the second interrupt, and kills the running command.
 	abort context.Context
 
-	step  string // that is under way
-	stack string // as the program names it: orders@123456789012/eu-west-1
-	cut   *cut
+	step    string // that is under way
+	stack   string // as the program names it: orders@123456789012/eu-west-1
+	lastRun string
+	cut     *cut
 
 	mayExist bool              // a deploy has started
 	away     bool              // CloudFormation may have the stack
@@ -87,6 +88,9 @@ func (l *life) live(ctx context.Context) error {
 		}
 		defer srv.Close()
 		l.at.via = srv.URL
+	}
+	if l.inquiry != nil {
+		return l.steps(ctx, l.questionSteps()...)
 	}
 	defer l.unrestrict()
 	return l.steps(ctx,
@@ -222,6 +226,7 @@ func (l *life) recover(ctx context.Context) error {
 
 // deploy deploys until nothing is left to do. What a plan could only wait for is done by the next run.
 func (l *life) deploy(ctx context.Context) error {
+	l.mayExist = true
 	return l.repeat(ctx, l.with("deploy", l.consent()...))
 }
 

@@ -38,6 +38,7 @@ type result struct {
 	killed    string   // where the deploy was: "CreateRole, executed and not answered"; "" where it ended before
 	asked     []string // uncertain creates that needed a user's decision
 	travelled bool     // to CloudFormation and back
+	inquiry   *inquiry // nil unless the template is for a question, and the cloud is an account
 	step      string   // that broke, "" for none
 	why       string
 	stopped   bool     // by an interrupt, and not by a failure
@@ -94,6 +95,9 @@ func (o options) live(ctx context.Context, dir string, files []string) ([]*resul
 func (o options) one(ctx, cleanUp context.Context, cloud cloud, dir, file string, n int) (*result, *place) {
 	began := time.Now()
 	r := &result{file: file, dir: dir}
+	if q := questionOf(file); q != nil && o.account != nil {
+		r.inquiry = &inquiry{question: q}
+	}
 	defer func() { r.took = time.Since(began) }()
 	if ctx.Err() != nil {
 		r.step = "not started"

@@ -24,7 +24,9 @@ func TestOurTemplatesSurviveAKill(t *testing.T) {
 		kill  bool
 		paths []string
 	}{
-		{"sim", true, []string{stacks + "native", stacks + "typical", stacks + "unproven", stacks + "cdk", stacks + "sam"}},
+		{"sim", true, []string{
+			stacks + "native", stacks + "typical", stacks + "unproven", stacks + questionsDir, stacks + "cdk", stacks + "sam",
+		}},
 		{"ministack", true, []string{stacks + "native/uploads.yaml", stacks + "native/clicks.yaml"}},
 		// ministack ignores Cloud Control's tokens, so nothing can recover those creates there.
 		// It also gives a JWT authorizer settings that nobody sent, so recovery cannot prove it ours. crashtest kills orders.yaml on moto.

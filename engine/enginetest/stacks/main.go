@@ -1,6 +1,7 @@
 // Command stacks tests each template of a folder with the real program: plan, deploy, kill, recover, deploy, update, and destroy, with a plan
 // without changes after each deploy. Before the destroy, a template's stack goes to CloudFormation and back, unless it has an obstacle.
 // Then it checks for leftovers. Except for that import, the simulated cloud allows only what "reclaim policy" prints.
+// In an account, the first stacks answer open questions instead (questions.go).
 // A folder with CDK assemblies in or below it stands for those.
 //
 //	go run ./engine/enginetest/stacks [-cloud sim|ministack] [-seed N] FOLDER|FILE ...
@@ -86,7 +87,8 @@ func (o options) testAndReport(ctx context.Context, dir string, files []string) 
 	results, err := o.live(ctx, dir, files)
 
 	var text strings.Builder
-	fmt.Fprintln(&text, heading)
+	fmt.Fprintf(&text, "%s\n\n", heading)
+	reportAnswers(&text, results)
 	if failed := report(&text, results); failed > 0 {
 		err = errors.Join(err, fmt.Errorf("%d of %d templates did not pass", failed, len(files)))
 	}

@@ -28,6 +28,7 @@ type answer struct {
 	Stack    string
 	Problems []struct{ ID, Message string }
 	Result   struct {
+		RunID string `json:"execution"`
 		Items []struct {
 			ID, Type, Action, Result, Reason, Detail, Physical string
 			Calls, Needs                                       []string
@@ -126,6 +127,7 @@ func (c *command) wait() (*answer, error) {
 		return nil, fmt.Errorf("%s printed no answer: %w: %s", c.cmd.Args[1], err, tail(c.notes.String()))
 	}
 	c.life.noteFunctions(a)
+	c.life.lastRun = cmp.Or(a.Result.RunID, c.life.lastRun)
 	return a, nil
 }
 

@@ -56,8 +56,8 @@ func TestARealAccountNeedsItsScopeGivenAndTyped(t *testing.T) {
 		if (err == nil) != agreed {
 			t.Errorf("after %q: %v", typed, err)
 		}
-		wantAll(t, shown.String(), "AWS::S3::Bucket", a.prefix, "3 of the stacks have a public API", "empty account",
-			"continue on "+endpoint)
+		wantAll(t, shown.String(), "AWS::S3::Bucket", a.prefix, "4 of the stacks have a public API", "empty account",
+			"continue on "+endpoint, a.prefix+"-1 from new-grant.yaml", "It asks: Does an edit of a global table")
 	}
 }
 
