@@ -3,13 +3,18 @@ package store
 import (
 	"context"
 	"errors"
+	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	bolt "go.etcd.io/bbolt"
 
 	"reclaim/engine/model/record"
+	"reclaim/store/bucket"
+	"reclaim/store/teamlog"
 )
 
 // openWith opens the store with a future version's migrations.
@@ -194,4 +199,34 @@ func schemaAndMarks(t *testing.T, path string) (version string, marks int) {
 		t.Fatal(err)
 	}
 	return version, marks
+}
+
+// Until a team store is upgraded, only the older version can deploy. It shares this machine's copy, and refuses a newer schema.
+func TestACopyKeepsTheSchemaOfItsTeamStore(t *testing.T) {
+	shared := t.TempDir()
+	older := schemaOf(migrations) - 1
+	m := manifest{Format: teamlog.Format, Schema: older, ID: "team", Ancestors: []string{}}
+	if err := os.WriteFile(filepath.Join(shared, manifestName), m.encode(), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	laptop := Place{Dir: t.TempDir(), Team: &Team{URL: "file://" + shared, Bucket: bucket.Folder(shared), Wait: time.Minute}}
+	wantAfterRead := func(when string, want int) {
+		t.Helper()
+		s, err := Open(laptop.Dir, Options{Team: laptop.Team, ReadOnly: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := s.Close(); err != nil {
+			t.Fatal(err)
+		}
+		if got, _ := schemaAndMarks(t, filepath.Join(laptop.Dir, fileName)); got != strconv.Itoa(want) {
+			t.Errorf("%s has schema %s, want %d", when, got, want)
+		}
+	}
+	wantAfterRead("a new copy", older)
+	wantAfterRead("an existing copy", older)
+	if _, err := Upgrade(t.Context(), Place{Dir: t.TempDir(), Team: laptop.Team}, false, nil); err != nil {
+		t.Fatal(err)
+	}
+	wantAfterRead("the copy of an upgraded store", older+1)
 }

@@ -106,6 +106,8 @@ func (s *Store) identify(table []migration) error {
 	switch current := schemaOf(table); {
 	case sealed != seal{}:
 		return sealed.admits(s.opts)
+	case s.team != nil && copyMayKeep(version):
+		return nil
 	case version < current && s.team != nil: // this migrates only the copy, not the team's store
 		return s.migrate(table)
 	case version > current:

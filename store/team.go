@@ -182,7 +182,13 @@ func (t *team) createCopy() error {
 	if err := os.RemoveAll(filepath.Join(t.store.dir, refreshedName)); err != nil {
 		return err
 	}
-	_, err = create(t.store.dir, nil, func(tx *tx) error { return errors.Join(tx.putManifest(m), tx.put(bucketMeta, metaCopyOf, t.URL)) })
+	schema := schemaOf(migrations)
+	if copyMayKeep(m.Schema) {
+		schema = m.Schema
+	}
+	_, err = create(t.store.dir, nil, func(tx *tx) error {
+		return errors.Join(tx.putManifest(m), tx.put(bucketMeta, metaSchema, schema), tx.put(bucketMeta, metaCopyOf, t.URL))
+	})
 	return err
 }
 

@@ -179,6 +179,9 @@ func (t *team) checkManifest(ctx context.Context) error {
 		return err
 	}
 	return t.store.live.update(func(tx *tx) error {
+		if err := tx.followUpgrade(m); err != nil {
+			return err
+		}
 		if slices.Equal(tx.Ancestors(), m.Ancestors) {
 			return nil
 		}

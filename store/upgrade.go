@@ -11,6 +11,22 @@ import (
 var errNotUpgraded = fmt.Errorf("%w, so %w. When the whole team has this version, run reclaim store upgrade",
 	record.ErrOlder, record.ErrReadOnly)
 
+// copyMayKeep reports whether the copy of a team store can have a schema without a migration. The copy then has the schema of
+// its store. All versions on a machine share the copy, and until the upgrade only the older one can deploy or roll back.
+func copyMayKeep(schema int) bool {
+	current := schemaOf(migrations)
+	return schema > schemaWithoutSources && schema <= current && current <= newestWithSameRows
+}
+
+// followUpgrade raises a copy to the schema of its store, which keeps out the versions that would misread the new entries.
+func (t *tx) followUpgrade(m manifest) error {
+	version, err := t.schema()
+	if err != nil || version >= m.Schema {
+		return err
+	}
+	return t.put(bucketMeta, metaSchema, m.Schema)
+}
+
 // checkUpgraded returns an error unless the bucket's store has this version's schema.
 func (t *team) checkUpgraded(ctx context.Context) error {
 	if _, err := t.manifest(ctx); err != nil {
