@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/service/lambda"
@@ -14,6 +15,7 @@ import (
 const (
 	// grantedResponse is what the new code of new-grant.yaml returns if it may read its parameter.
 	grantedResponse = `"hello"`
+	earlierResponse = `"first release"`
 	// grantPatience is how long the test calls a function that fails, to measure how late its grant is.
 	grantPatience = 2 * time.Minute
 )
@@ -54,11 +56,13 @@ func (i *inquiry) awaitGrant(invoke func() (response string, _ error)) error {
 		return err
 	}
 	i.note("the first call after the deploy returned %s", response)
-	switch response {
-	case grantedResponse:
+	switch {
+	case response == grantedResponse:
 		return nil
-	case "null":
-		return fmt.Errorf("%w, because it does not run the function's code", errCannotTell)
+	case response == earlierResponse:
+		return fmt.Errorf("%w: the function still had its earlier code", errNo)
+	case !strings.Contains(response, "AccessDenied"): // For example, an emulator runs no code, or lacks boto3.
+		return fmt.Errorf("%w, because the function neither succeeded nor was denied", errCannotTell)
 	}
 	for time.Since(deployed) < grantPatience {
 		time.Sleep(time.Second)
