@@ -72,9 +72,11 @@ publish-as: ## Set the module's address: make publish-as HOST/OWNER/reclaim
 # The parsing of certificates would only cost time.
 TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -p $(shell expr $$(nproc 2>/dev/null || sysctl -n hw.ncpu) + 1) -parallel 8
 
-# The slowest packages go first, so that no core idles at the end. The providers' tests would compile seven more SDK clients.
+# The slowest packages go first, so that no core idles at the end. The providers' tests would compile seven more SDK clients,
+# and the suites of engine/enginetest are whole stories.
 test: ## Run the everyday tests
-	$(TEST) -short -timeout 30m ./ui/cli/e2e ./ui/tui ./store/... ./engine/... ./ui/...
+	$(TEST) -short -timeout 30m ./ui/cli/e2e ./ui/tui ./engine/deploy \
+		$$($(GO) list ./store/... ./engine/... ./ui/... | grep -vE '/(enginetest|s3test)')
 
 test-full: ## Also test the providers, searches, crash points, screens, manual and emulators
 	$(TEST) -count=1 -timeout 75m -tags long,crash ./ui/cli/e2e ./ui/tui ./engine/enginetest/... ./...

@@ -30,10 +30,8 @@ var retriesToCheck = flag.Int("retries", 40, "how many unfinished retries TestEv
 // A subtest's name is its seed, so -run and RAPID_SEED repeat a failure.
 func TestEveryRowIsTrueAfterSeveralEndings(t *testing.T) {
 	const spareDays = 10 // On some days, the first or second attempt succeeds.
+	testtool.Long(t)
 	want := *retriesToCheck
-	if testing.Short() {
-		want = 1
-	}
 	t.Logf("RAPID_SEED=%d", testtool.Seed())
 	var days, played, checked int
 	for ; checked < want && days < want+spareDays; days++ {

@@ -27,12 +27,9 @@ var sequencesToPlay = flag.Int("sequences", 14, "how many sequences TestHomeIsQu
 
 // A subtest's name is its seed, so -run and RAPID_SEED repeat a failure.
 func TestHomeIsQuietOnlyIfAllWorkIsDone(t *testing.T) {
-	count := *sequencesToPlay
-	if testing.Short() {
-		count = 2
-	}
+	testtool.Long(t)
 	t.Logf("RAPID_SEED=%d", testtool.Seed())
-	for n := range count {
+	for n := range *sequencesToPlay {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			inShortWorld(t, func(w *world) {
 				s := &sequence{world: w, dice: rand.New(rand.NewPCG(testtool.Seed(), uint64(n))), written: roleValues{},

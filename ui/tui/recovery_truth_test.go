@@ -54,7 +54,7 @@ type incident struct {
 
 // A subtest's name has the command, the ending and the occasion, so -run and RAPID_SEED repeat a failure.
 func TestEveryRowIsTrueAfterAnyEnding(t *testing.T) {
-	const incidentsIfShort = 8
+	testtool.Long(t)
 	const sharedKills = 25 // A deploy that will fail begins like one that will succeed.
 	t.Logf("RAPID_SEED=%d", testtool.Seed())
 	dice := rand.New(rand.NewPCG(testtool.Seed(), 0))
@@ -81,7 +81,7 @@ func TestEveryRowIsTrueAfterAnyEnding(t *testing.T) {
 		})
 	}
 	played := 0
-	for _, in := range testtool.Sample(t, len(incidents)/incidentsIfShort, incidents) {
+	for _, in := range incidents {
 		t.Run(fmt.Sprint(in.name, "-", in.ending, "-", in.occasion), func(t *testing.T) {
 			played++
 			inShortWorld(t, func(w *world) { w.play(in).check(seen) })
