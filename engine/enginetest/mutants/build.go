@@ -20,9 +20,10 @@ import (
 const (
 	// scriptsFolder has the tests that start the built program.
 	scriptsFolder = "ui/cli/e2e"
-	// withLimits is a shell script that limits a process to 20 seconds of CPU time and 4 GB, because a mutant can loop
-	// for ever. Unlike a short timeout, these limits do not depend on the machine's load.
-	withLimits = `ulimit -t 20; ulimit -d 4000000; exec "$0" "$@"`
+	// withLimits is a shell script that limits a process to 5 seconds of CPU time and 4 GB, because a mutant can loop
+	// for ever, and a long search would be repeated for each suspect. Unlike a short timeout, these limits do not
+	// depend on the machine's load.
+	withLimits = `ulimit -t 5; ulimit -d 4000000; exec "$0" "$@"`
 )
 
 // scriptsByTest has the scripts that each test runs. Each script is treated as a test of its own.
