@@ -64,3 +64,24 @@ func TestAnUnknownImportWaitsForNoResourceOfTheImporter(t *testing.T) {
 		t.Errorf("it waits for %v of plan %q", awaited, answer.Version)
 	}
 }
+
+func TestAnImportIsCertainToChangeOnlyIfItsSourceGetsAnotherID(t *testing.T) {
+	for name, c := range map[string]struct {
+		source Item
+		want   bool
+	}{
+		"a first create":                   {createOf("Table"), true},
+		"a create of a deleted object":     {createOf("Table", func(it *Item) { it.Rev = 3 }), false},
+		"a create in the place of another": {createOf("Table", deletingFirst("Old")), false},
+		"a create of another resource":     {createOf("Queue"), false},
+		"a replacement that creates first": {itemOf("Table", action.Replace, withOrder(CreateFirst)), true},
+		"a replacement that deletes first": {itemOf("Table", action.Replace, withOrder(DeleteFirst)), false},
+		"a blocked replacement":            {blockedOf("Table", withOrder(CreateFirst)), false},
+		"an update":                        {updateOf("Table"), false},
+	} {
+		earlier := Earlier{entryWith(t, "Other", createOf("Table")).Plan, entryWith(t, "Data", c.source).Plan}
+		if got := earlier.BringsNew("Data:Table"); got != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
