@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/diff"
 	"reclaim/engine/model/value"
 )
 
@@ -39,4 +40,22 @@ func TestARefusedUndoLeavesTheValueOfTheRelease(t *testing.T) {
 	s.when("its update is unfinished", updating("Note: bad"), live("Note: bad")).has(desired("Note"), "bad")
 	s.when("an earlier rollback's update is unfinished", had("Note: bad"), updating("Note: good")).has(desired("Note"), "bad")
 	s.when("the release has left the record as it was", live("Note: theirs")).has(desired("Note"), "good")
+}
+
+// S24: an earlier update has dropped Note, and AWS has kept the value.
+func TestAValueThatAWSHasKeptIsReportedUntilSomethingWritesIt(t *testing.T) {
+	staying := func(o outcome) any { return joined(o.ValuesThatStay(&o.item)) }
+	keptByAWS := func(w *world) {
+		w.schema.Param("Note").Loose = true
+		had("Note: release")(w)
+		in := diff.Input{Schema: w.schema, Desired: w.template, Recorded: w.record.Params, Observed: &w.object,
+			Sealer: w.env.Sealer, Deployed: true}
+		w.record.Echo = diff.Write{Input: in, Fields: diff.Compare(in).Fields, After: &w.object}.Echo(w.template)
+		recorded("Note: null")(w)
+	}
+	s := given(t, keptByAWS)
+	s.when("nothing changes").plans("noop").has(staying, "Note")
+	s.when("another value changes", resized).plans("update").has(staying, "Note")
+	s.when("the template sets the value", declares("Note: earlier")).has(staying, "")
+	s.when("the object is replaced", renamed).has(staying, "")
 }

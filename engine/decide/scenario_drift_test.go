@@ -96,3 +96,21 @@ func TestAPlanWarnsThatAnUpdateResolvesSecretsDespiteKeptDrift(t *testing.T) {
 	s.when("no update can send the secret", resized, deployed("Note: null, Shape: "+secret)).omits(words.SecretNotKept)
 	s.when("drift is undone", undoingDrift, resized).omits(words.SecretNotKept)
 }
+
+// S66: another tool has pointed the service Orders to its own task definition, and has deleted ours.
+func TestAChangeIsBlockedOnlyIfItWouldSendADeletedRevision(t *testing.T) {
+	const blocked = "blocked: dependency absent"
+	hasRelease := func(w *world) {
+		members := []resource.Field{{Name: "Task", Type: resource.TString}, {Name: "Count", Type: resource.TString}}
+		release := resource.Field{Name: "Release", Type: resource.TObject, Mode: resource.Mutable, Fields: members}
+		w.schema.Params = append(w.schema.Params, release)
+	}
+	s := given(t, hasRelease, with("Task", assignedID, revision, gone), used("Task", 2),
+		declares("Release: {Task: {Ref: Task}, Count: one}"),
+		recorded("Release: {Task: id-task, Count: one}"), live("Release: {Task: theirs, Count: one}"))
+	s.when("nothing is edited").plans("noop")
+	s.when("another property is edited", resized).sends("PutSize")
+	s.when("another member of that property is edited", declares("Release: {Task: {Ref: Task}, Count: two}")).sends("PutRelease")
+	s.when("an edit sends its ID", declares("Note: {Ref: Task}")).plans(blocked).says(words.NeedsDeletedRevision)
+	s.when("the service is replaced", renamed).plans(blocked).says(words.NeedsDeletedRevision)
+}

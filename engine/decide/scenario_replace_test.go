@@ -25,7 +25,7 @@ func TestARevertedTemplateReturnsOnlyToAnIntactPredecessor(t *testing.T) {
 	s.when("it is no longer ours", predecessor(recreatedOutside)).has(returnsTo, 0)
 	s.when("it may be somebody else's", predecessor(noUniqueID, noNonce, live("Size: 9"))).has(returnsTo, 0)
 	s.when("it is only probably ours", predecessor(origin(record.Presumed))).has(returnsTo, 0)
-	s.when("it is half made", predecessor(halfMade, status(record.Retired))).has(returnsTo, 0)
+	s.when("it is half made", predecessor(halfMade, status(record.Retired))).has(returnsTo, 0).reads("orders")
 	s.when("it is being deleted", predecessor(status(record.Deleting))).has(returnsTo, 0)
 	s.when("the user deletes it", predecessor(selectedOrphan)).has(returnsTo, 0)
 	s.when("a call on it got no response", predecessor(callInTransit)).has(returnsTo, 0)

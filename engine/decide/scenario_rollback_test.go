@@ -29,6 +29,8 @@ func TestARollbackCreatesOnlyWhatItsRunsDeleted(t *testing.T) {
 	s.when("a retained object is gone", retained, gone).says(words.RollbackGone)
 	s.when("a retained object no longer fits", assignedID, retained, reshaped).says(words.RollbackStillExists)
 	s.when("the object must be replaced", renamed).plans(notRolledBack).says(words.RollbackWouldReplace)
+	s.when("no edit causes the replacement", halfMade, running(decide.RunState{MayRemake: true})).
+		plans(notRolledBack).omits(words.RollbackWouldReplace)
 	s.when("the old object is deleted", renamed, replacementOfLastRun).plans(replaces).says(words.RollbackCreatesAgain)
 	s.when("the old object is left", declares("Name: old"), predecessor()).plans(replaces).omits(words.RollbackKeepsNewOne)
 	s.when("the old object is being deleted", predecessor(status(record.Deleting))).says(words.RollbackKeepsNewOne)
@@ -228,4 +230,22 @@ func TestADeployReclaimsWhatARollbackRetainedWithoutAsking(t *testing.T) {
 	s = s.and(dependsOn("Role"), with("Role", brandNew, assignedID))
 	s.when("its dependency was deleted").plans("reclaim")
 	s.when("a value awaits that dependency", declares("Note: {Ref: Role}")).says(words.ParentMissing)
+}
+
+// S24: the failed run has made a deployment that its policy retains. RoleName names the API, and Note the stage.
+func TestARollbackNoticesARetainedRevisionThatStaysInService(t *testing.T) {
+	staysInService := func(o outcome) any { return o.RetainsServed(&o.item) }
+	ofStage := deployed("RoleName: api, Note: prod")
+	deployment := func(w *world) {
+		all(assignedID, revision, ofStage)(w)
+		w.schema.Stage = &resource.Stage{Type: "Test::Shop::Stage", Param: "Note", Serves: "Id"}
+	}
+	stage := with("Stage", unrecorded, ofStage, live("Id: id-orders"), func(w *world) { w.schema.Key = []string{"RoleName", "Note"} })
+	s := given(t, deployment, stage, destroying, createdBy(lastRun), deletionPolicy("Retain"))
+	s.when("the command is a destroy").plans("retain").has(staysInService, false)
+	s = s.and(func(w *world) { w.undo = &decide.Rollback{RunID: lastRun} })
+	s.when("the stage serves it").plans("retain").has(staysInService, true)
+	s.when("the stage serves another", with("Stage", live("Id: other"))).plans("retain").has(staysInService, false)
+	s.when("the rollback restores its predecessor", predecessor()).plans("retain").has(staysInService, false)
+	s.when("no policy retains it", deletionPolicy("Delete")).has(staysInService, false)
 }

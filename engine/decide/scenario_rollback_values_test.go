@@ -35,6 +35,15 @@ func TestARollbackSendsAManagedValueOnlyOverTheReleasesOwn(t *testing.T) {
 	s.when("a list is managed", ignoring("Steps"), deployed("Steps: [a, b]")).has(sizes, "")
 }
 
+// S24: the stored template has the size 3, and AWS cannot shrink the object.
+func TestAStoredTemplateKeepsTheOneWayValueThatAWSHas(t *testing.T) {
+	s := given(t, fromStore, oneWay(resource.OneWay{Path: "Size", IsLower: func(a, b string) bool { return a < b }}))
+	s.when("the release has raised it", had("Size: 4")).has(desired("Size"), "4").sends().says(words.OneWayKept)
+	s.when("it has grown since", recorded("Size: 4"), live("Size: 9")).has(desired("Size"), "9").sends()
+	s.when("an unfinished update has raised it", recorded("Size: null"), updating("Size: 5"), live("Size: 5")).has(desired("Size"), "5")
+	s.when("the release has lowered it", had("Size: 2")).has(desired("Size"), "3").sends("PutSize")
+}
+
 // S24, S32: the earlier secret is hunter2.
 func TestARollbackTakesASecretFromAReadOnlyIfItHasSentIt(t *testing.T) {
 	left := func(o outcome) any {

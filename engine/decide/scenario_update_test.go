@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
 
@@ -41,6 +42,16 @@ func TestAnUpdateThatDestroysDataNeedsApproval(t *testing.T) {
 		return len(decide.UpdateLosses(o.world.schema, param, value.Of(from), value.Of(to)))
 	}
 	o.equal(losses("Size", 3, 1), 1).equal(losses("Size", 1, 3), 0).equal(losses("Note", 3, 1), 0)
+}
+
+// S25: Code is a password that no read returns.
+func TestATakeOverNeedsApprovalToOverwriteSomebodyElsesPassword(t *testing.T) {
+	s := given(t, declares("Code: {Ref: Password}"), unrecorded, untagged, takingOver("orders"))
+	s.when("the value is no secret", declares("Code: v1")).plans("adopt needs adopt")
+	s = s.and(func(w *world) { w.schema.Param("Code").Sensitive = true })
+	s.when("the object is somebody else's").plans("adopt needs adopt, data-loss")
+	s.when("this stack has retained the object", retained).plans("adopt needs adopt")
+	s.when("it has retained another object", sibling("Sales", removed, retained)).plans("adopt needs adopt, data-loss")
 }
 
 // S30, S85
@@ -206,6 +217,9 @@ func TestAPlanWarnsBeforeItOverwritesAnOutsideRelease(t *testing.T) {
 	s.when("that image is not known yet", live("Label: v9"), with("Role", brandNew, assignedID),
 		declares("Label: {Ref: Role}")).
 		says(words.OverwritesRelease)
+	s.when("that image may stay the same, so that the release is kept", driftFlag(command.DriftKeep), live("Label: v9"),
+		with("Role", resized), used("Role", 2), recorded("Label: h1"), declares("Label: {Fn::GetAtt: Role.Hash}")).
+		plans("update").omits(words.OverwritesRelease, words.UndoesRelease)
 	s.when("another value has changed", live("Size: 9")).omits(words.UndoesRelease)
 	s.when("the object is replaced", live("Label: v9"), renamed).omits(words.UndoesRelease)
 	s.when("a rollback asks separately", liveOutput("Hash: h2"), rollingBack).omits(words.UndoesRelease)

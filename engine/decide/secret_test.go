@@ -21,6 +21,8 @@ func TestSecretNames(t *testing.T) {
 	})
 	onAnn := func(s *Subject) { s.Record.Key["Users"], s.Look.Obs.Params["Users"] = "ann", value.Of([]string{"ann"}) }
 	triedSecret := func(s *Subject) { s.Record.Params["Name"] = s.Sealer.Seal(secret("orders")) }
+	task := fakes.Class("Test::Task", resource.Named, resource.TagList, "Name", func(s *resource.Schema) { s.InARN = "Shape" })
+	inFamily := func(s *Subject) { s.Record.Params["Shape"] = s.Sealer.Seal(secret("round")) }
 	for name, tt := range map[string]struct {
 		of   Subject
 		want action.Kind
@@ -32,6 +34,8 @@ func TestSecretNames(t *testing.T) {
 		"a plain member":         {recorded(policy, onAnn, desired("Users", value.ListOf(secret("ann"), value.Of("bob")))), action.Update},
 		"another property":       {wanted(named, desired("Label", secret("x"))), action.Create},
 		"an update":              {recorded(named, hidden, desired("Size", 4)), action.Update},
+		"a new part of an ARN":   {recorded(task, inFamily, desired("Shape", secret("square"))), action.Blocked},
+		"a deployed part of one": {recorded(task, inFamily, desired("Shape", secret("round")), desired("Name", "next")), action.Replace},
 		"a take-over":            {wanted(named, hidden, there(owner()), adopt("")), action.Adopt},
 		"an older version's try": {recorded(named, hidden, judged(verdict.NotCreated), triedSecret), action.Create},
 		"a try under a new name": {recorded(named, desired("Name", secret("other")), judged(verdict.NotCreated), triedSecret), action.Blocked},
