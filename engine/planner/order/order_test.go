@@ -1,12 +1,15 @@
 package order
 
 import (
+	"errors"
 	"slices"
 	"testing"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/enginetest/drafts"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner/pass"
 	"reclaim/engine/state"
@@ -74,6 +77,58 @@ func TestARulePrecedesItsGroupUnlessThatClosesACycle(t *testing.T) {
 		putBeforeGroup(rule, group, []string{"Group"}, p.Items)
 		if !slices.Equal(rule.DependsOn, c.wantRule) || !slices.Equal(group.After, c.wantOfGroup) {
 			t.Errorf("%s: the rule waits for %q, and the group for %q", name, rule.DependsOn, group.After)
+		}
+	}
+}
+
+// S60
+func TestALinkIsNotDetachedWhileItMayCarryAnObject(t *testing.T) {
+	network := []string{declare("Link", "Link", "Of: new"), declare("Nat", "Plain", "Label: public")}
+	reads := func(look decide.Look) change {
+		return func(d *pass.Draft) {
+			block("Nat")(d)
+			d.Subjects[d.Planned("Nat").Ref()].Look = look
+		}
+	}
+	for name, c := range map[string]struct {
+		nat  change
+		want verdict.Kind
+	}{
+		"it is unchanged":       {act("Nat", action.Noop), verdict.StillUsed},
+		"it cannot be read":     {reads(decide.Look{Err: errors.New("denied")}), verdict.StillUsed},
+		"a read finds nothing":  {reads(decide.Look{}), ""},
+		"a read shows no usage": {editFrom("Nat", "Label", "private"), ""},
+	} {
+		d := draftOf(t, network, changes{editFrom("Link", "Of", "old"), c.nat})
+		PlanEarlyDeletes(d)
+		if got := d.Planned("Link").Reason; got != c.want {
+			t.Errorf("%s: the link is blocked as %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+// S61
+func TestAnEditWaitsWithTheGuardedChangeThatItCauses(t *testing.T) {
+	fleet := []string{
+		declare("Image", "Plain", ""),
+		declare("Web", "Plain", "Uses: !GetAtt Image.Size", "UpdatePolicy: {AutoScalingRollingUpdate: {MaxBatchSize: 1}}"),
+	}
+	follows := with("Web", func(it *plan.Item) { it.Fields[0].Follows = []string{"Image"} })
+	isUnfinished := with("Web", func(it *plan.Item) { it.Status = record.Creating })
+	for name, c := range map[string]struct {
+		changes changes
+		want    string
+	}{
+		"it needs an approval":     {changes{follows, need("Web", plan.GrantUnguarded)}, "Image Web"},
+		"it is blocked":            {changes{follows, block("Web")}, "Image Web"},
+		"it needs none":            {changes{follows}, ""},
+		"it has another cause":     {changes{need("Web", plan.GrantUnguarded)}, ""},
+		"its create is unfinished": {changes{follows, block("Web"), isUnfinished}, ""},
+	} {
+		d := draftOf(t, fleet, append(changes{edit("Image"), editFrom("Web", "Uses", "old")}, c.changes...))
+		HoldSourcesOfGuarded(d)
+		if got := drafts.IDsWhere(d, isGrouped); got != c.want {
+			t.Errorf("%s: grouped %q, want %q", name, got, c.want)
 		}
 	}
 }

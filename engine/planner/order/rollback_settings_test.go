@@ -48,6 +48,7 @@ func TestWhichUpdatesOfARollbackAreSettings(t *testing.T) {
 		c.jobs.Fields = append(c.jobs.Fields, diff.Field{Path: "Label"})
 	}
 	isHandler := func(c settingCase) { c.api.Type = custom }
+	readLacksIt := func(c settingCase) { c.jobs.Fields[0].Observed = value.Value{} }
 	swapsItem := restores("Indexes", []any{"byOwner"}, []any{"byUser"})
 	awaited := value.Wait("Jobs.Arn")
 	revoke := exposure.Change{Kind: exposure.Statement, Effect: exposure.Narrower, Removed: true}
@@ -60,6 +61,8 @@ func TestWhichUpdatesOfARollbackAreSettings(t *testing.T) {
 		"a removed plain property":    {restores("Note", nil, "a"), true},
 		"a removed tag":               {both(restores("Tags[Key=a].Value", nil, "a"), func(c settingCase) { c.schema.TagParam = "Tags" }), true},
 		"an added member":             {restores("Options.Mode", "a", nil), true},
+		"one that a try has removed":  {both(restores("Options.Mode", "a", nil), readLacksIt), true},
+		"an update without a write":   {func(c settingCase) { c.jobs.Fields = nil }, true},
 		"a swapped item":              {swapsItem, true},
 		"a function's swapped item":   {both(swapsItem, isFunction), true},
 		"an index that only goes":     {both(restores("Indexes", []any{"byOwner", "byUser"}, []any{"byUser"}), isTable), true},
@@ -82,7 +85,7 @@ func TestWhichUpdatesOfARollbackAreSettings(t *testing.T) {
 		"a removed member":            {restores("Options.Mode", nil, "a"), false},
 		"a removed item":              {restores("Indexes", []any{"byOwner"}, []any{"byOwner", "byUser"}), false},
 		"a renamed index":             {both(swapsItem, isTable), false},
-		"a part that a try has sent":  {both(restores("Options.Mode", "a", "a"), func(c settingCase) { c.jobs.Fields[0].Observed = value.Value{} }), false},
+		"a part that a try has sent":  {both(restores("Options.Mode", "a", "a"), readLacksIt), false},
 		"a part that AWS still shows": {both(restores("Options.Mode", "b", "a"), func(c settingCase) { c.jobs.Fields[0].Recorded = value.Value{} }), false},
 		"a handler uses it":           {isHandler, false},
 		"a version copies it":         {func(c settingCase) { c.ofUser.Captures = true }, false},
@@ -103,6 +106,19 @@ func TestWhichUpdatesOfARollbackAreSettings(t *testing.T) {
 		MarkSettings(d)
 		if s.jobs.Marks.IsSetting != c.isSetting {
 			t.Errorf("%s: IsSetting is %v", name, s.jobs.Marks.IsSetting)
+		}
+	}
+}
+
+// S24
+func TestAnUpdateIsNoSettingIfAnOutputHasTheChangedProperty(t *testing.T) {
+	matches := with("Jobs", func(it *plan.Item) { it.Fields = append(it.Fields, diff.Field{Path: "Label", Verdict: diff.Match}) })
+	for attribute, isSetting := range map[string]bool{"Note": false, "Label": true} {
+		stack := []string{declare("Jobs", "Plain", "Note: a, Label: b"), "Outputs: {Shared: {Value: !GetAtt Jobs." + attribute + "}}"}
+		d := draftOf(t, stack, changes{edit("Jobs"), matches})
+		MarkSettings(d)
+		if got := d.Planned("Jobs").Marks.IsSetting; got != isSetting {
+			t.Errorf("with an output of %s, IsSetting is %v", attribute, got)
 		}
 	}
 }
