@@ -88,6 +88,7 @@ func TestEachPassFollowsThoseThatItNeeds(t *testing.T) {
 		{"order.PutAliasesFirst", "guard.BlockDependents", "an alias may return although its function is blocked"},
 		{"guard.BlockDependents", "approve.MarkImpliedByYes", "a block clears the marks"},
 		{"guard.SettleSharedMembers", "note.RelateAccess", "a rule that another resource keeps is not revoked"},
+		{"order.KeepForHotfixes", "approve.GuardHotfixes", "an update that keeps all of a hotfix needs no approval"},
 		{"cause.Trace", "approve.GuardHotfixes", "what only follows another change needs no approval of its own"},
 		{"cause.Trace", "order.MarkSupportingResources", "only a resource with an edit of its own is served"},
 		{"order.GroupChanges", "order.DeploymentsAfterRoutes", "a deployment would be tied to all that its routes used"},

@@ -21,13 +21,16 @@ type Hotfixes struct {
 	Contested map[string]*record.Run // one of them has, or its dependents can only go back with it
 }
 
+// Has reports whether a run is one of the hotfixes.
+func (h Hotfixes) Has(run string) bool { return isAmong(run, h.Kept) || isAmong(run, h.Contested) }
+
 // KeepsAllOf reports whether a run is a hotfix of which the rollback takes nothing back.
 func (h Hotfixes) KeepsAllOf(run string) bool {
-	isRun := func(e *record.Run) bool { return e.ID == run }
-	isAmong := func(writers map[string]*record.Run) bool {
-		return slices.ContainsFunc(slices.Collect(maps.Values(writers)), isRun)
-	}
-	return isAmong(h.Kept) && !isAmong(h.Contested)
+	return isAmong(run, h.Kept) && !isAmong(run, h.Contested)
+}
+
+func isAmong(run string, writers map[string]*record.Run) bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(writers)), func(e *record.Run) bool { return e.ID == run })
 }
 
 // HotfixesAfter returns the hotfixes that the rollback of the run id meets on its way back to runs[target].

@@ -57,7 +57,7 @@ func TestOnlyOneFunctionLeavesTheGrantOfAnother(t *testing.T) {
 		w.want("variables after the rollback", fmt.Sprint(variablesOf(live.function("Api")), variablesOf(live.function("Worker"))),
 			"map[Carts:Carts-0] map[Audit:Audit-0]")
 		w.wantGrants("Audit", "Carts")
-		w.wantSays(out, words.AccessStayed)
+		w.wantSays(out, words.RollbackKeepsForCode)
 	})
 }
 
@@ -66,10 +66,11 @@ func TestARollbackThatKeepsAHotfixKeepsItsGrant(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
 		isHotfixFirst bool
+		wantExit      int
 		want          []string
 	}{
-		"the hotfix builds on the release": {false, []string{"Audit", "Orders"}},
-		"the release builds on the hotfix": {true, []string{"Orders"}},
+		"the hotfix builds on the release": {false, deploy.ExitBlocked, []string{"Audit", "Orders"}},
+		"the release builds on the hotfix": {true, deploy.ExitDone, []string{"Orders"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w world) {
@@ -90,11 +91,103 @@ func TestARollbackThatKeepsAHotfixKeepsItsGrant(t *testing.T) {
 				if !c.isHotfixFirst {
 					release(2, 2, after, "--only", "Api")
 				}
-				w.writesOf(deploy.ExitDone, "rollback", bad)
+				w.writesOf(c.wantExit, "rollback", bad)
 				w.wantGrants(c.want...)
 			})
 		})
 	}
+}
+
+// deployWithCode deploys an app in which Api has other code than Worker, and returns the run. No function has the variables
+// of the app's features, so that a grant alone changes no function.
+func (w world) deployWithCode(app featureApp, api int, flags ...string) (run string) {
+	w.Helper()
+	template := regexp.MustCompile(`Variables: \{.*?\}`).ReplaceAllString(withWorker(app).template(), "Variables: {Mode: live}")
+	_, out := w.deployShop(strings.Replace(template, fmt.Sprint("release = ", app.code), fmt.Sprint("api = ", api), 1), deploy.ExitDone, flags...)
+	return startedRun.FindStringSubmatch(out)[1]
+}
+
+// S24: the release changes Worker, and a hotfix then changes Api and the same policy.
+func TestARollbackTakesNoGrantFromAHotfixOfTheSameRole(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	type features = []string
+	for name, c := range map[string]struct {
+		good, bad, hotfix features
+		wantExit          int
+		want              features
+	}{
+		"the hotfix has the release's grant":  {nil, features{"Audit"}, features{"Audit", "Carts"}, deploy.ExitBlocked, features{"Audit", "Carts"}},
+		"the hotfix has revoked that":         {nil, features{"Audit"}, features{"Carts"}, deploy.ExitDone, features{"Carts"}},
+		"the release has swapped a grant":     {features{"Orders"}, features{"Audit"}, features{"Audit", "Carts"}, deploy.ExitBlocked, features{"Audit", "Carts", "Orders"}},
+		"the release has only revoked access": {features{"Orders"}, nil, features{"Carts"}, deploy.ExitDone, features{"Carts", "Orders"}},
+	} {
+		for policy, policyType := range map[string]string{"Role": "", "Policy": "AWS::IAM::Policy"} {
+			t.Run(name+" in "+policy, func(t *testing.T) {
+				inWorld(t, func(w world) {
+					app := func(code int, granted features) featureApp {
+						return withFeatures(code, granted...).with(func(a *featureApp) { a.policyType = policyType })
+					}
+					w.deployWithCode(app(1, c.good), 1)
+					bad := w.deployWithCode(app(2, c.bad), 1)
+					w.deployWithCode(app(2, c.hotfix), 2, "--only", "Api,"+policy)
+
+					for _, flags := range [][]string{nil, nil, {"--only", policy}} {
+						_, out := w.writesOf(c.wantExit, append([]string{"rollback", bad}, flags...)...)
+						w.wantGrants(c.want...)
+						w.want("the advice is to revert", strings.Contains(out, "first revert the release"), fmt.Sprint(c.wantExit != deploy.ExitDone))
+						w.want("a step needs an approval", strings.Contains(out, "--allow-overwrite"), "false")
+					}
+					w.wantIn(w.json(w.sent(putCode)), "release = 1")
+
+					w.deployWithCode(app(1, append(c.good, "Carts")), 2, "--end-hold", bad)
+					w.wantGrants(append(features{"Carts"}, c.good...)...)
+				})
+			})
+		}
+	}
+}
+
+// S24
+func TestARollbackLeavesAPolicyThatCannotKeepTheGrantOfAHotfix(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	const added = "  Added: {Type: AWS::IAM::Policy, Properties: {Roles: [!Ref Role], PolicyName: added, PolicyDocument: " +
+		`{Statement: [{Effect: %s, Action: "s3:GetObject", Resource: "*"}]}}}` + "\n"
+	for name, c := range map[string]struct{ effect, blocked string }{
+		"the release has added a policy": {"Allow", "Added"},
+		"the release has added a Deny":   {"Deny", "Policy"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				released := func(features ...string) featureApp {
+					return withFeatures(2, features...).with(func(a *featureApp) { a.extra = fmt.Sprintf(added, c.effect) })
+				}
+				w.deployWithCode(withFeatures(1), 1)
+				bad := w.deployWithCode(released("Audit"), 1)
+				w.deployWithCode(released("Audit", "Carts"), 2, "--only", "Api")
+
+				sent, out := w.writesOf(deploy.ExitBlocked, "rollback", bad)
+				w.wantSays(out, words.HotfixNeedsAccess)
+				w.want("it is blocked", regexp.MustCompile(`blocked +`+c.blocked).MatchString(out), "true")
+				w.want("writes", sent, fmt.Sprint([]string{putCode}))
+				w.want("the advice overwrites the hotfix", strings.Contains(out, "--allow-overwrite"), "false")
+			})
+		})
+	}
+}
+
+// S24
+func TestARollbackThatKeepsAnIndexForAHotfixSaysToRevert(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		w.deployWithCode(withIndexes(1), 1)
+		bad := w.deployWithCode(withIndexes(2, "ByDay"), 1)
+		w.deployWithCode(withIndexes(2, "ByDay"), 2, "--only", "Api")
+		sent, out := w.writesOf(deploy.ExitBlocked, "rollback", bad)
+		w.want("writes", sent, fmt.Sprint([]string{putCode}))
+		w.wantSays(out, words.RollbackLeavesForHotfix)
+	})
 }
 
 func TestNamingThePolicyWaitsOnlyForTheSelectedFunctions(t *testing.T) {

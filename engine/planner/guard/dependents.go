@@ -37,7 +37,7 @@ func BlockDependents(d *pass.Draft) {
 			it.BlockWith(it.DependsOn[j])
 		}
 		staysWithData := it.IsPart() && stays[it.Serves]
-		if it.Action == action.Blocked && !staysWithData && !it.Marks.MayKeepStream {
+		if it.Action == action.Blocked && !staysWithData && !it.Marks.MayKeepStream && !it.IsBlockedForHotfix() {
 			blocked[it.ID] = true
 		}
 	}

@@ -113,6 +113,11 @@ func (r *roleIndex) usersOf(roles []*plan.Item) []*plan.Item {
 	return lists.Filter(users, func(it *plan.Item) bool { return !isRevision(it) && r.schemaOf(it).RolePolicies == nil })
 }
 
+// isCrowded reports whether a policy's old grants may not fit beside the new ones in one of its roles.
+func (r *roleIndex) isCrowded(policy *plan.Item, roles []*plan.Item) bool {
+	return r.isInline(policy) && slices.ContainsFunc(roles, r.mayRunOutOfRoom)
+}
+
 // mayRunOutOfRoom reports whether several resources write inline policies of a role, whose old and new documents may not
 // all fit its quota. A single writer needs no estimate, because it gives up its old grants if IAM refuses it.
 func (r *roleIndex) mayRunOutOfRoom(role *plan.Item) bool {
