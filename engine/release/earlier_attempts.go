@@ -20,16 +20,22 @@ type EarlierWork struct {
 	ChangedAny bool
 	// Updated names the resources that those runs have changed in place, and that no other run has changed. It is sorted.
 	Updated []string
+	// RepeatsRollback is set if the run is no deploy, but a rollback that has been tried before.
+	RepeatsRollback bool
 }
 
 // EarlierWorkOf returns the work of the earlier attempts of a deploy, which need not have begun. The result is empty if
 // there is no complete deploy to roll back to.
 func EarlierWorkOf(v record.View, run *record.Run) (EarlierWork, error) {
 	all, err := v.Runs(run.Stack)
-	if err != nil || run.Verb != record.VerbDeploy {
+	if err != nil {
 		return EarlierWork{}, err
 	}
 	earlier := before(all, run)
+	if run.Verb != record.VerbDeploy {
+		undoesSameRun := func(e record.Run) bool { return e.Of != "" && e.Of == run.Of }
+		return EarlierWork{RepeatsRollback: slices.ContainsFunc(earlier, undoesSameRun)}, nil
+	}
 	sinceWholeDeploy := earlier[record.LastWhole(all, len(earlier))+1:]
 	attempts := earlierAttempts(v, sinceWholeDeploy, run)
 	if len(attempts) == 0 {

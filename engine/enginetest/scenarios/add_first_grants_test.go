@@ -138,7 +138,7 @@ func TestARollbackTakesNoGrantFromAHotfixOfTheSameRole(t *testing.T) {
 						w.want("the advice is to revert", strings.Contains(out, "first revert the release"), fmt.Sprint(c.wantExit != deploy.ExitDone))
 						w.want("a step needs an approval", strings.Contains(out, "--allow-overwrite"), "false")
 					}
-					w.wantIn(w.json(w.sent(putCode)), "release = 1")
+					w.wantSent(putCode, 3) // the release, the hotfix, and Worker's rollback
 
 					w.deployWithCode(app(1, append(c.good, "Carts")), 2, "--end-hold", bad)
 					w.wantGrants(append(features{"Carts"}, c.good...)...)
@@ -443,18 +443,53 @@ func TestNewCodeWaitsForItsGrant(t *testing.T) {
 	}
 }
 
+// interruptWait runs a command that waits for hours, and interrupts it after a minute.
+func (w world) interruptWait(args []string) {
+	w.Helper()
+	signals := make(chan os.Signal, 1)
+	time.AfterFunc(time.Minute, func() { signals <- os.Interrupt })
+	program := cli.App{Env: rig.NewApp(w.Dir, w.Cloud).Env, Stdin: strings.NewReader(""), Stdout: io.Discard, Stderr: io.Discard}
+	program.Signals = func() (<-chan os.Signal, func()) { return signals, func() {} }
+	began := time.Now()
+	exit := program.Run(w.Context(), append(args, "--store", w.App.StorePath))
+	w.want("the interrupt ends the wait", exit != deploy.ExitDone && time.Since(began) < 2*time.Minute, "true")
+}
+
+func TestARepeatedRollbackFinishesTheWaitForAGrant(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	const alias = `  Version%[1]d: {Type: AWS::Lambda::Version, DeletionPolicy: Retain, Properties: {FunctionName: !Ref Api}}
+  Live: {Type: AWS::Lambda::Alias, Properties: {Name: live, FunctionName: !Ref Api, FunctionVersion: !GetAtt Version%[1]d.Version}}
+`
+	for call, hasAlias := range map[string]bool{putCode: false, "UpdateResource": true} {
+		t.Run(call, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				release := func(app featureApp) (run string) {
+					if hasAlias {
+						app.extra = fmt.Sprintf(alias, app.code)
+					}
+					_, out := w.deployShop(app.template(), deploy.ExitDone)
+					return startedRun.FindStringSubmatch(out)[1]
+				}
+				release(withFeatures(1, "Audit"))
+				args := []string{"rollback", release(withFeatures(2)), "--visibility-delay", "3h"}
+				time.Sleep(4 * time.Hour)
+				w.interruptWait(slices.Concat(args, unattended))
+				w.wantGrants("Audit")
+
+				w.writesOf(deploy.ExitDone, args...)
+				w.want("the earlier code has waited", w.delayOf(call) >= 3*time.Hour, "true")
+			})
+		})
+	}
+}
+
 func TestARetryAfterAnInterruptFinishesTheWaitForAGrant(t *testing.T) {
 	testtool.Long(t)
 	inWorld(t, func(w world) {
 		w.deployShop(withFeatures(1).template(), deploy.ExitDone)
 		args := slices.Concat([]string{"deploy", w.WriteFile("shop.yaml", withFeatures(2, "Audit").template()), "--visibility-delay", "3h"}, unattended)
-		signals := make(chan os.Signal, 1)
-		time.AfterFunc(time.Minute, func() { signals <- os.Interrupt })
-		program := cli.App{Env: rig.NewApp(w.Dir, w.Cloud).Env, Stdin: strings.NewReader(""), Stdout: io.Discard, Stderr: io.Discard}
-		program.Signals = func() (<-chan os.Signal, func()) { return signals, func() {} }
-		began := time.Now()
-		exit := program.Run(w.Context(), append(args, "--store", w.App.StorePath))
-		w.want("the interrupt ends the wait", exit != deploy.ExitDone && time.Since(began) < 2*time.Minute, "true")
+		w.interruptWait(args)
 		w.wantSent(putPolicy, 2)
 		w.wantSent(putSettings, 0)
 
