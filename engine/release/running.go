@@ -31,7 +31,7 @@ type Running struct {
 	// Since is the run that has put Deploy into service: Deploy itself, or a rollback.
 	Since *record.Run
 
-	// Hotfixes are the commits that deploys with --only have put into service since.
+	// Hotfixes are the commits that deploys with --only or with unticked rows have put into service since.
 	Hotfixes []string
 
 	IsMixed bool // the stack has only a part of Deploy, or also a part of a later run
@@ -179,11 +179,11 @@ func runningIn(runs []record.Run, sightings []sighting) Running {
 	return r
 }
 
-// hotfixCommits returns the commits of the deploys with --only that are in service on top of runs[whole].
+// hotfixCommits returns the commits of the deploys with a selection that are in service on top of runs[whole].
 func hotfixCommits(runs []record.Run, whole int) []string {
 	later := lists.Filter(deploysInEffect(runs), func(run *record.Run) bool { return indexOf(runs, run.ID) > whole })
 	hotfixes := lists.Filter(slices.AppendSeq(later, maps.Values(keptBy(runs, &runs[whole]))), func(run *record.Run) bool {
-		return run.IsSuccessfulDeploy() && len(run.Only) > 0 && run.Basis.Git.Commit != ""
+		return run.Verb == record.VerbDeploy && isFinished(run) && hasSelection(run) && run.Basis.Git.Commit != ""
 	})
 	return lists.Map(hotfixes, func(run *record.Run) string { return run.Basis.Git.Commit })
 }

@@ -1,6 +1,7 @@
 package release_test
 
 import (
+	"strings"
 	"testing"
 
 	"reclaim/engine/model/record"
@@ -27,6 +28,14 @@ func TestAStackRunsTheLastCommitThatItWasFoundToMatch(t *testing.T) {
 	back := rollback("web5", "web3", "web1")
 	when("its next release is rolled back", "two", bad, back)
 	when("it was found unchanged while it had that release", "two", bad, deploy("db4", ofCommit("four")), back)
+}
+
+func TestOnlyAChosenPartOfACommitIsAHotfix(t *testing.T) {
+	when := rule(t, func(s *store) string { return strings.Join(s.running(db).Hotfixes, " ") })
+	when("--only has selected it", "two", deploy("db2", ofCommit("two"), onlyTable))
+	when("the other rows were unticked", "two", deploy("db2", ofCommit("two"), unticked))
+	when("the rest lacks an approval", "", deploy("db2", ofCommit("two"), heldBack))
+	when("it has failed", "", deploy("db2", ofCommit("two"), unticked, failed))
 }
 
 func TestARollbackNamesTheCommitThatItsStackRunsAgain(t *testing.T) {
