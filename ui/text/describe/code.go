@@ -110,15 +110,33 @@ const (
 	earlierCode = "earlier code"
 )
 
-// WithoutArchiveKeys is Lines without the S3 keys of a new archive. One line says "new code" instead,
+// WithoutArchiveKeys is Lines without the S3 keys of a new archive. One line says "new code" or "earlier code" instead,
 // unless row, the text above the lines, says so already.
 func WithoutArchiveKeys(changes []Change, row string) []Line {
 	others := slices.DeleteFunc(slices.Clone(changes), Change.isNewArchive)
 	lines := Lines(others, false)
-	if len(others) < len(changes) && !strings.Contains(row, newCode) {
-		lines = append(lines, Line{Op: delta.Changed, Pieces: unmarked(newCode)})
+	archive := slices.IndexFunc(changes, Change.isNewArchive)
+	if archive < 0 {
+		return lines
+	}
+	says := newCode
+	if changes[archive].Row == earlierCode {
+		says = earlierCode
+	}
+	if !strings.Contains(row, says) {
+		lines = append(lines, Line{Op: delta.Changed, Pieces: unmarked(says)})
 	}
 	return lines
+}
+
+// withEarlierCode rewords the new archives among some changes, if the stack's plan returns to an earlier deploy.
+func (s *Stack) withEarlierCode(changes []Change) []Change {
+	for i := range changes {
+		if c := &changes[i]; s.Plan.Basis.AsOf != "" && c.isNewArchive() {
+			c.setMentions(c.asWhole(earlierCode))
+		}
+	}
+	return changes
 }
 
 func (c Change) archiveKeys() (oldKey, newKey string) {

@@ -72,7 +72,7 @@ func (s *Stack) Entry(it *plan.Item) *Entry {
 	if e := s.entries[it]; e != nil {
 		return e
 	}
-	changes := append(rowChanges(it), s.unreadEdits(it)...)
+	changes := s.withEarlierCode(append(rowChanges(it), s.unreadEdits(it)...))
 	edits := editsOf(it, changes, s.Account(), s.Names)
 	unverified := Unverified(it.Fields)
 	e := &Entry{
