@@ -43,9 +43,8 @@ func (r *PlanSet) OlderCommit() *OlderCommit {
 }
 
 // OlderCommitAmong returns the newest reason to refuse the changes of one command, or nil. They may pass if they would
-// change nothing. The suggestion after an unfinished rollback has a change without a plan.
+// change nothing.
 func OlderCommitAmong(changes []*Change) *OlderCommit {
-	changes = lists.Filter(changes, func(c *Change) bool { return c.Plan != nil })
 	found := lists.Without(lists.Map(changes, func(c *Change) *OlderCommit { return OlderCommitOf(c.Plan, c.runs) }), nil)
 	if len(found) == 0 || !slices.ContainsFunc(changes, (*Change).changesStack) {
 		return nil
