@@ -30,7 +30,7 @@ var (
 		"The new resource is empty, and the earlier data is still in the retained %1. To use that data instead, run "+
 			"%2, and then deploy with %3. The new resource then stays in AWS, unmanaged.")
 
-	OnlyLeavesOut = define("run.only-leaves-out", "--only left out the changes to %1. Deploy without --only to apply them.")
+	OnlyLeavesOut = define("run.only-leaves-out", "--only left out the changes to %1, so those are not deployed.")
 
 	PlanOvertaken = define("plan.overtaken", "another run has changed %1 in stack %2, so nothing was sent to that stack")
 )
