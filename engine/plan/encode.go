@@ -57,19 +57,12 @@ const noItems = `"items":null`
 // and content that does not match the fingerprint.
 func Decode(b []byte) (*Plan, error) {
 	b = template.AsUTF8(b)
-	var head struct {
-		Schema      int    `json:"schema"`
-		Fingerprint string `json:"fingerprint"`
-	}
-	if err := json.Unmarshal(b, &head); err != nil || head.Fingerprint == "" {
-		return nil, words.NotAPlan.With()
-	}
-	if head.Schema < oldestFormat || head.Schema > FormatVersion {
-		return nil, words.PlanVersion.With(head.Schema, FormatVersion)
-	}
 	var p Plan
 	if err := json.Unmarshal(b, &p); err != nil {
-		return nil, fmt.Errorf("read plan %s: %w", head.Fingerprint, err)
+		return nil, whyUndecodable(b, err)
+	}
+	if err := checkFormat(p.Schema, p.Fingerprint); err != nil {
+		return nil, err
 	}
 	sum, err := Fingerprint(&p)
 	if err != nil {
@@ -84,6 +77,31 @@ func Decode(b []byte) (*Plan, error) {
 		p.Items[i].MarkRestoredAccess()
 	}
 	return &p, nil
+}
+
+// whyUndecodable explains why some bytes do not fit a Plan. They may be no plan at all, or one of another format.
+func whyUndecodable(b []byte, cause error) error {
+	var head struct {
+		Schema      int    `json:"schema"`
+		Fingerprint string `json:"fingerprint"`
+	}
+	if err := json.Unmarshal(b, &head); err != nil {
+		return words.NotAPlan.With()
+	}
+	if err := checkFormat(head.Schema, head.Fingerprint); err != nil {
+		return err
+	}
+	return fmt.Errorf("read plan %s: %w", head.Fingerprint, cause)
+}
+
+func checkFormat(schema int, fingerprint string) error {
+	if fingerprint == "" {
+		return words.NotAPlan.With()
+	}
+	if schema < oldestFormat || schema > FormatVersion {
+		return words.PlanVersion.With(schema, FormatVersion)
+	}
+	return nil
 }
 
 // chunkSize is the number of items that are hashed together. Changing it would change the fingerprints of saved plans.
