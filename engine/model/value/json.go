@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 )
 
 // Markers in stored JSON. Templates may not use the first two as an object's only key. The third wraps a read object that does.
@@ -17,27 +18,90 @@ const (
 )
 
 // MarshalJSON writes {"$sensitive": HASH} and {"$unknown": […]} markers, never a secret's text. Seal first, or the hash is empty.
-func (v Value) MarshalJSON() ([]byte, error) {
+func (v Value) MarshalJSON() ([]byte, error) { return appendJSON(make([]byte, 0, 64), v), nil }
+
+// appendJSON appends what encoding/json would write, byte for byte, because the fingerprints of stored plans depend on it.
+// That package would check a nested value again at each level, which was the largest cost of writing records and plans.
+func appendJSON(b []byte, v Value) []byte {
+	switch {
+	case v.kind == Hash, v.kind == Unknown, v.sensitive:
+		return append(b, mustSucceed(json.Marshal(markerOf(v)))...)
+	case v.kind == List:
+		return appendItems(b, v.Items())
+	case v.kind == Object && marksOnly(v.Fields()):
+		b = append(b, `{"`+markPlain+`":`...)
+		return append(appendMembers(b, v.Fields()), '}')
+	case v.kind == Object:
+		return appendMembers(b, v.Fields())
+	case v.kind == Bool, v.kind == Number && json.Valid([]byte(v.text)):
+		return append(b, v.text...)
+	case v.kind == String, v.kind == Number:
+		return appendString(b, v.text)
+	default:
+		return append(b, "null"...)
+	}
+}
+
+// markerOf returns the object that stands for a sensitive or unknown value.
+func markerOf(v Value) map[string]any {
 	switch {
 	case v.kind == Hash:
-		return json.Marshal(map[string]string{markSensitive: v.text})
-	case v.kind == Unknown && v.sensitive:
-		return json.Marshal(map[string]any{markSensitive: "", markUnknown: v.refs()})
-	case v.kind == Unknown && len(v.Parts()) > 1:
-		return json.Marshal(map[string]any{markUnknown: v.refs(), markParts: v.Parts()})
-	case v.kind == Unknown:
-		return json.Marshal(map[string]any{markUnknown: v.refs()})
+		return map[string]any{markSensitive: v.text}
+	case v.kind != Unknown:
+		return map[string]any{markSensitive: ""}
 	case v.sensitive:
-		return json.Marshal(map[string]string{markSensitive: ""})
-	case v.kind == List:
-		return json.Marshal(v.Items())
-	case v.kind == Object && marksOnly(v.Fields()):
-		return json.Marshal(map[string]Map{markPlain: v.Fields()})
-	case v.kind == Object:
-		return json.Marshal(v.Fields())
+		return map[string]any{markSensitive: "", markUnknown: v.refs()}
+	case len(v.Parts()) > 1:
+		return map[string]any{markUnknown: v.refs(), markParts: v.Parts()}
 	default:
-		return marshalPlain(v)
+		return map[string]any{markUnknown: v.refs()}
 	}
+}
+
+func appendItems(b []byte, items []Value) []byte {
+	b = append(b, '[')
+	for i, item := range items {
+		if i > 0 {
+			b = append(b, ',')
+		}
+		b = appendJSON(b, item)
+	}
+	return append(b, ']')
+}
+
+func appendMembers(b []byte, m Map) []byte {
+	b = append(b, '{')
+	for i, name := range m.Keys() {
+		if i > 0 {
+			b = append(b, ',')
+		}
+		b = append(appendString(b, name), ':')
+		b = appendJSON(b, m[name])
+	}
+	return append(b, '}')
+}
+
+func appendString(b []byte, text string) []byte {
+	if !isVerbatim(text) {
+		return append(b, mustSucceed(json.Marshal(text))...)
+	}
+	b = append(b, '"')
+	b = append(b, text...)
+	return append(b, '"')
+}
+
+// isVerbatim reports whether a text is printable ASCII that encoding/json does not escape.
+func isVerbatim(text string) bool {
+	for _, c := range []byte(text) {
+		switch c {
+		case '"', '\\', '<', '>', '&':
+			return false
+		}
+		if c < ' ' || c > '~' {
+			return false
+		}
+	}
+	return true
 }
 
 // marksOnly reports whether an object would be taken for a marker.
@@ -54,22 +118,6 @@ func marksOnly(m Map) bool {
 		}
 	}
 	return len(m) > 0
-}
-
-func marshalPlain(v Value) ([]byte, error) {
-	switch v.kind {
-	case Bool:
-		return []byte(v.text), nil
-	case Number:
-		if json.Valid([]byte(v.text)) {
-			return []byte(v.text), nil
-		}
-		return json.Marshal(v.text)
-	case String, Hash:
-		return json.Marshal(v.text)
-	default:
-		return []byte("null"), nil
-	}
 }
 
 // UnmarshalJSON reads what MarshalJSON writes. Sensitive parts come back as Hash values.
@@ -100,20 +148,33 @@ func decode(b []byte) (any, error) {
 	return raw, nil
 }
 
-// parseScalar reads a JSON string or number. Most values are one, and a decoder for each would be the largest cost of
+// parseScalar reads a JSON string, number, boolean or null. Most values are one, and a decoder for each would be the largest cost of
 // loading records.
 func parseScalar(b []byte) (Value, bool) {
 	switch {
 	case len(b) == 0:
 		return Value{}, false
+	case string(b) == "null":
+		return Of(nil), true
+	case string(b) == "true", string(b) == "false":
+		return Of(b[0] == 't'), true
 	case b[0] == '"':
-		var s string
-		err := json.Unmarshal(b, &s)
-		return Value{kind: String, text: s}, err == nil
+		return parseString(b)
 	case b[0] == '-', b[0] >= '0' && b[0] <= '9':
 		return Num(string(bytes.TrimSpace(b))), json.Valid(b)
 	}
 	return Value{}, false
+}
+
+// parseString reads JSON that begins with a quote.
+func parseString(b []byte) (Value, bool) {
+	text, isClosed := strings.CutSuffix(string(b[1:]), `"`)
+	if isClosed && isVerbatim(text) {
+		return Value{kind: String, text: text}, true
+	}
+	var unescaped string
+	err := json.Unmarshal(b, &unescaped)
+	return Value{kind: String, text: unescaped}, err == nil
 }
 
 // ParseJSON reads one JSON document as a Value; markers are not interpreted.

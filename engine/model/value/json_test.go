@@ -25,6 +25,23 @@ func TestSealedValuesSurviveJSON(t *testing.T) {
 	})
 }
 
+// The fingerprints of stored plans are hashes of this text.
+func TestValuesAreWrittenAsEncodingJSONWritesTheirData(t *testing.T) {
+	hard := rapid.OneOf(
+		rapid.Map(rapid.SliceOfN(rapid.Byte(), 0, 3), func(b []byte) string { return string(b) }),
+		rapid.SampledFrom([]string{"<", ">", "&", `"`, `\`, "/", "~", "\x7f", "\n", "\u2028", "é", "a b"}),
+	)
+	seeded.Check(t, func(t *rapid.T) {
+		v := OfMap(Map{"tree": plainValues().Draw(t, "tree"), hard.Draw(t, "name"): Of(hard.Draw(t, "text"))})
+		if v.any(func(e Value) bool { return marksOnly(e.Fields()) }) {
+			t.Skip("such an object is wrapped")
+		}
+		if got, want := string(mustSucceed(v.MarshalJSON())), string(marshalData(t, v)); got != want {
+			t.Fatalf("got %s, want %s", got, want)
+		}
+	})
+}
+
 // ParseJSON reads outside documents, so it ignores our markers.
 func TestParsedDocumentsHaveNoMarkers(t *testing.T) {
 	seeded.Check(t, func(t *rapid.T) {

@@ -50,6 +50,6 @@ func (v Value) show(b *bytes.Buffer) {
 		}
 		b.WriteByte('}')
 	default:
-		b.Write(mustSucceed(marshalPlain(v)))
+		b.Write(appendJSON(nil, v))
 	}
 }
