@@ -19,7 +19,8 @@ import (
 // yieldToManagers returns managed, with RecordOnly for each edit that a rollback must not send.
 func (s *Subject) yieldToManagers(managed []resource.Managed) []resource.Managed {
 	wasRead := s.Record != nil && s.Look.Obs != nil && s.oldProvider == nil
-	if len(managed) == 0 || !s.shared.isRollback() || !wasRead {
+	isProperty := func(m resource.Managed) bool { return m.Path != resource.AnyDrift }
+	if !slices.ContainsFunc(managed, isProperty) || !s.shared.isRollback() || !wasRead {
 		return managed
 	}
 	withManaged := *s

@@ -82,7 +82,7 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 	latest := s.Look.Obs
 	untouched := len(u.calls) == 0 && u.work.Next == nil && !rec.InFlight.Accepted()
 	if untouched && (latest.Ready || !schema.Settles) {
-		u.After = latest
+		u.SetAfter(latest)
 		return latest.Output, proceed
 	}
 	if withoutWaiting(ctx, latest) {
@@ -112,7 +112,7 @@ func (t *task) awaitResult(ctx context.Context, s *decide.Subject, u *preparedUp
 			u.caveats = append(u.caveats, words.StillBackfilling.With(latest.Backfilling))
 		}
 		if poll.params != nil && t.isReadyObjectOf(rec, latest) {
-			u.After = latest
+			u.SetAfter(latest)
 		}
 		if keepsEcho {
 			t.readAfterWrite(ctx, rec, &u.Write)

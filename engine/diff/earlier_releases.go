@@ -32,9 +32,9 @@ func (w *walker) filledEntry(p place) bool {
 // in the registry's schema and have no known default.
 func (w *walker) markAddedLater(p place) {
 	documented := p.f.Loose && p.f != loose && !p.f.Default.IsSet()
-	// Filled is usable only if it contains the hash of keyCheck, which proves that the store's secret is unchanged. The
+	// Filled is usable only if it contains the hash of "", which proves that the store's secret is unchanged. The
 	// hash of a bare param name means that Filled does not track that param.
-	tracked := w.filledHas(keyCheck) && !w.filledHas(p.path.Top())
+	tracked := w.filledHas("") && !w.filledHas(p.path.Top())
 	// An immutable value cannot have been set later. It can only be newly visible, for example because its type now has a
 	// native provider.
 	mayShowAddition := !p.immutable && !p.hidden()

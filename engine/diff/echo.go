@@ -23,7 +23,7 @@ type echoes struct {
 
 func newEchoes(in Input) echoes {
 	e := echoes{deployed: in.Recorded, hashes: &hasher{sealer: in.Sealer}}
-	if in.Echo != nil && in.Sealer.HasKey() && in.Echo.Key == e.hashes.short(keyCheck) {
+	if in.Echo != nil && in.Sealer.HasKey() && in.Echo.Key == keyCheck(in.Sealer) {
 		e.Echo = in.Echo
 		e.sameSchema = in.Echo.Schema == schemaHash(in.Schema)
 	}

@@ -13,10 +13,10 @@ import (
 	"reclaim/engine/support/lists"
 )
 
-const (
-	hashChars = 12
-	keyCheck  = "" // a fixed input whose stored hash reveals whether the store's secret has changed
-)
+const hashChars = 12
+
+// keyCheck returns the stored hash that reveals whether the store's secret has changed. The sealer must have a key.
+func keyCheck(s value.Sealer) string { return s.KeyCheck()[:hashChars] }
 
 // hasher computes the short hashes of live values that records store. The hashes are keyed with the store's secret to
 // prevent guessing. They are cached, because aligning a list needs each hash many times.

@@ -295,3 +295,28 @@ func TestAManagedValueIsLeftAloneUntilItIsEdited(t *testing.T) {
 	}
 	l.edits(`{"Config":{"Size":2,"On":true}}`).wants("write Config.Size")
 }
+
+func TestAWriteIsComparedOnceWithEachRead(t *testing.T) {
+	l := created(t, `{"Count": 1}`, `{"Count": 1}`).edits(`{"Count": 2}`)
+	concealed := 0 // Each comparison conceals each live value.
+	l.Conceal = func(v value.Value) value.Value {
+		concealed++
+		return v
+	}
+	w := Write{Input: l.Input, Fields: Compare(l.Input).Fields}
+	perComparison := concealed
+
+	w.SetAfter(l.reads(`{"Count": 1}`).Observed)
+	for range 3 {
+		if lost := w.Unmoved(Lost); len(lost) != 1 {
+			t.Errorf("the stale read has lost %v", lost)
+		}
+	}
+	if concealed != 2*perComparison || perComparison == 0 {
+		t.Errorf("%d values were concealed, and one comparison conceals %d", concealed, perComparison)
+	}
+	w.After = l.reads(`{"Count": 2}`).Observed
+	if lost := w.Unmoved(Lost); len(lost) != 0 {
+		t.Errorf("the next read has lost %v", lost)
+	}
+}

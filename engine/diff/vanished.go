@@ -27,10 +27,8 @@ func (w Write) Vanished() (paths []value.Path) {
 		return nil
 	}
 	again := w.Input
-	again.Observed = w.After
-	again.Recent = false
 	again.Keep = nil
-	after := Compare(again).Fields
+	after := compareAfterWrite(again, w.After)
 	for _, f := range held {
 		differs := slices.ContainsFunc(after, func(a Field) bool { return a.Verdict == Differs && f.Path.Within(a.Path) })
 		if differs && isEmpty(ObservedAt(after, f.Path)) {

@@ -3,10 +3,12 @@ package diff
 import (
 	"maps"
 	"slices"
+	"sync"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/support/lists"
 )
 
 // This file compares the reads before and after a write, to answer two questions.
@@ -70,6 +72,33 @@ type Write struct {
 	// Asked reports whether the reads before and after the write requested a param. Nil means that they requested all
 	// params.
 	Asked func(param string) bool
+
+	compared    *resource.Observation // the read that afterFields is about
+	afterFields func() []Field
+}
+
+// SetAfter sets After, and lets all later questions about the write share one comparison with that read. Input must not
+// change afterwards.
+func (w *Write) SetAfter(read *resource.Observation) {
+	in := w.Input
+	w.After = read
+	w.compared = read
+	w.afterFields = sync.OnceValue(func() []Field { return compareAfterWrite(in, read) })
+}
+
+// fieldsAfter returns the comparison with After, which must not be nil.
+func (w Write) fieldsAfter() []Field {
+	if w.compared == w.After {
+		return w.afterFields()
+	}
+	return compareAfterWrite(w.Input, w.After)
+}
+
+// compareAfterWrite repeats the comparison that led to a write, with a later read.
+func compareAfterWrite(in Input, read *resource.Observation) []Field {
+	in.Observed = read
+	in.Recent = false
+	return Compare(in).Fields
 }
 
 // Unmoved returns the paths of the fields that were written, but have the same live value as before the write. It
@@ -78,15 +107,12 @@ func (w Write) Unmoved(meaning Unchanged) (paths []value.Path) {
 	if meaning == Lost {
 		paths = w.unappliedSources()
 	}
-	written := slices.DeleteFunc(slices.Clone(w.Fields), func(f Field) bool { return f.IfUnchanged != meaning || f.Immutable })
+	written := lists.Filter(w.Fields, func(f Field) bool { return f.IfUnchanged == meaning && !f.Immutable })
 	//seed:unmoved
 	if len(written) == 0 || w.After == nil {
 		return paths
 	}
-	again := w.Input
-	again.Observed = w.After
-	again.Recent = false
-	for _, after := range Compare(again).Fields {
+	for _, after := range w.fieldsAfter() {
 		same := func(before Field) bool { return before.Path == after.Path && sameRead(before.Observed, after.Observed) }
 		if after.Changes() && slices.ContainsFunc(written, same) && !slices.Contains(paths, after.Path) {
 			paths = append(paths, after.Path)
@@ -124,8 +150,7 @@ func (w Write) Echo(deployed value.Map) *record.Echo {
 	}
 	r := echoBuilder{Write: w, before: newWalker(w.Input), lost: w.Missing(), kept: w.Unmoved(Kept)}
 	r.after = newWalker(Input{Schema: w.Schema, Desired: w.Desired, Recorded: deployed, Observed: w.After, Sealer: w.Sealer})
-	hashes := r.before.echo.hashes
-	echo := &record.Echo{Key: hashes.short(keyCheck), Schema: schemaHash(w.Schema), Shown: value.Map{}, Before: map[string]string{}}
+	echo := &record.Echo{Key: keyCheck(w.Sealer), Schema: schemaHash(w.Schema), Shown: value.Map{}, Before: map[string]string{}}
 	renewsWitness := r.renewsWitness()
 	//seed:renew-witness
 	if renewsWitness {

@@ -12,15 +12,23 @@ import (
 
 // Sealer turns sensitive values into keyed hashes (S32). The zero Sealer has no key: what it seals can never
 // be compared again.
-type Sealer struct{ key []byte }
+type Sealer struct {
+	key      []byte
+	keyCheck string
+}
 
 // NewSealer returns a Sealer with a key of at least 32 bytes.
 func NewSealer(key []byte) (Sealer, error) {
 	if len(key) < 32 {
 		return Sealer{}, errors.New("hash key: want at least 32 bytes")
 	}
-	return Sealer{key: bytes.Clone(key)}, nil
+	s := Sealer{key: bytes.Clone(key)}
+	s.keyCheck = s.Sum(nil)
+	return s, nil
 }
+
+// KeyCheck returns the Sum of no bytes, which differs from key to key.
+func (s Sealer) KeyCheck() string { return s.keyCheck }
 
 // HasKey reports whether hashes made by s can be compared.
 func (s Sealer) HasKey() bool { return len(s.key) > 0 }
