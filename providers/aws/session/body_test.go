@@ -4,12 +4,16 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	static "github.com/aws/aws-sdk-go-v2/credentials"
 	"github.com/aws/aws-sdk-go-v2/service/apigatewayv2"
 	"github.com/aws/aws-sdk-go-v2/service/apigatewayv2/types"
+
+	"reclaim/engine/support/invariant"
 )
 
 // late imitates a race in net/http: it reads the request body after the response has begun.
@@ -38,8 +42,30 @@ func TestAnEarlyAnswerIsNotLost(t *testing.T) {
 		Region: "eu-west-1", HTTPClient: &client{next: &late{}}, Retryer: func() aws.Retryer { return aws.NopRetryer{} },
 		Credentials: static.NewStaticCredentialsProvider("test", "test", ""),
 	})
-	_, err := api.CreateApi(t.Context(), &apigatewayv2.CreateApiInput{Name: aws.String("orders"), ProtocolType: types.ProtocolTypeHttp})
-	if err != nil {
-		t.Error(err)
+	for _, size := range []int{1, maxCopiedBody} {
+		name := strings.Repeat("x", size)
+		_, err := api.CreateApi(t.Context(), &apigatewayv2.CreateApiInput{Name: &name, ProtocolType: types.ProtocolTypeHttp})
+		if err != nil {
+			t.Errorf("a name of %d bytes: %v", size, err)
+		}
+	}
+}
+
+// countingWriter stands for a connection.
+type countingWriter struct{ writes int }
+
+func (w *countingWriter) Write(p []byte) (int, error) {
+	w.writes++
+	return len(p), nil
+}
+
+func TestASmallRequestTakesOneWrite(t *testing.T) {
+	const content = `{"QueueName":"jobs"}`
+	r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "http://127.0.0.1:9/", struct{ io.Reader }{strings.NewReader(content)})
+	r.ContentLength = int64(len(content))
+	r.Body = invariant.Must(bodyToSend(r))
+	var connection countingWriter
+	if err := r.Write(&connection); err != nil || connection.writes != 1 {
+		t.Errorf("%d writes, and the error %v", connection.writes, err)
 	}
 }

@@ -1,8 +1,10 @@
 package session
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptrace"
@@ -128,12 +130,14 @@ func (c *client) Do(r *http.Request) (*http.Response, error) {
 	traced := httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
 	})
+	sent := r.WithContext(traced)
+	var err error
+	sent.Body, err = bodyToSend(r)
+	if err != nil {
+		return nil, err
+	}
 	if changing {
 		crash.At(ctx, crash.BeforeSend)
-	}
-	sent := r.WithContext(traced)
-	if r.ContentLength > 0 {
-		sent.Body = body{r.Body}
 	}
 	resp, err := c.next.Do(sent)
 	if changing && resp != nil {
@@ -164,6 +168,26 @@ func (b responseBody) Read(p []byte) (int, error) {
 	}
 	b.watch.loseResponse()
 	return n, &smithyhttp.RequestSendError{Err: err}
+}
+
+// maxCopiedBody is the size of net/http's write buffer. A larger request needs several writes anyway.
+const maxCopiedBody = 4 << 10
+
+// bodyToSend returns a request's body. It copies a small one, because net/http sends the headers in a packet of their own
+// unless it sees that the body is in memory.
+func bodyToSend(r *http.Request) (io.ReadCloser, error) {
+	if r.ContentLength <= 0 {
+		return r.Body, nil
+	}
+	if r.ContentLength > maxCopiedBody {
+		return body{r.Body}, nil
+	}
+	defer r.Body.Close()
+	content, err := io.ReadAll(r.Body)
+	if err != nil {
+		return nil, fmt.Errorf("read the request's body: %w", err)
+	}
+	return io.NopCloser(bytes.NewReader(content)), nil
 }
 
 // body hides the WriteTo of the SDK's request body, which fails once the SDK closes it at the first byte of the response.
