@@ -31,9 +31,15 @@ import (
 type deleteFirstPlanner struct {
 	*pass.Draft
 	remover func(record.Ref) *plan.Item
-	holders map[string][]*record.Record // by type: the objects that this plan deletes or changes
-	byClaim map[string]*record.Record   // by claim: the holders that a removal deletes
-	waiters map[string][]string         // by logical ID: the resources that must wait for that resource
+	holders map[string][]holder       // by type: the objects that this plan deletes or changes
+	byClaim map[string]*record.Record // by claim: the holders that a removal deletes
+	waiters map[string][]string       // by logical ID: the resources that must wait for that resource
+}
+
+// A holder is an object that may have a unique value. Every successor of its type is compared with it.
+type holder struct {
+	record *record.Record
+	sent   value.Map // see state.SentParams
 }
 
 // PlanEarlyDeletes orders the deletes that must come first, and blocks the items for which no order works.
@@ -42,7 +48,7 @@ func PlanEarlyDeletes(d *pass.Draft) {
 	if len(d.Subjects) == 0 {
 		return
 	}
-	w := &deleteFirstPlanner{Draft: d, remover: (&plan.Plan{Items: items}).Remover(), holders: map[string][]*record.Record{},
+	w := &deleteFirstPlanner{Draft: d, remover: (&plan.Plan{Items: items}).Remover(), holders: map[string][]holder{},
 		byClaim: map[string]*record.Record{}, waiters: map[string][]string{}}
 	for i := range items {
 		w.index(&items[i])
@@ -69,7 +75,7 @@ func (w *deleteFirstPlanner) index(it *plan.Item) {
 	if hasNoObject {
 		return
 	}
-	w.holders[s.Record.Type] = append(w.holders[s.Record.Type], s.Record)
+	w.holders[s.Record.Type] = append(w.holders[s.Record.Type], holder{s.Record, state.SentParams(s.Record)})
 	if it.Removal && s.Record.Claim != "" {
 		w.byClaim[s.Record.Claim] = s.Record
 	}
@@ -151,11 +157,14 @@ func (w *prerequisites) conflicts() (out []conflict) {
 		return out
 	}
 	params := w.sealedParams(it)
-	for _, r := range w.holders[it.Type] {
-		param := schema.Contested(params, state.SentParams(r))
-		by := w.remover(r.Ref())
-		alreadyListed := len(out) > 0 && out[0].holder == r
-		if param == "" || by == it || alreadyListed {
+	for _, h := range w.holders[it.Type] {
+		param := schema.Contested(params, h.sent)
+		if param == "" {
+			continue
+		}
+		by := w.remover(h.record.Ref())
+		alreadyListed := len(out) > 0 && out[0].holder == h.record
+		if by == it || alreadyListed {
 			continue
 		}
 		keepsIt := !by.Removal && schema.Contested(params, w.sealedParams(by)) != "" // The template uses the value twice, which AWS will refuse.
@@ -163,7 +172,7 @@ func (w *prerequisites) conflicts() (out []conflict) {
 			// Callers see a Lambda alias with the same name as the same alias. Deleting and recreating it would bypass
 			// its UpdatePolicy (S79).
 			isSameObject := slices.Contains(schema.Natural, param) || w.Graph.Resource(it.ID).HasUpdatePolicy()
-			out = append(out, conflict{holder: r, what: param, sameKey: by.Removal && isSameObject})
+			out = append(out, conflict{holder: h.record, what: param, sameKey: by.Removal && isSameObject})
 		}
 	}
 	return out
