@@ -58,6 +58,55 @@ func TestADeleteWaitsForTheOtherStacks(t *testing.T) {
 	leaves("the resource moves", 0, ifPlanned(action.Retain, func(it *plan.Item) { it.MovesTo.ID = "Sales" }))
 }
 
+// S95. Orders reads a stream that another change is about to close.
+func TestAReaderCountsAsSwitchingOnlyIfItsChangeWillRun(t *testing.T) {
+	when := safetyRule(t, func(s *situation) bool {
+		reader := &state.Reader{Ref: s.planned.Ref()}
+		_, willRun := s.deployment.changeOfReader(state.Use{By: s.stack, Reader: reader})
+		return willRun
+	}, ifAlsoPlanned("Group", action.Create, needing(plan.GrantChange)))
+	when("its update is approved", true)
+	when("it is not approved", false, ifPlanned(action.Update, needing(plan.GrantChange)))
+	when("it is blocked", false, ifPlanned(action.Blocked))
+	when("it waits for a create that is not approved", false, ifPlanned(action.Update, runningAfter("Group")))
+}
+
+// S93. The user lets go of Orders, which has data and uses Key.
+func TestDataIsLetGoOnlyAfterWhatStaysWithIt(t *testing.T) {
+	named := needing(plan.GrantLetGo)
+	serving := func(id string) itemOption { return func(it *plan.Item) { it.Serves = id } }
+	isUsed := func(it *plan.Item) { it.DependsOn = []string{"Orders"} } // A removal lists its dependents.
+	withoutData := ifType(ordersType, func(s *resource.Schema) { s.DataBearing = false })
+	when := safetyRule(t, func(s *situation) event.Result { return s.deployment.ownObstacle(s.task).result },
+		ifPlanned(action.Retain, named), ifGranted(plan.GrantLetGo), ifRecorded("Orders"), ifRecorded("Key"),
+		ifType(ordersType, func(s *resource.Schema) { s.DataBearing = true }))
+	sharedKey := ifAlsoPlanned("Key", action.Retain, isUsed, serving("Sales"))
+	when("the key stays with it", event.Skipped, ifAlsoPlanned("Key", action.Retain, serving("Orders")))
+	when("the key stays with other data that shares it", event.Skipped, sharedKey)
+	when("it shares that key, but has no data", goesOn, sharedKey, withoutData)
+	when("it shares that key, but only stays with other data itself", goesOn, sharedKey,
+		ifPlanned(action.Retain, serving("Sales")))
+	when("only other data uses the key", goesOn, ifAlsoPlanned("Key", action.Retain, serving("Sales")))
+	when("the user has named the key too", goesOn, ifAlsoPlanned("Key", action.Retain, isUsed, named))
+	when("the key is deleted", goesOn, ifAlsoPlanned("Key", action.Delete, isUsed, serving("Sales")))
+}
+
+// Orders is a permission to call a function, and the rollback has not yet restored the caller.
+func TestARollbackDelaysOnlyTheDeleteOfAPermissionThatItRestores(t *testing.T) {
+	impliedByYes := func(it *plan.Item) { it.Marks.ImpliedByYes = true }
+	when := safetyRule(t, func(s *situation) event.Result { return s.deployment.ownObstacle(s.task).result },
+		ifVerb(plan.VerbRollback), ifRecorded("Orders"), ifPlanned(action.Delete, impliedByYes),
+		ifAlsoPlanned("Caller", action.Update), ifType(ordersType, func(s *resource.Schema) { s.PermitsCaller = "Label" }))
+	when("the release's permission is deleted", event.Skipped)
+	when("the caller is restored", goesOn, ifEnded("Caller", event.Done))
+	when("the earlier permission is created", goesOn, ifPlanned(action.Replace, impliedByYes))
+	when("the delete has its own approval", goesOn, ifPlanned(action.Delete))
+	when("the earlier template has no such permission", goesOn,
+		func(s *situation) { s.template = "Resources: {Caller: {Type: " + otherType + "}}" })
+	when("it is no permission", goesOn, ifType(ordersType, func(s *resource.Schema) { s.PermitsCaller = "" }))
+	when("the run is a deploy", goesOn, ifVerb(plan.VerbDeploy))
+}
+
 // S22
 func TestAReplacementDeletesOnlyTheObjectThatItsPlanNamed(t *testing.T) {
 	old := func(name string) itemOption { return func(it *plan.Item) { it.Old = name } }

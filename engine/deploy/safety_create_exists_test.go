@@ -127,11 +127,15 @@ func TestARefusedReplacementKeepsItsRecordWhileItMayHaveAnObject(t *testing.T) {
 		return safetyRule(t, func(s *situation) (keepsRecord bool) {
 			subject := s.creatingOrders(attempts...)
 			subject.Record.Intent.Token = "token"
+			s.env.Store = s.onBareStore(t).env.Store
 			s.settleConflict(s.ctx, subject, subject.Record, refusedAs(resource.AlreadyExists), end)
 			return s.record().Gen == 2
 		}, ifReplacingOrders, ifSearchFinds(nil), ifReads(showing(), reading{fails: resource.NotFound}))
 	}
 	after(proceed, verdict.Exists)("the search finds nothing new", false)
+	untagged := func(o *resource.Observation) { o.Owner = nil }
+	after(proceed, verdict.Exists)("the old object has the name", false, ifReads(showing(untagged)))
+	after(proceed, verdict.Exists)("a new object has it", true, ifReads(showing(untagged, otherUniqueIDShown)))
 	after(proceed, verdict.MaybeRun, verdict.Exists)("an earlier attempt may still arrive", true)
 	after(ends(event.Uncertain, record.ErrStale), verdict.Exists)("the task has ended already", true)
 }
@@ -250,6 +254,7 @@ func TestARetryRecordsTheParamsThatItSends(t *testing.T) {
 
 // S12
 func TestOnlyAnAcknowledgedCreateOfThisRunIsNeverSentAgain(t *testing.T) {
+	acknowledged := func(s *situation) { s.stored[0].AckedAt = fakes.Now }
 	sendsAgain := safetyRule(t, func(s *situation) bool {
 		subject := s.observeUnclaimed()
 		s.create(s.ctx, subject, s.planned)
@@ -257,7 +262,9 @@ func TestOnlyAnAcknowledgedCreateOfThisRunIsNeverSentAgain(t *testing.T) {
 	}, ifRecorded("Orders", func(r *record.Record) { r.CreatedBy = currentRun }), ifActed,
 		ifPlanned(action.Create, func(it *plan.Item) { it.Gen = 3 }), ifReads(reading{fails: resource.NotFound}),
 		ifCreateAnswers(resource.Created{}, refusedAs(resource.AccessDenied)))
-	sendsAgain("the service has acknowledged it", false, func(s *situation) { s.stored[0].AckedAt = fakes.Now })
+	sendsAgain("the service has acknowledged it", false, acknowledged)
+	sendsAgain("an earlier run has created it", true, acknowledged, func(s *situation) { s.stored[0].CreatedBy = "run-1" })
+	sendsAgain("the task has only found the record", true, acknowledged, ifSoFar(func(s *situation) { s.acted = false }))
 	sendsAgain("the run has only recorded an object that is gone now", true)
 }
 

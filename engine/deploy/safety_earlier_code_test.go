@@ -11,6 +11,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/words"
 )
 
 func withCode(code string) func(*resource.Observation) {
@@ -80,4 +81,28 @@ func TestOnlyAReadOfTheSentCodeShowsThatItsSourceWasOverwritten(t *testing.T) {
 	isOther("no read has succeeded", false, ifReads(reading{}))
 	isOther("an earlier try has found that", true, ifReads(reading{}),
 		ifPlanned(action.Update, func(it *plan.Item) { it.Marks.Remains.Code = plan.CodeIsLost }))
+}
+
+// S24
+func TestARollbackSaysWhereTheEarlierCodeIsLiveIfItChangesCodeOrFails(t *testing.T) {
+	after := func(isLive resource.Tri, exits ...int) func(string, string, ...premise) {
+		return safetyRule(t, func(s *situation) string {
+			o := Outcome{Exits: exits, Items: []ItemResult{{ID: "Orders", HasEarlierCode: isLive}}}
+			o.noteEarlierCode(s.request.Plan)
+			return o.EarlierCode.Sentences().String()
+		}, ifVerb(plan.VerbRollback))
+	}
+	live := words.EarlierCodeIsLive.With("Orders").String()
+	notLive := words.EarlierCodeIsNotLive.With("Orders").String()
+	inDoubt := words.EarlierCodeIsInDoubt.With("Orders").String()
+	isBack := ifPlanned(action.Noop, func(it *plan.Item) { it.Marks.Remains.Code = plan.CodeIsBack })
+	returns := ifPlanned(action.Update, returnsCode)
+	hasMovingTag := func(s *situation) { s.items[0].Marks.Remains.HasMovingTag = true }
+
+	after("")("it succeeds, and the code was back before", "", isBack)
+	after("", ExitError)("it fails, and the code was back before", live, isBack)
+	after(resource.Yes)("it has restored the code", live, returns)
+	after(resource.Yes)("it has restored an image whose tag can move", inDoubt, returns, hasMovingTag)
+	after(resource.No, ExitError)("it has failed to restore that image", notLive, returns, hasMovingTag)
+	after(resource.Perhaps, ExitError)("no read has shown the sent code", inDoubt, returns)
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"reclaim/engine/decide"
 	"reclaim/engine/enginetest/fakes"
@@ -32,12 +33,20 @@ func TestARunRepeatsOnlyTheEarlierUpdateThatItsPlanShowed(t *testing.T) {
 }
 
 // S88
-func TestAnEarlierUpdateIsResolvedOnlyByTheProviderOfItsType(t *testing.T) {
+func TestAnEarlierUpdateIsResolvedOnlyBeforeItsOwnProviderChangesTheObject(t *testing.T) {
+	deletesFirst := func(it *plan.Item) { it.Order = plan.DeleteFirst }
+	withCall := func(it *plan.Item) { it.Calls = []string{"Create"} }
 	when := safetyRule(t, func(s *situation) string {
 		return s.story(s.resolveEarlierUpdate(s.ctx, &decide.Subject{Record: s.record()}, &s.decided))
 	}, ifRecorded("Orders", updatingSize), ifRequestIs(resource.RequestDone), ifDecided(action.Delete))
 	when("the type is the same", "decides again")
 	when("the template names another type", "goes on", func(s *situation) { s.stored[0].Type = otherType })
+	when("the object is updated", "decides again", ifDecided(action.Update))
+	when("its replacement deletes it first", "decides again", ifDecided(action.Replace, deletesFirst))
+	when("its replacement creates first", "goes on", ifDecided(action.Replace, withCall))
+	when("a replacement that would delete first is blocked", "goes on", ifDecided(action.Blocked, deletesFirst))
+	when("the object is retained", "goes on", ifDecided(action.Retain))
+	when("only its record is dropped", "goes on", ifDecided(action.Delete, sendingNothing))
 }
 
 // S88
@@ -77,6 +86,37 @@ func TestOnlyAnApprovedItemCancelsARunningCreate(t *testing.T) {
 	when("the delete is approved", true, ifGranted(plan.GrantDelete))
 	when("it is not approved", false)
 	when("the plan showed it as blocked", false, ifGranted(plan.GrantDelete), ifPlanned(action.Blocked))
+}
+
+// S88
+func TestTheTimeoutOfARunningCreateCountsFromItsCallOnlyInTheSameRun(t *testing.T) {
+	sentBy := func(run string) premise {
+		return func(s *situation) {
+			s.stored[0].Intent.Attempts = []record.Attempt{{RunID: run, SentAt: fakes.Now.Add(-24 * time.Hour)}}
+		}
+	}
+	when := safetyRule(t, func(s *situation) string { return s.story(s.awaitCreate(s.ctx, s.record(), "r-1", false)) },
+		ifRecorded("Orders"), ifCreateIs(resource.RequestRunning, resource.RequestDone))
+	when("this run has sent it long ago", "uncertain", sentBy(currentRun))
+	when("an earlier run has", "goes on", sentBy("run-1"))
+	when("the record has no attempt", "goes on")
+}
+
+// scriptedCreates is a service that carries out creates later. The last of its states repeats.
+type scriptedCreates struct {
+	fakes.Provider
+	states *[]resource.RequestState
+}
+
+func (c scriptedCreates) Request(context.Context, string) (resource.Request, error) {
+	return resource.Request{State: nextOf(c.states)}, nil
+}
+
+func ifCreateIs(states ...resource.RequestState) premise {
+	return func(s *situation) {
+		left := states
+		s.service = func(p fakes.Provider) resource.Provider { return scriptedCreates{Provider: p, states: &left} }
+	}
 }
 
 // S22

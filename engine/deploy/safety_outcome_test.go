@@ -74,6 +74,15 @@ func TestTheHistorySaysHowFarADeployGot(t *testing.T) {
 	blocked("another stack is behind", "exit 4", ifWritten, isBehind)
 	blocked("nothing was changed", "exit 4, deletes blocked, refused")
 	blocked("it ran only to store its template", "exit 4, deletes blocked", ifPlanned(action.Noop))
+	onlyDeletes := ifPlanned(action.Delete)
+	startsHold := ifSoFar(func(s *situation) { s.lock.Basis.StartsHold = true })
+	endsHold := ifSoFar(func(s *situation) { s.lock.Basis.EndsHolds = []string{"run-1"} })
+	isPartial := ifSoFar(func(s *situation) { s.lock.Only = []string{"Orders"} })
+	blocked("it had only a delete to make", "exit 4, deletes blocked, refused", onlyDeletes)
+	blocked("it also starts a hold", "exit 4, deletes blocked", onlyDeletes, startsHold)
+	blocked("it also ends a hold", "exit 4, deletes blocked", onlyDeletes, endsHold)
+	blocked("it would start a hold, but has left an update", "exit 4, deletes blocked, refused", startsHold)
+	blocked("it would end a hold, but is partial", "exit 4, deletes blocked, refused", onlyDeletes, endsHold, isPartial)
 	blocked("the delete awaits the end of an import", "exit 4, clean-up left, deletes blocked", ifWritten,
 		ifSoFar(func(s *situation) { s.awaitImport = []record.Ref{{ID: "Old"}} }))
 

@@ -39,16 +39,37 @@ func TestAnUpdatePublishesOutputsFromAfterItsChange(t *testing.T) {
 		}, ifRecorded("Orders"), ifReads(showing()), ifType(ordersType, func(s *resource.Schema) { s.Local = true }))
 	}
 	notReady := ifReads(showing(func(o *resource.Observation) { o.Ready = false }))
+	settles := ifType(ordersType, func(s *resource.Schema) { s.Settles = true })
 	noCall := after(preparedUpdate{})
 	noCall("nothing was sent", "h1")
-	noCall("the object is still settling", "h2", notReady,
-		ifType(ordersType, func(s *resource.Schema) { s.Settles = true }))
+	noCall("the object is still settling", "h2", notReady, settles)
 	noCall("its type never settles", "h1", notReady)
 	after(preparedUpdate{work: decide.Work{Next: &resource.FollowUp{}}})("only a rollout follows", "h2")
 
 	oneCall := after(preparedUpdate{calls: []resource.Call{{Name: "Update"}}})
 	oneCall("a call was sent", "h2")
 	oneCall("no update can change an output", "h1", ifOutputsAreFixed)
+	oneCall("such an object must still settle", "h2", ifOutputsAreFixed, settles)
+}
+
+// S45. Without such a read, the result has a caveat that the object was not awaited.
+func TestWithoutWaitingOnlyAReadyObjectThatGotNoCallIsConfirmed(t *testing.T) {
+	after := func(calls ...resource.Call) func(string, bool, ...premise) {
+		return safetyRule(t, func(s *situation) bool {
+			subject := &decide.Subject{Record: s.record()}
+			subject.Look.Obs = s.reads[0].object
+			u := preparedUpdate{calls: calls}
+			s.awaitResult(s.deployment.withWaitOptions(s.ctx, s.planned), subject, &u)
+			return u.After != nil
+		}, ifRecorded("Orders"), ifReads(showing()), ifType(ordersType, func(s *resource.Schema) { s.Settles = true }),
+			func(s *situation) {
+				s.request.NoWait = func(string) bool { return true }
+				s.request.Waits = func(string) resource.Wait { return resource.Wait{} }
+			})
+	}
+	after()("it is ready", true)
+	after()("it is still settling", false, ifReads(showing(func(o *resource.Observation) { o.Ready = false })))
+	after(resource.Call{Name: "Update"})("a call was sent", false)
 }
 
 // S45

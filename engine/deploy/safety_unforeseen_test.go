@@ -158,8 +158,11 @@ func TestOnlyARunningRolloutOfACurrentObjectIsAttendedTo(t *testing.T) {
 
 	reported := safetyRule(t, func(s *situation) event.Result {
 		return (&recoveryRun{activeRun: s.activeRun}).resolve(s.ctx, s.record()).Result
-	}, ifRollingOut, ifRolloutShows(rolloutRunning))
-	reported("an ordinary recovery finds it running", event.Done)
+	})
+	reported("an ordinary recovery finds it running", event.Done, ifRollingOut, ifRolloutShows(rolloutRunning))
+	reported("a run that cancels rollouts finds it running", event.Failed, ifRollingOut, ifRolloutsCancelled,
+		ifRolloutShows(rolloutRunning, rolloutFailed))
+	reported("such a run finds a record without one", event.Done, ifRecorded("Orders"), ifRolloutsCancelled, ifStoreIsCanned)
 
 	with := func(id string) func(string, string, ...premise) {
 		return safetyRule(t, func(s *situation) string {

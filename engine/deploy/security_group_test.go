@@ -152,6 +152,18 @@ func TestAGroupsUpdateKeepsTheRulesOfOthers(t *testing.T) {
 	w.deploysRules(firewall()+ssh, "in tcp 22 10.0.0.0/16", "in tcp 9000 10.0.0.0/16", allOut)
 }
 
+// S61, S81. The group also hands its inbound rule over to a standalone rule, which must not settle the owed revoke.
+func TestTheDefaultOutboundRuleGoesOnceTheGroupHasAllItsOwn(t *testing.T) {
+	const web, mail = "in tcp 443 10.0.0.0/16", "out tcp 25 10.0.0.0/16"
+	w := newWorld(t)
+	w.deploysRules(firewall("SecurityGroupIngress: ["+webIn+"]"), web, allOut)
+	edited := firewall("SecurityGroupEgress: [{"+mailOut+"}]") + standalone("Web", "Ingress", strings.Trim(webIn, "{}")) +
+		standalone("Dns", "Egress", "IpProtocol: udp, FromPort: 53, ToPort: 53, CidrIp: 10.0.0.0/16")
+	w.exits(4, w.run(w.withholding(stack(edited), "Dns")))
+	w.wantRules(web, allOut, mail)
+	w.deploysRules(edited, web, mail, "out udp 53 10.0.0.0/16")
+}
+
 func TestARulesDescriptionChangesInPlace(t *testing.T) {
 	w := newWorld(t)
 	for _, description := range []string{"", "one", "two", ""} {
