@@ -69,17 +69,21 @@ func (t *task) rotatedSecrets(s *decide.Subject, resolved value.Map) (params []s
 		if len(decide.UpdateLosses(schema, name, s.Desired[name], s.Desired[name])) > 0 {
 			continue
 		}
-		sent, known := s.Record.Resolved[name]
-		rotated := known && sent != t.secretHash(resolved[name])
-		if !known { // Only a read can tell, so a write-only password is never sent on a guess.
-			in := diff.Input{Schema: schema, Desired: value.Map{name: resolved[name]}, Observed: s.Look.Obs, Sealer: t.env.Sealer}
-			rotated = slices.ContainsFunc(diff.Compare(in).Fields, func(f diff.Field) bool { return f.Verdict == diff.Differs })
-		}
-		if rotated {
+		if t.isRotated(s, name, resolved[name]) {
 			params = append(params, name)
 		}
 	}
 	return params
+}
+
+// isRotated reports whether a param now resolves to another value than was last sent. Without a recorded hash, only a
+// read can tell, so a write-only password is never sent on a guess.
+func (t *task) isRotated(s *decide.Subject, param string, resolved value.Value) bool {
+	if sent, known := s.Record.Resolved[param]; known {
+		return sent != t.secretHash(resolved)
+	}
+	in := diff.Input{Schema: t.provider.Schema(), Desired: value.Map{param: resolved}, Observed: s.Look.Obs, Sealer: t.env.Sealer}
+	return slices.ContainsFunc(diff.Compare(in).Fields, func(f diff.Field) bool { return f.Verdict == diff.Differs })
 }
 
 // secretHashes returns Record.Resolved after a write of some params. old is what the record had before it.
