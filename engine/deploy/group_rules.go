@@ -5,8 +5,10 @@ import (
 	"slices"
 
 	"reclaim/engine/decide"
+	"reclaim/engine/model/event"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/lists"
+	"reclaim/engine/words"
 )
 
 // This file keeps a security group's traffic flowing while its rules change hands (S61, S81). There are two cases:
@@ -29,11 +31,16 @@ func (t *task) postponeRevokes(s *decide.Subject) {
 	}
 }
 
-// revokeRules finishes an update whose awaited rules exist. Any other stays unfinished in its record.
+// revokeRules finishes an update whose awaited rules exist. Any other stays unfinished in its record, and is
+// not reported as done, because the group still has a rule that the template has dropped.
 func (t *task) revokeRules(ctx context.Context) {
 	d := t.deployment
 	isMissing := func(id string) bool { return !d.hasSucceeded(id) }
-	if isMissing(t.planned.ID) || slices.ContainsFunc(t.awaitedRules, isMissing) {
+	if isMissing(t.planned.ID) {
+		return
+	}
+	if missing := slices.IndexFunc(t.awaitedRules, isMissing); missing >= 0 {
+		d.replaceResult(t.planned, t.end(ends(event.Skipped, words.RunWaitsFor.With(t.awaitedRules[missing]))))
 		return
 	}
 	t.acted = true

@@ -159,7 +159,11 @@ func TestTheDefaultOutboundRuleGoesOnceTheGroupHasAllItsOwn(t *testing.T) {
 	w.deploysRules(firewall("SecurityGroupIngress: ["+webIn+"]"), web, allOut)
 	edited := firewall("SecurityGroupEgress: [{"+mailOut+"}]") + standalone("Web", "Ingress", strings.Trim(webIn, "{}")) +
 		standalone("Dns", "Egress", "IpProtocol: udp, FromPort: 53, ToPort: 53, CidrIp: 10.0.0.0/16")
-	w.exits(4, w.run(w.withholding(stack(edited), "Dns")))
+	o := w.run(w.withholding(stack(edited), "Dns"))
+	w.exits(4, o)
+	if got := result(o, "Firewall"); got != event.Skipped {
+		t.Errorf("the group still allows all traffic, but its update is %s", got)
+	}
 	w.wantRules(web, allOut, mail)
 	w.deploysRules(edited, web, mail, "out udp 53 10.0.0.0/16")
 }
