@@ -141,7 +141,7 @@ func TestARollbackToAHotfixDoesNotClaimItsWholeCommit(t *testing.T) {
 		hotfix := w.commitAs("hotfix")
 		w.open("").on("Prod").press("P").on("A").press("space D Y").finish()
 		w.hasDelays("Prod", "1 7 1 1")
-		w.open("").on("Prod").askGit().sees("hotfix "+hotfix).seesNo("lacks " + hotfix)
+		w.open("").on("Prod").askGit().sees("hotfix " + hotfix).seesNo("lacks " + hotfix)
 		w.setDelay("ApiA", 8)
 		worse := w.commitAs("worse")
 		w.deployStages()
