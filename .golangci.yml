@@ -298,7 +298,11 @@ linters:
 
         # Libraries that are heavy, or belong to one layer.
         aws-sdk:
-          files: ["!$test", "!${base-path}/providers/{aws,providertest}/**", "!${base-path}/store/s3bucket/**"]
+          files:
+            - "!$test"
+            - "!${base-path}/providers/{aws,providertest}/**"
+            - "!${base-path}/store/s3bucket/**"
+            - "!${base-path}/engine/enginetest/stacks/**" # It calls a deployed function as that function's users do.
           list-mode: lax
           allow: [github.com/aws/aws-sdk-go-v2/aws/arn$, github.com/aws/smithy-go/time$] # These two send nothing.
           deny: [{pkg: github.com/aws/, desc: "only providers/aws and store/s3bucket talk to AWS"}]
