@@ -98,12 +98,17 @@ func TestARollbackThatKeepsAHotfixKeepsItsGrant(t *testing.T) {
 	}
 }
 
-// deployWithCode deploys an app in which Api has other code than Worker, and returns the run. No function has the variables
-// of the app's features, so that a grant alone changes no function.
+// templateWithCode returns an app in which Api has other code than Worker. No function has the variables of the app's
+// features, so that a grant alone changes no function.
+func templateWithCode(app featureApp, api int) string {
+	template := regexp.MustCompile(`Variables: \{.*?\}`).ReplaceAllString(withWorker(app).template(), "Variables: {Mode: live}")
+	return strings.Replace(template, fmt.Sprint("release = ", app.code), fmt.Sprint("api = ", api), 1)
+}
+
+// deployWithCode deploys a templateWithCode, and returns the run.
 func (w world) deployWithCode(app featureApp, api int, flags ...string) (run string) {
 	w.Helper()
-	template := regexp.MustCompile(`Variables: \{.*?\}`).ReplaceAllString(withWorker(app).template(), "Variables: {Mode: live}")
-	_, out := w.deployShop(strings.Replace(template, fmt.Sprint("release = ", app.code), fmt.Sprint("api = ", api), 1), deploy.ExitDone, flags...)
+	_, out := w.deployShop(templateWithCode(app, api), deploy.ExitDone, flags...)
 	return startedRun.FindStringSubmatch(out)[1]
 }
 
@@ -187,6 +192,75 @@ func TestARollbackThatKeepsAnIndexForAHotfixSaysToRevert(t *testing.T) {
 		sent, out := w.writesOf(deploy.ExitBlocked, "rollback", bad)
 		w.want("writes", sent, fmt.Sprint([]string{putCode}))
 		w.wantSays(out, words.RollbackLeavesForHotfix)
+	})
+}
+
+// S24: a rollback has kept a hotfix of Api. The next release changes Worker, and is rolled back too.
+func TestALaterRollbackLeavesWhatAnEarlierOneKeptForAHotfix(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	type features = []string
+	for name, c := range map[string]struct {
+		bad, hotfix, next   features
+		firstExit, wantExit int
+		want                features
+	}{
+		"the next release is a revert": {
+			features{"Audit"}, features{"Audit", "Carts"}, features{"Carts"}, deploy.ExitBlocked, deploy.ExitDone, features{"Carts"}},
+		"it also adds a grant": {
+			features{"Audit"}, features{"Carts"}, features{"Carts", "Orders"}, deploy.ExitDone, deploy.ExitBlocked, features{"Carts", "Orders"}},
+		"no grant was kept": {nil, nil, features{"Orders"}, deploy.ExitDone, deploy.ExitDone, nil},
+	} {
+		for policy, policyType := range map[string]string{"Role": "", "Policy": "AWS::IAM::Policy"} {
+			t.Run(name+" in "+policy, func(t *testing.T) {
+				inWorld(t, func(w world) {
+					app := func(code int, granted features) featureApp {
+						return withFeatures(code, granted...).with(func(a *featureApp) { a.policyType = policyType })
+					}
+					w.deployWithCode(app(1, nil), 1)
+					bad := w.deployWithCode(app(2, c.bad), 1)
+					w.deployWithCode(app(2, c.hotfix), 2, "--only", "Api,"+policy)
+					w.writesOf(c.firstExit, "rollback", bad)
+
+					for i, wantExit := range []int{c.wantExit, deploy.ExitDone} { // The second of these releases keeps no new grant.
+						bad = w.deployWithCode(app(3+i, c.next), 2, "--end-hold", bad)
+						sent, _ := w.writesOf(wantExit, "rollback", bad)
+						w.wantGrants(c.want...)
+						w.wantIn(sent, putCode)
+					}
+				})
+			})
+		}
+	}
+}
+
+// S24
+func TestALaterRollbackLeavesTheIndexThatAnEarlierOneKeptForAHotfix(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		w.deployWithCode(withIndexes(1), 1)
+		bad := w.deployWithCode(withIndexes(2, "ByDay"), 1)
+		w.deployWithCode(withIndexes(2, "ByDay"), 2, "--only", "Api")
+		w.writesOf(deploy.ExitBlocked, "rollback", bad)
+		next := w.deployWithCode(withIndexes(3, "ByDay", "ByUser"), 2, "--end-hold", bad)
+		w.writesOf(deploy.ExitBlocked, "rollback", next)
+		w.want("the hotfix has its index", slices.Contains(w.liveApp().indexes, "ByDay"), "true")
+	})
+}
+
+// S24
+func TestTheDenyOfAHotfixDoesNotHoldBackTheEarlierCode(t *testing.T) {
+	testtool.Long(t)
+	inWorld(t, func(w world) {
+		const deny = `{Effect: Deny, Action: "s3:DeleteBucket", Resource: "*"}, `
+		w.deployWithCode(withFeatures(1), 1)
+		bad := w.deployWithCode(withFeatures(2, "Audit"), 1)
+		hotfix := strings.Replace(templateWithCode(withFeatures(2, "Audit", "Carts"), 2), "{Sid: Logs", deny+"{Sid: Logs", 1)
+		w.deployShop(hotfix, deploy.ExitDone, "--only", "Api,Policy")
+
+		sent, out := w.writesOf(deploy.ExitBlocked, "rollback", bad)
+		w.wantSays(out, words.HotfixNeedsAccess)
+		w.want("writes", sent, fmt.Sprint([]string{putCode}))
 	})
 }
 

@@ -31,6 +31,9 @@ func KeepForHotfixes(ctx context.Context, d *pass.Draft) error {
 	if len(d.Request.Stored.Layers) == 0 {
 		return nil
 	}
+	if err := findKeptEarlier(ctx, d); err != nil {
+		return err
+	}
 	index := newRoleIndex(d)
 	for _, it := range lists.Where(d.Plan.Items, (*plan.Item).CanRun) {
 		switch keeping := index.schemaOf(it).Keeping; {
@@ -76,9 +79,15 @@ func keepAccessForHotfix(ctx context.Context, index *roleIndex, policy *plan.Ite
 	if hotfix == nil || len(revoked) == 0 {
 		return nil
 	}
-	restoresAccess := slices.ContainsFunc(policy.Access, exposure.Change.WidensOwnAccess)
+	ofHotfixes, err := accessChangedBy(ctx, d, policy.ID, func(run record.Run) bool { return d.Rollback.Hotfixes.Has(run.ID) })
+	if err != nil {
+		return err
+	}
+	restored := lists.Filter(policy.Access, exposure.Change.WidensOwnAccess)
 	if joint == nil || slices.ContainsFunc(roles, index.hasNewLimits) || index.isCrowded(policy, roles) {
-		if d.Rollback.Hotfixes.Contested[policy.ID] != nil {
+		if d.Rollback.Hotfixes.Contested[policy.ID] != nil || d.Rollback.KeptEarlier[policy.ID] != "" {
+			// The removal of the hotfix's own Deny gives back nothing that the release has taken.
+			restoresAccess := slices.ContainsFunc(restored, func(c exposure.Change) bool { return !c.Deny || !ofHotfixes.hasAdded(c) })
 			blockRevoke(policy, hotfix, restoresAccess)
 		}
 		return nil
@@ -87,15 +96,11 @@ func keepAccessForHotfix(ctx context.Context, index *roleIndex, policy *plan.Ite
 	if err != nil {
 		return err
 	}
-	ofHotfixes, err := accessChangedBy(ctx, d, policy.ID, func(run record.Run) bool { return d.Rollback.Hotfixes.Has(run.ID) })
-	if err != nil {
-		return err
-	}
 	if ofRelease.mayHave(exposure.Change.WidensOwnAccess) && !ofHotfixes.hasGrantedAll(revoked) {
 		policy.Marks.Remains.ForHotfix = hotfix.ID
 	}
 	editsMore := func(f diff.Field) bool { return f.Changes() && !slices.Contains(joint.Params(), f.Path.Top()) }
-	mayUndoRevoke := restoresAccess && ofHotfixes.mayHave(isRevoke)
+	mayUndoRevoke := len(restored) > 0 && ofHotfixes.mayHave(isRevoke)
 	if !mayUndoRevoke && !slices.ContainsFunc(policy.Fields, editsMore) { // The update takes nothing of the hotfix back.
 		d.Rollback.Hotfixes.Contested = maps.Clone(d.Rollback.Hotfixes.Contested)
 		delete(d.Rollback.Hotfixes.Contested, policy.ID)
@@ -150,8 +155,12 @@ func (a pastAccess) mayHave(match func(exposure.Change) bool) bool {
 }
 
 func (a pastAccess) hasGrantedAll(revoked []exposure.Change) bool {
-	return !slices.ContainsFunc(revoked, func(c exposure.Change) bool {
-		c.Removed = false
-		return !slices.ContainsFunc(a.changes, c.SameAs)
-	})
+	return !slices.ContainsFunc(revoked, func(c exposure.Change) bool { return !a.hasAdded(c) })
+}
+
+// hasAdded reports whether the deploys have added what a change removes.
+func (a pastAccess) hasAdded(removal exposure.Change) bool {
+	addition := removal
+	addition.Removed = false
+	return removal.Removed && slices.ContainsFunc(a.changes, addition.SameAs)
 }
