@@ -23,6 +23,7 @@ func TestARollbackSendsAManagedValueOnlyOverTheReleasesOwn(t *testing.T) {
 	s.when("the manager has moved it", live("Size: 40")).plans("update").sends()
 	s.when("the value is gone", live("Size: null")).sends("PutSize")
 	s.when("the release has dropped the value", recorded("Size: null")).sends()
+	s.when("the object has no record", unrecorded, untagged, live("Size: 40")).plans("blocked: foreign").sends()
 	s.when("an unfinished update has sent the live value", updating("Size: 5"), live("Size: 5")).sends("PutSize")
 	s.when("that update has sent another value", updating("Size: 5"), live("Size: 40")).sends()
 	s.when("the value is one-way", live("Size: 40"), oneWay(resource.OneWay{Path: "Size", IsLower: func(a, b string) bool { return false }})).

@@ -1,9 +1,13 @@
 package deploy
 
 import (
+	"context"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"reclaim/engine/model/action"
 )
 
 // Results follow the order of the plan or the records, not of completion.
@@ -20,4 +24,18 @@ func TestResultsAreInOneOrder(t *testing.T) {
 			t.Error(d)
 		}
 	}
+}
+
+func TestACreateWaitsOnlyForTheDependenciesThatTheRunHas(t *testing.T) {
+	order := safetyRule(t, func(s *situation) string {
+		var started []string
+		nodes := s.deployment.changeNodes()
+		for i := range nodes {
+			nodes[i].work = func(context.Context) { started = append(started, nodes[i].Name) }
+		}
+		s.deployment.runNodes(s.ctx, nodes)
+		return strings.Join(started, ", ")
+	}, ifPlanned(action.Create, runningAfter("Role")))
+	order("the run has the dependency", "Role, Orders", ifAlsoPlanned("Role", action.Update))
+	order("the run lacks it", "Orders")
 }

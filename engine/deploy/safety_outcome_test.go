@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"reclaim/engine/decide"
 	"reclaim/engine/input/template"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/event"
@@ -171,4 +172,19 @@ func TestOutputsThatDoNotFitIntoASummaryAreLeftOut(t *testing.T) {
 	}
 	with(10)("they are small", true)
 	with(maxOutputs)("they are too large", false)
+}
+
+func TestUnservedRoutesGetACaveatUnlessTheCommandPublishesThem(t *testing.T) {
+	api := record.StackID{Name: "api"}
+	ifCommandDeploys := func(stack record.StackID) premise {
+		return ifSoFar(func(s *situation) { s.lock.Release = &record.Command{Stacks: []record.Member{{Stack: stack}}} })
+	}
+	hasCaveat := safetyRule(t, func(s *situation) bool {
+		routes := decide.Unpublished{Stack: api, ID: "Deployment", Routes: []string{"Orders"}, Follows: true}
+		return len(s.deployment.unpublishedByCommand([]decide.Unpublished{routes})) > 0
+	})
+	hasCaveat("the command also deploys the API's stack", false, ifCommandDeploys(api))
+	hasCaveat("that command has --only", true, ifCommandDeploys(api), ifSoFar(func(s *situation) { s.lock.Only = []string{"Orders"} }))
+	hasCaveat("the command deploys another stack", true, ifCommandDeploys(record.StackID{Name: "web"}))
+	hasCaveat("the run is part of no release", true)
 }

@@ -59,3 +59,20 @@ func TestATemplateIsStoredOnlyWithAKeyToEncryptIt(t *testing.T) {
 	when("the store has a key", true)
 	when("it has none", false, ifStoreHasNoKey)
 }
+
+// The old value of a secret may have been revoked.
+func TestAConfigurationThatIsTakenBackHasTheNewSecrets(t *testing.T) {
+	secret := func(text string) value.Value { return value.Of(text).AsSensitive() }
+	before := value.OfMap(value.Map{"Mode": value.Of("old"), "Password": secret("old")})
+	configured := value.OfMap(value.Map{"Mode": value.Of("new"), "Password": secret("new"), "Token": secret("added")})
+	for keepsAdded, want := range map[bool]string{true: "Mode=old Password=new Token=added", false: "Mode=old Password=new"} {
+		variables := withNewSecrets(before, configured, keepsAdded).Fields()
+		var got []string
+		for _, name := range variables.Keys() {
+			got = append(got, name+"="+variables[name].Reveal())
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("with room for added secrets %v: got %v, want %s", keepsAdded, got, want)
+		}
+	}
+}

@@ -37,6 +37,20 @@ func TestADeployWaitsBrieflyBeforeItCallsADroppedValueKept(t *testing.T) {
 	isKept("the value stays", true, ifReads(showing(withNote)))
 }
 
+// S24: a late read must not fail a rollback.
+func TestARollbackWaitsForADroppedValueUnlessAWSIsKnownToKeepIt(t *testing.T) {
+	var sticky value.Path
+	ifSticky := func(path value.Path) premise { return func(*situation) { sticky = path } }
+	waits := safetyRule(t, func(s *situation) bool {
+		w := s.removalOfNote()
+		w.Fields = append(w.Fields, diff.Field{Path: sticky, Fate: "sticky"})
+		return s.mayYetLeave(w, "Note")
+	}, ifVerb(plan.VerbRollback))
+	waits("AWS keeps that value", false, ifSticky("Note"))
+	waits("AWS keeps only another value", true, ifSticky("Policy"))
+	waits("the run is a deploy", false, ifSticky("Policy"), ifVerb(plan.VerbDeploy))
+}
+
 // S24
 func TestOnlyAReadShowsThatAValueIsGoneWhichWasExpectedToStay(t *testing.T) {
 	expectsNote := func(it *plan.Item) { it.StaysLive = []value.Path{"Note"} }

@@ -29,6 +29,7 @@ func TestAReleasedScalarIsLeftOnlyIfTheReadHasItAndNobodyWantsIt(t *testing.T) {
 		"the whole list was written": {"Methods", items(1)["Methods"], items(1), nil, "[Methods.Limit]"},
 		"it is spelled differently":  {"Methods[0].Limit", value.Of("1.0"), items(1), nil, "[Methods.Limit]"},
 		"its name needs quotes":      {`Labels["a.b"]`, value.Of("x"), value.Map{"Labels": value.Of(members{"a.b": "x"})}, nil, `[Labels["a.b"]]`},
+		"its name is a number":       {"Codes.404", value.Of("x"), value.Map{"Codes": value.Of(members{"404": "x"})}, nil, "[Codes.404]"},
 		"it is gone":                 {"Methods[0].Limit", value.Of(1), items(9), nil, "[]"},
 		"another member has it":      {"Methods[0].Burst", value.Of(1), items(1), nil, "[]"},
 		"the template wants it":      {"Methods[0].Limit", value.Of(1), items(1), items(1), "[]"},

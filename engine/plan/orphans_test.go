@@ -27,3 +27,24 @@ func TestOrphanAnswersRespectTheStacksOtherRecords(t *testing.T) {
 		t.Errorf("a note beside a record allows %v, one alone %v", taken.Allowed, alone.Allowed)
 	}
 }
+
+// The answer is noted in the tombstone, and a late request has no stored one.
+func TestOnlyAFoundOrphanWithAStoredTombstoneMayBeLetGo(t *testing.T) {
+	for name, c := range map[string]struct {
+		tombstone record.Tombstone
+		state     verdict.Kind
+		want      bool
+	}{
+		"it is found":              {record.Tombstone{}, verdict.OrphanFound, true},
+		"it is gone":               {record.Tombstone{}, verdict.OrphanAbsent, false},
+		"a late request made it":   {record.Tombstone{Why: record.WhyLate}, verdict.OrphanFound, false},
+		"a policy has retained it": {record.Tombstone{Why: record.WhyRetained}, verdict.OrphanFound, false},
+	} {
+		o := &CheckedOrphan{Orphan: recovery.Orphan{ID: "Jobs", Gen: 1, Physical: "jobs", Tombstone: &c.tombstone},
+			Seen: recovery.OrphanCheck{State: c.state}}
+		AllowAnswers([]*CheckedOrphan{o}, nil)
+		if slices.Contains(o.Allowed, action.Abandon) != c.want {
+			t.Errorf("when %s: it allows %v", name, o.Allowed)
+		}
+	}
+}

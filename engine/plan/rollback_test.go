@@ -1,6 +1,10 @@
 package plan
 
-import "testing"
+import (
+	"testing"
+
+	"reclaim/engine/model/action"
+)
 
 // S24
 func TestWhichItemsOfARollbackPassASetting(t *testing.T) {
@@ -17,6 +21,31 @@ func TestWhichItemsOfARollbackPassASetting(t *testing.T) {
 		"the plan lacks that other": {Item{}, nil, false},
 	} {
 		if got := c.item.Passes(c.other); got != c.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
+
+// S24
+func TestWhichItemsOfARollbackLetOtherStacksGoBack(t *testing.T) {
+	for name, c := range map[string]struct {
+		action action.Kind
+		marks  Marks
+		want   bool
+	}{
+		"an update":                          {action.Update, Marks{}, false},
+		"a blocked item":                     {action.Blocked, Marks{}, false},
+		"a setting":                          {action.Update, Marks{IsSetting: true}, true},
+		"an update that would lose data":     {action.Update, Marks{MayKeepData: true}, true},
+		"a replacement that would lose data": {action.Replace, Marks{MayKeepData: true}, false},
+		"a stream that is still read":        {action.Blocked, Marks{MayKeepStream: true}, true},
+		"a revoke that a hotfix blocks":      {action.Blocked, Marks{KeepsForHotfix: "Worker"}, true},
+		"a policy that also has to grant":    {action.Update, Marks{KeepsForHotfix: "Worker"}, false},
+		"the replacement of a served route":  {action.Replace, Marks{RestoresRoute: true}, true},
+		"the create of a served route":       {action.Create, Marks{RestoresRoute: true}, false},
+	} {
+		it := Item{Action: c.action, Marks: c.marks}
+		if got := it.LetsOtherStacksGoBack(); got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}
 	}

@@ -43,6 +43,17 @@ func TestOnlyAWholeRollbackUndoesAllUpdates(t *testing.T) {
 	when("a later deploy was rolled back", false, deploy("db3"), rollback("db4", "db3", "db2"))
 }
 
+// S24
+func TestAReleaseIsUndoneOnceAllItsChangesAreRolledBack(t *testing.T) {
+	when := rule(t, func(s *store) bool { return invariant.Must(release.IsUndone(s, s.run("db2"))) }, deploy("db2"))
+	back := rollback("db3", "db2", "db1")
+	when("it is rolled back", true, back)
+	when("no rollback has followed", false)
+	when("another stack still has it", false, deploy("web2"), back)
+	when("it changed nothing in the other stack", true, deploy("web2", nothingDone), back)
+	when("it changed nothing at all", false, changing("db2", nothingDone))
+}
+
 func appliedAll(e *record.Run) { e.Unapplied = []string{} }
 
 // S24
