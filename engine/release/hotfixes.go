@@ -19,6 +19,10 @@ import (
 type Hotfixes struct {
 	Kept      map[string]*record.Run // none of the undone deploys has written the resource
 	Contested map[string]*record.Run // one of them has, or its dependents can only go back with it
+	// written has the logical IDs that each hotfix has written, by its run.
+	written map[string][]string
+	// undone has the logical IDs whose last writer is no hotfix.
+	undone map[string]bool
 }
 
 // Has reports whether a run is one of the hotfixes.
@@ -26,7 +30,8 @@ func (h Hotfixes) Has(run string) bool { return isAmong(run, h.Kept) || isAmong(
 
 // KeepsAllOf reports whether a run is a hotfix of which the rollback takes nothing back.
 func (h Hotfixes) KeepsAllOf(run string) bool {
-	return isAmong(run, h.Kept) && !isAmong(run, h.Contested)
+	isTakenBack := func(id string) bool { return h.undone[id] || h.Contested[id] != nil }
+	return len(h.written[run]) > 0 && !slices.ContainsFunc(h.written[run], isTakenBack)
 }
 
 func isAmong(run string, writers map[string]*record.Run) bool {
@@ -53,14 +58,20 @@ func HotfixesAfter(v record.View, runs []record.Run, target int, id string) (Hot
 		return Hotfixes{}, err
 	}
 	found := Hotfixes{Kept: map[string]*record.Run{}, Contested: map[string]*record.Run{}}
+	found.written = map[string][]string{}
+	found.undone = map[string]bool{}
+	for _, part := range parts {
+		found.written[part.ID] = writes[part.ID].SentIDs()
+	}
 	isUndone := map[string]bool{} // by logical ID
 	for i := range since {
 		run := &since[i]
 		for _, written := range writes[run.ID].SentIDs() {
 			delete(found.Kept, written)
 			delete(found.Contested, written)
+			found.undone[written] = !slices.Contains(parts, run)
 			switch {
-			case !slices.Contains(parts, run):
+			case found.undone[written]:
 				restoresTarget := run.Basis.AsOf == runs[target].ID
 				isUndone[written] = !restoresTarget
 			case isUndone[written], slices.Contains(run.Unfollowed, written):
@@ -71,6 +82,46 @@ func HotfixesAfter(v record.View, runs []record.Run, target int, id string) (Hot
 		}
 	}
 	return found, nil
+}
+
+// WithoutLaterHotfixes returns those of a rollback's undone runs whose commits belong to the release of the run id. A later
+// hotfix is a release of its own, so nobody should revert it with that one.
+func WithoutLaterHotfixes(undone []*record.Run, runs []record.Run, id string) []*record.Run {
+	return lists.Filter(undone, func(run *record.Run) bool {
+		return !isFinishedHotfix(run) || indexOf(runs, run.ID) <= indexOf(runs, id)
+	})
+}
+
+func isFinishedHotfix(run *record.Run) bool {
+	return run.Verb == record.VerbDeploy && hasSelection(run) && run.IsFinishedPart()
+}
+
+// hotfixesLeftBy returns the hotfixes after its release of which a rollback has taken nothing back, although it may not
+// have used their templates. For example, it has left a policy in which both have added a grant. It is empty for any other run.
+func hotfixesLeftBy(v record.View, runs []record.Run, rollback *record.Run) (left []*record.Run, _ error) {
+	released, end := indexOf(runs, rollback.Of), indexOf(runs, rollback.ID)
+	if released < 0 || end < released {
+		return nil, nil
+	}
+	since := runs[released+1 : end+1]
+	hotfixes := lists.Where(since, isFinishedHotfix)
+	if len(hotfixes) == 0 {
+		return nil, nil
+	}
+	writes, err := ReadWritesByRun(v, rollback.Stack, runIDs(since)...)
+	if err != nil {
+		return nil, err
+	}
+	for _, hotfix := range hotfixes {
+		later := lists.Where(since[indexOf(since, hotfix.ID):], func(run *record.Run) bool { return !isFinishedHotfix(run) })
+		isTakenBack := func(id string) bool {
+			return slices.ContainsFunc(later, func(run *record.Run) bool { return writes[run.ID].Sent(id) && !slices.Contains(run.Unapplied, id) })
+		}
+		if !slices.ContainsFunc(writes[hotfix.ID].SentIDs(), isTakenBack) {
+			left = append(left, hotfix)
+		}
+	}
+	return left, nil
 }
 
 // keptBy returns the later hotfixes whose resources a rollback has left as they were, by logical ID.

@@ -46,6 +46,15 @@ func (r Running) Git() record.Git {
 	return r.Deploy.Basis.Git
 }
 
+// addHotfixes adds the commits of some runs to Hotfixes, once.
+func (r *Running) addHotfixes(runs []*record.Run) {
+	for _, run := range runs {
+		if commit := run.Basis.Git.Commit; commit != "" && !slices.Contains(r.Hotfixes, commit) {
+			r.Hotfixes = append(r.Hotfixes, commit)
+		}
+	}
+}
+
 // A sighting is a deploy that has found a stack unchanged.
 type sighting struct {
 	run        *record.Run // of another stack
@@ -79,7 +88,15 @@ func ReadRunning(v record.View, stacks ...record.StackID) (map[record.StackID]Ru
 	sightings := findSightings(runs)
 	running := map[record.StackID]Running{}
 	for _, stack := range stacks {
-		running[stack] = runningIn(runs[stack], sightings[stack])
+		r := runningIn(runs[stack], sightings[stack])
+		if r.Since != nil {
+			left, err := hotfixesLeftBy(v, runs[stack], r.Since)
+			if err := record.SkipDamaged(err); err != nil {
+				return nil, err
+			}
+			r.addHotfixes(left)
+		}
+		running[stack] = r
 	}
 	return running, nil
 }

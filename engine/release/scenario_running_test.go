@@ -38,6 +38,16 @@ func TestOnlyAChosenPartOfACommitIsAHotfix(t *testing.T) {
 	when("it has failed", "", deploy("db2", ofCommit("two"), unticked, failed))
 }
 
+func TestAHotfixIsLiveUntilARollbackTakesItBack(t *testing.T) {
+	when := rule(t, func(s *store) string { return strings.Join(s.running(db).Hotfixes, " ") },
+		deploy("db2", ofCommit("two")), called("Table", "before"), deploy("db3", ofCommit("three"), onlyTable), called("Table", "before"))
+	leavesTable := func(e *record.Run) { e.Unapplied = []string{"Table"} }
+	when("the rollback has not written its resource", "three", rollback("db4", "db2", "db1"))
+	when("it has left a part of that resource", "three", rollback("db4", "db2", "db1", leavesTable), called("Table", "before"))
+	when("it has restored that resource", "", rollback("db4", "db2", "db1"), called("Table", "before"))
+	when("the hotfix itself was rolled back", "", rollback("db4", "db3", "db2"))
+}
+
 func TestARollbackNamesTheCommitThatItsStackRunsAgain(t *testing.T) {
 	restored := func(s *store) string {
 		return invariant.Must(release.ReadReversals(s, web))["web9"].To.Basis.Git.Commit

@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/support/optional"
 )
@@ -21,7 +22,8 @@ func (rn *Runner) holdNoteOf(ctx context.Context, c *prepare.Change, why string)
 	}
 	note := record.HoldNote{Why: why, Since: p.ReturnsTo}
 	isUndone := func(run *record.Run) bool { return slices.Contains(p.Undone, run.ID) && run.Basis.Git.Commit != "" }
-	undone := lists.Where(optional.Value(rn.Runs(ctx, p.Stack)), isUndone)
+	runs := optional.Value(rn.Runs(ctx, p.Stack))
+	undone := release.WithoutLaterHotfixes(lists.Where(runs, isUndone), runs, p.RolledBackRun)
 	if len(undone) == 0 {
 		return note
 	}
