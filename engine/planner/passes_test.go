@@ -102,6 +102,7 @@ func TestEachPassFollowsThoseThatItNeeds(t *testing.T) {
 		{"order.AwaitNewAccess", "approve.MarkRunsWithout", "a hotfix waits for no held grant"},
 		{"approve.HoldRolledBack", "approve.MarkRevert", "--yes must not delete what is held"},
 		{"order.MarkKeepableData", "approve.MarkUndoneCreates", "an update that may stay keeps no release live"},
+		{"order.MarkSettings", "order.OmitKeptRevokes", "no code waits for an update that only revokes"},
 		{"guard.StopIfNotFinal", "crossstack.CheckRestoredImports", "a plan that is discarded must not be refused"},
 		{"guard.StopIfNotFinal", "approve.MarkOverwrites", "git is asked only about the final plan"},
 	} {
