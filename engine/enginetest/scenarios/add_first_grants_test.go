@@ -248,6 +248,37 @@ func TestALaterRollbackLeavesTheIndexThatAnEarlierOneKeptForAHotfix(t *testing.T
 	})
 }
 
+// S24: the release after a rollback replaces the hotfix that this has kept.
+func TestALaterRollbackBringsBackNoHotfixWithoutItsGrant(t *testing.T) {
+	testtool.Long(t)
+	t.Parallel()
+	for name, c := range map[string]struct {
+		next       []string
+		wantExit   int
+		wantWrites []string
+	}{
+		"the release has revoked the grant": {nil, deploy.ExitBlocked, []string{putCode}},
+		"the release has kept the grant":    {[]string{"Carts"}, deploy.ExitDone, []string{putCode, putCode}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.deployWithCode(withFeatures(1), 1)
+				bad := w.deployWithCode(withFeatures(2, "Audit"), 1)
+				w.deployWithCode(withFeatures(2, "Audit", "Carts"), 2, "--only", "Api,Policy")
+				w.writesOf(deploy.ExitBlocked, "rollback", bad)
+				next := w.deployWithCode(withFeatures(3, c.next...), 3, "--end-hold", bad)
+
+				sent, out := w.writesOf(c.wantExit, "rollback", next)
+				w.want("writes", sent, fmt.Sprint(c.wantWrites))
+				w.wantGrants(c.next...)
+				if c.wantExit == deploy.ExitBlocked {
+					w.wantSays(out, words.HotfixLacksAccess)
+				}
+			})
+		})
+	}
+}
+
 // S24
 func TestTheDenyOfAHotfixDoesNotHoldBackTheEarlierCode(t *testing.T) {
 	testtool.Long(t)

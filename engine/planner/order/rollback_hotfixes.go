@@ -48,7 +48,7 @@ func KeepForHotfixes(ctx context.Context, d *pass.Draft) error {
 			}
 		}
 	}
-	return nil
+	return blockHotfixesWithoutGrants(ctx, index)
 }
 
 func keepIndexForHotfix(d *pass.Draft, table *plan.Item) {
@@ -131,7 +131,7 @@ func hotfixAmong(d *pass.Draft, users []*plan.Item, it *plan.Item) *plan.Item {
 	return cmp.Or(lists.Filter(users, func(user *plan.Item) bool { return isOfLaterTemplate(d, user, it) })...)
 }
 
-// pastAccess is what some undone deploys have changed in the access of one policy.
+// pastAccess is what some deploys have changed in the access of one policy.
 type pastAccess struct {
 	changes    []exposure.Change
 	lacksPlans bool
@@ -140,6 +140,11 @@ type pastAccess struct {
 // accessChangedBy reads the pastAccess of the undone deploys that match.
 func accessChangedBy(ctx context.Context, d *pass.Draft, id string, match func(record.Run) bool) (pastAccess, error) {
 	deploys := lists.Filter(d.Rollback.Undone, func(run record.Run) bool { return run.Verb == record.VerbDeploy && match(run) })
+	return readAccess(ctx, d, id, deploys)
+}
+
+// readAccess reads the pastAccess of some deploys.
+func readAccess(ctx context.Context, d *pass.Draft, id string, deploys []record.Run) (pastAccess, error) {
 	plans, err := past.Read(ctx, d.Env.Store, deploys)
 	found := pastAccess{lacksPlans: slices.ContainsFunc(plans, past.Plan.IsLost)}
 	for _, p := range slices.DeleteFunc(plans, past.Plan.IsLost) {
