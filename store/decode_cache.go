@@ -12,7 +12,6 @@ import (
 type decodeCaches struct {
 	records *recordCache
 	lists   *listCache
-	plans   *planCache
 }
 
 // A recordCache uses a record again only while its stored bytes are the same, so it is never out of date.

@@ -35,8 +35,8 @@
 //
 // A process that has locked a stack reads too often for copies. It uses the open handle instead.
 //
-// All readers share one decoded list of each stack's runs, tombstones and journal; see shared_lists.go. They also share
-// decoded plans; see shared_plans.go. In tests, Close panics if a reader has changed such a list or plan.
+// All readers share one decoded list of each stack's runs, tombstones and journal; see shared_lists.go. In tests, Close panics if a
+// reader has changed such a list.
 //
 // # Damage
 //

@@ -60,9 +60,8 @@ func newStore(dir string, o Options) *Store {
 	if o.Log == nil {
 		o.Log = func(string, ...any) {}
 	}
-	guard := newListGuard()
 	s := &Store{dir: dir, path: filepath.Join(dir, fileName), opts: o, live: newSession(dir, o.LockWait), copying: make(chan struct{}, 1),
-		caches: decodeCaches{records: &recordCache{}, lists: &listCache{guard: guard}, plans: &planCache{guard: guard}}}
+		caches: decodeCaches{records: &recordCache{}, lists: &listCache{guard: newListGuard()}}}
 	s.commits = newCommitter(s)
 	if o.Team != nil {
 		s.team = newTeam(s, *o.Team)

@@ -2,16 +2,12 @@ package plan
 
 import (
 	"fmt"
-	"slices"
 
 	"reclaim/engine/model/record"
 	"reclaim/engine/support/optional"
 )
 
 // Load reads the saved plan with the given fingerprint. It returns nil if the store does not have the plan.
-//
-// The caller may set the members of the plan and of its items, and may reorder or delete items. Other readers share whatever
-// those members refer to, such as an item's Fields, so clone that before changing it.
 func Load(v record.View, fingerprint string) (*Plan, error) {
 	if fingerprint == "" {
 		return nil, nil
@@ -20,18 +16,7 @@ func Load(v record.View, fingerprint string) (*Plan, error) {
 	if err != nil || !ok {
 		return nil, err
 	}
-	return decodeShared(v, b)
-}
-
-// decodeShared returns a copy of the plan that the store keeps for all readers of these bytes.
-func decodeShared(v record.View, stored []byte) (*Plan, error) {
-	shared, err := v.DecodePlan(stored, func(stored []byte) (any, error) { return Decode(stored) })
-	if err != nil {
-		return nil, err
-	}
-	p := *shared.(*Plan)
-	p.Items = slices.Clone(p.Items)
-	return &p, nil
+	return Decode(b)
 }
 
 // LoadUsable is Load for the plan of an earlier run, and also returns nil if that plan is damaged or has an unknown
@@ -44,7 +29,7 @@ func LoadUsable(v record.View, fingerprint string) (*Plan, error) {
 	if err != nil || !ok {
 		return nil, record.SkipDamaged(err)
 	}
-	return optional.Value(decodeShared(v, b)), nil
+	return optional.Value(Decode(b)), nil
 }
 
 // LastUsable is like Last, but returns nil for a plan that is damaged or has an unknown format.
