@@ -145,6 +145,9 @@ func NoChanges(p *plan.Plan, caveats ...plan.Caveat) Outcome {
 	if p.Verb == plan.VerbRollback && p.HasTemplate() {
 		o.Summary = "Nothing to roll back: the stack is as " + p.Basis.AsOf + " left it."
 	}
+	if p.Verb == plan.VerbRollback && p.IsSelection() { // The other resources may still have the release.
+		o.Summary = "Nothing to roll back in the selected resources."
+	}
 	o.ValuesLeft = withValuesLeft(p, nil)
 	if p.HasIrreversibleUpdate || len(o.ValuesLeft) > 0 {
 		o.Summary = "Nothing can be rolled back."
