@@ -20,7 +20,7 @@ import (
 // caveatsAfter returns what a task that has ended with a result leaves to do or to check.
 func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
 	var messages words.Messages
-	if result == event.Done {
+	if result == event.Done || result == event.Unchanged {
 		messages = slices.Clone(t.caveats)
 	}
 	if result == event.Done && t.planned.RetainedData() != "" {

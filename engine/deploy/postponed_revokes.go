@@ -57,7 +57,7 @@ func (d *deployment) sendPostponedRevokes(ctx context.Context) {
 }
 
 // sendRevokesBeforeDeletes gives a second turn to each task whose remaining users the clean-up is about to delete. Any
-// other user is a hotfix, or stays because its delete must wait or --only leaves it out. Its task is done, with a caveat.
+// other user is a hotfix, or stays because its delete must wait or --only leaves it out. Its task succeeds, with a caveat.
 func (d *deployment) sendRevokesBeforeDeletes(ctx context.Context) {
 	waiting := lists.Filter(d.postponing, (*task).awaitsUsers)
 	if len(waiting) == 0 {
@@ -76,7 +76,7 @@ func (d *deployment) sendRevokesBeforeDeletes(ctx context.Context) {
 			t.skipRevoke(t.kept.users[0])
 		case user != "":
 			t.kept.users = nil
-			d.replaceResult(t.planned, t.end(t.doneWith(append(t.kept.caveats, t.whyKept(user))...)))
+			d.replaceResult(t.planned, t.end(t.keepFor(user)))
 		default:
 			t.kept.users = nil
 			d.replaceResult(t.planned, t.revoke(ctx))
@@ -157,6 +157,17 @@ func (d *deployment) mayRemove(ref record.Ref) bool {
 		return replaced != nil && replaced.Ref() == ref
 	}
 	return it.CanRun() && d.approved(it) && d.held[it] == "" && d.stripping[it] == ""
+}
+
+// keepFor ends a task that leaves a grant or an index for a user. A rollback that keeps the whole update for a hotfix has
+// sent nothing, so its resource is unchanged.
+func (t *task) keepFor(user string) ending {
+	end := t.doneWith(append(t.kept.caveats, t.whyKept(user))...)
+	hasWritten := t.acted || t.earlierRequest.resolved
+	if t.planned.Marks.KeepsForHotfix != "" && !hasWritten {
+		end.result = event.Unchanged
+	}
+	return end
 }
 
 // skipRevoke ends a task without its second turn.
