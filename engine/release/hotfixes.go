@@ -115,13 +115,18 @@ func hotfixesLeftBy(v record.View, runs []record.Run, rollback *record.Run) (lef
 	for _, hotfix := range hotfixes {
 		later := lists.Where(since[indexOf(since, hotfix.ID):], func(run *record.Run) bool { return !isFinishedHotfix(run) })
 		isTakenBack := func(id string) bool {
-			return slices.ContainsFunc(later, func(run *record.Run) bool { return writes[run.ID].Sent(id) && !slices.Contains(run.Unapplied, id) })
+			return slices.ContainsFunc(later, func(run *record.Run) bool { return hasSentWhole(run, writes[run.ID], id) })
 		}
 		if !slices.ContainsFunc(writes[hotfix.ID].SentIDs(), isTakenBack) {
 			left = append(left, hotfix)
 		}
 	}
 	return left, nil
+}
+
+// hasSentWhole reports whether a run with some writes has sent a resource all that its template has.
+func hasSentWhole(run *record.Run, writes Writes, id string) bool {
+	return writes.Sent(id) && !slices.Contains(run.Unapplied, id)
 }
 
 // keptBy returns the later hotfixes whose resources a rollback has left as they were, by logical ID.
