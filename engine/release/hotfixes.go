@@ -92,6 +92,19 @@ func WithoutLaterHotfixes(undone []*record.Run, runs []record.Run, id string) []
 	})
 }
 
+// CommitsOfLaterHotfixes returns the commits that only the later hotfixes among some undone runs have deployed. released is the result
+// of WithoutLaterHotfixes. A hotfix with uncommitted edits has no commit of its own.
+func CommitsOfLaterHotfixes(undone, released []*record.Run) (commits []string) {
+	for _, run := range undone {
+		git := run.Basis.Git
+		isOfRelease := slices.ContainsFunc(released, func(other *record.Run) bool { return other.Basis.Git.Commit == git.Commit })
+		if git.Commit != "" && !git.Dirty && !isOfRelease {
+			commits = append(commits, git.Commit)
+		}
+	}
+	return lists.Unique(commits)
+}
+
 func isFinishedHotfix(run *record.Run) bool {
 	return run.Verb == record.VerbDeploy && hasSelection(run) && run.IsFinishedPart()
 }

@@ -23,12 +23,15 @@ func (rn *Runner) holdNoteOf(ctx context.Context, c *prepare.Change, why string)
 	note := record.HoldNote{Why: why, Since: p.ReturnsTo}
 	isUndone := func(run *record.Run) bool { return slices.Contains(p.Undone, run.ID) && run.Basis.Git.Commit != "" }
 	runs := optional.Value(rn.Runs(ctx, p.Stack))
-	undone := release.WithoutLaterHotfixes(lists.Where(runs, isUndone), runs, p.RolledBackRun)
-	if len(undone) == 0 {
+	undone := lists.Where(runs, isUndone)
+	released := release.WithoutLaterHotfixes(undone, runs, p.RolledBackRun)
+	if len(released) == 0 {
 		return note
 	}
-	newest := undone[len(undone)-1].Basis.Git.Commit
+	newest := released[len(released)-1].Basis.Git.Commit
 	commits := optional.Value(project.CommitsBetween(ctx, rn.stackInfo.WorkTree(), note.Since, newest))
+	hotfixes := release.CommitsOfLaterHotfixes(undone, released)
+	commits = slices.DeleteFunc(commits, func(e project.LogEntry) bool { return slices.Contains(hotfixes, e.ID) })
 	note.SetCommits(lists.Map(commits, func(e project.LogEntry) record.Git { return record.Git{Subject: e.Subject, Author: e.Author} }))
 	return note
 }
