@@ -144,13 +144,17 @@ func Leftovers(p *plan.Plan, results []ItemResult) (leftovers []Leftover) {
 	}
 	checked := map[string]*LeftValues{}
 	for _, r := range results {
-		if r.Left != nil && r.Result == event.Done {
+		wasReadAfterWrite := r.Left != nil && r.Result == event.Done
+		if wasReadAfterWrite {
 			checked[r.ID] = r.Left
 		}
 	}
 	for _, it := range lists.Where(p.Items, func(it *plan.Item) bool { return !it.Removal }) {
 		l := Leftover{it, *cmp.Or(checked[it.ID], forecastOf(it))}
-		if l.NeedsValue() || l.NeedsRevert() || l.HasOtherCode || l.IsUnapplied || len(it.Marks.Remains.Secrets) > 0 {
+		needsEdit := l.NeedsValue() || l.NeedsRevert()
+		hasMissedTarget := l.HasOtherCode || l.IsUnapplied
+		keepsSecret := len(it.Marks.Remains.Secrets) > 0
+		if needsEdit || hasMissedTarget || keepsSecret {
 			leftovers = append(leftovers, l)
 		}
 	}

@@ -141,7 +141,9 @@ func findSightings(runs map[record.StackID][]record.Run) Sightings {
 			isInEffect[run.ID] = run.WentLive()
 		}
 		deploys = append(deploys, lists.Where(own, func(run *record.Run) bool {
-			return isDeployOfRelease(run) && len(run.Release.Stacks) > 1 && run.Basis.Git.Commit != "" && run.Basis.AsOf == ""
+			isOfSeveralStacks := isDeployOfRelease(run) && len(run.Release.Stacks) > 1
+			deploysCommit := run.Basis.Git.Commit != "" && run.Basis.AsOf == ""
+			return isOfSeveralStacks && deploysCommit
 		})...)
 	}
 	sightings := Sightings{}
@@ -177,7 +179,9 @@ func runningIn(runs []record.Run, sightings []sighting) Running {
 	r := Running{Own: OriginOf(whole, runs), Since: whole}
 	r.Deploy = r.Own
 	hasHotfix := len(whole.Basis.Layers) > 0
-	r.IsMixed = last != whole || whole.Outcome() == record.RunUnfinished || hasHotfix
+	hasLaterRun := last != whole
+	isUnfinished := whole.Outcome() == record.RunUnfinished
+	r.IsMixed = hasLaterRun || isUnfinished || hasHotfix
 	if !r.Own.WentLive() { // The rollback has returned to a partial deploy, which lies on top of an earlier one.
 		below := runningIn(runs[:indexOf(runs, r.Own.ID)], nil)
 		r.Own = cmp.Or(below.Own, r.Own)
@@ -200,7 +204,9 @@ func runningIn(runs []record.Run, sightings []sighting) Running {
 func hotfixCommits(runs []record.Run, whole int) []string {
 	later := lists.Filter(deploysInEffect(runs), func(run *record.Run) bool { return indexOf(runs, run.ID) > whole })
 	hotfixes := lists.Filter(slices.AppendSeq(later, maps.Values(keptBy(runs, &runs[whole]))), func(run *record.Run) bool {
-		return run.Verb == record.VerbDeploy && isFinished(run) && hasSelection(run) && run.Basis.Git.Commit != ""
+		isFinishedDeploy := run.Verb == record.VerbDeploy && isFinished(run)
+		isPartOfCommit := hasSelection(run) && run.Basis.Git.Commit != ""
+		return isFinishedDeploy && isPartOfCommit
 	})
 	return lists.Map(hotfixes, func(run *record.Run) string { return run.Basis.Git.Commit })
 }
@@ -237,7 +243,8 @@ func lastBeforeNextRun(sightings []sighting, run *record.Run, runs []record.Run)
 // was cut off, because that may have restored nothing.
 func lastWholeInService(runs []record.Run) int {
 	isInService := func(run *record.Run) bool {
-		return run.WentLive() || (run.IsRollbackInEffect() && !run.IsCutOff())
+		hasRestored := run.IsRollbackInEffect() && !run.IsCutOff()
+		return run.WentLive() || hasRestored
 	}
 	at := record.TargetBefore(runs, len(runs))
 	for at >= 0 && !isInService(&runs[at]) {

@@ -24,20 +24,25 @@ func BlockDependents(d *pass.Draft) {
 	replacedNext := map[string]bool{}
 	for i := range items {
 		it := &items[i]
-		if it.Removal && replacedNext[it.ID] && it.CanRun() {
+		awaitsReplacement := it.Removal && replacedNext[it.ID]
+		if awaitsReplacement && it.CanRun() {
 			it.Block(verdict.DependencyBlocked, words.WaitsForReplacement.With(it.ID))
 		}
-		if len(it.Cause) > 0 && (it.Action == action.Reclaim || it.Action == action.Adopt) {
+		takesExisting := it.Action == action.Reclaim || it.Action == action.Adopt
+		needsReplacement := len(it.Cause) > 0
+		if takesExisting && needsReplacement {
 			replacedNext[it.ID] = true
 		}
-		if blocked[it.ID] && slices.Contains(it.DependsOn, it.ID) && it.CanRun() {
+		awaitsBlockedSuccessor := blocked[it.ID] && slices.Contains(it.DependsOn, it.ID)
+		if awaitsBlockedSuccessor && it.CanRun() {
 			it.Block(verdict.DependencyBlocked, words.OldOneWaits.With())
 		}
 		if j := slices.IndexFunc(it.DependsOn, func(id string) bool { return blocked[id] }); j >= 0 && it.CanRun() {
 			it.BlockWith(it.DependsOn[j])
 		}
 		staysWithData := it.IsPart() && stays[it.Serves]
-		if it.Action == action.Blocked && !staysWithData && !it.Marks.MayKeepStream && !it.IsBlockedForHotfix() {
+		letsDependentsRun := staysWithData || it.Marks.MayKeepStream || it.IsBlockedForHotfix()
+		if it.Action == action.Blocked && !letsDependentsRun {
 			blocked[it.ID] = true
 		}
 	}
