@@ -13,6 +13,9 @@ import (
 type Basis struct {
 	StackID string              `json:"stackId,omitempty"` // AWS::StackId, for the life of the stack
 	Answers []resource.Answered `json:"answers,omitempty"` // the results of the template's lookups; sealed
+	// MissingImports has the exports and outputs of other stacks that had no value, and that only resources which the run
+	// left out need. Answers omits them, because the stack does not use them.
+	MissingImports []resource.Lookup `json:"missingImports,omitempty"`
 	// Parameters has the sealed parameter values that were set explicitly. It is nil if the template has no parameters,
 	// or the run predates this field.
 	Parameters value.Map `json:"parameters,omitzero"`
@@ -86,6 +89,7 @@ func (b *Basis) UndoesUpdates() bool { return b.AsOf != "" || b.LacksTarget }
 
 func (b Basis) clone() Basis {
 	b.Answers = slices.Clone(b.Answers)
+	b.MissingImports = slices.Clone(b.MissingImports)
 	b.Parameters = maps.Clone(b.Parameters)
 	b.Encrypted = maps.Clone(b.Encrypted)
 	b.Overridden = maps.Clone(b.Overridden)
