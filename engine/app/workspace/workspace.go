@@ -13,6 +13,7 @@ import (
 	"reclaim/engine/redact"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/pace"
+	"reclaim/engine/support/schedule"
 	"reclaim/engine/support/signin"
 	"reclaim/engine/support/trace"
 	"reclaim/engine/words"
@@ -48,10 +49,10 @@ type Workspace struct {
 	pacing sync.Once
 	pace   *pace.Control // see sharedPace
 
-	mu      sync.Mutex
-	store   Store        // nil until first used
-	team    atomic.Value // the store again, if it is a team store
-	teamErr error        // why the team store failed to open
+	mu      schedule.Mutex // held while the store is opened, which can wait for another process
+	store   Store          // nil until first used
+	team    atomic.Value   // the store again, if it is a team store
+	teamErr error          // why the team store failed to open
 
 	awaitsUpgrade atomic.Bool
 }
