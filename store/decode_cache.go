@@ -12,6 +12,7 @@ import (
 type decodeCaches struct {
 	records *recordCache
 	lists   *listCache
+	plans   *planCache
 }
 
 // A recordCache uses a record again only while its stored bytes are the same, so it is never out of date.

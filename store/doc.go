@@ -36,7 +36,7 @@
 // A process that has locked a stack reads too often for copies. It uses the open handle instead.
 //
 // All readers share one decoded list of each stack's runs, tombstones and journal; see shared_lists.go. In tests, Close panics if a
-// reader has changed such a list.
+// reader has changed such a list. Plans are also decoded only once, but each reader gets a copy; see shared_plans.go.
 //
 // # Damage
 //

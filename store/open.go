@@ -61,7 +61,7 @@ func newStore(dir string, o Options) *Store {
 		o.Log = func(string, ...any) {}
 	}
 	s := &Store{dir: dir, path: filepath.Join(dir, fileName), opts: o, live: newSession(dir, o.LockWait), copying: make(chan struct{}, 1),
-		caches: decodeCaches{records: &recordCache{}, lists: &listCache{guard: newListGuard()}}}
+		caches: decodeCaches{records: &recordCache{}, lists: &listCache{guard: newListGuard()}, plans: &planCache{}}}
 	s.commits = newCommitter(s)
 	if o.Team != nil {
 		s.team = newTeam(s, *o.Team)

@@ -65,6 +65,10 @@ func (v *cannedView) Plan(string) ([]byte, bool, error) {
 	return saved, saved != nil, err
 }
 
+func (*cannedView) DecodePlan(stored []byte, decode record.PlanDecoder) (any, error) {
+	return decode(stored)
+}
+
 func (v *cannedView) Steps(record.StackID, uint64, int) ([]record.Step, error) { return v.steps, nil }
 
 func (v *cannedView) Stacks() ([]record.StackID, error) { return nil, nil }

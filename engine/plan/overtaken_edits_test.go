@@ -18,6 +18,10 @@ type viewOfPlan struct {
 
 func (v viewOfPlan) Plan(string) ([]byte, bool, error) { return v.saved, true, nil }
 
+func (viewOfPlan) DecodePlan(stored []byte, decode record.PlanDecoder) (any, error) {
+	return decode(stored)
+}
+
 // S17: a plan was made while the function had the code v1. A newer plan has run since.
 func TestAnOlderPlanIsOvertakenOnlyByAnotherEditOfWhatItWrites(t *testing.T) {
 	writing := func(v diff.Verdict, code value.Value) itemOption {

@@ -2,8 +2,12 @@ package plan
 
 import (
 	"fmt"
+	"reflect"
+
+	"github.com/huandu/go-clone"
 
 	"reclaim/engine/model/record"
+	"reclaim/engine/model/value"
 	"reclaim/engine/support/optional"
 )
 
@@ -16,8 +20,25 @@ func Load(v record.View, fingerprint string) (*Plan, error) {
 	if err != nil || !ok {
 		return nil, err
 	}
-	return Decode(b)
+	return decodeOnce(v, b)
 }
+
+// decodeOnce returns a deep copy of the plan that the store keeps for these bytes. A copy is much cheaper than another decoding,
+// and callers such as a recovery change the plan that they load.
+func decodeOnce(v record.View, stored []byte) (*Plan, error) {
+	shared, err := v.DecodePlan(stored, func(stored []byte) (any, error) { return Decode(stored) })
+	if err != nil {
+		return nil, err
+	}
+	return planCopier.Clone(shared).(*Plan), nil
+}
+
+// planCopier copies everything but values, which are immutable.
+var planCopier = func() clone.Cloner {
+	heap := clone.FromHeap()
+	heap.MarkAsScalar(reflect.TypeFor[value.Value]())
+	return clone.MakeCloner(heap)
+}()
 
 // LoadUsable is Load for the plan of an earlier run, and also returns nil if that plan is damaged or has an unknown
 // format. Such a plan never becomes readable, so it is treated as pruned. Any other failure of the store is returned.
@@ -29,7 +50,7 @@ func LoadUsable(v record.View, fingerprint string) (*Plan, error) {
 	if err != nil || !ok {
 		return nil, record.SkipDamaged(err)
 	}
-	return optional.Value(Decode(b)), nil
+	return optional.Value(decodeOnce(v, b)), nil
 }
 
 // LastUsable is like Last, but returns nil for a plan that is damaged or has an unknown format.

@@ -232,4 +232,8 @@ func (s *store) Plan(run string) ([]byte, bool, error) {
 	return encoded, true, err
 }
 
+func (*store) DecodePlan(stored []byte, decode record.PlanDecoder) (any, error) {
+	return decode(stored)
+}
+
 func idOf(run *record.Run) string { return cmp.Or(run, &record.Run{}).ID }

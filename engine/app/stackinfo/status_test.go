@@ -35,6 +35,10 @@ func (v shopView) Tombstones(record.StackID) ([]record.Tombstone, error) { retur
 func (v shopView) Plan(string) ([]byte, bool, error)                     { return v.plan, v.plan != nil, nil }
 func (v shopView) LastPlan(record.StackID) (string, error)               { return "", nil }
 
+func (shopView) DecodePlan(stored []byte, decode record.PlanDecoder) (any, error) {
+	return decode(stored)
+}
+
 func (v shopView) Records(record.StackID) ([]record.Record, []record.BadRecord, error) {
 	return v.records, v.bad, nil
 }

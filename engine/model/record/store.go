@@ -66,6 +66,9 @@ func (e *ClaimedError) Error() string {
 	return fmt.Sprintf("it already belongs to %s of stack %s (generation %d)", e.ID, e.By, e.Gen)
 }
 
+// A PlanDecoder turns a stored plan into a *plan.Plan, a type that the store does not know.
+type PlanDecoder func(stored []byte) (any, error)
+
 // View is a consistent snapshot of the store. Its results stay valid after the read.
 //
 // All readers share the results of Runs, Tombstones and Steps, because those lists grow with every release. Do
@@ -91,6 +94,9 @@ type View interface {
 	// Source returns Source.Packed, or nil if the store does not have it.
 	Source(s StackID, digest string) ([]byte, error)
 	Plan(fingerprint string) ([]byte, bool, error)
+	// DecodePlan returns the result of decode for bytes that Plan has returned. It may remember that result, so every caller must
+	// pass the same function, and none may change the result.
+	DecodePlan(stored []byte, decode PlanDecoder) (any, error)
 	// Fingerprints returns the sorted fingerprints of saved plans that begin with prefix.
 	Fingerprints(prefix string) ([]string, error)
 	// LastPlan returns the fingerprint of the last plan made of a stack, "" when there is none.
