@@ -1,4 +1,4 @@
-package logtail_test
+package logs
 
 import (
 	"bytes"
