@@ -284,7 +284,7 @@ func (a *attempt) link(next *attempt, isRetry bool) {
 func isFinished(run *record.Run) bool { return run.IsSuccessfulDeploy() || run.IsFinishedPart() }
 
 // mends reports whether a finished deploy has applied the resources at which an earlier run, which may be nil, has
-// failed. If that run was killed or never began, only a deploy of the whole stack is sure to have done so.
+// failed. If that run was killed or never began, only a deploy of the whole stack, or of the same selection, is sure to have done so.
 func mends(run, failed *record.Run) bool {
 	if run.WentLive() {
 		return true
@@ -293,8 +293,11 @@ func mends(run, failed *record.Run) bool {
 		return false
 	}
 	failures := lists.Filter(failed.Problems, func(p record.Problem) bool { return p.Result == string(event.Failed) })
+	if len(failures) == 0 {
+		return len(failed.Only) > 0 && slices.Equal(run.Only, failed.Only)
+	}
 	isLeft := func(p record.Problem) bool { return slices.Contains(run.Unapplied, p.ID) }
-	return len(failures) > 0 && !slices.ContainsFunc(failures, isLeft)
+	return !slices.ContainsFunc(failures, isLeft)
 }
 
 // hasFailed reports whether the attempt was stopped by anything other than a block or a missing approval.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"reclaim/engine/model/event"
 	"reclaim/engine/model/record"
@@ -71,6 +72,15 @@ func TestAHotfixJoinsAFailedReleaseOnlyIfItMendsTheFailure(t *testing.T) {
 	}
 	when("it deploys the resource that failed", "web2 db2", hotfix("Api", "Jobs"))
 	when("it deploys another resource", "web3", hotfix("Jobs", "Api"))
+}
+
+// S24
+func TestAKilledHotfixThatWasResumedIsNoPartOfTheNextRelease(t *testing.T) {
+	killed := func(e *record.Run) { e.Ended = time.Time{} }
+	onlyQueue := func(e *record.Run) { e.Only = []string{"Queue"} }
+	when := rule(t, rollbackOf("db4"), deploy("db2", onlyTable, killed))
+	when("the same selection was deployed again", "db4", deploy("db3", source("db2"), onlyTable), deploy("db4"))
+	when("another resource was deployed", "db2", deploy("db3", source("db2"), onlyQueue), deploy("db4"))
 }
 
 // S24
