@@ -284,7 +284,8 @@ func (a *attempt) link(next *attempt, isRetry bool) {
 func isFinished(run *record.Run) bool { return run.IsSuccessfulDeploy() || run.IsFinishedPart() }
 
 // mends reports whether a finished deploy has applied the resources at which an earlier run, which may be nil, has
-// failed. If that run was killed or never began, only a deploy of the whole stack, or of the same selection, is sure to have done so.
+// failed. If that run was killed or never began, only a deploy of the whole stack or of the same selection is sure to
+// have done so.
 func mends(run, failed *record.Run) bool {
 	if run.WentLive() {
 		return true
