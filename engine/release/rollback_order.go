@@ -7,6 +7,7 @@ import (
 	"reclaim/engine/model/record"
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
+	"reclaim/engine/plan"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 )
@@ -16,7 +17,8 @@ import (
 //
 // There is one exception. If web's earlier deploy imported a value that the release changed in db, such as a layer's
 // ARN, then db (the producer) goes just before web (the reader), so that the old value is there to read. The same holds
-// for an SSM parameter. Deletes always run in reverse deploy order.
+// for an SSM parameter, and for an index that the release has dropped from a table which web uses. Deletes always run
+// in reverse deploy order.
 //
 // A run's Basis.Answers has the values that it read from other stacks and from SSM.
 
@@ -42,7 +44,8 @@ func inRollbackOrder(v record.View, deployed []*StackRollback) ([]*StackRollback
 			return nil, err
 		}
 		for j, reader := range reversed {
-			needsProducer := reader.needsValueOf(histories[producer], parameters) || histories[reader].readsChangeOf(histories[producer])
+			needsValue := reader.needsValueOf(histories[producer], parameters) || histories[reader].readsChangeOf(histories[producer])
+			needsProducer := needsValue || reader.needsIndexOf(histories[producer])
 			if j == i || !needsProducer {
 				continue
 			}
@@ -77,6 +80,26 @@ func (s *StackRollback) needsValueOf(history *parameterHistory, parameters []rec
 			return producer.Stack.Scope.Account == s.Stack.Scope.Account && (isDeleted || hasRewritten(parameters, region, a))
 		}
 		return a.IsFromStack() && producerOf(s.Stack, a) == producer.Stack && producer.hasChangedOutput(a.Lookup)
+	})
+}
+
+// needsIndexOf reports whether the deploy that this stack returns to has used a table from which a producer's deploys have
+// since dropped an index. A rollback's own plan does not count, so a repeated command keeps its order.
+func (s *StackRollback) needsIndexOf(history *parameterHistory) bool {
+	if s.IsAdded() {
+		return false
+	}
+	dropsUsedIndex := func(it *plan.Item) bool {
+		_, dropped := it.IndexEdits()
+		return len(dropped) > 0 && hasReadTable(s.target, history.part.Stack.Scope, it.Physical)
+	}
+	return slices.ContainsFunc(history.plans, func(p *plan.Plan) bool { return p.Verb == plan.VerbDeploy && p.Any(dropsUsedIndex) })
+}
+
+// hasReadTable reports whether a run has read the name or the ARN of a table in a scope, from another stack or from SSM.
+func hasReadTable(run *record.Run, scope resource.Scope, table string) bool {
+	return slices.ContainsFunc(run.Basis.Answers, func(a resource.Answered) bool {
+		return producerOf(run.Stack, a).Scope == scope && state.MentionsID(a.Value, table)
 	})
 }
 
