@@ -52,13 +52,20 @@ func KeepForHotfixes(ctx context.Context, d *pass.Draft) error {
 }
 
 func keepIndexForHotfix(d *pass.Draft, table *plan.Item) {
-	hotfix, joint := hotfixAmong(d, runnersInStack(d), table), jointOf(d, table)
-	if hotfix == nil || joint == nil {
+	if hotfix := hotfixAmong(d, runnersInStack(d), table); hotfix != nil {
+		markIndexLeft(d, table, hotfix.ID)
+	}
+}
+
+// markIndexLeft makes the rollback exit 4 if the indexes that a table keeps for a hotfix include one of the release.
+func markIndexLeft(d *pass.Draft, table *plan.Item, hotfix string) {
+	joint := jointOf(d, table)
+	if joint == nil {
 		return
 	}
 	isKept := func(path string) bool { return slices.Contains(joint.Params(), value.Path(path).Top()) }
 	if slices.ContainsFunc(table.Marks.Remains.Released.Keys(), isKept) {
-		table.Marks.Remains.ForHotfix = hotfix.ID
+		table.Marks.Remains.ForHotfix = hotfix
 	}
 }
 
