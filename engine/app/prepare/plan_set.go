@@ -79,7 +79,20 @@ func (pl *Planner) Plan(ctx context.Context, s *Selection) (*PlanSet, error) {
 		return pl.planDestroys(ctx, s)
 	case s.Asked.Verb == command.Rollback:
 		return pl.planRollbacks(ctx, s)
-	case s.IsSaved():
+	}
+	r, err := pl.planOrReopen(ctx, s)
+	if err != nil {
+		return r, err
+	}
+	if err := pl.checkNoIndexLeftOut(ctx, r); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// planOrReopen plans the deploys of the selected stacks, or checks their saved plans.
+func (pl *Planner) planOrReopen(ctx context.Context, s *Selection) (*PlanSet, error) {
+	if s.IsSaved() {
 		return pl.reopenAll(ctx, s)
 	}
 	var lock folderLock
