@@ -14,18 +14,19 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file keeps --only from putting code live without a new index in another stack (S98). For example, a commit adds
-// the index byStatus to the table Orders in the stack data, and lets the function Report in api query it. Within one
-// stack, "--only Report" would bring Orders along as a dependency. Between stacks, it is refused.
+// This file keeps --only from putting code live without its new index (S98). For example, a commit adds the index
+// byStatus to the table Orders, and lets the function Report query it. "--only Report" brings Orders along as a
+// dependency, unless Orders is held or in another stack. Then the command is refused.
 //
 // Reclaim does not read code. So a function "may query" an index if it or one of its dependencies, such as its role,
-// names the table and the index, or has a wildcard for the table's indexes.
+// names the table and the index. A wildcard for the table's indexes counts only between stacks, because only there can
+// the user send the code anyway, by naming just its stack.
 
-// checkNoIndexLeftOut refuses an --only that selects code, but not another stack's new index which that code may query.
+// checkNoIndexLeftOut refuses an --only that selects code, but not a new index which that code may query.
 func (pl *Planner) checkNoIndexLeftOut(ctx context.Context, r *PlanSet) error {
 	s := r.Selection
 	members := slices.Concat(s.Members, s.skipped)
-	if len(s.Asked.Only) == 0 || len(members) < 2 || s.IsLaterRound() {
+	if len(s.Asked.Only) == 0 || s.IsLaterRound() {
 		return nil
 	}
 	selected := r.Selected()
@@ -35,8 +36,8 @@ func (pl *Planner) checkNoIndexLeftOut(ctx context.Context, r *PlanSet) error {
 		if err != nil {
 			return err
 		}
-		isNeighbour := func(m *Member) bool { return len(runners) > 0 && m != step.Member && m.CheckScope(stack.Scope) == nil }
-		for _, m := range lists.Filter(members, isNeighbour) {
+		mayHaveTable := func(m *Member) bool { return len(runners) > 0 && m.CheckScope(stack.Scope) == nil }
+		for _, m := range lists.Filter(members, mayHaveTable) {
 			records, err := pl.currentRecords(ctx, record.StackID{Name: m.Name, Scope: stack.Scope})
 			if err != nil {
 				return err
@@ -59,9 +60,13 @@ func (pl *Planner) checkIndexesOf(r *PlanSet, owner *Member, table *record.Recor
 	}
 	for _, index := range pl.indexesLeftOut(r, owner, table) {
 		for _, code := range users {
-			if code.mayQuery(table.Physical, index) {
-				refusal := words.IndexLeftOut.With(code.name, index, plan.Qualified(owner.Path, table.ID), user.Path)
-				return workspace.BlockedBy(refusal)
+			namesIndex := state.MentionsID(code.values, index)
+			switch isOwn := owner == user.Member; {
+			case isOwn && namesIndex:
+				return workspace.BlockedBy(words.IndexLeftOut.With(code.name, index, r.Qualify(user, table.ID)))
+			case !isOwn && (namesIndex || code.hasWildcardFor(table.Physical)):
+				leftOut := words.IndexLeftOut.With(code.name, index, plan.Qualified(owner.Path, table.ID))
+				return workspace.BlockedBy(words.IndexIsElsewhere.With(leftOut, user.Path))
 			}
 		}
 	}
@@ -74,9 +79,8 @@ type runner struct {
 	values value.Value // the recorded and the new values of the resource and its dependencies
 }
 
-func (r runner) mayQuery(table, index string) bool {
-	coversAll := func(text string) bool { return resource.CoversAllIndexes(text, table) }
-	return state.MentionsID(r.values, index) || slices.ContainsFunc(state.Scalars(r.values), coversAll)
+func (r runner) hasWildcardFor(table string) bool {
+	return slices.ContainsFunc(state.Scalars(r.values), func(text string) bool { return resource.CoversAllIndexes(text, table) })
 }
 
 // runnersIn returns the runners in the selected part of a change's plan.
