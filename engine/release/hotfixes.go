@@ -105,6 +105,28 @@ func CommitsOfLaterHotfixes(undone, released []*record.Run) (commits []string) {
 	return lists.Unique(commits)
 }
 
+// CommitsOfEarlierHotfixes returns the commits that were live as a hotfix in a stack of a release, when the first of its runs
+// began. The release's rollback returns to them, even if another stack returns to an older commit.
+func CommitsOfEarlierHotfixes(v record.View, released []*record.Run) (commits []string, _ error) {
+	first := released[0]
+	if first.Release == nil {
+		return nil, nil
+	}
+	for _, stack := range membersOf(first.Release) {
+		runs, err := v.Runs(stack)
+		if err != nil {
+			return nil, err
+		}
+		isSince := func(run record.Run) bool { return run.CommandID() == first.CommandID() || run.Began.After(first.Began) }
+		if at := slices.IndexFunc(runs, isSince); at >= 0 {
+			runs = runs[:at]
+		}
+		commits = append(commits, runningIn(runs, nil).Hotfixes...)
+	}
+	ofRelease := lists.Map(released, func(run *record.Run) string { return run.Basis.Git.Commit })
+	return slices.DeleteFunc(commits, func(commit string) bool { return slices.Contains(ofRelease, commit) }), nil
+}
+
 func isFinishedHotfix(run *record.Run) bool {
 	return run.Verb == record.VerbDeploy && hasSelection(run) && run.IsFinishedPart()
 }

@@ -182,13 +182,14 @@ func runningIn(runs []record.Run, sightings []sighting) Running {
 	hasLaterRun := last != whole
 	isUnfinished := whole.Outcome() == record.RunUnfinished
 	r.IsMixed = hasLaterRun || isUnfinished || hasHotfix
+	r.Hotfixes = hotfixCommits(runs, at)
 	if !r.Own.WentLive() { // The rollback has returned to a partial deploy, which lies on top of an earlier one.
 		below := runningIn(runs[:indexOf(runs, r.Own.ID)], nil)
+		r.Hotfixes = lists.Unique(slices.Concat(r.Hotfixes, commitsOfHotfixes([]*record.Run{r.Own}), below.Hotfixes))
 		r.Own = cmp.Or(below.Own, r.Own)
 		r.Deploy = r.Own
 		r.IsMixed = true
 	}
-	r.Hotfixes = hotfixCommits(runs, at)
 	hasLeftWork := last.Outcome() != record.RunClean || len(last.Unapplied) > 0
 	r.LeftOut = r.IsMixed || (hasLeftWork && !isCleanedUp(last, runs))
 
@@ -203,7 +204,12 @@ func runningIn(runs []record.Run, sightings []sighting) Running {
 // hotfixCommits returns the commits of the deploys with a selection that are in service on top of runs[whole].
 func hotfixCommits(runs []record.Run, whole int) []string {
 	later := lists.Filter(deploysInEffect(runs), func(run *record.Run) bool { return indexOf(runs, run.ID) > whole })
-	hotfixes := lists.Filter(slices.AppendSeq(later, maps.Values(keptBy(runs, &runs[whole]))), func(run *record.Run) bool {
+	return commitsOfHotfixes(slices.AppendSeq(later, maps.Values(keptBy(runs, &runs[whole]))))
+}
+
+// commitsOfHotfixes returns the commits of the finished deploys with a selection among some runs.
+func commitsOfHotfixes(runs []*record.Run) []string {
+	hotfixes := lists.Filter(runs, func(run *record.Run) bool {
 		isFinishedDeploy := run.Verb == record.VerbDeploy && isFinished(run)
 		isPartOfCommit := hasSelection(run) && run.Basis.Git.Commit != ""
 		return isFinishedDeploy && isPartOfCommit

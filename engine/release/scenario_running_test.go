@@ -46,6 +46,7 @@ func TestAHotfixIsLiveUntilARollbackTakesItBack(t *testing.T) {
 	when("it has left a part of that resource", "three", rollback("db4", "db2", "db1", leavesTable), called("Table", "before"))
 	when("it has restored that resource", "", rollback("db4", "db2", "db1"), called("Table", "before"))
 	when("the hotfix itself was rolled back", "", rollback("db4", "db3", "db2"))
+	when("the next release was rolled back to it", "three", deploy("db4", ofCommit("four")), rollback("db5", "db4", "db3"))
 }
 
 func TestARollbackNamesTheCommitThatItsStackRunsAgain(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"reclaim/engine/app/prepare"
+	"reclaim/engine/app/workspace"
 	"reclaim/engine/input/project"
 	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
@@ -30,8 +31,18 @@ func (rn *Runner) holdNoteOf(ctx context.Context, c *prepare.Change, why string)
 	}
 	newest := released[len(released)-1].Basis.Git.Commit
 	commits := optional.Value(project.CommitsBetween(ctx, rn.stackInfo.WorkTree(), note.Since, newest))
-	hotfixes := release.CommitsOfLaterHotfixes(undone, released)
-	commits = slices.DeleteFunc(commits, func(e project.LogEntry) bool { return slices.Contains(hotfixes, e.ID) })
-	note.SetCommits(lists.Map(commits, func(e project.LogEntry) record.Git { return record.Git{Subject: e.Subject, Author: e.Author} }))
+	earlier := optional.Value(workspace.Read(ctx, rn.Workspace, func(v record.View) ([]string, error) {
+		return release.CommitsOfEarlierHotfixes(v, released)
+	}))
+	hotfixes := slices.Concat(earlier, release.CommitsOfLaterHotfixes(undone, released))
+	var own []record.Git
+	for _, commit := range commits {
+		if slices.Contains(hotfixes, commit.ID) {
+			note.Hotfixes = append(note.Hotfixes, commit.ID)
+		} else {
+			own = append(own, record.Git{Subject: commit.Subject, Author: commit.Author})
+		}
+	}
+	note.SetCommits(own)
 	return note
 }

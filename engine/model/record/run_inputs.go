@@ -108,6 +108,7 @@ func (b Basis) clone() Basis {
 	b.Guards = slices.Clone(b.Guards)
 	b.Lifts = slices.Clone(b.Lifts)
 	b.HoldNote.Subjects = slices.Clone(b.HoldNote.Subjects)
+	b.HoldNote.Hotfixes = slices.Clone(b.HoldNote.Hotfixes)
 	b.EndsHolds = slices.Clone(b.EndsHolds)
 	b.HasFixes = slices.Clone(b.HasFixes)
 	if b.CFNExport != nil {
