@@ -21,7 +21,7 @@ import (
 )
 
 // version is what every build reports. The Makefile reads this line to name the packages.
-const version = "v0.10.0"
+const version = "v0.11.0"
 
 // The linker sets commit and date for the packages of make dist. Other builds get them from Go's build information.
 var commit, date string

@@ -49,7 +49,7 @@
 // # Formats
 //
 // The schema rises when an older version would misread or drop what a newer one stores; see migrate.go. Schema 3 adds the table
-// of sources, and schemas 4 to 8 add members to runs and records. Every older schema opens, and only the newest is written.
+// of sources, and schemas 4 to 9 add members to runs and records. Every older schema opens, and only the newest is written.
 // A local store is migrated when it is opened for writing. A team store is read-only until Upgrade; see upgrade.go.
 //
 // # Team stores

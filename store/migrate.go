@@ -12,10 +12,10 @@ import (
 type migration func(*bolt.Tx) error
 
 // migrations[i] leads from schema i+1 to i+2.
-var migrations = []migration{addSums, addSources, keepRows, keepRows, keepRows, keepRows, keepRows}
+var migrations = []migration{addSums, addSources, keepRows, keepRows, keepRows, keepRows, keepRows, keepRows}
 
 // newestWithSameRows is the newest schema whose readers need no migration of a store from schemaWithoutSources on.
-const newestWithSameRows = 8
+const newestWithSameRows = 9
 
 // keepRows is the migration to a schema that only adds members. The new number keeps out the versions that would drop them.
 func keepRows(*bolt.Tx) error { return nil }

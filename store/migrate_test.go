@@ -46,7 +46,7 @@ func TestMigrationsRunInOrderOnceAndLeaveABackup(t *testing.T) {
 		!errors.Is(err, record.ErrWrite) {
 		t.Fatalf("got %v, want an error that says why", err)
 	}
-	if version, marks := schemaAndMarks(t, filepath.Join(dir, fileName)); version != "8" || marks != 0 {
+	if version, marks := schemaAndMarks(t, filepath.Join(dir, fileName)); version != "9" || marks != 0 {
 		t.Errorf("a migration that failed left schema %s and %d marks", version, marks)
 	}
 	ran = nil
@@ -62,20 +62,20 @@ func TestMigrationsRunInOrderOnceAndLeaveABackup(t *testing.T) {
 	if strings.Join(ran, " ") != "one two" {
 		t.Errorf("ran %v", ran)
 	}
-	if version, marks := schemaAndMarks(t, filepath.Join(dir, fileName)); version != "10" || marks != 2 {
+	if version, marks := schemaAndMarks(t, filepath.Join(dir, fileName)); version != "11" || marks != 2 {
 		t.Errorf("schema %s, %d marks", version, marks)
 	}
-	backups, err := filepath.Glob(filepath.Join(dir, "store.db.schema-8-*.backup"))
+	backups, err := filepath.Glob(filepath.Join(dir, "store.db.schema-9-*.backup"))
 	if err != nil || len(backups) != 2 { // the failed try made one too
 		t.Fatalf("backups %v, %v", backups, err)
 	}
 	for _, b := range backups {
-		if version, marks := schemaAndMarks(t, b); version != "8" || marks != 0 {
+		if version, marks := schemaAndMarks(t, b); version != "9" || marks != 0 {
 			t.Errorf("the backup has schema %s and %d marks", version, marks)
 		}
 	}
 	if _, err := Open(dir, Options{}); !errors.Is(err, record.ErrNewer) {
-		t.Errorf("this version opens schema 10: %v", err)
+		t.Errorf("this version opens schema 11: %v", err)
 	}
 }
 

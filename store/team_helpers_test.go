@@ -62,7 +62,7 @@ func newShared(t *testing.T) shared {
 }
 
 // schema is the one that this version writes.
-const schema = 8
+const schema = 9
 
 func (s shared) setManifest(t *testing.T, id string, schema int) {
 	must(t, os.WriteFile(string(s.Folder)+"/store.json", fmt.Appendf(nil, `{"reclaimStore": 1, "schema": %d, "id": %q}`, schema, id), 0o600))

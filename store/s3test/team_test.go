@@ -73,7 +73,7 @@ func newTeam(t *testing.T, server string) *team {
 		places: map[string]store.Team{}}
 	b := m.place(m.direct).Team.Bucket // not by Init: its races take longer than most tests
 	m.must(b.Create(ctx, "hash.key", []byte(strings.Repeat("ab", 32))))
-	m.must(b.Create(ctx, "store.json", fmt.Appendf(nil, `{"reclaimStore": 1, "schema": 8, "id": %q}`, prefix)))
+	m.must(b.Create(ctx, "store.json", fmt.Appendf(nil, `{"reclaimStore": 1, "schema": 9, "id": %q}`, prefix)))
 	return m
 }
 

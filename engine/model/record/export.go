@@ -12,7 +12,7 @@ import (
 
 // ExportFormat is Export.Format of this program. Later formats only add members, such as the sources and a tombstone's
 // history.
-const ExportFormat = 14
+const ExportFormat = 15
 
 // Export is a portable copy of a store, without its plans. Equal stores produce equal exports. Secrets appear only as
 // keyed hashes.
