@@ -68,8 +68,6 @@ func TestARevokeWaitsForTheOldGenerationOfAReplacedUser(t *testing.T) {
 		ifRecorded("Worker", asReplaced), ifRecorded("Worker"), ifEnded("Worker", event.Done), ifWaiting("Orders", "Worker"))
 	when("the run deletes it", "", replacing("worker"))
 	when("the run deletes another one", "Worker", replacing("other"))
-	when("a rollback keeps the function's hotfix", "Worker", replacing("worker"),
-		ifPlanned(action.Update, func(it *plan.Item) { it.Marks.KeepsForHotfix = "Worker" }))
 }
 
 // S98

@@ -19,7 +19,7 @@ var ifOutputsAreFixed = ifType(ordersType, func(s *resource.Schema) { s.Outputs 
 func TestAWaitForReadinessOutlastsReadsThatShowNoObject(t *testing.T) {
 	missing := reading{fails: resource.NotFound}
 	when := safetyRule(t, func(s *situation) event.Result {
-		_, end := s.pollUntilReady(s.ctx, s.record(), &readyPoll{allSent: true})
+		_, end := s.pollUntilReady(s.ctx, s.record(), &readyPoll{})
 		return end.result
 	}, ifRecorded("Orders"))
 	when("the object shows late", goesOn, ifReads(missing, showing()))

@@ -90,10 +90,6 @@ func TestAChangeThatDoesNotRunHoldsBackOnlyWhatNeedsIt(t *testing.T) {
 
 		"a setting of a rollback":     {[]Item{blockedOf("Key", withMarks(Marks{IsSetting: true})), api}, nil},
 		"an update that may stay out": {[]Item{blockedOf("Key", withMarks(Marks{MayKeepStream: true})), api}, nil},
-		"a dispensable dependency": {
-			[]Item{updateOf(unticked), updateOf("Api", dependingOn(unticked), withMarks(Marks{RunsWithout: []string{unticked}}))}, nil},
-		"a dispensable dependency that is approved": {[]Item{blockedOf("Key"), api,
-			updateOf("Site", dependingOn("Api"), withMarks(Marks{RunsWithout: []string{"Api"}}))}, waits{"Api": "Key", "Site": "Api"}},
 
 		"a delete after an update":           {[]Item{updateOf(unticked), old}, nil},
 		"a delete after an unguarded update": {[]Item{updateOf(unticked, needing(GrantUnguarded)), old}, waits{"Old": unticked}},

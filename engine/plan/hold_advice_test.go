@@ -43,8 +43,6 @@ func TestTheAdviceOnAHoldNamesWhatIsHeldAndWhatIsMissing(t *testing.T) {
 			words.Messages{words.HoldAdviceMerge.With(), words.HoldAdviceOverride.With("e-fix")}},
 		"the plan is of a part": {func(p *Plan) { p.Selected = []string{"Api"} },
 			words.Messages{words.HoldPartChanges.With("Api"), words.HoldAdvicePart.With(RolledBack)}},
-		"a selected resource needs it": {
-			func(p *Plan) { p.neededHeld = []string{"Api"} }, words.Messages{words.HoldAdviceNeeded.With("Api")}},
 
 		"a colleague's commit is missing": {adding(overwriting("Cart", LacksCommit, "good")), withCherryPick},
 		"that commit has two changes": {

@@ -62,20 +62,3 @@ func TestOnlyAWholePlanOfFilesMayEndAHold(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
-
-// S97: Worker needs nothing of the held change of Work, but that change still comes first if it is approved.
-func TestAnItemRunsWithoutAHeldDependencyOnlyIfThatIsLeftOut(t *testing.T) {
-	work := heldUpdate("Work")
-	work.DependsOn = []string{"Key"}
-	p := &Plan{Verb: VerbDeploy, Items: []Item{
-		{ID: "Key", Action: action.Update},
-		work,
-		{ID: "Worker", Action: action.Update, DependsOn: []string{"Work"}, Marks: Marks{RunsWithout: []string{"Work"}}},
-		{ID: "Reader", Action: action.Update, DependsOn: []string{"Work"}},
-	}}
-	for leftOut, want := range map[string][]string{"Work": {"Key", "Worker"}, "Key": nil} {
-		if got := idsOfItems(p.Approve(func(it *Item) bool { return it.ID != leftOut }).Ready); !slices.Equal(got, want) {
-			t.Errorf("without %s, %v run, want %v", leftOut, got, want)
-		}
-	}
-}

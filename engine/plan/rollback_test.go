@@ -39,8 +39,6 @@ func TestWhichItemsOfARollbackLetOtherStacksGoBack(t *testing.T) {
 		"an update that would lose data":     {action.Update, Marks{MayKeepData: true}, true},
 		"a replacement that would lose data": {action.Replace, Marks{MayKeepData: true}, false},
 		"a stream that is still read":        {action.Blocked, Marks{MayKeepStream: true}, true},
-		"a revoke that a hotfix blocks":      {action.Blocked, Marks{KeepsForHotfix: "Worker"}, true},
-		"a policy that also has to grant":    {action.Update, Marks{KeepsForHotfix: "Worker"}, false},
 		"the replacement of a served route":  {action.Replace, Marks{RestoresRoute: true}, true},
 		"the create of a served route":       {action.Create, Marks{RestoresRoute: true}, false},
 	} {

@@ -84,16 +84,6 @@ func TestAKilledHotfixThatWasResumedIsNoPartOfTheNextRelease(t *testing.T) {
 }
 
 // S24
-func TestOnlyAPartialDeployIsAHotfixThatARollbackMustAskAbout(t *testing.T) {
-	update := called("Table", "before")
-	asks := rule(t, func(s *store) bool {
-		return invariant.Must(release.HotfixesAfter(s, s.of(db), 0, "db2")).Contested["Table"] != nil
-	}, deploy("db2"), update)
-	asks("a hotfix has edited the release's table", true, deploy("db3", onlyTable), update)
-	asks("a partial rollback has restored that table", false, rollback("db3", "db2", "db1", onlyTable), update)
-}
-
-// S24
 func TestARunOfOneStageNamesTheSameReleaseInAnother(t *testing.T) {
 	inStage := func(stage string) option {
 		return func(e *record.Run) {

@@ -98,11 +98,11 @@ func TestALongListFoldsWhatNeedsNobody(t *testing.T) {
 func (a *aftermath) checkCondition(c *stackinfo.Condition) {
 	cloud := a.cloudNow()
 	exists := func(s stackinfo.Subject) bool {
-		return cloud.has(objectID{subjectOf(s.ID), 1}) || cloud.has(objectID{subjectOf(s.ID), 2})
+		return cloud.has(objectID{changedResource(s.ID), 1}) || cloud.has(objectID{changedResource(s.ID), 2})
 	}
 	isDown := map[string]bool{}
 	for _, o := range c.Down {
-		isDown[subjectOf(o.ID)] = true
+		isDown[changedResource(o.ID)] = true
 		if o.State == stackinfo.Deleted && o.ID != stackinfo.WholeStack && exists(o.Subject) {
 			a.Errorf("%s is said to be deleted", o.ID)
 		}
@@ -116,13 +116,13 @@ func (a *aftermath) checkCondition(c *stackinfo.Condition) {
 	}
 	isOfCommand := c.Verb == a.run.Verb && a.undone == nil
 	for _, s := range untouched {
-		id := objectID{subjectOf(s.ID), 1}
+		id := objectID{changedResource(s.ID), 1}
 		if isOfCommand && a.atStart.has(id) && !cloud.hasAsIn(a.atStart, id) && !slices.Contains([]string{"audit", "shared"}, id.subject) {
 			a.Errorf("%s is said to be unchanged by the %s", s.ID, c.Verb)
 		}
 	}
 	for _, s := range finished {
-		for _, id := range []objectID{{subjectOf(s.ID), 1}, {subjectOf(s.ID), 2}} {
+		for _, id := range []objectID{{changedResource(s.ID), 1}, {changedResource(s.ID), 2}} {
 			if isOfCommand && a.goal.has(id) && !cloud.hasAsIn(a.goal, id) {
 				a.Errorf("%s is said to be finished by the %s", s.ID, c.Verb)
 			}

@@ -105,7 +105,7 @@ func (d *badDay) served() servedValues {
 	served := servedValues{}
 	add := func(name string, values ...any) {
 		for _, match := range valueOfPart.FindAllStringSubmatch(fmt.Sprintln(values...), -1) {
-			served[match[1]] = subjectOf(name)
+			served[match[1]] = changedResource(name)
 		}
 	}
 	state := d.cloud.State()
@@ -286,11 +286,11 @@ func (d *badDay) checkList(screen *recoveryScreen) {
 func standsFor(row widget.Row, subject string) bool {
 	e, isEdit := row.Data.(*editRow)
 	if !isEdit {
-		return subjectOf(row.Name) == subject
+		return changedResource(row.Name) == subject
 	}
 	return slices.ContainsFunc(e.parts, func(p *editPart) bool {
 		isLeftOver := p.step.Action.IsRemoval() || isUndoing(row)
-		return subjectOf(p.step.ID) == subject && (p.step.State.HasStarted() || isLeftOver)
+		return changedResource(p.step.ID) == subject && (p.step.State.HasStarted() || isLeftOver)
 	})
 }
 
@@ -305,7 +305,7 @@ func (d *badDay) checkLive(row widget.Row, now servedValues) {
 			d.Errorf("the cloud does not serve %s: %s %s", value, row.Name, row.Text)
 		}
 	}
-	if !slices.Contains(slices.Collect(maps.Values(now)), subjectOf(row.Name)) {
+	if !slices.Contains(slices.Collect(maps.Values(now)), changedResource(row.Name)) {
 		d.Errorf("the cloud has no %s", row.Name)
 	}
 }

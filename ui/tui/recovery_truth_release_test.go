@@ -93,7 +93,7 @@ func (w *world) deployFailingHandler() {
 }
 
 // subjectOf returns the resource of writeEveryAction that a logical ID, a physical ID or the name of a row refers to.
-func subjectOf(name string) string {
+func changedResource(name string) string {
 	const subjects = "service task cluster sessions stock archive worker audit shared legacy coupons refunds seed"
 	for subject := range strings.FieldsSeq(subjects) {
 		if strings.Contains(strings.ToLower(name), subject) {
@@ -268,7 +268,7 @@ type changingCall struct {
 func (w *world) truth(firstRelease, before int) cloudTruth {
 	truth := cloudTruth{settings: map[objectID]properties{}, busy: map[string]bool{}, failed: map[changingCall]bool{}}
 	add := func(name string, birth awssim.Birth, settings properties) {
-		id := objectID{subjectOf(name), 1}
+		id := objectID{changedResource(name), 1}
 		if birth.MadeBy > firstRelease && id.subject != "refunds" {
 			id.gen = 2
 		}
@@ -289,7 +289,7 @@ func (w *world) truth(firstRelease, before int) cloudTruth {
 			add(t.Name, t.Birth, properties{"KeySchema": fmt.Sprint(t.Keys)})
 		}
 		if t.CreatedTill.After(time.Now()) {
-			truth.busy[subjectOf(t.Name)] = true
+			truth.busy[changedResource(t.Name)] = true
 		}
 	}
 	for _, r := range state.Resources {
@@ -297,13 +297,13 @@ func (w *world) truth(firstRelease, before int) cloudTruth {
 	}
 	for _, r := range state.Requests {
 		if r.MadeBy > before {
-			truth.busy[subjectOf(r.Type)] = r.EndsAt.After(time.Now())
-			truth.failed[changingCall{subject: subjectOf(r.Type)}] = r.Code != "" && !r.EndsAt.After(time.Now())
+			truth.busy[changedResource(r.Type)] = r.EndsAt.After(time.Now())
+			truth.failed[changingCall{subject: changedResource(r.Type)}] = r.Code != "" && !r.EndsAt.After(time.Now())
 		}
 	}
 	for _, call := range w.cloud.LogAfter(before) {
 		if call.Changing {
-			subject := subjectOf(fmt.Sprint(call.Params["TypeName"], call.Operation, call.Target))
+			subject := changedResource(fmt.Sprint(call.Params["TypeName"], call.Operation, call.Target))
 			sent := changingCall{subject, strings.HasPrefix(call.Operation, "Delete") || strings.HasPrefix(call.Operation, "Deregister")}
 			if call.Service == "s3" { // The bucket for the handler's response is no resource of the app.
 				sent = changingCall{subject: "seed"}

@@ -125,7 +125,7 @@ func (a *aftermath) checkRow(heading string, row widget.Row, pane widget.Text, s
 	switch data := row.Data.(type) {
 	case []*topic:
 		f := data[0].finding
-		a.checkWords(row.Text, objectID{subjectOf(f.ID), f.Gen}, cloud)
+		a.checkWords(row.Text, objectID{changedResource(f.ID), f.Gen}, cloud)
 		if data[0].edit != nil {
 			row.Data = data[0].edit
 			return a.checkRow(heading, row, row.Data.(*editRow).partsText(time.Time.String), steps)
@@ -160,7 +160,7 @@ func (a *aftermath) checkRow(heading string, row widget.Row, pane widget.Text, s
 // isOpenUpdate reports whether a step is a failed or unknown update of some properties. A move only changes Reclaim's tags.
 func isOpenUpdate(s *repair.Step) bool {
 	isOpen := s.State == repair.StepFailed || s.State == repair.StepUnknown
-	return isOpen && s.Action == repair.StepUpdate && slices.Contains([]string{"worker", "service"}, subjectOf(s.ID))
+	return isOpen && s.Action == repair.StepUpdate && slices.Contains([]string{"worker", "service"}, changedResource(s.ID))
 }
 
 // checkFields compares the table of a step with the cloud.
@@ -194,7 +194,7 @@ func (a *aftermath) checkFields(s *repair.Step, pane widget.Text, cloud cloudTru
 
 // checkBesideDeniedReads checks that a failed or unknown update keeps its properties if AWS cannot be read.
 func (a *aftermath) checkBesideDeniedReads(u *user, steps []repair.Step) {
-	isOfWorker := func(s *repair.Step) bool { return isOpenUpdate(s) && subjectOf(s.ID) == "worker" }
+	isOfWorker := func(s *repair.Step) bool { return isOpenUpdate(s) && changedResource(s.ID) == "worker" }
 	if len(lists.Where(steps, isOfWorker)) == 0 {
 		return
 	}
@@ -217,8 +217,8 @@ func (a *aftermath) checkWordsBeforeRun(u *user) {
 	if len(rows) == 0 {
 		a.Errorf("no rows:\n%s", u.screen())
 	}
-	for _, row := range lists.Filter(rows, func(row widget.Row) bool { return subjectOf(row.Name) != "" }) {
-		a.checkWords(row.Text, objectID{subjectOf(row.Name), 1}, a.atStart)
+	for _, row := range lists.Filter(rows, func(row widget.Row) bool { return changedResource(row.Name) != "" }) {
+		a.checkWords(row.Text, objectID{changedResource(row.Name), 1}, a.atStart)
 	}
 }
 

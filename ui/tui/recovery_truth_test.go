@@ -184,14 +184,14 @@ func (a *aftermath) steps(check bool) []repair.Step {
 	return steps
 }
 
-func objectOfStep(s repair.Step) objectID { return objectID{subjectOf(s.ID), s.Gen} }
+func objectOfStep(s repair.Step) objectID { return objectID{changedResource(s.ID), s.Gen} }
 
 // callOfStep returns the kind of call that a step sends. It is zero for a step that only changes the store.
 func callOfStep(s repair.Step) changingCall {
 	if !slices.Contains([]repair.StepAction{repair.StepCreate, repair.StepUpdate, repair.StepDelete}, s.Action) {
 		return changingCall{}
 	}
-	return changingCall{subjectOf(s.ID), s.Action == repair.StepDelete}
+	return changingCall{changedResource(s.ID), s.Action == repair.StepDelete}
 }
 
 // checkSteps compares the states with the cloud, and notes them in seen.

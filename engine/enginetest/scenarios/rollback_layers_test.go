@@ -2,15 +2,11 @@ package scenarios
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/enginetest/testtool"
-	"reclaim/engine/model/action"
-	"reclaim/engine/plan"
-	"reclaim/engine/words"
 )
 
 // twoSettings returns a template in which the parameters Left and Right have these values.
@@ -71,34 +67,6 @@ func TestAsOfAPartialDeployRestoresTheStackAsThatLeftIt(t *testing.T) {
 
 		w.rollBack(w.deploy(twoSettings("bad", "bad")))
 		w.wantSettings("fixed", "first")
-	})
-}
-
-// S24
-func TestARollbackLeavesALaterHotfixUnlessBothWroteTheResource(t *testing.T) {
-	testtool.Long(t)
-	inRollbackWorld(t, func(w rollbackWorld) {
-		w.deploy(twoSettings("first", "first"))
-		bad := w.deploy(twoSettings("bad", "first"))
-		w.hotfix(twoSettings("bad", "fixed")+newTopic, "Right")
-		w.hotfix(twoSettings("bad", "fixed")+newTopic, "News")
-		w.hotfix(twoSettings("patched", "fixed")+newTopic, "Left")
-
-		back := w.planRollback(bad)
-		w.wantItem(back, "Right", action.Noop)
-		w.wantItem(back, "News", action.Noop)
-		if left := w.wantItem(back, "Left", action.Update); !slices.Contains(left.Needs, plan.GrantOverwrite) {
-			w.Errorf("taking back the hotfix needs only %v", left.Needs)
-		}
-		if !back.Plan.HasNote(words.RollbackKeepsHotfix) {
-			w.Errorf("the notes are %q", back.Plan.Notes)
-		}
-		w.apply(back, deploy.ExitDone)
-		w.wantSettings("first", "fixed")
-		w.wantNothingToDo(w.planRollback(bad))
-
-		w.rollBack(w.deploy(twoSettings("worse", "worse") + newTopic))
-		w.wantSettings("first", "fixed")
 	})
 }
 

@@ -40,16 +40,14 @@ func TestTakingBackAHotfixNeedsAnApproval(t *testing.T) {
 		item plan.Item
 		want bool
 	}{
-		"its resource is edited":       {drafts.Update("Api"), true},
 		"its template is gone":         {drafts.Update("Worker"), true},
 		"another resource is edited":   {drafts.Update("Topic"), false},
 		"its resource only follows":    {drafts.With(drafts.Update("Api"), func(it *plan.Item) { it.CausedBy = []string{"Table"} }), false},
 		"its resource will not change": {drafts.Blocked(drafts.Update("Api")), false},
 	} {
 		d := drafts.New(c.item)
-		lost := map[string]*record.Run{"Worker": hotfix}
+		lost := map[string]*record.Run{"Api": hotfix, "Worker": hotfix}
 		d.Request.Stored = &pass.Stored{
-			Hotfixes:    map[string]*record.Run{"Api": hotfix},
 			LostLayerOf: func(id string) *record.Run { return lost[id] },
 		}
 		GuardHotfixes(d)

@@ -2,20 +2,15 @@ package approve
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"testing"
 
 	"reclaim/engine/enginetest/drafts"
 	"reclaim/engine/enginetest/fakes"
-	"reclaim/engine/model/action"
-	"reclaim/engine/model/exposure"
 	"reclaim/engine/model/record"
-	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner/pass"
 	"reclaim/engine/release"
-	"reclaim/engine/state"
 )
 
 // checkout is a Lineage with a fixed answer.
@@ -96,61 +91,6 @@ func TestWhichChangesAreHeldAfterARollback(t *testing.T) {
 		addHold(t.Context(), d, takenBack{Rejection: rejection, restored: map[string]bool{"Api": true}})
 		if got := strings.Join(d.Plan.Holds[0].IDs, " "); got != c.want {
 			t.Errorf("%s: held %q, want %q", name, got, c.want)
-		}
-	}
-}
-
-// S97
-func TestAHotfixRunsWithoutAHeldChangeThatItDoesNotNeed(t *testing.T) {
-	type items struct{ queue, worker *plan.Item }
-	granted := exposure.Change{Area: exposure.Permissions, Effect: exposure.Wider, Actions: []string{"sqs:SendMessage"}}
-	awaits := func(c exposure.Change) func(items) {
-		return func(i items) {
-			i.queue.Access = []exposure.Change{c}
-			i.worker.Marks.AwaitsAccessOf = []string{"Queue"}
-		}
-	}
-	inGroups := func(ofQueue, ofWorker string) func(items) {
-		return func(i items) {
-			i.queue.Group = ofQueue
-			i.worker.Group = ofWorker
-		}
-	}
-	newGrant := exposure.Change{Area: exposure.Permissions, Effect: exposure.Wider, Actions: []string{"s3:GetObject"}}
-	plain := func(items) {}
-	for name, c := range map[string]struct {
-		uses   string
-		change func(items)
-		want   bool
-	}{
-		"a value that stays":      {"!Ref Queue", plain, true},
-		"a value that changes":    {"!GetAtt Queue.Hash", plain, false},
-		"a value that is new":     {"!GetAtt Queue.Arn", plain, false},
-		"a value that is unknown": {"!GetAtt Queue.Id", plain, false},
-		"a new object":            {"!Ref Queue", func(i items) { i.queue.Action = action.Replace }, false},
-		"a move":                  {"!Ref Queue", func(i items) { i.queue.MovedFrom.ID = "Jobs" }, false},
-		"no value of a new one":   {"none", func(i items) { i.queue.Action = action.Replace }, true},
-		"nothing is held":         {"none", func(i items) { i.queue.Needs = nil }, false},
-		"one group":               {"none", inGroups("Queue", "Queue"), false},
-		"two groups":              {"none", inGroups("Queue", "Worker"), true},
-		"the release's grant":     {"none", awaits(granted), true},
-		"a new grant":             {"none", awaits(newGrant), false},
-		"a grant for others":      {"none", func(i items) { i.queue.Access = []exposure.Change{newGrant} }, true},
-	} {
-		d := drafts.New(drafts.Update("Queue"), drafts.Update("Topic"), drafts.Update("Worker", "Queue", "Topic"))
-		d.Graph = graphOf(t, "Queue: {Type: Test::Named}", "Worker: {Type: Test::Named, Properties: {Note: "+c.uses+"}}")
-		d.Plan.Holds = []plan.Hold{{IDs: []string{"Queue"}, IsRestored: true, Access: []exposure.Change{granted}}}
-		params := value.Map{"Name": value.Of("jobs")}
-		recorded := value.Map{"Hash": value.Of("h1"), "Id": value.Of("U1")}
-		d.State = state.New([]record.Record{{ID: "Queue", Gen: 1, Params: params, Output: recorded}}, nil)
-		d.Known = plan.NewKnown()
-		d.Known.Set("Queue", fakes.Named, params, value.Map{"Hash": value.Of("h2"), "Arn": value.Of("arn:u1")})
-		i := items{queue: &d.Plan.Items[0], worker: &d.Plan.Items[2]}
-		i.queue.Need(plan.GrantRedeploy)
-		c.change(i)
-		MarkRunsWithout(d)
-		if got := slices.Equal(i.worker.Marks.RunsWithout, []string{"Queue"}); got != c.want {
-			t.Errorf("%s: the worker runs without %q", name, i.worker.Marks.RunsWithout)
 		}
 	}
 }

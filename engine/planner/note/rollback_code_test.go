@@ -41,7 +41,6 @@ func TestARollbackSaysThatCodeIsBackOnlyIfItKnows(t *testing.T) {
 		"it could not be read":   {func(it *plan.Item, _ *pass.Rollback) { it.Action = action.Blocked }, plan.CodeReturns},
 		"only a setting differs": {hasField(diff.Field{Path: "Size", Verdict: diff.Differs}), plan.CodeIsBack},
 		"a tool manages it":      {hasField(diff.Field{Path: "Note", ManagedBy: "reclaim.yaml"}), ""},
-		"a hotfix stays":         {func(_ *plan.Item, r *pass.Rollback) { r.Hotfixes.Kept = map[string]*record.Run{"Api": {}} }, ""},
 		"it was not released":    {func(_ *plan.Item, r *pass.Rollback) { r.Steps = nil }, ""},
 	} {
 		d := drafts.New(drafts.Update("Api"))

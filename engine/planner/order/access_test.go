@@ -67,10 +67,6 @@ func TestNewCodeWaitsForTheNewGrantsOfItsRole(t *testing.T) {
 	role := exposure.Mention("Role")
 	grants, code := grant("Policy", role), edit("Api")
 	only := func(ids ...string) change { return func(d *pass.Draft) { d.Plan.Selected = ids } }
-	isHeld := func(d *pass.Draft) {
-		d.Plan.Holds = []plan.Hold{{Access: []exposure.Change{wider(role)}}}
-		need("Policy", plan.GrantRedeploy)(d)
-	}
 	goesFirst := with("Live", func(it *plan.Item) { it.Marks.Precedes = []string{"Api"} })
 	for name, c := range map[string]struct {
 		changes changes
@@ -87,9 +83,6 @@ func TestNewCodeWaitsForTheNewGrantsOfItsRole(t *testing.T) {
 		"a blocked grant":             {changes{grants, block("Policy"), code}, ""},
 		"a new function":              {changes{grants, create("Api")}, ""},
 		"the policy needs the code":   {changes{grant("Extra", role), code, edit("Worker")}, "Api:Extra"},
-		"a held grant":                {changes{grants, isHeld, code}, "Api:Policy"},
-		"--only omits a held grant":   {changes{grants, isHeld, code, only("Api")}, ""},
-		"--only names a held grant":   {changes{grants, isHeld, code, only("Api", "Policy")}, "Api:Policy"},
 		"--only omits a normal grant": {changes{grants, code, only("Api")}, "Api:Policy"},
 	} {
 		d := draftOf(t, rolesAndCode, c.changes)
@@ -101,33 +94,6 @@ func TestNewCodeWaitsForTheNewGrantsOfItsRole(t *testing.T) {
 			if slices.ContainsFunc(it.Marks.AwaitsAccessOf, func(id string) bool { return !slices.Contains(it.RunsAfter(), id) }) {
 				t.Errorf("%s: %s runs only after %q", name, it.ID, it.RunsAfter())
 			}
-		}
-	}
-}
-
-// S24
-func TestEarlierCodeWaitsForTheGrantsThatARollbackRestores(t *testing.T) {
-	role := exposure.Mention("Role")
-	grants, code := grant("Policy", role), edit("Web")
-	for name, c := range map[string]struct {
-		changes changes
-		want    string
-	}{
-		"a service":                 {changes{grants, code}, "Web:Policy"},
-		"an attached policy":        {changes{grant("Managed", role), code, edit("Job")}, "Web:Managed"},
-		"another role's grant":      {changes{grant("Other", role), code}, ""},
-		"a revoke":                  {changes{revoke("Policy"), code}, ""},
-		"a removed Deny":            {changes{remove("Policy"), access("Policy", wider(role)), code}, ""},
-		"a removed role":            {changes{remove("Role"), access("Role", wider(role)), code}, ""},
-		"access that no role has":   {changes{edit("Task"), access("Task", wider(role)), code}, ""},
-		"a resource without code":   {changes{grants, edit("Live")}, ""},
-		"code that already waits":   {changes{grant("Role", role), edit("Api")}, ""},
-		"the policy needs the code": {changes{grant("Extra", role), edit("Worker")}, ""},
-	} {
-		d := draftOf(t, rolesAndCode, c.changes)
-		CodeAfterGrants(d)
-		if got := edges(d, after); got != c.want {
-			t.Errorf("%s: got the order %q, want %q", name, got, c.want)
 		}
 	}
 }

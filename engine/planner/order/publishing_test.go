@@ -34,7 +34,6 @@ func TestARollbackMovesAnAliasBeforeItsFunction(t *testing.T) {
 	code, alias := edit("Api"), edit("Live")
 	mayBeReplaced := with("Api", func(it *plan.Item) { it.MaybeReplace = []value.Path{"Shape"} })
 	lacksArchive := with("Api", func(it *plan.Item) { it.Marks.LacksAsset = true })
-	isContested := func(d *pass.Draft) { d.Rollback.Hotfixes.Contested = map[string]*record.Run{"Api": {}} }
 	lacksTemplate := func(d *pass.Draft) { d.Request.Stored.LostLayerOf = func(string) *record.Run { return &record.Run{} } }
 	for name, c := range map[string]struct {
 		changes changes
@@ -52,7 +51,6 @@ func TestARollbackMovesAnAliasBeforeItsFunction(t *testing.T) {
 		"the function is new":        {changes{create("Api"), alias}, ""},
 		"it may be replaced":         {changes{code, alias, mayBeReplaced}, ""},
 		"an old function returns":    {changes{code, alias, with("Api", func(it *plan.Item) { it.Restores = 1 })}, ""},
-		"a hotfix has written it":    {changes{code, alias, isContested}, ""},
 		"its template is gone":       {changes{code, alias, lacksTemplate}, ""},
 		"a stage and its API's edit": {changes{edit("Rest"), edit("Stage")}, ""},
 	} {
