@@ -67,8 +67,8 @@ func (r *Rule) isOn(account, region, bus string) bool {
 
 // splitRulePath takes "bus/name" apart. A bare name is on the default bus.
 func splitRulePath(path string) (bus, name string) {
-	if i := strings.LastIndex(path, "/"); i >= 0 {
-		return path[:i], path[i+1:]
+	if bus, name, hasBus := strings.CutLast(path, "/"); hasBus {
+		return bus, name
 	}
 	return defaultBus, path
 }

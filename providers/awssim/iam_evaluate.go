@@ -161,7 +161,7 @@ func (s *Server) trustsCaller(policy string, c *call) bool {
 	if c.session != nil { // a role is trusted by its own ARN
 		arn = strings.Replace(arn, ":sts:", ":iam:", 1)
 		arn = strings.Replace(arn, ":assumed-role/", ":role/", 1)
-		arn = arn[:strings.LastIndex(arn, "/")] // The session's name goes.
+		arn, _, _ = strings.CutLast(arn, "/") // The session's name goes.
 	}
 	callerNames := []string{"*", c.account, "arn:aws:iam::" + c.account + ":root", arn}
 	isCaller := func(principal string) bool { return slices.Contains(callerNames, principal) }

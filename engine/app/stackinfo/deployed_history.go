@@ -129,9 +129,9 @@ func withStep(history []HistoryEntry, step *record.Step, run *record.Run) []Hist
 // callOf parses a step name that record.StepCall built. ok is false for any other step.
 func callOf(step *record.Step) (call, when string, ok bool) {
 	rest, ok := strings.CutPrefix(step.Name, "call:"+step.ID+":")
-	last := strings.LastIndex(rest, ":")
-	if !ok || last < 0 {
+	call, when, hasTime := strings.CutLast(rest, ":")
+	if !ok || !hasTime {
 		return "", "", false
 	}
-	return rest[:last], rest[last+1:], true
+	return call, when, true
 }

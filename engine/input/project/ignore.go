@@ -95,7 +95,7 @@ func (i Ignore) unmatched(g *template.Graph, effect string) string {
 		targets = append(targets, r.ID, r.Type)
 		for construct := r.Construct(); strings.Contains(construct, "/"); {
 			targets = append(targets, construct)
-			construct = construct[:strings.LastIndex(construct, "/")]
+			construct, _, _ = strings.CutLast(construct, "/")
 		}
 	}
 	slices.Sort(targets)

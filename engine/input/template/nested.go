@@ -147,12 +147,12 @@ func (b *binder) arguments(e *evaluation, n *node) (args map[string]*node, known
 
 // nestedStackID derives an AWS::StackId that lasts as long as the parent's.
 func nestedStackID(parent, id string) string {
-	cut := strings.LastIndex(parent, "/")
-	if cut < 0 {
+	arn, _, hasUUID := strings.CutLast(parent, "/")
+	if !hasUUID {
 		return ""
 	}
 	sum := sha256.Sum256([]byte(parent + "/" + id))
-	return fmt.Sprintf("%s-%s/%x-%x-%x-%x-%x", parent[:cut], id, sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
+	return fmt.Sprintf("%s-%s/%x-%x-%x-%x-%x", arn, id, sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
 }
 
 // nestedTemplate reads the template of the nested stack whose resources' IDs begin with prefix.

@@ -41,7 +41,8 @@ func (g *Graph) WholeOf(id string) string {
 	if r := g.Resource(id); r == nil || !strings.Contains(r.declared.id, "/") {
 		return ""
 	}
-	return id[:strings.LastIndex(id, "/")]
+	parent, _, _ := strings.CutLast(id, "/")
+	return parent
 }
 
 // openAPI converts the Body of one API. It changes the template, which is parsed again for each Bind.

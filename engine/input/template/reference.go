@@ -90,8 +90,8 @@ func (n *node) spells(text string) (found bool) {
 // lateName refuses an SSM reference whose name comes from a resource, as in !Sub "{{resolve:ssm:${Param}}}". The plan
 // needs the value before that resource exists. before is the string up to part.
 func (e *evaluation) lateName(before string, part result) {
-	at := strings.LastIndex(before, "{{resolve:ssm:")
-	if at < 0 || strings.Contains(before[at:], "}}") {
+	_, name, isReference := strings.CutLast(before, "{{resolve:ssm:")
+	if !isReference || strings.Contains(name, "}}") {
 		return
 	}
 	if id := e.awaited(part.v); id != "" {

@@ -121,11 +121,11 @@ func nearestTypeByParts(typed string, known []string) string {
 
 // cutType splits "AWS::Logs::LogGroup" into "AWS::Logs" and "LogGroup".
 func cutType(name string) (product, resource string) {
-	at := strings.LastIndex(name, "::")
-	if at < 0 {
+	product, resource, hasProduct := strings.CutLast(name, "::")
+	if !hasProduct {
 		return "", name
 	}
-	return name[:at], name[at+2:]
+	return product, resource
 }
 
 // typeProblem says why a type cannot be used, and what to do. A near miss is a typo, not a limit of Reclaim.

@@ -50,11 +50,6 @@ func (r *Resource) Reads(q resource.Lookup) bool {
 	return isAsked
 }
 
-// Declares reports whether the template has a top-level property for the resource. Unlike Sketch, it evaluates nothing.
-func (r *Resource) Declares(property string) bool {
-	return r.declared.props.get(property) != nil
-}
-
 // UsedAttributes returns the attributes of a resource that other resources or outputs use. Ref counts as the one that it gives.
 func (g *Graph) UsedAttributes(id string) []string {
 	var attrs []string

@@ -103,9 +103,9 @@ func hashOf(levels []string) string {
 
 // madeFrom reports whether the CDK has made a logical ID from a name. That finds a resource whose path is not stored.
 func madeFrom(id, name string) bool {
-	if nested := strings.LastIndex(id, "/"); nested >= 0 {
-		inner, within := strings.CutPrefix(name, withoutHashes(id[:nested])+"/")
-		return within && madeFrom(id[nested+1:], inner)
+	if stack, ownID, isNested := strings.CutLast(id, "/"); isNested {
+		inner, within := strings.CutPrefix(name, withoutHashes(stack)+"/")
+		return within && madeFrom(ownID, inner)
 	}
 	_, hash := cutHash(id)
 	levels := strings.Split(name, "/")

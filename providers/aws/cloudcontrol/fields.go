@@ -147,8 +147,8 @@ func listsPairs(f *resource.Field) bool {
 
 // hidden reports whether no read shows the property at a path, because it or a parent is write-only.
 func (b *fields) hidden(path string) bool {
-	last := strings.LastIndexByte(path, '/')
-	return b.facts[path].writeOnly || (last > 0 && b.hidden(path[:last]))
+	parent, _, isNested := strings.CutLast(path, "/")
+	return b.facts[path].writeOnly || (isNested && b.hidden(parent))
 }
 
 func requiredAndImmutable(f resource.Field) bool { return f.Required && f.Mode == resource.Immutable }

@@ -164,11 +164,11 @@ func (r *Reader) parameters(ctx context.Context, asked []resource.Lookup, out ma
 
 // cutVersion splits "NAME:3" into name and version.
 func cutVersion(text string) (name, version string) {
-	at := strings.LastIndex(text, ":")
-	if at < 0 || strings.Trim(text[at+1:], "0123456789") != "" {
+	name, version, _ = strings.CutLast(text, ":")
+	if strings.Trim(version, "0123456789") != "" {
 		return text, ""
 	}
-	return text[:at], text[at+1:]
+	return name, version
 }
 
 // zones returns the zones in which the account has a default subnet, or all zones where it has none, as Fn::GetAZs does.
