@@ -22,6 +22,7 @@ import (
 	"reclaim/engine/enginetest/rig"
 	"reclaim/engine/support/signin"
 	"reclaim/providers/providertest"
+	"reclaim/providers/providertest/logincache"
 )
 
 const signInProfiles = `
@@ -66,7 +67,7 @@ const (
 const (
 	// transitTime is how long a request takes to reach AWS. Keys can expire meanwhile.
 	transitTime = 2 * time.Second
-	// firstToken is the session token of the first keys, as providertest.WriteLoginCache writes it.
+	// firstToken is the session token of the first keys, as logincache.Write writes it.
 	firstToken = "x"
 )
 
@@ -91,7 +92,7 @@ func newSignInWorld(t *testing.T, profile string, mode renewalMode, life time.Du
 	for _, service := range []string{"SSO", "SSO_OIDC", "SIGNIN"} {
 		t.Setenv("AWS_ENDPOINT_URL_"+service, os.Getenv("AWS_ENDPOINT_URL"))
 	}
-	providertest.WriteLoginCache(t, "ops", life)
+	logincache.Write(t, "ops", life)
 	w.writeSSOToken()
 	w.writeProcessKeys()
 	for _, before := range []time.Duration{time.Minute, 50 * time.Second, 0} { // when any mode's behaviour changes

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"reclaim/providers/providertest"
+	"reclaim/providers/providertest/logincache"
 )
 
 func TestLoginKeysAreRenewedBeforeTheyExpire(t *testing.T) {
@@ -27,7 +28,7 @@ func TestLoginKeysAreRenewedBeforeTheyExpire(t *testing.T) {
 	}))
 	t.Cleanup(server.Close)
 	t.Setenv("AWS_ENDPOINT_URL_SIGNIN", server.URL)
-	cache := providertest.WriteLoginCache(t, "alice", 5*time.Minute)
+	cache := logincache.Write(t, "alice", 5*time.Minute)
 	c := signIn(t, "[profile deploy]\nlogin_session = alice\n")
 
 	for _, want := range []struct {

@@ -1,6 +1,18 @@
 package oneway
 
-import "testing"
+import (
+	"testing"
+
+	"reclaim/providers/aws/registry"
+)
+
+func TestEveryListedTypeExists(t *testing.T) {
+	for typ := range byType {
+		if _, exists := registry.Lookup(typ); !exists {
+			t.Errorf("the registry has no type %s", typ)
+		}
+	}
+}
 
 func TestWhichValuesAreLower(t *testing.T) {
 	for _, c := range []struct {

@@ -16,7 +16,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/support/trace"
 	"reclaim/providers/aws/session"
-	"reclaim/providers/providertest"
+	"reclaim/providers/providertest/logincache"
 )
 
 const loginProfiles = `
@@ -60,7 +60,7 @@ func TestALoginIsRenewedInItsProfilesRegionFirst(t *testing.T) {
 			t.Cleanup(cloud.Close)
 			configured(t, cloud.URL, loginProfiles)
 			serveSignIn(t, c.refusals)
-			providertest.WriteLoginCache(t, "alice", c.life)
+			logincache.Write(t, "alice", c.life)
 			var calls bytes.Buffer
 			tracer := trace.New("test")
 			tracer.Start(&calls, "plan")

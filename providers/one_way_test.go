@@ -1,4 +1,4 @@
-package oneway_test
+package providers_test
 
 import (
 	"testing"
@@ -9,7 +9,10 @@ import (
 )
 
 func TestEveryOneWayPropertyCanBeUpdated(t *testing.T) {
-	for typ := range oneway.ByType {
+	for _, typ := range providers.Names() {
+		if len(oneway.Of(typ)) == 0 {
+			continue
+		}
 		schema, _ := providers.Lookup(typ)
 		if len(schema.OneWay) == 0 {
 			t.Errorf("the schema of %s has no one-way property", typ)

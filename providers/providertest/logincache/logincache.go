@@ -1,4 +1,5 @@
-package providertest
+// Package logincache imitates `aws login` for tests. It imports no provider, so the tests of session can use it cheaply.
+package logincache
 
 import (
 	"crypto/ecdsa"
@@ -14,8 +15,8 @@ import (
 	"github.com/aws/aws-sdk-go-v2/credentials/logincreds"
 )
 
-// WriteLoginCache writes the file that `aws login` leaves, with keys that expire after life, and returns its path.
-func WriteLoginCache(t *testing.T, session string, life time.Duration) string {
+// Write writes the file that `aws login` leaves, with keys that expire after life, and returns its path.
+func Write(t *testing.T, session string, life time.Duration) string {
 	t.Helper()
 	dir := t.TempDir()
 	t.Setenv("AWS_LOGIN_CACHE_DIRECTORY", dir)

@@ -1,4 +1,4 @@
-package cloudcontrol_test
+package integration
 
 import (
 	"strings"

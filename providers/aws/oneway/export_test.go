@@ -1,4 +1,0 @@
-package oneway
-
-// ByType lets the tests list the types.
-var ByType = byType
