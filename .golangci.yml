@@ -62,6 +62,8 @@ linters:
           msg: ask pass.Draft.NeedsOnlyYes, so that the test of phases knows who reads approvals
         - pattern: '^rapid\.(Check|MakeCheck)$'
           msg: use seeded.Check, which draws the same cases on every run
+        - pattern: '^testing\.Short$'
+          msg: use testtool.Short, or CI will not run the whole test
 
     errcheck:
       check-blank: true

@@ -70,14 +70,16 @@ publish-as: ## Set the module's address: make publish-as HOST/OWNER/reclaim
 
 # Tests with real processes mostly wait, so one more package runs than there are cores, and several tests in each.
 # The parsing of certificates would only cost time.
-TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -p $(shell expr $$(nproc 2>/dev/null || sysctl -n hw.ncpu) + 1) -parallel 8
+TEST := GOMEMLIMIT=1GiB AWS_CA_BUNDLE= $(GO) test -p $(shell expr $$(nproc 2>/dev/null || sysctl -n hw.ncpu) + 1) -parallel 8 $(TEST_OPTIONS)
 
-# The slowest packages go first, so that no core idles at the end. Most of a first run is compiling, and a package with tests is
-# compiled twice. The scripts of ui/cli/e2e therefore stand in for the tests of the large packages in ui and below engine/app.
+# The slowest packages go first, so that no core idles at the end. Most of a first run is compiling.
 # The providers' tests would compile seven more SDK clients, and the suites of engine/enginetest are whole stories.
 test: ## Run the everyday tests
-	$(TEST) -short -timeout 30m ./ui/cli/e2e ./engine/deploy \
-		$$($(GO) list ./store/... ./engine/... | grep -vE '/(app/|enginetest|s3test)')
+	$(TEST) -short -timeout 30m ./ui/cli/e2e ./engine/deploy ./ui/tui \
+		$$($(GO) list ./ui/... ./store/... ./engine/... | grep -vE '/(enginetest|s3test|bench)')
+
+scripts: ## Run every script of ui/cli/e2e; do this before a push
+	$(TEST) -timeout 45m -run '^TestScripts' ./ui/cli/e2e
 
 test-full: ## Also test the providers, searches, crash points, screens, manual and emulators
 	$(TEST) -count=1 -timeout 75m -tags long,crash ./ui/cli/e2e ./ui/tui ./engine/enginetest/... ./...

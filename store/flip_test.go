@@ -63,7 +63,7 @@ func TestWhateverHappensToAByteIsHarmlessOrReported(t *testing.T) {
 	seed := testtool.Seed()
 	rnd, seen := rand.New(rand.NewPCG(seed, 1)), map[string]int{}
 	cases := *flips
-	if testing.Short() {
+	if testtool.Short(t) {
 		cases /= 3
 	}
 	for i := range cases {

@@ -254,4 +254,4 @@ func (w *world) byHand(operation string, params map[string]any, tags map[string]
 	w.must(w.cloud.Do(awssim.Action{Op: operation, Params: params, Tags: tags}))
 }
 
-func TestMain(m *testing.M) { testtool.Run(m) }
+func TestMain(m *testing.M) { testtool.RunOnAllCores(m) }

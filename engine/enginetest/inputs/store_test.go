@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"reclaim/engine/enginetest/testtool"
 )
 
 const (
@@ -80,9 +82,7 @@ var scenarios = map[string]scenario{
 
 // Each read of the store fails in turn. The command must then report the failure, or have the same plan and the same effect.
 func TestACommandReportsAFailedReadOrIsUnaffected(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it runs each command some hundred times")
-	}
+	testtool.Long(t)
 	for name, s := range scenarios {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) { newWorld(t).failEachRead(s) })

@@ -27,7 +27,7 @@ func TestMain(m *testing.M) { rig.Main(m) }
 
 func TestStories(t *testing.T) {
 	s := &search{stories: cmp.Or(*stories, 50)}
-	if testing.Short() {
+	if testtool.Short(t) {
 		s.stories = cmp.Or(*stories, 8)
 	}
 	t.Cleanup(func() {

@@ -13,6 +13,7 @@ import (
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/rig"
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
 	"reclaim/ui/cli"
@@ -38,7 +39,7 @@ func TestNothingInUseIsDeleted(t *testing.T) {
 				if random.IntN(3) == 0 {
 					story.killAt = 1 + random.IntN(30)
 				}
-				if isSampled := random.IntN(4) == 0; isSampled || !testing.Short() {
+				if isSampled := random.IntN(4) == 0; isSampled || !testtool.Short(t) {
 					t.Run(fmt.Sprint(story), func(t *testing.T) {
 						inWorld(t, func(w world) { (&useWorld{world: w, useStory: story, existed: map[string]bool{}}).play() })
 					})

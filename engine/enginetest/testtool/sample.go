@@ -14,7 +14,7 @@ func Sample[T any](t testing.TB, n int, cases []T) []T {
 	if len(cases) == 0 {
 		t.Fatal("there is no case to play")
 	}
-	if !testing.Short() {
+	if !Short(t) {
 		return cases
 	}
 	sample := slices.Clone(cases)

@@ -8,7 +8,7 @@ import (
 func TestOnlyAShortRunLeavesCasesOut(t *testing.T) {
 	cases := []int{1, 2, 3, 4, 5, 6, 7}
 	got, want := Sample(t, 3, cases), len(cases)
-	if testing.Short() {
+	if Short(t) {
 		want = 3
 	}
 	if distinct := slices.Compact(slices.Sorted(slices.Values(got))); len(distinct) != want || !slices.IsSorted(cases) {

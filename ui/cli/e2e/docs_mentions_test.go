@@ -81,7 +81,7 @@ func checkMention(code string) error {
 // runElsewhere has the build commands that .ci does not spell out.
 var runElsewhere = regexp.MustCompile(`^(` +
 	`make publish-as \S+|go install( \S+@latest)?|` + // TestGoInstallWorksAfterPublishAs, in make test-dist
-	`make (crash|emulators)|go test \./\.\.\.|` + // make test-full runs their tests
+	`make (crash|emulators|scripts)|go test \./\.\.\.|` + // make test-full runs their tests
 	`make (references|screens)|` + // make golden runs them
 	`make hosts|` + // TestEveryServiceHasTheHostsOfMinistacksBotocore
 	`make stacks CLOUD=aws \S+|` + // TestTheWayToARealAccountOnThisMachine

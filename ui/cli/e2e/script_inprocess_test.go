@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"syscall"
@@ -44,6 +45,7 @@ func (t simulatedT) Run(name string, script func(testscript.T)) {
 }
 
 // Parallel does nothing, because a command takes over the environment and the working folder of this process.
+// testtool.Share keeps the other cores busy instead.
 func (simulatedT) Parallel() {}
 
 func (simulatedT) Verbose() bool { return testing.Verbose() }
@@ -53,6 +55,8 @@ type inProcess struct {
 	cloud     *cloud
 	workDir   string
 	variables []string // the names of the environment variables that the script may have
+
+	checksFirstDeploy bool // see watchedDeploy.readRuns
 }
 
 var (
@@ -72,11 +76,11 @@ func newInProcess(file string, env *testscript.Env, cloud *cloud) (*inProcess, e
 	if line := startsProcess.FindString(script); line != "" {
 		return nil, fmt.Errorf("%q needs a process; use the script command reclaim, or move the script to testdata/scripts/process", line)
 	}
-	// CI runs TestScripts only with -short, so it would never run what [short] skips.
+	// CI does not repeat TestScripts without -short, so it would never run what [short] skips.
 	if shortCondition.MatchString(script) {
 		return nil, errors.New("only process scripts may use [short]; a slow script belongs in testdata/scripts/full")
 	}
-	p := &inProcess{cloud: cloud, workDir: env.WorkDir}
+	p := &inProcess{cloud: cloud, workDir: env.WorkDir, checksFirstDeploy: filepath.Base(filepath.Dir(file)) == filepath.Base(fullScripts)}
 	cloud.export(func(name, _ string) { p.variables = append(p.variables, name) })
 	settings := append(envLine.FindAllString(script, -1), env.Vars...)
 	for _, match := range assignment.FindAllStringSubmatch(strings.Join(settings, "\n"), -1) {

@@ -11,7 +11,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"testing"
 	"time"
 
 	"reclaim/engine/app/stackinfo"
@@ -91,12 +90,12 @@ func (d *watchedDeploy) workspace() *workspace.Workspace {
 }
 
 // readRuns returns the deploys that the command has run, and their plans. To save time, it returns none for a store's
-// first deploy under make test.
+// first deploy in an everyday script.
 func (d *watchedDeploy) readRuns(ws *workspace.Workspace) (runs []record.Run, plans []*plan.Plan, err error) {
 	plans, err = workspace.Read(context.Background(), ws, func(v record.View) (plans []*plan.Plan, _ error) {
 		all, err := runsOfAllStacks(v)
 		runs = lists.Filter(all, func(e record.Run) bool { return e.Verb == record.VerbDeploy && !e.Began.Before(d.began) })
-		if err != nil || (len(runs) == len(all) && testing.Short()) {
+		if err != nil || (len(runs) == len(all) && !d.script.checksFirstDeploy) {
 			return nil, record.SkipDamaged(err)
 		}
 		for _, run := range runs {

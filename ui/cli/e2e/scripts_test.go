@@ -67,6 +67,7 @@ func TestScriptsOfTheFullSuite(t *testing.T) {
 func TestScriptsWithProcesses(t *testing.T) {
 	t.Parallel()
 	builtProgram(t)
+	testtool.Short(t) // This notes that [short] leaves scripts out.
 	testscript.Run(t, scriptParams(t, processScripts, func(env *testscript.Env, cloud *cloud) error {
 		cloud.listen()
 		env.Values[launcherKey{}] = launcher(launchProcess)
@@ -75,7 +76,7 @@ func TestScriptsWithProcesses(t *testing.T) {
 }
 
 func runInProcess(t *testing.T, folder string) {
-	testscript.RunT(simulatedT{t}, scriptParams(t, folder, func(env *testscript.Env, cloud *cloud) error {
+	params := scriptParams(t, folder, func(env *testscript.Env, cloud *cloud) error {
 		name := strings.TrimPrefix(filepath.Base(env.WorkDir), "script-")
 		p, err := newInProcess(filepath.Join(folder, name+".txtar"), env, cloud)
 		if err != nil {
@@ -83,7 +84,9 @@ func runInProcess(t *testing.T, folder string) {
 		}
 		env.Values[launcherKey{}] = launcher(p.run)
 		return nil
-	}))
+	})
+	params.Files = testtool.Share(t, params.Files)
+	testscript.RunT(simulatedT{t}, params)
 }
 
 // scriptParams gives each script of a folder its own home folder and cloud. connect must set the script's launcher.

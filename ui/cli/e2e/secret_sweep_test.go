@@ -56,7 +56,7 @@ func TestASecretStaysHiddenWhereAReadRepeatsIt(t *testing.T) {
 						trial.t.Fatal("the secret was not deployed")
 					}
 					trial.inspect()
-					if testing.Short() {
+					if testtool.Short(t) {
 						return
 					}
 					trial.rebuild()
