@@ -3,6 +3,7 @@ package awssim
 import (
 	"cmp"
 	"maps"
+	"time"
 
 	"reclaim/providers/awssim/models"
 )
@@ -20,12 +21,37 @@ func orGlobalTable(regional handler, global func(*call, *Resource) map[string]an
 	}
 }
 
-// describeGlobalTable shows only what a count needs. Its ItemCount never catches up.
-func describeGlobalTable(_ *call, table *Resource) map[string]any {
+// A Backfill is the filling of an index that an update has added to a global table. AWS does not say whether the handler
+// waits for that, so this one does not.
+type Backfill struct {
+	Index string    `json:"index"`
+	Till  time.Time `json:"till"`
+}
+
+// FillingIndex names the index that a global table is still filling, or returns "".
+func (r *Resource) FillingIndex(now time.Time) string {
+	if r.Backfill == nil || !now.Before(r.Backfill.Till) {
+		return ""
+	}
+	return r.Backfill.Index
+}
+
+// describeGlobalTable shows only the replicas and the status of each index. Its ItemCount never catches up.
+func describeGlobalTable(c *call, table *Resource) map[string]any {
 	replicas := mapped(several(map[string]any(table.Model), "Replicas"), func(replica any) map[string]any {
 		return map[string]any{"RegionName": models.Text(asObject(replica), "Region")}
 	})
-	return map[string]any{"Table": map[string]any{"TableName": table.ID, "TableStatus": "ACTIVE", "ItemCount": 0, "Replicas": replicas}}
+	shown := map[string]any{"TableName": table.ID, "TableStatus": "ACTIVE", "ItemCount": 0, "Replicas": replicas}
+	if indexes := several(map[string]any(table.Model), "GlobalSecondaryIndexes"); len(indexes) > 0 {
+		shown["GlobalSecondaryIndexes"] = mapped(indexes, func(index any) map[string]any {
+			name := models.Text(asObject(index), "IndexName")
+			if name == table.FillingIndex(c.now) {
+				return map[string]any{"IndexName": name, "IndexStatus": "CREATING", "Backfilling": true}
+			}
+			return map[string]any{"IndexName": name, "IndexStatus": "ACTIVE"}
+		})
+	}
+	return map[string]any{"Table": shown}
 }
 
 // putGlobalItem only counts the item.
@@ -38,14 +64,31 @@ func countGlobalItems(_ *call, table *Resource) map[string]any {
 	return map[string]any{"Count": table.counted("Items")}
 }
 
-// admitGlobalTable refuses the updates that the handler cannot make in one request.
+// admitGlobalTable refuses the updates that the handler cannot make in one request, and starts to fill a new index.
 func (s *Server) admitGlobalTable(c *call, model map[string]any) *failure {
 	table := s.resource(c, globalTableType, models.Text(model, "TableName"))
 	isUpdate := table != nil && model["Arn"] != nil
 	if !isUpdate {
 		return nil
 	}
-	return cmp.Or(refuseOtherExpiry(table.Model, model), refuseTwoIndexChanges(table, model))
+	if f := cmp.Or(refuseOtherExpiry(table.Model, model), refuseTwoIndexChanges(table, model)); f != nil {
+		return f
+	}
+	before := namesIn(several(map[string]any(table.Model), "GlobalSecondaryIndexes"), "IndexName")
+	after := namesIn(several(model, "GlobalSecondaryIndexes"), "IndexName")
+	if maps.Equal(before, after) {
+		return nil
+	}
+	if after[table.FillingIndex(c.now)] != nil {
+		return fail("ServiceLimitExceeded", 0, oneIndexAtATime)
+	}
+	table.Backfill = nil
+	for name := range after {
+		if before[name] == nil {
+			table.Backfill = &Backfill{Index: name, Till: c.now.Add(s.scaled(indexBuilds + s.delayOfHandlerCall("UpdateTable")))}
+		}
+	}
+	return nil
 }
 
 func refuseOtherExpiry(before, after map[string]any) *failure {

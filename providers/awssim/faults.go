@@ -35,6 +35,7 @@ const (
 
 	// Outcomes of an accepted Cloud Control request. Delay makes it take longer.
 	// On ExecuteChangeSet, HandlerFails rolls an import or an update back before it has done anything, and HalfMade after it has done all.
+	// On UpdateTable, Slow delays the filling of a new index, also of a global table.
 	// On TagResources and UntagResources, HandlerFails reports Code for each object in a successful response.
 	HandlerFails    FaultKind = "handler-fails"     // FAILED with Code, and nothing was done
 	HalfMade        FaultKind = "half-made"         // FAILED with Code and the identifier of the object that it left
@@ -220,6 +221,20 @@ func (s *Server) hit(x *exchange) (decides Fault, lag time.Duration) {
 		}
 	}
 	return Fault{}, lag
+}
+
+// delayOfHandlerCall uses up a fault Slow on an operation that a handler calls, and returns its delay, or 0.
+func (s *Server) delayOfHandlerCall(operation string) time.Duration {
+	for _, f := range s.faults {
+		if f.Kind != Slow || f.Operation != operation || f.times == 0 {
+			continue
+		}
+		if f.times > 0 {
+			f.times--
+		}
+		return f.Delay
+	}
+	return 0
 }
 
 // matches reports whether a fault is about a request's operation, service and target.

@@ -28,6 +28,8 @@ type Resource struct {
 
 	StackTags map[string]string `json:"stackTags,omitempty"` // CloudFormation's aws: tags, which only Cloud Control shows
 
+	Backfill *Backfill `json:"backfill,omitempty"` // of a global table's newest index
+
 	Fleet   *Fleet   `json:"fleet,omitempty"`   // of an Auto Scaling group
 	Refusal *failure `json:"refusal,omitempty"` // Cloud Control lists the object, but answers every other call with this
 }
@@ -36,6 +38,7 @@ type Resource struct {
 // the same stacks compare equal. A group has a fleet only once a call has read it, a version keeps the configuration
 // that its function had when the version was published, and a search domain remembers its last change.
 func (r *Resource) dropHistory() {
+	r.Backfill = nil
 	r.Fleet = nil
 	r.Frozen = nil
 	if r.Type == searchDomainType {
