@@ -15,7 +15,7 @@ func Prefetch(ctx context.Context, env Env, p resource.Provider, scope resource.
 	read := &Prefetched{Key: key, Began: env.Now()}
 	if r != nil {
 		read.asked = env.askedByPlan(p.Schema(), r, nil)
-		ctx = resource.Expecting(resource.Needing(ctx, resource.Need{Param: read.asked}), r.Output)
+		ctx = resource.Expecting(resource.Needing(ctx, resource.Need{Param: read.asked, IndexStatus: r.MayFillIndex()}), r.Output)
 	}
 	read.Look = At(ctx, env.Cloud, p, scope, key)
 	return read

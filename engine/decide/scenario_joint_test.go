@@ -17,7 +17,7 @@ func keeping(params string) setup {
 // keptAtFirst returns the paths that an update keeps in its first turn, if AWS has refused to keep some params.
 func keptAtFirst(refused ...string) func(outcome) any {
 	return func(o outcome) any {
-		joint := o.Joint(&o.item, refused)
+		joint := o.Joint(&o.item, refused, nil)
 		if joint == nil {
 			return ""
 		}
@@ -27,7 +27,7 @@ func keptAtFirst(refused ...string) func(outcome) any {
 
 // S98: the template drops Note, which the old code needs.
 func TestAnUpdateKeepsAtFirstOnlyWhatItWouldTakeAway(t *testing.T) {
-	calls := func(o outcome) any { return o.Joint(&o.item, nil).Calls() }
+	calls := func(o outcome) any { return o.Joint(&o.item, nil, nil).Calls() }
 	s := given(t, had("Note: layer"), resized)
 	s.when("the type keeps nothing").has(keptAtFirst(), "")
 	s = s.and(keeping("Note: layer"))

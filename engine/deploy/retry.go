@@ -210,7 +210,7 @@ func (r *retrier) await(ctx context.Context, refusal error) ending {
 	for r.shouldRetry(refusal) && r.awaitRetry(ctx, refusal) {
 		var obs *resource.Observation
 		switch kind := resource.KindOf(refusal); {
-		case kind == resource.Busy && schema.Settles: // The earlier change may take longer than the budget.
+		case kind == resource.Busy && t.settles(r.rec): // The earlier change may take longer than the budget.
 			var end ending
 			isGone := false
 			obs, end = t.pollUntilReady(ctx, r.rec, &readyPoll{isNeedless: func(l decide.Look) bool {

@@ -25,3 +25,9 @@ func (i *Item) IndexEdits() (added, dropped []string) {
 	dropped = lists.Filter(live, func(name string) bool { return !slices.Contains(desired, name) })
 	return added, dropped
 }
+
+// DropsIndex reports whether an item removes an index from a table that stays.
+func (i *Item) DropsIndex() bool {
+	_, dropped := i.IndexEdits()
+	return len(dropped) > 0
+}

@@ -64,7 +64,8 @@ func (c rollbackChoice) obstacles() map[*plan.Item]*plan.Item {
 // obstacleIn returns the item of a change's own stack that keeps the change from running, or nil.
 func obstacleIn(selection plan.Selection, change *plan.Item) *plan.Item {
 	wait, waits := selection.Waits[change]
-	if !waits && !slices.Contains(selection.LeftOut, change) {
+	isStarted := slices.Contains(selection.Keeping, change) || (!waits && !slices.Contains(selection.LeftOut, change))
+	if isStarted {
 		return nil
 	}
 	for _, it := range selection.LeftOut {

@@ -45,7 +45,7 @@ func inRollbackOrder(v record.View, deployed []*StackRollback) ([]*StackRollback
 		}
 		for j, reader := range reversed {
 			needsValue := reader.needsValueOf(histories[producer], parameters) || histories[reader].readsChangeOf(histories[producer])
-			needsProducer := needsValue || reader.needsIndexOf(histories[producer])
+			needsProducer := needsValue || histories[reader].needsIndexOf(histories[producer])
 			if j == i || !needsProducer {
 				continue
 			}
@@ -83,17 +83,20 @@ func (s *StackRollback) needsValueOf(history *parameterHistory, parameters []rec
 	})
 }
 
-// needsIndexOf reports whether the deploy that this stack returns to has used a table from which a producer's deploys have
-// since dropped an index. A rollback's own plan does not count, so a repeated command keeps its order.
-func (s *StackRollback) needsIndexOf(history *parameterHistory) bool {
-	if s.IsAdded() {
+// needsIndexOf reports whether this stack has read or spells the name of a table from which a producer's deploys have dropped
+// an index. A rollback's own plan does not count, so a repeated command keeps its order.
+func (h *parameterHistory) needsIndexOf(producer *parameterHistory) bool {
+	if h.part.IsAdded() {
 		return false
 	}
+	scope := producer.part.Stack.Scope
 	dropsUsedIndex := func(it *plan.Item) bool {
-		_, dropped := it.IndexEdits()
-		return len(dropped) > 0 && hasReadTable(s.target, history.part.Stack.Scope, it.Physical)
+		spellsTable := func(r record.Record) bool {
+			return r.Stack.Scope == scope && state.MentionsID(value.OfMap(r.Params), it.Physical)
+		}
+		return it.DropsIndex() && (hasReadTable(h.part.target, scope, it.Physical) || slices.ContainsFunc(h.records, spellsTable))
 	}
-	return slices.ContainsFunc(history.plans, func(p *plan.Plan) bool { return p.Verb == plan.VerbDeploy && p.Any(dropsUsedIndex) })
+	return slices.ContainsFunc(producer.plans, func(p *plan.Plan) bool { return p.Verb == plan.VerbDeploy && p.Any(dropsUsedIndex) })
 }
 
 // hasReadTable reports whether a run has read the name or the ARN of a table in a scope, from another stack or from SSM.

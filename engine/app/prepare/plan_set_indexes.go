@@ -9,6 +9,7 @@ import (
 	"reclaim/engine/model/resource"
 	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
+	"reclaim/engine/release"
 	"reclaim/engine/state"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -21,6 +22,8 @@ import (
 // Reclaim does not read code. So a function "may query" an index if it or one of its dependencies, such as its role,
 // names the table and the index. A wildcard for the table's indexes counts only between stacks, because only there can
 // the user send the code anyway, by naming just its stack.
+//
+// The rollback of one run can leave out an index too; see checkNoIndexDropped.
 
 // checkNoIndexLeftOut refuses an --only that selects code, but not a new index which that code may query.
 func (pl *Planner) checkNoIndexLeftOut(ctx context.Context, r *PlanSet) error {
@@ -71,6 +74,21 @@ func (pl *Planner) checkIndexesOf(r *PlanSet, owner *Member, table *record.Recor
 		}
 	}
 	return nil
+}
+
+// checkNoIndexDropped refuses the rollback of one run, if the earlier code would lack an index of another stack.
+func (pl *Planner) checkNoIndexDropped(ctx context.Context, r *PlanSet) error {
+	restoresAny := func(s *Step) bool {
+		return s.Change.Plan.Any(func(it *plan.Item) bool { return it.CanRun() && !it.Removal })
+	}
+	if r.Selection.Asked.Release || !slices.ContainsFunc(r.Steps, restoresAny) {
+		return nil
+	}
+	stacks := lists.Map(r.Steps, (*Step).PlannedStack)
+	_, err := workspace.Read(ctx, pl.Workspace, func(v record.View) (struct{}, error) {
+		return struct{}{}, release.CheckNoIndexDropped(release.WithinStageOf(v, stacks[0]), pl.Flags(), stacks, r.Steps[0].Change.Plan.RolledBackRun)
+	})
+	return err
 }
 
 // A runner is a selected change of a resource that runs code.

@@ -17,6 +17,8 @@ type Need struct {
 	// UntilReady says that the caller polls, and uses the params only if the object is ready.
 	// While the object is not ready, a provider may treat the read as Brief.
 	UntilReady bool
+	// IndexStatus asks for Observation.Backfilling even if that takes another call, as it does for a global table.
+	IndexStatus bool
 	// Expected says that the object probably exists, and LastOutput has its outputs as they were recorded.
 	// A provider may then send the calls for the object's parts without first waiting to see the object.
 	Expected   bool

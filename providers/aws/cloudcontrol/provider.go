@@ -88,6 +88,9 @@ func (p *provider) Read(ctx context.Context, key resource.Key) (*resource.Observ
 	if err == nil && p.schema.Type == repositoryType && resource.NeedOf(ctx).Obstacles {
 		o.Obstacles = p.imagesInTheWay(ctx, o)
 	}
+	if err == nil && p.schema.Type == globalTableType && resource.NeedOf(ctx).IndexStatus {
+		return p.withIndexStatus(ctx, o)
+	}
 	return o, err
 }
 

@@ -103,9 +103,14 @@ func (s *patchSender) refreshed(ctx context.Context) (*patch, error) {
 	if len(shared) == 0 && !isOutdated {
 		return b, nil
 	}
-	now, err := b.p.Read(ctx, b.c.Key)
+	need := resource.NeedOf(ctx)
+	need.IndexStatus = b.followsAnother
+	now, err := b.p.Read(resource.Needing(ctx, need), b.c.Key)
 	if err != nil {
 		return nil, err
+	}
+	if now.Backfilling != "" { // DynamoDB fills one index at a time.
+		return nil, session.NotSent(resource.Busy, "UpdateResource", now.NotReady)
 	}
 	c := b.c
 	c.Observed = now
