@@ -14,6 +14,7 @@
 //	-run EachResourceHad -undos 300                more stories of partial deploys
 //	-run Finished -finishes 100                    more releases that are killed, and finished from the store
 //	-run Stage -first-api-story 9 -api-stories 100 other stories of a REST API's stages, and more of them
+//	-run ItsReview -first-review 13 -reviews 200   other runs that are compared with their reviews, and more of them
 //	-run Every/Function/Environment                each value of one property, openly and as a NoEcho parameter
 //
 // # Stories
@@ -112,6 +113,12 @@
 // and the task definition of two services. Its deploys have random ticks, --only or a missing approval. They and a final
 // rollback are killed or denied a call, and mostly repeated. Each group is then untouched or finished in the cloud, or else
 // the exit code is not 0 and the status says that it may be down. A refused --only sends nothing.
+//
+// # Reviews
+//
+// A seventh search deploys each template with random approvals and no mishap, and then with all approvals. Each run sends exactly
+// the items that its review lists as ready. The templates are those of the first search, and those of an app whose grants and
+// indexes wait for its code.
 //
 // # Checks
 //

@@ -30,6 +30,8 @@ var (
 	firstAPI    = flag.Int("first-api-story", 1, "the seed of the first of those stories")
 	unitStories = flag.Int("unit-stories", 8, "how many random stories of groups that must not be split are played")
 	firstUnit   = flag.Int("first-unit-story", 1, "the seed of the first of those stories")
+	reviews     = flag.Int("reviews", 12, "how many random stories of grants and indexes compare each run with its review")
+	firstReview = flag.Int("first-review", 1, "the seed of the first of those stories")
 	publishing  = flag.Int("publishing", 4, "one in this many of the random stories is about what an alias or stage serves; 0 is none")
 )
 

@@ -3,8 +3,10 @@ package scenarios
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"reclaim/engine/support/lists"
 	"reclaim/providers/awssim"
@@ -19,16 +21,19 @@ const (
 // A featureApp is the function Api, whose code needs a variable and a grant for each of its tables. It may also need
 // layers, memory and the indexes of the table Table.
 type featureApp struct {
-	policyType string         // "" for a policy in the role
-	code       int            // rises with each edit of the code
-	tables     map[string]int // the generation of each feature's table
-	layers     []string
-	memory     int    // 0 for the default
-	tableType  string // "" without the table
-	indexes    []string
-	peers      []string // further functions, with the same role, code and settings
+	policyType   string         // "" for a policy in the role
+	code         int            // rises with each edit of the code
+	tables       map[string]int // the generation of each feature's table
+	layers       []string
+	layerVersion int    // of each layer; 0 for the first. A later version also serves earlier code
+	hasMachine   bool   // a state machine has the same role, and a step for each table
+	memory       int    // 0 for the default
+	tableType    string // "" without the table
+	indexes      []string
+	peers        []string // further functions, with the same role, code and settings
 
 	handler    string // "" for run
+	runtime    string // "" for python3.13
 	variables  string // further variables, in YAML's flow style
 	properties string // further properties of the functions, likewise
 	extra      string // further resources
@@ -51,8 +56,12 @@ func (a featureApp) with(change func(*featureApp)) featureApp {
 
 func tableOf(feature string, generation int) string { return fmt.Sprintf("%s-%d", feature, generation) }
 
-func layerARN(name string) string {
-	return "arn:aws:lambda:eu-west-1:111122223333:layer:" + name + ":1"
+const layerPrefix = "arn:aws:lambda:eu-west-1:111122223333:layer:"
+
+func layerARN(name string) string { return featureApp{}.layerARN(name) }
+
+func (a featureApp) layerARN(name string) string {
+	return fmt.Sprint(layerPrefix, name, ":", max(a.layerVersion, 1))
 }
 
 func flow(items ...string) string { return strings.Join(lists.Without(items, ""), ", ") }
@@ -85,19 +94,31 @@ func (a featureApp) template() string {
       AssumeRolePolicyDocument: {Statement: [{Effect: Allow, Principal: {Service: lambda.amazonaws.com}, Action: "sts:AssumeRole"}]}
       %s
   %s
-%s%s%s`, inRole, separate, a.table(), strings.Join(functions, ""), a.extra)
+%s%s%s%s`, inRole, separate, a.table(), strings.Join(functions, ""), a.machine(), a.extra)
+}
+
+// machine names neither the policy nor the table Table.
+func (a featureApp) machine() string {
+	if !a.hasMachine {
+		return ""
+	}
+	tables := lists.Map(lists.SortedKeys(a.tables), func(feature string) string { return "table/" + tableOf(feature, a.tables[feature]) })
+	return fmt.Sprintf(`  Flow:
+    Type: AWS::StepFunctions::StateMachine
+    Properties: {RoleArn: !GetAtt Role.Arn, Definition: {StartAt: Step, States: {Step: {Type: Pass, Result: [%s], End: true}}}}
+`, flow(tables...))
 }
 
 func (a featureApp) function(id, dependsOn string) string {
 	variables := lists.Map(lists.SortedKeys(a.tables), func(feature string) string { return feature + ": " + tableOf(feature, a.tables[feature]) })
 	properties := []string{
-		"Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: index." + cmp.Or(a.handler, "run"),
+		"Role: !GetAtt Role.Arn, Runtime: " + cmp.Or(a.runtime, "python3.13") + ", Handler: index." + cmp.Or(a.handler, "run"),
 		fmt.Sprintf(`Code: {ZipFile: "release = %d"}`, a.code),
 		"Environment: {Variables: {" + flow(append(variables, a.variables)...) + "}}",
 		a.properties,
 	}
 	if len(a.layers) > 0 {
-		properties = append(properties, `Layers: ["`+strings.Join(lists.Map(a.layers, layerARN), `", "`)+`"]`)
+		properties = append(properties, `Layers: ["`+strings.Join(lists.Map(a.layers, a.layerARN), `", "`)+`"]`)
 	}
 	if a.memory > 0 {
 		properties = append(properties, fmt.Sprint("MemorySize: ", a.memory))
@@ -134,7 +155,11 @@ type liveApp struct {
 	functions []*awssim.Function
 	policies  string // the text of all documents
 	indexes   []string
+	filling   []string // those that cannot be queried yet
+	steps     []string // the tables that the state machine uses
 }
+
+var grantedTable = regexp.MustCompile(`table/\w+-\d+`)
 
 func (w world) liveApp() liveApp {
 	state := w.Cloud.State()
@@ -145,12 +170,19 @@ func (w world) liveApp() liveApp {
 	for _, table := range state.Tables {
 		for _, index := range lists.Filter(table.Globals, func(index *awssim.GlobalIndex) bool { return index.DeletedTill.IsZero() }) {
 			live.indexes = append(live.indexes, index.IndexName)
+			if time.Now().Before(index.CreatedTill) {
+				live.filling = append(live.filling, index.IndexName)
+			}
 		}
 	}
 	for _, r := range state.Resources {
 		if r.Type == managedPolicyType {
 			live.policies += fmt.Sprint(r.Model["PolicyDocument"])
 		}
+		if r.Type == "AWS::StepFunctions::StateMachine" {
+			live.steps = grantedTable.FindAllString(fmt.Sprint(r.Model), -1)
+		}
+		live.filling = append(live.filling, r.FillingIndex(time.Now()))
 		indexes, _ := r.Model["GlobalSecondaryIndexes"].([]any)
 		for _, index := range indexes {
 			live.indexes = append(live.indexes, fmt.Sprint(index.(members)["IndexName"]))
@@ -185,9 +217,13 @@ func (l liveApp) lacks(f *awssim.Function, app featureApp) (missing []string) {
 	if f.MemorySize < app.memory {
 		missing = append(missing, "memory")
 	}
-	return slices.Concat(missing,
-		lists.Filter(app.layers, func(layer string) bool { return !slices.Contains(f.Layers, layerARN(layer)) }),
-		lists.Filter(app.indexes, func(index string) bool { return !slices.Contains(l.indexes, index) }))
+	lacksLayer := func(name string) bool { // Each version has one digit.
+		return !slices.ContainsFunc(f.Layers, func(arn string) bool {
+			return strings.HasPrefix(arn, layerPrefix+name+":") && arn >= app.layerARN(name)
+		})
+	}
+	lacksIndex := func(name string) bool { return !slices.Contains(l.indexes, name) || slices.Contains(l.filling, name) }
+	return slices.Concat(missing, lists.Filter(app.layers, lacksLayer), lists.Filter(app.indexes, lacksIndex))
 }
 
 // isExactly reports whether the cloud has an app, and no more.
@@ -196,7 +232,7 @@ func (l liveApp) isExactly(app featureApp) bool {
 		hasOtherTable := slices.ContainsFunc(lists.SortedKeys(app.tables), func(feature string) bool {
 			return variablesOf(f)[feature] != tableOf(feature, app.tables[feature])
 		})
-		return hasOtherTable || len(l.lacks(f, app)) > 0 || len(variablesOf(f)) != len(app.tables) || len(f.Layers) != len(app.layers)
+		return hasOtherTable || len(l.lacks(f, app)) > 0 || len(variablesOf(f)) != len(app.tables) || !slices.Equal(f.Layers, lists.Map(app.layers, app.layerARN))
 	}
 	hasNoMore := len(l.functions) == 1+len(app.peers) && strings.Count(l.policies, "table/") == len(app.tables) && len(l.indexes) == len(app.indexes)
 	return hasNoMore && !slices.ContainsFunc(l.functions, differs)

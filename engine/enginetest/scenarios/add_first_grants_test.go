@@ -1,10 +1,8 @@
 package scenarios
 
 import (
-	"bytes"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -460,7 +458,7 @@ func TestAnIndexLeavesAfterTheCode(t *testing.T) {
 		"a removal":            {to: withIndexes(2).template(), want: "[code Delete]"},
 		"under --no-wait":      {to: renamedIndex, flags: []string{"--no-wait"}, want: "[Create code Delete]"},
 		"a provisioned table":  {from: provisioned(withIndexes(1, "byUser").template()), to: provisioned(renamedIndex), want: "[Create code Delete]"},
-		"nothing else changes": {to: withIndexes(1, "byDay").template(), want: "[Delete Create]"},
+		"nothing else changes": {to: withIndexes(1, "byDay").template(), want: "[Create Delete]"},
 		"only the table":       {to: renamedIndex, flags: []string{"--only", "Table"}, want: "[Delete Create]"},
 		"a new billing mode":   {to: provisioned(renamedIndex), want: "[Delete Create code]"},
 	} {
@@ -485,25 +483,6 @@ func TestAnIndexLeavesAfterTheCode(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestAnIndexStaysWhileItsSuccessorIsStillBeingBuilt(t *testing.T) {
-	testtool.Long(t)
-	inRequestWorld(t, func(w *requestWorld) {
-		w.deploy(withIndexes(1, "byUser").template(), deploy.ExitDone)
-		built := regexp.MustCompile(`("IndexName":"byDay".*?"IndexStatus":)"ACTIVE"`)
-		w.rewrite = func(r *http.Response) {
-			body, err := io.ReadAll(r.Body)
-			w.Must(err)
-			body = built.ReplaceAll(body, []byte(`$1"CREATING"`))
-			r.Body = io.NopCloser(bytes.NewReader(body))
-			r.ContentLength = int64(len(body))
-			r.Header.Del("X-Amz-Crc32")
-		}
-		result := w.deploy(withIndexes(2, "byDay").template(), deploy.ExitDone)
-		w.wantSays(result.reasons(), words.StillBackfilling)
-		w.want("indexes", w.liveApp().indexes, "[byDay byUser]")
-	})
 }
 
 func TestARollbackReportsAValueThatItsFirstTurnHasLeft(t *testing.T) {

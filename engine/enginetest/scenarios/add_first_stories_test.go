@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
@@ -19,7 +20,7 @@ import (
 var addFirstStories = flags.Int("add-first", 32, "the number of stories in TestLiveCodeAlwaysHasWhatItNeeds")
 
 // edited returns the app after a release that adds, removes or swaps features and indexes, moves a feature to a new table,
-// and adds or drops a layer, memory or a function that shares the role.
+// changes the version of its layers, and adds or drops a layer, memory or a function that shares the role.
 func (a featureApp) edited(random *rand.Rand, release int) featureApp {
 	next := a
 	next.tables = map[string]int{}
@@ -56,6 +57,8 @@ func (a featureApp) edited(random *rand.Rand, release int) featureApp {
 	}
 	if changesCode() { // Only one, because a swapped layer precedes the code.
 		next.layers = toggled(a.layers, []string{"tools", "tracing"}[random.IntN(2)])
+	} else if changesCode() {
+		next.layerVersion = 1 + release
 	}
 	if changesCode() {
 		next.memory = []int{0, 256, 512}[random.IntN(3)]
@@ -69,9 +72,11 @@ func (a featureApp) edited(random *rand.Rand, release int) featureApp {
 // featureStory watches a cloud while an app is released and rolled back.
 type featureStory struct {
 	world
-	mu      sync.Mutex
-	sending featureApp            // the app whose code may arrive next
-	apps    map[string]featureApp // by the hash of their code
+	mu         sync.Mutex
+	sending    featureApp            // the app whose code may arrive next
+	apps       map[string]featureApp // by the hash of their code
+	grantedAt  map[string]time.Time  // by each table that the role may use
+	isDeployed bool                  // the first deploy has ended
 	// isCleaningUp is set while a run may delete Worker. Its grants and indexes go just before it does.
 	isCleaningUp bool
 	endHold      []string // the flag for the last release that was rolled back
@@ -82,6 +87,7 @@ func (s *featureStory) checkLiveCode() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	live := s.liveApp()
+	s.checkGrantsWork(live)
 	for _, f := range live.functions {
 		hash := f.LiveCode().CodeSha256
 		if _, isKnown := s.apps[hash]; !isKnown {
@@ -95,6 +101,28 @@ func (s *featureStory) checkLiveCode() {
 	}
 }
 
+// grantTakes is how long IAM takes to apply a grant in these stories.
+const grantTakes = 10 * time.Second
+
+// checkGrantsWork fails the test if the state machine uses a table whose grant is gone, or does not work yet.
+func (s *featureStory) checkGrantsWork(live liveApp) {
+	granted := map[string]time.Time{}
+	for _, table := range grantedTable.FindAllString(live.policies, -1) {
+		since, isKnown := s.grantedAt[table]
+		if !isKnown {
+			since = time.Now()
+		}
+		granted[table] = since
+	}
+	s.grantedAt = granted
+	for _, table := range live.steps {
+		since, isGranted := granted[table]
+		if works := isGranted && time.Since(since) >= grantTakes-time.Second; !works && s.isDeployed {
+			s.Errorf("the state machine cannot use %s: the role has %v", table, granted)
+		}
+	}
+}
+
 // run checks the live code around each commit and call of a command, and kills the command at the nth of those.
 func (s *featureStory) run(killAt int, args ...string) (exit int, out string) {
 	var mu sync.Mutex
@@ -104,7 +132,7 @@ func (s *featureStory) run(killAt int, args ...string) (exit int, out string) {
 		defer mu.Unlock()
 		killAt--
 		return killAt == 0
-	}, slices.Concat(args, unattended)...)
+	}, slices.Concat(args, unattended, briefWaits, []string{"--visibility-delay", grantTakes.String()})...)
 }
 
 // finish runs a command to its end, and checks that the cloud has no more than the app.
@@ -132,9 +160,9 @@ func (s *featureStory) fixByHand(random *rand.Rand, live, next featureApp) {
 	}
 }
 
-// mishap arms a refusal or a late failure, or returns when to kill the next command.
+// mishap arms a refusal, a late failure or a backfill that outlasts the next command, or returns when to kill the next command.
 func (s *featureStory) mishap(random *rand.Rand) (killAt int) {
-	switch random.IntN(6) {
+	switch random.IntN(7) {
 	case 0, 1:
 		return 1 + random.IntN(40)
 	case 2, 3:
@@ -142,6 +170,8 @@ func (s *featureStory) mishap(random *rand.Rand) (killAt int) {
 		s.Cloud.AddFault(awssim.Fault{Operation: operations[random.IntN(len(operations))], Kind: awssim.Denied, Times: -1, Skip: random.IntN(2)})
 	case 4:
 		s.Cloud.AddFault(awssim.Fault{Operation: putCode, Kind: awssim.NeverReady, Skip: random.IntN(2)})
+	case 5:
+		s.Cloud.AddFault(slowBackfill(63 * time.Minute))
 	}
 	return 0
 }
@@ -216,9 +246,11 @@ func TestLiveCodeAlwaysHasWhatItNeeds(t *testing.T) {
 				live.indexes = []string{"byUser"}
 				live.layers = []string{"tools"}
 				live.memory = 256
+				live.hasMachine = seed%5 < 3
 				live.peers = strings.Fields([]string{"", "Worker"}[seed/4%2])
 				s := &featureStory{world: w, sending: live, apps: map[string]featureApp{}}
 				s.finish(live, "deploy", w.WriteFile("shop.yaml", live.template()))
+				s.isDeployed = true
 				for release := 1; release <= 3; release++ {
 					next := live.edited(random, release)
 					live = s.release(random, live, next)

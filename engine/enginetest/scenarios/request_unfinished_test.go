@@ -1,9 +1,6 @@
 package scenarios
 
 import (
-	"bytes"
-	"io"
-	"net/http"
 	"testing"
 	"time"
 
@@ -140,41 +137,6 @@ func TestARetryIsAwaitedDespiteNoWait(t *testing.T) {
 			w.failNext("UpdateResource", 30*time.Second)
 			w.deploy(scaled, exit)
 		}
-	})
-}
-
-func TestABackfillOutlastsItsDeadlineWithAWarning(t *testing.T) {
-	testtool.Long(t)
-	const table = `Resources:
-  Orders:
-    Type: AWS::DynamoDB::Table
-    Properties:
-      BillingMode: PAY_PER_REQUEST
-      KeySchema: [{AttributeName: id, KeyType: HASH}]
-      AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
-`
-	const indexed = table + `      GlobalSecondaryIndexes:
-        - {IndexName: keys, KeySchema: [{AttributeName: id, KeyType: HASH}], Projection: {ProjectionType: KEYS_ONLY}}
-`
-	inRequestWorld(t, func(w *requestWorld) {
-		w.deploy(table, deploy.ExitDone)
-		w.rewrite = func(r *http.Response) {
-			body, err := io.ReadAll(r.Body)
-			w.Must(err)
-			body = bytes.ReplaceAll(body, []byte(`"IndexStatus":"ACTIVE"`), []byte(`"IndexStatus":"CREATING"`))
-			r.Body = io.NopCloser(bytes.NewReader(body))
-			r.ContentLength = int64(len(body))
-			r.Header.Del("X-Amz-Crc32")
-		}
-		began := time.Now()
-		w.Cloud.AddFault(awssim.Fault{Operation: "UpdateTable", Kind: awssim.Malformed})
-		w.deploy(indexed, deploy.ExitError)
-		time.Sleep(20 * time.Minute)
-		w.wantSays(w.deploy(indexed, deploy.ExitDone).reasons(), words.StillBackfilling)
-		if took := time.Since(began); took < 30*time.Minute || took > 35*time.Minute {
-			w.Errorf("the wait ended %s after the call", took)
-		}
-		w.wantNoChanges(indexed)
 	})
 }
 

@@ -7,6 +7,8 @@ import (
 	"reclaim/engine/diff"
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/exposure"
+	"reclaim/engine/model/resource"
+	"reclaim/engine/model/value"
 	"reclaim/engine/plan"
 	"reclaim/engine/planner/pass"
 	"reclaim/engine/words"
@@ -25,7 +27,8 @@ var rolesAndCode = []string{
 	declare("Job", "Function", "Role: !Ref Other"),
 	declare("Setting", "Plain", "Uses: !Ref Managed"),
 	declare("GuestPolicy", "Policy", "Items: a, Role: !Ref Setting"),
-	declare("Guest", "Function", "Role: !Sub 'role/${Setting}'"),
+	declare("Guest", "Function", "Role: !Sub 'arn:aws:iam::1:role/${Setting}'"),
+	declare("Source", "Mapping", "Of: !Ref Worker"),
 	declare("Version", "Version", "Of: !Ref Api"),
 	declare("Live", "Plain", "Uses: !Ref Version"),
 	declare("Task", "Task", "Role: !Ref Role"),
@@ -75,12 +78,21 @@ func TestNewCodeWaitsForTheNewGrantsOfItsRole(t *testing.T) {
 		"an inline policy":            {changes{grants, code}, "Api:Policy"},
 		"the role's own policy":       {changes{grant("Role", role), code}, "Api:Role"},
 		"an attached policy":          {changes{grant("Managed", exposure.Mention("Managed")), code, edit("Job")}, "Api:Managed"},
-		"a role outside the stack":    {changes{grant("Policy", "setting"), code, edit("Guest")}, "Guest:Policy"},
+		"a role outside the stack":    {changes{grant("GuestPolicy", "setting"), code, edit("Guest")}, "Guest:GuestPolicy"},
 		"an alias that goes first":    {changes{grants, edit("Live"), goesFirst}, "Live:Policy"},
-		"another role's grant":        {changes{grant("Policy", exposure.Mention("Other")), code}, ""},
+		"another role's grant":        {changes{grant("Chained", exposure.Mention("Chained")), code}, ""},
 		"a revoke":                    {changes{revoke("Policy"), access("Policy", exposure.Change{Subject: role}), code}, ""},
 		"a removed Deny":              {changes{remove("Policy"), access("Policy", wider(role)), code}, ""},
-		"a blocked grant":             {changes{grants, block("Policy"), code}, ""},
+		"a blocked grant":             {changes{grants, block("Policy"), code}, "Api:Policy"},
+		"a new role":                  {changes{create("Other"), edit("Job")}, "Job:Other"},
+		"a replaced role":             {changes{act("Other", action.Replace), edit("Job")}, "Job:Other"},
+		"replaced code":               {changes{grants, act("Api", action.Replace)}, "Api:Policy"},
+		"a service":                   {changes{grants, edit("Task"), edit("Web")}, "Web:Policy"},
+		"a new service":               {changes{grants, create("Web")}, "Web:Policy"},
+		"a mapping":                   {changes{grants, edit("Source")}, "Source:Policy"},
+		"another policy":              {changes{grants, edit("Extra")}, ""},
+		"a removed role":              {changes{remove("Role"), access("Role", wider(role)), code}, ""},
+		"access that no role has":     {changes{edit("Task"), access("Task", wider(role)), edit("Web")}, ""},
 		"a new function":              {changes{grants, create("Api")}, ""},
 		"the policy needs the code":   {changes{grant("Extra", role), code, edit("Worker")}, "Api:Extra"},
 		"--only omits a normal grant": {changes{grants, code, only("Api")}, "Api:Policy"},
@@ -94,6 +106,38 @@ func TestNewCodeWaitsForTheNewGrantsOfItsRole(t *testing.T) {
 			if slices.ContainsFunc(it.Marks.AwaitsAccessOf, func(id string) bool { return !slices.Contains(it.RunsAfter(), id) }) {
 				t.Errorf("%s: %s runs only after %q", name, it.ID, it.RunsAfter())
 			}
+		}
+	}
+}
+
+// S98
+func TestCodeWaitsForTheNewIndexOfATableThatItNames(t *testing.T) {
+	resources := []string{
+		declare("Table", "Table", "Items: a"),
+		declare("Role", "Role", "Items: a"),
+		declare("Policy", "Policy", "Role: !Ref Role, Uses: 'arn:aws:dynamodb:eu-west-1:1:table/orders/index/*'"),
+		declare("Api", "Function", "Role: !Ref Role"),
+		declare("Job", "Function", "Uses: orders"),
+		declare("Setting", "Plain", "Uses: orders"),
+		declare("Stranger", "Function", "Uses: orders2"),
+	}
+	addsIndex := with("Table", func(it *plan.Item) {
+		it.Action, it.Physical = action.Update, "orders"
+		it.Fields = []diff.Field{{Path: resource.IndexesParam, Verdict: diff.Differs, Desired: value.Of([]any{map[string]any{"IndexName": "byDay"}})}}
+	})
+	for name, c := range map[string]struct {
+		changes changes
+		want    string
+	}{
+		"it spells the name": {changes{addsIndex, edit("Job"), edit("Setting"), edit("Stranger")}, "Job:Table"},
+		"its role's policy":  {changes{addsIndex, edit("Api")}, "Api:Table"},
+		"new code":           {changes{addsIndex, create("Job")}, "Job:Table"},
+		"no index is new":    {changes{edit("Table"), edit("Job")}, ""},
+	} {
+		d := draftOf(t, resources, c.changes)
+		AwaitNewIndexes(d)
+		if got := edges(d, after); got != c.want {
+			t.Errorf("%s: got the order %q, want %q", name, got, c.want)
 		}
 	}
 }
@@ -131,12 +175,14 @@ func TestAnUpdateKeepsWhatOldCodeStillNeeds(t *testing.T) {
 		"nothing is taken away":   {changes{edit("Policy"), edit("Table"), code}, "", nothing},
 		"a stale read":            {changes{edit("Policy"), act("Policy", action.Wait), code}, "Policy:Api", nothing},
 		"a function that waits":   {changes{code, act("Api", action.Wait), edit("Worker")}, "", nothing},
-		"a role of another stack": {changes{revoke("GuestPolicy"), edit("Guest")}, "", nothing},
+		"a role of another stack": {changes{revoke("GuestPolicy"), edit("Guest")}, "GuestPolicy:Guest", stays},
 		"a removed role":          {changes{revoke("Managed"), remove("Role"), code}, "", nothing},
 		"a wait without edits":    {changes{act("Policy", action.Wait), code}, "", nothing},
 		"a policy taken over":     {changes{revokes, act("Policy", action.Adopt), code}, "", nothing},
 
 		"a service":             {changes{revokes, edit("Task"), edit("Web")}, "Policy:Web", stays},
+		"a deleted mapping":     {changes{revokes, remove("Source")}, "Policy:Source", stays},
+		"an index alone":        {changes{dropsIndex}, "", words.IndexStays},
 		"an alias":              {changes{revokes, edit("Live")}, "Policy:Live", stays},
 		"replaced code":         {changes{revokes, act("Api", action.Replace)}, "Policy:Api", stays},
 		"blocked new code":      {changes{revokes, code, block("Api")}, "Policy:Api", stays},

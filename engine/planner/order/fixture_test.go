@@ -32,7 +32,11 @@ var traits = map[string]func(*resource.Schema){
 	"Managed": hasPolicies(resource.RolePolicies{Roles: "Role"}),
 	"Table":   func(s *resource.Schema) { s.Keeping = &resource.Keeping{For: resource.WholeStack, Join: joinItems} },
 	"Task":    func(s *resource.Schema) { s.Revision = true },
-	"Service": func(s *resource.Schema) { s.Code = []string{"Code"} },
+	"Service": func(s *resource.Schema) {
+		s.Code = []string{"Code"}
+		s.Deployments = &resource.Deployments{}
+	},
+	"Mapping": func(s *resource.Schema) { s.BorrowsRole = true },
 	"Route":   func(s *resource.Schema) { s.PublishesTo = "Of" },
 	"Function": func(s *resource.Schema) {
 		s.Code = []string{"Code"}
