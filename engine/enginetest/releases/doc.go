@@ -25,6 +25,7 @@
 //   - outdated has a saved plan that replaces an outdated API deployment.
 //   - held has a rolled-back release, its git repository, and the saved plan of a hotfix branch. In hold-ended, a fix has
 //     ended that hold.
+//   - kept-hotfix has rollbacks that have kept a later hotfix, saved plans from their hold, and a deploy that lacked an import.
 //   - moved has a stack that was imported from CloudFormation before its store was moved.
 //
 // testdata/networks has networks that earlier releases created through Cloud Control, and whose types are now native.

@@ -1,0 +1,3 @@
+stacks:
+  data: {template: data.yaml}
+  api: {template: api.yaml}

@@ -1,0 +1,15 @@
+# Carts has gone to data.
+Resources:
+  Sessions:
+    Type: AWS::DynamoDB::Table
+    DeletionPolicy: Retain
+    UpdateReplacePolicy: Retain
+    Properties:
+      BillingMode: PAY_PER_REQUEST
+      AttributeDefinitions: [{AttributeName: session, AttributeType: S}]
+      KeySchema: [{AttributeName: session, KeyType: HASH}]
+  Tables:
+    Type: AWS::SSM::Parameter
+    Properties:
+      Type: StringList
+      Value: !Join [",", [!ImportValue orders, !ImportValue carts, !Ref Sessions]]

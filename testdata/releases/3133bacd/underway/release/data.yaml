@@ -1,0 +1,8 @@
+Parameters:
+  Name: {Type: String}
+Resources:
+  Queue:
+    Type: AWS::SQS::Queue
+    Properties: {QueueName: !Ref Name}
+Outputs:
+  Queue: {Value: !GetAtt Queue.QueueName, Export: {Name: queue}}

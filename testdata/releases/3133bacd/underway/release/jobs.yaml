@@ -1,0 +1,4 @@
+Resources:
+  Page:
+    Type: AWS::SNS::Topic
+    Properties: {TopicName: page, DisplayName: !ImportValue queue}
