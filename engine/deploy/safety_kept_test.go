@@ -85,7 +85,6 @@ func TestARunThatLeavesAGrantSaysHowFarItGot(t *testing.T) {
 	wroteBoth := ifSoFar(func(s *situation) { s.acted = true })
 	when("it has written both grants", ending{event.Done, 1, false}, wroteBoth)
 	when("it had nothing to write", ending{event.Done, 1, true})
-	when("it is a hotfix", ending{event.Done, 1, true}, wroteBoth, func(s *situation) { s.request.Selected = []string{"Orders"} })
 	when("it is stopping", ending{event.Skipped, 0, true}, ifInterrupted)
 }
 

@@ -42,6 +42,8 @@ func TestTheAdviceOnAHoldNamesWhatIsHeldAndWhatIsMissing(t *testing.T) {
 		"the checkout lacks the fix": {func(p *Plan) { p.Holds[0].EndedBy = "e-fix" },
 			words.Messages{words.HoldAdviceMerge.With(), words.HoldAdviceOverride.With("e-fix")}},
 		"the plan is of a part": {func(p *Plan) { p.Selected = []string{"Api"} },
+			words.Messages{words.HoldOnlyWhole.With(), changesAPI, toEnd, once}},
+		"the plan is of a stored template": {func(p *Plan) { p.Basis.AsOf = "e-0" },
 			words.Messages{words.HoldPartChanges.With("Api"), words.HoldAdvicePart.With(RolledBack)}},
 
 		"a colleague's commit is missing": {adding(overwriting("Cart", LacksCommit, "good")), withCherryPick},

@@ -62,8 +62,6 @@ func TestOvertakenBy(t *testing.T) {
 	jobOfB("a part of its child was rolled back", "behind web3, as of web1", c, rollback("web4", "web3", "web1", hotfix))
 	jobOfB("only its grandchild was rolled back", "behind web3, as of web1", c, deploy("web4", inJob("d c")), rollback("web5", "web4", "web3"))
 	jobOfB("both were rolled back", "deploys", c, deploy("web4", inJob("d c")), rollback("web5", "web3", "web1"))
-	jobOfB("a rollback has kept a hotfix", "behind web4, as of web3",
-		c, deploy("web4", inJob("d c"), hotfix), rollback("web5", "web3", "web1", keeps("web4")))
 	jobOfB("a rollback has kept a value of its child", "deploys", c, rollback("web4", "web3", "web1", keeps("web3")))
 	jobOfB("--as-of has gone back", "deploys", c, deploy("web4", asOf("web1")))
 	jobOfB("--as-of has failed", "behind web3, as of web1", c, deploy("web4", asOf("web1"), fails))

@@ -39,7 +39,9 @@ func TestAReleaseIsNotRolledBackUnderADeployThatReliesOnIt(t *testing.T) {
 	when("the same templates fail", superseded, deploy("db3", source("db2"), nothingDone, failed))
 	onlyTable := func(e *record.Run) { e.Only = []string{"Table"} }
 	when("a hotfix follows", "db2", deploy("db3", onlyTable))
-	when("that hotfix fails", superseded, deploy("db3", onlyTable, failed))
+	when("that hotfix fails", "db2", deploy("db3", onlyTable, failed))
+	when("a hotfix reads the release's output", "web3 db2", deploy("web3", imports("v2"), onlyTable))
+	when("a whole release follows the hotfix", superseded, deploy("db3", onlyTable), deploy("db4"))
 	when("a move was refused", "db2", deploy("db3", verb(record.VerbMove), refused))
 	when("the other stack was refused", "db2", deploy("web2", refused))
 	when("the target has no templates", string(words.ReleaseLacksTemplates), changing("db1", source("")))

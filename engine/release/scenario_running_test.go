@@ -41,10 +41,9 @@ func TestOnlyAChosenPartOfACommitIsAHotfix(t *testing.T) {
 func TestAHotfixIsLiveUntilARollbackTakesItBack(t *testing.T) {
 	when := rule(t, func(s *store) string { return strings.Join(s.running(db).Hotfixes, " ") },
 		deploy("db2", ofCommit("two")), called("Table", "before"), deploy("db3", ofCommit("three"), onlyTable), called("Table", "before"))
-	leavesTable := func(e *record.Run) { e.Unapplied = []string{"Table"} }
-	when("the rollback has not written its resource", "three", rollback("db4", "db2", "db1"))
-	when("it has left a part of that resource", "three", rollback("db4", "db2", "db1", leavesTable), called("Table", "before"))
-	when("it has restored that resource", "", rollback("db4", "db2", "db1"), called("Table", "before"))
+	keepsTable := func(run *record.Run) { run.Basis.Layers = map[string]string{"Table": "db3"} }
+	when("a rollback of version 0.10 has kept it", "three", rollback("db4", "db2", "db1", keepsTable))
+	when("the release below it was rolled back", "", rollback("db4", "db2", "db1"), called("Table", "before"))
 	when("the hotfix itself was rolled back", "", rollback("db4", "db3", "db2"))
 	when("the next release was rolled back to it", "three", deploy("db4", ofCommit("four")), rollback("db5", "db4", "db3"))
 }

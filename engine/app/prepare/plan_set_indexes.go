@@ -17,7 +17,7 @@ import (
 
 // This file keeps --only from putting code live without its new index (S98). For example, a commit adds the index
 // byStatus to the table Orders, and lets the function Report query it. "--only Report" brings Orders along as a
-// dependency, unless Orders is held or in another stack. Then the command is refused.
+// dependency, unless Report has only the table's name, or Orders is in another stack. Then the command is refused.
 //
 // Reclaim does not read code. So a function "may query" an index if it or one of its dependencies, such as its role,
 // names the table and the index. A wildcard for the table's indexes counts only between stacks, because only there can

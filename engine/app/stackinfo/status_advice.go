@@ -46,9 +46,6 @@ func (si *Reader) replanning(v record.View, s *Status, onlyPlan *plan.Plan) *com
 	p.Moves = nil
 	p.NothingElseMoved = false
 	p.Drift = plan.DriftChoices{}
-	if last := s.Last; last != nil && last.IsRollbackInEffect() && len(last.Basis.Layers) > 0 {
-		p.Basis.AsOf = last.ID // The rollback's target lacks the hotfixes that it has kept.
-	}
 	if len(s.Holds) > 0 { // Only a deploy of the files ends a hold, and the hold keeps that deploy safe.
 		p.UseFiles()
 	}

@@ -97,7 +97,7 @@ const samLikeAPI = `Resources:
 `
 
 // The release has changed a path, renamed a role, and added a property that AWS keeps when it is removed. Only the delete of
-// the new role needs more than --yes (S24, S91). A hotfix follows, which must not end the hold either (S97).
+// the new role needs more than --yes (S24, S91). The release is then held, even for a hotfix (S97).
 func TestARollbackOfARouteIsKilledAtEveryPoint(t *testing.T) {
 	t.Parallel()
 	w := newSimWorld(t)
@@ -126,16 +126,9 @@ func TestARollbackOfARouteIsKilledAtEveryPoint(t *testing.T) {
 	bad, err := os.ReadFile(w.path("stack/api.yaml"))
 	must(t, err)
 	must(t, os.WriteFile(w.path("stack/api.yaml"), append(bad, "  Hotfix: {Type: AWS::SNS::Topic}\n"...), 0o600))
-	w.killAtPoints("", withYes("deploy", stack, "--only", "Hotfix"), func(point string) {
-		t.Log("the hotfix is killed at", point)
-		w.exits(4, withYes("deploy", stack, "--resume")...)
-		w.exits(0, withYes("deploy", stack, "--only", "Hotfix")...)
-		w.exits(4, withYes("deploy", stack)...)
-		w.wantOldAPI()
-		if topics := len(w.living("AWS::SNS::Topic")); topics != 1 {
-			t.Fatalf("the hotfix has made %d topics", topics)
-		}
-	})
+	w.exits(4, withYes("deploy", stack, "--only", "Hotfix")...)
+	w.exits(4, withYes("deploy", stack)...)
+	w.wantOldAPI()
 }
 
 // wantOldAPI checks that samLikeAPI has nothing of its second release.

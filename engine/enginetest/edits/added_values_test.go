@@ -133,7 +133,6 @@ func TestAReleaseThatAddsAndRevokesIsRolledBackAndHeld(t *testing.T) {
 
 func (s additionStory) play(pl *player) {
 	u := s.release(pl)
-	released := u.picture()
 	p := u.start()
 	if s.killAt > 0 {
 		p.mishap = mishap{kind: killedAfterCall, after: s.killAt - 1}
@@ -150,28 +149,18 @@ func (s additionStory) play(pl *player) {
 	} else {
 		u.checkUndone(exit)
 	}
-	u.sendHotfixDuringHold(released)
+	u.tryHotfixDuringHold()
 }
 
-// sendHotfixDuringHold merges a new parameter on top of the bad release, and deploys it with --only and then with the rest.
-// Nothing else may change. If AWS has kept all of the release, then nothing is left to hold.
-func (u *undoer) sendHotfixDuringHold(released lines) {
+// tryHotfixDuringHold merges a new parameter on top of the bad release. It must not deploy, with --only or with the rest.
+func (u *undoer) tryHotfixDuringHold() {
 	restored := u.picture()
 	hotfix := resourceOf("Parameter", "Hotfix0", settings{"Type": "String", "Value": "fixed"})
 	args := u.checkOut(append(u.story.bad.clone(), hotfix)).Args()
-	if exit := u.run(append(args, "--only", hotfix.id)...); exit != deploy.ExitDone {
-		fail("a hold stops a hotfix", "exit %d", exit)
-	}
-	fixed := u.picture()
-	isOfOther := func(line string) bool { return !strings.HasPrefix(line, hotfix.id+".") }
-	changed := slices.Concat(fixed.minus(restored), restored.minus(fixed))
-	if len(changed) == 0 || slices.ContainsFunc(changed, isOfOther) {
-		fail("a hotfix has changed nothing, or more than it should", "%q", changed)
-	}
-	exit := u.run(args...)
-	hasNothingToHold := exit == deploy.ExitDone && slices.Equal(restored, released)
-	isExitRight := exit == deploy.ExitBlocked || hasNothingToHold
-	if now := u.picture(); !isExitRight || !slices.Equal(now, fixed) {
-		fail("a hotfix has ended the hold", "exit %d with %q", exit, now.minus(fixed))
+	for _, flags := range [][]string{{"--only", hotfix.id}, nil} {
+		exit := u.run(slices.Concat(args, flags)...)
+		if now := u.picture(); exit != deploy.ExitBlocked || !slices.Equal(now, restored) {
+			fail("a hotfix has passed the hold", "exit %d with %q", exit, now.minus(restored))
+		}
 	}
 }

@@ -93,7 +93,7 @@
 //
 // Other releases add a property that AWS keeps when it is removed, and change a function's code while its role loses a
 // grant. Their rollback has only --yes, and may be killed. The cloud then equals that of the earlier release, or the exit code
-// is 4 and the result names the property. A hotfix with --only follows, and changes nothing else.
+// is 4 and the result names the property. The hold then refuses a hotfix, also with --only.
 //
 // # Stories of partial deploys
 //

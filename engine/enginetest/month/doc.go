@@ -26,7 +26,7 @@
 //
 //   - After every command, Prod has each hotfix, no stage has a rejected value, and a stage that was not named is unchanged.
 //     The code behind the alias has its grant.
-//   - During a hold, hotfixes deploy, and a merge changes nothing in any stage of its command. A restored function takes a
+//   - During a hold, neither --only nor a merge changes anything in any stage of its command. A restored function takes a
 //     hotfix from a branch of the good commit, and the main branch stays held.
 //   - An ordinary release and a plain revert need one command. A fix, or a revert among other merges, needs --end-hold.
 package month

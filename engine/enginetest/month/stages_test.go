@@ -184,7 +184,8 @@ func (m *stagedMonth) release() {
 	m.wantNewestEverywhere()
 }
 
-// hotfix deploys one function to Prod with --only, whatever else is merged or held. That function has no other new edit.
+// hotfix deploys one function to Prod with --only, whatever else is merged. That function has no other new edit. If Prod is
+// held, the hotfix must wait for the revert or the fix.
 func (m *stagedMonth) hotfix() {
 	served := m.servedByStage()
 	isSettled := func(p part) bool { return served["Dev"][p] == m.source[p] && served["Prod"][p] == m.source[p] }
@@ -194,7 +195,14 @@ func (m *stagedMonth) hotfix() {
 	}
 	p := m.pick(candidates)
 	m.merge(p)
-	m.wantExit(m.deploy([]string{"Prod"}, mishap{}, "--only", string(p)), 0)
+	isHeld := len(m.heldRuns([]string{"Prod-Api"})) > 0
+	r := m.deploy([]string{"Prod"}, mishap{}, "--only", string(p))
+	if isHeld {
+		m.wantExit(r, 4)
+		m.wantServed("Prod", served["Prod"])
+		return
+	}
+	m.wantExit(r, 0)
 	served["Prod"][p] = m.source[p]
 	m.wantServed("Prod", served["Prod"])
 	m.hotfixes[p] = m.source[p]

@@ -37,49 +37,32 @@ func (w world) wantGrants(want ...string) {
 	w.want("grants", granted, fmt.Sprint(want))
 }
 
-func TestOnlyOneFunctionLeavesTheGrantOfAnother(t *testing.T) {
-	inWorld(t, func(w world) {
-		w.deployShop(withWorker(withFeatures(1, "Audit")).template(), deploy.ExitDone)
-		next := withWorker(withFeatures(2, "Carts")).template()
-		_, out := w.deployShop(next, deploy.ExitDone, "--only", "Api")
-		w.wantGrants("Audit", "Carts")
-		w.wantSays(out, words.AccessStayed)
-		w.wantText(out, "caveat: Policy: ")
+// No template has the old and the new grant together, so no rollback could return to a part.
+func TestARemovedGrantOrIndexDeploysOnlyWithItsUsers(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		from, to      featureApp
+		part, missing string
+	}{
+		"one of a role's functions": {withWorker(withFeatures(1, "Audit")), withWorker(withFeatures(2, "Carts")), "Api", "Worker"},
+		"the policy":                {withFeatures(1, "Audit"), withFeatures(2), "Policy", "Api"},
+		"the table":                 {withIndexes(1, "byUser"), withIndexes(2), "Table", "Api"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if name != "the policy" {
+				testtool.Long(t)
+			}
+			inWorld(t, func(w world) {
+				w.deployShop(c.from.template(), deploy.ExitDone)
+				sent, out := w.deployShop(c.to.template(), deploy.ExitBlocked, "--only", c.part)
+				w.want("writes", sent, "[]")
+				w.wantText(out, "--only "+c.missing)
 
-		sent, out := w.deployShop(next, deploy.ExitDone)
-		w.want("writes", sent, fmt.Sprint([]string{putSettings, putCode, putSettings, putPolicy}))
-		w.wantGrants("Carts")
-
-		_, out = w.writesOf(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
-		live := w.liveApp()
-		w.want("variables after the rollback", fmt.Sprint(variablesOf(live.function("Api")), variablesOf(live.function("Worker"))),
-			"map[Carts:Carts-0] map[Audit:Audit-0]")
-		w.wantGrants("Audit", "Carts")
-		w.wantSays(out, words.RollbackKeepsForCode)
-	})
-}
-
-// templateWithCode returns an app in which Api has other code than Worker. No function has the variables of the app's
-// features, so that a grant alone changes no function.
-func templateWithCode(app featureApp, api int) string {
-	template := regexp.MustCompile(`Variables: \{.*?\}`).ReplaceAllString(withWorker(app).template(), "Variables: {Mode: live}")
-	return strings.Replace(template, fmt.Sprint("release = ", app.code), fmt.Sprint("api = ", api), 1)
-}
-
-// deployWithCode deploys a templateWithCode, and returns the run.
-func (w world) deployWithCode(app featureApp, api int, flags ...string) (run string) {
-	w.Helper()
-	_, out := w.deployShop(templateWithCode(app, api), deploy.ExitDone, flags...)
-	return startedRun.FindStringSubmatch(out)[1]
-}
-
-func TestNamingThePolicyWaitsOnlyForTheSelectedFunctions(t *testing.T) {
-	testtool.Long(t)
-	inWorld(t, func(w world) {
-		w.deployShop(withWorker(withFeatures(1, "Audit")).template(), deploy.ExitDone)
-		sent, _ := w.deployShop(withWorker(withFeatures(2)).template(), deploy.ExitDone, "--only", "Api,Policy")
-		w.want("writes", sent, fmt.Sprint([]string{putCode, putSettings, putPolicy}))
-	})
+				w.deployShop(c.to.template(), deploy.ExitDone, "--only", c.part, "--only", c.missing)
+				w.want("the app is as declared", w.liveApp().isExactly(c.to), "true")
+			})
+		})
+	}
 }
 
 func TestADeletedFunctionKeepsItsGrantAndIndexUntilItsDeleteIsCertain(t *testing.T) {
@@ -96,7 +79,7 @@ func TestADeletedFunctionKeepsItsGrantAndIndexUntilItsDeleteIsCertain(t *testing
 		"and so is its trigger":         {oldExtra: trigger, flags: []string{"--allow-delete", "Worker,Hourly"}},
 		"it lacks an approval":          {wantExit: deploy.ExitBlocked},
 		"its trigger lacks an approval": {oldExtra: trigger, flags: []string{"--allow-delete", "Worker"}, wantExit: deploy.ExitBlocked},
-		"--only leaves it out":          {flags: []string{"--only", "Api"}},
+		"--only leaves it out":          {flags: []string{"--only", "Api"}, wantExit: deploy.ExitBlocked},
 		"a create has failed":           {newExtra: queue, flags: []string{"--allow-delete", "Worker"}, wantExit: deploy.ExitError},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -459,7 +442,6 @@ func TestAnIndexLeavesAfterTheCode(t *testing.T) {
 		"under --no-wait":      {to: renamedIndex, flags: []string{"--no-wait"}, want: "[Create code Delete]"},
 		"a provisioned table":  {from: provisioned(withIndexes(1, "byUser").template()), to: provisioned(renamedIndex), want: "[Create code Delete]"},
 		"nothing else changes": {to: withIndexes(1, "byDay").template(), want: "[Create Delete]"},
-		"only the table":       {to: renamedIndex, flags: []string{"--only", "Table"}, want: "[Delete Create]"},
 		"a new billing mode":   {to: provisioned(renamedIndex), want: "[Delete Create code]"},
 	} {
 		t.Run(name, func(t *testing.T) {

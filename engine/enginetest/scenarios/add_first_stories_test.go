@@ -184,13 +184,8 @@ func (s *featureStory) release(random *rand.Rand, live, next featureApp) feature
 	args := []string{"deploy", s.WriteFile("shop.yaml", next.template()), "--move", "none"}
 	args = append(args, s.endHold...)
 	dropsWorker := len(next.peers) < len(live.peers)
-	isInParts := len(live.peers) > 0 && random.IntN(2) == 0
-	if isInParts { // Worker keeps its old code meanwhile.
-		part := args
-		if !dropsWorker {
-			part = append(slices.Clone(args), "--only", "Api")
-		}
-		s.run(0, part...)
+	if dropsWorker && random.IntN(2) == 0 { // Worker keeps its old code until its delete is approved.
+		s.run(0, args...)
 	}
 	if dropsWorker {
 		args = append(args, "--allow-delete", "Worker")
@@ -217,13 +212,8 @@ func (s *featureStory) release(random *rand.Rand, live, next featureApp) feature
 	rollback := []string{"rollback", startedRun.FindStringSubmatch(out)[1], "--allow-delete", "*"}
 	s.endHold = []string{"--end-hold", rollback[1]}
 	s.run(random.IntN(32), append(rollback, "--resume")...)
-	if isInParts { // The rollback may return to the first part, which no app describes.
-		s.run(0, append(rollback, "--resume")...)
-		s.checkLiveCode()
-	} else {
-		s.finish(live, rollback...)
-	}
-	if !isInParts && random.IntN(2) == 0 {
+	s.finish(live, rollback...)
+	if random.IntN(2) == 0 {
 		return live
 	}
 	s.sending = next

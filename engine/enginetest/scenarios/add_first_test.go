@@ -48,14 +48,12 @@ func TestOnlyARemovalBesideAnotherChangeAddsWrites(t *testing.T) {
 	revokesAtOnce := []string{putPolicy, putSettings, putCode, putSettings}
 	for name, c := range map[string]struct {
 		template string
-		flags    []string
 		want     []string
 	}{
 		"code":           {template: withFeatures(2, "Orders", "Audit").template(), want: []string{putCode}},
 		"an addition":    {template: withFeatures(2, "Orders", "Audit", "Carts").template(), want: []string{putPolicy, putSettings, putCode}},
 		"a removal":      {template: withFeatures(2, "Orders").template(), want: []string{putCode, putSettings, putPolicy}},
 		"a swap":         {template: swapped, want: []string{putPolicy, putSettings, putCode, putSettings, putPolicy}},
-		"only a policy":  {template: swapped, flags: []string{"--only", "Policy"}, want: []string{putPolicy}},
 		"a new Deny":     {template: edit("Statement: [{Sid: Logs", `Statement: [{Effect: Deny, Action: "s3:*", Resource: "*"}, {Sid: Logs`), want: revokesAtOnce},
 		"a new trust":    {template: edit("lambda.amazonaws.com", "[lambda.amazonaws.com, ec2.amazonaws.com]"), want: append([]string{"UpdateAssumeRolePolicy"}, revokesAtOnce...)},
 		"a plain revoke": {template: strings.Replace(withFeatures(1, "Orders", "Audit").template(), "table/Audit-0", "table/Orders-0", 1), want: []string{putPolicy}},
@@ -63,7 +61,7 @@ func TestOnlyARemovalBesideAnotherChangeAddsWrites(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w world) {
 				w.deployShop(withFeatures(1, "Orders", "Audit").template(), deploy.ExitDone)
-				sent, _ := w.deployShop(c.template, deploy.ExitDone, c.flags...)
+				sent, _ := w.deployShop(c.template, deploy.ExitDone)
 				w.want("writes", sent, fmt.Sprint(c.want))
 			})
 		})
@@ -140,9 +138,6 @@ func TestAFunctionThatIsHeldBackKeepsItsGrant(t *testing.T) {
 				sent, out := w.deployShop(withoutAudit, deploy.ExitBlocked)
 				w.want("writes", sent, "[]")
 				w.wantSays(out, words.AccessStayed)
-
-				sent, _ = w.deployShop(withoutAudit, deploy.ExitDone, "--only", "Policy")
-				w.want("writes with --only", sent, fmt.Sprint([]string{putPolicy}))
 			})
 		})
 	}

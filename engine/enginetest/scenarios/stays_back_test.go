@@ -89,7 +89,6 @@ func (in *incident) revert() {
 	in.host.git("checkout merge1 -- .")
 	job := in.merge()
 	if !in.isShallow {
-		job.deploy("--only", "Jobs,Mail") // This takes back the edits that have gone live during the hold.
 		in.wantSays(job.deploy(), words.HoldHasEnded)
 		return
 	}
@@ -115,14 +114,14 @@ func (in *incident) fix() {
 	in.wantSays(job.deploy("--end-hold", in.bad), words.HoldHasEnded)
 }
 
-// wander plays some jobs that have only --yes. During the hold, only --only may send anything, and only to the queues.
+// wander plays some jobs that have only --yes. During the hold, none may send anything.
 func (in *incident) wander(steps int) {
 	for step := range steps {
 		job, flags := in.nextJob(step)
 		before, served := len(in.Cloud.Log()), in.inService()
 		exit, stdout, stderr := job.try(job.deployArgs(flags...)...)
 		changes := lists.Filter(in.Cloud.LogAfter(before), func(r awssim.Request) bool { return r.Changing })
-		maySend := exit == 0 && (!in.isHeld || len(flags) > 0)
+		maySend := exit == 0 && !in.isHeld
 		if !slices.Contains([]int{0, 4}, exit) || (len(changes) > 0 && !maySend) || in.inService() != served {
 			in.Fatalf("step %d exits %d after %d changes, and the cloud has %s\n%s%s", step, exit, len(changes), in.inService(), stdout, stderr)
 		}

@@ -75,6 +75,20 @@ func (l Layers) Unsummarized() []*Run {
 	return lists.Filter(l.parts, func(run *Run) bool { return run.Unapplied == nil })
 }
 
+// HasUnfollowed reports whether a layer has left a resource Unfollowed, and each later one has left that resource out. No
+// combination of templates describes such a stack.
+func (l Layers) HasUnfollowed() bool {
+	for i, part := range l.parts {
+		isStillLeft := func(id string) bool {
+			return !slices.ContainsFunc(l.parts[:i], func(later *Run) bool { return !slices.Contains(later.Unapplied, id) })
+		}
+		if slices.ContainsFunc(part.Unfollowed, isStillLeft) {
+			return true
+		}
+	}
+	return false
+}
+
 // OfResource returns the run whose template describes a resource, or says that it does not exist. It returns nil if no
 // run has applied the resource.
 func (l Layers) OfResource(id string) *Run {

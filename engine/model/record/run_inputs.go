@@ -13,8 +13,7 @@ import (
 type Basis struct {
 	StackID string              `json:"stackId,omitempty"` // AWS::StackId, for the life of the stack
 	Answers []resource.Answered `json:"answers,omitempty"` // the results of the template's lookups; sealed
-	// MissingImports has the exports and outputs of other stacks that had no value, and that only resources which the run
-	// left out need. Answers omits them, because the stack does not use them.
+	// MissingImports has the imports without a value beside which version 0.10 has deployed with --only. It is no longer set.
 	MissingImports []resource.Lookup `json:"missingImports,omitempty"`
 	// Parameters has the sealed parameter values that were set explicitly. It is nil if the template has no parameters,
 	// or the run predates this field.

@@ -224,9 +224,9 @@ func remove(id string) change {
 	})
 }
 
-// inRollback makes the draft a rollback to the run "good", after which the run "hotfix" came.
+// inRollback makes the draft a rollback to the run "good".
 func inRollback(d *pass.Draft) {
-	runs := []record.Run{{ID: "good"}, {ID: "hotfix"}}
+	runs := []record.Run{{ID: "good"}}
 	d.Verb = pass.Restore
 	d.Rollback = &pass.Rollback{Runs: runs, Target: &runs[0]}
 	d.Request.Stored = &pass.Stored{LostLayerOf: func(string) *record.Run { return nil }}

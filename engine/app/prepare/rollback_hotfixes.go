@@ -1,0 +1,42 @@
+package prepare
+
+import (
+	"context"
+
+	"reclaim/engine/app/workspace"
+	"reclaim/engine/model/record"
+	"reclaim/engine/plan"
+	"reclaim/engine/release"
+	"reclaim/engine/support/command"
+	"reclaim/engine/words"
+)
+
+// This file stops a rollback that would undo a hotfix unseen (S24). For example, a release breaks the function Api, and a
+// colleague then fixes the queue Jobs with --only. The release can only go back together with that hotfix. A person who
+// reviews the plan sees that, and "rollback STACK RUN --release" asks for it. With only --yes, nobody would know.
+
+// checkUndoesNoHotfix refuses the rollback of a run if one of its plans would also undo a hotfix.
+func (pl *Planner) checkUndoesNoHotfix(ctx context.Context, run string, plans ...*plan.Plan) error {
+	stack, err := pl.stackInfo.FindRun(ctx, run)
+	if err != nil {
+		return err
+	}
+	_, err = workspace.Read(ctx, pl.Workspace, func(v record.View) (none struct{}, _ error) {
+		for _, p := range plans {
+			hotfixes, err := release.LiveHotfixes(v, p, run)
+			if err != nil {
+				return none, err
+			}
+			if len(hotfixes) == 0 {
+				continue
+			}
+			if release.StageOf(v, p.Stack) != release.StageOf(v, stack) { // "STACK RUN" covers only that stack's stage.
+				stack, run = p.Stack, p.RolledBackRun
+			}
+			both := pl.Line(command.Rollback, stack.Name, run, "--release")
+			return none, words.ReleaseHasHotfix.With(release.Label(hotfixes[0]), p.Stack.Name, both).AsRefusal()
+		}
+		return none, nil
+	})
+	return err
+}
