@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/model/value"
 	"reclaim/engine/model/verdict"
 	"reclaim/engine/plan"
+	"reclaim/engine/state"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -36,5 +37,29 @@ func (s *Subject) blockIfStillReplica(it *plan.Item, obs *resource.Observation) 
 	}
 	promote := append(replica.PromoteCommand(obs.Key), "--region", s.Stack.Scope.Region)
 	it.Block(verdict.Unsupported, words.StillReplica.With(replica.Source, command.Shell(promote...)))
+	return true
+}
+
+// blockIfLimitStays blocks an update that drops a limit on traffic which the service would keep, and reports whether it did.
+// For example, a release removes an HTTP API's throttle before a launch. The deploy would succeed, callers would still be
+// refused, and no later plan would show the throttle.
+//
+// Nobody can set a value in the template of a rollback, and the earlier code must return. So a rollback sends the removal,
+// and reports that the value stays.
+func (s *Subject) blockIfLimitStays(it *plan.Item, obs *resource.Observation) bool {
+	if s.Record == nil || !s.deploysNewTemplate() {
+		return false
+	}
+	var why words.Messages
+	for _, limit := range s.Provider.Schema().KeptLimits {
+		isSent := func(f diff.Field) bool { return f.Changes() && f.Path.Top() == limit.Path().Top() }
+		if slices.ContainsFunc(it.Fields, isSent) && limit.IsDropped(s.Desired, state.SentParams(s.Record), obs.Params) {
+			why = append(why, words.LimitStays.With(limit.Path(), limit.Default))
+		}
+	}
+	if len(why) == 0 {
+		return false
+	}
+	it.Block(verdict.Unsupported, why...)
 	return true
 }

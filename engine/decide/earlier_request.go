@@ -26,7 +26,12 @@ func (s *Subject) noteEarlierRequest(it *plan.Item) {
 	if r == nil || s.IsCustom() || !it.CanRun() {
 		return
 	}
-	if it.Action == action.Reclaim && it.Incomplete != "" && s.canForceDeployment() {
+	reclaimsFailed := it.Action == action.Reclaim && it.Incomplete != ""
+	switch {
+	case reclaimsFailed && s.finishesDeployment():
+		it.Also(words.FinishWillNotRepeat.With())
+		it.Marks.FollowsFailure = true
+	case reclaimsFailed && s.canForceDeployment():
 		it.Also(words.ForcesDeployment.With())
 		it.Marks.FollowsFailure = true
 	}
@@ -68,7 +73,10 @@ func (s *Subject) noteEarlierRequest(it *plan.Item) {
 }
 
 func (s *Subject) possibleRetry() words.Message {
-	if s.canForceDeployment() {
+	switch {
+	case s.finishesDeployment():
+		return words.FinishWillNotRepeat.With()
+	case s.canForceDeployment():
 		return words.MayForceDeployment.With()
 	}
 	return words.MayResend.With()

@@ -183,6 +183,11 @@ func (s *Subject) RemediesForFailure() words.Messages {
 // only its run ends as blocked. A blocked item would hold back the rest of the plan, which may have the fix (S61).
 func (s *Subject) noteRemedy(it *plan.Item) {
 	remedy := s.Remedy(it)
+	if (remedy == ForceDeployment || remedy == Resend) && s.FinishRepeatsFailure() {
+		it.Calls = nil
+		it.Also(words.FinishRepeatsNothing.With())
+		return
+	}
 	switch remedy {
 	case ClearFailure:
 		it.Also(s.WhyFailureIsObsolete())

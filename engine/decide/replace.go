@@ -78,6 +78,15 @@ func (s *Subject) planReplace(it *plan.Item, cause []value.Path) {
 	it.Retained = s.fittingPredecessor()
 }
 
+// noteLostPosition warns that the successor of a stream's reader starts at its own starting position. A replaced generation
+// that the plan returns to still has its position.
+func (s *Subject) noteLostPosition(it *plan.Item) {
+	getsNewObject := it.Action == action.Replace && it.ReturnsTo == 0
+	if getsNewObject && s.Provider.Schema().Consumer.HasPosition(s.Record.Params) {
+		it.Also(words.LosesPosition.With())
+	}
+}
+
 // keyPart is what a replacement contests if the new object has the old one's key.
 const keyPart = "name"
 

@@ -155,7 +155,8 @@ func (t *task) useNewestPublication(ctx context.Context, s *decide.Subject, refu
 	if old.Physical != newest {
 		return t.borrowPublication(ctx, s, refused, newest)
 	}
-	if value.DigestMap(old.Params) != value.DigestMap(refused.Intent.Params) {
+	label := t.provider.Schema().Label
+	if value.DigestMap(old.Params.Without(label)) != value.DigestMap(refused.Intent.Params.Without(label)) {
 		return proceed
 	}
 	return t.keepPublication(ctx, persisting(old, words.RunPublicationKept.With(newest)), refused, old.IsBorrowed())

@@ -66,6 +66,9 @@ func (i *Item) LoweredOneWayValues() words.Messages {
 	return i.Why.Only(words.OneWayLowered, words.UnitStays)
 }
 
+// KeptLabels returns the message that the item's version keeps its earlier description, or nil.
+func (i *Item) KeptLabels() words.Messages { return i.Why.Only(words.VersionKeepsLabel) }
+
 // RouteWarning returns the warning for a rollback that leaves the item out, if the item restores the Lambda permission
 // of an API's route. Otherwise it returns nil.
 func (i *Item) RouteWarning() words.Messages { return i.Why.Only(words.RouteNeedsPermission) }

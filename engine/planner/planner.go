@@ -242,6 +242,9 @@ func (m *maker) use(records *state.Stack) {
 	if m.restoration != nil && m.restoration.Requested {
 		m.Decisions.SetRequested()
 	}
+	if m.Request.Finishes != nil {
+		m.Decisions.SetFinishing()
+	}
 	m.byText = sync.OnceValue(records.ByText)
 	m.ImportAliases = sync.OnceValue(m.replacedImports)
 	m.withSecrets = sync.OnceValue(m.resourcesWithSecrets)

@@ -53,6 +53,9 @@ var (
 			"that outage, or first reboot the database at a time that you choose.")
 	UpdateMayReboot = defineRow("database.reboot-unknown", "uptime, if it reboots",
 		"RDS reboots this database in any update if a static parameter awaits that, and Reclaim cannot tell whether one does: %1")
+	UpdateAttachesGroup = defineRow("database.attaches-group", "uptime during a reboot",
+		"RDS reboots a database that gets another parameter group. Approve that outage, or set ApplyImmediately to false "+
+			"and reboot it later.")
 	UpdateAfterGroup = define("database.update-after-group",
 		"If the edit of %1 changes a static parameter of this database, its update would reboot it, and so waits unless "+
 			"you pass %2.")

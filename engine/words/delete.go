@@ -58,8 +58,13 @@ var (
 	LosesInside      = defineRow("loss.loses-inside", "%2 inside it lost too", "%1")
 	LosesByUpdate    = defineRow("loss.loses-by-update", "%1 lost", "%1")
 	LosesSecret      = define("loss.loses-secret", "the current value of %1")
+	LosesHidden      = define("loss.loses-hidden", "the hidden value of %1")
 	LosesAddress     = defineRow("loss.loses-address", "loses %1", "%1")
 )
+
+// EmptiesHidden explains why an update loses a hidden value.
+var EmptiesHidden = define("loss.empties-hidden",
+	"The new value is empty. If the app reads it from the environment, set that variable here.")
 
 // SnapshotFirst stands beside a loss of data that a snapshot can make good.
 var SnapshotFirst = define("loss.snapshot-first",

@@ -21,6 +21,11 @@ var (
 	FinishHasMove     = define("finish.has-move",
 		"%1 cannot be finished from the store, because %2 may move between stacks. "+deployItsCommit)
 
+	FinishRepeatsNothing = define("finish.repeats-nothing",
+		"AWS has failed or rolled back this deployment, and --finish does not send it again. Roll the release back, or deploy a fix.")
+	FinishWillNotRepeat = define("finish.will-not-repeat",
+		"If AWS has failed or rolled back the last deployment, --finish does not send it again.")
+
 	FinishSkipsChanged    = define("finish.skips-changed", "%1 is left out, because a later run has changed it")
 	FinishSkipsRolledBack = define("finish.skips-rolled-back", "%1 is left out, because the release was rolled back in its stage")
 	FinishSkipsStage      = define("finish.skips-stage", "the stage %1 has not started, and is left out. To finish it too: %2")

@@ -25,3 +25,6 @@ var (
 	ReaderStays         = define("in-use.reader-stays",
 		"the change of %1 at once ends what %3 of stack %2 refers to, but that stack would not be updated to match: %4")
 )
+
+// DeleteIsPermitted names another stack's permission for a resource that the plan deletes.
+var DeleteIsPermitted = define("delete.permitted", "In the stack %1, %2 has a permission for it, so code there may still use it.")

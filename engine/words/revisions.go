@@ -56,3 +56,8 @@ var (
 	RollbackParameterDeleted = define("back.parameter-deleted",
 		"the rollback would restore a value of the %1 that refers to %3, which stack %2 has deleted. "+deployEarlier)
 )
+
+// VersionKeepsLabel says why an edit of only a version's description is not applied.
+var VersionKeepsLabel = define("revision.keeps-label",
+	"%1 keeps its earlier %2, because AWS cannot edit a version, and publishes no new one while nothing else changes. "+
+		"The next version gets the new value.")

@@ -14,6 +14,9 @@ const handleType = "AWS::CloudFormation::WaitConditionHandle"
 // object. As at AWS, the new template shows at once, the stack is busy for a while, and a template whose resources are
 // unchanged is refused.
 func (s *Server) updateStack(c *call, r *Resource) (any, *failure) {
+	if c.str("UsePreviousTemplate") == "true" {
+		return nil, invalid(c.service, "No updates are to be performed.")
+	}
 	body, f := s.templateOf(c)
 	if f != nil {
 		return nil, f
@@ -35,6 +38,10 @@ func (s *Server) updateStack(c *call, r *Resource) (any, *failure) {
 		if asObject(declared)["Type"] != any(handleType) {
 			return nil, invalid(c.service, "The simulated cloud updates other resources than wait condition handles only through change sets.")
 		}
+	}
+	if c.fate != nil && c.fate.Kind == HandlerFails { // as if a Hook had failed
+		r.Model["StackStatus"] = "UPDATE_ROLLBACK_COMPLETE"
+		return tree{"StackId": r.ID}, nil
 	}
 	r.Model["TemplateBody"] = body
 	r.Model["StackStatus"] = "UPDATE_COMPLETE"

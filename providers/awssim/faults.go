@@ -36,6 +36,7 @@ const (
 	// Outcomes of an accepted Cloud Control request. Delay makes it take longer.
 	// On ExecuteChangeSet, HandlerFails rolls an import or an update back before it has done anything, and HalfMade after it has done all.
 	// On UpdateTable, Slow delays the filling of a new index, also of a global table.
+	// On UpdateStack, HandlerFails rolls the update back.
 	// On TagResources and UntagResources, HandlerFails reports Code for each object in a successful response.
 	HandlerFails    FaultKind = "handler-fails"     // FAILED with Code, and nothing was done
 	HalfMade        FaultKind = "half-made"         // FAILED with Code and the identifier of the object that it left

@@ -55,7 +55,7 @@ func handlerOf(typeName string) typeHandler {
 	case restDeploymentType:
 		return typeHandler{write: (*Server).refuseDeployment, made: (*Server).deployAPI}
 	case dbInstanceType:
-		return typeHandler{write: (*Server).forgetManagedPassword, made: (*Server).startInstance, updated: (*Server).boot,
+		return typeHandler{write: (*Server).forgetManagedPassword, made: (*Server).startInstance, updated: (*Server).rebootIfPending,
 			deleted: (*Server).takeUnaskedSnapshot}
 	case dbClusterType:
 		return typeHandler{write: (*Server).forgetManagedPassword, deleted: (*Server).takeUnaskedSnapshot}

@@ -1,15 +1,17 @@
 package awssim
 
 import (
+	"fmt"
 	"strings"
 	"time"
 
 	"reclaim/providers/awssim/models"
 )
 
-// An instance runs with the static parameters that its groups had when it last booted, and is "pending-reboot" while
-// they have others. Any update through Cloud Control then reboots it. Source: shouldReboot and shouldRebootCluster in
-// the UpdateHandler of aws-cloudformation-resource-providers-rds.
+// An instance runs with the groups and static parameters that it had when it last booted, and is "pending-reboot" while
+// it has others. An update through Cloud Control ends with a reboot if the instance's own group is pending, unless
+// ApplyImmediately is false. The group of its cluster starts none. Source: shouldReboot in the UpdateHandler of
+// aws-cloudformation-resource-providers-rds.
 
 const (
 	dbParameterGroupType        = "AWS::RDS::DBParameterGroup"
@@ -33,11 +35,12 @@ func (s *Server) parameterGroupsOf(c *call, instance *Resource) map[string]*Reso
 	}
 }
 
-func staticParametersOf(group *Resource) string {
+// bootParametersOf returns what a boot takes from a group, which may be nil.
+func bootParametersOf(group *Resource) string {
 	if group == nil {
-		return "{}"
+		return ""
 	}
-	return string(mustJSON(copyOf(asObject(group.Model["Parameters"]), staticParameters...)))
+	return group.ID + string(mustJSON(copyOf(asObject(group.Model["Parameters"]), staticParameters...)))
 }
 
 func (s *Server) startInstance(c *call, instance *Resource) {
@@ -47,7 +50,16 @@ func (s *Server) startInstance(c *call, instance *Resource) {
 
 func (s *Server) boot(c *call, instance *Resource) {
 	for typ, group := range s.parameterGroupsOf(c, instance) {
-		instance.Parts = merged(instance.Parts, properties{typ: staticParametersOf(group)})
+		instance.Parts = merged(instance.Parts, properties{typ: bootParametersOf(group)})
+	}
+}
+
+// rebootIfPending is the last step of an instance's update.
+func (s *Server) rebootIfPending(c *call, instance *Resource) {
+	group := s.parameterGroupsOf(c, instance)[dbParameterGroupType]
+	isPending := instance.Parts[dbParameterGroupType] != bootParametersOf(group)
+	if isPending && fmt.Sprint(instance.Model["ApplyImmediately"]) != "false" {
+		s.boot(c, instance)
 	}
 }
 
@@ -62,7 +74,7 @@ func (s *Server) parameterStatus(c *call, instance *Resource, typ string) string
 	switch {
 	case group != nil && group.pendingWork(c.now) != "":
 		return "applying"
-	case isKnown && running != staticParametersOf(group):
+	case isKnown && running != bootParametersOf(group):
 		return "pending-reboot"
 	}
 	return "in-sync"

@@ -35,7 +35,8 @@ const (
 type AssetLists interface {
 	Describe(ctx context.Context, stack string) (*Stack, error)
 	Template(ctx context.Context, stack string) ([]byte, error)
-	// CreateStack and UpdateStack return once CloudFormation has accepted the request.
+	// CreateStack and UpdateStack return once CloudFormation has accepted the request. An update without a template keeps
+	// the stack's own, and so changes nothing.
 	CreateStack(ctx context.Context, name string, template []byte, tags map[string]string) error
 	UpdateStack(ctx context.Context, id string, template []byte) error
 	DeleteStack(ctx context.Context, id string) error

@@ -17,6 +17,9 @@ func (c *Client) CreateStack(ctx context.Context, name string, template []byte, 
 
 // UpdateStack implements cfn.AssetLists. The stack keeps its tags.
 func (c *Client) UpdateStack(ctx context.Context, id string, template []byte) error {
+	if template == nil {
+		return c.sendOnce(ctx, "UpdateStack", map[string]any{"StackName": id, "UsePreviousTemplate": true})
+	}
 	return c.sendOnce(ctx, "UpdateStack", map[string]any{"StackName": id, "TemplateBody": string(template)})
 }
 

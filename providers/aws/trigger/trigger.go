@@ -74,6 +74,7 @@ func Describe(s *resource.Schema) {
 	s.Trigger = byType[s.Type]
 	s.BacksUp = backups[s.Type]
 	s.Consumer = consumers[s.Type]
+	s.KeptLimits = keptLimits[s.Type]
 	s.Passive = slices.Contains(passive, s.Type)
 	s.ExpiresUnread = expiring[s.Type]
 	s.EntryPointOf = entryPoints[s.Type]

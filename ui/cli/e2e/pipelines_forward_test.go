@@ -152,7 +152,8 @@ func (p *teamProject) putRollbackFirst() {
 		return `{"jobs": [{"name": "reclaim-plan-production", "status": "in_progress", "html_url": "plan"},
 			{"name": "reclaim-deploy-production", "status": "` + status + `", "html_url": "deploy"}]}`
 	}
-	p.file("deploy-runs.json", `{"workflow_runs": [{"id": 1}]}`)
+	// The stand-in serves no list that GitHub would filter, because such a list can lag. It has no jobs of the second run.
+	p.file("deploy-runs.json", `{"workflow_runs": [{"id": 1, "status": "in_progress"}, {"id": 2, "status": "completed"}]}`)
 	p.standIn("sleep", "cp '"+p.file("ended.json", jobs("completed"))+"' '"+p.path("jobs.json")+"'")
 	for status, waits := range map[string]int{"waiting": 0, "in_progress": 1} {
 		p.file("jobs.json", jobs(status))

@@ -85,7 +85,7 @@ const ghStandIn = `case "$GH_TOKEN $*" in
 "secret api "*"/issues/7/comments --paginate --jq "*) jq -r "$5" "$state/comments.json" ;;
 "secret api "*" --field body=@"*) cp "${6#body=@}" "$state/comment" && echo "$4 $2" >>"$state/gh.log" ;;
 "secret api "*/reclaim-maintain-*.yml/runs" --jq "*) jq -r "$4" "$state/maintain-runs.json" ;;
-"secret api "*/reclaim-deploy-*.yml/runs?status=in_progress" --paginate --jq "*) jq -r "$5" "$state/deploy-runs.json" ;;
+"secret api "*/reclaim-deploy-*.yml/runs?per_page=100" --jq "*) jq -r "$4" "$state/deploy-runs.json" ;;
 "secret api "*/actions/runs/1/jobs" --jq "*) jq -r "$4" "$state/jobs.json" ;;
 "secret api "*/actions/runs/*) id=${2%/artifacts}
 	jq "{artifacts: map(select(.workflow_run.id == ${id##*/}))}" "$state/artifacts.json" | jq -r "$4" ;;

@@ -114,6 +114,28 @@ func (p *teamProject) passRemovedGuard() {
 	p.hasRetention("audit", 14)
 }
 
+// approveRebootOfRollback undoes a release that has edited a database and a static parameter of its group.
+func (p *teamProject) approveRebootOfRollback() {
+	commit := func(connections string) {
+		p.commitResources(`"Group": {"Type": "AWS::RDS::DBParameterGroup", "Properties":
+			{"Description": "shop", "Family": "postgres17", "Parameters": {"max_connections": "`+connections+`"}}}`,
+			`"Db": {"Type": "AWS::RDS::DBInstance", "Properties": {"Engine": "postgres", "DBInstanceClass": "db.t4g.micro",
+			"AllocatedStorage": "20", "MasterUsername": "shop", "ManageMasterUserPassword": true,
+			"DBParameterGroupName": {"Ref": "Group"}, "Tags": [{"Key": "connections", "Value": "`+connections+`"}]}}`)
+	}
+	commit("100")
+	p.setUp()
+	p.planAndDeploy(0, nil)
+	commit("200")
+	p.planAndDeploy(0, inputs{"unguarded": "Db"})
+
+	suggested := p.pasted(p.maintain(4, inputs{"action": "roll-back-release"}))
+	p.wantsSent("UpdateResource", 3)
+	wants(p.t, "the input unguarded", suggested["unguarded"], "Db")
+	p.maintain(0, suggested)
+	p.wantsSent("UpdateResource", 4)
+}
+
 // deleteUnproven reclaims a retained log group, and deletes a route whose create got no response. Routes have no tags.
 func (p *teamProject) deleteUnproven() {
 	const (

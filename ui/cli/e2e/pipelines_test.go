@@ -79,6 +79,7 @@ func TestGeneratedPipelines(t *testing.T) {
 			"undoes a release":              (*teamProject).undoRelease,
 			"holds a rolled-back release":   (*teamProject).holdRelease,
 			"passes a removed guard":        (*teamProject).passRemovedGuard,
+			"approves a rollback's reboot":  (*teamProject).approveRebootOfRollback,
 			"deletes an unproven resource":  (*teamProject).deleteUnproven,
 			"destroys only a stack":         (*teamProject).destroyStack,
 			"selects stacks in two regions": (*teamProject).selectAndFail,

@@ -17,5 +17,5 @@ func sideEffects(it *plan.Item) (messages words.Messages) {
 
 // reachesFurther reports whether an item does more than its edits say, so that no fold may hide it.
 func reachesFurther(it *plan.Item) bool {
-	return len(it.Then) > 0 || len(sideEffects(it)) > 0 || it.Why.Has(words.CutsTraffic)
+	return len(it.Then) > 0 || len(sideEffects(it)) > 0 || it.Why.Has(words.CutsTraffic) || it.Why.Has(words.LosesPosition)
 }
