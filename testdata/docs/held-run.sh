@@ -1,2 +1,2 @@
 # RUN is the held release of the stack shop.
-RUN=$(reclaim status shop | grep -o 'release e-[0-9a-f]*' | cut -d ' ' -f 2)
+RUN=$(reclaim status shop | grep -oE '(release|run) e-[0-9a-f]{8}' | cut -d ' ' -f 2)

@@ -8,7 +8,6 @@ import (
 	"reclaim/engine/app/prepare"
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/record"
-	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/words"
 )
@@ -117,7 +116,7 @@ func (s *session) chooseReleaseOfNames(ctx context.Context) error {
 		return err
 	}
 	age := words.Age(s.app.Now(), last.Began)
-	s.note("%s", words.RollbackOfLast.With(workspace.ShortList(s.args), release.Label(last), age, last.Owner.User))
+	s.note("%s", words.RollbackOfLast.With(workspace.ShortList(s.args), s.page().ReleaseName(last), age, last.Owner.User))
 	return s.chooseRelease(ctx, last)
 }
 
@@ -137,6 +136,6 @@ func (s *session) chooseRelease(ctx context.Context, last *record.Run) error {
 func (s *session) sayWhatRollsBack(r *prepare.PlanSet) {
 	if undone := r.RolledBackDeploy(); undone != nil {
 		age := words.Age(s.app.Now(), undone.Began)
-		s.printf("%s", words.RollbackSubject.With(release.Label(undone), age, strings.Join(prepare.Paths(r.Selection.Members), ", ")))
+		s.printf("%s", words.RollbackSubject.With(s.page().ReleaseName(undone), age, strings.Join(prepare.Paths(r.Selection.Members), ", ")))
 	}
 }

@@ -28,10 +28,11 @@ func (pg Page) History(stack record.StackID, runs []stackinfo.Release, lock *wor
 	folded(w, runs, historyFold, "and %d older ones; --all lists them", func(of *stackinfo.Release) {
 		r := describe.TellRelease(*of)
 		e := &r.Runs[0]
-		w.linef("%-11s %-9s %s  %s", e.ID, verbOf(e), words.Stamp(e.Began), words.Join("  ", describe.Who(e.Owner), r.Commit))
+		lead, byline := leadAndByline(r, describe.Who(e.Owner))
+		w.linef("%-11s %-9s %s", e.ID, verbOf(e), lead)
 		end, t := endOf(e, r.Ending, lock)
 		w.para(12, t, end)
-		w.para(12, faint, r.Story)
+		w.para(12, faint, byline)
 		if len(r.Edits) > 0 {
 			w.para(12, plain, w.spoken(r.What()))
 		}
@@ -49,18 +50,27 @@ func (pg Page) Releases(releases []stackinfo.Release) string {
 	}
 	folded(w, releases, historyFold, "and %d older ones; --all lists them", func(of *stackinfo.Release) {
 		r := describe.TellRelease(*of)
-		first := &r.Runs[0]
 		t := bad
 		if r.Succeeded() {
 			t = good
 		}
-		head := words.Join("  ", words.Stamp(first.Began), first.Owner.User, r.Commit, r.Ending)
-		w.line(t, head, "  "+w.spoken(r.What()))
+		lead, byline := leadAndByline(r, r.Runs[0].Owner.User)
+		w.line(t, lead+"  "+r.Ending, "  "+w.spoken(r.What()))
+		w.para(4, faint, byline)
 		w.para(4, faint, r.RunIDs())
-		w.para(4, faint, r.Story)
 		w.para(4, bad, r.Cause())
 	})
 	return w.String()
+}
+
+// leadAndByline starts an entry with the release's name, and leaves its time and user to a later line. Without a name,
+// those start the entry, and the byline is "".
+func leadAndByline(r *describe.Release, who string) (lead, byline string) {
+	began := words.Stamp(r.Runs[0].Began)
+	if r.Name == "" {
+		return words.Join("  ", began, who, r.Commit), ""
+	}
+	return r.Name, words.Join("; ", began+" by "+who, labelled("commit by ", r.Origin))
 }
 
 func verbOf(e *record.Run) string { return words.Join(" of ", describe.Verb(e), e.Of) }

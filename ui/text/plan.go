@@ -37,7 +37,7 @@ func (pg Page) Plan(of *describe.Review, next command.Advice) string {
 	}
 	w := pg.open()
 	r := pg.review(of)
-	w.notes(r.sentences(w.notesInFull(r)))
+	w.planNotes(r, w.notesInFull(r))
 	w.guards(of)
 	sections := r.Sections
 	if w.All {

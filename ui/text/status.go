@@ -68,6 +68,7 @@ func (pg Page) stack(s stackinfo.Status) string {
 	w.line(bold, s.ID.String())
 	f := w.labelledLines(2, 11)
 	addCondition(f, s.Condition)
+	f.add("commit", runningCommit(s.Running))
 	if s.Lock != nil {
 		f.toned(warn, "lock", LockLine(s.Lock))
 		w.signsOfLife(*s.Lock)
@@ -88,7 +89,6 @@ func (pg Page) stack(s stackinfo.Status) string {
 		}
 		f.add("under way", underWay(p, w.Now))
 	}
-	f.add("commit", runningCommit(s.Running))
 	f.add("last", pg.lastRun(s.Last))
 	if s.Last != nil {
 		f.toned(bad, "cause", describe.Cause(event.Cause(s.Last.Problems)))

@@ -35,7 +35,8 @@ type Release struct {
 	Worst  *record.Run // the run that says most of how it ended
 	Ending string      // "died, recovered"
 	Commit string      // "" if it is not known, or if Ending has the commits
-	Story  string      // see CommitStory; of a rollback, the commit that it returns to
+	Name   string      // see record.Git.Name; a rollback has "back to" and the name of its target. It may be ""
+	Origin string      // see CommitOrigin; of the commit in Name
 	Edits  []*Entry    // that its plans had, the most dangerous first; none once the store has dropped those
 	// Attempts has the earlier attempts that are folded into this one, the newest first.
 	Attempts []*Release
@@ -83,14 +84,19 @@ func TellRelease(of stackinfo.Release) *Release {
 	return r
 }
 
-// addCommits sets Story and Commit, or extends the Ending of a finished rollback to "rolled back BAD to GOOD". A rollback stores
+// addCommits sets Name, Origin and Commit, or extends the Ending of a finished rollback to "rolled back BAD to GOOD". A rollback stores
 // the commit that it restores, and that commit alone would read as the one that was rolled back.
 func (r *Release) addCommits() {
 	first := &r.Runs[0]
 	both := RollbackCommits(r.Reversal)
-	r.Story = CommitStory(first.Basis.Git)
-	if first.Of != "" && both != "" {
-		r.Story = CommitStory(r.Reversal.To.Basis.Git)
+	named := first.Basis.Git
+	if first.Of != "" && r.Reversal != nil {
+		named = r.Reversal.To.Basis.Git
+	}
+	r.Name = named.Name()
+	r.Origin = CommitOrigin(named)
+	if first.Of != "" && r.Name != "" {
+		r.Name = "back to " + r.Name
 	}
 	switch {
 	case first.Of == "" || both == "":
