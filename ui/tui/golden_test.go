@@ -55,7 +55,7 @@ func (u *user) saveInColour(name string) {
 		colours, err := theme.Load(themeName)
 		u.must(err)
 		u.m.canvas.Theme = &colours
-		for _, size := range [][2]int{{200, 50}, {120, 35}, {80, 24}} {
+		for _, size := range [][2]int{{200, 50}, {140, 40}, {80, 24}} {
 			file := filepath.Join(folder, fmt.Sprintf("%s-%s-%dx%d.ansi", name, themeName, size[0], size[1]))
 			u.must(os.WriteFile(file, []byte(u.size(size[0], size[1]).m.View().Content+"\n"), 0o600))
 		}

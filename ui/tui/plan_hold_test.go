@@ -19,45 +19,51 @@ func (w *world) heldRun(stack string) string {
 }
 
 // rollBackAudit rolls back a release that has changed the log group Audit, but not Other.
-func (w *world) rollBackAudit() (run string) {
+func (w *world) rollBackAudit() {
 	w.deploy("shop.yaml", logs("Audit", 7), logs("Other", 7))
 	w.deploy("shop.yaml", logs("Audit", 14), logs("Other", 7))
 	w.open("").press("Z").settle().on("Audit").press("space D Y").typesWord().finish()
-	return w.heldRun("shop")
 }
 
-func TestYDeploysOnceAndOnlyTheTypedRunEndsAHold(t *testing.T) {
+func TestBothAnswersDuringAHoldNeedAWord(t *testing.T) {
 	inWorld(t, func(w *world) {
-		run := w.rollBackAudit()
+		w.rollBackAudit()
 
 		w.write("shop.yaml", logs("Audit", 14), logs("Other", 30))
-		u := w.open("shop.yaml").sees("HELD AFTER A ROLLBACK", "0 of 2 ticked").on("Audit").sees("rolled it back").picture("plan-held")
-		u.on("Other").sees("No row starts ticked").seesNo("You have unticked").press("space D")
-		u.sees("Y Deploy once", "Only a deploy of all rows").seesNo("end the hold…").press("Y").sent("PutRetentionPolicy")
-		u.sees("The hold stays")
-		w.wantRetention("/shop/audit", 7)
+		u := w.open("shop.yaml").sees("Deploys are held", "0 of 2 ticked", "rolled it back", "differ from the held release in Other")
+		u.picture("plan-held").on("Other").seesNo("You have unticked").press("space").refused("D").sees("only a whole commit").sent()
 
-		w.write("shop.yaml", logs("Audit", 30), logs("Other", 30))
-		w.open("shop.yaml").on("Audit").press("space D").seesOnce("is held:").press("Y").finish().sees("The hold stays")
+		w.write("shop.yaml", logs("Audit", 30), logs("Other", 7))
+		u = w.open("shop.yaml").press("A D Y").sees("type rolled-back").sent()
+		u.enters("rolled-back").finish().sees("The hold stays")
 		w.wantRetention("/shop/audit", 30)
 
-		w.write("shop.yaml", logs("Audit", 60), logs("Other", 30))
-		u = w.open("shop.yaml").on("Audit").press("space D").picture("confirm-held").press("E").sees("End the hold of shop?")
-		u.enters("shop").sees("not the run of a held release").press("esc").sent()
-		u.press("D E").enters(run).sent("PutRetentionPolicy").sees("The hold has ended")
+		w.write("shop.yaml", logs("Audit", 60), logs("Other", 7))
+		u = w.open("shop.yaml").press("A D").picture("confirm-held").press("E").sees("End the hold of shop?")
+		u.enters("shop").sees("not the word fixed").press("esc").sent()
+		u.press("D E").enters("fixed").sent("PutRetentionPolicy").sees("The hold has ended")
 
-		w.write("shop.yaml", logs("Audit", 90), logs("Other", 30))
-		w.open("shop.yaml").sees("1 of 1 ticked").seesNo("HELD").press("D").sees("Y Deploy ]")
+		w.write("shop.yaml", logs("Audit", 90), logs("Other", 7))
+		w.open("shop.yaml").sees("1 of 1 ticked").seesNo("held").press("D").sees("Y Deploy ]")
 	})
 }
 
-func TestARevertOutsideGitEndsTheHoldWithItsRun(t *testing.T) {
+func TestARevertOutsideGitEndsTheHoldWithoutSendingAnything(t *testing.T) {
 	inWorld(t, func(w *world) {
-		run := w.rollBackAudit()
+		w.rollBackAudit()
 		w.write("shop.yaml", logs("Audit", 7), logs("Other", 7))
-		u := w.open("shop.yaml").sees("if this is the merged revert, D ends the hold").press("D").sees("End the hold of shop?")
-		u.enters(run).sent().sees("The hold has ended")
+		u := w.open("shop.yaml").sees("your files match what is live").press("D").sees("End the hold of shop?").refused("Y")
+		u.press("E").enters("fixed").sent().sees("The hold has ended")
 		w.open("").seesNo("held")
+	})
+}
+
+func TestADuringAHoldTicksNoLossOfData(t *testing.T) {
+	inWorld(t, func(w *world) {
+		w.rollBackAudit()
+		w.write("shop.yaml", logs("Audit", 30))
+		u := w.open("shop.yaml").press("A").sees("1 of 2 ticked")
+		u.press("D E").enters("fixed").sent("PutRetentionPolicy").sees("The hold has ended")
 	})
 }
 
@@ -75,7 +81,7 @@ func TestARevertInGitEndsTheHoldAndAnOlderCheckoutIsRefused(t *testing.T) {
 		release(7)
 		release(14)
 		w.open("").press("Z").settle().on("Audit").press("space D Y").typesWord().finish()
-		w.open("").sees("Its commits: Keep the audit log (dev)")
+		w.open("").sees("held Keep the audit log")
 
 		git("revert", "--no-edit", "HEAD")
 		w.open("shop.yaml").sees("Nothing to change: D ends the hold").press("D").sees("End the hold of shop?").press("Y").finish()
@@ -84,7 +90,7 @@ func TestARevertInGitEndsTheHoldAndAnOlderCheckoutIsRefused(t *testing.T) {
 	})
 }
 
-func TestOneTickIsOneRowAndTheConfirmationNamesWhatWasRestored(t *testing.T) {
+func TestOneTickIsOneRowDuringAHold(t *testing.T) {
 	inWorld(t, func(w *world) {
 		app := func(description string) []string {
 			return []string{role("Pay", "Description: "+description), role("Mail", "Description: "+description),
@@ -95,28 +101,11 @@ func TestOneTickIsOneRowAndTheConfirmationNamesWhatWasRestored(t *testing.T) {
 		w.open("").press("Z").settle().press("D Y").finish()
 
 		u := w.open("shop.yaml").on("OwnRole").press("space").sees("1 of 2 ticked")
-		u.on("3 roles").press("space D").seesOnce("PayRole", "MailRole", "WebRole", "OwnRole")
+		u.on("3 roles").press("space D").seesOnce("3 roles", "OwnRole")
 	})
 }
 
-// The run confirms the rollback's delete of Hook, and so has a journal entry for a create that it never began.
-func TestAHeldCreateIsNotUncertain(t *testing.T) {
-	inWorld(t, func(w *world) {
-		const hook = `Hook: {Type: AWS::SNS::Topic, DependsOn: Audit}`
-		w.deploy("shop.yaml", logs("Audit", 7), logs("Other", 7))
-		w.write("shop.yaml", logs("Audit", 14), hook, logs("Other", 7))
-		w.open("shop.yaml").press("D Y").finish() // The rollback follows before a read can prove a delete.
-		w.open("").press("Z").settle().on("Audit").press("space").sees("2 of 2 ticked").press("D Y").typesWord().finish()
-		time.Sleep(time.Hour)
-
-		const waiting = `News: {Type: AWS::SNS::Topic, DependsOn: Hook}`
-		w.write("shop.yaml", logs("Audit", 14), hook, waiting, logs("Other", 30))
-		u := w.open("shop.yaml").on("Other").press("space D Y").finish()
-		u.on("Hook").sees("not ticked").seesNo("uncertain", "may have been")
-	})
-}
-
-func TestAnEditWaitsOnlyForAHeldValueThatItNeeds(t *testing.T) {
+func TestAnEditWaitsForAHeldValueThatItNeeds(t *testing.T) {
 	inWorld(t, func(w *world) {
 		app := func(mode, title string) []string {
 			return []string{`Mode: {Type: AWS::SSM::Parameter, Properties: {Type: String, Value: ` + mode + `}}`,
@@ -129,7 +118,7 @@ func TestAnEditWaitsOnlyForAHeldValueThatItNeeds(t *testing.T) {
 
 		w.write("shop.yaml", app("bad", "two")...)
 		u := w.open("shop.yaml").on("Copy").press("space D").sees("Copy waits for Mode, which is held").seesNo("Tick that too")
-		u.on("Hook").press("space D Y").sent("SetTopicAttributes")
+		u.on("Hook").press("space").refused("D").sent()
 	})
 }
 
@@ -138,8 +127,8 @@ func TestTheFirstScreenSaysWhoRolledBackAndWhy(t *testing.T) {
 		w.deploy("shop.yaml", role("Pay", "Description: good"))
 		w.deploy("shop.yaml", role("Pay", "Description: bad"))
 		u := w.open("").seesNo("held").press("Z").settle().press("D W").enters("checkout returns 500").sent("UpdateRole")
-		u.sees("Later deploys will stop").press("esc").wait(longestPause)
-		u.sees("1 release held", "dev rolled it back", "Why: checkout returns 500")
+		u.sees("Deploys now stop").press("esc").wait(longestPause)
+		u.sees("1 release held", "dev rolled it back", ": checkout returns 500")
 	})
 }
 
@@ -153,14 +142,14 @@ func TestATypedRunEndsOneOfTwoHolds(t *testing.T) {
 		w.open("").press("Z").settle().press("D Y").finish()
 		first := w.heldRun("shop")
 		time.Sleep(time.Hour)
-		w.write("shop.yaml", app("bad", "bad")...)
-		w.open("shop.yaml").on("WebRole").press("space D Y").finish().press("Z").settle().press("D Y").finish()
+		w.write("shop.yaml", app("good", "bad")...)
+		w.open("shop.yaml").on("WebRole").press("space D Y").enters("rolled-back").finish().press("Z").settle().press("D Y").finish()
 		time.Sleep(time.Hour)
 		w.open("").sees("2 releases held")
 
 		w.write("shop.yaml", app("fixed", "good")...)
 		u := w.open("shop.yaml").on("PayRole").press("space D E").seesNo("type e-")
-		u.enters(first).sent("UpdateRole").sees("The hold stays")
+		u.enters(first).sent("UpdateRole").sees("Not every hold has ended")
 		w.open("").sees("1 release held").seesNo(first)
 	})
 }
@@ -176,14 +165,13 @@ func TestAHoldOfSeveralStacks(t *testing.T) {
 		w.deployWithYes()
 		edit("bad", "worse", "one")
 		w.openApp().press("D Y").finish().press("Z").settle().press("D Y").finish()
-		run := w.heldRun("data")
 
 		edit("bad", "worse", "two")
-		u := w.openApp().sees("0 of 3 ticked").on("WebRole").press("space D").seesOnce("is held:")
-		u.press("Y").sent("UpdateRole").sees("The hold stays")
+		u := w.openApp().sees("0 of 3 ticked").on("WebRole").press("space D").seesOnce("rolled it back")
+		u.press("Y").enters("rolled-back").sent("UpdateRole").sees("The hold stays")
 
 		edit("fixed", "good", "two") // Only data has a row, but the hold ends in api too.
-		w.openApp().on("DataRole").press("space D E").enters(run).sent("UpdateRole").sees("The hold has ended")
+		w.openApp().on("DataRole").press("space D E").enters("fixed").sent("UpdateRole").sees("The hold has ended")
 		if holds := w.statusOf("api").Holds; len(holds) > 0 {
 			w.Errorf("api has the holds %+v", holds)
 		}

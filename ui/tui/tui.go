@@ -5,7 +5,7 @@
 // keys that they share. Recovery and orphans are sheets of answers; pages, menus, help and questions are overlays.
 // Questions and the command palette are drawn as dialogs.
 // Reads run in the background (load, poll). Changes start only from a question, and run as a runScreen.
-// Start at screen.go and model.go, and then read history.go, which is a small screen.
+// Start at screen.go and model.go, and then read types.go, which is a small screen.
 package tui
 
 import (
@@ -195,6 +195,9 @@ func (m *model) finish() {
 	<-m.saved
 	if m.result == nil {
 		m.stopRuns()
+		if m.undoUnseen != nil { // The terminal has gone.
+			m.result = m.undoUnseen()
+		}
 		m.working.Wait()
 	}
 }
