@@ -51,11 +51,13 @@ func (f File) awaitsSAMBuild(dir string) bool {
 	return isFresh && len(f.Stacks) == 0 && dir == filepath.Dir(f.Path) && strings.Contains(f.build, "sam build")
 }
 
+const exampleBuild = "build: sam build"
+
 // command reads a shell command. It refuses "build: true", which would succeed without building anything.
-func (r *reader) command(n *yaml.Node, where string) string {
+func (r *reader) command(n *yaml.Node, where, example string) string {
 	command := strings.TrimSpace(n.Value)
 	if n.Kind != yaml.ScalarNode || n.Tag != "!!str" || command == "" {
-		r.fail(n, where, "Write one string, such as build: sam build", "expected a shell command, found %s", describe(n))
+		r.fail(n, where, "Write one string, such as "+example, "expected a shell command, found %s", describe(n))
 	}
 	return command
 }

@@ -53,6 +53,13 @@ var acceptedExamples = []string{
 	`transform: cloudformation`,
 	`build: sam build --config-env "$RECLAIM_CONFIG_ENV"`,
 	`stacks: {api: {template: out/api.yaml, build: make api}}`,
+	`verify: npm run smoke`,
+	`verify: {run: ./smoke.sh}`,
+	`verify: {run: ./smoke.sh, timeout: 1h30m}`,
+	`{alarms: '*', alarm-time: 5m}`,
+	`{alarms: [Api/*, '*Errors'], alarm-time: 0}`,
+	`alarms: []`,
+	`stacks: {api: {alarms: [Errors, 'Api/*'], alarm-time: 10m}}`,
 }
 
 var refusedExamples = []string{
@@ -114,6 +121,19 @@ var refusedExamples = []string{
 	`build: " "`,
 	`build: [sam, build]`,
 	`stacks: {api: {build: make}}`,
+	`verify:`,
+	`verify: true`,
+	`verify: " "`,
+	`verify: [npm, test]`,
+	`verify: {timeout: 20m}`,
+	`verify: {run: ./smoke.sh, timeout: 20}`,
+	`verify: {run: ./smoke.sh, timeout: 0}`,
+	`verify: {run: ./smoke.sh, retries: 3}`,
+	`stacks: {api: {template: a.yaml, verify: ./smoke.sh}}`,
+	`alarms:`,
+	`alarms: Errors`,
+	`alarms: ['*', Errors]`,
+	`alarm-time: 5`,
 }
 
 var exampleInPage = regexp.MustCompile("(?s)<!-- file: reclaim.yaml -->\n```yaml\n(.*?)```")
@@ -150,6 +170,7 @@ var fixedMaps = []struct{ definition, withUnknownKey string }{
 	{"stack", `stacks: {api: {template: a.yaml, "?": 1}}`},
 	{"allow", `allow: {"?": 1}`},
 	{"store", `store: {url: s3://bucket, "?": 1}`},
+	{"verify", `verify: {run: ./smoke.sh, "?": 1}`},
 }
 
 // The parser answers an unknown key with the list of those that it takes.
