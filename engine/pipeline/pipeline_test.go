@@ -158,7 +158,8 @@ func TestEveryWorkflowIsYAMLWithValuesOutsideItsScripts(t *testing.T) {
 		{Source: FromCDK, Build: NPMBuild, Output: odd, RunsBuildScript: true},
 	}
 	for _, build := range []Build{NPMBuild, PNPMBuild, YarnBuild, UVBuild, PipBuild, CustomBuild} {
-		apps = append(apps, App{Source: FromCDK, Build: build, Output: odd})
+		apps = append(apps, App{Source: FromCDK, Build: build, Output: odd},
+			App{Source: FromTemplates, Build: NoBuild, Installer: build, LockFolder: odd, HasTest: true})
 	}
 	intact := []string{odd, odd + "\n" + odd, odd + "/planned.enc"}
 	var checkValues func(node *yaml.Node)

@@ -65,7 +65,7 @@ func (ci *CI) InitPipeline(ctx context.Context, r InitRequest) (*pipeline.Result
 		func() error { return in.openStore(ctx) },
 		func() error { return in.readApp(ctx) },
 		in.checkStacksDiffer,
-		in.findCDKBuild,
+		in.findBuild,
 		in.warnOfVariables,
 		in.generateSetup,
 		in.generateWorkflows,
@@ -150,15 +150,12 @@ func (in *initializer) generateWorkflows() error {
 	if err != nil {
 		return err
 	}
-	unedited := workflows
-	if in.former.Exists() {
-		unedited, err = in.former.Workflows(in.app)
-	}
+	unedited, err := in.formerWorkflows()
 	if err != nil {
 		return err
 	}
-	for i, workflow := range workflows {
-		status, existing, err := in.addFile(workflow, unedited[i].Content)
+	for _, workflow := range workflows {
+		status, existing, err := in.addFile(workflow, unedited[workflow.Path]...)
 		mustStartWaiting := workflow.RunsApp && in.spec.After != in.former.After
 		switch {
 		case err != nil:
@@ -175,6 +172,27 @@ func (in *initializer) generateWorkflows() error {
 		return in.includeInGitLab(workflows[0])
 	}
 	return nil
+}
+
+// formerWorkflows returns the texts that the former arguments give, by their paths. The user may have added or removed
+// verify since, so each path has a text for both cases.
+func (in *initializer) formerWorkflows() (map[string][]string, error) {
+	texts := map[string][]string{}
+	if !in.former.Exists() {
+		return texts, nil
+	}
+	for _, hasTest := range []bool{false, true} {
+		app := in.app
+		app.HasTest = hasTest
+		files, err := in.former.Workflows(app)
+		if err != nil {
+			return nil, err
+		}
+		for _, file := range files {
+			texts[file.Path] = append(texts[file.Path], file.Content)
+		}
+	}
+	return texts, nil
 }
 
 // chooseSettings finds the keys that reclaim.yaml lacks.

@@ -21,15 +21,18 @@ var installerBuilds = map[project.Installer]pipeline.Build{
 	project.OtherInstaller: pipeline.CustomBuild,
 }
 
-// findCDKBuild records how the jobs install and build a CDK app.
-func (in *initializer) findCDKBuild() error {
-	if in.app.Source != pipeline.FromCDK {
-		return nil
-	}
+// findBuild records how the jobs install the app's dependencies, and how they build a CDK app. Any other app needs its
+// dependencies only for a test.
+func (in *initializer) findBuild() error {
 	installer, lockFolder := project.FindInstaller(in.origin.Root, in.dir)
-	in.app.Build = installerBuilds[installer]
+	in.app.Installer = installerBuilds[installer]
 	in.app.LockFolder = in.fromRoot(lockFolder)
-	if !installer.IsForNode() {
+	isCDK := in.app.Source == pipeline.FromCDK
+	if isCDK {
+		in.app.Build = in.app.Installer
+	}
+	installs := isCDK || in.app.HasTest
+	if !installs || !installer.IsForNode() {
 		return nil
 	}
 	besideLock, err := project.ReadNodePackage(lockFolder)
@@ -38,6 +41,9 @@ func (in *initializer) findCDKBuild() error {
 	}
 	if installer == project.PNPM && besideLock.PackageManager == "" {
 		in.warn(words.InitNoPackageManager.With(path.Join(in.app.LockFolder, project.NodePackageFile)))
+	}
+	if !isCDK {
+		return nil
 	}
 	return in.chooseBuildScript()
 }

@@ -70,8 +70,8 @@ func (in *initializer) refuseOtherPipeline() error {
 }
 
 // addFile adds a file to the result, without writing it. Another version in the repository is kept, unless
-// its text is the replaceable one.
-func (in *initializer) addFile(file pipeline.File, replaceable string) (status pipeline.FileStatus, existing []byte, err error) {
+// its text is a replaceable one.
+func (in *initializer) addFile(file pipeline.File, replaceable ...string) (status pipeline.FileStatus, existing []byte, err error) {
 	existing, err = fileutil.ReadInRoot(in.root, file.Path, maxPipelineFileSize)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -80,7 +80,7 @@ func (in *initializer) addFile(file pipeline.File, replaceable string) (status p
 		return "", nil, fmt.Errorf("read %s: %w", file.Path, err)
 	case string(existing) == file.Content:
 		file.Status = pipeline.Unchanged
-	case string(existing) == replaceable:
+	case slices.Contains(replaceable, string(existing)):
 		file.Status = pipeline.Updated
 	default:
 		file.Status = pipeline.Kept

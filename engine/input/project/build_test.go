@@ -35,6 +35,8 @@ func TestTheNearestLockFileOfTheAppsLanguageChoosesTheInstaller(t *testing.T) {
 		{"python3 app.py", "package.json package-lock.json", OtherInstaller, "."},
 		{"mvn -q exec:java", "../package-lock.json", OtherInstaller, "."},
 		{"make synth", "requirements.txt ../package-lock.json", Pip, "."},
+		{"", "package.json ../yarn.lock", Yarn, ".."},
+		{"", "package.json", OtherInstaller, "."},
 	} {
 		dir := filepath.Join(t.TempDir(), "repository", "infra")
 		err := os.MkdirAll(dir, 0o700)

@@ -10,7 +10,7 @@ import (
 	"reclaim/engine/support/optional"
 )
 
-// Installer is the tool that installs a CDK app's dependencies.
+// Installer is the tool that installs an app's dependencies.
 type Installer int
 
 // The installers.
@@ -50,8 +50,9 @@ var (
 	runsCompiled = lazy.Regexp(`(^|[ /])(go|dotnet|java|mvnw?|gradlew?) `)
 )
 
-// FindInstaller returns the installer of the CDK app in dir, and the folder of the nearest lock file up to root. It
+// FindInstaller returns the installer of the app in dir, and the folder of the nearest lock file up to root. It
 // skips the lock files of other languages: a Python app often has a package-lock.json only for the CDK's command line.
+// An app without the CDK has an installer only if it has a lock file.
 func FindInstaller(root, dir string) (installer Installer, folder string) {
 	command := appCommand(dir)
 	isPython := runsPython().MatchString(command)
@@ -74,7 +75,8 @@ func FindInstaller(root, dir string) (installer Installer, folder string) {
 			break
 		}
 	}
-	if !isPython && isFile(filepath.Join(dir, NodePackageFile)) {
+	isCDK := command != ""
+	if isCDK && !isPython && isFile(filepath.Join(dir, NodePackageFile)) {
 		return NPM, dir
 	}
 	return OtherInstaller, dir

@@ -236,6 +236,7 @@ func (g *gitHub) runSteps(w workflow, jobName string, job workflowJob, run *work
 		runs, known := map[string]bool{
 			"":                                    exit == 0,
 			"failure()":                           exit != 0,
+			"inputs.action == 'finish'":           exit == 0 && on.inputs["action"] == "finish",
 			"${{ !cancelled() }}":                 true,
 			"github.event_name != 'pull_request'": exit == 0 && on.request == "",
 			"${{ !cancelled() && github.event_name == 'pull_request' }}":    on.request != "",
