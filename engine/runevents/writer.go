@@ -28,8 +28,12 @@ const flushEvery = 100 * time.Millisecond
 func NewWriter(w io.Writer) *Writer { return &Writer{w: w} }
 
 // Emit queues an event. A run's first and last events are written at once, so that even an early kill leaves a trace. After a failed write
-// nothing more is written.
+// nothing more is written. The text of a release's test is left out, because it may have secrets that Reclaim does not know.
 func (s *Writer) Emit(e event.Envelope) {
+	if phase, isPhase := e.Event.(event.Phase); isPhase && phase.Phase == event.Testing {
+		phase.Detail = ""
+		e.Event = phase
+	}
 	s.mu.Lock()
 	s.next = append(s.next, e)
 	pause := !s.waiting
