@@ -8,8 +8,9 @@ import (
 	"reclaim/engine/words"
 )
 
-// TestIncidentFromAlarmToAllClear follows docs/how-to/roll-back.md, with the generated jobs and the terminal UI. The app and
-// the checks are in pipelines_shop_test.go. At no moment may a live function lack something that its code needs.
+// TestIncidentFromAlarmToAllClear follows verify.md and roll-back.md of docs/how-to, with the generated jobs, a team store and
+// the terminal UI. The app and the checks are in pipelines_shop_test.go. At no moment may a live function lack something that
+// its code needs.
 func TestIncidentFromAlarmToAllClear(t *testing.T) {
 	t.Parallel()
 	for _, tool := range []string{"bash", "curl", "git", "jq", "tar", "sha256sum", "tmux"} {
@@ -18,32 +19,70 @@ func TestIncidentFromAlarmToAllClear(t *testing.T) {
 	for _, system := range []string{"github", "gitlab"} {
 		t.Run(system, func(t *testing.T) {
 			t.Parallel()
-			newShop(t, system).liveThroughIncident()
+			s := newShop(t, system)
+			s.releaseToBoth(s.merge())
+			s.has("Dev", live{checkout: "first", mailer: "first", logDays: 7})
+			s.has("Prod", live{checkout: "first", mailer: "first", logDays: 7})
+			s.liveThroughFailedTest()
+			s.liveThroughAlarm()
 		})
 	}
 }
 
-func (s *shop) liveThroughIncident() {
+func (s *shop) liveThroughFailedTest() {
+	const prod = pipeline.Production
+	reason := words.HoldWhy.With(words.TestFailed.With(22)).String()
+
+	// A release passes its test in dev, and fails it in production. The job undoes it, and nobody is asked.
+	s.editCheckout(brokenInProd)
+	release := s.merge()
+	wants(s.t, "the log", s.releaseTo(0, "dev", release), "Dev answers with "+brokenInProd)
+	wants(s.t, "the log", s.releaseTo(1, prod, release), "returned error: 500", words.EarlierCodeIsLive.With("Checkout").String())
+	s.has("Dev", live{checkout: brokenInProd, mailer: "first", logDays: 7})
+	s.has("Prod", live{checkout: "first", mailer: "first", logDays: 7})
+
+	// A colleague merges another edit, on top of the bad commit. Production stops it before any reviewer is asked.
+	s.keepLogs(30)
+	unrelated := s.merge()
+	s.releaseTo(0, "dev", unrelated)
+	wants(s.t, "the log", s.stopsInPlan(prod, unrelated, words.JobIsHeld.With("*")), reason)
+	s.has("Dev", live{checkout: brokenInProd, mailer: "first", logDays: 30})
+	s.has("Prod", live{checkout: "first", mailer: "first", logDays: 7})
+
+	// A hotfix of the mailer may not go out alone, because its commit still has the release.
+	s.editMailer("hotfix")
+	s.merge()
+	alone := s.byHandWith(inputs{"only": "Mailer", "skip-wait": "true"})
+	whole := s.pasted(s.stopsInPlan(prod, alone, words.JobOnlyWhole.With("*")))
+	s.has("Prod", live{checkout: "first", mailer: "first", logDays: 7})
+
+	// The hotfix travels with the revert, in the run that the job has printed. That run is tested too.
+	s.onLaptop("git revert --no-commit " + release.commit)
+	s.merge()
+	wants(s.t, "the log", s.releaseTo(0, prod, s.byHandWith(whole)), "Prod answers with first", words.HoldHasEnded.With().String())
+	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 30})
+
+	// Somebody repeats the colleague's run, which would bring the release back and undo the hotfix.
+	s.stopsInPlan(prod, unrelated, words.OlderCommit.With(unrelated.commit[:8], "Prod-Api", "*"))
+	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 30})
+}
+
+func (s *shop) liveThroughAlarm() {
 	const (
 		prod   = pipeline.Production
 		reason = "orders time out"
 	)
 
-	// All is well.
-	s.releaseToBoth(s.merge())
-	s.has("Dev", live{checkout: "first", mailer: "first", logDays: 7})
-	s.has("Prod", live{checkout: "first", mailer: "first", logDays: 7})
-
-	// A release adds a search, with a layer, an index and a grant. The roles need the new type first.
+	// A release adds a search, with a layer, an index and a grant. The roles need the new type first. The release passes its tests.
 	s.addSearch("slow")
 	s.setUp("--environment", "dev")
 	s.setUp()
 	release := s.merge()
 	s.releaseToBoth(release)
-	s.has("Dev", live{checkout: "slow", mailer: "first", logDays: 7, search: wholeSearch})
-	s.has("Prod", live{checkout: "slow", mailer: "first", logDays: 7, search: wholeSearch})
+	s.has("Dev", live{checkout: "slow", mailer: "hotfix", logDays: 30, search: wholeSearch})
+	s.has("Prod", live{checkout: "slow", mailer: "hotfix", logDays: 30, search: wholeSearch})
 
-	// An alarm fires. The operator sees it on the first screen, and rolls production back with a reason.
+	// Later, an alarm fires. The operator sees it on the first screen, and rolls production back with a reason.
 	s.setAlarm("Prod-errors", "ALARM")
 	ui := s.laptop.terminal(120, 40)
 	ui.command("reclaim")
@@ -54,35 +93,18 @@ func (s *shop) liveThroughIncident() {
 	ui.command(reason)
 	ui.shows(words.EarlierCodeIsLive.With("Checkout").String())
 	ui.key("Escape", "ALARM Api/Errors, since the rolled-back release", words.HoldWhy.With(reason).String())
-	s.has("Prod", live{checkout: "first", mailer: "first", logDays: 7})
-	s.has("Dev", live{checkout: "slow", mailer: "first", logDays: 7, search: wholeSearch})
+	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 30})
+	s.has("Dev", live{checkout: "slow", mailer: "hotfix", logDays: 30, search: wholeSearch})
 	s.setAlarm("Prod-errors", "OK")
-
-	// A colleague merges another edit, on top of the bad commit. Production stops it before any reviewer is asked.
-	s.keepLogs(30)
-	unrelated := s.merge()
-	s.releaseTo(0, "dev", unrelated)
-	log := s.stopsInPlan(prod, unrelated, words.JobIsHeld.With("*"))
-	wants(s.t, "the log", log, words.HoldWhy.With(reason).String())
-	s.has("Dev", live{checkout: "slow", mailer: "first", logDays: 30, search: wholeSearch})
-	s.has("Prod", live{checkout: "first", mailer: "first", logDays: 7})
-
-	// A hotfix of the mailer goes out alone, although its commit has the release and the colleague's edit too.
-	s.editMailer("hotfix")
-	s.merge()
-	s.releaseTo(0, prod, s.byHandWith(inputs{"only": "Mailer", "skip-wait": "true"}))
-	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 7})
-
-	// Somebody repeats the colleague's run, which would undo the hotfix.
-	s.stopsInPlan(prod, unrelated, words.OlderCommit.With(unrelated.commit[:8], "Prod-Api", "*"))
-	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 7})
 
 	// The fix is held like any merge, until somebody starts the run that its job prints.
 	s.addSearch("fixed")
 	fix := s.merge()
 	s.releaseTo(0, "dev", fix)
-	ending := s.byHandWith(s.pasted(s.stopsInPlan(prod, fix, words.JobRunIfFixed.With("*"))))
-	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 7})
+	log := s.stopsInPlan(prod, fix, words.JobRunIfFixed.With("*"))
+	wants(s.t, "the log", log, words.HoldWhy.With(reason).String())
+	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 30})
+	ending := s.byHandWith(s.pasted(log))
 	if s.system == "gitlab" { // The new pipeline passes through dev again.
 		s.releaseTo(0, "dev", ending)
 	}

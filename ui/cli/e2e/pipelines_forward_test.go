@@ -63,11 +63,11 @@ func (p *teamProject) stopHeldEarly() {
 
 	p.mergeRetentions(30, 7)
 	hotfix := p.byHandWith(inputs{"skip-wait": "true", "only": "Audit"})
-	once := p.pasted(p.stopsInPlan(pipeline.Production, hotfix, words.JobRunIfClean.With()))
-	if once["only"] == "" || once["skip-wait"] == "" || once["overwrite"] == "" || once["end-hold"] != "" {
-		p.t.Fatalf("the hotfix is to be repeated with %v", once)
+	whole := p.pasted(p.stopsInPlan(pipeline.Production, hotfix, words.JobOnlyWhole.With()))
+	if whole["only"] != "" || whole["skip-wait"] == "" || whole["end-hold"] == "" {
+		p.t.Fatalf("the hotfix is to be repeated with %v", whole)
 	}
-	p.releaseTo(0, pipeline.Production, p.byHandWith(once))
+	p.releaseTo(0, pipeline.Production, p.byHandWith(inputs{"skip-wait": "true", "overwrite": "rolled-back"}))
 	p.hasRetention("Prod-audit", 30)
 
 	p.mergeRetentions(60, 7)

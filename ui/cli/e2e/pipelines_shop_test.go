@@ -8,6 +8,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"net/http"
+	"net/http/httptest"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -120,7 +122,8 @@ func newShop(t *testing.T, system string) *shop {
 	write(t, s.repository, "app.sh", shopApp)
 	write(t, s.repository, ".gitignore", "cdk.out\n")
 	s.onLaptop("mkdir stacks code")
-	s.writeCode("checkout", shopCode{Version: "first", Action: "dynamodb:PutItem"})
+	s.addSmokeTest()
+	s.editCheckout("first")
 	s.editMailer("first")
 	s.keepLogs(7)
 	s.setUp("Dev", "--environment", "dev")
@@ -130,11 +133,44 @@ func newShop(t *testing.T, system string) *shop {
 	return s
 }
 
+// brokenInProd is the version of Checkout that fails the smoke test of Prod. Dev does not show the fault.
+const brokenInProd = "broken"
+
+// smokeTest needs the deploy role, an install without scripts, and the outputs of only its own stage.
+const smokeTest = `set -eu
+case $AWS_ROLE_ARN in *deploy*) ;; *) exit 127 ;; esac
+test -d node_modules/without-scripts || exit 127
+table=$(jq -r '.[].Name' "$RECLAIM_OUTPUTS")
+test "$table" = "$RECLAIM_STAGE-orders" || exit 127
+curl --fail --silent --show-error "%s/$RECLAIM_STAGE"
+`
+
+// addSmokeTest starts a server that answers as the live code of a stage would, and has each release call it.
+func (s *shop) addSmokeTest() {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		stage := strings.TrimPrefix(r.URL.Path, "/")
+		cloud := shopCloud{s.sim.State()}
+		code, err := cloud.codeOf(cloud.function(stage + "-checkout"))
+		if err != nil || (stage == "Prod" && code.Version == brokenInProd) {
+			w.WriteHeader(http.StatusInternalServerError)
+		}
+		fmt.Fprintln(w, stage, "answers with", code.Version)
+	}))
+	s.t.Cleanup(server.Close)
+	write(s.t, s.repository, "smoke.sh", fmt.Sprintf(smokeTest, server.URL))
+	write(s.t, s.repository, "reclaim.yaml", verifyLine+"alarms: '*'\n")
+	s.standIn("npm", `case "$*" in ci) mkdir node_modules ;; "ci --ignore-scripts") mkdir -p node_modules/without-scripts ;; esac`)
+}
+
 func (s *shop) addSearch(version string) {
 	s.hasSearch = true
 	s.writeCode("ranking", shopCode{})
-	s.writeCode("checkout", shopCode{Version: version, Action: "dynamodb:PutItem", Searches: true})
+	s.editCheckout(version)
 	s.writeStacks()
+}
+
+func (s *shop) editCheckout(version string) {
+	s.writeCode("checkout", shopCode{Version: version, Action: "dynamodb:PutItem", Searches: s.hasSearch})
 }
 
 func (s *shop) editMailer(version string) {

@@ -210,15 +210,15 @@ func (p *teamProject) rollBackAndHotfix() {
 	held := p.mergeRetentions(14, 30)
 	p.releaseTo(0, "dev", held)
 	p.releaseTo(4, pipeline.Production, held)
-	p.releaseTo(0, pipeline.Production, p.byHandWith(inputs{"only": "Trail", "skip-wait": "true"}))
-	p.hasRetention("Prod-trail", 30)
-	p.releaseTo(4, pipeline.Production, held)
+	hotfix := p.byHandWith(inputs{"only": "Trail", "skip-wait": "true"})
+	whole := p.pasted(p.stopsInPlan(pipeline.Production, hotfix, words.JobOnlyWhole.With()))
+	p.hasRetention("Prod-trail", 7)
 	p.hasRetention("Prod-audit", 7)
 
-	p.mergeRetentions(7, 30) // Production has nothing left to send, but the revert is behind another merge.
-	log := p.releaseToBoth(p.byHandWith(inputs{"data-loss": "Audit"}))
-	log = p.releaseToBoth(p.byHandWith(inputs{"end-hold": p.printed(log, "--end-hold", ",")}))
-	wants(p.t, "the log", log, words.HoldHasEnded.With().String())
+	p.mergeRetentions(7, 30) // The hotfix travels with the revert.
+	wants(p.t, "the log", p.releaseTo(0, pipeline.Production, p.byHandWith(whole)), words.HoldHasEnded.With().String())
+	p.hasRetention("Prod-trail", 30)
+	p.hasRetention("Prod-audit", 7)
 }
 
 // stopRolledBack rolls dev back by hand, so only the shared store knows.
