@@ -73,6 +73,31 @@ func TestEachReleaseAnswersWithItsOwnCodeOnMinistack(t *testing.T) {
 	f.exits(0, "drift", "api", "--detailed-exitcode")
 }
 
+// Lambda answers a call of a function that has raised an error with status 200, so the test reads the body.
+func TestAFunctionThatReturnsAnErrorIsRolledBackOnMinistack(t *testing.T) {
+	t.Parallel()
+	testtool.Need(t, "curl")
+	f := newFunctionStory(t)
+	f.file("reclaim.yaml", "verify: sh smoke.sh\n")
+	f.file("smoke.sh", `set -e
+curl --fail --silent --show-error --data '{}' --output answer "`+f.ministack+apiFunction+`/invocations"
+cat answer
+! grep -q errorMessage answer
+`)
+	f.releases("first")
+
+	f.uploadSource("broken", `def handler(event, context): raise ValueError("no such order")`)
+	wants(t, "the log", f.exits(1, f.deploy("broken", unlimited)...).stderr, "no such order")
+	f.answers("first")
+
+	f.exits(4, f.deploy("broken", unlimited)...)
+	f.answers("first")
+
+	held := runID.FindString(f.exits(4, f.deploy("fixed", unlimited)...).stderr)
+	f.releases("fixed", "--end-hold", held)
+	f.releases("next")
+}
+
 var ministackConsent = []string{"--yes", "--scope", "000000000000/us-east-1"}
 
 // functionStory deploys a function that answers with the name of its release.
@@ -151,11 +176,16 @@ func (f *functionStory) failsOnceCodeIsSent(release string) string {
 // upload puts the code of a release into the bucket, and returns its key.
 func (f *functionStory) upload(release string) string {
 	f.t.Helper()
+	return f.uploadSource(release, fmt.Sprintf("def handler(event, context): return %q", release))
+}
+
+func (f *functionStory) uploadSource(release, python string) string {
+	f.t.Helper()
 	var content bytes.Buffer
 	archive := zip.NewWriter(&content)
 	source, err := archive.Create("index.py")
 	must(f.t, err)
-	fmt.Fprintf(source, "def handler(event, context): return %q\n", release)
+	fmt.Fprintln(source, python)
 	must(f.t, archive.Close())
 	key := release + ".zip"
 	f.call(http.MethodPut, "/code/"+key, content.Bytes())
