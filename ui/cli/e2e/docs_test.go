@@ -41,6 +41,9 @@ func (p docPage) run(t *testing.T) {
 	testtool.Need(t, "curl")
 	sh := newShell(t)
 	for _, s := range p.steps {
+		if strings.Contains(s.command+s.text, "jq ") {
+			testtool.Need(t, "jq")
+		}
 		if s.file != "" {
 			sh.save(filepath.Join(sh.dir, s.file), s.text)
 			continue
@@ -48,9 +51,6 @@ func (p docPage) run(t *testing.T) {
 		if s.keys != "" {
 			keyStories[s.keys](sh, sh.world.terminal(80, 24))
 			continue
-		}
-		if strings.Contains(s.command, "jq ") {
-			testtool.Need(t, "jq")
 		}
 		output, exit := sh.runStep(s)
 		t.Logf("$ %s\n%s", s.command, output)
