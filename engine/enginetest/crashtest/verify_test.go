@@ -33,10 +33,24 @@ exit 1`
 )
 
 // A bad release is killed at each point from its test to the end of its rollback. No later deploy may send more of it, or
-// delete the topics that it drops, although each has the approval for those deletes (S80, S97).
+// delete the topics that it drops, although each has the approval for those deletes (S80, S97). A team store has a log
+// for each stack, so a kill can leave the verdict in only one of them.
 func TestABadReleaseIsKilledFromItsTestToTheEndOfItsRollback(t *testing.T) {
 	t.Parallel()
-	w := newSimWorld(t)
+	for _, isTeam := range []bool{false, true} {
+		t.Run(fmt.Sprint("team store ", isTeam), func(t *testing.T) {
+			t.Parallel()
+			w := newSimWorld(t)
+			if isTeam {
+				w.shareStore()
+			}
+			w.killBadRelease()
+		})
+	}
+}
+
+func (w *simWorld) killBadRelease() {
+	t := w.t
 	w.writeTestedApp(goodDelay, passingTest)
 	w.exits(0, w.deployTested("reclaim.yaml")...)
 	topics := w.topics()

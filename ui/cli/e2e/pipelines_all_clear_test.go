@@ -58,13 +58,25 @@ func (s *shop) liveThroughFailedTest() {
 
 	// The hotfix travels with the revert, in the run that the job has printed. That run is tested too.
 	s.onLaptop("git revert --no-commit " + release.commit)
-	s.merge()
-	wants(s.t, "the log", s.releaseTo(0, prod, s.byHandWith(whole)), "Prod answers with first", words.HoldHasEnded.With().String())
+	s.releaseTo(0, "dev", s.merge())
+	wants(s.t, "the log", s.endHold(whole), "Prod answers with first")
 	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 30})
 
 	// Somebody repeats the colleague's run, which would bring the release back and undo the hotfix.
 	s.stopsInPlan(prod, unrelated, words.OlderCommit.With(unrelated.commit[:8], "Prod-Api", "*"))
 	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 30})
+}
+
+// endHold starts a run of production that must end its hold, and returns the log.
+func (s *shop) endHold(entered inputs) string {
+	s.t.Helper()
+	ending := s.byHandWith(entered)
+	if s.system == "gitlab" { // The new pipeline passes through dev again.
+		s.releaseTo(0, "dev", ending)
+	}
+	log := s.releaseTo(0, pipeline.Production, ending)
+	wants(s.t, "the log", log, words.HoldHasEnded.With().String())
+	return log
 }
 
 func (s *shop) liveThroughAlarm() {
@@ -104,11 +116,7 @@ func (s *shop) liveThroughAlarm() {
 	log := s.stopsInPlan(prod, fix, words.JobRunIfFixed.With("*"))
 	wants(s.t, "the log", log, words.HoldWhy.With(reason).String())
 	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 30})
-	ending := s.byHandWith(s.pasted(log))
-	if s.system == "gitlab" { // The new pipeline passes through dev again.
-		s.releaseTo(0, "dev", ending)
-	}
-	wants(s.t, "the log", s.releaseTo(0, prod, ending), words.HoldHasEnded.With().String())
+	s.endHold(s.pasted(log))
 	s.has("Prod", live{checkout: "fixed", mailer: "hotfix", logDays: 30, search: wholeSearch})
 
 	// The bad release's own run cannot bring it back, and the next merge needs nobody's help.

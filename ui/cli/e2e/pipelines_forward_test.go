@@ -64,7 +64,7 @@ func (p *teamProject) stopHeldEarly() {
 	p.mergeRetentions(30, 7)
 	hotfix := p.byHandWith(inputs{"skip-wait": "true", "only": "Audit"})
 	whole := p.pasted(p.stopsInPlan(pipeline.Production, hotfix, words.JobOnlyWhole.With()))
-	if whole["only"] != "" || whole["skip-wait"] == "" || whole["end-hold"] == "" {
+	if whole["only"] != "" || whole["overwrite"] != "" || whole["end-hold"] == "" {
 		p.t.Fatalf("the hotfix is to be repeated with %v", whole)
 	}
 	p.releaseTo(0, pipeline.Production, p.byHandWith(inputs{"skip-wait": "true", "overwrite": "rolled-back"}))

@@ -216,6 +216,7 @@ func (p *teamProject) rollBackAndHotfix() {
 	p.hasRetention("Prod-audit", 7)
 
 	p.mergeRetentions(7, 30) // The hotfix travels with the revert.
+	whole["skip-wait"] = "true"
 	wants(p.t, "the log", p.releaseTo(0, pipeline.Production, p.byHandWith(whole)), words.HoldHasEnded.With().String())
 	p.hasRetention("Prod-trail", 30)
 	p.hasRetention("Prod-audit", 7)
