@@ -11,6 +11,10 @@ Role:
             Service: [appsync.amazonaws.com, eks.amazonaws.com, firehose.amazonaws.com, lambda.amazonaws.com,
               pipes.amazonaws.com, s3.amazonaws.com, scheduler.amazonaws.com, states.amazonaws.com]
 Topic: {Type: AWS::SNS::Topic}
+News:
+  Type: AWS::SNS::Topic
+  Properties: {Subscription: [{Protocol: email, Endpoint: a@shop.example}, {Protocol: email, Endpoint: b@shop.example}]}
+  Harmless: {DisplayName: edited}
 Logs: {Type: AWS::Logs::LogGroup}
 Queue:
   Type: AWS::SQS::Queue
@@ -22,7 +26,7 @@ Rule:
   Type: AWS::Events::Rule
   Properties:
     ScheduleExpression: rate(1 hour)
-    Targets: [{Id: jobs, Arn: &queue {Fn::GetAtt: Queue.Arn}, DeadLetterConfig: {Arn: *failed}}]
+    Targets: [{Id: jobs, Arn: &queue {Fn::GetAtt: Queue.Arn}, DeadLetterConfig: {Arn: *failed}}, {Id: news, Arn: {Ref: Topic}}]
   Harmless: {Description: edited, ScheduleExpression: rate(2 hours)}
 Schedule:
   Type: AWS::Scheduler::Schedule
@@ -38,7 +42,10 @@ Pipe:
 Sensors:
   Type: AWS::IoT::TopicRule
   Properties:
-    TopicRulePayload: {Sql: SELECT * FROM 'sensors', Actions: [{Sns: {RoleArn: *role, TargetArn: {Ref: Topic}}}]}
+    TopicRulePayload:
+      Sql: SELECT * FROM 'sensors'
+      Actions: [&publish {Sns: {RoleArn: *role, TargetArn: {Ref: Topic}}}, {Lambda: {FunctionArn: &worker {Fn::GetAtt: Worker.Arn}}}]
+      ErrorAction: *publish
   Harmless: &tags {Tags: [{Key: team, Value: shop}]}
 Worker:
   Type: AWS::Lambda::Function
@@ -48,6 +55,7 @@ Worker:
     Handler: index.run
     Code: {ZipFile: pass}
     DeadLetterConfig: {TargetArn: *failed}
+    VpcConfig: {SubnetIds: [{Ref: ZoneA}], SecurityGroupIds: [{Fn::GetAtt: Vpc.DefaultSecurityGroup}]}
   Harmless: {Description: edited, MemorySize: 512, Timeout: 20, Handler: index.main, Environment: {Variables: {MODE: fast}}}
 Orders:
   Type: AWS::DynamoDB::Table
@@ -56,6 +64,7 @@ Orders:
     AttributeDefinitions: [{AttributeName: id, AttributeType: S}]
     KeySchema: [{AttributeName: id, KeyType: HASH}]
     StreamSpecification: {StreamViewType: NEW_IMAGE}
+    TimeToLiveSpecification: {AttributeName: until, Enabled: true}
   Harmless: *tags
 Carts:
   Type: AWS::DynamoDB::GlobalTable
@@ -71,11 +80,12 @@ Poller:
     FunctionName: {Ref: Worker}
     EventSourceArn: {Fn::GetAtt: Orders.StreamArn}
     StartingPosition: LATEST
+    FunctionResponseTypes: [ReportBatchItemFailures]
     DestinationConfig: {OnFailure: {Destination: *failed}}
   Harmless: {BatchSize: 7, ParallelizationFactor: 2}
 Retries:
   Type: AWS::Lambda::EventInvokeConfig
-  Properties: {FunctionName: {Ref: Worker}, Qualifier: $LATEST, DestinationConfig: {OnFailure: {Destination: *failed}}}
+  Properties: {FunctionName: {Ref: Worker}, Qualifier: $LATEST, DestinationConfig: {OnSuccess: {Destination: *queue}}}
   Harmless: {MaximumRetryAttempts: 1}
 Url:
   Type: AWS::Lambda::Url
@@ -89,7 +99,10 @@ Service:
     Cluster: {Ref: Cluster}
     TaskDefinition: {Ref: Task}
     DesiredCount: 2
-    DeploymentConfiguration: {DeploymentCircuitBreaker: {Enable: true, Rollback: false}}
+    DeploymentConfiguration: {DeploymentCircuitBreaker: {Enable: true, Rollback: true}}
+    LoadBalancers:
+      - {ContainerName: web, ContainerPort: 80, TargetGroupArn: &blue "arn:aws:elasticloadbalancing:eu-west-1:123456789012:targetgroup/blue/1"}
+      - {ContainerName: web, ContainerPort: 80, TargetGroupArn: &green "arn:aws:elasticloadbalancing:eu-west-1:123456789012:targetgroup/green/1"}
   Harmless: *tags
 Vpc: {Type: AWS::EC2::VPC, Properties: {CidrBlock: 10.0.0.0/16}}
 ZoneA: {Type: AWS::EC2::Subnet, Properties: {VpcId: {Ref: Vpc}, CidrBlock: 10.0.0.0/24, AvailabilityZone: eu-west-1a}}
@@ -97,7 +110,7 @@ ZoneB: {Type: AWS::EC2::Subnet, Properties: {VpcId: {Ref: Vpc}, CidrBlock: 10.0.
 Launch:
   Type: AWS::EC2::LaunchTemplate
   Properties:
-    LaunchTemplateData: {ImageId: ami-12345678, InstanceType: t3.micro, MetadataOptions: {HttpTokens: required}}
+    LaunchTemplateData: {ImageId: ami-12345678, InstanceType: t3.micro}
   Harmless: {VersionDescription: edited}
 Fleet:
   Type: AWS::AutoScaling::AutoScalingGroup
@@ -106,6 +119,8 @@ Fleet:
     MaxSize: "2"
     VPCZoneIdentifier: &subnets [{Ref: ZoneA}, {Ref: ZoneB}]
     LaunchTemplate: {LaunchTemplateId: {Ref: Launch}, Version: "1"}
+    TargetGroupARNs: [*blue, *green]
+    NotificationConfigurations: [{TopicARN: {Ref: Topic}}, {TopicARN: {Ref: News}}]
   Harmless: {Cooldown: "60", HealthCheckGracePeriod: 45}
 Scaling:
   Type: AWS::ApplicationAutoScaling::ScalableTarget
@@ -115,6 +130,7 @@ Scaling:
     ResourceId: {Fn::Join: [/, [service, {Ref: Cluster}, {Fn::GetAtt: Service.Name}]]}
     MinCapacity: 0
     MaxCapacity: 4
+    SuspendedState: {DynamicScalingOutSuspended: false}
 Batch:
   Type: AWS::Batch::JobQueue
   Properties: {Priority: 1, ComputeEnvironmentOrder: [{Order: 1, ComputeEnvironment: spot}]}
@@ -124,11 +140,12 @@ Site:
   Properties:
     DistributionConfig:
       Enabled: true
-      Logging: {Bucket: logs.s3.amazonaws.com}
       Origins: [{Id: web, DomainName: a.example, CustomOriginConfig: {OriginProtocolPolicy: https-only}}]
       DefaultCacheBehavior: &behavior {TargetOriginId: web, ViewerProtocolPolicy: https-only, ForwardedValues: {QueryString: false},
-        TrustedKeyGroups: [members]}
-      CacheBehaviors: [{<<: *behavior, PathPattern: /api/*}]
+        TrustedKeyGroups: [members],
+        FunctionAssociations: [{EventType: viewer-request, FunctionARN: in}, {EventType: viewer-response, FunctionARN: out}],
+        LambdaFunctionAssociations: [{EventType: origin-request, LambdaFunctionARN: in}, {EventType: origin-response, LambdaFunctionARN: out}]}
+      CacheBehaviors: [{<<: *behavior, PathPattern: /api/*}, {<<: *behavior, PathPattern: /files/*}]
   Harmless: *tags
 Http:
   Type: AWS::ApiGatewayV2::Api
@@ -159,43 +176,41 @@ RestStage:
   Harmless: {Description: edited, TracingEnabled: true}
 Key: {Type: AWS::KMS::Key, Properties: {Enabled: true}, Harmless: {Description: edited}}
 Mail: {Type: AWS::SES::ConfigurationSet, Properties: {SendingOptions: {SendingEnabled: true}}}
+Uploads:
+  Type: AWS::SQS::QueuePolicy
+  Properties:
+    Queues: [{Ref: Queue}]
+    PolicyDocument: {Statement: [{Effect: Allow, Action: sqs:SendMessage, Principal: {Service: s3.amazonaws.com}, Resource: *queue}]}
 Files:
   Type: AWS::S3::Bucket
   Properties:
     VersioningConfiguration: {Status: Enabled}
-    NotificationConfiguration: {EventBridgeConfiguration: {EventBridgeEnabled: true}}
-    LoggingConfiguration: {DestinationBucketName: logs}
+    NotificationConfiguration:
+      EventBridgeConfiguration: {EventBridgeEnabled: true}
+      QueueConfigurations: [{Event: "s3:ObjectCreated:*", Queue: *queue}, {Event: "s3:ObjectRemoved:*", Queue: *queue}]
     ReplicationConfiguration: {Role: *role, Rules: [{Status: Enabled, Destination: {Bucket: "arn:aws:s3:::copy"}}]}
-    CorsConfiguration: {CorsRules: [{AllowedMethods: [GET], AllowedOrigins: ["https://a.example"]}]}
+    CorsConfiguration: {CorsRules: [{AllowedMethods: [GET], AllowedOrigins: ["https://a.example"],
+      Id: {Ref: Uploads}}]} # The reference brings the queue's policy along.
   Harmless: *tags
 Errors:
   Type: AWS::CloudWatch::Alarm
   Properties: {Namespace: shop, MetricName: Errors, Statistic: Sum, Period: 60, EvaluationPeriods: 1, Threshold: 1,
-    ComparisonOperator: GreaterThanThreshold, AlarmActions: [{Ref: Topic}]}
+    ComparisonOperator: GreaterThanThreshold, AlarmActions: [{Ref: Topic}, {Ref: News}]}
   Harmless: {AlarmDescription: edited, Threshold: 5, Period: 300, EvaluationPeriods: 2, Statistic: Maximum}
 Outage:
   Type: AWS::CloudWatch::CompositeAlarm
-  Properties: {AlarmName: outage, AlarmRule: "FALSE", AlarmActions: [{Ref: Topic}]}
+  Properties: {AlarmName: outage, AlarmRule: "FALSE", AlarmActions: [{Ref: Topic}, {Ref: News}]}
   Harmless: {AlarmDescription: edited}
-Threats: {Type: AWS::GuardDuty::Detector, Properties: {Enable: true}, Harmless: *tags}
-Subscription:
-  Type: AWS::SNS::Subscription
-  Properties: {TopicArn: {Ref: Topic}, Protocol: sqs, Endpoint: *queue, RedrivePolicy: {deadLetterTargetArn: *failed}}
-  Harmless: {RawMessageDelivery: true}
+Threats: {Type: AWS::GuardDuty::Detector, Properties: {Enable: true, Features: [{Name: S3_DATA_EVENTS, Status: ENABLED}]}, Harmless: *tags}
 Balancer:
   Type: AWS::ElasticLoadBalancingV2::LoadBalancer
   Properties:
     Scheme: internal
     Subnets: *subnets
-    LoadBalancerAttributes:
-      - {Key: routing.http2.enabled, Value: "false"}
-      - {Key: deletion_protection.enabled, Value: "true"}
-      - {Key: access_logs.s3.enabled, Value: "true"}
-      - {Key: access_logs.s3.bucket, Value: logs}
   Harmless: *tags
 Staff:
   Type: AWS::Cognito::UserPool
-  Properties: {AdminCreateUserConfig: {AllowAdminCreateUserOnly: true}}
+  Properties: {AdminCreateUserConfig: {AllowAdminCreateUserOnly: true}, LambdaConfig: {PreSignUp: *worker}}
   Harmless: {EmailVerificationSubject: Welcome}
 Listener:
   Type: AWS::ElasticLoadBalancingV2::Listener
@@ -221,43 +236,79 @@ AdminPages:
 Database:
   Type: AWS::RDS::DBInstance
   Properties: {Engine: postgres, DBInstanceClass: db.t4g.small, AllocatedStorage: "20", MasterUsername: app,
-    ManageMasterUserPassword: true, MultiAZ: true, EnableCloudwatchLogsExports: [postgresql, upgrade]}
-  Harmless: {CopyTagsToSnapshot: true}
-Aurora:
-  Type: AWS::RDS::DBCluster
-  Properties: {Engine: aurora-postgresql, MasterUsername: app, ManageMasterUserPassword: true,
-    EnableCloudwatchLogsExports: [postgresql]}
+    ManageMasterUserPassword: true, MultiAZ: true}
   Harmless: {CopyTagsToSnapshot: true}
 Cache:
   Type: AWS::ElastiCache::ReplicationGroup
   Properties: {ReplicationGroupDescription: carts, Engine: redis, CacheNodeType: cache.t4g.small, NumCacheClusters: 2,
-    AutomaticFailoverEnabled: true}
-  Harmless: *tags
-Clicks:
-  Type: AWS::KinesisFirehose::DeliveryStream
-  Properties:
-    DeliveryStreamEncryptionConfigurationInput: {KeyType: AWS_OWNED_CMK}
-    ExtendedS3DestinationConfiguration: {BucketARN: "arn:aws:s3:::clicks", RoleARN: *role}
+    AutomaticFailoverEnabled: true, MultiAZEnabled: true}
   Harmless: *tags
 Images:
   Type: AWS::ECR::Repository
   Properties: {ImageTagMutability: IMMUTABLE, ImageScanningConfiguration: {ScanOnPush: true}}
   Harmless: *tags
-Flow:
-  Type: AWS::StepFunctions::StateMachine
-  Properties:
-    RoleArn: *role
-    DefinitionString: '{"StartAt": "End", "States": {"End": {"Type": "Succeed"}}}'
-    LoggingConfiguration: {Level: ALL, Destinations: [{CloudWatchLogsLogGroup: {LogGroupArn: {Fn::GetAtt: Logs.Arn}}}]}
-  Harmless: *tags
 Graph:
   Type: AWS::AppSync::GraphQLApi
   Properties: {Name: shop, AuthenticationType: AWS_IAM, LogConfig: {FieldLogLevel: ALL, CloudWatchLogsRoleArn: *role}}
   Harmless: {XrayEnabled: true}
-Kubernetes:
-  Type: AWS::EKS::Cluster
+ApiKey: {Type: AWS::ApiGateway::ApiKey, Properties: {Enabled: true}, Harmless: {Description: edited}}
+User: {Type: AWS::IAM::User}
+AccessKey: {Type: AWS::IAM::AccessKey, Properties: {UserName: {Ref: User}, Status: Active}}
+Chat:
+  Type: AWS::Chatbot::SlackChannelConfiguration
+  Properties: {ConfigurationName: shop, IamRoleArn: *role, SlackChannelId: C1, SlackWorkspaceId: T1, SnsTopicArns: [{Ref: Topic}, {Ref: News}]}
+Inbox: {Type: AWS::SES::ReceiptRuleSet}
+Incoming:
+  Type: AWS::SES::ReceiptRule
+  Properties:
+    RuleSetName: {Ref: Inbox}
+    Rule:
+      Enabled: true
+      Actions: [{LambdaAction: {FunctionArn: *worker}}, {S3Action: {BucketName: mail}}, {SNSAction: {TopicArn: {Ref: Topic}}}]
+Bounces:
+  Type: AWS::SES::ConfigurationSetEventDestination
+  Properties:
+    ConfigurationSetName: {Ref: Mail}
+    EventDestination: {Enabled: true, MatchingEventTypes: [bounce], SnsDestination: {TopicARN: {Ref: Topic}}}
+Vault:
+  Type: AWS::Backup::BackupVault
+  Properties: {BackupVaultName: shop, Notifications: {SNSTopicArn: {Ref: Topic}, BackupVaultEvents: [BACKUP_JOB_FAILED]}}
+Backups:
+  Type: AWS::Backup::BackupPlan
+  Properties:
+    BackupPlan: {BackupPlanName: shop, BackupPlanRule: [{RuleName: daily, TargetBackupVault: shop}, {RuleName: weekly, TargetBackupVault: shop}]}
+Costs:
+  Type: AWS::CE::AnomalySubscription
+  Properties: {SubscriptionName: shop, Frequency: DAILY, MonitorArnList: ["arn:aws:ce::123456789012:anomalymonitor/all"],
+    Subscribers: [{Type: EMAIL, Address: a@shop.example}, {Type: EMAIL, Address: b@shop.example}]}
+Builds:
+  Type: AWS::CodeStarNotifications::NotificationRule
+  Properties: {Name: shop, DetailType: BASIC, EventTypeIds: [codebuild-project-build-state-failed],
+    Resource: "arn:aws:codebuild:eu-west-1:123456789012:project/shop",
+    Targets: [{TargetType: SNS, TargetAddress: {Ref: Topic}}, {TargetType: SNS, TargetAddress: {Ref: News}}]}
+Sources:
+  Type: AWS::CodeCommit::Repository
+  Properties:
+    RepositoryName: shop
+    Triggers: [{Name: a, Events: [all], DestinationArn: {Ref: Topic}}, {Name: b, Events: [all], DestinationArn: {Ref: News}}]
+Application: {Type: AWS::CodeDeploy::Application}
+Rollout:
+  Type: AWS::CodeDeploy::DeploymentGroup
+  Properties:
+    ApplicationName: {Ref: Application}
+    ServiceRoleArn: *role
+    AutoRollbackConfiguration: {Enabled: true, Events: [DEPLOYMENT_FAILURE]}
+    AlarmConfiguration: {Enabled: true, Alarms: [{Name: errors}, {Name: latency}]}
+    TriggerConfigurations: [{TriggerName: a, TriggerTargetArn: {Ref: Topic}}, {TriggerName: b, TriggerTargetArn: {Ref: News}}]
+Servers:
+  Type: AWS::ElasticLoadBalancingV2::TargetGroup
+  Properties: {VpcId: {Ref: Vpc}, Port: 80, Protocol: HTTP, TargetType: ip, Targets: [{Id: 10.0.0.5}, {Id: 10.0.0.6}]}
+Search: {Type: AWS::OpenSearchService::Domain, Properties: {ClusterConfig: {InstanceCount: 2, ZoneAwarenessEnabled: true}}}
+Release:
+  Type: AWS::CodePipeline::Pipeline
   Properties:
     RoleArn: *role
-    ResourcesVpcConfig: {SubnetIds: *subnets}
-    Logging: {ClusterLogging: {EnabledTypes: [{Type: api}, {Type: audit}]}}
-  Harmless: *tags
+    Stages: [{Name: Source, Actions: [{Name: code, ActionTypeId: {Category: Source, Owner: AWS, Provider: S3, Version: "1"}}]}]
+    Triggers:
+      - {ProviderType: CodeStarSourceConnection, GitConfiguration: {SourceActionName: code}}
+      - {ProviderType: CodeStarSourceConnection, GitConfiguration: {SourceActionName: docs}}

@@ -23,3 +23,15 @@ func TestAnEmptySheetClaimsNothing(t *testing.T) {
 		w.open("shop.yaml").press("a").sees("do not cover every way").refused("enter")
 	})
 }
+
+func TestRoutesThatLoseTheirSignInAreCountedInTheRowAndListedOnTheSheet(t *testing.T) {
+	rest := func(scheme string) []string {
+		return []string{`Api: {Type: AWS::ApiGateway::RestApi, Properties: {Name: shop, Body: {swagger: "2.0", security: [{` + scheme + `: []}],
+    securityDefinitions: {Iam: {x-amazon-apigateway-authtype: awsSigv4}}, paths: {/a: {get: {}, put: {}, post: {}, delete: {}}}}}}`}
+	}
+	inWorld(t, func(w *world) {
+		u := w.edited(rest("Iam"), rest("NONE")).size(160, 35)
+		u.sees("OPENS ACCESS", "authorisation for 4 routes: AWS_IAM → none")
+		u.press("a").sees("DELETE /a, GET /a, POST /a, PUT /a")
+	})
+}

@@ -188,7 +188,7 @@ func TestSwitches(t *testing.T) {
 		"replaced": {`{"S":"a"}`, `{"S":"b"}`, []string{"unclear a b"}},
 		"deleted":  {`{"S":"a"}`, "", []string{"wider a none"}},
 	})
-	check(t, Safeguards{Path: "B", Members: []string{"X", "Y"}}, map[string]edit{
+	check(t, Safeguards{Area: Public, Path: "B", Members: []string{"X", "Y"}}, map[string]edit{
 		"by default":   {`{"B":{"X":true,"Y":"true"}}`, `{}`, nil},
 		"one left out": {`{}`, `{"B":{"X":true}}`, []string{"wider ! all on Y off"}},
 		"one more on":  {`{"B":{}}`, `{"B":{"X":true}}`, []string{"narrower all off Y off"}},

@@ -10,10 +10,14 @@ import (
 )
 
 // Switch reads a setting of which some values leave a resource open or unprotected. Of two numbers, the lower protects less.
+// strength.go orders other values.
 type Switch struct {
 	Area Area
 	Name string // "deletion protection"
 	Path string
+	Also []string // other places of the same setting, which count if Path has no value
+	// Admits is set if each value lets some callers in, as an issuer or a scope does. Then any new value opens access.
+	Admits bool
 	// Open lists the values that leave it open. It has "" if leaving the setting out does so.
 	Open []string
 	// Default is the value of a setting that is left out. Without it, and without "" in Open, only the service knows.
@@ -36,7 +40,7 @@ const (
 )
 
 // Paths implements Rule.
-func (s Switch) Paths() []string { return []string{s.Path, cmp.Or(s.Note, s.Path)} }
+func (s Switch) Paths() []string { return append([]string{s.Path, cmp.Or(s.Note, s.Path)}, s.Also...) }
 
 func (s Switch) compare(r Resource) []Change {
 	deleted := r.New == nil && !s.Standalone
@@ -61,7 +65,8 @@ func (s Switch) compare(r Resource) []Change {
 }
 
 func (s Switch) read(r Resource, params value.Map) string {
-	return cmp.Or(strings.Join(r.names(value.OfMap(params), s.Path), ", "), s.Default)
+	values := lists.Or(r.names(value.OfMap(params), s.Path), r.names(value.OfMap(params), s.Also...))
+	return cmp.Or(strings.Join(values, ", "), s.Default)
 }
 
 func (s Switch) isOpen(setting string) bool {
@@ -91,14 +96,39 @@ func (s Switch) effect(old, new string) Effect {
 		return Wider
 	case wasOpen && slices.Contains(s.Open, ""): // any value is better than none
 		return Narrower
+	case s.Admits:
+		return effectOnCallers(old, new)
+	case wasOpen && new == "": // The service's default cannot be more open.
+		return Same
+	case strengthOrder(new, old) < 0:
+		return Wider
+	case strengthOrder(new, old) > 0 && !hashedSecret().MatchString(new):
+		return Narrower
 	case new == "" || hidden(new):
 		return Unclear
+	case s.Area == Protection && isSubset(strings.Split(old, ", "), strings.Split(new, ", ")):
+		return Narrower
 	case wasOpen || old == "" || atMost(old, new):
 		return Narrower
 	case atMost(new, old):
 		return Wider
 	}
 	return Unclear
+}
+
+// effectOnCallers compares two lists of what lets callers in. If one is empty, the kind of sign-in changes, and another
+// rule judges that.
+func effectOnCallers(old, new string) Effect {
+	isNew := func(admitted string) bool {
+		return !slices.ContainsFunc(strings.Split(old, ", "), func(was string) bool { return includesPeer(was, admitted) })
+	}
+	switch {
+	case old == "" || new == "":
+		return Same
+	case slices.ContainsFunc(strings.Split(new, ", "), isNew):
+		return Wider
+	}
+	return Narrower
 }
 
 var shownAs = map[string]string{"true": "on", "false": "off", "NONE": "none"}
@@ -113,8 +143,9 @@ func (s Switch) show(setting string) string {
 	return "the default"
 }
 
-// Safeguards reads an object of booleans that keep the public out. All are on without the object. Inside it, one that is left out is off.
+// Safeguards reads an object of booleans that guard a resource. All are on without the object. Inside it, one that is left out is off.
 type Safeguards struct {
+	Area    Area // in Public, one that is off is broad, even in a new resource
 	Name    string
 	Path    string
 	Members []string
@@ -128,20 +159,21 @@ func (s Safeguards) Paths() []string {
 func (s Safeguards) compare(r Resource) []Change {
 	old := s.off(r.Old)
 	new := s.off(r.New)
-	isDropped := r.MayUnset && !r.Old[s.Path].IsNil() && r.New[s.Path].IsNil()
+	isDropped := r.MayUnset && s.Area == Public && !s.in(r.Old).IsNil() && s.in(r.New).IsNil()
 	if isDropped {
 		new = s.Members
 	}
-	if r.New == nil || slices.Equal(old, new) {
+	isRoutine := r.Old == nil && s.Area != Public
+	if r.New == nil || isRoutine || slices.Equal(old, new) {
 		return nil
 	}
-	c := Change{Area: Public, Kind: Setting, Effect: Narrower, Path: property(s.Path), Subject: Mention(r.ID), Setting: s.Name, New: s.show(new)}
+	c := Change{Area: s.Area, Kind: Setting, Effect: Narrower, Path: property(s.Path), Subject: Mention(r.ID), Setting: s.Name, New: s.show(new)}
 	if r.Old != nil {
 		c.Old = s.show(old)
 	}
 	if slices.ContainsFunc(new, func(member string) bool { return !slices.Contains(old, member) }) {
 		c.Effect = Wider
-		c.Broad = true
+		c.Broad = s.Area == Public
 	}
 	if isDropped {
 		c.Effect = Unclear
@@ -150,8 +182,12 @@ func (s Safeguards) compare(r Resource) []Change {
 	return []Change{c}
 }
 
+func (s Safeguards) in(params value.Map) value.Value {
+	return value.OfMap(params).At(value.Path(s.Path))
+}
+
 func (s Safeguards) off(params value.Map) []string {
-	object := params[s.Path]
+	object := s.in(params)
 	return lists.Filter(s.Members, func(member string) bool { return !object.IsNil() && !object.Get(member).IsTrue() })
 }
 

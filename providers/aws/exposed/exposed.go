@@ -13,7 +13,7 @@ import (
 	"reclaim/engine/model/resource"
 )
 
-var tables = []map[string][]exposure.Rule{firewalls, permissions, public, protections}
+var tables = []map[string][]exposure.Rule{firewalls, permissions, public, signIns, protections}
 
 // Rules returns the rules of a type, whose schema must have its params.
 func Rules(s *resource.Schema) []exposure.Rule {
