@@ -134,16 +134,16 @@ func checkGuardsBeforeLock(ctx context.Context, env Env, r *Request, moves []rec
 	return env.Store.Read(record.LatestOfAll(ctx), func(v record.View) error { return checkGuardsOfMoves(v, r, moves) })
 }
 
-// checkGuardsUnderLock calls CheckGuards under the lock, when no other run can add a guard. It also reports whether an
-// earlier deploy's alarm watch is still pending.
-func checkGuardsUnderLock(ctx context.Context, env Env, p *plan.Plan, lock record.Lock) (owed bool, _ error) {
+// checkGuardsUnderLock calls CheckGuards under the lock, when no other run can add a guard. It also returns what
+// earlier deploys have not passed.
+func checkGuardsUnderLock(ctx context.Context, env Env, p *plan.Plan, lock record.Lock) (owed debts, _ error) {
 	err := env.Store.Read(ctx, func(v record.View) error {
 		runs, err := v.Runs(p.Stack)
-		owed = owesWatch(runs, p, lock.RunID)
+		owed = debtsOf(runs, p, lock.RunID)
 		return cmp.Or(err, CheckGuards(v, p))
 	})
 	if words.IsRefusal(err) {
-		return false, words.PlanAgainForGuard.With(err).AsRefusal()
+		return debts{}, words.PlanAgainForGuard.With(err).AsRefusal()
 	}
 	return owed, err
 }

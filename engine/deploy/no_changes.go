@@ -29,7 +29,7 @@ func NeedsRun(v record.View, runs []record.Run, cloud resource.Cloud, p *plan.Pl
 		return true, nil
 	}
 	// The earlier release is in service, even if this plan's changes are all blocked or not selected.
-	if owesWatch(runs, p, "") {
+	if debtsOf(runs, p, "").watch {
 		return true, nil
 	}
 	if !p.IsLive() {

@@ -67,6 +67,9 @@ func (pg Page) stack(s stackinfo.Status) string {
 	w := pg.open()
 	w.line(bold, s.ID.String())
 	f := w.labelledLines(2, 11)
+	if s.HasBadRelease() {
+		f.toned(bad, "release", describe.BadStillLive)
+	}
 	addCondition(f, s.Condition)
 	f.add("commit", runningCommit(s.Running))
 	if s.Lock != nil {

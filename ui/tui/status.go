@@ -3,6 +3,7 @@ package tui
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"reclaim/engine/app"
 	"reclaim/engine/app/stackinfo"
@@ -37,6 +38,11 @@ func StackRows(ctx context.Context, a *app.App, statuses []stackinfo.Status) []t
 		row.IsQuiet = st.state() >= deployed
 		if CanRecover(&status) && st.state() != rolledBack {
 			row.Advice = command.Advice{Next: []string{a.Line("recover", a.ShortName(ctx, st.ID))}}
+		}
+		if st.HasBadRelease() {
+			row.State = strings.TrimPrefix(shown.Text, row.Down+"; ")
+			row.IsQuiet = false
+			row.Advice = st.Advice
 		}
 		return row
 	})

@@ -14,6 +14,7 @@ import (
 	"reclaim/engine/model/action"
 	"reclaim/engine/model/record"
 	"reclaim/engine/recovery"
+	"reclaim/engine/release"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
@@ -118,11 +119,21 @@ func (rp *Repair) Orphans(ctx context.Context, q OrphanQuery) (*OrphanList, erro
 	return list, err
 }
 
-// StoredOrphans returns the result of recovery.Orphans, without the resources that another stack has taken over.
+// StoredOrphans returns the result of recovery.Orphans, without the resources that another stack has taken over. While
+// a bad release is live, it also leaves out the deletes that wait, because the rollback needs those resources.
 func (rp *Repair) StoredOrphans(v record.View, id record.StackID, named *recovery.Named) ([]recovery.Orphan, error) {
 	found, err := recovery.Orphans(v, id, named, rp.IsRunAlive)
 	if err != nil {
 		return nil, err
+	}
+	live, err := release.HoldsOfBadReleases(v, id)
+	if err != nil {
+		return nil, err
+	}
+	if len(live) > 0 {
+		found = slices.DeleteFunc(found, func(o recovery.Orphan) bool {
+			return o.Kind == recovery.OrphanUnnamed || o.Kind == recovery.OrphanReplaced
+		})
 	}
 	err = rp.markGroups(v, id, found)
 	if err != nil {

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -8,8 +9,12 @@ import (
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/decide"
 	"reclaim/engine/deploy"
+	"reclaim/engine/model/action"
+	"reclaim/engine/model/event"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -42,6 +47,44 @@ func (rn *Runner) prepareSecondRound(ctx context.Context, p *Proposal, r *StackR
 	}
 	r.Result.Join(rn.Advice(advice...))
 	return advice
+}
+
+// nextRound queues the second rounds that the paused runs call for, and names one of their stacks, or returns "".
+func (p *Proposal) nextRound(unpublished map[record.StackID][]decide.Unpublished) string {
+	for _, step := range p.PlanSet.Planned() {
+		routes, hasRun := unpublished[step.PlannedStack()]
+		if hasRun {
+			p.PlanSet.RereadLater(step)
+		}
+		for _, u := range routes {
+			p.PlanSet.PublishLater(step, u)
+		}
+	}
+	return p.PlanSet.NextRound()
+}
+
+// finishLater leaves the verification to the second round, with the removals that have waited for it.
+func (p *Proposal) finishLater(runs []*StackRun) {
+	postponed := map[*prepare.Step][]plan.Approval{}
+	for _, r := range lists.Filter(runs, (*StackRun).hasRun) {
+		postponed[r.Step] = lists.Filter(r.Part.approvals, func(a plan.Approval) bool {
+			isSkipped := func(it deploy.ItemResult) bool { return it.ID == a.ID && it.Result == event.Skipped }
+			_, droppedIndexes := cmp.Or(r.Part.Plan.Item(a.ID, a.Gen), &plan.Item{}).IndexEdits()
+			return len(droppedIndexes) > 0 || slices.ContainsFunc(r.Result.Items, isSkipped)
+		})
+	}
+	p.PlanSet.FinishLater(postponed)
+}
+
+// approvePostponed repeats the approvals of the removals that the first round has postponed. They approve no new replacement.
+func approvePostponed(given plan.Grants, part *Part) {
+	for _, a := range part.PostponedApprovals() {
+		isReplaced := part.Plan.Any(func(it *plan.Item) bool { return it.ID == a.ID && it.Action == action.Replace })
+		if !isReplaced {
+			given.Give(a.ID, a.Grants...)
+			given.FinishReplacements(part.Plan)
+		}
+	}
 }
 
 // suggestPublishing returns the command that deploys the stack of an API's deployment.

@@ -7,13 +7,28 @@ import (
 
 	"reclaim/engine/app/workspace"
 	"reclaim/engine/model/action"
+	"reclaim/engine/model/record"
 	"reclaim/engine/plan"
+	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
 // Losses lists the data that a fully approved plan loses and the guards that it bypasses, or returns "".
 func Losses(p *plan.Plan) string { return words.Join(", ", LostData(p), LostGuards(p)) }
+
+// UndoesVerifiedRelease reports whether the deploy that a rollback undoes had a test or alarms. runs are those of its stack.
+func UndoesVerifiedRelease(runs []record.Run, undone string) bool {
+	return undone != "" && slices.ContainsFunc(runs, func(run record.Run) bool {
+		return run.ID == undone && (run.Basis.NeedsWatch || run.Bad != nil)
+	})
+}
+
+// WithoutDataLoss drops the suggestions that approve a loss of data. After the rollback of a verified release, a new queue is only
+// named, because its fix will use the queue again, and whoever reads a failed job may paste its next command.
+func WithoutDataLoss(advice command.Suggestions) command.Suggestions {
+	return lists.Filter(advice, func(s command.Suggestion) bool { return !strings.Contains(s.Approvals, plan.GrantDataLoss.Flag()) })
+}
 
 // LostGuards lists the guards that a plan bypasses with --allow-unguarded, by resource, or returns "".
 func LostGuards(p *plan.Plan) string {

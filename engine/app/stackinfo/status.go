@@ -103,6 +103,9 @@ type Status struct {
 	destroy           *command.Suggestion  // set if it has records, and is Removed or a destroy of its app has stopped
 }
 
+// HasBadRelease reports whether a bad release that is still live holds the stack.
+func (s *Status) HasBadRelease() bool { return len(plan.BadLive(s.Holds)) > 0 }
+
 // HasStoppedDeploy reports whether a deploy of the stack or its app is still to be finished.
 func (s *Status) HasStoppedDeploy() bool { return s.Retry != nil && !s.Removed }
 
@@ -230,6 +233,9 @@ func (si *Reader) status(v record.View, id record.StackID, shared statusCache) (
 		return s, err
 	}
 	s.Suggestions = si.adviseOnStatus(workspace.ShortName(v, id), &s)
+	if s.Last != nil && UndoesVerifiedRelease(optional.Value(v.Runs(id)), s.Last.Of) {
+		s.Suggestions = WithoutDataLoss(s.Suggestions)
+	}
 	s.Advice = si.flagsFor(&s).Advice(s.Suggestions)
 	if s.StoppedShort {
 		si.addWait(&s, records, optional.Value(v.Runs(id)))
@@ -343,7 +349,14 @@ func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error
 	if err := record.SkipDamaged(err); err != nil {
 		return err
 	}
+	ofApp, err := release.HoldsOfBadReleases(v, s.ID)
+	if err != nil {
+		return err
+	}
 	s.Holds = release.OpenHolds(rejections)
+	if len(plan.BadLive(s.Holds)) == 0 { // Another stack of the release may have the verdict.
+		s.Holds = append(plan.OnePerRelease(ofApp), s.Holds...)
+	}
 	s.endedHolds = lists.Filter(rejections, func(r *release.Rejection) bool { return r.EndedBy != nil })
 	s.Replan = si.replanning(v, s, onlyPlan)
 	s.undoneRelease = shared.rollbacks.UndoneReleaseRun(s.ID, runs)

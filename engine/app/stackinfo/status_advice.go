@@ -88,6 +88,11 @@ func (si *Reader) adviseOnStatus(name string, s *Status) (advice command.Suggest
 		advice.Add(workspace.NextAfterLock(name, s.Lock))
 	case len(s.Uncertain) > 0, len(s.Moving) > 0:
 		advice.Add(command.Words("recover", name))
+	case s.HasBadRelease() && s.Resume == nil:
+		live := plan.BadLive(s.Holds)[0]
+		back := command.ReleaseRollback(live.Release)
+		back.Targets = []string{live.Rejected.Stack.Name, live.Release}
+		advice.Add(Remarked(back.Suggest(), words.BadReleaseOrFix, live.Release))
 	case s.Resume != nil:
 		awaitsLaterRelease := s.HasStoppedDeploy() && s.IsPending()
 		if s.IsRolledBack() || awaitsLaterRelease { // Suggest the plan first, because finishing the rollback may lose data.

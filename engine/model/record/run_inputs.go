@@ -68,8 +68,10 @@ type Basis struct {
 	// succeeds, and obeys until then; see StoredGuards.
 	Guards Guards `json:"guards,omitempty"`
 	Lifts  Guards `json:"lifts,omitempty"`
-	// NeedsWatch is set if the deploy has alarms and may have changed something. Plans omit it; see Unwatched.
+	// NeedsWatch is set if the deploy has alarms or a test, and may have changed something. Plans omit it; see Unwatched.
 	NeedsWatch bool `json:"needsWatch,omitempty"`
+	// NeedsTest is set if the deploy's verification includes the test. Plans omit it; see OwesTest.
+	NeedsTest bool `json:"needsTest,omitempty"`
 	// ListsAssets is set if the run may write the stack's asset list (S99). Plans omit it.
 	ListsAssets bool `json:"listsAssets,omitempty"`
 	// StartsHold is set on a rollback that somebody has requested. Plans omit it, as did versions up to 0.8.

@@ -52,6 +52,9 @@ func Success(verb string, tasks []*runevents.Task) string {
 	return Ending(verb, deploy.ExitDone)
 }
 
+// BadStillLive leads the status of a stack that a live bad release holds.
+const BadStillLive = "bad, still live"
+
 // OutputFailed is the ending of a deploy that is live, but could not resolve an output.
 const OutputFailed = "live, output failed"
 
