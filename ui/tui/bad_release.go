@@ -72,7 +72,8 @@ func (s *series) unheldVerdict() []string {
 	if s == nil {
 		return nil
 	}
-	said := s.holds.Only(words.BadReleaseStays, words.BadReleaseIsFirst, words.ReleaseUnverified, words.VerificationTaken)
+	said := s.holds.Only(words.BadReleaseStays, words.BadReleaseIsFirst, words.ReleaseUnverified, words.UnverifiedAfterDeletes,
+		words.VerificationTaken, words.VerificationTakenLate)
 	return lists.Map(said, words.Message.String)
 }
 

@@ -114,6 +114,7 @@ func TestARollbackThatIsNotPlainWaitsOnTheScreenWithItsReasons(t *testing.T) {
 		w.wantDescription("bad")
 
 		u.press("esc").sees("bad, still live", "would open access", "Press Z", "POST /orders 500").picture("bad-live")
+		w.open("").sees("bad, still live", "Press Z").picture("bad-list")
 		u.press("Z").settle().press("D Y").finish().sees("The earlier release is live again")
 		w.wantDescription("good")
 	})
@@ -146,6 +147,20 @@ func TestOnlyTheEndOfTheHoldFollowsABadReleaseThatIsLive(t *testing.T) {
 		u.refused("Y").press("E").enters("fixed").finish().sees("The hold has ended")
 		w.wantDescription("fixed")
 	})
+}
+
+func TestZAfterAFailedFixReturnsToTheGoodRelease(t *testing.T) {
+	for name, keys := range map[string]string{"on the result": "Z", "on the first screen": "esc Z"} {
+		t.Run(name, func(t *testing.T) {
+			inWorld(t, func(w *world) {
+				w.beginBadRelease(onlyLambda).finish()
+				w.commitShop("Cache prices for a minute", "worse", onlyLambda)
+				u := w.openApp().press("A D E").enters("fixed").finish().sees("bad, still live", "was still live when it began")
+				u.press(keys).settle().sees("back to Open the shop").press("D Y").finish().sees("live Open the shop")
+				w.wantDescription("good")
+			})
+		})
+	}
 }
 
 func TestAFirstReleaseThatFailsItsTestSaysThatItStays(t *testing.T) {

@@ -68,8 +68,8 @@ func TestARollbackNamesItsCommitAndTheEarlierCode(t *testing.T) {
 		w.write("src/vat.py")
 		w.commit("Add VAT")
 		w.deploy("shop.yaml", resources...)
-		u := w.open("").press("Z").sees("Roll back to "+good[:8], "earlier code").seesNo("new code")
-		u.press("D").settle().press("Y").finish().sees("The earlier code is live in Pay.")
+		u := w.open("").press("Z").sees("back to Take payments "+good[:8], "earlier code").seesNo("new code")
+		u.press("D").settle().press("Y").finish().sees("The earlier code is live again.")
 	})
 }
 

@@ -160,7 +160,7 @@ func TestTheListDoesNotGuessWhetherAnotherProcessHasDeployedASave(t *testing.T) 
 		u := w.openApp().size(120, 40).press("esc")
 		u.saves("reclaim.yaml", "7", "14").sees("reclaim.yaml edited, not planned yet")
 		w.deployCommand(command.PlanOf("reclaim.yaml", ""))
-		u.wait(5*time.Second).sees("reclaim.yaml edited; P shows if deployed").seesNo("not planned yet", "after the last plan")
+		u.wait(5*time.Second).sees("reclaim.yaml edited; P compares it with AWS").seesNo("not planned yet", "after the last plan")
 		u.press("P esc").seesNo("edited")
 	})
 }

@@ -1,7 +1,6 @@
 package tui
 
 import (
-	"cmp"
 	"fmt"
 
 	"reclaim/engine/model/record"
@@ -63,5 +62,5 @@ func (s *historyScreen) detail(r *describe.Release) (d widget.Detail) {
 func (s *historyScreen) attemptLine(r *describe.Release) string {
 	first := &r.Runs[0]
 	who := words.Join(" ", s.ago(first.Began), quoted(first.Basis.Git.Title()), "by", first.Owner.User)
-	return who + ", " + words.Join(": ", r.Ending, cmp.Or(r.Cause(), r.What())) + " (" + r.RunIDs() + ")"
+	return who + ", " + words.Join("; ", words.Join(": ", r.Ending, r.What()), r.Cause()) + " (" + r.RunIDs() + ")"
 }

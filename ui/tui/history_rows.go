@@ -110,7 +110,12 @@ func (s *historyScreen) lineOf(r *describe.Release) logLine {
 	default:
 		l.state = dim("")
 	}
-	l.state.Text = strings.TrimPrefix(l.state.Text, l.name+" ") // "destroy failed" after the name "destroy"
+	if first.Verb != record.VerbRollback { // The name says what has run.
+		l.state.Text = strings.TrimPrefix(l.state.Text, describe.Verb(first)+" ")
+	}
+	if strings.HasPrefix(l.state.Text, live) { // as in "live, clean-up failed"
+		live = ""
+	}
 	var attempts string
 	if len(r.Attempts) > 0 {
 		attempts = words.Count(len(r.Attempts)+1, "attempt")

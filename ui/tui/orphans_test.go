@@ -260,6 +260,6 @@ func TestACleanUpKeepsThePlanOfItsDestroy(t *testing.T) {
 		if c := w.statusOf("pr").Condition; c == nil || c.LacksPlans {
 			w.Errorf("the condition is %+v", c)
 		}
-		w.open("").press("h").sees("recover unfinished: 2 uncertain")
+		w.open("").press("h").sees("recover uncertain")
 	})
 }

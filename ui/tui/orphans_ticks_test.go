@@ -177,7 +177,7 @@ func TestAPreviewLeavesTheCreatesThatNobodyCanRuleOut(t *testing.T) {
 		w.fault(awssim.NotExecutedUnanswered, "CreateQueue", 1)
 		w.killCreating("pr", api("Api", origin), previewJobs)
 		time.Sleep(time.Hour)
-		u := w.open("").press("o A D").sees("STAYS 1").press("Y").sent("DeleteTopic").sees("Api uncertain")
+		u := w.open("").press("o A D").sees("STAYS 1").press("Y").sent("DeleteTopic").sees("Api left for later", "What is left")
 		u.press("esc").wait(time.Second).settle().sees("1 needs you", "cannot tell").press("<let-go> D Y").finish().press("esc").seesNo("need")
 	})
 }

@@ -44,7 +44,7 @@ func TestScreensOfAReleaseOfSeveralAttempts(t *testing.T) {
 		u.on("JobLogs").press("x").sees("timeline", "JobLogs")
 
 		w.open("").on("data").press("Z").sees("Roll back", "30 → 7")
-		u = w.open("").press("g h").size(120, 35).sees("deploy failed (3 attempts)", "EARLIER ATTEMPTS", "JobLogs")
+		u = w.open("").press("g h").size(120, 35).sees("failed, live in data, 3 attempts", "EARLIER ATTEMPTS", "JobLogs")
 		if rows := u.m.top().base().list.Rows(); len(rows) != 2 {
 			w.Errorf("the history of two releases has %d rows", len(rows))
 		}

@@ -82,7 +82,7 @@ func TestAnInterruptedReleaseNeedsTheUserUntilItIsRolledBack(t *testing.T) {
 		w.killRelease("UpdateApi")
 		u := w.open("").press("enter").sees("3 edits done", "clean-up left").press("D Y").finish()
 		u.press("D").sees("Plan: ").press("esc").sees("1 needs you").press("enter").sees("deploy interrupted", "3 edits done")
-		u.press("Z").sees("Roll back to").on("AuditLogs").press("space D Y").typesWord().finish()
+		u.press("Z").sees("back to edit").on("AuditLogs").press("space D Y").typesWord().finish()
 		u.sees("api, data run rolled back").press("esc").seesNo("needs you", "interrupted", "not started", "+")
 		if live := u.m.home.stacks; live[0].Live.Basis.Git != live[len(live)-1].Live.Basis.Git {
 			w.Errorf("the stacks show different commits:\n%s", u.screen())
@@ -205,7 +205,7 @@ func TestAKilledRollbackIsOfferedUntilADeployEndsItsHold(t *testing.T) {
 		time.Sleep(time.Minute)
 		w.killRun(func(ctx context.Context) func() { return w.apply(ctx, ci, back.Steps[0].Change) }, "DescribeLogGroups")
 		u := w.open("").press("enter D Y").finish().press("esc P").sees("D marks the deploy as complete")
-		u.press("D Y").sent().press("esc").sees("Stacks", "rollback interrupted")
+		u.press("D Y").enters("rolled-back").sent().press("esc").sees("Stacks", "rollback interrupted")
 		approved := command.PlanOf("shop.yaml", "")
 		approved.EndHolds = []string{w.heldRun("shop")}
 		w.deployCommand(approved)

@@ -118,7 +118,7 @@ func TestRollingBackSendsNoCreate(t *testing.T) {
 func TestRollingBackAppliesAnAnswerThatWasChosenByHand(t *testing.T) {
 	inShortWorld(t, func(w *world) {
 		w.killBeforeCreate()
-		w.open("").press("enter <let-go> Z").sees("1 answer").press("Y").sent().sees("✓ let go DebugRole", "Roll back to the deploy of 18:58: 1 resource")
+		w.open("").press("enter <let-go> Z").sees("1 answer").press("Y").sent().sees("✓ let go DebugRole", "back to the deploy of 18:58", "Roll back: 1 edit")
 	})
 }
 

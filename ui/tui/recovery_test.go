@@ -164,7 +164,7 @@ func TestAResourceThatAnotherRecordOwnsIsNoCandidate(t *testing.T) {
 
 		w.deploy("shop.yaml", layer("3.zip"))
 		u = w.open("shop.yaml").seesNo("candidates").sees("probably yours", "rules:2")
-		u.press("space").enters("Layer").press("D Y").sent("DeleteResource")
+		u.press("space").enters("Layer").press("D Y").enters("rolled-back").sent("DeleteResource")
 		w.open("shop.yaml").sees("Nothing to change")
 	})
 }

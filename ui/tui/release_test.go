@@ -75,8 +75,8 @@ func TestTheHistoryOfAnAppListsReleasesAndRollsOneBack(t *testing.T) {
 		w.releaseChain()
 		w.deployWithYes()
 		time.Sleep(time.Hour)
-		u := w.open("").press("h").sees("deployed: ~ dataRole, ~ apiRole").picture("app-history")
-		u.press("Z").sees("Roll back to the deploy of", "api, data plan").press("D Y").finish()
+		u := w.open("").press("h").sees("~ dataRole, ~ apiRole live in api, data").picture("app-history")
+		u.press("Z").sees("back to the deploy of", "api, data rollback").press("D Y").finish()
 		u.sees("rolled back").seesNo("in part")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
@@ -141,7 +141,7 @@ func TestAnUntickedDeleteHoldsBackNoStackOfARollback(t *testing.T) {
 		w.deployWithYes()
 		time.Sleep(time.Hour)
 		u := w.open("").press(":").enters("rollback").press("D Y").finish()
-		u.sees("api, data run rolled back in part", "Not rolled back in api: apiNew.", "loses:", "next: reclaim rollback", "--release")
+		u.sees("api, data run rolled back in part", "The earlier release is live again", "not deleted: apiNew")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}

@@ -59,7 +59,7 @@ func (w *world) addRoute() *user {
 
 func TestZDAndYTakeANewRouteOffTheStage(t *testing.T) {
 	inWorld(t, func(w *world) {
-		u := w.addRoute().press("Z D").sees("DELETES OR REPLACES 3 - GET /tags").seesNo("LEFT OUT")
+		u := w.addRoute().press("Z D").sees("DELETES OR REPLACES 1 - GET /tags").seesNo("LEFT OUT")
 		u.press("Y").finish().seesNo("in part", "caveat")
 		w.wantRoutes("GET /notes")
 	})
@@ -139,7 +139,7 @@ const lacksPermission = "Until the permission Invoke is restored"
 
 func TestZDAndYRestoreARouteWithItsPermission(t *testing.T) { // S90
 	inWorld(t, func(w *world) {
-		u := w.movePath().press("D").sees("OPENS ACCESS 1 +- Invoke replaces it").seesNo("LEFT OUT", lacksPermission)
+		u := w.movePath().press("D").sees("OPENS ACCESS", "+- Invoke replaces it").seesNo("LEFT OUT", lacksPermission)
 		u.press("Y").finish().seesNo("caveat")
 		w.wantPath("/old", "/old")
 	})
@@ -147,7 +147,7 @@ func TestZDAndYRestoreARouteWithItsPermission(t *testing.T) { // S90
 
 func TestARouteWaitsForItsUntickedPermission(t *testing.T) { // S91
 	inWorld(t, func(w *world) {
-		w.movePath().press("space D").sees("waits for Invoke", "must change together with Invoke").seesNo(lacksPermission)
+		w.movePath().on("Invoke").press("space D").sees("waits for Invoke", "must change together with Invoke").seesNo(lacksPermission)
 		w.wantPath("/new", "/new")
 	})
 }
@@ -188,7 +188,8 @@ func TestRowsClaimNeitherUnsentCodeNorAnOutdatedValue(t *testing.T) {
 
 		// AWS has 640 again, but so would a read that lags behind the rollback.
 		w.cloud.AddFault(keepsNewMemory)
-		u.press("P").on("WebFn").press("space D Y").finish().saves("shop.yaml", "v2", "v3").press("P").sees("code v1 → v3, memory set to 640")
+		u.press("P").on("WebFn").press("space D Y").enters("rolled-back").finish()
+		u.saves("shop.yaml", "v2", "v3").press("P").sees("code v1 → v3, memory set to 640")
 	})
 }
 

@@ -124,7 +124,7 @@ func TestAStageIsOneRowWithItsCommitAndWhatItLacks(t *testing.T) {
 			"plan all stages as one", "P plan Prod").seesNo("Prod-Api 2", "mixed").picture("stages")
 		u.press("right").sees("Prod-Data 2 2d ago ci " + prod).press("left")
 
-		u.press("enter").sees("Prod plan").seesNo("Dev").press("D").sees("Deploy Prod?").press("Y").finish().sees("Prod run")
+		u.press("enter").sees("Prod rollback").seesNo("Dev").press("D").sees("Deploy Prod?").press("Y").finish().sees("Prod run")
 		w.hasDelays("Prod", "3 7 5 1")
 		u.press("esc").askGit().sees("Prod 0 ")
 	})
@@ -146,7 +146,7 @@ func TestARollbackToAHotfixDoesNotClaimItsWholeCommit(t *testing.T) {
 		worse := w.commitAs("worse")
 		w.deployStages()
 
-		u := w.open("").on("Prod").press("Z").sees("Roll back to the partial deploy of", worse+" to part of "+hotfix)
+		u := w.open("").on("Prod").press("Z").sees("undoes worse "+worse, "back to a part of hotfix "+hotfix)
 		u.press("D Y").finish()
 		w.hasDelays("Prod", "1 7 1 1")
 	})
@@ -335,9 +335,9 @@ func TestAStackThatAReleaseSkippedGoesBackToThatRelease(t *testing.T) {
 		u.press("P Y").finish().press("D Y").finish()
 		w.hasDelays("Prod", "60 1 3 1")
 
-		w.open("").on("Prod").press("Z").sees("Roll back to "+skipping, bad+" to "+skipping).press("D Y").finish()
+		w.open("").on("Prod").press("Z").sees("undoes only the API "+bad, "back to only the data "+skipping).press("D Y").finish()
 		w.hasDelays("Prod", "1 1 3 1")
-		w.open("").on("Prod").press("h").sees(bad + " to " + skipping)
+		w.open("").on("Prod").press("h").sees(skipping+` back to "only the data"`, bad+" only the API rolled back")
 	})
 }
 
@@ -388,7 +388,7 @@ func TestAKilledRollbackOfOneStageResumesOnlyThatStage(t *testing.T) {
 		time.Sleep(time.Hour)
 
 		u := w.open("").sees("Dev 0 ", ">! Prod", "rollback died").press("enter").sees("P continue plans the rest of the rollback").press("P Y").finish()
-		u.sees("Prod plan").seesNo("Dev").press("D Y").finish()
+		u.sees("Prod rollback").seesNo("Dev").press("D Y").finish()
 		w.hasDelays("Prod", "1 1 1 1")
 		w.hasDelays("Dev", "60 1 60 1")
 		u.press("esc").askGit().sees("Dev 0 ", "Prod held ").seesNo("needs you")

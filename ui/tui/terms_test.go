@@ -9,7 +9,7 @@ import (
 
 // retiredTerms matches the words and signs that the screens have given up; the manual's table has their successors.
 var retiredTerms = regexp.MustCompile(`(?i)\b(not compared|not read\b[^ ]|candidates?|unfinished creates?|left ?overs?|tombstones?|taken down|` +
-	`dead|mixed|left out|leave it out|split|keep for now|ordinary|follows|kept on purpose|partly|unknown|live)\b|` +
+	`dead|mixed|left out|leave it out|split|keep for now|ordinary|follows|kept on purpose|partly|unknown)\b|` +
 	`\((old|new)\)|\[[.?]\]|≠|[▸▾] \+|[│>] ?[=*↑] [A-Za-z]\S*  `)
 
 func TestTheMainScreensHaveNoRetiredTerm(t *testing.T) {
