@@ -8,6 +8,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/release"
 	"reclaim/engine/support/command"
+	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
 )
 
@@ -39,4 +40,10 @@ func (pl *Planner) checkUndoesNoHotfix(ctx context.Context, run string, plans ..
 		return none, nil
 	})
 	return err
+}
+
+// stepsOfRelease returns the planned steps of a rollback, apart from those that only undo a hotfix. Such a stack returns to the
+// commit of the bad release, which had no change for it.
+func (r *PlanSet) stepsOfRelease() []*Step {
+	return lists.Filter(r.Planned(), func(s *Step) bool { return s.Request.ofRelease == nil || !s.Request.ofRelease.IsOfHotfix })
 }

@@ -144,9 +144,9 @@ func TestARunThatLackedAnImportHasNoTemplate(t *testing.T) {
 		if _, err := rig.Reopen(p.Context(), p.app, saved); err == nil || !strings.Contains(err.Error(), "absent") {
 			p.Errorf("the saved plan gives %v", err)
 		}
-		_, _, stderr := p.run(append([]string{"deploy", "--as-of", p.status("news").Last.ID}, consent...)...)
-		if !testtool.Says(stderr, words.SourceNone.With()) {
-			p.Errorf("--as-of says %s", stderr)
+		// Only the template before that run is left, which would take its edit back.
+		if out := p.approved(deploy.ExitBlocked, "deploy", "--as-of", p.status("news").Last.ID); !strings.Contains(out, "--allow-overwrite News") {
+			p.Errorf("--as-of says %s", out)
 		}
 		p.wantWrites()
 	})

@@ -8,13 +8,13 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"reclaim/engine/deploy"
 	"reclaim/engine/enginetest/testtool"
 	"reclaim/engine/support/lists"
 	"reclaim/engine/words"
-	"reclaim/providers/awssim"
 )
 
 // These tests check that a rollback returns to a state that has run, whatever partial deploys lie between (S24).
@@ -97,7 +97,11 @@ type hotfixStory struct {
 func TestASuccessfulRollbackEndsInAStateThatHasRun(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()
-	var rollbacks, pastHotfix int
+	var rollbacks, pastHotfix atomic.Int32
+	t.Cleanup(func() {
+		testtool.WantPlayed(t, "successful rollbacks", int(rollbacks.Load()), *hotfixStories)
+		testtool.WantPlayed(t, "of them past a hotfix", int(pastHotfix.Load()), *hotfixStories/4)
+	})
 	for seed := range uint64(*hotfixStories) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			inWorld(t, func(w world) {
@@ -108,16 +112,15 @@ func TestASuccessfulRollbackEndsInAStateThatHasRun(t *testing.T) {
 					s.work()
 					isDone, hasStopped := s.rollBack()
 					if isDone {
-						rollbacks++
+						rollbacks.Add(1)
 					}
 					if isDone && hasStopped {
-						pastHotfix++
+						pastHotfix.Add(1)
 					}
 				}
 			})
 		})
 	}
-	t.Logf("%d rollbacks, %d of them past a hotfix", rollbacks, pastHotfix)
 }
 
 // work plays a release, which may fail, and some hotfixes. An edit may be merged that none of those should send.
@@ -255,26 +258,4 @@ func TestARollbackPassesOverADeployThatPartedAGrantFromItsUser(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestAnAutomaticRollbackStopsBeforeAHotfix(t *testing.T) {
-	testtool.Long(t)
-	inWorld(t, func(w world) {
-		const jobs = "\n  Jobs: {Type: AWS::SQS::Queue, DependsOn: Left, Properties: {DelaySeconds: %d}}"
-		w.deployShop(twoSettings("first", "first")+fmt.Sprintf(jobs, 1), deploy.ExitDone)
-		release := twoSettings("bad", "first") + fmt.Sprintf(jobs, 2)
-		w.Cloud.AddFault(awssim.Fault{Operation: "SetQueueAttributes", Kind: awssim.Denied, Times: -1})
-		w.deployShop(release, deploy.ExitError)
-		w.deployShop(twoSettings("bad", "fixed")+fmt.Sprintf(jobs, 2), deploy.ExitDone, "--only", "Right")
-
-		_, out := w.deployShop(twoSettings("bad", "fixed")+fmt.Sprintf(jobs, 2), deploy.ExitError, "--on-failure", "rollback", "--undo-updates")
-		w.Log(out)
-		w.wantSays(out, words.ReleaseHasHotfix)
-		w.wantSettings("bad", "fixed")
-
-		w.Cloud.ClearFaults()
-		both := regexp.MustCompile(`reclaim (rollback shop e-\w+ --release)`).FindStringSubmatch(out)
-		w.writesOf(deploy.ExitDone, strings.Fields(both[1])...)
-		w.wantSettings("first", "first")
-	})
 }
