@@ -14,7 +14,7 @@ const (
 
 func init() { maps.Copy(motoDisagrees, motoTables) }
 
-// motoTables lists where moto 5.2.7 differs from DynamoDB.
+// motoTables lists where moto 5.2.8 differs from DynamoDB.
 var motoTables = map[string]string{
 	"a table is CREATING first, says its ARN and its ID, and is ACTIVE a moment later": motoTableID,
 	"a table made again is another: its ID differs":                                    motoTableID,

@@ -10,7 +10,7 @@ const (
 	motoLambdaPaths  = "moto does not serve the operation, and answers an HTML page"
 )
 
-// motoLambdaDisagrees lists where moto 5.2.7 differs from Lambda.
+// motoLambdaDisagrees lists where moto 5.2.8 differs from Lambda.
 var motoLambdaDisagrees = map[string]string{
 	"a function comes back with all that it was created with":           motoLambdaParts,
 	"a function without options has the service's defaults and no more": motoLambdaParts,

@@ -41,7 +41,7 @@ const (
 	motoEntries    = "PutTargets can fail for some entries in an answer of success; moto's never does"
 )
 
-// motoDisagrees lists the claims that moto 5.2.7 breaks, with the evidence for AWS's behaviour. docs/dev/simulated-cloud.md has a summary.
+// motoDisagrees lists the claims that moto 5.2.8 breaks, with the evidence for AWS's behaviour. docs/dev/simulated-cloud.md has a summary.
 // A listed claim that passes fails the test, so the list stays current.
 var motoDisagrees = map[string]string{
 	"nobody assumes a role that is not there":                                                                  motoAssume,
