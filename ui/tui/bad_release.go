@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -52,11 +53,11 @@ func (v *badVerdict) lines() []releaseLine {
 	if v == nil {
 		return nil
 	}
-	return []releaseLine{
-		{label: dim("why"), name: v.why, role: theme.Bad},
-		{label: dim("it printed"), name: v.lastOutput},
-		{label: dim("decide"), name: strings.Join(v.doubts, " "), role: theme.Warn},
+	why := releaseLine{label: dim("why"), name: v.why, role: theme.Bad}
+	if len(v.doubts) > 0 { // They need the room, and the deploy's result has the test's output.
+		return []releaseLine{why, {label: dim("decide"), name: strings.Join(v.doubts, " "), role: theme.Warn}}
 	}
+	return []releaseLine{why, {label: dim("it printed"), name: v.lastOutput}}
 }
 
 // isUndoing reports whether the rollback of a bad release is being planned or is running.
@@ -122,11 +123,12 @@ func (s *series) undo(bad *runner.BadRelease) {
 	}
 	back.whenPlanned = func() {
 		m.undoUnseen = nil
-		p, _ := propose() // The screen has its error.
+		p, err := propose()
+		err = cmp.Or(err, back.err)
 		switch {
-		case back.planSet == nil:
+		case err != nil:
 			s.leaveLive(bad, words.DoubtUnplanned.With())
-			s.verdict.doubts = append(s.verdict.doubts, capital(back.err.Error()))
+			s.verdict.doubts = append(s.verdict.doubts, capital(err.Error()))
 			back.cancel()
 		case len(p.Doubts()) > 0:
 			isWatched := s.runs[0].openScreen() == m.top()

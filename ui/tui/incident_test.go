@@ -75,7 +75,7 @@ func TestAResultSaysFirstThatTheEarlierCodeIsNotBack(t *testing.T) {
 		w.badLinks()
 		u := w.open("").press("Z").settle().on("ShortenFn").press("space D Y").finish()
 		u.sees("✗ The earlier code is NOT live in ShortenFn").seesNo("live again").picture("incident-code-left")
-		u.sees("Press Z").press("Z").settle().press("D Y").finish().sees("The earlier code is live again")
+		u.sees("Press Z").press("Z").settle().press("space D Y").finish().sees("The earlier code is live again")
 	})
 }
 

@@ -147,7 +147,8 @@ func TestZDAndYRestoreARouteWithItsPermission(t *testing.T) { // S90
 
 func TestARouteWaitsForItsUntickedPermission(t *testing.T) { // S91
 	inWorld(t, func(w *world) {
-		w.movePath().on("Invoke").press("space D").sees("waits for Invoke", "must change together with Invoke").seesNo(lacksPermission)
+		u := w.movePath().on("Invoke").press("space D").sees("waits for Invoke")
+		u.on("Api").sees("must change together with Invoke").seesNo(lacksPermission)
 		w.wantPath("/new", "/new")
 	})
 }

@@ -124,7 +124,7 @@ func TestAStageIsOneRowWithItsCommitAndWhatItLacks(t *testing.T) {
 			"plan all stages as one", "P plan Prod").seesNo("Prod-Api 2", "mixed").picture("stages")
 		u.press("right").sees("Prod-Data 2 2d ago ci " + prod).press("left")
 
-		u.press("enter").sees("Prod rollback").seesNo("Dev").press("D").sees("Deploy Prod?").press("Y").finish().sees("Prod run")
+		u.press("enter").sees("Prod plan").seesNo("Dev").press("D").sees("Deploy Prod?").press("Y").finish().sees("Prod run")
 		w.hasDelays("Prod", "3 7 5 1")
 		u.press("esc").askGit().sees("Prod 0 ")
 	})
@@ -360,7 +360,7 @@ func TestZRollsBackOneStageOfARelease(t *testing.T) {
 				w.commitAs("fix")
 				w.deployStages("Dev")
 
-				u := w.open("").on("Prod").press("Z").sees("Prod plan").seesNo("Dev").press("D Y").finish()
+				u := w.open("").on("Prod").press("Z").sees("Prod rollback").seesNo("Dev").press("D Y").finish()
 				w.hasDelays("Prod", "3 1 1 1")
 				w.hasDelays("Dev", "3 1 90 1")
 				u.press("esc").askGit().sees("Dev 0 ", "Prod held ", good+" good").seesNo("mixed", "needs you")
