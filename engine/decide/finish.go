@@ -10,8 +10,8 @@ import (
 // difference and send that image again, to users and without a reviewer. So a finish never repeats a deployment that AWS has
 // failed or rolled back. It does retry the requests of other types, and sends a deployment that is new.
 
-// SetFinishing says that the plan or run is that of "deploy --finish".
-func (sh *Shared) SetFinishing() { sh.finishes = true }
+// SetFinishing says whether the plan or run is that of "deploy --finish".
+func (sh *Shared) SetFinishing(finishes bool) { sh.finishes = finishes }
 
 // deploysNewTemplate reports whether the template is the user's, or that of an unfinished deploy, and not an earlier one.
 func (s *Subject) deploysNewTemplate() bool {

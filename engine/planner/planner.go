@@ -148,6 +148,7 @@ func newTemplateMaker(ctx context.Context, env decide.Env, g *template.Graph, st
 	m.Verb = pass.Deploy
 	m.Plan.Verb = plan.VerbDeploy
 	m.Decisions.SetChangedRoutes(o.ChangedRoutes)
+	m.Decisions.SetFinishing(o.Finishes != nil)
 	m.search = newSearch(ctx, env.Cloud, m.State)
 	if o.Throwaway && !m.State.MayBeThrowaway() { // Nobody has agreed to lose the stack's existing data (S25).
 		return nil, words.ThrowawayTooLate.With(stack.Name)
@@ -234,6 +235,7 @@ func (m *maker) use(records *state.Stack) {
 	m.State = records
 	m.Decisions = decide.NewShared(m.Env, records, records, m.Graph)
 	m.Decisions.SetChangedRoutes(m.Request.ChangedRoutes)
+	m.Decisions.SetFinishing(m.Request.Finishes != nil)
 	if m.restoration != nil {
 		m.Decisions.SetRollback(m.restoration.Target.ID, pass.RunIDs(m.restoration.Undone), len(m.Request.Others) > 0)
 		m.Decisions.LeaveUnsent(m.restoration.started.OnlyRecorded)
@@ -241,9 +243,6 @@ func (m *maker) use(records *state.Stack) {
 	}
 	if m.restoration != nil && m.restoration.Requested {
 		m.Decisions.SetRequested()
-	}
-	if m.Request.Finishes != nil {
-		m.Decisions.SetFinishing()
 	}
 	m.byText = sync.OnceValue(records.ByText)
 	m.ImportAliases = sync.OnceValue(m.replacedImports)

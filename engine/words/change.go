@@ -4,7 +4,7 @@ package words
 var (
 	Retained = defineRow("change.retained", "stays, unmanaged",
 		"The resource stays in AWS because of its %1. Reclaim no longer manages it.")
-	LosesPosition = defineRow("change.loses-position", "may skip records",
+	LosesPosition = define("change.loses-position",
 		"The new resource does not continue where the old one stopped in the stream, so records may be skipped or read again.")
 	NotVisibleYet = defineRow("change.not-visible-yet", "not visible yet", "AWS does not show the resource yet.")
 	GoneAlready   = defineRow("change.gone-already", "gone already",
