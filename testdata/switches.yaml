@@ -177,20 +177,18 @@ RestStage:
 Key: {Type: AWS::KMS::Key, Properties: {Enabled: true}, Harmless: {Description: edited}}
 Mail: {Type: AWS::SES::ConfigurationSet, Properties: {SendingOptions: {SendingEnabled: true}}}
 Uploads:
-  Type: AWS::SQS::QueuePolicy
-  Properties:
-    Queues: [{Ref: Queue}]
-    PolicyDocument: {Statement: [{Effect: Allow, Action: sqs:SendMessage, Principal: {Service: s3.amazonaws.com}, Resource: *queue}]}
+  Type: AWS::Lambda::Permission
+  Properties: {FunctionName: {Ref: Worker}, Action: lambda:InvokeFunction, Principal: s3.amazonaws.com}
 Files:
   Type: AWS::S3::Bucket
   Properties:
     VersioningConfiguration: {Status: Enabled}
     NotificationConfiguration:
       EventBridgeConfiguration: {EventBridgeEnabled: true}
-      QueueConfigurations: [{Event: "s3:ObjectCreated:*", Queue: *queue}, {Event: "s3:ObjectRemoved:*", Queue: *queue}]
+      LambdaConfigurations: [{Event: "s3:ObjectCreated:*", Function: *worker}, {Event: "s3:ObjectRemoved:*", Function: *worker}]
     ReplicationConfiguration: {Role: *role, Rules: [{Status: Enabled, Destination: {Bucket: "arn:aws:s3:::copy"}}]}
     CorsConfiguration: {CorsRules: [{AllowedMethods: [GET], AllowedOrigins: ["https://a.example"],
-      Id: {Ref: Uploads}}]} # The reference brings the queue's policy along.
+      Id: {Ref: Uploads}}]} # The reference brings the function's permission along.
   Harmless: *tags
 Errors:
   Type: AWS::CloudWatch::Alarm

@@ -212,13 +212,17 @@ func (e switchEdit) write(w world, properties members) string {
 	return template
 }
 
+// refusedEdits has the switches whose edit alone the simulated cloud refuses, so that it cannot be reversed. A subscriber
+// has a read-only member, and a function's subnets can only leave with its security groups.
+var refusedEdits = []value.Path{"Subscribers.Address", "VpcConfig.SubnetIds"}
+
 func (e switchEdit) checkPlans(w world) {
 	e.write(w, e.on)
 	e.deploy(w)
 	e.write(w, e.off)
 	e.wantRanked(w, e.run(w, "plan"))
 	e.wantRanked(w, e.run(w, "plan", "--markdown"))
-	if e.Type == "AWS::CE::AnomalySubscription" { // The simulated cloud refuses the edit, because a subscriber has a read-only member.
+	if slices.Contains(refusedEdits, e.Path) {
 		return
 	}
 	e.deploy(w)

@@ -60,7 +60,7 @@ func TestASwitchIsJudgedByAllItsReadableValues(t *testing.T) {
 		want   Class
 	}{
 		"the last target":  {rule, []diff.Field{removed}, NeedsAttention},
-		"one of two":       {rule, []diff.Field{removed, staying}, Ordinary},
+		"one of two":       {rule, []diff.Field{removed, staying}, NeedsAttention},
 		"a renamed target": {rule, []diff.Field{removed, added}, Ordinary},
 		"an empty list":    {rule, to("Targets", value.ListOf()), NeedsAttention},
 		"an empty string":  {function, to("DeadLetterConfig.TargetArn", value.Of("")), NeedsAttention},
