@@ -60,6 +60,7 @@ func (s *shop) liveThroughFailedTest() {
 	s.onLaptop("git revert --no-commit " + release.commit)
 	s.releaseTo(0, "dev", s.merge())
 	wants(s.t, "the log", s.endHold(whole), "Prod answers with first")
+	s.garbage = []string{s.assetKey("Prod", "checkout", release)} // No rollback can return to a release that failed its test.
 	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 30})
 
 	// Somebody repeats the colleague's run, which would bring the release back and undo the hotfix.
@@ -98,13 +99,13 @@ func (s *shop) liveThroughAlarm() {
 	s.setAlarm("Prod-errors", "ALARM")
 	ui := s.laptop.terminal(120, 40)
 	ui.command("reclaim")
-	ui.shows(">✗ Prod", "ALARM Api/Errors, since this release", "runs   "+release.commit[:8])
+	ui.shows(">✗ Prod", "ALARM Api/Errors, since this release", release.commit[:8]+"  Edit  test")
 	ui.key("Z", "earlier code", "drops index by-customer")
 	ui.answersAfter("D", "W")
 	ui.shows("Your reason")
 	ui.command(reason)
-	ui.shows(words.EarlierCodeIsLive.With("Checkout").String())
-	ui.key("Escape", "ALARM Api/Errors, since the rolled-back release", words.HoldWhy.With(reason).String())
+	ui.shows("The earlier code is live")
+	ui.key("Escape", "ALARM Api/Errors, since the rolled-back release", reason)
 	s.has("Prod", live{checkout: "first", mailer: "hotfix", logDays: 30})
 	s.has("Dev", live{checkout: "slow", mailer: "hotfix", logDays: 30, search: wholeSearch})
 	s.setAlarm("Prod-errors", "OK")
@@ -128,13 +129,14 @@ func (s *shop) liveThroughAlarm() {
 	s.has("Prod", live{checkout: "fixed", mailer: "hotfix", logDays: 60, search: wholeSearch})
 
 	// The first screen gives the all-clear.
-	ui.key("r", "runs   "+s.head()[:8])
+	ui.key("r", s.head()[:8]+"  Edit  test")
 	ui.hides("ALARM")
 	ui.hides("held")
 	ui.press("q")
 	ui.restored(0)
 
-	// cdk gc would delete an upload that no release has used, and none of ours.
+	// cdk gc would delete an upload that no release has used, but nothing that a rollback may need.
 	s.byHand("PutObject", map[string]any{"Bucket": assetBucket, "Key": "unused.zip", "Body": "unused"})
-	s.hasGarbage("unused.zip")
+	s.garbage = append(s.garbage, "unused.zip")
+	s.checkGarbage()
 }

@@ -17,6 +17,7 @@ import (
 	"testing"
 	"time"
 
+	"reclaim/engine/enginetest/testtool"
 	"reclaim/providers/awssim"
 	"reclaim/providers/awssim/models"
 )
@@ -27,6 +28,7 @@ type shop struct {
 	*teamProject
 	hasSearch bool
 	logDays   int
+	garbage   []string // the keys of the assets that cdk gc may delete, sorted
 }
 
 const (
@@ -184,7 +186,7 @@ func (s *shop) keepLogs(days int) {
 
 func (s *shop) writeCode(name string, code shopCode) {
 	code.Name = "STAGE-" + name
-	write(s.t, filepath.Join(s.repository, "code"), name, string(s.encode(code)))
+	write(s.t, filepath.Join(s.repository, "code"), name, string(s.encode(code))+"\n")
 }
 
 func (s *shop) writeStacks() {
@@ -213,12 +215,12 @@ type searchParts struct{ layer, variable, index, grant bool }
 
 var wholeSearch = searchParts{layer: true, variable: true, index: true, grant: true}
 
-// has compares a stage with the cloud. It also checks the needs of all functions, and that cdk gc would delete no asset.
+// has compares a stage with the cloud. It also checks the needs of all functions, and that cdk gc would delete only garbage.
 func (s *shop) has(stage string, want live) {
 	s.t.Helper()
 	cloud := shopCloud{s.sim.State()}
 	must(s.t, cloud.checkFunctions())
-	s.hasGarbage()
+	s.checkGarbage()
 
 	checkout := cloud.function(stage + "-checkout")
 	got := live{
@@ -239,8 +241,14 @@ func (s *shop) versionIn(cloud shopCloud, fn *awssim.Function) string {
 	return code.Version
 }
 
-// hasGarbage checks which objects cdk gc would delete from the bootstrap bucket.
-func (s *shop) hasGarbage(want ...string) {
+// assetKey returns the key that shopApp gives a file of the folder code in a commit.
+func (s *shop) assetKey(stage, name string, of trigger) string {
+	code := testtool.Git(s.t, s.repository, "show", of.commit+":code/"+name)
+	return fmt.Sprintf("%x.zip", sha256.Sum256([]byte(strings.ReplaceAll(code, "STAGE", stage)+"\n")))
+}
+
+// checkGarbage checks which objects cdk gc would delete from the bootstrap bucket.
+func (s *shop) checkGarbage() {
 	s.t.Helper()
 	cloud := shopCloud{s.sim.State()}
 	var garbage []string
@@ -249,8 +257,9 @@ func (s *shop) hasGarbage(want ...string) {
 			garbage = append(garbage, key)
 		}
 	}
-	if !slices.Equal(garbage, want) {
-		s.t.Errorf("cdk gc would delete %q, want %q", garbage, want)
+	slices.Sort(garbage)
+	if !slices.Equal(garbage, s.garbage) {
+		s.t.Errorf("cdk gc would delete %q, want %q", garbage, s.garbage)
 	}
 }
 
