@@ -90,7 +90,8 @@ func (s *Subject) LacksOutcome() bool {
 		return false
 	}
 	finishesCreate := r.Intent != nil && r.Intent.Params != nil
-	hasPendingUpdate := r.Pending != nil && r.PendingRollout == nil && !finishesCreate
+	isFollowedByWork := r.PendingRollout != nil || r.MayFillIndex() // The request has succeeded before that work began.
+	hasPendingUpdate := r.Pending != nil && !isFollowedByWork && !finishesCreate
 	return r.InFlight != nil || hasPendingUpdate
 }
 

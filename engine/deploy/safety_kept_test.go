@@ -89,8 +89,8 @@ func TestARunThatLeavesAGrantSaysHowFarItGot(t *testing.T) {
 }
 
 // S98
-func TestOnlyAFunctionsUpdateWaitsForTheGrantOfAnEarlierTry(t *testing.T) {
-	isFunction := ifType(ordersType, func(s *resource.Schema) { s.RoleGrant.Role = "Role" })
+func TestAnUpdateWaitsForTheGrantOfAnEarlierTry(t *testing.T) {
+	isGrantToo := ifType(ordersType, func(s *resource.Schema) { s.PermissionDelay = time.Second })
 	isPolicy := ifType(otherType, func(s *resource.Schema) { s.RolePolicies = &resource.RolePolicies{} })
 	edited := ifPlanned(action.Update, func(it *plan.Item) { it.StartsWork = true })
 	retried := ifSoFar(func(s *situation) { s.deployment.earlier.ChangedAny = true })
@@ -99,12 +99,12 @@ func TestOnlyAFunctionsUpdateWaitsForTheGrantOfAnEarlierTry(t *testing.T) {
 		s.mayContinue(s.ctx, 0)
 		return s.clock.now.Sub(fakes.Now)
 	}, ifRecorded("Older"), ifRecorded("Policy", justTouched))
-	when("the release is retried", 10*time.Second, isFunction, isPolicy, edited, retried)
-	when("it is another release", 0, isFunction, isPolicy, edited)
-	when("the function sends nothing", 0, isFunction, isPolicy, retried)
-	when("the resource is no function", 0, isPolicy, edited, retried)
-	when("the stack has no policy", 0, isFunction, edited, retried)
-	when("the run is stopping", 0, isFunction, isPolicy, edited, retried, ifDraining(whyFailed))
+	when("the release is retried", 10*time.Second, isPolicy, edited, retried)
+	when("it is another release", 0, isPolicy, edited)
+	when("the update sends nothing", 0, isPolicy, retried)
+	when("the resource is a policy too", 0, isGrantToo, isPolicy, edited, retried)
+	when("the stack has no policy", 0, edited, retried)
+	when("the run is stopping", 0, isPolicy, edited, retried, ifDraining(whyFailed))
 	when("the policy has no record", 0, ifPlanned(action.Update, func(it *plan.Item) { it.Marks.AwaitsAccessOf = []string{"Gone"} }))
 }
 

@@ -56,12 +56,14 @@ func TestCodeWaitsForItsIndexOverSeveralRuns(t *testing.T) {
 		w.deploy(w.template(1, "byUser"), deploy.ExitDone)
 		w.Cloud.AddFault(slowBackfill(100 * time.Minute))
 		renamed := w.template(2, "byDay")
+		var out string
 		for range 2 { // An hour passes after each command.
-			w.wantSays(w.deploy(renamed, deploy.ExitError, "--on-failure", "rollback", "--undo-updates"), words.NoWaitPassesIndex, words.RunGoesOnInAWS)
+			out = w.deploy(renamed, deploy.ExitError, "--on-failure", "rollback", "--undo-updates")
+			w.wantSays(out, words.NoWaitPassesIndex, words.RunGoesOnInAWS)
 			w.want("indexes", w.liveApp().indexes, "[byDay byUser]")
 			w.wantSent(putCode, 0)
 		}
-		_, out := w.writesOf(deploy.ExitDone, "deploy", "shop", "--finish")
+		_, out = w.writesOf(deploy.ExitDone, "deploy", "--finish", startedRun.FindStringSubmatch(out)[1])
 		w.want("the result has a doubt", testtool.Says(out, words.OutcomeUnknown.With()), "false")
 		w.want("indexes", w.liveApp().indexes, "[byDay]")
 		w.wantSent(putCode, 1)
@@ -157,6 +159,14 @@ func TestAGlobalTablesHandlerMayWaitForTheIndexItself(t *testing.T) {
 		w.deploy(w.template(4, "byUser", "byDay"), deploy.ExitDone)
 		w.wantSent("UpdateResource", 1)
 		w.wantNothingLeft()
+	})
+}
+
+func TestTheRenameOfAnIndexAloneIsRolledBack(t *testing.T) {
+	withEachTable(t, func(w tableWorld) {
+		w.deploy(w.template(1, "byUser"), deploy.ExitDone)
+		w.rollBack(w.deploy(w.template(1, "byDay"), deploy.ExitDone), deploy.ExitDone)
+		w.want("indexes", w.liveApp().indexes, "[byUser]")
 	})
 }
 

@@ -11,9 +11,9 @@ import (
 
 // These tests are about the order in which a rollback restores a function: the reverse of its release's (S98).
 
-// refusedOnce refuses one update of a function's configuration, after some others.
-func refusedOnce(skip int, code, message string) awssim.Fault {
-	return awssim.Fault{Operation: putSettings, Kind: awssim.Refused, Code: code, Message: message, Skip: skip}
+// refusedOnce refuses one update of a function's configuration.
+func refusedOnce(code, message string) awssim.Fault {
+	return awssim.Fault{Operation: putSettings, Kind: awssim.Refused, Code: code, Message: message}
 }
 
 func TestARollbackRetracesItsRelease(t *testing.T) {
@@ -39,18 +39,18 @@ func TestARollbackRetracesItsRelease(t *testing.T) {
 		"a dropped layer":    {earlier: withLayer, released: unchanged, want: "[Layers code]"},
 		"a changed value":    {earlier: withVariables("MODE: a"), released: withVariables("MODE: b"), want: "[code Environment]"},
 		"a swapped variable": {earlier: withVariables("OLD: a"), released: withVariables("NEW: b"), want: "[Environment code Environment]"},
-		"an added hook":      {earlier: withVariables("A: a"), released: withVariables("A: a, NODE_OPTIONS: x"), want: "[Environment code]"},
+		"an added hook":      {earlier: withVariables("MODE: a"), released: withVariables("MODE: a, NODE_OPTIONS: x"), want: "[Environment code]"},
 		"a handler":          {earlier: unchanged, released: func(a *featureApp) { a.handler = "main" }, want: "[Handler code]"},
-		"a blocked runtime": {earlier: unchanged, released: func(a *featureApp) { a.runtime = "python3.14" },
-			fault: always(refusedOnce(0, invalid, "The runtime parameter of python3.13 is no longer supported for creating or updating AWS Lambda functions.")),
-			exit:  deploy.ExitBlocked, want: "[code]", says: []words.Code{words.RollbackUndoRefused}},
-		"a withdrawn layer version": {earlier: withLayer, released: func(a *featureApp) { newLayer(a); a.memory = 256 },
-			fault: refusedOnce(0, "AccessDeniedException", unshared),
+		"a blocked runtime": {earlier: unchanged, released: func(a *featureApp) { a.runtime, a.memory = "python3.14", 256 },
+			fault: refusedOnce(invalid, "The runtime parameter of python3.13 is no longer supported for creating or updating AWS Lambda functions."),
 			exit:  deploy.ExitBlocked, want: "[code MemorySize]", says: []words.Code{words.RollbackUndoRefused}},
+		"a withdrawn layer version": {earlier: withLayer, released: newLayer,
+			fault: always(refusedOnce("AccessDeniedException", unshared)),
+			exit:  deploy.ExitBlocked, want: "[code]", says: []words.Code{words.RollbackUndoRefused}},
 		"a dropped layer that is withdrawn": {earlier: withLayer, released: unchanged,
-			fault: always(refusedOnce(0, "AccessDeniedException", unshared)), exit: deploy.ExitError, want: "[]"},
+			fault: always(refusedOnce("AccessDeniedException", unshared)), exit: deploy.ExitError, want: "[]"},
 		"a layer without room": {earlier: withLayer, released: unchanged,
-			fault: refusedOnce(0, invalid, "Function code combined with layers exceeds the maximum allowed size of 262144000 bytes."),
+			fault: refusedOnce(invalid, "Function code combined with layers exceeds the maximum allowed size of 262144000 bytes."),
 			want:  "[code Layers]", says: []words.Code{words.CodeGoesFirst}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -44,9 +44,10 @@ func TestWhateverRunsWithARoleWaitsForItsGrant(t *testing.T) {
 					earlier.extra = fmt.Sprintf(c.resources, 1)
 				}
 				next.extra = fmt.Sprintf(c.resources, 2)
-				w.deployShop(earlier.template(), deploy.ExitDone)
-				// Without the function, nothing else waits in the run's only slot.
-				w.deployShop(strings.Replace(next.template(), next.function("Api", "Policy"), earlier.function("Api", "Policy"), 1),
+				trusting := strings.NewReplacer("lambda.amazonaws.com", "[lambda.amazonaws.com, events.amazonaws.com, states.amazonaws.com]").Replace
+				w.deployShop(trusting(earlier.template()), deploy.ExitDone)
+				// The function stays as it is, so that its wait cannot delay the others.
+				w.deployShop(strings.Replace(trusting(next.template()), next.function("Api", "Policy"), earlier.function("Api", "Policy"), 1),
 					deploy.ExitDone, "--visibility-delay", "10m", "--allow-revisions")
 				w.want("it has waited", w.delayOf(c.call) >= 10*time.Minute, "true")
 			})

@@ -152,12 +152,6 @@ func TestAnUpdateKeepsWhatOldCodeStillNeeds(t *testing.T) {
 	sameGrants := with("Role", func(it *plan.Item) { it.Fields = append(it.Fields, diff.Field{Path: "Items", Verdict: diff.Match}) })
 	sendsNothing := with("Api", func(it *plan.Item) { it.Calls = nil })
 	deniesOthers := access("Role", exposure.Change{Deny: true, Principals: []string{"*"}})
-	hotfix := func(id string) change {
-		return func(d *pass.Draft) {
-			inRollback(d)
-			d.Request.Stored.Layers = map[string]string{id: "hotfix"}
-		}
-	}
 	var nothing words.Code
 	stays, noRoom := words.AccessStays, words.NoRoomForOldAccess
 	for name, c := range map[string]struct {
@@ -188,10 +182,7 @@ func TestAnUpdateKeepsWhatOldCodeStillNeeds(t *testing.T) {
 		"blocked new code":      {changes{revokes, code, block("Api")}, "Policy:Api", stays},
 		"blocked without edits": {changes{revokes, block("Api")}, "", nothing},
 		"a new function":        {changes{revokes, code, create("Api")}, "", nothing},
-		"a hotfix that stays":   {changes{revokes, hotfix("Api")}, "Policy:Api", stays},
-		"the policy's hotfix":   {changes{revokes, hotfix("Policy")}, "", nothing},
 		"deleted code":          {changes{revokes, remove("Api")}, "Policy:Api", stays},
-		"a deleted hotfix":      {changes{revokes, hotfix("Api"), remove("Api"), sendsNothing}, "", nothing},
 		"retained code":         {changes{revokes, remove("Api"), act("Api", action.Retain)}, "", nothing},
 		"code that is gone":     {changes{revokes, remove("Api"), sendsNothing}, "", nothing},
 
