@@ -249,7 +249,8 @@ func (a *attempt) findSuccessors(stack record.StackID, later []*attempt) {
 		case !haveSameCommit(a.runs[0], run): // The stack never started, so nothing shows which template it was to get.
 			isRetry = isRetry && next.covers(a) && !hasHotfix
 		}
-		leavesFailure := isFinished(run) && !mends(run, own)
+		isMended := mends(run, own) || next.firstRunIn(stack).WentLive() // A second round may select only a part.
+		leavesFailure := isFinished(run) && !isMended
 		isHotfix := leavesFailure && next.isPartialByChoice()
 		isCorrection := !isRetry && next.covers(a) && !hasHotfix && !isHotfix && !onlyDeletesLeft
 		if isRetry || isCorrection {

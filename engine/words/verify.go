@@ -2,15 +2,17 @@ package words
 
 // The test of a release.
 var (
-	TestRuns       = define("verify.runs", "Before any delete, a deploy of the whole stage tests the release: %1")
-	TestFailed     = define("verify.failed", "The test exited %1.")
-	TestKilled     = define("verify.killed", "A signal ended the test.")
-	TestNeedsWhole = define("verify.needs-whole", "This deploy is not tested, because it sends only a part of its stage. Alarms still count.")
-	TestTimedOut   = define("verify.timed-out", "The test did not end within %1.")
-	TestNotStarted = define("verify.not-started", "The test could not start: %1")
-	TestNotHere    = define("verify.not-here", "The test was not run, because no reclaim.yaml here has the release's verify command.")
-	TestDiffers    = define("verify.differs", "verify in reclaim.yaml is not what this plan was made with")
-	TestSkipped    = define("verify.skipped", "warning: the release is not tested, because of --allow-unguarded verify")
+	TestRuns         = define("verify.runs", "Before any delete, a deploy of the whole stage tests the release: %1")
+	TestFailed       = define("verify.failed", "The test exited %1.")
+	TestKilled       = define("verify.killed", "A signal ended the test.")
+	TestNeedsWhole   = define("verify.needs-whole", "This deploy is not tested, because it sends only a part of its stage. Alarms still count.")
+	TestStillOwed    = define("verify.still-owed", "An earlier release has not passed its test. Only a deploy of the whole stage runs that test.")
+	DeleteAwaitsTest = define("verify.delete-waits", "kept until a deploy of the whole stage has passed the test")
+	TestTimedOut     = define("verify.timed-out", "The test did not end within %1.")
+	TestNotStarted   = define("verify.not-started", "The test could not start: %1")
+	TestNotHere      = define("verify.not-here", "The test was not run, because no reclaim.yaml here has the release's verify command.")
+	TestDiffers      = define("verify.differs", "verify in reclaim.yaml is not what this plan was made with")
+	TestSkipped      = define("verify.skipped", "warning: the release is not tested, because of --allow-unguarded verify")
 )
 
 // A bad release, and the ways out.

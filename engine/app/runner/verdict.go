@@ -32,6 +32,8 @@ func (b *BadRelease) waysOut() words.Messages {
 
 func (v *verification) hasFailed() bool { return v.shared().Verdict().HasFailed() }
 
+func (v *verification) hasPassed() bool { return v.Verdict() != nil && v.Verdict().IsGood }
+
 // isPostponed reports whether the second round gives the verdict.
 func (v *verification) isPostponed() bool {
 	verdict := v.shared().Verdict()
@@ -47,8 +49,7 @@ func (v *verification) hasLastWord() bool {
 // and a later round verifies its fix. rest is Ran.Rest.
 func (v *verification) decidesHolds(p *Proposal, rest *prepare.Selection) bool {
 	if v != nil && v.FollowsBad {
-		hasPassed := v.Verdict() != nil && v.Verdict().IsGood
-		return hasPassed || rest == nil
+		return v.hasPassed() || rest == nil
 	}
 	return !p.PlanSet.Selection.IsSecondRound()
 }

@@ -75,13 +75,15 @@ func TestAnAlarmDuringASlowChangeKeepsTheNextFromStarting(t *testing.T) {
 	})
 }
 
-func TestALateAlarmRollsTheReleaseBack(t *testing.T) {
+func TestALateAlarmHoldsTheReleaseUntilItsRollback(t *testing.T) {
 	inRollbackWorld(t, func(w rollbackWorld) {
 		change := w.watched()
 		w.fireAfter(9 * time.Minute)
-		consent := rig.Approved(change)
-		consent.OnFailure = "rollback"
-		w.Apply(change, consent, deploy.ExitError)
+		bad := w.apply(change, deploy.ExitError)
+		if holds := w.plan(titled("b")).Plan.Holds; len(holds) != 1 || !holds[0].IsLive || len(w.timesOf("DeleteTopic")) > 0 {
+			w.Fatalf("holds: %+v", holds)
+		}
+		w.rollBack(bad)
 		if back := w.plan(titled("a") + oldTopic).Plan; !back.Unchanged() || back.Watch.Owed != "" {
 			w.Errorf("%+v, owed: %q", back.Counts(), back.Watch.Owed)
 		}

@@ -68,7 +68,9 @@ func TestAnAlarmLetsAFunctionGetItsNewCode(t *testing.T) {
 			params := members{"AlarmName": "errors", "StateValue": "ALARM", "StateReason": "a test"}
 			w.Must(w.Cloud.Do(awssim.Action{Op: "SetAlarmState", Params: params}))
 		}
-		w.wantNewFunction(w.stopBeforeNewCode(fire, ""), "the alarm watch failed")
+		w.stopBeforeNewCode(fire, "") // The verdict ends the wait for the new code, but not the calls that send it.
+		w.want("why the run stopped", w.why, "the release is bad")
+		w.wantText(strings.Join(w.executed(), " "), "UpdateFunctionCode")
 	})
 }
 
