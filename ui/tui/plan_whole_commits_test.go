@@ -19,14 +19,14 @@ func TestAHeldStackDeploysOnlyWithAllItsRows(t *testing.T) {
 }
 
 // S98
-func TestARemovedGrantIsNotSentWithoutItsUnchangedUser(t *testing.T) {
+func TestARemovedGrantIsNotSentWithoutItsUser(t *testing.T) {
 	inWorld(t, func(w *world) {
 		app := func(action, code string) []string {
 			grant := `Policies: [{PolicyName: files, PolicyDocument: {Statement: [{Effect: Allow, Action: [ACTIONS], Resource: "arn:aws:s3:::files/*"}]}}]`
 			return []string{role("Pay", strings.Replace(grant, "ACTIONS", action, 1)), function("Pay", 128, code)}
 		}
 		w.deploy("shop.yaml", app(`"s3:GetObject", "s3:PutObject"`, "old")...)
-		w.write("shop.yaml", app(`"s3:GetObject"`, "new")...)
+		w.write("shop.yaml", app(`"s3:GetObject", "s3:DeleteObject"`, "new")...)
 		u := w.open("shop.yaml").size(200, 50).on("PayFn").press("space")
 		u.press("D").sees("the live code of PayFn may need").sent()
 	})
@@ -42,7 +42,7 @@ func TestARollbackNamesTheHotfixThatItUndoesToo(t *testing.T) {
 		w.deployOnly("shop.yaml", "WebRole")
 		hotfix := w.statusOf("shop").Last.ID
 
-		u := w.open("").size(200, 50).press("H").on(bad).press("Z").settle().sees("also undoes " + hotfix)
+		u := w.open("").size(200, 50).press("h down Z").settle().sees("also undoes", hotfix)
 		u.press("D Y").sent("UpdateRole", "UpdateRole")
 		if held := w.heldRun("shop"); held != bad {
 			w.Errorf("%s is held, want %s", held, bad)

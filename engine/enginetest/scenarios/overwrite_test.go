@@ -365,7 +365,7 @@ func TestARollbackPastALaterReleaseHoldsEachReleaseByItself(t *testing.T) {
 		ana.run(0, "rollback", "app", bad, "--release", "--yes", "--scope", teamScope)
 
 		_, stop := ana.git("revert --no-edit HEAD").run(4, ana.deployArgs()...)
-		if !strings.Contains(stop, "Release "+bad) || strings.Contains(stop, "--end-hold e-") {
+		if !strings.Contains(stop, "run "+bad) || strings.Contains(stop, "--end-hold e-") {
 			t.Errorf("the stop does not describe the bad release, or offers to end both holds at once:\n%s", stop)
 		}
 		ana.run(4, ana.deployArgs("--end-hold", later)...)

@@ -90,7 +90,7 @@ type hotfixStory struct {
 	dice    *rand.Rand
 	source  versions
 	edits   int
-	deploys []string        // a run of each deploy that has sent something
+	deploys []string        // a run of each deploy that has sent something, and that the team has not gone back on
 	hasRun  map[string]bool // what liveVersions has shown after a successful deploy
 }
 
@@ -182,7 +182,11 @@ func (s *hotfixStory) hotfix() {
 
 // rollBack undoes one of the last deploys. If that is refused, it also undoes all later ones.
 func (s *hotfixStory) rollBack() (isDone, hasStoppedForHotfix bool) {
-	run := s.deploys[len(s.deploys)-1-s.dice.IntN(min(3, len(s.deploys)))]
+	if len(s.deploys) == 0 {
+		return false, false
+	}
+	at := len(s.deploys) - 1 - s.dice.IntN(min(3, len(s.deploys)))
+	run := s.deploys[at]
 	before := s.liveVersions()
 	exit, out := s.try(0, append([]string{"rollback", run, "--release"}, unattended...)...)
 	hasStoppedForHotfix = testtool.Says(out, words.ReleaseHasHotfix.With())
@@ -201,6 +205,7 @@ func (s *hotfixStory) rollBack() (isDone, hasStoppedForHotfix bool) {
 			s.Fatalf("the rollback has left %q, but only %q have run:\n%s", state, lists.SortedKeys(s.hasRun), out)
 		}
 	}
+	s.deploys = s.deploys[:at]
 	return true, hasStoppedForHotfix
 }
 

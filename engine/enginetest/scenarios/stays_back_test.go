@@ -39,7 +39,7 @@ const incidentTemplate = `Resources:
 
   Billing: {Type: AWS::Lambda::Function, Properties: {Role: !GetAtt Role.Arn, Runtime: python3.13, Handler: a.run, Code: Billing, Description: Billing-good}}
 
-  Task: {Type: AWS::ECS::TaskDefinition, Properties: {Family: web, ContainerDefinitions: [{Name: web, Image: Task-good, Memory: 128}]}}
+  Task: {Type: AWS::ECS::TaskDefinition, Properties: {Family: web, ContainerDefinitions: [{Name: web, Image: "web:Task-good", Memory: 128}]}}
   Cluster: {Type: AWS::ECS::Cluster}
   Service: {Type: AWS::ECS::Service, Properties: {Cluster: !Ref Cluster, TaskDefinition: !Ref Task, DesiredCount: 1}}
 
