@@ -138,7 +138,7 @@ func TestARollbackThatCannotReadAWSLeavesTheDecisionToTheUser(t *testing.T) {
 func TestOnlyTheEndOfTheHoldFollowsABadReleaseThatIsLive(t *testing.T) {
 	inWorld(t, func(w *world) {
 		w.beginBadRelease(onlyLambda).finish()
-		w.openApp().sees("judged bad", "would keep the bad release live").press("D").sees("only if the verdict was wrong").
+		w.openApp().sees("judged bad", "would keep the bad release live").press("D").sees("only if the release is good after all").
 			press("E").sees("type e-")
 
 		w.commitShop("Cache prices for a minute", "fixed", onlyLambda)

@@ -108,7 +108,7 @@ func (s *forecastScreen) frame() widget.Frame {
 	f.Facts = []widget.Span{plain(describe.ForecastTitle)}
 	st := s.focused()
 	if st == nil {
-		f.Detail.Lead.Say(theme.Plain, "Comparing with what CloudFormation has deployed. This only reads.")
+		f.Detail.Lead.Say(theme.Plain, "Comparing with what CloudFormation has deployed. None of your resources changes.")
 		return f
 	}
 	status := describe.StackStatus(st.plan)

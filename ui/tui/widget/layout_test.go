@@ -56,7 +56,7 @@ func TestNothingIsCutWhileTheScreenHasRoom(t *testing.T) {
 	}
 }
 
-func TestNoContentMovesABorderOrHidesADanger(t *testing.T) {
+func TestNeitherTheCursorNorADetailMovesABorderOrHidesADanger(t *testing.T) {
 	rows := []Row{Heading(theme.Bad, "LOSES DATA", "")}
 	for i := range 60 {
 		row := Row{Key: strconv.Itoa(i), Mark: "[x] ~", Name: strings.Repeat("N", 1+i%35), Lead: "LOSES DATA",
@@ -68,7 +68,7 @@ func TestNoContentMovesABorderOrHidesADanger(t *testing.T) {
 	}
 	for _, size := range [][2]int{{60, 20}, {80, 24}, {100, 30}, {120, 35}, {160, 24}, {200, 50}} {
 		for _, split := range []Split{Even, Review, LongList} {
-			want := cornersOf(plainText(Frame{Split: split, List: listOf(Row{Key: "a", Name: "a"})}, size[0], size[1]))
+			want := cornersOf(plainText(Frame{Split: split, List: listOf(rows...)}, size[0], size[1]))
 			f := Frame{Split: split, List: listOf(rows...)}
 			for i := range 60 {
 				f.Detail.Body.Say(theme.Plain, strings.Repeat("fact ", i))
@@ -101,8 +101,23 @@ func TestAListThatScrollsShowsAWarningWholeOrNotAtAll(t *testing.T) {
 	}
 }
 
+func numberedRows(n int) (rows []Row) {
+	for i := range n {
+		rows = append(rows, Row{Key: strconv.Itoa(i), Name: "row " + strconv.Itoa(i)})
+	}
+	return rows
+}
+
+func TestAShortListLeavesItsRoomToTheDetailBelowIt(t *testing.T) {
+	f := Frame{List: listOf(numberedRows(2)...)}
+	f.Detail.Body.Say(theme.Plain, strings.Repeat("fact\n", 16))
+	if screen := plainText(f, 80, 24); strings.Count(screen, "fact") != 16 || strings.Count(screen, "row") != 2 {
+		t.Errorf("the list or the detail is cut:\n%s", screen)
+	}
+}
+
 func TestAQuestionPushesTheDividerUpAndItStaysThere(t *testing.T) {
-	short := Frame{Split: Question, List: listOf(Row{Key: "a", Name: "a"})}
+	short := Frame{Split: Question, List: listOf(numberedRows(20)...)}
 	long := short
 	long.Detail.Body.Say(theme.Plain, strings.Repeat("fact\n", 11))
 	long.Detail.Choices.Say(theme.Plain, "1 reclaim\n0 later")
