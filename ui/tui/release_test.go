@@ -127,7 +127,7 @@ func TestABlockedRollbackSaysWhatStays(t *testing.T) {
 		w.deployWithYes()
 		time.Sleep(time.Hour)
 		u := w.open("").press("Z").sees("apiTwo").press("D Y").finish()
-		u.sees("rolled back in part", "Not rolled back in api: apiTwo.").seesNo("you left out").on("dataRole").picture("rollback-blocked")
+		u.sees("rolled back in part", "Not rolled back in api: apiTwo.").seesNo("you left out", "Press Z").on("dataRole").picture("rollback-blocked")
 		if w.hasNewRole() {
 			w.Error("a role still has the release")
 		}
