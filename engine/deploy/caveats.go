@@ -29,6 +29,9 @@ func (t *task) caveatsAfter(result event.Result) []plan.Caveat {
 	if result.Succeeded() && t.earlierRequest.unknown {
 		messages = append(messages, words.OutcomeUnknown.With())
 	}
+	if result.Succeeded() && t.keptLabel {
+		messages = append(messages, words.VersionKeepsLabel.With(t.planned.ID, t.provider.Schema().Label))
+	}
 	if result == event.Kept {
 		messages = append(messages, t.planned.StageCaveats()...)
 	}

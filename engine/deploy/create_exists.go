@@ -159,6 +159,7 @@ func (t *task) useNewestPublication(ctx context.Context, s *decide.Subject, refu
 	if value.DigestMap(old.Params.Without(label)) != value.DigestMap(refused.Intent.Params.Without(label)) {
 		return proceed
 	}
+	t.keptLabel = value.DigestMap(old.Params) != value.DigestMap(refused.Intent.Params)
 	return t.keepPublication(ctx, persisting(old, words.RunPublicationKept.With(newest)), refused, old.IsBorrowed())
 }
 
