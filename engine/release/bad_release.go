@@ -76,18 +76,19 @@ func badReleasesIn(v record.View, stack record.StackID) ([]BadRelease, error) {
 // withVerdict adds the bad verdict on runs[at] to the open rejection that it names, or as a new one.
 func withVerdict(all []*Rejection, runs []record.Run, at int) []*Rejection {
 	judged := &runs[at]
-	target := record.TargetBefore(runs, len(record.BeforeCommand(runs, judged.CommandID())))
 	i := slices.IndexFunc(all, func(r *Rejection) bool { return r.EndedBy == nil && r.ID == judged.Bad.Hold })
 	if i < 0 {
 		i = len(all)
-		all = append(all, &Rejection{ID: judged.Bad.Hold, Rejected: judged, newest: judged})
-		if target >= 0 {
-			all[i].Span = reversalBetween(runs, target, at)
-			all[i].start, all[i].hotfix = StartOfCommits(runs, target)
-		}
+		all = append(all, &Rejection{ID: judged.Bad.Hold, Rejected: judged})
 	}
 	r := all[i]
+	target := record.TargetBefore(runs, len(record.BeforeCommand(runs, r.Rejected.CommandID())))
+	if target >= 0 {
+		r.Span = reversalBetween(runs, target, at)
+		r.start, r.hotfix = StartOfCommits(runs, target)
+	}
 	r.Undone = lists.Unique(append(r.Undone, lists.Where(runs[target+1:at+1], isAcceptedDeploy)...))
+	r.extendTo(r.Undone)
 	r.released = r.Undone
 	r.verdict = judged.Bad
 	r.Rollbacks = nil // An earlier rollback has not undone this deploy.
@@ -96,6 +97,13 @@ func withVerdict(all []*Rejection, runs []record.Run, at int) []*Rejection {
 		r.selected = lists.Unique(append(r.selected, membersOf(judged.Release)...))
 	}
 	return all
+}
+
+// extendTo makes the release's commits end with the last command among some of its deploys, such as a fix that has failed. It takes
+// that command's first run, because a second round may have no commit.
+func (r *Rejection) extendTo(deploys []*record.Run) {
+	last := deploys[len(deploys)-1].CommandID()
+	r.newest = deploys[slices.IndexFunc(deploys, func(run *record.Run) bool { return run.CommandID() == last })]
 }
 
 // isLive reports whether the release has a bad verdict, and no rollback of it has finished.

@@ -130,11 +130,12 @@ func (p *Proposal) addDoubts(names map[words.Code][]string, part *Part) {
 	}
 }
 
-// opensAccess reports whether the review would flag an item for opening access or dropping a protection. A role's own grants do
-// not count, because the earlier code needs them.
+// opensAccess reports whether the review would flag an item for opening access or dropping a protection. A role's ordinary
+// grants do not count, because the earlier code needs them. One such as s3:* or iam:PassRole does.
 func opensAccess(it *plan.Item, account string) bool {
 	return slices.ContainsFunc(it.Access, func(c exposure.Change) bool {
-		isOwnGrant := c.Area == exposure.Permissions && len(c.Principals) == 0
-		return !isOwnGrant && (c.Opens() || c.Reach(account) > exposure.Limited)
+		isOwnGrant := c.Area == exposure.Permissions && len(c.Principals) == 0 && !c.Deny
+		isOrdinary := isOwnGrant && !c.Broad && len(c.Escalations()) == 0
+		return !isOrdinary && (c.Opens() || c.Reach(account) > exposure.Limited)
 	})
 }
