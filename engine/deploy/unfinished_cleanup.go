@@ -38,6 +38,16 @@ func (d *deployment) hasChangesLeft() bool {
 	return keepsFailure || d.part.Any(d.isUnfinishedChange)
 }
 
+// leavesOnlyWhatMayStay returns the value of record.Run.LeftInPlace.
+func (d *deployment) leavesOnlyWhatMayStay() bool {
+	isWholeRollback := d.req.Plan.Verb == plan.VerbRollback && len(d.lock.Only) == 0
+	if !isWholeRollback || d.halt.draining() != "" || len(d.outdatedStages) > 0 {
+		return false
+	}
+	left := lists.Where(d.part.Items, d.isUnfinishedChange)
+	return len(left) > 0 && !slices.ContainsFunc(left, func(it *plan.Item) bool { return !d.isLeftInPlace(it) })
+}
+
 func (d *deployment) isUnfinishedChange(it *plan.Item) bool {
 	return !it.Removal && !succeeded(d.results[it.ID])
 }

@@ -108,7 +108,9 @@ func (r *Rejection) extendTo(deploys []*record.Run) {
 
 // isLive reports whether the release has a bad verdict, and no rollback of it has finished.
 func (r *Rejection) isLive() bool {
-	return r.verdict != nil && (len(r.Rollbacks) == 0 || r.Unfinished() != nil)
+	unfinished := r.Unfinished()
+	isBack := len(r.Rollbacks) > 0 && (unfinished == nil || unfinished.LeftInPlace)
+	return r.verdict != nil && !isBack
 }
 
 // isJudgedAmong reports whether the release has a bad verdict, and some deploys include any round of its command.

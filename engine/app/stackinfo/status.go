@@ -355,7 +355,8 @@ func (si *Reader) addLastRun(v record.View, s *Status, shared statusCache) error
 	}
 	s.Holds = release.OpenHolds(rejections)
 	if len(plan.BadLive(s.Holds)) == 0 { // Another stack of the release may have the verdict.
-		s.Holds = append(plan.OnePerRelease(ofApp), s.Holds...)
+		isOther := func(h plan.Hold) bool { return !slices.Contains(plan.RunsOf(ofApp), h.Release) }
+		s.Holds = append(plan.OnePerRelease(ofApp), lists.Filter(s.Holds, isOther)...)
 	}
 	s.endedHolds = lists.Filter(rejections, func(r *release.Rejection) bool { return r.EndedBy != nil })
 	s.Replan = si.replanning(v, s, onlyPlan)
