@@ -15,24 +15,30 @@ import (
 	"reclaim/engine/words"
 )
 
-// This file runs custom resources, whose handlers get Create, Update and Delete requests. Start at task.custom.
-// custom_request.go sends a request, and custom_response.go awaits and records its response.
+// This file deploys custom resources. As CloudFormation does, Reclaim sends a Create, Update or Delete request to a handler,
+// usually a Lambda function, which later writes its response to S3. Start at task.custom. custom_request.go sends a request,
+// and custom_response.go waits for the response and stores it.
 //
-// A request is "open" from when it is recorded until its response is. If a deploy is killed while a handler works, the
-// next run waits for the response to that request (resume), because a second Create could make a second object. If a
-// handler answers an Update with a new physical ID, the resource is replaced. The old ID then gets a Delete in the
-// clean-up, if the user has approved that.
+// Reclaim cannot read what a handler has done, so it stores each request before sending it. The request is "open" until its
+// response is stored too. For example, a deploy is killed while a handler creates a database user. The next run waits for
+// the response to that same request, because a second Create could make a second user (S47).
+//
+// If the response to an Update has a new physical ID, the handler has replaced the resource. The old ID then gets a Delete
+// at the end of the deploy, if the user has approved that. But the module cfn-response defaults the ID to the name of the
+// function's log stream, which changes with most calls. A Delete for such a "default ID" could destroy what is still in use,
+// so without approval it is listed as an orphan instead (S48).
 
-// customStep is one step in the life of a custom resource: at most one request and its answer.
+// customStep sends at most one request to a custom resource's handler, and stores its response.
 type customStep struct {
 	*task
-	s       *decide.Subject
-	rec     *record.Record
+	s       *decide.Subject // the resource as the template declares it, and the request that it needs next
+	rec     *record.Record  // what the store knows of the resource; nil before its first Create
 	handler resource.Handler
-	secrets *decide.Secrets
+	secrets *decide.Secrets // keeps NoEcho values in S3, because they must stay out of the store
 }
 
-// custom runs the next step for a custom resource. It is used instead of the steps table.
+// custom does the next thing that a custom resource needs: it finishes an open request, changes only the store, or sends a
+// new request. The task calls it again until it returns an ending other than proceed.
 func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) ending {
 	c := &customStep{task: t, s: s, rec: s.Record, handler: t.provider.(resource.Handler), secrets: s.Custom.Secrets}
 	switch {
@@ -72,10 +78,10 @@ func (t *task) custom(ctx context.Context, s *decide.Subject, it *plan.Item) end
 	return c.request(ctx, s.Custom.Next)
 }
 
-// approved ends the task unless the plan showed the item and the user has approved it. A replaced default ID
-// whose Delete is not approved becomes an orphan.
+// approved lets a change proceed only if the plan showed it, and the user has approved it. The one change that no plan can
+// show is the Delete of an ID that this run's Update has just replaced. --allow-replace approves that.
 func (c *customStep) approved(ctx context.Context, it *plan.Item) ending {
-	replaced := c.unplanned() // An Update of this run was answered with a new ID, and this is the old one.
+	replaced := c.unplanned() // This is the old ID of a resource that the handler has just replaced.
 	missing := c.lacking(it.Needs)
 	if replaced && slices.Contains(c.grants, plan.GrantReplace) {
 		missing = slices.DeleteFunc(missing, func(g plan.Grant) bool { return g == plan.GrantDelete })
@@ -93,8 +99,8 @@ func (c *customStep) approved(ctx context.Context, it *plan.Item) ending {
 	return c.permitEffect(it)
 }
 
-// flagsForOldID returns the approval flags that the Delete of a replaced physical ID still needs. The approval of a
-// replacement covers that Delete, even in a later run (S63).
+// flagsForOldID returns the flags that the user must pass to send the Delete for a replaced physical ID. It names
+// --allow-replace instead of --allow-delete, because that covers the Delete in a later run too (S63).
 func flagsForOldID(it *plan.Item, missing []plan.Grant) string {
 	var flags []string
 	for _, g := range missing {
@@ -106,8 +112,9 @@ func flagsForOldID(it *plan.Item, missing []plan.Grant) string {
 	return command.Shell(flags...)
 }
 
-// successor returns the logical ID of another resource that Reclaim handles for the same log group or security group,
-// as after a rename, or "". A Delete would undo that resource's work.
+// successor returns the logical ID of another custom resource that now manages the same thing, or "". For example, after a
+// Custom::LogRetention is renamed, the Delete for its old name would undo the new one's retention. Reclaim can tell only for
+// the CDK's types whose work it does itself.
 func (c *customStep) successor() string {
 	if !resource.HandledByReclaim(c.rec.Params) {
 		return ""
@@ -120,7 +127,7 @@ func (c *customStep) successor() string {
 	return ""
 }
 
-// updateRecord records the template's properties and policies without a request.
+// updateRecord stores a change that the handler need not hear of, such as a new DeletionPolicy.
 func (c *customStep) updateRecord(ctx context.Context) ending {
 	r := c.rec
 	r.Status = record.Created
@@ -130,8 +137,8 @@ func (c *customStep) updateRecord(ctx context.Context) ending {
 	return c.save(ctx, words.CustomRecordOnly.With())
 }
 
-// reclaimRetained records a custom resource whose record was lost, under the physical ID that the user specified. It sends
-// nothing (S59).
+// reclaimRetained manages a custom resource again that the store no longer has, under the physical ID that the user has
+// specified. It sends no Create, because the handler has already done its work (S59).
 func (c *customStep) reclaimRetained(ctx context.Context, it *plan.Item) ending {
 	if waits := value.OfMap(c.s.Desired).Waits(); len(waits) > 0 {
 		return failed(c.whyMissing(waits))
@@ -142,7 +149,8 @@ func (c *customStep) reclaimRetained(ctx context.Context, it *plan.Item) ending 
 	return c.updateRecord(ctx)
 }
 
-// resume finishes a request that an earlier run left open, according to the finding or the user's decision.
+// resume finishes a request that an earlier run has left open. Depending on what choose returns, it uses a response that has
+// arrived since, waits longer, sends the request again, or gives it up.
 func (c *customStep) resume(ctx context.Context) ending {
 	d, end := c.choose()
 	if end.ended() {
@@ -170,8 +178,9 @@ func (c *customStep) resume(ctx context.Context) ending {
 	return ends(event.Uncertain, c.s.Finding.Why)
 }
 
-// choose returns the user's decision if it still matches the finding (S17). Without a decision, it returns the default
-// choice if that needs no approval (S19).
+// choose returns what to do about an open request. The user's answer counts only if nothing has changed since they gave it,
+// such as a response that has arrived meanwhile (S17). Without an answer, Reclaim takes only a step that is certain to be
+// safe (S19).
 func (c *customStep) choose() (record.Decision, ending) {
 	f := c.s.Finding
 	d := c.takeDecision(f)
@@ -191,8 +200,8 @@ func (c *customStep) choose() (record.Decision, ending) {
 	return record.Decision{Choice: d.Choice, Physical: option.Physical, Who: d.Who, Note: d.Note}, proceed
 }
 
-// deleteUnanswered closes a Create that got no response as failed, and sends a Delete for whatever the Create may have
-// created.
+// deleteUnanswered treats a Create that got no response as failed, and sends a Delete for whatever the handler may have
+// made.
 func (c *customStep) deleteUnanswered(ctx context.Context, q record.Request, physical string) ending {
 	if !c.consented() {
 		return notApproved(c.planned, []plan.Grant{plan.GrantDataLoss})
@@ -205,7 +214,8 @@ func (c *customStep) deleteUnanswered(ctx context.Context, q record.Request, phy
 	return c.request(ctx, resource.CustomRequest{Type: resource.DeleteRequest, Properties: q.Properties})
 }
 
-// giveUp stops waiting for a request. The record becomes a tombstone, unless the request was an Update.
+// giveUp stops waiting for a response. An Update then counts as failed. After a Create or a Delete, nobody knows whether the
+// resource exists, so it leaves the stack, and is listed as an orphan.
 func (c *customStep) giveUp(ctx context.Context, q record.Request, d record.Decision) ending {
 	why := words.CustomGivenUp.With(q.Type)
 	if q.Type == resource.UpdateRequest { // The resource still exists.
@@ -217,8 +227,8 @@ func (c *customStep) giveUp(ctx context.Context, q record.Request, d record.Deci
 	return c.drop(ctx, tomb, ends(event.Done, why))
 }
 
-// save commits the record together with changes to its other generations. It stores their secrets before the commit,
-// and deletes outdated secrets after it.
+// save writes the resource to the store, in one transaction with any changes to its replaced physical IDs. Their secrets go
+// to S3 first, and outdated secrets are deleted last, so that a kill never leaves the store pointing at missing secrets.
 func (c *customStep) save(ctx context.Context, why words.Message, with ...change) ending {
 	ctx = uncancelled(ctx, c.rec.ID)
 	all := append(with, change{rec: c.rec, step: record.StepPersist(c.rec.ID), why: why.String()})
@@ -245,7 +255,8 @@ func (c *customStep) save(ctx context.Context, why words.Message, with ...change
 	return proceed
 }
 
-// drop drops the record and deletes its secrets. It returns the given ending, unless the store fails.
+// drop removes the resource from the store, and then its secrets from S3. If tomb is set, it stays in the store as a note
+// that the resource may still exist. drop returns then, unless the store fails.
 func (c *customStep) drop(ctx context.Context, tomb *record.Tombstone, then ending) ending {
 	if end := c.dropRecord(ctx, c.rec, tomb, then.reason(), ""); end.ended() {
 		return end
