@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"reclaim/providers/awssim/models"
 )
@@ -234,6 +235,24 @@ func TestAGlobalTableForgetsThatEncryptionIsOff(t *testing.T) {
 		id := k.made(table, `{"Replicas":[{"Region":"eu-west-1"}],"SSESpecification":{"SSEEnabled":%t}}`, sent)
 		k.want("read", k.property(table, id, "SSESpecification"), want)
 	}
+}
+
+func TestAGlobalTableFillsOneIndexAtATime(t *testing.T) {
+	const keys = `"KeySchema":[{"AttributeName":"id","KeyType":"HASH"}]`
+	indexes := func(names ...string) string {
+		all := mapped(names, func(name string) string {
+			return `{"IndexName":"` + name + `",` + keys + `,"Projection":{"ProjectionType":"ALL"}}`
+		})
+		return `{"GlobalSecondaryIndexes":[` + strings.Join(all, ",") + `]}`
+	}
+	k := newControl(t, Config{})
+	id := k.made(globalTableType, `{"Replicas":[{"Region":"eu-west-1"}],"AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"}],%s}`, keys)
+	k.cloud.AddFault(Fault{Operation: "UpdateTable", Kind: Slow, Delay: 24 * time.Hour, Times: -1})
+	k.want("the first index", k.setCode(globalTableType, id, indexes("byDay")), "")
+	k.want("a second meanwhile", k.setCode(globalTableType, id, indexes("byDay", "byUser")), "ServiceLimitExceeded")
+	k.wait(25 * time.Hour)
+	k.want("a second later", k.setCode(globalTableType, id, indexes("byDay", "byUser")), "")
+	k.want("the removal of the filling one", k.setCode(globalTableType, id, indexes("byDay")), "")
 }
 
 func TestAnUpdateKeepsThePasswordThatItDoesNotRepeat(t *testing.T) {

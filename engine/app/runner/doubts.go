@@ -103,7 +103,7 @@ func (p *Proposal) addDoubts(names map[words.Code][]string, part *Part) {
 		names[doubt] = append(names[doubt], bundle.Qualify(plan.Entry{Path: part.Path}, table.Typed(it.ID)))
 	}
 	isSent := map[*plan.Item]bool{}
-	for _, it := range part.Plan.Approve(plan.GrantsOf(p.Approvals(part)).Covers).Ready {
+	for _, it := range part.Plan.Approve(plan.GrantsOf(p.Approvals(part)).Covers).Started() {
 		isSent[it] = true
 	}
 	for _, it := range lists.Where(part.Plan.Items, func(it *plan.Item) bool { return it.Action != action.Noop }) {

@@ -117,7 +117,7 @@
 // # Reviews
 //
 // A seventh search deploys each template with random approvals and no mishap, and then with all approvals. Each run sends exactly
-// the items that its review lists as ready. The templates are those of the first search, and those of an app whose grants and
+// the items that its review lists as ready, apart from uploads. The templates are those of the first search, and those of an app whose grants and
 // indexes wait for its code.
 //
 // # Checks

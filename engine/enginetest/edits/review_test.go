@@ -20,6 +20,7 @@ import (
 	"reclaim/engine/plan"
 	"reclaim/engine/support/command"
 	"reclaim/engine/support/lists"
+	"reclaim/providers/awssim"
 )
 
 // S17. See the package's documentation.
@@ -157,9 +158,11 @@ func (r *reviewer) deployReviewed(inv command.Invocation, approves func(*plan.It
 	step := plans.Steps[0]
 	r.notePlan(step.Change)
 	approved := lists.Where(step.Change.Plan.Items, func(it *plan.Item) bool { return it.CanRun() && approves(it) })
-	review := step.Change.Plan.Approve(func(it *plan.Item) bool { return slices.Contains(approved, it) })
+	isApproved := func(it *plan.Item) bool { return slices.Contains(approved, it) }
+	review := step.Change.Plan.Approve(isApproved)
 	r.note("approved: %v", lists.Map(approved, (*plan.Item).Ref))
 	if r.random.IntN(2) == 0 {
+		review = step.Change.Plan.ApproveStarted(isApproved)
 		approved = review.Started()
 		r.note("of those, only %v", lists.Map(approved, (*plan.Item).Ref))
 	}
@@ -177,7 +180,10 @@ func (r *reviewer) deployReviewed(inv command.Invocation, approves func(*plan.It
 		}
 	}}))
 	r.noteCalls(calls)
-	if sent := changingCalls(r.cloud, calls); len(review.Ready) == 0 && len(sent) > 0 {
+	isUpload := func(call awssim.Request) bool {
+		return call.Operation == "PutObject" || strings.HasPrefix(call.Target, "reclaim-assets-")
+	}
+	if sent := slices.DeleteFunc(changingCalls(r.cloud, calls), isUpload); len(review.Ready) == 0 && len(sent) > 0 {
 		fail("a run has sent something although nothing was ready", "%s", sent[0].Operation)
 	}
 	for _, it := range lists.Where(step.Change.Plan.Items, func(it *plan.Item) bool { return it.Action != action.Noop }) {

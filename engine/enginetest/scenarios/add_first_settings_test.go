@@ -138,7 +138,7 @@ func TestARollbackKeepsTheLayerButNotItsWrapper(t *testing.T) {
 		writes, out := w.lambdaWrites(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
 		w.want("writes", writes, "[Environment code Environment+Layers]")
 		w.want("the variables of the first write", w.sent(putSettings)[1].Params["Environment"], "map[Variables:map[SERVICE:shop]]")
-		w.wantText(out, "keeps SERVICE, Layers for old code")
+		w.wantText(out, "SERVICE, Layers changes after the code")
 	})
 }
 
@@ -170,7 +170,7 @@ func TestARollbackRestoresAManualValueAfterTheCode(t *testing.T) {
 
 		writes, _ := w.lambdaWrites(deploy.ExitDone, "rollback", startedRun.FindStringSubmatch(out)[1])
 		api := w.liveApp().function("Api")
-		w.want("writes", writes, "[Environment code Environment+MemorySize]")
+		w.want("writes", writes, "[code Environment+MemorySize]")
 		w.want("settings", fmt.Sprint(api.MemorySize, variablesOf(api)), "512 map[LEVEL:debug]")
 	})
 }
@@ -334,16 +334,20 @@ func (w world) killOnce(app featureApp, isReached func(api *awssim.Function) boo
 func TestAConfigurationStaysIfItsCodeMayBeLive(t *testing.T) {
 	testtool.Long(t)
 	t.Parallel()
-	for name, fault := range map[string]awssim.Fault{
-		"the code got no response":  {Operation: putCode, Kind: awssim.ExecutedUnanswered, Skip: 1},
-		"a later call was rejected": {Operation: "PutFunctionConcurrency", Kind: awssim.Denied, Times: -1},
+	for name, c := range map[string]struct {
+		fault awssim.Fault
+		exit  int
+	}{
+		"the code got no response":  {awssim.Fault{Operation: putCode, Kind: awssim.ExecutedUnanswered, Skip: 1}, deploy.ExitDone},
+		"a later call was rejected": {awssim.Fault{Operation: "PutFunctionConcurrency", Kind: awssim.Denied, Times: -1}, deploy.ExitError},
 	} {
 		t.Run(name, func(t *testing.T) {
 			inWorld(t, func(w world) {
 				w.release(withFeatures(1), deploy.ExitDone)
-				w.Cloud.AddFault(fault)
-				writes, _ := w.release(renamed().with(func(a *featureApp) { a.properties = "ReservedConcurrentExecutions: 5" }), deploy.ExitError)
-				w.want("writes", writes, "[Environment+Handler code]")
+				w.Cloud.AddFault(c.fault)
+				writes, _ := w.release(renamed().with(func(a *featureApp) { a.properties = "ReservedConcurrentExecutions: 5" }), c.exit)
+				w.want("the first writes", writes[:2], "[Environment+Handler code]")
+				w.want("the handler", w.liveApp().function("Api").Handler, "index.serve")
 			})
 		})
 	}

@@ -28,8 +28,11 @@ func TestWhateverRunsWithARoleWaitsForItsGrant(t *testing.T) {
     Type: AWS::StepFunctions::StateMachine
     Properties: {RoleArn: !GetAtt Role.Arn, Definition: {StartAt: Step, States: {Step: {Type: Pass, Result: %d, End: true}}}}
 `},
-		"a rule": {call: "PutTargets", resources: `  Forward:
+		"a rule": {call: "PutTargets", resources: `  One: {Type: AWS::Events::EventBus, Properties: {Name: bus1}}
+  Two: {Type: AWS::Events::EventBus, Properties: {Name: bus2}}
+  Forward:
     Type: AWS::Events::Rule
+    DependsOn: [One, Two]
     Properties:
       EventPattern: {source: [shop]}
       Targets: [{Id: bus, Arn: "arn:aws:events:eu-west-1:123456789012:event-bus/bus%d", RoleArn: !GetAtt Role.Arn}]
