@@ -64,7 +64,7 @@ func (w *world) wantDescription(want string) {
 func TestAReleaseThatFailsItsTestIsUndoneUnasked(t *testing.T) {
 	inWorld(t, func(w *world) {
 		u := w.beginBadRelease(partner).finish()
-		u.sees("The earlier release is live again", "live Open the shop", "held Cache prices for an hour", "why The test exited 1",
+		u.sees("The release was bad. ✓ The earlier release is live again", "live Open the shop", "held Cache prices for an hour", "why The test exited 1",
 			"POST /orders 500").picture("bad-undone")
 		w.wantDescription("good")
 		u.press("esc h").sees("Cache prices for an hour bad, rolled back, held", "Open the shop live")

@@ -2,7 +2,6 @@ package tui
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"reclaim/engine/app/stackinfo"
@@ -143,7 +142,7 @@ func (s *stacksScreen) describeTarget(c *planCommand) string {
 	}
 	for _, recent := range s.snapshot.recent {
 		if areSameStacks(recent.Stacks, c.stacks) {
-			often = fmt.Sprint(recent.Times, " of your last deploys")
+			often = words.Count(recent.Times, "recent deploy") + " by you"
 		}
 	}
 	return words.Join("; ", what, often)

@@ -171,7 +171,7 @@ func TestAHoldOfSeveralStacks(t *testing.T) {
 		u.press("Y").enters("rolled-back").sent("UpdateRole").sees("The hold stays")
 
 		edit("fixed", "good", "two") // Only data has a row, but the hold ends in api too.
-		w.openApp().on("DataRole").press("space D E").enters("fixed").sent("UpdateRole").sees("The hold has ended")
+		w.openApp().on("DataRole").press("space D E").seesNo("hold of data?").enters("fixed").sent("UpdateRole").sees("The hold has ended")
 		if holds := w.statusOf("api").Holds; len(holds) > 0 {
 			w.Errorf("api has the holds %+v", holds)
 		}
