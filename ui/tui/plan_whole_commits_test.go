@@ -23,11 +23,12 @@ func TestARemovedGrantIsNotSentWithoutItsUser(t *testing.T) {
 	inWorld(t, func(w *world) {
 		app := func(action, code string) []string {
 			grant := `Policies: [{PolicyName: files, PolicyDocument: {Statement: [{Effect: Allow, Action: [ACTIONS], Resource: "arn:aws:s3:::files/*"}]}}]`
-			return []string{role("Pay", strings.Replace(grant, "ACTIONS", action, 1)), function("Pay", 128, code)}
+			sharingRole := strings.Replace(function("Web", 128, code), "WebRole", "PayRole", 1)
+			return []string{role("Pay", strings.Replace(grant, "ACTIONS", action, 1)), function("Pay", 128, code), sharingRole}
 		}
 		w.deploy("shop.yaml", app(`"s3:GetObject", "s3:PutObject"`, "old")...)
 		w.write("shop.yaml", app(`"s3:GetObject", "s3:DeleteObject"`, "new")...)
-		u := w.open("shop.yaml").size(200, 50).on("PayFn").press("space")
+		u := w.open("shop.yaml").size(200, 50).on("WebFn").press("space")
 		u.press("D").sees("PayRole waits for PayFn").sent()
 	})
 }
