@@ -95,16 +95,15 @@ func (p *teamProject) rollBackPastLater() {
 	}
 	p.hasRetention("Prod-trail", 14)
 
-	// A shorter retention needs an approval, so the job stops at the second release, and then at the third.
+	// A shorter retention needs an approval, so the job stops at the second release. That of Jobs is unrelated, and stays.
 	back := p.pasted(p.maintain(4, inputs{"action": "roll-back-release", "run": runs[0], "data-loss": "Trail"}))
 	p.hasRetention("Prod-trail", 7)
 	p.hasRetention("Prod-audit", 14)
-	back = p.pasted(p.maintain(4, back))
-	p.hasRetention("Prod-queue", 7)
 	log := p.maintain(0, back)
+	p.hasRetention("Prod-queue", 14)
 	p.hasRetention("Prod-audit", 7)
 	p.hasRetention("Dev-audit", 14)
-	if named := len(regexp.MustCompile(`Rolling back release \d of 3: e-`).FindAllString(log, -1)); named != 3 {
+	if named := len(regexp.MustCompile(`Rolling back release \d of 2: e-`).FindAllString(log, -1)); named != 2 {
 		p.t.Errorf("the log names %d releases:\n%s", named, log)
 	}
 
