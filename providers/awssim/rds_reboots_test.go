@@ -3,20 +3,22 @@ package awssim
 import (
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestAnUpdateRebootsAnInstanceOnlyForItsOwnGroup(t *testing.T) {
 	w := newImporting(t)
 	create := func(typ, properties string) {
 		w.do("", "CreateResource", map[string]any{"TypeName": typ, "DesiredState": properties})
+		w.ahead.Add(int64(time.Hour))
 	}
 	set := func(typ, id, path, to string) {
 		w.do("", "UpdateResource", map[string]any{"TypeName": typ, "Identifier": id,
 			"PatchDocument": `[{"op": "add", "path": "` + path + `", "value": ` + to + `}]`})
+		w.ahead.Add(int64(time.Hour))
 	}
 	clusterGroupIs := func(want string) {
 		t.Helper()
-		w.do("sts", "GetCallerIdentity", nil)
 		_, answer := say(t, w.at, step{service: "rds", ask: "DescribeDBClusters", body: "DBClusterIdentifier=orders"})
 		if !strings.Contains(answer, want) {
 			t.Fatalf("the cluster's group is not %s: %s", want, answer)
