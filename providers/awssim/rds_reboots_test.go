@@ -8,14 +8,18 @@ import (
 
 func TestAnUpdateRebootsAnInstanceOnlyForItsOwnGroup(t *testing.T) {
 	w := newImporting(t)
+	awaitHandler := func() { // A handler starts only when the cloud serves a request.
+		w.ahead.Add(int64(time.Hour))
+		say(t, w.at, step{service: "rds", ask: "DescribeDBClusters"})
+	}
 	create := func(typ, properties string) {
 		w.do("", "CreateResource", map[string]any{"TypeName": typ, "DesiredState": properties})
-		w.ahead.Add(int64(time.Hour))
+		awaitHandler()
 	}
 	set := func(typ, id, path, to string) {
 		w.do("", "UpdateResource", map[string]any{"TypeName": typ, "Identifier": id,
 			"PatchDocument": `[{"op": "add", "path": "` + path + `", "value": ` + to + `}]`})
-		w.ahead.Add(int64(time.Hour))
+		awaitHandler()
 	}
 	clusterGroupIs := func(want string) {
 		t.Helper()
