@@ -68,7 +68,7 @@ func (rn *Runner) doubtsAboutTarget(ctx context.Context, r *StackRun) words.Mess
 		return nil
 	}
 	if i := slices.IndexFunc(runs[:target], func(run record.Run) bool { return run.WentLive() && hadSame(run) }); i >= 0 {
-		return words.Messages{words.DoubtReturned.With(runs[i].ID)}
+		return words.Messages{words.DoubtReturned.With(runs[i].ID, r.Step.Path)}
 	}
 	return nil
 }
