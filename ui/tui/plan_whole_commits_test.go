@@ -29,7 +29,7 @@ func TestARemovedGrantIsNotSentWithoutItsUser(t *testing.T) {
 		w.deploy("shop.yaml", app(`"s3:GetObject", "s3:PutObject"`, "old")...)
 		w.write("shop.yaml", app(`"s3:GetObject", "s3:DeleteObject"`, "new")...)
 		u := w.open("shop.yaml").size(200, 50).on("WebFn").press("space")
-		u.press("D").sees("PayRole waits for PayFn").sent()
+		u.press("D").sees("the live code of WebFn may need").sent()
 	})
 }
 

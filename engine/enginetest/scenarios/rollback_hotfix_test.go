@@ -158,10 +158,10 @@ func (s *hotfixStory) send(args ...string) {
 	if started := startedRun.FindStringSubmatch(out); started != nil {
 		s.deploys = append(s.deploys, started[1])
 	}
+	live := s.liveVersions()
+	s.hasRun[live["data"]] = true // A release fails only in api, which comes second.
 	if exit == deploy.ExitDone {
-		for _, state := range s.liveVersions() {
-			s.hasRun[state] = true
-		}
+		s.hasRun[live["api"]] = true
 	}
 }
 
